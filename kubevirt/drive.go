@@ -3,6 +3,7 @@ package kubevirt
 import (
 	"slices"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -12,7 +13,7 @@ var mediaDevices = []redfish.MediaID{redfish.MediaCd, redfish.MediaUSB}
 // diskNames are the names of our disks and volumes in a VM's template. They never change, since KubeVirt finds the
 // tray of a running machine by them.
 var diskNames = map[redfish.MediaID]string{
-	redfish.MediaCd:  "kubevirt-redfish-cd",
+	redfish.MediaCd:  markers.CdDisk,
 	redfish.MediaUSB: "kubevirt-redfish-usb",
 }
 
