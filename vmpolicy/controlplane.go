@@ -8,12 +8,14 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // ClusterLabel names, on a VM and on its template, the target cluster that it belongs to. The VMs of a namespace that
 // have the same value are one control plane. Those without the label are one too, as each target cluster is to have a
 // namespace of its own; but beside VMs with it they are taken for workers, unless they were selected.
-const ClusterLabel = "vcp-cluster"
+const ClusterLabel = markers.Cluster
 
 // controlPlane is the members of one target cluster.
 type controlPlane struct {

@@ -1,0 +1,48 @@
+package vmpolicy
+
+import (
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// RootDisk is the name, and the serial number, of the disk that a member boots from.
+const RootDisk = "root"
+
+// DataVolumes are the blank disks of a member, the root disk first. They have no owner: whatever way a control plane or a
+// VM is deleted in, the garbage collector must not take etcd's data with it.
+func DataVolumes(plane *v1alpha1.VirtualizedControlPlane, index int) (all []*cdiv1.DataVolume) {
+	member := MemberName(plane.Name, index)
+	for _, d := range disksOf(&plane.Spec) {
+		volume := &cdiv1.DataVolume{
+			ObjectMeta: metav1.ObjectMeta{Namespace: plane.Namespace, Name: volumeName(member, d.Name), Labels: Labels(plane.Name)},
+			Spec:       cdiv1.DataVolumeSpec{Source: &cdiv1.DataVolumeSource{Blank: &cdiv1.DataVolumeBlankImage{}}, Storage: storageOf(d.Disk)},
+		}
+		volume.Labels[markers.Member] = member
+		all = append(all, volume)
+	}
+	return all
+}
+
+func storageOf(d v1alpha1.Disk) *cdiv1.StorageSpec {
+	storage := &cdiv1.StorageSpec{Resources: corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: d.Size.Quantity()}}}
+	if d.StorageClassName != "" {
+		storage.StorageClassName = &d.StorageClassName
+	}
+	if d.AccessMode != "" {
+		storage.AccessModes = []corev1.PersistentVolumeAccessMode{d.AccessMode}
+	}
+	if d.VolumeMode != "" {
+		storage.VolumeMode = &d.VolumeMode
+	}
+	return storage
+}
+
+func disksOf(spec *v1alpha1.VirtualizedControlPlaneSpec) []v1alpha1.DataDisk {
+	return append([]v1alpha1.DataDisk{{Name: RootDisk, Disk: spec.RootDisk}}, spec.DataDisks...)
+}
+
+func volumeName(member, disk string) string { return member + "-" + disk }

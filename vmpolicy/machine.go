@@ -1,0 +1,194 @@
+package vmpolicy
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"net"
+	"strconv"
+
+	"github.com/google/uuid"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// MemberName is the name of the VM with this index, from 0 on.
+func MemberName(plane string, index int) string { return plane + "-" + strconv.Itoa(index) }
+
+// Labels are those of all that is made for a control plane.
+func Labels(plane string) map[string]string {
+	return map[string]string{ClusterLabel: plane, markers.ManagedBy: markers.Product}
+}
+
+// LauncherLabels select the pods of a control plane's members, and not those that fill its disks.
+func LauncherLabels(plane string) map[string]string {
+	return map[string]string{ClusterLabel: plane, kubevirtv1.AppLabel: "virt-launcher"}
+}
+
+// Owner is the reference of what a control plane controls.
+func Owner(plane *v1alpha1.VirtualizedControlPlane) metav1.OwnerReference {
+	return *metav1.NewControllerRef(plane, v1alpha1.GroupVersion.WithKind("VirtualizedControlPlane"))
+}
+
+// Machine is a member as it is to be made. The control plane has its defaults; nothing of it is shared with the result.
+// UUID, serial number and MAC addresses follow from names, so that a member which is made again is the same machine to
+// installers and DHCP. The only errors are about spec.template.
+func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, can Abilities) (*kubevirtv1.VirtualMachine, error) {
+	b := builder{plane: plane, spec: plane.Spec.DeepCopy(), index: index, name: MemberName(plane.Name, index), can: can}
+	template, err := overlay(b.template(), plane.Spec.Template)
+	if err != nil {
+		return nil, fmt.Errorf("spec.template: %w", err)
+	}
+	strategy := kubevirtv1.RunStrategyHalted
+	if plane.Spec.Start {
+		strategy = kubevirtv1.RunStrategyAlways
+	}
+	vm := &kubevirtv1.VirtualMachine{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: plane.Namespace, Name: b.name, Labels: labels.Merge(plane.Spec.BMC.Labels, Labels(plane.Name)),
+			OwnerReferences: []metav1.OwnerReference{Owner(plane)},
+		},
+		Spec: kubevirtv1.VirtualMachineSpec{RunStrategy: &strategy, Template: template},
+	}
+	seal(vm)
+	return vm, nil
+}
+
+// builder makes the template of one member.
+type builder struct {
+	plane *v1alpha1.VirtualizedControlPlane
+	// spec is a copy, of which parts may be given away.
+	spec  *v1alpha1.VirtualizedControlPlaneSpec
+	index int
+	name  string
+	can   Abilities
+}
+
+func (b builder) template() *kubevirtv1.VirtualMachineInstanceTemplateSpec {
+	spec := kubevirtv1.VirtualMachineInstanceSpec{
+		Architecture:                  b.spec.Architecture,
+		EvictionStrategy:              new(EvictionStrategy),
+		PriorityClassName:             b.spec.PriorityClassName,
+		TerminationGracePeriodSeconds: &b.spec.TerminationGracePeriodSeconds,
+		ReadinessProbe:                b.probe(),
+		Domain: kubevirtv1.DomainSpec{
+			CPU:    &kubevirtv1.CPU{Sockets: 1, Cores: b.spec.CPU, Threads: 1, DedicatedCPUPlacement: b.spec.DedicatedCPUs},
+			Memory: &kubevirtv1.Memory{Guest: new(b.spec.Memory.Quantity())},
+		},
+	}
+	if b.spec.Hugepages != "" {
+		spec.Domain.Memory.Hugepages = &kubevirtv1.Hugepages{PageSize: b.spec.Hugepages}
+	}
+	b.firmware(&spec.Domain)
+	b.disks(&spec)
+	b.networks(&spec)
+	b.placement(&spec)
+	return &kubevirtv1.VirtualMachineInstanceTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{ClusterLabel: b.plane.Name}}, Spec: spec}
+}
+
+func (b builder) probe() *kubevirtv1.Probe {
+	p, r := ReadinessProbe(), b.spec.Readiness
+	if len(r.Exec) > 0 {
+		p.Handler = kubevirtv1.Handler{Exec: &corev1.ExecAction{Command: r.Exec}}
+	}
+	p.InitialDelaySeconds = cmp.Or(r.InitialDelaySeconds, p.InitialDelaySeconds)
+	p.PeriodSeconds = cmp.Or(r.PeriodSeconds, p.PeriodSeconds)
+	p.TimeoutSeconds = cmp.Or(r.TimeoutSeconds, p.TimeoutSeconds)
+	p.FailureThreshold = cmp.Or(r.FailureThreshold, p.FailureThreshold)
+	p.SuccessThreshold = cmp.Or(r.SuccessThreshold, p.SuccessThreshold)
+	return p
+}
+
+// identity is what the numbers of the member follow from. Were it changed, every member would become another machine.
+func (b builder) identity() string { return markers.Prefix + b.plane.Namespace + "/" + b.name }
+
+func (b builder) firmware(domain *kubevirtv1.DomainSpec) {
+	firmware := Firmware(b.spec.Firmware)
+	if b.spec.Firmware == v1alpha1.FirmwareBIOS {
+		firmware = FirmwareBIOS
+	}
+	id := uuid.NewSHA1(uuid.NameSpaceURL, []byte(b.identity())).String()
+	domain.Firmware = &kubevirtv1.Firmware{UUID: types.UID(id), Serial: id, Bootloader: firmware.bootloader()}
+	if efi := domain.Firmware.Bootloader.EFI; efi != nil && b.can.PersistentEFI {
+		efi.Persistent = new(true)
+	}
+	if firmware == FirmwareSecureBoot {
+		domain.Features = &kubevirtv1.Features{SMM: &kubevirtv1.FeatureState{Enabled: new(true)}}
+	}
+}
+
+// disks boot from the root disk, then from the CD. Interfaces get an order when a Redfish client asks for Pxe.
+func (b builder) disks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
+	devices := &spec.Domain.Devices
+	for _, d := range disksOf(b.spec) {
+		devices.Disks = append(devices.Disks, kubevirtv1.Disk{
+			Name: d.Name, Serial: d.Name, DiskDevice: kubevirtv1.DiskDevice{Disk: &kubevirtv1.DiskTarget{Bus: kubevirtv1.DiskBusVirtio}},
+		})
+		spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{
+			Name: d.Name, VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: volumeName(b.name, d.Name)}},
+		})
+	}
+	devices.Disks[0].BootOrder = new(uint(1))
+	if b.can.EmptyTray {
+		bus := kubevirtv1.DiskBusSCSI
+		if b.spec.Architecture == "amd64" {
+			bus = kubevirtv1.DiskBusSATA
+		}
+		devices.Disks = append(devices.Disks, kubevirtv1.Disk{
+			Name: markers.CdDisk, BootOrder: new(uint(2)), DiskDevice: kubevirtv1.DiskDevice{CDRom: &kubevirtv1.CDRomTarget{Bus: bus}},
+		})
+	}
+}
+
+func (b builder) networks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
+	for _, n := range b.spec.Networks {
+		source, binding := kubevirtv1.NetworkSource{Pod: &kubevirtv1.PodNetwork{}}, "masquerade"
+		if n.NetworkAttachmentDefinition != "" {
+			source, binding = kubevirtv1.NetworkSource{Multus: &kubevirtv1.MultusNetwork{NetworkName: n.NetworkAttachmentDefinition}}, "bridge"
+		}
+		nic := kubevirtv1.Interface{Name: n.Name, MacAddress: b.mac(n)}
+		switch binding = cmp.Or(n.Binding, binding); binding {
+		case "bridge":
+			nic.Bridge = &kubevirtv1.InterfaceBridge{}
+		case "masquerade":
+			nic.Masquerade = &kubevirtv1.InterfaceMasquerade{}
+		case "sriov":
+			nic.SRIOV = &kubevirtv1.InterfaceSRIOV{}
+		default:
+			nic.Binding = &kubevirtv1.PluginBinding{Name: binding}
+		}
+		spec.Networks = append(spec.Networks, kubevirtv1.Network{Name: n.Name, NetworkSource: source})
+		spec.Domain.Devices.Interfaces = append(spec.Domain.Devices.Interfaces, nic)
+	}
+}
+
+// mac is the given address, or a locally administered one with 40 bits of a hash.
+func (b builder) mac(n v1alpha1.Network) string {
+	if b.index < len(n.MACAddresses) {
+		return canonicalMAC(n.MACAddresses[b.index])
+	}
+	sum := sha256.Sum256([]byte(b.identity() + "/" + n.Name))
+	return append(net.HardwareAddr{0x02}, sum[:5]...).String()
+}
+
+func (b builder) placement(spec *kubevirtv1.VirtualMachineInstanceSpec) {
+	p := b.spec.Placement
+	spec.NodeSelector, spec.Tolerations, spec.TopologySpreadConstraints = p.NodeSelector, p.Tolerations, p.TopologySpreadConstraints
+	term := AntiAffinity(LauncherLabels(b.plane.Name))
+	term.TopologyKey = p.TopologyKey
+	apart := &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{term}}
+	if p.AntiAffinity == v1alpha1.AntiAffinityPreferred {
+		apart = &corev1.PodAntiAffinity{PreferredDuringSchedulingIgnoredDuringExecution: []corev1.WeightedPodAffinityTerm{{Weight: 100, PodAffinityTerm: term}}}
+	}
+	spec.Affinity = &corev1.Affinity{PodAntiAffinity: apart}
+	for i := range spec.TopologySpreadConstraints {
+		c := &spec.TopologySpreadConstraints[i]
+		c.LabelSelector = cmp.Or(c.LabelSelector, term.LabelSelector)
+	}
+}
