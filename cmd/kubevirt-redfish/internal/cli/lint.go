@@ -75,7 +75,7 @@ func newLint(run func(context.Context, LintOptions) error) *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the VMs (default: all)")
 	flags.StringVarP(&selector, "selector", "l", "", "label `SELECTOR` of the VMs that are members of control planes")
-	flags.StringVar(&o.Kubeconfig, "kubeconfig", "", "kubeconfig `FILE` (default: the service account of the pod, else $KUBECONFIG, ~/.kube/config)")
+	kubeconfigFlag(flags, &o.Kubeconfig)
 	flags.StringVar(&bootMode, "boot-mode", "", "`MODE` that installers are told as bootMode: UEFI, UEFISecureBoot or legacy (default: what each VM names)")
 	flags.StringSliceVar(&accepted, "accept", nil, "`RULES` whose findings are left out, as pinned-disk")
 	flags.StringVarP(&output, "output", "o", "text", "`FORMAT` of the report: text or json")

@@ -61,7 +61,7 @@ func newServe(run func(context.Context, ServeOptions) error) *cobra.Command {
 	flags := cmd.Flags()
 	complete = clusterFlags(flags, &o.ClusterOptions)
 	flags.StringVar(&o.Config, "config", "", "configuration `FILE` (default: $CONFIG_PATH, config.yaml, config/config.yaml, /etc/kubevirt-redfish/config.yaml)")
-	flags.StringVar(&o.Kubeconfig, "kubeconfig", "", "kubeconfig `FILE` (default: the service account of the pod, else $KUBECONFIG, ~/.kube/config)")
+	kubeconfigFlag(flags, &o.Kubeconfig)
 	flags.StringVar(&o.Listen, "listen", "", "`ADDRESS` of the Redfish service, host:port (overrides the configuration)")
 	flags.StringVar(&o.MetricsListen, "metrics-listen", "", "`ADDRESS` of metrics and health, host:port (overrides the configuration)")
 	flags.StringVar(&o.Fleet, "simulate", "", "run on simulated machines: those of a `FILE`, or a sample of three")

@@ -1,0 +1,39 @@
+package server
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/go-logr/logr"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+)
+
+// connect makes the client of a command that a person runs. Each of its requests, a watch too, ends after a minute.
+func (p Programs) connect(kubeconfig string) (client.WithWatch, error) {
+	config, _, err := clusterConfig(kubeconfig)
+	if err != nil {
+		return nil, fmt.Errorf("%w (use --kubeconfig)", err)
+	}
+	config.UserAgent, config.Timeout, config.QPS, config.WarningHandler = p.userAgent(), time.Minute, -1, rest.NoWarnings{}
+	ctrllog.SetLogger(logr.Discard())
+	c, err := client.NewWithWatch(config, client.Options{Scheme: hosting.Scheme()})
+	if err != nil {
+		return nil, fmt.Errorf("connect to the cluster: %w", err)
+	}
+	return c, nil
+}
+
+// currentNamespace is the one that kubectl would take without --namespace.
+func currentNamespace(kubeconfig string) string {
+	rules := clientcmd.NewDefaultClientConfigLoadingRules()
+	rules.ExplicitPath = kubeconfig
+	namespace, _, _ := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{}).Namespace() // connect tells what is wrong
+	return cmp.Or(namespace, metav1.NamespaceDefault)
+}
