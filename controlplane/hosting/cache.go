@@ -1,0 +1,90 @@
+package hosting
+
+import (
+	"context"
+	"maps"
+	"reflect"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/labels"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// CacheOptions keep, of VMs, instances, pods and DataVolumes, those of control planes alone, and of Secrets the one with the
+// hashes in our namespace. Objects lack what nobody reads: they are patched, never updated.
+func CacheOptions(namespace string) cache.Options {
+	labelled, err := labels.Parse(markers.Cluster)
+	utilruntime.Must(err)
+	return cache.Options{DefaultTransform: slim, ByObject: map[client.Object]cache.ByObject{
+		&kubevirtv1.VirtualMachine{}:         {Label: labelled},
+		&kubevirtv1.VirtualMachineInstance{}: {Label: labelled},
+		&corev1.Pod{}:                        {Label: labelled},
+		&cdiv1.DataVolume{}:                  {Label: labelled},
+		&corev1.Secret{}: {
+			Namespaces: map[string]cache.Config{namespace: {}}, Field: fields.OneTermEqualSelector("metadata.name", markers.CredentialsSecret),
+		},
+	}}
+}
+
+// Kinds are those that [Read] and [Groups] read.
+func Kinds() []client.Object {
+	return []client.Object{
+		&v1alpha1.VirtualizedControlPlane{}, &kubevirtv1.VirtualMachine{}, &kubevirtv1.VirtualMachineInstance{},
+		&corev1.Pod{}, &policyv1.PodDisruptionBudget{}, &corev1.Node{},
+	}
+}
+
+func slim(object any) (any, error) {
+	if o, ok := object.(metav1.Object); ok {
+		o.SetManagedFields(nil)
+	}
+	switch o := object.(type) {
+	case *corev1.Pod:
+		o.Annotations = nil
+		o.Spec = corev1.PodSpec{NodeName: o.Spec.NodeName, NodeSelector: o.Spec.NodeSelector, Affinity: o.Spec.Affinity, Tolerations: o.Spec.Tolerations}
+		o.Status = corev1.PodStatus{Phase: o.Status.Phase, Conditions: o.Status.Conditions}
+	case *corev1.Node:
+		maps.DeleteFunc(o.Annotations, func(key, _ string) bool { return strings.HasPrefix(key, "kubevirt.io/") }) // its heartbeat
+		o.Status = corev1.NodeStatus{Conditions: o.Status.Conditions, NodeInfo: corev1.NodeSystemInfo{BootID: o.Status.NodeInfo.BootID}}
+		for i := range o.Status.Conditions {
+			o.Status.Conditions[i].LastHeartbeatTime = metav1.Time{}
+		}
+	case *corev1.PersistentVolumeClaim:
+		o.Annotations, o.Labels = nil, nil
+		o.Spec, o.Status = corev1.PersistentVolumeClaimSpec{VolumeName: o.Spec.VolumeName}, corev1.PersistentVolumeClaimStatus{}
+	case *corev1.PersistentVolume:
+		o.Annotations, o.Spec = nil, corev1.PersistentVolumeSpec{NodeAffinity: o.Spec.NodeAffinity}
+	}
+	return object, nil
+}
+
+// NoHeartbeats passes all events but those of nodes that only tell that they live.
+var NoHeartbeats = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	was, isNode := e.ObjectOld.(*corev1.Node)
+	if !isNode {
+		return true
+	}
+	same := *was
+	same.ResourceVersion = e.ObjectNew.GetResourceVersion()
+	return !reflect.DeepEqual(&same, e.ObjectNew)
+}}
+
+// EnqueueGroup has the control plane reconciled that an object is labelled for.
+var EnqueueGroup = handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
+	return []reconcile.Request{{NamespacedName: KeyOf(o)}}
+})
