@@ -14,6 +14,8 @@ type BMCCredentials struct {
 	Username  string `json:"username"`
 	// Hash is the bcrypt hash of the password, of a cost of 12 at the most.
 	Hash string `json:"hash"`
+	// Source stands for the version of the Secret that they were taken from. It is the controller's own.
+	Source []byte `json:"source,omitempty"`
 }
 
 // CredentialsVersion is the one version of [BMCCredentials].
