@@ -6,6 +6,7 @@ LDFLAGS  = -s -w -X github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-re
 GUEST    = github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest
 LAB      = $(GO) run -C test/lab ./cmd/lab
 LAB_DIR ?= $(HOME)/.cache/kubevirt-redfish/lab-state
+GENERATE = $(TOOLS) controller-gen object crd paths=./controlplane/v1alpha1
 FUZZTIME ?= 20s
 
 .DEFAULT_GOAL = help
@@ -35,6 +36,7 @@ test-lab: ## the tests on a real Kubernetes and KubeVirt control plane (builds i
 	$(GO) test -C test/lab -timeout 20m ./...
 	LAB=1 $(GO) test -timeout 20m -count=1 ./test/contract
 	LAB=1 $(GO) test -timeout 20m -count=1 -run ^TestLab ./test/e2e
+	LAB=1 $(GO) test -timeout 30m -count=1 ./test/controlplane
 
 .PHONY: lab
 lab: ## start the control plane for a person; prints KUBECONFIG
@@ -60,14 +62,17 @@ fmt: ## format all code
 	gofmt -w $$(git ls-files '*.go')
 
 .PHONY: generate
-generate: ## write anew what is made from code: the recorded answers of the service
+generate: ## write anew what is made from code: resource definitions, deep copies, the recorded answers of the service
+	$(GENERATE) output:crd:dir=manifests/base/crd
 	$(GO) test ./redfish -count=1 -run '^TestAnswersAreAsRecorded$$' -update
 
 .PHONY: verify
-verify: ## what must not change by building: formatting, module files
+verify: ## what must not change by building: formatting, module files, what is generated
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
 	@for module in . kubevirt/guest test/lab; do (cd $$module && $(GO) mod tidy -diff) || exit 1; done
 	$(GO) mod verify
+	@made=$$(mktemp -d) && trap 'rm -r $$made' EXIT && $(GENERATE) output:crd:dir=$$made/crd output:object:dir=$$made && \
+		diff -r $$made/crd manifests/base/crd && diff $$made/zz_generated.deepcopy.go controlplane/v1alpha1
 
 .PHONY: fuzz
 fuzz: ## each fuzz target for FUZZTIME

@@ -29,9 +29,10 @@ func objects(t *testing.T) []object {
 	t.Helper()
 	names, err := fs.Glob(manifests.Files, "rbac/*.yaml")
 	require.NoError(t, err)
-	require.NotEmpty(t, names)
+	base, err := fs.Glob(manifests.Files, "base/*/*.yaml")
+	require.NoError(t, err)
 	var all []object
-	for _, name := range names {
+	for _, name := range append(names, base...) {
 		text, err := manifests.Files.ReadFile(name)
 		require.NoError(t, err)
 		for document := range bytes.SplitSeq(text, []byte("\n---\n")) {
@@ -45,7 +46,7 @@ func objects(t *testing.T) []object {
 
 // A service that is taken over must not hand out the cluster: no right is general, and Secrets can be read by
 // name alone, in the service's own namespace. Elsewhere they can only be created, and those of one namespace read one by
-// one where somebody binds the right to that.
+// one where somebody binds the right to that. The controller gets those that control planes name, and can list none.
 func TestRightsAreNarrow(t *testing.T) {
 	for _, o := range objects(t) {
 		for _, rule := range o.Rules {
@@ -60,6 +61,10 @@ func TestRightsAreNarrow(t *testing.T) {
 				if slices.Equal(rule.Verbs, []string{"create"}) {
 					continue
 				}
+				if o.Kind == "ClusterRole" && o.Metadata.Name == "kubevirt-redfish-controller" {
+					require.Equal(t, []string{"get", "create"}, rule.Verbs)
+					continue
+				}
 				require.Equal(t, "Role", o.Kind)
 				if o.Metadata.Name == "kubevirt-redfish-bmc-credentials" {
 					require.Empty(t, o.Metadata.Namespace, "it is for any one namespace")
@@ -68,7 +73,7 @@ func TestRightsAreNarrow(t *testing.T) {
 				}
 				require.Equal(t, "kubevirt-redfish", o.Metadata.Namespace)
 				require.NotEmpty(t, rule.ResourceNames, "secrets by name only")
-				require.Subset(t, []string{"get", "list", "watch", "update"}, rule.Verbs)
+				require.Subset(t, []string{"get", "list", "watch", "update", "patch"}, rule.Verbs)
 			}
 		}
 	}
@@ -103,5 +108,5 @@ func TestBindingsConnectWhatThereIs(t *testing.T) {
 		require.Len(t, o.Subjects, 1)
 		require.True(t, exists("ServiceAccount", o.Subjects[0].Namespace, o.Subjects[0].Name), "%s binds nobody", o.Metadata.Name)
 	}
-	require.Equal(t, 7, bound)
+	require.Equal(t, 9, bound)
 }

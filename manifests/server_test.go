@@ -5,8 +5,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -18,7 +20,7 @@ import (
 
 func read[T any](t *testing.T, name string) T {
 	t.Helper()
-	text, err := manifests.Files.ReadFile(name)
+	text, err := manifests.Files.ReadFile("base/" + name)
 	require.NoError(t, err)
 	var v T
 	require.NoError(t, yaml.UnmarshalStrict(text, &v), name)
@@ -26,18 +28,29 @@ func read[T any](t *testing.T, name string) T {
 }
 
 // Service, budget and spreading find the pods, which run as the account that has the rights.
-func TestTheServerIsFoundByWhatBelongsToIt(t *testing.T) {
-	d := read[appsv1.Deployment](t, "server/deployment.yaml")
+func TestPodsAreFoundByWhatBelongsToThem(t *testing.T) {
+	foundByWhatBelongsToThem(t, "server/", "serviceaccount.yaml")
+	foundByWhatBelongsToThem(t, "controller/", "rbac.yaml")
+}
+
+func foundByWhatBelongsToThem(t *testing.T, folder, accountFile string) {
+	t.Helper()
+	d := read[appsv1.Deployment](t, folder+"deployment.yaml")
 	pod := d.Spec.Template
-	account := read[corev1.ServiceAccount](t, "rbac/serviceaccount.yaml")
+	account := read[corev1.ServiceAccount](t, folder+accountFile)
 	require.Equal(t, account.Name, pod.Spec.ServiceAccountName)
 	require.Equal(t, account.Namespace, d.Namespace)
 	require.Equal(t, account.Namespace, read[corev1.Namespace](t, "server/namespace.yaml").Name)
 
-	service := read[corev1.Service](t, "server/service.yaml")
-	budget := read[policyv1.PodDisruptionBudget](t, "server/poddisruptionbudget.yaml")
+	service := read[corev1.Service](t, folder+"service.yaml")
+	budget := read[policyv1.PodDisruptionBudget](t, folder+"poddisruptionbudget.yaml")
+	policy := read[networkingv1.NetworkPolicy](t, folder+"networkpolicy.yaml")
+	for i, port := range pod.Spec.Containers[0].Ports {
+		require.Equal(t, port.ContainerPort, policy.Spec.Ingress[i].Ports[0].Port.IntVal)
+	}
+	require.Equal(t, pod.Spec.Containers[0].Ports[0].Name, service.Spec.Ports[0].TargetPort.StrVal)
 	for _, s := range []*metav1.LabelSelector{
-		d.Spec.Selector, budget.Spec.Selector, pod.Spec.TopologySpreadConstraints[0].LabelSelector, {MatchLabels: service.Spec.Selector},
+		&policy.Spec.PodSelector, d.Spec.Selector, budget.Spec.Selector, pod.Spec.TopologySpreadConstraints[0].LabelSelector, {MatchLabels: service.Spec.Selector},
 	} {
 		selector, err := metav1.LabelSelectorAsSelector(s)
 		require.NoError(t, err)
@@ -56,18 +69,35 @@ func TestAClientStaysWithOneReplica(t *testing.T) {
 	require.Equal(t, corev1.ServiceAffinityClientIP, read[corev1.Service](t, "server/service.yaml").Spec.SessionAffinity)
 }
 
-// All objects are applied but those that belong into the namespaces of the machines, and those for other callers than the
-// service.
-func TestKustomizationHasAllOfTheService(t *testing.T) {
-	all, err := fs.Glob(manifests.Files, "*/*.yaml")
-	require.NoError(t, err)
-	k := read[struct {
+func TestKustomizationsHaveAllOfTheBase(t *testing.T) {
+	type kustomization struct {
 		metav1.TypeMeta `json:",inline"`
 		Resources       []string            `json:"resources"`
 		Images          []map[string]string `json:"images"`
-	}](t, "kustomization.yaml")
-	require.ElementsMatch(t, all, append(k.Resources, "rbac/bind-namespace.yaml", "rbac/bmc-credentials.yaml", "rbac/importer.yaml", "rbac/lint.yaml", "rbac/reviews.yaml", "media/networkpolicy.yaml"))
-	require.Equal(t, read[appsv1.Deployment](t, "server/deployment.yaml").Spec.Template.Spec.Containers[0].Image, k.Images[0]["name"])
+	}
+	whole := read[kustomization](t, "kustomization.yaml")
+	require.Equal(t, "server", whole.Resources[0])
+	named := []string{"base/server/kustomization.yaml"}
+	for _, name := range whole.Resources[1:] {
+		named = append(named, "base/"+name)
+	}
+	for _, name := range read[kustomization](t, "server/kustomization.yaml").Resources {
+		named = append(named, "base/server/"+name)
+	}
+	all, err := fs.Glob(manifests.Files, "base/*/*.yaml")
+	require.NoError(t, err)
+	require.ElementsMatch(t, all, named)
+	for _, name := range []string{"server/deployment.yaml", "controller/deployment.yaml"} {
+		require.Equal(t, read[appsv1.Deployment](t, name).Spec.Template.Spec.Containers[0].Image, whole.Images[0]["name"])
+	}
+}
+
+// No lab has the networking of Services to show it.
+func TestTheWebhookCallsTheServiceOfTheGuard(t *testing.T) {
+	service := read[corev1.Service](t, "controller/service.yaml")
+	webhook := read[admissionv1.ValidatingWebhookConfiguration](t, "controller/webhook.yaml").Webhooks[0]
+	require.Equal(t, &admissionv1.ServiceReference{Namespace: service.Namespace, Name: service.Name}, webhook.ClientConfig.Service)
+	require.EqualValues(t, 443, service.Spec.Ports[0].Port)
 }
 
 // The ports are those where the program listens by default, and what is probed and served names one of them.

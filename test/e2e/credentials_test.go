@@ -22,7 +22,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
 )
 
 // tenants is a product on a simulated cluster, with what tenants do there.
@@ -388,8 +387,7 @@ func TestCredentialsGoOnWhileTheClusterIsAway(t *testing.T) {
 // rightsOf are those that a manifest gives in the namespaces; none are all.
 func rightsOf(t *testing.T, name string, namespaces ...string) (rights []sim.Right) {
 	t.Helper()
-	text, err := manifests.Files.ReadFile("rbac/" + name + ".yaml")
-	require.NoError(t, err)
+	text := []byte(manifest(name))
 	first, _, _ := strings.Cut(string(text), "\n---\n")
 	var role rbacv1.ClusterRole
 	require.NoError(t, yaml.Unmarshal([]byte(first), &role))

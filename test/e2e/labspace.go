@@ -42,6 +42,9 @@ var documentedRole string
 func manifest(name string) string {
 	text, err := manifests.Files.ReadFile("rbac/" + name + ".yaml")
 	if err != nil {
+		text, err = manifests.Files.ReadFile("base/server/" + name + ".yaml")
+	}
+	if err != nil {
 		panic(err) // embedded
 	}
 	return string(text)

@@ -8,8 +8,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/maintain"
 )
 
 const program = "kubevirt-redfish"
@@ -28,6 +30,11 @@ const (
 // Commands is the work behind the command line. Serve and Simulate run until ctx ends, the others until they
 // are done.
 type Commands struct {
+	// Controller runs until ctx ends.
+	Controller func(context.Context, ControllerOptions) error
+	// Connect makes the client for the commands of host maintenance.
+	Connect func(kubeconfig string) (client.WithWatch, error)
+
 	Serve    func(context.Context, ServeOptions) error
 	Simulate func(context.Context, SimulateOptions) error
 	Import   func(context.Context, ImportOptions) error
@@ -82,6 +89,7 @@ func newRoot(s Streams, c Commands) *cobra.Command {
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.SetVersionTemplate(program + " {{.Version}}\n")
+	root.AddCommand(append(maintenanceCommands(c.Connect), newController(c.Controller))...)
 	root.SetIn(s.In)
 	root.SetOut(s.Out)
 	root.SetErr(s.Err)
@@ -112,7 +120,7 @@ func exitCode(err error) int {
 	if usage || configuration {
 		return ExitUsage
 	}
-	if _, found := errors.AsType[Findings](err); found {
+	if _, found := errors.AsType[Findings](err); found || errors.Is(err, maintain.ErrUnsafe) {
 		return ExitFindings
 	}
 	if failed, ok := errors.AsType[importError](err); ok {

@@ -245,6 +245,15 @@ func TestVersionAndHelp(t *testing.T) {
 func TestTheReadmeNamesEveryCommandAndFlag(t *testing.T) {
 	readme, err := os.ReadFile("../../../../README.md")
 	require.NoError(t, err)
+	for _, pattern := range []string{"*.md", "*/*.md"} {
+		pages, err := filepath.Glob("../../../../controlplane/" + pattern)
+		require.NoError(t, err)
+		for _, page := range pages {
+			text, err := os.ReadFile(page)
+			require.NoError(t, err)
+			readme = append(readme, text...)
+		}
+	}
 	named := func(pattern string) bool { return regexp.MustCompile(pattern).Match(readme) }
 	queue := []*cobra.Command{newRoot(Streams{}, Commands{})}
 	var flags int

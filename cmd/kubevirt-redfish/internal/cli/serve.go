@@ -16,6 +16,8 @@ type ServeOptions struct {
 	Config string
 	// Kubeconfig is the path of --kubeconfig.
 	Kubeconfig string
+	// Namespace is our own, where that is not the pod's.
+	Namespace string
 	// Listen and MetricsListen override the configuration (host:port).
 	Listen, MetricsListen string
 	// Simulate runs on the embedded simulator instead of a cluster.
@@ -44,6 +46,8 @@ func newServe(run func(context.Context, ServeOptions) error) *cobra.Command {
 			switch {
 			case o.AdminPasswordFile != "" && !o.Simulate:
 				return usageError{errors.New("--admin-password-file is for --simulate only; users are in the configuration")}
+			case o.Namespace != "" && o.Simulate:
+				return usageError{errors.New("--simulate and --namespace cannot be given together")}
 			case o.Kubeconfig != "" && o.Simulate:
 				return usageError{errors.New("--simulate and --kubeconfig cannot be given together")}
 			}
@@ -62,6 +66,7 @@ func newServe(run func(context.Context, ServeOptions) error) *cobra.Command {
 	complete = clusterFlags(flags, &o.ClusterOptions)
 	flags.StringVar(&o.Config, "config", "", "configuration `FILE` (default: $CONFIG_PATH, config.yaml, config/config.yaml, /etc/kubevirt-redfish/config.yaml)")
 	kubeconfigFlag(flags, &o.Kubeconfig)
+	flags.StringVar(&o.Namespace, "namespace", "", "own `NAMESPACE`, for sessions, accounts, the certificate and the controller's credentials (default: the pod's, else none)")
 	flags.StringVar(&o.Listen, "listen", "", "`ADDRESS` of the Redfish service, host:port (overrides the configuration)")
 	flags.StringVar(&o.MetricsListen, "metrics-listen", "", "`ADDRESS` of metrics and health, host:port (overrides the configuration)")
 	flags.StringVar(&o.Fleet, "simulate", "", "run on simulated machines: those of a `FILE`, or a sample of three")

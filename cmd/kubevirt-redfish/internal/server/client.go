@@ -15,8 +15,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
 
-// connect makes the client of a command that a person runs. Each of its requests, a watch too, ends after a minute.
-func (p Programs) connect(kubeconfig string) (client.WithWatch, error) {
+// Connect makes the client of a command that a person runs. Each of its requests, a watch too, ends after a minute.
+func (p Programs) Connect(kubeconfig string) (client.WithWatch, error) {
 	config, _, err := clusterConfig(kubeconfig)
 	if err != nil {
 		return nil, fmt.Errorf("%w (use --kubeconfig)", err)
@@ -34,6 +34,6 @@ func (p Programs) connect(kubeconfig string) (client.WithWatch, error) {
 func currentNamespace(kubeconfig string) string {
 	rules := clientcmd.NewDefaultClientConfigLoadingRules()
 	rules.ExplicitPath = kubeconfig
-	namespace, _, _ := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{}).Namespace() // connect tells what is wrong
+	namespace, _, _ := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{}).Namespace() // Connect tells what is wrong
 	return cmp.Or(namespace, metav1.NamespaceDefault)
 }

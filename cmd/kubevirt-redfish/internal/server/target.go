@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -48,8 +49,11 @@ func (t *target) media(c *config.Config) kubevirt.MediaOptions {
 	return opts
 }
 
-// namespaceFile is where a pod finds the namespace that it runs in.
-const namespaceFile = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
+// podNamespace is the one that this pod runs in; empty when it is not told.
+func podNamespace() string {
+	text, _ := os.ReadFile("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
+	return strings.TrimSpace(string(text))
+}
 
 // target is the cluster that the flags name: the simulator, a kubeconfig, the cluster that we run in, else the
 // default kubeconfig.
@@ -66,10 +70,8 @@ func (s *serving) target(ctx context.Context) (*target, error) {
 		return nil, err
 	}
 	t.config = config
-	if here {
-		if text, err := os.ReadFile(namespaceFile); err == nil {
-			t.namespace = strings.TrimSpace(string(text))
-		}
+	if t.namespace = s.options.Namespace; here {
+		t.namespace = cmp.Or(t.namespace, podNamespace())
 	}
 	t.config.UserAgent = s.userAgent()
 	t.uuid = identify(ctx, t.config)

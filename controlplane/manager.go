@@ -1,0 +1,90 @@
+package controlplane
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/config"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
+	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/guard"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/target"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/vcp"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// Options of the controllers.
+type Options struct {
+	// Namespace is ours and the BMC server's.
+	Namespace string
+	// BMCURL is where installers reach the BMC server; the default is its Service, for those in the cluster.
+	BMCURL string
+	// GuardListen is host:port of the webhook, MetricsListen that of /metrics, /healthz and /readyz.
+	GuardListen, MetricsListen string
+	// LeaderElection has one of several replicas run the controllers. All answer for the guard.
+	LeaderElection bool
+	Logger         *slog.Logger
+}
+
+// Run runs them until ctx ends, once in a process. It fails when a kind of object is not known to the cluster, when a port is
+// taken, and when this replica was the leader and cannot stay it.
+func Run(ctx context.Context, cluster *rest.Config, o Options) error {
+	cluster = rest.CopyConfig(cluster)
+	cluster.QPS, cluster.Burst = 100, 200
+	alive := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
+	mgr, err := manager.New(cluster, manager.Options{
+		Scheme: hosting.Scheme(), Cache: hosting.CacheOptions(o.Namespace),
+		Metrics:        metricsserver.Options{BindAddress: o.MetricsListen, ExtraHandlers: map[string]http.Handler{"/healthz": alive}},
+		LeaderElection: o.LeaderElection, LeaderElectionNamespace: o.Namespace, LeaderElectionID: "kubevirt-redfish-controller", LeaderElectionReleaseOnCancel: true,
+		Controller: config.Controller{ReconciliationTimeout: time.Minute},
+	})
+	if err == nil {
+		err = add(ctx, mgr, o)
+	}
+	if meta.IsNoMatchError(err) {
+		return fmt.Errorf("the cluster needs KubeVirt, CDI and the definitions of manifests/base/crd: %w", err)
+	}
+	if err != nil {
+		return err
+	}
+	return mgr.Start(ctx)
+}
+
+func add(ctx context.Context, mgr manager.Manager, o Options) error {
+	core, err := corev1client.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+	if err != nil {
+		return err
+	}
+	if _, err := mgr.GetCache().GetInformer(ctx, &v1alpha1.HostMaintenance{}); err != nil {
+		return err
+	}
+	recorder := mgr.GetEventRecorder(markers.Prefix + markers.Controller)
+	planes := &vcp.Reconciler{
+		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
+		ServerNamespace: o.Namespace, BMCURL: cmp.Or(o.BMCURL, "https://kubevirt-redfish."+o.Namespace+".svc:8443"),
+	}
+	drains := &maintenance.Reconciler{
+		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
+		Namespace: o.Namespace,
+	}
+	return cmp.Or(
+		guard.AddTo(ctx, mgr, guard.Options{Namespace: o.Namespace, Listen: o.GuardListen, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry}),
+		planes.AddTo(ctx, mgr),
+		drains.AddTo(mgr),
+		target.AddTo(mgr, time.Now, o.Logger),
+		metrics.Registry.Register(collector(func(out chan<- prometheus.Metric) { collect(ctx, mgr.GetCache(), out) })),
+	)
+}

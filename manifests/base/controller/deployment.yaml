@@ -1,0 +1,41 @@
+# Two replicas: both answer for the eviction guard, the leader runs the controllers.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: kubevirt-redfish-controller
+  namespace: kubevirt-redfish
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+    spec:
+      serviceAccountName: kubevirt-redfish-controller
+      securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+      containers:
+        - name: controller
+          image: kubevirt-redfish
+          args: [controller] # with --bmc-url=https://HOST where installers are outside of the cluster
+          ports:
+            - {name: guard, containerPort: 9443}
+            - {name: metrics, containerPort: 8080}
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics}
+            periodSeconds: 2
+          livenessProbe:
+            httpGet: {path: /healthz, port: metrics}
+          lifecycle: # it answers until the Service has let go of it: an eviction that is not answered is allowed
+            preStop: {sleep: {seconds: 5}}
+          resources:
+            requests: {cpu: 50m, memory: 128Mi}
+            limits: {memory: 1Gi}
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}

@@ -1,0 +1,11 @@
+# A drain of nodes waits until the other replica answers.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: kubevirt-redfish-controller
+  namespace: kubevirt-redfish
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+spec:
+  minAvailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}

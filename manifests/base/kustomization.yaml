@@ -1,0 +1,16 @@
+# All of it: the BMC server, the controllers and their resource definitions. Folder server alone is a kustomization too.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - server
+  - crd/kubevirt-redfish.io_hostmaintenances.yaml
+  - crd/kubevirt-redfish.io_virtualizedcontrolplanes.yaml
+  - controller/rbac.yaml
+  - controller/deployment.yaml
+  - controller/poddisruptionbudget.yaml
+  - controller/service.yaml
+  - controller/webhook.yaml
+  - controller/networkpolicy.yaml
+images:
+  # Your registry.
+  - {name: kubevirt-redfish, newName: registry.example.com/kubevirt-redfish, newTag: latest}

@@ -1,0 +1,11 @@
+# Drains each host of VMs in turn and goes on when it has rebooted.
+apiVersion: kubevirt-redfish.io/v1alpha1
+kind: HostMaintenance
+metadata:
+  name: firmware-update
+spec:
+  hostSelector:
+    matchLabels: {kubevirt.io/schedulable: "true"}
+  order: FewestMembers
+  hold: {until: Rebooted}
+  timeouts: {hold: 4h}

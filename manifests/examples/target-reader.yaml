@@ -1,0 +1,39 @@
+# For the TARGET cluster: the user whose kubeconfig health.target.secretName holds. Its token is in the Secret below.
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: quorum-reader, namespace: kube-system}
+---
+apiVersion: v1
+kind: Secret
+type: kubernetes.io/service-account-token
+metadata:
+  name: quorum-reader
+  namespace: kube-system
+  annotations: {kubernetes.io/service-account.name: quorum-reader}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: quorum-reader}
+rules:
+  - {apiGroups: [""], resources: [nodes], verbs: [list]}
+  # OpenShift. Elsewhere the first one shows that it is none.
+  - {apiGroups: [operator.openshift.io], resources: [etcds], resourceNames: [cluster], verbs: [get]}
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [etcd-endpoints], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: quorum-reader}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorum-reader}
+subjects: [{kind: ServiceAccount, name: quorum-reader, namespace: kube-system}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: quorum-reader, namespace: kube-system}
+rules:
+  - {apiGroups: [""], resources: [pods], verbs: [list]} # those of etcd, where kubeadm has made them
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: quorum-reader, namespace: kube-system}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorum-reader}
+subjects: [{kind: ServiceAccount, name: quorum-reader, namespace: kube-system}]

@@ -1,0 +1,15 @@
+# What `kubevirt-redfish status`, `drain --check`, `maintain`, `release` and `abort` need. Bind it to those who look after hosts:
+# kubectl create clusterrolebinding NAME --clusterrole kubevirt-redfish-maintainer --group GROUP
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: kubevirt-redfish-maintainer
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+rules:
+  - {apiGroups: [kubevirt-redfish.io], resources: [hostmaintenances], verbs: [get, list, watch, create, patch, delete]}
+  - {apiGroups: [kubevirt-redfish.io], resources: [virtualizedcontrolplanes], verbs: [list]}
+  - {apiGroups: [kubevirt.io], resources: [virtualmachines, virtualmachineinstances], verbs: [list]}
+  - {apiGroups: [""], resources: [nodes, pods], verbs: [list]}
+  - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list]}
+  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [list]}
+  - {apiGroups: [machineconfiguration.openshift.io], resources: [machineconfigpools], verbs: [list]}
