@@ -55,7 +55,7 @@ type HostMaintenanceSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed"
 	// +kubebuilder:default=Listed
 	Order HostOrder `json:"order,omitempty"`
-	// +kubebuilder:default={}
+	// +kubebuilder:default={until: Released}
 	// +optional
 	Hold Hold `json:"hold,omitzero"`
 	// +kubebuilder:default={}

@@ -26,9 +26,7 @@ type VirtualizedControlPlane struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// +kubebuilder:default={}
-	// +optional
-	Spec VirtualizedControlPlaneSpec `json:"spec,omitzero"`
+	Spec VirtualizedControlPlaneSpec `json:"spec"`
 	// +optional
 	Status VirtualizedControlPlaneStatus `json:"status,omitzero"`
 }

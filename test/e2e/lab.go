@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"sync"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -32,10 +33,11 @@ const (
 
 // Lab is a real control plane of Kubernetes and KubeVirt with imitated nodes and guests, see test/lab.
 type Lab struct {
-	admin   *rest.Config
-	kube    kubernetes.Interface
-	virt    kubevirtclient.Interface
-	dynamic dynamic.Interface
+	kubeconfig string
+	admin      *rest.Config
+	kube       kubernetes.Interface
+	virt       kubevirtclient.Interface
+	dynamic    dynamic.Interface
 	// own is true of a lab that ends with the tests, so that nothing in it has to be cleared away.
 	own bool
 }
@@ -82,6 +84,18 @@ func RunWithLab(m *testing.M) int {
 	return code
 }
 
+// LabKubeconfig is the path of the administrator's kubeconfig. Without a lab the test is skipped.
+func LabKubeconfig(t testing.TB) string {
+	t.Helper()
+	if lab == nil {
+		t.Skip("needs a real control plane: make test-lab")
+	}
+	return lab.kubeconfig
+}
+
+// LabPrograms is the folder of the lab's programs, of which `controlplane kubectl` is a kubectl.
+var LabPrograms = sync.OnceValues(func() (string, error) { return labCommand("build") })
+
 // startLab starts a lab in a folder of its own and returns how to stop it, also when it has failed; all being
 // well its logs go too.
 func startLab() (kubeconfig string, stop func(well bool) error, err error) {
@@ -122,7 +136,7 @@ func connect(ctx context.Context, kubeconfig string, own bool) (*Lab, error) {
 		return nil, fmt.Errorf("kubeconfig: %w", err)
 	}
 	config.QPS, config.WarningHandler = -1, rest.NoWarnings{}
-	l := &Lab{admin: config, own: own}
+	l := &Lab{kubeconfig: kubeconfig, admin: config, own: own}
 	if l.kube, err = kubernetes.NewForConfig(config); err != nil {
 		return nil, fmt.Errorf("client: %w", err)
 	}

@@ -65,9 +65,7 @@ type Space struct {
 // NewSpace makes a namespace until the test ends. Without a lab the test is skipped.
 func NewSpace(t *testing.T, rights Rights) *Space {
 	t.Helper()
-	if lab == nil {
-		t.Skip("needs a real control plane: make test-lab")
-	}
+	LabKubeconfig(t)
 	namespaces := lab.kube.CoreV1().Namespaces()
 	made, err := namespaces.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "e2e-"}}, metav1.CreateOptions{})
 	require.NoError(t, err)

@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/http"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -92,9 +93,9 @@ func (p *Process) Exit(t testing.TB) int {
 	return p.command.ProcessState.ExitCode()
 }
 
-// freeAddress is a loopback address that nobody listens on at the moment. Its port is below those that the system gives
+// FreeAddress is a loopback address that nobody listens on at the moment. Its port is below those that the system gives
 // away by itself: the connections of other tests do not get it meanwhile.
-func freeAddress(t testing.TB) string {
+func FreeAddress(t testing.TB) string {
 	t.Helper()
 	for range 100 {
 		address := net.JoinHostPort("127.0.0.1", strconv.Itoa(20_000+rand.IntN(12_000)))
@@ -120,7 +121,7 @@ type Endpoint struct{ URL, Metrics string }
 func Serving(t testing.TB, env []string, args ...string) (*Process, Endpoint) {
 	t.Helper()
 	for {
-		at, metrics := freeAddress(t), freeAddress(t)
+		at, metrics := FreeAddress(t), FreeAddress(t)
 		p := Run(t, env, append([]string{"serve", "--listen", at, "--metrics-listen", metrics}, args...)...)
 		e := Endpoint{URL: "https://" + at, Metrics: "http://" + metrics}
 		ready := func() bool { status, _ := e.get(t, e.Metrics+"/readyz", "", ""); return status == http.StatusOK }
@@ -169,6 +170,14 @@ func (e Endpoint) do(t testing.TB, method, url string, user auth.UserName, passw
 	text, err := io.ReadAll(response.Body)
 	require.NoError(t, err)
 	return response.StatusCode, string(text)
+}
+
+// Do sends what is a method and a path below the Redfish root, and returns the status (0 without an answer) and the body.
+func (e Endpoint) Do(t testing.TB, login *url.Userinfo, what, body string) (int, string) {
+	t.Helper()
+	method, path, _ := strings.Cut(what, " ")
+	password, _ := login.Password()
+	return e.do(t, method, e.URL+"/redfish/v1"+path, auth.UserName(login.Username()), password, body)
 }
 
 // Status is the status of a GET below the Redfish root.

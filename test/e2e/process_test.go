@@ -106,7 +106,7 @@ func TestItFailsClosed(t *testing.T) {
 			if c.text != "" {
 				write(t, path, c.text)
 			}
-			p := Run(t, nil, "serve", "--config", path, "--kubeconfig", kubeconfig, "--listen", freeAddress(t), "--metrics-listen", freeAddress(t))
+			p := Run(t, nil, "serve", "--config", path, "--kubeconfig", kubeconfig, "--listen", FreeAddress(t), "--metrics-listen", FreeAddress(t))
 			require.Equal(t, c.code, p.Exit(t), p.Log.String())
 			require.Contains(t, p.Log.String(), c.says)
 			require.Contains(t, p.Log.String(), "kubevirt-redfish: ")
@@ -137,7 +137,7 @@ func TestReadinessBeginsWithTheMachinesAndOutlivesTheCluster(t *testing.T) {
 	allow := server.Faults().Add(sim.Rule{Verb: "list", Resource: "virtualmachineinstances", Status: http.StatusServiceUnavailable})
 	path := filepath.Join(t.TempDir(), "config.yaml")
 	write(t, path, document("password-A"))
-	at, metrics := freeAddress(t), freeAddress(t)
+	at, metrics := FreeAddress(t), FreeAddress(t)
 	Run(t, nil, "serve", "--config", path, "--kubeconfig", kubeconfig, "--listen", at, "--metrics-listen", metrics)
 	e := Endpoint{URL: "https://" + at, Metrics: "http://" + metrics}
 	answers := func(url string) int { status, _ := e.get(t, url, "", ""); return status }
@@ -176,7 +176,7 @@ func TestProfilesAreServedOnLoopbackWhenAskedFor(t *testing.T) {
 	_, kubeconfig := cluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
 	write(t, path, document("password-A"))
-	at := freeAddress(t)
+	at := FreeAddress(t)
 	p, e := Serving(t, []string{"KUBEVIRT_REDFISH_METRICS_PPROF=" + at}, "--config", path, "--kubeconfig", kubeconfig)
 	status, text := e.get(t, "http://"+at+"/debug/pprof/goroutine?debug=1", "", "")
 	require.Equal(t, http.StatusOK, status)

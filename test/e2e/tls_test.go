@@ -102,9 +102,9 @@ func TestItServesOnBothFamilies(t *testing.T) {
 	require.NoError(t, listener.Close())
 	file := filepath.Join(t.TempDir(), "password")
 	write(t, file, "open sesame")
-	_, port, err := net.SplitHostPort(freeAddress(t))
+	_, port, err := net.SplitHostPort(FreeAddress(t))
 	require.NoError(t, err)
-	metrics := freeAddress(t)
+	metrics := FreeAddress(t)
 	Run(t, nil, "serve", "--simulate", "--admin-password-file", file, "--listen", "0.0.0.0:"+port, "--metrics-listen", metrics)
 	Endpoint{Metrics: "http://" + metrics}.waitReady(t)
 	for _, host := range []string{"127.0.0.1", "[::1]"} {

@@ -65,7 +65,8 @@ spec:
                   with their host.
                 type: boolean
               hold:
-                default: {}
+                default:
+                  until: Released
                 description: |-
                   Hold says how long a drained host stays cordoned. The annotation kubevirt-redfish.io/release of this object, with the
                   host's name, ends each kind of hold.

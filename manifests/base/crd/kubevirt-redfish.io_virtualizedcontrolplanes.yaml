@@ -67,7 +67,6 @@ spec:
           metadata:
             type: object
           spec:
-            default: {}
             description: |-
               VirtualizedControlPlaneSpec says what the members are. A change that needs their restart is rolled out one member at a
               time, while all others are healthy.
@@ -866,6 +865,8 @@ spec:
                 format: int64
                 type: integer
             type: object
+        required:
+        - spec
         type: object
         x-kubernetes-validations:
         - message: 'the name becomes part of host names: at most 40 letters, digits

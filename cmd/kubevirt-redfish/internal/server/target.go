@@ -34,7 +34,7 @@ type target struct {
 	close   func()
 }
 
-// inCluster reports whether this process runs in the cluster that it serves.
+// inCluster reports whether this process has a namespace in the real cluster that it serves.
 func (t *target) inCluster() bool { return t.namespace != "" && !t.simulated }
 
 // media is how images are imported into the cluster. The simulator imports from this machine.
