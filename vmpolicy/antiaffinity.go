@@ -116,7 +116,7 @@ func strict(c corev1.TopologySpreadConstraint, n int) bool {
 // splits reports whether each host is in a domain of the topology: pods on hosts without the key are never kept apart by
 // it. Unknown hosts are taken to be.
 func (a *audit) splits(topologyKey string) bool {
-	return !slices.ContainsFunc(a.hosts, func(n corev1.Node) bool { _, has := n.Labels[topologyKey]; return !has })
+	return !slices.ContainsFunc(a.hosts, func(n *corev1.Node) bool { _, has := n.Labels[topologyKey]; return !has })
 }
 
 func requiredTerms(spec *kubevirtv1.VirtualMachineInstanceSpec) []corev1.PodAffinityTerm {

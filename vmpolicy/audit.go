@@ -43,7 +43,7 @@ type Report struct {
 type audit struct {
 	*Inventory
 	options Options
-	hosts   []corev1.Node
+	hosts   []*corev1.Node
 	macs    macIndex
 	disks   diskIndex
 }

@@ -18,7 +18,7 @@ func DataVolumes(plane *v1alpha1.VirtualizedControlPlane, index int) (all []*cdi
 	member := MemberName(plane.Name, index)
 	for _, d := range disksOf(&plane.Spec) {
 		volume := &cdiv1.DataVolume{
-			ObjectMeta: metav1.ObjectMeta{Namespace: plane.Namespace, Name: volumeName(member, d.Name), Labels: Labels(plane.Name)},
+			ObjectMeta: metav1.ObjectMeta{Namespace: plane.Namespace, Name: VolumeName(member, d.Name), Labels: Labels(plane.Name)},
 			Spec:       cdiv1.DataVolumeSpec{Source: &cdiv1.DataVolumeSource{Blank: &cdiv1.DataVolumeBlankImage{}}, Storage: storageOf(d.Disk)},
 		}
 		volume.Labels[markers.Member] = member
@@ -45,4 +45,5 @@ func disksOf(spec *v1alpha1.VirtualizedControlPlaneSpec) []v1alpha1.DataDisk {
 	return append([]v1alpha1.DataDisk{{Name: RootDisk, Disk: spec.RootDisk}}, spec.DataDisks...)
 }
 
-func volumeName(member, disk string) string { return member + "-" + disk }
+// VolumeName is that of the DataVolume of a member's disk.
+func VolumeName(member, disk string) string { return member + "-" + disk }

@@ -36,12 +36,12 @@ func indexDisks(inventory *Inventory) diskIndex {
 }
 
 // onlyHost is the one host of several that can use a volume; empty when others can as well.
-func onlyHost(volume *corev1.PersistentVolume, hosts []corev1.Node) string {
+func onlyHost(volume *corev1.PersistentVolume, hosts []*corev1.Node) string {
 	affinity := volume.Spec.NodeAffinity
 	if affinity == nil || affinity.Required == nil || len(hosts) < 2 {
 		return ""
 	}
-	able := slices.DeleteFunc(slices.Clone(hosts), func(n corev1.Node) bool { return !admits(affinity.Required, &n) })
+	able := slices.DeleteFunc(slices.Clone(hosts), func(n *corev1.Node) bool { return !admits(affinity.Required, n) })
 	if len(able) != 1 {
 		return ""
 	}

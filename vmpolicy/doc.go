@@ -5,5 +5,5 @@
 // spec, not at where it comes from: the audit applies it to the template, which the next start uses, and to the instance
 // that runs now. The package does no I/O. It may import the API types, apimachinery and kubevirt/markers.
 //
-// Read first: [Audit] (all rules on what a cluster holds), [Inventory] (what they look at), [Finding] (what they say).
+// Read first: [Machine] (a member as it is made), [Drift] (how it is kept), [Audit] (all rules on what a cluster holds).
 package vmpolicy

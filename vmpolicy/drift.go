@@ -119,14 +119,30 @@ func (p *patch) remove(path string)         { *p = append(*p, Operation{Op: "rem
 var pointerEscapes = strings.NewReplacer("~", "~0", "/", "~1")
 
 func (p *patch) object(path string, last, want, have object) {
-	for _, key := range slices.Sorted(maps.Keys(last)) {
-		if want[key] == nil && have[key] != nil {
-			p.withdraw(path+"/"+pointerEscapes.Replace(key), last[key], have[key])
+	for _, key := range slices.Sorted(maps.Keys(have)) {
+		switch at := path + "/" + pointerEscapes.Replace(key); {
+		case want[key] != nil || have[key] == nil:
+		case excludes(want, key):
+			p.remove(at)
+		case last[key] != nil:
+			p.withdraw(at, last[key], have[key])
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(want)) {
 		p.value(path+"/"+pointerEscapes.Replace(key), last[key], want[key], have[key])
 	}
+}
+
+// choices are members of which an object has one at the most.
+var choices = [][]string{
+	{"guestAgentPing", "exec", "httpGet", "tcpSocket"}, {"bridge", "masquerade", "sriov", "binding", "passtBinding"}, {"pod", "multus"}, {"disk", "lun", "cdrom"},
+}
+
+// excludes reports whether the object has chosen something else than the key.
+func excludes(o object, key string) bool {
+	return slices.ContainsFunc(choices, func(choice []string) bool {
+		return slices.Contains(choice, key) && slices.ContainsFunc(choice, func(other string) bool { return objectOf(o[other]) != nil })
+	})
 }
 
 func (p *patch) value(path string, last, want, have any) {
@@ -159,6 +175,8 @@ func (p *patch) withdraw(path string, last, have any) {
 func (p *patch) list(path string, last, want, have []object) {
 	for i, item := range slices.Backward(have) {
 		switch at, wanted := path+"/"+strconv.Itoa(i), counterpart(want, item); {
+		case wanted["dataVolume"] != nil && (counterpart(last, item) == nil || reflect.DeepEqual(wanted, counterpart(last, item))):
+			// A restore, or a move to other storage, may have given the disk another volume. Ours holds an older etcd then.
 		case wanted != nil:
 			p.object(at, counterpart(last, item), wanted, item)
 		case counterpart(last, item) != nil:

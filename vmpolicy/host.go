@@ -11,10 +11,17 @@ import (
 
 // hostsOf are the nodes that run VMs: those that KubeVirt has marked, at the moment usable or not, or all where it has
 // marked none.
-func hostsOf(nodes []corev1.Node) []corev1.Node {
-	marked := slices.DeleteFunc(slices.Clone(nodes), func(n corev1.Node) bool { return n.Labels[kubevirtv1.NodeSchedulable] == "" })
+func hostsOf(nodes []corev1.Node) []*corev1.Node {
+	var marked, others []*corev1.Node
+	for i := range nodes {
+		if nodes[i].Labels[kubevirtv1.NodeSchedulable] != "" {
+			marked = append(marked, &nodes[i])
+		} else {
+			others = append(others, &nodes[i])
+		}
+	}
 	if len(marked) == 0 {
-		return nodes
+		return others
 	}
 	return marked
 }

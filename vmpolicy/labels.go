@@ -37,6 +37,9 @@ func (m *member) meantLabels() labels.Set {
 
 // selects reports whether a selector of the API selects the labels. It selects nothing when it is nil.
 func selects(selector *metav1.LabelSelector, set labels.Set) bool {
+	if selector != nil && len(selector.MatchExpressions) == 0 { // without validating each label anew
+		return labels.ValidatedSetSelector(selector.MatchLabels).Matches(set)
+	}
 	s, err := metav1.LabelSelectorAsSelector(selector)
 	return err == nil && s.Matches(set)
 }

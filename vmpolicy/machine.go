@@ -131,7 +131,7 @@ func (b builder) disks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 			Name: d.Name, Serial: d.Name, DiskDevice: kubevirtv1.DiskDevice{Disk: &kubevirtv1.DiskTarget{Bus: kubevirtv1.DiskBusVirtio}},
 		})
 		spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{
-			Name: d.Name, VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: volumeName(b.name, d.Name)}},
+			Name: d.Name, VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: VolumeName(b.name, d.Name)}},
 		})
 	}
 	devices.Disks[0].BootOrder = new(uint(1))

@@ -1,11 +1,13 @@
 package vmpolicy
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -22,16 +24,10 @@ func overlay(base *kubevirtv1.VirtualMachineInstanceTemplateSpec, patch *runtime
 	if err != nil {
 		return nil, err
 	}
-	if number := vastNumber.Find(merged); number != nil {
-		return nil, fmt.Errorf("the exponent of %.40s is out of range", number)
-	}
-	var t kubevirtv1.VirtualMachineInstanceTemplateSpec
-	unknown, err := strictjson.UnmarshalStrict(merged, &t)
+	t, err := strictTemplate(merged)
 	switch {
 	case err != nil:
 		return nil, err
-	case len(unknown) > 0:
-		return nil, unknown[0]
 	case t.ObjectMeta.Labels[ClusterLabel] != base.ObjectMeta.Labels[ClusterLabel]:
 		return nil, errors.New("the label " + ClusterLabel + " cannot be changed")
 	case t.Spec.EvictionStrategy == nil || *t.Spec.EvictionStrategy != EvictionStrategy:
@@ -43,7 +39,27 @@ func overlay(base *kubevirtv1.VirtualMachineInstanceTemplateSpec, patch *runtime
 	was, is := &base.Spec.Domain.Devices, &t.Spec.Domain.Devices
 	keepOrder(was.Disks, is.Disks, func(d kubevirtv1.Disk) string { return d.Name })
 	keepOrder(was.Interfaces, is.Interfaces, func(i kubevirtv1.Interface) string { return i.Name })
-	return &t, nil
+	return t, nil
+}
+
+func strictTemplate(text []byte) (*kubevirtv1.VirtualMachineInstanceTemplateSpec, error) {
+	if number := vastNumber.Find(text); number != nil {
+		return nil, fmt.Errorf("the exponent of %.40s is out of range", number)
+	}
+	type spec kubevirtv1.VirtualMachineInstanceSpec // without its UnmarshalJSON, which takes unknown fields
+	var t struct {
+		Metadata struct {
+			Labels      map[string]string `json:"labels"`
+			Annotations map[string]string `json:"annotations"`
+		} `json:"metadata"`
+		Spec spec `json:"spec"`
+	}
+	if unknown, err := strictjson.UnmarshalStrict(text, &t); err != nil || len(unknown) > 0 {
+		return nil, cmp.Or(append(unknown, err)...)
+	}
+	return &kubevirtv1.VirtualMachineInstanceTemplateSpec{
+		ObjectMeta: metav1.ObjectMeta{Labels: t.Metadata.Labels, Annotations: t.Metadata.Annotations}, Spec: kubevirtv1.VirtualMachineInstanceSpec(t.Spec),
+	}, nil
 }
 
 // vastNumber is a quantity that would take hours to parse.

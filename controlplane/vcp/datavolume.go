@@ -29,7 +29,7 @@ func (p *pass) readVolumes(ctx context.Context) error {
 // makeVolumes makes the disks that a member lacks. Somebody else's of the same name is an error: an installer would wipe it.
 func (p *pass) makeVolumes(ctx context.Context, member string) error {
 	for _, want := range vmpolicy.DataVolumes(p.Plane, indexOf(member)) {
-		if slices.ContainsFunc(p.volumes, func(v cdiv1.DataVolume) bool { return v.Name == want.Name }) {
+		if slices.ContainsFunc(p.volumes, func(v cdiv1.DataVolume) bool { return v.Name == want.Name }) || replaced(p.group.Member(member), want) {
 			continue
 		}
 		var there cdiv1.DataVolume
@@ -45,6 +45,13 @@ func (p *pass) makeVolumes(ctx context.Context, member string) error {
 		}
 	}
 	return nil
+}
+
+// replaced reports whether somebody has given the member's disk another volume than ours.
+func replaced(m *quorum.Member, ours *cdiv1.DataVolume) bool {
+	return m.VM != nil && slices.ContainsFunc(m.VM.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool {
+		return vmpolicy.VolumeName(m.Name, v.Name) == ours.Name && (v.DataVolume == nil || v.DataVolume.Name != ours.Name)
+	})
 }
 
 func (p *pass) makeVolume(ctx context.Context, want *cdiv1.DataVolume) error {
