@@ -84,7 +84,11 @@ fuzz: ## each fuzz target for FUZZTIME
 
 .PHONY: bench
 bench: ## what it costs: ratios and exact counts
-	$(GO) test -run '^$$' -bench . -benchtime 1x ./test/bench
+	$(GO) test -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp
+
+.PHONY: bench-lab
+bench-lab: ## the time that we add to a maintenance, on the lab
+	LAB=1 $(GO) test -run '^$$' -bench . -benchtime 1x ./test/controlplane
 
 .PHONY: image
 image: ## the container image (needs a container engine)

@@ -61,7 +61,10 @@ func (r *Reconciler) evict(ctx context.Context, s *state, d decision) {
 	last := refusal{"it has just been evicted", r.Now().Add(askAgainAfter)}
 	if err := hosting.Evict(ctx, r.Core, d.pod); err != nil {
 		last.why = fmt.Sprintf("%.300s", err)
-	} else if d.member != nil {
+		if d.member != nil { // by our own rule it may go: budget or guard are a moment behind
+			last.until = r.Now().Add(time.Second)
+		}
+	} else if r.evicted = r.Now(); d.member != nil {
 		r.tell(s.HostMaintenance, corev1.EventTypeNormal, string(d.verb), d.reason)
 	}
 	r.refusals[d.pod.UID] = last

@@ -41,6 +41,7 @@ type Reconciler struct {
 	others     Others
 	othersRead time.Time
 	refusals   map[types.UID]refusal
+	evicted    time.Time
 }
 
 // refusal is an eviction that is not asked for again so soon.
@@ -118,7 +119,8 @@ func (r *Reconciler) step(ctx context.Context, name string) (time.Duration, erro
 	if err != nil && d.verb != "" && d.verb != record && !apierrors.IsConflict(err) {
 		_ = r.report(ctx, s, decision{reason: string(d.verb) + " fails: " + err.Error()}) // the log has it in any case
 	}
-	return s.pause(d), err
+	// Most pods end soon after their eviction: the pause grows with the time since.
+	return min(s.pause(d), 20*time.Millisecond+s.now.Sub(r.evicted).Abs()/2), err
 }
 
 func (s *state) pause(d decision) time.Duration {

@@ -25,8 +25,10 @@ func (s hostState) decide() decision {
 		return cmp.Or(s.gate(), s.enter(v1alpha1.HostChecking, s.host.Name+" is next"))
 	case step == v1alpha1.HostChecking:
 		return s.check()
-	case s.turn == "": // somebody has deleted the Lease
+	case s.turn == "": // somebody has deleted the Lease, or an earlier leader has given it up
 		return decision{verb: takeTurn}
+	case s.turn != s.Name && step == v1alpha1.HostDraining && !s.marked(s.host.Name):
+		return s.enter(v1alpha1.HostQueued, s.gate().reason)
 	case step == v1alpha1.HostDraining:
 		return s.drain()
 	case step == v1alpha1.HostHolding:

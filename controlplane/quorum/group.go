@@ -93,7 +93,7 @@ func (g *Group) Until() (at time.Time) {
 // Refusal is why a member may not be taken down.
 type Refusal struct {
 	Group *Group
-	// Cause is the member that has to get better, or to finish its installation, first; nil when the one that was asked
+	// Cause is the member that has to get better, or to finish what it does, first; nil when the one that was asked
 	// about is the only one.
 	Cause *Member
 }
@@ -106,7 +106,7 @@ func (g *Group) Refusal(m *Member) *Refusal {
 	switch {
 	case !m.MayVote():
 		return nil
-	case m.Phase == v1alpha1.MemberInstalling:
+	case m.Phase == v1alpha1.MemberInstalling, m.Phase == v1alpha1.MemberMigrating: // the budget counts the latter twice
 		return &Refusal{g, m}
 	case g.Size() == 1 && m.Phase != v1alpha1.MemberStalled:
 		return &Refusal{g, nil}

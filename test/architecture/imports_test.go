@@ -31,8 +31,13 @@ func TestImportsPointInTheAgreedDirection(t *testing.T) {
 		"the rules of control planes do no I/O": {
 			[]string{"vmpolicy"}, []string{"k8s.io/client-go", "kubevirt.io/client-go", "sigs.k8s.io/controller-runtime", module + "kubevirt/sim", module + "redfish", module + "auth", module + "cmd", "os/exec"},
 		},
-		"the product does not need itself": {[]string{"kubevirt", "redfish", "auth"}, []string{module + "kubevirt/sim", module + "test", module + "cmd"}},
-		"the conformance checks talk HTTP": {[]string{"test/conformance"}, []string{module + "redfish", module + "kubevirt", module + "auth"}},
+		"who may be taken down is decided without I/O": {
+			[]string{"controlplane/quorum", "controlplane/v1alpha1"}, []string{"k8s.io/client-go", "sigs.k8s.io/controller-runtime"},
+		},
+		"the controllers do not know the server":   {[]string{"controlplane"}, []string{module + "redfish", module + "kubevirt/sim", module + "test", module + "cmd"}},
+		"the server does not know the controllers": {[]string{"kubevirt", "redfish", "auth"}, []string{module + "controlplane", module + "vmpolicy"}},
+		"the product does not need itself":         {[]string{"kubevirt", "redfish", "auth"}, []string{module + "kubevirt/sim", module + "test", module + "cmd"}},
+		"the conformance checks talk HTTP":         {[]string{"test/conformance"}, []string{module + "redfish", module + "kubevirt", module + "auth"}},
 	}
 	for name, rule := range rules {
 		t.Run(name, func(t *testing.T) {

@@ -194,7 +194,7 @@ func TestDisksOutliveTheirControlPlaneUnlessItSaysOtherwise(t *testing.T) {
 		return had, vm
 	}
 	first, original := life("{}", metav1.DeletePropagationForeground)
-	require.Empty(t, s.vm("cp-0").Name)
+	require.Empty(t, s.vm("cp-0").Name+get[corev1.Secret](s, "cp-0-bmc").Name)
 	require.Equal(t, first, disk())
 
 	_, orphan := life("deletionPolicy: Delete", metav1.DeletePropagationOrphan)
@@ -204,7 +204,7 @@ func TestDisksOutliveTheirControlPlaneUnlessItSaysOtherwise(t *testing.T) {
 	require.Equal(t, first, last)
 	require.Equal(t, orphan.UID, adopted.UID)
 	s.eventually("nothing is left", func() bool {
-		return string(disk())+s.vm("cp-0").Name+get[corev1.Secret](s, "cp-0-bmc").Name+plane{s, "cp"}.budget().Name == ""
+		return string(disk())+s.vm("cp-0").Name+plane{s, "cp"}.budget().Name == ""
 	})
 }
 

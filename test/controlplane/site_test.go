@@ -102,7 +102,7 @@ func (s *site) in(t *testing.T) *site {
 // clear leaves the lab as it was. The controller has ended before.
 func (s *site) clear() {
 	if s.Failed() {
-		s.Log(s.kubectl("get", "vcp,hm", "-o", "yaml").succeeds(), s.kubectl("get", "nodes,vm,vmi,pods,pdb,pvc", "-o", "wide").succeeds())
+		s.Log(s.kubectl("get", "vcp,hm,vm", "-o", `jsonpath={range .items[*]}{.metadata.name} {.spec} {.status}{"\n"}{end}`).succeeds(), s.kubectl("get", "nodes,vm,vmi,pods,pdb,pvc", "-o", "wide").succeeds())
 	}
 	for _, kind := range []string{"HostMaintenanceList", "VirtualizedControlPlaneList"} {
 		var list unstructured.UnstructuredList

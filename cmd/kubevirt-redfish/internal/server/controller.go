@@ -30,7 +30,7 @@ func (p Programs) Controller(ctx context.Context, o cli.ControllerOptions) error
 	logger, flush := newLogger(p.Err, logging)
 	defer flush()
 	(&serving{logger: logger}).warn(warnings)
-	libraries := logr.FromSlogHandler(logger.Handler()).V(1) // their errors, and the rest at debug
+	libraries := logr.FromSlogHandler(errorsAlone{logger.Handler()})
 	klog.SetLoggerWithOptions(libraries, klog.ContextualLogger(true))
 	ctrllog.SetLogger(libraries)
 	o.Logger = logger

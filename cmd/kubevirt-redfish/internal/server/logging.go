@@ -45,3 +45,16 @@ func (d demoted) WithAttrs(attrs []slog.Attr) slog.Handler {
 
 // WithGroup is part of [slog.Handler].
 func (d demoted) WithGroup(name string) slog.Handler { return demoted{d.Handler.WithGroup(name)} }
+
+// errorsAlone passes errors, and all else at debug only: controller-runtime tells of each watch that it starts.
+type errorsAlone struct{ slog.Handler }
+
+// Enabled is part of [slog.Handler].
+func (e errorsAlone) Enabled(ctx context.Context, level slog.Level) bool {
+	return level >= slog.LevelError || e.Handler.Enabled(ctx, min(level, slog.LevelDebug))
+}
+
+// WithAttrs is part of [slog.Handler].
+func (e errorsAlone) WithAttrs(attrs []slog.Attr) slog.Handler {
+	return errorsAlone{e.Handler.WithAttrs(attrs)}
+}

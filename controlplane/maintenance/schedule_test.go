@@ -1,0 +1,197 @@
+package maintenance
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/model"
+)
+
+// schedule is maintenances in a world where all else happens too.
+type schedule struct {
+	*model.World
+	// maintenances are replaced, never changed, as hosts are: a pointer stands for a resourceVersion.
+	maintenances []*v1alpha1.HostMaintenance
+	lease        *string
+	pods         []corev1.Pod
+}
+
+func newSchedule(r *rand.Rand) *schedule {
+	hosts, sizes := 3+r.IntN(3), []int{3, 3}[:1+r.IntN(2)]
+	if hosts == 5 {
+		sizes[0] = 5
+	}
+	s := &schedule{World: model.New(r, hosts, sizes...), lease: new("")}
+	for _, name := range []string{"first", "second"}[:1+r.IntN(2)] {
+		m := &v1alpha1.HostMaintenance{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		m.Spec.Hold = v1alpha1.Hold{Until: v1alpha1.UntilElapsed, Duration: "2s"}
+		for _, i := range r.Perm(hosts)[:1+r.IntN(2)] {
+			m.Spec.Hosts = append(m.Spec.Hosts, s.Names[i])
+		}
+		if s.Chance(4) {
+			m.Spec.Timeouts, m.Spec.OnFailure = v1alpha1.Timeouts{Check: "9s", Drain: "6s", Return: "4s"}, v1alpha1.SkipOnFailure
+		}
+		s.maintenances = append(s.maintenances, m)
+	}
+	return s
+}
+
+var memberLabels = map[string]string{markers.Cluster: "any"}
+
+func (s *schedule) observe(i int) *state {
+	o := &state{HostMaintenance: s.maintenances[i], Cluster: Cluster{Hosts: s.Hosts}, turn: *s.lease, now: s.Now(), pods: s.pods[:0]}
+	host := Current(o.HostMaintenance)
+	for _, p := range s.Planes {
+		g, _ := s.Watch(p)
+		o.Groups = append(o.Groups, g)
+		for _, m := range p.Machines {
+			if host == nil || host.Step != v1alpha1.HostDraining || m.Host != host.Name {
+				continue
+			}
+			meta := metav1.ObjectMeta{Labels: memberLabels, OwnerReferences: []metav1.OwnerReference{{Kind: "VirtualMachineInstance", UID: m.Instance, Controller: new(true)}}}
+			if m.Power == model.Stopping {
+				meta.DeletionTimestamp = &metav1.Time{}
+			}
+			o.pods = append(o.pods, corev1.Pod{ObjectMeta: meta})
+		}
+	}
+	s.pods = o.pods
+	return o
+}
+
+// write is that of a decision, with the preconditions of the real one.
+func (s *schedule) write(i int, d decision) func() {
+	m, lease, node := s.maintenances[i], s.lease, s.Hosts[d.host]
+	return func() {
+		switch {
+		case d.verb == record && s.maintenances[i] == m:
+			s.edit(i, func(m *v1alpha1.HostMaintenance) { m.Status = *d.status })
+			if h := Current(s.maintenances[i]); h != nil && h.Step == v1alpha1.HostHolding && !d.status.Phase.Ended() {
+				for _, p := range s.Planes {
+					s.Check(!slices.ContainsFunc(p.Machines[:], func(m model.Machine) bool { return m.Host == h.Name }), "a host is handed over with a member on it")
+				}
+			}
+		case d.verb == takeTurn && s.lease == lease:
+			s.lease = new(m.Name)
+		case d.verb == endTurn && s.lease == lease:
+			s.lease = new("")
+		case d.verb == cordon && s.Hosts[d.host] == node:
+			s.Check(s.ours() == 0, "two hosts are cordoned by us")
+			s.Edit(d.host, func(n *corev1.Node) {
+				n.Spec.Unschedulable, n.Annotations = true, map[string]string{markers.CordonedBy: m.Name}
+			})
+		case d.verb == uncordon && s.Hosts[d.host] == node:
+			s.Check(s.Drained != d.host, "somebody else's cordon is taken away")
+			s.Edit(d.host, func(n *corev1.Node) { n.Spec.Unschedulable, n.Annotations = false, nil })
+		case d.verb == evict:
+			s.Evict(d.member.Instance)
+		}
+	}
+}
+
+func (s *schedule) edit(i int, edit func(*v1alpha1.HostMaintenance)) {
+	s.maintenances[i] = new(*s.maintenances[i])
+	edit(s.maintenances[i])
+}
+
+func (s *schedule) ours() (n int) {
+	for _, node := range s.Hosts {
+		n += len(node.Annotations)
+	}
+	return n
+}
+
+// administer pauses and aborts; in calm it resumes, and aborts what has failed.
+func (s *schedule) administer(i int) {
+	switch m := s.maintenances[i]; {
+	case s.Chance(100), s.Calm && m.Status.Phase == v1alpha1.MaintenanceFailed:
+		s.edit(i, func(m *v1alpha1.HostMaintenance) { m.Spec.Abort = true })
+	case s.Chance(60), m.Spec.Paused && s.IntN(4) == 0:
+		s.edit(i, func(m *v1alpha1.HostMaintenance) { m.Spec.Paused = !m.Spec.Paused })
+	}
+}
+
+// control takes steps until it has to wait or is killed. Now and then an earlier leader has decided too, and writes later.
+func (s *schedule) control(i int, decide func(*state) decision) {
+	for range 4 {
+		d := decide(s.observe(i))
+		if d.verb == "" || s.Chance(6) {
+			return
+		}
+		write := s.write(i, d)
+		if other := s.IntN(len(s.maintenances)); s.Chance(6) {
+			s.write(other, decide(s.observe(other)))()
+		}
+		write()
+	}
+}
+
+func (s *schedule) over() bool {
+	return *s.lease == "" && !slices.ContainsFunc(s.maintenances, func(m *v1alpha1.HostMaintenance) bool { return !m.Status.Phase.Ended() })
+}
+
+// drains returns the first violation, and how many members were taken down.
+func drains(decide func(*state) decision) (disruptions int, err error) {
+	err = model.Schedules(func(r *rand.Rand) error {
+		s := newSchedule(r)
+		for tick := 0; s.Violation == nil && !s.over(); tick++ {
+			s.Calm = tick > 35
+			s.Tick()
+			s.Check(tick < 400, "the maintenance does not end")
+			for i := range s.maintenances {
+				s.administer(i)
+				s.control(i, decide)
+			}
+		}
+		s.Check(s.ours() == 0, "a cordon of ours is left")
+		disruptions += s.Disruptions
+		return s.Violation
+	})
+	return disruptions, err
+}
+
+func TestNeverTwoMembersDisturbedAndNeverBelowQuorum(t *testing.T) {
+	t.Parallel()
+	disruptions, err := drains((*state).decide)
+	require.NoError(t, err)
+	require.Greater(t, disruptions, 6000)
+	t.Log(disruptions, "members were taken down")
+}
+
+func TestPlantedBugsOfMaintenanceAreFound(t *testing.T) {
+	counting := func(phase v1alpha1.MemberPhase) func(*state) {
+		return func(s *state) {
+			for _, g := range s.Groups {
+				for _, m := range g.Members {
+					if m.Phase == phase {
+						m.Phase = v1alpha1.MemberHealthy
+					}
+				}
+			}
+		}
+	}
+	for name, bug := range map[string]func(*state){
+		"no stabilization":   counting(v1alpha1.MemberStarting),
+		"sick members count": counting(v1alpha1.MemberUnhealthy),
+		"pods that end are gone": func(s *state) {
+			s.pods = slices.DeleteFunc(s.pods, func(p corev1.Pod) bool { return p.DeletionTimestamp != nil })
+		},
+		"anybody's Lease will do": func(s *state) {
+			if s.turn != "" {
+				s.turn = s.Name
+			}
+		},
+	} {
+		_, err := drains(func(s *state) decision { bug(s); return s.decide() })
+		require.Error(t, err, name)
+		require.NotContains(t, err.Error(), "does not end", name)
+		t.Log(name+":", err)
+	}
+}

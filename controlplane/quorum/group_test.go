@@ -1,0 +1,34 @@
+package quorum_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+// Each row is the phases of members, with + before those that may go. Those that were never installed end in ?.
+func TestWhoMayBeTakenDown(t *testing.T) {
+	for _, row := range []string{
+		"+Healthy +Healthy +Healthy",
+		"+Starting Healthy Healthy", "+Unhealthy Healthy Healthy", "+Lost Healthy Healthy", "+Stalled? Healthy Healthy",
+		"+Off Healthy Healthy", "+Pending Healthy Healthy", "+Stopping Healthy Healthy", "+Missing Healthy Healthy",
+		"Installing? Healthy Healthy", "Migrating Healthy Healthy",
+		"+Pending Unhealthy Healthy", "Unhealthy Unhealthy Healthy", "Unhealthy Unhealthy Unhealthy",
+		"+Off Healthy Healthy Healthy Healthy", "+Unhealthy +Unhealthy Healthy Healthy Healthy", "+Pending Unhealthy Healthy Healthy Healthy",
+		"+Healthy +Healthy +Healthy +Leaving +Leaving",
+		"+Stalled? +Stalled? +Off?", "Stalled? Stalled? +Pending?", "Stalled? Stalled? Installing?", "Stalled? Healthy +Off",
+		"Healthy", "Unhealthy", "+Stalled?", "Healthy +Leaving +Leaving",
+	} {
+		g, words := &quorum.Group{}, strings.Fields(row)
+		for _, word := range words {
+			g.Members = append(g.Members, &quorum.Member{Phase: v1alpha1.MemberPhase(strings.Trim(word, "+?")), Installed: !strings.HasSuffix(word, "?")})
+		}
+		for i, m := range g.Members {
+			require.Equal(t, words[i][0] == '+', g.Refusal(m) == nil, "member %d of %s", i, row)
+		}
+	}
+}

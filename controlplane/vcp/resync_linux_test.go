@@ -1,0 +1,176 @@
+package vcp
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"reflect"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/crypto/bcrypt"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/rest"
+	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/tools/events"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// fleet is control planes on 30 hosts in controller-runtime's real cache. Of the API server there are reads of Secrets and
+// writes of status, which are counted; any other call panics.
+type fleet struct {
+	*Reconciler
+	objects  []client.Object
+	requests []reconcile.Request
+	calls    int
+}
+
+func newFleet(t testing.TB, planes int) *fleet {
+	t.Helper()
+	f := &fleet{Reconciler: &Reconciler{ServerNamespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler), Now: func() time.Time { return fixture.Started.Add(time.Hour) }}}
+	f.Live = interceptor.NewClient(nil, interceptor.Funcs{Get: func(_ context.Context, _ client.WithWatch, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+		f.calls++
+		o.SetLabels(map[string]string{markers.Cluster: "prod", markers.ManagedBy: markers.Product, markers.Credentials: "true"})
+		o.(*corev1.Secret).Data = map[string][]byte{"username": []byte("root"), "password": []byte("password")}
+		return nil
+	}})
+	f.populate(t, planes)
+	scheme := hosting.Scheme()
+	cached, err := cache.New(&rest.Config{}, cache.Options{Scheme: scheme, Mapper: testrestmapper.TestOnlyStaticRESTMapper(scheme), NewInformer: f.informer})
+	require.NoError(t, err)
+	var running sync.WaitGroup
+	running.Go(func() { _ = cached.Start(t.Context()) })
+	t.Cleanup(running.Wait)
+	cached.WaitForCacheSync(t.Context())
+	f.Client = fleetClient{cache: cached, calls: &f.calls}
+	return f
+}
+
+func (f *fleet) populate(t testing.TB, planes int) {
+	hash, _ := bcrypt.GenerateFromPassword([]byte("password"), bcrypt.MinCost)
+	entry, hashes := fmt.Appendf(nil, `{"hash": %q}`, hash), (&pass{Reconciler: f.Reconciler}).hashesSecret()
+	hashes.Data, f.objects = map[string][]byte{}, []client.Object{hashes}
+	for n := range 30 {
+		f.objects = append(f.objects, fixture.Host(n))
+	}
+	for n := range planes {
+		o := fixture.ControlPlane(fmt.Sprint("cp", n))
+		o.Plane.Finalizers = []string{markers.Finalizer}
+		f.objects, f.requests = append(f.objects, fixture.Namespaced(o)...), append(f.requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o.Plane)})
+		for i, vm := range o.Machines {
+			var err error
+			entry, err = (&pass{Reconciler: f.Reconciler, Objects: o}).entry(t.Context(), vm.Name, entry)
+			require.NoError(t, err)
+			hashes.Data[string(vm.UID)] = entry
+			disk, volume := vmpolicy.DataVolumes(o.Plane, i)[0], &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: string(vm.UID)}}
+			disk.Status.Phase = cdiv1.Succeeded
+			f.objects = append(f.objects, disk, volume, &corev1.PersistentVolumeClaim{ObjectMeta: disk.ObjectMeta, Spec: corev1.PersistentVolumeClaimSpec{VolumeName: volume.Name}})
+		}
+	}
+}
+
+// listed is objects that never change.
+type listed struct{ list metav1.List }
+
+func (l *listed) List(metav1.ListOptions) (runtime.Object, error) { return &l.list, nil }
+func (*listed) Watch(metav1.ListOptions) (watch.Interface, error) { return watch.NewFake(), nil }
+func (*listed) IsWatchListSemanticsUnSupported() bool             { return true }
+
+func (f *fleet) informer(_ toolscache.ListerWatcher, kind runtime.Object, period time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
+	var l listed
+	for _, o := range f.objects {
+		if reflect.TypeOf(o) == reflect.TypeOf(kind) {
+			o.SetResourceVersion("1")
+			l.list.Items = append(l.list.Items, runtime.RawExtension{Object: o})
+		}
+	}
+	return toolscache.NewSharedIndexInformer(&l, kind, period, indexers)
+}
+
+type fleetClient struct {
+	client.Client
+	cache cache.Cache
+	calls *int
+}
+
+func (c fleetClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+	return c.cache.Get(ctx, key, o, options...)
+}
+
+func (c fleetClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	return c.cache.List(ctx, list, options...)
+}
+
+func (c fleetClient) Status() client.SubResourceWriter {
+	return interceptor.NewClient(nil, interceptor.Funcs{SubResourceUpdate: func(ctx context.Context, _ client.Client, _ string, o client.Object, _ ...client.SubResourceUpdateOption) error {
+		*c.calls++
+		informer, err := c.cache.GetInformer(ctx, o)
+		if err != nil {
+			return err
+		}
+		return informer.(toolscache.SharedIndexInformer).GetStore().Update(o)
+	}}).Status()
+}
+
+// resync reconciles all, and returns the API calls and the CPU time of the process meanwhile.
+func (f *fleet) resync(t testing.TB) (int, time.Duration) {
+	t.Helper()
+	cpu := func() time.Duration {
+		var usage syscall.Rusage
+		require.NoError(t, syscall.Getrusage(syscall.RUSAGE_SELF, &usage))
+		return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+	}
+	before := cpu()
+	f.calls = 0
+	for _, request := range f.requests {
+		result, err := f.Reconcile(t.Context(), request)
+		require.NoError(t, err)
+		require.Zero(t, result)
+	}
+	return f.calls, cpu() - before
+}
+
+func TestAResyncMakesNoCallAndARestartNoWrite(t *testing.T) {
+	f := newFleet(t, 1)
+	calls := func() int { n, _ := f.resync(t); return n }
+	require.Equal(t, 4, calls(), "three Secrets and the status")
+	require.Zero(t, calls())
+	f.memories.Clear()
+	require.Equal(t, 3, calls())
+	var plane v1alpha1.VirtualizedControlPlane
+	require.NoError(t, f.Client.Get(t.Context(), f.requests[0].NamespacedName, &plane))
+	for _, kind := range []string{v1alpha1.Provisioned, v1alpha1.Placed, v1alpha1.Available, v1alpha1.Compliant} {
+		require.True(t, meta.IsStatusConditionTrue(plane.Status.Conditions, kind), kind)
+	}
+}
+
+func BenchmarkResyncOf1000ControlPlanes(b *testing.B) {
+	f := newFleet(b, 1000)
+	_, first := f.resync(b)
+	for b.Loop() {
+		calls, cpu := f.resync(b)
+		require.Zero(b, calls)
+		require.LessOrEqual(b, cpu, time.Second)
+		b.ReportMetric(float64(calls), "calls")
+		b.ReportMetric(cpu.Seconds(), "cpu-s")
+	}
+	b.ReportMetric(first.Seconds(), "first-cpu-s")
+}

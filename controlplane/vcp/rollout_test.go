@@ -1,0 +1,180 @@
+package vcp
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/model"
+)
+
+// schedule is a control plane whose spec changes while all else happens.
+type schedule struct {
+	*model.World
+	plane              *model.Plane
+	replicas, revision int
+	decide             func(*rollout) step
+}
+
+func (s *schedule) observe() (*rollout, [5]model.Machine) {
+	g, seen := s.Watch(s.plane)
+	r := &rollout{group: g, budget: budget{minAvailable: s.plane.MinAvailable}}
+	for i, m := range seen {
+		c := candidate{Member: g.Member(model.Name(i)), surplus: i >= s.replicas, deleting: m.Deleted, absent: m.Power == model.Absent}
+		switch {
+		case c.absent && c.surplus:
+			continue
+		case c.absent:
+			c.Member = &quorum.Member{Name: model.Name(i), Phase: v1alpha1.MemberMissing}
+			g.Members = append(g.Members, c.Member)
+		case !c.surplus:
+			c.oldTemplate, c.oldInstance = m.Template != s.revision, m.Instance != "" && m.Runs != s.revision
+		}
+		r.members = append(r.members, c)
+	}
+	return r, *seen
+}
+
+// take has the preconditions of the real writes.
+func (s *schedule) take(next step, seen *[5]model.Machine) {
+	if next.verb == setBudget {
+		s.plane.MinAvailable = next.budget.minAvailable
+	}
+	if next.member == nil {
+		return
+	}
+	i := next.member.Name[0] - 'a'
+	switch m := &s.plane.Machines[i]; {
+	case next.verb == create:
+		s.Create(m, s.revision)
+	case next.verb == update && m.Template == seen[i].Template:
+		m.Template = s.revision
+	case next.verb == evict:
+		s.Evict(next.member.Instance)
+	case next.verb == discard && *m == seen[i]:
+		s.Stop(s.plane, m)
+	case next.verb == remove && m.Power == seen[i].Power && m.Instance == seen[i].Instance && !m.Deleted:
+		s.Check(m.Left, "a member of etcd is deleted")
+		s.Stop(s.plane, m)
+		m.Deleted = true
+	}
+}
+
+// administer changes the spec, and removes surplus members from etcd.
+func (s *schedule) administer() {
+	if s.Chance(40) {
+		s.revision++
+	}
+	if s.Chance(25) && !slices.ContainsFunc(s.plane.Machines[:], func(m model.Machine) bool { return m.Left }) {
+		s.replicas = 8 - s.replicas
+	}
+	if i := s.IntN(10); i >= s.replicas && i < 5 && s.plane.Machines[i].Power != model.Absent {
+		s.plane.Machines[i].Left = true
+	}
+}
+
+func (s *schedule) done() bool {
+	for i, m := range s.plane.Machines {
+		if i < s.replicas && (m.Power != model.Running || m.Runs != s.revision) || i >= s.replicas && m.Power != model.Absent {
+			return false
+		}
+	}
+	return s.plane.MinAvailable == s.replicas-1
+}
+
+// rollouts returns the first violation, and how many members were taken down.
+func rollouts(decide func(*rollout) step) (disruptions int, err error) {
+	err = model.Schedules(func(r *rand.Rand) error {
+		s := &schedule{replicas: 3 + 2*r.IntN(2), revision: 1, decide: decide}
+		s.World = model.New(r, 5+r.IntN(2), s.replicas)
+		s.plane = s.Planes[0]
+		for tick, away := 0, 0; s.Violation == nil && (!s.Calm || !s.done()); tick++ {
+			s.Calm = tick > 30
+			s.Tick()
+			s.administer()
+			s.Check(tick < 400, "the rollout does not end")
+			if away--; s.Chance(20) { // a crash
+				away = s.IntN(5)
+			}
+			for leaders := 1; away <= 0 && leaders > 0; leaders-- {
+				observed, seen := s.observe()
+				s.take(s.decide(observed), &seen)
+				if s.Chance(5) { // the next leader, with a cache of its own, while this one still acts
+					leaders++
+				}
+			}
+		}
+		disruptions += s.Disruptions
+		return s.Violation
+	})
+	return disruptions, err
+}
+
+func TestRolloutsAndScalingNeverDisturbTwoMembersOrADegradedGroup(t *testing.T) {
+	t.Parallel()
+	disruptions, err := rollouts((*rollout).next)
+	require.NoError(t, err)
+	require.Greater(t, disruptions, 9000)
+	t.Log(disruptions, "members were taken down")
+}
+
+func TestPlantedBugsOfRolloutsAreFound(t *testing.T) {
+	mistaking := func(is, taken v1alpha1.MemberPhase) func(*rollout) step {
+		return func(r *rollout) step {
+			for _, c := range r.members {
+				if c.Phase == is && (c.surplus || taken != v1alpha1.MemberLeaving) {
+					c.Phase = taken
+				}
+			}
+			return r.next()
+		}
+	}
+	for name, bug := range map[string]func(*rollout) step{
+		"no stabilization":         mistaking(v1alpha1.MemberStarting, v1alpha1.MemberHealthy),
+		"sick members count":       mistaking(v1alpha1.MemberUnhealthy, v1alpha1.MemberHealthy),
+		"surplus members are gone": mistaking(v1alpha1.MemberHealthy, v1alpha1.MemberLeaving),
+		"a restart that is no eviction": func(r *rollout) step {
+			next := r.next()
+			if next.verb == evict {
+				next.verb = discard
+			}
+			return next
+		},
+	} {
+		_, err := rollouts(bug)
+		require.Error(t, err, name)
+		require.NotContains(t, err.Error(), "does not end", name)
+		t.Log(name+":", err)
+	}
+}
+
+func TestWhatARolloutLeavesAlone(t *testing.T) {
+	in := func(phase v1alpha1.MemberPhase, c candidate) candidate {
+		c.Member = &quorum.Member{Phase: phase, Installed: true, Agent: phase == v1alpha1.MemberHealthy}
+		return c
+	}
+	old, patched := candidate{oldTemplate: true, oldInstance: true}, candidate{oldInstance: true}
+	good := in(v1alpha1.MemberHealthy, candidate{})
+	for want, members := range map[string][]candidate{
+		"a is the only member: restart it when the target may be down": {in(v1alpha1.MemberHealthy, patched)},
+		"a waits: its host is cordoned":                                {in(v1alpha1.MemberHealthy, candidate{oldInstance: true, hindrance: "its host is cordoned"}), good, good},
+		"a waits: member a of cp is migrating":                         {in(v1alpha1.MemberMigrating, old), good, good},
+		"b waits: a has not come up with the new template yet":         {in(v1alpha1.MemberPending, candidate{}), in(v1alpha1.MemberPending, old), in(v1alpha1.MemberHealthy, old)},
+		"d stays while member a of cp is lost":                         {in(v1alpha1.MemberLost, candidate{}), good, good, in(v1alpha1.MemberLeaving, candidate{surplus: true})},
+	} {
+		r := &rollout{group: &quorum.Group{Name: "cp"}}
+		for i, c := range members {
+			c.Member = new(*c.Member)
+			c.Name = model.Name(i)
+			r.members, r.group.Members = append(r.members, c), append(r.group.Members, c.Member)
+		}
+		r.budget = budgetOf(r.group)
+		next := r.next()
+		require.Equal(t, want, next.message)
+		require.Empty(t, next.verb, want)
+	}
+}

@@ -1,0 +1,126 @@
+package controlplane
+
+import (
+	"encoding/json"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/jsonpath"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+// effects are parts of a spec, with a JSONPath over what the cluster holds of the first member (its vm, the spec of that one's
+// template, its root and etcd volumes, the vcp) and what it finds. The rows of a list make one control plane.
+var effects = map[string][]struct{ spec, path, want string }{
+	"defaults": {
+		{"{}", "{.vm.spec.runStrategy} {.spec.evictionStrategy} {.spec.terminationGracePeriodSeconds} {.spec.architecture}", "Halted None 300 amd64"},
+		{"{}", "{.spec.domain.cpu.cores} {.spec.domain.memory.guest} {.root.spec.storage.resources.requests.storage}", "8 16Gi 120Gi"},
+		{"{}", "{.spec.domain.firmware.bootloader.efi}", `{"persistent":true,"secureBoot":false}`},
+		{"{}", "{.spec.domain.devices.disks[*].bootOrder} {.spec.domain.devices.disks[1].cdrom.bus}", "1 2 sata"},
+		{"{}", "{.spec.networks[0].pod} {.spec.domain.devices.interfaces[0].masquerade}", "{} {}"},
+		{"{}", "{.spec.readinessProbe}", `{"failureThreshold":3,"guestAgentPing":{},"initialDelaySeconds":120,"periodSeconds":20,"successThreshold":3,"timeoutSeconds":10}`},
+		{"{}", "{.spec..requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey}", "kubernetes.io/hostname"},
+		{"{}", "{.vm.metadata.labels.redfish-enabled} {.vm.metadata.labels.vcp-cluster} {.vm.spec.template.metadata.labels.vcp-cluster}", "true defaults defaults"},
+	},
+	"all": {
+		{"replicas: 1", "{.vcp.status.members[*].name}", "all-0"},
+		{"{cpu: 6, dedicatedCPUs: true}", "{.spec.domain.cpu.cores} {.spec.domain.cpu.dedicatedCpuPlacement}", "6 true"},
+		{"{memory: 24Gi, hugepages: 1Gi}", "{.spec.domain.memory.guest} {.spec.domain.memory.hugepages.pageSize}", "24Gi 1Gi"},
+		{"firmware: UEFISecureBoot", "{.spec.domain.firmware.bootloader.efi.secureBoot} {.spec.domain.features.smm.enabled}", "true true"},
+		{"rootDisk: {size: 50Gi, storageClassName: lab-rwx, accessMode: ReadWriteMany, volumeMode: Block}", "{.root.spec.storage}",
+			`{"accessModes":["ReadWriteMany"],"resources":{"requests":{"storage":"50Gi"}},"storageClassName":"lab-rwx","volumeMode":"Block"}`},
+		{"dataDisks: [{name: etcd, size: 20Gi}]", "{.spec.domain.devices.disks[1].serial} {.spec.volumes[1].dataVolume.name} {.etcd.spec..requests.storage}", "etcd all-0-etcd 20Gi"},
+		{"networks: [{name: a, networkAttachmentDefinition: machines, macAddresses: ['02:00:5E:00:53:01']}, {name: b, networkAttachmentDefinition: machines, binding: sriov}]",
+			"{.spec.networks[*].multus.networkName} {.spec.domain.devices.interfaces[0]['macAddress', 'bridge']} {.spec.domain.devices.interfaces[1].sriov}", "machines machines 02:00:5e:00:53:01 {} {}"},
+		{"placement: {nodeSelector: {rack: a}, tolerations: [{key: b, operator: Exists}]}", "{.spec.nodeSelector.rack} {.spec.tolerations[0].key}", "a b"},
+		{"placement: {antiAffinity: Preferred, topologyKey: rack}", "{.spec..preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.topologyKey}", "rack"},
+		{"placement: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: room, whenUnsatisfiable: DoNotSchedule}]}",
+			"{.spec.topologySpreadConstraints[0].topologyKey} {.spec.topologySpreadConstraints[0].labelSelector.matchLabels.vcp-cluster}", "room all"},
+		{"{priorityClassName: control-planes, terminationGracePeriodSeconds: 60}", "{.spec.priorityClassName} {.spec.terminationGracePeriodSeconds}", "control-planes 60"},
+		{"acceptedRules: [termination-grace-period]", `{.vcp.status.conditions[?(@.type=="Compliant")].status}`, "True"},
+		{"readiness: {exec: [check], initialDelaySeconds: 1, periodSeconds: 2, timeoutSeconds: 4, failureThreshold: 5, successThreshold: 6}", "{.spec.readinessProbe}",
+			`{"exec":{"command":["check"]},"failureThreshold":5,"initialDelaySeconds":1,"periodSeconds":2,"successThreshold":6,"timeoutSeconds":4}`},
+		{"bmc: {url: 'http://[2001:db8::1]:80/', labels: {team: a}}", "{.vm.metadata.labels.team} {.vcp.status.members[0].bmcAddress}", "a redfish-virtualmedia+http://[2001:db8::1]:80/redfish/v1/Systems/NS.all-0"},
+		{"template: {spec: {domain: {devices: {disks: [{name: etcd, cache: none}]}}}}", "{.spec.domain.devices.disks[1].cache} {.spec.domain.devices.disks[1].disk.bus}", "none virtio"},
+		{"start: true", "{.vm.spec.runStrategy}", "Always"},
+	},
+	"bios": {{"{replicas: 1, firmware: BIOS}", "{.spec.domain.firmware.bootloader}", `{"bios":{}}`}},
+	"arm":  {{"{replicas: 1, architecture: arm64}", "{.spec.architecture} {.spec.domain.devices.disks[1].cdrom.bus}", "arm64 scsi"}},
+}
+
+func TestEachFieldHasItsEffect(t *testing.T) {
+	lab := newSite(t)
+	tried := "health: cluster: deletionPolicy: secretNames: resetProtection:" // these change no VM, and have tests of their own
+	for name, rows := range effects {
+		var parts []string
+		for _, row := range rows {
+			parts, tried = append(parts, row.spec), tried+" "+row.spec
+		}
+		t.Run(name, func(t *testing.T) {
+			s := lab.in(t)
+			p := s.declare(name, parts...)
+			p.says(v1alpha1.Provisioned, "True", "Provisioned")
+			vm := s.vm(name + "-0")
+			text, err := json.Marshal(map[string]any{
+				"vcp": p.object(), "vm": vm, "spec": vm.Spec.Template.Spec, "root": get[cdiv1.DataVolume](s, name+"-0-root"), "etcd": get[cdiv1.DataVolume](s, name+"-0-etcd"),
+			})
+			require.NoError(t, err)
+			var held any
+			require.NoError(t, json.Unmarshal(text, &held))
+			for _, row := range rows {
+				var found strings.Builder
+				path := jsonpath.New(row.spec)
+				require.NoError(t, path.Parse(row.path))
+				require.NoError(t, path.Execute(&found, held), row.spec)
+				require.Equal(t, row.want, strings.ReplaceAll(found.String(), s.namespace, "NS"), row.spec)
+			}
+		})
+	}
+	require.NotRegexp(t, "PATCH .*/virtualmachines/", lab.gate.writes.String(), "what KubeVirt has admitted has no drift")
+	for _, part := range []any{v1alpha1.VirtualizedControlPlaneSpec{}, v1alpha1.Disk{}, v1alpha1.Network{}, v1alpha1.Placement{}, v1alpha1.Readiness{}, v1alpha1.BMC{}} {
+		for field := range reflect.TypeOf(part).Fields() {
+			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+			require.Contains(t, tried, name+":")
+		}
+	}
+}
+
+func TestTheAPIServerTakesTheExamplesAndRefusesWhatIsWrong(t *testing.T) {
+	s := newSite(t)
+	s.kubectl("apply", "--namespace=", "--dry-run=server", "-f", "../../manifests/examples").succeeds()
+	maintenance := func(spec string) string {
+		return "{apiVersion: kubevirt-redfish.io/v1alpha1, kind: HostMaintenance, metadata: {name: m}, spec: {" + spec + "}}"
+	}
+	for want, manifest := range map[string]string{
+		"part of host names":         s.manifest("a.b"),
+		"spec.replicas":              s.manifest("a", "replicas: 2"),
+		"spec.memory":                s.manifest("a", "memory: '16'"),
+		"spec.health.stabilization":  s.manifest("a", "health: {stabilization: 1d}"),
+		"UEFI alone":                 s.manifest("a", "{architecture: arm64, firmware: BIOS}"),
+		"name of another disk":       s.manifest("a", "dataDisks: [{name: root}]"),
+		"one pod network":            s.manifest("a", "networks: [{name: a}, {name: b}]"),
+		"sriov needs":                s.manifest("a", "networks: [{name: a, binding: sriov}]"),
+		"an address for each member": s.manifest("a", "networks: [{name: a, macAddresses: ['02:00:5e:00:53:01']}]"),
+		"macAddresses[0]":            s.manifest("a", "{replicas: 1, networks: [{name: a, macAddresses: ['01:00:5e:00:53:01']}]}"),
+		"or one for each":            s.manifest("a", "bmc: {secretNames: [a, b]}"),
+		"no IP address":              s.manifest("a", "cluster: {apiVIPs: [api]}"),
+		"either hosts or":            maintenance(""),
+		"go together":                maintenance("hosts: [a], hold: {duration: 1m}"),
+	} {
+		_, err := s.try(manifest, client.DryRunAll)
+		require.ErrorContains(t, err, want)
+	}
+	p, m := s.declare("cp", "{replicas: 1, dataDisks: [{name: etcd}]}"), s.maintain("hosts: [nowhere]")
+	require.Equal(t, "there is no node nowhere", m.ends(v1alpha1.MaintenanceFailed).Message)
+	for change, o := range map[string]client.Object{
+		"rootDisk: {size: 1Gi}": p.object(), "dataDisks: [{name: etcd, size: 1Gi}]": p.object(), "architecture: arm64": p.object(), "hosts: [other]": m.object(),
+	} {
+		require.ErrorContains(t, s.client.Patch(s.ctx(), o, client.RawPatch(types.MergePatchType, s.json("spec: {"+change+"}"))), "cannot be changed")
+	}
+}
