@@ -86,12 +86,23 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, name+" is cordoned by somebody else, and stays so")
 		}
 	}
+	return append(all, c.risksOn(hosts)...)
+}
+
+// risksOn has one line for each risk, with the control planes that have it.
+func (c *Cluster) risksOn(hosts []string) (all []string) {
+	having := map[string][]string{}
 	for _, g := range c.Groups {
 		if m := g.First(func(m *quorum.Member) bool { return slices.Contains(hosts, m.Host) }); m != nil {
-			for _, text := range c.risks(g, m) {
-				all = append(all, g.String()+": "+text)
+			for _, risk := range c.risks(g, m) {
+				if having[risk] = append(having[risk], g.String()); len(having[risk]) == 1 {
+					all = append(all, risk)
+				}
 			}
 		}
+	}
+	for i, risk := range all {
+		all[i] = some(having[risk], ", ") + ": " + risk
 	}
 	return all
 }

@@ -74,7 +74,7 @@ func (s hostState) check() decision {
 		return s.enter(v1alpha1.HostQueued, closed.reason) // where no timeout runs
 	}
 	if reasons := s.Check([]string{s.host.Name}, s.Spec.AllowDowntime); len(reasons) > 0 {
-		return s.within(s.Spec.Timeouts.Check, s.standBy(s.host.Name+" cannot be drained yet: "+some(reasons)))
+		return s.within(s.Spec.Timeouts.Check, s.standBy(s.host.Name+" cannot be drained yet: "+some(reasons, "; ")))
 	}
 	if s.turn != s.Name {
 		return decision{verb: takeTurn}
@@ -196,11 +196,11 @@ func (s hostState) bringBack() decision {
 	return s.enter(v1alpha1.HostDone, name+" is done")
 }
 
-// some are the first few of many reasons.
-func some(reasons []string) string {
+// some joins the first few of many.
+func some(many []string, separator string) string {
 	const few = 3
-	if len(reasons) > few {
-		return fmt.Sprintf("%s; and %d more", strings.Join(reasons[:few], "; "), len(reasons)-few)
+	if len(many) > few {
+		many = append(many[:few:few], fmt.Sprintf("and %d more", len(many)-few))
 	}
-	return strings.Join(reasons, "; ")
+	return strings.Join(many, separator)
 }

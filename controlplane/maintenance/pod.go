@@ -57,7 +57,7 @@ func (s hostState) empty() decision {
 	}
 	if len(waiting) > 0 {
 		slices.Reverse(waiting) // members first
-		return decision{reason: s.host.Name + " is being drained: " + some(waiting)}
+		return decision{reason: s.host.Name + " is being drained: " + some(waiting, "; ")}
 	}
 	for _, g := range s.Groups { // the watches have to show it too, or a member that is gone would count as back
 		if slices.ContainsFunc(g.On(s.host.Name), (*quorum.Member).MayVote) {
