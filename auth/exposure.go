@@ -11,11 +11,17 @@ type Chassis struct {
 	Labels map[string]string
 	// Names, when not empty, must contain the machine's name.
 	Names []string
+
+	declared bool
 }
+
+// Declared reports whether this is no configured chassis, but holds what [Exposure.With] has added in a namespace. Its name
+// is [AllChassis], so that no other grant of chassis covers it.
+func (c *Chassis) Declared() bool { return c.declared }
 
 // Selects reports whether the chassis contains the machine.
 func (c *Chassis) Selects(namespace, name string, labels map[string]string) bool {
-	if c.Namespace != namespace || len(c.Names) > 0 && !slices.Contains(c.Names, name) {
+	if c.declared || c.Namespace != namespace || len(c.Names) > 0 && !slices.Contains(c.Names, name) {
 		return false
 	}
 	for key, want := range c.Labels {
@@ -26,11 +32,12 @@ func (c *Chassis) Selects(namespace, name string, labels map[string]string) bool
 	return true
 }
 
-// Exposure is the immutable list of configured chassis, in the order of the configuration. A machine that no
-// chassis selects does not exist for any caller.
+// Exposure is the immutable list of configured chassis, in the order of the configuration, and of declared ones
+// behind them. A machine that is in none does not exist for any caller.
 type Exposure struct {
 	chassis     []Chassis
 	byNamespace map[string][]int
+	declared    map[MachineRef]int // the index of its chassis
 }
 
 // NewExposure indexes the chassis. The caller must not change them afterwards.
@@ -43,7 +50,28 @@ func NewExposure(chassis []Chassis) *Exposure {
 	return e
 }
 
-// Chassis is the configured list, in order. It must not be changed.
+// With is the configured exposure e and these machines, whatever its chassis select.
+func (e *Exposure) With(machines []MachineRef) *Exposure {
+	chassis, declared := slices.Clone(e.chassis), make(map[MachineRef]int, len(machines))
+	sorted := slices.SortedFunc(slices.Values(machines), MachineRef.compare)
+	for i, m := range sorted {
+		if i == 0 || sorted[i-1].Namespace != m.Namespace {
+			chassis = append(chassis, Chassis{Name: AllChassis, Namespace: m.Namespace, declared: true})
+		}
+		declared[m] = len(chassis) - 1
+	}
+	with := NewExposure(chassis)
+	with.declared = declared
+	return with
+}
+
+// Declares is the index of the declared chassis that holds the machine, if one does.
+func (e *Exposure) Declares(m MachineRef) (int, bool) {
+	i, ok := e.declared[m]
+	return i, ok
+}
+
+// Chassis is the list, in order. It must not be changed.
 func (e *Exposure) Chassis() []Chassis { return e.chassis }
 
 // Namespaces are the namespaces of all chassis, sorted.
@@ -56,7 +84,7 @@ func (e *Exposure) Namespaces() []string {
 	return names
 }
 
-// Of appends to into the indexes (in [Exposure.Chassis]) of the chassis that contain the machine, ascending.
+// Of appends to into the indexes (in [Exposure.Chassis]) of the configured chassis that contain the machine, ascending.
 func (e *Exposure) Of(into []int, namespace, name string, labels map[string]string) []int {
 	for _, i := range e.byNamespace[namespace] {
 		if e.chassis[i].Selects(namespace, name, labels) {

@@ -29,7 +29,7 @@ type Options struct {
 	Convention Convention
 	// Media is how images are imported; it can be replaced later.
 	Media MediaOptions
-	// Credentials, if set, are kept for the machines of this backend.
+	// Credentials, if set, are kept for the machines of this backend. They must run for it to become ready.
 	Credentials *Credentials
 	// Identities, if set, are asked what callers may do to the machines of this backend.
 	Identities *Identities
@@ -56,6 +56,7 @@ type Backend struct {
 	store    *store
 	events   *eventLog
 	cache    *cache
+	exposed  exposed
 	listings listings
 	actor    *actor
 	worker   *worker
@@ -100,6 +101,7 @@ func New(opts Options) (*Backend, error) {
 	config.DisableCompression = true // costs more CPU than it saves inside a cluster
 	b := &Backend{Options: opts, store: newStore(opts.Exposure), events: newEventLog(), rights: newKnownRights(opts.Logger, opts.Metrics), metrics: newMetrics(opts.Metrics)}
 	b.patience = newPatience(func() time.Time { return b.Now() }, opts.Logger)
+	b.exposed.configured = opts.Exposure
 	b.SetMedia(opts.Media)
 	config.Wrap(b.metrics.countCalls)
 	var err error
@@ -143,18 +145,15 @@ func (b *Backend) Run(ctx context.Context) {
 	working.Wait()
 }
 
-// Expose replaces what is served, within a moment.
-func (b *Backend) Expose(exposure *auth.Exposure) {
-	b.store.expose(exposure)
-	b.cache.follow(exposure.Namespaces())
-}
-
 // Ready reports whether the state of all machines has been read once. It stays true when the API server is
 // lost later.
 func (b *Backend) Ready() bool { return b.cache.ready() }
 
 // started tells, once, what has been found. A chassis without machines is mostly one with a wrong selector.
 func (b *Backend) started() {
+	if b.Credentials != nil {
+		b.Credentials.publish() // without the pause between reports: callers come now
+	}
 	found, err := b.Chassis(auth.Principal{Grants: auth.NewGrants(auth.AllChassis)})
 	if err == nil { // else the exposure has just changed
 		counts := make([]any, 0, len(found))
@@ -185,7 +184,7 @@ func (b *Backend) Machine(who auth.Principal, id redfish.SystemID) (redfish.Mach
 
 // missing is why the caller sees nothing: there is nothing, or it has not been read yet.
 func (b *Backend) missing(who auth.Principal) error {
-	if !b.store.knowsAll(who) {
+	if !b.knowsAll(who) {
 		return redfish.ErrNotReady
 	}
 	return redfish.ErrNotFound
@@ -193,7 +192,7 @@ func (b *Backend) missing(who auth.Principal) error {
 
 // Machines is part of [redfish.Backend].
 func (b *Backend) Machines(who auth.Principal) (*redfish.Listing, error) {
-	if !b.store.knowsAll(who) {
+	if !b.knowsAll(who) {
 		return nil, redfish.ErrNotReady
 	}
 	return b.listings.of(b.store, who, auth.AllChassis, b.Convention), nil
@@ -209,7 +208,7 @@ func (b *Backend) Resolve(who auth.Principal, in auth.ChassisName, name string) 
 
 // Chassis is part of [redfish.Backend].
 func (b *Backend) Chassis(who auth.Principal) ([]redfish.Chassis, error) {
-	if !b.store.knowsAll(who) {
+	if !b.knowsAll(who) {
 		return nil, redfish.ErrNotReady
 	}
 	configured := b.store.granted(who)
@@ -222,7 +221,7 @@ func (b *Backend) Chassis(who auth.Principal) ([]redfish.Chassis, error) {
 
 // Tasks is part of [redfish.Backend].
 func (b *Backend) Tasks(who auth.Principal) ([]redfish.Task, error) {
-	if !b.store.knowsAll(who) {
+	if !b.knowsAll(who) {
 		return nil, redfish.ErrNotReady
 	}
 	return b.store.tasks(who, b.Now(), b.Convention), nil

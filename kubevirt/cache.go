@@ -31,6 +31,8 @@ type cache struct {
 	told    map[string]bool   // paths whose failure has been logged
 	once    sync.Once         // for OnReady
 	wasUp   bool              // every namespace had been read once
+	// partial says that wanted lacks the namespaces of declared machines, which are not known yet.
+	partial bool
 }
 
 // outage is since when the API server does not answer, and with what error.
@@ -75,6 +77,19 @@ func (c *cache) follow(namespaces []string) {
 	c.mu.Lock()
 	c.wanted = namespaces
 	c.mu.Unlock()
+	c.wakeUp()
+}
+
+// complete notes that the API server has told which machines are declared, or that it will not.
+func (c *cache) complete() {
+	c.mu.Lock()
+	c.partial = false
+	c.backend.notice(c.longestFailure(), c.wasUp)
+	c.mu.Unlock()
+	c.wakeUp()
+}
+
+func (c *cache) wakeUp() {
 	select {
 	case c.changed <- struct{}{}:
 	default: // it will see this one too
@@ -85,6 +100,9 @@ func (c *cache) follow(namespaces []string) {
 func (c *cache) run(ctx context.Context) {
 	for {
 		c.adjust(ctx)
+		if c.ready() { // there may be no namespace to wait for
+			c.once.Do(c.backend.started)
+		}
 		select {
 		case <-ctx.Done():
 			for _, w := range c.unwanted(nil) {
@@ -249,7 +267,7 @@ func (c *cache) synced(namespace, path string, readable bool) {
 func (c *cache) ready() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.wasUp {
+	if !c.wasUp && !c.partial {
 		c.wasUp = true
 		for _, namespace := range c.wanted {
 			if w := c.watched[namespace]; w == nil || len(w.synced) < machineKinds {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"golang.org/x/sync/singleflight"
+	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -26,8 +27,10 @@ type Credentials struct {
 	look func(key) *machine
 	// lacks notes a right that is missing in a namespace.
 	lacks func(right, string)
-	wake  chan struct{}
-	reads singleflight.Group
+	// declare is told of the machines that the controller keeps credentials for.
+	declare func(map[auth.MachineRef]bool)
+	wake    chan struct{}
+	reads   singleflight.Group
 
 	// watching guards what notices of machines change. They come under the store's lock: nothing else is taken under it.
 	watching sync.Mutex
@@ -55,7 +58,7 @@ func NewCredentials(client kubernetes.Interface, namespace string, logger *slog.
 	c := &Credentials{
 		client: client, logger: logger, now: now, look: func(key) *machine { return nil }, lacks: func(right, string) {}, wake: make(chan struct{}, 1),
 		own: map[key]map[string]auth.MachineCredential{}, tracked: map[key]credentialed{},
-		secrets: map[key]*credentialSecret{}, report: func([]auth.MachineCredential) {},
+		secrets: map[key]*credentialSecret{}, report: func([]auth.MachineCredential) {}, declare: func(map[auth.MachineRef]bool) {},
 	}
 	if namespace != "" {
 		c.kept = newOwnSecret(client, namespace, markers.CredentialsSecret, logger)
@@ -66,7 +69,10 @@ func NewCredentials(client kubernetes.Interface, namespace string, logger *slog.
 
 // follow makes the credentials those of the machines of a backend.
 func (c *Credentials) follow(b *Backend) {
-	c.look, c.lacks = b.store.get, b.rights.lacks
+	c.look, c.lacks, c.declare = b.store.get, b.rights.lacks, b.declare
+	if c.kept != nil {
+		b.cache.partial, c.kept.answered = true, b.cache.complete
+	}
 	others := b.store.changed
 	b.store.changed = func(k key, m *machine) {
 		others(k, m)
@@ -123,14 +129,14 @@ func (c *Credentials) wakeUp() {
 
 // takeOwn takes over what the controller keeps.
 func (c *Credentials) takeOwn(data map[string][]byte) {
-	own := map[key]map[string]auth.MachineCredential{}
+	own, declared := map[key]map[string]auth.MachineCredential{}, map[auth.MachineRef]bool{}
 	for uid, value := range data {
 		var r markers.BMCCredentials
 		if json.Unmarshal(value, &r) != nil || r.Version != markers.CredentialsVersion || !auth.ValidName(r.Username) {
 			continue
 		}
 		password, err := auth.HashedPassword(r.Hash)
-		if err != nil {
+		if err != nil || validation.IsDNS1123Label(r.Namespace) != nil { // it becomes part of the paths of watches
 			continue
 		}
 		k := key{r.Namespace, r.Name}
@@ -138,7 +144,9 @@ func (c *Credentials) takeOwn(data map[string][]byte) {
 			own[k] = map[string]auth.MachineCredential{}
 		}
 		own[k][uid] = auth.MachineCredential{Machine: auth.MachineRef{Namespace: r.Namespace, Name: r.Name, UID: uid}, User: auth.UserName(r.Username), Password: password}
+		declared[own[k][uid].Machine] = true
 	}
+	c.declare(declared)
 	c.watching.Lock()
 	c.own = own
 	c.watching.Unlock()

@@ -87,7 +87,7 @@ func (s *store) list(who auth.Principal, in auth.ChassisName, convention Convent
 	var keys []key
 	chassis := 0 // or other parts that may overlap
 	for i := range s.selected(who, in) {
-		keys = append(keys, s.members[i].list()...)
+		keys = append(keys, s.listed(i)...)
 		chassis++
 	}
 	if in == auth.AllChassis {
@@ -106,12 +106,21 @@ func (s *store) list(who auth.Principal, in auth.ChassisName, convention Convent
 	return made
 }
 
+// listed are the machines of a chassis. Declared ones appear when they can be read: their namespaces come at any time, and
+// no list waits for them. The caller holds the lock.
+func (s *store) listed(i int) []key {
+	if c := &s.exposure.Chassis()[i]; c.Declared() && !s.known[c.Namespace] {
+		return nil
+	}
+	return s.members[i].list()
+}
+
 // single are the exposed machines that the caller is granted otherwise than by a chassis. The caller holds the lock.
 func (s *store) single(who auth.Principal) []key {
 	var keys []key
 	for i, c := range s.exposure.Chassis() {
 		if who.Grants.HasNamespace(c.Namespace) {
-			keys = append(keys, s.members[i].list()...)
+			keys = append(keys, s.listed(i)...)
 		}
 	}
 	for _, ref := range who.Grants.Machines() {

@@ -75,11 +75,12 @@ func (s *store) byName(who auth.Principal, name string) *machine {
 	return nil
 }
 
-// inChassis is the machine of that name in the chassis, if the caller may see it.
+// inChassis is the machine of that name in the chassis, if the caller may see it. To be declared gives no machine a bare
+// name: a tenant could take that of another's.
 func (s *store) inChassis(who auth.Principal, i int, name string) *machine {
 	chassis := &s.exposure.Chassis()[i]
 	k := key{chassis.Namespace, name}
-	if _, member := s.members[i].set[k]; !member {
+	if _, member := s.members[i].set[k]; !member || chassis.Declared() {
 		return nil
 	}
 	if m := s.machines[k]; who.Grants.Has(chassis.Name) || who.Grants.HasMachine(m.ref()) {
@@ -146,12 +147,12 @@ func (s *store) tasks(who auth.Principal, now time.Time, convention Convention) 
 	return all
 }
 
-// knowsAll reports whether all machines that the caller may see have been read.
+// knowsAll reports whether all machines of configured chassis that the caller may see have been read.
 func (s *store) knowsAll(who auth.Principal) bool {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	for i := range s.reached(who, auth.AllChassis) {
-		if !s.known[s.exposure.Chassis()[i].Namespace] {
+		if c := &s.exposure.Chassis()[i]; !c.Declared() && !s.known[c.Namespace] {
 			return false
 		}
 	}
@@ -164,7 +165,9 @@ func (s *store) granted(who auth.Principal) []*auth.Chassis {
 	defer s.mu.RUnlock()
 	var chassis []*auth.Chassis
 	for i := range s.selected(who, auth.AllChassis) {
-		chassis = append(chassis, &s.exposure.Chassis()[i])
+		if c := &s.exposure.Chassis()[i]; !c.Declared() {
+			chassis = append(chassis, c)
+		}
 	}
 	return chassis
 }

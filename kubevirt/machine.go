@@ -10,7 +10,7 @@ type machine struct {
 	vmi *vmiRecord // nil while there is none
 	// version grows with every change of this machine over all machines.
 	version uint64
-	// chassis are the indexes of the configured chassis that contain the machine, ascending.
+	// chassis are the indexes of the exposure's chassis that contain the machine, ascending.
 	chassis []int
 	hold    *powerOn    // parsed annotation, nil without
 	boot    *bootIntent // likewise

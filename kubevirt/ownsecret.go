@@ -35,6 +35,8 @@ type ownSecret struct {
 	kind            corev1.SecretType // of the Secret that is made
 	logger          *slog.Logger
 	writing         chan struct{} // holds a value while this replica writes
+	// answered is called when the watch has reported what there is, or is forbidden. It is set before run.
+	answered func()
 
 	mu      sync.Mutex
 	current *corev1.Secret // as far as it is known; nil for none
@@ -45,7 +47,7 @@ type ownSecret struct {
 func newOwnSecret(client kubernetes.Interface, namespace, name string, logger *slog.Logger) *ownSecret {
 	return &ownSecret{
 		client: client, secrets: client.CoreV1().Secrets(namespace), namespace: namespace, name: name, logger: logger,
-		kind: corev1.SecretTypeOpaque, writing: make(chan struct{}, 1), report: func(map[string][]byte) {},
+		kind: corev1.SecretTypeOpaque, writing: make(chan struct{}, 1), report: func(map[string][]byte) {}, answered: func() {},
 	}
 }
 
@@ -106,6 +108,7 @@ func (f secretFeed) Replace(list []any, resourceVersion string) error {
 	if len(list) == 0 {
 		f.goneAt(resourceVersion)
 	}
+	f.answered()
 	return nil
 }
 
@@ -115,6 +118,7 @@ func (s *ownSecret) complain(err error) {
 	defer s.mu.Unlock()
 	if apierrors.IsForbidden(err) && !s.told {
 		s.told = true
+		s.answered()
 		s.logger.Warn("a Secret may not be watched: what other replicas write to it is not seen", "secret", s.name, "err", err)
 	}
 }

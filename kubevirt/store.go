@@ -227,6 +227,9 @@ func (s *store) place(fresh, old *machine) {
 	fresh.chassis = nil
 	if fresh.vm != nil {
 		fresh.chassis = s.exposure.Of(nil, fresh.namespace, fresh.name, fresh.vm.labels)
+		if i, declared := s.exposure.Declares(fresh.ref()); declared {
+			fresh.chassis = append(fresh.chassis, i)
+		}
 	}
 	if old != nil && old.vm != nil && fresh.vm != nil && old.vm.uid == fresh.vm.uid && slices.Equal(was, fresh.chassis) {
 		fresh.chassis = was
@@ -269,7 +272,15 @@ func (s *store) setClaim(k key, claim *claimRecord) {
 func (s *store) setKnown(namespace string, known bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.known[namespace] == known {
+		return
+	}
 	s.known[namespace] = known
+	for i, c := range s.exposure.Chassis() {
+		if c.Declared() && c.Namespace == namespace {
+			s.members[i].version++ // see listed
+		}
+	}
 }
 
 // knows reports whether the machines of a namespace have been read. Before that a machine may lack its instance,

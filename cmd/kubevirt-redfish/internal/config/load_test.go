@@ -164,7 +164,7 @@ func TestProblemsNameTheirPlace(t *testing.T) {
 		"no mapping":         {"- a\n", []string{"line 1: must be a mapping"}},
 		"syntax":             {"a: [\n", []string{"line 1: did not find expected node content"}},
 		"two documents":      {minimal + "---\n" + minimal, []string{"the file must be one YAML document"}},
-		"nothing configured": {"server: {}\n", []string{"chassis: at least one is needed", "authentication.users: at least one is needed"}},
+		"nothing configured": {"server: {}\n", []string{"authentication.users: at least one is needed"}},
 		"key twice":          {minimal + "metrics: {}\nmetrics: {}\n", []string{"metrics (line 11): the key is given twice"}},
 		"not a number":       {minimal + "server:\n  port: https\n", []string{`server.port (line 11): must be a whole number, not "https"`}},
 		"port out of range":  {minimal + "server:\n  port: 65536\n", []string{"server.port (line 11): must be from 1 to 65535, not 65536"}},

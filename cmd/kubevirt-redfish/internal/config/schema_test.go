@@ -144,7 +144,7 @@ func TestSchemaJudgesLikeTheLoader(t *testing.T) {
 		"convention":         {minimal + "system_id_convention: new\n", false},
 		"bad hash":           {"chassis: [{name: a, namespace: n}]\nauthentication: {users: [{username: a, password: {hash: x}, chassis: [a]}]}\n", false},
 		"no users":           {"chassis: [{name: a, namespace: n}]\nauthentication: {users: []}\n", false},
-		"no chassis":         {"authentication: {users: [{username: a, password: b, chassis: ['*']}]}\n", false},
+		"no chassis":         {"authentication: {users: [{username: a, password: b, chassis: ['*']}]}\n", true},
 		"role":               {"chassis: [{name: a, namespace: n}]\nauthentication: {users: [{username: a, password: b, chassis: [a], role: Root}]}\n", false},
 	}
 	for name, test := range tests {

@@ -80,9 +80,6 @@ func (t *TLS) validate(p *Problems) {
 }
 
 func (c *Config) validateChassis(p *Problems) {
-	if len(c.Chassis) == 0 {
-		p.add("chassis", "at least one is needed")
-	}
 	seen := map[string]bool{}
 	for i := range c.Chassis {
 		chassis, path := &c.Chassis[i], fmt.Sprintf("chassis[%d]", i)

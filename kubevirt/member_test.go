@@ -1,0 +1,120 @@
+package kubevirt
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"kubevirt.io/client-go/containerizeddataimporter"
+	kubevirtclient "kubevirt.io/client-go/kubevirt"
+	virtclient "kubevirt.io/client-go/kubevirt/typed/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+var withTray = vmpolicy.Abilities{RebootPolicy: true, EmptyTray: true}
+
+func planeIn(namespace string) *v1alpha1.VirtualizedControlPlane {
+	return &v1alpha1.VirtualizedControlPlane{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod"},
+		Spec: v1alpha1.VirtualizedControlPlaneSpec{
+			Replicas: 3, CPU: 2, Memory: "4Gi", Architecture: "amd64", Firmware: v1alpha1.FirmwareUEFI, TerminationGracePeriodSeconds: 300,
+			RootDisk: v1alpha1.Disk{Size: "1Gi"}, DataDisks: []v1alpha1.DataDisk{{Name: "etcd", Disk: v1alpha1.Disk{Size: "1Gi"}}},
+			Networks: []v1alpha1.Network{{Name: "default"}}, Placement: v1alpha1.Placement{TopologyKey: "kubernetes.io/hostname"},
+			Readiness: v1alpha1.Readiness{InitialDelaySeconds: 1, PeriodSeconds: 1, SuccessThreshold: 1},
+		},
+	}
+}
+
+func (s *replicas) machinesIn(namespace string) virtclient.VirtualMachineInterface {
+	return kubevirtclient.NewForConfigOrDie(s.RESTConfig()).KubevirtV1().VirtualMachines(namespace)
+}
+
+// member makes one as the controller does, with a system on its disks.
+func (s *replicas) member(t *testing.T, plane *v1alpha1.VirtualizedControlPlane, index int) *kubevirtv1.VirtualMachine {
+	t.Helper()
+	volumes := containerizeddataimporter.NewForConfigOrDie(s.RESTConfig()).CdiV1beta1().DataVolumes(plane.Namespace)
+	for _, disk := range vmpolicy.DataVolumes(plane, index) {
+		disk.Annotations = map[string]string{guest.KeyContent: "os"}
+		_, err := volumes.Create(t.Context(), disk, metav1.CreateOptions{})
+		require.NoError(t, err)
+	}
+	vm, err := vmpolicy.Machine(plane, index, withTray)
+	require.NoError(t, err)
+	vm.OwnerReferences = nil // the simulator has no control planes
+	vm, err = s.machinesIn(plane.Namespace).Create(t.Context(), vm, metav1.CreateOptions{})
+	require.NoError(t, err)
+	return vm
+}
+
+func (b *Backend) resetMember(t *testing.T, name string, how redfish.ResetType) error {
+	t.Helper()
+	_, err := b.machineNamed(t, name).Reset(t.Context(), how)
+	return err
+}
+
+func TestAnInstallationLeavesAMemberAsItWasMade(t *testing.T) {
+	images, s, plane := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()}), planeIn("cp1")
+	made := s.member(t, plane, 0)
+	want, err := vmpolicy.Machine(plane, 0, withTray)
+	require.NoError(t, err)
+	b, _ := s.runWith(t, fromHere)
+	undrifted := func(as func(*machine) bool) kubevirtv1.VirtualMachineInstanceSpec {
+		t.Helper()
+		b.reaches(t, "prod-0", as)
+		have, err := s.machinesIn("cp1").Get(t.Context(), "prod-0", metav1.GetOptions{})
+		require.NoError(t, err)
+		require.Empty(t, vmpolicy.Drift(want, have))
+		return have.Spec.Template.Spec
+	}
+	for _, how := range []redfish.ResetType{redfish.ResetOn, redfish.ResetForceRestart} {
+		b.insert(t, "prod-0", images.URL+"/a.iso")
+		require.Equal(t, made.Spec.Template.Spec.Domain, undrifted(holds(mediaReady)).Domain)
+		require.NoError(t, b.machineNamed(t, "prod-0").Configure(t.Context(), override("Once", "Cd")))
+		disks := undrifted(func(m *machine) bool { return m.override().armed() }).Domain.Devices.Disks
+		require.Equal(t, markers.CdDisk, disks[2].Name)
+		require.Less(t, *disks[2].BootOrder, *disks[0].BootOrder)
+		require.NoError(t, b.resetMember(t, "prod-0", how))
+		require.Equal(t, made.Spec.Template.Spec.Domain, undrifted(func(m *machine) bool { return !m.terminates() }).Domain)
+		b.eject(t, "prod-0")
+		require.Equal(t, made.Spec.Template.Spec, undrifted(func(m *machine) bool { return !hasVolume(m) }))
+	}
+}
+
+func TestDisksOfMembersAreNotTakenForMedia(t *testing.T) {
+	images, s, clock := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()}), &aheadClock{}
+	s.member(t, planeIn("cp1"), 0)
+	s.member(t, planeIn("cp1"), 1)
+	require.NoError(t, s.machinesIn("cp1").Delete(t.Context(), "prod-1", metav1.DeleteOptions{}), "its disks are retained")
+	waiting := planeIn("cp1")
+	waiting.Spec.RootDisk.StorageClassName = "missing" // never done, and no import that another has to wait for
+	s.member(t, waiting, 2)
+	media := fromHere
+	media.Limit = 1
+	b, stop := s.runWith(t, media, clock.set)
+	require.Nil(t, b.machineNamed(t, "prod-0").media)
+	b.insert(t, "prod-0", images.URL+"/a.iso")
+	b.reaches(t, "prod-0", holds(mediaReady))
+	b.eject(t, "prod-0")
+	clock.passes(b)
+	b.worker.handle(t.Context(), everywhere)
+	var writes []string
+	require.Eventually(t, func() bool {
+		writes = append(writes, s.wrote()...)
+		return slices.Contains(writes, "DELETE datavolumes")
+	}, time.Minute, time.Millisecond)
+	stop()
+	require.Subset(t, []string{"PATCH virtualmachines", "POST datavolumes", "DELETE datavolumes"}, append(writes, s.wrote()...))
+	disks, err := containerizeddataimporter.NewForConfigOrDie(s.RESTConfig()).CdiV1beta1().DataVolumes("cp1").
+		List(t.Context(), metav1.ListOptions{LabelSelector: markers.Member})
+	require.NoError(t, err)
+	require.Len(t, disks.Items, 6)
+}
