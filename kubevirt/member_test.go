@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"kubevirt.io/client-go/containerizeddataimporter"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
@@ -117,4 +118,24 @@ func TestDisksOfMembersAreNotTakenForMedia(t *testing.T) {
 		List(t.Context(), metav1.ListOptions{LabelSelector: markers.Member})
 	require.NoError(t, err)
 	require.Len(t, disks.Items, 6)
+}
+
+func TestAMemberThatAwaitsItsHostIsNotCritical(t *testing.T) {
+	s, plane, clock := simulatedWith(t, sim.Options{Delays: quick()}), planeIn("cp1"), &aheadClock{}
+	plane.Spec.Start, plane.Spec.Placement.NodeSelector = true, map[string]string{"rack": "none"}
+	s.member(t, plane, 0)
+	b, _ := s.runWith(t, fromHere, clock.set)
+	b.reaches(t, "prod-0", func(m *machine) bool { return !m.turns().IsZero() })
+	clock.passes(b)
+	require.Equal(t, redfish.HealthCritical, b.machineNamed(t, "prod-0").Describe().Status.Health)
+	s.mark(t, "prod-0", markers.AwaitsHost, "true")
+	b.reaches(t, "prod-0", func(m *machine) bool { return m.vm.awaitsHost })
+	require.Equal(t, redfish.HealthWarning, b.machineNamed(t, "prod-0").Describe().Status.Health)
+}
+
+func (s *replicas) mark(t *testing.T, name, annotation, value string) {
+	t.Helper()
+	patch := []byte(`{"metadata":{"annotations":{` + quote(annotation) + `:` + quote(value) + `}}}`)
+	_, err := s.machinesIn("cp1").Patch(t.Context(), name, types.MergePatchType, patch, metav1.PatchOptions{})
+	require.NoError(t, err)
 }

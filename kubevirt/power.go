@@ -86,7 +86,7 @@ func startingStatus(m *machine, now time.Time) redfish.Status {
 	s := redfish.Status{State: redfish.StateStarting, Health: redfish.HealthOK}
 	if since, reason := m.unschedulable(); !since.IsZero() { // no host, or a claim that does not exist
 		s.Health = redfish.HealthWarning
-		if now.Sub(since) >= unschedulableSoon {
+		if now.Sub(since) >= unschedulableSoon && !m.vm.awaitsHost {
 			s.Health = redfish.HealthCritical
 		}
 		s.Conditions = []redfish.Condition{because(s.Health, sentence("The machine cannot be scheduled", reason), since)}

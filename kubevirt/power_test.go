@@ -103,6 +103,7 @@ func TestPowerStateAndHealth(t *testing.T) {
 		"7: unschedulable":                             {with(always, "scheduling", unschedulableFor(time.Second)), redfish.PowerPoweringOn, starting, warning, "0/3 nodes fit"},
 		"7: unschedulable, almost 10 min":              {with(always, "scheduling", unschedulableFor(10*time.Minute-time.Second)), redfish.PowerPoweringOn, starting, warning, "0/3 nodes fit"},
 		"7: unschedulable, 10 min":                     {with(always, "scheduling", unschedulableFor(10*time.Minute)), redfish.PowerPoweringOn, starting, critical, "0/3 nodes fit"},
+		"7: unschedulable, awaits its host":            {with(always, "scheduling", unschedulableFor(time.Hour), func(m *machine) { m.vm.awaitsHost = true }), redfish.PowerPoweringOn, starting, warning, "0/3 nodes fit"},
 		"7: image cannot be pulled":                    {with(always, "scheduling", printable("ErrImagePull")), redfish.PowerPoweringOn, starting, warning, "cannot be pulled"},
 		"7 before 8: a start request is left over":     {with(manual, "scheduling", func(m *machine) { m.vm.requests = []changeRequest{{actionStart, ""}} }), redfish.PowerPoweringOn, starting, ok, ""},
 		"8: Always, no instance":                       {with(always, "ended"), redfish.PowerPoweringOn, starting, ok, ""},

@@ -51,6 +51,7 @@ type vmRecord struct {
 	labels      map[string]string
 	annotations wireAnnotations
 	annotated   bool // there are annotations at all
+	awaitsHost  bool // one that it could use is under maintenance
 	earlier     earlierMarks
 
 	strategy       strategy // spec.runStrategy, or what spec.running means

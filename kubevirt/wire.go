@@ -18,10 +18,16 @@ type wireMeta struct {
 	CreationTimestamp time.Time         `json:"creationTimestamp"`
 	DeletionTimestamp time.Time         `json:"deletionTimestamp"`
 	Labels            map[string]string `json:"labels"`
-	Annotations       *wireAnnotations  `json:"annotations"`
+	Annotations       *wireNotes        `json:"annotations"`
 }
 
-// wireAnnotations are the annotations that are read; the others are skipped without being kept.
+// wireNotes are the annotations that are read; the others are skipped without being kept.
+type wireNotes struct {
+	wireAnnotations
+	AwaitsHost string `json:"kubevirt-redfish.io/awaits-host"`
+}
+
+// wireAnnotations are those that are kept as they are written.
 type wireAnnotations struct {
 	RunStrategy        strategy `json:"kubevirt-redfish.io/run-strategy"`
 	StoppedRunStrategy strategy `json:"kubevirt-redfish.io/stopped-run-strategy"`
