@@ -53,19 +53,20 @@ type Options struct {
 // Backend answers for the machines of a cluster. It implements [redfish.Backend].
 type Backend struct {
 	Options
-	store    *store
-	events   *eventLog
-	cache    *cache
-	exposed  exposed
-	listings listings
-	actor    *actor
-	worker   *worker
-	rights   *knownRights
-	known    knownAbilities
-	patience *patience
-	metrics  *metrics
-	media    atomic.Pointer[mediaSettings]
-	version  atomic.Pointer[string] // of KubeVirt; nil until known
+	store     *store
+	events    *eventLog
+	cache     *cache
+	exposed   exposed
+	listings  listings
+	takedowns takedowns
+	actor     *actor
+	worker    *worker
+	rights    *knownRights
+	known     knownAbilities
+	patience  *patience
+	metrics   *metrics
+	media     atomic.Pointer[mediaSettings]
+	version   atomic.Pointer[string] // of KubeVirt; nil until known
 }
 
 // Rate limit of calls to the API server, per second: client-go's default of 5 would throttle a server.

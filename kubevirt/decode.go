@@ -29,7 +29,7 @@ func (w *wireVM) record() (*vmRecord, error) {
 	r.started, r.observed = w.Status.Created || w.Status.Observed != 0, w.Status.Observed
 	if a := w.Metadata.Annotations; a != nil {
 		r.annotations, r.annotated = a.wireAnnotations, true
-		r.awaitsHost = a.AwaitsHost == "true"
+		r.awaitsHost, r.protection = a.AwaitsHost == "true", protections[a.ResetProtection]
 		r.annotations.wireEarlier = wireEarlier{} // kept as marks
 	}
 	r.earlier = w.Metadata.earlier()

@@ -68,7 +68,13 @@ func (h *handle) Reset(ctx context.Context, how redfish.ResetType) (redfish.Task
 	if err != nil {
 		return "", err
 	}
-	return h.reset(ctx, how)
+	done, err := h.backend.protect(h.key, how)
+	if err != nil {
+		return "", err
+	}
+	task, err := h.reset(ctx, how)
+	done(err)
+	return task, err
 }
 
 func (h *handle) reset(ctx context.Context, how redfish.ResetType) (redfish.TaskID, error) {

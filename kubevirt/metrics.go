@@ -11,6 +11,7 @@ type metrics struct {
 	calls *prometheus.CounterVec
 	lag   prometheus.Histogram
 	up    prometheus.Gauge
+	risky *prometheus.CounterVec
 }
 
 func newMetrics(registry prometheus.Registerer) *metrics {
@@ -25,8 +26,13 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		up: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "kubevirt_redfish_api_up", Help: "1 while the cluster's API server answers the watches.",
 		}),
+		risky: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "kubevirt_redfish_risky_resets_total", Help: "Resets of a ready member of a control plane while another was down, by whether they were warned of or refused.",
+		}, []string{"result"}),
 	}
-	registry.MustRegister(m.calls, m.lag, m.up)
+	m.risky.WithLabelValues(resultWarned) // from 0, so that the first one is an increase
+	m.risky.WithLabelValues(resultRefused)
+	registry.MustRegister(m.risky, m.calls, m.lag, m.up)
 	return m
 }
 

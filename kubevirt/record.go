@@ -52,6 +52,7 @@ type vmRecord struct {
 	annotations wireAnnotations
 	annotated   bool // there are annotations at all
 	awaitsHost  bool // one that it could use is under maintenance
+	protection  protection
 	earlier     earlierMarks
 
 	strategy       strategy // spec.runStrategy, or what spec.running means

@@ -24,7 +24,8 @@ type wireMeta struct {
 // wireNotes are the annotations that are read; the others are skipped without being kept.
 type wireNotes struct {
 	wireAnnotations
-	AwaitsHost string `json:"kubevirt-redfish.io/awaits-host"`
+	AwaitsHost      string `json:"kubevirt-redfish.io/awaits-host"`
+	ResetProtection string `json:"kubevirt-redfish.io/reset-protection"`
 }
 
 // wireAnnotations are those that are kept as they are written.
