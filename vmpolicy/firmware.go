@@ -1,6 +1,7 @@
 package vmpolicy
 
 import (
+	"cmp"
 	"fmt"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -38,6 +39,11 @@ func (f Firmware) fix() string {
 		fix += " and " + specPath + "domain.features.smm to {}"
 	}
 	return fix
+}
+
+// BootMode is the firmware that a spec without a preference boots with; empty on architectures with something else.
+func BootMode(spec *kubevirtv1.VirtualMachineInstanceSpec) Firmware {
+	return cmp.Or(firmwareOf(spec), defaultFirmware(spec.Architecture))
 }
 
 // firmwareOf is the firmware that a spec asks for; empty when it leaves that to KubeVirt.

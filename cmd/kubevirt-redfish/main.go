@@ -21,6 +21,7 @@ func run() int {
 		Env: os.LookupEnv, //nolint:forbidigo // this is main
 	}
 	return cli.Run(ctx, os.Args[1:], cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, cli.Commands{
+		Namespace:  programs.Namespace,
 		Controller: programs.Controller, Connect: programs.Connect,
 		Serve: programs.Serve, Simulate: programs.Simulate, Import: programs.Import, Lint: programs.Lint,
 	})

@@ -34,6 +34,8 @@ type Commands struct {
 	Controller func(context.Context, ControllerOptions) error
 	// Connect makes the client for the commands of host maintenance.
 	Connect func(kubeconfig string) (client.WithWatch, error)
+	// Namespace is the one that is meant where a command names none.
+	Namespace func(kubeconfig string) string
 
 	Serve    func(context.Context, ServeOptions) error
 	Simulate func(context.Context, SimulateOptions) error
@@ -90,6 +92,7 @@ func newRoot(s Streams, c Commands) *cobra.Command {
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.SetVersionTemplate(program + " {{.Version}}\n")
 	root.AddCommand(append(maintenanceCommands(c.Connect), newController(c.Controller))...)
+	root.AddCommand(newSnippets(c), newBoot(c))
 	root.SetIn(s.In)
 	root.SetOut(s.Out)
 	root.SetErr(s.Err)

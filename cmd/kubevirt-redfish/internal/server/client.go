@@ -30,6 +30,9 @@ func (p Programs) Connect(kubeconfig string) (client.WithWatch, error) {
 	return c, nil
 }
 
+// Namespace is that of commands which name none.
+func (Programs) Namespace(kubeconfig string) string { return currentNamespace(kubeconfig) }
+
 // currentNamespace is the one that kubectl would take without --namespace.
 func currentNamespace(kubeconfig string) string {
 	rules := clientcmd.NewDefaultClientConfigLoadingRules()

@@ -1,0 +1,25 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestWrongLinesOfSnippetsAndBootReachNoCluster(t *testing.T) {
+	const boot = "boot prod --iso http://images.test/a.iso "
+	for line, want := range map[string]string{
+		"snippets abi":                         "the name of a control plane",
+		"snippets upi prod":                    "one of abi, ipi",
+		"snippets abi prod --bmc-url bmc.test": "--bmc-url",
+		"boot prod --iso a.iso":                "--iso",
+		boot + "--timeout 0":                   "must be positive",
+		boot + "--insecure --ca-file a":        "either",
+		boot + "--ca-file doc.go":              "no certificate",
+	} {
+		var said strings.Builder
+		require.Equal(t, ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &said}, Commands{}), line)
+		require.Contains(t, said.String(), want)
+	}
+}

@@ -1,0 +1,75 @@
+package installer
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// declared is a control plane with what the controller makes of it.
+type declared struct {
+	Selection
+	plane   *v1alpha1.VirtualizedControlPlane
+	vms     []*kubevirtv1.VirtualMachine
+	secrets []*corev1.Secret
+}
+
+func declare(t *testing.T) *declared {
+	t.Helper()
+	d := &declared{Selection: Selection{Namespace: "default", Name: "prod"}, plane: &v1alpha1.VirtualizedControlPlane{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "prod"},
+		Spec: v1alpha1.VirtualizedControlPlaneSpec{
+			Replicas: 3, CPU: 2, Memory: "4Gi", Architecture: "amd64", Firmware: v1alpha1.FirmwareUEFI, TerminationGracePeriodSeconds: 300,
+			RootDisk: v1alpha1.Disk{Size: "1Gi"}, Placement: v1alpha1.Placement{TopologyKey: corev1.LabelHostname},
+			Networks: []v1alpha1.Network{{Name: "machines", NetworkAttachmentDefinition: "machines"}, {Name: "pods"}},
+			Cluster:  v1alpha1.Cluster{Domain: "east.example.com", APIVIPs: []v1alpha1.IP{"192.0.2.5", "2001:db8::5"}, IngressVIPs: []v1alpha1.IP{"192.0.2.6"}},
+		},
+	}}
+	for i := range 3 {
+		vm, err := vmpolicy.Machine(d.plane, i, vmpolicy.Abilities{RebootPolicy: true, EmptyTray: true})
+		require.NoError(t, err)
+		vm.OwnerReferences = nil // the simulator has no control planes
+		d.vms = append(d.vms, vm)
+		d.secrets = append(d.secrets, &corev1.Secret{
+			ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: vm.Name + "-bmc", Labels: map[string]string{markers.Credentials: "true"}},
+			Data:       map[string][]byte{"username": []byte(vm.Name), "password": []byte("example: #" + vm.Name)},
+		})
+		d.plane.Status.Members = append(d.plane.Status.Members, v1alpha1.MemberStatus{
+			Name: vm.Name, BMCSecretName: vm.Name + "-bmc", BMCAddress: driver + "https://bmc.example.com/redfish/v1/Systems/default." + vm.Name,
+		})
+	}
+	return d
+}
+
+func (d *declared) read(t *testing.T) (*Plane, error) {
+	t.Helper()
+	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(d.plane)
+	for i := range d.vms {
+		cluster.WithObjects(d.vms[i], d.secrets[i])
+	}
+	return Read(t.Context(), cluster.Build(), d.Selection)
+}
+
+func TestWhatIsMissingIsNamed(t *testing.T) {
+	for want, change := range map[string]func(*declared){
+		"namespace other": func(d *declared) { d.Namespace = "other" },
+		"none of the members prod-0, prod-1, prod-2": func(d *declared) { d.Members = []string{"prod-3"} },
+		"prod-3: the controller has not made it yet": func(d *declared) { d.plane.Spec.Replicas = 5 },
+		"prod-1-bmc has no label":                    func(d *declared) { d.secrets[1].Labels = nil },
+		"prod-1-bmc lacks username or password":      func(d *declared) { d.secrets[1].Data = nil },
+	} {
+		d := declare(t)
+		change(d)
+		_, err := d.read(t)
+		require.ErrorContains(t, err, want)
+	}
+}

@@ -1,0 +1,36 @@
+# These hosts boot the image of the InfraEnv "pool" of their namespace, and become its Agents.
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: "prod-0-bmc-secret"
+  namespace: "hosts"
+type: Opaque
+stringData:
+  username: "prod-0"
+  password: "example: #prod-0"
+---
+apiVersion: metal3.io/v1alpha1
+kind: BareMetalHost
+metadata:
+  name: "prod-0"
+  namespace: "hosts"
+  labels:
+    vcp-cluster: "prod"
+    infraenvs.agent-install.openshift.io: "pool"
+  annotations:
+    inspect.metal3.io: disabled
+    bmac.agent-install.openshift.io/hostname: "prod-0"
+spec:
+  online: true
+  externallyProvisioned: true # it is installed; without this it is restarted and may be overwritten
+  automatedCleaningMode: disabled
+  architecture: aarch64
+  bootMACAddress: "02:00:ea:8a:cb:77"
+  bootMode: UEFI
+  rootDeviceHints:
+    deviceName: "/dev/vda"
+  bmc:
+    address: "redfish-virtualmedia+https://[2001:db8::1]:8443/redfish/v1/Systems/default.prod-0"
+    credentialsName: "prod-0-bmc-secret"
+    disableCertificateVerification: true

@@ -1,0 +1,36 @@
+# Add clusterImageSetNameRef, pullSecretRef, sshPublicKey and the networks to spec.
+apiVersion: siteconfig.open-cluster-management.io/v1alpha1
+kind: ClusterInstance
+metadata:
+  name: "prod"
+  namespace: "hosts"
+spec:
+  clusterName: "prod"
+  # Add baseDomain.
+  cpuArchitecture: aarch64
+  clusterType: SNO
+  templateRefs:
+    - {name: ai-cluster-templates-v1, namespace: open-cluster-management}
+  nodes:
+    - hostName: "prod-0"
+      role: master
+      bmcAddress: "redfish-virtualmedia+https://[2001:db8::1]:8443/redfish/v1/Systems/default.prod-0"
+      bmcCredentialsName:
+        name: "prod-0-bmc-secret"
+      bootMACAddress: "02:00:ea:8a:cb:77"
+      bootMode: UEFI
+      automatedCleaningMode: disabled
+      rootDeviceHints:
+        deviceName: "/dev/vda"
+      templateRefs:
+        - {name: ai-node-templates-v1, namespace: open-cluster-management}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: "prod-0-bmc-secret"
+  namespace: "hosts"
+type: Opaque
+stringData:
+  username: "prod-0"
+  password: "example: #prod-0"
