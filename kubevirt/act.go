@@ -186,15 +186,19 @@ func annotationPath(name string) string {
 
 // annotationOps change an annotation from what was read; an empty value is none.
 func annotationOps(name, was, is string) []operation {
-	path := annotationPath(name)
-	ops := []operation{absent(path)}
-	if was != "" {
-		ops[0] = operation{Op: "test", Path: path, Value: was}
-	}
+	path, ops := annotationPath(name), []operation{sameAnnotation(name, was)}
 	if is == "" {
 		return append(ops, operation{Op: "remove", Path: path})
 	}
 	return append(ops, operation{Op: "add", Path: path, Value: is})
+}
+
+// sameAnnotation tests that an annotation is what was read; an empty value is none.
+func sameAnnotation(name, was string) operation {
+	if was == "" {
+		return absent(annotationPath(name))
+	}
+	return operation{Op: "test", Path: annotationPath(name), Value: was}
 }
 
 // absent tests that there is nothing at the path: the API server takes a test for null as that.

@@ -35,8 +35,13 @@ func (e *edit) note(m *machine, name, value string) {
 func (e edit) operations(m *machine) []operation {
 	var ops []operation
 	// The boot intent tells what of the template is ours: it holds for the spec as it was read, even if that stays.
-	if _, boot := e.notes[markers.Boot]; boot || len(e.spec) > 0 {
+	_, boot := e.notes[markers.Boot]
+	if boot || len(e.spec) > 0 {
 		ops = append(ops, sameSpec(m))
+	}
+	// And devices are arranged for the intent as it was read, which can change while the spec stays.
+	if !boot && len(e.spec) > 0 && m.vm.annotated {
+		ops = append(ops, sameAnnotation(markers.Boot, m.vm.annotations.Boot))
 	}
 	if len(e.notes) > 0 && !m.vm.annotated {
 		ops = append(ops, absent("/metadata/annotations"), operation{Op: "add", Path: "/metadata/annotations", Value: map[string]string{}})
