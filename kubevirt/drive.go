@@ -40,3 +40,6 @@ type abilities struct {
 func (h *hardware) ours(name string) bool {
 	return slices.ContainsFunc(h.slots, func(s slot) bool { return diskNames[s.device] == name })
 }
+
+// madeWithTray reports whether our controller has made the machine, which gives it an empty CD drive before any insertion.
+func (m *machine) madeWithTray() bool { return m.vm.labels[markers.ManagedBy] == markers.Product }

@@ -139,3 +139,13 @@ func (s *replicas) mark(t *testing.T, name, annotation, value string) {
 	_, err := s.machinesIn("cp1").Patch(t.Context(), name, types.MergePatchType, patch, metav1.PatchOptions{})
 	require.NoError(t, err)
 }
+
+func TestTheTrayThatAMemberWasMadeWithStaysWhileKubeVirtAdmitsIt(t *testing.T) {
+	s := simulatedWith(t, sim.Options{Delays: quick()})
+	s.member(t, planeIn("cp1"), 0)
+	b, _ := s.runWith(t, fromHere)
+	m, can := b.machineNamed(t, "prod-0").machine, abilities{emptyTray: true}
+	require.Equal(t, []drive{{device: redfish.MediaCd}}, m.wantedDrives(can))
+	require.False(t, m.strayDrive(can))
+	require.True(t, m.strayDrive(abilities{}))
+}
