@@ -41,5 +41,7 @@ func (h *hardware) ours(name string) bool {
 	return slices.ContainsFunc(h.slots, func(s slot) bool { return diskNames[s.device] == name })
 }
 
-// madeWithTray reports whether our controller has made the machine, which gives it an empty CD drive before any insertion.
-func (m *machine) madeWithTray() bool { return m.vm.labels[markers.ManagedBy] == markers.Product }
+// mayHave reports whether there is a reason for the drive: it has had a medium, or our controller has made the machine with it.
+func (m *machine) mayHave(device redfish.MediaID) bool {
+	return m.medium(device) != nil || device == redfish.MediaCd && m.vm.labels[markers.ManagedBy] == markers.Product
+}

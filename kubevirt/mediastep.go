@@ -132,7 +132,7 @@ func (m *machine) strayDrive(can abilities) bool {
 		if held.newer() {
 			continue
 		}
-		if held == nil && (s.device != redfish.MediaCd || !m.madeWithTray()) {
+		if !m.mayHave(s.device) {
 			return true
 		}
 		if !can.emptyTray && s.disk >= 0 && (s.claim == "" || s.hotpluggable) {

@@ -364,7 +364,7 @@ func (m *machine) wantedDrives(can abilities) []drive {
 		case m.vm.template.takes(device):
 		case i.is(mediaReady):
 			list = append(list, drive{device: device, volume: m.volumeInTemplate(device, i), hotpluggable: i.Hot && can.emptyTray})
-		case device == redfish.MediaCd && (i != nil || m.madeWithTray()) && m.slot(device) != nil && can.emptyTray:
+		case device == redfish.MediaCd && m.mayHave(device) && m.slot(device) != nil && can.emptyTray:
 			list = append(list, drive{device: device})
 		}
 	}

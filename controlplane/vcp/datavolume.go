@@ -108,7 +108,7 @@ func (p *pass) unusableVolume() string {
 		text := "DataVolume " + v.Name + " is not ready"
 		for _, c := range v.Status.Conditions {
 			if c.Type == cdiv1.DataVolumeBound && c.Status != corev1.ConditionTrue && c.Message != "" {
-				text += ": " + c.Message
+				return text + ": " + c.Message
 			}
 		}
 		return text

@@ -219,3 +219,16 @@ func TestDRN07_ALostHostIsWaitedFor(t *testing.T) {
 	m.ends(v1alpha1.MaintenanceSucceeded)
 	p.healthy()
 }
+
+func TestTheBMCKeepsRemediationFromTakingASecondMember(t *testing.T) {
+	s := newSite(t)
+	b, p := s.serve(), s.running("cp", "bmc: {resetProtection: Refuse}")
+	b.reset("cp-0", "ForceOff")
+	status, _ := b.ask("cp-1", resetAction, `{"ResetType": "ForceRestart"}`)
+	require.Equal(t, http.StatusConflict, status)
+	p.change("bmc: {resetProtection: Warn}")
+	s.eventually("it is allowed", func() bool {
+		status, _ := b.ask("cp-1", resetAction, `{"ResetType": "ForceOff"}`)
+		return status == http.StatusNoContent
+	})
+}
