@@ -1,0 +1,79 @@
+package preflight
+
+import (
+	"context"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/events"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+func TestAGenerationIsCheckedUntilItPasses(t *testing.T) {
+	const rival = "VirtualizedControlPlane foreign/foreign"
+	c, recorder, now := clusterWith(t, objects{rival: sound()[thePlane]}), events.NewFakeRecorder(9), time.Unix(1, 0)
+	var wide, narrow int
+	r := &reconciler{cached: c, recorder: recorder, resolve: resolve, now: func() time.Time { return now }}
+	r.live = afterList(c, func(_ client.ObjectList, o *client.ListOptions) error {
+		if o.Namespace == "" {
+			wide++
+		} else {
+			narrow++
+		}
+		return nil
+	})
+	type outcome struct {
+		wide, narrow, events int
+		again                time.Duration
+	}
+	pass := func(key client.ObjectKey) outcome {
+		wide, narrow = 0, 0
+		next, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: key})
+		require.NoError(t, err)
+		return outcome{wide, narrow, len(recorder.Events), next.RequeueAfter}
+	}
+	other := &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: "foreign"}}
+
+	require.Equal(t, outcome{11, 5, 1, retryAfter}, pass(prod))
+	require.Equal(t, outcome{0, 5, 2, retryAfter}, pass(client.ObjectKeyFromObject(other)), "they share what was read")
+	failed := planeOf(t, c)
+	now = now.Add(retryAfter)
+	require.Equal(t, outcome{11, 5, 2, retryAfter}, pass(prod))
+	require.Equal(t, failed, planeOf(t, c), "the same is not written again")
+
+	require.NoError(t, c.Delete(t.Context(), other))
+	require.Equal(t, outcome{0, 5, 3, 0}, pass(prod))
+	now = now.Add(time.Hour)
+	require.Equal(t, outcome{0, 0, 3, 0}, pass(prod))
+
+	changed := planeOf(t, c)
+	changed.Generation, changed.Spec.Readiness.Exec = 2, []string{"ls"}
+	require.NoError(t, c.Update(t.Context(), changed))
+	require.Equal(t, outcome{11, 5, 4, 0}, pass(prod))
+	require.Equal(t, "PassedWithWarnings", present(planeOf(t, c)).Reason)
+}
+
+func TestConditionsThatOthersWriteMeanwhileStay(t *testing.T) {
+	c := clusterWith(t, nil)
+	interfere := sync.OnceFunc(func() {
+		plane := planeOf(t, c)
+		plane.Status.Conditions = []metav1.Condition{{Type: v1alpha1.Placed}}
+		require.NoError(t, c.Status().Update(t.Context(), plane))
+	})
+	r := &reconciler{live: c, recorder: &events.FakeRecorder{}, resolve: resolve, now: time.Now, cached: interceptor.NewClient(c, interceptor.Funcs{
+		SubResourcePatch: func(ctx context.Context, c client.Client, _ string, o client.Object, p client.Patch, _ ...client.SubResourcePatchOption) error {
+			interfere()
+			return c.Status().Patch(ctx, o, p)
+		},
+	})}
+	_, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: prod})
+	require.NoError(t, err)
+	require.Len(t, planeOf(t, c).Status.Conditions, 2)
+}

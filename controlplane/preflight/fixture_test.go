@@ -1,0 +1,128 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/serializer"
+	clienttesting "k8s.io/client-go/testing"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+// objects are YAML by "Kind namespace/name". As changes they are merged into those of a sound cluster; gone removes one.
+type objects map[string]string
+
+const (
+	gone = "null"
+
+	thePlane    = "VirtualizedControlPlane site/prod"
+	theKubeVirt = "KubeVirt foreign/foreign"
+	theClass    = "StorageClass /fast"
+	theNetwork  = "NetworkAttachmentDefinition site/machines"
+	theQuota    = "ResourceQuota site/quota"
+	theRange    = "LimitRange site/range"
+)
+
+func sound() objects {
+	all := objects{
+		thePlane: `{metadata: {generation: 1}, spec: {replicas: 3, cpu: 8, memory: 16Gi, architecture: amd64, firmware: UEFI, rootDisk: {size: 120Gi},
+  networks: [{name: machines, networkAttachmentDefinition: machines, macAddresses: ["02:00:00:00:00:0a"]}], placement: {topologyKey: host},
+  cluster: {domain: prod.test, apiVIPs: [192.0.2.1], ingressVIPs: [192.0.2.2]}}}`,
+		theKubeVirt:            "status: {observedKubeVirtVersion: v1.9.0}",
+		theClass:               `metadata: {annotations: {storageclass.kubernetes.io/is-default-class: "true"}}`,
+		theNetwork:             cni(`"type": "bridge"`),
+		"CDI /cdi":             "status: {observedVersion: v1.66.0}",
+		"StorageProfile /fast": "status: {claimPropertySets: [{accessModes: [ReadWriteMany, ReadWriteOnce], volumeMode: Block}]}",
+	}
+	for _, name := range []string{"a", "b", "c", "d"} {
+		all["Node /"+name] = `{metadata: {labels: {kubevirt.io/schedulable: "true", kubernetes.io/arch: amd64, zone: one, host: ` + name + `}},
+  status: {conditions: [{type: Ready, status: "True"}], allocatable: {cpu: 16, memory: 32Gi, pods: 110, devices.kubevirt.io/kvm: 1k}}}`
+	}
+	return all
+}
+
+func cni(members string) string { return "spec: {config: '{" + members + "}'}" }
+
+func pod(labels, phase string) string {
+	return "{metadata: {labels: {" + labels + "}}, spec: {nodeName: a, containers: [{resources: {requests: {memory: 16Gi}}}]}, status: {phase: " + phase + "}}"
+}
+
+var (
+	scheme = hosting.Scheme()
+	groups = map[string]string{
+		"VirtualizedControlPlane": v1alpha1.GroupVersion.String(), "StorageClass": "storage.k8s.io/v1", "NetworkAttachmentDefinition": "k8s.cni.cncf.io/v1",
+		"KubeVirt": "kubevirt.io/v1", "VirtualMachine": "kubevirt.io/v1", "VirtualMachineInstance": "kubevirt.io/v1",
+		"CDI": "cdi.kubevirt.io/v1beta1", "StorageProfile": "cdi.kubevirt.io/v1beta1",
+	}
+	prod = client.ObjectKey{Namespace: "site", Name: "prod"}
+)
+
+func clusterWith(t *testing.T, changes objects) client.WithWatch {
+	t.Helper()
+	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(&v1alpha1.VirtualizedControlPlane{}).
+		WithObjectTracker(clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder()))
+	base := sound()
+	for key := range labels.Merge(labels.Set(base), labels.Set(changes)) {
+		if changes[key] == gone {
+			continue
+		}
+		kind, name, _ := strings.Cut(key, " ")
+		namespace, name, _ := strings.Cut(name, "/")
+		text := fmt.Appendf(nil, `{"apiVersion": %q, "kind": %q, "metadata": {"namespace": %q, "name": %q}}`, cmp.Or(groups[kind], "v1"), kind, namespace, name)
+		for _, layer := range []string{base[key], changes[key]} {
+			patch, err := yaml.YAMLToJSON([]byte(cmp.Or(layer, "{}")))
+			require.NoError(t, err)
+			text, err = jsonpatch.MergePatch(text, patch)
+			require.NoError(t, err)
+		}
+		o := &unstructured.Unstructured{}
+		require.NoError(t, o.UnmarshalJSON(text))
+		b.WithObjects(o)
+	}
+	return b.Build()
+}
+
+func resolve(_ context.Context, name string) ([]string, error) {
+	switch name {
+	case "api.prod.test.", "api-int.prod.test.", "api.outer.test.":
+		return []string{"192.0.2.1"}, nil
+	case "preflight.apps.prod.test.", "preflight.apps.outer.test.":
+		return []string{"192.0.2.2"}, nil
+	}
+	return nil, &net.DNSError{IsNotFound: !strings.Contains(name, "silent")}
+}
+
+func planeOf(t *testing.T, c client.Reader) *v1alpha1.VirtualizedControlPlane {
+	t.Helper()
+	plane := &v1alpha1.VirtualizedControlPlane{}
+	require.NoError(t, c.Get(t.Context(), prod, plane))
+	return plane
+}
+
+func reportOf(t *testing.T, c client.Reader) Report {
+	t.Helper()
+	facts, err := Read(t.Context(), c, resolve, planeOf(t, c))
+	require.NoError(t, err)
+	return facts.Check()
+}
+
+// afterList has the last word on each list.
+func afterList(c client.WithWatch, hook func(client.ObjectList, *client.ListOptions) error) client.WithWatch {
+	return interceptor.NewClient(c, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, o ...client.ListOption) error {
+		return cmp.Or(c.List(ctx, l, o...), hook(l, new(client.ListOptions).ApplyOptions(o)))
+	}})
+}

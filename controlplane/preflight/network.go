@@ -1,0 +1,102 @@
+package preflight
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// attachment is what matters of a NetworkAttachmentDefinition.
+type attachment struct {
+	// err says that it is absent or forbidden.
+	err    error
+	config string
+	// device is what each interface takes of its host, if anything.
+	device corev1.ResourceName
+}
+
+// plugin is a configuration of CNI, or a list of them.
+type plugin struct {
+	Type, Topology, Subnets string
+	IPAM                    struct{ Type string }
+	Plugins                 []plugin
+}
+
+func (f *Facts) readAttachments(ctx context.Context, reader client.Reader) error {
+	for _, n := range f.member().Networks {
+		if n.Multus == nil {
+			continue
+		}
+		key := client.ObjectKey{Namespace: f.plane.Namespace, Name: n.Multus.NetworkName}
+		if namespace, name, found := strings.Cut(key.Name, "/"); found {
+			key = client.ObjectKey{Namespace: namespace, Name: name}
+		}
+		o := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition"}}
+		err := reader.Get(ctx, key, o)
+		if err != nil && !absent(err) && !apierrors.IsForbidden(err) {
+			return fmt.Errorf("get NetworkAttachmentDefinition %s: %w", key, err)
+		}
+		config, _, _ := unstructured.NestedString(o.Object, "spec", "config")
+		f.attachments[n.Name] = attachment{err, config, corev1.ResourceName(o.GetAnnotations()["k8s.v1.cni.cncf.io/resourceName"])}
+	}
+	return nil
+}
+
+func (f *Facts) networks() (r Report) {
+	nics := f.member().Domain.Devices.Interfaces
+	if !slices.ContainsFunc(nics, func(i kubevirtv1.Interface) bool { return i.Masquerade == nil }) {
+		return Report{Warning.Because("Members are only on the pod network, behind masquerade: all guests have the same address, and no segment for VIPs.").
+			WithFix("add a network with a networkAttachmentDefinition to spec.networks, as the first")}
+	}
+	for _, nic := range nics {
+		if a, ok := f.attachments[nic.Name]; ok {
+			result := a.check(nic)
+			result.Reason = "The NetworkAttachmentDefinition of network " + nic.Name + " " + result.Reason
+			r = append(r, result)
+		}
+	}
+	return r.orPassed("Members are on the pod network without masquerade.")
+}
+
+// check gives the end of a sentence about the definition. That may be another namespace's, so what it says is a detail.
+func (a attachment) check(nic kubevirtv1.Interface) Result {
+	var p plugin
+	switch {
+	case apierrors.IsForbidden(a.err):
+		return NotChecked.Because("may not be read.").WithFix(fixRights)
+	case a.err != nil:
+		return Failed.Because("does not exist.").WithFix("create it, which needs Multus, or correct spec.networks")
+	case a.config == "":
+		return NotChecked.Because("leaves its type to a file on the hosts.").WithFix("put the configuration into its spec.config")
+	case json.Unmarshal([]byte(a.config), &p) != nil:
+		return Failed.Because("has no configuration of CNI.").WithFix("correct the JSON in its spec.config")
+	case len(p.Plugins) > 0:
+		p = p.Plugins[0]
+	}
+	return p.check(nic).withDetail(strings.TrimSpace("type " + p.Type + " " + p.Topology))
+}
+
+func (p plugin) check(nic kubevirtv1.Interface) Result {
+	const fix = "use a Linux bridge, or OVN-Kubernetes with the topology localnet or layer2"
+	switch {
+	case p.Type == "macvlan", p.Type == "ipvlan", p.Topology == "layer3":
+		return Failed.Because("is of a type that gives VMs no common segment.").WithFix(fix)
+	case nic.Binding == nil && (p.Type == "sriov") != (nic.SRIOV != nil):
+		return Failed.Because("does not go with the binding.").WithFix("use the binding sriov for the type sriov, and for no other")
+	case !slices.Contains([]string{"bridge", "cnv-bridge", "ovn-k8s-cni-overlay", "ovs", "sriov"}, p.Type):
+		return Warning.Because("is of a type that is not known to give VMs a common segment.").WithFix(fix)
+	case p.IPAM.Type != "", p.Subnets != "":
+		return Warning.Because("hands out addresses: those of members may change with a restart, and VIPs may be filtered.").
+			WithFix("remove ipam and subnets from it, and use the segment's DHCP or static addresses")
+	default:
+		return Passed.Because("gives the members a common segment.")
+	}
+}

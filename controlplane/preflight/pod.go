@@ -1,0 +1,117 @@
+package preflight
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+	podresource "k8s.io/component-helpers/resource"
+	"k8s.io/utils/ptr"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+)
+
+const (
+	cpu    = corev1.ResourceCPU
+	memory = corev1.ResourceMemory
+
+	kvm corev1.ResourceName = "devices.kubevirt.io/kvm"
+)
+
+// needs are the resources of a pod or a container.
+type needs struct{ requests, limits amounts }
+
+func needsOf(p *corev1.Pod) needs {
+	var whole podresource.PodResourcesOptions
+	return needs{amountsOf(podresource.PodRequests(p, whole)), amountsOf(podresource.PodLimits(p, whole))}
+}
+
+// launcher is the pod of a member: the guest's container, and the one that logs its console.
+func (f *Facts) launcher() needs {
+	n := f.compute()
+	options := ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.VirtualMachineOptions, kubevirtv1.VirtualMachineOptions{})
+	if !ptr.Deref(f.member().Domain.Devices.LogSerialConsole, options.DisableSerialConsoleLog == nil) {
+		return n
+	}
+	log := needs{amounts{cpu: 5, memory: 35e6}, amounts{cpu: 15, memory: 60e6}}
+	if f.dedicated() {
+		log.requests = log.limits
+	}
+	return needs{n.requests.plus(1, log.requests), n.limits.plus(1, log.limits)}
+}
+
+// compute estimates the guest's container as KubeVirt 1.9 makes it (pkg/virt-controller/services/renderresources.go).
+func (f *Facts) compute() needs {
+	domain := f.member().Domain
+	tuning := ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.DeveloperConfiguration, kubevirtv1.DeveloperConfiguration{})
+	guest := ptr.Deref(domain.Memory, kubevirtv1.Memory{})
+	size := cmp.Or(guest.Guest, domain.Resources.Requests.Memory()).Value()
+	n := needs{amountsOf(domain.Resources.Requests), amountsOf(domain.Resources.Limits)}
+	n.requests[cpu] = cmp.Or(n.requests[cpu], n.limits[cpu], 1000*f.cores()/int64(cmp.Or(tuning.CPUAllocationRatio, 10)))
+	n.requests[memory] = cmp.Or(n.requests[memory], size*100/int64(cmp.Or(tuning.MemoryOvercommit, 100)))
+	overhead := f.overhead(n.requests[memory])
+	if guest.Hugepages != nil {
+		n.requests[corev1.ResourceName(corev1.ResourceHugePagesPrefix+guest.Hugepages.PageSize)], n.requests[memory] = size, 0
+	}
+	n.requests[memory] += overhead
+	if n.limits[memory] > 0 {
+		n.limits[memory] += overhead
+	}
+	if f.dedicated() {
+		n.requests[cpu] = 1000 * f.cores()
+		n.limits = maps.Clone(n.requests)
+	}
+	// KubeVirt sets the limits that a quota asks for.
+	for name, limit := range (amounts{cpu: 1000 * f.cores(), memory: 2 * n.requests[memory]}) {
+		if slices.ContainsFunc(f.quotas, func(q corev1.ResourceQuota) bool { _, has := q.Spec.Hard["limits."+name]; return has }) {
+			n.limits[name] = cmp.Or(n.limits[name], limit)
+		}
+	}
+	if !tuning.UseEmulation {
+		n.requests[kvm] = 1
+	}
+	for _, a := range f.attachments {
+		if a.device != "" {
+			n.requests[a.device]++
+		}
+	}
+	return n
+}
+
+// overhead is the bytes that a launcher needs beside those of its guest (pkg/hypervisor/kvm of KubeVirt).
+func (f *Facts) overhead(guest int64) int64 {
+	mebibytes := 260 + 8*f.cores() // its processes, an I/O thread, video memory
+	if f.member().Architecture == "arm64" {
+		mebibytes += 128
+	}
+	if slices.ContainsFunc(f.member().Domain.Devices.Interfaces, func(i kubevirtv1.Interface) bool { return i.SRIOV != nil }) {
+		mebibytes += 1024
+	}
+	if f.execProbe() {
+		mebibytes += 110
+	}
+	if f.dedicated() {
+		mebibytes += 100
+	}
+	ratio, _ := strconv.ParseFloat(ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.AdditionalGuestMemoryOverheadRatio, ""), 64)
+	pageTables := guest / 512
+	return int64(float64(mebibytes*mebibyte+pageTables) * max(ratio, 1))
+}
+
+func (f *Facts) cores() int64 {
+	c := ptr.Deref(f.member().Domain.CPU, kubevirtv1.CPU{})
+	return int64(max(c.Sockets, 1)) * int64(max(c.Cores, 1)) * int64(max(c.Threads, 1))
+}
+
+func (f *Facts) dedicated() bool {
+	return ptr.Deref(f.member().Domain.CPU, kubevirtv1.CPU{}).DedicatedCPUPlacement
+}
+
+// importer is a pod of CDI that fills a volume.
+func (f *Facts) importer() needs {
+	if r := f.cluster.cdiConfig.Status.DefaultPodResourceRequirements; r != nil {
+		return needs{amountsOf(r.Requests), amountsOf(r.Limits)}
+	}
+	return needs{amounts{cpu: 100, memory: 60e6}, amounts{cpu: 750, memory: 600e6}}
+}

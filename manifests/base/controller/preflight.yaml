@@ -1,0 +1,28 @@
+# What the controller needs for the condition PreflightPassed, beside the watch and the Events of rbac.yaml.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: kubevirt-redfish-preflight
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+rules:
+  - apiGroups: [""]
+    resources: [nodes, pods, services, persistentvolumes, persistentvolumeclaims, resourcequotas, limitranges]
+    verbs: [list]
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [list]
+  - apiGroups: [kubevirt.io]
+    resources: [kubevirts, virtualmachines, virtualmachineinstances]
+    verbs: [list]
+  - apiGroups: [cdi.kubevirt.io]
+    resources: [cdis, cdiconfigs, storageprofiles]
+    verbs: [list]
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [network-attachment-definitions]
+    verbs: [get]
+  - apiGroups: [kubevirt-redfish.io]
+    resources: [virtualizedcontrolplanes]
+    verbs: [list]
+  - apiGroups: [kubevirt-redfish.io]
+    resources: [virtualizedcontrolplanes/status]
+    verbs: [patch]
