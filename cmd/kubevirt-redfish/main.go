@@ -23,6 +23,6 @@ func run() int {
 	return cli.Run(ctx, os.Args[1:], cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, cli.Commands{
 		Namespace:  programs.Namespace,
 		Controller: programs.Controller, Connect: programs.Connect,
-		Serve: programs.Serve, Simulate: programs.Simulate, Import: programs.Import, Lint: programs.Lint,
+		Serve: programs.Serve, Simulate: programs.Simulate, Import: programs.Import, Lint: programs.Lint, Preflight: programs.Preflight,
 	})
 }

@@ -42,6 +42,8 @@ type Commands struct {
 	Import   func(context.Context, ImportOptions) error
 	// Lint returns [Findings] when it has found something.
 	Lint func(context.Context, LintOptions) error
+	// Preflight returns [Findings] when a check has failed.
+	Preflight func(context.Context, PreflightOptions) error
 }
 
 // Streams is where the process reads and writes.
@@ -93,6 +95,7 @@ func newRoot(s Streams, c Commands) *cobra.Command {
 	root.SetVersionTemplate(program + " {{.Version}}\n")
 	root.AddCommand(append(maintenanceCommands(c.Connect), newController(c.Controller))...)
 	root.AddCommand(newSnippets(c), newBoot(c))
+	root.AddCommand(newPreflight(c.Preflight), newFsyncProbe())
 	root.SetIn(s.In)
 	root.SetOut(s.Out)
 	root.SetErr(s.Err)

@@ -1,0 +1,75 @@
+package probe
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/rand"
+)
+
+// FsyncOptions say where and how much is written.
+type FsyncOptions struct {
+	Dir string
+	// BlockSize is the bytes of each write. It ends after Size bytes or after Duration, and writes once at least.
+	BlockSize, Size int64
+	Duration        time.Duration
+}
+
+// Latency is how long fdatasync took, in milliseconds; IOPS counts a write with its fdatasync as one.
+type Latency struct {
+	Writes int     `json:"writes"`
+	P50    float64 `json:"p50Ms"`
+	P99    float64 `json:"p99Ms"`
+	P999   float64 `json:"p999Ms"`
+	IOPS   float64 `json:"iops"`
+}
+
+// Fast reports whether that is enough for etcd.
+func (l Latency) Fast() bool { return l.P99 < 10 }
+
+func (l Latency) String() string {
+	verdict := "too slow"
+	if l.Fast() {
+		verdict = "fast enough"
+	}
+	return fmt.Sprintf("fdatasync p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms, %.0f IOPS in %d writes: %s for etcd (p99 < 10 ms)", l.P50, l.P99, l.P999, l.IOPS, l.Writes, verdict)
+}
+
+// Fsync writes as etcd writes its log: small blocks in sequence into a preallocated file, each followed by fdatasync.
+func Fsync(ctx context.Context, o FsyncOptions, now func() time.Time) (_ Latency, err error) {
+	file, err := os.CreateTemp(o.Dir, "fsync-probe-")
+	if err != nil {
+		return Latency{}, err
+	}
+	defer func() { err = errors.Join(err, file.Close(), os.Remove(file.Name())) }()
+	if err := preallocate(file, o.Size); err != nil {
+		return Latency{}, err
+	}
+	var took []time.Duration
+	block := []byte(rand.String(int(o.BlockSize))) // storage may skip zeros
+	for start := now(); ; {
+		_, err := file.Write(block)
+		before := now()
+		if err := cmp.Or(err, fdatasync(file), ctx.Err()); err != nil {
+			return Latency{}, err
+		}
+		after := now()
+		took = append(took, after.Sub(before))
+		if int64(len(took)+1)*o.BlockSize > o.Size || after.Sub(start) >= o.Duration {
+			return summarize(took, after.Sub(start)), nil
+		}
+	}
+}
+
+func summarize(took []time.Duration, whole time.Duration) Latency {
+	slices.Sort(took)
+	rank := func(permille int) float64 {
+		return float64(took[(len(took)*permille-1)/1000]) / float64(time.Millisecond)
+	}
+	return Latency{Writes: len(took), P50: rank(500), P99: rank(990), P999: rank(999), IOPS: float64(len(took)) / max(whole, 1).Seconds()}
+}

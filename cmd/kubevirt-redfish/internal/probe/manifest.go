@@ -1,0 +1,66 @@
+package probe
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+// Parse finds the one VirtualizedControlPlane among documents of YAML or JSON.
+func Parse(text []byte) (*unstructured.Unstructured, error) {
+	var planes []*unstructured.Unstructured
+	for documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text))); ; {
+		document, err := documents.Read()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		o := &unstructured.Unstructured{}
+		if err := cmp.Or(err, utilyaml.UnmarshalStrict(document, &o.Object)); err != nil {
+			return nil, err
+		}
+		if o.GetKind() == "VirtualizedControlPlane" {
+			planes = append(planes, o)
+		}
+	}
+	if len(planes) != 1 {
+		return nil, fmt.Errorf("it has %d VirtualizedControlPlanes instead of one", len(planes))
+	}
+	return planes[0], nil
+}
+
+// Admit has the API server default and strictly validate a manifest in a dry run. Where the control plane exists, the manifest
+// is tried as its replacement, and the result has its status.
+func Admit(ctx context.Context, c client.Client, manifest *unstructured.Unstructured) (*v1alpha1.VirtualizedControlPlane, error) {
+	const strict = client.FieldValidation(metav1.FieldValidationStrict)
+	o := manifest.DeepCopy()
+	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+		var there v1alpha1.VirtualizedControlPlane
+		if err := c.Get(ctx, client.ObjectKeyFromObject(o), &there); client.IgnoreNotFound(err) != nil {
+			return err
+		}
+		o.SetUID(there.UID)
+		o.SetResourceVersion(there.ResourceVersion)
+		if there.ResourceVersion == "" {
+			return c.Create(ctx, o, client.DryRunAll, strict)
+		}
+		return c.Update(ctx, o, client.DryRunAll, strict)
+	})
+	if err != nil {
+		return nil, fmt.Errorf("dry run: %w", err)
+	}
+	plane := &v1alpha1.VirtualizedControlPlane{}
+	return plane, runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, plane)
+}

@@ -1,0 +1,20 @@
+package probe
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func FuzzAFileHasOneControlPlane(f *testing.F) {
+	const plane = "kind: VirtualizedControlPlane\n"
+	for text, sound := range map[string]bool{"# empty\n---\nkind: Secret\n---\n" + plane: true, "": false, "{": false, plane + plane: false, plane + "---\n" + plane: false} {
+		_, err := Parse([]byte(text))
+		require.Equal(f, sound, err == nil, text)
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		o, err := Parse([]byte(text))
+		require.NotEqual(t, o == nil, err == nil)
+	})
+}
