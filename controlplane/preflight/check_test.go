@@ -52,7 +52,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"tainted":              {objects{"Node /a": "spec: {taints: [{key: k, effect: NoSchedule}]}"}, Warning, "taint k"},
 			"tolerated":            {objects{"Node /a": "spec: {taints: [{key: k, effect: NoSchedule}]}", thePlane: "spec: {placement: {tolerations: [{key: k}]}}"}, Passed, ""},
 			"no KVM":               {objects{"Node /a": "status: {allocatable: {devices.kubevirt.io/kvm: 0}}"}, Warning, "kvm (0 free"},
-			"no room for overhead": {objects{"Pod foreign/foreign": pod(member, "Running")}, Warning, "a lacks memory (16Gi free, 16.38Gi needed)"},
+			"no room for overhead": {objects{"Pod foreign/foreign": pod(member, "Running")}, Warning, "a lacks memory (16Gi free, 16.35Gi needed)"},
 			"own pod":              {objects{"Pod site/p": pod(member, "Running")}, Passed, "a has 16 CPU and 32Gi"},
 			"finished pod":         {objects{"Pod site/p": pod("", "Failed")}, Passed, ""},
 			"selector":             {spec("placement: {nodeSelector: {host: a}}"), Failed, "b is not selected"},
@@ -76,7 +76,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 		},
 		"persistent-efi": {"no class": {objects{theKubeVirt: "spec: {configuration: {vmStateStorageClass: none}}"}, Warning, "cannot"}},
 		"quota": {
-			"overhead":        {hard("requests.memory: 48Gi"), Failed, "49.14Gi needed"},
+			"overhead":        {hard("requests.memory: 48Gi"), Failed, "49.05Gi needed"},
 			"limits":          {hard("limits.cpu: 24"), Failed, "limits.cpu"},
 			"class":           {hard("fast.storageclass.storage.k8s.io/requests.storage: 300Gi"), Failed, "fast"},
 			"importers":       {hard("pods: 3"), Warning, "6 needed"},

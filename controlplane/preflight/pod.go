@@ -50,7 +50,7 @@ func (f *Facts) compute() needs {
 	n := needs{amountsOf(domain.Resources.Requests), amountsOf(domain.Resources.Limits)}
 	n.requests[cpu] = cmp.Or(n.requests[cpu], n.limits[cpu], 1000*f.cores()/int64(cmp.Or(tuning.CPUAllocationRatio, 10)))
 	n.requests[memory] = cmp.Or(n.requests[memory], size*100/int64(cmp.Or(tuning.MemoryOvercommit, 100)))
-	overhead := f.overhead(n.requests[memory])
+	overhead := f.overhead()
 	if guest.Hugepages != nil {
 		n.requests[corev1.ResourceName(corev1.ResourceHugePagesPrefix+guest.Hugepages.PageSize)], n.requests[memory] = size, 0
 	}
@@ -80,7 +80,7 @@ func (f *Facts) compute() needs {
 }
 
 // overhead is the bytes that a launcher needs beside those of its guest (pkg/hypervisor/kvm of KubeVirt).
-func (f *Facts) overhead(guest int64) int64 {
+func (f *Facts) overhead() int64 {
 	mebibytes := 260 + 8*f.cores() // its processes, an I/O thread, video memory
 	if f.member().Architecture == "arm64" {
 		mebibytes += 128
@@ -95,7 +95,7 @@ func (f *Facts) overhead(guest int64) int64 {
 		mebibytes += 100
 	}
 	ratio, _ := strconv.ParseFloat(ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.AdditionalGuestMemoryOverheadRatio, ""), 64)
-	pageTables := guest / 512
+	pageTables := f.member().Domain.Resources.Requests.Memory().Value() / 512 // none for memory.guest alone
 	return int64(float64(mebibytes*mebibyte+pageTables) * max(ratio, 1))
 }
 

@@ -32,7 +32,7 @@ func TestPreflightChecksAManifestBeforeAndAfterItIsApplied(t *testing.T) {
 	var pods corev1.PodList
 	s.list(&pods, client.MatchingLabels(vmpolicy.LauncherLabels("prod")))
 	actual := podresource.PodRequests(&pods.Items[0], podresource.PodResourcesOptions{})
-	require.Contains(t, check(0, "{}"), fmt.Sprintf("requests %s CPU and %.2fGi", actual.Cpu(), actual.Memory().AsApproximateFloat64()/(1<<30)))
+	require.Contains(t, check(0, "{}"), fmt.Sprintf("requests %s CPU and %.4gGi", actual.Cpu(), actual.Memory().AsApproximateFloat64()/(1<<30)))
 	require.Contains(t, check(3, "memory: 128Gi"), "0 of 3 members")
 	require.EqualValues(t, "80Gi", p.object().Spec.Memory)
 }
