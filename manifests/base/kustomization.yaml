@@ -6,6 +6,7 @@ resources:
   - crd/kubevirt-redfish.io_hostmaintenances.yaml
   - crd/kubevirt-redfish.io_virtualizedcontrolplanes.yaml
   - controller/rbac.yaml
+  - controller/preflight.yaml
   - controller/deployment.yaml
   - controller/poddisruptionbudget.yaml
   - controller/service.yaml
