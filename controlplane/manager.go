@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/guard"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/target"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/vcp"
@@ -84,6 +85,7 @@ func add(ctx context.Context, mgr manager.Manager, o Options) error {
 		guard.AddTo(ctx, mgr, guard.Options{Namespace: o.Namespace, Listen: o.GuardListen, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry}),
 		planes.AddTo(ctx, mgr),
 		drains.AddTo(mgr),
+		preflight.AddTo(mgr, recorder),
 		target.AddTo(mgr, time.Now, o.Logger),
 		metrics.Registry.Register(collector(func(out chan<- prometheus.Metric) { collect(ctx, mgr.GetCache(), out) })),
 	)

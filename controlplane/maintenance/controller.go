@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -107,15 +108,15 @@ func (r *Reconciler) step(ctx context.Context, name string) (time.Duration, erro
 		}
 		return 0, hosting.SetFinalizer(ctx, r.Client, s.HostMaintenance, true)
 	}
-	lease, err := r.readTurn(ctx, s)
-	if err == nil {
-		err = r.observe(ctx, s)
-	}
-	if err != nil {
+	var lease *coordinationv1.Lease
+	var reading errgroup.Group
+	reading.Go(func() (err error) { lease, err = r.readTurn(ctx, s); return err })
+	reading.Go(func() error { return r.observe(ctx, s) })
+	if err := reading.Wait(); err != nil {
 		return 0, err
 	}
 	d := s.decide()
-	err = r.act(ctx, s, d, lease)
+	err := r.act(ctx, s, d, lease)
 	if err != nil && d.verb != "" && d.verb != record && !apierrors.IsConflict(err) {
 		_ = r.report(ctx, s, decision{reason: string(d.verb) + " fails: " + err.Error()}) // the log has it in any case
 	}

@@ -131,13 +131,20 @@ func (p *pass) degraded() metav1.Condition {
 		return no(v1alpha1.Degraded, "AsExpected", "")
 	}
 	reason := "HostMaintenance"
-	if m := p.group.First(func(m *quorum.Member) bool {
-		drained := m.Phase == v1alpha1.MemberStopping && p.Hosts.Cordoned(m.Host) || p.Hosts.Awaited(p.group, m)
-		return missed(m) && !drained
-	}); m != nil {
+	if m := p.group.First(func(m *quorum.Member) bool { return missed(m) && !p.drained(m) }); m != nil {
 		reason = "Member" + string(m.Phase)
 	}
 	return yes(v1alpha1.Degraded, reason, p.describe(missed)+"; no healthy member may be evicted meanwhile")
+}
+
+// drained reports whether a member is away because of a cordon, or is the one on its way back from that.
+func (p *pass) drained(m *quorum.Member) bool {
+	if m.Phase == v1alpha1.MemberStopping && p.Hosts.Cordoned(m.Host) || p.Hosts.Awaited(p.group, m) {
+		return true
+	}
+	was := meta.FindStatusCondition(p.Plane.Status.Conditions, v1alpha1.Degraded)
+	returning := m.Phase == v1alpha1.MemberStarting || m.Phase == v1alpha1.MemberPending && (m.Problem == "" || m.Unschedulable)
+	return returning && was != nil && was.Reason == "HostMaintenance" && p.group.Count(missed) == 1
 }
 
 // progressing holds until the last member of a rollout is back.

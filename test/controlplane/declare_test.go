@@ -58,7 +58,10 @@ func TestTheMinimalExampleBecomesAnInstalledControlPlane(t *testing.T) {
 	status, _ := b.Do(t, b.login("prod-0-bmc"), "GET "+b.system("prod-1"), "")
 	require.Contains(t, []int{http.StatusUnauthorized, http.StatusNotFound}, status, "credentials are for one member")
 
+	require.Contains(t, p.says(v1alpha1.PreflightPassed, "True", "PassedWithWarnings"), "spare")
+
 	p.change("replicas: 5")
+	p.says(v1alpha1.PreflightPassed, "False", "Failed")
 	p.says(v1alpha1.Provisioned, "True", "Provisioned")
 	b.reset("prod-3", "On")
 	require.Regexp(t, "prod-3 are taken: .*anti-affinity", p.says(v1alpha1.Placed, "False", "NoFreeHost"))

@@ -26,3 +26,12 @@ rules:
   - apiGroups: [kubevirt-redfish.io]
     resources: [virtualizedcontrolplanes/status]
     verbs: [patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: kubevirt-redfish-preflight
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kubevirt-redfish-preflight}
+subjects:
+  - {kind: ServiceAccount, name: kubevirt-redfish-controller, namespace: kubevirt-redfish}
