@@ -33,6 +33,8 @@ type machine struct {
 	instanceAt uint64
 	// doubtful says that a call was made whose effect is not known.
 	doubtful bool
+	// answered says that vm is from the answer to a call, which the watch has yet to reach.
+	answered bool
 	// wasReady is the UID of the instance that has been seen Ready.
 	wasReady string
 	// expanded is the template with its instance type applied; nil when not known or not needed. expandedFor

@@ -69,14 +69,15 @@ func (s *store) get(k key) *machine {
 	return s.machines[k]
 }
 
-// setVM takes over a VirtualMachine; nil when it is gone.
+// setVM takes over a VirtualMachine from the watch; nil when it is gone. The watch itself goes back only when the
+// cluster has been restored from a backup, and is right then.
 func (s *store) setVM(k key, vm *vmRecord) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if old := s.machines[k]; vm != nil && old != nil && old.vm != nil && old.vm.uid == vm.uid && vm.version < old.vm.version {
+	if old := s.machines[k]; vm != nil && old != nil && old.answered && old.vm.uid == vm.uid && vm.version < old.vm.version {
 		return // the answer of a write was here before the watch
 	}
-	s.update(k, func(m *machine) { m.take(vm) })
+	s.update(k, func(m *machine) { m.take(vm); m.answered = false })
 }
 
 // answered takes over a VirtualMachine from the answer of a write, so that reads need not wait for the watch.
@@ -88,7 +89,7 @@ func (s *store) answered(vm *vmRecord) {
 	if old == nil || old.vm == nil || old.vm.uid != vm.uid || vm.version <= old.vm.version {
 		return
 	}
-	s.update(vm.key, func(m *machine) { m.take(vm) })
+	s.update(vm.key, func(m *machine) { m.take(vm); m.answered = true })
 }
 
 // take makes vm the machine's.

@@ -169,7 +169,13 @@ func TestAnswersAreShownAndNeverResurrect(t *testing.T) {
 		}, 11},
 		"goes after":                 {func(s *store) { s.answered(vmNamed("cp1", "a", 12)); s.setVM(k, nil) }, 0},
 		"another one of an old name": {func(s *store) { s.setVM(k, withUID(vmNamed("cp1", "a", 3), "restored")) }, 3},
-		"one that was never there":   {func(s *store) { s.answered(vmNamed("cp1", "b", 99)) }, 10},
+		"the cluster is set back":    {func(s *store) { s.setVM(k, vmNamed("cp1", "a", 3)) }, 3},
+		"set back after a write": {func(s *store) {
+			s.answered(vmNamed("cp1", "a", 12))
+			s.setVM(k, vmNamed("cp1", "a", 12))
+			s.setVM(k, vmNamed("cp1", "a", 3))
+		}, 3},
+		"one that was never there": {func(s *store) { s.answered(vmNamed("cp1", "b", 99)) }, 10},
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
