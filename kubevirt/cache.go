@@ -23,6 +23,8 @@ type cache struct {
 	backend *Backend
 	changed chan struct{}
 	pages   chan struct{} // see source
+	// eventPages are apart from pages: Events are many and often slow to list, and machines must not wait for them.
+	eventPages chan struct{}
 
 	mu      sync.Mutex
 	wanted  []string
@@ -67,7 +69,8 @@ const lostAfter = 5 * time.Second
 
 func newCache(b *Backend) *cache {
 	return &cache{
-		backend: b, changed: make(chan struct{}, 1), pages: make(chan struct{}, pagesAtOnce), wanted: b.Exposure.Namespaces(),
+		backend: b, changed: make(chan struct{}, 1), wanted: b.Exposure.Namespaces(),
+		pages: make(chan struct{}, pagesAtOnce), eventPages: make(chan struct{}, pagesAtOnce),
 		watched: map[string]*watched{}, failing: map[string]outage{}, told: map[string]bool{},
 	}
 }
@@ -213,7 +216,8 @@ func (c *cache) startEvents(ctx context.Context, namespace string, running *sync
 	log, core := c.backend.events, c.backend.actor.kube.CoreV1().RESTClient()
 	for _, kind := range []string{"VirtualMachine", "VirtualMachineInstance"} {
 		watchKind[wireEvent](ctx, c, core, running, "/api/v1/namespaces/"+namespace+"/events", &table[*eventRecord]{
-			fields: "involvedObject.kind=" + kind, pause: time.Minute, set: log.put, present: func() []key { return log.keys(namespace, kind) },
+			fields: "involvedObject.kind=" + kind, pause: time.Minute, pages: c.eventPages,
+			set: log.put, present: func() []key { return log.keys(namespace, kind) },
 			read: func() { log.setReadable(namespace, true) }, denied: func() { log.setReadable(namespace, false) },
 		})
 	}
@@ -235,7 +239,10 @@ func (c *cache) startImporters(ctx context.Context, namespace string, running *s
 
 // watchKind runs one reflector.
 func watchKind[W any, R record, P wire[W, R]](ctx context.Context, c *cache, client rest.Interface, running *sync.WaitGroup, path string, into *table[R]) {
-	from := &source[W, R, P]{client: client, path: path, selector: into.selector, fields: into.fields, pages: c.pages, contact: func(err error) { c.contact(path, err, into.denied) }}
+	from := &source[W, R, P]{
+		client: client, path: path, selector: into.selector, fields: into.fields, pages: cmp.Or(into.pages, c.pages),
+		contact: func(err error) { c.contact(path, err, into.denied) },
+	}
 	reflector := clientcache.NewReflectorWithOptions(from.listWatch(), runtime.Object(R(nil)), into, clientcache.ReflectorOptions{
 		Name: path, Backoff: &wait.Backoff{Duration: 500 * time.Millisecond, Factor: 2, Jitter: 0.5, Steps: 10, Cap: cmp.Or(into.pause, 5*time.Second)},
 	})
@@ -358,6 +365,7 @@ type table[R record] struct {
 	selector string                      // of labels; empty for all objects
 	fields   string                      // selector of fields; likewise
 	pause    time.Duration               // the longest one before a failed list or watch is tried again; 0 for 5 s
+	pages    chan struct{}               // see source; nil for those of the machines
 	set      func(k key, object R)       // nil when it is gone
 	gone     func(k key, version uint64) // in place of set with nil, if it matters of which version that is
 	present  func() []key

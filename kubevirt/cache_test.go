@@ -1,9 +1,13 @@
 package kubevirt
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
 func TestMachinesAreKnownOnceAllTheirPartsAre(t *testing.T) {
@@ -31,4 +35,17 @@ func TestMachinesAreKnownOnceAllTheirPartsAre(t *testing.T) {
 			require.Equal(t, tc.want, w.known("cp1"))
 		})
 	}
+}
+
+func TestMachinesDoNotWaitForEvents(t *testing.T) {
+	s := simulated(t)
+	s.Faults().Add(sim.Rule{Verb: "list", Resource: "events", Hang: true})
+	var chassis []auth.Chassis
+	for i := range 10 { // so that some lists of Events begin before those of machines
+		namespace := fmt.Sprintf("cp%d", i)
+		chassis = append(chassis, auth.Chassis{Name: auth.ChassisName(namespace), Namespace: namespace})
+	}
+	b, _ := s.runWith(t, MediaOptions{}, func(o *Options) { o.Exposure = auth.NewExposure(chassis) })
+	_, err := b.Machine(callerOf("cp1"), "cp1.node-0")
+	require.NoError(t, err)
 }
