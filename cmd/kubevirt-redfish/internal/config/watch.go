@@ -34,6 +34,9 @@ func Watch(ctx context.Context, s Source, current *Config, report func(Change)) 
 			return
 		case <-ticker.C:
 		}
+		if info, err := os.Stat(s.Path); err == nil && info.Mode()&os.ModeNamedPipe != 0 {
+			continue // it has told all, and reading it again may block for ever
+		}
 		content, err := os.ReadFile(s.Path)
 		now := readingOf(content, err)
 		settled := now == previous

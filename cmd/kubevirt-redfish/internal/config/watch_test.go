@@ -2,6 +2,7 @@ package config
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -101,4 +102,15 @@ func TestFileThatIsStillBeingWrittenIsLeftAlone(t *testing.T) {
 		require.Len(t, changes, 1)
 		require.Equal(t, ":1", changes[0].Config.Metrics.Listen)
 	})
+}
+
+// As with --config <(decrypt config.yaml).
+func TestAPipeIsReadOnce(t *testing.T) {
+	r, w, err := os.Pipe()
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = r.Close() })
+	_, err = w.WriteString(minimal)
+	require.NoError(t, err)
+	require.NoError(t, w.Close())
+	watched(t, fmt.Sprintf("/dev/fd/%d", r.Fd()), func(settle func() []Change) { require.Empty(t, settle()) })
 }
