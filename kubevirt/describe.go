@@ -82,6 +82,10 @@ func firmwareOf(m *machine, hw *hardware) redfish.Firmware {
 	return f
 }
 
+// mostSockets is the most CPUs that KVM gives a guest. A definition may ask for billions, which never runs, and each
+// socket is a resource in memory.
+const mostSockets = 4096
+
 func processorsOf(m *machine, hw *hardware) redfish.Processors {
 	t := hw.topology
 	if m.live() && m.vmi.topology.known() {
@@ -96,7 +100,7 @@ func processorsOf(m *machine, hw *hardware) redfish.Processors {
 		model = "host-model" // KubeVirt's default
 	}
 	return redfish.Processors{
-		Sockets: int(t.sockets), CoresPerSocket: int(t.cores), ThreadsPerCore: int(t.threads), Architecture: architecture, Model: model,
+		Sockets: min(int(t.sockets), mostSockets), CoresPerSocket: int(t.cores), ThreadsPerCore: int(t.threads), Architecture: architecture, Model: model,
 	}
 }
 

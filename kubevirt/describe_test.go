@@ -1,6 +1,7 @@
 package kubevirt
 
 import (
+	"math"
 	"testing"
 	"time"
 
@@ -264,6 +265,12 @@ func TestBareMachine(t *testing.T) {
 	require.Equal(t, []redfish.BootSource{redfish.BootNone, redfish.BootCd}, s.Boot.Targets)
 	require.Empty(t, s.Boot.Devices)
 	require.Equal(t, "SeaBIOS", s.Firmware.Version)
+}
+
+func TestATenantCannotFillMemoryWithSockets(t *testing.T) {
+	m := equipped(machineIn(halted, "ended"))
+	m.vm.template.topology.sockets = math.MaxInt32
+	require.Equal(t, 4096, described(m, nil).Processors.Sockets)
 }
 
 func TestBootDevicesAreInFirmwaresOrder(t *testing.T) {
