@@ -1,12 +1,14 @@
 package kubevirt
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
 	"io"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -77,18 +79,13 @@ func (s *source[W, R, P]) list(ctx context.Context, opts metav1.ListOptions) (ru
 		// With version 0 a server answers from its cache in a single page of any size.
 		request.Param("resourceVersion", opts.ResourceVersion)
 	}
-	text, err := answer(request.Do(ctx))
-	if err != nil {
-		s.contact(err)
-		return nil, err //nolint:wrapcheck // the reflector looks at its kind
-	}
 	var wirePage struct {
 		Metadata metav1.ListMeta `json:"metadata"`
 		Items    []W             `json:"items"`
 	}
-	if err := json.Unmarshal(text, &wirePage); err != nil {
+	if err := s.read(ctx, request, &wirePage); err != nil {
 		s.contact(err)
-		return nil, fmt.Errorf("decoding %s: %w", s.path, err)
+		return nil, err
 	}
 	out := &page[R]{ListMeta: wirePage.Metadata, Items: make([]R, 0, len(wirePage.Items))}
 	for i := range wirePage.Items {
@@ -100,6 +97,28 @@ func (s *source[W, R, P]) list(ctx context.Context, opts metav1.ListOptions) (ru
 	}
 	s.contact(nil)
 	return out, nil
+}
+
+// pageTexts are buffers for the JSON of pages, which would otherwise be most of the garbage of a start.
+var pageTexts = sync.Pool{New: func() any { return new(bytes.Buffer) }}
+
+// read makes the request for a page and decodes its answer.
+func (s *source[W, R, P]) read(ctx context.Context, request *rest.Request, into any) error {
+	body, err := request.Stream(ctx)
+	if err != nil {
+		return err //nolint:wrapcheck // the reflector looks at its kind
+	}
+	defer func() { _ = body.Close() }()
+	text := pageTexts.Get().(*bytes.Buffer)
+	defer pageTexts.Put(text)
+	text.Reset()
+	if _, err := text.ReadFrom(body); err != nil {
+		return fmt.Errorf("reading %s: %w", s.path, err)
+	}
+	if err := json.Unmarshal(text.Bytes(), into); err != nil {
+		return fmt.Errorf("decoding %s: %w", s.path, err)
+	}
+	return nil
 }
 
 func (s *source[W, R, P]) request() *rest.Request {
