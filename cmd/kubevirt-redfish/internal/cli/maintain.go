@@ -78,7 +78,8 @@ func newMaintain(connect connector) *cobra.Command {
 			"cordons, drains and holds it, uncordons it, and waits until its members are healthy again.\n\n" +
 			"With --name and --follow, and no hosts, it follows one that is there.",
 		Args: func(_ *cobra.Command, args []string) (err error) {
-			if m.Spec.Hosts = args; len(args) > 0 && selector != "" || len(args) == 0 && selector == "" && (m.Name == "" || !follow) {
+			m.Spec.Hosts, selector = args, strings.TrimSpace(selector) // a blank one would select all
+			if len(args) > 0 && selector != "" || len(args) == 0 && selector == "" && (m.Name == "" || !follow) {
 				return errors.New("maintain takes either names of nodes or --selector")
 			}
 			if selector != "" {

@@ -94,6 +94,11 @@ func TestMistakesExitWithTwoAndOneLine(t *testing.T) {
 		want string
 	}{
 		"unknown flag":            {[]string{"serve", "--port=1"}, "unknown flag: --port (see kubevirt-redfish serve --help)"},
+		"a drain for real":        {[]string{"drain", "a"}, "drain takes --check and names of nodes; the command that drains is maintain (see kubevirt-redfish drain --help)"},
+		"no hosts":                {[]string{"maintain", "--follow"}, "maintain takes either names of nodes or --selector (see kubevirt-redfish maintain --help)"},
+		"a blank selector":        {[]string{"maintain", "-l", " "}, "maintain takes either names of nodes or --selector (see kubevirt-redfish maintain --help)"},
+		"no hold":                 {[]string{"maintain", "a", "--hold=5"}, `--hold: "5" is neither release, nor reboot, nor a duration as 10m (see kubevirt-redfish maintain --help)`},
+		"a BMC with a path":       {[]string{"controller", "--bmc-url=https://a/redfish"}, `--bmc-url: "https://a/redfish" is not as https://HOST[:PORT]`},
 		"unknown flag at root":    {[]string{"--port=1"}, "unknown flag: --port (see kubevirt-redfish --help)"},
 		"unknown old style":       {[]string{"-port", "1"}, "unknown shorthand flag: 'p' in -port (see kubevirt-redfish --help)"},
 		"unknown command":         {[]string{"fly"}, `unknown command "fly" (see kubevirt-redfish --help)`},
