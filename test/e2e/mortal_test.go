@@ -389,18 +389,24 @@ var stories = map[string]story{
 
 // Whenever the product is killed, its next life ends what had begun, and what a client repeats does no harm.
 func TestAKillAtAnyPointLosesNothing(t *testing.T) {
-	for name, tell := range stories {
+	run := func(name string, tell story, gates map[string]bool) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			points := tellWithKill(t, tell, 0)
+			points := tellWithKill(t, tell, gates, 0)
 			require.Greater(t, points, 5)
 			for at := 1; at <= points; at += stride() {
 				t.Run(fmt.Sprintf("point %d of %d", at, points), func(t *testing.T) {
 					t.Parallel()
-					tellWithKill(t, tell, at)
+					tellWithKill(t, tell, gates, at)
 				})
 			}
 		})
+	}
+	for name, tell := range stories {
+		run(name, tell, nil)
+	}
+	for _, name := range []string{"deployed by Ironic", "a live ISO"} { // which need neither rebootPolicy nor a live eject
+		run(name+", gates off", stories[name], bothGates["gates off"])
 	}
 }
 
@@ -413,10 +419,10 @@ func stride() int {
 }
 
 // tellWithKill returns the number of points that the story had.
-func tellWithKill(t *testing.T, tell story, at int) int {
+func tellWithKill(t *testing.T, tell story, gates map[string]bool, at int) int {
 	t.Helper()
 	cluster, err := sim.Start(t.Context(), sim.Options{
-		Fleet: sim.DefaultFleet(), Delays: &sim.Delays{Shutdown: 200 * time.Millisecond}, CDI: "1.65", Program: runsImporter,
+		Fleet: sim.DefaultFleet(), Delays: &sim.Delays{Shutdown: 200 * time.Millisecond}, CDI: "1.65", Program: runsImporter, Gates: gates,
 	})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
