@@ -29,7 +29,7 @@ func TestImportsPointInTheAgreedDirection(t *testing.T) {
 		"the importer imports, no more": {[]string{"kubevirt/importer"}, []string{"k8s.io/", "kubevirt.io/", module + "kubevirt/markers", module + "kubevirt/sim", module + "redfish", module + "auth"}},
 		"markers stand alone":           {[]string{"kubevirt/markers"}, []string{"k8s.io/", "kubevirt.io/", module}},
 		"the rules of control planes do no I/O": {
-			[]string{"vmpolicy"}, []string{"k8s.io/client-go", "kubevirt.io/client-go", "sigs.k8s.io/controller-runtime", module + "kubevirt/sim", module + "redfish", module + "auth", module + "cmd", "os/exec"},
+			[]string{"vmpolicy"}, []string{"k8s.io/client-go", "kubevirt.io/client-go", "sigs.k8s.io/controller-runtime", module + "kubevirt/sim", module + "redfish", module + "auth", module + "cmd"},
 		},
 		"who may be taken down is decided without I/O": {
 			[]string{"controlplane/quorum", "controlplane/v1alpha1"}, []string{"k8s.io/client-go", "sigs.k8s.io/controller-runtime"},
@@ -49,6 +49,15 @@ func TestImportsPointInTheAgreedDirection(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// Their libraries depend on these packages for parts that are not used, so what they import themselves counts.
+func TestPureRulesImportNothingForIO(t *testing.T) {
+	text, err := exec.CommandContext(t.Context(), "go", "list", "-f", `{{join .Imports " "}}`, module+"vmpolicy", module+"controlplane/quorum").Output()
+	require.NoError(t, err)
+	for _, pkg := range []string{"os", "os/exec", "net/http", "syscall"} {
+		require.NotContains(t, strings.Fields(string(text)), pkg)
 	}
 }
 
