@@ -3,6 +3,7 @@ package vmpolicy_test
 import (
 	"encoding/json"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -66,7 +67,7 @@ var variants = []string{
 	"dataDisks: [{name: etcd}]", "dataDisks: [{name: a}, {name: b}]", "readiness: {exec: [a, b]}", "readiness: {exec: [b], periodSeconds: 5}",
 	"networks: [{name: default, networkAttachmentDefinition: a}, {name: b, binding: l2bridge}]",
 	"{placement: {nodeSelector: {a/b: c}, tolerations: [{key: a}, {key: b}]}, bmc: {labels: {x: z}}}", "placement: {tolerations: [{key: b}]}",
-	"template: {metadata: {labels: {a: b}}, spec: {domain: {devices: {rng: {}, disks: [{name: root, cache: none}]}}}}",
+	"template: {metadata: {labels: {commit: '12e4567'}}, spec: {domain: {devices: {rng: {}, disks: [{name: root, cache: none}]}}}}",
 }
 
 func TestLintIsSilentOnOurOwnOutput(t *testing.T) {
@@ -165,12 +166,15 @@ func TestAnOverlayAddsDevicesBehindOursAndCannotUndoProtection(t *testing.T) {
 	disks := made(t, "template: {spec: {domain: {devices: {disks: [{name: config}]}}}}").Spec.Template.Spec.Domain.Devices.Disks
 	require.Equal(t, "root config", disks[0].Name+" "+disks[2].Name)
 	for overlay, want := range map[string]string{
-		"{spec: {evictionStrategy: LiveMigrate}}":             "evictionStrategy",
-		"{metadata: {labels: {vcp-cluster: other}}}":          "vcp-cluster",
-		"{spec: {readinessProbe: null}}":                      "cannot be removed",
-		"{spec: {domain: {cpus: {}}}}":                        `unknown field "spec.domain.cpus"`,
-		"{spec: {volumes: [{}]}}":                             "merge key",
-		"{spec: {domain: {memory: {guest: '1e-999999999'}}}}": "out of range",
+		"{spec: {evictionStrategy: LiveMigrate}}":                                   "evictionStrategy",
+		"{metadata: {labels: {vcp-cluster: other}}}":                                "vcp-cluster",
+		"{spec: {readinessProbe: null}}":                                            "cannot be removed",
+		"{spec: {domain: {cpus: {}}}}":                                              `unknown field "spec.domain.cpus"`,
+		"{spec: {domain: {memory: {guest: '\u00a01e-99999'}}}}":                     "out of range",
+		"{spec: {domain: {memory: {guest: '" + strings.Repeat("9", 999) + "Gi'}}}}": "out of range",
+		"{spec: {hostname: " + strings.Repeat("a", 20_000) + "}}":                   "larger than",
+		"{spec: {volumes: [{}]}}":                                                   "merge key",
+		"{spec: {domain: {memory: {guest: '1e-999999999'}}}}":                       "out of range",
 	} {
 		_, err := vmpolicy.Machine(declared(t, "template: "+overlay), 0, able)
 		require.ErrorContains(t, err, want, overlay)

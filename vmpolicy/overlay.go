@@ -2,6 +2,7 @@ package vmpolicy
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"regexp"
@@ -19,6 +20,9 @@ import (
 func overlay(base *kubevirtv1.VirtualMachineInstanceTemplateSpec, patch *runtime.RawExtension) (*kubevirtv1.VirtualMachineInstanceTemplateSpec, error) {
 	if patch == nil || len(patch.Raw) == 0 {
 		return base, nil
+	}
+	if len(patch.Raw) > longestOverlay {
+		return nil, fmt.Errorf("it is larger than %d bytes; data for guests can stand in Secrets", longestOverlay)
 	}
 	merged, err := strategicMerge([]byte(literal(base)), patch.Raw)
 	if err != nil {
@@ -43,8 +47,8 @@ func overlay(base *kubevirtv1.VirtualMachineInstanceTemplateSpec, patch *runtime
 }
 
 func strictTemplate(text []byte) (*kubevirtv1.VirtualMachineInstanceTemplateSpec, error) {
-	if number := vastNumber.Find(text); number != nil {
-		return nil, fmt.Errorf("the exponent of %.40s is out of range", number)
+	if number := vastNumber.Find(decode[map[string]json.RawMessage](string(text))["spec"]); number != nil {
+		return nil, fmt.Errorf("the number %.40s is out of range", number)
 	}
 	type spec kubevirtv1.VirtualMachineInstanceSpec // without its UnmarshalJSON, which takes unknown fields
 	var t struct {
@@ -62,8 +66,11 @@ func strictTemplate(text []byte) (*kubevirtv1.VirtualMachineInstanceTemplateSpec
 	}, nil
 }
 
-// vastNumber is a quantity that would take hours to parse.
-var vastNumber = regexp.MustCompile(`"\s*[-+]?[0-9.]+[eE][-+]?[0-9]{4,}\s*"`)
+// longestOverlay bounds the time of a merge, which grows with the square of its lists.
+const longestOverlay = 16 << 10
+
+// vastNumber begins a quantity that could take hours to parse, behind any kind of space.
+var vastNumber = regexp.MustCompile(`"[^!-~]*[-+]?([0-9.]*[eE][-+]?[0-9]{5,}[^!-~]*"|[0-9.]{100})`)
 
 // strategicMerge makes an error of the panics with which the library answers some malformed patches.
 func strategicMerge(original, patch []byte) (merged []byte, err error) {

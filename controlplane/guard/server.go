@@ -75,6 +75,9 @@ type server struct {
 // requestTimeout is the longest that an API server waits for a webhook.
 const requestTimeout = 30 * time.Second
 
+// longestReview is ample for an Eviction by a user of many groups. Anybody can send one.
+const longestReview = 64 << 10
+
 // NeedLeaderElection is part of [manager.LeaderElectionRunnable].
 func (*server) NeedLeaderElection() bool { return false }
 
@@ -93,7 +96,8 @@ func (s *server) Start(ctx context.Context) error {
 		Name: "guard", ShutdownTimeout: new(5 * time.Second),
 		Listener: tls.NewListener(listener, &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: s.certificate.current}),
 		Server: &http.Server{
-			Handler: &admission.Webhook{Handler: s.guard}, ReadTimeout: requestTimeout, WriteTimeout: requestTimeout,
+			Handler: http.MaxBytesHandler(&admission.Webhook{Handler: s.guard}, longestReview), MaxHeaderBytes: 16 << 10,
+			ReadTimeout: requestTimeout, WriteTimeout: requestTimeout,
 			IdleTimeout: 5 * time.Minute, // the API server hangs up sooner: a request that is lost is an eviction that is allowed
 			ErrorLog:    slog.NewLogLogger(s.Logger.Handler(), slog.LevelDebug),
 		},

@@ -1,6 +1,7 @@
 package target
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -57,6 +58,14 @@ type failure struct {
 func (f *failure) Error() string { return f.text }
 func (f *failure) Unwrap() error { return f.cause }
 
+// These bound the memory and the time that a target can make us spend.
+const (
+	mostValues  = 30_000
+	mostMembers = 16
+)
+
+const membersAvailable = "EtcdMembersAvailable"
+
 // ask makes four requests, five where the nodes have the older label alone.
 func (c *cluster) ask(ctx context.Context) (*answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
@@ -80,6 +89,9 @@ func (c *cluster) ask(ctx context.Context) (*answer, error) {
 	} else if err == nil {
 		err = c.get(ctx, "/api/v1/namespaces/openshift-etcd/configmaps/etcd-endpoints", &a.voters)
 	}
+	if max(len(a.nodes.Items), len(a.pods.Items), len(a.voters.Data)) > mostMembers || len(a.etcd.condition(membersAvailable).Message) > 100*mostMembers {
+		return nil, &failure{text: "the target tells of more members than a control plane has"}
+	}
 	return &a, err
 }
 
@@ -95,6 +107,8 @@ func (c *cluster) get(ctx context.Context, path string, into any) error {
 		return &failure{text: "the target's API server does not answer, or not with its certificate", cause: errors.Unwrap(err)}
 	case status != http.StatusOK:
 		return &failure{text: fmt.Sprintf("the target answers %d for %s", status, path), status: status}
+	case len(body) == longestAnswer || bytes.Count(body, []byte(",")) > mostValues:
+		return &failure{text: "the target's answer for " + path + " is too large"}
 	case into != nil && json.Unmarshal(body, into) != nil:
 		return &failure{text: "the target's answer for " + path + " cannot be read"}
 	default:
@@ -149,7 +163,7 @@ var (
 // openShiftVerdict holds against every member what it cannot hold against one.
 func (a *answer) openShiftVerdict(node *item) string {
 	const unwell = "the target's etcd has members that are not available"
-	available := a.etcd.condition("EtcdMembersAvailable")
+	available := a.etcd.condition(membersAvailable)
 	sick := unavailable.FindAllStringSubmatch(available.Message, -1)
 	if available.Status != "True" || len(sick) == 0 && !allAvailable.MatchString(available.Message) {
 		return unwell

@@ -46,7 +46,7 @@ func connect(kubeconfig []byte) (*cluster, error) {
 		return nil, errors.New("the certificates of its kubeconfig cannot be read")
 	}
 	return &cluster{url: strings.TrimSuffix(server.Server, "/"), token: user.Token, client: &http.Client{
-		Transport:     &http.Transport{TLSClientConfig: secure, Proxy: http.ProxyFromEnvironment},
+		Transport:     &http.Transport{TLSClientConfig: secure, Proxy: http.ProxyFromEnvironment, MaxResponseHeaderBytes: 64 << 10},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}, nil
 }

@@ -91,9 +91,11 @@ func TestWhoIsSickAndWhoHasLeft(t *testing.T) {
 
 func TestFailuresTellNothingOfAnswers(t *testing.T) {
 	for want, target := range map[string]pages{
-		"the target answers 404 for /readyz":                   openShift.with("readyz", ""),
-		"the target answers 302 for /readyz":                   openShift.with("readyz", "/nodes"),
-		"the target's answer for /api/v1/nodes cannot be read": openShift.with("nodes", "s3cret"),
+		"the target answers 404 for /readyz":                        openShift.with("readyz", ""),
+		"the target's answer for /api/v1/nodes is too large":        openShift.with("nodes", "items: ["+strings.Repeat("{},", 60_000)+"]"),
+		"the target tells of more members than a control plane has": openShift.with("cluster", members(strings.Repeat("a is unhealthy, ", 1000))),
+		"the target answers 302 for /readyz":                        openShift.with("readyz", "/nodes"),
+		"the target's answer for /api/v1/nodes cannot be read":      openShift.with("nodes", "s3cret"),
 	} {
 		_, err := target.ask(t)
 		require.EqualError(t, err, want)

@@ -4,6 +4,9 @@
 // deep copies from them. Defaults are the API server's to fill in: code takes objects as it has answered them. The
 // package may import API types and apimachinery.
 //
+// Every integer of a spec needs a CEL rule: the schema alone admits 3.0000000001 and what overflows an int32, and one object
+// that cannot be decoded ends the watch of all. Sizes and durations are strings for the same reason.
+//
 // Read first: [VirtualizedControlPlaneSpec], [MemberStatus], [HostMaintenanceSpec].
 //
 // +groupName=kubevirt-redfish.io

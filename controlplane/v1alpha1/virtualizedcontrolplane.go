@@ -52,11 +52,13 @@ type VirtualizedControlPlaneSpec struct {
 	// (health.target), or the VM's annotation kubevirt-redfish.io/left-etcd is "true".
 	// +kubebuilder:validation:Enum=1;3;5
 	// +kubebuilder:default=3
+	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	Replicas int32 `json:"replicas,omitempty"`
 	// CPU is the number of cores of each member.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=512
 	// +kubebuilder:default=8
+	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	CPU uint32 `json:"cpu,omitempty"`
 	// DedicatedCPUs pins each core to one of the host, which needs its CPU manager.
 	DedicatedCPUs bool `json:"dedicatedCPUs,omitempty"`
@@ -100,6 +102,7 @@ type VirtualizedControlPlaneSpec struct {
 	// TerminationGracePeriodSeconds is how long a guest may take to shut down.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:default=300
+	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	TerminationGracePeriodSeconds int64 `json:"terminationGracePeriodSeconds,omitempty"`
 	// +optional
 	Readiness Readiness `json:"readiness,omitzero"`
@@ -219,6 +222,8 @@ type Placement struct {
 	// NodeSelector is labels that their hosts have.
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
 	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:XValidation:rule="self.all(t, !has(t.tolerationSeconds) || t.tolerationSeconds >= 0 && t.tolerationSeconds <= 1000000000)",message="tolerationSeconds is out of range"
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
 	// AntiAffinity Required never puts two members into one domain: without a spare one a drained member waits for its host.
 	// Preferred starts it beside another member then, and the loss of that host takes both.
@@ -230,6 +235,8 @@ type Placement struct {
 	TopologyKey string `json:"topologyKey,omitempty"`
 	// TopologySpreadConstraints without a labelSelector select the members.
 	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:XValidation:rule="self.all(c, c.maxSkew > 0 && c.maxSkew <= 1000 && (!has(c.minDomains) || c.minDomains > 0 && c.minDomains <= 1000))",message="maxSkew and minDomains are between 1 and 1000"
 	TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
 }
 
@@ -251,18 +258,23 @@ type Readiness struct {
 	Exec []string `json:"exec,omitempty"`
 	// InitialDelaySeconds is 120 unless it is set.
 	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	InitialDelaySeconds int32 `json:"initialDelaySeconds,omitempty"`
 	// PeriodSeconds is 20 unless it is set.
 	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	PeriodSeconds int32 `json:"periodSeconds,omitempty"`
 	// TimeoutSeconds is 10 unless it is set.
 	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
 	// FailureThreshold is 3 unless it is set.
 	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	FailureThreshold int32 `json:"failureThreshold,omitempty"`
 	// SuccessThreshold is 3 unless it is set.
 	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	SuccessThreshold int32 `json:"successThreshold,omitempty"`
 }
 

@@ -116,6 +116,18 @@ func TestTheAPIServerTakesTheExamplesAndRefusesWhatIsWrong(t *testing.T) {
 		_, err := s.try(manifest, client.DryRunAll)
 		require.ErrorContains(t, err, want)
 	}
+	// One object that cannot be decoded would end the watch of all.
+	for _, spec := range []string{
+		"replicas: N", "cpu: N", "terminationGracePeriodSeconds: N", "placement: {tolerations: [{tolerationSeconds: N}]}",
+		"readiness: {initialDelaySeconds: N}", "readiness: {periodSeconds: N}", "readiness: {timeoutSeconds: N}", "readiness: {failureThreshold: N}", "readiness: {successThreshold: N}",
+		"placement: {topologySpreadConstraints: [{topologyKey: a, whenUnsatisfiable: a, maxSkew: N}]}",
+		"placement: {topologySpreadConstraints: [{topologyKey: a, whenUnsatisfiable: a, maxSkew: 1, minDomains: N}]}",
+	} {
+		for _, number := range []string{"3", "3.0000000001", "99999999999", "-99999999999"} {
+			_, err := s.try(s.manifest("a", strings.Replace(spec, "N", number, 1)), client.DryRunAll)
+			require.Equal(t, number == "3", err == nil, "%s with %s: %v", spec, number, err)
+		}
+	}
 	p, m := s.declare("cp", "{replicas: 1, dataDisks: [{name: etcd}]}"), s.maintain("hosts: [nowhere]")
 	require.Equal(t, "there is no node nowhere", m.ends(v1alpha1.MaintenanceFailed).Message)
 	for change, o := range map[string]client.Object{

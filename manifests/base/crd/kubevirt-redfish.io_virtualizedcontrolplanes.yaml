@@ -173,6 +173,9 @@ spec:
                 maximum: 512
                 minimum: 1
                 type: integer
+                x-kubernetes-validations:
+                - message: is too large
+                  rule: self <= 1000000
               dataDisks:
                 description: DataDisks are more blank disks, as one for etcd. The
                   guest finds each as /dev/disk/by-id/virtio-NAME.
@@ -417,8 +420,13 @@ spec:
                             If the operator is Exists, the value should be empty, otherwise just a regular string.
                           type: string
                       type: object
+                    maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                    x-kubernetes-validations:
+                    - message: tolerationSeconds is out of range
+                      rule: self.all(t, !has(t.tolerationSeconds) || t.tolerationSeconds
+                        >= 0 && t.tolerationSeconds <= 1000000000)
                   topologyKey:
                     default: kubernetes.io/hostname
                     description: TopologyKey is the label of nodes whose values are
@@ -599,8 +607,13 @@ spec:
                       - topologyKey
                       - whenUnsatisfiable
                       type: object
+                    maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                    x-kubernetes-validations:
+                    - message: maxSkew and minDomains are between 1 and 1000
+                      rule: self.all(c, c.maxSkew > 0 && c.maxSkew <= 1000 && (!has(c.minDomains)
+                        || c.minDomains > 0 && c.minDomains <= 1000))
                 type: object
               priorityClassName:
                 description: PriorityClassName is that of the members' pods.
@@ -621,26 +634,41 @@ spec:
                     format: int32
                     minimum: 1
                     type: integer
+                    x-kubernetes-validations:
+                    - message: is too large
+                      rule: self <= 1000000
                   initialDelaySeconds:
                     description: InitialDelaySeconds is 120 unless it is set.
                     format: int32
                     minimum: 1
                     type: integer
+                    x-kubernetes-validations:
+                    - message: is too large
+                      rule: self <= 1000000
                   periodSeconds:
                     description: PeriodSeconds is 20 unless it is set.
                     format: int32
                     minimum: 1
                     type: integer
+                    x-kubernetes-validations:
+                    - message: is too large
+                      rule: self <= 1000000
                   successThreshold:
                     description: SuccessThreshold is 3 unless it is set.
                     format: int32
                     minimum: 1
                     type: integer
+                    x-kubernetes-validations:
+                    - message: is too large
+                      rule: self <= 1000000
                   timeoutSeconds:
                     description: TimeoutSeconds is 10 unless it is set.
                     format: int32
                     minimum: 1
                     type: integer
+                    x-kubernetes-validations:
+                    - message: is too large
+                      rule: self <= 1000000
                 type: object
               replicas:
                 default: 3
@@ -653,6 +681,9 @@ spec:
                 - 5
                 format: int32
                 type: integer
+                x-kubernetes-validations:
+                - message: is too large
+                  rule: self <= 1000000
               rootDisk:
                 default: {}
                 description: RootDisk is the blank disk that the installer writes,
@@ -706,6 +737,9 @@ spec:
                 format: int64
                 minimum: 1
                 type: integer
+                x-kubernetes-validations:
+                - message: is too large
+                  rule: self <= 1000000
             type: object
             x-kubernetes-validations:
             - message: macAddresses needs an address for each member
