@@ -83,7 +83,7 @@ func add(ctx context.Context, mgr manager.Manager, o Options) error {
 	}
 	return cmp.Or(
 		guard.AddTo(ctx, mgr, guard.Options{Namespace: o.Namespace, Listen: o.GuardListen, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry}),
-		planes.AddTo(ctx, mgr),
+		planes.AddTo(mgr),
 		drains.AddTo(mgr),
 		preflight.AddTo(mgr, recorder),
 		target.AddTo(mgr, time.Now, o.Logger),

@@ -66,7 +66,7 @@ func Audit(inventory *Inventory, options Options) Report {
 }
 
 func (a *audit) plane(p *controlPlane) []Finding {
-	if len(p.members) > mostMembers {
+	if len(p.members) > MostMembers {
 		return []Finding{p.tooMany().of(KindControlPlane, p.namespace, p.name)}
 	}
 	findings := a.budgets(p)

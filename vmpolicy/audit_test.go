@@ -377,7 +377,7 @@ var faults = map[string]fault{
 	"a short grace period":  {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.TerminationGracePeriodSeconds = new(int64(60)) }, "control-plane-1"), []string{"termination-grace-period" + second}, "60 s after"},
 	"two members": {func(in *vmpolicy.Inventory) {
 		in.Machines = in.Machines[:2]
-		least(intstr.FromInt(1))(&in.Budgets[0].Spec)
+		least(intstr.FromInt32(2))(&in.Budgets[0].Spec)
 	}, []string{"members" + plane}, "no more of them than with 1"},
 	"running and a runStrategy": {vm(func(m *kubevirtv1.VirtualMachine) { m.Spec.Running = new(true) }), []string{"run-strategy" + second}, "both"},
 }

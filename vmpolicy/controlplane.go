@@ -114,12 +114,12 @@ func (p *controlPlane) others(m *member) []*member {
 	return slices.DeleteFunc(slices.Clone(p.members), func(o *member) bool { return o == m })
 }
 
-// mostMembers is the size of the largest control plane.
-const mostMembers = 5
+// MostMembers is the size of the largest control plane.
+const MostMembers = 5
 
 // tooMany is said of VMs that cannot all belong to one control plane; all else would follow from that mistake.
 func (p *controlPlane) tooMany() problem {
-	return problem{RuleMembers, fmt.Sprintf("%d VMs are taken for one control plane, which has %d members at the most; nothing else was looked at.", len(p.members), mostMembers),
+	return problem{RuleMembers, fmt.Sprintf("%d VMs are taken for one control plane, which has %d members at the most; nothing else was looked at.", len(p.members), MostMembers),
 		"name the members with --selector, or label the VMs of each control plane and their templates " + ClusterLabel + "=NAME"}
 }
 

@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// MinAvailable is how many of n members a drain leaves: all but one, and the only one always.
-func MinAvailable(n int) int { return max(1, n-1) }
+// MinAvailable is how many of n members a drain leaves: all but one, and never less than their quorum.
+func MinAvailable(n int) int { return max(n/2+1, n-1) }
 
 // BudgetSpec is that of the disruption budget of n members, whose templates have the labels. Its form is the only one that
 // works: for maxUnavailable and for percentages the disruption controller asks the pods' controller for its scale, and

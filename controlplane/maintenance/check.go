@@ -57,19 +57,19 @@ func needs(g *quorum.Group, hosts []string, allowDowntime bool) (why string) {
 // objection is why a member may not go now; empty when it may.
 func objection(g *quorum.Group, m *quorum.Member, allowDowntime bool) string {
 	switch refusal := g.Refusal(m); {
-	case !m.MayVote(), allowDowntime && alone(g, m):
+	case !m.MayVote():
 		return ""
-	case refusal != nil:
+	case refusal != nil && (refusal.Cause != nil || !allowDowntime):
 		return refusal.String()
+	case m.Hindrance != "":
+		return "member " + m.Name + " of " + g.Name + " is not restarted: " + m.Hindrance
+	case m.Pod != nil && toleratesCordon(m.Pod):
+		return "member " + m.Name + " of " + g.Name + " tolerates a cordon, and would come back to its host at once"
+	case refusal != nil: // it is shut down, past any budget
+		return ""
 	default:
 		return g.Obstacle
 	}
-}
-
-// alone reports whether all that keeps a member is that it is the only one.
-func alone(g *quorum.Group, m *quorum.Member) bool {
-	refusal := g.Refusal(m)
-	return refusal != nil && refusal.Cause == nil
 }
 
 // Warnings are about what makes the maintenance of these hosts slow or risky.

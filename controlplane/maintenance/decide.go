@@ -228,7 +228,7 @@ func (s *state) find(d v1alpha1.DisplacedMember) (*quorum.Group, *quorum.Member)
 // away says how a displaced member is that is still waited for; empty when it is back, or is not to come back.
 func (s *state) away(d v1alpha1.DisplacedMember) string {
 	g, m := s.find(d)
-	if m == nil || d.Sick || m.Healthy() || m.Phase == v1alpha1.MemberLeaving {
+	if m == nil || d.Sick || m.Healthy() || m.Phase == v1alpha1.MemberLeaving || m.Phase == v1alpha1.MemberOff {
 		return ""
 	}
 	return g.Describe(m, time.Time{})

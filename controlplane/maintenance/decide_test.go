@@ -122,3 +122,38 @@ func TestWarningsComeBeforeTheyBite(t *testing.T) {
 		require.Contains(t, warnings[i], want)
 	}
 }
+
+func TestAMemberThatWouldNotComeBackAsItIsKeepsItsHost(t *testing.T) {
+	for want, edit := range map[string]func(*quorum.Objects){
+		"it would stay off": func(o *quorum.Objects) { *o.Machines[0].Spec.RunStrategy = "RerunOnFailure" },
+		"would boot from CD or network": func(o *quorum.Objects) {
+			devices := &o.Machines[0].Spec.Template.Spec.Domain.Devices
+			devices.Disks[0].BootOrder, devices.Interfaces[0].BootOrder = new(uint(3)), new(uint(1))
+		},
+		"tolerates a cordon": func(o *quorum.Objects) { o.Launchers[0].Spec.Tolerations = []corev1.Toleration{{Operator: "Exists"}} },
+	} {
+		o := fixture.ControlPlane("cp1")
+		edit(o)
+		c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+		require.Contains(t, fmt.Sprint(c.Check([]string{"host-0"}, true)), want)
+	}
+}
+
+func TestTenantsDoNotHoldUpAHostForNothing(t *testing.T) {
+	s := at(v1alpha1.HostReturning)
+	s.Hosts["host-0"], s.Groups[0].Members[0].Phase = fixture.Host(0), v1alpha1.MemberOff
+	require.Equal(t, "host-0 is done", s.decide().reason, "its member was powered off meanwhile")
+
+	s = at(v1alpha1.HostDraining)
+	s.Groups = nil
+	require.Equal(t, evict, s.decide().verb, "a launcher whose instance has lost its label")
+
+	s.pods = []corev1.Pod{{Spec: corev1.PodSpec{Tolerations: []corev1.Toleration{{Operator: "Exists"}}}}}
+	require.Equal(t, evict, s.decide().verb)
+	s.pods[0].CreationTimestamp.Time = s.now
+	require.Contains(t, s.decide().reason, "drained and held", "it has come back in spite of the cordon")
+}
+
+func TestAHostWithAMemberIsNotHeld(t *testing.T) {
+	require.Equal(t, "a member of cp1/prod has come to host-0: it is drained again", at(v1alpha1.HostHolding).decide().reason)
+}

@@ -135,7 +135,7 @@ func (s hostState) retreat(why string) decision {
 // lacking is a control plane that has given up a good member and has no quorum of such members; nil when there is none.
 func (s hostState) lacking(such func(*quorum.Member) bool) *quorum.Group {
 	for _, d := range s.host.Members {
-		if g, m := s.find(d); m != nil && !d.Sick && g.Size() > 2 && g.Count(such) < g.Quorum() {
+		if g, m := s.find(d); m != nil && !d.Sick && g.Redundant() && g.Count(such) < g.Quorum() {
 			return g
 		}
 	}
@@ -155,6 +155,9 @@ func (s hostState) hold() decision {
 		return s.enter(v1alpha1.HostReturning, name+" has rebooted")
 	case node != nil && !node.Spec.Unschedulable:
 		return s.enter(v1alpha1.HostDraining, "somebody has uncordoned "+name+" before its release: it is drained again")
+	}
+	if g := s.occupant(); g != nil {
+		return s.enter(v1alpha1.HostDraining, "a member of "+g.String()+" has come to "+name+": it is drained again")
 	}
 	d := decision{reason: s.held(), until: end}
 	if g := s.lacking((*quorum.Member).Healthy); g != nil {

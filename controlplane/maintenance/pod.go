@@ -3,9 +3,12 @@ package maintenance
 import (
 	"cmp"
 	"slices"
+	"time"
 
+	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	scheduling "k8s.io/component-helpers/scheduling/corev1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -45,7 +48,7 @@ func (s hostState) empty() decision {
 			break
 		}
 		for i := range s.pods {
-			if rankOf(&s.pods[i]) != turn {
+			if rankOf(&s.pods[i]) != turn || s.cameBack(&s.pods[i]) {
 				continue
 			}
 			d := s.remove(&s.pods[i])
@@ -59,12 +62,29 @@ func (s hostState) empty() decision {
 		slices.Reverse(waiting) // members first
 		return decision{reason: s.host.Name + " is being drained: " + some(waiting, "; ")}
 	}
-	for _, g := range s.Groups { // the watches have to show it too, or a member that is gone would count as back
-		if slices.ContainsFunc(g.On(s.host.Name), (*quorum.Member).MayVote) {
-			return decision{reason: s.host.Name + " is being drained: a member of " + g.String() + " is still seen on it"}
-		}
+	if g := s.occupant(); g != nil { // the watches have to show it too, or a member that is gone would count as back
+		return decision{reason: s.host.Name + " is being drained: a member of " + g.String() + " is still seen on it"}
 	}
 	return decision{}
+}
+
+// occupant is a control plane of which a member runs on the host; nil without.
+func (s hostState) occupant() *quorum.Group {
+	for _, g := range s.Groups {
+		if slices.ContainsFunc(g.On(s.host.Name), (*quorum.Member).MayVote) {
+			return g
+		}
+	}
+	return nil
+}
+
+// cameBack reports whether a pod that is no member's has come in spite of the cordon. So would the next one.
+func (s hostState) cameBack(pod *corev1.Pod) bool {
+	return rankOf(pod) != launcher && toleratesCordon(pod) && s.host.Since != nil && pod.CreationTimestamp.Unix() >= s.host.Since.Unix()
+}
+
+func toleratesCordon(pod *corev1.Pod) bool {
+	return scheduling.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, &corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}, true)
 }
 
 func (s *state) remove(pod *corev1.Pod) decision {
@@ -83,7 +103,10 @@ func (s *state) remove(pod *corev1.Pod) decision {
 			return s.takeDown(g, m, pod)
 		}
 	}
-	return decision{reason: name + " runs no instance that is known"}
+	if s.now.Sub(pod.CreationTimestamp.Time) < time.Minute {
+		return decision{reason: name + " runs no instance that is known yet"}
+	}
+	return decision{verb: evict, pod: pod, reason: name + " is evicted"} // its instance has ended, or is no member
 }
 
 func (s *state) takeDown(g *quorum.Group, m *quorum.Member, pod *corev1.Pod) decision {
@@ -91,8 +114,8 @@ func (s *state) takeDown(g *quorum.Group, m *quorum.Member, pod *corev1.Pod) dec
 	if why := cmp.Or(objection(g, m, s.Spec.AllowDowntime), s.refused[pod.UID]); why != "" {
 		return decision{reason: name + " stays: " + why}
 	}
-	if alone(g, m) {
-		return decision{verb: shutDown, member: m, reason: name + ", the only member, is shut down"}
+	if g.Refusal(m) != nil { // and downtime is allowed
+		return decision{verb: shutDown, member: m, reason: name + " is shut down, and its control plane with it"}
 	}
 	return decision{verb: evict, pod: pod, member: m, reason: name + " is evicted"}
 }

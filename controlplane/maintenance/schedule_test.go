@@ -55,7 +55,7 @@ func (s *schedule) observe(i int) *state {
 			if host == nil || host.Step != v1alpha1.HostDraining || m.Host != host.Name {
 				continue
 			}
-			meta := metav1.ObjectMeta{Labels: memberLabels, OwnerReferences: []metav1.OwnerReference{{Kind: "VirtualMachineInstance", UID: m.Instance, Controller: new(true)}}}
+			meta := metav1.ObjectMeta{Labels: memberLabels, CreationTimestamp: metav1.NewTime(s.Now()), OwnerReferences: []metav1.OwnerReference{{Kind: "VirtualMachineInstance", UID: m.Instance, Controller: new(true)}}}
 			if m.Power == model.Stopping {
 				meta.DeletionTimestamp = &metav1.Time{}
 			}

@@ -57,6 +57,9 @@ func (g *Group) Size() int {
 // Quorum is how many of them etcd needs.
 func (g *Group) Quorum() int { return g.Size()/2 + 1 }
 
+// Redundant reports whether it has a quorum without one of its members, which one or two members have not.
+func (g *Group) Redundant() bool { return g.Size() > g.Quorum() }
+
 // State is how a control plane is, in one word.
 type State string
 
@@ -93,8 +96,8 @@ func (g *Group) Until() (at time.Time) {
 // Refusal is why a member may not be taken down.
 type Refusal struct {
 	Group *Group
-	// Cause is the member that has to get better, or to finish what it does, first; nil when the one that was asked
-	// about is the only one.
+	// Cause is the member that has to get better, or to finish what it does, first; nil when the control plane is not
+	// redundant.
 	Cause *Member
 }
 
@@ -108,7 +111,7 @@ func (g *Group) Refusal(m *Member) *Refusal {
 		return nil
 	case m.Phase == v1alpha1.MemberInstalling, m.Phase == v1alpha1.MemberMigrating: // the budget counts the latter twice
 		return &Refusal{g, m}
-	case g.Size() == 1 && m.Phase != v1alpha1.MemberStalled:
+	case !g.Redundant() && m.Phase != v1alpha1.MemberStalled:
 		return &Refusal{g, nil}
 	}
 	if cause := g.First(func(other *Member) bool { return other != m && !g.tolerates(m, other) }); cause != nil {
@@ -125,8 +128,10 @@ func (g *Group) tolerates(m, other *Member) bool {
 		return true
 	case v1alpha1.MemberUnhealthy:
 		return m.Phase == v1alpha1.MemberUnhealthy && g.Count((*Member).Healthy) >= g.Quorum()
-	case v1alpha1.MemberStalled, v1alpha1.MemberOff, v1alpha1.MemberMissing:
-		return m.Phase == v1alpha1.MemberStalled && !other.Installed
+	case v1alpha1.MemberStalled:
+		return m.Phase == v1alpha1.MemberStalled
+	case v1alpha1.MemberOff, v1alpha1.MemberMissing: // stalled members may be a working cluster without agents, if they are enough
+		return m.Phase == v1alpha1.MemberStalled && g.Count((*Member).MayVote) < g.Quorum()
 	default:
 		return false
 	}
@@ -144,7 +149,7 @@ func (r *Refusal) String() string { return r.At(time.Time{}) }
 // At is the reason in words, with how long it has held by then.
 func (r *Refusal) At(now time.Time) string {
 	if r.Cause == nil {
-		return r.Group.Name + " has one member and would be down: that takes a HostMaintenance with allowDowntime"
+		return r.Group.Name + " has no member to spare and would be down: that takes a HostMaintenance with allowDowntime"
 	}
 	return r.Group.Describe(r.Cause, now)
 }

@@ -20,8 +20,8 @@ func TestWhoMayBeTakenDown(t *testing.T) {
 		"+Pending Unhealthy Healthy", "Unhealthy Unhealthy Healthy", "Unhealthy Unhealthy Unhealthy",
 		"+Off Healthy Healthy Healthy Healthy", "+Unhealthy +Unhealthy Healthy Healthy Healthy", "+Pending Unhealthy Healthy Healthy Healthy",
 		"+Healthy +Healthy +Healthy +Leaving +Leaving",
-		"+Stalled? +Stalled? +Off?", "Stalled? Stalled? +Pending?", "Stalled? Stalled? Installing?", "Stalled? Healthy +Off",
-		"Healthy", "Unhealthy", "+Stalled?", "Healthy +Leaving +Leaving",
+		"+Stalled? +Stalled? +Stalled?", "+Stalled? +Off? +Off?", "Stalled? Stalled? +Off?", "Stalled? Stalled? +Pending?", "Stalled? Stalled? Installing?", "Stalled? Healthy +Off",
+		"Healthy", "Unhealthy", "+Stalled?", "Healthy +Leaving +Leaving", "Healthy Healthy", "Healthy Healthy +Leaving",
 	} {
 		g, words := &quorum.Group{}, strings.Fields(row)
 		for _, word := range words {

@@ -30,8 +30,23 @@ func (o *Objects) look(m *Member, askTarget bool) {
 	case launchers > 1 || migration != nil && !migration.Completed && !migration.Failed:
 		m.Phase = v1alpha1.MemberMigrating
 	default:
-		m.Started, m.Installer = started(m.VMI), BootsInstaller(&m.VMI.Spec)
+		m.Started, m.Installer = started(m.VMI), bootsInstaller(&m.VMI.Spec)
+		lookAhead(m, askTarget)
 		check(m, askTarget)
+	}
+}
+
+// lookAhead reads what the VM says of the next start. A disc that is ejected may stay in the instance until then.
+func lookAhead(m *Member, askTarget bool) {
+	if m.VM == nil || m.VM.Spec.Template == nil {
+		return
+	}
+	next := &m.VM.Spec.Template.Spec
+	m.Disc = !askTarget && hasDisc(&m.VMI.Spec) && hasDisc(next)
+	if strategy, _ := m.VM.RunStrategy(); strategy != kubevirtv1.RunStrategyAlways {
+		m.Hindrance = "with the run strategy " + string(strategy) + " it would stay off"
+	} else if !m.Installer && bootsInstaller(next) {
+		m.Hindrance = "its next start would boot from CD or network"
 	}
 }
 
@@ -154,14 +169,22 @@ func started(vmi *kubevirtv1.VirtualMachineInstance) time.Time {
 	return vmi.CreationTimestamp.Time
 }
 
-// BootsInstaller reports whether firmware tries the network, or a CD-ROM drive with a disc, before any disk. An override
+// bootsInstaller reports whether firmware tries the network, or a CD-ROM drive with a disc, before any disk. An override
 // to the disk, as Ironic leaves one for good, is no installation.
-func BootsInstaller(spec *kubevirtv1.VirtualMachineInstanceSpec) (installer bool) {
+func bootsInstaller(spec *kubevirtv1.VirtualMachineInstanceSpec) (installer bool) {
 	first := uint(math.MaxUint)
 	for _, d := range spec.Domain.Devices.Disks {
-		if d.BootOrder != nil && *d.BootOrder < first && slices.ContainsFunc(spec.Volumes, func(v kubevirtv1.Volume) bool { return v.Name == d.Name }) {
+		if bootable(spec, d) && *d.BootOrder < first {
 			first, installer = *d.BootOrder, d.CDRom != nil
 		}
 	}
 	return installer || slices.ContainsFunc(spec.Domain.Devices.Interfaces, func(i kubevirtv1.Interface) bool { return i.BootOrder != nil && *i.BootOrder < first })
+}
+
+func hasDisc(spec *kubevirtv1.VirtualMachineInstanceSpec) bool {
+	return slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.CDRom != nil && bootable(spec, d) })
+}
+
+func bootable(spec *kubevirtv1.VirtualMachineInstanceSpec, d kubevirtv1.Disk) bool {
+	return d.BootOrder != nil && slices.ContainsFunc(spec.Volumes, func(v kubevirtv1.Volume) bool { return v.Name == d.Name })
 }

@@ -32,6 +32,10 @@ type Member struct {
 	Unschedulable bool
 	// Installer is true of an instance that tries a CD or the network before its disk.
 	Installer bool
+	// Disc is true of one that would come to a disc behind a blank disk, while no target tells what it runs.
+	Disc bool
+	// Hindrance is why a restart would not bring it back as it is; empty when it would.
+	Hindrance string
 	// WasHealthy is true of an instance that has been.
 	WasHealthy bool
 	// Installed and InstallingSince are remembered in the status of a VirtualizedControlPlane.
@@ -60,6 +64,9 @@ func (m *Member) Judge(t Timing, now time.Time) {
 	case m.Installer:
 		m.Installed, m.Problem = false, "it has booted from CD or network"
 		m.judgeInstallation(t, now)
+	case m.mayRunDisc(t, now):
+		m.Problem = cmp.Or(m.Problem, "it may run from the disc in its drive; eject that when it is installed")
+		m.judgeInstallation(t, now)
 	case ready && !now.Before(stable):
 		m.Phase, m.Since, m.Installed, m.InstallingSince = v1alpha1.MemberHealthy, stable, true, time.Time{}
 	case ready:
@@ -75,6 +82,12 @@ func (m *Member) Judge(t Timing, now time.Time) {
 	default:
 		m.Phase = v1alpha1.MemberUnhealthy
 	}
+}
+
+// mayRunDisc reports whether this is the first instance of an installation, in which a live system with an agent cannot be told
+// from the installed one.
+func (m *Member) mayRunDisc(t Timing, now time.Time) bool {
+	return m.Disc && !m.Installed && cmp.Or(m.InstallingSince, m.Started).Equal(m.Started) && now.Before(m.Started.Add(t.Install))
 }
 
 // judgeInstallation gives each instance the time of a start, also after the timeout of the installation: a guest without an

@@ -92,6 +92,9 @@ func (o *Objects) gather(g *Group) {
 	for i := range o.Instances {
 		member(o.Instances[i].Name).VMI = &o.Instances[i]
 	}
+	g.Members = slices.DeleteFunc(g.Members, func(m *Member) bool { // a stranger with the label counts while it runs, as for the budget
+		return o.Plane != nil && m.VMI == nil && !Declared(o.Plane, m.Name) && !o.Controls(m)
+	})
 	slices.SortFunc(g.Members, func(a, b *Member) int { return cmp.Compare(a.Name, b.Name) })
 }
 
@@ -113,15 +116,23 @@ func (o *Objects) recall(m *Member) {
 	}
 }
 
-// Surplus reports whether the member was made for the VirtualizedControlPlane and is beyond its replicas.
-func (o *Objects) Surplus(m *Member) bool {
-	return o.Plane != nil && m.VM != nil && metav1.IsControlledBy(m.VM, o.Plane) && !Declared(o.Plane, m.Name)
+// Controls reports whether the member's VM was made for the VirtualizedControlPlane. Anybody can write an owner reference.
+func (o *Objects) Controls(m *Member) bool {
+	return o.Plane != nil && m.VM != nil && metav1.IsControlledBy(m.VM, o.Plane) && among(o.Name, vmpolicy.MostMembers, m.Name)
 }
+
+// Surplus reports whether it was, and is beyond its replicas.
+func (o *Objects) Surplus(m *Member) bool { return o.Controls(m) && !Declared(o.Plane, m.Name) }
 
 // Declared reports whether the spec asks for a member of that name.
 func Declared(plane *v1alpha1.VirtualizedControlPlane, name string) bool {
-	for i := range int(plane.Spec.Replicas) {
-		if name == vmpolicy.MemberName(plane.Name, i) {
+	return among(plane.Name, int(plane.Spec.Replicas), name)
+}
+
+// among reports whether the name is that of one of a control plane's first n members.
+func among(plane string, n int, name string) bool {
+	for i := range n {
+		if name == vmpolicy.MemberName(plane, i) {
 			return true
 		}
 	}

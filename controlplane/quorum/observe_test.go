@@ -28,6 +28,10 @@ func TestWhatObjectsSayOfAMember(t *testing.T) {
 	halted := func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) }
 	ended := func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Succeeded }
 	cdFirst := func(o *quorum.Objects) { o.Instances[0].Spec.Domain.Devices.Disks[0].BootOrder = new(uint(3)) }
+	disc := func(o *quorum.Objects) {
+		o.Instances[0].Spec.Volumes = append(o.Instances[0].Spec.Volumes, kubevirtv1.Volume{Name: markers.CdDisk})
+		o.Machines[0].Spec.Template.Spec.Volumes = o.Instances[0].Spec.Volumes
+	}
 	verdict := func(instance, problem string) edit {
 		return func(o *quorum.Objects) {
 			o.Plane.Spec.Health.Target = &v1alpha1.Target{}
@@ -51,11 +55,15 @@ func TestWhatObjectsSayOfAMember(t *testing.T) {
 		"paused": {"starting since 5m0s: it is paused", []edit{func(o *quorum.Objects) {
 			o.Instances[0].Status.Conditions = append(o.Instances[0].Status.Conditions, kubevirtv1.VirtualMachineInstanceCondition{Type: "Paused", Status: "True"})
 		}}},
-		"never healthy":       {"installing since 5m0s: guest agent not connected", []edit{fresh, noAgent}},
-		"never, for too long": {"stalled since 1m0s: guest agent not connected", []edit{fresh, noAgent, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
-		"an empty tray first": {"healthy since 4m0s", []edit{cdFirst}},
-		"a live ISO with an agent": {"installing since 5m0s: it has booted from CD or network", []edit{cdFirst, func(o *quorum.Objects) {
-			o.Instances[0].Spec.Volumes = append(o.Instances[0].Spec.Volumes, kubevirtv1.Volume{Name: markers.CdDisk})
+		"never healthy":                   {"installing since 5m0s: guest agent not connected", []edit{fresh, noAgent}},
+		"never, for too long":             {"stalled since 1m0s: guest agent not connected", []edit{fresh, noAgent, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
+		"an empty tray first":             {"healthy since 4m0s", []edit{cdFirst}},
+		"a live ISO with an agent":        {"installing since 5m0s: it has booted from CD or network", []edit{cdFirst, disc}},
+		"one behind a blank disk":         {"installing since 5m0s: it may run from the disc in its drive; eject that when it is installed", []edit{fresh, disc}},
+		"a disc for long":                 {"healthy since 4m0s", []edit{fresh, disc, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
+		"a disc, and the target knows it": {"healthy since 4m0s", []edit{fresh, disc, verdict("cp1-prod-0-instance", "")}},
+		"a disc that an earlier instance has booted": {"healthy since 4m0s", []edit{disc, func(o *quorum.Objects) {
+			o.Plane.Status.Members[0] = v1alpha1.MemberStatus{Name: "prod-0", InstallingSince: &metav1.Time{Time: fixture.Started.Add(-time.Minute)}}
 		}}},
 		"the network first": {"installing since 5m0s: it has booted from CD or network", []edit{cdFirst, func(o *quorum.Objects) { o.Instances[0].Spec.Domain.Devices.Interfaces[0].BootOrder = new(uint(1)) }}},
 		"two pods":          {"migrating", []edit{func(o *quorum.Objects) { o.Launchers = append(o.Launchers, o.Launchers[0]) }}},
@@ -101,4 +109,11 @@ func TestBudgetsThatCanNeverBeMetAreSeen(t *testing.T) {
 		o.Budgets[0].Spec.MinAvailable = least
 		require.Contains(t, quorum.Observe(o, fixture.Started).Obstacle, "prod can never be met")
 	}
+}
+
+func TestACloneThatIsOffIsNoMember(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Machines = append(o.Machines, o.Machines[0])
+	o.Machines[3].Name = "prod-0-clone" // with the label, and even the owner
+	require.Len(t, quorum.Observe(o, fixture.Started).Members, 3)
 }

@@ -58,6 +58,9 @@ type memory struct {
 	// settled is the resourceVersion at which each VM had no drift.
 	settled map[string]string
 	logins  logins
+	// refusal is the last failed request, as it is told until refusalUntil.
+	refusal      error
+	refusalUntil time.Time
 }
 
 const (
@@ -67,10 +70,7 @@ const (
 )
 
 // AddTo has the leader of the manager run the reconciler.
-func (r *Reconciler) AddTo(ctx context.Context, mgr manager.Manager) error {
-	if err := mgr.GetFieldIndexer().IndexField(ctx, &kubevirtv1.VirtualMachine{}, macIndex, macsOf); err != nil {
-		return err
-	}
+func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	neighbours := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request { return r.planes(ctx, o.GetNamespace()) })
 	all := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request { return r.planes(ctx, "") })
 	spec := builder.WithPredicates(predicate.GenerationChangedPredicate{})
@@ -115,9 +115,11 @@ type pass struct {
 // but to read the Secrets of spec.bmc.secretNames again.
 func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	objects, err := hosting.Read(ctx, r.Client, request.NamespacedName)
-	if err != nil || objects.Plane == nil {
-		r.memories.Delete(request.NamespacedName)
+	if err != nil {
 		return reconcile.Result{}, err
+	}
+	if objects.Plane == nil {
+		return reconcile.Result{}, (&pass{Reconciler: r, Objects: objects}).forget(ctx)
 	}
 	p := &pass{Reconciler: r, Objects: objects, memory: r.recall(objects.Plane), now: r.Now()}
 	p.group = quorum.Observe(objects, p.now)
@@ -163,7 +165,19 @@ func (p *pass) run(ctx context.Context) error {
 	if failure != nil {
 		p.wake(retryAfter)
 	}
-	return p.report(ctx, next, failure)
+	return p.report(ctx, next, p.steady(failure))
+}
+
+// steady keeps the words of a failed request for a while. The API server's differ from one try to the next, and each write
+// of the status brings another try.
+func (p *pass) steady(failure error) error {
+	if _, ours := errors.AsType[problem](failure); failure == nil || ours {
+		return failure
+	}
+	if !p.now.Before(p.refusalUntil) {
+		p.refusal, p.refusalUntil = failure, p.now.Add(retryAfter)
+	}
+	return p.refusal
 }
 
 func (p *pass) wake(after time.Duration) {

@@ -70,12 +70,12 @@ func (p *pass) loginsHold() bool {
 		return false
 	}
 	for uid, entry := range l.entries {
-		if entry != nil && p.group.First(func(m *quorum.Member) bool { return p.controls(m) && string(m.VM.UID) == uid }) == nil {
+		if entry != nil && p.group.First(func(m *quorum.Member) bool { return p.Controls(m) && string(m.VM.UID) == uid }) == nil {
 			l.entries[uid] = nil
 		}
 	}
 	return p.group.First(func(m *quorum.Member) bool {
-		if !p.controls(m) {
+		if !p.Controls(m) {
 			return false
 		}
 		_, known := l.entries[string(m.VM.UID)]
@@ -87,7 +87,7 @@ func (p *pass) loginsHold() bool {
 func (p *pass) readLogins(ctx context.Context, stored map[string][]byte) {
 	l := logins{entries: p.revocations(stored), annotations: p.Plane.Annotations}
 	for _, m := range p.group.Members {
-		if !p.controls(m) {
+		if !p.Controls(m) {
 			continue
 		}
 		uid := string(m.VM.UID)
@@ -112,7 +112,7 @@ func (p *pass) readLogins(ctx context.Context, stored map[string][]byte) {
 // revocations has nil for each stored entry with the name of a member, of whatever index.
 func (p *pass) revocations(stored map[string][]byte) map[string][]byte {
 	entries := map[string][]byte{}
-	begin := fmt.Appendf(nil, `{"v":%d,"namespace":%q,"name":"%s-`, markers.CredentialsVersion, p.Plane.Namespace, p.Plane.Name)
+	begin := fmt.Appendf(nil, `{"v":%d,"namespace":%q,"name":"%s-`, markers.CredentialsVersion, p.Namespace, p.Name)
 	for uid, entry := range stored {
 		if rest, found := bytes.CutPrefix(entry, begin); found && bytes.IndexByte(rest, '"') == 1 {
 			entries[uid] = nil

@@ -67,7 +67,7 @@ func (p *pass) makeVolume(ctx context.Context, want *cdiv1.DataVolume) error {
 // keepVolumes makes anew the disks that somebody has deleted, and applies the deletion policy after scaling down.
 func (p *pass) keepVolumes(ctx context.Context) (err error) {
 	for _, m := range p.group.Members {
-		if p.wanted[m.Name] != nil && p.controls(m) {
+		if p.wanted[m.Name] != nil && p.Controls(m) {
 			err = cmp.Or(err, p.makeVolumes(ctx, m.Name))
 		}
 	}

@@ -48,10 +48,6 @@ func wanted(plane *v1alpha1.VirtualizedControlPlane) (map[string]*kubevirtv1.Vir
 // indexOf is that of a member that was made for the control plane: there are five at the most.
 func indexOf(member string) int { return int(member[len(member)-1] - '0') }
 
-func (p *pass) controls(m *quorum.Member) bool {
-	return m.VM != nil && metav1.IsControlledBy(m.VM, p.Plane)
-}
-
 func (p *pass) rollout() *rollout {
 	r := &rollout{group: p.group, budget: p.budget()}
 	for _, m := range p.group.Members {
@@ -60,7 +56,7 @@ func (p *pass) rollout() *rollout {
 		case want == nil && !c.surplus:
 			continue
 		case c.surplus, c.deleting:
-		case !p.controls(m):
+		case !p.Controls(m):
 			c.absent = true
 		default:
 			revision := vmpolicy.Revision(want)
@@ -74,17 +70,13 @@ func (p *pass) rollout() *rollout {
 }
 
 func (p *pass) hindrance(m *quorum.Member) string {
-	switch strategy, _ := m.VM.RunStrategy(); {
+	switch {
 	case p.Hosts.Cordoned(m.Host):
 		return "its host is cordoned"
-	case strategy != kubevirtv1.RunStrategyAlways:
-		return "with the run strategy " + string(strategy) + " it would stay off"
-	case quorum.BootsInstaller(&m.VM.Spec.Template.Spec):
-		return "its next start would boot from CD or network"
 	case m.Pod == nil:
 		return "its pod is not known"
 	default:
-		return ""
+		return m.Hindrance
 	}
 }
 
@@ -200,7 +192,7 @@ func (p *pass) patch(ctx context.Context, vm *kubevirtv1.VirtualMachine, drift [
 // keepMachines takes back what others have changed of ours, and tells the BMC server what it cannot see by itself.
 func (p *pass) keepMachines(ctx context.Context) (err error) {
 	for _, m := range p.group.Members {
-		if !p.controls(m) || m.VM.DeletionTimestamp != nil {
+		if !p.Controls(m) || m.VM.DeletionTimestamp != nil {
 			continue
 		}
 		if want := p.wanted[m.Name]; want != nil && p.settled[m.Name] != m.VM.ResourceVersion && vmpolicy.Revision(want) == vmpolicy.Revision(m.VM) {
@@ -219,11 +211,9 @@ func (p *pass) keepMachines(ctx context.Context) (err error) {
 	return err
 }
 
-const macIndex = "macAddress"
-
 // macsOf are the addresses of a VM that meet others: not those behind a NAT of their own.
-func macsOf(o client.Object) (all []string) {
-	if template := o.(*kubevirtv1.VirtualMachine).Spec.Template; template != nil {
+func macsOf(vm *kubevirtv1.VirtualMachine) (all []string) {
+	if template := vm.Spec.Template; template != nil {
 		for _, nic := range template.Spec.Domain.Devices.Interfaces {
 			if mac, err := net.ParseMAC(nic.MacAddress); err == nil && nic.Masquerade == nil {
 				all = append(all, mac.String())
@@ -233,17 +223,21 @@ func macsOf(o client.Object) (all []string) {
 	return all
 }
 
-// checkMACs looks for a member's new addresses among the members of all control planes. Preflight looks at all VMs.
+// checkMACs looks for a member's new addresses among the control planes of its namespace. Another tenant must not be able to
+// keep it from being made: of all other VMs preflight tells.
 func (p *pass) checkMACs(ctx context.Context, want *kubevirtv1.VirtualMachine) error {
-	itself := func(vm kubevirtv1.VirtualMachine) bool { return vm.Namespace == want.Namespace && vm.Name == want.Name }
-	for _, mac := range macsOf(want) {
-		var users kubevirtv1.VirtualMachineList
-		if err := p.Client.List(ctx, &users, client.MatchingFields{macIndex: mac}, client.UnsafeDisableDeepCopy); err != nil {
-			return err
-		}
-		if len(users.Items) > 0 && !slices.ContainsFunc(users.Items, itself) {
-			return problem{"MACAddressTaken", "the MAC address " + mac + " is in use"}
+	var all kubevirtv1.VirtualMachineList
+	err := p.Client.List(ctx, &all, client.InNamespace(want.Namespace), client.UnsafeDisableDeepCopy)
+	users := map[string][]string{}
+	for i := range all.Items {
+		for _, mac := range macsOf(&all.Items[i]) {
+			users[mac] = append(users[mac], all.Items[i].Name)
 		}
 	}
-	return nil
+	for _, mac := range macsOf(want) {
+		if len(users[mac]) > 0 && !slices.Contains(users[mac], want.Name) {
+			return problem{"MACAddressTaken", slices.Min(users[mac]) + " has the MAC address " + mac}
+		}
+	}
+	return err
 }

@@ -130,8 +130,8 @@ func (r *rollout) renewal(c candidate) step {
 		s.verb, s.message = update, c.Name+" gets its new template"
 	case c.Phase == v1alpha1.MemberPending:
 		s.verb = discard
-	case r.group.Size() == 1:
-		s.reason, s.message = "RestartRequired", c.Name+" is the only member: restart it when the target may be down"
+	case !r.group.Redundant():
+		s.reason, s.message = "RestartRequired", c.Name+" cannot be spared: restart it when the target may be down"
 	case c.MayVote():
 		s.verb = evict
 	}
@@ -141,6 +141,9 @@ func (r *rollout) renewal(c candidate) step {
 // objection is why the member is left as it is for now; empty when nothing speaks against its renewal.
 func (r *rollout) objection(c candidate) string {
 	if !c.MayVote() {
+		if !c.Installed || c.Problem != "" { // it has nothing to lose
+			return ""
+		}
 		return r.unproven(c)
 	}
 	if refusal := r.group.Refusal(c.Member); refusal != nil && refusal.Cause != nil {
@@ -148,20 +151,17 @@ func (r *rollout) objection(c candidate) string {
 	}
 	switch c.Phase {
 	case v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberStalled: // the change may be the cure
-		return cmp.Or(c.hindrance, r.group.Obstacle)
+		return cmp.Or(c.hindrance, r.group.Obstacle, r.unproven(c))
 	default:
 		return r.group.Describe(c.Member, time.Time{})
 	}
 }
 
-// unproven keeps a member that happens to be down from a template with which another one has not come up.
+// unproven keeps a member, also one that happens to be down, from a template with which another one has not come up.
 func (r *rollout) unproven(c candidate) string {
-	if !c.oldTemplate || !c.Installed || c.Unschedulable {
-		return ""
-	}
 	for _, other := range r.members {
-		renewed := !other.oldTemplate && !other.surplus
-		if renewed && other.Installed && other.Phase != v1alpha1.MemberOff && (other.oldInstance || !other.Agent) {
+		renewed := !other.oldTemplate && !other.surplus && (other.Installed || other.Phase == v1alpha1.MemberStalled)
+		if c.oldTemplate && renewed && other.Phase != v1alpha1.MemberOff && !other.Healthy() {
 			return other.Name + " has not come up with the new template yet"
 		}
 	}

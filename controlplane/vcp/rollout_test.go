@@ -154,17 +154,18 @@ func TestPlantedBugsOfRolloutsAreFound(t *testing.T) {
 
 func TestWhatARolloutLeavesAlone(t *testing.T) {
 	in := func(phase v1alpha1.MemberPhase, c candidate) candidate {
-		c.Member = &quorum.Member{Phase: phase, Installed: true, Agent: phase == v1alpha1.MemberHealthy}
+		c.Member = &quorum.Member{Phase: phase, Installed: phase != v1alpha1.MemberStalled, Agent: true}
 		return c
 	}
 	old, patched := candidate{oldTemplate: true, oldInstance: true}, candidate{oldInstance: true}
 	good := in(v1alpha1.MemberHealthy, candidate{})
 	for want, members := range map[string][]candidate{
-		"a is the only member: restart it when the target may be down": {in(v1alpha1.MemberHealthy, patched)},
-		"a waits: its host is cordoned":                                {in(v1alpha1.MemberHealthy, candidate{oldInstance: true, hindrance: "its host is cordoned"}), good, good},
-		"a waits: member a of cp is migrating":                         {in(v1alpha1.MemberMigrating, old), good, good},
-		"b waits: a has not come up with the new template yet":         {in(v1alpha1.MemberPending, candidate{}), in(v1alpha1.MemberPending, old), in(v1alpha1.MemberHealthy, old)},
-		"d stays while member a of cp is lost":                         {in(v1alpha1.MemberLost, candidate{}), good, good, in(v1alpha1.MemberLeaving, candidate{surplus: true})},
+		"a cannot be spared: restart it when the target may be down": {in(v1alpha1.MemberHealthy, patched)},
+		"a waits: its host is cordoned":                              {in(v1alpha1.MemberHealthy, candidate{oldInstance: true, hindrance: "its host is cordoned"}), good, good},
+		"a waits: member a of cp is migrating":                       {in(v1alpha1.MemberMigrating, old), good, good},
+		"b waits: a has not come up with the new template yet":       {in(v1alpha1.MemberUnhealthy, candidate{}), in(v1alpha1.MemberPending, old), in(v1alpha1.MemberHealthy, old)},
+		"a waits: c has not come up with the new template yet":       {in(v1alpha1.MemberStalled, old), in(v1alpha1.MemberStalled, old), in(v1alpha1.MemberStalled, candidate{})},
+		"d stays while member a of cp is lost":                       {in(v1alpha1.MemberLost, candidate{}), good, good, in(v1alpha1.MemberLeaving, candidate{surplus: true})},
 	} {
 		r := &rollout{group: &quorum.Group{Name: "cp"}}
 		for i, c := range members {

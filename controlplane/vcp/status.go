@@ -75,7 +75,7 @@ func (p *pass) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
 			}
 		}
 	}
-	if p.controls(m) {
+	if p.Controls(m) {
 		if nics := m.VM.Spec.Template.Spec.Domain.Devices.Interfaces; len(nics) > 0 {
 			s.MACAddress = nics[0].MacAddress
 		}

@@ -230,7 +230,7 @@ func TestWhatIsSomebodyElsesIsNotTaken(t *testing.T) {
 	}
 	mac := "{replicas: 1, networks: [{name: m, networkAttachmentDefinition: machines, macAddresses: ['02:00:5E:00:53:01']}]}"
 	s.declare("first", mac).says(v1alpha1.Provisioned, "True", "Provisioned")
-	require.NotContains(t, s.declare("second", mac).says(v1alpha1.Provisioned, "False", "MACAddressTaken"), "first")
+	require.Contains(t, s.declare("second", mac).says(v1alpha1.Provisioned, "False", "MACAddressTaken"), "first")
 	require.Contains(t, s.declare("typo", "template: {spec: {hostnme: a}}").says(v1alpha1.Provisioned, "False", "InvalidTemplate"), "hostnme")
 	require.Contains(t, s.declare("refused", "template: {spec: {hostname: A_}}").says(v1alpha1.Provisioned, "False", "RequestFailed"), "hostname")
 }
@@ -271,4 +271,23 @@ func TestPasswordsCanBeChanged(t *testing.T) {
 	b.answers(url.UserPassword("root", "the second"), "given-0", http.StatusOK)
 	password, _ := old.Password()
 	require.NotRegexp(t, "the first|the second|"+password, s.controller.Log.String())
+}
+
+// The API server names several faults in any order, and each new text in the status would be a reason to try again.
+func TestARefusalIsNoReasonToWriteAgainAndAgain(t *testing.T) {
+	s := newSite(t)
+	p := s.declare("cp", "bmc: {labels: {a: '!', b: '?', c: '%', d: '&'}}")
+	p.says(v1alpha1.Provisioned, "False", "RequestFailed")
+	s.stays("it is quiet", func() bool { return strings.Count(s.gate.writes.String(), "/status") < 10 })
+}
+
+func TestHashesGoAlsoWhenTheFinalizerIsTakenAway(t *testing.T) {
+	s := newSite(t)
+	p := s.declare("cp", "replicas: 1")
+	p.says(v1alpha1.Provisioned, "True", "Provisioned")
+	s.gate.closed.Store(true) // its watches go on
+	s.remove(p.object())
+	s.patch(p.object(), "metadata: {finalizers: null}")
+	s.gate.closed.Store(false)
+	s.eventually("none is left", func() bool { return s.hashes() == 0 })
 }

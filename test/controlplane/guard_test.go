@@ -222,7 +222,8 @@ func TestDRN07_ALostHostIsWaitedFor(t *testing.T) {
 
 func TestTheBMCKeepsRemediationFromTakingASecondMember(t *testing.T) {
 	s := newSite(t)
-	b, p := s.serve(), s.running("cp", "bmc: {resetProtection: Refuse}")
+	p := s.running("cp", "bmc: {resetProtection: Refuse}")
+	b := s.serve() // which reads the members as they are by now
 	b.reset("cp-0", "ForceOff")
 	status, _ := b.ask("cp-1", resetAction, `{"ResetType": "ForceRestart"}`)
 	require.Equal(t, http.StatusConflict, status)

@@ -109,8 +109,8 @@ func (s *site) clear() {
 		list.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind))
 		require.NoError(s, s.client.List(s.ctx(), &list))
 		for i := range list.Items {
-			s.patch(&list.Items[i], "metadata: {finalizers: null}")
-			require.NoError(s, client.IgnoreNotFound(s.client.Delete(s.ctx(), &list.Items[i])))
+			s.remove(&list.Items[i])
+			require.NoError(s, client.IgnoreNotFound(s.client.Patch(s.ctx(), &list.Items[i], client.RawPatch(types.MergePatchType, s.json("metadata: {finalizers: null}")))))
 		}
 	}
 	require.NoError(s, s.client.DeleteAllOf(s.ctx(), &kubevirtv1.VirtualMachine{}, client.InNamespace(s.namespace)))
@@ -122,8 +122,10 @@ func (s *site) clear() {
 		var machines kubevirtv1.VirtualMachineList
 		var instances kubevirtv1.VirtualMachineInstanceList
 		s.list(&machines)
+		var pods corev1.PodList
 		s.list(&instances)
-		return len(machines.Items)+len(instances.Items) == 0
+		s.list(&pods, client.MatchingFields{"status.phase": "Running"})
+		return len(machines.Items)+len(instances.Items)+len(pods.Items) == 0
 	})
 }
 
