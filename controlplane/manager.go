@@ -49,7 +49,7 @@ func Run(ctx context.Context, cluster *rest.Config, o Options) error {
 	mgr, err := manager.New(cluster, manager.Options{
 		Scheme: hosting.Scheme(), Cache: hosting.CacheOptions(o.Namespace),
 		Metrics:        metricsserver.Options{BindAddress: o.MetricsListen, ExtraHandlers: map[string]http.Handler{"/healthz": alive}},
-		LeaderElection: o.LeaderElection, LeaderElectionNamespace: o.Namespace, LeaderElectionID: "kubevirt-redfish-controller", LeaderElectionReleaseOnCancel: true,
+		LeaderElection: o.LeaderElection, LeaderElectionNamespace: o.Namespace, LeaderElectionID: markers.LeaderLease, LeaderElectionReleaseOnCancel: true,
 		Controller: config.Controller{ReconciliationTimeout: time.Minute},
 	})
 	if err == nil {

@@ -162,7 +162,7 @@ func (s *state) gate() decision {
 }
 
 func (s *state) begin() decision {
-	names, err := s.selected()
+	names, err := s.Selected(&s.Spec)
 	if err != nil {
 		return s.record(v1alpha1.MaintenanceFailed, err.Error())
 	}
@@ -182,20 +182,21 @@ func (s *state) begin() decision {
 	return d
 }
 
-func (s *state) selected() ([]string, error) {
-	for _, name := range s.Spec.Hosts {
-		if s.Hosts[name] == nil {
+// Selected are the hosts of a maintenance, as they are listed or by name. That one is no node, or that there is none, is an error.
+func (c *Cluster) Selected(spec *v1alpha1.HostMaintenanceSpec) ([]string, error) {
+	for _, name := range spec.Hosts {
+		if c.Hosts[name] == nil {
 			return nil, fmt.Errorf("there is no node %s", name)
 		}
 	}
-	if len(s.Spec.Hosts) > 0 {
-		return slices.Clone(s.Spec.Hosts), nil
+	if len(spec.Hosts) > 0 {
+		return slices.Clone(spec.Hosts), nil
 	}
-	selector, err := metav1.LabelSelectorAsSelector(s.Spec.HostSelector)
+	selector, err := metav1.LabelSelectorAsSelector(spec.HostSelector)
 	if err != nil {
 		return nil, fmt.Errorf("hostSelector: %w", err)
 	}
-	names := slices.DeleteFunc(slices.Sorted(maps.Keys(s.Hosts)), func(name string) bool { return !selector.Matches(labels.Set(s.Hosts[name].Labels)) })
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(c.Hosts)), func(name string) bool { return !selector.Matches(labels.Set(c.Hosts[name].Labels)) })
 	if len(names) == 0 {
 		return nil, fmt.Errorf("no node has the labels %s", selector)
 	}

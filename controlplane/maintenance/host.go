@@ -80,7 +80,7 @@ func (s hostState) check() decision {
 		return decision{verb: takeTurn}
 	}
 	s.host.WasCordoned, s.host.Members = s.Hosts.Cordoned(s.host.Name), s.displaced()
-	return s.enter(v1alpha1.HostDraining, s.host.Name+" can be spared and is drained")
+	return s.enter(v1alpha1.HostDraining, s.host.Name+" can be spared: its drain begins")
 }
 
 // displaced are the members that have been seen running on the host.

@@ -3,6 +3,7 @@ package maintenance
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // Others is what is known of others that drain hosts.
@@ -45,8 +48,7 @@ func ReadOthers(ctx context.Context, r client.Reader, now time.Time) (Others, er
 		}
 	}
 	for _, l := range leases.Items {
-		lasts := time.Duration(ptr.Deref(l.Spec.LeaseDurationSeconds, 0)) * time.Second
-		if node, found := strings.CutPrefix(l.Name, "node-"); found && l.Spec.RenewTime != nil && now.Before(l.Spec.RenewTime.Add(lasts)) {
+		if node, found := strings.CutPrefix(l.Name, "node-"); found && held(l, now) {
 			o.Leases[node] = ptr.Deref(l.Spec.HolderIdentity, "")
 		}
 	}
@@ -56,6 +58,18 @@ func ReadOthers(ctx context.Context, r client.Reader, now time.Time) (Others, er
 		}
 	}
 	return o, nil
+}
+
+func held(l coordinationv1.Lease, now time.Time) bool {
+	lasts := time.Duration(ptr.Deref(l.Spec.LeaseDurationSeconds, 0)) * time.Second
+	return l.Spec.RenewTime != nil && now.Before(l.Spec.RenewTime.Add(lasts))
+}
+
+// Leaderless reports whether it is known that no controller of ours leads, in whatever namespace. It makes one list.
+func Leaderless(ctx context.Context, r client.Reader, now time.Time) bool {
+	var leases coordinationv1.LeaseList
+	err := r.List(ctx, &leases, client.MatchingFields{"metadata.name": markers.LeaderLease})
+	return err == nil && !slices.ContainsFunc(leases.Items, func(l coordinationv1.Lease) bool { return held(l, now) })
 }
 
 // atOnce is a pool's maxUnavailable, a number or a percentage of its machines; 0 when it has none.

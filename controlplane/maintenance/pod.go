@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -92,6 +93,8 @@ func (s *state) remove(pod *corev1.Pod) decision {
 	switch {
 	case pod.DeletionTimestamp != nil:
 		return decision{reason: name + " is ending"}
+	case pod.Labels[kubevirtv1.AppLabel] == "hotplug-disk" && s.refused[pod.UID] != "": // by KubeVirt, as always
+		return decision{reason: name + " goes with its VM"}
 	case s.refused[pod.UID] != "":
 		return decision{reason: name + " stays: " + s.refused[pod.UID]}
 	case rankOf(pod) != launcher:

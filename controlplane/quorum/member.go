@@ -70,7 +70,7 @@ func (m *Member) Judge(t Timing, now time.Time) {
 	case ready && !now.Before(stable):
 		m.Phase, m.Since, m.Installed, m.InstallingSince = v1alpha1.MemberHealthy, stable, true, time.Time{}
 	case ready:
-		m.Phase, m.Since, m.Problem = v1alpha1.MemberStarting, m.Ready, "it has not been ready for "+t.Stabilization.String()+" yet"
+		m.Phase, m.Since, m.Problem = v1alpha1.MemberStarting, m.Ready, "it is ready, and has to stay so for "+t.Stabilization.String()
 		if !m.Installed {
 			m.judgeInstallation(t, now)
 		}

@@ -49,8 +49,8 @@ func TestWhatObjectsSayOfAMember(t *testing.T) {
 		"none any more": {"unhealthy: guest agent not connected", []edit{noAgent, func(o *quorum.Objects) {
 			o.Plane.Status.Members[0].Phase, o.Plane.Status.Members[0].Instance = v1alpha1.MemberHealthy, o.Instances[0].UID
 		}}},
-		"the agent has flapped": {"starting since 40s: it has not been ready for 1m0s yet", []edit{func(o *quorum.Objects) { o.Instances[0].Status.Conditions[0].LastProbeTime = recently }}},
-		"the probe has flapped": {"starting since 40s: it has not been ready for 1m0s yet", []edit{func(o *quorum.Objects) { o.Launchers[0].Status.Conditions[0].LastTransitionTime = recently }}},
+		"the agent has flapped": {"starting since 40s: it is ready, and has to stay so for 1m0s", []edit{func(o *quorum.Objects) { o.Instances[0].Status.Conditions[0].LastProbeTime = recently }}},
+		"the probe has flapped": {"starting since 40s: it is ready, and has to stay so for 1m0s", []edit{func(o *quorum.Objects) { o.Launchers[0].Status.Conditions[0].LastTransitionTime = recently }}},
 		"the pod is another's":  {"starting since 5m0s: its readiness probe does not pass", []edit{func(o *quorum.Objects) { o.Instances[0].UID = "next" }}},
 		"paused": {"starting since 5m0s: it is paused", []edit{func(o *quorum.Objects) {
 			o.Instances[0].Status.Conditions = append(o.Instances[0].Status.Conditions, kubevirtv1.VirtualMachineInstanceCondition{Type: "Paused", Status: "True"})

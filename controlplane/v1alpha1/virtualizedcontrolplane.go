@@ -126,7 +126,7 @@ type VirtualizedControlPlaneSpec struct {
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 	// AcceptedRules are rules of `kubevirt-redfish lint`, as pinned-disk, that the condition Compliant leaves out.
 	// +listType=set
-	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:Enum=members;disruption-budget;shared-host;shared-disk-host;live-migration;eviction-strategy;run-strategy;template-labels;readiness-probe;anti-affinity;firmware;mac-address;pinned-disk;termination-grace-period
 	AcceptedRules []string `json:"acceptedRules,omitempty"`
 }
 

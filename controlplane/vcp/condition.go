@@ -70,7 +70,7 @@ func (p *pass) placed() metav1.Condition {
 		if p.Hosts.Awaited(p.group, m) {
 			return no(v1alpha1.Placed, "AwaitingHost", m.Name+" waits for a cordoned host, as is expected without a spare one")
 		}
-		return no(v1alpha1.Placed, "NoFreeHost", "all hosts that could run "+m.Name+" are taken: "+m.SchedulerSays())
+		return no(v1alpha1.Placed, "NoFreeHost", "all hosts are taken or unfit for "+m.Name+": "+m.SchedulerSays())
 	}
 	if m := p.group.First(func(m *quorum.Member) bool { return len(p.group.On(m.Host)) > 1 }); m != nil {
 		return no(v1alpha1.Placed, "SharedHost", "more than one member is on "+m.Host)

@@ -48,3 +48,6 @@ const (
 
 // Controller is the value of the label Component on the pods of the controllers.
 const Controller = "controller"
+
+// LeaderLease is the name of the Lease that their leader holds.
+const LeaderLease = "kubevirt-redfish-controller"

@@ -64,7 +64,7 @@ func TestTheMinimalExampleBecomesAnInstalledControlPlane(t *testing.T) {
 	p.says(v1alpha1.PreflightPassed, "False", "Failed")
 	p.says(v1alpha1.Provisioned, "True", "Provisioned")
 	b.reset("prod-3", "On")
-	require.Regexp(t, "prod-3 are taken: .*anti-affinity", p.says(v1alpha1.Placed, "False", "NoFreeHost"))
+	require.Regexp(t, "taken or unfit for prod-3: .*anti-affinity", p.says(v1alpha1.Placed, "False", "NoFreeHost"))
 }
 
 func TestBMCAndControllerLeaveEachOtherAlone(t *testing.T) {

@@ -119,7 +119,7 @@ func TestADrainWaitsForTheGuestOfAPodThatIsReady(t *testing.T) {
 	drain := s.drain(s.vmi("cp-1").Status.NodeName)
 	s.shows(drain, byGuard+"member cp-0 of cp is starting since ")
 	s.tell("cp-0", guest.KeyAgent, "true")
-	s.refused("cp-1", "it has not been ready for 1h0m0s yet")
+	s.refused("cp-1", "it is ready, and has to stay so for 1h0m0s")
 	s.patch(s.vm("cp-2"), "metadata: {annotations: {%s: 1s}}", markers.Stabilization)
 	drain.succeeds()
 }

@@ -82,6 +82,7 @@ func TestThreeHostsAreMaintainedWithNeverLessThanTwoMembers(t *testing.T) {
 	p := s.running("cp")
 	other.healthy()
 	downs, otherDowns := p.witness(), other.witness()
+	require.Contains(t, person.run(1, "maintain", "--selector", "a=b"), "no node has the labels a=b")
 	following := e2e.Run(t, nil, append([]string{"maintain", "--kubeconfig", person.kubeconfig, "--follow"}, hosts...)...)
 	for _, host := range hosts {
 		s.eventually(host+" is held", func() bool { return strings.Contains(following.Out.String(), host+" is drained and held") })
@@ -134,9 +135,11 @@ func TestAMaintenanceOutlastsAnOutageOfTheAPIAndAChangeOfLeader(t *testing.T) {
 	m.holds("node-2")
 
 	require.Zero(t, s.controller.Terminate(t))
+	s.eventually("status misses it", func() bool { return strings.Contains(s.run(0, "status"), "no controller") })
 	leader := s.replica(e2e.FreeAddress(t))
 	s.patch(m.object(), "spec: {hold: {until: Elapsed, duration: 1h}}")
 	m.tells("held for 1h")
+	require.NotContains(t, s.run(0, "status"), "no controller")
 	follower := s.replica(s.guard)
 	for _, member := range p.object().Status.Members {
 		if member.Host == "node-3" {

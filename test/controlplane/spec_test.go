@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // effects are parts of a spec, with a JSONPath over what the cluster holds of the first member (its vm, the spec of that one's
@@ -115,6 +116,10 @@ func TestTheAPIServerTakesTheExamplesAndRefusesWhatIsWrong(t *testing.T) {
 	} {
 		_, err := s.try(manifest, client.DryRunAll)
 		require.ErrorContains(t, err, want)
+	}
+	for _, rule := range append(vmpolicy.Rules(), "pinned") {
+		_, err := s.try(s.manifest("a", "acceptedRules: ["+string(rule)+"]"), client.DryRunAll)
+		require.Equal(t, rule == "pinned", err != nil, rule)
 	}
 	// One object that cannot be decoded would end the watch of all.
 	for _, spec := range []string{

@@ -75,8 +75,22 @@ spec:
                 description: AcceptedRules are rules of `kubevirt-redfish lint`, as
                   pinned-disk, that the condition Compliant leaves out.
                 items:
+                  enum:
+                  - members
+                  - disruption-budget
+                  - shared-host
+                  - shared-disk-host
+                  - live-migration
+                  - eviction-strategy
+                  - run-strategy
+                  - template-labels
+                  - readiness-probe
+                  - anti-affinity
+                  - firmware
+                  - mac-address
+                  - pinned-disk
+                  - termination-grace-period
                   type: string
-                maxItems: 32
                 type: array
                 x-kubernetes-list-type: set
               architecture:

@@ -27,13 +27,7 @@ const unseen = "waits for the controller"
 // Maintain makes the HostMaintenance, unless it has a name and no hosts. Following it fails unless it ends with all hosts done.
 func (c Console) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, follow bool) error {
 	if len(m.Spec.Hosts) > 0 || m.Spec.HostSelector != nil {
-		if _, err := c.read(ctx, m.Spec.Hosts); err != nil {
-			return err
-		}
-		if m.Name == "" {
-			m.GenerateName = "maintenance-"
-		}
-		if err := c.Client.Create(ctx, m); err != nil {
+		if err := c.create(ctx, m); err != nil {
 			return err
 		}
 		c.say("HostMaintenance %s is made", m.Name)
@@ -47,6 +41,20 @@ func (c Console) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, foll
 		return fmt.Errorf("HostMaintenance %s: %s", m.Name, end.Message)
 	}
 	return err
+}
+
+func (c Console) create(ctx context.Context, m *v1alpha1.HostMaintenance) error {
+	hosts, err := hosting.Hosts(ctx, c.Client)
+	if err != nil {
+		return err
+	}
+	if _, err := (&maintenance.Cluster{Hosts: hosts}).Selected(&m.Spec); err != nil {
+		return err
+	}
+	if m.Name == "" {
+		m.GenerateName = "maintenance-"
+	}
+	return c.Client.Create(ctx, m)
 }
 
 // follow writes each new message and warning until it is over. It asks again and again rather than watch, and so outlasts
@@ -66,7 +74,7 @@ func (c Console) follow(ctx context.Context, name string, over func(*v1alpha1.Ho
 			line = "the cluster does not answer"
 		}
 		for _, text := range status.Warnings {
-			if !warned[text] {
+			if !warned[text] && !m.Spec.Abort {
 				warned[text] = true
 				c.say("warning: %s", text)
 			}

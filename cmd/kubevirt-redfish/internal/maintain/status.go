@@ -85,6 +85,9 @@ func (c Console) read(ctx context.Context, hosts []string) (cluster *maintenance
 		}
 	}
 	cluster.Others, err = maintenance.ReadOthers(ctx, c.Client, c.Now())
+	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
+		cluster.Others.Warnings = append(cluster.Others.Warnings, "no controller holds the leader's Lease; without one, budgets alone guard control planes and no maintenance goes on")
+	}
 	return cluster, err
 }
 
