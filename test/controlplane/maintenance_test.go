@@ -150,6 +150,8 @@ func TestAMaintenanceOutlastsAnOutageOfTheAPIAndAChangeOfLeader(t *testing.T) {
 	leader.Kill()
 	s.run(0, "release")
 	m.ends(v1alpha1.MaintenanceSucceeded)
+	require.Zero(t, follower.Terminate(t))
+	require.NotContains(t, follower.Log.String(), "leader election lost", "an orderly end is no error")
 	require.Empty(t, s.cordoned())
 }
 

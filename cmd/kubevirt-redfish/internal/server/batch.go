@@ -13,7 +13,7 @@ import (
 const (
 	// accessDelay is how long an access record may wait for others, and accessBatch how many bytes of them do.
 	accessDelay = 100 * time.Millisecond
-	accessBatch = 16 << 10
+	accessBatch = 128 << 10
 )
 
 // batching lets access records of a busy server wait for each other, since a write for each is a tenth of what a

@@ -30,7 +30,7 @@ func (p Programs) Controller(ctx context.Context, o cli.ControllerOptions) error
 	logger, flush := newLogger(p.Err, logging)
 	defer flush()
 	(&serving{logger: logger}).warn(warnings)
-	libraries := logr.FromSlogHandler(errorsAlone{logger.Handler()})
+	libraries := logr.FromSlogHandler(errorsAlone{logger.Handler(), ctx.Done()})
 	klog.SetLoggerWithOptions(libraries, klog.ContextualLogger(true))
 	ctrllog.SetLogger(libraries)
 	o.Logger = logger

@@ -46,8 +46,22 @@ func (d demoted) WithAttrs(attrs []slog.Attr) slog.Handler {
 // WithGroup is part of [slog.Handler].
 func (d demoted) WithGroup(name string) slog.Handler { return demoted{d.Handler.WithGroup(name)} }
 
-// errorsAlone passes errors, and all else at debug only: controller-runtime tells of each watch that it starts.
-type errorsAlone struct{ slog.Handler }
+// errorsAlone passes errors, and all else at debug only: controller-runtime tells of each watch that it starts. Once the
+// program is told to end, its errors are of that alone.
+type errorsAlone struct {
+	slog.Handler
+	ending <-chan struct{}
+}
+
+// Handle is part of [slog.Handler].
+func (e errorsAlone) Handle(ctx context.Context, r slog.Record) error {
+	select {
+	case <-e.ending:
+		return demoted{e.Handler}.Handle(ctx, r)
+	default:
+		return e.Handler.Handle(ctx, r)
+	}
+}
 
 // Enabled is part of [slog.Handler].
 func (e errorsAlone) Enabled(ctx context.Context, level slog.Level) bool {
@@ -56,5 +70,5 @@ func (e errorsAlone) Enabled(ctx context.Context, level slog.Level) bool {
 
 // WithAttrs is part of [slog.Handler].
 func (e errorsAlone) WithAttrs(attrs []slog.Attr) slog.Handler {
-	return errorsAlone{e.Handler.WithAttrs(attrs)}
+	return errorsAlone{e.Handler.WithAttrs(attrs), e.ending}
 }
