@@ -56,7 +56,9 @@ func (p *pass) provisioned(next step, failure error) metav1.Condition {
 		known, _ := errors.AsType[problem](failure)
 		return no(v1alpha1.Provisioned, cmp.Or(known.reason, "RequestFailed"), failure.Error())
 	}
-	if next.verb == create || p.group.First(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberMissing && p.wanted[m.Name] != nil }) != nil {
+	if p.group.First(func(m *quorum.Member) bool {
+		return p.wanted[m.Name] != nil && (!p.Controls(m) || m.VM.DeletionTimestamp != nil)
+	}) != nil {
 		return no(v1alpha1.Provisioned, "Creating", next.message)
 	}
 	if volume := p.unusableVolume(); volume != "" {

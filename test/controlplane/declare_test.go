@@ -197,7 +197,8 @@ func TestDisksOutliveTheirControlPlaneUnlessItSaysOtherwise(t *testing.T) {
 		return had, vm
 	}
 	first, original := life("{}", metav1.DeletePropagationForeground)
-	require.Empty(t, s.vm("cp-0").Name+get[corev1.Secret](s, "cp-0-bmc").Name)
+	require.Empty(t, s.vm("cp-0").Name)
+	s.eventually("its Secret is gone", func() bool { return get[corev1.Secret](s, "cp-0-bmc").Name == "" })
 	require.Equal(t, first, disk())
 
 	_, orphan := life("deletionPolicy: Delete", metav1.DeletePropagationOrphan)
