@@ -85,7 +85,7 @@ func TestStepsThatDoNotGoTheUsualWay(t *testing.T) {
 	}
 }
 
-func TestMembersGoAfterOtherPodsAndOurOwnLast(t *testing.T) {
+func TestMembersGoBeforeOtherPodsAndOurOwnLast(t *testing.T) {
 	s := at(v1alpha1.HostDraining)
 	var others []corev1.Pod
 	require.NoError(t, yaml.UnmarshalStrict([]byte(`
@@ -95,7 +95,7 @@ func TestMembersGoAfterOtherPodsAndOurOwnLast(t *testing.T) {
 - {metadata: {name: finished}, status: {phase: Failed}}
 - metadata: {name: guarded, uid: guarded}
 - {metadata: {name: scratch}, spec: {volumes: [{name: a, emptyDir: {}}]}}`), &others))
-	s.pods, s.refused = append(s.pods, others...), map[types.UID]string{"guarded": "its budget"}
+	s.pods, s.refused = append(others, s.pods...), map[types.UID]string{"guarded": "its budget"}
 	evicted := func() (names []string) {
 		for d := s.decide(); d.verb == evict; d = s.decide() {
 			names = append(names, d.pod.Name)
@@ -103,7 +103,7 @@ func TestMembersGoAfterOtherPodsAndOurOwnLast(t *testing.T) {
 		}
 		return names
 	}
-	require.Equal(t, []string{"scratch", "launcher-prod-0"}, evicted())
+	require.Equal(t, []string{"launcher-prod-0", "scratch"}, evicted())
 	require.Contains(t, s.decide().reason, "guarded stays: its budget")
 	s.refused = nil
 	require.Equal(t, []string{"guarded", "ours"}, evicted())

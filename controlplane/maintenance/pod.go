@@ -15,13 +15,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// rank is when a pod is evicted. Members come late, to be down for the shortest time; our own pod comes when all others are gone.
+// rank is when a pod is evicted. Members come first, since their shutdown takes longest; our own pod comes when all others are gone.
 type rank int
 
 const (
 	stays rank = iota
-	workload
 	launcher
+	workload
 	ourselves
 )
 
@@ -44,7 +44,7 @@ func rankOf(pod *corev1.Pod) rank {
 // by force: on a host that is lost, that could make two of one member.
 func (s hostState) empty() decision {
 	var waiting []string
-	for _, turn := range []rank{workload, launcher, ourselves} {
+	for _, turn := range []rank{launcher, workload, ourselves} {
 		if turn == ourselves && len(waiting) > 0 {
 			break
 		}
@@ -60,7 +60,6 @@ func (s hostState) empty() decision {
 		}
 	}
 	if len(waiting) > 0 {
-		slices.Reverse(waiting) // members first
 		return decision{reason: s.host.Name + " is being drained: " + some(waiting, "; ")}
 	}
 	if g := s.occupant(); g != nil { // the watches have to show it too, or a member that is gone would count as back
