@@ -4,11 +4,13 @@ import (
 	"context"
 	"io"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -132,4 +134,26 @@ func TestPodsOfUsersWaitWithoutAProgram(t *testing.T) {
 	pod, err := c.kube.CoreV1().Pods("cp1").Get(t.Context(), "filler", metav1.GetOptions{})
 	require.NoError(t, err)
 	require.Equal(t, corev1.PodPending, pod.Status.Phase)
+}
+
+// A pod never leaves the phases Failed and Succeeded (Kubernetes, "Pod Lifecycle"), whatever its container goes on to do.
+func TestAPodThatHasFailedStaysSo(t *testing.T) {
+	running, goOn := make(chan struct{}), make(chan struct{})
+	c := start(t, sim.Options{Delays: immediate(), Program: func(context.Context, sim.Container) (int, string) {
+		close(running)
+		<-goOn
+		return 0, ""
+	}})
+	createNamespace(t, c, "cp1")
+	pods := c.kube.CoreV1().Pods("cp1")
+	_, err := pods.Create(t.Context(), filler(func(p *corev1.Pod) { p.Spec.Volumes = nil }), metav1.CreateOptions{})
+	require.NoError(t, err)
+	<-running
+	_, err = pods.Patch(t.Context(), "filler", types.MergePatchType, []byte(`{"status":{"phase":"Failed"}}`), metav1.PatchOptions{}, "status")
+	close(goOn)
+	require.NoError(t, err)
+	require.Never(t, func() bool {
+		pod, err := pods.Get(t.Context(), "filler", metav1.GetOptions{})
+		return err == nil && pod.Status.Phase != corev1.PodFailed
+	}, 200*time.Millisecond, 10*time.Millisecond)
 }

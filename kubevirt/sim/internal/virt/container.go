@@ -41,6 +41,9 @@ func userMade(pod *corev1.Pod) bool { return metav1.GetControllerOf(pod) == nil 
 // runPod does what a scheduler and a node do for a pod of a user's, once all its claims are bound.
 func (v *Virt) runPod(ctx context.Context, pod *corev1.Pod) error {
 	v.podUsers.set(keyOf(pod), podClaims(pod))
+	if ended(pod) {
+		v.pods.end(keyOf(pod))
+	}
 	if v.Program == nil || pod.Status.Phase != corev1.PodPending {
 		return nil
 	}
@@ -92,12 +95,17 @@ func podClaims(pod *corev1.Pod) []string {
 	return names
 }
 
-// changePod writes a pod, unless f changes nothing, or it goes, or another one has the name now.
+// ended reports whether the pod is in a phase that it never leaves.
+func ended(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
+}
+
+// changePod writes a pod, unless f changes nothing, or it has ended or goes, or another one has the name now.
 func (v *Virt) changePod(pod *corev1.Pod, f func(*corev1.Pod)) error {
 	_, err := change(v.Store, resource.Pods, keyOf(pod), spec|status, func(p *corev1.Pod) error {
 		before := p.DeepCopy()
 		f(p)
-		if p.UID != pod.UID || p.DeletionTimestamp != nil || equality.Semantic.DeepEqual(before, p) {
+		if p.UID != pod.UID || p.DeletionTimestamp != nil || ended(before) || equality.Semantic.DeepEqual(before, p) {
 			return errStop
 		}
 		return nil

@@ -77,7 +77,7 @@ func (v *Virt) changeLauncher(vmi *vmiObject, f func(*corev1.Pod)) error {
 	_, err = change(v.Store, resource.Pods, keyOf(pod), spec|status, func(p *corev1.Pod) error {
 		before := p.DeepCopy()
 		f(p)
-		if equality.Semantic.DeepEqual(before, p) {
+		if ended(before) || equality.Semantic.DeepEqual(before, p) {
 			return errStop
 		}
 		return nil
