@@ -171,6 +171,24 @@ func TestLockedTrayKeepsItsDisc(t *testing.T) {
 	p.becomes(t, "")
 }
 
+func TestTheClaimOfADiscOnItsWayOutGoesWithTheInstance(t *testing.T) {
+	p := withTray(t, sim.Options{Delays: immediate()}, behaving(guest.KeyTrayLocked, "true"))
+	p.up(t)
+	p.disc(t, "one", "standard", "live")
+	p.set(t, discOf("one"))
+	p.becomes(t, kubevirtv1.VolumeReady)
+	p.set(t)
+	until(t, func() bool { return len(p.vmi(t).Spec.Volumes) == 1 })
+	require.NoError(t, p.cdi.CdiV1beta1().DataVolumes("cp1").Delete(t.Context(), "one", metav1.DeleteOptions{}))
+	gone := func() bool {
+		_, err := p.kube.CoreV1().PersistentVolumeClaims("cp1").Get(t.Context(), "one", metav1.GetOptions{})
+		return apierrors.IsNotFound(err)
+	}
+	require.Never(t, gone, 100*time.Millisecond, 10*time.Millisecond, "it is mounted")
+	p.call(t, "stop")
+	until(t, gone, "the claim stays")
+}
+
 func TestMachineStartsWhenItsDiscIsMounted(t *testing.T) {
 	p := withTray(t, sim.Options{Delays: immediate()}, template(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Volumes = append(s.Volumes, discOf("one")) }))
 	until(t, func() bool {

@@ -59,12 +59,13 @@ const claimFinalizer = "kubernetes.io/pvc-protection"
 // freeClaim lets a deleted claim go once no instance uses it.
 func (v *Virt) freeClaim(key store.Key) error {
 	for _, user := range v.users.of(key) {
+		v.holders.set(user, []string{key.Name}) // before the look, so that no change of the instance is missed
 		vmi, err := v.vmi(user)
 		if err != nil {
 			return err
 		}
 		if vmi != nil && vmi.Status.NodeName != "" && !vmi.IsFinal() && usesClaim(vmi, key.Name) {
-			return nil // its end comes back here
+			return nil // its next change comes back here
 		}
 	}
 	for _, user := range v.podUsers.of(key) {
@@ -73,7 +74,7 @@ func (v *Virt) freeClaim(key store.Key) error {
 			return err
 		}
 		if pod != nil && pod.Spec.NodeName != "" {
-			return nil // likewise
+			return nil // its end comes back here
 		}
 	}
 	_, err := change(v.Store, resource.PersistentVolumeClaims, key, meta, func(pvc *corev1.PersistentVolumeClaim) error {

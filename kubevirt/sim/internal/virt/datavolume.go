@@ -31,6 +31,9 @@ type volumeUsers struct {
 func (u *volumeUsers) set(key store.Key, names []string) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
+	if u.byVolume == nil {
+		u.byVolume = map[store.Key]map[store.Key]struct{}{}
+	}
 	for _, name := range names {
 		volume := store.Key{Namespace: key.Namespace, Name: name}
 		if u.byVolume[volume] == nil {

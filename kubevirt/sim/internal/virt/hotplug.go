@@ -40,7 +40,6 @@ func (v *Virt) syncHotplug(vm *vmObject, vmi *vmiObject) error {
 		cur.Spec.Volumes, cur.Spec.Domain.Devices.Disks = volumes, disks
 		return nil
 	})
-	v.freeClaims(vmi)
 	return ignoreNotFound(err)
 }
 
@@ -178,9 +177,6 @@ func (v *Virt) plugStep(vmi *vmiObject, s kubevirtv1.VolumeStatus) error {
 	}
 	if next == kubevirtv1.VolumeReady {
 		s.Target = targets(&vmi.Spec)[s.Name]
-	}
-	if claim := s.PersistentVolumeClaimInfo; next == gone && claim != nil {
-		defer v.enqueue(resource.PersistentVolumeClaims, store.Key{Namespace: vmi.Namespace, Name: claim.ClaimName})
 	}
 	return v.changeVMI(vmi, func(vmi *vmiObject) {
 		if vmi.IsFinal() {

@@ -60,6 +60,7 @@ type Virt struct {
 	revisions sync.Map // of VM keys: the name of the revision kept for the VM
 	users     volumeUsers
 	podUsers  volumeUsers
+	holders   volumeUsers // of deleted claims: the instances that they may wait for
 	lastGates atomic.Pointer[gates]
 	seeded    uint64 // the revision after the last Seed: what is older needs no look
 }
@@ -78,7 +79,6 @@ func New(o Options) *Virt {
 		queue:   workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[item]{Clock: o.Clock}),
 		guests:  guests{byUID: map[types.UID]*instance{}, byKey: map[store.Key]types.UID{}},
 		imports: imports{running: map[store.Key]running{}}, pods: imports{running: map[store.Key]running{}},
-		users: volumeUsers{byVolume: map[store.Key]map[store.Key]struct{}{}}, podUsers: volumeUsers{byVolume: map[store.Key]map[store.Key]struct{}{}},
 	}
 }
 

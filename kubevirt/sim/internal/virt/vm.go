@@ -30,6 +30,9 @@ func (v *Virt) vmi(key store.Key) (*vmiObject, error) {
 
 // reconcileVM does what virt-controller does for a VirtualMachine.
 func (v *Virt) reconcileVM(key store.Key) error {
+	for _, claim := range v.holders.forget(key) { // each change of the instance comes here
+		v.enqueue(resource.PersistentVolumeClaims, claim)
+	}
 	vm, err := v.vm(key)
 	if err != nil {
 		return err

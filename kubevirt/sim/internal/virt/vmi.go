@@ -190,7 +190,6 @@ func (v *Virt) finish(vmi *vmiObject, phase kubevirtv1.VirtualMachineInstancePha
 		return err
 	}
 	v.record(vmi, "Stopped", "The machine has ended, phase "+string(phase))
-	defer v.freeClaims(vmi)
 	return v.changeVMI(vmi, func(vmi *vmiObject) {
 		if vmi.IsFinal() {
 			return
@@ -204,15 +203,6 @@ func (v *Virt) finish(vmi *vmiObject, phase kubevirtv1.VirtualMachineInstancePha
 		v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceReady, corev1.ConditionFalse, kubevirtv1.PodTerminatingReason, "virt-launcher pod is terminating")
 		v.setPhase(vmi, phase)
 	})
-}
-
-// freeClaims looks at the claims that an instance has used.
-func (v *Virt) freeClaims(vmi *vmiObject) {
-	for i := range vmi.Spec.Volumes {
-		if name := claimName(&vmi.Spec.Volumes[i]); name != "" {
-			v.enqueue(resource.PersistentVolumeClaims, store.Key{Namespace: vmi.Namespace, Name: name})
-		}
-	}
 }
 
 // cleanUp removes what is left of an ended instance once somebody deleted it or its pod.
