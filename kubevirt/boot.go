@@ -54,10 +54,10 @@ func (r *vmiRecord) ran() bool { return r.phase == phaseRunning || !r.running.Is
 // carriedBy reports whether a guest with this hardware boots from the target.
 func (b *bootIntent) carriedBy(h *hardware) bool {
 	tries := h.tries()
-	if b.Yields && len(tries) > 1 && tries[0] == redfish.BootHdd {
+	if b.Yields && len(tries) > 1 && tries[0].Source == redfish.BootHdd {
 		tries = tries[1:]
 	}
-	return len(tries) > 0 && tries[0] == b.Target
+	return len(tries) > 0 && b.aimsAt(tries[0])
 }
 
 // terminates reports whether Terminate stands in the template because we have written it.
@@ -76,11 +76,7 @@ func (m *machine) overstays(can abilities) bool {
 // client has written reads back at once.
 func bootOf(m *machine) redfish.Boot {
 	b := m.override()
-	boot := redfish.Boot{Enabled: b.Enabled, Target: b.Target, Targets: m.targets()}
-	for _, d := range m.bootOrder() {
-		boot.Devices = append(boot.Devices, redfish.BootDevice{ID: d.name, Source: d.kind})
-	}
-	return boot
+	return redfish.Boot{Enabled: b.Enabled, Target: b.Target, Next: redfish.BootDevice(b.Next), Targets: m.targets(), Devices: m.bootOrder().options()}
 }
 
 // bootDevices are the devices that the machine may boot from.
@@ -102,6 +98,9 @@ func (m *machine) targets() []redfish.BootSource {
 			list = append(list, target)
 		}
 	}
+	if len(devices.sequence(&noOverride)) > 0 {
+		list = append(list, redfish.BootNext)
+	}
 	return list
 }
 
@@ -114,9 +113,9 @@ func (m *machine) bootConditions() []redfish.Condition {
 	switch {
 	case m.live() && m.vmi.ran() && m.loops():
 		return note("The guest was started with a boot override for this one start. A reboot from inside boots from " +
-			string(m.vmi.hardware.tries()[0]) + " again: only a reset through this service, or a power-off and power-on, ends it.")
-	case b.armed() && b.Enabled == redfish.BootOnce && b.Target != redfish.BootHdd && !b.Yields &&
-		m.vm.template.rebootPolicy != rebootPolicyTerminate && len(m.bootDevices().targets(b.Target)) > 0:
+			string(m.vmi.hardware.tries()[0].Source) + " again: only a reset through this service, or a power-off and power-on, ends it.")
+	case b.Enabled == redfish.BootOnce && b.Target != redfish.BootHdd && !b.Yields &&
+		m.vm.template.rebootPolicy != rebootPolicyTerminate && len(m.bootDevices().firstBy(b)) > 0:
 		return note("The boot override holds for the next start, including all reboots from inside the guest: ending it with the first of them " +
 			"takes KubeVirt's reboot policy and the run strategy Always.")
 	default:
@@ -127,8 +126,8 @@ func (m *machine) bootConditions() []redfish.Condition {
 // loops reports whether the guest boots from a CD or the network whenever it reboots, though its next start will not.
 func (m *machine) loops() bool {
 	now, next := m.vmi.hardware.tries(), m.vm.template.tries()
-	if len(now) == 0 || now[0] == redfish.BootHdd || m.vmi.hardware.rebootPolicy == rebootPolicyTerminate {
+	if len(now) == 0 || now[0].Source == redfish.BootHdd || m.vmi.hardware.rebootPolicy == rebootPolicyTerminate {
 		return false
 	}
-	return len(next) == 0 || next[0] != now[0]
+	return len(next) == 0 || next[0].Source != now[0].Source
 }

@@ -15,6 +15,8 @@ type bootIntent struct {
 	Version int                         `json:"v"`
 	Enabled redfish.BootOverrideEnabled `json:"enabled"`
 	Target  redfish.BootSource          `json:"target"`
+	// Next is the device that the target UefiBootNext stands for.
+	Next bootChoice `json:"next,omitzero"`
 	// Instance is the UID of the instance that there was when the override was armed; empty without one.
 	Instance string `json:"instance,omitempty"`
 	// Since is the newest resourceVersion that was known then. What an instance was before tells nothing about the
@@ -32,6 +34,12 @@ type bootIntent struct {
 	NICs  map[string]rewritten `json:"nics,omitempty"`
 	// Policy is the user's rebootPolicy, which may be unset, while ours stands in its place.
 	Policy *string `json:"policy,omitempty"`
+}
+
+// bootChoice is a [redfish.BootDevice] as the annotation has it.
+type bootChoice struct {
+	ID     string             `json:"name"`
+	Source redfish.BootSource `json:"kind"`
 }
 
 // rewritten is a boot order that we have written over the user's; 0 is none.
@@ -77,7 +85,7 @@ func (b *bootIntent) valid() bool {
 		return false
 	}
 	enabled := []redfish.BootOverrideEnabled{redfish.BootDisabled, redfish.BootOnce, redfish.BootContinuous}
-	targets := []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootPxe, redfish.BootHdd}
+	targets := []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootPxe, redfish.BootHdd, redfish.BootNext}
 	return slices.Contains(enabled, b.Enabled) && slices.Contains(targets, b.Target) && (b.Rank == nil || *b.Rank >= 0)
 }
 
@@ -86,7 +94,8 @@ func (b *bootIntent) foreign() bool { return b != nil && b.Version > bootIntentV
 
 // String is the annotation's value; empty for what needs none.
 func (b *bootIntent) String() string {
-	if b.Enabled == redfish.BootDisabled && b.Target == redfish.BootNone && len(b.Disks) == 0 && len(b.NICs) == 0 && b.Policy == nil && b.Rank == nil {
+	if b.Enabled == redfish.BootDisabled && b.Target == redfish.BootNone && b.Next.ID == "" &&
+		len(b.Disks) == 0 && len(b.NICs) == 0 && b.Policy == nil && b.Rank == nil {
 		return ""
 	}
 	text, err := json.Marshal(b)
@@ -100,11 +109,21 @@ func (b *bootIntent) String() string {
 func (b *bootIntent) disarmed() *bootIntent {
 	left := *b
 	left.Enabled, left.Target, left.Instance, left.Yields = redfish.BootDisabled, redfish.BootNone, "", false
-	left.Since, left.Generation = 0, 0
+	left.Next, left.Since, left.Generation = bootChoice{}, 0, 0
 	return &left
 }
 
 // armed reports whether the machine is to boot otherwise than its definition says.
 func (b *bootIntent) armed() bool {
 	return b != nil && b.Enabled != redfish.BootDisabled && b.Target != redfish.BootNone
+}
+
+// aimsAt reports whether the device is one that the override asks for.
+func (b *bootIntent) aimsAt(d redfish.BootDevice) bool {
+	return d.Source == b.Target || b.Target == redfish.BootNext && bootChoice(d) == b.Next
+}
+
+// ofDisk reports whether the override asks for a disk.
+func (b *bootIntent) ofDisk() bool {
+	return b.Target == redfish.BootHdd || b.Target == redfish.BootNext && b.Next.Source == redfish.BootHdd
 }

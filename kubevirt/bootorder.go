@@ -109,7 +109,33 @@ func (l bootDevices) having(has func(*bootDevice) bool) bootDevices {
 	return list
 }
 
-// targets are the devices that the override puts first.
+// option is the device as clients know it.
+func (d *bootDevice) option() redfish.BootDevice {
+	return redfish.BootDevice{ID: d.name, Source: d.kind}
+}
+
+// options are the devices as clients know them.
+func (l bootDevices) options() []redfish.BootDevice {
+	var list []redfish.BootDevice
+	for _, d := range l {
+		list = append(list, d.option())
+	}
+	return list
+}
+
+// firstBy are the devices that the override puts first; none when it is not armed.
+func (l bootDevices) firstBy(b *bootIntent) bootDevices {
+	switch {
+	case !b.armed():
+		return nil
+	case b.Target == redfish.BootNext:
+		return l.having(func(d *bootDevice) bool { return b.aimsAt(d.option()) })
+	default:
+		return l.targets(b.Target)
+	}
+}
+
+// targets are the devices that a kind of device stands for as the target of an override.
 func (l bootDevices) targets(target redfish.BootSource) bootDevices {
 	tried := l.candidates()
 	of := func(d *bootDevice) bool { return d.kind == target && !d.ours }
@@ -135,14 +161,11 @@ func (l bootDevices) sequence(b *bootIntent) bootDevices {
 			seq = slices.Insert(slices.Clone(seq), rank, d)
 		}
 	}
-	if !b.armed() {
-		return seq
-	}
-	first := l.targets(b.Target)
+	first := l.firstBy(b)
 	if len(first) == 0 {
 		return seq
 	}
-	if b.Yields {
+	if b.Yields && !b.ofDisk() {
 		first = append(l.targets(redfish.BootHdd), first...)
 	}
 	return append(first, seq.having(func(d *bootDevice) bool { return !slices.Contains(first, d) })...)
@@ -154,7 +177,7 @@ func (l bootDevices) arrange(b *bootIntent) {
 		d.want = 0
 	}
 	seq := l.sequence(b)
-	if !b.armed() || len(l.targets(b.Target)) == 0 {
+	if len(l.firstBy(b)) == 0 {
 		if !slices.ContainsFunc(l, func(d *bootDevice) bool { return d.base > 0 || d.ours }) {
 			return // libvirt's default
 		}
@@ -191,15 +214,11 @@ func (l bootDevices) numbers() []int64 {
 	return list
 }
 
-// tries are the kinds of the devices that firmware tries, in its order.
-func (h *hardware) tries() []redfish.BootSource {
+// tries are the devices that firmware tries, in its order.
+func (h *hardware) tries() []redfish.BootDevice {
 	list := devicesOf(h, &noOverride, len(h.slots) > 0)
 	for _, d := range list {
 		d.base = d.order
 	}
-	var kinds []redfish.BootSource
-	for _, d := range list.candidates() {
-		kinds = append(kinds, d.kind)
-	}
-	return kinds
+	return list.candidates().options()
 }

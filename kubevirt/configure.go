@@ -39,7 +39,7 @@ func configure(m *machine, change redfish.Change, can abilities) (edit, error) {
 
 // concernsBoot reports whether the change is one of the override or of the order.
 func concernsBoot(change redfish.Change) bool {
-	return change.Enabled != nil || change.Target != nil || change.Order != nil
+	return change.Enabled != nil || change.Target != nil || change.Next != nil || change.Order != nil
 }
 
 func conflict(reason string) error {
@@ -62,11 +62,17 @@ func configureBoot(m *machine, change redfish.Change, can abilities) (*bootInten
 			return nil, invalid("The machine has nothing to boot " + string(is.Target) + " from.")
 		}
 	}
-	if is.Enabled == was.Enabled && is.Target == was.Target {
-		return was, nil
+	if change.Next != nil {
+		is.Next = bootChoice(*change.Next)
+	}
+	if is.Enabled == was.Enabled && is.Target == was.Target && (is.Next == was.Next || is.Target != redfish.BootNext) {
+		return &is, nil
+	}
+	if err := checkNext(m, &is); err != nil {
+		return nil, err
 	}
 	armed := is.disarmed()
-	armed.Enabled, armed.Target = is.Enabled, is.Target
+	armed.Enabled, armed.Target, armed.Next = is.Enabled, is.Target, is.Next
 	if armed.armed() && armed.Enabled == redfish.BootOnce {
 		armed.Since, armed.Generation = max(m.vm.version, m.newest), m.vm.generation
 		if m.vmi != nil {
@@ -77,9 +83,23 @@ func configureBoot(m *machine, change redfish.Change, can abilities) (*bootInten
 	return armed, nil
 }
 
+// checkNext refuses an override by BootNext that cannot be carried out (ComputerSystem.Boot.BootNext).
+func checkNext(m *machine, b *bootIntent) error {
+	switch {
+	case !b.armed() || b.Target != redfish.BootNext:
+		return nil
+	case b.Enabled != redfish.BootOnce:
+		return invalid("UefiBootNext holds for one boot: BootSourceOverrideEnabled has to be Once.")
+	case len(m.bootOrder().firstBy(b)) == 0:
+		return invalid("UefiBootNext needs one of BootOrder in BootNext.")
+	default:
+		return nil
+	}
+}
+
 // yields reports whether the target of an override for one boot comes behind the disk.
 func (m *machine) yields(b *bootIntent, can abilities) bool {
-	return b.Enabled == redfish.BootOnce && b.Target != redfish.BootHdd && !can.rebootPolicy && m.blank()
+	return b.Enabled == redfish.BootOnce && !b.ofDisk() && !can.rebootPolicy && m.blank()
 }
 
 // blank reports whether firmware passes over the disk at the next start, as nothing is on it. With UEFI it does so

@@ -45,6 +45,29 @@ func TestOverrideKeepsWhatAChangeLeavesOut(t *testing.T) {
 	require.Equal(t, "iso:1 root:2 Terminate", d.brief())
 }
 
+func bootNext(enabled redfish.BootOverrideEnabled, kind redfish.BootSource, name string) redfish.Change {
+	change := override(enabled, redfish.BootNext)
+	change.Next = &redfish.BootDevice{ID: name, Source: kind}
+	return change
+}
+
+// BootNext reaches what no kind of device does: the second NIC, the second disk.
+func TestBootNextPutsItsDeviceFirst(t *testing.T) {
+	d := defined(t, strings.Fields("root=disk:1 data=disk:2 net=nic:3 other=nic:4"))
+	own := d.brief()
+	d.change(redfish.Change{Next: &redfish.BootDevice{ID: "other", Source: redfish.BootPxe}})
+	require.Equal(t, own, d.brief(), "it counts with its target only")
+	d.change(override(redfish.BootOnce, redfish.BootNext))
+	require.Equal(t, "other:1 root:2 data:3 net:4 Terminate", d.brief())
+	d.change(redfish.Change{Next: &redfish.BootDevice{ID: "data", Source: redfish.BootHdd}})
+	require.Equal(t, "data:1 root:2 net:3 other:4 Terminate", d.brief())
+	d.change(override(redfish.BootDisabled, redfish.BootNone))
+	require.Equal(t, own, d.brief())
+	require.Equal(t, "data", bootOf(d.machine()).Next.ID)
+	d.change(redfish.Change{Next: &redfish.BootDevice{}})
+	require.Empty(t, d.machine().vm.annotations.Boot)
+}
+
 func TestChangesThatAreRefused(t *testing.T) {
 	yes, no := true, false
 	once := redfish.BootOnce
@@ -57,6 +80,9 @@ func TestChangesThatAreRefused(t *testing.T) {
 		"network without a NIC":        {"root=disk", target(redfish.BootPxe), redfish.ErrInvalid},
 		"disk without a disk":          {"init=seed iso=cd", target(redfish.BootHdd), redfish.ErrInvalid},
 		"a target that is none":        {"root=disk", target("Floppy"), redfish.ErrInvalid},
+		"BootNext without a device":    {"root=disk", target(redfish.BootNext), redfish.ErrInvalid},
+		"BootNext of no boot option":   {"root=disk net=nic", bootNext(once, redfish.BootPxe, "net"), redfish.ErrInvalid},
+		"BootNext for every boot":      {"root=disk", bootNext(redfish.BootContinuous, redfish.BootHdd, "root"), redfish.ErrInvalid},
 		"secure boot with BIOS":        {"root=disk bios", redfish.Change{SecureBoot: &yes}, redfish.ErrInvalid},
 		"both at once, against":        {"root=disk", redfish.Change{SecureBoot: &yes, UEFI: &no}, redfish.ErrInvalid},
 		"an order of others":           {"root=disk:1 net=nic:2", redfish.Change{Order: []string{"root", "data"}}, redfish.ErrInvalid},
@@ -100,6 +126,11 @@ func TestOnceIsSpentByTheInstanceThatCarriesIt(t *testing.T) {
 		return v
 	}
 	once := bootIntent{Version: 1, Enabled: redfish.BootOnce, Target: redfish.BootCd, Instance: "old", Since: 50}
+	next := func(name string) bootIntent {
+		b := once
+		b.Target, b.Next = redfish.BootNext, bootChoice{name, redfish.BootCd}
+		return b
+	}
 	foreign := once
 	foreign.Since = 1 << 50
 	continuous, yields, disarmed := once, once, once
@@ -122,9 +153,11 @@ func TestOnceIsSpentByTheInstanceThatCarriesIt(t *testing.T) {
 		"the disk is blank and first": {yields, with(func(v *vmiRecord) {
 			v.hardware.disks[0].bootOrder, v.hardware.disks[1].bootOrder = 1, 2
 		}), true},
-		"it was armed in another cluster": {foreign, running("new", 60), true},
-		"continuous":                      {continuous, running("new", 60), false},
-		"not armed":                       {disarmed, running("new", 60), false},
+		"it boots from BootNext":             {next("iso"), running("new", 60), true},
+		"it boots from another of that kind": {next("tools"), running("new", 60), false},
+		"it was armed in another cluster":    {foreign, running("new", 60), true},
+		"continuous":                         {continuous, running("new", 60), false},
+		"not armed":                          {disarmed, running("new", 60), false},
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -62,7 +62,7 @@ func TestMachineThatIsOff(t *testing.T) {
 		MemoryMiB:  16 * 1024,
 		Boot: redfish.Boot{
 			Enabled: redfish.BootDisabled, Target: redfish.BootNone,
-			Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootPxe, redfish.BootHdd},
+			Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootPxe, redfish.BootHdd, redfish.BootNext},
 			Devices: []redfish.BootDevice{{ID: "root", Source: redfish.BootHdd}, {ID: "machine", Source: redfish.BootPxe}},
 		},
 		Interfaces: []redfish.NetworkInterface{

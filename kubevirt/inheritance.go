@@ -137,7 +137,7 @@ func (l *inheritance) override(m *machine) {
 		l.once(m, target)
 	case pending != "":
 		l.dropped = append(l.dropped, markers.EarlierOnce)
-	case enabled == string(redfish.BootContinuous) && len(first) > 0 && first[0] == target:
+	case enabled == string(redfish.BootContinuous) && len(first) > 0 && first[0].Source == target:
 		is := *m.override()
 		is.Enabled, is.Target = redfish.BootContinuous, target
 		l.boot = &is
@@ -150,7 +150,7 @@ func (l *inheritance) once(m *machine, target redfish.BootSource) {
 	is := *m.override()
 	is.Disks = m.ordersBefore(l)
 	is.Policy = m.policyBefore()
-	if slices.Contains(m.targets(), target) && target != redfish.BootNone {
+	if slices.Contains(m.targets(), target) && target != redfish.BootNone && target != redfish.BootNext {
 		is.Enabled, is.Target = redfish.BootOnce, target
 		if uid, _ := m.vm.earlier.value(markers.EarlierInstance); len(uid) <= longestUID {
 			is.Instance = uid

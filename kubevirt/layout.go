@@ -157,7 +157,7 @@ func (p *planner) policy() {
 }
 
 // inForce reports whether the override has a device to boot from.
-func (p *planner) inForce() bool { return p.boot.armed() && len(p.devices.targets(p.boot.Target)) > 0 }
+func (p *planner) inForce() bool { return len(p.devices.firstBy(&p.boot)) > 0 }
 
 // startsAlways reports whether the machine is always on once it is on.
 func (m *machine) startsAlways() bool {

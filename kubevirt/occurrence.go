@@ -149,7 +149,7 @@ func bootChanged(t transition) bool {
 	was, is := bootOf(t.before), bootOf(t.after)
 	wasEFI, wasSecure := t.before.firmware()
 	efi, secure := t.after.firmware()
-	return was.Enabled != is.Enabled || was.Target != is.Target || wasEFI != efi || wasSecure != secure || !slices.Equal(was.Devices, is.Devices)
+	return was.Enabled != is.Enabled || was.Target != is.Target || was.Next != is.Next || wasEFI != efi || wasSecure != secure || !slices.Equal(was.Devices, is.Devices)
 }
 
 // tasksSince are the tasks that have begun or ended.

@@ -116,7 +116,7 @@ func TestTwoReplicasConfigureAtTheSameTime(t *testing.T) {
 	working.Wait()
 	one.becomes(t, func(m *machine) bool {
 		is, _ := m.firmware()
-		return !is && bootOf(m).Target == redfish.BootPxe && m.vm.template.tries()[0] == redfish.BootPxe
+		return !is && bootOf(m).Target == redfish.BootPxe && m.vm.template.tries()[0].Source == redfish.BootPxe
 	})
 }
 

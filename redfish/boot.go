@@ -9,6 +9,8 @@ const (
 	BootPxe  BootSource = "Pxe"
 	BootCd   BootSource = "Cd"
 	BootHdd  BootSource = "Hdd"
+	// BootNext stands for the one device that [Boot].Next names. It holds for one boot only.
+	BootNext BootSource = "UefiBootNext"
 )
 
 // BootOverrideEnabled is Boot.BootSourceOverrideEnabled.
@@ -27,6 +29,7 @@ var overrides = []BootOverrideEnabled{BootDisabled, BootOnce, BootContinuous}
 type Boot struct {
 	Enabled BootOverrideEnabled
 	Target  BootSource
+	Next    BootDevice   // what the target BootNext boots; zero when none is chosen
 	Targets []BootSource // allowable
 	Devices []BootDevice // boot candidates in the order that firmware tries them
 }

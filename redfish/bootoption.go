@@ -89,6 +89,33 @@ var bootOptionWritable = writable{"BootOptionEnabled": func(value json.RawMessag
 	return ""
 }}
 
+// bootNextID is the name of the boot option that BootNext has; empty without one, and while its device is away.
+func bootNextID(m *System) string {
+	if i := slices.Index(m.Boot.Devices, m.Boot.Next); i >= 0 {
+		return bootOptionIDs(m)[i]
+	}
+	return ""
+}
+
+// bootNextSetter takes the name of a boot option, or null or "" for none.
+func bootNextSetter(into **BootDevice, m *System) setter {
+	return func(value json.RawMessage) MessageID {
+		var id string
+		if err := json.Unmarshal(value, &id); err != nil {
+			return MsgPropertyValueTypeError
+		}
+		switch i := slices.Index(bootOptionIDs(m), id); {
+		case i >= 0:
+			*into = &m.Boot.Devices[i]
+		case id != "":
+			return MsgPropertyValueNotInList
+		case bootNextID(m) != "":
+			*into = &BootDevice{}
+		}
+		return ""
+	}
+}
+
 // bootOrderSetter takes the names of all boot options in a new order.
 func bootOrderSetter(into *[]string, m *System) setter {
 	return func(value json.RawMessage) MessageID {

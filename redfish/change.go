@@ -11,6 +11,8 @@ type Change struct {
 	// or None. A Target alone arms it again with the Enabled value that is reported.
 	Enabled *BootOverrideEnabled
 	Target  *BootSource
+	// Next is the one of [Boot].Devices that the target [BootNext] boots; the zero value chooses none.
+	Next *BootDevice
 	// UEFI chooses the firmware of the next start, UEFI or BIOS. It reads back at once.
 	UEFI *bool
 	// SecureBoot of the next start; needs UEFI.
@@ -28,6 +30,9 @@ func (c *Change) attrs() []slog.Attr {
 	if c.Target != nil {
 		attrs = append(attrs, slog.String("target", string(*c.Target)))
 	}
+	if c.Next != nil {
+		attrs = append(attrs, slog.String("next", c.Next.ID))
+	}
 	if c.UEFI != nil {
 		attrs = append(attrs, slog.Bool("uefi", *c.UEFI))
 	}
@@ -43,12 +48,16 @@ func (c *Change) attrs() []slog.Attr {
 // conflict names the property of a change that the machine does not allow, and the one that stands against it.
 func (c *Change) conflict() []string {
 	switch {
+	case c.Target != nil && *c.Target == BootNext && c.Enabled != nil && *c.Enabled == BootContinuous:
+		return []string{"BootSourceOverrideEnabled", "BootSourceOverrideTarget"}
 	case c.SecureBoot != nil:
 		return []string{"SecureBootEnable", "BootSourceOverrideMode"}
 	case c.UEFI != nil:
 		return []string{"BootSourceOverrideMode", "SecureBootEnable"}
 	case c.Order != nil:
 		return []string{"BootOrder", "BootOptions"}
+	case c.Next != nil, c.Target != nil && *c.Target == BootNext:
+		return []string{"BootSourceOverrideTarget", "BootNext"}
 	default:
 		return []string{"BootSourceOverrideTarget", "BootOptions"}
 	}

@@ -59,6 +59,7 @@ type bootBody struct {
 	TargetAllowed  []BootSource          `json:"BootSourceOverrideTarget@Redfish.AllowableValues"`
 	Mode           string                `json:"BootSourceOverrideMode"`
 	ModeAllowed    []string              `json:"BootSourceOverrideMode@Redfish.AllowableValues"`
+	BootNext       *string               `json:"BootNext"`
 	BootOptions    link                  `json:"BootOptions"`
 	BootOrder      []string              `json:"BootOrder"`
 	Writeable      []string              `json:"@Redfish.WriteableProperties"`
@@ -114,6 +115,7 @@ func (c *Change) ofSystem(m *System) writable {
 		"Boot/BootSourceOverrideEnabled": oneOf(&c.Enabled, overrides),
 		"Boot/BootSourceOverrideTarget":  oneOf(&c.Target, m.Boot.Targets),
 		"Boot/BootSourceOverrideMode":    bootModeSetter(&c.UEFI),
+		"Boot/BootNext":                  bootNextSetter(&c.Next, m),
 		"Boot/BootOrder":                 bootOrderSetter(&c.Order, m),
 	}
 }
@@ -138,7 +140,8 @@ func bootOf(uri string, m *System) bootBody {
 	return bootBody{
 		Enabled: m.Boot.Enabled, EnabledAllowed: overrides,
 		Target: m.Boot.Target, TargetAllowed: m.Boot.Targets, Mode: m.Firmware.bootMode(), ModeAllowed: bootModes,
-		BootOptions: link{uri + "/BootOptions"}, BootOrder: bootOptionIDs(m), Writeable: new(Change).ofSystem(m).names("Boot"),
+		BootNext: optional(bootNextID(m)), BootOptions: link{uri + "/BootOptions"}, BootOrder: bootOptionIDs(m),
+		Writeable: new(Change).ofSystem(m).names("Boot"),
 	}
 }
 

@@ -21,7 +21,7 @@ func anyMachine(namespace, name string) *machine {
 		},
 		Boot: redfish.Boot{
 			Enabled: redfish.BootDisabled, Target: redfish.BootNone,
-			Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootHdd, redfish.BootPxe},
+			Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootHdd, redfish.BootPxe, redfish.BootNext},
 			Devices: []redfish.BootDevice{{ID: "root", Source: redfish.BootHdd}, {ID: "default", Source: redfish.BootPxe}},
 		},
 		Firmware:   redfish.Firmware{UEFI: true, SecureBoot: true, SecureNow: true, Version: "edk2-20250523"},

@@ -346,7 +346,7 @@ func TestBootIsAlwaysThereInFull(t *testing.T) {
 			}
 			boot := b.system(t)["Boot"].(map[string]any)
 			require.Equal(t, "Disabled None "+mode, b.boot(t))
-			require.ElementsMatch(t, []any{"None", "Pxe", "Cd", "Hdd"}, boot["BootSourceOverrideTarget@Redfish.AllowableValues"])
+			require.ElementsMatch(t, []any{"None", "Pxe", "Cd", "Hdd", "UefiBootNext"}, boot["BootSourceOverrideTarget@Redfish.AllowableValues"])
 			require.Contains(t, boot["BootSourceOverrideMode@Redfish.AllowableValues"], mode)
 		}
 	}

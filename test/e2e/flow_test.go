@@ -33,6 +33,7 @@ var flows = map[string]flow{
 	"Ironic, with run strategy Manual":                                                                 {ended(virtv1.RunStrategyManual), ironicDeploys},
 	"live ISO: Cd continuous boots the CD at every start, until it is ejected":                         {withSystem(), liveISO},
 	"network: Pxe once, on; boots the NIC, installs, reboots; boots the disk, never the network again": {withNetwork(), networkInstalls},
+	"BootNext: the last boot option once, on; boots the NIC, installs, reboots; boots the disk":        {withOrderedNetwork(), nextInstalls},
 	"rebuilt ISO: the same URL holds something new; insert, once, on or restart; boots what is new":    {uefi(), rebuiltISO},
 	"shell script: hard-coded paths below the manager with the system's id; the disk follows the CD":   {uefi(), shellScript},
 }
@@ -179,6 +180,27 @@ func networkInstalls(t *testing.T, c *client) {
 	c.cleanUp(t)
 }
 
+// nextInstalls names the device by its boot option, as Ansible's SetOneTimeBoot does.
+func nextInstalls(t *testing.T, c *client) {
+	boot := func() map[string]any { return c.system(t)["Boot"].(map[string]any) }
+	patch := func(members map[string]any) {
+		a := c.Do(t, Admin, http.MethodPatch, "/redfish/v1/Systems/"+c.id(), map[string]any{"Boot": members})
+		require.Equal(t, http.StatusOK, a.Status, a.Text)
+		require.Equal(t, members["BootNext"], boot()["BootNext"])
+	}
+	option := boot()["BootOrder"].([]any)[1]
+	patch(map[string]any{"BootNext": option})
+	patch(map[string]any{"BootNext": nil})
+	patch(map[string]any{"BootNext": option, "BootSourceOverrideTarget": "UefiBootNext", "BootSourceOverrideEnabled": "Once"})
+	patch(boot())
+	c.reset(t, "On")
+	c.comes(t, "on:default", "reboot:root")
+	c.spent(t)
+	require.Nil(t, boot()["BootNext"])
+	c.itsOwn(t)
+	c.cleanUp(t)
+}
+
 // rebuiltISO inserts a URL again without ejecting it. What was imported stays while its source is the same.
 func rebuiltISO(t *testing.T, c *client) {
 	c.publish("live")
@@ -260,5 +282,15 @@ func withSystem() machine {
 func withNetwork() machine {
 	m := uefi()
 	m.knobs = map[string]string{guest.KeyContentOf + "default": "installer after=1s then=reboot"}
+	return m
+}
+
+func withOrderedNetwork() machine {
+	m := withNetwork()
+	m.change = func(vm *virtv1.VirtualMachine) {
+		uefi().change(vm)
+		devices := &vm.Spec.Template.Spec.Domain.Devices
+		devices.Disks[0].BootOrder, devices.Interfaces[0].BootOrder = new(uint(1)), new(uint(2))
+	}
 	return m
 }
