@@ -424,9 +424,15 @@ func randomMachine(random *rand.Rand) []string {
 
 // randomStep is a line of the table: a change by a client, an event, or somebody's edit.
 func (d *definition) randomStep(random *rand.Rand) string {
-	targets := d.machine().targets()
+	targets := slices.DeleteFunc(d.machine().targets(), func(s redfish.BootSource) bool { return s == redfish.BootNext })
 	enabled := []string{"Once", "Once", "Continuous", "Disabled"}[random.IntN(4)]
-	steps := []string{"+cd", "-cd", "+usb", "-usb", "booted", "start", "revert", enabled}
+	steps := []string{"+cd", "-cd", "+usb", "-usb", "booted", "start", "revert"}
+	if d.machine().override().Target != redfish.BootNext { // which goes with Once alone
+		steps = append(steps, enabled)
+	}
+	if order := names(d.machine().bootOrder()); len(order) > 0 {
+		steps = append(steps, "next "+order[random.IntN(len(order))])
+	}
 	if d.can.emptyTray {
 		steps = append(steps, "+tray")
 	}
@@ -449,8 +455,8 @@ func (d *definition) check(step string) {
 	}
 	present := d.machine().vm.template.tries()
 	b, devices := m.override(), m.bootDevices()
-	targets := devices.targets(b.Target)
-	if b.armed() && len(targets) > 0 {
+	targets := devices.firstBy(b)
+	if len(targets) > 0 {
 		require.True(d.t, b.carriedBy(&m.vm.template), "%s: %v does not boot %s: %s", step, present, b.Target, d.doc)
 	}
 	var base, now []string

@@ -414,6 +414,10 @@ func (d *definition) step(words []string) (used int) {
 	case "revert":
 		d.revert()
 		return 1
+	case "next":
+		device := d.machine().bootOrder().having(func(d *bootDevice) bool { return d.name == words[1] })[0]
+		d.change(bootNext(redfish.BootOnce, device.kind, device.name))
+		return 2
 	case "user":
 		d.edited(words[1:])
 		return len(words)
