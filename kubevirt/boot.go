@@ -28,6 +28,8 @@ func (m *machine) spent() bool {
 	switch {
 	case !b.armed() || b.Enabled != redfish.BootOnce:
 		return false
+	case m.booted:
+		return true
 	case m.vmi == nil:
 		return m.ranUnseen()
 	case m.vmi.uid == b.Instance, m.vmi.version <= b.Since && b.Since < m.vm.version:

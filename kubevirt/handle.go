@@ -125,6 +125,9 @@ func (b *Backend) caughtUp(ctx context.Context, m *machine, how redfish.ResetTyp
 	if m != nil && m.vm != nil && m.ahead() {
 		m = b.after(ctx, m)
 	}
+	if m != nil && m.vm != nil && m.spent() {
+		m = b.spend(ctx, m)
+	}
 	if m != nil && m.vm != nil && restarts(how) && m.awaitsOverride() {
 		m = b.successor(ctx, m)
 	}

@@ -35,6 +35,8 @@ type machine struct {
 	doubtful bool
 	// answered says that vm is from the answer to a call, which the watch has yet to reach.
 	answered bool
+	// booted says that the override in boot has been seen to have its one boot, by an instance that may be gone.
+	booted bool
 	// wasReady is the UID of the instance that has been seen Ready.
 	wasReady string
 	// expanded is the template with its instance type applied; nil when not known or not needed. expandedFor

@@ -80,10 +80,29 @@ func (b *Backend) arranging(ctx context.Context, m *machine) edit {
 
 // restore gives back what was changed for an override that has had its boot, or that would do harm.
 func (b *Backend) restore(ctx context.Context, m *machine) error {
-	s := step{key: m.key, kind: "restore", from: m.vm.annotations.Boot}
-	if !m.spent() && !m.terminates() || !m.vm.deleted.IsZero() || b.worker.waits(s) {
+	if !m.spent() && !m.terminates() || !m.vm.deleted.IsZero() || b.worker.waits(restoring(m)) {
 		return nil
 	}
+	return b.giveBack(ctx, m)
+}
+
+func restoring(m *machine) step {
+	return step{key: m.key, kind: "restore", from: m.vm.annotations.Boot}
+}
+
+// spend writes that the override has had its boot, before a reset ends the instance that proves it, and returns the
+// machine as it is then. A failure does not hold up the reset: the worker tries on.
+func (b *Backend) spend(ctx context.Context, m *machine) *machine {
+	ctx, cancel := context.WithTimeout(ctx, b.ShowTimeout)
+	defer cancel()
+	if err := b.giveBack(ctx, m); err != nil && overtaken(err) {
+		return b.after(ctx, m)
+	}
+	return b.store.get(m.key)
+}
+
+// giveBack is restore without delay.
+func (b *Backend) giveBack(ctx context.Context, m *machine) error {
 	can, err := b.abilities(ctx, m)
 	if err != nil {
 		can = m.asItIs()
@@ -94,7 +113,7 @@ func (b *Backend) restore(ctx context.Context, m *machine) error {
 	err = b.actor.edit(ctx, m, layout(m, nil, m.wantedDrives(can), can))
 	switch {
 	case err == nil:
-		b.patience.took(s)
+		b.patience.took(restoring(m))
 		b.Logger.Info("boot override has ended", "system", m.enhanced(), "namespace", m.namespace)
 		return nil
 	case apierrors.IsNotFound(err):

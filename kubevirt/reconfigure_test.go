@@ -98,8 +98,38 @@ func TestTwoReplicasGiveBackAnOverrideOnce(t *testing.T) {
 	require.Equal(t, before.vm.template.disks, after.vm.template.disks)
 	require.Equal(t, before.vm.template.nics, after.vm.template.nics)
 	require.Empty(t, after.vm.template.rebootPolicy)
-	require.Equal(t, redfish.BootPxe, after.vmi.hardware.tries()[0])
+	require.Equal(t, redfish.BootPxe, after.vmi.hardware.tries()[0].Source)
 	require.Equal(t, []string{"PUT virtualmachines", "PATCH virtualmachines"}, s.wrote(), "the restart, and one of the two restores")
+}
+
+// The instance is all that proves a boot. A power-off takes it away, so that it writes the end of the override first.
+func TestAPowerOffGivesBackAnOverrideThatHasHadItsBoot(t *testing.T) {
+	b, _ := simulatedWith(t, sim.Options{Delays: quick()}).run(t)
+	b.learned(t)
+	b.configure(t, override(redfish.BootOnce, redfish.BootPxe))
+	for range 10 { // so that the worker leaves it for minutes
+		b.patience.took(restoring(b.store.get(node0)))
+	}
+	b.reset(t, redfish.ResetForceRestart)
+	b.becomes(t, (*machine).spent)
+	b.reset(t, redfish.ResetForceOff)
+	require.Empty(t, b.store.get(node0).vm.annotations.Boot)
+}
+
+// Where that cannot be written the machine is powered off all the same, and the boot is remembered.
+func TestAnOverrideStaysSpentWhenItsInstanceHasGone(t *testing.T) {
+	s := simulatedWith(t, sim.Options{Delays: quick()})
+	b, _ := s.run(t)
+	b.learned(t)
+	b.configure(t, override(redfish.BootOnce, redfish.BootPxe))
+	mend := s.Faults().Add(sim.Rule{Verb: "patch", Group: "kubevirt.io", Resource: "virtualmachines", Status: http.StatusServiceUnavailable})
+	b.reset(t, redfish.ResetForceRestart)
+	b.becomes(t, (*machine).spent)
+	b.reset(t, redfish.ResetForceOff)
+	require.Equal(t, redfish.BootDisabled, bootOf(b.becomes(t, func(m *machine) bool { return m.vmi == nil })).Enabled)
+	mend()
+	b.configure(t, override(redfish.BootOnce, redfish.BootPxe))
+	require.Equal(t, redfish.BootOnce, bootOf(b.store.get(node0)).Enabled, "the next one has had no boot")
 }
 
 // Two replicas take changes at the same time: one after the other, and none is lost.
@@ -130,7 +160,7 @@ func TestGateThatIsClosedLater(t *testing.T) {
 	s.edit(t, "KubeVirt", closedGate)
 	b.configure(t, override(redfish.BootOnce, redfish.BootPxe))
 	require.Empty(t, b.store.get(node0).vm.template.rebootPolicy)
-	require.Equal(t, redfish.BootPxe, b.store.get(node0).vm.template.tries()[0])
+	require.Equal(t, redfish.BootPxe, b.store.get(node0).vm.template.tries()[0].Source)
 }
 
 // With Terminate in its template a machine is refused every change once the gate is closed: a held power-on gets
@@ -148,7 +178,7 @@ func TestGateThatIsClosedWhileArmed(t *testing.T) {
 	s.edit(t, "KubeVirt", closedGate)
 	let()
 	m := b.becomes(t, func(m *machine) bool { return m.live() && !m.ending() && m.boot == nil })
-	require.Equal(t, redfish.BootPxe, m.vmi.hardware.tries()[0])
+	require.Equal(t, redfish.BootPxe, m.vmi.hardware.tries()[0].Source)
 	require.Empty(t, m.vmi.hardware.rebootPolicy)
 }
 
@@ -166,7 +196,7 @@ func TestHeldPowerOnPutsTheTemplateRight(t *testing.T) {
 	s.edit(t, "VM", `[{"op":"remove","path":"/spec/template/spec/domain/devices/interfaces/0/bootOrder"}]`)
 	let()
 	m := b.becomes(t, func(m *machine) bool { return m.live() && m.vmi.uid != first.vmi.uid && m.boot == nil })
-	require.Equal(t, redfish.BootPxe, m.vmi.hardware.tries()[0])
+	require.Equal(t, redfish.BootPxe, m.vmi.hardware.tries()[0].Source)
 }
 
 // What KubeVirt can do is not known: a machine is started with its override all the same, or not at all.
@@ -187,7 +217,7 @@ func TestNoStartWithoutTheOverride(t *testing.T) {
 	mend()
 	b.reset(t, redfish.ResetOn)
 	m := b.becomes(t, func(m *machine) bool { return m.live() && m.vmi.ran() })
-	require.Equal(t, redfish.BootPxe, m.vmi.hardware.tries()[0])
+	require.Equal(t, redfish.BootPxe, m.vmi.hardware.tries()[0].Source)
 }
 
 // Terminate goes as soon as somebody gives the machine a run strategy with which it would stay off.
@@ -200,7 +230,7 @@ func TestTerminateGoesWithTheRunStrategy(t *testing.T) {
 	s.edit(t, "VM", `[{"op":"replace","path":"/spec/runStrategy","value":"Manual"}]`)
 	m := b.becomes(t, func(m *machine) bool { return m.vm.template.rebootPolicy == "" })
 	require.Equal(t, redfish.BootOnce, bootOf(m).Enabled, "the override stays")
-	require.Equal(t, redfish.BootPxe, m.vm.template.tries()[0])
+	require.Equal(t, redfish.BootPxe, m.vm.template.tries()[0].Source)
 }
 
 // A plan that makes a new instance puts the template right, at the latest with the call before; others leave it.

@@ -95,6 +95,7 @@ func (s *store) answered(vm *vmRecord) {
 // take makes vm the machine's.
 func (m *machine) take(vm *vmRecord) {
 	starting := m.vm != nil && vm != nil && m.vm.uid == vm.uid && m.vmi == nil && m.wanted()
+	m.booted = m.booted && vm != nil && m.vm.uid == vm.uid && m.vm.annotations.Boot == vm.annotations.Boot
 	m.vm, m.hold, m.boot, m.media = vm, nil, nil, nil
 	m.unseen = starting && vm.hasInstance && vm.strategy != halted
 	if vm != nil {
@@ -199,7 +200,7 @@ func (m *machine) remember() {
 		m.stopping, m.wasReady, m.born = "", "", birth{}
 		return
 	}
-	m.unseen = false
+	m.unseen, m.booted = false, m.vm != nil && m.inherits.IsZero() && m.spent()
 	m.newest = max(m.newest, m.vmi.version)
 	if m.vmi.uid != m.born.uid {
 		m.born = birth{uid: m.vmi.uid}
