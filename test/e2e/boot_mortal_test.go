@@ -14,8 +14,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// Once means once, whenever the product is killed: the installer boots one time, then the disk, and the definition is
-// the user's again; also where KubeVirt cannot end it with the reboot.
+// Once means once, whenever the product is killed during the Agent-based Installer's three calls or the slow import: the
+// installer boots one time, then the disk; also where KubeVirt cannot end the override with the reboot.
 func TestAKillAtAnyPointBootsTheInstallerOnce(t *testing.T) {
 	for name, gates := range bothGates {
 		t.Run(name, func(t *testing.T) {
@@ -35,31 +35,32 @@ func TestAKillAtAnyPointBootsTheInstallerOnce(t *testing.T) {
 func installWithKill(t *testing.T, gates map[string]bool, at int) int {
 	t.Helper()
 	const system = "/redfish/v1/Systems/cp1.node"
-	// The installer takes longer than the product's new start: an override that is still there when the guest
-	// reboots cannot but boot it again.
-	b, cluster := installable(t, sim.Options{Gates: gates}, machine{knobs: map[string]string{guest.KeyContentOf + "iso": "installer after=2s then=reboot"}})
+	b, cluster := installable(t, sim.Options{Gates: gates}, uefi())
+	c := newClient(t, b, gates == nil)
+	c.publish("installer after=10ms then=stay")
+	release := c.hold()
 	m := StartMortal(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 	}, at)
-	for _, how := range []string{"PATCH", "POST"} {
-		var a Answer
-		if how == "PATCH" {
-			a = m.Do(how, system, map[string]any{"Boot": map[string]any{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
-		} else {
-			a = m.Do(how, system+"/Actions/ComputerSystem.Reset", map[string]any{"ResetType": "On"})
-		}
+	send := func(method, path string, body map[string]any) {
+		a := m.Do(method, system+path, body)
 		require.Less(t, a.Status, http.StatusMultipleChoices, a.Text)
 	}
-	m.Becomes(system, func(map[string]any) bool { return strings.Contains(b.boots(t), "root") })
-	want := "new:iso new:root"
-	if gates != nil {
-		want = "new:iso same:root"
-	}
-	require.Equal(t, want, b.boots(t))
-	m.Becomes(system, func(body map[string]any) bool {
-		return body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Disabled" && b.vm(t).Annotations[markers.Boot] == ""
+	send(http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": c.image()})
+	send(http.MethodPatch, "", map[string]any{"Boot": map[string]any{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
+	send(http.MethodPost, "/Actions/ComputerSystem.Reset", map[string]any{"ResetType": "On"})
+	m.eventually("the image is asked for", c.wanted)
+	require.Empty(t, b.boots(t), "nothing is booted without the image")
+	release()
+	// The installer takes longer than the product's new start: an override that is still there when the guest
+	// reboots cannot but boot it again.
+	m.eventually("it has installed, and the override is given back", func() bool {
+		return c.annotation(t, guest.KeyInstalled) == "root" && !strings.Contains(b.vm(t).Annotations[markers.Boot], `"Once"`)
 	})
-	require.Equal(t, b.user, *b.vm(t).Spec.Template)
+	c.does(t, "reboot")
+	m.eventually("it boots again", func() bool { return strings.Contains(b.boots(t), " ") })
+	c.comes(t, "on:cd", "reboot:root")
+	require.Equal(t, "root:1 kubevirt-redfish-cd:2 default:0", b.orders(t))
 	return m.Points()
 }

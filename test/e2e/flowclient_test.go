@@ -191,7 +191,7 @@ type isoServer struct {
 	waiting  int           // for that
 }
 
-func serveISO(t *testing.T) *isoServer {
+func serveISO(t testing.TB) *isoServer {
 	t.Helper()
 	s := &isoServer{}
 	s.hold()()

@@ -20,7 +20,6 @@ import (
 	"k8s.io/client-go/kubernetes"
 	virtv1 "kubevirt.io/api/core/v1"
 	"kubevirt.io/client-go/containerizeddataimporter"
-	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
@@ -127,10 +126,11 @@ func reinstallFrom(m *Mortal, cluster *sim.Server, image *httptest.Server, mediu
 	m.eventually("the definition is given back", func() bool {
 		return !terminates(vmOf(m.t, client, "cp1", "node-0"))
 	})
-	m.rebootsItself(client)
-	m.eventually("the disk is booted", func() bool { return slices.Contains(boots(guestLog(m, cluster, log)), "root") })
-	require.Equal(m.t, []string{"kubevirt-redfish-cd", "root"}, boots(guestLog(m, cluster, log)))
+	m.diskFollows(cluster, log, "kubevirt-redfish-cd")
 	m.media("EjectMedia", nil)
+	if gatesOff(m.t, cluster) {
+		m.reset("ForceOff") // the instance holds its disc
+	}
 	m.eventually("nothing is left over", func() bool { return slices.Equal(objects, leftovers(m.t, cluster, "cp1")) })
 	m.reset("ForceOff")
 	m.power("Off")
@@ -257,18 +257,55 @@ func network(m *Mortal, cluster *sim.Server) {
 		return body["PowerState"] == "On" && body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Disabled"
 	})
 	m.eventually("the definition is given back", func() bool { return !terminates(vmOf(m.t, client, "cp1", "node-0")) })
-	m.rebootsItself(client)
-	m.eventually("the disk is booted", func() bool { return slices.Contains(boots(guestLog(m, cluster, log)), "root") })
-	require.Equal(m.t, []string{"machine", "root"}, boots(guestLog(m, cluster, log)))
+	m.diskFollows(cluster, log, "machine")
 	require.Equal(m.t, before.Spec.Template, vmOf(m.t, client, "cp1", "node-0").Spec.Template)
 }
 
-// rebootsItself makes the guest reboot.
-func (m *Mortal) rebootsItself(client kubevirtclient.Interface) {
+// gatesOff reports whether the cluster has neither rebootPolicy nor live media.
+func gatesOff(t testing.TB, cluster *sim.Server) bool {
+	t.Helper()
+	kv, err := virtOf(t, cluster).KubevirtV1().KubeVirts("kubevirt").Get(t.Context(), "kubevirt", metav1.GetOptions{})
+	require.NoError(t, err)
+	config := kv.Spec.Configuration.DeveloperConfiguration
+	return config != nil && len(config.DisabledFeatureGates) > 0
+}
+
+// diskFollows requires that the device was booted once, and that the disk is next: after a reboot from inside, or with
+// the gates off after a power cycle.
+func (m *Mortal) diskFollows(cluster *sim.Server, log, device string) {
 	m.t.Helper()
-	reboot := []byte(`{"metadata":{"annotations":{"` + guest.KeyDo + `":"reboot"}}}`)
-	_, err := client.KubevirtV1().VirtualMachineInstances("cp1").Patch(m.t.Context(), "node-0", types.MergePatchType, reboot, metav1.PatchOptions{})
-	require.NoError(m.t, err)
+	m.eventually("the device is booted", func() bool { return len(boots(guestLog(m, cluster, log))) > 0 })
+	if gatesOff(m.t, cluster) {
+		m.reset("ForceOff")
+		m.reset("On")
+	} else {
+		reboot := []byte(`{"metadata":{"annotations":{"` + guest.KeyDo + `":"reboot"}}}`)
+		_, err := virtOf(m.t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Patch(m.t.Context(), "node-0", types.MergePatchType, reboot, metav1.PatchOptions{})
+		require.NoError(m.t, err)
+	}
+	m.eventually("it boots again", func() bool { return len(boots(guestLog(m, cluster, log))) > 1 })
+	require.Equal(m.t, []string{device, "root"}, boots(guestLog(m, cluster, log)))
+}
+
+// rebuilt inserts a URL again that holds something new by now, which is what boots.
+func rebuilt(m *Mortal, cluster *sim.Server) {
+	image, objects := serveISO(m.t), leftovers(m.t, cluster, "cp1")
+	medium := map[string]any{"Image": image.URL + "/agent.iso"}
+	m.reset("ForceOff")
+	m.power("Off")
+	log := guestLog(m, cluster, "")
+	image.publish("data") // which does not boot
+	m.media("InsertMedia", medium)
+	m.Becomes(subject+"/VirtualMedia/Cd", func(body map[string]any) bool { return body["Status"].(map[string]any)["State"] == "Enabled" })
+	image.publish("live")
+	m.media("InsertMedia", medium)
+	m.boot("Cd", "Once")
+	m.reset("On")
+	m.eventually("it boots", func() bool { return len(boots(guestLog(m, cluster, log))) > 0 })
+	require.Equal(m.t, []string{"kubevirt-redfish-cd"}, boots(guestLog(m, cluster, log)))
+	m.reset("ForceOff")
+	m.media("EjectMedia", nil)
+	m.eventually("nothing is left over", func() bool { return slices.Equal(objects, leftovers(m.t, cluster, "cp1")) })
 }
 
 // share is an image that two machines use together: the first to eject leaves it to the other.
@@ -372,6 +409,7 @@ var stories = map[string]story{
 	"reinstalled from an ISO":                  reinstall,
 	"deployed by Ironic":                       deploy,
 	"an ISO for two machines":                  share,
+	"a rebuilt ISO":                            rebuilt,
 	"a live ISO":                               live,
 	"insert into a running machine, and eject": func(m *Mortal, cluster *sim.Server) { insertAndEject(m, cluster, false) },
 	"insert, on, and eject":                    func(m *Mortal, cluster *sim.Server) { insertAndEject(m, cluster, true) },
@@ -405,7 +443,7 @@ func TestAKillAtAnyPointLosesNothing(t *testing.T) {
 	for name, tell := range stories {
 		run(name, tell, nil)
 	}
-	for _, name := range []string{"deployed by Ironic", "a live ISO"} { // which need neither rebootPolicy nor a live eject
+	for _, name := range []string{"deployed by Ironic", "a live ISO", "a rebuilt ISO", "reinstalled from an ISO", "booted from the network"} {
 		run(name+", gates off", stories[name], bothGates["gates off"])
 	}
 }

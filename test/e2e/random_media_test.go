@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/kubernetes"
 	virtv1 "kubevirt.io/api/core/v1"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
@@ -24,8 +25,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// Given after the package: go test -run RandomMedia ./test/e2e -tales 50.
-var randomTales = flag.Int("tales", 0, "how many random stories of media and overrides are told")
+// Given after the package: go test -run RandomMedia ./test/e2e -tales 500.
+var randomTales = flag.Int("tales", 24, "how many random stories of media and overrides are told")
 
 // tale is a story that chance tells of machine cp1.node-0, and what has been told.
 type tale struct {
@@ -135,12 +136,9 @@ func (a *tale) fromCD() int {
 // Whatever clients do with media and overrides, and whenever the product is killed meanwhile: a machine boots from the CD
 // at most as often as it was to, and at the end nothing is left over.
 func TestRandomMediaAndOverridesLeaveNothing(t *testing.T) {
-	if *randomTales == 0 {
-		t.Skip("give -tales N: one in some hundred leaves an object behind, of which the reason is not known yet")
-	}
 	t.Parallel()
 	random := seeded(t, 0)
-	for n := range *randomTales {
+	for n := range *randomTales / stride() {
 		own := rand.New(rand.NewPCG(random.Uint64(), 0))
 		t.Run(fmt.Sprint("tale ", n), func(t *testing.T) {
 			t.Parallel()
@@ -179,16 +177,26 @@ func (a *tale) tell(release string) {
 	a.power("Off")
 	told := strings.Join(a.told, ", ")
 	var left []string
+	defer a.showsClaims()
 	require.Eventually(a.t, func() bool {
 		a.alive()
 		left = leftovers(a.t, a.cluster, "cp1")
 		return slices.Equal(objects, left)
-	}, 60*time.Second, 20*time.Millisecond, "%v is left over after %s", &left, told)
+	}, patience, 20*time.Millisecond, "%v is left over after %s", &left, told)
 	require.LessOrEqual(a.t, a.fromCD(), a.arms, told)
 	a.eventually("the definition is the user's after "+told, func() bool {
 		after := vmOf(a.t, a.virt, "cp1", "node-0")
 		return a.same(release, before, after)
 	})
+}
+
+// showsClaims tells, of a tale that has failed, what the claims are and what the machine says of them.
+func (a *tale) showsClaims() {
+	if a.t.Failed() {
+		claims, err := kubernetes.NewForConfigOrDie(a.cluster.RESTConfig()).CoreV1().RESTClient().Get().
+			Namespace("cp1").Resource("persistentvolumeclaims").DoRaw(a.t.Context())
+		a.t.Logf("annotations: %v\nclaims: %s %v", vmOf(a.t, a.virt, "cp1", "node-0").Annotations, claims, err)
+	}
 }
 
 // same reports whether nothing of ours is in the definition. A tray stays where it can be empty.
