@@ -47,7 +47,18 @@ func devicesOf(h *hardware, b *bootIntent, withCD bool) bootDevices {
 		d.base = b.NICs[n.name].base(n.bootOrder)
 		list = append(list, d)
 	}
+	if len(b.Disks)+len(b.NICs) > 0 {
+		list.untie()
+	}
 	return list
+}
+
+// untie makes the user's numbers unique, for good: one that we remember of a device may have been given to another since.
+func (l bootDevices) untie() {
+	ordered := l.having(func(d *bootDevice) bool { return d.base > 0 }).candidates()
+	for i, number := range ordered.numbers() {
+		ordered[i].base = number
+	}
 }
 
 func (d *disk) bootDevice(index int, r rewritten) *bootDevice {

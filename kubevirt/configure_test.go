@@ -395,6 +395,7 @@ func TestRandomMachinesKeepWhatIsTheirs(t *testing.T) {
 			for range 12 {
 				step := d.randomStep(random)
 				d.step(strings.Fields(step))
+				t.Log(step, "->", d.brief(), d.machine().vm.annotations.Boot)
 				d.check(step)
 			}
 			d.end()
