@@ -285,13 +285,14 @@ func defaultGrace(s *space, name string) {
 }
 
 func startFailure(s *space, name string) {
+	began := time.Now()
 	s.start(name, machine{behaviour: map[string]string{guest.KeyStartFail: "true"}})
 	s.printable(name, "CrashLoopBackOff")
 	s.eventually("counted", "1", func() string { return s.vm(name).text("status", "startFailure", "consecutiveFailCount") })
 	failure := s.vm(name)
 	later, err := time.Parse(time.RFC3339, failure.text("status", "startFailure", "retryAfterTimestamp"))
 	require.NoError(s, err)
-	require.WithinRange(s, later, time.Now().Add(-time.Second), time.Now().Add(16*time.Second))
+	require.WithinRange(s, later, began.Add(-time.Second), time.Now().Add(16*time.Second))
 	require.NotEmpty(s, failure.text("status", "startFailure", "lastFailedVMIUID"))
 }
 

@@ -78,6 +78,7 @@ func (s *Space) neverBoth(t *testing.T) func() {
 
 // A forced power-off or restart takes seconds whatever patience the definition asks for, and leaves that alone.
 func TestLabForcedResetsDoNotWaitForTheGracePeriod(t *testing.T) {
+	const grace = 3600 // seconds: far longer than anything here is waited for
 	bothRights(t, func(t *testing.T, s *Space) {
 		p := s.Serve(t)
 		for _, strategy := range []virtv1.VirtualMachineRunStrategy{on, byHand, virtv1.RunStrategyRerunOnFailure, justOne} {
@@ -87,37 +88,26 @@ func TestLabForcedResetsDoNotWaitForTheGracePeriod(t *testing.T) {
 			}
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				id := s.create(t, name, machine{strategy: strategy, grace: 180, knobs: map[string]string{guest.KeyIgnoreACPI: "true"}})
+				id := s.create(t, name, machine{strategy: strategy, grace: grace, knobs: map[string]string{guest.KeyIgnoreACPI: "true"}})
 				if strategy == byHand {
 					require.NoError(t, s.virt.KubevirtV1().VirtualMachines(s.Name).Start(t.Context(), name, &virtv1.StartOptions{}))
 				}
 				s.runs(t, name)
 				s.shows(t, p, id, "On Enabled OK")
 				before := s.uid(name)
-				s.within(t, 40*time.Second, func() {
-					s.accepted(t, p, id, "ForceRestart")
-					eventually(t, "another instance runs", func() bool {
-						vmi := s.vmi(name)
-						return vmi != nil && vmi.UID != before && vmi.Status.Phase == virtv1.Running
-					})
+				s.accepted(t, p, id, "ForceRestart")
+				eventually(t, "another instance runs", func() bool {
+					vmi := s.vmi(name)
+					return vmi != nil && vmi.UID != before && vmi.Status.Phase == virtv1.Running
 				})
 				s.runs(t, name)
 				s.shows(t, p, id, "On Enabled OK")
-				s.within(t, 20*time.Second, func() {
-					s.accepted(t, p, id, "ForceOff")
-					s.shows(t, p, id, "Off Enabled OK")
-				})
-				require.EqualValues(t, 180, *s.vm(name).Spec.Template.Spec.TerminationGracePeriodSeconds)
+				s.accepted(t, p, id, "ForceOff")
+				s.shows(t, p, id, "Off Enabled OK")
+				require.EqualValues(t, grace, *s.vm(name).Spec.Template.Spec.TerminationGracePeriodSeconds)
 			})
 		}
 	})
-}
-
-func (s *Space) within(t *testing.T, limit time.Duration, do func()) {
-	t.Helper()
-	began := time.Now()
-	do()
-	require.Less(t, time.Since(began), limit)
 }
 
 // A power-on that comes while the machine goes down is never lost, however often it is repeated.
