@@ -2,6 +2,7 @@ package imagesource
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"crypto/tls"
@@ -182,11 +183,7 @@ func look(ctx context.Context, client *http.Client, s Source) (Found, error) {
 	if err != nil {
 		return Found{}, err
 	}
-	// With credentials it may be another server that asks, to which a redirect leads: they are not sent there.
-	if answer.status == http.StatusUnauthorized && s.UserName == "" {
-		return Found{}, unusable("The source asks for credentials: UserName and Password are needed.")
-	}
-	if err := judge(answer.status); err != nil {
+	if err := cmp.Or(answer.admits(s), judge(answer.status)); err != nil {
 		return Found{}, err
 	}
 	if isPage(answer.begin) {
@@ -205,6 +202,22 @@ type answer struct {
 	header http.Header
 	length int64  // of the body, -1 when unknown
 	begin  []byte // of the body
+	// credited says that its request had credentials. They are not sent to another server, to which a redirect leads.
+	credited bool
+}
+
+// admits is an error when the source is known to want other credentials.
+func (a answer) admits(s Source) error {
+	switch {
+	case a.status != http.StatusUnauthorized:
+		return nil
+	case s.UserName == "":
+		return unusable("The source asks for credentials: UserName and Password are needed.")
+	case a.credited:
+		return unusable("The source refuses UserName and Password.")
+	default:
+		return nil
+	}
 }
 
 func (a answer) found(size int64) Found {
@@ -245,7 +258,8 @@ func ask(ctx context.Context, client *http.Client, method string, s Source) (ans
 	}
 	defer func() { _ = response.Body.Close() }() // the rest of the image is not wanted
 	begin, err := io.ReadAll(io.LimitReader(response.Body, looked))
-	return answer{response.StatusCode, response.Header, response.ContentLength, begin}, err //nolint:wrapcheck // scrubbed by the caller
+	_, _, credited := response.Request.BasicAuth()
+	return answer{response.StatusCode, response.Header, response.ContentLength, begin, credited}, err //nolint:wrapcheck // scrubbed by the caller
 }
 
 // total is the size in a Content-Range as "bytes 0-511/4096"; 0 when it says none.

@@ -163,6 +163,24 @@ func TestCredentialsAndCertificates(t *testing.T) {
 	}
 }
 
+// A refusal of credentials is definite when it comes from a server that has got them.
+func TestWrongCredentialsAreToldAtOnce(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/elsewhere" {
+			w.Header().Set("Location", "http://"+strings.Replace(r.Host, "127.0.0.1", "localhost", 1)+"/a.iso")
+			w.WriteHeader(http.StatusFound)
+			return
+		}
+		w.WriteHeader(http.StatusUnauthorized)
+	}))
+	defer server.Close()
+	for path, want := range map[string]bool{"/a.iso": true, "/elsewhere": false} {
+		_, err := look200(t, NewProber(Options{Policy: Policy{Loopback: true}}), Source{URL: server.URL + path, UserName: "me", Password: "guess"})
+		var definite *Unusable
+		require.Equal(t, want, errors.As(err, &definite), "%s: %v", path, err)
+	}
+}
+
 func TestNamesAreJudgedByTheirAddresses(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(served))
 	defer server.Close()
