@@ -86,10 +86,12 @@ func (p parameters) invalid(name, reason string) error {
 
 // taken says what values there are to a client that has sent another one, where its schema does not.
 var taken = map[string]string{
-	"Image":    "An absolute http or https URL is needed, without credentials in it.",
-	"Password": fmt.Sprintf("A password has from %d characters to %d bytes.", auth.MinPasswordLength, auth.MaxPasswordLength),
-	"RoleId":   "The roles are Administrator, Operator and ReadOnly.",
-	"Chassis":  "Chassis are those below /redfish/v1/Chassis that the configuration names, or \"*\" for all.",
+	"Image":     "An absolute http or https URL is needed, without credentials in it.",
+	"Password":  fmt.Sprintf("A password has from %d characters to %d bytes.", auth.MinPasswordLength, auth.MaxPasswordLength),
+	"BootOrder": "All entries of the present BootOrder are needed, each once.",
+	"BootNext":  "One entry of BootOrder is needed.",
+	"RoleId":    "The roles are Administrator, Operator and ReadOnly.",
+	"Chassis":   "Chassis are those below /redfish/v1/Chassis that the configuration names, or \"*\" for all.",
 }
 
 // hidden stands for a value that may be secret.

@@ -1,6 +1,8 @@
 package virt
 
 import (
+	"strings"
+
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -13,6 +15,7 @@ import (
 // carryOut does to the cluster what guests did: it writes claims, and tells everything in the guest's log.
 func (v *Virt) carryOut(vmi *vmiObject, events []guest.Event) error {
 	for _, e := range events {
+		v.Log.Info("simulated guest", "namespace", vmi.Namespace, "name", vmi.Name, "did", strings.ReplaceAll(e.Text, `"`, "'"))
 		if err := v.writeInstalled(vmi, e); err != nil {
 			return err
 		}
