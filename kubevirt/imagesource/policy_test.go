@@ -103,6 +103,7 @@ func TestNothingSecretOfAURLIsShown(t *testing.T) {
 		"fragment":    {`http://h.test/a.iso#s3 failed`, `http://h.test/a.iso failed`},
 		"credentials": {`Head "https://me:s3@h.test/a": refused`, `Head "https://h.test/a": refused`},
 		"both, twice": {`http://u:s3@a.test/?x=s3 and http://u:s3@b.test/?x=s3`, `http://a.test/ and http://b.test/`},
+		"apostrophes": {`Get "http://h.test/bob's.iso?a='&token=s3": EOF`, `Get "http://h.test/bob's.iso": EOF`},
 		"no URL":      {"what? no URL#1", "what? no URL#1"},
 	}
 	for name, tc := range tests {
