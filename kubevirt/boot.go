@@ -125,11 +125,16 @@ func (m *machine) bootConditions() []redfish.Condition {
 	}
 }
 
-// loops reports whether the guest boots from a CD or the network whenever it reboots, though its next start will not.
+// loops reports whether the guest boots from another device whenever it reboots than its next start will. A disk in the
+// place of a CD or the network is not worth a word.
 func (m *machine) loops() bool {
 	now, next := m.vmi.hardware.tries(), m.vm.template.tries()
-	if len(now) == 0 || now[0].Source == redfish.BootHdd || m.vmi.hardware.rebootPolicy == rebootPolicyTerminate {
+	switch {
+	case len(now) == 0, m.vmi.hardware.rebootPolicy == rebootPolicyTerminate:
 		return false
+	case len(next) == 0, next[0].Source != now[0].Source:
+		return now[0].Source != redfish.BootHdd
+	default:
+		return next[0] != now[0] && !m.override().armed()
 	}
-	return len(next) == 0 || next[0].Source != now[0].Source
 }

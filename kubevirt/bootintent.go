@@ -34,6 +34,8 @@ type bootIntent struct {
 	NICs  map[string]rewritten `json:"nics,omitempty"`
 	// Policy is the user's rebootPolicy, which may be unset, while ours stands in its place.
 	Policy *string `json:"policy,omitempty"`
+	// Persistent says that the machine kept its EFI variables before a client gave it a BIOS.
+	Persistent bool `json:"persistent,omitempty"`
 }
 
 // bootChoice is a [redfish.BootDevice] as the annotation has it.
@@ -95,7 +97,7 @@ func (b *bootIntent) foreign() bool { return b != nil && b.Version > bootIntentV
 // String is the annotation's value; empty for what needs none.
 func (b *bootIntent) String() string {
 	if b.Enabled == redfish.BootDisabled && b.Target == redfish.BootNone && b.Next.ID == "" &&
-		len(b.Disks) == 0 && len(b.NICs) == 0 && b.Policy == nil && b.Rank == nil {
+		len(b.Disks) == 0 && len(b.NICs) == 0 && b.Policy == nil && b.Rank == nil && !b.Persistent {
 		return ""
 	}
 	text, err := json.Marshal(b)

@@ -24,6 +24,12 @@ func configure(m *machine, change redfish.Change, can abilities) (edit, error) {
 	if err != nil {
 		return edit{}, err
 	}
+	if efi, _ := m.firmware(); change.UEFI != nil && *change.UEFI != efi {
+		boot.Persistent = efi && m.firmwareSource().written.persistent
+		if m.vmi == nil && boot.armed() { // else an instance may carry it as it is
+			boot.Yields = m.yields(boot, can, *change.UEFI)
+		}
+	}
 	if change.Order != nil {
 		if boot, err = reorder(m, boot, change.Order); err != nil {
 			return edit{}, err
@@ -37,9 +43,9 @@ func configure(m *machine, change redfish.Change, can abilities) (edit, error) {
 	return e, nil
 }
 
-// concernsBoot reports whether the change is one of the override or of the order.
+// concernsBoot reports whether the change is one of the override, its mode or the order.
 func concernsBoot(change redfish.Change) bool {
-	return change.Enabled != nil || change.Target != nil || change.Next != nil || change.Order != nil
+	return change.Enabled != nil || change.Target != nil || change.Next != nil || change.UEFI != nil || change.Order != nil
 }
 
 func conflict(reason string) error {
@@ -78,7 +84,8 @@ func configureBoot(m *machine, change redfish.Change, can abilities) (*bootInten
 		if m.vmi != nil {
 			armed.Instance = m.vmi.uid
 		}
-		armed.Yields = m.yields(armed, can)
+		efi, _ := m.firmware()
+		armed.Yields = m.yields(armed, can, efi)
 	}
 	return armed, nil
 }
@@ -97,27 +104,22 @@ func checkNext(m *machine, b *bootIntent) error {
 	}
 }
 
-// yields reports whether the target of an override for one boot comes behind the disk.
-func (m *machine) yields(b *bootIntent, can abilities) bool {
-	return b.Enabled == redfish.BootOnce && !b.ofDisk() && !can.rebootPolicy && m.blank()
-}
-
-// blank reports whether firmware passes over the disk at the next start, as nothing is on it. With UEFI it does so
-// on any disk that was never booted, unless it was made from an image; with BIOS only on one that is known to be
-// blank: it hangs on a partition table without boot code.
-func (m *machine) blank() bool {
+// yields reports whether the target of an override for one boot comes behind the disk, which firmware passes over while
+// nothing is on it. UEFI does so with any disk that was never booted, unless it was made from an image; a BIOS only with
+// one that is known to be blank: it hangs on a partition table without boot code. Where the run strategy alone stands
+// against the reboot policy, nothing is guessed.
+func (m *machine) yields(b *bootIntent, can abilities, efi bool) bool {
 	first := m.bootDevices().targets(redfish.BootHdd)
-	if len(first) == 0 || m.vm.started || m.vmi != nil {
+	if b.Enabled != redfish.BootOnce || b.ofDisk() || can.rebootPolicy && m.startsAlways() || len(first) == 0 || m.used() {
 		return false
 	}
-	efi, _ := m.firmware()
-	for i := range m.vm.template.disks {
-		if d := &m.vm.template.disks[i]; d.name == first[0].name {
-			return d.content == contentBlank || efi && d.content == contentUnknown
-		}
-	}
-	return false
+	return slices.ContainsFunc(m.vm.template.disks, func(d disk) bool {
+		return d.name == first[0].name && (d.content == contentBlank || d.content == contentUnknown && efi && !can.rebootPolicy)
+	})
 }
+
+// used reports whether the machine has ever been started.
+func (m *machine) used() bool { return m.vm.started || m.vmi != nil }
 
 // reorder gives the user's devices, and our CD among them, another order for good.
 func reorder(m *machine, b *bootIntent, ids []string) (*bootIntent, error) {

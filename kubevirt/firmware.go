@@ -68,8 +68,8 @@ func bootloader(m *machine, efi, secure bool) []operation {
 	value := map[string]any{"bios": map[string]any{}}
 	if efi {
 		set := map[string]any{"secureBoot": secure}
-		if m.firmwareSource().written.persistent {
-			set["persistent"] = true // as the preference has it
+		if m.firmwareSource().written.persistent || m.override().Persistent {
+			set["persistent"] = true // as the preference has it, or the machine had
 		}
 		value = map[string]any{"efi": set}
 	}

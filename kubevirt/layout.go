@@ -32,7 +32,10 @@ func layout(m *machine, boot *bootIntent, drives []drive, can abilities) edit {
 		p.gone = p.h.earlier
 		p.devices = slices.DeleteFunc(p.devices, func(d *bootDevice) bool { return d.name == markers.EarlierDisk })
 	}
-	p.devices.arrange(boot)
+	if boot.Yields && m.used() && !boot.carriedBy(p.h) && (m.vmi == nil || !boot.carriedBy(&m.vmi.hardware)) {
+		p.boot.Yields = false // it has run without the target: its disk may be blank no more
+	}
+	p.devices.arrange(&p.boot)
 	p.orders()
 	p.policy()
 	p.volumes()

@@ -101,11 +101,12 @@ func (b *Backend) takeOver(ctx context.Context, m *machine, left inheritance) er
 // inheritsYielding reports whether an override of the earlier product, which puts the CD first in any case, is to come
 // behind the disk: its guest would boot the installer again. It does not while that cannot be found out.
 func (b *Backend) inheritsYielding(ctx context.Context, m *machine, boot *bootIntent) bool {
-	if !m.yields(boot, abilities{}) {
+	efi, _ := m.firmware()
+	if !m.yields(boot, abilities{}, efi) {
 		return false
 	}
 	can, err := b.abilities(ctx, m)
-	return err == nil && m.yields(boot, can)
+	return err == nil && m.yields(boot, can, efi)
 }
 
 // discard removes the claim that the earlier product has made for an image, with what fills it, and then the note of

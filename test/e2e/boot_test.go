@@ -564,8 +564,12 @@ func TestRunStrategiesWithoutANextInstance(t *testing.T) {
 			}
 			b.WaitPower(t, Admin, b.id(), "Off")
 			b.arm(t, "Once", "Cd")
-			require.Equal(t, "root:2 iso:1 default:0", b.orders(t))
-			require.Contains(t, b.conditions(t), "holds for the next start")
+			if strategy == virtv1.RunStrategyManual {
+				require.Equal(t, "root:1 iso:2 default:0", b.orders(t), "it has never run: its disk is blank")
+			} else {
+				require.Equal(t, "root:2 iso:1 default:0", b.orders(t))
+				require.Contains(t, b.conditions(t), "holds for the next start")
+			}
 			b.reset(t, "On")
 			eventually(t, "it came from the CD: "+b.boots(t), func() bool { return strings.HasSuffix(b.boots(t), "new:iso") })
 			b.itsOwn(t)
