@@ -79,7 +79,12 @@ func decide(m *machine, how redfish.ResetType, at moment) plan {
 	case m.vm.strategy == waitAsReceiver:
 		return plan{refused: "The machine waits to receive a migration."}
 	}
-	return d.arranged(d.plan())
+	p := d.plan()
+	if m.lacksBootMedium() && (p.held || slices.ContainsFunc(p.calls, call.starts)) {
+		return plan{refused: "The machine is to boot from its CD: insert an image again, eject it, or end the boot override. " +
+			importFailed + m.medium(redfish.MediaCd).Message}
+	}
+	return d.arranged(p)
 }
 
 // plan is what the reset takes of a template that is right.
@@ -185,9 +190,7 @@ func (d decision) held(calls ...call) plan {
 	}
 	switch {
 	case !d.m.hold.waiting():
-		last.hold = &powerOn{
-			Version: powerOnVersion, VM: d.m.vm.uid, ID: id, Reset: string(d.how), State: holdWaiting, Since: d.now.UTC().Truncate(time.Second),
-		}
+		last.hold = newHold(d.m, id, d.how, d.now)
 	case len(calls) == 1 && last.do == annotate:
 		calls = nil
 	default:

@@ -54,6 +54,9 @@ func (h *handle) status() (redfish.PowerState, redfish.Status) {
 	if may := h.backend.rights.forPower(); h.ending() && !may.stop && !may.killPods {
 		status.Conditions = append(status.Conditions, because(redfish.HealthOK, "The guest is given its grace period: the service lacks the rights to end it at once.", time.Time{}))
 	}
+	if failed := h.failedMedia(); failed != nil && h.live() {
+		status.Conditions = append(status.Conditions, because(redfish.HealthWarning, importFailed+failed.Message, failed.Ended))
+	}
 	status.Conditions = append(status.Conditions, h.bootConditions()...)
 	return power, status
 }

@@ -1,6 +1,7 @@
 package kubevirt
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -157,7 +158,9 @@ func (b *Backend) measure(ctx context.Context, m *machine, device redfish.MediaI
 	if now := b.store.get(m.key); now == nil || now.medium(device) == nil || now.medium(device).ID != i.ID || !now.medium(device).is(mediaImporting) {
 		return nil // it was ejected meanwhile
 	}
-	return b.noted(m, b.beginImport(ctx, m, device, found.Size))
+	measured := *i.alone()
+	measured.Source = cmp.Or(found.Fingerprint(), i.Source) // for the volume, by which a new image at the URL is told
+	return b.noted(m, b.beginImport(ctx, m.withMedium(device, &measured), device, found.Size))
 }
 
 // beginImport makes the volume.
@@ -185,6 +188,8 @@ func (b *Backend) beginImport(ctx context.Context, m *machine, device redfish.Me
 	}
 }
 
+const importFailed = "The import of the image failed: "
+
 // giveUp ends an import as failed, and with it a power-on that waits for it: the machine is not started without its
 // medium.
 func (b *Backend) giveUp(ctx context.Context, m *machine, device redfish.MediaID, why string) error {
@@ -196,7 +201,7 @@ func (b *Backend) giveUp(ctx context.Context, m *machine, device redfish.MediaID
 	}
 	held := m.hold.waiting() && m.hold.Version <= powerOnVersion
 	if held {
-		e.note(m, markers.PowerOn, m.hold.ended(holdFailed, "The import of the image failed: "+why, now).String())
+		e.note(m, markers.PowerOn, m.hold.ended(holdFailed, importFailed+why, now).String())
 	}
 	err = b.actor.edit(ctx, m, e)
 	switch {

@@ -70,7 +70,7 @@ func (h *handle) InsertMedia(ctx context.Context, device redfish.MediaID, what r
 	if err != nil {
 		return "", err
 	}
-	if verdict == insertUnchanged && !changed(h.volume(device), found.Fingerprint()) {
+	if verdict == insertUnchanged && !changed(h.volume(device), found.Fingerprint()) && !in.distrusts() {
 		return "", nil
 	}
 	in.prepare(found)
@@ -127,6 +127,11 @@ func (in *insertion) unverified() bool {
 		return !*in.Verify
 	}
 	return !in.medium(in.device).verifiesNext(!in.settings.Unverified)
+}
+
+// distrusts reports whether the request asks for a verification that the image in the device has not had.
+func (in *insertion) distrusts() bool {
+	return in.Verify != nil && *in.Verify && in.medium(in.device).Unverified && isHTTPS(in.Image)
 }
 
 // changed reports whether the source is known to have another image than the volume was filled with.
@@ -213,7 +218,9 @@ func (in *insertion) entrust(ctx context.Context, m *machine, next *medium) (aga
 		b.rights.gained(rightCreateVolumes, m.namespace)
 	}
 	if err == nil && in.UserName != "" {
-		err = b.createSecret(ctx, made, in.UserName, in.Password)
+		if err = b.createSecret(ctx, made, in.UserName, in.Password); err != nil {
+			_ = b.removeVolume(ctx, m, made) // it would count as an import until the worker finds it
+		}
 	}
 	switch {
 	case err == nil:

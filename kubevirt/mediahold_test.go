@@ -141,3 +141,18 @@ func TestADeviceOfTheUserWithOurNameIsNotTouched(t *testing.T) {
 	require.ErrorIs(t, err, redfish.ErrConflict)
 	require.Empty(t, *patches)
 }
+
+// An import may have failed before the third call of an installer comes (VMED-09).
+func TestNoStartFromACDWhoseImportHasFailed(t *testing.T) {
+	refused := func(m *machine, target redfish.BootSource, how redfish.ResetType) bool {
+		m = withDrive(m, mediumIn("failed"))
+		m.boot = &bootIntent{Version: bootIntentVersion, Enabled: redfish.BootOnce, Target: target}
+		return decide(m, how, moment{may: allRights, now: noon, id: "new"}).refused != ""
+	}
+	require.True(t, refused(machineIn(halted, "ended"), redfish.BootCd, redfish.ResetOn))
+	require.True(t, refused(machineIn(halted, "stopping"), redfish.BootCd, redfish.ResetOn))
+	require.True(t, refused(machineIn(always, "running"), redfish.BootCd, redfish.ResetForceRestart))
+	require.False(t, refused(machineIn(always, "running"), redfish.BootCd, redfish.ResetForceOff))
+	require.False(t, refused(machineIn(always, "running"), redfish.BootCd, redfish.ResetOn), "it is on")
+	require.False(t, refused(machineIn(halted, "ended"), redfish.BootHdd, redfish.ResetOn))
+}

@@ -323,15 +323,24 @@ func readyStep(m *machine, device redfish.MediaID, at mediaMoment) mediaAction {
 		return mediaAction{do: mediaWait}
 	case v.waitsForConsumer() && i.Hot && !m.live():
 		return mediaAction{do: mediaAttach} // the machine that took it has ended before; a plain volume can wait
-	case v.waitsForConsumer(), m.vmi == nil:
+	case v.waitsForConsumer():
 		return mediaAction{do: mediaWait}
-	default:
-		begun := m.vmi.created // the volume waited for it
-		if v.created.After(begun) {
-			begun = v.created
-		}
-		return importStep(v, begun, at)
 	}
+	var begun time.Time // the volume may have waited for long before
+	switch {
+	case m.vmi != nil:
+		begun = m.vmi.created
+	case v.bound != nil && v.bound.status == "True": // for an instance that has gone; the import goes on
+		begun = v.bound.since
+	case m.hold.waiting():
+		begun = m.hold.Since
+	default:
+		return mediaAction{do: mediaWait}
+	}
+	if v.created.After(begun) {
+		begun = v.created
+	}
+	return importStep(v, begun, at)
 }
 
 // canBeHot reports whether the device's volume can be put in and taken out while a machine runs that has its drive.

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"regexp"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // powerOn is the value of the annotation [markers.PowerOn]: a power-on that waits, or how the last one ended.
@@ -17,6 +19,11 @@ type powerOn struct {
 	Since   time.Time `json:"since"`
 	Ended   time.Time `json:"ended,omitzero"`
 	Message string    `json:"message,omitempty"`
+}
+
+// newHold is a power-on of the machine that begins to wait.
+func newHold(m *machine, id string, how redfish.ResetType, now time.Time) *powerOn {
+	return &powerOn{Version: powerOnVersion, VM: m.vm.uid, ID: id, Reset: string(how), State: holdWaiting, Since: now.UTC().Truncate(time.Second)}
 }
 
 // powerOnVersion is the format that this code writes.

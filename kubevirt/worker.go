@@ -119,7 +119,7 @@ func (w *worker) handle(ctx context.Context, k key) {
 	b := w.backend
 	var err error
 	if m.inherits.IsZero() {
-		err = errors.Join(w.media(ctx, m), b.finish(ctx, m), b.forget(ctx, m), b.restore(ctx, m), b.expand(ctx, m))
+		err = errors.Join(w.media(ctx, m), b.rescue(ctx, m), b.finish(ctx, m), b.forget(ctx, m), b.restore(ctx, m), b.expand(ctx, m))
 	} else {
 		err = errors.Join(w.takeOver(ctx, m), b.expand(ctx, m))
 	}

@@ -213,7 +213,7 @@ func (a answer) admits(s Source) error {
 		return nil
 	case s.UserName == "":
 		return unusable("The source asks for credentials: UserName and Password are needed.")
-	case a.credited:
+	case a.credited && s.Password != "": // there is none in a device that a client writes back
 		return unusable("The source refuses UserName and Password.")
 	default:
 		return nil

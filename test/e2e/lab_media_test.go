@@ -103,6 +103,31 @@ func TestLabBootsAnImage(t *testing.T) {
 	})
 }
 
+// Where the import begins with the start, the instance does not wait for ever for a volume that has gone.
+func TestLabStartOutlivesItsMedium(t *testing.T) {
+	bothRights(t, func(t *testing.T, s *Space) {
+		id := s.create(t, "node", machine{})
+		p, web := s.serveMedia(t, "lab-local"), serveImages(t)
+		p.found(t, id)
+		b := &booted{Product: p, namespace: s.Name, name: "node"}
+		require.Equal(t, http.StatusAccepted, p.insert(t, id, web.URL+"/vanishing.iso").Status)
+		b.arm(t, "Once", "Cd")
+		p.waitCd(t, id, "Enabled")
+		b.reset(t, "On")
+		p.waitCd(t, id, "Disabled")
+		require.Contains(t, s.shows(t, p, id, "Off Enabled Warning"), "404")
+		require.Equal(t, http.StatusConflict, p.Reset(t, Admin, id, "On").Status)
+
+		require.Equal(t, http.StatusAccepted, p.insert(t, id, web.URL+"/slow/agent.iso").Status)
+		p.waitCd(t, id, "Enabled")
+		b.reset(t, "On")
+		eventually(t, "an instance waits for the image", func() bool { return s.vmi("node") != nil })
+		p.eject(t, id)
+		s.runs(t, "node")
+		eventually(t, "nothing is left", func() bool { return len(s.volumes(t)) == 0 })
+	})
+}
+
 // Into a running guest where KubeVirt can do that, else from the next start, and the device says which.
 func TestLabChangesDiscsOfARunningMachine(t *testing.T) {
 	t.Parallel()

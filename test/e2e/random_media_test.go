@@ -158,7 +158,7 @@ func TestRandomMediaAndOverridesLeaveNothing(t *testing.T) {
 			a.Mortal = StartMortal(t, Config{
 				Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 				Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
-				Media: kubevirt.MediaOptions{Importer: kubevirt.ImporterOptions{Image: "kubevirt-redfish"}},
+				Media: kubevirt.MediaOptions{StorageClass: []string{"standard", "local"}[n/2%2], Importer: kubevirt.ImporterOptions{Image: "kubevirt-redfish"}},
 			}, 1+own.IntN(120))
 			a.tell(release)
 		})
