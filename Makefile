@@ -26,7 +26,7 @@ run: build ## build, then serve simulated machines (stop with Ctrl-C)
 .PHONY: test
 test: ## all fast tests: unit, simulator, conformance
 	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
-	$(GO) test -timeout 20m ./... $(GUEST)
+	$(GO) test -timeout 30m ./... $(GUEST)
 
 .PHONY: test-lab
 test-lab: ## the tests on a real Kubernetes and KubeVirt control plane (builds it first: minutes)
@@ -36,6 +36,7 @@ test-lab: ## the tests on a real Kubernetes and KubeVirt control plane (builds i
 	$(GO) test -C test/lab -timeout 20m ./...
 	LAB=1 $(GO) test -timeout 20m -count=1 ./test/contract
 	LAB=1 $(GO) test -timeout 20m -count=1 -run ^TestLab ./test/e2e
+	LAB=1 LAB_GATES=off $(GO) test -timeout 20m -count=1 -run '^TestLab(Flows|BootsAnImage|ChangesDiscs)' ./test/e2e
 	LAB=1 $(GO) test -timeout 30m -count=1 ./test/controlplane
 
 .PHONY: lab

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -25,9 +26,10 @@ import (
 )
 
 // Environment variables that ask for the tests on a real control plane: LAB_KUBECONFIG names a running one, any
-// value of LAB starts one of their own.
+// value of LAB starts one of their own, with the gates of an older KubeVirt when LAB_GATES is off.
 const (
 	labVariable           = "LAB"
+	labGatesVariable      = "LAB_GATES"
 	labKubeconfigVariable = "LAB_KUBECONFIG"
 )
 
@@ -113,7 +115,7 @@ func startLab() (kubeconfig string, stop func(well bool) error, err error) {
 		fmt.Fprintln(os.Stderr, "the lab's logs are in", state)
 		return nil
 	}
-	kubeconfig, err = labCommand("up", "--state", state, "--nodes", labNodes)
+	kubeconfig, err = labCommand("up", "--state", state, "--nodes", labNodes, "--gates", cmp.Or(os.Getenv(labGatesVariable), "on"))
 	return kubeconfig, stop, err
 }
 
