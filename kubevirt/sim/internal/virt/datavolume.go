@@ -168,7 +168,7 @@ func (v *Virt) volumeState(vmi *vmiObject, vol *kubevirtv1.Volume) (volumesState
 	case err != nil:
 		return volumesWait, ""
 	case dv == nil:
-		if _, err := v.Store.Get(resource.PersistentVolumeClaims, key); err != nil {
+		if claim, err := v.Store.Get(resource.PersistentVolumeClaims, key); err != nil || going(claim) {
 			return volumesMissing, missingText(vol, key)
 		}
 		v.consumeFor(vmi, key)
@@ -181,6 +181,12 @@ func (v *Virt) volumeState(vmi *vmiObject, vol *kubevirtv1.Volume) (volumesState
 		v.consumeFor(vmi, key)
 	}
 	return volumesWait, ""
+}
+
+// going reports whether a claim without a DataVolume is deleted, or about to follow its owner. No new pod gets it.
+func going(claim *store.Object) bool {
+	return claim.Meta.DeletionTimestamp != nil ||
+		slices.ContainsFunc(claim.Meta.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Kind == resource.DataVolumes.Kind })
 }
 
 func (v *Virt) consumeFor(vmi *vmiObject, key store.Key) {
