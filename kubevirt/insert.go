@@ -70,7 +70,7 @@ func (h *handle) InsertMedia(ctx context.Context, device redfish.MediaID, what r
 	if err != nil {
 		return "", err
 	}
-	if verdict == insertUnchanged && !changed(h.volume(device), found.Fingerprint()) && !in.distrusts() {
+	if verdict == insertUnchanged && !changed(h.volume(device), found.Fingerprint()) && !in.distrusts(h.machine) {
 		return "", nil
 	}
 	in.prepare(found)
@@ -92,6 +92,9 @@ func (b *Backend) canImport(namespace string) error {
 func (in *insertion) settled(m *machine, verdict insertVerdict) (task redfish.TaskID, over bool, err error) {
 	switch verdict {
 	case insertRunning:
+		if in.distrusts(m) {
+			return "", true, conflict("The image is being imported without verification; eject it first.")
+		}
 		return mediaTaskID(m, m.medium(in.device)), true, nil
 	case insertConflict:
 		return "", true, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "Another medium is inserted; eject it first."}
@@ -130,8 +133,8 @@ func (in *insertion) unverified() bool {
 }
 
 // distrusts reports whether the request asks for a verification that the image in the device has not had.
-func (in *insertion) distrusts() bool {
-	return in.Verify != nil && *in.Verify && in.medium(in.device).Unverified && isHTTPS(in.Image)
+func (in *insertion) distrusts(m *machine) bool {
+	return in.Verify != nil && *in.Verify && m.medium(in.device).Unverified && isHTTPS(in.Image)
 }
 
 // changed reports whether the source is known to have another image than the volume was filled with.

@@ -32,9 +32,14 @@ func TestNewContentIsNoticedOfASourceThatDidNotAnswerAtFirst(t *testing.T) {
 }
 
 func TestAnUnverifiedImageIsImportedAnewWhenItIsToBeVerified(t *testing.T) {
-	what := redfish.Medium{Image: servesSecurely(t).URL + "/a.iso", Verify: new(true)}
+	images := servesSecurely(t)
+	release := images.holds("/held.iso")
+	what := redfish.Medium{Image: images.URL + "/held.iso", Verify: new(true)}
 	b, _ := simulatedWith(t, sim.Options{Delays: quick()}).runWith(t, fromHere)
 	b.insertUnverified(t, redfish.MediaCd, what)
+	_, err := b.machineNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, what)
+	require.ErrorIs(t, err, redfish.ErrConflict, "while it is being imported")
+	release()
 	b.reaches(t, "node-1", holds(mediaReady))
 	task, err := b.machineNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, what)
 	require.NoError(t, err)

@@ -89,7 +89,7 @@ func (p *mediaPatch) refusal() error {
 	switch {
 	case text(p.password) != "" && text(p.user) == "":
 		return needs("UserName")
-	case inserts && p.wanted() == "":
+	case inserts && p.wanted() == "", p.dropsImage():
 		return conflicting("Inserted", "Image")
 	case p.ejects() || p.image != nil || inserts && !p.was.Inserted:
 		return nil
@@ -102,6 +102,11 @@ func (p *mediaPatch) refusal() error {
 	}
 }
 
+// dropsImage reports whether another image is given that is not to be inserted, which no device can keep.
+func (p *mediaPatch) dropsImage() bool {
+	return p.ejects() && p.wanted() != "" && p.wanted() != p.was.Image
+}
+
 // login reports whether another login is given than the device has.
 func (p *mediaPatch) login() bool {
 	return text(p.password) != "" || p.user != nil && *p.user != p.was.UserName
@@ -112,7 +117,8 @@ func (p *mediaPatch) reverses() bool { return p.verify != nil && *p.verify != p.
 
 // verifies tells the device what insertions to come do that do not say it.
 func (p *mediaPatch) verifies(c *call, m Machine) error {
-	if !p.reverses() {
+	emptied := p.ejects() && p.was.Image != "" // what the device said was of that image
+	if p.verify == nil || !p.reverses() && !emptied {
 		return nil
 	}
 	return m.VerifyMedia(c.r.Context(), p.was.ID, *p.verify)

@@ -94,19 +94,20 @@ func TestMediaPatches(t *testing.T) {
 		machine, uri, body string
 		want               []string
 	}{
-		"insert":                {"node-0", cdOf, `{"Image":"http://a.example.test/a.iso","Inserted":true,"WriteProtected":true}`, []string{"insert Cd {Image:http://a.example.test/a.iso UserName: Password: Verify:<nil>}"}},
-		"insert, Image alone":   {"node-0", stick, `{"Image":"http://a.example.test/a.img"}`, []string{"insert USBStick {Image:http://a.example.test/a.img UserName: Password: Verify:<nil>}"}},
-		"insert with a login":   {"node-0", cdOf, `{"Image":"http://a.example.test/a.iso","UserName":"u","Password":"p"}`, []string{"insert Cd {Image:http://a.example.test/a.iso UserName:u Password:p Verify:<nil>}"}},
-		"eject":                 {"media", fullCD, `{"Image":null,"Inserted":false}`, []string{"eject Cd"}},
-		"eject, Image alone":    {"media", fullCD, `{"Image":null}`, []string{"eject Cd"}},
-		"eject, Inserted alone": {"media", fullCD, `{"Inserted":false}`, []string{"eject Cd"}},
-		"a failed one again":    {"media", "/redfish/v1/Systems/cp1.media/VirtualMedia/USBStick", `{"Inserted":true}`, []string{"insert USBStick {Image:http://[2001:db8::10]:8080/ UserName: Password: Verify:<nil>}"}},
-		"eject, not verified":   {"media", fullCD, `{"Image":null,"VerifyCertificate":false}`, []string{"eject Cd", "verify Cd false"}},
-		"as it is":              {"media", fullCD, `{"Inserted":true,"WriteProtected":true}`, nil},
-		"the login as it is":    {"media", fullCD, `{"UserName":"reader","Password":null}`, nil},
-		"to be verified or not": {"node-0", cdOf, `{"VerifyCertificate":false}`, []string{"verify Cd false"}},
-		"verified, as it is":    {"media", fullCD, `{"VerifyCertificate":true}`, nil},
-		"no login, as it is":    {"node-0", cdOf, `{"UserName":"","Password":""}`, nil},
+		"insert":                    {"node-0", cdOf, `{"Image":"http://a.example.test/a.iso","Inserted":true,"WriteProtected":true}`, []string{"insert Cd {Image:http://a.example.test/a.iso UserName: Password: Verify:<nil>}"}},
+		"insert, Image alone":       {"node-0", stick, `{"Image":"http://a.example.test/a.img"}`, []string{"insert USBStick {Image:http://a.example.test/a.img UserName: Password: Verify:<nil>}"}},
+		"insert with a login":       {"node-0", cdOf, `{"Image":"http://a.example.test/a.iso","UserName":"u","Password":"p"}`, []string{"insert Cd {Image:http://a.example.test/a.iso UserName:u Password:p Verify:<nil>}"}},
+		"eject":                     {"media", fullCD, `{"Image":null,"Inserted":false}`, []string{"eject Cd"}},
+		"eject, Image alone":        {"media", fullCD, `{"Image":null}`, []string{"eject Cd"}},
+		"eject, Inserted alone":     {"media", fullCD, `{"Inserted":false}`, []string{"eject Cd"}},
+		"a failed one again":        {"media", "/redfish/v1/Systems/cp1.media/VirtualMedia/USBStick", `{"Inserted":true}`, []string{"insert USBStick {Image:http://[2001:db8::10]:8080/ UserName: Password: Verify:<nil>}"}},
+		"eject, not verified":       {"media", fullCD, `{"Image":null,"VerifyCertificate":false}`, []string{"eject Cd", "verify Cd false"}},
+		"eject, verified as before": {"media", fullCD, `{"Image":null,"VerifyCertificate":true}`, []string{"eject Cd", "verify Cd true"}},
+		"as it is":                  {"media", fullCD, `{"Inserted":true,"WriteProtected":true}`, nil},
+		"the login as it is":        {"media", fullCD, `{"UserName":"reader","Password":null}`, nil},
+		"to be verified or not":     {"node-0", cdOf, `{"VerifyCertificate":false}`, []string{"verify Cd false"}},
+		"verified, as it is":        {"media", fullCD, `{"VerifyCertificate":true}`, nil},
+		"no login, as it is":        {"node-0", cdOf, `{"UserName":"","Password":""}`, nil},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -146,6 +147,7 @@ func mediaFailures() map[string]failureCase {
 		"400 PATCH, source not allowed":  {patch(cdOf, image), refusing(redfish.ErrInvalid), failed(400, []string{"PropertyValueError", "Image"})},
 		"400 eject with a parameter":     {post("operator", cdOf+ejectMedia, `{"Force":true}`), nil, failed(400, []string{"ActionParameterUnknown", "VirtualMedia.EjectMedia", "Force"})},
 		"400 inserted without an image":  {patch(cdOf, `{"Inserted":true}`), nil, failed(400, []string{"PropertyValueConflict", "Inserted", "Image"})},
+		"400 an image, not inserted":     {patch(cdOf, `{"Image":"http://a.example.test/a","Inserted":false}`), nil, failed(400, []string{"PropertyValueConflict", "Inserted", "Image"})},
 		"400 login without an image":     {patch(cdOf, `{"UserName":"u","Password":"hunter2"}`), nil, failed(400, []string{"PropertyMissing", "Image"})},
 		"400 verified while it is full":  {patch(fullCD, `{"VerifyCertificate":false}`), nil, failed(400, []string{"PropertyValueConflict", "VerifyCertificate", "Image"})},
 		"400 PATCH of a password alone":  {patch(cdOf, `{"Password":"hunter2"}`), nil, failed(400, []string{"PropertyMissing", "UserName"})},
