@@ -27,6 +27,8 @@ type bootIntent struct {
 	// Yields says that the target comes behind the disk, which is blank: the fallback of a KubeVirt without
 	// rebootPolicy.
 	Yields bool `json:"yields,omitempty"`
+	// Unused is the observedGeneration of a VM whose instance was ended before it ran: the disk is blank while that stays.
+	Unused int64 `json:"unused,omitempty"`
 	// Rank is how many devices come before our CD without an override; nil means that it is the last.
 	Rank *int `json:"rank,omitempty"`
 	// Disks and NICs are the boot orders that we have written, by device.
@@ -111,7 +113,7 @@ func (b *bootIntent) String() string {
 func (b *bootIntent) disarmed() *bootIntent {
 	left := *b
 	left.Enabled, left.Target, left.Instance, left.Yields = redfish.BootDisabled, redfish.BootNone, "", false
-	left.Next, left.Since, left.Generation = bootChoice{}, 0, 0
+	left.Next, left.Since, left.Generation, left.Unused = bootChoice{}, 0, 0, 0
 	return &left
 }
 

@@ -118,8 +118,11 @@ func (m *machine) yields(b *bootIntent, can abilities, efi bool) bool {
 	})
 }
 
-// used reports whether the machine has ever been started.
-func (m *machine) used() bool { return m.vm.started || m.vmi != nil }
+// used reports whether a guest may have run on the machine.
+func (m *machine) used() bool {
+	unused := m.override().Unused
+	return m.vmi != nil || m.vm.started && (unused == 0 || unused != m.vm.observed)
+}
 
 // reorder gives the user's devices, and our CD among them, another order for good.
 func reorder(m *machine, b *bootIntent, ids []string) (*bootIntent, error) {

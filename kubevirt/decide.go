@@ -247,7 +247,7 @@ func (d decision) off(now bool) plan {
 // (pkg/virt-api/rest/lifecycle.go: getChangeRequestJson).
 func (d decision) stopReplacesRequests(now bool) bool {
 	m := d.m
-	if !d.may.stop || !m.live() {
+	if !d.may.stop || !m.live() || len(m.awaited()) > 0 {
 		return false
 	}
 	return m.vm.strategy == manual || m.vm.strategy == rerunOnFailure || m.vm.strategy == halted && now && m.graceLeft()
@@ -267,6 +267,8 @@ func (d decision) stopCalls(now bool) []call {
 		return d.halt(now) // the subresource makes a Once machine Halted too, and forgets what it was
 	case m.vm.strategy == always && m.keepsStale():
 		return d.halt(now) // and leaves what was kept, which is out of date, for the next start
+	case len(m.awaited()) > 0 && m.vm.strategy != halted:
+		return d.halt(now) // which fails, unlike the subresource, when a rescue has just begun to hold a power-on
 	case d.startsLater():
 		return d.halt(now) // the subresource needs an instance
 	default:

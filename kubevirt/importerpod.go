@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // placement is where an importer may run: where the machine can, since storage may be local to a node.
@@ -26,15 +27,17 @@ type placement struct {
 	claims []string
 }
 
-// placement reads what the VM's template says. Lists are all that the service may ask for.
-func (b *Backend) placement(ctx context.Context, m *machine) (*placement, error) {
+// placement reads what the VM's template says; nil when the device's medium is no longer as it was read, since an importer
+// empties a claim that may be filled and attached by now. Lists are all that the service may ask for.
+func (b *Backend) placement(ctx context.Context, m *machine, device redfish.MediaID) (*placement, error) {
 	text, err := answer(b.actor.raw.Get().AbsPath(vmPath(m.namespace)).Param("fieldSelector", "metadata.name="+m.name).Do(ctx))
 	if err != nil {
 		return nil, fmt.Errorf("reading the machine's constraints: %w", err)
 	}
 	var list struct {
 		Items []struct {
-			Spec struct {
+			Metadata metav1.ObjectMeta `json:"metadata"`
+			Spec     struct {
 				Template struct {
 					Spec struct {
 						placement
@@ -47,8 +50,8 @@ func (b *Backend) placement(ctx context.Context, m *machine) (*placement, error)
 	if err := json.Unmarshal(text, &list); err != nil {
 		return nil, fmt.Errorf("decoding the machine's constraints: %w", err)
 	}
-	if len(list.Items) == 0 {
-		return &placement{}, nil // the machine goes, and the pod with it
+	if name := mediaMarkers[device]; len(list.Items) == 0 || list.Items[0].Metadata.Annotations[name] != m.vm.annotations.value(name) {
+		return nil, nil // the watch tells
 	}
 	spec := &list.Items[0].Spec.Template.Spec
 	where := spec.placement
@@ -123,7 +126,7 @@ func (s *mediaSettings) importerPod(v *volumeRecord, i *medium, where *placement
 	pod := &corev1.Pod{
 		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"},
 		ObjectMeta: metav1.ObjectMeta{
-			Name: v.name, Namespace: v.namespace, Labels: map[string]string{markers.ManagedBy: markers.Product, markers.Component: markers.Importer},
+			Name: v.name, Namespace: v.namespace, Labels: map[string]string{markers.ManagedBy: markers.Product, markers.Component: markers.Importer, markers.Claim: v.uid},
 			OwnerReferences: []metav1.OwnerReference{{APIVersion: "kubevirt.io/v1", Kind: "VirtualMachine", Name: v.owner.name, UID: types.UID(v.ownerUID)}},
 		},
 		Spec: corev1.PodSpec{

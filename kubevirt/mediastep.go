@@ -165,13 +165,13 @@ func (m *machine) orphaned(v *volumeRecord, now time.Time) (orphan bool, again t
 	}
 }
 
-// idlePod reports whether the pod that fills a claim of ours has to go: the claim is filled or goes itself, or the node
+// idlePod reports whether the pod that fills a claim of ours has to go: the claim is filled, goes or is a new one, or the node
 // has given the pod up, so that another has to be made.
 func (m *machine) idlePod(v *volumeRecord) bool {
 	if v.pod == nil || !v.pod.deleted.IsZero() || v.ownerUID != m.vm.uid {
 		return false
 	}
-	return m.hasFilled(v) || !v.deleted.IsZero() || v.pod.phase == podFailed && !v.pod.hopeless
+	return m.hasFilled(v) || !v.deleted.IsZero() || v.pod.claim != v.uid || v.pod.phase == podFailed && !v.pod.hopeless
 }
 
 // holds reports whether one of our drives has the volume.
@@ -326,21 +326,19 @@ func readyStep(m *machine, device redfish.MediaID, at mediaMoment) mediaAction {
 	case v.waitsForConsumer():
 		return mediaAction{do: mediaWait}
 	}
-	var begun time.Time // the volume may have waited for long before
+	var causes []time.Time // of the import, of which the last counts: the volume may have waited for long before
+	if v.bound != nil && v.bound.status == "True" {
+		causes = append(causes, v.bound.since)
+	}
 	switch {
-	case m.vmi != nil:
-		begun = m.vmi.created
-	case v.bound != nil && v.bound.status == "True": // for an instance that has gone; the import goes on
-		begun = v.bound.since
-	case m.hold.waiting():
-		begun = m.hold.Since
-	default:
+	case m.vmi != nil && (v.share == nil || m.vmi.hardware.holds(v.name)):
+		causes = append(causes, m.vmi.created)
+	case m.hold.waiting(): // the instance for which it began has gone
+		causes = append(causes, m.hold.Since)
+	case causes == nil:
 		return mediaAction{do: mediaWait}
 	}
-	if v.created.After(begun) {
-		begun = v.created
-	}
-	return importStep(v, begun, at)
+	return importStep(v, slices.MaxFunc(append(causes, v.created), time.Time.Compare), at)
 }
 
 // canBeHot reports whether the device's volume can be put in and taken out while a machine runs that has its drive.

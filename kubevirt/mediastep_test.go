@@ -87,7 +87,7 @@ func volumeIn(state string) *volumeRecord {
 // ownVolumeIn makes of a volume the claim of our own importer.
 func ownVolumeIn(state string, v *volumeRecord) *volumeRecord {
 	v.phase, v.progress, v.ours = "", "", true
-	pod := &podRecord{identity: identity{key: v.key, uid: "pod-1"}, phase: phaseRunning}
+	pod := &podRecord{identity: identity{key: v.key, uid: "pod-1"}, claim: v.uid, phase: phaseRunning}
 	switch state {
 	case "claim":
 		pod = nil

@@ -27,7 +27,7 @@ type ownImport struct {
 func (o ownImport) volume() *volumeRecord {
 	r := *o.claim
 	r.pod, r.phase = o.pod, volumePending
-	if o.pod == nil {
+	if o.pod == nil || o.pod.claim != r.uid {
 		return &r
 	}
 	r.restarts = o.pod.restarts
@@ -226,8 +226,8 @@ func (b *Backend) beginFilling(ctx context.Context, m *machine, device redfish.M
 	if v == nil || i == nil {
 		return nil
 	}
-	where, err := b.placement(ctx, m)
-	if err != nil {
+	where, err := b.placement(ctx, m, device)
+	if err != nil || where == nil {
 		return err
 	}
 	pod, err := b.media.Load().importerPod(v, i, where)

@@ -372,3 +372,39 @@ func TestThePodOfAnImporterIsConfined(t *testing.T) {
 	require.Equal(t, "/dev/import", pod.Spec.Containers[0].Args[2])
 	require.Empty(t, pod.Spec.Containers[0].VolumeMounts)
 }
+
+// A replica that has seen the importer go, but not yet that its claim was attached, would empty the disc of a guest.
+func TestNoImporterIsStartedForAMediumThatHasChanged(t *testing.T) {
+	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
+	release := images.holds("/held.iso")
+	b, _ := s.runWith(t, withImporter())
+	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/held.iso"})
+	behind := b.reaches(t, "node-1", hasPod)
+	release()
+	b.reaches(t, "node-1", func(m *machine) bool { return holds(mediaReady)(m) && !hasPod(m) })
+	s.wrote()
+	require.NoError(t, b.beginFilling(t.Context(), behind, redfish.MediaCd))
+	require.NotContains(t, s.wrote(), "POST pods")
+}
+
+func TestAClaimThatIsMadeAnewIsFilledAnew(t *testing.T) {
+	t.Parallel()
+	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
+	release := images.holds("/slow.iso")
+	b, _ := s.runWith(t, withImporter())
+	b.learned(t)
+	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/slow.iso"})
+	v := b.reaches(t, "node-1", hasPod).volume(redfish.MediaCd)
+	heal := s.Faults().Add(sim.Rule{Verb: "patch", Resource: "virtualmachines", Status: 500})
+	release()
+	b.reaches(t, "node-1", func(m *machine) bool { return m.volume(redfish.MediaCd).phase == volumeSucceeded })
+	s.Faults().Add(sim.Rule{Resource: "pods", WatchLag: time.Second})
+	claims := b.core(t).CoreV1().PersistentVolumeClaims("cp1")
+	require.NoError(t, claims.Delete(t.Context(), v.name, metav1.DeleteOptions{}))
+	b.reaches(t, "node-1", func(m *machine) bool { return hasVolume(m) && m.volume(redfish.MediaCd).uid != v.uid })
+	heal()
+	b.reaches(t, "node-1", holds(mediaReady))
+	claim, err := claims.Get(t.Context(), v.name, metav1.GetOptions{})
+	require.NoError(t, err)
+	require.Equal(t, "40979", claim.Annotations["guest.kubevirt-redfish.io/content-size"], "an empty claim is attached")
+}

@@ -8,11 +8,13 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // podRecord is the pod of an importer of ours. It has the name of the claim that it fills.
 type podRecord struct {
 	identity
+	claim    string // its UID
 	phase    string
 	restarts int
 	// trouble is why it does not run, or failed the last time; empty when it gets on.
@@ -77,7 +79,7 @@ func (w *wirePod) record() (*podRecord, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &podRecord{identity: id, phase: shared(w.Status.Phase)}
+	r := &podRecord{identity: id, claim: w.Metadata.Labels[markers.Claim], phase: shared(w.Status.Phase)}
 	for _, c := range w.Status.Conditions {
 		if c.Type == "PodScheduled" && c.Status == "False" {
 			r.trouble, r.since = c.Message, c.LastTransitionTime

@@ -6,19 +6,29 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// stranded reports whether the instance waits for a volume of ours that has gone since it was made: its import, which
-// began with the start, has failed, or the medium was ejected. KubeVirt lets such an instance wait for ever.
-func (m *machine) stranded() bool {
+// awaited are the drives of ours for whose volumes the instance may still wait.
+func (m *machine) awaited() []slot {
 	if !m.live() || m.ending() || m.vmi.ran() {
-		return false
+		return nil
 	}
-	return slices.ContainsFunc(m.vmi.hardware.slots, func(s slot) bool {
-		there := func(v *volumeRecord) bool { return v.name == s.claim && v.deleted.IsZero() }
-		mounted := m.vmi.node != "" && !s.hotpluggable // its launcher runs
-		return s.claim != "" && !mounted && !m.vm.template.holds(s.claim) && !slices.ContainsFunc(m.dataVolumes(), there)
+	return slices.DeleteFunc(slices.Clone(m.vmi.hardware.slots), func(s slot) bool {
+		return s.claim == "" || m.vmi.node != "" && !s.hotpluggable // its launcher runs, and has it
+	})
+}
+
+// stranded reports whether the instance waits for a volume of ours that will not come: its import, which began with the
+// start, has failed, or the medium was ejected. KubeVirt lets such an instance wait for ever.
+func (m *machine) stranded() bool {
+	return slices.ContainsFunc(m.awaited(), func(s slot) bool {
+		i := m.medium(s.device)
+		inserted := i.is(mediaReady) && s.claim == m.volumeInTemplate(s.device, i)
+		return !inserted && !m.vm.template.holds(s.claim) && !slices.ContainsFunc(m.dataVolumes(), func(v *volumeRecord) bool {
+			return v.name == s.claim && v.deleted.IsZero() && v.phase == volumeSucceeded
+		})
 	})
 }
 
@@ -37,6 +47,10 @@ func rescueCall(m *machine, id string, now time.Time) call {
 	c := call{do: setStrategy, to: halted, hold: newHold(m, id, redfish.ResetOn, now), edit: edit{spec: sameVersion(m)}}
 	if m.vm.strategy != always {
 		c.keep = m.vm.strategy
+	}
+	if boot := *m.override(); boot.Yields && boot.carriedBy(&m.vmi.hardware) {
+		boot.Unused = m.vm.observed
+		c.edit.note(m, markers.Boot, boot.String())
 	}
 	if m.lacksBootMedium() {
 		c.hold = c.hold.ended(holdFailed, importFailed+m.medium(redfish.MediaCd).Message, now)

@@ -79,9 +79,9 @@ func TestAStartGoesOnWhenItsMediumIsEjected(t *testing.T) {
 	b, _ := onLocalStorage(t, always)
 	b.insert(t, "node-0", images.URL+"/slow.iso")
 	b.reset(t, redfish.ResetOn)
-	b.becomes(t, isFilling)
+	first := b.becomes(t, func(m *machine) bool { return isFilling(m) && m.live() })
 	b.eject(t, "node-0")
-	b.becomes(t, hasRun)
+	require.NotEqual(t, first.vmi.uid, b.becomes(t, hasRun).vmi.uid)
 }
 
 // What the watch shows as starting may run by now, and is not to be ended by an eject.
@@ -117,4 +117,60 @@ func TestARestartIsNotHeldForEverByADiscThatTheRunningMachineBeganToImport(t *te
 	b.becomes(t, func(m *machine) bool { return m.vmi == nil })
 	clock.passes(b)
 	require.Equal(t, holdFailed, b.becomes(t, isDown).hold.State)
+}
+
+func TestADiskIsStillBlankAfterAStartThatNeverRan(t *testing.T) {
+	t.Parallel()
+	images, media := servesImages(t), fromHere
+	images.seems("/gone.iso", http.NotFound)
+	media.StorageClass = "local"
+	s := simulatedWith(t, sim.Options{KubeVirt: "1.8", Delays: &sim.Delays{BackOff: 20 * time.Millisecond}})
+	b, _ := s.runWith(t, media)
+	require.NoError(t, b.actor.raw.Post().AbsPath(vmPath("cp1")).SetHeader("Content-Type", "application/json").Body([]byte(`{"apiVersion":"kubevirt.io/v1","kind":"VirtualMachine",
+"metadata":{"name":"new"},"spec":{"runStrategy":"Halted","template":{"spec":{"domain":{"memory":{"guest":"1Gi"},"devices":{"disks":[{"name":"root","disk":{"bus":"virtio"}}]}},
+"volumes":[{"name":"root","emptyDisk":{"capacity":"1Gi"}}]}}}}`)).Do(t.Context()).Error())
+	b.reaches(t, "new", isDown)
+	prepare := func(image string) redfish.BootSource {
+		b.insert(t, "new", images.URL+image)
+		require.NoError(t, b.machineNamed(t, "new").Configure(t.Context(), override(redfish.BootOnce, redfish.BootCd)))
+		return b.reaches(t, "new", holds(mediaReady)).vm.template.tries()[0].Source
+	}
+	require.Equal(t, redfish.BootHdd, prepare("/gone.iso"))
+	b.resets(t, "new", redfish.ResetOn)
+	b.reaches(t, "new", holds(mediaFailed))
+	b.reaches(t, "new", isDown)
+	require.Equal(t, redfish.BootHdd, prepare("/a.iso"), "no guest has ever run: the disk is still blank")
+}
+
+func TestAStartGoesOnAlthoughItsFailedVolumeMayNotBeDeleted(t *testing.T) {
+	t.Parallel()
+	images := servesImages(t)
+	images.seems("/gone.iso", http.NotFound)
+	b, s := onLocalStorage(t, always)
+	s.Faults().Add(sim.Rule{Verb: "delete", Resource: "datavolumes", Deny: true})
+	b.insert(t, "node-0", images.URL+"/gone.iso")
+	b.reset(t, redfish.ResetOn)
+	b.becomes(t, hasRun)
+}
+
+// The stop subresource has no precondition: the power-on that a rescue has just begun to hold would outlive it.
+func TestAPowerOffOfAnInstanceThatWaitsForItsMediumTestsTheRunStrategy(t *testing.T) {
+	for run, want := range map[strategy]string{always: "Halted+stop0", manual: "unrequest+Halted(Manual)+stop0"} {
+		m := machineIn(run, "running")
+		m.vmi.phase, m.vmi.running, m.vmi.node = phasePending, time.Time{}, ""
+		m.vmi.hardware.slots = []slot{{device: redfish.MediaCd, claim: "image"}}
+		if run == manual {
+			m.vm.requests = []changeRequest{{action: actionStart}}
+		}
+		require.Equal(t, want, brief(decide(m, redfish.ResetForceOff, moment{may: allRights, now: noon, id: "new"})))
+	}
+}
+
+// An instance may have waited for a host, or run without the volume that another machine now begins to fill.
+func TestTheTimeOfAnImportCountsFromWhenItHasStorage(t *testing.T) {
+	v := volumeIn("done")
+	v.phase, v.created, v.bound = "ImportInProgress", noon.Add(-24*time.Hour), &condition{status: "True", since: noon}
+	m := withDrive(machineIn(always, "running"), mediumIn("ready"), v)
+	m.vmi.created = v.created
+	require.Equal(t, mediaAction{do: mediaWait, again: noon.Add(atNoon.timeout)}, readyStep(m, redfish.MediaCd, atNoon))
 }

@@ -15,6 +15,8 @@ const (
 	// Pods of the importer carry the label Component with the value Importer as well.
 	Component = "app.kubernetes.io/component"
 	Importer  = "importer"
+	// Claim, a label of these pods, is the UID of the claim that one fills.
+	Claim = Prefix + "claim"
 )
 
 const (
