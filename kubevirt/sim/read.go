@@ -193,7 +193,7 @@ func (a *api) snapshotOf(q *request) (store.Snapshot, position, error) {
 	return snap, p, nil
 }
 
-// snapshotAt is the list at exactly a revision. Only those that a list has shown lately are known.
+// snapshotAt is the list at exactly a revision.
 func (a *api) snapshotAt(q *request) (store.Snapshot, error) {
 	if err := a.checkRevision(q); err != nil {
 		return store.Snapshot{}, err

@@ -297,6 +297,10 @@ func pagesSnapshot(s *space) {
 	first := s.list(quietKind, "limit=1")
 	s.secret("s-9", nil)
 	s.remove(quietKind, "s-1", nil)
+	for i := range 20 { // however many others list meanwhile
+		s.merge(quietKind, "s-2", object{"metadata": object{"labels": object{"n": strconv.Itoa(i)}}})
+		s.list(quietKind, "")
+	}
 	require.Equal(s, "s-1 s-2", names(s.list(quietKind, "continue="+first.body.text("metadata", "continue"))))
 	require.Equal(s, "s-0 s-2 s-9", names(s.list(quietKind, "")))
 }

@@ -3,6 +3,7 @@ package store
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -34,6 +35,7 @@ type kind struct {
 	objects   map[Key]*Object
 	history   *history
 	snapshots []Snapshot // oldest first
+	expired   uint64     // the revision at the last Expire
 }
 
 type ref struct {
@@ -81,16 +83,27 @@ func (s *Store) List(t *resource.Type) Snapshot {
 	return s.snapshot(t)
 }
 
-// ListAt returns the objects of a kind as a recent List saw them; false when that is no longer known.
+// ListAt returns the objects of a kind as they were at a revision; false when the history does not reach back so far.
 func (s *Store) ListAt(t *resource.Type, revision uint64) (Snapshot, bool) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	for _, snap := range s.kinds[t].snapshots {
+	k := s.kinds[t]
+	for _, snap := range k.snapshots {
 		if snap.Revision == revision {
 			return snap, true
 		}
 	}
-	return Snapshot{}, false
+	events, ok := k.history.after(revision)
+	if !ok || revision <= k.expired || revision > s.revision {
+		return Snapshot{}, false
+	}
+	objects := maps.Clone(k.objects)
+	for _, e := range slices.Backward(events) {
+		if objects[e.Object.Key()] = e.Previous; e.Previous == nil {
+			delete(objects, e.Object.Key())
+		}
+	}
+	return Snapshot{Revision: revision, Objects: sorted(objects)}, true
 }
 
 func (s *Store) snapshot(t *resource.Type) Snapshot {
@@ -104,12 +117,11 @@ func (s *Store) snapshot(t *resource.Type) Snapshot {
 			return s.remember(k, last.Objects)
 		}
 	}
-	objects := make([]*Object, 0, len(k.objects))
-	for _, o := range k.objects {
-		objects = append(objects, o)
-	}
-	slices.SortFunc(objects, func(a, b *Object) int { return compareKeys(a.Key(), b.Key()) })
-	return s.remember(k, objects)
+	return s.remember(k, sorted(k.objects))
+}
+
+func sorted(objects map[Key]*Object) []*Object {
+	return slices.SortedFunc(maps.Values(objects), func(a, b *Object) int { return compareKeys(a.Key(), b.Key()) })
 }
 
 func (s *Store) remember(k *kind, objects []*Object) Snapshot {
@@ -143,7 +155,7 @@ func (s *Store) Expire(t *resource.Type) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.kinds[t].history.expire()
-	s.kinds[t].snapshots = nil
+	s.kinds[t].snapshots, s.kinds[t].expired = nil, s.revision
 }
 
 // Now is the time by the simulated clock.
