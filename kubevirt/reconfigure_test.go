@@ -193,6 +193,7 @@ func TestHeldPowerOnPutsTheTemplateRight(t *testing.T) {
 	let := s.holdsOut(t)
 	b.reset(t, redfish.ResetGracefulShutdown)
 	require.NotEmpty(t, b.reset(t, redfish.ResetOn))
+	s.Faults().Add(sim.Rule{Resource: "virtualmachines", WatchLag: 500 * time.Millisecond}) // even if that is not known yet
 	s.edit(t, "VM", `[{"op":"remove","path":"/spec/template/spec/domain/devices/interfaces/0/bootOrder"}]`)
 	let()
 	m := b.becomes(t, func(m *machine) bool { return m.live() && m.vmi.uid != first.vmi.uid && m.boot == nil })

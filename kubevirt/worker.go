@@ -228,10 +228,12 @@ func (b *Backend) finish(ctx context.Context, m *machine) error {
 		return nil
 	}
 	switch e := b.arranging(ctx, m); {
-	case !c.starts() || e.empty():
+	case !c.starts() || !m.configured():
+	case c.arranges() && e.empty():
+		c.edit.spec = []operation{sameSpec(m)} // the template is right as it was read
 	case c.arranges():
 		c.edit = e
-	default:
+	case !e.empty():
 		c = call{do: arrange, edit: e} // then the start, see above
 	}
 	s := step{key: m.key, kind: string(c.do), from: m.vm.annotations.PowerOn + string(c.to)}
