@@ -276,14 +276,15 @@ func TestImportOverTLSWithCredentials(t *testing.T) {
 }
 
 func TestDeletedVolumeEndsItsDownload(t *testing.T) {
-	ended := make(chan struct{})
+	begun, ended := make(chan struct{}), make(chan struct{})
 	p := importing(t, immediate(), fromHTTP(serve(t, func(w http.ResponseWriter, r *http.Request) {
+		close(begun)
 		w.WriteHeader(http.StatusOK)
 		_ = http.NewResponseController(w).Flush()
 		<-r.Context().Done()
 		close(ended)
 	}).URL))
-	p.phase(t, cdiv1beta1.ImportInProgress)
+	<-begun
 	require.NoError(t, p.cdi.CdiV1beta1().DataVolumes("cp1").Delete(t.Context(), "v", metav1.DeleteOptions{}))
 	select {
 	case <-ended:

@@ -169,6 +169,8 @@ func watchNoBookmark(s *space) {
 }
 
 func watchTooOld(s *space) {
+	s.create(s.path(instancetypes, ""), object{"apiVersion": "instancetype.kubevirt.io/v1beta1", "kind": "VirtualMachineInstancetype",
+		"metadata": object{"name": "missed"}, "spec": object{"cpu": object{"guest": 1}, "memory": object{"guest": "128Mi"}}})
 	s.expire(instancetypes) // nobody else watches them
 	w := s.open(instancetypes, query("resourceVersion", "1"))
 	e := w.next()
