@@ -227,14 +227,8 @@ func (b *Backend) finish(ctx context.Context, m *machine) error {
 	if !ok {
 		return nil
 	}
-	switch e := b.arranging(ctx, m); {
-	case !c.starts() || !m.configured():
-	case c.arranges() && e.empty():
-		c.edit.spec = []operation{sameSpec(m)} // the template is right as it was read
-	case c.arranges():
-		c.edit = e
-	case !e.empty():
-		c = call{do: arrange, edit: e} // then the start, see above
+	if c.starts() && m.configured() {
+		c = c.arranged(m, b.arranging(ctx, m))
 	}
 	s := step{key: m.key, kind: string(c.do), from: m.vm.annotations.PowerOn + string(c.to)}
 	if b.worker.waits(s) {
@@ -255,6 +249,19 @@ func (b *Backend) finish(ctx context.Context, m *machine) error {
 	default:
 		return err //nolint:wrapcheck // only retried
 	}
+}
+
+// arranged is the next call for a held start whose template lacks e.
+func (c call) arranged(m *machine, e edit) call {
+	switch {
+	case c.arranges() && e.empty():
+		c.edit.spec = []operation{sameSpec(m)} // the template is right as it was read
+	case c.arranges():
+		c.edit = e
+	case !e.empty():
+		return call{do: arrange, edit: e} // the start is the step after
+	}
+	return c
 }
 
 // failHold ends a held power-on that the cluster refuses.
