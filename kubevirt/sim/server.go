@@ -59,6 +59,9 @@ type Options struct {
 	// Gates switches feature gates of KubeVirt on or off, against what is usual in the release. They can be changed
 	// while it runs, in the KubeVirt object.
 	Gates map[string]bool
+	// Harvester adds Harvester's mutating webhook: a VM that leaves Halted gets the run strategy in its annotation
+	// harvesterhci.io/vmRunStrategy, which holds its last other one, or else RerunOnFailure.
+	Harvester bool
 	// Program is what the first container of each pod runs that a user makes, in this process and whatever its image is;
 	// default none: such pods stay pending.
 	Program Program
@@ -104,7 +107,8 @@ func Start(ctx context.Context, o Options) (*Server, error) {
 	if err := release.CheckGates(o.Gates); err != nil {
 		return nil, err
 	}
-	v := virt.New(virt.Options{Store: st, Clock: o.Clock, Delays: *o.Delays, Log: o.Logger, Jitter: jitter, Release: release, Gates: o.Gates, Program: o.Program})
+	v := virt.New(virt.Options{Store: st, Clock: o.Clock, Delays: *o.Delays, Log: o.Logger, Jitter: jitter, Release: release, Gates: o.Gates,
+		Harvester: o.Harvester, Program: o.Program})
 	known := schemas{release.Lacks()}
 	if err := o.Fleet.seed(v, known); err != nil {
 		return nil, fmt.Errorf("load fleet%s: %w", o.Fleet.file, err)

@@ -48,6 +48,9 @@ func (v *Virt) AdmitUpdate(t *resource.Type, d *store.Draft, old *store.Object) 
 		if old.Meta.DeletionTimestamp != nil {
 			return nil
 		}
+		if err := v.admitHarvester(d, old); err != nil {
+			return err
+		}
 		return v.admitVM(d, nil)
 	case resource.VirtualMachineInstances:
 		var before vmiObject

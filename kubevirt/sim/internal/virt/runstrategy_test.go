@@ -37,7 +37,7 @@ func TestAStrategyThatChangesWhileTheControllerWritesIsNotMissed(t *testing.T) {
 	})
 	meddle := func() { // while the status is being made, as it has no Ready condition yet
 		_, err := change(v.Store, resource.VirtualMachines, testKey, spec, func(vm *vmObject) error {
-			setStrategy(vm, kubevirtv1.RunStrategyRerunOnFailure)
+			vm.Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
 			return nil
 		})
 		require.NoError(t, err)

@@ -159,11 +159,7 @@ func (c *call) setStrategy(s kubevirtv1.VirtualMachineRunStrategy) error {
 	if c.dryRun() {
 		return nil
 	}
-	_, err := change(c.virt.Store, resource.VirtualMachines, c.key, spec, func(vm *vmObject) error {
-		setStrategy(vm, s)
-		return nil
-	})
-	return err
+	return c.virt.setStrategy(c.key, s)
 }
 
 // request queues state changes in the VM's status. Only a single stop may replace what is queued.

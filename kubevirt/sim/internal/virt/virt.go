@@ -43,6 +43,8 @@ type Options struct {
 	// Release is what is imitated, and Gates are feature gates that are set on or off in KubeVirt's object.
 	Release Release
 	Gates   map[string]bool
+	// Harvester adds Harvester's run strategy webhook.
+	Harvester bool
 	// Program is what pods of users run; nil leaves them pending.
 	Program Program
 	// Jitter returns a duration below limit, for the back-off.

@@ -125,7 +125,7 @@ func (v *Virt) syncRunStrategy(vm *vmObject, vmi *vmiObject) error {
 		return v.syncExisting(vm, vmi, strategy)
 	}
 	if strategy == kubevirtv1.RunStrategyHalted && hasStartRequest(vm) {
-		return v.startPaused(vm)
+		return v.setStrategy(keyOf(vm), always) // virt-api leaves a start with the paused option to the controller
 	}
 	if !wantsVMI(vm, strategy) {
 		return nil
@@ -200,23 +200,19 @@ func (v *Virt) addStartRequest(key store.Key) error {
 	return err
 }
 
-// startPaused answers a start of a Halted VM with the paused option, which virt-api leaves to the controller.
-func (v *Virt) startPaused(vm *vmObject) error {
-	_, err := change(v.Store, resource.VirtualMachines, keyOf(vm), spec, func(vm *vmObject) error {
-		setStrategy(vm, kubevirtv1.RunStrategyAlways)
+// setStrategy writes the run strategy to the field that the VM uses.
+func (v *Virt) setStrategy(key store.Key, s kubevirtv1.VirtualMachineRunStrategy) error {
+	_, err := change(v.Store, resource.VirtualMachines, key, meta|spec, func(vm *vmObject) error {
+		old := vm.Spec.RunStrategy
+		if old == nil {
+			vm.Spec.Running = new(s == always)
+			return nil
+		}
+		vm.Spec.RunStrategy = &s
+		v.applyHarvester(vm, old)
 		return nil
 	})
 	return err
-}
-
-// setStrategy writes the field that the VM uses.
-func setStrategy(vm *vmObject, s kubevirtv1.VirtualMachineRunStrategy) {
-	if vm.Spec.RunStrategy != nil {
-		vm.Spec.RunStrategy = &s
-		return
-	}
-	running := s == kubevirtv1.RunStrategyAlways
-	vm.Spec.Running = &running
 }
 
 func (v *Virt) startVMI(vm *vmObject) error {
