@@ -65,3 +65,8 @@ func TestNetworkTimeoutCanBeShorter(t *testing.T) {
 	m := guest.Machine{Devices: []guest.Device{nic(1, guest.Empty), nic(2, guest.Empty), disk(3, guest.OS)}}
 	require.Equal(t, 2*time.Second, m.Boot(time.Second).After)
 }
+
+func TestNICsAreTriedInBootOrder(t *testing.T) {
+	m := guest.Machine{Devices: []guest.Device{nic(3, guest.Live), nic(2, guest.Installer), nic(1, guest.Empty), disk(4, guest.OS)}}
+	require.Equal(t, guest.Boot{Outcome: guest.Booted, Device: nic(2, guest.Installer), After: time.Second}, m.Boot(time.Second))
+}

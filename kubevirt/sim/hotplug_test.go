@@ -167,8 +167,10 @@ func TestLockedTrayKeepsItsDisc(t *testing.T) {
 	p.annotate(t, guest.KeyDo, "reboot")
 	p.program(t, "live") // it is still in there
 	require.Equal(t, kubevirtv1.VolumeReady, p.tray(t))
+	require.Contains(t, p.syncError(t), "timed out waiting to open tray")
 	p.annotate(t, guest.KeyTrayLocked, "false")
 	p.becomes(t, "")
+	require.Empty(t, p.syncError(t))
 }
 
 func TestTheClaimOfADiscOnItsWayOutGoesWithTheInstance(t *testing.T) {

@@ -154,6 +154,7 @@ func TestSlowImportShowsItsProgress(t *testing.T) {
 func TestImportsThatFail(t *testing.T) {
 	url := serveImage(t, image("live"))
 	failing := serve(t, http.NotFound).URL
+	forbidden := serve(t, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }).URL
 	secure := httptest.NewTLSServer(http.NotFoundHandler())
 	t.Cleanup(secure.Close)
 	short := serve(t, func(w http.ResponseWriter, _ *http.Request) {
@@ -173,7 +174,8 @@ func TestImportsThatFail(t *testing.T) {
 	}{
 		"not there":        {fromHTTP(failing), "Unable to connect to http data source: expected status code 200, got 404. Status: 404 Not Found"},
 		"nobody listens":   {fromHTTP("http://127.0.0.1:1/x"), "connection refused"},
-		"unknown CA":       {fromHTTP(secure.URL), "certificate signed by unknown authority"},
+		"unknown CA":       {fromHTTP(secure.URL), `HTTP request errored: Get "` + secure.URL + `": tls: failed to verify certificate: x509: certificate signed by unknown authority`},
+		"forbidden":        {fromHTTP(forbidden), "Unable to connect to http data source: expected status code 200, got 403. Status: 403 Forbidden"},
 		"cut off":          {fromHTTP(short), "Unable to transfer source data to scratch space: unexpected EOF"},
 		"too small":        {small(fromHTTP(url)), "DataVolume too small to contain image"},
 		"too small, later": {fromHTTP(endless), "DataVolume too small to contain image"},

@@ -51,7 +51,7 @@ func (s Source) open(ctx context.Context) (*http.Response, *http.Client, error) 
 	answer, err := client.Do(r)
 	if err != nil {
 		client.CloseIdleConnections()
-		return nil, nil, fmt.Errorf("Unable to connect to http data source: %w", err) //nolint:staticcheck // CDI's text
+		return nil, nil, fmt.Errorf("Unable to connect to http data source: HTTP request errored: %w", err) //nolint:staticcheck // CDI's text
 	}
 	if answer.StatusCode == http.StatusOK {
 		return answer, client, nil

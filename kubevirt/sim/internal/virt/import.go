@@ -108,6 +108,9 @@ func (v *Virt) show(dv *cdiv1beta1.DataVolume, f func(*cdiv1beta1.DataVolume)) {
 
 // importHTTP downloads until it has worked, the checksum is wrong or ctx ends.
 func (v *Virt) importHTTP(ctx context.Context, dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVolumeClaim) {
+	v.show(dv, func(dv *cdiv1beta1.DataVolume) { // the first importer pod only asks for scratch space, which is no failure
+		v.setVolumeCondition(dv, cdiv1beta1.DataVolumeRunning, corev1.ConditionFalse, "Scratch space required", "scratch space required and none found")
+	})
 	for failures := 0; ; {
 		try, missing := v.prepareImport(dv, pvc)
 		if missing != nil { // the pod is not started

@@ -17,7 +17,8 @@ func (v *Virt) behaviour(vmi *vmiObject) (guest.Behaviour, error) {
 	b, err := guest.ParseBehaviour(vmi.Annotations, guest.Behaviour{
 		BootDelay: v.Delays.Boot, AgentDelay: v.Delays.Agent, ShutdownDelay: v.Delays.Shutdown})
 	if f := vmi.Spec.Domain.Features; f != nil && f.ACPI.Enabled != nil && !*f.ACPI.Enabled {
-		b.IgnoreACPI = true
+		// libvirt requests the shutdown through the guest agent when there is one.
+		b.IgnoreACPI = b.IgnoreACPI || !hasVMICondition(vmi, kubevirtv1.VirtualMachineInstanceAgentConnected)
 	}
 	return b, err
 }
@@ -63,10 +64,15 @@ func (v *Virt) volume(vmi *vmiObject, name string) (guest.Volume, string) {
 		return guest.ContainerDisk, ""
 	case vol.EmptyDisk != nil:
 		return guest.EmptyDisk, ""
-	case claimName(vol) == "":
+	}
+	claim := claimName(vol)
+	if e := vol.Ephemeral; e != nil && e.PersistentVolumeClaim != nil { // read, but never written
+		claim = e.PersistentVolumeClaim.ClaimName
+	}
+	if claim == "" {
 		return guest.ConfigDrive, ""
 	}
-	pvc, err := v.Store.Get(resource.PersistentVolumeClaims, store.Key{Namespace: vmi.Namespace, Name: claimName(vol)})
+	pvc, err := v.Store.Get(resource.PersistentVolumeClaims, store.Key{Namespace: vmi.Namespace, Name: claim})
 	if err != nil {
 		return guest.Claim, ""
 	}

@@ -40,7 +40,29 @@ func (v *Virt) run(vmi *vmiObject) error {
 	if err := v.changeLauncher(vmi, func(p *corev1.Pod) { v.setPodReady(p, ready) }); err != nil {
 		return err
 	}
-	return v.changeVMI(vmi, func(vmi *vmiObject) { v.reportGuest(vmi, seen, ready) })
+	failure := v.syncError(vmi)
+	return v.changeVMI(vmi, func(vmi *vmiObject) {
+		v.reportGuest(vmi, seen, ready)
+		if failure == "" {
+			removeVMICondition(vmi, kubevirtv1.VirtualMachineInstanceSynchronized)
+			return
+		}
+		v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceSynchronized, corev1.ConditionFalse, "Synchronizing with the Domain failed.", failure)
+	})
+}
+
+// syncError is what libvirt refuses to do to a running domain, as virt-handler reports it; empty for nothing.
+func (v *Virt) syncError(vmi *vmiObject) string {
+	const format = `server error. command %s failed: "LibvirtError(Code=%d, Domain=10, Message='%s')"`
+	if vmi.DeletionTimestamp != nil && hasVMICondition(vmi, kubevirtv1.VirtualMachineInstancePaused) {
+		return fmt.Sprintf(format, "Shutdown", 55, "Requested operation is not valid: domain is not running")
+	}
+	for _, s := range vmi.Status.VolumeStatus {
+		if s.HotplugVolume != nil && mounted(&s) && volumeNamed(vmi.Spec.Volumes, s.Name) == nil && v.holdsTray(vmi) {
+			return fmt.Sprintf(format, "SyncVMI", 9, "operation failed: timed out waiting to open tray of '"+s.Target+"' after 5.0s")
+		}
+	}
+	return ""
 }
 
 // sight is what the node sees of a guest.

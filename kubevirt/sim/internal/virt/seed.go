@@ -2,6 +2,7 @@ package virt
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -144,7 +145,7 @@ func (v *Virt) SeedVM(vm *vmObject) error {
 	if err := create(v.Store, resource.VirtualMachineInstances, vmi); err != nil {
 		return err
 	}
-	return create(v.Store, resource.Pods, pod)
+	return errors.Join(v.syncPersistentState(vmi), create(v.Store, resource.Pods, pod))
 }
 
 // settle makes the running instance of a VM and its pod; nil when the VM does not run, or when how it

@@ -86,6 +86,9 @@ func (v *Virt) admitToNode(vmi *vmiObject) error {
 			v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceSynchronized, corev1.ConditionFalse, reasonNoClaim, message)
 		})
 	}
+	if err := v.syncPersistentState(vmi); err != nil {
+		return err
+	}
 	pod := newLauncher(vmi)
 	if err := create(v.Store, resource.Pods, pod); err != nil {
 		return err
@@ -142,7 +145,7 @@ func (v *Virt) setScheduled(vmi *vmiObject, node string) {
 // launch starts the hypervisor.
 func (v *Virt) launch(vmi *vmiObject, since time.Duration) error {
 	if vmi.DeletionTimestamp != nil {
-		return v.finish(vmi, kubevirtv1.Succeeded, nil)
+		return v.finish(vmi, kubevirtv1.Failed, nil)
 	}
 	if v.waits(vmi, v.Delays.Launch-since) {
 		return nil
@@ -197,7 +200,7 @@ func (v *Virt) finish(vmi *vmiObject, phase kubevirtv1.VirtualMachineInstancePha
 		delete(vmi.Annotations, guest.KeyDo)
 		showResults(vmi, results)
 		for _, c := range []kubevirtv1.VirtualMachineInstanceConditionType{kubevirtv1.VirtualMachineInstanceAgentConnected,
-			kubevirtv1.VirtualMachineInstancePaused, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)} {
+			kubevirtv1.VirtualMachineInstancePaused, kubevirtv1.VirtualMachineInstanceSynchronized, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)} {
 			removeVMICondition(vmi, c)
 		}
 		v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceReady, corev1.ConditionFalse, kubevirtv1.PodTerminatingReason, "virt-launcher pod is terminating")

@@ -77,7 +77,7 @@ func (c *CDI) download(ctx context.Context, dv *unstructured.Unstructured, claim
 	defer client.CloseIdleConnections()
 	response, err := client.Do(request)
 	if err != nil {
-		return nil, fmt.Errorf("Unable to connect to http data source: %w", err) //nolint:staticcheck // CDI's text
+		return nil, fmt.Errorf("Unable to connect to http data source: HTTP request errored: %w", err) //nolint:staticcheck // CDI's text
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode != http.StatusOK {
