@@ -1,10 +1,6 @@
 package kubevirt
 
-import (
-	"time"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
-)
+import "github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 
 // override is the boot override that is in force, with what has been changed for it. It is never nil.
 func (m *machine) override() *bootIntent {
@@ -12,7 +8,7 @@ func (m *machine) override() *bootIntent {
 	case m.boot == nil:
 		return &noOverride
 	case m.spent():
-		return m.boot.disarmed()
+		return m.consumedOverride()
 	default:
 		return m.boot
 	}
@@ -71,7 +67,7 @@ func (m *machine) terminates() bool {
 // reboot of its guest, since somebody has given it another run strategy, or KubeVirt no longer knows it and refuses
 // every change of the machine.
 func (m *machine) overstays(can abilities) bool {
-	return m.terminates() && (!m.startsAlways() || !can.rebootPolicy)
+	return m.terminates() && !m.wantsTerminate(m.override(), can)
 }
 
 // bootOf is the boot configuration: the override, and the order without it. It is of the template, so that what a
@@ -104,37 +100,4 @@ func (m *machine) targets() []redfish.BootSource {
 		list = append(list, redfish.BootNext)
 	}
 	return list
-}
-
-// bootConditions tell what the user has to know of an override. It never is a fault of the machine.
-func (m *machine) bootConditions() []redfish.Condition {
-	note := func(message string) []redfish.Condition {
-		return []redfish.Condition{because(redfish.HealthWarning, message, time.Time{})}
-	}
-	b := m.override()
-	switch {
-	case m.live() && m.vmi.ran() && m.loops():
-		return note("The guest was started with a boot override for this one start. A reboot from inside boots from " +
-			string(m.vmi.hardware.tries()[0].Source) + " again: only a reset through this service, or a power-off and power-on, ends it.")
-	case b.Enabled == redfish.BootOnce && b.Target != redfish.BootHdd && !b.Yields &&
-		m.vm.template.rebootPolicy != rebootPolicyTerminate && len(m.bootDevices().firstBy(b)) > 0:
-		return note("The boot override holds for the next start, including all reboots from inside the guest: ending it with the first of them " +
-			"takes KubeVirt's reboot policy and the run strategy Always.")
-	default:
-		return nil
-	}
-}
-
-// loops reports whether the guest boots from another device whenever it reboots than its next start will. A disk in the
-// place of a CD or the network is not worth a word.
-func (m *machine) loops() bool {
-	now, next := m.vmi.hardware.tries(), m.vm.template.tries()
-	switch {
-	case len(now) == 0, m.vmi.hardware.rebootPolicy == rebootPolicyTerminate:
-		return false
-	case len(next) == 0, next[0].Source != now[0].Source:
-		return now[0].Source != redfish.BootHdd
-	default:
-		return next[0] != now[0] && !m.override().armed()
-	}
 }

@@ -41,7 +41,7 @@ func TestTheFallbackEndsWhenTheMachineRunsBeforeItHasAMedium(t *testing.T) {
 }
 
 func TestTheFallbackServesRunStrategiesWithoutANextInstance(t *testing.T) {
-	for vm, want := range map[string]string{"root=blank Manual": "root:1 CD:2", "root=disk Manual": "CD:1 root:2"} {
+	for vm, want := range map[string]string{"root=blank Manual powers-off": "root:1 CD:2", "root=disk Manual powers-off": "CD:1 root:2"} {
 		d := defined(t, strings.Fields(vm))
 		d.step([]string{"+cd"})
 		d.change(override(redfish.BootOnce, redfish.BootCd))
@@ -50,7 +50,7 @@ func TestTheFallbackServesRunStrategiesWithoutANextInstance(t *testing.T) {
 }
 
 func TestAGuestThatRebootsIntoBootNextAgainSaysSo(t *testing.T) {
-	for kind, vm := range map[redfish.BootSource]string{redfish.BootHdd: "a=disk:1 b=disk:2 Manual", redfish.BootPxe: "a=nic:1 b=nic:2 Manual"} {
+	for kind, vm := range map[redfish.BootSource]string{redfish.BootHdd: "a=disk:1 b=disk:2 Manual", redfish.BootPxe: "a=nic:1 b=nic:2 Manual powers-off"} {
 		d := defined(t, strings.Fields(vm))
 		d.change(bootNext(redfish.BootOnce, kind, "b"))
 		d.boot()

@@ -27,8 +27,11 @@ type bootIntent struct {
 	// Yields says that the target comes behind the disk, which is blank: the fallback of a KubeVirt without
 	// rebootPolicy.
 	Yields bool `json:"yields,omitempty"`
-	// Unused is the observedGeneration of a VM whose instance was ended before it ran: the disk is blank while that stays.
+	// Unused is the observedGeneration of a VM that has been started without running a guest: the disk is blank while that stays.
 	Unused int64 `json:"unused,omitempty"`
+	// Restart is the UID of the VMI that consumed a one-time override, if the service starts the VM again when that VMI
+	// ends without a stop request.
+	Restart string `json:"restart,omitempty"`
 	// Rank is how many devices come before our CD without an override; nil means that it is the last.
 	Rank *int `json:"rank,omitempty"`
 	// Disks and NICs are the boot orders that we have written, by device.
@@ -99,7 +102,7 @@ func (b *bootIntent) foreign() bool { return b != nil && b.Version > bootIntentV
 // String is the annotation's value; empty for what needs none.
 func (b *bootIntent) String() string {
 	if b.Enabled == redfish.BootDisabled && b.Target == redfish.BootNone && b.Next.ID == "" &&
-		len(b.Disks) == 0 && len(b.NICs) == 0 && b.Policy == nil && b.Rank == nil && !b.Persistent {
+		len(b.Disks) == 0 && len(b.NICs) == 0 && b.Policy == nil && b.Rank == nil && !b.Persistent && b.Unused == 0 && b.Restart == "" {
 		return ""
 	}
 	text, err := json.Marshal(b)
@@ -113,7 +116,7 @@ func (b *bootIntent) String() string {
 func (b *bootIntent) disarmed() *bootIntent {
 	left := *b
 	left.Enabled, left.Target, left.Instance, left.Yields = redfish.BootDisabled, redfish.BootNone, "", false
-	left.Next, left.Since, left.Generation, left.Unused = bootChoice{}, 0, 0, 0
+	left.Next, left.Since, left.Generation, left.Restart = bootChoice{}, 0, 0, ""
 	return &left
 }
 

@@ -146,18 +146,16 @@ func (l bootDevices) firstBy(b *bootIntent) bootDevices {
 	}
 }
 
-// targets are the devices that a kind of device stands for as the target of an override.
+// targets returns the devices that the target of an override stands for: our CD, then the devices of that kind that the
+// user has ordered, or all of them if the user has ordered none.
 func (l bootDevices) targets(target redfish.BootSource) bootDevices {
-	tried := l.candidates()
-	of := func(d *bootDevice) bool { return d.kind == target && !d.ours }
-	first := append(tried.having(of), l.having(func(d *bootDevice) bool { return of(d) && !slices.Contains(tried, d) })...)
-	switch target {
-	case redfish.BootCd:
-		return append(l.having(func(d *bootDevice) bool { return d.ours }), first...)
-	case redfish.BootHdd:
-		first = first.having(func(d *bootDevice) bool { return d.system || d.base > 0 })
+	users := l.candidates().having(func(d *bootDevice) bool { return d.kind == target && d.base > 0 })
+	if len(users) == 0 {
+		users = l.having(func(d *bootDevice) bool {
+			return d.kind == target && !d.ours && (d.system || target != redfish.BootHdd)
+		})
 	}
-	return first[:min(1, len(first))]
+	return append(l.having(func(d *bootDevice) bool { return d.kind == target && d.ours }), users...)
 }
 
 // sequence is the order in which firmware is to try the devices.
@@ -176,8 +174,8 @@ func (l bootDevices) sequence(b *bootIntent) bootDevices {
 	if len(first) == 0 {
 		return seq
 	}
-	if b.Yields && !b.ofDisk() {
-		first = append(l.targets(redfish.BootHdd), first...)
+	if disks := l.targets(redfish.BootHdd); b.Yields && !b.ofDisk() && len(disks) > 0 {
+		first = append(disks[:1], first...)
 	}
 	return append(first, seq.having(func(d *bootDevice) bool { return !slices.Contains(first, d) })...)
 }

@@ -194,7 +194,7 @@ func (c *cache) start(ctx context.Context, namespace string, running *sync.WaitG
 	})
 	watchKind[wireVMI](ctx, c, virt, running, instances, &table[*vmiRecord]{
 		set: s.setVMI, gone: s.dropVMI, present: func() []key { return s.keys(namespace, hasVMI) },
-		read:   func() { c.synced(namespace, instances, true) },
+		read:   func() { s.resetDiskUse(namespace); c.synced(namespace, instances, true) },
 		denied: func() { c.synced(namespace, instances, false) },
 	})
 	watchKind[wirePVC](ctx, c, core, running, claims, &table[*claimRecord]{

@@ -25,7 +25,7 @@ func configure(m *machine, change redfish.Change, can abilities) (edit, error) {
 		return edit{}, err
 	}
 	if efi, _ := m.firmware(); change.UEFI != nil && *change.UEFI != efi {
-		boot.Persistent = efi && m.firmwareSource().written.persistent
+		boot.Persistent, boot.Restart = efi && m.firmwareSource().written.persistent, ""
 		if m.vmi == nil && boot.armed() { // else an instance may carry it as it is
 			boot.Yields = m.yields(boot, can, *change.UEFI)
 		}
@@ -104,26 +104,6 @@ func checkNext(m *machine, b *bootIntent) error {
 	}
 }
 
-// yields reports whether the target of an override for one boot comes behind the disk, which firmware passes over while
-// nothing is on it. UEFI does so with any disk that was never booted, unless it was made from an image; a BIOS only with
-// one that is known to be blank: it hangs on a partition table without boot code. Where the run strategy alone stands
-// against the reboot policy, nothing is guessed.
-func (m *machine) yields(b *bootIntent, can abilities, efi bool) bool {
-	first := m.bootDevices().targets(redfish.BootHdd)
-	if b.Enabled != redfish.BootOnce || b.ofDisk() || can.rebootPolicy && m.startsAlways() || len(first) == 0 || m.used() {
-		return false
-	}
-	return slices.ContainsFunc(m.vm.template.disks, func(d disk) bool {
-		return d.name == first[0].name && (d.content == contentBlank || d.content == contentUnknown && efi && !can.rebootPolicy)
-	})
-}
-
-// used reports whether a guest may have run on the machine.
-func (m *machine) used() bool {
-	unused := m.override().Unused
-	return m.vmi != nil || m.vm.started && (unused == 0 || unused != m.vm.observed)
-}
-
 // reorder gives the user's devices, and our CD among them, another order for good.
 func reorder(m *machine, b *bootIntent, ids []string) (*bootIntent, error) {
 	now := m.bootOrder()
@@ -141,7 +121,7 @@ func reorder(m *machine, b *bootIntent, ids []string) (*bootIntent, error) {
 	case slices.Equal(want, now):
 		return b, nil
 	}
-	is := *b
+	is := *b.withoutRestart()
 	is.Disks, is.NICs = maps.Clone(b.Disks), maps.Clone(b.NICs)
 	users := func(d *bootDevice) bool { return !d.ours }
 	if rank := slices.IndexFunc(want, func(d *bootDevice) bool { return d.ours }); rank >= 0 {

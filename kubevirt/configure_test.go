@@ -368,7 +368,7 @@ func TestConditionsTellOfTheFallback(t *testing.T) {
 	d.boot()
 	require.Empty(t, conditions(d))
 
-	manual := defined(t, strings.Fields("root=disk:1 iso=cd Manual"))
+	manual := defined(t, strings.Fields("root=disk:1 iso=cd Manual powers-off"))
 	manual.change(override(redfish.BootOnce, redfish.BootCd))
 	require.Contains(t, conditions(manual), "holds for the next start")
 

@@ -84,7 +84,16 @@ func decide(m *machine, how redfish.ResetType, at moment) plan {
 		return plan{refused: "The machine is to boot from its CD: insert an image again, eject it, or end the boot override. " +
 			importFailed + m.medium(redfish.MediaCd).Message}
 	}
-	return d.arranged(p)
+	return d.arranged(d.unpausedFirst(p))
+}
+
+// unpausedFirst resumes a paused guest that is asked to shut down: libvirt cannot signal a paused domain.
+func (d decision) unpausedFirst(p plan) plan {
+	graceful := d.how == redfish.ResetGracefulShutdown || d.how == redfish.ResetGracefulRestart || d.how == redfish.ResetPushPowerButton
+	if graceful && d.m.paused() && !d.m.ending() {
+		p.calls = slices.Insert(p.calls, 0, call{do: unpause})
+	}
+	return p
 }
 
 // plan is what the reset takes of a template that is right.
@@ -224,6 +233,9 @@ func (d decision) startCalls() []call {
 func (d decision) off(now bool) plan {
 	left, onItsWay := d.m, false
 	var calls []call
+	if left.override().Restart != "" {
+		calls = append(calls, call{do: arrange, edit: left.removeRestart()})
+	}
 	if left.hold.waiting() {
 		calls = append(calls, call{do: annotate, hold: left.hold.ended(holdCancelled, "Cancelled by "+string(d.how)+".", d.now)})
 	}

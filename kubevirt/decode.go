@@ -30,6 +30,7 @@ func (w *wireVM) record() (*vmRecord, error) {
 	if a := w.Metadata.Annotations; a != nil {
 		r.annotations, r.annotated = a.wireAnnotations, true
 		r.awaitsHost, r.protection = a.AwaitsHost == "true", protections[a.ResetProtection]
+		r.diskFirst = a.DiskFirst == "true"
 		r.annotations.wireEarlier = wireEarlier{} // kept as marks
 	}
 	r.earlier = w.Metadata.earlier()
@@ -47,6 +48,9 @@ func (w *wireVM) record() (*vmRecord, error) {
 	}
 	if f := w.Status.StartFailure; f != nil {
 		r.startFailures, r.retryAfter = f.Count, f.RetryAfter
+	}
+	if r.labels[markers.ManagedBy] == markers.Product {
+		r.template.markBlank()
 	}
 	r.template.templatesTell(w.Spec.DataVolumeTemplates)
 	return r, nil
@@ -90,6 +94,7 @@ func (w *wirePVC) record() (*claimRecord, error) {
 		size = value(w.Spec.Resources.Requests.Storage)
 	}
 	r := &claimRecord{identity: id, bytes: size, bound: w.Status.Capacity.Storage != nil, many: slices.Contains(w.Spec.AccessModes, "ReadWriteMany")}
+	r.stateOf = w.Metadata.Labels[stateLabel]
 	if w.Metadata.Labels[markers.ManagedBy] == markers.Product {
 		if medium := w.Metadata.volume(id); medium.ownerUID != "" { // a DataVolume's claim belongs to that
 			medium.ours, medium.bytes, medium.block = true, size, w.Spec.VolumeMode == "Block"

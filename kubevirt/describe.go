@@ -58,6 +58,7 @@ func (h *handle) status() (redfish.PowerState, redfish.Status) {
 		status.Conditions = append(status.Conditions, because(redfish.HealthWarning, importFailed+failed.Message, failed.Ended))
 	}
 	status.Conditions = append(status.Conditions, h.bootConditions()...)
+	status.Conditions = append(status.Conditions, h.secureBootConditions()...)
 	return power, status
 }
 
@@ -81,7 +82,7 @@ func firmwareOf(m *machine, hw *hardware) redfish.Firmware {
 	if hw.efi {
 		f.Version = "edk2"
 	}
-	f.SecureNow = m.live() && m.vmi.hardware.secureBoot
+	f.SecureNow = m.live() && m.secureBootOf(&m.vmi.hardware)
 	return f
 }
 

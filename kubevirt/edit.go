@@ -64,6 +64,8 @@ func (a *wireAnnotations) value(name string) string {
 		return a.PowerOn
 	case markers.Boot:
 		return a.Boot
+	case markers.EFIStore:
+		return a.EFIStore
 	case markers.MediaCd:
 		return a.MediaCd
 	case markers.MediaUSB:

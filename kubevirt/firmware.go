@@ -1,6 +1,10 @@
 package kubevirt
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+import (
+	"cmp"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
 
 const (
 	firmwarePath   = domainPath + "/firmware"
@@ -11,7 +15,7 @@ const (
 // firmware is the firmware of the next start.
 func (m *machine) firmware() (efi, secureBoot bool) {
 	h := m.firmwareSource()
-	return h.efi, h.secureBoot
+	return h.efi, m.secureBootOf(h)
 }
 
 // firmwareSource is the spec that chooses the firmware: the template, or what a preference has made of one that does
@@ -32,24 +36,19 @@ func (m *machine) firmwareSource() *hardware {
 // configureFirmware changes the firmware of the next start. That is a change of the user's definition, as in a
 // machine's setup: nothing gives it back.
 func configureFirmware(m *machine, change redfish.Change) ([]operation, error) {
-	wasEFI, wasSecure := m.firmware()
-	efi, secure := wasEFI, wasSecure
-	if change.UEFI != nil {
-		efi = *change.UEFI
-		secure = secure && efi
-	}
-	if change.SecureBoot != nil {
-		secure = *change.SecureBoot
-	}
-	architecture := m.vm.template.architecture
+	was, fixed := m.firmwareSource(), m.fixedSecureBoot()
+	efi, secure := requestedFirmware(was, fixed, change)
+	architecture := cmp.Or(m.vm.template.architecture, architectureAMD64)
 	switch {
-	case efi == wasEFI && secure == wasSecure:
+	case efi && change.SecureBoot != nil && fixed != nil && secure != *fixed:
+		return nil, conflict(m.secureBootRemedy())
+	case efi == was.efi && secure == was.secureBoot:
 		return nil, nil
-	case efi != wasEFI && architecture != "" && architecture != architectureAMD64:
+	case efi != was.efi && architecture != architectureAMD64:
 		return nil, invalid("Machines with the architecture " + architecture + " have one firmware only.")
 	case secure && !efi:
 		return nil, invalid("Secure boot needs the boot mode UEFI.")
-	case secure && architecture != "" && architecture != architectureAMD64:
+	case secure && architecture != architectureAMD64:
 		return nil, invalid("Machines with the architecture " + architecture + " have no secure boot.")
 	}
 	ops := bootloader(m, efi, secure)
@@ -57,6 +56,19 @@ func configureFirmware(m *machine, change redfish.Change) ([]operation, error) {
 		ops = append(ops, managementMode(m.vm.template.written)...)
 	}
 	return ops, nil
+}
+
+// requestedFirmware applies the change to the spec's firmware. A return to UEFI gets the fixed Secure Boot state, if any.
+func requestedFirmware(was *hardware, fixed *bool, change redfish.Change) (efi, secure bool) {
+	efi, secure = was.efi, was.secureBoot
+	if change.UEFI != nil && *change.UEFI != efi {
+		efi = *change.UEFI
+		secure = efi && fixed != nil && *fixed
+	}
+	if change.SecureBoot != nil {
+		secure = *change.SecureBoot
+	}
+	return efi, secure
 }
 
 // bootloader writes the choice into the template. Where there is one already, only what differs is touched.

@@ -168,7 +168,7 @@ func (b *Backend) successor(ctx context.Context, m *machine) *machine {
 // carryOut makes the calls of a plan in order. It reports whether a failure calls for a new decision.
 func (b *Backend) carryOut(ctx context.Context, m *machine, calls []call) (again bool, err error) {
 	for i, c := range calls {
-		if i > 0 {
+		if i > 0 && calls[i-1].do != unpause { // unpause leaves the VM as it was read
 			m = b.store.get(m.key) // with what the calls before have changed
 			if m == nil || m.vm == nil {
 				return false, redfish.ErrNotFound

@@ -263,7 +263,11 @@ func (b *Backend) mediaEdit(ctx context.Context, m *machine, device redfish.Medi
 		if err != nil {
 			can = m.asItIs()
 		}
-		e = layout(m, nil, m.withMedium(device, next).wantedDrives(can), can)
+		boot := m.override()
+		if device == redfish.MediaCd && next.is(mediaEmpty) {
+			boot = boot.withoutRestart() // the client has taken over, and the guest may power itself off
+		}
+		e = layout(m, boot, m.withMedium(device, next).wantedDrives(can), can)
 	}
 	e.note(m, mediaMarkers[device], next.String())
 	return e, nil

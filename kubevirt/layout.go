@@ -32,9 +32,7 @@ func layout(m *machine, boot *bootIntent, drives []drive, can abilities) edit {
 		p.gone = p.h.earlier
 		p.devices = slices.DeleteFunc(p.devices, func(d *bootDevice) bool { return d.name == markers.EarlierDisk })
 	}
-	if boot.Yields && m.used() && !boot.carriedBy(p.h) && (m.vmi == nil || !boot.carriedBy(&m.vmi.hardware)) {
-		p.boot.Yields = false // it has run without the target: its disk may be blank no more
-	}
+	p.updateYields()
 	p.devices.arrange(&p.boot)
 	p.orders()
 	p.policy()
@@ -96,6 +94,16 @@ func (p *planner) slot(device redfish.MediaID) slot {
 	return slot{device: device, disk: -1, volume: -1}
 }
 
+// updateYields applies what has changed about the disk since the override was armed.
+func (p *planner) updateYields() {
+	switch m, boot := p.m, &p.boot; {
+	case m.vm.diskFirst:
+		boot.Yields = boot.Yields || m.yields(boot, p.can, false)
+	case boot.Yields && m.used() && !boot.carriedBy(p.h) && (m.vmi == nil || !boot.carriedBy(&m.vmi.hardware)):
+		boot.Yields = false // a guest has run without the target and may have written to the disk
+	}
+}
+
 // orders sets the boot orders of all devices that stand in the template, and remembers the user's.
 func (p *planner) orders() {
 	p.boot.Disks, p.boot.NICs = map[string]rewritten{}, map[string]rewritten{}
@@ -136,7 +144,7 @@ func (p *planner) explicit() bool {
 }
 
 // policy sets the reboot policy: with Terminate the guest's own reboot ends the instance, so that the next one is
-// made of what the template is by then. That needs a run strategy that makes a next one.
+// made of what the template is by then.
 func (p *planner) policy() {
 	is, was := p.h.rebootPolicy, p.h.rebootPolicy
 	if p.boot.Policy != nil && is == rebootPolicyTerminate {
@@ -144,7 +152,7 @@ func (p *planner) policy() {
 	}
 	p.boot.Policy = nil
 	want := was
-	if p.can.rebootPolicy && p.boot.Enabled == redfish.BootOnce && p.inForce() && p.m.startsAlways() {
+	if p.inForce() && p.m.wantsTerminate(&p.boot, p.can) {
 		want = rebootPolicyTerminate
 		if want != was {
 			p.boot.Policy = &was

@@ -46,6 +46,7 @@ func defined(t *testing.T, words []string) *definition {
 	domain, status := map[string]any{}, map[string]any{}
 	vm := map[string]any{"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachine", "status": status}
 	spec := map[string]any{"runStrategy": "Halted"}
+	meta := map[string]any{"name": "node-0", "namespace": "cp1", "uid": "vm-1", "generation": 1, "resourceVersion": "100"}
 	domain["firmware"] = map[string]any{"bootloader": map[string]any{"efi": map[string]any{}}}
 	for _, word := range words {
 		name, kind, device := strings.Cut(word, "=")
@@ -54,6 +55,8 @@ func defined(t *testing.T, words []string) *definition {
 			domain["rebootPolicy"] = word
 		case word == "bios":
 			domain["firmware"] = map[string]any{"bootloader": map[string]any{"bios": map[string]any{}}}
+		case word == "powers-off":
+			meta["annotations"] = map[string]any{markers.RunStrategy: manual}
 		case word == "started":
 			status["observedGeneration"] = 1
 		case word == "no-gates":
@@ -93,7 +96,7 @@ func defined(t *testing.T, words []string) *definition {
 	put(inner, "volumes", volumes)
 	put(spec, "dataVolumeTemplates", templates)
 	spec["template"], vm["spec"] = map[string]any{"spec": inner}, spec
-	vm["metadata"] = map[string]any{"name": "node-0", "namespace": "cp1", "uid": "vm-1", "generation": 1, "resourceVersion": "100"}
+	vm["metadata"] = meta
 	text, err := json.Marshal(vm)
 	require.NoError(t, err)
 	d.doc, d.user = text, text

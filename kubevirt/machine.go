@@ -37,6 +37,12 @@ type machine struct {
 	answered bool
 	// booted says that the override in boot has been seen to have its one boot, by an instance that may be gone.
 	booted bool
+	// stopped says that the last VMI was stopped or deleted, as opposed to ending by itself. It outlives the VMI.
+	stopped bool
+	// disks is what this replica has observed about writes to the VM's disks.
+	disks diskUse
+	// statePVC holds the VM's persistent EFI variables and TPM state; nil if there is none.
+	statePVC *identity
 	// wasReady is the UID of the instance that has been seen Ready.
 	wasReady string
 	// expanded is the template with its instance type applied; nil when not known or not needed. expandedFor

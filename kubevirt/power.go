@@ -22,7 +22,7 @@ func powerOf(m *machine, now time.Time) (redfish.PowerState, redfish.Status) {
 		return runningState(m)
 	case m.live():
 		return redfish.PowerPoweringOn, startingStatus(m, now)
-	case m.wanted():
+	case m.wanted(), m.restartDue():
 		return redfish.PowerPoweringOn, retryingStatus(m)
 	case m.vmi == nil && m.hold != nil && m.hold.State == holdFailed:
 		return redfish.PowerOff, enabled(redfish.HealthWarning, because(redfish.HealthWarning, "The held power-on failed: "+m.hold.Message, m.hold.Ended))

@@ -75,6 +75,9 @@ func (b *Backend) arranging(ctx context.Context, m *machine) edit {
 			"namespace", m.namespace, "system", m.enhanced(), "err", err)
 		can = m.asItIs()
 	}
+	if b.losesAlways(ctx, m, can) {
+		can.rebootPolicy = false
+	}
 	return layout(m, nil, m.wantedDrives(can), can)
 }
 

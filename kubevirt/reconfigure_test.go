@@ -226,11 +226,11 @@ func TestTerminateGoesWithTheRunStrategy(t *testing.T) {
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.run(t)
 	b.learned(t)
-	b.configure(t, override(redfish.BootOnce, redfish.BootPxe))
+	b.configure(t, override(redfish.BootContinuous, redfish.BootPxe))
 	require.Equal(t, "Terminate", b.store.get(node0).vm.template.rebootPolicy)
 	s.edit(t, "VM", `[{"op":"replace","path":"/spec/runStrategy","value":"Manual"}]`)
 	m := b.becomes(t, func(m *machine) bool { return m.vm.template.rebootPolicy == "" })
-	require.Equal(t, redfish.BootOnce, bootOf(m).Enabled, "the override stays")
+	require.Equal(t, redfish.BootContinuous, bootOf(m).Enabled, "the override stays")
 	require.Equal(t, redfish.BootPxe, m.vm.template.tries()[0].Source)
 }
 

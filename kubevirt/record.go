@@ -52,6 +52,7 @@ type vmRecord struct {
 	annotations wireAnnotations
 	annotated   bool // there are annotations at all
 	awaitsHost  bool // one that it could use is under maintenance
+	diskFirst   bool // see markers.BootDiskFirst
 	protection  protection
 	earlier     earlierMarks
 
@@ -93,6 +94,8 @@ type claimRecord struct {
 	bytes int64
 	bound bool // it has its storage
 	many  bool // machines on several hosts may write to it at the same time
+	// stateOf names the VM whose persistent EFI variables and TPM state it holds, if any.
+	stateOf string
 	// medium is the volume of an import of ours; nil for other claims.
 	medium *volumeRecord
 }

@@ -12,15 +12,16 @@ import (
 // store holds the present machine of every key. Readers take immutable values out of it; only its own maps
 // are under the lock.
 type store struct {
-	mu       sync.RWMutex
-	machines map[key]*machine
-	claims   map[key]claimState
-	volumes  volumes
-	exposure *auth.Exposure
-	members  []members       // of each chassis of the exposure
-	known    map[string]bool // namespaces whose machines have been read, both their parts
-	waiters  map[key][]chan struct{}
-	version  uint64
+	mu        sync.RWMutex
+	machines  map[key]*machine
+	claims    map[key]claimState
+	statePVCs map[key]*identity // by VM
+	volumes   volumes
+	exposure  *auth.Exposure
+	members   []members       // of each chassis of the exposure
+	known     map[string]bool // namespaces whose machines have been read, both their parts
+	waiters   map[key][]chan struct{}
+	version   uint64
 	// epoch counts changes that concern many machines: of the exposure, of claims, of the connection.
 	epoch uint64
 	// exposed counts the exposures, so that lists made under different ones differ.
@@ -37,7 +38,7 @@ type store struct {
 func newStore(exposure *auth.Exposure) *store {
 	s := &store{
 		machines: map[key]*machine{}, claims: map[key]claimState{}, volumes: newVolumes(), known: map[string]bool{}, waiters: map[key][]chan struct{}{},
-		changed: func(key, *machine) {}, now: time.Now,
+		statePVCs: map[key]*identity{}, changed: func(key, *machine) {}, now: time.Now,
 	}
 	s.expose(exposure)
 	return s
@@ -94,13 +95,17 @@ func (s *store) answered(vm *vmRecord) {
 
 // take makes vm the machine's.
 func (m *machine) take(vm *vmRecord) {
-	starting := m.vm != nil && vm != nil && m.vm.uid == vm.uid && m.vmi == nil && m.wanted()
-	m.booted = m.booted && vm != nil && m.vm.uid == vm.uid && m.vm.annotations.Boot == vm.annotations.Boot
+	same, unusedAt := m.vm != nil && vm != nil && m.vm.uid == vm.uid, m.unusedAt()
+	starting := same && m.vmi == nil && m.wanted()
+	m.booted = m.booted && same && m.vm.annotations.Boot == vm.annotations.Boot
 	m.vm, m.hold, m.boot, m.media = vm, nil, nil, nil
 	m.unseen = starting && vm.hasInstance && vm.strategy != halted
 	if vm != nil {
 		m.hold, m.boot = vm.held(), parseBootIntent(vm.annotations.Boot)
 		m.media = mediaOf(vm)
+	}
+	if !same || m.disks == diskUnused && m.unusedAt() < unusedAt { // another replica has seen a guest run
+		m.disks = diskUseUnknown
 	}
 }
 
@@ -165,9 +170,10 @@ func (s *store) bound(k key) bool {
 
 // claimState is what is known of each PersistentVolumeClaim.
 type claimState struct {
-	bytes int64
-	bound bool
-	many  bool
+	bytes   int64
+	bound   bool
+	many    bool
+	stateOf string
 }
 
 // update replaces the machine by a changed copy. The caller holds the lock.
@@ -178,7 +184,7 @@ func (s *store) update(k key, change func(*machine)) {
 		fresh = *old
 	}
 	change(&fresh)
-	fresh.media = fresh.media.with(s.volumes.byOwner[k])
+	fresh.media, fresh.statePVC = fresh.media.with(s.volumes.byOwner[k]), s.statePVCs[k]
 	s.version++
 	fresh.version = s.version
 	fresh.remember()
@@ -196,6 +202,7 @@ func (s *store) update(k key, change func(*machine)) {
 
 // remember keeps what later states no longer tell.
 func (m *machine) remember() {
+	m.trackDiskUse()
 	if m.vmi == nil {
 		m.stopping, m.wasReady, m.born = "", "", birth{}
 		return
@@ -203,11 +210,19 @@ func (m *machine) remember() {
 	m.unseen, m.booted = false, m.vm != nil && m.inherits.IsZero() && m.spent()
 	m.newest = max(m.newest, m.vmi.version)
 	if m.vmi.uid != m.born.uid {
-		m.born = birth{uid: m.vmi.uid}
+		m.born, m.stopped = birth{uid: m.vmi.uid}, false
 		if fresh := m.vmi.phase == "" || m.vmi.phase == phasePending; fresh && m.vm != nil && m.vmi.version > m.vm.version {
 			m.born.vm = m.vm.version
 		}
 	}
+	m.trackStop()
+	if m.vmi.conditions.isTrue("Ready") {
+		m.wasReady = m.vmi.uid
+	}
+}
+
+// trackStop remembers stop requests for the current VMI.
+func (m *machine) trackStop() {
 	switch {
 	case m.vm == nil:
 	case m.requested(actionStop):
@@ -215,9 +230,7 @@ func (m *machine) remember() {
 	case m.vmi.deleted.IsZero() && m.vmi.version > m.vm.version:
 		m.stopping = "" // the request was withdrawn: had it been done, this later state would be deleted
 	}
-	if m.vmi.conditions.isTrue("Ready") {
-		m.wasReady = m.vmi.uid
-	}
+	m.stopped = m.stopped || m.stopping == m.vmi.uid || m.live() && !m.vmi.deleted.IsZero()
 }
 
 // place works out the chassis of a machine and keeps their lists of members. The caller holds the lock.
@@ -252,8 +265,9 @@ func (s *store) setClaim(k key, claim *claimRecord) {
 	var now claimState
 	var medium *volumeRecord
 	if claim != nil {
-		now, medium = claimState{claim.bytes, claim.bound, claim.many}, claim.medium
+		now, medium = claimState{claim.bytes, claim.bound, claim.many, claim.stateOf}, claim.medium
 	}
+	s.trackStatePVC(k, claim)
 	s.putOwn(k, func(o *ownImport) {
 		if medium == nil || o.claim == nil || o.claim.uid != medium.uid || medium.version >= o.claim.version {
 			o.claim = medium // else the answer of a write was here before the watch

@@ -25,6 +25,7 @@ type wireMeta struct {
 type wireNotes struct {
 	wireAnnotations
 	AwaitsHost      string `json:"kubevirt-redfish.io/awaits-host"`
+	DiskFirst       string `json:"kubevirt-redfish.io/boot-disk-first"`
 	ResetProtection string `json:"kubevirt-redfish.io/reset-protection"`
 }
 
@@ -34,6 +35,7 @@ type wireAnnotations struct {
 	StoppedRunStrategy strategy `json:"kubevirt-redfish.io/stopped-run-strategy"`
 	PowerOn            string   `json:"kubevirt-redfish.io/power-on"`
 	Boot               string   `json:"kubevirt-redfish.io/boot"`
+	EFIStore           string   `json:"kubevirt-redfish.io/efi-store"`
 	MediaCd            string   `json:"kubevirt-redfish.io/media-cd"`
 	MediaUSB           string   `json:"kubevirt-redfish.io/media-usb"`
 	Credentials        string   `json:"kubevirt-redfish.io/bmc-credentials"`

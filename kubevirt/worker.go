@@ -45,9 +45,13 @@ var everywhere = key{}
 
 // noticed is told of every change of a machine.
 func (w *worker) noticed(k key, m *machine) {
-	if m != nil && m.vm != nil && (m.hold.waiting() || m.hasMedia() || m.needsExpansion() || m.keepsStale() || m.spent() || m.terminates() || !m.inherits.IsZero()) {
+	if m != nil && m.vm != nil && m.needsReconcile() {
 		w.queue.Add(k)
 	}
+}
+
+func (m *machine) needsReconcile() bool {
+	return m.hold.waiting() || m.configured() || m.needsExpansion() || m.keepsStale() || !m.inherits.IsZero() || m.statePVC != nil || m.wantedUnused() != 0
 }
 
 // review takes up the machines of a namespace whose machines are known from now on.
@@ -119,7 +123,8 @@ func (w *worker) handle(ctx context.Context, k key) {
 	b := w.backend
 	var err error
 	if m.inherits.IsZero() {
-		err = errors.Join(w.media(ctx, m), b.rescue(ctx, m), b.finish(ctx, m), b.forget(ctx, m), b.restore(ctx, m), b.expand(ctx, m))
+		err = errors.Join(w.media(ctx, m), b.rescue(ctx, m), b.finish(ctx, m), b.forget(ctx, m), b.restore(ctx, m),
+			b.reconcileRestart(ctx, m), b.recordDiskUse(ctx, m), b.recordEFIStore(ctx, m), b.expand(ctx, m))
 	} else {
 		err = errors.Join(w.takeOver(ctx, m), b.expand(ctx, m))
 	}
@@ -317,6 +322,21 @@ func (b *Backend) forget(ctx context.Context, m *machine) error {
 	default:
 		return err //nolint:wrapcheck // only retried
 	}
+}
+
+// recordObservation writes an annotation that no request asked for. VMs that are not exposed are left alone.
+func (b *Backend) recordObservation(ctx context.Context, m *machine, name, value string) error {
+	var e edit
+	e.note(m, name, value)
+	s := step{key: m.key, kind: name, from: value}
+	if e.empty() || len(m.chassis) == 0 || !m.vm.deleted.IsZero() || b.worker.waits(s) {
+		return nil
+	}
+	if err := b.actor.edit(ctx, m, e); err != nil {
+		return fmt.Errorf("failed to write annotation %s: %w", name, err)
+	}
+	b.patience.took(s)
+	return nil
 }
 
 // expand finds out what the VM's instance type and preference make of it.

@@ -30,6 +30,11 @@ const (
 	PowerOn = Prefix + "power-on"
 	// Boot, on a VirtualMachine, is the boot override with what it has changed of the user's definition.
 	Boot = Prefix + "boot"
+	// BootDiskFirst, set to "true" on a VirtualMachine by users, puts the disk before the target of a one-time override
+	// where rebootPolicy cannot end the override, even if the disk is not known to be blank.
+	BootDiskFirst = Prefix + "boot-disk-first"
+	// EFIStore, on a VirtualMachine, is the Secure Boot state with which its persistent EFI variables were created.
+	EFIStore = Prefix + "efi-store"
 	// MediaCd and MediaUSB, on a VirtualMachine, are what is, or is to be, in its virtual media devices, and how the
 	// last import ended.
 	MediaCd  = Prefix + "media-cd"

@@ -1,0 +1,64 @@
+package kubevirt
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+const blankVM = `{"apiVersion":"kubevirt.io/v1","kind":"VirtualMachine","metadata":{"name":"new"},"spec":{"runStrategy":"Halted",
+"dataVolumeTemplates":[{"metadata":{"name":"new-root"},"spec":{"source":{"blank":{}},"storage":{"resources":{"requests":{"storage":"1Gi"}}}}}],
+"template":{"spec":{"domain":{"memory":{"guest":"1Gi"},"devices":{"disks":[{"name":"root","disk":{"bus":"virtio"}}]}},
+"volumes":[{"name":"root","dataVolume":{"name":"new-root"}}]}}}}`
+
+// create posts an object in JSON.
+func (b *Backend) create(t *testing.T, path, object string) {
+	t.Helper()
+	require.NoError(t, b.actor.raw.Post().AbsPath(path).SetHeader("Content-Type", "application/json").Body([]byte(object)).Do(t.Context()).Error())
+}
+
+func TestDiskIsBlankUntilAGuestCouldWriteToIt(t *testing.T) {
+	t.Parallel()
+	images, s := servesImages(t), simulatedWith(t, sim.Options{KubeVirt: "1.8", Delays: quick()})
+	b, stop := s.runWith(t, fromHere)
+	b.create(t, vmPath("cp1"), blankVM)
+	b.reaches(t, "new", isDown)
+	powerCycle := func() {
+		b.resets(t, "new", redfish.ResetOn)
+		b.reaches(t, "new", func(m *machine) bool { return hasRun(m) && m.vm.hasInstance })
+		b.resets(t, "new", redfish.ResetForceOff)
+		b.reaches(t, "new", func(m *machine) bool { return isDown(m) && !m.vm.hasInstance })
+	}
+	firstDevice := func() redfish.BootSource {
+		b.insert(t, "new", images.URL+"/a.iso")
+		require.NoError(t, b.machineNamed(t, "new").Configure(t.Context(), override(redfish.BootOnce, redfish.BootCd)))
+		return b.reaches(t, "new", holds(mediaReady)).vm.template.tries()[0].Source
+	}
+	powerCycle()
+	powerCycle()
+	b.reaches(t, "new", func(m *machine) bool { return m.override().Unused == m.vm.observed })
+	stop()
+	b, _ = s.runWith(t, fromHere)
+	require.Equal(t, redfish.BootHdd, firstDevice(), "there was nothing to boot")
+	powerCycle()
+	require.Equal(t, redfish.BootCd, firstDevice(), "the CD has booted")
+}
+
+func TestDiskFirstAnnotationAppliesToAnArmedOverride(t *testing.T) {
+	t.Parallel()
+	b, _ := simulatedWith(t, sim.Options{KubeVirt: "1.8", Delays: quick()}).runWith(t, fromHere)
+	b.configure(t, override(redfish.BootOnce, redfish.BootCd))
+	b.patchVM(t, `{"metadata":{"annotations":{"kubevirt-redfish.io/boot-disk-first":"true"}}}`)
+	m := b.bootFromCD(t, redfish.BootOnce)
+	require.Equal(t, []redfish.BootDevice{{ID: "root", Source: redfish.BootHdd}, {ID: diskNames[redfish.MediaCd], Source: redfish.BootCd}}, m.vmi.hardware.tries())
+	require.Equal(t, redfish.BootDisabled, bootOf(m).Enabled)
+}
+
+func TestDiskOfANewMemberIsBlank(t *testing.T) {
+	m := &machine{vm: decoded[wireVM, *vmRecord](t, `{"metadata":{"resourceVersion":"1","labels":{"app.kubernetes.io/managed-by":"kubevirt-redfish"}},
+"spec":{"template":{"spec":{"volumes":[{"name":"root","dataVolume":{"name":"prod-0-root"}}]}}}}`)}
+	require.True(t, m.yields(&bootIntent{Enabled: redfish.BootOnce, Target: redfish.BootCd}, abilities{}, false))
+}

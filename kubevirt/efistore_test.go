@@ -1,0 +1,50 @@
+package kubevirt
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+func TestSecureBootFollowsThePersistentEFIStore(t *testing.T) {
+	t.Parallel()
+	s := simulatedWith(t, sim.Options{Delays: quick()})
+	b, _ := s.run(t)
+	restartWith := func(efi string) {
+		b.reset(t, redfish.ResetForceOff)
+		b.becomes(t, isDown)
+		b.patchVM(t, `{"spec":{"template":{"spec":{"domain":{"firmware":{"bootloader":{"efi":`+efi+`}}}}}}}`)
+		b.reset(t, redfish.ResetOn)
+		b.becomes(t, hasRun)
+	}
+	enable := func() error { return b.handleOf(t).Configure(t.Context(), redfish.Change{SecureBoot: new(true)}) }
+
+	restartWith(`{"persistent":true,"secureBoot":false}`)
+	require.ErrorIs(t, enable(), redfish.ErrConflict)
+	require.ErrorContains(t, enable(), "persistent-state-for=node-0")
+	require.Eventually(t, func() bool { return strings.Contains(s.patched(), "efi-store") }, time.Minute, time.Millisecond)
+
+	restartWith(`{"secureBoot":true}`) // as with kubectl
+	system := b.handleOf(t).Describe()
+	require.Equal(t, redfish.Firmware{UEFI: true, Version: "edk2"}, system.Firmware)
+	require.Contains(t, fmt.Sprint(system.Status.Conditions), "persistent-state-for=node-0")
+
+	b.reset(t, redfish.ResetForceOff)
+	b.becomes(t, isDown)
+	require.ErrorIs(t, enable(), redfish.ErrConflict)
+	claims := b.core(t).CoreV1().PersistentVolumeClaims("cp1")
+	stores, err := claims.List(t.Context(), metav1.ListOptions{LabelSelector: "persistent-state-for=node-0"})
+	require.NoError(t, err)
+	require.NoError(t, claims.Delete(t.Context(), stores.Items[0].Name, metav1.DeleteOptions{}))
+	b.becomes(t, func(m *machine) bool { return described(m, nil).Firmware.SecureBoot })
+	require.NoError(t, enable())
+	b.reset(t, redfish.ResetOn)
+	require.True(t, described(b.becomes(t, hasRun), nil).Firmware.SecureNow)
+}
