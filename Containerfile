@@ -6,7 +6,7 @@ COPY go.mod go.sum ./
 COPY kubevirt/guest/go.mod kubevirt/guest/go.sum kubevirt/guest/
 RUN go mod download
 COPY . .
-RUN make build VERSION=${VERSION}
+RUN CGO_ENABLED=0 GOFLAGS=-trimpath make build VERSION=${VERSION}
 
 FROM scratch
 # The documented deployment mounts its configuration here and starts the image without arguments.

@@ -8,36 +8,76 @@ LAB      = $(GO) run -C test/lab ./cmd/lab
 LAB_DIR ?= $(HOME)/.cache/kubevirt-redfish/lab-state
 GENERATE = $(TOOLS) controller-gen object crd paths=./controlplane/v1alpha1
 FUZZTIME ?= 20s
+SEED    ?= 1
+# No cached results: Go's test cache does not see what a subprocess reads. No vet: it would analyze every dependency,
+# and `make lint` runs it.
+TESTFLAGS = -count=1 -vet=off -timeout 60m
+TEST     = $(GO) test $(TESTFLAGS)
+# The slowest packages come first, so that the others are linked while they wait.
+ALL      = ./test/e2e ./kubevirt ./test/contract ./test/conformance ./... $(GUEST)
+PRODUCT  = ./kubevirt ./redfish ./auth ./cmd/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 
 .DEFAULT_GOAL = help
 
 .PHONY: help
 help: ## this list
-	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sort | awk -F ':.*## ' '{printf "  %-12s %s\n", $$1, $$2}'
+	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sort | awk -F ':.*## ' '{printf "  %-20s %s\n", $$1, $$2}'
 
 .PHONY: build
 build: ## the program, in bin/
-	CGO_ENABLED=0 $(GO) build -trimpath -ldflags '$(LDFLAGS)' -o bin/kubevirt-redfish ./cmd/kubevirt-redfish
+	$(GO) build -ldflags '$(LDFLAGS)' -o bin/kubevirt-redfish ./cmd/kubevirt-redfish
 
 .PHONY: run
 run: build ## build, then serve simulated machines (stop with Ctrl-C)
 	bin/kubevirt-redfish serve --simulate $(ARGS)
 
 .PHONY: test
-test: ## all fast tests: unit, simulator, conformance
+test: ## the fast tests: unit, simulator, conformance (see docs/testing.md)
 	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
-	$(GO) test -timeout 30m ./... $(GUEST)
+	$(TEST) -short -p 4 $(ALL)
+
+.PHONY: test-full
+test-full: test-long race test-lab ## test-long, race and test-lab; run it before a release
+
+.PHONY: test-long
+test-long: ## all tests that need no lab, at full size
+	$(TEST) $(ALL)
 
 .PHONY: test-lab
-test-lab: ## the tests on a real Kubernetes and KubeVirt control plane (builds it first: minutes)
+test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-controllers ## all tests on a real Kubernetes and KubeVirt control plane
+
+.PHONY: test-lab-self
+test-lab-self: ## the tests of the lab itself
 	$(LAB) build
-	CGO_ENABLED=0 $(GO) test -C test/lab/programs -trimpath ./node ./reconcile ./cmd/supervise
-	KUBECTL="$$($(LAB) build)/controlplane kubectl" $(GO) test -count=1 -run Kubectl ./kubevirt/sim
-	$(GO) test -C test/lab -timeout 20m ./...
-	LAB=1 $(GO) test -timeout 20m -count=1 ./test/contract
-	LAB=1 $(GO) test -timeout 20m -count=1 -run ^TestLab ./test/e2e
-	LAB=1 LAB_GATES=off $(GO) test -timeout 20m -count=1 -run '^TestLab(Flows|BootsAnImage|ChangesDiscs)' ./test/e2e
-	LAB=1 $(GO) test -timeout 30m -count=1 ./test/controlplane
+	CGO_ENABLED=0 $(GO) test -C test/lab/programs $(TESTFLAGS) -trimpath ./node ./reconcile ./cmd/supervise
+	$(GO) test -C test/lab $(TESTFLAGS) ./...
+
+.PHONY: test-lab-contract
+test-lab-contract: ## the simulator's contract on the lab, and kubectl on the simulator
+	KUBECTL="$$($(LAB) build)/controlplane kubectl" $(TEST) -run Kubectl ./kubevirt/sim
+	LAB=1 $(TEST) ./test/contract
+
+.PHONY: test-lab-flows
+test-lab-flows: ## the Redfish service on the lab, with feature gates on and off
+	LAB=1 $(TEST) -run ^TestLab ./test/e2e
+	LAB=1 LAB_GATES=off $(TEST) -run '^TestLab(Flows|BootsAnImage|ChangesDiscs)' ./test/e2e
+
+.PHONY: test-lab-controllers
+test-lab-controllers: ## the controllers on the lab, under the race detector
+	LAB=1 $(TEST) -race ./test/controlplane
+
+.PHONY: test-real
+test-real: ## real guests on real virt-handler, QEMU and CDI (needs root)
+	LAB_REAL=1 $(TEST) -v ./test/real
+
+.PHONY: soak
+soak: soak-random fuzz ## soak-random and fuzz
+
+.PHONY: soak-random
+soak-random: ## long runs of the concurrent random tests, with SEED
+	$(TEST) -race -run ^TestRandom ./kubevirt/sim/internal/store -seed $(SEED)
+	$(TEST) -race -run ^TestRandom ./kubevirt/sim -seed $(SEED) -random 60s
+	$(TEST) -run ^TestRandom ./test/e2e -seed $(SEED) -steps 50 -tales 100
 
 .PHONY: lab
 lab: ## start the control plane for a person; prints KUBECONFIG
@@ -48,9 +88,12 @@ lab-stop: ## stop it
 	$(LAB) down --state $(LAB_DIR)
 
 .PHONY: race
-race: ## the fast tests under the race detector, the long ones cut short
-	$(GO) test -race -short -timeout 40m ./... $(GUEST)
-	$(GO) test -race -count=1 -run '^TestRandomOperations' ./kubevirt/sim -random 60s
+race: ## the fast tests under the race detector
+	$(TEST) -race -short -parallel 4 $(ALL)
+
+.PHONY: race-product
+race-product: ## the same for the product's packages only
+	$(TEST) -race -short -p 3 $(PRODUCT)
 
 .PHONY: lint
 lint: ## static checks of all modules but that of the lab's programs

@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 var asked = x509.CertificateRequest{Subject: pkix.Name{CommonName: "bmc.example.test"}, DNSNames: []string{"bmc.example.test"}}
@@ -155,7 +156,7 @@ func TestAToldChangeActsAtOnce(t *testing.T) {
 	next := newPair(t)
 	store.set(&next, nil)
 	store.changed <- struct{}{}
-	require.Eventually(t, func() bool { return served(t, c).Equal(leafOf(t, next)) }, 60*time.Second, time.Millisecond)
+	poll.Until(t, func() bool { return served(t, c).Equal(leafOf(t, next)) }, 60*time.Second, time.Millisecond)
 	require.False(t, before.Equal(next))
 }
 

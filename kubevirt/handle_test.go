@@ -316,19 +316,6 @@ func TestResetOfAVMThatWasMadeAnewTouchesNothing(t *testing.T) {
 	require.Len(t, server.requests(), 1)
 }
 
-func TestUnansweredResetEndsInTime(t *testing.T) {
-	release := make(chan struct{})
-	server := newAPI(t, func(*http.Request, string) (int, any) { <-release; return http.StatusAccepted, nil })
-	defer close(release)
-	b := backendOn(t, server.URL, machineIn(halted, "ended"))
-	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
-	defer cancel()
-	began := time.Now()
-	_, err := b.handleOf(t).Reset(ctx, redfish.ResetOn)
-	require.ErrorIs(t, err, redfish.ErrUnavailable)
-	require.Less(t, time.Since(began), time.Minute)
-}
-
 func TestMissingRightIsFallenBackFromAndNoted(t *testing.T) {
 	m := machineIn(always, "running")
 	var patches []string

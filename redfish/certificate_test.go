@@ -24,6 +24,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // pairStore keeps a key pair in memory.
@@ -181,6 +182,9 @@ func TestACertificateRequestSaysWhatWasAskedFor(t *testing.T) {
 	}
 	for name, test := range keys {
 		t.Run(name, func(t *testing.T) {
+			if test.bits > 2048 {
+				tier.Full(t, "generates a large RSA key")
+			}
 			switch key := pki.ParseRequest(t, csr(t, s, test.asked)).PublicKey.(type) {
 			case *rsa.PublicKey:
 				require.True(t, test.rsa)

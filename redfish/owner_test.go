@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // namesakes are callers of one name: a password of cp1.node-0 alone, and one of that machine and of a machine of others.
@@ -92,6 +93,6 @@ func listenBy(t *testing.T, s *redfish.Service, as string) []string {
 	r.Header.Set("Accept", "text/event-stream")
 	go func() { defer close(over); s.ServeHTTP(httptest.NewRecorder(), r) }()
 	t.Cleanup(func() { leave(); <-over })
-	require.Eventually(t, func() bool { return len(members(t, s, subscriptions, as)) > 0 }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return len(members(t, s, subscriptions, as)) > 0 }, patience, time.Millisecond)
 	return members(t, s, subscriptions, as)
 }

@@ -3,7 +3,6 @@ package redfish_test
 import (
 	"encoding/json"
 	"encoding/xml"
-	"errors"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -287,7 +286,8 @@ func TestAGETWithABodyIsAnsweredOverHTTP2(t *testing.T) {
 	go func() {
 		time.Sleep(100 * time.Millisecond) // a service that does not wait has answered by then
 		_, err := client.Write([]byte("{}"))
-		sent <- errors.Join(err, client.Close())
+		sent <- err // before the body ends, and so before a correct response
+		_ = client.Close()
 	}()
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, server.URL+node0, body)
 	require.NoError(t, err)

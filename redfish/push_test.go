@@ -15,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/conformance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // receivers take deliveries, and refuse them while they are told to.
@@ -95,7 +96,7 @@ func (s *pushing) subscribe(t *testing.T, more string) (uri string) {
 // await waits until the platform is followed, or is not.
 func (s *pushing) await(t *testing.T, followed bool) {
 	t.Helper()
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		s.fleet.mu.Lock()
 		defer s.fleet.mu.Unlock()
 		return (s.fleet.report != nil) == followed
@@ -188,14 +189,14 @@ func TestARefusedDeliveryIsTriedAgain(t *testing.T) {
 	uri := s.subscribe(t, "")
 	s.fleet.happens("cp1.node-0", redfish.Occurrence{Power: redfish.PowerOn})
 	s.fleet.happens("cp1.node-0", redfish.Occurrence{Power: redfish.PowerOff})
-	require.Eventually(t, func() bool { return s.tries(destination) > deliveryTries }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return s.tries(destination) > deliveryTries }, patience, time.Millisecond)
 	require.Contains(t, serve(s, get("admin", uri)).Body.String(), "The last delivery failed: the destination answers 500")
 	s.set(destination, false)
 	_, event := s.delivered(t)
 	require.Equal(t, "ResourceEvent.1.4.ResourcePoweredOn", first(t, event)["MessageId"])
 	_, event = s.delivered(t)
 	require.Equal(t, "ResourceEvent.1.4.ResourcePoweredOff", first(t, event)["MessageId"])
-	require.Eventually(t, func() bool { return !strings.Contains(serve(s, get("admin", uri)).Body.String(), "failed") }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return !strings.Contains(serve(s, get("admin", uri)).Body.String(), "failed") }, patience, time.Millisecond)
 }
 
 const deliveryTries = 3
@@ -206,7 +207,7 @@ func TestASubscriptionEndsWhenItsRetriesDo(t *testing.T) {
 	s.set(destination, true)
 	uri := s.subscribe(t, `,"DeliveryRetryPolicy":"TerminateAfterRetries"`)
 	s.fleet.happens("cp1.node-0", redfish.Occurrence{Power: redfish.PowerOn})
-	require.Eventually(t, func() bool { return serve(s, get("admin", uri)).Code == http.StatusNotFound }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return serve(s, get("admin", uri)).Code == http.StatusNotFound }, patience, time.Millisecond)
 	require.Equal(t, deliveryTries, s.tries(destination))
 	s.await(t, false)
 }
@@ -272,7 +273,7 @@ func TestASubscriptionDiesWithTheRightToIt(t *testing.T) {
 			s.delivered(t)
 			lose(t, s.opts.Accounts)
 			s.fleet.happens("cp1.node-0", redfish.Occurrence{Boot: true})
-			require.Eventually(t, func() bool {
+			poll.Until(t, func() bool {
 				return serve(s, get("admin", resp.Header().Get("Location"))).Code == http.StatusNotFound
 			}, patience, time.Millisecond)
 			require.Empty(t, s.taken)

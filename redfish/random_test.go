@@ -21,6 +21,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // randomly makes requests out of the parts of right ones.
@@ -268,7 +269,7 @@ func TestRandomRequests(t *testing.T) {
 	require.Less(t, inUse(), half+8<<20, "memory")
 	end()
 	<-over
-	require.Eventually(t, func() bool { return runtime.NumGoroutine() <= running+1 }, patience, time.Millisecond, "but for the one that looks")
+	poll.Until(t, func() bool { return runtime.NumGoroutine() <= running+1 }, patience, time.Millisecond, "but for the one that looks")
 	var never []string
 	for _, op := range g.operations {
 		rare := strings.HasSuffix(op.Path, "ReplaceCertificate") || // needs an authority: TestACertificateIsReplaced

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -128,6 +129,21 @@ func TestAnAcceptedResetIsNeverAFailure(t *testing.T) {
 	resp := serve(redfish.New(options(f)), request(http.MethodPost, node0+reset, "operator", on))
 	require.Equal(t, http.StatusAccepted, resp.Code)
 	require.Equal(t, "/redfish/v1/TaskService/TaskMonitors/cp1.node-0.gone", resp.Header().Get("Location"))
+}
+
+func TestAStalledChangeEndsAfterTwelveSeconds(t *testing.T) {
+	f := odd()
+	f.machines[0].reset = func(ctx context.Context, _ redfish.ResetType) (redfish.TaskID, error) {
+		<-ctx.Done()
+		return "", ctx.Err()
+	}
+	service := redfish.New(options(f))
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		resp := serve(service, request(http.MethodPost, node0+reset, "operator", on))
+		require.Equal(t, http.StatusServiceUnavailable, resp.Code)
+		require.Equal(t, 12*time.Second, time.Since(began))
+	})
 }
 
 func TestAChangeOutlivesItsClient(t *testing.T) {

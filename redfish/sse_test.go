@@ -21,6 +21,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/conformance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 const (
@@ -144,7 +145,7 @@ func TestAStreamTellsOfTheCallersMachines(t *testing.T) {
 	require.Equal(t, "Alert", record["EventType"])
 	_ = admin.Body.Close()
 	_ = operator.Body.Close()
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return !s.fleet.happens("cp1.node-0", redfish.Occurrence{Boot: true})
 	}, patience, time.Millisecond, "with the last listener the platform is left alone")
 }

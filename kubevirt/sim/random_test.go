@@ -25,6 +25,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // randomFor is given after the package: go test -race -run Random ./kubevirt/sim -random 60s.
@@ -279,6 +280,7 @@ func pause(ctx context.Context, d time.Duration) {
 }
 
 func TestRandomOperationsAndFaultsKeepTheAPIsPromises(t *testing.T) {
+	tier.Soak(t)
 	c := start(t, sim.Options{Delays: &sim.Delays{Schedule: time.Millisecond, Launch: time.Millisecond, Import: time.Millisecond, BackOff: 5 * time.Millisecond,
 		Hotplug: time.Millisecond, Boot: 2 * time.Millisecond, Shutdown: 2 * time.Millisecond}})
 	createNamespace(t, c, "cp1")
@@ -295,8 +297,7 @@ func TestRandomOperationsAndFaultsKeepTheAPIsPromises(t *testing.T) {
 		observers[i] = &observer{kind: kind, client: client.Resource(kind)}
 		watching.Go(func() { observers[i].run(follow) })
 	}
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
+	seed := tier.Seed(t)
 	ctx, stop := context.WithTimeout(t.Context(), *randomFor)
 	defer stop()
 	var done atomic.Int64

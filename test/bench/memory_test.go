@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 const (
@@ -119,7 +120,7 @@ func BenchmarkAllocations(b *testing.B) {
 	var running sync.WaitGroup
 	running.Go(func() { backend.Run(ctx) })
 	defer func() { stop(); running.Wait() }()
-	require.Eventually(b, backend.Ready, startTimeout, pollInterval)
+	poll.Until(b, backend.Ready, startTimeout, pollInterval)
 	for name, authorize := range map[string]func(*http.Request){
 		"name and password": func(r *http.Request) { r.SetBasicAuth(userAll, password) },
 		"token":             func(r *http.Request) { r.Header.Set("X-Auth-Token", tokenOf(b, service)) },

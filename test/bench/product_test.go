@@ -45,8 +45,7 @@ var binary = sync.OnceValues(func() (path string, err error) {
 		return "", err
 	}
 	path = filepath.Join(buildFolder, "kubevirt-redfish")
-	build := exec.Command("go", "build", "-trimpath", "-ldflags", "-s -w", "-o", path, "../../cmd/kubevirt-redfish")
-	build.Env = append(os.Environ(), "CGO_ENABLED=0")
+	build := exec.Command("go", "build", "-ldflags", "-s -w", "-o", path, "../../cmd/kubevirt-redfish")
 	if text, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("building the program: %w: %s", err, text)
 	}

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // BenchmarkCalls counts the requests to the API server that the program itself reports: none for a read, one for
@@ -28,7 +30,7 @@ func BenchmarkCalls(b *testing.B) {
 	p := startProduct(b, "--simulate", "--admin-password-file", secret)
 	p.waitReady(b)
 	settled := p.calls(b)
-	require.Eventually(b, func() bool { // with its lists and watches, and what it finds out about the cluster
+	poll.Until(b, func() bool { // with its lists and watches, and what it finds out about the cluster
 		before := settled
 		settled = p.calls(b)
 		return settled == before
@@ -52,7 +54,7 @@ func BenchmarkCalls(b *testing.B) {
 			status, body := p.do(b, http.MethodPost, machine+"/Actions/ComputerSystem.Reset", user, `{"ResetType":"`+reset.how+`"}`)
 			require.Equal(b, http.StatusNoContent, status, string(body))
 		}))
-		require.Eventually(b, func() bool {
+		poll.Until(b, func() bool {
 			var system struct{ PowerState string }
 			_, body := p.do(b, http.MethodGet, machine, user, "")
 			require.NoError(b, json.Unmarshal(body, &system))

@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/conformance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // patience is for what takes a second or two when nothing else runs.
@@ -39,7 +40,7 @@ func remove(t *testing.T, p *e2e.Product, cluster *sim.Server) {
 	virt, err := kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	require.NoError(t, virt.KubevirtV1().VirtualMachines("cp2").Delete(t.Context(), "stubborn", metav1.DeleteOptions{}))
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		status, _ := p.Get(t, e2e.Admin, "/redfish/v1/Systems/cp2.stubborn")["Status"].(map[string]any)
 		return status["State"] == "Disabled"
 	}, patience, 10*time.Millisecond)
@@ -105,7 +106,7 @@ func openWithSecret(t *testing.T, p *e2e.Product, cluster *sim.Server) {
 	named := []byte(`{"metadata":{"annotations":{"` + markers.Credentials + `":"node-0-bmc"}}}`)
 	_, err = virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-0", types.MergePatchType, named, metav1.PatchOptions{})
 	require.NoError(t, err)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return p.Do(t, machinesUser, http.MethodGet, "/redfish/v1/Systems", nil).Status == http.StatusOK
 	}, patience, 300*time.Millisecond) // seldom, since wrong passwords lock their source out
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // useCases are what DMTF's use-case checkers do.
@@ -69,7 +70,7 @@ func bootUseCase(t *testing.T, s *subject) {
 	set("Pxe", "Continuous")
 	set("Pxe", "Once")
 	require.Less(t, s.Reset(t, e2e.Admin, id, "GracefulRestart").Status, 300)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		boot, _ := s.get(t, uri).Body["Boot"].(map[string]any)
 		return boot["BootSourceOverrideEnabled"] == "Disabled"
 	}, patience, 50*time.Millisecond)

@@ -11,6 +11,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // account is a user with limited rights, in one namespace.
@@ -70,7 +71,7 @@ func (s *space) serviceAccount(a account) *client {
 	c, err := newClient(config)
 	require.NoError(s, err)
 	last := a.rules[len(a.rules)-1]
-	require.Eventually(s, func() bool {
+	poll.Until(s, func() bool {
 		return allowed(s, c, selfReview, object{"namespace": s.name, "verb": last.verb, "group": last.group, "resource": resourceOf(last), "subresource": subOf(last)}) == "true"
 	}, s.patience, 50*time.Millisecond)
 	return c

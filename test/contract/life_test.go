@@ -285,11 +285,16 @@ func defaultGrace(s *space, name string) {
 }
 
 func startFailure(s *space, name string) {
+	w := s.open(vms, named(name)) // the count keeps growing, so polling can miss its first value
 	began := time.Now()
 	s.start(name, machine{behaviour: map[string]string{guest.KeyStartFail: "true"}})
 	s.printable(name, "CrashLoopBackOff")
-	s.eventually("counted", "1", func() string { return s.vm(name).text("status", "startFailure", "consecutiveFailCount") })
-	failure := s.vm(name)
+	var failure object
+	for failure.text("status", "startFailure") == "" {
+		failure = w.next().Object
+		require.NotNil(s, failure, "the watch has ended")
+	}
+	require.Equal(s, "1", failure.text("status", "startFailure", "consecutiveFailCount"))
 	later, err := time.Parse(time.RFC3339, failure.text("status", "startFailure", "retryAfterTimestamp"))
 	require.NoError(s, err)
 	require.WithinRange(s, later, began.Add(-time.Second), time.Now().Add(16*time.Second))

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 var webhooks = kind{"admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations"}
@@ -58,7 +60,7 @@ func (g *guard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (g *guard) known(s *space, pod string) object {
 	s.Helper()
 	var request object
-	require.Eventually(s, func() bool {
+	poll.Until(s, func() bool {
 		s.evict(pod, object{"dryRun": []any{"All"}})
 		select {
 		case request = <-g.asked:

@@ -130,7 +130,7 @@ func TestAMaintenanceOutlastsAnOutageOfTheAPIAndAChangeOfLeader(t *testing.T) {
 	s.gate.closed.Store(true)
 	s.gate.CloseClientConnections()
 	s.run(0, "release")
-	s.stays("nothing happens", func() bool { return slices.Equal(s.cordoned(), hosts[:1]) })
+	s.staysFor(6*time.Second, "nothing happens when the maintenance retries after 5 s", func() bool { return slices.Equal(s.cordoned(), hosts[:1]) })
 	s.gate.closed.Store(false)
 	m.holds("node-2")
 

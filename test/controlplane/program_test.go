@@ -113,7 +113,7 @@ func (s *site) replica(guard string, args ...string) *e2e.Process {
 		metrics = e2e.FreeAddress(s.TB)
 	}
 	p := e2e.Run(s.TB, nil, append([]string{"controller", "--kubeconfig", s.gate.kubeconfig, "--listen", guard, "--metrics-listen", metrics}, args...)...)
-	s.Cleanup(func() { require.NotRegexp(s, "DATA RACE|panic", p.Log.String()) }) // the former with GOFLAGS=-race
+	s.Cleanup(func() { require.NotContains(s, p.Log.String(), "panic") })
 	s.eventually("the controller is ready", func() bool {
 		answer, err := http.Get("http://" + metrics + "/readyz")
 		return err == nil && answer.Body.Close() == nil && answer.StatusCode == http.StatusOK || s.gate.closed.Load()

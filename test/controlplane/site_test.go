@@ -29,6 +29,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func TestMain(m *testing.M) {
@@ -132,15 +133,19 @@ func (s *site) clear() {
 // eventually asks on the test's own goroutine, so that the question may fail the test.
 func (s *site) eventually(what string, is func() bool) {
 	s.Helper()
-	for end := time.Now().Add(patience); !is(); time.Sleep(100 * time.Millisecond) {
-		require.True(s, time.Now().Before(end), "waited in vain: %s", what)
-	}
+	poll.Until(s, is, patience, 100*time.Millisecond, what)
 }
 
-// stays is for what must not happen, for longer than anything of ours waits to look again.
+// stays requires a condition to hold across the periodic reconciles of control planes and maintenances, which come
+// after 5, 10 and 20 s.
 func (s *site) stays(what string, is func() bool) {
 	s.Helper()
-	for end := time.Now().Add(3 * time.Second); time.Now().Before(end); time.Sleep(200 * time.Millisecond) {
+	s.staysFor(22*time.Second, what, is)
+}
+
+func (s *site) staysFor(duration time.Duration, what string, is func() bool) {
+	s.Helper()
+	for end := time.Now().Add(duration); time.Now().Before(end); time.Sleep(200 * time.Millisecond) {
 		require.True(s, is(), what)
 	}
 }

@@ -12,13 +12,19 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // Once means once, whenever the product is killed during the Agent-based Installer's three calls or the slow import: the
 // installer boots one time, then the disk; also where KubeVirt cannot end the override with the reboot.
 func TestAKillAtAnyPointBootsTheInstallerOnce(t *testing.T) {
+	t.Parallel()
 	for name, gates := range bothGates {
 		t.Run(name, func(t *testing.T) {
+			if gates != nil {
+				tier.Full(t, "one simulator per crash point")
+			}
+			t.Parallel()
 			points := installWithKill(t, gates, 0)
 			require.Greater(t, points, 10)
 			for at := 1; at <= points; at += stride() {

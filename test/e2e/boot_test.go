@@ -257,6 +257,7 @@ func TestABootThatNobodySawSpendsTheOverride(t *testing.T) {
 
 // An override is one call to the cluster, and none when it is there already.
 func TestOverrideIsOneCall(t *testing.T) {
+	t.Parallel()
 	b, _ := installed(t, sim.Options{}, machine{})
 	for _, want := range []int64{1, 0} {
 		before := b.Calls.Load()
@@ -290,6 +291,7 @@ func installsOnce(t *testing.T, b *booted, terminates bool) {
 // An installed disk cannot be told from one that is to be installed anew: the CD comes first, and it is said that
 // only a power cycle ends it.
 func TestWithoutRebootPolicyAReinstallationIsEndedByAPowerCycle(t *testing.T) {
+	t.Parallel()
 	b, _ := installed(t, sim.Options{Gates: bothGates["gates off"]}, machine{knobs: map[string]string{guest.KeyContentOf + "iso": "live"}})
 	b.arm(t, "Once", "Hdd")
 	b.reset(t, "On")
@@ -305,6 +307,7 @@ func TestWithoutRebootPolicyAReinstallationIsEndedByAPowerCycle(t *testing.T) {
 
 // BOOT-03 and BOOT-06: what is set is read, what is left out stays, what cannot be is refused.
 func TestOverridesReadBackAsTheyWereSet(t *testing.T) {
+	t.Parallel()
 	b, _ := installed(t, sim.Options{}, machine{})
 	for _, enabled := range []string{"Once", "Continuous", "Disabled"} {
 		for _, target := range []string{"Pxe", "Hdd", "Cd"} {
@@ -334,6 +337,7 @@ func TestOverridesReadBackAsTheyWereSet(t *testing.T) {
 
 // BOOT-07: a machine that never had an override shows all of it, whatever its firmware and state.
 func TestBootIsAlwaysThereInFull(t *testing.T) {
+	t.Parallel()
 	uefi := func(vm *virtv1.VirtualMachine) {
 		vm.Spec.Template.Spec.Domain.Firmware = &virtv1.Firmware{Bootloader: &virtv1.Bootloader{EFI: &virtv1.EFI{SecureBoot: new(bool)}}}
 	}
@@ -354,6 +358,7 @@ func TestBootIsAlwaysThereInFull(t *testing.T) {
 
 // BOOT-09: a target that the machine does not have is refused, and nothing is changed.
 func TestTargetsThatTheMachineDoesNotHaveAreRefused(t *testing.T) {
+	t.Parallel()
 	b, _ := installed(t, sim.Options{}, machine{change: func(vm *virtv1.VirtualMachine) {
 		spec := &vm.Spec.Template.Spec
 		spec.Domain.Devices.Interfaces, spec.Networks = nil, nil
@@ -374,6 +379,7 @@ func TestTargetsThatTheMachineDoesNotHaveAreRefused(t *testing.T) {
 
 // BOOT-10: a continuous override holds until it is disabled.
 func TestContinuousHoldsUntilItIsDisabled(t *testing.T) {
+	t.Parallel()
 	live := map[string]string{guest.KeyContentOf + "iso": "live"}
 	b, again := installed(t, sim.Options{}, machine{knobs: live})
 	b.arm(t, "Continuous", "Cd")
@@ -398,6 +404,7 @@ func TestContinuousHoldsUntilItIsDisabled(t *testing.T) {
 // BOOT-12 and KV-02: an override on a running machine waits for its next start, also over a restart of the service,
 // and is given back whatever happens then.
 func TestOverrideOfARunningMachineWaitsForItsNextStart(t *testing.T) {
+	t.Parallel()
 	b, again := installed(t, sim.Options{}, machine{knobs: map[string]string{guest.KeyContentOf + "iso": "live"}, strategy: virtv1.RunStrategyAlways})
 	b.WaitPower(t, Admin, b.id(), "On")
 	instance := vmiUID(t, b.virt, b.namespace, b.name)
@@ -472,6 +479,7 @@ func TestOverrideOutlivesARevertedDefinition(t *testing.T) {
 
 // A machine that is deleted and made anew has no override.
 func TestOverrideGoesWithItsMachine(t *testing.T) {
+	t.Parallel()
 	b, _ := installed(t, sim.Options{}, machine{})
 	b.arm(t, "Once", "Cd")
 	vm := b.vm(t)
@@ -493,6 +501,7 @@ func TestOverrideGoesWithItsMachine(t *testing.T) {
 
 // Whoever loses the race with somebody's edit tries again: no conflict is shown, and no edit is lost (KV-01).
 func TestOverridesAndEditsOfOthersDoNotMeet(t *testing.T) {
+	t.Parallel()
 	b, _ := installed(t, sim.Options{}, machine{})
 	_, stop := b.edited(t, 5*time.Millisecond)
 	for range 15 {
@@ -555,6 +564,7 @@ func TestInsertedMediumDoesNotPrecedeTheDisk(t *testing.T) {
 
 // Machines without Terminate: with these run strategies a guest that reboots would stay off.
 func TestRunStrategiesWithoutANextInstance(t *testing.T) {
+	t.Parallel()
 	for _, strategy := range []virtv1.VirtualMachineRunStrategy{virtv1.RunStrategyManual, virtv1.RunStrategyRerunOnFailure} {
 		t.Run(string(strategy), func(t *testing.T) {
 			b, _ := installed(t, sim.Options{}, machine{strategy: strategy, knobs: map[string]string{guest.KeyContentOf + "iso": "live"}})

@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 const (
@@ -42,6 +43,7 @@ func trusted(t *testing.T, ca pki.Authority, url string) bool {
 // A certificate requested from one replica and given to another is served by all of them within a second, and by one
 // that starts later. Open connections go on.
 func TestReplicasTakeOverAReplacedCertificate(t *testing.T) {
+	t.Parallel()
 	both, config := replicas(t, 2)
 	a, b := both[0], both[1]
 	ca := pki.NewAuthority(t)
@@ -52,13 +54,12 @@ func TestReplicasTakeOverAReplacedCertificate(t *testing.T) {
 		"CertificateString": string(ca.Sign(t, []byte(asked.Body["CSRString"].(string)), nil)),
 	}
 	require.Equal(t, http.StatusForbidden, b.Do(t, Operator, http.MethodPost, replaceURI, replace).Status)
-	b.Quiet(t)
 	before := b.Calls.Load()
 	replaced := b.Do(t, Admin, http.MethodPost, replaceURI, replace)
 	require.Equal(t, http.StatusNoContent, replaced.Status, replaced.Text)
 	require.LessOrEqual(t, b.Calls.Load()-before, int64(3), "one write, and a read when the watch tells of it, or of another's write before")
 	require.True(t, trusted(t, ca, b.URL), "at once where it was replaced")
-	require.Eventually(t, func() bool { return trusted(t, ca, a.URL) }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return trusted(t, ca, a.URL) }, patience, 10*time.Millisecond)
 	require.True(t, trusted(t, ca, Start(t, config).URL))
 	for _, p := range both {
 		require.Equal(t, replace["CertificateString"], p.Get(t, Operator, certificatesURI+"/1")["CertificateString"])
@@ -74,6 +75,7 @@ func TestReplicasTakeOverAReplacedCertificate(t *testing.T) {
 
 // A client library that is widely used replaces the certificate, reads the inventory and resets a manager.
 func TestGofishManagesTheService(t *testing.T) {
+	t.Parallel()
 	p, _ := simulated(t)
 	ca, service := pki.NewAuthority(t), p.Gofish(t, Admin).Service
 	certificates, err := service.CertificateService()
@@ -98,7 +100,7 @@ func TestGofishManagesTheService(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, firmware, 1)
 	require.Equal(t, "test", firmware[0].Version)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		software, err := updates.SoftwareInventory()
 		return err == nil && len(software) == 1 && strings.HasPrefix(software[0].Version, "v1.9.")
 	}, patience, 10*time.Millisecond)
@@ -112,6 +114,7 @@ func TestGofishManagesTheService(t *testing.T) {
 
 // The program asks for client certificates before anything else, and follows its file of authorities.
 func TestTheProgramAsksForClientCertificates(t *testing.T) {
+	t.Parallel()
 	_, kubeconfig := cluster(t)
 	folder, ca := t.TempDir(), pki.NewAuthority(t)
 	authorities, file := filepath.Join(folder, "ca.crt"), filepath.Join(folder, "config.yaml")
@@ -138,6 +141,6 @@ func TestTheProgramAsksForClientCertificates(t *testing.T) {
 	_, text := e.get(t, e.Metrics+"/metrics", "", "")
 	require.Contains(t, text, "\nkubevirt_redfish_certificate_expiry_timestamp_seconds 2.", "ten years from now")
 	write(t, authorities, string(pki.NewAuthority(t).PEM()))
-	require.Eventually(t, func() bool { return status("password-A", pair) == 0 }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return status("password-A", pair) == 0 }, patience, 50*time.Millisecond)
 	require.Equal(t, 0, p.Terminate(t))
 }

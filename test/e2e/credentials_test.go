@@ -22,6 +22,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // tenants is a product on a simulated cluster, with what tenants do there.
@@ -129,7 +130,7 @@ func basic(user, password string) http.Header {
 func (n *tenants) becomes(status int, user, password, path string) {
 	n.t.Helper()
 	if n.status(user, password, path) != status {
-		require.Eventually(n.t, func() bool { return n.status(user, password, path) == status }, patience, 300*time.Millisecond)
+		poll.Until(n.t, func() bool { return n.status(user, password, path) == status }, patience, 300*time.Millisecond)
 	}
 }
 
@@ -178,6 +179,7 @@ func links(value any) (uris []string) {
 // The credential of a machine shows that machine, its manager and its chassis, as System and Manager and Chassis have
 // them; all else is absent, also the configured chassis.
 func TestCredentialsOfAMachineShowThatMachineAlone(t *testing.T) {
+	t.Parallel()
 	for name, give := range pairsOf {
 		t.Run(name, func(t *testing.T) {
 			n := newTenants(t)
@@ -210,6 +212,7 @@ func TestCredentialsOfAMachineShowThatMachineAlone(t *testing.T) {
 
 // The caller may do to the machine what an Operator may, and nothing to the service or to the account of its name.
 func TestCredentialsOfAMachineOperateIt(t *testing.T) {
+	t.Parallel()
 	n := newTenants(t)
 	n.keep(map[string][2]string{"node-0": {"admin", "pw-0"}, "node-1": {"admin", "pw-1"}})
 	n.becomes(http.StatusOK, "admin", "pw-0", "Systems/cp1.node-0")
@@ -229,6 +232,7 @@ func TestCredentialsOfAMachineOperateIt(t *testing.T) {
 
 // A session shows all machines that its pair is valid for, on every replica, and reads in it cost the cluster nothing.
 func TestASessionOfOnePairShowsAllItsMachines(t *testing.T) {
+	t.Parallel()
 	n := newTenants(t)
 	n.keep(map[string][2]string{"node-0": {"bmc", "the same"}, "node-1": {"bmc", "another"}})
 	n.create(bmcSecret("shared", "bmc", "the same"))
@@ -238,14 +242,13 @@ func TestASessionOfOnePairShowsAllItsMachines(t *testing.T) {
 	n.becomes(http.StatusOK, "bmc", "the same", "Systems/cp1.node-0")
 	s := logIn(t, n.Product, "bmc", "the same")
 	for _, p := range []*Product{n.Product, other} {
-		require.Eventually(t, func() bool {
+		poll.Until(t, func() bool {
 			a := p.Send(t, s.header(), "GET /redfish/v1/Systems", nil)
 			members, _ := a.Body["Members"].([]any)
 			return a.Status == http.StatusOK && len(members) == 2
 		}, patience, 5*time.Millisecond)
 		require.Equal(t, http.StatusNotFound, s.status(t, p, "/redfish/v1/Systems/cp1.node-1"))
 	}
-	n.Quiet(t)
 	before := n.Calls.Load()
 	for range 100 {
 		require.Equal(t, http.StatusOK, s.status(t, n.Product, "/redfish/v1/Systems/cp1.node-2"))
@@ -258,6 +261,7 @@ func TestASessionOfOnePairShowsAllItsMachines(t *testing.T) {
 
 // What a user takes back is over within 30 s, by Basic and in sessions, and a new password works as fast.
 func TestRevocationActsWithinThirtySeconds(t *testing.T) {
+	t.Parallel()
 	change := func(f func(*corev1.Secret)) func(*tenants) {
 		return func(n *tenants) {
 			secret, err := n.secrets.Get(n.t.Context(), "bmc", metav1.GetOptions{})
@@ -304,6 +308,7 @@ func TestRevocationActsWithinThirtySeconds(t *testing.T) {
 
 // What is no Secret for this is no key, whatever is in it: those who may write machines cannot try out others' Secrets.
 func TestOnlySecretsThatSayThatTheyAreForItAreUsed(t *testing.T) {
+	t.Parallel()
 	secret := func(f func(*corev1.Secret)) *corev1.Secret {
 		s := bmcSecret("bmc", "admin", "pw-A")
 		f(s)
@@ -338,7 +343,7 @@ func TestOnlySecretsThatSayThatTheyAreForItAreUsed(t *testing.T) {
 				n.becomes(test.want, "admin", "pw-A", "Systems/cp1.node-0")
 				return
 			}
-			require.Eventually(t, func() bool { return strings.Contains(n.Log.String(), "cannot be used") }, patience, 5*time.Millisecond)
+			poll.Until(t, func() bool { return strings.Contains(n.Log.String(), "cannot be used") }, patience, 5*time.Millisecond)
 			require.Equal(t, test.want, n.status("admin", "pw-A", "Systems/cp1.node-0"))
 			require.Equal(t, test.want, n.status("admin", "", "Systems/cp1.node-0"))
 			require.NotContains(t, n.Log.String(), "pw-A")
@@ -348,6 +353,7 @@ func TestOnlySecretsThatSayThatTheyAreForItAreUsed(t *testing.T) {
 
 // A machine that is made again under its name is another machine: the controller's hash was for the old one.
 func TestAMachineMadeAgainIsNotOpenedByTheOldHash(t *testing.T) {
+	t.Parallel()
 	n := newTenants(t)
 	n.keep(map[string][2]string{"node-0": {"admin", "pw-0"}})
 	n.becomes(http.StatusOK, "admin", "pw-0", "Systems/cp1.node-0")
@@ -359,12 +365,12 @@ func TestAMachineMadeAgainIsNotOpenedByTheOldHash(t *testing.T) {
 	gone := func(path string) func() bool {
 		return func() bool { return n.Do(t, Admin, http.MethodGet, path, nil).Status == http.StatusNotFound }
 	}
-	require.Eventually(t, gone("/redfish/v1/Systems/cp1.node-0"), patience, 5*time.Millisecond)
+	poll.Until(t, gone("/redfish/v1/Systems/cp1.node-0"), patience, 5*time.Millisecond)
 	n.becomes(http.StatusUnauthorized, "admin", "pw-0", "Systems")
 	vm.ResourceVersion, vm.UID = "", ""
 	_, err = vms.Create(t.Context(), vm, metav1.CreateOptions{})
 	require.NoError(t, err)
-	require.Eventually(t, func() bool { return !gone("/redfish/v1/Systems/cp1.node-0")() }, patience, 5*time.Millisecond)
+	poll.Until(t, func() bool { return !gone("/redfish/v1/Systems/cp1.node-0")() }, patience, 5*time.Millisecond)
 	require.Equal(t, http.StatusUnauthorized, n.status("admin", "pw-0", "Systems/cp1.node-0"))
 	require.Equal(t, http.StatusUnauthorized, s.status(t, n.Product, "/redfish/v1/Systems/cp1.node-0"))
 	n.keep(map[string][2]string{"node-0": {"admin", "pw-0"}})
@@ -373,6 +379,7 @@ func TestAMachineMadeAgainIsNotOpenedByTheOldHash(t *testing.T) {
 
 // While the cluster's API is away, those whom it knows go on reading from memory.
 func TestCredentialsGoOnWhileTheClusterIsAway(t *testing.T) {
+	t.Parallel()
 	n := newTenants(t)
 	n.create(bmcSecret("bmc", "admin", "pw-A"))
 	n.annotate("node-0", "bmc")
@@ -399,6 +406,7 @@ func rightsOf(t *testing.T, name string, namespaces ...string) (rights []sim.Rig
 
 // Nothing but to get Secrets in the machines' namespace is needed, and without that the others go on.
 func TestMachinesSecretsAreReadByNameAlone(t *testing.T) {
+	t.Parallel()
 	for name, granted := range map[string]bool{"with the right": true, "without": false} {
 		t.Run(name, func(t *testing.T) {
 			rights := append(rightsOf(t, "machines", "cp1"), rightsOf(t, "own", ownSpace)...)
@@ -414,7 +422,7 @@ func TestMachinesSecretsAreReadByNameAlone(t *testing.T) {
 				n.becomes(http.StatusOK, "admin", "pw-A", "Systems/cp1.node-0")
 				return
 			}
-			require.Eventually(t, func() bool { return strings.Contains(n.Log.String(), "get secrets") }, patience, 5*time.Millisecond)
+			poll.Until(t, func() bool { return strings.Contains(n.Log.String(), "get secrets") }, patience, 5*time.Millisecond)
 			require.Equal(t, http.StatusUnauthorized, n.status("admin", "pw-A", "Systems/cp1.node-0"))
 		})
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 const eventServiceURI = "/redfish/v1/EventService"
@@ -86,6 +87,7 @@ func awaitEvent(t *testing.T, from <-chan happened, message, system string) (bef
 
 // A stream on any replica has what happens to the machines that its user sees, whoever caused it.
 func TestStreamsTellWhatHappensToMachines(t *testing.T) {
+	t.Parallel()
 	both, _ := replicas(t, 2)
 	a, b := both[0], both[1]
 	operator, admin := stream(t, b, basic(string(Operator), Password)), stream(t, a, basic(string(Admin), Password))
@@ -103,6 +105,7 @@ func TestStreamsTellWhatHappensToMachines(t *testing.T) {
 
 // A stream hides machines as all else does, and says nothing of them whatever happens to them.
 func TestStreamsHideTheMachinesOfOthers(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	operator, admin := stream(t, p, basic(string(Operator), Password)), stream(t, p, basic(string(Admin), Password))
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-2", "On").Status)
@@ -115,17 +118,18 @@ func TestStreamsHideTheMachinesOfOthers(t *testing.T) {
 
 // A stream ends when its session ends and when its account can no longer be used, wherever that was done.
 func TestStreamsEndWithTheRightToThem(t *testing.T) {
+	t.Parallel()
 	both, _ := replicas(t, 2)
 	a, b := both[0], both[1]
 	body := map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "ReadOnly"}
 	require.Equal(t, http.StatusCreated, a.Do(t, Admin, http.MethodPost, accountsURI, body).Status)
-	require.Eventually(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, patience, time.Millisecond)
 	mine, made := logIn(t, b, Operator, Password), logIn(t, b, "made", "pw-A-long")
 	ended, lost, stays := stream(t, b, mine.header()), stream(t, b, made.header()), stream(t, b, basic(string(Admin), Password))
 	require.Equal(t, http.StatusNoContent, a.Send(t, mine.header(), "DELETE "+mine.uri, nil).Status)
 	require.Equal(t, http.StatusNoContent, a.Do(t, Admin, http.MethodDelete, accountsURI+"/made", nil).Status)
-	require.Eventually(t, func() bool { return made.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
-	require.Eventually(t, func() bool { return mine.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return made.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return mine.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
 	awaitEvent(t, stays, "ResourcePoweredOn", "cp1.node-1")
 	for _, events := range []<-chan happened{ended, lost} {
@@ -194,11 +198,12 @@ func (r *receiver) settle(t *testing.T, p *Product) {
 // Of two replicas one delivers, each event once, to subscriptions made on either; when it ends the other goes on, and a
 // restart keeps the subscriptions.
 func TestOneReplicaDeliversEachEventOnce(t *testing.T) {
+	t.Parallel()
 	both, config := replicas(t, 2)
 	a, b := both[0], both[1]
 	r := newReceiver(t)
 	uri := r.subscribe(t, b, Admin)
-	require.Eventually(t, func() bool { return a.Do(t, Admin, http.MethodGet, uri, nil).Status == http.StatusOK }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return a.Do(t, Admin, http.MethodGet, uri, nil).Status == http.StatusOK }, patience, 10*time.Millisecond)
 	r.settle(t, a)
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
 	count := 0
@@ -219,6 +224,7 @@ func TestOneReplicaDeliversEachEventOnce(t *testing.T) {
 
 // A receiver that refuses is tried again until it takes the event; one that never answers holds up no other.
 func TestReceiversThatRefuseOrHangHoldUpNobody(t *testing.T) {
+	t.Parallel()
 	p := one(t)
 	hangs, refuses, takes := newReceiver(t), newReceiver(t), newReceiver(t)
 	hangs.hold = make(chan struct{})
@@ -230,7 +236,7 @@ func TestReceiversThatRefuseOrHangHoldUpNobody(t *testing.T) {
 	takes.settle(t, p)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 	awaitEvent(t, takes.events, "ResourcePoweredOn", "cp1.node-1")
-	require.Eventually(t, func() bool { return refuses.tries.Load() >= 3 }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return refuses.tries.Load() >= 3 }, patience, 10*time.Millisecond)
 	require.Empty(t, refuses.events)
 	refuses.status.Store(0)
 	awaitEvent(t, refuses.events, "ResourcePoweredOn", "cp1.node-1")
@@ -238,6 +244,7 @@ func TestReceiversThatRefuseOrHangHoldUpNobody(t *testing.T) {
 
 // A subscription needs the whole service, and dies with its account.
 func TestSubscriptionsDieWithTheirAccounts(t *testing.T) {
+	t.Parallel()
 	p := one(t)
 	require.Equal(t, http.StatusForbidden, p.Do(t, Operator, http.MethodPost, subscriptionsURI, map[string]string{"Destination": "https://a.example.test/", "Protocol": "Redfish"}).Status)
 	refused := p.Do(t, Admin, http.MethodPost, subscriptionsURI, map[string]string{"Destination": "http://169.254.169.254/", "Protocol": "Redfish"})

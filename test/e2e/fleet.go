@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 //go:embed fleets/odd.yaml
@@ -70,7 +71,7 @@ func (p *Product) SettleOdd(t testing.TB) {
 // waitPlatform waits for the value of a member of Oem.KubeVirt.
 func (p *Product) waitPlatform(t testing.TB, id, member, value string) {
 	t.Helper()
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		oem, _ := p.Get(t, Admin, "/redfish/v1/Systems/"+id)["Oem"].(map[string]any)
 		platform, _ := oem["KubeVirt"].(map[string]any)
 		return platform[member] == value

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // rotation leads the client of one machine to several replicas: each change goes to the next one, as soon as that shows
@@ -69,6 +70,9 @@ func TestFlowsThroughTwoReplicas(t *testing.T) {
 	for name, f := range flows {
 		for rights, gates := range map[string]map[string]bool{"with Leases, gates on": nil, "without Leases, gates off": bothGates["gates off"]} {
 			t.Run(name+"/"+rights, func(t *testing.T) {
+				if name != "agent ISO with BIOS" {
+					tier.Full(t, "repeats a flow of TestFlows")
+				}
 				t.Parallel()
 				b, cluster := installable(t, sim.Options{Gates: gates}, f.machine)
 				_, err := b.kube.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ownSpace}}, metav1.CreateOptions{})

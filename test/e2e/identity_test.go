@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // tokenOf has the form of a service account's token.
@@ -68,6 +69,7 @@ func (n *tenants) members(header http.Header, collection string) []string {
 
 // The caller sees the machines that the cluster lets the caller see, and may do to them what the cluster allows.
 func TestIdentitiesOfTheClusterSeeWhatTheyMayThere(t *testing.T) {
+	t.Parallel()
 	const on, off = "ForceOn", "ForceOff"
 	tests := map[string]struct {
 		rights []sim.Right
@@ -120,6 +122,7 @@ func TestIdentitiesOfTheClusterSeeWhatTheyMayThere(t *testing.T) {
 
 // What is no token of the cluster for us lets nobody in.
 func TestOtherTokensAreRefused(t *testing.T) {
+	t.Parallel()
 	all := sim.Right{Groups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}}
 	foreign := accountNamed("foreign", all)
 	foreign.Audiences = nil // for the API alone
@@ -145,6 +148,7 @@ func TestOtherTokensAreRefused(t *testing.T) {
 }
 
 func TestTokensAreNothingUnlessTheConfigurationSaysSo(t *testing.T) {
+	t.Parallel()
 	n := newTenants(t)
 	n.cluster.SetUsers(accountNamed("robot", sim.Right{Groups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}}))
 	for how, header := range presented("robot") {
@@ -154,6 +158,7 @@ func TestTokensAreNothingUnlessTheConfigurationSaysSo(t *testing.T) {
 
 // The token of a deleted account, and a right that was taken away, are over within 30 s.
 func TestIdentitiesAreRevokedWithinThirtySeconds(t *testing.T) {
+	t.Parallel()
 	rights := []sim.Right{right("list", "virtualmachines"), right("update", "virtualmachines/stop")}
 	tests := map[string]struct {
 		left       []sim.User
@@ -188,6 +193,7 @@ func TestIdentitiesAreRevokedWithinThirtySeconds(t *testing.T) {
 
 // Where the cluster does not answer, or may not be asked, nobody is let in: 503, and all is well again afterwards.
 func TestAClusterThatDoesNotAnswerLetsNobodyIn(t *testing.T) {
+	t.Parallel()
 	for name, rule := range map[string]sim.Rule{
 		"reviews of tokens fail":       {Resource: "tokenreviews", Status: http.StatusInternalServerError},
 		"reviews of access fail":       {Resource: "subjectaccessreviews", Status: http.StatusInternalServerError},
@@ -250,6 +256,8 @@ func asked(t *testing.T, users ...sim.User) (*tenants, *reviewsOf) {
 	n := landlord(t, users...)
 	counted := &reviewsOf{seen: map[string][]string{}}
 	n.config.Wrap = counted.wrap
+	start := time.Now() // cached reviews expire only when the test moves the clock
+	n.config.Now = func() time.Time { return start.Add(time.Duration(n.later.Load())) }
 	n.config.Cluster.ContentType = "application/json" // so that the test can read it
 	n.Stop()
 	n.Product = Start(t, n.config)
@@ -258,6 +266,7 @@ func asked(t *testing.T, users ...sim.User) (*tenants, *reviewsOf) {
 
 // Who polls costs the cluster a few questions in 20 s, however many polls there are, and 64 first ones as many as one.
 func TestQuestionsAboutCallersAreFew(t *testing.T) {
+	t.Parallel()
 	n, questions := asked(t, accountNamed("robot", right("get", "virtualmachines")))
 	header := bearer(tokenOf("robot"))
 	var group sync.WaitGroup
@@ -296,6 +305,7 @@ func TestQuestionsAboutCallersAreFew(t *testing.T) {
 
 // A machine that is made again is seen by those who may see it by its name, and one that is new at once.
 func TestIdentitiesSeeNewMachinesAtOnce(t *testing.T) {
+	t.Parallel()
 	n := landlord(t, accountNamed("robot", right("get", "virtualmachines", "late")))
 	header := bearer(tokenOf("robot"))
 	const late = "GET /redfish/v1/Systems/cp1.late"
@@ -306,7 +316,7 @@ func TestIdentitiesSeeNewMachinesAtOnce(t *testing.T) {
 	vm.Name, vm.UID, vm.ResourceVersion = "late", "", ""
 	_, err = vms.Create(t.Context(), vm, metav1.CreateOptions{})
 	require.NoError(t, err)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return n.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.late", nil).Status == http.StatusOK
 	}, patience, 5*time.Millisecond)
 	require.Equal(t, http.StatusOK, n.Send(t, header, late, nil).Status)
@@ -314,6 +324,7 @@ func TestIdentitiesSeeNewMachinesAtOnce(t *testing.T) {
 
 // Somebody whom the cluster calls as an account is called is somebody else.
 func TestAnIdentityWithTheNameOfAnAccountIsNotThatAccount(t *testing.T) {
+	t.Parallel()
 	robot := accountNamed("robot", right("list", "virtualmachines"))
 	robot.Name = "installer"
 	n := landlord(t, robot)

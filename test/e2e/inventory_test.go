@@ -14,6 +14,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 func members(t testing.TB, p *Product, user auth.UserName, path string) []string {
@@ -33,6 +35,7 @@ func members(t testing.TB, p *Product, user auth.UserName, path string) []string
 
 // UUID and serial number are what the guest sees, the same while off, and every machine has them.
 func TestIdentityIsTheGuestsAndStable(t *testing.T) {
+	t.Parallel()
 	p, cluster := Odd(t)
 	client := virtOf(t, cluster)
 	seen := map[string]string{}
@@ -59,6 +62,7 @@ func TestIdentityIsTheGuestsAndStable(t *testing.T) {
 
 // The NICs of a machine stand in the order of its definition, with the same ids and MACs on and off.
 func TestInterfacesAreTheSameOnAndOff(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	const path = "/redfish/v1/Systems/cp2.rich.node.example/EthernetInterfaces"
 	look := func() (macs []string) {
@@ -84,6 +88,7 @@ func TestInterfacesAreTheSameOnAndOff(t *testing.T) {
 
 // What is not known is null, and what there is none of is an empty collection.
 func TestTheUnknownIsNullAndNothingIsEmpty(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	nic := p.Get(t, Admin, "/redfish/v1/Systems/cp2.node-0/EthernetInterfaces/default")
 	require.Contains(t, nic, "MACAddress")
@@ -94,6 +99,7 @@ func TestTheUnknownIsNullAndNothingIsEmpty(t *testing.T) {
 
 // A system, its one manager and its chassis point at each other.
 func TestLinksAreConsistent(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	for _, id := range members(t, p, Admin, "/redfish/v1/Systems") {
 		links := p.Get(t, Admin, "/redfish/v1/Systems/"+id)["Links"].(map[string]any)
@@ -107,6 +113,7 @@ func TestLinksAreConsistent(t *testing.T) {
 
 // All exposed machines are listed whatever their state, a new one within seconds, and a listed one can be read.
 func TestListedMeansReadableAndExposedMeansListed(t *testing.T) {
+	t.Parallel()
 	p, cluster := Odd(t)
 	p.SettleOdd(t)
 	client := virtOf(t, cluster).KubevirtV1().VirtualMachines("cp2")
@@ -125,13 +132,13 @@ func TestListedMeansReadableAndExposedMeansListed(t *testing.T) {
 	fresh.Status = virtv1.VirtualMachineStatus{}
 	_, err := client.Create(t.Context(), fresh, metav1.CreateOptions{})
 	require.NoError(t, err)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.fresh", nil).Status == http.StatusOK
 	}, patience, 5*time.Millisecond)
 	require.Contains(t, members(t, p, Admin, "/redfish/v1/Systems"), "cp2.fresh")
 
 	require.NoError(t, client.Delete(t.Context(), "stubborn", metav1.DeleteOptions{}))
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		answer := p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil)
 		return answer.Status == http.StatusNotFound ||
 			answer.Body["Status"].(map[string]any)["State"] == "Disabled" && answer.Body["PowerState"] == "PoweringOff"
@@ -140,16 +147,17 @@ func TestListedMeansReadableAndExposedMeansListed(t *testing.T) {
 
 	_, err = client.Patch(t.Context(), "typed-off", types.MergePatchType, []byte(`{"metadata":{"labels":{"exposed":null}}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.typed-off", nil).Status == http.StatusNotFound
 	}, patience, 5*time.Millisecond)
 }
 
 // An instance type shows in the sizes of a machine that is on, and of one that is off.
 func TestInstanceTypesShowInTheSizes(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	for _, id := range []string{"cp2.typed-off", "cp2.typed-on"} {
-		require.Eventually(t, func() bool {
+		poll.Until(t, func() bool {
 			system := p.Get(t, Admin, "/redfish/v1/Systems/"+id)
 			return system["MemorySummary"].(map[string]any)["TotalSystemMemoryGiB"] == 32.0 &&
 				system["ProcessorSummary"].(map[string]any)["LogicalProcessorCount"] == 8.0
@@ -162,6 +170,7 @@ func TestInstanceTypesShowInTheSizes(t *testing.T) {
 
 // Drives have the sizes that the cluster's objects say, and none is shown before its size is known.
 func TestDrivesHaveTheirSizes(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	const gib = 1 << 30
 	sizes := map[string]float64{}
@@ -179,6 +188,7 @@ func TestDrivesHaveTheirSizes(t *testing.T) {
 
 // A caller sees the machines of the granted chassis and nothing else, by no URI and no method.
 func TestACallerSeesOnlyTheGrantedMachines(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	require.Equal(t, []string{"cp1.node-1"}, members(t, p, Operator, "/redfish/v1/Systems"))
 	require.Equal(t, []string{"cp1.node-1"}, members(t, p, Operator, "/redfish/v1/Managers"))
@@ -198,6 +208,7 @@ func TestACallerSeesOnlyTheGrantedMachines(t *testing.T) {
 
 // Several machines of one host are driven at the same time without touching each other.
 func TestMachinesDrivenInParallelDoNotMix(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	var group sync.WaitGroup
 	for i, user := range []auth.UserName{Admin, Operator, Admin} {
@@ -220,6 +231,8 @@ func TestMachinesDrivenInParallelDoNotMix(t *testing.T) {
 
 // Many machines and many clients: answers come from memory, and the cluster is not asked.
 func TestFiveHundredMachinesAreServedFromMemory(t *testing.T) {
+	tier.Full(t, "500 VMs")
+	t.Parallel()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.Generate(500)})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
@@ -230,7 +243,6 @@ func TestFiveHundredMachinesAreServedFromMemory(t *testing.T) {
 	p := Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: chassis, Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}})
 	ids := members(t, p, Admin, "/redfish/v1/Systems")
 	require.Len(t, ids, 500)
-	p.Quiet(t)
 	before := p.Calls.Load()
 	var group sync.WaitGroup
 	for worker := range 20 {

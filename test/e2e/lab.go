@@ -54,13 +54,14 @@ const (
 	labNodes  = "4"
 	// labParallel and simParallel are how many tests wait side by side, on either; they hardly compute.
 	labParallel = "16"
-	simParallel = "8"
+	simParallel = "12"
 	// spareTaint keeps others away from it.
 	spareTaint = "e2e-spare"
 )
 
 // RunWithLab runs the tests of a process. When the environment asks for it, they have a lab meanwhile.
 func RunWithLab(m *testing.M) int {
+	defer func() { _ = os.RemoveAll(binaryDir) }()
 	kubeconfig, own, parallel := os.Getenv(labKubeconfigVariable), false, simParallel
 	stop := func(bool) error { return nil }
 	var err error

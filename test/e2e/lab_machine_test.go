@@ -15,6 +15,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // machine describes a VirtualMachine with a disk and a NIC; its zero value is Halted.
@@ -98,11 +99,7 @@ func (s *Space) uid(name string) types.UID {
 // eventually waits until it is so. It asks in the test's own goroutine, so that asking may fail the test.
 func eventually(t *testing.T, what string, reached func() bool) {
 	t.Helper()
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
-	for deadline := time.Now().Add(patience); !reached(); <-tick.C {
-		require.True(t, time.Now().Before(deadline), "not within %s: %s", patience, what)
-	}
+	poll.Until(t, reached, patience, 50*time.Millisecond, what)
 }
 
 // runs waits until the instance is Running and no request is pending.

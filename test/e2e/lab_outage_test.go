@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -59,9 +58,7 @@ func TestLabOutageIsSurvived(t *testing.T) {
 
 	line.cut(true)
 	require.Contains(t, s.shows(t, p, id, "On Enabled Warning"), "cluster")
-	began := time.Now()
-	answer := s.reset(t, p, id, "ForceOff")
-	require.Less(t, time.Since(began), 15*time.Second)
+	answer := s.reset(t, p, id, "ForceOff") // callCounter checks the deadline
 	require.Equal(t, http.StatusServiceUnavailable, answer.Status, answer.Text)
 	require.NotEmpty(t, answer.Header.Get("Retry-After"))
 	require.Contains(t, answer.Text, "cluster")

@@ -9,6 +9,7 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // With our rights, which name the two Secrets, replicas on a real API server share sessions and created accounts.
@@ -23,12 +24,12 @@ func TestLabReplicasShareSessionsAndAccounts(t *testing.T) {
 	a, b := Start(t, c), Start(t, c)
 	created := a.Do(t, Admin, http.MethodPost, accountsURI, map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "Operator"})
 	require.Equal(t, http.StatusCreated, created.Status, created.Text)
-	require.Eventually(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, patience, 10*time.Millisecond)
 	session := logIn(t, b, "made", "pw-A-long")
 	require.Equal(t, http.StatusOK, session.status(t, a, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusOK, a.Do(t, Admin, http.MethodPatch, accountsURI+"/made", map[string]string{"Password": "pw-B-long"}).Status)
 	require.Equal(t, http.StatusUnauthorized, session.status(t, a, "/redfish/v1/Systems"))
-	require.Eventually(t, func() bool { return session.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return session.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, 10*time.Millisecond)
 	later := Start(t, c)
 	logIn(t, later, "made", "pw-B-long")
 	for _, p := range []*Product{a, b, later} {

@@ -23,6 +23,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // Rights are what a product may do on the lab: the name of a ClusterRole.
@@ -119,7 +120,7 @@ func (s *Space) awaitRights(t *testing.T, needed ...authorizationv1.ResourceAttr
 	require.NoError(t, err)
 	for _, right := range needed {
 		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &right}}
-		require.Eventually(t, func() bool {
+		poll.Until(t, func() bool {
 			answer, err := client.AuthorizationV1().SelfSubjectAccessReviews().Create(t.Context(), review, metav1.CreateOptions{})
 			return err == nil && answer.Status.Allowed
 		}, patience, 50*time.Millisecond, "%s may not %s", right.Resource, right.Verb)

@@ -17,6 +17,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -61,7 +62,7 @@ func TestLintOnTheSimulator(t *testing.T) {
 	fleet, kubeconfig := filepath.Join(folder, "fleet.yaml"), filepath.Join(folder, "kubeconfig")
 	write(t, fleet, policyFleet(t))
 	simulator := Run(t, nil, "simulate", "--listen", "127.0.0.1:0", "--fleet", fleet, "--kubeconfig-out", kubeconfig)
-	require.Eventually(t, func() bool { return strings.Contains(simulator.Out.String(), "serves at") }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return strings.Contains(simulator.Out.String(), "serves at") }, patience, 10*time.Millisecond)
 
 	require.Equal(t, linted{}, lint(t, kubeconfig, "-n", "prod"))
 	require.Equal(t, linted{}, lint(t, kubeconfig, "--selector", "vcp-cluster=prod", "--boot-mode", "UEFISecureBoot"))

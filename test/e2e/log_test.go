@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // logged reads the entries of a log, in their order.
@@ -36,13 +37,14 @@ func reasons(entries []map[string]any) []any {
 // What the cluster says of a machine is in the log of its System, the same on all replicas and over a restart, and what
 // clients did in that of its Manager.
 func TestLogsTellWhatHappenedToAMachine(t *testing.T) {
+	t.Parallel()
 	both, config := replicas(t, 2)
 	a, b := both[0], both[1]
 	const log = "/redfish/v1/Systems/cp1.node-1/LogServices/Events"
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
 	a.WaitPower(t, Operator, "cp1.node-1", "On")
 	whole := func(p *Product) {
-		require.Eventually(t, func() bool {
+		poll.Until(t, func() bool {
 			found := reasons(logged(t, p, Operator, log))
 			return slices.Contains(found, "Started") && slices.Contains(found, "SuccessfulCreate")
 		}, patience, 10*time.Millisecond, "of the VM as well as of its instance")
@@ -67,11 +69,11 @@ func TestLogsTellWhatHappenedToAMachine(t *testing.T) {
 
 // A log costs the cluster nothing to read, and hides what its reader may not see.
 func TestLogsAreReadFromMemoryAndHidden(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	const log = "/redfish/v1/Systems/cp1.node-1/LogServices/Events"
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Operator, "cp1.node-1", "On").Status)
-	require.Eventually(t, func() bool { return len(logged(t, p, Operator, log)) >= 2 }, patience, 10*time.Millisecond)
-	p.Quiet(t)
+	poll.Until(t, func() bool { return len(logged(t, p, Operator, log)) >= 2 }, patience, 10*time.Millisecond)
 	before := p.Calls.Load()
 	entries := logged(t, p, Operator, log)
 	require.Equal(t, before, p.Calls.Load())
@@ -83,13 +85,14 @@ func TestLogsAreReadFromMemoryAndHidden(t *testing.T) {
 
 // Without the right to read Events all but the log works, and the log says that it is off.
 func TestWithoutTheRightToEventsTheLogIsOff(t *testing.T) {
+	t.Parallel()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
 	require.NoError(t, cluster.Faults().Inject("resource=events deny"))
 	p := Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}})
 	const log = "/redfish/v1/Systems/cp1.node-1/LogServices/Events"
-	require.Eventually(t, func() bool { return p.Get(t, Admin, log)["ServiceEnabled"] == false }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return p.Get(t, Admin, log)["ServiceEnabled"] == false }, patience, 10*time.Millisecond)
 	require.Empty(t, logged(t, p, Admin, log))
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 	p.WaitPower(t, Admin, "cp1.node-1", "On")

@@ -27,6 +27,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // story is what a client does with machine cp1.node-0, which runs, of a small cluster, and how that must end.
@@ -85,7 +87,7 @@ func terminates(vm *virtv1.VirtualMachine) bool {
 // eventually waits for something that a living product brings about.
 func (m *Mortal) eventually(what string, so func() bool) {
 	m.t.Helper()
-	require.Eventually(m.t, func() bool { m.alive(); return so() }, patience, 20*time.Millisecond, what)
+	poll.Until(m.t, func() bool { m.alive(); return so() }, patience, 20*time.Millisecond, what)
 }
 
 // media posts an action of the CD drive.
@@ -385,7 +387,7 @@ func insertAndEject(m *Mortal, cluster *sim.Server, power bool) {
 	a = m.Do(http.MethodPost, cd+"/Actions/VirtualMedia.EjectMedia", map[string]any{})
 	require.Equal(m.t, http.StatusNoContent, a.Status, a.Text)
 	m.Becomes(cd, func(body map[string]any) bool { return body["Inserted"] == false })
-	require.Eventually(m.t, func() bool { m.alive(); return len(leftovers(m.t, cluster, "cp1")) == 6 }, patience, 10*time.Millisecond)
+	poll.Until(m.t, func() bool { m.alive(); return len(leftovers(m.t, cluster, "cp1")) == 6 }, patience, 10*time.Millisecond)
 	vm := vmOf(m.t, client, "cp1", "node-0")
 	require.Equal(m.t, before.Spec.Template.Spec.Volumes, vm.Spec.Template.Spec.Volumes)
 }
@@ -427,11 +429,15 @@ var stories = map[string]story{
 
 // Whenever the product is killed, its next life ends what had begun, and what a client repeats does no harm.
 func TestAKillAtAnyPointLosesNothing(t *testing.T) {
+	t.Parallel()
 	run := func(name string, tell story, gates map[string]bool) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			points := tellWithKill(t, tell, gates, 0)
 			require.Greater(t, points, 5)
+			if testing.Short() && !slices.Contains(shortCrashScenarios, name) {
+				return
+			}
 			for at := 1; at <= points; at += stride() {
 				t.Run(fmt.Sprintf("point %d of %d", at, points), func(t *testing.T) {
 					t.Parallel()
@@ -448,13 +454,11 @@ func TestAKillAtAnyPointLosesNothing(t *testing.T) {
 	}
 }
 
-// stride is from one point that is tried to the next. A short run, which is for the race detector, leaves some out.
-func stride() int {
-	if testing.Short() {
-		return 4
-	}
-	return 1
-}
+// shortCrashScenarios get crashes under -short too. The other scenarios then run once, without a crash.
+var shortCrashScenarios = []string{"off, and on while it shuts down", "reinstalled from an ISO"}
+
+// stride is the distance between the crash points that are tested.
+func stride() int { return tier.Size(4, 1) }
 
 // tellWithKill returns the number of points that the story had.
 func tellWithKill(t *testing.T, tell story, gates map[string]bool, at int) int {

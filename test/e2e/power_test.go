@@ -14,6 +14,8 @@ import (
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 func virtOf(t testing.TB, cluster *sim.Server) kubevirtclient.Interface {
@@ -39,28 +41,28 @@ func vmiUID(t testing.TB, client kubevirtclient.Interface, namespace, name strin
 
 // A forced power-off takes seconds whatever patience the machine's definition asks for, and leaves that alone.
 func TestForceOffDoesNotWaitForTheGracePeriod(t *testing.T) {
+	t.Parallel()
 	p, cluster := Odd(t)
 	client := virtOf(t, cluster)
 	for _, how := range []string{"ForceRestart", "ForceOff"} {
 		p.WaitPower(t, Admin, "cp2.stubborn", "On")
 		before := vmiUID(t, client, "cp2", "stubborn")
-		began := time.Now()
 		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", how).Status)
 		if how == "ForceOff" {
 			p.WaitPower(t, Admin, "cp2.stubborn", "Off")
 		} else {
-			require.Eventually(t, func() bool {
+			poll.Until(t, func() bool {
 				vmi, err := client.KubevirtV1().VirtualMachineInstances("cp2").Get(t.Context(), "stubborn", metav1.GetOptions{})
 				return err == nil && vmi.UID != before
 			}, patience, 20*time.Millisecond)
 		}
-		require.Less(t, time.Since(began), patience)
 	}
 	require.EqualValues(t, 3600, *vmOf(t, client, "cp2", "stubborn").Spec.Template.Spec.TerminationGracePeriodSeconds)
 }
 
 // A power-on while the machine still shuts down is remembered, shown as a task, and done.
 func TestPowerOnDuringShutdownIsRememberedAndDone(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	p.WaitPower(t, Admin, "cp2.stubborn", "On")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", "GracefulShutdown").Status)
@@ -78,13 +80,14 @@ func TestPowerOnDuringShutdownIsRememberedAndDone(t *testing.T) {
 	hurried := p.Reset(t, Admin, "cp2.stubborn", "ForceRestart") // the power-on may be done before this is answered
 	require.Contains(t, []int{http.StatusAccepted, http.StatusNoContent}, hurried.Status)
 	p.WaitPower(t, Admin, "cp2.stubborn", "On")
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, monitor, nil).Status == http.StatusNoContent
 	}, patience, 10*time.Millisecond, "the task has ended well")
 }
 
 // Any power-off gives up a power-on that waits.
 func TestPowerOffCancelsAHeldPowerOn(t *testing.T) {
+	t.Parallel()
 	for _, off := range []string{"ForceOff", "GracefulShutdown"} {
 		t.Run(off, func(t *testing.T) {
 			p, cluster := Odd(t)
@@ -105,6 +108,7 @@ func TestPowerOffCancelsAHeldPowerOn(t *testing.T) {
 
 // A reset to the state that is already reached changes nothing.
 func TestResetToTheReachedStateChangesNothing(t *testing.T) {
+	t.Parallel()
 	p, cluster := Odd(t)
 	client := virtOf(t, cluster)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
@@ -143,6 +147,7 @@ func TestTheRunStrategyStaysInItsField(t *testing.T) {
 
 // Starting a Halted machine gives it the strategy that its annotation asks for; the others keep their own.
 func TestTheRunStrategyIsTheUsers(t *testing.T) {
+	t.Parallel()
 	p, cluster := Odd(t)
 	client := virtOf(t, cluster)
 	p.Stop()
@@ -172,6 +177,7 @@ func TestTheRunStrategyIsTheUsers(t *testing.T) {
 
 // A machine that no host takes is starting, says why, and can be switched off.
 func TestAMachineWithoutAHostIsStartingAndSaysWhy(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	p.waitPlatform(t, "cp2.homeless", "PrintableStatus", "ErrorUnschedulable")
 	system := p.Get(t, Admin, "/redfish/v1/Systems/cp2.homeless")
@@ -186,6 +192,7 @@ func TestAMachineWithoutAHostIsStartingAndSaysWhy(t *testing.T) {
 
 // A machine whose starts fail is starting, with a warning.
 func TestACrashLoopingMachineIsShownAsSuch(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.crashing", "On").Status)
 	p.waitPlatform(t, "cp2.crashing", "PrintableStatus", "CrashLoopBackOff")
@@ -199,30 +206,18 @@ func TestACrashLoopingMachineIsShownAsSuch(t *testing.T) {
 // What a client reads after its write shows the write, although the watches lag.
 func TestReadsShowWritesDespiteLaggingWatches(t *testing.T) {
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("100 rounds against a lagging watch take a minute")
-	}
 	p, cluster := Odd(t)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
 	cluster.Faults().Add(sim.Rule{Verb: "watch", WatchLag: 300 * time.Millisecond})
 	const id = "cp1.node-1"
-	order := map[string]int{"Off": 0, "PoweringOn": 1, "On": 2, "PoweringOff": 3}
-	for range 50 {
-		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, id, "On").Status)
-		seen := p.Power(t, Admin, id)
-		require.Contains(t, []string{"PoweringOn", "On"}, seen)
-		for seen != "On" {
-			now := p.Power(t, Admin, id)
-			require.GreaterOrEqual(t, order[now], order[seen], "%s after %s", now, seen)
-			seen = now
-		}
-		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, id, "ForceOff").Status)
-		seen = p.Power(t, Admin, id)
-		require.Contains(t, []string{"PoweringOff", "Off"}, seen)
-		for seen != "Off" {
-			now := p.Power(t, Admin, id)
-			require.Contains(t, []string{"PoweringOff", "Off"}, now)
-			seen = now
+	for range tier.Size(3, 50) {
+		for _, step := range []struct{ reset, during, after string }{{"On", "PoweringOn", "On"}, {"ForceOff", "PoweringOff", "Off"}} {
+			require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, id, step.reset).Status)
+			poll.Until(t, func() bool {
+				state := p.Power(t, Admin, id)
+				require.Contains(t, []string{step.during, step.after}, state)
+				return state == step.after
+			}, patience, 10*time.Millisecond)
 		}
 	}
 }
@@ -244,11 +239,11 @@ func TestResetsFollowOnOneAnotherDespiteLaggingWatches(t *testing.T) {
 				before = p.Power(t, Admin, "cp1."+id)
 			}
 			wants := map[string]bool{"On": true, "ForceOff": false}[resets[1]]
-			require.Eventually(t, func() bool {
+			poll.Until(t, func() bool {
 				vm := vmOf(t, client, "cp1", id)
 				return vm.Status.Ready == wants && vm.Status.Created == wants
 			}, patience, 50*time.Millisecond, "the last reset is what counts")
-			require.Eventually(t, func() bool { return (p.Power(t, Admin, "cp1."+id) == "On") == wants }, patience, 50*time.Millisecond)
+			poll.Until(t, func() bool { return (p.Power(t, Admin, "cp1."+id) == "On") == wants }, patience, 50*time.Millisecond)
 		})
 	}
 }
@@ -263,7 +258,7 @@ func TestAResetWithoutAnAnswerIsNotTakenForUndone(t *testing.T) {
 	require.Equal(t, http.StatusServiceUnavailable, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "ForceOff").Status)
 	client := virtOf(t, cluster)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		vm := vmOf(t, client, "cp1", "node-1")
 		return *vm.Spec.RunStrategy == virtv1.RunStrategyHalted && !vm.Status.Created
 	}, patience, 50*time.Millisecond)
@@ -271,6 +266,7 @@ func TestAResetWithoutAnAnswerIsNotTakenForUndone(t *testing.T) {
 
 // A reset that does not exist is refused and touches nothing.
 func TestUnknownResetsTouchNothing(t *testing.T) {
+	t.Parallel()
 	p, cluster := Odd(t)
 	client := virtOf(t, cluster)
 	before := vmOf(t, client, "cp1", "node-1").ResourceVersion

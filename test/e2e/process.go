@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/tls"
-	"fmt"
 	"io"
 	"math/rand/v2"
 	"net"
@@ -12,10 +11,9 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strconv"
 	"strings"
-	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -23,21 +21,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
-
-// binary builds the program once for the test process.
-var binary = sync.OnceValues(func() (string, error) {
-	folder, err := os.MkdirTemp("", "kubevirt-redfish-e2e")
-	if err != nil {
-		return "", err //nolint:wrapcheck // a test looks at it
-	}
-	path := filepath.Join(folder, "kubevirt-redfish")
-	build := exec.CommandContext(context.Background(), "go", "build", "-o", path, "github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish")
-	if text, err := build.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("go build: %w: %s", err, text)
-	}
-	return path, nil
-})
 
 // Process is the program as its own process.
 type Process struct {
@@ -62,6 +47,9 @@ func Run(t testing.TB, env []string, args ...string) *Process {
 	go func() { defer close(p.ended); _ = p.command.Wait() }()
 	t.Cleanup(func() {
 		p.Kill()
+		if strings.Contains(p.Log.String(), "WARNING: DATA RACE") {
+			t.Error("the program has a data race")
+		}
 		if t.Failed() {
 			t.Logf("standard error of %v:\n%s", args, p.Log)
 		}
@@ -93,12 +81,18 @@ func (p *Process) Exit(t testing.TB) int {
 	return p.command.ProcessState.ExitCode()
 }
 
+// Ports are handed out in sequence, so that parallel tests never get the same one. The offset separates test processes.
+var (
+	portOffset = rand.IntN(12_000)
+	portsUsed  atomic.Int64
+)
+
 // FreeAddress is a loopback address that nobody listens on at the moment. Its port is below those that the system gives
 // away by itself: the connections of other tests do not get it meanwhile.
 func FreeAddress(t testing.TB) string {
 	t.Helper()
 	for range 100 {
-		address := net.JoinHostPort("127.0.0.1", strconv.Itoa(20_000+rand.IntN(12_000)))
+		address := net.JoinHostPort("127.0.0.1", strconv.Itoa(20_000+(portOffset+int(portsUsed.Add(1)))%12_000))
 		if listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", address); err == nil {
 			require.NoError(t, listener.Close())
 			return address
@@ -125,7 +119,7 @@ func Serving(t testing.TB, env []string, args ...string) (*Process, Endpoint) {
 		p := Run(t, env, append([]string{"serve", "--listen", at, "--metrics-listen", metrics}, args...)...)
 		e := Endpoint{URL: "https://" + at, Metrics: "http://" + metrics}
 		ready := func() bool { status, _ := e.get(t, e.Metrics+"/readyz", "", ""); return status == http.StatusOK }
-		require.Eventually(t, func() bool { return p.portTaken() || ready() }, patience, 20*time.Millisecond, "the program does not become ready")
+		poll.Until(t, func() bool { return p.portTaken() || ready() }, patience, 20*time.Millisecond, "the program does not become ready")
 		if !p.portTaken() {
 			return p, e
 		}
@@ -144,7 +138,7 @@ func (p *Process) portTaken() bool {
 
 func (e Endpoint) waitReady(t testing.TB) {
 	t.Helper()
-	require.Eventually(t, func() bool { status, _ := e.get(t, e.Metrics+"/readyz", "", ""); return status == http.StatusOK },
+	poll.Until(t, func() bool { status, _ := e.get(t, e.Metrics+"/readyz", "", ""); return status == http.StatusOK },
 		patience, 20*time.Millisecond, "the program does not become ready")
 }
 

@@ -16,6 +16,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // document is a configuration file for namespaces cp1 and cp2.
@@ -70,14 +72,14 @@ func TestAccountsFollowTheConfigurationFile(t *testing.T) {
 		require.Equal(t, http.StatusUnauthorized, e.Status(t, "/Systems", user, password), user)
 	}
 	data("..second", "password-B")
-	require.Eventually(t, func() bool { return e.Status(t, "/Systems", "operator1", "password-B") == http.StatusOK }, patience, 100*time.Millisecond)
+	poll.Until(t, func() bool { return e.Status(t, "/Systems", "operator1", "password-B") == http.StatusOK }, patience, 100*time.Millisecond)
 	require.Equal(t, http.StatusUnauthorized, e.Status(t, "/Systems", "operator1", "password-A"))
 
 	require.NoError(t, os.Mkdir(filepath.Join(mount, "..third"), 0o700))
 	write(t, filepath.Join(mount, "..third", "config.yaml"), "chassis: [")
 	require.NoError(t, os.Symlink("..third", filepath.Join(mount, "..tmp")))
 	require.NoError(t, os.Rename(filepath.Join(mount, "..tmp"), filepath.Join(mount, "..data")))
-	require.Eventually(t, func() bool { return strings.Contains(p.Log.String(), "the configuration stays as it was") }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "the configuration stays as it was") }, patience, 50*time.Millisecond)
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems", "operator1", "password-B"))
 	require.NotContains(t, p.Log.String(), "password-", "no credential is logged")
 	require.Equal(t, 0, p.Terminate(t))
@@ -85,6 +87,7 @@ func TestAccountsFollowTheConfigurationFile(t *testing.T) {
 
 // Without usable accounts nothing is served: the process ends with the reason, in one line.
 func TestItFailsClosed(t *testing.T) {
+	t.Parallel()
 	_, kubeconfig := cluster(t)
 	folder := t.TempDir()
 	path := filepath.Join(folder, "config.yaml")
@@ -118,6 +121,7 @@ func TestItFailsClosed(t *testing.T) {
 // A key that nobody knows is a warning that names the nearest known one; flags win over the environment, and that
 // over the file.
 func TestUnknownKeysWarnAndFlagsWin(t *testing.T) {
+	t.Parallel()
 	_, kubeconfig := cluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
 	write(t, path, document("password-A")+"datavolume: {storage_clas: fast}\nserver: {port: 1}\n")
@@ -201,7 +205,7 @@ func (e Endpoint) slowReset(t testing.TB, server *sim.Server) (allow func(), ans
 		code, _ := e.do(t, http.MethodPost, e.URL+"/redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset", "operator1", "password-A", `{"ResetType":"On"}`)
 		status <- code
 	}()
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		_, text := e.get(t, e.Metrics+"/metrics", "", "")
 		return strings.Contains(text, "kubevirt_redfish_http_requests_running 1")
 	}, patience, 10*time.Millisecond)
@@ -210,6 +214,7 @@ func (e Endpoint) slowReset(t testing.TB, server *sim.Server) (allow func(), ans
 
 // SIGTERM ends the process with code 0 after the running requests have been answered.
 func TestTerminationFinishesRunningRequests(t *testing.T) {
+	t.Parallel()
 	server, kubeconfig := cluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
 	write(t, path, document("password-A"))
@@ -217,7 +222,7 @@ func TestTerminationFinishesRunningRequests(t *testing.T) {
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems", "operator1", "password-A"))
 	allow, answered := e.slowReset(t, server)
 	require.NoError(t, p.command.Process.Signal(syscall.SIGTERM))
-	require.Eventually(t, func() bool { return strings.Contains(p.Log.String(), "running requests are finished") }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "running requests are finished") }, patience, 10*time.Millisecond)
 	allow()
 	require.Equal(t, 0, p.Exit(t))
 	require.Equal(t, http.StatusNoContent, <-answered)
@@ -225,6 +230,7 @@ func TestTerminationFinishesRunningRequests(t *testing.T) {
 
 // Whenever the process is killed, what it had accepted is carried out by the next one.
 func TestNothingAcceptedIsLostWhenTheProcessIsKilled(t *testing.T) {
+	t.Parallel()
 	server, kubeconfig := cluster(t)
 	client := virtOf(t, server)
 	path := filepath.Join(t.TempDir(), "config.yaml")
@@ -247,7 +253,7 @@ func TestNothingAcceptedIsLostWhenTheProcessIsKilled(t *testing.T) {
 	require.Contains(t, text, `"PowerState":"PoweringOn"`)
 	grace := int64(0)
 	require.NoError(t, client.KubevirtV1().VirtualMachines("cp2").Stop(t.Context(), "stubborn", &virtv1.StopOptions{GracePeriod: &grace}))
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		_, text := e.get(t, e.URL+"/redfish/v1/Systems/cp2.stubborn", "operator1", "password-A")
 		return strings.Contains(text, `"PowerState":"On"`)
 	}, patience, 20*time.Millisecond)
@@ -256,6 +262,7 @@ func TestNothingAcceptedIsLostWhenTheProcessIsKilled(t *testing.T) {
 
 // A client that does not get on with its request holds the end up for a bounded time and makes no failure of it.
 func TestTerminationCutsOffAStuckClient(t *testing.T) {
+	tier.Full(t, "waits for the shutdown timeout")
 	t.Parallel()
 	_, kubeconfig := cluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
@@ -269,7 +276,7 @@ func TestTerminationCutsOffAStuckClient(t *testing.T) {
 	r.SetBasicAuth("operator1", "password-A")
 	_, err = fmt.Fprintf(connection, "POST %s HTTP/1.1\r\nHost: bmc\r\nAuthorization: %s\r\nContent-Length: 50\r\n\r\n{", r.URL.Path, r.Header.Get("Authorization"))
 	require.NoError(t, err)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		_, text := e.get(t, e.Metrics+"/metrics", "", "")
 		return strings.Contains(text, "kubevirt_redfish_http_requests_running 1")
 	}, patience, 10*time.Millisecond)
@@ -279,6 +286,7 @@ func TestTerminationCutsOffAStuckClient(t *testing.T) {
 
 // The simulation greets with all that a newcomer needs, and its certificate stays over restarts.
 func TestTheSimulationGreets(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "password")
 	write(t, file, "open sesame\n")
 	p, e := Serving(t, nil, "--simulate", "--admin-password-file", file)

@@ -23,6 +23,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // Password is that of every user of a [Product].
@@ -33,8 +34,8 @@ type Product struct {
 	URL     string
 	Backend *kubevirt.Backend
 	Metrics *prometheus.Registry
-	// Calls counts the requests to the cluster.
-	Calls atomic.Int64
+	// Calls counts the API calls made for Redfish requests; allCalls includes those of background work.
+	Calls, allCalls atomic.Int64
 	// Restarts counts how often a restart was asked for.
 	Restarts atomic.Int64
 	// Log is everything that was logged.
@@ -73,7 +74,7 @@ func Start(t testing.TB, c Config) *Product {
 	p := &Product{Metrics: prometheus.NewRegistry(), Log: &Log{}, users: c.Users}
 	logger := slog.New(slog.NewJSONHandler(p.Log, &slog.HandlerOptions{Level: slog.LevelInfo}))
 	cluster := rest.CopyConfig(c.Cluster)
-	cluster.Wrap(p.count)
+	cluster.Wrap(func(next http.RoundTripper) http.RoundTripper { return callCounter{t, next, p} })
 	if c.Wrap != nil {
 		cluster.Wrap(c.Wrap)
 	}
@@ -103,27 +104,13 @@ func Start(t testing.TB, c Config) *Product {
 	p.stop = sync.OnceFunc(func() { service.EndStreams(); server.Close(); cancel(); running.Wait() })
 	t.Cleanup(p.Stop)
 	if !c.Unready {
-		require.Eventually(t, p.Backend.Ready, patience, 5*time.Millisecond, "the machines were not read")
+		poll.Until(t, p.Backend.Ready, patience, 5*time.Millisecond, "the machines were not read")
 	}
 	return p
 }
 
 // Stop ends the product before the test does.
 func (p *Product) Stop() { p.stop() }
-
-func (p *Product) count(next http.RoundTripper) http.RoundTripper {
-	return counted{next, &p.Calls}
-}
-
-type counted struct {
-	next  http.RoundTripper
-	calls *atomic.Int64
-}
-
-func (c counted) RoundTrip(r *http.Request) (*http.Response, error) {
-	c.calls.Add(1)
-	return c.next.RoundTrip(r) //nolint:wrapcheck // a transport passes errors on as they are
-}
 
 // Gofish connects as a user with Basic authentication.
 func (p *Product) Gofish(t testing.TB, user auth.UserName) *gofish.APIClient {
@@ -221,7 +208,7 @@ func (p *Product) Reset(t testing.TB, user auth.UserName, id, how string) Answer
 	t.Helper()
 	began := time.Now()
 	answer := p.Do(t, user, http.MethodPost, "/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": how})
-	require.Less(t, time.Since(began), showTimeout, "%s of %s: the answer waits for an effect that never shows", how, id)
+	require.Less(t, time.Since(began), requestDeadline, "%s of %s: the answer waits for an effect that never shows", how, id)
 	return answer
 }
 
@@ -229,26 +216,15 @@ const (
 	// patience is for what takes a second or two when nothing else runs.
 	patience = 3 * time.Minute
 	// showTimeout is how long an answer waits for its effect to show: long, so that an answer which has seen it and one
-	// that never will can be told apart on a slow machine.
+	// that never will can be told apart on a slow machine: the latter runs into requestDeadline.
+	// kubevirt/deadline_test.go checks the defaults of this timeout and the next.
 	showTimeout = time.Minute
 	// lookTimeout is how long an insertion waits for what its source says: what follows depends on that.
 	lookTimeout = 10 * time.Second
 )
 
-// Quiet waits until the product has made the calls that its start takes.
-func (p *Product) Quiet(t testing.TB) {
-	t.Helper()
-	last, since := p.Calls.Load(), time.Now()
-	require.Eventually(t, func() bool {
-		if now := p.Calls.Load(); now != last {
-			last, since = now, time.Now()
-		}
-		return time.Since(since) > 400*time.Millisecond
-	}, patience, 10*time.Millisecond)
-}
-
 // WaitPower waits until the machine shows the power state.
 func (p *Product) WaitPower(t testing.TB, user auth.UserName, id, state string) {
 	t.Helper()
-	require.Eventually(t, func() bool { return p.Power(t, user, id) == state }, patience, 10*time.Millisecond, "%s does not become %s", id, state)
+	poll.Until(t, func() bool { return p.Power(t, user, id) == state }, patience, 10*time.Millisecond, "%s does not become %s", id, state)
 }

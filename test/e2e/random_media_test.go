@@ -23,6 +23,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // Given after the package: go test -run RandomMedia ./test/e2e -tales 500.
@@ -136,9 +138,10 @@ func (a *tale) fromCD() int {
 // Whatever clients do with media and overrides, and whenever the product is killed meanwhile: a machine boots from the CD
 // at most as often as it was to, and at the end nothing is left over.
 func TestRandomMediaAndOverridesLeaveNothing(t *testing.T) {
+	tier.Soak(t)
 	t.Parallel()
 	random := seeded(t, 0)
-	for n := range *randomTales / stride() {
+	for n := range *randomTales {
 		own := rand.New(rand.NewPCG(random.Uint64(), 0))
 		t.Run(fmt.Sprint("tale ", n), func(t *testing.T) {
 			t.Parallel()
@@ -178,7 +181,7 @@ func (a *tale) tell(release string) {
 	told := strings.Join(a.told, ", ")
 	var left []string
 	defer a.showsClaims()
-	require.Eventually(a.t, func() bool {
+	poll.Until(a.t, func() bool {
 		a.alive()
 		left = leftovers(a.t, a.cluster, "cp1")
 		return slices.Equal(objects, left)

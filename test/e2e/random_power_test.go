@@ -24,23 +24,17 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // Given after the package: go test -run Random ./test/e2e -steps 200 -seed 7.
-var (
-	randomSteps = flag.Int("steps", 8, "how many random requests each machine gets")
-	randomSeed  = flag.Uint64("seed", 0, "of random requests; 0 takes a new one")
-)
+var randomSteps = flag.Int("steps", 8, "how many random requests each machine gets")
 
 // seeded is a source of random numbers whose seed is told if the test fails.
 func seeded(t *testing.T, number uint64) *rand.Rand {
 	t.Helper()
-	seed := *randomSeed
-	if seed == 0 {
-		seed = rand.Uint64()
-	}
-	t.Logf("-seed %d", seed)
-	return rand.New(rand.NewPCG(seed, number))
+	return rand.New(rand.NewPCG(tier.Seed(t), number))
 }
 
 // faulty is the user whose requests to the cluster are hit by faults.
@@ -202,7 +196,7 @@ func (a *arena) state() string {
 func (a *arena) settles(states ...string) string {
 	a.Helper()
 	var last string
-	require.Eventually(a, func() bool {
+	poll.Until(a, func() bool {
 		last = a.state()
 		for _, p := range a.replicas {
 			if shown := p.Power(a, Admin, "cp1."+a.name); shown != last {
@@ -223,7 +217,7 @@ func (s stringer) String() string { return *s.text }
 // keptUsers requires that nothing is left of resets but their effect.
 func (a *arena) keptUsers() {
 	a.Helper()
-	require.Eventually(a, func() bool {
+	poll.Until(a, func() bool {
 		vm := vmOf(a, a.virt, "cp1", a.name)
 		strategy, err := vm.RunStrategy()
 		require.NoError(a, err)
@@ -268,6 +262,7 @@ func instancesOf(how, was string) int {
 // What one client is told of resets is so, whatever the watches and the calls of the replicas suffer: a machine ends as
 // the last reset that was told done says, with one new instance for each that makes one.
 func TestRandomResetsEndAsTold(t *testing.T) {
+	tier.Soak(t)
 	t.Parallel()
 	for name, m := range arenas() {
 		t.Run(name, func(t *testing.T) {
@@ -320,7 +315,7 @@ func (a *arena) counts(instances *int, exact bool) {
 		*instances = a.seen.count()
 		return
 	}
-	require.Eventually(a, func() bool { return a.seen.count() == *instances }, patience, 5*time.Millisecond, "not %d instances:\n%s", *instances, strings.Join(a.log, "\n"))
+	poll.Until(a, func() bool { return a.seen.count() == *instances }, patience, 5*time.Millisecond, "not %d instances:\n%s", *instances, strings.Join(a.log, "\n"))
 }
 
 // ends switches the machine off and on again, undisturbed.
@@ -336,6 +331,7 @@ func (a *arena) ends() {
 
 // However many clients have sent resets at the same time, the machine comes to rest, and does what it is told then.
 func TestRandomResetsOfManyClientsLeaveAMachineThatObeys(t *testing.T) {
+	tier.Soak(t)
 	t.Parallel()
 	for name, m := range arenas() {
 		t.Run(name, func(t *testing.T) {

@@ -17,10 +17,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // A change that the cluster does not carry out is answered in time, as something that a retry may cure.
+// callCounter checks the deadline.
 func TestFailingWritesAre503WithRetryAfter(t *testing.T) {
+	t.Parallel()
 	cases := map[string]sim.Rule{
 		"internal error":    {Group: "subresources.kubevirt.io", Status: http.StatusInternalServerError},
 		"unavailable":       {Group: "subresources.kubevirt.io", Status: http.StatusServiceUnavailable},
@@ -30,12 +34,13 @@ func TestFailingWritesAre503WithRetryAfter(t *testing.T) {
 	}
 	for name, rule := range cases {
 		t.Run(name, func(t *testing.T) {
+			if rule.Latency+rule.RetryAfter > 0 {
+				tier.Full(t, "waits for the request deadline")
+			}
 			t.Parallel()
 			p, cluster := Odd(t)
 			remove := cluster.Faults().Add(rule)
-			began := time.Now()
 			answer := p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
-			require.Less(t, time.Since(began), time.Minute)
 			require.Equal(t, http.StatusServiceUnavailable, answer.Status, answer.Text)
 			require.NotEmpty(t, answer.Header.Get("Retry-After"))
 			require.Contains(t, answer.Text, "cluster")
@@ -48,6 +53,7 @@ func TestFailingWritesAre503WithRetryAfter(t *testing.T) {
 
 // A right that the service lacks does not come by trying again: the answer names it and asks for no retry.
 func TestAMissingRightInvitesNoRetry(t *testing.T) {
+	t.Parallel()
 	cases := map[string]struct {
 		rule   sim.Rule
 		method string
@@ -92,7 +98,7 @@ func TestReadsGoOnWhileTheClusterIsAway(t *testing.T) {
 	health := func() any {
 		return p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-0")["Status"].(map[string]any)["Health"]
 	}
-	require.Eventually(t, func() bool { return health() == "Warning" }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return health() == "Warning" }, patience, 50*time.Millisecond)
 	require.True(t, p.Backend.Ready())
 	require.Len(t, members(t, p, Admin, "/redfish/v1/Systems"), 12)
 	require.NotEmpty(t, p.Log.Records("the cluster's API does not answer; reads go on from memory"))
@@ -103,8 +109,8 @@ func TestReadsGoOnWhileTheClusterIsAway(t *testing.T) {
 	remove()
 	client := virtOf(t, cluster)
 	require.NoError(t, client.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-2", metav1.DeleteOptions{}))
-	require.Eventually(t, func() bool { return health() == "OK" }, patience, 50*time.Millisecond)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool { return health() == "OK" }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.node-2", nil).Status == http.StatusNotFound
 	}, patience, 50*time.Millisecond, "what happened meanwhile is seen")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
@@ -121,16 +127,16 @@ func TestANamespaceThatIsNoLongerExposedIsNotMissed(t *testing.T) {
 	health := func() any {
 		return p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-1")["Status"].(map[string]any)["Health"]
 	}
-	require.Eventually(t, func() bool { return health() == "Warning" }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return health() == "Warning" }, patience, 50*time.Millisecond)
 	p.Backend.Expose(auth.NewExposure(Chassis()[:1]))
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.typed-off", nil).Status == http.StatusNotFound
 	}, patience, 50*time.Millisecond)
 	remove()
-	require.Eventually(t, func() bool { return health() == "OK" }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return health() == "OK" }, patience, 50*time.Millisecond)
 
 	p.Backend.Expose(auth.NewExposure(Chassis()))
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems", nil).Body["Members@odata.count"] == 12.0
 	}, patience, 50*time.Millisecond, "it is read anew")
 }
@@ -160,19 +166,21 @@ func TestAPowerOffIsNotUndoneByTheHeldPowerOnBefore(t *testing.T) {
 
 // A watch that the server has forgotten is begun anew, and nothing is missed.
 func TestExpiredWatchesAreBegunAnew(t *testing.T) {
+	t.Parallel()
 	p, cluster := Odd(t)
 	p.Quiet(t)
 	client := virtOf(t, cluster)
 	cluster.Faults().Expire("virtualmachines")
 	cluster.Faults().DropWatches("virtualmachines")
 	require.NoError(t, client.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-2", metav1.DeleteOptions{}))
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.node-2", nil).Status == http.StatusNotFound
 	}, patience, 20*time.Millisecond)
 }
 
 // Until the machines have been read, nothing is said to be absent.
 func TestBeforeItIsReadyNothingIsAbsent(t *testing.T) {
+	t.Parallel()
 	p, _ := Odd(t, func(c *Config) {
 		c.Unready = true
 		c.Cluster.Host = "https://127.0.0.1:1"
@@ -188,6 +196,7 @@ func TestBeforeItIsReadyNothingIsAbsent(t *testing.T) {
 
 // A machine is neither shown nor worked on before its instance has been read too: it would look as if it were off.
 func TestAMachineIsKnownOnlyWithItsInstance(t *testing.T) {
+	t.Parallel()
 	p, cluster := Odd(t)
 	client := virtOf(t, cluster)
 	p.WaitPower(t, Admin, "cp2.stubborn", "On")
@@ -208,7 +217,7 @@ func TestAMachineIsKnownOnlyWithItsInstance(t *testing.T) {
 			require.Equal(t, http.StatusServiceUnavailable, second.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil).Status)
 			require.Equal(t, before.Spec.RunStrategy, vmOf(t, client, "cp2", "stubborn").Spec.RunStrategy)
 			remove()
-			require.Eventually(t, func() bool {
+			poll.Until(t, func() bool {
 				answer := second.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil)
 				return answer.Status == http.StatusOK && answer.Body["PowerState"] == "PoweringOn"
 			}, patience, 20*time.Millisecond)

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // administered is a configuration with an administrator of the service beside the user of two chassis.
@@ -26,6 +28,7 @@ func (e Endpoint) resetManager(t *testing.T) {
 // A restart of the manager ends neither requests, nor sessions, nor the certificate of anybody; the configuration is read
 // anew, unless it cannot be used.
 func TestAManagerRestartEndsNothingOfOthers(t *testing.T) {
+	t.Parallel()
 	server, kubeconfig := cluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
 	write(t, path, administered(""))
@@ -51,7 +54,7 @@ func TestAManagerRestartEndsNothingOfOthers(t *testing.T) {
 	restarted := func(times int) func() bool {
 		return func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == times }
 	}
-	require.Eventually(t, restarted(2), patience, 10*time.Millisecond)
+	poll.Until(t, restarted(2), patience, 10*time.Millisecond)
 	e.waitReady(t)
 	require.Equal(t, before, certificate())
 	_, text = e.get(t, e.URL+"/redfish/v1/Managers", "operator1", "password-A")
@@ -61,7 +64,7 @@ func TestAManagerRestartEndsNothingOfOthers(t *testing.T) {
 
 	write(t, path, "chassis: [")
 	e.resetManager(t)
-	require.Eventually(t, restarted(3), patience, 10*time.Millisecond)
+	poll.Until(t, restarted(3), patience, 10*time.Millisecond)
 	e.waitReady(t)
 	require.Contains(t, p.Log.String(), "the configuration stays as it was")
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems/cp1.node-1", "operator1", "password-A"))
@@ -82,27 +85,28 @@ func (e Endpoint) goroutines(t *testing.T) int {
 
 // A restart leaves the simulated machines as they are, and asks nobody to log in anew.
 func TestTheSimulationSurvivesAManagerRestart(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "password")
 	write(t, file, "password-A\n")
 	p, e := Serving(t, nil, "--simulate", "--admin-password-file", file)
 	status, text := e.do(t, http.MethodPost, e.URL+"/redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset", "admin", "password-A", `{"ResetType":"On"}`)
 	require.Less(t, status, 300, text)
 	e.resetManager(t)
-	require.Eventually(t, func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == 2 }, patience, 10*time.Millisecond)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == 2 }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool {
 		_, text := e.get(t, e.URL+"/redfish/v1/Systems/cp1.node-1", "admin", "password-A")
 		return strings.Contains(text, `"PowerState":"On"`)
 	}, patience, 20*time.Millisecond)
 	require.Equal(t, 1, strings.Count(p.Out.String(), "Simulated KubeVirt"), "it greets once")
 	settled := func() int {
 		var count int
-		require.Eventually(t, func() bool { before := count; count = e.goroutines(t); return before == count }, patience, 500*time.Millisecond)
+		poll.Until(t, func() bool { before := count; count = e.goroutines(t); return before == count }, patience, 500*time.Millisecond)
 		return count
 	}
 	before := settled()
 	for i := range 5 {
 		e.resetManager(t)
-		require.Eventually(t, func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == 3+i }, patience, 10*time.Millisecond)
+		poll.Until(t, func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == 3+i }, patience, 10*time.Millisecond)
 		e.waitReady(t)
 	}
 	require.LessOrEqual(t, settled(), before+5, "what was started before has ended")

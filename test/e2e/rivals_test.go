@@ -213,8 +213,8 @@ func TestNoFloodOfWritesAgainstOthers(t *testing.T) {
 			r.Product, r.cluster = small(t, sim.Options{}, r.counts)
 			r.virt = virtOf(t, r.cluster)
 			begin(t, r)
+			eventually(t, "a change is undone", func() bool { return r.undone.Load() > 0 })
 			require.Never(t, func() bool { return r.writes.Load() > 12 }, 5*time.Second, 10*time.Millisecond, "a flood of writes")
-			require.Positive(t, r.undone.Load(), "nobody has undone anything")
 			t.Log(fmt.Sprint(r.writes.Load(), " writes, undone ", r.undone.Load()))
 		})
 	}

@@ -14,6 +14,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 const (
@@ -67,6 +69,7 @@ func (s session) status(t *testing.T, p *Product, path string) int {
 
 // A client library that is widely used works with sessions, and ends its own.
 func TestGofishWorksWithSessions(t *testing.T) { // AUTH-04
+	t.Parallel()
 	p := one(t)
 	client, err := gofish.ConnectContext(t.Context(), gofish.ClientConfig{
 		Endpoint: p.URL, Username: string(Operator), Password: Password, HTTPClient: p.Client(),
@@ -90,6 +93,7 @@ func TestGofishWorksWithSessions(t *testing.T) { // AUTH-04
 
 // gofish makes, changes and removes an account as an administrator.
 func TestGofishManagesAccounts(t *testing.T) {
+	t.Parallel()
 	p := one(t)
 	client := p.Gofish(t, Admin)
 	service, err := client.Service.AccountService()
@@ -112,6 +116,7 @@ func TestGofishManagesAccounts(t *testing.T) {
 
 // A token that one replica gave out works on the other at once, and on one that starts later; so does its end.
 func TestSessionsAreValidOnAllReplicasAndOverARestart(t *testing.T) { // AUTH-10
+	t.Parallel()
 	three, config := replicas(t, 3)
 	a, b, c := three[0], three[1], three[2]
 	s := logIn(t, a, Operator, Password)
@@ -126,15 +131,15 @@ func TestSessionsAreValidOnAllReplicasAndOverARestart(t *testing.T) { // AUTH-10
 	require.Equal(t, http.StatusOK, s.status(t, restarted, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusNoContent, restarted.Send(t, s.header(), "DELETE "+s.uri, nil).Status)
 	require.Equal(t, http.StatusUnauthorized, s.status(t, restarted, "/redfish/v1/Systems"))
-	require.Eventually(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
 }
 
 // Log-ins and log-outs of many clients, among reads, all succeed, and nothing is left of them (SCAL-04).
 func TestLogInsAndLogOutsInParallel(t *testing.T) {
-	t.Parallel()
+	// Not parallel: the clients queue for one Secret, and other tests would use up their request deadline.
 	both, _ := replicas(t, 2)
 	var clients sync.WaitGroup
-	for i := range 50 {
+	for i := range tier.Size(8, 50) {
 		clients.Go(func() {
 			for n := range 4 {
 				p := both[(i+n)%2]
@@ -163,24 +168,25 @@ func TestLogInsAndLogOutsInParallel(t *testing.T) {
 
 // A password that is changed on one replica ends the account's sessions on all, within a second.
 func TestAChangedPasswordEndsSessionsOnAllReplicas(t *testing.T) { // AUTH-02
+	t.Parallel()
 	both, _ := replicas(t, 2)
 	a, b := both[0], both[1]
 	created := a.Do(t, Admin, http.MethodPost, accountsURI, map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "Operator"})
 	require.Equal(t, http.StatusCreated, created.Status, created.Text)
-	require.Eventually(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, patience, time.Millisecond)
 	s := logIn(t, b, "made", "pw-A-long")
 	require.Equal(t, http.StatusOK, s.status(t, a, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusOK, b.Do(t, Admin, http.MethodPatch, accountsURI+"/made", map[string]string{"Password": "pw-B-long"}).Status)
 	require.Equal(t, http.StatusUnauthorized, s.status(t, b, "/redfish/v1/Systems"))
-	require.Eventually(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
 	logIn(t, b, "made", "pw-B-long")
 }
 
 // Reads of a session cost the cluster nothing; a log-in costs it one call.
 func TestReadsOfASessionMakeNoCallsAndALogInOne(t *testing.T) {
+	t.Parallel()
 	p := one(t)
 	logIn(t, p, Operator, Password) // makes the Secret
-	p.Quiet(t)
 	before := p.Calls.Load()
 	s := logIn(t, p, Operator, Password)
 	require.Equal(t, before+1, p.Calls.Load())
@@ -192,6 +198,8 @@ func TestReadsOfASessionMakeNoCallsAndALogInOne(t *testing.T) {
 
 // Hundreds of sessions of one user disturb nobody.
 func TestManySessionsOfOneUserDisturbNobody(t *testing.T) { // AUTH-07
+	tier.Full(t, "500 logins")
+	t.Parallel()
 	p := one(t)
 	admin := logIn(t, p, Admin, Password)
 	for range 500 {
@@ -205,6 +213,7 @@ func TestManySessionsOfOneUserDisturbNobody(t *testing.T) { // AUTH-07
 }
 
 func TestDefaultCredentialsOfOtherProductsAreRefused(t *testing.T) { // AUTH-01
+	t.Parallel()
 	p := one(t)
 	for user, password := range map[string]string{"admin": "password", "root": "calvin", "ADMIN": "ADMIN", "Administrator": "admin"} {
 		a := p.Send(t, nil, "POST "+sessionsURI, map[string]string{"UserName": user, "Password": password})

@@ -28,6 +28,7 @@ func simulated(t testing.TB) (*Product, *sim.Server) {
 
 // A client library that is widely used lists, reads and power-cycles a machine.
 func TestGofishReadsAndPowerCycles(t *testing.T) {
+	t.Parallel()
 	p, _ := simulated(t)
 	gofishReadsAndPowerCycles(t, p, "cp1.node-1")
 }
@@ -178,6 +179,7 @@ func readAll(t *testing.T, p *Product) int {
 
 // Reads cost the cluster nothing, whatever is read; a reset costs it one call, and none when the state is already reached.
 func TestReadsMakeNoCallsAndAResetOne(t *testing.T) {
+	t.Parallel()
 	p, _ := simulated(t)
 	p.Quiet(t)
 	const id = "cp1.node-1"

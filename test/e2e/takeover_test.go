@@ -276,6 +276,7 @@ func (m remarking) RoundTrip(r *http.Request) (*http.Response, error) {
 
 // Where somebody else marks the machine again each time, requests are refused with a reason, and the machine is left alone.
 func TestMarksThatComeBackEachTimeAreAConflict(t *testing.T) {
+	t.Parallel()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // keyPair is a self-signed pair for the name, in PEM.
@@ -37,6 +38,7 @@ func (e Endpoint) shown(t testing.TB) string {
 // A replaced key pair is used by new connections; half a pair and garbage leave the last good one; open
 // connections live on.
 func TestAReplacedKeyPairIsUsedWithoutARestart(t *testing.T) {
+	t.Parallel()
 	_, kubeconfig := cluster(t)
 	folder := t.TempDir()
 	certFile, keyFile, config := filepath.Join(folder, "tls.crt"), filepath.Join(folder, "tls.key"), filepath.Join(folder, "config.yaml")
@@ -59,14 +61,14 @@ func TestAReplacedKeyPairIsUsedWithoutARestart(t *testing.T) {
 
 	certificate, key = keyPair(t, "second")
 	write(t, certFile, certificate)
-	require.Eventually(t, func() bool { return strings.Contains(p.Log.String(), "the TLS certificate stays as it was") }, patience, 50*time.Millisecond, "half a pair")
+	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "the TLS certificate stays as it was") }, patience, 50*time.Millisecond, "half a pair")
 	require.Equal(t, "first", e.shown(t))
 	write(t, keyFile, key)
-	require.Eventually(t, func() bool { return e.shown(t) == "second" }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return e.shown(t) == "second" }, patience, 50*time.Millisecond)
 	require.Equal(t, "first", read(), "an open connection lives on")
 
 	write(t, certFile, "garbage")
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		_, text := e.get(t, e.Metrics+"/metrics", "", "")
 		return strings.Contains(text, `kubevirt_redfish_certificate_reloads_total{result="refused"} 2`)
 	}, patience, 50*time.Millisecond)
@@ -75,6 +77,7 @@ func TestAReplacedKeyPairIsUsedWithoutARestart(t *testing.T) {
 
 // Without given files a pair is generated, and the next process shows the same one.
 func TestAGeneratedKeyPairIsKept(t *testing.T) {
+	t.Parallel()
 	home := t.TempDir()
 	peer := func() []byte {
 		p, e := Serving(t, []string{"HOME=" + home, "XDG_CONFIG_HOME=" + home}, "--simulate")
@@ -95,6 +98,7 @@ func TestAGeneratedKeyPairIsKept(t *testing.T) {
 
 // It serves on IPv6, and on both families where no address is given; nothing in an answer names an address.
 func TestItServesOnBothFamilies(t *testing.T) {
+	t.Parallel()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "[::1]:0")
 	if err != nil {
 		t.Skip("this machine has no IPv6 loopback")
@@ -117,6 +121,7 @@ func TestItServesOnBothFamilies(t *testing.T) {
 
 // With TLS off it speaks plain HTTP, for a route that ends TLS.
 func TestItServesPlainHTTPWhenToldTo(t *testing.T) {
+	t.Parallel()
 	_, kubeconfig := cluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
 	write(t, path, document("password-A")+"server: {tls: {enabled: \"False\"}}\n")

@@ -30,6 +30,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -132,7 +133,7 @@ func (s *site) boot(ctx context.Context, t *testing.T) string {
 func (s *site) fromCD(t *testing.T, index int) string {
 	t.Helper()
 	var vmi kubevirtv1.VirtualMachineInstance
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		return s.cluster.Get(t.Context(), client.ObjectKeyFromObject(s.vms[index]), &vmi) == nil && vmi.Annotations[guest.KeyBootedFrom] == markers.CdDisk
 	}, time.Minute, 10*time.Millisecond)
 	return string(vmi.UID)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/resource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 const (
@@ -31,9 +32,10 @@ const (
 // these own beside watchers of both; the checks say what must hold. It is meant to be run for longer, too:
 // go test -race -run RandomWrites -count 100.
 func TestRandomWritesKeepWhatTheAPIPromises(t *testing.T) {
+	tier.Soak(t)
+	seeds := rand.New(rand.NewPCG(tier.Seed(t), 0))
 	for range rounds {
-		seed := rand.Uint64()
-		t.Logf("seed %d", seed)
+		seed := seeds.Uint64()
 		s := store.New(testingclock.NewFakePassiveClock(time.Unix(1_800_000_000, 0)))
 		stop := make(chan struct{})
 		var owners, owned []store.Event

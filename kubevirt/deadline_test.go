@@ -1,0 +1,82 @@
+package kubevirt
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/netip"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/stretchr/testify/require"
+	"k8s.io/client-go/rest"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// stalledAPI is an API server that never responds, except to a start if acceptsStart is set.
+type stalledAPI struct{ acceptsStart bool }
+
+func (a stalledAPI) RoundTrip(r *http.Request) (*http.Response, error) {
+	if a.acceptsStart && strings.HasSuffix(r.URL.Path, "/start") {
+		return &http.Response{StatusCode: http.StatusAccepted, Body: io.NopCloser(strings.NewReader(""))}, nil
+	}
+	<-r.Context().Done()
+	return nil, r.Context().Err()
+}
+
+func stalledResolver(ctx context.Context, _ string) ([]netip.Addr, error) {
+	<-ctx.Done()
+	return nil, ctx.Err()
+}
+
+// handle returns a stopped VM on a backend with the default timeouts. It uses no sockets, so it works under synctest.
+func (a stalledAPI) handle(t *testing.T) *handle {
+	t.Helper()
+	b, err := New(Options{
+		Config: &rest.Config{Host: "http://api.invalid", Transport: a}, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
+		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: MediaOptions{Sources: imagesource.Options{Resolve: stalledResolver}},
+	})
+	require.NoError(t, err)
+	t.Cleanup(func() { b.worker.run(t.Context()) }) // the context has ended by then: this shuts the queues down
+	m := machineIn(halted, "ended")
+	b.store.setVM(m.key, m.vm)
+	return b.handleOf(t)
+}
+
+func TestUnansweredResetEndsInTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
+		defer cancel()
+		began := time.Now()
+		_, err := stalledAPI{}.handle(t).Reset(ctx, redfish.ResetOn)
+		require.ErrorIs(t, err, redfish.ErrUnavailable)
+		require.Equal(t, 100*time.Millisecond, time.Since(began))
+	})
+}
+
+func TestAcceptedResetWaitsTwoSecondsForTheCache(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		_, err := stalledAPI{acceptsStart: true}.handle(t).Reset(t.Context(), redfish.ResetOn)
+		require.NoError(t, err)
+		require.Equal(t, 2*time.Second, time.Since(began))
+	})
+}
+
+func TestInsertWaitsLessThanASecondForTheImageSource(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := stalledAPI{}.handle(t)
+		in := &insertion{handle: h, Medium: redfish.Medium{Image: "http://images.invalid/a.iso"}, settings: h.backend.media.Load()}
+		began := time.Now()
+		_, err := in.look(t.Context())
+		require.NoError(t, err)
+		require.Equal(t, 800*time.Millisecond, time.Since(began))
+	})
+}

@@ -1,0 +1,43 @@
+package e2e
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+)
+
+// requestDeadline is the time within which the service responds to a write.
+const requestDeadline = 12 * time.Second
+
+// callCounter counts a product's API calls. It fails the test if a write could outlast its Redfish request's deadline.
+type callCounter struct {
+	t       testing.TB
+	next    http.RoundTripper
+	product *Product
+}
+
+func (c callCounter) RoundTrip(r *http.Request) (*http.Response, error) {
+	c.product.allCalls.Add(1)
+	if r.Context().Value(http.ServerContextKey) != nil { // the context derives from that of a Redfish request
+		c.product.Calls.Add(1)
+		if deadline, ok := r.Context().Deadline(); r.Method != http.MethodGet && (!ok || time.Until(deadline) > requestDeadline) {
+			c.t.Errorf("%s %s has no deadline within %s", r.Method, r.URL.Path, requestDeadline)
+		}
+	}
+	return c.next.RoundTrip(r)
+}
+
+// Quiet gives background work a chance to run: it returns after 400 ms without an API call. That does not prove that
+// the product is idle, so a test must pass even if more calls follow.
+func (p *Product) Quiet(t testing.TB) {
+	t.Helper()
+	last, since := p.allCalls.Load(), time.Now()
+	poll.Until(t, func() bool {
+		if now := p.allCalls.Load(); now != last {
+			last, since = now, time.Now()
+		}
+		return time.Since(since) > 400*time.Millisecond
+	}, patience, 10*time.Millisecond)
+}
