@@ -5,18 +5,20 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// knownAbilities remembers what KubeVirt can do. Its version does not say it, feature gates do, which are not ours
-// to read: a dry run tells, at the first need and then when the answer has become old.
+// knownAbilities remembers what KubeVirt can do. Its version does not say it, feature gates and their defaults
+// do: a dry run tells, at the first need and then when the answer has become old.
 type knownAbilities struct {
 	mu    sync.Mutex
 	are   abilities
@@ -208,7 +210,19 @@ func (a *actor) probe(ctx context.Context, m *machine) (abilities, error) {
 	}
 	// An older KubeVirt does not know the policy and drops it without a word.
 	kept := err == nil && policy.Spec.Template.Spec.Domain.RebootPolicy == rebootPolicyTerminate
-	return abilities{rebootPolicy: kept, emptyTray: noTray == nil}, nil
+	legacy, err := a.legacyHotplug(ctx)
+	return abilities{rebootPolicy: kept, emptyTray: noTray == nil && !legacy}, err
+}
+
+// legacyHotplug reports whether the HotplugVolumes gate is on. KubeVirt then admits empty CD-ROM drives but changes no
+// disc, which a dry run cannot show. KubeVirt lets every authenticated user list its KubeVirt object.
+func (a *actor) legacyHotplug(ctx context.Context) (bool, error) {
+	var list virtv1.KubeVirtList
+	err := a.getOptional(ctx, "/apis/kubevirt.io/v1/kubevirts", &list)
+	return slices.ContainsFunc(list.Items, func(k virtv1.KubeVirt) bool {
+		developer := k.Spec.Configuration.DeveloperConfiguration
+		return developer != nil && slices.Contains(developer.FeatureGates, "HotplugVolumes")
+	}), err
 }
 
 // dryRun is what the VM would be after the operations on its spec.

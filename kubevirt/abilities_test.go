@@ -57,7 +57,7 @@ func TestAnOddMachineSaysNothingOfWhatKubeVirtCanDo(t *testing.T) {
 			odd, others := 0, 0
 			server := newAPI(t, func(r *http.Request, _ string) (int, any) {
 				if !strings.HasSuffix(r.URL.Path, "/node-0") {
-					others++
+					others += strings.Count(r.URL.Path, "/virtualmachines/")
 					return http.StatusOK, admitted
 				}
 				if odd++; odd == tc.at {

@@ -100,8 +100,9 @@ func New(opts Options) (*Backend, error) {
 		config.QPS, config.Burst = callsPerSecond, callsBurst
 	}
 	config.DisableCompression = true // costs more CPU than it saves inside a cluster
-	b := &Backend{Options: opts, store: newStore(opts.Exposure), events: newEventLog(), rights: newKnownRights(opts.Logger, opts.Metrics), metrics: newMetrics(opts.Metrics)}
-	b.patience = newPatience(func() time.Time { return b.Now() }, opts.Logger)
+	b := &Backend{Options: opts, store: newStore(opts.Exposure), events: newEventLog(), metrics: newMetrics(opts.Metrics)}
+	now := func() time.Time { return b.Now() }
+	b.patience, b.rights = newPatience(now, opts.Logger), newKnownRights(opts.Logger, opts.Metrics, now)
 	b.exposed.configured = opts.Exposure
 	b.SetMedia(opts.Media)
 	config.Wrap(b.metrics.countCalls)
@@ -114,7 +115,7 @@ func New(opts Options) (*Backend, error) {
 	if opts.Credentials != nil {
 		opts.Credentials.follow(b)
 	}
-	b.store.now = func() time.Time { return b.Now() }
+	b.store.now = now
 	if opts.Identities != nil {
 		opts.Identities.store, opts.Identities.rights = b.store, b.rights
 	}

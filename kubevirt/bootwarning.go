@@ -22,7 +22,7 @@ func (m *machine) bootConditions() []redfish.Condition {
 func (m *machine) rebootWarning() string {
 	b, running := m.override(), m.live() && m.vmi.ran()
 	switch {
-	case running && m.loops():
+	case running && (m.loops() || m.spent() && m.boot.carriedBy(&m.vmi.hardware) && m.outlastsReboot(m.boot)):
 		return "The guest was started with a boot override for this one start. A reboot from inside boots from " +
 			string(m.vmi.hardware.tries()[0].Source) + " again: only a reset through this service, or a power-off and power-on, ends it."
 	case running && !m.ending() && m.vmi.hardware.rebootPolicy == rebootPolicyTerminate && !m.startsAlways() && b.Restart == "":

@@ -226,12 +226,12 @@ func (c *cache) startEvents(ctx context.Context, namespace string, running *sync
 // startImporters watches the pods of our own importer, where it is configured.
 func (c *cache) startImporters(ctx context.Context, namespace string, running *sync.WaitGroup) {
 	s := c.backend.store
-	if c.backend.media.Load().Importer.Image == "" {
+	if !c.backend.media.Load().Importer.enabled() {
 		return
 	}
 	watchKind[wirePod](ctx, c, c.backend.actor.kube.CoreV1().RESTClient(), running, podPath(namespace), &table[*podRecord]{
 		selector: markers.ManagedBy + "=" + markers.Product + "," + markers.Component + "=" + markers.Importer,
-		set:      s.setPod, present: func() []key { return s.podsOf(namespace) },
+		pause:    denialRetry / 2, set: s.setPod, present: func() []key { return s.podsOf(namespace) },
 		read:   func() { s.setPodsReadable(namespace, true) },
 		denied: func() { s.setPodsReadable(namespace, false) },
 	})
@@ -288,8 +288,10 @@ func (c *cache) ready() bool {
 // contact notes whether the API server answers. A missing right is an answer, and so is a missing kind: there is
 // nothing to read.
 func (c *cache) contact(path string, err error, denied func()) {
-	if err != nil && apierrors.IsForbidden(err) {
-		c.backend.rights.lacks(right("list and watch "+resourceIn(path)), namespaceIn(path))
+	if r := right("list and watch " + resourceIn(path)); err == nil {
+		c.backend.rights.gained(r, namespaceIn(path))
+	} else if apierrors.IsForbidden(err) {
+		c.backend.rights.lacks(r, namespaceIn(path))
 		denied()
 		err = nil
 	}

@@ -11,6 +11,17 @@ type condition struct {
 	since                         time.Time
 }
 
+// is reports whether the condition exists and has that status.
+func (c *condition) is(status string) bool { return c != nil && c.status == status }
+
+// changed returns the time of the last transition, or zero without the condition.
+func (c *condition) changed() time.Time {
+	if c == nil {
+		return time.Time{}
+	}
+	return c.since
+}
+
 // conditions are kept in little room: what they say is a few texts that all machines share.
 type conditions []keptCondition
 

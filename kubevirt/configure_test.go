@@ -363,6 +363,7 @@ func TestConditionsTellOfTheFallback(t *testing.T) {
 	d.change(override(redfish.BootOnce, redfish.BootCd))
 	require.Contains(t, conditions(d), "holds for the next start")
 	d.boot()
+	require.Contains(t, conditions(d), "boots from Cd again", "before the template is restored")
 	d.lay()
 	require.Contains(t, conditions(d), "boots from Cd again", "the template has the user's order, the guest has not")
 	d.boot()

@@ -75,11 +75,12 @@ func (w *wireVMI) record() (*vmiRecord, error) {
 		r.nics = append(r.nics, nicState{name: shared(n.Name), mac: n.MAC, down: n.LinkState == "down", addresses: n.Addresses})
 	}
 	for _, v := range s.Volumes {
-		size := v.Size
+		state := volumeState{name: shared(v.Name), bytes: v.Size, ready: v.Phase == "Ready"}
 		if v.Claim != nil {
-			size = max(size, value(v.Claim.Capacity.Storage), value(v.Claim.Requests.Storage))
+			state.bytes = max(v.Size, value(v.Claim.Capacity.Storage), value(v.Claim.Requests.Storage))
+			state.claim = volumeNames.FindString(v.Claim.Name)
 		}
-		r.volumes = append(r.volumes, volumeState{shared(v.Name), size, v.Phase == "Ready"})
+		r.volumes = append(r.volumes, state)
 	}
 	return r, nil
 }
@@ -94,7 +95,7 @@ func (w *wirePVC) record() (*claimRecord, error) {
 		size = value(w.Spec.Resources.Requests.Storage)
 	}
 	r := &claimRecord{identity: id, bytes: size, bound: w.Status.Capacity.Storage != nil, many: slices.Contains(w.Spec.AccessModes, "ReadWriteMany")}
-	r.stateOf = w.Metadata.Labels[stateLabel]
+	r.stateOf, r.class, r.node = w.Metadata.Labels[stateLabel], shared(w.Spec.Class), shared(w.Metadata.Notes.Node)
 	if w.Metadata.Labels[markers.ManagedBy] == markers.Product {
 		if medium := w.Metadata.volume(id); medium.ownerUID != "" { // a DataVolume's claim belongs to that
 			medium.ours, medium.bytes, medium.block = true, size, w.Spec.VolumeMode == "Block"

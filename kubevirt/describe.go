@@ -51,8 +51,11 @@ func (h *handle) status() (redfish.PowerState, redfish.Status) {
 		status.Health = status.Health.Worst(redfish.HealthWarning)
 		status.Conditions = append(status.Conditions, because(redfish.HealthWarning, "The cluster's API does not answer; this is the last known state.", h.lost))
 	}
-	if may := h.backend.rights.forPower(); h.ending() && !may.stop && !may.killPods {
+	if r := h.backend.rights; h.ending() && r.denied(rightStop, h.namespace) && r.denied(rightKill, h.namespace) {
 		status.Conditions = append(status.Conditions, because(redfish.HealthOK, "The guest is given its grace period: the service lacks the rights to end it at once.", time.Time{}))
+	}
+	if c := h.startError; c != nil && !h.live() && !h.stopped {
+		status.Conditions = append(status.Conditions, because(redfish.HealthWarning, startFailed(c), c.since))
 	}
 	if failed := h.failedMedia(); failed != nil && h.live() {
 		status.Conditions = append(status.Conditions, because(redfish.HealthWarning, importFailed+failed.Message, failed.Ended))

@@ -13,7 +13,7 @@ import (
 
 // described is what a caller reads of the machine; the claims are what the store knows of them, in bytes.
 func described(m *machine, claims map[string]int64, change ...func(h *handle)) *redfish.System {
-	b := &Backend{store: newStore(auth.NewExposure(nil)), rights: &knownRights{missing: map[right]map[string]bool{}}}
+	b := &Backend{store: newStore(auth.NewExposure(nil)), rights: &knownRights{missing: map[right]map[string]time.Time{}}}
 	b.SetMedia(MediaOptions{})
 	for name, bytes := range claims {
 		b.store.setClaim(key{m.namespace, name}, &claimRecord{bytes: bytes})
@@ -308,7 +308,7 @@ func TestStatusTellsOfTheService(t *testing.T) {
 	mayNot := func(rights ...right) func(h *handle) {
 		return func(h *handle) {
 			for _, r := range rights {
-				h.backend.rights.missing[r] = map[string]bool{"cp1": true}
+				h.backend.rights.missing[r] = map[string]time.Time{"cp1": noon}
 			}
 		}
 	}

@@ -37,16 +37,9 @@ func (h *handle) Events() ([]redfish.PlatformEvent, error) {
 	return events, nil
 }
 
-// turned marks the version of a machine whose status has changed by time alone.
-const turned = 1 << 63
-
-// Version is part of [redfish.Machine].
+// Version is part of [redfish.Machine]. The top byte of Object changes when the status does by time alone.
 func (h *handle) Version() redfish.Version {
-	v := redfish.Version{Object: h.version, Service: h.epoch}
-	if at := h.turns(); !at.IsZero() && !h.now.Before(at) {
-		v.Object |= turned
-	}
-	return v
+	return redfish.Version{Object: h.version | h.deadlinesPassed(h.now)<<56, Service: h.epoch}
 }
 
 // Describe is part of [redfish.Machine].
@@ -92,7 +85,7 @@ func (h *handle) reset(ctx context.Context, how redfish.ResetType) (redfish.Task
 			return "", nil
 		}
 		p := decide(m, how, moment{
-			may: h.backend.rights.forPower(), now: h.backend.Now(), id: id, arranging: h.backend.arranging(ctx, m),
+			may: h.backend.rights.forPower(m.namespace), now: h.backend.Now(), id: id, arranging: h.backend.arranging(ctx, m),
 		})
 		if p.refused != "" {
 			return "", &redfish.Refusal{Kind: redfish.ErrConflict, Reason: p.refused}
@@ -107,8 +100,11 @@ func (h *handle) reset(ctx context.Context, how redfish.ResetType) (redfish.Task
 		if !again {
 			return "", err
 		}
-		last = err
-		m = h.backend.after(ctx, m)
+		if last = err; errors.Is(err, redfish.ErrForbidden) {
+			m = h.backend.store.get(m.key) // the fallback needs no change of the VM
+		} else {
+			m = h.backend.after(ctx, m)
+		}
 	}
 	return "", last
 }
@@ -181,6 +177,8 @@ func (b *Backend) carryOut(ctx context.Context, m *machine, calls []call) (again
 			if again, err := b.judge(m, c, err); err != nil {
 				return again, err
 			}
+		} else if r, ok := rightFor[c.do]; ok {
+			b.rights.gained(r, m.namespace)
 		}
 	}
 	return false, nil

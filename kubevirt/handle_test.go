@@ -142,7 +142,7 @@ func TestFailedCallsMean(t *testing.T) {
 			again, err := b.judge(machineIn(cmp.Or(tc.run, always), "running"), call{do: tc.do}, tc.err)
 			require.Equal(t, tc.again, again)
 			for _, r := range []right{rightStart, rightStop, rightRestart, rightKill} {
-				require.Equal(t, r != tc.lacks, b.rights.has(r), string(r))
+				require.Equal(t, r != tc.lacks, b.rights.has(r, "cp1"), string(r))
 			}
 			if tc.kind == nil {
 				require.NoError(t, err)

@@ -3,18 +3,11 @@ package kubevirt
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"strconv"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -27,15 +20,21 @@ const measureTimeout = 30 * time.Second
 // nextMediaStep is what the machine's virtual media need now. What it puts into the template depends on what KubeVirt
 // can do, and waits until that is known.
 func (b *Backend) nextMediaStep(ctx context.Context, m *machine) (mediaAction, error) {
-	if !m.hasMedia() || !m.inherits.IsZero() || !b.store.readsVolumes(m.namespace) {
+	if !m.hasMedia() || !m.inherits.IsZero() {
 		return mediaAction{do: mediaWait}, nil
+	}
+	if !b.store.readsVolumes(m.namespace) {
+		return unreadableStep(m, b.Now(), b.media.Load().Timeout), nil
 	}
 	can, err := b.abilities(ctx, m)
 	if err != nil {
 		can = m.asItIs()
 	}
-	s := b.media.Load()
-	a := mediaStep(m, mediaMoment{now: b.Now(), timeout: s.Timeout, full: b.full(m.namespace, s), refuses: s.refuses, can: can, share: b.sharesIn(m.namespace, s)})
+	s := b.mediaFor(m)
+	a := mediaStep(m, mediaMoment{
+		now: b.Now(), timeout: s.Timeout, full: b.full(m.namespace, s), refuses: s.refuses, can: can, share: b.sharesIn(m.namespace, s),
+		nodeOf: func(claim string) string { return b.store.nodeOf(key{m.namespace, claim}) },
+	})
 	if err != nil && (a.do == mediaAttach || a.do == mediaTidy) {
 		return mediaAction{do: mediaWait}, b.noted(m, err)
 	}
@@ -90,10 +89,9 @@ func (b *Backend) takeStep(ctx context.Context, m *machine, a mediaAction) error
 	case mediaEnd:
 		err = b.endFilling(ctx, a.volume.pod)
 	case mediaAttach:
-		if v := m.volume(a.device); v == nil || v.share == nil {
-			i = i.alone()
-		}
-		err = b.setMedium(ctx, m, a.device, i.attached(a.hot, b.Now()))
+		err = b.attach(ctx, m, a)
+	case mediaMove:
+		err = b.setMedium(ctx, m, a.device, b.movedMedium(m, a.device))
 	case mediaTidy:
 		err = b.tidy(ctx, m)
 	case mediaGiveUp:
@@ -103,12 +101,33 @@ func (b *Backend) takeStep(ctx context.Context, m *machine, a mediaAction) error
 	case mediaDiscard:
 		err = b.discard(ctx, m, a.device)
 	}
-	if err == nil {
-		b.patience.took(a.step(m))
-		b.Logger.Info("virtual media", "system", m.enhanced(), "namespace", m.namespace, "device", string(a.device), "step", string(a.do))
-		return nil
+	return b.finishStep(ctx, m, a, err)
+}
+
+// attach puts the device's volume into the VM's template.
+func (b *Backend) attach(ctx context.Context, m *machine, a mediaAction) error {
+	next, v := m.medium(a.device).attached(a.hot, b.Now()), m.volume(a.device)
+	if v == nil || v.share == nil {
+		next = next.alone()
 	}
-	return b.stepFailed(ctx, m, a, err)
+	if v != nil && v.waitsForConsumer() && next.Deferred.IsZero() {
+		next.Deferred = next.Ended
+	}
+	return b.setMedium(ctx, m, a.device, next)
+}
+
+// permission returns the permission of a step that is postponed when it is denied, or "".
+func (a mediaAction) permission() right {
+	switch a.do {
+	case mediaRemove:
+		return a.volume.deletion()
+	case mediaJoin:
+		return rightShareVolumes // meanwhile the VM gets a volume of its own
+	case mediaEnd:
+		return rightKill
+	default:
+		return ""
+	}
 }
 
 // tidy brings our drives to what they are to be.
@@ -120,22 +139,22 @@ func (b *Backend) tidy(ctx context.Context, m *machine) error {
 	return b.actor.edit(ctx, m, layout(m, nil, m.wantedDrives(can), can))
 }
 
-// stepFailed says what a failed step means; an error of its own is tried again.
-func (b *Backend) stepFailed(ctx context.Context, m *machine, a mediaAction, err error) error {
-	switch {
+// finishStep handles the result of a step. It returns the errors after which the step is retried.
+func (b *Backend) finishStep(ctx context.Context, m *machine, a mediaAction, err error) error {
+	switch r := a.permission(); {
+	case r != "" && b.rights.observe(r, m.namespace, err):
+		b.worker.queue.AddAfter(m.key, denialRetry)
+		return nil
+	case err == nil:
+		b.patience.took(a.step(m))
+		b.Logger.Info("virtual media", "system", m.enhanced(), "namespace", m.namespace, "device", string(a.device), "step", string(a.do))
+		return nil
 	case apierrors.IsNotFound(err):
 		return nil
 	case overtaken(err):
 		return err
-	case a.do == mediaRemove && refusedByRBAC(err):
-		b.rights.lacks(a.volume.deletion(), m.namespace)
-		return nil
-	case a.do == mediaJoin && refusedByRBAC(err):
-		b.rights.lacks(rightShareVolumes, m.namespace)
-		return nil // it comes up again, and the machine gets a volume of its own
-	case a.do == mediaEnd && refusedByRBAC(err):
-		b.rights.lacks(rightKill, m.namespace)
-		return nil
+	case errors.As(err, new(setupError)):
+		return b.giveUp(ctx, m, a.device, err.Error())
 	case !b.known.wrong(err) && a.do == mediaAttach && (apierrors.IsInvalid(err) || apierrors.IsForbidden(err)):
 		return b.giveUp(ctx, m, a.device, "KubeVirt refuses the medium: "+reasonOf(err))
 	default:
@@ -145,7 +164,7 @@ func (b *Backend) stepFailed(ctx context.Context, m *machine, a mediaAction, err
 
 // measure finds out the size of the image, for as long as that takes, and begins its import.
 func (b *Backend) measure(ctx context.Context, m *machine, device redfish.MediaID) error {
-	s, i := b.media.Load(), m.medium(device)
+	s, i := b.mediaFor(m), m.medium(device)
 	looking, cancel := context.WithTimeout(ctx, measureTimeout)
 	defer cancel()
 	found, err := s.prober.Look(looking, imagesource.Source{URL: i.Image, Unverified: i.Unverified, Roots: b.roots(looking, m.namespace, s)})
@@ -177,9 +196,8 @@ func (b *Backend) beginImport(ctx context.Context, m *machine, device redfish.Me
 	case apierrors.IsAlreadyExists(err):
 		return nil // another replica was faster, or it is still being deleted; the watch tells
 	case refusedByRBAC(err):
-		b.rights.lacks(rightCreateVolumes, m.namespace)
 		return b.giveUp(ctx, m, device, "The service lacks the right to create DataVolumes.")
-	case errors.Is(err, errUnverified), errors.Is(err, errImporterRights):
+	case errors.As(err, new(setupError)):
 		return b.giveUp(ctx, m, device, err.Error())
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
 		return b.giveUp(ctx, m, device, "The cluster refuses the volume for the image: "+reasonOf(err))
@@ -217,196 +235,4 @@ func (b *Backend) giveUp(ctx context.Context, m *machine, device redfish.MediaID
 	default:
 		return fmt.Errorf("ending an import: %w", err)
 	}
-}
-
-// errUnverified is the error of a CDI that would verify a certificate that is not to be verified.
-var errUnverified = errors.New("CDI before 1.66 cannot leave the certificate of an https source unverified; use http, or configure the CA bundle (datavolume.cert_config_map) or an importer (datavolume.importer_image)")
-
-// errFull is the error of an import for which there is no room.
-var errFull = errors.New("as many images as may are being imported")
-
-// createVolume makes the DataVolume of a medium, or a claim for our own importer where CDI cannot import it.
-func (b *Backend) createVolume(ctx context.Context, m *machine, device redfish.MediaID, i *medium, size int64) (*volumeRecord, error) {
-	s := b.media.Load()
-	release, ok := b.store.reserve(m.namespace, s.Limit)
-	if !ok {
-		return nil, errFull
-	}
-	defer release()
-	wanted := s.dataVolume(m, device, i, size)
-	if wanted.Spec.Source.HTTP.InsecureSkipVerify != nil && s.Importer.Image != "" {
-		tried, err := b.postVolume(ctx, wanted, metav1.DryRunAll)
-		if err != nil {
-			return nil, err
-		}
-		if !tried.Spec.Source.HTTP.Unverified {
-			return b.createClaim(ctx, m, device, i, size)
-		}
-	}
-	made, err := b.postVolume(ctx, wanted)
-	if err != nil {
-		return nil, err
-	}
-	v, err := made.record()
-	if err != nil {
-		return nil, err
-	}
-	b.store.setVolume(v.key, v)
-	if http := wanted.Spec.Source.HTTP; http.InsecureSkipVerify != nil && !made.Spec.Source.HTTP.Unverified {
-		return nil, errUnverified // the volume goes when the medium has failed
-	}
-	return v, nil
-}
-
-// postVolume makes a DataVolume, and returns it as CDI has it. With a dry run it is only checked.
-func (b *Backend) postVolume(ctx context.Context, wanted *cdiv1beta1.DataVolume, dryRun ...string) (*wireDataVolume, error) {
-	body, err := json.Marshal(wanted)
-	if err != nil {
-		return nil, fmt.Errorf("encoding a DataVolume: %w", err)
-	}
-	request := b.actor.raw.Post().AbsPath(dataVolumePath(wanted.Namespace)).SetHeader("Content-Type", "application/json")
-	for _, how := range dryRun {
-		request.Param("dryRun", how)
-	}
-	text, err := answer(request.Body(body).Do(ctx))
-	if err != nil {
-		return nil, err
-	}
-	var made wireDataVolume
-	if err := json.Unmarshal(text, &made); err != nil {
-		return nil, fmt.Errorf("decoding a DataVolume: %w", err)
-	}
-	return &made, nil
-}
-
-const mebibyte = 1 << 20
-
-const (
-	// sizeMargin is added to the size of an image: some storage counts a little less than it was asked for.
-	sizeMargin = 16 * mebibyte
-	// leastSize is one that every storage can make a file system of.
-	leastSize = 64 * mebibyte
-)
-
-// request is the size in bytes that is asked of the storage for an image, of which 0 is an unknown size. The
-// overhead of a file system is CDI's to add.
-func (s *mediaSettings) request(size int64) int64 {
-	switch {
-	case size == 0 && s.MaxSize > 0:
-		return min(s.DefaultSize, s.request(s.MaxSize))
-	case size == 0:
-		return s.DefaultSize
-	}
-	return max((size+sizeMargin+mebibyte-1)/mebibyte*mebibyte, leastSize)
-}
-
-// dataVolume is the DataVolume of a medium. It belongs to the VM, with which it goes.
-func (s *mediaSettings) dataVolume(m *machine, device redfish.MediaID, i *medium, size int64) *cdiv1beta1.DataVolume {
-	source := &cdiv1beta1.DataVolumeSourceHTTP{URL: i.Image, CertConfigMap: s.CertConfigMap}
-	name := m.volumeInTemplate(device, i)
-	if i.UserName != "" {
-		source.SecretRef = name
-	}
-	if i.Unverified && isHTTPS(i.Image) {
-		source.InsecureSkipVerify, source.CertConfigMap = new(true), ""
-	}
-	storage := &cdiv1beta1.StorageSpec{Resources: corev1.VolumeResourceRequirements{
-		Requests: corev1.ResourceList{corev1.ResourceStorage: *resource.NewQuantity(s.request(size), resource.BinarySI)},
-	}}
-	if s.StorageClass != "" {
-		storage.StorageClassName = &s.StorageClass
-	}
-	if s.AccessMode != "" {
-		storage.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.PersistentVolumeAccessMode(s.AccessMode)}
-	}
-	if s.VolumeMode != "" {
-		storage.VolumeMode = new(corev1.PersistentVolumeMode(s.VolumeMode))
-	}
-	notes := map[string]string{
-		markers.Source: i.Source,
-		"cdi.kubevirt.io/storage.deleteAfterCompletion": "false", // CDI before 1.62 would take it away
-	}
-	if i.Shared > 0 {
-		notes[markers.Shared] = sharing{Version: sharingVersion, Storage: s.storage(), Users: []mediumUse{m.use(device, i)}}.String()
-	} else {
-		notes[markers.Medium] = mediumLabel(device, i.Insert)
-	}
-	return &cdiv1beta1.DataVolume{
-		TypeMeta: metav1.TypeMeta{APIVersion: "cdi.kubevirt.io/v1beta1", Kind: "DataVolume"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name: name, Namespace: m.namespace, Labels: map[string]string{markers.ManagedBy: markers.Product},
-			Annotations:     notes,
-			OwnerReferences: []metav1.OwnerReference{m.asOwner()},
-		},
-		Spec: cdiv1beta1.DataVolumeSpec{Source: &cdiv1beta1.DataVolumeSource{HTTP: source}, Storage: storage},
-	}
-}
-
-// createSecret stores the credentials for a volume's source, as CDI reads them. It goes with the volume.
-func (b *Backend) createSecret(ctx context.Context, v *volumeRecord, user, password string) error {
-	owner := metav1.OwnerReference{APIVersion: "cdi.kubevirt.io/v1beta1", Kind: "DataVolume", Name: v.name, UID: types.UID(v.uid)}
-	if v.ours {
-		owner.APIVersion, owner.Kind = "v1", "PersistentVolumeClaim"
-	}
-	_, err := b.actor.kube.CoreV1().Secrets(v.namespace).Create(ctx, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: v.name, Labels: map[string]string{markers.ManagedBy: markers.Product},
-			OwnerReferences: []metav1.OwnerReference{owner},
-		},
-		StringData: map[string]string{"accessKeyId": user, "secretKey": password},
-	}, metav1.CreateOptions{})
-	return err //nolint:wrapcheck // the caller looks at its kind
-}
-
-// removeVolume deletes a volume with what it owns: the Secret, and the claim of a DataVolume. One that others use loses
-// this user.
-func (b *Backend) removeVolume(ctx context.Context, m *machine, v *volumeRecord) error {
-	remove := b.removeDataVolume
-	switch {
-	case v.ours:
-		remove = b.removeClaim
-	case v.share != nil && v.share.hasOthers(m.vm.uid):
-		return b.changeVolume(ctx, v, v.left(m.vm.uid))
-	}
-	err := remove(ctx, v)
-	switch {
-	case err == nil:
-		b.store.volumeGoes(v, b.Now())
-	case apierrors.IsNotFound(err):
-		b.store.volumeGoes(v, time.Time{})
-	}
-	return err
-}
-
-func (b *Backend) removeDataVolume(ctx context.Context, v *volumeRecord) error {
-	same := metav1.NewUIDPreconditions(v.uid)
-	if v.share != nil { // nobody has joined
-		same.ResourceVersion = new(strconv.FormatUint(v.version, 10))
-	}
-	body, err := json.Marshal(metav1.DeleteOptions{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "DeleteOptions"}, Preconditions: same})
-	if err != nil {
-		return fmt.Errorf("encoding a deletion: %w", err)
-	}
-	path := dataVolumePath(v.namespace) + "/" + v.name
-	_, err = answer(b.actor.raw.Delete().AbsPath(path).SetHeader("Content-Type", "application/json").Body(body).Do(ctx))
-	return err
-}
-
-// roots are the certificates that are trusted besides the system's; none where they cannot be read.
-func (b *Backend) roots(ctx context.Context, namespace string, s *mediaSettings) []byte {
-	if s.CertConfigMap == "" {
-		return nil
-	}
-	found, err := b.actor.kube.CoreV1().ConfigMaps(namespace).Get(ctx, s.CertConfigMap, metav1.GetOptions{})
-	if err != nil {
-		if refusedByRBAC(err) {
-			b.rights.lacks(rightConfigMaps, namespace)
-		}
-		return nil
-	}
-	var all []byte
-	for _, text := range found.Data {
-		all = append(append(all, text...), '\n')
-	}
-	return all
 }

@@ -24,7 +24,7 @@ func scripted(t *testing.T, m *machine, created func() (int, any)) (b *Backend, 
 		if r.Method == http.MethodPost {
 			return created()
 		}
-		if r.URL.Query().Get("dryRun") == "" {
+		if r.Method != http.MethodGet && r.URL.Query().Get("dryRun") == "" {
 			*patches = append(*patches, body)
 		}
 		return http.StatusOK, `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"12"},"spec":{"runStrategy":"Halted"}}`
@@ -58,7 +58,7 @@ func TestRefusedVolumesFailTheImport(t *testing.T) {
 			require.NoError(t, err)
 			err = b.stepMedia(t.Context(), b.store.get(m.key), a)
 			require.Equal(t, tc.reason == "", err != nil)
-			require.Equal(t, tc.lacks, !b.rights.has(rightCreateVolumes))
+			require.Equal(t, tc.lacks, !b.rights.has(rightCreateVolumes, "cp1"))
 			if tc.reason == "" || tc.reason == "-" {
 				require.Empty(t, *patches)
 				return
@@ -88,14 +88,14 @@ func TestWhyAStepFailsIsShown(t *testing.T) {
 	step()
 	require.Equal(t, version, b.store.get(m.key).version, "the same reason is no news")
 	now := b.store.get(m.key)
-	view, task := mediaView(now, redfish.MediaCd, false), mediaTask(now, redfish.MediaCd, noon)
+	view, task := mediaView(now, redfish.MediaCd, false, noon), mediaTask(now, redfish.MediaCd, noon)
 	require.Equal(t, []any{redfish.StateStarting, redfish.HealthWarning}, []any{view.Status.State, view.Status.Health})
 	require.Contains(t, view.Status.Conditions[0].Message, "webhook away")
 	require.Contains(t, task.Message, "webhook away")
 	require.NotContains(t, view.Status.Conditions[0].Message+task.Message, "s3cret")
 	answer = func() (int, any) { return 409, statusText(409, metav1.StatusReasonAlreadyExists, "exists") }
 	step()
-	require.Equal(t, redfish.HealthOK, mediaView(b.store.get(m.key), redfish.MediaCd, false).Status.Health)
+	require.Equal(t, redfish.HealthOK, mediaView(b.store.get(m.key), redfish.MediaCd, false, noon.Add(-time.Second)).Status.Health)
 }
 
 // The import and the power-on that waits for it fail in one call, so that nothing starts in between.
@@ -167,7 +167,7 @@ func TestVolumesAreReadAsTheyAre(t *testing.T) {
 	require.Equal(t, &volumeRecord{
 		identity: identity{key: key{"cp1", "v"}, uid: "dv-1", version: 7}, owner: key{"cp1", "node-0"}, ownerUID: "vm-1", device: redfish.MediaCd, insert: 5,
 		source: "f00", phase: "ImportInProgress", progress: "12.34%", restarts: 3,
-		running: &condition{"Running", "False", "Error", `Get "http://h.test/a": EOF`, time.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)},
+		running: &condition{"Running", "False", "Error", `Get "http://h.test": EOF`, time.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)},
 		bound:   &condition{kind: "Bound", status: "True", reason: "Bound", message: "bound"},
 	}, r)
 	why, _ := r.trouble()
@@ -197,9 +197,9 @@ func TestARefusedRightIsToldAtOnceFromThenOn(t *testing.T) {
 	_, err := b.machineNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
 	require.ErrorIs(t, err, redfish.ErrForbidden)
 	require.ErrorContains(t, err, "The service lacks the right to create datavolumes in the machine's namespace.")
-	require.True(t, b.rights.hasIn(rightCreateVolumes, "cp2"), "of another namespace nothing is known")
+	require.True(t, b.rights.has(rightCreateVolumes, "cp2"), "of another namespace nothing is known")
 	allow()
 	b.insert(t, "node-1", images.URL+"/a.iso")
 	b.reaches(t, "node-1", holds(mediaReady))
-	require.True(t, b.rights.has(rightCreateVolumes))
+	require.True(t, b.rights.has(rightCreateVolumes, "cp1"))
 }

@@ -2,8 +2,6 @@ package kubevirt
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -15,76 +13,23 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// placement is where an importer may run: where the machine can, since storage may be local to a node.
-type placement struct {
-	NodeSelector map[string]string   `json:"nodeSelector"`
-	Affinity     *corev1.Affinity    `json:"affinity"`
-	Tolerations  []corev1.Toleration `json:"tolerations"`
-	// claims are those of the machine that have their storage. The pod names them for the scheduler alone.
-	claims []string
-}
-
-// placement reads what the VM's template says; nil when the device's medium is no longer as it was read, since an importer
-// empties a claim that may be filled and attached by now. Lists are all that the service may ask for.
-func (b *Backend) placement(ctx context.Context, m *machine, device redfish.MediaID) (*placement, error) {
-	text, err := answer(b.actor.raw.Get().AbsPath(vmPath(m.namespace)).Param("fieldSelector", "metadata.name="+m.name).Do(ctx))
-	if err != nil {
-		return nil, fmt.Errorf("reading the machine's constraints: %w", err)
+// resolveImage defaults the importer's image to that of the server's container.
+func (b *Backend) resolveImage(ctx context.Context, o *ImporterOptions) error {
+	if o.Image != "" {
+		return nil
 	}
-	var list struct {
-		Items []struct {
-			Metadata metav1.ObjectMeta `json:"metadata"`
-			Spec     struct {
-				Template struct {
-					Spec struct {
-						placement
-						Volumes []wireVolume `json:"volumes"`
-					} `json:"spec"`
-				} `json:"template"`
-			} `json:"spec"`
-		} `json:"items"`
+	var pod corev1.Pod
+	if err := b.actor.getOptional(ctx, podPath(o.ServerPod.Namespace)+"/"+o.ServerPod.Name, &pod); err != nil {
+		return err
 	}
-	if err := json.Unmarshal(text, &list); err != nil {
-		return nil, fmt.Errorf("decoding the machine's constraints: %w", err)
+	containers := pod.Spec.Containers
+	if len(containers) == 0 {
+		return setupError("The importer's image is unknown. Set datavolume.importer_image, or allow the service to get its own pod.")
 	}
-	if name := mediaMarkers[device]; len(list.Items) == 0 || list.Items[0].Metadata.Annotations[name] != m.vm.annotations.value(name) {
-		return nil, nil // the watch tells
-	}
-	spec := &list.Items[0].Spec.Template.Spec
-	where := spec.placement
-	if m.live() && m.vmi.node != "" {
-		where.NodeSelector, where.Affinity = nil, onNode(m.vmi.node)
-		return &where, nil
-	}
-	for i := range spec.Volumes {
-		if name := spec.Volumes[i].claim(); name != "" && b.store.bound(key{m.namespace, name}) {
-			where.claims = append(where.claims, name)
-		}
-	}
-	return &where, nil
-}
-
-// claim is the claim of a disk of the user's.
-func (w *wireVolume) claim() string {
-	switch {
-	case w.DataVolume != nil && !volumeNames.MatchString(w.DataVolume.Name):
-		return w.DataVolume.Name
-	case w.PersistentVolumeClaim != nil:
-		return w.PersistentVolumeClaim.ClaimName
-	default:
-		return ""
-	}
-}
-
-func onNode(name string) *corev1.Affinity {
-	return &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{
-		NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{
-			{Key: "metadata.name", Operator: corev1.NodeSelectorOpIn, Values: []string{name}},
-		}}},
-	}}}
+	o.Image = containers[max(0, slices.IndexFunc(containers, func(c corev1.Container) bool { return c.Name == markers.Product }))].Image
+	return nil
 }
 
 // Where the importer finds the claim.
@@ -126,7 +71,11 @@ func (s *mediaSettings) importerPod(v *volumeRecord, i *medium, where *placement
 	pod := &corev1.Pod{
 		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"},
 		ObjectMeta: metav1.ObjectMeta{
-			Name: v.name, Namespace: v.namespace, Labels: map[string]string{markers.ManagedBy: markers.Product, markers.Component: markers.Importer, markers.Claim: v.uid},
+			Name: v.name, Namespace: v.namespace, Annotations: s.networkAnnotations(),
+			Labels: map[string]string{
+				markers.ManagedBy: markers.Product, markers.Component: markers.Importer, markers.Claim: v.uid, markers.ImportFor: v.ownerUID,
+				"sidecar.istio.io/inject": "false", // a pod with a sidecar never completes
+			},
 			OwnerReferences: []metav1.OwnerReference{{APIVersion: "kubevirt.io/v1", Kind: "VirtualMachine", Name: v.owner.name, UID: types.UID(v.ownerUID)}},
 		},
 		Spec: corev1.PodSpec{

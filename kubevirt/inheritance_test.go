@@ -177,7 +177,7 @@ func TestReadsShowWhatWillBeTakenOver(t *testing.T) {
 	m := inheriting(t, earlierVM(map[string]string{
 		markers.EarlierOnce: "enabled", markers.EarlierTarget: "Cd", markers.EarlierImage: imageURL, markers.EarlierImport: "cdi-claim", markers.EarlierPower: "On",
 	}, nil), nil)
-	boot, cd := bootOf(m), mediaView(m, redfish.MediaCd, false)
+	boot, cd := bootOf(m), mediaView(m, redfish.MediaCd, false, noon)
 	power, _ := powerOf(m, noon)
 	require.Equal(t, redfish.BootOnce, boot.Enabled)
 	require.Equal(t, redfish.BootCd, boot.Target)
@@ -192,16 +192,16 @@ func TestAdoptedMediumIsInTheGuest(t *testing.T) {
 	vm := func(vm map[string]any) { vm["spec"].(map[string]any)["runStrategy"] = "Always" }
 	image := map[string]string{markers.EarlierImage: imageURL}
 	m := inheriting(t, earlierVM(image, vm), vmi)
-	require.Len(t, mediaView(m, redfish.MediaCd, false).Status.Conditions, 1, "from the next start")
+	require.Len(t, mediaView(m, redfish.MediaCd, false, noon).Status.Conditions, 1, "from the next start")
 	has := *vmi
 	has.hardware = m.vm.template
 	m = inheriting(t, earlierVM(image, vm), &has)
-	require.Empty(t, mediaView(m, redfish.MediaCd, false).Status.Conditions)
+	require.Empty(t, mediaView(m, redfish.MediaCd, false, noon).Status.Conditions)
 	without := *m.vm
 	without.template.earlier = nil
 	gone := *m
 	gone.vm = &without
-	require.Equal(t, redfish.HealthWarning, mediaView(&gone, redfish.MediaCd, false).Status.Health)
+	require.Equal(t, redfish.HealthWarning, mediaView(&gone, redfish.MediaCd, false, noon).Status.Health)
 	require.Equal(t, insertImport, insertInto(&gone, redfish.MediaCd, imageURL))
 	require.Equal(t, insertUnchanged, insertInto(m, redfish.MediaCd, imageURL))
 }

@@ -55,7 +55,7 @@ func (h *handle) InsertMedia(ctx context.Context, device redfish.MediaID, what r
 	if err != nil {
 		return "", err
 	}
-	in := &insertion{handle: h, device: device, Medium: what, settings: h.backend.media.Load()}
+	in := &insertion{handle: h, device: device, Medium: what, settings: h.backend.mediaFor(h.machine)}
 	if why := in.settings.refuses(what.Image); why != "" {
 		return "", &redfish.Refusal{Kind: redfish.ErrInvalid, Reason: why}
 	}
@@ -82,7 +82,7 @@ func (b *Backend) canImport(namespace string) error {
 	if b.store.readsVolumes(namespace) {
 		return nil
 	}
-	if !b.rights.has(rightVolumes) {
+	if b.rights.denied(rightVolumes, namespace) {
 		return &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: "The service lacks the right to list and watch DataVolumes."}
 	}
 	return &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The DataVolumes of the namespace cannot be read (yet). Is CDI installed on the cluster?"}
@@ -211,15 +211,11 @@ func mayChange(m *machine, device redfish.MediaID) error {
 // before, it makes this one, so that the client learns it at once. After some errors it is worth to decide again.
 func (in *insertion) entrust(ctx context.Context, m *machine, next *medium) (again bool, err error) {
 	b := in.backend
-	may := b.rights.hasIn(rightCreateVolumes, m.namespace)
-	if in.UserName == "" && may {
+	if in.UserName == "" && !b.rights.denied(rightCreateVolumes, m.namespace) {
 		return false, nil
 	}
 	*next = *next.alone() // a volume for others too may be there already
 	made, err := b.createVolume(ctx, m, in.device, next, next.Size)
-	if err == nil && !may {
-		b.rights.gained(rightCreateVolumes, m.namespace)
-	}
 	if err == nil && in.UserName != "" {
 		if err = b.createSecret(ctx, made, in.UserName, in.Password); err != nil {
 			_ = b.removeVolume(ctx, m, made) // it would count as an import until the worker finds it
@@ -228,7 +224,7 @@ func (in *insertion) entrust(ctx context.Context, m *machine, next *medium) (aga
 	switch {
 	case err == nil:
 		return false, nil
-	case errors.Is(err, errUnverified), errors.Is(err, errImporterRights):
+	case errors.As(err, new(setupError)):
 		return false, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: err.Error()}
 	case errors.Is(err, errFull):
 		return false, &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "As many images as may are being imported; try again later."}

@@ -43,6 +43,8 @@ type machine struct {
 	disks diskUse
 	// statePVC holds the VM's persistent EFI variables and TPM state; nil if there is none.
 	statePVC *identity
+	// startError is virt-handler's last error while the VM starts; nil if there was none.
+	startError *condition
 	// wasReady is the UID of the instance that has been seen Ready.
 	wasReady string
 	// expanded is the template with its instance type applied; nil when not known or not needed. expandedFor
@@ -216,17 +218,6 @@ func (m *machine) needsExpansion() bool {
 
 // unschedulableSoon is how long a machine may wait for a host before that is critical.
 const unschedulableSoon = 10 * time.Minute
-
-// turns is the time at which the machine's status changes without an event; zero when it does not.
-func (m *machine) turns() time.Time {
-	if !m.live() || m.vmi.phase == phaseRunning {
-		return time.Time{}
-	}
-	if since, _ := m.unschedulable(); !since.IsZero() {
-		return since.Add(unschedulableSoon)
-	}
-	return time.Time{}
-}
 
 // unschedulable is since when no host takes the instance, and why; the zero time when one does.
 func (m *machine) unschedulable() (since time.Time, reason string) {

@@ -65,7 +65,7 @@ func servesISO(w http.ResponseWriter, r *http.Request) {
 // seems is an image when it is looked at, and something else when it is imported.
 func (s *imageServer) seems(path string, imported http.HandlerFunc) {
 	s.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodHead {
+		if r.Method == http.MethodHead || r.Header.Get("Range") != "" {
 			w.Header().Set("Content-Length", "40960")
 			return
 		}
@@ -325,7 +325,7 @@ func TestVolumesAreMadeAsConfigured(t *testing.T) {
 	require.Equal(t, "fast", *dv.Spec.Storage.StorageClassName)
 	require.Equal(t, []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}, dv.Spec.Storage.AccessModes)
 	require.Equal(t, corev1.PersistentVolumeBlock, *dv.Spec.Storage.VolumeMode)
-	require.Equal(t, int64(716<<20), dv.Spec.Storage.Resources.Requests.Storage().Value())
+	require.Equal(t, int64(1026<<20), dv.Spec.Storage.Resources.Requests.Storage().Value())
 
 	dv = s.dataVolume(m, redfish.MediaUSB, &unverified, 0)
 	require.Equal(t, &cdiv1beta1.DataVolumeSourceHTTP{URL: unverified.Image, InsecureSkipVerify: new(true)}, dv.Spec.Source.HTTP)
@@ -334,23 +334,22 @@ func TestVolumesAreMadeAsConfigured(t *testing.T) {
 
 	capped := mediaSettings{MediaOptions: MediaOptions{DefaultSize: 10 << 30, MaxSize: 1 << 30}}
 	dv = capped.dataVolume(m, redfish.MediaCd, mediumIn("importing?"), 0)
-	require.Equal(t, int64(1<<30+sizeMargin), dv.Spec.Storage.Resources.Requests.Storage().Value(), "an image of unknown size")
+	require.Equal(t, int64(1383<<20), dv.Spec.Storage.Resources.Requests.Storage().Value(), "an image of unknown size")
 
 	plain := (&mediaSettings{}).dataVolume(m, redfish.MediaCd, mediumIn("importing"), 1)
 	require.Nil(t, plain.Spec.Storage.StorageClassName)
 	require.Empty(t, plain.Spec.Storage.AccessModes)
 	require.Nil(t, plain.Spec.Storage.VolumeMode)
-	require.Equal(t, int64(leastSize), plain.Spec.Storage.Resources.Requests.Storage().Value())
+	require.Equal(t, int64(1<<30), plain.Spec.Storage.Resources.Requests.Storage().Value())
 }
 
 func TestSizesOfVolumes(t *testing.T) {
 	const mib = 1 << 20
 	for name, tc := range map[string]struct{ image, want int64 }{
-		"a small one":    {mib, 64 * mib},
-		"the least":      {48 * mib, 64 * mib},
-		"100 MiB":        {100 * mib, 116 * mib},
-		"one byte more":  {100*mib + 1, 117 * mib},
-		"1.2 GiB":        {1288490189, 1245 * mib},
+		"a small one":    {mib, 1024 * mib},
+		"700 MiB":        {700 * mib, 1026 * mib},
+		"one byte more":  {700*mib + 1, 1027 * mib},
+		"8000 MiB":       {8000 * mib, 9056 * mib},
 		"an unknown one": {0, 3 << 30},
 	} {
 		t.Run(name, func(t *testing.T) {

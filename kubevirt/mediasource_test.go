@@ -78,7 +78,7 @@ func TestSourcesThatTellLittleAreImported(t *testing.T) {
 	media := fromHere
 	media.DefaultSize = 3 << 30
 	b, _ := s.runWith(t, media)
-	for path, size := range map[string]int64{"/nohead.iso": leastSize, "/chunked.iso": 3 << 30} {
+	for path, size := range map[string]int64{"/nohead.iso": 1 << 30, "/chunked.iso": 3 << 30} {
 		b.insert(t, "node-1", images.URL+path)
 		v := b.reaches(t, "node-1", holds(mediaReady)).volume(redfish.MediaCd)
 		made, err := b.cdi(t).CdiV1beta1().DataVolumes("cp1").Get(t.Context(), v.name, metav1.GetOptions{})
@@ -96,7 +96,7 @@ func TestSourcesThatAreHardToReachAreImported(t *testing.T) {
 		proxy func(*http.Request) (*url.URL, error)
 		size  int64
 	}{
-		"the first bytes come late":   {nil, leastSize},
+		"the first bytes come late":   {nil, 1 << 30},
 		"it is not reached from here": {nowhere, 3 << 30},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -142,12 +142,12 @@ func TestImagesDoNotPassThroughTheProcess(t *testing.T) {
 		count(w, r)
 	})
 	b, _ := s.runWith(t, fromHere)
-	for path, most := range map[string]int64{"/counted.iso": 0, "/nohead.iso": 512} {
+	for _, path := range []string{"/counted.iso", "/nohead.iso"} {
 		ours.Store(0)
 		others.Store(0)
 		b.insert(t, "node-1", images.URL+path)
 		b.reaches(t, "node-1", holds(mediaReady))
-		require.LessOrEqual(t, ours.Load(), most, path)
+		require.LessOrEqual(t, ours.Load(), int64(512), path)
 		require.GreaterOrEqual(t, others.Load(), int64(len(isoText)), path)
 		b.eject(t, "node-1")
 	}

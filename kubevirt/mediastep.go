@@ -23,6 +23,8 @@ const (
 	mediaEnd  mediaVerb = "end"
 	// mediaAttach puts the volume into the VM's template.
 	mediaAttach mediaVerb = "attach"
+	// mediaMove imports the image again, because its volume is on a node where the VM cannot run.
+	mediaMove mediaVerb = "move"
 	// mediaTidy takes out of the template what must not be there.
 	mediaTidy mediaVerb = "tidy"
 	// mediaGiveUp ends an import as failed.
@@ -61,6 +63,8 @@ type mediaMoment struct {
 	can     abilities
 	// share is how it stands with a volume for several machines.
 	share func(name string) shareState
+	// nodeOf returns the node to which a PVC may be local, or "".
+	nodeOf func(claim string) string
 }
 
 const (
@@ -153,7 +157,7 @@ func (m *machine) orphaned(v *volumeRecord, now time.Time) (orphan bool, again t
 	}
 	i := m.medium(v.device)
 	switch {
-	case v.ownerUID != m.vm.uid, !v.deleted.IsZero(), i.newer(), m.vm.template.holds(v.name):
+	case v.ownerUID != m.vm.uid, !v.deleted.IsZero(), i.newer(), m.vm.template.holds(v.name), m.vmiUses(v.name):
 		return false, time.Time{}
 	case i == nil, v.insert > i.Insert:
 		old := v.created.Add(orphanAge)
@@ -206,7 +210,8 @@ func fillStep(m *machine, device redfish.MediaID, v *volumeRecord, at mediaMomen
 	case !v.deleted.IsZero():
 		return deletedStep(v, at)
 	case v.phase == volumeSucceeded:
-		return attachStep(m, v, at, canBeHot(device, at.can) && (!m.live() || m.ending() || m.hasTray(device)))
+		anyNode := (!m.live() || m.ending()) && at.nodeOf(v.name) == ""
+		return attachStep(m, v, at, canBeHot(device, at.can) && (anyNode || m.hasTray(device)))
 	case v.waitsForConsumer():
 		// The running machine takes it now if it has a tray, a machine that is off with its next start.
 		return attachStep(m, v, at, canBeHot(device, at.can) && m.hasTray(device))
@@ -226,9 +231,9 @@ func deletedStep(v *volumeRecord, at mediaMoment) mediaAction {
 	return mediaAction{do: mediaWait, again: end}
 }
 
-// outlived reports whether what the earlier product has made for a medium is no longer in the template.
+// outlived reports whether what the earlier product has made for a medium is no longer in the template or the VMI.
 func (m *machine) outlived(i *medium) bool {
-	return i.earlier() != "" && !i.adopted() && !m.vm.template.hasEarlier(i)
+	return i.earlier() != "" && !i.adopted() && !m.vm.template.hasEarlier(i) && !(m.live() && m.vmi.hardware.hasEarlier(i))
 }
 
 // stuckFor is how long steps have to fail before an import that has lasted too long is given up for it: one that
@@ -295,9 +300,9 @@ func lostStep(i *medium, at mediaMoment) mediaAction {
 
 // importStep is for a volume that is being filled, or should be.
 func importStep(v *volumeRecord, begun time.Time, at mediaMoment) mediaAction {
-	why, since := v.trouble()
+	why, since := v.problem(begun, at.now)
 	end := begun.Add(at.timeout)
-	if v.noStorage() && v.bound.reason == claimInvalid {
+	if v.noStorage() {
 		if since.IsZero() {
 			since = v.created
 		}
@@ -319,26 +324,30 @@ func importStep(v *volumeRecord, begun time.Time, at mediaMoment) mediaAction {
 func readyStep(m *machine, device redfish.MediaID, at mediaMoment) mediaAction {
 	i, v := m.medium(device), m.volume(device)
 	switch {
-	case v == nil, !v.deleted.IsZero(), v.phase == volumeSucceeded, m.boot.foreign():
+	case v == nil, !v.deleted.IsZero(), m.boot.foreign():
 		return mediaAction{do: mediaWait}
+	case v.phase == volumeSucceeded:
+		return unpinStep(m, device, v, at)
 	case v.waitsForConsumer() && i.Hot && !m.live():
 		return mediaAction{do: mediaAttach} // the machine that took it has ended before; a plain volume can wait
-	case v.waitsForConsumer():
-		return mediaAction{do: mediaWait}
 	}
-	var causes []time.Time // of the import, of which the last counts: the volume may have waited for long before
-	if v.bound != nil && v.bound.status == "True" {
-		causes = append(causes, v.bound.since)
+	if begun := m.importStart(device, v); !begun.IsZero() {
+		return importStep(v, begun, at)
 	}
-	switch {
-	case m.vmi != nil && (v.share == nil || m.vmi.hardware.holds(v.name)):
-		causes = append(causes, m.vmi.created)
-	case m.hold.waiting(): // the instance for which it began has gone
-		causes = append(causes, m.hold.Since)
-	case causes == nil:
-		return mediaAction{do: mediaWait}
+	return mediaAction{do: mediaWait}
+}
+
+// unreadableStep times out imports while the namespace's DataVolumes cannot be read.
+func unreadableStep(m *machine, now time.Time, timeout time.Duration) mediaAction {
+	next := mediaAction{do: mediaWait}
+	for _, device := range mediaDevices {
+		if i := m.medium(device); i.is(mediaImporting) && !i.newer() {
+			if next.again = sooner(next.again, i.Since.Add(timeout)); !now.Before(next.again) {
+				return mediaAction{do: mediaGiveUp, device: device, why: "The service cannot list and watch the DataVolumes of the namespace."}
+			}
+		}
 	}
-	return importStep(v, slices.MaxFunc(append(causes, v.created), time.Time.Compare), at)
+	return next
 }
 
 // canBeHot reports whether the device's volume can be put in and taken out while a machine runs that has its drive.

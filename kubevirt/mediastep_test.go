@@ -20,7 +20,7 @@ var mediaTable string
 var (
 	canTray = abilities{emptyTray: true}
 	allowed = func(string) string { return "" }
-	atNoon  = mediaMoment{now: noon, timeout: 30 * time.Minute, refuses: allowed, can: canTray}
+	atNoon  = mediaMoment{now: noon, timeout: 30 * time.Minute, refuses: allowed, can: canTray, nodeOf: func(string) string { return "" }}
 )
 
 // imageURL is what the media of the tests hold.
@@ -277,7 +277,7 @@ func TestWhatAFailedDeviceSaysOfCertificates(t *testing.T) {
 	} {
 		i := mediumIn("failed")
 		i.Unverified, i.Verify = true, tc.told
-		require.Equal(t, tc.want, mediaView(withDrive(machineFor("off"), i), redfish.MediaCd, false).Verify, name)
+		require.Equal(t, tc.want, mediaView(withDrive(machineFor("off"), i), redfish.MediaCd, false, noon).Verify, name)
 	}
 }
 
@@ -286,8 +286,8 @@ func TestAnEjectedMediumThatStaysInTheGuestIsToldWithTheTimeOfTheEject(t *testin
 	i.Ended = noon.Add(-time.Hour)
 	m := withDrive(machineFor("on"), i.ejected(noon), volumeIn("done"))
 	m.vmi.hardware.slots = []slot{{device: redfish.MediaCd, claim: volumeIn("done").name}}
-	require.Equal(t, []redfish.Condition{because(redfish.HealthOK, "The running guest has the ejected medium until its next start.", noon)},
-		mediaView(m, redfish.MediaCd, false).Status.Conditions)
+	require.Equal(t, []redfish.Condition{because(redfish.HealthWarning, "The running guest has the ejected medium until its next start.", noon)},
+		mediaView(m, redfish.MediaCd, false, noon).Status.Conditions)
 	require.Nil(t, mediaTask(m, redfish.MediaCd, noon.Add(time.Second)), "its task ended with the import")
 }
 

@@ -41,6 +41,10 @@ type medium struct {
 	Since time.Time `json:"since"`
 	// Ended is when the import ended, or the volume was attached.
 	Ended time.Time `json:"ended,omitzero"`
+	// Deferred is when the volume was attached, if its import was still waiting for a consumer then.
+	Deferred time.Time `json:"deferred,omitzero"`
+	// AvoidNode had an earlier import of the image, and the VM could not run there.
+	AvoidNode string `json:"avoidNode,omitempty"`
 	// Ejected is when the device was emptied.
 	Ejected time.Time `json:"ejected,omitzero"`
 	// Message says why an import failed.
@@ -155,7 +159,7 @@ func shortened(why string) string {
 // ejected is what remains of i: the outcome, for its task, and the count.
 func (i *medium) ejected(now time.Time) *medium {
 	next := &medium{Version: mediumVersion, VM: i.VM, ID: i.ID, Insert: i.Insert, State: mediaEmpty, Verify: i.Verify, Since: i.Since, Ended: i.Ended, Ejected: now.UTC(), Message: i.Message}
-	next.Earlier = i.Earlier
+	next.Earlier, next.Deferred = i.Earlier, i.Deferred
 	if i.State == mediaImporting {
 		next.Cancelled, next.Ended = true, now.UTC()
 	}
@@ -281,7 +285,7 @@ func (m *machine) hasFilled(v *volumeRecord) bool {
 		return false
 	}
 	i := m.medium(v.device)
-	return i.is(mediaReady) && v.name == volumeName(m.vm.uid, v.device, i)
+	return i.is(mediaReady) && v.name == volumeName(m.vm.uid, v.device, i) || m.vmiUses(v.name)
 }
 
 // nextInsert is the number of the next insertion into the device: larger than that of any that has left a trace.
@@ -316,7 +320,7 @@ func (m *machine) importing() bool {
 		if i.is(mediaImporting) {
 			return true
 		}
-		if v := m.volume(device); i.is(mediaReady) && i.Hot && v != nil && v.phase != volumeSucceeded {
+		if v := m.volume(device); i.is(mediaReady) && i.Hot && v != nil && v.deleted.IsZero() && v.phase != volumeSucceeded {
 			return true
 		}
 	}

@@ -125,7 +125,7 @@ func TestAMemberThatAwaitsItsHostIsNotCritical(t *testing.T) {
 	plane.Spec.Start, plane.Spec.Placement.NodeSelector = true, map[string]string{"rack": "none"}
 	s.member(t, plane, 0)
 	b, _ := s.runWith(t, fromHere, clock.set)
-	b.reaches(t, "prod-0", func(m *machine) bool { return !m.turns().IsZero() })
+	b.reaches(t, "prod-0", func(m *machine) bool { return m.live() && m.vmi.conditions.find("PodScheduled").is("False") })
 	clock.passes(b)
 	require.Equal(t, redfish.HealthCritical, b.machineNamed(t, "prod-0").Describe().Status.Health)
 	s.mark(t, "prod-0", markers.AwaitsHost, "true")

@@ -54,11 +54,7 @@ func (b *Backend) Follow(report func(redfish.Occurrence)) (stop func()) {
 func (b *Backend) turned(after, until time.Time) []redfish.Occurrence {
 	var list []redfish.Occurrence
 	for _, m := range b.store.turning(after, until) {
-		_, was := powerOf(m, after)
-		_, is := powerOf(m, until)
-		if was.Health != is.Health {
-			list = append(list, redfish.Occurrence{At: until, Seen: b.sees(m), Health: is.Health})
-		}
+		list = append(list, b.changes(transition{m, m}, after, until)...)
 	}
 	return list
 }
@@ -72,7 +68,7 @@ func (s *store) turning(after, until time.Time) []*machine {
 		if m.vm == nil || !s.known[m.namespace] {
 			continue
 		}
-		if at := m.turns(); at.After(after) && !at.After(until) {
+		if m.deadlinesPassed(after) != m.deadlinesPassed(until) {
 			list = append(list, m)
 		}
 	}
@@ -101,6 +97,11 @@ func (s *store) moved(before, after *machine) {
 // occurrences are what subscribers are told of a transition: what clients would read otherwise.
 func (b *Backend) occurrences(t transition) []redfish.Occurrence {
 	now := b.Now()
+	return b.changes(t, now, now)
+}
+
+// changes compares the first state of a transition at one time with the second at another.
+func (b *Backend) changes(t transition, then, now time.Time) []redfish.Occurrence {
 	var list []redfish.Occurrence
 	add := func(o redfish.Occurrence) {
 		o.At, o.Seen = now, b.sees(t.after)
@@ -109,7 +110,7 @@ func (b *Backend) occurrences(t transition) []redfish.Occurrence {
 	for _, task := range tasksSince(t, now) {
 		add(redfish.Occurrence{Task: &task})
 	}
-	wasPower, wasStatus := powerOf(t.before, now)
+	wasPower, wasStatus := powerOf(t.before, then)
 	power, status := powerOf(t.after, now)
 	if power != wasPower {
 		add(redfish.Occurrence{Power: power})
@@ -121,7 +122,7 @@ func (b *Backend) occurrences(t transition) []redfish.Occurrence {
 		add(redfish.Occurrence{Boot: true})
 	}
 	for _, device := range mediaDevices {
-		was, is := mediaView(t.before, device, false), mediaView(t.after, device, false)
+		was, is := mediaView(t.before, device, false, then), mediaView(t.after, device, false, now)
 		if was.Status.Health != is.Status.Health {
 			add(redfish.Occurrence{Media: device, Health: is.Status.Health})
 		}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -12,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -31,9 +33,7 @@ func (o ownImport) volume() *volumeRecord {
 		return &r
 	}
 	r.restarts = o.pod.restarts
-	if o.pod.trouble != "" {
-		r.running = &condition{kind: "Running", status: "False", reason: "Error", message: o.pod.trouble, since: o.pod.since}
-	}
+	r.running = o.pod.runningCondition()
 	switch {
 	case o.pod.hopeless:
 		r.phase = volumeFailed
@@ -132,23 +132,25 @@ func (s *store) readsPods(namespace string) bool {
 
 var (
 	// errImporterRights is the error of an importer that the service may not run.
-	errImporterRights = errors.New("CDI before 1.66 cannot leave the certificate of an https source unverified, and the service lacks a right that it needs to import by itself: " +
-		"create, delete of persistentvolumeclaims; list, watch, create, delete of pods")
+	errImporterRights = setupError("CDI before 1.66 cannot leave the certificate of an https source unverified, and the service lacks a right that it needs to import by itself: " +
+		"create, delete of persistentvolumeclaims; list, watch, create, delete of pods (manifests/rbac/importer.yaml)")
 	errPodsUnread = errors.New("the pods of the namespace have not been read yet")
 )
 
 // createClaim makes the claim of an import of ours.
-func (b *Backend) createClaim(ctx context.Context, m *machine, device redfish.MediaID, i *medium, size int64) (*volumeRecord, error) {
+func (b *Backend) createClaim(ctx context.Context, dv *cdiv1beta1.DataVolume) (*volumeRecord, error) {
 	switch {
-	case !b.rights.has(rightPods), !b.rights.has(rightClaims):
+	case b.rights.denied(rightPods, dv.Namespace), b.rights.denied(rightClaims, dv.Namespace):
 		return nil, errImporterRights
-	case !b.store.readsPods(m.namespace):
+	case !b.store.readsPods(dv.Namespace):
 		return nil, errPodsUnread
 	}
+	if _, err := b.applyProfile(ctx, dv.Spec.Storage); err != nil {
+		return nil, err
+	}
 	var made wirePVC
-	err := b.createCore(ctx, claimPath(m.namespace), b.media.Load().claim(m, device, i, size), &made)
-	if refusedByRBAC(err) {
-		b.rights.lacks(rightCreateClaims, m.namespace)
+	err := b.createCore(ctx, claimPath(dv.Namespace), claimFor(dv), &made)
+	if b.rights.observe(rightCreateClaims, dv.Namespace, err) {
 		return nil, errImporterRights
 	}
 	if err != nil {
@@ -185,11 +187,9 @@ func (b *Backend) createCore(ctx context.Context, path string, object, answered 
 // fileSystemShare is what a file system keeps of a volume, as a part of what it holds. CDI knows it for its volumes.
 const fileSystemShare = 10
 
-// claim is the claim of an import of ours. Without a profile of the storage class, which is CDI's, it has the modes that
-// nearly every storage can do.
-func (s *mediaSettings) claim(m *machine, device redfish.MediaID, i *medium, size int64) *corev1.PersistentVolumeClaim {
-	dv := s.dataVolume(m, device, i, size)
-	spec, request := dv.Spec.Storage, s.request(size)
+// claimFor returns the PVC that takes the place of a DataVolume. Unset modes get values that nearly all storage supports.
+func claimFor(dv *cdiv1beta1.DataVolume) *corev1.PersistentVolumeClaim {
+	spec, request := dv.Spec.Storage, dv.Spec.Storage.Resources.Requests.Storage().Value()
 	claim := &corev1.PersistentVolumeClaim{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolumeClaim"},
 		ObjectMeta: dv.ObjectMeta,
@@ -226,24 +226,36 @@ func (b *Backend) beginFilling(ctx context.Context, m *machine, device redfish.M
 	if v == nil || i == nil {
 		return nil
 	}
+	s := b.mediaFor(m)
+	if err := b.resolveImage(ctx, &s.Importer); err != nil {
+		return err
+	}
 	where, err := b.placement(ctx, m, device)
 	if err != nil || where == nil {
 		return err
 	}
-	pod, err := b.media.Load().importerPod(v, i, where)
+	pod, err := s.importerPod(v, i, where)
 	if err != nil {
 		return err
 	}
+	return b.createImporter(ctx, pod)
+}
+
+// createImporter creates the pod. If OpenShift does not allow its user, it leaves the choice of the user to OpenShift.
+func (b *Backend) createImporter(ctx context.Context, pod *corev1.Pod) error {
 	var made wirePod
-	err = b.createCore(ctx, podPath(v.namespace), pod, &made)
+	err := b.createCore(ctx, podPath(pod.Namespace), pod, &made)
+	if c := pod.Spec.SecurityContext; apierrors.IsForbidden(err) && strings.Contains(err.Error(), "security context constraint") {
+		c.RunAsUser, c.RunAsGroup, c.FSGroup = nil, nil, nil
+		err = b.createCore(ctx, podPath(pod.Namespace), pod, &made)
+	}
 	switch {
 	case apierrors.IsAlreadyExists(err):
 		return nil // another replica was faster, or it is still being deleted; the watch tells
-	case refusedByRBAC(err):
-		b.rights.lacks(rightCreatePods, m.namespace)
-		return b.giveUp(ctx, m, device, errImporterRights.Error())
+	case b.rights.observe(rightCreatePods, pod.Namespace, err):
+		return errImporterRights
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		return b.giveUp(ctx, m, device, "The cluster refuses the importer's pod: "+reasonOf(err))
+		return setupError("The cluster refuses the importer's pod: " + reasonOf(err))
 	case err != nil:
 		return fmt.Errorf("creating a pod: %w", err)
 	}

@@ -174,7 +174,7 @@ func TestWhyAnImporterOfOursDoesNotGetOnIsShown(t *testing.T) {
 	b, _ := s.runWith(t, withImporter())
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/busy.iso"})
 	b.reaches(t, "node-1", func(m *machine) bool {
-		why, _ := m.hindered(redfish.MediaCd, m.volume(redfish.MediaCd))
+		why, _ := m.hindered(redfish.MediaCd, time.Now().Add(stallAfter))
 		return strings.Contains(why, "does not get on: the source answers 503")
 	})
 	b.eject(t, "node-1") // also while it runs
@@ -194,7 +194,7 @@ func TestAnImporterOfOursThatFindsNoNodeLeavesNothing(t *testing.T) {
 	}
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
 	b.reaches(t, "node-1", func(m *machine) bool {
-		why, _ := m.hindered(redfish.MediaCd, m.volume(redfish.MediaCd))
+		why, _ := m.hindered(redfish.MediaCd, time.Now().Add(stallAfter))
 		return strings.Contains(why, "nodes are available")
 	})
 	s.wrote()
@@ -286,7 +286,7 @@ func TestAnImporterOfOursRunsWhereItsMachineCan(t *testing.T) {
 		return pod
 	}
 	off := podOf("node-1")
-	require.Equal(t, map[string]string{"kubernetes.io/arch": "amd64"}, off.Spec.NodeSelector)
+	require.Equal(t, map[string]string{"kubernetes.io/arch": "amd64", "kubevirt.io/schedulable": "true"}, off.Spec.NodeSelector)
 	require.Equal(t, []corev1.Toleration{{Operator: corev1.TolerationOpExists}}, off.Spec.Tolerations)
 	require.Equal(t, "node-1-root", off.Spec.Volumes[1].PersistentVolumeClaim.ClaimName)
 	on := podOf("node-0")

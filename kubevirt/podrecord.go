@@ -20,6 +20,8 @@ type podRecord struct {
 	// trouble is why it does not run, or failed the last time; empty when it gets on.
 	trouble string
 	since   time.Time
+	// unschedulable says that trouble is the scheduler's message.
+	unschedulable bool
 	// hopeless says that trouble stays, however often it is tried.
 	hopeless bool
 }
@@ -31,6 +33,20 @@ const (
 )
 
 func (r *podRecord) DeepCopyObject() runtime.Object { return r }
+
+// runningCondition returns the pod's state as CDI would report it in a DataVolume.
+func (r *podRecord) runningCondition() *condition {
+	c := &condition{kind: "Running", status: "False", message: r.trouble, since: r.since}
+	switch {
+	case r.unschedulable:
+		c.reason = "Unschedulable"
+	case r.trouble != "":
+		c.reason = "Error"
+	case r.phase == phaseRunning:
+		c.status = "True"
+	}
+	return c
+}
 
 type wirePod struct {
 	Metadata wireMeta `json:"metadata"`
@@ -82,7 +98,7 @@ func (w *wirePod) record() (*podRecord, error) {
 	r := &podRecord{identity: id, claim: w.Metadata.Labels[markers.Claim], phase: shared(w.Status.Phase)}
 	for _, c := range w.Status.Conditions {
 		if c.Type == "PodScheduled" && c.Status == "False" {
-			r.trouble, r.since = c.Message, c.LastTransitionTime
+			r.trouble, r.since, r.unschedulable = c.Message, c.LastTransitionTime, true
 		}
 	}
 	for i := range w.Status.Containers {

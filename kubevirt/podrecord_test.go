@@ -21,7 +21,7 @@ func TestWhatAnImportersPodTells(t *testing.T) {
 		"failed, between two tries": {
 			`{"phase":"Running","containerStatuses":[{"restartCount":2,"state":{"waiting":{"reason":"CrashLoopBackOff","message":"back-off 20s"}},
 			"lastState":{"terminated":{"exitCode":1,"reason":"Error","message":"Get \"https://h.test/a.iso?token=s3cret\": EOF"}}}]}`,
-			`Get "https://h.test/a.iso": EOF`, false,
+			`Get "https://h.test": EOF`, false,
 		},
 		"failed, tried again": {
 			`{"phase":"Running","containerStatuses":[{"restartCount":2,"state":{"running":{}},"lastState":{"terminated":{"exitCode":1,"reason":"Error","message":"the source answers 503"}}}]}`,

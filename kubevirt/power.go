@@ -1,6 +1,7 @@
 package kubevirt
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"time"
@@ -15,7 +16,7 @@ func powerOf(m *machine, now time.Time) (redfish.PowerState, redfish.Status) {
 	case !m.vm.deleted.IsZero():
 		return offUnless(m.live()), redfish.Status{State: redfish.StateDisabled, Health: redfish.HealthOK}
 	case m.hold.waiting():
-		return redfish.PowerPoweringOn, heldStatus(m)
+		return redfish.PowerPoweringOn, heldStatus(m, now)
 	case m.ending():
 		return redfish.PowerPoweringOff, enabled(redfish.HealthOK)
 	case m.live() && m.vmi.phase == phaseRunning:
@@ -23,7 +24,7 @@ func powerOf(m *machine, now time.Time) (redfish.PowerState, redfish.Status) {
 	case m.live():
 		return redfish.PowerPoweringOn, startingStatus(m, now)
 	case m.wanted(), m.restartDue():
-		return redfish.PowerPoweringOn, retryingStatus(m)
+		return redfish.PowerPoweringOn, retryingStatus(m, now)
 	case m.vmi == nil && m.hold != nil && m.hold.State == holdFailed:
 		return redfish.PowerOff, enabled(redfish.HealthWarning, because(redfish.HealthWarning, "The held power-on failed: "+m.hold.Message, m.hold.Ended))
 	case m.vmi == nil && m.failedMedia() != nil:
@@ -35,11 +36,14 @@ func powerOf(m *machine, now time.Time) (redfish.PowerState, redfish.Status) {
 }
 
 // heldStatus is the status of a machine whose power-on waits.
-func heldStatus(m *machine) redfish.Status {
+func heldStatus(m *machine, now time.Time) redfish.Status {
 	s := redfish.Status{State: redfish.StateStarting, Health: redfish.HealthOK}
 	if m.importing() {
-		why, _ := waitReason(m)
-		s.Conditions = []redfish.Condition{because(redfish.HealthOK, why, m.hold.Since)}
+		why, hindered := waitReason(m, now)
+		if hindered {
+			s.Health = redfish.HealthWarning
+		}
+		s.Conditions = []redfish.Condition{because(s.Health, why, m.hold.Since)}
 	}
 	return s
 }
@@ -92,7 +96,7 @@ func startingStatus(m *machine, now time.Time) redfish.Status {
 		s.Conditions = []redfish.Condition{because(s.Health, sentence("The machine cannot be scheduled", reason), since)}
 		return s
 	}
-	if trouble := troubleOf(m.vm); trouble != "" {
+	if trouble := m.startProblem(now); trouble != "" {
 		s.Health = redfish.HealthWarning
 		s.Conditions = []redfish.Condition{because(s.Health, trouble, time.Time{})}
 	}
@@ -100,9 +104,9 @@ func startingStatus(m *machine, now time.Time) redfish.Status {
 }
 
 // retryingStatus is the status of a machine that KubeVirt has yet to make an instance for.
-func retryingStatus(m *machine) redfish.Status {
+func retryingStatus(m *machine, now time.Time) redfish.Status {
 	s := redfish.Status{State: redfish.StateStarting, Health: redfish.HealthOK}
-	message := troubleOf(m.vm)
+	message := cmp.Or(m.importProblem(now), troubleOf(m.vm))
 	if n := m.vm.startFailures; n > 0 {
 		message = "The start failed " + strconv.Itoa(n) + " times in a row"
 		if !m.vm.retryAfter.IsZero() {

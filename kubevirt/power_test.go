@@ -177,8 +177,8 @@ func TestVersionChangesWhenWaitingBecomesCritical(t *testing.T) {
 				_, status := powerOf(tc.m, now)
 				return status.Health
 			}
-			require.Equal(t, at(noon), at(critical.Add(-1)))
-			require.Equal(t, tc.changes, at(noon) != at(critical))
+			require.Equal(t, at(noon.Add(stallAfter)), at(critical.Add(-1)))
+			require.Equal(t, tc.changes, at(noon.Add(stallAfter)) != at(critical))
 			require.Equal(t, at(critical), at(critical.Add(time.Hour)))
 			require.Equal(t, tc.changes, health(critical.Add(-1)) != health(critical))
 		})

@@ -96,6 +96,8 @@ type claimRecord struct {
 	many  bool // machines on several hosts may write to it at the same time
 	// stateOf names the VM whose persistent EFI variables and TPM state it holds, if any.
 	stateOf string
+	// class is its storage class, and node the node for which it was provisioned, if any.
+	class, node string
 	// medium is the volume of an import of ours; nil for other claims.
 	medium *volumeRecord
 }
@@ -113,6 +115,7 @@ type nicState struct {
 // volumeState is the size that a running instance reports of a volume.
 type volumeState struct {
 	name  string
+	claim string // set for virtual media only
 	bytes int64
 	// ready says of a hotplugged volume that the guest has it.
 	ready bool

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
@@ -39,35 +40,50 @@ const (
 	rightCreatePods   right = "create pods"
 )
 
-// knownRights remembers which rights turned out to be missing. A right is assumed until the API server has
-// refused it; it is tried again after a restart of the service.
+// denialRetry is how long a denied permission is assumed to stay denied.
+const denialRetry = time.Minute
+
+// knownRights remembers which permissions the API server has denied, by namespace.
 type knownRights struct {
 	mu      sync.Mutex
-	missing map[right]map[string]bool // by namespace
+	missing map[right]map[string]time.Time // time of the last denial
+	now     func() time.Time
 	logger  *slog.Logger
 	gauge   *prometheus.GaugeVec
 }
 
-func newKnownRights(logger *slog.Logger, registry prometheus.Registerer) *knownRights {
-	k := &knownRights{missing: map[right]map[string]bool{}, logger: logger, gauge: prometheus.NewGaugeVec(prometheus.GaugeOpts{
+func newKnownRights(logger *slog.Logger, registry prometheus.Registerer, now func() time.Time) *knownRights {
+	k := &knownRights{missing: map[right]map[string]time.Time{}, now: now, logger: logger, gauge: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "kubevirt_redfish_missing_rights", Help: "1 for each right on the cluster that was refused to the service.",
 	}, []string{"right", "namespace"})}
 	registry.MustRegister(k.gauge)
 	return k
 }
 
-// has reports whether the right has not been refused.
-func (k *knownRights) has(r right) bool {
+// has reports whether a request that needs the permission is worth trying in the namespace.
+func (k *knownRights) has(r right, namespace string) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return len(k.missing[r]) == 0
+	at, denied := k.missing[r][namespace]
+	return !denied || k.now().Sub(at) >= denialRetry
 }
 
-// hasIn reports whether the right has not been refused in the namespace.
-func (k *knownRights) hasIn(r right, namespace string) bool {
+// denied reports whether the last request that needed the permission in the namespace was denied.
+func (k *knownRights) denied(r right, namespace string) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return !k.missing[r][namespace]
+	_, denied := k.missing[r][namespace]
+	return denied
+}
+
+// observe records the result of a request that needed the permission, and reports whether it was denied.
+func (k *knownRights) observe(r right, namespace string, err error) (denied bool) {
+	if denied = refusedByRBAC(err); denied {
+		k.lacks(r, namespace)
+	} else if err == nil {
+		k.gained(r, namespace)
+	}
+	return denied
 }
 
 // gained notes that the right was not refused any more.
@@ -82,17 +98,17 @@ func (k *knownRights) gained(r right, namespace string) {
 func (k *knownRights) lacks(r right, namespace string) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if len(k.missing[r]) == 0 {
-		k.missing[r] = map[string]bool{}
+	if k.missing[r] == nil {
+		k.missing[r] = map[string]time.Time{}
 		k.logger.Warn("the service lacks a right on the cluster", "right", string(r), "namespace", namespace)
 	}
-	k.missing[r][namespace] = true
+	k.missing[r][namespace] = k.now()
 	k.gauge.WithLabelValues(string(r), namespace).Set(1)
 }
 
 // forPower are the rights that power decisions depend on.
-func (k *knownRights) forPower() rights {
-	return rights{start: k.has(rightStart), stop: k.has(rightStop), restart: k.has(rightRestart), killPods: k.has(rightKill)}
+func (k *knownRights) forPower(namespace string) rights {
+	return rights{start: k.has(rightStart, namespace), stop: k.has(rightStop, namespace), restart: k.has(rightRestart, namespace), killPods: k.has(rightKill, namespace)}
 }
 
 // refusedAct is how RBAC's refusals name what was tried.

@@ -196,7 +196,7 @@ func (m *machine) sharedVolume(device redfish.MediaID, i *medium) *volumeRecord 
 // leaves reports whether the machine uses a shared volume no more, nor has it in its template. What is known of the VM
 // may be older than the volume, as for [machine.orphaned].
 func (m *machine) leaves(v *volumeRecord, now time.Time) (leaves bool, again time.Time) {
-	if !v.share.known() || v.share.owner(m.vm.uid) < 0 || !v.deleted.IsZero() || m.vm.template.holds(v.name) || m.awaits(v.name) {
+	if !v.share.known() || v.share.owner(m.vm.uid) < 0 || !v.deleted.IsZero() || m.vm.template.holds(v.name) || m.vmiUses(v.name) || m.awaits(v.name) {
 		return false, time.Time{}
 	}
 	for _, u := range v.share.Users {
@@ -258,14 +258,14 @@ func (s *mediaSettings) shares() bool {
 
 // storage is a fingerprint of the options that a volume for several machines is made with.
 func (s *mediaSettings) storage() string {
-	sum := sha256.Sum256([]byte(strings.Join([]string{s.StorageClass, s.AccessMode, s.VolumeMode, s.CertConfigMap}, "/")))
+	sum := sha256.Sum256([]byte(strings.Join([]string{s.StorageClass, s.AccessMode, s.VolumeMode, s.CertConfigMap}, "/") + s.Network))
 	return strings.ToLower(base32.StdEncoding.EncodeToString(sum[:10]))
 }
 
 // sharesIn tells how it stands with the volumes of a namespace.
 func (b *Backend) sharesIn(namespace string, s *mediaSettings) func(name string) shareState {
 	return func(name string) shareState {
-		if !s.shares() || !b.rights.hasIn(rightShareVolumes, namespace) || !b.rights.hasIn(rightClaims, namespace) {
+		if !s.shares() || !b.rights.has(rightShareVolumes, namespace) || !b.rights.has(rightClaims, namespace) {
 			return shareClosed
 		}
 		v, claim := b.store.volumeAt(key{namespace, name})

@@ -170,10 +170,10 @@ func (s *store) bound(k key) bool {
 
 // claimState is what is known of each PersistentVolumeClaim.
 type claimState struct {
-	bytes   int64
-	bound   bool
-	many    bool
-	stateOf string
+	bytes                int64
+	bound                bool
+	many                 bool
+	stateOf, class, node string
 }
 
 // update replaces the machine by a changed copy. The caller holds the lock.
@@ -203,6 +203,7 @@ func (s *store) update(k key, change func(*machine)) {
 // remember keeps what later states no longer tell.
 func (m *machine) remember() {
 	m.trackDiskUse()
+	m.trackStartError()
 	if m.vmi == nil {
 		m.stopping, m.wasReady, m.born = "", "", birth{}
 		return
@@ -265,7 +266,7 @@ func (s *store) setClaim(k key, claim *claimRecord) {
 	var now claimState
 	var medium *volumeRecord
 	if claim != nil {
-		now, medium = claimState{claim.bytes, claim.bound, claim.many, claim.stateOf}, claim.medium
+		now, medium = claimState{claim.bytes, claim.bound, claim.many, claim.stateOf, claim.class, claim.node}, claim.medium
 	}
 	s.trackStatePVC(k, claim)
 	s.putOwn(k, func(o *ownImport) {

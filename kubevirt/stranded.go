@@ -26,7 +26,10 @@ func (m *machine) stranded() bool {
 	return slices.ContainsFunc(m.awaited(), func(s slot) bool {
 		i := m.medium(s.device)
 		inserted := i.is(mediaReady) && s.claim == m.volumeInTemplate(s.device, i)
-		return !inserted && !m.vm.template.holds(s.claim) && !slices.ContainsFunc(m.dataVolumes(), func(v *volumeRecord) bool {
+		if inserted {
+			return s.hotpluggable && !i.Hot // see unpinStep
+		}
+		return !m.vm.template.holds(s.claim) && !slices.ContainsFunc(m.dataVolumes(), func(v *volumeRecord) bool {
 			return v.name == s.claim && v.deleted.IsZero() && v.phase == volumeSucceeded
 		})
 	})
@@ -34,9 +37,10 @@ func (m *machine) stranded() bool {
 
 // lacksBootMedium reports whether the override asks for our CD, whose import has failed.
 func (m *machine) lacksBootMedium() bool {
-	if !m.medium(redfish.MediaCd).is(mediaFailed) {
-		return false
-	}
+	return m.medium(redfish.MediaCd).is(mediaFailed) && m.bootsOurCD()
+}
+
+func (m *machine) bootsOurCD() bool {
 	b := m.override()
 	return b.armed() && b.aimsAt(redfish.BootDevice{ID: diskNames[redfish.MediaCd], Source: redfish.BootCd})
 }

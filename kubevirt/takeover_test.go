@@ -224,7 +224,7 @@ func TestEjectedClaimOfTheEarlierProductGoes(t *testing.T) {
 				return apierrors.IsNotFound(err) || err == nil && claim.DeletionTimestamp != nil
 			}
 			require.Equal(t, !tc.stays, goes())
-			require.Equal(t, tc.deny == "", p.b.rights.has(rightDiscard))
+			require.Equal(t, tc.deny == "", p.b.rights.has(rightDiscard, "cp1"))
 		})
 	}
 }

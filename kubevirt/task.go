@@ -19,8 +19,10 @@ func tasksOf(m *machine, now time.Time) []redfish.Task {
 		list = append(list, *t)
 	}
 	for _, device := range mediaDevices {
-		if t := mediaTask(m, device, now); t != nil {
-			list = append(list, *t)
+		for _, t := range []*redfish.Task{mediaTask(m, device, now), deferredTask(m, device, now)} {
+			if t != nil {
+				list = append(list, *t)
+			}
 		}
 	}
 	return list
@@ -36,7 +38,7 @@ func taskOf(m *machine, now time.Time) *redfish.Task {
 	switch p.State {
 	case holdWaiting:
 		t.State = redfish.TaskRunning
-		t.Message, t.Hindered = waitReason(m)
+		t.Message, t.Hindered = waitReason(m, now)
 	case holdDone:
 		t.State = redfish.TaskCompleted
 	case holdCancelled:
@@ -48,15 +50,13 @@ func taskOf(m *machine, now time.Time) *redfish.Task {
 }
 
 // waitReason is what a held power-on waits for, and whether that does not get on.
-func waitReason(m *machine) (text string, hindered bool) {
+func waitReason(m *machine, now time.Time) (text string, hindered bool) {
 	if !m.importing() || m.live() {
 		return "The power-on waits until the machine has shut down.", false
 	}
 	text = "The power-on waits until the image of the virtual media has been imported."
-	for _, device := range mediaDevices {
-		if why, _ := m.hindered(device, m.volume(device)); m.medium(device).is(mediaImporting) && why != "" {
-			return text + " " + why, true
-		}
+	if why := m.importProblem(now); why != "" {
+		return text + " " + why, true
 	}
 	return text, false
 }

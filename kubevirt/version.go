@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"time"
 
+	utilversion "k8s.io/apimachinery/pkg/util/version"
 	"k8s.io/apimachinery/pkg/version"
 )
 
@@ -55,6 +56,26 @@ func (b *Backend) learnVersion(ctx context.Context) error {
 	if err := json.Unmarshal(text, &told); err != nil {
 		return err //nolint:wrapcheck // likewise
 	}
+	if differences := versionDifferences(told.GitVersion); differences != nil && told.GitVersion != b.KubeVirtVersion() {
+		b.Logger.Warn("KubeVirt is older than 1.7, the oldest supported version", "version", told.GitVersion, "differences", differences)
+	}
 	b.version.Store(&told.GitVersion)
 	return nil
+}
+
+// versionDifferences lists what works differently on a KubeVirt before 1.7. It returns nil for other versions.
+func versionDifferences(text string) []string {
+	v, err := utilversion.ParseGeneric(text)
+	before := func(release string) bool { return v.LessThan(utilversion.MustParseGeneric(release)) }
+	if err != nil || before("0.1") || !before("1.7") { // a development build is v0.0.0
+		return nil
+	}
+	list := []string{"no rebootPolicy: a one-time boot override outlasts the guest's reboot unless the disk is blank"}
+	if before("1.6") {
+		list = append(list, "no live CD change: InsertMedia and EjectMedia take effect at the next start")
+	}
+	if before("1.5.3") || !before("1.6") && before("1.6.1") {
+		list = append(list, "ForceOff may take the whole termination grace period")
+	}
+	return list
 }

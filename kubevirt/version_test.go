@@ -6,6 +6,7 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -65,4 +66,20 @@ func TestTheVersionOfKubeVirtIsFollowed(t *testing.T) {
 		end()
 		<-over
 	})
+}
+
+func TestOldKubeVirtGetsOneWarningThatNamesWhatDiffers(t *testing.T) {
+	for version, want := range map[string][]string{
+		"v1.4.1": {"rebootPolicy", "live CD", "ForceOff"}, "v1.5.3": {"rebootPolicy", "live CD"}, "v1.6.0-12-g1": {"rebootPolicy", "ForceOff"},
+		"v1.6.1": {"rebootPolicy"}, "v1.7.0": nil, "v0.0.0-master": nil, "devel": nil,
+	} {
+		server := newAPI(t, func(*http.Request, string) (int, any) { return http.StatusOK, `{"gitVersion":"` + version + `"}` })
+		var log strings.Builder
+		b := backendOn(t, server.URL, nil)
+		b.Logger = slog.New(slog.NewTextHandler(&log, nil))
+		for range 2 {
+			require.NoError(t, b.learnVersion(t.Context()))
+		}
+		require.Equal(t, want, regexp.MustCompile(`rebootPolicy|live CD|ForceOff`).FindAllString(log.String(), -1), version)
+	}
 }

@@ -2,6 +2,7 @@ package kubevirt
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -23,9 +24,11 @@ type volumeRecord struct {
 	share    *share // of a volume for several machines, which has no single owner; nil for others
 	phase    string
 	progress string // as "12.34%"; empty when unknown
-	restarts int
-	running  *condition // why the import does not run, or did not the last time
-	bound    *condition // why there is no storage
+	// progressed is when this replica saw progress change.
+	progressed time.Time
+	restarts   int
+	running    *condition // why the import does not run, or did not the last time
+	bound      *condition // why there is no storage
 	// Of a claim of ours alone: its size, what it is for machines, and the pod that fills it, nil without.
 	ours  bool
 	bytes int64
@@ -65,15 +68,19 @@ func (r *volumeRecord) percent() *int {
 
 // trouble is what hinders the import, and since when; empty when nothing does.
 func (r *volumeRecord) trouble() (why string, since time.Time) {
-	switch {
-	case r.phase == volumeSucceeded, r.waitsForConsumer():
+	switch quota := r.quotaError(); {
+	case r.phase == volumeSucceeded:
 		return "", time.Time{}
-	case r.noStorage() && r.bound.reason == quotaExceeded:
-		return "The quota leaves no room for the image: " + r.bound.message, r.bound.since
+	case quota != nil:
+		return "The quota leaves no room for the image: " + quota.message, quota.since
+	case r.waitsForConsumer():
+		return "", time.Time{}
 	case r.noStorage():
 		return "No storage class gives a volume for the image (datavolume.storage_class, or the default of the cluster): " + r.bound.message, r.bound.since
 	case r.phase == volumeFailed && r.running != nil && r.running.message != "":
 		return "The import has failed: " + r.running.message, r.running.since
+	case r.failsWith(certificateErrors):
+		return "The source's certificate is not trusted (set datavolume.cert_config_map or allow_insecure_tls): " + r.running.message, r.running.since
 	case r.running != nil && r.running.reason == "Error":
 		return "The import does not get on: " + r.running.message, r.running.since
 	case r.phase == volumeFailed:
@@ -92,7 +99,21 @@ const (
 )
 
 func (r *volumeRecord) noStorage() bool {
-	return r.bound != nil && (r.bound.reason == claimInvalid || r.bound.reason == quotaExceeded)
+	return r.bound != nil && r.bound.reason == claimInvalid
+}
+
+// quotaError returns the condition that reports an exceeded ResourceQuota, or nil. For scratch and populator PVCs only its
+// message says so, and the message may outlast the error.
+func (r *volumeRecord) quotaError() *condition {
+	if r.running.is("True") || r.running != nil && (r.running.reason == "Error" || r.running.reason == "Completed") {
+		return nil
+	}
+	for _, c := range []*condition{r.bound, r.running} {
+		if c != nil && (c.reason == quotaExceeded || strings.Contains(c.message, "exceeded quota")) {
+			return c
+		}
+	}
+	return nil
 }
 
 // How often the importer may fail before an error that a retry does not cure ends the import.
@@ -100,22 +121,18 @@ const definiteAfter = 2
 
 // definite are parts of the importer's errors that stay when it is tried again: the server has no such image or wants
 // other credentials, or what it has does not fit.
-var definite = []string{"got 401", "got 404", "got 410", "401 Unauthorized", "404 Not Found", "410 Gone", "too small to contain", "no such host"}
+var definite = regexp.MustCompile(`(got|answers) (401|403|404|410)|401 Unauthorized|403 Forbidden|404 Not Found|410 Gone|too small to contain|no space left|no such host`)
+
+// certificateErrors match the errors of Go and of curl for a certificate that fails verification.
+var certificateErrors = regexp.MustCompile(`x509: |SSL certificate problem`)
+
+func (r *volumeRecord) failsWith(message *regexp.Regexp) bool {
+	return r.running != nil && r.running.reason == "Error" && message.MatchString(r.running.message)
+}
 
 // hopeless reports whether the import will fail however often it is tried.
 func (r *volumeRecord) hopeless() bool {
-	if r.phase == volumeFailed {
-		return true
-	}
-	if r.running == nil || r.running.reason != "Error" || r.restarts < definiteAfter {
-		return false
-	}
-	for _, part := range definite {
-		if strings.Contains(r.running.message, part) {
-			return true
-		}
-	}
-	return false
+	return r.phase == volumeFailed || r.restarts >= definiteAfter && (r.failsWith(definite) || r.failsWith(certificateErrors))
 }
 
 // wireVolumeMeta are the metadata of a volume that may be ours.
@@ -124,6 +141,7 @@ type wireVolumeMeta struct {
 	Notes struct {
 		Medium string `json:"kubevirt-redfish.io/medium"`
 		Source string `json:"kubevirt-redfish.io/source"`
+		Node   string `json:"volume.kubernetes.io/selected-node"`
 		Shared string `json:"kubevirt-redfish.io/shared"`
 	} `json:"annotations"`
 	Owners []struct {

@@ -97,7 +97,7 @@ func (s *store) volumeAt(k key) (*volumeRecord, claimState) {
 }
 
 func (s *store) putVolume(k key, r *volumeRecord) {
-	for _, owner := range s.volumes.put(k, r) {
+	for _, owner := range s.volumes.put(k, r.withProgressTime(s.volumes.all[k], s.now())) {
 		if s.machines[owner] != nil {
 			s.update(owner, func(*machine) {})
 		}

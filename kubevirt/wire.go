@@ -266,6 +266,7 @@ type wireVMI struct {
 			Phase string `json:"phase"`
 			Size  int64  `json:"size"`
 			Claim *struct {
+				Name     string      `json:"claimName"`
 				Capacity wireStorage `json:"capacity"`
 				Requests wireStorage `json:"requests"`
 			} `json:"persistentVolumeClaimInfo"`
@@ -296,6 +297,7 @@ type wirePVC struct {
 	Metadata wireVolumeMeta `json:"metadata"`
 	Spec     struct {
 		wireClaimSpec
+		Class       string   `json:"storageClassName"`
 		VolumeMode  string   `json:"volumeMode"`
 		AccessModes []string `json:"accessModes"`
 	} `json:"spec"`

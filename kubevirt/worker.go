@@ -222,87 +222,6 @@ func (w *worker) ask(ctx context.Context, k key) {
 	w.queue.Add(k) // the other device may need something too
 }
 
-// finish takes the next step of a held power-on. Each step tests that the power-on is still held as it was
-// read, so that a reset in between cancels it, and a step that another replica takes too is taken once.
-func (b *Backend) finish(ctx context.Context, m *machine) error {
-	if !m.hold.waiting() || m.hold.Version > powerOnVersion || !m.vm.deleted.IsZero() {
-		return nil
-	}
-	c, ok := holdStep(m, b.Now())
-	if !ok {
-		return nil
-	}
-	if c.starts() && m.configured() {
-		c = c.arranged(m, b.arranging(ctx, m))
-	}
-	s := step{key: m.key, kind: string(c.do), from: m.vm.annotations.PowerOn + string(c.to)}
-	if b.worker.waits(s) {
-		return nil
-	}
-	err := b.actor.act(ctx, m, c)
-	switch {
-	case err == nil:
-		b.patience.took(s)
-		b.Logger.Info("held power-on", "system", m.enhanced(), "namespace", m.namespace, "step", string(c.do), "strategy", string(c.to))
-		return nil
-	case apierrors.IsNotFound(err):
-		return nil
-	case overtaken(err), b.known.wrong(err):
-		return err //nolint:wrapcheck // only retried
-	case apierrors.IsInvalid(err), apierrors.IsForbidden(err):
-		return b.failHold(ctx, m, reasonOf(err))
-	default:
-		return err //nolint:wrapcheck // only retried
-	}
-}
-
-// arranged is the next call for a held start whose template lacks e.
-func (c call) arranged(m *machine, e edit) call {
-	switch {
-	case c.arranges() && e.empty():
-		c.edit.spec = []operation{sameSpec(m)} // the template is right as it was read
-	case c.arranges():
-		c.edit = e
-	case !e.empty():
-		return call{do: arrange, edit: e} // the start is the step after
-	}
-	return c
-}
-
-// failHold ends a held power-on that the cluster refuses.
-func (b *Backend) failHold(ctx context.Context, m *machine, why string) error {
-	if err := b.actor.act(ctx, m, call{do: annotate, hold: m.hold.ended(holdFailed, why, b.Now())}); err != nil {
-		return err //nolint:wrapcheck // only retried
-	}
-	b.holdFailed(m, why)
-	return nil
-}
-
-// holdFailed leaves a record of a power-on that was promised and will not come.
-func (b *Backend) holdFailed(m *machine, why string) {
-	b.Logger.Warn("the held power-on failed", "system", m.enhanced(), "namespace", m.namespace, "reset", m.hold.Reset, "reason", why)
-}
-
-// holdStep is the next call of a held power-on; none while it has to wait. A call that writes the hold tests it
-// too, also where it stays as it is.
-func holdStep(m *machine, now time.Time) (call, bool) {
-	done := m.hold.ended(holdDone, "", now)
-	switch to := m.startStrategy(); {
-	case m.live() && !m.ending(), !m.live() && m.wanted(): // it is on, or will be
-		return call{do: annotate, hold: done}, true
-	case m.live(), m.blocked(), m.importing(), m.vm.strategy == waitAsReceiver:
-		return call{}, false
-	case m.vm.strategy == once: // somebody gave it back while the ended instance was in the way
-		return call{do: setStrategy, to: halted, keep: once, hold: m.hold}, true
-	case m.vm.strategy == halted && m.startsByRequest(to): // then a request, see below
-		return call{do: setStrategy, to: to, hold: m.hold}, true
-	case m.vm.strategy == halted:
-		return call{do: setStrategy, to: to, hold: done}, true
-	default:
-		return call{do: request}, true
-	}
-}
-
 // forget drops a run strategy that was kept for a start which somebody else has done, or given another one to: after
 // the next stop it would be wrong.
 func (b *Backend) forget(ctx context.Context, m *machine) error {
@@ -341,14 +260,18 @@ func (b *Backend) recordObservation(ctx context.Context, m *machine, name, value
 
 // expand finds out what the VM's instance type and preference make of it.
 func (b *Backend) expand(ctx context.Context, m *machine) error {
-	if !m.needsExpansion() || !b.rights.has(rightExpand) {
+	if !m.needsExpansion() {
+		return nil
+	}
+	if !b.rights.has(rightExpand, m.namespace) {
+		b.worker.queue.AddAfter(m.key, denialRetry)
 		return nil
 	}
 	path := "/apis/subresources.kubevirt.io/v1/namespaces/" + m.namespace + "/virtualmachines/" + m.name + "/expand-spec"
 	text, err := answer(b.actor.raw.Get().AbsPath(path).Do(ctx))
 	switch {
-	case err != nil && refusedByRBAC(err):
-		b.rights.lacks(rightExpand, m.namespace)
+	case b.rights.observe(rightExpand, m.namespace, err):
+		b.worker.queue.AddAfter(m.key, denialRetry)
 		return nil
 	case apierrors.IsNotFound(err):
 		return nil

@@ -102,7 +102,7 @@ func (s *replicas) runWith(t *testing.T, media MediaOptions, change ...func(*Opt
 	t.Cleanup(stop)
 	require.Eventually(t, b.Ready, time.Minute, time.Millisecond)
 	if media.Importer.Image != "" { // before that a request which needs an importer of ours is to come again
-		require.Eventually(t, func() bool { return b.store.readsPods("cp1") || !b.rights.has(rightPods) }, time.Minute, time.Millisecond)
+		require.Eventually(t, func() bool { return b.store.readsPods("cp1") || !b.rights.has(rightPods, "cp1") }, time.Minute, time.Millisecond)
 	}
 	return b, stop
 }

@@ -108,5 +108,5 @@ func TestBindingsConnectWhatThereIs(t *testing.T) {
 		require.Len(t, o.Subjects, 1)
 		require.True(t, exists("ServiceAccount", o.Subjects[0].Namespace, o.Subjects[0].Name), "%s binds nobody", o.Metadata.Name)
 	}
-	require.Equal(t, 10, bound)
+	require.Equal(t, 11, bound)
 }

@@ -24,6 +24,8 @@ func TestImportersReachWhatTheServiceAllows(t *testing.T) {
 		var policy networkingv1.NetworkPolicy
 		require.NoError(t, yaml.UnmarshalStrict(document, &policy))
 		reachWhatTheServiceAllows(t, &policy)
+		require.Empty(t, policy.Spec.Egress[1].To, "DNS may be on the node")
+		require.EqualValues(t, 53, policy.Spec.Egress[1].Ports[0].Port.IntVal)
 	}
 }
 

@@ -112,3 +112,13 @@ func TestPortsOfTheServerAreThose(t *testing.T) {
 	require.Equal(t, intstr.FromString("metrics"), c.LivenessProbe.HTTPGet.Port)
 	require.Equal(t, intstr.FromString("redfish"), read[corev1.Service](t, "server/service.yaml").Spec.Ports[0].TargetPort)
 }
+
+func TestServerGetsProxyAndTrustedCA(t *testing.T) {
+	pod := read[appsv1.Deployment](t, "server/deployment.yaml").Spec.Template.Spec
+	c := pod.Containers[0]
+	require.Len(t, c.EnvFrom, 1)
+	require.True(t, *c.EnvFrom[0].ConfigMapRef.Optional)
+	require.Contains(t, c.Env, corev1.EnvVar{Name: "SSL_CERT_DIR", Value: c.VolumeMounts[1].MountPath})
+	require.Equal(t, c.VolumeMounts[1].Name, pod.Volumes[1].Name)
+	require.Equal(t, read[corev1.ConfigMap](t, "server/trusted-ca.yaml").Name, pod.Volumes[1].ConfigMap.Name)
+}

@@ -8,6 +8,7 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -84,7 +85,7 @@ func (f *Facts) installationCharge() amounts {
 			waiting--
 		}
 	}
-	size, class := cmp.Or(f.ImageSize, 2*gibibyte), vmpolicy.StorageClass(f.cluster.classes, "")
+	size, class := imagesource.VolumeSize(cmp.Or(f.ImageSize, 2*gibibyte), 0), vmpolicy.StorageClass(f.cluster.classes, "")
 	scratch := vmpolicy.StorageClass(f.cluster.classes, f.cluster.cdiConfig.Status.ScratchSpaceStorageClass)
 	one := amounts{countDataVolumes: 1}.plus(1, f.importer().charge()).plus(2, claimCharge(class, size)).plus(1, claimCharge(scratch, size))
 	return amounts{}.plus(max(waiting, 0), one)

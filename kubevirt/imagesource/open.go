@@ -83,12 +83,20 @@ func raw(begin []byte) error {
 	if isPage(begin) {
 		return unusable("The source answers with a web page, not with an image.")
 	}
-	for magic, format := range formats {
-		if bytes.HasPrefix(begin, []byte(magic)) {
-			return unusable("The image is %s; without verification of the source only raw images are imported, as ISO.", format)
-		}
+	if format := formatOf(begin); format != "" {
+		return unusable("The image is %s; without verification of the source only raw images are imported, as ISO.", format)
 	}
 	return nil
+}
+
+// formatOf names the format of an image by its first bytes. It returns "" for a raw image.
+func formatOf(begin []byte) string {
+	for magic, format := range formats {
+		if bytes.HasPrefix(begin, []byte(magic)) {
+			return format
+		}
+	}
+	return ""
 }
 
 // Read is part of io.Reader.

@@ -177,6 +177,7 @@ func look(ctx context.Context, client *http.Client, s Source) (Found, error) {
 		return Found{}, definite
 	}
 	if err == nil && head.status == http.StatusOK && head.length > 0 && !head.isText() {
+		head.begin = sniff(ctx, client, s)
 		return head.found(head.length), nil
 	}
 	answer, err := ask(ctx, client, http.MethodGet, s)
@@ -194,6 +195,17 @@ func look(ctx context.Context, client *http.Client, s Source) (Found, error) {
 		size = total(answer.header.Get("Content-Range"))
 	}
 	return answer.found(size), nil
+}
+
+// sniffTimeout bounds a request that only refines what HEAD has said.
+const sniffTimeout = time.Second
+
+// sniff returns the first bytes of the image, or none if the source does not send them soon.
+func sniff(ctx context.Context, client *http.Client, s Source) []byte {
+	ctx, cancel := context.WithTimeout(ctx, sniffTimeout)
+	defer cancel()
+	response, _ := ask(ctx, client, http.MethodGet, s)
+	return response.begin
 }
 
 // answer is what is looked at of a response.
@@ -221,6 +233,9 @@ func (a answer) admits(s Source) error {
 }
 
 func (a answer) found(size int64) Found {
+	if formatOf(a.begin) != "" {
+		size = 0 // the importer unpacks or converts it
+	}
 	return Found{Size: max(size, 0), ETag: a.header.Get("ETag"), LastModified: a.header.Get("Last-Modified")}
 }
 

@@ -84,6 +84,9 @@ func TestWhatASourceSays(t *testing.T) {
 			}
 			served(w, r)
 		}},
+		"gzip without its extension": {serve: func(w http.ResponseWriter, r *http.Request) {
+			http.ServeContent(w, r, "a.iso", time.Time{}, strings.NewReader("\x1f\x8b"+image))
+		}},
 		"hangs up": {serve: func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, fails: true},
 		"web page": {definite: "web page", serve: func(w http.ResponseWriter, r *http.Request) {
 			http.ServeContent(w, r, "index.html", time.Time{}, strings.NewReader("\n<!DOCTYPE html><p>Please log in."+strings.Repeat(" ", 2048)))
@@ -193,7 +196,7 @@ func TestNamesAreJudgedByTheirAddresses(t *testing.T) {
 	}{
 		"a loopback address":                    {Policy{}, []netip.Addr{netip.MustParseAddr("127.0.0.1")}, true},
 		"one of two is a metadata address":      {Policy{}, []netip.Addr{netip.MustParseAddr("192.0.2.1"), netip.MustParseAddr("169.254.169.254")}, true},
-		"listed host with a loopback address":   {Policy{Hosts: []string{"img.invalid"}}, []netip.Addr{netip.MustParseAddr("::1")}, true},
+		"listed host with a loopback address":   {Policy{Hosts: []string{"img.invalid", "img.invalid"}}, []netip.Addr{netip.MustParseAddr("::1")}, true},
 		"outside of the networks":               {Policy{Networks: networks("10.0.0.0/8")}, []netip.Addr{netip.MustParseAddr("192.0.2.1")}, true},
 		"no address, only networks are allowed": {Policy{Networks: networks("10.0.0.0/8")}, nil, true},
 		"no address":                            {Policy{}, nil, false},
@@ -237,10 +240,10 @@ func TestProxyMayHaveAnyAddressButNotTheSource(t *testing.T) {
 	found, err := look200(t, p, Source{URL: "http://img.invalid/a.iso"})
 	require.NoError(t, err)
 	require.Equal(t, int64(len(image)), found.Size)
-	require.Equal(t, []string{"img.invalid"}, asked)
+	require.Equal(t, []string{"img.invalid", "img.invalid"}, asked)
 	_, err = look200(t, p, Source{URL: "http://169.254.169.254/"})
 	require.Error(t, err)
-	require.Len(t, asked, 1)
+	require.Len(t, asked, 2)
 }
 
 func TestASourceThatNeverAnswersTakesNoLongerThanAllowed(t *testing.T) {

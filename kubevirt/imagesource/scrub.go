@@ -3,11 +3,12 @@ package imagesource
 import "regexp"
 
 var (
-	userInfo = regexp.MustCompile(`(://)[^/?#\s"]*@`)
-	query    = regexp.MustCompile(`([a-zA-Z][a-zA-Z0-9+.-]*://[^\s"?#]*)[?#][^\s"]*`)
+	userInfo     = regexp.MustCompile(`(://)[^/?#\s"]*@`)
+	pathAndQuery = regexp.MustCompile(`([a-zA-Z][a-zA-Z0-9+.-]*://[^\s"/?#]*)[/?#][^\s"]*`)
 )
 
-// Scrub takes the queries, fragments and credentials out of all URLs in a text, which may then be shown and logged.
+// Scrub cuts all URLs in a text down to scheme and host, so that it may be shown and logged. Some image services put
+// their keys into the path.
 func Scrub(text string) string {
-	return query.ReplaceAllString(userInfo.ReplaceAllString(text, "$1"), "$1")
+	return pathAndQuery.ReplaceAllString(userInfo.ReplaceAllString(text, "$1"), "$1")
 }

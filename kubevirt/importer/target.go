@@ -20,7 +20,7 @@ func Target(path string) (io.WriteCloser, error) {
 	case found.Mode()&fs.ModeDevice != 0:
 		flags = os.O_WRONLY
 	}
-	file, err := os.OpenFile(path, flags, 0o660) //nolint:gosec // the pod says which; the group is the one that runs machines
+	file, err := os.OpenFile(path, flags, 0o664) //nolint:gosec // the pod names the path; QEMU must read the file whichever user wrote it
 	if err != nil {
 		return nil, fmt.Errorf("target: %w", err)
 	}

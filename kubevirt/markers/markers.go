@@ -17,6 +17,8 @@ const (
 	Importer  = "importer"
 	// Claim, a label of these pods, is the UID of the claim that one fills.
 	Claim = Prefix + "claim"
+	// ImportFor, a label of these pods, is the UID of the VirtualMachine that gets the image.
+	ImportFor = Prefix + "import-for"
 )
 
 const (

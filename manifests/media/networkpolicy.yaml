@@ -19,9 +19,8 @@ spec:
         - ipBlock:
             cidr: ::/0
             except: ["::/127", fe80::/10, "fd00:ec2::254/128", ff00::/8]
-    - to: # names
-        - namespaceSelector: {}
-      ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}, {protocol: UDP, port: 5353}, {protocol: TCP, port: 5353}]
+    # DNS at any address: NodeLocal DNSCache listens on a link-local one.
+    - ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}, {protocol: UDP, port: 5353}, {protocol: TCP, port: 5353}]
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -41,6 +40,5 @@ spec:
         - ipBlock:
             cidr: ::/0
             except: ["::/127", fe80::/10, "fd00:ec2::254/128", ff00::/8]
-    - to: # names
-        - namespaceSelector: {}
-      ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}, {protocol: UDP, port: 5353}, {protocol: TCP, port: 5353}]
+    # DNS at any address: NodeLocal DNSCache listens on a link-local one.
+    - ports: [{protocol: UDP, port: 53}, {protocol: TCP, port: 53}, {protocol: UDP, port: 5353}, {protocol: TCP, port: 5353}]

@@ -395,7 +395,7 @@ func TestContinuousHoldsUntilItIsDisabled(t *testing.T) {
 		b.booting(t, want)
 		b.WaitPower(t, Admin, b.id(), "On")
 		require.Contains(t, b.boot(t), "Continuous Cd")
-		require.Equal(t, "root:2 iso:1 default:0", b.orders(t))
+		require.Equal(t, "root:2 iso:1 default:0 Terminate", b.orders(t))
 	}
 	b.arm(t, "Disabled", "None")
 	b.itsOwn(t)
@@ -562,27 +562,23 @@ func TestInsertedMediumDoesNotPrecedeTheDisk(t *testing.T) {
 	}
 }
 
-// Machines without Terminate: with these run strategies a guest that reboots would stay off.
+// KubeVirt starts no next VMI with these run strategies, so the service does.
 func TestRunStrategiesWithoutANextInstance(t *testing.T) {
 	t.Parallel()
 	for _, strategy := range []virtv1.VirtualMachineRunStrategy{virtv1.RunStrategyManual, virtv1.RunStrategyRerunOnFailure} {
 		t.Run(string(strategy), func(t *testing.T) {
-			b, _ := installed(t, sim.Options{}, machine{strategy: strategy, knobs: map[string]string{guest.KeyContentOf + "iso": "live"}})
+			b, _ := installed(t, sim.Options{}, machine{strategy: strategy, knobs: map[string]string{guest.KeyContentOf + "iso": "installer after=1s then=reboot"}})
 			if strategy == virtv1.RunStrategyRerunOnFailure {
 				b.WaitPower(t, Admin, b.id(), "On")
 				b.reset(t, "ForceOff")
 			}
 			b.WaitPower(t, Admin, b.id(), "Off")
 			b.arm(t, "Once", "Cd")
-			if strategy == virtv1.RunStrategyManual {
-				require.Equal(t, "root:1 iso:2 default:0", b.orders(t), "it has never run: its disk is blank")
-			} else {
-				require.Equal(t, "root:2 iso:1 default:0", b.orders(t))
-				require.Contains(t, b.conditions(t), "holds for the next start")
-			}
+			require.Equal(t, "root:2 iso:1 default:0 Terminate", b.orders(t))
 			b.reset(t, "On")
-			eventually(t, "it came from the CD: "+b.boots(t), func() bool { return strings.HasSuffix(b.boots(t), "new:iso") })
+			eventually(t, "it boots the CD, then the disk", func() bool { return strings.HasSuffix(b.boots(t), "new:iso new:root") })
 			b.itsOwn(t)
+			require.Equal(t, strategy, *b.vm(t).Spec.RunStrategy)
 		})
 	}
 }

@@ -157,15 +157,15 @@ func liveISO(t *testing.T, c *client) {
 	c.comes(t, "on:cd", "on:cd")
 	c.up(t)
 	c.does(t, "reboot")
-	c.comes(t, "on:cd", "on:cd", "warm:cd")
+	c.comes(t, "on:cd", "on:cd", "reboot:cd")
 	c.reset(t, "ForceOff")
 	c.WaitPower(t, Admin, c.id(), "Off")
 	c.reset(t, "On")
-	c.comes(t, "on:cd", "on:cd", "warm:cd", "on:cd")
+	c.comes(t, "on:cd", "on:cd", "reboot:cd", "on:cd")
 	require.Equal(t, "Continuous Cd UEFI", c.boot(t))
 	c.cleanUp(t)
 	c.reset(t, "On")
-	c.comes(t, "on:cd", "on:cd", "warm:cd", "on:cd", "on:root")
+	c.comes(t, "on:cd", "on:cd", "reboot:cd", "on:cd", "on:root")
 }
 
 func networkInstalls(t *testing.T, c *client) {

@@ -7,3 +7,12 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kubevirt-redfish-role}
 subjects:
   - {kind: ServiceAccount, name: kubevirt-redfish, namespace: kubevirt-redfish}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: kubevirt-redfish-importer
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kubevirt-redfish-importer}
+subjects:
+  - {kind: ServiceAccount, name: kubevirt-redfish, namespace: kubevirt-redfish}

@@ -27,6 +27,9 @@ spec:
           image: kubevirt-redfish # the one built from the Containerfile, where the cluster finds it
           env:
             - {name: CONFIG_PATH, value: /app/config/config.yaml}
+            - {name: SSL_CERT_DIR, value: /app/trusted-ca}
+          envFrom: # HTTP_PROXY, HTTPS_PROXY and NO_PROXY
+            - configMapRef: {name: kubevirt-redfish-proxy, optional: true}
           ports:
             - {name: redfish, containerPort: 8443}
             - {name: metrics, containerPort: 8080}
@@ -40,6 +43,9 @@ spec:
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:
             - {name: config, mountPath: /app/config, readOnly: true}
+            - {name: trusted-ca, mountPath: /app/trusted-ca, readOnly: true}
       volumes:
         - name: config
           secret: {secretName: kubevirt-redfish-secret}
+        - name: trusted-ca
+          configMap: {name: kubevirt-redfish-trusted-ca}

@@ -1,13 +1,21 @@
-# The UUID of the service is made from that of the cluster, so that all replicas agree on it.
+# What the service reads at cluster scope.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: kubevirt-redfish-identity
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 rules:
+  # The UUID of the service is made from that of the cluster, so that all replicas agree on it.
   - apiGroups: [""]
     resources: [namespaces]
     resourceNames: [kube-system]
+    verbs: [get]
+  # Access and volume modes for virtual media.
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [list]
+  - apiGroups: [cdi.kubevirt.io]
+    resources: [storageprofiles]
     verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -19,6 +19,10 @@ rules:
     resources: [secrets]
     resourceNames: [kubevirt-redfish-bmc-credentials]
     verbs: [list, watch]
+  # Its own image, for importer pods.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get]
   # Which replica delivers events.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]

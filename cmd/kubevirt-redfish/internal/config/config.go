@@ -49,6 +49,8 @@ type TLS struct {
 	// ClientCAFile has the authorities whose certificates clients show. This and ClientAuth are our own additions.
 	ClientCAFile string     `yaml:"client_ca_file"`
 	ClientAuth   ClientAuth `yaml:"client_auth"`
+	// Hosts are further DNS names and IP addresses for the generated certificate, such as that of a Route.
+	Hosts []string `yaml:"hosts"`
 }
 
 // ClientAuth is whether clients have to show a certificate where there is a ClientCAFile.
@@ -74,9 +76,17 @@ type Chassis struct {
 	Name      string `yaml:"name"`
 	Namespace string `yaml:"namespace"`
 	// ServiceAccount is accepted and has no effect.
-	ServiceAccount string     `yaml:"service_account"`
-	Description    string     `yaml:"description"`
-	VMSelector     VMSelector `yaml:"vm_selector"`
+	ServiceAccount string            `yaml:"service_account"`
+	Description    string            `yaml:"description"`
+	VMSelector     VMSelector        `yaml:"vm_selector"`
+	DataVolume     ChassisDataVolume `yaml:"datavolume"`
+}
+
+// ChassisDataVolume overrides keys of [DataVolume] for the VMs of one chassis.
+type ChassisDataVolume struct {
+	StorageClass  string `yaml:"storage_class"`
+	CertConfigMap string `yaml:"cert_config_map"`
+	Network       string `yaml:"importer_network"`
 }
 
 // VMSelector narrows a chassis to the machines that have all labels and, if there are names, one of them.
@@ -145,12 +155,16 @@ type DataVolume struct {
 	// HelperImage is accepted and has no effect: it names an image with curl for helper pods.
 	HelperImage string `yaml:"helper_image"`
 	// ImporterImage is this program's own image, for the pods that import what CDI before 1.66 cannot: https sources whose
-	// certificate is not verified. Empty means that such imports fail. It is our own addition.
+	// certificate is not verified. Empty means the image of the server's pod. It is our own addition.
 	ImporterImage string `yaml:"importer_image"`
 	// AccessMode and VolumeMode of the volume; empty leaves them to the storage class's profile. These and what follows
 	// are our own additions.
 	AccessMode string `yaml:"access_mode"`
 	VolumeMode string `yaml:"volume_mode"`
+	// ImporterNetwork is a NetworkAttachmentDefinition that importer pods join, as name or namespace/name.
+	ImporterNetwork string `yaml:"importer_network"`
+	// MinSize of the volume for an image of known size, a Kubernetes quantity.
+	MinSize string `yaml:"min_size"`
 	// MaxSize of an image, a Kubernetes quantity; empty or 0 is no limit.
 	MaxSize string `yaml:"max_size"`
 	// MaxImports that run in one namespace at the same time; 0 is no limit.
@@ -195,6 +209,7 @@ func Default() *Config {
 			StorageSize:        "10Gi",
 			VMUpdateTimeout:    Duration(30 * time.Second),
 			ISODownloadTimeout: Duration(30 * time.Minute),
+			MinSize:            "1Gi",
 			MaxSize:            "100Gi",
 		},
 		Metrics: Metrics{Listen: ":8080"},

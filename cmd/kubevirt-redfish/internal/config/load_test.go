@@ -76,12 +76,12 @@ func TestEveryKeyInQuotes(t *testing.T) {
 	require.Equal(t, &Config{
 		Server: Server{
 			Host: "::", Port: 9443, TrustedProxies: []string{"10.2.0.0/16"}, TestMode: true,
-			TLS: TLS{Enabled: true, CertFile: "/tls/tls.crt", KeyFile: "/tls/tls.key", ClientCAFile: "/tls/ca.crt", ClientAuth: ClientAuthOptional},
+			TLS: TLS{Enabled: true, CertFile: "/tls/tls.crt", KeyFile: "/tls/tls.key", ClientCAFile: "/tls/ca.crt", ClientAuth: ClientAuthOptional, Hosts: []string{"bmc.example.test", "192.0.2.7"}},
 		},
 		SystemIDConvention: Legacy,
 		Chassis: []Chassis{
 			{
-				Name: "node-0", Namespace: "vms", ServiceAccount: "sa",
+				Name: "node-0", DataVolume: ChassisDataVolume{"local", "ironic-ca", "provisioning"}, Namespace: "vms", ServiceAccount: "sa",
 				VMSelector: VMSelector{Labels: map[string]string{"cluster": "a", "enabled": "true"}, Names: []string{"vm-0", "vm-1"}},
 			},
 			{Name: "node-1", Namespace: "vms", ServiceAccount: "sa"},
@@ -101,7 +101,7 @@ func TestEveryKeyInQuotes(t *testing.T) {
 			StorageClass: "fast", StorageSize: "20Gi", AllowInsecureTLS: true, CertConfigMap: "ca-bundle",
 			VMUpdateTimeout: Duration(2 * time.Minute), ISODownloadTimeout: Duration(90 * time.Minute),
 			HelperImage: "registry.example.test/ubi-minimal:latest", ImporterImage: "registry.example.test/kubevirt-redfish:v1",
-			AccessMode: "ReadWriteMany", VolumeMode: "Block", MaxSize: "8Gi", MaxImports: 4, ShareImports: true,
+			AccessMode: "ReadWriteMany", VolumeMode: "Block", ImporterNetwork: "default/images", MinSize: "2Gi", MaxSize: "8Gi", MaxImports: 4, ShareImports: true,
 			Sources: Sources{Schemes: []string{"https"}, Hosts: []string{"img.example.test", "*.cdn.example.test"}, Networks: []string{"10.1.0.0/16"}},
 		},
 		Events:  Events{Destinations: Sources{Schemes: []string{"https"}, Hosts: []string{"events.example.test"}, Networks: []string{"10.3.0.0/16"}}},

@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
@@ -14,13 +15,18 @@ import (
 func (c *Config) Media() kubevirt.MediaOptions {
 	v := &c.DataVolume
 	size, _ := resource.ParseQuantity(v.StorageSize) // checked by Validate, as all below
+	smallest, _ := resource.ParseQuantity(v.MinSize)
 	largest, _ := v.maxSize()
+	chassis := map[auth.ChassisName]kubevirt.ChassisMediaOptions{}
+	for _, one := range c.Chassis {
+		chassis[auth.ChassisName(one.Name)] = kubevirt.ChassisMediaOptions(one.DataVolume)
+	}
 	return kubevirt.MediaOptions{
 		Sources:      imagesource.Options{Policy: v.Sources.Policy()},
 		StorageClass: v.StorageClass, AccessMode: v.AccessMode, VolumeMode: v.VolumeMode,
 		DefaultSize: size.Value(), MaxSize: largest, Unverified: v.AllowInsecureTLS, CertConfigMap: v.CertConfigMap,
 		Timeout: time.Duration(v.ISODownloadTimeout), Limit: v.MaxImports, Share: v.ShareImports,
-		Importer: kubevirt.ImporterOptions{Image: v.ImporterImage},
+		Importer: kubevirt.ImporterOptions{Image: v.ImporterImage}, MinSize: smallest.Value(), Network: v.ImporterNetwork, Chassis: chassis,
 	}
 }
 

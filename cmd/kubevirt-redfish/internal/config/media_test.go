@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
@@ -20,6 +21,20 @@ func TestMediaFollowTheFile(t *testing.T) {
 		}},
 		StorageClass: "fast", AccessMode: "ReadWriteMany", VolumeMode: "Block", DefaultSize: 20 << 30, MaxSize: 8 << 30, Unverified: true,
 		CertConfigMap: "ca-bundle", Timeout: 90 * time.Minute, Limit: 4, Share: true, Importer: kubevirt.ImporterOptions{Image: "registry.example.test/kubevirt-redfish:v1"},
+		MinSize: 2 << 30, Network: "default/images", Chassis: map[auth.ChassisName]kubevirt.ChassisMediaOptions{
+			"node-0": {StorageClass: "local", CertConfigMap: "ironic-ca", Network: "provisioning"}, "node-1": {},
+		},
 	}, c.Media())
-	require.Equal(t, kubevirt.MediaOptions{DefaultSize: 10 << 30, MaxSize: 100 << 30, Timeout: 30 * time.Minute}, Default().Media())
+	require.Equal(t, kubevirt.MediaOptions{
+		DefaultSize: 10 << 30, MinSize: 1 << 30, MaxSize: 100 << 30, Timeout: 30 * time.Minute, Chassis: map[auth.ChassisName]kubevirt.ChassisMediaOptions{},
+	}, Default().Media())
+}
+
+func TestInvalidNamesAndSizesAreRejected(t *testing.T) {
+	c := Default()
+	c.Server.TLS.Hosts, c.DataVolume.MinSize = []string{"https://bmc.example.test"}, "0"
+	c.Chassis = []Chassis{{Name: "a", Namespace: "a", DataVolume: ChassisDataVolume{StorageClass: "a/b", CertConfigMap: "My CA", Network: "a,b"}}}
+	for _, key := range []string{"hosts[0]", "min_size", "chassis[0].datavolume.storage_class", "cert_config_map", "importer_network"} {
+		require.ErrorContains(t, c.Validate(), key)
+	}
 }

@@ -8,14 +8,16 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
 var (
 	// A chassis is part of URIs and a namespace is a DNS label.
-	labelPattern = regexp.MustCompile(`^[a-z0-9-]{1,63}$`)
-	userPattern  = regexp.MustCompile(`^[A-Za-z0-9_-]{1,63}$`)
+	labelPattern   = regexp.MustCompile(`^[a-z0-9-]{1,63}$`)
+	networkPattern = regexp.MustCompile(`^([a-z0-9-]+/)?[a-z0-9.-]+$`)
+	userPattern    = regexp.MustCompile(`^[A-Za-z0-9_-]{1,63}$`)
 )
 
 // Validate reports all that is wrong, as [Problems].
@@ -74,6 +76,11 @@ func (t *TLS) validate(p *Problems) {
 	if modes := []ClientAuth{ClientAuthRequired, ClientAuthOptional}; !slices.Contains(modes, t.ClientAuth) {
 		p.add("server.tls.client_auth", "must be %s or %s, not %q", ClientAuthRequired, ClientAuthOptional, t.ClientAuth)
 	}
+	for i, host := range t.Hosts {
+		if _, err := netip.ParseAddr(host); err != nil && len(validation.IsDNS1123Subdomain(strings.TrimPrefix(strings.ToLower(host), "*."))) > 0 {
+			p.add(fmt.Sprintf("server.tls.hosts[%d]", i), "must be a DNS name or an IP address, not %q", host)
+		}
+	}
 	if t.ClientCAFile != "" && !t.Enabled {
 		p.add("server.tls.client_ca_file", "has no effect: server.tls.enabled is false")
 	}
@@ -92,6 +99,7 @@ func (c *Config) validateChassis(p *Problems) {
 		if !labelPattern.MatchString(chassis.Namespace) {
 			p.add(path+".namespace", "must be 1 to 63 of a-z, 0-9 and -, not %q", chassis.Namespace)
 		}
+		chassis.DataVolume.validate(p, path+".datavolume")
 		if slices.Contains(chassis.VMSelector.Names, "") {
 			p.add(path+".vm_selector.names", "a name is empty")
 		}
@@ -151,9 +159,9 @@ func (k *KubeVirt) validate(p *Problems) {
 }
 
 func (v *DataVolume) validate(p *Problems) {
-	if size, err := resource.ParseQuantity(v.StorageSize); err != nil || size.Sign() <= 0 {
-		p.add("datavolume.storage_size", "must be a quantity like 10Gi, not %q", v.StorageSize)
-	}
+	validateSize(p, "datavolume.storage_size", v.StorageSize)
+	validateSize(p, "datavolume.min_size", v.MinSize)
+	validateImporterNetwork(p, "datavolume", v.ImporterNetwork)
 	if _, err := v.maxSize(); err != nil {
 		p.add("datavolume.max_size", "must be a quantity like 100Gi, not %q", v.MaxSize)
 	}
@@ -175,6 +183,30 @@ func (v *DataVolume) validate(p *Problems) {
 	}
 	if v.ISODownloadTimeout <= 0 {
 		p.add("datavolume.iso_download_timeout", "must be positive")
+	}
+}
+
+func (v *ChassisDataVolume) validate(p *Problems, path string) {
+	validateObjectName(p, path+".storage_class", v.StorageClass)
+	validateObjectName(p, path+".cert_config_map", v.CertConfigMap)
+	validateImporterNetwork(p, path, v.Network)
+}
+
+func validateObjectName(p *Problems, path, name string) {
+	if name != "" && len(validation.IsDNS1123Subdomain(name)) > 0 {
+		p.add(path, "must be the name of a Kubernetes object, not %q", name)
+	}
+}
+
+func validateImporterNetwork(p *Problems, path, network string) {
+	if network != "" && !networkPattern.MatchString(network) {
+		p.add(path+".importer_network", "must be a NetworkAttachmentDefinition, as name or namespace/name, not %q", network)
+	}
+}
+
+func validateSize(p *Problems, path, text string) {
+	if size, err := resource.ParseQuantity(text); err != nil || size.Sign() <= 0 {
+		p.add(path, "must be a quantity like 10Gi, not %q", text)
 	}
 }
 

@@ -75,7 +75,7 @@ func (s *serving) certificates(ctx context.Context, t *target, o auth.Certificat
 			return nil, fmt.Errorf("no place to keep the generated key pair; set cert_file and key_file: %w", err)
 		}
 		store := auth.NewFilePairStore(filepath.Join(folder, "kubevirt-redfish", "tls.pem"))
-		return auth.GeneratedCertificates(ctx, store, names(t), o) //nolint:wrapcheck // by the caller
+		return auth.GeneratedCertificates(ctx, store, names(t, s.config.Server.TLS.Hosts), o) //nolint:wrapcheck // by the caller
 	}
 	client, err := kubernetes.NewForConfig(t.config)
 	if err != nil {
@@ -83,11 +83,11 @@ func (s *serving) certificates(ctx context.Context, t *target, o auth.Certificat
 	}
 	store := kubevirt.NewPairSecret(client, t.namespace, s.logger)
 	running.Go(func() { store.Run(ctx) })
-	return auth.GeneratedCertificates(ctx, store, names(t), o) //nolint:wrapcheck // by the caller
+	return auth.GeneratedCertificates(ctx, store, names(t, s.config.Server.TLS.Hosts), o) //nolint:wrapcheck // by the caller
 }
 
 // names are those under which the service can be reached.
-func names(t *target) auth.Names {
+func names(t *target, configured []string) auth.Names {
 	n := auth.Names{DNS: []string{"localhost"}, IPs: append(addresses(), netip.MustParseAddr("127.0.0.1"), netip.IPv6Loopback())}
 	if host, err := os.Hostname(); err == nil && !t.inCluster() {
 		n.DNS = append(n.DNS, host) // in a cluster it is that of one replica, soon replaced
@@ -95,6 +95,13 @@ func names(t *target) auth.Names {
 	if t.inCluster() {
 		service := serviceName(t)
 		n.DNS = append(n.DNS, strings.TrimSuffix(service, ".svc"), service, service+".cluster.local")
+	}
+	for _, host := range configured {
+		if address, err := netip.ParseAddr(host); err == nil {
+			n.IPs = append(n.IPs, address)
+		} else {
+			n.DNS = append(n.DNS, host)
+		}
 	}
 	return n
 }

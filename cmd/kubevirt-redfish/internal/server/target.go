@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/uuid"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -27,6 +28,8 @@ type target struct {
 	simulated bool
 	// namespace is our own when we run in the cluster, or simulate it; empty elsewhere.
 	namespace string
+	// pod is the one that this process runs in; zero outside of the cluster.
+	pod types.NamespacedName
 	// uuid names the cluster, and with it this service.
 	uuid string
 	// proxies are for importers, as environment.
@@ -42,7 +45,7 @@ func (t *target) media(c *config.Config) kubevirt.MediaOptions {
 	opts := c.Media()
 	opts.Sources.Policy.Loopback = t.simulated
 	opts.Sources.Proxy = http.ProxyFromEnvironment
-	opts.Importer.Proxy = t.proxies
+	opts.Importer.Proxy, opts.Importer.ServerPod = t.proxies, t.pod
 	if t.simulated && opts.Importer.Image == "" {
 		opts.Importer.Image = simulatedImage
 	}
@@ -71,7 +74,9 @@ func (s *serving) target(ctx context.Context) (*target, error) {
 	}
 	t.config = config
 	if t.namespace = s.options.Namespace; here {
-		t.namespace = cmp.Or(t.namespace, podNamespace())
+		t.pod.Namespace = podNamespace()
+		t.pod.Name, _ = os.Hostname() // without it there is no default importer image
+		t.namespace = cmp.Or(t.namespace, t.pod.Namespace)
 	}
 	t.config.UserAgent = s.userAgent()
 	t.uuid = identify(ctx, t.config)

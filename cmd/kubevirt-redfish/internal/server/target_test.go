@@ -1,6 +1,7 @@
 package server
 
 import (
+	"net/netip"
 	"path/filepath"
 	"testing"
 
@@ -20,4 +21,10 @@ func TestWhyThereIsNoClusterIsSaid(t *testing.T) {
 	absent := filepath.Join(t.TempDir(), "absent")
 	_, _, err = clusterConfig(absent)
 	require.ErrorContains(t, err, "kubeconfig "+absent+": ")
+}
+
+func TestGeneratedCertificateHasTheConfiguredHosts(t *testing.T) {
+	n := names(&target{namespace: "bmc"}, []string{"bmc.example.test", "192.0.2.7"})
+	require.Subset(t, n.DNS, []string{"bmc.example.test", "kubevirt-redfish.bmc.svc"})
+	require.Contains(t, n.IPs, netip.MustParseAddr("192.0.2.7"))
 }

@@ -7,6 +7,7 @@ server:
     cert_file: "/tls/tls.crt"
     key_file: "/tls/tls.key"
     client_ca_file: "/tls/ca.crt"
+    hosts: ["bmc.example.test", "192.0.2.7"]
     client_auth: "optional"
   trusted_proxies: ["10.2.0.0/16"]
   test_mode: "True"
@@ -16,6 +17,7 @@ chassis:
     namespace: "vms"
     service_account: "sa"
     description: ""
+    datavolume: {storage_class: "local", cert_config_map: "ironic-ca", importer_network: "provisioning"}
     vm_selector:
       labels: {cluster: "a", enabled: "true"}
       names: ["vm-0", "vm-1"]
@@ -56,6 +58,8 @@ datavolume:
   importer_image: "registry.example.test/kubevirt-redfish:v1"
   access_mode: "ReadWriteMany"
   volume_mode: "Block"
+  importer_network: "default/images"
+  min_size: "2Gi"
   max_size: "8Gi"
   max_imports: "4"
   share_imports: "true"

@@ -1,0 +1,164 @@
+package e2e
+
+import (
+	"bytes"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	authorizationv1 "k8s.io/api/authorization/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/rest"
+	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// oldCDI drops insecureSkipVerify from DataVolumes, as CDI before 1.66 does.
+type oldCDI struct{ http.RoundTripper }
+
+func (c oldCDI) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.Method == http.MethodPost {
+		body, err := io.ReadAll(r.Body)
+		if err != nil {
+			return nil, err
+		}
+		r.Body = io.NopCloser(bytes.NewReader(bytes.ReplaceAll(body, []byte(`"insecureSkipVerify":true`), []byte(`"insecureSkipVerify":null`))))
+	}
+	return c.RoundTripper.RoundTrip(r)
+}
+
+// importerLab is a product that runs its own importer on node-local storage, under the shipped role and admission policy.
+type importerLab struct {
+	*Space
+	product *Product
+	image   string
+}
+
+func newImporterLab(t *testing.T) *importerLab {
+	t.Helper()
+	s := NewSpace(t, OurRights)
+	rename := strings.NewReplacer("kubevirt-redfish-importer", s.Name, "serviceaccount:kubevirt-redfish", "serviceaccount:"+s.Name)
+	binding := strings.Replace(s.moved(manifest("importer")), "metadata:\n", "metadata:\n  namespace: "+s.Name+"\n", 1)
+	require.NoError(t, s.apply(t.Context(), rename.Replace(manifest("importer-role")+"---\n"+binding)))
+	s.awaitRights(t, authorizationv1.ResourceAttributes{Namespace: s.Name, Verb: "watch", Resource: "pods"})
+	source := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(make([]byte, 1024)) }))
+	t.Cleanup(source.Close)
+	account := rest.CopyConfig(s.Account)
+	account.Wrap(func(next http.RoundTripper) http.RoundTripper { return oldCDI{next} })
+	return &importerLab{Space: s, image: source.URL + "/a.iso", product: Start(t, Config{
+		Cluster: account, Chassis: []auth.Chassis{{Name: auth.ChassisName(s.Name), Namespace: s.Name}},
+		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
+		Media: kubevirt.MediaOptions{StorageClass: "lab-local", Unverified: true, Importer: kubevirt.ImporterOptions{Image: "lab.invalid/importer:1"}},
+	})}
+}
+
+func (l *importerLab) createWithImage(t *testing.T, name string, m machine) string {
+	t.Helper()
+	id := l.create(t, name, m)
+	l.product.found(t, id)
+	require.Equal(t, http.StatusAccepted, l.product.insert(t, id, l.image).Status)
+	return id
+}
+
+// finishImport marks the VM's importer as done, because this lab runs no containers, and returns it.
+func (l *importerLab) finishImport(t *testing.T, name string) *corev1.Pod {
+	t.Helper()
+	pods := l.kube.CoreV1().Pods(l.Name)
+	var list *corev1.PodList
+	eventually(t, "the importer of "+name+" runs", func() bool {
+		var err error
+		list, err = pods.List(t.Context(), metav1.ListOptions{LabelSelector: markers.ImportFor + "=" + string(l.vm(name).UID), FieldSelector: "status.phase=Running"})
+		require.NoError(t, err)
+		return len(list.Items) == 1
+	})
+	pod, err := pods.Patch(t.Context(), list.Items[0].Name, types.MergePatchType, []byte(`{"status":{"phase":"Succeeded"}}`), metav1.PatchOptions{}, "status")
+	require.NoError(t, err)
+	eventually(t, "the medium is attached", func() bool { return strings.Contains(l.vm(name).Annotations[markers.MediaCd], `"ready"`) })
+	return pod
+}
+
+func TestLabImportersSpreadLikeTheirVMs(t *testing.T) {
+	t.Parallel()
+	l, group := newImporterLab(t), map[string]string{"cluster": "a"}
+	member := machine{change: func(vm *virtv1.VirtualMachine) {
+		vm.Spec.Template.ObjectMeta.Labels = group
+		vm.Spec.Template.Spec.Affinity = &corev1.Affinity{
+			PodAntiAffinity: &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{
+				{TopologyKey: corev1.LabelHostname, LabelSelector: &metav1.LabelSelector{MatchLabels: group}},
+			}},
+		}
+	}}
+	l.createWithImage(t, "a", member)
+	nodes := map[string]string{l.finishImport(t, "a").Spec.NodeName: "a"}
+	l.createWithImage(t, "b", member)
+	l.createWithImage(t, "c", member)
+	for _, name := range []string{"b", "c"} {
+		nodes[l.finishImport(t, name).Spec.NodeName] = name
+	}
+	require.Len(t, nodes, 3)
+	for node, name := range nodes {
+		require.Less(t, l.reset(t, l.product, l.Name+"."+name, "On").Status, http.StatusMultipleChoices)
+		require.Equal(t, node, l.runs(t, name).Status.NodeName)
+	}
+}
+
+func TestLabMediumDoesNotPinAVMToANode(t *testing.T) {
+	t.Parallel()
+	l := newImporterLab(t)
+	for _, name := range []string{"cd", "hdd"} {
+		id := l.createWithImage(t, name, machine{})
+		elsewhere := `{"spec":{"template":{"spec":{"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[
+{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"NotIn","values":["` + l.finishImport(t, name).Spec.NodeName + `"]}]}]}}}}}}}`
+		_, err := l.virt.KubevirtV1().VirtualMachines(l.Name).Patch(t.Context(), name, types.MergePatchType, []byte(elsewhere), metav1.PatchOptions{})
+		require.NoError(t, err)
+		if name == "cd" {
+			(&booted{Product: l.product, namespace: l.Name, name: name}).arm(t, "Once", "Cd")
+		}
+		require.Less(t, l.reset(t, l.product, id, "On").Status, http.StatusMultipleChoices)
+	}
+	moved := l.finishImport(t, "cd")
+	require.Equal(t, moved.Name, l.runs(t, "cd").Spec.Volumes[1].DataVolume.Name, "a boot medium is imported again")
+	require.Len(t, l.runs(t, "hdd").Spec.Volumes, 1, "any other medium is given up")
+	require.Contains(t, l.product.Do(t, Admin, http.MethodGet, cdOf(l.Name+".hdd"), nil).Text, "where the VM cannot run")
+}
+
+func TestLabServerCanCreateOnlyImporterPods(t *testing.T) {
+	t.Parallel()
+	l := newImporterLab(t)
+	l.createWithImage(t, "a", machine{})
+	importer := l.finishImport(t, "a")
+	client, err := kubernetes.NewForConfig(l.Account)
+	require.NoError(t, err)
+	create := func(change func(*corev1.PodSpec)) error {
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "kubevirt-redfish-" + strings.Repeat("a", 24)}, Spec: *importer.Spec.DeepCopy()}
+		pod.Spec.Volumes[0].PersistentVolumeClaim.ClaimName = pod.Name
+		change(&pod.Spec)
+		_, err := client.CoreV1().Pods(l.Name).Create(t.Context(), pod, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
+		return err
+	}
+	secret := func(name string) []corev1.EnvVar {
+		selector := &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: name}, Key: "k"}
+		return []corev1.EnvVar{{Name: "A", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: selector}}}
+	}
+	eventually(t, "the policy is in force", func() bool { return create(func(s *corev1.PodSpec) { s.HostPID = true }) != nil })
+	require.NoError(t, create(func(s *corev1.PodSpec) { s.Containers[0].Env = secret(s.Volumes[0].PersistentVolumeClaim.ClaimName) }))
+	for name, change := range map[string]func(*corev1.PodSpec){
+		"token":          func(s *corev1.PodSpec) { s.AutomountServiceAccountToken = new(true) },
+		"host network":   func(s *corev1.PodSpec) { s.HostNetwork = true },
+		"escalation":     func(s *corev1.PodSpec) { s.Containers[0].SecurityContext = nil },
+		"another PVC":    func(s *corev1.PodSpec) { s.Volumes[0].PersistentVolumeClaim.ClaimName = "root" },
+		"another Secret": func(s *corev1.PodSpec) { s.Containers[0].Env = secret("admin") },
+		"init container": func(s *corev1.PodSpec) { s.InitContainers = []corev1.Container{{Name: "x", Image: "x"}} },
+	} {
+		require.ErrorContains(t, create(change), "ValidatingAdmissionPolicy", name)
+	}
+}
