@@ -12,7 +12,8 @@ SEED    ?= 1
 # No cached results: Go's test cache does not see what a subprocess reads. No vet: it would analyze every dependency,
 # and `make lint` runs it.
 TESTFLAGS = -count=1 -vet=off -timeout 60m
-TEST     = $(GO) test $(TESTFLAGS)
+# GOGC trades memory for CPU time, in the linker as in the tests.
+TEST     = GOGC=400 $(GO) test $(TESTFLAGS)
 # The slowest packages come first, so that the others are linked while they wait.
 ALL      = ./test/e2e ./kubevirt ./test/contract ./test/conformance ./... $(GUEST)
 PRODUCT  = ./kubevirt ./redfish ./auth ./cmd/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/conformance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // accepted are the deviations that clients need.
@@ -19,7 +20,7 @@ func accepted(f conformance.Finding) bool {
 
 func TestEveryResourceConforms(t *testing.T) {
 	schemas := conformance.FromEnv(t)
-	for _, name := range []string{"admin", "operator", "reader", "nobody"} {
+	for _, name := range tier.Size([]string{"admin", "nobody"}, []string{"admin", "operator", "reader", "nobody"}) {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewServer(redfish.New(options(odd())))
 			defer server.Close()

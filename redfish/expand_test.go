@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 func TestExpandReplacesLinksByWhatTheyLeadTo(t *testing.T) {
@@ -141,6 +142,7 @@ func TestExpandIsStreamed(t *testing.T) {
 }
 
 func TestExpandIsBounded(t *testing.T) {
+	tier.Full(t, "20,000 VMs")
 	const many = 20_005
 	f := manyMachines(many)
 	got := objectOf(t, ask(redfish.New(options(f)), "admin", systems, "$expand=."))

@@ -22,6 +22,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // randomly makes requests out of the parts of right ones.
@@ -227,6 +228,7 @@ func inUse() int64 {
 // Ten thousand requests, right and wrong, reach all that there is: the service fails on none of them, logs nothing that is
 // secret, and has nothing left of them when they are over.
 func TestRandomRequests(t *testing.T) {
+	tier.Full(t, "10,000 requests")
 	f := odd()
 	opts := options(f)
 	opts.Logger, opts.Sender, opts.RetryInterval = slog.New(slog.NewJSONHandler(watchful{t}, nil)), sometimes{}, 10*time.Millisecond

@@ -4,6 +4,7 @@ package architecture
 import (
 	"os/exec"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -61,14 +62,22 @@ func TestPureRulesImportNothingForIO(t *testing.T) {
 	}
 }
 
+// dependencyLists has a line for each package of the project: its import path, then those of all its dependencies.
+var dependencyLists = sync.OnceValues(func() ([]byte, error) {
+	return exec.Command("go", "list", "-f", `{{.ImportPath}} {{join .Deps " "}}`, module+"...").Output()
+})
+
 // dependencies are all packages that pkg is built from, itself excepted.
 func dependencies(t *testing.T, pkg string) []string {
 	t.Helper()
-	text, err := exec.CommandContext(t.Context(), "go", "list", "-deps", pkg).Output()
+	text, err := dependencyLists()
 	require.NoError(t, err)
+	_, rest, found := strings.Cut("\n"+string(text), "\n"+pkg+" ")
+	require.True(t, found, "there is no package %s", pkg)
+	line, _, _ := strings.Cut(rest, "\n")
 	var others []string
-	for dep := range strings.FieldsSeq(string(text)) {
-		if dep != pkg && !strings.HasPrefix(dep, pkg+"/internal/") {
+	for dep := range strings.FieldsSeq(line) {
+		if !strings.HasPrefix(dep, pkg+"/internal/") {
 			others = append(others, dep)
 		}
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/conformance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // patience is for what takes a second or two when nothing else runs.
@@ -69,6 +70,9 @@ func TestProductConforms(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
+			if c.least >= 100 && name != "with what is held and armed" {
+				tier.Full(t, "another crawl of hundreds of resources")
+			}
 			p, cluster := e2e.Odd(t, func(config *e2e.Config) {
 				config.Convention = c.convention
 				config.Users = append(config.Users, e2e.User(t, "reader", auth.ReadOnly, auth.AllChassis),

@@ -182,6 +182,7 @@ func TestCredentialsOfAMachineShowThatMachineAlone(t *testing.T) {
 	t.Parallel()
 	for name, give := range pairsOf {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			n := newTenants(t)
 			give(n, map[string][2]string{"node-0": {"admin", "password of 0"}, "node-1": {"admin", "password of 1"}})
 			for machine, password := range map[string]string{"cp1.node-0": "password of 0", "cp1.node-1": "password of 1"} {

@@ -3,9 +3,15 @@ package e2e
 import (
 	"os"
 	"testing"
+
+	"github.com/go-logr/logr"
+	"k8s.io/klog/v2"
 )
 
-func TestMain(m *testing.M) { os.Exit(RunWithLab(m)) }
+func TestMain(m *testing.M) {
+	klog.SetLogger(logr.Discard()) // client-go logs every watch that ends with its test, which buries failures
+	os.Exit(RunWithLab(m))
+}
 
 // bothRights runs a test once with our rights and once with those that are documented.
 func bothRights(t *testing.T, test func(*testing.T, *Space)) {

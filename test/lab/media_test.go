@@ -45,7 +45,7 @@ func (s space) volume(name, url string) {
 	if url != "" {
 		source = map[string]any{"http": map[string]any{"url": url}}
 	}
-	storage := map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": "16Mi"}}}
+	storage := map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": "128Mi"}}}
 	s.create(cdi, "datavolumes", kube.Object{"apiVersion": "cdi.kubevirt.io/v1beta1", "kind": "DataVolume",
 		"metadata": map[string]any{"name": name}, "spec": map[string]any{"source": source, "storage": storage}})
 }
