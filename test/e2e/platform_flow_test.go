@@ -1,0 +1,214 @@
+package e2e
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	virtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// installResult is what a VM does after its installer has rebooted or powered off.
+type installResult string
+
+const (
+	bootsDisk      installResult = "disk"
+	bootsInstaller installResult = "**installer**"
+	staysOff       installResult = "off"
+)
+
+// waitingInstaller writes the disk and waits. The test makes it reboot or power off, so no result depends on a timer.
+const waitingInstaller = "installer after=0s then=stay"
+
+// platformFlow is an installation made of the steps of TestFlows. play returns what the guest did; want only tells
+// it what to wait for.
+type platformFlow struct {
+	name string
+	play func(t *testing.T, c *client, want installResult) installResult
+	want func(platformCase) installResult
+}
+
+var platformFlows = []platformFlow{
+	{"ISO", playISO, wantAfterReboot},
+	{"PXE", playPXE, wantAfterReboot},
+	{"Ironic", playIronic, wantAfterPowerOff},
+}
+
+// wantAfterReboot is the disk if the reboot may end the VMI, or if the disk can be first in the boot order.
+func wantAfterReboot(pc platformCase) installResult {
+	terminates := pc.platform.options.Gates["RebootPolicy"] && pc.strategy.annotated == ""
+	if !terminates && (pc.history == historyLiveISO || pc.history == historyOS) {
+		return bootsInstaller
+	}
+	return bootsDisk
+}
+
+// wantAfterPowerOff is off, except under the run strategy Always.
+func wantAfterPowerOff(pc platformCase) installResult {
+	if pc.strategy.spec == virtv1.RunStrategyHalted && pc.strategy.annotated == "" && !pc.platform.options.Harvester {
+		return bootsDisk
+	}
+	return staysOff
+}
+
+// play creates the VM and installs it. Whatever the result, a power cycle must lead to the disk.
+func (pc platformCase) play(t *testing.T, b *booted) installResult {
+	vms := b.virt.KubevirtV1().VirtualMachines(b.namespace)
+	_, err := vms.Create(t.Context(), machine{strategy: pc.strategy.spec, change: pc.customize}.object(b.name), metav1.CreateOptions{})
+	require.NoError(t, err)
+	eventually(t, "the System exists", func() bool {
+		return b.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+b.id(), nil).Status == http.StatusOK
+	})
+	c := &client{booted: b, isoServer: serveISO(t)}
+	pc.playHistory(t, c)
+	c.publish(waitingInstaller)
+	want := pc.flow.want(pc)
+	got := pc.flow.play(t, c, want)
+	require.Equal(t, want, got, "boots: %s", c.boots(t))
+	c.forceOff(t)
+	require.Equal(t, "root", c.nextBoot(t, func() { c.reset(t, "On") }))
+	require.NoError(t, vms.Delete(t.Context(), b.name, metav1.DeleteOptions{}))
+	return got
+}
+
+func (pc platformCase) customize(vm *virtv1.VirtualMachine) {
+	withInstaller(vm)
+	withoutCD(vm)
+	vm.Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:00:00:01"
+	if pc.firmware == "UEFI" {
+		uefi().change(vm)
+	}
+	if pc.flow.name == "PXE" {
+		vm.Spec.Template.ObjectMeta.Annotations[guest.KeyContentOf+"default"] = waitingInstaller
+	}
+	if pc.strategy.annotated != "" {
+		metav1.SetMetaDataAnnotation(&vm.ObjectMeta, markers.RunStrategy, string(pc.strategy.annotated))
+	}
+	if pc.history == historyDiskFirst {
+		metav1.SetMetaDataAnnotation(&vm.ObjectMeta, markers.BootDiskFirst, "true")
+	}
+	if pc.history == historyOS {
+		vm.Spec.DataVolumeTemplates[0].Spec.Source = &cdiv1.DataVolumeSource{Registry: &cdiv1.DataVolumeSourceRegistry{URL: new("docker://lab.invalid/os:1")}}
+	}
+}
+
+// playHistory leaves the VM off, with an empty drive.
+func (pc platformCase) playHistory(t *testing.T, c *client) {
+	if pc.strategy.spec == virtv1.RunStrategyRerunOnFailure { // KubeVirt starts it when it is created
+		c.up(t)
+		c.forceOff(t)
+	}
+	switch pc.history {
+	case historyNew:
+	case historyPoweredOn:
+		require.Equal(t, guest.NothingBooted, c.nextBoot(t, func() { c.reset(t, "On") }))
+	case historyOS:
+		require.Equal(t, "root", c.nextBoot(t, func() { c.reset(t, "On") }))
+	case historyLiveISO, historyDiskFirst:
+		c.publish("live")
+		require.Equal(t, virtualCD, c.nextBoot(t, func() { c.threeCalls(t, "On") }))
+		c.spent(t)
+	}
+	c.forceOff(t)
+	c.eject(t, c.id())
+}
+
+const virtualCD = "kubevirt-redfish-cd"
+
+func playISO(t *testing.T, c *client, want installResult) installResult {
+	c.installFrom(t, virtualCD, func() { c.threeCalls(t, "On") })
+	return c.rebootInstaller(t, want)
+}
+
+func playPXE(t *testing.T, c *client, want installResult) installResult {
+	c.bootFrom(t, "Pxe", "Once")
+	c.installFrom(t, "default", func() { c.reset(t, "On") })
+	return c.rebootInstaller(t, want)
+}
+
+// playIronic follows Ironic's direct deploy interface, which selects the disk and ejects before its agent powers off.
+func playIronic(t *testing.T, c *client, want installResult) installResult {
+	selfSigned := httptest.NewTLSServer(c.isoServer)
+	t.Cleanup(selfSigned.Close)
+	a := c.insert(t, c.id(), selfSigned.URL+"/boot.iso")
+	require.Equal(t, http.StatusAccepted, a.Status, a.Text)
+	c.bootFrom(t, "Cd", "Once")
+	c.installFrom(t, virtualCD, func() { c.reset(t, "On") })
+	c.bootFrom(t, "Hdd", "Continuous")
+	c.eject(t, c.id())
+	c.bootFrom(t, "Hdd", "Continuous")
+	return c.endInstaller(t, "shutdown", want)
+}
+
+func (c *client) forceOff(t *testing.T) {
+	t.Helper()
+	c.reset(t, "ForceOff")
+	c.WaitPower(t, Admin, c.id(), "Off")
+}
+
+// nextBoot returns the device that the guest boots from after start.
+func (c *client) nextBoot(t *testing.T, start func()) string {
+	t.Helper()
+	before := c.boots(t)
+	start()
+	eventually(t, "a boot follows "+before, func() bool { return c.boots(t) != before })
+	c.up(t)
+	_, device, _ := strings.Cut(strings.TrimPrefix(c.boots(t), before), ":")
+	return device
+}
+
+// installFrom waits until the installer on the device has written the disk.
+func (c *client) installFrom(t *testing.T, device string, start func()) {
+	t.Helper()
+	require.Equal(t, device, c.nextBoot(t, start))
+	eventually(t, "the disk is written", func() bool { return c.annotation(t, guest.KeyInstalled) == "root" })
+	c.spent(t)
+}
+
+// rebootInstaller also checks that the System warns beforehand if, and only if, the installer boots again.
+func (c *client) rebootInstaller(t *testing.T, want installResult) installResult {
+	t.Helper()
+	if want == bootsInstaller { // the Warning follows the patch that restores the boot order
+		eventually(t, "the System warns", func() bool { return strings.Contains(c.conditions(t), " again") })
+	}
+	conditions := c.conditions(t)
+	got := c.endInstaller(t, "reboot", want)
+	require.Equal(t, got == bootsInstaller, strings.Contains(conditions, `"Warning"`), "result %s, conditions %s", got, conditions)
+	return got
+}
+
+// endInstaller makes the guest reboot or shut down and observes what follows. A VM that is expected to boot gets
+// more time before it counts as off, so that a slow machine cannot fail the test.
+func (c *client) endInstaller(t *testing.T, action string, want installResult) installResult {
+	t.Helper()
+	limit := 30 * time.Second
+	if want == staysOff {
+		limit = 500 * time.Millisecond
+	}
+	before, lastOn := c.boots(t), time.Now()
+	c.does(t, action)
+	eventually(t, "the VM boots or stays off", func() bool {
+		if c.Power(t, Admin, c.id()) != "Off" {
+			lastOn = time.Now()
+		}
+		return time.Since(lastOn) > limit || c.boots(t) != before
+	})
+	_, device, booted := strings.Cut(strings.TrimPrefix(c.boots(t), before), ":")
+	if !booted {
+		return staysOff
+	}
+	c.up(t)
+	if device == "root" {
+		return bootsDisk
+	}
+	require.True(t, strings.HasSuffix(before, ":"+device), "boots %s after %s", device, before)
+	return bootsInstaller
+}
