@@ -54,10 +54,10 @@ func (p *importCase) create(t *testing.T, dv *cdiv1beta1.DataVolume) {
 	require.NoError(t, err)
 }
 
-// fromHTTP is the volume v of 16 MiB on a class that binds at once.
+// fromHTTP is the volume v of 80 MiB, with room for an image of 14 MiB, on a class that binds at once.
 func fromHTTP(url string, edits ...func(*cdiv1beta1.DataVolumeSourceHTTP)) *cdiv1beta1.DataVolume {
 	dv := dataVolume("v", "standard")
-	dv.Spec.Storage.Resources.Requests[corev1.ResourceStorage] = *quantity("16Mi")
+	dv.Spec.Storage.Resources.Requests[corev1.ResourceStorage] = *quantity("80Mi")
 	dv.Spec.Source.HTTP.URL = url
 	for _, edit := range edits {
 		edit(dv.Spec.Source.HTTP)
@@ -133,7 +133,7 @@ func TestImportIsDownloadedAndSaysWhatItIs(t *testing.T) {
 	require.Equal(t, hex.EncodeToString(sum[:]), pvc.Annotations[guest.KeyContentSHA256])
 	require.Equal(t, strconv.Itoa(len(iso)), pvc.Annotations[guest.KeyContentSize])
 	require.Equal(t, corev1.ClaimBound, pvc.Status.Phase)
-	require.Equal(t, "17848103", pvc.Status.Capacity.Storage().String(), "16 MiB and the file system's share")
+	require.Equal(t, "89240511", pvc.Status.Capacity.Storage().String(), "80 MiB and the file system's share")
 	require.Equal(t, cdiv1beta1.DataVolumeProgress("100.0%"), dv.Status.Progress)
 	require.Equal(t, "Completed", volumeCondition(dv, cdiv1beta1.DataVolumeRunning).Reason)
 	require.Equal(t, corev1.ConditionTrue, volumeCondition(dv, cdiv1beta1.DataVolumeReady).Status)

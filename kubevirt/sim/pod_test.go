@@ -65,7 +65,7 @@ func TestAPodOfAUserRunsItsProgram(t *testing.T) {
 				s := phase()
 				return len(s.Conditions) == 1 && s.Conditions[0].Message == `persistentvolumeclaim "c" not found`
 			})
-			_, err = claims.Create(t.Context(), claimOf(class, "16Mi"), metav1.CreateOptions{})
+			_, err = claims.Create(t.Context(), claimOf(class, "1Gi"), metav1.CreateOptions{})
 			require.NoError(t, err)
 			until(t, func() bool { return phase().Phase == corev1.PodSucceeded })
 			claim, err := claims.Get(t.Context(), "c", metav1.GetOptions{})
@@ -90,7 +90,7 @@ func TestAPodThatFailsIsRestarted(t *testing.T) {
 	c := start(t, sim.Options{Delays: immediate(), Program: fill})
 	createNamespace(t, c, "cp1")
 	pods := c.kube.CoreV1().Pods("cp1")
-	_, err := c.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), claimOf("standard", "1Mi"), metav1.CreateOptions{})
+	_, err := c.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), claimOf("standard", "70Mi"), metav1.CreateOptions{})
 	require.NoError(t, err)
 	fromSecret := func(p *corev1.Pod) {
 		p.Spec.Containers[0].Env[0] = corev1.EnvVar{Name: "WHAT", ValueFrom: &corev1.EnvVarSource{

@@ -24,8 +24,9 @@ import (
 
 type dataVolume struct {
 	url         string // empty: a blank disk
-	size        string // empty: 16Mi
+	size        string // empty: 128Mi
 	class       string
+	volumeMode  string
 	annotations map[string]any
 	labels      map[string]any
 	http        map[string]any // more fields of source.http
@@ -41,9 +42,12 @@ func (d dataVolume) object(name string) object {
 		source = object{"http": fields}
 	}
 	if d.size == "" {
-		d.size = "16Mi"
+		d.size = "128Mi"
 	}
 	storage := object{"resources": object{"requests": object{"storage": d.size}}}
+	if d.volumeMode != "" {
+		storage["volumeMode"], storage["accessModes"] = d.volumeMode, []any{"ReadWriteOnce"}
+	}
 	if d.class != "" {
 		storage["storageClassName"] = d.class
 	}
@@ -167,19 +171,22 @@ func (i images) class(s *space, name string) {
 
 // size: CDI adds the overhead of a file system to what is asked for.
 func (i images) size(s *space, name string) {
-	s.volume(name, dataVolume{url: i.url + "/live.iso", size: fmt.Sprint(len(i.live))})
+	s.volume(name, dataVolume{url: i.url + "/live.iso", size: "128Mi"})
 	s.dvPhase(name, "Succeeded")
 	asked, err := quantity.ParseQuantity(s.get(claims, name).text("spec", "resources", "requests", "storage"))
 	require.NoError(s, err)
-	require.Greater(s, asked.Value(), int64(len(i.live)))
+	require.Greater(s, asked.Value(), int64(128*mebibyte))
 }
 
 const mebibyte = 1 << 20
 
+// tooSmall: a file system needs more than CDI adds, and a Block volume is imported through one too.
 func (i images) tooSmall(s *space, name string) {
-	s.volume(name, dataVolume{url: i.url + "/live.iso", size: "1Mi"})
-	dv := s.imported(name, `^DataVolume too small to contain image$`)
-	require.Equal(s, "False", dv.condition("Running"))
+	for name, mode := range map[string]string{name: "Filesystem", name + "-block": "Block"} {
+		s.volume(name, dataVolume{url: i.url + "/live.iso", size: fmt.Sprint(len(i.live) + 16*mebibyte), volumeMode: mode})
+		dv := s.imported(name, `^DataVolume too small to contain image$`)
+		require.Equal(s, "False", dv.condition("Running"))
+	}
 }
 
 func (i images) notFound(s *space, name string) {

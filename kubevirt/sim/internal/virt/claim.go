@@ -200,13 +200,29 @@ func (v *Virt) complete(asked *cdiv1beta1.StorageSpec, spec *corev1.PersistentVo
 	return nil
 }
 
-// room is how many bytes of an image fit into a claim.
+// room is how many bytes a pod can write to a PVC.
 func room(pvc *corev1.PersistentVolumeClaim) int64 {
-	size := pvc.Status.Capacity.Storage().Value()
-	if pvc.Spec.VolumeMode == nil || *pvc.Spec.VolumeMode == corev1.PersistentVolumeFilesystem {
-		return int64(float64(size) * (1 - overhead))
+	if isBlock(pvc) {
+		return pvc.Status.Capacity.Storage().Value()
 	}
-	return size
+	return freeSpace(pvc.Status.Capacity.Storage().AsApproximateFloat64())
+}
+
+// importRoom is the largest image that CDI can import into a PVC. The download goes to a scratch file system, also
+// for a Block volume.
+func importRoom(pvc *corev1.PersistentVolumeClaim) int64 {
+	if isBlock(pvc) {
+		return freeSpace(float64(room(pvc)) / (1 - overhead))
+	}
+	return room(pvc)
+}
+
+// freeSpace approximates what a new file system of size bytes leaves to an unprivileged writer: the worse of XFS,
+// with its log of 64 MiB, and ext4, with its inode tables and reserved blocks.
+func freeSpace(size float64) int64 { return max(0, int64(size*0.925)-64<<20) }
+
+func isBlock(pvc *corev1.PersistentVolumeClaim) bool {
+	return pvc.Spec.VolumeMode != nil && *pvc.Spec.VolumeMode == corev1.PersistentVolumeBlock
 }
 
 func setBound(pvc *corev1.PersistentVolumeClaim) {

@@ -298,7 +298,7 @@ func (v *Virt) prepareImport(dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVo
 	if err != nil {
 		rate = 0
 	}
-	return &importer.Import{Source: s, Limit: room(pvc), Rate: rate, Clock: v.Clock}, nil
+	return &importer.Import{Source: s, Limit: importRoom(pvc), Rate: rate, Clock: v.Clock}, nil
 }
 
 func (v *Virt) secret(namespace, name string) (map[string][]byte, error) {

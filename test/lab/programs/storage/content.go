@@ -32,12 +32,18 @@ type content struct {
 	want  string
 }
 
-func newContent(claim *corev1.PersistentVolumeClaim, from map[string]any) (*content, error) {
-	capacity := claim.Status.Capacity[corev1.ResourceStorage]
-	c := &content{limit: capacity.Value(), sum: sha256.New()}
-	if claim.Spec.VolumeMode == nil || *claim.Spec.VolumeMode == corev1.PersistentVolumeFilesystem {
-		c.limit = int64(float64(c.limit) * (1 - fsOverhead))
+// importRoom is the largest image that CDI can import into a PVC. The download goes to a scratch file system, also
+// for a Block volume. The worse of XFS and ext4 takes about 64 MiB and 7.5 % of it.
+func importRoom(pvc *corev1.PersistentVolumeClaim) int64 {
+	scratch := pvc.Status.Capacity.Storage().AsApproximateFloat64()
+	if mode := pvc.Spec.VolumeMode; mode != nil && *mode == corev1.PersistentVolumeBlock {
+		scratch /= 1 - fsOverhead
 	}
+	return max(0, int64(scratch*0.925)-64<<20)
+}
+
+func newContent(claim *corev1.PersistentVolumeClaim, from map[string]any) (*content, error) {
+	c := &content{limit: importRoom(claim), sum: sha256.New()}
 	checksum, _ := from["checksum"].(string)
 	if checksum == "" {
 		return c, nil
