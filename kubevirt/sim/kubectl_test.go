@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // kubectl runs the installed client, or the command that KUBECTL has, with a home of its own.
@@ -39,6 +40,7 @@ func kubectl(t *testing.T, c cluster) func(args ...string) string {
 }
 
 func TestKubectlWorksOnTheSimulator(t *testing.T) {
+	tier.Full(t, "runs the installed kubectl")
 	c := start(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: immediate()})
 	run := kubectl(t, c)
 	require.Regexp(t, `(?s)NAME +AGE +STATUS +READY.*node-0 +\S+ +Running +True.*node-1 +\S+ +Stopped +False`, run("get", "vm", "-n", "cp1"))

@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 func (c cluster) watch(t *testing.T, opts metav1.ListOptions) watch.Interface {
@@ -106,6 +107,7 @@ func TestWatchFromATooOldRevisionIsGone(t *testing.T) {
 }
 
 func TestHistoryIsBounded(t *testing.T) {
+	tier.Full(t, "makes 5,000 writes")
 	c := settings(t, 1)
 	first := c.label(t, "c-000", "first")
 	for i := range 5000 {
