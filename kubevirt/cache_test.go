@@ -38,6 +38,7 @@ func TestMachinesAreKnownOnceAllTheirPartsAre(t *testing.T) {
 }
 
 func TestMachinesDoNotWaitForEvents(t *testing.T) {
+	t.Parallel()
 	s := simulated(t)
 	s.Faults().Add(sim.Rule{Verb: "list", Resource: "events", Hang: true})
 	var chassis []auth.Chassis

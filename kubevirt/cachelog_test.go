@@ -48,6 +48,7 @@ func TestRecordsOfAnOutage(t *testing.T) {
 
 // The log says what was found, and warns of a chassis that exposes nothing.
 func TestTheStartTellsHowManyMachinesThereAre(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	var log bytes.Buffer
 	_, stop := s.runWith(t, fromHere, func(o *Options) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // cluster is a model of what KubeVirt makes of one machine: of virt-api as pkg/virt-api/rest/lifecycle.go, of
@@ -292,15 +293,12 @@ func (c *cluster) reset(t *testing.T, how redfish.ResetType, may rights) plan {
 	return p
 }
 
-// seeds are how many orders of events each case is tried with.
-const seeds = 8
-
 // eachCase runs a check for every reset in every state with many orders of events.
 func eachCase(t *testing.T, check func(t *testing.T, c *cluster, how redfish.ResetType, random *rand.Rand)) {
 	for _, run := range strategies {
 		for state := range states {
 			t.Run(string(run)+" "+state, func(t *testing.T) {
-				for seed := range uint64(seeds) {
+				for seed := range tier.Size[uint64](2, 8) {
 					for _, how := range allResets {
 						check(t, clusterIn(run, state), how, rand.New(rand.NewPCG(seed, 1)))
 					}

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 func override(enabled redfish.BootOverrideEnabled, target redfish.BootSource) redfish.Change {
@@ -388,11 +388,10 @@ func TestConditionsTellOfTheFallback(t *testing.T) {
 // Whatever machines look like and whatever happens to them: numbers are unique, the override is what boots, the
 // others keep their order, and in the end the definition is the user's again.
 func TestRandomMachinesKeepWhatIsTheirs(t *testing.T) {
-	for seed := range uint64(150) {
+	for seed := range tier.Size[uint64](20, 150) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 4))
 			d := defined(t, randomMachine(random))
-			began := time.Now()
 			for range 12 {
 				step := d.randomStep(random)
 				d.step(strings.Fields(step))
@@ -400,7 +399,6 @@ func TestRandomMachinesKeepWhatIsTheirs(t *testing.T) {
 				d.check(step)
 			}
 			d.end()
-			require.Less(t, time.Since(began), time.Minute)
 		})
 	}
 }

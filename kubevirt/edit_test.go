@@ -11,6 +11,7 @@ import (
 
 // An override to a CD that is not there yet changes no spec. A drive that is put in without knowing of it would not boot.
 func TestDevicesAreNotArrangedForAnOverrideThatHasChangedMeanwhile(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	s.member(t, planeIn("cp1"), 0)
 	b, _ := s.runWith(t, fromHere)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func TestSecureBootFollowsThePersistentEFIStore(t *testing.T) {
@@ -29,7 +30,7 @@ func TestSecureBootFollowsThePersistentEFIStore(t *testing.T) {
 	restartWith(`{"persistent":true,"secureBoot":false}`)
 	require.ErrorIs(t, enable(), redfish.ErrConflict)
 	require.ErrorContains(t, enable(), "persistent-state-for=node-0")
-	require.Eventually(t, func() bool { return strings.Contains(s.patched(), "efi-store") }, time.Minute, time.Millisecond)
+	poll.Until(t, func() bool { return strings.Contains(s.patched(), "efi-store") }, time.Minute, time.Millisecond)
 
 	restartWith(`{"secureBoot":true}`) // as with kubectl
 	system := b.handleOf(t).Describe()

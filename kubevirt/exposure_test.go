@@ -16,6 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // declares makes the controller's Secret hold these machines alone.
@@ -49,7 +50,7 @@ func (s *replicas) runDeclared(t *testing.T, chassis ...auth.Chassis) *Backend {
 	running.Go(func() { b.Run(t.Context()) })
 	running.Go(func() { credentials.Run(t.Context()) })
 	t.Cleanup(running.Wait)
-	require.Eventually(t, b.Ready, time.Minute, time.Millisecond)
+	poll.Until(t, b.Ready, time.Minute, time.Millisecond)
 	<-started
 	return b
 }
@@ -60,6 +61,7 @@ func (b *Backend) lists(who auth.Principal, want ...redfish.SystemID) bool {
 }
 
 func TestADeclaredMachineNeedsNoChassis(t *testing.T) {
+	t.Parallel()
 	s, all := simulated(t), callerOf(auth.AllChassis)
 	ref := auth.MachineRef{Namespace: "cp1", Name: "prod-0", UID: string(s.member(t, planeIn("cp1"), 0).UID)}
 	s.declares(t, ref, auth.MachineRef{Namespace: "cp1", Name: "node-0", UID: "an-earlier-one"}, auth.MachineRef{Namespace: "..", Name: "a", UID: "b"})
@@ -79,25 +81,27 @@ func TestADeclaredMachineNeedsNoChassis(t *testing.T) {
 	_, err = b.Machine(callerOf("cp1"), "cp1.prod-0")
 	require.ErrorIs(t, err, redfish.ErrNotFound)
 	s.declares(t)
-	require.Eventually(t, func() bool { return b.lists(all, "node-1") }, time.Minute, time.Millisecond)
+	poll.Until(t, func() bool { return b.lists(all, "node-1") }, time.Minute, time.Millisecond)
 }
 
 func TestANewNamespaceDisturbsNobody(t *testing.T) {
+	t.Parallel()
 	s, all := simulated(t), callerOf(auth.AllChassis)
 	b := s.runDeclared(t, auth.Chassis{Name: "cp1", Namespace: "cp1", Names: []string{"node-1"}})
 	ref := auth.MachineRef{Namespace: "default", Name: "prod-0", UID: string(s.member(t, planeIn("default"), 0).UID)}
 	let := s.Faults().Add(sim.Rule{Verb: "list", Resource: "virtualmachineinstances", Latency: time.Hour})
 	s.declares(t, ref)
-	require.Eventually(t, func() bool { return b.store.get(key{"default", "prod-0"}) != nil }, time.Minute, time.Millisecond)
+	poll.Until(t, func() bool { return b.store.get(key{"default", "prod-0"}) != nil }, time.Minute, time.Millisecond)
 	require.True(t, b.Ready())
 	require.True(t, b.lists(all, "node-1"))
 	_, err := b.Machine(openerOf(ref), "default.prod-0")
 	require.ErrorIs(t, err, redfish.ErrNotReady, "it may run")
 	let()
-	require.Eventually(t, func() bool { return b.lists(all, "node-1", "default.prod-0") }, time.Minute, time.Millisecond)
+	poll.Until(t, func() bool { return b.lists(all, "node-1", "default.prod-0") }, time.Minute, time.Millisecond)
 }
 
 func TestWithNothingToServeAReplicaIsReady(t *testing.T) {
+	t.Parallel()
 	s := simulated(t)
 	require.True(t, s.runDeclared(t).lists(callerOf(auth.AllChassis)))
 	s.Faults().Add(sim.Rule{Resource: "secrets", Deny: true})

@@ -188,6 +188,7 @@ func TestWhatTheImporterSaysIsShownWithoutSecrets(t *testing.T) {
 
 // Where volumes may not be made the first image fails in its task, and later ones at once, until they may.
 func TestARefusedRightIsToldAtOnceFromThenOn(t *testing.T) {
+	t.Parallel()
 	images := servesImages(t)
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	allow := s.Faults().Add(sim.Rule{Verb: "create", Resource: "datavolumes", Deny: true})

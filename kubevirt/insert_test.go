@@ -14,6 +14,7 @@ import (
 )
 
 func TestNewContentIsNoticedOfASourceThatDidNotAnswerAtFirst(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	var asked, age atomic.Int64
 	images.HandleFunc("/x.iso", func(w http.ResponseWriter, r *http.Request) {
@@ -32,6 +33,7 @@ func TestNewContentIsNoticedOfASourceThatDidNotAnswerAtFirst(t *testing.T) {
 }
 
 func TestAnUnverifiedImageIsImportedAnewWhenItIsToBeVerified(t *testing.T) {
+	t.Parallel()
 	images := servesSecurely(t)
 	release := images.holds("/held.iso")
 	what := redfish.Medium{Image: images.URL + "/held.iso", Verify: new(true)}
@@ -47,6 +49,7 @@ func TestAnUnverifiedImageIsImportedAnewWhenItIsToBeVerified(t *testing.T) {
 }
 
 func TestAVolumeWhoseSecretCannotBeMadeGoesAtOnce(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.runWith(t, fromHere)
 	s.Faults().Add(sim.Rule{Verb: "create", Resource: "secrets", Status: http.StatusInternalServerError})
@@ -57,6 +60,7 @@ func TestAVolumeWhoseSecretCannotBeMadeGoesAtOnce(t *testing.T) {
 
 // A client that writes a device back as it has read it has no password to send.
 func TestAMediumWithCredentialsCanBeWrittenBack(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	images.guards("/guarded.iso")
 	b, _ := s.runWith(t, fromHere)

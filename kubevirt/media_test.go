@@ -24,6 +24,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // isoText is an installer's image, as the guest model reads it.
@@ -167,7 +168,7 @@ func hasVolume(m *machine) bool { return m.volume(redfish.MediaCd) != nil }
 // noVolumes waits until no volume of ours is left.
 func (b *Backend) noVolumes(t *testing.T) {
 	t.Helper()
-	require.Eventually(t, func() bool { return len(b.store.volumesOf("cp1")) == 0 }, time.Minute, time.Millisecond)
+	poll.Until(t, func() bool { return len(b.store.volumesOf("cp1")) == 0 }, time.Minute, time.Millisecond)
 }
 
 // wrote are the writes since it was asked last, with those that are on their way.
@@ -189,11 +190,12 @@ func (s *replicas) wrote() []string {
 func (s *replicas) hasWritten(t *testing.T, want ...string) {
 	t.Helper()
 	var got []string
-	require.Eventually(t, func() bool { got = append(got, s.wrote()...); return len(got) >= len(want) }, time.Minute, time.Millisecond)
+	poll.Until(t, func() bool { got = append(got, s.wrote()...); return len(got) >= len(want) }, time.Minute, time.Millisecond)
 	require.ElementsMatch(t, want, got, "in any order: the next may be noted before the one that led to it")
 }
 
 func TestInsertTakesThreeWritesAndEjectTwo(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.runWith(t, fromHere)
 	task := b.insert(t, "node-1", images.URL+"/a.iso")
@@ -210,6 +212,7 @@ func TestInsertTakesThreeWritesAndEjectTwo(t *testing.T) {
 
 // The table of decisions.md 5: what a device shows and answers in each state.
 func TestStatesOfADevice(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	release := images.holds("/slow.iso")
 	b, _ := s.runWith(t, fromHere)
@@ -251,6 +254,7 @@ func TestStatesOfADevice(t *testing.T) {
 }
 
 func TestAnEjectCancelsAnImport(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	images.holds("/slow.iso")
 	b, _ := s.runWith(t, fromHere)
@@ -262,6 +266,7 @@ func TestAnEjectCancelsAnImport(t *testing.T) {
 }
 
 func TestTheSameURLWithAnotherImageIsImportedAgain(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	var stamp atomic.Int64
 	stamp.Store(1_700_000_000)
@@ -281,6 +286,7 @@ func TestTheSameURLWithAnotherImageIsImportedAgain(t *testing.T) {
 }
 
 func TestEjectAndInsertInTheSameSecond(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.runWith(t, fromHere)
 	b.insert(t, "node-1", images.URL+"/a.iso")
@@ -371,6 +377,7 @@ func (b *Backend) waitsForRoom(t *testing.T, name string) {
 }
 
 func TestImportsOfANamespaceAreLimited(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	release := images.holds("/slow.iso")
 	media := fromHere
@@ -386,6 +393,7 @@ func TestImportsOfANamespaceAreLimited(t *testing.T) {
 
 // An import counts whichever replica has begun it, also one that is gone.
 func TestTheLimitOfImportsIsOneForAllReplicas(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	release := images.holds("/slow.iso")
 	media := fromHere
@@ -426,6 +434,7 @@ func TestParallelImportsKeepTheLimits(t *testing.T) {
 }
 
 func TestTwoReplicasImportOnce(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	one, _ := s.runWith(t, fromHere)
 	two, _ := s.runWith(t, fromHere)
@@ -445,6 +454,7 @@ func TestTwoReplicasImportOnce(t *testing.T) {
 }
 
 func TestNothingIsLeftAfterTheVMHasGone(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.runWith(t, fromHere)
 	b.insert(t, "node-1", images.URL+"/a.iso")
@@ -452,11 +462,12 @@ func TestNothingIsLeftAfterTheVMHasGone(t *testing.T) {
 	b.reaches(t, "node-1", holds(mediaReady))
 	b.reaches(t, "node-2", holds(mediaReady))
 	require.NoError(t, b.actor.virt.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-1", metav1.DeleteOptions{}))
-	require.Eventually(t, func() bool { return len(b.store.volumesOf("cp1")) == 1 }, time.Minute, time.Millisecond)
+	poll.Until(t, func() bool { return len(b.store.volumesOf("cp1")) == 1 }, time.Minute, time.Millisecond)
 	require.True(t, b.device(t, "node-2", redfish.MediaCd).Inserted, "that of the other machine is untouched")
 }
 
 func TestTheUSBStickIsADeviceOfItsOwn(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.runWith(t, fromHere)
 	b.insert(t, "node-1", images.URL+"/a.iso")
@@ -474,6 +485,7 @@ func TestTheUSBStickIsADeviceOfItsOwn(t *testing.T) {
 
 // Somebody who changes the VM all the time makes nothing fail, and loses nothing.
 func TestMediaDoNotMindThatOthersChangeTheVM(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.runWith(t, fromHere)
 	owner := b.actor.virt.KubevirtV1().VirtualMachines("cp1")

@@ -12,6 +12,7 @@ import (
 )
 
 func TestPowerOnIsHeldDuringAnImport(t *testing.T) {
+	t.Parallel()
 	on := func(b *Backend) (redfish.TaskID, error) {
 		return b.machineNamed(t, "node-1").Reset(t.Context(), redfish.ResetOn)
 	}
@@ -83,6 +84,7 @@ func TestPowerOnIsHeldDuringAnImport(t *testing.T) {
 }
 
 func TestARestartDuringAnImportStopsNowAndStartsWithTheMedium(t *testing.T) {
+	t.Parallel()
 	for _, how := range []redfish.ResetType{redfish.ResetForceRestart, redfish.ResetGracefulRestart} {
 		t.Run(string(how), func(t *testing.T) {
 			images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})

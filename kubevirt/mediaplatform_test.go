@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // A PVC that is being deleted keeps the target pod of a migration from being scheduled.
@@ -51,7 +52,7 @@ func TestMediumOfAMigratableVMIsReadWriteMany(t *testing.T) {
 		status := `{"status":{"claimPropertySets":[{"accessModes":["ReadWriteMany"],"volumeMode":"Block"}]}}`
 		require.NoError(t, b.actor.raw.Patch(types.MergePatchType).AbsPath(profiles+"/ceph/status").Body([]byte(status)).Do(t.Context()).Error())
 		b.create(t, vmPath("cp1"), strings.Replace(blankVM, `"storage":{`, `"storage":{"storageClassName":"ceph",`, 1))
-		require.Eventually(t, func() bool { return b.store.bound(key{"cp1", "new-root"}) }, time.Minute, time.Millisecond)
+		poll.Until(t, func() bool { return b.store.bound(key{"cp1", "new-root"}) }, time.Minute, time.Millisecond)
 		b.reaches(t, "new", isDown)
 		b.insert(t, "new", images.URL+"/a.iso")
 		claim := b.claimOf(t, b.reaches(t, "new", holds(mediaReady)))

@@ -16,12 +16,14 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // hasty does not wait long for a source within a request.
 func hasty(o *Options) { o.LookTimeout = 100 * time.Millisecond }
 
 func TestAnInsertIsAnsweredWhileItsSourceSaysNothing(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	images.HandleFunc("/never.iso", func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
 	b, _ := s.runWith(t, fromHere, hasty)
@@ -31,6 +33,7 @@ func TestAnInsertIsAnsweredWhileItsSourceSaysNothing(t *testing.T) {
 }
 
 func TestRefusedSources(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	images.HandleFunc("/page.iso", func(w http.ResponseWriter, r *http.Request) {
 		http.ServeContent(w, r, "index.html", time.Time{}, strings.NewReader("<!DOCTYPE html>"+strings.Repeat(" ", 2048)))
@@ -63,6 +66,7 @@ func TestRefusedSources(t *testing.T) {
 }
 
 func TestSourcesThatTellLittleAreImported(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	images.HandleFunc("/nohead.iso", func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodHead {
@@ -91,6 +95,7 @@ func TestSourcesThatTellLittleAreImported(t *testing.T) {
 
 // A source may be slower than a request for an insertion is answered, or be reached by the importer alone.
 func TestSourcesThatAreHardToReachAreImported(t *testing.T) {
+	t.Parallel()
 	nowhere := func(*http.Request) (*url.URL, error) { return &url.URL{Scheme: "http", Host: "127.0.0.1:1"}, nil }
 	for name, tc := range map[string]struct {
 		proxy func(*http.Request) (*url.URL, error)
@@ -124,6 +129,7 @@ func TestSourcesThatAreHardToReachAreImported(t *testing.T) {
 
 // The importer takes images from their source; the process looks at the headers, at most at the first bytes.
 func TestImagesDoNotPassThroughTheProcess(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	var ours, others atomic.Int64
 	count := func(w http.ResponseWriter, r *http.Request) {
@@ -167,6 +173,7 @@ func (w tallied) Write(p []byte) (int, error) {
 
 // What failed is tried again when a client asks for the same once more.
 func TestAFailedImportIsBegunAgainByTheSameURL(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	var there atomic.Bool
 	images.HandleFunc("/later.iso", func(w http.ResponseWriter, r *http.Request) {
@@ -190,6 +197,7 @@ func TestAFailedImportIsBegunAgainByTheSameURL(t *testing.T) {
 }
 
 func TestAFailingImportIsShownAndGivenUp(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		imported http.HandlerFunc
 		reason   string
@@ -226,6 +234,7 @@ func TestAFailingImportIsShownAndGivenUp(t *testing.T) {
 }
 
 func TestCredentialsAreInASecretThatGoesWithTheVolume(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	images.guards("/secret.iso")
 	b, _ := s.runWith(t, fromHere)
@@ -240,7 +249,7 @@ func TestCredentialsAreInASecretThatGoesWithTheVolume(t *testing.T) {
 	require.Equal(t, m.volume(redfish.MediaCd).uid, string(secret.OwnerReferences[0].UID))
 	b.eject(t, "node-1")
 	b.noVolumes(t)
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		left, err := secrets.List(t.Context(), metav1.ListOptions{LabelSelector: "app.kubernetes.io/managed-by=kubevirt-redfish"})
 		return err == nil && len(left.Items) == 0
 	}, time.Minute, 10*time.Millisecond)
@@ -248,6 +257,7 @@ func TestCredentialsAreInASecretThatGoesWithTheVolume(t *testing.T) {
 }
 
 func TestUnverifiedSourcesNeedANewCDI(t *testing.T) {
+	t.Parallel()
 	for release, state := range map[string]mediaState{"1.66": mediaReady, "1.65": mediaFailed} {
 		t.Run(release, func(t *testing.T) {
 			s := simulatedWith(t, sim.Options{Delays: quick(), CDI: release})
@@ -268,6 +278,7 @@ func TestUnverifiedSourcesNeedANewCDI(t *testing.T) {
 // Some clients say before an insertion whether the certificate of its source is verified. It holds until they say
 // otherwise, also over an eject, and for one device.
 func TestADeviceIsToldWhetherToVerify(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	images := servesSecurely(t)
 	b, _ := s.runWith(t, fromHere)
@@ -294,6 +305,7 @@ func TestADeviceIsToldWhetherToVerify(t *testing.T) {
 }
 
 func TestAnImportSurvivesAConnectionThatIsReset(t *testing.T) {
+	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	var downloads atomic.Int32
 	images.HandleFunc("/once.iso", func(w http.ResponseWriter, r *http.Request) {
@@ -317,6 +329,7 @@ func TestAnImportSurvivesAConnectionThatIsReset(t *testing.T) {
 }
 
 func TestSourcesBehindACABundle(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	images := servesSecurely(t)
 	media := fromHere

@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -63,6 +64,7 @@ func (b *Backend) resetMember(t *testing.T, name string, how redfish.ResetType) 
 }
 
 func TestAnInstallationLeavesAMemberAsItWasMade(t *testing.T) {
+	t.Parallel()
 	images, s, plane := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()}), planeIn("cp1")
 	made := s.member(t, plane, 0)
 	want, err := vmpolicy.Machine(plane, 0, withTray)
@@ -91,6 +93,7 @@ func TestAnInstallationLeavesAMemberAsItWasMade(t *testing.T) {
 }
 
 func TestDisksOfMembersAreNotTakenForMedia(t *testing.T) {
+	t.Parallel()
 	images, s, clock := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()}), &aheadClock{}
 	s.member(t, planeIn("cp1"), 0)
 	s.member(t, planeIn("cp1"), 1)
@@ -108,7 +111,7 @@ func TestDisksOfMembersAreNotTakenForMedia(t *testing.T) {
 	clock.passes(b)
 	b.worker.handle(t.Context(), everywhere)
 	var writes []string
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		writes = append(writes, s.wrote()...)
 		return slices.Contains(writes, "DELETE datavolumes")
 	}, time.Minute, time.Millisecond)
@@ -121,6 +124,7 @@ func TestDisksOfMembersAreNotTakenForMedia(t *testing.T) {
 }
 
 func TestAMemberThatAwaitsItsHostIsNotCritical(t *testing.T) {
+	t.Parallel()
 	s, plane, clock := simulatedWith(t, sim.Options{Delays: quick()}), planeIn("cp1"), &aheadClock{}
 	plane.Spec.Start, plane.Spec.Placement.NodeSelector = true, map[string]string{"rack": "none"}
 	s.member(t, plane, 0)
@@ -141,6 +145,7 @@ func (s *replicas) mark(t *testing.T, name, annotation, value string) {
 }
 
 func TestTheTrayThatAMemberWasMadeWithStaysWhileKubeVirtAdmitsIt(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	s.member(t, planeIn("cp1"), 0)
 	b, _ := s.runWith(t, fromHere)

@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // runsImporter is the program of the importer's image.
@@ -65,7 +66,7 @@ func (b *Backend) nothingLeft(t *testing.T) {
 	b.noVolumes(t)
 	ours := metav1.ListOptions{LabelSelector: "app.kubernetes.io/managed-by=kubevirt-redfish"}
 	core := b.core(t).CoreV1()
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		pods, err := core.Pods("cp1").List(t.Context(), ours)
 		require.NoError(t, err)
 		claims, err := core.PersistentVolumeClaims("cp1").List(t.Context(), ours)
@@ -77,6 +78,7 @@ func (b *Backend) nothingLeft(t *testing.T) {
 }
 
 func TestUnverifiedSourcesAreImportedByOurselvesWhereCDICannot(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		cdi    string
 		media  func(*MediaOptions)
@@ -112,6 +114,7 @@ func TestUnverifiedSourcesAreImportedByOurselvesWhereCDICannot(t *testing.T) {
 }
 
 func TestAnImporterOfOursHoldsTheStartAndIsBooted(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	release := images.holds("/held.iso")
 	b, _ := s.runWith(t, withImporter())
@@ -125,6 +128,7 @@ func TestAnImporterOfOursHoldsTheStartAndIsBooted(t *testing.T) {
 }
 
 func TestCredentialsOfAnImporterOfOursAreInItsSecretAlone(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	started := make(chan struct{})
 	begin := sync.OnceFunc(func() { close(started) })
@@ -152,6 +156,7 @@ func TestCredentialsOfAnImporterOfOursAreInItsSecretAlone(t *testing.T) {
 }
 
 func TestAFailingImporterOfOursIsShownAndGivenUp(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	images.seems("/later404.iso", http.NotFound)
 	images.seems("/away.iso", func(w http.ResponseWriter, r *http.Request) {
@@ -169,6 +174,7 @@ func TestAFailingImporterOfOursIsShownAndGivenUp(t *testing.T) {
 }
 
 func TestWhyAnImporterOfOursDoesNotGetOnIsShown(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	images.seems("/busy.iso", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) })
 	b, _ := s.runWith(t, withImporter())
@@ -183,6 +189,7 @@ func TestWhyAnImporterOfOursDoesNotGetOnIsShown(t *testing.T) {
 
 // A claim without a node is not held by its pod, which must not be left alone.
 func TestAnImporterOfOursThatFindsNoNodeLeavesNothing(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	b, _ := s.runWith(t, withImporter())
 	nodes := b.core(t).CoreV1().Nodes()
@@ -205,6 +212,7 @@ func TestAnImporterOfOursThatFindsNoNodeLeavesNothing(t *testing.T) {
 
 // A node may give a pod up, and a person delete it: another one fills the claim.
 func TestAnImporterOfOursThatIsLostIsMadeAnew(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	release := images.holds("/held.iso")
 	b, stop := s.runWith(t, withImporter())
@@ -236,6 +244,7 @@ func TestAnImporterOfOursThatIsLostIsMadeAnew(t *testing.T) {
 
 // A replica may have made the pod just when another has taken the claim away. Nothing else would end it.
 func TestAPodOfAnImporterWithoutItsClaimGoes(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	images.holds("/held.iso")
 	clock := &aheadClock{}
@@ -250,7 +259,7 @@ func TestAPodOfAnImporterWithoutItsClaimGoes(t *testing.T) {
 	late.ObjectMeta = metav1.ObjectMeta{Name: late.Name, Labels: late.Labels, OwnerReferences: late.OwnerReferences}
 	_, err = pods.Create(t.Context(), late, metav1.CreateOptions{})
 	require.NoError(t, err)
-	require.Eventually(t, func() bool { return len(b.store.podsOf("cp1")) == 1 }, time.Minute, 5*time.Millisecond)
+	poll.Until(t, func() bool { return len(b.store.podsOf("cp1")) == 1 }, time.Minute, 5*time.Millisecond)
 	b.worker.handle(t.Context(), everywhere)
 	require.Len(t, b.store.podsOf("cp1"), 1, "its claim may not have been read yet")
 	clock.ahead.Store(int64(orphanAge))
@@ -259,6 +268,7 @@ func TestAPodOfAnImporterWithoutItsClaimGoes(t *testing.T) {
 }
 
 func TestAnImporterOfOursGoesWithItsMachine(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	images.holds("/held.iso")
 	b, _ := s.runWith(t, withImporter())
@@ -270,6 +280,7 @@ func TestAnImporterOfOursGoesWithItsMachine(t *testing.T) {
 
 // On storage that is local to a node the image has to come to where the machine's disks are.
 func TestAnImporterOfOursRunsWhereItsMachineCan(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	t.Cleanup(images.holds("/held.iso"))
 	b, _ := s.runWith(t, withImporter())
@@ -296,6 +307,7 @@ func TestAnImporterOfOursRunsWhereItsMachineCan(t *testing.T) {
 }
 
 func TestTwoReplicasRunOneImporterOfOurs(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	b, _ := s.runWith(t, withImporter())
 	s.runWith(t, withImporter())
@@ -306,6 +318,7 @@ func TestTwoReplicasRunOneImporterOfOurs(t *testing.T) {
 }
 
 func TestWithoutTheRightsAnImporterOfOursIsRefusedWithTheReason(t *testing.T) {
+	t.Parallel()
 	all := []string{"get", "list", "watch", "create", "update", "patch", "delete"}
 	machines := sim.Right{Groups: []string{"kubevirt.io", "subresources.kubevirt.io", "cdi.kubevirt.io"}, Resources: []string{"*"}, Verbs: all}
 	core := func(resource string, verbs ...string) sim.Right {
@@ -375,6 +388,7 @@ func TestThePodOfAnImporterIsConfined(t *testing.T) {
 
 // A replica that has seen the importer go, but not yet that its claim was attached, would empty the disc of a guest.
 func TestNoImporterIsStartedForAMediumThatHasChanged(t *testing.T) {
+	t.Parallel()
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	release := images.holds("/held.iso")
 	b, _ := s.runWith(t, withImporter())

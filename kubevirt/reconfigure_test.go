@@ -15,12 +15,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // learned waits until the replica knows what KubeVirt can do.
 func (b *Backend) learned(t *testing.T) abilities {
 	t.Helper()
-	require.Eventually(t, func() bool {
+	poll.Until(t, func() bool {
 		b.known.mu.Lock()
 		defer b.known.mu.Unlock()
 		return !b.known.until.IsZero()
@@ -52,6 +53,7 @@ func (s *replicas) edit(t *testing.T, kind, patch string) {
 
 // What KubeVirt can do is known before the first request, from dry runs that leave no trace.
 func TestAbilitiesOfReleasesAndGates(t *testing.T) {
+	t.Parallel()
 	on, off := map[string]bool{"RebootPolicy": true, "DeclarativeHotplugVolumes": true}, map[string]bool{"RebootPolicy": false, "DeclarativeHotplugVolumes": false}
 	tests := map[string]struct {
 		release string
@@ -78,6 +80,7 @@ func TestAbilitiesOfReleasesAndGates(t *testing.T) {
 
 // One call arms, none repeats, one gives back, whichever of two replicas is first (BOOT-01, BOOT-12).
 func TestTwoReplicasGiveBackAnOverrideOnce(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	one, _ := s.run(t)
 	two, _ := s.run(t)
@@ -104,6 +107,7 @@ func TestTwoReplicasGiveBackAnOverrideOnce(t *testing.T) {
 
 // The instance is all that proves a boot. A power-off takes it away, so that it writes the end of the override first.
 func TestAPowerOffGivesBackAnOverrideThatHasHadItsBoot(t *testing.T) {
+	t.Parallel()
 	b, _ := simulatedWith(t, sim.Options{Delays: quick()}).run(t)
 	b.learned(t)
 	b.configure(t, override(redfish.BootOnce, redfish.BootPxe))
@@ -118,6 +122,7 @@ func TestAPowerOffGivesBackAnOverrideThatHasHadItsBoot(t *testing.T) {
 
 // Where that cannot be written the machine is powered off all the same, and the boot is remembered.
 func TestAnOverrideStaysSpentWhenItsInstanceHasGone(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.run(t)
 	b.learned(t)
@@ -134,6 +139,7 @@ func TestAnOverrideStaysSpentWhenItsInstanceHasGone(t *testing.T) {
 
 // Two replicas take changes at the same time: one after the other, and none is lost.
 func TestTwoReplicasConfigureAtTheSameTime(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	one, _ := s.run(t)
 	two, _ := s.run(t)
@@ -154,6 +160,7 @@ const closedGate = `{"spec":{"configuration":{"developerConfiguration":{"disable
 
 // A gate that is closed after it was found open is noticed by the first refusal, which no client sees.
 func TestGateThatIsClosedLater(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.run(t)
 	require.True(t, b.learned(t).rebootPolicy)
@@ -202,6 +209,7 @@ func TestHeldPowerOnPutsTheTemplateRight(t *testing.T) {
 
 // What KubeVirt can do is not known: a machine is started with its override all the same, or not at all.
 func TestNoStartWithoutTheOverride(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	b, stop := s.run(t)
 	b.learned(t)
@@ -223,6 +231,7 @@ func TestNoStartWithoutTheOverride(t *testing.T) {
 
 // Terminate goes as soon as somebody gives the machine a run strategy with which it would stay off.
 func TestTerminateGoesWithTheRunStrategy(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.run(t)
 	b.learned(t)
@@ -316,6 +325,7 @@ func FuzzBootAnnotation(f *testing.F) {
 
 // A tray of ours stays for the next medium as long as its annotation says that it is ours.
 func TestATrayGoesWithItsAnnotation(t *testing.T) {
+	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.run(t)
 	b.learned(t)
@@ -335,6 +345,7 @@ func TestATrayGoesWithItsAnnotation(t *testing.T) {
 // A gate that is closed makes KubeVirt refuse every change of a machine that has what it was for. Nothing happens to
 // the machine that would wake us: that is found out by time, and what is ours goes.
 func TestTraysAndPoliciesGoWithTheirGates(t *testing.T) {
+	t.Parallel()
 	tests := map[string]struct {
 		gate string
 		add  func(*testing.T, *Backend)

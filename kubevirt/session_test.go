@@ -19,6 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // sessionReplica is one replica's sessions on a cluster, with all that it logged and the writes that it made.
@@ -103,7 +104,7 @@ func (r sessionReplica) open(t *testing.T, name auth.UserName) auth.Session {
 // eventually waits for what another replica does to be seen here.
 func eventually(t *testing.T, done func() bool) {
 	t.Helper()
-	require.Eventually(t, done, time.Minute, 2*time.Millisecond)
+	poll.Until(t, done, time.Minute, 2*time.Millisecond)
 }
 
 // Every replica knows all sessions, whole, within a moment; a later one knows them too.

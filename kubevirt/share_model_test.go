@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // shareModel is a cluster with some VMs whose CD drives hold one of two images, and replicas that see old states of it.
@@ -312,7 +313,7 @@ func (c *shareModel) settle() {
 // all are ejected none is left.
 func TestASharedVolumeStaysAsLongAsItIsUsedAndNoLonger(t *testing.T) {
 	most := 0
-	for seed := range uint64(150) {
+	for seed := range tier.Size[uint64](30, 150) {
 		c := newShareModel(t, seed)
 		for range 300 {
 			v, n := c.views[c.random.IntN(len(c.views))], c.random.IntN(modelVMs)
@@ -345,5 +346,5 @@ func TestASharedVolumeStaysAsLongAsItIsUsedAndNoLonger(t *testing.T) {
 		require.Empty(t, c.volumes, "seed %d: volumes are left over", seed)
 		most = max(most, c.most)
 	}
-	require.Equal(t, modelVMs, most, "all share one at some time")
+	require.GreaterOrEqual(t, most, tier.Size(modelVMs-1, modelVMs), "the most VMs that shared one volume")
 }

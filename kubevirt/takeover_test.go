@@ -81,6 +81,7 @@ func TestMarksAreTakenOverAfterAMinute(t *testing.T) {
 
 // Replicas that take over at the same time do it once.
 func TestReplicasTakeOverOnce(t *testing.T) {
+	t.Parallel()
 	p := &predecessor{replicas: simulatedWith(t, sim.Options{Delays: quick()})}
 	soon := func(o *Options) { o.TakeOverAfter = time.Millisecond }
 	p.b, _ = p.runWith(t, fromHere, soon)

@@ -22,6 +22,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // patches notes the patches that went through, and all writes as "METHOD path".
@@ -100,9 +101,9 @@ func (s *replicas) runWith(t *testing.T, media MediaOptions, change ...func(*Opt
 	running.Go(func() { b.Run(ctx) })
 	stop = func() { cancel(); running.Wait() }
 	t.Cleanup(stop)
-	require.Eventually(t, b.Ready, time.Minute, time.Millisecond)
+	poll.Until(t, b.Ready, time.Minute, time.Millisecond)
 	if media.Importer.Image != "" { // before that a request which needs an importer of ours is to come again
-		require.Eventually(t, func() bool { return b.store.readsPods("cp1") || !b.rights.has(rightPods, "cp1") }, time.Minute, time.Millisecond)
+		poll.Until(t, func() bool { return b.store.readsPods("cp1") || !b.rights.has(rightPods, "cp1") }, time.Minute, time.Millisecond)
 	}
 	return b, stop
 }
@@ -178,6 +179,7 @@ func isOff(m *machine) bool {
 }
 
 func TestHeldPowerOnIsDoneOnceByTwoReplicas(t *testing.T) {
+	t.Parallel()
 	s := simulated(t)
 	one, _ := s.run(t)
 	two, _ := s.run(t)
@@ -198,6 +200,7 @@ func TestHeldPowerOnIsDoneOnceByTwoReplicas(t *testing.T) {
 }
 
 func TestHeldPowerOnIsCancelledByAnOff(t *testing.T) {
+	t.Parallel()
 	s := simulated(t)
 	b, _ := s.run(t)
 	b.becomes(t, isOn)
@@ -213,6 +216,7 @@ func TestHeldPowerOnIsCancelledByAnOff(t *testing.T) {
 }
 
 func TestHeldPowerOnOutlivesTheProcess(t *testing.T) {
+	t.Parallel()
 	s := simulated(t)
 	b, stop := s.run(t)
 	first := b.becomes(t, isOn).vmi.uid
@@ -309,6 +313,7 @@ func TestPowerOnOfANewerFormatIsLeftAlone(t *testing.T) {
 // The strategy that a stop of ours keeps is for the next start: when the owner starts the machine with another one,
 // that is what the machine has from then on.
 func TestAStrategyOfTheOwnersOutdatesTheOneThatWasKept(t *testing.T) {
+	t.Parallel()
 	s := simulated(t)
 	b, _ := s.run(t)
 	owner := b.actor.virt.KubevirtV1().VirtualMachines("cp1")

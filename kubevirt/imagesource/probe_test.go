@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -252,11 +253,20 @@ func TestASourceThatNeverAnswersTakesNoLongerThanAllowed(t *testing.T) {
 	defer func() { _ = listener.Close() }()
 	ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
 	defer cancel()
-	began := time.Now()
 	_, err = NewProber(Options{Policy: Policy{Loopback: true}}).Look(ctx, Source{URL: "http://" + listener.Addr().String() + "/a.iso?token=s3cret"})
 	var definite *Unusable
 	require.Error(t, err)
 	require.NotErrorAs(t, err, &definite)
 	require.NotContains(t, err.Error(), "s3cret")
-	require.Less(t, time.Since(began), 20*time.Second)
+
+	// The exact time, on a fake clock: the requests stall in the choice of a proxy, before any socket is opened.
+	synctest.Test(t, func(t *testing.T) {
+		stall := func(r *http.Request) (*url.URL, error) { <-r.Context().Done(); return nil, r.Context().Err() }
+		ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
+		defer cancel()
+		began := time.Now()
+		_, err := NewProber(Options{Policy: Policy{Loopback: true}, Proxy: stall}).Look(ctx, Source{URL: "http://" + listener.Addr().String()})
+		require.Error(t, err)
+		require.Equal(t, 200*time.Millisecond, time.Since(began))
+	})
 }
