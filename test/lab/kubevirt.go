@@ -26,8 +26,11 @@ func (l *lab) startKubeVirt(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// CDI's kinds come before virt-api and virt-controller start: these exit when they appear later
-	crds = append(crds, customResources()...)
+	objects := []kube.Object{l.kubeVirt()}
+	if !l.isReal() {
+		// CDI's kinds come before virt-api and virt-controller start: these exit when they appear later
+		crds, objects = append(crds, customResources()...), append(objects, storageObjects()...)
+	}
 	if err := l.apply(ctx, crds...); err != nil {
 		return err
 	}
@@ -40,7 +43,7 @@ func (l *lab) startKubeVirt(ctx context.Context) error {
 	if err := l.applyFiles(ctx, "rbac.json", "services.json"); err != nil {
 		return err
 	}
-	if err := l.apply(ctx, append(storageObjects(), l.kubeVirt())...); err != nil {
+	if err := l.apply(ctx, objects...); err != nil {
 		return err
 	}
 	if err := l.api.ApplyStatus(ctx, kubeVirtStatus()); err != nil {
@@ -54,7 +57,11 @@ func (l *lab) startPrograms(ctx context.Context) error {
 	if _, err := l.api.Do(ctx, http.MethodDelete, leaderLease, nil, nil); err != nil && kube.Code(err) != http.StatusNotFound {
 		return err
 	}
-	for name, argv := range map[string][]string{"virt-api": l.virtAPICommand(), "virt-controller": l.virtControllerCommand(), "fakenode": l.fakenodeCommand()} {
+	programs := map[string][]string{"virt-api": l.virtAPICommand(), "virt-controller": l.virtControllerCommand()}
+	if !l.isReal() {
+		programs["fakenode"] = l.fakenodeCommand()
+	}
+	for name, argv := range programs {
 		if err := l.start(name, argv...); err != nil {
 			return err
 		}

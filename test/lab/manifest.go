@@ -95,7 +95,7 @@ func (l *lab) kubeVirt() kube.Object {
 	o := kubeVirtObject()
 	o["spec"] = map[string]any{
 		"configuration": map[string]any{
-			"developerConfiguration": map[string]any{"featureGates": []string{}, "disabledFeatureGates": disabled},
+			"developerConfiguration": map[string]any{"featureGates": []string{}, "disabledFeatureGates": disabled, "useEmulation": l.isReal()},
 			"evictionStrategy":       "None",
 		},
 		"workloadUpdateStrategy": map[string]any{},

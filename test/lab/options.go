@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"os"
 	"strconv"
 	"time"
 )
@@ -18,6 +19,8 @@ type Options struct {
 	Nodes int `json:"nodes"`
 	// Gates false plays an older KubeVirt: RebootPolicy and DeclarativeHotplugVolumes are disabled.
 	Gates bool `json:"gates"`
+	// Real, unless empty, replaces the simulated nodes and CDI with real ones. Up must then run under Isolate.
+	Real Scripts `json:"real,omitempty"`
 
 	Heartbeat  time.Duration `json:"heartbeat"`  // of a node
 	NodeGrace  time.Duration `json:"nodeGrace"`  // without a heartbeat until a node is NotReady
@@ -42,6 +45,8 @@ func DefaultOptions() Options {
 	}
 }
 
+func (o Options) isReal() bool { return o.Real != "" }
+
 // Validate tells what is wrong with the options.
 func (o Options) Validate() error {
 	switch {
@@ -51,6 +56,8 @@ func (o Options) Validate() error {
 		return fmt.Errorf("%d nodes: 1 to 99 are possible", o.Nodes)
 	case o.PortBase != 0 && (o.PortBase < 1024 || o.PortBase > 65400):
 		return fmt.Errorf("port base %d: 1024 to 65400 are possible", o.PortBase)
+	case o.isReal():
+		return checkRealHost(os.Geteuid())
 	}
 	return nil
 }

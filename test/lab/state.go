@@ -23,6 +23,11 @@ func (s state) etcd() string       { return filepath.Join(string(s), "etcd") }
 func (s state) options() string    { return filepath.Join(string(s), "lab.json") }
 func (s state) kubeconfig() string { return filepath.Join(string(s), "kubeconfig") }
 
+// Only a real lab has these: the layers of the node image, the product's binary, and kubectl.
+func (s state) image() string { return filepath.Join(string(s), "image") }
+func (s state) app() string   { return filepath.Join(string(s), "product") }
+func (s state) tools() string { return filepath.Join(string(s), "kubectl") }
+
 func openState(dir string) (state, error) {
 	dir, err := filepath.Abs(dir)
 	return state(dir), err
@@ -53,6 +58,24 @@ func (s state) saved() (*Options, error) {
 	return &o, nil
 }
 
+// checkAvailable tells why a lab with these options cannot start in the folder.
+func (s state) checkAvailable(o Options) error {
+	running, err := s.recorded()
+	if err != nil {
+		return err
+	}
+	for _, p := range running {
+		if p.alive() {
+			return fmt.Errorf("a lab already runs in %s: %s has process id %d", s, p.Name, p.PID)
+		}
+	}
+	saved, err := s.saved()
+	if saved != nil && (saved.isReal() || o.isReal()) {
+		return fmt.Errorf("%s has the data of an earlier lab, and a real lab cannot be resumed; remove it with down --clean", s)
+	}
+	return err
+}
+
 func (s state) save(o Options) error {
 	raw, err := json.MarshalIndent(o, "", "  ")
 	if err != nil {
@@ -61,10 +84,10 @@ func (s state) save(o Options) error {
 	return os.WriteFile(s.options(), raw, 0o600)
 }
 
-// clean removes everything but the logs.
-func (s state) clean() error {
+// clean removes everything but the logs, and the further paths.
+func (s state) clean(further ...string) error {
 	var errs []error
-	for _, path := range []string{s.etcd(), filepath.Dir(s.pki("x")), s.manifests(), s.processes(), s.options(), s.kubeconfig()} {
+	for _, path := range append(further, s.etcd(), filepath.Dir(s.pki("x")), s.manifests(), s.processes(), s.options(), s.kubeconfig()) {
 		errs = append(errs, os.RemoveAll(path))
 	}
 	return errors.Join(errs...)

@@ -30,7 +30,11 @@ func Up(ctx context.Context, dir string, o Options) (string, error) {
 	if err := o.Validate(); err != nil {
 		return "", err
 	}
-	ctx, cancel := context.WithTimeout(ctx, startTimeout)
+	timeout := startTimeout
+	if o.isReal() {
+		timeout, o.NodeGrace = realStartTimeout, max(o.NodeGrace, realNodeGrace)
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	unlock, err := lockPorts()
 	if err != nil {
@@ -42,10 +46,7 @@ func Up(ctx context.Context, dir string, o Options) (string, error) {
 		return "", err
 	}
 	start := time.Now()
-	for _, stage := range []struct {
-		name string
-		run  func(context.Context) error
-	}{{"Kubernetes", l.startKubernetes}, {"KubeVirt", l.startKubeVirt}} {
+	for _, stage := range l.stages() {
 		if err := stage.run(ctx); err != nil {
 			err = fmt.Errorf("start %s: %w (logs in %s)", stage.name, err, l.logs())
 			return "", errors.Join(err, Down(o.State, false))
@@ -54,6 +55,19 @@ func Up(ctx context.Context, dir string, o Options) (string, error) {
 		slog.Info("lab", "started", stage.name, "after", time.Since(start).Round(100*time.Millisecond).String())
 	}
 	return l.kubeconfig(), nil
+}
+
+type stage struct {
+	name string
+	run  func(context.Context) error
+}
+
+func (l *lab) stages() []stage {
+	kubernetes, kubeVirt := stage{"Kubernetes", l.startKubernetes}, stage{"KubeVirt", l.startKubeVirt}
+	if l.isReal() {
+		return []stage{kubernetes, {"nodes and CDI", l.startNodes}, kubeVirt, {"product", l.startProduct}}
+	}
+	return []stage{kubernetes, kubeVirt}
 }
 
 // lockPorts makes labs that are started at the same time choose one after the other. Unlocking twice does no harm.
@@ -77,14 +91,8 @@ func prepare(dir string, o Options) (*lab, error) {
 	if err := s.make(); err != nil {
 		return nil, err
 	}
-	running, err := s.recorded()
-	if err != nil {
+	if err := s.checkAvailable(o); err != nil {
 		return nil, err
-	}
-	for _, p := range running {
-		if p.alive() {
-			return nil, fmt.Errorf("a lab already runs in %s: %s has process id %d", s, p.Name, p.PID)
-		}
 	}
 	saved, err := s.saved()
 	if err != nil {
@@ -185,6 +193,7 @@ var stopOrder = [][]string{
 const stopPatience = 15 * time.Second
 
 // Down stops the lab of a state folder, and only what its process records name. Clean also removes keys, data and records, but not the logs.
+// A real lab is always cleaned, since its volumes end with it.
 func Down(dir string, clean bool) error {
 	s, err := openState(dir)
 	if err != nil {
@@ -195,11 +204,15 @@ func Down(dir string, clean bool) error {
 		return err
 	}
 	byName := map[string]process{}
+	var realNodes []string
 	for _, p := range all {
 		byName[p.Name] = p
+		if strings.HasPrefix(p.Name, "node-") {
+			realNodes = append(realNodes, p.Name)
+		}
 	}
 	var errs []error
-	for _, group := range stopOrder {
+	for _, group := range append([][]string{realNodes}, stopOrder...) {
 		results := make(chan error, len(group))
 		for _, name := range group {
 			go func() { results <- byName[name].stop(stopPatience) }()
@@ -210,6 +223,9 @@ func Down(dir string, clean bool) error {
 	}
 	if err := errors.Join(errs...); err != nil {
 		return err
+	}
+	if len(realNodes) > 0 {
+		return s.clean(s.image(), s.app(), s.tools())
 	}
 	if clean {
 		return s.clean()

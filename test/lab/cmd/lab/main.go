@@ -15,18 +15,20 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab"
 )
 
-const usage = `usage: lab build|up|status|down [flags]
+const usage = `usage: lab build|up|status|down|deploy|exec [flags]
   build   compile the programs, unless that was done before
   up      build, start a lab and print the path of its kubeconfig
   status  show the programs of a lab; fails when one has ended
   down    stop a lab
+  deploy  rebuild the product and replace its pods in a real lab
+  exec    run a command in the network of a real lab
 `
 
 func main() {
 	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer cancel()
 	slog.SetDefault(slog.New(slog.NewTextHandler(os.Stderr, nil)))
-	commands := map[string]func(context.Context, []string) error{"build": build, "up": up, "status": status, "down": down}
+	commands := map[string]func(context.Context, []string) error{"build": build, "up": up, "status": status, "down": down, "deploy": deploy, "exec": execute}
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprint(os.Stderr, usage)
 		os.Exit(2)
@@ -79,13 +81,23 @@ func up(ctx context.Context, args []string) error {
 	}
 	o := lab.DefaultOptions()
 	optionFlags(fs, &o)
+	realNodes := fs.Bool("real", false, "run real virt-handler, QEMU and CDI, and the product as pods; needs root")
 	_ = fs.Parse(args)
+	if *realNodes {
+		var err error
+		if o.Real, err = scriptsBeside(b.source); err != nil {
+			return err
+		}
+	}
 	if err := o.Validate(); err != nil {
 		return err
 	}
 	built, err := b.run(ctx)
 	if err != nil {
 		return err
+	}
+	if *realNodes && os.Getenv(isolatedVariable) == "" {
+		return rerunIsolated(ctx, o, b.cache)
 	}
 	kubeconfig, err := lab.Up(ctx, built.Dir, o)
 	if err == nil {

@@ -1,0 +1,49 @@
+#!/bin/bash
+# image.sh CACHE STATE: puts the layers of the node image, and the guests' ISOs, into STATE/image. What is slow to make stays in CACHE.
+set -euo pipefail
+cache=$1 image=$2/image
+cd "$(dirname "$0")"
+
+if ! { command -v gcc && command -v ip; } >/dev/null; then
+  apt-get -q update
+  apt-get -q install -y --no-install-recommends gcc libc6-dev iproute2
+fi
+mkdir -p "$cache"
+exec 9> "$cache/lock"
+flock 9
+
+# cached DIR COMMAND...: runs COMMAND with a directory to fill, unless DIR exists.
+cached() {
+  [ ! -d "$1" ] || return 0
+  rm -rf --one-file-system "$1.tmp"
+  "${@:2}" "$1.tmp"
+  mv "$1.tmp" "$1"
+}
+digest() { cat "$@" | sha256sum | cut -c-16; }
+make_isos() {
+  cp -r guest "$1"
+  unshare --mount --net sh -c 'mount --bind "$1" "$2/mnt" && chroot "$2" bash /mnt/iso.sh' - "$1" "$debian"
+}
+debian=$cache/debian-$(digest debian.sh)
+isos=$cache/isos-$(digest debian.sh guest/*)
+cached "$debian" ./debian.sh
+cached "$isos" make_isos
+./compile.sh "$cache/programs"
+
+rm -rf "$image"
+mkdir -p "$image"
+ln -s "$debian" "$image/debian"
+ln -s "$isos" "$image/isos"
+ln -s "$cache/programs" "$image/programs"
+
+# The top layer: the lab's own programs, and what KubeVirt expects of its image but Debian lacks.
+top=$image/files
+cp -r files "$top"
+go build -C ../../.. -ldflags '-s -w' -o "$top/usr/bin/" ./test/real/kubelet ./test/real/container-disk
+{ cat "$debian/etc/passwd"; echo qemu:x:107:107::/home/qemu:/bin/sh; } > "$top/etc/passwd"
+{ cat "$debian/etc/group"; echo qemu:x:107:; } > "$top/etc/group"
+for names in CODE:CODE_4M VARS:VARS_4M CODE.secboot:CODE_4M.secboot VARS.secboot:VARS_4M.ms; do
+  install -D "$debian/usr/share/OVMF/OVMF_${names#*:}.fd" "$top/usr/share/edk2/ovmf/OVMF_${names%:*}.fd"
+done
+chmod -R a+rX "$top" "$cache/programs"
+install -d -m 777 "$top/etc/libvirt/hooks"

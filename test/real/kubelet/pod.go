@@ -1,0 +1,132 @@
+//go:build linux
+
+package main
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// pod is owned by the goroutine that calls run.
+type pod struct {
+	*corev1.Pod // the latest version; read-only
+	node        *node
+	ip          string
+	started     metav1.Time
+	volumes     map[string]string // directories by volume name; nil until all are ready
+	containers  []*container
+	reported    corev1.PodStatus
+	serialSize  int
+	removed     bool // from the API server
+}
+
+func newPod(n *node, object *corev1.Pod, ip string) *pod {
+	p := &pod{Pod: object, node: n, ip: ip, started: metav1.Now()}
+	if p.isHandler() {
+		p.ip = n.ip()
+	}
+	for _, spec := range object.Spec.Containers {
+		p.containers = append(p.containers, newContainer(p, spec))
+	}
+	return p
+}
+
+// isHandler is true of virt-handler, which runs directly on the node.
+func (p *pod) isHandler() bool   { return p.Labels["kubevirt.io"] == "virt-handler" }
+func (p *pod) terminating() bool { return p.removed || p.DeletionTimestamp != nil }
+func (p *pod) dir() string       { return "/var/lib/kubelet/pods/" + string(p.UID) }
+
+// logFile is named so that the logs of a namespace sort by the start of their pods.
+func (p *pod) logFile(extension string) string {
+	return "/state/logs/pods/" + p.Namespace + p.started.UTC().Format("_20060102T150405_") + p.Name + extension
+}
+
+func (p *pod) finished() bool {
+	return !slices.ContainsFunc(p.containers, func(c *container) bool { return !c.finished() })
+}
+
+func (p *pod) run(ctx context.Context) {
+	if !p.isHandler() {
+		p.logError(run(ctx, "create-pod-network", string(p.UID), p.ip))
+		defer func() { p.logError(run(ctx, "ip", "netns", "delete", string(p.UID))) }()
+	}
+	for ; !p.removed || !p.finished(); time.Sleep(syncPeriod) {
+		if err := p.sync(ctx); err != nil {
+			p.logError(err)
+			time.Sleep(time.Second)
+		}
+	}
+	time.Sleep(5 * time.Second) // for virt-handler to unmount hotplugged volumes
+	p.logError(run(ctx, "rm", "-rf", "--one-file-system", p.dir()))
+}
+
+func (p *pod) logError(err error) {
+	if err != nil {
+		slog.Error("pod sync failed", "namespace", p.Namespace, "pod", p.Name, "err", err)
+	}
+}
+
+func (p *pod) sync(ctx context.Context) error {
+	cached, _, _ := p.node.pods.Get(p.Pod)
+	if latest, ok := cached.(*corev1.Pod); ok && latest.UID == p.UID {
+		p.Pod = latest
+	} else {
+		p.removed = true
+	}
+	var errs []error
+	for _, c := range p.containers {
+		errs = append(errs, c.sync(ctx))
+	}
+	errs = append(errs, p.saveSerialLog())
+	if !p.removed {
+		errs = append(errs, p.reportStatus(ctx), p.confirmDeletion(ctx))
+	}
+	return errors.Join(errs...)
+}
+
+func (p *pod) confirmDeletion(ctx context.Context) error {
+	if !p.terminating() || !p.finished() || *p.DeletionGracePeriodSeconds == 0 {
+		return nil
+	}
+	err := p.node.api.Pods(p.Namespace).Delete(ctx, p.Name, metav1.DeleteOptions{GracePeriodSeconds: new(int64), Preconditions: &metav1.Preconditions{UID: &p.UID}})
+	if apierrors.IsNotFound(err) {
+		return nil
+	}
+	return err
+}
+
+// saveSerialLog appends the news of a guest's serial console to the logs, in place of KubeVirt's guest-console-log sidecar.
+func (p *pod) saveSerialLog() error {
+	private, ok := p.volumes["private"]
+	if !ok {
+		return nil
+	}
+	files, err := filepath.Glob(private + "/*/virt-serial0-log")
+	if len(files) == 0 {
+		return err
+	}
+	text, err := os.ReadFile(files[0])
+	if len(text) <= p.serialSize {
+		return err
+	}
+	out, err := openLog(p.logFile(".serial"))
+	if err != nil {
+		return err
+	}
+	n, err := out.Write(text[p.serialSize:])
+	p.serialSize += n
+	return errors.Join(err, out.Close())
+}
+
+func openLog(name string) (*os.File, error) {
+	return os.OpenFile(name, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
+}

@@ -1,0 +1,76 @@
+//go:build linux
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"syscall"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
+)
+
+const (
+	driver     = "csi.lab.invalid"
+	volumesDir = "/volumes/" // shared by all nodes
+)
+
+// provisioner creates and deletes the PersistentVolumes of the lab's storage classes.
+type provisioner struct {
+	api  typedcorev1.PersistentVolumeInterface
+	pvcs watched[*corev1.PersistentVolumeClaim]
+	pvs  watched[*corev1.PersistentVolume]
+}
+
+func newProvisioner(ctx context.Context, api typedcorev1.CoreV1Interface) *provisioner {
+	return &provisioner{
+		api:  api.PersistentVolumes(),
+		pvcs: watch(ctx, api, "persistentvolumeclaims", &corev1.PersistentVolumeClaim{}),
+		pvs:  watch(ctx, api, "persistentvolumes", &corev1.PersistentVolume{}),
+	}
+}
+
+func (p *provisioner) sync(ctx context.Context) error {
+	var errs []error
+	for _, pvc := range p.pvcs.all() {
+		// Like a CSI provisioner, it leaves a PVC with a data source to its populator.
+		if pvc.Annotations["volume.kubernetes.io/storage-provisioner"] == driver && pvc.Spec.VolumeName == "" && pvc.Spec.DataSourceRef == nil {
+			errs = append(errs, p.provision(ctx, pvc))
+		}
+	}
+	for _, pv := range p.pvs.all() {
+		if pv.Status.Phase == corev1.VolumeReleased && pv.DeletionTimestamp == nil {
+			errs = append(errs, syscall.Unmount(volumesDir+pv.Name, syscall.MNT_DETACH), p.api.Delete(ctx, pv.Name, metav1.DeleteOptions{}))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+func (p *provisioner) provision(ctx context.Context, pvc *corev1.PersistentVolumeClaim) error {
+	name := "pvc-" + string(pvc.UID)
+	if _, exists, err := p.pvs.GetByKey(name); exists {
+		return err
+	}
+	if err := run(ctx, "create-volume", volumesDir+name, fmt.Sprint(pvc.Spec.Resources.Requests.Storage().Value())); err != nil {
+		return err
+	}
+	pv := &corev1.PersistentVolume{
+		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{"pv.kubernetes.io/provisioned-by": driver}},
+		Spec: corev1.PersistentVolumeSpec{
+			AccessModes: pvc.Spec.AccessModes, StorageClassName: *pvc.Spec.StorageClassName, Capacity: pvc.Spec.Resources.Requests,
+			ClaimRef:                      &corev1.ObjectReference{Namespace: pvc.Namespace, Name: pvc.Name, UID: pvc.UID},
+			PersistentVolumeReclaimPolicy: corev1.PersistentVolumeReclaimDelete,
+			PersistentVolumeSource:        corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: volumesDir + name}},
+		},
+	}
+	if node := pvc.Annotations["volume.kubernetes.io/selected-node"]; node != "" {
+		pv.Spec.NodeAffinity = &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{
+			MatchExpressions: []corev1.NodeSelectorRequirement{{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{node}}},
+		}}}}
+	}
+	_, err := p.api.Create(ctx, pv, metav1.CreateOptions{})
+	return err
+}

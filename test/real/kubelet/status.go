@@ -1,0 +1,80 @@
+//go:build linux
+
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"reflect"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+func (p *pod) reportStatus(ctx context.Context) error {
+	status := p.status()
+	if reflect.DeepEqual(status, p.reported) {
+		return nil
+	}
+	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"uid": p.UID}, "status": status})
+	if err != nil {
+		return err
+	}
+	if _, err := p.node.api.Pods(p.Namespace).Patch(ctx, p.Name, types.StrategicMergePatchType, patch, metav1.PatchOptions{}, "status"); err != nil {
+		return err
+	}
+	p.reported = status
+	return nil
+}
+
+func (p *pod) status() corev1.PodStatus {
+	s := corev1.PodStatus{Phase: p.phase(), PodIP: p.ip, PodIPs: []corev1.PodIP{{IP: p.ip}}, HostIP: p.node.ip(), StartTime: &p.started}
+	ready := true
+	for _, c := range p.containers {
+		s.ContainerStatuses = append(s.ContainerStatuses, c.status)
+		ready = ready && c.status.Ready
+	}
+	for _, c := range p.Spec.InitContainers { // only reported, never run
+		state := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "Completed"}}
+		if c.RestartPolicy != nil && !p.finished() {
+			state = corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
+		}
+		s.InitContainerStatuses = append(s.InitContainerStatuses,
+			corev1.ContainerStatus{Name: c.Name, Image: c.Image, Ready: true, Started: new(state.Running != nil), State: state})
+	}
+	gated := slices.ContainsFunc(p.Spec.ReadinessGates, func(g corev1.PodReadinessGate) bool { return !hasCondition(p.Pod, g.ConditionType) })
+	s.Conditions = []corev1.PodCondition{p.condition(corev1.ContainersReady, ready), p.condition(corev1.PodReady, ready && !gated)}
+	return s
+}
+
+func (p *pod) phase() corev1.PodPhase {
+	switch {
+	case p.finished() && slices.ContainsFunc(p.containers, func(c *container) bool { return !c.succeeded() }):
+		return corev1.PodFailed
+	case p.finished():
+		return corev1.PodSucceeded
+	case slices.ContainsFunc(p.containers, func(c *container) bool { return c.starts == 0 }):
+		return corev1.PodPending
+	}
+	return corev1.PodRunning
+}
+
+// condition keeps the transition time of a condition that has not changed.
+func (p *pod) condition(kind corev1.PodConditionType, holds bool) corev1.PodCondition {
+	status := corev1.ConditionFalse
+	if holds {
+		status = corev1.ConditionTrue
+	}
+	for _, c := range p.reported.Conditions {
+		if c.Type == kind && c.Status == status {
+			return c
+		}
+	}
+	return corev1.PodCondition{Type: kind, Status: status, LastTransitionTime: metav1.Now()}
+}
+
+func hasCondition(p *corev1.Pod, kind corev1.PodConditionType) bool {
+	return slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == kind && c.Status == corev1.ConditionTrue })
+}
