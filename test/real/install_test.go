@@ -1,0 +1,94 @@
+package real
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+)
+
+// The firmwares, as the guest names them.
+const (
+	bios = "bios"
+	uefi = "uefi"
+)
+
+type imageSource int
+
+const (
+	plainHTTP       imageSource = iota
+	unverifiedHTTPS             // CDI 1.65 always verifies, so this takes the product's own importer
+	httpsWithCA
+)
+
+type installation struct {
+	firmware      string
+	source        imageSource
+	runStrategy   kubevirtv1.VirtualMachineRunStrategy
+	startedBefore bool // with nothing to boot
+}
+
+func TestISOInstallsOnceWithGatesOn(t *testing.T) {
+	testInstallations(t, gatesOn, map[string]installation{
+		"BIOS HTTP":                    {firmware: bios, source: plainHTTP},
+		"UEFI unverified HTTPS Manual": {firmware: uefi, source: unverifiedHTTPS, runStrategy: kubevirtv1.RunStrategyManual},
+		// KubeVirt starts such a VM when it is created.
+		"BIOS CA bundle RerunOnFailure": {firmware: bios, source: httpsWithCA, runStrategy: kubevirtv1.RunStrategyRerunOnFailure, startedBefore: true},
+	})
+}
+
+func TestISOInstallsOnceWithGatesOff(t *testing.T) {
+	testInstallations(t, gatesOff, map[string]installation{
+		"UEFI HTTP":                            {firmware: uefi, source: plainHTTP},
+		"BIOS unverified HTTPS started before": {firmware: bios, source: unverifiedHTTPS, startedBefore: true},
+		"UEFI CA bundle":                       {firmware: uefi, source: httpsWithCA},
+	})
+}
+
+func testInstallations(t *testing.T, disabled gates, cases map[string]installation) {
+	c := newCluster(t, disabled)
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			v, media := tc.prepare(t, c)
+			v.bootOnce(media)
+			installer := await(t, "the first VMI", v.vmi, (*kubevirtv1.VirtualMachineInstance).IsRunning).UID
+
+			want := []string{"boot installer " + tc.firmware, "installed", "boot system " + tc.firmware}
+			require.Equal(t, want, await(t, "the second boot", v.bootLog, func(log []string) bool { return len(log) >= len(want) }))
+			v.awaitAgent("system")
+
+			require.Equal(t, want, v.bootLog())
+			require.Equal(t, disabled == gatesOff, v.vmi().UID == installer, "only rebootPolicy turns a reboot into a new VMI")
+			system := v.system()
+			require.Equal(t, "On", system.PowerState)
+			require.Equal(t, "Disabled", system.Boot.BootSourceOverrideEnabled)
+			if tc.runStrategy != "" {
+				require.EqualValues(t, tc.runStrategy, kubectl(t, "-n", v.namespace, "get", "vm", v.name, "-o", "jsonpath={.spec.runStrategy}"))
+			}
+		})
+	}
+}
+
+// prepare returns a VM that is off, and the parameters of InsertMedia.
+func (tc installation) prepare(t *testing.T, c *cluster) (*vm, object) {
+	t.Helper()
+	options, media := vmOptions{runStrategy: tc.runStrategy}, object{"Image": c.httpsISO}
+	if tc.firmware == uefi {
+		options.domain = "firmware: {bootloader: {efi: {secureBoot: false}}}"
+	}
+	switch tc.source {
+	case plainHTTP:
+		media["Image"] = c.httpISO
+	case httpsWithCA:
+		options.namespace = c.caNamespace
+	}
+	v := c.newVM(t, options)
+	v.call(http.MethodPatch, "VirtualMedia/Cd", object{"VerifyCertificate": tc.source != unverifiedHTTPS})
+	if tc.startedBefore {
+		v.resetUntil("On", "On")
+		v.resetUntil("ForceOff", "Off")
+	}
+	return v, media
+}

@@ -1,0 +1,110 @@
+package real
+
+import (
+	"bytes"
+	"crypto/tls"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+type object = map[string]any
+
+// resource has the properties that the tests read of any Redfish resource.
+type resource struct {
+	Path                  string `json:"@odata.id"`
+	PowerState            string
+	Boot                  struct{ BootSourceOverrideEnabled string }
+	SecureBootEnable      bool
+	TaskState, TaskStatus string
+	Messages              messages
+	Status                struct {
+		Health     string
+		Conditions messages
+	}
+}
+
+type messages []struct{ Message string }
+
+func (m messages) mention(text string) bool { return strings.Contains(fmt.Sprint(m), text) }
+
+var bmcClient = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
+
+// request returns the status and the body of the response. A relative path is below the VM's ComputerSystem.
+func (v *vm) request(method, path string, body object) (int, string) {
+	v.t.Helper()
+	if !strings.HasPrefix(path, "/") {
+		path = strings.TrimSuffix("/redfish/v1/Systems/"+v.namespace+"."+v.name+"/"+path, "/")
+	}
+	var payload bytes.Buffer
+	if body != nil {
+		require.NoError(v.t, json.NewEncoder(&payload).Encode(body))
+	}
+	request, err := http.NewRequest(method, v.cluster.bmc+path, &payload)
+	require.NoError(v.t, err)
+	request.SetBasicAuth("admin", password)
+	request.Header.Set("Content-Type", "application/json")
+	response, err := bmcClient.Do(request)
+	require.NoError(v.t, err)
+	defer func() { _ = response.Body.Close() }()
+	text, err := io.ReadAll(response.Body)
+	require.NoError(v.t, err)
+	return response.StatusCode, string(text)
+}
+
+// call is a request that has to succeed.
+func (v *vm) call(method, path string, body object) resource {
+	v.t.Helper()
+	status, text := v.request(method, path, body)
+	require.Less(v.t, status, http.StatusMultipleChoices, "%s %s: %s", method, path, text)
+	var r resource
+	if text != "" {
+		require.NoError(v.t, json.Unmarshal([]byte(text), &r))
+	}
+	return r
+}
+
+func (v *vm) system() resource { return v.call(http.MethodGet, "", nil) }
+func (v *vm) cd() resource     { return v.call(http.MethodGet, "VirtualMedia/Cd", nil) }
+
+func (v *vm) reset(resetType string) {
+	v.t.Helper()
+	v.call(http.MethodPost, "Actions/ComputerSystem.Reset", object{"ResetType": resetType})
+}
+
+// resetUntil resets the VM and waits for a power state.
+func (v *vm) resetUntil(resetType, state string) {
+	v.t.Helper()
+	v.reset(resetType)
+	await(v.t, "PowerState "+state, v.system, func(r resource) bool { return r.PowerState == state })
+}
+
+// insert returns a function that reads the task.
+func (v *vm) insert(media object) func() resource {
+	v.t.Helper()
+	task := v.call(http.MethodPost, "VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", media)
+	require.NotEmpty(v.t, task.Path)
+	return func() resource { return v.call(http.MethodGet, task.Path, nil) }
+}
+
+func (v *vm) eject() {
+	v.t.Helper()
+	v.call(http.MethodPost, "VirtualMedia/Cd/Actions/VirtualMedia.EjectMedia", object{})
+}
+
+func taskEnded(task resource) bool { return task.TaskState != "Running" && task.TaskState != "Pending" }
+
+// bootOnce sends InsertMedia, Once Cd and On without a pause, as installers do, and then waits for the import.
+func (v *vm) bootOnce(media object) {
+	v.t.Helper()
+	task := v.insert(media)
+	v.call(http.MethodPatch, "", object{"Boot": object{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
+	v.reset("On")
+	ended := await(v.t, "the import", task, taskEnded)
+	require.Equal(v.t, "Completed", ended.TaskState, "%+v", ended.Messages)
+}

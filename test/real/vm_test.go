@@ -1,0 +1,114 @@
+package real
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/rand"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+)
+
+const vmManifest = `
+apiVersion: kubevirt.io/v1
+kind: VirtualMachine
+metadata: {name: %[1]s}
+spec:
+  runStrategy: %[2]s
+  dataVolumeTemplates:
+    - metadata: {name: %[1]s}
+      spec: {source: {blank: {}}, storage: {resources: {requests: {storage: 256Mi}}}}
+  template:
+    spec:
+      terminationGracePeriodSeconds: 120
+      domain:
+        memory: {guest: 512Mi}
+        devices:
+          disks: [{name: root, disk: {bus: virtio}}]
+          interfaces: [{name: pod, masquerade: {}}]
+        %[3]s
+      networks: [{name: pod, pod: {}}]
+      volumes: [{name: root, dataVolume: {name: %[1]s}}]
+`
+
+// vmOptions describe a VM with one blank disk.
+type vmOptions struct {
+	namespace   string                               // default: the cluster's plain one
+	runStrategy kubevirtv1.VirtualMachineRunStrategy // default: Halted
+	domain      string                               // one more line of YAML for the domain
+}
+
+type vm struct {
+	t               *testing.T
+	cluster         *cluster
+	namespace, name string
+}
+
+func (c *cluster) newVM(t *testing.T, o vmOptions) *vm {
+	t.Helper()
+	v := &vm{t, c, cmp.Or(o.namespace, c.namespace), "vm-" + rand.String(5)}
+	create(t, v.namespace, fmt.Sprintf(vmManifest, v.name, cmp.Or(o.runStrategy, kubevirtv1.RunStrategyHalted), o.domain))
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Logf("guest: %q\n%s", v.guestLog(), kubectl(t, "-n", v.namespace, "get", "vm,vmi", v.name, "--ignore-not-found", "-o", "yaml"))
+		}
+		v.reset("ForceOff")
+	})
+	kubectl(t, "-n", v.namespace, "wait", "dv/"+v.name, "--for=create", "--timeout", timeout.String())
+	kubectl(t, "-n", v.namespace, "wait", "dv/"+v.name, "--for=condition=Ready", "--timeout", timeout.String())
+	return v
+}
+
+// vmi is empty while there is none.
+func (v *vm) vmi() *kubevirtv1.VirtualMachineInstance {
+	v.t.Helper()
+	vmi, err := v.cluster.virt.KubevirtV1().VirtualMachineInstances(v.namespace).Get(v.t.Context(), v.name, metav1.GetOptions{})
+	if apierrors.IsNotFound(err) {
+		return &kubevirtv1.VirtualMachineInstance{}
+	}
+	require.NoError(v.t, err)
+	return vmi
+}
+
+// awaitAgent waits until the guest agent of the "installer" or of the installed "system" answers.
+func (v *vm) awaitAgent(role string) {
+	v.t.Helper()
+	await(v.t, "the guest agent", func() string { return v.vmi().Status.GuestOSInfo.PrettyName }, func(name string) bool { return name == "lab "+role })
+}
+
+var guestLine = regexp.MustCompile(`GUEST ([^\r\n]+)[\r\n]`)
+
+// guestLog is what the guests of all VMIs have reported on the serial console, oldest first: see test/lab/real/guest/init.
+func (v *vm) guestLog() []string {
+	v.t.Helper()
+	files, err := filepath.Glob(fmt.Sprintf("%s/logs/pods/%s_*_virt-launcher-%s-*.serial", labState, v.namespace, v.name))
+	require.NoError(v.t, err)
+	var lines []string
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		require.NoError(v.t, err)
+		for _, match := range guestLine.FindAllSubmatch(text, -1) {
+			lines = append(lines, string(match[1]))
+		}
+	}
+	return lines
+}
+
+// bootLog is guestLog without the changes of discs.
+func (v *vm) bootLog() []string {
+	return slices.DeleteFunc(v.guestLog(), func(line string) bool { return strings.HasPrefix(line, "disc ") })
+}
+
+// awaitGuest waits until line is the last that the guest has reported.
+func (v *vm) awaitGuest(line string) {
+	v.t.Helper()
+	await(v.t, line, v.guestLog, func(log []string) bool { return len(log) > 0 && log[len(log)-1] == line })
+}
