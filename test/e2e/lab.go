@@ -14,9 +14,9 @@ import (
 	"sync"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
@@ -170,15 +170,6 @@ func (l *Lab) reserveSpare(ctx context.Context) error {
 	return l.patchNode(ctx, spareNode, patch)
 }
 
-// resources are the kinds that the tests apply.
-var resources = map[string]schema.GroupVersionResource{
-	"ServiceAccount":     {Version: "v1", Resource: "serviceaccounts"},
-	"Role":               {Group: "rbac.authorization.k8s.io", Version: "v1", Resource: "roles"},
-	"RoleBinding":        {Group: "rbac.authorization.k8s.io", Version: "v1", Resource: "rolebindings"},
-	"ClusterRole":        {Group: "rbac.authorization.k8s.io", Version: "v1", Resource: "clusterroles"},
-	"ClusterRoleBinding": {Group: "rbac.authorization.k8s.io", Version: "v1", Resource: "clusterrolebindings"},
-}
-
 // apply does what kubectl apply does with the documents of a manifest.
 func (l *Lab) apply(ctx context.Context, text string) error {
 	for document := range strings.SplitSeq(text, "\n---\n") {
@@ -186,7 +177,8 @@ func (l *Lab) apply(ctx context.Context, text string) error {
 		if err := yaml.Unmarshal([]byte(document), &o.Object); err != nil {
 			return fmt.Errorf("manifest: %w", err)
 		}
-		objects := l.dynamic.Resource(resources[o.GetKind()]).Namespace(o.GetNamespace())
+		resource, _ := meta.UnsafeGuessKindToResource(o.GroupVersionKind())
+		objects := l.dynamic.Resource(resource).Namespace(o.GetNamespace())
 		if _, err := objects.Apply(ctx, o.GetName(), &o, metav1.ApplyOptions{FieldManager: "e2e", Force: true}); err != nil {
 			return fmt.Errorf("applying %s %s: %w", o.GetKind(), o.GetName(), err)
 		}

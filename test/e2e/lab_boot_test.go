@@ -77,7 +77,7 @@ func TestLabTakesEveryPartOfAConfiguration(t *testing.T) {
 	for _, target := range []string{"Pxe", "Hdd"} {
 		b.arm(t, "Once", target)
 	}
-	require.Equal(t, "root:1 iso:0 default:0"+terminate, b.orders(t), "disks that KubeVirt would add have their order")
+	require.Equal(t, "root:1 iso:2 default:0"+terminate, b.orders(t), "disks that KubeVirt would add have their order")
 	b.arm(t, "Disabled", "None")
 	b.itsOwn(t)
 	b.override(t, "Mode", "UEFI")
