@@ -30,6 +30,11 @@ func (m *machine) yields(b *bootIntent, can abilities, efi bool) bool {
 	})
 }
 
+// diskFirstChanged reports whether [markers.BootDiskFirst] was set or removed while the override is armed.
+func (m *machine) diskFirstChanged() bool {
+	return m.boot.armed() && m.boot.DiskFirst != m.vm.diskFirst
+}
+
 // used reports whether a guest may have written to the VM's disks.
 func (m *machine) used() bool {
 	return m.disks == diskUsed || m.canBootGuest() || m.disks == diskUseUnknown && !m.recordedUnused()

@@ -62,3 +62,16 @@ func TestDiskOfANewMemberIsBlank(t *testing.T) {
 "spec":{"template":{"spec":{"volumes":[{"name":"root","dataVolume":{"name":"prod-0-root"}}]}}}}`)}
 	require.True(t, m.yields(&bootIntent{Enabled: redfish.BootOnce, Target: redfish.BootCd}, abilities{}, false))
 }
+
+func TestTemplateFollowsTheDiskFirstAnnotation(t *testing.T) {
+	t.Parallel()
+	b, _ := simulatedWith(t, sim.Options{KubeVirt: "1.8", Delays: quick()}).run(t)
+	b.configure(t, override(redfish.BootOnce, redfish.BootPxe))
+	for _, step := range []struct {
+		value string
+		first redfish.BootSource
+	}{{`"true"`, redfish.BootHdd}, {"null", redfish.BootPxe}} {
+		b.patchVM(t, `{"metadata":{"annotations":{"kubevirt-redfish.io/boot-disk-first":`+step.value+`}}}`)
+		b.becomes(t, func(m *machine) bool { return m.vm.template.tries()[0].Source == step.first })
+	}
+}

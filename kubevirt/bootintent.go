@@ -27,6 +27,8 @@ type bootIntent struct {
 	// Yields says that the target comes behind the disk, which is blank: the fallback of a KubeVirt without
 	// rebootPolicy.
 	Yields bool `json:"yields,omitempty"`
+	// DiskFirst says that the VM had [markers.BootDiskFirst] when Yields was decided.
+	DiskFirst bool `json:"diskFirst,omitempty"`
 	// Unused is the observedGeneration of a VM that has been started without running a guest: the disk is blank while that stays.
 	Unused int64 `json:"unused,omitempty"`
 	// Restart is the UID of the VMI that consumed a one-time override, if the service starts the VM again when that VMI
@@ -116,7 +118,7 @@ func (b *bootIntent) String() string {
 func (b *bootIntent) disarmed() *bootIntent {
 	left := *b
 	left.Enabled, left.Target, left.Instance, left.Yields = redfish.BootDisabled, redfish.BootNone, "", false
-	left.Next, left.Since, left.Generation, left.Restart = bootChoice{}, 0, 0, ""
+	left.Next, left.Since, left.Generation, left.Restart, left.DiskFirst = bootChoice{}, 0, 0, "", false
 	return &left
 }
 

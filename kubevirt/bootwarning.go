@@ -37,9 +37,7 @@ func (m *machine) rebootWarning() string {
 
 // outlastsReboot reports whether a one-time override will still be in effect after a guest's reboot.
 func (m *machine) outlastsReboot(b *bootIntent) bool {
-	diskFirst := b.Yields || m.vm.diskFirst && !b.ofDisk()
-	return b.Enabled == redfish.BootOnce && b.Target != redfish.BootHdd && !diskFirst &&
-		m.vm.template.rebootPolicy != rebootPolicyTerminate && len(m.bootDevices().firstBy(b)) > 0
+	return b.bootsInstallerOnce() && !b.Yields && m.vm.template.rebootPolicy != rebootPolicyTerminate && len(m.bootDevices().firstBy(b)) > 0
 }
 
 // lossWarnings name what an installer loses when its reboot replaces the VMI.

@@ -19,6 +19,8 @@ type efiStore struct {
 	Version    int    `json:"v"`
 	PVC        string `json:"pvc"` // UID
 	SecureBoot bool   `json:"secureBoot"`
+	// Assumed says that SecureBoot comes from a later VMI than the one that created the store.
+	Assumed bool `json:"assumed,omitempty"`
 }
 
 const efiStoreVersion = 1
@@ -32,27 +34,28 @@ func (m *machine) recordedEFIStore() efiStore {
 	return recorded
 }
 
-// storedSecureBoot returns the Secure Boot state of the VM's persistent EFI variable store, or nil if it is unknown.
-func (m *machine) storedSecureBoot() *bool {
+// currentEFIStore describes the VM's persistent EFI variable store. It returns nil if there is none or its state is unknown.
+func (m *machine) currentEFIStore() *efiStore {
 	if m.statePVC == nil {
 		return nil
 	}
-	recorded, running := m.recordedEFIStore(), m.live() && m.vmi.ran() && m.vmi.hardware.written.persistent
+	store, running := m.recordedEFIStore(), m.live() && m.vmi.ran() && m.vmi.hardware.written.persistent
 	migrated := running && m.statePVC.created.After(m.vmi.running) // a live migration may copy the store to a new PVC
 	switch {
-	case recorded.Version == efiStoreVersion && (recorded.PVC == m.statePVC.uid || migrated):
-		return &recorded.SecureBoot
+	case store.Version == efiStoreVersion && (store.PVC == m.statePVC.uid || migrated):
 	case running:
-		return &m.vmi.hardware.secureBoot
+		store = efiStore{Version: efiStoreVersion, SecureBoot: m.vmi.hardware.secureBoot, Assumed: m.statePVC.created.Before(m.vmi.created)}
 	default:
 		return nil
 	}
+	store.PVC = m.statePVC.uid
+	return &store
 }
 
 // secureBootOf returns the Secure Boot state that a guest with this spec gets.
 func (m *machine) secureBootOf(h *hardware) bool {
-	if stored := m.storedSecureBoot(); stored != nil && h.written.persistent {
-		return *stored
+	if stored := m.currentEFIStore(); stored != nil && h.written.persistent {
+		return stored.SecureBoot
 	}
 	return h.secureBoot
 }
@@ -60,13 +63,15 @@ func (m *machine) secureBootOf(h *hardware) bool {
 // fixedSecureBoot returns the only Secure Boot state that the VM can have with UEFI, or nil if it can have both.
 func (m *machine) fixedSecureBoot() *bool {
 	h := m.firmwareSource()
-	switch stored := m.storedSecureBoot(); {
+	switch stored := m.currentEFIStore(); {
 	case !h.written.persistent && !m.override().Persistent:
 		return nil
-	case stored == nil && h.efi && (m.statePVC != nil || m.live() && m.vmi.hardware.written.persistent):
+	case stored != nil:
+		return &stored.SecureBoot
+	case h.efi && (m.statePVC != nil || m.live() && m.vmi.hardware.written.persistent):
 		return &h.secureBoot
 	default:
-		return stored
+		return nil
 	}
 }
 
@@ -76,19 +81,26 @@ func (m *machine) secureBootRemedy() string {
 }
 
 func (m *machine) secureBootConditions() []redfish.Condition {
-	if h := m.firmwareSource(); m.secureBootOf(h) == h.secureBoot {
+	switch h, stored := m.firmwareSource(), m.currentEFIStore(); {
+	case stored == nil, !h.written.persistent:
+		return nil
+	case stored.SecureBoot != h.secureBoot:
+		return []redfish.Condition{because(redfish.HealthWarning, "secureBoot in the VirtualMachine has no effect. "+m.secureBootRemedy(), time.Time{})}
+	case stored.SecureBoot && stored.Assumed:
+		return []redfish.Condition{because(redfish.HealthOK, "Secure Boot is assumed from the VMI's spec: the service did not see the first start, "+
+			"which fixed it in the persistent EFI variables. Verify it in the guest.", time.Time{})}
+	default:
 		return nil
 	}
-	return []redfish.Condition{because(redfish.HealthWarning, "secureBoot in the VirtualMachine has no effect. "+m.secureBootRemedy(), time.Time{})}
 }
 
 // recordEFIStore stores the Secure Boot state of a new EFI variable store on the VM.
 func (b *Backend) recordEFIStore(ctx context.Context, m *machine) error {
-	stored := m.storedSecureBoot()
+	stored := m.currentEFIStore()
 	if stored == nil || m.recordedEFIStore().Version > efiStoreVersion {
 		return nil
 	}
-	value, err := json.Marshal(efiStore{Version: efiStoreVersion, PVC: m.statePVC.uid, SecureBoot: *stored})
+	value, err := json.Marshal(stored)
 	if err != nil {
 		return fmt.Errorf("failed to encode annotation %s: %w", markers.EFIStore, err)
 	}

@@ -49,3 +49,12 @@ func TestSecureBootFollowsThePersistentEFIStore(t *testing.T) {
 	b.reset(t, redfish.ResetOn)
 	require.True(t, described(b.becomes(t, hasRun), nil).Firmware.SecureNow)
 }
+
+func TestSecureBootOfAnOlderStoreIsMarkedAsAssumed(t *testing.T) {
+	m := equipped(machineIn(always, "running"))
+	m.vm.template.written.persistent, m.vmi.hardware.written.persistent = true, true
+	m.statePVC = &identity{uid: "pvc-1", created: m.vmi.created}
+	require.Empty(t, m.secureBootConditions())
+	m.statePVC.created = m.vmi.created.Add(-time.Hour)
+	require.Contains(t, fmt.Sprint(m.secureBootConditions()), "assumed")
+}

@@ -171,6 +171,8 @@ func (b *Backend) measure(ctx context.Context, m *machine, device redfish.MediaI
 	switch definite := (*imagesource.Unusable)(nil); {
 	case errors.As(err, &definite):
 		return b.giveUp(ctx, m, device, definite.Reason)
+	case s.tooLarge(found.PackedSize):
+		return b.giveUp(ctx, m, device, tooLargeReason)
 	case ctx.Err() != nil:
 		return nil // the process ends; another one goes on
 	}

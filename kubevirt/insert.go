@@ -114,13 +114,13 @@ func (in *insertion) look(ctx context.Context) (imagesource.Found, error) {
 	if definite := (*imagesource.Unusable)(nil); errors.As(err, &definite) {
 		return found, &redfish.Refusal{Kind: redfish.ErrInvalid, Reason: definite.Reason}
 	}
-	if in.settings.tooLarge(found.Size) {
+	if in.settings.tooLarge(max(found.Size, found.PackedSize)) {
 		return found, &redfish.Refusal{Kind: redfish.ErrInvalid, Reason: tooLargeReason}
 	}
 	return found, nil
 }
 
-const tooLargeReason = "The image is larger than is allowed here."
+const tooLargeReason = "The image is larger than is allowed here (datavolume.max_size)."
 
 func (s *mediaSettings) tooLarge(size int64) bool { return s.MaxSize > 0 && size > s.MaxSize }
 

@@ -97,8 +97,9 @@ func (p *planner) slot(device redfish.MediaID) slot {
 // updateYields applies what has changed about the disk since the override was armed.
 func (p *planner) updateYields() {
 	switch m, boot := p.m, &p.boot; {
-	case m.vm.diskFirst:
-		boot.Yields = boot.Yields || m.yields(boot, p.can, false)
+	case boot.armed() && (m.vm.diskFirst || boot.DiskFirst):
+		efi, _ := m.firmware()
+		boot.Yields, boot.DiskFirst = m.yields(boot, p.can, efi), m.vm.diskFirst
 	case boot.Yields && m.used() && !boot.carriedBy(p.h) && (m.vmi == nil || !boot.carriedBy(&m.vmi.hardware)):
 		boot.Yields = false // a guest has run without the target and may have written to the disk
 	}

@@ -145,3 +145,13 @@ func TestPendingStartTimesOutWhenTheOldVMIStays(t *testing.T) {
 	b.becomes(t, func(m *machine) bool { return !m.hold.waiting() })
 	require.Equal(t, redfish.TaskException, b.taskState(t, task))
 }
+
+func TestMaxSizeAppliesToCompressedImages(t *testing.T) {
+	t.Parallel()
+	images, media := servesImages(t), fromHere
+	images.HandleFunc("/a.iso.gz", servesISO)
+	media.MaxSize = 1024
+	b, _ := simulatedWith(t, sim.Options{Delays: quick()}).runWith(t, media)
+	_, err := b.handleOf(t).InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso.gz"})
+	require.ErrorContains(t, err, tooLargeReason)
+}

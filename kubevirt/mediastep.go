@@ -341,7 +341,7 @@ func readyStep(m *machine, device redfish.MediaID, at mediaMoment) mediaAction {
 func unreadableStep(m *machine, now time.Time, timeout time.Duration) mediaAction {
 	next := mediaAction{do: mediaWait}
 	for _, device := range mediaDevices {
-		if i := m.medium(device); i.is(mediaImporting) && !i.newer() {
+		if i := m.medium(device); m.importingInto(device) && !i.newer() {
 			if next.again = sooner(next.again, i.Since.Add(timeout)); !now.Before(next.again) {
 				return mediaAction{do: mediaGiveUp, device: device, why: "The service cannot list and watch the DataVolumes of the namespace."}
 			}

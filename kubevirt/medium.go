@@ -314,17 +314,11 @@ func (s stuck) reason() string { return "The import does not get on: " + s.why }
 
 // importing reports whether a start has to wait for an import: for one that is not attached yet, or for a
 // hotpluggable volume, with which KubeVirt gives a start some minutes only.
-func (m *machine) importing() bool {
-	for _, device := range mediaDevices {
-		i := m.medium(device)
-		if i.is(mediaImporting) {
-			return true
-		}
-		if v := m.volume(device); i.is(mediaReady) && i.Hot && v != nil && v.deleted.IsZero() && v.phase != volumeSucceeded {
-			return true
-		}
-	}
-	return false
+func (m *machine) importing() bool { return slices.ContainsFunc(mediaDevices, m.importingInto) }
+
+func (m *machine) importingInto(device redfish.MediaID) bool {
+	i, v := m.medium(device), m.volume(device)
+	return i.is(mediaImporting) || i.is(mediaReady) && i.Hot && v != nil && v.deleted.IsZero() && v.phase != volumeSucceeded
 }
 
 // slot is the device as the VM's template has it; nil when it has none.

@@ -38,7 +38,7 @@ func unpinStep(m *machine, device redfish.MediaID, v *volumeRecord, at mediaMome
 	}
 }
 
-// unschedulableStep gives up a volume that alone ties an unschedulable VMI to a node. A boot medium is imported again.
+// unschedulableStep gives up a volume that alone ties an unschedulable VMI to a node. A boot medium is imported again, once.
 func unschedulableStep(m *machine, device redfish.MediaID, node string, at mediaMoment) mediaAction {
 	_, reason := m.unschedulable()
 	pinnedAnyway := slices.ContainsFunc(m.vm.template.userClaims(), func(claim string) bool { return at.nodeOf(claim) == node })
@@ -57,8 +57,6 @@ func (b *Backend) movedMedium(m *machine, device redfish.MediaID) *medium {
 	next := *m.medium(device).alone()
 	next.ID, next.Insert, next.State = b.NewID(), m.nextInsert(device), mediaImporting
 	next.Since, next.Ended, next.Deferred = b.Now().UTC(), time.Time{}, time.Time{}
-	if v := m.volume(device); v.ours { // CDI imports where the VM is scheduled
-		next.AvoidNode = b.store.nodeOf(v.key)
-	}
+	next.AvoidNode = b.store.nodeOf(m.volume(device).key)
 	return &next
 }

@@ -81,9 +81,9 @@ func (b *Backend) arranging(ctx context.Context, m *machine) edit {
 	return layout(m, nil, m.wantedDrives(can), can)
 }
 
-// restore gives back what was changed for an override that has had its boot, or that would do harm.
+// restore gives back what was changed for an override that has had its boot, and updates one that no longer suits the VM.
 func (b *Backend) restore(ctx context.Context, m *machine) error {
-	if !m.spent() && !m.terminates() || !m.vm.deleted.IsZero() || b.worker.waits(restoring(m)) {
+	if !m.spent() && !m.terminates() && !m.diskFirstChanged() || !m.vm.deleted.IsZero() || b.worker.waits(restoring(m)) {
 		return nil
 	}
 	return b.giveBack(ctx, m)
@@ -110,14 +110,16 @@ func (b *Backend) giveBack(ctx context.Context, m *machine) error {
 	if err != nil {
 		can = m.asItIs()
 	}
-	if !m.spent() && !m.overstays(can) {
+	if !m.spent() && !m.overstays(can) && !m.diskFirstChanged() {
 		return nil
 	}
 	err = b.actor.edit(ctx, m, layout(m, nil, m.wantedDrives(can), can))
 	switch {
 	case err == nil:
 		b.patience.took(restoring(m))
-		b.Logger.Info("boot override has ended", "system", m.enhanced(), "namespace", m.namespace)
+		if m.spent() {
+			b.Logger.Info("boot override has ended", "system", m.enhanced(), "namespace", m.namespace)
+		}
 		return nil
 	case apierrors.IsNotFound(err):
 		return nil

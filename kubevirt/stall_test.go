@@ -130,3 +130,11 @@ func TestDiscThatTheGuestKeepsIsReported(t *testing.T) {
 		require.Equal(t, mediaWait, mediaStep(m, atNoon).do, "its volume is in use")
 	}
 }
+
+func TestImportTimesOutWhileDataVolumesAreUnreadable(t *testing.T) {
+	for _, state := range []string{"importing", "ready-hot"} {
+		m := withDrive(machineIn(halted, "hold"), mediumIn(state), volumeIn("pending"))
+		require.Equal(t, mediaWait, unreadableStep(m, noon, time.Hour).do)
+		require.Equal(t, mediaGiveUp, unreadableStep(m, noon.Add(time.Hour), time.Hour).do, state)
+	}
+}

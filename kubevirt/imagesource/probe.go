@@ -58,6 +58,13 @@ type Found struct {
 	Size         int64 // bytes of the image; 0 when unknown, also for a compressed one
 	ETag         string
 	LastModified string
+	// PackedSize is the length of the download of an image that the importer unpacks or converts; 0 otherwise.
+	PackedSize int64
+}
+
+func (f Found) packed() Found {
+	f.Size, f.PackedSize = 0, max(f.Size, f.PackedSize)
+	return f
 }
 
 // Identified reports whether the source tells one image from another of the same size.
@@ -65,7 +72,7 @@ func (f Found) Identified() bool { return f.Size > 0 && (f.ETag != "" || f.LastM
 
 // Fingerprint tells one image from another at the same URL; empty when the source says nothing of it.
 func (f Found) Fingerprint() string {
-	if f == (Found{}) {
+	if f == (Found{PackedSize: f.PackedSize}) {
 		return ""
 	}
 	sum := sha256.Sum256([]byte(strconv.FormatInt(f.Size, 10) + "\n" + f.ETag + "\n" + f.LastModified))
@@ -89,7 +96,7 @@ func (p *Prober) Look(ctx context.Context, s Source) (Found, error) {
 	defer closeIdle()
 	found, err := look(ctx, client, s)
 	if isCompressed(u.Path) {
-		found.Size = 0
+		found = found.packed()
 	}
 	if err != nil {
 		return Found{}, scrubbed(err)
@@ -233,10 +240,11 @@ func (a answer) admits(s Source) error {
 }
 
 func (a answer) found(size int64) Found {
+	f := Found{Size: max(size, 0), ETag: a.header.Get("ETag"), LastModified: a.header.Get("Last-Modified")}
 	if formatOf(a.begin) != "" {
-		size = 0 // the importer unpacks or converts it
+		return f.packed()
 	}
-	return Found{Size: max(size, 0), ETag: a.header.Get("ETag"), LastModified: a.header.Get("Last-Modified")}
+	return f
 }
 
 func (a answer) isText() bool { return strings.HasPrefix(a.header.Get("Content-Type"), "text/") }

@@ -17,7 +17,8 @@ rules:
     resourceNames: [nonroot-v2]
     verbs: [use]
 ---
-# Permission to create any pod would give the service every Secret, service account and node. This limits it to importers.
+# Permission to create any pod would give the service every Secret, service account and node. This limits it to unprivileged
+# pods that reach only their own PVC and Secret. It does not restrict their image.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

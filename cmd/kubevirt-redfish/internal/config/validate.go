@@ -16,7 +16,7 @@ import (
 var (
 	// A chassis is part of URIs and a namespace is a DNS label.
 	labelPattern   = regexp.MustCompile(`^[a-z0-9-]{1,63}$`)
-	networkPattern = regexp.MustCompile(`^([a-z0-9-]+/)?[a-z0-9.-]+$`)
+	networkPattern = regexp.MustCompile(`^([a-z0-9][a-z0-9-]*/)?[a-z0-9][a-z0-9.-]*$`)
 	userPattern    = regexp.MustCompile(`^[A-Za-z0-9_-]{1,63}$`)
 )
 
@@ -159,8 +159,7 @@ func (k *KubeVirt) validate(p *Problems) {
 }
 
 func (v *DataVolume) validate(p *Problems) {
-	validateSize(p, "datavolume.storage_size", v.StorageSize)
-	validateSize(p, "datavolume.min_size", v.MinSize)
+	v.validateSizes(p)
 	validateImporterNetwork(p, "datavolume", v.ImporterNetwork)
 	if _, err := v.maxSize(); err != nil {
 		p.add("datavolume.max_size", "must be a quantity like 100Gi, not %q", v.MaxSize)
@@ -186,6 +185,15 @@ func (v *DataVolume) validate(p *Problems) {
 	}
 }
 
+func (v *DataVolume) validateSizes(p *Problems) {
+	if size, err := resource.ParseQuantity(v.StorageSize); err != nil || size.Sign() <= 0 {
+		p.add("datavolume.storage_size", "must be a quantity like 10Gi, not %q", v.StorageSize)
+	}
+	if size, err := resource.ParseQuantity(v.MinSize); err != nil || size.CmpInt64(1<<20) < 0 || size.CmpInt64(1<<40) > 0 {
+		p.add("datavolume.min_size", "must be a quantity from 1Mi to 1Ti, not %q", v.MinSize)
+	}
+}
+
 func (v *ChassisDataVolume) validate(p *Problems, path string) {
 	validateObjectName(p, path+".storage_class", v.StorageClass)
 	validateObjectName(p, path+".cert_config_map", v.CertConfigMap)
@@ -201,12 +209,6 @@ func validateObjectName(p *Problems, path, name string) {
 func validateImporterNetwork(p *Problems, path, network string) {
 	if network != "" && !networkPattern.MatchString(network) {
 		p.add(path+".importer_network", "must be a NetworkAttachmentDefinition, as name or namespace/name, not %q", network)
-	}
-}
-
-func validateSize(p *Problems, path, text string) {
-	if size, err := resource.ParseQuantity(text); err != nil || size.Sign() <= 0 {
-		p.add(path, "must be a quantity like 10Gi, not %q", text)
 	}
 }
 

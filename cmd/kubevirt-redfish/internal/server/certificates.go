@@ -55,6 +55,7 @@ func (s *serving) startCertificates(ctx context.Context, t *target, running *syn
 	if err != nil {
 		return nil, fmt.Errorf("server.tls: %w", err)
 	}
+	s.checkHosts(certificates)
 	running.Go(func() { certificates.Run(ctx) })
 	s.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "kubevirt_redfish_certificate_expiry_timestamp_seconds", Help: "When the TLS certificate expires, in Unix seconds.",
@@ -84,6 +85,16 @@ func (s *serving) certificates(ctx context.Context, t *target, o auth.Certificat
 	store := kubevirt.NewPairSecret(client, t.namespace, s.logger)
 	running.Go(func() { store.Run(ctx) })
 	return auth.GeneratedCertificates(ctx, store, names(t, s.config.Server.TLS.Hosts), o) //nolint:wrapcheck // by the caller
+}
+
+// checkHosts warns about configured hosts that the certificate lacks. It is not replaced, because clients may pin it.
+func (s *serving) checkHosts(certificates *auth.Certificates) {
+	leaf, _ := certificates.Current()
+	for _, host := range s.config.Server.TLS.Hosts {
+		if leaf.VerifyHostname(host) != nil {
+			s.logger.Warn("the TLS certificate lacks a name of server.tls.hosts; replace it, or delete the generated key pair", "host", host)
+		}
+	}
 }
 
 // names are those under which the service can be reached.
