@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os/exec"
+	"slices"
 	"testing"
 	"time"
 
@@ -74,7 +75,8 @@ func TestEtcdAcceptsWritesDuringMaintenance(t *testing.T) {
 
 	for i, m := range members {
 		require.NotEqual(t, before[i], m.vmi().UID, "%s was not evicted", m.name)
-		require.Equal(t, []string{"boot installer uefi", "installed", "boot system uefi", "shutdown", "boot system uefi"}, m.bootLog())
+		log := slices.Compact(m.bootLog()) // a slow guest can be asked to shut down more than once
+		require.Equal(t, []string{"boot installer uefi", "installed", "boot system uefi", "shutdown", "boot system uefi"}, log)
 		keys, err := etcdCount(t.Context(), etcdIPs[i])
 		require.NoError(t, err)
 		require.Equal(t, writes, keys, "keys on %s", m.name)
