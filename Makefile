@@ -93,8 +93,8 @@ race: ## the fast tests under the race detector
 	$(TEST) -race -short -parallel 4 $(ALL)
 
 .PHONY: race-product
-race-product: ## the same for the product's packages only
-	$(TEST) -race -short -p 3 $(PRODUCT)
+race-product: ## the same for the product's packages, without the exhaustive tables and schema validation
+	REDFISH_SCHEMA_DIR= $(TEST) -race -short -p 3 -skip '^TestEvery(Resource|Operation|Failure|Reset)' $(PRODUCT)
 
 .PHONY: lint
 lint: ## static checks of all modules but that of the lab's programs

@@ -167,7 +167,8 @@ func TestFailuresAreToldAndLeaveNoOverride(t *testing.T) {
 		"refused.*--bmc-url":       func(s *site) { s.BMC.Host = "127.0.0.1:1" },
 		"401 Unauthorized":         func(s *site) { s.secrets[0].Data["password"] = []byte("another one") },
 		"inserting the image.*404": func(s *site) { s.ISO = s.images + "/missing.iso" },
-		"importing the image.*404": func(s *site) { s.ISO = s.images + "/vanishing.iso" },
+		// The import can fail before or after the reset.
+		"(importing|import of) the image.*404": func(s *site) { s.ISO = s.images + "/vanishing.iso" },
 	} {
 		t.Run(want, func(t *testing.T) {
 			s := newSite(t, passes)

@@ -3,6 +3,7 @@ package server
 import (
 	"log/slog"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -14,10 +15,21 @@ import (
 )
 
 // writes are the writes that reached the log.
-type writes []string
+type writes struct {
+	mu    sync.Mutex // a timer writes while the test reads
+	texts []string
+}
+
+func (w *writes) all() []string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.texts
+}
 
 func (w *writes) Write(text []byte) (int, error) {
-	*w = append(*w, string(text))
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.texts = append(w.texts, string(text))
 	return len(text), nil
 }
 
@@ -43,11 +55,11 @@ func TestAccessRecordsAreWrittenTogether(t *testing.T) {
 				logger, flush := newLogger(&out, config.Logging{})
 				defer flush()
 				test.do(logger)
-				require.Len(t, out, test.waits)
+				require.Len(t, out.all(), test.waits)
 				time.Sleep(accessDelay)
 				synctest.Wait()
 				var lines []int
-				for _, text := range out {
+				for _, text := range out.all() {
 					lines = append(lines, strings.Count(text, "\n"))
 				}
 				require.Equal(t, test.want, lines)
@@ -61,5 +73,5 @@ func TestNothingIsLeftInTheLog(t *testing.T) {
 	logger, flush := newLogger(&out, config.Logging{})
 	logger.Info(redfish.AccessRecord)
 	flush()
-	require.Len(t, out, 1)
+	require.Len(t, out.all(), 1)
 }
