@@ -364,11 +364,12 @@ func runStrategyPatched(s *space, name string) {
 }
 
 func strategyBackAndForth(s *space, name string) {
-	s.start(name, machine{grace: 1, behaviour: map[string]string{guest.KeyIgnoreACPI: "true"}})
+	s.start(name, machine{grace: 3600, behaviour: map[string]string{guest.KeyIgnoreACPI: "true"}})
 	before := s.running(name)
 	s.merge(vms, name, object{"spec": object{"runStrategy": "Halted"}})
 	s.terminating(name)
 	s.merge(vms, name, object{"spec": object{"runStrategy": "Always"}})
+	s.tell(name, guest.KeyDo, "shutdown")
 	s.eventually("another", "Always, Running; new VMI", func() string { return describe(s, name, known{vmi: before.uid()}) })
 }
 
@@ -382,9 +383,10 @@ func launcherKilled(s *space, name string) {
 }
 
 func terminatingMachine(s *space, name string) {
-	s.start(name, machine{grace: 1, behaviour: map[string]string{guest.KeyIgnoreACPI: "true"}})
+	s.start(name, machine{grace: 3600, behaviour: map[string]string{guest.KeyIgnoreACPI: "true"}})
 	s.running(name)
 	require.Equal(s, "200", s.remove(vms, name, nil).String())
 	s.printable(name, "Terminating")
+	s.tell(name, guest.KeyDo, "shutdown")
 	s.eventually("VM is gone, and its VMI", "", func() string { return s.vm(name).uid() + s.vmi(name).uid() })
 }
