@@ -135,11 +135,24 @@ func (i images) claim(s *space, name string) {
 }
 
 func (i images) progress(s *space, name string) {
-	s.volume(name, dataVolume{url: i.url + "/live.iso", annotations: words(map[string]string{guest.KeyImportRate: "3000000"})})
+	var seen atomic.Bool
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Length", strconv.Itoa(len(i.live)))
+		sent, _ := w.Write(i.live[:len(i.live)/2])
+		for ; !seen.Load() && s.Context().Err() == nil; sent++ { // trickle until the test has seen a percentage
+			_, _ = w.Write(i.live[sent : sent+1])
+			w.(http.Flusher).Flush()
+			time.Sleep(50 * time.Millisecond)
+		}
+		_, _ = w.Write(i.live[sent:])
+	}))
+	s.Cleanup(server.Close)
+	s.volume(name, dataVolume{url: server.URL})
 	percent := regexp.MustCompile(`^[1-9]\d?\.\d\d%$`)
 	s.eventually("progress", "percent", func() string {
 		return percent.ReplaceAllString(s.dv(name).text("status", "progress"), "percent")
 	})
+	seen.Store(true)
 	s.dvPhase(name, "Succeeded")
 	require.Equal(s, "100.0%", s.dv(name).text("status", "progress"))
 }
