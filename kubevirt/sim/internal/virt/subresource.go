@@ -213,13 +213,14 @@ func (c *call) setPaused(on bool) error {
 			in.guest.Resume(now)
 		}
 	})
-	return c.virt.changeVMI(c.vmi, func(vmi *vmiObject) {
+	err := c.virt.changeVMI(c.vmi, func(vmi *vmiObject) {
 		if on {
 			c.virt.setVMICondition(vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue, "PausedByUser", "VMI was paused by user")
 		} else {
 			removeVMICondition(vmi, kubevirtv1.VirtualMachineInstancePaused)
 		}
 	})
+	return ignoreNotFound(err) // a resumed guest may have finished its shutdown already
 }
 
 func (c *call) reset(soft bool) {
