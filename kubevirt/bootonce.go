@@ -91,6 +91,8 @@ func (b *Backend) reconcileRestart(ctx context.Context, m *machine) error {
 	if !m.restartDecided() || b.worker.waits(s) {
 		return nil
 	}
+	b.patience.took(s)   // also on failure: the live read queues the VM again
+	b.store.doubt(m.key) // so that the read cannot bring back a VMI that is deleted meanwhile
 	if err := b.look(ctx, m); err != nil {
 		return err
 	}
@@ -101,7 +103,6 @@ func (b *Backend) reconcileRestart(ctx context.Context, m *machine) error {
 	if m.restartDue() {
 		e.note(m, markers.PowerOn, newHold(m, b.NewID(), redfish.ResetOn, b.Now()).String())
 	}
-	b.patience.took(s) // also on failure: the live read has queued the VM again
 	if err := b.actor.edit(ctx, m, e); err != nil {
 		return fmt.Errorf("failed to update the restart after a one-time boot: %w", err)
 	}

@@ -173,3 +173,17 @@ func TestGracefulResetUnpausesFirst(t *testing.T) {
 		require.Equal(t, unpause, decide(machineIn(always, "paused"), how, moment{may: allRights, now: noon}).calls[0].do, how)
 	}
 }
+
+// A live read can return a VMI whose deletion the watch has delivered meanwhile.
+func TestLateLiveReadDoesNotUndoAStop(t *testing.T) {
+	m := machineIn(rerunOnFailure, "running")
+	m.vm.annotations.Boot = `{"v":1,"enabled":"Disabled","target":"None","restart":"vmi-1"}`
+	m.vmi.deleted = noon
+	s := backendOn(t, "http://127.0.0.1:0", m).store
+	ended := *m.vmi
+	ended.phase, ended.version = phaseSucceeded, m.vmi.version+1
+	s.setVMI(m.key, &ended)
+	s.dropVMI(m.key, ended.version+1)
+	s.looked(m.key, &ended, ended.version)
+	require.False(t, s.get(m.key).restartDue())
+}

@@ -209,9 +209,10 @@ func (m *machine) remember() {
 		return
 	}
 	m.unseen, m.booted = false, m.vm != nil && m.inherits.IsZero() && m.spent()
+	m.stopped = m.stopped && (m.vmi.uid == m.born.uid || m.vmi.version <= m.newest) // until there is a newer VMI
 	m.newest = max(m.newest, m.vmi.version)
 	if m.vmi.uid != m.born.uid {
-		m.born, m.stopped = birth{uid: m.vmi.uid}, false
+		m.born = birth{uid: m.vmi.uid}
 		if fresh := m.vmi.phase == "" || m.vmi.phase == phasePending; fresh && m.vm != nil && m.vmi.version > m.vm.version {
 			m.born.vm = m.vm.version
 		}
