@@ -61,8 +61,12 @@ func bootUseCase(t *testing.T, s *subject) {
 	uri := systemsURI + "/" + id
 	set := func(target, enabled string) {
 		body := map[string]any{"Boot": map[string]string{"BootSourceOverrideTarget": target, "BootSourceOverrideEnabled": enabled}}
-		header := with(s.admin, "If-Match", s.get(t, uri).Header.Get("ETag"))
-		require.Equal(t, http.StatusOK, s.Send(t, header, "PATCH "+uri, body).Status)
+		var status int
+		poll.Until(t, func() bool { // the ETag of a booting system can change between GET and PATCH
+			status = s.Send(t, with(s.admin, "If-Match", s.get(t, uri).Header.Get("ETag")), "PATCH "+uri, body).Status
+			return status != http.StatusPreconditionFailed
+		}, patience, 50*time.Millisecond)
+		require.Equal(t, http.StatusOK, status)
 		boot, _ := s.get(t, uri).Body["Boot"].(map[string]any)
 		require.Equal(t, target, boot["BootSourceOverrideTarget"])
 		require.Equal(t, enabled, boot["BootSourceOverrideEnabled"])
