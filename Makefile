@@ -101,6 +101,7 @@ lint: ## static checks of all modules but that of the lab's programs
 	$(TOOLS) golangci-lint run ./...
 	cd kubevirt/guest && $(GO) tool -modfile=../../tools/go.mod golangci-lint run ./...
 	cd test/lab && $(GO) tool -modfile=../../tools/go.mod golangci-lint run ./...
+	cd tools && $(GO) tool golangci-lint run ./...
 
 .PHONY: fmt
 fmt: ## format all code
@@ -112,12 +113,17 @@ generate: ## write anew what is made from code: resource definitions, deep copie
 	$(GO) test ./redfish -count=1 -run '^TestAnswersAreAsRecorded$$' -update
 
 .PHONY: verify
-verify: ## what must not change by building: formatting, module files, what is generated
+verify: verify-api ## what must not change by building: formatting, module files, what is generated
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
 	@for module in . kubevirt/guest test/lab; do (cd $$module && $(GO) mod tidy -diff) || exit 1; done
 	$(GO) mod verify
 	@made=$$(mktemp -d) && trap 'rm -r $$made' EXIT && $(GENERATE) output:crd:dir=$$made/crd output:object:dir=$$made && \
 		diff -r $$made/crd manifests/base/crd && diff $$made/zz_generated.deepcopy.go controlplane/v1alpha1
+
+.PHONY: verify-api
+verify-api: ## check that the exported Go API is compatible with the release
+	$(GO) test -C tools $(TESTFLAGS) ./apicheck
+	$(GO) run -C tools ./apicheck ../test/compat/testdata/api.txt .. ../kubevirt/guest ../test/lab
 
 .PHONY: fuzz
 fuzz: ## each fuzz target for FUZZTIME

@@ -1,0 +1,68 @@
+package main
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	releasedSource = `
+const Limit = 3
+type Store struct{ Name string; size int }
+func (*Store) Close() {}
+func New() *Store { return nil }
+type Backend interface{ Open() *Store }`
+
+	aliasSource = `
+import "` + modulePrefix + `internal/store"
+const Limit = store.Limit
+type Store = store.Store
+type Backend = store.Backend
+func New() *Store { return store.New() }`
+)
+
+func writeModule(t *testing.T, public, internal string) []string {
+	t.Helper()
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, fstest.MapFS{
+		"go.mod":                  {Data: []byte("module " + strings.TrimSuffix(modulePrefix, "/") + "\ngo 1.26\n")},
+		"auth/auth.go":            {Data: []byte("package auth" + public)},
+		"internal/store/store.go": {Data: []byte("package store" + internal)},
+	}))
+	return []string{dir}
+}
+
+func TestMovedTypesAreComparedThroughTheirAliases(t *testing.T) {
+	baseline := filepath.Join(t.TempDir(), "api.txt")
+	released := writeModule(t, releasedSource, "")
+	require.ErrorIs(t, checkBaseline(t.Context(), baseline, released), fs.ErrNotExist)
+	require.NoError(t, writeBaseline(t.Context(), baseline, released))
+	require.ErrorIs(t, writeBaseline(t.Context(), baseline, released), fs.ErrExist)
+
+	for name, tc := range map[string]struct{ from, to, wantError string }{
+		"move only":              {},
+		"added field":            {"size int", "Size int", ""},
+		"removed method":         {"Close()", "close()", "Close: removed"},
+		"changed method":         {"Close()", "Close(int)", "Close: changed"},
+		"removed field":          {"Name", "name", "Name: removed"},
+		"changed constant":       {"3", "4", "Auth_Limit: value changed"},
+		"added interface method": {"Open()", "Sync(); Open()", "Sync: added"},
+		"no longer comparable":   {"size int", "size []int", "comparable"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			moved := writeModule(t, aliasSource, strings.Replace(releasedSource, tc.from, tc.to, 1))
+			err := checkBaseline(t.Context(), baseline, moved)
+			if tc.wantError == "" {
+				require.NoError(t, err)
+			} else {
+				require.ErrorContains(t, err, tc.wantError)
+			}
+		})
+	}
+}
