@@ -7,8 +7,8 @@ import (
 	"os/signal"
 	"syscall"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/app"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/cli"
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/server"
 )
 
 func main() { os.Exit(run()) }
@@ -16,7 +16,7 @@ func main() { os.Exit(run()) }
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	programs := server.Programs{
+	programs := app.Programs{
 		Out: os.Stdout, Err: os.Stderr, Version: cli.ThisBuild().Version,
 		Env: os.LookupEnv, //nolint:forbidigo // this is main
 	}

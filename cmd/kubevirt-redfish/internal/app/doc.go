@@ -5,4 +5,4 @@
 // It holds no rules of its own. It may import everything.
 //
 // Read first: [Programs], serve, endpoint.
-package server
+package app
