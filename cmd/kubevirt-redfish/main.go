@@ -1,4 +1,4 @@
-// Command kubevirt-redfish serves KubeVirt's virtual machines as Redfish machines.
+// Command kubevirt-redfish serves KubeVirt VMs as Redfish systems.
 package main
 
 import (
@@ -16,13 +16,13 @@ func main() { os.Exit(run()) }
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	programs := app.Programs{
-		Out: os.Stdout, Err: os.Stderr, Version: cli.ThisBuild().Version,
+	a := app.App{
+		Out: os.Stdout, Err: os.Stderr, Version: cli.CurrentBuild().Version,
 		Env: os.LookupEnv, //nolint:forbidigo // this is main
 	}
 	return cli.Run(ctx, os.Args[1:], cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, cli.Commands{
-		Namespace:  programs.Namespace,
-		Controller: programs.Controller, Connect: programs.Connect,
-		Serve: programs.Serve, Simulate: programs.Simulate, Import: programs.Import, Lint: programs.Lint, Preflight: programs.Preflight,
+		Namespace:  a.Namespace,
+		Controller: a.Controller, Connect: a.Connect,
+		Serve: a.Serve, Simulate: a.Simulate, Import: a.Import, Lint: a.Lint, Preflight: a.Preflight,
 	})
 }

@@ -18,32 +18,32 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 )
 
-// startCertificates makes the TLS certificate of the service, which is followed until ctx ends: the configured one, else
-// a generated one that all replicas share. It is nil without TLS.
-func (s *serving) startCertificates(ctx context.Context, t *target, running *sync.WaitGroup) (*auth.Certificates, error) {
+// startCertificates loads the configured key pair, or a generated one shared by all replicas, and reloads it until ctx
+// is done. It returns nil if TLS is off.
+func (s *server) startCertificates(ctx context.Context, t *target, running *sync.WaitGroup) (*auth.Certificates, error) {
 	if !s.config.Server.TLS.Enabled {
-		return nil, nil //nolint:nilnil // there is none
+		return nil, nil
 	}
 	reloads := prometheus.NewCounterVec(prometheus.CounterOpts{
-		Name: "kubevirt_redfish_certificate_reloads_total", Help: "Changes of the TLS certificate and of the authorities of clients, by whether the new ones could be used.",
+		Name: "kubevirt_redfish_certificate_reloads_total", Help: "Reloads of the TLS certificate and client CAs, by result.",
 	}, []string{"result"})
 	s.registry.MustRegister(reloads)
-	told := func(used, refused string) func(error) {
+	onReload := func(success, failure string) func(error) {
 		return func(err error) {
 			if err != nil {
 				reloads.WithLabelValues("refused").Inc()
-				s.logger.Error(refused, "err", err)
+				s.logger.Error(failure, "err", err)
 				return
 			}
 			reloads.WithLabelValues("used").Inc()
-			s.logger.Info(used)
+			s.logger.Info(success)
 		}
 	}
-	options := auth.CertificateOptions{OnReload: told("TLS certificate reloaded", "the TLS certificate stays as it was: the new one is not usable")}
+	options := auth.CertificateOptions{OnReload: onReload("TLS certificate reloaded", "failed to reload TLS certificate; keeping the previous one")}
 	if file := s.config.Server.TLS.ClientCAFile; file != "" {
 		clients, err := auth.NewClientCAs(ctx, auth.ClientCAOptions{
 			File: file, Optional: s.config.Server.TLS.ClientAuth == config.ClientAuthOptional,
-			OnReload: told("authorities of clients reloaded", "the authorities of clients stay as they were: the new ones are not usable"),
+			OnReload: onReload("client CAs reloaded", "failed to reload client CAs; keeping the previous ones"),
 		})
 		if err != nil {
 			return nil, fmt.Errorf("server.tls: %w", err)
@@ -51,7 +51,7 @@ func (s *serving) startCertificates(ctx context.Context, t *target, running *syn
 		running.Go(func() { clients.Run(ctx) })
 		options.Clients = clients
 	}
-	certificates, err := s.certificates(ctx, t, options, running)
+	certificates, err := s.loadCertificates(ctx, t, options, running)
 	if err != nil {
 		return nil, fmt.Errorf("server.tls: %w", err)
 	}
@@ -66,29 +66,29 @@ func (s *serving) startCertificates(ctx context.Context, t *target, running *syn
 	return certificates, nil
 }
 
-func (s *serving) certificates(ctx context.Context, t *target, o auth.CertificateOptions, running *sync.WaitGroup) (*auth.Certificates, error) {
+func (s *server) loadCertificates(ctx context.Context, t *target, o auth.CertificateOptions, running *sync.WaitGroup) (*auth.Certificates, error) {
 	if files := s.config.Server.TLS; files.CertFile != "" {
-		return auth.FileCertificates(ctx, files.CertFile, files.KeyFile, o) //nolint:wrapcheck // by the caller
+		return auth.FileCertificates(ctx, files.CertFile, files.KeyFile, o)
 	}
 	if !t.inCluster() {
-		folder, err := os.UserConfigDir()
+		dir, err := os.UserConfigDir()
 		if err != nil {
-			return nil, fmt.Errorf("no place to keep the generated key pair; set cert_file and key_file: %w", err)
+			return nil, fmt.Errorf("no directory for the generated key pair; set cert_file and key_file: %w", err)
 		}
-		store := auth.NewFilePairStore(filepath.Join(folder, "kubevirt-redfish", "tls.pem"))
-		return auth.GeneratedCertificates(ctx, store, names(t, s.config.Server.TLS.Hosts), o) //nolint:wrapcheck // by the caller
+		store := auth.NewFilePairStore(filepath.Join(dir, "kubevirt-redfish", "tls.pem"))
+		return auth.GeneratedCertificates(ctx, store, certificateNames(t, s.config.Server.TLS.Hosts), o)
 	}
 	client, err := kubernetes.NewForConfig(t.config)
 	if err != nil {
-		return nil, fmt.Errorf("cluster: %w", err)
+		return nil, fmt.Errorf("failed to create API client: %w", err)
 	}
 	store := kubevirt.NewPairSecret(client, t.namespace, s.logger)
 	running.Go(func() { store.Run(ctx) })
-	return auth.GeneratedCertificates(ctx, store, names(t, s.config.Server.TLS.Hosts), o) //nolint:wrapcheck // by the caller
+	return auth.GeneratedCertificates(ctx, store, certificateNames(t, s.config.Server.TLS.Hosts), o)
 }
 
 // checkHosts warns about configured hosts that the certificate lacks. It is not replaced, because clients may pin it.
-func (s *serving) checkHosts(certificates *auth.Certificates) {
+func (s *server) checkHosts(certificates *auth.Certificates) {
 	leaf, _ := certificates.Current()
 	for _, host := range s.config.Server.TLS.Hosts {
 		if leaf.VerifyHostname(host) != nil {
@@ -97,11 +97,10 @@ func (s *serving) checkHosts(certificates *auth.Certificates) {
 	}
 }
 
-// names are those under which the service can be reached.
-func names(t *target, configured []string) auth.Names {
-	n := auth.Names{DNS: []string{"localhost"}, IPs: append(addresses(), netip.MustParseAddr("127.0.0.1"), netip.IPv6Loopback())}
+func certificateNames(t *target, configured []string) auth.Names {
+	n := auth.Names{DNS: []string{"localhost"}, IPs: append(hostAddresses(), netip.MustParseAddr("127.0.0.1"), netip.IPv6Loopback())}
 	if host, err := os.Hostname(); err == nil && !t.inCluster() {
-		n.DNS = append(n.DNS, host) // in a cluster it is that of one replica, soon replaced
+		n.DNS = append(n.DNS, host) // a pod's hostname is short-lived
 	}
 	if t.inCluster() {
 		service := serviceName(t)
@@ -117,23 +116,20 @@ func names(t *target, configured []string) auth.Names {
 	return n
 }
 
-// serviceName is the name of our Service in the cluster.
 func serviceName(t *target) string { return "kubevirt-redfish." + t.namespace + ".svc" }
 
-// hostName is the name under which the service is reached: in a cluster that of the Service, since a replica's own
-// leads nowhere and is soon another one.
+// hostName returns the Service name in a cluster, because clients cannot resolve a pod's hostname.
 func hostName(t *target) string {
 	if t.inCluster() {
 		return serviceName(t)
 	}
-	name, _ := os.Hostname() // none is an answer, too
+	name, _ := os.Hostname() // optional
 	return name
 }
 
-// addresses are those of this host but the loopback ones.
-func addresses() []netip.Addr {
+func hostAddresses() []netip.Addr {
 	var list []netip.Addr
-	all, _ := net.InterfaceAddrs() // none is an answer, too
+	all, _ := net.InterfaceAddrs() // optional
 	for _, a := range all {
 		prefix, err := netip.ParsePrefix(a.String())
 		if err == nil && prefix.Addr().IsGlobalUnicast() {
@@ -143,9 +139,9 @@ func addresses() []netip.Addr {
 	return list
 }
 
-func addressTexts() []string {
+func hostAddressStrings() []string {
 	var texts []string
-	for _, a := range addresses() {
+	for _, a := range hostAddresses() {
 		texts = append(texts, a.String())
 	}
 	return texts

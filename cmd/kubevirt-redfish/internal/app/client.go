@@ -15,28 +15,27 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
 
-// Connect makes the client of a command that a person runs. Each of its requests, a watch too, ends after a minute.
-func (p Programs) Connect(kubeconfig string) (client.WithWatch, error) {
+// Connect returns a client for interactive commands. Requests, including watches, time out after a minute.
+func (a App) Connect(kubeconfig string) (client.WithWatch, error) {
 	config, _, err := clusterConfig(kubeconfig)
 	if err != nil {
 		return nil, fmt.Errorf("%w (use --kubeconfig)", err)
 	}
-	config.UserAgent, config.Timeout, config.QPS, config.WarningHandler = p.userAgent(), time.Minute, -1, rest.NoWarnings{}
+	config.UserAgent, config.Timeout, config.QPS, config.WarningHandler = a.userAgent(), time.Minute, -1, rest.NoWarnings{}
 	ctrllog.SetLogger(logr.Discard())
 	c, err := client.NewWithWatch(config, client.Options{Scheme: hosting.Scheme()})
 	if err != nil {
-		return nil, fmt.Errorf("connect to the cluster: %w", err)
+		return nil, fmt.Errorf("failed to connect to the cluster: %w", err)
 	}
 	return c, nil
 }
 
-// Namespace is that of commands which name none.
-func (Programs) Namespace(kubeconfig string) string { return currentNamespace(kubeconfig) }
+// Namespace returns the namespace that kubectl would use by default.
+func (App) Namespace(kubeconfig string) string { return currentNamespace(kubeconfig) }
 
-// currentNamespace is the one that kubectl would take without --namespace.
 func currentNamespace(kubeconfig string) string {
 	rules := clientcmd.NewDefaultClientConfigLoadingRules()
 	rules.ExplicitPath = kubeconfig
-	namespace, _, _ := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{}).Namespace() // Connect tells what is wrong
+	namespace, _, _ := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{}).Namespace() // Connect reports errors
 	return cmp.Or(namespace, metav1.NamespaceDefault)
 }

@@ -15,25 +15,25 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Controller runs the controllers and the eviction guard until ctx ends. It returns nil after an orderly end.
-func (p Programs) Controller(ctx context.Context, o cli.ControllerOptions) error {
-	cluster, here, err := clusterConfig(o.Kubeconfig)
+// Controller runs the controllers and the eviction webhook until ctx is done.
+func (a App) Controller(ctx context.Context, o cli.ControllerOptions) error {
+	cluster, inCluster, err := clusterConfig(o.Kubeconfig)
 	if err != nil {
 		return fmt.Errorf("%w (use --kubeconfig)", err)
 	}
-	cluster.UserAgent = p.userAgent()
-	if here {
+	cluster.UserAgent = a.userAgent()
+	if inCluster {
 		o.Namespace = cmp.Or(o.Namespace, podNamespace())
 	}
 	o.Namespace = cmp.Or(o.Namespace, markers.Product)
-	logging, warnings := config.LoggingFrom(p.Env)
-	logger, flush := newLogger(p.Err, logging)
+	logging, warnings := config.LoggingFrom(a.Env)
+	logger, flush := newLogger(a.Err, logging)
 	defer flush()
-	(&serving{logger: logger}).warn(warnings)
-	libraries := logr.FromSlogHandler(errorsAlone{logger.Handler(), ctx.Done()})
+	(&server{logger: logger}).logWarnings(warnings)
+	libraries := logr.FromSlogHandler(errorHandler{logger.Handler(), ctx.Done()})
 	klog.SetLoggerWithOptions(libraries, klog.ContextualLogger(true))
 	ctrllog.SetLogger(libraries)
 	o.Logger = logger
-	logger.Info("controlling", "namespace", o.Namespace, "address", o.GuardListen, "metrics", o.MetricsListen, "version", p.Version)
+	logger.Info("controlling", "namespace", o.Namespace, "address", o.GuardListen, "metrics", o.MetricsListen, "version", a.Version)
 	return controlplane.Run(ctx, cluster, o.Options)
 }

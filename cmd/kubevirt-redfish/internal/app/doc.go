@@ -1,8 +1,7 @@
-// Package server puts the parts of the program together and runs them: the cluster (real or simulated), the
-// backend, the accounts, the certificates, the Redfish service, the endpoint for metrics and health, and the
-// watch on the configuration file.
+// Package app wires up and runs the commands. For serve, that means the cluster (real or simulated), backend,
+// authentication, certificates, Redfish service, metrics and configuration reload.
 //
-// It holds no rules of its own. It may import everything.
+// It holds no domain logic and may import any other package.
 //
-// Read first: [Programs], serve, endpoint.
+// Read first: [App], server, endpoint.
 package app

@@ -15,13 +15,13 @@ import (
 )
 
 const (
-	// drainTimeout is how long an orderly end waits for running requests; the kubelet gives 30 s in all.
+	// drainTimeout bounds graceful shutdown, within the kubelet's 30 s grace period.
 	drainTimeout = 20 * time.Second
-	// Limits against slow clients. A change may take as long as the service's own limit and a little.
+	// Limits for slow clients. writeTimeout must exceed the service's request deadline.
 	headerTimeout = 10 * time.Second
 	readTimeout   = 30 * time.Second
 	writeTimeout  = time.Minute
-	// idleTimeout outlasts the usual minute between two polls, so that these need no new handshake.
+	// idleTimeout exceeds the usual one-minute poll interval, to avoid new handshakes.
 	idleTimeout    = 2 * time.Minute
 	maxHeaderBytes = 32 << 10
 )
@@ -32,19 +32,17 @@ type endpoint struct {
 	server   *http.Server
 }
 
-// endpoints are the listeners of the program.
 type endpoints struct {
 	redfish, metrics *endpoint
-	profiles         []*endpoint // one when it is asked for
+	pprof            []*endpoint // zero or one
 }
 
-// all are those that there are.
-func (ends *endpoints) all() []*endpoint {
-	return append([]*endpoint{ends.redfish, ends.metrics}, ends.profiles...)
+func (eps *endpoints) all() []*endpoint {
+	return append([]*endpoint{eps.redfish, eps.metrics}, eps.pprof...)
 }
 
-// endpoints opens the listeners. Nothing is served yet.
-func (s *serving) endpoints(ctx context.Context, t *target, running *sync.WaitGroup) (*endpoints, error) {
+// openEndpoints opens the listeners without serving on them.
+func (s *server) openEndpoints(ctx context.Context, t *target, running *sync.WaitGroup) (*endpoints, error) {
 	certificates, err := s.startCertificates(ctx, t, running)
 	if err != nil {
 		return nil, err
@@ -54,30 +52,29 @@ func (s *serving) endpoints(ctx context.Context, t *target, running *sync.WaitGr
 		return nil, err
 	}
 	port := listener.Addr().(*net.TCPAddr).Port
-	service := s.service(t, port, certificates)
-	handler := forwarded(service, s.config.Server.Proxies())
-	ends := &endpoints{redfish: &endpoint{listener, newServer(handler, s.logger)}}
-	ends.redfish.server.RegisterOnShutdown(service.EndStreams)
+	service := s.newService(t, port, certificates)
+	handler := withForwardedFor(service, s.config.Server.Proxies())
+	eps := &endpoints{redfish: &endpoint{listener, newHTTPServer(handler, s.logger)}}
+	eps.redfish.server.RegisterOnShutdown(service.EndStreams)
 	running.Go(func() { service.Run(ctx) })
 	if certificates != nil {
-		ends.redfish.server.TLSConfig = certificates.TLSConfig()
+		eps.redfish.server.TLSConfig = certificates.TLSConfig()
 	}
 	if listener, err = listen(ctx, s.config.Metrics.Listen, metricsSetting); err != nil {
-		return nil, errors.Join(err, ends.redfish.listener.Close())
+		return nil, errors.Join(err, eps.redfish.listener.Close())
 	}
-	ends.metrics = &endpoint{listener, newServer(s.operations(), s.logger)}
+	eps.metrics = &endpoint{listener, newHTTPServer(s.metricsHandler(), s.logger)}
 	if s.config.Metrics.Pprof == "" {
-		return ends, nil
+		return eps, nil
 	}
 	if listener, err = listen(ctx, s.config.Metrics.Pprof, "metrics.pprof"); err != nil {
-		return nil, errors.Join(err, ends.redfish.listener.Close(), ends.metrics.listener.Close())
+		return nil, errors.Join(err, eps.redfish.listener.Close(), eps.metrics.listener.Close())
 	}
-	ends.profiles = []*endpoint{{listener, newServer(profiles(), s.logger)}}
-	return ends, nil
+	eps.pprof = []*endpoint{{listener, newHTTPServer(pprofHandler(), s.logger)}}
+	return eps, nil
 }
 
-// profiles serves Go's own of this process.
-func profiles() http.Handler {
+func pprofHandler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("/debug/pprof/", pprof.Index)
 	mux.HandleFunc("/debug/pprof/profile", pprof.Profile)
@@ -85,42 +82,41 @@ func profiles() http.Handler {
 	return mux
 }
 
-// What says where the listeners listen.
 const (
 	redfishSetting = "--listen, or server.host and server.port"
 	metricsSetting = "--metrics-listen, or metrics.listen"
 )
 
-// listen opens a listener; setting is what a user can change when that fails.
+// listen opens a listener. Its error names the setting to change.
 func listen(ctx context.Context, address, setting string) (net.Listener, error) {
 	var config net.ListenConfig
 	listener, err := config.Listen(ctx, "tcp", address)
 	if err != nil {
-		return nil, fmt.Errorf("listening on %s (%s): %w", address, setting, err)
+		return nil, fmt.Errorf("failed to listen on %s (%s): %w", address, setting, err)
 	}
 	return listener, nil
 }
 
-func newServer(handler http.Handler, logger *slog.Logger) *http.Server {
+func newHTTPServer(handler http.Handler, logger *slog.Logger) *http.Server {
 	return &http.Server{
 		Handler: handler, ReadHeaderTimeout: headerTimeout, ReadTimeout: readTimeout, WriteTimeout: writeTimeout,
 		IdleTimeout: idleTimeout, MaxHeaderBytes: maxHeaderBytes, ErrorLog: slog.NewLogLogger(logger.Handler(), slog.LevelDebug),
-		// A connection of HTTP/2 outlives its requests and their limits: it ends, too, when nothing more can be written.
+		// HTTP/2 connections outlive request timeouts, so close them when writes stall.
 		HTTP2: &http.HTTP2Config{WriteByteTimeout: writeTimeout},
-		// The protocol forbids a path to be rewritten, which the default handler for OPTIONS * would not do either.
+		// Pass OPTIONS * to the handler like any other request.
 		DisableGeneralOptionsHandler: true,
 	}
 }
 
-// operations serves metrics and health.
-func (s *serving) operations() http.Handler {
+// metricsHandler also serves the health probes.
+func (s *server) metricsHandler() http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", promhttp.HandlerFor(s.registry, promhttp.HandlerOpts{}))
 	ok := func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("ok\n")) }
 	mux.HandleFunc("GET /healthz", ok)
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, r *http.Request) {
 		if !s.backend.Ready() {
-			http.Error(w, "the machines have not been read yet", http.StatusServiceUnavailable)
+			http.Error(w, "VM cache not synced yet", http.StatusServiceUnavailable)
 			return
 		}
 		ok(w, r)
@@ -128,7 +124,6 @@ func (s *serving) operations() http.Handler {
 	return mux
 }
 
-// address is host:port of the listener.
 func (e *endpoint) address() string { return e.listener.Addr().String() }
 
 // run serves until shutdown.
@@ -138,43 +133,41 @@ func (e *endpoint) run() error {
 		serve = func(l net.Listener) error { return e.server.ServeTLS(l, "", "") }
 	}
 	if err := serve(e.listener); !errors.Is(err, http.ErrServerClosed) {
-		return fmt.Errorf("serving on %s: %w", e.address(), err)
+		return fmt.Errorf("failed to serve on %s: %w", e.address(), err)
 	}
 	return nil
 }
 
-// serve answers requests until ctx ends, something comes from restart or a listener fails; running requests are finished
-// first. It reports whether it was the second.
-func (ends *endpoints) serve(ctx context.Context, restart <-chan struct{}, logger *slog.Logger) (again bool, err error) {
-	failed := make(chan error, len(ends.all()))
+// serve runs until ctx is done, a restart is requested or a listener fails, then drains in-flight requests.
+func (eps *endpoints) serve(ctx context.Context, restart <-chan struct{}, logger *slog.Logger) (restarting bool, err error) {
+	failed := make(chan error, len(eps.all()))
 	var running sync.WaitGroup
-	for _, e := range ends.all() {
+	for _, e := range eps.all() {
 		running.Go(func() { failed <- e.run() })
 	}
 	select {
 	case <-ctx.Done():
-		logger.Info("ending: running requests are finished")
+		logger.Info("shutting down; draining requests")
 	case <-restart:
-		again = true
-		logger.Info("restarting, as a client asked: running requests are finished")
+		restarting = true
+		logger.Info("restart requested; draining requests")
 	case err = <-failed:
 	}
 	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainTimeout)
 	defer cancel()
-	for _, e := range ends.all() {
+	for _, e := range eps.all() {
 		err = errors.Join(err, e.shutdown(drain, logger))
 	}
 	running.Wait()
-	return again, err
+	return restarting, err
 }
 
-// shutdown finishes the running requests, and cuts off those that have not ended with ctx: a client that does
-// not get on is no failure of the service.
+// shutdown drains requests until ctx expires, then closes their connections. A stalled client is not an error.
 func (e *endpoint) shutdown(ctx context.Context, logger *slog.Logger) error {
 	err := e.server.Shutdown(ctx)
 	if errors.Is(err, context.DeadlineExceeded) {
-		logger.Warn("requests that do not end are cut off", "address", e.address())
+		logger.Warn("drain timed out; closing connections", "address", e.address())
 		err = e.server.Close()
 	}
-	return err //nolint:wrapcheck // of a listener that is ours
+	return err
 }

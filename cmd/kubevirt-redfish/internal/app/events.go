@@ -15,18 +15,18 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// events is how subscribers get events.
+// events holds the components that deliver Redfish events.
 type events struct {
 	sender        *notify.Sender
-	subscriptions redfish.SubscriptionStore                          // nil for in memory
-	lead          func(ctx context.Context, tell func(leading bool)) // nil without other replicas
-	policy        func(*config.Config) imagesource.Policy            // where events may be sent to
-	run           []func(context.Context)                            // in the background
+	subscriptions redfish.SubscriptionStore                              // nil means in memory
+	lead          func(ctx context.Context, onChange func(leading bool)) // nil without other replicas
+	policy        func(*config.Config) imagesource.Policy                // allowed destinations
+	runners       []func(context.Context)
 }
 
-// newEvents keeps subscriptions in our namespace of the cluster, where one replica delivers for all. Outside of a cluster
-// they are those of this process.
-func (s *serving) newEvents(t *target) (*events, error) {
+// newEvents stores subscriptions in the server's namespace and elects one replica to deliver events. Without a
+// namespace, they stay in memory.
+func (s *server) newEvents(t *target) (*events, error) {
 	e := &events{policy: func(c *config.Config) imagesource.Policy {
 		policy := c.Events.Destinations.Policy()
 		policy.Loopback = t.simulated
@@ -36,12 +36,12 @@ func (s *serving) newEvents(t *target) (*events, error) {
 	if t.namespace == "" {
 		return e, nil
 	}
-	client, err := kubernetes.NewForConfig(ofAccess(t.config))
+	client, err := kubernetes.NewForConfig(withAuthRateLimit(t.config))
 	if err != nil {
-		return nil, fmt.Errorf("cluster: %w", err)
+		return nil, fmt.Errorf("failed to create API client: %w", err)
 	}
-	kept := kubevirt.NewSubscriptions(client, t.namespace, s.logger)
-	e.subscriptions, e.run = kept, append(e.run, kept.Run)
+	store := kubevirt.NewSubscriptions(client, t.namespace, s.logger)
+	e.subscriptions, e.runners = store, append(e.runners, store.Run)
 	e.lead = kubevirt.NewLeader(client, t.namespace, hostName(t)+"_"+rand.Text(), s.logger).Lead
 	return e, nil
 }

@@ -7,28 +7,28 @@ import (
 	"strings"
 )
 
-// forwarded makes requests that come through a trusted proxy those of the client that the proxy names in
-// X-Forwarded-For: for the log, and for what addresses share (log-ins, lockouts). From everybody else the header says
-// nothing; nor does any other header, ever.
-func forwarded(next http.Handler, proxies []netip.Prefix) http.Handler {
+// withForwardedFor sets RemoteAddr, which logs, login queues and lockouts use, from the X-Forwarded-For header of a
+// trusted proxy. No other peer or header is trusted.
+func withForwardedFor(next http.Handler, proxies []netip.Prefix) http.Handler {
 	if len(proxies) == 0 {
 		return next
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if client, ok := clientOf(r, proxies); ok {
+		if client, ok := forwardedClient(r, proxies); ok {
 			r.RemoteAddr = netip.AddrPortFrom(client, 0).String()
 		}
 		next.ServeHTTP(w, r)
 	})
 }
 
-// clientOf is the last address before the trusted proxies; false when the peer is none, or what they say is no address.
-func clientOf(r *http.Request, proxies []netip.Prefix) (netip.Addr, bool) {
-	trusted := func(a netip.Addr) bool {
+// forwardedClient returns the last hop before the trusted proxies, or false if the peer is untrusted or a hop is
+// invalid.
+func forwardedClient(r *http.Request, proxies []netip.Prefix) (netip.Addr, bool) {
+	isTrusted := func(a netip.Addr) bool {
 		return slices.ContainsFunc(proxies, func(p netip.Prefix) bool { return p.Contains(a) })
 	}
 	peer, err := netip.ParseAddrPort(r.RemoteAddr)
-	if err != nil || !trusted(peer.Addr().Unmap()) {
+	if err != nil || !isTrusted(peer.Addr().Unmap()) {
 		return netip.Addr{}, false
 	}
 	hops := strings.Split(strings.Join(r.Header["X-Forwarded-For"], ","), ",")
@@ -37,7 +37,7 @@ func clientOf(r *http.Request, proxies []netip.Prefix) (netip.Addr, bool) {
 		if err != nil {
 			return netip.Addr{}, false
 		}
-		if address = address.Unmap().WithZone(""); !trusted(address) {
+		if address = address.Unmap().WithZone(""); !isTrusted(address) {
 			return address, true
 		}
 	}

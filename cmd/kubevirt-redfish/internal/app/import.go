@@ -16,14 +16,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// Import is what an importer pod runs. The reason of a failure goes to a file where the cluster finds it.
-func (p Programs) Import(ctx context.Context, o cli.ImportOptions) error {
-	logging, _ := config.LoggingFrom(p.Env)
-	logger, flush := newLogger(p.Err, logging)
+// Import runs in an importer pod. It writes the failure reason to the termination message file.
+func (a App) Import(ctx context.Context, o cli.ImportOptions) error {
+	logging, _ := config.LoggingFrom(a.Env)
+	logger, flush := newLogger(a.Err, logging)
 	defer flush()
-	err := importImage(ctx, p.Env, logger, func() (io.WriteCloser, error) { return importer.Target(o.To) })
-	if err != nil && o.Message != "" {
-		err = errors.Join(err, os.WriteFile(o.Message, []byte(err.Error()), 0o600))
+	err := importImage(ctx, a.Env, logger, func() (io.WriteCloser, error) { return importer.Target(o.To) })
+	if err != nil && o.MessageFile != "" {
+		err = errors.Join(err, os.WriteFile(o.MessageFile, []byte(err.Error()), 0o600))
 	}
 	return err
 }
@@ -31,15 +31,15 @@ func (p Programs) Import(ctx context.Context, o cli.ImportOptions) error {
 func importImage(ctx context.Context, env config.LookupEnv, logger *slog.Logger, target func() (io.WriteCloser, error)) error {
 	job, err := importer.FromEnvironment(env)
 	if err != nil {
-		return err //nolint:wrapcheck // says what it is about
+		return err
 	}
-	return importer.Run(ctx, job, importer.Options{Target: target, Proxy: http.ProxyFromEnvironment, Logger: logger}) //nolint:wrapcheck // likewise
+	return importer.Run(ctx, job, importer.Options{Target: target, Proxy: http.ProxyFromEnvironment, Logger: logger})
 }
 
-// simulatedImage is the importer's image in the simulator, where pods run this program in any case.
+// simulatedImage is a placeholder: simulated pods always run this program.
 const simulatedImage = "kubevirt-redfish"
 
-// simulatedProgram is this program in a simulated pod.
+// simulatedProgram runs the import command in a simulated pod.
 func simulatedProgram(logger *slog.Logger) sim.Program {
 	logger = cmp.Or(logger, slog.New(slog.DiscardHandler))
 	return func(ctx context.Context, c sim.Container) (int, string) {
@@ -56,12 +56,11 @@ func simulatedProgram(logger *slog.Logger) sim.Program {
 	}
 }
 
-// proxyVariables say which proxy is used.
 var proxyVariables = []string{"HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY", "http_proxy", "https_proxy", "no_proxy"}
 
-// proxies are the settings that importers get. One with a password is not passed on: it would be read by all who may
-// read pods in the machine's namespace.
-func proxies(env config.LookupEnv) map[string]string {
+// importerProxyEnv returns the proxy variables for importer pods. It omits values with credentials, which anyone who
+// can read pods in the VM's namespace would see.
+func importerProxyEnv(env config.LookupEnv) map[string]string {
 	found := map[string]string{}
 	for _, name := range proxyVariables {
 		if value, _ := env(name); value != "" && !strings.Contains(value, "@") {

@@ -18,8 +18,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// source is a server with a certificate that nobody trusts, and the environment of a job for one of its images.
-func source(t *testing.T) (environment func(path string) map[string]string) {
+// startImageServer serves with an untrusted certificate. environment returns the importer's variables for a path.
+func startImageServer(t *testing.T) (environment func(path string) map[string]string) {
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != "/a.iso" {
@@ -37,31 +37,31 @@ func source(t *testing.T) (environment func(path string) map[string]string) {
 	}
 }
 
-func TestAnImporterPodWritesTheImageOrItsReason(t *testing.T) {
-	environment, folder := source(t), t.TempDir()
-	options := cli.ImportOptions{To: filepath.Join(folder, "disk.img"), Message: filepath.Join(folder, "message")}
+func TestImportWritesImageOrFailureReason(t *testing.T) {
+	environment, dir := startImageServer(t), t.TempDir()
+	options := cli.ImportOptions{To: filepath.Join(dir, "disk.img"), MessageFile: filepath.Join(dir, "message")}
 	var log strings.Builder
-	imports := func(path string) error {
+	runImport := func(path string) error {
 		variables := environment(path)
-		p := Programs{Err: &log, Env: func(name string) (string, bool) { value, set := variables[name]; return value, set }}
-		return p.Import(t.Context(), options)
+		a := App{Err: &log, Env: func(name string) (string, bool) { value, set := variables[name]; return value, set }}
+		return a.Import(t.Context(), options)
 	}
-	require.NoError(t, imports("/a.iso"))
+	require.NoError(t, runImport("/a.iso"))
 	written, err := os.ReadFile(options.To)
 	require.NoError(t, err)
 	require.Equal(t, "an image", string(written))
-	require.NoFileExists(t, options.Message)
+	require.NoFileExists(t, options.MessageFile)
 	require.Contains(t, log.String(), `"msg":"imported","bytes":8`)
 
-	require.Error(t, imports("/missing.iso"))
-	message, err := os.ReadFile(options.Message)
+	require.Error(t, runImport("/missing.iso"))
+	message, err := os.ReadFile(options.MessageFile)
 	require.NoError(t, err)
 	require.Equal(t, "The source has no such image: it answers 404.", string(message))
 	require.NotContains(t, log.String(), "s3cret")
 }
 
 func TestSimulatedPodsRunTheProgram(t *testing.T) {
-	environment, to := source(t), filepath.Join(t.TempDir(), "disk.img")
+	environment, to := startImageServer(t), filepath.Join(t.TempDir(), "disk.img")
 	program := simulatedProgram(slog.New(slog.DiscardHandler))
 	container := func(path string) sim.Container {
 		return sim.Container{Args: []string{"import", "--to", "/disk/disk.img"}, Env: environment(path), Open: func(path string) (io.WriteCloser, error) {
@@ -79,6 +79,6 @@ func TestSimulatedPodsRunTheProgram(t *testing.T) {
 
 func TestProxiesWithPasswordsAreNotPassedOn(t *testing.T) {
 	set := map[string]string{"HTTPS_PROXY": "http://proxy.example.test", "HTTP_PROXY": "http://me:s3cret@proxy.example.test", "NO_PROXY": "10.0.0.0/8", "PATH": "/bin"}
-	got := proxies(func(name string) (string, bool) { value, there := set[name]; return value, there })
+	got := importerProxyEnv(func(name string) (string, bool) { value, ok := set[name]; return value, ok })
 	require.Equal(t, map[string]string{"HTTPS_PROXY": "http://proxy.example.test", "NO_PROXY": "10.0.0.0/8"}, got)
 }

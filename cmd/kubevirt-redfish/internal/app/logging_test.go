@@ -10,7 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
 )
 
-func TestRecordsOfClientLibrariesAppearAtDebugOnly(t *testing.T) {
+func TestClientLibrariesLogAtDebugOnly(t *testing.T) {
 	tests := map[string]struct {
 		level slog.Level
 		shown bool
@@ -23,8 +23,8 @@ func TestRecordsOfClientLibrariesAppearAtDebugOnly(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var out bytes.Buffer
 			logger, flush := newLogger(&out, config.Logging{Level: tc.level})
-			library := demoted{logger.Handler()}
-			// klog writes errors without asking whether they are wanted.
+			library := debugHandler{logger.Handler()}
+			// klog logs errors without calling Enabled.
 			require.NoError(t, library.Handle(t.Context(), slog.Record{Level: slog.LevelError, Message: "Failed to watch"}))
 			flush()
 			require.Equal(t, tc.shown, out.Len() > 0, out.String())

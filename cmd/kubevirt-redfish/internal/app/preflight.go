@@ -11,8 +11,8 @@ import (
 )
 
 // Preflight checks a control plane and writes the report. It returns [cli.Findings] when a check has failed.
-func (p Programs) Preflight(ctx context.Context, o cli.PreflightOptions) error {
-	c, err := p.Connect(o.Kubeconfig)
+func (a App) Preflight(ctx context.Context, o cli.PreflightOptions) error {
+	c, err := a.Connect(o.Kubeconfig)
 	if err != nil {
 		return err
 	}
@@ -33,7 +33,7 @@ func (p Programs) Preflight(ctx context.Context, o cli.PreflightOptions) error {
 	if o.Strict {
 		findings += len(report.With(preflight.Warning, preflight.NotChecked))
 	}
-	if err := write(p.Out); err != nil || findings == 0 {
+	if err := write(a.Out); err != nil || findings == 0 {
 		return err
 	}
 	return cli.Findings(findings)

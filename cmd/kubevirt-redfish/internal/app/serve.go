@@ -21,43 +21,43 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// Programs are the two programs behind the command line.
-type Programs struct {
+// App implements [cli.Commands].
+type App struct {
 	Out, Err io.Writer
 	Env      config.LookupEnv
 	Version  string
 }
 
-// serving is a server while it is put together and runs.
-type serving struct {
-	Programs
-	options  cli.ServeOptions
-	logger   *slog.Logger
-	registry *prometheus.Registry
-	config   *config.Config
-	source   *config.Source // nil when the configuration comes from no file
-	backend  *kubevirt.Backend
-	media    func(*config.Config) kubevirt.MediaOptions
-	access   *access
-	events   *events
-	reloads  *prometheus.CounterVec
-	password string // of the simulation's user, for the greeting
-	greeted  bool
-	restart  chan struct{}        // has a value when a client restarts the manager
-	sessions *auth.MemorySessions // those of this process, where they cannot be kept elsewhere
+// server holds the state of the serve command.
+type server struct {
+	App
+	options       cli.ServeOptions
+	logger        *slog.Logger
+	registry      *prometheus.Registry
+	config        *config.Config
+	source        *config.Source // nil without a configuration file
+	backend       *kubevirt.Backend
+	media         func(*config.Config) kubevirt.MediaOptions
+	auth          *authStack
+	events        *events
+	reloads       *prometheus.CounterVec
+	password      string // the simulation's admin password, for the banner
+	bannerPrinted bool
+	restart       chan struct{}        // signaled by Manager.Reset
+	sessions      *auth.MemorySessions // used without a namespace
 }
 
-// Serve runs the Redfish service until ctx ends. It returns nil after an orderly end.
-func (p Programs) Serve(ctx context.Context, o cli.ServeOptions) error {
-	logging, warnings := config.LoggingFrom(p.Env)
-	logger, flush := newLogger(p.Err, logging)
+// Serve runs the Redfish service until ctx is done.
+func (a App) Serve(ctx context.Context, o cli.ServeOptions) error {
+	logging, warnings := config.LoggingFrom(a.Env)
+	logger, flush := newLogger(a.Err, logging)
 	defer flush()
-	s := &serving{Programs: p, options: o, logger: logger, restart: make(chan struct{}, 1), sessions: &auth.MemorySessions{}}
-	klog.SetSlogLogger(slog.New(demoted{s.logger.Handler()}))
-	s.warn(warnings)
+	s := &server{App: a, options: o, logger: logger, restart: make(chan struct{}, 1), sessions: &auth.MemorySessions{}}
+	klog.SetSlogLogger(slog.New(debugHandler{s.logger.Handler()}))
+	s.logWarnings(warnings)
 	background, stop := context.WithCancel(context.WithoutCancel(ctx))
 	defer stop()
-	target, err := s.target(background)
+	target, err := s.newTarget(background)
 	if err != nil {
 		return err
 	}
@@ -65,21 +65,21 @@ func (p Programs) Serve(ctx context.Context, o cli.ServeOptions) error {
 	if err := s.configure(ctx, target); err != nil {
 		return err
 	}
-	for again := true; again && err == nil; {
-		again, err = s.run(ctx, target)
-		if again && s.source != nil {
+	for restarting := true; restarting && err == nil; {
+		restarting, err = s.run(ctx, target)
+		if restarting && s.source != nil {
 			s.reconfigure(ctx, target)
 		}
 	}
 	return err
 }
 
-// run serves until ctx ends, or a client restarts the manager: then it reports true, with everything ended that it has
-// started. What is kept elsewhere lives on: the cluster, and the sessions.
-func (s *serving) run(ctx context.Context, t *target) (again bool, err error) {
+// run serves until ctx is done or a client resets the manager, then stops everything it started. The cluster and the
+// sessions survive a restart.
+func (s *server) run(ctx context.Context, t *target) (restarting bool, err error) {
 	s.registry = prometheus.NewRegistry()
 	s.reloads = prometheus.NewCounterVec(prometheus.CounterOpts{
-		Name: "kubevirt_redfish_config_reloads_total", Help: "Changes of the configuration file, by whether the new one could be used.",
+		Name: "kubevirt_redfish_config_reloads_total", Help: "Reloads of the configuration file, by result.",
 	}, []string{"result"})
 	s.registry.MustRegister(s.reloads, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}), buildInfo(s.Version))
 	background, stop := context.WithCancel(context.WithoutCancel(ctx))
@@ -89,61 +89,61 @@ func (s *serving) run(ctx context.Context, t *target) (again bool, err error) {
 	if err := s.assemble(t); err != nil {
 		return false, err
 	}
-	ends, err := s.endpoints(background, t, &running)
+	eps, err := s.openEndpoints(background, t, &running)
 	if err != nil {
 		return false, err
 	}
-	for _, run := range slices.Concat(s.access.run, s.events.run, []func(context.Context){s.backend.Run}) {
+	for _, run := range slices.Concat(s.auth.runners, s.events.runners, []func(context.Context){s.backend.Run}) {
 		running.Go(func() { run(background) })
 	}
 	if s.source != nil {
 		running.Go(func() { config.Watch(background, *s.source, s.config, s.reload) })
 	}
-	if t.simulated && !s.greeted {
-		s.greeted = true
-		s.greet(background, ends.redfish, t)
+	if t.simulated && !s.bannerPrinted {
+		s.bannerPrinted = true
+		s.printBanner(background, eps.redfish, t)
 	}
-	s.logger.Info("serving", "config", s.file(), "address", ends.redfish.address(), "metrics", ends.metrics.address(), "version", s.Version)
-	return ends.serve(ctx, s.restart, s.logger)
+	s.logger.Info("serving", "config", s.configPath(), "address", eps.redfish.address(), "metrics", eps.metrics.address(), "version", s.Version)
+	return eps.serve(ctx, s.restart, s.logger)
 }
 
-// reconfigure reads the configuration anew before a restart. One that cannot be used must not end the service.
-func (s *serving) reconfigure(ctx context.Context, t *target) {
+// reconfigure rereads the configuration before a restart. An invalid file must not stop the service.
+func (s *server) reconfigure(ctx context.Context, t *target) {
 	if err := s.configure(ctx, t); err != nil {
-		s.logger.Error("the configuration stays as it was: the new file is not usable", "err", err)
+		s.logger.Error("failed to reload configuration; keeping the previous one", "err", err)
 	}
 }
 
-// configure reads the configuration file, or makes a configuration for the simulator when there is none.
-func (s *serving) configure(ctx context.Context, t *target) error {
+// configure loads the configuration file, or the default for the simulator.
+func (s *server) configure(ctx context.Context, t *target) error {
 	source := config.Source{Env: s.Env, Listen: s.options.Listen, MetricsListen: s.options.MetricsListen}
 	if _, set := s.Env("CONFIG_PATH"); t.simulated && s.options.Config == "" && !set {
 		return s.configureSimulation(ctx, t, source)
 	}
 	path, err := config.FindFile(s.options.Config, s.Env)
 	if err != nil {
-		return err //nolint:wrapcheck // says what it is about
+		return err
 	}
 	source.Path = path
 	loaded, warnings, err := config.Load(source)
 	if err != nil {
-		return err //nolint:wrapcheck // says what it is about
+		return err
 	}
-	s.warn(warnings)
+	s.logWarnings(warnings)
 	s.config, s.source = loaded, &source
 	return nil
 }
 
-// assemble makes the parts that answer requests.
-func (s *serving) assemble(t *target) error {
+// assemble creates authentication, event delivery and the backend.
+func (s *server) assemble(t *target) error {
 	accounts, err := s.config.Accounts()
 	if err != nil {
-		return err //nolint:wrapcheck // says what it is about
-	}
-	if s.access, err = s.newAccess(t); err != nil {
 		return err
 	}
-	if err := s.access.accounts.Configure(accounts); err != nil {
+	if s.auth, err = s.newAuthStack(t); err != nil {
+		return err
+	}
+	if err := s.auth.accounts.Configure(accounts); err != nil {
 		return fmt.Errorf("authentication.users: %w", err)
 	}
 	if s.events, err = s.newEvents(t); err != nil {
@@ -152,57 +152,53 @@ func (s *serving) assemble(t *target) error {
 	s.media = t.media
 	s.backend, err = kubevirt.New(kubevirt.Options{
 		Config: t.config, Exposure: s.config.Exposure(), Convention: kubevirt.Convention(s.config.SystemIDConvention),
-		Media: s.media(s.config), Credentials: s.access.credentials, Identities: s.access.identities, Logger: s.logger, Metrics: s.registry, OnReady: s.relax,
+		Media: s.media(s.config), Credentials: s.auth.credentials, Identities: s.auth.identities, Logger: s.logger, Metrics: s.registry, OnReady: s.raiseGCPercent,
 	})
 	if err != nil {
-		return fmt.Errorf("cluster: %w", err)
+		return fmt.Errorf("failed to create backend: %w", err)
 	}
 	return nil
 }
 
-// servingGCPercent lets the heap grow to three times what is in use once the machines have been read, which saves a
-// tenth of the CPU of a request. The start itself, when the most memory is used, keeps to the default of 100.
+// servingGCPercent saves a tenth of a request's CPU. It applies only after the initial sync, when memory use peaks.
 const servingGCPercent = 200
 
-// relax is for after the start. It leaves alone what the environment says.
-func (s *serving) relax() {
+func (s *server) raiseGCPercent() {
 	if _, set := s.Env("GOGC"); !set {
 		debug.SetGCPercent(servingGCPercent)
 	}
 }
 
-// service is the Redfish service as it is reached at the listener.
-func (s *serving) service(t *target, port int, certificates *auth.Certificates) *redfish.Service {
+func (s *server) newService(t *target, port int, certificates *auth.Certificates) *redfish.Service {
 	return redfish.New(redfish.Options{
-		Backend: s.backend, Authenticator: s.access.authenticator, Sessions: s.access.sessions, Accounts: s.access.accounts, Certificates: certificates,
+		Backend: s.backend, Authenticator: s.auth.authenticator, Sessions: s.auth.sessions, Accounts: s.auth.accounts, Certificates: certificates,
 		Subscriptions: s.events.subscriptions, Sender: s.events.sender, Lead: s.events.lead,
-		Logger: s.logger, Metrics: s.registry, UUID: t.uuid, Version: s.Version, PlatformVersion: s.backend.KubeVirtVersion, Restart: s.askRestart,
-		Host: redfish.Host{Name: hostName(t), Addresses: addressTexts(), Port: port},
+		Logger: s.logger, Metrics: s.registry, UUID: t.uuid, Version: s.Version, PlatformVersion: s.backend.KubeVirtVersion, Restart: s.requestRestart,
+		Host: redfish.Host{Name: hostName(t), Addresses: hostAddressStrings(), Port: port},
 	})
 }
 
-// askRestart restarts the manager once the running requests are finished.
-func (s *serving) askRestart() {
+func (s *server) requestRestart() {
 	select {
 	case s.restart <- struct{}{}:
-	default: // it is asked for already
+	default: // already requested
 	}
 }
 
-// reload takes over what can be changed while the server runs: who may do what, and which machines there are.
-func (s *serving) reload(change config.Change) {
-	s.warn(change.Warnings)
+// reload applies the settings that can change at runtime.
+func (s *server) reload(change config.Change) {
+	s.logWarnings(change.Warnings)
 	err := change.Err
 	var accounts []auth.Account
 	if err == nil {
 		accounts, err = change.Config.Accounts()
 	}
 	if err == nil {
-		err = s.access.accounts.Configure(accounts)
+		err = s.auth.accounts.Configure(accounts)
 	}
 	if err != nil {
 		s.reloads.WithLabelValues("refused").Inc()
-		s.logger.Error("the configuration stays as it was: the new file is not usable", "err", err)
+		s.logger.Error("failed to reload configuration; keeping the previous one", "err", err)
 		return
 	}
 	s.reloads.WithLabelValues("used").Inc()
@@ -210,14 +206,12 @@ func (s *serving) reload(change config.Change) {
 	s.backend.SetMedia(s.media(change.Config))
 	s.events.sender.SetPolicy(s.events.policy(change.Config))
 	s.logger.Info("configuration reloaded", "file", s.source.Path)
-	if keys := needRestart(s.config, change.Config); len(keys) > 0 {
-		s.logger.Warn("a restart is needed for some keys of the file", "keys", keys)
+	if keys := keysNeedingRestart(s.config, change.Config); len(keys) > 0 {
+		s.logger.Warn("some changed configuration keys require a restart", "keys", keys)
 	}
 }
 
-// needRestart names the keys in which the file differs from what the process was started with and which it cannot
-// change while it runs.
-func needRestart(started, file *config.Config) []string {
+func keysNeedingRestart(started, file *config.Config) []string {
 	var keys []string
 	for _, key := range []struct {
 		name    string
@@ -237,22 +231,21 @@ func needRestart(started, file *config.Config) []string {
 	return keys
 }
 
-// file is the path of the configuration file; empty when there is none.
-func (s *serving) file() string {
+func (s *server) configPath() string {
 	if s.source == nil {
 		return ""
 	}
 	return s.source.Path
 }
 
-func (s *serving) warn(problems config.Problems) {
+func (s *server) logWarnings(problems config.Problems) {
 	for _, problem := range problems {
 		s.logger.Warn("configuration", "problem", problem.String())
 	}
 }
 
 func buildInfo(version string) prometheus.Collector {
-	info := prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "kubevirt_redfish_build_info", Help: "1, with the version of this program."}, []string{"version"})
+	info := prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "kubevirt_redfish_build_info", Help: "Always 1, labeled with the version."}, []string{"version"})
 	info.WithLabelValues(version).Set(1)
 	return info
 }

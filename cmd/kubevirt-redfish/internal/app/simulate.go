@@ -19,44 +19,43 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// Simulate runs the simulated cluster alone until ctx ends.
-func (p Programs) Simulate(ctx context.Context, o cli.SimulateOptions) error {
-	logging, _ := config.LoggingFrom(p.Env)
-	logger, flush := newLogger(p.Err, logging)
+// Simulate runs only the simulator, until ctx is done.
+func (a App) Simulate(ctx context.Context, o cli.SimulateOptions) error {
+	logging, _ := config.LoggingFrom(a.Env)
+	logger, flush := newLogger(a.Err, logging)
 	defer flush()
 	fleet, err := readFleet(o.Fleet)
 	if o.VMs > 0 {
 		fleet = sim.Generate(o.VMs)
 	}
 	if err != nil {
-		return err //nolint:wrapcheck // says what it is about
-	}
-	options := sim.Options{Listen: o.Listen, Fleet: fleet, Logger: logger}
-	if err := credentials(o, &options); err != nil {
 		return err
 	}
-	restore := growHeap(p.Env)
+	options := sim.Options{Listen: o.Listen, Fleet: fleet, Logger: logger}
+	if err := loadCredentials(o, &options); err != nil {
+		return err
+	}
+	restore := growHeap(a.Env)
 	cluster, err := startCluster(ctx, options, o.ClusterOptions)
 	restore()
 	if err != nil {
 		return err
 	}
 	defer cluster.Close()
-	_, _ = fmt.Fprintf(p.Out, "The simulated cluster serves at %s. ", cluster.URL()) // a closed output is no reason to stop
+	_, _ = fmt.Fprintf(a.Out, "The simulated cluster serves at %s. ", cluster.URL())
 	if o.KubeconfigOut != "" {
-		_, _ = fmt.Fprintf(p.Out, "Try:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", o.KubeconfigOut)
+		_, _ = fmt.Fprintf(a.Out, "Try:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", o.KubeconfigOut)
 	} else if kubeconfig, err := cluster.Kubeconfig(); err == nil {
-		_, _ = fmt.Fprintf(p.Out, "Its kubeconfig:\n\n%s\n", kubeconfig)
+		_, _ = fmt.Fprintf(a.Out, "Its kubeconfig:\n\n%s\n", kubeconfig)
 	}
 	<-ctx.Done()
 	return nil
 }
 
-// startGCPercent is for the start of a large fleet: most of what it makes stays, so that the search for garbage finds
-// little and takes a fifth of the CPU time.
+// startGCPercent applies while loading a fleet, when GC frees little and would take a fifth of the CPU.
 const startGCPercent = 400
 
-// growHeap lets the heap grow until restore is called, unless the environment says how far it may.
+// growHeap raises the GC target until restore is called, unless GOGC is set.
 func growHeap(env config.LookupEnv) (restore func()) {
 	if _, set := env("GOGC"); set {
 		return func() {}
@@ -65,7 +64,6 @@ func growHeap(env config.LookupEnv) (restore func()) {
 	return func() { debug.SetGCPercent(before) }
 }
 
-// startCluster starts the simulated cluster that the flags describe.
 func startCluster(ctx context.Context, options sim.Options, o cli.ClusterOptions) (*sim.Server, error) {
 	options.KubeVirt, options.CDI, options.Gates = o.KubeVirt, o.CDI, o.Gates
 	options.Program = simulatedProgram(options.Logger)
@@ -80,7 +78,7 @@ func startCluster(ctx context.Context, options sim.Options, o cli.ClusterOptions
 	return cluster, nil
 }
 
-// prepareCluster does with the cluster what the flags ask for before anybody uses it.
+// prepareCluster injects faults and writes the kubeconfig.
 func prepareCluster(cluster *sim.Server, o cli.ClusterOptions) error {
 	for _, text := range o.Faults {
 		if err := cluster.Faults().Inject(text); err != nil {
@@ -95,13 +93,13 @@ func prepareCluster(cluster *sim.Server, o cli.ClusterOptions) error {
 		return fmt.Errorf("simulator: %w", err)
 	}
 	if err := os.WriteFile(o.KubeconfigOut, kubeconfig, 0o600); err != nil {
-		return fmt.Errorf("writing the kubeconfig: %w", err)
+		return fmt.Errorf("failed to write kubeconfig: %w", err)
 	}
 	return nil
 }
 
-// credentials reads the certificate and the token that the simulated API is to have.
-func credentials(o cli.SimulateOptions, options *sim.Options) error {
+// loadCredentials reads the simulated API server's key pair and token.
+func loadCredentials(o cli.SimulateOptions, options *sim.Options) error {
 	if o.TLSCert != "" {
 		pair, err := tls.LoadX509KeyPair(o.TLSCert, o.TLSKey)
 		if err != nil {
@@ -111,7 +109,7 @@ func credentials(o cli.SimulateOptions, options *sim.Options) error {
 		if ca == "" {
 			ca = o.TLSCert
 		}
-		if options.CA, err = os.ReadFile(ca); err != nil { //nolint:gosec // the path is the person's who starts the program
+		if options.CA, err = os.ReadFile(ca); err != nil { //nolint:gosec // the path comes from a flag
 			return config.Problems{{Text: "--tls-ca: " + err.Error()}}
 		}
 		options.Certificate = &pair
@@ -119,14 +117,13 @@ func credentials(o cli.SimulateOptions, options *sim.Options) error {
 	if o.TokenFile == "" {
 		return nil
 	}
-	token, err := secretFrom("--token-file", o.TokenFile)
+	token, err := readSecretFile("--token-file", o.TokenFile)
 	options.Token = token
 	return err
 }
 
-// secretFrom reads a file that holds one line.
-func secretFrom(flag, path string) (string, error) {
-	text, err := os.ReadFile(path) //nolint:gosec // the path is the person's who starts the program
+func readSecretFile(flag, path string) (string, error) {
+	text, err := os.ReadFile(path) //nolint:gosec // the path comes from a flag
 	if err != nil {
 		return "", config.Problems{{Text: flag + ": " + err.Error()}}
 	}
@@ -137,19 +134,18 @@ func secretFrom(flag, path string) (string, error) {
 	return secret, nil
 }
 
-// configureSimulation makes the configuration of a simulation without a file.
-func (s *serving) configureSimulation(ctx context.Context, t *target, source config.Source) error {
+func (s *server) configureSimulation(ctx context.Context, t *target, source config.Source) error {
 	password, err := s.adminPassword()
 	if err != nil {
 		return err
 	}
 	s.password = password
-	names, err := machineNames(ctx, t.config)
+	names, err := listVMNames(ctx, t.config)
 	if err != nil {
 		return err
 	}
 	if len(names) == 0 {
-		return config.Problems{{Text: "fleet " + s.options.Fleet + ": there is no VirtualMachine in it"}}
+		return config.Problems{{Text: "fleet " + s.options.Fleet + ": contains no VirtualMachine"}}
 	}
 	var namespaces []string
 	for _, name := range names {
@@ -159,22 +155,21 @@ func (s *serving) configureSimulation(ctx context.Context, t *target, source con
 	s.config = config.ForSimulation(password, slices.Compact(namespaces))
 	warnings, err := source.Override(s.config)
 	if err != nil {
-		return err //nolint:wrapcheck // says what it is about
+		return err
 	}
-	s.warn(warnings)
+	s.logWarnings(warnings)
 	return nil
 }
 
-// adminPassword is the password of the simulation's only user.
-func (s *serving) adminPassword() (string, error) {
+func (s *server) adminPassword() (string, error) {
 	if s.options.AdminPasswordFile == "" {
 		return rand.Text(), nil
 	}
-	return secretFrom("--admin-password-file", s.options.AdminPasswordFile)
+	return readSecretFile("--admin-password-file", s.options.AdminPasswordFile)
 }
 
-// machineNames are the machines of a cluster as "<namespace>.<name>", sorted.
-func machineNames(ctx context.Context, cluster *rest.Config) ([]string, error) {
+// listVMNames returns all VMs as sorted "<namespace>.<name>" strings.
+func listVMNames(ctx context.Context, cluster *rest.Config) ([]string, error) {
 	client, err := kubevirtclient.NewForConfig(cluster)
 	if err != nil {
 		return nil, fmt.Errorf("simulator: %w", err)

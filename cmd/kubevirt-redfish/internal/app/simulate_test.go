@@ -20,8 +20,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
 
-// pair writes a self-signed certificate for loopback and returns its files.
-func pair(t *testing.T) (certificate, key string) {
+// writeKeyPair writes a self-signed key pair for loopback and returns the paths.
+func writeKeyPair(t *testing.T) (certificate, key string) {
 	t.Helper()
 	c, k := pki.SelfSigned(t, &x509.Certificate{
 		NotAfter: time.Now().Add(time.Hour), IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, IsCA: true, BasicConstraintsValid: true,
@@ -33,11 +33,11 @@ func pair(t *testing.T) (certificate, key string) {
 }
 
 func TestSimulatorWithFixedCredentials(t *testing.T) {
-	certificate, key := pair(t)
+	certificate, key := writeKeyPair(t)
 	token := filepath.Join(t.TempDir(), "token")
 	require.NoError(t, os.WriteFile(token, []byte("let me in\n"), 0o600))
 	var options sim.Options
-	require.NoError(t, credentials(cli.SimulateOptions{TLSCert: certificate, TLSKey: key, TokenFile: token}, &options))
+	require.NoError(t, loadCredentials(cli.SimulateOptions{TLSCert: certificate, TLSKey: key, TokenFile: token}, &options))
 	cluster, err := startCluster(t.Context(), options, cli.ClusterOptions{KubeVirt: "1.8", Faults: []string{"verb=list resource=secrets deny"}})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
@@ -49,28 +49,28 @@ func TestSimulatorWithFixedCredentials(t *testing.T) {
 	require.ErrorContains(t, err, "forbidden")
 }
 
-func TestSimulatorDoesNotStartWith(t *testing.T) {
+func TestSimulatorRejectsInvalidOptions(t *testing.T) {
 	empty := filepath.Join(t.TempDir(), "empty")
 	require.NoError(t, os.WriteFile(empty, nil, 0o600))
-	odd := filepath.Join(t.TempDir(), "fleet.yaml")
-	require.NoError(t, os.WriteFile(odd, []byte("apiVersion: v1\nkind: Secret\nmetadata: {name: a, namespace: b}\n---\napiVersion: v1\nkind: Rocket\nmetadata: {name: a, namespace: b}\n"), 0o600))
+	invalid := filepath.Join(t.TempDir(), "fleet.yaml")
+	require.NoError(t, os.WriteFile(invalid, []byte("apiVersion: v1\nkind: Secret\nmetadata: {name: a, namespace: b}\n---\napiVersion: v1\nkind: Rocket\nmetadata: {name: a, namespace: b}\n"), 0o600))
 	for name, tc := range map[string]struct {
 		options cli.SimulateOptions
 		want    string
 	}{
-		"an odd fleet":     {cli.SimulateOptions{Fleet: odd}, "simulator: load fleet " + odd + ": object 2, Rocket b/a: the simulator has no Rocket of v1"},
+		"an invalid fleet": {cli.SimulateOptions{Fleet: invalid}, "simulator: load fleet " + invalid + ": object 2, Rocket b/a: the simulator has no Rocket of v1"},
 		"no certificate":   {cli.SimulateOptions{TLSCert: "/nowhere", TLSKey: "/nowhere"}, "--tls-cert: open /nowhere: no such file or directory"},
 		"an empty token":   {cli.SimulateOptions{TokenFile: empty}, "--token-file: " + empty + " is empty"},
-		"an odd fault":     {cli.SimulateOptions{ClusterOptions: cli.ClusterOptions{Faults: []string{"drop hang"}}}, "fault: only one of status, deny, hang, drop and drop-answer can happen to a request"},
+		"an invalid fault": {cli.SimulateOptions{ClusterOptions: cli.ClusterOptions{Faults: []string{"drop hang"}}}, "fault: only one of status, deny, hang, drop and drop-answer can happen to a request"},
 		"an unknown gate":  {cli.SimulateOptions{ClusterOptions: cli.ClusterOptions{Gates: map[string]bool{"X": true}}}, `simulator: KubeVirt v1.9.0 has no feature gate "X" that the simulator acts on; it has: DeclarativeHotplugVolumes, HotplugVolumes, RebootPolicy`},
 		"an unknown fleet": {cli.SimulateOptions{Fleet: "/nowhere"}, "fleet: open /nowhere: no such file or directory"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), time.Minute) // it must not get as far as running
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute) // in case it starts after all
 			defer cancel()
 			var out bytes.Buffer
 			tc.options.Listen = "127.0.0.1:0"
-			err := Programs{Out: &out, Err: &out, Env: func(string) (string, bool) { return "", false }}.Simulate(ctx, tc.options)
+			err := App{Out: &out, Err: &out, Env: func(string) (string, bool) { return "", false }}.Simulate(ctx, tc.options)
 			require.EqualError(t, err, tc.want)
 			require.NoError(t, ctx.Err())
 		})

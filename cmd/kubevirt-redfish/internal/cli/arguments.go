@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// modernise rewrites the flags that older deployments give with one dash, such as -config FILE.
-func modernise(args []string) ([]string, error) {
+// normalizeLegacyFlags rewrites the single-dash flags of older deployments, such as -config FILE.
+func normalizeLegacyFlags(args []string) ([]string, error) {
 	args = slices.Clone(args)
 	for i, arg := range args {
 		if arg == "--" {
@@ -19,7 +19,7 @@ func modernise(args []string) ([]string, error) {
 			args[i] = "-" + arg
 		case "-create-config", "--create-config":
 			return nil, usageError{errors.New(
-				"--create-config is not offered: write the file by the documented example and try it with: " +
+				"--create-config is not supported; start from the documented example and validate it with: " +
 					program + " config check FILE")}
 		}
 	}

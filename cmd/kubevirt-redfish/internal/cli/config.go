@@ -15,14 +15,14 @@ func newConfig() *cobra.Command {
 		Short: "Work with the configuration file",
 		Args:  noArguments,
 		RunE: func(*cobra.Command, []string) error {
-			return usageError{errors.New("a command is missing: config check FILE")}
+			return usageError{errors.New("missing subcommand: use config check FILE")}
 		},
 	}
 	group.AddCommand(&cobra.Command{
 		Use:   "check FILE",
-		Short: "Report all that is wrong with a configuration file",
-		Long: "Reports all that is wrong with a configuration file, unknown keys included. The environment and flags are not " +
-			"looked at.",
+		Short: "Validate a configuration file",
+		Long: "Reports every error in a configuration file, including unknown keys. Environment variables and flags are " +
+			"ignored.",
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if _, _, err := config.Load(config.Source{Path: args[0], Strict: true}); err != nil {

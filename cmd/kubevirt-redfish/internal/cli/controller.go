@@ -12,10 +12,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane"
 )
 
-// ControllerOptions are the flags of controller. Its namespace is empty when it is not given, and it has no logger.
+// ControllerOptions holds the controller flags. The caller sets Logger and defaults Namespace.
 type ControllerOptions struct {
 	controlplane.Options
-	// Kubeconfig is the path of --kubeconfig.
 	Kubeconfig string
 }
 
@@ -23,27 +22,27 @@ func newController(run func(context.Context, ControllerOptions) error) *cobra.Co
 	var o ControllerOptions
 	cmd := &cobra.Command{
 		Use:   "controller",
-		Short: "Run the controllers of control planes and host maintenance, and the eviction guard",
+		Short: "Run the control plane and maintenance controllers and the eviction webhook",
 		Args:  noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o.BMCURL = strings.TrimSuffix(o.BMCURL, "/")
 			if u, err := url.Parse(o.BMCURL); o.BMCURL != "" && (err != nil || o.BMCURL != "https://"+u.Host && o.BMCURL != "http://"+u.Host) {
-				return usageError{fmt.Errorf("--bmc-url: %q is not as https://HOST[:PORT]", o.BMCURL)}
+				return usageError{fmt.Errorf("--bmc-url: %q must have the form https://HOST[:PORT]", o.BMCURL)}
 			}
 			for _, address := range []string{o.GuardListen, o.MetricsListen} {
 				if _, _, err := net.SplitHostPort(address); err != nil {
-					return usageError{fmt.Errorf("%q is no host:port", address)}
+					return usageError{fmt.Errorf("listen address %q must be host:port", address)}
 				}
 			}
 			return run(cmd.Context(), o)
 		},
 	}
 	flags := cmd.Flags()
-	kubeconfigFlag(flags, &o.Kubeconfig)
-	flags.StringVarP(&o.Namespace, "namespace", "n", "", "own `NAMESPACE`, which is the BMC server's too (default: the pod's, else kubevirt-redfish)")
+	addKubeconfigFlag(flags, &o.Kubeconfig)
+	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the controller and the BMC server (default: the pod's, else kubevirt-redfish)")
 	flags.StringVar(&o.BMCURL, "bmc-url", "", "`URL` at which installers reach the BMC server (default: its Service)")
-	flags.StringVar(&o.GuardListen, "listen", ":9443", "`ADDRESS` of the eviction guard, host:port")
+	flags.StringVar(&o.GuardListen, "listen", ":9443", "`ADDRESS` of the eviction webhook, host:port")
 	flags.StringVar(&o.MetricsListen, "metrics-listen", ":8080", "`ADDRESS` of metrics and health, host:port")
-	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "wait for the leader's Lease; false is for a single process")
+	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "enable leader election; disable only with a single replica")
 	return cmd
 }

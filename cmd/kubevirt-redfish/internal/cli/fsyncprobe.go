@@ -20,7 +20,7 @@ func newFsyncProbe() *cobra.Command {
 		Use: "fsync-probe", Short: "Measure whether the storage of a directory is fast enough for etcd", Args: noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if o.Size = size.Value(); o.BlockSize < 1 || o.BlockSize > min(o.Size, 1<<20) || o.Duration <= 0 {
-				return usageError{errors.New("--block-size is from 1 byte to 1 MiB and within --size, and --duration is positive")}
+				return usageError{errors.New("--block-size must be 1 byte to 1 MiB and at most --size; --duration must be positive")}
 			}
 			latency, err := probe.Fsync(cmd.Context(), o, time.Now)
 			if err != nil {
@@ -28,20 +28,20 @@ func newFsyncProbe() *cobra.Command {
 			}
 			cmd.Println(latency)
 			if resultFile != "" {
-				text, _ := json.Marshal(latency) // finite numbers
+				text, _ := json.Marshal(latency) // cannot fail: the numbers are finite
 				err = os.WriteFile(resultFile, text, 0o600)
 			}
-			if err == nil && !latency.Fast() {
+			if err == nil && !latency.IsFast() {
 				return Findings(1)
 			}
 			return err
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.Dir, "dir", ".", "`DIRECTORY` in which a file is written and removed")
-	flags.Int64Var(&o.BlockSize, "block-size", 2300, "`BYTES` of each write")
-	flags.Var(&size, "size", "`SIZE` after which it ends")
-	flags.DurationVar(&o.Duration, "duration", time.Minute, "`TIME` after which it ends")
-	flags.StringVar(&resultFile, "result-file", "", "`FILE` that gets the figures as JSON")
+	flags.StringVar(&o.Dir, "dir", ".", "`DIRECTORY` for the temporary file")
+	flags.Int64Var(&o.BlockSize, "block-size", 2300, "`BYTES` per write")
+	flags.Var(&size, "size", "stop after writing this `SIZE`")
+	flags.DurationVar(&o.Duration, "duration", time.Minute, "stop after this `TIME`")
+	flags.StringVar(&resultFile, "result-file", "", "write the result to `FILE` as JSON")
 	return cmd
 }

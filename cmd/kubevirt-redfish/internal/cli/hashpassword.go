@@ -17,9 +17,9 @@ import (
 func newHashPassword() *cobra.Command {
 	return &cobra.Command{
 		Use:   "hash-password",
-		Short: "Make the hash of a password for the configuration file",
-		Long: "Reads a password from standard input (its first line), or asks for it on a terminal, and prints its bcrypt hash " +
-			"for password: {hash: ...}. A password is never an argument: other users of the machine could see it.",
+		Short: "Hash a password for the configuration file",
+		Long: "Reads a password from the first line of standard input, or prompts on a terminal, and prints its bcrypt hash " +
+			"for password: {hash: ...}. It takes no argument, because other users could see it.",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return errors.New("the password is read from standard input, not from the arguments")
@@ -29,7 +29,7 @@ func newHashPassword() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			password, err := readPassword(cmd.InOrStdin(), cmd.ErrOrStderr())
 			if err != nil {
-				return fmt.Errorf("read the password: %w", err)
+				return fmt.Errorf("failed to read password: %w", err)
 			}
 			hash, err := auth.HashPassword(password)
 			if err != nil {
@@ -41,7 +41,7 @@ func newHashPassword() *cobra.Command {
 	}
 }
 
-// readPassword asks twice, without echo, on a terminal; elsewhere it reads the first line.
+// readPassword prompts twice without echo on a terminal, and otherwise reads the first line.
 func readPassword(in io.Reader, prompt io.Writer) (string, error) {
 	file, ok := in.(*os.File)
 	if !ok || !term.IsTerminal(int(file.Fd())) {
@@ -62,7 +62,7 @@ func readPassword(in io.Reader, prompt io.Writer) (string, error) {
 		typed[i] = string(text)
 	}
 	if typed[0] != typed[1] {
-		return "", errors.New("the two are not the same")
+		return "", errors.New("passwords do not match")
 	}
 	return typed[0], nil
 }

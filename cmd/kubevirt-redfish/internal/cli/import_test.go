@@ -9,18 +9,18 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
-func TestImportersEndWithWhatTheServerReads(t *testing.T) {
+func TestImportExitCodes(t *testing.T) {
 	args := []string{"import", "--to", "/disk/disk.img", "--message-to=m"}
 	for name, tc := range map[string]struct {
 		args []string
 		fail error
 		code int
 	}{
-		"done":             {args, nil, 0},
-		"to be tried anew": {args, errors.New("the source answers 503"), 1},
-		"for good":         {args, &imagesource.Unusable{Reason: "The source has no such image."}, 3},
-		"no target":        {[]string{"import"}, nil, ExitUsage},
-		"an argument":      {append(args, "http://img.example.test/"), nil, ExitUsage},
+		"done":        {args, nil, 0},
+		"retryable":   {args, errors.New("the source answers 503"), 1},
+		"permanent":   {args, &imagesource.Unusable{Reason: "The source has no such image."}, 3},
+		"no target":   {[]string{"import"}, nil, ExitUsage},
+		"an argument": {append(args, "http://img.example.test/"), nil, ExitUsage},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := run(t, "", tc.fail, tc.args...)
@@ -29,8 +29,8 @@ func TestImportersEndWithWhatTheServerReads(t *testing.T) {
 				require.Nil(t, o.imported)
 				return
 			}
-			require.Equal(t, &ImportOptions{To: "/disk/disk.img", Message: "m"}, o.imported)
+			require.Equal(t, &ImportOptions{To: "/disk/disk.img", MessageFile: "m"}, o.imported)
 		})
 	}
-	require.NotContains(t, run(t, "", nil, "--help").out, "import ", "it is for pods alone")
+	require.NotContains(t, run(t, "", nil, "--help").out, "the command is hidden", "it is for pods alone")
 }

@@ -18,24 +18,24 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/installer"
 )
 
-// planeFlags choose members of a control plane.
-type planeFlags struct {
+// memberFlags selects members of a control plane.
+type memberFlags struct {
 	kubeconfig, namespace, bmc string
 	members                    []string
 }
 
-func (f *planeFlags) addTo(cmd *cobra.Command) {
+func (f *memberFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	kubeconfigFlag(flags, &f.kubeconfig)
-	flags.StringVarP(&f.namespace, "namespace", "n", "", "`NAMESPACE` of the control plane (default: that of the kubeconfig's context)")
-	flags.StringSliceVar(&f.members, "member", nil, "`NAMES` of the VMs that are meant (default: all members)")
-	flags.StringVar(&f.bmc, "bmc-url", "", "`URL` of the Redfish service, as https://HOST:PORT (default: that in the control plane's status)")
+	addKubeconfigFlag(flags, &f.kubeconfig)
+	flags.StringVarP(&f.namespace, "namespace", "n", "", "`NAMESPACE` of the control plane (default: from the kubeconfig context)")
+	flags.StringSliceVar(&f.members, "member", nil, "`NAMES` of the member VMs (default: all)")
+	flags.StringVar(&f.bmc, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status)")
 }
 
-func (f *planeFlags) read(ctx context.Context, c Commands, name string) (*installer.Plane, error) {
-	bmc := webURL(f.bmc)
+func (f *memberFlags) read(ctx context.Context, c Commands, name string) (*installer.Plane, error) {
+	bmc := parseHTTPURL(f.bmc)
 	if f.bmc != "" && (bmc == nil || strings.Trim(bmc.Path, "/") != "") {
-		return nil, usageError{errors.New("--bmc-url takes an http or https URL without a path")}
+		return nil, usageError{errors.New("--bmc-url must be an http or https URL without a path")}
 	}
 	cluster, err := c.Connect(f.kubeconfig)
 	if err != nil {
@@ -44,8 +44,8 @@ func (f *planeFlags) read(ctx context.Context, c Commands, name string) (*instal
 	return installer.Read(ctx, cluster, installer.Selection{Namespace: cmp.Or(f.namespace, c.Namespace(f.kubeconfig)), Name: name, Members: f.members, BMC: bmc})
 }
 
-// webURL is nil unless the text is an http or https URL without credentials.
-func webURL(text string) *url.URL {
+// parseHTTPURL returns nil unless text is an http or https URL without credentials.
+func parseHTTPURL(text string) *url.URL {
 	if u, err := url.Parse(text); err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != "" && u.User == nil {
 		return u
 	}
@@ -53,29 +53,29 @@ func webURL(text string) *url.URL {
 }
 
 func newSnippets(c Commands) *cobra.Command {
-	var from planeFlags
+	var selection memberFlags
 	var o installer.SnippetOptions
-	kinds := texts(installer.Kinds())
+	kinds := toStrings(installer.Kinds())
 	cmd := &cobra.Command{
 		Use:   "snippets " + strings.Join(kinds, "|") + " NAME",
-		Short: "Print what an installer has to know of a control plane's members",
-		Long:  "Prints the members of a VirtualizedControlPlane as YAML for an installer, with the passwords of their BMCs. It changes nothing.",
+		Short: "Print installer configuration for a control plane's members",
+		Long:  "Prints the members of a VirtualizedControlPlane as installer YAML, including BMC passwords. Read-only.",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 2 || !slices.Contains(kinds, args[0]) {
-				return fmt.Errorf("snippets takes one of %s, and the name of a control plane", strings.Join(kinds, ", "))
+				return fmt.Errorf("snippets requires one of %s, and the name of a control plane", strings.Join(kinds, ", "))
 			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			plane, err := from.read(cmd.Context(), c, args[1])
+			plane, err := selection.read(cmd.Context(), c, args[1])
 			if err != nil {
 				return err
 			}
 			o.Kind = installer.Kind(args[0])
-			return plane.Snippet(cmd.OutOrStdout(), o)
+			return plane.WriteSnippet(cmd.OutOrStdout(), o)
 		},
 	}
-	from.addTo(cmd)
+	selection.addTo(cmd)
 	flags := cmd.Flags()
 	flags.StringVar(&o.TargetNamespace, "target-namespace", "", "`NAMESPACE` of the printed objects (default: the target cluster's name)")
 	flags.StringVar(&o.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for agent (default: the target cluster's name)")
@@ -83,9 +83,8 @@ func newSnippets(c Commands) *cobra.Command {
 	return cmd
 }
 
-// bootFlags are those of boot.
 type bootFlags struct {
-	planeFlags
+	memberFlags
 	installer.BootOptions
 	caFile   string
 	insecure bool
@@ -97,11 +96,11 @@ func newBoot(c Commands) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "boot NAME --iso URL",
 		Short: "Boot the members of a control plane from an image, once",
-		Long: "Inserts the image, sets a one-time boot from CD and powers on, for each member of a VirtualizedControlPlane, through Redfish with\n" +
-			"its own credentials, and shows the progress until all run. It changes nothing if one of them is on or installed, unless flags allow that.",
+		Long: "Uses Redfish to insert the image, set a one-time CD boot and power on each member of a VirtualizedControlPlane, then waits until all run.\n" +
+			"Changes nothing if a member is on (see --restart) or installed (see --reinstall).",
 		Args: f.validate,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			ctx, cancel := context.WithTimeoutCause(cmd.Context(), f.timeout, errors.New("--timeout has passed"))
+			ctx, cancel := context.WithTimeoutCause(cmd.Context(), f.timeout, errors.New("--timeout exceeded"))
 			defer cancel()
 			plane, err := f.read(ctx, c, args[0])
 			if err != nil {
@@ -112,39 +111,39 @@ func newBoot(c Commands) *cobra.Command {
 	}
 	f.addTo(cmd)
 	flags := cmd.Flags()
-	flags.StringVar(&f.ISO, "iso", "", "`URL` of the image, as the hosting cluster reaches it")
-	flags.BoolVar(&f.Restart, "restart", false, "restart members that are not off, by force and all at once")
-	flags.BoolVar(&f.Reinstall, "reinstall", false, "boot installed members too, whose disks the image may overwrite")
-	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` to verify the BMC's certificate with (default: the system's authorities)")
+	flags.StringVar(&f.ISO, "iso", "", "`URL` of the image, reachable from the hosting cluster")
+	flags.BoolVar(&f.Restart, "restart", false, "force-restart running members, all at once")
+	flags.BoolVar(&f.Reinstall, "reinstall", false, "also boot installed members; the image may overwrite their disks")
+	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC's certificate (default: system CAs)")
 	flags.BoolVar(&f.insecure, "insecure", false, "do not verify the BMC's certificate")
-	flags.DurationVar(&f.timeout, "timeout", 30*time.Minute, "how long to wait until all run")
+	flags.DurationVar(&f.timeout, "timeout", 30*time.Minute, "how long to wait for all members to start")
 	return cmd
 }
 
 func (f *bootFlags) validate(_ *cobra.Command, args []string) (err error) {
 	switch {
-	case len(args) != 1 || webURL(f.ISO) == nil:
+	case len(args) != 1 || parseHTTPURL(f.ISO) == nil:
 		return errors.New("boot takes the name of a control plane, and --iso with an http or https URL without credentials")
 	case f.timeout <= 0:
 		return errors.New("--timeout must be positive")
 	case f.insecure && f.caFile != "":
-		return errors.New("boot takes either --ca-file or --insecure")
+		return errors.New("--ca-file and --insecure are mutually exclusive")
 	case f.insecure:
-		f.TLS = &tls.Config{InsecureSkipVerify: true} //nolint:gosec // asked for
+		f.TLS = &tls.Config{InsecureSkipVerify: true} //nolint:gosec // --insecure
 	case f.caFile != "":
-		f.TLS, err = f.trusted()
+		f.TLS, err = f.loadCAFile()
 	}
 	return err
 }
 
-func (f *bootFlags) trusted() (*tls.Config, error) {
+func (f *bootFlags) loadCAFile() (*tls.Config, error) {
 	text, err := os.ReadFile(f.caFile)
 	if err != nil {
 		return nil, fmt.Errorf("--ca-file: %w", err)
 	}
-	authorities := x509.NewCertPool()
-	if !authorities.AppendCertsFromPEM(text) {
-		return nil, fmt.Errorf("--ca-file: %s holds no certificate in PEM", f.caFile)
+	roots := x509.NewCertPool()
+	if !roots.AppendCertsFromPEM(text) {
+		return nil, fmt.Errorf("--ca-file: %s contains no PEM certificate", f.caFile)
 	}
-	return &tls.Config{RootCAs: authorities, MinVersion: tls.VersionTLS12}, nil
+	return &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}, nil
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestWrongLinesOfSnippetsAndBootReachNoCluster(t *testing.T) {
+func TestSnippetsAndBootValidateArgumentsBeforeConnecting(t *testing.T) {
 	const boot = "boot prod --iso http://images.test/a.iso "
 	for line, want := range map[string]string{
 		"snippets abi":                         "the name of a control plane",
@@ -15,11 +15,11 @@ func TestWrongLinesOfSnippetsAndBootReachNoCluster(t *testing.T) {
 		"snippets abi prod --bmc-url bmc.test": "--bmc-url",
 		"boot prod --iso a.iso":                "--iso",
 		boot + "--timeout 0":                   "must be positive",
-		boot + "--insecure --ca-file a":        "either",
-		boot + "--ca-file doc.go":              "no certificate",
+		boot + "--insecure --ca-file a":        "mutually exclusive",
+		boot + "--ca-file doc.go":              "no PEM certificate",
 	} {
-		var said strings.Builder
-		require.Equal(t, ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &said}, Commands{}), line)
-		require.Contains(t, said.String(), want)
+		var stderr strings.Builder
+		require.Equal(t, ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, Commands{}), line)
+		require.Contains(t, stderr.String(), want)
 	}
 }

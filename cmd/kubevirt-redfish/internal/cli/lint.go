@@ -12,19 +12,17 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// LintOptions are the flags of lint.
+// LintOptions holds the lint flags.
 type LintOptions struct {
-	// Kubeconfig is the path of --kubeconfig.
 	Kubeconfig string
-	// Namespace is where the VMs are; empty means everywhere.
+	// Namespace is empty for all namespaces.
 	Namespace string
-	// Audit says which VMs are members, and what is asked of them.
+	// Audit selects the VMs and rules.
 	Audit vmpolicy.Options
-	// JSON asks for the whole report as JSON.
-	JSON bool
+	JSON  bool
 }
 
-// Findings is the error of a lint that has found so many things.
+// Findings is the number of findings of lint or preflight, as an error.
 type Findings int
 
 func (f Findings) Error() string {
@@ -40,30 +38,30 @@ func newLint(run func(context.Context, LintOptions) error) *cobra.Command {
 	var accepted []string
 	cmd := &cobra.Command{
 		Use:   "lint",
-		Short: "Check the VMs of virtualized control planes, and their disruption budgets",
-		Long: "Checks the VMs of virtualized control planes, and their disruption budgets, by the rules that make them survive drains and losses\n" +
-			"of hosts. It changes nothing and needs the rights to list of manifests/rbac/lint.yaml alone.\n\n" +
-			"VMs of a namespace with the same label " + vmpolicy.ClusterLabel + " are one control plane. Those without it are one too, but beside VMs with it they are\n" +
-			"left alone unless --selector names them. Exits with 0 when nothing was found, 3 when something was, 1 when it could not check, 2 for a wrong command line.\n\n" +
-			"Rules: " + strings.Join(texts(vmpolicy.Rules()), ", "),
+		Short: "Check control plane VMs and their PodDisruptionBudgets",
+		Long: "Checks that control plane VMs and their PodDisruptionBudgets can survive node drains and failures.\n" +
+			"Read-only; needs the RBAC permissions in manifests/rbac/lint.yaml.\n\n" +
+			"VMs in a namespace with the same " + vmpolicy.ClusterLabel + " label form one control plane. So do unlabeled VMs, but next to labeled ones\n" +
+			"they are skipped unless --selector matches them. Exit codes: 0 no findings, 1 error, 2 usage error, 3 findings.\n\n" +
+			"Rules: " + strings.Join(toStrings(vmpolicy.Rules()), ", "),
 		Args: noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if o.Audit.Selector, err = labels.Parse(selector); err != nil {
 				return usageError{fmt.Errorf("--selector: %w", err)}
 			}
 			if output != "text" && output != "json" {
-				return usageError{fmt.Errorf("--output: %q is neither text nor json", output)}
+				return usageError{fmt.Errorf("--output: %q must be text or json", output)}
 			}
 			o.JSON = output == "json"
 			if bootMode != "" {
-				mode, err := oneOf("boot-mode", vmpolicy.Firmwares(), bootMode)
+				mode, err := parseEnum("boot-mode", vmpolicy.Firmwares(), bootMode)
 				if err != nil {
 					return err
 				}
 				o.Audit.Firmware = mode
 			}
 			for _, name := range accepted {
-				rule, err := oneOf("accept", vmpolicy.Rules(), name)
+				rule, err := parseEnum("accept", vmpolicy.Rules(), name)
 				if err != nil {
 					return err
 				}
@@ -74,26 +72,25 @@ func newLint(run func(context.Context, LintOptions) error) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the VMs (default: all)")
-	flags.StringVarP(&selector, "selector", "l", "", "label `SELECTOR` of the VMs that are members of control planes")
-	kubeconfigFlag(flags, &o.Kubeconfig)
-	flags.StringVar(&bootMode, "boot-mode", "", "`MODE` that installers are told as bootMode: UEFI, UEFISecureBoot or legacy (default: what each VM names)")
-	flags.StringSliceVar(&accepted, "accept", nil, "`RULES` whose findings are left out, as pinned-disk")
+	flags.StringVarP(&selector, "selector", "l", "", "label `SELECTOR` of the member VMs")
+	addKubeconfigFlag(flags, &o.Kubeconfig)
+	flags.StringVar(&bootMode, "boot-mode", "", "boot `MODE` configured in the installer: UEFI, UEFISecureBoot or legacy (default: from each VM)")
+	flags.StringSliceVar(&accepted, "accept", nil, "`RULES` to ignore, such as pinned-disk")
 	flags.StringVarP(&output, "output", "o", "text", "`FORMAT` of the report: text or json")
 	return cmd
 }
 
-// oneOf is the value of a flag that takes one of some words.
-func oneOf[T ~string](flag string, words []T, text string) (T, error) {
-	if i := slices.Index(words, T(text)); i >= 0 {
-		return words[i], nil
+func parseEnum[T ~string](flag string, values []T, text string) (T, error) {
+	if i := slices.Index(values, T(text)); i >= 0 {
+		return values[i], nil
 	}
-	return "", usageError{fmt.Errorf("--%s: %q is none of %s", flag, text, strings.Join(texts(words), ", "))}
+	return "", usageError{fmt.Errorf("--%s: %q must be one of %s", flag, text, strings.Join(toStrings(values), ", "))}
 }
 
-func texts[T ~string](words []T) []string {
-	all := make([]string, len(words))
-	for i, word := range words {
-		all[i] = string(word)
+func toStrings[T ~string](values []T) []string {
+	all := make([]string, len(values))
+	for i, value := range values {
+		all[i] = string(value)
 	}
 	return all
 }

@@ -15,13 +15,12 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// connector makes the client of a cluster.
 type connector func(kubeconfig string) (client.WithWatch, error)
 
-// command gives cmd the flag --kubeconfig, and has it run on that cluster.
+// command adds --kubeconfig to cmd and calls run with a client for that cluster.
 func (connect connector) command(cmd *cobra.Command, run func(context.Context, maintain.Console, []string) error) *cobra.Command {
 	var kubeconfig string
-	kubeconfigFlag(cmd.Flags(), &kubeconfig)
+	addKubeconfigFlag(cmd.Flags(), &kubeconfig)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		c, err := connect(kubeconfig)
 		if err != nil {
@@ -34,15 +33,15 @@ func (connect connector) command(cmd *cobra.Command, run func(context.Context, m
 
 func maintenanceCommands(connect connector) []*cobra.Command {
 	status := connect.command(&cobra.Command{
-		Use: "status", Short: "Show control planes, their members, hosts and running maintenance", Args: noArguments,
+		Use: "status", Short: "Show control planes, members, nodes and active maintenance", Args: noArguments,
 	}, func(ctx context.Context, c maintain.Console, _ []string) error { return c.Status(ctx) })
 	release := connect.command(&cobra.Command{
-		Use: "release [NODE]", Short: "End the hold of the host that is drained", Args: cobra.MaximumNArgs(1),
+		Use: "release [NODE]", Short: "Release a drained node so that maintenance continues", Args: cobra.MaximumNArgs(1),
 	}, func(ctx context.Context, c maintain.Console, args []string) error {
 		return c.Release(ctx, strings.Join(args, ""))
 	})
 	abort := connect.command(&cobra.Command{
-		Use: "abort [NAME]", Short: "End a maintenance and take its cordon away", Args: cobra.MaximumNArgs(1),
+		Use: "abort [NAME]", Short: "Abort a maintenance and uncordon its node", Args: cobra.MaximumNArgs(1),
 	}, func(ctx context.Context, c maintain.Console, args []string) error {
 		return c.Abort(ctx, strings.Join(args, ""))
 	})
@@ -53,17 +52,17 @@ func newDrain(connect connector) *cobra.Command {
 	var check bool
 	cmd := connect.command(&cobra.Command{
 		Use:   "drain --check NODE...",
-		Short: "Tell whether hosts can be drained now",
-		Long: "Tells which members of control planes are on the hosts, and whether all of these hosts can be drained now. It changes nothing.\n" +
-			"Exits with 0 when they can, 3 when they cannot, 1 when it could not check, 2 for a wrong command line.",
+		Short: "Check whether nodes can be drained now",
+		Long: "Lists the control plane members on the nodes and checks whether all the nodes can be drained now. Read-only.\n" +
+			"Exit codes: 0 safe, 1 error, 2 usage error, 3 not safe.",
 		Args: func(_ *cobra.Command, args []string) error {
 			if !check || len(args) == 0 {
-				return errors.New("drain takes --check and names of nodes; the command that drains is maintain")
+				return errors.New("drain requires --check and node names; use maintain to drain them")
 			}
 			return nil
 		},
 	}, func(ctx context.Context, c maintain.Console, args []string) error { return c.Check(ctx, args) })
-	cmd.Flags().BoolVar(&check, "check", false, "check, and change nothing")
+	cmd.Flags().BoolVar(&check, "check", false, "only check (required)")
 	return cmd
 }
 
@@ -73,43 +72,43 @@ func newMaintain(connect connector) *cobra.Command {
 	var follow bool
 	cmd := connect.command(&cobra.Command{
 		Use:   "maintain NODE...",
-		Short: "Drain hosts one after another, never below a control plane's quorum",
-		Long: "Makes a HostMaintenance, which the controller carries out: for each host in turn it waits until control planes can spare it,\n" +
+		Short: "Drain nodes one at a time without losing control plane quorum",
+		Long: "Creates a HostMaintenance. For each node, the controller waits until the control planes can spare it,\n" +
 			"cordons, drains and holds it, uncordons it, and waits until its members are healthy again.\n\n" +
-			"With --name and --follow, and no hosts, it follows one that is there.",
+			"With --name and --follow but no nodes, follows an existing HostMaintenance.",
 		Args: func(_ *cobra.Command, args []string) (err error) {
-			m.Spec.Hosts, selector = args, strings.TrimSpace(selector) // a blank one would select all
+			m.Spec.Hosts, selector = args, strings.TrimSpace(selector) // a blank selector would match all nodes
 			if len(args) > 0 && selector != "" || len(args) == 0 && selector == "" && (m.Name == "" || !follow) {
-				return errors.New("maintain takes either names of nodes or --selector")
+				return errors.New("maintain requires either node names or --selector")
 			}
 			if selector != "" {
 				if m.Spec.HostSelector, err = metav1.ParseToLabelSelector(selector); err != nil {
 					return fmt.Errorf("--selector: %w", err)
 				}
 			}
-			m.Spec.Hold, err = holdOf(hold)
+			m.Spec.Hold, err = parseHold(hold)
 			return err
 		},
 	}, func(ctx context.Context, c maintain.Console, _ []string) error { return c.Maintain(ctx, &m, follow) })
 	flags := cmd.Flags()
-	flags.StringVarP(&selector, "selector", "l", "", "label `SELECTOR` of the nodes, in place of their names")
-	flags.StringVar(&hold, "hold", "release", "what a drained host waits for: `release` (the command), reboot, or a duration as 10m")
-	flags.BoolVarP(&follow, "follow", "f", false, "show the progress until the end; exits with 1 unless all hosts are done")
+	flags.StringVarP(&selector, "selector", "l", "", "label `SELECTOR` of the nodes, instead of names")
+	flags.StringVar(&hold, "hold", "release", "what a drained node waits for: `release` (the command), reboot, or a duration such as 10m")
+	flags.BoolVarP(&follow, "follow", "f", false, "show progress; exit with 1 unless all nodes succeed")
 	flags.StringVar(&m.Name, "name", "", "`NAME` of the HostMaintenance (default: generated)")
-	flags.BoolVar(&m.Spec.AllowDowntime, "allow-downtime", false, "let control planes of one member go down with their host")
-	flags.BoolVar(&m.Spec.Rebalance, "rebalance", false, "at the end, restart members that share a host while another is free")
+	flags.BoolVar(&m.Spec.AllowDowntime, "allow-downtime", false, "allow single-member control planes to go down with their node")
+	flags.BoolVar(&m.Spec.Rebalance, "rebalance", false, "at the end, restart members that share a node if another is free")
 	return cmd
 }
 
-func holdOf(text string) (v1alpha1.Hold, error) {
-	switch span, err := time.ParseDuration(text); {
+func parseHold(text string) (v1alpha1.Hold, error) {
+	switch duration, err := time.ParseDuration(text); {
 	case text == "release":
 		return v1alpha1.Hold{Until: v1alpha1.UntilReleased}, nil
 	case text == "reboot":
 		return v1alpha1.Hold{Until: v1alpha1.UntilRebooted}, nil
-	case err != nil || span < 0:
-		return v1alpha1.Hold{}, fmt.Errorf("--hold: %q is neither release, nor reboot, nor a duration as 10m", text)
+	case err != nil || duration < 0:
+		return v1alpha1.Hold{}, fmt.Errorf("--hold: %q must be release, reboot, or a duration such as 10m", text)
 	default:
-		return v1alpha1.Hold{Until: v1alpha1.UntilElapsed, Duration: v1alpha1.Duration(span.Round(time.Second).String())}, nil
+		return v1alpha1.Hold{Until: v1alpha1.UntilElapsed, Duration: v1alpha1.Duration(duration.Round(time.Second).String())}, nil
 	}
 }

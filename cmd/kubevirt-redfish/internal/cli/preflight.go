@@ -17,29 +17,29 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/probe"
 )
 
-// PreflightOptions are the flags of preflight, with its files read.
+// PreflightOptions holds the preflight flags and the files they name.
 type PreflightOptions struct {
 	probe.Options
 	Kubeconfig string
-	// Manifest is the control plane; without a namespace it is in that of the kubeconfig.
+	// Manifest is the control plane. Its namespace defaults to the kubeconfig's.
 	Manifest *unstructured.Unstructured
-	// JSON asks for the report as JSON; Strict makes a finding of all that has not passed.
+	// Strict also counts warnings and skipped checks as findings.
 	JSON, Strict bool
 }
 
 func newPreflight(run func(context.Context, PreflightOptions) error) *cobra.Command {
 	var o PreflightOptions
-	var file, namespace, roots, output string
-	largest := resource.QuantityValue{Quantity: resource.MustParse("100Gi")}
+	var file, namespace, caFile, output string
+	maxSize := resource.QuantityValue{Quantity: resource.MustParse("100Gi")}
 	cmd := &cobra.Command{
-		Use: "preflight -f FILE", Short: "Check that the hosting cluster has what a virtualized control plane needs", Args: noArguments,
+		Use: "preflight -f FILE", Short: "Check the hosting cluster's prerequisites for a control plane", Args: noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			_, err := oneOf("output", []string{"text", "json"}, output)
+			_, err := parseEnum("output", []string{"text", "json"}, output)
 			if o.Latency.Parallel < 0 || o.Latency.Timeout <= 0 {
-				err = errors.New("--latency-parallel and --latency-timeout have to be positive")
+				err = errors.New("--latency-parallel and --latency-timeout must be positive")
 			}
-			if err == nil && roots != "" {
-				o.Roots, err = os.ReadFile(filepath.Clean(roots))
+			if err == nil && caFile != "" {
+				o.Roots, err = os.ReadFile(filepath.Clean(caFile))
 			}
 			if err == nil {
 				o.Manifest, err = readManifest(file, cmd.InOrStdin(), namespace)
@@ -47,22 +47,22 @@ func newPreflight(run func(context.Context, PreflightOptions) error) *cobra.Comm
 			if err != nil {
 				return usageError{err}
 			}
-			o.JSON, o.ISOMaxSize = output == "json", largest.Value()
+			o.JSON, o.ISOMaxSize = output == "json", maxSize.Value()
 			return run(cmd.Context(), o)
 		},
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&file, "filename", "f", "", "`FILE` with one VirtualizedControlPlane; - is standard input")
 	flags.StringVarP(&namespace, "namespace", "n", "", "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
-	kubeconfigFlag(flags, &o.Kubeconfig)
+	addKubeconfigFlag(flags, &o.Kubeconfig)
 	flags.StringVarP(&output, "output", "o", "text", "`FORMAT` of the report: text or json")
-	flags.BoolVar(&o.Strict, "strict", false, "exit with 3 for warnings and for what was not checked, as for failures")
-	flags.StringVar(&roots, "ca-file", "", "`FILE` of certificates that are trusted for BMC and image, beside the system's")
+	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings and skipped checks")
+	flags.StringVar(&caFile, "ca-file", "", "PEM `FILE` of additional CAs for the BMC and the image server")
 	flags.StringVar(&o.ISO, "iso", "", "`URL` of the installer's image")
-	flags.Var(&largest, "iso-max-size", "`SIZE` that the BMC server has as datavolume.max_size")
-	flags.StringVar(&o.Latency.Image, "latency-image", "", "measure storage on each candidate host, by Jobs with this `IMAGE` of "+program)
-	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of Jobs at once (default: spec.replicas)")
-	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` that each Job may take")
+	flags.Var(&maxSize, "iso-max-size", "`SIZE` configured as datavolume.max_size in the BMC server")
+	flags.StringVar(&o.Latency.Image, "latency-image", "", "measure storage latency on each candidate node with Jobs that run this `IMAGE` of "+program)
+	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of concurrent Jobs (default: spec.replicas)")
+	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
 	return cmd
 }
 

@@ -16,55 +16,50 @@ import (
 
 const program = "kubevirt-redfish"
 
-// What the process exits with.
+// Exit codes.
 const (
 	ExitOK = 0
-	// ExitFailure is a failure while running.
+	// ExitFailure is a runtime error.
 	ExitFailure = 1
-	// ExitUsage is a command line or a configuration that is not right.
+	// ExitUsage is an invalid command line or configuration.
 	ExitUsage = 2
-	// ExitFindings is a lint that has found something.
+	// ExitFindings means that a check found problems.
 	ExitFindings = 3
 )
 
-// Commands is the work behind the command line. Serve and Simulate run until ctx ends, the others until they
-// are done.
+// Commands holds the command implementations. Controller, Serve and Simulate run until ctx is done.
 type Commands struct {
-	// Controller runs until ctx ends.
 	Controller func(context.Context, ControllerOptions) error
-	// Connect makes the client for the commands of host maintenance.
-	Connect func(kubeconfig string) (client.WithWatch, error)
-	// Namespace is the one that is meant where a command names none.
+	Connect    func(kubeconfig string) (client.WithWatch, error)
+	// Namespace returns the default for --namespace.
 	Namespace func(kubeconfig string) string
 
 	Serve    func(context.Context, ServeOptions) error
 	Simulate func(context.Context, SimulateOptions) error
 	Import   func(context.Context, ImportOptions) error
-	// Lint returns [Findings] when it has found something.
-	Lint func(context.Context, LintOptions) error
-	// Preflight returns [Findings] when a check has failed.
+	// Lint and Preflight return [Findings] if a check fails.
+	Lint      func(context.Context, LintOptions) error
 	Preflight func(context.Context, PreflightOptions) error
 }
 
-// Streams is where the process reads and writes.
+// Streams holds the standard streams.
 type Streams struct {
 	In       io.Reader
 	Out, Err io.Writer
 }
 
-// usageError is a command line that is not right.
 type usageError struct{ error }
 
 func (e usageError) Unwrap() error { return e.error }
 
-// Run executes the command line (without the program's name) and returns the exit code. An error is written to Streams.Err,
-// one line for each thing that is wrong.
+// Run executes args, which exclude the program name, and returns the exit code. It writes errors to s.Err, one per
+// line.
 func Run(ctx context.Context, args []string, s Streams, c Commands) int {
-	args, err := modernise(args)
+	args, err := normalizeLegacyFlags(args)
 	if err == nil {
 		err = execute(ctx, args, s, c)
 	}
-	for _, line := range linesOf(err) {
+	for _, line := range errorLines(err) {
 		_, _ = fmt.Fprintf(s.Err, "%s: %s\n", program, line)
 	}
 	return exitCode(err)
@@ -72,8 +67,8 @@ func Run(ctx context.Context, args []string, s Streams, c Commands) int {
 
 func execute(ctx context.Context, args []string, s Streams, c Commands) error {
 	root := newRoot(s, c)
-	root.SetArgs(append([]string{}, args...)) // nil would be the arguments of the process
-	// Cobra does not mark its own errors about the command line; whatever fails before a command runs is one.
+	root.SetArgs(append([]string{}, args...)) // nil would mean os.Args
+	// Cobra's usage errors are untyped, so treat any error before the command starts as one.
 	started := false
 	root.PersistentPreRun = func(*cobra.Command, []string) { started = true }
 	command, err := root.ExecuteContextC(ctx)
@@ -86,10 +81,10 @@ func execute(ctx context.Context, args []string, s Streams, c Commands) error {
 func newRoot(s Streams, c Commands) *cobra.Command {
 	root := newServe(c.Serve)
 	root.Use = program
-	root.Short = "Redfish for the virtual machines of KubeVirt"
-	root.Long = "Serves virtual machines of KubeVirt as Redfish machines. Without a command it serves, with the flags below."
-	root.Version = ThisBuild().String()
-	root.Args = knownCommand
+	root.Short = "Redfish for KubeVirt virtual machines"
+	root.Long = "Serves KubeVirt VMs as Redfish systems. The default command is serve, with the flags below."
+	root.Version = CurrentBuild().String()
+	root.Args = rejectUnknownCommand
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.SetVersionTemplate(program + " {{.Version}}\n")
@@ -103,16 +98,15 @@ func newRoot(s Streams, c Commands) *cobra.Command {
 	return root
 }
 
-// knownCommand is for the root, where an argument can only be a command that does not exist.
-func knownCommand(root *cobra.Command, args []string) error {
+func rejectUnknownCommand(root *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
 	if root.Flags().Changed("simulate") {
-		return fmt.Errorf("unexpected argument %q; a fleet file is given as --simulate=FILE", args[0])
+		return fmt.Errorf("unexpected argument %q; use --simulate=FILE for a fleet file", args[0])
 	}
-	for _, near := range root.SuggestionsFor(args[0]) {
-		return fmt.Errorf("unknown command %q; did you mean %s?", args[0], near)
+	for _, suggestion := range root.SuggestionsFor(args[0]) {
+		return fmt.Errorf("unknown command %q; did you mean %s?", args[0], suggestion)
 	}
 	return fmt.Errorf("unknown command %q", args[0])
 }
@@ -130,21 +124,21 @@ func exitCode(err error) int {
 		return ExitFindings
 	}
 	if failed, ok := errors.AsType[importError](err); ok {
-		return failed.code()
+		return failed.exitCode()
 	}
 	return ExitFailure
 }
 
-// linesOf is the error in lines: each problem of a configuration has its own.
-func linesOf(err error) []string {
+// errorLines formats err as one line, or one line per configuration problem.
+func errorLines(err error) []string {
 	if err == nil {
 		return nil
 	}
 	if problems, ok := errors.AsType[config.Problems](err); ok {
-		if where, found := strings.CutSuffix(err.Error(), problems.Error()); found {
+		if prefix, found := strings.CutSuffix(err.Error(), problems.Error()); found {
 			lines := make([]string, len(problems))
 			for i := range problems {
-				lines[i] = oneLine(where + problems[i].String())
+				lines[i] = oneLine(prefix + problems[i].String())
 			}
 			return lines
 		}

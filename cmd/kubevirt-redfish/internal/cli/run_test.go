@@ -22,8 +22,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// outcome is all that a run leaves behind.
-type outcome struct {
+type runResult struct {
 	code     int
 	out, err string
 	serve    *ServeOptions
@@ -32,8 +31,8 @@ type outcome struct {
 	lint     *LintOptions
 }
 
-func run(t *testing.T, stdin string, fail error, args ...string) outcome {
-	var o outcome
+func run(t *testing.T, stdin string, fail error, args ...string) runResult {
+	var o runResult
 	var out, errOut bytes.Buffer
 	o.code = Run(t.Context(), args, Streams{In: strings.NewReader(stdin), Out: &out, Err: &errOut}, Commands{
 		Serve:    func(_ context.Context, options ServeOptions) error { o.serve = &options; return fail },
@@ -51,13 +50,13 @@ func TestFlagsReachTheCommands(t *testing.T) {
 		serve    *ServeOptions
 		simulate *SimulateOptions
 	}{
-		"nothing means serve":       {nil, &ServeOptions{}, nil},
+		"serve is the default":      {nil, &ServeOptions{}, nil},
 		"serve":                     {[]string{"serve"}, &ServeOptions{}, nil},
 		"flags without the command": {[]string{"--config", "a", "--listen=:1"}, &ServeOptions{Config: "a", Listen: ":1"}, nil},
 		"old style":                 {[]string{"-config", "/app/config/config.yaml"}, &ServeOptions{Config: "/app/config/config.yaml"}, nil},
 		"old style with =":          {[]string{"-config=a", "-kubeconfig=b"}, &ServeOptions{Config: "a", Kubeconfig: "b"}, nil},
 		"old style after serve":     {[]string{"serve", "-kubeconfig", "b"}, &ServeOptions{Kubeconfig: "b"}, nil},
-		"all of serve": {
+		"all serve flags": {
 			[]string{"serve", "--config=a", "--listen=:1", "--metrics-listen=:2", "--simulate=f.yaml", "--admin-password-file=p", "--kubeconfig-out=k"},
 			&ServeOptions{Config: "a", Listen: ":1", MetricsListen: ":2", Simulate: true, Fleet: "f.yaml", AdminPasswordFile: "p",
 				ClusterOptions: ClusterOptions{KubeconfigOut: "k"}}, nil,
@@ -65,7 +64,7 @@ func TestFlagsReachTheCommands(t *testing.T) {
 		"simulate the sample": {[]string{"--simulate"}, &ServeOptions{Simulate: true}, nil},
 		"simulate a fleet":    {[]string{"serve", "--simulate=f.yaml"}, &ServeOptions{Simulate: true, Fleet: "f.yaml"}, nil},
 		"simulator alone":     {[]string{"simulate"}, nil, &SimulateOptions{Listen: "127.0.0.1:6443"}},
-		"all of simulate": {
+		"all simulate flags": {
 			[]string{"simulate", "--listen=:1", "--kubeconfig-out=k", "--vms=5"},
 			nil, &SimulateOptions{Listen: ":1", VMs: 5, ClusterOptions: ClusterOptions{KubeconfigOut: "k"}},
 		},
@@ -73,7 +72,7 @@ func TestFlagsReachTheCommands(t *testing.T) {
 			[]string{"simulate", "--tls-cert=c", "--tls-key=k", "--tls-ca=a", "--token-file=t"},
 			nil, &SimulateOptions{Listen: "127.0.0.1:6443", TLSCert: "c", TLSKey: "k", TLSCA: "a", TokenFile: "t"},
 		},
-		"an older cluster that fails": {
+		"older cluster with faults": {
 			[]string{"simulate", "--kubevirt=1.8", "--cdi=1.65", "--gates=A=true,B=false", "--fault=drop times=1", "--fault", "verb=get hang"},
 			nil, &SimulateOptions{Listen: "127.0.0.1:6443", ClusterOptions: ClusterOptions{KubeVirt: "1.8", CDI: "1.65",
 				Gates: map[string]bool{"A": true, "B": false}, Faults: []string{"drop times=1", "verb=get hang"}}},
@@ -83,54 +82,54 @@ func TestFlagsReachTheCommands(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			require.Equal(t, outcome{serve: test.serve, simulate: test.simulate}, run(t, "", nil, test.args...))
+			require.Equal(t, runResult{serve: test.serve, simulate: test.simulate}, run(t, "", nil, test.args...))
 		})
 	}
 }
 
-func TestMistakesExitWithTwoAndOneLine(t *testing.T) {
+func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 	tests := map[string]struct {
 		args []string
 		want string
 	}{
-		"unknown flag":            {[]string{"serve", "--port=1"}, "unknown flag: --port (see kubevirt-redfish serve --help)"},
-		"a drain for real":        {[]string{"drain", "a"}, "drain takes --check and names of nodes; the command that drains is maintain (see kubevirt-redfish drain --help)"},
-		"no hosts":                {[]string{"maintain", "--follow"}, "maintain takes either names of nodes or --selector (see kubevirt-redfish maintain --help)"},
-		"a blank selector":        {[]string{"maintain", "-l", " "}, "maintain takes either names of nodes or --selector (see kubevirt-redfish maintain --help)"},
-		"no hold":                 {[]string{"maintain", "a", "--hold=5"}, `--hold: "5" is neither release, nor reboot, nor a duration as 10m (see kubevirt-redfish maintain --help)`},
-		"a BMC with a path":       {[]string{"controller", "--bmc-url=https://a/redfish"}, `--bmc-url: "https://a/redfish" is not as https://HOST[:PORT]`},
-		"unknown flag at root":    {[]string{"--port=1"}, "unknown flag: --port (see kubevirt-redfish --help)"},
-		"unknown old style":       {[]string{"-port", "1"}, "unknown shorthand flag: 'p' in -port (see kubevirt-redfish --help)"},
-		"unknown command":         {[]string{"fly"}, `unknown command "fly" (see kubevirt-redfish --help)`},
-		"misspelled command":      {[]string{"simulat"}, `unknown command "simulat"; did you mean simulate? (see kubevirt-redfish --help)`},
-		"fleet apart from flag":   {[]string{"--simulate", "f.yaml"}, `unexpected argument "f.yaml"; a fleet file is given as --simulate=FILE (see kubevirt-redfish --help)`},
-		"the same after serve":    {[]string{"serve", "--simulate", "f.yaml"}, `unexpected argument "f.yaml"; a fleet file is given as --simulate=FILE (see kubevirt-redfish serve --help)`},
-		"argument":                {[]string{"serve", "now"}, `unexpected argument "now" (see kubevirt-redfish serve --help)`},
-		"password without sim":    {[]string{"--admin-password-file=p"}, "--admin-password-file is for --simulate only; users are in the configuration"},
-		"cluster and simulation":  {[]string{"--simulate", "--kubeconfig=k"}, "--simulate and --kubeconfig cannot be given together"},
-		"fleet and count":         {[]string{"simulate", "--fleet=f", "--vms=1"}, "--fleet and --vms cannot be given together"},
-		"no machines":             {[]string{"simulate", "--vms=0"}, "--vms must be at least 1"},
-		"key without certificate": {[]string{"simulate", "--tls-key=k"}, "--tls-cert and --tls-key belong together"},
-		"CA without certificate":  {[]string{"simulate", "--tls-ca=a"}, "--tls-ca needs --tls-cert and --tls-key"},
-		"a gate that is perhaps":  {[]string{"simulate", "--gates=A=perhaps"}, "--gates: A=perhaps is neither true nor false"},
-		"faults of a cluster":     {[]string{"--fault=drop"}, "--fault is for --simulate only"},
-		"lint by a bad selector":  {[]string{"lint", "--selector=a=b=c"}, "--selector: found '=', expected: ',' or 'end of string'"},
-		"lint in another format":  {[]string{"lint", "-o", "yaml"}, `--output: "yaml" is neither text nor json`},
-		"lint for no boot mode":   {[]string{"lint", "--boot-mode=BIOS"}, `--boot-mode: "BIOS" is none of UEFI, UEFISecureBoot, legacy`},
-		"create-config":           {[]string{"-create-config", "x"}, "--create-config is not offered: write the file by the documented example and try it with: kubevirt-redfish config check FILE"},
-		"config alone":            {[]string{"config"}, "a command is missing: config check FILE"},
-		"check without a file":    {[]string{"config", "check"}, "accepts 1 arg(s), received 0 (see kubevirt-redfish config check --help)"},
-		"check of a missing file": {[]string{"config", "check", "/nowhere"}, "/nowhere: the file does not exist"},
-		"password as an argument": {[]string{"hash-password", "geheim"}, "the password is read from standard input, not from the arguments (see kubevirt-redfish hash-password --help)"},
+		"unknown flag":             {[]string{"serve", "--port=1"}, "unknown flag: --port (see kubevirt-redfish serve --help)"},
+		"drain without --check":    {[]string{"drain", "a"}, "drain requires --check and node names; use maintain to drain them (see kubevirt-redfish drain --help)"},
+		"no nodes":                 {[]string{"maintain", "--follow"}, "maintain requires either node names or --selector (see kubevirt-redfish maintain --help)"},
+		"a blank selector":         {[]string{"maintain", "-l", " "}, "maintain requires either node names or --selector (see kubevirt-redfish maintain --help)"},
+		"invalid hold":             {[]string{"maintain", "a", "--hold=5"}, `--hold: "5" must be release, reboot, or a duration such as 10m (see kubevirt-redfish maintain --help)`},
+		"a BMC with a path":        {[]string{"controller", "--bmc-url=https://a/redfish"}, `--bmc-url: "https://a/redfish" must have the form https://HOST[:PORT]`},
+		"unknown flag at root":     {[]string{"--port=1"}, "unknown flag: --port (see kubevirt-redfish --help)"},
+		"unknown old style":        {[]string{"-port", "1"}, "unknown shorthand flag: 'p' in -port (see kubevirt-redfish --help)"},
+		"unknown command":          {[]string{"fly"}, `unknown command "fly" (see kubevirt-redfish --help)`},
+		"misspelled command":       {[]string{"simulat"}, `unknown command "simulat"; did you mean simulate? (see kubevirt-redfish --help)`},
+		"fleet without =":          {[]string{"--simulate", "f.yaml"}, `unexpected argument "f.yaml"; use --simulate=FILE for a fleet file (see kubevirt-redfish --help)`},
+		"the same after serve":     {[]string{"serve", "--simulate", "f.yaml"}, `unexpected argument "f.yaml"; use --simulate=FILE for a fleet file (see kubevirt-redfish serve --help)`},
+		"argument":                 {[]string{"serve", "now"}, `unexpected argument "now" (see kubevirt-redfish serve --help)`},
+		"password without sim":     {[]string{"--admin-password-file=p"}, "--admin-password-file requires --simulate; define users in the configuration file"},
+		"cluster and simulation":   {[]string{"--simulate", "--kubeconfig=k"}, "--simulate and --kubeconfig are mutually exclusive"},
+		"fleet and count":          {[]string{"simulate", "--fleet=f", "--vms=1"}, "--fleet and --vms are mutually exclusive"},
+		"zero VMs":                 {[]string{"simulate", "--vms=0"}, "--vms must be at least 1"},
+		"key without certificate":  {[]string{"simulate", "--tls-key=k"}, "--tls-cert and --tls-key must be set together"},
+		"CA without certificate":   {[]string{"simulate", "--tls-ca=a"}, "--tls-ca requires --tls-cert and --tls-key"},
+		"invalid gate value":       {[]string{"simulate", "--gates=A=perhaps"}, "--gates: A=perhaps must be true or false"},
+		"fault without --simulate": {[]string{"--fault=drop"}, "--fault requires --simulate"},
+		"invalid lint selector":    {[]string{"lint", "--selector=a=b=c"}, "--selector: found '=', expected: ',' or 'end of string'"},
+		"invalid lint format":      {[]string{"lint", "-o", "yaml"}, `--output: "yaml" must be text or json`},
+		"invalid boot mode":        {[]string{"lint", "--boot-mode=BIOS"}, `--boot-mode: "BIOS" must be one of UEFI, UEFISecureBoot, legacy`},
+		"create-config":            {[]string{"-create-config", "x"}, "--create-config is not supported; start from the documented example and validate it with: kubevirt-redfish config check FILE"},
+		"config alone":             {[]string{"config"}, "missing subcommand: use config check FILE"},
+		"check without a file":     {[]string{"config", "check"}, "accepts 1 arg(s), received 0 (see kubevirt-redfish config check --help)"},
+		"check of a missing file":  {[]string{"config", "check", "/nowhere"}, "/nowhere: the file does not exist"},
+		"password as an argument":  {[]string{"hash-password", "geheim"}, "the password is read from standard input, not from the arguments (see kubevirt-redfish hash-password --help)"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			require.Equal(t, outcome{code: ExitUsage, err: "kubevirt-redfish: " + test.want + "\n"}, run(t, "", nil, test.args...))
+			require.Equal(t, runResult{code: ExitUsage, err: "kubevirt-redfish: " + test.want + "\n"}, run(t, "", nil, test.args...))
 		})
 	}
 }
 
-func TestLintsFlags(t *testing.T) {
+func TestLintFlags(t *testing.T) {
 	everything, err := labels.Parse("")
 	require.NoError(t, err)
 	tests := map[string]struct {
@@ -147,12 +146,11 @@ func TestLintsFlags(t *testing.T) {
 		},
 	}
 	for name, test := range tests {
-		t.Run(name, func(t *testing.T) { require.Equal(t, outcome{lint: &test.want}, run(t, "", nil, test.args...)) })
+		t.Run(name, func(t *testing.T) { require.Equal(t, runResult{lint: &test.want}, run(t, "", nil, test.args...)) })
 	}
 }
 
-// A pipeline tells what was found from what could not be looked at.
-func TestFindingsExitApartFromFailures(t *testing.T) {
+func TestFindingsHaveTheirOwnExitCode(t *testing.T) {
 	for code, err := range map[int]error{ExitFindings: Findings(2), ExitFailure: errors.New("no cluster"), ExitOK: nil} {
 		require.Equal(t, code, run(t, "", err, "lint").code)
 	}
@@ -160,10 +158,10 @@ func TestFindingsExitApartFromFailures(t *testing.T) {
 	require.Equal(t, "kubevirt-redfish: 1 finding\n", run(t, "", Findings(1), "lint").err)
 	o := run(t, "", nil, "lint", "--accept=nothing")
 	require.Equal(t, ExitUsage, o.code)
-	require.Contains(t, o.err, "kubevirt-redfish: --accept: \"nothing\" is none of members, ")
+	require.Contains(t, o.err, "kubevirt-redfish: --accept: \"nothing\" must be one of members, ")
 }
 
-func TestFailuresOfTheServerExit(t *testing.T) {
+func TestServeExitCodes(t *testing.T) {
 	_, missing := config.FindFile("", func(string) (string, bool) { return "", false })
 	require.Error(t, missing)
 	tests := map[string]struct {
@@ -194,10 +192,10 @@ func TestConfigCheck(t *testing.T) {
 		require.NoError(t, os.WriteFile(path, []byte(content), 0o600))
 	}
 	write("")
-	require.Equal(t, outcome{out: path + ": ok\n"}, run(t, "", nil, "config", "check", path))
+	require.Equal(t, runResult{out: path + ": ok\n"}, run(t, "", nil, "config", "check", path))
 
 	write("servers: {}\nserver: {port: none}\n")
-	require.Equal(t, outcome{code: ExitUsage, err: "" +
+	require.Equal(t, runResult{code: ExitUsage, err: "" +
 		"kubevirt-redfish: " + path + ": servers (line 3): unknown key; did you mean server?\n" +
 		"kubevirt-redfish: " + path + `: server.port (line 4): must be a whole number, not "none"` + "\n",
 	}, run(t, "", nil, "config", "check", path))
@@ -220,7 +218,7 @@ func TestHashPassword(t *testing.T) {
 		})
 	}
 	o := run(t, "\n", nil, "hash-password")
-	require.Equal(t, outcome{code: ExitFailure, err: "kubevirt-redfish: the password is empty\n"}, o)
+	require.Equal(t, runResult{code: ExitFailure, err: "kubevirt-redfish: the password is empty\n"}, o)
 }
 
 func requireLogin(t *testing.T, d *auth.Directory, password string) {
@@ -236,7 +234,7 @@ func requireLogin(t *testing.T, d *auth.Directory, password string) {
 func TestVersionAndHelp(t *testing.T) {
 	for _, args := range [][]string{{"version"}, {"--version"}, {"-version"}} {
 		o := run(t, "", nil, args...)
-		require.Equal(t, outcome{out: "kubevirt-redfish " + ThisBuild().String() + "\n"}, o)
+		require.Equal(t, runResult{out: "kubevirt-redfish " + CurrentBuild().String() + "\n"}, o)
 	}
 	o := run(t, "", nil, "--help")
 	require.Equal(t, ExitOK, o.code)
@@ -246,9 +244,8 @@ func TestVersionAndHelp(t *testing.T) {
 	}
 }
 
-// What people can type stands in the README.
-func TestTheReadmeNamesEveryCommandAndFlag(t *testing.T) {
-	readme, err := os.ReadFile("../../../../README.md")
+func TestEveryCommandAndFlagIsDocumented(t *testing.T) {
+	manual, err := os.ReadFile("../../../../README.md")
 	require.NoError(t, err)
 	for _, pattern := range []string{"*.md", "*/*.md"} {
 		pages, err := filepath.Glob("../../../../controlplane/" + pattern)
@@ -256,10 +253,10 @@ func TestTheReadmeNamesEveryCommandAndFlag(t *testing.T) {
 		for _, page := range pages {
 			text, err := os.ReadFile(page)
 			require.NoError(t, err)
-			readme = append(readme, text...)
+			manual = append(manual, text...)
 		}
 	}
-	named := func(pattern string) bool { return regexp.MustCompile(pattern).Match(readme) }
+	isDocumented := func(pattern string) bool { return regexp.MustCompile(pattern).Match(manual) }
 	queue := []*cobra.Command{newRoot(Streams{}, Commands{})}
 	var flags int
 	for ; len(queue) > 0; queue = queue[1:] {
@@ -268,10 +265,10 @@ func TestTheReadmeNamesEveryCommandAndFlag(t *testing.T) {
 			continue
 		}
 		queue = append(queue, c.Commands()...)
-		require.True(t, named(c.CommandPath()+`\b`), "the README has no %s", c.CommandPath())
+		require.True(t, isDocumented(c.CommandPath()+`\b`), "command %s is not documented", c.CommandPath())
 		c.Flags().VisitAll(func(f *pflag.Flag) {
 			flags++
-			require.True(t, named("--"+f.Name+"[^a-z-]"), "the README has no --%s of %s", f.Name, c.CommandPath())
+			require.True(t, isDocumented("--"+f.Name+"[^a-z-]"), "flag --%s of %s is not documented", f.Name, c.CommandPath())
 		})
 	}
 	require.Greater(t, flags, 20)

@@ -8,23 +8,21 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// ServeOptions are the flags of serve; empty when not given.
+// ServeOptions holds the serve flags. Unset flags are empty.
 type ServeOptions struct {
-	// ClusterOptions are for Simulate only.
+	// ClusterOptions applies only with Simulate.
 	ClusterOptions
-	// Config is the path of --config.
-	Config string
-	// Kubeconfig is the path of --kubeconfig.
+	Config     string
 	Kubeconfig string
-	// Namespace is our own, where that is not the pod's.
+	// Namespace overrides the pod's namespace.
 	Namespace string
 	// Listen and MetricsListen override the configuration (host:port).
 	Listen, MetricsListen string
 	// Simulate runs on the embedded simulator instead of a cluster.
 	Simulate bool
-	// Fleet is the file that describes the simulated machines; empty means the sample.
+	// Fleet is the file of simulated VMs; empty means the sample.
 	Fleet string
-	// AdminPasswordFile holds the password of the only user when there is no configuration; empty means generate one.
+	// AdminPasswordFile applies without a configuration file. If empty, a password is generated.
 	AdminPasswordFile string
 }
 
@@ -45,33 +43,33 @@ func newServe(run func(context.Context, ServeOptions) error) *cobra.Command {
 			}
 			switch {
 			case o.AdminPasswordFile != "" && !o.Simulate:
-				return usageError{errors.New("--admin-password-file is for --simulate only; users are in the configuration")}
+				return usageError{errors.New("--admin-password-file requires --simulate; define users in the configuration file")}
 			case o.Namespace != "" && o.Simulate:
-				return usageError{errors.New("--simulate and --namespace cannot be given together")}
+				return usageError{errors.New("--simulate and --namespace are mutually exclusive")}
 			case o.Kubeconfig != "" && o.Simulate:
-				return usageError{errors.New("--simulate and --kubeconfig cannot be given together")}
+				return usageError{errors.New("--simulate and --kubeconfig are mutually exclusive")}
 			}
 			if err := complete(); err != nil {
 				return err
 			}
 			for _, name := range []string{"kubevirt", "cdi", "gates", "fault", "kubeconfig-out"} {
 				if cmd.Flags().Changed(name) && !o.Simulate {
-					return usageError{fmt.Errorf("--%s is for --simulate only", name)}
+					return usageError{fmt.Errorf("--%s requires --simulate", name)}
 				}
 			}
 			return run(cmd.Context(), o)
 		},
 	}
 	flags := cmd.Flags()
-	complete = clusterFlags(flags, &o.ClusterOptions)
+	complete = addClusterFlags(flags, &o.ClusterOptions)
 	flags.StringVar(&o.Config, "config", "", "configuration `FILE` (default: $CONFIG_PATH, config.yaml, config/config.yaml, /etc/kubevirt-redfish/config.yaml)")
-	kubeconfigFlag(flags, &o.Kubeconfig)
-	flags.StringVar(&o.Namespace, "namespace", "", "own `NAMESPACE`, for sessions, accounts, the certificate and the controller's credentials (default: the pod's, else none)")
+	addKubeconfigFlag(flags, &o.Kubeconfig)
+	flags.StringVar(&o.Namespace, "namespace", "", "`NAMESPACE` that stores sessions, accounts, the certificate and BMC credentials (default: the pod's, else none)")
 	flags.StringVar(&o.Listen, "listen", "", "`ADDRESS` of the Redfish service, host:port (overrides the configuration)")
 	flags.StringVar(&o.MetricsListen, "metrics-listen", "", "`ADDRESS` of metrics and health, host:port (overrides the configuration)")
-	flags.StringVar(&o.Fleet, "simulate", "", "run on simulated machines: those of a `FILE`, or a sample of three")
+	flags.StringVar(&o.Fleet, "simulate", "", "serve simulated VMs from `FILE`, or a sample of three")
 	flags.Lookup("simulate").NoOptDefVal = sampleFleet
-	flags.StringVar(&o.AdminPasswordFile, "admin-password-file", "", "`FILE` with the password of admin, with --simulate and no configuration (default: one is generated)")
+	flags.StringVar(&o.AdminPasswordFile, "admin-password-file", "", "`FILE` with the admin password, for --simulate without a configuration file (default: generated)")
 	return cmd
 }
 
@@ -80,7 +78,7 @@ func noArguments(cmd *cobra.Command, args []string) error {
 		return nil
 	}
 	if flag := cmd.Flags().Lookup("simulate"); flag != nil && flag.Changed {
-		return fmt.Errorf("unexpected argument %q; a fleet file is given as --simulate=FILE", args[0])
+		return fmt.Errorf("unexpected argument %q; use --simulate=FILE for a fleet file", args[0])
 	}
 	return fmt.Errorf("unexpected argument %q", args[0])
 }

@@ -12,45 +12,43 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// SimulateOptions are the flags of simulate.
+// SimulateOptions holds the simulate flags.
 type SimulateOptions struct {
 	ClusterOptions
 	// Listen is host:port.
 	Listen string
-	// Fleet is the file that describes the machines, and VMs how many plain ones to make. At most one is set; neither means
-	// the sample.
+	// Fleet is a file of VMs, and VMs a number to generate. At most one is set; neither means the sample.
 	Fleet string
 	VMs   int
-	// TLSCert and TLSKey are the files of the certificate to show, and TLSCA that of the CA which clients are to trust, by default
-	// TLSCert itself; empty means that all are generated. TokenFile holds the client's token; empty means generate one.
+	// These are paths. The key pair and token are generated if unset; TLSCA defaults to TLSCert.
 	TLSCert, TLSKey, TLSCA, TokenFile string
 }
 
-// ClusterOptions are the flags that say what is simulated, of simulate and of serve --simulate.
+// ClusterOptions holds the flags shared by simulate and serve --simulate.
 type ClusterOptions struct {
 	// KubeVirt and CDI are releases; empty means the newest.
 	KubeVirt, CDI string
-	// Gates switches feature gates of KubeVirt on or off.
+	// Gates sets KubeVirt feature gates.
 	Gates map[string]bool
-	// Faults are in the words of sim.FaultHelp.
+	// Faults use the syntax of [sim.FaultHelp].
 	Faults []string
-	// KubeconfigOut is the file to write for clients of the simulated API; empty means none.
+	// KubeconfigOut, if set, receives a kubeconfig for the simulated API.
 	KubeconfigOut string
 }
 
-// clusterFlags offers the flags of ClusterOptions. The function it returns fills in what needs a look at the values.
-func clusterFlags(flags *pflag.FlagSet, o *ClusterOptions) (complete func() error) {
+// addClusterFlags registers the flags of o. Call complete after parsing.
+func addClusterFlags(flags *pflag.FlagSet, o *ClusterOptions) (complete func() error) {
 	var gates map[string]string
-	flags.StringVar(&o.KubeVirt, "kubevirt", "", "simulate the `RELEASE` 1.9, 1.8 or 1.7 of KubeVirt (default: 1.9)")
-	flags.StringVar(&o.CDI, "cdi", "", "simulate the `RELEASE` 1.66, 1.65 or 1.64 of CDI (default: 1.66)")
-	flags.StringToStringVar(&gates, "gates", nil, "switch feature gates of the simulated KubeVirt, as in RebootPolicy=false,DeclarativeHotplugVolumes=true")
-	flags.StringArrayVar(&o.Faults, "fault", nil, "`FAULT` of the simulated API; may be repeated (see kubevirt-redfish simulate --help)")
+	flags.StringVar(&o.KubeVirt, "kubevirt", "", "KubeVirt `RELEASE` to simulate: 1.9, 1.8 or 1.7 (default: 1.9)")
+	flags.StringVar(&o.CDI, "cdi", "", "CDI `RELEASE` to simulate: 1.66, 1.65 or 1.64 (default: 1.66)")
+	flags.StringToStringVar(&gates, "gates", nil, "simulated KubeVirt feature gates, such as RebootPolicy=false,DeclarativeHotplugVolumes=true")
+	flags.StringArrayVar(&o.Faults, "fault", nil, "`FAULT` to inject into the simulated API; repeatable (see kubevirt-redfish simulate --help)")
 	flags.StringVar(&o.KubeconfigOut, "kubeconfig-out", "", "`FILE` to write a kubeconfig of the simulated API to")
 	return func() error {
 		for name, value := range gates {
 			on, err := strconv.ParseBool(value)
 			if err != nil {
-				return usageError{fmt.Errorf("--gates: %s=%s is neither true nor false", name, value)}
+				return usageError{fmt.Errorf("--gates: %s=%s must be true or false", name, value)}
 			}
 			if o.Gates == nil {
 				o.Gates = map[string]bool{}
@@ -66,21 +64,21 @@ func newSimulate(run func(context.Context, SimulateOptions) error) *cobra.Comman
 	var complete func() error
 	cmd := &cobra.Command{
 		Use:   "simulate",
-		Short: "Run the simulated KubeVirt alone, for kubectl and other programs",
-		Long: "Runs the simulated KubeVirt alone, for kubectl and other programs.\n\n" +
-			"Requests can be made to fail, with --fault at the start, or with POST /faults (one fault a line), GET and DELETE while it runs;\n" + sim.FaultHelp,
+		Short: "Run only the KubeVirt simulator, for kubectl and other clients",
+		Long: "Runs only the KubeVirt simulator, for kubectl and other clients.\n\n" +
+			"Inject API faults with --fault, or at runtime with POST (one fault per line), GET and DELETE on /faults;\n" + sim.FaultHelp,
 		Args: noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			counted := cmd.Flags().Changed("vms")
+			hasCount := cmd.Flags().Changed("vms")
 			switch {
-			case counted && o.Fleet != "":
-				return usageError{errors.New("--fleet and --vms cannot be given together")}
-			case counted && o.VMs < 1:
+			case hasCount && o.Fleet != "":
+				return usageError{errors.New("--fleet and --vms are mutually exclusive")}
+			case hasCount && o.VMs < 1:
 				return usageError{errors.New("--vms must be at least 1")}
 			case (o.TLSCert == "") != (o.TLSKey == ""):
-				return usageError{errors.New("--tls-cert and --tls-key belong together")}
+				return usageError{errors.New("--tls-cert and --tls-key must be set together")}
 			case o.TLSCA != "" && o.TLSCert == "":
-				return usageError{errors.New("--tls-ca needs --tls-cert and --tls-key")}
+				return usageError{errors.New("--tls-ca requires --tls-cert and --tls-key")}
 			}
 			if err := complete(); err != nil {
 				return err
@@ -89,13 +87,13 @@ func newSimulate(run func(context.Context, SimulateOptions) error) *cobra.Comman
 		},
 	}
 	flags := cmd.Flags()
-	complete = clusterFlags(flags, &o.ClusterOptions)
+	complete = addClusterFlags(flags, &o.ClusterOptions)
 	flags.StringVar(&o.Listen, "listen", "127.0.0.1:6443", "`ADDRESS` of the API, host:port")
-	flags.StringVar(&o.Fleet, "fleet", "", "`FILE` that describes the machines (default: a sample of three)")
-	flags.IntVar(&o.VMs, "vms", 0, "make `N` plain machines instead")
-	flags.StringVar(&o.TLSCert, "tls-cert", "", "PEM `FILE` of the certificate to show (default: one is generated)")
-	flags.StringVar(&o.TLSKey, "tls-key", "", "PEM `FILE` of its key")
-	flags.StringVar(&o.TLSCA, "tls-ca", "", "PEM `FILE` of the CA that clients are to trust (default: that of the certificate)")
-	flags.StringVar(&o.TokenFile, "token-file", "", "`FILE` with the token of clients (default: one is generated)")
+	flags.StringVar(&o.Fleet, "fleet", "", "`FILE` of VM manifests (default: a sample of three)")
+	flags.IntVar(&o.VMs, "vms", 0, "generate `N` VMs instead of reading a fleet")
+	flags.StringVar(&o.TLSCert, "tls-cert", "", "PEM `FILE` of the serving certificate (default: generated)")
+	flags.StringVar(&o.TLSKey, "tls-key", "", "PEM `FILE` of the private key")
+	flags.StringVar(&o.TLSCA, "tls-ca", "", "PEM `FILE` of the CA for clients (default: --tls-cert)")
+	flags.StringVar(&o.TokenFile, "token-file", "", "`FILE` with the bearer token for clients (default: generated)")
 	return cmd
 }

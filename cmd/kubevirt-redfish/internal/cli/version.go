@@ -8,14 +8,14 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// version is set by the linker in releases (-X); else it is the one that Go derives from the repository.
+// version is set by the linker (-X) in releases. It defaults to the module version.
 var version string
 
-// Build is what this program was made from.
+// Build identifies a binary.
 type Build struct{ Version, Revision, Go string }
 
-// ThisBuild reads what Go and the linker put into the program.
-func ThisBuild() Build {
+// CurrentBuild returns the build information of this binary.
+func CurrentBuild() Build {
 	b := Build{Version: version, Revision: "unknown", Go: runtime.Version()}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
@@ -42,7 +42,7 @@ func newVersion() *cobra.Command {
 		Short: "Print the version",
 		Args:  noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			_, err := fmt.Fprintln(cmd.OutOrStdout(), program, ThisBuild())
+			_, err := fmt.Fprintln(cmd.OutOrStdout(), program, CurrentBuild())
 			return err
 		},
 	}

@@ -7,10 +7,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
-// Exposure is the configured chassis.
+// Exposure returns which VMs the configured chassis expose.
 func (c *Config) Exposure() *auth.Exposure { return auth.NewExposure(c.AuthChassis()) }
 
-// AuthChassis is the configured chassis, in order.
+// AuthChassis returns the configured chassis in order.
 func (c *Config) AuthChassis() []auth.Chassis {
 	chassis := make([]auth.Chassis, len(c.Chassis))
 	for i := range c.Chassis {
@@ -26,7 +26,7 @@ func (c *Config) AuthChassis() []auth.Chassis {
 	return chassis
 }
 
-// Accounts are the configured users. It fails only for a configuration that is not valid.
+// Accounts returns the configured users. It fails only if c is invalid.
 func (c *Config) Accounts() ([]auth.Account, error) {
 	accounts := make([]auth.Account, len(c.Authentication.Users))
 	for i := range c.Authentication.Users {
@@ -60,7 +60,7 @@ func (u *User) account() (auth.Account, error) {
 	}, nil
 }
 
-// verifier refuses a hash written as if it were the password itself: whoever read the file could log in with it.
+// verifier rejects a hash given as a plain password: anyone who read the file could log in with it.
 func (p Password) verifier() (auth.Password, error) {
 	switch {
 	case p.Hash != "":

@@ -11,7 +11,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
-// login is the caller that the configuration makes of the credentials.
 func login(t *testing.T, c *Config, user, password string) (auth.Principal, error) {
 	accounts, err := c.Accounts()
 	require.NoError(t, err)
@@ -25,10 +24,10 @@ func login(t *testing.T, c *Config, user, password string) (auth.Principal, erro
 	return authenticator.Authenticate(r)
 }
 
-func TestUsersOfTheFileLogIn(t *testing.T) {
+func TestConfiguredUsersLogIn(t *testing.T) {
 	hash, err := auth.HashPassword("hashed-pw")
 	require.NoError(t, err)
-	c, _, err := Load(Source{Path: written(t, minimal+`
+	c, _, err := Load(Source{Path: writeConfig(t, minimal+`
   - {username: hashed, password: {hash: "`+hash+`"}, chassis: [lab], role: Operator}
   - {username: everything, password: pw-C, chassis: ["*"], role: ReadOnly}
 `)})
@@ -55,7 +54,7 @@ func TestUsersOfTheFileLogIn(t *testing.T) {
 	}
 }
 
-func TestChassisOfTheFileSelect(t *testing.T) {
+func TestConfiguredChassisSelectVMs(t *testing.T) {
 	c, _, err := Load(Source{Path: "testdata/quoted.yaml"})
 	require.NoError(t, err)
 	require.Equal(t, []auth.Chassis{
@@ -69,7 +68,7 @@ func TestChassisOfTheFileSelect(t *testing.T) {
 	require.Equal(t, []int{1}, c.Exposure().Of(nil, "vms", "vm-1", nil))
 }
 
-func TestSimulationIsValidAndForOneUser(t *testing.T) {
+func TestSimulationConfigIsValid(t *testing.T) {
 	c := ForSimulation("generated", []string{"default", "lab"})
 	_, err := Source{Listen: "127.0.0.1:0"}.Override(c)
 	require.NoError(t, err)
@@ -93,8 +92,7 @@ func TestListenAddresses(t *testing.T) {
 	}
 }
 
-// A simulation listens on this machine alone, where the environment does not say otherwise, and flags before both.
-func TestASimulationListensWhereItIsToldTo(t *testing.T) {
+func TestSimulationListensOnLoopbackUnlessOverridden(t *testing.T) {
 	env := func(name string) (string, bool) {
 		value, set := map[string]string{"KUBEVIRT_REDFISH_SERVER_PORT": "18443", "KUBEVIRT_REDFISH_METRICS_LISTEN": "127.0.0.1:18080"}[name]
 		return value, set
@@ -103,7 +101,7 @@ func TestASimulationListensWhereItIsToldTo(t *testing.T) {
 		source          Source
 		listen, metrics string
 	}{
-		"by itself":   {Source{}, "127.0.0.1:8443", "127.0.0.1:8080"},
+		"default":     {Source{}, "127.0.0.1:8443", "127.0.0.1:8080"},
 		"environment": {Source{Env: env}, "127.0.0.1:18443", "127.0.0.1:18080"},
 		"flags":       {Source{Env: env, Listen: "127.0.0.1:28443", MetricsListen: "127.0.0.1:28080"}, "127.0.0.1:28443", "127.0.0.1:28080"},
 	} {

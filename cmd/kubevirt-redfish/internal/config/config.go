@@ -24,8 +24,8 @@ type Config struct {
 	Events             Events             `yaml:"events"`
 	Metrics            Metrics            `yaml:"metrics"`
 
-	// content is the hash of the file that this was read from, for [Watch].
-	content [sha256.Size]byte
+	// fileHash lets [Watch] detect changes since loading.
+	fileHash [sha256.Size]byte
 }
 
 // Server is the Redfish endpoint.
@@ -34,26 +34,25 @@ type Server struct {
 	Host string `yaml:"host"`
 	Port int    `yaml:"port"`
 	TLS  TLS    `yaml:"tls"`
-	// TrustedProxies are the networks of proxies whose X-Forwarded-For names the client, as 10.0.0.0/8. Without any, no
-	// header does. It is our own addition.
+	// TrustedProxies lists the CIDRs whose X-Forwarded-For header is trusted.
 	TrustedProxies []string `yaml:"trusted_proxies"`
 	// TestMode is accepted and has no effect.
 	TestMode bool `yaml:"test_mode"`
 }
 
-// TLS of the Redfish endpoint. Enabled without files means a generated key pair.
+// TLS configures HTTPS. A key pair is generated if no files are set.
 type TLS struct {
 	Enabled  bool   `yaml:"enabled"`
 	CertFile string `yaml:"cert_file"`
 	KeyFile  string `yaml:"key_file"`
-	// ClientCAFile has the authorities whose certificates clients show. This and ClientAuth are our own additions.
+	// ClientCAFile holds the CAs that verify client certificates.
 	ClientCAFile string     `yaml:"client_ca_file"`
 	ClientAuth   ClientAuth `yaml:"client_auth"`
 	// Hosts are further DNS names and IP addresses for the generated certificate, such as that of a Route.
 	Hosts []string `yaml:"hosts"`
 }
 
-// ClientAuth is whether clients have to show a certificate where there is a ClientCAFile.
+// ClientAuth sets whether a client certificate is required when ClientCAFile is set.
 type ClientAuth string
 
 // The values of [TLS].ClientAuth.
@@ -62,7 +61,7 @@ const (
 	ClientAuthOptional ClientAuth = "optional"
 )
 
-// SystemIDConvention is how the canonical ids of systems are formed.
+// SystemIDConvention is the format of canonical system IDs.
 type SystemIDConvention string
 
 // Legacy ids are "<vm>", enhanced ones "<namespace>.<vm>".
@@ -71,7 +70,7 @@ const (
 	Enhanced SystemIDConvention = "enhanced"
 )
 
-// Chassis exposes machines of one namespace.
+// Chassis exposes VMs of one namespace.
 type Chassis struct {
 	Name      string `yaml:"name"`
 	Namespace string `yaml:"namespace"`
@@ -89,23 +88,22 @@ type ChassisDataVolume struct {
 	Network       string `yaml:"importer_network"`
 }
 
-// VMSelector narrows a chassis to the machines that have all labels and, if there are names, one of them.
+// VMSelector matches VMs that have all Labels and, if Names is set, one of those names.
 type VMSelector struct {
 	Labels map[string]string `yaml:"labels"`
 	Names  []string          `yaml:"names"`
 }
 
-// Authentication is who may log in.
+// Authentication configures logins.
 type Authentication struct {
-	Users []User `yaml:"users"`
-	// Kubernetes is our own addition.
+	Users      []User     `yaml:"users"`
 	Kubernetes Kubernetes `yaml:"kubernetes"`
 }
 
-// Kubernetes lets identities of the cluster log in with their tokens, as far as their rights there go.
+// Kubernetes enables login with Kubernetes tokens, authorized by RBAC.
 type Kubernetes struct {
 	Enabled bool `yaml:"enabled"`
-	// Audiences of which a token must have one; without any the tokens are those for the cluster's API.
+	// Audiences lists the accepted token audiences. The default is the API server's.
 	Audiences []string `yaml:"audiences"`
 }
 
@@ -114,16 +112,16 @@ type User struct {
 	Username string   `yaml:"username"`
 	Password Password `yaml:"password"`
 	Chassis  []string `yaml:"chassis"`
-	// Role is a standard role; empty means Administrator, of the granted chassis.
+	// Role applies to the granted chassis. The default is Administrator.
 	Role auth.Role `yaml:"role"`
 }
 
-// KubeVirt is how the API server is used.
+// KubeVirt is the kubevirt section.
 type KubeVirt struct {
 	APIVersion string `yaml:"api_version"`
-	// Timeout of one request to the API server, in seconds.
+	// Timeout, in seconds, is validated and has no effect.
 	Timeout int `yaml:"timeout"`
-	// AllowInsecureTLS leaves the API server's certificate unverified.
+	// AllowInsecureTLS is accepted and has no effect.
 	AllowInsecureTLS bool `yaml:"allow_insecure_tls"`
 }
 
@@ -140,25 +138,24 @@ type UploadProxy struct {
 	Timeout     int      `yaml:"timeout"`
 }
 
-// DataVolume is how images for virtual media are imported.
+// DataVolume configures virtual media imports.
 type DataVolume struct {
 	// StorageClass of the volume; empty means the cluster's default.
 	StorageClass string `yaml:"storage_class"`
-	// StorageSize is a Kubernetes quantity, used when an image does not tell its size.
+	// StorageSize is the quantity used when the image size is unknown.
 	StorageSize string `yaml:"storage_size"`
-	// AllowInsecureTLS leaves the certificate of the image's server unverified.
+	// AllowInsecureTLS skips verification of the image server's certificate.
 	AllowInsecureTLS bool `yaml:"allow_insecure_tls"`
-	// CertConfigMap is a ConfigMap in the machine's namespace with the CA bundle for the image's server.
+	// CertConfigMap names a ConfigMap in the VM's namespace with the image server's CA bundle.
 	CertConfigMap      string   `yaml:"cert_config_map"`
 	VMUpdateTimeout    Duration `yaml:"vm_update_timeout"`
 	ISODownloadTimeout Duration `yaml:"iso_download_timeout"`
-	// HelperImage is accepted and has no effect: it names an image with curl for helper pods.
+	// HelperImage is accepted and has no effect.
 	HelperImage string `yaml:"helper_image"`
-	// ImporterImage is this program's own image, for the pods that import what CDI before 1.66 cannot: https sources whose
-	// certificate is not verified. Empty means the image of the server's pod. It is our own addition.
+	// ImporterImage is this program's image. It imports unverified https sources, which CDI before 1.66 cannot. The
+	// default is the server pod's image.
 	ImporterImage string `yaml:"importer_image"`
-	// AccessMode and VolumeMode of the volume; empty leaves them to the storage class's profile. These and what follows
-	// are our own additions.
+	// AccessMode and VolumeMode default to the StorageProfile.
 	AccessMode string `yaml:"access_mode"`
 	VolumeMode string `yaml:"volume_mode"`
 	// ImporterNetwork is a NetworkAttachmentDefinition that importer pods join, as name or namespace/name.
@@ -167,39 +164,38 @@ type DataVolume struct {
 	MinSize string `yaml:"min_size"`
 	// MaxSize of an image, a Kubernetes quantity; empty or 0 is no limit.
 	MaxSize string `yaml:"max_size"`
-	// MaxImports that run in one namespace at the same time; 0 is no limit.
+	// MaxImports limits concurrent imports per namespace; 0 is no limit.
 	MaxImports int `yaml:"max_imports"`
-	// ShareImports lets the machines of a namespace use one import of the same unchanged image together, where the storage
-	// is ReadWriteMany.
+	// ShareImports lets VMs in a namespace share one import of an unchanged image on ReadWriteMany storage.
 	ShareImports bool    `yaml:"share_imports"`
 	Sources      Sources `yaml:"sources"`
 }
 
-// Events is where events may be sent to. It is our own addition.
+// Events restricts event destinations.
 type Events struct {
 	Destinations Sources `yaml:"destinations"`
 }
 
-// Sources are servers that may be used: for images, or for events. Without hosts and networks these are all whose addresses are not
-// loopback, link-local, multicast, or known to serve a cloud's metadata.
+// Sources is an allowlist of image or event servers. Without Hosts and Networks, it allows all but loopback,
+// link-local, multicast and cloud metadata addresses.
 type Sources struct {
-	// Schemes are http and https when there are none.
+	// Schemes defaults to http and https.
 	Schemes []string `yaml:"schemes"`
-	// Hosts are names, addresses, or *.example.test for all names below one.
+	// Hosts lists names, addresses or wildcards such as *.example.test.
 	Hosts []string `yaml:"hosts"`
-	// Networks are allowed whatever their addresses are, as 10.0.0.0/8.
+	// Networks lists CIDRs, which may include otherwise blocked addresses.
 	Networks []string `yaml:"networks"`
 }
 
-// Metrics is the endpoint for metrics and health. It is our own addition.
+// Metrics configures the metrics and health endpoint.
 type Metrics struct {
 	// Listen is host:port.
 	Listen string `yaml:"listen"`
-	// Pprof is host:port of a loopback address for Go's profiles of the process; empty means that there are none.
+	// Pprof is a loopback host:port; empty disables profiling.
 	Pprof string `yaml:"pprof"`
 }
 
-// Default is the configuration before the file is read.
+// Default returns the default configuration.
 func Default() *Config {
 	return &Config{
 		Server:             Server{Host: "0.0.0.0", Port: 8443, TLS: TLS{Enabled: true, ClientAuth: ClientAuthRequired}},
@@ -216,8 +212,8 @@ func Default() *Config {
 	}
 }
 
-// Listen is the address for net.Listen. For a wildcard address its host is empty, which is both families: the
-// documented "0.0.0.0" must also work where the cluster speaks IPv6.
+// Listen returns the address for net.Listen. A wildcard host becomes empty, so that "0.0.0.0" also works on IPv6
+// clusters.
 func (s *Server) Listen() string {
 	host := strings.Trim(s.Host, "[]")
 	if address, err := netip.ParseAddr(host); err == nil && address.IsUnspecified() {
@@ -226,7 +222,7 @@ func (s *Server) Listen() string {
 	return net.JoinHostPort(host, strconv.Itoa(s.Port))
 }
 
-// Proxies are the trusted ones. What is no network is left out: a valid configuration has none.
+// Proxies parses TrustedProxies, which must have been validated.
 func (s *Server) Proxies() []netip.Prefix {
 	var proxies []netip.Prefix
 	for _, network := range s.TrustedProxies {
@@ -243,7 +239,7 @@ func (k *KubeVirt) RequestTimeout() time.Duration { return time.Duration(k.Timeo
 // Duration is written as in Go: 30s, 2m, 1h30m.
 type Duration time.Duration
 
-// UnmarshalText refuses a number without a unit.
+// UnmarshalText rejects a number without a unit.
 func (d *Duration) UnmarshalText(text []byte) error {
 	parsed, err := time.ParseDuration(string(text))
 	if err != nil {
@@ -253,13 +249,13 @@ func (d *Duration) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// Password is written as text, or as a mapping with the key hash. It never prints what it holds.
+// Password is a YAML string or a mapping with the key hash. It is redacted when printed.
 type Password struct {
 	Hash  string `yaml:"hash"`
 	Plain string
 }
 
-// UnmarshalText takes the password written as text.
+// UnmarshalText sets a plain password.
 func (p *Password) UnmarshalText(text []byte) error {
 	p.Plain = string(text)
 	return nil

@@ -13,8 +13,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// decoder copies a YAML document into a Config. A library's own decoding would stop at quoted numbers, and it would
-// tell neither unknown keys nor the lines of what is wrong.
+// decoder reads YAML into a Config. Unlike yaml.Unmarshal, it accepts quoted numbers and reports every error and
+// unknown key with its line.
 type decoder struct {
 	strict   bool
 	problems Problems
@@ -22,10 +22,9 @@ type decoder struct {
 	lines    map[string]int
 }
 
-// document reads the file into c. What it does not mention keeps its value. It reports false when there is no document
-// to speak of.
-func (d *decoder) document(c *Config, content []byte) bool {
-	var root, another yaml.Node
+// decodeDocument sets the keys present in content. It reports whether content is a single YAML mapping.
+func (d *decoder) decodeDocument(c *Config, content []byte) bool {
+	var root, extra yaml.Node
 	source := yaml.NewDecoder(bytes.NewReader(content))
 	if err := source.Decode(&root); errors.Is(err, io.EOF) {
 		d.problems.add("", "the file is empty")
@@ -34,7 +33,7 @@ func (d *decoder) document(c *Config, content []byte) bool {
 		d.problems.add("", "%s", strings.TrimPrefix(err.Error(), "yaml: "))
 		return false
 	}
-	if err := source.Decode(&another); !errors.Is(err, io.EOF) {
+	if err := source.Decode(&extra); !errors.Is(err, io.EOF) {
 		d.problems.add("", "the file must be one YAML document")
 		return false
 	}
@@ -42,11 +41,11 @@ func (d *decoder) document(c *Config, content []byte) bool {
 		d.problems.add("", "the file is empty")
 		return false
 	}
-	d.value(reflect.ValueOf(c).Elem(), root.Content[0], "")
+	d.decodeValue(reflect.ValueOf(c).Elem(), root.Content[0], "")
 	return root.Content[0].Kind == yaml.MappingNode
 }
 
-func (d *decoder) value(v reflect.Value, n *yaml.Node, path string) {
+func (d *decoder) decodeValue(v reflect.Value, n *yaml.Node, path string) {
 	if n.Kind == yaml.AliasNode {
 		n = n.Alias
 	}
@@ -58,34 +57,33 @@ func (d *decoder) value(v reflect.Value, n *yaml.Node, path string) {
 	switch {
 	case n.Kind == yaml.ScalarNode && (textual || isScalar(v.Kind())):
 		if err := setScalar(v, n.Value); err != nil {
-			d.problem(n, path, err.Error())
+			d.addProblem(n, path, err.Error())
 		}
 	case n.Kind == yaml.MappingNode && v.Kind() == reflect.Struct:
-		d.mapping(v, n, path)
+		d.decodeStruct(v, n, path)
 	case n.Kind == yaml.MappingNode && v.Kind() == reflect.Map:
-		d.stringMap(v, n, path)
+		d.decodeMap(v, n, path)
 	case n.Kind == yaml.SequenceNode && v.Kind() == reflect.Slice:
 		v.Set(reflect.MakeSlice(v.Type(), len(n.Content), len(n.Content)))
 		for i, item := range n.Content {
-			d.value(v.Index(i), item, fmt.Sprintf("%s[%d]", path, i))
+			d.decodeValue(v.Index(i), item, fmt.Sprintf("%s[%d]", path, i))
 		}
 	default:
-		d.problem(n, path, "must be "+kindName(v.Kind()))
+		d.addProblem(n, path, "must be "+kindName(v.Kind()))
 	}
 }
 
-// mapping copies the known keys and reports the others.
-func (d *decoder) mapping(v reflect.Value, n *yaml.Node, path string) {
-	fields := keysOf(v.Type())
-	d.pairs(n, path, func(key string, keyNode, value *yaml.Node) {
-		at := join(path, key)
+func (d *decoder) decodeStruct(v reflect.Value, n *yaml.Node, path string) {
+	fields := fieldsByKey(v.Type())
+	d.visitPairs(n, path, func(key string, keyNode, value *yaml.Node) {
+		keyPath := join(path, key)
 		if index, known := fields[key]; known {
-			d.value(v.Field(index), value, at)
-			d.lines[at] = keyNode.Line
+			d.decodeValue(v.Field(index), value, keyPath)
+			d.lines[keyPath] = keyNode.Line
 			return
 		}
-		unknown := Problem{Path: at, Line: keyNode.Line, Text: unknownKey(path, key, fields)}
-		if d.strict || mustBeKnown(path) {
+		unknown := Problem{Path: keyPath, Line: keyNode.Line, Text: unknownKeyMessage(path, key, fields)}
+		if d.strict || isStrictSection(path) {
 			d.problems = append(d.problems, unknown)
 		} else {
 			d.warnings = append(d.warnings, unknown)
@@ -93,22 +91,22 @@ func (d *decoder) mapping(v reflect.Value, n *yaml.Node, path string) {
 	})
 }
 
-func (d *decoder) stringMap(v reflect.Value, n *yaml.Node, path string) {
+func (d *decoder) decodeMap(v reflect.Value, n *yaml.Node, path string) {
 	v.Set(reflect.MakeMapWithSize(v.Type(), len(n.Content)/2))
-	d.pairs(n, path, func(key string, _, value *yaml.Node) {
+	d.visitPairs(n, path, func(key string, _, value *yaml.Node) {
 		element := reflect.New(v.Type().Elem()).Elem()
-		d.value(element, value, join(path, key))
+		d.decodeValue(element, value, join(path, key))
 		v.SetMapIndex(reflect.ValueOf(key), element)
 	})
 }
 
-// pairs visits the entries of a mapping. A key given twice is an error: which one counts would be anybody's guess.
-func (d *decoder) pairs(n *yaml.Node, path string, visit func(key string, keyNode, value *yaml.Node)) {
+// visitPairs calls visit for each entry of a mapping and rejects duplicate keys.
+func (d *decoder) visitPairs(n *yaml.Node, path string, visit func(key string, keyNode, value *yaml.Node)) {
 	seen := map[string]bool{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key := n.Content[i]
 		if seen[key.Value] {
-			d.problem(key, join(path, key.Value), "the key is given twice")
+			d.addProblem(key, join(path, key.Value), "duplicate key")
 			continue
 		}
 		seen[key.Value] = true
@@ -116,12 +114,12 @@ func (d *decoder) pairs(n *yaml.Node, path string, visit func(key string, keyNod
 	}
 }
 
-func (d *decoder) problem(n *yaml.Node, path, text string) {
+func (d *decoder) addProblem(n *yaml.Node, path, text string) {
 	d.problems = append(d.problems, Problem{Path: path, Line: n.Line, Text: text})
 }
 
-// mustBeKnown reports whether unknown keys right inside path are errors for the server too.
-func mustBeKnown(path string) bool {
+// isStrictSection reports whether unknown keys under path are always errors.
+func isStrictSection(path string) bool {
 	for _, part := range []string{"authentication", "chassis", "server.tls", "datavolume.sources", "events.destinations"} {
 		if rest, inside := strings.CutPrefix(path, part); inside && (rest == "" || rest[0] == '.' || rest[0] == '[') {
 			return true
@@ -136,10 +134,10 @@ func isScalar(k reflect.Kind) bool {
 	return k == reflect.String || k == reflect.Bool || k == reflect.Int
 }
 
-// setScalar converts text to the type of v, quoted or not, from the file or from the environment.
+// setScalar parses a value from the file or the environment into v.
 func setScalar(v reflect.Value, text string) error {
-	if own, ok := reflect.TypeAssert[encoding.TextUnmarshaler](v.Addr()); ok {
-		return own.UnmarshalText([]byte(text))
+	if unmarshaler, ok := reflect.TypeAssert[encoding.TextUnmarshaler](v.Addr()); ok {
+		return unmarshaler.UnmarshalText([]byte(text))
 	}
 	switch v.Kind() {
 	case reflect.String:
@@ -160,7 +158,7 @@ func setScalar(v reflect.Value, text string) error {
 	return nil
 }
 
-// parseBool takes the spellings of YAML 1.1 and of Python as well: templates write them.
+// parseBool also accepts the YAML 1.1 and Python spellings, which templates produce.
 func parseBool(text string) (bool, error) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "true", "yes", "on", "y", "t", "1":

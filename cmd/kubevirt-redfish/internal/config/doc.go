@@ -1,24 +1,19 @@
-// Package config reads the configuration file of the server.
+// Package config loads the server's configuration file, which schemas/config.schema.json describes.
 //
-// The file is the documented config.yaml with a few keys of our own; schemas/config.schema.json describes it, and a
-// test holds that and [Config] together. What is set in several places counts in this order:
+// Settings take precedence in this order:
 //
-//  1. a command line flag (--listen, --metrics-listen),
-//  2. the environment: KUBEVIRT_REDFISH_ and the key's path in capitals with _ for the dots, as in
-//     KUBEVIRT_REDFISH_SERVER_PORT, for every key outside of lists,
-//  3. the file,
-//  4. the default ([Default]).
+//  1. flags (--listen, --metrics-listen),
+//  2. environment variables for keys outside lists, such as KUBEVIRT_REDFISH_SERVER_PORT for server.port,
+//  3. the file (see [FindFile]),
+//  4. [Default].
 //
-// The file is the one of --config, else of CONFIG_PATH, else the first that exists of ./config.yaml,
-// ./config/config.yaml and /etc/kubevirt-redfish/config.yaml. Without a usable file there is no configuration: nothing
-// is ever served with accounts that nobody wrote down. A file that becomes unusable later leaves the last good one in
-// force.
+// There are no default accounts, so the server does not start without a valid file. If the file later becomes invalid,
+// the last valid configuration stays in effect.
 //
-// Numbers and truth values may be quoted. A key that is not known is a warning with the nearest known key; inside
-// authentication, chassis, server.tls and the servers that may be used, where a slip of the pen would change who may do
-// what, it is an error, and so everywhere when [Source].Strict is set. All that is wrong with a file is reported together ([Problems]).
+// Numbers and booleans may be quoted. An unknown key is a warning, unless [Source].Strict is set or a typo could
+// widen access: under authentication, chassis, server.tls, datavolume.sources and events.destinations.
 //
-// It imports auth. It reads the environment only through the function that it is given.
+// It imports auth and the options of kubevirt, and reads the environment only through [LookupEnv].
 //
 // Read first: [Config], [Source], [Problems].
 package config

@@ -8,25 +8,25 @@ import (
 	"strings"
 )
 
-// LookupEnv is os.LookupEnv, or what a test puts in its place.
+// LookupEnv has the signature of os.LookupEnv.
 type LookupEnv func(name string) (string, bool)
 
 const environmentPrefix = "KUBEVIRT_REDFISH_"
 
-// environment sets the keys outside of lists that have a variable. The variables are looked up one by one: the
-// kubelet adds KUBEVIRT_REDFISH_PORT and others for a Service of that name, which must not count as unknown keys.
-func (d *decoder) environment(section reflect.Value, path string, lookup LookupEnv) {
-	keys := keysOf(section.Type())
+// applyEnv overrides scalar keys outside lists. It does not scan by prefix, because the kubelet injects Service
+// variables such as KUBEVIRT_REDFISH_PORT.
+func (d *decoder) applyEnv(section reflect.Value, path string, lookup LookupEnv) {
+	keys := fieldsByKey(section.Type())
 	for _, key := range slices.Sorted(maps.Keys(keys)) {
-		field, at := section.Field(keys[key]), join(path, key)
+		field, keyPath := section.Field(keys[key]), join(path, key)
 		if field.Kind() == reflect.Struct {
-			d.environment(field, at, lookup)
+			d.applyEnv(field, keyPath, lookup)
 			continue
 		}
 		if field.Kind() == reflect.Slice || field.Kind() == reflect.Map {
 			continue
 		}
-		name := environmentPrefix + strings.ToUpper(strings.ReplaceAll(at, ".", "_"))
+		name := environmentPrefix + strings.ToUpper(strings.ReplaceAll(keyPath, ".", "_"))
 		text, set := lookup(name)
 		switch {
 		case !set || text == "":
@@ -40,7 +40,7 @@ func (d *decoder) environment(section reflect.Value, path string, lookup LookupE
 	}
 }
 
-// Logging is the log settings, which come from the environment alone.
+// Logging holds the log settings, which come only from the environment.
 type Logging struct {
 	Level slog.Level
 	// Off silences everything below an error.
@@ -48,8 +48,7 @@ type Logging struct {
 }
 
 // LoggingFrom reads REDFISH_LOG_LEVEL, else LOG_LEVEL (debug, info, warn, error; default info), and
-// REDFISH_LOGGING_ENABLED (default true). What cannot be understood is a warning: a server without a wanted log level
-// is better than none.
+// REDFISH_LOGGING_ENABLED (default true). Invalid values are only warnings, so that the server still starts.
 func LoggingFrom(lookup LookupEnv) (Logging, Problems) {
 	var logging Logging
 	var warnings Problems

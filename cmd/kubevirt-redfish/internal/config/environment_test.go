@@ -8,7 +8,7 @@ import (
 )
 
 func TestPrecedenceFlagEnvironmentFileDefault(t *testing.T) {
-	path := written(t, minimal+"server: {port: 1001, host: 192.0.2.1}\n")
+	path := writeConfig(t, minimal+"server: {port: 1001, host: 192.0.2.1}\n")
 	tests := map[string]struct {
 		env    map[string]string
 		listen string
@@ -22,7 +22,7 @@ func TestPrecedenceFlagEnvironmentFileDefault(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			c, warnings, err := Load(Source{Path: path, Env: environment(test.env), Listen: test.listen})
+			c, warnings, err := Load(Source{Path: path, Env: fakeEnv(test.env), Listen: test.listen})
 			require.NoError(t, err)
 			require.Empty(t, warnings)
 			require.Equal(t, test.want, c.Server.Listen())
@@ -30,8 +30,8 @@ func TestPrecedenceFlagEnvironmentFileDefault(t *testing.T) {
 	}
 }
 
-func TestEnvironmentOfEachKind(t *testing.T) {
-	c, _, err := Load(Source{Path: written(t, minimal), MetricsListen: ":1", Env: environment(map[string]string{
+func TestEnvironmentOverridesEachType(t *testing.T) {
+	c, _, err := Load(Source{Path: writeConfig(t, minimal), MetricsListen: ":1", Env: fakeEnv(map[string]string{
 		"KUBEVIRT_REDFISH_SERVER_TLS_ENABLED":              "False",
 		"KUBEVIRT_REDFISH_SYSTEM_ID_CONVENTION":            "enhanced",
 		"KUBEVIRT_REDFISH_DATAVOLUME_ISO_DOWNLOAD_TIMEOUT": "5m",
@@ -42,7 +42,7 @@ func TestEnvironmentOfEachKind(t *testing.T) {
 	})})
 	require.NoError(t, err)
 	want := Default()
-	want.Chassis, want.Authentication, want.content = c.Chassis, c.Authentication, c.content
+	want.Chassis, want.Authentication, want.fileHash = c.Chassis, c.Authentication, c.fileHash
 	want.Server.TLS.Enabled = false
 	want.SystemIDConvention = Enhanced
 	want.DataVolume.ISODownloadTimeout = 5 * 60 * 1e9
@@ -52,7 +52,7 @@ func TestEnvironmentOfEachKind(t *testing.T) {
 }
 
 func TestEnvironmentAndFlagProblems(t *testing.T) {
-	source := Source{Path: written(t, minimal), Listen: "8443", MetricsListen: "x", Env: environment(map[string]string{
+	source := Source{Path: writeConfig(t, minimal), Listen: "8443", MetricsListen: "x", Env: fakeEnv(map[string]string{
 		"KUBEVIRT_REDFISH_SERVER_TLS_ENABLED": "maybe",
 	})}
 	_, _, err := Load(source)
@@ -60,8 +60,8 @@ func TestEnvironmentAndFlagProblems(t *testing.T) {
 		`--listen: must be host:port or :port, not "8443"; --metrics-listen: must be host:port or :port, not "x"`)
 }
 
-func TestVariablesOfTheKubeletAreNotOurs(t *testing.T) {
-	c, warnings, err := Load(Source{Path: written(t, minimal), Env: environment(map[string]string{
+func TestKubeletServiceVariablesAreIgnored(t *testing.T) {
+	c, warnings, err := Load(Source{Path: writeConfig(t, minimal), Env: fakeEnv(map[string]string{
 		"KUBEVIRT_REDFISH_SERVER_PORT": "tcp://10.0.0.1:8443", // a Service named kubevirt-redfish-server
 	})})
 	require.NoError(t, err)
@@ -75,18 +75,18 @@ func TestLogging(t *testing.T) {
 		want     Logging
 		warnings int
 	}{
-		"nothing":            {nil, Logging{}, 0},
-		"documented":         {map[string]string{"LOG_LEVEL": "info"}, Logging{Level: slog.LevelInfo}, 0},
-		"older name first":   {map[string]string{"LOG_LEVEL": "info", "REDFISH_LOG_LEVEL": "DEBUG"}, Logging{Level: slog.LevelDebug}, 0},
-		"warning":            {map[string]string{"LOG_LEVEL": "Warning"}, Logging{Level: slog.LevelWarn}, 0},
-		"not understood":     {map[string]string{"LOG_LEVEL": "loud"}, Logging{}, 1},
-		"off":                {map[string]string{"REDFISH_LOGGING_ENABLED": "False"}, Logging{Off: true}, 0},
-		"on":                 {map[string]string{"REDFISH_LOGGING_ENABLED": "true"}, Logging{}, 0},
-		"off not understood": {map[string]string{"REDFISH_LOGGING_ENABLED": "?"}, Logging{}, 1},
+		"nothing":          {nil, Logging{}, 0},
+		"documented":       {map[string]string{"LOG_LEVEL": "info"}, Logging{Level: slog.LevelInfo}, 0},
+		"older name first": {map[string]string{"LOG_LEVEL": "info", "REDFISH_LOG_LEVEL": "DEBUG"}, Logging{Level: slog.LevelDebug}, 0},
+		"warning":          {map[string]string{"LOG_LEVEL": "Warning"}, Logging{Level: slog.LevelWarn}, 0},
+		"invalid level":    {map[string]string{"LOG_LEVEL": "loud"}, Logging{}, 1},
+		"off":              {map[string]string{"REDFISH_LOGGING_ENABLED": "False"}, Logging{Off: true}, 0},
+		"on":               {map[string]string{"REDFISH_LOGGING_ENABLED": "true"}, Logging{}, 0},
+		"invalid switch":   {map[string]string{"REDFISH_LOGGING_ENABLED": "?"}, Logging{}, 1},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			logging, warnings := LoggingFrom(environment(test.env))
+			logging, warnings := LoggingFrom(fakeEnv(test.env))
 			require.Equal(t, test.want, logging)
 			require.Len(t, warnings, test.warnings)
 		})

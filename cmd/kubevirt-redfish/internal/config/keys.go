@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// keysOf maps the keys of a section to the fields of its struct.
-func keysOf(section reflect.Type) map[string]int {
+// fieldsByKey maps YAML keys to struct field indexes.
+func fieldsByKey(section reflect.Type) map[string]int {
 	keys := map[string]int{}
 	for i := range section.NumField() {
 		if key := section.Field(i).Tag.Get("yaml"); key != "" {
@@ -19,45 +19,44 @@ func keysOf(section reflect.Type) map[string]int {
 	return keys
 }
 
-// unknownKey says that the key is unknown, and which known one was probably meant.
-func unknownKey(path, key string, siblings map[string]int) string {
-	nearest, distance := "", len(key)/2+1 // beyond half of its letters it is another word
+func unknownKeyMessage(path, key string, siblings map[string]int) string {
+	nearest, distance := "", len(key)/2+1 // at most half the letters may differ
 	for _, candidate := range slices.Sorted(maps.Keys(siblings)) {
 		if d := editDistance(strings.ToLower(key), candidate); d < distance {
 			nearest, distance = join(path, candidate), d
 		}
 	}
 	if nearest == "" {
-		nearest = elsewhere(reflect.TypeFor[Config](), "", key)
+		nearest = findMisplacedKey(reflect.TypeFor[Config](), "", key)
 	}
 	if nearest == "" {
-		return "unknown key; known here are " + strings.Join(slices.Sorted(maps.Keys(siblings)), ", ")
+		return "unknown key; valid keys are " + strings.Join(slices.Sorted(maps.Keys(siblings)), ", ")
 	}
 	return fmt.Sprintf("unknown key; did you mean %s?", nearest)
 }
 
-// elsewhere finds the key in other sections of the file, for one that was put at the wrong depth.
-func elsewhere(section reflect.Type, path, key string) string {
-	keys := keysOf(section)
-	if _, here := keys[key]; here && path != "" {
+// findMisplacedKey returns the path of key in another section, or "".
+func findMisplacedKey(section reflect.Type, path, key string) string {
+	keys := fieldsByKey(section)
+	if _, ok := keys[key]; ok && path != "" {
 		return join(path, key)
 	}
 	for _, name := range slices.Sorted(maps.Keys(keys)) {
-		below, at := section.Field(keys[name]).Type, join(path, name)
-		if below.Kind() == reflect.Slice {
-			below, at = below.Elem(), at+"[]"
+		child, keyPath := section.Field(keys[name]).Type, join(path, name)
+		if child.Kind() == reflect.Slice {
+			child, keyPath = child.Elem(), keyPath+"[]"
 		}
-		if below.Kind() != reflect.Struct {
+		if child.Kind() != reflect.Struct {
 			continue
 		}
-		if found := elsewhere(below, at, key); found != "" {
+		if found := findMisplacedKey(child, keyPath, key); found != "" {
 			return found
 		}
 	}
 	return ""
 }
 
-// editDistance counts the letters to insert, delete or replace (Levenshtein).
+// editDistance returns the Levenshtein distance.
 func editDistance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {

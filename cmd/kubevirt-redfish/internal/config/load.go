@@ -14,14 +14,13 @@ import (
 	"strings"
 )
 
-// searched are the files that are tried without --config and CONFIG_PATH.
-var searched = []string{"config.yaml", "config/config.yaml", "/etc/kubevirt-redfish/config.yaml"}
+var defaultPaths = []string{"config.yaml", "config/config.yaml", "/etc/kubevirt-redfish/config.yaml"}
 
 // Source is where a configuration comes from.
 type Source struct {
 	// Path of the file.
 	Path string
-	// Env is where overrides are looked up; nil means none.
+	// Env looks up overrides. It may be nil.
 	Env LookupEnv
 	// Listen and MetricsListen are flags (host:port); empty when not given.
 	Listen, MetricsListen string
@@ -29,8 +28,7 @@ type Source struct {
 	Strict bool
 }
 
-// FindFile is the path of the configuration file: the flag, else CONFIG_PATH, else the first of the default places
-// that exists. The error is one that a person can act on.
+// FindFile returns flag if set, else CONFIG_PATH, else the first default path that exists.
 func FindFile(flag string, lookup LookupEnv) (string, error) {
 	if flag != "" {
 		return flag, nil
@@ -38,25 +36,25 @@ func FindFile(flag string, lookup LookupEnv) (string, error) {
 	if path, _ := lookup("CONFIG_PATH"); path != "" {
 		return path, nil
 	}
-	for _, path := range searched {
+	for _, path := range defaultPaths {
 		if _, err := os.Stat(path); err == nil {
 			return path, nil
 		}
 	}
-	return "", Problems{{Text: "no configuration file: give --config or CONFIG_PATH, or put it at " +
-		strings.Join(searched, ", ")}}
+	return "", Problems{{Text: "no configuration file: set --config or CONFIG_PATH, or create one of " +
+		strings.Join(defaultPaths, ", ")}}
 }
 
-// Load reads, overrides and validates. The second result is what a person should know although it is no error. The
-// error names the file and wraps [Problems].
+// Load reads the file, applies overrides and validates the result. It also returns warnings. The error names the file
+// and wraps [Problems].
 func Load(s Source) (*Config, Problems, error) {
 	content, err := os.ReadFile(s.Path)
-	c := s.judge(content, err)
+	c := s.newChange(content, err)
 	return c.Config, c.Warnings, c.Err
 }
 
-// judge makes of one reading of the file what is reported about it.
-func (s Source) judge(content []byte, err error) Change {
+// newChange parses the result of reading the file.
+func (s Source) newChange(content []byte, err error) Change {
 	var change Change
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -74,12 +72,12 @@ func (s Source) judge(content []byte, err error) Change {
 
 func (s Source) parse(content []byte) (*Config, Problems, error) {
 	c := Default()
-	c.content = sha256.Sum256(content)
+	c.fileHash = sha256.Sum256(content)
 	d := decoder{strict: s.Strict, lines: map[string]int{}}
-	if d.document(c, content) {
+	if d.decodeDocument(c, content) {
 		s.override(c, &d)
 	}
-	d.problems.locate(d.lines)
+	d.problems.setLines(d.lines)
 	slices.SortStableFunc(d.problems, func(a, b Problem) int { return cmp.Compare(a.Line, b.Line) })
 	if err := d.problems.asError(); err != nil {
 		return nil, d.warnings, err
@@ -87,7 +85,7 @@ func (s Source) parse(content []byte) (*Config, Problems, error) {
 	return c, d.warnings, nil
 }
 
-// Override applies the environment and the flags to a configuration that comes from no file, and validates it.
+// Override applies the environment and flags to c and validates it.
 func (s Source) Override(c *Config) (Problems, error) {
 	var d decoder
 	s.override(c, &d)
@@ -96,14 +94,14 @@ func (s Source) Override(c *Config) (Problems, error) {
 
 func (s Source) override(c *Config, d *decoder) {
 	if s.Env != nil {
-		d.environment(reflect.ValueOf(c).Elem(), "", s.Env)
+		d.applyEnv(reflect.ValueOf(c).Elem(), "", s.Env)
 	}
 	d.problems.addNew(c.validate())
-	s.flags(c, &d.problems)
+	s.applyFlags(c, &d.problems)
 }
 
-// flags applies the flags, after validation: a test may listen on port 0.
-func (s Source) flags(c *Config, problems *Problems) {
+// applyFlags runs after validation, so that flags can use port 0.
+func (s Source) applyFlags(c *Config, problems *Problems) {
 	if s.Listen != "" {
 		host, port, err := splitListen(s.Listen)
 		if err != nil {

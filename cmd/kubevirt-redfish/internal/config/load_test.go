@@ -27,13 +27,13 @@ authentication:
     chassis: [lab]
 `
 
-func written(t *testing.T, content string) string {
+func writeConfig(t *testing.T, content string) string {
 	path := filepath.Join(t.TempDir(), "config.yaml")
 	require.NoError(t, os.WriteFile(path, []byte(content), 0o600))
 	return path
 }
 
-func environment(values map[string]string) LookupEnv {
+func fakeEnv(values map[string]string) LookupEnv {
 	return func(name string) (string, bool) { text, ok := values[name]; return text, ok }
 }
 
@@ -42,7 +42,7 @@ func TestDocumentedExample(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, warnings)
 	want := Default()
-	want.content = c.content
+	want.fileHash = c.fileHash
 	want.Server.TLS.Enabled = false
 	want.SystemIDConvention = Enhanced
 	want.Chassis = []Chassis{{
@@ -57,8 +57,8 @@ func TestDocumentedExample(t *testing.T) {
 	require.Equal(t, want, c)
 }
 
-func TestProblemsStandInTheOrderOfTheFile(t *testing.T) {
-	_, _, err := Load(Source{Strict: true, Path: written(t, "metrics:\n  listen: x\nserver:\n  port: many\nchassis:\n- name: lab\n  unknown: 1\n- namespace: vms\nsystem_id_convention: odd\n")})
+func TestProblemsAreSortedByLine(t *testing.T) {
+	_, _, err := Load(Source{Strict: true, Path: writeConfig(t, "metrics:\n  listen: x\nserver:\n  port: many\nchassis:\n- name: lab\n  unknown: 1\n- namespace: vms\nsystem_id_convention: odd\n")})
 	var problems Problems
 	require.ErrorAs(t, err, &problems)
 	lines := make([]int, len(problems))
@@ -104,49 +104,49 @@ func TestEveryKeyInQuotes(t *testing.T) {
 			AccessMode: "ReadWriteMany", VolumeMode: "Block", ImporterNetwork: "default/images", MinSize: "2Gi", MaxSize: "8Gi", MaxImports: 4, ShareImports: true,
 			Sources: Sources{Schemes: []string{"https"}, Hosts: []string{"img.example.test", "*.cdn.example.test"}, Networks: []string{"10.1.0.0/16"}},
 		},
-		Events:  Events{Destinations: Sources{Schemes: []string{"https"}, Hosts: []string{"events.example.test"}, Networks: []string{"10.3.0.0/16"}}},
-		Metrics: Metrics{Listen: ":9090", Pprof: "[::1]:6060"},
-		content: c.content,
+		Events:   Events{Destinations: Sources{Schemes: []string{"https"}, Hosts: []string{"events.example.test"}, Networks: []string{"10.3.0.0/16"}}},
+		Metrics:  Metrics{Listen: ":9090", Pprof: "[::1]:6060"},
+		fileHash: c.fileHash,
 	}, c)
 
 	content, err := os.ReadFile("testdata/quoted.yaml")
 	require.NoError(t, err)
 	d := decoder{lines: map[string]int{}}
-	require.True(t, d.document(Default(), content))
+	require.True(t, d.decodeDocument(Default(), content))
 	found := map[string]bool{}
 	for path := range d.lines {
 		found[regexp.MustCompile(`\[\d+\]`).ReplaceAllString(path, "[]")] = true
 	}
-	for _, path := range pathsOf(reflect.TypeFor[Config](), "") {
+	for _, path := range keyPaths(reflect.TypeFor[Config](), "") {
 		require.True(t, found[path], "the file has no %s", path)
 	}
 }
 
-// pathsOf are the paths of all keys of a section, with [] for the items of lists.
-func pathsOf(section reflect.Type, path string) []string {
+// keyPaths returns the path of every key in section, with [] for list items.
+func keyPaths(section reflect.Type, path string) []string {
 	for section.Kind() == reflect.Slice {
 		section, path = section.Elem(), path+"[]"
 	}
 	paths := []string{path}
 	if section.Kind() == reflect.Struct {
-		for key, index := range keysOf(section) {
-			paths = append(paths, pathsOf(section.Field(index).Type, join(path, key))...)
+		for key, index := range fieldsByKey(section) {
+			paths = append(paths, keyPaths(section.Field(index).Type, join(path, key))...)
 		}
 	}
 	return paths
 }
 
-func TestWhatIsLeftOutHasItsDefault(t *testing.T) {
-	c, _, err := Load(Source{Path: written(t, minimal+"server:\n  tls:\nkubevirt:\n")})
+func TestOmittedKeysHaveDefaults(t *testing.T) {
+	c, _, err := Load(Source{Path: writeConfig(t, minimal+"server:\n  tls:\nkubevirt:\n")})
 	require.NoError(t, err)
 	want := Default()
-	want.Chassis, want.Authentication, want.content = c.Chassis, c.Authentication, c.content
+	want.Chassis, want.Authentication, want.fileHash = c.Chassis, c.Authentication, c.fileHash
 	require.Equal(t, want, c)
-	require.True(t, c.Server.TLS.Enabled, "TLS is on when nothing is said")
+	require.True(t, c.Server.TLS.Enabled, "TLS is on by default")
 	require.Equal(t, ":8443", c.Server.Listen())
 }
 
-func TestProblemsNameTheirPlace(t *testing.T) {
+func TestProblemsNameKeyAndLine(t *testing.T) {
 	user := func(fields string) string {
 		return "chassis: [{name: lab, namespace: vms}]\nauthentication:\n  users:\n  - {" + fields + "}\n"
 	}
@@ -158,42 +158,42 @@ func TestProblemsNameTheirPlace(t *testing.T) {
 		content string
 		want    []string
 	}{
-		"empty":              {"", []string{"the file is empty"}},
-		"comments only":      {"# nothing\n", []string{"the file is empty"}},
-		"null":               {"---\nnull\n", []string{"the file is empty"}},
-		"no mapping":         {"- a\n", []string{"line 1: must be a mapping"}},
-		"syntax":             {"a: [\n", []string{"line 1: did not find expected node content"}},
-		"two documents":      {minimal + "---\n" + minimal, []string{"the file must be one YAML document"}},
-		"nothing configured": {"server: {}\n", []string{"authentication.users: at least one is needed"}},
-		"key twice":          {minimal + "metrics: {}\nmetrics: {}\n", []string{"metrics (line 11): the key is given twice"}},
-		"not a number":       {minimal + "server:\n  port: https\n", []string{`server.port (line 11): must be a whole number, not "https"`}},
-		"port out of range":  {minimal + "server:\n  port: 65536\n", []string{"server.port (line 11): must be from 1 to 65535, not 65536"}},
-		"not a truth value":  {minimal + "server: {tls: {enabled: maybe}}\n", []string{`server.tls.enabled (line 10): must be true or false, not "maybe"`}},
-		"list for a scalar":  {minimal + "server: {port: [1]}\n", []string{"server.port (line 10): must be a whole number"}},
-		"mapping for a list": {"chassis: {}\n" + minimal[strings.Index(minimal, "auth"):], []string{"chassis (line 1): must be a list", `authentication.users[0].chassis[0] (line 6): there is no chassis "lab"`}},
-		"scalar for section": {minimal + "server: on\n", []string{"server (line 10): must be a mapping"}},
-		"host with port":     {minimal + "server: {host: 'a:1'}\n", []string{`server.host (line 10): must be an address or a name without a port, not "a:1"`}},
-		"certificate alone":  {minimal + "server: {tls: {cert_file: a}}\n", []string{"server.tls.key_file (line 10): is missing; it belongs to cert_file"}},
-		"key alone":          {minimal + "server:\n  tls:\n    key_file: a\n", []string{"server.tls.cert_file (line 11): is missing; it belongs to key_file"}},
-		"client mode":        {minimal + "server: {tls: {client_ca_file: a, client_auth: maybe}}\n", []string{`server.tls.client_auth (line 10): must be required or optional, not "maybe"`}},
-		"clients of no TLS":  {minimal + "server: {tls: {enabled: false, client_ca_file: a}}\n", []string{"server.tls.client_ca_file (line 10): has no effect: server.tls.enabled is false"}},
-		"convention":         {minimal + "system_id_convention: new\n", []string{`system_id_convention (line 10): must be legacy or enhanced, not "new"`}},
-		"api version":        {minimal + "kubevirt: {api_version: v2}\n", []string{`kubevirt.api_version (line 10): must be v1, not "v2"`}},
-		"timeout":            {minimal + "kubevirt: {timeout: 301}\n", []string{"kubevirt.timeout (line 10): must be from 1 to 300 seconds, not 301"}},
-		"storage size":       {minimal + "datavolume: {storage_size: big}\n", []string{`datavolume.storage_size (line 10): must be a quantity like 10Gi, not "big"`}},
-		"storage size zero":  {minimal + "datavolume: {storage_size: 0}\n", []string{`datavolume.storage_size (line 10): must be a quantity like 10Gi, not "0"`}},
-		"duration":           {minimal + "datavolume: {vm_update_timeout: 30}\n", []string{`datavolume.vm_update_timeout (line 10): must be a duration like "30s" or "2m"`}},
-		"access mode":        {minimal + "datavolume: {access_mode: Once}\n", []string{`datavolume.access_mode (line 10): must be one of ReadWriteOnce ReadWriteMany ReadOnlyMany ReadWriteOncePod, not "Once"`}},
-		"volume mode":        {minimal + "datavolume: {volume_mode: Raw}\n", []string{`datavolume.volume_mode (line 10): must be one of Block Filesystem, not "Raw"`}},
-		"image size":         {minimal + "datavolume: {max_size: -1}\n", []string{`datavolume.max_size (line 10): must be a quantity like 100Gi, not "-1"`}},
-		"imports":            {minimal + "datavolume: {max_imports: -1}\n", []string{`datavolume.max_imports (line 10): must not be negative`}},
-		"shared imports":     {minimal + "datavolume: {share_imports: true, access_mode: ReadWriteOnce}\n", []string{`datavolume.share_imports (line 10): needs volumes that several machines can use: access_mode must be ReadWriteMany or empty, not ReadWriteOnce`}},
-		"source scheme":      {minimal + "datavolume: {sources: {schemes: [nfs]}}\n", []string{`datavolume.sources.schemes[0] (line 10): must be http or https, not "nfs"`}},
-		"source host":        {minimal + "datavolume: {sources: {hosts: [a, 'http://b']}}\n", []string{`datavolume.sources.hosts[1] (line 10): must be a name, an address or *.name, not "http://b"`}},
-		"trusted proxy":      {minimal + "server: {trusted_proxies: [router]}\n", []string{`server.trusted_proxies[0] (line 10): must be a network like 10.0.0.0/8, not "router"`}},
-		"source network":     {minimal + "datavolume: {sources: {networks: [10.0.0.1]}}\n", []string{`datavolume.sources.networks[0] (line 10): must be a network like 10.0.0.0/8, not "10.0.0.1"`}},
-		"duration zero":      {minimal + "datavolume: {iso_download_timeout: 0s}\n", []string{"datavolume.iso_download_timeout (line 10): must be positive"}},
-		"metrics":            {minimal + "metrics: {listen: 8080}\n", []string{`metrics.listen (line 10): must be host:port or :port, not "8080"`}},
+		"empty":                 {"", []string{"the file is empty"}},
+		"comments only":         {"# nothing\n", []string{"the file is empty"}},
+		"null":                  {"---\nnull\n", []string{"the file is empty"}},
+		"no mapping":            {"- a\n", []string{"line 1: must be a mapping"}},
+		"syntax":                {"a: [\n", []string{"line 1: did not find expected node content"}},
+		"two documents":         {minimal + "---\n" + minimal, []string{"the file must be one YAML document"}},
+		"nothing configured":    {"server: {}\n", []string{"authentication.users: at least one is required"}},
+		"key twice":             {minimal + "metrics: {}\nmetrics: {}\n", []string{"metrics (line 11): duplicate key"}},
+		"not a number":          {minimal + "server:\n  port: https\n", []string{`server.port (line 11): must be a whole number, not "https"`}},
+		"port out of range":     {minimal + "server:\n  port: 65536\n", []string{"server.port (line 11): must be from 1 to 65535, not 65536"}},
+		"not a boolean":         {minimal + "server: {tls: {enabled: maybe}}\n", []string{`server.tls.enabled (line 10): must be true or false, not "maybe"`}},
+		"list for a scalar":     {minimal + "server: {port: [1]}\n", []string{"server.port (line 10): must be a whole number"}},
+		"mapping for a list":    {"chassis: {}\n" + minimal[strings.Index(minimal, "auth"):], []string{"chassis (line 1): must be a list", `authentication.users[0].chassis[0] (line 6): unknown chassis "lab"`}},
+		"scalar for section":    {minimal + "server: on\n", []string{"server (line 10): must be a mapping"}},
+		"host with port":        {minimal + "server: {host: 'a:1'}\n", []string{`server.host (line 10): must be an address or a name without a port, not "a:1"`}},
+		"certificate alone":     {minimal + "server: {tls: {cert_file: a}}\n", []string{"server.tls.key_file (line 10): is required with cert_file"}},
+		"key alone":             {minimal + "server:\n  tls:\n    key_file: a\n", []string{"server.tls.cert_file (line 11): is required with key_file"}},
+		"client mode":           {minimal + "server: {tls: {client_ca_file: a, client_auth: maybe}}\n", []string{`server.tls.client_auth (line 10): must be required or optional, not "maybe"`}},
+		"client CA without TLS": {minimal + "server: {tls: {enabled: false, client_ca_file: a}}\n", []string{"server.tls.client_ca_file (line 10): has no effect: server.tls.enabled is false"}},
+		"convention":            {minimal + "system_id_convention: new\n", []string{`system_id_convention (line 10): must be legacy or enhanced, not "new"`}},
+		"api version":           {minimal + "kubevirt: {api_version: v2}\n", []string{`kubevirt.api_version (line 10): must be v1, not "v2"`}},
+		"timeout":               {minimal + "kubevirt: {timeout: 301}\n", []string{"kubevirt.timeout (line 10): must be from 1 to 300 seconds, not 301"}},
+		"storage size":          {minimal + "datavolume: {storage_size: big}\n", []string{`datavolume.storage_size (line 10): must be a quantity like 10Gi, not "big"`}},
+		"storage size zero":     {minimal + "datavolume: {storage_size: 0}\n", []string{`datavolume.storage_size (line 10): must be a quantity like 10Gi, not "0"`}},
+		"duration":              {minimal + "datavolume: {vm_update_timeout: 30}\n", []string{`datavolume.vm_update_timeout (line 10): must be a duration like "30s" or "2m"`}},
+		"access mode":           {minimal + "datavolume: {access_mode: Once}\n", []string{`datavolume.access_mode (line 10): must be one of ReadWriteOnce ReadWriteMany ReadOnlyMany ReadWriteOncePod, not "Once"`}},
+		"volume mode":           {minimal + "datavolume: {volume_mode: Raw}\n", []string{`datavolume.volume_mode (line 10): must be one of Block Filesystem, not "Raw"`}},
+		"image size":            {minimal + "datavolume: {max_size: -1}\n", []string{`datavolume.max_size (line 10): must be a quantity like 100Gi, not "-1"`}},
+		"imports":               {minimal + "datavolume: {max_imports: -1}\n", []string{`datavolume.max_imports (line 10): must not be negative`}},
+		"shared imports":        {minimal + "datavolume: {share_imports: true, access_mode: ReadWriteOnce}\n", []string{`datavolume.share_imports (line 10): requires shared volumes: access_mode must be ReadWriteMany or empty, not ReadWriteOnce`}},
+		"source scheme":         {minimal + "datavolume: {sources: {schemes: [nfs]}}\n", []string{`datavolume.sources.schemes[0] (line 10): must be http or https, not "nfs"`}},
+		"source host":           {minimal + "datavolume: {sources: {hosts: [a, 'http://b']}}\n", []string{`datavolume.sources.hosts[1] (line 10): must be a name, an address or *.name, not "http://b"`}},
+		"trusted proxy":         {minimal + "server: {trusted_proxies: [router]}\n", []string{`server.trusted_proxies[0] (line 10): must be a network like 10.0.0.0/8, not "router"`}},
+		"source network":        {minimal + "datavolume: {sources: {networks: [10.0.0.1]}}\n", []string{`datavolume.sources.networks[0] (line 10): must be a network like 10.0.0.0/8, not "10.0.0.1"`}},
+		"duration zero":         {minimal + "datavolume: {iso_download_timeout: 0s}\n", []string{"datavolume.iso_download_timeout (line 10): must be positive"}},
+		"metrics":               {minimal + "metrics: {listen: 8080}\n", []string{`metrics.listen (line 10): must be host:port or :port, not "8080"`}},
 		"chassis twice": {
 			chassis("- {name: a, namespace: n}\n- {name: a, namespace: m}\n"),
 			[]string{`chassis[1].name (line 3): "a" is used twice`},
@@ -201,20 +201,20 @@ func TestProblemsNameTheirPlace(t *testing.T) {
 		"chassis name and namespace": {
 			chassis("- {name: A_b, namespace: n}\n- {name: b}\n"),
 			[]string{
-				`chassis[0].name (line 2): must be 1 to 63 of a-z, 0-9 and -, not "A_b"`,
-				`chassis[1].namespace (line 3): must be 1 to 63 of a-z, 0-9 and -, not ""`,
+				`chassis[0].name (line 2): must be 1 to 63 characters of a-z, 0-9 and -, not "A_b"`,
+				`chassis[1].namespace (line 3): must be 1 to 63 characters of a-z, 0-9 and -, not ""`,
 			},
 		},
 		"chassis selector": {
 			chassis("- {name: a, namespace: n, vm_selector: {names: ['']}}\n"),
 			[]string{"chassis[0].vm_selector.names (line 2): a name is empty"},
 		},
-		"user without anything": {
+		"empty user": {
 			user("username: ''"),
 			[]string{
 				`authentication.users[0].username (line 4): must be 1 to 63 letters, digits, _ and -, not ""`,
 				"authentication.users[0].password (line 4): the password is empty",
-				`authentication.users[0].chassis (line 4): at least one is needed; "*" grants all`,
+				`authentication.users[0].chassis (line 4): at least one is required; "*" grants all`,
 			},
 		},
 		"users twice": {
@@ -223,7 +223,7 @@ func TestProblemsNameTheirPlace(t *testing.T) {
 		},
 		"unknown chassis": {
 			user("username: a, password: b, chassis: [lab, other]"),
-			[]string{`authentication.users[0].chassis[1] (line 4): there is no chassis "other"`},
+			[]string{`authentication.users[0].chassis[1] (line 4): unknown chassis "other"`},
 		},
 		"unknown role": {
 			user("username: a, password: b, chassis: [lab], role: Root"),
@@ -249,18 +249,18 @@ func TestProblemsNameTheirPlace(t *testing.T) {
 			chassis("- {name: a, namespace: n, vm_selector: {label: {x: y}}}\n"),
 			[]string{"chassis[0].vm_selector.label (line 2): unknown key; did you mean chassis[0].vm_selector.labels?"},
 		},
-		"unknown key of the servers of images": {
+		"unknown key in image sources": {
 			minimal + "datavolume: {sources: {network: [192.0.2.0/24]}}\n",
 			[]string{"datavolume.sources.network (line 10): unknown key; did you mean datavolume.sources.networks?"},
 		},
-		"unknown key of the servers of events": {
+		"unknown key in event destinations": {
 			minimal + "events: {destinations: {host: [sink.example.test]}}\n",
 			[]string{"events.destinations.host (line 10): unknown key; did you mean events.destinations.hosts?"},
 		},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			c, _, err := Load(Source{Path: written(t, test.content)})
+			c, _, err := Load(Source{Path: writeConfig(t, test.content)})
 			require.Nil(t, c)
 			var problems Problems
 			require.ErrorAs(t, err, &problems)
@@ -281,13 +281,13 @@ func TestUnknownKeysWarnWithTheNearestKnownOne(t *testing.T) {
 		"servers (line 10): unknown key; did you mean server?",
 		"cert_file (line 11): unknown key; did you mean server.tls.cert_file?",
 		"server.prot (line 12): unknown key; did you mean server.port?",
-		"server.quite_different (line 12): unknown key; known here are host, port, test_mode, tls, trusted_proxies",
+		"server.quite_different (line 12): unknown key; valid keys are host, port, test_mode, tls, trusted_proxies",
 	}
-	_, warnings, err := Load(Source{Path: written(t, content)})
+	_, warnings, err := Load(Source{Path: writeConfig(t, content)})
 	require.NoError(t, err)
 	require.Equal(t, strings.Join(want, "; "), warnings.Error())
 
-	path := written(t, content)
+	path := writeConfig(t, content)
 	_, warnings, err = Load(Source{Path: path, Strict: true})
 	require.Empty(t, warnings)
 	require.EqualError(t, err, path+": "+strings.Join(want, "; "))
@@ -301,11 +301,11 @@ func TestMissingFileIsAClearError(t *testing.T) {
 	require.ErrorContains(t, err, "cannot be read")
 }
 
-func TestWhereTheFileIsLookedFor(t *testing.T) {
+func TestFileSearchOrder(t *testing.T) {
 	t.Chdir(t.TempDir())
-	none := environment(nil)
+	none := fakeEnv(nil)
 	_, err := FindFile("", none)
-	require.ErrorContains(t, err, "no configuration file: give --config or CONFIG_PATH")
+	require.ErrorContains(t, err, "no configuration file: set --config or CONFIG_PATH")
 	for _, step := range []struct{ create, flag, env, want string }{
 		{create: "config/config.yaml", want: "config/config.yaml"},
 		{create: "config.yaml", want: "config.yaml"},
@@ -316,14 +316,14 @@ func TestWhereTheFileIsLookedFor(t *testing.T) {
 			require.NoError(t, os.MkdirAll(filepath.Dir(step.create), 0o700))
 			require.NoError(t, os.WriteFile(step.create, nil, 0o600))
 		}
-		path, err := FindFile(step.flag, environment(map[string]string{"CONFIG_PATH": step.env}))
+		path, err := FindFile(step.flag, fakeEnv(map[string]string{"CONFIG_PATH": step.env}))
 		require.NoError(t, err)
 		require.Equal(t, step.want, path)
 	}
 }
 
-func TestOldAliasesAndAnchorsWork(t *testing.T) {
-	c, _, err := Load(Source{Strict: true, Path: written(t, `
+func TestYAMLAliasesAndAnchors(t *testing.T) {
+	c, _, err := Load(Source{Strict: true, Path: writeConfig(t, `
 chassis:
 - {name: a, namespace: &ns vms, vm_selector: &sel {labels: {x: "y"}}}
 - {name: b, namespace: *ns, vm_selector: *sel}
@@ -354,6 +354,6 @@ func FuzzLoad(f *testing.F) {
 		accounts, err := c.Accounts()
 		require.NoError(t, err)
 		_, err = auth.NewDirectory(accounts...)
-		require.NoError(t, err, "what is accepted can be used")
+		require.NoError(t, err, "a valid configuration must be usable")
 	})
 }

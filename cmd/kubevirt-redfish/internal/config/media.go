@@ -11,26 +11,26 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
-// Media is how images are imported. The configuration has to be valid.
+// Media returns the import options. c must be valid.
 func (c *Config) Media() kubevirt.MediaOptions {
 	v := &c.DataVolume
-	size, _ := resource.ParseQuantity(v.StorageSize) // checked by Validate, as all below
-	smallest, _ := resource.ParseQuantity(v.MinSize)
-	largest, _ := v.maxSize()
+	size, _ := resource.ParseQuantity(v.StorageSize)
+	minSize, _ := resource.ParseQuantity(v.MinSize)
+	maxSize, _ := v.maxSize()
 	chassis := map[auth.ChassisName]kubevirt.ChassisMediaOptions{}
-	for _, one := range c.Chassis {
-		chassis[auth.ChassisName(one.Name)] = kubevirt.ChassisMediaOptions(one.DataVolume)
+	for _, entry := range c.Chassis {
+		chassis[auth.ChassisName(entry.Name)] = kubevirt.ChassisMediaOptions(entry.DataVolume)
 	}
 	return kubevirt.MediaOptions{
 		Sources:      imagesource.Options{Policy: v.Sources.Policy()},
 		StorageClass: v.StorageClass, AccessMode: v.AccessMode, VolumeMode: v.VolumeMode,
-		DefaultSize: size.Value(), MaxSize: largest, Unverified: v.AllowInsecureTLS, CertConfigMap: v.CertConfigMap,
+		DefaultSize: size.Value(), MaxSize: maxSize, Unverified: v.AllowInsecureTLS, CertConfigMap: v.CertConfigMap,
 		Timeout: time.Duration(v.ISODownloadTimeout), Limit: v.MaxImports, Share: v.ShareImports,
-		Importer: kubevirt.ImporterOptions{Image: v.ImporterImage}, MinSize: smallest.Value(), Network: v.ImporterNetwork, Chassis: chassis,
+		Importer: kubevirt.ImporterOptions{Image: v.ImporterImage}, MinSize: minSize.Value(), Network: v.ImporterNetwork, Chassis: chassis,
 	}
 }
 
-// maxSize is the largest image in bytes; 0 is no limit.
+// maxSize returns MaxSize in bytes; 0 is no limit.
 func (v *DataVolume) maxSize() (int64, error) {
 	if v.MaxSize == "" {
 		return 0, nil
@@ -39,10 +39,10 @@ func (v *DataVolume) maxSize() (int64, error) {
 	if err == nil && size.Sign() < 0 {
 		err = resource.ErrFormatWrong
 	}
-	return size.Value(), err //nolint:wrapcheck // only whether there is one counts
+	return size.Value(), err
 }
 
-// Policy says which servers may be used. What is no network is left out: a valid configuration has none.
+// Policy converts s, which must have been validated.
 func (s *Sources) Policy() imagesource.Policy {
 	policy := imagesource.Policy{Schemes: s.Schemes, Hosts: s.Hosts}
 	for _, text := range s.Networks {

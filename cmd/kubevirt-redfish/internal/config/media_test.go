@@ -12,7 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
-func TestMediaFollowTheFile(t *testing.T) {
+func TestMediaOptionsMatchTheFile(t *testing.T) {
 	c, _, err := Load(Source{Path: "testdata/quoted.yaml"})
 	require.NoError(t, err)
 	require.Equal(t, kubevirt.MediaOptions{

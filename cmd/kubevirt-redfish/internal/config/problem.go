@@ -5,29 +5,29 @@ import (
 	"strings"
 )
 
-// Problem is one thing that is wrong, and where.
+// Problem is a configuration error or warning.
 type Problem struct {
 	// Path is the key, as in "chassis[1].name"; empty for the file as a whole.
 	Path string
-	// Line in the file, from 1; 0 when it is not known.
+	// Line starts at 1; 0 is unknown.
 	Line int
 	Text string
 }
 
 func (p Problem) String() string {
-	var where string
+	var prefix string
 	switch {
 	case p.Path != "" && p.Line > 0:
-		where = fmt.Sprintf("%s (line %d): ", p.Path, p.Line)
+		prefix = fmt.Sprintf("%s (line %d): ", p.Path, p.Line)
 	case p.Path != "":
-		where = p.Path + ": "
+		prefix = p.Path + ": "
 	case p.Line > 0:
-		where = fmt.Sprintf("line %d: ", p.Line)
+		prefix = fmt.Sprintf("line %d: ", p.Line)
 	}
-	return where + p.Text
+	return prefix + p.Text
 }
 
-// Problems is all that is wrong with a configuration; as an error it is one line.
+// Problems is a list of problems that prints as a one-line error.
 type Problems []Problem
 
 func (p Problems) Error() string {
@@ -38,7 +38,6 @@ func (p Problems) Error() string {
 	return strings.Join(lines, "; ")
 }
 
-// asError is nil without problems.
 func (p Problems) asError() error {
 	if len(p) == 0 {
 		return nil
@@ -50,22 +49,21 @@ func (p *Problems) add(path, format string, args ...any) {
 	*p = append(*p, Problem{Path: path, Text: fmt.Sprintf(format, args...)})
 }
 
-// addNew adds what is found at other places than the problems so far: a value that could not be read is not also
-// reported as missing.
+// addNew skips paths that already have a problem, so an unparsable value is not also reported as missing.
 func (p *Problems) addNew(found Problems) {
-	known := map[string]bool{}
+	reported := map[string]bool{}
 	for _, problem := range *p {
-		known[problem.Path] = true
+		reported[problem.Path] = true
 	}
 	for _, problem := range found {
-		if !known[problem.Path] {
+		if !reported[problem.Path] {
 			*p = append(*p, problem)
 		}
 	}
 }
 
-// locate gives each problem the line of its key, or of the nearest enclosing key that is in the file.
-func (p Problems) locate(lines map[string]int) {
+// setLines sets the line of each problem's key, or of its nearest parent in the file.
+func (p Problems) setLines(lines map[string]int) {
 	for i := range p {
 		for path := p[i].Path; p[i].Line == 0 && path != ""; path = parent(path) {
 			p[i].Line = lines[path]
@@ -73,5 +71,5 @@ func (p Problems) locate(lines map[string]int) {
 	}
 }
 
-// parent is the path without its last key or index.
+// parent strips the last key or index from path.
 func parent(path string) string { return path[:max(0, strings.LastIndexAny(path, ".["))] }

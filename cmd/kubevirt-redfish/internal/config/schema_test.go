@@ -17,7 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/schemas"
 )
 
-// property is what the test needs of a JSON schema.
+// property is the subset of JSON Schema that these tests read.
 type property struct {
 	Ref         string               `json:"$ref"`
 	Type        any                  `json:"type"`
@@ -42,11 +42,11 @@ func (p *property) types() []string {
 func TestSchemaAndStructAgree(t *testing.T) {
 	var root property
 	require.NoError(t, json.Unmarshal(schemas.Config, &root))
-	agree(t, root.Definitions, reflect.ValueOf(*Default()), &root, "config")
+	requireAgreement(t, root.Definitions, reflect.ValueOf(*Default()), &root, "config")
 }
 
-// agree walks the struct and the schema together. value holds the defaults.
-func agree(t *testing.T, definitions map[string]*property, value reflect.Value, p *property, path string) {
+// requireAgreement walks the struct and the schema together. value holds the defaults.
+func requireAgreement(t *testing.T, definitions map[string]*property, value reflect.Value, p *property, path string) {
 	if p.Ref != "" {
 		resolved := *definitions[p.Ref[len("#/$defs/"):]]
 		resolved.Default = p.Default
@@ -60,24 +60,24 @@ func agree(t *testing.T, definitions map[string]*property, value reflect.Value, 
 	switch value.Kind() {
 	case reflect.Struct:
 		require.Contains(t, types, "object", path)
-		require.Equal(t, false, p.Additional, "%s: other keys must be refused", path)
-		keys := keysOf(value.Type())
+		require.Equal(t, false, p.Additional, "%s: unknown keys must be rejected", path)
+		keys := fieldsByKey(value.Type())
 		require.Equal(t, slices.Sorted(maps.Keys(keys)), slices.Sorted(maps.Keys(p.Properties)), path)
 		for key, index := range keys {
-			agree(t, definitions, value.Field(index), p.Properties[key], path+"."+key)
+			requireAgreement(t, definitions, value.Field(index), p.Properties[key], path+"."+key)
 		}
 	case reflect.Slice:
 		require.Contains(t, types, "array", path)
-		agree(t, definitions, reflect.New(value.Type().Elem()).Elem(), p.Items, path+"[]")
+		requireAgreement(t, definitions, reflect.New(value.Type().Elem()).Elem(), p.Items, path+"[]")
 	case reflect.Map:
 		require.Contains(t, types, "object", path)
 		require.IsType(t, map[string]any{}, p.Additional, path)
 	default:
-		agreeScalar(t, value, p, path)
+		requireScalarAgreement(t, value, p, path)
 	}
 }
 
-func agreeScalar(t *testing.T, value reflect.Value, p *property, path string) {
+func requireScalarAgreement(t *testing.T, value reflect.Value, p *property, path string) {
 	types := p.types()
 	switch {
 	case value.Kind() == reflect.Bool:
@@ -99,12 +99,12 @@ func agreeScalar(t *testing.T, value reflect.Value, p *property, path string) {
 		text = string(encoded)
 	}
 	require.NoError(t, setScalar(documented, text), path)
-	if path != "config.authentication.users[].role" { // its default is set when the account is made
+	if path != "config.authentication.users[].role" { // defaulted in User.account
 		require.Equal(t, value.Interface(), documented.Interface(), "%s: default", path)
 	}
 }
 
-func TestSchemaJudgesLikeTheLoader(t *testing.T) {
+func TestSchemaAndLoaderAcceptTheSameFiles(t *testing.T) {
 	document, err := jsonschema.UnmarshalJSON(bytes.NewReader(schemas.Config))
 	require.NoError(t, err)
 	compiler := jsonschema.NewCompiler()
@@ -121,31 +121,31 @@ func TestSchemaJudgesLikeTheLoader(t *testing.T) {
 		content string
 		valid   bool
 	}{
-		"documented example": {read("documented.yaml"), true},
-		"every key quoted":   {read("quoted.yaml"), true},
-		"minimal":            {minimal, true},
-		"empty sections":     {minimal + "server:\nkubevirt:\ndatavolume:\n  storage_class:\n", true},
-		"unknown key":        {minimal + "servers: {}\n", false},
-		"unknown key in TLS": {minimal + "server: {tls: {enable: true}}\n", false},
-		"port out of range":  {minimal + "server: {port: 65536}\n", false},
-		"port not a number":  {minimal + "server: {port: https}\n", false},
-		"truth value":        {minimal + "server: {tls: {enabled: maybe}}\n", false},
-		"certificate alone":  {minimal + "server: {tls: {cert_file: a}}\n", false},
-		"client mode":        {minimal + "server: {tls: {client_ca_file: a, client_auth: maybe}}\n", false},
-		"duration":           {minimal + "datavolume: {vm_update_timeout: 30}\n", false},
-		"trusted proxies":    {minimal + "server: {trusted_proxies: [10.0.0.0/8, '2001:db8::/64']}\n", true},
-		"sources":            {minimal + "datavolume: {sources: {hosts: ['*.example.test'], networks: [10.0.0.0/8]}, max_imports: 3}\n", true},
-		"shared imports":     {minimal + "datavolume: {share_imports: true, access_mode: ReadWriteMany}\n", true},
-		"shared by what":     {minimal + "datavolume: {share_imports: some}\n", false},
-		"source host":        {minimal + "datavolume: {sources: {hosts: ['http://b']}}\n", false},
-		"access mode":        {minimal + "datavolume: {access_mode: Once}\n", false},
-		"profiles":           {minimal + "metrics: {pprof: '127.0.0.1:6060'}\n", true},
-		"profiles for all":   {minimal + "metrics: {pprof: ':6060'}\n", false},
-		"convention":         {minimal + "system_id_convention: new\n", false},
-		"bad hash":           {"chassis: [{name: a, namespace: n}]\nauthentication: {users: [{username: a, password: {hash: x}, chassis: [a]}]}\n", false},
-		"no users":           {"chassis: [{name: a, namespace: n}]\nauthentication: {users: []}\n", false},
-		"no chassis":         {"authentication: {users: [{username: a, password: b, chassis: ['*']}]}\n", true},
-		"role":               {"chassis: [{name: a, namespace: n}]\nauthentication: {users: [{username: a, password: b, chassis: [a], role: Root}]}\n", false},
+		"documented example":         {read("documented.yaml"), true},
+		"every key quoted":           {read("quoted.yaml"), true},
+		"minimal":                    {minimal, true},
+		"empty sections":             {minimal + "server:\nkubevirt:\ndatavolume:\n  storage_class:\n", true},
+		"unknown key":                {minimal + "servers: {}\n", false},
+		"unknown key in TLS":         {minimal + "server: {tls: {enable: true}}\n", false},
+		"port out of range":          {minimal + "server: {port: 65536}\n", false},
+		"port not a number":          {minimal + "server: {port: https}\n", false},
+		"invalid boolean":            {minimal + "server: {tls: {enabled: maybe}}\n", false},
+		"certificate alone":          {minimal + "server: {tls: {cert_file: a}}\n", false},
+		"client mode":                {minimal + "server: {tls: {client_ca_file: a, client_auth: maybe}}\n", false},
+		"duration":                   {minimal + "datavolume: {vm_update_timeout: 30}\n", false},
+		"trusted proxies":            {minimal + "server: {trusted_proxies: [10.0.0.0/8, '2001:db8::/64']}\n", true},
+		"sources":                    {minimal + "datavolume: {sources: {hosts: ['*.example.test'], networks: [10.0.0.0/8]}, max_imports: 3}\n", true},
+		"shared imports":             {minimal + "datavolume: {share_imports: true, access_mode: ReadWriteMany}\n", true},
+		"invalid share_imports":      {minimal + "datavolume: {share_imports: some}\n", false},
+		"source host":                {minimal + "datavolume: {sources: {hosts: ['http://b']}}\n", false},
+		"access mode":                {minimal + "datavolume: {access_mode: Once}\n", false},
+		"profiles":                   {minimal + "metrics: {pprof: '127.0.0.1:6060'}\n", true},
+		"profiles on all interfaces": {minimal + "metrics: {pprof: ':6060'}\n", false},
+		"convention":                 {minimal + "system_id_convention: new\n", false},
+		"bad hash":                   {"chassis: [{name: a, namespace: n}]\nauthentication: {users: [{username: a, password: {hash: x}, chassis: [a]}]}\n", false},
+		"no users":                   {"chassis: [{name: a, namespace: n}]\nauthentication: {users: []}\n", false},
+		"no chassis":                 {"authentication: {users: [{username: a, password: b, chassis: ['*']}]}\n", true},
+		"role":                       {"chassis: [{name: a, namespace: n}]\nauthentication: {users: [{username: a, password: b, chassis: [a], role: Root}]}\n", false},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -2,12 +2,10 @@ package config
 
 import "github.com/kubevirt-redfish/kubevirt-redfish/auth"
 
-// ForSimulation is the configuration of a server on the simulator when no file is given: one user, admin, who may do
-// everything, and a chassis for each namespace.
+// ForSimulation returns the default for --simulate: loopback listeners, one admin user and one chassis per namespace.
 func ForSimulation(password string, namespaces []string) *Config {
 	c := Default()
 	c.SystemIDConvention = Enhanced
-	// A simulation is for trying, so for this machine alone.
 	c.Server.Host, c.Metrics.Listen = "127.0.0.1", "127.0.0.1:8080"
 	for _, namespace := range namespaces {
 		c.Chassis = append(c.Chassis, Chassis{Name: namespace, Namespace: namespace})

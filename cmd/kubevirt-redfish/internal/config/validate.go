@@ -14,7 +14,7 @@ import (
 )
 
 var (
-	// A chassis is part of URIs and a namespace is a DNS label.
+	// Chassis names appear in URIs, and namespaces are DNS labels.
 	labelPattern   = regexp.MustCompile(`^[a-z0-9-]{1,63}$`)
 	networkPattern = regexp.MustCompile(`^([a-z0-9][a-z0-9-]*/)?[a-z0-9][a-z0-9.-]*$`)
 	userPattern    = regexp.MustCompile(`^[A-Za-z0-9_-]{1,63}$`)
@@ -46,7 +46,7 @@ func (m *Metrics) validate(p *Problems) {
 		return
 	}
 	host, _, err := splitListen(m.Pprof)
-	if address, _ := netip.ParseAddr(host); err == nil && !address.IsLoopback() { // profiles hold what the memory holds
+	if address, _ := netip.ParseAddr(host); err == nil && !address.IsLoopback() { // profiles can expose secrets
 		err = fmt.Errorf("must be a loopback address with a port, not %q", m.Pprof)
 	}
 	if err != nil {
@@ -68,10 +68,10 @@ func (s *Server) validate(p *Problems) {
 
 func (t *TLS) validate(p *Problems) {
 	if t.CertFile != "" && t.KeyFile == "" {
-		p.add("server.tls.key_file", "is missing; it belongs to cert_file")
+		p.add("server.tls.key_file", "is required with cert_file")
 	}
 	if t.KeyFile != "" && t.CertFile == "" {
-		p.add("server.tls.cert_file", "is missing; it belongs to key_file")
+		p.add("server.tls.cert_file", "is required with key_file")
 	}
 	if modes := []ClientAuth{ClientAuthRequired, ClientAuthOptional}; !slices.Contains(modes, t.ClientAuth) {
 		p.add("server.tls.client_auth", "must be %s or %s, not %q", ClientAuthRequired, ClientAuthOptional, t.ClientAuth)
@@ -91,13 +91,13 @@ func (c *Config) validateChassis(p *Problems) {
 	for i := range c.Chassis {
 		chassis, path := &c.Chassis[i], fmt.Sprintf("chassis[%d]", i)
 		if !labelPattern.MatchString(chassis.Name) {
-			p.add(path+".name", "must be 1 to 63 of a-z, 0-9 and -, not %q", chassis.Name)
+			p.add(path+".name", "must be 1 to 63 characters of a-z, 0-9 and -, not %q", chassis.Name)
 		} else if seen[chassis.Name] {
 			p.add(path+".name", "%q is used twice", chassis.Name)
 		}
 		seen[chassis.Name] = true
 		if !labelPattern.MatchString(chassis.Namespace) {
-			p.add(path+".namespace", "must be 1 to 63 of a-z, 0-9 and -, not %q", chassis.Namespace)
+			p.add(path+".namespace", "must be 1 to 63 characters of a-z, 0-9 and -, not %q", chassis.Namespace)
 		}
 		chassis.DataVolume.validate(p, path+".datavolume")
 		if slices.Contains(chassis.VMSelector.Names, "") {
@@ -108,7 +108,7 @@ func (c *Config) validateChassis(p *Problems) {
 
 func (c *Config) validateUsers(p *Problems) {
 	if len(c.Authentication.Users) == 0 {
-		p.add("authentication.users", "at least one is needed")
+		p.add("authentication.users", "at least one is required")
 	}
 	known := map[string]bool{string(auth.AllChassis): true}
 	for i := range c.Chassis {
@@ -131,7 +131,7 @@ func (c *Config) validateUsers(p *Problems) {
 		user.validate(p, path)
 		for j, name := range user.Chassis {
 			if !known[name] {
-				p.add(fmt.Sprintf("%s.chassis[%d]", path, j), "there is no chassis %q", name)
+				p.add(fmt.Sprintf("%s.chassis[%d]", path, j), "unknown chassis %q", name)
 			}
 		}
 	}
@@ -142,7 +142,7 @@ func (u *User) validate(p *Problems, path string) {
 		p.add(path+".password", "%s", err)
 	}
 	if len(u.Chassis) == 0 {
-		p.add(path+".chassis", `at least one is needed; "*" grants all`)
+		p.add(path+".chassis", `at least one is required; "*" grants all`)
 	}
 	if u.Role != "" && !u.Role.Valid() {
 		p.add(path+".role", "must be %s, %s or %s, not %q", auth.Administrator, auth.Operator, auth.ReadOnly, u.Role)
@@ -171,7 +171,7 @@ func (v *DataVolume) validate(p *Problems) {
 		p.add("datavolume.volume_mode", "must be one of%s, not %q", strings.Join(modes, " "), v.VolumeMode)
 	}
 	if v.ShareImports && v.AccessMode != "" && v.AccessMode != "ReadWriteMany" {
-		p.add("datavolume.share_imports", "needs volumes that several machines can use: access_mode must be ReadWriteMany or empty, not %s", v.AccessMode)
+		p.add("datavolume.share_imports", "requires shared volumes: access_mode must be ReadWriteMany or empty, not %s", v.AccessMode)
 	}
 	if v.MaxImports < 0 {
 		p.add("datavolume.max_imports", "must not be negative")

@@ -7,27 +7,25 @@ import (
 	"time"
 )
 
-// pollInterval is how often the file is read. A change acts after two equal readings, so within 2 s.
+// pollInterval makes a change take effect within 2 s, after two equal reads.
 const pollInterval = time.Second
 
-// Change is what became of a changed file: a new configuration, or the reason why the old one stays in force.
+// Change holds a reloaded configuration, or the error that prevented the reload.
 type Change struct {
 	Config   *Config
 	Warnings Problems
 	Err      error
 }
 
-// Watch reports every change of the file after the reading that current came from, until ctx ends. The calls of report
-// do not overlap.
+// Watch calls report serially for each change to the file since current was loaded, until ctx is done.
 //
-// It reads the content again and again rather than to wait for notifications: these differ between editors, the
-// kubelet's exchange of the ..data link and network file systems, and reading one small file a second costs nothing.
-// Only what was read twice in a row counts, so that a file which is still being written is left alone.
+// It polls because notifications differ between editors, the kubelet's ..data symlink swap and network file systems.
+// Content must be read twice in a row, so that a partly written file is ignored.
 func Watch(ctx context.Context, s Source, current *Config, report func(Change)) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
-	known := reading{sum: current.content}
-	previous := known
+	reported := fileState{sum: current.fileHash}
+	previous := reported
 	for {
 		select {
 		case <-ctx.Done():
@@ -35,29 +33,28 @@ func Watch(ctx context.Context, s Source, current *Config, report func(Change)) 
 		case <-ticker.C:
 		}
 		if info, err := os.Stat(s.Path); err == nil && info.Mode()&os.ModeNamedPipe != 0 {
-			continue // it has told all, and reading it again may block for ever
+			continue // reading a drained pipe may block forever
 		}
 		content, err := os.ReadFile(s.Path)
-		now := readingOf(content, err)
-		settled := now == previous
-		previous = now
-		if !settled || now == known {
+		state := newFileState(content, err)
+		stable := state == previous
+		previous = state
+		if !stable || state == reported {
 			continue
 		}
-		known = now
-		report(s.judge(content, err))
+		reported = state
+		report(s.newChange(content, err))
 	}
 }
 
-// reading is what one look at the file found; equal for equal findings.
-type reading struct {
+type fileState struct {
 	sum   [sha256.Size]byte
 	error string
 }
 
-func readingOf(content []byte, err error) reading {
+func newFileState(content []byte, err error) fileState {
 	if err != nil {
-		return reading{error: err.Error()}
+		return fileState{error: err.Error()}
 	}
-	return reading{sum: sha256.Sum256(content)}
+	return fileState{sum: sha256.Sum256(content)}
 }

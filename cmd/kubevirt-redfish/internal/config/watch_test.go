@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// watched runs Watch on the file in fake time and hands what it reports to the steps.
-func watched(t *testing.T, path string, steps func(settle func() []Change)) {
+// runWatch runs Watch on a fake clock. settle advances it and returns the reported changes.
+func runWatch(t *testing.T, path string, steps func(settle func() []Change)) {
 	synctest.Test(t, func(t *testing.T) {
 		source := Source{Path: path}
 		current, _, err := Load(source)
@@ -40,10 +40,10 @@ func watched(t *testing.T, path string, steps func(settle func() []Change)) {
 	})
 }
 
-func TestChangesAreReportedOnceAndBrokenOnesKeepTheOld(t *testing.T) {
-	path := written(t, minimal)
+func TestEachChangeIsReportedOnce(t *testing.T) {
+	path := writeConfig(t, minimal)
 	write := func(content string) { require.NoError(t, os.WriteFile(path, []byte(content), 0o600)) }
-	watched(t, path, func(settle func() []Change) {
+	runWatch(t, path, func(settle func() []Change) {
 		require.Empty(t, settle(), "nothing changed")
 
 		write(strings.Replace(minimal, "pw-A", "pw-B", 1) + "servers: {}\n")
@@ -58,7 +58,7 @@ func TestChangesAreReportedOnceAndBrokenOnesKeepTheOld(t *testing.T) {
 		require.Len(t, changes, 1)
 		require.ErrorContains(t, changes[0].Err, "line 1")
 		require.Nil(t, changes[0].Config)
-		require.Empty(t, settle(), "one report for one broken content")
+		require.Empty(t, settle(), "an invalid file is reported once")
 
 		require.NoError(t, os.Remove(path))
 		changes = settle()
@@ -72,7 +72,7 @@ func TestChangesAreReportedOnceAndBrokenOnesKeepTheOld(t *testing.T) {
 	})
 }
 
-func TestSymlinkSwapOfTheKubeletIsSeen(t *testing.T) {
+func TestKubeletSymlinkSwapIsDetected(t *testing.T) {
 	dir := t.TempDir()
 	publish := func(version, content string) {
 		require.NoError(t, os.Mkdir(filepath.Join(dir, version), 0o700))
@@ -83,7 +83,7 @@ func TestSymlinkSwapOfTheKubeletIsSeen(t *testing.T) {
 	publish("..v1", minimal)
 	path := filepath.Join(dir, "config.yaml")
 	require.NoError(t, os.Symlink("..data/config.yaml", path))
-	watched(t, path, func(settle func() []Change) {
+	runWatch(t, path, func(settle func() []Change) {
 		publish("..v2", strings.Replace(minimal, "pw-A", "pw-B", 1))
 		changes := settle()
 		require.Len(t, changes, 1)
@@ -91,9 +91,9 @@ func TestSymlinkSwapOfTheKubeletIsSeen(t *testing.T) {
 	})
 }
 
-func TestFileThatIsStillBeingWrittenIsLeftAlone(t *testing.T) {
-	path := written(t, minimal)
-	watched(t, path, func(settle func() []Change) {
+func TestPartlyWrittenFileIsIgnored(t *testing.T) {
+	path := writeConfig(t, minimal)
+	runWatch(t, path, func(settle func() []Change) {
 		half := strings.Replace(minimal, "pw-A", "pw-B", 1)
 		require.NoError(t, os.WriteFile(path, []byte(half), 0o600))
 		time.Sleep(pollInterval + time.Millisecond)
@@ -112,5 +112,5 @@ func TestAPipeIsReadOnce(t *testing.T) {
 	_, err = w.WriteString(minimal)
 	require.NoError(t, err)
 	require.NoError(t, w.Close())
-	watched(t, fmt.Sprintf("/dev/fd/%d", r.Fd()), func(settle func() []Change) { require.Empty(t, settle()) })
+	runWatch(t, fmt.Sprintf("/dev/fd/%d", r.Fd()), func(settle func() []Change) { require.Empty(t, settle()) })
 }

@@ -16,26 +16,25 @@ import (
 )
 
 const (
-	requestTimeout = time.Minute
-	// longestAnswer is in bytes.
-	longestAnswer = 1 << 20
+	requestTimeout   = time.Minute
+	maxResponseBytes = 1 << 20
 )
 
 func newClient(config *tls.Config) *http.Client {
 	return &http.Client{
 		Transport: &http.Transport{TLSClientConfig: config, Proxy: http.ProxyFromEnvironment}, Timeout: requestTimeout,
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }, // it would make a GET of an action
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }, // a redirect would turn a POST into a GET
 	}
 }
 
-// bmc is the Redfish service as one member's credentials open it.
+// bmc is a Redfish client with one member's credentials.
 type bmc struct {
 	*Member
 	client *http.Client
 }
 
-// answer is what is read of a system, a task or an error.
-type answer struct {
+// resource holds the fields read from a system, task or error response.
+type resource struct {
 	PowerState redfish.PowerState
 	Boot       struct{ BootSourceOverrideEnabled string }
 	Status     struct{ Conditions messages }
@@ -50,87 +49,85 @@ type answer struct {
 
 type messages []struct{ Message string }
 
-// after is the text with the messages behind it.
-func (m messages) after(text string) string {
+func (m messages) appendTo(text string) string {
 	parts := []string{text}
-	for _, one := range m {
-		parts = append(parts, one.Message)
+	for _, entry := range m {
+		parts = append(parts, entry.Message)
 	}
 	return strings.Join(parts, ": ")
 }
 
-// refusal is an answer that is no success.
-type refusal struct {
+type statusError struct {
 	status  int
 	message string
 }
 
-func (r refusal) Error() string {
-	return strings.TrimSuffix(fmt.Sprintf("the BMC answers %d %s: %s", r.status, http.StatusText(r.status), r.message), ": ")
+func (r statusError) Error() string {
+	return strings.TrimSuffix(fmt.Sprintf("BMC returned %d %s: %s", r.status, http.StatusText(r.status), r.message), ": ")
 }
 
-// refused reports whether the service has said no, as opposed to being away.
-func refused(err error) bool {
-	r, ok := errors.AsType[refusal](err)
+// isPermanent reports whether the BMC rejected the request, so that retrying is pointless.
+func isPermanent(err error) bool {
+	r, ok := errors.AsType[statusError](err)
 	return ok && r.status < http.StatusInternalServerError && r.status != http.StatusTooManyRequests
 }
 
 type object map[string]any
 
-// send makes one request, to no other host than the member's.
-func (b bmc) send(ctx context.Context, method, path string, body object) (answer, error) {
+// send sends one request, always to the member's BMC host.
+func (b bmc) send(ctx context.Context, method, path string, body object) (resource, error) {
 	var text bytes.Buffer
 	if body != nil {
 		if err := json.NewEncoder(&text).Encode(body); err != nil {
-			return answer{}, err
+			return resource{}, err
 		}
 	}
-	to := *b.system
-	to.Path = path
-	request, err := http.NewRequestWithContext(ctx, method, to.String(), &text)
+	target := *b.system
+	target.Path = path
+	request, err := http.NewRequestWithContext(ctx, method, target.String(), &text)
 	if err != nil {
-		return answer{}, err
+		return resource{}, err
 	}
 	request.SetBasicAuth(b.Username, b.Password)
 	request.Header.Set("Content-Type", "application/json")
 	response, err := b.client.Do(request)
 	if err != nil {
-		return answer{}, err
+		return resource{}, err
 	}
-	defer func() { _ = response.Body.Close() }() // only read
-	return answerOf(response)
+	defer func() { _ = response.Body.Close() }()
+	return decodeResponse(response)
 }
 
-func answerOf(response *http.Response) (a answer, err error) {
-	err = json.NewDecoder(io.LimitReader(response.Body, longestAnswer)).Decode(&a)
+func decodeResponse(response *http.Response) (res resource, err error) {
+	err = json.NewDecoder(io.LimitReader(response.Body, maxResponseBytes)).Decode(&res)
 	switch {
 	case response.StatusCode >= http.StatusMultipleChoices:
-		return a, refusal{response.StatusCode, a.Error.Message}
+		return res, statusError{response.StatusCode, res.Error.Message}
 	case err != nil && response.StatusCode != http.StatusNoContent:
-		return a, fmt.Errorf("the answer is not Redfish: %w", err)
+		return res, fmt.Errorf("invalid Redfish response: %w", err)
 	default:
-		return a, nil
+		return res, nil
 	}
 }
 
-// insert puts the image into the CD drive, in place of another.
-func (b bmc) insert(ctx context.Context, image string) (answer, error) {
+// insertMedia inserts the image into the CD drive, ejecting any other.
+func (b bmc) insertMedia(ctx context.Context, image string) (resource, error) {
 	action := b.system.Path + "/VirtualMedia/Cd/Actions/VirtualMedia."
-	a, err := b.send(ctx, http.MethodPost, action+"InsertMedia", object{"Image": image})
-	if r, _ := errors.AsType[refusal](err); r.status != http.StatusConflict {
-		return a, err
+	res, err := b.send(ctx, http.MethodPost, action+"InsertMedia", object{"Image": image})
+	if r, _ := errors.AsType[statusError](err); r.status != http.StatusConflict {
+		return res, err
 	}
 	if _, err := b.send(ctx, http.MethodPost, action+"EjectMedia", object{}); err != nil {
-		return answer{}, err
+		return resource{}, err
 	}
 	return b.send(ctx, http.MethodPost, action+"InsertMedia", object{"Image": image})
 }
 
-func (b bmc) override(ctx context.Context, enabled redfish.BootOverrideEnabled, target redfish.BootSource) error {
+func (b bmc) setBootOverride(ctx context.Context, enabled redfish.BootOverrideEnabled, target redfish.BootSource) error {
 	_, err := b.send(ctx, http.MethodPatch, b.system.Path, object{"Boot": object{"BootSourceOverrideEnabled": enabled, "BootSourceOverrideTarget": target}})
 	return err
 }
 
-func (b bmc) reset(ctx context.Context, how redfish.ResetType) (answer, error) {
-	return b.send(ctx, http.MethodPost, b.system.Path+"/Actions/ComputerSystem.Reset", object{"ResetType": how})
+func (b bmc) reset(ctx context.Context, resetType redfish.ResetType) (resource, error) {
+	return b.send(ctx, http.MethodPost, b.system.Path+"/Actions/ComputerSystem.Reset", object{"ResetType": resetType})
 }

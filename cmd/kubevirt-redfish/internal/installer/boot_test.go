@@ -34,32 +34,32 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// site is a control plane on the simulator, behind a service without any chassis.
-type site struct {
-	*declared
+// testEnv is a simulated control plane behind a service that has no chassis.
+type testEnv struct {
+	*fixture
 	BootOptions
 	cluster client.Client
 	images  string
 	writes  atomic.Int64
 }
 
-// newSite has front see each request first; a status other than 0 is the answer.
-func newSite(t *testing.T, front func(*http.Request) int) *site {
+// newTestEnv passes each request to intercept first. A nonzero status becomes the response.
+func newTestEnv(t *testing.T, intercept func(*http.Request) int) *testEnv {
 	t.Helper()
 	simulator, err := sim.Start(t.Context(), sim.Options{Delays: &sim.Delays{}})
 	require.NoError(t, err)
 	t.Cleanup(simulator.Close)
-	s, config := &site{declared: declare(t)}, simulator.RESTConfig()
+	s, config := &testEnv{fixture: newFixture(t)}, simulator.RESTConfig()
 	config.ContentType, config.QPS = "application/json", -1
 	s.cluster, err = client.New(config, client.Options{Scheme: hosting.Scheme()})
 	require.NoError(t, err)
 	s.provision(t)
-	service := serviceOn(t, simulator)
+	service := startService(t, simulator)
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet {
 			s.writes.Add(1)
 		}
-		if status := front(r); status != 0 {
+		if status := intercept(r); status != 0 {
 			w.WriteHeader(status)
 			return
 		}
@@ -79,9 +79,9 @@ func newSite(t *testing.T, front func(*http.Request) int) *site {
 	return s
 }
 
-func passes(*http.Request) int { return 0 }
+func passThrough(*http.Request) int { return 0 }
 
-func (s *site) provision(t *testing.T) {
+func (s *testEnv) provision(t *testing.T) {
 	t.Helper()
 	hashes := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "kubevirt", Name: markers.CredentialsSecret}, Data: map[string][]byte{}}
 	for i, vm := range s.vms {
@@ -95,11 +95,11 @@ func (s *site) provision(t *testing.T) {
 	require.NoError(t, s.cluster.Create(t.Context(), hashes))
 }
 
-func serviceOn(t *testing.T, simulator *sim.Server) http.Handler {
+func startService(t *testing.T, simulator *sim.Server) http.Handler {
 	t.Helper()
 	logger, metrics, ready, sessions := slog.New(slog.DiscardHandler), prometheus.NewRegistry(), make(chan struct{}), auth.NewSessions(auth.SessionOptions{Store: &auth.MemorySessions{}})
 	credentials := kubevirt.NewCredentials(kubernetes.NewForConfigOrDie(simulator.RESTConfig()), "kubevirt", logger, nil)
-	callers, err := auth.NewAuthenticator(auth.Options{Sessions: sessions, Machines: credentials, Addressed: redfish.Addressed})
+	authenticator, err := auth.NewAuthenticator(auth.Options{Sessions: sessions, Machines: credentials, Addressed: redfish.Addressed})
 	require.NoError(t, err)
 	backend, err := kubevirt.New(kubevirt.Options{
 		Config: simulator.RESTConfig(), Exposure: auth.NewExposure(nil), Credentials: credentials, Logger: logger, Metrics: metrics, OnReady: func() { close(ready) },
@@ -111,11 +111,11 @@ func serviceOn(t *testing.T, simulator *sim.Server) http.Handler {
 	running.Go(func() { credentials.Run(t.Context()) })
 	t.Cleanup(running.Wait)
 	<-ready
-	return redfish.New(redfish.Options{Backend: backend, Authenticator: callers, Sessions: sessions, Logger: logger, Metrics: metrics})
+	return redfish.New(redfish.Options{Backend: backend, Authenticator: authenticator, Sessions: sessions, Logger: logger, Metrics: metrics})
 }
 
-// boot returns the progress, with the error behind it.
-func (s *site) boot(ctx context.Context, t *testing.T) string {
+// boot returns the progress output, followed by the error.
+func (s *testEnv) boot(ctx context.Context, t *testing.T) string {
 	t.Helper()
 	p, err := s.read(t)
 	require.NoError(t, err)
@@ -129,8 +129,8 @@ func (s *site) boot(ctx context.Context, t *testing.T) string {
 	return out.String()
 }
 
-// fromCD is the UID of the member's instance, which has booted the image.
-func (s *site) fromCD(t *testing.T, index int) string {
+// waitForCDBoot returns the UID of the member's VMI once it has booted the image.
+func (s *testEnv) waitForCDBoot(t *testing.T, index int) string {
 	t.Helper()
 	var vmi kubevirtv1.VirtualMachineInstance
 	poll.Until(t, func() bool {
@@ -139,73 +139,73 @@ func (s *site) fromCD(t *testing.T, index int) string {
 	return string(vmi.UID)
 }
 
-func (s *site) armed(t *testing.T, index int) bool {
+func (s *testEnv) hasOverride(t *testing.T, index int) bool {
 	t.Helper()
 	var vm kubevirtv1.VirtualMachine
 	require.NoError(t, s.cluster.Get(t.Context(), client.ObjectKeyFromObject(s.vms[index]), &vm))
 	return vm.Spec.Template.Spec.Domain.RebootPolicy != nil
 }
 
-func TestMembersBootTheImageAndAgainOnlyWhenThatIsAllowed(t *testing.T) {
-	s := newSite(t, passes)
+func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
+	s := newTestEnv(t, passThrough)
 	require.Equal(t, 3, strings.Count(s.boot(t.Context(), t), "started with the image"))
-	first, second, writes := s.fromCD(t, 0), s.fromCD(t, 1), s.writes.Load()
+	first, second, writes := s.waitForCDBoot(t, 0), s.waitForCDBoot(t, 1), s.writes.Load()
 	s.plane.Status.Members[1].Installed, s.Reinstall = true, true
-	require.Contains(t, s.boot(t.Context(), t), "prod-1: failed: it is On")
+	require.Contains(t, s.boot(t.Context(), t), "prod-1: failed: power state is On")
 	s.Restart, s.Reinstall = true, false
-	require.Regexp(t, "prod-1: failed: it is installed.*\nerror: nothing was changed, because of prod-1$", s.boot(t.Context(), t))
+	require.Regexp(t, "prod-1: failed: already installed.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t.Context(), t))
 	require.Equal(t, writes, s.writes.Load())
 	s.Members, s.Reinstall, s.ISO = []string{"prod-1"}, true, s.images+"/b.iso"
 	require.NotContains(t, s.boot(t.Context(), t), "error")
-	require.Equal(t, first, s.fromCD(t, 0))
-	require.NotEqual(t, second, s.fromCD(t, 1))
+	require.Equal(t, first, s.waitForCDBoot(t, 0))
+	require.NotEqual(t, second, s.waitForCDBoot(t, 1))
 }
 
-func TestFailuresAreToldAndLeaveNoOverride(t *testing.T) {
-	for want, change := range map[string]func(*site){
-		"certificate.*--ca-file":   func(s *site) { s.TLS = nil },
-		"refused.*--bmc-url":       func(s *site) { s.BMC.Host = "127.0.0.1:1" },
-		"401 Unauthorized":         func(s *site) { s.secrets[0].Data["password"] = []byte("another one") },
-		"inserting the image.*404": func(s *site) { s.ISO = s.images + "/missing.iso" },
+func TestFailuresAreReportedAndClearTheOverride(t *testing.T) {
+	for want, change := range map[string]func(*testEnv){
+		"certificate.*--ca-file":   func(s *testEnv) { s.TLS = nil },
+		"refused.*--bmc-url":       func(s *testEnv) { s.BMC.Host = "127.0.0.1:1" },
+		"401 Unauthorized":         func(s *testEnv) { s.secrets[0].Data["password"] = []byte("another one") },
+		"inserting the image.*404": func(s *testEnv) { s.ISO = s.images + "/missing.iso" },
 		// The import can fail before or after the reset.
-		"(importing|import of) the image.*404": func(s *site) { s.ISO = s.images + "/vanishing.iso" },
+		"(importing|import of) the image.*404": func(s *testEnv) { s.ISO = s.images + "/vanishing.iso" },
 	} {
 		t.Run(want, func(t *testing.T) {
-			s := newSite(t, passes)
+			s := newTestEnv(t, passThrough)
 			s.Members = []string{"prod-0"}
 			change(s)
 			require.Regexp(t, "prod-0: failed: .*"+want, s.boot(t.Context(), t))
-			require.False(t, s.armed(t, 0))
+			require.False(t, s.hasOverride(t, 0))
 		})
 	}
 }
 
-func TestOthersBootPastARefusedResetAndAnOutage(t *testing.T) {
-	var looks atomic.Int64
-	s := newSite(t, func(r *http.Request) int {
+func TestOtherMembersBootDespiteRejectedResetAndOutage(t *testing.T) {
+	var polls atomic.Int64
+	s := newTestEnv(t, func(r *http.Request) int {
 		switch {
 		case strings.Contains(r.URL.Path, "prod-1/Actions"):
 			return http.StatusConflict
-		case strings.Contains(r.URL.Path, "Task") && looks.Add(1) < 3:
+		case strings.Contains(r.URL.Path, "Task") && polls.Add(1) < 3:
 			return http.StatusServiceUnavailable
 		}
 		return 0
 	})
-	require.Regexp(t, "(?s)trying again.*error: not booted: prod-1$", s.boot(t.Context(), t))
-	require.False(t, s.armed(t, 1))
-	s.fromCD(t, 2)
+	require.Regexp(t, "(?s)retrying.*error: failed to boot prod-1$", s.boot(t.Context(), t))
+	require.False(t, s.hasOverride(t, 1))
+	s.waitForCDBoot(t, 2)
 }
 
-func TestAnInterruptedBootGoesOn(t *testing.T) {
+func TestInterruptedBootContinues(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	s := newSite(t, func(r *http.Request) int {
+	s := newTestEnv(t, func(r *http.Request) int {
 		if strings.Contains(r.URL.Path, "Task") {
 			interrupt()
 		}
 		return 0
 	})
 	s.Members = []string{"prod-0"}
-	require.Contains(t, s.boot(ctx, t), "the BMC goes on")
-	s.fromCD(t, 0)
+	require.Contains(t, s.boot(ctx, t), "the BMC will still start the VM")
+	s.waitForCDBoot(t, 0)
 }

@@ -1,7 +1,7 @@
-// Package installer hands the members of a VirtualizedControlPlane to installers: it writes what these have to be told
-// about them, and boots them from an image. It only reads the cluster; all changes go through Redfish, as an installer's do.
+// Package installer prints installer configuration for the members of a VirtualizedControlPlane and boots them from an
+// image. It only reads the cluster; all changes go through Redfish.
 //
-// It may import the API types and vmpolicy, and of the BMC server the names of Redfish alone.
+// It may import the API types, vmpolicy and the enums of package redfish.
 //
 // Read first: [Plane], [SnippetOptions], [BootOptions].
 package installer

@@ -18,16 +18,15 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// driver is what Metal3 wants before the URL of a system.
-const driver = "redfish-virtualmedia+"
+// driverPrefix precedes the system URL in a Metal3 BMC address.
+const driverPrefix = "redfish-virtualmedia+"
 
-// Selection says which members are meant.
+// Selection selects members of a VirtualizedControlPlane.
 type Selection struct {
-	// Namespace and Name are those of the VirtualizedControlPlane.
 	Namespace, Name string
-	// Members are names of VMs; without any, all within spec.replicas.
+	// Members lists VM names. The default is all within spec.replicas.
 	Members []string
-	// BMC replaces scheme and host of their BMC addresses, unless it is nil.
+	// BMC, if set, replaces the scheme and host of the BMC addresses.
 	BMC *url.URL
 }
 
@@ -37,7 +36,7 @@ type Plane struct {
 	Members []*Member
 }
 
-// Member is a VM as it is now, with the credentials of its BMC.
+// Member holds a VM's current state and BMC credentials.
 type Member struct {
 	v1alpha1.MemberStatus
 	Username, Password string
@@ -46,18 +45,18 @@ type Member struct {
 	spec   *kubevirtv1.VirtualMachineInstanceSpec
 }
 
-// Read makes one call, and two for each member.
+// Read gets the selected members, with one API request plus two per member.
 func Read(ctx context.Context, c client.Reader, s Selection) (*Plane, error) {
 	p := &Plane{VirtualizedControlPlane: &v1alpha1.VirtualizedControlPlane{}}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: s.Name}, p.VirtualizedControlPlane); err != nil {
 		return nil, fmt.Errorf("namespace %s: %w", s.Namespace, err)
 	}
-	names, err := p.selected(s.Members)
+	names, err := p.selectMembers(s.Members)
 	if err != nil {
 		return nil, err
 	}
 	for _, name := range names {
-		m, err := p.member(name, s.BMC)
+		m, err := p.memberFromStatus(name, s.BMC)
 		if err == nil {
 			err = m.read(ctx, c, s.Namespace)
 		}
@@ -69,26 +68,25 @@ func Read(ctx context.Context, c client.Reader, s Selection) (*Plane, error) {
 	return p, nil
 }
 
-func (p *Plane) selected(names []string) ([]string, error) {
+func (p *Plane) selectMembers(names []string) ([]string, error) {
 	all := make([]string, p.Spec.Replicas)
 	for i := range all {
 		all[i] = vmpolicy.MemberName(p.Name, i)
 	}
 	for _, name := range names {
 		if !slices.Contains(all, name) {
-			return nil, fmt.Errorf("%q is none of the members %s", name, strings.Join(all, ", "))
+			return nil, fmt.Errorf("unknown member %q; the members are %s", name, strings.Join(all, ", "))
 		}
 	}
 	return slices.DeleteFunc(all, func(name string) bool { return len(names) > 0 && !slices.Contains(names, name) }), nil
 }
 
-// member is what the status says of one.
-func (p *Plane) member(name string, bmc *url.URL) (*Member, error) {
+func (p *Plane) memberFromStatus(name string, bmc *url.URL) (*Member, error) {
 	i := slices.IndexFunc(p.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == name && m.BMCAddress != "" })
 	if i < 0 {
-		return nil, errors.New("the controller has not made it yet; see the condition " + v1alpha1.Provisioned)
+		return nil, errors.New("not created yet; see the condition " + v1alpha1.Provisioned)
 	}
-	system, err := url.Parse(strings.TrimPrefix(p.Status.Members[i].BMCAddress, driver))
+	system, err := url.Parse(strings.TrimPrefix(p.Status.Members[i].BMCAddress, driverPrefix))
 	if err != nil {
 		return nil, fmt.Errorf("bmcAddress: %w", err)
 	}
@@ -96,11 +94,11 @@ func (p *Plane) member(name string, bmc *url.URL) (*Member, error) {
 		system.Scheme, system.Host = bmc.Scheme, bmc.Host
 	}
 	m := &Member{MemberStatus: p.Status.Members[i], system: system}
-	m.BMCAddress = driver + system.String()
+	m.BMCAddress = driverPrefix + system.String()
 	return m, nil
 }
 
-// read adds what VM and Secret say.
+// read fills in m from its VM and Secret.
 func (m *Member) read(ctx context.Context, c client.Reader, namespace string) error {
 	var vm kubevirtv1.VirtualMachine
 	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.Name}, &vm); err != nil {
@@ -114,7 +112,7 @@ func (m *Member) read(ctx context.Context, c client.Reader, namespace string) er
 	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.BMCSecretName}, &secret); err != nil {
 		return err
 	}
-	// Who writes the spec chooses both the Secret and the server that it is sent to.
+	// Without the label, the spec's author could have any Secret sent to any server.
 	if secret.Labels[markers.Credentials] != "true" {
 		return fmt.Errorf("the Secret %s has no label %s=true", secret.Name, markers.Credentials)
 	}
@@ -125,17 +123,17 @@ func (m *Member) read(ctx context.Context, c client.Reader, namespace string) er
 	return nil
 }
 
-// Interfaces are those with a fixed MAC address.
+// Interfaces returns the interfaces with a fixed MAC address.
 func (m *Member) Interfaces() []kubevirtv1.Interface {
 	return slices.DeleteFunc(slices.Clone(m.spec.Domain.Devices.Interfaces), func(nic kubevirtv1.Interface) bool { return nic.MacAddress == "" })
 }
 
-// BootMode is the firmware of the next start, which a Redfish client may have changed.
+// BootMode returns the firmware of the next start, which a Redfish client may have changed.
 func (m *Member) BootMode() vmpolicy.Firmware {
 	return cmp.Or(vmpolicy.BootMode(m.spec), vmpolicy.FirmwareBIOS)
 }
 
-// RootDeviceHint finds the root disk in the guest: by its name where that is certain, else by its serial number.
+// RootDeviceHint identifies the root disk by device name if that is predictable, else by serial number.
 func (m *Member) RootDeviceHint() map[string]string {
 	for i, d := range m.spec.Domain.Devices.Disks {
 		first := i == 0 && d.Disk != nil && d.Disk.Bus == kubevirtv1.DiskBusVirtio

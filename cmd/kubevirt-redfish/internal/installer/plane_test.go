@@ -15,17 +15,17 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// declared is a control plane with what the controller makes of it.
-type declared struct {
+// fixture is a control plane and the objects that the controller creates for it.
+type fixture struct {
 	Selection
 	plane   *v1alpha1.VirtualizedControlPlane
 	vms     []*kubevirtv1.VirtualMachine
 	secrets []*corev1.Secret
 }
 
-func declare(t *testing.T) *declared {
+func newFixture(t *testing.T) *fixture {
 	t.Helper()
-	d := &declared{Selection: Selection{Namespace: "default", Name: "prod"}, plane: &v1alpha1.VirtualizedControlPlane{
+	d := &fixture{Selection: Selection{Namespace: "default", Name: "prod"}, plane: &v1alpha1.VirtualizedControlPlane{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "prod"},
 		Spec: v1alpha1.VirtualizedControlPlaneSpec{
 			Replicas: 3, CPU: 2, Memory: "4Gi", Architecture: "amd64", Firmware: v1alpha1.FirmwareUEFI, TerminationGracePeriodSeconds: 300,
@@ -44,13 +44,13 @@ func declare(t *testing.T) *declared {
 			Data:       map[string][]byte{"username": []byte(vm.Name), "password": []byte("example: #" + vm.Name)},
 		})
 		d.plane.Status.Members = append(d.plane.Status.Members, v1alpha1.MemberStatus{
-			Name: vm.Name, BMCSecretName: vm.Name + "-bmc", BMCAddress: driver + "https://bmc.example.com/redfish/v1/Systems/default." + vm.Name,
+			Name: vm.Name, BMCSecretName: vm.Name + "-bmc", BMCAddress: driverPrefix + "https://bmc.example.com/redfish/v1/Systems/default." + vm.Name,
 		})
 	}
 	return d
 }
 
-func (d *declared) read(t *testing.T) (*Plane, error) {
+func (d *fixture) read(t *testing.T) (*Plane, error) {
 	t.Helper()
 	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(d.plane)
 	for i := range d.vms {
@@ -59,15 +59,15 @@ func (d *declared) read(t *testing.T) (*Plane, error) {
 	return Read(t.Context(), cluster.Build(), d.Selection)
 }
 
-func TestWhatIsMissingIsNamed(t *testing.T) {
-	for want, change := range map[string]func(*declared){
-		"namespace other": func(d *declared) { d.Namespace = "other" },
-		"none of the members prod-0, prod-1, prod-2": func(d *declared) { d.Members = []string{"prod-3"} },
-		"prod-3: the controller has not made it yet": func(d *declared) { d.plane.Spec.Replicas = 5 },
-		"prod-1-bmc has no label":                    func(d *declared) { d.secrets[1].Labels = nil },
-		"prod-1-bmc lacks username or password":      func(d *declared) { d.secrets[1].Data = nil },
+func TestReadErrorsNameTheMissingObject(t *testing.T) {
+	for want, change := range map[string]func(*fixture){
+		"namespace other":                        func(d *fixture) { d.Namespace = "other" },
+		"the members are prod-0, prod-1, prod-2": func(d *fixture) { d.Members = []string{"prod-3"} },
+		"prod-3: not created yet":                func(d *fixture) { d.plane.Spec.Replicas = 5 },
+		"prod-1-bmc has no label":                func(d *fixture) { d.secrets[1].Labels = nil },
+		"prod-1-bmc lacks username or password":  func(d *fixture) { d.secrets[1].Data = nil },
 	} {
-		d := declare(t)
+		d := newFixture(t)
 		change(d)
 		_, err := d.read(t)
 		require.ErrorContains(t, err, want)

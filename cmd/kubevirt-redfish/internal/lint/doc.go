@@ -1,7 +1,6 @@
-// Package lint reads the VMs of a cluster with what belongs to them, has the rules of control planes applied to them, and
-// writes what was found.
+// Package lint lists VMs and related objects, audits them with vmpolicy and writes the findings.
 //
-// The rules are those of package vmpolicy. It imports that, API types and clients.
+// It imports vmpolicy, API types and clients.
 //
 // Read first: [Run], [Report].
 package lint

@@ -14,105 +14,103 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// Report is what was found.
+// Report is the result of [Run].
 type Report struct {
 	vmpolicy.Report
-	// Unchecked says, a line for each kind of object that may not be read, what was not looked at.
+	// Unchecked describes the skipped checks, one line per resource that could not be listed.
 	Unchecked []string `json:"unchecked,omitempty"`
 }
 
 // readTimeout bounds each request to the cluster.
 const readTimeout = time.Minute
 
-// Run audits the VMs of a namespace, or of all when it is empty. It makes one request for each kind of object. What
-// belongs to the whole cluster may be forbidden: then the rules that need it are left out. That no VM is selected is an
-// error.
+// Run audits the VMs in namespace, or in all namespaces if it is empty, with one request per resource. It skips rules
+// whose cluster-wide resources are forbidden, and fails if no VM matches.
 func Run(ctx context.Context, config *rest.Config, namespace string, options vmpolicy.Options) (*Report, error) {
 	config = rest.CopyConfig(config)
 	config.Timeout, config.WarningHandler = readTimeout, rest.NoWarnings{}
 	kube, err := kubernetes.NewForConfig(config)
 	if err != nil {
-		return nil, fmt.Errorf("connect to the cluster: %w", err)
+		return nil, fmt.Errorf("failed to connect to the cluster: %w", err)
 	}
 	virt, err := kubevirtclient.NewForConfig(config)
 	if err != nil {
-		return nil, fmt.Errorf("connect to the cluster: %w", err)
+		return nil, fmt.Errorf("failed to connect to the cluster: %w", err)
 	}
 	var report Report
 	var inventory vmpolicy.Inventory
-	for _, k := range kinds(ctx, kube, virt, namespace, &inventory) {
-		switch err := k.read(); {
+	for _, l := range newListers(ctx, kube, virt, namespace, &inventory) {
+		switch err := l.list(); {
 		case err == nil:
-		case k.without != "" && (apierrors.IsForbidden(err) || apierrors.IsNotFound(err)):
-			report.Unchecked = append(report.Unchecked, fmt.Sprintf("%s cannot be listed (%s): %s", k.name, apierrors.ReasonForError(err), k.without))
+		case l.skipped != "" && (apierrors.IsForbidden(err) || apierrors.IsNotFound(err)):
+			report.Unchecked = append(report.Unchecked, fmt.Sprintf("%s cannot be listed (%s): %s", l.resource, apierrors.ReasonForError(err), l.skipped))
 		case apierrors.IsForbidden(err) && namespace == "":
-			return nil, fmt.Errorf("list %s: %w (--namespace limits it to one)", k.name, err)
+			return nil, fmt.Errorf("failed to list %s: %w (try --namespace)", l.resource, err)
 		default:
-			return nil, fmt.Errorf("list %s: %w", k.name, err)
+			return nil, fmt.Errorf("failed to list %s: %w", l.resource, err)
 		}
 	}
 	report.Report = vmpolicy.Audit(&inventory, options)
 	if report.Machines == 0 {
-		return nil, noMachines(namespace, options)
+		return nil, noVMsError(namespace, options)
 	}
 	return &report, nil
 }
 
-func noMachines(namespace string, options vmpolicy.Options) error {
-	where := "in any namespace"
+func noVMsError(namespace string, options vmpolicy.Options) error {
+	scope := "in any namespace"
 	if namespace != "" {
-		where = "in namespace " + namespace
+		scope = "in namespace " + namespace
 	}
 	if options.Selector == nil || options.Selector.Empty() {
-		return fmt.Errorf("there is no VirtualMachine %s", where)
+		return fmt.Errorf("no VirtualMachine found %s", scope)
 	}
-	return fmt.Errorf("there is no VirtualMachine with %s %s", options.Selector, where)
+	return fmt.Errorf("no VirtualMachine matches %s %s", options.Selector, scope)
 }
 
-// kind is one kind of object.
-type kind struct {
-	name string
-	// without says what cannot be found without these objects; empty when nothing can.
-	without string
-	read    func() error
+type lister struct {
+	resource string
+	// skipped describes what is not checked without the resource. If empty, the resource is required.
+	skipped string
+	list    func() error
 }
 
-func kinds(ctx context.Context, kube kubernetes.Interface, virt kubevirtclient.Interface, namespace string, in *vmpolicy.Inventory) []kind {
+func newListers(ctx context.Context, kube kubernetes.Interface, virt kubevirtclient.Interface, namespace string, in *vmpolicy.Inventory) []lister {
 	all := metav1.ListOptions{}
-	keep := func(err error, keep func()) error {
+	onSuccess := func(err error, assign func()) error {
 		if err == nil {
-			keep()
+			assign()
 		}
-		return err //nolint:wrapcheck // the caller knows what about
+		return err
 	}
-	return []kind{
+	return []lister{
 		{"virtualmachines", "", func() error {
 			l, err := virt.KubevirtV1().VirtualMachines(namespace).List(ctx, all)
-			return keep(err, func() { in.Machines = l.Items })
+			return onSuccess(err, func() { in.Machines = l.Items })
 		}},
 		{"virtualmachineinstances", "", func() error {
 			l, err := virt.KubevirtV1().VirtualMachineInstances(namespace).List(ctx, all)
-			return keep(err, func() { in.Instances = l.Items })
+			return onSuccess(err, func() { in.Instances = l.Items })
 		}},
 		{"poddisruptionbudgets", "", func() error {
 			l, err := kube.PolicyV1().PodDisruptionBudgets(namespace).List(ctx, all)
-			return keep(err, func() { in.Budgets = l.Items })
+			return onSuccess(err, func() { in.Budgets = l.Items })
 		}},
 		{"persistentvolumeclaims", "", func() error {
 			l, err := kube.CoreV1().PersistentVolumeClaims(namespace).List(ctx, all)
-			return keep(err, func() { in.Claims = l.Items })
+			return onSuccess(err, func() { in.Claims = l.Items })
 		}},
-		{"persistentvolumes", "which disks a single host can use is not known", func() error {
+		{"persistentvolumes", "node-local disks were not checked", func() error {
 			l, err := kube.CoreV1().PersistentVolumes().List(ctx, all)
-			return keep(err, func() { in.Volumes = l.Items })
+			return onSuccess(err, func() { in.Volumes = l.Items })
 		}},
-		{"nodes", "which topologies the hosts have, and which disks a single one can use, is not known", func() error {
+		{"nodes", "node topology and node-local disks were not checked", func() error {
 			l, err := kube.CoreV1().Nodes().List(ctx, all)
-			return keep(err, func() { in.Nodes = l.Items })
+			return onSuccess(err, func() { in.Nodes = l.Items })
 		}},
-		{"kubevirts", "whether updates of KubeVirt migrate members is not known", func() error {
+		{"kubevirts", "migration on KubeVirt updates was not checked", func() error {
 			l, err := virt.KubevirtV1().KubeVirts(metav1.NamespaceAll).List(ctx, all)
-			return keep(err, func() { in.KubeVirts = l.Items })
+			return onSuccess(err, func() { in.KubeVirts = l.Items })
 		}},
 	}
 }

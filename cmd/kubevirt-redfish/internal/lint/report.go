@@ -6,12 +6,11 @@ import (
 	"io"
 )
 
-// WriteText writes each finding in two lines: where, by which rule and why, then what to do. Without findings it writes
-// nothing.
+// WriteText writes two lines per finding: the object, rule and reason, then the fix.
 func (r *Report) WriteText(w io.Writer) error {
 	for _, f := range r.Findings {
 		if _, err := fmt.Fprintf(w, "%s %s/%s: %s: %s\n    fix: %s\n", f.Kind, f.Namespace, f.Name, f.Rule, f.Reason, f.Fix); err != nil {
-			return err //nolint:wrapcheck // says what it is about
+			return err
 		}
 	}
 	return nil
@@ -22,5 +21,5 @@ func (r *Report) WriteJSON(w io.Writer) error {
 	encoder := json.NewEncoder(w)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "  ")
-	return encoder.Encode(r) //nolint:wrapcheck // says what it is about
+	return encoder.Encode(r)
 }

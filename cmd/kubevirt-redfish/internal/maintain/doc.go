@@ -1,7 +1,7 @@
-// Package maintain is the commands of those who look after hosts: status, drain --check, maintain, release and abort.
+// Package maintain implements the commands status, drain --check, maintain, release and abort.
 //
-// What they say of control planes is worked out from the cluster's objects by the controllers' own rules, so that it holds
-// while no controller runs. It imports the packages of controlplane.
+// It computes control plane state from cluster objects with the controllers' own rules, so the output is correct even
+// when no controller runs. It imports the controlplane packages.
 //
 // Read first: [Console].
 package maintain

@@ -22,90 +22,90 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Console is a person at a cluster, with the rights of manifests/rbac/maintainer.yaml.
+// Console runs the commands. Client needs the RBAC permissions in manifests/rbac/maintainer.yaml.
 type Console struct {
 	Client client.WithWatch
 	Out    io.Writer
 	Now    func() time.Time
 }
 
-// ErrUnsafe is the answer of [Console.Check] when the hosts cannot be drained now.
+// ErrUnsafe is returned by [Console.Check] if the nodes cannot be drained now.
 var ErrUnsafe = errors.New("not safe to drain now")
 
-// Check writes which members are on the hosts, and why these cannot all be drained now.
-func (c Console) Check(ctx context.Context, hosts []string) error {
-	cluster, err := c.read(ctx, hosts)
+// Check prints the members on the nodes and anything that blocks draining them together.
+func (c Console) Check(ctx context.Context, nodes []string) error {
+	cluster, err := c.readCluster(ctx, nodes)
 	if err != nil {
 		return err
 	}
-	c.members(cluster, func(g *quorum.Group) bool {
-		return g.First(func(m *quorum.Member) bool { return slices.Contains(hosts, m.Host) }) != nil
+	c.printMembers(cluster, func(g *quorum.Group) bool {
+		return g.First(func(m *quorum.Member) bool { return slices.Contains(nodes, m.Host) }) != nil
 	})
-	c.lines("warning: ", cluster.Warnings(hosts))
-	if reasons := cluster.Check(hosts, false); len(reasons) > 0 {
-		c.lines("blocked: ", reasons)
+	c.printLines("warning: ", cluster.Warnings(nodes))
+	if reasons := cluster.Check(nodes, false); len(reasons) > 0 {
+		c.printLines("blocked: ", reasons)
 		return ErrUnsafe
 	}
-	c.say("%s can be drained now", strings.Join(hosts, ", "))
+	c.printf("%s can be drained now", strings.Join(nodes, ", "))
 	return nil
 }
 
-// Status writes control planes, members, hosts, the maintenance that is not over, and warnings.
+// Status prints control planes, members, nodes, active maintenance and warnings.
 func (c Console) Status(ctx context.Context) error {
-	cluster, err := c.read(ctx, nil)
+	cluster, err := c.readCluster(ctx, nil)
 	if err != nil {
 		return err
 	}
-	open, err := c.open(ctx, cluster.Hosts)
+	active, err := c.listActive(ctx, cluster.Hosts)
 	if err != nil && !meta.IsNoMatchError(err) {
 		return err
 	}
-	hosts := slices.Sorted(maps.Keys(cluster.Hosts))
-	c.planes(cluster)
-	c.members(cluster, func(*quorum.Group) bool { return true })
-	c.hosts(cluster, hosts)
+	nodes := slices.Sorted(maps.Keys(cluster.Hosts))
+	c.printPlanes(cluster)
+	c.printMembers(cluster, func(*quorum.Group) bool { return true })
+	c.printNodes(cluster, nodes)
 	var rows [][]string
-	for _, m := range open {
-		rows = append(rows, []string{m.Name, string(m.Status.Phase), m.Status.Progress, cmp.Or(m.Status.Message, unseen)})
+	for _, m := range active {
+		rows = append(rows, []string{m.Name, string(m.Status.Phase), m.Status.Progress, cmp.Or(m.Status.Message, noStatusMessage)})
 	}
-	c.table("MAINTENANCE\tPHASE\tDONE\tMESSAGE", rows)
-	c.lines("warning: ", cluster.Warnings(hosts))
+	c.printTable("MAINTENANCE\tPHASE\tDONE\tMESSAGE", rows)
+	c.printLines("warning: ", cluster.Warnings(nodes))
 	return nil
 }
 
-// read fails when one of the hosts is no node.
-func (c Console) read(ctx context.Context, hosts []string) (cluster *maintenance.Cluster, err error) {
+// readCluster fails if one of nodes does not exist.
+func (c Console) readCluster(ctx context.Context, nodes []string) (cluster *maintenance.Cluster, err error) {
 	cluster = &maintenance.Cluster{}
 	if cluster.Groups, cluster.Hosts, err = hosting.Groups(ctx, c.Client, c.Now()); err != nil {
 		return nil, err
 	}
-	for _, name := range hosts {
+	for _, name := range nodes {
 		if cluster.Hosts[name] == nil {
-			return nil, fmt.Errorf("there is no node %q", name)
+			return nil, fmt.Errorf("node %q not found", name)
 		}
 	}
 	cluster.Others, err = maintenance.ReadOthers(ctx, c.Client, c.Now())
 	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
-		cluster.Others.Warnings = append(cluster.Others.Warnings, "no controller holds the leader's Lease; without one, budgets alone guard control planes and no maintenance goes on")
+		cluster.Others.Warnings = append(cluster.Others.Warnings, "no controller holds the leader Lease; maintenance is stalled and only PDBs protect control planes")
 	}
 	return cluster, err
 }
 
 var yesNo = map[bool]string{true: "yes", false: "no"}
 
-func (c Console) planes(cluster *maintenance.Cluster) {
+func (c Console) printPlanes(cluster *maintenance.Cluster) {
 	if len(cluster.Groups) == 0 {
-		c.say("There is no VirtualizedControlPlane, and no VM with the label %s.\n", markers.Cluster)
+		c.printf("There is no VirtualizedControlPlane, and no VM with the label %s.\n", markers.Cluster)
 	}
 	var rows [][]string
 	for _, g := range cluster.Groups {
 		healthy := fmt.Sprintf("%d/%d", g.Count((*quorum.Member).Healthy), g.Size())
 		rows = append(rows, []string{g.String(), string(g.State()), healthy, strings.Join(g.Budgets, ","), yesNo[g.Guarded], yesNo[g.DisruptionAllowed()]})
 	}
-	c.table("CONTROL PLANE\tSTATE\tHEALTHY\tBUDGET\tGUARDED\tDISRUPTION ALLOWED", rows)
+	c.printTable("CONTROL PLANE\tSTATE\tHEALTHY\tBUDGET\tGUARDED\tDISRUPTION ALLOWED", rows)
 }
 
-func (c Console) members(cluster *maintenance.Cluster, shown func(*quorum.Group) bool) {
+func (c Console) printMembers(cluster *maintenance.Cluster, include func(*quorum.Group) bool) {
 	var rows [][]string
 	for _, g := range cluster.Groups {
 		for _, m := range g.Members {
@@ -113,36 +113,35 @@ func (c Console) members(cluster *maintenance.Cluster, shown func(*quorum.Group)
 			if !m.Since.IsZero() {
 				age = duration.HumanDuration(c.Now().Sub(m.Since))
 			}
-			if shown(g) {
+			if include(g) {
 				rows = append(rows, []string{g.String(), m.Name, m.Host, string(m.Phase), age, m.Problem})
 			}
 		}
 	}
-	c.table("CONTROL PLANE\tMEMBER\tHOST\tPHASE\tFOR\tPROBLEM", rows)
+	c.printTable("CONTROL PLANE\tMEMBER\tHOST\tPHASE\tFOR\tPROBLEM", rows)
 }
 
-func (c Console) hosts(cluster *maintenance.Cluster, names []string) {
+func (c Console) printNodes(cluster *maintenance.Cluster, names []string) {
 	var rows [][]string
 	for _, name := range names {
 		var members int
 		for _, g := range cluster.Groups {
 			members += len(g.On(name))
 		}
-		var by string
+		var cordonedBy string
 		if cluster.Hosts.Cordoned(name) {
-			by = cmp.Or(cluster.Hosts[name].Annotations[markers.CordonedBy], "somebody else")
+			cordonedBy = cmp.Or(cluster.Hosts[name].Annotations[markers.CordonedBy], "another client")
 		}
 		safe := "yes"
 		if reasons := cluster.Check([]string{name}, false); len(reasons) > 0 {
 			safe = "no: " + reasons[0]
 		}
-		rows = append(rows, []string{name, yesNo[cluster.Hosts.Ready(name)], by, fmt.Sprint(members), safe})
+		rows = append(rows, []string{name, yesNo[cluster.Hosts.Ready(name)], cordonedBy, fmt.Sprint(members), safe})
 	}
-	c.table("HOST\tREADY\tCORDONED BY\tMEMBERS\tSAFE TO DRAIN", rows)
+	c.printTable("HOST\tREADY\tCORDONED BY\tMEMBERS\tSAFE TO DRAIN", rows)
 }
 
-// table writes nothing without rows.
-func (c Console) table(header string, rows [][]string) {
+func (c Console) printTable(header string, rows [][]string) {
 	if len(rows) == 0 {
 		return
 	}
@@ -155,13 +154,13 @@ func (c Console) table(header string, rows [][]string) {
 		_, _ = fmt.Fprintln(w, strings.Join(row, "\t"))
 	}
 	_ = w.Flush()
-	c.say("")
+	c.printf("")
 }
 
-func (c Console) lines(prefix string, texts []string) {
+func (c Console) printLines(prefix string, texts []string) {
 	for _, text := range texts {
-		c.say("%s%s", prefix, text)
+		c.printf("%s%s", prefix, text)
 	}
 }
 
-func (c Console) say(format string, args ...any) { _, _ = fmt.Fprintf(c.Out, format+"\n", args...) }
+func (c Console) printf(format string, args ...any) { _, _ = fmt.Fprintf(c.Out, format+"\n", args...) }

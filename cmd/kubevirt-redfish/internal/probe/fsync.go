@@ -12,15 +12,15 @@ import (
 	"k8s.io/apimachinery/pkg/util/rand"
 )
 
-// FsyncOptions say where and how much is written.
+// FsyncOptions configures [Fsync].
 type FsyncOptions struct {
 	Dir string
-	// BlockSize is the bytes of each write. It ends after Size bytes or after Duration, and writes once at least.
+	// The probe writes BlockSize bytes at a time, at least once, until Size or Duration is reached.
 	BlockSize, Size int64
 	Duration        time.Duration
 }
 
-// Latency is how long fdatasync took, in milliseconds; IOPS counts a write with its fdatasync as one.
+// Latency holds fdatasync percentiles in milliseconds. IOPS counts a write and its fdatasync as one.
 type Latency struct {
 	Writes int     `json:"writes"`
 	P50    float64 `json:"p50Ms"`
@@ -29,18 +29,18 @@ type Latency struct {
 	IOPS   float64 `json:"iops"`
 }
 
-// Fast reports whether that is enough for etcd.
-func (l Latency) Fast() bool { return l.P99 < 10 }
+// IsFast reports whether the storage is fast enough for etcd.
+func (l Latency) IsFast() bool { return l.P99 < 10 }
 
 func (l Latency) String() string {
 	verdict := "too slow"
-	if l.Fast() {
+	if l.IsFast() {
 		verdict = "fast enough"
 	}
 	return fmt.Sprintf("fdatasync p50 %.3f ms, p99 %.3f ms, p99.9 %.3f ms, %.0f IOPS in %d writes: %s for etcd (p99 < 10 ms)", l.P50, l.P99, l.P999, l.IOPS, l.Writes, verdict)
 }
 
-// Fsync writes as etcd writes its log: small blocks in sequence into a preallocated file, each followed by fdatasync.
+// Fsync mimics etcd's WAL: small sequential writes to a preallocated file, each followed by fdatasync.
 func Fsync(ctx context.Context, o FsyncOptions, now func() time.Time) (_ Latency, err error) {
 	file, err := os.CreateTemp(o.Dir, "fsync-probe-")
 	if err != nil {
@@ -50,7 +50,7 @@ func Fsync(ctx context.Context, o FsyncOptions, now func() time.Time) (_ Latency
 	if err := preallocate(file, o.Size); err != nil {
 		return Latency{}, err
 	}
-	var took []time.Duration
+	var samples []time.Duration
 	block := []byte(rand.String(int(o.BlockSize))) // storage may skip zeros
 	for start := now(); ; {
 		_, err := file.Write(block)
@@ -59,17 +59,17 @@ func Fsync(ctx context.Context, o FsyncOptions, now func() time.Time) (_ Latency
 			return Latency{}, err
 		}
 		after := now()
-		took = append(took, after.Sub(before))
-		if int64(len(took)+1)*o.BlockSize > o.Size || after.Sub(start) >= o.Duration {
-			return summarize(took, after.Sub(start)), nil
+		samples = append(samples, after.Sub(before))
+		if int64(len(samples)+1)*o.BlockSize > o.Size || after.Sub(start) >= o.Duration {
+			return summarize(samples, after.Sub(start)), nil
 		}
 	}
 }
 
-func summarize(took []time.Duration, whole time.Duration) Latency {
-	slices.Sort(took)
+func summarize(samples []time.Duration, elapsed time.Duration) Latency {
+	slices.Sort(samples)
 	rank := func(permille int) float64 {
-		return float64(took[(len(took)*permille-1)/1000]) / float64(time.Millisecond)
+		return float64(samples[(len(samples)*permille-1)/1000]) / float64(time.Millisecond)
 	}
-	return Latency{Writes: len(took), P50: rank(500), P99: rank(990), P999: rank(999), IOPS: float64(len(took)) / max(whole, 1).Seconds()}
+	return Latency{Writes: len(samples), P50: rank(500), P99: rank(990), P999: rank(999), IOPS: float64(len(samples)) / max(elapsed, 1).Seconds()}
 }

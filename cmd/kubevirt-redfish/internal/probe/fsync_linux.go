@@ -10,7 +10,7 @@ func fdatasync(f *os.File) error {
 }
 
 func preallocate(f *os.File, size int64) error {
-	if syscall.Fallocate(int(f.Fd()), 0, 0, size) != nil { // not every file system can
+	if syscall.Fallocate(int(f.Fd()), 0, 0, size) != nil { // unsupported on some file systems
 		return f.Truncate(size)
 	}
 	return nil

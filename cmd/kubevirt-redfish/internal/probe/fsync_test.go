@@ -8,21 +8,21 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestTheProbeEndsBySizeOrTimeAndLeavesNothing(t *testing.T) {
+func TestFsyncStopsAtSizeOrDurationAndCleansUp(t *testing.T) {
 	for tick, want := range map[time.Duration]Latency{time.Millisecond: {10, 1, 1, 1, 500}, 10 * time.Millisecond: {5, 10, 10, 10, 50}} {
 		o, now := FsyncOptions{Dir: t.TempDir(), BlockSize: 100, Size: 1050, Duration: 100 * time.Millisecond}, time.Time{}
 		got, err := Fsync(t.Context(), o, func() time.Time { now = now.Add(tick); return now })
 		require.NoError(t, err)
 		require.Equal(t, want, got)
-		require.Equal(t, tick == time.Millisecond, got.Fast())
-		require.NoError(t, os.Remove(o.Dir), "it is empty")
+		require.Equal(t, tick == time.Millisecond, got.IsFast())
+		require.NoError(t, os.Remove(o.Dir), "the directory must be empty")
 	}
 }
 
 func TestPercentilesAreNearestRanks(t *testing.T) {
-	var took []time.Duration
+	var samples []time.Duration
 	for i := range time.Duration(1000) {
-		took = append(took, time.Second-i*time.Millisecond)
+		samples = append(samples, time.Second-i*time.Millisecond)
 	}
-	require.Equal(t, Latency{1000, 500, 990, 999, 1000}, summarize(took, time.Second))
+	require.Equal(t, Latency{1000, 500, 990, 999, 1000}, summarize(samples, time.Second))
 }

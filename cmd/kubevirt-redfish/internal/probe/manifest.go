@@ -19,7 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// Parse finds the one VirtualizedControlPlane among documents of YAML or JSON.
+// Parse returns the only VirtualizedControlPlane in a YAML or JSON stream.
 func Parse(text []byte) (*unstructured.Unstructured, error) {
 	var planes []*unstructured.Unstructured
 	for documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text))); ; {
@@ -36,24 +36,24 @@ func Parse(text []byte) (*unstructured.Unstructured, error) {
 		}
 	}
 	if len(planes) != 1 {
-		return nil, fmt.Errorf("it has %d VirtualizedControlPlanes instead of one", len(planes))
+		return nil, fmt.Errorf("expected one VirtualizedControlPlane, found %d", len(planes))
 	}
 	return planes[0], nil
 }
 
-// Admit has the API server default and strictly validate a manifest in a dry run. Where the control plane exists, the manifest
-// is tried as its replacement, and the result has its status.
+// Admit defaults and strictly validates manifest in a server-side dry run. If the control plane exists, the dry run is
+// an update and the result includes its status.
 func Admit(ctx context.Context, c client.Client, manifest *unstructured.Unstructured) (*v1alpha1.VirtualizedControlPlane, error) {
 	const strict = client.FieldValidation(metav1.FieldValidationStrict)
 	o := manifest.DeepCopy()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		var there v1alpha1.VirtualizedControlPlane
-		if err := c.Get(ctx, client.ObjectKeyFromObject(o), &there); client.IgnoreNotFound(err) != nil {
+		var existing v1alpha1.VirtualizedControlPlane
+		if err := c.Get(ctx, client.ObjectKeyFromObject(o), &existing); client.IgnoreNotFound(err) != nil {
 			return err
 		}
-		o.SetUID(there.UID)
-		o.SetResourceVersion(there.ResourceVersion)
-		if there.ResourceVersion == "" {
+		o.SetUID(existing.UID)
+		o.SetResourceVersion(existing.ResourceVersion)
+		if existing.ResourceVersion == "" {
 			return c.Create(ctx, o, client.DryRunAll, strict)
 		}
 		return c.Update(ctx, o, client.DryRunAll, strict)

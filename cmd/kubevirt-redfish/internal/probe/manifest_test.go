@@ -8,9 +8,9 @@ import (
 
 func FuzzAFileHasOneControlPlane(f *testing.F) {
 	const plane = "kind: VirtualizedControlPlane\n"
-	for text, sound := range map[string]bool{"# empty\n---\nkind: Secret\n---\n" + plane: true, "": false, "{": false, plane + plane: false, plane + "---\n" + plane: false} {
+	for text, valid := range map[string]bool{"# empty\n---\nkind: Secret\n---\n" + plane: true, "": false, "{": false, plane + plane: false, plane + "---\n" + plane: false} {
 		_, err := Parse([]byte(text))
-		require.Equal(f, sound, err == nil, text)
+		require.Equal(f, valid, err == nil, text)
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -13,17 +13,17 @@ import (
 
 const requestTimeout = 30 * time.Second
 
-// Options are what a user asks for beside the checks that always run.
+// Options configures the optional checks.
 type Options struct {
-	// Roots are certificates in PEM that are trusted beside the system's.
+	// Roots holds additional CAs in PEM.
 	Roots []byte
-	// ISO is the URL of the installer's image, if any; ISOMaxSize the bytes that its volume may have, 0 for any.
+	// ISO is the optional installer image URL. ISOMaxSize is its limit in bytes; 0 is no limit.
 	ISO        string
 	ISOMaxSize int64
 	Latency    LatencyOptions
 }
 
-// Prober checks a control plane from where it runs.
+// Prober checks a control plane from the local machine.
 type Prober struct {
 	Options
 	Client  client.Client
@@ -31,22 +31,22 @@ type Prober struct {
 	Dial    func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
-// Run makes all checks of a control plane that [Admit] has returned.
+// Run runs all checks on a control plane returned by [Admit].
 func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (preflight.Report, error) {
 	facts, err := preflight.Read(ctx, p.Client, p.Resolve, plane)
 	if err != nil {
 		return nil, err
 	}
 	var report preflight.Report
-	report.Add("vip-in-use", p.vips(ctx, plane)...)
-	report.Add("bmc", p.bmc(ctx, plane))
+	report.Add("vip-in-use", p.checkVIPs(ctx, plane)...)
+	report.Add("bmc", p.checkBMC(ctx, plane))
 	if p.ISO != "" {
-		result, size := p.iso(ctx)
+		result, size := p.checkISO(ctx)
 		report.Add("iso", result)
 		facts.ImageSize = size
 	}
 	if p.Latency.Image != "" {
-		report.Add("storage-latency", p.latencies(ctx, plane, facts)...)
+		report.Add("storage-latency", p.checkLatency(ctx, plane, facts)...)
 	}
 	return append(facts.Check(), report...), ctx.Err()
 }

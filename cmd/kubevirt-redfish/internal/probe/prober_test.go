@@ -24,7 +24,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-func TestBMCsAreAskedAsAnInstallerWould(t *testing.T) {
+func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if _, password, _ := r.BasicAuth(); r.URL.Path == "/moved" {
 			http.Redirect(w, r, "/", http.StatusFound)
@@ -39,14 +39,14 @@ func TestBMCsAreAskedAsAnInstallerWould(t *testing.T) {
 		roots                    []byte
 		want                     string
 	}{
-		"sound":          {"redfish-virtualmedia+" + server.URL, "right", "true", roots, "Passed"},
+		"valid":          {"redfish-virtualmedia+" + server.URL, "right", "true", roots, "Passed"},
 		"wrong password": {server.URL, "wrong", "true", roots, "Failed .*401"},
 		"other Secret":   {server.URL, "right", "", roots, "Failed .*label"},
 		"redirect":       {server.URL + "/moved", "right", "true", roots, "Failed .*302"},
 		"untrusted":      {"", "", "", nil, "Failed .*--ca-file"},
 		"no members":     {"", "", "", roots, "NotChecked"},
 		"no TLS":         {"http://127.0.0.1:1", "right", "true", roots, "Warning"},
-		"away":           {"https://127.0.0.1:1", "right", "true", roots, "Failed .*not reached"},
+		"unreachable":    {"https://127.0.0.1:1", "right", "true", roots, "Failed .*unreachable"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := Prober{Options: Options{Roots: c.roots}, Client: fake.NewFakeClient(&corev1.Secret{
@@ -54,30 +54,30 @@ func TestBMCsAreAskedAsAnInstallerWould(t *testing.T) {
 			})}
 			var plane v1alpha1.VirtualizedControlPlane
 			plane.Spec.BMC.URL, plane.Status.Members = server.URL, []v1alpha1.MemberStatus{{BMCAddress: c.address, BMCSecretName: "bmc"}}
-			require.Regexp(t, c.want, p.bmc(t.Context(), &plane))
+			require.Regexp(t, c.want, p.checkBMC(t.Context(), &plane))
 		})
 	}
 }
 
-func TestAVIPHasToBeSilentUntilMembersRun(t *testing.T) {
+func TestVIPMustBeUnusedUntilMembersRun(t *testing.T) {
 	for want, err := range map[preflight.Status]error{
 		preflight.Failed: nil, preflight.Warning: syscall.ECONNREFUSED, preflight.Passed: context.DeadlineExceeded, preflight.NotChecked: syscall.ENETUNREACH,
 	} {
 		p := Prober{Dial: func(context.Context, string, string) (net.Conn, error) { return &net.TCPConn{}, err }}
 		var plane v1alpha1.VirtualizedControlPlane
 		plane.Spec.Cluster = v1alpha1.Cluster{APIVIPs: []v1alpha1.IP{"::1"}, IngressVIPs: []v1alpha1.IP{"127.0.0.1"}}
-		require.Len(t, p.vips(t.Context(), &plane).With(want), 2)
+		require.Len(t, p.checkVIPs(t.Context(), &plane).With(want), 2)
 		plane.Status.Members = []v1alpha1.MemberStatus{{Host: "a"}}
-		require.Empty(t, p.vips(t.Context(), &plane))
+		require.Empty(t, p.checkVIPs(t.Context(), &plane))
 	}
 }
 
-func TestAnImageHasToBeThereAndFit(t *testing.T) {
+func TestImageMustExistAndFit(t *testing.T) {
 	server := httptest.NewServer(http.FileServerFS(fstest.MapFS{"fits": {Data: make([]byte, 4096)}, "large": {Data: make([]byte, 4097)}}))
 	defer server.Close()
-	for name, want := range map[string]string{"fits": "Passed .*4096", "large": "Failed .*4097", "absent": "Failed .*cannot be had"} {
+	for name, want := range map[string]string{"fits": "Passed .*4096", "large": "Failed .*4097", "absent": "Failed .*Failed to fetch"} {
 		p := Prober{Options: Options{ISO: server.URL + "/" + name + "?token=secret", ISOMaxSize: 4096}}
-		result, _ := p.iso(t.Context())
+		result, _ := p.checkISO(t.Context())
 		require.Regexp(t, want, result)
 		require.NotContains(t, result.Reason, "secret")
 	}
@@ -97,7 +97,7 @@ func TestAJobIsDeletedWhenTheCommandIsInterrupted(t *testing.T) {
 			return c.Delete(ctx, o)
 		},
 	})}
-	require.Regexp(t, "NotChecked .*canceled", judge(p.measure(ctx, p.job(&v1alpha1.VirtualizedControlPlane{}, corev1.PodSpec{}))))
+	require.Regexp(t, "NotChecked .*canceled", latencyResult(p.runJob(ctx, p.newJob(&v1alpha1.VirtualizedControlPlane{}, corev1.PodSpec{}))))
 	var jobs batchv1.JobList
 	require.NoError(t, c.List(t.Context(), &jobs))
 	require.Empty(t, jobs.Items)

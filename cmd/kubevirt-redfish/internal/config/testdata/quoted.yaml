@@ -1,4 +1,4 @@
-# Every key of the documentation, written as the templates in the field do: all scalars quoted.
+# Every documented key, with all scalars quoted as deployment templates write them.
 server:
   host: "::"
   port: "9443"

@@ -53,4 +53,4 @@ kind: AgentConfig
 metadata:
   name: "east"
 # Add rendezvousIP: the address that prod-0 will have.
-# No hosts here: they would take the place of those in install-config.yaml.
+# hosts is omitted: it would override the hosts in install-config.yaml.

@@ -1,4 +1,4 @@
-# These hosts boot the image of the InfraEnv "pool" of their namespace, and become its Agents.
+# These hosts boot the image of the InfraEnv "pool" in their namespace and register as its Agents.
 ---
 apiVersion: v1
 kind: Secret
@@ -23,7 +23,7 @@ metadata:
     bmac.agent-install.openshift.io/hostname: "prod-0"
 spec:
   online: true
-  externallyProvisioned: true # it is installed; without this it is restarted and may be overwritten
+  externallyProvisioned: true # already installed; prevents a restart and reprovisioning
   automatedCleaningMode: disabled
   architecture: aarch64
   bootMACAddress: "02:00:ea:8a:cb:77"

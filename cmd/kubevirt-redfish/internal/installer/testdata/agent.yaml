@@ -1,4 +1,4 @@
-# These hosts boot the image of the InfraEnv "east" of their namespace, and become its Agents.
+# These hosts boot the image of the InfraEnv "east" in their namespace and register as its Agents.
 ---
 apiVersion: v1
 kind: Secret

@@ -7,14 +7,13 @@ import (
 	"time"
 )
 
-// greetTimeout bounds the list of machines in the greeting.
-const greetTimeout = 5 * time.Second
+const bannerTimeout = 5 * time.Second
 
-// greet tells a person who tries the program what there is and how to reach it.
-func (s *serving) greet(ctx context.Context, e *endpoint, t *target) {
-	ctx, cancel := context.WithTimeout(ctx, greetTimeout)
+// printBanner prints the simulated systems and example commands.
+func (s *server) printBanner(ctx context.Context, e *endpoint, t *target) {
+	ctx, cancel := context.WithTimeout(ctx, bannerTimeout)
 	defer cancel()
-	names, _ := machineNames(ctx, t.config) // without the list the rest is still useful
+	names, _ := listVMNames(ctx, t.config) // the banner is useful without them
 	scheme, insecure := "http", ""
 	if e.server.TLSConfig != nil {
 		scheme, insecure = "https", "k"
@@ -23,9 +22,9 @@ func (s *serving) greet(ctx context.Context, e *endpoint, t *target) {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nSimulated KubeVirt, served as Redfish at %s/redfish/v1/\n\n", url)
 	if s.source != nil {
-		b.WriteString("The users and the machines that they see are those of " + s.source.Path + ".\n")
+		b.WriteString("Users and chassis are configured in " + s.source.Path + ".\n")
 	} else {
-		listMachines(&b, url, names)
+		writeSystems(&b, url, names)
 		password := s.password
 		if s.options.AdminPasswordFile != "" {
 			password = "$(cat '" + strings.ReplaceAll(s.options.AdminPasswordFile, "'", `'\''`) + "')"
@@ -40,18 +39,17 @@ func (s *serving) greet(ctx context.Context, e *endpoint, t *target) {
 	if s.options.KubeconfigOut != "" {
 		fmt.Fprintf(&b, "\nThe simulated cluster:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", s.options.KubeconfigOut)
 	}
-	_, _ = fmt.Fprintln(s.Out, b.String()) // a closed output is no reason to stop
+	_, _ = fmt.Fprintln(s.Out, b.String())
 }
 
-func listMachines(b *strings.Builder, url string, names []string) {
+func writeSystems(b *strings.Builder, url string, names []string) {
 	for i, name := range names {
-		if i == maxGreeted {
-			fmt.Fprintf(b, "  … %d machines in all\n", len(names))
+		if i == maxBannerSystems {
+			fmt.Fprintf(b, "  … %d systems in total\n", len(names))
 			break
 		}
 		fmt.Fprintf(b, "  %s/redfish/v1/Systems/%s\n", url, name)
 	}
 }
 
-// maxGreeted bounds the list of machines in the greeting.
-const maxGreeted = 10
+const maxBannerSystems = 10

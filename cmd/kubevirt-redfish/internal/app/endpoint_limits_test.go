@@ -19,50 +19,49 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
-// pipes is a listener for connections within the process, which know the clock of a test.
-type pipes struct {
-	open chan net.Conn
-	over chan struct{}
+// pipeListener is an in-memory listener that works with synctest.
+type pipeListener struct {
+	conns chan net.Conn
+	done  chan struct{}
 }
 
-func (p *pipes) Accept() (net.Conn, error) {
+func (a *pipeListener) Accept() (net.Conn, error) {
 	select {
-	case c := <-p.open:
+	case c := <-a.conns:
 		return c, nil
-	case <-p.over:
+	case <-a.done:
 		return nil, net.ErrClosed
 	}
 }
 
-func (p *pipes) Close() error   { close(p.over); return nil }
-func (p *pipes) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 1} }
+func (a *pipeListener) Close() error   { close(a.done); return nil }
+func (a *pipeListener) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 1} }
 
-// connection is that of a client, which knows when the server has closed it.
-type connection struct {
+// clientConn signals when the server closes the connection.
+type clientConn struct {
 	net.Conn
 	closed chan struct{}
 }
 
-// closing is the server's end.
-type closing struct {
+type serverConn struct {
 	net.Conn
 	close func()
 }
 
-func (c closing) Close() error {
+func (c serverConn) Close() error {
 	c.close()
-	return c.Conn.Close() //nolint:wrapcheck // a connection
+	return c.Conn.Close()
 }
 
-func (p *pipes) dial() connection {
-	ours, theirs := net.Pipe()
+func (a *pipeListener) dial() clientConn {
+	clientEnd, serverEnd := net.Pipe()
 	closed := make(chan struct{})
-	p.open <- closing{theirs, sync.OnceFunc(func() { close(closed) })}
-	return connection{ours, closed}
+	a.conns <- serverConn{serverEnd, sync.OnceFunc(func() { close(closed) })}
+	return clientConn{clientEnd, closed}
 }
 
-// slowly sends a text a byte every few seconds for as long as the server takes it.
-func slowly(c io.Writer, text string) {
+// writeSlowly writes one byte every 5 s until a write fails.
+func writeSlowly(c io.Writer, text string) {
 	for i := range len(text) {
 		if _, err := c.Write([]byte{text[i]}); err != nil {
 			return
@@ -71,22 +70,21 @@ func slowly(c io.Writer, text string) {
 	}
 }
 
-// frame is one of HTTP/2, on the first stream.
+// frame encodes an HTTP/2 frame.
 func frame(kind, flags byte, stream byte, payload string) string {
 	return string([]byte{0, byte(len(payload) >> 8), byte(len(payload)), kind, flags, 0, 0, 0, stream}) + payload
 }
 
-// The beginning of a connection of HTTP/2, and the headers of GET / in the coding of RFC 7541.
+// The HTTP/2 connection preface, and the HPACK headers of GET /.
 var (
 	preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(4, 0, 0, "")
 	getRoot = "\x82\x86\x84\x41\x01x"
 )
 
-// longest is what one slow request may hold a connection, with what is left of its closing.
-const longest = writeTimeout + idleTimeout + time.Minute
+// maxConnectionTime bounds how long a slow request can hold a connection, including the close.
+const maxConnectionTime = writeTimeout + idleTimeout + time.Minute
 
-// Whatever a client does slowly, or not at all, its connection ends within a bounded time.
-func TestSlowClientsAreCutOff(t *testing.T) {
+func TestSlowClientsAreDisconnected(t *testing.T) {
 	endless := strings.Repeat("x", 1000)
 	tests := map[string]struct {
 		secure bool
@@ -94,22 +92,27 @@ func TestSlowClientsAreCutOff(t *testing.T) {
 	}{
 		"nothing at all":   {false, func(net.Conn) {}},
 		"no handshake":     {true, func(net.Conn) {}},
-		"a slow handshake": {true, func(c net.Conn) { slowly(c, "\x16\x03\x01\x03\xe8"+endless) }},
-		"slow headers":     {false, func(c net.Conn) { slowly(c, "GET / HTTP/1.1\r\nHost: x\r\nX: "+endless) }},
-		"a slow body":      {false, func(c net.Conn) { slowly(c, "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 999999\r\n\r\n"+endless) }},
-		"a slow chunk": {false, func(c net.Conn) {
-			slowly(c, "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nff\r\n"+endless)
+		"a slow handshake": {true, func(c net.Conn) { writeSlowly(c, "\x16\x03\x01\x03\xe8"+endless) }},
+		"slow headers":     {false, func(c net.Conn) { writeSlowly(c, "GET / HTTP/1.1\r\nHost: x\r\nX: "+endless) }},
+		"a slow body": {false, func(c net.Conn) {
+			writeSlowly(c, "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 999999\r\n\r\n"+endless)
 		}},
-		"an answer not read":   {false, func(c net.Conn) { _, _ = io.WriteString(c, "GET / HTTP/1.1\r\nHost: x\r\n\r\n") }},
+		"a slow chunk": {false, func(c net.Conn) {
+			writeSlowly(c, "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nff\r\n"+endless)
+		}},
+		"response not read":    {false, func(c net.Conn) { _, _ = io.WriteString(c, "GET / HTTP/1.1\r\nHost: x\r\n\r\n") }},
 		"HTTP/2, nothing read": {false, func(c net.Conn) { _, _ = io.WriteString(c, preface) }},
-		"HTTP/2, slow headers": {false, func(c net.Conn) { go discard(c); slowly(c, preface+frame(1, 1, 1, getRoot)+frame(9, 0, 1, endless)) }},
+		"HTTP/2, slow headers": {false, func(c net.Conn) {
+			go discard(c)
+			writeSlowly(c, preface+frame(1, 1, 1, getRoot)+frame(9, 0, 1, endless))
+		}},
 		"HTTP/2, a slow body": {false, func(c net.Conn) {
 			go discard(c)
 			_, _ = io.WriteString(c, preface+frame(1, 4, 1, "\x83"+getRoot[1:]))
-			slowly(c, frame(0, 0, 1, endless))
+			writeSlowly(c, frame(0, 0, 1, endless))
 		}},
 		"HTTP/2, a window of 64": {false, func(c net.Conn) { go discard(c); _, _ = io.WriteString(c, preface+frame(1, 5, 1, getRoot)) }},
-		"HTTP/2, an answer not read": {false, func(c net.Conn) {
+		"HTTP/2, response not read": {false, func(c net.Conn) {
 			_, _ = io.WriteString(c, "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n")
 			_, _ = io.CopyN(io.Discard, c, 9)
 			_, _ = io.WriteString(c, frame(4, 0, 0, "")+frame(1, 5, 1, getRoot))
@@ -119,7 +122,7 @@ func TestSlowClientsAreCutOff(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				large := bytes.Repeat([]byte("x"), 1<<20)
-				e := &endpoint{&pipes{make(chan net.Conn), make(chan struct{})}, newServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				e := &endpoint{&pipeListener{make(chan net.Conn), make(chan struct{})}, newHTTPServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 					_, _ = io.Copy(io.Discard, r.Body)
 					_, _ = w.Write(large)
 				}), slog.New(slog.DiscardHandler))}
@@ -129,41 +132,40 @@ func TestSlowClientsAreCutOff(t *testing.T) {
 				if tc.secure {
 					e.server.Protocols, e.server.TLSConfig = nil, testTLS(t)
 				}
-				over := make(chan error)
-				go func() { over <- e.run() }()
-				c := e.listener.(*pipes).dial()
+				done := make(chan error)
+				go func() { done <- e.run() }()
+				c := e.listener.(*pipeListener).dial()
 				go tc.do(c)
 				select {
 				case <-c.closed:
-				case <-time.After(longest):
+				case <-time.After(maxConnectionTime):
 					require.Fail(t, "the connection is still open")
 				}
 				_ = c.Close()
 				require.NoError(t, e.server.Close())
-				require.NoError(t, <-over)
-				time.Sleep(time.Hour) // the sleepers wake up and see it
+				require.NoError(t, <-done)
+				time.Sleep(time.Hour) // let sleeping writers exit
 			})
 		})
 	}
 }
 
-// Headers are bounded, which HTTP has a status for.
-func TestLongHeadersAreRefused(t *testing.T) {
+func TestLongHeadersAreRejected(t *testing.T) {
 	for size, want := range map[int]string{maxHeaderBytes / 2: "HTTP/1.1 404", 2 * maxHeaderBytes: "HTTP/1.1 431"} {
 		synctest.Test(t, func(t *testing.T) {
-			e := &endpoint{&pipes{make(chan net.Conn), make(chan struct{})}, newServer(http.NotFoundHandler(), slog.New(slog.DiscardHandler))}
-			over := make(chan error)
-			go func() { over <- e.run() }()
-			c := e.listener.(*pipes).dial()
+			e := &endpoint{&pipeListener{make(chan net.Conn), make(chan struct{})}, newHTTPServer(http.NotFoundHandler(), slog.New(slog.DiscardHandler))}
+			done := make(chan error)
+			go func() { done <- e.run() }()
+			c := e.listener.(*pipeListener).dial()
 			go func() {
 				_, _ = io.WriteString(c, "GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nX: "+strings.Repeat("y", size)+"\r\n\r\n")
 			}()
-			answer, err := io.ReadAll(c)
+			response, err := io.ReadAll(c)
 			require.NoError(t, err)
-			require.Contains(t, string(answer), want)
+			require.Contains(t, string(response), want)
 			require.NoError(t, c.Close())
 			require.NoError(t, e.server.Close())
-			require.NoError(t, <-over)
+			require.NoError(t, <-done)
 			time.Sleep(time.Second) // the server closes a moment later
 		})
 	}

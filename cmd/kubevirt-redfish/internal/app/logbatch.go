@@ -1,0 +1,74 @@
+package app
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+const (
+	maxBatchDelay = 100 * time.Millisecond
+	maxBatchBytes = 128 << 10
+)
+
+// batchHandler batches the access log entries of successful reads, because a write for each would cost a tenth of the
+// request's CPU. Any other entry flushes the batch, so order is kept and a crash loses no change, login or denial.
+type batchHandler struct {
+	slog.Handler
+	out *batchWriter
+}
+
+func (h batchHandler) Handle(ctx context.Context, r slog.Record) error {
+	err := h.Handler.Handle(ctx, r)
+	if r.Message != redfish.AccessRecord {
+		h.out.flush()
+	}
+	return err
+}
+
+func (h batchHandler) WithAttrs(attrs []slog.Attr) slog.Handler {
+	return batchHandler{h.Handler.WithAttrs(attrs), h.out}
+}
+
+func (h batchHandler) WithGroup(name string) slog.Handler {
+	return batchHandler{h.Handler.WithGroup(name), h.out}
+}
+
+type batchWriter struct {
+	out   io.Writer
+	timer *time.Timer // calls flush
+
+	mu      sync.Mutex
+	pending []byte
+}
+
+func (b *batchWriter) Write(record []byte) (int, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if len(b.pending) == 0 {
+		b.timer.Reset(maxBatchDelay)
+	}
+	b.pending = append(b.pending, record...)
+	if len(b.pending) >= maxBatchBytes {
+		b.flushLocked()
+	}
+	return len(record), nil
+}
+
+func (b *batchWriter) flush() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.flushLocked()
+}
+
+// flushLocked ignores write errors, because there is nowhere to log them.
+func (b *batchWriter) flushLocked() {
+	if len(b.pending) > 0 {
+		_, _ = b.out.Write(b.pending)
+		b.pending = b.pending[:0]
+	}
+}
