@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"log/slog"
+	"net/http"
 	"sync"
 	"time"
 
@@ -24,10 +25,25 @@ type batchHandler struct {
 
 func (h batchHandler) Handle(ctx context.Context, r slog.Record) error {
 	err := h.Handler.Handle(ctx, r)
-	if r.Message != redfish.AccessRecord {
+	if !isSuccessfulRead(&r) {
 		h.out.flush()
 	}
 	return err
+}
+
+func isSuccessfulRead(r *slog.Record) bool {
+	var method string
+	var status int64
+	r.Attrs(func(a slog.Attr) bool {
+		switch {
+		case a.Key == "method":
+			method = a.Value.String()
+		case a.Key == "status" && a.Value.Kind() == slog.KindInt64:
+			status = a.Value.Int64()
+		}
+		return status == 0
+	})
+	return r.Message == redfish.AccessRecord && (method == http.MethodGet || method == http.MethodHead) && status >= 200 && status < 400
 }
 
 func (h batchHandler) WithAttrs(attrs []slog.Attr) slog.Handler {

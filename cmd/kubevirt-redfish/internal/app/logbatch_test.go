@@ -38,13 +38,18 @@ func TestSuccessfulReadsAreBatched(t *testing.T) {
 		wantImmediate int
 		wantLines     []int
 	}{
-		"reads share a write": {func(l *slog.Logger) { l.Info(redfish.AccessRecord); l.Info(redfish.AccessRecord) }, 0, []int{2}},
-		"other entries flush": {func(l *slog.Logger) { l.Info(redfish.AccessRecord); l.Info("audit") }, 1, []int{2}},
+		"reads share a write": {func(l *slog.Logger) {
+			l.Info(redfish.AccessRecord, "method", "GET", "status", 200)
+			l.Info(redfish.AccessRecord, "method", "HEAD", "status", 304)
+		}, 0, []int{2}},
+		"other entries flush": {func(l *slog.Logger) { l.Info(redfish.AccessRecord, "method", "GET", "status", 200); l.Info("audit") }, 1, []int{2}},
 		"derived loggers flush": {func(l *slog.Logger) {
-			l.With("a", 1).WithGroup("g").Info(redfish.AccessRecord)
+			l.With("a", 1).WithGroup("g").Info(redfish.AccessRecord, "method", "GET", "status", 200)
 			l.With("a", 1).WithGroup("g").Warn("trouble")
 		}, 1, []int{2}},
-		"a full batch is written early":       {func(l *slog.Logger) { l.Info(redfish.AccessRecord, "path", strings.Repeat("x", maxBatchBytes)) }, 1, []int{1}},
+		"a full batch is written early": {func(l *slog.Logger) {
+			l.Info(redfish.AccessRecord, "method", "GET", "status", 200, "path", strings.Repeat("x", maxBatchBytes))
+		}, 1, []int{1}},
 		"entries below the level are dropped": {func(l *slog.Logger) { l.Debug("detail") }, 0, nil},
 	}
 	for name, test := range tests {
@@ -70,7 +75,29 @@ func TestSuccessfulReadsAreBatched(t *testing.T) {
 func TestFlushWritesPendingEntries(t *testing.T) {
 	var out writeRecorder
 	logger, flush := newLogger(&out, config.Logging{})
-	logger.Info(redfish.AccessRecord)
+	logger.Info(redfish.AccessRecord, "method", "GET", "status", 200)
 	flush()
 	require.Len(t, out.all(), 1)
+}
+
+func TestChangesLoginsAndDenialsAreWrittenImmediately(t *testing.T) {
+	for name, attrs := range map[string][]any{
+		"change":         {"method", "PATCH", "status", 204},
+		"login":          {"method", "POST", "status", 201},
+		"wrong password": {"method", "GET", "status", 401},
+		"denied change":  {"method", "POST", "status", 403},
+		"hidden system":  {"method", "GET", "status", 404},
+		"aborted read":   {"method", "GET", "status", 0},
+		"no attributes":  nil,
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				var out writeRecorder
+				logger, _ := newLogger(&out, config.Logging{})
+				logger.Info(redfish.AccessRecord, "path", "first", "method", "GET", "status", 200)
+				logger.With("path", "second").Info(redfish.AccessRecord, attrs...)
+				require.Regexp(t, "first.*\n.*second", strings.Join(out.all(), ""))
+			})
+		})
+	}
 }
