@@ -31,9 +31,7 @@ func (a App) Connect(kubeconfig string) (client.WithWatch, error) {
 }
 
 // Namespace returns the namespace that kubectl would use by default.
-func (App) Namespace(kubeconfig string) string { return currentNamespace(kubeconfig) }
-
-func currentNamespace(kubeconfig string) string {
+func (App) Namespace(kubeconfig string) string {
 	rules := clientcmd.NewDefaultClientConfigLoadingRules()
 	rules.ExplicitPath = kubeconfig
 	namespace, _, _ := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{}).Namespace() // Connect reports errors

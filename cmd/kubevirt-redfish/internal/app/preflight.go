@@ -16,7 +16,7 @@ func (a App) Preflight(ctx context.Context, o cli.PreflightOptions) error {
 	if err != nil {
 		return err
 	}
-	o.Manifest.SetNamespace(cmp.Or(o.Manifest.GetNamespace(), currentNamespace(o.Kubeconfig)))
+	o.Manifest.SetNamespace(cmp.Or(o.Manifest.GetNamespace(), a.Namespace(o.Kubeconfig)))
 	plane, err := probe.Admit(ctx, c, o.Manifest)
 	if err != nil {
 		return err

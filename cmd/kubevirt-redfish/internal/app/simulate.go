@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/tls"
@@ -105,10 +106,7 @@ func loadCredentials(o cli.SimulateOptions, options *sim.Options) error {
 		if err != nil {
 			return config.Problems{{Text: "--tls-cert: " + err.Error()}}
 		}
-		ca := o.TLSCA
-		if ca == "" {
-			ca = o.TLSCert
-		}
+		ca := cmp.Or(o.TLSCA, o.TLSCert)
 		if options.CA, err = os.ReadFile(ca); err != nil { //nolint:gosec // the path comes from a flag
 			return config.Problems{{Text: "--tls-ca: " + err.Error()}}
 		}

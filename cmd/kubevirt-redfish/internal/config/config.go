@@ -233,9 +233,6 @@ func (s *Server) Proxies() []netip.Prefix {
 	return proxies
 }
 
-// RequestTimeout bounds one request to the API server.
-func (k *KubeVirt) RequestTimeout() time.Duration { return time.Duration(k.Timeout) * time.Second }
-
 // Duration is written as in Go: 30s, 2m, 1h30m.
 type Duration time.Duration
 

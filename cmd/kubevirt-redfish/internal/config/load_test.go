@@ -350,7 +350,7 @@ func FuzzLoad(f *testing.F) {
 			require.Nil(t, c)
 			return
 		}
-		require.NoError(t, c.Validate())
+		require.NoError(t, c.validate().asError())
 		accounts, err := c.Accounts()
 		require.NoError(t, err)
 		_, err = auth.NewDirectory(accounts...)

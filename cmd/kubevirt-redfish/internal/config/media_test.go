@@ -35,6 +35,6 @@ func TestInvalidNamesAndSizesAreRejected(t *testing.T) {
 	c.Server.TLS.Hosts, c.DataVolume.MinSize = []string{"https://bmc.example.test"}, "500m"
 	c.Chassis = []Chassis{{Name: "a", Namespace: "a", DataVolume: ChassisDataVolume{StorageClass: "a/b", CertConfigMap: "My CA", Network: "a,b"}}}
 	for _, key := range []string{"hosts[0]", "min_size", "chassis[0].datavolume.storage_class", "cert_config_map", "importer_network"} {
-		require.ErrorContains(t, c.Validate(), key)
+		require.ErrorContains(t, c.validate().asError(), key)
 	}
 }

@@ -20,9 +20,6 @@ var (
 	userPattern    = regexp.MustCompile(`^[A-Za-z0-9_-]{1,63}$`)
 )
 
-// Validate reports all that is wrong, as [Problems].
-func (c *Config) Validate() error { return c.validate().asError() }
-
 func (c *Config) validate() Problems {
 	var p Problems
 	c.Server.validate(&p)
