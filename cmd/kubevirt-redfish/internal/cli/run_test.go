@@ -247,15 +247,14 @@ func TestVersionAndHelp(t *testing.T) {
 func TestEveryCommandAndFlagIsDocumented(t *testing.T) {
 	manual, err := os.ReadFile("../../../../README.md")
 	require.NoError(t, err)
-	for _, pattern := range []string{"*.md", "*/*.md"} {
-		pages, err := filepath.Glob("../../../../controlplane/" + pattern)
-		require.NoError(t, err)
-		for _, page := range pages {
-			text, err := os.ReadFile(page)
-			require.NoError(t, err)
-			manual = append(manual, text...)
+	require.NoError(t, filepath.WalkDir("../../../../docs", func(path string, _ os.DirEntry, err error) error {
+		if err != nil || filepath.Ext(path) != ".md" {
+			return err
 		}
-	}
+		page, err := os.ReadFile(path)
+		manual = append(manual, page...)
+		return err
+	}))
 	isDocumented := func(pattern string) bool { return regexp.MustCompile(pattern).Match(manual) }
 	queue := []*cobra.Command{newRoot(Streams{}, Commands{})}
 	var flags int
