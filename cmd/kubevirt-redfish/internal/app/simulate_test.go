@@ -76,3 +76,10 @@ func TestSimulatorRejectsInvalidOptions(t *testing.T) {
 		})
 	}
 }
+
+func TestFleetErrorMentionsTabs(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "input.yaml")
+	require.NoError(t, os.WriteFile(path, []byte("metadata:\n\tname: a\n"), 0o600))
+	_, err := readFleet(path)
+	require.ErrorContains(t, err, "indent with spaces, not tabs")
+}

@@ -122,8 +122,12 @@ func newBoot(c Commands) *cobra.Command {
 
 func (f *bootFlags) validate(_ *cobra.Command, args []string) (err error) {
 	switch {
-	case len(args) != 1 || parseHTTPURL(f.ISO) == nil:
-		return errors.New("boot takes the name of a control plane, and --iso with an http or https URL without credentials")
+	case len(args) != 1:
+		return errors.New("boot requires the name of one control plane")
+	case f.ISO == "":
+		return errors.New("--iso is required")
+	case parseHTTPURL(f.ISO) == nil:
+		return errors.New("--iso must be an http or https URL without credentials; serve a local file over HTTP so that the cluster can download it")
 	case f.timeout <= 0:
 		return errors.New("--timeout must be positive")
 	case f.insecure && f.caFile != "":

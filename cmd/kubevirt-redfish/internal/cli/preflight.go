@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/probe"
 )
 
@@ -80,7 +81,7 @@ func readManifest(file string, in io.Reader, namespace string) (manifest *unstru
 		manifest, err = probe.Parse(text)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("--filename: %w", err)
+		return nil, fmt.Errorf("--filename: %w", config.WithYAMLHint(err))
 	}
 	manifest.SetNamespace(cmp.Or(namespace, manifest.GetNamespace()))
 	return manifest, nil

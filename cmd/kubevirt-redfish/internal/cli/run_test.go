@@ -201,6 +201,14 @@ func TestConfigCheck(t *testing.T) {
 	}, run(t, "", nil, "config", "check", path))
 }
 
+func TestYAMLErrorMentionsTabs(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "input.yaml")
+	require.NoError(t, os.WriteFile(path, []byte("metadata:\n\tname: a\n"), 0o600))
+	for _, args := range [][]string{{"config", "check", path}, {"preflight", "-f", path}} {
+		require.Regexp(t, "line 2: .*indent with spaces, not tabs", run(t, "", nil, args...).err)
+	}
+}
+
 func TestHashPassword(t *testing.T) {
 	for name, stdin := range map[string]string{
 		"line": "pw-A\n", "no line end": "pw-A", "Windows line end": "pw-A\r\n", "more lines": "pw-A\nignored\n",

@@ -30,7 +30,7 @@ func (d *decoder) decodeDocument(c *Config, content []byte) bool {
 		d.problems.add("", "the file is empty")
 		return false
 	} else if err != nil {
-		d.problems.add("", "%s", strings.TrimPrefix(err.Error(), "yaml: "))
+		d.problems.add("", "%s", strings.TrimPrefix(WithYAMLHint(err).Error(), "yaml: "))
 		return false
 	}
 	if err := source.Decode(&extra); !errors.Is(err, io.EOF) {
@@ -43,6 +43,14 @@ func (d *decoder) decodeDocument(c *Config, content []byte) bool {
 	}
 	d.decodeValue(reflect.ValueOf(c).Elem(), root.Content[0], "")
 	return root.Content[0].Kind == yaml.MappingNode
+}
+
+// WithYAMLHint adds the likely causes to the YAML parser's error for a tab.
+func WithYAMLHint(err error) error {
+	if strings.Contains(err.Error(), "cannot start any token") {
+		return fmt.Errorf("%w (indent with spaces, not tabs; quote values that start with @, %% or `)", err)
+	}
+	return err
 }
 
 func (d *decoder) decodeValue(v reflect.Value, n *yaml.Node, path string) {

@@ -44,6 +44,9 @@ func Parse(text []byte) (*unstructured.Unstructured, error) {
 // Admit defaults and strictly validates manifest in a server-side dry run. If the control plane exists, the dry run is
 // an update and the result includes its status.
 func Admit(ctx context.Context, c client.Client, manifest *unstructured.Unstructured) (*v1alpha1.VirtualizedControlPlane, error) {
+	if manifest.GetName() == "" {
+		return nil, errors.New(`metadata.name is missing or not a string; quote names such as "0123" or "yes"`)
+	}
 	const strict = client.FieldValidation(metav1.FieldValidationStrict)
 	o := manifest.DeepCopy()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {

@@ -18,3 +18,12 @@ func FuzzAFileHasOneControlPlane(f *testing.F) {
 		require.NotEqual(t, o == nil, err == nil)
 	})
 }
+
+func TestUnquotedNameErrorSuggestsQuotes(t *testing.T) {
+	for _, name := range []string{"0123", "yes"} {
+		manifest, err := Parse([]byte("kind: VirtualizedControlPlane\nmetadata:\n  name: " + name))
+		require.NoError(t, err)
+		_, err = Admit(t.Context(), nil, manifest)
+		require.ErrorContains(t, err, "metadata.name is missing or not a string; quote")
+	}
+}
