@@ -27,36 +27,36 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Options of the controllers.
+// Options configures [Run].
 type Options struct {
-	// Namespace is ours and the BMC server's.
+	// Namespace is shared with the BMC server.
 	Namespace string
-	// BMCURL is where installers reach the BMC server; the default is its Service, for those in the cluster.
+	// BMCURL is where installers reach the BMC server. It defaults to the in-cluster Service.
 	BMCURL string
-	// GuardListen is host:port of the webhook, MetricsListen that of /metrics, /healthz and /readyz.
+	// GuardListen is the webhook's host:port. MetricsListen serves /metrics, /healthz and /readyz.
 	GuardListen, MetricsListen string
-	// LeaderElection has one of several replicas run the controllers. All answer for the guard.
+	// LeaderElection runs the controllers on one replica only. Every replica serves the guard.
 	LeaderElection bool
 	Logger         *slog.Logger
 }
 
-// Run runs them until ctx ends, once in a process. It fails when a kind of object is not known to the cluster, when a port is
-// taken, and when this replica was the leader and cannot stay it.
+// Run runs the controllers until ctx ends. Call it once per process. It fails if a CRD is missing, a port is in use or
+// this replica loses leadership.
 func Run(ctx context.Context, cluster *rest.Config, o Options) error {
 	cluster = rest.CopyConfig(cluster)
 	cluster.QPS, cluster.Burst = 100, 200
-	alive := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
+	healthz := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
 	mgr, err := manager.New(cluster, manager.Options{
 		Scheme: hosting.Scheme(), Cache: hosting.CacheOptions(o.Namespace),
-		Metrics:        metricsserver.Options{BindAddress: o.MetricsListen, ExtraHandlers: map[string]http.Handler{"/healthz": alive}},
+		Metrics:        metricsserver.Options{BindAddress: o.MetricsListen, ExtraHandlers: map[string]http.Handler{"/healthz": healthz}},
 		LeaderElection: o.LeaderElection, LeaderElectionNamespace: o.Namespace, LeaderElectionID: markers.LeaderLease, LeaderElectionReleaseOnCancel: true,
 		Controller: config.Controller{ReconciliationTimeout: time.Minute},
 	})
 	if err == nil {
-		err = add(ctx, mgr, o)
+		err = addControllers(ctx, mgr, o)
 	}
 	if meta.IsNoMatchError(err) {
-		return fmt.Errorf("the cluster needs KubeVirt, CDI and the definitions of manifests/base/crd: %w", err)
+		return fmt.Errorf("missing CRD; install KubeVirt, CDI and manifests/base/crd: %w", err)
 	}
 	if err != nil {
 		return err
@@ -64,7 +64,7 @@ func Run(ctx context.Context, cluster *rest.Config, o Options) error {
 	return mgr.Start(ctx)
 }
 
-func add(ctx context.Context, mgr manager.Manager, o Options) error {
+func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 	core, err := corev1client.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return err

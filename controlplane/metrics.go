@@ -12,10 +12,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// Metrics count, and name nobody: whoever reaches their port can read them.
+// The metrics port is unauthenticated, so metrics carry no object names.
 var (
-	planesMetric       = prometheus.NewDesc("kubevirt_redfish_control_planes", "Control planes by their state.", []string{"state"}, nil)
-	maintenancesMetric = prometheus.NewDesc("kubevirt_redfish_host_maintenances", "HostMaintenances by their phase.", []string{"phase"}, nil)
+	planesMetric       = prometheus.NewDesc("kubevirt_redfish_control_planes", "Control planes by state.", []string{"state"}, nil)
+	maintenancesMetric = prometheus.NewDesc("kubevirt_redfish_host_maintenances", "HostMaintenances by phase.", []string{"phase"}, nil)
 )
 
 type collector func(chan<- prometheus.Metric)
@@ -27,7 +27,7 @@ func (collector) Describe(out chan<- *prometheus.Desc) {
 
 func (c collector) Collect(out chan<- prometheus.Metric) { c(out) }
 
-// collect tells nothing before the cache is filled.
+// collect reports nothing until the cache has synced.
 func collect(ctx context.Context, cache client.Reader, out chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()

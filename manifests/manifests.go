@@ -1,13 +1,13 @@
-// Package manifests holds the objects that install the product on a cluster.
+// Package manifests embeds the installation manifests.
 //
-// Folder base is the kustomization of all that runs: the BMC server, the controllers, their rights and resource definitions.
-// Folder rbac has rights that some installations add, each with its reason at its top; media bounds what importers of images
-// may reach; examples are objects that users write. The package imports the standard library alone.
+// Start with base, the kustomization of the BMC server, the controllers, their RBAC rules and the CRDs. rbac holds
+// optional roles and bindings, media a NetworkPolicy for importer pods, and examples sample resources. The package
+// imports only the standard library.
 package manifests
 
 import "embed"
 
-// Files are the manifests, as base/server/machines.yaml.
+// Files holds the manifests at paths such as base/server/machines.yaml.
 //
 //go:embed base rbac media examples
 var Files embed.FS

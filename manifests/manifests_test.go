@@ -13,7 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
 )
 
-// object is the part of a manifest that these tests look at.
+// object holds the manifest fields that these tests check.
 type object struct {
 	Kind     string `json:"kind"`
 	Metadata struct {
@@ -44,10 +44,10 @@ func objects(t *testing.T) []object {
 	return all
 }
 
-// A service that is taken over must not hand out the cluster: no right is general, and Secrets can be read by
-// name alone, in the service's own namespace. Elsewhere they can only be created, and those of one namespace read one by
-// one where somebody binds the right to that. The controller gets those that control planes name, and can list none.
-func TestRightsAreNarrow(t *testing.T) {
+// A compromised server must not expose the cluster. No rule has a wildcard, and the server reads Secrets only by name
+// in its own namespace. Elsewhere it can only create them, or get them where the optional Role is bound. The controller
+// can get Secrets but not list them.
+func TestRBACIsLeastPrivilege(t *testing.T) {
 	for _, o := range objects(t) {
 		for _, rule := range o.Rules {
 			require.Empty(t, rule.NonResourceURLs, o.Metadata.Name)
@@ -67,7 +67,7 @@ func TestRightsAreNarrow(t *testing.T) {
 				}
 				require.Equal(t, "Role", o.Kind)
 				if o.Metadata.Name == "kubevirt-redfish-bmc-credentials" {
-					require.Empty(t, o.Metadata.Namespace, "it is for any one namespace")
+					require.Empty(t, o.Metadata.Namespace, "the Role must be applicable to any namespace")
 					require.Equal(t, []string{"get"}, rule.Verbs)
 					continue
 				}
@@ -79,8 +79,7 @@ func TestRightsAreNarrow(t *testing.T) {
 	}
 }
 
-// Whoever checks machines can change none of them, nor read what they hold.
-func TestCheckingTakesNothingButLists(t *testing.T) {
+func TestLintRoleCanOnlyList(t *testing.T) {
 	all := objects(t)
 	i := slices.IndexFunc(all, func(o object) bool { return o.Metadata.Name == "kubevirt-redfish-lint" })
 	require.GreaterOrEqual(t, i, 0)
@@ -90,7 +89,7 @@ func TestCheckingTakesNothingButLists(t *testing.T) {
 	}
 }
 
-func TestBindingsConnectWhatThereIs(t *testing.T) {
+func TestBindingsReferenceExistingObjects(t *testing.T) {
 	all := objects(t)
 	exists := func(kind, namespace, name string) bool {
 		return slices.ContainsFunc(all, func(o object) bool {
@@ -104,9 +103,9 @@ func TestBindingsConnectWhatThereIs(t *testing.T) {
 		}
 		bound++
 		namespace := map[string]string{"Role": o.Metadata.Namespace}[o.RoleRef.Kind]
-		require.True(t, exists(o.RoleRef.Kind, namespace, o.RoleRef.Name), "%s %s binds a role that is not there", o.Kind, o.Metadata.Name)
+		require.True(t, exists(o.RoleRef.Kind, namespace, o.RoleRef.Name), "%s %s binds a missing role", o.Kind, o.Metadata.Name)
 		require.Len(t, o.Subjects, 1)
-		require.True(t, exists("ServiceAccount", o.Subjects[0].Namespace, o.Subjects[0].Name), "%s binds nobody", o.Metadata.Name)
+		require.True(t, exists("ServiceAccount", o.Subjects[0].Namespace, o.Subjects[0].Name), "%s binds a missing service account", o.Metadata.Name)
 	}
 	require.Equal(t, 11, bound)
 }

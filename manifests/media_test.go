@@ -14,22 +14,22 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
 )
 
-// What a request for an image is refused for, the importer cannot reach by a redirect either.
-func TestImportersReachWhatTheServiceAllows(t *testing.T) {
+// A redirect must not lead an importer to an address that InsertMedia would reject.
+func TestImporterEgressMatchesSourcePolicy(t *testing.T) {
 	text, err := manifests.Files.ReadFile("media/networkpolicy.yaml")
 	require.NoError(t, err)
 	documents := bytes.Split(text, []byte("\n---\n"))
-	require.Len(t, documents, 2, "for the importers of CDI, and for our own")
+	require.Len(t, documents, 2, "one policy for CDI's importers and one for the server's")
 	for _, document := range documents {
 		var policy networkingv1.NetworkPolicy
 		require.NoError(t, yaml.UnmarshalStrict(document, &policy))
-		reachWhatTheServiceAllows(t, &policy)
+		requireMatchesSourcePolicy(t, &policy)
 		require.Empty(t, policy.Spec.Egress[1].To, "DNS may be on the node")
 		require.EqualValues(t, 53, policy.Spec.Egress[1].Ports[0].Port.IntVal)
 	}
 }
 
-func reachWhatTheServiceAllows(t *testing.T, policy *networkingv1.NetworkPolicy) {
+func requireMatchesSourcePolicy(t *testing.T, policy *networkingv1.NetworkPolicy) {
 	t.Helper()
 	reaches := func(address netip.Addr) bool {
 		in := func(cidr string) bool { return netip.MustParsePrefix(cidr).Contains(address) }

@@ -27,81 +27,79 @@ func read[T any](t *testing.T, name string) T {
 	return v
 }
 
-// Service, budget and spreading find the pods, which run as the account that has the rights.
-func TestPodsAreFoundByWhatBelongsToThem(t *testing.T) {
-	foundByWhatBelongsToThem(t, "server/", "serviceaccount.yaml")
-	foundByWhatBelongsToThem(t, "controller/", "rbac.yaml")
+func TestSelectorsAndAccountsMatchPods(t *testing.T) {
+	requireMatchingPods(t, "server/", "serviceaccount.yaml")
+	requireMatchingPods(t, "controller/", "rbac.yaml")
 }
 
-func foundByWhatBelongsToThem(t *testing.T, folder, accountFile string) {
+func requireMatchingPods(t *testing.T, dir, accountFile string) {
 	t.Helper()
-	d := read[appsv1.Deployment](t, folder+"deployment.yaml")
+	d := read[appsv1.Deployment](t, dir+"deployment.yaml")
 	pod := d.Spec.Template
-	account := read[corev1.ServiceAccount](t, folder+accountFile)
+	account := read[corev1.ServiceAccount](t, dir+accountFile)
 	require.Equal(t, account.Name, pod.Spec.ServiceAccountName)
 	require.Equal(t, account.Namespace, d.Namespace)
 	require.Equal(t, account.Namespace, read[corev1.Namespace](t, "server/namespace.yaml").Name)
 
-	service := read[corev1.Service](t, folder+"service.yaml")
-	budget := read[policyv1.PodDisruptionBudget](t, folder+"poddisruptionbudget.yaml")
-	policy := read[networkingv1.NetworkPolicy](t, folder+"networkpolicy.yaml")
+	service := read[corev1.Service](t, dir+"service.yaml")
+	pdb := read[policyv1.PodDisruptionBudget](t, dir+"poddisruptionbudget.yaml")
+	policy := read[networkingv1.NetworkPolicy](t, dir+"networkpolicy.yaml")
 	for i, port := range pod.Spec.Containers[0].Ports {
 		require.Equal(t, port.ContainerPort, policy.Spec.Ingress[i].Ports[0].Port.IntVal)
 	}
 	require.Equal(t, pod.Spec.Containers[0].Ports[0].Name, service.Spec.Ports[0].TargetPort.StrVal)
 	for _, s := range []*metav1.LabelSelector{
-		&policy.Spec.PodSelector, d.Spec.Selector, budget.Spec.Selector, pod.Spec.TopologySpreadConstraints[0].LabelSelector, {MatchLabels: service.Spec.Selector},
+		&policy.Spec.PodSelector, d.Spec.Selector, pdb.Spec.Selector, pod.Spec.TopologySpreadConstraints[0].LabelSelector, {MatchLabels: service.Spec.Selector},
 	} {
 		selector, err := metav1.LabelSelectorAsSelector(s)
 		require.NoError(t, err)
 		require.True(t, selector.Matches(labels.Set(pod.Labels)), "%s does not match", selector)
 		require.False(t, selector.Empty())
 	}
-	for _, namespace := range []string{service.Namespace, budget.Namespace} {
+	for _, namespace := range []string{service.Namespace, pdb.Namespace} {
 		require.Equal(t, d.Namespace, namespace)
 	}
-	require.Less(t, budget.Spec.MinAvailable.IntVal, *d.Spec.Replicas, "a node could never be drained")
+	require.Less(t, pdb.Spec.MinAvailable.IntVal, *d.Spec.Replicas, "a node could never be drained")
 }
 
-// Replicas show each other's writes a moment later, which a client must not see in its own.
-func TestAClientStaysWithOneReplica(t *testing.T) {
+// Replicas see each other's writes with a delay, but a client must read its own writes.
+func TestServiceHasSessionAffinity(t *testing.T) {
 	require.Greater(t, *read[appsv1.Deployment](t, "server/deployment.yaml").Spec.Replicas, int32(1))
 	require.Equal(t, corev1.ServiceAffinityClientIP, read[corev1.Service](t, "server/service.yaml").Spec.SessionAffinity)
 }
 
-func TestKustomizationsHaveAllOfTheBase(t *testing.T) {
+func TestKustomizationsListEveryManifest(t *testing.T) {
 	type kustomization struct {
 		metav1.TypeMeta `json:",inline"`
 		Resources       []string            `json:"resources"`
 		Images          []map[string]string `json:"images"`
 	}
-	whole := read[kustomization](t, "kustomization.yaml")
-	require.Equal(t, "server", whole.Resources[0])
-	named := []string{"base/server/kustomization.yaml"}
-	for _, name := range whole.Resources[1:] {
-		named = append(named, "base/"+name)
+	root := read[kustomization](t, "kustomization.yaml")
+	require.Equal(t, "server", root.Resources[0])
+	listed := []string{"base/server/kustomization.yaml"}
+	for _, name := range root.Resources[1:] {
+		listed = append(listed, "base/"+name)
 	}
 	for _, name := range read[kustomization](t, "server/kustomization.yaml").Resources {
-		named = append(named, "base/server/"+name)
+		listed = append(listed, "base/server/"+name)
 	}
 	all, err := fs.Glob(manifests.Files, "base/*/*.yaml")
 	require.NoError(t, err)
-	require.ElementsMatch(t, all, named)
+	require.ElementsMatch(t, all, listed)
 	for _, name := range []string{"server/deployment.yaml", "controller/deployment.yaml"} {
-		require.Equal(t, read[appsv1.Deployment](t, name).Spec.Template.Spec.Containers[0].Image, whole.Images[0]["name"])
+		require.Equal(t, read[appsv1.Deployment](t, name).Spec.Template.Spec.Containers[0].Image, root.Images[0]["name"])
 	}
 }
 
-// No lab has the networking of Services to show it.
-func TestTheWebhookCallsTheServiceOfTheGuard(t *testing.T) {
+// The lab has no Service networking, so no lab test covers this.
+func TestWebhookTargetsGuardService(t *testing.T) {
 	service := read[corev1.Service](t, "controller/service.yaml")
 	webhook := read[admissionv1.ValidatingWebhookConfiguration](t, "controller/webhook.yaml").Webhooks[0]
 	require.Equal(t, &admissionv1.ServiceReference{Namespace: service.Namespace, Name: service.Name}, webhook.ClientConfig.Service)
 	require.EqualValues(t, 443, service.Spec.Ports[0].Port)
 }
 
-// The ports are those where the program listens by default, and what is probed and served names one of them.
-func TestPortsOfTheServerAreThose(t *testing.T) {
+func TestServerPortsMatchDefaults(t *testing.T) {
 	c := read[appsv1.Deployment](t, "server/deployment.yaml").Spec.Template.Spec.Containers[0]
 	ports := map[string]int32{}
 	for _, p := range c.Ports {

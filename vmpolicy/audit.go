@@ -9,13 +9,13 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// Inventory is what a cluster, or some namespaces of it, holds. It is only read.
+// Inventory holds the objects to audit. It is read-only.
 type Inventory struct {
 	Machines  []kubevirtv1.VirtualMachine
 	Instances []kubevirtv1.VirtualMachineInstance
 	Budgets   []policyv1.PodDisruptionBudget
 	Claims    []corev1.PersistentVolumeClaim
-	// Volumes, Nodes and KubeVirts belong to the whole cluster. Without them the rules that need them find nothing.
+	// Volumes, Nodes and KubeVirts are optional. Rules that need them are skipped without them.
 	Volumes   []corev1.PersistentVolume
 	Nodes     []corev1.Node
 	KubeVirts []kubevirtv1.KubeVirt
@@ -23,12 +23,11 @@ type Inventory struct {
 
 // Options of an audit.
 type Options struct {
-	// Selector selects the VMs that are members of control planes, by their own labels; nil and an empty one mean what
-	// [ClusterLabel] says.
+	// Selector selects members by VM label. If it is nil or empty, see [ClusterLabel].
 	Selector labels.Selector
-	// Firmware is what installers are told that the machines have. Empty accepts each that a VM names.
+	// Firmware is the installer's bootMode. Empty accepts any explicit firmware.
 	Firmware Firmware
-	// Accepted rules find nothing.
+	// Accepted rules are not reported.
 	Accepted []Rule
 }
 
@@ -39,24 +38,23 @@ type Report struct {
 	Findings      []Finding `json:"findings"`
 }
 
-// audit is one audit while it is done.
 type audit struct {
 	*Inventory
 	options Options
-	hosts   []*corev1.Node
+	nodes   []*corev1.Node
 	macs    macIndex
 	disks   diskIndex
 }
 
-// Audit applies all rules to all control planes of the inventory (see [ClusterLabel]). The findings are in the order of
-// control planes, and in each those about it come before those about its members.
+// Audit applies every rule to every control plane in the inventory. Findings are grouped by control plane, with those
+// about individual members last.
 func Audit(inventory *Inventory, options Options) Report {
-	a := &audit{Inventory: inventory, options: options, hosts: hostsOf(inventory.Nodes), macs: indexMACs(inventory.Machines), disks: indexDisks(inventory)}
+	a := &audit{Inventory: inventory, options: options, nodes: vmNodes(inventory.Nodes), macs: indexMACs(inventory.Machines), disks: indexDisks(inventory)}
 	planes := controlPlanesOf(inventory, options.Selector)
 	report := Report{ControlPlanes: len(planes), Findings: []Finding{}}
 	for _, p := range planes {
 		report.Machines += len(p.members)
-		for _, f := range a.plane(p) {
+		for _, f := range a.checkPlane(p) {
 			if !slices.Contains(options.Accepted, f.Rule) {
 				report.Findings = append(report.Findings, f)
 			}
@@ -65,49 +63,48 @@ func Audit(inventory *Inventory, options Options) Report {
 	return report
 }
 
-func (a *audit) plane(p *controlPlane) []Finding {
+func (a *audit) checkPlane(p *controlPlane) []Finding {
 	if len(p.members) > MostMembers {
-		return []Finding{p.tooMany().of(KindControlPlane, p.namespace, p.name)}
+		return []Finding{p.tooManyMembers().finding(KindControlPlane, p.namespace, p.name)}
 	}
-	findings := a.budgets(p)
-	for _, rule := range []func(*controlPlane) []problem{(*controlPlane).evenCount, (*controlPlane).sharedHosts, a.sharedDiskHosts, a.liveMigration} {
+	findings := a.checkPDBs(p)
+	for _, rule := range []func(*controlPlane) []problem{(*controlPlane).checkOddCount, (*controlPlane).checkSharedNodes, a.checkSharedDiskNodes, a.checkLiveMigration} {
 		for _, problem := range rule(p) {
-			findings = append(findings, problem.of(KindControlPlane, p.namespace, p.name))
+			findings = append(findings, problem.finding(KindControlPlane, p.namespace, p.name))
 		}
 	}
 	for _, m := range p.members {
-		for _, problem := range a.member(p, m) {
-			findings = append(findings, problem.of(KindMachine, m.vm.Namespace, m.vm.Name))
+		for _, problem := range a.checkMember(p, m) {
+			findings = append(findings, problem.finding(KindMachine, m.vm.Namespace, m.vm.Name))
 		}
 	}
 	return findings
 }
 
-func (a *audit) member(p *controlPlane, m *member) []problem {
-	problems := m.runStrategy()
-	problems = append(problems, a.templateLabels(p, m)...)
-	problems = append(problems, a.specs(p, m)...)
-	problems = append(problems, a.firmware(m)...)
-	problems = append(problems, a.macAddresses(m)...)
-	problems = append(problems, a.pinnedDisks(m)...)
-	return append(problems, m.terminationPeriod()...)
+func (a *audit) checkMember(p *controlPlane, m *member) []problem {
+	problems := m.checkRunStrategy()
+	problems = append(problems, a.checkLabels(p, m)...)
+	problems = append(problems, a.checkSpecs(p, m)...)
+	problems = append(problems, a.checkFirmware(m)...)
+	problems = append(problems, a.checkMACs(m)...)
+	problems = append(problems, a.checkPinnedDisks(m)...)
+	return append(problems, m.checkGracePeriod()...)
 }
 
-// specs applies the rules that hold for what the next start uses, and for what runs now: an instance keeps the spec that
-// it was started with.
-func (a *audit) specs(p *controlPlane, m *member) (problems []problem) {
+// checkSpecs checks both the template and the running VMI, which keeps the spec it started with.
+func (a *audit) checkSpecs(p *controlPlane, m *member) (problems []problem) {
 	for _, rule := range []func(*controlPlane, *member, *kubevirtv1.VirtualMachineInstanceSpec) *problem{
-		a.evictionStrategy, readinessProbe, a.antiAffinity,
+		a.checkEvictionStrategy, checkProbe, a.checkAntiAffinity,
 	} {
 		if found := rule(p, m, &m.template.Spec); found != nil {
 			problems = append(problems, *found)
 			continue
 		}
-		if m.instance == nil {
+		if m.vmi == nil {
 			continue
 		}
-		if found := rule(p, m, &m.instance.Spec); found != nil {
-			problems = append(problems, problem{found.rule, "The instance that runs was started before its template was right. " + found.reason, restartFirst})
+		if found := rule(p, m, &m.vmi.Spec); found != nil {
+			problems = append(problems, problem{found.rule, "The running VMI predates the template fix. " + found.reason, restartFix})
 		}
 	}
 	return problems

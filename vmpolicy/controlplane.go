@@ -12,34 +12,32 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// ClusterLabel names, on a VM and on its template, the target cluster that it belongs to. The VMs of a namespace that
-// have the same value are one control plane. Those without the label are one too, as each target cluster is to have a
-// namespace of its own; but beside VMs with it they are taken for workers, unless they were selected.
+// ClusterLabel names the target cluster on a VM and its template. VMs in a namespace that share a value form one
+// control plane. Unlabelled VMs form one too, since each target cluster should have its own namespace. Next to labelled
+// VMs they count as workers, unless a selector includes them.
 const ClusterLabel = markers.Cluster
 
-// controlPlane is the members of one target cluster.
 type controlPlane struct {
 	namespace string
-	// name is the value of ClusterLabel, or the namespace's.
+	// name is the ClusterLabel value, or else the namespace.
 	name    string
 	members []*member
-	// strangers are the other VMs of the namespace.
-	strangers []*member
+	// nonMembers are the other VMs in the namespace.
+	nonMembers []*member
 }
 
-// member is a VM with what runs it.
 type member struct {
 	vm       *kubevirtv1.VirtualMachine
 	template *kubevirtv1.VirtualMachineInstanceTemplateSpec
-	// instance is the one that starts or runs; nil without.
-	instance *kubevirtv1.VirtualMachineInstance
+	// vmi is nil unless starting or running.
+	vmi *kubevirtv1.VirtualMachineInstance
 }
 
 func controlPlanesOf(inventory *Inventory, selector labels.Selector) []*controlPlane {
 	type key struct{ namespace, cluster string }
 	planes := map[key]*controlPlane{}
 	all := membersOf(inventory)
-	for _, m := range selected(all, selector) {
+	for _, m := range selectMembers(all, selector) {
 		k := key{m.vm.Namespace, m.cluster()}
 		if planes[k] == nil {
 			planes[k] = &controlPlane{namespace: k.namespace, name: cmp.Or(k.cluster, k.namespace)}
@@ -52,15 +50,14 @@ func controlPlanesOf(inventory *Inventory, selector labels.Selector) []*controlP
 	for _, p := range sorted {
 		for _, m := range all {
 			if m.vm.Namespace == p.namespace && !slices.Contains(p.members, m) {
-				p.strangers = append(p.strangers, m)
+				p.nonMembers = append(p.nonMembers, m)
 			}
 		}
 	}
 	return sorted
 }
 
-// selected are those that are members of control planes.
-func selected(all []*member, selector labels.Selector) []*member {
+func selectMembers(all []*member, selector labels.Selector) []*member {
 	if selector != nil && !selector.Empty() {
 		return slices.DeleteFunc(slices.Clone(all), func(m *member) bool { return !selector.Matches(labels.Set(m.vm.Labels)) })
 	}
@@ -71,12 +68,12 @@ func selected(all []*member, selector labels.Selector) []*member {
 	return slices.DeleteFunc(slices.Clone(all), func(m *member) bool { return labelled[m.vm.Namespace] && m.cluster() == "" })
 }
 
-// cluster is the target cluster's name; empty when no label says it.
+// cluster returns the ClusterLabel value, or "".
 func (m *member) cluster() string {
 	return cmp.Or(m.vm.Labels[ClusterLabel], m.template.ObjectMeta.Labels[ClusterLabel])
 }
 
-// membersOf are all VMs, sorted by name.
+// membersOf returns all VMs, sorted by namespace and name.
 func membersOf(inventory *Inventory) []*member {
 	type key struct{ namespace, name string }
 	live := map[key]*kubevirtv1.VirtualMachineInstance{}
@@ -88,7 +85,7 @@ func membersOf(inventory *Inventory) []*member {
 	all := make([]*member, 0, len(inventory.Machines))
 	for i := range inventory.Machines {
 		vm := &inventory.Machines[i]
-		m := &member{vm: vm, template: vm.Spec.Template, instance: live[key{vm.Namespace, vm.Name}]}
+		m := &member{vm: vm, template: vm.Spec.Template, vmi: live[key{vm.Namespace, vm.Name}]}
 		if m.template == nil {
 			m.template = &kubevirtv1.VirtualMachineInstanceTemplateSpec{}
 		}
@@ -100,7 +97,6 @@ func membersOf(inventory *Inventory) []*member {
 	return all
 }
 
-// names of members.
 func names(members []*member) []string {
 	all := make([]string, len(members))
 	for i, m := range members {
@@ -109,26 +105,25 @@ func names(members []*member) []string {
 	return all
 }
 
-// others are the members but for one.
 func (p *controlPlane) others(m *member) []*member {
 	return slices.DeleteFunc(slices.Clone(p.members), func(o *member) bool { return o == m })
 }
 
-// MostMembers is the size of the largest control plane.
+// MostMembers is the maximum control plane size.
 const MostMembers = 5
 
-// tooMany is said of VMs that cannot all belong to one control plane; all else would follow from that mistake.
-func (p *controlPlane) tooMany() problem {
-	return problem{RuleMembers, fmt.Sprintf("%d VMs are taken for one control plane, which has %d members at the most; nothing else was looked at.", len(p.members), MostMembers),
-		"name the members with --selector, or label the VMs of each control plane and their templates " + ClusterLabel + "=NAME"}
+// tooManyMembers replaces all other findings, which would only follow from the wrong grouping.
+func (p *controlPlane) tooManyMembers() problem {
+	return problem{RuleMembers, fmt.Sprintf("%d VMs are grouped as one control plane, but the maximum is %d; the other rules were skipped.", len(p.members), MostMembers),
+		"select the members with --selector, or label the VMs of each control plane and their templates " + ClusterLabel + "=NAME"}
 }
 
-// evenCount finds a member that is of no use: etcd with four members survives the loss of one, as with three.
-func (p *controlPlane) evenCount() []problem {
+// checkOddCount reports an even size: four etcd members tolerate one failure, just as three do.
+func (p *controlPlane) checkOddCount() []problem {
 	n := len(p.members)
 	if n%2 == 1 {
 		return nil
 	}
-	return []problem{{RuleMembers, fmt.Sprintf("It has %d members (%s), and can lose no more of them than with %d.", n, list(names(p.members)), n-1),
-		"have 1, 3 or 5 members; where others are no members, name those with --selector"}}
+	return []problem{{RuleMembers, fmt.Sprintf("It has %d members (%s), which tolerate no more failures than %d.", n, joinNames(names(p.members)), n-1),
+		"use 1, 3 or 5 members; if some VMs are not members, exclude them with --selector"}}
 }

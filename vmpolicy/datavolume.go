@@ -9,11 +9,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// RootDisk is the name, and the serial number, of the disk that a member boots from.
+// RootDisk is the name and serial number of a member's boot disk.
 const RootDisk = "root"
 
-// DataVolumes are the blank disks of a member, the root disk first. They have no owner: whatever way a control plane or a
-// VM is deleted in, the garbage collector must not take etcd's data with it.
+// DataVolumes returns a member's blank disks, root first. They have no owner, so that garbage collection can never
+// delete etcd's data.
 func DataVolumes(plane *v1alpha1.VirtualizedControlPlane, index int) (all []*cdiv1.DataVolume) {
 	member := MemberName(plane.Name, index)
 	for _, d := range disksOf(&plane.Spec) {
@@ -45,5 +45,5 @@ func disksOf(spec *v1alpha1.VirtualizedControlPlaneSpec) []v1alpha1.DataDisk {
 	return append([]v1alpha1.DataDisk{{Name: RootDisk, Disk: spec.RootDisk}}, spec.DataDisks...)
 }
 
-// VolumeName is that of the DataVolume of a member's disk.
+// VolumeName returns the DataVolume name for a member's disk.
 func VolumeName(member, disk string) string { return member + "-" + disk }

@@ -11,48 +11,46 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// diskIndex is the only host on which a claim's volume can be used. Other claims are not in it, nor are those whose volumes are
-// not known.
-type diskIndex map[claimKey]string
+// diskIndex maps each PVC that is known to be pinned to its node.
+type diskIndex map[pvcKey]string
 
-type claimKey struct{ namespace, name string }
+type pvcKey struct{ namespace, name string }
 
 func indexDisks(inventory *Inventory) diskIndex {
 	pinned := map[string]string{}
-	hosts := hostsOf(inventory.Nodes)
+	nodes := vmNodes(inventory.Nodes)
 	for i := range inventory.Volumes {
-		if host := onlyHost(&inventory.Volumes[i], hosts); host != "" {
-			pinned[inventory.Volumes[i].Name] = host
+		if node := pinnedNode(&inventory.Volumes[i], nodes); node != "" {
+			pinned[inventory.Volumes[i].Name] = node
 		}
 	}
 	index := diskIndex{}
 	for i := range inventory.Claims {
 		c := &inventory.Claims[i]
-		if host := pinned[c.Spec.VolumeName]; host != "" {
-			index[claimKey{c.Namespace, c.Name}] = host
+		if node := pinned[c.Spec.VolumeName]; node != "" {
+			index[pvcKey{c.Namespace, c.Name}] = node
 		}
 	}
 	return index
 }
 
-// onlyHost is the one host of several that can use a volume; empty when others can as well.
-func onlyHost(volume *corev1.PersistentVolume, hosts []*corev1.Node) string {
+// pinnedNode returns the only node, out of several, that can use the volume, or "".
+func pinnedNode(volume *corev1.PersistentVolume, nodes []*corev1.Node) string {
 	affinity := volume.Spec.NodeAffinity
-	if affinity == nil || affinity.Required == nil || len(hosts) < 2 {
+	if affinity == nil || affinity.Required == nil || len(nodes) < 2 {
 		return ""
 	}
-	able := slices.DeleteFunc(slices.Clone(hosts), func(n *corev1.Node) bool { return !admits(affinity.Required, n) })
-	if len(able) != 1 {
+	matching := slices.DeleteFunc(slices.Clone(nodes), func(n *corev1.Node) bool { return !matchesNode(affinity.Required, n) })
+	if len(matching) != 1 {
 		return ""
 	}
-	return able[0].Name
+	return matching[0].Name
 }
 
-// admits reports whether the selector selects the node.
-func admits(selector *corev1.NodeSelector, node *corev1.Node) bool {
+func matchesNode(selector *corev1.NodeSelector, node *corev1.Node) bool {
 	return slices.ContainsFunc(selector.NodeSelectorTerms, func(t corev1.NodeSelectorTerm) bool {
-		return len(t.MatchExpressions)+len(t.MatchFields) > 0 && // else it selects none
-			all(t.MatchExpressions, node.Labels) && all(t.MatchFields, labels.Set{"metadata.name": node.Name})
+		return len(t.MatchExpressions)+len(t.MatchFields) > 0 && // an empty term matches nothing
+			matchesAll(t.MatchExpressions, node.Labels) && matchesAll(t.MatchFields, labels.Set{"metadata.name": node.Name})
 	})
 }
 
@@ -61,26 +59,26 @@ var operators = map[corev1.NodeSelectorOperator]selection.Operator{
 	corev1.NodeSelectorOpDoesNotExist: selection.DoesNotExist, corev1.NodeSelectorOpGt: selection.GreaterThan, corev1.NodeSelectorOpLt: selection.LessThan,
 }
 
-func all(requirements []corev1.NodeSelectorRequirement, set labels.Set) bool {
+func matchesAll(requirements []corev1.NodeSelectorRequirement, set labels.Set) bool {
 	return !slices.ContainsFunc(requirements, func(r corev1.NodeSelectorRequirement) bool {
 		requirement, err := labels.NewRequirement(r.Key, operators[r.Operator], r.Values)
 		return err != nil || !requirement.Matches(set)
 	})
 }
 
-// pins are the disks of a VM that one host alone can use, by that host.
-func (a *audit) pins(m *member) map[string][]string {
+// pinnedDisks returns a VM's pinned disks by node.
+func (a *audit) pinnedDisks(m *member) map[string][]string {
 	pins := map[string][]string{}
 	for _, v := range m.template.Spec.Volumes {
-		if host := a.disks[claimKey{m.vm.Namespace, claimOf(v)}]; host != "" {
-			pins[host] = append(pins[host], v.Name)
+		if node := a.disks[pvcKey{m.vm.Namespace, pvcName(v)}]; node != "" {
+			pins[node] = append(pins[node], v.Name)
 		}
 	}
 	return pins
 }
 
-// claimOf is the name of a volume's claim; empty when it has none. That of a DataVolume has its name.
-func claimOf(v kubevirtv1.Volume) string {
+// pvcName returns a volume's PVC name, or "". A DataVolume and its PVC share a name.
+func pvcName(v kubevirtv1.Volume) string {
 	switch {
 	case v.DataVolume != nil:
 		return v.DataVolume.Name
@@ -91,29 +89,28 @@ func claimOf(v kubevirtv1.Volume) string {
 	}
 }
 
-func (a *audit) pinnedDisks(m *member) (problems []problem) {
-	pins := a.pins(m)
-	for _, host := range slices.Sorted(maps.Keys(pins)) {
+func (a *audit) checkPinnedDisks(m *member) (problems []problem) {
+	pins := a.pinnedDisks(m)
+	for _, node := range slices.Sorted(maps.Keys(pins)) {
 		problems = append(problems, problem{RulePinnedDisk,
-			fmt.Sprintf("Disk %s can be used on %s alone: while that host is away the member stays off, whatever other hosts there are.", list(pins[host]), host),
-			"use storage that several hosts reach; or, where the speed of a local disk is worth it, accept this rule"})
+			fmt.Sprintf("Disk %s is pinned to %s: the member cannot run elsewhere while that node is down.", joinNames(pins[node]), node),
+			"use shared storage or, if you need local disk speed, accept this rule"})
 	}
 	return problems
 }
 
-// sharedDiskHosts finds members that can never run on different hosts.
-func (a *audit) sharedDiskHosts(p *controlPlane) (problems []problem) {
-	byHost := map[string][]*member{}
+func (a *audit) checkSharedDiskNodes(p *controlPlane) (problems []problem) {
+	byNode := map[string][]*member{}
 	for _, m := range p.members {
-		for host := range a.pins(m) {
-			byHost[host] = append(byHost[host], m)
+		for node := range a.pinnedDisks(m) {
+			byNode[node] = append(byNode[node], m)
 		}
 	}
-	for _, host := range slices.Sorted(maps.Keys(byHost)) {
-		if sharing := byHost[host]; len(sharing) > 1 {
+	for _, node := range slices.Sorted(maps.Keys(byNode)) {
+		if sharing := byNode[node]; len(sharing) > 1 {
 			problems = append(problems, problem{RuleSharedDiskHost,
-				fmt.Sprintf("Disks of %s can be used on %s alone: the members cannot run on different hosts, and with that host all are lost.", list(names(sharing)), host),
-				"make the disks of all but one of them anew on other hosts"})
+				fmt.Sprintf("Disks of %s are pinned to %s: the members cannot be separated, and all fail with that node.", joinNames(names(sharing)), node),
+				"recreate the disks of all but one of them on other nodes"})
 		}
 	}
 	return problems

@@ -16,42 +16,41 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Operation is one of a JSON patch (RFC 6902).
+// Operation is a JSON patch operation (RFC 6902).
 type Operation struct {
 	Op    string `json:"op"`
 	Path  string `json:"path"`
 	Value any    `json:"value,omitempty"`
 }
 
-// object is one of JSON.
 type object = map[string]any
 
 // applied is the value of [markers.Applied].
 type applied struct {
 	Version int `json:"v"`
-	// Machine is the part of the VM that is kept as it is wanted.
+	// Machine holds the fields that the controller enforces.
 	Machine object `json:"machine"`
-	// Firmware is not: Redfish clients may change it.
+	// Firmware is not enforced: Redfish clients may change it.
 	Firmware Firmware `json:"firmware"`
 }
 
 const appliedVersion = 1
 
-// seal notes on a VM that is to be made what of it is the controller's.
-func seal(vm *kubevirtv1.VirtualMachine) {
-	own := vm.Spec.Template.DeepCopy()
-	firmware := firmwareOf(&own.Spec)
-	leaveToBMC(&own.Spec.Domain)
-	sum := sha256.Sum256([]byte(literal(own) + string(firmware)))
-	for _, template := range []*kubevirtv1.VirtualMachineInstanceTemplateSpec{own, vm.Spec.Template} {
+// recordApplied annotates a new VM with its revision and managed fields. Changing the hash restarts every member.
+func recordApplied(vm *kubevirtv1.VirtualMachine) {
+	managed := vm.Spec.Template.DeepCopy()
+	firmware := firmwareOf(&managed.Spec)
+	stripBMCFields(&managed.Spec.Domain)
+	sum := sha256.Sum256([]byte(toJSON(managed) + string(firmware)))
+	for _, template := range []*kubevirtv1.VirtualMachineInstanceTemplateSpec{managed, vm.Spec.Template} {
 		metav1.SetMetaDataAnnotation(&template.ObjectMeta, markers.Revision, "r"+hex.EncodeToString(sum[:6]))
 	}
-	machine := object{"metadata": object{"labels": vm.Labels}, "spec": object{"template": own}}
-	metav1.SetMetaDataAnnotation(&vm.ObjectMeta, markers.Applied, literal(applied{appliedVersion, machine, firmware}))
+	machine := object{"metadata": object{"labels": vm.Labels}, "spec": object{"template": managed}}
+	metav1.SetMetaDataAnnotation(&vm.ObjectMeta, markers.Applied, toJSON(applied{appliedVersion, machine, firmware}))
 }
 
-// leaveToBMC takes out what the BMC server writes once the VM is there.
-func leaveToBMC(domain *kubevirtv1.DomainSpec) {
+// stripBMCFields clears the fields that the BMC server owns after creation.
+func stripBMCFields(domain *kubevirtv1.DomainSpec) {
 	domain.RebootPolicy, domain.Firmware.Bootloader = nil, nil
 	devices := &domain.Devices
 	devices.Disks = slices.DeleteFunc(devices.Disks, func(d kubevirtv1.Disk) bool { return d.Name == markers.CdDisk })
@@ -63,8 +62,8 @@ func leaveToBMC(domain *kubevirtv1.DomainSpec) {
 	}
 }
 
-// Revision names the template that [Machine] has given a VM. It changes with all that takes a restart of the guest, and
-// instances have it as the annotation [markers.Revision].
+// Revision returns the hash of the template built by [Machine]. It changes whenever a restart is needed. VMIs carry it
+// in the annotation [markers.Revision].
 func Revision(vm *kubevirtv1.VirtualMachine) string {
 	if vm.Spec.Template == nil {
 		return ""
@@ -72,12 +71,11 @@ func Revision(vm *kubevirtv1.VirtualMachine) string {
 	return vm.Spec.Template.ObjectMeta.Annotations[markers.Revision]
 }
 
-// Drift is the JSON patch that brings a VM to what [Machine] wants; none when it is there, or when a newer version of the
-// product has written it. The patch fails unless the VM's spec is still the one that was read.
+// Drift returns the JSON patch from have to want, a result of [Machine]. It is empty if nothing differs or a newer
+// controller version wrote the VM. The patch fails if the spec has changed since it was read.
 //
-// What is wanted is set, what was wanted before and is no longer is removed, and all else stays: what users and KubeVirt
-// have added, the run strategy, and what is the BMC's (boot orders, reboot policy, virtual media). The bootloader is
-// written only when another firmware is wanted than before.
+// It is a three-way merge, which preserves additions by users and KubeVirt, the run strategy and the BMC's fields (boot
+// order, reboot policy, virtual media). The bootloader is written only when the desired firmware changes.
 func Drift(want, have *kubevirtv1.VirtualMachine) []Operation {
 	next, last := decode[applied](want.Annotations[markers.Applied]), decode[applied](have.Annotations[markers.Applied])
 	if last.Version > appliedVersion {
@@ -85,9 +83,9 @@ func Drift(want, have *kubevirtv1.VirtualMachine) []Operation {
 	}
 	next.Machine["metadata"].(object)["annotations"] = object{markers.Applied: want.Annotations[markers.Applied]}
 	var p patch
-	p.object("", last.Machine, next.Machine, decode[object](literal(have)))
+	p.mergeObject("", last.Machine, next.Machine, decode[object](toJSON(have)))
 	if last.Firmware != "" && last.Firmware != next.Firmware {
-		p.add("/spec/template/spec/domain/firmware/bootloader", bootloaderAfter(want, have))
+		p.add("/spec/template/spec/domain/firmware/bootloader", nextBootloader(want, have))
 	}
 	if len(p) == 0 {
 		return nil
@@ -95,8 +93,8 @@ func Drift(want, have *kubevirtv1.VirtualMachine) []Operation {
 	return append([]Operation{{"test", "/metadata/uid", have.UID}, {"test", "/metadata/generation", have.Generation}}, p...)
 }
 
-// bootloaderAfter keeps EFI variables persistent where they are: KubeVirt would delete them.
-func bootloaderAfter(want, have *kubevirtv1.VirtualMachine) *kubevirtv1.Bootloader {
+// nextBootloader preserves EFI persistence; otherwise KubeVirt would delete the variables.
+func nextBootloader(want, have *kubevirtv1.VirtualMachine) *kubevirtv1.Bootloader {
 	next := want.Spec.Template.Spec.Domain.Firmware.Bootloader.DeepCopy()
 	if f := have.Spec.Template.Spec.Domain.Firmware; next.EFI != nil && f != nil && f.Bootloader != nil && f.Bootloader.EFI != nil {
 		next.EFI.Persistent = f.Bootloader.EFI.Persistent
@@ -104,13 +102,13 @@ func bootloaderAfter(want, have *kubevirtv1.VirtualMachine) *kubevirtv1.Bootload
 	return next
 }
 
-// decode reads JSON as far as it is right: everybody who may change a VM can write its annotations.
+// decode ignores errors, because anyone who can edit a VM can corrupt its annotations.
 func decode[T any](text string) (value T) {
 	_ = json.Unmarshal([]byte(text), &value)
 	return value
 }
 
-// patch gathers the operations of a merge of three: what was wanted last, what is wanted, and what is there.
+// patch collects the operations of a three-way merge of last applied, desired and live state.
 type patch []Operation
 
 func (p *patch) add(path string, value any) { *p = append(*p, Operation{"add", path, value}) }
@@ -118,80 +116,80 @@ func (p *patch) remove(path string)         { *p = append(*p, Operation{Op: "rem
 
 var pointerEscapes = strings.NewReplacer("~", "~0", "/", "~1")
 
-func (p *patch) object(path string, last, want, have object) {
+func (p *patch) mergeObject(path string, last, want, have object) {
 	for _, key := range slices.Sorted(maps.Keys(have)) {
-		switch at := path + "/" + pointerEscapes.Replace(key); {
+		switch child := path + "/" + pointerEscapes.Replace(key); {
 		case want[key] != nil || have[key] == nil:
 		case excludes(want, key):
-			p.remove(at)
+			p.remove(child)
 		case last[key] != nil:
-			p.withdraw(at, last[key], have[key])
+			p.prune(child, last[key], have[key])
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(want)) {
-		p.value(path+"/"+pointerEscapes.Replace(key), last[key], want[key], have[key])
+		p.mergeValue(path+"/"+pointerEscapes.Replace(key), last[key], want[key], have[key])
 	}
 }
 
-// choices are members of which an object has one at the most.
-var choices = [][]string{
+// unions lists mutually exclusive fields.
+var unions = [][]string{
 	{"guestAgentPing", "exec", "httpGet", "tcpSocket"}, {"bridge", "masquerade", "sriov", "binding", "passtBinding"}, {"pod", "multus"}, {"disk", "lun", "cdrom"},
 }
 
-// excludes reports whether the object has chosen something else than the key.
+// excludes reports whether o sets a field of key's union.
 func excludes(o object, key string) bool {
-	return slices.ContainsFunc(choices, func(choice []string) bool {
-		return slices.Contains(choice, key) && slices.ContainsFunc(choice, func(other string) bool { return objectOf(o[other]) != nil })
+	return slices.ContainsFunc(unions, func(union []string) bool {
+		return slices.Contains(union, key) && slices.ContainsFunc(union, func(other string) bool { return objectOf(o[other]) != nil })
 	})
 }
 
-func (p *patch) value(path string, last, want, have any) {
+func (p *patch) mergeValue(path string, last, want, have any) {
 	switch {
 	case want == nil || reflect.DeepEqual(want, have):
 	case objectOf(want) != nil && objectOf(have) != nil:
-		p.object(path, objectOf(last), objectOf(want), objectOf(have))
+		p.mergeObject(path, objectOf(last), objectOf(want), objectOf(have))
 	case objectsOf(want) != nil && objectsOf(have) != nil:
-		p.list(path, objectsOf(last), objectsOf(want), objectsOf(have))
+		p.mergeList(path, objectsOf(last), objectsOf(want), objectsOf(have))
 	default:
 		p.add(path, want)
 	}
 }
 
-// withdraw removes what is no longer wanted, but for what others have put into it.
-func (p *patch) withdraw(path string, last, have any) {
+// prune removes a field that is no longer desired, but keeps what others added to it.
+func (p *patch) prune(path string, last, have any) {
 	switch {
 	case reflect.DeepEqual(last, have):
 		p.remove(path)
 	case objectOf(have) != nil:
-		p.object(path, objectOf(last), nil, objectOf(have))
+		p.mergeObject(path, objectOf(last), nil, objectOf(have))
 	case objectsOf(have) != nil:
-		p.list(path, objectsOf(last), nil, objectsOf(have))
+		p.mergeList(path, objectsOf(last), nil, objectsOf(have))
 	default:
 		p.remove(path)
 	}
 }
 
-// list goes from the end, so that a removal moves nothing that is still to be changed.
-func (p *patch) list(path string, last, want, have []object) {
+// mergeList iterates backwards so that removals do not shift pending indexes.
+func (p *patch) mergeList(path string, last, want, have []object) {
 	for i, item := range slices.Backward(have) {
-		switch at, wanted := path+"/"+strconv.Itoa(i), counterpart(want, item); {
-		case wanted["dataVolume"] != nil && (counterpart(last, item) == nil || reflect.DeepEqual(wanted, counterpart(last, item))):
-			// A restore, or a move to other storage, may have given the disk another volume. Ours holds an older etcd then.
+		switch child, wanted := path+"/"+strconv.Itoa(i), findItem(want, item); {
+		case wanted["dataVolume"] != nil && (findItem(last, item) == nil || reflect.DeepEqual(wanted, findItem(last, item))):
+			// A restore or storage migration may have replaced the volume. The original then holds stale etcd data.
 		case wanted != nil:
-			p.object(at, counterpart(last, item), wanted, item)
-		case counterpart(last, item) != nil:
-			p.remove(at)
+			p.mergeObject(child, findItem(last, item), wanted, item)
+		case findItem(last, item) != nil:
+			p.remove(child)
 		}
 	}
 	for _, item := range want {
-		if counterpart(have, item) == nil {
+		if findItem(have, item) == nil {
 			p.add(path+"/-", item)
 		}
 	}
 }
 
-// counterpart is the item with the same name or, as for tolerations, which have none, the equal one; nil without.
-func counterpart(list []object, item object) object {
+// findItem matches by name, or by equality for unnamed items such as tolerations. It returns nil if none matches.
+func findItem(list []object, item object) object {
 	for _, other := range list {
 		if name, named := item["name"].(string); named && other["name"] == name || reflect.DeepEqual(other, item) {
 			return other
@@ -205,7 +203,7 @@ func objectOf(value any) object {
 	return o
 }
 
-// objectsOf is nil for all but a list of objects.
+// objectsOf returns nil unless value is a list of objects.
 func objectsOf(value any) (all []object) {
 	list, _ := value.([]any)
 	for _, item := range list {

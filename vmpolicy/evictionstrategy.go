@@ -6,14 +6,14 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// EvictionStrategy is that of a member: the eviction of its pod shuts the guest down, and the disruption budget decides
-// when. It has to be named, since the cluster's default may be another one.
+// EvictionStrategy makes an eviction shut the guest down, when the PDB allows. Members must set it explicitly because
+// the cluster default may differ.
 const EvictionStrategy = kubevirtv1.EvictionStrategyNone
 
-func (a *audit) evictionStrategy(_ *controlPlane, _ *member, spec *kubevirtv1.VirtualMachineInstanceSpec) *problem {
+func (a *audit) checkEvictionStrategy(_ *controlPlane, _ *member, spec *kubevirtv1.VirtualMachineInstanceSpec) *problem {
 	fix := fmt.Sprintf("set %sevictionStrategy to %s", specPath, EvictionStrategy)
 	if spec.EvictionStrategy == nil {
-		reason := "It names no eviction strategy, so that the cluster's default counts"
+		reason := "It sets no eviction strategy, so the cluster default applies"
 		if name := a.defaultEvictionStrategy(); name != "" {
 			reason += ", which is " + string(name) + " here"
 		}
@@ -24,18 +24,18 @@ func (a *audit) evictionStrategy(_ *controlPlane, _ *member, spec *kubevirtv1.Vi
 	case EvictionStrategy:
 		return nil
 	case kubevirtv1.EvictionStrategyLiveMigrate:
-		reason = "The eviction strategy LiveMigrate refuses each eviction, and where the member cannot be migrated a drain of its host never ends."
+		reason = "Eviction strategy LiveMigrate rejects every eviction, so a drain never finishes if the member cannot migrate."
 	case kubevirtv1.EvictionStrategyLiveMigrateIfPossible:
-		reason = "The eviction strategy LiveMigrateIfPossible moves the member while it runs wherever it can be migrated, which no control plane is supported to be."
+		reason = "Eviction strategy LiveMigrateIfPossible can live-migrate the member, which is unsupported for control planes."
 	case kubevirtv1.EvictionStrategyExternal:
-		reason = "The eviction strategy External refuses each eviction until somebody else stops the VM: without such a controller a drain of its host never ends."
+		reason = "Eviction strategy External rejects every eviction, so a drain never finishes unless another controller stops the VM."
 	default:
-		reason = fmt.Sprintf("The eviction strategy %q is none that a member may have.", strategy)
+		reason = fmt.Sprintf("Eviction strategy %q is not supported for members.", strategy)
 	}
 	return &problem{RuleEvictionStrategy, reason, fix}
 }
 
-// defaultEvictionStrategy is the cluster's; empty when it has none, or is not known.
+// defaultEvictionStrategy returns "" if the default is unset or unknown.
 func (a *audit) defaultEvictionStrategy() kubevirtv1.EvictionStrategy {
 	for i := range a.KubeVirts {
 		if s := a.KubeVirts[i].Spec.Configuration.EvictionStrategy; s != nil {

@@ -28,7 +28,7 @@ const (
 	RuleTerminationPeriod Rule = "termination-grace-period"
 )
 
-// Rules are the names of all rules.
+// Rules returns all rule names.
 func Rules() []Rule {
 	return []Rule{
 		RuleMembers, RuleDisruptionBudget, RuleSharedHost, RuleSharedDiskHost, RuleLiveMigration, RuleEvictionStrategy, RuleRunStrategy,
@@ -39,52 +39,51 @@ func Rules() []Rule {
 // Kind is the kind of the object that a finding is about.
 type Kind string
 
-// The kinds. A control plane is no object of the cluster: it stands for its members together.
+// Kind values. ControlPlane is not an API kind; it refers to the members as a group.
 const (
 	KindMachine      Kind = "VirtualMachine"
 	KindBudget       Kind = "PodDisruptionBudget"
 	KindControlPlane Kind = "ControlPlane"
 )
 
-// Finding is one thing that is wrong.
+// Finding is one rule violation.
 type Finding struct {
 	Rule      Rule   `json:"rule"`
 	Kind      Kind   `json:"kind"`
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Reason says what is wrong and what comes of it, Fix what to do; each is one line of text.
+	// Reason gives the problem and its effect, Fix the remedy. Each is one line.
 	Reason string `json:"reason"`
 	Fix    string `json:"fix"`
 }
 
-// problem is a finding before it is known which object it is about.
+// problem is a finding not yet tied to an object.
 type problem struct {
 	rule        Rule
 	reason, fix string
 }
 
-func (p problem) of(kind Kind, namespace, name string) Finding {
+func (p problem) finding(kind Kind, namespace, name string) Finding {
 	return Finding{Rule: p.rule, Kind: kind, Namespace: namespace, Name: name, Reason: p.reason, Fix: p.fix}
 }
 
-// Where what a fix changes stands in a VM.
+// Fragments of fix messages.
 const (
-	specPath     = "spec.template.spec."
-	labelsPath   = "spec.template.metadata.labels"
-	restartFirst = "restart it, one member at a time, when all members are ready"
+	specPath   = "spec.template.spec."
+	labelsPath = "spec.template.metadata.labels"
+	restartFix = "restart it, one member at a time, when all members are ready"
 )
 
-// literal is a value of the API as a user writes it: JSON, which is YAML too.
-func literal(value any) string {
+func toJSON(value any) string {
 	text, err := json.Marshal(value)
 	if err != nil {
-		panic(err) // only types of the API, which all can be written
+		panic(err) // API types always marshal
 	}
 	return string(text)
 }
 
-// list names things in a sentence, in their order by name.
-func list[T ~string](names []T) string {
+// joinNames sorts names and joins them as "a, b and c".
+func joinNames[T ~string](names []T) string {
 	sorted := slices.SortedFunc(slices.Values(names), cmp.Compare[T])
 	texts := make([]string, len(sorted))
 	for i, name := range sorted {

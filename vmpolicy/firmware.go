@@ -13,17 +13,16 @@ import (
 // BareMetalHost.
 type Firmware string
 
-// The firmwares.
+// Firmware values.
 const (
 	FirmwareBIOS       Firmware = "legacy"
 	FirmwareUEFI       Firmware = "UEFI"
 	FirmwareSecureBoot Firmware = "UEFISecureBoot"
 )
 
-// Firmwares are all of them.
+// Firmwares returns all values.
 func Firmwares() []Firmware { return []Firmware{FirmwareUEFI, FirmwareSecureBoot, FirmwareBIOS} }
 
-// bootloader is what makes a VM have the firmware.
 func (f Firmware) bootloader() *kubevirtv1.Bootloader {
 	secure := f == FirmwareSecureBoot
 	if f == FirmwareBIOS {
@@ -32,21 +31,20 @@ func (f Firmware) bootloader() *kubevirtv1.Bootloader {
 	return &kubevirtv1.Bootloader{EFI: &kubevirtv1.EFI{SecureBoot: &secure}}
 }
 
-// fix says how a VM gets the firmware.
 func (f Firmware) fix() string {
-	fix := "set " + specPath + "domain.firmware.bootloader to " + literal(f.bootloader())
+	fix := "set " + specPath + "domain.firmware.bootloader to " + toJSON(f.bootloader())
 	if f == FirmwareSecureBoot {
 		fix += " and " + specPath + "domain.features.smm to {}"
 	}
 	return fix
 }
 
-// BootMode is the firmware that a spec without a preference boots with; empty on architectures with something else.
+// BootMode returns the firmware of a spec that has no preference, or "" on architectures with neither BIOS nor UEFI.
 func BootMode(spec *kubevirtv1.VirtualMachineInstanceSpec) Firmware {
 	return cmp.Or(firmwareOf(spec), defaultFirmware(spec.Architecture))
 }
 
-// firmwareOf is the firmware that a spec asks for; empty when it leaves that to KubeVirt.
+// firmwareOf returns the firmware that a spec sets explicitly, or "".
 func firmwareOf(spec *kubevirtv1.VirtualMachineInstanceSpec) Firmware {
 	firmware := spec.Domain.Firmware
 	switch {
@@ -64,58 +62,58 @@ func firmwareOf(spec *kubevirtv1.VirtualMachineInstanceSpec) Firmware {
 	}
 }
 
-// firmware compares what a VM boots with to what installers are told: a machine with the other firmware installs a
-// system that it cannot boot, or is refused.
-func (a *audit) firmware(m *member) []problem {
-	has, named := m.firmware()
-	want, why := a.wanted(m, has)
+// checkFirmware compares the VM's firmware with the installer's bootMode. On a mismatch the installer rejects the VM or
+// installs an unbootable system.
+func (a *audit) checkFirmware(m *member) []problem {
+	actual, explicit := m.firmware()
+	want, reason := a.expectedFirmware(m, actual)
 	switch {
-	case has == "":
+	case actual == "":
 		return nil
 	case want != "":
-		return []problem{{RuleFirmware, fmt.Sprintf("It boots with the firmware %s, and %s.", has, why), want.fix()}}
-	case !named && has == FirmwareBIOS && a.options.Firmware == "":
-		return []problem{{RuleFirmware, "It names no firmware, so that it boots with KubeVirt's default, BIOS; the documented bootMode of installers is UEFI.",
-			FirmwareUEFI.fix() + ", or to " + literal(FirmwareBIOS.bootloader()) + " with bootMode " + string(FirmwareBIOS)}}
+		return []problem{{RuleFirmware, fmt.Sprintf("It boots with firmware %s, but %s.", actual, reason), want.fix()}}
+	case !explicit && actual == FirmwareBIOS && a.options.Firmware == "":
+		return []problem{{RuleFirmware, "It sets no firmware, so it boots with KubeVirt's default, BIOS, but installers document bootMode UEFI.",
+			FirmwareUEFI.fix() + ", or to " + toJSON(FirmwareBIOS.bootloader()) + " with bootMode " + string(FirmwareBIOS)}}
 	default:
 		return nil
 	}
 }
 
-// firmware is what the VM boots with, and whether it, or its preference, says so; empty when that is not known.
-func (m *member) firmware() (has Firmware, named bool) {
-	has = firmwareOf(&m.template.Spec)
-	if has == "" && m.vm.Spec.Preference != nil { // which may choose it
-		if m.instance == nil {
+// firmware returns the effective firmware, or "" if unknown, and whether the VM or its preference sets it.
+func (m *member) firmware() (actual Firmware, explicit bool) {
+	actual = firmwareOf(&m.template.Spec)
+	if actual == "" && m.vm.Spec.Preference != nil { // the preference may set it
+		if m.vmi == nil {
 			return "", false
 		}
-		has = firmwareOf(&m.instance.Spec)
+		actual = firmwareOf(&m.vmi.Spec)
 	}
-	if has == "" {
+	if actual == "" {
 		return defaultFirmware(m.template.Spec.Architecture), false
 	}
-	return has, true
+	return actual, true
 }
 
-// wanted is the firmware that somebody counts on in place of the one it has; empty when nobody does.
-func (a *audit) wanted(m *member, has Firmware) (want Firmware, why string) {
+// expectedFirmware returns what an installer or client expects instead of actual, or "".
+func (a *audit) expectedFirmware(m *member, actual Firmware) (want Firmware, reason string) {
 	if want = a.options.Firmware; want != "" {
-		if want == has {
+		if want == actual {
 			return "", ""
 		}
-		return want, "installers are told bootMode " + string(want)
+		return want, "the installer uses bootMode " + string(want)
 	}
-	asked := m.vm.Annotations[markers.EarlierMode]
+	requested := m.vm.Annotations[markers.EarlierMode]
 	switch {
-	case asked == "UEFI" && has == FirmwareBIOS:
+	case requested == "UEFI" && actual == FirmwareBIOS:
 		want = FirmwareUEFI
-	case asked == "Legacy" && has != FirmwareBIOS:
+	case requested == "Legacy" && actual != FirmwareBIOS:
 		want = FirmwareBIOS
 	}
-	return want, fmt.Sprintf("a Redfish client has asked for the boot mode %s (annotation %s)", asked, markers.EarlierMode)
+	return want, fmt.Sprintf("a Redfish client requested boot mode %s (annotation %s)", requested, markers.EarlierMode)
 }
 
-// defaultFirmware is what KubeVirt gives a VM that names none; empty on architectures with something else.
+// defaultFirmware returns KubeVirt's default, or "" if that is neither BIOS nor UEFI.
 func defaultFirmware(architecture string) Firmware {
 	switch architecture {
 	case "", "amd64":

@@ -18,7 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// fixture reads objects of testdata. Those with an @ are there three times, with 0, 1 and 2 in its place.
+// fixture loads testdata files. An object with an @ is repeated with 0, 1 and 2 substituted.
 func fixture(t *testing.T, files ...string) *vmpolicy.Inventory {
 	t.Helper()
 	inventory := &vmpolicy.Inventory{}
@@ -66,25 +66,24 @@ func read[T any](t *testing.T, document []byte) (object T) {
 	return object
 }
 
-// correct is a control plane without a fault, of which each member runs on a host of its own.
-func correct(t *testing.T) *vmpolicy.Inventory {
+// compliantInventory returns a control plane with no findings, each member running on its own node.
+func compliantInventory(t *testing.T) *vmpolicy.Inventory {
 	t.Helper()
 	inventory := fixture(t, "correct.yaml", "cluster.yaml")
 	for i := range inventory.Machines {
-		inventory.Instances = append(inventory.Instances, instance(t, &inventory.Machines[i], "host-"+strconv.Itoa(i)))
+		inventory.Instances = append(inventory.Instances, newVMI(t, &inventory.Machines[i], "host-"+strconv.Itoa(i)))
 	}
 	return inventory
 }
 
-// instance is what runs a VM on a host.
-func instance(t *testing.T, vm *kubevirtv1.VirtualMachine, host string) kubevirtv1.VirtualMachineInstance {
+func newVMI(t *testing.T, vm *kubevirtv1.VirtualMachine, node string) kubevirtv1.VirtualMachineInstance {
 	t.Helper()
 	var vmi kubevirtv1.VirtualMachineInstance
 	text, err := json.Marshal(vm.Spec.Template)
 	require.NoError(t, err)
 	require.NoError(t, json.Unmarshal(text, &vmi))
 	vmi.Name, vmi.Namespace, vmi.UID = vm.Name, vm.Namespace, types.UID(vm.Name)
-	vmi.Labels[kubevirtv1.NodeNameLabel] = host
-	vmi.Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Running, NodeName: host}
+	vmi.Labels[kubevirtv1.NodeNameLabel] = node
+	vmi.Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Running, NodeName: node}
 	return vmi
 }

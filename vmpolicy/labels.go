@@ -9,82 +9,80 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// Labels of a VM itself never reach its launcher pod: the pod gets those of the instance, which gets those of the template
-// when it is made (podLabels in KubeVirt's pkg/virt-controller/services/template.go).
+// A VM's own labels never reach its launcher pod. The pod inherits from the VMI, which copies the template's labels at
+// creation (podLabels in KubeVirt's pkg/virt-controller/services/template.go).
 
-// launcherLabels are those of the pod of an instance with these labels.
-func launcherLabels(name string, instance map[string]string) labels.Set {
+func launcherLabels(name string, vmiLabels map[string]string) labels.Set {
 	set := labels.Set{}
-	maps.Copy(set, instance)
+	maps.Copy(set, vmiLabels)
 	set[kubevirtv1.AppLabel] = "virt-launcher"
 	set[kubevirtv1.DeprecatedVirtualMachineNameLabel] = name
 	set[kubevirtv1.VirtualMachineInstanceIDLabel] = name
 	return set
 }
 
-// nextLabels are those of the pod that the next start makes.
+// nextLabels returns the pod's labels after the next start.
 func (m *member) nextLabels() labels.Set {
 	return launcherLabels(m.vm.Name, m.template.ObjectMeta.Labels)
 }
 
-// meantLabels are those that the pod was to have, if somebody has labelled the VM in place of its template.
-func (m *member) meantLabels() labels.Set {
+// intendedLabels adds the VM's own labels, in case they were meant for the template.
+func (m *member) intendedLabels() labels.Set {
 	set := labels.Set{}
 	maps.Copy(set, m.vm.Labels)
 	maps.Copy(set, m.template.ObjectMeta.Labels)
 	return launcherLabels(m.vm.Name, set)
 }
 
-// selects reports whether a selector of the API selects the labels. It selects nothing when it is nil.
+// selects reports whether selector matches set. A nil selector matches nothing.
 func selects(selector *metav1.LabelSelector, set labels.Set) bool {
-	if selector != nil && len(selector.MatchExpressions) == 0 { // without validating each label anew
+	if selector != nil && len(selector.MatchExpressions) == 0 { // fast path without label validation
 		return labels.ValidatedSetSelector(selector.MatchLabels).Matches(set)
 	}
 	s, err := metav1.LabelSelectorAsSelector(selector)
 	return err == nil && s.Matches(set)
 }
 
-// user is an object whose selector is meant for launcher pods.
-type user struct {
-	what     string
+type podSelector struct {
+	owner    string
 	selector *metav1.LabelSelector
 }
 
-// users are those that select, or would if the labels of VMs counted, the member.
-func (a *audit) users(p *controlPlane, m *member) (all []user) {
+// podSelectors returns the selectors that may be meant for the member's pod.
+func (a *audit) podSelectors(p *controlPlane, m *member) (all []podSelector) {
 	for i := range a.Budgets {
 		if b := &a.Budgets[i]; b.Namespace == p.namespace {
-			all = append(all, user{"PodDisruptionBudget " + b.Name, b.Spec.Selector})
+			all = append(all, podSelector{"PodDisruptionBudget " + b.Name, b.Spec.Selector})
 		}
 	}
 	for _, o := range p.others(m) {
 		for _, term := range requiredTerms(&o.template.Spec) {
-			all = append(all, user{"the anti-affinity of " + o.vm.Name, term.LabelSelector})
+			all = append(all, podSelector{"the anti-affinity of " + o.vm.Name, term.LabelSelector})
 		}
 		for _, c := range o.template.Spec.TopologySpreadConstraints {
-			all = append(all, user{"the topology spread of " + o.vm.Name, c.LabelSelector})
+			all = append(all, podSelector{"the topology spread of " + o.vm.Name, c.LabelSelector})
 		}
 	}
 	if cluster := m.vm.Labels[ClusterLabel]; cluster != "" {
-		all = append(all, user{"whoever looks for the members of " + cluster, &metav1.LabelSelector{MatchLabels: map[string]string{ClusterLabel: cluster}}})
+		all = append(all, podSelector{"membership in " + cluster, &metav1.LabelSelector{MatchLabels: map[string]string{ClusterLabel: cluster}}})
 	}
 	return all
 }
 
-// templateLabels finds labels that stand on the VM alone, and those that the template has got since the instance started.
-func (a *audit) templateLabels(p *controlPlane, m *member) []problem {
-	for _, u := range a.users(p, m) {
+// checkLabels finds labels that are only on the VM, or were added to the template after the VMI started.
+func (a *audit) checkLabels(p *controlPlane, m *member) []problem {
+	for _, s := range a.podSelectors(p, m) {
 		labelled := launcherLabels(m.vm.Name, m.vm.Labels)
 		next := m.nextLabels()
 		switch {
-		case !selects(u.selector, next) && (selects(u.selector, labelled) || selects(u.selector, m.meantLabels())):
+		case !selects(s.selector, next) && (selects(s.selector, labelled) || selects(s.selector, m.intendedLabels())):
 			return []problem{{RuleTemplateLabels,
-				fmt.Sprintf("Labels for %s (%s) stand on the VM and not on its template, from which alone its pod has its labels.", u.what, metav1.FormatLabelSelector(u.selector)),
-				"set the same labels in " + labelsPath + "; then " + restartFirst}}
-		case m.instance != nil && selects(u.selector, next) && !selects(u.selector, launcherLabels(m.vm.Name, m.instance.Labels)):
+				fmt.Sprintf("Labels for %s (%s) are on the VM but not on its template, so its pod lacks them.", s.owner, metav1.FormatLabelSelector(s.selector)),
+				"set the same labels in " + labelsPath + "; then " + restartFix}}
+		case m.vmi != nil && selects(s.selector, next) && !selects(s.selector, launcherLabels(m.vm.Name, m.vmi.Labels)):
 			return []problem{{RuleTemplateLabels,
-				fmt.Sprintf("The instance that runs was started before its template had the labels for %s (%s), so that its pod does not have them.", u.what, metav1.FormatLabelSelector(u.selector)),
-				restartFirst}}
+				fmt.Sprintf("The running VMI predates the template labels for %s (%s), so its pod lacks them.", s.owner, metav1.FormatLabelSelector(s.selector)),
+				restartFix}}
 		}
 	}
 	return nil

@@ -15,20 +15,20 @@ import (
 	strictjson "sigs.k8s.io/json"
 )
 
-// overlay applies a strategic merge patch to a template. A field that KubeVirt does not have is an error, and so is a
-// change of what budget and guard rest on.
-func overlay(base *kubevirtv1.VirtualMachineInstanceTemplateSpec, patch *runtime.RawExtension) (*kubevirtv1.VirtualMachineInstanceTemplateSpec, error) {
+// applyOverlay applies a strategic merge patch to a template. It rejects unknown fields and changes that would defeat
+// the PDB or the guard.
+func applyOverlay(base *kubevirtv1.VirtualMachineInstanceTemplateSpec, patch *runtime.RawExtension) (*kubevirtv1.VirtualMachineInstanceTemplateSpec, error) {
 	if patch == nil || len(patch.Raw) == 0 {
 		return base, nil
 	}
-	if len(patch.Raw) > longestOverlay {
-		return nil, fmt.Errorf("it is larger than %d bytes; data for guests can stand in Secrets", longestOverlay)
+	if len(patch.Raw) > maxOverlayBytes {
+		return nil, fmt.Errorf("larger than %d bytes; move guest data to Secrets", maxOverlayBytes)
 	}
-	merged, err := strategicMerge([]byte(literal(base)), patch.Raw)
+	merged, err := strategicMerge([]byte(toJSON(base)), patch.Raw)
 	if err != nil {
 		return nil, err
 	}
-	t, err := strictTemplate(merged)
+	t, err := decodeTemplate(merged)
 	switch {
 	case err != nil:
 		return nil, err
@@ -39,18 +39,18 @@ func overlay(base *kubevirtv1.VirtualMachineInstanceTemplateSpec, patch *runtime
 	case t.Spec.ReadinessProbe == nil || t.Spec.Domain.Firmware == nil || t.Spec.Domain.Firmware.Bootloader == nil:
 		return nil, errors.New("readinessProbe, firmware and bootloader cannot be removed")
 	}
-	// The merge puts what a patch adds first. Guests name devices by their order, which has to stay.
-	was, is := &base.Spec.Domain.Devices, &t.Spec.Domain.Devices
-	keepOrder(was.Disks, is.Disks, func(d kubevirtv1.Disk) string { return d.Name })
-	keepOrder(was.Interfaces, is.Interfaces, func(i kubevirtv1.Interface) string { return i.Name })
+	// The merge puts added devices first, but guests name devices by their order.
+	before, after := &base.Spec.Domain.Devices, &t.Spec.Domain.Devices
+	restoreOrder(before.Disks, after.Disks, func(d kubevirtv1.Disk) string { return d.Name })
+	restoreOrder(before.Interfaces, after.Interfaces, func(i kubevirtv1.Interface) string { return i.Name })
 	return t, nil
 }
 
-func strictTemplate(text []byte) (*kubevirtv1.VirtualMachineInstanceTemplateSpec, error) {
-	if number := vastNumber.Find(decode[map[string]json.RawMessage](string(text))["spec"]); number != nil {
+func decodeTemplate(text []byte) (*kubevirtv1.VirtualMachineInstanceTemplateSpec, error) {
+	if number := hugeNumber.Find(decode[map[string]json.RawMessage](string(text))["spec"]); number != nil {
 		return nil, fmt.Errorf("the number %.40s is out of range", number)
 	}
-	type spec kubevirtv1.VirtualMachineInstanceSpec // without its UnmarshalJSON, which takes unknown fields
+	type spec kubevirtv1.VirtualMachineInstanceSpec // drops UnmarshalJSON, which accepts unknown fields
 	var t struct {
 		Metadata struct {
 			Labels      map[string]string `json:"labels"`
@@ -66,46 +66,46 @@ func strictTemplate(text []byte) (*kubevirtv1.VirtualMachineInstanceTemplateSpec
 	}, nil
 }
 
-// longestOverlay bounds the time of a merge, which grows with the square of its lists.
-const longestOverlay = 16 << 10
+// maxOverlayBytes bounds merge time, which is quadratic in list length.
+const maxOverlayBytes = 16 << 10
 
-// vastNumber begins a quantity that could take hours to parse, behind any kind of space.
-var vastNumber = regexp.MustCompile(`"[^!-~]*[-+]?([0-9.]*[eE][-+]?[0-9]{5,}[^!-~]*"|[0-9.]{100})`)
+// hugeNumber matches a quantity that could take hours to parse, after any kind of whitespace.
+var hugeNumber = regexp.MustCompile(`"[^!-~]*[-+]?([0-9.]*[eE][-+]?[0-9]{5,}[^!-~]*"|[0-9.]{100})`)
 
-// strategicMerge makes an error of the panics with which the library answers some malformed patches.
+// strategicMerge recovers from the library's panics on some malformed patches.
 func strategicMerge(original, patch []byte) (merged []byte, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			err = fmt.Errorf("no strategic merge patch: %v", cause)
+			err = fmt.Errorf("invalid strategic merge patch: %v", cause)
 		}
 	}()
-	return strategicpatch.StrategicMergePatchUsingLookupPatchMeta(original, patch, byName{})
+	return strategicpatch.StrategicMergePatchUsingLookupPatchMeta(original, patch, mergeByName{})
 }
 
-func keepOrder[T any](was, is []T, name func(T) string) {
-	place := func(device T) int {
-		if i := slices.IndexFunc(was, func(w T) bool { return name(w) == name(device) }); i >= 0 {
+func restoreOrder[T any](before, after []T, name func(T) string) {
+	position := func(device T) int {
+		if i := slices.IndexFunc(before, func(w T) bool { return name(w) == name(device) }); i >= 0 {
 			return i
 		}
-		return len(was)
+		return len(before)
 	}
-	slices.SortStableFunc(is, func(a, b T) int { return place(a) - place(b) })
+	slices.SortStableFunc(after, func(a, b T) int { return position(a) - position(b) })
 }
 
-// byName has the lists of devices merged by name, which KubeVirt's types do not ask for. Other lists are replaced.
-type byName struct{}
+// mergeByName merges device lists by name; KubeVirt's types declare no merge keys. Other lists are replaced.
+type mergeByName struct{}
 
-func (byName) Name() string { return "template" }
+func (mergeByName) Name() string { return "template" }
 
-func (byName) LookupPatchMetadataForStruct(string) (strategicpatch.LookupPatchMeta, strategicpatch.PatchMeta, error) {
-	return byName{}, strategicpatch.PatchMeta{}, nil
+func (mergeByName) LookupPatchMetadataForStruct(string) (strategicpatch.LookupPatchMeta, strategicpatch.PatchMeta, error) {
+	return mergeByName{}, strategicpatch.PatchMeta{}, nil
 }
 
-func (byName) LookupPatchMetadataForSlice(key string) (strategicpatch.LookupPatchMeta, strategicpatch.PatchMeta, error) {
+func (mergeByName) LookupPatchMetadataForSlice(key string) (strategicpatch.LookupPatchMeta, strategicpatch.PatchMeta, error) {
 	var meta strategicpatch.PatchMeta
 	if slices.Contains([]string{"disks", "interfaces", "volumes", "networks"}, key) {
 		meta.SetPatchStrategies([]string{"merge"})
 		meta.SetPatchMergeKey("name")
 	}
-	return byName{}, meta, nil
+	return mergeByName{}, meta, nil
 }

@@ -6,7 +6,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// ReadinessProbe asks the guest agent, with the documented timing: a member counts 160 s after its start at the earliest.
+// ReadinessProbe returns a guest agent ping with the documented timing: ready no sooner than 160 s after start.
 func ReadinessProbe() *kubevirtv1.Probe {
 	return &kubevirtv1.Probe{
 		Handler:             kubevirtv1.Handler{GuestAgentPing: &kubevirtv1.GuestAgentPing{}},
@@ -14,26 +14,25 @@ func ReadinessProbe() *kubevirtv1.Probe {
 	}
 }
 
-// readinessProbe asks for a probe that reaches the guest: the disruption budget counts pods that are ready.
-func readinessProbe(_ *controlPlane, _ *member, spec *kubevirtv1.VirtualMachineInstanceSpec) *problem {
-	fix := "set " + specPath + "readinessProbe to " + literal(ReadinessProbe()) + ", and have the guest run qemu-guest-agent"
+// checkProbe requires a probe that reaches the guest, because the PDB counts ready pods.
+func checkProbe(_ *controlPlane, _ *member, spec *kubevirtv1.VirtualMachineInstanceSpec) *problem {
+	fix := "set " + specPath + "readinessProbe to " + toJSON(ReadinessProbe()) + ", and run qemu-guest-agent in the guest"
 	probe := spec.ReadinessProbe
 	switch {
 	case probe == nil:
-		return &problem{RuleReadinessProbe, "It has no readiness probe: its pod is ready before the guest has booted, and the disruption budget counts it as a healthy member.", fix}
+		return &problem{RuleReadinessProbe, "It has no readiness probe: its pod is ready before the guest has booted, so the PDB counts it as healthy.", fix}
 	case probe.GuestAgentPing != nil || probe.Exec != nil:
 		return nil
 	case probe.HTTPGet == nil && probe.TCPSocket == nil:
-		return &problem{RuleReadinessProbe, "Its readiness probe asks nobody.", fix}
+		return &problem{RuleReadinessProbe, "Its readiness probe has no handler.", fix}
 	case !onPodNetwork(spec):
-		return &problem{RuleReadinessProbe, "Its readiness probe asks over the pod network, on which the guest is not: the pod is never ready, and no member may ever be evicted.", fix}
+		return &problem{RuleReadinessProbe, "Its readiness probe uses the pod network, but the guest does not: the pod is never ready, so no member can be evicted.", fix}
 	default:
 		return nil
 	}
 }
 
-// onPodNetwork reports whether an interface of the guest is on the pod network, which is also where a guest without
-// any is put.
+// onPodNetwork reports whether the guest is on the pod network, explicitly or by default.
 func onPodNetwork(spec *kubevirtv1.VirtualMachineInstanceSpec) bool {
 	return len(spec.Networks) == 0 || slices.ContainsFunc(spec.Networks, func(n kubevirtv1.Network) bool { return n.Pod != nil })
 }

@@ -2,20 +2,20 @@ package vmpolicy
 
 import "fmt"
 
-// TerminationGracePeriod is how long, in seconds, a guest gets to shut down before it is switched off: etcd and the
-// pods of a control plane need more than KubeVirt's default of 30 s.
+// TerminationGracePeriod is the shutdown time in seconds. etcd and the control plane pods need more than KubeVirt's
+// default of 30.
 const TerminationGracePeriod = 300
 
-func (m *member) terminationPeriod() []problem {
+func (m *member) checkGracePeriod() []problem {
 	period := m.template.Spec.TerminationGracePeriodSeconds
 	fix := fmt.Sprintf("set %sterminationGracePeriodSeconds to %d", specPath, TerminationGracePeriod)
 	switch {
-	case period == nil && m.vm.Spec.Preference != nil: // which may have one
+	case period == nil && m.vm.Spec.Preference != nil: // the preference may set it
 		return nil
 	case period == nil:
-		return []problem{{RuleTerminationPeriod, "It names no termination grace period: a drain switches the guest off 30 s after it was asked to shut down.", fix}}
+		return []problem{{RuleTerminationPeriod, "It sets no termination grace period: a drain forces the guest off 30 s after requesting shutdown.", fix}}
 	case *period < TerminationGracePeriod:
-		return []problem{{RuleTerminationPeriod, fmt.Sprintf("Its termination grace period is short: a drain switches the guest off %d s after it was asked to shut down.", *period), fix}}
+		return []problem{{RuleTerminationPeriod, fmt.Sprintf("Its termination grace period is short: a drain forces the guest off %d s after requesting shutdown.", *period), fix}}
 	default:
 		return nil
 	}

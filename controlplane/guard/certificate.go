@@ -22,19 +22,19 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// name is that of the ValidatingWebhookConfiguration, and of the Secret of our namespace with the serving certificate.
-const name = "kubevirt-redfish-guard"
+// objectName names both the ValidatingWebhookConfiguration and the key pair's Secret.
+const objectName = "kubevirt-redfish-guard"
 
 const (
-	// renewBefore is how long before its end, after a year, a certificate is replaced.
+	// renewBefore is how long before expiry the one-year certificate is renewed.
 	renewBefore = 120 * 24 * time.Hour
-	// lookEvery is also how long a caBundle that somebody has wiped, as by applying manifests anew, may stay so.
-	lookEvery = 20 * time.Second
-	// previousKey holds the certificate before the present one, which replicas serve until they have looked again.
+	// syncInterval also bounds how long the caBundle stays empty after manifests are reapplied.
+	syncInterval = 20 * time.Second
+	// previousKey holds the old certificate, which replicas serve until their next sync.
 	previousKey = "previous.crt"
 )
 
-// certificate is the one that all replicas serve.
+// certificate manages the key pair that all replicas share.
 type certificate struct {
 	reader    client.Reader
 	client    client.Client
@@ -47,15 +47,15 @@ func (c *certificate) current(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	if pair := c.serving.Load(); pair != nil {
 		return pair, nil
 	}
-	return nil, errors.New("the eviction guard does not answer yet")
+	return nil, errors.New("eviction guard has no certificate yet")
 }
 
 func (c *certificate) run(ctx context.Context, logger *slog.Logger) {
 	for retry := time.Second; ; {
-		wait := lookEvery
-		if err := c.keep(ctx); err != nil && ctx.Err() == nil {
-			logger.Warn("the certificate of the eviction guard could not be kept", "err", err)
-			wait, retry = retry, min(2*retry, lookEvery)
+		wait := syncInterval
+		if err := c.sync(ctx); err != nil && ctx.Err() == nil {
+			logger.Warn("failed to sync eviction guard certificate", "err", err)
+			wait, retry = retry, min(2*retry, syncInterval)
 		}
 		select {
 		case <-ctx.Done():
@@ -65,19 +65,19 @@ func (c *certificate) run(ctx context.Context, logger *slog.Logger) {
 	}
 }
 
-// keep makes or renews the certificate for the address at which the API server calls the webhook, and has it trusted. A
-// renewed one is served from the look after that on, when all API servers know it. It takes two reads when all is well.
-func (c *certificate) keep(ctx context.Context) error {
+// sync creates or renews the certificate and publishes it in the caBundle. A renewed certificate is not served until
+// the next sync, by which time every API server trusts it. The steady state costs two reads.
+func (c *certificate) sync(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	var config admissionv1.ValidatingWebhookConfiguration
-	if err := c.reader.Get(ctx, client.ObjectKey{Name: name}, &config); err != nil {
+	if err := c.reader.Get(ctx, client.ObjectKey{Name: objectName}, &config); err != nil {
 		return err
 	}
 	if len(config.Webhooks) != 1 {
-		return fmt.Errorf("ValidatingWebhookConfiguration %s has %d webhooks, not one", name, len(config.Webhooks))
+		return fmt.Errorf("ValidatingWebhookConfiguration %s has %d webhooks, expected 1", objectName, len(config.Webhooks))
 	}
-	data, err := c.stored(ctx, hostOf(config.Webhooks[0].ClientConfig))
+	data, err := c.ensureSecret(ctx, webhookHost(config.Webhooks[0].ClientConfig))
 	if err != nil {
 		return err
 	}
@@ -94,10 +94,10 @@ func (c *certificate) keep(ctx context.Context) error {
 	return err
 }
 
-// stored is the data of the Secret, written anew unless it is good for the host. Of two replicas that write, one fails.
-func (c *certificate) stored(ctx context.Context, host string) (map[string][]byte, error) {
+// ensureSecret returns the Secret's data, regenerated unless it is valid for host. If two replicas race, one fails.
+func (c *certificate) ensureSecret(ctx context.Context, host string) (map[string][]byte, error) {
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: name, Labels: map[string]string{markers.ManagedBy: markers.Product}}, Type: corev1.SecretTypeTLS,
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: objectName, Labels: map[string]string{markers.ManagedBy: markers.Product}}, Type: corev1.SecretTypeTLS,
 	}
 	if err := c.reader.Get(ctx, client.ObjectKeyFromObject(secret), secret); client.IgnoreNotFound(err) != nil {
 		return nil, err
@@ -111,7 +111,7 @@ func (c *certificate) stored(ctx context.Context, host string) (map[string][]byt
 	}
 	chain, key, err := cert.GenerateSelfSignedCertKey(host, nil, nil)
 	if err != nil {
-		return nil, fmt.Errorf("make a certificate: %w", err)
+		return nil, fmt.Errorf("generate certificate: %w", err)
 	}
 	secret.Data = map[string][]byte{corev1.TLSCertKey: chain, corev1.TLSPrivateKeyKey: key, previousKey: previous}
 	if secret.ResourceVersion == "" {
@@ -122,10 +122,10 @@ func (c *certificate) stored(ctx context.Context, host string) (map[string][]byt
 	return secret.Data, err
 }
 
-func hostOf(c admissionv1.WebhookClientConfig) string {
+func webhookHost(c admissionv1.WebhookClientConfig) string {
 	if c.Service != nil {
 		return c.Service.Name + "." + c.Service.Namespace + ".svc"
 	}
-	at, _ := url.Parse(*c.URL) // the API server has checked that there is one
-	return at.Hostname()
+	u, _ := url.Parse(*c.URL) // validated by the API server
+	return u.Hostname()
 }

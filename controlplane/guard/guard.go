@@ -22,53 +22,52 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
-// guard answers reviews of evictions.
 type guard struct {
-	cache   client.Reader
-	now     func() time.Time
-	logger  *slog.Logger
-	answers *prometheus.CounterVec
+	cache     client.Reader
+	now       func() time.Time
+	logger    *slog.Logger
+	evictions *prometheus.CounterVec
 
 	mu       sync.Mutex
 	admitted map[client.ObjectKey]admitted
 }
 
-// admitted is the last eviction that a control plane was allowed. Of two at the same moment the budget lets one pass; this is
-// for where it does not count: pods that are not ready, and control planes made by hand whose budget is lax.
+// admitted is a control plane's last allowed eviction. It serializes concurrent evictions that the PDB would not stop:
+// those of unready pods, and those under a lax user-written PDB.
 type admitted struct {
 	member string
 	until  time.Time
 }
 
-// showsWithin is how long an admitted eviction may take to show in the cache. It is less than the 5 s after which drains ask
-// again, so that one which somebody else refuses each time does not shut the others out.
-const showsWithin = 3 * time.Second
+// maxCacheLag is how long an allowed eviction may take to reach the cache. It is below the 5 s retry interval of
+// drains, so that an eviction which is always rejected elsewhere cannot starve the others.
+const maxCacheLag = 3 * time.Second
 
-// Handle answers 429, which drains show and try again, for a member that cannot be spared. It makes no API call.
+// Handle responds 429, which drains print and retry, if the member cannot be spared. It makes no API call.
 func (g *guard) Handle(ctx context.Context, request admission.Request) admission.Response {
-	group, member, err := g.memberOf(ctx, client.ObjectKey{Namespace: request.Namespace, Name: request.Name})
+	group, member, err := g.findMember(ctx, client.ObjectKey{Namespace: request.Namespace, Name: request.Name})
 	if err != nil {
-		g.logger.Error("an eviction could not be judged", "namespace", request.Namespace, "pod", request.Name, "err", err)
-		return refuse("the state of control planes is not known")
+		g.logger.Error("failed to evaluate eviction", "namespace", request.Namespace, "pod", request.Name, "err", err)
+		return deny("failed to read control plane state")
 	}
 	if member == nil || !group.Guarded || !member.MayVote() {
 		return admission.Allowed("")
 	}
-	trial := dryRun(request)
-	outcome, answer := "allowed", admission.Allowed("")
-	why := g.judge(group, member, trial)
-	if why != "" {
-		outcome, answer = "refused", refuse(why)
+	dryRun := isDryRun(request)
+	outcome, response := "allowed", admission.Allowed("")
+	reason := g.admit(group, member, dryRun)
+	if reason != "" {
+		outcome, response = "refused", deny(reason)
 	}
-	if !trial {
-		g.answers.WithLabelValues(outcome).Inc()
-		g.logger.Info("eviction", "namespace", group.Namespace, "member", member.Name, "user", request.UserInfo.Username, "outcome", outcome, "reason", why)
+	if !dryRun {
+		g.evictions.WithLabelValues(outcome).Inc()
+		g.logger.Info("eviction", "namespace", group.Namespace, "member", member.Name, "user", request.UserInfo.Username, "outcome", outcome, "reason", reason)
 	}
-	return answer
+	return response
 }
 
-// memberOf is the member that the pod runs; nil for all other pods.
-func (g *guard) memberOf(ctx context.Context, key client.ObjectKey) (*quorum.Group, *quorum.Member, error) {
+// findMember returns the member that runs in the pod, or nil.
+func (g *guard) findMember(ctx context.Context, key client.ObjectKey) (*quorum.Group, *quorum.Member, error) {
 	var pod corev1.Pod
 	if err := g.cache.Get(ctx, key, &pod); err != nil {
 		return nil, nil, client.IgnoreNotFound(err)
@@ -84,8 +83,8 @@ func (g *guard) memberOf(ctx context.Context, key client.ObjectKey) (*quorum.Gro
 	return group, group.First(func(m *quorum.Member) bool { return m.VMI != nil && metav1.IsControlledBy(&pod, m.VMI) }), nil
 }
 
-// judge is why the member may not go; empty when it may.
-func (g *guard) judge(group *quorum.Group, member *quorum.Member, trial bool) string {
+// admit records the eviction and returns "", or returns the reason to deny it.
+func (g *guard) admit(group *quorum.Group, member *quorum.Member, dryRun bool) string {
 	now := g.now()
 	if refusal := group.Refusal(member); refusal != nil {
 		return refusal.At(now)
@@ -100,22 +99,22 @@ func (g *guard) judge(group *quorum.Group, member *quorum.Member, trial bool) st
 	if last, found := g.admitted[key]; found && last.member != member.Name {
 		return fmt.Sprintf("member %s of %s is being evicted", last.member, group.Name)
 	}
-	if !trial {
-		g.admitted[key] = admitted{member.Name, now.Add(showsWithin)}
+	if !dryRun {
+		g.admitted[key] = admitted{member.Name, now.Add(maxCacheLag)}
 	}
 	return ""
 }
 
-// dryRun looks in both places: kubectl drain --dry-run=server says it in the Eviction alone.
-func dryRun(request admission.Request) bool {
+// isDryRun also checks the Eviction body, the only place that kubectl drain --dry-run=server marks.
+func isDryRun(request admission.Request) bool {
 	var eviction policyv1.Eviction
-	_ = json.Unmarshal(request.Object.Raw, &eviction) // what cannot be read is meant in earnest
+	_ = json.Unmarshal(request.Object.Raw, &eviction) // a malformed body counts as a real eviction
 	return ptr.Deref(request.DryRun, false) || eviction.DeleteOptions != nil && len(eviction.DeleteOptions.DryRun) > 0
 }
 
-// refuse names no time to wait: client-go would then try ten times in silence before a drain could show the reason.
-func refuse(why string) admission.Response {
-	answer := admission.Denied(why)
-	answer.Result.Code, answer.Result.Reason = http.StatusTooManyRequests, metav1.StatusReasonTooManyRequests
-	return answer
+// deny omits Retry-After: client-go would retry ten times silently before the drain printed the reason.
+func deny(reason string) admission.Response {
+	response := admission.Denied(reason)
+	response.Result.Code, response.Result.Reason = http.StatusTooManyRequests, metav1.StatusReasonTooManyRequests
+	return response
 }

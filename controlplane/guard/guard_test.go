@@ -18,39 +18,39 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
-func TestOfTwoEvictionsThatTheCacheDoesNotShowOneIsAllowed(t *testing.T) {
+func TestGuardAllowsOneOfTwoConcurrentEvictions(t *testing.T) {
 	now := fixture.Started.Add(time.Hour)
 	cache := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Host(0), fixture.Host(1), fixture.Host(2)).
 		WithObjects(fixture.Namespaced(fixture.ControlPlane("cp1"))...).WithObjects(fixture.Namespaced(fixture.ControlPlane("cp2"))...).Build()
 	g := newGuard(cache, Options{Now: func() time.Time { return now }, Logger: slog.New(slog.DiscardHandler)})
-	ask := func(namespace, pod, eviction string) admission.Response {
+	review := func(namespace, pod, eviction string) admission.Response {
 		var r admission.Request
 		r.Namespace, r.Name, r.Object.Raw = namespace, pod, []byte(eviction)
 		return g.Handle(t.Context(), r)
 	}
-	require.True(t, ask("cp1", "launcher-prod-2", `{"deleteOptions": {"dryRun": ["All"]}}`).Allowed)
-	require.True(t, ask("cp1", "launcher-prod-0", "{}").Allowed, "a dry run holds nobody")
-	require.True(t, ask("cp1", "launcher-prod-0", "{}").Allowed)
+	require.True(t, review("cp1", "launcher-prod-2", `{"deleteOptions": {"dryRun": ["All"]}}`).Allowed)
+	require.True(t, review("cp1", "launcher-prod-0", "{}").Allowed, "a dry run must not block other members")
+	require.True(t, review("cp1", "launcher-prod-0", "{}").Allowed)
 	require.Equal(t, &metav1.Status{Code: http.StatusTooManyRequests, Reason: "TooManyRequests", Message: "member prod-0 of prod is being evicted"},
-		ask("cp1", "launcher-prod-1", "{}").Result)
-	require.True(t, ask("cp1", "any-other-pod", "{}").Allowed)
-	require.True(t, ask("cp2", "launcher-prod-1", "{}").Allowed)
-	now = now.Add(showsWithin)
-	require.True(t, ask("cp1", "launcher-prod-1", "{}").Allowed, "somebody else has refused the first")
+		review("cp1", "launcher-prod-1", "{}").Result)
+	require.True(t, review("cp1", "any-other-pod", "{}").Allowed)
+	require.True(t, review("cp2", "launcher-prod-1", "{}").Allowed)
+	now = now.Add(maxCacheLag)
+	require.True(t, review("cp1", "launcher-prod-1", "{}").Allowed, "an eviction that never happened must expire")
 }
 
 func TestEveryReplicaIsTrustedThroughARenewal(t *testing.T) {
-	config := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: name}, Webhooks: []admissionv1.ValidatingWebhook{
+	config := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: objectName}, Webhooks: []admissionv1.ValidatingWebhook{
 		{ClientConfig: admissionv1.WebhookClientConfig{Service: &admissionv1.ServiceReference{Namespace: "ours", Name: "guard"}}},
 	}}
 	cluster := fake.NewClientBuilder().WithObjects(config).Build()
 	a := &certificate{reader: cluster, client: cluster, namespace: "ours", now: time.Now}
 	b := &certificate{reader: cluster, client: cluster, namespace: "ours", now: time.Now}
 	_, err := a.current(nil)
-	require.Error(t, err, "it is not ready")
-	require.NoError(t, a.keep(t.Context()))
-	look := func(c *certificate) []byte {
-		require.NoError(t, c.keep(t.Context()))
+	require.Error(t, err, "not ready before the first sync")
+	require.NoError(t, a.sync(t.Context()))
+	syncAndVerify := func(c *certificate) []byte {
+		require.NoError(t, c.sync(t.Context()))
 		require.NoError(t, cluster.Get(t.Context(), client.ObjectKeyFromObject(config), config))
 		roots := x509.NewCertPool()
 		roots.AppendCertsFromPEM(config.Webhooks[0].ClientConfig.CABundle)
@@ -60,15 +60,15 @@ func TestEveryReplicaIsTrustedThroughARenewal(t *testing.T) {
 		}
 		return c.serving.Load().Leaf.Raw
 	}
-	first := look(b)
+	first := syncAndVerify(b)
 	config.Webhooks[0].ClientConfig.CABundle = nil
 	require.NoError(t, cluster.Update(t.Context(), config))
-	require.Equal(t, first, look(a))
+	require.Equal(t, first, syncAndVerify(a))
 
 	a.now = func() time.Time { return time.Now().AddDate(0, 9, 0) }
-	require.Equal(t, first, look(a), "the new one is trusted before it is served")
+	require.Equal(t, first, syncAndVerify(a), "a new certificate must be trusted before it is served")
 	a.now = time.Now
-	second := look(a)
+	second := syncAndVerify(a)
 	require.NotEqual(t, first, second)
-	require.Equal(t, second, look(b))
+	require.Equal(t, second, syncAndVerify(b))
 }

@@ -19,9 +19,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
 
-// Options of the guard. All are needed.
+// Options configures the guard. All fields are required.
 type Options struct {
-	// Namespace is ours, where the serving certificate is kept.
+	// Namespace holds the serving certificate's Secret.
 	Namespace string
 	// Listen is host:port.
 	Listen  string
@@ -30,8 +30,8 @@ type Options struct {
 	Metrics prometheus.Registerer
 }
 
-// AddTo has every replica of the manager serve the guard once its cache is filled. It is ready when the API server trusts
-// its certificate.
+// AddTo serves the guard on every replica once the cache has synced. It becomes ready when its certificate is in the
+// caBundle.
 func AddTo(ctx context.Context, mgr manager.Manager, o Options) error {
 	for _, kind := range hosting.Kinds() {
 		if _, err := mgr.GetCache().GetInformer(ctx, kind); err != nil {
@@ -44,61 +44,60 @@ func AddTo(ctx context.Context, mgr manager.Manager, o Options) error {
 		certificate: &certificate{reader: mgr.GetAPIReader(), client: mgr.GetClient(), namespace: o.Namespace, now: o.Now},
 	}
 	ready := func(*http.Request) error { _, err := s.certificate.current(nil); return err }
-	return errors.Join(o.Metrics.Register(s.guard.answers), mgr.Add(s), mgr.AddMetricsServerExtraHandler("/readyz", check(ready)))
+	return errors.Join(o.Metrics.Register(s.guard.evictions), mgr.Add(s), mgr.AddMetricsServerExtraHandler("/readyz", healthCheck(ready)))
 }
 
 func newGuard(cache client.Reader, o Options) *guard {
 	return &guard{
 		cache: cache, now: o.Now, logger: o.Logger, admitted: map[client.ObjectKey]admitted{},
-		answers: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "kubevirt_redfish_guard_evictions_total", Help: "Evictions of running members that the guard has allowed or refused.",
+		evictions: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "kubevirt_redfish_guard_evictions_total", Help: "Evictions of running members, by the guard's decision.",
 		}, []string{"outcome"}),
 	}
 }
 
-// check answers 503 with what is wrong.
-type check func(*http.Request) error
+type healthCheck func(*http.Request) error
 
-func (c check) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (c healthCheck) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err := c(r); err != nil {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 	}
 }
 
-// server is not the manager's own one for webhooks, which answers before the cache is filled.
+// server replaces the manager's webhook server, which would serve before the cache has synced.
 type server struct {
 	Options
 	guard       *guard
 	certificate *certificate
 }
 
-// requestTimeout is the longest that an API server waits for a webhook.
+// requestTimeout is the API server's maximum webhook timeout.
 const requestTimeout = 30 * time.Second
 
-// longestReview is ample for an Eviction by a user of many groups. Anybody can send one.
-const longestReview = 64 << 10
+// maxReviewBytes limits unauthenticated input. It fits an Eviction by a user with many groups.
+const maxReviewBytes = 64 << 10
 
-// NeedLeaderElection is part of [manager.LeaderElectionRunnable].
+// NeedLeaderElection implements [manager.LeaderElectionRunnable].
 func (*server) NeedLeaderElection() bool { return false }
 
-// Start is part of [manager.Runnable].
+// Start implements [manager.Runnable].
 func (s *server) Start(ctx context.Context) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Listen)
 	if err != nil {
-		return fmt.Errorf("the eviction guard: %w", err)
+		return fmt.Errorf("start eviction guard: %w", err)
 	}
-	var keeping sync.WaitGroup
-	defer keeping.Wait()
+	var wg sync.WaitGroup
+	defer wg.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	keeping.Go(func() { s.certificate.run(ctx, s.Logger) })
+	wg.Go(func() { s.certificate.run(ctx, s.Logger) })
 	serving := manager.Server{
 		Name: "guard", ShutdownTimeout: new(5 * time.Second),
 		Listener: tls.NewListener(listener, &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: s.certificate.current}),
 		Server: &http.Server{
-			Handler: http.MaxBytesHandler(&admission.Webhook{Handler: s.guard}, longestReview), MaxHeaderBytes: 16 << 10,
+			Handler: http.MaxBytesHandler(&admission.Webhook{Handler: s.guard}, maxReviewBytes), MaxHeaderBytes: 16 << 10,
 			ReadTimeout: requestTimeout, WriteTimeout: requestTimeout,
-			IdleTimeout: 5 * time.Minute, // the API server hangs up sooner: a request that is lost is an eviction that is allowed
+			IdleTimeout: 5 * time.Minute, // let the API server close first: a lost request allows the eviction
 			ErrorLog:    slog.NewLogLogger(s.Logger.Handler(), slog.LevelDebug),
 		},
 	}

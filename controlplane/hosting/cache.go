@@ -25,12 +25,12 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// CacheOptions keep, of VMs, instances, pods and DataVolumes, those of control planes alone, and of Secrets the one with the
-// hashes in our namespace. Objects lack what nobody reads: they are patched, never updated.
+// CacheOptions restricts cached VMs, VMIs, pods and DataVolumes to those of control planes, and Secrets to the password
+// hashes in namespace. Cached objects lack unused fields: patch them, never update them.
 func CacheOptions(namespace string) cache.Options {
 	labelled, err := labels.Parse(markers.Cluster)
 	utilruntime.Must(err)
-	return cache.Options{DefaultTransform: slim, ByObject: map[client.Object]cache.ByObject{
+	return cache.Options{DefaultTransform: stripUnusedFields, ByObject: map[client.Object]cache.ByObject{
 		&kubevirtv1.VirtualMachine{}:         {Label: labelled},
 		&kubevirtv1.VirtualMachineInstance{}: {Label: labelled},
 		&corev1.Pod{}:                        {Label: labelled},
@@ -41,7 +41,7 @@ func CacheOptions(namespace string) cache.Options {
 	}}
 }
 
-// Kinds are those that [Read] and [Groups] read.
+// Kinds returns the kinds that [Read] and [Groups] read.
 func Kinds() []client.Object {
 	return []client.Object{
 		&v1alpha1.VirtualizedControlPlane{}, &kubevirtv1.VirtualMachine{}, &kubevirtv1.VirtualMachineInstance{},
@@ -49,7 +49,7 @@ func Kinds() []client.Object {
 	}
 }
 
-func slim(object any) (any, error) {
+func stripUnusedFields(object any) (any, error) {
 	if o, ok := object.(metav1.Object); ok {
 		o.SetManagedFields(nil)
 	}
@@ -59,7 +59,7 @@ func slim(object any) (any, error) {
 		o.Spec = corev1.PodSpec{NodeName: o.Spec.NodeName, NodeSelector: o.Spec.NodeSelector, Affinity: o.Spec.Affinity, Tolerations: o.Spec.Tolerations}
 		o.Status = corev1.PodStatus{Phase: o.Status.Phase, Conditions: o.Status.Conditions}
 	case *corev1.Node:
-		maps.DeleteFunc(o.Annotations, func(key, _ string) bool { return strings.HasPrefix(key, "kubevirt.io/") }) // its heartbeat
+		maps.DeleteFunc(o.Annotations, func(key, _ string) bool { return strings.HasPrefix(key, "kubevirt.io/") }) // heartbeat
 		o.Status = corev1.NodeStatus{Conditions: o.Status.Conditions, NodeInfo: corev1.NodeSystemInfo{BootID: o.Status.NodeInfo.BootID}}
 		for i := range o.Status.Conditions {
 			o.Status.Conditions[i].LastHeartbeatTime = metav1.Time{}
@@ -73,18 +73,18 @@ func slim(object any) (any, error) {
 	return object, nil
 }
 
-// NoHeartbeats passes all events but those of nodes that only tell that they live.
+// NoHeartbeats drops node updates that are only heartbeats.
 var NoHeartbeats = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-	was, isNode := e.ObjectOld.(*corev1.Node)
+	oldNode, isNode := e.ObjectOld.(*corev1.Node)
 	if !isNode {
 		return true
 	}
-	same := *was
-	same.ResourceVersion = e.ObjectNew.GetResourceVersion()
-	return !reflect.DeepEqual(&same, e.ObjectNew)
+	node := *oldNode
+	node.ResourceVersion = e.ObjectNew.GetResourceVersion()
+	return !reflect.DeepEqual(&node, e.ObjectNew)
 }}
 
-// EnqueueGroup has the control plane reconciled that an object is labelled for.
+// EnqueueGroup enqueues the control plane named by an object's label.
 var EnqueueGroup = handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: KeyOf(o)}}
 })

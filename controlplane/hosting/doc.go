@@ -1,6 +1,6 @@
-// Package hosting is how controllers and commands read the control planes of the hosting cluster, and take members down.
+// Package hosting reads control planes from the hosting cluster and provides the writes that controllers share.
 //
-// It may import controller-runtime, quorum and what that may.
+// It may import controller-runtime, quorum and quorum's imports.
 //
-// Read first: [Read] (one control plane), [Groups] (all), [CacheOptions] (what controllers keep in memory).
+// Read first: [Read] (one control plane), [Groups] (all), [CacheOptions].
 package hosting

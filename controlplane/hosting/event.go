@@ -8,9 +8,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Tell records an Event with the type, reason and message of e, cut to what the API takes. The message is its action too:
-// recorders take Events that differ in their message alone for repetitions.
-func Tell(recorder events.EventRecorder, about client.Object, e corev1.Event) {
-	cut := func(bytes int) string { return strings.ToValidUTF8(e.Message[:min(len(e.Message), bytes)], "") }
-	recorder.Eventf(about, nil, e.Type, e.Reason, cut(128), "%s", cut(1024))
+// Tell records an Event with e's type, reason and message, truncated to the API's limits. The message doubles as the
+// action, because recorders merge Events that differ only in their message.
+func Tell(recorder events.EventRecorder, object client.Object, e corev1.Event) {
+	truncate := func(bytes int) string { return strings.ToValidUTF8(e.Message[:min(len(e.Message), bytes)], "") }
+	recorder.Eventf(object, nil, e.Type, e.Reason, truncate(128), "%s", truncate(1024))
 }

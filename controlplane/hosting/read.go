@@ -32,9 +32,9 @@ func Hosts(ctx context.Context, r client.Reader) (quorum.Hosts, error) {
 	return hosts, nil
 }
 
-// Read reads the objects of one control plane; of one that is absent there are none. What a cache answers is not copied.
+// Read returns the objects of one control plane, or none if it does not exist. Cached objects are not copied.
 func Read(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.Objects, error) {
-	o, err := list(ctx, r, key.Namespace, client.MatchingLabels{markers.Cluster: key.Name})
+	o, err := listObjects(ctx, r, key.Namespace, client.MatchingLabels{markers.Cluster: key.Name})
 	if err != nil {
 		return nil, err
 	}
@@ -46,30 +46,30 @@ func Read(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.O
 	return o, client.IgnoreNotFound(err)
 }
 
-func list(ctx context.Context, r client.Reader, namespace string, labelled client.ListOption) (*quorum.Objects, error) {
+func listObjects(ctx context.Context, r client.Reader, namespace string, selector client.ListOption) (*quorum.Objects, error) {
 	hosts, err := Hosts(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 	var (
-		machines  kubevirtv1.VirtualMachineList
-		instances kubevirtv1.VirtualMachineInstanceList
-		pods      corev1.PodList
-		budgets   policyv1.PodDisruptionBudgetList
+		vms  kubevirtv1.VirtualMachineList
+		vmis kubevirtv1.VirtualMachineInstanceList
+		pods corev1.PodList
+		pdbs policyv1.PodDisruptionBudgetList
 	)
 	in, shared := client.InNamespace(namespace), client.UnsafeDisableDeepCopy
-	err = errors.Join(r.List(ctx, &machines, in, shared, labelled), r.List(ctx, &instances, in, shared, labelled),
-		r.List(ctx, &pods, in, shared, labelled), r.List(ctx, &budgets, in, shared))
+	err = errors.Join(r.List(ctx, &vms, in, shared, selector), r.List(ctx, &vmis, in, shared, selector),
+		r.List(ctx, &pods, in, shared, selector), r.List(ctx, &pdbs, in, shared))
 	if err != nil {
 		return nil, fmt.Errorf("read control planes: %w", err)
 	}
-	return &quorum.Objects{Machines: machines.Items, Instances: instances.Items, Launchers: pods.Items, Budgets: budgets.Items, Hosts: hosts}, nil
+	return &quorum.Objects{Machines: vms.Items, Instances: vmis.Items, Launchers: pods.Items, Budgets: pdbs.Items, Hosts: hosts}, nil
 }
 
-// Groups reads all control planes, in the order of namespace and name, and all hosts, with one list of each kind. A cluster
-// without our resource definitions has those that are made by hand.
+// Groups returns all control planes, sorted by namespace and name, and all nodes. It lists each kind once. Without the
+// CRDs it returns only unmanaged control planes.
 func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Group, quorum.Hosts, error) {
-	all, err := list(ctx, r, "", client.HasLabels{markers.Cluster})
+	all, err := listObjects(ctx, r, "", client.HasLabels{markers.Cluster})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -78,7 +78,7 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 		return nil, nil, fmt.Errorf("read control planes: %w", err)
 	}
 	var groups []*quorum.Group
-	for _, o := range split(all, planes.Items) {
+	for _, o := range splitByPlane(all, planes.Items) {
 		if g := quorum.Observe(o, now); len(g.Members) > 0 {
 			groups = append(groups, g)
 		}
@@ -89,37 +89,37 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	return groups, all.Hosts, nil
 }
 
-func split(all *quorum.Objects, planes []v1alpha1.VirtualizedControlPlane) map[client.ObjectKey]*quorum.Objects {
-	budgets := map[string][]policyv1.PodDisruptionBudget{}
+func splitByPlane(all *quorum.Objects, planes []v1alpha1.VirtualizedControlPlane) map[client.ObjectKey]*quorum.Objects {
+	pdbs := map[string][]policyv1.PodDisruptionBudget{}
 	for _, b := range all.Budgets {
-		budgets[b.Namespace] = append(budgets[b.Namespace], b)
+		pdbs[b.Namespace] = append(pdbs[b.Namespace], b)
 	}
-	each := map[client.ObjectKey]*quorum.Objects{}
-	at := func(key client.ObjectKey) *quorum.Objects {
-		if each[key] == nil {
-			each[key] = &quorum.Objects{Namespace: key.Namespace, Name: key.Name, Budgets: budgets[key.Namespace], Hosts: all.Hosts}
+	byKey := map[client.ObjectKey]*quorum.Objects{}
+	entry := func(key client.ObjectKey) *quorum.Objects {
+		if byKey[key] == nil {
+			byKey[key] = &quorum.Objects{Namespace: key.Namespace, Name: key.Name, Budgets: pdbs[key.Namespace], Hosts: all.Hosts}
 		}
-		return each[key]
+		return byKey[key]
 	}
 	for i := range planes {
-		at(client.ObjectKeyFromObject(&planes[i])).Plane = &planes[i]
+		entry(client.ObjectKeyFromObject(&planes[i])).Plane = &planes[i]
 	}
 	for i := range all.Machines {
-		o := at(KeyOf(&all.Machines[i]))
+		o := entry(KeyOf(&all.Machines[i]))
 		o.Machines = append(o.Machines, all.Machines[i])
 	}
 	for i := range all.Instances {
-		o := at(KeyOf(&all.Instances[i]))
+		o := entry(KeyOf(&all.Instances[i]))
 		o.Instances = append(o.Instances, all.Instances[i])
 	}
 	for i := range all.Launchers {
-		o := at(KeyOf(&all.Launchers[i]))
+		o := entry(KeyOf(&all.Launchers[i]))
 		o.Launchers = append(o.Launchers, all.Launchers[i])
 	}
-	return each
+	return byKey
 }
 
-// KeyOf names the control plane that an object is labelled for.
+// KeyOf returns the control plane named by an object's label.
 func KeyOf(o client.Object) client.ObjectKey {
 	return client.ObjectKey{Namespace: o.GetNamespace(), Name: o.GetLabels()[markers.Cluster]}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// Scheme has the types of Kubernetes, KubeVirt and CDI, and ours.
+// Scheme returns a scheme with the Kubernetes, KubeVirt, CDI and v1alpha1 types.
 func Scheme() *runtime.Scheme {
 	scheme := runtime.NewScheme()
 	all := runtime.NewSchemeBuilder(clientscheme.AddToScheme, kubevirtv1.AddToScheme, cdiv1.AddToScheme, v1alpha1.AddToScheme)

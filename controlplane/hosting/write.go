@@ -16,8 +16,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Evict asks once for the eviction of this very pod, through a client of the core API group. A refusal is returned at once,
-// where typed clients would wait and ask again, long after the decision. A pod that is gone is no error.
+// Evict requests the pod's eviction once, with a UID precondition, through a core API client. A typed client would
+// retry a rejection long after the decision was made. NotFound is ignored.
 func Evict(ctx context.Context, core rest.Interface, pod *corev1.Pod) error {
 	eviction := &policyv1.Eviction{
 		ObjectMeta:    metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
@@ -27,19 +27,19 @@ func Evict(ctx context.Context, core rest.Interface, pod *corev1.Pod) error {
 	return client.IgnoreNotFound(request.MaxRetries(0).Body(eviction).Do(ctx).Error())
 }
 
-// Delete deletes an object, with its grace period, unless it has changed since it was read. One that is gone is no error.
+// Delete gracefully deletes an object unless it has changed since it was read. NotFound is ignored.
 func Delete(ctx context.Context, c client.Client, o client.Object) error {
 	return client.IgnoreNotFound(c.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID()), ResourceVersion: new(o.GetResourceVersion())}))
 }
 
-// Change patches what edit does to a copy of the object, unless that has changed since it was read.
+// Change applies edit to a copy of the object and patches the difference, with optimistic locking.
 func Change[T client.Object](ctx context.Context, c client.Client, o T, edit func(T)) error {
 	changed := o.DeepCopyObject().(T)
 	edit(changed)
 	return c.Patch(ctx, changed, client.MergeFromWithOptions(o, client.MergeFromWithOptimisticLock{}))
 }
 
-// SetFinalizer puts ours on an object or takes it off, unless that has changed since it was read.
+// SetFinalizer adds or removes the controller's finalizer, with optimistic locking.
 func SetFinalizer(ctx context.Context, c client.Client, o client.Object, on bool) error {
 	return client.IgnoreNotFound(Change(ctx, c, o, func(o client.Object) {
 		all := slices.DeleteFunc(o.GetFinalizers(), func(f string) bool { return f == markers.Finalizer })
@@ -50,7 +50,7 @@ func SetFinalizer(ctx context.Context, c client.Client, o client.Object, on bool
 	}))
 }
 
-// Annotate sets annotations of this very object, and removes those whose value is empty. It makes no call when they are so.
+// Annotate sets annotations, with a UID precondition. An empty value removes one. It makes no call if nothing changes.
 func Annotate(ctx context.Context, c client.Client, o client.Object, want map[string]string) error {
 	changes := map[string]*string{}
 	for key, value := range want {
@@ -67,7 +67,7 @@ func Annotate(ctx context.Context, c client.Client, o client.Object, want map[st
 	}
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"uid": o.GetUID(), "annotations": changes}})
 	if err != nil {
-		return fmt.Errorf("encoding a patch: %w", err)
+		return fmt.Errorf("encode patch: %w", err)
 	}
 	return client.IgnoreNotFound(c.Patch(ctx, o.DeepCopyObject().(client.Object), client.RawPatch(types.MergePatchType, patch)))
 }

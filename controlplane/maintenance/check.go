@@ -9,100 +9,101 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Cluster is the hosting cluster at one time.
+// Cluster is a snapshot of the hosting cluster.
 type Cluster struct {
 	Groups []*quorum.Group
 	Hosts  quorum.Hosts
 	Others Others
 }
 
-// Check says why hosts cannot be drained now, all at once; nothing when they can. With allowDowntime control planes of one
-// member are no reason.
+// Check returns the reasons why the nodes cannot be drained together now, if any. With allowDowntime, single-member
+// control planes do not block.
 func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
 	for _, host := range hosts {
-		switch who := c.worker(host); {
+		switch holder := c.otherOperator(host); {
 		case c.Hosts[host] == nil:
-			reasons = append(reasons, "there is no node "+host)
+			reasons = append(reasons, "node "+host+" not found")
 		case !c.Hosts.Ready(host):
-			reasons = append(reasons, host+" is not ready, and its pods cannot end")
-		case who != "":
-			reasons = append(reasons, who+" is working on "+host)
+			reasons = append(reasons, host+" is not ready, so its pods cannot terminate")
+		case holder != "":
+			reasons = append(reasons, holder+" is working on "+host)
 		}
 	}
 	for _, g := range c.Groups {
-		if why := needs(g, hosts, allowDowntime); why != "" {
-			reasons = append(reasons, "in namespace "+g.Namespace+", "+why)
+		if reason := groupBlocker(g, hosts, allowDowntime); reason != "" {
+			reasons = append(reasons, "in namespace "+g.Namespace+", "+reason)
 		}
 	}
 	return reasons
 }
 
-// needs says why a control plane cannot spare the hosts. Members that share one go one after the other, a sick one first.
-func needs(g *quorum.Group, hosts []string, allowDowntime bool) (why string) {
+// groupBlocker returns why a control plane cannot spare the nodes. Members that share a node are evicted in turn, an
+// unhealthy one first.
+func groupBlocker(g *quorum.Group, hosts []string, allowDowntime bool) (reason string) {
 	var first *quorum.Member
 	for _, m := range g.Members {
 		switch {
 		case !m.MayVote() || !slices.Contains(hosts, m.Host):
 		case first == nil:
-			first, why = m, objection(g, m, allowDowntime)
+			first, reason = m, memberBlocker(g, m, allowDowntime)
 		case first.Host != m.Host:
-			return fmt.Sprintf("%s and %s of %s would be down at once: drain their hosts one after the other", first.Name, m.Name, g.Name)
-		case objection(g, m, allowDowntime) == "":
-			why = ""
+			return fmt.Sprintf("%s and %s of %s would be down at once: drain their nodes one at a time", first.Name, m.Name, g.Name)
+		case memberBlocker(g, m, allowDowntime) == "":
+			reason = ""
 		}
 	}
-	return why
+	return reason
 }
 
-// objection is why a member may not go now; empty when it may.
-func objection(g *quorum.Group, m *quorum.Member, allowDowntime bool) string {
+// memberBlocker returns why a member cannot be taken down now, or "".
+func memberBlocker(g *quorum.Group, m *quorum.Member, allowDowntime bool) string {
 	switch refusal := g.Refusal(m); {
 	case !m.MayVote():
 		return ""
 	case refusal != nil && (refusal.Cause != nil || !allowDowntime):
 		return refusal.String()
 	case m.Hindrance != "":
-		return "member " + m.Name + " of " + g.Name + " is not restarted: " + m.Hindrance
+		return "member " + m.Name + " of " + g.Name + " cannot be restarted: " + m.Hindrance
 	case m.Pod != nil && toleratesCordon(m.Pod):
-		return "member " + m.Name + " of " + g.Name + " tolerates a cordon, and would come back to its host at once"
-	case refusal != nil: // it is shut down, past any budget
+		return "member " + m.Name + " of " + g.Name + " tolerates a cordon and would be rescheduled to the same node"
+	case refusal != nil: // downtime is allowed: deleting the VMI bypasses the PDB
 		return ""
 	default:
 		return g.Obstacle
 	}
 }
 
-// Warnings are about what makes the maintenance of these hosts slow or risky.
+// Warnings returns what could make maintenance of these nodes slow or risky.
 func (c *Cluster) Warnings(hosts []string) []string {
 	all := slices.Clone(c.Others.Warnings)
 	for _, name := range slices.Sorted(maps.Keys(c.Hosts)) {
-		switch who := c.worker(name); {
-		case who != "":
-			all = append(all, who+" is working on "+name)
+		switch holder := c.otherOperator(name); {
+		case holder != "":
+			all = append(all, holder+" is working on "+name)
 		case c.Hosts[name].Annotations[markers.CordonedBy] != "":
 		case !c.Hosts.Ready(name):
-			all = append(all, name+" is not ready; its members are started nowhere else until it is back or fenced")
+			all = append(all, name+" is not ready; its members are not rescheduled until it recovers or is fenced")
 		case c.Hosts.Cordoned(name):
-			all = append(all, name+" is cordoned by somebody else, and stays so")
+			all = append(all, name+" was cordoned externally and stays cordoned")
 		}
 	}
 	return append(all, c.risksOn(hosts)...)
 }
 
-// risksOn has one line for each risk, with the control planes that have it.
+// risksOn returns one line per risk, naming the affected control planes.
 func (c *Cluster) risksOn(hosts []string) (all []string) {
-	having := map[string][]string{}
+	planesByRisk := map[string][]string{}
 	for _, g := range c.Groups {
 		if m := g.First(func(m *quorum.Member) bool { return slices.Contains(hosts, m.Host) }); m != nil {
 			for _, risk := range c.risks(g, m) {
-				if having[risk] = append(having[risk], g.String()); len(having[risk]) == 1 {
+				if planesByRisk[risk] = append(planesByRisk[risk], g.String()); len(planesByRisk[risk]) == 1 {
 					all = append(all, risk)
 				}
 			}
 		}
 	}
 	for i, risk := range all {
-		all[i] = some(having[risk], ", ") + ": " + risk
+		all[i] = joinTruncated(planesByRisk[risk], ", ") + ": " + risk
 	}
 	return all
 }
@@ -115,16 +116,16 @@ func (c *Cluster) risks(g *quorum.Group, m *quorum.Member) (all []string) {
 		all = append(all, "no PodDisruptionBudget protects it")
 	}
 	if !g.Guarded {
-		all = append(all, "drains by others do not wait for its guests; annotate its VMs "+markers.Guard+"=true")
+		all = append(all, "the eviction guard is not enabled; annotate its VMs with "+markers.Guard+"=true")
 	}
 	if shared := g.First(func(m *quorum.Member) bool { return len(g.On(m.Host)) > 1 }); shared != nil {
 		all = append(all, "more than one member is on "+shared.Host)
 	}
 	if !c.Hosts.Spare(g, m) {
-		all = append(all, "there is no spare host, so a drained member waits for its own or joins another member")
+		all = append(all, "there is no spare node, so an evicted member waits for its node or shares another member's")
 	}
 	if g.Size() > 1 && m.VM != nil && m.VM.Annotations[markers.ResetProtection] != "Refuse" {
-		all = append(all, "remediation in the target can power off a second member; pause it during maintenance, or set resetProtection to Refuse")
+		all = append(all, "remediation in the target cluster can power off a second member; pause it during maintenance, or set resetProtection to Refuse")
 	}
 	return all
 }

@@ -27,54 +27,54 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Reconciler carries out HostMaintenances, with one worker. All exported fields are needed.
+// Reconciler reconciles HostMaintenances with a single worker. All exported fields are required.
 type Reconciler struct {
-	// Client reads from a cache made with [hosting.CacheOptions]; Live asks the API server; Core is for evictions.
+	// Client reads from a cache built with [hosting.CacheOptions]. Live bypasses it. Core sends evictions.
 	Client client.Client
 	Live   client.Reader
 	Core   rest.Interface
-	// Namespace is ours, where the Lease is.
+	// Namespace holds the Lease.
 	Namespace string
 	Recorder  events.EventRecorder
 	Logger    *slog.Logger
 	Now       func() time.Time
 
-	others     Others
-	othersRead time.Time
-	refusals   map[types.UID]refusal
-	evicted    time.Time
+	others       Others
+	othersRead   time.Time
+	backoffs     map[types.UID]backoff
+	lastEviction time.Time
 }
 
-// refusal is an eviction that is not asked for again so soon.
-type refusal struct {
-	why   string
-	until time.Time
+// backoff delays the next eviction request for a pod.
+type backoff struct {
+	reason string
+	until  time.Time
 }
 
 const (
-	// leaseName is that of the Lease whose holder names the HostMaintenance that may have a host. It does not expire: a host
-	// stays out however long the controller is away.
+	// leaseName is the Lease that serializes HostMaintenances. It never expires, because a node stays out of service
+	// however long the controller is down.
 	leaseName = "kubevirt-redfish-maintenance"
-	// lookEvery is for timeouts and for what is not watched: Leases, and pods that are not members'.
-	lookEvery = 2 * time.Second
-	// askAgainAfter is the pause after a refused eviction, as kubectl drain has it.
-	askAgainAfter = 5 * time.Second
+	// pollInterval covers timeouts and unwatched objects: Leases and non-member pods.
+	pollInterval = 2 * time.Second
+	// evictionBackoff matches kubectl drain.
+	evictionBackoff = 5 * time.Second
 )
 
-// AddTo has the leader of the manager run the reconciler.
+// AddTo registers the reconciler. It runs on the leader only.
 func (r *Reconciler) AddTo(mgr manager.Manager) error {
-	r.refusals = map[types.UID]refusal{}
+	r.backoffs = map[types.UID]backoff{}
 	b := builder.ControllerManagedBy(mgr).For(&v1alpha1.HostMaintenance{}).WithEventFilter(hosting.NoHeartbeats)
 	for _, kind := range hosting.Kinds() {
-		b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.concerned))
+		b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.affectedMaintenances))
 	}
 	return b.Complete(r)
 }
 
-// concerned are the maintenances that have begun a host, and the one whose cordon the object has.
-func (r *Reconciler) concerned(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+// affectedMaintenances returns those that are working on a node, and the one that cordoned o.
+func (r *Reconciler) affectedMaintenances(ctx context.Context, o client.Object) (requests []reconcile.Request) {
 	var all v1alpha1.HostMaintenanceList
-	_ = r.Client.List(ctx, &all, client.UnsafeDisableDeepCopy) // a cache fails only as it ends
+	_ = r.Client.List(ctx, &all, client.UnsafeDisableDeepCopy) // fails only at shutdown
 	for _, m := range all.Items {
 		h := Current(&m)
 		if m.Status.Phase == v1alpha1.MaintenanceRunning && (h == nil || h.Step != v1alpha1.HostQueued) || o.GetAnnotations()[markers.CordonedBy] == m.Name {
@@ -84,20 +84,20 @@ func (r *Reconciler) concerned(ctx context.Context, o client.Object) (requests [
 	return requests
 }
 
-// Reconcile is part of [reconcile.Reconciler]. A failure is tried again at a steady pace: a member may be waiting.
+// Reconcile implements [reconcile.Reconciler]. It retries at a fixed interval because a member may be down.
 func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
-	again, err := r.step(ctx, request.Name)
+	delay, err := r.reconcileStep(ctx, request.Name)
 	if apierrors.IsConflict(err) {
-		again = 10 * time.Millisecond
+		delay = 10 * time.Millisecond
 	} else if err != nil {
-		r.Logger.Warn("a step of a maintenance has failed", "maintenance", request.Name, "err", err)
-		again = lookEvery
+		r.Logger.Warn("failed to reconcile HostMaintenance", "maintenance", request.Name, "err", err)
+		delay = pollInterval
 	}
-	return reconcile.Result{RequeueAfter: again}, nil
+	return reconcile.Result{RequeueAfter: delay}, nil
 }
 
-// step makes at most one write, and says how soon to look again; 0 for on an event alone.
-func (r *Reconciler) step(ctx context.Context, name string) (time.Duration, error) {
+// reconcileStep makes at most one write and returns the requeue delay, or 0 to wait for an event.
+func (r *Reconciler) reconcileStep(ctx context.Context, name string) (time.Duration, error) {
 	s := &state{HostMaintenance: &v1alpha1.HostMaintenance{}}
 	if err := r.Live.Get(ctx, client.ObjectKey{Name: name}, s.HostMaintenance); err != nil {
 		return 0, client.IgnoreNotFound(err)
@@ -109,69 +109,69 @@ func (r *Reconciler) step(ctx context.Context, name string) (time.Duration, erro
 		return 0, hosting.SetFinalizer(ctx, r.Client, s.HostMaintenance, true)
 	}
 	var lease *coordinationv1.Lease
-	var reading errgroup.Group
-	reading.Go(func() (err error) { lease, err = r.readTurn(ctx, s); return err })
-	reading.Go(func() error { return r.observe(ctx, s) })
-	if err := reading.Wait(); err != nil {
+	var reads errgroup.Group
+	reads.Go(func() (err error) { lease, err = r.readLease(ctx, s); return err })
+	reads.Go(func() error { return r.observe(ctx, s) })
+	if err := reads.Wait(); err != nil {
 		return 0, err
 	}
 	d := s.decide()
-	err := r.act(ctx, s, d, lease)
+	err := r.applyDecision(ctx, s, d, lease)
 	if err != nil && d.verb != "" && d.verb != record && !apierrors.IsConflict(err) {
-		_ = r.report(ctx, s, decision{reason: string(d.verb) + " fails: " + err.Error()}) // the log has it in any case
+		_ = r.updateStatus(ctx, s, decision{reason: string(d.verb) + " failed: " + err.Error()}) // the caller logs err
 	}
-	// Most pods end soon after their eviction: the pause grows with the time since.
-	return min(s.pause(d), 20*time.Millisecond+s.now.Sub(r.evicted).Abs()/2), err
+	// Most pods exit soon after eviction, so poll quickly at first.
+	return min(s.requeueDelay(d), 20*time.Millisecond+s.now.Sub(r.lastEviction).Abs()/2), err
 }
 
-func (s *state) pause(d decision) time.Duration {
+func (s *state) requeueDelay(d decision) time.Duration {
 	if d.verb != "" {
 		return time.Nanosecond
 	}
-	if s.Status.Phase.Ended() && s.turn != s.Name {
+	if s.Status.Phase.Ended() && s.leaseHolder != s.Name {
 		return 0
 	}
-	pause := lookEvery
+	delay := pollInterval
 	shorten := func(until time.Time) {
 		if until.After(s.now) {
-			pause = min(pause, until.Sub(s.now))
+			delay = min(delay, until.Sub(s.now))
 		}
 	}
 	shorten(d.until)
 	for _, g := range s.Groups {
 		shorten(g.Until())
 	}
-	return pause
+	return delay
 }
 
-// readTurn takes a Lease whose holder is gone for free.
-func (r *Reconciler) readTurn(ctx context.Context, s *state) (*coordinationv1.Lease, error) {
+// readLease treats the Lease as free if its holder no longer exists.
+func (r *Reconciler) readLease(ctx context.Context, s *state) (*coordinationv1.Lease, error) {
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{
 		Namespace: r.Namespace, Name: leaseName, Labels: map[string]string{markers.ManagedBy: markers.Product},
 	}}
 	err := r.Live.Get(ctx, client.ObjectKeyFromObject(lease), lease)
-	s.turn = ptr.Deref(lease.Spec.HolderIdentity, "")
-	if s.turn != "" && s.turn != s.Name {
-		if err = r.Live.Get(ctx, client.ObjectKey{Name: s.turn}, &v1alpha1.HostMaintenance{}); apierrors.IsNotFound(err) {
-			s.turn = ""
+	s.leaseHolder = ptr.Deref(lease.Spec.HolderIdentity, "")
+	if s.leaseHolder != "" && s.leaseHolder != s.Name {
+		if err = r.Live.Get(ctx, client.ObjectKey{Name: s.leaseHolder}, &v1alpha1.HostMaintenance{}); apierrors.IsNotFound(err) {
+			s.leaseHolder = ""
 		}
 	}
 	return lease, client.IgnoreNotFound(err)
 }
 
-// observe takes control planes from the cache, and asks the API server for what the last step may have changed.
+// observe reads control planes from the cache, and whatever the last step may have changed live.
 func (r *Reconciler) observe(ctx context.Context, s *state) (err error) {
 	s.now = r.Now()
-	if s.now.Sub(r.othersRead) >= lookEvery {
+	if s.now.Sub(r.othersRead) >= pollInterval {
 		if r.others, err = ReadOthers(ctx, r.Live, s.now); err != nil {
 			return err
 		}
 		r.othersRead = s.now
 	}
-	s.Others, s.refused = r.others, map[types.UID]string{}
-	maps.DeleteFunc(r.refusals, func(_ types.UID, last refusal) bool { return s.past(last.until) })
-	for pod, last := range r.refusals {
-		s.refused[pod] = last.why
+	s.Others, s.blocked = r.others, map[types.UID]string{}
+	maps.DeleteFunc(r.backoffs, func(_ types.UID, last backoff) bool { return s.isPast(last.until) })
+	for pod, last := range r.backoffs {
+		s.blocked[pod] = last.reason
 	}
 	if s.Groups, s.Hosts, err = hosting.Groups(ctx, r.Client, s.now); err != nil {
 		return err

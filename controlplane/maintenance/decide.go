@@ -18,16 +18,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// state is all that the next step of a HostMaintenance is decided on. It is only read.
+// state is the read-only input of decide.
 type state struct {
 	*v1alpha1.HostMaintenance
 	Cluster
-	// turn names the HostMaintenance that holds the Lease; empty when none does.
-	turn string
-	// pods are those on the host that is being drained.
+	// leaseHolder is the name of a HostMaintenance, or "".
+	leaseHolder string
+	// pods are on the node being drained.
 	pods []corev1.Pod
-	// refused says why the eviction of pods has failed a moment ago.
-	refused map[types.UID]string
+	// blocked holds the reason for each pod in eviction backoff.
+	blocked map[types.UID]string
 	now     time.Time
 }
 
@@ -35,19 +35,18 @@ type verb string
 
 const (
 	// record writes the status.
-	record   verb = "Record"
-	takeTurn verb = "TakeTurn"
-	endTurn  verb = "EndTurn"
-	cordon   verb = "Cordon"
-	uncordon verb = "Uncordon"
-	evict    verb = "Evict"
-	// shutDown ends the instance of an only member, which no budget would let be evicted.
-	shutDown verb = "ShutDown"
-	// letGo removes the finalizer.
-	letGo verb = "LetGo"
+	record       verb = "Record"
+	acquireLease verb = "TakeTurn"
+	releaseLease verb = "EndTurn"
+	cordon       verb = "Cordon"
+	uncordon     verb = "Uncordon"
+	evict        verb = "Evict"
+	// shutDown deletes the VMI of a single member, whose PDB never allows an eviction.
+	shutDown        verb = "ShutDown"
+	removeFinalizer verb = "LetGo"
 )
 
-// decision is at most one write, and the reason for it or for waiting.
+// decision is at most one write, with the reason for writing or waiting.
 type decision struct {
 	verb   verb
 	reason string
@@ -55,20 +54,20 @@ type decision struct {
 	pod    *corev1.Pod
 	member *quorum.Member
 	status *v1alpha1.HostMaintenanceStatus
-	// until is when time alone ends the waiting; zero for never.
+	// until is when the wait expires, if ever.
 	until time.Time
 }
 
-// decide is the next step. Its invariants: a cordon of ours is made under the Lease, which is kept as long as the cordon; a
-// step is recorded before anything of it is done; no member goes against [quorum.Group.Refusal].
+// decide returns the next action. Invariants: the Lease is held for as long as our cordon exists; a step is recorded
+// before it is acted on; no member is evicted against [quorum.Group.Refusal].
 func (s *state) decide() decision {
 	switch current := Current(s.HostMaintenance); {
 	case s.Spec.Abort || s.DeletionTimestamp != nil:
 		return s.abort()
 	case s.Status.Phase.Ended():
-		return s.rest()
+		return s.cleanUp()
 	case len(s.Status.Hosts) == 0:
-		return s.begin()
+		return s.queueHosts()
 	case current == nil:
 		return s.finish()
 	default:
@@ -76,7 +75,7 @@ func (s *state) decide() decision {
 	}
 }
 
-// Current is the first host that is neither done nor failed; nil without.
+// Current returns the first host that is neither done nor failed, or nil.
 func Current(m *v1alpha1.HostMaintenance) *v1alpha1.HostStatus {
 	for i := range m.Status.Hosts {
 		if h := &m.Status.Hosts[i]; h.Step != v1alpha1.HostDone && h.Step != v1alpha1.HostFailed {
@@ -86,82 +85,82 @@ func Current(m *v1alpha1.HostMaintenance) *v1alpha1.HostStatus {
 	return nil
 }
 
-// record is a decision to go on in that phase. Its status may be changed further.
+// record returns a decision to write phase. The caller may edit its status further.
 func (s *state) record(phase v1alpha1.MaintenancePhase, reason string) decision {
 	status := s.Status.DeepCopy()
 	status.Phase = phase
 	return decision{verb: record, reason: reason, status: status}
 }
 
-func (s *state) marked(host string) bool {
+func (s *state) ownsCordon(host string) bool {
 	return s.Hosts[host] != nil && s.Hosts[host].Annotations[markers.CordonedBy] == s.Name
 }
 
-// giveBack takes our cordon away. Somebody who has begun to work on the host meanwhile counts on it, and is waited for.
-func (s *state) giveBack(host string) decision {
-	if who := s.worker(host); who != "" && s.Hosts.Cordoned(host) {
-		return decision{reason: host + " stays cordoned while " + who + " is working on it"}
+// removeCordon first waits for any other operator that has started work on the node and relies on the cordon.
+func (s *state) removeCordon(host string) decision {
+	if holder := s.otherOperator(host); holder != "" && s.Hosts.Cordoned(host) {
+		return decision{reason: host + " stays cordoned while " + holder + " is working on it"}
 	}
 	return decision{verb: uncordon, host: host, reason: host + " is uncordoned"}
 }
 
 func (s *state) abort() decision {
 	for _, h := range s.Status.Hosts {
-		if s.marked(h.Name) {
-			return s.giveBack(h.Name)
+		if s.ownsCordon(h.Name) {
+			return s.removeCordon(h.Name)
 		}
 	}
 	switch {
-	case s.turn == s.Name:
-		return decision{verb: endTurn}
+	case s.leaseHolder == s.Name:
+		return decision{verb: releaseLease}
 	case s.DeletionTimestamp != nil:
-		return decision{verb: letGo}
+		return decision{verb: removeFinalizer}
 	case s.Status.Phase != v1alpha1.MaintenanceAborted && s.Status.Phase != v1alpha1.MaintenanceSucceeded:
-		return s.record(v1alpha1.MaintenanceAborted, "aborted; none of its cordons is left")
+		return s.record(v1alpha1.MaintenanceAborted, "aborted; its cordons are removed")
 	default:
 		return decision{reason: s.Status.Message}
 	}
 }
 
-// rest is for one that has ended. A failed host that is still cordoned keeps all other maintenance waiting for a person.
-func (s *state) rest() decision {
+// cleanUp handles an ended maintenance. While a failed node is cordoned it keeps the Lease, blocking all others.
+func (s *state) cleanUp() decision {
 	for _, h := range s.Status.Hosts {
 		switch {
-		case !s.marked(h.Name):
+		case !s.ownsCordon(h.Name):
 		case h.Step == v1alpha1.HostFailed && s.Hosts.Cordoned(h.Name):
 			return decision{reason: s.Status.Message}
 		default:
-			return s.giveBack(h.Name)
+			return s.removeCordon(h.Name)
 		}
 	}
-	return s.standBy(s.Status.Message)
+	return s.waitWithoutLease(s.Status.Message)
 }
 
-// standBy waits without the Lease: what another maintenance does may be what this one waits for.
-func (s *state) standBy(reason string) decision {
-	if s.turn == s.Name {
-		return decision{verb: endTurn}
+// waitWithoutLease releases the Lease because this maintenance may be waiting for another.
+func (s *state) waitWithoutLease(reason string) decision {
+	if s.leaseHolder == s.Name {
+		return decision{verb: releaseLease}
 	}
 	return decision{reason: reason}
 }
 
-// gate is the decision while nothing new may be begun; else zero.
-func (s *state) gate() decision {
+// checkPauseAndLease returns the zero decision if new work may start.
+func (s *state) checkPauseAndLease() decision {
 	switch paused := s.Status.Phase == v1alpha1.MaintenancePaused; {
 	case s.Spec.Paused && !paused:
 		return s.record(v1alpha1.MaintenancePaused, "paused")
 	case s.Spec.Paused:
-		return s.standBy("paused")
+		return s.waitWithoutLease("paused")
 	case paused:
 		return s.record(v1alpha1.MaintenanceRunning, "resumed")
-	case s.turn != "" && s.turn != s.Name:
-		return decision{reason: "waits for HostMaintenance " + s.turn}
+	case s.leaseHolder != "" && s.leaseHolder != s.Name:
+		return decision{reason: "waiting for HostMaintenance " + s.leaseHolder}
 	default:
 		return decision{}
 	}
 }
 
-func (s *state) begin() decision {
+func (s *state) queueHosts() decision {
 	names, err := s.Selected(&s.Spec)
 	if err != nil {
 		return s.record(v1alpha1.MaintenanceFailed, err.Error())
@@ -175,18 +174,18 @@ func (s *state) begin() decision {
 		}
 		slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(load[a], load[b]) })
 	}
-	d := s.record(v1alpha1.MaintenanceRunning, "begins with "+names[0])
+	d := s.record(v1alpha1.MaintenanceRunning, "starting with "+names[0])
 	for _, name := range names {
 		d.status.Hosts = append(d.status.Hosts, v1alpha1.HostStatus{Name: name, Step: v1alpha1.HostQueued})
 	}
 	return d
 }
 
-// Selected are the hosts of a maintenance, as they are listed or by name. That one is no node, or that there is none, is an error.
+// Selected returns the listed nodes, or the selector's matches sorted by name. An unknown node or no match is an error.
 func (c *Cluster) Selected(spec *v1alpha1.HostMaintenanceSpec) ([]string, error) {
 	for _, name := range spec.Hosts {
 		if c.Hosts[name] == nil {
-			return nil, fmt.Errorf("there is no node %s", name)
+			return nil, fmt.Errorf("node %s not found", name)
 		}
 	}
 	if len(spec.Hosts) > 0 {
@@ -198,7 +197,7 @@ func (c *Cluster) Selected(spec *v1alpha1.HostMaintenanceSpec) ([]string, error)
 	}
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(c.Hosts)), func(name string) bool { return !selector.Matches(labels.Set(c.Hosts[name].Labels)) })
 	if len(names) == 0 {
-		return nil, fmt.Errorf("no node has the labels %s", selector)
+		return nil, fmt.Errorf("no node matches selector %s", selector)
 	}
 	return names, nil
 }
@@ -211,13 +210,13 @@ func (s *state) finish() decision {
 		}
 	}
 	if len(failed) > 0 {
-		return s.record(v1alpha1.MaintenanceFailed, "all hosts are done but "+strings.Join(failed, ", "))
+		return s.record(v1alpha1.MaintenanceFailed, "all nodes are done except "+strings.Join(failed, ", "))
 	}
-	return cmp.Or(s.rebalance(), s.record(v1alpha1.MaintenanceSucceeded, "all hosts are done"))
+	return cmp.Or(s.rebalance(), s.record(v1alpha1.MaintenanceSucceeded, "all nodes are done"))
 }
 
-// find is a displaced member as it is now; nil when it is no member any more.
-func (s *state) find(d v1alpha1.DisplacedMember) (*quorum.Group, *quorum.Member) {
+// findMember returns the current state of a displaced member, or nil if it is gone.
+func (s *state) findMember(d v1alpha1.DisplacedMember) (*quorum.Group, *quorum.Member) {
 	for _, g := range s.Groups {
 		if g.Namespace == d.Namespace && g.Name == d.ControlPlane {
 			return g, g.Member(d.Name)
@@ -226,25 +225,25 @@ func (s *state) find(d v1alpha1.DisplacedMember) (*quorum.Group, *quorum.Member)
 	return nil, nil
 }
 
-// away says how a displaced member is that is still waited for; empty when it is back, or is not to come back.
-func (s *state) away(d v1alpha1.DisplacedMember) string {
-	g, m := s.find(d)
+// describeAwaited describes a displaced member, or returns "" if it has recovered or is not expected to.
+func (s *state) describeAwaited(d v1alpha1.DisplacedMember) string {
+	g, m := s.findMember(d)
 	if m == nil || d.Sick || m.Healthy() || m.Phase == v1alpha1.MemberLeaving || m.Phase == v1alpha1.MemberOff {
 		return ""
 	}
 	return g.Describe(m, time.Time{})
 }
 
-func displaced(g *quorum.Group, m *quorum.Member) v1alpha1.DisplacedMember {
+func newDisplaced(g *quorum.Group, m *quorum.Member) v1alpha1.DisplacedMember {
 	sick := m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberStalled
 	return v1alpha1.DisplacedMember{Namespace: g.Namespace, ControlPlane: g.Name, Name: m.Name, Instance: m.Instance, Sick: sick}
 }
 
-func among(list []v1alpha1.DisplacedMember, g *quorum.Group, m *quorum.Member) bool {
+func containsMember(list []v1alpha1.DisplacedMember, g *quorum.Group, m *quorum.Member) bool {
 	return slices.ContainsFunc(list, func(d v1alpha1.DisplacedMember) bool { return d.Namespace == g.Namespace && d.Name == m.Name })
 }
 
-// deadline is the end of a timeout; zero for none.
+// deadline returns the zero time if there is no timeout.
 func deadline(since *metav1.MicroTime, timeout v1alpha1.Duration) time.Time {
 	if since == nil || timeout.Value() == 0 {
 		return time.Time{}
@@ -252,4 +251,4 @@ func deadline(since *metav1.MicroTime, timeout v1alpha1.Duration) time.Time {
 	return since.Add(timeout.Value())
 }
 
-func (s *state) past(deadline time.Time) bool { return !deadline.IsZero() && !s.now.Before(deadline) }
+func (s *state) isPast(deadline time.Time) bool { return !deadline.IsZero() && !s.now.Before(deadline) }

@@ -18,23 +18,23 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
-// at is the maintenance of host-0, an hour into a step. From Draining on it has the turn and has cordoned the host.
-func at(step v1alpha1.HostStep) *state {
+// stateAt returns a maintenance of host-0, an hour into step. From Draining on it holds the Lease and the cordon.
+func stateAt(step v1alpha1.HostStep) *state {
 	o, now := fixture.ControlPlane("cp1"), fixture.Started.Add(time.Hour)
 	g := quorum.Observe(o, now)
 	s := &state{HostMaintenance: &v1alpha1.HostMaintenance{}, Cluster: Cluster{Groups: []*quorum.Group{g}, Hosts: o.Hosts}, now: now}
 	s.Name, s.Status.Phase, s.Status.Message = "m", v1alpha1.MaintenanceRunning, "as before"
 	s.Status.Hosts = []v1alpha1.HostStatus{{Name: "host-0", Step: step, Since: &metav1.MicroTime{Time: fixture.Started}}}
 	if step != v1alpha1.HostChecking {
-		s.turn, s.pods, s.Status.Hosts[0].Members = "m", o.Launchers[:1], []v1alpha1.DisplacedMember{displaced(g, g.Members[0])}
+		s.leaseHolder, s.pods, s.Status.Hosts[0].Members = "m", o.Launchers[:1], []v1alpha1.DisplacedMember{newDisplaced(g, g.Members[0])}
 		s.Hosts["host-0"].Spec.Unschedulable, s.Hosts["host-0"].Annotations = true, map[string]string{markers.CordonedBy: "m"}
 	}
 	return s
 }
 
-func TestStepsThatDoNotGoTheUsualWay(t *testing.T) {
+func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 	const checking, draining, holding, returning = v1alpha1.HostChecking, v1alpha1.HostDraining, v1alpha1.HostHolding, v1alpha1.HostReturning
-	other := func(s *state, phase v1alpha1.MemberPhase) { s.Groups[0].Members[1].Phase = phase }
+	setPeerPhase := func(s *state, phase v1alpha1.MemberPhase) { s.Groups[0].Members[1].Phase = phase }
 	drained := func(s *state) {
 		s.pods, s.Groups[0].Members[0].Phase, s.Groups[0].Members[0].Host = nil, v1alpha1.MemberPending, ""
 	}
@@ -43,50 +43,50 @@ func TestStepsThatDoNotGoTheUsualWay(t *testing.T) {
 		edit func(*state)
 	}{
 		"Running/Queued: paused": {checking, func(s *state) { s.Spec.Paused = true }},
-		"EndTurn: ":              {checking, func(s *state) { s.turn = "m"; other(s, "Off") }},
-		"Failed/Failed: host-0 has failed: after 1h: host-0 cannot be drained yet: in namespace cp1, member prod-1 of prod is off": {checking, func(s *state) {
+		"EndTurn: ":              {checking, func(s *state) { s.leaseHolder = "m"; setPeerPhase(s, "Off") }},
+		"Failed/Failed: host-0 failed: timed out after 1h: host-0 cannot be drained yet: in namespace cp1, member prod-1 of prod is off": {checking, func(s *state) {
 			s.Spec.Timeouts.Check = "1h"
-			other(s, "Off")
+			setPeerPhase(s, "Off")
 		}},
-		"Running/Failed: host-0 has failed: after 1h: host-0 cannot be drained yet: there is no node host-0": {checking, func(s *state) {
+		"Running/Failed: host-0 failed: timed out after 1h: host-0 cannot be drained yet: node host-0 not found": {checking, func(s *state) {
 			s.Spec.Timeouts.Check, s.Spec.OnFailure, s.Hosts = "1h", v1alpha1.SkipOnFailure, nil
 		}},
 		"Evict: cp1/prod-0 is evicted": {draining, func(s *state) { s.Spec.Paused = true }},
-		": host-0 is being drained: cp1/prod-0 stays: member prod-1 of prod is migrating":          {draining, func(s *state) { other(s, "Migrating") }},
-		": host-0 is being drained: a member of cp1/prod is still seen on it":                      {draining, func(s *state) { s.pods = nil }},
-		": host-0 is drained, but cp1/prod has no quorum of healthy members":                       {draining, func(s *state) { drained(s); other(s, "Unhealthy") }},
-		"Running/Returning: host-0 is given back: cp1/prod has lost its quorum and needs the host": {draining, func(s *state) { drained(s); other(s, "Off") }},
-		"Running/Returning: host-0 is given back: not drained after 30m: as before":                {draining, func(s *state) { s.Spec.Timeouts.Drain = "30m" }},
-		"Running/Queued: waits for HostMaintenance other":                                          {draining, func(s *state) { s.turn, s.Hosts["host-0"] = "other", fixture.Host(0) }},
-		"Running/Draining: somebody has uncordoned host-0 before its release: it is drained again": {holding, func(s *state) { s.Hosts["host-0"].Spec.Unschedulable = false }},
-		": host-0 is drained and held until it has rebooted; cp1/prod has lost its quorum meanwhile and needs it back": {holding, func(s *state) {
+		": host-0 is being drained: cp1/prod-0 is waiting: member prod-1 of prod is migrating":       {draining, func(s *state) { setPeerPhase(s, "Migrating") }},
+		": host-0 is being drained: a member of cp1/prod is still reported on it":                    {draining, func(s *state) { s.pods = nil }},
+		": host-0 is drained, but cp1/prod has no quorum of healthy members":                         {draining, func(s *state) { drained(s); setPeerPhase(s, "Unhealthy") }},
+		"Running/Returning: host-0 is returning to service: cp1/prod lost quorum and needs the node": {draining, func(s *state) { drained(s); setPeerPhase(s, "Off") }},
+		"Running/Returning: host-0 is returning to service: drain timed out after 30m: as before":    {draining, func(s *state) { s.Spec.Timeouts.Drain = "30m" }},
+		"Running/Queued: waiting for HostMaintenance other":                                          {draining, func(s *state) { s.leaseHolder, s.Hosts["host-0"] = "other", fixture.Host(0) }},
+		"Running/Draining: host-0 was uncordoned before its release; draining it again":              {holding, func(s *state) { s.Hosts["host-0"].Spec.Unschedulable = false }},
+		": host-0 is drained and held until it reboots; cp1/prod lost quorum and needs the node": {holding, func(s *state) {
 			s.Spec.Hold.Until, s.Annotations = v1alpha1.UntilRebooted, map[string]string{markers.Release: "host-9"}
 			drained(s)
-			other(s, "Off")
+			setPeerPhase(s, "Off")
 		}},
 		": host-0 stays cordoned while the machine-config operator is working on it":  {returning, func(s *state) { s.Hosts["host-0"].Annotations[machineConfigState] = "Working" }},
-		": host-0 keeps somebody else's cordon, and member prod-0 of prod is pending": {returning, func(s *state) { drained(s); s.Hosts["host-0"].Annotations = nil }},
+		": host-0 is still cordoned externally, and member prod-0 of prod is pending": {returning, func(s *state) { drained(s); s.Hosts["host-0"].Annotations = nil }},
 		"Running/Done: host-0 is done": {returning, func(s *state) {
 			drained(s)
 			s.Hosts["host-0"], s.Status.Hosts[0].Members[0].Sick = fixture.Host(0), true
 		}},
-		"Running/Queued: begins with host-3": {checking, func(s *state) {
+		"Running/Queued: starting with host-3": {checking, func(s *state) {
 			s.Status.Hosts, s.Spec.HostSelector, s.Spec.Order, s.Hosts["host-3"] = nil, &metav1.LabelSelector{}, v1alpha1.OrderFewestMembers, fixture.Host(3)
 		}},
 	} {
-		s := at(c.step)
+		s := stateAt(c.step)
 		c.edit(s)
 		d := s.decide()
-		what := string(d.verb)
+		action := string(d.verb)
 		if d.verb == record {
-			what = fmt.Sprintf("%s/%s", d.status.Phase, d.status.Hosts[0].Step)
+			action = fmt.Sprintf("%s/%s", d.status.Phase, d.status.Hosts[0].Step)
 		}
-		require.Equal(t, want, what+": "+d.reason)
+		require.Equal(t, want, action+": "+d.reason)
 	}
 }
 
-func TestMembersGoBeforeOtherPodsAndOurOwnLast(t *testing.T) {
-	s := at(v1alpha1.HostDraining)
+func TestDrainEvictsMembersFirstAndControllerLast(t *testing.T) {
+	s := stateAt(v1alpha1.HostDraining)
 	var others []corev1.Pod
 	require.NoError(t, yaml.UnmarshalStrict([]byte(`
 - metadata: {name: ours, labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}}
@@ -95,7 +95,7 @@ func TestMembersGoBeforeOtherPodsAndOurOwnLast(t *testing.T) {
 - {metadata: {name: finished}, status: {phase: Failed}}
 - metadata: {name: guarded, uid: guarded}
 - {metadata: {name: scratch}, spec: {volumes: [{name: a, emptyDir: {}}]}}`), &others))
-	s.pods, s.refused = append(others, s.pods...), map[types.UID]string{"guarded": "its budget"}
+	s.pods, s.blocked = append(others, s.pods...), map[types.UID]string{"guarded": "its budget"}
 	evicted := func() (names []string) {
 		for d := s.decide(); d.verb == evict; d = s.decide() {
 			names = append(names, d.pod.Name)
@@ -104,13 +104,13 @@ func TestMembersGoBeforeOtherPodsAndOurOwnLast(t *testing.T) {
 		return names
 	}
 	require.Equal(t, []string{"launcher-prod-0", "scratch"}, evicted())
-	require.Contains(t, s.decide().reason, "guarded stays: its budget")
-	s.refused = nil
+	require.Contains(t, s.decide().reason, "guarded is waiting: its budget")
+	s.blocked = nil
 	require.Equal(t, []string{"guarded", "ours"}, evicted())
 }
 
-func TestWarningsComeBeforeTheyBite(t *testing.T) {
-	s := at(v1alpha1.HostChecking)
+func TestWarningsReportEachRisk(t *testing.T) {
+	s := stateAt(v1alpha1.HostChecking)
 	g := s.Groups[0]
 	s.Hosts["host-3"], g.Members[0].VM.Annotations[markers.ResetProtection] = fixture.Host(3), "Refuse"
 	require.Empty(t, s.Warnings([]string{"host-0"}))
@@ -118,12 +118,12 @@ func TestWarningsComeBeforeTheyBite(t *testing.T) {
 	s.Hosts["host-3"].Spec.Taints = []corev1.Taint{{Key: "a", Effect: corev1.TaintEffectNoSchedule}}
 	s.Hosts["host-2"].Status.Conditions, g.Members[2].Host, g.Guarded, g.Budgets, g.Members[0].VM.Annotations = nil, "host-1", false, nil, nil
 	warnings := s.Warnings([]string{"host-0"})
-	for i, want := range []string{"host-2 is not ready", "no PodDisruptionBudget", "guard=true", "more than one member is on host-1", "no spare host", "remediation"} {
+	for i, want := range []string{"host-2 is not ready", "no PodDisruptionBudget", "guard=true", "more than one member is on host-1", "no spare node", "remediation"} {
 		require.Contains(t, warnings[i], want)
 	}
 }
 
-func TestAMemberThatWouldNotComeBackAsItIsKeepsItsHost(t *testing.T) {
+func TestUnrestartableMemberBlocksDrain(t *testing.T) {
 	for want, edit := range map[string]func(*quorum.Objects){
 		"it would stay off": func(o *quorum.Objects) { *o.Machines[0].Spec.RunStrategy = "RerunOnFailure" },
 		"would boot from CD or network": func(o *quorum.Objects) {
@@ -139,21 +139,21 @@ func TestAMemberThatWouldNotComeBackAsItIsKeepsItsHost(t *testing.T) {
 	}
 }
 
-func TestTenantsDoNotHoldUpAHostForNothing(t *testing.T) {
-	s := at(v1alpha1.HostReturning)
+func TestTenantsCannotStallMaintenance(t *testing.T) {
+	s := stateAt(v1alpha1.HostReturning)
 	s.Hosts["host-0"], s.Groups[0].Members[0].Phase = fixture.Host(0), v1alpha1.MemberOff
 	require.Equal(t, "host-0 is done", s.decide().reason, "its member was powered off meanwhile")
 
-	s = at(v1alpha1.HostDraining)
+	s = stateAt(v1alpha1.HostDraining)
 	s.Groups = nil
-	require.Equal(t, evict, s.decide().verb, "a launcher whose instance has lost its label")
+	require.Equal(t, evict, s.decide().verb, "a launcher whose VMI has lost its label")
 
 	s.pods = []corev1.Pod{{Spec: corev1.PodSpec{Tolerations: []corev1.Toleration{{Operator: "Exists"}}}}}
 	require.Equal(t, evict, s.decide().verb)
 	s.pods[0].CreationTimestamp.Time = s.now
-	require.Contains(t, s.decide().reason, "drained and held", "it has come back in spite of the cordon")
+	require.Contains(t, s.decide().reason, "drained and held", "a pod rescheduled despite the cordon is skipped")
 }
 
-func TestAHostWithAMemberIsNotHeld(t *testing.T) {
-	require.Equal(t, "a member of cp1/prod has come to host-0: it is drained again", at(v1alpha1.HostHolding).decide().reason)
+func TestHeldNodeIsDrainedAgainIfMemberArrives(t *testing.T) {
+	require.Equal(t, "a member of cp1/prod started on host-0; draining it again", stateAt(v1alpha1.HostHolding).decide().reason)
 }

@@ -15,14 +15,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// rank is when a pod is evicted. Members come first, since their shutdown takes longest; our own pod comes when all others are gone.
+// rank orders evictions. Members go first because they take longest to shut down. The controller goes last.
 type rank int
 
 const (
-	stays rank = iota
-	launcher
-	workload
-	ourselves
+	rankSkip rank = iota
+	rankMember
+	rankWorkload
+	rankController
 )
 
 func rankOf(pod *corev1.Pod) rank {
@@ -30,29 +30,29 @@ func rankOf(pod *corev1.Pod) rank {
 	_, labelled := pod.Labels[markers.Cluster]
 	switch owner := cmp.Or(metav1.GetControllerOfNoCopy(pod), &metav1.OwnerReference{}); {
 	case mirror, owner.Kind == "DaemonSet", quorum.Finished(pod):
-		return stays
+		return rankSkip
 	case labelled && owner.Kind == "VirtualMachineInstance":
-		return launcher
+		return rankMember
 	case pod.Labels["app.kubernetes.io/name"] == markers.Product && pod.Labels[markers.Component] == markers.Controller:
-		return ourselves
+		return rankController
 	default:
-		return workload
+		return rankWorkload
 	}
 }
 
-// empty evicts the next pod of the host, or says what is waited for; it is zero when nothing is left. Nothing is ever deleted
-// by force: on a host that is lost, that could make two of one member.
-func (s hostState) empty() decision {
+// evictNextPod returns the next eviction, a wait, or the zero decision once the node is empty. It never force-deletes:
+// on an unreachable node that could leave a member running twice.
+func (s hostState) evictNextPod() decision {
 	var waiting []string
-	for _, turn := range []rank{launcher, workload, ourselves} {
-		if turn == ourselves && len(waiting) > 0 {
+	for _, next := range []rank{rankMember, rankWorkload, rankController} {
+		if next == rankController && len(waiting) > 0 {
 			break
 		}
 		for i := range s.pods {
-			if rankOf(&s.pods[i]) != turn || s.cameBack(&s.pods[i]) {
+			if rankOf(&s.pods[i]) != next || s.isRescheduled(&s.pods[i]) {
 				continue
 			}
-			d := s.remove(&s.pods[i])
+			d := s.removePod(&s.pods[i])
 			if d.verb != "" {
 				return d
 			}
@@ -60,16 +60,16 @@ func (s hostState) empty() decision {
 		}
 	}
 	if len(waiting) > 0 {
-		return decision{reason: s.host.Name + " is being drained: " + some(waiting, "; ")}
+		return decision{reason: s.host.Name + " is being drained: " + joinTruncated(waiting, "; ")}
 	}
-	if g := s.occupant(); g != nil { // the watches have to show it too, or a member that is gone would count as back
-		return decision{reason: s.host.Name + " is being drained: a member of " + g.String() + " is still seen on it"}
+	if g := s.groupOnHost(); g != nil { // wait for the cache, or the evicted member would count as recovered
+		return decision{reason: s.host.Name + " is being drained: a member of " + g.String() + " is still reported on it"}
 	}
 	return decision{}
 }
 
-// occupant is a control plane of which a member runs on the host; nil without.
-func (s hostState) occupant() *quorum.Group {
+// groupOnHost returns a control plane with a member running on the node, or nil.
+func (s hostState) groupOnHost() *quorum.Group {
 	for _, g := range s.Groups {
 		if slices.ContainsFunc(g.On(s.host.Name), (*quorum.Member).MayVote) {
 			return g
@@ -78,46 +78,46 @@ func (s hostState) occupant() *quorum.Group {
 	return nil
 }
 
-// cameBack reports whether a pod that is no member's has come in spite of the cordon. So would the next one.
-func (s hostState) cameBack(pod *corev1.Pod) bool {
-	return rankOf(pod) != launcher && toleratesCordon(pod) && s.host.Since != nil && pod.CreationTimestamp.Unix() >= s.host.Since.Unix()
+// isRescheduled reports whether a non-member pod arrived despite the cordon. Evicting it would loop.
+func (s hostState) isRescheduled(pod *corev1.Pod) bool {
+	return rankOf(pod) != rankMember && toleratesCordon(pod) && s.host.Since != nil && pod.CreationTimestamp.Unix() >= s.host.Since.Unix()
 }
 
 func toleratesCordon(pod *corev1.Pod) bool {
 	return scheduling.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, &corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}, true)
 }
 
-func (s *state) remove(pod *corev1.Pod) decision {
+func (s *state) removePod(pod *corev1.Pod) decision {
 	name := pod.Namespace + "/" + pod.Name
 	switch {
 	case pod.DeletionTimestamp != nil:
-		return decision{reason: name + " is ending"}
-	case pod.Labels[kubevirtv1.AppLabel] == "hotplug-disk" && s.refused[pod.UID] != "": // by KubeVirt, as always
-		return decision{reason: name + " goes with its VM"}
-	case s.refused[pod.UID] != "":
-		return decision{reason: name + " stays: " + s.refused[pod.UID]}
-	case rankOf(pod) != launcher:
+		return decision{reason: name + " is terminating"}
+	case pod.Labels[kubevirtv1.AppLabel] == "hotplug-disk" && s.blocked[pod.UID] != "": // KubeVirt always denies these
+		return decision{reason: name + " terminates with its VM"}
+	case s.blocked[pod.UID] != "":
+		return decision{reason: name + " is waiting: " + s.blocked[pod.UID]}
+	case rankOf(pod) != rankMember:
 		return decision{verb: evict, pod: pod, reason: name + " is evicted"}
 	}
-	instance := metav1.GetControllerOfNoCopy(pod).UID
+	vmiUID := metav1.GetControllerOfNoCopy(pod).UID
 	for _, g := range s.Groups {
-		if m := g.First(func(m *quorum.Member) bool { return m.Instance == instance }); m != nil {
+		if m := g.First(func(m *quorum.Member) bool { return m.Instance == vmiUID }); m != nil {
 			return s.takeDown(g, m, pod)
 		}
 	}
 	if s.now.Sub(pod.CreationTimestamp.Time) < time.Minute {
-		return decision{reason: name + " runs no instance that is known yet"}
+		return decision{reason: name + " belongs to no known VMI yet"}
 	}
-	return decision{verb: evict, pod: pod, reason: name + " is evicted"} // its instance has ended, or is no member
+	return decision{verb: evict, pod: pod, reason: name + " is evicted"} // its VMI has ended or is not a member
 }
 
 func (s *state) takeDown(g *quorum.Group, m *quorum.Member, pod *corev1.Pod) decision {
 	name := g.Namespace + "/" + m.Name
-	if why := cmp.Or(objection(g, m, s.Spec.AllowDowntime), s.refused[pod.UID]); why != "" {
-		return decision{reason: name + " stays: " + why}
+	if reason := cmp.Or(memberBlocker(g, m, s.Spec.AllowDowntime), s.blocked[pod.UID]); reason != "" {
+		return decision{reason: name + " is waiting: " + reason}
 	}
-	if g.Refusal(m) != nil { // and downtime is allowed
-		return decision{verb: shutDown, member: m, reason: name + " is shut down, and its control plane with it"}
+	if g.Refusal(m) != nil { // downtime is allowed
+		return decision{verb: shutDown, member: m, reason: name + " is shut down, taking its control plane offline"}
 	}
 	return decision{verb: evict, pod: pod, member: m, reason: name + " is evicted"}
 }

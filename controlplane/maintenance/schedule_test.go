@@ -14,10 +14,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/model"
 )
 
-// schedule is maintenances in a world where all else happens too.
+// schedule runs maintenances in a model cluster with random faults.
 type schedule struct {
 	*model.World
-	// maintenances are replaced, never changed, as hosts are: a pointer stands for a resourceVersion.
+	// maintenances are immutable, like the nodes, so pointer identity models resourceVersion.
 	maintenances []*v1alpha1.HostMaintenance
 	lease        *string
 	pods         []corev1.Pod
@@ -46,7 +46,7 @@ func newSchedule(r *rand.Rand) *schedule {
 var memberLabels = map[string]string{markers.Cluster: "any"}
 
 func (s *schedule) observe(i int) *state {
-	o := &state{HostMaintenance: s.maintenances[i], Cluster: Cluster{Hosts: s.Hosts}, turn: *s.lease, now: s.Now(), pods: s.pods[:0]}
+	o := &state{HostMaintenance: s.maintenances[i], Cluster: Cluster{Hosts: s.Hosts}, leaseHolder: *s.lease, now: s.Now(), pods: s.pods[:0]}
 	host := Current(o.HostMaintenance)
 	for _, p := range s.Planes {
 		g, _ := s.Watch(p)
@@ -66,8 +66,8 @@ func (s *schedule) observe(i int) *state {
 	return o
 }
 
-// write is that of a decision, with the preconditions of the real one.
-func (s *schedule) write(i int, d decision) func() {
+// prepareWrite returns a decision's write, with the same preconditions as the real one.
+func (s *schedule) prepareWrite(i int, d decision) func() {
 	m, lease, node := s.maintenances[i], s.lease, s.Hosts[d.host]
 	return func() {
 		switch {
@@ -75,20 +75,20 @@ func (s *schedule) write(i int, d decision) func() {
 			s.edit(i, func(m *v1alpha1.HostMaintenance) { m.Status = *d.status })
 			if h := Current(s.maintenances[i]); h != nil && h.Step == v1alpha1.HostHolding && !d.status.Phase.Ended() {
 				for _, p := range s.Planes {
-					s.Check(!slices.ContainsFunc(p.Machines[:], func(m model.Machine) bool { return m.Host == h.Name }), "a host is handed over with a member on it")
+					s.Check(!slices.ContainsFunc(p.Machines[:], func(m model.Machine) bool { return m.Host == h.Name }), "a held node still runs a member")
 				}
 			}
-		case d.verb == takeTurn && s.lease == lease:
+		case d.verb == acquireLease && s.lease == lease:
 			s.lease = new(m.Name)
-		case d.verb == endTurn && s.lease == lease:
+		case d.verb == releaseLease && s.lease == lease:
 			s.lease = new("")
 		case d.verb == cordon && s.Hosts[d.host] == node:
-			s.Check(s.ours() == 0, "two hosts are cordoned by us")
+			s.Check(s.ownCordons() == 0, "two nodes are cordoned by maintenances")
 			s.Edit(d.host, func(n *corev1.Node) {
 				n.Spec.Unschedulable, n.Annotations = true, map[string]string{markers.CordonedBy: m.Name}
 			})
 		case d.verb == uncordon && s.Hosts[d.host] == node:
-			s.Check(s.Drained != d.host, "somebody else's cordon is taken away")
+			s.Check(s.Drained != d.host, "an external cordon was removed")
 			s.Edit(d.host, func(n *corev1.Node) { n.Spec.Unschedulable, n.Annotations = false, nil })
 		case d.verb == evict:
 			s.Evict(d.member.Instance)
@@ -101,14 +101,14 @@ func (s *schedule) edit(i int, edit func(*v1alpha1.HostMaintenance)) {
 	edit(s.maintenances[i])
 }
 
-func (s *schedule) ours() (n int) {
+func (s *schedule) ownCordons() (n int) {
 	for _, node := range s.Hosts {
 		n += len(node.Annotations)
 	}
 	return n
 }
 
-// administer pauses and aborts; in calm it resumes, and aborts what has failed.
+// administer pauses and aborts at random. Once faults stop, it resumes paused maintenances and aborts failed ones.
 func (s *schedule) administer(i int) {
 	switch m := s.maintenances[i]; {
 	case s.Chance(100), s.Calm && m.Status.Phase == v1alpha1.MaintenanceFailed:
@@ -118,55 +118,55 @@ func (s *schedule) administer(i int) {
 	}
 }
 
-// control takes steps until it has to wait or is killed. Now and then an earlier leader has decided too, and writes later.
-func (s *schedule) control(i int, decide func(*state) decision) {
+// runController steps until it must wait or crashes. Sometimes a second leader writes between a decision and its write.
+func (s *schedule) runController(i int, decide func(*state) decision) {
 	for range 4 {
 		d := decide(s.observe(i))
 		if d.verb == "" || s.Chance(6) {
 			return
 		}
-		write := s.write(i, d)
+		write := s.prepareWrite(i, d)
 		if other := s.IntN(len(s.maintenances)); s.Chance(6) {
-			s.write(other, decide(s.observe(other)))()
+			s.prepareWrite(other, decide(s.observe(other)))()
 		}
 		write()
 	}
 }
 
-func (s *schedule) over() bool {
+func (s *schedule) isDone() bool {
 	return *s.lease == "" && !slices.ContainsFunc(s.maintenances, func(m *v1alpha1.HostMaintenance) bool { return !m.Status.Phase.Ended() })
 }
 
-// drains returns the first violation, and how many members were taken down.
-func drains(decide func(*state) decision) (disruptions int, err error) {
+// simulateDrains returns the number of disruptions and the first violation.
+func simulateDrains(decide func(*state) decision) (disruptions int, err error) {
 	err = model.Schedules(func(r *rand.Rand) error {
 		s := newSchedule(r)
-		for tick := 0; s.Violation == nil && !s.over(); tick++ {
+		for tick := 0; s.Violation == nil && !s.isDone(); tick++ {
 			s.Calm = tick > 35
 			s.Tick()
 			s.Check(tick < 400, "the maintenance does not end")
 			for i := range s.maintenances {
 				s.administer(i)
-				s.control(i, decide)
+				s.runController(i, decide)
 			}
 		}
-		s.Check(s.ours() == 0, "a cordon of ours is left")
+		s.Check(s.ownCordons() == 0, "a maintenance left its cordon behind")
 		disruptions += s.Disruptions
 		return s.Violation
 	})
 	return disruptions, err
 }
 
-func TestNeverTwoMembersDisturbedAndNeverBelowQuorum(t *testing.T) {
+func TestMaintenanceNeverDisruptsTwoMembersOrBreaksQuorum(t *testing.T) {
 	t.Parallel()
-	disruptions, err := drains((*state).decide)
+	disruptions, err := simulateDrains((*state).decide)
 	require.NoError(t, err)
 	require.Greater(t, disruptions, 6000)
 	t.Log(disruptions, "members were taken down")
 }
 
-func TestPlantedBugsOfMaintenanceAreFound(t *testing.T) {
-	counting := func(phase v1alpha1.MemberPhase) func(*state) {
+func TestModelDetectsInjectedMaintenanceBugs(t *testing.T) {
+	treatAsHealthy := func(phase v1alpha1.MemberPhase) func(*state) {
 		return func(s *state) {
 			for _, g := range s.Groups {
 				for _, m := range g.Members {
@@ -178,18 +178,18 @@ func TestPlantedBugsOfMaintenanceAreFound(t *testing.T) {
 		}
 	}
 	for name, bug := range map[string]func(*state){
-		"no stabilization":   counting(v1alpha1.MemberStarting),
-		"sick members count": counting(v1alpha1.MemberUnhealthy),
-		"pods that end are gone": func(s *state) {
+		"no stabilization":        treatAsHealthy(v1alpha1.MemberStarting),
+		"unhealthy members count": treatAsHealthy(v1alpha1.MemberUnhealthy),
+		"terminating pods are ignored": func(s *state) {
 			s.pods = slices.DeleteFunc(s.pods, func(p corev1.Pod) bool { return p.DeletionTimestamp != nil })
 		},
-		"anybody's Lease will do": func(s *state) {
-			if s.turn != "" {
-				s.turn = s.Name
+		"Lease holder is ignored": func(s *state) {
+			if s.leaseHolder != "" {
+				s.leaseHolder = s.Name
 			}
 		},
 	} {
-		_, err := drains(func(s *state) decision { bug(s); return s.decide() })
+		_, err := simulateDrains(func(s *state) decision { bug(s); return s.decide() })
 		require.Error(t, err, name)
 		require.NotContains(t, err.Error(), "does not end", name)
 		t.Log(name+":", err)

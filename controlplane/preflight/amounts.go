@@ -13,7 +13,7 @@ import (
 
 const mebibyte, gibibyte = 1 << 20, 1 << 30
 
-// amounts are resources as numbers: thousandths of CPUs, bytes, or pieces.
+// amounts holds resource quantities as millicores, bytes or counts.
 type amounts map[corev1.ResourceName]int64
 
 func amountsOf(list corev1.ResourceList) amounts {
@@ -30,7 +30,7 @@ func isCPU(name corev1.ResourceName) bool {
 	return name == corev1.ResourceCPU || name == corev1.ResourceRequestsCPU || name == corev1.ResourceLimitsCPU
 }
 
-// plus is a + times × b, in a new map.
+// plus returns a + times × b in a new map.
 func (a amounts) plus(times int, b amounts) amounts {
 	sum := amounts{}
 	maps.Copy(sum, a)
@@ -42,8 +42,8 @@ func (a amounts) plus(times int, b amounts) amounts {
 
 func (a amounts) names() []corev1.ResourceName { return slices.Sorted(maps.Keys(a)) }
 
-// text is one amount for people, never below 0.
-func (a amounts) text(name corev1.ResourceName) string {
+// format renders one amount, clamped at 0.
+func (a amounts) format(name corev1.ResourceName) string {
 	switch n := max(a[name], 0); {
 	case isCPU(name):
 		return resource.NewMilliQuantity(n, resource.DecimalSI).String()
@@ -56,11 +56,11 @@ func (a amounts) text(name corev1.ResourceName) string {
 	}
 }
 
-// beyond tells each amount that is more than what is free of it.
-func (a amounts) beyond(free amounts) (texts []string) {
+// shortfalls describes each amount that exceeds free.
+func (a amounts) shortfalls(free amounts) (texts []string) {
 	for _, name := range a.names() {
 		if a[name] > max(free[name], 0) {
-			texts = append(texts, fmt.Sprintf("%s (%s free, %s needed)", name, free.text(name), a.text(name)))
+			texts = append(texts, fmt.Sprintf("%s (%s free, %s needed)", name, free.format(name), a.format(name)))
 		}
 	}
 	return texts

@@ -9,37 +9,37 @@ import (
 
 const checkHosts Check = "hosts"
 
-// checks are all that need no more than [Facts]. Each runs only when all that it needs was read, and gives no result when the
-// spec has nothing for it.
+// checks need only [Facts]. Each runs only if its kinds could be read, and returns nothing if it does not apply to the
+// spec.
 var checks = []struct {
 	name  Check
 	run   func(*Facts) Report
 	needs []kind
 }{
-	{"kubevirt", (*Facts).kubeVirtVersion, []kind{kindKubeVirts}},
-	{"cdi", (*Facts).cdiVersion, []kind{kindCDIs, kindCDIConfigs}},
-	{checkHosts, (*Facts).hosts, []kind{kindNodes, kindAllPods, kindKubeVirts, kindClasses}},
-	{"storage", (*Facts).storage, []kind{kindClasses, kindProfiles, kindClaims}},
-	{"storage-topology", (*Facts).storageTopology, []kind{kindClasses, kindProfiles, kindClaims, kindVolumes, kindNodes}},
-	{"persistent-efi", (*Facts).persistentEFI, []kind{kindKubeVirts, kindClasses}},
-	{"quota", (*Facts).quota, []kind{kindQuotas, kindPods, kindClaims, kindMachines}},
-	{"limit-range", (*Facts).limitRange, []kind{kindLimitRanges, kindQuotas, kindClaims}},
-	{"network", (*Facts).networks, nil},
-	{"mac-address", (*Facts).macAddresses, []kind{kindAllMachines, kindInstances}},
-	{"vip", (*Facts).vipConflicts, nil},
-	{"dns", (*Facts).dns, nil},
-	{"live-migration", (*Facts).liveMigration, []kind{kindKubeVirts, kindClasses, kindProfiles}},
-	{"readiness-probe", (*Facts).readinessProbe, nil},
+	{"kubevirt", (*Facts).checkKubeVirt, []kind{kindKubeVirts}},
+	{"cdi", (*Facts).checkCDI, []kind{kindCDIs, kindCDIConfigs}},
+	{checkHosts, (*Facts).checkNodes, []kind{kindNodes, kindAllPods, kindKubeVirts, kindClasses}},
+	{"storage", (*Facts).checkStorage, []kind{kindClasses, kindProfiles, kindPVCs}},
+	{"storage-topology", (*Facts).checkTopology, []kind{kindClasses, kindProfiles, kindPVCs, kindPVs, kindNodes}},
+	{"persistent-efi", (*Facts).checkEFI, []kind{kindKubeVirts, kindClasses}},
+	{"quota", (*Facts).checkQuota, []kind{kindQuotas, kindPods, kindPVCs, kindVMs}},
+	{"limit-range", (*Facts).checkLimitRanges, []kind{kindLimitRanges, kindQuotas, kindPVCs}},
+	{"network", (*Facts).checkNetworks, nil},
+	{"mac-address", (*Facts).checkMACs, []kind{kindAllVMs, kindVMIs}},
+	{"vip", (*Facts).checkVIPs, nil},
+	{"dns", (*Facts).checkDNS, nil},
+	{"live-migration", (*Facts).checkMigration, []kind{kindKubeVirts, kindClasses, kindProfiles}},
+	{"readiness-probe", (*Facts).checkProbe, nil},
 }
 
 // Check runs all checks. It does no I/O.
 func (f *Facts) Check() (report Report) {
 	if f.invalid != nil {
-		report.Add("template", Failed.Because("No VM can be made: %v.", f.invalid).WithFix("correct spec.template; the other checks wait for that"))
+		report.Add("template", Failed.Because("Cannot build the VMs: %v.", f.invalid).WithFix("correct spec.template; the other checks were skipped"))
 		return report
 	}
 	for _, c := range checks {
-		results := f.lacks(c.needs...)
+		results := f.reportUnread(c.needs...)
 		if results == nil {
 			results = c.run(f)
 		}
@@ -48,20 +48,20 @@ func (f *Facts) Check() (report Report) {
 	return report
 }
 
-const fixRights = "run it with the rights of the ClusterRole kubevirt-redfish-preflight"
+const fixPermissions = "grant the permissions of ClusterRole kubevirt-redfish-preflight"
 
-// lacks is nil when all of these kinds were read.
-func (f *Facts) lacks(needs ...kind) Report {
+// reportUnread returns nil if all the kinds were read.
+func (f *Facts) reportUnread(needs ...kind) Report {
 	var reasons []string
 	for _, k := range needs {
-		if why := cmp.Or(f.unread[k], f.cluster.unread[k]); why != "" {
-			reasons = append(reasons, string(k)+" "+why)
+		if reason := cmp.Or(f.unread[k], f.cluster.unread[k]); reason != "" {
+			reasons = append(reasons, string(k)+" "+reason)
 		}
 	}
 	if reasons == nil {
 		return nil
 	}
-	return Report{NotChecked.Because("%s.", few(reasons)).WithFix(fixRights)}
+	return Report{NotChecked.Because("%s.", joinTruncated(reasons)).WithFix(fixPermissions)}
 }
 
 func (f *Facts) accepts(rule vmpolicy.Rule) bool {

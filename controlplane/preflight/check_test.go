@@ -13,7 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-func TestASoundClusterPassesEveryCheck(t *testing.T) {
+func TestValidClusterPassesEveryCheck(t *testing.T) {
 	report := reportOf(t, clusterWith(t, nil))
 	require.Equal(t, "Passed", report.Verdict(), report)
 	require.Len(t, slices.CompactFunc(report, func(a, b Result) bool { return a.Check == b.Check }), len(checks))
@@ -22,35 +22,35 @@ func TestASoundClusterPassesEveryCheck(t *testing.T) {
 func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 	const (
 		member   = vmpolicy.ClusterLabel + ": prod, kubevirt.io: virt-launcher"
-		machine  = "{metadata: {labels: {" + member + "}}, spec: {template: {spec: {domain: {devices: {interfaces: [{macAddress: 02-00-00-00-00-0A}]}}}}}}"
+		vm       = "{metadata: {labels: {" + member + "}}, spec: {template: {spec: {domain: {devices: {interfaces: [{macAddress: 02-00-00-00-00-0A}]}}}}}}"
 		migrates = "spec: {workloadUpdateStrategy: {workloadUpdateMethods: [LiveMigrate]}}"
 		local    = "{provisioner: topolvm.io, volumeBindingMode: WaitForFirstConsumer}"
 		used     = "{spec: {hard: {requests.memory: 50Gi, requests.storage: 400Gi}}, status: {used: {requests.memory: 16Gi, requests.storage: 120Gi}}}"
 	)
-	spec := func(s string) objects { return objects{thePlane: "spec: {" + s + "}"} }
-	hard := func(s string) objects { return objects{theQuota: "spec: {hard: {" + s + "}}"} }
-	limit := func(s string) objects { return objects{theRange: "spec: {limits: [{" + s + "}]}"} }
+	spec := func(s string) objects { return objects{planeKey: "spec: {" + s + "}"} }
+	hard := func(s string) objects { return objects{quotaKey: "spec: {hard: {" + s + "}}"} }
+	limit := func(s string) objects { return objects{limitRangeKey: "spec: {limits: [{" + s + "}]}"} }
 	for check, cases := range map[Check]map[string]struct {
-		changes objects
-		worst   Status
-		says    string
+		changes    objects
+		wantStatus Status
+		wantReason string
 	}{
 		"template": {"invalid": {spec("template: {spec: {domain: 1}}"), Failed, "spec.template"}},
 		"kubevirt": {
-			"absent":   {objects{theKubeVirt: gone}, Failed, "not deployed"},
-			"old":      {objects{theKubeVirt: "status: {observedKubeVirtVersion: v1.7.0}"}, Warning, "RebootPolicy"},
-			"old gate": {objects{theKubeVirt: "spec: {configuration: {developerConfiguration: {featureGates: [HotplugVolumes]}}}"}, Warning, "CD-ROM"},
+			"absent":   {objects{kubeVirtKey: gone}, Failed, "not deployed"},
+			"old":      {objects{kubeVirtKey: "status: {observedKubeVirtVersion: v1.7.0}"}, Warning, "RebootPolicy"},
+			"old gate": {objects{kubeVirtKey: "spec: {configuration: {developerConfiguration: {featureGates: [HotplugVolumes]}}}"}, Warning, "CD-ROM"},
 		},
 		"cdi": {
 			"absent":  {objects{"CDI /cdi": gone}, Failed, "not deployed"},
-			"no gate": {objects{theClass: local}, Warning, "importer"},
+			"no gate": {objects{classKey: local}, Warning, "importer"},
 		},
 		"hosts": {
 			"too few":              {spec("replicas: 5"), Failed, "4 of 5"},
 			"cordoned":             {objects{"Node /a": "spec: {unschedulable: true}"}, Warning, "no spare"},
 			"not ready":            {objects{"Node /a": "status: {conditions: []}"}, Warning, "a is not ready"},
 			"tainted":              {objects{"Node /a": "spec: {taints: [{key: k, effect: NoSchedule}]}"}, Warning, "taint k"},
-			"tolerated":            {objects{"Node /a": "spec: {taints: [{key: k, effect: NoSchedule}]}", thePlane: "spec: {placement: {tolerations: [{key: k}]}}"}, Passed, ""},
+			"tolerated":            {objects{"Node /a": "spec: {taints: [{key: k, effect: NoSchedule}]}", planeKey: "spec: {placement: {tolerations: [{key: k}]}}"}, Passed, ""},
 			"no KVM":               {objects{"Node /a": "status: {allocatable: {devices.kubevirt.io/kvm: 0}}"}, Warning, "kvm (0 free"},
 			"no room for overhead": {objects{"Pod foreign/foreign": pod(member, "Running")}, Warning, "a lacks memory (16Gi free, 16.35Gi needed)"},
 			"own pod":              {objects{"Pod site/p": pod(member, "Running")}, Passed, "a has 16 CPU and 32Gi"},
@@ -59,11 +59,11 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"one zone":             {spec("placement: {topologyKey: zone}"), Failed, "1 of 3"},
 			"preferred":            {spec("placement: {topologyKey: zone, antiAffinity: Preferred}"), Warning, "share"},
 			"preferred, full":      {spec("replicas: 5, placement: {antiAffinity: Preferred}"), Failed, "4 of 5"},
-			"architecture":         {spec("architecture: arm64"), Failed, "no arm64"},
+			"architecture":         {spec("architecture: arm64"), Failed, "not arm64"},
 			"dedicated":            {spec("dedicatedCPUs: true"), Failed, "CPU manager"},
 			"huge pages":           {spec("hugepages: 1Gi"), Failed, "hugepages-1Gi"},
-			"device":               {objects{theNetwork: "metadata: {annotations: {k8s.v1.cni.cncf.io/resourceName: a.test/br1}}"}, Failed, "a.test/br1"},
-			"storage":              {objects{theClass: "allowedTopologies: [{matchLabelExpressions: [{key: host, values: [a, b]}]}]"}, Failed, "c is outside"},
+			"device":               {objects{networkKey: "metadata: {annotations: {k8s.v1.cni.cncf.io/resourceName: a.test/br1}}"}, Failed, "a.test/br1"},
+			"storage":              {objects{classKey: "allowedTopologies: [{matchLabelExpressions: [{key: host, values: [a, b]}]}]"}, Failed, "c is outside"},
 		},
 		"storage": {
 			"no class":    {spec("dataDisks: [{name: etcd, storageClassName: nvme}]"), Failed, "nvme"},
@@ -71,19 +71,19 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"other modes": {spec("rootDisk: {accessMode: ReadWriteOncePod}"), Warning, "modes"},
 		},
 		"storage-topology": {
-			"local":       {objects{theClass: local}, Warning, "pins"},
+			"local":       {objects{classKey: local}, Warning, "pins"},
 			"bound early": {objects{"PersistentVolume /v": "spec: {storageClassName: fast, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: host, operator: In, values: [a]}]}]}}}"}, Failed, "before"},
 		},
-		"persistent-efi": {"no class": {objects{theKubeVirt: "spec: {configuration: {vmStateStorageClass: none}}"}, Warning, "cannot"}},
+		"persistent-efi": {"no class": {objects{kubeVirtKey: "spec: {configuration: {vmStateStorageClass: none}}"}, Warning, "cannot"}},
 		"quota": {
 			"overhead":        {hard("requests.memory: 48Gi"), Failed, "49.05Gi needed"},
 			"limits":          {hard("limits.cpu: 24"), Failed, "limits.cpu"},
 			"class":           {hard("fast.storageclass.storage.k8s.io/requests.storage: 300Gi"), Failed, "fast"},
 			"importers":       {hard("pods: 3"), Warning, "6 needed"},
 			"scratch":         {hard("requests.storage: 373Gi"), Warning, "scratch"},
-			"scoped":          {objects{theQuota: "spec: {hard: {pods: 1}, scopes: [BestEffort]}"}, Warning, "scopes"},
-			"used by others":  {objects{theQuota: used}, Failed, "280Gi free"},
-			"used by members": {objects{theQuota: used, "Pod site/p": pod(member, "Running"), "PersistentVolumeClaim site/prod-0-root": ""}, Passed, ""},
+			"scoped":          {objects{quotaKey: "spec: {hard: {pods: 1}, scopes: [BestEffort]}"}, Warning, "scopes"},
+			"used by others":  {objects{quotaKey: used}, Failed, "280Gi free"},
+			"used by members": {objects{quotaKey: used, "Pod site/p": pod(member, "Running"), "PersistentVolumeClaim site/prod-0-root": ""}, Passed, ""},
 		},
 		"limit-range": {
 			"wide":    {limit("type: Container, max: {memory: 20Gi}"), Passed, "admits"},
@@ -91,38 +91,38 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"minimum": {limit("type: Container, min: {memory: 1Gi}"), Failed, "importer"},
 			"default": {limit("type: Container, default: {memory: 1Gi}"), Failed, "default limit"},
 			"ratio":   {limit("type: Container, maxLimitRequestRatio: {cpu: 2}"), Failed, "2 times"},
-			"claim":   {limit("type: PersistentVolumeClaim, max: {storage: 100Gi}"), Failed, "disk root"},
+			"PVC":     {limit("type: PersistentVolumeClaim, max: {storage: 100Gi}"), Failed, "disk root"},
 		},
 		"network": {
 			"absent":     {spec("networks: [{name: m, networkAttachmentDefinition: foreign/machines}]"), Failed, "not exist"},
 			"masquerade": {spec("networks: [{name: pod}]"), Warning, "masquerade"},
-			"macvlan":    {objects{theNetwork: cni(`"plugins": [{"type": "macvlan"}]`)}, Failed, "segment"},
-			"sriov":      {objects{theNetwork: cni(`"type": "sriov"`)}, Failed, "binding"},
-			"unknown":    {objects{theNetwork: cni(`"type": "foreign"`)}, Warning, "not known"},
-			"ipam":       {objects{theNetwork: cni(`"type": "bridge", "ipam": {"type": "dhcp"}`)}, Warning, "addresses"},
-			"broken":     {objects{theNetwork: cni(`?`)}, Failed, "CNI"},
+			"macvlan":    {objects{networkKey: cni(`"plugins": [{"type": "macvlan"}]`)}, Failed, "segment"},
+			"sriov":      {objects{networkKey: cni(`"type": "sriov"`)}, Failed, "binding"},
+			"unknown":    {objects{networkKey: cni(`"type": "foreign"`)}, Warning, "not known"},
+			"ipam":       {objects{networkKey: cni(`"type": "bridge", "ipam": {"type": "dhcp"}`)}, Warning, "addresses"},
+			"broken":     {objects{networkKey: cni(`?`)}, Failed, "CNI"},
 		},
 		"mac-address": {
-			"taken":   {objects{"VirtualMachine foreign/foreign": machine}, Failed, "prod-0"},
-			"own":     {objects{"VirtualMachine site/prod-0": machine}, Passed, ""},
+			"taken":   {objects{"VirtualMachine foreign/foreign": vm}, Failed, "prod-0"},
+			"own":     {objects{"VirtualMachine site/prod-0": vm}, Passed, ""},
 			"running": {objects{"VirtualMachineInstance foreign/foreign": `{spec: {domain: {devices: {interfaces: [{name: m}]}}}, status: {interfaces: [{name: m, mac: "02:00:00:00:00:0a"}]}}`}, Failed, "prod-0"},
 		},
 		"vip": {
 			"node":        {objects{"Node /a": "status: {addresses: [{address: 192.0.2.1}]}"}, Failed, "192.0.2.1"},
 			"service":     {objects{"Service foreign/foreign": "status: {loadBalancer: {ingress: [{ip: 192.0.2.2}]}}"}, Failed, "192.0.2.2"},
 			"own service": {objects{"Service site/api": "spec: {externalIPs: [192.0.2.1], selector: {" + member + "}}"}, Passed, ""},
-			"rival":       {objects{"VirtualizedControlPlane foreign/foreign": "spec: {cluster: {apiVIPs: [192.0.2.2]}}"}, Failed, "192.0.2.2"},
+			"other plane": {objects{"VirtualizedControlPlane foreign/foreign": "spec: {cluster: {apiVIPs: [192.0.2.2]}}"}, Failed, "192.0.2.2"},
 			"twice":       {spec("cluster: {apiVIPs: [192.0.2.2]}"), Warning, "twice"},
 		},
 		"dns": {
 			"absent":     {spec("cluster: {domain: none.test}"), Failed, "api.none.test"},
 			"no api-int": {spec("cluster: {domain: outer.test}"), Warning, "api-int"},
 			"elsewhere":  {spec("cluster: {ingressVIPs: [192.0.2.9]}"), Failed, "*.apps"},
-			"silent":     {spec("cluster: {domain: silent.test}"), NotChecked, "no answer"},
+			"timeout":    {spec("cluster: {domain: silent.test}"), NotChecked, "DNS lookup of api.silent.test failed"},
 		},
 		"live-migration": {
-			"shared disks": {objects{theKubeVirt: migrates}, Warning, "migrate"},
-			"own disks":    {objects{theKubeVirt: migrates, thePlane: "spec: {rootDisk: {accessMode: ReadWriteOnce}}"}, Passed, "cannot"},
+			"shared disks": {objects{kubeVirtKey: migrates}, Warning, "migrate"},
+			"own disks":    {objects{kubeVirtKey: migrates, planeKey: "spec: {rootDisk: {accessMode: ReadWriteOnce}}"}, Passed, "cannot"},
 		},
 		"readiness-probe": {"exec": {spec("readiness: {exec: [ls]}"), Warning, "guest-exec"}},
 	} {
@@ -131,16 +131,16 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 				report := reportOf(t, clusterWith(t, c.changes))
 				require.NotContains(t, report.condition(1).Message, "foreign")
 				worst := slices.DeleteFunc(report, func(r Result) bool { return r.Check != check }).With(Failed, Warning, NotChecked, Passed)[0]
-				require.Equal(t, c.worst, worst.Status, worst)
-				require.Contains(t, worst.Reason, c.says)
-				require.Equal(t, c.worst == Passed, worst.Fix == "")
+				require.Equal(t, c.wantStatus, worst.Status, worst)
+				require.Contains(t, worst.Reason, c.wantReason)
+				require.Equal(t, c.wantStatus == Passed, worst.Fix == "")
 			})
 		}
 	}
 }
 
-func TestWhatMayNotBeListedNeitherPassesNorFails(t *testing.T) {
-	c := clusterWith(t, objects{theQuota: "", theRange: ""})
+func TestDeniedListIsNotChecked(t *testing.T) {
+	c := clusterWith(t, objects{quotaKey: "", limitRangeKey: ""})
 	for forbidden := 1; ; forbidden++ {
 		lists := 0
 		report := reportOf(t, afterList(c, func(client.ObjectList, *client.ListOptions) error {
@@ -157,7 +157,7 @@ func TestWhatMayNotBeListedNeitherPassesNorFails(t *testing.T) {
 	}
 }
 
-func TestListsArePagedAndEnd(t *testing.T) {
+func TestListsArePagedAndBounded(t *testing.T) {
 	next := ""
 	report := reportOf(t, afterList(clusterWith(t, nil), func(l client.ObjectList, o *client.ListOptions) error {
 		require.EqualValues(t, pageSize, o.Limit)

@@ -27,21 +27,20 @@ import (
 )
 
 const (
-	// retryAfter is when a control plane that has failed is checked again.
+	// retryAfter is the recheck interval after a failure.
 	retryAfter = 3 * time.Minute
-	// shareFor is how long one reading of the whole cluster serves all control planes.
-	shareFor = 30 * time.Second
-	// maxMessage is the bytes of the condition's message.
-	maxMessage = 4096
+	// snapshotTTL is how long control planes share one cluster snapshot.
+	snapshotTTL     = 30 * time.Second
+	maxMessageBytes = 4096
 )
 
-// AddTo adds the controller that keeps the condition PreflightPassed. It checks each generation once, and again every few
-// minutes while it fails. Its rights are in manifests/base/controller/preflight.yaml.
+// AddTo registers the controller for the PreflightPassed condition. It checks each generation once, and periodically
+// while it fails. Its RBAC rules are in manifests/base/controller/preflight.yaml.
 func AddTo(mgr manager.Manager, recorder events.EventRecorder) error {
 	r := &reconciler{cached: mgr.GetClient(), live: mgr.GetAPIReader(), recorder: recorder, resolve: net.DefaultResolver.LookupHost, now: time.Now}
 	return builder.ControllerManagedBy(mgr).Named("preflight").
 		For(&v1alpha1.VirtualizedControlPlane{}, builder.WithPredicates(predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-			return present(e.ObjectNew.(*v1alpha1.VirtualizedControlPlane)) == nil
+			return currentCondition(e.ObjectNew.(*v1alpha1.VirtualizedControlPlane)) == nil
 		}})).
 		WithOptions(controller.Options{MaxConcurrentReconciles: 4, ReconciliationTimeout: 5 * time.Minute}).
 		Complete(r)
@@ -54,15 +53,15 @@ type reconciler struct {
 	resolve  Resolver
 	now      func() time.Time
 
-	// reading is held while the cluster is read, so that others wait for that. An error is shared like a result.
-	reading sync.Mutex
+	// mu is held while the snapshot is read, so that other workers wait for it. Errors are cached too.
+	mu      sync.Mutex
 	cluster *cluster
 	err     error
 	expires time.Time
 }
 
-// present is the condition when it is about the present spec.
-func present(plane *v1alpha1.VirtualizedControlPlane) *metav1.Condition {
+// currentCondition returns the condition for the current generation, or nil.
+func currentCondition(plane *v1alpha1.VirtualizedControlPlane) *metav1.Condition {
 	if c := meta.FindStatusCondition(plane.Status.Conditions, v1alpha1.PreflightPassed); c != nil && c.ObservedGeneration == plane.Generation {
 		return c
 	}
@@ -74,15 +73,15 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if err := r.cached.Get(ctx, request.NamespacedName, plane); err != nil {
 		return next, client.IgnoreNotFound(err)
 	}
-	if c := present(plane); plane.DeletionTimestamp != nil || c != nil && c.Status == metav1.ConditionTrue {
+	if c := currentCondition(plane); plane.DeletionTimestamp != nil || c != nil && c.Status == metav1.ConditionTrue {
 		return next, nil
 	}
-	facts, err := r.read(ctx, plane)
+	facts, err := r.readFacts(ctx, plane)
 	if err != nil {
 		return next, err
 	}
 	condition := facts.Check().condition(plane.Generation)
-	switch err := retry.RetryOnConflict(retry.DefaultBackoff, func() error { return r.write(ctx, plane, condition) }); {
+	switch err := retry.RetryOnConflict(retry.DefaultBackoff, func() error { return r.setCondition(ctx, plane, condition) }); {
 	case apierrors.IsConflict(err):
 		next.RequeueAfter = time.Second
 	case err != nil:
@@ -93,8 +92,8 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	return next, nil
 }
 
-func (r *reconciler) read(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (*Facts, error) {
-	c, err := r.shared(ctx)
+func (r *reconciler) readFacts(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (*Facts, error) {
+	c, err := r.clusterSnapshot(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -105,24 +104,24 @@ func (r *reconciler) read(ctx context.Context, plane *v1alpha1.VirtualizedContro
 			return nil, err
 		}
 		for i := range planes.Items {
-			f.addRival(&planes.Items[i])
+			f.addOtherVIPs(&planes.Items[i])
 		}
 	}
-	return f, f.read(ctx, r.live, r.resolve)
+	return f, f.readNamespace(ctx, r.live, r.resolve)
 }
 
-func (r *reconciler) shared(ctx context.Context) (*cluster, error) {
-	r.reading.Lock()
-	defer r.reading.Unlock()
+func (r *reconciler) clusterSnapshot(ctx context.Context) (*cluster, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	if !r.now().Before(r.expires) {
 		r.cluster, r.err = readCluster(ctx, r.live)
-		r.expires = r.now().Add(shareFor)
+		r.expires = r.now().Add(snapshotTTL)
 	}
 	return r.cluster, r.err
 }
 
-// write sets the condition beside what others have written meanwhile, unless the spec is no longer the one that was checked.
-func (r *reconciler) write(ctx context.Context, checked *v1alpha1.VirtualizedControlPlane, c metav1.Condition) error {
+// setCondition preserves concurrently written conditions. It does nothing if the spec changed since the check.
+func (r *reconciler) setCondition(ctx context.Context, checked *v1alpha1.VirtualizedControlPlane, c metav1.Condition) error {
 	before := &v1alpha1.VirtualizedControlPlane{}
 	if err := r.cached.Get(ctx, client.ObjectKeyFromObject(checked), before); err != nil {
 		return err
@@ -135,7 +134,7 @@ func (r *reconciler) write(ctx context.Context, checked *v1alpha1.VirtualizedCon
 	if err := r.cached.Status().Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); err != nil {
 		return err
 	}
-	if was := meta.FindStatusCondition(before.Status.Conditions, c.Type); was == nil || was.Reason != c.Reason {
+	if previous := meta.FindStatusCondition(before.Status.Conditions, c.Type); previous == nil || previous.Reason != c.Reason {
 		e := corev1.Event{Type: corev1.EventTypeWarning, Reason: "Preflight" + c.Reason, Message: c.Message}
 		if c.Reason == string(Passed) {
 			e.Type = corev1.EventTypeNormal
@@ -145,7 +144,7 @@ func (r *reconciler) write(ctx context.Context, checked *v1alpha1.VirtualizedCon
 	return nil
 }
 
-// condition tells what is wrong, the worst first, and the headroom of hosts. It leaves all details out.
+// condition lists problems, worst first, and node headroom. It omits each Detail.
 func (r Report) condition(generation int64) metav1.Condition {
 	c := metav1.Condition{Type: v1alpha1.PreflightPassed, Status: metav1.ConditionTrue, Reason: r.Verdict(), ObservedGeneration: generation}
 	var lines []string
@@ -156,8 +155,8 @@ func (r Report) condition(generation int64) metav1.Condition {
 			lines = append(lines, result.Reason)
 		}
 	}
-	if c.Message = strings.Join(lines, "\n"); len(c.Message) > maxMessage {
-		c.Message = strings.ToValidUTF8(c.Message[:maxMessage-len("…")], "") + "…"
+	if c.Message = strings.Join(lines, "\n"); len(c.Message) > maxMessageBytes {
+		c.Message = strings.ToValidUTF8(c.Message[:maxMessageBytes-len("…")], "") + "…"
 	}
 	if c.Reason == string(Failed) {
 		c.Status = metav1.ConditionFalse

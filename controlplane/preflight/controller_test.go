@@ -17,50 +17,50 @@ import (
 )
 
 func TestAGenerationIsCheckedUntilItPasses(t *testing.T) {
-	const rival = "VirtualizedControlPlane foreign/foreign"
-	c, recorder, now := clusterWith(t, objects{rival: sound()[thePlane]}), events.NewFakeRecorder(9), time.Unix(1, 0)
-	var wide, narrow int
+	const otherKey = "VirtualizedControlPlane foreign/foreign"
+	c, recorder, now := clusterWith(t, objects{otherKey: validObjects()[planeKey]}), events.NewFakeRecorder(9), time.Unix(1, 0)
+	var clusterLists, namespaceLists int
 	r := &reconciler{cached: c, recorder: recorder, resolve: resolve, now: func() time.Time { return now }}
 	r.live = afterList(c, func(_ client.ObjectList, o *client.ListOptions) error {
 		if o.Namespace == "" {
-			wide++
+			clusterLists++
 		} else {
-			narrow++
+			namespaceLists++
 		}
 		return nil
 	})
 	type outcome struct {
-		wide, narrow, events int
-		again                time.Duration
+		clusterLists, namespaceLists, events int
+		requeue                              time.Duration
 	}
-	pass := func(key client.ObjectKey) outcome {
-		wide, narrow = 0, 0
+	run := func(key client.ObjectKey) outcome {
+		clusterLists, namespaceLists = 0, 0
 		next, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: key})
 		require.NoError(t, err)
-		return outcome{wide, narrow, len(recorder.Events), next.RequeueAfter}
+		return outcome{clusterLists, namespaceLists, len(recorder.Events), next.RequeueAfter}
 	}
 	other := &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: "foreign"}}
 
-	require.Equal(t, outcome{11, 5, 1, retryAfter}, pass(prod))
-	require.Equal(t, outcome{0, 5, 2, retryAfter}, pass(client.ObjectKeyFromObject(other)), "they share what was read")
+	require.Equal(t, outcome{11, 5, 1, retryAfter}, run(prod))
+	require.Equal(t, outcome{0, 5, 2, retryAfter}, run(client.ObjectKeyFromObject(other)), "the cluster snapshot is shared")
 	failed := planeOf(t, c)
 	now = now.Add(retryAfter)
-	require.Equal(t, outcome{11, 5, 2, retryAfter}, pass(prod))
-	require.Equal(t, failed, planeOf(t, c), "the same is not written again")
+	require.Equal(t, outcome{11, 5, 2, retryAfter}, run(prod))
+	require.Equal(t, failed, planeOf(t, c), "an unchanged condition is not rewritten")
 
 	require.NoError(t, c.Delete(t.Context(), other))
-	require.Equal(t, outcome{0, 5, 3, 0}, pass(prod))
+	require.Equal(t, outcome{0, 5, 3, 0}, run(prod))
 	now = now.Add(time.Hour)
-	require.Equal(t, outcome{0, 0, 3, 0}, pass(prod))
+	require.Equal(t, outcome{0, 0, 3, 0}, run(prod))
 
 	changed := planeOf(t, c)
 	changed.Generation, changed.Spec.Readiness.Exec = 2, []string{"ls"}
 	require.NoError(t, c.Update(t.Context(), changed))
-	require.Equal(t, outcome{11, 5, 4, 0}, pass(prod))
-	require.Equal(t, "PassedWithWarnings", present(planeOf(t, c)).Reason)
+	require.Equal(t, outcome{11, 5, 4, 0}, run(prod))
+	require.Equal(t, "PassedWithWarnings", currentCondition(planeOf(t, c)).Reason)
 }
 
-func TestConditionsThatOthersWriteMeanwhileStay(t *testing.T) {
+func TestConcurrentlyWrittenConditionsArePreserved(t *testing.T) {
 	c := clusterWith(t, nil)
 	interfere := sync.OnceFunc(func() {
 		plane := planeOf(t, c)

@@ -23,28 +23,28 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// objects are YAML by "Kind namespace/name". As changes they are merged into those of a sound cluster; gone removes one.
+// objects maps "Kind namespace/name" to YAML. clusterWith merges them into a valid cluster; gone removes an object.
 type objects map[string]string
 
 const (
 	gone = "null"
 
-	thePlane    = "VirtualizedControlPlane site/prod"
-	theKubeVirt = "KubeVirt foreign/foreign"
-	theClass    = "StorageClass /fast"
-	theNetwork  = "NetworkAttachmentDefinition site/machines"
-	theQuota    = "ResourceQuota site/quota"
-	theRange    = "LimitRange site/range"
+	planeKey      = "VirtualizedControlPlane site/prod"
+	kubeVirtKey   = "KubeVirt foreign/foreign"
+	classKey      = "StorageClass /fast"
+	networkKey    = "NetworkAttachmentDefinition site/machines"
+	quotaKey      = "ResourceQuota site/quota"
+	limitRangeKey = "LimitRange site/range"
 )
 
-func sound() objects {
+func validObjects() objects {
 	all := objects{
-		thePlane: `{metadata: {generation: 1}, spec: {replicas: 3, cpu: 8, memory: 16Gi, architecture: amd64, firmware: UEFI, rootDisk: {size: 120Gi},
+		planeKey: `{metadata: {generation: 1}, spec: {replicas: 3, cpu: 8, memory: 16Gi, architecture: amd64, firmware: UEFI, rootDisk: {size: 120Gi},
   networks: [{name: machines, networkAttachmentDefinition: machines, macAddresses: ["02:00:00:00:00:0a"]}], placement: {topologyKey: host},
   cluster: {domain: prod.test, apiVIPs: [192.0.2.1], ingressVIPs: [192.0.2.2]}}}`,
-		theKubeVirt:            "status: {observedKubeVirtVersion: v1.9.0}",
-		theClass:               `metadata: {annotations: {storageclass.kubernetes.io/is-default-class: "true"}}`,
-		theNetwork:             cni(`"type": "bridge"`),
+		kubeVirtKey:            "status: {observedKubeVirtVersion: v1.9.0}",
+		classKey:               `metadata: {annotations: {storageclass.kubernetes.io/is-default-class: "true"}}`,
+		networkKey:             cni(`"type": "bridge"`),
 		"CDI /cdi":             "status: {observedVersion: v1.66.0}",
 		"StorageProfile /fast": "status: {claimPropertySets: [{accessModes: [ReadWriteMany, ReadWriteOnce], volumeMode: Block}]}",
 	}
@@ -55,7 +55,7 @@ func sound() objects {
 	return all
 }
 
-func cni(members string) string { return "spec: {config: '{" + members + "}'}" }
+func cni(fields string) string { return "spec: {config: '{" + fields + "}'}" }
 
 func pod(labels, phase string) string {
 	return "{metadata: {labels: {" + labels + "}}, spec: {nodeName: a, containers: [{resources: {requests: {memory: 16Gi}}}]}, status: {phase: " + phase + "}}"
@@ -75,7 +75,7 @@ func clusterWith(t *testing.T, changes objects) client.WithWatch {
 	t.Helper()
 	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(&v1alpha1.VirtualizedControlPlane{}).
 		WithObjectTracker(clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder()))
-	base := sound()
+	base := validObjects()
 	for key := range labels.Merge(labels.Set(base), labels.Set(changes)) {
 		if changes[key] == gone {
 			continue
@@ -120,7 +120,7 @@ func reportOf(t *testing.T, c client.Reader) Report {
 	return facts.Check()
 }
 
-// afterList has the last word on each list.
+// afterList calls hook after each list. The hook may edit the result or fail the call.
 func afterList(c client.WithWatch, hook func(client.ObjectList, *client.ListOptions) error) client.WithWatch {
 	return interceptor.NewClient(c, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, o ...client.ListOption) error {
 		return cmp.Or(c.List(ctx, l, o...), hook(l, new(client.ListOptions).ApplyOptions(o)))

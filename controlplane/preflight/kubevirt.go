@@ -10,48 +10,48 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-func (f *Facts) kubeVirtVersion() (r Report) {
-	k, can := &f.cluster.kubeVirt, f.abilities()
+func (f *Facts) checkKubeVirt() (r Report) {
+	k, capabilities := &f.cluster.kubeVirt, f.capabilities()
 	if k.Status.ObservedKubeVirtVersion == "" {
 		return Report{Failed.Because("KubeVirt is not deployed.").WithFix("install KubeVirt, or wait for its operator")}
 	}
 	name := "KubeVirt " + k.Status.ObservedKubeVirtVersion
-	if !can.RebootPolicy {
-		r = append(r, Warning.Because("%s lacks the gate RebootPolicy: a boot override for one boot outlasts the guest's reboot.", name).
+	if !capabilities.RebootPolicy {
+		r = append(r, Warning.Because("%s lacks RebootPolicy, so a one-time boot override persists across a guest reboot.", name).
 			WithFix("use KubeVirt 1.8 or later with the feature gate RebootPolicy"))
 	}
-	if !can.EmptyTray {
-		r = append(r, Warning.Because("%s has no empty CD-ROM drives: media reach a running member with its next start.", name).
+	if !capabilities.EmptyTray {
+		r = append(r, Warning.Because("%s cannot hotplug CD-ROM media, so a running member sees new media only after a restart.", name).
 			WithFix("use KubeVirt 1.6 or later with the feature gate DeclarativeHotplugVolumes, and without HotplugVolumes"))
 	}
 	if d := k.Spec.Configuration.DeveloperConfiguration; d != nil && d.UseEmulation {
-		r = append(r, Warning.Because("%s emulates CPUs on hosts without KVM, which is too slow for etcd.", name).WithFix("turn useEmulation off"))
+		r = append(r, Warning.Because("%s emulates CPUs on nodes without KVM, which is too slow for etcd.", name).WithFix("turn useEmulation off"))
 	}
 	return r.orPassed("%s has RebootPolicy and DeclarativeHotplugVolumes.", name)
 }
 
-func (f *Facts) persistentEFI() Report {
+func (f *Facts) checkEFI() Report {
 	switch {
 	case f.plane.Spec.Firmware == v1alpha1.FirmwareBIOS:
 		return nil
-	case f.abilities().PersistentEFI:
-		return Report{Passed.Because("EFI variables can be stored.")}
+	case f.capabilities().PersistentEFI:
+		return Report{Passed.Because("EFI variables can be persisted.")}
 	default:
-		return Report{Warning.Because("EFI variables cannot be stored: boot entries are lost with each start, and a disk without the fallback loader does not boot.").
-			WithFix("name a storage class as vmStateStorageClass of KubeVirt, or make one the default")}
+		return Report{Warning.Because("EFI variables cannot be persisted: boot entries are lost on every start, and a disk without a fallback loader does not boot.").
+			WithFix("set KubeVirt's vmStateStorageClass, or mark a default storage class")}
 	}
 }
 
-func (f *Facts) liveMigration() Report {
+func (f *Facts) checkMigration() Report {
 	switch {
 	case f.accepts(vmpolicy.RuleLiveMigration):
 		return nil
 	case !slices.Contains(f.cluster.kubeVirt.Spec.WorkloadUpdateStrategy.WorkloadUpdateMethods, kubevirtv1.WorkloadUpdateMethodLiveMigrate):
-		return Report{Passed.Because("Updates of KubeVirt migrate no VMs.")}
+		return Report{Passed.Because("KubeVirt updates do not migrate VMs.")}
 	case slices.ContainsFunc(f.disks(), func(d disk) bool { return d.AccessMode != corev1.ReadWriteMany }):
 		return Report{Passed.Because("Members cannot be migrated: not all their disks are ReadWriteMany.")}
 	default:
-		return Report{Warning.Because("All disks are ReadWriteMany, and updates of KubeVirt migrate such VMs while they run, which is not supported for control planes.").
-			WithFix("give a disk the accessMode ReadWriteOnce, or remove LiveMigrate from workloadUpdateMethods of KubeVirt")}
+		return Report{Warning.Because("All disks are ReadWriteMany, so KubeVirt updates live-migrate the members, which is unsupported for control planes.").
+			WithFix("set accessMode ReadWriteOnce on a disk, or remove LiveMigrate from KubeVirt's workloadUpdateMethods")}
 	}
 }

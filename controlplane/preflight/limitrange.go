@@ -9,17 +9,17 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-func (f *Facts) limitRange() (r Report) {
+func (f *Facts) checkLimitRanges() (r Report) {
 	if len(f.limitRanges) == 0 {
 		return r.orPassed("The namespace has no LimitRange.")
 	}
-	r = f.lacks(sizing...)
+	r = f.reportUnread(sizingKinds...)
 	for _, l := range f.limitRanges {
 		for _, item := range l.Spec.Limits {
 			subjects := f.subjects(item.Type)
-			for _, what := range slices.Sorted(maps.Keys(subjects)) {
-				if broken := subjects[what].breaks(item); broken != nil {
-					r = append(r, Failed.Because("LimitRange %s refuses %s: %s.", l.Name, what, few(broken)).WithFix("widen the LimitRange, or change the sizes in the spec"))
+			for _, name := range slices.Sorted(maps.Keys(subjects)) {
+				if found := subjects[name].violations(item); found != nil {
+					r = append(r, Failed.Because("LimitRange %s rejects %s: %s.", l.Name, name, joinTruncated(found)).WithFix("widen the LimitRange, or change the sizes in the spec"))
 				}
 			}
 		}
@@ -27,10 +27,10 @@ func (f *Facts) limitRange() (r Report) {
 	return r.orPassed("Each LimitRange admits members, importers and disks.")
 }
 
-// subjects are what limits of a type apply to, by what users are told.
-func (f *Facts) subjects(of corev1.LimitType) map[string]needs {
-	subjects := map[string]needs{}
-	switch of {
+// subjects returns what a limit type applies to, by display name.
+func (f *Facts) subjects(limitType corev1.LimitType) map[string]resources {
+	subjects := map[string]resources{}
+	switch limitType {
 	case corev1.LimitTypeContainer:
 		subjects["a member"], subjects["an importer"] = f.compute(), f.importer()
 	case corev1.LimitTypePod:
@@ -38,27 +38,27 @@ func (f *Facts) subjects(of corev1.LimitType) map[string]needs {
 	case corev1.LimitTypePersistentVolumeClaim:
 		for _, d := range f.disks() {
 			if d.missing > 0 {
-				subjects["disk "+d.Name] = needs{requests: amounts{corev1.ResourceStorage: f.claimed(d)}}
+				subjects["disk "+d.Name] = resources{requests: amounts{corev1.ResourceStorage: f.pvcSize(d)}}
 			}
 		}
 	}
 	return subjects
 }
 
-func (n needs) breaks(item corev1.LimitRangeItem) (broken []string) {
-	least, most, defaults := amountsOf(item.Min), amountsOf(item.Max), amountsOf(item.Default)
+func (n resources) violations(item corev1.LimitRangeItem) (found []string) {
+	minimum, maximum, defaults := amountsOf(item.Min), amountsOf(item.Max), amountsOf(item.Default)
 	for _, name := range n.requests.names() {
 		request, limit, ratio := n.requests[name], cmp.Or(n.limits[name], defaults[name]), item.MaxLimitRequestRatio[name]
 		switch higher := (amounts{name: max(request, limit)}); {
-		case request < least[name]:
-			broken = append(broken, fmt.Sprintf("%s %s is below the minimum %s", name, n.requests.text(name), least.text(name)))
-		case most[name] > 0 && higher[name] > most[name]:
-			broken = append(broken, fmt.Sprintf("%s %s is above the maximum %s", name, higher.text(name), most.text(name)))
+		case request < minimum[name]:
+			found = append(found, fmt.Sprintf("%s %s is below the minimum %s", name, n.requests.format(name), minimum.format(name)))
+		case maximum[name] > 0 && higher[name] > maximum[name]:
+			found = append(found, fmt.Sprintf("%s %s is above the maximum %s", name, higher.format(name), maximum.format(name)))
 		case n.limits[name] == 0 && limit > 0 && request > limit:
-			broken = append(broken, fmt.Sprintf("%s %s is above the default limit %s", name, n.requests.text(name), defaults.text(name)))
+			found = append(found, fmt.Sprintf("%s %s is above the default limit %s", name, n.requests.format(name), defaults.format(name)))
 		case !ratio.IsZero() && (limit == 0 || float64(limit) > float64(request)*ratio.AsApproximateFloat64()):
-			broken = append(broken, fmt.Sprintf("%s has no limit within %s times its request", name, &ratio))
+			found = append(found, fmt.Sprintf("%s has no limit within %s times its request", name, &ratio))
 		}
 	}
-	return broken
+	return found
 }

@@ -10,60 +10,60 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// kind is objects that are read together, as a user is told of them.
+// kind is the display name of a list of objects.
 type kind string
 
 const (
 	kindNodes       kind = "Nodes"
-	kindAllPods     kind = "Pods of all namespaces"
-	kindAllMachines kind = "VirtualMachines of all namespaces"
-	kindInstances   kind = "VirtualMachineInstances of all namespaces"
-	kindServices    kind = "Services of all namespaces"
-	kindPlanes      kind = "VirtualizedControlPlanes of all namespaces"
+	kindAllPods     kind = "Pods in all namespaces"
+	kindAllVMs      kind = "VirtualMachines in all namespaces"
+	kindVMIs        kind = "VirtualMachineInstances in all namespaces"
+	kindServices    kind = "Services in all namespaces"
+	kindPlanes      kind = "VirtualizedControlPlanes in all namespaces"
 	kindKubeVirts   kind = "KubeVirts"
 	kindCDIs        kind = "CDIs"
 	kindCDIConfigs  kind = "CDIConfigs"
 	kindClasses     kind = "StorageClasses"
 	kindProfiles    kind = "StorageProfiles"
-	kindVolumes     kind = "PersistentVolumes"
+	kindPVs         kind = "PersistentVolumes"
 	kindPods        kind = "Pods"
-	kindMachines    kind = "VirtualMachines"
-	kindClaims      kind = "PersistentVolumeClaims"
+	kindVMs         kind = "VirtualMachines"
+	kindPVCs        kind = "PersistentVolumeClaims"
 	kindQuotas      kind = "ResourceQuotas"
 	kindLimitRanges kind = "LimitRanges"
 )
 
-// A list ends after more objects than the 150,000 pods that Kubernetes supports.
+// The limit exceeds the 150,000 pods that Kubernetes supports.
 const pageSize, maxPages = 500, 400
 
-// lister reads lists until the first error that a later try may not meet.
+// lister stops at the first retryable error.
 type lister struct {
 	reader client.Reader
 	unread map[kind]string
 	err    error
 }
 
-// query is what to list; empty has the type of the list.
+// query describes a list call. empty gives the list's type.
 type query struct {
 	kind    kind
 	empty   client.ObjectList
 	options []client.ListOption
 }
 
-func all(k kind, empty client.ObjectList, options ...client.ListOption) query {
+func listOf(k kind, empty client.ObjectList, options ...client.ListOption) query {
 	return query{k, empty, options}
 }
 
-// each visits objects with one page in memory at a time. Of a kind that the cluster does not know there are none.
-func each[T runtime.Object](ctx context.Context, l *lister, q query, visit func(T)) {
+// forEach visits objects one page at a time. A kind unknown to the cluster has no objects.
+func forEach[T runtime.Object](ctx context.Context, l *lister, q query, visit func(T)) {
 	next := ""
 	for pages := 0; pages < maxPages && l.err == nil; pages++ {
 		page := q.empty.DeepCopyObject().(client.ObjectList)
 		switch err := l.reader.List(ctx, page, append([]client.ListOption{client.Limit(pageSize), client.Continue(next)}, q.options...)...); {
 		case apierrors.IsForbidden(err):
-			l.unread[q.kind] = "may not be listed"
+			l.unread[q.kind] = "cannot be listed: permission denied"
 			return
-		case absent(err):
+		case isAbsent(err):
 			return
 		case err != nil:
 			l.err = fmt.Errorf("list %s: %w", q.kind, err)
@@ -74,9 +74,9 @@ func each[T runtime.Object](ctx context.Context, l *lister, q query, visit func(
 			return
 		}
 	}
-	l.unread[q.kind] = "are too many to be listed"
+	l.unread[q.kind] = "cannot be listed: too many objects"
 }
 
-func into[T any](list *[]T) func(*T) { return func(o *T) { *list = append(*list, *o) } }
+func appendTo[T any](list *[]T) func(*T) { return func(o *T) { *list = append(*list, *o) } }
 
-func absent(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }
+func isAbsent(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }

@@ -4,7 +4,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// macsOf are the addresses with which a VM meets others: not those behind a NAT of their own.
+// macsOf returns a VM's MAC addresses, except those behind masquerade.
 func macsOf(vm *kubevirtv1.VirtualMachine) (macs []string) {
 	if vm.Spec.Template == nil {
 		return nil
@@ -17,16 +17,16 @@ func macsOf(vm *kubevirtv1.VirtualMachine) (macs []string) {
 	return macs
 }
 
-func (f *Facts) macAddresses() (r Report) {
+func (f *Facts) checkMACs() (r Report) {
 	own := map[string][]string{}
 	for _, vm := range f.members {
 		for _, mac := range macsOf(vm) {
-			if others := append(f.strangers(mac), own[mac]...); len(others) > 0 {
-				r = append(r, Failed.Because("Another interface has the address %s of %s.", mac, vm.Name).
-					WithFix("give unused ones in spec.networks[].macAddresses").withDetail(few(others)))
+			if others := append(f.otherOwners(mac), own[mac]...); len(others) > 0 {
+				r = append(r, Failed.Because("MAC address %s of %s is already in use.", mac, vm.Name).
+					WithFix("set unused addresses in spec.networks[].macAddresses").withDetail(joinTruncated(others)))
 			}
 			own[mac] = append(own[mac], "member "+vm.Name)
 		}
 	}
-	return r.orPassed("No other VM has the address of a member.")
+	return r.orPassed("The members' MAC addresses are unique.")
 }

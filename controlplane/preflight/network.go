@@ -14,16 +14,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// attachment is what matters of a NetworkAttachmentDefinition.
+// attachment summarizes a NetworkAttachmentDefinition.
 type attachment struct {
-	// err says that it is absent or forbidden.
+	// err is set if it is absent or forbidden.
 	err    error
 	config string
-	// device is what each interface takes of its host, if anything.
+	// device is the node resource that each interface consumes, if any.
 	device corev1.ResourceName
 }
 
-// plugin is a configuration of CNI, or a list of them.
+// plugin is a CNI configuration or configuration list.
 type plugin struct {
 	Type, Topology, Subnets string
 	IPAM                    struct{ Type string }
@@ -41,7 +41,7 @@ func (f *Facts) readAttachments(ctx context.Context, reader client.Reader) error
 		}
 		o := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition"}}
 		err := reader.Get(ctx, key, o)
-		if err != nil && !absent(err) && !apierrors.IsForbidden(err) {
+		if err != nil && !isAbsent(err) && !apierrors.IsForbidden(err) {
 			return fmt.Errorf("get NetworkAttachmentDefinition %s: %w", key, err)
 		}
 		config, _, _ := unstructured.NestedString(o.Object, "spec", "config")
@@ -50,11 +50,11 @@ func (f *Facts) readAttachments(ctx context.Context, reader client.Reader) error
 	return nil
 }
 
-func (f *Facts) networks() (r Report) {
+func (f *Facts) checkNetworks() (r Report) {
 	nics := f.member().Domain.Devices.Interfaces
 	if !slices.ContainsFunc(nics, func(i kubevirtv1.Interface) bool { return i.Masquerade == nil }) {
-		return Report{Warning.Because("Members are only on the pod network, behind masquerade: all guests have the same address, and no segment for VIPs.").
-			WithFix("add a network with a networkAttachmentDefinition to spec.networks, as the first")}
+		return Report{Warning.Because("Members use only the pod network with masquerade: all guests have the same address and share no L2 segment for VIPs.").
+			WithFix("put a network with a networkAttachmentDefinition first in spec.networks")}
 	}
 	for _, nic := range nics {
 		if a, ok := f.attachments[nic.Name]; ok {
@@ -66,18 +66,18 @@ func (f *Facts) networks() (r Report) {
 	return r.orPassed("Members are on the pod network without masquerade.")
 }
 
-// check gives the end of a sentence about the definition. That may be another namespace's, so what it says is a detail.
+// check returns the end of a sentence. The definition may be in another namespace, so its content goes in Detail.
 func (a attachment) check(nic kubevirtv1.Interface) Result {
 	var p plugin
 	switch {
 	case apierrors.IsForbidden(a.err):
-		return NotChecked.Because("may not be read.").WithFix(fixRights)
+		return NotChecked.Because("cannot be read: permission denied.").WithFix(fixPermissions)
 	case a.err != nil:
-		return Failed.Because("does not exist.").WithFix("create it, which needs Multus, or correct spec.networks")
+		return Failed.Because("does not exist.").WithFix("create it (requires Multus), or correct spec.networks")
 	case a.config == "":
-		return NotChecked.Because("leaves its type to a file on the hosts.").WithFix("put the configuration into its spec.config")
+		return NotChecked.Because("is configured by a file on the nodes.").WithFix("put the configuration into its spec.config")
 	case json.Unmarshal([]byte(a.config), &p) != nil:
-		return Failed.Because("has no configuration of CNI.").WithFix("correct the JSON in its spec.config")
+		return Failed.Because("has an invalid CNI configuration.").WithFix("correct the JSON in its spec.config")
 	case len(p.Plugins) > 0:
 		p = p.Plugins[0]
 	}
@@ -88,15 +88,15 @@ func (p plugin) check(nic kubevirtv1.Interface) Result {
 	const fix = "use a Linux bridge, or OVN-Kubernetes with the topology localnet or layer2"
 	switch {
 	case p.Type == "macvlan", p.Type == "ipvlan", p.Topology == "layer3":
-		return Failed.Because("is of a type that gives VMs no common segment.").WithFix(fix)
+		return Failed.Because("has a type that gives VMs no shared L2 segment.").WithFix(fix)
 	case nic.Binding == nil && (p.Type == "sriov") != (nic.SRIOV != nil):
-		return Failed.Because("does not go with the binding.").WithFix("use the binding sriov for the type sriov, and for no other")
+		return Failed.Because("does not match the binding.").WithFix("use binding sriov with CNI type sriov, and only with it")
 	case !slices.Contains([]string{"bridge", "cnv-bridge", "ovn-k8s-cni-overlay", "ovs", "sriov"}, p.Type):
-		return Warning.Because("is of a type that is not known to give VMs a common segment.").WithFix(fix)
+		return Warning.Because("has a type not known to give VMs a shared L2 segment.").WithFix(fix)
 	case p.IPAM.Type != "", p.Subnets != "":
-		return Warning.Because("hands out addresses: those of members may change with a restart, and VIPs may be filtered.").
+		return Warning.Because("uses IPAM: member addresses may change on restart, and VIPs may be filtered.").
 			WithFix("remove ipam and subnets from it, and use the segment's DHCP or static addresses")
 	default:
-		return Passed.Because("gives the members a common segment.")
+		return Passed.Because("provides a shared L2 segment.")
 	}
 }

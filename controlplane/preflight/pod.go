@@ -19,37 +19,36 @@ const (
 	kvm corev1.ResourceName = "devices.kubevirt.io/kvm"
 )
 
-// needs are the resources of a pod or a container.
-type needs struct{ requests, limits amounts }
+type resources struct{ requests, limits amounts }
 
-func needsOf(p *corev1.Pod) needs {
-	var whole podresource.PodResourcesOptions
-	return needs{amountsOf(podresource.PodRequests(p, whole)), amountsOf(podresource.PodLimits(p, whole))}
+func podResources(p *corev1.Pod) resources {
+	var options podresource.PodResourcesOptions
+	return resources{amountsOf(podresource.PodRequests(p, options)), amountsOf(podresource.PodLimits(p, options))}
 }
 
-// launcher is the pod of a member: the guest's container, and the one that logs its console.
-func (f *Facts) launcher() needs {
+// launcher estimates a member's pod: the compute and console log containers.
+func (f *Facts) launcher() resources {
 	n := f.compute()
 	options := ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.VirtualMachineOptions, kubevirtv1.VirtualMachineOptions{})
 	if !ptr.Deref(f.member().Domain.Devices.LogSerialConsole, options.DisableSerialConsoleLog == nil) {
 		return n
 	}
-	log := needs{amounts{cpu: 5, memory: 35e6}, amounts{cpu: 15, memory: 60e6}}
-	if f.dedicated() {
+	log := resources{amounts{cpu: 5, memory: 35e6}, amounts{cpu: 15, memory: 60e6}}
+	if f.hasDedicatedCPUs() {
 		log.requests = log.limits
 	}
-	return needs{n.requests.plus(1, log.requests), n.limits.plus(1, log.limits)}
+	return resources{n.requests.plus(1, log.requests), n.limits.plus(1, log.limits)}
 }
 
-// compute estimates the guest's container as KubeVirt 1.9 makes it (pkg/virt-controller/services/renderresources.go).
-func (f *Facts) compute() needs {
+// compute estimates the compute container of KubeVirt 1.9 (pkg/virt-controller/services/renderresources.go).
+func (f *Facts) compute() resources {
 	domain := f.member().Domain
-	tuning := ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.DeveloperConfiguration, kubevirtv1.DeveloperConfiguration{})
+	devConfig := ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.DeveloperConfiguration, kubevirtv1.DeveloperConfiguration{})
 	guest := ptr.Deref(domain.Memory, kubevirtv1.Memory{})
 	size := cmp.Or(guest.Guest, domain.Resources.Requests.Memory()).Value()
-	n := needs{amountsOf(domain.Resources.Requests), amountsOf(domain.Resources.Limits)}
-	n.requests[cpu] = cmp.Or(n.requests[cpu], n.limits[cpu], 1000*f.cores()/int64(cmp.Or(tuning.CPUAllocationRatio, 10)))
-	n.requests[memory] = cmp.Or(n.requests[memory], size*100/int64(cmp.Or(tuning.MemoryOvercommit, 100)))
+	n := resources{amountsOf(domain.Resources.Requests), amountsOf(domain.Resources.Limits)}
+	n.requests[cpu] = cmp.Or(n.requests[cpu], n.limits[cpu], 1000*f.cores()/int64(cmp.Or(devConfig.CPUAllocationRatio, 10)))
+	n.requests[memory] = cmp.Or(n.requests[memory], size*100/int64(cmp.Or(devConfig.MemoryOvercommit, 100)))
 	overhead := f.overhead()
 	if guest.Hugepages != nil {
 		n.requests[corev1.ResourceName(corev1.ResourceHugePagesPrefix+guest.Hugepages.PageSize)], n.requests[memory] = size, 0
@@ -58,17 +57,17 @@ func (f *Facts) compute() needs {
 	if n.limits[memory] > 0 {
 		n.limits[memory] += overhead
 	}
-	if f.dedicated() {
+	if f.hasDedicatedCPUs() {
 		n.requests[cpu] = 1000 * f.cores()
 		n.limits = maps.Clone(n.requests)
 	}
-	// KubeVirt sets the limits that a quota asks for.
+	// KubeVirt adds the limits that a quota requires.
 	for name, limit := range (amounts{cpu: 1000 * f.cores(), memory: 2 * n.requests[memory]}) {
 		if slices.ContainsFunc(f.quotas, func(q corev1.ResourceQuota) bool { _, has := q.Spec.Hard["limits."+name]; return has }) {
 			n.limits[name] = cmp.Or(n.limits[name], limit)
 		}
 	}
-	if !tuning.UseEmulation {
+	if !devConfig.UseEmulation {
 		n.requests[kvm] = 1
 	}
 	for _, a := range f.attachments {
@@ -79,23 +78,23 @@ func (f *Facts) compute() needs {
 	return n
 }
 
-// overhead is the bytes that a launcher needs beside those of its guest (pkg/hypervisor/kvm of KubeVirt).
+// overhead returns a launcher's memory overhead in bytes (KubeVirt's pkg/hypervisor/kvm).
 func (f *Facts) overhead() int64 {
-	mebibytes := 260 + 8*f.cores() // its processes, an I/O thread, video memory
+	mebibytes := 260 + 8*f.cores() // launcher processes, an I/O thread, video memory
 	if f.member().Architecture == "arm64" {
 		mebibytes += 128
 	}
 	if slices.ContainsFunc(f.member().Domain.Devices.Interfaces, func(i kubevirtv1.Interface) bool { return i.SRIOV != nil }) {
 		mebibytes += 1024
 	}
-	if f.execProbe() {
+	if f.hasExecProbe() {
 		mebibytes += 110
 	}
-	if f.dedicated() {
+	if f.hasDedicatedCPUs() {
 		mebibytes += 100
 	}
 	ratio, _ := strconv.ParseFloat(ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.AdditionalGuestMemoryOverheadRatio, ""), 64)
-	pageTables := f.member().Domain.Resources.Requests.Memory().Value() / 512 // none for memory.guest alone
+	pageTables := f.member().Domain.Resources.Requests.Memory().Value() / 512 // zero if only memory.guest is set
 	return int64(float64(mebibytes*mebibyte+pageTables) * max(ratio, 1))
 }
 
@@ -104,14 +103,14 @@ func (f *Facts) cores() int64 {
 	return int64(max(c.Sockets, 1)) * int64(max(c.Cores, 1)) * int64(max(c.Threads, 1))
 }
 
-func (f *Facts) dedicated() bool {
+func (f *Facts) hasDedicatedCPUs() bool {
 	return ptr.Deref(f.member().Domain.CPU, kubevirtv1.CPU{}).DedicatedCPUPlacement
 }
 
-// importer is a pod of CDI that fills a volume.
-func (f *Facts) importer() needs {
+// importer returns the resources of a CDI importer pod.
+func (f *Facts) importer() resources {
 	if r := f.cluster.cdiConfig.Status.DefaultPodResourceRequirements; r != nil {
-		return needs{amountsOf(r.Requests), amountsOf(r.Limits)}
+		return resources{amountsOf(r.Requests), amountsOf(r.Limits)}
 	}
-	return needs{amounts{cpu: 100, memory: 60e6}, amounts{cpu: 750, memory: 600e6}}
+	return resources{amounts{cpu: 100, memory: 60e6}, amounts{cpu: 750, memory: 600e6}}
 }

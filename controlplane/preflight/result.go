@@ -12,10 +12,10 @@ import (
 // Check is the name of a check.
 type Check string
 
-// Status is how a check has ended.
+// Status is the outcome of a check.
 type Status string
 
-// The statuses. NotChecked is for what could not be looked at.
+// Status values. NotChecked means the check's input was unavailable.
 const (
 	Passed     Status = "Passed"
 	Warning    Status = "Warning"
@@ -23,22 +23,22 @@ const (
 	NotChecked Status = "NotChecked"
 )
 
-// Result is one thing that a check has seen. Tenants read Reason and Fix, which tell nothing of other namespaces.
+// Result is one finding of a check. Tenants see Reason and Fix, which must not reveal other namespaces.
 type Result struct {
 	Check  Check  `json:"check"`
 	Status Status `json:"status"`
 	Reason string `json:"reason"`
 	Fix    string `json:"fix,omitempty"`
-	// Detail is only for the one with whose rights the cluster was read.
+	// Detail is only for the user whose credentials read the cluster.
 	Detail string `json:"detail,omitempty"`
 }
 
-// Because is a result with this status and a formatted reason.
+// Because returns a result with this status and a formatted reason.
 func (s Status) Because(format string, args ...any) Result {
 	return Result{Status: s, Reason: fmt.Sprintf(format, args...)}
 }
 
-// WithFix adds what to do.
+// WithFix adds a remedy.
 func (r Result) WithFix(fix string) Result {
 	r.Fix = fix
 	return r
@@ -49,7 +49,7 @@ func (r Result) withDetail(detail string) Result {
 	return r
 }
 
-// Report is results in the order of their checks.
+// Report lists results in check order.
 type Report []Result
 
 // Add appends the results of a check.
@@ -60,15 +60,15 @@ func (r *Report) Add(check Check, results ...Result) {
 	}
 }
 
-// With are the results that have one of the statuses, in the order of these.
-func (r Report) With(statuses ...Status) (some Report) {
+// With returns the results that have the given statuses, in that order.
+func (r Report) With(statuses ...Status) (matches Report) {
 	for _, status := range statuses {
-		some = append(some, slices.DeleteFunc(slices.Clone(r), func(r Result) bool { return r.Status != status })...)
+		matches = append(matches, slices.DeleteFunc(slices.Clone(r), func(r Result) bool { return r.Status != status })...)
 	}
-	return some
+	return matches
 }
 
-// Verdict is the reason of the condition: Passed, PassedWithWarnings (also when something was not checked) or Failed.
+// Verdict returns the condition's reason: Passed, PassedWithWarnings (which includes NotChecked) or Failed.
 func (r Report) Verdict() string {
 	switch {
 	case len(r.With(Failed)) > 0:
@@ -104,7 +104,7 @@ func (r Report) WriteJSON(w io.Writer) error {
 	return encoder.Encode(map[string]any{"verdict": r.Verdict(), "results": r})
 }
 
-// orPassed is the problems, or without any a result that has passed.
+// orPassed returns r, or a Passed result if r is empty.
 func (r Report) orPassed(format string, args ...any) Report {
 	if len(r) > 0 {
 		return r
@@ -112,11 +112,10 @@ func (r Report) orPassed(format string, args ...any) Report {
 	return Report{Passed.Because(format, args...)}
 }
 
-// few joins the first texts and counts the others.
-func few(texts []string) string {
-	const most = 6
-	if len(texts) > most {
-		return fmt.Sprintf("%s; and %d more", strings.Join(texts[:most], "; "), len(texts)-most)
+func joinTruncated(texts []string) string {
+	const limit = 6
+	if len(texts) > limit {
+		return fmt.Sprintf("%s; and %d more", strings.Join(texts[:limit], "; "), len(texts)-limit)
 	}
 	return strings.Join(texts, "; ")
 }

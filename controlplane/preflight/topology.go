@@ -11,56 +11,56 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// localProvisioners are parts of the names of those whose volumes lie on one host.
+// localProvisioners are substrings of node-local provisioner names.
 var localProvisioners = []string{"topolvm", "hostpath", "local-path", "openebs.io/local", "local.csi.openebs.io", "zfs.csi.openebs.io"}
 
-func (f *Facts) storageTopology() (r Report) {
-	const fix = "use storage that several hosts reach; or, where the speed of a local disk is worth it, add pinned-disk to spec.acceptedRules"
+func (f *Facts) checkTopology() (r Report) {
+	const fix = "use shared storage or, if you need local disk speed, add pinned-disk to spec.acceptedRules"
 	for _, d := range f.disks() {
 		if d.class == nil {
 			continue
 		}
-		_, seen := f.cluster.reach[d.class.Name]
-		switch local := f.cluster.local(d.class); {
-		case local && !d.waits() && d.missing > 0 && len(f.members) > 1:
-			r = append(r, Failed.Because("Disk %s: class %s binds volumes to a host before members are placed, so that two may need the same one.", d.Name, d.class.Name).
+		_, seen := f.cluster.volumeAffinity[d.class.Name]
+		switch local := f.cluster.isNodeLocal(d.class); {
+		case local && !d.waitsForConsumer() && d.missing > 0 && len(f.members) > 1:
+			r = append(r, Failed.Because("Disk %s: class %s binds volumes to nodes before members are scheduled, so two may need the same node.", d.Name, d.class.Name).
 				WithFix("use a class with the volumeBindingMode WaitForFirstConsumer"))
 		case f.accepts(vmpolicy.RulePinnedDisk):
 		case local:
-			r = append(r, Warning.Because("Disk %s: class %s pins each member to its host; while that is away no spare one helps.", d.Name, d.class.Name).WithFix(fix))
-		case !seen && d.waits() && d.AccessMode != corev1.ReadWriteMany:
-			r = append(r, Warning.Because("Disk %s: class %s binds where a member first runs, which may pin it to that host.", d.Name, d.class.Name).WithFix(fix))
+			r = append(r, Warning.Because("Disk %s: class %s pins each member to its node, so it cannot move to a spare node.", d.Name, d.class.Name).WithFix(fix))
+		case !seen && d.waitsForConsumer() && d.AccessMode != corev1.ReadWriteMany:
+			r = append(r, Warning.Because("Disk %s: class %s binds where a member first runs, which may pin it to that node.", d.Name, d.class.Name).WithFix(fix))
 		default:
-			r = append(r, Passed.Because("Disk %s: class %s shows no sign of being local to a host.", d.Name, d.class.Name))
+			r = append(r, Passed.Because("Disk %s: class %s does not appear to be node-local.", d.Name, d.class.Name))
 		}
 	}
 	return r
 }
 
-// local reports whether one host alone can use a volume of the class: by one that exists, else by the provisioner.
-func (c *cluster) local(class *storagev1.StorageClass) bool {
-	reach := c.reach[class.Name]
-	if reach == nil || reach.Required == nil {
+// isNodeLocal decides from an existing PV of the class, or else from the provisioner name.
+func (c *cluster) isNodeLocal(class *storagev1.StorageClass) bool {
+	affinity := c.volumeAffinity[class.Name]
+	if affinity == nil || affinity.Required == nil {
 		return slices.ContainsFunc(localProvisioners, func(part string) bool { return strings.Contains(class.Provisioner, part) })
 	}
-	selector, hosts := nodeaffinity.NewLazyErrorNodeSelector(reach.Required), 0
+	selector, nodes := nodeaffinity.NewLazyErrorNodeSelector(affinity.Required), 0
 	for i := range c.nodes {
 		if ok, _ := selector.Match(&c.nodes[i]); ok {
-			hosts++
+			nodes++
 		}
 	}
-	return hosts <= 1
+	return nodes <= 1
 }
 
-// outOfReach says which class makes no volumes for a node; empty when all do.
-func outOfReach(disks []disk, node *corev1.Node) string {
+// topologyMismatch describes a class that cannot provision for the node, or returns "".
+func topologyMismatch(disks []disk, node *corev1.Node) string {
 	unmet := func(r corev1.TopologySelectorLabelRequirement) bool {
 		return !slices.Contains(r.Values, node.Labels[r.Key])
 	}
 	allows := func(t corev1.TopologySelectorTerm) bool { return !slices.ContainsFunc(t.MatchLabelExpressions, unmet) }
 	for _, d := range disks {
 		if d.class != nil && len(d.class.AllowedTopologies) > 0 && !slices.ContainsFunc(d.class.AllowedTopologies, allows) {
-			return "is outside the topologies of class " + d.class.Name
+			return "is outside the allowedTopologies of class " + d.class.Name
 		}
 	}
 	return ""

@@ -15,28 +15,28 @@ func vipsOf(plane *v1alpha1.VirtualizedControlPlane) (vips []string) {
 	return vips
 }
 
-func (f *Facts) addRival(other *v1alpha1.VirtualizedControlPlane) {
+func (f *Facts) addOtherVIPs(other *v1alpha1.VirtualizedControlPlane) {
 	if key := client.ObjectKeyFromObject(other); key != client.ObjectKeyFromObject(f.plane) {
 		for _, vip := range vipsOf(other) {
-			f.rivals[vip] = append(f.rivals[vip], "VirtualizedControlPlane "+key.String())
+			f.otherVIPs[vip] = append(f.otherVIPs[vip], "VirtualizedControlPlane "+key.String())
 		}
 	}
 }
 
-func (f *Facts) vipConflicts() Report {
+func (f *Facts) checkVIPs() Report {
 	vips := vipsOf(f.plane)
 	if vips == nil {
 		return nil
 	}
 	const fix = "choose another address in spec.cluster"
-	r := f.lacks(kindNodes, kindServices, kindPlanes)
+	r := f.reportUnread(kindNodes, kindServices, kindPlanes)
 	for i, vip := range vips {
-		switch others := append(f.strangers(vip), f.rivals[vip]...); {
+		switch others := append(f.otherOwners(vip), f.otherVIPs[vip]...); {
 		case slices.Contains(vips[:i], vip):
-			r = append(r, Warning.Because("%s is named twice, which needs a load balancer of your own.", vip).WithFix(fix))
+			r = append(r, Warning.Because("%s is listed twice, which requires your own load balancer.", vip).WithFix(fix))
 		case len(others) > 0:
-			r = append(r, Failed.Because("%s belongs to a node, a Service or another control plane.", vip).WithFix(fix).withDetail(few(others)))
+			r = append(r, Failed.Because("%s belongs to a node, a Service or another control plane.", vip).WithFix(fix).withDetail(joinTruncated(others)))
 		}
 	}
-	return r.orPassed("No node, Service or other control plane has one of the VIPs.")
+	return r.orPassed("No node, Service or other control plane uses the VIPs.")
 }

@@ -8,62 +8,63 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// Group is a control plane: the VMs of a namespace with one value of the label vcp-cluster, declared or made by hand.
+// Group is a control plane: the VMs in a namespace that share a vcp-cluster label. Without a VirtualizedControlPlane it
+// is called unmanaged.
 type Group struct {
 	Namespace, Name string
-	// Members are in the order of their names, with those that are declared and missing.
+	// Members are sorted by name and include declared members that have no VM.
 	Members []*Member
-	// Guarded is true when the eviction guard protects it from the drains of others.
+	// Guarded is true if the eviction guard protects it.
 	Guarded bool
-	// Target is how the target cluster is asked; nil when it is not.
+	// Target configures target cluster health checks. Nil disables them.
 	Target *v1alpha1.Target
-	// Budgets are the names of the PodDisruptionBudgets over its members.
+	// Budgets names the PDBs that select its members.
 	Budgets []string
-	// Obstacle says why these refuse every eviction; empty when they do not.
+	// Obstacle is why those PDBs block every eviction, or "".
 	Obstacle string
 }
 
-// String is NAMESPACE/NAME.
+// String returns NAMESPACE/NAME.
 func (g *Group) String() string { return g.Namespace + "/" + g.Name }
 
-// Member is the one of that name; nil without.
+// Member returns the named member, or nil.
 func (g *Group) Member(name string) *Member {
 	return g.First(func(m *Member) bool { return m.Name == name })
 }
 
-// First is the first member of which it is true; nil without.
-func (g *Group) First(is func(*Member) bool) *Member {
-	if i := slices.IndexFunc(g.Members, is); i >= 0 {
+// First returns the first matching member, or nil.
+func (g *Group) First(match func(*Member) bool) *Member {
+	if i := slices.IndexFunc(g.Members, match); i >= 0 {
 		return g.Members[i]
 	}
 	return nil
 }
 
-// Count is the number of members of which it is true.
-func (g *Group) Count(is func(*Member) bool) (n int) {
+// Count returns the number of matching members.
+func (g *Group) Count(match func(*Member) bool) (n int) {
 	for _, m := range g.Members {
-		if is(m) {
+		if match(m) {
 			n++
 		}
 	}
 	return n
 }
 
-// Size is the number of members that etcd has, or is to have.
+// Size returns the actual or intended etcd cluster size.
 func (g *Group) Size() int {
 	return g.Count(func(m *Member) bool { return m.Phase != v1alpha1.MemberLeaving })
 }
 
-// Quorum is how many of them etcd needs.
+// Quorum returns how many members etcd needs.
 func (g *Group) Quorum() int { return g.Size()/2 + 1 }
 
-// Redundant reports whether it has a quorum without one of its members, which one or two members have not.
+// Redundant reports whether quorum survives the loss of a member, which takes at least three.
 func (g *Group) Redundant() bool { return g.Size() > g.Quorum() }
 
-// State is how a control plane is, in one word.
+// State summarizes a control plane's health.
 type State string
 
-// The states: all members are healthy; a quorum is; less are; less have been installed.
+// States: all members healthy, a quorum healthy, no quorum healthy, no quorum installed.
 const (
 	Healthy      State = "Healthy"
 	Held         State = "QuorumHeld"
@@ -71,7 +72,7 @@ const (
 	NotInstalled State = "NotInstalled"
 )
 
-// State is that of the control plane.
+// State returns the current state.
 func (g *Group) State() State {
 	switch healthy := g.Count((*Member).Healthy); {
 	case healthy == g.Size():
@@ -85,7 +86,7 @@ func (g *Group) State() State {
 	}
 }
 
-// Until is when time alone changes a member's phase; zero for never.
+// Until returns when the next member phase expires, or the zero time.
 func (g *Group) Until() (at time.Time) {
 	for _, m := range g.Members {
 		at = sooner(at, m.Until)
@@ -96,20 +97,19 @@ func (g *Group) Until() (at time.Time) {
 // Refusal is why a member may not be taken down.
 type Refusal struct {
 	Group *Group
-	// Cause is the member that has to get better, or to finish what it does, first; nil when the control plane is not
-	// redundant.
+	// Cause is the member to wait for. It is nil if the control plane is not redundant.
 	Cause *Member
 }
 
-// Refusal says why the member may not be taken down now; nil when it may.
+// Refusal returns why the member may not be taken down now, or nil if it may.
 //
-// A check that fails does not prove that a member's etcd is down: its guest agent alone may be. So a member that runs, sick
-// or not, goes only while all others are healthy, but for the two cases of [Group.tolerates].
+// A failed check does not prove that etcd is down; it may be just the guest agent. So any running member may go only
+// while all others are healthy, with the exceptions in [Group.tolerates].
 func (g *Group) Refusal(m *Member) *Refusal {
 	switch {
 	case !m.MayVote():
 		return nil
-	case m.Phase == v1alpha1.MemberInstalling, m.Phase == v1alpha1.MemberMigrating: // the budget counts the latter twice
+	case m.Phase == v1alpha1.MemberInstalling, m.Phase == v1alpha1.MemberMigrating: // the PDB counts a migrating member twice
 		return &Refusal{g, m}
 	case !g.Redundant() && m.Phase != v1alpha1.MemberStalled:
 		return &Refusal{g, nil}
@@ -120,8 +120,8 @@ func (g *Group) Refusal(m *Member) *Refusal {
 	return nil
 }
 
-// tolerates reports whether m may go while the other member is as it is. Sick members do not hold each other while the
-// healthy ones are a quorum, and installations that never end do not hold their hosts for ever.
+// tolerates reports whether other's phase lets m be taken down. Unhealthy members do not block each other while the
+// healthy ones have quorum, and stalled installations do not block drains forever.
 func (g *Group) tolerates(m, other *Member) bool {
 	switch other.Phase {
 	case v1alpha1.MemberHealthy, v1alpha1.MemberLeaving:
@@ -130,7 +130,7 @@ func (g *Group) tolerates(m, other *Member) bool {
 		return m.Phase == v1alpha1.MemberUnhealthy && g.Count((*Member).Healthy) >= g.Quorum()
 	case v1alpha1.MemberStalled:
 		return m.Phase == v1alpha1.MemberStalled
-	case v1alpha1.MemberOff, v1alpha1.MemberMissing: // stalled members may be a working cluster without agents, if they are enough
+	case v1alpha1.MemberOff, v1alpha1.MemberMissing: // a quorum of stalled members may be a working cluster without guest agents
 		return m.Phase == v1alpha1.MemberStalled && g.Count((*Member).MayVote) < g.Quorum()
 	default:
 		return false
@@ -143,23 +143,23 @@ func (g *Group) DisruptionAllowed() bool {
 	return m != nil && g.Obstacle == "" && g.Refusal(m) == nil
 }
 
-// String is the reason in words that stay the same as time passes.
+// String returns the reason without a duration, so the text is stable.
 func (r *Refusal) String() string { return r.At(time.Time{}) }
 
-// At is the reason in words, with how long it has held by then.
+// At returns the reason with its duration at now.
 func (r *Refusal) At(now time.Time) string {
 	if r.Cause == nil {
-		return r.Group.Name + " has no member to spare and would be down: that takes a HostMaintenance with allowDowntime"
+		return r.Group.Name + " has no member to spare and would go down; use a HostMaintenance with allowDowntime"
 	}
 	return r.Group.Describe(r.Cause, now)
 }
 
-// Describe says how a member is, as "member b of prod is starting since 40s: guest agent not connected". Without a time
-// it does not say since when.
+// Describe returns text such as "member b of prod is starting (for 40s): guest agent not connected". A zero now omits
+// the duration.
 func (g *Group) Describe(m *Member, now time.Time) string {
 	text := "member " + m.Name + " of " + g.Name + " is " + strings.ToLower(string(m.Phase))
 	if !m.Since.IsZero() && now.After(m.Since) {
-		text += " since " + now.Sub(m.Since).Round(time.Second).String()
+		text += " (for " + now.Sub(m.Since).Round(time.Second).String() + ")"
 	}
 	if m.Problem != "" {
 		text += ": " + m.Problem

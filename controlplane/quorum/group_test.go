@@ -10,8 +10,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// Each row is the phases of members, with + before those that may go. Those that were never installed end in ?.
-func TestWhoMayBeTakenDown(t *testing.T) {
+// Each row lists member phases. A + marks members that may be evicted, and a ? those that were never installed.
+func TestRefusalByMemberPhases(t *testing.T) {
 	for _, row := range []string{
 		"+Healthy +Healthy +Healthy",
 		"+Starting Healthy Healthy", "+Unhealthy Healthy Healthy", "+Lost Healthy Healthy", "+Stalled? Healthy Healthy",

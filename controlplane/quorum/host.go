@@ -9,30 +9,30 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 )
 
-// Hosts are the nodes of the hosting cluster, by name. They are only read.
+// Hosts holds the hosting cluster's nodes by name. They are read-only.
 type Hosts map[string]*corev1.Node
 
-// Ready reports whether the node is there and its kubelet answers.
+// Ready reports whether the node exists and is Ready.
 func (h Hosts) Ready(name string) bool {
 	return h[name] != nil && slices.ContainsFunc(h[name].Status.Conditions, func(c corev1.NodeCondition) bool {
 		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
 	})
 }
 
-// Cordoned reports whether the node is there and takes no pods.
+// Cordoned reports whether the node exists and is unschedulable.
 func (h Hosts) Cordoned(name string) bool { return h[name] != nil && h[name].Spec.Unschedulable }
 
-// Spare reports whether a host without a member of the group could take this one now, as far as labels and taints say.
+// Spare reports whether labels and taints let m run on a node that has no member of g.
 func (h Hosts) Spare(g *Group, m *Member) bool {
 	for name, node := range h {
-		if h.Ready(name) && !h.Cordoned(name) && len(g.On(name)) == 0 && suits(node, m.Pod) {
+		if h.Ready(name) && !h.Cordoned(name) && len(g.On(name)) == 0 && canSchedule(node, m.Pod) {
 			return true
 		}
 	}
 	return false
 }
 
-// Awaited reports whether the member finds no host while one without a member is cordoned.
+// Awaited reports whether m is unschedulable while a node with no member of g is cordoned.
 func (h Hosts) Awaited(g *Group, m *Member) bool {
 	if !m.Unschedulable {
 		return false
@@ -45,17 +45,17 @@ func (h Hosts) Awaited(g *Group, m *Member) bool {
 	return false
 }
 
-func suits(node *corev1.Node, pod *corev1.Pod) bool {
+func canSchedule(node *corev1.Node, pod *corev1.Pod) bool {
 	if pod == nil {
 		return false
 	}
-	selected, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node) // what cannot be read selects nothing
-	_, repelled := scheduling.FindMatchingUntoleratedTaint(logr.Discard(), node.Spec.Taints, pod.Spec.Tolerations,
+	selected, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node) // an invalid term matches nothing
+	_, tainted := scheduling.FindMatchingUntoleratedTaint(logr.Discard(), node.Spec.Taints, pod.Spec.Tolerations,
 		func(t *corev1.Taint) bool { return t.Effect != corev1.TaintEffectPreferNoSchedule }, true)
-	return selected && !repelled
+	return selected && !tainted
 }
 
-// On are the members that start, run or stop on the host.
+// On returns the members that are starting, running or stopping on the node.
 func (g *Group) On(host string) (members []*Member) {
 	for _, m := range g.Members {
 		if host != "" && m.Host == host {

@@ -19,41 +19,41 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// Objects are what the cluster holds of one control plane. They are only read.
+// Objects holds the Kubernetes objects of one control plane. They are read-only.
 type Objects struct {
 	Namespace, Name string
-	// Plane is nil for one that is made by hand.
+	// Plane is nil for an unmanaged control plane.
 	Plane     *v1alpha1.VirtualizedControlPlane
 	Machines  []kubevirtv1.VirtualMachine
 	Instances []kubevirtv1.VirtualMachineInstance
 	Launchers []corev1.Pod
-	// Budgets are all of the namespace.
+	// Budgets holds every PDB in the namespace.
 	Budgets []policyv1.PodDisruptionBudget
 	Hosts   Hosts
 }
 
-// Observe is the control plane at that time. Watches show kinds of objects at different times: where they disagree, the
-// member is not healthy.
+// Observe returns the control plane's state at now. Watches lag independently; a member whose objects disagree is not
+// healthy.
 func Observe(o *Objects, now time.Time) *Group {
 	g := &Group{Namespace: o.Namespace, Name: o.Name}
-	health := o.health(g)
+	health := o.healthConfig(g)
 	g.Target = health.Target
 	timing := Timing{health.Stabilization.Value(), health.StartTimeout.Value(), health.InstallTimeout.Value()}
-	o.gather(g)
+	o.collectMembers(g)
 	for _, m := range g.Members {
-		o.look(m, g.Target != nil)
-		o.recall(m)
+		o.observeMember(m, g.Target != nil)
+		o.restoreStatus(m)
 		m.Judge(timing, now)
-		if o.left(m) {
+		if o.hasLeftEtcd(m) {
 			m.Phase, m.Problem = v1alpha1.MemberLeaving, ""
 		}
 	}
-	o.budgets(g)
+	o.checkPDBs(g)
 	return g
 }
 
-// health is that of the spec; for a control plane made by hand its defaults, and what annotations say.
-func (o *Objects) health(g *Group) v1alpha1.Health {
+// healthConfig returns spec.health or, if unmanaged, the defaults overridden by VM annotations.
+func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 	if o.Plane != nil {
 		g.Guarded = true
 		return o.Plane.Spec.Health
@@ -61,10 +61,10 @@ func (o *Objects) health(g *Group) v1alpha1.Health {
 	health := v1alpha1.Health{StartTimeout: "10m", InstallTimeout: "1h"}
 	var secret string
 	for i := range o.Machines {
-		notes := o.Machines[i].Annotations
-		g.Guarded = g.Guarded || notes[markers.Guard] == "true"
-		secret = max(secret, notes[markers.TargetSecret])
-		if d := v1alpha1.Duration(notes[markers.Stabilization]); d.Value() > health.Stabilization.Value() {
+		annotations := o.Machines[i].Annotations
+		g.Guarded = g.Guarded || annotations[markers.Guard] == "true"
+		secret = max(secret, annotations[markers.TargetSecret])
+		if d := v1alpha1.Duration(annotations[markers.Stabilization]); d.Value() > health.Stabilization.Value() {
 			health.Stabilization = d
 		}
 	}
@@ -75,8 +75,8 @@ func (o *Objects) health(g *Group) v1alpha1.Health {
 	return health
 }
 
-// gather makes a member of each name that is declared, or that a VM or an instance has.
-func (o *Objects) gather(g *Group) {
+// collectMembers adds a member for each declared name, VM and VMI.
+func (o *Objects) collectMembers(g *Group) {
 	member := func(name string) *Member {
 		if g.Member(name) == nil {
 			g.Members = append(g.Members, &Member{Name: name})
@@ -92,45 +92,45 @@ func (o *Objects) gather(g *Group) {
 	for i := range o.Instances {
 		member(o.Instances[i].Name).VMI = &o.Instances[i]
 	}
-	g.Members = slices.DeleteFunc(g.Members, func(m *Member) bool { // a stranger with the label counts while it runs, as for the budget
+	g.Members = slices.DeleteFunc(g.Members, func(m *Member) bool { // like the PDB, count a foreign VM with the label only while it runs
 		return o.Plane != nil && m.VMI == nil && !Declared(o.Plane, m.Name) && !o.Controls(m)
 	})
 	slices.SortFunc(g.Members, func(a, b *Member) int { return cmp.Compare(a.Name, b.Name) })
 }
 
-// recall adds what the status remembers. A VM that is made by hand is taken for installed, which protects it best.
-func (o *Objects) recall(m *Member) {
+// restoreStatus loads persisted state. Unmanaged VMs count as installed, which protects them best.
+func (o *Objects) restoreStatus(m *Member) {
 	if o.Plane == nil {
 		m.Installed = true
 		return
 	}
-	for _, was := range o.Plane.Status.Members {
-		if was.Name != m.Name {
+	for _, previous := range o.Plane.Status.Members {
+		if previous.Name != m.Name {
 			continue
 		}
-		m.Installed = was.Installed
-		m.WasHealthy = was.Instance == m.Instance && (was.Phase == v1alpha1.MemberHealthy || was.Phase == v1alpha1.MemberUnhealthy)
-		if was.InstallingSince != nil {
-			m.InstallingSince = was.InstallingSince.Time
+		m.Installed = previous.Installed
+		m.WasHealthy = previous.Instance == m.Instance && (previous.Phase == v1alpha1.MemberHealthy || previous.Phase == v1alpha1.MemberUnhealthy)
+		if previous.InstallingSince != nil {
+			m.InstallingSince = previous.InstallingSince.Time
 		}
 	}
 }
 
-// Controls reports whether the member's VM was made for the VirtualizedControlPlane. Anybody can write an owner reference.
+// Controls reports whether Plane owns the member's VM. It checks the name too, since owner references can be forged.
 func (o *Objects) Controls(m *Member) bool {
-	return o.Plane != nil && m.VM != nil && metav1.IsControlledBy(m.VM, o.Plane) && among(o.Name, vmpolicy.MostMembers, m.Name)
+	return o.Plane != nil && m.VM != nil && metav1.IsControlledBy(m.VM, o.Plane) && isMemberName(o.Name, vmpolicy.MostMembers, m.Name)
 }
 
-// Surplus reports whether it was, and is beyond its replicas.
+// Surplus reports whether an owned member is beyond spec.replicas.
 func (o *Objects) Surplus(m *Member) bool { return o.Controls(m) && !Declared(o.Plane, m.Name) }
 
 // Declared reports whether the spec asks for a member of that name.
 func Declared(plane *v1alpha1.VirtualizedControlPlane, name string) bool {
-	return among(plane.Name, int(plane.Spec.Replicas), name)
+	return isMemberName(plane.Name, int(plane.Spec.Replicas), name)
 }
 
-// among reports whether the name is that of one of a control plane's first n members.
-func among(plane string, n int, name string) bool {
+// isMemberName reports whether name belongs to one of the first n members.
+func isMemberName(plane string, n int, name string) bool {
 	for i := range n {
 		if name == vmpolicy.MemberName(plane, i) {
 			return true
@@ -139,16 +139,16 @@ func among(plane string, n int, name string) bool {
 	return false
 }
 
-func (o *Objects) left(m *Member) bool {
+func (o *Objects) hasLeftEtcd(m *Member) bool {
 	if !o.Surplus(m) {
 		return false
 	}
-	seen := VerdictOf(m.VM).Left
-	return m.VM.Annotations[markers.LeftEtcd] == "true" || seen != 0 && seen == o.Plane.Generation
+	generation := VerdictOf(m.VM).Left
+	return m.VM.Annotations[markers.LeftEtcd] == "true" || generation != 0 && generation == o.Plane.Generation
 }
 
-// budgets finds those over the members' pods, and whether they can ever let one go.
-func (o *Objects) budgets(g *Group) {
+// checkPDBs sets g.Budgets and g.Obstacle.
+func (o *Objects) checkPDBs(g *Group) {
 	for i := range o.Budgets {
 		b := &o.Budgets[i]
 		selector, err := metav1.LabelSelectorAsSelector(b.Spec.Selector)
@@ -156,14 +156,14 @@ func (o *Objects) budgets(g *Group) {
 			continue
 		}
 		g.Budgets = append(g.Budgets, b.Name)
-		least, most := b.Spec.MinAvailable, vmpolicy.MinAvailable(len(g.Members))
-		if least == nil || least.Type == intstr.String || least.IntValue() > most {
-			g.Obstacle = fmt.Sprintf("PodDisruptionBudget %s can never be met: it needs minAvailable %d, as a number", b.Name, most)
+		have, want := b.Spec.MinAvailable, vmpolicy.MinAvailable(len(g.Members))
+		if have == nil || have.Type == intstr.String || have.IntValue() > want {
+			g.Obstacle = fmt.Sprintf("PodDisruptionBudget %s can never be met: set minAvailable to the integer %d", b.Name, want)
 		}
 	}
 	slices.Sort(g.Budgets)
 	if len(g.Budgets) > 1 {
-		g.Obstacle = fmt.Sprintf("the PodDisruptionBudgets %s select members of %s, and with more than one each eviction fails", strings.Join(g.Budgets, " and "), g.Name)
+		g.Obstacle = fmt.Sprintf("PodDisruptionBudgets %s select members of %s, so every eviction fails; keep only one", strings.Join(g.Budgets, " and "), g.Name)
 	}
 }
 

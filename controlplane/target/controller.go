@@ -26,18 +26,18 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// atOnce is how many targets are asked at a time: those that do not answer are not to hold up the others.
-const atOnce = 16
+// workers is high so that unresponsive targets do not delay the others.
+const workers = 16
 
-// AddTo has the leader ask each target for which there is a kubeconfig, at its interval. Each time takes one read of the
-// Secret, and a write for each member whose verdict has changed.
+// AddTo makes the leader poll each configured target at its interval. A poll reads the Secret once and writes each
+// changed verdict.
 func AddTo(mgr manager.Manager, now func() time.Time, logger *slog.Logger) error {
-	named := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	secretChanged := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return e.ObjectOld.GetAnnotations()[markers.TargetSecret] != e.ObjectNew.GetAnnotations()[markers.TargetSecret]
 	}}
-	return builder.ControllerManagedBy(mgr).Named("target").WithOptions(controller.Options{MaxConcurrentReconciles: atOnce}).
+	return builder.ControllerManagedBy(mgr).Named("target").WithOptions(controller.Options{MaxConcurrentReconciles: workers}).
 		For(&v1alpha1.VirtualizedControlPlane{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&kubevirtv1.VirtualMachine{}, hosting.EnqueueGroup, builder.WithPredicates(predicate.Or(named, predicate.LabelChangedPredicate{}))).
+		Watches(&kubevirtv1.VirtualMachine{}, hosting.EnqueueGroup, builder.WithPredicates(predicate.Or(secretChanged, predicate.LabelChangedPredicate{}))).
 		Complete(&reconciler{client: mgr.GetClient(), live: mgr.GetAPIReader(), now: now, logger: logger})
 }
 
@@ -48,7 +48,7 @@ type reconciler struct {
 	logger *slog.Logger
 }
 
-// Reconcile is part of [reconcile.Reconciler].
+// Reconcile implements [reconcile.Reconciler].
 func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	objects, err := hosting.Read(ctx, r.client, request.NamespacedName)
 	if err != nil {
@@ -61,44 +61,44 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 		}
 		return reconcile.Result{}, err
 	}
-	said, unasked := r.ask(ctx, group)
+	state, queryErr := r.queryTarget(ctx, group)
 	if ctx.Err() != nil {
 		return reconcile.Result{}, ctx.Err()
 	}
 	machines := machinesOf(group)
 	for i, m := range group.Members {
 		verdict := quorum.Verdict{Version: quorum.VerdictVersion, Instance: m.Instance}
-		if unasked != nil {
-			verdict.Problem = unasked.Error()
-		} else if verdict.Problem = said.verdict(machines[i]); objects.Surplus(m) && said.left(machines[i], machines) {
+		if queryErr != nil {
+			verdict.Problem = queryErr.Error()
+		} else if verdict.Problem = state.verdict(machines[i]); objects.Surplus(m) && state.hasLeftEtcd(machines[i], machines) {
 			verdict.Left = objects.Plane.Generation
 		}
-		r.note(ctx, m, verdict, errors.Unwrap(unasked))
+		r.storeVerdict(ctx, m, verdict, errors.Unwrap(queryErr))
 	}
 	return reconcile.Result{RequeueAfter: max(time.Second, group.Target.Interval.Value())}, nil
 }
 
-func (r *reconciler) ask(ctx context.Context, group *quorum.Group) (*answer, error) {
+func (r *reconciler) queryTarget(ctx context.Context, group *quorum.Group) (*snapshot, error) {
 	name := group.Target.SecretName
 	if strings.Contains(name, "/") {
-		return nil, errors.New("the Secret with the target's kubeconfig has to be one of this namespace")
+		return nil, errors.New("the target kubeconfig Secret must be in the same namespace")
 	}
 	var secret corev1.Secret
 	if err := r.live.Get(ctx, client.ObjectKey{Namespace: group.Namespace, Name: name}, &secret); err != nil {
-		return nil, &failure{text: fmt.Sprintf("the target's Secret %s cannot be read (%s)", name, apierrors.ReasonForError(err)), cause: err}
+		return nil, &queryError{text: fmt.Sprintf("failed to read target kubeconfig Secret %s (%s)", name, apierrors.ReasonForError(err)), cause: err}
 	}
 	cluster, err := connect(secret.Data["kubeconfig"])
 	if err != nil {
-		return nil, fmt.Errorf("the target's Secret %s: %w", name, err)
+		return nil, fmt.Errorf("invalid target kubeconfig Secret %s: %w", name, err)
 	}
-	return cluster.ask(ctx)
+	return cluster.readState(ctx)
 }
 
-// note writes a verdict that is new. A write that fails is tried again with the next look, not with a growing delay.
-func (r *reconciler) note(ctx context.Context, m *quorum.Member, verdict quorum.Verdict, cause error) {
-	was := quorum.VerdictOf(m.VM)
-	was.Since = time.Time{}
-	if m.VM == nil || was == verdict {
+// storeVerdict writes a changed verdict. A failed write is retried by the next poll, without backoff.
+func (r *reconciler) storeVerdict(ctx context.Context, m *quorum.Member, verdict quorum.Verdict, cause error) {
+	previous := quorum.VerdictOf(m.VM)
+	previous.Since = time.Time{}
+	if m.VM == nil || previous == verdict {
 		return
 	}
 	verdict.Since = r.now().UTC().Truncate(time.Second)
@@ -107,10 +107,10 @@ func (r *reconciler) note(ctx context.Context, m *quorum.Member, verdict quorum.
 		err = hosting.Annotate(ctx, r.client, m.VM, map[string]string{markers.TargetHealth: string(text)})
 	}
 	if err != nil {
-		r.logger.Warn("what a target says could not be noted", "namespace", m.VM.Namespace, "member", m.Name, "err", err)
+		r.logger.Warn("failed to store target health", "namespace", m.VM.Namespace, "member", m.Name, "err", err)
 		return
 	}
-	r.logger.Info("what a target says", "namespace", m.VM.Namespace, "member", m.Name, "problem", verdict.Problem, "err", cause)
+	r.logger.Info("target health changed", "namespace", m.VM.Namespace, "member", m.Name, "problem", verdict.Problem, "err", cause)
 }
 
 func machinesOf(group *quorum.Group) []machine {

@@ -1,7 +1,7 @@
-// Package target asks target clusters about their API servers and etcd members, and notes the answers on the members' VMs,
-// where the guard of every replica, the other controllers and the command line find them.
+// Package target polls the API server and etcd health of target clusters. It stores the results on the member VMs,
+// where every guard replica, the other controllers and the CLI read them.
 //
 // It may import quorum and hosting.
 //
-// Read first: [AddTo], then ask (the requests), answer.verdict (what they mean) and connect (what a kubeconfig may do).
+// Read first: [AddTo], cluster.readState, snapshot.verdict, connect.
 package target

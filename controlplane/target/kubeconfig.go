@@ -11,42 +11,42 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-// cluster is the API server of a target. Its address and its answers are a tenant's.
+// cluster is a target's API server. Its address and responses are untrusted.
 type cluster struct {
 	url, token string
 	client     *http.Client
 }
 
 const (
-	askTimeout    = 5 * time.Second
-	longestAnswer = 2 << 20
+	queryTimeout     = 5 * time.Second
+	maxResponseBytes = 2 << 20
 )
 
-// connect takes from a kubeconfig what stands in it, and nothing that it points to: a plugin would run a tenant's command
-// here, and a token file would send ours to the tenant. Its errors hold nothing of the text.
+// connect uses only inline kubeconfig data: a plugin would run a tenant's command here, and a token file would leak our
+// token. Errors never quote the kubeconfig.
 func connect(kubeconfig []byte) (*cluster, error) {
 	file, err := clientcmd.Load(kubeconfig)
 	if err != nil || file.Contexts[file.CurrentContext] == nil {
-		return nil, errors.New("its key kubeconfig is no kubeconfig with a current context")
+		return nil, errors.New("key kubeconfig must hold a kubeconfig with a current context")
 	}
 	current := file.Contexts[file.CurrentContext]
 	server, user := file.Clusters[current.Cluster], file.AuthInfos[current.AuthInfo]
 	switch {
 	case server == nil || !strings.HasPrefix(server.Server, "https://") || strings.ContainsAny(server.Server, "?#"):
-		return nil, errors.New("its kubeconfig names no https server")
+		return nil, errors.New("server must be an https URL")
 	case len(server.CertificateAuthorityData) == 0 && (server.InsecureSkipTLSVerify || server.CertificateAuthority != ""):
-		return nil, errors.New("its kubeconfig needs certificate-authority-data")
+		return nil, errors.New("certificate-authority-data is required")
 	case user == nil || user.Token == "" && len(user.ClientKeyData) == 0:
-		return nil, errors.New("its kubeconfig needs a token or client-key-data; files and plugins are not used")
+		return nil, errors.New("token or client-key-data is required; files and plugins are not supported")
 	}
-	secure, err := rest.TLSConfigFor(&rest.Config{TLSClientConfig: rest.TLSClientConfig{
+	tlsConfig, err := rest.TLSConfigFor(&rest.Config{TLSClientConfig: rest.TLSClientConfig{
 		ServerName: server.TLSServerName, CAData: server.CertificateAuthorityData, CertData: user.ClientCertificateData, KeyData: user.ClientKeyData,
 	}})
 	if err != nil {
-		return nil, errors.New("the certificates of its kubeconfig cannot be read")
+		return nil, errors.New("malformed certificate or key")
 	}
 	return &cluster{url: strings.TrimSuffix(server.Server, "/"), token: user.Token, client: &http.Client{
-		Transport:     &http.Transport{TLSClientConfig: secure, Proxy: http.ProxyFromEnvironment, MaxResponseHeaderBytes: 64 << 10},
+		Transport:     &http.Transport{TLSClientConfig: tlsConfig, Proxy: http.ProxyFromEnvironment, MaxResponseHeaderBytes: 64 << 10},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}, nil
 }
@@ -59,7 +59,7 @@ func (c *cluster) do(request *http.Request) (status int, body []byte, err error)
 	if err != nil {
 		return 0, nil, err
 	}
-	defer func() { _ = response.Body.Close() }() // only read
-	body, err = io.ReadAll(io.LimitReader(response.Body, longestAnswer))
+	defer func() { _ = response.Body.Close() }()
+	body, err = io.ReadAll(io.LimitReader(response.Body, maxResponseBytes))
 	return response.StatusCode, body, err
 }

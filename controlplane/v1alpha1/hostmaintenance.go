@@ -5,8 +5,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// HostMaintenance drains hosts one after another, holds each for the work on it and gives it back, so that no control plane
-// has more than one member down. Of all these objects one has a host at a time. Deleting one aborts it.
+// HostMaintenance drains nodes one at a time, holds each for maintenance and returns it to service, so that no control
+// plane has more than one member down. Only one HostMaintenance works on a node at any time. Deleting it aborts it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -24,7 +24,7 @@ type HostMaintenance struct {
 	Status HostMaintenanceStatus `json:"status,omitzero"`
 }
 
-// HostMaintenanceList is a list of them.
+// HostMaintenanceList is a list of HostMaintenances.
 //
 // +kubebuilder:object:root=true
 type HostMaintenanceList struct {
@@ -33,13 +33,13 @@ type HostMaintenanceList struct {
 	Items           []HostMaintenance `json:"items"`
 }
 
-// HostMaintenanceSpec says which hosts, and how. All but the hosts and their order may be changed while it runs.
+// HostMaintenanceSpec selects nodes and how to maintain them. Only hosts, hostSelector and order are immutable.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.hosts) != has(self.hostSelector)",message="needs either hosts or hostSelector"
-// +kubebuilder:validation:XValidation:rule="has(self.hosts) == has(oldSelf.hosts)",message="the hosts cannot be changed"
-// +kubebuilder:validation:XValidation:rule="!has(oldSelf.abort) || !oldSelf.abort || has(self.abort) && self.abort",message="abort cannot be taken back"
+// +kubebuilder:validation:XValidation:rule="has(self.hosts) != has(self.hostSelector)",message="set exactly one of hosts and hostSelector"
+// +kubebuilder:validation:XValidation:rule="has(self.hosts) == has(oldSelf.hosts)",message="hosts cannot be changed"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.abort) || !oldSelf.abort || has(self.abort) && self.abort",message="abort cannot be undone"
 type HostMaintenanceSpec struct {
-	// Hosts are names of nodes.
+	// Hosts lists node names.
 	// +listType=set
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=1000
@@ -47,11 +47,11 @@ type HostMaintenanceSpec struct {
 	// +kubebuilder:validation:items:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed"
 	Hosts []string `json:"hosts,omitempty"`
-	// HostSelector selects nodes, once, at the beginning.
+	// HostSelector selects nodes by label. It is evaluated once, at the start.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed"
 	HostSelector *metav1.LabelSelector `json:"hostSelector,omitempty"`
-	// Order is Listed (selected hosts: by name) or FewestMembers, which does spare hosts first, so that members move to hosts
-	// that are done.
+	// Order is Listed (by name with hostSelector) or FewestMembers, which starts with spare nodes so that members move
+	// to finished ones.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed"
 	// +kubebuilder:default=Listed
 	Order HostOrder `json:"order,omitempty"`
@@ -61,47 +61,47 @@ type HostMaintenanceSpec struct {
 	// +kubebuilder:default={}
 	// +optional
 	Timeouts Timeouts `json:"timeouts,omitzero"`
-	// OnFailure says whether the hosts after a failed one are done. One that stays cordoned stops it in any case.
+	// OnFailure is whether to stop at a failed node or skip it. A node left cordoned always stops the maintenance.
 	// +kubebuilder:default=Stop
 	OnFailure FailurePolicy `json:"onFailure,omitempty"`
-	// AllowDowntime lets control planes of one member go down with their host.
+	// AllowDowntime permits shutting down single-member control planes.
 	AllowDowntime bool `json:"allowDowntime,omitempty"`
-	// Rebalance restarts, at the end and one at a time, members that share a host while another host is free.
+	// Rebalance finishes by restarting, one at a time, members that share a node while another node is free.
 	Rebalance bool `json:"rebalance,omitempty"`
-	// Paused begins no other host; the one that is begun is finished.
+	// Paused finishes the current node and does not start the next.
 	Paused bool `json:"paused,omitempty"`
-	// Abort ends it and takes its cordon away.
+	// Abort ends the maintenance and removes its cordon.
 	Abort bool `json:"abort,omitempty"`
 }
 
-// HostOrder is the order in which hosts are done.
+// HostOrder is the order in which nodes are drained.
 //
 // +kubebuilder:validation:Enum=Listed;FewestMembers
 type HostOrder string
 
-// The orders.
+// HostOrder values.
 const (
 	OrderListed        HostOrder = "Listed"
 	OrderFewestMembers HostOrder = "FewestMembers"
 )
 
-// FailurePolicy is what follows a failed host.
+// FailurePolicy is what happens after a node fails.
 //
 // +kubebuilder:validation:Enum=Stop;Skip
 type FailurePolicy string
 
-// The policies.
+// FailurePolicy values.
 const (
 	StopOnFailure FailurePolicy = "Stop"
 	SkipOnFailure FailurePolicy = "Skip"
 )
 
-// Hold says how long a drained host stays cordoned. The annotation kubevirt-redfish.io/release of this object, with the
-// host's name, ends each kind of hold.
+// Hold sets how long a drained node stays cordoned. Annotating the HostMaintenance with
+// kubevirt-redfish.io/release=NODE ends any hold.
 //
-// +kubebuilder:validation:XValidation:rule="(self.until == 'Elapsed') == has(self.duration)",message="until: Elapsed and duration go together"
+// +kubebuilder:validation:XValidation:rule="(self.until == 'Elapsed') == has(self.duration)",message="duration must be set if and only if until is Elapsed"
 type Hold struct {
-	// Until is Released (by the annotation alone), Elapsed (duration) or Rebooted (the node has another boot ID).
+	// Until is Released (by annotation only), Elapsed (after duration) or Rebooted (the node's boot ID changes).
 	// +kubebuilder:default=Released
 	Until    HoldEnd  `json:"until,omitempty"`
 	Duration Duration `json:"duration,omitempty"`
@@ -112,53 +112,53 @@ type Hold struct {
 // +kubebuilder:validation:Enum=Released;Elapsed;Rebooted
 type HoldEnd string
 
-// The ends.
+// HoldEnd values.
 const (
 	UntilReleased HoldEnd = "Released"
 	UntilElapsed  HoldEnd = "Elapsed"
 	UntilRebooted HoldEnd = "Rebooted"
 )
 
-// Timeouts are how long each step of a host may take before the host has failed; 0s is for ever.
+// Timeouts limits each step. A node that exceeds one fails. 0s means no limit.
 type Timeouts struct {
-	// Check is for control planes to be able to spare the host.
+	// Check limits the wait until the node is safe to drain.
 	// +kubebuilder:default="2h"
 	Check Duration `json:"check,omitempty"`
-	// Drain is for its pods to go. After it the host is uncordoned.
+	// Drain limits pod eviction. On timeout the node is uncordoned.
 	// +kubebuilder:default="30m"
 	Drain Duration `json:"drain,omitempty"`
-	// Hold is for the hold to end. After it the host stays cordoned.
+	// Hold limits the hold. On timeout the node stays cordoned.
 	// +kubebuilder:default="0s"
 	Hold Duration `json:"hold,omitempty"`
-	// Return is for the host to be ready and its members to be healthy.
+	// Return limits the wait for a ready node and healthy members.
 	// +kubebuilder:default="1h"
 	Return Duration `json:"return,omitempty"`
 }
 
-// HostMaintenanceStatus is all that a controller needs to go on.
+// HostMaintenanceStatus records progress, from which a restarted controller resumes.
 type HostMaintenanceStatus struct {
-	// ObservedGeneration is that of the spec which this is about.
+	// ObservedGeneration is the generation last reconciled.
 	ObservedGeneration int64            `json:"observedGeneration,omitempty"`
 	Phase              MaintenancePhase `json:"phase,omitempty"`
-	// Progress is the hosts that are done, of all, as 1/3.
+	// Progress counts finished nodes, such as 1/3.
 	Progress string `json:"progress,omitempty"`
-	// Message says what it does or waits for.
+	// Message describes the current action or wait.
 	Message string `json:"message,omitempty"`
-	// Warnings are about what may get in its way.
+	// Warnings lists risks and possible delays.
 	// +listType=atomic
 	Warnings []string `json:"warnings,omitempty"`
-	// Hosts are in the order in which they are done.
+	// Hosts lists the nodes in processing order.
 	// +listType=atomic
 	Hosts []HostStatus `json:"hosts,omitempty"`
-	// Rebalanced are the members that were chosen for a restart at the end.
+	// Rebalanced lists the members chosen for a final restart.
 	// +listType=atomic
 	Rebalanced []DisplacedMember `json:"rebalanced,omitempty"`
 }
 
-// MaintenancePhase is Running, Paused, or one of the ends Succeeded, Failed and Aborted.
+// MaintenancePhase is Running, Paused, Succeeded, Failed or Aborted.
 type MaintenancePhase string
 
-// The phases.
+// MaintenancePhase values.
 const (
 	MaintenanceRunning   MaintenancePhase = "Running"
 	MaintenancePaused    MaintenancePhase = "Paused"
@@ -167,32 +167,32 @@ const (
 	MaintenanceAborted   MaintenancePhase = "Aborted"
 )
 
-// Ended reports whether no other host will be begun.
+// Ended reports whether no further node will be started.
 func (p MaintenancePhase) Ended() bool {
 	return p == MaintenanceSucceeded || p == MaintenanceFailed || p == MaintenanceAborted
 }
 
-// HostStatus is how far one host is.
+// HostStatus is the progress of one node.
 type HostStatus struct {
 	Name string   `json:"name"`
 	Step HostStep `json:"step"`
 	// Since is when the step began.
 	Since *metav1.MicroTime `json:"since,omitempty"`
-	// Message says why it has failed.
+	// Message explains a failure.
 	Message string `json:"message,omitempty"`
-	// WasCordoned is true when somebody else had cordoned it. That cordon stays.
+	// WasCordoned is true if the node was already cordoned. That cordon is kept.
 	WasCordoned bool `json:"wasCordoned,omitempty"`
-	// BootID is the node's at the beginning of the hold.
+	// BootID is the node's boot ID when the hold began.
 	BootID string `json:"bootID,omitempty"`
-	// Members are those that ran on it.
+	// Members lists the members that ran on the node.
 	// +listType=atomic
 	Members []DisplacedMember `json:"members,omitempty"`
 }
 
-// HostStep is Queued, Checking, Draining, Holding, Returning, or one of the ends Done and Failed.
+// HostStep is Queued, Checking, Draining, Holding, Returning, Done or Failed.
 type HostStep string
 
-// The steps, in their order.
+// HostStep values, in order.
 const (
 	HostQueued    HostStep = "Queued"
 	HostChecking  HostStep = "Checking"
@@ -208,8 +208,8 @@ type DisplacedMember struct {
 	Namespace    string `json:"namespace"`
 	ControlPlane string `json:"controlPlane"`
 	Name         string `json:"name"`
-	// Instance is the UID of the VirtualMachineInstance that has to go.
+	// Instance is the UID of the VMI to evict.
 	Instance types.UID `json:"instance,omitempty"`
-	// Sick is true of one that was so before: it is not waited for.
+	// Sick is true if the member was already unhealthy or stalled. Its recovery is not awaited.
 	Sick bool `json:"sick,omitempty"`
 }

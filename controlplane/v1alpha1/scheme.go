@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// GroupVersion is that of all types here.
+// GroupVersion identifies this API.
 var GroupVersion = schema.GroupVersion{Group: "kubevirt-redfish.io", Version: "v1alpha1"}
 
 // AddToScheme registers the types. It never fails.

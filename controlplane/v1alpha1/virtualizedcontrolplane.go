@@ -7,13 +7,13 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// VirtualizedControlPlane is the control-plane VMs of one target cluster, NAME-0, NAME-1 and so on, with their disks,
-// their disruption budget and the credentials of their BMCs.
+// VirtualizedControlPlane manages the control plane VMs (members) of one target cluster, named NAME-0, NAME-1 and so
+// on, with their disks, PodDisruptionBudget and BMC credentials.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=vcp
-// +kubebuilder:validation:XValidation:rule="self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$')",message="the name becomes part of host names: at most 40 letters, digits and dashes"
+// +kubebuilder:validation:XValidation:rule="self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$')",message="the name is used in hostnames: use at most 40 lowercase letters, digits and dashes"
 // +kubebuilder:printcolumn:name=Replicas,type=integer,JSONPath=`.spec.replicas`
 // +kubebuilder:printcolumn:name=Healthy,type=integer,JSONPath=`.status.healthyMembers`
 // +kubebuilder:printcolumn:name=Disruptions,type=integer,JSONPath=`.status.disruptionsAllowed`
@@ -31,7 +31,7 @@ type VirtualizedControlPlane struct {
 	Status VirtualizedControlPlaneStatus `json:"status,omitzero"`
 }
 
-// VirtualizedControlPlaneList is a list of them.
+// VirtualizedControlPlaneList is a list of VirtualizedControlPlanes.
 //
 // +kubebuilder:object:root=true
 type VirtualizedControlPlaneList struct {
@@ -40,16 +40,16 @@ type VirtualizedControlPlaneList struct {
 	Items           []VirtualizedControlPlane `json:"items"`
 }
 
-// VirtualizedControlPlaneSpec says what the members are. A change that needs their restart is rolled out one member at a
-// time, while all others are healthy.
+// VirtualizedControlPlaneSpec describes the members. A change that needs a restart is rolled out one member at a time,
+// while all others are healthy.
 //
 // +kubebuilder:validation:XValidation:rule="self.networks.all(n, !has(n.macAddresses) || size(n.macAddresses) >= self.replicas)",message="macAddresses needs an address for each member"
 // +kubebuilder:validation:XValidation:rule="!has(self.bmc.secretNames) || size(self.bmc.secretNames) == 1 || size(self.bmc.secretNames) >= self.replicas",message="bmc.secretNames needs one Secret for all members, or one for each"
-// +kubebuilder:validation:XValidation:rule="self.architecture != 'arm64' || self.firmware == 'UEFI'",message="arm64 has the firmware UEFI alone"
-// +kubebuilder:validation:XValidation:rule="self.architecture != 's390x' || self.firmware == 'BIOS'",message="s390x has no UEFI: set firmware to BIOS"
+// +kubebuilder:validation:XValidation:rule="self.architecture != 'arm64' || self.firmware == 'UEFI'",message="arm64 requires firmware UEFI"
+// +kubebuilder:validation:XValidation:rule="self.architecture != 's390x' || self.firmware == 'BIOS'",message="s390x requires firmware BIOS"
 type VirtualizedControlPlaneSpec struct {
-	// Replicas is the number of members. When it is lowered, a VM is deleted only once it has left etcd: the target says so
-	// (health.target), or the VM's annotation kubevirt-redfish.io/left-etcd is "true".
+	// Replicas is the number of members. On scale-down a VM is deleted only after it has left etcd, as detected by
+	// health.target or confirmed by the VM annotation kubevirt-redfish.io/left-etcd=true.
 	// +kubebuilder:validation:Enum=1;3;5
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
@@ -60,44 +60,44 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:default=8
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	CPU uint32 `json:"cpu,omitempty"`
-	// DedicatedCPUs pins each core to one of the host, which needs its CPU manager.
+	// DedicatedCPUs pins each core to a node CPU. It requires the CPU manager.
 	DedicatedCPUs bool `json:"dedicatedCPUs,omitempty"`
-	// Memory is what each guest sees.
+	// Memory is the guest memory of each member, such as 16Gi.
 	// +kubebuilder:default="16Gi"
 	Memory Size `json:"memory,omitempty"`
-	// Hugepages is the size of the host's huge pages that back the memory; ordinary pages without.
+	// Hugepages backs guest memory with huge pages of this size.
 	// +kubebuilder:validation:Enum="2Mi";"1Gi"
 	Hugepages string `json:"hugepages,omitempty"`
-	// Architecture of members and their hosts.
+	// Architecture of the members and their nodes.
 	// +kubebuilder:validation:Enum=amd64;arm64;s390x
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed"
 	// +kubebuilder:default=amd64
 	Architecture string `json:"architecture,omitempty"`
-	// Firmware is written when a member is made and when this field changes; in between Redfish clients may choose another.
+	// Firmware is applied at creation and when this field changes. Redfish clients may change it in between.
 	// +kubebuilder:default=UEFI
 	Firmware Firmware `json:"firmware,omitempty"`
 	// RootDisk is the blank disk that the installer writes, /dev/vda.
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed; to have more room, expand the members' claims"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed; to grow the disk, expand the members' PVCs"
 	// +kubebuilder:default={}
 	// +optional
 	RootDisk Disk `json:"rootDisk,omitzero"`
-	// DataDisks are more blank disks, as one for etcd. The guest finds each as /dev/disk/by-id/virtio-NAME.
+	// DataDisks are additional blank disks, for example for etcd. Each appears as /dev/disk/by-id/virtio-NAME.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=8
 	DataDisks []DataDisk `json:"dataDisks,omitempty"`
-	// Networks give each member an interface. Installers know a member by the first one.
+	// Networks lists each member's interfaces. Installers identify a member by the first.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:XValidation:rule="size(self.filter(n, !has(n.networkAttachmentDefinition))) <= 1",message="there is one pod network: the others need a networkAttachmentDefinition"
+	// +kubebuilder:validation:XValidation:rule="size(self.filter(n, !has(n.networkAttachmentDefinition))) <= 1",message="only one pod network is allowed; the others need a networkAttachmentDefinition"
 	// +kubebuilder:default={{name: default}}
 	Networks []Network `json:"networks,omitempty"`
 	// +kubebuilder:default={}
 	// +optional
 	Placement Placement `json:"placement,omitzero"`
-	// PriorityClassName is that of the members' pods.
+	// PriorityClassName is set on the members' pods.
 	PriorityClassName string `json:"priorityClassName,omitempty"`
 	// TerminationGracePeriodSeconds is how long a guest may take to shut down.
 	// +kubebuilder:validation:Minimum=1
@@ -114,29 +114,30 @@ type VirtualizedControlPlaneSpec struct {
 	BMC BMC `json:"bmc,omitzero"`
 	// +optional
 	Cluster Cluster `json:"cluster,omitzero"`
-	// Template is a strategic merge patch over spec.template of each VM, for all that has no field here. Disks, interfaces,
-	// volumes and networks are merged by their names.
+	// Template is a strategic merge patch for each VM's spec.template, for settings that have no field here. Disks,
+	// interfaces, volumes and networks merge by name.
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Template *runtime.RawExtension `json:"template,omitempty"`
-	// Start powers members on when they are made. Without it they wait for a Redfish client, as installers expect.
+	// Start creates members powered on. By default they wait for a Redfish client, as installers expect.
 	Start bool `json:"start,omitempty"`
-	// DeletionPolicy says what becomes of the disks of members that are deleted, with this object or by scaling down. A later
-	// member of the same name uses retained disks again.
+	// DeletionPolicy applies to a member's disks on deletion or scale-down. A later member of the same name reuses
+	// retained disks.
 	// +kubebuilder:default=Retain
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
-	// AcceptedRules are rules of `kubevirt-redfish lint`, as pinned-disk, that the condition Compliant leaves out.
+	// AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that the Compliant condition ignores.
 	// +listType=set
 	// +kubebuilder:validation:items:Enum=members;disruption-budget;shared-host;shared-disk-host;live-migration;eviction-strategy;run-strategy;template-labels;readiness-probe;anti-affinity;firmware;mac-address;pinned-disk;termination-grace-period
 	AcceptedRules []string `json:"acceptedRules,omitempty"`
 }
 
-// Size is an amount of bytes with its unit, as 16Gi.
+// Size is a number of bytes with a unit, such as 16Gi.
 //
 // +kubebuilder:validation:MaxLength=12
 // +kubebuilder:validation:Pattern=`^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$`
+// +kubebuilder:validation:XValidation:rule="self.matches('[MGT]i?$')",message="must end in M, Mi, G, Gi, T or Ti, for example 16Gi"
 type Size string
 
-// Quantity is the amount; 0 for the empty one, and for what the API server would have refused.
+// Quantity returns the parsed size, or 0 if s is empty or invalid.
 func (s Size) Quantity() resource.Quantity {
 	q, _ := resource.ParseQuantity(string(s))
 	return q
@@ -147,7 +148,7 @@ func (s Size) Quantity() resource.Quantity {
 // +kubebuilder:validation:Enum=UEFI;UEFISecureBoot;BIOS
 type Firmware string
 
-// The firmwares.
+// Firmware values.
 const (
 	FirmwareUEFI       Firmware = "UEFI"
 	FirmwareSecureBoot Firmware = "UEFISecureBoot"
@@ -159,7 +160,7 @@ const (
 // +kubebuilder:validation:Enum=Retain;Delete
 type DeletionPolicy string
 
-// The policies.
+// DeletionPolicy values.
 const (
 	RetainDisks DeletionPolicy = "Retain"
 	DeleteDisks DeletionPolicy = "Delete"
@@ -169,167 +170,169 @@ const (
 type Disk struct {
 	// +kubebuilder:default="120Gi"
 	Size Size `json:"size,omitempty"`
-	// StorageClassName is the cluster's default unless it is set.
+	// StorageClassName defaults to the cluster's default class.
 	// +kubebuilder:validation:MaxLength=253
 	StorageClassName string `json:"storageClassName,omitempty"`
-	// AccessMode is that of the class's StorageProfile unless it is set.
+	// AccessMode defaults from the class's StorageProfile.
 	// +kubebuilder:validation:Enum=ReadWriteOnce;ReadWriteOncePod;ReadWriteMany
 	AccessMode corev1.PersistentVolumeAccessMode `json:"accessMode,omitempty"`
-	// VolumeMode is that of the class's StorageProfile unless it is set.
+	// VolumeMode defaults from the class's StorageProfile.
 	// +kubebuilder:validation:Enum=Block;Filesystem
 	VolumeMode corev1.PersistentVolumeMode `json:"volumeMode,omitempty"`
 }
 
-// DataDisk is a disk beside the root disk.
+// DataDisk is an additional disk.
 //
-// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed; to have more room, expand the members' claims"
+// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed; to grow the disk, expand the members' PVCs"
 type DataDisk struct {
-	// Name is the disk's serial number too.
+	// Name is also the disk's serial number.
 	// +kubebuilder:validation:MaxLength=20
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
-	// +kubebuilder:validation:XValidation:rule="self != 'root' && !self.startsWith('kubevirt-redfish')",message="is the name of another disk"
+	// +kubebuilder:validation:XValidation:rule="self != 'root' && !self.startsWith('kubevirt-redfish')",message="root and kubevirt-redfish* are reserved"
 	Name string `json:"name"`
 	Disk `json:",inline"`
 }
 
 // Network is an interface of each member.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.binding) || self.binding != 'masquerade' || !has(self.networkAttachmentDefinition)",message="masquerade is for the pod network"
+// +kubebuilder:validation:XValidation:rule="!has(self.binding) || self.binding != 'masquerade' || !has(self.networkAttachmentDefinition)",message="masquerade requires the pod network"
 // +kubebuilder:validation:XValidation:rule="!has(self.binding) || self.binding != 'sriov' || has(self.networkAttachmentDefinition)",message="sriov needs a networkAttachmentDefinition"
 type Network struct {
 	// Name of the interface in the VM.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// NetworkAttachmentDefinition is NAME or NAMESPACE/NAME; the pod network without.
+	// NetworkAttachmentDefinition is NAME or NAMESPACE/NAME. Omit it for the pod network.
 	// +kubebuilder:validation:MaxLength=317
 	// +kubebuilder:validation:Pattern=`^([a-z0-9][-a-z0-9]*/)?[a-z0-9][-a-z0-9.]*$`
 	NetworkAttachmentDefinition string `json:"networkAttachmentDefinition,omitempty"`
-	// Binding is bridge, masquerade, sriov or the name of a binding plugin, as l2bridge. The default is bridge, on the pod
-	// network masquerade.
+	// Binding is bridge, masquerade, sriov or a binding plugin such as l2bridge. It defaults to masquerade on the pod
+	// network and bridge elsewhere.
 	// +kubebuilder:validation:MaxLength=63
 	Binding string `json:"binding,omitempty"`
-	// MACAddresses are those of the members, in their order. Without them each follows from the namespace and the names of
-	// member and network.
+	// MACAddresses lists one address per member, in order. By default they are derived from the namespace, member and
+	// network names.
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:Pattern=`^[0-9a-fA-F][02468aceACE](:[0-9a-fA-F]{2}){5}$`
 	MACAddresses []string `json:"macAddresses,omitempty"`
 }
 
-// Placement says on which hosts members run.
+// Placement controls which nodes members run on.
 type Placement struct {
-	// NodeSelector is labels that their hosts have.
+	// NodeSelector lists required node labels.
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:XValidation:rule="self.all(t, !has(t.tolerationSeconds) || t.tolerationSeconds >= 0 && t.tolerationSeconds <= 1000000000)",message="tolerationSeconds is out of range"
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
-	// AntiAffinity Required never puts two members into one domain: without a spare one a drained member waits for its host.
-	// Preferred starts it beside another member then, and the loss of that host takes both.
+	// AntiAffinity Required never puts two members in one topology domain, so without a spare domain an evicted member
+	// waits for its node. Preferred lets it share a node, whose failure then takes down both.
 	// +kubebuilder:default=Required
 	AntiAffinity AntiAffinity `json:"antiAffinity,omitempty"`
-	// TopologyKey is the label of nodes whose values are the domains.
+	// TopologyKey is the node label that defines the domains.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:default="kubernetes.io/hostname"
 	TopologyKey string `json:"topologyKey,omitempty"`
 	// TopologySpreadConstraints without a labelSelector select the members.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	// +kubebuilder:validation:XValidation:rule="self.all(c, c.maxSkew > 0 && c.maxSkew <= 1000 && (!has(c.minDomains) || c.minDomains > 0 && c.minDomains <= 1000))",message="maxSkew and minDomains are between 1 and 1000"
+	// +kubebuilder:validation:XValidation:rule="self.all(c, c.maxSkew > 0 && c.maxSkew <= 1000 && (!has(c.minDomains) || c.minDomains > 0 && c.minDomains <= 1000))",message="maxSkew and minDomains must be between 1 and 1000"
 	TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
 }
 
-// AntiAffinity says how strictly members keep apart.
+// AntiAffinity is how strictly members are separated.
 //
 // +kubebuilder:validation:Enum=Required;Preferred
 type AntiAffinity string
 
-// The anti-affinities.
+// AntiAffinity values.
 const (
 	AntiAffinityRequired  AntiAffinity = "Required"
 	AntiAffinityPreferred AntiAffinity = "Preferred"
 )
 
-// Readiness is the probe of each guest, through its agent. The disruption budget counts the members that pass it.
+// Readiness configures the guest agent probe. The PodDisruptionBudget counts members that pass it.
 type Readiness struct {
-	// Exec is a command that the agent runs in the guest, as a check of etcd. Without it the agent is pinged.
+	// Exec is a command to run in the guest, such as an etcd check. By default the agent is pinged.
 	// +listType=atomic
 	Exec []string `json:"exec,omitempty"`
-	// InitialDelaySeconds is 120 unless it is set.
+	// InitialDelaySeconds defaults to 120.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	InitialDelaySeconds int32 `json:"initialDelaySeconds,omitempty"`
-	// PeriodSeconds is 20 unless it is set.
+	// PeriodSeconds defaults to 20.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	PeriodSeconds int32 `json:"periodSeconds,omitempty"`
-	// TimeoutSeconds is 10 unless it is set.
+	// TimeoutSeconds defaults to 10.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
-	// FailureThreshold is 3 unless it is set.
+	// FailureThreshold defaults to 3.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	FailureThreshold int32 `json:"failureThreshold,omitempty"`
-	// SuccessThreshold is 3 unless it is set.
+	// SuccessThreshold defaults to 3.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	SuccessThreshold int32 `json:"successThreshold,omitempty"`
 }
 
-// Health says when a member counts, so that another one may be disturbed.
+// Health defines when a member is healthy, so that another may be disrupted.
 type Health struct {
-	// Stabilization is how long a member has to be ready, with its guest agent connected.
+	// Stabilization is how long a member must pass all checks before it is healthy.
 	// +kubebuilder:default="1m"
 	Stabilization Duration `json:"stabilization,omitempty"`
-	// StartTimeout is how long a guest may run without being ready before that is reported.
+	// StartTimeout is how long a guest may take to become ready before it is reported.
 	// +kubebuilder:default="10m"
 	StartTimeout Duration `json:"startTimeout,omitempty"`
-	// InstallTimeout is how long a member that is being installed keeps its host from being drained.
+	// InstallTimeout is how long an installing member may block a drain.
 	// +kubebuilder:default="1h"
 	InstallTimeout Duration `json:"installTimeout,omitempty"`
-	// Target has the target cluster asked as well, about its API server and each member's etcd.
+	// Target also checks the target cluster's API server and each member's etcd.
 	Target *Target `json:"target,omitempty"`
 }
 
-// Target is how the target cluster is asked.
+// Target configures target cluster health checks.
 type Target struct {
-	// SecretName names a Secret of this namespace whose key kubeconfig is that of a user who may only read.
+	// SecretName names a Secret in this namespace with a read-only kubeconfig under the key kubeconfig.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	SecretName string `json:"secretName"`
-	// Interval is the time between two looks, a second at least.
+	// Interval is the time between checks, at least 1s.
 	// +kubebuilder:default="10s"
 	Interval Duration `json:"interval,omitempty"`
 }
 
-// BMC says how Redfish clients reach the members.
+// BMC configures Redfish access to the members.
 type BMC struct {
-	// URL is where installers reach the Redfish service, as https://bmc.apps.example.com; the controller's --bmc-url without.
+	// URL is where installers reach the Redfish service, such as https://bmc.apps.example.com. It defaults to the
+	// controller's --bmc-url.
 	// +kubebuilder:validation:MaxLength=300
 	// +kubebuilder:validation:Pattern=`^https?://[-a-zA-Z0-9.:\[\]]+/?$`
 	URL string `json:"url,omitempty"`
-	// SecretNames name Secrets of this namespace with username and password, labelled kubevirt-redfish.io/bmc-credentials=true:
-	// one for all members, or one for each. Without them each member gets a Secret MEMBER-bmc with a random password.
+	// SecretNames lists one Secret for all members, or one for each. They must be in this namespace, have the keys
+	// username and password, and be labelled kubevirt-redfish.io/bmc-credentials=true. By default each member gets a
+	// generated Secret MEMBER-bmc.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=253
 	SecretNames []string `json:"secretNames,omitempty"`
-	// Labels are put on the VMs, for the vm_selector of a chassis.
+	// Labels are added to the VMs, to match a chassis vm_selector.
 	// +kubebuilder:default={"redfish-enabled": "true"}
 	Labels map[string]string `json:"labels,omitempty"`
-	// ResetProtection says what the BMC does when a client powers a ready member off, restarts or pauses it while another
-	// one is down: nothing, log a warning, or refuse with 409.
+	// ResetProtection applies when a Redfish client powers off, restarts or pauses a ready member while another is
+	// down. Off allows it, Warn also logs a warning, and Refuse responds 409.
 	// +kubebuilder:validation:Enum="Off";Warn;Refuse
 	// +kubebuilder:default=Warn
 	ResetProtection string `json:"resetProtection,omitempty"`
 }
 
-// Cluster is what preflight checks, and snippets say, of the target cluster. It changes no VM.
+// Cluster describes the target cluster for preflight and snippets. It does not affect the VMs.
 type Cluster struct {
-	// Domain is the target's name with its base domain: api, api-int and *.apps are looked up below it.
+	// Domain is CLUSTER.BASEDOMAIN. Preflight resolves api, api-int and *.apps under it.
 	// +kubebuilder:validation:MaxLength=230
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	Domain string `json:"domain,omitempty"`
@@ -343,8 +346,8 @@ type Cluster struct {
 	IngressVIPs []IP `json:"ingressVIPs,omitempty"`
 }
 
-// IP is an address of IPv4 or IPv6.
+// IP is an IPv4 or IPv6 address.
 //
 // +kubebuilder:validation:MaxLength=45
-// +kubebuilder:validation:XValidation:rule="isIP(self)",message="is no IP address"
+// +kubebuilder:validation:XValidation:rule="isIP(self)",message="must be an IP address"
 type IP string

@@ -5,11 +5,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// VirtualizedControlPlaneStatus is what the controller has seen last.
+// VirtualizedControlPlaneStatus is the last observed state.
 type VirtualizedControlPlaneStatus struct {
-	// ObservedGeneration is that of the spec which this is about.
+	// ObservedGeneration is the generation last reconciled.
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// HealthyMembers is how many members have the phase Healthy.
+	// HealthyMembers counts members in phase Healthy.
 	// +optional
 	HealthyMembers int32 `json:"healthyMembers"`
 	// DisruptionsAllowed is 1 while a healthy member may be evicted, else 0.
@@ -26,83 +26,83 @@ type VirtualizedControlPlaneStatus struct {
 
 // The conditions of a VirtualizedControlPlane.
 const (
-	// PreflightPassed says that the hosting cluster has what the spec needs. Nothing waits for it.
+	// PreflightPassed means the hosting cluster meets the spec's requirements. It blocks nothing.
 	PreflightPassed = "PreflightPassed"
-	// Provisioned says that VMs, disks, budget and credentials are there.
+	// Provisioned means the VMs, disks, PDB and credentials exist.
 	Provisioned = "Provisioned"
-	// Placed says that each member has a host of its own.
+	// Placed means each member has its own node.
 	Placed = "Placed"
-	// Installing says that members are being installed, or wait for that.
+	// Installing means members are running or awaiting an installer.
 	Installing = "Installing"
-	// Available says that a quorum of members is healthy.
+	// Available means a quorum of members is healthy.
 	Available = "Available"
-	// Degraded says that a member which should be healthy by now is not.
+	// Degraded means a member which should be healthy by now is not.
 	Degraded = "Degraded"
-	// Progressing says that a change of the spec has not reached all members.
+	// Progressing means a change of the spec has not reached all members.
 	Progressing = "Progressing"
-	// Compliant says that lint finds nothing.
+	// Compliant means lint has no findings.
 	Compliant = "Compliant"
 )
 
-// MemberStatus is one VM.
+// MemberStatus is the state of one VM.
 type MemberStatus struct {
 	// Name of the VM.
 	Name  string      `json:"name"`
 	Phase MemberPhase `json:"phase"`
-	// Message says what keeps it from being healthy.
+	// Message explains why the member is not healthy.
 	Message string `json:"message,omitempty"`
 	// Host is the node that it runs on.
 	Host string `json:"host,omitempty"`
 	// Instance is the UID of its VirtualMachineInstance.
 	Instance types.UID `json:"instance,omitempty"`
-	// ReadySince is since when it passes all checks.
+	// ReadySince is when it began to pass all checks.
 	ReadySince *metav1.Time `json:"readySince,omitempty"`
-	// GuestAgent is true while that is connected.
+	// GuestAgent is true while the guest agent is connected.
 	GuestAgent bool `json:"guestAgent,omitempty"`
-	// Installed is true once it has been healthy from its disk, until it boots an installer again.
+	// Installed is true from its first healthy boot from disk until it boots an installer again.
 	Installed bool `json:"installed,omitempty"`
-	// InstallingSince is when installTimeout began to run.
+	// InstallingSince is when installTimeout started.
 	InstallingSince *metav1.Time `json:"installingSince,omitempty"`
 	// LastDisruption is when it last stopped being healthy.
 	LastDisruption *metav1.Time `json:"lastDisruption,omitempty"`
 	// Addresses are the IP addresses of its interfaces.
 	// +listType=atomic
 	Addresses []string `json:"addresses,omitempty"`
-	// MACAddress is that of its first interface: the installers' bootMACAddress.
+	// MACAddress belongs to the first interface. Use it as the installer's bootMACAddress.
 	MACAddress string `json:"macAddress,omitempty"`
-	// BMCAddress is as Metal3 takes it: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME.
+	// BMCAddress is in Metal3 format: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME.
 	BMCAddress string `json:"bmcAddress,omitempty"`
-	// BMCSecretName names the Secret of this namespace with its username and password.
+	// BMCSecretName names the Secret in this namespace with its BMC credentials.
 	BMCSecretName string `json:"bmcSecretName,omitempty"`
 }
 
-// MemberPhase is what a member does: Missing, Off, Pending, Installing, Stalled, Starting, Healthy, Unhealthy, Migrating,
-// Stopping, Lost or Leaving.
+// MemberPhase is Missing, Off, Pending, Installing, Stalled, Starting, Healthy, Unhealthy, Migrating, Stopping, Lost or
+// Leaving.
 type MemberPhase string
 
-// The phases.
+// MemberPhase values.
 const (
 	// MemberMissing has no VM.
 	MemberMissing MemberPhase = "Missing"
 	// MemberOff is powered off on purpose.
 	MemberOff MemberPhase = "Off"
-	// MemberPending is to run and does not yet, as without a host.
+	// MemberPending is waiting to run, for example for a node.
 	MemberPending MemberPhase = "Pending"
 	// MemberInstalling runs an installer, or has never been healthy.
 	MemberInstalling MemberPhase = "Installing"
 	// MemberStalled has been installing for longer than installTimeout.
 	MemberStalled MemberPhase = "Stalled"
-	// MemberStarting runs, and is not ready yet or not for long enough.
+	// MemberStarting is running but not yet ready and stable.
 	MemberStarting MemberPhase = "Starting"
-	// MemberHealthy has passed all checks for the time of stabilization.
+	// MemberHealthy has passed all checks for the stabilization period.
 	MemberHealthy MemberPhase = "Healthy"
 	// MemberUnhealthy runs and fails a check.
 	MemberUnhealthy MemberPhase = "Unhealthy"
-	// MemberMigrating is being moved while it runs.
+	// MemberMigrating is being live-migrated.
 	MemberMigrating MemberPhase = "Migrating"
-	// MemberStopping shuts down.
+	// MemberStopping is shutting down.
 	MemberStopping MemberPhase = "Stopping"
-	// MemberLost is on a host that is not ready. It may well run.
+	// MemberLost is on a node that is not ready. It may still be running.
 	MemberLost MemberPhase = "Lost"
 	// MemberLeaving is beyond spec.replicas and has left etcd.
 	MemberLeaving MemberPhase = "Leaving"

@@ -32,47 +32,49 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Reconciler keeps VirtualizedControlPlanes. All exported fields are needed.
+// Reconciler reconciles VirtualizedControlPlanes. All exported fields are required.
 type Reconciler struct {
-	// Client reads from a cache made with [hosting.CacheOptions]; Live asks the API server; Core is for evictions.
+	// Client reads from a cache built with [hosting.CacheOptions]. Live bypasses it. Core sends evictions.
 	Client client.Client
 	Live   client.Reader
 	Core   rest.Interface
-	// ServerNamespace is that of the BMC server, BMCURL where installers reach it unless a spec says so.
+	// ServerNamespace is the BMC server's namespace. BMCURL is the default for spec.bmc.url.
 	ServerNamespace, BMCURL string
 	Recorder                events.EventRecorder
 	Logger                  *slog.Logger
 	Now                     func() time.Time
 
-	// memories holds a *memory for each client.ObjectKey.
-	memories sync.Map
+	// caches maps a client.ObjectKey to its *planeCache.
+	caches sync.Map
 }
 
-// memory saves work and calls from one look at a control plane to the next. Nothing is lost with it.
-type memory struct {
+// planeCache saves work and API calls between reconciles. It is safe to lose.
+type planeCache struct {
 	uid        types.UID
 	generation int64
-	// wanted are the declared members by name; invalid is why there are none.
-	wanted  map[string]*kubevirtv1.VirtualMachine
+	// desired holds the declared VMs by name, unless invalid is set.
+	desired map[string]*kubevirtv1.VirtualMachine
 	invalid error
-	// settled is the resourceVersion at which each VM had no drift.
-	settled map[string]string
-	logins  logins
-	// refusal is the last failed request, as it is told until refusalUntil.
-	refusal      error
-	refusalUntil time.Time
+	// synced holds the resourceVersion at which each VM had no drift.
+	synced map[string]string
+	logins logins
+	// lastErr is the API error to report until lastErrUntil.
+	lastErr      error
+	lastErrUntil time.Time
 }
 
 const (
 	workers = 4
-	// retryAfter is for what has failed and whose cure no watch shows, as a quota or a Secret.
+	// retryAfter applies to failures whose fix no watch reports, such as a quota or a Secret.
 	retryAfter = 10 * time.Second
 )
 
-// AddTo has the leader of the manager run the reconciler.
+// AddTo registers the reconciler. It runs on the leader only.
 func (r *Reconciler) AddTo(mgr manager.Manager) error {
-	neighbours := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request { return r.planes(ctx, o.GetNamespace()) })
-	all := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request { return r.planes(ctx, "") })
+	sameNamespace := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
+		return r.requestsIn(ctx, o.GetNamespace())
+	})
+	all := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request { return r.requestsIn(ctx, "") })
 	spec := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	shrunk := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return len(e.ObjectNew.(*corev1.Secret).Data) < len(e.ObjectOld.(*corev1.Secret).Data)
@@ -83,137 +85,135 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		Watches(&kubevirtv1.VirtualMachineInstance{}, hosting.EnqueueGroup).
 		Watches(&corev1.Pod{}, hosting.EnqueueGroup).
 		Watches(&cdiv1.DataVolume{}, hosting.EnqueueGroup).
-		Watches(&policyv1.PodDisruptionBudget{}, neighbours).
+		Watches(&policyv1.PodDisruptionBudget{}, sameNamespace).
 		Watches(&corev1.Node{}, all, builder.WithPredicates(hosting.NoHeartbeats)).
 		Watches(&kubevirtv1.KubeVirt{}, all, spec).
 		Watches(&corev1.Secret{}, all, builder.WithPredicates(shrunk)).
 		Complete(r)
 }
 
-func (r *Reconciler) planes(ctx context.Context, namespace string) (requests []reconcile.Request) {
+func (r *Reconciler) requestsIn(ctx context.Context, namespace string) (requests []reconcile.Request) {
 	var planes v1alpha1.VirtualizedControlPlaneList
-	_ = r.Client.List(ctx, &planes, client.InNamespace(namespace), client.UnsafeDisableDeepCopy) // a cache fails only as it ends
+	_ = r.Client.List(ctx, &planes, client.InNamespace(namespace), client.UnsafeDisableDeepCopy) // fails only at shutdown
 	for i := range planes.Items {
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&planes.Items[i])})
 	}
 	return requests
 }
 
-// pass is one look at one control plane. Its objects are the cache's.
-type pass struct {
+// scope holds the state of one reconcile. Its objects are shared with the cache; do not modify them.
+type scope struct {
 	*Reconciler
 	*quorum.Objects
-	*memory
+	*planeCache
 	now     time.Time
 	group   *quorum.Group
 	volumes []cdiv1.DataVolume
-	// again is how soon to look again without an event; 0 for never.
-	again time.Duration
+	// requeue is 0 to wait for an event.
+	requeue time.Duration
 }
 
-// Reconcile is part of [reconcile.Reconciler]. It makes no API call for a control plane that is as it was at the last look,
-// but to read the Secrets of spec.bmc.secretNames again.
+// Reconcile implements [reconcile.Reconciler]. An unchanged control plane costs no API calls, except to reread the
+// Secrets in spec.bmc.secretNames.
 func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	objects, err := hosting.Read(ctx, r.Client, request.NamespacedName)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
 	if objects.Plane == nil {
-		return reconcile.Result{}, (&pass{Reconciler: r, Objects: objects}).forget(ctx)
+		return reconcile.Result{}, (&scope{Reconciler: r, Objects: objects}).cleanUpDeleted(ctx)
 	}
-	p := &pass{Reconciler: r, Objects: objects, memory: r.recall(objects.Plane), now: r.Now()}
-	p.group = quorum.Observe(objects, p.now)
-	if err := p.run(ctx); overtaken(err) {
-		p.wake(time.Second)
+	s := &scope{Reconciler: r, Objects: objects, planeCache: r.cacheFor(objects.Plane), now: r.Now()}
+	s.group = quorum.Observe(objects, s.now)
+	if err := s.reconcile(ctx); isConflict(err) {
+		s.requeueIn(time.Second)
 	} else if err != nil {
-		r.Logger.Warn("a control plane could not be kept", "namespace", request.Namespace, "controlPlane", request.Name, "err", err)
-		p.wake(retryAfter)
+		r.Logger.Warn("failed to reconcile VirtualizedControlPlane", "namespace", request.Namespace, "controlPlane", request.Name, "err", err)
+		s.requeueIn(retryAfter)
 	}
-	return reconcile.Result{RequeueAfter: p.again}, nil
+	return reconcile.Result{RequeueAfter: s.requeue}, nil
 }
 
-func (r *Reconciler) recall(plane *v1alpha1.VirtualizedControlPlane) *memory {
+func (r *Reconciler) cacheFor(plane *v1alpha1.VirtualizedControlPlane) *planeCache {
 	key := client.ObjectKeyFromObject(plane)
-	kept, _ := r.memories.Load(key)
-	m, _ := kept.(*memory)
-	if m == nil || m.uid != plane.UID || m.generation != plane.Generation {
-		m = &memory{uid: plane.UID, generation: plane.Generation, settled: map[string]string{}}
-		m.wanted, m.invalid = wanted(plane)
-		r.memories.Store(key, m)
+	cached, _ := r.caches.Load(key)
+	c, _ := cached.(*planeCache)
+	if c == nil || c.uid != plane.UID || c.generation != plane.Generation {
+		c = &planeCache{uid: plane.UID, generation: plane.Generation, synced: map[string]string{}}
+		c.desired, c.invalid = desiredVMs(plane)
+		r.caches.Store(key, c)
 	}
-	return m
+	return c
 }
 
-func (p *pass) run(ctx context.Context) error {
-	if err := p.readVolumes(ctx); err != nil {
+func (s *scope) reconcile(ctx context.Context) error {
+	if err := s.readVolumes(ctx); err != nil {
 		return err
 	}
-	if p.Plane.DeletionTimestamp != nil {
-		return p.finalize(ctx)
+	if s.Plane.DeletionTimestamp != nil {
+		return s.finalize(ctx)
 	}
-	if !slices.Contains(p.Plane.Finalizers, markers.Finalizer) {
-		return hosting.SetFinalizer(ctx, p.Client, p.Plane, true)
+	if !slices.Contains(s.Plane.Finalizers, markers.Finalizer) {
+		return hosting.SetFinalizer(ctx, s.Client, s.Plane, true)
 	}
-	if until := p.group.Until(); !until.IsZero() {
-		p.wake(until.Sub(p.now))
+	if until := s.group.Until(); !until.IsZero() {
+		s.requeueIn(until.Sub(s.now))
 	}
-	next := p.rollout().next()
-	failure := cmp.Or(p.invalid, p.take(ctx, &next), p.keepMachines(ctx), p.keepVolumes(ctx), p.keepCredentials(ctx))
-	if overtaken(failure) {
+	next := s.newRollout().next()
+	failure := cmp.Or(s.invalid, s.applyStep(ctx, &next), s.reconcileVMs(ctx), s.reconcileVolumes(ctx), s.reconcileCredentials(ctx))
+	if isConflict(failure) {
 		return failure
 	}
 	if failure != nil {
-		p.wake(retryAfter)
+		s.requeueIn(retryAfter)
 	}
-	return p.report(ctx, next, p.steady(failure))
+	return s.updateStatus(ctx, next, s.debounceError(failure))
 }
 
-// steady keeps the words of a failed request for a while. The API server's differ from one try to the next, and each write
-// of the status brings another try.
-func (p *pass) steady(failure error) error {
-	if _, ours := errors.AsType[problem](failure); failure == nil || ours {
+// debounceError repeats an API error for a while. The API server's wording varies between attempts, and every status
+// write triggers another attempt.
+func (s *scope) debounceError(failure error) error {
+	if _, known := errors.AsType[provisionError](failure); failure == nil || known {
 		return failure
 	}
-	if !p.now.Before(p.refusalUntil) {
-		p.refusal, p.refusalUntil = failure, p.now.Add(retryAfter)
+	if !s.now.Before(s.lastErrUntil) {
+		s.lastErr, s.lastErrUntil = failure, s.now.Add(retryAfter)
 	}
-	return p.refusal
+	return s.lastErr
 }
 
-func (p *pass) wake(after time.Duration) {
+func (s *scope) requeueIn(after time.Duration) {
 	after = max(after, time.Millisecond)
-	p.again = min(cmp.Or(p.again, after), after)
+	s.requeue = min(cmp.Or(s.requeue, after), after)
 }
 
-// errOvertaken says that the cache is behind the cluster.
-var errOvertaken = errors.New("changed meanwhile")
+var errStale = errors.New("cached object is stale")
 
-// overtaken reports whether a write has failed by its precondition: the watch brings what is new.
-func overtaken(err error) bool { return errors.Is(err, errOvertaken) || apierrors.IsConflict(err) }
+// isConflict reports whether a write failed its precondition. The watch will deliver the new state.
+func isConflict(err error) bool { return errors.Is(err, errStale) || apierrors.IsConflict(err) }
 
-// problem is a failure with its own reason in the condition Provisioned.
-type problem struct{ reason, message string }
+// provisionError has its own reason in the Provisioned condition.
+type provisionError struct{ reason, message string }
 
-func (p problem) Error() string { return p.message }
+func (e provisionError) Error() string { return e.message }
 
-// nameTaken is for an object that is somebody else's and has the name of one of ours.
 func nameTaken(kind, name string) error {
-	return problem{"NameTaken", "there is a " + kind + " " + name + " that was not made for this control plane"}
+	return provisionError{"NameTaken", kind + " " + name + " already exists and does not belong to this control plane"}
 }
 
-// mine reports whether an object was made for a control plane of this name, this one or an earlier one.
-func (p *pass) mine(o client.Object) bool {
-	return o.GetLabels()[markers.ManagedBy] == markers.Product && o.GetLabels()[markers.Cluster] == p.Plane.Name
+// isManaged reports whether o was created for this control plane or a previous one of the same name.
+func (s *scope) isManaged(o client.Object) bool {
+	return o.GetLabels()[markers.ManagedBy] == markers.Product && o.GetLabels()[markers.Cluster] == s.Plane.Name
 }
 
-// confirm fails unless the spec is still the one that was read. It comes before what cannot be undone.
-func (p *pass) confirm(ctx context.Context) error {
+// verifyGeneration checks with a live read that the spec is unchanged. Call it before an irreversible write.
+func (s *scope) verifyGeneration(ctx context.Context) error {
 	var plane v1alpha1.VirtualizedControlPlane
-	if err := p.Live.Get(ctx, client.ObjectKeyFromObject(p.Plane), &plane); client.IgnoreNotFound(err) != nil {
+	if err := s.Live.Get(ctx, client.ObjectKeyFromObject(s.Plane), &plane); client.IgnoreNotFound(err) != nil {
 		return err
 	}
-	if plane.UID != p.Plane.UID || plane.Generation != p.Plane.Generation {
-		return errOvertaken
+	if plane.UID != s.Plane.UID || plane.Generation != s.Plane.Generation {
+		return errStale
 	}
 	return nil
 }

@@ -26,56 +26,55 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// logins is what the Secrets of a control plane's members were when they were read. Tenants' Secrets are never watched. Those
-// that we generate are immutable, and read again when the control plane's spec or annotations change; given ones are read
-// again after rereadAfter as well.
+// logins caches the members' credentials, because tenant Secrets are never watched. They are reread when the spec or
+// annotations change. User-provided Secrets, which are mutable, are also reread after rereadAfter.
 type logins struct {
-	// entries are the values for [markers.CredentialsSecret] by the UIDs of VMs; nil for one that is to have none.
+	// entries maps a VM UID to its value in [markers.CredentialsSecret]. Nil revokes it.
 	entries     map[string][]byte
 	failure     error
 	annotations map[string]string
-	// until is zero when they do not get old.
+	// until is the expiry time, if any.
 	until time.Time
 }
 
-// rereadAfter lets a changed password be over within 30 s.
+// rereadAfter makes an old password stop working within 30 s.
 const rereadAfter = 20 * time.Second
 
-// keepCredentials gives the BMC server the hash of each member's password, and no others.
-func (p *pass) keepCredentials(ctx context.Context) error {
-	stored, err := p.hashes(ctx, p.Client)
+// reconcileCredentials publishes the members' password hashes to the BMC server and revokes stale ones.
+func (s *scope) reconcileCredentials(ctx context.Context) error {
+	stored, err := s.readHashes(ctx, s.Client)
 	if err != nil {
 		return err
 	}
-	if !p.loginsHold() {
-		p.readLogins(ctx, stored)
+	if !s.hasFreshLogins() {
+		s.readLogins(ctx, stored)
 	}
-	if !p.logins.until.IsZero() {
-		p.wake(p.logins.until.Sub(p.now))
+	if !s.logins.until.IsZero() {
+		s.requeueIn(s.logins.until.Sub(s.now))
 	}
-	return cmp.Or(p.storeHashes(ctx, stored, p.logins.entries), p.logins.failure)
+	return cmp.Or(s.storeHashes(ctx, stored, s.logins.entries), s.logins.failure)
 }
 
-func (p *pass) revokeCredentials(ctx context.Context) error {
-	stored, err := p.hashes(ctx, p.Live)
+func (s *scope) revokeCredentials(ctx context.Context) error {
+	stored, err := s.readHashes(ctx, s.Live)
 	if err != nil {
 		return err
 	}
-	return p.storeHashes(ctx, stored, p.revocations(stored))
+	return s.storeHashes(ctx, stored, s.revocations(stored))
 }
 
-func (p *pass) loginsHold() bool {
-	l := &p.logins
-	if l.entries == nil || !maps.Equal(l.annotations, p.Plane.Annotations) || !l.until.IsZero() && !p.now.Before(l.until) {
+func (s *scope) hasFreshLogins() bool {
+	l := &s.logins
+	if l.entries == nil || !maps.Equal(l.annotations, s.Plane.Annotations) || !l.until.IsZero() && !s.now.Before(l.until) {
 		return false
 	}
 	for uid, entry := range l.entries {
-		if entry != nil && p.group.First(func(m *quorum.Member) bool { return p.Controls(m) && string(m.VM.UID) == uid }) == nil {
+		if entry != nil && s.group.First(func(m *quorum.Member) bool { return s.Controls(m) && string(m.VM.UID) == uid }) == nil {
 			l.entries[uid] = nil
 		}
 	}
-	return p.group.First(func(m *quorum.Member) bool {
-		if !p.Controls(m) {
+	return s.group.First(func(m *quorum.Member) bool {
+		if !s.Controls(m) {
 			return false
 		}
 		_, known := l.entries[string(m.VM.UID)]
@@ -83,80 +82,80 @@ func (p *pass) loginsHold() bool {
 	}) == nil
 }
 
-// readLogins revokes what a Secret no longer says; while one cannot be read, what it said stays.
-func (p *pass) readLogins(ctx context.Context, stored map[string][]byte) {
-	l := logins{entries: p.revocations(stored), annotations: p.Plane.Annotations}
-	for _, m := range p.group.Members {
-		if !p.Controls(m) {
+// readLogins revokes credentials whose Secret is missing or invalid. A read error keeps the old entry.
+func (s *scope) readLogins(ctx context.Context, stored map[string][]byte) {
+	l := logins{entries: s.revocations(stored), annotations: s.Plane.Annotations}
+	for _, m := range s.group.Members {
+		if !s.Controls(m) {
 			continue
 		}
 		uid := string(m.VM.UID)
-		known := p.logins.entries[uid]
+		known := s.logins.entries[uid]
 		if known == nil {
 			known = stored[uid]
 		}
-		entry, err := p.entry(ctx, m.Name, known)
-		if _, definite := errors.AsType[problem](err); err != nil && !definite {
+		entry, err := s.hashEntry(ctx, m.Name, known)
+		if _, definite := errors.AsType[provisionError](err); err != nil && !definite {
 			entry = known
 		}
 		l.entries[uid], l.failure = entry, cmp.Or(l.failure, err)
 	}
 	if l.failure != nil {
-		l.until = p.now.Add(retryAfter)
-	} else if len(p.Plane.Spec.BMC.SecretNames) > 0 {
-		l.until = p.now.Add(rereadAfter)
+		l.until = s.now.Add(retryAfter)
+	} else if len(s.Plane.Spec.BMC.SecretNames) > 0 {
+		l.until = s.now.Add(rereadAfter)
 	}
-	p.logins = l
+	s.logins = l
 }
 
-// revocations has nil for each stored entry with the name of a member, of whatever index.
-func (p *pass) revocations(stored map[string][]byte) map[string][]byte {
+// revocations returns a nil entry for each stored member of this control plane, at any index.
+func (s *scope) revocations(stored map[string][]byte) map[string][]byte {
 	entries := map[string][]byte{}
-	begin := fmt.Appendf(nil, `{"v":%d,"namespace":%q,"name":"%s-`, markers.CredentialsVersion, p.Namespace, p.Name)
+	prefix := fmt.Appendf(nil, `{"v":%d,"namespace":%q,"name":"%s-`, markers.CredentialsVersion, s.Namespace, s.Name)
 	for uid, entry := range stored {
-		if rest, found := bytes.CutPrefix(entry, begin); found && bytes.IndexByte(rest, '"') == 1 {
+		if rest, found := bytes.CutPrefix(entry, prefix); found && bytes.IndexByte(rest, '"') == 1 {
 			entries[uid] = nil
 		}
 	}
 	return entries
 }
 
-// entry is the known one as long as the member's Secret has not changed: hashing is slow, and another hash ends sessions.
-func (p *pass) entry(ctx context.Context, member string, known []byte) ([]byte, error) {
-	secret, err := p.secret(ctx, member)
+// hashEntry reuses the known hash while the password is unchanged: hashing is slow, and a new hash ends sessions.
+func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]byte, error) {
+	secret, err := s.ensureSecret(ctx, member)
 	if err != nil {
 		return nil, err
 	}
 	user, password := string(secret.Data[corev1.BasicAuthUsernameKey]), secret.Data[corev1.BasicAuthPasswordKey]
 	if secret.Labels[markers.Credentials] != "true" {
-		return nil, unusable(secret.Name, "has no label "+markers.Credentials+"=true")
+		return nil, unusableSecret(secret.Name, "has no label "+markers.Credentials+"=true")
 	}
 	if !auth.ValidName(user) || !auth.ValidLength(string(password)) {
-		return nil, unusable(secret.Name, "needs a username of up to 63 letters, digits, _, - and dots, and a password of 8 to 72 characters")
+		return nil, unusableSecret(secret.Name, "needs a username of up to 63 letters, digits, _, - and dots, and a password of 8 to 72 characters")
 	}
-	var was markers.BMCCredentials
-	_ = json.Unmarshal(known, &was) // what cannot be read is made anew
+	var previous markers.BMCCredentials
+	_ = json.Unmarshal(known, &previous) // a malformed entry is regenerated
 	source := sha256.Sum256([]byte(string(secret.UID) + secret.ResourceVersion))
-	is := markers.BMCCredentials{
-		Version: markers.CredentialsVersion, Namespace: p.Plane.Namespace, Name: member, Username: user, Hash: was.Hash, Source: source[:6],
+	current := markers.BMCCredentials{
+		Version: markers.CredentialsVersion, Namespace: s.Plane.Namespace, Name: member, Username: user, Hash: previous.Hash, Source: source[:6],
 	}
-	if !bytes.Equal(was.Source, is.Source) && bcrypt.CompareHashAndPassword([]byte(was.Hash), password) != nil {
+	if !bytes.Equal(previous.Source, current.Source) && bcrypt.CompareHashAndPassword([]byte(previous.Hash), password) != nil {
 		hash, err := bcrypt.GenerateFromPassword(password, bcrypt.DefaultCost)
 		if err != nil {
-			return nil, fmt.Errorf("hash a password: %w", err)
+			return nil, fmt.Errorf("hash password: %w", err)
 		}
-		is.Hash = string(hash)
+		current.Hash = string(hash)
 	}
-	return json.Marshal(is)
+	return json.Marshal(current)
 }
 
-func unusable(secret, why string) error {
-	return problem{"CredentialsUnusable", "the Secret " + secret + " " + why}
+func unusableSecret(secret, reason string) error {
+	return provisionError{"CredentialsUnusable", "Secret " + secret + " " + reason}
 }
 
-// secretName names the Secret of a member, and says whether the spec does.
-func (p *pass) secretName(member string) (name string, given bool) {
-	switch names := p.Plane.Spec.BMC.SecretNames; {
+// secretName returns a member's Secret name, and whether the spec provides it.
+func (s *scope) secretName(member string) (name string, given bool) {
+	switch names := s.Plane.Spec.BMC.SecretNames; {
 	case len(names) == 1:
 		return names[0], true
 	case indexOf(member) < len(names):
@@ -166,31 +165,31 @@ func (p *pass) secretName(member string) (name string, given bool) {
 	}
 }
 
-func (p *pass) secret(ctx context.Context, member string) (*corev1.Secret, error) {
-	name, given := p.secretName(member)
+func (s *scope) ensureSecret(ctx context.Context, member string) (*corev1.Secret, error) {
+	name, given := s.secretName(member)
 	if strings.Contains(name, "/") {
-		return nil, problem{"CrossNamespaceReference", "bmc.secretNames has " + name + ": Secrets of this namespace alone are used, by their bare names"}
+		return nil, provisionError{"CrossNamespaceReference", "bmc.secretNames contains " + name + ": use the name of a Secret in this namespace, without a prefix"}
 	}
 	secret := &corev1.Secret{}
-	switch err := p.Live.Get(ctx, client.ObjectKey{Namespace: p.Plane.Namespace, Name: name}, secret); {
+	switch err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Plane.Namespace, Name: name}, secret); {
 	case apierrors.IsNotFound(err) && given:
-		return nil, unusable(name, "is not there")
+		return nil, unusableSecret(name, "not found")
 	case apierrors.IsNotFound(err):
-		secret = p.generated(member, name)
-		return secret, p.Client.Create(ctx, secret)
-	case err == nil && !given && !p.mine(secret):
+		secret = s.generateSecret(member, name)
+		return secret, s.Client.Create(ctx, secret)
+	case err == nil && !given && !s.isManaged(secret):
 		return nil, nameTaken("Secret", name)
 	default:
 		return secret, err
 	}
 }
 
-// generated has a user name of its own, so that the BMC server has one hash to compare a password with.
-func (p *pass) generated(member, name string) *corev1.Secret {
-	labels := vmpolicy.Labels(p.Plane.Name)
+// generateSecret picks a unique username, so that the BMC server compares only one hash per login.
+func (s *scope) generateSecret(member, name string) *corev1.Secret {
+	labels := vmpolicy.Labels(s.Plane.Name)
 	labels[markers.Credentials] = "true"
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: p.Plane.Namespace, Name: name, Labels: labels, OwnerReferences: []metav1.OwnerReference{vmpolicy.Owner(p.Plane)}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: s.Plane.Namespace, Name: name, Labels: labels, OwnerReferences: []metav1.OwnerReference{vmpolicy.Owner(s.Plane)}},
 		Type:       corev1.SecretTypeBasicAuth, Immutable: new(true),
 		Data: map[string][]byte{
 			corev1.BasicAuthUsernameKey: []byte(member + "-" + strings.ToLower(rand.Text()[:5])), corev1.BasicAuthPasswordKey: []byte(rand.Text()),
@@ -198,20 +197,20 @@ func (p *pass) generated(member, name string) *corev1.Secret {
 	}
 }
 
-func (p *pass) hashesSecret() *corev1.Secret {
+func (s *scope) hashesSecret() *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
-		Namespace: p.ServerNamespace, Name: markers.CredentialsSecret, Labels: map[string]string{markers.ManagedBy: markers.Product},
+		Namespace: s.ServerNamespace, Name: markers.CredentialsSecret, Labels: map[string]string{markers.ManagedBy: markers.Product},
 	}}
 }
 
-func (p *pass) hashes(ctx context.Context, from client.Reader) (map[string][]byte, error) {
-	secret := p.hashesSecret()
+func (s *scope) readHashes(ctx context.Context, from client.Reader) (map[string][]byte, error) {
+	secret := s.hashesSecret()
 	err := from.Get(ctx, client.ObjectKeyFromObject(secret), secret, client.UnsafeDisableDeepCopy)
 	return secret.Data, client.IgnoreNotFound(err)
 }
 
-// storeHashes writes the entries that differ, by key, so that control planes never conflict over the one Secret.
-func (p *pass) storeHashes(ctx context.Context, stored, entries map[string][]byte) error {
+// storeHashes patches only changed keys, so control planes never conflict on the shared Secret.
+func (s *scope) storeHashes(ctx context.Context, stored, entries map[string][]byte) error {
 	changes := maps.Clone(entries)
 	maps.DeleteFunc(changes, func(uid string, entry []byte) bool { return bytes.Equal(entry, stored[uid]) })
 	if len(changes) == 0 {
@@ -219,12 +218,12 @@ func (p *pass) storeHashes(ctx context.Context, stored, entries map[string][]byt
 	}
 	text, err := json.Marshal(map[string]any{"data": changes})
 	if err != nil {
-		return fmt.Errorf("encoding a patch: %w", err)
+		return fmt.Errorf("encode patch: %w", err)
 	}
 	if stored == nil {
-		if err := p.Client.Create(ctx, p.hashesSecret()); client.IgnoreAlreadyExists(err) != nil {
+		if err := s.Client.Create(ctx, s.hashesSecret()); client.IgnoreAlreadyExists(err) != nil {
 			return err
 		}
 	}
-	return p.Client.Patch(ctx, p.hashesSecret(), client.RawPatch(types.MergePatchType, text))
+	return s.Client.Patch(ctx, s.hashesSecret(), client.RawPatch(types.MergePatchType, text))
 }

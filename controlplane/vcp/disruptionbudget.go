@@ -17,45 +17,45 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// namesake is the PodDisruptionBudget with the name of the control plane; nil without.
-func (p *pass) namesake() *policyv1.PodDisruptionBudget {
-	for i := range p.Budgets {
-		if p.Budgets[i].Name == p.Plane.Name {
-			return &p.Budgets[i]
+// findPDB returns the PDB named after the control plane, or nil.
+func (s *scope) findPDB() *policyv1.PodDisruptionBudget {
+	for i := range s.Budgets {
+		if s.Budgets[i].Name == s.Plane.Name {
+			return &s.Budgets[i]
 		}
 	}
 	return nil
 }
 
-func (p *pass) budget() budget {
-	b := p.namesake()
-	if b == nil || !metav1.IsControlledBy(b, p.Plane) || b.Spec.MinAvailable == nil ||
-		!reflect.DeepEqual(b.Spec.Selector, &metav1.LabelSelector{MatchLabels: vmpolicy.LauncherLabels(p.Plane.Name)}) {
+func (s *scope) currentBudget() budget {
+	b := s.findPDB()
+	if b == nil || !metav1.IsControlledBy(b, s.Plane) || b.Spec.MinAvailable == nil ||
+		!reflect.DeepEqual(b.Spec.Selector, &metav1.LabelSelector{MatchLabels: vmpolicy.LauncherLabels(s.Plane.Name)}) {
 		return budget{}
 	}
 	return budget{int(b.Spec.MinAvailable.IntVal), ptr.Deref(b.Spec.UnhealthyPodEvictionPolicy, "") == policyv1.AlwaysAllow}
 }
 
-func (p *pass) setBudget(ctx context.Context, want budget) error {
-	least, policy := intstr.FromInt(want.minAvailable), policyv1.IfHealthyBudget
-	if want.unreadyGo {
+func (s *scope) applyPDB(ctx context.Context, want budget) error {
+	minAvailable, policy := intstr.FromInt(want.minAvailable), policyv1.IfHealthyBudget
+	if want.evictUnready {
 		policy = policyv1.AlwaysAllow
 	}
-	if err := p.confirm(ctx); err != nil {
+	if err := s.verifyGeneration(ctx); err != nil {
 		return err
 	}
-	switch b := p.namesake(); {
+	switch b := s.findPDB(); {
 	case b == nil:
-	case !p.mine(b) && !metav1.IsControlledBy(b, p.Plane):
+	case !s.isManaged(b) && !metav1.IsControlledBy(b, s.Plane):
 		return nameTaken("PodDisruptionBudget", b.Name)
-	case b.Spec.MaxUnavailable != nil: // applying cannot take away another's field, and both are not allowed
-		return hosting.Change(ctx, p.Client, b, func(b *policyv1.PodDisruptionBudget) { b.Spec.MinAvailable, b.Spec.MaxUnavailable = &least, nil })
+	case b.Spec.MaxUnavailable != nil: // excludes minAvailable, and apply cannot remove another manager's field
+		return hosting.Change(ctx, s.Client, b, func(b *policyv1.PodDisruptionBudget) { b.Spec.MinAvailable, b.Spec.MaxUnavailable = &minAvailable, nil })
 	}
-	owner := vmpolicy.Owner(p.Plane)
-	return p.Client.Apply(ctx, policyapply.PodDisruptionBudget(p.Plane.Name, p.Plane.Namespace).
-		WithLabels(vmpolicy.Labels(p.Plane.Name)).
+	owner := vmpolicy.Owner(s.Plane)
+	return s.Client.Apply(ctx, policyapply.PodDisruptionBudget(s.Plane.Name, s.Plane.Namespace).
+		WithLabels(vmpolicy.Labels(s.Plane.Name)).
 		WithOwnerReferences(metaapply.OwnerReference().WithAPIVersion(owner.APIVersion).WithKind(owner.Kind).WithName(owner.Name).WithUID(owner.UID).WithController(true)).
-		WithSpec(policyapply.PodDisruptionBudgetSpec().WithMinAvailable(least).WithUnhealthyPodEvictionPolicy(policy).
-			WithSelector(metaapply.LabelSelector().WithMatchLabels(vmpolicy.LauncherLabels(p.Plane.Name)))),
+		WithSpec(policyapply.PodDisruptionBudgetSpec().WithMinAvailable(minAvailable).WithUnhealthyPodEvictionPolicy(policy).
+			WithSelector(metaapply.LabelSelector().WithMatchLabels(vmpolicy.LauncherLabels(s.Plane.Name)))),
 		client.FieldOwner(markers.Product), client.ForceOwnership)
 }

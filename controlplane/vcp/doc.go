@@ -1,8 +1,7 @@
-// Package vcp is the controller of VirtualizedControlPlanes: it makes and keeps their VMs, disks, budget and credentials,
-// rolls changes out, and tells how they are.
+// Package vcp reconciles VirtualizedControlPlanes: their VMs, DataVolumes, PDB, credentials, rollouts and status.
 //
-// What may disturb a member is decided by a pure function, one step at a time. A running member is restarted by an eviction,
-// so that budget and guard stand between a rollout and any drain. The package may import quorum, hosting and vmpolicy.
+// A pure function decides every disruptive action, one step at a time. Running members are restarted by eviction, so
+// the PDB and the guard arbitrate between a rollout and any drain. The package may import quorum, hosting and vmpolicy.
 //
-// Read first: [Reconciler], then rollout.next (the decision) and pass.status (the conditions).
+// Read first: [Reconciler], rollout.next, scope.updateStatus.
 package vcp

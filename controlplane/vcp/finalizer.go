@@ -12,35 +12,35 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// finalize deletes the VMs, then their disks if the policy says so, and their hashes. Budget and Secrets go with their owner.
-// VMs that the deletion has orphaned stay, with their disks.
-func (p *pass) finalize(ctx context.Context) (err error) {
-	if !slices.Contains(p.Plane.Finalizers, markers.Finalizer) || slices.Contains(p.Plane.Finalizers, metav1.FinalizerOrphanDependents) {
+// finalize deletes the VMs, then their disks if the policy is Delete, and their password hashes. The PDB and Secrets
+// are garbage collected. Orphaned VMs keep their disks.
+func (s *scope) finalize(ctx context.Context) (err error) {
+	if !slices.Contains(s.Plane.Finalizers, markers.Finalizer) || slices.Contains(s.Plane.Finalizers, metav1.FinalizerOrphanDependents) {
 		return nil
 	}
-	for _, m := range p.group.Members {
-		if p.Controls(m) && m.VM.DeletionTimestamp == nil {
-			err = cmp.Or(err, hosting.Delete(ctx, p.Client, m.VM))
+	for _, m := range s.group.Members {
+		if s.Controls(m) && m.VM.DeletionTimestamp == nil {
+			err = cmp.Or(err, hosting.Delete(ctx, s.Client, m.VM))
 		}
 	}
-	if p.group.First(p.Controls) != nil {
+	if s.group.First(s.Controls) != nil {
 		return err
 	}
-	if err := cmp.Or(p.deleteVolumes(ctx, func(string) bool { return true }), p.revokeCredentials(ctx)); err != nil {
+	if err := cmp.Or(s.deleteVolumes(ctx, func(string) bool { return true }), s.revokeCredentials(ctx)); err != nil {
 		return err
 	}
-	return hosting.SetFinalizer(ctx, p.Client, p.Plane, false)
+	return hosting.SetFinalizer(ctx, s.Client, s.Plane, false)
 }
 
-// forget is for a control plane that is gone, perhaps because somebody has taken its finalizer away.
-func (p *pass) forget(ctx context.Context) error {
-	key := client.ObjectKey{Namespace: p.Namespace, Name: p.Name}
-	if _, known := p.memories.Load(key); !known {
+// cleanUpDeleted revokes a deleted control plane's credentials, in case its finalizer was removed by force.
+func (s *scope) cleanUpDeleted(ctx context.Context) error {
+	key := client.ObjectKey{Namespace: s.Namespace, Name: s.Name}
+	if _, known := s.caches.Load(key); !known {
 		return nil
 	}
-	err := p.revokeCredentials(ctx)
+	err := s.revokeCredentials(ctx)
 	if err == nil {
-		p.memories.Delete(key)
+		s.caches.Delete(key)
 	}
 	return err
 }

@@ -34,8 +34,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// fleet is control planes on 30 hosts in controller-runtime's real cache. Of the API server there are reads of Secrets and
-// writes of status, which are counted; any other call panics.
+// fleet holds control planes on 30 nodes in a real controller-runtime cache. It counts Secret reads and status writes;
+// any other API call panics.
 type fleet struct {
 	*Reconciler
 	objects  []client.Object
@@ -66,7 +66,7 @@ func newFleet(t testing.TB, planes int) *fleet {
 
 func (f *fleet) populate(t testing.TB, planes int) {
 	hash, _ := bcrypt.GenerateFromPassword([]byte("password"), bcrypt.MinCost)
-	entry, hashes := fmt.Appendf(nil, `{"hash": %q}`, hash), (&pass{Reconciler: f.Reconciler}).hashesSecret()
+	entry, hashes := fmt.Appendf(nil, `{"hash": %q}`, hash), (&scope{Reconciler: f.Reconciler}).hashesSecret()
 	hashes.Data, f.objects = map[string][]byte{}, []client.Object{hashes}
 	for n := range 30 {
 		f.objects = append(f.objects, fixture.Host(n))
@@ -77,7 +77,7 @@ func (f *fleet) populate(t testing.TB, planes int) {
 		f.objects, f.requests = append(f.objects, fixture.Namespaced(o)...), append(f.requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o.Plane)})
 		for i, vm := range o.Machines {
 			var err error
-			entry, err = (&pass{Reconciler: f.Reconciler, Objects: o}).entry(t.Context(), vm.Name, entry)
+			entry, err = (&scope{Reconciler: f.Reconciler, Objects: o}).hashEntry(t.Context(), vm.Name, entry)
 			require.NoError(t, err)
 			hashes.Data[string(vm.UID)] = entry
 			disk, volume := vmpolicy.DataVolumes(o.Plane, i)[0], &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: string(vm.UID)}}
@@ -87,15 +87,16 @@ func (f *fleet) populate(t testing.TB, planes int) {
 	}
 }
 
-// listed is objects that never change.
-type listed struct{ list metav1.List }
+type staticListWatch struct{ list metav1.List }
 
-func (l *listed) List(metav1.ListOptions) (runtime.Object, error) { return &l.list, nil }
-func (*listed) Watch(metav1.ListOptions) (watch.Interface, error) { return watch.NewFake(), nil }
-func (*listed) IsWatchListSemanticsUnSupported() bool             { return true }
+func (l *staticListWatch) List(metav1.ListOptions) (runtime.Object, error) { return &l.list, nil }
+func (*staticListWatch) Watch(metav1.ListOptions) (watch.Interface, error) {
+	return watch.NewFake(), nil
+}
+func (*staticListWatch) IsWatchListSemanticsUnSupported() bool { return true }
 
 func (f *fleet) informer(_ toolscache.ListerWatcher, kind runtime.Object, period time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
-	var l listed
+	var l staticListWatch
 	for _, o := range f.objects {
 		if reflect.TypeOf(o) == reflect.TypeOf(kind) {
 			o.SetResourceVersion("1")
@@ -130,7 +131,7 @@ func (c fleetClient) Status() client.SubResourceWriter {
 	}}).Status()
 }
 
-// resync reconciles all, and returns the API calls and the CPU time of the process meanwhile.
+// resync reconciles every control plane and returns the API calls and process CPU time used.
 func (f *fleet) resync(t testing.TB) (int, time.Duration) {
 	t.Helper()
 	cpu := func() time.Duration {
@@ -148,12 +149,12 @@ func (f *fleet) resync(t testing.TB) (int, time.Duration) {
 	return f.calls, cpu() - before
 }
 
-func TestAResyncMakesNoCallAndARestartNoWrite(t *testing.T) {
+func TestResyncMakesNoCallsAndRestartNoWrites(t *testing.T) {
 	f := newFleet(t, 1)
 	calls := func() int { n, _ := f.resync(t); return n }
 	require.Equal(t, 4, calls(), "three Secrets and the status")
 	require.Zero(t, calls())
-	f.memories.Clear()
+	f.caches.Clear()
 	require.Equal(t, 3, calls())
 	var plane v1alpha1.VirtualizedControlPlane
 	require.NoError(t, f.Client.Get(t.Context(), f.requests[0].NamespacedName, &plane))

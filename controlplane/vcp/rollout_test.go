@@ -12,7 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/model"
 )
 
-// schedule is a control plane whose spec changes while all else happens.
+// schedule changes a control plane's spec in a model cluster with random faults.
 type schedule struct {
 	*model.World
 	plane              *model.Plane
@@ -32,15 +32,15 @@ func (s *schedule) observe() (*rollout, [5]model.Machine) {
 			c.Member = &quorum.Member{Name: model.Name(i), Phase: v1alpha1.MemberMissing}
 			g.Members = append(g.Members, c.Member)
 		case !c.surplus:
-			c.oldTemplate, c.oldInstance = m.Template != s.revision, m.Instance != "" && m.Runs != s.revision
+			c.oldTemplate, c.oldVMI = m.Template != s.revision, m.Instance != "" && m.Runs != s.revision
 		}
 		r.members = append(r.members, c)
 	}
 	return r, *seen
 }
 
-// take has the preconditions of the real writes.
-func (s *schedule) take(next step, seen *[5]model.Machine) {
+// applyStep has the same preconditions as the real writes.
+func (s *schedule) applyStep(next step, seen *[5]model.Machine) {
 	if next.verb == setBudget {
 		s.plane.MinAvailable = next.budget.minAvailable
 	}
@@ -77,7 +77,7 @@ func (s *schedule) administer() {
 	}
 }
 
-func (s *schedule) done() bool {
+func (s *schedule) isDone() bool {
 	for i, m := range s.plane.Machines {
 		if i < s.replicas && (m.Power != model.Running || m.Runs != s.revision) || i >= s.replicas && m.Power != model.Absent {
 			return false
@@ -86,13 +86,13 @@ func (s *schedule) done() bool {
 	return s.plane.MinAvailable == s.replicas-1
 }
 
-// rollouts returns the first violation, and how many members were taken down.
-func rollouts(decide func(*rollout) step) (disruptions int, err error) {
+// simulateRollouts returns the number of disruptions and the first violation.
+func simulateRollouts(decide func(*rollout) step) (disruptions int, err error) {
 	err = model.Schedules(func(r *rand.Rand) error {
 		s := &schedule{replicas: 3 + 2*r.IntN(2), revision: 1, decide: decide}
 		s.World = model.New(r, 5+r.IntN(2), s.replicas)
 		s.plane = s.Planes[0]
-		for tick, away := 0, 0; s.Violation == nil && (!s.Calm || !s.done()); tick++ {
+		for tick, away := 0, 0; s.Violation == nil && (!s.Calm || !s.isDone()); tick++ {
 			s.Calm = tick > 30
 			s.Tick()
 			s.administer()
@@ -102,8 +102,8 @@ func rollouts(decide func(*rollout) step) (disruptions int, err error) {
 			}
 			for leaders := 1; away <= 0 && leaders > 0; leaders-- {
 				observed, seen := s.observe()
-				s.take(s.decide(observed), &seen)
-				if s.Chance(5) { // the next leader, with a cache of its own, while this one still acts
+				s.applyStep(s.decide(observed), &seen)
+				if s.Chance(5) { // a second leader overlaps, with its own cache
 					leaders++
 				}
 			}
@@ -116,28 +116,28 @@ func rollouts(decide func(*rollout) step) (disruptions int, err error) {
 
 func TestRolloutsAndScalingNeverDisturbTwoMembersOrADegradedGroup(t *testing.T) {
 	t.Parallel()
-	disruptions, err := rollouts((*rollout).next)
+	disruptions, err := simulateRollouts((*rollout).next)
 	require.NoError(t, err)
 	require.Greater(t, disruptions, 9000)
 	t.Log(disruptions, "members were taken down")
 }
 
-func TestPlantedBugsOfRolloutsAreFound(t *testing.T) {
-	mistaking := func(is, taken v1alpha1.MemberPhase) func(*rollout) step {
+func TestModelDetectsInjectedRolloutBugs(t *testing.T) {
+	misreadPhase := func(actual, assumed v1alpha1.MemberPhase) func(*rollout) step {
 		return func(r *rollout) step {
 			for _, c := range r.members {
-				if c.Phase == is && (c.surplus || taken != v1alpha1.MemberLeaving) {
-					c.Phase = taken
+				if c.Phase == actual && (c.surplus || assumed != v1alpha1.MemberLeaving) {
+					c.Phase = assumed
 				}
 			}
 			return r.next()
 		}
 	}
 	for name, bug := range map[string]func(*rollout) step{
-		"no stabilization":         mistaking(v1alpha1.MemberStarting, v1alpha1.MemberHealthy),
-		"sick members count":       mistaking(v1alpha1.MemberUnhealthy, v1alpha1.MemberHealthy),
-		"surplus members are gone": mistaking(v1alpha1.MemberHealthy, v1alpha1.MemberLeaving),
-		"a restart that is no eviction": func(r *rollout) step {
+		"no stabilization":           misreadPhase(v1alpha1.MemberStarting, v1alpha1.MemberHealthy),
+		"unhealthy members count":    misreadPhase(v1alpha1.MemberUnhealthy, v1alpha1.MemberHealthy),
+		"etcd membership is ignored": misreadPhase(v1alpha1.MemberHealthy, v1alpha1.MemberLeaving),
+		"restart bypasses eviction": func(r *rollout) step {
 			next := r.next()
 			if next.verb == evict {
 				next.verb = discard
@@ -145,27 +145,27 @@ func TestPlantedBugsOfRolloutsAreFound(t *testing.T) {
 			return next
 		},
 	} {
-		_, err := rollouts(bug)
+		_, err := simulateRollouts(bug)
 		require.Error(t, err, name)
 		require.NotContains(t, err.Error(), "does not end", name)
 		t.Log(name+":", err)
 	}
 }
 
-func TestWhatARolloutLeavesAlone(t *testing.T) {
-	in := func(phase v1alpha1.MemberPhase, c candidate) candidate {
+func TestRolloutWaitsForBlockedMembers(t *testing.T) {
+	inPhase := func(phase v1alpha1.MemberPhase, c candidate) candidate {
 		c.Member = &quorum.Member{Phase: phase, Installed: phase != v1alpha1.MemberStalled, Agent: true}
 		return c
 	}
-	old, patched := candidate{oldTemplate: true, oldInstance: true}, candidate{oldInstance: true}
-	good := in(v1alpha1.MemberHealthy, candidate{})
+	old, patched := candidate{oldTemplate: true, oldVMI: true}, candidate{oldVMI: true}
+	good := inPhase(v1alpha1.MemberHealthy, candidate{})
 	for want, members := range map[string][]candidate{
-		"a cannot be spared: restart it when the target may be down": {in(v1alpha1.MemberHealthy, patched)},
-		"a waits: its host is cordoned":                              {in(v1alpha1.MemberHealthy, candidate{oldInstance: true, hindrance: "its host is cordoned"}), good, good},
-		"a waits: member a of cp is migrating":                       {in(v1alpha1.MemberMigrating, old), good, good},
-		"b waits: a has not come up with the new template yet":       {in(v1alpha1.MemberUnhealthy, candidate{}), in(v1alpha1.MemberPending, old), in(v1alpha1.MemberHealthy, old)},
-		"a waits: c has not come up with the new template yet":       {in(v1alpha1.MemberStalled, old), in(v1alpha1.MemberStalled, old), in(v1alpha1.MemberStalled, candidate{})},
-		"d stays while member a of cp is lost":                       {in(v1alpha1.MemberLost, candidate{}), good, good, in(v1alpha1.MemberLeaving, candidate{surplus: true})},
+		"a cannot be spared: restart it when downtime is acceptable": {inPhase(v1alpha1.MemberHealthy, patched)},
+		"a is waiting: its node is cordoned":                         {inPhase(v1alpha1.MemberHealthy, candidate{oldVMI: true, blocker: "its node is cordoned"}), good, good},
+		"a is waiting: member a of cp is migrating":                  {inPhase(v1alpha1.MemberMigrating, old), good, good},
+		"b is waiting: a is not yet healthy with the new template":   {inPhase(v1alpha1.MemberUnhealthy, candidate{}), inPhase(v1alpha1.MemberPending, old), inPhase(v1alpha1.MemberHealthy, old)},
+		"a is waiting: c is not yet healthy with the new template":   {inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, candidate{})},
+		"d is not deleted while member a of cp is lost":              {inPhase(v1alpha1.MemberLost, candidate{}), good, good, inPhase(v1alpha1.MemberLeaving, candidate{surplus: true})},
 	} {
 		r := &rollout{group: &quorum.Group{Name: "cp"}}
 		for i, c := range members {
@@ -173,7 +173,7 @@ func TestWhatARolloutLeavesAlone(t *testing.T) {
 			c.Name = model.Name(i)
 			r.members, r.group.Members = append(r.members, c), append(r.group.Members, c.Member)
 		}
-		r.budget = budgetOf(r.group)
+		r.budget = desiredBudget(r.group)
 		next := r.next()
 		require.Equal(t, want, next.message)
 		require.Empty(t, next.verb, want)

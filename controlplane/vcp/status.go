@@ -19,115 +19,114 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// report writes the status when it has changed, and then an Event for each transition.
-func (p *pass) report(ctx context.Context, next step, failure error) error {
-	compliant, err := p.compliant(ctx)
+// updateStatus writes a changed status, then emits an Event for each transition.
+func (s *scope) updateStatus(ctx context.Context, next step, failure error) error {
+	compliant, err := s.compliant(ctx)
 	if err != nil {
 		return err
 	}
-	status := p.status(p.provisioned(next, failure), p.placed(), p.installing(), p.available(), p.degraded(), p.progressing(next), compliant)
-	if equality.Semantic.DeepEqual(status, p.Plane.Status) {
+	status := s.buildStatus(s.provisioned(next, failure), s.placed(), s.installing(), s.available(), s.degraded(), s.progressing(next), compliant)
+	if equality.Semantic.DeepEqual(status, s.Plane.Status) {
 		return nil
 	}
-	plane := p.Plane.DeepCopy()
+	plane := s.Plane.DeepCopy()
 	status.DeepCopyInto(&plane.Status)
-	if err := p.Client.Status().Update(ctx, plane); err != nil {
+	if err := s.Client.Status().Update(ctx, plane); err != nil {
 		return client.IgnoreNotFound(err)
 	}
-	p.announce(plane)
+	s.recordTransitions(plane)
 	return nil
 }
 
-func (p *pass) status(conditions ...metav1.Condition) v1alpha1.VirtualizedControlPlaneStatus {
-	s := v1alpha1.VirtualizedControlPlaneStatus{ObservedGeneration: p.Plane.Generation, Conditions: slices.Clone(p.Plane.Status.Conditions)}
-	if p.group.DisruptionAllowed() {
-		s.DisruptionsAllowed = 1
+func (s *scope) buildStatus(conditions ...metav1.Condition) v1alpha1.VirtualizedControlPlaneStatus {
+	status := v1alpha1.VirtualizedControlPlaneStatus{ObservedGeneration: s.Plane.Generation, Conditions: slices.Clone(s.Plane.Status.Conditions)}
+	if s.group.DisruptionAllowed() {
+		status.DisruptionsAllowed = 1
 	}
-	for _, m := range p.group.Members {
-		s.Members = append(s.Members, p.memberStatus(m))
+	for _, m := range s.group.Members {
+		status.Members = append(status.Members, s.memberStatus(m))
 		if m.Healthy() {
-			s.HealthyMembers++
+			status.HealthyMembers++
 		}
 	}
 	for _, c := range conditions {
-		c.ObservedGeneration, c.LastTransitionTime, c.Message = p.Plane.Generation, *stamp(p.now), fmt.Sprintf("%.4000s", c.Message)
-		meta.SetStatusCondition(&s.Conditions, c)
+		c.ObservedGeneration, c.LastTransitionTime, c.Message = s.Plane.Generation, *apiTime(s.now), fmt.Sprintf("%.4000s", c.Message)
+		meta.SetStatusCondition(&status.Conditions, c)
 	}
-	return s
+	return status
 }
 
-// mostAddresses bounds what a guest can make us write.
-const mostAddresses = 16
+// maxAddresses limits guest-controlled data in the status.
+const maxAddresses = 16
 
-func (p *pass) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
-	was := p.reported(m.Name)
-	s := v1alpha1.MemberStatus{
-		Name: m.Name, Phase: m.Phase, Message: m.Problem, Host: m.Host, Instance: m.Instance, ReadySince: stamp(m.Ready), GuestAgent: m.Agent,
-		Installed: m.Installed, InstallingSince: stamp(m.InstallingSince), LastDisruption: was.LastDisruption,
+func (s *scope) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
+	previous := s.previousStatus(m.Name)
+	status := v1alpha1.MemberStatus{
+		Name: m.Name, Phase: m.Phase, Message: m.Problem, Host: m.Host, Instance: m.Instance, ReadySince: apiTime(m.Ready), GuestAgent: m.Agent,
+		Installed: m.Installed, InstallingSince: apiTime(m.InstallingSince), LastDisruption: previous.LastDisruption,
 	}
-	if was.Phase == v1alpha1.MemberHealthy && (!m.Healthy() || was.Instance != m.Instance) {
-		s.LastDisruption = stamp(p.now)
+	if previous.Phase == v1alpha1.MemberHealthy && (!m.Healthy() || previous.Instance != m.Instance) {
+		status.LastDisruption = apiTime(s.now)
 	}
 	if m.Instance != "" {
 		for _, nic := range m.VMI.Status.Interfaces {
-			if nic.Name != "" { // the others are the guest's own
-				s.Addresses = append(s.Addresses, nic.IPs[:min(len(nic.IPs), mostAddresses)]...)
+			if nic.Name != "" { // unnamed interfaces are internal to the guest
+				status.Addresses = append(status.Addresses, nic.IPs[:min(len(nic.IPs), maxAddresses)]...)
 			}
 		}
 	}
-	if p.Controls(m) {
+	if s.Controls(m) {
 		if nics := m.VM.Spec.Template.Spec.Domain.Devices.Interfaces; len(nics) > 0 {
-			s.MACAddress = nics[0].MacAddress
+			status.MACAddress = nics[0].MacAddress
 		}
-		url := strings.TrimSuffix(cmp.Or(p.Plane.Spec.BMC.URL, p.BMCURL), "/")
-		s.BMCAddress = "redfish-virtualmedia+" + url + "/redfish/v1/Systems/" + p.Plane.Namespace + "." + m.Name
-		s.BMCSecretName, _ = p.secretName(m.Name)
+		url := strings.TrimSuffix(cmp.Or(s.Plane.Spec.BMC.URL, s.BMCURL), "/")
+		status.BMCAddress = "redfish-virtualmedia+" + url + "/redfish/v1/Systems/" + s.Plane.Namespace + "." + m.Name
+		status.BMCSecretName, _ = s.secretName(m.Name)
 	}
-	return s
+	return status
 }
 
-// reported is what the status has said of a member so far.
-func (p *pass) reported(name string) v1alpha1.MemberStatus {
-	for _, s := range p.Plane.Status.Members {
-		if s.Name == name {
-			return s
+func (s *scope) previousStatus(name string) v1alpha1.MemberStatus {
+	for _, status := range s.Plane.Status.Members {
+		if status.Name == name {
+			return status
 		}
 	}
 	return v1alpha1.MemberStatus{Phase: v1alpha1.MemberMissing}
 }
 
-// stamp is a time as the API keeps it; nil for zero.
-func stamp(t time.Time) *metav1.Time {
+// apiTime truncates t to the API's precision. It returns nil for the zero time.
+func apiTime(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
 	}
 	return &metav1.Time{Time: t.Truncate(time.Second)}
 }
 
-func (p *pass) announce(plane *v1alpha1.VirtualizedControlPlane) {
+func (s *scope) recordTransitions(plane *v1alpha1.VirtualizedControlPlane) {
 	for _, c := range plane.Status.Conditions {
-		was := meta.FindStatusCondition(p.Plane.Status.Conditions, c.Type)
-		if was == nil && !alarming(c) || was != nil && was.Status == c.Status && was.Reason == c.Reason {
+		previous := meta.FindStatusCondition(s.Plane.Status.Conditions, c.Type)
+		if previous == nil && !isWarning(c) || previous != nil && previous.Status == c.Status && previous.Reason == c.Reason {
 			continue
 		}
-		p.tell(plane, eventType(alarming(c)), c.Reason, strings.TrimSuffix(fmt.Sprintf("%s is %s: %s", c.Type, c.Status, c.Message), ": "))
+		s.recordEvent(plane, eventType(isWarning(c)), c.Reason, strings.TrimSuffix(fmt.Sprintf("%s is %s: %s", c.Type, c.Status, c.Message), ": "))
 	}
-	for _, m := range p.group.Members {
-		if p.reported(m.Name).Phase != m.Phase {
-			bad := m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberStalled || m.Phase == v1alpha1.MemberLost
-			p.tell(plane, eventType(bad), "Member"+string(m.Phase), p.group.Describe(m, time.Time{}))
+	for _, m := range s.group.Members {
+		if s.previousStatus(m.Name).Phase != m.Phase {
+			warning := m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberStalled || m.Phase == v1alpha1.MemberLost
+			s.recordEvent(plane, eventType(warning), "Member"+string(m.Phase), s.group.Describe(m, time.Time{}))
 		}
 	}
 }
 
-func eventType(alarming bool) string {
-	if alarming {
+func eventType(warning bool) string {
+	if warning {
 		return corev1.EventTypeWarning
 	}
 	return corev1.EventTypeNormal
 }
 
-func (p *pass) tell(plane *v1alpha1.VirtualizedControlPlane, kind, reason, message string) {
-	hosting.Tell(p.Recorder, plane, corev1.Event{Type: kind, Reason: reason, Message: message})
-	p.Logger.Info("control plane", "namespace", plane.Namespace, "controlPlane", plane.Name, "reason", reason, "message", message)
+func (s *scope) recordEvent(plane *v1alpha1.VirtualizedControlPlane, kind, reason, message string) {
+	hosting.Tell(s.Recorder, plane, corev1.Event{Type: kind, Reason: reason, Message: message})
+	s.Logger.Info("control plane", "namespace", plane.Namespace, "controlPlane", plane.Name, "reason", reason, "message", message)
 }

@@ -1,4 +1,4 @@
-# All of it: the BMC server, the controllers and their resource definitions. Folder server alone is a kustomization too.
+# The BMC server, the controllers and the CRDs. To install only the BMC server, use the server directory.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,4 +1,4 @@
-# For the lab, whose imitated guests come up as if they were installed.
+# For the lab, where emulated guests boot as if already installed.
 apiVersion: kubevirt-redfish.io/v1alpha1
 kind: VirtualizedControlPlane
 metadata:

@@ -1,4 +1,4 @@
-# Drains each host of VMs in turn and goes on when it has rebooted.
+# Drains each VM node in turn and continues once it has rebooted.
 apiVersion: kubevirt-redfish.io/v1alpha1
 kind: HostMaintenance
 metadata:

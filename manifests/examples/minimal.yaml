@@ -1,4 +1,4 @@
-# Three members of 8 cores, 16 GiB and 120 GiB on three hosts, off until an installer powers them on.
+# Three members on three nodes, each with 8 cores, 16 GiB and a 120 GiB disk. An installer powers them on.
 apiVersion: kubevirt-redfish.io/v1alpha1
 kind: VirtualizedControlPlane
 metadata:

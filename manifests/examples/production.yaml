@@ -1,4 +1,4 @@
-# Local disks with one for etcd, MAC addresses that DHCP knows, a member in each rack, and drains that wait for etcd itself.
+# Local disks, a separate etcd disk, fixed MAC addresses, one member per rack and etcd health checks.
 apiVersion: kubevirt-redfish.io/v1alpha1
 kind: VirtualizedControlPlane
 metadata:

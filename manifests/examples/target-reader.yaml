@@ -1,4 +1,4 @@
-# For the TARGET cluster: the user whose kubeconfig health.target.secretName holds. Its token is in the Secret below.
+# Apply in the TARGET cluster. Put the token from the Secret below in the kubeconfig for health.target.secretName.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: quorum-reader, namespace: kube-system}
@@ -16,7 +16,7 @@ kind: ClusterRole
 metadata: {name: quorum-reader}
 rules:
   - {apiGroups: [""], resources: [nodes], verbs: [list]}
-  # OpenShift. Elsewhere the first one shows that it is none.
+  # OpenShift. Other clusters need the first rule to return 404 instead of 403.
   - {apiGroups: [operator.openshift.io], resources: [etcds], resourceNames: [cluster], verbs: [get]}
   - {apiGroups: [""], resources: [configmaps], resourceNames: [etcd-endpoints], verbs: [get]}
 ---
@@ -30,7 +30,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: quorum-reader, namespace: kube-system}
 rules:
-  - {apiGroups: [""], resources: [pods], verbs: [list]} # those of etcd, where kubeadm has made them
+  - {apiGroups: [""], resources: [pods], verbs: [list]} # kubeadm's etcd pods
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -1,5 +1,5 @@
-# Bounds the importers of CDI, and our own (rbac/importer.yaml), to what datavolume.sources allows by default, since they follow redirects of their own.
-# Apply it in each namespace whose machines are served, and narrow it as the configuration does:
+# Importer pods (CDI's and the server's) follow redirects, so this restricts them to the default datavolume.sources. Narrow
+# it to match your configuration and apply it in each served namespace:
 # kubectl apply -n NAMESPACE -f networkpolicy.yaml
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -14,7 +14,7 @@ spec:
     - to: # image servers, proxies
         - ipBlock:
             cidr: 0.0.0.0/0
-            # this host, loopback, link-local with the clouds' metadata, two of these elsewhere, multicast and reserved
+            # unspecified, loopback, link-local, two more cloud metadata addresses, multicast, reserved
             except: [0.0.0.0/8, 127.0.0.0/8, 169.254.0.0/16, 168.63.129.16/32, 100.100.100.200/32, 224.0.0.0/4, 240.0.0.0/4]
         - ipBlock:
             cidr: ::/0

@@ -1,4 +1,4 @@
-# Serves the machines of one namespace. Apply it in each of them: kubectl apply -n NAMESPACE -f bind-namespace.yaml
+# Grants access to the VMs of one namespace: kubectl apply -n NAMESPACE -f bind-namespace.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

@@ -1,6 +1,6 @@
-# Lets the service read the Secrets of one namespace that its machines name as their BMC credentials. Their names are the
-# users' own, so that the right cannot be limited to them; the service reads no Secret that a machine does not name, and
-# uses none without the type and the label for it. Apply it where that is wanted, beside bind-namespace.yaml:
+# Lets the server read per-VM BMC credentials in one namespace. Users choose the Secret names, so RBAC cannot restrict them.
+# The server reads only Secrets that a VM references, and uses only those with the required type and label. Apply it in
+# addition to bind-namespace.yaml:
 # kubectl apply -n NAMESPACE -f bmc-credentials.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

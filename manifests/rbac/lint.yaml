@@ -1,6 +1,6 @@
-# What `kubevirt-redfish lint` reads. The service does not need it: bind it to whoever runs that, as a pipeline's account,
+# Permissions for whoever runs `kubevirt-redfish lint`. The server does not need them.
 # kubectl create clusterrolebinding NAME --clusterrole kubevirt-redfish-lint --serviceaccount NAMESPACE:ACCOUNT
-# or, for one namespace with a rolebinding: then what belongs to the whole cluster is not looked at.
+# With a RoleBinding instead, lint skips checks that need cluster-scoped objects.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

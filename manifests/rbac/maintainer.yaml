@@ -1,4 +1,4 @@
-# What `kubevirt-redfish status`, `drain --check`, `maintain`, `release` and `abort` need. Bind it to those who look after hosts:
+# Permissions for `kubevirt-redfish status`, `drain --check`, `maintain`, `release` and `abort`:
 # kubectl create clusterrolebinding NAME --clusterrole kubevirt-redfish-maintainer --group GROUP
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

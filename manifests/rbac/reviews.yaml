@@ -1,5 +1,5 @@
-# Lets the service ask the cluster who its callers are and what they may do there, for authentication.kubernetes in its
-# configuration. It gives no right to act for them.
+# Lets the server authenticate and authorize clients through the API server (authentication.kubernetes). It does not allow
+# impersonation.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -23,63 +23,62 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
 
-// installedSpec is that of members that come up by themselves, with a system on their disks.
+// installedSpec describes members that start on their own with an OS on disk.
 const installedSpec = "{start: true, cpu: 2, memory: 4Gi, health: {stabilization: 2s}, template: {metadata: {annotations: {" + guest.KeyContentOf + "root: os}}}}"
 
-// guests is a part of a spec that says how guests behave.
-func guests(key, value string) string {
+// guestSpec returns a spec fragment that configures the emulated guests.
+func guestSpec(key, value string) string {
 	return fmt.Sprintf("template: {metadata: {annotations: {%s: %q}}}", key, value)
 }
 
 // plane is a VirtualizedControlPlane of the test's namespace.
 type plane struct {
-	*site
+	*env
 	name string
 }
 
-// manifest is that of a control plane whose spec is merged of parts.
-func (s *site) manifest(name string, parts ...string) string {
+// manifest returns a control plane whose spec merges parts.
+func (e *env) manifest(name string, parts ...string) string {
 	spec := []byte("{}")
 	for _, part := range parts {
 		var err error
-		spec, err = jsonpatch.MergePatch(spec, s.json(part))
-		require.NoError(s, err)
+		spec, err = jsonpatch.MergePatch(spec, e.json(part))
+		require.NoError(e, err)
 	}
 	return fmt.Sprintf("{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: %s}, spec: %s}", name, spec)
 }
 
-func (s *site) declare(name string, parts ...string) plane {
-	s.Helper()
-	s.create("%s", s.manifest(name, parts...))
-	return plane{s, name}
+func (e *env) createPlane(name string, parts ...string) plane {
+	e.Helper()
+	e.create("%s", e.manifest(name, parts...))
+	return plane{e, name}
 }
 
-// running is a control plane whose members are all healthy.
-func (s *site) running(name string, parts ...string) plane {
-	s.Helper()
-	p := s.declare(name, append([]string{installedSpec}, parts...)...)
-	p.healthy()
+func (e *env) createHealthyPlane(name string, parts ...string) plane {
+	e.Helper()
+	p := e.createPlane(name, append([]string{installedSpec}, parts...)...)
+	p.waitHealthy()
 	return p
 }
 
 func (p plane) object() *v1alpha1.VirtualizedControlPlane {
-	return get[v1alpha1.VirtualizedControlPlane](p.site, p.name)
+	return get[v1alpha1.VirtualizedControlPlane](p.env, p.name)
 }
 
-func (p plane) change(spec string) {
+func (p plane) patchSpec(spec string) {
 	p.Helper()
 	p.patch(p.object(), "spec: %s", p.json(spec))
 }
 
-func (p plane) budget() *policyv1.PodDisruptionBudget {
-	return get[policyv1.PodDisruptionBudget](p.site, p.name)
+func (p plane) pdb() *policyv1.PodDisruptionBudget {
+	return get[policyv1.PodDisruptionBudget](p.env, p.name)
 }
 
-// says waits for a condition of the present spec, and returns its message.
-func (p plane) says(kind string, status metav1.ConditionStatus, reason string) string {
+// waitCondition waits for a condition at the current generation and returns its message.
+func (p plane) waitCondition(kind string, status metav1.ConditionStatus, reason string) string {
 	p.Helper()
 	var c *metav1.Condition
-	p.eventually(fmt.Sprint(p.name, " says ", kind, "=", status, " ", reason), func() bool {
+	p.eventually(fmt.Sprint(p.name, " has ", kind, "=", status, " ", reason), func() bool {
 		o := p.object()
 		c = meta.FindStatusCondition(o.Status.Conditions, kind)
 		return c != nil && c.ObservedGeneration == o.Generation && c.Status == status && c.Reason == reason
@@ -87,15 +86,14 @@ func (p plane) says(kind string, status metav1.ConditionStatus, reason string) s
 	return c.Message
 }
 
-// healthy waits until all members are, for the disruption controller too.
-func (p plane) healthy() {
+// waitHealthy waits until both the status and the PDB count all members as healthy.
+func (p plane) waitHealthy() {
 	p.Helper()
-	p.says(v1alpha1.Available, "True", "Healthy")
-	p.eventually("the budget counts all", func() bool { return p.budget().Status.CurrentHealthy == p.object().Spec.Replicas })
+	p.waitCondition(v1alpha1.Available, "True", "Healthy")
+	p.eventually("the PDB counts all members", func() bool { return p.pdb().Status.CurrentHealthy == p.object().Spec.Replicas })
 }
 
-// becomes waits for the phase of a member.
-func (p plane) becomes(index int, phase v1alpha1.MemberPhase) v1alpha1.MemberStatus {
+func (p plane) waitPhase(index int, phase v1alpha1.MemberPhase) v1alpha1.MemberStatus {
 	p.Helper()
 	var members []v1alpha1.MemberStatus
 	p.eventually(fmt.Sprint("member ", index, " is ", phase), func() bool {
@@ -107,40 +105,38 @@ func (p plane) becomes(index int, phase v1alpha1.MemberPhase) v1alpha1.MemberSta
 
 func (p plane) host(index int) string { return p.object().Status.Members[index].Host }
 
-// tell sets an annotation that steers the guest of a running member.
-func (s *site) tell(member, key, value string) {
-	s.Helper()
-	s.patch(s.vmi(member), "metadata: {annotations: {%s: %q}}", key, value)
+func (e *env) annotateGuest(member, key, value string) {
+	e.Helper()
+	e.patch(e.vmi(member), "metadata: {annotations: {%s: %q}}", key, value)
 }
 
-// evict asks once for the eviction of a member's pod, in earnest or with "All" as a dry run.
-func (s *site) evict(member string, dryRun ...string) error {
-	s.Helper()
+// evict requests the eviction of a member's pod once. Pass "All" for a dry run.
+func (e *env) evict(member string, dryRun ...string) error {
+	e.Helper()
 	var pods corev1.PodList
-	s.list(&pods, client.MatchingLabels{kubevirtv1.CreatedByLabel: string(s.vmi(member).UID)})
-	require.Len(s, pods.Items, 1)
+	e.list(&pods, client.MatchingLabels{kubevirtv1.CreatedByLabel: string(e.vmi(member).UID)})
+	require.Len(e, pods.Items, 1)
 	eviction := &policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Name: pods.Items[0].Name}, DeleteOptions: &metav1.DeleteOptions{DryRun: dryRun}}
-	request := kubernetes.NewForConfigOrDie(s.admin).CoreV1().RESTClient().Post().Namespace(s.namespace).Resource("pods").Name(eviction.Name)
-	return request.SubResource("eviction").MaxRetries(0).Body(eviction).Do(s.ctx()).Error()
+	request := kubernetes.NewForConfigOrDie(e.admin).CoreV1().RESTClient().Post().Namespace(e.namespace).Resource("pods").Name(eviction.Name)
+	return request.SubResource("eviction").MaxRetries(0).Body(eviction).Do(e.ctx()).Error()
 }
 
-// witness follows every change of the members' instances, which are all up now, and fails the test if one goes down while
-// another is, or has been up for less than the stabilization. It shares no code with the product. The result has a line for
-// each that went down.
-func (p plane) witness() *e2e.Log {
+// watchDisruptions fails the test if a member goes down while another is down or still stabilizing. All members must be
+// up when it is called. It shares no code with the controllers. The result logs each member that went down.
+func (p plane) watchDisruptions() *e2e.Log {
 	p.Helper()
-	var now kubevirtv1.VirtualMachineInstanceList
+	var vmis kubevirtv1.VirtualMachineInstanceList
 	members := client.MatchingLabels{markers.Cluster: p.name}
-	p.list(&now, members)
+	p.list(&vmis, members)
 	since := map[string]time.Time{}
-	for i := range now.Items {
-		since[now.Items[i].Name] = upSince(&now.Items[i])
-		require.NotZero(p, since[now.Items[i].Name])
+	for i := range vmis.Items {
+		since[vmis.Items[i].Name] = upSince(&vmis.Items[i])
+		require.NotZero(p, since[vmis.Items[i].Name])
 	}
 	ctx, stop := context.WithCancel(p.ctx())
-	changes, err := p.client.Watch(ctx, &now, members, &client.ListOptions{Namespace: p.namespace, Raw: &metav1.ListOptions{ResourceVersion: now.ResourceVersion}})
+	changes, err := p.client.Watch(ctx, &vmis, members, &client.ListOptions{Namespace: p.namespace, Raw: &metav1.ListOptions{ResourceVersion: vmis.ResourceVersion}})
 	require.NoError(p, err)
-	stabilization, downs, ended := p.object().Spec.Health.Stabilization.Value(), &e2e.Log{}, make(chan struct{})
+	stabilization, disruptions, ended := p.object().Spec.Health.Stabilization.Value(), &e2e.Log{}, make(chan struct{})
 	go func() {
 		defer close(ended)
 		for change := range changes.ResultChan() {
@@ -148,11 +144,11 @@ func (p plane) witness() *e2e.Log {
 			if !ok {
 				break
 			}
-			was := since[vmi.Name]
-			if since[vmi.Name] = upSince(vmi); was.IsZero() || !since[vmi.Name].IsZero() && change.Type != watch.Deleted {
+			previous := since[vmi.Name]
+			if since[vmi.Name] = upSince(vmi); previous.IsZero() || !since[vmi.Name].IsZero() && change.Type != watch.Deleted {
 				continue
 			}
-			_, _ = fmt.Fprintln(downs, vmi.Name)
+			_, _ = fmt.Fprintln(disruptions, vmi.Name)
 			for other, up := range since {
 				if other != vmi.Name && (up.IsZero() || time.Since(up) < stabilization) {
 					p.Errorf("%s goes down at %s while %s is up since %s", vmi.Name, time.Now(), other, up)
@@ -160,33 +156,33 @@ func (p plane) witness() *e2e.Log {
 			}
 		}
 		if ctx.Err() == nil {
-			p.Error("the watch of the witness has ended")
+			p.Error("the VMI watch ended early")
 		}
 	}()
 	p.Cleanup(func() { stop(); <-ended })
-	return downs
+	return disruptions
 }
 
-// upSince is when the agent of a running guest connected; zero for one that is down or is going.
+// upSince returns when the guest agent connected, or the zero time if the VMI is down or terminating.
 func upSince(vmi *kubevirtv1.VirtualMachineInstance) time.Time {
-	going := slices.ContainsFunc(vmi.Status.Conditions, func(c kubevirtv1.VirtualMachineInstanceCondition) bool {
+	terminating := slices.ContainsFunc(vmi.Status.Conditions, func(c kubevirtv1.VirtualMachineInstanceCondition) bool {
 		return c.Reason == kubevirtv1.PodTerminatingReason
 	})
 	for _, c := range vmi.Status.Conditions {
-		if c.Type == kubevirtv1.VirtualMachineInstanceAgentConnected && vmi.IsRunning() && vmi.DeletionTimestamp == nil && !going {
+		if c.Type == kubevirtv1.VirtualMachineInstanceAgentConnected && vmi.IsRunning() && vmi.DeletionTimestamp == nil && !terminating {
 			return c.LastProbeTime.Time
 		}
 	}
 	return time.Time{}
 }
 
-// events waits for Events with these reasons in the namespace.
-func (s *site) events(reasons ...string) {
-	s.Helper()
+// waitEvents waits for Events with these reasons in the namespace.
+func (e *env) waitEvents(reasons ...string) {
+	e.Helper()
 	for _, reason := range reasons {
-		s.eventually("an Event "+reason, func() bool {
+		e.eventually("an Event "+reason, func() bool {
 			var events corev1.EventList
-			s.list(&events, client.MatchingFields{"reason": reason, "involvedObject.kind": "VirtualizedControlPlane"})
+			e.list(&events, client.MatchingFields{"reason": reason, "involvedObject.kind": "VirtualizedControlPlane"})
 			return len(events.Items) > 0
 		})
 	}

@@ -15,22 +15,22 @@ import (
 )
 
 func TestPreflightChecksAManifestBeforeAndAfterItIsApplied(t *testing.T) {
-	s := newSite(t)
-	// Two such members do not fit on a host.
+	e := newEnv(t)
+	// Two such members do not fit on one node.
 	const large = "{memory: 80Gi, networks: [{name: machines, networkAttachmentDefinition: machines}], bmc: {url: 'http://127.0.0.1:1'}}"
 	check := func(status int, spec string, flags ...string) string {
-		return s.run(status, append([]string{"preflight", "-n", s.namespace, "-f", s.file(s.manifest("prod", installedSpec, large, spec))}, flags...)...)
+		return e.run(status, append([]string{"preflight", "-n", e.namespace, "-f", e.file(e.manifest("prod", installedSpec, large, spec))}, flags...)...)
 	}
-	s.create("{apiVersion: v1, kind: ResourceQuota, metadata: {name: room}, spec: {hard: {requests.memory: 250Gi, requests.storage: 450Gi}}}")
+	e.create("{apiVersion: v1, kind: ResourceQuota, metadata: {name: room}, spec: {hard: {requests.memory: 250Gi, requests.storage: 450Gi}}}")
 	require.Contains(t, check(0, toleratesSpare), "4 domains")
-	require.Contains(t, check(3, "{}", "--strict"), "no spare host")
+	require.Contains(t, check(3, "{}", "--strict"), "no spare node")
 	require.Regexp(t, `(?s)3 of 5 members.*room lacks.*"verdict": "Failed"`, check(3, "replicas: 5", "-o", "json"))
 	require.Contains(t, check(1, "cpus: 2"), `unknown field "spec.cpus"`)
-	require.Empty(t, plane{s, "prod"}.object().Name)
+	require.Empty(t, plane{e, "prod"}.object().Name)
 
-	p := s.running("prod", large)
+	p := e.createHealthyPlane("prod", large)
 	var pods corev1.PodList
-	s.list(&pods, client.MatchingLabels(vmpolicy.LauncherLabels("prod")))
+	e.list(&pods, client.MatchingLabels(vmpolicy.LauncherLabels("prod")))
 	actual := podresource.PodRequests(&pods.Items[0], podresource.PodResourcesOptions{})
 	require.Contains(t, check(0, "{}"), fmt.Sprintf("requests %s CPU and %.4gGi", actual.Cpu(), actual.Memory().AsApproximateFloat64()/(1<<30)))
 	require.Contains(t, check(3, "memory: 128Gi"), "0 of 3 members")
@@ -38,18 +38,18 @@ func TestPreflightChecksAManifestBeforeAndAfterItIsApplied(t *testing.T) {
 }
 
 func TestPreflightMeasuresStorageOnEachHostAndLeavesNothing(t *testing.T) {
-	s := newSite(t)
-	s.patch(get[corev1.Namespace](s, s.namespace), "metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}")
-	command := e2e.Run(t, nil, "preflight", "--kubeconfig", s.kubeconfig, "-n", s.namespace, "--latency-image", "kubevirt-redfish",
-		"-f", s.file(s.manifest("prod", "dataDisks: [{name: etcd, storageClassName: lab-local}]")))
+	e := newEnv(t)
+	e.patch(get[corev1.Namespace](e, e.namespace), "metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}")
+	command := e2e.Run(t, nil, "preflight", "--kubeconfig", e.kubeconfig, "-n", e.namespace, "--latency-image", "kubevirt-redfish",
+		"-f", e.file(e.manifest("prod", "dataDisks: [{name: etcd, storageClassName: lab-local}]")))
 	var pods corev1.PodList
-	s.eventually("three probes run at once", func() bool {
-		s.list(&pods, client.MatchingFields{"status.phase": "Running"})
+	e.eventually("three probes run at once", func() bool {
+		e.list(&pods, client.MatchingFields{"status.phase": "Running"})
 		return len(pods.Items) == 3
 	})
 
-	// The test is the kubelet: one container really runs, with whatever verdict.
-	result := s.file("")
+	// The test acts as the kubelet. It runs one container's command for real and accepts any result.
+	result := e.file("")
 	e2e.Run(t, nil, append(pods.Items[0].Spec.Containers[0].Args, "--dir", t.TempDir(), "--size=23000", "--result-file", result)...).Exit(t)
 	measured, err := os.ReadFile(result)
 	require.NoError(t, err)
@@ -58,12 +58,12 @@ func TestPreflightMeasuresStorageOnEachHostAndLeavesNothing(t *testing.T) {
 		ended := pod.DeepCopy()
 		ended.Status.Phase = corev1.PodSucceeded
 		ended.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: messages[pod.Spec.NodeName]}}
-		require.NoError(t, s.client.Status().Patch(s.ctx(), ended, client.MergeFrom(&pod)))
+		require.NoError(t, e.client.Status().Patch(e.ctx(), ended, client.MergeFrom(&pod)))
 	}
 
 	require.Equal(t, 3, command.Exit(t))
 	for _, line := range []string{"lab-local on node-1: .* 10 writes", "Failed .*node-2: .*too slow", "Passed .*node-3: .*fast enough"} {
 		require.Regexp(t, line, command.Out.String())
 	}
-	s.eventually("all is gone", func() bool { return s.kubectl("get", "jobs,pods,pvc", "-o", "name").succeeds() == "" })
+	e.eventually("Jobs, pods and PVCs are deleted", func() bool { return e.kubectl("get", "jobs,pods,pvc", "-o", "name").succeeds() == "" })
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// effects are parts of a spec, with a JSONPath over what the cluster holds of the first member (its vm, the spec of that one's
-// template, its root and etcd volumes, the vcp) and what it finds. The rows of a list make one control plane.
+// effects pairs spec fragments with a JSONPath and its expected value. Paths start at the first member's vm, its
+// template spec, its root and etcd DataVolumes, or the vcp. Each list is merged into one control plane.
 var effects = map[string][]struct{ spec, path, want string }{
 	"defaults": {
 		{"{}", "{.vm.spec.runStrategy} {.spec.evictionStrategy} {.spec.terminationGracePeriodSeconds} {.spec.architecture}", "Halted None 300 amd64"},
@@ -56,72 +56,73 @@ var effects = map[string][]struct{ spec, path, want string }{
 }
 
 func TestEachFieldHasItsEffect(t *testing.T) {
-	lab := newSite(t)
-	tried := "health: cluster: deletionPolicy: secretNames: resetProtection:" // these change no VM, and have tests of their own
+	lab := newEnv(t)
+	covered := "health: cluster: deletionPolicy: secretNames: resetProtection:" // these change no VM, and have tests of their own
 	for name, rows := range effects {
 		var parts []string
 		for _, row := range rows {
-			parts, tried = append(parts, row.spec), tried+" "+row.spec
+			parts, covered = append(parts, row.spec), covered+" "+row.spec
 		}
 		t.Run(name, func(t *testing.T) {
-			s := lab.in(t)
-			p := s.declare(name, parts...)
-			p.says(v1alpha1.Provisioned, "True", "Provisioned")
-			vm := s.vm(name + "-0")
+			e := lab.forSubtest(t)
+			p := e.createPlane(name, parts...)
+			p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+			vm := e.vm(name + "-0")
 			text, err := json.Marshal(map[string]any{
-				"vcp": p.object(), "vm": vm, "spec": vm.Spec.Template.Spec, "root": get[cdiv1.DataVolume](s, name+"-0-root"), "etcd": get[cdiv1.DataVolume](s, name+"-0-etcd"),
+				"vcp": p.object(), "vm": vm, "spec": vm.Spec.Template.Spec, "root": get[cdiv1.DataVolume](e, name+"-0-root"), "etcd": get[cdiv1.DataVolume](e, name+"-0-etcd"),
 			})
 			require.NoError(t, err)
-			var held any
-			require.NoError(t, json.Unmarshal(text, &held))
+			var objects any
+			require.NoError(t, json.Unmarshal(text, &objects))
 			for _, row := range rows {
 				var found strings.Builder
 				path := jsonpath.New(row.spec)
 				require.NoError(t, path.Parse(row.path))
-				require.NoError(t, path.Execute(&found, held), row.spec)
-				require.Equal(t, row.want, strings.ReplaceAll(found.String(), s.namespace, "NS"), row.spec)
+				require.NoError(t, path.Execute(&found, objects), row.spec)
+				require.Equal(t, row.want, strings.ReplaceAll(found.String(), e.namespace, "NS"), row.spec)
 			}
 		})
 	}
-	require.NotRegexp(t, "PATCH .*/virtualmachines/", lab.gate.writes.String(), "what KubeVirt has admitted has no drift")
+	require.NotRegexp(t, "PATCH .*/virtualmachines/", lab.proxy.writes.String(), "KubeVirt's defaulting must not cause drift")
 	for _, part := range []any{v1alpha1.VirtualizedControlPlaneSpec{}, v1alpha1.Disk{}, v1alpha1.Network{}, v1alpha1.Placement{}, v1alpha1.Readiness{}, v1alpha1.BMC{}} {
 		for field := range reflect.TypeOf(part).Fields() {
 			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-			require.Contains(t, tried, name+":")
+			require.Contains(t, covered, name+":")
 		}
 	}
 }
 
-func TestTheAPIServerTakesTheExamplesAndRefusesWhatIsWrong(t *testing.T) {
-	s := newSite(t)
-	s.kubectl("apply", "--namespace=", "--dry-run=server", "-f", "../../manifests/examples").succeeds()
+func TestCRDsAcceptExamplesAndRejectInvalidSpecs(t *testing.T) {
+	e := newEnv(t)
+	e.kubectl("apply", "--namespace=", "--dry-run=server", "-f", "../../manifests/examples").succeeds()
 	maintenance := func(spec string) string {
 		return "{apiVersion: kubevirt-redfish.io/v1alpha1, kind: HostMaintenance, metadata: {name: m}, spec: {" + spec + "}}"
 	}
 	for want, manifest := range map[string]string{
-		"part of host names":         s.manifest("a.b"),
-		"spec.replicas":              s.manifest("a", "replicas: 2"),
-		"spec.memory":                s.manifest("a", "memory: '16'"),
-		"spec.health.stabilization":  s.manifest("a", "health: {stabilization: 1d}"),
-		"UEFI alone":                 s.manifest("a", "{architecture: arm64, firmware: BIOS}"),
-		"name of another disk":       s.manifest("a", "dataDisks: [{name: root}]"),
-		"one pod network":            s.manifest("a", "networks: [{name: a}, {name: b}]"),
-		"sriov needs":                s.manifest("a", "networks: [{name: a, binding: sriov}]"),
-		"an address for each member": s.manifest("a", "networks: [{name: a, macAddresses: ['02:00:5e:00:53:01']}]"),
-		"macAddresses[0]":            s.manifest("a", "{replicas: 1, networks: [{name: a, macAddresses: ['01:00:5e:00:53:01']}]}"),
-		"or one for each":            s.manifest("a", "bmc: {secretNames: [a, b]}"),
-		"no IP address":              s.manifest("a", "cluster: {apiVIPs: [api]}"),
-		"either hosts or":            maintenance(""),
-		"go together":                maintenance("hosts: [a], hold: {duration: 1m}"),
+		"used in hostnames":               e.manifest("a.b"),
+		"spec.replicas":                   e.manifest("a", "replicas: 2"),
+		"spec.memory":                     e.manifest("a", "memory: '16'"),
+		"for example 16Gi":                e.manifest("a", "memory: 16GB"),
+		"spec.health.stabilization":       e.manifest("a", "health: {stabilization: 1d}"),
+		"requires firmware UEFI":          e.manifest("a", "{architecture: arm64, firmware: BIOS}"),
+		"are reserved":                    e.manifest("a", "dataDisks: [{name: root}]"),
+		"one pod network":                 e.manifest("a", "networks: [{name: a}, {name: b}]"),
+		"sriov needs":                     e.manifest("a", "networks: [{name: a, binding: sriov}]"),
+		"an address for each member":      e.manifest("a", "networks: [{name: a, macAddresses: ['02:00:5e:00:53:01']}]"),
+		"macAddresses[0]":                 e.manifest("a", "{replicas: 1, networks: [{name: a, macAddresses: ['01:00:5e:00:53:01']}]}"),
+		"or one for each":                 e.manifest("a", "bmc: {secretNames: [a, b]}"),
+		"must be an IP address":           e.manifest("a", "cluster: {apiVIPs: [api]}"),
+		"exactly one of hosts":            maintenance(""),
+		"if and only if until is Elapsed": maintenance("hosts: [a], hold: {duration: 1m}"),
 	} {
-		_, err := s.try(manifest, client.DryRunAll)
+		_, err := e.tryCreate(manifest, client.DryRunAll)
 		require.ErrorContains(t, err, want)
 	}
 	for _, rule := range append(vmpolicy.Rules(), "pinned") {
-		_, err := s.try(s.manifest("a", "acceptedRules: ["+string(rule)+"]"), client.DryRunAll)
+		_, err := e.tryCreate(e.manifest("a", "acceptedRules: ["+string(rule)+"]"), client.DryRunAll)
 		require.Equal(t, rule == "pinned", err != nil, rule)
 	}
-	// One object that cannot be decoded would end the watch of all.
+	// One undecodable object would break the watch for all.
 	for _, spec := range []string{
 		"replicas: N", "cpu: N", "terminationGracePeriodSeconds: N", "placement: {tolerations: [{tolerationSeconds: N}]}",
 		"readiness: {initialDelaySeconds: N}", "readiness: {periodSeconds: N}", "readiness: {timeoutSeconds: N}", "readiness: {failureThreshold: N}", "readiness: {successThreshold: N}",
@@ -129,15 +130,15 @@ func TestTheAPIServerTakesTheExamplesAndRefusesWhatIsWrong(t *testing.T) {
 		"placement: {topologySpreadConstraints: [{topologyKey: a, whenUnsatisfiable: a, maxSkew: 1, minDomains: N}]}",
 	} {
 		for _, number := range []string{"3", "3.0000000001", "99999999999", "-99999999999"} {
-			_, err := s.try(s.manifest("a", strings.Replace(spec, "N", number, 1)), client.DryRunAll)
+			_, err := e.tryCreate(e.manifest("a", strings.Replace(spec, "N", number, 1)), client.DryRunAll)
 			require.Equal(t, number == "3", err == nil, "%s with %s: %v", spec, number, err)
 		}
 	}
-	p, m := s.declare("cp", "{replicas: 1, dataDisks: [{name: etcd}]}"), s.maintain("hosts: [nowhere]")
-	require.Equal(t, "there is no node nowhere", m.ends(v1alpha1.MaintenanceFailed).Message)
+	p, m := e.createPlane("cp", "{replicas: 1, dataDisks: [{name: etcd}]}"), e.maintain("hosts: [nowhere]")
+	require.Equal(t, "node nowhere not found", m.waitEnded(v1alpha1.MaintenanceFailed).Message)
 	for change, o := range map[string]client.Object{
 		"rootDisk: {size: 1Gi}": p.object(), "dataDisks: [{name: etcd, size: 1Gi}]": p.object(), "architecture: arm64": p.object(), "hosts: [other]": m.object(),
 	} {
-		require.ErrorContains(t, s.client.Patch(s.ctx(), o, client.RawPatch(types.MergePatchType, s.json("spec: {"+change+"}"))), "cannot be changed")
+		require.ErrorContains(t, e.client.Patch(e.ctx(), o, client.RawPatch(types.MergePatchType, e.json("spec: {"+change+"}"))), "cannot be changed")
 	}
 }

@@ -1,7 +1,7 @@
-// Package model is a hosting cluster in which things happen by chance, for property tests of the controllers' decisions.
+// Package model simulates a hosting cluster with random faults, for property tests of the controllers' decisions.
 //
-// It knows what no controller can: whose etcd really votes. Decisions see it through watches that lag, and each time a member
-// is taken down on purpose the model checks that against the truth. It may import controlplane/quorum and API types.
+// Unlike a controller, it knows which etcd members really vote. Controllers see it through lagging watches, and it
+// checks every voluntary disruption against the true state. It may import controlplane/quorum and API types.
 //
 // Read first: [World], [World.Evict], [Schedules].
 package model

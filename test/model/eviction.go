@@ -9,26 +9,26 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// Evict is the eviction of an instance's pod with the disruption budget alone in its way, as while the guard does not answer.
-func (w *World) Evict(instance types.UID) {
+// Evict evicts a VMI's pod subject only to the PDB, as when the guard is down.
+func (w *World) Evict(vmi types.UID) {
 	for _, p := range w.Planes {
 		for i := range p.Machines {
-			if m := &p.Machines[i]; m.Instance == instance && m.Power == Running && w.budgetAllows(p, m) {
+			if m := &p.Machines[i]; m.Instance == vmi && m.Power == Running && w.pdbAllows(p, m) {
 				w.Stop(p, m)
 			}
 		}
 	}
 }
 
-func (w *World) budgetAllows(p *Plane, m *Machine) bool {
-	left := -min(1, w.readyPods(m))
+func (w *World) pdbAllows(p *Plane, m *Machine) bool {
+	remaining := -min(1, w.readyPods(m))
 	for i := range p.Machines {
-		left += w.readyPods(&p.Machines[i])
+		remaining += w.readyPods(&p.Machines[i])
 	}
-	return left >= p.MinAvailable
+	return remaining >= p.MinAvailable
 }
 
-// readyPods is two at the end of a migration, which misleads the budget.
+// readyPods returns 2 at the end of a migration, which misleads the PDB.
 func (w *World) readyPods(m *Machine) int {
 	switch {
 	case m.Power != Running || m.lost || w.tick < m.ready:
@@ -46,42 +46,42 @@ func (w *World) guardAllows(p *Plane, index int) bool {
 	return m == nil || m.Instance != p.Machines[index].Instance || g.Refusal(m) == nil
 }
 
-// Stop takes a machine down on purpose, and checks the guarantees. An accident that no watch can have shown yet is excused.
+// Stop disrupts a VM voluntarily and checks the invariants. It excuses faults too recent for any watch to show.
 func (w *World) Stop(p *Plane, m *Machine) {
-	if w.voting(m) && !m.Left {
+	if w.isVoting(m) && !m.Left {
 		size, voters := 1, 0
 		for i := range p.Machines {
 			other := &p.Machines[i]
 			if other == m || other.Power == Absent || other.Left {
 				continue
 			}
-			w.Check(!other.disturbed, "two members are disturbed")
-			if size++; other.voted >= w.tick-mostLag {
+			w.Check(!other.disrupted, "two members are disrupted")
+			if size++; other.voted >= w.tick-maxLag {
 				voters++
 			}
 		}
-		w.Check(voters > size/2, "a member is taken below quorum")
-		w.Check(voters == size-1 || w.tick < max(m.ready, m.well)+mostLag, "a good member is taken from a degraded control plane")
-		m.disturbed = true
+		w.Check(voters > size/2, "a disruption breaks quorum")
+		w.Check(voters == size-1 || w.tick < max(m.ready, m.etcdHealthy)+maxLag, "a healthy member of a degraded control plane is disrupted")
+		m.disrupted = true
 		w.Disruptions++
 	}
 	m.Power, m.changed = Stopping, w.tick
 }
 
-// Create makes a machine that is off, unless it is there.
+// Create creates a stopped VM unless it exists.
 func (w *World) Create(m *Machine, template int) {
 	if m.Power == Absent {
 		*m = Machine{Power: Off, Template: template, voted: w.tick}
 	}
 }
 
-// Name is that of the member with the index.
+// Name returns the member name for an index.
 func Name(index int) string { return "abcde"[index : index+1] }
 
-// Watch is a control plane as it was now or a moment ago, judged by the product's rules, with the machines of that moment.
+// Watch returns a possibly stale view of a control plane, with phases from package quorum, and the VMs behind it.
 func (w *World) Watch(p *Plane) (*quorum.Group, *[5]Machine) {
-	tick := w.tick - w.IntN(mostLag+1)
-	seen := &p.past[tick%len(p.past)]
+	tick := w.tick - w.IntN(maxLag+1)
+	seen := &p.history[tick%len(p.history)]
 	g := &quorum.Group{Namespace: p.Name, Name: p.Name, Members: make([]*quorum.Member, 0, len(seen))}
 	for i := range seen {
 		if seen[i].Power != Absent {
@@ -96,7 +96,7 @@ func (w *World) Watch(p *Plane) (*quorum.Group, *[5]Machine) {
 
 func (m *Machine) member(tick int) *quorum.Member {
 	seen := &quorum.Member{Instance: m.Instance, Host: m.Host, Installed: true}
-	switch good := max(m.ready, m.well); {
+	switch readyTick := max(m.ready, m.etcdHealthy); {
 	case m.Left:
 		seen.Phase = v1alpha1.MemberLeaving
 	case m.lost:
@@ -106,9 +106,9 @@ func (m *Machine) member(tick int) *quorum.Member {
 	case tick < m.migrated:
 		seen.Phase = v1alpha1.MemberMigrating
 	default:
-		seen.Started, seen.Agent, seen.WasHealthy = at(m.changed), tick >= m.ready, m.voted >= m.changed+votesAfter
-		if tick >= good {
-			seen.Ready = at(good)
+		seen.Started, seen.Agent, seen.WasHealthy = timeAt(m.changed), tick >= m.ready, m.voted >= m.changed+votesAfter
+		if tick >= readyTick {
+			seen.Ready = timeAt(readyTick)
 		}
 	}
 	return seen

@@ -29,32 +29,32 @@ func Schedules(run func(*rand.Rand) error) error {
 	return nil
 }
 
-// Times, in ticks of a second. Safety rests on two things: watches lag less than a pod takes to become ready, and the
-// stabilization is as long as that lag and the time that etcd takes to join.
+// Times in one-second ticks. Safety assumes that watch lag is shorter than a pod's time to ready, and that
+// stabilization covers that lag plus etcd's time to join.
 const (
-	mostLag       = 2
+	maxLag        = 2
 	readyAfter    = 3
 	votesAfter    = 6
-	stabilization = votesAfter - readyAfter + mostLag
+	stabilization = votesAfter - readyAfter + maxLag
 )
 
-// World is hosts and control planes. All is healthy at first.
+// World holds nodes and control planes, all initially healthy.
 type World struct {
 	*rand.Rand
-	// Hosts are replaced, never changed.
+	// Hosts are immutable; Edit replaces them.
 	Hosts  quorum.Hosts
 	Names  []string
 	Planes []*Plane
-	// Calm ends all that happens by chance.
+	// Calm stops random faults.
 	Calm bool
-	// Violation is the first breach of a guarantee. Disruptions counts the members that were taken down on purpose.
+	// Violation is the first broken invariant. Disruptions counts voluntary disruptions.
 	Violation   error
 	Disruptions int
-	// Drained is the host that somebody else has cordoned and drains; empty without.
+	// Drained is the node under an external drain, or "".
 	Drained string
 
-	tick, instances int
-	lost            string
+	tick, lastUID int
+	lost          string
 }
 
 // Plane is a control plane with its disruption budget.
@@ -62,13 +62,13 @@ type Plane struct {
 	Name         string
 	MinAvailable int
 	Machines     [5]Machine
-	past         [mostLag + 1][5]Machine
+	history      [maxLag + 1][5]Machine
 }
 
-// Power is how far a machine runs.
+// Power is a VM's lifecycle state.
 type Power int
 
-// The states of a machine.
+// Power values.
 const (
 	Absent Power = iota
 	Off
@@ -77,25 +77,25 @@ const (
 	Stopping
 )
 
-// Machine is a member as it really is.
+// Machine is a member's true state.
 type Machine struct {
 	Power    Power
 	Host     string
 	Instance types.UID
-	// Template is the revision of the VM, Runs that of its instance.
+	// Template is the VM's revision and Runs the VMI's.
 	Template, Runs int
-	// Left is true once it is no member of etcd; Deleted while its VM goes.
+	// Left is true after removal from etcd. Deleted is true while the VM terminates.
 	Left, Deleted bool
 
-	// These are ticks: of its start or stop, from which on it passes its probe and the target's check and votes, at which
-	// its migration ends, and the last one at which it voted.
-	changed, ready, well, votes, migrated, voted int
-	lost                                         bool
-	// disturbed is true from when it is taken down on purpose until it votes again.
-	disturbed bool
+	// Ticks at which it last started or stopped, passes its probe, passes the target check, starts voting, finishes
+	// migrating, and last voted.
+	changed, ready, etcdHealthy, votes, migrated, voted int
+	lost                                                bool
+	// disrupted is true from a voluntary disruption until it votes again.
+	disrupted bool
 }
 
-// New has control planes of these sizes on so many hosts.
+// New returns a world with the given number of nodes and control plane sizes.
 func New(r *rand.Rand, hosts int, sizes ...int) *World {
 	w := &World{Rand: r, Hosts: quorum.Hosts{}, tick: 100}
 	for i := range hosts {
@@ -108,23 +108,23 @@ func New(r *rand.Rand, hosts int, sizes ...int) *World {
 		for i, host := range r.Perm(hosts)[:size] {
 			p.Machines[i] = Machine{Power: Running, Host: w.Names[host], Instance: w.uid(), voted: w.tick}
 		}
-		for i := range p.past {
-			p.past[i] = p.Machines
+		for i := range p.history {
+			p.history[i] = p.Machines
 		}
 		w.Planes = append(w.Planes, p)
 	}
 	return w
 }
 
-// Now is the time.
-func (w *World) Now() time.Time { return at(w.tick) }
+// Now returns the simulated time.
+func (w *World) Now() time.Time { return timeAt(w.tick) }
 
-func at(tick int) time.Time { return time.Unix(int64(tick), 0) }
+func timeAt(tick int) time.Time { return time.Unix(int64(tick), 0) }
 
-// Chance is true once in n times, and never in calm.
+// Chance returns true with probability 1/n, or false if Calm is set.
 func (w *World) Chance(n int) bool { return !w.Calm && w.IntN(n) == 0 }
 
-// Check notes a violation unless the guarantee holds.
+// Check records the first violation.
 func (w *World) Check(holds bool, violation string) {
 	if !holds && w.Violation == nil {
 		w.Violation = fmt.Errorf("tick %d: %s", w.tick, violation)
@@ -132,11 +132,11 @@ func (w *World) Check(holds bool, violation string) {
 }
 
 func (w *World) uid() types.UID {
-	w.instances++
-	return types.UID(strconv.Itoa(w.instances))
+	w.lastUID++
+	return types.UID(strconv.Itoa(w.lastUID))
 }
 
-// Edit replaces a host by a changed copy.
+// Edit replaces a node with an edited copy.
 func (w *World) Edit(host string, edit func(*corev1.Node)) {
 	node := *w.Hosts[host]
 	edit(&node)
@@ -149,27 +149,27 @@ func (w *World) setReady(host string, status corev1.ConditionStatus) {
 	})
 }
 
-// Tick lets a second pass.
+// Tick advances one second.
 func (w *World) Tick() {
 	w.tick++
-	w.loseHosts()
+	w.failNodes()
 	for _, p := range w.Planes {
 		for i := range p.Machines {
 			m := &p.Machines[i]
 			w.advance(p, m)
 			if m.Power == Running && !m.lost && w.Chance(150) {
-				w.accident(m)
+				w.injectFault(m)
 			}
-			if w.voting(m) {
-				m.voted, m.disturbed = w.tick, false
+			if w.isVoting(m) {
+				m.voted, m.disrupted = w.tick, false
 			}
 		}
-		p.past[w.tick%len(p.past)] = p.Machines
+		p.history[w.tick%len(p.history)] = p.Machines
 	}
-	w.drainByOthers()
+	w.drainExternally()
 }
 
-func (w *World) loseHosts() {
+func (w *World) failNodes() {
 	switch {
 	case w.lost == "" && w.Chance(100):
 		w.lost = w.Names[w.IntN(len(w.Names))]
@@ -195,7 +195,7 @@ func (w *World) advance(p *Plane, m *Machine) {
 	}
 }
 
-// Replace gives a machine a new instance, of its template.
+// Replace starts a new VMI from the VM's template.
 func (w *World) Replace(m *Machine) {
 	m.Power, m.Host, m.Instance, m.Runs = Pending, "", w.uid(), m.Template
 }
@@ -217,25 +217,25 @@ func (w *World) freeHost(p *Plane) string {
 	return ""
 }
 
-func (w *World) accident(m *Machine) {
+func (w *World) injectFault(m *Machine) {
 	switch end := w.tick + 1 + w.IntN(6); w.IntN(6) {
 	case 0: // the guest crashes
 		w.Replace(m)
 	case 1: // a Redfish client powers it off
 		m.Power, m.Host, m.Instance = Off, "", ""
 	case 2: // etcd fails in a guest that is ready
-		m.well, m.votes = max(m.well, end), max(m.votes, end)
+		m.etcdHealthy, m.votes = max(m.etcdHealthy, end), max(m.votes, end)
 	case 3:
 		m.migrated = w.tick + readyAfter + 3
-	default: // the agent flaps, and etcd goes on
+	default: // the agent flaps while etcd keeps running
 		m.ready = max(m.ready, end)
 	}
 }
 
-func (w *World) voting(m *Machine) bool { return m.Power == Running && !m.lost && w.tick >= m.votes }
+func (w *World) isVoting(m *Machine) bool { return m.Power == Running && !m.lost && w.tick >= m.votes }
 
-// drainByOthers is kubectl drain, and uncordon some time later.
-func (w *World) drainByOthers() {
+// drainExternally models kubectl drain and a later uncordon.
+func (w *World) drainExternally() {
 	host := w.Names[w.IntN(len(w.Names))]
 	switch {
 	case w.Drained == "" && w.Chance(15) && !w.Hosts.Cordoned(host):

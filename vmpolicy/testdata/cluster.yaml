@@ -1,4 +1,4 @@
-# What the cluster holds besides the machines of correct.yaml: it runs them on three of four hosts.
+# The rest of the cluster for correct.yaml, whose VMs run on three of four nodes.
 apiVersion: v1
 kind: Node
 metadata: {name: host-@, labels: {kubernetes.io/hostname: host-@, kubevirt.io/schedulable: "true"}}

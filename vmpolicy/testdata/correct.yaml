@@ -1,4 +1,4 @@
-# A control plane as it should be. Objects with an @ are there for each of the three members, with its number in that place.
+# A compliant control plane. Objects with an @ are repeated for each of the three members, with its index substituted.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata:

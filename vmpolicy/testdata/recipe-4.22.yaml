@@ -1,4 +1,4 @@
-# The machines as the documentation of 4.22 makes them: no eviction strategy, no budget, no probe, no anti-affinity.
+# VMs as documented for OpenShift 4.22: no eviction strategy, PDB, probe or anti-affinity.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata:

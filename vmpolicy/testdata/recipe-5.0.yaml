@@ -1,4 +1,4 @@
-# The machines as the documentation of 5.0 makes them.
+# VMs as documented for OpenShift 5.0.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata:

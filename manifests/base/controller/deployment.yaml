@@ -1,4 +1,4 @@
-# Two replicas: both answer for the eviction guard, the leader runs the controllers.
+# Both replicas serve the eviction guard. The leader also runs the controllers.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -24,7 +24,7 @@ spec:
       containers:
         - name: controller
           image: kubevirt-redfish
-          args: [controller] # with --bmc-url=https://HOST where installers are outside of the cluster
+          args: [controller] # add --bmc-url=https://HOST for installers outside the cluster
           ports:
             - {name: guard, containerPort: 9443}
             - {name: metrics, containerPort: 8080}
@@ -33,7 +33,7 @@ spec:
             periodSeconds: 2
           livenessProbe:
             httpGet: {path: /healthz, port: metrics}
-          lifecycle: # it answers until the Service has let go of it: an eviction that is not answered is allowed
+          lifecycle: # keep serving until the endpoint is removed: the webhook fails open
             preStop: {sleep: {seconds: 5}}
           resources:
             requests: {cpu: 50m, memory: 128Mi}

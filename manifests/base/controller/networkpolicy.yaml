@@ -1,4 +1,4 @@
-# The guard is for the API servers, whose addresses differ by cluster: name them in a "from" of the first rule; metrics are for pods of the cluster alone.
+# Only API servers should reach the guard: add their addresses as "from" in the first rule. Metrics are limited to pods.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,4 +1,4 @@
-# A drain of nodes waits until the other replica answers.
+# Keeps one replica available during drains.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

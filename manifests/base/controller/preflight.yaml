@@ -1,4 +1,4 @@
-# What the controller needs for the condition PreflightPassed, beside the watch and the Events of rbac.yaml.
+# Permissions for the PreflightPassed condition, in addition to rbac.yaml.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

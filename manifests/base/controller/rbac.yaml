@@ -11,7 +11,7 @@ metadata:
   name: kubevirt-redfish-controller
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 rules:
-  # Our own objects. A patch is for the finalizer.
+  # The custom resources. patch sets the finalizer.
   - apiGroups: [kubevirt-redfish.io]
     resources: [virtualizedcontrolplanes, hostmaintenances]
     verbs: [get, list, watch, patch]
@@ -21,7 +21,7 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, patch]
-  # What a control plane is made of. An instance is deleted when it has not started yet, or is the only member.
+  # A control plane's objects. VMIs are deleted only for pending or single members.
   - apiGroups: [kubevirt.io]
     resources: [virtualmachines]
     verbs: [get, list, watch, create, patch, delete]
@@ -33,12 +33,12 @@ rules:
     verbs: [get, list, watch, create, delete]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
-    verbs: [list, watch, create, patch, delete] # OpenShift lets only those set an owner who may delete
-  # Credentials of BMCs and kubeconfigs of targets, by the names that a control plane of their namespace gives.
+    verbs: [list, watch, create, patch, delete] # OpenShift requires delete to set an owner reference
+  # BMC credentials and target kubeconfigs, read by name from the control plane's namespace.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create]
-  # What the cluster can do, and what lint looks at.
+  # Capability detection and lint.
   - apiGroups: [kubevirt.io]
     resources: [kubevirts]
     verbs: [list, watch]
@@ -48,7 +48,7 @@ rules:
   - apiGroups: [""]
     resources: [pods, persistentvolumeclaims, persistentvolumes]
     verbs: [list, watch]
-  # Drains, and who else drains.
+  # Drains, and detection of other operators' drains.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, list, watch, patch]
@@ -91,7 +91,7 @@ rules:
     resources: [secrets]
     resourceNames: [kubevirt-redfish-guard]
     verbs: [update]
-  # Which replica leads, with an Event of it, and which maintenance has a host.
+  # Leader election with its Events, and the maintenance Lease.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [create]

@@ -1,4 +1,4 @@
-# The eviction guard. The controller writes caBundle. While it does not answer, disruption budgets alone decide.
+# The eviction guard. The controller writes caBundle. It fails open, leaving only the PDBs.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -10,7 +10,7 @@ webhooks:
       service: {namespace: kubevirt-redfish, name: kubevirt-redfish-guard}
     rules:
       - {apiGroups: [""], apiVersions: [v1], resources: [pods/eviction], operations: [CREATE]}
-    matchConditions: # an Eviction has none of its pod's labels
+    matchConditions: # an Eviction does not carry its pod's labels
       - {name: launcher, expression: "request.name.startsWith('virt-launcher-')"}
     failurePolicy: Ignore
     timeoutSeconds: 10

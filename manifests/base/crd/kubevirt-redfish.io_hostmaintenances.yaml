@@ -33,8 +33,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          HostMaintenance drains hosts one after another, holds each for the work on it and gives it back, so that no control plane
-          has more than one member down. Of all these objects one has a host at a time. Deleting one aborts it.
+          HostMaintenance drains nodes one at a time, holds each for maintenance and returns it to service, so that no control
+          plane has more than one member down. Only one HostMaintenance works on a node at any time. Deleting it aborts it.
         properties:
           apiVersion:
             description: |-
@@ -54,32 +54,32 @@ spec:
           metadata:
             type: object
           spec:
-            description: HostMaintenanceSpec says which hosts, and how. All but the
-              hosts and their order may be changed while it runs.
+            description: HostMaintenanceSpec selects nodes and how to maintain them.
+              Only hosts, hostSelector and order are immutable.
             properties:
               abort:
-                description: Abort ends it and takes its cordon away.
+                description: Abort ends the maintenance and removes its cordon.
                 type: boolean
               allowDowntime:
-                description: AllowDowntime lets control planes of one member go down
-                  with their host.
+                description: AllowDowntime permits shutting down single-member control
+                  planes.
                 type: boolean
               hold:
                 default:
                   until: Released
                 description: |-
-                  Hold says how long a drained host stays cordoned. The annotation kubevirt-redfish.io/release of this object, with the
-                  host's name, ends each kind of hold.
+                  Hold sets how long a drained node stays cordoned. Annotating the HostMaintenance with
+                  kubevirt-redfish.io/release=NODE ends any hold.
                 properties:
                   duration:
-                    description: Duration is a span of time, as 90s or 1h30m.
+                    description: Duration is a length of time, such as 90s or 1h30m.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
                   until:
                     default: Released
-                    description: Until is Released (by the annotation alone), Elapsed
-                      (duration) or Rebooted (the node has another boot ID).
+                    description: Until is Released (by annotation only), Elapsed (after
+                      duration) or Rebooted (the node's boot ID changes).
                     enum:
                     - Released
                     - Elapsed
@@ -87,10 +87,11 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: 'until: Elapsed and duration go together'
+                - message: duration must be set if and only if until is Elapsed
                   rule: (self.until == 'Elapsed') == has(self.duration)
               hostSelector:
-                description: HostSelector selects nodes, once, at the beginning.
+                description: HostSelector selects nodes by label. It is evaluated
+                  once, at the start.
                 properties:
                   matchExpressions:
                     description: matchExpressions is a list of label selector requirements.
@@ -139,7 +140,7 @@ spec:
                 - message: cannot be changed
                   rule: self == oldSelf
               hosts:
-                description: Hosts are names of nodes.
+                description: Hosts lists node names.
                 items:
                   maxLength: 253
                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -153,8 +154,8 @@ spec:
                   rule: self == oldSelf
               onFailure:
                 default: Stop
-                description: OnFailure says whether the hosts after a failed one are
-                  done. One that stays cordoned stops it in any case.
+                description: OnFailure is whether to stop at a failed node or skip
+                  it. A node left cordoned always stops the maintenance.
                 enum:
                 - Stop
                 - Skip
@@ -162,8 +163,8 @@ spec:
               order:
                 default: Listed
                 description: |-
-                  Order is Listed (selected hosts: by name) or FewestMembers, which does spare hosts first, so that members move to hosts
-                  that are done.
+                  Order is Listed (by name with hostSelector) or FewestMembers, which starts with spare nodes so that members move
+                  to finished ones.
                 enum:
                 - Listed
                 - FewestMembers
@@ -172,69 +173,67 @@ spec:
                 - message: cannot be changed
                   rule: self == oldSelf
               paused:
-                description: Paused begins no other host; the one that is begun is
-                  finished.
+                description: Paused finishes the current node and does not start the
+                  next.
                 type: boolean
               rebalance:
-                description: Rebalance restarts, at the end and one at a time, members
-                  that share a host while another host is free.
+                description: Rebalance finishes by restarting, one at a time, members
+                  that share a node while another node is free.
                 type: boolean
               timeouts:
                 default: {}
-                description: Timeouts are how long each step of a host may take before
-                  the host has failed; 0s is for ever.
+                description: Timeouts limits each step. A node that exceeds one fails.
+                  0s means no limit.
                 properties:
                   check:
                     default: 2h
-                    description: Check is for control planes to be able to spare the
-                      host.
+                    description: Check limits the wait until the node is safe to drain.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
                   drain:
                     default: 30m
-                    description: Drain is for its pods to go. After it the host is
+                    description: Drain limits pod eviction. On timeout the node is
                       uncordoned.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
                   hold:
                     default: 0s
-                    description: Hold is for the hold to end. After it the host stays
-                      cordoned.
+                    description: Hold limits the hold. On timeout the node stays cordoned.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
                   return:
                     default: 1h
-                    description: Return is for the host to be ready and its members
-                      to be healthy.
+                    description: Return limits the wait for a ready node and healthy
+                      members.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
                 type: object
             type: object
             x-kubernetes-validations:
-            - message: needs either hosts or hostSelector
+            - message: set exactly one of hosts and hostSelector
               rule: has(self.hosts) != has(self.hostSelector)
-            - message: the hosts cannot be changed
+            - message: hosts cannot be changed
               rule: has(self.hosts) == has(oldSelf.hosts)
-            - message: abort cannot be taken back
+            - message: abort cannot be undone
               rule: '!has(oldSelf.abort) || !oldSelf.abort || has(self.abort) && self.abort'
           status:
-            description: HostMaintenanceStatus is all that a controller needs to go
-              on.
+            description: HostMaintenanceStatus records progress, from which a restarted
+              controller resumes.
             properties:
               hosts:
-                description: Hosts are in the order in which they are done.
+                description: Hosts lists the nodes in processing order.
                 items:
-                  description: HostStatus is how far one host is.
+                  description: HostStatus is the progress of one node.
                   properties:
                     bootID:
-                      description: BootID is the node's at the beginning of the hold.
+                      description: BootID is the node's boot ID when the hold began.
                       type: string
                     members:
-                      description: Members are those that ran on it.
+                      description: Members lists the members that ran on the node.
                       items:
                         description: DisplacedMember is a member of a control plane
                           that a maintenance restarts.
@@ -242,16 +241,15 @@ spec:
                           controlPlane:
                             type: string
                           instance:
-                            description: Instance is the UID of the VirtualMachineInstance
-                              that has to go.
+                            description: Instance is the UID of the VMI to evict.
                             type: string
                           name:
                             type: string
                           namespace:
                             type: string
                           sick:
-                            description: 'Sick is true of one that was so before:
-                              it is not waited for.'
+                            description: Sick is true if the member was already unhealthy
+                              or stalled. Its recovery is not awaited.
                             type: boolean
                         required:
                         - controlPlane
@@ -261,7 +259,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     message:
-                      description: Message says why it has failed.
+                      description: Message explains a failure.
                       type: string
                     name:
                       type: string
@@ -271,11 +269,11 @@ spec:
                       type: string
                     step:
                       description: HostStep is Queued, Checking, Draining, Holding,
-                        Returning, or one of the ends Done and Failed.
+                        Returning, Done or Failed.
                       type: string
                     wasCordoned:
-                      description: WasCordoned is true when somebody else had cordoned
-                        it. That cordon stays.
+                      description: WasCordoned is true if the node was already cordoned.
+                        That cordon is kept.
                       type: boolean
                   required:
                   - name
@@ -284,23 +282,21 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               message:
-                description: Message says what it does or waits for.
+                description: Message describes the current action or wait.
                 type: string
               observedGeneration:
-                description: ObservedGeneration is that of the spec which this is
-                  about.
+                description: ObservedGeneration is the generation last reconciled.
                 format: int64
                 type: integer
               phase:
-                description: MaintenancePhase is Running, Paused, or one of the ends
-                  Succeeded, Failed and Aborted.
+                description: MaintenancePhase is Running, Paused, Succeeded, Failed
+                  or Aborted.
                 type: string
               progress:
-                description: Progress is the hosts that are done, of all, as 1/3.
+                description: Progress counts finished nodes, such as 1/3.
                 type: string
               rebalanced:
-                description: Rebalanced are the members that were chosen for a restart
-                  at the end.
+                description: Rebalanced lists the members chosen for a final restart.
                 items:
                   description: DisplacedMember is a member of a control plane that
                     a maintenance restarts.
@@ -308,16 +304,15 @@ spec:
                     controlPlane:
                       type: string
                     instance:
-                      description: Instance is the UID of the VirtualMachineInstance
-                        that has to go.
+                      description: Instance is the UID of the VMI to evict.
                       type: string
                     name:
                       type: string
                     namespace:
                       type: string
                     sick:
-                      description: 'Sick is true of one that was so before: it is
-                        not waited for.'
+                      description: Sick is true if the member was already unhealthy
+                        or stalled. Its recovery is not awaited.
                       type: boolean
                   required:
                   - controlPlane
@@ -327,7 +322,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               warnings:
-                description: Warnings are about what may get in its way.
+                description: Warnings lists risks and possible delays.
                 items:
                   type: string
                 type: array

@@ -46,8 +46,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          VirtualizedControlPlane is the control-plane VMs of one target cluster, NAME-0, NAME-1 and so on, with their disks,
-          their disruption budget and the credentials of their BMCs.
+          VirtualizedControlPlane manages the control plane VMs (members) of one target cluster, named NAME-0, NAME-1 and so
+          on, with their disks, PodDisruptionBudget and BMC credentials.
         properties:
           apiVersion:
             description: |-
@@ -68,12 +68,12 @@ spec:
             type: object
           spec:
             description: |-
-              VirtualizedControlPlaneSpec says what the members are. A change that needs their restart is rolled out one member at a
-              time, while all others are healthy.
+              VirtualizedControlPlaneSpec describes the members. A change that needs a restart is rolled out one member at a time,
+              while all others are healthy.
             properties:
               acceptedRules:
-                description: AcceptedRules are rules of `kubevirt-redfish lint`, as
-                  pinned-disk, that the condition Compliant leaves out.
+                description: AcceptedRules lists `kubevirt-redfish lint` rules, such
+                  as pinned-disk, that the Compliant condition ignores.
                 items:
                   enum:
                   - members
@@ -95,7 +95,7 @@ spec:
                 x-kubernetes-list-type: set
               architecture:
                 default: amd64
-                description: Architecture of members and their hosts.
+                description: Architecture of the members and their nodes.
                 enum:
                 - amd64
                 - arm64
@@ -106,21 +106,20 @@ spec:
                   rule: self == oldSelf
               bmc:
                 default: {}
-                description: BMC says how Redfish clients reach the members.
+                description: BMC configures Redfish access to the members.
                 properties:
                   labels:
                     additionalProperties:
                       type: string
                     default:
                       redfish-enabled: "true"
-                    description: Labels are put on the VMs, for the vm_selector of
-                      a chassis.
+                    description: Labels are added to the VMs, to match a chassis vm_selector.
                     type: object
                   resetProtection:
                     default: Warn
                     description: |-
-                      ResetProtection says what the BMC does when a client powers a ready member off, restarts or pauses it while another
-                      one is down: nothing, log a warning, or refuse with 409.
+                      ResetProtection applies when a Redfish client powers off, restarts or pauses a ready member while another is
+                      down. Off allows it, Warn also logs a warning, and Refuse responds 409.
                     enum:
                     - "Off"
                     - Warn
@@ -128,8 +127,9 @@ spec:
                     type: string
                   secretNames:
                     description: |-
-                      SecretNames name Secrets of this namespace with username and password, labelled kubevirt-redfish.io/bmc-credentials=true:
-                      one for all members, or one for each. Without them each member gets a Secret MEMBER-bmc with a random password.
+                      SecretNames lists one Secret for all members, or one for each. They must be in this namespace, have the keys
+                      username and password, and be labelled kubevirt-redfish.io/bmc-credentials=true. By default each member gets a
+                      generated Secret MEMBER-bmc.
                     items:
                       maxLength: 253
                       minLength: 1
@@ -138,43 +138,43 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   url:
-                    description: URL is where installers reach the Redfish service,
-                      as https://bmc.apps.example.com; the controller's --bmc-url
-                      without.
+                    description: |-
+                      URL is where installers reach the Redfish service, such as https://bmc.apps.example.com. It defaults to the
+                      controller's --bmc-url.
                     maxLength: 300
                     pattern: ^https?://[-a-zA-Z0-9.:\[\]]+/?$
                     type: string
                 type: object
               cluster:
-                description: Cluster is what preflight checks, and snippets say, of
-                  the target cluster. It changes no VM.
+                description: Cluster describes the target cluster for preflight and
+                  snippets. It does not affect the VMs.
                 properties:
                   apiVIPs:
                     description: APIVIPs are the addresses of api and api-int.
                     items:
-                      description: IP is an address of IPv4 or IPv6.
+                      description: IP is an IPv4 or IPv6 address.
                       maxLength: 45
                       type: string
                       x-kubernetes-validations:
-                      - message: is no IP address
+                      - message: must be an IP address
                         rule: isIP(self)
                     maxItems: 2
                     type: array
                     x-kubernetes-list-type: atomic
                   domain:
-                    description: 'Domain is the target''s name with its base domain:
-                      api, api-int and *.apps are looked up below it.'
+                    description: Domain is CLUSTER.BASEDOMAIN. Preflight resolves
+                      api, api-int and *.apps under it.
                     maxLength: 230
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                   ingressVIPs:
                     description: IngressVIPs are the addresses of *.apps.
                     items:
-                      description: IP is an address of IPv4 or IPv6.
+                      description: IP is an IPv4 or IPv6 address.
                       maxLength: 45
                       type: string
                       x-kubernetes-validations:
-                      - message: is no IP address
+                      - message: must be an IP address
                         rule: isIP(self)
                     maxItems: 2
                     type: array
@@ -191,41 +191,43 @@ spec:
                 - message: is too large
                   rule: self <= 1000000
               dataDisks:
-                description: DataDisks are more blank disks, as one for etcd. The
-                  guest finds each as /dev/disk/by-id/virtio-NAME.
+                description: DataDisks are additional blank disks, for example for
+                  etcd. Each appears as /dev/disk/by-id/virtio-NAME.
                 items:
-                  description: DataDisk is a disk beside the root disk.
+                  description: DataDisk is an additional disk.
                   properties:
                     accessMode:
-                      description: AccessMode is that of the class's StorageProfile
-                        unless it is set.
+                      description: AccessMode defaults from the class's StorageProfile.
                       enum:
                       - ReadWriteOnce
                       - ReadWriteOncePod
                       - ReadWriteMany
                       type: string
                     name:
-                      description: Name is the disk's serial number too.
+                      description: Name is also the disk's serial number.
                       maxLength: 20
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
                       x-kubernetes-validations:
-                      - message: is the name of another disk
+                      - message: root and kubevirt-redfish* are reserved
                         rule: self != 'root' && !self.startsWith('kubevirt-redfish')
                     size:
                       default: 120Gi
-                      description: Size is an amount of bytes with its unit, as 16Gi.
+                      description: Size is a number of bytes with a unit, such as
+                        16Gi.
                       maxLength: 12
                       pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                       type: string
+                      x-kubernetes-validations:
+                      - message: must end in M, Mi, G, Gi, T or Ti, for example 16Gi
+                        rule: self.matches('[MGT]i?$')
                     storageClassName:
-                      description: StorageClassName is the cluster's default unless
-                        it is set.
+                      description: StorageClassName defaults to the cluster's default
+                        class.
                       maxLength: 253
                       type: string
                     volumeMode:
-                      description: VolumeMode is that of the class's StorageProfile
-                        unless it is set.
+                      description: VolumeMode defaults from the class's StorageProfile.
                       enum:
                       - Block
                       - Filesystem
@@ -234,8 +236,8 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: cannot be changed; to have more room, expand the members'
-                      claims
+                  - message: cannot be changed; to grow the disk, expand the members'
+                      PVCs
                     rule: self == oldSelf
                 maxItems: 8
                 type: array
@@ -243,22 +245,22 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               dedicatedCPUs:
-                description: DedicatedCPUs pins each core to one of the host, which
-                  needs its CPU manager.
+                description: DedicatedCPUs pins each core to a node CPU. It requires
+                  the CPU manager.
                 type: boolean
               deletionPolicy:
                 default: Retain
                 description: |-
-                  DeletionPolicy says what becomes of the disks of members that are deleted, with this object or by scaling down. A later
-                  member of the same name uses retained disks again.
+                  DeletionPolicy applies to a member's disks on deletion or scale-down. A later member of the same name reuses
+                  retained disks.
                 enum:
                 - Retain
                 - Delete
                 type: string
               firmware:
                 default: UEFI
-                description: Firmware is written when a member is made and when this
-                  field changes; in between Redfish clients may choose another.
+                description: Firmware is applied at creation and when this field changes.
+                  Redfish clients may change it in between.
                 enum:
                 - UEFI
                 - UEFISecureBoot
@@ -266,44 +268,44 @@ spec:
                 type: string
               health:
                 default: {}
-                description: Health says when a member counts, so that another one
-                  may be disturbed.
+                description: Health defines when a member is healthy, so that another
+                  may be disrupted.
                 properties:
                   installTimeout:
                     default: 1h
-                    description: InstallTimeout is how long a member that is being
-                      installed keeps its host from being drained.
+                    description: InstallTimeout is how long an installing member may
+                      block a drain.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
                   stabilization:
                     default: 1m
-                    description: Stabilization is how long a member has to be ready,
-                      with its guest agent connected.
+                    description: Stabilization is how long a member must pass all
+                      checks before it is healthy.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
                   startTimeout:
                     default: 10m
-                    description: StartTimeout is how long a guest may run without
-                      being ready before that is reported.
+                    description: StartTimeout is how long a guest may take to become
+                      ready before it is reported.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
                   target:
-                    description: Target has the target cluster asked as well, about
-                      its API server and each member's etcd.
+                    description: Target also checks the target cluster's API server
+                      and each member's etcd.
                     properties:
                       interval:
                         default: 10s
-                        description: Interval is the time between two looks, a second
-                          at least.
+                        description: Interval is the time between checks, at least
+                          1s.
                         maxLength: 24
                         pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                         type: string
                       secretName:
-                        description: SecretName names a Secret of this namespace whose
-                          key kubeconfig is that of a user who may only read.
+                        description: SecretName names a Secret in this namespace with
+                          a read-only kubeconfig under the key kubeconfig.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -312,36 +314,39 @@ spec:
                     type: object
                 type: object
               hugepages:
-                description: Hugepages is the size of the host's huge pages that back
-                  the memory; ordinary pages without.
+                description: Hugepages backs guest memory with huge pages of this
+                  size.
                 enum:
                 - 2Mi
                 - 1Gi
                 type: string
               memory:
                 default: 16Gi
-                description: Memory is what each guest sees.
+                description: Memory is the guest memory of each member, such as 16Gi.
                 maxLength: 12
                 pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                 type: string
+                x-kubernetes-validations:
+                - message: must end in M, Mi, G, Gi, T or Ti, for example 16Gi
+                  rule: self.matches('[MGT]i?$')
               networks:
                 default:
                 - name: default
-                description: Networks give each member an interface. Installers know
-                  a member by the first one.
+                description: Networks lists each member's interfaces. Installers identify
+                  a member by the first.
                 items:
                   description: Network is an interface of each member.
                   properties:
                     binding:
                       description: |-
-                        Binding is bridge, masquerade, sriov or the name of a binding plugin, as l2bridge. The default is bridge, on the pod
-                        network masquerade.
+                        Binding is bridge, masquerade, sriov or a binding plugin such as l2bridge. It defaults to masquerade on the pod
+                        network and bridge elsewhere.
                       maxLength: 63
                       type: string
                     macAddresses:
                       description: |-
-                        MACAddresses are those of the members, in their order. Without them each follows from the namespace and the names of
-                        member and network.
+                        MACAddresses lists one address per member, in order. By default they are derived from the namespace, member and
+                        network names.
                       items:
                         pattern: ^[0-9a-fA-F][02468aceACE](:[0-9a-fA-F]{2}){5}$
                         type: string
@@ -354,8 +359,8 @@ spec:
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     networkAttachmentDefinition:
-                      description: NetworkAttachmentDefinition is NAME or NAMESPACE/NAME;
-                        the pod network without.
+                      description: NetworkAttachmentDefinition is NAME or NAMESPACE/NAME.
+                        Omit it for the pod network.
                       maxLength: 317
                       pattern: ^([a-z0-9][-a-z0-9]*/)?[a-z0-9][-a-z0-9.]*$
                       type: string
@@ -363,7 +368,7 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: masquerade is for the pod network
+                  - message: masquerade requires the pod network
                     rule: '!has(self.binding) || self.binding != ''masquerade'' ||
                       !has(self.networkAttachmentDefinition)'
                   - message: sriov needs a networkAttachmentDefinition
@@ -375,18 +380,18 @@ spec:
                 - name
                 x-kubernetes-list-type: map
                 x-kubernetes-validations:
-                - message: 'there is one pod network: the others need a networkAttachmentDefinition'
+                - message: only one pod network is allowed; the others need a networkAttachmentDefinition
                   rule: size(self.filter(n, !has(n.networkAttachmentDefinition)))
                     <= 1
               placement:
                 default: {}
-                description: Placement says on which hosts members run.
+                description: Placement controls which nodes members run on.
                 properties:
                   antiAffinity:
                     default: Required
                     description: |-
-                      AntiAffinity Required never puts two members into one domain: without a spare one a drained member waits for its host.
-                      Preferred starts it beside another member then, and the loss of that host takes both.
+                      AntiAffinity Required never puts two members in one topology domain, so without a spare domain an evicted member
+                      waits for its node. Preferred lets it share a node, whose failure then takes down both.
                     enum:
                     - Required
                     - Preferred
@@ -394,7 +399,7 @@ spec:
                   nodeSelector:
                     additionalProperties:
                       type: string
-                    description: NodeSelector is labels that their hosts have.
+                    description: NodeSelector lists required node labels.
                     type: object
                   tolerations:
                     items:
@@ -443,8 +448,7 @@ spec:
                         >= 0 && t.tolerationSeconds <= 1000000000)
                   topologyKey:
                     default: kubernetes.io/hostname
-                    description: TopologyKey is the label of nodes whose values are
-                      the domains.
+                    description: TopologyKey is the node label that defines the domains.
                     minLength: 1
                     type: string
                   topologySpreadConstraints:
@@ -625,26 +629,26 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: maxSkew and minDomains are between 1 and 1000
+                    - message: maxSkew and minDomains must be between 1 and 1000
                       rule: self.all(c, c.maxSkew > 0 && c.maxSkew <= 1000 && (!has(c.minDomains)
                         || c.minDomains > 0 && c.minDomains <= 1000))
                 type: object
               priorityClassName:
-                description: PriorityClassName is that of the members' pods.
+                description: PriorityClassName is set on the members' pods.
                 type: string
               readiness:
-                description: Readiness is the probe of each guest, through its agent.
-                  The disruption budget counts the members that pass it.
+                description: Readiness configures the guest agent probe. The PodDisruptionBudget
+                  counts members that pass it.
                 properties:
                   exec:
-                    description: Exec is a command that the agent runs in the guest,
-                      as a check of etcd. Without it the agent is pinged.
+                    description: Exec is a command to run in the guest, such as an
+                      etcd check. By default the agent is pinged.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   failureThreshold:
-                    description: FailureThreshold is 3 unless it is set.
+                    description: FailureThreshold defaults to 3.
                     format: int32
                     minimum: 1
                     type: integer
@@ -652,7 +656,7 @@ spec:
                     - message: is too large
                       rule: self <= 1000000
                   initialDelaySeconds:
-                    description: InitialDelaySeconds is 120 unless it is set.
+                    description: InitialDelaySeconds defaults to 120.
                     format: int32
                     minimum: 1
                     type: integer
@@ -660,7 +664,7 @@ spec:
                     - message: is too large
                       rule: self <= 1000000
                   periodSeconds:
-                    description: PeriodSeconds is 20 unless it is set.
+                    description: PeriodSeconds defaults to 20.
                     format: int32
                     minimum: 1
                     type: integer
@@ -668,7 +672,7 @@ spec:
                     - message: is too large
                       rule: self <= 1000000
                   successThreshold:
-                    description: SuccessThreshold is 3 unless it is set.
+                    description: SuccessThreshold defaults to 3.
                     format: int32
                     minimum: 1
                     type: integer
@@ -676,7 +680,7 @@ spec:
                     - message: is too large
                       rule: self <= 1000000
                   timeoutSeconds:
-                    description: TimeoutSeconds is 10 unless it is set.
+                    description: TimeoutSeconds defaults to 10.
                     format: int32
                     minimum: 1
                     type: integer
@@ -687,8 +691,8 @@ spec:
               replicas:
                 default: 3
                 description: |-
-                  Replicas is the number of members. When it is lowered, a VM is deleted only once it has left etcd: the target says so
-                  (health.target), or the VM's annotation kubevirt-redfish.io/left-etcd is "true".
+                  Replicas is the number of members. On scale-down a VM is deleted only after it has left etcd, as detected by
+                  health.target or confirmed by the VM annotation kubevirt-redfish.io/left-etcd=true.
                 enum:
                 - 1
                 - 3
@@ -704,8 +708,7 @@ spec:
                   /dev/vda.
                 properties:
                   accessMode:
-                    description: AccessMode is that of the class's StorageProfile
-                      unless it is set.
+                    description: AccessMode defaults from the class's StorageProfile.
                     enum:
                     - ReadWriteOnce
                     - ReadWriteOncePod
@@ -713,35 +716,37 @@ spec:
                     type: string
                   size:
                     default: 120Gi
-                    description: Size is an amount of bytes with its unit, as 16Gi.
+                    description: Size is a number of bytes with a unit, such as 16Gi.
                     maxLength: 12
                     pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                     type: string
+                    x-kubernetes-validations:
+                    - message: must end in M, Mi, G, Gi, T or Ti, for example 16Gi
+                      rule: self.matches('[MGT]i?$')
                   storageClassName:
-                    description: StorageClassName is the cluster's default unless
-                      it is set.
+                    description: StorageClassName defaults to the cluster's default
+                      class.
                     maxLength: 253
                     type: string
                   volumeMode:
-                    description: VolumeMode is that of the class's StorageProfile
-                      unless it is set.
+                    description: VolumeMode defaults from the class's StorageProfile.
                     enum:
                     - Block
                     - Filesystem
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: cannot be changed; to have more room, expand the members'
-                    claims
+                - message: cannot be changed; to grow the disk, expand the members'
+                    PVCs
                   rule: self == oldSelf
               start:
-                description: Start powers members on when they are made. Without it
-                  they wait for a Redfish client, as installers expect.
+                description: Start creates members powered on. By default they wait
+                  for a Redfish client, as installers expect.
                 type: boolean
               template:
                 description: |-
-                  Template is a strategic merge patch over spec.template of each VM, for all that has no field here. Disks, interfaces,
-                  volumes and networks are merged by their names.
+                  Template is a strategic merge patch for each VM's spec.template, for settings that have no field here. Disks,
+                  interfaces, volumes and networks merge by name.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               terminationGracePeriodSeconds:
@@ -763,13 +768,12 @@ spec:
                 each
               rule: '!has(self.bmc.secretNames) || size(self.bmc.secretNames) == 1
                 || size(self.bmc.secretNames) >= self.replicas'
-            - message: arm64 has the firmware UEFI alone
+            - message: arm64 requires firmware UEFI
               rule: self.architecture != 'arm64' || self.firmware == 'UEFI'
-            - message: 's390x has no UEFI: set firmware to BIOS'
+            - message: s390x requires firmware BIOS
               rule: self.architecture != 's390x' || self.firmware == 'BIOS'
           status:
-            description: VirtualizedControlPlaneStatus is what the controller has
-              seen last.
+            description: VirtualizedControlPlaneStatus is the last observed state.
             properties:
               conditions:
                 description: Conditions are PreflightPassed, Provisioned, Placed,
@@ -838,12 +842,12 @@ spec:
                 format: int32
                 type: integer
               healthyMembers:
-                description: HealthyMembers is how many members have the phase Healthy.
+                description: HealthyMembers counts members in phase Healthy.
                 format: int32
                 type: integer
               members:
                 items:
-                  description: MemberStatus is one VM.
+                  description: MemberStatus is the state of one VM.
                   properties:
                     addresses:
                       description: Addresses are the IP addresses of its interfaces.
@@ -852,25 +856,24 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     bmcAddress:
-                      description: 'BMCAddress is as Metal3 takes it: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME.'
+                      description: 'BMCAddress is in Metal3 format: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME.'
                       type: string
                     bmcSecretName:
-                      description: BMCSecretName names the Secret of this namespace
-                        with its username and password.
+                      description: BMCSecretName names the Secret in this namespace
+                        with its BMC credentials.
                       type: string
                     guestAgent:
-                      description: GuestAgent is true while that is connected.
+                      description: GuestAgent is true while the guest agent is connected.
                       type: boolean
                     host:
                       description: Host is the node that it runs on.
                       type: string
                     installed:
-                      description: Installed is true once it has been healthy from
-                        its disk, until it boots an installer again.
+                      description: Installed is true from its first healthy boot from
+                        disk until it boots an installer again.
                       type: boolean
                     installingSince:
-                      description: InstallingSince is when installTimeout began to
-                        run.
+                      description: InstallingSince is when installTimeout started.
                       format: date-time
                       type: string
                     instance:
@@ -881,22 +884,22 @@ spec:
                       format: date-time
                       type: string
                     macAddress:
-                      description: 'MACAddress is that of its first interface: the
-                        installers'' bootMACAddress.'
+                      description: MACAddress belongs to the first interface. Use
+                        it as the installer's bootMACAddress.
                       type: string
                     message:
-                      description: Message says what keeps it from being healthy.
+                      description: Message explains why the member is not healthy.
                       type: string
                     name:
                       description: Name of the VM.
                       type: string
                     phase:
                       description: |-
-                        MemberPhase is what a member does: Missing, Off, Pending, Installing, Stalled, Starting, Healthy, Unhealthy, Migrating,
-                        Stopping, Lost or Leaving.
+                        MemberPhase is Missing, Off, Pending, Installing, Stalled, Starting, Healthy, Unhealthy, Migrating, Stopping, Lost or
+                        Leaving.
                       type: string
                     readySince:
-                      description: ReadySince is since when it passes all checks.
+                      description: ReadySince is when it began to pass all checks.
                       format: date-time
                       type: string
                   required:
@@ -908,8 +911,7 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: ObservedGeneration is that of the spec which this is
-                  about.
+                description: ObservedGeneration is the generation last reconciled.
                 format: int64
                 type: integer
             type: object
@@ -917,8 +919,8 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'the name becomes part of host names: at most 40 letters, digits
-            and dashes'
+        - message: 'the name is used in hostnames: use at most 40 lowercase letters,
+            digits and dashes'
           rule: self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$')
     served: true
     storage: true

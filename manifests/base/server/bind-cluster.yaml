@@ -1,4 +1,4 @@
-# Serves the machines of all namespaces, in place of one binding for each.
+# Grants access to VMs in all namespaces, instead of one binding per namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:

@@ -1,5 +1,5 @@
-# Two replicas, of which each answers for all machines. The configuration comes from key config.yaml of the Secret
-# kubevirt-redfish-secret, and is read again when that changes.
+# Each replica serves all VMs. The configuration is key config.yaml of the Secret kubevirt-redfish-secret, and is reloaded
+# when it changes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -24,7 +24,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
       containers:
         - name: kubevirt-redfish
-          image: kubevirt-redfish # the one built from the Containerfile, where the cluster finds it
+          image: kubevirt-redfish # built from the Containerfile; set the registry with kustomize
           env:
             - {name: CONFIG_PATH, value: /app/config/config.yaml}
             - {name: SSL_CERT_DIR, value: /app/trusted-ca}
@@ -37,7 +37,7 @@ spec:
             httpGet: {path: /readyz, port: metrics}
           livenessProbe:
             httpGet: {path: /healthz, port: metrics}
-          resources: # 5,000 machines need some 110 MiB
+          resources: # 5,000 VMs need about 110 MiB
             requests: {cpu: 100m, memory: 128Mi}
             limits: {memory: 512Mi}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}

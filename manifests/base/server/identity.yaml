@@ -1,11 +1,11 @@
-# What the service reads at cluster scope.
+# The server's cluster-scoped permissions.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: kubevirt-redfish-identity
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 rules:
-  # The UUID of the service is made from that of the cluster, so that all replicas agree on it.
+  # The service UUID derives from the UID of kube-system, so that all replicas agree.
   - apiGroups: [""]
     resources: [namespaces]
     resourceNames: [kube-system]

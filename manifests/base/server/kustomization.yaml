@@ -1,5 +1,5 @@
-# The BMC server for the machines of all namespaces. For some alone put ../../rbac/bind-namespace.yaml and importer.yaml into each
-# of them in place of bind-cluster.yaml. Whoever uses this folder names the image, as ../kustomization.yaml does.
+# The BMC server, for VMs in all namespaces. To restrict it, drop bind-cluster.yaml and apply ../../rbac/bind-namespace.yaml
+# and importer.yaml in each namespace. Set the image as ../kustomization.yaml does.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

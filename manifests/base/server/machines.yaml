@@ -1,24 +1,22 @@
-# What the service does with machines. Bind it in each namespace whose machines are served (bind-namespace.yaml),
-# or everywhere (bind-cluster.yaml).
+# The server's permissions on VMs. Bind the role per namespace (bind-namespace.yaml) or cluster-wide (bind-cluster.yaml).
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: kubevirt-redfish-role
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 rules:
-  # State, and the size of disks. There is no get: all reads come from watches.
+  # VM state and disk sizes. All reads use list or watch, so get is not needed.
   - apiGroups: [kubevirt.io]
     resources: [virtualmachines, virtualmachineinstances]
     verbs: [list, watch]
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [list, watch]
-  # The log of each machine.
+  # Log entries of each system.
   - apiGroups: [""]
     resources: [events]
     verbs: [list, watch]
-  # Volumes for the images of virtual media, with the credentials and the CA bundle for their sources. A volume is patched
-  # only where machines share it.
+  # Virtual media volumes, with credentials and CA bundles for their sources. Only shared volumes are patched.
   - apiGroups: [cdi.kubevirt.io]
     resources: [datavolumes]
     verbs: [list, watch, create, patch, delete]
@@ -28,7 +26,7 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get]
-  # Run strategy, boot and virtual media, with the annotations that go with them; pending start and stop requests.
+  # Run strategy, boot settings, virtual media and their annotations; pending start and stop requests.
   - apiGroups: [kubevirt.io]
     resources: [virtualmachines, virtualmachines/status]
     verbs: [patch]
@@ -38,7 +36,7 @@ rules:
   - apiGroups: [subresources.kubevirt.io]
     resources: [virtualmachineinstances/pause, virtualmachineinstances/unpause]
     verbs: [update]
-  # What an instance type makes of a machine that is off.
+  # Resolves the instance type of a stopped VM.
   - apiGroups: [subresources.kubevirt.io]
     resources: [virtualmachines/expand-spec]
     verbs: [get]

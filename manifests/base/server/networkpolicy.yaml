@@ -1,4 +1,4 @@
-# Redfish is for everybody; metrics are for pods of the cluster alone.
+# Redfish is open to any client. Metrics are limited to pods.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

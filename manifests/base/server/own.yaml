@@ -1,6 +1,5 @@
-# What the service does in its own namespace: keep the generated TLS key pair, sessions, accounts and subscriptions that clients make, and
-# read the credentials of machines that a controller keeps.
-# Create cannot be limited to a name.
+# The server's permissions in its own namespace. It stores its TLS key pair, sessions, accounts and subscriptions, and reads
+# the password hashes that the controller writes. RBAC cannot restrict create by name.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -19,11 +18,11 @@ rules:
     resources: [secrets]
     resourceNames: [kubevirt-redfish-bmc-credentials]
     verbs: [list, watch]
-  # Its own image, for importer pods.
+  # Finds the server's own image, for importer pods.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get]
-  # Which replica delivers events.
+  # Elects the replica that delivers events.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [create]

@@ -1,4 +1,4 @@
-# Clients outside of the cluster need more: a Route with TLS passthrough, a LoadBalancer, or a NodePort.
+# External clients also need a passthrough Route, a LoadBalancer or a NodePort.
 apiVersion: v1
 kind: Service
 metadata:
@@ -7,8 +7,8 @@ metadata:
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
 spec:
   selector: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
-  # A replica shows what another one has done within a second. With the same replica for all of its requests, a client reads what it
-  # has written at once, also over several connections.
+  # Replicas see each other's writes within a second. Affinity lets a client read its own writes immediately, even across
+  # connections.
   sessionAffinity: ClientIP
   ports:
     - {name: redfish, port: 8443, targetPort: redfish}

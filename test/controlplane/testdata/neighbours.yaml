@@ -1,4 +1,4 @@
-# Kinds of other products, as far as we read them.
+# Minimal definitions of the third-party resources that the controllers read.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: network-attachment-definitions.k8s.cni.cncf.io}

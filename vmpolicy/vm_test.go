@@ -20,10 +20,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-var able = vmpolicy.Abilities{RebootPolicy: true, EmptyTray: true, PersistentEFI: true}
+var allCapabilities = vmpolicy.Abilities{RebootPolicy: true, EmptyTray: true, PersistentEFI: true}
 
-// declared has the defaults, and what the YAML says over them.
-func declared(t *testing.T, spec string) *v1alpha1.VirtualizedControlPlane {
+// newPlane returns a defaulted control plane with the YAML spec applied.
+func newPlane(t *testing.T, spec string) *v1alpha1.VirtualizedControlPlane {
 	t.Helper()
 	plane := read[v1alpha1.VirtualizedControlPlane](t, []byte(`{metadata: {namespace: cp1, name: prod}, spec: {replicas: 3, cpu: 8, memory: 16Gi, architecture: amd64,
   firmware: UEFI, rootDisk: {size: 120Gi}, networks: [{name: default}], terminationGracePeriodSeconds: 300,
@@ -32,15 +32,15 @@ func declared(t *testing.T, spec string) *v1alpha1.VirtualizedControlPlane {
 	return &plane
 }
 
-func made(t *testing.T, spec string) *kubevirtv1.VirtualMachine {
+func buildVM(t *testing.T, spec string) *kubevirtv1.VirtualMachine {
 	t.Helper()
-	vm, err := vmpolicy.Machine(declared(t, spec), 0, able)
+	vm, err := vmpolicy.Machine(newPlane(t, spec), 0, allCapabilities)
 	require.NoError(t, err)
 	vm.UID, vm.Generation = "one", 1
 	return vm
 }
 
-func patched(t *testing.T, vm *kubevirtv1.VirtualMachine, drift []vmpolicy.Operation) (*kubevirtv1.VirtualMachine, error) {
+func applyPatch(t *testing.T, vm *kubevirtv1.VirtualMachine, drift []vmpolicy.Operation) (*kubevirtv1.VirtualMachine, error) {
 	t.Helper()
 	text, _ := json.Marshal(drift)
 	patch, err := jsonpatch.DecodePatch(text)
@@ -53,10 +53,10 @@ func patched(t *testing.T, vm *kubevirtv1.VirtualMachine, drift []vmpolicy.Opera
 	return vm, json.Unmarshal(text, vm)
 }
 
-// corrected is the VM after its drift, of which none is left then.
-func corrected(t *testing.T, want, have *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachine {
+// correctDrift applies the drift patch and requires that no drift remains.
+func correctDrift(t *testing.T, want, have *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachine {
 	t.Helper()
-	vm, err := patched(t, have, vmpolicy.Drift(want, have))
+	vm, err := applyPatch(t, have, vmpolicy.Drift(want, have))
 	require.NoError(t, err)
 	require.Empty(t, vmpolicy.Drift(want, vm))
 	return vm
@@ -70,13 +70,13 @@ var variants = []string{
 	"template: {metadata: {labels: {commit: '12e4567'}}, spec: {domain: {devices: {rng: {}, disks: [{name: root, cache: none}]}}}}",
 }
 
-func TestLintIsSilentOnOurOwnOutput(t *testing.T) {
+func TestGeneratedVMsPassLint(t *testing.T) {
 	for _, spec := range append(variants, "replicas: 1") {
-		plane, in := declared(t, spec), fixture(t, "cluster.yaml")
+		plane, in := newPlane(t, spec), fixture(t, "cluster.yaml")
 		for i := range int(plane.Spec.Replicas) {
-			vm, err := vmpolicy.Machine(plane, i, able)
+			vm, err := vmpolicy.Machine(plane, i, allCapabilities)
 			require.NoError(t, err)
-			in.Machines, in.Instances = append(in.Machines, *vm), append(in.Instances, instance(t, vm, "host-"+strconv.Itoa(i)))
+			in.Machines, in.Instances = append(in.Machines, *vm), append(in.Instances, newVMI(t, vm, "host-"+strconv.Itoa(i)))
 		}
 		in.Budgets = []policyv1.PodDisruptionBudget{{ObjectMeta: plane.ObjectMeta, Spec: vmpolicy.BudgetSpec(len(in.Machines), vmpolicy.LauncherLabels("prod"))}}
 		report := vmpolicy.Audit(in, vmpolicy.Options{})
@@ -85,22 +85,22 @@ func TestLintIsSilentOnOurOwnOutput(t *testing.T) {
 	}
 }
 
-// An update of the product that changes one of these restarts every member there is, or makes it another machine.
-func TestAMemberStaysWhatItIs(t *testing.T) {
-	vm := made(t, "{}")
+// A release that changes one of these values would restart or re-identify every existing member.
+func TestRevisionAndIdentityAreStable(t *testing.T) {
+	vm := buildVM(t, "{}")
 	domain := vm.Spec.Template.Spec.Domain
 	require.Equal(t, "r0a7eb0619f05 55698b72-c298-5dea-bb7e-b5009c171569 02:51:e3:41:ed:12", vmpolicy.Revision(vm)+" "+string(domain.Firmware.UUID)+" "+domain.Devices.Interfaces[0].MacAddress)
-	other, err := vmpolicy.Machine(declared(t, "{replicas: 5, start: true, bmc: {labels: {a: b}}, health: {stabilization: 1h}}"), 0, vmpolicy.Abilities{})
+	other, err := vmpolicy.Machine(newPlane(t, "{replicas: 5, start: true, bmc: {labels: {a: b}}, health: {stabilization: 1h}}"), 0, vmpolicy.Abilities{})
 	require.NoError(t, err)
-	require.Equal(t, vmpolicy.Revision(vm), vmpolicy.Revision(other), "none of that takes a restart")
+	require.Equal(t, vmpolicy.Revision(vm), vmpolicy.Revision(other), "these fields must not cause a restart")
 }
 
-func TestDriftLeadsFromAnySpecToAnyOther(t *testing.T) {
+func TestDriftConvergesBetweenAnySpecs(t *testing.T) {
 	for _, from := range variants {
 		for _, to := range variants {
-			want, have := made(t, to), made(t, from)
+			want, have := buildVM(t, to), buildVM(t, from)
 			require.Equal(t, from == to, vmpolicy.Revision(want) == vmpolicy.Revision(have))
-			got := corrected(t, want, have)
+			got := correctDrift(t, want, have)
 			wantSpec, gotSpec := &want.Spec.Template.Spec, &got.Spec.Template.Spec
 			require.ElementsMatch(t, wantSpec.Domain.Devices.Disks, gotSpec.Domain.Devices.Disks)
 			require.ElementsMatch(t, wantSpec.Tolerations, gotSpec.Tolerations)
@@ -112,9 +112,9 @@ func TestDriftLeadsFromAnySpecToAnyOther(t *testing.T) {
 	}
 }
 
-func TestDriftKeepsWhatIsOthers(t *testing.T) {
+func TestDriftPreservesUnmanagedFields(t *testing.T) {
 	before := "{dataDisks: [{name: old}], placement: {nodeSelector: {ours: a}, tolerations: [{key: ours}]}}"
-	theirs := func(vm *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachine {
+	editExternally := func(vm *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachine {
 		spec := &vm.Spec.Template.Spec
 		vm.Spec.RunStrategy, vm.Labels["theirs"], vm.Annotations[markers.Boot] = new(kubevirtv1.RunStrategyAlways), "a", "{}"
 		spec.Domain.RebootPolicy, spec.Domain.Firmware.Bootloader = new(kubevirtv1.RebootPolicyTerminate), &kubevirtv1.Bootloader{BIOS: &kubevirtv1.BIOS{}}
@@ -125,45 +125,45 @@ func TestDriftKeepsWhatIsOthers(t *testing.T) {
 		spec.NodeSelector["theirs"] = "b"
 		return vm
 	}
-	have := theirs(made(t, before))
-	require.Empty(t, vmpolicy.Drift(made(t, before), have))
+	have := editExternally(buildVM(t, before))
+	require.Empty(t, vmpolicy.Drift(buildVM(t, before), have))
 	after := "{cpu: 2, placement: {nodeSelector: {}}}"
-	a, _ := json.Marshal(theirs(made(t, after)))
-	b, _ := json.Marshal(corrected(t, made(t, after), have))
+	a, _ := json.Marshal(editExternally(buildVM(t, after)))
+	b, _ := json.Marshal(correctDrift(t, buildVM(t, after), have))
 	require.JSONEq(t, string(a), string(b))
 }
 
-// KubeVirt refuses an object that has two of what it may have one of.
-func TestDriftTakesBackAChoiceOfAnotherKind(t *testing.T) {
-	want, have := made(t, "{}"), made(t, "{}")
+// KubeVirt rejects an object that sets two fields of a union.
+func TestDriftRevertsUnionFields(t *testing.T) {
+	want, have := buildVM(t, "{}"), buildVM(t, "{}")
 	spec := &have.Spec.Template.Spec
 	spec.ReadinessProbe.Handler = kubevirtv1.Handler{TCPSocket: &corev1.TCPSocketAction{}}
 	spec.Domain.Devices.Interfaces[0].InterfaceBindingMethod = kubevirtv1.InterfaceBindingMethod{Bridge: &kubevirtv1.InterfaceBridge{}}
 	spec.Networks[0].NetworkSource = kubevirtv1.NetworkSource{Multus: &kubevirtv1.MultusNetwork{NetworkName: "a"}}
 	a, _ := json.Marshal(want)
-	b, _ := json.Marshal(corrected(t, want, have))
+	b, _ := json.Marshal(correctDrift(t, want, have))
 	require.JSONEq(t, string(a), string(b))
 }
 
-// A restore from a snapshot, or a move to other storage, gives a disk another volume. The earlier one holds an older etcd.
-func TestDriftNeverGivesADiskItsEarlierVolumeBack(t *testing.T) {
-	have := made(t, "{}")
+// After a snapshot restore or storage migration, the original volume holds stale etcd data.
+func TestDriftKeepsRestoredVolume(t *testing.T) {
+	have := buildVM(t, "{}")
 	have.Spec.Template.Spec.Volumes[0].DataVolume.Name = "restored"
-	require.Equal(t, have.Spec.Template.Spec.Volumes, corrected(t, made(t, "cpu: 2"), have).Spec.Template.Spec.Volumes)
+	require.Equal(t, have.Spec.Template.Spec.Volumes, correctDrift(t, buildVM(t, "cpu: 2"), have).Spec.Template.Spec.Volumes)
 }
 
-func TestDriftFailsOnAVMThatHasChangedAndLeavesNewerFormatsAlone(t *testing.T) {
-	want, have := made(t, "cpu: 2"), made(t, "{}")
+func TestDriftFailsOnConflictAndSkipsNewerFormats(t *testing.T) {
+	want, have := buildVM(t, "cpu: 2"), buildVM(t, "{}")
 	drift := vmpolicy.Drift(want, have)
 	have.Generation++
-	_, err := patched(t, have, drift)
+	_, err := applyPatch(t, have, drift)
 	require.ErrorIs(t, err, jsonpatch.ErrTestFailed)
 	have.Annotations[markers.Applied] = `{"v": 2}`
 	require.Empty(t, vmpolicy.Drift(want, have))
 }
 
-func TestAnOverlayAddsDevicesBehindOursAndCannotUndoProtection(t *testing.T) {
-	disks := made(t, "template: {spec: {domain: {devices: {disks: [{name: config}]}}}}").Spec.Template.Spec.Domain.Devices.Disks
+func TestOverlayAppendsDevicesAndCannotDisableProtection(t *testing.T) {
+	disks := buildVM(t, "template: {spec: {domain: {devices: {disks: [{name: config}]}}}}").Spec.Template.Spec.Domain.Devices.Disks
 	require.Equal(t, "root config", disks[0].Name+" "+disks[2].Name)
 	for overlay, want := range map[string]string{
 		"{spec: {evictionStrategy: LiveMigrate}}":                                   "evictionStrategy",
@@ -176,7 +176,7 @@ func TestAnOverlayAddsDevicesBehindOursAndCannotUndoProtection(t *testing.T) {
 		"{spec: {volumes: [{}]}}":                                                   "merge key",
 		"{spec: {domain: {memory: {guest: '1e-999999999'}}}}":                       "out of range",
 	} {
-		_, err := vmpolicy.Machine(declared(t, "template: "+overlay), 0, able)
+		_, err := vmpolicy.Machine(newPlane(t, "template: "+overlay), 0, allCapabilities)
 		require.ErrorContains(t, err, want, overlay)
 	}
 }
@@ -185,9 +185,9 @@ func FuzzOverlayAndAppliedAnnotation(f *testing.F) {
 	f.Add(`{"spec":{"volumes":[{"name":"root","$patch":"delete"},{"name":{}}]}}`, `{"v":1,"machine":{"spec":{"template":[1]}}}`)
 	f.Add(`{"spec":{"tolerations":[{"key":"a"}]}}`, `{"v":1,"machine":{"metadata":{"uid":"a"},"spec":{"template":{"spec":{"volumes":[{"name":[]}]}}}},"firmware":"x"}`)
 	f.Fuzz(func(t *testing.T, overlay, applied string) {
-		plane, have := declared(t, "{}"), made(t, "{}")
+		plane, have := newPlane(t, "{}"), buildVM(t, "{}")
 		plane.Spec.Template, have.Annotations[markers.Applied] = &runtime.RawExtension{Raw: []byte(overlay)}, applied
-		if want, err := vmpolicy.Machine(plane, 0, able); err == nil {
+		if want, err := vmpolicy.Machine(plane, 0, allCapabilities); err == nil {
 			require.Equal(t, vmpolicy.EvictionStrategy, *want.Spec.Template.Spec.EvictionStrategy)
 			vmpolicy.Drift(want, have)
 		}
@@ -200,9 +200,9 @@ func TestAbilitiesFollowVersionGatesAndStorage(t *testing.T) {
 		version, configuration string
 		want                   vmpolicy.Abilities
 	}{
-		{"v1.9.0", "", able},
+		{"v1.9.0", "", allCapabilities},
 		{"v1.8.2", "vmStateStorageClass: gone", vmpolicy.Abilities{}},
-		{"v1.8.2", "developerConfiguration: {featureGates: [RebootPolicy, DeclarativeHotplugVolumes]}", able},
+		{"v1.8.2", "developerConfiguration: {featureGates: [RebootPolicy, DeclarativeHotplugVolumes]}", allCapabilities},
 		{"v1.9.0", "developerConfiguration: {featureGates: [HotplugVolumes], disabledFeatureGates: [RebootPolicy]}", vmpolicy.Abilities{PersistentEFI: true}},
 	} {
 		k := read[kubevirtv1.KubeVirt](t, []byte("{status: {observedKubeVirtVersion: "+c.version+"}, spec: {configuration: {"+c.configuration+"}}}"))

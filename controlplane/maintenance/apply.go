@@ -16,14 +16,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// act makes the one write of a decision; that of a decision to wait is its reason, when that is new.
-func (r *Reconciler) act(ctx context.Context, s *state, d decision, lease *coordinationv1.Lease) (err error) {
+// applyDecision performs the decision's single write. For a wait, that is the status message.
+func (r *Reconciler) applyDecision(ctx context.Context, s *state, d decision, lease *coordinationv1.Lease) (err error) {
 	switch d.verb {
-	case takeTurn:
+	case acquireLease:
 		return r.writeLease(ctx, lease, coordinationv1.LeaseSpec{HolderIdentity: &s.Name, AcquireTime: &metav1.MicroTime{Time: s.now}})
-	case endTurn:
+	case releaseLease:
 		return r.writeLease(ctx, lease, coordinationv1.LeaseSpec{})
-	case letGo:
+	case removeFinalizer:
 		return hosting.SetFinalizer(ctx, r.Client, s.HostMaintenance, false)
 	case cordon:
 		err = hosting.Change(ctx, r.Client, s.Hosts[d.host], func(n *corev1.Node) {
@@ -38,13 +38,13 @@ func (r *Reconciler) act(ctx context.Context, s *state, d decision, lease *coord
 	case shutDown:
 		err = hosting.Delete(ctx, r.Client, d.member.VMI)
 	case evict:
-		r.evict(ctx, s, d)
+		r.evictPod(ctx, s, d)
 		return nil
 	default:
-		return r.report(ctx, s, d)
+		return r.updateStatus(ctx, s, d)
 	}
 	if err == nil {
-		r.tell(s.HostMaintenance, corev1.EventTypeNormal, string(d.verb), d.reason)
+		r.recordEvent(s.HostMaintenance, corev1.EventTypeNormal, string(d.verb), d.reason)
 	}
 	return err
 }
@@ -57,39 +57,38 @@ func (r *Reconciler) writeLease(ctx context.Context, lease *coordinationv1.Lease
 	return r.Client.Update(ctx, lease)
 }
 
-// evict remembers the answer for a moment, so that one pod that stays does not keep the others.
-func (r *Reconciler) evict(ctx context.Context, s *state, d decision) {
-	last := refusal{"it has just been evicted", r.Now().Add(askAgainAfter)}
+// evictPod backs off per pod, so that one blocked pod does not delay the others.
+func (r *Reconciler) evictPod(ctx context.Context, s *state, d decision) {
+	last := backoff{"eviction already requested", r.Now().Add(evictionBackoff)}
 	if err := hosting.Evict(ctx, r.Core, d.pod); err != nil {
-		last.why = fmt.Sprintf("%.300s", err)
-		if d.member != nil { // by our own rule it may go: budget or guard are a moment behind
+		last.reason = fmt.Sprintf("%.300s", err)
+		if d.member != nil { // the quorum rule allows it, so the PDB or the guard is just lagging
 			last.until = r.Now().Add(time.Second)
 		}
-	} else if r.evicted = r.Now(); d.member != nil {
-		r.tell(s.HostMaintenance, corev1.EventTypeNormal, string(d.verb), d.reason)
+	} else if r.lastEviction = r.Now(); d.member != nil {
+		r.recordEvent(s.HostMaintenance, corev1.EventTypeNormal, string(d.verb), d.reason)
 	}
-	r.refusals[d.pod.UID] = last
+	r.backoffs[d.pod.UID] = last
 }
 
-// mostWarnings bounds the status.
-const mostWarnings = 20
+const maxWarnings = 20
 
-func (r *Reconciler) report(ctx context.Context, s *state, d decision) error {
+func (r *Reconciler) updateStatus(ctx context.Context, s *state, d decision) error {
 	m := s.DeepCopy()
 	if d.status != nil {
 		m.Status = *d.status
 	}
-	var left []string
+	var remaining []string
 	for _, h := range m.Status.Hosts {
 		if h.Step != v1alpha1.HostDone {
-			left = append(left, h.Name)
+			remaining = append(remaining, h.Name)
 		}
 	}
 	m.Status.ObservedGeneration, m.Status.Message, m.Status.Warnings = m.Generation, d.reason, nil
-	m.Status.Progress = fmt.Sprintf("%d/%d", len(m.Status.Hosts)-len(left), len(m.Status.Hosts))
+	m.Status.Progress = fmt.Sprintf("%d/%d", len(m.Status.Hosts)-len(remaining), len(m.Status.Hosts))
 	if !m.Status.Phase.Ended() {
-		warnings := s.Warnings(left)
-		m.Status.Warnings = warnings[:min(len(warnings), mostWarnings)]
+		warnings := s.Warnings(remaining)
+		m.Status.Warnings = warnings[:min(len(warnings), maxWarnings)]
 	}
 	if equality.Semantic.DeepEqual(m.Status, s.Status) {
 		return nil
@@ -98,24 +97,24 @@ func (r *Reconciler) report(ctx context.Context, s *state, d decision) error {
 		return err
 	}
 	if d.verb == record {
-		r.announce(s.HostMaintenance, m)
+		r.recordTransition(s.HostMaintenance, m)
 	}
 	return nil
 }
 
-// announce tells the phase, or else the step, that was entered.
-func (r *Reconciler) announce(was, is *v1alpha1.HostMaintenance) {
-	kind, reason := corev1.EventTypeNormal, string(is.Status.Phase)
-	if h := Current(was); h != nil && was.Status.Phase == is.Status.Phase {
-		reason = string(is.Status.Hosts[slices.IndexFunc(is.Status.Hosts, func(o v1alpha1.HostStatus) bool { return o.Name == h.Name })].Step)
+// recordTransition emits an Event for the new phase or, if that is unchanged, the new step.
+func (r *Reconciler) recordTransition(before, after *v1alpha1.HostMaintenance) {
+	eventType, reason := corev1.EventTypeNormal, string(after.Status.Phase)
+	if h := Current(before); h != nil && before.Status.Phase == after.Status.Phase {
+		reason = string(after.Status.Hosts[slices.IndexFunc(after.Status.Hosts, func(o v1alpha1.HostStatus) bool { return o.Name == h.Name })].Step)
 	}
 	if reason == string(v1alpha1.HostFailed) {
-		kind = corev1.EventTypeWarning
+		eventType = corev1.EventTypeWarning
 	}
-	r.tell(is, kind, reason, is.Status.Message)
+	r.recordEvent(after, eventType, reason, after.Status.Message)
 }
 
-func (r *Reconciler) tell(m *v1alpha1.HostMaintenance, kind, reason, message string) {
-	hosting.Tell(r.Recorder, m, corev1.Event{Type: kind, Reason: reason, Message: message})
+func (r *Reconciler) recordEvent(m *v1alpha1.HostMaintenance, eventType, reason, message string) {
+	hosting.Tell(r.Recorder, m, corev1.Event{Type: eventType, Reason: reason, Message: message})
 	r.Logger.Info("maintenance", "maintenance", m.Name, "reason", reason, "message", message)
 }

@@ -18,22 +18,22 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Others is what is known of others that drain hosts.
+// Others describes other operators that drain nodes.
 type Others struct {
-	// Leases are the holders of node-maintenance leases, by node.
+	// Leases maps a node to the holder of its maintenance Lease.
 	Leases map[string]string
-	// Warnings are about machine-config pools, and about what may not be read.
+	// Warnings cover MachineConfigPools and denied reads.
 	Warnings []string
 }
 
 const (
-	// leaseNamespace is where the operators of medik8s, for node maintenance and remediation, hold a Lease node-NAME.
+	// leaseNamespace is where the medik8s maintenance and remediation operators hold a Lease node-NAME.
 	leaseNamespace = "medik8s-leases"
 	// machineConfigState is "Working" on a node that OpenShift's machine-config operator updates.
 	machineConfigState = "machineconfiguration.openshift.io/state"
 )
 
-// ReadOthers makes two lists. What the cluster does not have is no error, and what is forbidden is a warning.
+// ReadOthers makes two list calls. It ignores missing kinds and turns a denied permission into a warning.
 func ReadOthers(ctx context.Context, r client.Reader, now time.Time) (Others, error) {
 	o := Others{Leases: map[string]string{}}
 	var leases coordinationv1.LeaseList
@@ -42,46 +42,46 @@ func ReadOthers(ctx context.Context, r client.Reader, now time.Time) (Others, er
 	pools.SetKind("MachineConfigPoolList")
 	for _, err := range []error{r.List(ctx, &leases, client.InNamespace(leaseNamespace)), r.List(ctx, &pools)} {
 		if apierrors.IsForbidden(err) {
-			o.Warnings = append(o.Warnings, "who else drains hosts is not known: "+err.Error())
+			o.Warnings = append(o.Warnings, "cannot detect drains by other operators: "+err.Error())
 		} else if client.IgnoreNotFound(err) != nil && !meta.IsNoMatchError(err) {
-			return Others{}, fmt.Errorf("find out who else drains hosts: %w", err)
+			return Others{}, fmt.Errorf("detect drains by other operators: %w", err)
 		}
 	}
 	for _, l := range leases.Items {
-		if node, found := strings.CutPrefix(l.Name, "node-"); found && held(l, now) {
+		if node, found := strings.CutPrefix(l.Name, "node-"); found && isHeld(l, now) {
 			o.Leases[node] = ptr.Deref(l.Spec.HolderIdentity, "")
 		}
 	}
 	for _, pool := range pools.Items {
-		if n := atOnce(pool.Object); n > 1 {
-			o.Warnings = append(o.Warnings, fmt.Sprintf("MachineConfigPool %s cordons %d hosts at once, whose drains then wait for each other; set its maxUnavailable to 1", pool.GetName(), n))
+		if n := maxUnavailable(pool.Object); n > 1 {
+			o.Warnings = append(o.Warnings, fmt.Sprintf("MachineConfigPool %s cordons %d nodes at once, and their drains block each other; set its maxUnavailable to 1", pool.GetName(), n))
 		}
 	}
 	return o, nil
 }
 
-func held(l coordinationv1.Lease, now time.Time) bool {
-	lasts := time.Duration(ptr.Deref(l.Spec.LeaseDurationSeconds, 0)) * time.Second
-	return l.Spec.RenewTime != nil && now.Before(l.Spec.RenewTime.Add(lasts))
+func isHeld(l coordinationv1.Lease, now time.Time) bool {
+	duration := time.Duration(ptr.Deref(l.Spec.LeaseDurationSeconds, 0)) * time.Second
+	return l.Spec.RenewTime != nil && now.Before(l.Spec.RenewTime.Add(duration))
 }
 
-// Leaderless reports whether it is known that no controller of ours leads, in whatever namespace. It makes one list.
+// Leaderless reports whether no controller in any namespace is leader. It makes one list call, and is false on error.
 func Leaderless(ctx context.Context, r client.Reader, now time.Time) bool {
 	var leases coordinationv1.LeaseList
 	err := r.List(ctx, &leases, client.MatchingFields{"metadata.name": markers.LeaderLease})
-	return err == nil && !slices.ContainsFunc(leases.Items, func(l coordinationv1.Lease) bool { return held(l, now) })
+	return err == nil && !slices.ContainsFunc(leases.Items, func(l coordinationv1.Lease) bool { return isHeld(l, now) })
 }
 
-// atOnce is a pool's maxUnavailable, a number or a percentage of its machines; 0 when it has none.
-func atOnce(pool map[string]any) int {
-	most, _, _ := unstructured.NestedFieldNoCopy(pool, "spec", "maxUnavailable")
+// maxUnavailable resolves a pool's count or percentage. It is 0 if unset.
+func maxUnavailable(pool map[string]any) int {
+	value, _, _ := unstructured.NestedFieldNoCopy(pool, "spec", "maxUnavailable")
 	machines, _, _ := unstructured.NestedInt64(pool, "status", "machineCount")
-	n, _ := intstr.GetScaledValueFromIntOrPercent(new(intstr.Parse(fmt.Sprint(most))), int(machines), false)
+	n, _ := intstr.GetScaledValueFromIntOrPercent(new(intstr.Parse(fmt.Sprint(value))), int(machines), false)
 	return n
 }
 
-// worker names who else has the host under maintenance; empty when nobody has.
-func (c *Cluster) worker(host string) string {
+// otherOperator returns who else has the node under maintenance, or "".
+func (c *Cluster) otherOperator(host string) string {
 	if node := c.Hosts[host]; node != nil && node.Annotations[machineConfigState] == "Working" {
 		return "the machine-config operator"
 	}

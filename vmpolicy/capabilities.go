@@ -8,18 +8,18 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// Abilities are what some hosting clusters can do and others cannot.
+// Abilities are the optional capabilities of a hosting cluster.
 type Abilities struct {
-	// RebootPolicy lets an instance end when its guest reboots, which a boot override for one boot needs.
+	// RebootPolicy ends a VMI when its guest reboots, which one-time boot overrides need.
 	RebootPolicy bool
-	// EmptyTray lets a CD-ROM drive be empty, and its disc be changed while the guest runs.
+	// EmptyTray allows empty CD-ROM drives and media hotplug.
 	EmptyTray bool
-	// PersistentEFI keeps the boot entries that an installer writes from one instance to the next.
+	// PersistentEFI keeps EFI boot entries across restarts.
 	PersistentEFI bool
 }
 
-// AbilitiesOf are those of a cluster with this KubeVirt and these storage classes. Both gates are on by default since
-// KubeVirt 1.9 (pkg/virt-config/featuregate); a version that cannot be read is taken for an older one.
+// AbilitiesOf detects a cluster's capabilities. Both feature gates default to on since KubeVirt 1.9
+// (pkg/virt-config/featuregate). An unparsable version counts as older.
 func AbilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Abilities {
 	var listed, disabled []string
 	if d := k.Spec.Configuration.DeveloperConfiguration; d != nil {
@@ -27,17 +27,17 @@ func AbilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Abili
 	}
 	v, err := version.ParseGeneric(k.Status.ObservedKubeVirtVersion)
 	beta := err == nil && v.AtLeast(version.MajorMinor(1, 9))
-	on := func(gate string) bool {
+	enabled := func(gate string) bool {
 		return slices.Contains(listed, gate) || beta && !slices.Contains(disabled, gate)
 	}
 	return Abilities{
-		RebootPolicy:  on("RebootPolicy"),
-		EmptyTray:     on("DeclarativeHotplugVolumes") && !slices.Contains(listed, "HotplugVolumes"),
+		RebootPolicy:  enabled("RebootPolicy"),
+		EmptyTray:     enabled("DeclarativeHotplugVolumes") && !slices.Contains(listed, "HotplugVolumes"),
 		PersistentEFI: StorageClass(classes, k.Spec.Configuration.VMStateStorageClass) != nil,
 	}
 }
 
-// StorageClass is the class of that name, without a name the default for VMs; nil when there is none.
+// StorageClass returns the named class, or the default for VMs if name is empty. It returns nil if there is none.
 func StorageClass(classes []storagev1.StorageClass, name string) *storagev1.StorageClass {
 	for _, annotation := range []string{"storageclass.kubevirt.io/is-default-virt-class", "storageclass.kubernetes.io/is-default-class"} {
 		for i := range classes {

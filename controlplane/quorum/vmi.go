@@ -12,45 +12,44 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// look reads a member's VM, instance and pods.
-func (o *Objects) look(m *Member, askTarget bool) {
+func (o *Objects) observeMember(m *Member, hasTarget bool) {
 	if m.VMI == nil || m.VMI.IsFinal() {
-		m.Phase, m.Problem = withoutInstance(m.VM)
+		m.Phase, m.Problem = phaseWithoutVMI(m.VM)
 		return
 	}
 	m.Instance, m.Host = m.VMI.UID, m.VMI.Status.NodeName
-	launchers := o.launchers(m)
+	launchers := o.findLaunchers(m)
 	switch migration := m.VMI.Status.MigrationState; {
 	case m.Host != "" && !o.Hosts.Ready(m.Host):
-		m.Phase, m.Problem = v1alpha1.MemberLost, "its host "+m.Host+" is not ready"
-	case stopping(m):
+		m.Phase, m.Problem = v1alpha1.MemberLost, "its node "+m.Host+" is not ready"
+	case isStopping(m):
 		m.Phase = v1alpha1.MemberStopping
 	case m.VMI.Status.Phase != kubevirtv1.Running:
-		pending(m)
+		setPending(m)
 	case launchers > 1 || migration != nil && !migration.Completed && !migration.Failed:
 		m.Phase = v1alpha1.MemberMigrating
 	default:
-		m.Started, m.Installer = started(m.VMI), bootsInstaller(&m.VMI.Spec)
-		lookAhead(m, askTarget)
-		check(m, askTarget)
+		m.Started, m.Installer = startTime(m.VMI), bootsInstaller(&m.VMI.Spec)
+		observeNextStart(m, hasTarget)
+		checkHealth(m, hasTarget)
 	}
 }
 
-// lookAhead reads what the VM says of the next start. A disc that is ejected may stay in the instance until then.
-func lookAhead(m *Member, askTarget bool) {
+// observeNextStart inspects the VM's template. An ejected disc may remain in the VMI until the next start.
+func observeNextStart(m *Member, hasTarget bool) {
 	if m.VM == nil || m.VM.Spec.Template == nil {
 		return
 	}
 	next := &m.VM.Spec.Template.Spec
-	m.Disc = !askTarget && hasDisc(&m.VMI.Spec) && hasDisc(next)
+	m.Disc = !hasTarget && hasDisc(&m.VMI.Spec) && hasDisc(next)
 	if strategy, _ := m.VM.RunStrategy(); strategy != kubevirtv1.RunStrategyAlways {
-		m.Hindrance = "with the run strategy " + string(strategy) + " it would stay off"
+		m.Hindrance = "with runStrategy " + string(strategy) + " it would stay off"
 	} else if !m.Installer && bootsInstaller(next) {
 		m.Hindrance = "its next start would boot from CD or network"
 	}
 }
 
-func withoutInstance(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase, problem string) {
+func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase, problem string) {
 	if vm == nil || vm.DeletionTimestamp != nil {
 		return v1alpha1.MemberMissing, ""
 	}
@@ -59,17 +58,17 @@ func withoutInstance(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 	}
 	for _, c := range vm.Status.Conditions {
 		if c.Type == kubevirtv1.VirtualMachineFailure {
-			problem = printable(c.Message)
+			problem = sanitize(c.Message)
 		}
 	}
 	if vm.Status.StartFailure != nil {
-		problem = "its starts fail"
+		problem = "the VM fails to start"
 	}
 	return v1alpha1.MemberPending, problem
 }
 
-// launchers finds the member's pod, and counts those of its instance that have not ended.
-func (o *Objects) launchers(m *Member) (n int) {
+// findLaunchers sets m.Pod and returns the number of unfinished pods of the VMI.
+func (o *Objects) findLaunchers(m *Member) (n int) {
 	for i := range o.Launchers {
 		if pod := &o.Launchers[i]; metav1.IsControlledBy(pod, m.VMI) && !Finished(pod) {
 			n++
@@ -81,12 +80,12 @@ func (o *Objects) launchers(m *Member) (n int) {
 	return n
 }
 
-// Finished reports whether all containers of the pod have ended for good.
+// Finished reports whether the pod is in a terminal phase.
 func Finished(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
 }
 
-func stopping(m *Member) bool {
+func isStopping(m *Member) bool {
 	if m.VMI.DeletionTimestamp != nil || m.Pod != nil && m.Pod.DeletionTimestamp != nil {
 		return true
 	}
@@ -100,42 +99,42 @@ func stopping(m *Member) bool {
 		})
 }
 
-func pending(m *Member) {
+func setPending(m *Member) {
 	m.Phase, m.Since = v1alpha1.MemberPending, m.VMI.CreationTimestamp.Time
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceSynchronized); c.Status == corev1.ConditionFalse {
-		m.Problem = printable(c.Message)
+		m.Problem = sanitize(c.Message)
 	}
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)); c.Reason == corev1.PodReasonUnschedulable {
-		m.Unschedulable, m.Problem = true, "no host is free for it"
+		m.Unschedulable, m.Problem = true, "no node is available"
 	}
 }
 
-// SchedulerSays is the scheduler's reason for a member that is unschedulable.
+// SchedulerSays returns the scheduler's message for an unschedulable member.
 func (m *Member) SchedulerSays() string {
 	return condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)).Message
 }
 
-// check sets since when the member passes all checks, or the first one that it fails.
-func check(m *Member, askTarget bool) {
+// checkHealth sets m.Ready if all checks pass, or m.Problem to the first failure.
+func checkHealth(m *Member, hasTarget bool) {
 	agent := condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected)
 	m.Agent = agent.Status == corev1.ConditionTrue
 	probe := readiness(m.Pod)
 	verdict := Verdict{Instance: m.Instance}
-	if askTarget {
+	if hasTarget {
 		verdict = VerdictOf(m.VM)
 	}
 	switch {
 	case condition(m.VMI, kubevirtv1.VirtualMachineInstancePaused).Status == corev1.ConditionTrue:
-		m.Problem = "it is paused"
+		m.Problem = "the VM is paused"
 	case !m.Agent:
 		m.Problem = "guest agent not connected"
 	case probe.Status != corev1.ConditionTrue:
-		m.Problem = "its readiness probe does not pass"
+		m.Problem = "readiness probe is failing"
 	case verdict.Instance != m.Instance:
-		m.Problem = "the target cluster has not been asked about it yet"
+		m.Problem = "waiting for the first target cluster health check"
 	case verdict.Problem != "":
-		m.Problem = printable(verdict.Problem)
-	default: // virt-handler gives the agent's condition a time of probe alone
+		m.Problem = sanitize(verdict.Problem)
+	default: // virt-handler sets only LastProbeTime on the agent condition
 		m.Ready = slices.MaxFunc([]time.Time{m.Started, agent.LastProbeTime.Time, probe.LastTransitionTime.Time, verdict.Since}, time.Time.Compare)
 	}
 }
@@ -160,7 +159,7 @@ func readiness(pod *corev1.Pod) corev1.PodCondition {
 	return corev1.PodCondition{}
 }
 
-func started(vmi *kubevirtv1.VirtualMachineInstance) time.Time {
+func startTime(vmi *kubevirtv1.VirtualMachineInstance) time.Time {
 	for _, t := range vmi.Status.PhaseTransitionTimestamps {
 		if t.Phase == kubevirtv1.Running {
 			return t.PhaseTransitionTimestamp.Time
@@ -169,12 +168,12 @@ func started(vmi *kubevirtv1.VirtualMachineInstance) time.Time {
 	return vmi.CreationTimestamp.Time
 }
 
-// bootsInstaller reports whether firmware tries the network, or a CD-ROM drive with a disc, before any disk. An override
-// to the disk, as Ironic leaves one for good, is no installation.
+// bootsInstaller reports whether the network or a loaded CD-ROM precedes every disk in the boot order. A permanent
+// override to disk, as Ironic leaves behind, does not count.
 func bootsInstaller(spec *kubevirtv1.VirtualMachineInstanceSpec) (installer bool) {
 	first := uint(math.MaxUint)
 	for _, d := range spec.Domain.Devices.Disks {
-		if bootable(spec, d) && *d.BootOrder < first {
+		if isBootable(spec, d) && *d.BootOrder < first {
 			first, installer = *d.BootOrder, d.CDRom != nil
 		}
 	}
@@ -182,9 +181,9 @@ func bootsInstaller(spec *kubevirtv1.VirtualMachineInstanceSpec) (installer bool
 }
 
 func hasDisc(spec *kubevirtv1.VirtualMachineInstanceSpec) bool {
-	return slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.CDRom != nil && bootable(spec, d) })
+	return slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.CDRom != nil && isBootable(spec, d) })
 }
 
-func bootable(spec *kubevirtv1.VirtualMachineInstanceSpec, d kubevirtv1.Disk) bool {
+func isBootable(spec *kubevirtv1.VirtualMachineInstanceSpec, d kubevirtv1.Disk) bool {
 	return d.BootOrder != nil && slices.ContainsFunc(spec.Volumes, func(v kubevirtv1.Volume) bool { return v.Name == d.Name })
 }

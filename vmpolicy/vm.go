@@ -18,30 +18,30 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// MemberName is the name of the VM with this index, from 0 on.
+// MemberName returns the VM name for a zero-based index.
 func MemberName(plane string, index int) string { return plane + "-" + strconv.Itoa(index) }
 
-// Labels are those of all that is made for a control plane.
+// Labels returns the labels of every object created for a control plane.
 func Labels(plane string) map[string]string {
 	return map[string]string{ClusterLabel: plane, markers.ManagedBy: markers.Product}
 }
 
-// LauncherLabels select the pods of a control plane's members, and not those that fill its disks.
+// LauncherLabels returns labels that select the members' pods but not their importer pods.
 func LauncherLabels(plane string) map[string]string {
 	return map[string]string{ClusterLabel: plane, kubevirtv1.AppLabel: "virt-launcher"}
 }
 
-// Owner is the reference of what a control plane controls.
+// Owner returns a controller reference to plane.
 func Owner(plane *v1alpha1.VirtualizedControlPlane) metav1.OwnerReference {
 	return *metav1.NewControllerRef(plane, v1alpha1.GroupVersion.WithKind("VirtualizedControlPlane"))
 }
 
-// Machine is a member as it is to be made. The control plane has its defaults; nothing of it is shared with the result.
-// UUID, serial number and MAC addresses follow from names, so that a member which is made again is the same machine to
-// installers and DHCP. The only errors are about spec.template.
-func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, can Abilities) (*kubevirtv1.VirtualMachine, error) {
-	b := builder{plane: plane, spec: plane.Spec.DeepCopy(), index: index, name: MemberName(plane.Name, index), can: can}
-	template, err := overlay(b.template(), plane.Spec.Template)
+// Machine builds a member's VM from a defaulted control plane, sharing no memory with it. The UUID, serial number and
+// MAC addresses derive from names, so installers and DHCP recognize a recreated member. It fails only on an invalid
+// spec.template.
+func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Abilities) (*kubevirtv1.VirtualMachine, error) {
+	b := builder{plane: plane, spec: plane.Spec.DeepCopy(), index: index, name: MemberName(plane.Name, index), caps: caps}
+	template, err := applyOverlay(b.template(), plane.Spec.Template)
 	if err != nil {
 		return nil, fmt.Errorf("spec.template: %w", err)
 	}
@@ -56,18 +56,18 @@ func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, can Abilities) 
 		},
 		Spec: kubevirtv1.VirtualMachineSpec{RunStrategy: &strategy, Template: template},
 	}
-	seal(vm)
+	recordApplied(vm)
 	return vm, nil
 }
 
-// builder makes the template of one member.
+// builder builds one member's template.
 type builder struct {
 	plane *v1alpha1.VirtualizedControlPlane
-	// spec is a copy, of which parts may be given away.
+	// spec is a copy, so the result may alias it.
 	spec  *v1alpha1.VirtualizedControlPlaneSpec
 	index int
 	name  string
-	can   Abilities
+	caps  Abilities
 }
 
 func (b builder) template() *kubevirtv1.VirtualMachineInstanceTemplateSpec {
@@ -85,10 +85,10 @@ func (b builder) template() *kubevirtv1.VirtualMachineInstanceTemplateSpec {
 	if b.spec.Hugepages != "" {
 		spec.Domain.Memory.Hugepages = &kubevirtv1.Hugepages{PageSize: b.spec.Hugepages}
 	}
-	b.firmware(&spec.Domain)
-	b.disks(&spec)
-	b.networks(&spec)
-	b.placement(&spec)
+	b.setFirmware(&spec.Domain)
+	b.addDisks(&spec)
+	b.addNetworks(&spec)
+	b.setPlacement(&spec)
 	return &kubevirtv1.VirtualMachineInstanceTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{ClusterLabel: b.plane.Name}}, Spec: spec}
 }
 
@@ -105,17 +105,17 @@ func (b builder) probe() *kubevirtv1.Probe {
 	return p
 }
 
-// identity is what the numbers of the member follow from. Were it changed, every member would become another machine.
+// identity seeds the UUID and MAC addresses. Changing it would re-identify every existing member.
 func (b builder) identity() string { return markers.Prefix + b.plane.Namespace + "/" + b.name }
 
-func (b builder) firmware(domain *kubevirtv1.DomainSpec) {
+func (b builder) setFirmware(domain *kubevirtv1.DomainSpec) {
 	firmware := Firmware(b.spec.Firmware)
 	if b.spec.Firmware == v1alpha1.FirmwareBIOS {
 		firmware = FirmwareBIOS
 	}
 	id := uuid.NewSHA1(uuid.NameSpaceURL, []byte(b.identity())).String()
 	domain.Firmware = &kubevirtv1.Firmware{UUID: types.UID(id), Serial: id, Bootloader: firmware.bootloader()}
-	if efi := domain.Firmware.Bootloader.EFI; efi != nil && b.can.PersistentEFI {
+	if efi := domain.Firmware.Bootloader.EFI; efi != nil && b.caps.PersistentEFI {
 		efi.Persistent = new(true)
 	}
 	if firmware == FirmwareSecureBoot {
@@ -123,8 +123,8 @@ func (b builder) firmware(domain *kubevirtv1.DomainSpec) {
 	}
 }
 
-// disks boot from the root disk, then from the CD. Interfaces get an order when a Redfish client asks for Pxe.
-func (b builder) disks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
+// addDisks boots from the root disk, then the CD. Interfaces get a boot order when a Redfish client requests Pxe.
+func (b builder) addDisks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 	devices := &spec.Domain.Devices
 	for _, d := range disksOf(b.spec) {
 		devices.Disks = append(devices.Disks, kubevirtv1.Disk{
@@ -135,7 +135,7 @@ func (b builder) disks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 		})
 	}
 	devices.Disks[0].BootOrder = new(uint(1))
-	if b.can.EmptyTray {
+	if b.caps.EmptyTray {
 		bus := kubevirtv1.DiskBusSCSI
 		if b.spec.Architecture == "amd64" {
 			bus = kubevirtv1.DiskBusSATA
@@ -146,7 +146,7 @@ func (b builder) disks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 	}
 }
 
-func (b builder) networks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
+func (b builder) addNetworks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 	for _, n := range b.spec.Networks {
 		source, binding := kubevirtv1.NetworkSource{Pod: &kubevirtv1.PodNetwork{}}, "masquerade"
 		if n.NetworkAttachmentDefinition != "" {
@@ -168,7 +168,7 @@ func (b builder) networks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 	}
 }
 
-// mac is the given address, or a locally administered one with 40 bits of a hash.
+// mac returns the configured address, or a locally administered one with 40 hashed bits.
 func (b builder) mac(n v1alpha1.Network) string {
 	if b.index < len(n.MACAddresses) {
 		return canonicalMAC(n.MACAddresses[b.index])
@@ -177,16 +177,16 @@ func (b builder) mac(n v1alpha1.Network) string {
 	return append(net.HardwareAddr{0x02}, sum[:5]...).String()
 }
 
-func (b builder) placement(spec *kubevirtv1.VirtualMachineInstanceSpec) {
+func (b builder) setPlacement(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 	p := b.spec.Placement
 	spec.NodeSelector, spec.Tolerations, spec.TopologySpreadConstraints = p.NodeSelector, p.Tolerations, p.TopologySpreadConstraints
 	term := AntiAffinity(LauncherLabels(b.plane.Name))
 	term.TopologyKey = p.TopologyKey
-	apart := &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{term}}
+	anti := &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{term}}
 	if p.AntiAffinity == v1alpha1.AntiAffinityPreferred {
-		apart = &corev1.PodAntiAffinity{PreferredDuringSchedulingIgnoredDuringExecution: []corev1.WeightedPodAffinityTerm{{Weight: 100, PodAffinityTerm: term}}}
+		anti = &corev1.PodAntiAffinity{PreferredDuringSchedulingIgnoredDuringExecution: []corev1.WeightedPodAffinityTerm{{Weight: 100, PodAffinityTerm: term}}}
 	}
-	spec.Affinity = &corev1.Affinity{PodAntiAffinity: apart}
+	spec.Affinity = &corev1.Affinity{PodAntiAffinity: anti}
 	for i := range spec.TopologySpreadConstraints {
 		c := &spec.TopologySpreadConstraints[i]
 		c.LabelSelector = cmp.Or(c.LabelSelector, term.LabelSelector)

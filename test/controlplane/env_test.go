@@ -1,0 +1,248 @@
+package controlplane
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+)
+
+func TestMain(m *testing.M) {
+	ctrllog.SetLogger(logr.Discard())
+	os.Exit(e2e.RunWithLab(m))
+}
+
+const (
+	// waitTimeout is generous because the lab may share a busy machine.
+	waitTimeout = 3 * time.Minute
+	// spare is the fourth node. It is tainted.
+	spare          = "node-4"
+	toleratesSpare = "placement: {tolerations: [{key: e2e-spare, operator: Exists}]}"
+)
+
+var hosts = []string{"node-1", "node-2", "node-3"}
+
+// env is one test's environment: the installed manifests, a namespace and a running controller.
+type env struct {
+	testing.TB
+	namespace  string
+	kubeconfig string
+	admin      *rest.Config
+	client     client.WithWatch
+	// proxy sits between the controller and the API server. guard is the webhook's address.
+	proxy      *apiProxy
+	guard      string
+	controller *e2e.Process
+}
+
+var installOnce sync.Once
+
+func newEnv(t testing.TB) *env {
+	t.Helper()
+	e := &env{TB: t, kubeconfig: e2e.LabKubeconfig(t)}
+	installOnce.Do(func() {
+		e.kubectl("delete", "-f", "../../manifests/base/controller/webhook.yaml", "--ignore-not-found").succeeds() // a previous run may have rerouted it
+		e.kubectl("apply", "-k", "../../manifests/base", "--warnings-as-errors").succeeds()
+		e.kubectl("apply", "-f", "testdata/neighbours.yaml", "-f", "../../manifests/rbac/maintainer.yaml").succeeds()
+		e.kubectl("wait", "--for=condition=Established", "--timeout=3m", "crd", "--all").succeeds()
+	})
+	var err error
+	e.admin, err = clientcmd.BuildConfigFromFlags("", e.kubeconfig)
+	require.NoError(t, err)
+	e.admin.QPS = -1
+	e.client, err = client.NewWithWatch(e.admin, client.Options{Scheme: hosting.Scheme()})
+	require.NoError(t, err)
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "site-"}}
+	require.NoError(t, e.client.Create(e.ctx(), namespace))
+	e.namespace = namespace.Name
+	t.Cleanup(e.cleanUp)
+	e.create(`{apiVersion: k8s.cni.cncf.io/v1, kind: NetworkAttachmentDefinition, metadata: {name: machines},
+	  spec: {config: '{"cniVersion": "0.3.1", "name": "machines", "type": "bridge", "bridge": "br1"}'}}`)
+	e.proxy = e.newProxy(markers.Product, "kubevirt-redfish-controller")
+	e.guard = e2e.FreeAddress(t)
+	e.routeWebhook(e.guard)
+	e.startController()
+	return e
+}
+
+// ctx outlives the test, for its clean-up.
+func (e *env) ctx() context.Context { return context.WithoutCancel(e.Context()) }
+
+func (e *env) forSubtest(t *testing.T) *env {
+	sub := *e
+	sub.TB = t
+	return &sub
+}
+
+// cleanUp restores the lab. It runs after the controller has stopped.
+func (e *env) cleanUp() {
+	if e.Failed() {
+		e.Log(e.kubectl("get", "vcp,hm,vm", "-o", `jsonpath={range .items[*]}{.metadata.name} {.spec} {.status}{"\n"}{end}`).succeeds(), e.kubectl("get", "nodes,vm,vmi,pods,pdb,pvc", "-o", "wide").succeeds())
+	}
+	for _, kind := range []string{"HostMaintenanceList", "VirtualizedControlPlaneList"} {
+		var list unstructured.UnstructuredList
+		list.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind))
+		require.NoError(e, e.client.List(e.ctx(), &list))
+		for i := range list.Items {
+			e.remove(&list.Items[i])
+			require.NoError(e, client.IgnoreNotFound(e.client.Patch(e.ctx(), &list.Items[i], client.RawPatch(types.MergePatchType, e.json("metadata: {finalizers: null}")))))
+		}
+	}
+	require.NoError(e, e.client.DeleteAllOf(e.ctx(), &kubevirtv1.VirtualMachine{}, client.InNamespace(e.namespace)))
+	require.NoError(e, e.client.Delete(e.ctx(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: e.namespace}}))
+	for _, name := range append([]string{spare}, hosts...) {
+		e.patch(e.node(name), "{spec: {unschedulable: null}, metadata: {annotations: {%s: null, %s: null}}}", markers.CordonedBy, guest.KeyNodeDown)
+	}
+	e.eventually("the VMs are deleted", func() bool {
+		var vms kubevirtv1.VirtualMachineList
+		var vmis kubevirtv1.VirtualMachineInstanceList
+		e.list(&vms)
+		var pods corev1.PodList
+		e.list(&vmis)
+		e.list(&pods, client.MatchingFields{"status.phase": "Running"})
+		return len(vms.Items)+len(vmis.Items)+len(pods.Items) == 0
+	})
+}
+
+// eventually polls on the test's goroutine, so that condition may call require.
+func (e *env) eventually(description string, condition func() bool) {
+	e.Helper()
+	poll.Until(e, condition, waitTimeout, 100*time.Millisecond, description)
+}
+
+// consistently requires a condition to hold across the periodic reconciles of control planes and maintenances, which come
+// after 5, 10 and 20 s.
+func (e *env) consistently(description string, condition func() bool) {
+	e.Helper()
+	e.consistentlyFor(22*time.Second, description, condition)
+}
+
+func (e *env) consistentlyFor(duration time.Duration, description string, condition func() bool) {
+	e.Helper()
+	for end := time.Now().Add(duration); time.Now().Before(end); time.Sleep(200 * time.Millisecond) {
+		require.True(e, condition(), description)
+	}
+}
+
+func (e *env) json(text string) []byte {
+	e.Helper()
+	raw, err := yaml.YAMLToJSON([]byte(strings.ReplaceAll(text, "\t", " ")))
+	require.NoError(e, err, text)
+	return raw
+}
+
+// tryCreate creates an object from YAML. The namespace defaults to the test's.
+func (e *env) tryCreate(text string, options ...client.CreateOption) (*unstructured.Unstructured, error) {
+	e.Helper()
+	var o unstructured.Unstructured
+	require.NoError(e, o.UnmarshalJSON(e.json(text)))
+	if o.GetNamespace() == "" {
+		o.SetNamespace(e.namespace)
+	}
+	return &o, e.client.Create(e.ctx(), &o, append(options, client.FieldValidation("Strict"))...)
+}
+
+func (e *env) create(format string, args ...any) client.Object {
+	e.Helper()
+	o, err := e.tryCreate(fmt.Sprintf(format, args...))
+	require.NoError(e, err)
+	return o
+}
+
+// patch merges YAML into an object.
+func (e *env) patch(o client.Object, format string, args ...any) {
+	e.Helper()
+	require.NoError(e, e.client.Patch(e.ctx(), o, client.RawPatch(types.MergePatchType, e.json(fmt.Sprintf(format, args...)))))
+}
+
+func (e *env) remove(o client.Object, options ...client.DeleteOption) {
+	e.Helper()
+	require.NoError(e, client.IgnoreNotFound(e.client.Delete(e.ctx(), o, options...)))
+}
+
+func (e *env) list(into client.ObjectList, options ...client.ListOption) {
+	e.Helper()
+	require.NoError(e, e.client.List(e.ctx(), into, append(options, client.InNamespace(e.namespace))...))
+}
+
+// get returns the named object, or an empty one if it does not exist.
+func get[T any, P interface {
+	*T
+	client.Object
+}](e *env, name string) P {
+	e.Helper()
+	o := P(new(T))
+	require.NoError(e, client.IgnoreNotFound(e.client.Get(e.ctx(), client.ObjectKey{Namespace: e.namespace, Name: name}, o)))
+	return o
+}
+
+func (e *env) node(name string) *corev1.Node { return get[corev1.Node](e, name) }
+
+func (e *env) vm(name string) *kubevirtv1.VirtualMachine {
+	return get[kubevirtv1.VirtualMachine](e, name)
+}
+
+func (e *env) vmi(name string) *kubevirtv1.VirtualMachineInstance {
+	return get[kubevirtv1.VirtualMachineInstance](e, name)
+}
+
+// kubectl is a kubectl process, run as administrator in the test's namespace.
+type kubectl struct {
+	testing.TB
+	output e2e.Log
+	wait   func() error
+}
+
+func (e *env) kubectl(args ...string) *kubectl {
+	e.Helper()
+	programs, err := e2e.LabPrograms()
+	require.NoError(e, err)
+	ctx, cancel := context.WithTimeout(e.ctx(), 2*waitTimeout)
+	common := []string{"kubectl", "--kubeconfig", e.kubeconfig, "--namespace=" + e.namespace, "--cache-dir", filepath.Join(filepath.Dir(e.kubeconfig), "kubectl")}
+	command := exec.CommandContext(ctx, filepath.Join(programs, "controlplane"), append(common, args...)...)
+	k := &kubectl{TB: e.TB, wait: sync.OnceValue(command.Wait)}
+	command.Stdout, command.Stderr = &k.output, &k.output
+	e.Cleanup(func() { cancel(); _ = k.wait() })
+	require.NoError(e, command.Start())
+	return k
+}
+
+func (k *kubectl) succeeds() string {
+	k.Helper()
+	err := k.wait()
+	require.NoError(k, err, k.output.String())
+	return k.output.String()
+}
+
+// run runs a kubevirt-redfish command, requires its exit status and returns stdout and stderr.
+func (e *env) run(status int, args ...string) string {
+	e.Helper()
+	p := e2e.Run(e.TB, []string{"KUBECONFIG=" + e.kubeconfig}, args...)
+	require.Equal(e, status, p.Exit(e.TB), "%s%s", p.Out, p.Log)
+	return p.Out.String() + p.Log.String()
+}
