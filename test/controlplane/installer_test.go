@@ -34,5 +34,5 @@ func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 			require.Contains(t, snippet, want)
 		}
 	}
-	require.Contains(t, e.run(1, append(boot, "--insecure", "--restart")...), "cp-0: failed: it is installed")
+	require.Contains(t, e.run(1, append(boot, "--insecure", "--restart")...), "cp-0: failed: already installed")
 }

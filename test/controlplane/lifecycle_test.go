@@ -112,13 +112,13 @@ func TestMemberRestartsAfterDrainButNotAfterForceOff(t *testing.T) {
 
 	b.reset("cp-0", "ForceOff")
 	require.Contains(t, p.waitCondition(v1alpha1.Degraded, "True", "MemberOff"), "member cp-0 of cp is off")
-	e.patch(e.vm("cp-0"), "{metadata: {labels: {mine: kept, vcp-cluster: null}}, spec: {template: {spec: {evictionStrategy: External, hostname: kept}}}}")
+	e.patch(e.vm("cp-0"), "{metadata: {labels: {custom: kept, vcp-cluster: null}}, spec: {template: {spec: {evictionStrategy: External, hostname: kept}}}}")
 	e.patch(p.pdb(), "spec: {minAvailable: null, maxUnavailable: 1}")
 	e.eventually("drift is corrected", func() bool {
 		return *e.vm("cp-0").Spec.Template.Spec.EvictionStrategy == kubevirtv1.EvictionStrategyNone && p.pdb().Spec.MaxUnavailable == nil
 	})
 	e.consistently("the VM stays off", func() bool { return *e.vm("cp-0").Spec.RunStrategy == kubevirtv1.RunStrategyHalted })
-	require.Equal(t, "kept kept", e.vm("cp-0").Labels["mine"]+" "+e.vm("cp-0").Spec.Template.Spec.Hostname)
+	require.Equal(t, "kept kept", e.vm("cp-0").Labels["custom"]+" "+e.vm("cp-0").Spec.Template.Spec.Hostname)
 }
 
 func TestAChangeIsRolledOutOneMemberAtATimeWhileHealthy(t *testing.T) {
@@ -254,9 +254,9 @@ func TestCrossNamespaceAndUnlabelledSecretsAreRejected(t *testing.T) {
 
 func TestPasswordsCanBeChanged(t *testing.T) {
 	e := newEnv(t)
-	secret := e.create("{apiVersion: v1, kind: Secret, metadata: {name: mine, labels: {%s: 'true'}}, stringData: {username: root, password: the first}}", markers.Credentials)
+	secret := e.create("{apiVersion: v1, kind: Secret, metadata: {name: custom, labels: {%s: 'true'}}, stringData: {username: root, password: the first}}", markers.Credentials)
 	b, generated := e.startBMC(), e.createPlane("generated", "replicas: 1")
-	e.createPlane("given", "{replicas: 1, bmc: {secretNames: [mine]}}").waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+	e.createPlane("given", "{replicas: 1, bmc: {secretNames: [custom]}}").waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
 	b.waitStatus(url.UserPassword("root", "the first"), "given-0", http.StatusOK)
 	e.patch(secret, "stringData: {password: the second}")
 

@@ -93,7 +93,7 @@ func TestThreeHostsAreMaintainedWithNeverLessThanTwoMembers(t *testing.T) {
 		output := maintainer.run(0, "status")
 		require.Regexp(t, `/cp +QuorumHeld +2/3 +cp +yes +no`, output)
 		require.Regexp(t, host+` +yes +maintenance-`, output)
-		require.Contains(t, maintainer.run(1, "release", spare), "the host that is held is "+host)
+		require.Contains(t, maintainer.run(1, "release", spare), "the held node is "+host)
 		maintainer.run(0, "release", host)
 	}
 	require.Zero(t, following.Exit(t))
