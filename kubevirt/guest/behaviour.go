@@ -6,54 +6,54 @@ import (
 	"time"
 )
 
-// Presence is where a guest has an agent.
+// Presence says which of a guest's operating systems run a guest agent.
 type Presence string
 
-// The presences. The zero value is an agent in every system that was booted from a disk.
+// Values of Presence. By default, only a system booted from disk runs an agent.
 const (
 	OnDisk     Presence = ""
 	Nowhere    Presence = "false"
 	Everywhere Presence = "always"
 )
 
-// Behaviour is how a guest acts. The zero value boots at once, shuts down at once and has an agent.
+// Behaviour configures a guest. The zero value boots and shuts down immediately and runs a guest agent.
 type Behaviour struct {
-	// BootDelay is the time from when firmware has found the operating system until that is up and hears ACPI.
+	// BootDelay is the time from the firmware finding the OS until the OS is up and handles ACPI events.
 	BootDelay time.Duration
-	// AgentDelay is the time from then until the guest agent answers.
+	// AgentDelay is the time from the OS being up until the guest agent responds.
 	AgentDelay time.Duration
-	// ShutdownDelay is the time from the ACPI button until power is off.
+	// ShutdownDelay is the time from the ACPI power button press until power off.
 	ShutdownDelay time.Duration
-	// PXETimeout is what firmware spends on a NIC that nobody answers. Zero is what real firmware does: 20 s
-	// with BIOS, more than a minute with UEFI.
+	// PXETimeout is how long the firmware waits for a PXE server. Zero selects the timeout of real firmware: 20 s for
+	// BIOS, over a minute for UEFI.
 	PXETimeout time.Duration
 	Agent      Presence
-	// IgnoreACPI is a guest that never reacts to the power button.
+	// IgnoreACPI makes the guest ignore the power button.
 	IgnoreACPI bool
-	// StartFail is a machine whose hypervisor process fails before the guest runs.
+	// StartFail makes the hypervisor process fail before the guest runs.
 	StartFail bool
-	// TrayLocked is a guest that does not let go of its CD.
+	// TrayLocked makes the guest lock its CD-ROM tray.
 	TrayLocked bool
-	// NotReady is a guest that answers no readiness probe.
+	// NotReady makes all readiness probes fail.
 	NotReady bool
-	// Crash ends the guest after every boot, CrashAfter its operating system is up.
+	// Crash makes the guest crash on every boot, once the OS has been up for CrashAfter.
 	Crash      bool
 	CrashAfter time.Duration
 }
 
-// ParseBehaviour reads the annotations of an instance over defaults. What cannot be read keeps its default and
-// is reported.
+// ParseBehaviour applies a VMI's annotations to defaults. An invalid value keeps its default and is reported in the
+// error.
 func ParseBehaviour(annotations map[string]string, defaults Behaviour) (Behaviour, error) {
 	b := defaults
-	p := parser{from: annotations}
-	p.duration(KeyBootDelay, &b.BootDelay)
-	p.duration(KeyAgentDelay, &b.AgentDelay)
-	p.duration(KeyShutdownDelay, &b.ShutdownDelay)
-	p.duration(KeyPXETimeout, &b.PXETimeout)
-	p.flag(KeyIgnoreACPI, "true", &b.IgnoreACPI)
-	p.flag(KeyStartFail, "true", &b.StartFail)
-	p.flag(KeyTrayLocked, "true", &b.TrayLocked)
-	p.flag(KeyReady, "false", &b.NotReady)
+	p := parser{annotations: annotations}
+	p.parseDuration(KeyBootDelay, &b.BootDelay)
+	p.parseDuration(KeyAgentDelay, &b.AgentDelay)
+	p.parseDuration(KeyShutdownDelay, &b.ShutdownDelay)
+	p.parseDuration(KeyPXETimeout, &b.PXETimeout)
+	p.parseBool(KeyIgnoreACPI, "true", &b.IgnoreACPI)
+	p.parseBool(KeyStartFail, "true", &b.StartFail)
+	p.parseBool(KeyTrayLocked, "true", &b.TrayLocked)
+	p.parseBool(KeyReady, "false", &b.NotReady)
 	switch agent := Presence(annotations[KeyAgent]); agent {
 	case OnDisk:
 	case "true":
@@ -61,50 +61,50 @@ func ParseBehaviour(annotations map[string]string, defaults Behaviour) (Behaviou
 	case Nowhere, Everywhere:
 		b.Agent = agent
 	default:
-		p.fail(KeyAgent, `none of "true", "false", "always"`)
+		p.fail(KeyAgent, `"true", "false" or "always"`)
 	}
 	switch crash := annotations[KeyCrash]; crash {
 	case "":
 	case "true", "false":
 		b.Crash, b.CrashAfter = crash == "true", 0
 	default:
-		b.Crash = p.duration(KeyCrash, &b.CrashAfter)
+		b.Crash = p.parseDuration(KeyCrash, &b.CrashAfter)
 	}
 	return b, errors.Join(p.errs...)
 }
 
-// parser collects what cannot be read.
+// parser parses annotations and collects the errors.
 type parser struct {
-	from map[string]string
-	errs []error
+	annotations map[string]string
+	errs        []error
 }
 
-func (p *parser) fail(key, why string) {
-	p.errs = append(p.errs, fmt.Errorf("%s: %q is %s", key, p.from[key], why))
+func (p *parser) fail(key, want string) {
+	p.errs = append(p.errs, fmt.Errorf("%s: invalid value %q: must be %s", key, p.annotations[key], want))
 }
 
-// duration tells whether it has set to.
-func (p *parser) duration(key string, to *time.Duration) bool {
-	text := p.from[key]
+// parseDuration reports whether it set dst.
+func (p *parser) parseDuration(key string, dst *time.Duration) bool {
+	text := p.annotations[key]
 	if text == "" {
 		return false
 	}
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 {
-		p.fail(key, "no duration")
+		p.fail(key, "a non-negative duration")
 		return false
 	}
-	*to = d
+	*dst = d
 	return true
 }
 
-// flag sets to when the annotation has the value on, and clears it when it has the opposite.
-func (p *parser) flag(key, on string, to *bool) {
-	switch text := p.from[key]; text {
+// parseBool sets dst to whether the annotation equals trueValue. A missing annotation leaves dst unchanged.
+func (p *parser) parseBool(key, trueValue string, dst *bool) {
+	switch text := p.annotations[key]; text {
 	case "":
 	case "true", "false":
-		*to = text == on
+		*dst = text == trueValue
 	default:
-		p.fail(key, `neither "true" nor "false"`)
+		p.fail(key, `"true" or "false"`)
 	}
 }

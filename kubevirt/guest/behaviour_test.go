@@ -9,7 +9,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-func TestBehaviourIsReadOverItsDefaults(t *testing.T) {
+func TestAnnotationsOverrideDefaultBehaviour(t *testing.T) {
 	defaults := guest.Behaviour{BootDelay: time.Second, AgentDelay: 2 * time.Second, ShutdownDelay: 3 * time.Second}
 	for name, tc := range map[string]struct {
 		annotations map[string]string
@@ -24,12 +24,12 @@ func TestBehaviourIsReadOverItsDefaults(t *testing.T) {
 			*b = guest.Behaviour{AgentDelay: time.Minute, ShutdownDelay: 5 * time.Millisecond, PXETimeout: 2 * time.Second, Agent: guest.Everywhere,
 				IgnoreACPI: true, StartFail: true, TrayLocked: true, NotReady: true, Crash: true, CrashAfter: 7 * time.Second}
 		}, nil},
-		"said to be usual": {map[string]string{guest.KeyAgent: "true", guest.KeyReady: "true", guest.KeyIgnoreACPI: "false", guest.KeyCrash: "false"}, func(*guest.Behaviour) {}, nil},
-		"crash at once":    {map[string]string{guest.KeyCrash: "true"}, func(b *guest.Behaviour) { b.Crash = true }, nil},
-		"no agent":         {map[string]string{guest.KeyAgent: "false"}, func(b *guest.Behaviour) { b.Agent = guest.Nowhere }, nil},
-		"not understood": {map[string]string{guest.KeyBootDelay: "long", guest.KeyAgent: "perhaps", guest.KeyStartFail: "yes", guest.KeyShutdownDelay: "4s", guest.KeyCrash: "-1s"},
+		"explicit defaults": {map[string]string{guest.KeyAgent: "true", guest.KeyReady: "true", guest.KeyIgnoreACPI: "false", guest.KeyCrash: "false"}, func(*guest.Behaviour) {}, nil},
+		"immediate crash":   {map[string]string{guest.KeyCrash: "true"}, func(b *guest.Behaviour) { b.Crash = true }, nil},
+		"no agent":          {map[string]string{guest.KeyAgent: "false"}, func(b *guest.Behaviour) { b.Agent = guest.Nowhere }, nil},
+		"invalid values": {map[string]string{guest.KeyBootDelay: "long", guest.KeyAgent: "perhaps", guest.KeyStartFail: "yes", guest.KeyShutdownDelay: "4s", guest.KeyCrash: "-1s"},
 			func(b *guest.Behaviour) { b.ShutdownDelay = 4 * time.Second },
-			[]string{`boot-delay: "long" is no duration`, `agent: "perhaps" is none of`, `start-fail: "yes" is neither`, `crash: "-1s" is no duration`}},
+			[]string{`boot-delay: invalid value "long": must be a non-negative duration`, `agent: invalid value "perhaps"`, `start-fail: invalid value "yes"`, `crash: invalid value "-1s"`}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			want := defaults
@@ -46,18 +46,18 @@ func TestBehaviourIsReadOverItsDefaults(t *testing.T) {
 	}
 }
 
-func TestUnknownAnnotationsAreFound(t *testing.T) {
+func TestCheckRejectsInvalidAnnotations(t *testing.T) {
 	for key, tc := range map[string]struct{ value, want string }{
 		guest.KeyBootDelay:            {"5s", ""},
 		guest.KeyContentOf + "root":   {"os", ""},
 		guest.KeyContent:              {"blank", ""},
 		guest.KeyNodeDown:             {"true", ""},
 		"kubectl.kubernetes.io/other": {"x", ""},
-		guest.Prefix + "boot-time":    {"5s", "boot-time is not known"},
-		guest.KeyContentOf:            {"os", "content. is not known"},
-		guest.KeyContentOf + "disk":   {"none", "content.disk: content \"none\""},
-		guest.KeyShutdownDelay:        {"x", "no duration"},
-		guest.KeyDo:                   {"dance", "not \"dance\""},
+		guest.Prefix + "boot-time":    {"5s", "unknown annotation guest.kubevirt-redfish.io/boot-time"},
+		guest.KeyContentOf:            {"os", "unknown annotation guest.kubevirt-redfish.io/content."},
+		guest.KeyContentOf + "disk":   {"none", `content.disk: unknown content "none"`},
+		guest.KeyShutdownDelay:        {"x", "non-negative duration"},
+		guest.KeyDo:                   {"dance", `unknown guest action "dance"`},
 	} {
 		t.Run(key, func(t *testing.T) {
 			err := guest.Check(map[string]string{key: tc.value})

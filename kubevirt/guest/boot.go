@@ -6,17 +6,17 @@ import (
 	"time"
 )
 
-// Firmware is what runs before the operating system.
+// Firmware is a VM's firmware type.
 type Firmware string
 
-// The firmwares that KubeVirt offers. The zero value is treated as BIOS, KubeVirt's default.
+// Firmware types. The zero value means BIOS, KubeVirt's default.
 const (
 	BIOS Firmware = "bios"
 	UEFI Firmware = "uefi"
 )
 
-// networkTimeout is how long the firmware tries to boot from a network where nobody answers. UEFI's end was
-// not measured; it had not given up after 60 s.
+// networkTimeout returns how long the firmware waits for a PXE server. The UEFI value is an estimate: OVMF was still
+// waiting after 60 s.
 func (f Firmware) networkTimeout() time.Duration {
 	if f == UEFI {
 		return 75 * time.Second
@@ -24,57 +24,57 @@ func (f Firmware) networkTimeout() time.Duration {
 	return 20 * time.Second
 }
 
-// DeviceKind is what a boot device is.
+// DeviceKind is the type of a boot device.
 type DeviceKind string
 
-// The kinds of boot devices.
+// Boot device types.
 const (
 	Disk  DeviceKind = "disk"
 	CDROM DeviceKind = "cdrom"
 	NIC   DeviceKind = "nic"
 )
 
-// Device is one thing that firmware may boot from.
+// Device is a boot device.
 type Device struct {
 	Name string
 	Kind DeviceKind
-	// Order is the explicit place in the boot order, from 1; 0 means none.
+	// Order is the 1-based boot order, or 0 if unset.
 	Order   uint
 	Content Content
 }
 
-// Machine is the part of a virtual machine that decides what boots.
+// Machine holds the VM settings that affect booting.
 type Machine struct {
 	Firmware Firmware
-	// Devices are in the order in which the machine lists them.
+	// Devices are in the order of the VM's spec.
 	Devices []Device
-	// TerminateOnReboot ends the machine at any reset instead of booting again.
+	// TerminateOnReboot makes any reset power off the VM.
 	TerminateOnReboot bool
 }
 
-// Outcome is how a boot attempt ended.
+// Outcome is the result of a boot attempt.
 type Outcome string
 
-// The outcomes.
+// Boot outcomes.
 const (
 	Booted  Outcome = "booted"
-	Hung    Outcome = "hung"    // the firmware waits for ever on a device
+	Hung    Outcome = "hung"    // the firmware is stuck on a device
 	Nothing Outcome = "nothing" // no device could be booted
 )
 
-// NothingBooted stands for the name of the device when there is none, or the firmware hangs.
+// NothingBooted replaces the device name if no device is bootable or the firmware hangs.
 const NothingBooted = "none"
 
 // Boot is the result of the firmware's search.
 type Boot struct {
 	Outcome Outcome
-	// Device is the one that was booted or that hung; zero when there was nothing.
+	// Device is the device that booted or hung, if any.
 	Device Device
 	// After is how long the search took.
 	After time.Duration
 }
 
-// From names the device that was booted.
+// From returns the name of the booted device, or NothingBooted.
 func (b Boot) From() string {
 	if b.Outcome != Booted {
 		return NothingBooted
@@ -82,29 +82,29 @@ func (b Boot) From() string {
 	return b.Device.Name
 }
 
-// Boot looks for something to boot as measured with SeaBIOS and OVMF: with any explicit order only the ordered
-// devices are tried; without one only the first disk is. Empty and unbootable media are skipped, except that
-// BIOS hangs on a disk that is labelled but has no boot code. A network where nobody answers costs pxeTimeout,
-// or the firmware's own when that is 0; every other skip takes no time.
+// Boot selects a boot device the way SeaBIOS and OVMF were observed to. If any device has a boot order, only such
+// devices are tried; otherwise only the first disk is. Empty and unbootable media are skipped, except that BIOS hangs
+// on a partitioned disk without boot code. Skipping a NIC takes pxeTimeout (0 selects the firmware's default). Skipping
+// other devices takes no time.
 func (m Machine) Boot(pxeTimeout time.Duration) Boot {
 	if pxeTimeout == 0 {
 		pxeTimeout = m.Firmware.networkTimeout()
 	}
-	var spent time.Duration
-	for _, d := range m.candidates() {
+	var elapsed time.Duration
+	for _, d := range m.bootCandidates() {
 		switch {
-		case d.Content.bootable(d.Kind):
-			return Boot{Outcome: Booted, Device: d, After: spent}
+		case d.Content.isBootable(d.Kind):
+			return Boot{Outcome: Booted, Device: d, After: elapsed}
 		case d.Content.Kind == Labelled && d.Kind == Disk && m.Firmware != UEFI:
-			return Boot{Outcome: Hung, Device: d, After: spent}
+			return Boot{Outcome: Hung, Device: d, After: elapsed}
 		case d.Kind == NIC:
-			spent += pxeTimeout
+			elapsed += pxeTimeout
 		}
 	}
-	return Boot{Outcome: Nothing, After: spent}
+	return Boot{Outcome: Nothing, After: elapsed}
 }
 
-func (m Machine) candidates() []Device {
+func (m Machine) bootCandidates() []Device {
 	var ordered []Device
 	for _, d := range m.Devices {
 		if d.Order > 0 {
@@ -121,9 +121,9 @@ func (m Machine) candidates() []Device {
 	return nil
 }
 
-// target is the index of the disk that an installer writes, -1 when there is none: the named one, or the first
-// that is no seed for cloud-init or the like.
-func (m Machine) target(name string) int {
+// installTarget returns the index of the disk to install to, or -1. Without a name it selects the first disk that is
+// not a data disk, such as a cloud-init seed.
+func (m Machine) installTarget(name string) int {
 	return slices.IndexFunc(m.Devices, func(d Device) bool {
 		return d.Kind == Disk && d.Content.Kind != Empty && (d.Name == name || (name == "" && d.Content.Kind != Data))
 	})

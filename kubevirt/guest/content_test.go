@@ -10,10 +10,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-func TestContentIsReadAndWritten(t *testing.T) {
+func TestContentRoundTrips(t *testing.T) {
 	for text, tc := range map[string]struct {
-		want    guest.Content
-		written string
+		want      guest.Content
+		formatted string
 	}{
 		"empty":     {guest.Of(guest.Empty), "empty"},
 		"blank":     {guest.Of(guest.Blank), "blank"},
@@ -29,22 +29,22 @@ func TestContentIsReadAndWritten(t *testing.T) {
 			c, err := guest.ParseContent(text)
 			require.NoError(t, err)
 			require.Equal(t, tc.want, c)
-			require.Equal(t, tc.written, c.String())
+			require.Equal(t, tc.formatted, c.String())
 		})
 	}
 }
 
-func TestContentThatCannotBeReadIsAnError(t *testing.T) {
+func TestInvalidContentIsRejected(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                     "no content",
-		"OS":                   "none of empty",
-		"after=5s":             "none of empty",
-		"live after=5s":        "live has no options",
-		"installer after=soon": "no duration",
-		"installer after=-1s":  "no duration",
-		"installer then=quit":  "none of reboot, poweroff, stay",
-		"installer disk=":      "names no disk",
-		"installer speed=2":    "none of after=, then=, disk=",
+		"":                     "must not be empty",
+		"OS":                   "must be empty, blank",
+		"after=5s":             "must be empty, blank",
+		"live after=5s":        "live takes no options",
+		"installer after=soon": "invalid duration",
+		"installer after=-1s":  "invalid duration",
+		"installer then=quit":  "must be reboot, poweroff or stay",
+		"installer disk=":      "missing disk name",
+		"installer speed=2":    "use after=, then= or disk=",
 	} {
 		t.Run(text, func(t *testing.T) {
 			_, err := guest.ParseContent(text)
@@ -61,61 +61,61 @@ func FuzzParseContent(f *testing.F) {
 		if err != nil {
 			return
 		}
-		again, err := guest.ParseContent(c.String())
+		reparsed, err := guest.ParseContent(c.String())
 		require.NoError(t, err)
-		require.Equal(t, c, again)
+		require.Equal(t, c, reparsed)
 	})
 }
 
-func TestAnImageSaysWhatItIs(t *testing.T) {
+func TestImageHeaderDeclaresContent(t *testing.T) {
 	for name, tc := range map[string]struct {
-		head string
-		want string
-		told bool
-		fail bool
+		head    string
+		want    string
+		found   bool
+		wantErr bool
 	}{
-		"a line":                {"GUEST-CONTENT installer after=1s\nrest", "installer after=1s then=reboot", true, false},
-		"behind something else": {"#!\nGUEST-CONTENT live\r\n", "live", true, false},
-		"ended by zeroes":       {"GUEST-CONTENT data\x00\x00", "data", true, false},
-		"nothing":               {"ISO9660", "", false, false},
-		"behind the first KiB":  {strings.Repeat("x", guest.ImageHead) + "GUEST-CONTENT live\n", "", false, false},
-		"something unknown":     {"GUEST-CONTENT windows\n", "", false, true},
-		"an empty image":        {"", "", false, false},
+		"first line":          {"GUEST-CONTENT installer after=1s\nrest", "installer after=1s then=reboot", true, false},
+		"later line":          {"#!\nGUEST-CONTENT live\r\n", "live", true, false},
+		"NUL-terminated":      {"GUEST-CONTENT data\x00\x00", "data", true, false},
+		"nothing":             {"ISO9660", "", false, false},
+		"after the first KiB": {strings.Repeat("x", guest.ImageHead) + "GUEST-CONTENT live\n", "", false, false},
+		"unknown content":     {"GUEST-CONTENT windows\n", "", false, true},
+		"an empty image":      {"", "", false, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c, told, err := guest.ImageContent([]byte(tc.head))
-			require.Equal(t, tc.fail, err != nil, err)
-			require.Equal(t, tc.told, told)
+			c, found, err := guest.ImageContent([]byte(tc.head))
+			require.Equal(t, tc.wantErr, err != nil, err)
+			require.Equal(t, tc.found, found)
 			require.Equal(t, tc.want, c.String())
 		})
 	}
 }
 
-func TestWhatADiskHolds(t *testing.T) {
+func TestDiskContentPrecedence(t *testing.T) {
 	for name, tc := range map[string]struct {
-		kind                guest.DeviceKind
-		volume              guest.Volume
-		onInstance, onClaim string
-		want                guest.ContentKind
-		fail                bool
+		kind         guest.DeviceKind
+		volume       guest.Volume
+		onVMI, onPVC string
+		want         guest.ContentKind
+		wantErr      bool
 	}{
-		"no volume":                      {guest.Disk, guest.NoVolume, "", "", guest.Empty, false},
-		"an empty drive":                 {guest.CDROM, guest.NoVolume, "", "", guest.Empty, false},
-		"a bare claim":                   {guest.Disk, guest.Claim, "", "", guest.Blank, false},
-		"an imported claim as disk":      {guest.Disk, guest.ImportedClaim, "", "", guest.OS, false},
-		"an imported claim as CD":        {guest.CDROM, guest.ImportedClaim, "", "", guest.Live, false},
-		"a container disk":               {guest.Disk, guest.ContainerDisk, "", "", guest.OS, false},
-		"a container disk as CD":         {guest.CDROM, guest.ContainerDisk, "", "", guest.Live, false},
-		"an empty disk":                  {guest.Disk, guest.EmptyDisk, "", "", guest.Blank, false},
-		"cloud-init":                     {guest.CDROM, guest.ConfigDrive, "", "", guest.Data, false},
-		"the claim says":                 {guest.Disk, guest.ImportedClaim, "", "labelled", guest.Labelled, false},
-		"the instance wins":              {guest.Disk, guest.ImportedClaim, "blank", "labelled", guest.Blank, false},
-		"a network that answers":         {guest.NIC, guest.NoVolume, "live", "", guest.Live, false},
-		"what nobody understands is not": {guest.Disk, guest.ContainerDisk, "full", "blank", guest.OS, true},
+		"no volume":                     {guest.Disk, guest.NoVolume, "", "", guest.Empty, false},
+		"an empty drive":                {guest.CDROM, guest.NoVolume, "", "", guest.Empty, false},
+		"an empty PVC":                  {guest.Disk, guest.Claim, "", "", guest.Blank, false},
+		"an imported PVC as disk":       {guest.Disk, guest.ImportedClaim, "", "", guest.OS, false},
+		"an imported PVC as CD":         {guest.CDROM, guest.ImportedClaim, "", "", guest.Live, false},
+		"a container disk":              {guest.Disk, guest.ContainerDisk, "", "", guest.OS, false},
+		"a container disk as CD":        {guest.CDROM, guest.ContainerDisk, "", "", guest.Live, false},
+		"an empty disk":                 {guest.Disk, guest.EmptyDisk, "", "", guest.Blank, false},
+		"cloud-init":                    {guest.CDROM, guest.ConfigDrive, "", "", guest.Data, false},
+		"PVC annotation":                {guest.Disk, guest.ImportedClaim, "", "labelled", guest.Labelled, false},
+		"VMI annotation overrides PVC":  {guest.Disk, guest.ImportedClaim, "blank", "labelled", guest.Blank, false},
+		"NIC with a PXE server":         {guest.NIC, guest.NoVolume, "live", "", guest.Live, false},
+		"invalid annotation is ignored": {guest.Disk, guest.ContainerDisk, "full", "blank", guest.OS, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c, err := guest.Holds(tc.kind, tc.volume, tc.onInstance, tc.onClaim)
-			require.Equal(t, tc.fail, err != nil, err)
+			c, err := guest.Holds(tc.kind, tc.volume, tc.onVMI, tc.onPVC)
+			require.Equal(t, tc.wantErr, err != nil, err)
 			require.Equal(t, tc.want, c.Kind)
 		})
 	}

@@ -1,16 +1,14 @@
-// Package guest models what a virtual machine does once it has power: which device its firmware boots, how
-// long the operating system takes to come up, what an installer writes, how it answers ACPI, reset and pause,
-// and how it ends. Every stand-in of a hypervisor in this repository uses it, and the annotations that it names.
+// Package guest models a powered-on VM: boot device selection, boot time, installers, ACPI, reset, pause and shutdown.
+// The simulator and the lab's fake node share this model and its annotations.
 //
-// It is pure: time is passed in, nothing blocks, nothing is executed. The caller carries out what the guest
-// has done to the world (Guest.Happened) and shows it (Guest.Results).
+// The model is pure: the caller passes in the time, and nothing blocks or runs. The caller applies the guest's side
+// effects (Guest.Happened) and publishes its status (Guest.Results).
 //
-// What the firmware does was measured with SeaBIOS and OVMF. UEFI has no memory here: nothing survives of an
-// operating system's own boot entries, so an installed disk boots by its fallback loader, and BootNext is
-// unknown. Secure Boot refuses nothing.
+// Firmware behaviour was measured with SeaBIOS and OVMF. UEFI NVRAM is not modelled, so there are no boot entries and
+// no BootNext, and an installed disk boots through its fallback loader. Secure Boot accepts everything.
 //
-// It imports the standard library only and is a module of its own, so that it can be built with any version
-// of Kubernetes' and KubeVirt's types.
+// The package imports only the standard library. It is a separate module so that it builds with any version of the
+// Kubernetes and KubeVirt API types.
 //
-// Read first: the annotations in keys.go, Machine and its Boot, Guest.
+// Read first: the annotations in keys.go, Machine.Boot, Guest.
 package guest

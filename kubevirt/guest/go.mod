@@ -1,5 +1,5 @@
-// The guest model is a module of its own, so that the lab's stand-ins, which are built with older Kubernetes
-// modules than the product, can use it too.
+// The guest model is a separate module so that the lab, which builds with older Kubernetes modules than the
+// product, can import it.
 module github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest
 
 go 1.26.0

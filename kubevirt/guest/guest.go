@@ -6,12 +6,12 @@ import (
 	"time"
 )
 
-// State is how a guest is seen from outside.
+// State is the externally visible state of a guest.
 type State string
 
-// The states. Off is a clean end, Crashed is a panic of the guest, Killed was done to it.
+// Guest states. Off is a clean shutdown, Crashed a guest panic, and Killed a forced stop by the node.
 const (
-	Starting     State = "starting" // firmware and boot; also for ever, when nothing boots
+	Starting     State = "starting" // booting, or stuck in firmware
 	Up           State = "up"
 	ShuttingDown State = "shutting down"
 	Off          State = "off"
@@ -19,71 +19,70 @@ const (
 	Killed       State = "killed"
 )
 
-// Final tells whether the guest has ended.
+// Final reports whether the guest has terminated.
 func (s State) Final() bool { return s == Off || s == Crashed || s == Killed }
 
-// Guest is one life of a machine, from power on until it ends. It is not safe for concurrent use. Times given
-// to its methods must not go back. A guest that is looked at late does what was due in between: it ends at the
-// right time, but an installer's reboot happens when it is seen.
+// Guest is one run of a VM, from power on to termination. It is not safe for concurrent use, and the times passed to
+// its methods must not decrease. Each call first applies all overdue transitions. The guest still terminates at the
+// right time, but an installer's reboot counts from the call.
 type Guest struct {
 	machine   Machine
 	behaviour Behaviour
 
-	boots   int
-	boot    Boot
-	powered time.Time // power or the last reset
-	stood   time.Duration
-	paused  time.Time // zero while running
-	pressed time.Time // the ACPI button, in the guest's time
-	again   string    // why to boot again once the guest goes on: a reset came while it was paused
-	hanging bool
-	ended   State
+	boots        int
+	boot         Boot
+	bootedAt     time.Time // power on or the last reset
+	pausedFor    time.Duration
+	pausedAt     time.Time // zero while running
+	pressedAt    time.Time // ACPI power button press, in guest time
+	pendingReset string    // reason of a reset received while paused
+	hanging      bool
+	finalState   State
 
-	done      bool     // the installer that runs has nothing left to do
-	installed string   // what an installer that stays has written
-	wrote     []string // disks that installers have written in this life
-	happened  []Event
-	complaint string
+	installDone  bool     // the running installer has finished
+	installed    string   // disk written by an installer with then=stay
+	writtenDisks []string // disks written by any installer in this run
+	events       []Event
+	lastError    string
 }
 
-// Start gives power to a machine.
+// Start powers on a VM.
 func Start(m Machine, b Behaviour, now time.Time) *Guest {
 	g := &Guest{machine: m, behaviour: b}
-	g.bootAgain(now, "start")
+	g.beginBoot(now, "start")
 	return g
 }
 
-func (g *Guest) bootAgain(now time.Time, why string) {
+func (g *Guest) beginBoot(now time.Time, reason string) {
 	g.boot = g.machine.Boot(g.behaviour.PXETimeout)
 	g.boots++
-	g.powered, g.stood, g.pressed = now, 0, time.Time{}
-	g.again, g.hanging, g.done, g.installed = "", false, false, ""
-	g.note(now, g.bootText(why))
+	g.bootedAt, g.pausedFor, g.pressedAt = now, 0, time.Time{}
+	g.pendingReset, g.hanging, g.installDone, g.installed = "", false, false, ""
+	g.recordEvent(now, g.bootText(reason))
 }
 
-// Attach says what the machine's devices hold now. Firmware sees it at the next boot. What an installer of this
-// guest has written stays.
+// Attach updates the VM's devices for the next boot. Disks that this guest has installed keep their OS.
 func (g *Guest) Attach(m Machine) {
 	for i, d := range m.Devices {
-		if d.Kind == Disk && slices.Contains(g.wrote, d.Name) {
+		if d.Kind == Disk && slices.Contains(g.writtenDisks, d.Name) {
 			m.Devices[i].Content = Of(OS)
 		}
 	}
 	g.machine = m
 }
 
-// Behave replaces how the guest acts, also on what it has not finished yet.
+// Behave replaces the guest's behaviour, including for transitions in progress.
 func (g *Guest) Behave(b Behaviour) { g.behaviour = b }
 
-// State is the guest's state at a time.
+// State returns the guest's state.
 func (g *Guest) State(now time.Time) State {
 	g.advance(now)
-	switch now := g.clock(now); {
-	case g.ended != "":
-		return g.ended
+	switch now := g.guestTime(now); {
+	case g.finalState != "":
+		return g.finalState
 	case g.hanging:
 		return Up
-	case reached(g.heardAt(), now):
+	case reached(g.shutdownAt(), now):
 		return ShuttingDown
 	case reached(g.upAt(), now):
 		return Up
@@ -91,13 +90,12 @@ func (g *Guest) State(now time.Time) State {
 	return Starting
 }
 
-// Agent tells whether the guest agent answers at a time.
+// Agent reports whether the guest agent responds.
 func (g *Guest) Agent(now time.Time) bool {
-	return !g.State(now).Final() && reached(g.agentAt(), g.clock(now))
+	return !g.State(now).Final() && reached(g.agentAt(), g.guestTime(now))
 }
 
-// Ready answers a readiness probe, through the agent or else through the network, where only an installed
-// system has something that answers.
+// Ready returns the result of a guest agent or network readiness probe. Only an installed OS passes a network probe.
 func (g *Guest) Ready(now time.Time, throughAgent bool) bool {
 	if g.behaviour.NotReady || g.hanging {
 		return false
@@ -105,82 +103,81 @@ func (g *Guest) Ready(now time.Time, throughAgent bool) bool {
 	if throughAgent {
 		return g.Agent(now)
 	}
-	return !g.State(now).Final() && g.boot.Device.Kind == Disk && reached(g.upAt(), g.clock(now))
+	return !g.State(now).Final() && g.boot.Device.Kind == Disk && reached(g.upAt(), g.guestTime(now))
 }
 
-// HoldsTray tells whether an eject has to wait: a system that locks its tray, or one that hangs or stands still
-// and so never answers the request. Firmware, and any other system within a second or so, let go.
+// HoldsTray reports whether an eject blocks because the OS locks the tray, hangs or is paused. Firmware and a healthy
+// OS release the tray within about a second.
 func (g *Guest) HoldsTray(now time.Time) bool {
 	up := g.State(now) == Up || g.State(now) == ShuttingDown
-	return g.behaviour.TrayLocked || (up && (g.hanging || !g.paused.IsZero()))
+	return g.behaviour.TrayLocked || (up && (g.hanging || !g.pausedAt.IsZero()))
 }
 
-// NextChange is when the guest will change by itself, zero when never.
+// NextChange returns the time of the next scheduled transition, or zero if there is none.
 func (g *Guest) NextChange(now time.Time) time.Time {
-	if g.State(now).Final() || !g.paused.IsZero() {
+	if g.State(now).Final() || !g.pausedAt.IsZero() {
 		return time.Time{}
 	}
-	if reached(g.installedAt(), g.clock(now)) {
-		return now // one boot for each look
+	if reached(g.installedAt(), g.guestTime(now)) {
+		return now // each call performs at most one reboot
 	}
 	var next time.Time
 	for _, at := range []time.Time{g.foundAt(), g.upAt(), g.agentAt(), g.crashAt(), g.installedAt(), g.offAt()} {
-		if at.After(g.clock(now)) && (next.IsZero() || at.Before(next)) {
+		if at.After(g.guestTime(now)) && (next.IsZero() || at.Before(next)) {
 			next = at
 		}
 	}
 	if next.IsZero() {
 		return next
 	}
-	return next.Add(g.stood)
+	return next.Add(g.pausedFor)
 }
 
-// PowerButton asks the guest to shut down, by ACPI or through its agent. Pressing again has no effect; a guest
-// that is still booting acts once it is up, since the host repeats its request, and a paused one once it goes on.
+// PowerButton requests a shutdown through ACPI or the guest agent. It is idempotent. A booting guest reacts once it is
+// up, because the node repeats the request. A paused guest reacts when it resumes.
 func (g *Guest) PowerButton(now time.Time) {
 	g.advance(now)
-	if !g.pressed.IsZero() {
+	if !g.pressedAt.IsZero() {
 		return
 	}
-	g.pressed = g.clock(now)
-	if !g.paused.IsZero() {
-		g.pressed = g.pressed.Add(1)
+	g.pressedAt = g.guestTime(now)
+	if !g.pausedAt.IsZero() {
+		g.pressedAt = g.pressedAt.Add(1)
 	}
 }
 
-// Reset is a hardware reset or the guest's own reboot: everything boots again in the same process, unless the
-// machine terminates on reboot. A paused guest boots once it goes on.
-func (g *Guest) Reset(now time.Time, why string) {
+// Reset models a hardware reset or a guest-initiated reboot. The guest boots again in the same process unless
+// TerminateOnReboot is set. A paused guest boots when it resumes.
+func (g *Guest) Reset(now time.Time, reason string) {
 	if !g.State(now).Final() {
-		g.restart(now, why)
+		g.restart(now, reason)
 	}
 }
 
-func (g *Guest) restart(now time.Time, why string) {
+func (g *Guest) restart(now time.Time, reason string) {
 	switch {
 	case g.machine.TerminateOnReboot:
-		g.End(now, Off, why+" reboot with rebootPolicy Terminate")
-	case !g.paused.IsZero():
-		g.again = why
+		g.End(now, Off, reason+" reboot with rebootPolicy Terminate")
+	case !g.pausedAt.IsZero():
+		g.pendingReset = reason
 	default:
-		g.bootAgain(now, why)
+		g.beginBoot(now, reason)
 	}
 }
 
-// SoftReboot is the power button used to reboot: ignored by a guest that does not hear it and has no agent.
+// SoftReboot requests a graceful reboot. It has no effect unless the guest runs an agent or handles ACPI.
 func (g *Guest) SoftReboot(now time.Time) {
 	if g.Agent(now) || (g.State(now) == Up && !g.behaviour.IgnoreACPI && !g.hanging) {
 		g.Reset(now, "softreboot")
 	}
 }
 
-// Do makes the guest act by itself: shutdown, reboot, crash or hang. A paused guest cannot, and the answer is
-// false.
-func (g *Guest) Do(now time.Time, what string) (bool, error) {
-	if g.advance(now); !g.paused.IsZero() {
+// Do performs a guest-initiated action: shutdown, reboot, crash or hang. It returns false if the guest is paused.
+func (g *Guest) Do(now time.Time, action string) (bool, error) {
+	if g.advance(now); !g.pausedAt.IsZero() {
 		return false, nil
 	}
-	switch what {
+	switch action {
 	case "shutdown":
 		g.End(now, Off, "guest shut itself down")
 	case "reboot":
@@ -190,41 +187,41 @@ func (g *Guest) Do(now time.Time, what string) (bool, error) {
 	case "hang":
 		g.hanging = true
 	default:
-		return true, noDeed(what)
+		return true, unknownActionError(action)
 	}
 	return true, nil
 }
 
-// deeds are what Do knows.
-var deeds = []string{"shutdown", "reboot", "crash", "hang"}
+// actions lists the values that Do accepts.
+var actions = []string{"shutdown", "reboot", "crash", "hang"}
 
-func noDeed(what string) error {
-	return fmt.Errorf("a guest can do shutdown, reboot, crash and hang, not %q", what)
+func unknownActionError(action string) error {
+	return fmt.Errorf("unknown guest action %q: must be shutdown, reboot, crash or hang", action)
 }
 
-// End ends the guest: Off for a clean end, Crashed for a panic, Killed by its host. The first end counts.
-func (g *Guest) End(now time.Time, how State, why string) {
-	if g.ended == "" {
-		g.ended = how
-		g.note(now, fmt.Sprintf("end=%s why=%q", how, why))
+// End terminates the guest as Off, Crashed or Killed. Only the first call has an effect.
+func (g *Guest) End(now time.Time, state State, reason string) {
+	if g.finalState == "" {
+		g.finalState = state
+		g.recordEvent(now, fmt.Sprintf("end=%s why=%q", state, reason))
 	}
 }
 
 // Pause stops the guest's clock.
 func (g *Guest) Pause(now time.Time) {
-	if g.advance(now); g.paused.IsZero() {
-		g.paused = now
+	if g.advance(now); g.pausedAt.IsZero() {
+		g.pausedAt = now
 	}
 }
 
-// Resume lets the guest go on where it was.
+// Resume restarts the guest's clock.
 func (g *Guest) Resume(now time.Time) {
-	if g.paused.IsZero() {
+	if g.pausedAt.IsZero() {
 		return
 	}
-	g.stood += now.Sub(g.paused)
-	g.paused = time.Time{}
-	if g.again != "" && g.ended == "" {
-		g.bootAgain(now, g.again)
+	g.pausedFor += now.Sub(g.pausedAt)
+	g.pausedAt = time.Time{}
+	if g.pendingReset != "" && g.finalState == "" {
+		g.beginBoot(now, g.pendingReset)
 	}
 }

@@ -18,14 +18,14 @@ var (
 	slow      = guest.Behaviour{BootDelay: 10 * time.Second, AgentDelay: 5 * time.Second, ShutdownDelay: 3 * time.Second}
 )
 
-func boots(g *guest.Guest) int {
+func bootCount(g *guest.Guest) int {
 	n, _ := strconv.Atoi(g.Results(at(1_000_000))[guest.KeyBoots])
 	return n
 }
 
 func at(seconds int) time.Time { return time.Unix(1000, 0).Add(time.Duration(seconds) * time.Second) }
 
-func TestGuestLifeFollowsItsDelays(t *testing.T) {
+func TestLifecycleFollowsDelays(t *testing.T) {
 	g := guest.Start(installed, slow, at(0))
 	require.Equal(t, guest.Starting, g.State(at(9)))
 	require.Equal(t, at(10), g.NextChange(at(0)))
@@ -43,59 +43,59 @@ func TestGuestLifeFollowsItsDelays(t *testing.T) {
 }
 
 func TestPowerButton(t *testing.T) {
-	deaf, crashing := slow, slow
-	deaf.IgnoreACPI = true
+	noACPI, crashing := slow, slow
+	noACPI.IgnoreACPI = true
 	crashing.Crash, crashing.CrashAfter = true, time.Second
 	for name, tc := range map[string]struct {
 		machine   guest.Machine
 		behaviour guest.Behaviour
 		pressed   int
-		when      int
+		checked   int
 		want      guest.State
 	}{
-		"during boot is obeyed once up":  {installed, slow, 2, 12, guest.ShuttingDown},
-		"during boot, then off":          {installed, slow, 2, 13, guest.Off},
-		"ignored":                        {installed, deaf, 20, 1000, guest.Up},
-		"nothing booted, nobody listens": {blank, slow, 20, 1000, guest.Starting},
-		"crash comes first":              {installed, crashing, 10, 1000, guest.Crashed},
-		"shutdown comes before a crash":  {installed, guest.Behaviour{Crash: true, CrashAfter: 5 * time.Second}, 1, 1000, guest.Off},
+		"during boot, handled once up":  {installed, slow, 2, 12, guest.ShuttingDown},
+		"during boot, then off":         {installed, slow, 2, 13, guest.Off},
+		"ignored":                       {installed, noACPI, 20, 1000, guest.Up},
+		"ignored by firmware":           {blank, slow, 20, 1000, guest.Starting},
+		"crash comes first":             {installed, crashing, 10, 1000, guest.Crashed},
+		"shutdown comes before a crash": {installed, guest.Behaviour{Crash: true, CrashAfter: 5 * time.Second}, 1, 1000, guest.Off},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := guest.Start(tc.machine, tc.behaviour, at(0))
 			g.PowerButton(at(tc.pressed))
-			require.Equal(t, tc.want, g.State(at(tc.when)))
+			require.Equal(t, tc.want, g.State(at(tc.checked)))
 		})
 	}
 }
 
-func TestResetBootsAgainInTheSameMachine(t *testing.T) {
+func TestResetRebootsInPlace(t *testing.T) {
 	g := guest.Start(installed, slow, at(0))
 	g.PowerButton(at(1))
 	g.Reset(at(5), "reset")
-	require.Equal(t, 2, boots(g))
+	require.Equal(t, 2, bootCount(g))
 	require.Equal(t, guest.Starting, g.State(at(14)))
-	require.Equal(t, guest.Up, g.State(at(100)), "the reset forgets the button")
+	require.Equal(t, guest.Up, g.State(at(100)), "a reset discards the button press")
 }
 
-func TestResetEndsAMachineThatTerminates(t *testing.T) {
+func TestResetPowersOffWithTerminateOnReboot(t *testing.T) {
 	m := installed
 	m.TerminateOnReboot = true
 	g := guest.Start(m, slow, at(0))
 	g.Reset(at(5), "reset")
 	require.Equal(t, guest.Off, g.State(at(5)))
 	g.Reset(at(6), "reset")
-	require.Equal(t, 1, boots(g))
+	require.Equal(t, 1, bootCount(g))
 }
 
-func TestSoftRebootNeedsSomebodyWhoListens(t *testing.T) {
-	mute := slow
-	mute.Agent, mute.IgnoreACPI = guest.Nowhere, true
-	g := guest.Start(installed, mute, at(0))
+func TestSoftRebootNeedsAgentOrACPI(t *testing.T) {
+	unresponsive := slow
+	unresponsive.Agent, unresponsive.IgnoreACPI = guest.Nowhere, true
+	g := guest.Start(installed, unresponsive, at(0))
 	g.SoftReboot(at(20))
-	require.Equal(t, 1, boots(g))
+	require.Equal(t, 1, bootCount(g))
 	g = guest.Start(installed, slow, at(0))
 	g.SoftReboot(at(20))
-	require.Equal(t, 2, boots(g))
+	require.Equal(t, 2, bootCount(g))
 }
 
 func TestPauseStopsTheGuestsClock(t *testing.T) {
@@ -108,15 +108,15 @@ func TestPauseStopsTheGuestsClock(t *testing.T) {
 	require.Equal(t, guest.Up, g.State(at(106)))
 }
 
-func TestPausedGuestHearsNothingUntilItGoesOn(t *testing.T) {
+func TestPausedGuestDefersResetAndShutdown(t *testing.T) {
 	g := guest.Start(installed, guest.Behaviour{}, at(0))
 	g.Pause(at(1))
 	g.PowerButton(at(2))
 	g.Reset(at(3), "reset")
 	require.Equal(t, guest.Up, g.State(at(50)))
-	require.Equal(t, 1, boots(g))
+	require.Equal(t, 1, bootCount(g))
 	g.Resume(at(50))
-	require.Equal(t, 2, boots(g))
+	require.Equal(t, 2, bootCount(g))
 
 	g = guest.Start(installed, guest.Behaviour{}, at(0))
 	g.Pause(at(1))
@@ -133,7 +133,7 @@ func TestEndIsFinal(t *testing.T) {
 	require.False(t, g.Agent(at(100)))
 }
 
-func TestHangingGuestHearsNothingUntilItIsReset(t *testing.T) {
+func TestHungGuestIsUnresponsiveUntilReset(t *testing.T) {
 	g := guest.Start(installed, guest.Behaviour{}, at(0))
 	require.True(t, g.Ready(at(1), true))
 	done, err := g.Do(at(1), "hang")
@@ -146,18 +146,18 @@ func TestHangingGuestHearsNothingUntilItIsReset(t *testing.T) {
 	g.PowerButton(at(2))
 	g.SoftReboot(at(2))
 	require.Equal(t, guest.Up, g.State(at(1000)))
-	require.Equal(t, 1, boots(g))
+	require.Equal(t, 1, bootCount(g))
 	require.Zero(t, g.NextChange(at(1000)))
 	g.Reset(at(1001), "reset")
 	require.True(t, g.Agent(at(1001)))
 	require.Empty(t, g.Results(at(1001))[guest.KeyHanging])
 }
 
-func TestGuestDoesWhatItIsTold(t *testing.T) {
+func TestGuestActions(t *testing.T) {
 	for name, tc := range map[string]struct {
-		what  string
-		state guest.State
-		line  string
+		action string
+		state  guest.State
+		line   string
 	}{
 		"shutdown": {"shutdown", guest.Off, `end=off why="guest shut itself down"`},
 		"crash":    {"crash", guest.Crashed, `end=crashed why="guest crashed"`},
@@ -165,35 +165,35 @@ func TestGuestDoesWhatItIsTold(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := guest.Start(installed, guest.Behaviour{}, at(0))
-			told(g)
+			drainEvents(g)
 			g.Pause(at(1))
-			done, err := g.Do(at(2), tc.what)
+			done, err := g.Do(at(2), tc.action)
 			require.NoError(t, err)
-			require.False(t, done, "a paused guest cannot")
+			require.False(t, done, "a paused guest cannot act")
 			g.Resume(at(3))
-			done, err = g.Do(at(3), tc.what)
+			done, err = g.Do(at(3), tc.action)
 			require.NoError(t, err)
 			require.True(t, done)
 			require.Equal(t, tc.state, g.State(at(3)))
-			require.Equal(t, []string{tc.line}, told(g))
+			require.Equal(t, []string{tc.line}, drainEvents(g))
 		})
 	}
 	_, err := guest.Start(installed, guest.Behaviour{}, at(0)).Do(at(1), "dance")
 	require.ErrorContains(t, err, `"dance"`)
 }
 
-func TestWhoHasAnAgent(t *testing.T) {
+func TestAgentPresence(t *testing.T) {
 	live := guest.Machine{Devices: []guest.Device{{Name: "cd", Kind: guest.CDROM, Order: 1, Content: guest.Of(guest.Live)}}}
 	for name, tc := range map[string]struct {
 		machine guest.Machine
 		agent   guest.Presence
 		want    bool
 	}{
-		"an installed system":            {installed, guest.OnDisk, true},
-		"a live system":                  {live, guest.OnDisk, false},
-		"a live system that brings one":  {live, guest.Everywhere, true},
-		"an installed system without it": {installed, guest.Nowhere, false},
-		"nothing that was booted":        {blank, guest.Everywhere, false},
+		"an installed system":             {installed, guest.OnDisk, true},
+		"a live system":                   {live, guest.OnDisk, false},
+		"a live system with an agent":     {live, guest.Everywhere, true},
+		"an installed system without one": {installed, guest.Nowhere, false},
+		"nothing booted":                  {blank, guest.Everywhere, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			require.Equal(t, tc.want, guest.Start(tc.machine, guest.Behaviour{Agent: tc.agent}, at(0)).Agent(at(1)))
@@ -201,30 +201,30 @@ func TestWhoHasAnAgent(t *testing.T) {
 	}
 }
 
-func TestWhoHoldsTheTray(t *testing.T) {
+func TestTrayLocking(t *testing.T) {
 	for name, tc := range map[string]struct {
 		machine guest.Machine
 		b       guest.Behaviour
-		bring   func(*guest.Guest)
+		setup   func(*guest.Guest)
 		want    bool
 	}{
-		"a system lets go":           {installed, guest.Behaviour{}, func(*guest.Guest) {}, false},
-		"firmware lets go":           {blank, guest.Behaviour{}, func(g *guest.Guest) { g.Pause(at(1)) }, false},
-		"a system that locks it":     {installed, guest.Behaviour{TrayLocked: true}, func(*guest.Guest) {}, true},
-		"a paused one cannot answer": {installed, guest.Behaviour{}, func(g *guest.Guest) { g.Pause(at(1)) }, true},
-		"nor one that hangs": {installed, guest.Behaviour{}, func(g *guest.Guest) {
+		"running OS":        {installed, guest.Behaviour{}, func(*guest.Guest) {}, false},
+		"paused firmware":   {blank, guest.Behaviour{}, func(g *guest.Guest) { g.Pause(at(1)) }, false},
+		"OS locks the tray": {installed, guest.Behaviour{TrayLocked: true}, func(*guest.Guest) {}, true},
+		"paused OS":         {installed, guest.Behaviour{}, func(g *guest.Guest) { g.Pause(at(1)) }, true},
+		"hung OS": {installed, guest.Behaviour{}, func(g *guest.Guest) {
 			_, _ = g.Do(at(1), "hang")
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := guest.Start(tc.machine, tc.b, at(0))
-			tc.bring(g)
+			tc.setup(g)
 			require.Equal(t, tc.want, g.HoldsTray(at(2)))
 		})
 	}
 }
 
-func TestSilentNetworkKeepsFirmwareBusy(t *testing.T) {
+func TestPXETimeoutDelaysBoot(t *testing.T) {
 	m := guest.Machine{Firmware: guest.UEFI, Devices: []guest.Device{nic(1, guest.Empty), disk(2, guest.OS)}}
 	g := guest.Start(m, guest.Behaviour{}, at(0))
 	require.Equal(t, guest.Starting, g.State(at(60)))
@@ -234,8 +234,8 @@ func TestSilentNetworkKeepsFirmwareBusy(t *testing.T) {
 	require.Equal(t, "disk", g.Results(at(75))[guest.KeyBootedFrom])
 }
 
-func TestGuestIsFoundAgainByItsResults(t *testing.T) {
-	for name, bring := range map[string]func() (*guest.Guest, guest.Machine){
+func TestRestoreFromStatusAnnotations(t *testing.T) {
+	for name, setup := range map[string]func() (*guest.Guest, guest.Machine){
 		"booted": func() (*guest.Guest, guest.Machine) {
 			g := guest.Start(installed, slow, at(0))
 			g.Reset(at(3), "reset")
@@ -247,46 +247,46 @@ func TestGuestIsFoundAgainByItsResults(t *testing.T) {
 			_, _ = g.Do(at(2), "hang")
 			return g, installed
 		},
-		"installer at work": func() (*guest.Guest, guest.Machine) {
-			m := machineWith("installer after=30s", false)
+		"installer running": func() (*guest.Guest, guest.Machine) {
+			m := machineWithCD("installer after=30s", false)
 			return guest.Start(m, slow, at(0)), m
 		},
-		"installer that stays": func() (*guest.Guest, guest.Machine) {
-			m := machineWith("installer after=1s then=stay", false)
+		"installer finished": func() (*guest.Guest, guest.Machine) {
+			m := machineWithCD("installer after=1s then=stay", false)
 			return guest.Start(m, guest.Behaviour{}, at(0)), m
 		},
-		"the medium is gone": func() (*guest.Guest, guest.Machine) {
-			return guest.Start(machineWith("live", false), slow, at(0)), machineWith("empty", false)
+		"media ejected": func() (*guest.Guest, guest.Machine) {
+			return guest.Start(machineWithCD("live", false), slow, at(0)), machineWithCD("empty", false)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			before, machine := bring()
+			before, machine := setup()
 			before.State(at(5))
-			found, ok := guest.Restore(machine, slow, before.Results(at(5)))
+			restored, ok := guest.Restore(machine, slow, before.Results(at(5)))
 			require.True(t, ok)
-			require.Equal(t, before.Results(at(5)), found.Results(at(5)))
-			require.Equal(t, before.State(at(20)), found.State(at(20)))
-			require.Empty(t, found.Happened())
+			require.Equal(t, before.Results(at(5)), restored.Results(at(5)))
+			require.Equal(t, before.State(at(20)), restored.State(at(20)))
+			require.Empty(t, restored.Happened())
 		})
 	}
 	_, ok := guest.Restore(installed, slow, map[string]string{guest.KeyBoots: "1"})
 	require.False(t, ok)
 }
 
-func TestWhatIsNotUnderstoodIsToldOnce(t *testing.T) {
+func TestRepeatedErrorIsLoggedOnce(t *testing.T) {
 	g := guest.Start(installed, guest.Behaviour{}, at(0))
-	told(g)
-	bad := errors.New("what?")
-	g.Complain(at(1), bad)
-	g.Complain(at(2), bad)
-	require.Equal(t, []string{`not understood: "what?"`}, told(g))
+	drainEvents(g)
+	invalid := errors.New("what?")
+	g.Complain(at(1), invalid)
+	g.Complain(at(2), invalid)
+	require.Equal(t, []string{`not understood: "what?"`}, drainEvents(g))
 	g.Complain(at(3), nil)
-	require.Empty(t, told(g))
-	g.Complain(at(4), bad)
-	require.Len(t, told(g), 1)
+	require.Empty(t, drainEvents(g))
+	g.Complain(at(4), invalid)
+	require.Len(t, drainEvents(g), 1)
 }
 
-func TestLogKeepsItsYoungestLines(t *testing.T) {
+func TestLogKeepsNewestLines(t *testing.T) {
 	log := guest.AppendLog("", at(0), "uid", "boot=1")
 	require.Equal(t, "1970-01-01T00:16:40.000Z vmi=uid boot=1\n", log)
 	log = guest.AppendLog(strings.Repeat("x", 200_000), at(0), "uid", "boot=2")

@@ -7,55 +7,55 @@ import (
 	"strings"
 )
 
-// Prefix begins every annotation that describes a guest or tells what it did.
+// Prefix is the prefix of all guest annotations.
 const Prefix = "guest.kubevirt-redfish.io/"
 
-// How a guest behaves: on a VirtualMachineInstance, or in a VirtualMachine's template. Durations are Go's. See
-// Behaviour. Those of a running instance act at once.
+// Annotations that configure Behaviour, on a VMI or a VM's template. Durations use Go syntax. Changes to a running VMI
+// take effect immediately.
 const (
 	KeyBootDelay     = Prefix + "boot-delay"
 	KeyAgentDelay    = Prefix + "agent-delay"
 	KeyShutdownDelay = Prefix + "shutdown-delay"
 	KeyPXETimeout    = Prefix + "pxe-timeout"
-	KeyAgent         = Prefix + "agent"       // "false": none; "always": also in a system from CD or network
+	KeyAgent         = Prefix + "agent"       // "false": never; "always": also after CD or network boot
 	KeyIgnoreACPI    = Prefix + "ignore-acpi" // "true"
-	KeyStartFail     = Prefix + "start-fail"  // "true": the hypervisor never comes up
-	KeyTrayLocked    = Prefix + "tray-locked" // "true": an eject waits until it is taken away
+	KeyStartFail     = Prefix + "start-fail"  // "true": the hypervisor fails to start
+	KeyTrayLocked    = Prefix + "tray-locked" // "true": an eject blocks while this is set
 	KeyReady         = Prefix + "ready"       // "false": a readiness probe never succeeds
-	KeyCrash         = Prefix + "crash"       // a duration after each boot, or "true" for at once
+	KeyCrash         = Prefix + "crash"       // a delay after each boot, or "true" for none
 
-	// KeyDo makes the guest of a running instance act once, see Guest.Do. It is removed when done.
+	// KeyDo triggers Guest.Do on a running VMI and is then removed.
 	KeyDo = Prefix + "do"
-	// KeyContentOf, with the name of a disk, CD-ROM or interface appended, is what that device holds; see
-	// Content. It wins over what the claim says.
+	// KeyContentOf, followed by the name of a disk, CD-ROM or interface, sets that device's Content. It overrides the
+	// PVC's annotation.
 	KeyContentOf = Prefix + "content."
 )
 
-// What a guest did, on the instance. See Guest.Results.
+// Status annotations on the VMI. See Guest.Results.
 const (
 	KeyBootedFrom = Prefix + "booted-from" // name of the device, or NothingBooted
 	KeyProgram    = Prefix + "program"     // the content that runs
 	KeyBoots      = Prefix + "boots"       // power on plus resets
-	KeyBootedAt   = Prefix + "booted-at"   // of the last of them, RFC 3339 with nanoseconds
-	KeyInstalled  = Prefix + "installed"   // the disk that an installer which stays has written
+	KeyBootedAt   = Prefix + "booted-at"   // time of the last boot, RFC 3339 with nanoseconds
+	KeyInstalled  = Prefix + "installed"   // disk written by an installer with then=stay
 	KeyHanging    = Prefix + "hanging"     // "true"
 )
 
-// On a PersistentVolumeClaim. KeyContent may also stand on the DataVolume that makes the claim.
+// PVC annotations. KeyContent may also be set on the PVC's DataVolume.
 const (
-	KeyContent       = Prefix + "content"        // what a disk made of it holds; see Content
+	KeyContent       = Prefix + "content"        // see Content
 	KeyInstalledFrom = Prefix + "installed-from" // name of the device that the installer was booted from
-	KeyContentSHA256 = Prefix + "content-sha256" // of what was imported
-	KeyContentSize   = Prefix + "content-size"   // of what was imported, bytes
+	KeyContentSHA256 = Prefix + "content-sha256" // digest of the imported image
+	KeyContentSize   = Prefix + "content-size"   // size of the imported image in bytes
 )
 
-// On a DataVolume.
+// DataVolume annotations.
 const (
 	KeyImportRate = Prefix + "import-rate" // bytes per second
 	KeyImportHold = Prefix + "import-hold" // "true": stays in ImportScheduled
 )
 
-// KeyNodeDown on a Node, "true", is a node that is lost.
+// KeyNodeDown set to "true" on a Node simulates a node failure.
 const KeyNodeDown = Prefix + "node-down"
 
 var keys = []string{
@@ -64,7 +64,7 @@ var keys = []string{
 	KeyContent, KeyInstalledFrom, KeyContentSHA256, KeyContentSize, KeyImportRate, KeyImportHold, KeyNodeDown,
 }
 
-// Check tells what of an object's annotations with our prefix is not known or cannot be read.
+// Check returns an error for unknown or invalid annotations under Prefix.
 func Check(annotations map[string]string) error {
 	_, err := ParseBehaviour(annotations, Behaviour{})
 	errs := []error{err}
@@ -76,10 +76,10 @@ func Check(annotations map[string]string) error {
 			if _, err := ParseContent(value); err != nil {
 				errs = append(errs, fmt.Errorf("%s: %w", key, err))
 			}
-		case key == KeyDo && !slices.Contains(deeds, value):
-			errs = append(errs, noDeed(value))
+		case key == KeyDo && !slices.Contains(actions, value):
+			errs = append(errs, unknownActionError(value))
 		case !slices.Contains(keys, key):
-			errs = append(errs, fmt.Errorf("%s is not known", key))
+			errs = append(errs, fmt.Errorf("unknown annotation %s", key))
 		}
 	}
 	return errors.Join(errs...)

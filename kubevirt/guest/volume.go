@@ -1,30 +1,30 @@
 package guest
 
-// Volume is what stands behind a disk or CD-ROM of a machine.
+// Volume is the type of storage that backs a disk or CD-ROM.
 type Volume int
 
-// The volumes.
+// Volume types.
 const (
-	NoVolume      Volume = iota // an empty drive, also for a medium that is not plugged in yet
-	Claim                       // a PersistentVolumeClaim that nothing was imported into
-	ImportedClaim               // a PersistentVolumeClaim with an image in it
+	NoVolume      Volume = iota // an empty drive, or media that is not hotplugged yet
+	Claim                       // a PVC without an imported image
+	ImportedClaim               // a PVC with an imported image
 	ContainerDisk
 	EmptyDisk
-	ConfigDrive // cloud-init, a config map and the like
+	ConfigDrive // cloud-init, a ConfigMap or similar
 )
 
-// Holds decides what a disk or CD-ROM holds: what the instance's annotation for the device says, else what the
-// claim's says, else what is usual for such a volume. An annotation that cannot be read counts as absent, and
-// is reported.
-func Holds(kind DeviceKind, volume Volume, onInstance, onClaim string) (Content, error) {
-	for _, text := range []string{onInstance, onClaim} {
+// Holds returns the content of a disk or CD-ROM. The VMI's annotation for the device takes precedence over the PVC's
+// annotation, which takes precedence over the volume type's default. An invalid annotation yields the default and an
+// error.
+func Holds(kind DeviceKind, volume Volume, onVMI, onPVC string) (Content, error) {
+	for _, text := range []string{onVMI, onPVC} {
 		if text == "" {
 			continue
 		}
 		c, err := ParseContent(text)
 		if err != nil {
-			usual, _ := Holds(kind, volume, "", "") // nothing to read, so no error
-			return usual, err
+			fallback, _ := Holds(kind, volume, "", "") // cannot fail without annotations
+			return fallback, err
 		}
 		return c, nil
 	}

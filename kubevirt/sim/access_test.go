@@ -15,18 +15,18 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-const account = "system:serviceaccount:bmc:bmc"
+const serviceAccount = "system:serviceaccount:bmc:bmc"
 
-func limited(t *testing.T) (admin, bmc cluster) {
+func startWithLimitedUser(t *testing.T) (admin, bmc cluster) {
 	t.Helper()
-	admin = start(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: immediate(), Users: []sim.User{{Name: account, Token: "bmc-token", Rights: []sim.Right{
+	admin = startCluster(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: noDelays(), Users: []sim.User{{Name: serviceAccount, Token: "bmc-token", Rights: []sim.Right{
 		{Groups: []string{"kubevirt.io"}, Resources: []string{"virtualmachines"}, Verbs: []string{"get", "list", "watch"}},
 		{Groups: []string{"subresources.kubevirt.io"}, Resources: []string{"virtualmachines/start"}, Verbs: []string{"update"}, Namespaces: []string{"cp1"}},
 	}}}})
-	return admin, clients(t, admin.Server, account)
+	return admin, newClients(t, admin.Server, serviceAccount)
 }
 
-func (c cluster) may(t *testing.T, verb, group, resource, sub string) bool {
+func (c cluster) isAllowed(t *testing.T, verb, group, resource, sub string) bool {
 	t.Helper()
 	r, err := c.kube.AuthorizationV1().SelfSubjectAccessReviews().Create(t.Context(), &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
 		ResourceAttributes: &authorizationv1.ResourceAttributes{Verb: verb, Group: group, Resource: resource, Subresource: sub, Namespace: "cp1"}}}, metav1.CreateOptions{})
@@ -34,13 +34,13 @@ func (c cluster) may(t *testing.T, verb, group, resource, sub string) bool {
 	return r.Status.Allowed
 }
 
-func TestUsersHaveTheirRightsOnly(t *testing.T) {
-	admin, bmc := limited(t)
+func TestRBACIsEnforced(t *testing.T) {
+	admin, bmc := startWithLimitedUser(t)
 	require.Len(t, mustList(t, bmc), 3)
 	require.NoError(t, bmc.virt.KubevirtV1().VirtualMachines("cp1").Start(t.Context(), "node-1", &kubevirtv1.StartOptions{}))
-	require.True(t, bmc.may(t, "update", "subresources.kubevirt.io", "virtualmachines", "start"))
-	require.False(t, bmc.may(t, "update", "subresources.kubevirt.io", "virtualmachines", "stop"))
-	require.True(t, admin.may(t, "delete", "", "namespaces", ""))
+	require.True(t, bmc.isAllowed(t, "update", "subresources.kubevirt.io", "virtualmachines", "start"))
+	require.False(t, bmc.isAllowed(t, "update", "subresources.kubevirt.io", "virtualmachines", "stop"))
+	require.True(t, admin.isAllowed(t, "delete", "", "namespaces", ""))
 
 	err := bmc.virt.KubevirtV1().VirtualMachines("cp1").Stop(t.Context(), "node-0", &kubevirtv1.StopOptions{})
 	require.True(t, apierrors.IsForbidden(err))
@@ -48,7 +48,7 @@ func TestUsersHaveTheirRightsOnly(t *testing.T) {
 	_, err = bmc.kube.CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
 	require.Equal(t, `nodes is forbidden: User "system:serviceaccount:bmc:bmc" cannot list resource "nodes" in API group "" at the cluster scope`, err.Error())
 
-	_, err = clients(t, admin.Server, "nobody").kube.CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
+	_, err = newClients(t, admin.Server, "nobody").kube.CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
 	require.True(t, apierrors.IsUnauthorized(err), err)
 }
 
@@ -59,8 +59,8 @@ func mustList(t *testing.T, c cluster) []kubevirtv1.VirtualMachine {
 	return vms.Items
 }
 
-func TestFaultsHitWhatTheyNameUntilRemoved(t *testing.T) {
-	admin, bmc := limited(t)
+func TestFaultsAffectMatchingRequestsUntilRemoved(t *testing.T) {
+	admin, bmc := startWithLimitedUser(t)
 	get := func(c cluster) error {
 		_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Get(t.Context(), "node-0", metav1.GetOptions{})
 		return err
@@ -69,17 +69,17 @@ func TestFaultsHitWhatTheyNameUntilRemoved(t *testing.T) {
 		rule  sim.Rule
 		check func(error) bool
 	}{
-		"unavailable": {sim.Rule{Verb: "get", Resource: "virtualmachines", Status: http.StatusServiceUnavailable}, apierrors.IsServiceUnavailable},
-		"throttled":   {sim.Rule{Verb: "get", Status: http.StatusTooManyRequests}, apierrors.IsTooManyRequests},
-		"conflict":    {sim.Rule{Verb: "get", Status: http.StatusConflict}, apierrors.IsConflict},
-		"gone":        {sim.Rule{Verb: "get", Status: http.StatusGone}, apierrors.IsResourceExpired},
-		"internal":    {sim.Rule{Status: http.StatusInternalServerError}, apierrors.IsInternalError},
-		"denied":      {sim.Rule{Group: "kubevirt.io", Deny: true}, apierrors.IsForbidden},
-		"403":         {sim.Rule{Group: "kubevirt.io", Status: http.StatusForbidden}, apierrors.IsForbidden},
-		"dropped":     {sim.Rule{Resource: "virtualmachines", Drop: true}, func(err error) bool { return err != nil && status(err).Code == 0 }},
-		"other verb":  {sim.Rule{Verb: "list", Status: 500}, func(err error) bool { return err == nil }},
-		"other user":  {sim.Rule{User: account, Status: 500}, func(err error) bool { return err == nil }},
-		"other sub":   {sim.Rule{Resource: "virtualmachines/start", Status: 500}, func(err error) bool { return err == nil }},
+		"unavailable":       {sim.Rule{Verb: "get", Resource: "virtualmachines", Status: http.StatusServiceUnavailable}, apierrors.IsServiceUnavailable},
+		"throttled":         {sim.Rule{Verb: "get", Status: http.StatusTooManyRequests}, apierrors.IsTooManyRequests},
+		"conflict":          {sim.Rule{Verb: "get", Status: http.StatusConflict}, apierrors.IsConflict},
+		"gone":              {sim.Rule{Verb: "get", Status: http.StatusGone}, apierrors.IsResourceExpired},
+		"internal":          {sim.Rule{Status: http.StatusInternalServerError}, apierrors.IsInternalError},
+		"denied":            {sim.Rule{Group: "kubevirt.io", Deny: true}, apierrors.IsForbidden},
+		"403":               {sim.Rule{Group: "kubevirt.io", Status: http.StatusForbidden}, apierrors.IsForbidden},
+		"dropped":           {sim.Rule{Resource: "virtualmachines", Drop: true}, func(err error) bool { return err != nil && statusOf(err).Code == 0 }},
+		"other verb":        {sim.Rule{Verb: "list", Status: 500}, func(err error) bool { return err == nil }},
+		"other user":        {sim.Rule{User: serviceAccount, Status: 500}, func(err error) bool { return err == nil }},
+		"other subresource": {sim.Rule{Resource: "virtualmachines/start", Status: 500}, func(err error) bool { return err == nil }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			remove := admin.Faults().Add(tc.rule)
@@ -89,43 +89,43 @@ func TestFaultsHitWhatTheyNameUntilRemoved(t *testing.T) {
 			require.NoError(t, get(admin))
 		})
 	}
-	remove := admin.Faults().Add(sim.Rule{User: account, Group: "subresources.kubevirt.io", Deny: true})
-	require.False(t, bmc.may(t, "update", "subresources.kubevirt.io", "virtualmachines", "start"), "a review agrees with the request")
+	remove := admin.Faults().Add(sim.Rule{User: serviceAccount, Group: "subresources.kubevirt.io", Deny: true})
+	require.False(t, bmc.isAllowed(t, "update", "subresources.kubevirt.io", "virtualmachines", "start"), "access reviews must reflect deny faults")
 	remove()
-	require.True(t, bmc.may(t, "update", "subresources.kubevirt.io", "virtualmachines", "start"))
+	require.True(t, bmc.isAllowed(t, "update", "subresources.kubevirt.io", "virtualmachines", "start"))
 }
 
 func TestFaultCanBeLimitedToSomeRequests(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	c.Faults().Add(sim.Rule{Verb: "get", Status: http.StatusConflict, Times: 2})
 	codes := []int32{}
 	for range 3 {
 		_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Get(t.Context(), "node-0", metav1.GetOptions{})
-		codes = append(codes, status(err).Code)
+		codes = append(codes, statusOf(err).Code)
 	}
 	require.Equal(t, []int32{409, 409, 0}, codes)
 }
 
 func TestRetryAfterIsSent(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	c.Faults().Add(sim.Rule{Verb: "get", Status: http.StatusTooManyRequests, RetryAfter: time.Second, Times: 1})
-	began := time.Now()
+	startTime := time.Now()
 	_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Get(t.Context(), "node-0", metav1.GetOptions{})
 	require.NoError(t, err, "client-go waits and tries again")
-	require.GreaterOrEqual(t, time.Since(began), time.Second)
+	require.GreaterOrEqual(t, time.Since(startTime), time.Second)
 }
 
 func TestLatencyDelaysARequest(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	const latency = 200 * time.Millisecond
 	c.Faults().Add(sim.Rule{Resource: "virtualmachines", Latency: latency})
-	began := time.Now()
+	startTime := time.Now()
 	mustList(t, c)
-	require.GreaterOrEqual(t, time.Since(began), latency)
+	require.GreaterOrEqual(t, time.Since(startTime), latency)
 }
 
-func TestDroppedAnswerIsOfARequestThatWasDone(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: immediate()})
+func TestDropAnswerStillExecutesRequest(t *testing.T) {
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: noDelays()})
 	remove := c.Faults().Add(sim.Rule{Verb: "patch", DropAnswer: true})
 	_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-1", types.MergePatchType, []byte(`{"metadata":{"labels":{"done":"yes"}}}`), metav1.PatchOptions{})
 	require.Error(t, err)

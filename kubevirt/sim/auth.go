@@ -13,48 +13,48 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// DefaultUser may do everything.
+// DefaultUser has all permissions.
 const DefaultUser = "admin"
 
-// User is somebody who may use the API.
+// User is a user of the simulated API server.
 type User struct {
 	Name  string
 	Token string
-	// UID and Groups are what a TokenReview tells about the user besides.
+	// UID and Groups are returned by TokenReviews.
 	UID    string
 	Groups []string
-	// Audiences are those that the token is for; the default is that of the API itself.
+	// Audiences are the token's audiences. The default is the API server's.
 	Audiences []string
-	// Rights is what the user may do; nil means everything.
+	// Rights are the user's RBAC permissions. Nil allows everything.
 	Rights []Right
 }
 
-// Right is one rule of RBAC. "*" matches everything.
+// Right is an RBAC rule. "*" matches everything.
 type Right struct {
 	Groups    []string
 	Resources []string // with the subresource after a slash
 	Verbs     []string
-	// Namespaces limits the right; empty means all, and cluster-scoped objects.
+	// Namespaces limits the rule. Empty matches all namespaces and cluster-scoped objects.
 	Namespaces []string
-	// Names limits the right to objects of these names; empty means all.
+	// Names limits the rule to the named objects. Empty matches all.
 	Names []string
 }
 
-// ownAudience is that of tokens for the API itself.
-const ownAudience = "https://kubernetes.default.svc"
+// apiAudience is the API server's token audience.
+const apiAudience = "https://kubernetes.default.svc"
 
-// users are those who may use the API; they can be replaced while it runs.
+// users is the user list, which can be replaced at runtime.
 type users struct {
-	known atomic.Pointer[[]User]
+	current atomic.Pointer[[]User]
 }
 
 func newUsers(all ...User) *users {
 	u := &users{}
-	u.known.Store(&all)
+	u.current.Store(&all)
 	return u
 }
 
-func (u *users) all() []User { return *u.known.Load() }
+func (u *users) all() []User { return *u.current.Load() }
 
 func (u *users) authenticate(r *http.Request) (string, error) {
 	if user, ok := u.byToken(strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")); ok {
@@ -72,12 +72,12 @@ func (u *users) byToken(token string) (User, bool) {
 	return User{}, false
 }
 
-// attributes is what a right is asked about.
+// attributes are the input of an authorization check.
 type attributes struct {
 	user, verb, group, resource, namespace, name string
 }
 
-func (u *users) allowed(a attributes) bool {
+func (u *users) isAllowed(a attributes) bool {
 	for _, user := range u.all() {
 		if user.Name == a.user {
 			return user.Rights == nil || slices.ContainsFunc(user.Rights, func(r Right) bool { return r.allows(a) })
@@ -92,31 +92,31 @@ func (r Right) allows(a attributes) bool {
 		(len(r.Namespaces) == 0 || has(r.Namespaces, a.namespace)) && (len(r.Names) == 0 || has(r.Names, a.name))
 }
 
-// authorize checks the right for a request. Anybody known may ask for KubeVirt's version, as on a cluster.
+// authorize checks RBAC for a request. As on a real cluster, any authenticated user may read the KubeVirt version.
 func (u *users) authorize(q *request) error {
 	if reviews[q.resource] != nil && strings.HasPrefix(q.resource, "self") {
 		return nil
 	}
-	if q.isVersion() || u.allowed(attributes{q.user, q.verb, q.group, q.target(), q.namespace, q.name}) {
+	if q.isVersion() || u.isAllowed(attributes{q.user, q.verb, q.group, q.target(), q.namespace, q.name}) {
 		return nil
 	}
 	return forbidden(q)
 }
 
-// forbidden is the answer of Kubernetes' RBAC.
+// forbidden returns the API server's error for an RBAC denial.
 func forbidden(q *request) error {
-	where := "at the cluster scope"
+	scope := "at the cluster scope"
 	if q.namespace != "" {
-		where = fmt.Sprintf("in the namespace %q", q.namespace)
+		scope = fmt.Sprintf("in the namespace %q", q.namespace)
 	}
 	gr := schema.GroupResource{Group: q.group, Resource: q.resource}
-	about := gr.String()
+	subject := gr.String()
 	if q.name != "" {
-		about += fmt.Sprintf(" %q", q.name)
+		subject += fmt.Sprintf(" %q", q.name)
 	}
 	return &apierrors.StatusError{ErrStatus: metav1.Status{
 		Status: metav1.StatusFailure, Code: http.StatusForbidden, Reason: metav1.StatusReasonForbidden,
 		Details: &metav1.StatusDetails{Group: q.group, Kind: q.resource, Name: q.name},
-		Message: fmt.Sprintf("%s is forbidden: User %q cannot %s resource %q in API group %q %s", about, q.user, q.verb, q.target(), q.group, where),
+		Message: fmt.Sprintf("%s is forbidden: User %q cannot %s resource %q in API group %q %s", subject, q.user, q.verb, q.target(), q.group, scope),
 	}}
 }

@@ -17,7 +17,7 @@ import (
 
 const maxBody = 3 << 20 // the API server's limit
 
-// readJSON reads a request body as JSON. YAML and, for built-in kinds, protobuf are translated.
+// readJSON returns the request body as JSON. It converts YAML and, for built-in kinds, protobuf.
 func readJSON(q *request) ([]byte, error) {
 	b, err := io.ReadAll(http.MaxBytesReader(nil, q.http.Body, maxBody))
 	if err != nil {
@@ -53,7 +53,7 @@ func fromProtobuf(b []byte) ([]byte, error) {
 	}
 	obj.GetObjectKind().SetGroupVersionKind(*gvk)
 	if b, err = json.Marshal(obj); err != nil {
-		return nil, fmt.Errorf("translate protobuf: %w", err)
+		return nil, fmt.Errorf("convert protobuf to JSON: %w", err)
 	}
 	return b, nil
 }

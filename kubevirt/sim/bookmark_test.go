@@ -18,11 +18,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// TestBookmarksTellHowFarAWatchIs uses a clock of its own for the connection, since bookmarks are rare.
-func TestBookmarksTellHowFarAWatchIs(t *testing.T) {
+// A fake wall clock avoids waiting for the bookmark interval.
+func TestBookmarksCarryCurrentRevision(t *testing.T) {
 	wall := testingclock.NewFakeClock(time.Unix(1_800_000_000, 0))
 	st := store.New(wall)
-	a := &api{store: st, users: newUsers(User{Name: DefaultUser, Token: "t"}), faults: newFaults(st), wall: wall, log: slog.New(slog.DiscardHandler)}
+	a := &api{store: st, users: newUsers(User{Name: DefaultUser, Token: "t"}), faults: newFaults(st), wallClock: wall, log: slog.New(slog.DiscardHandler)}
 	srv := httptest.NewServer(a)
 	defer srv.Close()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, srv.URL+"/api/v1/configmaps?watch=true&resourceVersion=1&allowWatchBookmarks=true", nil)
@@ -39,16 +39,16 @@ func TestBookmarksTellHowFarAWatchIs(t *testing.T) {
 	require.NoError(t, err)
 	_, err = st.Create(resource.ConfigMaps, &store.Draft{Meta: metav1.ObjectMeta{Namespace: "n", Name: "c"}}, store.Options{})
 	require.NoError(t, err)
-	var f frame
-	require.NoError(t, events.Decode(&f))
-	require.Equal(t, watch.Added, f.Type)
+	var event watchEvent
+	require.NoError(t, events.Decode(&event))
+	require.Equal(t, watch.Added, event.Type)
 	_, err = st.Create(resource.Secrets, &store.Draft{Meta: metav1.ObjectMeta{Namespace: "n", Name: "later"}}, store.Options{})
 	require.NoError(t, err)
 	wall.Step(bookmarkInterval)
-	require.NoError(t, events.Decode(&f))
-	require.Equal(t, watch.Bookmark, f.Type)
-	var mark metav1.PartialObjectMetadata
-	require.NoError(t, json.Unmarshal(f.Object, &mark))
-	require.Equal(t, "ConfigMap", mark.Kind)
-	require.Equal(t, "4", mark.ResourceVersion, "changes of other kinds count")
+	require.NoError(t, events.Decode(&event))
+	require.Equal(t, watch.Bookmark, event.Type)
+	var bookmark metav1.PartialObjectMetadata
+	require.NoError(t, json.Unmarshal(event.Object, &bookmark))
+	require.Equal(t, "ConfigMap", bookmark.Kind)
+	require.Equal(t, "4", bookmark.ResourceVersion, "changes of other kinds count")
 }

@@ -21,7 +21,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// labeller is a controller that labels each machine with its status.
+// labeller is a controller that labels each VM with its status.
 type labeller struct{ client.Client }
 
 func (l labeller) Reconcile(ctx context.Context, r ctrl.Request) (ctrl.Result, error) {
@@ -37,8 +37,8 @@ func (l labeller) Reconcile(ctx context.Context, r ctrl.Request) (ctrl.Result, e
 	return ctrl.Result{}, l.Patch(ctx, changed, client.MergeFrom(&vm))
 }
 
-// manager runs the controller under leader election until ctx ends, and says when it leads.
-func manager(ctx context.Context, t *testing.T, c cluster, id string) (leads <-chan struct{}) {
+// startManager runs the controller with leader election until ctx is done. The channel closes on election.
+func startManager(ctx context.Context, t *testing.T, c cluster, id string) (elected <-chan struct{}) {
 	t.Helper()
 	s := runtime.NewScheme()
 	require.NoError(t, scheme.AddToScheme(s))
@@ -50,42 +50,42 @@ func manager(ctx context.Context, t *testing.T, c cluster, id string) (leads <-c
 		LeaseDuration: &lease, RenewDeadline: &renew, RetryPeriod: &retry})
 	require.NoError(t, err)
 	require.NoError(t, ctrl.NewControllerManagedBy(m).Named(id).For(&kubevirtv1.VirtualMachine{}).Complete(labeller{m.GetClient()}))
-	ended := make(chan error, 1)
-	go func() { ended <- m.Start(ctx) }()
-	t.Cleanup(func() { require.NoError(t, <-ended) })
+	done := make(chan error, 1)
+	go func() { done <- m.Start(ctx) }()
+	t.Cleanup(func() { require.NoError(t, <-done) })
 	return m.Elected()
 }
 
 func TestControllerRuntimeWorksOnTheSimulator(t *testing.T) {
 	log.SetLogger(logr.Discard())
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: immediate()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: noDelays()})
 	first, stopFirst := context.WithCancel(t.Context())
 	second, stopSecond := context.WithCancel(t.Context())
 	t.Cleanup(stopSecond)
 	t.Cleanup(stopFirst)
-	<-manager(first, t, c, "first")
-	waiting := manager(second, t, c, "second")
-	label := func(name, want string) {
+	<-startManager(first, t, c, "first")
+	waiting := startManager(second, t, c, "second")
+	waitForLabel := func(name, want string) {
 		t.Helper()
-		until(t, func() bool { return c.vm(t, name).Labels["seen"] == want }, name, want)
+		waitFor(t, func() bool { return c.vm(t, name).Labels["seen"] == want }, name, want)
 	}
-	label("node-0", "Running")
-	label("node-1", "Stopped")
+	waitForLabel("node-0", "Running")
+	waitForLabel("node-1", "Stopped")
 	select {
 	case <-waiting:
-		t.Fatal("two lead")
+		t.Fatal("both managers were elected")
 	default:
 	}
 	c.Faults().Expire("virtualmachines") // the cache has to list again
 	c.Faults().DropWatches("virtualmachines")
 	_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-1", types.MergePatchType, []byte(`{"spec":{"runStrategy":"Always"}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
-	label("node-1", "Running")
+	waitForLabel("node-1", "Running")
 	stopFirst()
 	<-waiting
 	lease, err := c.kube.CoordinationV1().Leases("default").Get(t.Context(), "labeller", metav1.GetOptions{})
 	require.NoError(t, err)
 	require.Equal(t, int32(1), *lease.Spec.LeaseTransitions)
-	create(t, c, machine("late", "Halted"))
-	label("late", "Stopped")
+	createVM(t, c, newVM("late", "Halted"))
+	waitForLabel("late", "Stopped")
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func (a *api) delete(w http.ResponseWriter, q *request) error {
-	opts, err := deleteOptions(q)
+	opts, err := parseDeleteOptions(q)
 	if err != nil {
 		return err
 	}
@@ -23,11 +23,11 @@ func (a *api) delete(w http.ResponseWriter, q *request) error {
 	if !gone {
 		return a.writeObject(w, q, http.StatusOK, o)
 	}
-	a.writeJSON(w, http.StatusOK, deleted(q, o.Meta.UID))
+	a.writeJSON(w, http.StatusOK, deletedStatus(q, o.Meta.UID))
 	return nil
 }
 
-func deleted(q *request, uid types.UID) *metav1.Status {
+func deletedStatus(q *request, uid types.UID) *metav1.Status {
 	return &metav1.Status{
 		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Status"},
 		Status:   metav1.StatusSuccess,
@@ -35,13 +35,13 @@ func deleted(q *request, uid types.UID) *metav1.Status {
 	}
 }
 
-// deleteCollection deletes what the selection matches and answers with the list of it.
+// deleteCollection deletes the matching objects and responds with their list.
 func (a *api) deleteCollection(w http.ResponseWriter, q *request) error {
-	opts, err := deleteOptions(q)
+	opts, err := parseDeleteOptions(q)
 	if err != nil {
 		return err
 	}
-	p, err := a.page(q)
+	p, err := a.listPage(q)
 	if err != nil {
 		return err
 	}
@@ -50,7 +50,7 @@ func (a *api) deleteCollection(w http.ResponseWriter, q *request) error {
 			return err
 		}
 	}
-	b, err := formOf(q, a.store).list(p)
+	b, err := negotiateEncoder(q, a.store).encodeList(p)
 	if err != nil {
 		return err
 	}
@@ -58,8 +58,8 @@ func (a *api) deleteCollection(w http.ResponseWriter, q *request) error {
 	return nil
 }
 
-// deleteOptions come in the body, or as parameters.
-func deleteOptions(q *request) (metav1.DeleteOptions, error) {
+// parseDeleteOptions merges the options from the body and the query.
+func parseDeleteOptions(q *request) (metav1.DeleteOptions, error) {
 	var opts metav1.DeleteOptions
 	b, err := readJSON(q)
 	if err != nil {

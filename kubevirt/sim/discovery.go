@@ -13,13 +13,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/virt"
 )
 
-// kubernetesVersion is the version that the simulator says it is.
+// kubernetesVersion is the response to GET /version.
 var kubernetesVersion = version.Info{Major: "1", Minor: "34", GitVersion: "v1.34.4", Platform: "linux/amd64"}
 
 var storedVerbs = metav1.Verbs{"create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"}
 
-// unstored are the resources beside the resource table.
-var unstored = map[schema.GroupVersion][]metav1.APIResource{
+// virtualResources are served but not stored, so they are not in the resource table.
+var virtualResources = map[schema.GroupVersion][]metav1.APIResource{
 	{Group: "authorization.k8s.io", Version: "v1"}: {
 		{Name: "selfsubjectaccessreviews", SingularName: "selfsubjectaccessreview", Kind: "SelfSubjectAccessReview", Verbs: metav1.Verbs{"create"}},
 		{Name: "subjectaccessreviews", SingularName: "subjectaccessreview", Kind: "SubjectAccessReview", Verbs: metav1.Verbs{"create"}},
@@ -31,8 +31,8 @@ var unstored = map[schema.GroupVersion][]metav1.APIResource{
 	{Group: virt.SubresourceGroup, Version: "v1"}: virt.APIResources(),
 }
 
-// discover answers everything that is no resource URL.
-func (a *api) discover(w http.ResponseWriter, r *http.Request) error {
+// serveDiscovery serves all non-resource URLs.
+func (a *api) serveDiscovery(w http.ResponseWriter, r *http.Request) error {
 	path := strings.TrimSuffix(r.URL.Path, "/")
 	parts := strings.Split(strings.TrimPrefix(path, "/"), "/")
 	switch {
@@ -45,13 +45,13 @@ func (a *api) discover(w http.ResponseWriter, r *http.Request) error {
 	case path == "/apis":
 		a.writeJSON(w, http.StatusOK, groupList())
 	case len(parts) == 2 && parts[0] == "api":
-		return a.resourceList(w, schema.GroupVersion{Version: parts[1]})
+		return a.serveResourceList(w, schema.GroupVersion{Version: parts[1]})
 	case len(parts) == 2 && parts[0] == "apis":
-		return a.group(w, parts[1])
+		return a.serveGroup(w, parts[1])
 	case len(parts) == 3 && parts[0] == "apis":
-		return a.resourceList(w, schema.GroupVersion{Group: parts[1], Version: parts[2]})
+		return a.serveResourceList(w, schema.GroupVersion{Group: parts[1], Version: parts[2]})
 	case strings.HasPrefix(path, openAPIRoot):
-		return a.openAPI(w, path)
+		return a.serveOpenAPI(w, path)
 	default:
 		return notServed()
 	}
@@ -71,14 +71,14 @@ func groupList() metav1.APIGroupList {
 	for _, t := range resource.All {
 		add(t.GVK().GroupVersion())
 	}
-	for gv := range unstored {
+	for gv := range virtualResources {
 		add(gv)
 	}
 	slices.SortFunc(list.Groups, func(a, b metav1.APIGroup) int { return strings.Compare(a.Name, b.Name) })
 	return list
 }
 
-func (a *api) group(w http.ResponseWriter, name string) error {
+func (a *api) serveGroup(w http.ResponseWriter, name string) error {
 	for _, g := range groupList().Groups {
 		if g.Name == name {
 			g.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "APIGroup"}
@@ -89,8 +89,8 @@ func (a *api) group(w http.ResponseWriter, name string) error {
 	return notServed()
 }
 
-func (a *api) resourceList(w http.ResponseWriter, gv schema.GroupVersion) error {
-	list := metav1.APIResourceList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "APIResourceList"}, GroupVersion: gv.String(), APIResources: unstored[gv]}
+func (a *api) serveResourceList(w http.ResponseWriter, gv schema.GroupVersion) error {
+	list := metav1.APIResourceList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "APIResourceList"}, GroupVersion: gv.String(), APIResources: virtualResources[gv]}
 	for _, t := range resource.All {
 		if t.GVK().GroupVersion() != gv {
 			continue

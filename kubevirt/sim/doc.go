@@ -1,14 +1,14 @@
-// Package sim is an in-memory cluster with KubeVirt: a Kubernetes API over HTTPS on loopback, in process,
-// that behaves like the real thing as far as a client of virtual machines can tell. It is what the server
-// runs on without a cluster, what `kubevirt-redfish simulate` serves to kubectl, and what fast tests use.
+// Package sim simulates a KubeVirt cluster in memory. It serves a Kubernetes API over HTTPS, on loopback by default,
+// that is accurate enough for clients that manage VMs. The server uses it to run without a cluster, `kubevirt-redfish
+// simulate` exposes it to kubectl, and the fast tests run against it.
 //
-// It imitates KubeVirt and knows nothing of this project: it may import API types, client-go, the guest
-// model and its own internal packages, never redfish, auth or kubevirt.
+// The simulator is independent of the product. It may import API types, client-go, the guest model and its own internal
+// packages, but never redfish, auth or kubevirt.
 //
-// The layers: internal/resource is the table of kinds, internal/store keeps objects like etcd and the API
-// server do, internal/virt acts like KubeVirt, and this package speaks HTTP. Faults can be injected while
-// it runs. Pods of users run Options.Program, if any. There is no scheduler worth the name and no eviction:
-// disruption budgets and persistent volumes can be kept, and nobody heeds them.
+// internal/resource lists the served kinds, internal/store implements the storage semantics of the API server,
+// internal/virt implements KubeVirt and CDI, and this package implements HTTP and fault injection. User-created pods
+// run Options.Program. Scheduling is minimal and there is no eviction: PDBs and PersistentVolumes are stored but have
+// no effect.
 //
 // Read first: Options and Start, Faults, Fleet.
 package sim

@@ -16,7 +16,7 @@ import (
 )
 
 // syncError is the message of the VMI's condition Synchronized=False, empty without it.
-func (p *powerCase) syncError(t *testing.T) string {
+func (p *vmFixture) syncError(t *testing.T) string {
 	t.Helper()
 	for _, c := range p.vmi(t).Status.Conditions {
 		if c.Type == kubevirtv1.VirtualMachineInstanceSynchronized && c.Status == corev1.ConditionFalse {
@@ -27,12 +27,12 @@ func (p *powerCase) syncError(t *testing.T) string {
 }
 
 // finalPhase calls a subresource and returns the phase in which the VMI ends.
-func (p *powerCase) finalPhase(t *testing.T, verb string) kubevirtv1.VirtualMachineInstancePhase {
+func (p *vmFixture) finalPhase(t *testing.T, verb string) kubevirtv1.VirtualMachineInstancePhase {
 	t.Helper()
 	w, err := p.virt.KubevirtV1().VirtualMachineInstances("cp1").Watch(t.Context(), metav1.ListOptions{ResourceVersion: p.vmi(t).ResourceVersion})
 	require.NoError(t, err)
 	defer w.Stop()
-	code, text := p.call(t, verb)
+	code, text := p.callSubresource(t, verb)
 	require.Less(t, code, 300, text)
 	for e := range w.ResultChan() {
 		if vmi := e.Object.(*kubevirtv1.VirtualMachineInstance); vmi.IsFinal() {
@@ -43,46 +43,46 @@ func (p *powerCase) finalPhase(t *testing.T, verb string) kubevirtv1.VirtualMach
 }
 
 // restart replaces the VMI and waits until the new guest runs.
-func (p *powerCase) restart(t *testing.T) {
+func (p *vmFixture) restart(t *testing.T) {
 	t.Helper()
 	p.finalPhase(t, "restart")
-	until(t, func() bool { return p.outcome(t) == other && len(p.machine(t).Status.StateChangeRequests) == 0 })
-	p.up(t)
+	waitFor(t, func() bool { return p.outcome(t) == vmiNew && len(p.currentVM(t).Status.StateChangeRequests) == 0 })
+	p.waitRunning(t)
 }
 
 func TestPausedGuestGetsNoGracefulShutdown(t *testing.T) {
 	for verb, want := range map[string]string{"unpause": "end=off", "stop 0": "end=killed"} {
 		t.Run(verb, func(t *testing.T) {
-			p := lone(t, immediate(), "Always")
-			p.up(t)
-			p.call(t, "pause")
-			p.call(t, "stop")
-			until(t, func() bool { return strings.Contains(p.syncError(t), "domain is not running") })
+			p := startWithVM(t, noDelays(), "Always")
+			p.waitRunning(t)
+			p.callSubresource(t, "pause")
+			p.callSubresource(t, "stop")
+			waitFor(t, func() bool { return strings.Contains(p.syncError(t), "domain is not running") })
 			p.finalPhase(t, verb)
-			require.Contains(t, p.log(t), want)
+			require.Contains(t, p.guestLog(t), want)
 		})
 	}
 }
 
 func TestVMIStoppedWhileScheduledFails(t *testing.T) {
-	p := lone(t, &sim.Delays{Launch: time.Hour}, "Always")
-	until(t, func() bool { vmi := p.vmi(t); return vmi != nil && vmi.IsScheduled() })
+	p := startWithVM(t, &sim.Delays{Launch: time.Hour}, "Always")
+	waitFor(t, func() bool { vmi := p.vmi(t); return vmi != nil && vmi.IsScheduled() })
 	require.Equal(t, kubevirtv1.Failed, p.finalPhase(t, "stop"))
 }
 
 func TestGuestWithoutACPIShutsDownThroughItsAgent(t *testing.T) {
-	p := lone(t, immediate(), "Always", template(func(s *kubevirtv1.VirtualMachineInstanceSpec) {
+	p := startWithVM(t, noDelays(), "Always", withTemplate(func(s *kubevirtv1.VirtualMachineInstanceSpec) {
 		s.Domain.Features = &kubevirtv1.Features{ACPI: kubevirtv1.FeatureState{Enabled: new(false)}}
 		s.TerminationGracePeriodSeconds = new(int64(1))
 	}))
-	p.up(t)
+	p.waitRunning(t)
 	require.Equal(t, kubevirtv1.Succeeded, p.finalPhase(t, "stop"))
 }
 
 func TestForcedRestartStillRequestsAShutdown(t *testing.T) {
 	for delay, want := range map[string]kubevirtv1.VirtualMachineInstancePhase{"0s": kubevirtv1.Succeeded, "1h": kubevirtv1.Failed} {
-		p := lone(t, immediate(), "Always", behaving(guest.KeyShutdownDelay, delay))
-		p.up(t)
+		p := startWithVM(t, noDelays(), "Always", withAnnotation(guest.KeyShutdownDelay, delay))
+		p.waitRunning(t)
 		require.Equal(t, want, p.finalPhase(t, "restart 0"), "shutdown takes %s", delay)
 	}
 }
@@ -97,18 +97,18 @@ func TestPersistentStatePVCIsCreatedAtTheFirstStart(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := lone(t, immediate(), "Halted", template(edit))
+			p := startWithVM(t, noDelays(), "Halted", withTemplate(edit))
 			pvcs := func() []corev1.PersistentVolumeClaim {
 				list, err := p.kube.CoreV1().PersistentVolumeClaims("cp1").List(t.Context(), metav1.ListOptions{LabelSelector: "persistent-state-for=m"})
 				require.NoError(t, err)
 				return list.Items
 			}
 			require.Empty(t, pvcs())
-			p.call(t, "start")
-			p.up(t)
+			p.callSubresource(t, "start")
+			p.waitRunning(t)
 			first := pvcs()
 			require.Len(t, first, 1)
-			require.True(t, metav1.IsControlledBy(&first[0], p.machine(t)))
+			require.True(t, metav1.IsControlledBy(&first[0], p.currentVM(t)))
 			p.restart(t)
 			require.Equal(t, first, pvcs())
 
@@ -128,19 +128,19 @@ func TestInstallationOnAnEphemeralVolumeEndsWithTheVMI(t *testing.T) {
 		"ephemeral":     {Ephemeral: &kubevirtv1.EphemeralVolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "c"}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := lone(t, immediate(), "Halted", withInstaller("installer after=0s", false), func(vm *kubevirtv1.VirtualMachine) {
+			p := startWithVM(t, noDelays(), "Halted", withInstaller("installer after=0s", false), func(vm *kubevirtv1.VirtualMachine) {
 				vm.Spec.Template.Spec.Volumes[0].VolumeSource = source
 				if source.ContainerDisk != nil {
-					behaving(guest.KeyContentOf+"root", "blank")(vm)
+					withAnnotation(guest.KeyContentOf+"root", "blank")(vm)
 				}
 			})
-			_, err := p.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), claimOf("standard", "1Gi"), metav1.CreateOptions{})
+			_, err := p.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), newPVC("standard", "1Gi"), metav1.CreateOptions{})
 			require.NoError(t, err)
-			p.call(t, "start")
-			p.up(t)
-			until(t, func() bool { return strings.Contains(p.log(t), "boot=2 from=root") })
+			p.callSubresource(t, "start")
+			p.waitRunning(t)
+			waitFor(t, func() bool { return strings.Contains(p.guestLog(t), "boot=2 from=root") })
 			p.restart(t)
-			require.Equal(t, 2, strings.Count(p.log(t), "boot=1 from=cd"), p.log(t))
+			require.Equal(t, 2, strings.Count(p.guestLog(t), "boot=1 from=cd"), p.guestLog(t))
 		})
 	}
 }
@@ -148,26 +148,26 @@ func TestInstallationOnAnEphemeralVolumeEndsWithTheVMI(t *testing.T) {
 func TestVMStatusAfterATerminateReboot(t *testing.T) {
 	for strategy, keepsVMI := range map[kubevirtv1.VirtualMachineRunStrategy]bool{"Manual": true, "RerunOnFailure": false} {
 		t.Run(string(strategy), func(t *testing.T) {
-			p := lone(t, immediate(), strategy, template(func(s *kubevirtv1.VirtualMachineInstanceSpec) {
+			p := startWithVM(t, noDelays(), strategy, withTemplate(func(s *kubevirtv1.VirtualMachineInstanceSpec) {
 				s.Domain.RebootPolicy = new(kubevirtv1.RebootPolicyTerminate)
 			}))
 			if strategy == "Manual" {
-				p.call(t, "start")
+				p.callSubresource(t, "start")
 			}
-			until(t, func() bool { return p.machine(t).Status.Ready })
-			p.note(t)
+			waitFor(t, func() bool { return p.currentVM(t).Status.Ready })
+			p.rememberVMI(t)
 			p.annotate(t, guest.KeyDo, "reboot")
-			until(t, func() bool {
-				s := p.machine(t).Status
+			waitFor(t, func() bool {
+				s := p.currentVM(t).Status
 				return s.PrintableStatus == kubevirtv1.VirtualMachineStatusStopped && s.Created == keepsVMI
 			})
-			s := p.machine(t).Status
+			s := p.currentVM(t).Status
 			require.Equal(t, strategy, s.RunStrategy)
 			require.False(t, s.Ready)
 			require.Empty(t, s.StateChangeRequests)
 			require.Nil(t, s.StartFailure)
-			p.call(t, "start")
-			until(t, func() bool { return p.outcome(t) == other })
+			p.callSubresource(t, "start")
+			waitFor(t, func() bool { return p.outcome(t) == vmiNew })
 		})
 	}
 }

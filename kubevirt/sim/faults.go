@@ -15,7 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// Rule is one fault. The first four fields say which requests it hits; empty ones match everything.
+// Rule describes a fault. The first four fields select requests; an empty field matches everything.
 type Rule struct {
 	User string
 	// Verb is a Kubernetes verb: get, list, watch, create, update, patch, delete, deletecollection.
@@ -25,70 +25,70 @@ type Rule struct {
 	// Resource is the plural name, with the subresource after a slash: virtualmachines/start.
 	Resource string
 
-	// Latency is waited before the request is looked at, unless the rule is removed meanwhile.
+	// Latency delays the request. Removing the rule ends the delay.
 	Latency time.Duration
-	// Status answers with this code instead, with RetryAfter in the header if it is not zero.
+	// Status fails the request with this HTTP status. A non-zero RetryAfter sets the Retry-After header.
 	Status     int
 	RetryAfter time.Duration
-	// Deny answers 403 as if the user had no right.
+	// Deny responds with 403, like an RBAC denial.
 	Deny bool
-	// Hang never answers: the client has to give up.
+	// Hang blocks until the client gives up.
 	Hang bool
-	// Drop cuts the connection before the request does anything.
+	// Drop closes the connection without executing the request.
 	Drop bool
-	// DropAnswer cuts the connection after the request has been done.
+	// DropAnswer executes the request and closes the connection without responding.
 	DropAnswer bool
-	// WatchLag delays the events of watches.
+	// WatchLag delays watch events.
 	WatchLag time.Duration
 
-	// Times limits the rule to so many requests; 0 is no limit.
+	// Times limits the number of affected requests. Zero means no limit.
 	Times int
 }
 
-// Faults are the faults in force. Its methods may be used while the server runs.
+// Faults holds the active fault rules. It is safe for concurrent use.
 type Faults struct {
 	store *store.Store
 
 	mu    sync.Mutex
-	rules []*active
+	rules []*activeRule
 	drops map[string]chan struct{} // by resource
 }
 
-type active struct {
+type activeRule struct {
 	Rule
-	hits int
-	gone chan struct{} // closed when the rule is no longer in force
+	hits    int
+	removed chan struct{} // closed when the rule is removed
 }
 
 func newFaults(s *store.Store) *Faults {
 	return &Faults{store: s, drops: map[string]chan struct{}{}}
 }
 
-// Add puts a rule in force until remove is called.
+// Add activates a rule until remove is called.
 func (f *Faults) Add(r Rule) (remove func()) {
-	rule := &active{Rule: r, gone: make(chan struct{})}
+	rule := &activeRule{Rule: r, removed: make(chan struct{})}
 	f.mu.Lock()
 	f.rules = append(f.rules, rule)
 	f.mu.Unlock()
 	return func() {
 		f.mu.Lock()
 		defer f.mu.Unlock()
-		f.remove(func(a *active) bool { return a == rule })
+		f.remove(func(a *activeRule) bool { return a == rule })
 	}
 }
 
-// remove takes rules out of force.
-func (f *Faults) remove(these func(*active) bool) {
-	f.rules = slices.DeleteFunc(f.rules, func(a *active) bool {
-		if these(a) {
-			close(a.gone)
+// remove deactivates the matching rules. The caller holds f.mu.
+func (f *Faults) remove(match func(*activeRule) bool) {
+	f.rules = slices.DeleteFunc(f.rules, func(a *activeRule) bool {
+		if match(a) {
+			close(a.removed)
 			return true
 		}
 		return false
 	})
 }
 
-// DropWatches cuts all watches of a resource that are open now.
+// DropWatches aborts all open watches of a resource.
 func (f *Faults) DropWatches(resource string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -98,8 +98,8 @@ func (f *Faults) DropWatches(resource string) {
 	}
 }
 
-// Expire makes all resource versions of a resource that were handed out until now too old: a watch from
-// them and a continued list get 410.
+// Expire invalidates all resource versions issued so far for a resource. Watches and continued lists that use them fail
+// with 410.
 func (f *Faults) Expire(plural string) {
 	for _, t := range resource.All {
 		if t.Plural == plural {
@@ -108,7 +108,7 @@ func (f *Faults) Expire(plural string) {
 	}
 }
 
-func (f *Faults) dropped(resource string) <-chan struct{} {
+func (f *Faults) dropSignal(resource string) <-chan struct{} {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.drops[resource] == nil {
@@ -129,13 +129,13 @@ func (f *Faults) watchLag(q *request) time.Duration {
 	return lag
 }
 
-// apply does what the rules say before the request is looked at, and returns the writer to answer with.
+// apply runs the matching rules before a request is handled and returns the writer for the response.
 func (f *Faults) apply(w http.ResponseWriter, q *request, wall clock.Clock) (http.ResponseWriter, error) {
-	for _, r := range f.hit(q) {
+	for _, r := range f.consumeRules(q) {
 		if r.Latency > 0 {
 			select {
 			case <-wall.After(r.Latency):
-			case <-r.gone:
+			case <-r.removed:
 				continue
 			case <-q.http.Context().Done():
 				return w, q.http.Context().Err()
@@ -148,20 +148,20 @@ func (f *Faults) apply(w http.ResponseWriter, q *request, wall clock.Clock) (htt
 		case r.Drop:
 			panic(http.ErrAbortHandler)
 		case r.DropAnswer:
-			w = swallow{}
+			w = abortingWriter{}
 		case r.Deny:
 			return w, forbidden(q)
 		case r.Status != 0:
-			return w, r.failure(q)
+			return w, r.statusError(q)
 		}
 	}
 	return w, nil
 }
 
-func (f *Faults) hit(q *request) []*active {
+func (f *Faults) consumeRules(q *request) []*activeRule {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	var rules []*active
+	var rules []*activeRule
 	for _, r := range f.rules {
 		if r.matches(q) && (r.Times == 0 || r.hits < r.Times) {
 			r.hits++
@@ -172,11 +172,11 @@ func (f *Faults) hit(q *request) []*active {
 }
 
 func (r Rule) matches(q *request) bool {
-	match := func(want, have string) bool { return want == "" || want == have }
+	match := func(want, got string) bool { return want == "" || want == got }
 	return match(r.User, q.user) && match(r.Verb, q.verb) && match(r.Group, q.group) && match(r.Resource, q.target())
 }
 
-func (r Rule) failure(q *request) error {
+func (r Rule) statusError(q *request) error {
 	err := apierrors.NewGenericServerResponse(r.Status, q.verb, noResource, "", "injected fault", int(r.RetryAfter.Seconds()), false)
 	if r.Status == http.StatusForbidden {
 		return forbidden(q)
@@ -188,15 +188,15 @@ func (r Rule) failure(q *request) error {
 	return err
 }
 
-// swallow is a connection that is cut when the answer is written.
-type swallow struct{}
+// abortingWriter closes the connection on the first write.
+type abortingWriter struct{}
 
-func (swallow) Header() http.Header       { return http.Header{} }
-func (swallow) WriteHeader(int)           { panic(http.ErrAbortHandler) }
-func (swallow) Write([]byte) (int, error) { panic(http.ErrAbortHandler) }
+func (abortingWriter) Header() http.Header       { return http.Header{} }
+func (abortingWriter) WriteHeader(int)           { panic(http.ErrAbortHandler) }
+func (abortingWriter) Write([]byte) (int, error) { panic(http.ErrAbortHandler) }
 
-func (f *Faults) denied(q *request) bool {
+func (f *Faults) isDenied(q *request) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return slices.ContainsFunc(f.rules, func(r *active) bool { return r.Deny && r.matches(q) })
+	return slices.ContainsFunc(f.rules, func(r *activeRule) bool { return r.Deny && r.matches(q) })
 }

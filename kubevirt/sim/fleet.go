@@ -24,12 +24,12 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/virt"
 )
 
-// Fleet is what a simulated cluster contains at its start: plain Kubernetes objects. VMs that are to run are
-// running, with their disks filled, as if they had been there for a while.
+// Fleet is the initial set of Kubernetes objects in a simulated cluster. VMs that should run start out running, with
+// their disks already imported.
 type Fleet struct {
 	objects   [][]byte // JSON
-	generated int      // machines besides, made only when they are stored
-	file      string   // for errors, after a space; empty without
+	generated int      // number of additional VMs to generate while seeding
+	file      string   // file name for errors, with a leading space; may be empty
 }
 
 //go:embed fleets/base.yaml
@@ -38,11 +38,11 @@ var baseFleet []byte
 //go:embed fleets/default.yaml
 var defaultFleet []byte
 
-// DefaultFleet is three machines of a control plane in namespace cp1: node-0 runs, node-1 and node-2 are off.
+// DefaultFleet returns three control plane VMs in namespace cp1. node-0 is running; node-1 and node-2 are off.
 func DefaultFleet() Fleet {
 	f, err := ParseFleet(bytes.NewReader(defaultFleet))
 	if err != nil {
-		panic(err) // part of the program, tested
+		panic(err) // the file is embedded and tested
 	}
 	return f
 }
@@ -69,10 +69,10 @@ func ParseFleet(r io.Reader) (Fleet, error) {
 	}
 }
 
-// From is the fleet whose errors name the file.
+// From returns a copy of the fleet that names file in its errors.
 func (f Fleet) From(file string) Fleet { f.file = " " + file; return f }
 
-// FleetOf makes a fleet of objects. Objects without apiVersion and kind get those that client-go knows.
+// FleetOf builds a fleet from objects. A missing apiVersion and kind are looked up in client-go's scheme.
 func FleetOf(objects ...runtime.Object) (Fleet, error) {
 	var f Fleet
 	for _, o := range objects {
@@ -92,18 +92,18 @@ func FleetOf(objects ...runtime.Object) (Fleet, error) {
 	return f, nil
 }
 
-// Add returns a fleet with the objects of both: test/e2e puts odd machines beside the sample.
+// Add returns a fleet with the objects of both f and g.
 func (f Fleet) Add(g Fleet) Fleet {
 	return Fleet{objects: slices.Concat(f.objects, g.objects), generated: f.generated + g.generated}
 }
 
-// seed stores the cluster's own objects and the fleet's, VMs last. A fleet that brings nodes replaces ours.
+// seed stores the base objects and the fleet's objects, VMs last. Nodes in the fleet replace all default nodes.
 func (f Fleet) seed(v *virt.Virt, s schemas) error {
 	base, err := ParseFleet(bytes.NewReader(baseFleet))
 	if err != nil {
 		return err
 	}
-	own, err := f.parse(s)
+	custom, err := f.parse(s)
 	if err != nil {
 		return err
 	}
@@ -111,16 +111,16 @@ func (f Fleet) seed(v *virt.Virt, s schemas) error {
 	if err != nil {
 		return err
 	}
-	for _, m := range own {
-		all = slices.DeleteFunc(all, func(b member) bool {
+	for _, m := range custom {
+		all = slices.DeleteFunc(all, func(b fleetObject) bool {
 			return b.typ == m.typ && b.draft.Meta.Name == m.draft.Meta.Name || (b.typ == resource.Nodes && m.typ == resource.Nodes)
 		})
 	}
-	all = append(all, own...)
-	defer v.Settle()
+	all = append(all, custom...)
+	defer v.FinishSeeding()
 	var vms errgroup.Group
 	vms.SetLimit(goruntime.GOMAXPROCS(0))
-	slices.SortStableFunc(all, func(a, b member) int { return cmp.Compare(a.rank(), b.rank()) })
+	slices.SortStableFunc(all, func(a, b fleetObject) int { return cmp.Compare(a.rank(), b.rank()) })
 	for _, m := range all {
 		if m.typ == resource.VirtualMachines {
 			vms.Go(func() error { return m.seed(v) })
@@ -134,62 +134,61 @@ func (f Fleet) seed(v *virt.Virt, s schemas) error {
 	return vms.Wait()
 }
 
-// rank puts VMs after everything that they may use.
-func (m member) rank() int {
+// rank sorts VMs after their dependencies.
+func (m fleetObject) rank() int {
 	if m.typ == resource.VirtualMachines {
 		return 1
 	}
 	return 0
 }
 
-type member struct {
+type fleetObject struct {
 	typ   *resource.Type
 	draft *store.Draft
 }
 
-func (f Fleet) parse(s schemas) ([]member, error) {
-	members := make([]member, 0, len(f.objects))
+func (f Fleet) parse(s schemas) ([]fleetObject, error) {
+	objects := make([]fleetObject, 0, len(f.objects))
 	for i, b := range f.objects {
 		var kind metav1.PartialObjectMetadata
 		if err := json.Unmarshal(b, &kind); err != nil {
 			return nil, fmt.Errorf("object %d: %w", i+1, err)
 		}
-		m, err := parseMember(s, kind.TypeMeta, b)
+		m, err := parseFleetObject(s, kind.TypeMeta, b)
 		if err != nil {
 			return nil, fmt.Errorf("object %d, %s %s/%s: %w", i+1, kind.Kind, kind.Namespace, kind.Name, err)
 		}
-		members = append(members, m)
+		objects = append(objects, m)
 	}
-	return members, nil
+	return objects, nil
 }
 
-func parseMember(s schemas, kind metav1.TypeMeta, b []byte) (member, error) {
+func parseFleetObject(s schemas, kind metav1.TypeMeta, b []byte) (fleetObject, error) {
 	t := resource.LookupKind(kind.APIVersion, kind.Kind)
 	if t == nil {
-		return member{}, fmt.Errorf("the simulator has no %s of %s", kind.Kind, kind.APIVersion)
+		return fleetObject{}, fmt.Errorf("the simulator does not support kind %s in %s", kind.Kind, kind.APIVersion)
 	}
 	d, err := store.ParseDraft(b)
 	if err != nil {
-		return member{}, err
+		return fleetObject{}, err
 	}
 	if d.Meta.Name == "" {
-		return member{}, errors.New("it has no name")
+		return fleetObject{}, errors.New("metadata.name is required")
 	}
 	if !t.ClusterScoped && d.Meta.Namespace == "" {
 		d.Meta.Namespace = "default"
 	}
 	unknown, err := s.prune(t, d)
 	if err != nil {
-		return member{}, err
+		return fleetObject{}, err
 	}
 	if len(unknown) > 0 {
-		return member{}, fmt.Errorf("unknown field %q", unknown[0])
+		return fleetObject{}, fmt.Errorf("unknown field %q", unknown[0])
 	}
-	return member{t, d}, nil
+	return fleetObject{t, d}, nil
 }
 
-// seed stores the object in the cluster.
-func (m member) seed(v *virt.Virt) error {
+func (m fleetObject) seed(v *virt.Virt) error {
 	if err := v.Seed(m.typ, m.draft); err != nil {
 		return fmt.Errorf("%s %s/%s: %w", m.typ.Kind, m.draft.Meta.Namespace, m.draft.Meta.Name, err)
 	}

@@ -10,11 +10,10 @@ import (
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 )
 
-// generatedNamespaces is over how many namespaces Generate spreads machines.
 const generatedNamespaces = 4
 
-// Generate makes n machines in the namespaces fleet-0 to fleet-3. Every second one runs; sizes, firmware and
-// the number of NICs vary. The same n gives the same fleet.
+// Generate returns a deterministic fleet of n VMs in the namespaces fleet-0 to fleet-3. Every second VM is running.
+// Sizes, firmware and NIC counts vary.
 func Generate(n int) Fleet { return Fleet{generated: n} }
 
 func generatedVM(i int) *kubevirtv1.VirtualMachine {

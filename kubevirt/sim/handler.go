@@ -18,16 +18,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/virt"
 )
 
-// api answers Kubernetes API requests from the store. Its timers are wall time, since they belong to
-// connections; the simulated clock drives only the objects.
+// api serves Kubernetes API requests from the store. Connection timers use the wall clock; the simulated clock drives
+// only the objects.
 type api struct {
-	store   *store.Store
-	virt    *virt.Virt
-	schemas schemas
-	users   *users
-	faults  *Faults
-	wall    clock.WithTicker
-	log     *slog.Logger
+	store     *store.Store
+	virt      *virt.Virt
+	schemas   schemas
+	users     *users
+	faults    *Faults
+	wallClock clock.WithTicker
+	log       *slog.Logger
 }
 
 func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -44,12 +44,12 @@ func (a *api) serve(w http.ResponseWriter, r *http.Request) error {
 	if r.URL.Path == faultsPath {
 		return a.serveFaults(w, r, user)
 	}
-	q, ok := parse(r)
+	q, ok := parseRequest(r)
 	if !ok {
-		return a.discover(w, r)
+		return a.serveDiscovery(w, r)
 	}
 	q.user = user
-	w, err = a.faults.apply(w, q, a.wall)
+	w, err = a.faults.apply(w, q, a.wallClock)
 	if err != nil {
 		return err
 	}
@@ -62,11 +62,11 @@ func (a *api) serve(w http.ResponseWriter, r *http.Request) error {
 func (a *api) dispatch(w http.ResponseWriter, q *request) error {
 	switch {
 	case q.group == virt.SubresourceGroup:
-		return a.subresource(w, q)
+		return a.serveSubresource(w, q)
 	case reviews[q.resource] != nil && q.verb == "create":
-		return a.review(w, q)
-	case q.typ == nil && isExtension(q.group):
-		http.Error(w, "404 page not found", http.StatusNotFound) // custom resources are served by other code
+		return a.serveReview(w, q)
+	case q.typ == nil && isCRDGroup(q.group):
+		http.Error(w, "404 page not found", http.StatusNotFound) // the real CRD handler responds in plain text
 		return nil
 	case q.typ == nil:
 		return notServed()
@@ -87,8 +87,7 @@ func (a *api) dispatch(w http.ResponseWriter, q *request) error {
 	return h(w, q)
 }
 
-// isExtension tells whether the kinds of a group are custom resources.
-func isExtension(group string) bool {
+func isCRDGroup(group string) bool {
 	return slices.ContainsFunc(resource.All, func(t *resource.Type) bool { return t.Group == group && !t.Strategic })
 }
 
@@ -99,7 +98,7 @@ func notServed() error {
 	}}
 }
 
-// writeError is the one place that turns an error into an answer.
+// writeError converts an error to a Status response.
 func (a *api) writeError(w http.ResponseWriter, err error) {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
@@ -117,7 +116,7 @@ func (a *api) writeError(w http.ResponseWriter, err error) {
 func (a *api) writeJSON(w http.ResponseWriter, code int, v any) {
 	b, err := json.Marshal(v)
 	if err != nil {
-		a.writeError(w, fmt.Errorf("encode answer: %w", err))
+		a.writeError(w, fmt.Errorf("encode response: %w", err))
 		return
 	}
 	a.writeBytes(w, code, b)
@@ -127,7 +126,7 @@ func (a *api) writeBytes(w http.ResponseWriter, code int, b []byte) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Content-Length", strconv.Itoa(len(b)))
 	w.WriteHeader(code)
-	if _, err := w.Write(b); err != nil { //nolint:gosec // JSON, of objects that the client itself stored
-		a.log.Debug("client went away", "err", err)
+	if _, err := w.Write(b); err != nil { //nolint:gosec // JSON that the client stored, not HTML
+		a.log.Debug("failed to write response", "err", err)
 	}
 }

@@ -12,9 +12,9 @@ import (
 )
 
 func TestHarvesterReplacesTheRunStrategyOfAVMThatLeavesHalted(t *testing.T) {
-	p := &powerCase{cluster: start(t, sim.Options{Delays: immediate(), Harvester: true}), name: "m"}
+	p := &vmFixture{cluster: startCluster(t, sim.Options{Delays: noDelays(), Harvester: true}), name: "m"}
 	createNamespace(t, p.cluster, "cp1")
-	create(t, p.cluster, machine("m", "Halted"))
+	createVM(t, p.cluster, newVM("m", "Halted"))
 	patch := func(strategy string, dryRun ...string) kubevirtv1.VirtualMachineRunStrategy {
 		vm, err := p.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "m", types.MergePatchType,
 			[]byte(`{"spec":{"runStrategy":"`+strategy+`"}}`), metav1.PatchOptions{DryRun: dryRun})
@@ -22,11 +22,11 @@ func TestHarvesterReplacesTheRunStrategyOfAVMThatLeavesHalted(t *testing.T) {
 		return *vm.Spec.RunStrategy
 	}
 	require.Equal(t, kubevirtv1.RunStrategyRerunOnFailure, patch("Always", metav1.DryRunAll))
-	require.Equal(t, kubevirtv1.RunStrategyHalted, *p.machine(t).Spec.RunStrategy)
+	require.Equal(t, kubevirtv1.RunStrategyHalted, *p.currentVM(t).Spec.RunStrategy)
 
-	p.call(t, "start")
-	p.up(t)
-	require.Equal(t, kubevirtv1.RunStrategyRerunOnFailure, *p.machine(t).Spec.RunStrategy)
+	p.callSubresource(t, "start")
+	p.waitRunning(t)
+	require.Equal(t, kubevirtv1.RunStrategyRerunOnFailure, *p.currentVM(t).Spec.RunStrategy)
 
 	require.Equal(t, kubevirtv1.RunStrategyManual, patch("Manual"), "the VM was not Halted")
 	require.Equal(t, kubevirtv1.RunStrategyHalted, patch("Halted"))

@@ -18,28 +18,28 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// trayCase is a machine with a blank disk and an empty drive, which boots from the drive first.
-type trayCase struct {
-	*powerCase
+// cdromFixture is a VM with a root disk and an empty CD-ROM drive that boots first.
+type cdromFixture struct {
+	*vmFixture
 	cdi containerizeddataimporter.Interface
 }
 
-func withTray(t *testing.T, o sim.Options, edits ...func(*kubevirtv1.VirtualMachine)) *trayCase {
+func startWithCDROM(t *testing.T, o sim.Options, edits ...func(*kubevirtv1.VirtualMachine)) *cdromFixture {
 	t.Helper()
-	c := start(t, o)
+	c := startCluster(t, o)
 	createNamespace(t, c, "cp1")
 	cdi, err := containerizeddataimporter.NewForConfig(c.RESTConfig())
 	require.NoError(t, err)
 	first, second := uint(1), uint(2)
-	edits = append([]func(*kubevirtv1.VirtualMachine){template(emptyTray), template(func(s *kubevirtv1.VirtualMachineInstanceSpec) {
+	edits = append([]func(*kubevirtv1.VirtualMachine){withTemplate(addEmptyCDROM), withTemplate(func(s *kubevirtv1.VirtualMachineInstanceSpec) {
 		s.Domain.Devices.Disks[0].BootOrder, s.Domain.Devices.Disks[1].BootOrder = &second, &first
 	})}, edits...)
-	create(t, c, machine("m", "Always", edits...))
-	return &trayCase{&powerCase{cluster: c, name: "m"}, cdi}
+	createVM(t, c, newVM("m", "Always", edits...))
+	return &cdromFixture{&vmFixture{cluster: c, name: "m"}, cdi}
 }
 
-// disc makes a DataVolume that holds something, on a storage class.
-func (p *trayCase) disc(t *testing.T, name, class, content string) {
+// createISO creates a DataVolume with the given guest content.
+func (p *cdromFixture) createISO(t *testing.T, name, class, content string) {
 	t.Helper()
 	dv := dataVolume(name, class)
 	dv.Spec.Source = &cdiv1beta1.DataVolumeSource{Blank: &cdiv1beta1.DataVolumeBlankImage{}}
@@ -48,22 +48,22 @@ func (p *trayCase) disc(t *testing.T, name, class, content string) {
 	require.NoError(t, err)
 }
 
-func discOf(name string) kubevirtv1.Volume {
+func isoVolume(name string) kubevirtv1.Volume {
 	return kubevirtv1.Volume{Name: "tray", VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: name, Hotpluggable: true}}}
 }
 
-// set changes the machine's volumes to its disk and these.
-func (p *trayCase) set(t *testing.T, discs ...kubevirtv1.Volume) {
+// setMedia replaces all of the VM's volumes except the root disk.
+func (p *cdromFixture) setMedia(t *testing.T, discs ...kubevirtv1.Volume) {
 	t.Helper()
-	volumes := append(p.machine(t).Spec.Template.Spec.Volumes[:1:1], discs...)
+	volumes := append(p.currentVM(t).Spec.Template.Spec.Volumes[:1:1], discs...)
 	b, err := json.Marshal(map[string]any{"spec": map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": volumes}}}})
 	require.NoError(t, err)
 	_, err = p.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "m", types.MergePatchType, b, metav1.PatchOptions{})
 	require.NoError(t, err)
 }
 
-// tray is the phase of what is in the drive, "" when nothing is or goes.
-func (p *trayCase) tray(t *testing.T) kubevirtv1.VolumePhase {
+// mediaPhase returns the phase of the CD-ROM's volume, or "" if it has no status.
+func (p *cdromFixture) mediaPhase(t *testing.T) kubevirtv1.VolumePhase {
 	t.Helper()
 	for _, s := range p.vmi(t).Status.VolumeStatus {
 		if s.Name == "tray" {
@@ -73,19 +73,19 @@ func (p *trayCase) tray(t *testing.T) kubevirtv1.VolumePhase {
 	return ""
 }
 
-func (p *trayCase) becomes(t *testing.T, want kubevirtv1.VolumePhase) {
+func (p *cdromFixture) waitForPhase(t *testing.T, want kubevirtv1.VolumePhase) {
 	t.Helper()
-	until(t, func() bool { return p.tray(t) == want }, "never became "+want)
+	waitFor(t, func() bool { return p.mediaPhase(t) == want }, "never became "+want)
 }
 
-func (p *trayCase) program(t *testing.T, want string) {
+func (p *cdromFixture) waitForProgram(t *testing.T, want string) {
 	t.Helper()
-	until(t, func() bool { return p.vmi(t).Annotations[guest.KeyProgram] == want }, "never ran "+want)
+	waitFor(t, func() bool { return p.vmi(t).Annotations[guest.KeyProgram] == want }, "never ran "+want)
 }
 
-func (p *trayCase) restartRequired(t *testing.T) bool {
+func (p *cdromFixture) restartRequired(t *testing.T) bool {
 	t.Helper()
-	for _, c := range p.machine(t).Status.Conditions {
+	for _, c := range p.currentVM(t).Status.Conditions {
 		if c.Type == kubevirtv1.VirtualMachineRestartRequired {
 			return c.Status == corev1.ConditionTrue
 		}
@@ -93,25 +93,25 @@ func (p *trayCase) restartRequired(t *testing.T) bool {
 	return false
 }
 
-func (p *trayCase) attachmentPods(t *testing.T) int {
+func (p *cdromFixture) attachmentPods(t *testing.T) int {
 	t.Helper()
 	pods, err := p.kube.CoreV1().Pods("cp1").List(t.Context(), metav1.ListOptions{LabelSelector: "kubevirt.io=hotplug-disk"})
 	require.NoError(t, err)
 	return len(pods.Items)
 }
 
-func TestDiscsComeAndGoWhileTheMachineRuns(t *testing.T) {
-	p := withTray(t, sim.Options{Delays: &sim.Delays{Hotplug: 10 * time.Millisecond}})
-	p.up(t)
-	p.disc(t, "one", "standard", "live")
-	p.disc(t, "two", "local", "installer after=1h")
+func TestMediaHotplugOnRunningVM(t *testing.T) {
+	p := startWithCDROM(t, sim.Options{Delays: &sim.Delays{Hotplug: 10 * time.Millisecond}})
+	p.waitRunning(t)
+	p.createISO(t, "one", "standard", "live")
+	p.createISO(t, "two", "local", "installer after=1h")
 	w, err := p.virt.KubevirtV1().VirtualMachineInstances("cp1").Watch(t.Context(), metav1.ListOptions{ResourceVersion: p.vmi(t).ResourceVersion})
 	require.NoError(t, err)
 	defer w.Stop()
-	p.set(t, discOf("one"))
+	p.setMedia(t, isoVolume("one"))
 	var phases []kubevirtv1.VolumePhase
 	for e := range w.ResultChan() {
-		for _, s := range e.Object.(*kubevirtv1.VirtualMachineInstance).Status.VolumeStatus { // a watch of these
+		for _, s := range e.Object.(*kubevirtv1.VirtualMachineInstance).Status.VolumeStatus {
 			if s.Name == "tray" && (len(phases) == 0 || phases[len(phases)-1] != s.Phase) {
 				phases = append(phases, s.Phase)
 			}
@@ -120,101 +120,101 @@ func TestDiscsComeAndGoWhileTheMachineRuns(t *testing.T) {
 			break
 		}
 	}
-	if phases[0] == kubevirtv1.VolumePending { // unless it had been filled before
+	if phases[0] == kubevirtv1.VolumePending { // skipped if the import had already finished
 		phases = phases[1:]
 	}
 	require.Equal(t, []kubevirtv1.VolumePhase{"Bound", "AttachedToNode", "MountedToPod", "Ready"}, phases)
 	require.Equal(t, 1, p.attachmentPods(t))
 	p.annotate(t, guest.KeyDo, "reboot")
-	p.program(t, "live")
+	p.waitForProgram(t, "live")
 
-	p.set(t, discOf("two")) // the first one goes before; the second waits for its first consumer
-	until(t, func() bool {
+	p.setMedia(t, isoVolume("two")) // unplugs the first volume, then binds the second as its first consumer
+	waitFor(t, func() bool {
 		s := p.vmi(t).Status.VolumeStatus
 		return len(s) == 2 && s[1].Phase == kubevirtv1.VolumeReady && s[1].PersistentVolumeClaimInfo.ClaimName == "two"
 	})
 	p.annotate(t, guest.KeyDo, "reboot")
-	p.program(t, "installer after=1h0m0s then=reboot")
+	p.waitForProgram(t, "installer after=1h0m0s then=reboot")
 
-	claims := p.kube.CoreV1().PersistentVolumeClaims("cp1")
+	pvcs := p.kube.CoreV1().PersistentVolumeClaims("cp1")
 	require.NoError(t, p.cdi.CdiV1beta1().DataVolumes("cp1").Delete(t.Context(), "two", metav1.DeleteOptions{}))
-	until(t, func() bool {
-		c, err := claims.Get(t.Context(), "two", metav1.GetOptions{})
+	waitFor(t, func() bool {
+		c, err := pvcs.Get(t.Context(), "two", metav1.GetOptions{})
 		return err == nil && c.DeletionTimestamp != nil
 	})
-	p.set(t)
-	p.becomes(t, "")
-	until(t, func() bool {
-		_, err := claims.Get(t.Context(), "two", metav1.GetOptions{})
+	p.setMedia(t)
+	p.waitForPhase(t, "")
+	waitFor(t, func() bool {
+		_, err := pvcs.Get(t.Context(), "two", metav1.GetOptions{})
 		return apierrors.IsNotFound(err)
-	}, "the claim of the ejected disc stays")
+	}, "the PVC of the ejected media was not deleted")
 	require.Len(t, p.vmi(t).Spec.Domain.Devices.Disks, 2, "the drive stays")
 	require.Zero(t, p.attachmentPods(t))
 	p.annotate(t, guest.KeyDo, "reboot")
-	p.program(t, "os")
+	p.waitForProgram(t, "os")
 	require.False(t, p.restartRequired(t))
 	require.Equal(t, p.uid, p.vmi(t).UID)
 }
 
-func TestLockedTrayKeepsItsDisc(t *testing.T) {
-	p := withTray(t, sim.Options{Delays: immediate()}, behaving(guest.KeyTrayLocked, "true"))
-	p.up(t)
-	p.disc(t, "one", "standard", "live")
-	p.set(t, discOf("one"))
-	p.becomes(t, kubevirtv1.VolumeReady)
-	p.set(t)
-	until(t, func() bool { return len(p.vmi(t).Spec.Volumes) == 1 })
+func TestLockedTrayBlocksEject(t *testing.T) {
+	p := startWithCDROM(t, sim.Options{Delays: noDelays()}, withAnnotation(guest.KeyTrayLocked, "true"))
+	p.waitRunning(t)
+	p.createISO(t, "one", "standard", "live")
+	p.setMedia(t, isoVolume("one"))
+	p.waitForPhase(t, kubevirtv1.VolumeReady)
+	p.setMedia(t)
+	waitFor(t, func() bool { return len(p.vmi(t).Spec.Volumes) == 1 })
 	p.annotate(t, guest.KeyDo, "reboot")
-	p.program(t, "live") // it is still in there
-	require.Equal(t, kubevirtv1.VolumeReady, p.tray(t))
+	p.waitForProgram(t, "live") // the media is still inserted
+	require.Equal(t, kubevirtv1.VolumeReady, p.mediaPhase(t))
 	require.Contains(t, p.syncError(t), "timed out waiting to open tray")
 	p.annotate(t, guest.KeyTrayLocked, "false")
-	p.becomes(t, "")
+	p.waitForPhase(t, "")
 	require.Empty(t, p.syncError(t))
 }
 
-func TestTheClaimOfADiscOnItsWayOutGoesWithTheInstance(t *testing.T) {
-	p := withTray(t, sim.Options{Delays: immediate()}, behaving(guest.KeyTrayLocked, "true"))
-	p.up(t)
-	p.disc(t, "one", "standard", "live")
-	p.set(t, discOf("one"))
-	p.becomes(t, kubevirtv1.VolumeReady)
-	p.set(t)
-	until(t, func() bool { return len(p.vmi(t).Spec.Volumes) == 1 })
+func TestPVCOfBlockedEjectIsReleasedOnStop(t *testing.T) {
+	p := startWithCDROM(t, sim.Options{Delays: noDelays()}, withAnnotation(guest.KeyTrayLocked, "true"))
+	p.waitRunning(t)
+	p.createISO(t, "one", "standard", "live")
+	p.setMedia(t, isoVolume("one"))
+	p.waitForPhase(t, kubevirtv1.VolumeReady)
+	p.setMedia(t)
+	waitFor(t, func() bool { return len(p.vmi(t).Spec.Volumes) == 1 })
 	require.NoError(t, p.cdi.CdiV1beta1().DataVolumes("cp1").Delete(t.Context(), "one", metav1.DeleteOptions{}))
 	gone := func() bool {
 		_, err := p.kube.CoreV1().PersistentVolumeClaims("cp1").Get(t.Context(), "one", metav1.GetOptions{})
 		return apierrors.IsNotFound(err)
 	}
-	require.Never(t, gone, 100*time.Millisecond, 10*time.Millisecond, "it is mounted")
-	p.call(t, "stop")
-	until(t, gone, "the claim stays")
+	require.Never(t, gone, 100*time.Millisecond, 10*time.Millisecond, "a mounted PVC must not be deleted")
+	p.callSubresource(t, "stop")
+	waitFor(t, gone, "the PVC was not deleted")
 }
 
-func TestMachineStartsWhenItsDiscIsMounted(t *testing.T) {
-	p := withTray(t, sim.Options{Delays: immediate()}, template(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Volumes = append(s.Volumes, discOf("one")) }))
-	until(t, func() bool {
+func TestVMStartsOnceMediaIsMounted(t *testing.T) {
+	p := startWithCDROM(t, sim.Options{Delays: noDelays()}, withTemplate(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Volumes = append(s.Volumes, isoVolume("one")) }))
+	waitFor(t, func() bool {
 		v := p.vmi(t)
-		return v != nil && v.Status.Phase == kubevirtv1.Scheduled && p.tray(t) == kubevirtv1.VolumePending
+		return v != nil && v.Status.Phase == kubevirtv1.Scheduled && p.mediaPhase(t) == kubevirtv1.VolumePending
 	})
-	p.disc(t, "one", "standard", "live")
-	p.up(t)
-	p.becomes(t, kubevirtv1.VolumeReady)
+	p.createISO(t, "one", "standard", "live")
+	p.waitRunning(t)
+	p.waitForPhase(t, kubevirtv1.VolumeReady)
 	require.Equal(t, "tray", p.vmi(t).Annotations[guest.KeyBootedFrom])
-	p.call(t, "stop")
-	until(t, func() bool { return p.attachmentPods(t) == 0 })
+	p.callSubresource(t, "stop")
+	waitFor(t, func() bool { return p.attachmentPods(t) == 0 })
 }
 
-func TestGatesAgainstLiveMedia(t *testing.T) {
+func TestFeatureGatesDisableHotplug(t *testing.T) {
 	for name, gates := range map[string]map[string]bool{
-		"declarative gate off, before an older machine's insert": {"DeclarativeHotplugVolumes": false},
-		"older gate on too, which takes precedence":              {"HotplugVolumes": true},
+		"DeclarativeHotplugVolumes disabled later": {"DeclarativeHotplugVolumes": false},
+		"HotplugVolumes takes precedence":          {"HotplugVolumes": true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := withTray(t, sim.Options{Delays: immediate()})
-			p.up(t)
-			p.disc(t, "one", "standard", "live")
+			p := startWithCDROM(t, sim.Options{Delays: noDelays()})
+			p.waitRunning(t)
+			p.createISO(t, "one", "standard", "live")
 			kv, err := p.virt.KubevirtV1().KubeVirts("kubevirt").Get(t.Context(), "kubevirt", metav1.GetOptions{})
 			require.NoError(t, err)
 			config := &kubevirtv1.DeveloperConfiguration{}
@@ -228,14 +228,14 @@ func TestGatesAgainstLiveMedia(t *testing.T) {
 			kv.Spec.Configuration.DeveloperConfiguration = config
 			_, err = p.virt.KubevirtV1().KubeVirts("kubevirt").Update(t.Context(), kv, metav1.UpdateOptions{})
 			require.NoError(t, err)
-			p.set(t, discOf("one"))
-			generation := p.machine(t).Generation
-			until(t, func() bool { return p.machine(t).Status.DesiredGeneration == generation })
-			require.Empty(t, p.tray(t))
+			p.setMedia(t, isoVolume("one"))
+			generation := p.currentVM(t).Generation
+			waitFor(t, func() bool { return p.currentVM(t).Status.DesiredGeneration == generation })
+			require.Empty(t, p.mediaPhase(t))
 			require.Len(t, p.vmi(t).Spec.Volumes, 1)
-			code, text := p.call(t, "restart 0")
+			code, text := p.callSubresource(t, "restart 0")
 			require.Equal(t, 202, code, text)
-			until(t, func() bool {
+			waitFor(t, func() bool {
 				v := p.vmi(t)
 				return v != nil && v.UID != p.uid && v.Annotations[guest.KeyBootedFrom] == "tray"
 			})
@@ -243,49 +243,49 @@ func TestGatesAgainstLiveMedia(t *testing.T) {
 	}
 }
 
-func TestWhatNeedsARestart(t *testing.T) {
+func TestChangesThatRequireRestart(t *testing.T) {
 	blank := kubevirtv1.Volume{Name: "tray", VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "one"}}}
 	swapped := `[{"op":"replace","path":"/spec/template/spec/domain/devices/disks/0/bootOrder","value":1},{"op":"replace","path":"/spec/template/spec/domain/devices/disks/1/bootOrder","value":2}]`
 	for name, tc := range map[string]struct {
-		release string
-		disc    *kubevirtv1.Volume
-		patch   string
-		want    bool
-		after   bool // once everything is as it was
+		release         string
+		disc            *kubevirtv1.Volume
+		patch           string
+		want            bool
+		wantAfterRevert bool
 	}{
-		"a hotpluggable disc":      {disc: new(discOf("one"))},
+		"a hotpluggable disc":      {disc: new(isoVolume("one"))},
 		"a plain disc":             {disc: &blank, want: true},
 		"a boot order":             {patch: swapped, want: true},
-		"a boot order, before 1.8": {release: "1.7", patch: swapped, want: true, after: true},
+		"a boot order, before 1.8": {release: "1.7", patch: swapped, want: true, wantAfterRevert: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := withTray(t, sim.Options{KubeVirt: tc.release, Gates: map[string]bool{"DeclarativeHotplugVolumes": true}, Delays: immediate()})
-			p.up(t)
-			original := p.machine(t)
+			p := startWithCDROM(t, sim.Options{KubeVirt: tc.release, Gates: map[string]bool{"DeclarativeHotplugVolumes": true}, Delays: noDelays()})
+			p.waitRunning(t)
+			original := p.currentVM(t)
 			if tc.disc != nil {
-				p.set(t, *tc.disc)
+				p.setMedia(t, *tc.disc)
 			} else {
 				_, err := p.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "m", types.JSONPatchType, []byte(tc.patch), metav1.PatchOptions{})
 				require.NoError(t, err)
 			}
-			seen := func() bool { vm := p.machine(t); return vm.Status.DesiredGeneration == vm.Generation }
-			until(t, seen)
+			reconciled := func() bool { vm := p.currentVM(t); return vm.Status.DesiredGeneration == vm.Generation }
+			waitFor(t, reconciled)
 			require.Equal(t, tc.want, p.restartRequired(t))
-			changed := p.machine(t)
+			changed := p.currentVM(t)
 			changed.Spec = original.Spec
 			_, err := p.virt.KubevirtV1().VirtualMachines("cp1").Update(t.Context(), changed, metav1.UpdateOptions{})
 			require.NoError(t, err)
-			until(t, seen)
-			require.Equal(t, tc.after, p.restartRequired(t))
+			waitFor(t, reconciled)
+			require.Equal(t, tc.wantAfterRevert, p.restartRequired(t))
 		})
 	}
 }
 
-func TestInstanceKnowsWhichGenerationItIsOf(t *testing.T) {
-	p := withTray(t, sim.Options{Delays: immediate()})
-	p.up(t)
-	vm := p.machine(t)
+func TestObservedGenerationTracksVMI(t *testing.T) {
+	p := startWithCDROM(t, sim.Options{Delays: noDelays()})
+	p.waitRunning(t)
+	vm := p.currentVM(t)
 	revision, err := p.kube.AppsV1().ControllerRevisions("cp1").Get(t.Context(), p.vmi(t).Status.VirtualMachineRevisionName, metav1.GetOptions{})
 	require.NoError(t, err)
 	require.Equal(t, "revision-start-vm-"+string(vm.UID)+"-1", revision.Name)
@@ -295,19 +295,19 @@ func TestInstanceKnowsWhichGenerationItIsOf(t *testing.T) {
 		require.NoError(t, err)
 	}
 	generations := func() [2]int64 {
-		s := p.machine(t).Status
+		s := p.currentVM(t).Status
 		return [2]int64{s.DesiredGeneration, s.ObservedGeneration}
 	}
 	patch(`{"spec":{"runStrategy":"RerunOnFailure"}}`)
-	until(t, func() bool { return generations() == [2]int64{2, 2} }, "nothing that concerns the instance")
+	waitFor(t, func() bool { return generations() == [2]int64{2, 2} }, "the template is unchanged")
 	patch(`{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":7}}}}`)
-	until(t, func() bool { return generations() == [2]int64{3, 2} }, "the template has changed")
-	code, text := p.call(t, "restart 0")
+	waitFor(t, func() bool { return generations() == [2]int64{3, 2} }, "the template has changed")
+	code, text := p.callSubresource(t, "restart 0")
 	require.Equal(t, 202, code, text)
-	until(t, func() bool { return generations() == [2]int64{3, 3} })
+	waitFor(t, func() bool { return generations() == [2]int64{3, 3} })
 	list, err := p.kube.AppsV1().ControllerRevisions("cp1").List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
-	require.Len(t, list.Items, 1, "the older one is gone")
+	require.Len(t, list.Items, 1, "the previous revision must be deleted")
 	events, err := p.kube.CoreV1().Events("cp1").List(t.Context(), metav1.ListOptions{FieldSelector: "involvedObject.kind=VirtualMachine,involvedObject.name=m"})
 	require.NoError(t, err)
 	var reasons []string

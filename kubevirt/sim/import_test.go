@@ -26,36 +26,36 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// image says what it holds and is a little longer than two MiB.
-func image(content string) []byte {
+// newImage returns a GUEST-CONTENT header followed by 2 MiB of zeroes.
+func newImage(content string) []byte {
 	return append([]byte("GUEST-CONTENT "+content+"\n"), bytes.Repeat([]byte{0}, 2<<20)...)
 }
 
-// importCase is a cluster and one DataVolume in it, named v.
-type importCase struct {
+// importFixture is a cluster with a DataVolume named v.
+type importFixture struct {
 	cluster
 	cdi containerizeddataimporter.Interface
 }
 
-func importing(t *testing.T, delays *sim.Delays, dv *cdiv1beta1.DataVolume) *importCase {
+func startImport(t *testing.T, delays *sim.Delays, dv *cdiv1beta1.DataVolume) *importFixture {
 	t.Helper()
-	c := start(t, sim.Options{Delays: delays})
+	c := startCluster(t, sim.Options{Delays: delays})
 	createNamespace(t, c, "cp1")
 	cdi, err := containerizeddataimporter.NewForConfig(c.RESTConfig())
 	require.NoError(t, err)
-	p := &importCase{c, cdi}
+	p := &importFixture{c, cdi}
 	p.create(t, dv)
 	return p
 }
 
-func (p *importCase) create(t *testing.T, dv *cdiv1beta1.DataVolume) {
+func (p *importFixture) create(t *testing.T, dv *cdiv1beta1.DataVolume) {
 	t.Helper()
 	_, err := p.cdi.CdiV1beta1().DataVolumes("cp1").Create(t.Context(), dv, metav1.CreateOptions{})
 	require.NoError(t, err)
 }
 
-// fromHTTP is the volume v of 80 MiB, with room for an image of 14 MiB, on a class that binds at once.
-func fromHTTP(url string, edits ...func(*cdiv1beta1.DataVolumeSourceHTTP)) *cdiv1beta1.DataVolume {
+// httpDataVolume returns the 80 MiB DataVolume v, which fits a 14 MiB image and binds immediately.
+func httpDataVolume(url string, edits ...func(*cdiv1beta1.DataVolumeSourceHTTP)) *cdiv1beta1.DataVolume {
 	dv := dataVolume("v", "standard")
 	dv.Spec.Storage.Resources.Requests[corev1.ResourceStorage] = *quantity("80Mi")
 	dv.Spec.Source.HTTP.URL = url
@@ -65,40 +65,40 @@ func fromHTTP(url string, edits ...func(*cdiv1beta1.DataVolumeSourceHTTP)) *cdiv
 	return dv
 }
 
-func (p *importCase) volume(t *testing.T) *cdiv1beta1.DataVolume {
+func (p *importFixture) dataVolume(t *testing.T) *cdiv1beta1.DataVolume {
 	t.Helper()
 	dv, err := p.cdi.CdiV1beta1().DataVolumes("cp1").Get(t.Context(), "v", metav1.GetOptions{})
 	require.NoError(t, err)
 	return dv
 }
 
-func (p *importCase) claim(t *testing.T) *corev1.PersistentVolumeClaim {
+func (p *importFixture) pvc(t *testing.T) *corev1.PersistentVolumeClaim {
 	t.Helper()
 	pvc, err := p.kube.CoreV1().PersistentVolumeClaims("cp1").Get(t.Context(), "v", metav1.GetOptions{})
 	require.NoError(t, err)
 	return pvc
 }
 
-func (p *importCase) phase(t *testing.T, want cdiv1beta1.DataVolumePhase) {
+func (p *importFixture) waitForPhase(t *testing.T, want cdiv1beta1.DataVolumePhase) {
 	t.Helper()
-	until(t, func() bool { return p.volume(t).Status.Phase == want }, "phase "+want)
+	waitFor(t, func() bool { return p.dataVolume(t).Status.Phase == want }, "phase "+want)
 }
 
-// annotate with an empty value takes the annotation away.
-func (p *importCase) annotate(t *testing.T, body string) {
+// annotate applies a merge patch to the DataVolume's annotations.
+func (p *importFixture) annotate(t *testing.T, body string) {
 	t.Helper()
 	_, err := p.cdi.CdiV1beta1().DataVolumes("cp1").Patch(t.Context(), "v", types.MergePatchType, []byte(`{"metadata":{"annotations":`+body+`}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
 }
 
-// fails waits until the importer has failed with a text; it goes on trying.
-func (p *importCase) fails(t *testing.T, text string) {
+// waitForFailure waits for an import attempt to fail with the given message.
+func (p *importFixture) waitForFailure(t *testing.T, text string) {
 	t.Helper()
-	until(t, func() bool {
-		c := volumeCondition(p.volume(t), cdiv1beta1.DataVolumeRunning)
+	waitFor(t, func() bool {
+		c := volumeCondition(p.dataVolume(t), cdiv1beta1.DataVolumeRunning)
 		return c.Status == corev1.ConditionFalse && c.Reason == "Error" && strings.Contains(c.Message, text)
 	}, text)
-	require.Positive(t, p.volume(t).Status.RestartCount)
+	require.Positive(t, p.dataVolume(t).Status.RestartCount)
 }
 
 func volumeCondition(dv *cdiv1beta1.DataVolume, want cdiv1beta1.DataVolumeConditionType) cdiv1beta1.DataVolumeCondition {
@@ -120,20 +120,20 @@ func serve(t *testing.T, h http.HandlerFunc) *httptest.Server {
 func serveImage(t *testing.T, content []byte) string {
 	t.Helper()
 	return serve(t, func(w http.ResponseWriter, r *http.Request) {
-		http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(content)) // with a length, so that progress is known
+		http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(content)) // sets Content-Length, which progress needs
 	}).URL
 }
 
-func TestImportIsDownloadedAndSaysWhatItIs(t *testing.T) {
-	iso := image("installer after=2s then=poweroff")
-	p := importing(t, immediate(), fromHTTP(serveImage(t, iso)))
-	p.phase(t, cdiv1beta1.Succeeded)
-	dv, pvc, sum := p.volume(t), p.claim(t), sha256.Sum256(iso)
+func TestImportRecordsImageOnPVC(t *testing.T) {
+	iso := newImage("installer after=2s then=poweroff")
+	p := startImport(t, noDelays(), httpDataVolume(serveImage(t, iso)))
+	p.waitForPhase(t, cdiv1beta1.Succeeded)
+	dv, pvc, sum := p.dataVolume(t), p.pvc(t), sha256.Sum256(iso)
 	require.Equal(t, "installer after=2s then=poweroff", pvc.Annotations[guest.KeyContent])
 	require.Equal(t, hex.EncodeToString(sum[:]), pvc.Annotations[guest.KeyContentSHA256])
 	require.Equal(t, strconv.Itoa(len(iso)), pvc.Annotations[guest.KeyContentSize])
 	require.Equal(t, corev1.ClaimBound, pvc.Status.Phase)
-	require.Equal(t, "89240511", pvc.Status.Capacity.Storage().String(), "80 MiB and the file system's share")
+	require.Equal(t, "89240511", pvc.Status.Capacity.Storage().String(), "80 MiB plus file system overhead")
 	require.Equal(t, cdiv1beta1.DataVolumeProgress("100.0%"), dv.Status.Progress)
 	require.Equal(t, "Completed", volumeCondition(dv, cdiv1beta1.DataVolumeRunning).Reason)
 	require.Equal(t, corev1.ConditionTrue, volumeCondition(dv, cdiv1beta1.DataVolumeReady).Status)
@@ -141,18 +141,18 @@ func TestImportIsDownloadedAndSaysWhatItIs(t *testing.T) {
 }
 
 func TestSlowImportShowsItsProgress(t *testing.T) {
-	dv := fromHTTP(serveImage(t, image("live")))
-	dv.Annotations = map[string]string{guest.KeyImportRate: "100000"} // which takes longer than the test
-	p := importing(t, immediate(), dv)
+	dv := httpDataVolume(serveImage(t, newImage("live")))
+	dv.Annotations = map[string]string{guest.KeyImportRate: "100000"} // too slow to finish during the test
+	p := startImport(t, noDelays(), dv)
 	percent := regexp.MustCompile(`^\d?\d\.\d\d%$`)
-	until(t, func() bool {
-		s := p.volume(t).Status
+	waitFor(t, func() bool {
+		s := p.dataVolume(t).Status
 		return s.Phase == cdiv1beta1.ImportInProgress && percent.MatchString(string(s.Progress)) && s.Progress != "0.00%"
 	})
 }
 
 func TestImportsThatFail(t *testing.T) {
-	url := serveImage(t, image("live"))
+	url := serveImage(t, newImage("live"))
 	failing := serve(t, http.NotFound).URL
 	forbidden := serve(t, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }).URL
 	secure := httptest.NewTLSServer(http.NotFoundHandler())
@@ -162,7 +162,7 @@ func TestImportsThatFail(t *testing.T) {
 		_, _ = io.WriteString(w, "cut off")
 	}).URL
 	endless := serve(t, func(w http.ResponseWriter, _ *http.Request) {
-		for range 20 { // no length is given
+		for range 20 { // no Content-Length
 			if _, err := w.Write(make([]byte, 1<<20)); err != nil {
 				return
 			}
@@ -172,33 +172,33 @@ func TestImportsThatFail(t *testing.T) {
 		dv   *cdiv1beta1.DataVolume
 		want string
 	}{
-		"not there":        {fromHTTP(failing), "Unable to connect to http data source: expected status code 200, got 404. Status: 404 Not Found"},
-		"nobody listens":   {fromHTTP("http://127.0.0.1:1/x"), "connection refused"},
-		"unknown CA":       {fromHTTP(secure.URL), `HTTP request errored: Get "` + secure.URL + `": tls: failed to verify certificate: x509: certificate signed by unknown authority`},
-		"forbidden":        {fromHTTP(forbidden), "Unable to connect to http data source: expected status code 200, got 403. Status: 403 Forbidden"},
-		"cut off":          {fromHTTP(short), "Unable to transfer source data to scratch space: unexpected EOF"},
-		"too small":        {small(fromHTTP(url)), "DataVolume too small to contain image"},
-		"too small, later": {fromHTTP(endless), "DataVolume too small to contain image"},
-		"odd checksum":     {fromHTTP(url, func(s *cdiv1beta1.DataVolumeSourceHTTP) { s.Checksum = "crc:1" }), `unsupported checksum "crc:1"`},
+		"not found":            {httpDataVolume(failing), "Unable to connect to http data source: expected status code 200, got 404. Status: 404 Not Found"},
+		"connection refused":   {httpDataVolume("http://127.0.0.1:1/x"), "connection refused"},
+		"unknown CA":           {httpDataVolume(secure.URL), `HTTP request errored: Get "` + secure.URL + `": tls: failed to verify certificate: x509: certificate signed by unknown authority`},
+		"forbidden":            {httpDataVolume(forbidden), "Unable to connect to http data source: expected status code 200, got 403. Status: 403 Forbidden"},
+		"truncated":            {httpDataVolume(short), "Unable to transfer source data to scratch space: unexpected EOF"},
+		"too small":            {undersized(httpDataVolume(url)), "DataVolume too small to contain image"},
+		"too small, no length": {httpDataVolume(endless), "DataVolume too small to contain image"},
+		"unsupported checksum": {httpDataVolume(url, func(s *cdiv1beta1.DataVolumeSourceHTTP) { s.Checksum = "crc:1" }), `unsupported checksum "crc:1"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := importing(t, &sim.Delays{BackOff: time.Hour}, tc.dv)
-			p.fails(t, tc.want)
-			require.Equal(t, cdiv1beta1.ImportInProgress, p.volume(t).Status.Phase)
-			require.Equal(t, int32(1), p.volume(t).Status.RestartCount, "the next try comes after the back-off")
-			require.Equal(t, cdiv1beta1.DataVolumeProgress("N/A"), p.volume(t).Status.Progress)
+			p := startImport(t, &sim.Delays{BackOff: time.Hour}, tc.dv)
+			p.waitForFailure(t, tc.want)
+			require.Equal(t, cdiv1beta1.ImportInProgress, p.dataVolume(t).Status.Phase)
+			require.Equal(t, int32(1), p.dataVolume(t).Status.RestartCount, "the retry must wait for the backoff")
+			require.Equal(t, cdiv1beta1.DataVolumeProgress("N/A"), p.dataVolume(t).Status.Progress)
 		})
 	}
 }
 
-func small(dv *cdiv1beta1.DataVolume) *cdiv1beta1.DataVolume {
+func undersized(dv *cdiv1beta1.DataVolume) *cdiv1beta1.DataVolume {
 	dv.Spec.Storage.Resources.Requests[corev1.ResourceStorage] = *quantity("1Mi")
 	return dv
 }
 
-func TestChecksumIsTheOneFailureThatIsFinal(t *testing.T) {
-	iso := image("live")
+func TestChecksumMismatchFailsPermanently(t *testing.T) {
+	iso := newImage("live")
 	sum := sha256.Sum256(iso)
 	for name, tc := range map[string]struct {
 		checksum string
@@ -209,21 +209,21 @@ func TestChecksumIsTheOneFailureThatIsFinal(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := importing(t, immediate(), fromHTTP(serveImage(t, iso), func(s *cdiv1beta1.DataVolumeSourceHTTP) { s.Checksum = tc.checksum }))
-			p.phase(t, tc.want)
+			p := startImport(t, noDelays(), httpDataVolume(serveImage(t, iso), func(s *cdiv1beta1.DataVolumeSourceHTTP) { s.Checksum = tc.checksum }))
+			p.waitForPhase(t, tc.want)
 		})
 	}
 }
 
-func TestImportIsTriedUntilItWorks(t *testing.T) {
-	var asked atomic.Int32
-	p := importing(t, &sim.Delays{BackOff: 20 * time.Millisecond}, fromHTTP(serve(t, func(w http.ResponseWriter, _ *http.Request) {
-		if asked.Add(1) < 3 {
+func TestImportIsRetried(t *testing.T) {
+	var requests atomic.Int32
+	p := startImport(t, &sim.Delays{BackOff: 20 * time.Millisecond}, httpDataVolume(serve(t, func(w http.ResponseWriter, _ *http.Request) {
+		if requests.Add(1) < 3 {
 			w.WriteHeader(http.StatusServiceUnavailable)
 		}
 	}).URL))
-	p.phase(t, cdiv1beta1.Succeeded)
-	require.Equal(t, int32(2), p.volume(t).Status.RestartCount)
+	p.waitForPhase(t, cdiv1beta1.Succeeded)
+	require.Equal(t, int32(2), p.dataVolume(t).Status.RestartCount)
 }
 
 func TestImportOverTLSWithCredentials(t *testing.T) {
@@ -243,24 +243,24 @@ func TestImportOverTLSWithCredentials(t *testing.T) {
 	credentials := func(s *cdiv1beta1.DataVolumeSourceHTTP) {
 		s.SecretRef, s.ExtraHeaders, s.SecretExtraHeaders = "auth", []string{"X-A: 1"}, []string{"headers"}
 	}
-	known := func(s *cdiv1beta1.DataVolumeSourceHTTP) { s.CertConfigMap = "ca" }
+	withCA := func(s *cdiv1beta1.DataVolumeSourceHTTP) { s.CertConfigMap = "ca" }
 	insecure := func(s *cdiv1beta1.DataVolumeSourceHTTP) { s.InsecureSkipVerify = new(true) }
 	for name, tc := range map[string]struct {
-		path   string
-		edits  []func(*cdiv1beta1.DataVolumeSourceHTTP)
-		failed string
+		path    string
+		edits   []func(*cdiv1beta1.DataVolumeSourceHTTP)
+		wantErr string
 	}{
-		"CA known":       {"", []func(*cdiv1beta1.DataVolumeSourceHTTP){credentials, known}, ""},
+		"trusted CA":     {"", []func(*cdiv1beta1.DataVolumeSourceHTTP){credentials, withCA}, ""},
 		"not verified":   {"", []func(*cdiv1beta1.DataVolumeSourceHTTP){credentials, insecure}, ""},
 		"redirected":     {"/moved", []func(*cdiv1beta1.DataVolumeSourceHTTP){credentials, insecure}, ""},
-		"CA not known":   {"", []func(*cdiv1beta1.DataVolumeSourceHTTP){credentials}, "certificate signed by unknown authority"},
-		"no credentials": {"", []func(*cdiv1beta1.DataVolumeSourceHTTP){known}, "got 403"},
+		"untrusted CA":   {"", []func(*cdiv1beta1.DataVolumeSourceHTTP){credentials}, "certificate signed by unknown authority"},
+		"no credentials": {"", []func(*cdiv1beta1.DataVolumeSourceHTTP){withCA}, "got 403"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := importing(t, &sim.Delays{BackOff: 50 * time.Millisecond}, fromHTTP(secure.URL+tc.path, tc.edits...))
-			if tc.failed != "no credentials" { // what the source refers to may come later
-				until(t, func() bool { return p.volume(t).Status.Phase != "" })
+			p := startImport(t, &sim.Delays{BackOff: 50 * time.Millisecond}, httpDataVolume(secure.URL+tc.path, tc.edits...))
+			if tc.wantErr != "no credentials" { // the ConfigMap and Secrets may be created after the DataVolume
+				waitFor(t, func() bool { return p.dataVolume(t).Status.Phase != "" })
 			}
 			_, err := p.kube.CoreV1().ConfigMaps("cp1").Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "ca"}, Data: map[string]string{"ca.pem": ca}}, metav1.CreateOptions{})
 			require.NoError(t, err)
@@ -268,66 +268,66 @@ func TestImportOverTLSWithCredentials(t *testing.T) {
 				_, err := p.kube.CoreV1().Secrets("cp1").Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: secret}, StringData: data}, metav1.CreateOptions{})
 				require.NoError(t, err)
 			}
-			if tc.failed == "" {
-				p.phase(t, cdiv1beta1.Succeeded)
+			if tc.wantErr == "" {
+				p.waitForPhase(t, cdiv1beta1.Succeeded)
 				return
 			}
-			p.fails(t, tc.failed)
+			p.waitForFailure(t, tc.wantErr)
 		})
 	}
 }
 
-func TestDeletedVolumeEndsItsDownload(t *testing.T) {
-	begun, ended := make(chan struct{}), make(chan struct{})
-	p := importing(t, immediate(), fromHTTP(serve(t, func(w http.ResponseWriter, r *http.Request) {
-		close(begun)
+func TestDeletingDataVolumeCancelsDownload(t *testing.T) {
+	started, cancelled := make(chan struct{}), make(chan struct{})
+	p := startImport(t, noDelays(), httpDataVolume(serve(t, func(w http.ResponseWriter, r *http.Request) {
+		close(started)
 		w.WriteHeader(http.StatusOK)
 		_ = http.NewResponseController(w).Flush()
 		<-r.Context().Done()
-		close(ended)
+		close(cancelled)
 	}).URL))
-	<-begun
+	<-started
 	require.NoError(t, p.cdi.CdiV1beta1().DataVolumes("cp1").Delete(t.Context(), "v", metav1.DeleteOptions{}))
 	select {
-	case <-ended:
-	case <-time.After(patience):
-		t.Fatal("the download goes on")
+	case <-cancelled:
+	case <-time.After(waitTimeout):
+		t.Fatal("the download was not cancelled")
 	}
 }
 
-func TestHeldImportWaits(t *testing.T) {
-	dv := fromHTTP(serveImage(t, image("live")))
+func TestImportHoldDelaysImport(t *testing.T) {
+	dv := httpDataVolume(serveImage(t, newImage("live")))
 	dv.Annotations = map[string]string{guest.KeyImportHold: "true"}
-	p := importing(t, immediate(), dv)
-	until(t, func() bool {
-		return volumeCondition(p.volume(t), cdiv1beta1.DataVolumeBound).Status == corev1.ConditionTrue
+	p := startImport(t, noDelays(), dv)
+	waitFor(t, func() bool {
+		return volumeCondition(p.dataVolume(t), cdiv1beta1.DataVolumeBound).Status == corev1.ConditionTrue
 	})
-	require.Equal(t, cdiv1beta1.ImportScheduled, p.volume(t).Status.Phase)
+	require.Equal(t, cdiv1beta1.ImportScheduled, p.dataVolume(t).Status.Phase)
 	p.annotate(t, `{"`+guest.KeyImportHold+`":null}`)
-	p.phase(t, cdiv1beta1.Succeeded)
+	p.waitForPhase(t, cdiv1beta1.Succeeded)
 }
 
 func TestOtherSources(t *testing.T) {
 	source := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: "golden", Annotations: map[string]string{guest.KeyContent: "os"}},
 		Spec: corev1.PersistentVolumeClaimSpec{Resources: corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: *quantity("1Mi")}}}}
 	for name, tc := range map[string]struct {
-		source  cdiv1beta1.DataVolumeSource
-		class   string
-		note    string
-		want    cdiv1beta1.DataVolumePhase
-		content string
+		source     cdiv1beta1.DataVolumeSource
+		class      string
+		annotation string
+		want       cdiv1beta1.DataVolumePhase
+		content    string
 	}{
 		"blank":                         {source: cdiv1beta1.DataVolumeSource{Blank: &cdiv1beta1.DataVolumeBlankImage{}}, want: cdiv1beta1.Succeeded, content: "blank"},
 		"clone":                         {source: cdiv1beta1.DataVolumeSource{PVC: &cdiv1beta1.DataVolumeSourcePVC{Namespace: "cp1", Name: "golden"}}, want: cdiv1beta1.Succeeded, content: "os"},
 		"upload":                        {source: cdiv1beta1.DataVolumeSource{Upload: &cdiv1beta1.DataVolumeSourceUpload{}}, want: cdiv1beta1.UploadReady},
 		"default class":                 {source: cdiv1beta1.DataVolumeSource{Blank: &cdiv1beta1.DataVolumeBlankImage{}}, class: "-", want: cdiv1beta1.Succeeded, content: "blank"},
 		"waits for a consumer":          {source: cdiv1beta1.DataVolumeSource{Blank: &cdiv1beta1.DataVolumeBlankImage{}}, class: "local", want: cdiv1beta1.WaitForFirstConsumer, content: "blank"},
-		"bound at once all the same":    {source: cdiv1beta1.DataVolumeSource{Blank: &cdiv1beta1.DataVolumeBlankImage{}}, class: "local", note: "cdi.kubevirt.io/storage.bind.immediate.requested", want: cdiv1beta1.Succeeded, content: "blank"},
+		"immediate binding requested":   {source: cdiv1beta1.DataVolumeSource{Blank: &cdiv1beta1.DataVolumeBlankImage{}}, class: "local", annotation: "cdi.kubevirt.io/storage.bind.immediate.requested", want: cdiv1beta1.Succeeded, content: "blank"},
 		"no such class, no access mode": {source: cdiv1beta1.DataVolumeSource{Blank: &cdiv1beta1.DataVolumeBlankImage{}}, class: "none", want: cdiv1beta1.Pending},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			dv := fromHTTP("")
+			dv := httpDataVolume("")
 			dv.Spec.Source = &tc.source
 			switch tc.class {
 			case "":
@@ -336,18 +336,18 @@ func TestOtherSources(t *testing.T) {
 			default:
 				dv.Spec.Storage.StorageClassName = &tc.class
 			}
-			if tc.note != "" {
-				dv.Annotations = map[string]string{tc.note: ""}
+			if tc.annotation != "" {
+				dv.Annotations = map[string]string{tc.annotation: ""}
 			}
-			p := importing(t, immediate(), dv)
+			p := startImport(t, noDelays(), dv)
 			_, err := p.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), source.DeepCopy(), metav1.CreateOptions{})
 			require.NoError(t, err)
-			p.phase(t, tc.want)
+			p.waitForPhase(t, tc.want)
 			if tc.want == cdiv1beta1.Pending {
-				require.Equal(t, "ErrClaimNotValid", volumeCondition(p.volume(t), cdiv1beta1.DataVolumeBound).Reason)
+				require.Equal(t, "ErrClaimNotValid", volumeCondition(p.dataVolume(t), cdiv1beta1.DataVolumeBound).Reason)
 				return
 			}
-			require.Equal(t, tc.content, p.claim(t).Annotations[guest.KeyContent])
+			require.Equal(t, tc.content, p.pvc(t).Annotations[guest.KeyContent])
 		})
 	}
 }

@@ -14,14 +14,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// kubectl runs the installed client, or the command that KUBECTL has, with a home of its own.
+// kubectl returns a function that runs $KUBECTL, or kubectl, with a temporary home directory.
 func kubectl(t *testing.T, c cluster) func(args ...string) string {
 	t.Helper()
 	command := strings.Fields(os.Getenv("KUBECTL"))
 	if len(command) == 0 {
 		command = []string{"kubectl"}
 		if _, err := exec.LookPath("kubectl"); err != nil {
-			t.Skip("kubectl is not installed, and KUBECTL does not name another: the simulator is not tried with it")
+			t.Skip("kubectl is not installed and KUBECTL is not set")
 		}
 	}
 	home := t.TempDir()
@@ -41,7 +41,7 @@ func kubectl(t *testing.T, c cluster) func(args ...string) string {
 
 func TestKubectlWorksOnTheSimulator(t *testing.T) {
 	tier.Full(t, "runs the installed kubectl")
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: immediate()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: noDelays()})
 	run := kubectl(t, c)
 	require.Regexp(t, `(?s)NAME +AGE +STATUS +READY.*node-0 +\S+ +Running +True.*node-1 +\S+ +Stopped +False`, run("get", "vm", "-n", "cp1"))
 	require.Regexp(t, `(?s)NAME +AGE +PHASE +IP +NODENAME +READY.*node-0 +\S+ +Running +host-\d +True`, run("get", "vmi", "-n", "cp1"))
@@ -58,13 +58,13 @@ func TestKubectlWorksOnTheSimulator(t *testing.T) {
 	require.NotContains(t, run("get", "vm,vmi,pvc", "-n", "cp1"), "node-1")
 	run("delete", "namespace", "cp1", "--timeout=20s")
 	file := filepath.Join(t.TempDir(), "vm.yaml")
-	require.NoError(t, os.WriteFile(file, []byte(applied), 0o600))
+	require.NoError(t, os.WriteFile(file, []byte(vmManifest), 0o600))
 	run("apply", "-f", file)
 	run("apply", "-f", file)
 	require.Contains(t, run("get", "vm", "applied"), "Stopped")
 }
 
-const applied = `
+const vmManifest = `
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata: {name: applied, namespace: default}

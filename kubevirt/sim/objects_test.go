@@ -10,8 +10,8 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// machine is a small VM in cp1 with an installed disk.
-func machine(name string, strategy kubevirtv1.VirtualMachineRunStrategy, edits ...func(*kubevirtv1.VirtualMachine)) *kubevirtv1.VirtualMachine {
+// newVM returns a small VM in cp1 with a bootable disk.
+func newVM(name string, strategy kubevirtv1.VirtualMachineRunStrategy, edits ...func(*kubevirtv1.VirtualMachine)) *kubevirtv1.VirtualMachine {
 	memory := resource.MustParse("64Mi")
 	grace := int64(60)
 	vm := &kubevirtv1.VirtualMachine{
@@ -38,16 +38,16 @@ func machine(name string, strategy kubevirtv1.VirtualMachineRunStrategy, edits .
 	return vm
 }
 
-// behaving describes the machine's guest.
-func behaving(key, value string) func(*kubevirtv1.VirtualMachine) {
+// withAnnotation sets an annotation on the VM's template.
+func withAnnotation(key, value string) func(*kubevirtv1.VirtualMachine) {
 	return func(vm *kubevirtv1.VirtualMachine) { vm.Spec.Template.ObjectMeta.Annotations[key] = value }
 }
 
-func template(edit func(*kubevirtv1.VirtualMachineInstanceSpec)) func(*kubevirtv1.VirtualMachine) {
+func withTemplate(edit func(*kubevirtv1.VirtualMachineInstanceSpec)) func(*kubevirtv1.VirtualMachine) {
 	return func(vm *kubevirtv1.VirtualMachine) { edit(&vm.Spec.Template.Spec) }
 }
 
-func create(t *testing.T, c cluster, vm *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachine {
+func createVM(t *testing.T, c cluster, vm *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachine {
 	t.Helper()
 	vm, err := c.virt.KubevirtV1().VirtualMachines(vm.Namespace).Create(t.Context(), vm, metav1.CreateOptions{})
 	require.NoError(t, err)

@@ -7,12 +7,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/resource"
 )
 
-// openAPIRoot is where kubectl looks for what a server's verbs understand.
 const openAPIRoot = "/openapi/v3"
 
-// document is as much of OpenAPI as kubectl needs to leave the validation of fields to the server. There are
-// no schemas in it.
-type document struct {
+// openAPIDocument is the minimum that makes kubectl use server-side field validation. It contains no schemas.
+type openAPIDocument struct {
 	OpenAPI string              `json:"openapi"`
 	Info    map[string]string   `json:"info"`
 	Paths   map[string]pathItem `json:"paths"`
@@ -28,13 +26,13 @@ type operation struct {
 	Responses  struct{}            `json:"responses"`
 }
 
-// openAPI answers the index, and one document for each group and version.
-func (a *api) openAPI(w http.ResponseWriter, path string) error {
-	docs := map[string]document{}
+// serveOpenAPI serves the index and one document per group version.
+func (a *api) serveOpenAPI(w http.ResponseWriter, path string) error {
+	docs := map[string]openAPIDocument{}
 	for _, t := range resource.All {
 		root := groupPath(t)
 		if _, ok := docs[root]; !ok {
-			docs[root] = document{OpenAPI: "3.0.0", Info: map[string]string{"title": "simulator", "version": "1"}, Paths: map[string]pathItem{}}
+			docs[root] = openAPIDocument{OpenAPI: "3.0.0", Info: map[string]string{"title": "simulator", "version": "1"}, Paths: map[string]pathItem{}}
 		}
 		docs[root].Paths[itemPath(t)] = pathItem{operation{
 			Parameters: []map[string]string{{"name": "fieldValidation", "in": "query"}},
@@ -57,7 +55,7 @@ func (a *api) openAPI(w http.ResponseWriter, path string) error {
 	return nil
 }
 
-// groupPath is the root of a group's URLs, without the leading slash.
+// groupPath returns the URL prefix of an API group, without the leading slash.
 func groupPath(t *resource.Type) string {
 	if t.Group == "" {
 		return "api/" + t.Version

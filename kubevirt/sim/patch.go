@@ -18,13 +18,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// patchAttempts is how often a patch without a resourceVersion is retried against concurrent writers.
+// patchAttempts limits the retries of a patch without a resourceVersion that races with other writers.
 const patchAttempts = 5
 
 func (a *api) patch(w http.ResponseWriter, q *request) error {
 	kind, _, err := mime.ParseMediaType(q.http.Header.Get("Content-Type"))
 	switch apply := string(types.ApplyYAMLPatchType); {
-	case kind == apply: // which the real one takes
+	case kind == apply: // server-side apply is not simulated
 		return unsupportedMedia(patchTypes(q.typ)...)
 	case err != nil || !slices.Contains(patchTypes(q.typ), kind):
 		return unsupportedMedia(append(patchTypes(q.typ), apply)...)
@@ -46,7 +46,7 @@ func (a *api) patch(w http.ResponseWriter, q *request) error {
 	return a.writeObject(w, q, http.StatusOK, o)
 }
 
-// patchTypes are the kinds of patches of a kind of objects.
+// patchTypes returns the patch media types that t supports.
 func patchTypes(t *resource.Type) []string {
 	if t.Strategic {
 		return []string{string(types.JSONPatchType), string(types.MergePatchType), string(types.StrategicMergePatchType)}
@@ -54,13 +54,13 @@ func patchTypes(t *resource.Type) []string {
 	return []string{string(types.JSONPatchType), string(types.MergePatchType)}
 }
 
-// errRace marks a conflict that is not the client's: it named no resourceVersion.
-type errRace struct{ error }
+// writeRaceError marks a conflict that the server retries because the client sent no resourceVersion.
+type writeRaceError struct{ error }
 
-func (e errRace) Unwrap() error { return e.error }
+func (e writeRaceError) Unwrap() error { return e.error }
 
 func isWriteRace(err error) bool {
-	var race errRace
+	var race writeRaceError
 	return errors.As(err, &race)
 }
 
@@ -77,25 +77,25 @@ func (a *api) patchOnce(w http.ResponseWriter, q *request, kind types.PatchType,
 	if err != nil {
 		return nil, err
 	}
-	if err := checkURL(q, d); err != nil {
+	if err := checkNameMatchesURL(q, d); err != nil {
 		return nil, err
 	}
 	versioned := d.Meta.ResourceVersion != base.Meta.ResourceVersion
 	o, err := a.replace(q, base, d)
 	if apierrors.IsConflict(err) && !versioned {
-		return nil, errRace{err}
+		return nil, writeRaceError{err}
 	}
 	return o, err
 }
 
-// applyPatch answers a JSON patch that does not apply, a failed test included, as the API server does: 422
-// with a text that names neither the operation nor the reason.
+// applyPatch patches doc. Like the API server, it rejects a JSON patch that does not apply, including a failed test,
+// with a 422 that names neither the operation nor the reason.
 func applyPatch(t *resource.Type, kind types.PatchType, doc, body []byte) ([]byte, error) {
 	switch {
 	case kind == types.JSONPatchType:
 		p, err := jsonpatch.DecodePatch(body)
 		if err != nil {
-			return nil, notDecoded(err)
+			return nil, patchDecodeError(err)
 		}
 		b, err := p.Apply(doc)
 		if err != nil {
@@ -105,14 +105,14 @@ func applyPatch(t *resource.Type, kind types.PatchType, doc, body []byte) ([]byt
 	case kind == types.MergePatchType:
 		var patch any
 		if err := json.Unmarshal(body, &patch); err != nil {
-			return nil, notDecoded(err)
+			return nil, patchDecodeError(err)
 		}
 		b, err := jsonpatch.MergePatch(doc, body)
 		if err != nil {
 			return nil, apierrors.NewBadRequest(err.Error())
 		}
 		return b, nil
-	default: // only offered where there is a Go type
+	default: // strategic merge patch, for built-in kinds only
 		typed, err := scheme.Scheme.New(t.GVK())
 		if err != nil {
 			return nil, err
@@ -125,8 +125,7 @@ func applyPatch(t *resource.Type, kind types.PatchType, doc, body []byte) ([]byt
 	}
 }
 
-// notDecoded is a patch that is none.
-func notDecoded(err error) error {
-	text := strings.ReplaceAll(err.Error(), "type jsonpatch.Patch", "type []handlers.jsonPatchOp") // as it is called there
+func patchDecodeError(err error) error {
+	text := strings.ReplaceAll(err.Error(), "type jsonpatch.Patch", "type []handlers.jsonPatchOp") // the API server's type name
 	return apierrors.NewBadRequest("error decoding patch: " + text)
 }

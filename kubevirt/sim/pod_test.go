@@ -16,11 +16,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// filler is a pod that writes to the claim c.
-func filler(edits ...func(*corev1.Pod)) *corev1.Pod {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "filler"}, Spec: corev1.PodSpec{
+// newWriterPod returns a pod that writes to the PVC c.
+func newWriterPod(edits ...func(*corev1.Pod)) *corev1.Pod {
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "writer"}, Spec: corev1.PodSpec{
 		Containers: []corev1.Container{{Name: "one", Image: "any", Args: []string{"fill"}, VolumeMounts: []corev1.VolumeMount{{Name: "data", MountPath: "/data"}},
-			Env: []corev1.EnvVar{{Name: "WHAT", Value: "GUEST-CONTENT live\n"}}}},
+			Env: []corev1.EnvVar{{Name: "CONTENT", Value: "GUEST-CONTENT live\n"}}}},
 		Volumes: []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "c"}}}},
 	}}
 	for _, edit := range edits {
@@ -29,18 +29,18 @@ func filler(edits ...func(*corev1.Pod)) *corev1.Pod {
 	return pod
 }
 
-func claimOf(class, size string) *corev1.PersistentVolumeClaim {
+func newPVC(class, size string) *corev1.PersistentVolumeClaim {
 	return &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: "c"}, Spec: corev1.PersistentVolumeClaimSpec{
 		StorageClassName: &class, AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 		Resources: corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: *quantity(size)}},
 	}}
 }
 
-// fill writes what the environment says.
-func fill(_ context.Context, c sim.Container) (int, string) {
+// writeImage is a Program that writes $CONTENT to disk.img.
+func writeImage(_ context.Context, c sim.Container) (int, string) {
 	file, err := c.Open("/data/disk.img")
 	if err == nil {
-		_, err = io.WriteString(file, c.Env["WHAT"])
+		_, err = io.WriteString(file, c.Env["CONTENT"])
 	}
 	if err != nil {
 		return 1, err.Error()
@@ -48,112 +48,112 @@ func fill(_ context.Context, c sim.Container) (int, string) {
 	return 0, ""
 }
 
-func TestAPodOfAUserRunsItsProgram(t *testing.T) {
+func TestUserPodRunsProgram(t *testing.T) {
 	for _, class := range []string{"standard", "local"} {
 		t.Run(class, func(t *testing.T) {
-			c := start(t, sim.Options{Delays: immediate(), Program: fill})
+			c := startCluster(t, sim.Options{Delays: noDelays(), Program: writeImage})
 			createNamespace(t, c, "cp1")
-			pods, claims := c.kube.CoreV1().Pods("cp1"), c.kube.CoreV1().PersistentVolumeClaims("cp1")
-			_, err := pods.Create(t.Context(), filler(), metav1.CreateOptions{})
+			pods, pvcs := c.kube.CoreV1().Pods("cp1"), c.kube.CoreV1().PersistentVolumeClaims("cp1")
+			_, err := pods.Create(t.Context(), newWriterPod(), metav1.CreateOptions{})
 			require.NoError(t, err)
 			phase := func() corev1.PodStatus {
-				pod, err := pods.Get(t.Context(), "filler", metav1.GetOptions{})
+				pod, err := pods.Get(t.Context(), "writer", metav1.GetOptions{})
 				require.NoError(t, err)
 				return pod.Status
 			}
-			until(t, func() bool {
+			waitFor(t, func() bool {
 				s := phase()
 				return len(s.Conditions) == 1 && s.Conditions[0].Message == `persistentvolumeclaim "c" not found`
 			})
-			_, err = claims.Create(t.Context(), claimOf(class, "1Gi"), metav1.CreateOptions{})
+			_, err = pvcs.Create(t.Context(), newPVC(class, "1Gi"), metav1.CreateOptions{})
 			require.NoError(t, err)
-			until(t, func() bool { return phase().Phase == corev1.PodSucceeded })
-			claim, err := claims.Get(t.Context(), "c", metav1.GetOptions{})
+			waitFor(t, func() bool { return phase().Phase == corev1.PodSucceeded })
+			pvc, err := pvcs.Get(t.Context(), "c", metav1.GetOptions{})
 			require.NoError(t, err)
-			require.Equal(t, "live", claim.Annotations[guest.KeyContent])
-			require.Equal(t, "19", claim.Annotations[guest.KeyContentSize])
+			require.Equal(t, "live", pvc.Annotations[guest.KeyContent])
+			require.Equal(t, "19", pvc.Annotations[guest.KeyContentSize])
 
-			require.NoError(t, claims.Delete(t.Context(), "c", metav1.DeleteOptions{}))
-			claim, err = claims.Get(t.Context(), "c", metav1.GetOptions{})
-			require.NoError(t, err, "the pod has it")
-			require.NotNil(t, claim.DeletionTimestamp)
-			require.NoError(t, pods.Delete(t.Context(), "filler", metav1.DeleteOptions{}))
-			until(t, func() bool {
-				_, err := claims.Get(t.Context(), "c", metav1.GetOptions{})
+			require.NoError(t, pvcs.Delete(t.Context(), "c", metav1.DeleteOptions{}))
+			pvc, err = pvcs.Get(t.Context(), "c", metav1.GetOptions{})
+			require.NoError(t, err, "the pod still uses the PVC")
+			require.NotNil(t, pvc.DeletionTimestamp)
+			require.NoError(t, pods.Delete(t.Context(), "writer", metav1.DeleteOptions{}))
+			waitFor(t, func() bool {
+				_, err := pvcs.Get(t.Context(), "c", metav1.GetOptions{})
 				return apierrors.IsNotFound(err)
 			})
 		})
 	}
 }
 
-func TestAPodThatFailsIsRestarted(t *testing.T) {
-	c := start(t, sim.Options{Delays: immediate(), Program: fill})
+func TestFailingContainerIsRestarted(t *testing.T) {
+	c := startCluster(t, sim.Options{Delays: noDelays(), Program: writeImage})
 	createNamespace(t, c, "cp1")
 	pods := c.kube.CoreV1().Pods("cp1")
-	_, err := c.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), claimOf("standard", "70Mi"), metav1.CreateOptions{})
+	_, err := c.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), newPVC("standard", "70Mi"), metav1.CreateOptions{})
 	require.NoError(t, err)
 	fromSecret := func(p *corev1.Pod) {
-		p.Spec.Containers[0].Env[0] = corev1.EnvVar{Name: "WHAT", ValueFrom: &corev1.EnvVarSource{
-			SecretKeyRef: &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: "s"}, Key: "what"}}}
+		p.Spec.Containers[0].Env[0] = corev1.EnvVar{Name: "CONTENT", ValueFrom: &corev1.EnvVarSource{
+			SecretKeyRef: &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: "s"}, Key: "content"}}}
 	}
-	_, err = pods.Create(t.Context(), filler(fromSecret), metav1.CreateOptions{})
+	_, err = pods.Create(t.Context(), newWriterPod(fromSecret), metav1.CreateOptions{})
 	require.NoError(t, err)
 	container := func() corev1.ContainerStatus {
-		pod, err := pods.Get(t.Context(), "filler", metav1.GetOptions{})
+		pod, err := pods.Get(t.Context(), "writer", metav1.GetOptions{})
 		require.NoError(t, err)
 		return append(pod.Status.ContainerStatuses, corev1.ContainerStatus{})[0]
 	}
-	until(t, func() bool {
+	waitFor(t, func() bool {
 		w := container().State.Waiting
 		return w != nil && w.Reason == "CreateContainerConfigError"
 	})
 	secrets := c.kube.CoreV1().Secrets("cp1")
-	secret, err := secrets.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "s"}, Data: map[string][]byte{"what": make([]byte, 1<<20)}}, metav1.CreateOptions{})
+	secret, err := secrets.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "s"}, Data: map[string][]byte{"content": make([]byte, 1<<20)}}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	until(t, func() bool { return container().RestartCount > 1 })
+	waitFor(t, func() bool { return container().RestartCount > 1 })
 	last := container().LastTerminationState.Terminated
 	require.EqualValues(t, 1, last.ExitCode)
 	require.Equal(t, "no space left on device", last.Message)
-	secret.Data["what"] = []byte("x")
+	secret.Data["content"] = []byte("x")
 	_, err = secrets.Update(t.Context(), secret, metav1.UpdateOptions{})
 	require.NoError(t, err)
-	until(t, func() bool { e := container().State.Terminated; return e != nil && e.ExitCode == 0 })
+	waitFor(t, func() bool { e := container().State.Terminated; return e != nil && e.ExitCode == 0 })
 }
 
-func TestPodsOfUsersWaitWithoutAProgram(t *testing.T) {
-	c := start(t, sim.Options{Delays: immediate()})
+func TestUserPodStaysPendingWithoutProgram(t *testing.T) {
+	c := startCluster(t, sim.Options{Delays: noDelays()})
 	createNamespace(t, c, "cp1")
-	_, err := c.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), claimOf("standard", "1Mi"), metav1.CreateOptions{})
+	_, err := c.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), newPVC("standard", "1Mi"), metav1.CreateOptions{})
 	require.NoError(t, err)
-	_, err = c.kube.CoreV1().Pods("cp1").Create(t.Context(), filler(), metav1.CreateOptions{})
+	_, err = c.kube.CoreV1().Pods("cp1").Create(t.Context(), newWriterPod(), metav1.CreateOptions{})
 	require.NoError(t, err)
-	until(t, func() bool {
-		claim, err := c.kube.CoreV1().PersistentVolumeClaims("cp1").Get(t.Context(), "c", metav1.GetOptions{})
-		return err == nil && claim.Status.Phase == corev1.ClaimBound
+	waitFor(t, func() bool {
+		pvc, err := c.kube.CoreV1().PersistentVolumeClaims("cp1").Get(t.Context(), "c", metav1.GetOptions{})
+		return err == nil && pvc.Status.Phase == corev1.ClaimBound
 	})
-	pod, err := c.kube.CoreV1().Pods("cp1").Get(t.Context(), "filler", metav1.GetOptions{})
+	pod, err := c.kube.CoreV1().Pods("cp1").Get(t.Context(), "writer", metav1.GetOptions{})
 	require.NoError(t, err)
 	require.Equal(t, corev1.PodPending, pod.Status.Phase)
 }
 
-// A pod never leaves the phases Failed and Succeeded (Kubernetes, "Pod Lifecycle"), whatever its container goes on to do.
-func TestAPodThatHasFailedStaysSo(t *testing.T) {
-	running, goOn := make(chan struct{}), make(chan struct{})
-	c := start(t, sim.Options{Delays: immediate(), Program: func(context.Context, sim.Container) (int, string) {
+// Failed and Succeeded are terminal pod phases, even if the container later exits successfully.
+func TestFailedPodStaysFailed(t *testing.T) {
+	running, proceed := make(chan struct{}), make(chan struct{})
+	c := startCluster(t, sim.Options{Delays: noDelays(), Program: func(context.Context, sim.Container) (int, string) {
 		close(running)
-		<-goOn
+		<-proceed
 		return 0, ""
 	}})
 	createNamespace(t, c, "cp1")
 	pods := c.kube.CoreV1().Pods("cp1")
-	_, err := pods.Create(t.Context(), filler(func(p *corev1.Pod) { p.Spec.Volumes = nil }), metav1.CreateOptions{})
+	_, err := pods.Create(t.Context(), newWriterPod(func(p *corev1.Pod) { p.Spec.Volumes = nil }), metav1.CreateOptions{})
 	require.NoError(t, err)
 	<-running
-	_, err = pods.Patch(t.Context(), "filler", types.MergePatchType, []byte(`{"status":{"phase":"Failed"}}`), metav1.PatchOptions{}, "status")
-	close(goOn)
+	_, err = pods.Patch(t.Context(), "writer", types.MergePatchType, []byte(`{"status":{"phase":"Failed"}}`), metav1.PatchOptions{}, "status")
+	close(proceed)
 	require.NoError(t, err)
 	require.Never(t, func() bool {
-		pod, err := pods.Get(t.Context(), "filler", metav1.GetOptions{})
+		pod, err := pods.Get(t.Context(), "writer", metav1.GetOptions{})
 		return err == nil && pod.Status.Phase != corev1.PodFailed
 	}, 200*time.Millisecond, 10*time.Millisecond)
 }

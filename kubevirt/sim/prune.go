@@ -18,14 +18,12 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/virt"
 )
 
-// schemas are the structural schemas of the served kinds: those of their Go types, less the fields that an
-// older release does not have.
+// schemas derives structural schemas from the Go types, minus the fields missing from the simulated release.
 type schemas struct {
-	lacks map[reflect.Type][]string
+	missingFields map[reflect.Type][]string
 }
 
-// prune removes the fields that the kind's schema does not have, and refuses values of the wrong type. It
-// returns the paths of what it removed.
+// prune removes unknown fields and returns their paths. It rejects values of the wrong type.
 func (s schemas) prune(t *resource.Type, d *store.Draft) ([]string, error) {
 	var unknown []string
 	for name, raw := range d.Fields {
@@ -36,7 +34,7 @@ func (s schemas) prune(t *resource.Type, d *store.Draft) ([]string, error) {
 			continue
 		}
 		if err := json.Unmarshal(raw, reflect.New(f).Interface()); err != nil {
-			return nil, wrongType(t, d.Meta.Name, name, err)
+			return nil, wrongTypeError(t, d.Meta.Name, name, err)
 		}
 		var v any
 		if err := json.Unmarshal(raw, &v); err != nil {
@@ -57,15 +55,15 @@ func (s schemas) prune(t *resource.Type, d *store.Draft) ([]string, error) {
 	return unknown, nil
 }
 
-// wrongType is the answer to a value of the wrong type: of a VM, KubeVirt's webhook is the first to see it.
-func wrongType(t *resource.Type, object, name string, err error) error {
-	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && t == resource.VirtualMachines {
-		return virt.RefuseType(name+"."+wrong.Field, jsonType(wrong.Type.Kind()), wrong.Value)
+// wrongTypeError returns the error for a mistyped value. For a VM, it comes from KubeVirt's webhook.
+func wrongTypeError(t *resource.Type, object, name string, err error) error {
+	if typeErr, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && t == resource.VirtualMachines {
+		return virt.WrongTypeError(name+"."+typeErr.Field, jsonType(typeErr.Type.Kind()), typeErr.Value)
 	}
 	return invalid(t, object, field.Invalid(field.NewPath(name), field.OmitValueType{}, err.Error()))
 }
 
-// jsonType names a type as OpenAPI does.
+// jsonType returns the OpenAPI type name.
 func jsonType(k reflect.Kind) string {
 	switch k {
 	case reflect.Bool:
@@ -114,12 +112,12 @@ func (s schemas) pruneMap(v map[string]any, t reflect.Type, path string, unknown
 		return
 	}
 	known := jsonFields(t)
-	if len(known) == 0 { // quantities, times and raw JSON read themselves
+	if len(known) == 0 { // quantities, times and raw JSON have custom decoders
 		return
 	}
 	for name, e := range v {
 		f, ok := known[name]
-		if !ok || slices.Contains(s.lacks[t], name) {
+		if !ok || slices.Contains(s.missingFields[t], name) {
 			*unknown = append(*unknown, path+"."+name)
 			delete(v, name)
 			continue
@@ -128,13 +126,13 @@ func (s schemas) pruneMap(v map[string]any, t reflect.Type, path string, unknown
 	}
 }
 
-// fieldsOf remembers jsonFields: the types are few and never change.
-var fieldsOf sync.Map
+// jsonFieldsCache needs no eviction because the set of types is small and fixed.
+var jsonFieldsCache sync.Map
 
-// jsonFields are the fields of a struct by their JSON names, embedded structs included.
+// jsonFields returns a struct's field types by JSON name, including those of embedded structs.
 func jsonFields(t reflect.Type) map[string]reflect.Type {
-	if known, ok := fieldsOf.Load(t); ok {
-		return known.(map[string]reflect.Type) // only stored below
+	if cached, ok := jsonFieldsCache.Load(t); ok {
+		return cached.(map[string]reflect.Type)
 	}
 	fields := map[string]reflect.Type{}
 	for f := range t.Fields() {
@@ -150,6 +148,6 @@ func jsonFields(t reflect.Type) map[string]reflect.Type {
 			fields[name] = f.Type
 		}
 	}
-	fieldsOf.Store(t, fields)
+	jsonFieldsCache.Store(t, fields)
 	return fields
 }

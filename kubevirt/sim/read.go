@@ -29,7 +29,7 @@ func (a *api) get(w http.ResponseWriter, q *request) error {
 }
 
 func (a *api) writeObject(w http.ResponseWriter, q *request, code int, o *store.Object) error {
-	b, err := formOf(q, a.store).object(o)
+	b, err := negotiateEncoder(q, a.store).encodeObject(o)
 	if err != nil {
 		return err
 	}
@@ -37,16 +37,16 @@ func (a *api) writeObject(w http.ResponseWriter, q *request, code int, o *store.
 	return nil
 }
 
-// selection is the filter of a list, watch or deletecollection.
-type selection struct {
+// selector filters a list, watch or deletecollection request.
+type selector struct {
 	namespace string
 	labels    labels.Selector
 	fields    fields.Selector
-	content   bool // fields names more than metadata
+	needsBody bool // the field selector refers to fields outside metadata
 }
 
-func selectionOf(q *request) (selection, error) {
-	s := selection{namespace: q.namespace}
+func parseSelector(q *request) (selector, error) {
+	s := selector{namespace: q.namespace}
 	var err error
 	if s.labels, err = labels.Parse(q.query.Get("labelSelector")); err != nil {
 		return s, apierrors.NewBadRequest(err.Error())
@@ -61,7 +61,7 @@ func selectionOf(q *request) (selection, error) {
 		if !slices.Contains(q.typ.Selectable, r.Field) {
 			return s, apierrors.NewBadRequest("field label not supported: " + r.Field)
 		}
-		s.content = true
+		s.needsBody = true
 	}
 	if q.name != "" {
 		s.fields = fields.AndSelectors(s.fields, fields.OneTermEqualSelector("metadata.name", q.name))
@@ -69,16 +69,16 @@ func selectionOf(q *request) (selection, error) {
 	return s, nil
 }
 
-func (s selection) matches(o *store.Object) bool {
+func (s selector) matches(o *store.Object) bool {
 	return (s.namespace == "" || s.namespace == o.Meta.Namespace) &&
 		s.labels.Matches(labels.Set(o.Meta.Labels)) &&
 		(s.fields.Empty() || s.fields.Matches(s.fieldsOf(o)))
 }
 
-func (s selection) fieldsOf(o *store.Object) fields.Set {
+func (s selector) fieldsOf(o *store.Object) fields.Set {
 	set := fields.Set{"metadata.name": o.Meta.Name, "metadata.namespace": o.Meta.Namespace}
 	var content map[string]any
-	if !s.content || o.Into(&content) != nil {
+	if !s.needsBody || o.Into(&content) != nil {
 		return set
 	}
 	for _, path := range o.Type.Selectable {
@@ -89,20 +89,20 @@ func (s selection) fieldsOf(o *store.Object) fields.Set {
 	return set
 }
 
-// position is where a continued list goes on: after a key, in the snapshot of a revision.
-type position struct {
+// continueToken identifies a snapshot and the last key returned from it.
+type continueToken struct {
 	Revision  uint64 `json:"rv"`
 	Namespace string `json:"ns,omitempty"`
 	Name      string `json:"name"`
 }
 
-func (p position) token() string {
+func (p continueToken) encode() string {
 	b, _ := json.Marshal(p) // a number and strings always encode
 	return base64.RawURLEncoding.EncodeToString(b)
 }
 
-func parsePosition(token string) (position, error) {
-	var p position
+func parseContinueToken(token string) (continueToken, error) {
+	var p continueToken
 	b, err := base64.RawURLEncoding.DecodeString(token)
 	if err == nil {
 		err = json.Unmarshal(b, &p)
@@ -113,17 +113,17 @@ func parsePosition(token string) (position, error) {
 	return p, nil
 }
 
-func (p position) before(o *store.Object) bool {
+func (p continueToken) precedes(o *store.Object) bool {
 	k := o.Key()
 	return k.Namespace > p.Namespace || (k.Namespace == p.Namespace && k.Name > p.Name)
 }
 
 func (a *api) list(w http.ResponseWriter, q *request) error {
-	page, err := a.page(q)
+	page, err := a.listPage(q)
 	if err != nil {
 		return err
 	}
-	b, err := formOf(q, a.store).list(page)
+	b, err := negotiateEncoder(q, a.store).encodeList(page)
 	if err != nil {
 		return err
 	}
@@ -131,14 +131,14 @@ func (a *api) list(w http.ResponseWriter, q *request) error {
 	return nil
 }
 
-// page is what one list request returns.
+// page is the result of one list request.
 type page struct {
 	meta    metav1.ListMeta
 	objects []*store.Object
 }
 
-func (a *api) page(q *request) (page, error) {
-	sel, err := selectionOf(q)
+func (a *api) listPage(q *request) (page, error) {
+	sel, err := parseSelector(q)
 	if err != nil {
 		return page{}, err
 	}
@@ -154,7 +154,7 @@ func (a *api) page(q *request) (page, error) {
 	remaining := int64(0)
 	for _, o := range snap.Objects {
 		switch {
-		case (after.Name != "" && !after.before(o)) || !sel.matches(o):
+		case (after.Name != "" && !after.precedes(o)) || !sel.matches(o):
 		case limit > 0 && int64(len(p.objects)) == limit:
 			remaining++
 		default:
@@ -163,7 +163,7 @@ func (a *api) page(q *request) (page, error) {
 	}
 	if remaining > 0 {
 		last := p.objects[len(p.objects)-1].Key()
-		p.meta.Continue = position{snap.Revision, last.Namespace, last.Name}.token()
+		p.meta.Continue = continueToken{snap.Revision, last.Namespace, last.Name}.encode()
 		if sel.labels.Empty() && sel.fields.Empty() {
 			p.meta.RemainingItemCount = &remaining
 		}
@@ -171,17 +171,17 @@ func (a *api) page(q *request) (page, error) {
 	return p, nil
 }
 
-func (a *api) snapshotOf(q *request) (store.Snapshot, position, error) {
+func (a *api) snapshotOf(q *request) (store.Snapshot, continueToken, error) {
 	token := q.query.Get("continue")
 	switch {
 	case token != "":
 	case q.query.Get("resourceVersionMatch") == string(metav1.ResourceVersionMatchExact):
 		snap, err := a.snapshotAt(q)
-		return snap, position{}, err
+		return snap, continueToken{}, err
 	default:
-		return a.store.List(q.typ), position{}, a.checkRevision(q)
+		return a.store.List(q.typ), continueToken{}, a.checkRevision(q)
 	}
-	p, err := parsePosition(token)
+	p, err := parseContinueToken(token)
 	if err != nil {
 		return store.Snapshot{}, p, err
 	}
@@ -193,23 +193,23 @@ func (a *api) snapshotOf(q *request) (store.Snapshot, position, error) {
 	return snap, p, nil
 }
 
-// snapshotAt is the list at exactly a revision.
+// snapshotAt returns the snapshot at exactly the requested resourceVersion.
 func (a *api) snapshotAt(q *request) (store.Snapshot, error) {
 	if err := a.checkRevision(q); err != nil {
 		return store.Snapshot{}, err
 	}
-	at, err := parseRevision(q.query.Get("resourceVersion"))
+	revision, err := parseRevision(q.query.Get("resourceVersion"))
 	if err != nil {
 		return store.Snapshot{}, err
 	}
-	snap, ok := a.store.ListAt(q.typ, at)
+	snap, ok := a.store.ListAt(q.typ, revision)
 	if !ok {
 		return snap, apierrors.NewResourceExpired("The provided resource version is too old.")
 	}
 	return snap, nil
 }
 
-// parseRevision reads a resourceVersion. The error has no reason, which a list gives it.
+// parseRevision parses a resourceVersion. Its error has no Status reason; lists wrap it in a BadRequest.
 func parseRevision(text string) (uint64, error) {
 	n, err := strconv.ParseUint(text, 10, 64)
 	if err != nil {
@@ -219,7 +219,7 @@ func parseRevision(text string) (uint64, error) {
 	return n, nil
 }
 
-// checkRevision refuses a list at a revision that does not exist yet.
+// checkRevision rejects a resourceVersion from the future.
 func (a *api) checkRevision(q *request) error {
 	rv := q.query.Get("resourceVersion")
 	if rv == "" {
@@ -229,8 +229,8 @@ func (a *api) checkRevision(q *request) error {
 	if err != nil {
 		return apierrors.NewBadRequest("invalid resource version: " + err.Error())
 	}
-	if have := a.store.Revision(); want > have {
-		return apierrors.NewTimeoutError(fmt.Sprintf("Too large resource version: %d, current: %d", want, have), 1)
+	if current := a.store.Revision(); want > current {
+		return apierrors.NewTimeoutError(fmt.Sprintf("Too large resource version: %d, current: %d", want, current), 1)
 	}
 	return nil
 }
@@ -247,8 +247,8 @@ func intParam(q *request, name string) (int64, error) {
 	return n, nil
 }
 
-// joinItems writes a list from encoded items.
-func joinItems(apiVersion, kind string, meta metav1.ListMeta, items [][]byte) ([]byte, error) {
+// encodeItems builds a list from encoded items.
+func encodeItems(apiVersion, kind string, meta metav1.ListMeta, items [][]byte) ([]byte, error) {
 	m, err := json.Marshal(meta)
 	if err != nil {
 		return nil, fmt.Errorf("encode list metadata: %w", err)

@@ -14,10 +14,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// settings are n ConfigMaps c-000 … in namespace default.
-func settings(t *testing.T, n int) cluster {
+// startWithConfigMaps starts a cluster with n ConfigMaps, c-000 and so on, in the default namespace.
+func startWithConfigMaps(t *testing.T, n int) cluster {
 	t.Helper()
-	c := start(t, sim.Options{})
+	c := startCluster(t, sim.Options{})
 	for i := range n {
 		_, err := c.kube.CoreV1().ConfigMaps("default").Create(t.Context(), &corev1.ConfigMap{
 			ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprintf("c-%03d", i), Labels: map[string]string{"odd": fmt.Sprint(i % 2)}}}, metav1.CreateOptions{})
@@ -26,8 +26,8 @@ func settings(t *testing.T, n int) cluster {
 	return c
 }
 
-func TestPagesOfAListShowOneRevision(t *testing.T) {
-	c := settings(t, 25)
+func TestListPagesShareOneRevision(t *testing.T) {
+	c := startWithConfigMaps(t, 25)
 	api := c.kube.CoreV1().ConfigMaps("default")
 	first, err := api.List(t.Context(), metav1.ListOptions{Limit: 10})
 	require.NoError(t, err)
@@ -50,23 +50,23 @@ func TestPagesOfAListShowOneRevision(t *testing.T) {
 	require.Len(t, fresh.Items, 23)
 }
 
-func TestSelectorsOfAList(t *testing.T) {
-	c := settings(t, 10)
+func TestListSelectors(t *testing.T) {
+	c := startWithConfigMaps(t, 10)
 	for name, tc := range map[string]struct {
 		opts  metav1.ListOptions
 		count int
 		bad   bool
 	}{
-		"label":             {metav1.ListOptions{LabelSelector: "odd=1"}, 5, false},
-		"label set":         {metav1.ListOptions{LabelSelector: "odd in (0,1)"}, 10, false},
-		"label absent":      {metav1.ListOptions{LabelSelector: "!odd"}, 0, false},
-		"name":              {metav1.ListOptions{FieldSelector: "metadata.name=c-003"}, 1, false},
-		"namespace":         {metav1.ListOptions{FieldSelector: "metadata.namespace=other"}, 0, false},
-		"both, paged":       {metav1.ListOptions{LabelSelector: "odd=1", Limit: 3}, 3, false},
-		"unknown field":     {metav1.ListOptions{FieldSelector: "spec.x=1"}, 0, true},
-		"broken label":      {metav1.ListOptions{LabelSelector: "=="}, 0, true},
-		"broken continue":   {metav1.ListOptions{Continue: "%%%"}, 0, true},
-		"invented revision": {metav1.ListOptions{ResourceVersion: "x"}, 0, true},
+		"label":            {metav1.ListOptions{LabelSelector: "odd=1"}, 5, false},
+		"label set":        {metav1.ListOptions{LabelSelector: "odd in (0,1)"}, 10, false},
+		"label absent":     {metav1.ListOptions{LabelSelector: "!odd"}, 0, false},
+		"name":             {metav1.ListOptions{FieldSelector: "metadata.name=c-003"}, 1, false},
+		"namespace":        {metav1.ListOptions{FieldSelector: "metadata.namespace=other"}, 0, false},
+		"both, paged":      {metav1.ListOptions{LabelSelector: "odd=1", Limit: 3}, 3, false},
+		"unknown field":    {metav1.ListOptions{FieldSelector: "spec.x=1"}, 0, true},
+		"invalidlabel":     {metav1.ListOptions{LabelSelector: "=="}, 0, true},
+		"invalidcontinue":  {metav1.ListOptions{Continue: "%%%"}, 0, true},
+		"invalid revision": {metav1.ListOptions{ResourceVersion: "x"}, 0, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			list, err := c.kube.CoreV1().ConfigMaps("").List(t.Context(), tc.opts)
@@ -81,7 +81,7 @@ func TestSelectorsOfAList(t *testing.T) {
 }
 
 func TestFieldsOfPodsAndEventsAreSelectable(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	for selector, want := range map[string]int{"status.phase=Running": 1, "status.phase=Failed": 0, "spec.nodeName!=": 1} {
 		pods, err := c.kube.CoreV1().Pods("cp1").List(t.Context(), metav1.ListOptions{FieldSelector: selector})
 		require.NoError(t, err)
@@ -95,7 +95,7 @@ func TestFieldsOfPodsAndEventsAreSelectable(t *testing.T) {
 }
 
 func TestListPagesExpire(t *testing.T) {
-	c := settings(t, 5)
+	c := startWithConfigMaps(t, 5)
 	api := c.kube.CoreV1().ConfigMaps("default")
 	first, err := api.List(t.Context(), metav1.ListOptions{Limit: 2})
 	require.NoError(t, err)
@@ -104,8 +104,8 @@ func TestListPagesExpire(t *testing.T) {
 	require.True(t, apierrors.IsResourceExpired(err), err)
 }
 
-func TestMetadataOnlyForm(t *testing.T) {
-	c := settings(t, 3)
+func TestMetadataOnlyResponse(t *testing.T) {
+	c := startWithConfigMaps(t, 3)
 	m, err := metadata.NewForConfig(c.RESTConfig())
 	require.NoError(t, err)
 	list, err := m.Resource(corev1.SchemeGroupVersion.WithResource("configmaps")).List(t.Context(), metav1.ListOptions{Limit: 2})
@@ -115,8 +115,8 @@ func TestMetadataOnlyForm(t *testing.T) {
 	require.NotEmpty(t, list.Continue)
 }
 
-func TestTableForm(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+func TestTableResponse(t *testing.T) {
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	b, err := c.virt.KubevirtV1().RESTClient().Get().AbsPath("/apis/kubevirt.io/v1/namespaces/cp1/virtualmachines").
 		SetHeader("Accept", "application/json;as=Table;v=v1;g=meta.k8s.io").DoRaw(t.Context())
 	require.NoError(t, err)
@@ -132,8 +132,8 @@ func TestTableForm(t *testing.T) {
 	require.Equal(t, []any{"Stopped", "False"}, table.Rows[1].Cells[2:])
 }
 
-func TestDiscoveryNamesEverything(t *testing.T) {
-	c := start(t, sim.Options{})
+func TestDiscoveryListsServedResources(t *testing.T) {
+	c := startCluster(t, sim.Options{})
 	_, lists, err := c.kube.Discovery().ServerGroupsAndResources()
 	require.NoError(t, err)
 	found := map[string]bool{}
@@ -153,7 +153,7 @@ func TestDiscoveryNamesEverything(t *testing.T) {
 }
 
 func TestUnservedPathsAreNotFound(t *testing.T) {
-	c := start(t, sim.Options{})
+	c := startCluster(t, sim.Options{})
 	for _, path := range []string{"/nothing", "/apis/nothing.io", "/apis/kubevirt.io/v7", "/apis/kubevirt.io/v1/nothings", "/api/v1/namespaces/default/pods/x/log",
 		"/apis/cdi.kubevirt.io/v1beta1/namespaces/default/datavolumes/x/scale", "/api" + "/v9/pods"} {
 		_, err := c.kube.CoreV1().RESTClient().Get().AbsPath(path).DoRaw(t.Context())

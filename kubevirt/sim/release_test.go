@@ -19,14 +19,14 @@ const (
 	noEmptyTray    = "DeclarativeHotplugVolumes feature gate not enabled, cannot define an empty CD-ROM disk"
 )
 
-var both = map[string]bool{"RebootPolicy": true, "DeclarativeHotplugVolumes": true}
+var bothGates = map[string]bool{"RebootPolicy": true, "DeclarativeHotplugVolumes": true}
 
 func terminatesOnReboot(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	policy := kubevirtv1.RebootPolicyTerminate
 	s.Domain.RebootPolicy = &policy
 }
 
-func emptyTray(s *kubevirtv1.VirtualMachineInstanceSpec) {
+func addEmptyCDROM(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	s.Domain.Devices.Disks = append(s.Domain.Devices.Disks, kubevirtv1.Disk{Name: "tray", DiskDevice: kubevirtv1.DiskDevice{CDRom: &kubevirtv1.CDRomTarget{Bus: "sata"}}})
 }
 
@@ -35,37 +35,37 @@ func TestReleasesAndGatesDecideWhatIsAdmitted(t *testing.T) {
 	for name, tc := range map[string]struct {
 		release string
 		gates   map[string]bool
-		policy  string // what a rebootPolicy is refused with
-		dropped bool   // instead of refused
-		tray    string // what an empty tray is refused with
+		policy  string // expected error for a rebootPolicy
+		dropped bool   // rebootPolicy is pruned, not rejected
+		tray    string // expected error for an empty CD-ROM drive
 		version string
 	}{
 		"newest":               {version: "v1.9.0"},
 		"1.9, gates off":       {release: "1.9", gates: off, policy: noRebootPolicy, tray: noEmptyTray, version: "v1.9.0"},
 		"1.8":                  {release: "1.8", policy: noRebootPolicy, tray: noEmptyTray, version: "v1.8.0"},
-		"1.8, gates on":        {release: "1.8", gates: both, version: "v1.8.0"},
+		"1.8, gates on":        {release: "1.8", gates: bothGates, version: "v1.8.0"},
 		"1.7":                  {release: "1.7", dropped: true, tray: noEmptyTray, version: "v1.7.0"},
 		"1.7, empty trays on":  {release: "1.7", gates: map[string]bool{"DeclarativeHotplugVolumes": true}, dropped: true, version: "v1.7.0"},
 		"1.9, one of them off": {gates: map[string]bool{"RebootPolicy": false}, policy: noRebootPolicy, version: "v1.9.0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := start(t, sim.Options{KubeVirt: tc.release, Gates: tc.gates, Delays: immediate()})
+			c := startCluster(t, sim.Options{KubeVirt: tc.release, Gates: tc.gates, Delays: noDelays()})
 			createNamespace(t, c, "cp1")
 			vms := c.virt.KubevirtV1().VirtualMachines("cp1")
 			for _, options := range []metav1.CreateOptions{{DryRun: []string{metav1.DryRunAll}}, {}} {
-				vm, err := vms.Create(t.Context(), machine("policy", "Halted", template(terminatesOnReboot)), options)
+				vm, err := vms.Create(t.Context(), newVM("policy", "Halted", withTemplate(terminatesOnReboot)), options)
 				switch {
 				case tc.policy != "":
-					requireRefused(t, err, tc.policy)
+					requireDenied(t, err, tc.policy)
 				default:
 					require.NoError(t, err)
 					require.Equal(t, tc.dropped, vm.Spec.Template.Spec.Domain.RebootPolicy == nil)
 				}
 			}
-			_, err := vms.Create(t.Context(), machine("tray", "Halted", template(emptyTray)), metav1.CreateOptions{})
+			_, err := vms.Create(t.Context(), newVM("tray", "Halted", withTemplate(addEmptyCDROM)), metav1.CreateOptions{})
 			if tc.tray != "" {
-				requireRefused(t, err, tc.tray)
+				requireDenied(t, err, tc.tray)
 			} else {
 				require.NoError(t, err)
 			}
@@ -79,25 +79,25 @@ func TestReleasesAndGatesDecideWhatIsAdmitted(t *testing.T) {
 	}
 }
 
-func requireRefused(t *testing.T, err error, text string) {
+func requireDenied(t *testing.T, err error, text string) {
 	t.Helper()
 	require.True(t, apierrors.IsInvalid(err), "%v", err)
-	require.Equal(t, `admission webhook "virtualmachine-validator.kubevirt.io" denied the request: `+text, status(err).Message)
+	require.Equal(t, `admission webhook "virtualmachine-validator.kubevirt.io" denied the request: `+text, statusOf(err).Message)
 }
 
-func TestGateSwitchedWhileItRuns(t *testing.T) {
-	c := start(t, sim.Options{Delays: immediate()})
+func TestFeatureGateChangesAtRuntime(t *testing.T) {
+	c := startCluster(t, sim.Options{Delays: noDelays()})
 	createNamespace(t, c, "cp1")
-	_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Create(t.Context(), machine("m", "Halted", template(emptyTray)), metav1.CreateOptions{})
+	_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Create(t.Context(), newVM("m", "Halted", withTemplate(addEmptyCDROM)), metav1.CreateOptions{})
 	require.NoError(t, err)
 	_, err = c.virt.KubevirtV1().KubeVirts("kubevirt").Patch(t.Context(), "kubevirt", types.MergePatchType,
 		[]byte(`{"spec":{"configuration":{"developerConfiguration":{"disabledFeatureGates":["DeclarativeHotplugVolumes"]}}}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
 	_, err = c.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "m", types.MergePatchType, []byte(`{"metadata":{"labels":{"a":"b"}}}`), metav1.PatchOptions{})
-	requireRefused(t, err, noEmptyTray) // any change of a machine that has an empty tray
+	requireDenied(t, err, noEmptyTray) // every update of a VM with an empty drive is denied
 }
 
-func TestOlderImportersDropFields(t *testing.T) {
+func TestOlderCDIDropsFields(t *testing.T) {
 	insecure := true
 	for release, tc := range map[string]struct {
 		version            string
@@ -109,7 +109,7 @@ func TestOlderImportersDropFields(t *testing.T) {
 	} {
 		t.Run("CDI "+release, func(t *testing.T) {
 			t.Parallel()
-			c := start(t, sim.Options{CDI: release})
+			c := startCluster(t, sim.Options{CDI: release})
 			cdi, err := containerizeddataimporter.NewForConfig(c.RESTConfig())
 			require.NoError(t, err)
 			dv := dataVolume("disk", "local")
@@ -126,12 +126,12 @@ func TestOlderImportersDropFields(t *testing.T) {
 	}
 }
 
-func TestUnknownReleasesAndGatesAreNotImitated(t *testing.T) {
+func TestUnknownReleasesAndGatesAreRejected(t *testing.T) {
 	for want, o := range map[string]sim.Options{
-		`KubeVirt "1.6" is not imitated; these are: 1.9, 1.8, 1.7`: {KubeVirt: "1.6"},
-		`CDI "2" is not imitated; these are: 1.66, 1.65, 1.64`:     {CDI: "2"},
-		`KubeVirt v1.7.0 has no feature gate "RebootPolicy" that the simulator acts on; it has: DeclarativeHotplugVolumes, HotplugVolumes`: {
-			KubeVirt: "1.7", Gates: both},
+		`cannot simulate KubeVirt "1.6"; supported versions: 1.9, 1.8, 1.7`: {KubeVirt: "1.6"},
+		`cannot simulate CDI "2"; supported versions: 1.66, 1.65, 1.64`:     {CDI: "2"},
+		`simulated KubeVirt v1.7.0 has no feature gate "RebootPolicy"; supported gates: DeclarativeHotplugVolumes, HotplugVolumes`: {
+			KubeVirt: "1.7", Gates: bothGates},
 	} {
 		_, err := sim.Start(t.Context(), o)
 		require.EqualError(t, err, want)

@@ -15,7 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// request is an API request taken apart as Kubernetes does it.
+// request is a parsed API request, like the API server's RequestInfo.
 type request struct {
 	http  *http.Request
 	query url.Values
@@ -28,12 +28,12 @@ type request struct {
 	name           string
 	subresource    string
 
-	// typ is nil for what is not stored: reviews and KubeVirt's subresources.
+	// typ is nil for reviews and KubeVirt subresources, which are not stored.
 	typ *resource.Type
 }
 
-// parse takes the URL apart; false when it is no resource URL.
-func parse(r *http.Request) (*request, bool) {
+// parseRequest returns false for non-resource URLs.
+func parseRequest(r *http.Request) (*request, bool) {
 	parts := strings.Split(strings.Trim(r.URL.Path, "/"), "/")
 	q := &request{http: r, query: r.URL.Query()}
 	switch {
@@ -58,11 +58,11 @@ func parse(r *http.Request) (*request, bool) {
 		q.namespace = ""
 	}
 	q.typ = resource.Lookup(q.group, q.version, q.resource)
-	q.verb = verb(q)
+	q.verb = requestVerb(q)
 	return q, true
 }
 
-func verb(q *request) string {
+func requestVerb(q *request) string {
 	switch q.http.Method {
 	case http.MethodGet, http.MethodHead:
 		switch {
@@ -89,7 +89,7 @@ func verb(q *request) string {
 
 func (q *request) key() store.Key { return store.Key{Namespace: q.namespace, Name: q.name} }
 
-// target is the resource as rights and faults name it: with its subresource.
+// target returns "resource" or "resource/subresource", as used in RBAC and fault rules.
 func (q *request) target() string {
 	if q.subresource == "" {
 		return q.resource
@@ -97,7 +97,7 @@ func (q *request) target() string {
 	return q.resource + "/" + q.subresource
 }
 
-// checkOptions refuses parameters of a write that have no such value.
+// checkOptions validates the query parameters of a write.
 func checkOptions(q *request) error {
 	kinds := map[string]string{"create": "CreateOptions", "update": "UpdateOptions", "patch": "PatchOptions", "delete": "DeleteOptions"}
 	kind, ok := kinds[q.verb]

@@ -10,7 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// reviews are the kinds that are answered and not stored.
+// reviews holds the handlers of the review resources, which are not stored.
 var reviews = map[string]func(*api, *request, []byte) (any, error){
 	"selfsubjectaccessreviews": (*api).selfSubjectAccessReview,
 	"subjectaccessreviews":     (*api).subjectAccessReview,
@@ -18,40 +18,40 @@ var reviews = map[string]func(*api, *request, []byte) (any, error){
 	"selfsubjectreviews":       (*api).selfSubjectReview,
 }
 
-func (a *api) review(w http.ResponseWriter, q *request) error {
+func (a *api) serveReview(w http.ResponseWriter, q *request) error {
 	b, err := readJSON(q)
 	if err != nil {
 		return err
 	}
-	answer, err := reviews[q.resource](a, q, b)
+	response, err := reviews[q.resource](a, q, b)
 	if err != nil {
 		return apierrors.NewBadRequest(err.Error())
 	}
-	a.writeJSON(w, http.StatusCreated, answer)
+	a.writeJSON(w, http.StatusCreated, response)
 	return nil
 }
 
 func (a *api) selfSubjectAccessReview(q *request, b []byte) (any, error) {
 	var r authorizationv1.SelfSubjectAccessReview
 	err := json.Unmarshal(b, &r)
-	r.Status = a.decide(q.user, r.Spec.ResourceAttributes)
+	r.Status = a.reviewAccess(q.user, r.Spec.ResourceAttributes)
 	return &r, err
 }
 
 func (a *api) subjectAccessReview(_ *request, b []byte) (any, error) {
 	var r authorizationv1.SubjectAccessReview
 	err := json.Unmarshal(b, &r)
-	r.Status = a.decide(r.Spec.User, r.Spec.ResourceAttributes)
+	r.Status = a.reviewAccess(r.Spec.User, r.Spec.ResourceAttributes)
 	return &r, err
 }
 
-// decide includes the denials among the faults, so that a review and the request agree.
-func (a *api) decide(user string, r *authorizationv1.ResourceAttributes) authorizationv1.SubjectAccessReviewStatus {
+// reviewAccess takes deny faults into account, so that an access review agrees with the actual request.
+func (a *api) reviewAccess(user string, r *authorizationv1.ResourceAttributes) authorizationv1.SubjectAccessReviewStatus {
 	if r == nil {
 		return authorizationv1.SubjectAccessReviewStatus{Allowed: true} // non-resource URLs
 	}
 	q := &request{user: user, verb: r.Verb, group: r.Group, resource: r.Resource, subresource: r.Subresource, namespace: r.Namespace, name: r.Name}
-	allowed := a.users.allowed(attributes{user, q.verb, q.group, q.target(), q.namespace, q.name}) && !a.faults.denied(q)
+	allowed := a.users.isAllowed(attributes{user, q.verb, q.group, q.target(), q.namespace, q.name}) && !a.faults.isDenied(q)
 	return authorizationv1.SubjectAccessReviewStatus{Allowed: allowed}
 }
 
@@ -66,28 +66,28 @@ func (a *api) tokenReview(_ *request, b []byte) (any, error) {
 	var r authenticationv1.TokenReview
 	err := json.Unmarshal(b, &r)
 	if user, ok := a.users.byToken(r.Spec.Token); ok {
-		r.Status = user.status(r.Spec.Audiences)
+		r.Status = user.reviewToken(r.Spec.Audiences)
 	}
 	r.Spec.Token = ""
 	return &r, err
 }
 
-// status is what is said of the user's token to somebody who is one of the audiences; none means the API itself.
-func (u *User) status(audiences []string) authenticationv1.TokenReviewStatus {
-	own, asked := u.Audiences, audiences
-	if len(own) == 0 {
-		own = []string{ownAudience}
+// reviewToken validates the user's token for the given audiences, which default to the API server's.
+func (u *User) reviewToken(audiences []string) authenticationv1.TokenReviewStatus {
+	granted, requested := u.Audiences, audiences
+	if len(granted) == 0 {
+		granted = []string{apiAudience}
 	}
-	if len(asked) == 0 {
-		asked = []string{ownAudience}
+	if len(requested) == 0 {
+		requested = []string{apiAudience}
 	}
-	both := slices.DeleteFunc(slices.Clone(asked), func(a string) bool { return !slices.Contains(own, a) })
-	if len(both) == 0 {
+	common := slices.DeleteFunc(slices.Clone(requested), func(a string) bool { return !slices.Contains(granted, a) })
+	if len(common) == 0 {
 		return authenticationv1.TokenReviewStatus{Error: "[invalid bearer token, token audiences do not match]"}
 	}
 	status := authenticationv1.TokenReviewStatus{Authenticated: true, User: authenticationv1.UserInfo{Username: u.Name, UID: u.UID, Groups: u.Groups}}
 	if len(audiences) > 0 {
-		status.Audiences = both
+		status.Audiences = common
 	}
 	return status
 }

@@ -11,10 +11,10 @@ import (
 )
 
 func TestSuccessfulImportAsksForScratchSpace(t *testing.T) {
-	dv := fromHTTP(serveImage(t, image("live")))
+	dv := httpDataVolume(serveImage(t, newImage("live")))
 	dv.Annotations = map[string]string{guest.KeyImportHold: "true"}
-	p := importing(t, immediate(), dv)
-	w, err := p.cdi.CdiV1beta1().DataVolumes("cp1").Watch(t.Context(), metav1.ListOptions{ResourceVersion: p.volume(t).ResourceVersion})
+	p := startImport(t, noDelays(), dv)
+	w, err := p.cdi.CdiV1beta1().DataVolumes("cp1").Watch(t.Context(), metav1.ListOptions{ResourceVersion: p.dataVolume(t).ResourceVersion})
 	require.NoError(t, err)
 	defer w.Stop()
 	p.annotate(t, "null")

@@ -26,10 +26,10 @@ import (
 
 const readHeaderTimeout = 10 * time.Second
 
-// Delays are how long things take in the simulated cluster.
+// Delays sets the duration of simulated operations.
 type Delays = virt.Delays
 
-// DefaultDelays are quick, but long enough to see every state.
+// DefaultDelays returns delays that are short but make every state observable.
 func DefaultDelays() Delays {
 	return Delays{
 		Schedule: 50 * time.Millisecond, Launch: 100 * time.Millisecond, Import: 300 * time.Millisecond, BackOff: 10 * time.Second, Hotplug: 50 * time.Millisecond,
@@ -37,66 +37,65 @@ func DefaultDelays() Delays {
 	}
 }
 
-// Container and Program are what pods of users run; see Options.
+// Container and Program define what user-created pods run. See Options.Program.
 type (
 	Container = virt.Container
 	Program   = virt.Program
 )
 
-// Options of Start. The zero value serves an empty cluster on a free loopback port.
+// Options configures Start. The zero value serves an empty cluster on a free loopback port.
 type Options struct {
 	// Listen is the address to serve on; the default is 127.0.0.1:0.
 	Listen string
-	// Fleet is what the cluster contains at the start; see DefaultFleet, ParseFleet and Generate.
+	// Fleet holds the initial objects. See DefaultFleet, ParseFleet and Generate.
 	Fleet Fleet
-	// KubeVirt is the release that is imitated: "1.9", "1.8" or "1.7"; the default is the newest. In 1.8 the gates
-	// RebootPolicy and DeclarativeHotplugVolumes are off unless Gates says otherwise; 1.7 drops the field rebootPolicy
-	// silently, and its RestartRequired stays until the machine stops.
+	// KubeVirt is the release to simulate: "1.9" (default), "1.8" or "1.7". In 1.8 the feature gates RebootPolicy and
+	// DeclarativeHotplugVolumes are off by default. 1.7 silently drops the rebootPolicy field and keeps the
+	// RestartRequired condition until the VM stops.
 	KubeVirt string
-	// CDI is the release of CDI: "1.66", "1.65", which drops the field insecureSkipVerify of HTTP sources, or "1.64",
-	// which drops checksum too; the default is the newest.
+	// CDI is the release to simulate: "1.66" (default), "1.65" or "1.64". 1.65 drops insecureSkipVerify from HTTP
+	// sources, and 1.64 also drops checksum.
 	CDI string
-	// Gates switches feature gates of KubeVirt on or off, against what is usual in the release. They can be changed
-	// while it runs, in the KubeVirt object.
+	// Gates overrides the release's default feature gates. Edit the KubeVirt object to change them at runtime.
 	Gates map[string]bool
-	// Harvester adds Harvester's mutating webhook: a VM that leaves Halted gets the run strategy in its annotation
-	// harvesterhci.io/vmRunStrategy, which holds its last other one, or else RerunOnFailure.
+	// Harvester enables Harvester's mutating webhook. A VM that leaves Halted gets its previous run strategy from the
+	// annotation harvesterhci.io/vmRunStrategy, or RerunOnFailure if that is missing.
 	Harvester bool
-	// Program is what the first container of each pod runs that a user makes, in this process and whatever its image is;
-	// default none: such pods stay pending.
+	// Program runs in-process as the first container of every user-created pod, whatever its image. If nil, such pods
+	// stay Pending.
 	Program Program
 	// Delays default to DefaultDelays. A pointer to a zero value makes everything immediate.
 	Delays *Delays
 	// Clock drives the objects and their delays; the default is real time. Connections always use real time.
 	Clock clock.WithTicker
-	// Logger defaults to silence.
+	// Logger defaults to discarding all entries.
 	Logger *slog.Logger
 	// Token is the bearer token of DefaultUser; the default is generated.
 	Token string
-	// Users are further users of the API, with their own tokens and rights.
+	// Users are additional API users with their own tokens and permissions.
 	Users []User
-	// Certificate and CA, which is PEM, are what the server shows and what clients trust; the default is a
-	// generated pair for loopback.
+	// Certificate is the serving certificate, and CA is the PEM bundle that clients trust. By default both are
+	// generated for loopback.
 	Certificate *tls.Certificate
 	CA          []byte
 }
 
 // Server is a running simulated cluster.
 type Server struct {
-	api      *api
-	ca       []byte
-	url      string
-	http     *http.Server
-	cancel   context.CancelFunc
-	finished sync.WaitGroup
+	api    *api
+	ca     []byte
+	url    string
+	http   *http.Server
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
 
 	mu     sync.Mutex
-	closed bool // no request may be counted any more
+	closed bool // no more requests may be added to wg
 }
 
 // Start serves a simulated cluster until ctx ends or Close is called.
 func Start(ctx context.Context, o Options) (*Server, error) {
-	if err := o.complete(); err != nil {
+	if err := o.setDefaults(); err != nil {
 		return nil, err
 	}
 	st := store.New(o.Clock)
@@ -109,8 +108,8 @@ func Start(ctx context.Context, o Options) (*Server, error) {
 	}
 	v := virt.New(virt.Options{Store: st, Clock: o.Clock, Delays: *o.Delays, Log: o.Logger, Jitter: jitter, Release: release, Gates: o.Gates,
 		Harvester: o.Harvester, Program: o.Program})
-	known := schemas{release.Lacks()}
-	if err := o.Fleet.seed(v, known); err != nil {
+	releaseSchemas := schemas{release.MissingFields()}
+	if err := o.Fleet.seed(v, releaseSchemas); err != nil {
 		return nil, fmt.Errorf("load fleet%s: %w", o.Fleet.file, err)
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", o.Listen)
@@ -119,9 +118,9 @@ func Start(ctx context.Context, o Options) (*Server, error) {
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	s := &Server{
-		api: &api{store: st, virt: v, schemas: known, faults: newFaults(st), wall: clock.RealClock{}, log: o.Logger,
+		api: &api{store: st, virt: v, schemas: releaseSchemas, faults: newFaults(st), wallClock: clock.RealClock{}, log: o.Logger,
 			users: newUsers(append([]User{{Name: DefaultUser, Token: o.Token}}, o.Users...)...)},
-		ca: o.CA, url: "https://" + reachable(listener.Addr()), cancel: cancel,
+		ca: o.CA, url: "https://" + dialAddress(listener.Addr()), cancel: cancel,
 	}
 	s.http = &http.Server{
 		Handler: http.HandlerFunc(s.serve), ReadHeaderTimeout: readHeaderTimeout,
@@ -129,25 +128,25 @@ func Start(ctx context.Context, o Options) (*Server, error) {
 		TLSConfig:   &tls.Config{Certificates: []tls.Certificate{*o.Certificate}, MinVersion: tls.VersionTLS12},
 		ErrorLog:    log.New(logWriter{o.Logger}, "", 0),
 	}
-	s.finished.Go(func() { v.Run(ctx) })
-	s.finished.Go(func() {
+	s.wg.Go(func() { v.Run(ctx) })
+	s.wg.Go(func() {
 		if err := s.http.ServeTLS(listener, "", ""); !errors.Is(err, http.ErrServerClosed) {
-			o.Logger.Error("simulated API ended", "err", err)
+			o.Logger.Error("simulated API server failed", "err", err)
 		}
 	})
-	context.AfterFunc(ctx, func() { _ = s.http.Close() }) // the listener's error has no reader
+	context.AfterFunc(ctx, func() { _ = s.http.Close() }) // there is no caller to report the error to
 	return s, nil
 }
 
-// reachable is the address of a listener as seen from this machine, where one that listens everywhere is loopback.
-func reachable(a net.Addr) string {
+// dialAddress returns the listener's address, with a wildcard replaced by loopback.
+func dialAddress(a net.Addr) string {
 	if tcp, ok := a.(*net.TCPAddr); ok && tcp.IP.IsUnspecified() {
 		return net.JoinHostPort("127.0.0.1", strconv.Itoa(tcp.Port))
 	}
 	return a.String()
 }
 
-func (o *Options) complete() error {
+func (o *Options) setDefaults() error {
 	if o.Listen == "" {
 		o.Listen = "127.0.0.1:0"
 	}
@@ -172,51 +171,51 @@ func (o *Options) complete() error {
 	return err
 }
 
-func jitter(limit time.Duration) time.Duration { return mathrand.N(limit) } //nolint:gosec // spreads retries
+func jitter(limit time.Duration) time.Duration { return mathrand.N(limit) } //nolint:gosec // jitter needs no secure randomness
 
-// serve counts the requests in flight, so that Close can wait for them.
+// serve tracks in-flight requests so that Close can wait for them.
 func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
-	if !s.enter() {
+	if !s.trackRequest() {
 		panic(http.ErrAbortHandler)
 	}
-	defer s.finished.Done()
+	defer s.wg.Done()
 	s.api.ServeHTTP(w, r)
 }
 
-func (s *Server) enter() bool {
+func (s *Server) trackRequest() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.closed {
-		s.finished.Add(1)
+		s.wg.Add(1)
 	}
 	return !s.closed
 }
 
-// Close ends the cluster and waits for all its goroutines.
+// Close stops the cluster and waits for its goroutines.
 func (s *Server) Close() {
 	s.mu.Lock()
 	s.closed = true
 	s.mu.Unlock()
-	s.cancel() // ends watches, waits and, by closing it, the HTTP server
-	s.finished.Wait()
+	s.cancel() // stops watches, injected delays and the HTTP server
+	s.wg.Wait()
 }
 
-// URL is the address of the API.
+// URL returns the API server's URL.
 func (s *Server) URL() string { return s.url }
 
-// Faults are the faults that can be injected.
+// Faults returns the fault injector.
 func (s *Server) Faults() *Faults { return s.api.faults }
 
-// RESTConfig is the client configuration of DefaultUser, without a rate limit of its own.
+// RESTConfig returns a client configuration for DefaultUser, without client-side rate limiting.
 func (s *Server) RESTConfig() *rest.Config { return s.RESTConfigFor(DefaultUser) }
 
-// SetUsers replaces all users but DefaultUser: those that are left out have no account and no rights any more.
+// SetUsers replaces all users except DefaultUser.
 func (s *Server) SetUsers(others ...User) {
 	all := append([]User{s.api.users.all()[0]}, others...)
-	s.api.users.known.Store(&all)
+	s.api.users.current.Store(&all)
 }
 
-// RESTConfigFor is the client configuration of a user. An unknown user gets no token, and so 401.
+// RESTConfigFor returns a client configuration for a user. An unknown user gets no token, so requests fail with 401.
 func (s *Server) RESTConfigFor(user string) *rest.Config {
 	c := &rest.Config{Host: s.url, TLSClientConfig: rest.TLSClientConfig{CAData: s.ca}, QPS: -1}
 	for _, u := range s.api.users.all() {
@@ -227,7 +226,7 @@ func (s *Server) RESTConfigFor(user string) *rest.Config {
 	return c
 }
 
-// Kubeconfig is a kubeconfig file for DefaultUser.
+// Kubeconfig returns a kubeconfig for DefaultUser.
 func (s *Server) Kubeconfig() ([]byte, error) {
 	const name = "simulator"
 	c := clientcmdapi.NewConfig()
@@ -242,10 +241,10 @@ func (s *Server) Kubeconfig() ([]byte, error) {
 	return b, nil
 }
 
-// logWriter passes the HTTP server's complaints about connections on.
+// logWriter forwards the HTTP server's error log to slog.
 type logWriter struct{ log *slog.Logger }
 
 func (w logWriter) Write(b []byte) (int, error) {
-	w.log.Debug("connection", "err", string(b))
+	w.log.Debug("connection error", "err", string(b))
 	return len(b), nil
 }

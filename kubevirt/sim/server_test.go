@@ -19,19 +19,19 @@ import (
 )
 
 const (
-	patience = 2 * time.Minute // for what takes a second on an idle machine
-	glance   = 5 * time.Millisecond
+	waitTimeout  = 2 * time.Minute // generous; most waits take under a second
+	pollInterval = 5 * time.Millisecond
 )
 
-// until looks again and again, in the test's own goroutine, until done; state says how far it got.
-func until(t *testing.T, done func() bool, state ...any) {
+// waitFor polls done on the test goroutine, so done may use require.
+func waitFor(t *testing.T, done func() bool, msgAndArgs ...any) {
 	t.Helper()
-	deadline := time.Now().Add(patience)
-	for range time.Tick(glance) {
+	deadline := time.Now().Add(waitTimeout)
+	for range time.Tick(pollInterval) {
 		if done() {
 			return
 		}
-		require.True(t, time.Now().Before(deadline), state...)
+		require.True(t, time.Now().Before(deadline), msgAndArgs...)
 	}
 }
 
@@ -42,15 +42,15 @@ type cluster struct {
 	kube kubernetes.Interface
 }
 
-func start(t *testing.T, o sim.Options) cluster {
+func startCluster(t *testing.T, o sim.Options) cluster {
 	t.Helper()
 	s, err := sim.Start(t.Context(), o)
 	require.NoError(t, err)
 	t.Cleanup(s.Close)
-	return clients(t, s, sim.DefaultUser)
+	return newClients(t, s, sim.DefaultUser)
 }
 
-func clients(t *testing.T, s *sim.Server, user string) cluster {
+func newClients(t *testing.T, s *sim.Server, user string) cluster {
 	t.Helper()
 	virt, err := kubevirt.NewForConfig(s.RESTConfigFor(user))
 	require.NoError(t, err)
@@ -59,8 +59,7 @@ func clients(t *testing.T, s *sim.Server, user string) cluster {
 	return cluster{s, virt, kube}
 }
 
-// immediate is a cluster in which nothing takes time.
-func immediate() *sim.Delays { return &sim.Delays{} }
+func noDelays() *sim.Delays { return &sim.Delays{} }
 
 func (c cluster) vm(t *testing.T, name string) *kubevirtv1.VirtualMachine {
 	t.Helper()
@@ -69,14 +68,14 @@ func (c cluster) vm(t *testing.T, name string) *kubevirtv1.VirtualMachine {
 	return vm
 }
 
-// eventually waits until the VM's printable status is one of those wanted.
-func (c cluster) eventually(t *testing.T, name string, want kubevirtv1.VirtualMachinePrintableStatus) {
+// waitForStatus waits for a VM's printable status.
+func (c cluster) waitForStatus(t *testing.T, name string, want kubevirtv1.VirtualMachinePrintableStatus) {
 	t.Helper()
-	until(t, func() bool { return c.vm(t, name).Status.PrintableStatus == want })
+	waitFor(t, func() bool { return c.vm(t, name).Status.PrintableStatus == want })
 }
 
-func TestDefaultFleetRunsOneOfThreeMachines(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+func TestDefaultFleetRunsOneOfThreeVMs(t *testing.T) {
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	vms, err := c.virt.KubevirtV1().VirtualMachines("cp1").List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
 	states := map[string]kubevirtv1.VirtualMachinePrintableStatus{}
@@ -94,45 +93,45 @@ func TestDefaultFleetRunsOneOfThreeMachines(t *testing.T) {
 	require.Equal(t, "root", vmi.Annotations[guest.KeyBootedFrom])
 }
 
-func TestStartRunsAndStopEndsAMachine(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: immediate()})
+func TestVMStartsRestartsAndStops(t *testing.T) {
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: noDelays()})
 	api := c.virt.KubevirtV1().VirtualMachines("cp1")
 	require.NoError(t, api.Start(t.Context(), "node-1", &kubevirtv1.StartOptions{}))
-	c.eventually(t, "node-1", kubevirtv1.VirtualMachineStatusRunning)
+	c.waitForStatus(t, "node-1", kubevirtv1.VirtualMachineStatusRunning)
 	require.Equal(t, kubevirtv1.RunStrategyAlways, *c.vm(t, "node-1").Spec.RunStrategy)
 
 	before, err := c.virt.KubevirtV1().VirtualMachineInstances("cp1").Get(t.Context(), "node-1", metav1.GetOptions{})
 	require.NoError(t, err)
 	require.NoError(t, api.Restart(t.Context(), "node-1", &kubevirtv1.RestartOptions{}))
-	until(t, func() bool {
+	waitFor(t, func() bool {
 		vmi, err := c.virt.KubevirtV1().VirtualMachineInstances("cp1").Get(t.Context(), "node-1", metav1.GetOptions{})
 		return err == nil && vmi.UID != before.UID && vmi.IsRunning()
 	})
-	// A Halted machine with a request to start would be made Always again.
-	until(t, func() bool { return len(c.vm(t, "node-1").Status.StateChangeRequests) == 0 })
+	// A pending start request would switch a Halted VM back to Always.
+	waitFor(t, func() bool { return len(c.vm(t, "node-1").Status.StateChangeRequests) == 0 })
 
 	zero := int64(0)
 	require.NoError(t, api.Stop(t.Context(), "node-1", &kubevirtv1.StopOptions{GracePeriod: &zero}))
-	c.eventually(t, "node-1", kubevirtv1.VirtualMachineStatusStopped)
-	until(t, func() bool { // its pod goes with it, but not at the same moment
+	c.waitForStatus(t, "node-1", kubevirtv1.VirtualMachineStatusStopped)
+	waitFor(t, func() bool { // the pod is deleted asynchronously
 		pods, err := c.kube.CoreV1().Pods("cp1").List(t.Context(), metav1.ListOptions{LabelSelector: "vm.kubevirt.io/name=node-1"})
 		require.NoError(t, err)
 		return len(pods.Items) == 0
 	})
 }
 
-// One leads after the other, whether or not the first one could give up its lease before it went.
+// The second candidate becomes leader whether or not the first released its lease.
 func TestLeaderElectionWorks(t *testing.T) {
-	c := start(t, sim.Options{})
+	c := startCluster(t, sim.Options{})
 	for _, identity := range []string{"first", "second"} {
 		ctx, cancel := context.WithCancel(t.Context())
-		led, stopped := make(chan struct{}), make(chan struct{})
+		leading, stopped := make(chan struct{}), make(chan struct{})
 		lock := &resourcelock.LeaseLock{LeaseMeta: metav1.ObjectMeta{Namespace: "default", Name: "lead"}, Client: c.kube.CoordinationV1(),
 			LockConfig: resourcelock.ResourceLockConfig{Identity: identity}}
 		go leaderelection.RunOrDie(ctx, leaderelection.LeaderElectionConfig{Lock: lock, ReleaseOnCancel: true,
 			LeaseDuration: 15 * time.Second, RenewDeadline: 10 * time.Second, RetryPeriod: 100 * time.Millisecond,
-			Callbacks: leaderelection.LeaderCallbacks{OnStartedLeading: func(context.Context) { close(led) }, OnStoppedLeading: func() { close(stopped) }}})
-		<-led
+			Callbacks: leaderelection.LeaderCallbacks{OnStartedLeading: func(context.Context) { close(leading) }, OnStoppedLeading: func() { close(stopped) }}})
+		<-leading
 		lease, err := c.kube.CoordinationV1().Leases("default").Get(t.Context(), "lead", metav1.GetOptions{})
 		require.NoError(t, err)
 		require.Equal(t, identity, *lease.Spec.HolderIdentity)
@@ -141,8 +140,8 @@ func TestLeaderElectionWorks(t *testing.T) {
 	}
 }
 
-func TestCloseEndsOpenWatchesAndCanBeRepeated(t *testing.T) {
-	c := start(t, sim.Options{})
+func TestCloseStopsWatchesAndIsIdempotent(t *testing.T) {
+	c := startCluster(t, sim.Options{})
 	w := c.watch(t, metav1.ListOptions{})
 	c.Close()
 	c.Close()
@@ -152,14 +151,14 @@ func TestCloseEndsOpenWatchesAndCanBeRepeated(t *testing.T) {
 
 func TestGivenTokenAndClockAreUsed(t *testing.T) {
 	clk := testingclock.NewFakeClock(time.Date(2030, 1, 2, 3, 4, 5, 0, time.UTC))
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet(), Token: "known", Clock: clk})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet(), Token: "known", Clock: clk})
 	require.Equal(t, "known", c.RESTConfig().BearerToken)
 	require.Equal(t, clk.Now(), c.vm(t, "node-0").CreationTimestamp.UTC())
 	require.NoError(t, c.virt.KubevirtV1().VirtualMachines("cp1").Start(t.Context(), "node-1", &kubevirtv1.StartOptions{}))
-	p := &powerCase{cluster: c, name: "node-1"}
-	until(t, func() bool { v := p.vmi(t); return v != nil && v.Status.Phase == kubevirtv1.Scheduling })
-	until(t, func() bool {
-		clk.Step(time.Minute) // as fast as one likes
-		return p.machine(t).Status.PrintableStatus == kubevirtv1.VirtualMachineStatusRunning
+	p := &vmFixture{cluster: c, name: "node-1"}
+	waitFor(t, func() bool { v := p.vmi(t); return v != nil && v.Status.Phase == kubevirtv1.Scheduling })
+	waitFor(t, func() bool {
+		clk.Step(time.Minute)
+		return p.currentVM(t).Status.PrintableStatus == kubevirtv1.VirtualMachineStatusRunning
 	})
 }

@@ -18,7 +18,7 @@ import (
 )
 
 func volumeFrom(source kubevirtv1.VolumeSource) func(*kubevirtv1.VirtualMachine) {
-	return template(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Volumes[0].VolumeSource = source })
+	return withTemplate(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Volumes[0].VolumeSource = source })
 }
 
 func dataVolume(name, class string) *cdiv1beta1.DataVolume {
@@ -28,7 +28,7 @@ func dataVolume(name, class string) *cdiv1beta1.DataVolume {
 			Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}}}}}
 }
 
-func TestInstanceWaitsForItsDataVolume(t *testing.T) {
+func TestVMIWaitsForDataVolume(t *testing.T) {
 	for name, tc := range map[string]struct {
 		class string
 		first kubevirtv1.VirtualMachinePrintableStatus
@@ -38,11 +38,11 @@ func TestInstanceWaitsForItsDataVolume(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := start(t, sim.Options{Delays: immediate()})
+			c := startCluster(t, sim.Options{Delays: noDelays()})
 			cdi, err := containerizeddataimporter.NewForConfig(c.RESTConfig())
 			require.NoError(t, err)
 			createNamespace(t, c, "cp1")
-			create(t, c, machine("m", "Halted", volumeFrom(kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "disk"}})))
+			createVM(t, c, newVM("m", "Halted", volumeFrom(kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "disk"}})))
 			dv := dataVolume("disk", tc.class)
 			dv.Spec.Source = &cdiv1beta1.DataVolumeSource{Blank: &cdiv1beta1.DataVolumeBlankImage{}}
 			dv.Annotations = map[string]string{guest.KeyContent: "os", guest.KeyImportHold: "true"}
@@ -53,18 +53,18 @@ func TestInstanceWaitsForItsDataVolume(t *testing.T) {
 				require.NoError(t, err)
 				return dv.Status.Phase
 			}
-			p := &powerCase{cluster: c, name: "m"}
+			p := &vmFixture{cluster: c, name: "m"}
 			if tc.class == "local" {
-				until(t, func() bool {
+				waitFor(t, func() bool {
 					return phase() == cdiv1beta1.WaitForFirstConsumer && p.status(t) == kubevirtv1.VirtualMachineStatusStopped
 				})
 			}
-			code, text := p.call(t, "start")
+			code, text := p.callSubresource(t, "start")
 			require.Equal(t, 202, code, text)
-			until(t, func() bool { return p.status(t) == tc.first })
+			waitFor(t, func() bool { return p.status(t) == tc.first })
 			_, err = cdi.CdiV1beta1().DataVolumes("cp1").Patch(t.Context(), "disk", types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+guest.KeyImportHold+`":null}}}`), metav1.PatchOptions{})
 			require.NoError(t, err)
-			p.up(t)
+			p.waitRunning(t)
 			require.Equal(t, cdiv1beta1.Succeeded, phase())
 			require.Equal(t, "1142278537", p.vmi(t).Status.VolumeStatus[0].PersistentVolumeClaimInfo.Capacity.Storage().String())
 			status, reason := p.condition(t, kubevirtv1.VirtualMachineInstanceIsMigratable)
@@ -74,32 +74,32 @@ func TestInstanceWaitsForItsDataVolume(t *testing.T) {
 	}
 }
 
-func TestMissingClaimIsSaidAndWaitedFor(t *testing.T) {
-	p := lone(t, immediate(), "Always", volumeFrom(kubevirtv1.VolumeSource{PersistentVolumeClaim: &kubevirtv1.PersistentVolumeClaimVolumeSource{
+func TestVMReportsAndWaitsForMissingPVC(t *testing.T) {
+	p := startWithVM(t, noDelays(), "Always", volumeFrom(kubevirtv1.VolumeSource{PersistentVolumeClaim: &kubevirtv1.PersistentVolumeClaimVolumeSource{
 		PersistentVolumeClaimVolumeSource: corev1.PersistentVolumeClaimVolumeSource{ClaimName: "disk"}}}))
-	until(t, func() bool { return p.status(t) == kubevirtv1.VirtualMachineStatusPvcNotFound })
+	waitFor(t, func() bool { return p.status(t) == kubevirtv1.VirtualMachineStatusPvcNotFound })
 	_, err := p.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: "disk",
 		Annotations: map[string]string{guest.KeyContent: "blank"}}}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	p.up(t)
+	p.waitRunning(t)
 	require.Equal(t, "none", p.vmi(t).Annotations[guest.KeyBootedFrom])
 }
 
-func TestFailedDataVolumeFailsTheInstance(t *testing.T) {
+func TestFailedDataVolumeFailsVMI(t *testing.T) {
 	failed := dataVolume("disk", "standard")
 	failed.APIVersion, failed.Kind = "cdi.kubevirt.io/v1beta1", "DataVolume"
 	failed.Status.Phase = cdiv1beta1.Failed
 	fleet, err := sim.FleetOf(failed)
 	require.NoError(t, err)
-	c := start(t, sim.Options{Fleet: fleet, Delays: immediate()})
-	create(t, c, machine("m", "Once", volumeFrom(kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "disk"}})))
-	p := &powerCase{cluster: c, name: "m"}
-	until(t, func() bool { v := p.vmi(t); return v != nil && v.Status.Phase == kubevirtv1.Failed })
-	until(t, func() bool { return p.status(t) == kubevirtv1.VirtualMachineStatusDataVolumeError })
+	c := startCluster(t, sim.Options{Fleet: fleet, Delays: noDelays()})
+	createVM(t, c, newVM("m", "Once", volumeFrom(kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "disk"}})))
+	p := &vmFixture{cluster: c, name: "m"}
+	waitFor(t, func() bool { v := p.vmi(t); return v != nil && v.Status.Phase == kubevirtv1.Failed })
+	waitFor(t, func() bool { return p.status(t) == kubevirtv1.VirtualMachineStatusDataVolumeError })
 }
 
 func TestInstanceTypeAndPreferenceAreApplied(t *testing.T) {
-	p := lone(t, immediate(), "Halted", func(vm *kubevirtv1.VirtualMachine) {
+	p := startWithVM(t, noDelays(), "Halted", func(vm *kubevirtv1.VirtualMachine) {
 		vm.Spec.Instancetype = &kubevirtv1.InstancetypeMatcher{Name: "big"}
 		vm.Spec.Preference = &kubevirtv1.PreferenceMatcher{Name: "wide", Kind: "VirtualMachinePreference"}
 		vm.Spec.Template.Spec.Domain.Memory = nil
@@ -111,7 +111,7 @@ func TestInstanceTypeAndPreferenceAreApplied(t *testing.T) {
 		return vm, err
 	}
 	_, err := expand()
-	require.Equal(t, int32(500), status(err).Code, "the type is missing: %v", err)
+	require.Equal(t, int32(500), statusOf(err).Code, "the type is missing: %v", err)
 	_, err = p.virt.InstancetypeV1beta1().VirtualMachineClusterInstancetypes().Create(t.Context(), &instancetypev1beta1.VirtualMachineClusterInstancetype{
 		ObjectMeta: metav1.ObjectMeta{Name: "big"}, Spec: instancetypev1beta1.VirtualMachineInstancetypeSpec{
 			CPU: instancetypev1beta1.CPUInstancetype{Guest: 6}, Memory: instancetypev1beta1.MemoryInstancetype{Guest: resource.MustParse("3Gi")}}}, metav1.CreateOptions{})
@@ -126,9 +126,9 @@ func TestInstanceTypeAndPreferenceAreApplied(t *testing.T) {
 	require.Nil(t, vm.Spec.Instancetype)
 	require.Equal(t, uint32(6), vm.Spec.Template.Spec.Domain.CPU.Cores)
 	require.Equal(t, "3Gi", vm.Spec.Template.Spec.Domain.Memory.Guest.String())
-	code, text := p.call(t, "start")
+	code, text := p.callSubresource(t, "start")
 	require.Equal(t, 202, code, text)
-	p.up(t)
+	p.waitRunning(t)
 	require.Equal(t, &kubevirtv1.CPUTopology{Sockets: 1, Cores: 6, Threads: 1}, p.vmi(t).Status.CurrentCPUTopology)
-	require.NotNil(t, p.machine(t).Spec.Instancetype, "the VM itself keeps its reference")
+	require.NotNil(t, p.currentVM(t).Spec.Instancetype, "the VM itself keeps its reference")
 }

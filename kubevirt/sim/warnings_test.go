@@ -12,23 +12,22 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// warned keeps what a client is warned of.
-type warned []string
+type warningRecorder []string
 
-func (w *warned) HandleWarningHeader(_ int, _, text string) { *w = append(*w, text) }
+func (w *warningRecorder) HandleWarningHeader(_ int, _, text string) { *w = append(*w, text) }
 
-// Who misspells an annotation of a guest is told at once; on a running machine nothing else would show it.
-func TestAnnotationsThatNoGuestUnderstandsAreWarnedOf(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
-	var got warned
+// Without a warning, a misspelled annotation on a running VM would go unnoticed.
+func TestInvalidGuestAnnotationsCauseWarnings(t *testing.T) {
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
+	var got warningRecorder
 	config := rest.CopyConfig(c.RESTConfig())
 	config.WarningHandler = &got
 	client, err := kubevirt.NewForConfig(config)
 	require.NoError(t, err)
 	for name, tc := range map[string]struct{ patch, want string }{
-		"of the machine":  {`{"metadata":{"annotations":{"guest.kubevirt-redfish.io/dance":"now"}}}`, "guest.kubevirt-redfish.io/dance is not known"},
-		"of its template": {`{"spec":{"template":{"metadata":{"annotations":{"guest.kubevirt-redfish.io/boot-delay":"x"}}}}}`, `guest.kubevirt-redfish.io/boot-delay: "x" is no duration`},
-		"of others":       {`{"metadata":{"annotations":{"example.com/dance":"now"}}}`, ""},
+		"on the VM":       {`{"metadata":{"annotations":{"guest.kubevirt-redfish.io/dance":"now"}}}`, "unknown annotation guest.kubevirt-redfish.io/dance"},
+		"on the template": {`{"spec":{"template":{"metadata":{"annotations":{"guest.kubevirt-redfish.io/boot-delay":"x"}}}}}`, `guest.kubevirt-redfish.io/boot-delay: invalid value "x"`},
+		"other prefix":    {`{"metadata":{"annotations":{"example.com/dance":"now"}}}`, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got = nil

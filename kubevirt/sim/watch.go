@@ -18,32 +18,32 @@ import (
 
 const (
 	bookmarkInterval    = 10 * time.Second
-	lastBookmark        = 2 * time.Second // before the end
+	finalBookmarkLead   = 2 * time.Second // before the watch times out
 	defaultWatchTimeout = 30 * time.Minute
 	initialEventsEnd    = "k8s.io/initial-events-end"
 )
 
 // watcher streams the changes of one kind to one client.
 type watcher struct {
-	api  *api
-	q    *request
-	sel  selection
-	form form
-	out  *json.Encoder
-	rc   *http.ResponseController
+	api     *api
+	q       *request
+	sel     selector
+	encoder encoder
+	out     *json.Encoder
+	rc      *http.ResponseController
 
-	seen    uint64 // everything up to here is in pending or sent
-	pending []delayed
+	seen    uint64 // all events up to this revision are pending or sent
+	pending []delayedEvent
 }
 
-// delayed is an event that a watch-lag fault may hold back.
-type delayed struct {
+// delayedEvent is an event that a watch-lag fault may delay.
+type delayedEvent struct {
 	store.Event
 	due time.Time
 }
 
 func (a *api) watch(w http.ResponseWriter, q *request) error {
-	sel, err := selectionOf(q)
+	sel, err := parseSelector(q)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (a *api) watch(w http.ResponseWriter, q *request) error {
 			return err
 		}
 	}
-	s := &watcher{api: a, q: q, sel: sel, form: formOf(q, a.store), out: json.NewEncoder(w), rc: http.NewResponseController(w)}
+	s := &watcher{api: a, q: q, sel: sel, encoder: negotiateEncoder(q, a.store), out: json.NewEncoder(w), rc: http.NewResponseController(w)}
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(http.StatusOK)
 	if err := s.run(timeout); err != nil {
@@ -77,14 +77,14 @@ func (s *watcher) run(timeout time.Duration) error {
 	if err := s.start(); err != nil {
 		return err
 	}
-	end := s.api.wall.NewTimer(timeout)
+	end := s.api.wallClock.NewTimer(timeout)
 	defer end.Stop()
-	last := s.api.wall.NewTimer(max(timeout-lastBookmark, 0))
+	last := s.api.wallClock.NewTimer(max(timeout-finalBookmarkLead, 0))
 	defer last.Stop()
-	bookmarks := s.api.wall.NewTicker(bookmarkInterval)
+	bookmarks := s.api.wallClock.NewTicker(bookmarkInterval)
 	defer bookmarks.Stop()
-	dropped := s.api.faults.dropped(s.q.resource)
-	mark := false
+	dropped := s.api.faults.dropSignal(s.q.resource)
+	bookmarkDue := false
 	for {
 		changed, err := s.fetch()
 		if err != nil {
@@ -94,19 +94,19 @@ func (s *watcher) run(timeout time.Duration) error {
 		if err != nil {
 			return err
 		}
-		if mark {
-			if err := s.bookmark(false); err != nil {
+		if bookmarkDue {
+			if err := s.sendBookmark(false); err != nil {
 				return err
 			}
 		}
-		mark = false
+		bookmarkDue = false
 		select {
 		case <-changed:
 		case <-wake:
 		case <-bookmarks.C():
-			mark = true
+			bookmarkDue = true
 		case <-last.C():
-			mark = true
+			bookmarkDue = true
 		case <-dropped:
 			panic(http.ErrAbortHandler)
 		case <-end.C():
@@ -117,14 +117,14 @@ func (s *watcher) run(timeout time.Duration) error {
 	}
 }
 
-// start sends what exists, when the client asked for it, and sets where to go on.
+// start sends the initial events, if requested, and sets the starting revision.
 func (s *watcher) start() error {
 	rv := s.q.query.Get("resourceVersion")
 	initial := s.q.query.Get("sendInitialEvents") == "true"
 	if !initial && rv != "" && rv != "0" {
 		var err error
 		if s.seen, err = parseRevision(rv); err != nil {
-			return err // it has been looked at before
+			return err // already validated by watch
 		}
 		return s.rc.Flush()
 	}
@@ -140,7 +140,7 @@ func (s *watcher) start() error {
 		}
 	}
 	if initial {
-		if err := s.bookmark(true); err != nil {
+		if err := s.sendBookmark(true); err != nil {
 			return err
 		}
 	}
@@ -152,26 +152,26 @@ func (s *watcher) fetch() (<-chan struct{}, error) {
 	if err != nil {
 		return nil, err
 	}
-	due := s.api.wall.Now().Add(s.api.faults.watchLag(s.q))
+	due := s.api.wallClock.Now().Add(s.api.faults.watchLag(s.q))
 	for _, e := range events {
-		s.pending = append(s.pending, delayed{e, due})
+		s.pending = append(s.pending, delayedEvent{e, due})
 	}
 	s.seen = max(s.seen, upTo)
 	return changed, nil
 }
 
-// flush sends what is due and returns a channel that fires when more will be; nil when nothing waits.
+// flush sends the due events. It returns a channel that fires when the next is due, or nil if none is pending.
 func (s *watcher) flush() (<-chan time.Time, error) {
 	sent := false
 	for len(s.pending) > 0 {
 		e := s.pending[0]
-		if wait := e.due.Sub(s.api.wall.Now()); wait > 0 {
-			return s.api.wall.After(wait), s.flushIf(sent)
+		if wait := e.due.Sub(s.api.wallClock.Now()); wait > 0 {
+			return s.api.wallClock.After(wait), s.flushIf(sent)
 		}
 		s.pending = s.pending[1:]
-		if how, o := s.visible(e.Event); o != nil {
+		if eventType, o := s.filterEvent(e.Event); o != nil {
 			sent = true
-			if err := s.send(how, o); err != nil {
+			if err := s.send(eventType, o); err != nil {
 				return nil, err
 			}
 		}
@@ -186,38 +186,38 @@ func (s *watcher) flushIf(sent bool) error {
 	return s.rc.Flush()
 }
 
-// visible translates an event for the selection: an object that enters it is added, one that leaves it is deleted.
-func (s *watcher) visible(e store.Event) (watch.EventType, *store.Object) {
-	now := e.Type != watch.Deleted && s.sel.matches(e.Object)
-	before := e.Previous != nil && s.sel.matches(e.Previous)
+// filterEvent applies the selector. An object that starts to match is Added; one that stops matching is Deleted.
+func (s *watcher) filterEvent(e store.Event) (watch.EventType, *store.Object) {
+	matches := e.Type != watch.Deleted && s.sel.matches(e.Object)
+	matched := e.Previous != nil && s.sel.matches(e.Previous)
 	switch {
-	case now && before:
+	case matches && matched:
 		return watch.Modified, e.Object
-	case now:
+	case matches:
 		return watch.Added, e.Object
-	case before && e.Type == watch.Deleted:
+	case matched && e.Type == watch.Deleted:
 		return watch.Deleted, e.Object
-	case before: // as it was when it still matched
-		return watch.Deleted, e.Previous.As(e.Object)
+	case matched: // send the last version that matched
+		return watch.Deleted, e.Previous.AtRevisionOf(e.Object)
 	}
 	return "", nil
 }
 
-type frame struct {
+type watchEvent struct {
 	Type   watch.EventType `json:"type"`
 	Object json.RawMessage `json:"object"`
 }
 
-func (s *watcher) send(how watch.EventType, o *store.Object) error {
-	b, err := s.form.object(o)
+func (s *watcher) send(eventType watch.EventType, o *store.Object) error {
+	b, err := s.encoder.encodeObject(o)
 	if err != nil {
 		return err
 	}
-	return s.out.Encode(frame{how, b})
+	return s.out.Encode(watchEvent{eventType, b})
 }
 
-// bookmark tells the client how far it is. While events are held back there is nothing true to tell.
-func (s *watcher) bookmark(initialEnd bool) error {
+// sendBookmark sends the current revision, unless delayed events precede it.
+func (s *watcher) sendBookmark(initialEnd bool) error {
 	if (s.q.query.Get("allowWatchBookmarks") != "true" && !initialEnd) || len(s.pending) > 0 {
 		return nil
 	}
@@ -229,7 +229,7 @@ func (s *watcher) bookmark(initialEnd bool) error {
 	if err != nil {
 		return fmt.Errorf("encode bookmark: %w", err)
 	}
-	if err := s.out.Encode(frame{watch.Bookmark, b}); err != nil {
+	if err := s.out.Encode(watchEvent{watch.Bookmark, b}); err != nil {
 		return err
 	}
 	return s.rc.Flush()
@@ -246,7 +246,7 @@ func (s *watcher) sendError(err error) error {
 	if err != nil {
 		return fmt.Errorf("encode status: %w", err)
 	}
-	if err := s.out.Encode(frame{watch.Error, b}); err != nil {
+	if err := s.out.Encode(watchEvent{watch.Error, b}); err != nil {
 		return err
 	}
 	return s.rc.Flush()

@@ -25,8 +25,8 @@ func (c cluster) watch(t *testing.T, opts metav1.ListOptions) watch.Interface {
 	return w
 }
 
-// next is the next event as TYPE name.
-func next(t *testing.T, w watch.Interface) (string, metav1.Object) {
+// nextEvent returns the next event as "TYPE name".
+func nextEvent(t *testing.T, w watch.Interface) (string, metav1.Object) {
 	t.Helper()
 	select {
 	case e, ok := <-w.ResultChan():
@@ -36,7 +36,7 @@ func next(t *testing.T, w watch.Interface) (string, metav1.Object) {
 		}
 		o := e.Object.(metav1.Object) // everything else has metadata
 		return string(e.Type) + " " + o.GetName(), o
-	case <-time.After(patience):
+	case <-time.After(waitTimeout):
 		require.Fail(t, "no event")
 	}
 	return "", nil
@@ -44,12 +44,12 @@ func next(t *testing.T, w watch.Interface) (string, metav1.Object) {
 
 func requireNext(t *testing.T, w watch.Interface, want string) metav1.Object {
 	t.Helper()
-	got, o := next(t, w)
+	got, o := nextEvent(t, w)
 	require.Equal(t, want, got)
 	return o
 }
 
-func (c cluster) label(t *testing.T, name, odd string) *corev1.ConfigMap {
+func (c cluster) setOddLabel(t *testing.T, name, odd string) *corev1.ConfigMap {
 	t.Helper()
 	cm, err := c.kube.CoreV1().ConfigMaps("default").Patch(t.Context(), name, types.MergePatchType, []byte(`{"metadata":{"labels":{"odd":"`+odd+`"}}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
@@ -57,96 +57,96 @@ func (c cluster) label(t *testing.T, name, odd string) *corev1.ConfigMap {
 }
 
 func TestWatchResumesWhereAListEnded(t *testing.T) {
-	c := settings(t, 3)
+	c := startWithConfigMaps(t, 3)
 	list, err := c.kube.CoreV1().ConfigMaps("default").List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
-	c.label(t, "c-000", "7")
+	c.setOddLabel(t, "c-000", "7")
 	require.NoError(t, c.kube.CoreV1().ConfigMaps("default").Delete(t.Context(), "c-002", metav1.DeleteOptions{}))
 	w := c.watch(t, metav1.ListOptions{ResourceVersion: list.ResourceVersion})
 	requireNext(t, w, "MODIFIED c-000")
-	gone := requireNext(t, w, "DELETED c-002")
-	require.NotEqual(t, list.Items[2].ResourceVersion, gone.GetResourceVersion(), "a deletion has a revision of its own")
-	last := c.label(t, "c-001", "8")
+	deleted := requireNext(t, w, "DELETED c-002")
+	require.NotEqual(t, list.Items[2].ResourceVersion, deleted.GetResourceVersion(), "a deletion has a revision of its own")
+	last := c.setOddLabel(t, "c-001", "8")
 	require.Equal(t, last.ResourceVersion, requireNext(t, w, "MODIFIED c-001").GetResourceVersion())
 }
 
 func TestWatchWithSelectorShowsObjectsEnterAndLeave(t *testing.T) {
-	c := settings(t, 2)
+	c := startWithConfigMaps(t, 2)
 	w := c.watch(t, metav1.ListOptions{LabelSelector: "odd=1"})
 	requireNext(t, w, "ADDED c-001")
-	c.label(t, "c-000", "1")
+	c.setOddLabel(t, "c-000", "1")
 	requireNext(t, w, "ADDED c-000")
-	c.label(t, "c-001", "2")
+	c.setOddLabel(t, "c-001", "2")
 	requireNext(t, w, "DELETED c-001")
-	c.label(t, "c-001", "3")
-	c.label(t, "c-000", "1") // no change, no event
+	c.setOddLabel(t, "c-001", "3")
+	c.setOddLabel(t, "c-000", "1") // no change, no event
 	require.NoError(t, c.kube.CoreV1().ConfigMaps("default").Delete(t.Context(), "c-000", metav1.DeleteOptions{}))
 	requireNext(t, w, "DELETED c-000")
 }
 
 func TestWatchListEndsItsInitialEventsWithABookmark(t *testing.T) {
-	c := settings(t, 2)
+	c := startWithConfigMaps(t, 2)
 	w := c.watch(t, metav1.ListOptions{SendInitialEvents: new(true), ResourceVersionMatch: metav1.ResourceVersionMatchNotOlderThan, AllowWatchBookmarks: true})
 	requireNext(t, w, "ADDED c-000")
 	requireNext(t, w, "ADDED c-001")
-	mark := requireNext(t, w, "BOOKMARK ")
-	require.Equal(t, "true", mark.GetAnnotations()[metav1.InitialEventsAnnotationKey])
-	resumed := c.watch(t, metav1.ListOptions{ResourceVersion: mark.GetResourceVersion()})
-	c.label(t, "c-000", "5")
+	bookmark := requireNext(t, w, "BOOKMARK ")
+	require.Equal(t, "true", bookmark.GetAnnotations()[metav1.InitialEventsAnnotationKey])
+	resumed := c.watch(t, metav1.ListOptions{ResourceVersion: bookmark.GetResourceVersion()})
+	c.setOddLabel(t, "c-000", "5")
 	requireNext(t, w, "MODIFIED c-000")
 	requireNext(t, resumed, "MODIFIED c-000")
 }
 
 func TestWatchFromATooOldRevisionIsGone(t *testing.T) {
-	c := settings(t, 2)
+	c := startWithConfigMaps(t, 2)
 	list, err := c.kube.CoreV1().ConfigMaps("default").List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
-	c.label(t, "c-000", "5")
+	c.setOddLabel(t, "c-000", "5")
 	c.Faults().Expire("configmaps")
 	requireNext(t, c.watch(t, metav1.ListOptions{ResourceVersion: list.ResourceVersion}), "ERROR Expired")
 }
 
 func TestHistoryIsBounded(t *testing.T) {
 	tier.Full(t, "makes 5,000 writes")
-	c := settings(t, 1)
-	first := c.label(t, "c-000", "first")
+	c := startWithConfigMaps(t, 1)
+	first := c.setOddLabel(t, "c-000", "first")
 	for i := range 5000 {
-		c.label(t, "c-000", string(rune('a'+i%2)))
+		c.setOddLabel(t, "c-000", string(rune('a'+i%2)))
 	}
 	requireNext(t, c.watch(t, metav1.ListOptions{ResourceVersion: first.ResourceVersion}), "ERROR Expired")
 }
 
 func TestWatchEndsAtItsTimeout(t *testing.T) {
-	c := settings(t, 0)
+	c := startWithConfigMaps(t, 0)
 	w := c.watch(t, metav1.ListOptions{TimeoutSeconds: new(int64(1))})
 	select {
 	case _, ok := <-w.ResultChan():
 		require.False(t, ok)
-	case <-time.After(patience):
+	case <-time.After(waitTimeout):
 		require.Fail(t, "still open")
 	}
 }
 
 func TestWatchFaults(t *testing.T) {
-	c := settings(t, 1)
+	c := startWithConfigMaps(t, 1)
 	list, err := c.kube.CoreV1().ConfigMaps("default").List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
 	w := c.watch(t, metav1.ListOptions{ResourceVersion: list.ResourceVersion})
 	const lag, events = 300 * time.Millisecond, 50
 	remove := c.Faults().Add(sim.Rule{Resource: "configmaps", WatchLag: lag})
-	began := time.Now()
+	startTime := time.Now()
 	for i := range events {
-		c.label(t, "c-000", strconv.Itoa(10+i))
+		c.setOddLabel(t, "c-000", strconv.Itoa(10+i))
 	}
 	for range events {
 		requireNext(t, w, "MODIFIED c-000")
 	}
-	require.GreaterOrEqual(t, time.Since(began), lag)
-	require.Less(t, time.Since(began), events*lag, "events wait side by side, not one after the other")
+	require.GreaterOrEqual(t, time.Since(startTime), lag)
+	require.Less(t, time.Since(startTime), events*lag, "the lag must not accumulate across events")
 	remove()
 
 	c.Faults().DropWatches("configmaps")
-	until(t, func() bool {
+	waitFor(t, func() bool {
 		select {
 		case _, ok := <-w.ResultChan():
 			return !ok
@@ -157,7 +157,7 @@ func TestWatchFaults(t *testing.T) {
 }
 
 func TestInformerSurvivesDropsAndExpiry(t *testing.T) {
-	c := settings(t, 3)
+	c := startWithConfigMaps(t, 3)
 	f := informers.NewSharedInformerFactory(c.kube, 0)
 	in := f.Core().V1().ConfigMaps()
 	_ = in.Informer()
@@ -166,9 +166,9 @@ func TestInformerSurvivesDropsAndExpiry(t *testing.T) {
 	require.True(t, cache.WaitForCacheSync(t.Context().Done(), in.Informer().HasSynced))
 	for _, value := range []string{"11", "12"} {
 		c.Faults().DropWatches("configmaps")
-		c.label(t, "c-001", value)
+		c.setOddLabel(t, "c-001", value)
 		c.Faults().Expire("configmaps")
-		until(t, func() bool {
+		waitFor(t, func() bool {
 			cm, err := in.Lister().ConfigMaps("default").Get("c-001")
 			return err == nil && cm.Labels["odd"] == value
 		})

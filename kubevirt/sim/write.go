@@ -59,21 +59,21 @@ func (a *api) prepareCreate(q *request, d *store.Draft) error {
 	if t.Status {
 		delete(d.Fields, "status")
 	}
-	defaults(t, d)
+	setDefaults(t, d)
 	return a.checkNamespace(q, d)
 }
 
 func checkName(t *resource.Type, m *metav1.ObjectMeta) error {
-	at := field.NewPath("metadata", "name")
+	namePath := field.NewPath("metadata", "name")
 	name := m.Name
 	if name == "" {
 		name = strings.TrimSuffix(m.GenerateName, "-")
 	}
 	if name == "" {
-		return invalid(t, "", field.Required(at, "name or generateName is required"))
+		return invalid(t, "", field.Required(namePath, "name or generateName is required"))
 	}
 	if msgs := validation.IsDNS1123Subdomain(name); len(msgs) > 0 {
-		return invalid(t, name, field.Invalid(at, name, strings.Join(msgs, ",")))
+		return invalid(t, name, field.Invalid(namePath, name, strings.Join(msgs, ",")))
 	}
 	return nil
 }
@@ -93,8 +93,8 @@ func (a *api) checkNamespace(q *request, d *store.Draft) error {
 		fmt.Errorf("unable to create new content in namespace %s because it is being terminated", q.namespace))
 }
 
-// defaults fills what the API server fills in built-in kinds.
-func defaults(t *resource.Type, d *store.Draft) {
+// setDefaults applies the API server's defaults for built-in kinds.
+func setDefaults(t *resource.Type, d *store.Draft) {
 	switch t {
 	case resource.Namespaces:
 		d.Fields["status"] = json.RawMessage(`{"phase":"Active"}`)
@@ -120,7 +120,7 @@ func (a *api) parseDraft(w http.ResponseWriter, q *request, b []byte) (*store.Dr
 	var kind metav1.TypeMeta
 	if err := json.Unmarshal(b, &kind); err != nil {
 		return nil, apierrors.NewBadRequest(fmt.Sprintf("the object provided is unrecognized (must be of type %s): couldn't get version/kind; json parse error: %v (%s)",
-			q.typ.Kind, err, summary(b)))
+			q.typ.Kind, err, truncateBody(b)))
 	}
 	if (kind.APIVersion != "" && kind.APIVersion != q.typ.APIVersion()) || (kind.Kind != "" && kind.Kind != q.typ.Kind) {
 		return nil, apierrors.NewBadRequest(fmt.Sprintf("%s in version %q cannot be handled as a %s%s", kind.Kind, kind.APIVersion, q.typ.Kind, unknownConversion(q, kind)))
@@ -146,10 +146,10 @@ func (a *api) parseDraft(w http.ResponseWriter, q *request, b []byte) (*store.Dr
 	for _, text := range virt.Warnings(q.typ, d) {
 		w.Header().Add("Warning", fmt.Sprintf(`299 - %q`, text))
 	}
-	return d, reportUnknown(w, q, unknown)
+	return d, reportUnknownFields(w, q, unknown)
 }
 
-// unknownConversion is what the API server adds for its own kinds.
+// unknownConversion returns the error suffix that the API server adds for built-in kinds.
 func unknownConversion(q *request, kind metav1.TypeMeta) string {
 	if !q.typ.Strategic {
 		return ""
@@ -161,8 +161,8 @@ func unknownConversion(q *request, kind metav1.TypeMeta) string {
 	return fmt.Sprintf(": converting (%s.%s) to (%s.%s): unknown conversion", path.Base(kind.APIVersion), kind.Kind, group, q.typ.Kind)
 }
 
-// summary is the beginning of a body in an error.
-func summary(b []byte) string {
+// truncateBody shortens a body for an error message.
+func truncateBody(b []byte) string {
 	const length = 30
 	if len(b) <= length {
 		return string(b)
@@ -197,8 +197,8 @@ func mergeStringData(t *resource.Type, d *store.Draft) error {
 	return nil
 }
 
-// reportUnknown does with unknown fields what the client's fieldValidation asks for.
-func reportUnknown(w http.ResponseWriter, q *request, unknown []string) error {
+// reportUnknownFields rejects, warns about or ignores unknown fields, depending on fieldValidation.
+func reportUnknownFields(w http.ResponseWriter, q *request, unknown []string) error {
 	if len(unknown) == 0 {
 		return nil
 	}
@@ -234,7 +234,7 @@ func (a *api) update(w http.ResponseWriter, q *request) error {
 	if err != nil {
 		return err
 	}
-	if err := checkURL(q, d); err != nil {
+	if err := checkNameMatchesURL(q, d); err != nil {
 		return err
 	}
 	if d.Meta.ResourceVersion == "" && !q.typ.Strategic {
@@ -248,24 +248,24 @@ func (a *api) update(w http.ResponseWriter, q *request) error {
 	return a.writeObject(w, q, http.StatusOK, o)
 }
 
-func checkURL(q *request, d *store.Draft) error {
+func checkNameMatchesURL(q *request, d *store.Draft) error {
 	if d.Meta.Name != q.name {
 		return apierrors.NewBadRequest(fmt.Sprintf("the name of the object (%s) does not match the name on the URL (%s)", d.Meta.Name, q.name))
 	}
 	return nil
 }
 
-// replace writes a changed object over base, limited to what the addressed (sub)resource may change.
+// replace updates base, changing only the fields that the requested resource or subresource may change.
 func (a *api) replace(q *request, base *store.Object, d *store.Draft) (*store.Object, error) {
 	if err := store.CheckVersion(base, d.Meta.ResourceVersion); err != nil {
 		return nil, err
 	}
-	if err := checkIdentity(q, base, d); err != nil {
+	if err := checkMetadataUpdate(q, base, d); err != nil {
 		return nil, err
 	}
 	old := base.Draft()
 	if q.subresource == "status" {
-		d = statusOf(d, old)
+		d = copyStatus(d, old)
 	} else {
 		if q.typ.Status {
 			setField(d, "status", old.Fields["status"])
@@ -277,8 +277,8 @@ func (a *api) replace(q *request, base *store.Object, d *store.Draft) (*store.Ob
 	return a.store.Update(base, d, store.Options{DryRun: q.dryRun()})
 }
 
-// checkIdentity refuses changes of what names an object, and what is not allowed while it goes.
-func checkIdentity(q *request, base *store.Object, d *store.Draft) error {
+// checkMetadataUpdate rejects a changed UID, and new finalizers on a terminating object.
+func checkMetadataUpdate(q *request, base *store.Object, d *store.Draft) error {
 	uid := d.Meta.UID
 	switch {
 	case uid != "" && uid != base.Meta.UID && q.verb == "patch":
@@ -298,7 +298,7 @@ func checkIdentity(q *request, base *store.Object, d *store.Draft) error {
 		fmt.Sprintf("no new finalizers can be added if the object is being deleted, found new finalizers %#v", added)))
 }
 
-func statusOf(d, old *store.Draft) *store.Draft {
+func copyStatus(d, old *store.Draft) *store.Draft {
 	setField(old, "status", d.Fields["status"])
 	return old
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-func status(err error) metav1.Status {
+func statusOf(err error) metav1.Status {
 	var s apierrors.APIStatus
 	if errors.As(err, &s) {
 		return s.Status()
@@ -27,7 +27,7 @@ func status(err error) metav1.Status {
 }
 
 func TestUpdateNeedsTheLatestVersion(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	api := c.virt.KubevirtV1().VirtualMachines("cp1")
 	old := c.vm(t, "node-1")
 	changed := old.DeepCopy()
@@ -43,7 +43,7 @@ func TestUpdateNeedsTheLatestVersion(t *testing.T) {
 	_, err = api.Update(t.Context(), old, metav1.UpdateOptions{})
 	require.True(t, apierrors.IsInvalid(err), err)
 
-	until(t, func() bool {
+	waitFor(t, func() bool {
 		updated = c.vm(t, "node-1")
 		return updated.Status.DesiredGeneration == updated.Generation
 	})
@@ -53,7 +53,7 @@ func TestUpdateNeedsTheLatestVersion(t *testing.T) {
 }
 
 func TestStatusIsWrittenByItsSubresourceOnly(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	api := c.virt.KubevirtV1().KubeVirts("kubevirt")
 	kv, err := api.Get(t.Context(), "kubevirt", metav1.GetOptions{})
 	require.NoError(t, err)
@@ -70,7 +70,7 @@ func TestStatusIsWrittenByItsSubresourceOnly(t *testing.T) {
 	require.Equal(t, int64(2), kv.Generation)
 }
 
-func TestPatchesOfAVM(t *testing.T) {
+func TestPatchVM(t *testing.T) {
 	stopRequest := `[{"op":"add","path":"/status/stateChangeRequests","value":[{"action":"Start"}]}]`
 	for name, tc := range map[string]struct {
 		kind types.PatchType
@@ -102,14 +102,14 @@ func TestPatchesOfAVM(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+			c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 			vm, err := c.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-1", tc.kind, []byte(tc.body), metav1.PatchOptions{Force: force(tc.kind), FieldManager: "test"}, tc.sub...)
 			if tc.code == 0 {
 				require.NoError(t, err)
 				require.Equal(t, "node-1", vm.Name)
 				return
 			}
-			s := status(err)
+			s := statusOf(err)
 			require.Equal(t, tc.code, s.Code, err)
 			if tc.text != "" {
 				require.Equal(t, tc.text, s.Message)
@@ -128,23 +128,23 @@ func force(kind types.PatchType) *bool {
 	return nil
 }
 
-func TestInstancesAreNotEditable(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+func TestVMISpecIsImmutable(t *testing.T) {
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	api := c.virt.KubevirtV1().VirtualMachineInstances("cp1")
 	_, err := api.Patch(t.Context(), "node-0", types.MergePatchType, []byte(`{"spec":{"terminationGracePeriodSeconds":0}}`), metav1.PatchOptions{})
-	require.Equal(t, int32(422), status(err).Code, err)
+	require.Equal(t, int32(422), statusOf(err).Code, err)
 	require.Contains(t, err.Error(), "update of VMI object is restricted")
 	vmi, err := api.Patch(t.Context(), "node-0", types.MergePatchType, []byte(`{"metadata":{"annotations":{"a":"b"}}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
 	require.Equal(t, "b", vmi.Annotations["a"])
 
-	// an instance has no status subresource: who may write it writes all but the spec, whatever the field order
+	// A VMI has no status subresource, so an update can change everything but the spec. Field order does not matter.
 	b, err := c.virt.KubevirtV1().RESTClient().Get().AbsPath("/apis/kubevirt.io/v1/namespaces/cp1/virtualmachineinstances/node-0").DoRaw(t.Context())
 	require.NoError(t, err)
-	var loose map[string]any
-	require.NoError(t, json.Unmarshal(b, &loose))
-	loose["status"].(map[string]any)["fsFreezeStatus"] = "frozen"
-	b, err = json.Marshal(loose)
+	var fields map[string]any
+	require.NoError(t, json.Unmarshal(b, &fields))
+	fields["status"].(map[string]any)["fsFreezeStatus"] = "frozen"
+	b, err = json.Marshal(fields)
 	require.NoError(t, err)
 	put := func(path string) error {
 		return c.virt.KubevirtV1().RESTClient().Put().AbsPath("/apis/kubevirt.io/v1/namespaces/cp1/virtualmachineinstances/node-0" + path).Body(b).Do(t.Context()).Error()
@@ -157,15 +157,15 @@ func TestInstancesAreNotEditable(t *testing.T) {
 }
 
 func TestDryRunChangesNothing(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	api := c.virt.KubevirtV1().VirtualMachines("cp1")
 	before := c.vm(t, "node-1")
 	all := []string{metav1.DryRunAll}
 	terminate := `[{"op":"add","path":"/spec/template/spec/domain/rebootPolicy","value":"Terminate"}]`
 	vm, err := api.Patch(t.Context(), "node-1", types.JSONPatchType, []byte(terminate), metav1.PatchOptions{DryRun: all})
 	require.NoError(t, err)
-	require.Equal(t, kubevirtv1.RebootPolicyTerminate, *vm.Spec.Template.Spec.Domain.RebootPolicy, "the way to find out that it is supported")
-	_, err = api.Create(t.Context(), machine("dry", "Always"), metav1.CreateOptions{DryRun: all})
+	require.Equal(t, kubevirtv1.RebootPolicyTerminate, *vm.Spec.Template.Spec.Domain.RebootPolicy, "clients detect support from the dry-run response")
+	_, err = api.Create(t.Context(), newVM("dry", "Always"), metav1.CreateOptions{DryRun: all})
 	require.NoError(t, err)
 	require.NoError(t, api.Delete(t.Context(), "node-1", metav1.DeleteOptions{DryRun: all}))
 	require.Equal(t, before, c.vm(t, "node-1"))
@@ -174,7 +174,7 @@ func TestDryRunChangesNothing(t *testing.T) {
 }
 
 func TestUnknownFieldsArePruned(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	patch := func(validation string) (string, error) {
 		r := c.virt.KubevirtV1().RESTClient().Patch(types.MergePatchType).AbsPath("/apis/kubevirt.io/v1/namespaces/cp1/virtualmachines/node-1").
 			Param("fieldValidation", validation).Body([]byte(`{"spec":{"template":{"spec":{"domain":{"nonsense":1}}}}}`)).Do(t.Context())
@@ -201,10 +201,10 @@ func TestCreate(t *testing.T) {
 		"namespace missing":   {"nowhere", metav1.ObjectMeta{Name: "a"}, apierrors.IsNotFound},
 		"namespace differs":   {"default", metav1.ObjectMeta{Name: "a", Namespace: "kubevirt"}, apierrors.IsBadRequest},
 		"exists":              {"default", metav1.ObjectMeta{Name: "there"}, apierrors.IsAlreadyExists},
-		"invented identities": {"default", metav1.ObjectMeta{Name: "b", UID: "mine", ResourceVersion: ""}, func(err error) bool { return err == nil }},
+		"client-supplied UID": {"default", metav1.ObjectMeta{Name: "b", UID: "mine", ResourceVersion: ""}, func(err error) bool { return err == nil }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := start(t, sim.Options{})
+			c := startCluster(t, sim.Options{})
 			_, err := c.kube.CoreV1().Secrets("default").Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "there"}}, metav1.CreateOptions{})
 			require.NoError(t, err)
 			s, err := c.kube.CoreV1().Secrets(tc.namespace).Create(t.Context(), &corev1.Secret{ObjectMeta: tc.meta, StringData: map[string]string{"k": "v"}}, metav1.CreateOptions{})
@@ -222,17 +222,17 @@ func TestCreate(t *testing.T) {
 }
 
 func TestNewVMGetsItsFirmwareUUIDAndMachineType(t *testing.T) {
-	c := start(t, sim.Options{})
+	c := startCluster(t, sim.Options{})
 	createNamespace(t, c, "cp1")
-	a, b := create(t, c, machine("a", "Halted")), create(t, c, machine("b", "Halted"))
+	a, b := createVM(t, c, newVM("a", "Halted")), createVM(t, c, newVM("b", "Halted"))
 	require.NotEmpty(t, a.Spec.Template.Spec.Domain.Firmware.UUID)
 	require.NotEqual(t, a.Spec.Template.Spec.Domain.Firmware.UUID, b.Spec.Template.Spec.Domain.Firmware.UUID)
 	require.Equal(t, "q35", a.Spec.Template.Spec.Domain.Machine.Type)
-	require.Equal(t, int64(1), c.vm(t, "a").Generation, "adding a finalizer is no change of the spec")
+	require.Equal(t, int64(1), c.vm(t, "a").Generation, "adding a finalizer must not bump the generation")
 }
 
 func TestBuiltInKindsTakeProtobufAndStrategicPatches(t *testing.T) {
-	c := start(t, sim.Options{})
+	c := startCluster(t, sim.Options{})
 	cfg := c.RESTConfig()
 	cfg.ContentType = runtime.ContentTypeProtobuf
 	cfg.AcceptContentTypes = runtime.ContentTypeProtobuf + ",application/json"
@@ -245,10 +245,10 @@ func TestBuiltInKindsTakeProtobufAndStrategicPatches(t *testing.T) {
 	require.Equal(t, map[string][]byte{"a": []byte("1"), "b": []byte("2")}, s.Data)
 }
 
-func TestOwnersTakeWhatTheyOwnAlong(t *testing.T) {
-	c := start(t, sim.Options{})
+func TestDependentsAreGarbageCollected(t *testing.T) {
+	c := startCluster(t, sim.Options{})
 	api := c.kube.CoreV1().ConfigMaps("default")
-	make1 := func(name string, owners ...*corev1.ConfigMap) *corev1.ConfigMap {
+	create := func(name string, owners ...*corev1.ConfigMap) *corev1.ConfigMap {
 		cm := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name}}
 		for _, o := range owners {
 			cm.OwnerReferences = append(cm.OwnerReferences, metav1.OwnerReference{APIVersion: "v1", Kind: "ConfigMap", Name: o.Name, UID: o.UID})
@@ -257,11 +257,11 @@ func TestOwnersTakeWhatTheyOwnAlong(t *testing.T) {
 		require.NoError(t, err)
 		return cm
 	}
-	a, b := make1("a"), make1("b")
-	make1("of-a", a)
-	make1("of-both", a, b)
-	deep := make1("of-b", b)
-	make1("of-of-b", deep)
+	a, b := create("a"), create("b")
+	create("of-a", a)
+	create("of-both", a, b)
+	deep := create("of-b", b)
+	create("of-of-b", deep)
 	require.NoError(t, api.Delete(t.Context(), "a", metav1.DeleteOptions{}))
 	names := func() []string {
 		list, err := api.List(t.Context(), metav1.ListOptions{})
@@ -280,8 +280,8 @@ func TestOwnersTakeWhatTheyOwnAlong(t *testing.T) {
 	require.Equal(t, []string{"of-both"}, names())
 }
 
-func TestFinalizersHoldAnObject(t *testing.T) {
-	c := start(t, sim.Options{})
+func TestFinalizersBlockDeletion(t *testing.T) {
+	c := startCluster(t, sim.Options{})
 	api := c.kube.CoreV1().ConfigMaps("default")
 	_, err := api.Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "a", Finalizers: []string{"x.io/y"}}}, metav1.CreateOptions{})
 	require.NoError(t, err)
@@ -289,7 +289,7 @@ func TestFinalizersHoldAnObject(t *testing.T) {
 	cm, err := api.Get(t.Context(), "a", metav1.GetOptions{})
 	require.NoError(t, err)
 	require.NotNil(t, cm.DeletionTimestamp)
-	require.NoError(t, api.Delete(t.Context(), "a", metav1.DeleteOptions{}), "twice is once")
+	require.NoError(t, api.Delete(t.Context(), "a", metav1.DeleteOptions{}), "deletion is idempotent")
 	cm.Finalizers = nil
 	_, err = api.Update(t.Context(), cm, metav1.UpdateOptions{})
 	require.NoError(t, err)
@@ -298,11 +298,11 @@ func TestFinalizersHoldAnObject(t *testing.T) {
 }
 
 func TestDeletedNamespaceIsEmptiedFirst(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.DefaultFleet()})
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	require.NoError(t, c.kube.CoreV1().Namespaces().Delete(t.Context(), "cp1", metav1.DeleteOptions{}))
-	_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Create(t.Context(), machine("late", "Halted"), metav1.CreateOptions{})
+	_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Create(t.Context(), newVM("late", "Halted"), metav1.CreateOptions{})
 	require.True(t, apierrors.IsForbidden(err) || apierrors.IsNotFound(err), err)
-	until(t, func() bool {
+	waitFor(t, func() bool {
 		_, err := c.kube.CoreV1().Namespaces().Get(t.Context(), "cp1", metav1.GetOptions{})
 		return apierrors.IsNotFound(err)
 	})

@@ -1,4 +1,4 @@
-# What every simulated cluster has.
+# Objects present in every simulated cluster.
 apiVersion: v1
 kind: Namespace
 metadata: {name: default}

@@ -1,4 +1,4 @@
-# The machines of a small control plane. node-0 is running, the others are off.
+# The VMs of a small control plane. node-0 is running, the others are off.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata:
@@ -17,7 +17,7 @@ spec:
           resources: {requests: {storage: 120Gi}}
   template:
     metadata:
-      annotations: {guest.kubevirt-redfish.io/shutdown-delay: 5s}   # time enough to see it shut down
+      annotations: {guest.kubevirt-redfish.io/shutdown-delay: 5s}   # long enough to observe the shutdown
       labels: {cluster.example.com/name: cp1}
     spec:
       evictionStrategy: None

@@ -1,8 +1,7 @@
-// Package importer downloads disk images over HTTP as CDI's importer pods do: TLS verified with the system's roots
-// or given ones, basic authentication that survives redirects, checksums. It keeps nothing of an image but
-// its size, its sum and its first KiB.
+// Package importer downloads disk images over HTTP like a CDI importer pod. It supports custom CAs, basic
+// authentication across redirects, and checksums. It retains only an image's size, digest and first KiB.
 //
-// It imports the standard library and k8s.io/utils/clock only.
+// It imports only the standard library and k8s.io/utils/clock.
 //
 // Read first: Source, Import, Image.
 package importer

@@ -14,13 +14,13 @@ import (
 
 const (
 	dialTimeout  = 30 * time.Second
-	maxRedirects = 10 // as net/http has it
+	maxRedirects = 10 // the net/http default
 )
 
-// Source is where an image is.
+// Source describes how to fetch an image.
 type Source struct {
 	URL string
-	// Headers are sent as they are, each "Name: value".
+	// Headers are extra request headers in the form "Name: value".
 	Headers []string
 	// User and Password are for basic authentication; both empty means none.
 	User, Password string
@@ -32,9 +32,9 @@ type Source struct {
 	Checksum string
 }
 
-// open sends the request. Error texts are those that CDI shows.
+// open sends the request. Its error messages match CDI's.
 func (s Source) open(ctx context.Context) (*http.Response, *http.Client, error) {
-	client, err := s.client()
+	client, err := s.newClient()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -48,16 +48,16 @@ func (s Source) open(ctx context.Context) (*http.Response, *http.Client, error) 
 			r.Header.Add(strings.TrimSpace(name), strings.TrimSpace(value))
 		}
 	}
-	answer, err := client.Do(r)
+	resp, err := client.Do(r)
 	if err != nil {
 		client.CloseIdleConnections()
 		return nil, nil, fmt.Errorf("Unable to connect to http data source: HTTP request errored: %w", err) //nolint:staticcheck // CDI's text
 	}
-	if answer.StatusCode == http.StatusOK {
-		return answer, client, nil
+	if resp.StatusCode == http.StatusOK {
+		return resp, client, nil
 	}
-	err = fmt.Errorf("Unable to connect to http data source: expected status code 200, got %d. Status: %s", answer.StatusCode, answer.Status) //nolint:staticcheck // CDI's text
-	err = errors.Join(err, answer.Body.Close())
+	err = fmt.Errorf("Unable to connect to http data source: expected status code 200, got %d. Status: %s", resp.StatusCode, resp.Status) //nolint:staticcheck // CDI's text
+	err = errors.Join(err, resp.Body.Close())
 	client.CloseIdleConnections()
 	return nil, nil, err
 }
@@ -68,12 +68,12 @@ func (s Source) authenticate(r *http.Request) {
 	}
 }
 
-func (s Source) client() (*http.Client, error) {
-	config := &tls.Config{InsecureSkipVerify: s.Insecure, MinVersion: tls.VersionTLS12} //nolint:gosec // what the DataVolume asks for
+func (s Source) newClient() (*http.Client, error) {
+	config := &tls.Config{InsecureSkipVerify: s.Insecure, MinVersion: tls.VersionTLS12} //nolint:gosec // requested by the DataVolume
 	if s.CAs != nil {
 		config.RootCAs = x509.NewCertPool()
 		for _, pem := range s.CAs {
-			config.RootCAs.AppendCertsFromPEM(pem) // what is no certificate is passed over, as CDI does
+			config.RootCAs.AppendCertsFromPEM(pem) // like CDI, ignore invalid PEM
 		}
 	}
 	return &http.Client{

@@ -1,7 +1,7 @@
-// Package resource holds the one table of what the simulated API serves. Discovery, routing, storage,
-// table output and validation are all driven by it: a new kind is a new row.
+// Package resource lists the kinds that the simulator serves. The table drives discovery, routing, storage, table
+// output and validation, so adding a kind takes one entry.
 //
-// It may import Kubernetes and KubeVirt API types only.
+// It may import only Kubernetes and KubeVirt API types.
 //
 // Read first: Type, All, Lookup.
 package resource

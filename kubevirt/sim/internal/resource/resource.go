@@ -16,15 +16,15 @@ type Type struct {
 	Categories     []string
 	// ClusterScoped objects have no namespace.
 	ClusterScoped bool
-	// Status says that status is a subresource: written only through it, and not counted by generation.
+	// Status enables the status subresource. Only it can write status, and doing so does not bump the generation.
 	Status bool
-	// Strategic says that strategic merge patch works, which it does for built-in kinds only.
+	// Strategic enables strategic merge patch, which only built-in kinds support.
 	Strategic bool
-	// GracefulDelete is a kind whose deletion waits for its owner on a node, as pods do.
+	// GracefulDelete gives deletions a grace period, as for pods.
 	GracefulDelete bool
-	// Selectable are the fields that a field selector may name beside metadata's.
+	// Selectable lists the fields outside metadata that field selectors support.
 	Selectable []string
-	// Go is the Go type; unknown fields are pruned by it.
+	// Go is the Go type, used to prune unknown fields.
 	Go reflect.Type
 	// Columns are the columns of kubectl's table after NAME.
 	Columns []Column
@@ -35,27 +35,27 @@ type Column struct {
 	Name, Type, Path string
 }
 
-// GVK is the kind with its group and version.
+// GVK returns the group, version and kind.
 func (t *Type) GVK() schema.GroupVersionKind {
 	return schema.GroupVersionKind{Group: t.Group, Version: t.Version, Kind: t.Kind}
 }
 
-// GroupResource is the name used in errors and rights.
+// GroupResource returns the name used in errors and RBAC rules.
 func (t *Type) GroupResource() schema.GroupResource {
 	return schema.GroupResource{Group: t.Group, Resource: t.Plural}
 }
 
-// GroupKind is the name used in validation errors.
+// GroupKind returns the name used in validation errors.
 func (t *Type) GroupKind() schema.GroupKind {
 	return schema.GroupKind{Group: t.Group, Kind: t.Kind}
 }
 
-// APIVersion is the apiVersion of its objects.
+// APIVersion returns the type's apiVersion.
 func (t *Type) APIVersion() string {
 	return schema.GroupVersion{Group: t.Group, Version: t.Version}.String()
 }
 
-// Lookup finds a type by the parts of a URL; nil when it is not served.
+// Lookup returns the type for a URL, or nil if it is not served.
 func Lookup(group, version, plural string) *Type {
 	for _, t := range All {
 		if t.Group == group && t.Version == version && t.Plural == plural {
@@ -65,7 +65,7 @@ func Lookup(group, version, plural string) *Type {
 	return nil
 }
 
-// LookupKind finds a type by the apiVersion and kind of an object; nil when it is not served.
+// LookupKind returns the type for an apiVersion and kind, or nil if it is not served.
 func LookupKind(apiVersion, kind string) *Type {
 	for _, t := range All {
 		if t.Kind == kind && t.APIVersion() == apiVersion {

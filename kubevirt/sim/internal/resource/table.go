@@ -94,7 +94,7 @@ var (
 		ClusterScoped: true, Status: true, Go: reflect.TypeFor[cdiv1beta1.StorageProfile](), Columns: []Column{age}}
 )
 
-// All is every stored kind. An owner stands before what it owns.
+// All lists the stored kinds, owners before their dependents.
 var All = []*Type{
 	Namespaces, Nodes, Secrets, ConfigMaps, Events, Leases, StorageClasses, StorageProfiles, KubeVirts, CDIs, PodDisruptionBudgets,
 	InstanceTypes, ClusterInstanceTypes, Preferences, ClusterPreferences,

@@ -19,8 +19,8 @@ import (
 
 const defaultPodGrace = 30 // seconds
 
-// Delete removes an object, or marks it as deleted while finalizers or a grace period hold it. It
-// returns the last form and whether the object is gone.
+// Delete removes an object, or marks it as terminating if it has finalizers or a grace period. It returns the object's
+// last version and whether it was removed.
 func (s *Store) Delete(t *resource.Type, key Key, opts metav1.DeleteOptions) (*Object, bool, error) {
 	s.mu.Lock()
 	o, err := s.delete(t, key, opts)
@@ -30,12 +30,12 @@ func (s *Store) Delete(t *resource.Type, key Key, opts metav1.DeleteOptions) (*O
 	}
 	switch {
 	case len(opts.DryRun) > 0:
-	case gone(o):
-		err = s.cleanUp(o)
+	case isGone(o):
+		err = s.collectGarbage(o)
 	case slices.Contains(o.Meta.Finalizers, metav1.FinalizerDeleteDependents):
-		err = s.collect(o.Meta.UID)
+		err = s.deleteDependents(o.Meta.UID)
 	}
-	return o, gone(o), err
+	return o, isGone(o), err
 }
 
 func (s *Store) delete(t *resource.Type, key Key, opts metav1.DeleteOptions) (*Object, error) {
@@ -50,7 +50,7 @@ func (s *Store) delete(t *resource.Type, key Key, opts metav1.DeleteOptions) (*O
 	if !s.markDeleted(t, &d.Meta, opts.GracePeriodSeconds) {
 		return cur, nil
 	}
-	if opts.PropagationPolicy != nil && *opts.PropagationPolicy == metav1.DeletePropagationForeground && len(s.owned[cur.Meta.UID]) > 0 {
+	if opts.PropagationPolicy != nil && *opts.PropagationPolicy == metav1.DeletePropagationForeground && len(s.dependents[cur.Meta.UID]) > 0 {
 		d.Meta.Finalizers = append(d.Meta.Finalizers, metav1.FinalizerDeleteDependents)
 	}
 	if t == resource.Namespaces {
@@ -61,7 +61,7 @@ func (s *Store) delete(t *resource.Type, key Key, opts metav1.DeleteOptions) (*O
 		return last, err
 	}
 	if opts.PropagationPolicy != nil && *opts.PropagationPolicy == metav1.DeletePropagationOrphan {
-		if err := s.orphan(cur.Meta.UID); err != nil {
+		if err := s.orphanDependents(cur.Meta.UID); err != nil {
 			return nil, err
 		}
 		last, err = d.object(t, s.revision+1)
@@ -69,7 +69,7 @@ func (s *Store) delete(t *resource.Type, key Key, opts metav1.DeleteOptions) (*O
 			return nil, err
 		}
 	}
-	if gone(last) {
+	if isGone(last) {
 		s.drop(key, last)
 	} else {
 		s.put(watch.Modified, last, cur)
@@ -77,8 +77,8 @@ func (s *Store) delete(t *resource.Type, key Key, opts metav1.DeleteOptions) (*O
 	return last, nil
 }
 
-// markDeleted sets the deletion fields and tells whether anything changed. A second deletion may only
-// shorten the grace period.
+// markDeleted sets the deletion fields and reports whether they changed. A repeated deletion can only shorten the grace
+// period.
 func (s *Store) markDeleted(t *resource.Type, m *metav1.ObjectMeta, grace *int64) bool {
 	seconds := int64(0)
 	if t.GracefulDelete {
@@ -109,50 +109,50 @@ func checkPreconditions(o *Object, p *metav1.Preconditions) error {
 	return nil
 }
 
-// cleanUp does what the garbage collector does after an object.
-func (s *Store) cleanUp(o *Object) error {
-	if err := s.collect(o.Meta.UID); err != nil {
+// collectGarbage runs the garbage collector after o has been removed.
+func (s *Store) collectGarbage(o *Object) error {
+	if err := s.deleteDependents(o.Meta.UID); err != nil {
 		return err
 	}
-	return s.release(o)
+	return s.unblockOwners(o)
 }
 
-// collect deletes what is owned by an object that is gone or waits for that, and takes the object's name from what has
-// other owners.
-func (s *Store) collect(owner types.UID) error {
+// deleteDependents deletes the dependents of a removed or foreground-deleted owner. Dependents with other owners only
+// lose the owner reference.
+func (s *Store) deleteDependents(owner types.UID) error {
 	s.mu.Lock()
-	var refs, kept []ref
-	for r := range s.owned[owner] {
-		if s.onlyOwner(s.kinds[r.kind].objects[r.key], owner) {
+	var refs, shared []ref
+	for r := range s.dependents[owner] {
+		if s.isSoleOwner(s.kinds[r.kind].objects[r.key], owner) {
 			refs = append(refs, r)
 		} else {
-			kept = append(kept, r)
+			shared = append(shared, r)
 		}
 	}
-	err := s.disinherit(kept, owner)
+	err := s.removeOwnerRefs(shared, owner)
 	s.mu.Unlock()
 	for _, r := range refs {
-		if _, _, failed := s.Delete(r.kind, r.key, metav1.DeleteOptions{}); failed != nil && !apierrors.IsNotFound(failed) {
-			err = errors.Join(err, fmt.Errorf("collect what %s owned: %w", owner, failed))
+		if _, _, deleteErr := s.Delete(r.kind, r.key, metav1.DeleteOptions{}); deleteErr != nil && !apierrors.IsNotFound(deleteErr) {
+			err = errors.Join(err, fmt.Errorf("delete dependents of %s: %w", owner, deleteErr))
 		}
 	}
 	return err
 }
 
-// release lets the owners of an object go that have waited for it in a foreground deletion.
-func (s *Store) release(o *Object) error {
+// unblockOwners completes the foreground deletion of owners whose last dependent was o.
+func (s *Store) unblockOwners(o *Object) error {
 	for _, r := range o.Meta.OwnerReferences {
 		s.mu.RLock()
 		owner := s.owner(r, o.Meta.Namespace)
-		waits := owner != nil && slices.Contains(owner.Meta.Finalizers, metav1.FinalizerDeleteDependents) && len(s.owned[r.UID]) == 0
+		waiting := owner != nil && slices.Contains(owner.Meta.Finalizers, metav1.FinalizerDeleteDependents) && len(s.dependents[r.UID]) == 0
 		s.mu.RUnlock()
-		if !waits {
+		if !waiting {
 			continue
 		}
 		d := owner.Draft()
 		d.Meta.Finalizers = slices.DeleteFunc(d.Meta.Finalizers, func(f string) bool { return f == metav1.FinalizerDeleteDependents })
 		if _, err := s.Update(owner, d, Options{}); apierrors.IsConflict(err) {
-			return s.release(o) // it has changed meanwhile
+			return s.unblockOwners(o) // retry with the current owner
 		} else if err != nil && !apierrors.IsNotFound(err) {
 			return err
 		}
@@ -160,24 +160,24 @@ func (s *Store) release(o *Object) error {
 	return nil
 }
 
-// ownerless tells whether an object's owners are all gone, or have never been. The lock is held.
-func (s *Store) ownerless(o *Object) bool {
-	return len(o.Meta.OwnerReferences) > 0 && s.onlyOwner(o, "")
+// hasOnlyMissingOwners reports whether o has owner references and all of them dangle. The caller holds s.mu.
+func (s *Store) hasOnlyMissingOwners(o *Object) bool {
+	return len(o.Meta.OwnerReferences) > 0 && s.isSoleOwner(o, "")
 }
 
-// onlyOwner tells whether no other owner of the object still exists. The lock is held.
-func (s *Store) onlyOwner(o *Object, owner types.UID) bool {
+// isSoleOwner reports whether o has no other existing owner. The caller holds s.mu.
+func (s *Store) isSoleOwner(o *Object, owner types.UID) bool {
 	return !slices.ContainsFunc(o.Meta.OwnerReferences, func(r metav1.OwnerReference) bool {
-		return r.UID != owner && s.exists(r, o.Meta.Namespace)
+		return r.UID != owner && s.ownerExists(r, o.Meta.Namespace)
 	})
 }
 
-// exists takes the owners of unknown kinds for existing.
-func (s *Store) exists(r metav1.OwnerReference, namespace string) bool {
+// ownerExists assumes that owners of unknown kinds exist.
+func (s *Store) ownerExists(r metav1.OwnerReference, namespace string) bool {
 	return resource.LookupKind(r.APIVersion, r.Kind) == nil || s.owner(r, namespace) != nil
 }
 
-// owner is the object of a reference; nil when it is gone. The lock is held.
+// owner returns the referenced object, or nil. The caller holds s.mu.
 func (s *Store) owner(r metav1.OwnerReference, namespace string) *Object {
 	t := resource.LookupKind(r.APIVersion, r.Kind)
 	if t == nil {
@@ -193,13 +193,13 @@ func (s *Store) owner(r metav1.OwnerReference, namespace string) *Object {
 	return nil
 }
 
-// orphan removes an owner from what it owns. The lock is held.
-func (s *Store) orphan(owner types.UID) error {
-	return s.disinherit(slices.Collect(maps.Keys(s.owned[owner])), owner)
+// orphanDependents removes all references to an owner. The caller holds s.mu.
+func (s *Store) orphanDependents(owner types.UID) error {
+	return s.removeOwnerRefs(slices.Collect(maps.Keys(s.dependents[owner])), owner)
 }
 
-// disinherit removes an owner from objects. The lock is held.
-func (s *Store) disinherit(refs []ref, owner types.UID) error {
+// removeOwnerRefs removes an owner from the given objects. The caller holds s.mu.
+func (s *Store) removeOwnerRefs(refs []ref, owner types.UID) error {
 	for _, r := range refs {
 		base := s.kinds[r.kind].objects[r.key]
 		d := base.Draft()

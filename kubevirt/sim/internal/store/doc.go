@@ -1,8 +1,8 @@
-// Package store keeps the simulator's objects as a Kubernetes API server does: encoded, with one global
-// revision, optimistic concurrency, finalizers, owner references and a watch history per kind.
+// Package store implements the storage semantics of the Kubernetes API server: encoded objects, a global revision,
+// optimistic concurrency, finalizers, owner references and a watch history per kind.
 //
-// Stored objects never change; a write replaces them. Its errors are those of the real API server.
-// It may import Kubernetes API types and the resource table.
+// Stored objects are immutable; a write replaces them. Errors match those of the real API server. The package may
+// import Kubernetes API types and the resource table.
 //
 // Read first: Store, Object, Draft.
 package store

@@ -10,11 +10,11 @@ type Event struct {
 	Revision uint64
 }
 
-// history is the bounded list of the last events of one kind, oldest first.
+// history is a bounded list of one kind's recent events, oldest first.
 type history struct {
 	limit   int
 	events  []Event
-	dropped uint64 // the revision of the newest event that is no longer kept
+	dropped uint64 // revision of the newest discarded event
 	changed chan struct{}
 }
 
@@ -33,7 +33,7 @@ func (h *history) add(e Event) {
 	h.changed = make(chan struct{})
 }
 
-// after returns the events after a revision; false when some of them are no longer kept.
+// after returns the events after a revision, or false if some have been discarded.
 func (h *history) after(revision uint64) ([]Event, bool) {
 	if revision < h.dropped {
 		return nil, false
@@ -49,7 +49,7 @@ func (h *history) after(revision uint64) ([]Event, bool) {
 	return h.events[lo:len(h.events):len(h.events)], true
 }
 
-// expire forgets everything that happened until now.
+// expire discards all events.
 func (h *history) expire() {
 	if n := len(h.events); n > 0 {
 		h.dropped = h.events[n-1].Revision

@@ -29,16 +29,16 @@ type Object struct {
 	revision uint64
 }
 
-// Key is the object's name.
+// Key returns the object's namespace and name.
 func (o *Object) Key() Key { return Key{o.Meta.Namespace, o.Meta.Name} }
 
-// As is the object at the revision of a later one.
-func (o *Object) As(later *Object) *Object {
-	at, err := o.Draft().object(o.Type, later.revision)
+// AtRevisionOf returns a copy of o with the resourceVersion of later.
+func (o *Object) AtRevisionOf(later *Object) *Object {
+	copied, err := o.Draft().object(o.Type, later.revision)
 	if err != nil {
-		return o // it has been encoded before
+		return o // unreachable: o has been encoded before
 	}
-	return at
+	return copied
 }
 
 // Into decodes the object into its Go type.
@@ -49,7 +49,7 @@ func (o *Object) Into(v any) error {
 	return nil
 }
 
-// Draft is an object being written: metadata decoded, everything else encoded by top-level field, compact.
+// Draft is a mutable object. Its metadata is decoded; the other top-level fields are compact JSON.
 type Draft struct {
 	Meta   metav1.ObjectMeta
 	Fields map[string]json.RawMessage
@@ -57,10 +57,10 @@ type Draft struct {
 
 // Draft returns a copy that may be changed.
 func (o *Object) Draft() *Draft {
-	return &Draft{Meta: *o.Meta.DeepCopy(), Fields: contentOf(o.JSON)}
+	return &Draft{Meta: *o.Meta.DeepCopy(), Fields: splitFields(o.JSON)}
 }
 
-// ParseDraft splits an encoded object. The apiVersion and kind are dropped; the type gives them.
+// ParseDraft splits an encoded object. It drops apiVersion and kind, which the resource type implies.
 func ParseDraft(b []byte) (*Draft, error) {
 	d := &Draft{}
 	if err := json.Unmarshal(b, &d.Fields); err != nil {
@@ -85,17 +85,17 @@ func DraftOf(v any) (*Draft, error) {
 	}
 	typed, ok := v.(interface{ GetObjectMeta() metav1.Object })
 	if !ok {
-		return nil, fmt.Errorf("%T is no object", v)
+		return nil, fmt.Errorf("%T has no object metadata", v)
 	}
-	return &Draft{Meta: *typed.GetObjectMeta().(*metav1.ObjectMeta).DeepCopy(), Fields: contentOf(b)}, nil
+	return &Draft{Meta: *typed.GetObjectMeta().(*metav1.ObjectMeta).DeepCopy(), Fields: splitFields(b)}, nil
 }
 
-// systemFields are those that a Draft does not keep encoded.
+// systemFields are excluded from Draft.Fields.
 var systemFields = []string{"apiVersion", "kind", "metadata"}
 
-// contentOf splits the text of an object that we have encoded ourselves: it is valid, and its members have the
-// plain names of Go types. So it takes a small part of the time that encoding/json does.
-func contentOf(b []byte) map[string]json.RawMessage {
+// splitFields splits an object into its top-level fields, much faster than encoding/json. The input must be our own
+// encoding: valid, compact, and without escapes in field names.
+func splitFields(b []byte) map[string]json.RawMessage {
 	fields := map[string]json.RawMessage{}
 	name, from, depth := "", 1, 0
 	for i := 0; i < len(b); i++ {
@@ -127,8 +127,8 @@ func contentOf(b []byte) map[string]json.RawMessage {
 	return fields
 }
 
-// spaceForKind is enough for the braces, apiVersion and kind of an encoded object, in bytes.
-const spaceForKind = 120
+// typeMetaSize is the number of bytes reserved for the braces, apiVersion and kind.
+const typeMetaSize = 120
 
 // encode writes the whole object, fields sorted.
 func (d *Draft) encode(t *resource.Type) ([]byte, error) {
@@ -136,11 +136,11 @@ func (d *Draft) encode(t *resource.Type) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode metadata: %w", err)
 	}
-	size := spaceForKind + len(meta)
+	size := typeMetaSize + len(meta)
 	for name, raw := range d.Fields {
 		size += len(`,"":`) + len(name) + len(raw)
 	}
-	b := bytes.NewBuffer(make([]byte, 0, size)) // growing step by step would take a tenth of the time of a start
+	b := bytes.NewBuffer(make([]byte, 0, size)) // preallocating saves a tenth of the startup time
 	fmt.Fprintf(b, `{"apiVersion":%q,"kind":%q,"metadata":`, t.APIVersion(), t.Kind)
 	b.Write(meta)
 	for _, name := range slices.Sorted(maps.Keys(d.Fields)) {
@@ -158,6 +158,6 @@ func (d *Draft) object(t *resource.Type, revision uint64) (*Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	meta := d.Meta // a pointer into the draft would keep its fields
+	meta := d.Meta // copy, so that the draft can be garbage collected
 	return &Object{Type: t, Meta: &meta, JSON: b, revision: revision}, nil
 }

@@ -15,8 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// stored is a ConfigMap with these members.
-func stored(t *testing.T, fields map[string]json.RawMessage) *store.Object {
+func storeConfigMap(t *testing.T, fields map[string]json.RawMessage) *store.Object {
 	t.Helper()
 	s := store.New(testingclock.NewFakePassiveClock(time.Unix(1_800_000_000, 0)))
 	meta := metav1.ObjectMeta{Namespace: "n", Name: "c", Annotations: map[string]string{`"},{:"`: `\`}, Labels: map[string]string{"a": "b"}}
@@ -25,8 +24,8 @@ func stored(t *testing.T, fields map[string]json.RawMessage) *store.Object {
 	return o
 }
 
-// FuzzDraftsHaveTheMembersOfTheText compares what a draft says with what encoding/json reads in the same text.
-func FuzzDraftsHaveTheMembersOfTheText(f *testing.F) {
+// FuzzDraftMatchesEncodingJSON compares the fast field splitter with encoding/json.
+func FuzzDraftMatchesEncodingJSON(f *testing.F) {
 	for _, value := range []string{`{}`, `[]`, `""`, `null`, `-1.5e3`, `{"a":{"b":[{"c":":,"},[[]]]},"data":{}}`, `"}\"],\\"`, `["{","\\\"",{"\"":"\\"}]`} {
 		f.Add([]byte(value))
 	}
@@ -35,7 +34,7 @@ func FuzzDraftsHaveTheMembersOfTheText(f *testing.F) {
 		if json.Compact(&compact, value) != nil {
 			t.Skip("not JSON")
 		}
-		o := stored(t, map[string]json.RawMessage{"binaryData": compact.Bytes(), "data": json.RawMessage(`{"x":1}`), "immutable": compact.Bytes()})
+		o := storeConfigMap(t, map[string]json.RawMessage{"binaryData": compact.Bytes(), "data": json.RawMessage(`{"x":1}`), "immutable": compact.Bytes()})
 		want, err := store.ParseDraft(o.JSON)
 		require.NoError(t, err)
 		got := o.Draft()
@@ -45,7 +44,7 @@ func FuzzDraftsHaveTheMembersOfTheText(f *testing.F) {
 }
 
 func TestDraftMayBeChangedWithoutChangingTheObject(t *testing.T) {
-	o := stored(t, map[string]json.RawMessage{"data": json.RawMessage(`{"a":"1"}`), "immutable": json.RawMessage("true")})
+	o := storeConfigMap(t, map[string]json.RawMessage{"data": json.RawMessage(`{"a":"1"}`), "immutable": json.RawMessage("true")})
 	before := string(o.JSON)
 	d := o.Draft()
 	d.Meta.Labels["a"] = "changed"
@@ -54,7 +53,7 @@ func TestDraftMayBeChangedWithoutChangingTheObject(t *testing.T) {
 	require.Equal(t, "b", o.Meta.Labels["a"])
 }
 
-func TestDraftOfTypedObjectIsItsOwn(t *testing.T) {
+func TestDraftOfCopiesTypedObject(t *testing.T) {
 	c := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "c", Labels: map[string]string{"a": "b"}}, Data: map[string]string{"k": `{"v":[]}`}}
 	d, err := store.DraftOf(c)
 	require.NoError(t, err)
@@ -62,5 +61,5 @@ func TestDraftOfTypedObjectIsItsOwn(t *testing.T) {
 	require.Equal(t, map[string]json.RawMessage{"data": json.RawMessage(`{"k":"{\"v\":[]}"}`)}, d.Fields)
 	require.Equal(t, map[string]string{"a": "b"}, d.Meta.Labels)
 	_, err = store.DraftOf(map[string]any{})
-	require.ErrorContains(t, err, "is no object")
+	require.ErrorContains(t, err, "has no object metadata")
 }

@@ -23,25 +23,24 @@ import (
 const (
 	rounds  = 10
 	writers = 4
-	// operations of a writer are so few that no watcher falls behind the history, however busy the machine is.
+	// operations per writer. It is low enough that no watcher can fall behind the history.
 	operations = 400
 	names      = 20
 )
 
-// TestRandomWritesKeepWhatTheAPIPromises lets writers create, change and delete ConfigMaps and the Secrets that
-// these own beside watchers of both; the checks say what must hold. It is meant to be run for longer, too:
-// go test -race -run RandomWrites -count 100.
-func TestRandomWritesKeepWhatTheAPIPromises(t *testing.T) {
+// Concurrent writers create, update and delete ConfigMaps and dependent Secrets while both kinds are watched. For a
+// longer run: go test -race -run RandomWrites -count 100.
+func TestRandomWritesKeepAPIInvariants(t *testing.T) {
 	tier.Soak(t)
 	seeds := rand.New(rand.NewPCG(tier.Seed(t), 0))
 	for range rounds {
 		seed := seeds.Uint64()
 		s := store.New(testingclock.NewFakePassiveClock(time.Unix(1_800_000_000, 0)))
 		stop := make(chan struct{})
-		var owners, owned []store.Event
+		var owners, dependents []store.Event
 		var watching, writing sync.WaitGroup
-		watching.Go(func() { owners = follow(t, s, resource.ConfigMaps, stop) })
-		watching.Go(func() { owned = follow(t, s, resource.Secrets, stop) })
+		watching.Go(func() { owners = collectEvents(t, s, resource.ConfigMaps, stop) })
+		watching.Go(func() { dependents = collectEvents(t, s, resource.Secrets, stop) })
 		for n := range writers {
 			writing.Go(func() { writer{s, rand.New(rand.NewPCG(seed, uint64(n))), n}.run(t) })
 		}
@@ -49,15 +48,15 @@ func TestRandomWritesKeepWhatTheAPIPromises(t *testing.T) {
 		close(stop)
 		watching.Wait()
 		checkReplay(t, owners, s.List(resource.ConfigMaps).Objects)
-		checkReplay(t, owned, s.List(resource.Secrets).Objects)
+		checkReplay(t, dependents, s.List(resource.Secrets).Objects)
 		checkFinalizers(t, owners)
-		checkFinalizers(t, owned)
-		checkOwners(t, owners, owned)
+		checkFinalizers(t, dependents)
+		checkOwners(t, owners, dependents)
 	}
 }
 
-// follow is all that a watcher sees until stop, and what is left then.
-func follow(t *testing.T, s *store.Store, kind *resource.Type, stop <-chan struct{}) (all []store.Event) {
+// collectEvents returns all events of a kind up to the moment stop is closed.
+func collectEvents(t *testing.T, s *store.Store, kind *resource.Type, stop <-chan struct{}) (all []store.Event) {
 	t.Helper()
 	for seen, stopped := uint64(0), false; ; {
 		events, upTo, changed, err := s.Changes(kind, seen)
@@ -77,7 +76,7 @@ func follow(t *testing.T, s *store.Store, kind *resource.Type, stop <-chan struc
 	}
 }
 
-// checkReplay: revisions only grow, and the events replayed give exactly the final list.
+// checkReplay checks that revisions increase and that replaying the events yields the final list.
 func checkReplay(t *testing.T, events []store.Event, list []*store.Object) {
 	t.Helper()
 	got, want, last := map[store.Key]string{}, map[store.Key]string{}, uint64(0)
@@ -96,68 +95,68 @@ func checkReplay(t *testing.T, events []store.Event, list []*store.Object) {
 	require.Equal(t, want, got)
 }
 
-// checkFinalizers: nothing goes while a finalizer holds it, only finalizers hold what is being deleted, and nothing
-// takes a deletion back.
+// checkFinalizers checks that finalizers, and only finalizers, block removal, and that no deletion is undone.
 func checkFinalizers(t *testing.T, events []store.Event) {
 	t.Helper()
-	held := 0
+	terminating := 0
 	for _, e := range events {
 		if e.Type == watch.Deleted {
 			require.NotNil(t, e.Object.Meta.DeletionTimestamp)
 			require.Empty(t, e.Object.Meta.Finalizers)
 		}
 		if e.Previous != nil && e.Previous.Meta.DeletionTimestamp != nil {
-			held++
+			terminating++
 			require.NotEmpty(t, e.Previous.Meta.Finalizers)
 			require.Equal(t, e.Previous.Meta.DeletionTimestamp, e.Object.Meta.DeletionTimestamp)
 		}
 	}
-	require.Positive(t, held)
+	require.Positive(t, terminating)
 }
 
-// checkOwners: what is owned is deleted when the last of its owners goes, or has gone when it is made, not sooner, and by
-// nobody else here. The simulator has no collector that comes by later, for what loses an owner and has others that are gone.
-func checkOwners(t *testing.T, owners, owned []store.Event) {
+// checkOwners checks that a dependent is deleted exactly when its last owner is, or on creation if all owners are
+// missing. The simulator has no background collector, so a dependent that is orphaned by one owner after the others
+// were deleted is exempt.
+func checkOwners(t *testing.T, owners, dependents []store.Event) {
 	t.Helper()
-	gone := map[types.UID]uint64{}
+	deletedAt := map[types.UID]uint64{}
 	for _, e := range owners {
 		if e.Type == watch.Deleted {
-			gone[e.Object.Meta.UID] = e.Revision
+			deletedAt[e.Object.Meta.UID] = e.Revision
 		}
 	}
-	lastGone := func(m *metav1.ObjectMeta) (last uint64, all bool) {
+	lastOwnerDeletion := func(m *metav1.ObjectMeta) (last uint64, all bool) {
 		for _, owner := range m.OwnerReferences {
-			if gone[owner.UID] == 0 {
+			if deletedAt[owner.UID] == 0 {
 				return 0, false
 			}
-			last = max(last, gone[owner.UID])
+			last = max(last, deletedAt[owner.UID])
 		}
 		return last, len(m.OwnerReferences) > 0
 	}
-	left, bound := map[types.UID]*metav1.ObjectMeta{}, map[types.UID]uint64{} // bound since it lost an owner
-	for _, e := range owned {
+	remaining, ownerRemovedAt := map[types.UID]*metav1.ObjectMeta{}, map[types.UID]uint64{}
+	for _, e := range dependents {
 		m := e.Object.Meta
 		switch {
 		case e.Type == watch.Added:
-			bound[m.UID] = 0
+			ownerRemovedAt[m.UID] = 0
 		case len(m.OwnerReferences) < len(e.Previous.Meta.OwnerReferences):
-			bound[m.UID] = e.Revision
+			ownerRemovedAt[m.UID] = e.Revision
 		}
-		left[m.UID] = m
+		remaining[m.UID] = m
 		if m.DeletionTimestamp != nil {
-			last, all := lastGone(m)
+			last, all := lastOwnerDeletion(m)
 			require.True(t, all && last < e.Revision, "%s was deleted before its owners", m.Name)
-			delete(left, m.UID)
+			delete(remaining, m.UID)
 		}
 	}
-	require.Less(t, len(left), len(bound), "nothing was deleted with its owners")
-	for uid, m := range left {
-		last, all := lastGone(m)
-		require.False(t, all && bound[uid] < last, "%s was not deleted with its owners", m.Name)
+	require.Less(t, len(remaining), len(ownerRemovedAt), "nothing was deleted with its owners")
+	for uid, m := range remaining {
+		last, all := lastOwnerDeletion(m)
+		require.False(t, all && ownerRemovedAt[uid] < last, "%s was not deleted with its owners", m.Name)
 	}
 }
 
-// writer does random operations; conflicts with others are part of them.
+// writer performs random operations. Conflicts with other writers are expected.
 type writer struct {
 	store  *store.Store
 	random *rand.Rand
@@ -194,10 +193,10 @@ func (w writer) operate(i int) error {
 		return w.create(resource.Secrets, fmt.Sprintf("s%d-%d", w.number, i), owners...)
 	case 3:
 		if all := w.store.List(resource.Secrets).Objects; len(all) > 0 {
-			return w.change(all[w.random.IntN(len(all))], i)
+			return w.update(all[w.random.IntN(len(all))], i)
 		}
 	}
-	return w.change(o, i)
+	return w.update(o, i)
 }
 
 func (w writer) create(t *resource.Type, name string, owners ...*store.Object) error {
@@ -213,8 +212,8 @@ func (w writer) create(t *resource.Type, name string, owners ...*store.Object) e
 	return err
 }
 
-// change lets an object go that a finalizer holds.
-func (w writer) change(o *store.Object, i int) error {
+// update changes an object's data and, if it is terminating, removes its finalizers.
+func (w writer) update(o *store.Object, i int) error {
 	d := o.Draft()
 	d.Fields["data"] = fmt.Appendf(nil, `{"i":"%d"}`, i)
 	if o.Meta.DeletionTimestamp != nil {

@@ -25,10 +25,10 @@ const (
 type Store struct {
 	clock clock.PassiveClock
 
-	mu       sync.RWMutex
-	revision uint64
-	kinds    map[*resource.Type]*kind
-	owned    map[types.UID]map[ref]struct{} // by owner
+	mu         sync.RWMutex
+	revision   uint64
+	kinds      map[*resource.Type]*kind
+	dependents map[types.UID]map[ref]struct{} // by owner
 }
 
 type kind struct {
@@ -45,7 +45,7 @@ type ref struct {
 
 // New returns an empty store for every kind of the resource table.
 func New(c clock.PassiveClock) *Store {
-	s := &Store{clock: c, revision: 1, kinds: map[*resource.Type]*kind{}, owned: map[types.UID]map[ref]struct{}{}}
+	s := &Store{clock: c, revision: 1, kinds: map[*resource.Type]*kind{}, dependents: map[types.UID]map[ref]struct{}{}}
 	for _, t := range resource.All {
 		s.kinds[t] = &kind{objects: map[Key]*Object{}, history: newHistory(historyLimit)}
 	}
@@ -63,27 +63,27 @@ func (s *Store) Get(t *resource.Type, key Key) (*Object, error) {
 	return o, nil
 }
 
-// Revision is the revision of the last write of anything.
+// Revision returns the revision of the latest write.
 func (s *Store) Revision() uint64 {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.revision
 }
 
-// Snapshot is all objects of one kind at one revision, sorted by namespace and name.
+// Snapshot holds all objects of one kind at one revision, sorted by namespace and name.
 type Snapshot struct {
 	Revision uint64
 	Objects  []*Object
 }
 
-// List returns the objects of a kind as they are now.
+// List returns the current objects of a kind.
 func (s *Store) List(t *resource.Type) Snapshot {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.snapshot(t)
 }
 
-// ListAt returns the objects of a kind as they were at a revision; false when the history does not reach back so far.
+// ListAt returns the objects of a kind at a revision, or false if the history does not cover it.
 func (s *Store) ListAt(t *resource.Type, revision uint64) (Snapshot, bool) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -114,17 +114,17 @@ func (s *Store) snapshot(t *resource.Type) Snapshot {
 			return last
 		}
 		if events, ok := k.history.after(last.Revision); ok && len(events) == 0 {
-			return s.remember(k, last.Objects)
+			return s.cacheSnapshot(k, last.Objects)
 		}
 	}
-	return s.remember(k, sorted(k.objects))
+	return s.cacheSnapshot(k, sorted(k.objects))
 }
 
 func sorted(objects map[Key]*Object) []*Object {
 	return slices.SortedFunc(maps.Values(objects), func(a, b *Object) int { return compareKeys(a.Key(), b.Key()) })
 }
 
-func (s *Store) remember(k *kind, objects []*Object) Snapshot {
+func (s *Store) cacheSnapshot(k *kind, objects []*Object) Snapshot {
 	snap := Snapshot{Revision: s.revision, Objects: objects}
 	if len(k.snapshots) >= snapshotLimit {
 		k.snapshots = slices.Delete(k.snapshots, 0, 1)
@@ -137,8 +137,8 @@ func compareKeys(a, b Key) int {
 	return cmp.Or(strings.Compare(a.Namespace, b.Namespace), strings.Compare(a.Name, b.Name))
 }
 
-// Changes returns what happened to a kind after a revision, the revision up to which that is complete, and a
-// channel that closes at the next change. A revision that is too old gives the API server's 410.
+// Changes returns a kind's events after a revision, the current revision, and a channel that is closed on the next
+// change. It fails with 410 if the revision has expired.
 func (s *Store) Changes(t *resource.Type, after uint64) ([]Event, uint64, <-chan struct{}, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -150,7 +150,7 @@ func (s *Store) Changes(t *resource.Type, after uint64) ([]Event, uint64, <-chan
 	return events, s.revision, h.changed, nil
 }
 
-// Expire forgets the watch history and the list snapshots of a kind, as compaction does.
+// Expire discards a kind's watch history and list snapshots, like etcd compaction.
 func (s *Store) Expire(t *resource.Type) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -158,5 +158,5 @@ func (s *Store) Expire(t *resource.Type) {
 	s.kinds[t].snapshots, s.kinds[t].expired = nil, s.revision
 }
 
-// Now is the time by the simulated clock.
+// Now returns the simulated time.
 func (s *Store) Now() time.Time { return s.clock.Now() }

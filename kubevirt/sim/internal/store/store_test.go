@@ -59,7 +59,7 @@ func TestConcurrentUpdatesAreNeverLost(t *testing.T) {
 	require.Equal(t, fmt.Sprint(writers*each), string(o.Draft().Fields["data"]))
 }
 
-// increment is false after a conflict.
+// increment returns false on a conflict.
 func increment(t *testing.T, s *store.Store, key store.Key) bool {
 	t.Helper()
 	o, err := s.Get(resource.ConfigMaps, key)

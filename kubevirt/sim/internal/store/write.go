@@ -20,17 +20,16 @@ import (
 
 const conflictText = "the object has been modified; please apply your changes to the latest version and try again"
 
-// Options of a write.
+// Options configures a write.
 type Options struct {
-	// DryRun answers as if the write had happened.
+	// DryRun returns the result without storing it.
 	DryRun bool
-	// OwnerFollows keeps a new object although its owner is still to be created.
-	OwnerFollows bool
+	// AllowMissingOwner skips garbage collection of a new object whose owner will be created next.
+	AllowMissingOwner bool
 }
 
-// Create stores a new object, naming it by generateName if needed. A UID that is set is kept, so that
-// objects which refer to each other can be made in one write each. What has only owners that are gone,
-// or have never been, is collected at once.
+// Create stores a new object and honours generateName. It keeps a preset UID, so objects that refer to each other need
+// only one write each. An object whose owners are all missing is garbage collected immediately.
 func (s *Store) Create(t *resource.Type, d *Draft, opts Options) (*Object, error) {
 	if d.Meta.Name == "" && d.Meta.GenerateName != "" {
 		d.Meta.Name = d.Meta.GenerateName + rand.String(5)
@@ -43,14 +42,14 @@ func (s *Store) Create(t *resource.Type, d *Draft, opts Options) (*Object, error
 	d.Meta.Generation = 1
 	s.mu.Lock()
 	o, err := s.create(t, d, opts)
-	if err != nil || opts.DryRun || opts.OwnerFollows || !s.ownerless(o) {
+	if err != nil || opts.DryRun || opts.AllowMissingOwner || !s.hasOnlyMissingOwners(o) {
 		s.mu.Unlock()
 		return o, err
 	}
 	last, err := s.delete(t, o.Key(), metav1.DeleteOptions{})
 	s.mu.Unlock()
-	if err == nil && gone(last) {
-		err = s.cleanUp(last)
+	if err == nil && isGone(last) {
+		err = s.collectGarbage(last)
 	}
 	return o, err
 }
@@ -68,21 +67,21 @@ func (s *Store) create(t *resource.Type, d *Draft, opts Options) (*Object, error
 	return o, nil
 }
 
-// Update replaces base, which must still be the stored object, or it is a conflict. A draft that
-// changes nothing is not a write. Removing the last finalizer of a deleted object removes the object.
+// Update replaces base, or returns a conflict if base is outdated. An unchanged draft is a no-op. Removing the last
+// finalizer of a terminating object removes the object.
 func (s *Store) Update(base *Object, d *Draft, opts Options) (*Object, error) {
 	s.mu.Lock()
 	o, err := s.update(base, d, opts)
 	s.mu.Unlock()
-	if err == nil && !opts.DryRun && gone(o) {
-		err = s.cleanUp(o)
+	if err == nil && !opts.DryRun && isGone(o) {
+		err = s.collectGarbage(o)
 	}
 	return o, err
 }
 
 func (s *Store) update(base *Object, d *Draft, opts Options) (*Object, error) {
 	t, key := base.Type, base.Key()
-	if err := s.unchanged(base); err != nil {
+	if err := s.checkUnchanged(base); err != nil {
 		return nil, err
 	}
 	keepSystemFields(&d.Meta, base.Meta)
@@ -101,7 +100,7 @@ func (s *Store) update(base *Object, d *Draft, opts Options) (*Object, error) {
 	if err != nil || opts.DryRun {
 		return o, err
 	}
-	if gone(o) {
+	if isGone(o) {
 		s.drop(key, o)
 		return o, nil
 	}
@@ -109,7 +108,7 @@ func (s *Store) update(base *Object, d *Draft, opts Options) (*Object, error) {
 	return o, nil
 }
 
-func (s *Store) unchanged(base *Object) error {
+func (s *Store) checkUnchanged(base *Object) error {
 	t, key := base.Type, base.Key()
 	switch cur := s.kinds[t].objects[key]; {
 	case cur == nil:
@@ -120,7 +119,7 @@ func (s *Store) unchanged(base *Object) error {
 	return nil
 }
 
-// CheckVersion is the conflict that a write with an outdated resourceVersion gets.
+// CheckVersion returns a conflict if resourceVersion is set and outdated.
 func CheckVersion(o *Object, resourceVersion string) error {
 	if resourceVersion == "" || resourceVersion == o.Meta.ResourceVersion {
 		return nil
@@ -128,7 +127,7 @@ func CheckVersion(o *Object, resourceVersion string) error {
 	return apierrors.NewConflict(o.Type.GroupResource(), o.Meta.Name, errors.New(conflictText))
 }
 
-func gone(o *Object) bool {
+func isGone(o *Object) bool {
 	return o.Meta.DeletionTimestamp != nil && len(o.Meta.Finalizers) == 0 &&
 		(o.Meta.DeletionGracePeriodSeconds == nil || *o.Meta.DeletionGracePeriodSeconds == 0)
 }
@@ -143,7 +142,7 @@ func keepSystemFields(m, old *metav1.ObjectMeta) {
 
 // sameSpec compares everything but metadata and, where it is a subresource, status.
 func (d *Draft) sameSpec(base *Object) (bool, error) {
-	old := contentOf(base.JSON)
+	old := splitFields(base.JSON)
 	for _, fields := range []map[string]json.RawMessage{d.Fields, old} {
 		for name := range fields {
 			if name == "status" && base.Type.Status {
@@ -174,45 +173,45 @@ func sameJSON(a, b json.RawMessage) (bool, error) {
 	return reflect.DeepEqual(va, vb), nil
 }
 
-// put stores an object at the next revision. The lock is held.
-func (s *Store) put(how watch.EventType, o, previous *Object) {
+// put stores an object at the next revision. The caller holds s.mu.
+func (s *Store) put(eventType watch.EventType, o, previous *Object) {
 	k := s.kinds[o.Type]
 	s.revision = o.revision
 	k.objects[o.Key()] = o
 	if previous != nil {
-		s.disown(previous)
+		s.unindexOwners(previous)
 	}
 	for _, owner := range o.Meta.OwnerReferences {
-		if s.owned[owner.UID] == nil {
-			s.owned[owner.UID] = map[ref]struct{}{}
+		if s.dependents[owner.UID] == nil {
+			s.dependents[owner.UID] = map[ref]struct{}{}
 		}
-		s.owned[owner.UID][ref{o.Type, o.Key()}] = struct{}{}
+		s.dependents[owner.UID][ref{o.Type, o.Key()}] = struct{}{}
 	}
-	k.history.add(Event{Type: how, Object: o, Previous: previous, Revision: o.revision})
+	k.history.add(Event{Type: eventType, Object: o, Previous: previous, Revision: o.revision})
 }
 
-// drop removes an object; last is its final form at the next revision. The lock is held.
+// drop removes an object whose final version is last. The caller holds s.mu.
 func (s *Store) drop(key Key, last *Object) {
 	k := s.kinds[last.Type]
 	previous := k.objects[key]
 	s.revision = last.revision
 	delete(k.objects, key)
-	s.disown(previous)
+	s.unindexOwners(previous)
 	k.history.add(Event{Type: watch.Deleted, Object: last, Previous: previous, Revision: last.revision})
 }
 
-func (s *Store) disown(o *Object) {
+func (s *Store) unindexOwners(o *Object) {
 	for _, owner := range o.Meta.OwnerReferences {
-		delete(s.owned[owner.UID], ref{o.Type, o.Key()})
-		if len(s.owned[owner.UID]) == 0 {
-			delete(s.owned, owner.UID)
+		delete(s.dependents[owner.UID], ref{o.Type, o.Key()})
+		if len(s.dependents[owner.UID]) == 0 {
+			delete(s.dependents, owner.UID)
 		}
 	}
 }
 
 func (s *Store) now() metav1.Time { return metav1.NewTime(s.Now()).Rfc3339Copy() }
 
-// FormatRevision writes a revision as a resourceVersion.
+// FormatRevision formats a revision as a resourceVersion.
 func FormatRevision(r uint64) string { return strconv.FormatUint(r, 10) }
 
 func uidOf(p *metav1.Preconditions) types.UID {

@@ -20,15 +20,15 @@ import (
 
 const bindImmediate = "cdi.kubevirt.io/storage.bind.immediate.requested"
 
-const reasonNoClaim = "FailedPvcNotFound"
+const reasonPVCNotFound = "FailedPvcNotFound"
 
-// volumeUsers knows which VMs, or pods, use a claim or DataVolume, so that its change wakes them.
+// volumeUsers indexes VMs or pods by the PVCs and DataVolumes they use, so that volume changes can requeue them.
 type volumeUsers struct {
 	mu       sync.Mutex
 	byVolume map[store.Key]map[store.Key]struct{}
 }
 
-func (u *volumeUsers) set(key store.Key, names []string) {
+func (u *volumeUsers) add(key store.Key, names []string) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if u.byVolume == nil {
@@ -43,8 +43,8 @@ func (u *volumeUsers) set(key store.Key, names []string) {
 	}
 }
 
-// forget returns the volumes that were used.
-func (u *volumeUsers) forget(key store.Key) []store.Key {
+// remove drops a user from the index and returns its volumes.
+func (u *volumeUsers) remove(key store.Key) []store.Key {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	var used []store.Key
@@ -60,7 +60,7 @@ func (u *volumeUsers) forget(key store.Key) []store.Key {
 	return used
 }
 
-func (u *volumeUsers) of(volume store.Key) []store.Key {
+func (u *volumeUsers) usersOf(volume store.Key) []store.Key {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	var keys []store.Key
@@ -70,22 +70,22 @@ func (u *volumeUsers) of(volume store.Key) []store.Key {
 	return keys
 }
 
-func (v *Virt) volumeChanged(e store.Event) {
+func (v *Virt) onVolumeChange(e store.Event) {
 	v.enqueue(e.Object.Type, e.Object.Key())
-	v.enqueue(resource.DataVolumes, e.Object.Key()) // its claim has the same name
-	for _, key := range v.users.of(e.Object.Key()) {
+	v.enqueue(resource.DataVolumes, e.Object.Key()) // a DataVolume and its PVC share a name
+	for _, key := range v.vmUsers.usersOf(e.Object.Key()) {
 		v.enqueue(resource.VirtualMachines, key)
 		v.enqueue(resource.VirtualMachineInstances, key)
 	}
-	for _, key := range v.podUsers.of(e.Object.Key()) {
+	for _, key := range v.podUsers.usersOf(e.Object.Key()) {
 		v.enqueue(resource.Pods, key)
 	}
 }
 
-func claimNames(volumes []kubevirtv1.Volume) []string {
+func pvcNames(volumes []kubevirtv1.Volume) []string {
 	var names []string
 	for i := range volumes {
-		if name := claimName(&volumes[i]); name != "" {
+		if name := pvcName(&volumes[i]); name != "" {
 			names = append(names, name)
 		}
 	}
@@ -102,8 +102,8 @@ func dataVolumeNames(vm *vmObject) []string {
 	return names
 }
 
-// createDataVolumes makes the volumes of the VM's templates; true when all of them are filled, or wait for the
-// instance.
+// createDataVolumes creates the VM's templated DataVolumes. It reports whether each has succeeded or is waiting for its
+// first consumer.
 func (v *Virt) createDataVolumes(vm *vmObject) (bool, error) {
 	ready := true
 	for i := range vm.Spec.DataVolumeTemplates {
@@ -117,7 +117,7 @@ func (v *Virt) createDataVolumes(vm *vmObject) (bool, error) {
 			if err := create(v.Store, resource.DataVolumes, dv); err != nil && !apierrors.IsAlreadyExists(err) {
 				return false, err
 			}
-			v.record(vm, "SuccessfulDataVolumeCreate", "Created DataVolume "+t.Name)
+			v.recordEvent(vm, "SuccessfulDataVolumeCreate", "Created DataVolume "+t.Name)
 		}
 		switch dv.Status.Phase {
 		case cdiv1beta1.Succeeded, cdiv1beta1.WaitForFirstConsumer, cdiv1beta1.PendingPopulation:
@@ -136,7 +136,7 @@ func newDataVolume(vm *vmObject, t *kubevirtv1.DataVolumeTemplateSpec) *cdiv1bet
 	}
 }
 
-// volumesState says whether an instance's volumes let it start.
+// volumesState says whether a VMI's volumes allow it to start.
 type volumesState int
 
 const (
@@ -146,11 +146,11 @@ const (
 	volumesFailed
 )
 
-// volumesReady looks at the volumes that an instance waits for before it is scheduled: those that are not hotplugged.
-func (v *Virt) volumesReady(vmi *vmiObject) (volumesState, string) {
+// checkVolumes checks the volumes that block scheduling, which excludes hotpluggable ones.
+func (v *Virt) checkVolumes(vmi *vmiObject) (volumesState, string) {
 	for i := range vmi.Spec.Volumes {
 		vol := &vmi.Spec.Volumes[i]
-		if claimName(vol) == "" || hotpluggable(vol) {
+		if pvcName(vol) == "" || isHotpluggable(vol) {
 			continue
 		}
 		if state, message := v.volumeState(vmi, vol); state != volumesReady {
@@ -160,89 +160,90 @@ func (v *Virt) volumesReady(vmi *vmiObject) (volumesState, string) {
 	return volumesReady, ""
 }
 
-// volumeState is how far one volume is. The instance is the first consumer of one that waits for it.
+// volumeState checks one volume. If it is waiting for a first consumer, the VMI becomes that consumer.
 func (v *Virt) volumeState(vmi *vmiObject, vol *kubevirtv1.Volume) (volumesState, string) {
-	key := store.Key{Namespace: vmi.Namespace, Name: claimName(vol)}
+	key := store.Key{Namespace: vmi.Namespace, Name: pvcName(vol)}
 	dv, _, err := load[cdiv1beta1.DataVolume](v.Store, resource.DataVolumes, key)
 	switch {
 	case err != nil:
 		return volumesWait, ""
 	case dv == nil:
-		if claim, err := v.Store.Get(resource.PersistentVolumeClaims, key); err != nil || going(claim) {
-			return volumesMissing, missingText(vol, key)
+		if pvc, err := v.Store.Get(resource.PersistentVolumeClaims, key); err != nil || isPVCTerminating(pvc) {
+			return volumesMissing, missingVolumeMessage(vol, key)
 		}
-		v.consumeFor(vmi, key)
+		v.selectNodeForVMI(vmi, key)
 		return volumesReady, ""
 	case dv.Status.Phase == cdiv1beta1.Failed:
 		return volumesFailed, ""
 	case dv.Status.Phase == cdiv1beta1.Succeeded:
 		return volumesReady, ""
 	case dv.Status.Phase == cdiv1beta1.WaitForFirstConsumer:
-		v.consumeFor(vmi, key)
+		v.selectNodeForVMI(vmi, key)
 	}
 	return volumesWait, ""
 }
 
-// going reports whether a claim without a DataVolume is deleted, or about to follow its owner. No new pod gets it.
-func going(claim *store.Object) bool {
-	return claim.Meta.DeletionTimestamp != nil ||
-		slices.ContainsFunc(claim.Meta.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Kind == resource.DataVolumes.Kind })
+// isPVCTerminating reports whether a PVC that has no DataVolume is being deleted or is about to be garbage collected.
+// New pods cannot use such a PVC.
+func isPVCTerminating(pvc *store.Object) bool {
+	return pvc.Meta.DeletionTimestamp != nil ||
+		slices.ContainsFunc(pvc.Meta.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Kind == resource.DataVolumes.Kind })
 }
 
-func (v *Virt) consumeFor(vmi *vmiObject, key store.Key) {
+func (v *Virt) selectNodeForVMI(vmi *vmiObject, key store.Key) {
 	node := vmi.Status.NodeName
 	if node == "" {
 		node, _ = v.pickNode(vmi)
 	}
 	if node == "" {
-		return // the consumer is not scheduled either
+		return // the VMI is unschedulable
 	}
-	if err := v.consume(key, node); err != nil {
-		v.Log.Error("consume volume", "namespace", key.Namespace, "name", key.Name, "err", err)
+	if err := v.selectNode(key, node); err != nil {
+		v.Log.Error("failed to select node for PVC", "namespace", key.Namespace, "name", key.Name, "err", err)
 	}
 }
 
-func hotpluggable(vol *kubevirtv1.Volume) bool {
+func isHotpluggable(vol *kubevirtv1.Volume) bool {
 	return (vol.DataVolume != nil && vol.DataVolume.Hotpluggable) || (vol.PersistentVolumeClaim != nil && vol.PersistentVolumeClaim.Hotpluggable)
 }
 
-// anyNode is where a pod that has no wishes runs; "" when there is none.
+// anyNode returns the node for a pod without scheduling constraints, or "".
 func (v *Virt) anyNode() string {
 	node, _ := v.pickNode(&vmiObject{})
 	return node
 }
 
-func missingText(vol *kubevirtv1.Volume, key store.Key) string {
+func missingVolumeMessage(vol *kubevirtv1.Volume, key store.Key) string {
 	if vol.DataVolume != nil {
 		return fmt.Sprintf("DataVolume %s/%s does not exist, waiting for it to appear", key.Namespace, key.Name)
 	}
 	return fmt.Sprintf("PVC %s/%s does not exist, waiting for it to appear", key.Namespace, key.Name)
 }
 
-// changeDataVolume writes the status of a volume, unless f changes nothing or another one has the name now.
-func (v *Virt) changeDataVolume(dv *cdiv1beta1.DataVolume, f func(*cdiv1beta1.DataVolume)) error {
-	_, err := change(v.Store, resource.DataVolumes, keyOf(dv), status, func(cur *cdiv1beta1.DataVolume) error {
+// updateDataVolume applies f and writes any status change, unless the DataVolume was replaced.
+func (v *Virt) updateDataVolume(dv *cdiv1beta1.DataVolume, f func(*cdiv1beta1.DataVolume)) error {
+	_, err := update(v.Store, resource.DataVolumes, keyOf(dv), status, func(cur *cdiv1beta1.DataVolume) error {
 		before := cur.DeepCopy()
 		f(cur)
 		if cur.UID != dv.UID || equality.Semantic.DeepEqual(before, cur) {
-			return errStop
+			return errNoChange
 		}
 		return nil
 	})
 	return ignoreNotFound(err)
 }
 
-// reconcileDataVolume does what CDI does up to the point where an importer takes over.
+// reconcileDataVolume creates the PVC, waits for it to bind and starts the importer.
 func (v *Virt) reconcileDataVolume(ctx context.Context, key store.Key) error {
 	dv, _, err := load[cdiv1beta1.DataVolume](v.Store, resource.DataVolumes, key)
 	if err != nil {
 		return err
 	}
 	if dv == nil || dv.DeletionTimestamp != nil || dv.Status.Phase == cdiv1beta1.Succeeded || dv.Status.Phase == cdiv1beta1.Failed {
-		v.imports.end(key)
+		v.imports.stop(key)
 		return nil
 	}
-	pvc, err := v.ensureClaim(dv)
+	pvc, err := v.ensurePVC(dv)
 	if err != nil || pvc == nil {
 		return err
 	}
@@ -250,21 +251,21 @@ func (v *Virt) reconcileDataVolume(ctx context.Context, key store.Key) error {
 		return v.waitForBinding(dv, pvc)
 	}
 	if dv.Annotations[guest.KeyImportHold] == "true" {
-		return v.changeDataVolume(dv, func(dv *cdiv1beta1.DataVolume) { v.setScheduledImport(dv) })
+		return v.updateDataVolume(dv, func(dv *cdiv1beta1.DataVolume) { v.setImportScheduled(dv) })
 	}
-	v.imports.begin(ctx, key, dv.UID, func(ctx context.Context) { v.fill(ctx, dv, pvc) })
+	v.imports.start(ctx, key, dv.UID, func(ctx context.Context) { v.populate(ctx, dv, pvc) })
 	return nil
 }
 
 func (v *Virt) waitForBinding(dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVolumeClaim) error {
 	phase := scheduledPhase(dv)
-	if class := v.storageClass(pvc.Spec.StorageClassName); class != nil && waits(class) && pvc.Annotations[selectedNode] == "" {
+	if class := v.storageClass(pvc.Spec.StorageClassName); class != nil && waitsForConsumer(class) && pvc.Annotations[selectedNodeAnnotation] == "" {
 		if _, immediate := dv.Annotations[bindImmediate]; immediate {
-			return v.consume(keyOf(pvc), v.anyNode()) // the importer is the first consumer
+			return v.selectNode(keyOf(pvc), v.anyNode()) // the importer is the first consumer
 		}
 		phase = cdiv1beta1.WaitForFirstConsumer
 	}
-	return v.changeDataVolume(dv, func(dv *cdiv1beta1.DataVolume) {
+	return v.updateDataVolume(dv, func(dv *cdiv1beta1.DataVolume) {
 		dv.Status.ClaimName, dv.Status.Phase, dv.Status.Progress = dv.Name, phase, "N/A"
 		v.setVolumeCondition(dv, cdiv1beta1.DataVolumeBound, corev1.ConditionFalse, "Pending", "PVC "+dv.Name+" Pending")
 		v.setVolumeCondition(dv, cdiv1beta1.DataVolumeReady, corev1.ConditionFalse, "", "")
@@ -282,8 +283,8 @@ func scheduledPhase(dv *cdiv1beta1.DataVolume) cdiv1beta1.DataVolumePhase {
 	return cdiv1beta1.ImportScheduled
 }
 
-// setScheduledImport says that the claim is bound and nothing runs yet.
-func (v *Virt) setScheduledImport(dv *cdiv1beta1.DataVolume) {
+// setImportScheduled reports that the PVC is bound and the importer has not started.
+func (v *Virt) setImportScheduled(dv *cdiv1beta1.DataVolume) {
 	dv.Status.ClaimName, dv.Status.Phase, dv.Status.Progress = dv.Name, scheduledPhase(dv), "N/A"
 	v.setVolumeCondition(dv, cdiv1beta1.DataVolumeBound, corev1.ConditionTrue, "Bound", "PVC "+dv.Name+" Bound")
 	v.setVolumeCondition(dv, cdiv1beta1.DataVolumeReady, corev1.ConditionFalse, "", "")
@@ -298,7 +299,7 @@ func (v *Virt) setImported(dv *cdiv1beta1.DataVolume) {
 	v.setVolumeCondition(dv, cdiv1beta1.DataVolumeRunning, corev1.ConditionFalse, "Completed", "Import Complete")
 }
 
-// setVolumeCondition keeps the times while nothing changes.
+// setVolumeCondition sets a condition, preserving its timestamps if it is unchanged.
 func (v *Virt) setVolumeCondition(dv *cdiv1beta1.DataVolume, t cdiv1beta1.DataVolumeConditionType, s corev1.ConditionStatus, reason, message string) {
 	now := v.now()
 	c := cdiv1beta1.DataVolumeCondition{Type: t, Status: s, Reason: reason, Message: message, LastTransitionTime: now, LastHeartbeatTime: now}

@@ -1,9 +1,8 @@
-// Package virt imitates KubeVirt, CDI and what they need of a kubelet and a scheduler, on a store of
-// objects: admission, the power subresources, run strategies, the life of a VirtualMachineInstance with its
-// launcher pod, status and conditions, DataVolumes.
+// Package virt simulates KubeVirt, CDI and the parts of the kubelet and scheduler that they need: admission, power
+// subresources, run strategies, the lifecycle of a VMI and its launcher pod, status conditions, and DataVolumes.
 //
-// Everything is level-triggered: a change in the store or a timer puts a key into a work queue, and
-// reconciling that key does the next step. It may import the store, the guest model and API types.
+// The controllers are level-triggered. Store events and timers add keys to a work queue, and each reconcile performs
+// the next step. The package may import the simulator's other internal packages, the guest model and API types.
 //
 // Read first: Virt, rules in subresource_table.go, reconcileVM in vm.go, reconcileVMI in vmi.go.
 package virt

@@ -12,32 +12,32 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// keptEvents is how many events stay; a cluster forgets them after an hour.
-const keptEvents = 2000
+// maxEvents bounds the stored Events. A real cluster expires them after an hour instead.
+const maxEvents = 2000
 
-// events are those that were recorded, oldest first.
+// events tracks the recorded Events, oldest first.
 type events struct {
 	mu     sync.Mutex
 	serial uint64
-	kept   []store.Key
+	keys   []store.Key
 }
 
-// add names the next event of an object and returns which old one has to go; nil for none.
+// add returns the key for a new Event, and the key of an Event to evict, if any.
 func (e *events) add(namespace, name string) (store.Key, *store.Key) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.serial++
 	key := store.Key{Namespace: namespace, Name: fmt.Sprintf("%s.%016x", name, e.serial)}
-	e.kept = append(e.kept, key)
-	if len(e.kept) <= keptEvents {
+	e.keys = append(e.keys, key)
+	if len(e.keys) <= maxEvents {
 		return key, nil
 	}
-	old := e.kept[0]
-	e.kept = e.kept[1:]
+	old := e.keys[0]
+	e.keys = e.keys[1:]
 	return key, &old
 }
 
-// kindOf is the kind of an object that events are about.
+// kindOf returns the type of an Event's involved object.
 func kindOf(o metav1.Object) *resource.Type {
 	switch o.(type) {
 	case *kubevirtv1.VirtualMachine:
@@ -48,12 +48,12 @@ func kindOf(o metav1.Object) *resource.Type {
 	return resource.DataVolumes
 }
 
-// record stores an event about an object. Losing one harms nobody.
-func (v *Virt) record(o metav1.Object, reason, message string) {
+// recordEvent creates an Event on a best-effort basis.
+func (v *Virt) recordEvent(o metav1.Object, reason, message string) {
 	t := kindOf(o)
 	key, old := v.events.add(o.GetNamespace(), o.GetName())
 	if old != nil {
-		_, _, _ = v.Store.Delete(resource.Events, *old, metav1.DeleteOptions{}) // somebody may have deleted it
+		_, _, _ = v.Store.Delete(resource.Events, *old, metav1.DeleteOptions{}) // it may already be gone
 	}
 	now := v.now()
 	kind := corev1.EventTypeNormal
@@ -67,9 +67,9 @@ func (v *Virt) record(o metav1.Object, reason, message string) {
 		Source: corev1.EventSource{Component: "virtualmachine-controller"},
 	})
 	if err != nil {
-		v.Log.Debug("event lost", "reason", reason, "err", err)
+		v.Log.Debug("failed to record Event", "reason", reason, "err", err)
 	}
 }
 
-// reasonFailed is the one warning.
+// reasonFailed is the only reason with type Warning.
 const reasonFailed = "Failed"

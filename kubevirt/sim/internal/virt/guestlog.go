@@ -12,25 +12,24 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// carryOut does to the cluster what guests did: it writes claims, and tells everything in the guest's log.
-func (v *Virt) carryOut(vmi *vmiObject, events []guest.Event) error {
+// applyGuestEvents records installations on their PVCs and appends all events to the guest log.
+func (v *Virt) applyGuestEvents(vmi *vmiObject, events []guest.Event) error {
 	for _, e := range events {
 		v.Log.Info("simulated guest", "namespace", vmi.Namespace, "name", vmi.Name, "did", strings.ReplaceAll(e.Text, `"`, "'"))
-		if err := v.writeInstalled(vmi, e); err != nil {
+		if err := v.markInstalled(vmi, e); err != nil {
 			return err
 		}
 	}
-	return v.logGuest(vmi, events...)
+	return v.appendGuestLog(vmi, events...)
 }
 
-// writeInstalled notes on the claim of a disk that it holds an operating system now. What is on any other volume is
-// forgotten with the instance.
-func (v *Virt) writeInstalled(vmi *vmiObject, e guest.Event) error {
+// markInstalled records on a disk's PVC that it contains an OS. Other volume types do not outlive the VMI.
+func (v *Virt) markInstalled(vmi *vmiObject, e guest.Event) error {
 	vol := volumeNamed(vmi.Spec.Volumes, e.Disk)
-	if vol == nil || claimName(vol) == "" {
+	if vol == nil || pvcName(vol) == "" {
 		return nil
 	}
-	_, err := change(v.Store, resource.PersistentVolumeClaims, store.Key{Namespace: vmi.Namespace, Name: claimName(vol)}, meta, func(pvc *corev1.PersistentVolumeClaim) error {
+	_, err := update(v.Store, resource.PersistentVolumeClaims, store.Key{Namespace: vmi.Namespace, Name: pvcName(vol)}, meta, func(pvc *corev1.PersistentVolumeClaim) error {
 		metav1.SetMetaDataAnnotation(&pvc.ObjectMeta, guest.KeyContent, string(guest.OS))
 		metav1.SetMetaDataAnnotation(&pvc.ObjectMeta, guest.KeyInstalledFrom, e.From)
 		return nil
@@ -38,8 +37,8 @@ func (v *Virt) writeInstalled(vmi *vmiObject, e guest.Event) error {
 	return err
 }
 
-// logGuest adds lines to the log of the instances of a name. A namespace that is being emptied gets none.
-func (v *Virt) logGuest(vmi *vmiObject, events ...guest.Event) error {
+// appendGuestLog writes events to the guest log ConfigMap, unless the namespace is terminating.
+func (v *Virt) appendGuestLog(vmi *vmiObject, events ...guest.Event) error {
 	ns, err := v.Store.Get(resource.Namespaces, store.Key{Name: vmi.Namespace})
 	if err != nil || ns.Meta.DeletionTimestamp != nil || len(events) == 0 {
 		return ignoreNotFound(err)
@@ -52,7 +51,7 @@ func (v *Virt) logGuest(vmi *vmiObject, events ...guest.Event) error {
 		log.Data = map[string]string{guest.LogField: text}
 	}
 	key := store.Key{Namespace: vmi.Namespace, Name: guest.Log(vmi.Name)}
-	written, err := change(v.Store, resource.ConfigMaps, key, data, func(log *corev1.ConfigMap) error {
+	written, err := update(v.Store, resource.ConfigMaps, key, data, func(log *corev1.ConfigMap) error {
 		add(log)
 		return nil
 	})
@@ -64,5 +63,5 @@ func (v *Virt) logGuest(vmi *vmiObject, events ...guest.Event) error {
 	if err := create(v.Store, resource.ConfigMaps, log); !apierrors.IsAlreadyExists(err) {
 		return err
 	}
-	return v.logGuest(vmi, events...) // somebody else made it meanwhile
+	return v.appendGuestLog(vmi, events...) // created concurrently
 }

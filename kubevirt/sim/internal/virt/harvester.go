@@ -46,8 +46,8 @@ func (v *Virt) admitHarvester(d *store.Draft, old *store.Object) error {
 	}
 	v.applyHarvester(vm, before.Spec.RunStrategy)
 	d.Meta.Annotations = vm.Annotations
-	var badStrategy, badSpec error
-	fields["runStrategy"], badStrategy = json.Marshal(vm.Spec.RunStrategy)
-	d.Fields["spec"], badSpec = json.Marshal(fields)
-	return errors.Join(badStrategy, badSpec)
+	var strategyErr, specErr error
+	fields["runStrategy"], strategyErr = json.Marshal(vm.Spec.RunStrategy)
+	d.Fields["spec"], specErr = json.Marshal(fields)
+	return errors.Join(strategyErr, specErr)
 }

@@ -20,22 +20,22 @@ import (
 // launcherTimeout is how long a launcher waits for its guest, hotpluggable volumes included.
 const launcherTimeout = 240 * time.Second
 
-// syncHotplug carries changes of hotpluggable volumes from a VM to its running instance, as virt-controller does
-// while the declarative gate is on and the older one is not.
+// syncHotplug propagates hotpluggable volumes from a VM to its running VMI. virt-controller does this if
+// DeclarativeHotplugVolumes is enabled and HotplugVolumes is not.
 func (v *Virt) syncHotplug(vm *vmObject, vmi *vmiObject) error {
 	strategy := vm.Spec.UpdateVolumesStrategy
-	if vmi == nil || !vmi.IsRunning() || vmi.DeletionTimestamp != nil || !v.gate(DeclarativeHotplugGate) || v.gate(HotplugGate) ||
+	if vmi == nil || !vmi.IsRunning() || vmi.DeletionTimestamp != nil || !v.isGateEnabled(DeclarativeHotplugGate) || v.isGateEnabled(HotplugGate) ||
 		(strategy != nil && *strategy == kubevirtv1.UpdateVolumesStrategyMigration) {
 		return nil
 	}
-	volumes := hotpluggedVolumes(&vm.Spec.Template.Spec, vmi)
-	disks := hotpluggedDisks(&vm.Spec.Template.Spec, &vmi.Spec, volumes)
+	volumes := desiredVolumes(&vm.Spec.Template.Spec, vmi)
+	disks := desiredDisks(&vm.Spec.Template.Spec, &vmi.Spec, volumes)
 	if equality.Semantic.DeepEqual(volumes, vmi.Spec.Volumes) && equality.Semantic.DeepEqual(disks, vmi.Spec.Domain.Devices.Disks) {
 		return nil
 	}
-	_, err := change(v.Store, resource.VirtualMachineInstances, keyOf(vmi), spec, func(cur *vmiObject) error {
+	_, err := update(v.Store, resource.VirtualMachineInstances, keyOf(vmi), spec, func(cur *vmiObject) error {
 		if cur.UID != vmi.UID || !equality.Semantic.DeepEqual(cur.Spec, vmi.Spec) {
-			return errStop // the change that came between brings us back
+			return errNoChange // requeued by the concurrent change
 		}
 		cur.Spec.Volumes, cur.Spec.Domain.Devices.Disks = volumes, disks
 		return nil
@@ -43,33 +43,33 @@ func (v *Virt) syncHotplug(vm *vmObject, vmi *vmiObject) error {
 	return ignoreNotFound(err)
 }
 
-// hotpluggedVolumes are the volumes that an instance should have. One that is replaced goes first, and its successor
-// comes when nothing is left of it.
-func hotpluggedVolumes(want *kubevirtv1.VirtualMachineInstanceSpec, vmi *vmiObject) []kubevirtv1.Volume {
+// desiredVolumes returns the volumes that a VMI should have. A replaced volume is removed first, and its replacement is
+// added once the old volume's status is gone.
+func desiredVolumes(want *kubevirtv1.VirtualMachineInstanceSpec, vmi *vmiObject) []kubevirtv1.Volume {
 	var volumes []kubevirtv1.Volume
 	for i := range vmi.Spec.Volumes {
-		have := &vmi.Spec.Volumes[i]
-		if hotpluggable(have) {
-			vol := volumeNamed(want.Volumes, have.Name)
-			if vol == nil || (hotpluggable(vol) && !equality.Semantic.DeepEqual(vol, have)) {
+		current := &vmi.Spec.Volumes[i]
+		if isHotpluggable(current) {
+			vol := volumeNamed(want.Volumes, current.Name)
+			if vol == nil || (isHotpluggable(vol) && !equality.Semantic.DeepEqual(vol, current)) {
 				continue
 			}
 		}
-		volumes = append(volumes, *have)
+		volumes = append(volumes, *current)
 	}
 	for i := range want.Volumes {
 		vol := &want.Volumes[i]
-		if hotpluggable(vol) && volumeNamed(vmi.Spec.Volumes, vol.Name) == nil && volumeStatusOf(vmi, vol.Name) == nil {
+		if isHotpluggable(vol) && volumeNamed(vmi.Spec.Volumes, vol.Name) == nil && volumeStatusOf(vmi, vol.Name) == nil {
 			volumes = append(volumes, *vol)
 		}
 	}
 	return volumes
 }
 
-// hotpluggedDisks follow their volumes; drives stay.
-func hotpluggedDisks(want, have *kubevirtv1.VirtualMachineInstanceSpec, volumes []kubevirtv1.Volume) []kubevirtv1.Disk {
+// desiredDisks adds and removes disks along with their volumes. CD-ROM drives remain.
+func desiredDisks(want, current *kubevirtv1.VirtualMachineInstanceSpec, volumes []kubevirtv1.Volume) []kubevirtv1.Disk {
 	var disks []kubevirtv1.Disk
-	for _, d := range have.Domain.Devices.Disks {
+	for _, d := range current.Domain.Devices.Disks {
 		if volumeNamed(volumes, d.Name) == nil {
 			wanted := diskNamed(want.Domain.Devices.Disks, d.Name)
 			replaced := volumeNamed(want.Volumes, d.Name) != nil
@@ -80,7 +80,7 @@ func hotpluggedDisks(want, have *kubevirtv1.VirtualMachineInstanceSpec, volumes 
 		disks = append(disks, d)
 	}
 	for _, d := range want.Domain.Devices.Disks {
-		if vol := volumeNamed(volumes, d.Name); vol != nil && hotpluggable(vol) && diskNamed(have.Domain.Devices.Disks, d.Name) == nil {
+		if vol := volumeNamed(volumes, d.Name); vol != nil && isHotpluggable(vol) && diskNamed(current.Domain.Devices.Disks, d.Name) == nil {
 			disks = append(disks, d)
 		}
 	}
@@ -105,51 +105,51 @@ func volumeStatusOf(vmi *vmiObject, name string) *kubevirtv1.VolumeStatus {
 	return nil
 }
 
-// plugged is what the guest finds in a device: a hotplugged volume from when it is mounted until it is unmounted,
-// whatever the spec says meanwhile.
-func plugged(vmi *vmiObject, name string) *kubevirtv1.Volume {
+// attachedVolume returns the volume that the guest sees in a device, or nil. A hotplugged volume is visible from mount
+// to unmount, regardless of the spec.
+func attachedVolume(vmi *vmiObject, name string) *kubevirtv1.Volume {
 	vol, s := volumeNamed(vmi.Spec.Volumes, name), volumeStatusOf(vmi, name)
 	switch {
 	case s == nil || s.HotplugVolume == nil:
-		if vol != nil && hotpluggable(vol) {
+		if vol != nil && isHotpluggable(vol) {
 			return nil
 		}
 		return vol
-	case !mounted(s) || s.PersistentVolumeClaimInfo == nil:
+	case !isMounted(s) || s.PersistentVolumeClaimInfo == nil:
 		return nil
 	}
-	claim := &kubevirtv1.PersistentVolumeClaimVolumeSource{}
-	claim.ClaimName = s.PersistentVolumeClaimInfo.ClaimName
-	return &kubevirtv1.Volume{Name: name, VolumeSource: kubevirtv1.VolumeSource{PersistentVolumeClaim: claim}}
+	pvc := &kubevirtv1.PersistentVolumeClaimVolumeSource{}
+	pvc.ClaimName = s.PersistentVolumeClaimInfo.ClaimName
+	return &kubevirtv1.Volume{Name: name, VolumeSource: kubevirtv1.VolumeSource{PersistentVolumeClaim: pvc}}
 }
 
-func mounted(s *kubevirtv1.VolumeStatus) bool {
+func isMounted(s *kubevirtv1.VolumeStatus) bool {
 	return s.Phase == kubevirtv1.HotplugVolumeMounted || s.Phase == kubevirtv1.VolumeReady
 }
 
-// allMounted tells whether an instance has all that it waits for before it gets power.
+// allMounted reports whether all hotpluggable volumes are mounted, which a VMI needs to start.
 func allMounted(vmi *vmiObject) bool {
 	return !slices.ContainsFunc(vmi.Spec.Volumes, func(vol kubevirtv1.Volume) bool {
 		s := volumeStatusOf(vmi, vol.Name)
-		return hotpluggable(&vol) && (s == nil || !mounted(s))
+		return isHotpluggable(&vol) && (s == nil || !isMounted(s))
 	})
 }
 
-// plug moves the hotplugged volumes of an instance one step on, those whose time has come.
-func (v *Virt) plug(vmi *vmiObject) error {
-	if v.nodeDown(vmi.Status.NodeName) {
+// advanceHotplugVolumes moves each hotplugged volume to its next phase, if that is due.
+func (v *Virt) advanceHotplugVolumes(vmi *vmiObject) error {
+	if v.isNodeDown(vmi.Status.NodeName) {
 		return nil
 	}
 	for i := range vmi.Spec.Volumes {
-		if vol := &vmi.Spec.Volumes[i]; hotpluggable(vol) && volumeStatusOf(vmi, vol.Name) == nil {
-			if err := v.plugStep(vmi, kubevirtv1.VolumeStatus{Name: vol.Name, HotplugVolume: &kubevirtv1.HotplugVolumeStatus{}}); err != nil {
+		if vol := &vmi.Spec.Volumes[i]; isHotpluggable(vol) && volumeStatusOf(vmi, vol.Name) == nil {
+			if err := v.advanceHotplugVolume(vmi, kubevirtv1.VolumeStatus{Name: vol.Name, HotplugVolume: &kubevirtv1.HotplugVolumeStatus{}}); err != nil {
 				return err
 			}
 		}
 	}
 	for _, s := range vmi.Status.VolumeStatus {
 		if s.HotplugVolume != nil {
-			if err := v.plugStep(vmi, s); err != nil {
+			if err := v.advanceHotplugVolume(vmi, s); err != nil {
 				return err
 			}
 		}
@@ -157,33 +157,33 @@ func (v *Virt) plug(vmi *vmiObject) error {
 	return nil
 }
 
-// gone is the end of a volume's status.
-const gone kubevirtv1.VolumePhase = "gone"
+// phaseRemoved is a pseudo-phase that deletes the volume's status entry.
+const phaseRemoved kubevirtv1.VolumePhase = "gone"
 
-func (v *Virt) plugStep(vmi *vmiObject, s kubevirtv1.VolumeStatus) error {
+func (v *Virt) advanceHotplugVolume(vmi *vmiObject, s kubevirtv1.VolumeStatus) error {
 	next := v.nextPhase(vmi, &s)
-	var in time.Duration
-	v.guests.use(keyOf(vmi), vmi.UID, func(i *instance) { in = i.step(s.Name, s.Phase, v.Clock.Now()) })
-	if next == s.Phase || (s.Phase != "" && v.waits(vmi, v.Delays.Hotplug-in)) {
+	var elapsed time.Duration
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { elapsed = dom.observeVolumePhase(s.Name, s.Phase, v.Clock.Now()) })
+	if next == s.Phase || (s.Phase != "" && v.requeueIfPending(vmi, v.Delays.Hotplug-elapsed)) {
 		return nil
 	}
-	if err := v.attachmentPod(vmi, &s, next); err != nil {
+	if err := v.syncAttachmentPod(vmi, &s, next); err != nil {
 		return err
 	}
 	s.Phase = next
-	s.Reason, s.Message = phaseTexts(&s)
+	s.Reason, s.Message = describeVolumePhase(&s)
 	if vol := volumeNamed(vmi.Spec.Volumes, s.Name); vol != nil {
-		s.PersistentVolumeClaimInfo = v.claimInfo(vmi.Namespace, claimName(vol))
+		s.PersistentVolumeClaimInfo = v.pvcInfo(vmi.Namespace, pvcName(vol))
 	}
 	if next == kubevirtv1.VolumeReady {
-		s.Target = targets(&vmi.Spec)[s.Name]
+		s.Target = diskTargets(&vmi.Spec)[s.Name]
 	}
-	return v.changeVMI(vmi, func(vmi *vmiObject) {
+	return v.updateVMI(vmi, func(vmi *vmiObject) {
 		if vmi.IsFinal() {
 			return
 		}
 		list := slices.DeleteFunc(vmi.Status.VolumeStatus, func(o kubevirtv1.VolumeStatus) bool { return o.Name == s.Name })
-		if next != gone {
+		if next != phaseRemoved {
 			list = append(list, s)
 		}
 		slices.SortFunc(list, func(a, b kubevirtv1.VolumeStatus) int { return strings.Compare(a.Name, b.Name) })
@@ -191,16 +191,16 @@ func (v *Virt) plugStep(vmi *vmiObject, s kubevirtv1.VolumeStatus) error {
 	})
 }
 
-// nextPhase is where a volume goes from where it is; the same phase when it stays.
+// nextPhase returns a volume's next phase, or its current phase if it cannot advance.
 func (v *Virt) nextPhase(vmi *vmiObject, s *kubevirtv1.VolumeStatus) kubevirtv1.VolumePhase {
 	vol := volumeNamed(vmi.Spec.Volumes, s.Name)
-	wanted := vol != nil && hotpluggable(vol) && (s.PersistentVolumeClaimInfo == nil || s.PersistentVolumeClaimInfo.ClaimName == claimName(vol))
+	wanted := vol != nil && isHotpluggable(vol) && (s.PersistentVolumeClaimInfo == nil || s.PersistentVolumeClaimInfo.ClaimName == pvcName(vol))
 	switch s.Phase {
 	case kubevirtv1.HotplugVolumeUnMounted:
-		return gone
+		return phaseRemoved
 	case kubevirtv1.HotplugVolumeMounted, kubevirtv1.VolumeReady:
 		switch {
-		case !wanted && v.holdsTray(vmi):
+		case !wanted && v.isTrayLocked(vmi):
 			return s.Phase
 		case !wanted:
 			return kubevirtv1.HotplugVolumeUnMounted
@@ -210,7 +210,7 @@ func (v *Virt) nextPhase(vmi *vmiObject, s *kubevirtv1.VolumeStatus) kubevirtv1.
 		return s.Phase
 	}
 	if !wanted {
-		return gone
+		return phaseRemoved
 	}
 	state, _ := v.volumeState(vmi, vol)
 	switch {
@@ -224,13 +224,13 @@ func (v *Virt) nextPhase(vmi *vmiObject, s *kubevirtv1.VolumeStatus) kubevirtv1.
 	return kubevirtv1.VolumeBound
 }
 
-func (v *Virt) holdsTray(vmi *vmiObject) bool {
-	held := false
-	v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) { held = in.guest != nil && in.guest.HoldsTray(v.Clock.Now()) })
-	return held
+func (v *Virt) isTrayLocked(vmi *vmiObject) bool {
+	locked := false
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { locked = dom.guest != nil && dom.guest.HoldsTray(v.Clock.Now()) })
+	return locked
 }
 
-func phaseTexts(s *kubevirtv1.VolumeStatus) (reason, message string) {
+func describeVolumePhase(s *kubevirtv1.VolumeStatus) (reason, message string) {
 	switch s.Phase {
 	case kubevirtv1.VolumePending:
 		return "PVCNotReady", "PVC is in phase ClaimPending"
@@ -246,11 +246,11 @@ func phaseTexts(s *kubevirtv1.VolumeStatus) (reason, message string) {
 	return "VolumeReady", fmt.Sprintf("Successfully attach hotplugged volume %s to VM", s.Name)
 }
 
-// attachmentPod makes or removes the pod that brings a volume to the node. KubeVirt has one for all volumes of an
-// instance and replaces it; here each volume has its own.
-func (v *Virt) attachmentPod(vmi *vmiObject, s *kubevirtv1.VolumeStatus, next kubevirtv1.VolumePhase) error {
+// syncAttachmentPod creates or deletes a volume's attachment pod. KubeVirt uses one pod per VMI and replaces it on
+// changes; the simulator uses one per volume.
+func (v *Virt) syncAttachmentPod(vmi *vmiObject, s *kubevirtv1.VolumeStatus, next kubevirtv1.VolumePhase) error {
 	switch next {
-	case gone:
+	case phaseRemoved:
 		if s.HotplugVolume.AttachPodName == "" {
 			return nil
 		}

@@ -21,29 +21,29 @@ import (
 
 const (
 	progressInterval = 500 * time.Millisecond
-	// stallLimit is how long a download may stand still before CDI cancels it.
-	stallLimit = 10 * time.Minute
+	// stallTimeout is how long CDI tolerates a download without progress.
+	stallTimeout = 10 * time.Minute
 )
 
 var errStalled = errors.New("timed out: no progress for 10 minutes")
 
-// imports are the importers that run, one for each DataVolume, and the containers of pods, one for each of those.
-type imports struct {
+// tasks runs at most one goroutine per object: a DataVolume's importer or a pod's container.
+type tasks struct {
 	mu      sync.Mutex
-	running map[store.Key]running
+	running map[store.Key]task
 	wg      sync.WaitGroup
 }
 
-type running struct {
+type task struct {
 	uid    types.UID
 	cancel context.CancelFunc
 }
 
-// begin runs the importer of a volume unless it has been started before.
-func (i *imports) begin(ctx context.Context, key store.Key, uid types.UID, run func(context.Context)) {
-	i.mu.Lock()
-	defer i.mu.Unlock()
-	old, ok := i.running[key]
+// start runs a task once per UID. It cancels the task of a previous object with the same key.
+func (t *tasks) start(ctx context.Context, key store.Key, uid types.UID, run func(context.Context)) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	old, ok := t.running[key]
 	if ok && old.uid == uid {
 		return
 	}
@@ -51,22 +51,22 @@ func (i *imports) begin(ctx context.Context, key store.Key, uid types.UID, run f
 		old.cancel()
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	i.running[key] = running{uid, cancel}
-	i.wg.Go(func() { run(ctx) })
+	t.running[key] = task{uid, cancel}
+	t.wg.Go(func() { run(ctx) })
 }
 
-// end stops the importer of a volume, if there is one.
-func (i *imports) end(key store.Key) {
-	i.mu.Lock()
-	defer i.mu.Unlock()
-	if r, ok := i.running[key]; ok {
+// stop cancels an object's task, if any.
+func (t *tasks) stop(key store.Key) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if r, ok := t.running[key]; ok {
 		r.cancel()
-		delete(i.running, key)
+		delete(t.running, key)
 	}
 }
 
-// pause waits; false when ctx ended first.
-func (v *Virt) pause(ctx context.Context, d time.Duration) bool {
+// sleep waits for d. It returns false if ctx is done first.
+func (v *Virt) sleep(ctx context.Context, d time.Duration) bool {
 	if d <= 0 {
 		return ctx.Err() == nil
 	}
@@ -78,64 +78,64 @@ func (v *Virt) pause(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-// fill is the life of an importer. Sources other than HTTP, blank, claim and upload end as if their data had come.
-func (v *Virt) fill(ctx context.Context, dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVolumeClaim) {
-	v.show(dv, v.setScheduledImport)
-	if !v.pause(ctx, v.Delays.Import) {
+// populate runs a DataVolume's importer. Sources other than HTTP, PVC and upload succeed without transferring data.
+func (v *Virt) populate(ctx context.Context, dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVolumeClaim) {
+	v.reportDataVolumeStatus(dv, v.setImportScheduled)
+	if !v.sleep(ctx, v.Delays.Import) {
 		return
 	}
 	switch src := dv.Spec.Source; {
 	case src != nil && src.HTTP != nil:
 		v.importHTTP(ctx, dv, pvc)
 	case src != nil && src.PVC != nil:
-		v.clone(ctx, dv)
+		v.clonePVC(ctx, dv)
 	case src != nil && src.Upload != nil:
-		v.show(dv, func(dv *cdiv1beta1.DataVolume) {
+		v.reportDataVolumeStatus(dv, func(dv *cdiv1beta1.DataVolume) {
 			dv.Status.Phase = cdiv1beta1.UploadReady
 			v.setVolumeCondition(dv, cdiv1beta1.DataVolumeRunning, corev1.ConditionTrue, "Pod is running", "")
 		})
 	default:
-		v.show(dv, v.setImported)
+		v.reportDataVolumeStatus(dv, v.setImported)
 	}
 }
 
-// show writes a volume's status. A failure can only be that of the store itself.
-func (v *Virt) show(dv *cdiv1beta1.DataVolume, f func(*cdiv1beta1.DataVolume)) {
-	if err := v.changeDataVolume(dv, f); err != nil {
-		v.Log.Error("status of volume", "namespace", dv.Namespace, "name", dv.Name, "err", err)
+// reportDataVolumeStatus updates a DataVolume and logs errors, which can only be internal store failures.
+func (v *Virt) reportDataVolumeStatus(dv *cdiv1beta1.DataVolume, f func(*cdiv1beta1.DataVolume)) {
+	if err := v.updateDataVolume(dv, f); err != nil {
+		v.Log.Error("failed to update DataVolume status", "namespace", dv.Namespace, "name", dv.Name, "err", err)
 	}
 }
 
-// importHTTP downloads until it has worked, the checksum is wrong or ctx ends.
+// importHTTP retries the download until it succeeds, the checksum mismatches or ctx is done.
 func (v *Virt) importHTTP(ctx context.Context, dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVolumeClaim) {
-	v.show(dv, func(dv *cdiv1beta1.DataVolume) { // the first importer pod only asks for scratch space, which is no failure
+	v.reportDataVolumeStatus(dv, func(dv *cdiv1beta1.DataVolume) { // CDI's first importer pod only requests scratch space; this is not a failure
 		v.setVolumeCondition(dv, cdiv1beta1.DataVolumeRunning, corev1.ConditionFalse, "Scratch space required", "scratch space required and none found")
 	})
 	for failures := 0; ; {
-		try, missing := v.prepareImport(dv, pvc)
-		if missing != nil { // the pod is not started
-			v.show(dv, func(dv *cdiv1beta1.DataVolume) {
-				v.setScheduledImport(dv)
-				v.setVolumeCondition(dv, cdiv1beta1.DataVolumeRunning, corev1.ConditionFalse, "ContainerCreating", missing.Error())
+		attempt, prepareErr := v.prepareImport(dv, pvc)
+		if prepareErr != nil { // the importer pod cannot start
+			v.reportDataVolumeStatus(dv, func(dv *cdiv1beta1.DataVolume) {
+				v.setImportScheduled(dv)
+				v.setVolumeCondition(dv, cdiv1beta1.DataVolumeRunning, corev1.ConditionFalse, "ContainerCreating", prepareErr.Error())
 			})
 		} else {
-			done, err := v.tryImport(ctx, dv, try)
+			done, err := v.tryImport(ctx, dv, attempt)
 			if done || ctx.Err() != nil {
 				return
 			}
 			failures++
 			v.Log.Info("import failed", "namespace", dv.Namespace, "name", dv.Name, "err", err)
 		}
-		if !v.pause(ctx, v.importBackOff(failures)) {
+		if !v.sleep(ctx, v.importBackOff(failures)) {
 			return
 		}
 	}
 }
 
-// shortestBackOff is the pause of a cluster in which nothing takes time.
-const shortestBackOff = 10 * time.Millisecond
+// minBackOff prevents a busy loop when all delays are zero.
+const minBackOff = 10 * time.Millisecond
 
-// importBackOff doubles from one unit up to that of failed starts.
+// importBackOff returns an exponential backoff with the same cap as for failed VM starts.
 func (v *Virt) importBackOff(failures int) time.Duration {
 	d := v.Delays.BackOff
 	for range failures - 1 {
@@ -144,48 +144,48 @@ func (v *Virt) importBackOff(failures int) time.Duration {
 		}
 		d *= 2
 	}
-	return max(min(d, maxBackOff*v.Delays.BackOff), shortestBackOff)
+	return max(min(d, maxBackOff*v.Delays.BackOff), minBackOff)
 }
 
-// tryImport downloads once. It is done when another try makes no sense.
-func (v *Virt) tryImport(ctx context.Context, dv *cdiv1beta1.DataVolume, try *importer.Import) (done bool, err error) {
-	v.show(dv, func(dv *cdiv1beta1.DataVolume) {
-		v.setScheduledImport(dv)
+// tryImport makes one download attempt. done is false if it should be retried.
+func (v *Virt) tryImport(ctx context.Context, dv *cdiv1beta1.DataVolume, attempt *importer.Import) (done bool, err error) {
+	v.reportDataVolumeStatus(dv, func(dv *cdiv1beta1.DataVolume) {
+		v.setImportScheduled(dv)
 		dv.Status.Phase = cdiv1beta1.ImportInProgress
 		v.setVolumeCondition(dv, cdiv1beta1.DataVolumeReady, corev1.ConditionFalse, "TransferRunning", "")
 		v.setVolumeCondition(dv, cdiv1beta1.DataVolumeRunning, corev1.ConditionTrue, "Pod is running", "")
 	})
-	image, err := v.download(ctx, dv, try)
+	image, err := v.download(ctx, dv, attempt)
 	switch {
 	case ctx.Err() != nil:
 		return true, nil
 	case err == nil:
-		return true, v.imported(dv, image)
+		return true, v.completeImport(dv, image)
 	}
-	final := errors.Is(err, importer.ErrChecksum)
-	v.show(dv, func(dv *cdiv1beta1.DataVolume) {
+	permanent := errors.Is(err, importer.ErrChecksum)
+	v.reportDataVolumeStatus(dv, func(dv *cdiv1beta1.DataVolume) {
 		dv.Status.Progress = "N/A"
 		dv.Status.RestartCount++
 		v.setVolumeCondition(dv, cdiv1beta1.DataVolumeReady, corev1.ConditionFalse, "", "")
-		if final {
+		if permanent {
 			dv.Status.Phase = cdiv1beta1.Failed
 			v.setVolumeCondition(dv, cdiv1beta1.DataVolumeReady, corev1.ConditionFalse, "Error", err.Error())
 		}
 		v.setVolumeCondition(dv, cdiv1beta1.DataVolumeRunning, corev1.ConditionFalse, "Error", err.Error())
 	})
-	return final, err
+	return permanent, err
 }
 
-// download runs a try and reports its progress meanwhile.
-func (v *Virt) download(ctx context.Context, dv *cdiv1beta1.DataVolume, try *importer.Import) (importer.Image, error) {
+// download runs an attempt while reporting its progress.
+func (v *Virt) download(ctx context.Context, dv *cdiv1beta1.DataVolume, attempt *importer.Import) (importer.Image, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	var reporter sync.WaitGroup
 	reporter.Go(func() {
-		if v.reportProgress(ctx, dv, try) {
+		if v.reportProgress(ctx, dv, attempt) {
 			cancel(errStalled)
 		}
 	})
-	image, err := try.Run(ctx)
+	image, err := attempt.Run(ctx)
 	if errors.Is(context.Cause(ctx), errStalled) {
 		err = errStalled
 	}
@@ -194,42 +194,44 @@ func (v *Virt) download(ctx context.Context, dv *cdiv1beta1.DataVolume, try *imp
 	return image, err
 }
 
-// reportProgress writes the progress now and then until ctx ends; true when there has been none for too long.
-func (v *Virt) reportProgress(ctx context.Context, dv *cdiv1beta1.DataVolume, try *importer.Import) bool {
+// reportProgress updates the progress periodically until ctx is done. It returns true if the download stalls.
+func (v *Virt) reportProgress(ctx context.Context, dv *cdiv1beta1.DataVolume, attempt *importer.Import) bool {
 	last, since := int64(-1), v.Clock.Now()
-	for v.pause(ctx, progressInterval) {
-		v.show(dv, func(dv *cdiv1beta1.DataVolume) { dv.Status.Progress = cdiv1beta1.DataVolumeProgress(try.Progress()) })
-		if n := try.Read(); n != last {
+	for v.sleep(ctx, progressInterval) {
+		v.reportDataVolumeStatus(dv, func(dv *cdiv1beta1.DataVolume) {
+			dv.Status.Progress = cdiv1beta1.DataVolumeProgress(attempt.Progress())
+		})
+		if n := attempt.BytesRead(); n != last {
 			last, since = n, v.Clock.Now()
 		}
-		if v.Clock.Since(since) >= stallLimit {
+		if v.Clock.Since(since) >= stallTimeout {
 			return true
 		}
 	}
 	return false
 }
 
-// imported notes what has come on the claim, then says that it has.
-func (v *Virt) imported(dv *cdiv1beta1.DataVolume, image importer.Image) error {
-	if err := v.noteImage(keyOf(dv), image); err != nil {
+// completeImport records the image on the PVC and then marks the DataVolume Succeeded.
+func (v *Virt) completeImport(dv *cdiv1beta1.DataVolume, image importer.Image) error {
+	if err := v.recordImage(keyOf(dv), image); err != nil {
 		return err
 	}
-	return v.changeDataVolume(dv, v.setImported)
+	return v.updateDataVolume(dv, v.setImported)
 }
 
-// noteImage notes on a claim what has been written to it.
-func (v *Virt) noteImage(claim store.Key, image importer.Image) error {
-	notes := map[string]string{guest.KeyContentSHA256: image.SHA256, guest.KeyContentSize: strconv.FormatInt(image.Size, 10)}
-	if content, said, err := guest.ImageContent(image.Head); err != nil {
-		v.Log.Warn("image does not say well what it holds", "namespace", claim.Namespace, "name", claim.Name, "err", err)
-	} else if said {
-		notes[guest.KeyContent] = content.String()
+// recordImage annotates a PVC with the image's digest, size and content.
+func (v *Virt) recordImage(pvc store.Key, image importer.Image) error {
+	annotations := map[string]string{guest.KeyContentSHA256: image.SHA256, guest.KeyContentSize: strconv.FormatInt(image.Size, 10)}
+	if content, found, err := guest.ImageContent(image.Head); err != nil {
+		v.Log.Warn("image has an invalid GUEST-CONTENT header", "namespace", pvc.Namespace, "name", pvc.Name, "err", err)
+	} else if found {
+		annotations[guest.KeyContent] = content.String()
 	}
-	return v.noteOnClaim(claim, notes)
+	return v.annotatePVC(pvc, annotations)
 }
 
-// clone copies what a claim holds once that claim exists.
-func (v *Virt) clone(ctx context.Context, dv *cdiv1beta1.DataVolume) {
+// clonePVC waits for the source PVC and copies its guest annotations.
+func (v *Virt) clonePVC(ctx context.Context, dv *cdiv1beta1.DataVolume) {
 	from := store.Key{Namespace: dv.Spec.Source.PVC.Namespace, Name: dv.Spec.Source.PVC.Name}
 	if from.Namespace == "" {
 		from.Namespace = dv.Namespace
@@ -240,7 +242,7 @@ func (v *Virt) clone(ctx context.Context, dv *cdiv1beta1.DataVolume) {
 			continue // the history has just been dropped
 		}
 		if source, err := v.Store.Get(resource.PersistentVolumeClaims, from); err == nil {
-			v.cloned(dv, source)
+			v.completeClone(dv, source)
 			return
 		}
 		select {
@@ -251,20 +253,20 @@ func (v *Virt) clone(ctx context.Context, dv *cdiv1beta1.DataVolume) {
 	}
 }
 
-func (v *Virt) cloned(dv *cdiv1beta1.DataVolume, source *store.Object) {
-	notes := map[string]string{}
+func (v *Virt) completeClone(dv *cdiv1beta1.DataVolume, source *store.Object) {
+	annotations := map[string]string{}
 	for name, value := range source.Meta.Annotations {
 		if strings.HasPrefix(name, guest.Prefix) {
-			notes[name] = value
+			annotations[name] = value
 		}
 	}
-	if err := v.noteOnClaim(keyOf(dv), notes); err != nil {
-		v.Log.Error("clone", "namespace", dv.Namespace, "name", dv.Name, "err", err)
+	if err := v.annotatePVC(keyOf(dv), annotations); err != nil {
+		v.Log.Error("failed to annotate cloned PVC", "namespace", dv.Namespace, "name", dv.Name, "err", err)
 	}
-	v.show(dv, v.setImported)
+	v.reportDataVolumeStatus(dv, v.setImported)
 }
 
-// prepareImport reads what the source refers to. The error names what is missing.
+// prepareImport resolves the source's ConfigMap and Secret references. The error names the missing object.
 func (v *Virt) prepareImport(dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVolumeClaim) (*importer.Import, error) {
 	from := dv.Spec.Source.HTTP
 	s := importer.Source{URL: from.URL, Headers: from.ExtraHeaders, Checksum: from.Checksum, Insecure: from.InsecureSkipVerify != nil && *from.InsecureSkipVerify}
@@ -298,7 +300,7 @@ func (v *Virt) prepareImport(dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVo
 	if err != nil {
 		rate = 0
 	}
-	return &importer.Import{Source: s, Limit: importRoom(pvc), Rate: rate, Clock: v.Clock}, nil
+	return &importer.Import{Source: s, Limit: maxImportSize(pvc), Rate: rate, Clock: v.Clock}, nil
 }
 
 func (v *Virt) secret(namespace, name string) (map[string][]byte, error) {

@@ -5,8 +5,8 @@ import (
 	instancetypev1beta1 "kubevirt.io/api/instancetype/v1beta1"
 )
 
-// expand applies the VM's instance type and preference to a copy of its template.
-func (v *Virt) expand(vm *vmObject, s *kubevirtv1.VirtualMachineInstanceSpec) error {
+// expandTemplate applies the VM's instance type and preference to a copy of its template.
+func (v *Virt) expandTemplate(vm *vmObject, s *kubevirtv1.VirtualMachineInstanceSpec) error {
 	if err := v.expandInstanceType(vm, s); err != nil {
 		return err
 	}
@@ -18,8 +18,8 @@ func (v *Virt) expandInstanceType(vm *vmObject, s *kubevirtv1.VirtualMachineInst
 	if m == nil {
 		return nil
 	}
-	var it instancetypev1beta1.VirtualMachineInstancetype // both kinds have the same content
-	if err := v.find(vm, m, &it); err != nil {
+	var it instancetypev1beta1.VirtualMachineInstancetype // also decodes the cluster-scoped kind
+	if err := v.resolveMatcher(vm, m, &it); err != nil {
 		return err
 	}
 	preferred := s.Domain.CPU
@@ -43,19 +43,19 @@ func (v *Virt) expandPreference(vm *vmObject, s *kubevirtv1.VirtualMachineInstan
 	if m == nil {
 		return nil
 	}
-	var p instancetypev1beta1.VirtualMachinePreference // both kinds have the same content
-	if err := v.find(vm, m, &p); err != nil {
+	var p instancetypev1beta1.VirtualMachinePreference // also decodes the cluster-scoped kind
+	if err := v.resolveMatcher(vm, m, &p); err != nil {
 		return err
 	}
-	prefer(&p.Spec, s)
+	applyPreference(&p.Spec, s)
 	return nil
 }
 
-// prefer fills what the template leaves open.
-func prefer(p *instancetypev1beta1.VirtualMachinePreferenceSpec, s *kubevirtv1.VirtualMachineInstanceSpec) {
+// applyPreference fills in the fields that the template leaves unset.
+func applyPreference(p *instancetypev1beta1.VirtualMachinePreferenceSpec, s *kubevirtv1.VirtualMachineInstanceSpec) {
 	d := &s.Domain
 	if p.CPU != nil && p.CPU.PreferredCPUTopology != nil && d.CPU != nil {
-		spread(*p.CPU.PreferredCPUTopology, d.CPU)
+		applyCPUTopology(*p.CPU.PreferredCPUTopology, d.CPU)
 	}
 	if p.Machine != nil && d.Machine == nil && p.Machine.PreferredMachineType != "" {
 		d.Machine = &kubevirtv1.Machine{Type: p.Machine.PreferredMachineType}
@@ -93,8 +93,8 @@ func preferDevices(p *instancetypev1beta1.DevicePreferences, d *kubevirtv1.Devic
 	}
 }
 
-// spread turns an instance type's CPUs, which come as sockets, into the preferred topology.
-func spread(t instancetypev1beta1.PreferredCPUTopology, c *kubevirtv1.CPU) {
+// applyCPUTopology converts an instance type's sockets to the preferred topology.
+func applyCPUTopology(t instancetypev1beta1.PreferredCPUTopology, c *kubevirtv1.CPU) {
 	switch t {
 	case instancetypev1beta1.Cores, instancetypev1beta1.DeprecatedPreferCores:
 		c.Sockets, c.Cores = c.Cores, c.Sockets

@@ -24,10 +24,10 @@ import (
 
 type typesUID = types.UID
 
-// podGracePadding is what a launcher pod's grace period is longer than its instance's, in seconds.
+// podGracePadding is added to a VMI's grace period to get its launcher pod's, in seconds.
 const podGracePadding = 30
 
-// newLauncher describes the pod that runs an instance.
+// newLauncher builds a VMI's virt-launcher pod.
 func newLauncher(vmi *vmiObject) *corev1.Pod {
 	grace := int64(defaultGrace + podGracePadding)
 	if g := vmi.Spec.TerminationGracePeriodSeconds; g != nil {
@@ -58,10 +58,10 @@ func newLauncher(vmi *vmiObject) *corev1.Pod {
 	}
 }
 
-// launcher is the pod of an instance; nil when there is none or it is gone.
+// launcher returns a VMI's virt-launcher pod, or nil.
 func (v *Virt) launcher(vmi *vmiObject) (*corev1.Pod, error) {
 	var name string
-	v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) { name = in.pod })
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { name = dom.pod })
 	if name == "" {
 		return nil, nil
 	}
@@ -69,40 +69,40 @@ func (v *Virt) launcher(vmi *vmiObject) (*corev1.Pod, error) {
 	return pod, err
 }
 
-func (v *Virt) changeLauncher(vmi *vmiObject, f func(*corev1.Pod)) error {
+func (v *Virt) updateLauncher(vmi *vmiObject, f func(*corev1.Pod)) error {
 	pod, err := v.launcher(vmi)
 	if err != nil || pod == nil {
 		return err
 	}
-	_, err = change(v.Store, resource.Pods, keyOf(pod), spec|status, func(p *corev1.Pod) error {
+	_, err = update(v.Store, resource.Pods, keyOf(pod), spec|status, func(p *corev1.Pod) error {
 		before := p.DeepCopy()
 		f(p)
-		if ended(before) || equality.Semantic.DeepEqual(before, p) {
-			return errStop
+		if isPodTerminated(before) || equality.Semantic.DeepEqual(before, p) {
+			return errNoChange
 		}
 		return nil
 	})
 	return ignoreNotFound(err)
 }
 
-// podChanged wakes the instance of a launcher pod.
-func (v *Virt) podChanged(e store.Event) {
+// onPodChange enqueues the pod and, for a launcher pod, its VMI.
+func (v *Virt) onPodChange(e store.Event) {
 	if name := e.Object.Meta.Labels[kubevirtv1.DeprecatedVirtualMachineNameLabel]; name != "" {
 		v.enqueue(resource.VirtualMachineInstances, store.Key{Namespace: e.Object.Meta.Namespace, Name: name})
 	}
 	v.enqueue(resource.Pods, e.Object.Key())
 }
 
-// reconcilePod runs a pod that a user has made, and ends a deleted one that runs no instance, as its node would.
+// reconcilePod acts as the kubelet. It runs user-created pods and removes terminating pods that have no VMI.
 func (v *Virt) reconcilePod(ctx context.Context, key store.Key) error {
 	pod, _, err := load[corev1.Pod](v.Store, resource.Pods, key)
 	switch {
 	case err != nil:
 		return err
 	case pod == nil:
-		v.podGone(key)
+		v.forgetPod(key)
 		return nil
-	case pod.DeletionTimestamp == nil && userMade(pod):
+	case pod.DeletionTimestamp == nil && isUserPod(pod):
 		return v.runPod(ctx, pod)
 	case pod.DeletionTimestamp == nil:
 		return nil
@@ -118,42 +118,42 @@ func (v *Virt) reconcilePod(ctx context.Context, key store.Key) error {
 	return ignoreNotFound(err)
 }
 
-// pickNode spreads instances over the nodes by their names, so that the same fleet always lies the same way;
-// "" with the scheduler's reason when no node fits.
+// pickNode selects a node by hashing the VMI's name, so placement is deterministic. If no node fits, it returns "" and
+// the scheduler's message.
 func (v *Virt) pickNode(vmi *vmiObject) (string, string) {
-	var fit, all []string
+	var feasible, all []string
 	want := labels.SelectorFromSet(vmi.Spec.NodeSelector)
 	for _, o := range v.Store.List(resource.Nodes).Objects {
 		all = append(all, o.Meta.Name)
 		var n corev1.Node
 		if err := o.Into(&n); err == nil && want.Matches(labels.Set(n.Labels)) && !n.Spec.Unschedulable && n.Annotations[guest.KeyNodeDown] != "true" {
-			fit = append(fit, n.Name)
+			feasible = append(feasible, n.Name)
 		}
 	}
-	if len(fit) == 0 {
+	if len(feasible) == 0 {
 		return "", fmt.Sprintf("0/%d nodes are available: %d node(s) didn't match Pod's node affinity/selector.", len(all), len(all))
 	}
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(vmi.Namespace + "/" + vmi.Name)) // never fails
-	return fit[h.Sum32()%uint32(len(fit))], ""             //nolint:gosec // a handful of nodes
+	return feasible[h.Sum32()%uint32(len(feasible))], ""   //nolint:gosec // a handful of nodes
 }
 
-func (v *Virt) nodeDown(name string) bool {
+func (v *Virt) isNodeDown(name string) bool {
 	o, err := v.Store.Get(resource.Nodes, store.Key{Name: name})
 	return err != nil || o.Meta.Annotations[guest.KeyNodeDown] == "true"
 }
 
-// podReadiness is the Ready condition of a launcher pod, and so of its instance.
+// podReadiness is the Ready condition of a launcher pod, which its VMI mirrors.
 type podReadiness struct {
 	status          corev1.ConditionStatus
 	reason, message string
 }
 
-// readiness follows the readiness gate of a paused guest and the probe of the guest.
-func (v *Virt) readiness(vmi *vmiObject, s sight) podReadiness {
+// readiness evaluates the readiness gate for paused VMIs and the readiness probe.
+func (v *Virt) readiness(vmi *vmiObject, s guestStatus) podReadiness {
 	probe := vmi.Spec.ReadinessProbe
 	switch {
-	case vmiCondition(vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue):
+	case hasVMIConditionStatus(vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue):
 		return podReadiness{corev1.ConditionFalse, "ReadinessGatesNotReady",
 			fmt.Sprintf("the status of pod readiness gate %q is not \"True\", but False", kubevirtv1.VirtualMachineUnpaused)}
 	case probe != nil && !s.ready:
@@ -200,7 +200,7 @@ func (v *Virt) setPodCondition(p *corev1.Pod, c corev1.PodCondition) {
 	p.Status.Conditions[i] = c
 }
 
-// podIP makes up an address from a UID.
+// podIP derives an address from a UID.
 func podIP(uid string) string {
 	h := 0
 	for _, c := range strings.ReplaceAll(uid, "-", "") {

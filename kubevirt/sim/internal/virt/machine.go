@@ -11,9 +11,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// behaviour is how the guest of an instance acts. Annotations that cannot be read are reported; the defaults
-// stand in for them.
-func (v *Virt) behaviour(vmi *vmiObject) (guest.Behaviour, error) {
+// guestBehaviour parses a VMI's guest annotations. Invalid values keep their defaults and are reported in the error.
+func (v *Virt) guestBehaviour(vmi *vmiObject) (guest.Behaviour, error) {
 	b, err := guest.ParseBehaviour(vmi.Annotations, guest.Behaviour{
 		BootDelay: v.Delays.Boot, AgentDelay: v.Delays.Agent, ShutdownDelay: v.Delays.Shutdown})
 	if f := vmi.Spec.Domain.Features; f != nil && f.ACPI.Enabled != nil && !*f.ACPI.Enabled {
@@ -23,16 +22,16 @@ func (v *Virt) behaviour(vmi *vmiObject) (guest.Behaviour, error) {
 	return b, err
 }
 
-// machine describes an instance to the guest model. Contents that cannot be read are reported.
-func (v *Virt) machine(vmi *vmiObject) (guest.Machine, error) {
+// guestMachine converts a VMI to the guest model. Invalid content annotations are reported in the error.
+func (v *Virt) guestMachine(vmi *vmiObject) (guest.Machine, error) {
 	d := &vmi.Spec.Domain
 	m := guest.Machine{Firmware: guest.BIOS, TerminateOnReboot: d.RebootPolicy != nil && *d.RebootPolicy == kubevirtv1.RebootPolicyTerminate}
 	if d.Firmware != nil && d.Firmware.Bootloader != nil && d.Firmware.Bootloader.EFI != nil {
 		m.Firmware = guest.UEFI
 	}
 	var errs []error
-	add := func(name string, kind guest.DeviceKind, order *uint, volume guest.Volume, onClaim string) {
-		content, err := guest.Holds(kind, volume, vmi.Annotations[guest.KeyContentOf+name], onClaim)
+	add := func(name string, kind guest.DeviceKind, order *uint, volume guest.Volume, pvcContent string) {
+		content, err := guest.Holds(kind, volume, vmi.Annotations[guest.KeyContentOf+name], pvcContent)
 		errs = append(errs, err)
 		device := guest.Device{Name: name, Kind: kind, Content: content}
 		if order != nil {
@@ -45,8 +44,8 @@ func (v *Virt) machine(vmi *vmiObject) (guest.Machine, error) {
 		if disk.CDRom != nil {
 			kind = guest.CDROM
 		}
-		volume, onClaim := v.volume(vmi, disk.Name)
-		add(disk.Name, kind, disk.BootOrder, volume, onClaim)
+		volume, pvcContent := v.guestVolume(vmi, disk.Name)
+		add(disk.Name, kind, disk.BootOrder, volume, pvcContent)
 	}
 	for _, nic := range d.Devices.Interfaces {
 		add(nic.Name, guest.NIC, nic.BootOrder, guest.NoVolume, "")
@@ -54,9 +53,9 @@ func (v *Virt) machine(vmi *vmiObject) (guest.Machine, error) {
 	return m, errors.Join(errs...)
 }
 
-// volume tells what stands behind a disk, and what its claim says that it holds.
-func (v *Virt) volume(vmi *vmiObject, name string) (guest.Volume, string) {
-	vol := plugged(vmi, name)
+// guestVolume returns the type of a disk's volume and its PVC's content annotation.
+func (v *Virt) guestVolume(vmi *vmiObject, name string) (guest.Volume, string) {
+	vol := attachedVolume(vmi, name)
 	switch {
 	case vol == nil:
 		return guest.NoVolume, ""
@@ -65,7 +64,7 @@ func (v *Virt) volume(vmi *vmiObject, name string) (guest.Volume, string) {
 	case vol.EmptyDisk != nil:
 		return guest.EmptyDisk, ""
 	}
-	claim := claimName(vol)
+	claim := pvcName(vol)
 	if e := vol.Ephemeral; e != nil && e.PersistentVolumeClaim != nil { // read, but never written
 		claim = e.PersistentVolumeClaim.ClaimName
 	}
@@ -77,9 +76,9 @@ func (v *Virt) volume(vmi *vmiObject, name string) (guest.Volume, string) {
 		return guest.Claim, ""
 	}
 	kind := guest.Claim
-	_, filled := pvc.Meta.Annotations[guest.KeyContentSHA256]
-	if owner := metav1.GetControllerOf(pvc.Meta); filled || owner != nil && owner.Kind == resource.DataVolumes.Kind {
-		kind = guest.ImportedClaim // that of a blank volume says so
+	_, imported := pvc.Meta.Annotations[guest.KeyContentSHA256]
+	if owner := metav1.GetControllerOf(pvc.Meta); imported || owner != nil && owner.Kind == resource.DataVolumes.Kind {
+		kind = guest.ImportedClaim // a blank DataVolume overrides this with its content annotation
 	}
 	return kind, pvc.Meta.Annotations[guest.KeyContent]
 }
@@ -93,8 +92,8 @@ func volumeNamed(volumes []kubevirtv1.Volume, name string) *kubevirtv1.Volume {
 	return nil
 }
 
-// claimName is the claim behind a volume, "" when there is none.
-func claimName(vol *kubevirtv1.Volume) string {
+// pvcName returns the name of a volume's PVC, or "".
+func pvcName(vol *kubevirtv1.Volume) string {
 	switch {
 	case vol.PersistentVolumeClaim != nil:
 		return vol.PersistentVolumeClaim.ClaimName

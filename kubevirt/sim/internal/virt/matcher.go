@@ -16,15 +16,15 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// typeRetry is when a VM whose instance type or preference is missing is looked at again.
-const typeRetry = time.Second
+// matcherRetryInterval is the requeue delay for a VM whose instance type or preference is missing.
+const matcherRetryInterval = time.Second
 
-// matcher is a VM's reference to an instance type or a preference, with where it is found and remembered.
+// matcher is a VM's reference to an instance type or preference.
 type matcher struct {
-	name, kind       string
-	cluster, inSpace *resource.Type
-	failure          string // reason of the condition when it is missing
-	ref              func(*kubevirtv1.VirtualMachineStatus) **kubevirtv1.InstancetypeStatusRef
+	name, kind          string
+	cluster, namespaced *resource.Type
+	notFoundReason      string
+	ref                 func(*kubevirtv1.VirtualMachineStatus) **kubevirtv1.InstancetypeStatusRef
 }
 
 func instanceTypeOf(vm *vmObject) *matcher {
@@ -45,21 +45,21 @@ func preferenceOf(vm *vmObject) *matcher {
 		func(s *kubevirtv1.VirtualMachineStatus) **kubevirtv1.InstancetypeStatusRef { return &s.PreferenceRef }}
 }
 
-// resource is where the object of a matcher is; cluster-wide unless the matcher says otherwise.
+// resource returns the type and key of the referenced object. The default is the cluster-scoped kind.
 func (m *matcher) resource(vm *vmObject) (*resource.Type, store.Key) {
-	if strings.EqualFold(m.kind, m.inSpace.Kind) {
-		return m.inSpace, store.Key{Namespace: vm.Namespace, Name: m.name}
+	if strings.EqualFold(m.kind, m.namespaced.Kind) {
+		return m.namespaced, store.Key{Namespace: vm.Namespace, Name: m.name}
 	}
 	return m.cluster, store.Key{Name: m.name}
 }
 
-// find decodes what a matcher means, as it was when the VM was first seen with it.
-func (v *Virt) find(vm *vmObject, m *matcher, into any) error {
+// resolveMatcher decodes the referenced object, from the VM's ControllerRevision if there is one.
+func (v *Virt) resolveMatcher(vm *vmObject, m *matcher, into any) error {
 	if ref := *m.ref(&vm.Status); ref != nil && ref.Name == m.name && ref.ControllerRevisionRef != nil {
 		key := store.Key{Namespace: vm.Namespace, Name: ref.ControllerRevisionRef.Name}
-		if kept, _, err := load[appsv1.ControllerRevision](v.Store, resource.ControllerRevisions, key); err != nil || kept != nil {
+		if revision, _, err := load[appsv1.ControllerRevision](v.Store, resource.ControllerRevisions, key); err != nil || revision != nil {
 			if err == nil {
-				err = json.Unmarshal(kept.Data.Raw, into)
+				err = json.Unmarshal(revision.Data.Raw, into)
 			}
 			return err
 		}
@@ -72,14 +72,14 @@ func (v *Virt) find(vm *vmObject, m *matcher, into any) error {
 	return o.Into(into)
 }
 
-// reasonedError is a failure with its own reason in the VM's condition.
-type reasonedError struct {
+// conditionError carries the reason for the VM's Failure condition.
+type conditionError struct {
 	error
 	reason string
 }
 
-// keepTypes remembers the instance type and the preference of a VM, so that their later changes do not concern it.
-func (v *Virt) keepTypes(vm *vmObject) error {
+// ensureMatcherRevisions snapshots a VM's instance type and preference, so that later edits do not affect the VM.
+func (v *Virt) ensureMatcherRevisions(vm *vmObject) error {
 	for _, m := range []*matcher{instanceTypeOf(vm), preferenceOf(vm)} {
 		if m == nil {
 			continue
@@ -87,19 +87,19 @@ func (v *Virt) keepTypes(vm *vmObject) error {
 		if ref := *m.ref(&vm.Status); ref != nil && ref.Name == m.name {
 			continue
 		}
-		if err := v.keepType(vm, m); err != nil {
+		if err := v.createMatcherRevision(vm, m); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (v *Virt) keepType(vm *vmObject, m *matcher) error {
+func (v *Virt) createMatcherRevision(vm *vmObject, m *matcher) error {
 	t, key := m.resource(vm)
 	o, err := v.Store.Get(t, key)
 	if err != nil {
-		v.enqueueAfter(resource.VirtualMachines, keyOf(vm), typeRetry)
-		return reasonedError{fmt.Errorf("%s.%s %q not found", t.Plural, t.Group, m.name), m.failure}
+		v.enqueueAfter(resource.VirtualMachines, keyOf(vm), matcherRetryInterval)
+		return conditionError{fmt.Errorf("%s.%s %q not found", t.Plural, t.Group, m.name), m.notFoundReason}
 	}
 	name := fmt.Sprintf("%s-%s-%s-%s-%d", vm.Name, m.name, t.Version, o.Meta.UID, o.Meta.Generation)
 	err = create(v.Store, resource.ControllerRevisions, &appsv1.ControllerRevision{
@@ -112,7 +112,7 @@ func (v *Virt) keepType(vm *vmObject, m *matcher) error {
 	}
 	ref := &kubevirtv1.InstancetypeStatusRef{Name: m.name, Kind: t.Singular, ControllerRevisionRef: &kubevirtv1.ControllerRevisionRef{Name: name}}
 	*m.ref(&vm.Status) = ref
-	_, err = change(v.Store, resource.VirtualMachines, keyOf(vm), status, func(vm *vmObject) error {
+	_, err = update(v.Store, resource.VirtualMachines, keyOf(vm), status, func(vm *vmObject) error {
 		*m.ref(&vm.Status) = ref
 		return nil
 	})

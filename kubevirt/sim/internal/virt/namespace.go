@@ -10,13 +10,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// namespaceFinalizer holds a namespace until it is empty. A cluster keeps it in the spec.
+// namespaceFinalizer blocks deletion until the namespace is empty. A real cluster stores it in the spec.
 const namespaceFinalizer = "kubernetes"
 
-// namespaceRecheck is how often a namespace that is being emptied is looked at.
+// namespaceRecheck is the requeue delay for a terminating namespace.
 const namespaceRecheck = 50 * time.Millisecond
 
-// reconcileNamespace empties a deleted namespace and then lets it go.
+// reconcileNamespace deletes the contents of a terminating namespace and then removes its finalizer.
 func (v *Virt) reconcileNamespace(key store.Key) error {
 	ns, err := v.Store.Get(resource.Namespaces, key)
 	if err != nil {
@@ -25,7 +25,7 @@ func (v *Virt) reconcileNamespace(key store.Key) error {
 	if ns.Meta.DeletionTimestamp == nil {
 		return nil
 	}
-	left := 0
+	remaining := 0
 	for _, t := range resource.All {
 		if t.ClusterScoped {
 			continue
@@ -34,7 +34,7 @@ func (v *Virt) reconcileNamespace(key store.Key) error {
 			if o.Meta.Namespace != key.Name {
 				continue
 			}
-			left++
+			remaining++
 			if o.Meta.DeletionTimestamp == nil {
 				if _, _, err := v.Store.Delete(t, o.Key(), metav1.DeleteOptions{}); ignoreNotFound(err) != nil {
 					return err
@@ -44,7 +44,7 @@ func (v *Virt) reconcileNamespace(key store.Key) error {
 	}
 	d := ns.Draft()
 	d.Fields["status"] = json.RawMessage(`{"phase":"Terminating"}`)
-	if left == 0 {
+	if remaining == 0 {
 		d.Meta.Finalizers = nil
 	} else {
 		v.enqueueAfter(resource.Namespaces, key, v.Delays.Schedule+namespaceRecheck)

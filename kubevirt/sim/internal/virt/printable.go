@@ -13,7 +13,7 @@ import (
 
 // printableStatus follows virt-controller's setPrintableStatus: several may be true, the first wins.
 func (v *Virt) printableStatus(vm *vmObject, vmi *vmiObject) kubevirtv1.VirtualMachinePrintableStatus {
-	importing, broken := v.importState(vm)
+	importing, failing := v.importState(vm)
 	live := vmi != nil && !vmi.IsFinal()
 	strategy, _ := vm.RunStrategy() // an invalid one matches no row
 	for _, row := range []struct {
@@ -22,11 +22,11 @@ func (v *Virt) printableStatus(vm *vmObject, vmi *vmiObject) kubevirtv1.VirtualM
 	}{
 		{vm.DeletionTimestamp != nil, kubevirtv1.VirtualMachineStatusTerminating},
 		{live && vmi.DeletionTimestamp != nil, kubevirtv1.VirtualMachineStatusStopping},
-		{live && vmi.IsRunning() && vmiCondition(vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue), kubevirtv1.VirtualMachineStatusPaused},
+		{live && vmi.IsRunning() && hasVMIConditionStatus(vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue), kubevirtv1.VirtualMachineStatusPaused},
 		{live && vmi.IsRunning(), kubevirtv1.VirtualMachineStatusRunning},
-		{synchronizedReason(vmi) == reasonNoClaim, kubevirtv1.VirtualMachineStatusPvcNotFound},
-		{broken, kubevirtv1.VirtualMachineStatusDataVolumeError},
-		{vmi != nil && unschedulable(vmi), kubevirtv1.VirtualMachineStatusUnschedulable},
+		{synchronizedReason(vmi) == reasonPVCNotFound, kubevirtv1.VirtualMachineStatusPvcNotFound},
+		{failing, kubevirtv1.VirtualMachineStatusDataVolumeError},
+		{vmi != nil && isUnschedulable(vmi), kubevirtv1.VirtualMachineStatusUnschedulable},
 		{importing, kubevirtv1.VirtualMachineStatusProvisioning},
 		{live, kubevirtv1.VirtualMachineStatusStarting},
 		{vm.Status.StartFailure != nil && vm.Status.StartFailure.ConsecutiveFailCount > 0 && strategy != kubevirtv1.RunStrategyHalted && strategy != kubevirtv1.RunStrategyManual,
@@ -40,13 +40,13 @@ func (v *Virt) printableStatus(vm *vmObject, vmi *vmiObject) kubevirtv1.VirtualM
 	return kubevirtv1.VirtualMachineStatusStopped
 }
 
-// volumeProgress is the part of a DataVolume that says how far it is: decoding all takes twice the time.
+// volumeProgress decodes only a DataVolume's status, which halves the decoding time.
 type volumeProgress struct {
 	Status cdiv1beta1.DataVolumeStatus `json:"status"`
 }
 
-// importState tells whether a DataVolume of the VM is being filled, and whether one fails to be.
-func (v *Virt) importState(vm *vmObject) (importing, broken bool) {
+// importState reports whether any of the VM's DataVolumes is importing, and whether any is failing.
+func (v *Virt) importState(vm *vmObject) (importing, failing bool) {
 	for _, name := range dataVolumeNames(vm) {
 		dv, _, err := load[volumeProgress](v.Store, resource.DataVolumes, store.Key{Namespace: vm.Namespace, Name: name})
 		if err != nil || dv == nil {
@@ -55,16 +55,16 @@ func (v *Virt) importState(vm *vmObject) (importing, broken bool) {
 		switch dv.Status.Phase {
 		case cdiv1beta1.Succeeded, cdiv1beta1.PendingPopulation, cdiv1beta1.WaitForFirstConsumer:
 		case cdiv1beta1.Failed:
-			broken = true
+			failing = true
 		default:
 			importing = true
-			broken = broken || importError(dv)
+			failing = failing || hasImportError(dv)
 		}
 	}
-	return importing, broken
+	return importing, failing
 }
 
-func importError(dv *volumeProgress) bool {
+func hasImportError(dv *volumeProgress) bool {
 	for _, c := range dv.Status.Conditions {
 		if c.Type == cdiv1beta1.DataVolumeRunning && c.Status == corev1.ConditionFalse && (c.Reason == "Error" || c.Reason == "ImagePullFailed") {
 			return true
@@ -73,7 +73,7 @@ func importError(dv *volumeProgress) bool {
 	return false
 }
 
-func vmiCondition(vmi *vmiObject, t kubevirtv1.VirtualMachineInstanceConditionType, s corev1.ConditionStatus) bool {
+func hasVMIConditionStatus(vmi *vmiObject, t kubevirtv1.VirtualMachineInstanceConditionType, s corev1.ConditionStatus) bool {
 	for _, c := range vmi.Status.Conditions {
 		if c.Type == t {
 			return c.Status == s
@@ -98,7 +98,7 @@ func synchronizedReason(vmi *vmiObject) string {
 	return ""
 }
 
-func unschedulable(vmi *vmiObject) bool {
+func isUnschedulable(vmi *vmiObject) bool {
 	for _, c := range vmi.Status.Conditions {
 		if string(c.Type) == string(corev1.PodScheduled) {
 			return c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable

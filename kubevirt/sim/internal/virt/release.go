@@ -15,15 +15,15 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// The feature gates that are acted on.
+// Feature gates that the simulator implements.
 const (
 	RebootPolicyGate       = "RebootPolicy"
 	DeclarativeHotplugGate = "DeclarativeHotplugVolumes"
-	// HotplugGate is the older gate; while it is on, the declarative one does nothing to running instances.
+	// HotplugGate is the older gate. While it is enabled, declarative hotplug does not affect running VMIs.
 	HotplugGate = "HotplugVolumes"
 )
 
-// Release is which KubeVirt and CDI are imitated. Use ParseRelease.
+// Release identifies the simulated KubeVirt and CDI versions. Use ParseRelease to create one.
 type Release struct {
 	kubeVirt kubeVirtRelease
 	cdi      cdiRelease
@@ -31,81 +31,80 @@ type Release struct {
 
 type kubeVirtRelease struct {
 	version, built string
-	gates          map[string]bool // known here, and whether on when nothing is said
-	lacks          map[reflect.Type][]string
-	// keepsRestartRequired is a RestartRequired that only a stop takes away.
+	gates          map[string]bool // supported gates and their defaults
+	missingFields  map[reflect.Type][]string
+	// keepsRestartRequired means that only stopping the VM clears the RestartRequired condition.
 	keepsRestartRequired bool
 }
 
 type cdiRelease struct {
-	version string
-	lacks   map[reflect.Type][]string
+	version       string
+	missingFields map[reflect.Type][]string
 }
 
-// The newest of each comes first.
+// Supported releases, newest first.
 var (
-	kubeVirts = []kubeVirtRelease{
+	kubeVirtReleases = []kubeVirtRelease{
 		{version: "v1.9.0", built: "2026-07-28T00:00:00Z", gates: map[string]bool{RebootPolicyGate: true, DeclarativeHotplugGate: true, HotplugGate: false}},
 		{version: "v1.8.0", built: "2026-03-01T00:00:00Z", gates: map[string]bool{RebootPolicyGate: false, DeclarativeHotplugGate: false, HotplugGate: false}},
 		{version: "v1.7.0", built: "2025-11-01T00:00:00Z", gates: map[string]bool{DeclarativeHotplugGate: false, HotplugGate: false},
-			lacks: map[reflect.Type][]string{reflect.TypeFor[kubevirtv1.DomainSpec](): {"rebootPolicy"}}, keepsRestartRequired: true},
+			missingFields: map[reflect.Type][]string{reflect.TypeFor[kubevirtv1.DomainSpec](): {"rebootPolicy"}}, keepsRestartRequired: true},
 	}
-	cdis = []cdiRelease{
+	cdiReleases = []cdiRelease{
 		{version: "v1.66.0"},
-		{version: "v1.65.0", lacks: map[reflect.Type][]string{reflect.TypeFor[cdiv1beta1.DataVolumeSourceHTTP](): {"insecureSkipVerify"}}},
-		{version: "v1.64.0", lacks: map[reflect.Type][]string{reflect.TypeFor[cdiv1beta1.DataVolumeSourceHTTP](): {"insecureSkipVerify", "checksum"}}},
+		{version: "v1.65.0", missingFields: map[reflect.Type][]string{reflect.TypeFor[cdiv1beta1.DataVolumeSourceHTTP](): {"insecureSkipVerify"}}},
+		{version: "v1.64.0", missingFields: map[reflect.Type][]string{reflect.TypeFor[cdiv1beta1.DataVolumeSourceHTTP](): {"insecureSkipVerify", "checksum"}}},
 	}
 )
 
-// ParseRelease finds releases by their first two numbers, as in "1.9"; empty means the newest.
+// ParseRelease looks up releases by major and minor version, such as "1.9". An empty version selects the newest.
 func ParseRelease(kubeVirt, cdi string) (Release, error) {
-	k, err := find("KubeVirt", kubeVirts, func(r kubeVirtRelease) string { return r.version }, kubeVirt)
+	k, err := findRelease("KubeVirt", kubeVirtReleases, func(r kubeVirtRelease) string { return r.version }, kubeVirt)
 	if err != nil {
 		return Release{}, err
 	}
-	c, err := find("CDI", cdis, func(r cdiRelease) string { return r.version }, cdi)
+	c, err := findRelease("CDI", cdiReleases, func(r cdiRelease) string { return r.version }, cdi)
 	return Release{k, c}, err
 }
 
-func find[R any](product string, all []R, version func(R) string, want string) (R, error) {
-	var known []string
+func findRelease[R any](product string, all []R, version func(R) string, want string) (R, error) {
+	var supported []string
 	for _, r := range all {
 		short := strings.TrimSuffix(strings.TrimPrefix(version(r), "v"), ".0")
 		if want == "" || want == short {
 			return r, nil
 		}
-		known = append(known, short)
+		supported = append(supported, short)
 	}
 	var none R
-	return none, fmt.Errorf("%s %q is not imitated; these are: %s", product, want, strings.Join(known, ", "))
+	return none, fmt.Errorf("cannot simulate %s %q; supported versions: %s", product, want, strings.Join(supported, ", "))
 }
 
-// Lacks are the fields, by their JSON names, that the release's schemas do not have.
-func (r Release) Lacks() map[reflect.Type][]string {
-	all := maps.Clone(r.cdi.lacks)
+// MissingFields returns the JSON names of the fields that the release's schemas lack.
+func (r Release) MissingFields() map[reflect.Type][]string {
+	all := maps.Clone(r.cdi.missingFields)
 	if all == nil {
 		all = map[reflect.Type][]string{}
 	}
-	maps.Copy(all, r.kubeVirt.lacks)
+	maps.Copy(all, r.kubeVirt.missingFields)
 	return all
 }
 
-// CheckGates refuses gates that the release does not have.
+// CheckGates rejects gates that the release does not support.
 func (r Release) CheckGates(gates map[string]bool) error {
 	for _, name := range slices.Sorted(maps.Keys(gates)) {
 		if _, ok := r.kubeVirt.gates[name]; !ok {
-			return fmt.Errorf("KubeVirt %s has no feature gate %q that the simulator acts on; it has: %s",
+			return fmt.Errorf("simulated KubeVirt %s has no feature gate %q; supported gates: %s",
 				r.kubeVirt.version, name, strings.Join(slices.Sorted(maps.Keys(r.kubeVirt.gates)), ", "))
 		}
 	}
 	return nil
 }
 
-// kubeVirtKey is where KubeVirt's own object lives.
 var kubeVirtKey = store.Key{Namespace: "kubevirt", Name: "kubevirt"}
 
-// install fills in KubeVirt's object what virt-operator reports, and the gates that were asked for.
-func (v *Virt) install(d *store.Draft) error {
+// installKubeVirt sets the configured feature gates and virt-operator's status on the KubeVirt object.
+func (v *Virt) installKubeVirt(d *store.Draft) error {
 	kv := &kubevirtv1.KubeVirt{}
 	for name, into := range map[string]any{"spec": &kv.Spec, "status": &kv.Status} {
 		if raw, ok := d.Fields[name]; ok {
@@ -118,7 +117,7 @@ func (v *Virt) install(d *store.Draft) error {
 		if kv.Spec.Configuration.DeveloperConfiguration == nil {
 			kv.Spec.Configuration.DeveloperConfiguration = &kubevirtv1.DeveloperConfiguration{}
 		}
-		switchGates(kv.Spec.Configuration.DeveloperConfiguration, v.Gates)
+		setGates(kv.Spec.Configuration.DeveloperConfiguration, v.Gates)
 	}
 	version := v.Release.kubeVirt.version
 	kv.Status.Phase = kubevirtv1.KubeVirtPhaseDeployed
@@ -131,11 +130,11 @@ func (v *Virt) install(d *store.Draft) error {
 	return nil
 }
 
-func switchGates(c *kubevirtv1.DeveloperConfiguration, gates map[string]bool) {
+func setGates(c *kubevirtv1.DeveloperConfiguration, gates map[string]bool) {
 	for _, name := range slices.Sorted(maps.Keys(gates)) {
-		is := func(s string) bool { return s == name }
-		c.FeatureGates = slices.DeleteFunc(c.FeatureGates, is)
-		c.DisabledFeatureGates = slices.DeleteFunc(c.DisabledFeatureGates, is)
+		matches := func(s string) bool { return s == name }
+		c.FeatureGates = slices.DeleteFunc(c.FeatureGates, matches)
+		c.DisabledFeatureGates = slices.DeleteFunc(c.DisabledFeatureGates, matches)
 		if gates[name] {
 			c.FeatureGates = append(c.FeatureGates, name)
 		} else {
@@ -144,34 +143,33 @@ func switchGates(c *kubevirtv1.DeveloperConfiguration, gates map[string]bool) {
 	}
 }
 
-// gates are the feature gates as one version of KubeVirt's object sets them.
-type gates struct {
-	object *store.Object // nil while there is none
-	on     map[string]bool
+// gateSnapshot caches the feature gates of one version of the KubeVirt object.
+type gateSnapshot struct {
+	object  *store.Object // nil if there is no KubeVirt object
+	enabled map[string]bool
 }
 
-// gate tells whether a feature gate is on now.
-func (v *Virt) gate(name string) bool {
+func (v *Virt) isGateEnabled(name string) bool {
 	o, err := v.Store.Get(resource.KubeVirts, kubeVirtKey)
 	if err != nil {
-		o = nil // an empty cluster has the defaults
+		o = nil // use the defaults
 	}
-	if known := v.lastGates.Load(); known != nil && known.object == o {
-		return known.on[name]
+	if cached := v.gateCache.Load(); cached != nil && cached.object == o {
+		return cached.enabled[name]
 	}
-	g := &gates{object: o, on: maps.Clone(v.Release.kubeVirt.gates)}
+	g := &gateSnapshot{object: o, enabled: maps.Clone(v.Release.kubeVirt.gates)}
 	var kv kubevirtv1.KubeVirt
 	if o != nil && o.Into(&kv) == nil && kv.Spec.Configuration.DeveloperConfiguration != nil {
 		c := kv.Spec.Configuration.DeveloperConfiguration
-		for gate := range g.on {
-			g.on[gate] = (g.on[gate] || slices.Contains(c.FeatureGates, gate)) && !slices.Contains(c.DisabledFeatureGates, gate)
+		for gate := range g.enabled {
+			g.enabled[gate] = (g.enabled[gate] || slices.Contains(c.FeatureGates, gate)) && !slices.Contains(c.DisabledFeatureGates, gate)
 		}
 	}
-	v.lastGates.Store(g)
-	return g.on[name]
+	v.gateCache.Store(g)
+	return g.enabled[name]
 }
 
-// installCDI fills in what CDI's operator reports.
+// installCDI sets the status that the CDI operator reports.
 func (v *Virt) installCDI(d *store.Draft) error {
 	version := v.Release.cdi.version
 	status := cdiv1beta1.CDIStatus{}

@@ -6,17 +6,17 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// setRestartRequired says that the template has changed in a way that the running instance cannot take over.
-// It goes away when the template is as it was at the start, from KubeVirt 1.8 on, or with the instance.
+// setRestartRequired sets the condition if the template has changes that cannot be applied to the running VMI. It is
+// cleared when the VMI stops or, since KubeVirt 1.8, when the changes are reverted.
 func (v *Virt) setRestartRequired(vm *vmObject, vmi *vmiObject) {
 	var started *kubevirtv1.VirtualMachineInstanceSpec
 	if vmi != nil && !vmi.IsFinal() {
-		v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) { started = in.template })
+		v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { started = dom.template })
 	}
 	switch {
 	case started == nil:
 		removeVMCondition(vm, kubevirtv1.VirtualMachineRestartRequired)
-	case !sameButLive(started, &vm.Spec.Template.Spec):
+	case !isLiveUpdatable(started, &vm.Spec.Template.Spec):
 		v.setVMCondition(vm, kubevirtv1.VirtualMachineCondition{Type: kubevirtv1.VirtualMachineRestartRequired, Status: corev1.ConditionTrue,
 			Message: "a non-live-updatable field was changed in the template spec"})
 	case !v.Release.kubeVirt.keepsRestartRequired:
@@ -24,13 +24,13 @@ func (v *Virt) setRestartRequired(vm *vmObject, vmi *vmiObject) {
 	}
 }
 
-// sameButLive compares templates without what KubeVirt updates in a running instance.
-func sameButLive(started, now *kubevirtv1.VirtualMachineInstanceSpec) bool {
-	a, b := started.DeepCopy(), now.DeepCopy()
-	if sameButHotplugged(a.Volumes, b.Volumes) {
+// isLiveUpdatable reports whether the templates differ only in fields that KubeVirt updates on a running VMI.
+func isLiveUpdatable(started, current *kubevirtv1.VirtualMachineInstanceSpec) bool {
+	a, b := started.DeepCopy(), current.DeepCopy()
+	if equalFixedVolumes(a.Volumes, b.Volumes) {
 		a.Volumes, b.Volumes = nil, nil
 	}
-	if sameButHotpluggedDisks(started, now) {
+	if equalFixedDisks(started, current) {
 		a.Domain.Devices.Disks, b.Domain.Devices.Disks = nil, nil
 	}
 	for _, s := range []*kubevirtv1.VirtualMachineInstanceSpec{a, b} {
@@ -45,26 +45,26 @@ func sameButLive(started, now *kubevirtv1.VirtualMachineInstanceSpec) bool {
 	return equality.Semantic.DeepEqual(a, b)
 }
 
-// sameButHotplugged allows hotpluggable volumes to come, go and change.
-func sameButHotplugged(started, now []kubevirtv1.Volume) bool {
-	for i := range now {
-		old := volumeNamed(started, now[i].Name)
-		if !hotpluggable(&now[i]) && (old == nil || !equality.Semantic.DeepEqual(old, &now[i])) {
+// equalFixedVolumes compares volumes, ignoring hotpluggable ones.
+func equalFixedVolumes(started, current []kubevirtv1.Volume) bool {
+	for i := range current {
+		old := volumeNamed(started, current[i].Name)
+		if !isHotpluggable(&current[i]) && (old == nil || !equality.Semantic.DeepEqual(old, &current[i])) {
 			return false
 		}
 	}
 	for i := range started {
-		if !hotpluggable(&started[i]) && volumeNamed(now, started[i].Name) == nil {
+		if !isHotpluggable(&started[i]) && volumeNamed(current, started[i].Name) == nil {
 			return false
 		}
 	}
 	return true
 }
 
-// sameButHotpluggedDisks allows the disks of hotpluggable volumes to come, go and change; drives may not go.
-func sameButHotpluggedDisks(started, now *kubevirtv1.VirtualMachineInstanceSpec) bool {
-	for _, d := range now.Domain.Devices.Disks {
-		if vol := volumeNamed(now.Volumes, d.Name); vol != nil && hotpluggable(vol) {
+// equalFixedDisks compares disks, ignoring those of hotpluggable volumes. Removing a CD-ROM drive is a difference.
+func equalFixedDisks(started, current *kubevirtv1.VirtualMachineInstanceSpec) bool {
+	for _, d := range current.Domain.Devices.Disks {
+		if vol := volumeNamed(current.Volumes, d.Name); vol != nil && isHotpluggable(vol) {
 			continue
 		}
 		if old := diskNamed(started.Domain.Devices.Disks, d.Name); old == nil || !equality.Semantic.DeepEqual(*old, d) {
@@ -73,7 +73,7 @@ func sameButHotpluggedDisks(started, now *kubevirtv1.VirtualMachineInstanceSpec)
 	}
 	for _, d := range started.Domain.Devices.Disks {
 		vol := volumeNamed(started.Volumes, d.Name)
-		if diskNamed(now.Domain.Devices.Disks, d.Name) == nil && (d.CDRom != nil || (vol != nil && !hotpluggable(vol))) {
+		if diskNamed(current.Domain.Devices.Disks, d.Name) == nil && (d.CDRom != nil || (vol != nil && !isHotpluggable(vol))) {
 			return false
 		}
 	}

@@ -16,20 +16,20 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// revisionName is that of the revision which keeps the spec that an instance was started from.
+// revisionName returns the name of the ControllerRevision that holds the spec a VMI was started from.
 func revisionName(vm *vmObject) string {
 	return fmt.Sprintf("revision-start-vm-%s-%d", vm.UID, vm.Generation)
 }
 
-// keepRevision stores the spec of a VM that starts. Older revisions go.
-func (v *Virt) keepRevision(vm *vmObject) error {
+// createStartRevision stores the spec of a starting VM and deletes its previous revision.
+func (v *Virt) createStartRevision(vm *vmObject) error {
 	spec, err := json.Marshal(map[string]any{"spec": vm.Spec})
 	if err != nil {
 		return fmt.Errorf("encode revision: %w", err)
 	}
 	name := revisionName(vm)
 	if old, ok := v.revisions.Swap(keyOf(vm), name); ok && old != name {
-		key := store.Key{Namespace: vm.Namespace, Name: old.(string)} // only stored here
+		key := store.Key{Namespace: vm.Namespace, Name: old.(string)}
 		if _, _, err := v.Store.Delete(resource.ControllerRevisions, key, metav1.DeleteOptions{}); ignoreNotFound(err) != nil {
 			return err
 		}
@@ -45,19 +45,19 @@ func (v *Virt) keepRevision(vm *vmObject) error {
 	return err
 }
 
-// bumpGeneration notes on an instance that the VM has changed in nothing that concerns it.
+// bumpGeneration updates the VMI's generation annotation if the VM changed but its template did not.
 func (v *Virt) bumpGeneration(vm *vmObject, vmi *vmiObject) error {
 	if vmi == nil || generationOf(vmi) == vm.Generation {
 		return nil
 	}
 	var started *kubevirtv1.VirtualMachineInstanceSpec
-	v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) { started = in.template })
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { started = dom.template })
 	if started == nil || !equality.Semantic.DeepEqual(started, &vm.Spec.Template.Spec) {
 		return nil
 	}
-	_, err := change(v.Store, resource.VirtualMachineInstances, keyOf(vmi), meta, func(cur *vmiObject) error {
+	_, err := update(v.Store, resource.VirtualMachineInstances, keyOf(vmi), meta, func(cur *vmiObject) error {
 		if cur.UID != vmi.UID {
-			return errStop
+			return errNoChange
 		}
 		cur.Annotations[kubevirtv1.VirtualMachineGenerationAnnotation] = strconv.FormatInt(vm.Generation, 10)
 		return nil

@@ -13,36 +13,36 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/resource"
 )
 
-// run looks at a running guest.
-func (v *Virt) run(vmi *vmiObject) error {
-	if v.nodeDown(vmi.Status.NodeName) {
-		return v.nodeLost(vmi)
+// syncRunning advances a running VMI's guest and updates the status of the VMI and its pod.
+func (v *Virt) syncRunning(vmi *vmiObject) error {
+	if v.isNodeDown(vmi.Status.NodeName) {
+		return v.reportNodeDown(vmi)
 	}
 	pod, err := v.launcher(vmi)
 	if err != nil {
 		return err
 	}
 	if pod == nil {
-		return v.finish(vmi, kubevirtv1.Failed, nil) // removed without grace: the process is gone
+		return v.terminateVMI(vmi, kubevirtv1.Failed, nil) // force deletion of the pod killed the guest
 	}
-	seen := v.look(vmi, pod)
-	if err := v.carryOut(vmi, seen.happened); err != nil {
+	observed := v.syncGuest(vmi, pod)
+	if err := v.applyGuestEvents(vmi, observed.events); err != nil {
 		return err
 	}
-	v.noted(vmi, len(seen.happened))
-	if seen.end != "" {
-		return v.finish(vmi, seen.end, seen.results)
+	v.ackGuestEvents(vmi, len(observed.events))
+	if observed.finalPhase != "" {
+		return v.terminateVMI(vmi, observed.finalPhase, observed.results)
 	}
-	if !seen.wake.IsZero() {
-		v.enqueueAfter(resource.VirtualMachineInstances, keyOf(vmi), max(seen.wake.Sub(v.Clock.Now()), time.Millisecond))
+	if !observed.requeueAt.IsZero() {
+		v.enqueueAfter(resource.VirtualMachineInstances, keyOf(vmi), max(observed.requeueAt.Sub(v.Clock.Now()), time.Millisecond))
 	}
-	ready := v.readiness(vmi, seen)
-	if err := v.changeLauncher(vmi, func(p *corev1.Pod) { v.setPodReady(p, ready) }); err != nil {
+	ready := v.readiness(vmi, observed)
+	if err := v.updateLauncher(vmi, func(p *corev1.Pod) { v.setPodReady(p, ready) }); err != nil {
 		return err
 	}
 	failure := v.syncError(vmi)
-	return v.changeVMI(vmi, func(vmi *vmiObject) {
-		v.reportGuest(vmi, seen, ready)
+	return v.updateVMI(vmi, func(vmi *vmiObject) {
+		v.reportGuest(vmi, observed, ready)
 		if failure == "" {
 			removeVMICondition(vmi, kubevirtv1.VirtualMachineInstanceSynchronized)
 			return
@@ -58,131 +58,130 @@ func (v *Virt) syncError(vmi *vmiObject) string {
 		return fmt.Sprintf(format, "Shutdown", 55, "Requested operation is not valid: domain is not running")
 	}
 	for _, s := range vmi.Status.VolumeStatus {
-		if s.HotplugVolume != nil && mounted(&s) && volumeNamed(vmi.Spec.Volumes, s.Name) == nil && v.holdsTray(vmi) {
+		if s.HotplugVolume != nil && isMounted(&s) && volumeNamed(vmi.Spec.Volumes, s.Name) == nil && v.isTrayLocked(vmi) {
 			return fmt.Sprintf(format, "SyncVMI", 9, "operation failed: timed out waiting to open tray of '"+s.Target+"' after 5.0s")
 		}
 	}
 	return ""
 }
 
-// sight is what the node sees of a guest.
-type sight struct {
-	happened []guest.Event
-	end      kubevirtv1.VirtualMachineInstancePhase // "" while it runs
-	agent    bool
-	ready    bool // for the instance's readiness probe
-	results  map[string]string
-	did      string    // the annotation that was carried out
-	wake     time.Time // when to look again, zero for not before something happens
+// guestStatus is the node's view of a guest.
+type guestStatus struct {
+	events     []guest.Event
+	finalPhase kubevirtv1.VirtualMachineInstancePhase // empty while running
+	agent      bool
+	ready      bool // result of the readiness probe
+	results    map[string]string
+	action     string    // the guest.KeyDo action that was performed
+	requeueAt  time.Time // zero if no transition is scheduled
 }
 
-// look lets the guest react to what is asked of it.
-func (v *Virt) look(vmi *vmiObject, pod *corev1.Pod) sight {
-	m, badContent := v.machine(vmi)
-	b, bad := v.behaviour(vmi)
-	var s sight
-	v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) {
+// syncGuest applies the VMI's spec, annotations and deletion to its guest and returns the guest's status.
+func (v *Virt) syncGuest(vmi *vmiObject, pod *corev1.Pod) guestStatus {
+	m, contentErr := v.guestMachine(vmi)
+	b, behaviourErr := v.guestBehaviour(vmi)
+	var s guestStatus
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) {
 		now := v.Clock.Now()
-		if in.guest == nil {
-			in.guest = found(m, b, vmi.Annotations, now)
+		if dom.guest == nil {
+			dom.guest = restoreGuest(m, b, vmi.Annotations, now)
 		}
-		g := in.guest
+		g := dom.guest
 		g.Attach(m)
 		g.Behave(b)
-		var badDo error
-		if what := vmi.Annotations[guest.KeyDo]; what != "" {
+		var actionErr error
+		if action := vmi.Annotations[guest.KeyDo]; action != "" {
 			var done bool
-			if done, badDo = g.Do(now, what); done {
-				s.did = what
+			if done, actionErr = g.Do(now, action); done {
+				s.action = action
 			}
 		}
-		g.Complain(now, errors.Join(badContent, bad, badDo))
-		deadline, grace := in.stop(vmi, pod, now)
-		s.see(g, vmi, now)
-		if s.end == kubevirtv1.Failed && grace == 0 && g.State(now) == guest.Killed {
-			s.end = kubevirtv1.Succeeded // as virt-handler decides
+		g.Complain(now, errors.Join(contentErr, behaviourErr, actionErr))
+		deadline, grace := dom.enforceShutdown(vmi, pod, now)
+		s.observe(g, vmi, now)
+		if s.finalPhase == kubevirtv1.Failed && grace == 0 && g.State(now) == guest.Killed {
+			s.finalPhase = kubevirtv1.Succeeded // as virt-handler decides
 		}
-		if !deadline.IsZero() && (s.wake.IsZero() || deadline.Before(s.wake)) {
-			s.wake = deadline
+		if !deadline.IsZero() && (s.requeueAt.IsZero() || deadline.Before(s.requeueAt)) {
+			s.requeueAt = deadline
 		}
 	})
 	return s
 }
 
-// found is the guest of an instance that was there before this process.
-func found(m guest.Machine, b guest.Behaviour, annotations map[string]string, now time.Time) *guest.Guest {
+// restoreGuest returns a guest for a VMI that was already Running when first observed.
+func restoreGuest(m guest.Machine, b guest.Behaviour, annotations map[string]string, now time.Time) *guest.Guest {
 	if g, ok := guest.Restore(m, b, annotations); ok {
 		return g
 	}
-	return guest.Start(m, b, now.Add(-settled))
+	return guest.Start(m, b, now.Add(-seededUptime))
 }
 
-// see looks at a guest from outside.
-func (s *sight) see(g *guest.Guest, vmi *vmiObject, now time.Time) {
+func (s *guestStatus) observe(g *guest.Guest, vmi *vmiObject, now time.Time) {
 	switch g.State(now) {
 	case guest.Off:
-		s.end = kubevirtv1.Succeeded
+		s.finalPhase = kubevirtv1.Succeeded
 	case guest.Crashed, guest.Killed:
-		s.end = kubevirtv1.Failed
+		s.finalPhase = kubevirtv1.Failed
 	case guest.Starting, guest.Up, guest.ShuttingDown:
 	}
 	s.agent, s.results = g.Agent(now), g.Results(now)
 	if probe := vmi.Spec.ReadinessProbe; probe != nil {
 		s.ready = g.Ready(now, probe.GuestAgentPing != nil || probe.Exec != nil)
 	}
-	s.wake = g.NextChange(now)
-	s.happened = slices.Clone(g.Happened())
+	s.requeueAt = g.NextChange(now)
+	s.events = slices.Clone(g.Happened())
 }
 
-// noted forgets what has been carried out.
-func (v *Virt) noted(vmi *vmiObject, n int) {
-	v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) {
-		if in.guest != nil { // else another instance has the name now
-			in.guest.Noted(n)
+// ackGuestEvents acknowledges the n oldest events after they have been applied.
+func (v *Virt) ackGuestEvents(vmi *vmiObject, n int) {
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) {
+		if dom.guest != nil { // nil if the VMI was replaced
+			dom.guest.Noted(n)
 		}
 	})
 }
 
-// stop presses the button of an instance that is to end, and kills it when its grace period is over. It returns
-// when that is, zero while nobody stops it, and the grace period in seconds.
-func (in *instance) stop(vmi *vmiObject, pod *corev1.Pod, now time.Time) (time.Time, int64) {
-	deadline, grace := in.deadline(vmi, pod, now)
+// enforceShutdown presses the power button of a terminating VMI and kills the guest after the grace period. It returns
+// the kill deadline, which is zero if the VMI is not terminating, and the grace period in seconds.
+func (dom *domain) enforceShutdown(vmi *vmiObject, pod *corev1.Pod, now time.Time) (time.Time, int64) {
+	deadline, grace := dom.killDeadline(vmi, pod, now)
 	if deadline.IsZero() {
 		return deadline, grace
 	}
-	in.guest.PowerButton(now)
-	if !now.Before(deadline) && !in.guest.State(now).Final() {
-		in.guest.End(now, guest.Killed, fmt.Sprintf("grace period of %d s is over", grace))
+	dom.guest.PowerButton(now)
+	if !now.Before(deadline) && !dom.guest.State(now).Final() {
+		dom.guest.End(now, guest.Killed, fmt.Sprintf("grace period of %d s is over", grace))
 	}
 	return deadline, grace
 }
 
-func (in *instance) deadline(vmi *vmiObject, pod *corev1.Pod, now time.Time) (time.Time, int64) {
+func (dom *domain) killDeadline(vmi *vmiObject, pod *corev1.Pod, now time.Time) (time.Time, int64) {
 	if vmi.DeletionTimestamp == nil && pod.DeletionTimestamp == nil {
 		return time.Time{}, 0
 	}
-	if in.stopping.IsZero() {
-		in.stopping = now
+	if dom.stoppingSince.IsZero() {
+		dom.stoppingSince = now
 	}
 	grace := int64(defaultGrace)
 	if g := vmi.Spec.TerminationGracePeriodSeconds; g != nil {
 		grace = *g
 	}
-	deadline := in.stopping.Add(time.Duration(grace) * time.Second)
+	deadline := dom.stoppingSince.Add(time.Duration(grace) * time.Second)
 	if g := pod.DeletionGracePeriodSeconds; g != nil && *g < grace {
-		if kill := in.stopping.Add(time.Duration(*g) * time.Second); kill.Before(deadline) {
-			return kill, max(*g, 1) // killed with its pod, which is never a clean end
+		if kill := dom.stoppingSince.Add(time.Duration(*g) * time.Second); kill.Before(deadline) {
+			return kill, max(*g, 1) // a guest killed with its pod always counts as Failed
 		}
 	}
 	return deadline, grace
 }
 
-// reportGuest writes what is seen into the status.
-func (v *Virt) reportGuest(vmi *vmiObject, s sight, ready podReadiness) {
-	if vmi.Annotations[guest.KeyDo] == s.did { // another one may have come meanwhile
+// reportGuest copies the guest's status to the VMI.
+func (v *Virt) reportGuest(vmi *vmiObject, s guestStatus, ready podReadiness) {
+	if vmi.Annotations[guest.KeyDo] == s.action { // keep an action that was requested in the meantime
 		delete(vmi.Annotations, guest.KeyDo)
 	}
-	showResults(vmi, s.results)
+	setGuestAnnotations(vmi, s.results)
 	v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceReady, ready.status, ready.reason, ready.message)
 	if !s.agent {
 		removeVMICondition(vmi, kubevirtv1.VirtualMachineInstanceAgentConnected)
@@ -193,7 +192,7 @@ func (v *Virt) reportGuest(vmi *vmiObject, s sight, ready podReadiness) {
 	vmi.Status.GuestOSInfo = guestOS
 }
 
-func showResults(vmi *vmiObject, results map[string]string) {
+func setGuestAnnotations(vmi *vmiObject, results map[string]string) {
 	if vmi.Annotations == nil {
 		vmi.Annotations = map[string]string{}
 	}
@@ -204,13 +203,13 @@ func showResults(vmi *vmiObject, results map[string]string) {
 	}
 }
 
-// nodeLost is what is left to see of an instance on a dead node: it stays Running.
-func (v *Virt) nodeLost(vmi *vmiObject) error {
-	lost := podReadiness{status: corev1.ConditionFalse}
-	if err := v.changeLauncher(vmi, func(p *corev1.Pod) { v.setPodReady(p, lost) }); err != nil {
+// reportNodeDown marks a VMI on a failed node as not ready. Its phase stays Running.
+func (v *Virt) reportNodeDown(vmi *vmiObject) error {
+	notReady := podReadiness{status: corev1.ConditionFalse}
+	if err := v.updateLauncher(vmi, func(p *corev1.Pod) { v.setPodReady(p, notReady) }); err != nil {
 		return err
 	}
-	return v.changeVMI(vmi, func(vmi *vmiObject) {
-		v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceReady, lost.status, lost.reason, lost.message)
+	return v.updateVMI(vmi, func(vmi *vmiObject) {
+		v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceReady, notReady.status, notReady.reason, notReady.message)
 	})
 }

@@ -15,39 +15,39 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// meddler is a clock that calls somebody else in once, when it is asked for the time.
-type meddler struct {
+// hookClock runs a hook on the next call to Now.
+type hookClock struct {
 	clock.WithTicker
-	meddle atomic.Pointer[func()]
+	hook atomic.Pointer[func()]
 }
 
-func (m *meddler) Now() time.Time {
-	if f := m.meddle.Swap(nil); f != nil {
+func (c *hookClock) Now() time.Time {
+	if f := c.hook.Swap(nil); f != nil {
 		(*f)()
 	}
-	return m.WithTicker.Now()
+	return c.WithTicker.Now()
 }
 
-func TestAStrategyThatChangesWhileTheControllerWritesIsNotMissed(t *testing.T) {
-	c := &meddler{WithTicker: testingclock.NewFakeClock(time.Unix(1_800_000_000, 0))}
+func TestRunStrategyChangeDuringStatusUpdateIsNotMissed(t *testing.T) {
+	c := &hookClock{WithTicker: testingclock.NewFakeClock(time.Unix(1_800_000_000, 0))}
 	v := New(Options{Store: store.New(c), Clock: c, Log: slog.New(slog.DiscardHandler), Jitter: func(time.Duration) time.Duration { return 0 }})
-	v.put(t, kubevirtv1.RunStrategyHalted, "", func(vm *vmObject, _ *vmiObject) {
+	v.storeVM(t, kubevirtv1.RunStrategyHalted, "", func(vm *vmObject, _ *vmiObject) {
 		vm.Finalizers = []string{kubevirtv1.VirtualMachineControllerFinalizer}
 		vm.Status.RunStrategy = kubevirtv1.RunStrategyHalted
 	})
-	meddle := func() { // while the status is being made, as it has no Ready condition yet
-		_, err := change(v.Store, resource.VirtualMachines, testKey, spec, func(vm *vmObject) error {
+	changeStrategy := func() { // runs while the status update timestamps the new Ready condition
+		_, err := update(v.Store, resource.VirtualMachines, testKey, spec, func(vm *vmObject) error {
 			vm.Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
 			return nil
 		})
 		require.NoError(t, err)
 	}
-	v.queue.ShutDown() // its goroutine asks for the time, too
-	c.meddle.Store(&meddle)
+	v.queue.ShutDown() // its goroutine also calls Now
+	c.hook.Store(&changeStrategy)
 	require.NoError(t, v.reconcileVM(testKey))
-	require.Nil(t, c.meddle.Load())
+	require.Nil(t, c.hook.Load())
 	require.NoError(t, v.reconcileVM(testKey))
 	vmi, err := v.vmi(testKey)
 	require.NoError(t, err)
-	require.NotNil(t, vmi, "a VM that comes to RerunOnFailure from Halted starts")
+	require.NotNil(t, vmi, "switching from Halted to RerunOnFailure must start the VM")
 }

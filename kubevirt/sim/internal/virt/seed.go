@@ -18,15 +18,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// settled is how long a seeded guest has been up.
-const settled = time.Hour
+const seededUptime = time.Hour
 
-// Settle ends the seeding: what was stored until now is as it should be, or waits in the queue.
-func (v *Virt) Settle() { v.seeded = v.Store.Revision() }
+// FinishSeeding marks all stored objects as either reconciled or already queued.
+func (v *Virt) FinishSeeding() { v.seedRevision = v.Store.Revision() }
 
-// Seed stores an object as if it had been there for a while: imports are done, and VMs that are to run do
-// so. It must be called before Settle, and that before Run. Volumes must be seeded before the VMs that use
-// them. VMs may be seeded concurrently.
+// Seed stores an object in its steady state: imports are complete, and VMs that should run are running. Call Seed, then
+// FinishSeeding, then Run. Seed volumes before the VMs that use them. VMs may be seeded concurrently.
 func (v *Virt) Seed(t *resource.Type, d *store.Draft) error {
 	if err := guest.Check(d.Meta.Annotations); err != nil {
 		return err
@@ -72,23 +70,23 @@ func (v *Virt) seedDataVolume(d *store.Draft) error {
 	if err := b.Into(dv); err != nil {
 		return err
 	}
-	if dv.Status.Phase != "" { // the fleet says how far it is
+	if dv.Status.Phase != "" { // the fleet specifies the status
 		v.enqueue(resource.DataVolumes, keyOf(dv))
 		return create(v.Store, resource.DataVolumes, dv)
 	}
 	return v.createImported(dv)
 }
 
-// createImported stores a volume that has succeeded, with its claim; the VM that owns it follows.
+// createImported stores a Succeeded DataVolume and its PVC. The owning VM is created afterwards.
 func (v *Virt) createImported(dv *cdiv1beta1.DataVolume) error {
 	if dv.UID == "" {
 		dv.UID = uuid.NewUUID()
 	}
 	v.setImported(dv)
-	if err := createWith(v.Store, resource.DataVolumes, dv, store.Options{OwnerFollows: true}); err != nil {
+	if err := createWith(v.Store, resource.DataVolumes, dv, store.Options{AllowMissingOwner: true}); err != nil {
 		return err
 	}
-	pvc := v.newClaim(dv)
+	pvc := v.newPVC(dv)
 	pvc.UID = uuid.NewUUID()
 	setBound(pvc)
 	return create(v.Store, resource.PersistentVolumeClaims, pvc)
@@ -117,13 +115,13 @@ func (v *Virt) SeedVM(vm *vmObject) error {
 		return err
 	}
 	vm.UID, vm.Generation = uuid.NewUUID(), 1
-	adopt(vm)
+	initVMMetadata(vm)
 	for i := range vm.Spec.DataVolumeTemplates {
 		if err := v.createImported(newDataVolume(vm, &vm.Spec.DataVolumeTemplates[i])); err != nil && !apierrors.IsAlreadyExists(err) {
 			return err
 		}
 	}
-	vmi, pod, err := v.settle(vm)
+	vmi, pod, err := v.newRunningVMI(vm)
 	if err != nil {
 		return err
 	}
@@ -132,7 +130,7 @@ func (v *Virt) SeedVM(vm *vmObject) error {
 		return err
 	}
 	v.setVMStatus(vm, vmi, strategy, nil)
-	v.users.set(keyOf(vm), claimNames(vm.Spec.Template.Spec.Volumes))
+	v.vmUsers.add(keyOf(vm), pvcNames(vm.Spec.Template.Spec.Volumes))
 	if err := create(v.Store, resource.VirtualMachines, vm); err != nil {
 		return err
 	}
@@ -148,9 +146,9 @@ func (v *Virt) SeedVM(vm *vmObject) error {
 	return errors.Join(v.syncPersistentState(vmi), create(v.Store, resource.Pods, pod))
 }
 
-// settle makes the running instance of a VM and its pod; nil when the VM does not run, or when how it
-// starts is what is interesting about it.
-func (v *Virt) settle(vm *vmObject) (*vmiObject, *corev1.Pod, error) {
+// newRunningVMI builds a running VMI and its pod. It returns nil if the VM is stopped, or if it must go through a
+// regular start because it would wait, fail, crash or run an installer.
+func (v *Virt) newRunningVMI(vm *vmObject) (*vmiObject, *corev1.Pod, error) {
 	strategy, err := vm.RunStrategy()
 	if err != nil || !slices.Contains(strategies{always, rerun, once}, strategy) {
 		return nil, nil, err
@@ -159,11 +157,11 @@ func (v *Virt) settle(vm *vmObject) (*vmiObject, *corev1.Pod, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	m, _ := v.machine(vmi) // has been checked
-	b, _ := v.behaviour(vmi)
+	m, _ := v.guestMachine(vmi) // validated by SeedVM
+	b, _ := v.guestBehaviour(vmi)
 	node, _ := v.pickNode(vmi)
-	if state, _ := v.volumesReady(vmi); state != volumesReady || node == "" || b.StartFail || b.Crash || installs(m, b) {
-		v.guests.forget(keyOf(vmi))
+	if state, _ := v.checkVolumes(vmi); state != volumesReady || node == "" || b.StartFail || b.Crash || bootsInstaller(m, b) {
+		v.domains.remove(keyOf(vmi))
 		return nil, nil, nil
 	}
 	pod := newLauncher(vmi)
@@ -171,14 +169,14 @@ func (v *Virt) settle(vm *vmObject) (*vmiObject, *corev1.Pod, error) {
 	v.setScheduling(vmi, pod)
 	v.setScheduled(vmi, node)
 	v.setRunning(vmi)
-	var s sight
-	v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) {
-		in.pod = pod.Name
+	var s guestStatus
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) {
+		dom.pod = pod.Name
 		now := v.Clock.Now()
-		in.enter(kubevirtv1.Running, now)
-		in.guest = guest.Start(m, b, now.Add(-settled))
-		s.see(in.guest, vmi, now)
-		in.guest.Noted(len(s.happened)) // long ago
+		dom.observePhase(kubevirtv1.Running, now)
+		dom.guest = guest.Start(m, b, now.Add(-seededUptime))
+		s.observe(dom.guest, vmi, now)
+		dom.guest.Noted(len(s.events)) // do not log a boot that predates the simulation
 	})
 	ready := v.readiness(vmi, s)
 	v.setPodReady(pod, ready)
@@ -186,6 +184,6 @@ func (v *Virt) settle(vm *vmObject) (*vmiObject, *corev1.Pod, error) {
 	return vmi, pod, nil
 }
 
-func installs(m guest.Machine, b guest.Behaviour) bool {
+func bootsInstaller(m guest.Machine, b guest.Behaviour) bool {
 	return m.Boot(b.PXETimeout).Device.Content.Kind == guest.Installer
 }

@@ -21,8 +21,8 @@ import (
 // SubresourceGroup is the API group that virt-api serves.
 const SubresourceGroup = "subresources.kubevirt.io"
 
-// call is one subresource request with what it is about.
-type call struct {
+// request is a subresource request with its target objects.
+type request struct {
 	virt *Virt
 	key  store.Key
 	vm   *vmObject
@@ -35,17 +35,17 @@ type call struct {
 // options is the union of the bodies of all verbs.
 type options struct {
 	Paused             bool     `json:"paused"`
-	GracePeriod        *int64   `json:"gracePeriod"`        // of stop, seconds
-	GracePeriodSeconds *int64   `json:"gracePeriodSeconds"` // of restart
+	GracePeriod        *int64   `json:"gracePeriod"`        // stop, in seconds
+	GracePeriodSeconds *int64   `json:"gracePeriodSeconds"` // restart
 	DryRun             []string `json:"dryRun"`
 
-	// of addvolume and removevolume
+	// addvolume and removevolume
 	Name         string                          `json:"name"`
 	Disk         *kubevirtv1.Disk                `json:"disk"`
 	VolumeSource *kubevirtv1.HotplugVolumeSource `json:"volumeSource"`
 }
 
-// APIResources is what discovery lists in the group.
+// APIResources returns the discovery entries of SubresourceGroup.
 func APIResources() []metav1.APIResource {
 	var list []metav1.APIResource
 	add := func(name string) {
@@ -61,11 +61,11 @@ func APIResources() []metav1.APIResource {
 	return list
 }
 
-// Call carries out a subresource and returns the status code and the object of the answer; nil is no body.
+// Call serves a subresource request. It returns the status code and the response body, which may be nil.
 func (v *Virt) Call(method, plural, verb string, key store.Key, body []byte) (int, any, error) {
 	switch {
 	case method == http.MethodGet && plural == "version":
-		return http.StatusOK, v.versionNow(), nil
+		return http.StatusOK, v.versionInfo(), nil
 	case method == http.MethodGet && plural == resource.VirtualMachines.Plural && verb == "expand-spec":
 		vm, err := v.expandSpec(key)
 		return http.StatusOK, vm, err
@@ -73,7 +73,7 @@ func (v *Virt) Call(method, plural, verb string, key store.Key, body []byte) (in
 		info, err := v.guestOSInfo(key)
 		return http.StatusOK, info, err
 	case method == http.MethodPut:
-		code, err := v.power(plural, verb, key, body)
+		code, err := v.runAction(plural, verb, key, body)
 		return code, nil, err
 	}
 	return 0, nil, notFound(schema.GroupResource{Group: SubresourceGroup, Resource: plural}, key.Name)
@@ -81,30 +81,30 @@ func (v *Virt) Call(method, plural, verb string, key store.Key, body []byte) (in
 
 func notFound(gr schema.GroupResource, name string) error { return apierrors.NewNotFound(gr, name) }
 
-// power finds the first rule that applies and does what it says.
-func (v *Virt) power(plural, verb string, key store.Key, body []byte) (int, error) {
-	c := &call{virt: v, key: key}
+// runAction executes the first matching rule.
+func (v *Virt) runAction(plural, verb string, key store.Key, body []byte) (int, error) {
+	req := &request{virt: v, key: key}
 	if len(body) > 0 {
-		if err := json.Unmarshal(body, &c.body); err != nil {
+		if err := json.Unmarshal(body, &req.body); err != nil {
 			return 0, apierrors.NewBadRequest(fmt.Sprintf("Can not unmarshal Request body to struct, error: %s", err))
 		}
 	}
-	if err := c.checkRestart(verb); err != nil {
+	if err := req.checkRestart(verb); err != nil {
 		return 0, err
 	}
-	if err := c.load(plural); err != nil {
+	if err := req.load(plural); err != nil {
 		return 0, err
 	}
 	for _, r := range rules {
-		if r.verb == verb && r.plural() == plural && r.applies(c) {
-			return r.code(), r.then(c)
+		if r.verb == verb && r.plural() == plural && r.applies(req) {
+			return r.code(), r.then(req)
 		}
 	}
 	return 0, notFound(schema.GroupResource{Group: SubresourceGroup, Resource: plural}, key.Name)
 }
 
-func (c *call) checkRestart(verb string) error {
-	g := c.body.GracePeriodSeconds
+func (req *request) checkRestart(verb string) error {
+	g := req.body.GracePeriodSeconds
 	switch {
 	case verb != "restart" || g == nil || *g == 0:
 		return nil
@@ -114,63 +114,62 @@ func (c *call) checkRestart(verb string) error {
 	return apierrors.NewBadRequest("gracePeriod has to be greater or equal to 0")
 }
 
-func (c *call) load(plural string) error {
+func (req *request) load(plural string) error {
 	var err error
-	if c.vm, err = c.virt.vm(c.key); err != nil {
+	if req.vm, err = req.virt.vm(req.key); err != nil {
 		return err
 	}
-	if c.vmi, err = c.virt.vmi(c.key); err != nil {
+	if req.vmi, err = req.virt.vmi(req.key); err != nil {
 		return err
 	}
 	switch {
-	case plural == resource.VirtualMachines.Plural && c.vm == nil:
-		return notFound(schema.GroupResource{Group: "kubevirt.io", Resource: "virtualmachine"}, c.key.Name)
-	case plural == resource.VirtualMachineInstances.Plural && c.vmi == nil:
-		return notFound(schema.GroupResource{Group: "kubevirt.io", Resource: "virtualmachineinstance"}, c.key.Name)
+	case plural == resource.VirtualMachines.Plural && req.vm == nil:
+		return notFound(schema.GroupResource{Group: "kubevirt.io", Resource: "virtualmachine"}, req.key.Name)
+	case plural == resource.VirtualMachineInstances.Plural && req.vmi == nil:
+		return notFound(schema.GroupResource{Group: "kubevirt.io", Resource: "virtualmachineinstance"}, req.key.Name)
 	}
-	if c.vm != nil {
-		if c.strategy, err = c.vm.RunStrategy(); err != nil {
+	if req.vm != nil {
+		if req.strategy, err = req.vm.RunStrategy(); err != nil {
 			return apierrors.NewInternalError(err)
 		}
 	}
 	return nil
 }
 
-func (c *call) conflict(kind, format string, args ...any) error {
-	return apierrors.NewConflict(schema.GroupResource{Group: "kubevirt.io", Resource: kind}, c.key.Name, fmt.Errorf(format, args...))
+func (req *request) conflict(kind, format string, args ...any) error {
+	return apierrors.NewConflict(schema.GroupResource{Group: "kubevirt.io", Resource: kind}, req.key.Name, fmt.Errorf(format, args...))
 }
 
-func (c *call) dryRun() bool { return len(c.body.DryRun) > 0 }
+func (req *request) dryRun() bool { return len(req.body.DryRun) > 0 }
 
-// setGrace shortens (or lengthens) the grace period of the running instance, in seconds.
-func (c *call) setGrace(seconds int64) error {
-	if c.vmi == nil || c.vmi.IsFinal() || c.dryRun() {
+// setGrace sets the running VMI's termination grace period.
+func (req *request) setGrace(seconds int64) error {
+	if req.vmi == nil || req.vmi.IsFinal() || req.dryRun() {
 		return nil
 	}
-	_, err := change(c.virt.Store, resource.VirtualMachineInstances, c.key, spec, func(vmi *vmiObject) error {
+	_, err := update(req.virt.Store, resource.VirtualMachineInstances, req.key, spec, func(vmi *vmiObject) error {
 		vmi.Spec.TerminationGracePeriodSeconds = &seconds
 		return nil
 	})
 	return ignoreNotFound(err)
 }
 
-// setStrategy changes the run strategy of the VM.
-func (c *call) setStrategy(s kubevirtv1.VirtualMachineRunStrategy) error {
-	if c.dryRun() {
+func (req *request) setStrategy(s kubevirtv1.VirtualMachineRunStrategy) error {
+	if req.dryRun() {
 		return nil
 	}
-	return c.virt.setStrategy(c.key, s)
+	return req.virt.setStrategy(req.key, s)
 }
 
-// request queues state changes in the VM's status. Only a single stop may replace what is queued.
-func (c *call) request(changes ...kubevirtv1.VirtualMachineStateChangeRequest) error {
-	_, err := change(c.virt.Store, resource.VirtualMachines, c.key, status, func(vm *vmObject) error {
+// queueStateChanges sets the VM's state change requests. Only a single stop may replace pending requests.
+func (req *request) queueStateChanges(changes ...kubevirtv1.VirtualMachineStateChangeRequest) error {
+	_, err := update(req.virt.Store, resource.VirtualMachines, req.key, status, func(vm *vmObject) error {
 		onlyStop := len(changes) == 1 && changes[0].Action == kubevirtv1.StopRequest
 		if len(vm.Status.StateChangeRequests) > 0 && !onlyStop {
 			return apierrors.NewInternalError(errors.New("unable to complete request: stop/start already underway"))
 		}
-		if c.dryRun() {
-			return errStop
+		if req.dryRun() {
+			return errNoChange
 		}
 		vm.Status.StateChangeRequests = changes
 		vm.Status.StartFailure = nil
@@ -179,43 +178,43 @@ func (c *call) request(changes ...kubevirtv1.VirtualMachineStateChangeRequest) e
 	return err
 }
 
-func (c *call) stopRequest() kubevirtv1.VirtualMachineStateChangeRequest {
-	return kubevirtv1.VirtualMachineStateChangeRequest{Action: kubevirtv1.StopRequest, UID: &c.vmi.UID}
+func (req *request) stopRequest() kubevirtv1.VirtualMachineStateChangeRequest {
+	return kubevirtv1.VirtualMachineStateChangeRequest{Action: kubevirtv1.StopRequest, UID: &req.vmi.UID}
 }
 
-func (c *call) startRequest() kubevirtv1.VirtualMachineStateChangeRequest {
+func (req *request) startRequest() kubevirtv1.VirtualMachineStateChangeRequest {
 	r := kubevirtv1.VirtualMachineStateChangeRequest{Action: kubevirtv1.StartRequest}
-	if c.body.Paused {
+	if req.body.Paused {
 		r.Data = map[string]string{kubevirtv1.StartRequestDataPausedKey: kubevirtv1.StartRequestDataPausedTrue}
 	}
 	return r
 }
 
-// onGuest does something to the guest of a running instance and looks at it again.
-func (c *call) onGuest(f func(*instance)) {
-	c.virt.guests.use(c.key, c.vmi.UID, func(in *instance) {
-		if in.guest != nil {
-			f(in)
+// withGuest calls f if the VMI has a guest, and then requeues the VMI.
+func (req *request) withGuest(f func(*domain)) {
+	req.virt.domains.with(req.key, req.vmi.UID, func(dom *domain) {
+		if dom.guest != nil {
+			f(dom)
 		}
 	})
-	c.virt.enqueue(resource.VirtualMachineInstances, c.key)
+	req.virt.enqueue(resource.VirtualMachineInstances, req.key)
 }
 
-func (c *call) setPaused(on bool) error {
-	if c.dryRun() {
+func (req *request) setPaused(on bool) error {
+	if req.dryRun() {
 		return nil
 	}
-	now := c.virt.Clock.Now()
-	c.onGuest(func(in *instance) {
+	now := req.virt.Clock.Now()
+	req.withGuest(func(dom *domain) {
 		if on {
-			in.guest.Pause(now)
+			dom.guest.Pause(now)
 		} else {
-			in.guest.Resume(now)
+			dom.guest.Resume(now)
 		}
 	})
-	err := c.virt.changeVMI(c.vmi, func(vmi *vmiObject) {
+	err := req.virt.updateVMI(req.vmi, func(vmi *vmiObject) {
 		if on {
-			c.virt.setVMICondition(vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue, "PausedByUser", "VMI was paused by user")
+			req.virt.setVMICondition(vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue, "PausedByUser", "VMI was paused by user")
 		} else {
 			removeVMICondition(vmi, kubevirtv1.VirtualMachineInstancePaused)
 		}
@@ -223,18 +222,18 @@ func (c *call) setPaused(on bool) error {
 	return ignoreNotFound(err) // a resumed guest may have finished its shutdown already
 }
 
-func (c *call) reset(soft bool) {
-	now := c.virt.Clock.Now()
-	c.onGuest(func(in *instance) {
+func (req *request) reset(soft bool) {
+	now := req.virt.Clock.Now()
+	req.withGuest(func(dom *domain) {
 		if soft {
-			in.guest.SoftReboot(now)
+			dom.guest.SoftReboot(now)
 		} else {
-			in.guest.Reset(now, "reset")
+			dom.guest.Reset(now, "reset")
 		}
 	})
 }
 
-// expandSpec applies instance type, preference and defaults, or returns a VM that has neither as it is.
+// expandSpec applies the instance type, preference and defaults. A VM with neither reference is returned unchanged.
 func (v *Virt) expandSpec(key store.Key) (*vmObject, error) {
 	vm, err := v.vm(key)
 	if err != nil {
@@ -246,7 +245,7 @@ func (v *Virt) expandSpec(key store.Key) (*vmObject, error) {
 	if vm.Spec.Instancetype == nil && vm.Spec.Preference == nil {
 		return vm, nil
 	}
-	if err := v.expand(vm, &vm.Spec.Template.Spec); err != nil {
+	if err := v.expandTemplate(vm, &vm.Spec.Template.Spec); err != nil {
 		return nil, apierrors.NewInternalError(err)
 	}
 	setVMIDefaults(&vm.Spec.Template.Spec)
@@ -255,23 +254,23 @@ func (v *Virt) expandSpec(key store.Key) (*vmObject, error) {
 }
 
 func (v *Virt) guestOSInfo(key store.Key) (*kubevirtv1.VirtualMachineInstanceGuestAgentInfo, error) {
-	c := &call{virt: v, key: key}
-	if err := c.load(resource.VirtualMachineInstances.Plural); err != nil {
+	req := &request{virt: v, key: key}
+	if err := req.load(resource.VirtualMachineInstances.Plural); err != nil {
 		return nil, err
 	}
-	if c.vmi.Status.Phase != kubevirtv1.Running {
-		return nil, c.conflict("virtualmachineinstance", "VMI is not running")
+	if req.vmi.Status.Phase != kubevirtv1.Running {
+		return nil, req.conflict("virtualmachineinstance", "VMI is not running")
 	}
-	if !hasVMICondition(c.vmi, kubevirtv1.VirtualMachineInstanceAgentConnected) {
-		return nil, c.conflict("virtualmachineinstance", "VMI does not have guest agent connected")
+	if !hasVMICondition(req.vmi, kubevirtv1.VirtualMachineInstanceAgentConnected) {
+		return nil, req.conflict("virtualmachineinstance", "VMI does not have guest agent connected")
 	}
 	return &kubevirtv1.VirtualMachineInstanceGuestAgentInfo{
 		TypeMeta: metav1.TypeMeta{APIVersion: "kubevirt.io/v1", Kind: "VirtualMachineInstanceGuestAgentInfo"},
-		Hostname: c.key.Name, OS: guestOS, Timezone: "UTC, 0", GAVersion: "9.2.0",
+		Hostname: req.key.Name, OS: guestOS, Timezone: "UTC, 0", GAVersion: "9.2.0",
 	}, nil
 }
 
-// version is KubeVirt's own version document.
+// version is the response of KubeVirt's version endpoint.
 type version struct {
 	GitVersion   string `json:"gitVersion"`
 	GitCommit    string `json:"gitCommit"`
@@ -282,8 +281,7 @@ type version struct {
 	Platform     string `json:"platform"`
 }
 
-// versionNow is the version of the release that is imitated.
-func (v *Virt) versionNow() version {
+func (v *Virt) versionInfo() version {
 	r := v.Release.kubeVirt
 	return version{GitVersion: r.version, GitCommit: strings.Repeat("0", 40), GitTreeState: "clean",
 		BuildDate: r.built, GoVersion: "go1.25", Compiler: "gc", Platform: "linux/amd64"}

@@ -14,12 +14,12 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/resource"
 )
 
-// rule is one row of what virt-api does with a power verb: the first one that applies is used.
+// rule describes how virt-api handles a verb in one state. The first matching rule wins.
 type rule struct {
 	verb       string
-	strategies []kubevirtv1.VirtualMachineRunStrategy // nil is any
-	when       func(*call) bool                       // nil is always
-	then       func(*call) error
+	strategies []kubevirtv1.VirtualMachineRunStrategy // nil matches any strategy
+	when       func(*request) bool                    // nil matches any state
+	then       func(*request) error
 }
 
 type strategies = []kubevirtv1.VirtualMachineRunStrategy
@@ -34,55 +34,55 @@ const (
 
 // rules follow pkg/virt-api/rest/lifecycle.go of KubeVirt 1.9, order included.
 var rules = []rule{
-	{"start", nil, live, refuseVM("VM is already running")},
-	{"start", nil, recoveryNeeded, refuseVM("VM recovery required: Volumes update was cancelled, manual recovery is required")},
+	{"start", nil, isActive, rejectVM("VM is already running")},
+	{"start", nil, needsRecovery, rejectVM("VM recovery required: Volumes update was cancelled, manual recovery is required")},
 	{"start", strategies{halted}, startsPaused, requestStart},
-	{"start", strategies{halted}, nil, setTo(always)},
-	{"start", strategies{rerun}, failed, refuseVM("RerunOnFailure does not support starting VM from failed state")},
-	{"start", strategies{manual, rerun}, final, requestRestart},
+	{"start", strategies{halted}, nil, setStrategyTo(always)},
+	{"start", strategies{rerun}, isFailed, rejectVM("RerunOnFailure does not support starting VM from failed state")},
+	{"start", strategies{manual, rerun}, isFinal, requestRestart},
 	{"start", strategies{manual, rerun}, nil, requestStart},
-	{"start", strategies{always, once}, nil, refuseStart},
-	{"start", nil, nil, nothing},
+	{"start", strategies{always, once}, nil, rejectStart},
+	{"start", nil, nil, noop},
 
-	{"stop", strategies{halted, manual, rerun}, notLive, refuseVM("VM is not running")},
-	{"stop", strategies{halted}, graceNotShorter, refuseShorter},
+	{"stop", strategies{halted, manual, rerun}, isStopped, rejectVM("VM is not running")},
+	{"stop", strategies{halted}, graceNotShorter, rejectHaltedStop},
 	{"stop", strategies{halted, manual, rerun}, nil, requestStop},
 	{"stop", strategies{always, once}, nil, halt},
-	{"stop", nil, nil, graceOnly},
+	{"stop", nil, nil, applyGracePeriod},
 
-	{"restart", strategies{halted, once}, nil, refuseRestart},
-	{"restart", nil, absent, refuseVM("VM is not running: Halted")},
+	{"restart", strategies{halted, once}, nil, rejectRestart},
+	{"restart", nil, hasNoVMI, rejectVM("VM is not running: Halted")},
 	{"restart", nil, nil, requestRestart},
 
-	{"addvolume", nil, noHotplug, refuseHotplug},
-	{"addvolume", nil, hasVolume, func(c *call) error {
-		return c.conflict("virtualmachine", "Unable to add volume [%s] because volume with that name already exists", c.body.Name)
+	{"addvolume", nil, isHotplugDisabled, rejectHotplug},
+	{"addvolume", nil, hasVolume, func(req *request) error {
+		return req.conflict("virtualmachine", "Unable to add volume [%s] because volume with that name already exists", req.body.Name)
 	}},
 	{"addvolume", nil, nil, addVolume},
-	{"removevolume", nil, noHotplug, refuseHotplug},
+	{"removevolume", nil, isHotplugDisabled, rejectHotplug},
 	{"removevolume", nil, hasVolume, removeVolume},
-	{"removevolume", nil, nil, func(c *call) error {
-		return c.conflict("virtualmachine", "Unable to remove volume [%s] because it does not exist", c.body.Name)
+	{"removevolume", nil, nil, func(req *request) error {
+		return req.conflict("virtualmachine", "Unable to remove volume [%s] because it does not exist", req.body.Name)
 	}},
 
-	{"pause", nil, notRunning, refuseVMI("VM is not running")},
-	{"pause", nil, otherLivenessProbe, forbidPause},
-	{"pause", nil, paused, refuseVMI("VMI is already paused")},
-	{"pause", nil, nil, func(c *call) error { return c.setPaused(true) }},
+	{"pause", nil, isNotRunning, rejectVMI("VM is not running")},
+	{"pause", nil, hasNonAgentProbe, forbidPause},
+	{"pause", nil, isPaused, rejectVMI("VMI is already paused")},
+	{"pause", nil, nil, func(req *request) error { return req.setPaused(true) }},
 
-	{"unpause", nil, snapshotRuns, refuseVM("VM snapshot is in progress")},
-	{"unpause", nil, notRunning, refuseVMI("VMI is not running")},
-	{"unpause", nil, notPaused, refuseVMI("VMI is not paused")},
-	{"unpause", nil, nil, func(c *call) error { return c.setPaused(false) }},
+	{"unpause", nil, isSnapshotting, rejectVM("VM snapshot is in progress")},
+	{"unpause", nil, isNotRunning, rejectVMI("VMI is not running")},
+	{"unpause", nil, isNotPaused, rejectVMI("VMI is not paused")},
+	{"unpause", nil, nil, func(req *request) error { return req.setPaused(false) }},
 
-	{"softreboot", nil, notRunning, refuseVMI("VM is not running")},
-	{"softreboot", nil, paused, refuseVMI("VMI is paused")},
-	{"softreboot", nil, deaf, refuseVMI("VMI neither have the agent connected nor the ACPI feature enabled")},
-	{"softreboot", nil, nil, func(c *call) error { c.reset(true); return nil }},
+	{"softreboot", nil, isNotRunning, rejectVMI("VM is not running")},
+	{"softreboot", nil, isPaused, rejectVMI("VMI is paused")},
+	{"softreboot", nil, hasNoAgentOrACPI, rejectVMI("VMI neither have the agent connected nor the ACPI feature enabled")},
+	{"softreboot", nil, nil, func(req *request) error { req.reset(true); return nil }},
 
-	{"reset", nil, scheduled, failReset},
-	{"reset", nil, notRunning, refuseReset},
-	{"reset", nil, nil, func(c *call) error { c.reset(false); return nil }},
+	{"reset", nil, isScheduled, failReset},
+	{"reset", nil, isNotRunning, rejectReset},
+	{"reset", nil, nil, func(req *request) error { req.reset(false); return nil }},
 }
 
 func (r rule) plural() string {
@@ -93,7 +93,7 @@ func (r rule) plural() string {
 	return resource.VirtualMachineInstances.Plural
 }
 
-// code is what the verb answers when it works.
+// code returns the HTTP status for success.
 func (r rule) code() int {
 	if r.plural() == resource.VirtualMachines.Plural {
 		return http.StatusAccepted
@@ -101,132 +101,133 @@ func (r rule) code() int {
 	return http.StatusOK
 }
 
-func (r rule) applies(c *call) bool {
-	return (r.strategies == nil || slices.Contains(r.strategies, c.strategy)) && (r.when == nil || r.when(c))
+func (r rule) applies(req *request) bool {
+	return (r.strategies == nil || slices.Contains(r.strategies, req.strategy)) && (r.when == nil || r.when(req))
 }
 
-// The states.
+// Predicates.
 
-func absent(c *call) bool { return c.vmi == nil }
+func hasNoVMI(req *request) bool { return req.vmi == nil }
 
-func live(c *call) bool {
-	return c.vmi != nil && !c.vmi.IsFinal() && c.vmi.Status.Phase != kubevirtv1.VmPhaseUnset && c.vmi.Status.Phase != kubevirtv1.Unknown
+func isActive(req *request) bool {
+	return req.vmi != nil && !req.vmi.IsFinal() && req.vmi.Status.Phase != kubevirtv1.VmPhaseUnset && req.vmi.Status.Phase != kubevirtv1.Unknown
 }
 
-func notLive(c *call) bool    { return c.vmi == nil || c.vmi.IsFinal() }
-func final(c *call) bool      { return c.vmi != nil && c.vmi.IsFinal() }
-func failed(c *call) bool     { return c.vmi != nil && c.vmi.Status.Phase == kubevirtv1.Failed }
-func notRunning(c *call) bool { return c.vmi.Status.Phase != kubevirtv1.Running }
-func scheduled(c *call) bool  { return c.vmi.Status.Phase == kubevirtv1.Scheduled }
-func notPaused(c *call) bool  { return !paused(c) }
+func isStopped(req *request) bool    { return req.vmi == nil || req.vmi.IsFinal() }
+func isFinal(req *request) bool      { return req.vmi != nil && req.vmi.IsFinal() }
+func isFailed(req *request) bool     { return req.vmi != nil && req.vmi.Status.Phase == kubevirtv1.Failed }
+func isNotRunning(req *request) bool { return req.vmi.Status.Phase != kubevirtv1.Running }
+func isScheduled(req *request) bool  { return req.vmi.Status.Phase == kubevirtv1.Scheduled }
+func isNotPaused(req *request) bool  { return !isPaused(req) }
 
-func paused(c *call) bool {
-	return vmiCondition(c.vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue)
+func isPaused(req *request) bool {
+	return hasVMIConditionStatus(req.vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue)
 }
 
-func startsPaused(c *call) bool { return c.body.Paused }
+func startsPaused(req *request) bool { return req.body.Paused }
 
-func recoveryNeeded(c *call) bool {
-	return slices.ContainsFunc(c.vm.Status.Conditions, func(o kubevirtv1.VirtualMachineCondition) bool {
+func needsRecovery(req *request) bool {
+	return slices.ContainsFunc(req.vm.Status.Conditions, func(o kubevirtv1.VirtualMachineCondition) bool {
 		return o.Type == kubevirtv1.VirtualMachineManualRecoveryRequired && o.Status == corev1.ConditionTrue
 	})
 }
 
-// graceNotShorter compares with the period before the call. An instance without one accepts any.
-func graceNotShorter(c *call) bool {
-	have := c.vmi.Spec.TerminationGracePeriodSeconds
-	return c.body.GracePeriod == nil || (have != nil && *c.body.GracePeriod >= *have)
+// graceNotShorter compares the requested grace period with the VMI's. A VMI without one accepts any value.
+func graceNotShorter(req *request) bool {
+	current := req.vmi.Spec.TerminationGracePeriodSeconds
+	return req.body.GracePeriod == nil || (current != nil && *req.body.GracePeriod >= *current)
 }
 
-func otherLivenessProbe(c *call) bool {
-	p := c.vmi.Spec.LivenessProbe
+func hasNonAgentProbe(req *request) bool {
+	p := req.vmi.Spec.LivenessProbe
 	return p != nil && p.GuestAgentPing == nil
 }
 
-func snapshotRuns(c *call) bool { return c.vm != nil && c.vm.Status.SnapshotInProgress != nil }
-
-func deaf(c *call) bool {
-	f := c.vmi.Spec.Domain.Features
-	return !hasVMICondition(c.vmi, kubevirtv1.VirtualMachineInstanceAgentConnected) && f != nil && f.ACPI.Enabled != nil && !*f.ACPI.Enabled
+func isSnapshotting(req *request) bool {
+	return req.vm != nil && req.vm.Status.SnapshotInProgress != nil
 }
 
-// The actions.
-
-func nothing(*call) error { return nil }
-
-func setTo(s kubevirtv1.VirtualMachineRunStrategy) func(*call) error {
-	return func(c *call) error { return c.setStrategy(s) }
+func hasNoAgentOrACPI(req *request) bool {
+	f := req.vmi.Spec.Domain.Features
+	return !hasVMICondition(req.vmi, kubevirtv1.VirtualMachineInstanceAgentConnected) && f != nil && f.ACPI.Enabled != nil && !*f.ACPI.Enabled
 }
 
-// graceOnly changes the grace period and nothing else.
-func graceOnly(c *call) error {
-	if c.body.GracePeriod == nil {
+// Actions.
+
+func noop(*request) error { return nil }
+
+func setStrategyTo(s kubevirtv1.VirtualMachineRunStrategy) func(*request) error {
+	return func(req *request) error { return req.setStrategy(s) }
+}
+
+func applyGracePeriod(req *request) error {
+	if req.body.GracePeriod == nil {
 		return nil
 	}
-	return c.setGrace(*c.body.GracePeriod)
+	return req.setGrace(*req.body.GracePeriod)
 }
 
-func halt(c *call) error {
-	if err := graceOnly(c); err != nil {
+func halt(req *request) error {
+	if err := applyGracePeriod(req); err != nil {
 		return err
 	}
-	return c.setStrategy(halted)
+	return req.setStrategy(halted)
 }
 
-func requestStart(c *call) error { return c.request(c.startRequest()) }
+func requestStart(req *request) error { return req.queueStateChanges(req.startRequest()) }
 
-func requestStop(c *call) error {
-	if err := graceOnly(c); err != nil {
+func requestStop(req *request) error {
+	if err := applyGracePeriod(req); err != nil {
 		return err
 	}
-	return c.request(c.stopRequest())
+	return req.queueStateChanges(req.stopRequest())
 }
 
-// requestRestart of a forced restart leaves the guest one second, the shortest safe time.
-func requestRestart(c *call) error {
-	if err := c.request(c.stopRequest(), c.startRequest()); err != nil {
+// requestRestart queues a stop and a start. A forced restart uses the shortest safe grace period, one second.
+func requestRestart(req *request) error {
+	if err := req.queueStateChanges(req.stopRequest(), req.startRequest()); err != nil {
 		return err
 	}
-	if c.body.GracePeriodSeconds != nil {
-		return c.setGrace(1)
+	if req.body.GracePeriodSeconds != nil {
+		return req.setGrace(1)
 	}
 	return nil
 }
 
-func refuseVM(text string) func(*call) error {
-	return func(c *call) error { return c.conflict("virtualmachine", "%s", text) }
+func rejectVM(text string) func(*request) error {
+	return func(req *request) error { return req.conflict("virtualmachine", "%s", text) }
 }
 
-func refuseVMI(text string) func(*call) error {
-	return func(c *call) error { return c.conflict("virtualmachineinstance", "%s", text) }
+func rejectVMI(text string) func(*request) error {
+	return func(req *request) error { return req.conflict("virtualmachineinstance", "%s", text) }
 }
 
-func refuseStart(c *call) error {
-	return c.conflict("virtualmachine", "%v does not support manual start requests", c.strategy)
+func rejectStart(req *request) error {
+	return req.conflict("virtualmachine", "%v does not support manual start requests", req.strategy)
 }
 
-// refuseShorter has changed the grace period all the same, as virt-api does.
-func refuseShorter(c *call) error {
-	if err := graceOnly(c); err != nil {
+// rejectHaltedStop applies the grace period even though it rejects the request, as virt-api does.
+func rejectHaltedStop(req *request) error {
+	if err := applyGracePeriod(req); err != nil {
 		return err
 	}
-	return c.conflict("virtualmachine", "Halted only supports manual stop requests with a shorter graceperiod")
+	return req.conflict("virtualmachine", "Halted only supports manual stop requests with a shorter graceperiod")
 }
 
-func refuseRestart(c *call) error {
-	return c.conflict("virtualmachine", "RunStategy %v does not support manual restart requests", c.strategy)
+func rejectRestart(req *request) error {
+	return req.conflict("virtualmachine", "RunStategy %v does not support manual restart requests", req.strategy)
 }
 
-func forbidPause(c *call) error {
-	return apierrors.NewForbidden(schema.GroupResource{Group: "kubevirt.io", Resource: "virtualmachineinstance"}, c.key.Name,
+func forbidPause(req *request) error {
+	return apierrors.NewForbidden(schema.GroupResource{Group: "kubevirt.io", Resource: "virtualmachineinstance"}, req.key.Name,
 		errors.New("Pausing VMIs with a non-GuestAgentPing LivenessProbe is not supported")) //nolint:staticcheck // virt-api's text
 }
 
-func failReset(c *call) error {
-	return apierrors.NewInternalError(fmt.Errorf("Failed to reset non-running VMI with phase %s: the domain is not running", c.vmi.Status.Phase)) //nolint:staticcheck // virt-api's text
+func failReset(req *request) error {
+	return apierrors.NewInternalError(fmt.Errorf("Failed to reset non-running VMI with phase %s: the domain is not running", req.vmi.Status.Phase)) //nolint:staticcheck // virt-api's text
 }
 
-func refuseReset(c *call) error {
-	return apierrors.NewBadRequest("Failed to reset non-running VMI with phase " + string(c.vmi.Status.Phase) +
-		": Unable to connect to VirtualMachineInstance because phase is " + string(c.vmi.Status.Phase) + " instead of Running or Scheduled")
+func rejectReset(req *request) error {
+	return apierrors.NewBadRequest("Failed to reset non-running VMI with phase " + string(req.vmi.Status.Phase) +
+		": Unable to connect to VirtualMachineInstance because phase is " + string(req.vmi.Status.Phase) + " instead of Running or Scheduled")
 }

@@ -19,8 +19,8 @@ import (
 
 var testKey = store.Key{Namespace: "cp1", Name: "m"}
 
-// quiet returns a Virt that does nothing by itself.
-func quiet(t *testing.T) *Virt {
+// newIdleVirt returns a Virt whose controllers are not running.
+func newIdleVirt(t *testing.T) *Virt {
 	t.Helper()
 	c := testingclock.NewFakeClock(time.Unix(1_800_000_000, 0))
 	v := New(Options{Store: store.New(c), Clock: c, Log: slog.New(slog.DiscardHandler), Jitter: func(time.Duration) time.Duration { return 0 }})
@@ -39,7 +39,7 @@ func withRunning(on bool) func(*vmObject) {
 	return func(vm *vmObject) { vm.Spec.RunStrategy, vm.Spec.Running = nil, &on }
 }
 
-func (v *Virt) put(t *testing.T, strategy kubevirtv1.VirtualMachineRunStrategy, phase kubevirtv1.VirtualMachineInstancePhase, edit func(*vmObject, *vmiObject)) {
+func (v *Virt) storeVM(t *testing.T, strategy kubevirtv1.VirtualMachineRunStrategy, phase kubevirtv1.VirtualMachineInstancePhase, edit func(*vmObject, *vmiObject)) {
 	t.Helper()
 	vm := &vmObject{ObjectMeta: metav1.ObjectMeta{Name: testKey.Name, Namespace: testKey.Namespace},
 		Spec: kubevirtv1.VirtualMachineSpec{RunStrategy: &strategy, Template: &kubevirtv1.VirtualMachineInstanceTemplateSpec{}}}
@@ -54,10 +54,10 @@ func (v *Virt) put(t *testing.T, strategy kubevirtv1.VirtualMachineRunStrategy, 
 	}
 }
 
-func TestPowerRulesBesideTheObservedOnes(t *testing.T) {
+func TestPowerRuleEdgeCases(t *testing.T) {
 	stop := kubevirtv1.VirtualMachineStateChangeRequest{Action: kubevirtv1.StopRequest, UID: new(typesUID("old"))}
-	begin := kubevirtv1.VirtualMachineStateChangeRequest{Action: kubevirtv1.StartRequest}
-	beginPaused := kubevirtv1.VirtualMachineStateChangeRequest{Action: kubevirtv1.StartRequest, Data: map[string]string{"paused": "true"}}
+	start := kubevirtv1.VirtualMachineStateChangeRequest{Action: kubevirtv1.StartRequest}
+	startPaused := kubevirtv1.VirtualMachineStateChangeRequest{Action: kubevirtv1.StartRequest, Data: map[string]string{"paused": "true"}}
 	off := false
 	for name, tc := range map[string]struct {
 		verb     string
@@ -72,17 +72,17 @@ func TestPowerRulesBesideTheObservedOnes(t *testing.T) {
 	}{
 		"start of a failed RerunOnFailure": {verb: "start", strategy: rerun, phase: kubevirtv1.Failed, code: 409, after: rerun,
 			message: `Operation cannot be fulfilled on virtualmachine.kubevirt.io "m": RerunOnFailure does not support starting VM from failed state`},
-		"start of a final Manual":    {verb: "start", strategy: manual, phase: kubevirtv1.Failed, code: 202, after: manual, requests: []kubevirtv1.VirtualMachineStateChangeRequest{stop, begin}},
-		"start of a succeeded Rerun": {verb: "start", strategy: rerun, phase: kubevirtv1.Succeeded, code: 202, after: rerun, requests: []kubevirtv1.VirtualMachineStateChangeRequest{stop, begin}},
+		"start of a final Manual":    {verb: "start", strategy: manual, phase: kubevirtv1.Failed, code: 202, after: manual, requests: []kubevirtv1.VirtualMachineStateChangeRequest{stop, start}},
+		"start of a succeeded Rerun": {verb: "start", strategy: rerun, phase: kubevirtv1.Succeeded, code: 202, after: rerun, requests: []kubevirtv1.VirtualMachineStateChangeRequest{stop, start}},
 		"start of a new Always":      {verb: "start", strategy: always, code: 409, after: always, message: `Operation cannot be fulfilled on virtualmachine.kubevirt.io "m": Always does not support manual start requests`},
-		"start paused":               {verb: "start", strategy: halted, body: `{"paused":true}`, code: 202, after: halted, requests: []kubevirtv1.VirtualMachineStateChangeRequest{beginPaused}},
+		"start paused":               {verb: "start", strategy: halted, body: `{"paused":true}`, code: 202, after: halted, requests: []kubevirtv1.VirtualMachineStateChangeRequest{startPaused}},
 		"start of a receiver":        {verb: "start", strategy: kubevirtv1.RunStrategyWaitAsReceiver, code: 202, after: kubevirtv1.RunStrategyWaitAsReceiver},
 		"stop of a receiver":         {verb: "stop", strategy: kubevirtv1.RunStrategyWaitAsReceiver, code: 202, after: kubevirtv1.RunStrategyWaitAsReceiver},
 		"start while one is queued": {verb: "start", strategy: manual, code: 500, after: manual, edit: func(vm *vmObject, _ *vmiObject) {
-			vm.Status.StateChangeRequests = append(vm.Status.StateChangeRequests, begin)
-		}, message: "Internal error occurred: unable to complete request: stop/start already underway", requests: []kubevirtv1.VirtualMachineStateChangeRequest{begin}},
+			vm.Status.StateChangeRequests = append(vm.Status.StateChangeRequests, start)
+		}, message: "Internal error occurred: unable to complete request: stop/start already underway", requests: []kubevirtv1.VirtualMachineStateChangeRequest{start}},
 		"stop replaces what is queued": {verb: "stop", strategy: manual, phase: kubevirtv1.Running, code: 202, after: manual, edit: func(vm *vmObject, _ *vmiObject) {
-			vm.Status.StateChangeRequests = append(vm.Status.StateChangeRequests, begin)
+			vm.Status.StateChangeRequests = append(vm.Status.StateChangeRequests, start)
 		}, requests: []kubevirtv1.VirtualMachineStateChangeRequest{stop}},
 		"start that needs recovery": {verb: "start", strategy: halted, code: 409, after: halted, edit: func(vm *vmObject, _ *vmiObject) {
 			vm.Status.Conditions = []kubevirtv1.VirtualMachineCondition{{Type: kubevirtv1.VirtualMachineManualRecoveryRequired, Status: corev1.ConditionTrue}}
@@ -98,17 +98,17 @@ func TestPowerRulesBesideTheObservedOnes(t *testing.T) {
 		"pause while scheduled":       {verb: "pause", strategy: always, phase: kubevirtv1.Scheduled, code: 409, after: always, message: `Operation cannot be fulfilled on virtualmachineinstance.kubevirt.io "m": VM is not running`},
 		"unpause while scheduled":     {verb: "unpause", strategy: always, phase: kubevirtv1.Scheduled, code: 409, after: always, message: `Operation cannot be fulfilled on virtualmachineinstance.kubevirt.io "m": VMI is not running`},
 		"unpause during a snapshot":   {verb: "unpause", strategy: always, phase: kubevirtv1.Running, code: 409, after: always, edit: func(vm *vmObject, _ *vmiObject) { vm.Status.SnapshotInProgress = new("s") }, message: `Operation cannot be fulfilled on virtualmachine.kubevirt.io "m": VM snapshot is in progress`},
-		"soft reboot of a deaf guest": {verb: "softreboot", strategy: always, phase: kubevirtv1.Running, code: 409, after: always, edit: func(_ *vmObject, vmi *vmiObject) {
+		"soft reboot, no agent or ACPI": {verb: "softreboot", strategy: always, phase: kubevirtv1.Running, code: 409, after: always, edit: func(_ *vmObject, vmi *vmiObject) {
 			vmi.Spec.Domain.Features = &kubevirtv1.Features{ACPI: kubevirtv1.FeatureState{Enabled: &off}}
 		}, message: `Operation cannot be fulfilled on virtualmachineinstance.kubevirt.io "m": VMI neither have the agent connected nor the ACPI feature enabled`},
-		"reset while scheduling":   {verb: "reset", strategy: always, phase: kubevirtv1.Scheduling, code: 400, after: always, message: "Failed to reset non-running VMI with phase Scheduling: Unable to connect to VirtualMachineInstance because phase is Scheduling instead of Running or Scheduled"},
-		"reset while scheduled":    {verb: "reset", strategy: always, phase: kubevirtv1.Scheduled, code: 500, after: always, message: "Internal error occurred: Failed to reset non-running VMI with phase Scheduled: the domain is not running"},
-		"a body that is no object": {verb: "stop", strategy: always, body: `[]`, code: 400, after: always, message: "Can not unmarshal Request body to struct, error: json: cannot unmarshal array into Go value of type virt.options"},
-		"a verb that nobody has":   {verb: "explode", strategy: always, code: 404, after: always, message: `virtualmachineinstances.subresources.kubevirt.io "m" not found`, phase: kubevirtv1.Running},
+		"reset while scheduling": {verb: "reset", strategy: always, phase: kubevirtv1.Scheduling, code: 400, after: always, message: "Failed to reset non-running VMI with phase Scheduling: Unable to connect to VirtualMachineInstance because phase is Scheduling instead of Running or Scheduled"},
+		"reset while scheduled":  {verb: "reset", strategy: always, phase: kubevirtv1.Scheduled, code: 500, after: always, message: "Internal error occurred: Failed to reset non-running VMI with phase Scheduled: the domain is not running"},
+		"body is not an object":  {verb: "stop", strategy: always, body: `[]`, code: 400, after: always, message: "Can not unmarshal Request body to struct, error: json: cannot unmarshal array into Go value of type virt.options"},
+		"unknown verb":           {verb: "explode", strategy: always, code: 404, after: always, message: `virtualmachineinstances.subresources.kubevirt.io "m" not found`, phase: kubevirtv1.Running},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := quiet(t)
-			v.put(t, tc.strategy, tc.phase, tc.edit)
+			v := newIdleVirt(t)
+			v.storeVM(t, tc.strategy, tc.phase, tc.edit)
 			plural := rule{verb: tc.verb}.plural()
 			code, _, err := v.Call(http.MethodPut, plural, tc.verb, testKey, []byte(tc.body))
 			if err != nil {
@@ -128,26 +128,26 @@ func TestPowerRulesBesideTheObservedOnes(t *testing.T) {
 	}
 }
 
-func TestStopAndRestartChangeTheGracePeriodOfTheInstance(t *testing.T) {
+func TestStopAndRestartSetVMIGracePeriod(t *testing.T) {
 	for name, tc := range map[string]struct {
 		verb, body string
 		strategy   kubevirtv1.VirtualMachineRunStrategy
-		have       *int64
+		initial    *int64
 		code       int
 		want       *int64
 	}{
-		"stop without one":                  {"stop", `{}`, always, new(int64(60)), 202, new(int64(60))},
-		"stop with one":                     {"stop", `{"gracePeriod":0}`, always, new(int64(60)), 202, new(int64(0))},
-		"stop with a longer one":            {"stop", `{"gracePeriod":90}`, manual, new(int64(60)), 202, new(int64(90))},
-		"refused, and changed all the same": {"stop", `{"gracePeriod":90}`, halted, new(int64(60)), 409, new(int64(90))},
-		"second force off":                  {"stop", `{"gracePeriod":0}`, halted, new(int64(0)), 409, new(int64(0))},
-		"forced restart":                    {"restart", `{"gracePeriodSeconds":0}`, always, new(int64(60)), 202, new(int64(1))},
-		"forced restart, none set":          {"restart", `{"gracePeriodSeconds":0}`, always, nil, 202, new(int64(1))},
-		"graceful restart":                  {"restart", `{}`, always, nil, 202, nil},
+		"stop without one":          {"stop", `{}`, always, new(int64(60)), 202, new(int64(60))},
+		"stop with one":             {"stop", `{"gracePeriod":0}`, always, new(int64(60)), 202, new(int64(0))},
+		"stop with a longer one":    {"stop", `{"gracePeriod":90}`, manual, new(int64(60)), 202, new(int64(90))},
+		"applied although rejected": {"stop", `{"gracePeriod":90}`, halted, new(int64(60)), 409, new(int64(90))},
+		"second force off":          {"stop", `{"gracePeriod":0}`, halted, new(int64(0)), 409, new(int64(0))},
+		"forced restart":            {"restart", `{"gracePeriodSeconds":0}`, always, new(int64(60)), 202, new(int64(1))},
+		"forced restart, none set":  {"restart", `{"gracePeriodSeconds":0}`, always, nil, 202, new(int64(1))},
+		"graceful restart":          {"restart", `{}`, always, nil, 202, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := quiet(t)
-			v.put(t, tc.strategy, kubevirtv1.Running, func(_ *vmObject, vmi *vmiObject) { vmi.Spec.TerminationGracePeriodSeconds = tc.have })
+			v := newIdleVirt(t)
+			v.storeVM(t, tc.strategy, kubevirtv1.Running, func(_ *vmObject, vmi *vmiObject) { vmi.Spec.TerminationGracePeriodSeconds = tc.initial })
 			code, _, err := v.Call(http.MethodPut, "virtualmachines", tc.verb, testKey, []byte(tc.body))
 			if err != nil {
 				code = statusCode(t, err)
@@ -160,8 +160,8 @@ func TestStopAndRestartChangeTheGracePeriodOfTheInstance(t *testing.T) {
 	}
 }
 
-func TestBackOffGrowsWithTheSquareUpToAMaximum(t *testing.T) {
-	v := quiet(t)
+func TestBackOffIsQuadraticAndCapped(t *testing.T) {
+	v := newIdleVirt(t)
 	v.Delays.BackOff = 10 * time.Second
 	for count, want := range map[int]time.Duration{1: 10 * time.Second, 2: 40 * time.Second, 5: 250 * time.Second, 6: 300 * time.Second, 60: 300 * time.Second} {
 		require.Equal(t, want, v.backOff(count), count)

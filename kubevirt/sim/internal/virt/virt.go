@@ -19,107 +19,107 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// workers is how many keys are reconciled at the same time.
+// workers is the number of concurrent reconciles.
 const workers = 2
 
-// Delays are how long things take. Guests override the last three by annotation.
+// Delays sets the duration of simulated operations. Guest annotations override the last three.
 type Delays struct {
-	Schedule time.Duration // from the launcher pod to a node
-	Launch   time.Duration // from there until the instance is Running
-	Import   time.Duration // from the claim of a DataVolume until its importer runs
-	BackOff  time.Duration // unit of the back-off after failed starts and imports; it is 10 s on a cluster
-	Hotplug  time.Duration // of each step of a hotplugged volume
-	Boot     time.Duration // of the guest
-	Agent    time.Duration // from booted to the guest agent
-	Shutdown time.Duration // of the guest
+	Schedule time.Duration // from creating the launcher pod until it is scheduled
+	Launch   time.Duration // from scheduling until the VMI is Running
+	Import   time.Duration // from binding a DataVolume's PVC until its importer runs
+	BackOff  time.Duration // base backoff after failed starts and imports; 10 s on a real cluster
+	Hotplug  time.Duration // per phase of a hotplugged volume
+	Boot     time.Duration // guest boot time
+	Agent    time.Duration // from boot until the guest agent connects
+	Shutdown time.Duration // guest shutdown time
 }
 
-// Options of New. All fields but Gates are needed.
+// Options configures New. Only Gates, Harvester and Program are optional.
 type Options struct {
 	Store  *store.Store
 	Clock  clock.WithTicker
 	Delays Delays
 	Log    *slog.Logger
-	// Release is what is imitated, and Gates are feature gates that are set on or off in KubeVirt's object.
+	// Release selects the simulated versions. Gates are written to the KubeVirt object.
 	Release Release
 	Gates   map[string]bool
 	// Harvester adds Harvester's run strategy webhook.
 	Harvester bool
-	// Program is what pods of users run; nil leaves them pending.
+	// Program runs in user-created pods. If nil, they stay Pending.
 	Program Program
 	// Jitter returns a duration below limit, for the back-off.
 	Jitter func(limit time.Duration) time.Duration
 }
 
-// Virt is the imitation of KubeVirt on one store.
+// Virt simulates KubeVirt and CDI on a store.
 type Virt struct {
 	Options
-	queue     workqueue.TypedDelayingInterface[item]
-	guests    guests
-	imports   imports
-	pods      imports
-	events    events
-	revisions sync.Map // of VM keys: the name of the revision kept for the VM
-	users     volumeUsers
-	podUsers  volumeUsers
-	holders   volumeUsers // of deleted claims: the instances that they may wait for
-	lastGates atomic.Pointer[gates]
-	seeded    uint64 // the revision after the last Seed: what is older needs no look
+	queue          workqueue.TypedDelayingInterface[workItem]
+	domains        domains
+	imports        tasks
+	containers     tasks
+	events         events
+	revisions      sync.Map // VM key to the name of its start revision
+	vmUsers        volumeUsers
+	podUsers       volumeUsers
+	deleteBlockers volumeUsers // VMIs that may block the deletion of a PVC
+	gateCache      atomic.Pointer[gateSnapshot]
+	seedRevision   uint64 // changes up to this revision need no reconcile
 }
 
-// item is one object to reconcile.
-type item struct {
+// workItem is one object to reconcile.
+type workItem struct {
 	typ *resource.Type
 	key store.Key
 }
 
-// New returns a Virt that answers admission and subresources; Run makes it act.
+// New returns a Virt that serves admission and subresources. Run starts its controllers.
 func New(o Options) *Virt {
 	return &Virt{
-		Options: o,
-		seeded:  o.Store.Revision(),
-		queue:   workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[item]{Clock: o.Clock}),
-		guests:  guests{byUID: map[types.UID]*instance{}, byKey: map[store.Key]types.UID{}},
-		imports: imports{running: map[store.Key]running{}}, pods: imports{running: map[store.Key]running{}},
+		Options:      o,
+		seedRevision: o.Store.Revision(),
+		queue:        workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[workItem]{Clock: o.Clock}),
+		domains:      domains{byUID: map[types.UID]*domain{}, byKey: map[store.Key]types.UID{}},
+		imports:      tasks{running: map[store.Key]task{}}, containers: tasks{running: map[store.Key]task{}},
 	}
 }
 
-// Run reconciles until ctx ends, and returns when all its goroutines have ended.
+// Run reconciles until ctx is done and then waits for its goroutines.
 func (v *Virt) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	for _, t := range resource.All {
-		if watched[t] != nil {
-			wg.Go(func() { v.pump(ctx, t) })
+		if eventHandlers[t] != nil {
+			wg.Go(func() { v.watch(ctx, t) })
 		}
 	}
 	for range workers {
-		wg.Go(func() { v.work(ctx) })
+		wg.Go(func() { v.runWorker(ctx) })
 	}
 	<-ctx.Done()
 	v.queue.ShutDown()
 	wg.Wait()
 	v.imports.wg.Wait()
-	v.pods.wg.Wait()
+	v.containers.wg.Wait()
 }
 
-// watched says which keys an event of a kind concerns.
-var watched = map[*resource.Type]func(*Virt, store.Event){
+// eventHandlers enqueue the objects affected by an event.
+var eventHandlers = map[*resource.Type]func(*Virt, store.Event){
 	resource.VirtualMachines: func(v *Virt, e store.Event) { v.enqueue(resource.VirtualMachines, e.Object.Key()) },
 	resource.VirtualMachineInstances: func(v *Virt, e store.Event) {
 		v.enqueue(resource.VirtualMachineInstances, e.Object.Key())
 		v.enqueue(resource.VirtualMachines, e.Object.Key())
 	},
-	resource.Pods:                   (*Virt).podChanged,
-	resource.DataVolumes:            (*Virt).volumeChanged,
-	resource.PersistentVolumeClaims: (*Virt).volumeChanged,
+	resource.Pods:                   (*Virt).onPodChange,
+	resource.DataVolumes:            (*Virt).onVolumeChange,
+	resource.PersistentVolumeClaims: (*Virt).onVolumeChange,
 	resource.Namespaces:             func(v *Virt, e store.Event) { v.enqueue(resource.Namespaces, e.Object.Key()) },
 	resource.Nodes:                  func(v *Virt, _ store.Event) { v.enqueueAll(resource.VirtualMachineInstances) },
 }
 
-func (v *Virt) enqueue(t *resource.Type, key store.Key) { v.queue.Add(item{t, key}) }
+func (v *Virt) enqueue(t *resource.Type, key store.Key) { v.queue.Add(workItem{t, key}) }
 
 func (v *Virt) enqueueAfter(t *resource.Type, key store.Key, d time.Duration) {
-	v.queue.AddAfter(item{t, key}, d)
+	v.queue.AddAfter(workItem{t, key}, d)
 }
 
 func (v *Virt) enqueueAll(t *resource.Type) {
@@ -128,18 +128,18 @@ func (v *Virt) enqueueAll(t *resource.Type) {
 	}
 }
 
-// pump turns store events into work.
-func (v *Virt) pump(ctx context.Context, t *resource.Type) {
-	seen := v.seeded
+// watch feeds the store events of one kind to its handler.
+func (v *Virt) watch(ctx context.Context, t *resource.Type) {
+	seen := v.seedRevision
 	for {
 		events, upTo, changed, err := v.Store.Changes(t, seen)
-		if err != nil { // fell behind the history: look at everything again
+		if err != nil { // the history has expired: resync
 			v.enqueueAll(t)
 			seen = v.Store.Revision()
 			continue
 		}
 		for _, e := range events {
-			watched[t](v, e)
+			eventHandlers[t](v, e)
 		}
 		seen = max(seen, upTo)
 		select {
@@ -150,7 +150,7 @@ func (v *Virt) pump(ctx context.Context, t *resource.Type) {
 	}
 }
 
-func (v *Virt) work(ctx context.Context) {
+func (v *Virt) runWorker(ctx context.Context) {
 	for {
 		it, shutdown := v.queue.Get()
 		if shutdown {
@@ -166,7 +166,7 @@ func (v *Virt) work(ctx context.Context) {
 	}
 }
 
-func (v *Virt) reconcile(ctx context.Context, it item) error {
+func (v *Virt) reconcile(ctx context.Context, it workItem) error {
 	switch it.typ {
 	case resource.VirtualMachines:
 		return v.reconcileVM(it.key)
@@ -177,7 +177,7 @@ func (v *Virt) reconcile(ctx context.Context, it item) error {
 	case resource.DataVolumes:
 		return v.reconcileDataVolume(ctx, it.key)
 	case resource.PersistentVolumeClaims:
-		return v.reconcileClaim(it.key)
+		return v.reconcilePVC(it.key)
 	case resource.Namespaces:
 		return v.reconcileNamespace(it.key)
 	}
@@ -186,7 +186,7 @@ func (v *Virt) reconcile(ctx context.Context, it item) error {
 
 func (v *Virt) now() metav1.Time { return metav1.NewTime(v.Clock.Now()).Rfc3339Copy() }
 
-// part is what of an object a change may write.
+// part selects the top-level fields that update writes.
 type part int
 
 const (
@@ -209,24 +209,24 @@ func load[T any](s *store.Store, t *resource.Type, key store.Key) (*T, *store.Ob
 	return v, o, o.Into(v)
 }
 
-// errStop leaves an object unchanged.
-var errStop = errors.New("no change")
+// errNoChange makes update skip the write.
+var errNoChange = errors.New("no change")
 
-// change applies f to the current object until no concurrent writer interferes, and writes the given parts.
-// The object's other parts keep their bytes. It returns what f left, nil when the object does not exist.
-func change[T any](s *store.Store, t *resource.Type, key store.Key, parts part, f func(*T) error) (*T, error) {
+// update applies f to the current object and writes the given parts, retrying on conflict. Other parts keep their exact
+// bytes. It returns the modified object, or nil if it does not exist.
+func update[T any](s *store.Store, t *resource.Type, key store.Key, parts part, f func(*T) error) (*T, error) {
 	for {
 		v, base, err := load[T](s, t, key)
 		if err != nil || v == nil {
 			return nil, err
 		}
 		if err := f(v); err != nil {
-			if errors.Is(err, errStop) {
+			if errors.Is(err, errNoChange) {
 				return v, nil
 			}
 			return nil, err
 		}
-		d, err := merge(base, v, parts)
+		d, err := mergeParts(base, v, parts)
 		if err != nil {
 			return nil, err
 		}
@@ -239,7 +239,7 @@ func change[T any](s *store.Store, t *resource.Type, key store.Key, parts part, 
 	}
 }
 
-func merge(base *store.Object, v any, parts part) (*store.Draft, error) {
+func mergeParts(base *store.Object, v any, parts part) (*store.Draft, error) {
 	changed, err := store.DraftOf(v)
 	if err != nil {
 		return nil, err
@@ -256,7 +256,6 @@ func merge(base *store.Object, v any, parts part) (*store.Draft, error) {
 	return d, nil
 }
 
-// create stores a new object.
 func create(s *store.Store, t *resource.Type, v any) error {
 	return createWith(s, t, v, store.Options{})
 }

@@ -30,24 +30,24 @@ func (v *Virt) vmi(key store.Key) (*vmiObject, error) {
 
 // reconcileVM does what virt-controller does for a VirtualMachine.
 func (v *Virt) reconcileVM(key store.Key) error {
-	for _, claim := range v.holders.forget(key) { // each change of the instance comes here
-		v.enqueue(resource.PersistentVolumeClaims, claim)
+	for _, pvc := range v.deleteBlockers.remove(key) { // every VMI change triggers this reconcile
+		v.enqueue(resource.PersistentVolumeClaims, pvc)
 	}
 	vm, err := v.vm(key)
 	if err != nil {
 		return err
 	}
 	if vm == nil {
-		v.users.forget(key)
+		v.vmUsers.remove(key)
 		v.revisions.Delete(key)
 		return nil
 	}
-	v.users.set(key, claimNames(vm.Spec.Template.Spec.Volumes))
+	v.vmUsers.add(key, pvcNames(vm.Spec.Template.Spec.Volumes))
 	vmi, err := v.vmi(key)
 	if err != nil {
 		return err
 	}
-	if vmi != nil && !metav1.IsControlledBy(vmi, vm) { // somebody else's instance has the name, or this one was orphaned
+	if vmi != nil && !metav1.IsControlledBy(vmi, vm) { // an unrelated or orphaned VMI has the same name
 		if vm.DeletionTimestamp == nil {
 			return nil
 		}
@@ -57,14 +57,14 @@ func (v *Virt) reconcileVM(key store.Key) error {
 		return v.deleteVM(vm, vmi)
 	}
 	if !slices.Contains(vm.Finalizers, kubevirtv1.VirtualMachineControllerFinalizer) {
-		_, err := change(v.Store, resource.VirtualMachines, key, meta, func(vm *vmObject) error {
-			adopt(vm)
+		_, err := update(v.Store, resource.VirtualMachines, key, meta, func(vm *vmObject) error {
+			initVMMetadata(vm)
 			return nil
 		})
-		return err // the change comes back as an event
+		return err // requeued by the update
 	}
-	if err := v.keepTypes(vm); err != nil {
-		if _, told := errors.AsType[reasonedError](err); told {
+	if err := v.ensureMatcherRevisions(vm); err != nil {
+		if _, ok := errors.AsType[conditionError](err); ok {
 			return v.updateVMStatus(vm, err)
 		}
 		return err
@@ -79,8 +79,8 @@ func (v *Virt) reconcileVM(key store.Key) error {
 	return v.updateVMStatus(vm, failure)
 }
 
-// adopt notes on a new VM that virt-controller looks after it.
-func adopt(vm *vmObject) {
+// initVMMetadata adds virt-controller's finalizer and annotations to a new VM.
+func initVMMetadata(vm *vmObject) {
 	vm.Finalizers = append(vm.Finalizers, kubevirtv1.VirtualMachineControllerFinalizer)
 	if vm.Annotations == nil {
 		vm.Annotations = map[string]string{}
@@ -89,7 +89,7 @@ func adopt(vm *vmObject) {
 	vm.Annotations[kubevirtv1.ControllerAPIStorageVersionObservedAnnotation] = kubevirtv1.ApiStorageVersion
 }
 
-// deleteVM stops the instance and lets the VM go when it is gone.
+// deleteVM stops the VMI and removes the VM's finalizer once the VMI is gone.
 func (v *Virt) deleteVM(vm *vmObject, vmi *vmiObject) error {
 	if err := v.stopVMI(vmi); err != nil {
 		return err
@@ -97,7 +97,7 @@ func (v *Virt) deleteVM(vm *vmObject, vmi *vmiObject) error {
 	if err := v.updateVMStatus(vm, nil); err != nil || vmi != nil {
 		return err
 	}
-	_, err := change(v.Store, resource.VirtualMachines, keyOf(vm), meta, func(vm *vmObject) error {
+	_, err := update(v.Store, resource.VirtualMachines, keyOf(vm), meta, func(vm *vmObject) error {
 		vm.Finalizers = slices.DeleteFunc(vm.Finalizers, func(f string) bool { return f == kubevirtv1.VirtualMachineControllerFinalizer })
 		return nil
 	})
@@ -111,7 +111,7 @@ func ignoreNotFound(err error) error {
 	return err
 }
 
-// syncRunStrategy starts or stops the instance as the run strategy and the requests want.
+// syncRunStrategy starts or stops the VMI according to the run strategy and state change requests.
 func (v *Virt) syncRunStrategy(vm *vmObject, vmi *vmiObject) error {
 	strategy, err := vm.RunStrategy()
 	if err != nil {
@@ -137,13 +137,13 @@ func (v *Virt) syncRunStrategy(vm *vmObject, vmi *vmiObject) error {
 	return v.startVMI(vm)
 }
 
-// wantsVMI tells whether a VM without an instance gets one.
+// wantsVMI reports whether a VM without a VMI should be started.
 func wantsVMI(vm *vmObject, strategy kubevirtv1.VirtualMachineRunStrategy) bool {
 	switch strategy {
 	case kubevirtv1.RunStrategyAlways, kubevirtv1.RunStrategyOnce:
 		return true
 	case kubevirtv1.RunStrategyRerunOnFailure:
-		// a VM that comes here for the first time, or from another strategy, starts by itself
+		// A VM starts automatically when it first gets this strategy.
 		return hasStartRequest(vm) || vm.Status.RunStrategy != strategy
 	case kubevirtv1.RunStrategyManual:
 		return hasStartRequest(vm)
@@ -151,7 +151,7 @@ func wantsVMI(vm *vmObject, strategy kubevirtv1.VirtualMachineRunStrategy) bool 
 	return false
 }
 
-// syncExisting ends an instance that the run strategy does not want to keep.
+// syncExisting stops a VMI if the run strategy requires it.
 func (v *Virt) syncExisting(vm *vmObject, vmi *vmiObject, strategy kubevirtv1.VirtualMachineRunStrategy) error {
 	stop := hasStopRequest(vm, vmi)
 	switch strategy {
@@ -183,16 +183,16 @@ func (v *Virt) stopVMI(vmi *vmiObject) error {
 	}
 	_, _, err := v.Store.Delete(resource.VirtualMachineInstances, keyOf(vmi), metav1.DeleteOptions{Preconditions: metav1.NewUIDPreconditions(string(vmi.UID))})
 	if vm := metav1.GetControllerOf(vmi); err == nil && vm != nil {
-		v.record(&vmObject{ObjectMeta: metav1.ObjectMeta{Namespace: vmi.Namespace, Name: vm.Name, UID: vm.UID}},
+		v.recordEvent(&vmObject{ObjectMeta: metav1.ObjectMeta{Namespace: vmi.Namespace, Name: vm.Name, UID: vm.UID}},
 			"SuccessfulDelete", "Stopped the virtual machine by deleting the virtual machine instance "+vmi.Name)
 	}
 	return ignoreNotFound(err)
 }
 
 func (v *Virt) addStartRequest(key store.Key) error {
-	_, err := change(v.Store, resource.VirtualMachines, key, status, func(vm *vmObject) error {
+	_, err := update(v.Store, resource.VirtualMachines, key, status, func(vm *vmObject) error {
 		if hasStartRequest(vm) {
-			return errStop
+			return errNoChange
 		}
 		vm.Status.StateChangeRequests = append(vm.Status.StateChangeRequests, kubevirtv1.VirtualMachineStateChangeRequest{Action: kubevirtv1.StartRequest})
 		return nil
@@ -202,7 +202,7 @@ func (v *Virt) addStartRequest(key store.Key) error {
 
 // setStrategy writes the run strategy to the field that the VM uses.
 func (v *Virt) setStrategy(key store.Key, s kubevirtv1.VirtualMachineRunStrategy) error {
-	_, err := change(v.Store, resource.VirtualMachines, key, meta|spec, func(vm *vmObject) error {
+	_, err := update(v.Store, resource.VirtualMachines, key, meta|spec, func(vm *vmObject) error {
 		old := vm.Spec.RunStrategy
 		if old == nil {
 			vm.Spec.Running = new(s == always)
@@ -216,7 +216,7 @@ func (v *Virt) setStrategy(key store.Key, s kubevirtv1.VirtualMachineRunStrategy
 }
 
 func (v *Virt) startVMI(vm *vmObject) error {
-	if err := v.keepRevision(vm); err != nil {
+	if err := v.createStartRevision(vm); err != nil {
 		return err
 	}
 	vmi, err := v.newVMI(vm)
@@ -229,7 +229,7 @@ func (v *Virt) startVMI(vm *vmObject) error {
 	case err != nil:
 		return err
 	}
-	v.record(vm, "SuccessfulCreate", "Started the virtual machine by creating the new virtual machine instance "+vm.Name)
+	v.recordEvent(vm, "SuccessfulCreate", "Started the virtual machine by creating the new virtual machine instance "+vm.Name)
 	return nil
 }
 
@@ -240,7 +240,7 @@ func (v *Virt) backOffLeft(vm *vmObject) time.Duration {
 	return 0
 }
 
-// Only the first request counts; the controller has not seen the others yet.
+// hasStartRequest checks only the first request, because the controller handles them in order.
 func hasStartRequest(vm *vmObject) bool {
 	r := vm.Status.StateChangeRequests
 	return len(r) > 0 && r[0].Action == kubevirtv1.StartRequest

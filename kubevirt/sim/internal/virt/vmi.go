@@ -15,49 +15,49 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-const defaultGrace = 30 // seconds, when the instance has no terminationGracePeriodSeconds
+const defaultGrace = 30 // seconds; the default terminationGracePeriodSeconds
 
-// reconcileVMI does the next step in the life of an instance.
+// reconcileVMI advances a VMI by one step of its lifecycle.
 func (v *Virt) reconcileVMI(key store.Key) error {
 	vmi, err := v.vmi(key)
 	if err != nil {
 		return err
 	}
 	if vmi == nil {
-		v.guests.forget(key)
+		v.domains.remove(key)
 		return nil
 	}
-	var since time.Duration
-	v.guests.use(key, vmi.UID, func(in *instance) { since = in.enter(vmi.Status.Phase, v.Clock.Now()) })
+	var elapsed time.Duration
+	v.domains.with(key, vmi.UID, func(dom *domain) { elapsed = dom.observePhase(vmi.Status.Phase, v.Clock.Now()) })
 	switch vmi.Status.Phase {
 	case kubevirtv1.VmPhaseUnset, kubevirtv1.Pending:
-		return v.admitToNode(vmi)
+		return v.createLauncher(vmi)
 	case kubevirtv1.Scheduling:
-		return v.schedule(vmi, since)
+		return v.schedule(vmi, elapsed)
 	case kubevirtv1.Scheduled:
-		if err := v.plug(vmi); err != nil {
+		if err := v.advanceHotplugVolumes(vmi); err != nil {
 			return err
 		}
-		return v.launch(vmi, since)
+		return v.launch(vmi, elapsed)
 	case kubevirtv1.Running:
-		if err := v.run(vmi); err != nil {
+		if err := v.syncRunning(vmi); err != nil {
 			return err
 		}
-		return v.plug(vmi) // as the guest is now, which may hold the tray
+		return v.advanceHotplugVolumes(vmi) // after syncRunning, which updates the tray lock
 	}
-	return v.cleanUp(vmi)
+	return v.finalizeVMI(vmi)
 }
 
-// changeVMI writes metadata and status, if f changed anything.
-func (v *Virt) changeVMI(vmi *vmiObject, f func(*vmiObject)) error {
-	_, err := change(v.Store, resource.VirtualMachineInstances, keyOf(vmi), meta|status, func(cur *vmiObject) error {
+// updateVMI applies f and writes any change to metadata and status.
+func (v *Virt) updateVMI(vmi *vmiObject, f func(*vmiObject)) error {
+	_, err := update(v.Store, resource.VirtualMachineInstances, keyOf(vmi), meta|status, func(cur *vmiObject) error {
 		if cur.UID != vmi.UID {
-			return errStop
+			return errNoChange
 		}
 		before := cur.DeepCopy()
 		f(cur)
 		if equality.Semantic.DeepEqual(before, cur) {
-			return errStop
+			return errNoChange
 		}
 		return nil
 	})
@@ -70,20 +70,20 @@ func (v *Virt) setPhase(vmi *vmiObject, p kubevirtv1.VirtualMachineInstancePhase
 		kubevirtv1.VirtualMachineInstancePhaseTransitionTimestamp{Phase: p, PhaseTransitionTimestamp: v.now()})
 }
 
-// admitToNode waits for the volumes and makes the launcher pod.
-func (v *Virt) admitToNode(vmi *vmiObject) error {
+// createLauncher creates the launcher pod once the volumes are ready.
+func (v *Virt) createLauncher(vmi *vmiObject) error {
 	if vmi.DeletionTimestamp != nil {
-		return v.finish(vmi, kubevirtv1.Failed, nil)
+		return v.terminateVMI(vmi, kubevirtv1.Failed, nil)
 	}
-	state, message := v.volumesReady(vmi)
+	state, message := v.checkVolumes(vmi)
 	switch state {
 	case volumesFailed:
-		return v.finish(vmi, kubevirtv1.Failed, nil)
+		return v.terminateVMI(vmi, kubevirtv1.Failed, nil)
 	case volumesWait:
-		return nil // a change of the volume comes back here
+		return nil // requeued when the volume changes
 	case volumesMissing:
-		return v.changeVMI(vmi, func(vmi *vmiObject) {
-			v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceSynchronized, corev1.ConditionFalse, reasonNoClaim, message)
+		return v.updateVMI(vmi, func(vmi *vmiObject) {
+			v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceSynchronized, corev1.ConditionFalse, reasonPVCNotFound, message)
 		})
 	}
 	if err := v.syncPersistentState(vmi); err != nil {
@@ -93,8 +93,8 @@ func (v *Virt) admitToNode(vmi *vmiObject) error {
 	if err := create(v.Store, resource.Pods, pod); err != nil {
 		return err
 	}
-	v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) { in.pod = pod.Name })
-	return v.changeVMI(vmi, func(vmi *vmiObject) {
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { dom.pod = pod.Name })
+	return v.updateVMI(vmi, func(vmi *vmiObject) {
 		v.setScheduling(vmi, pod)
 	})
 }
@@ -107,26 +107,26 @@ func (v *Virt) setScheduling(vmi *vmiObject, pod *corev1.Pod) {
 }
 
 // schedule finds a node for the launcher pod.
-func (v *Virt) schedule(vmi *vmiObject, since time.Duration) error {
+func (v *Virt) schedule(vmi *vmiObject, elapsed time.Duration) error {
 	if vmi.DeletionTimestamp != nil {
-		return v.finish(vmi, kubevirtv1.Failed, nil)
+		return v.terminateVMI(vmi, kubevirtv1.Failed, nil)
 	}
-	if v.waits(vmi, v.Delays.Schedule-since) {
+	if v.requeueIfPending(vmi, v.Delays.Schedule-elapsed) {
 		return nil
 	}
 	node, reason := v.pickNode(vmi)
 	if node == "" {
-		if err := v.changeLauncher(vmi, func(p *corev1.Pod) { v.setPodUnschedulable(p, reason) }); err != nil {
+		if err := v.updateLauncher(vmi, func(p *corev1.Pod) { v.setPodUnschedulable(p, reason) }); err != nil {
 			return err
 		}
-		return v.changeVMI(vmi, func(vmi *vmiObject) {
+		return v.updateVMI(vmi, func(vmi *vmiObject) {
 			v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled), corev1.ConditionFalse, corev1.PodReasonUnschedulable, reason)
 		})
 	}
-	if err := v.changeLauncher(vmi, func(p *corev1.Pod) { v.setPodRunning(p, node) }); err != nil {
+	if err := v.updateLauncher(vmi, func(p *corev1.Pod) { v.setPodRunning(p, node) }); err != nil {
 		return err
 	}
-	return v.changeVMI(vmi, func(vmi *vmiObject) { v.setScheduled(vmi, node) })
+	return v.updateVMI(vmi, func(vmi *vmiObject) { v.setScheduled(vmi, node) })
 }
 
 func (v *Virt) setScheduled(vmi *vmiObject, node string) {
@@ -143,43 +143,43 @@ func (v *Virt) setScheduled(vmi *vmiObject, node string) {
 }
 
 // launch starts the hypervisor.
-func (v *Virt) launch(vmi *vmiObject, since time.Duration) error {
+func (v *Virt) launch(vmi *vmiObject, elapsed time.Duration) error {
 	if vmi.DeletionTimestamp != nil {
-		return v.finish(vmi, kubevirtv1.Failed, nil)
+		return v.terminateVMI(vmi, kubevirtv1.Failed, nil)
 	}
-	if v.waits(vmi, v.Delays.Launch-since) {
+	if v.requeueIfPending(vmi, v.Delays.Launch-elapsed) {
 		return nil
 	}
 	if !allMounted(vmi) {
-		if v.waits(vmi, launcherTimeout-since) {
+		if v.requeueIfPending(vmi, launcherTimeout-elapsed) {
 			return nil
 		}
-		return v.finish(vmi, kubevirtv1.Failed, nil)
+		return v.terminateVMI(vmi, kubevirtv1.Failed, nil)
 	}
-	if b, _ := v.behaviour(vmi); b.StartFail { // what cannot be read is told by a guest that runs
-		return v.finish(vmi, kubevirtv1.Failed, nil)
+	if b, _ := v.guestBehaviour(vmi); b.StartFail { // powerOn reports invalid annotations
+		return v.terminateVMI(vmi, kubevirtv1.Failed, nil)
 	}
 	v.powerOn(vmi)
-	v.record(vmi, "Started", "The machine has power")
-	return v.changeVMI(vmi, v.setRunning)
+	v.recordEvent(vmi, "Started", "The machine has power")
+	return v.updateVMI(vmi, v.setRunning)
 }
 
 func (v *Virt) powerOn(vmi *vmiObject) {
-	m, badContent := v.machine(vmi)
-	b, bad := v.behaviour(vmi)
-	v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) {
+	m, contentErr := v.guestMachine(vmi)
+	b, behaviourErr := v.guestBehaviour(vmi)
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) {
 		now := v.Clock.Now()
-		in.guest = guest.Start(m, b, now)
-		in.guest.Complain(now, errors.Join(badContent, bad))
-		in.enter(kubevirtv1.Running, now)
+		dom.guest = guest.Start(m, b, now)
+		dom.guest.Complain(now, errors.Join(contentErr, behaviourErr))
+		dom.observePhase(kubevirtv1.Running, now)
 		if vmi.Spec.StartStrategy != nil && *vmi.Spec.StartStrategy == kubevirtv1.StartStrategyPaused {
-			in.guest.Pause(now)
+			dom.guest.Pause(now)
 		}
 	})
 }
 
-// waits tells whether a step is not due yet, and comes back when it is.
-func (v *Virt) waits(vmi *vmiObject, d time.Duration) bool {
+// requeueIfPending requeues the VMI after d and returns true, unless d has already elapsed.
+func (v *Virt) requeueIfPending(vmi *vmiObject, d time.Duration) bool {
 	if d <= 0 {
 		return false
 	}
@@ -187,18 +187,18 @@ func (v *Virt) waits(vmi *vmiObject, d time.Duration) bool {
 	return true
 }
 
-// finish ends an instance and its pod. The results are those of its guest, if it had one.
-func (v *Virt) finish(vmi *vmiObject, phase kubevirtv1.VirtualMachineInstancePhase, results map[string]string) error {
-	if err := v.changeLauncher(vmi, func(p *corev1.Pod) { v.setPodEnded(p, phase) }); err != nil {
+// terminateVMI moves a VMI and its pod to a final phase. results are the guest's status annotations, if any.
+func (v *Virt) terminateVMI(vmi *vmiObject, phase kubevirtv1.VirtualMachineInstancePhase, results map[string]string) error {
+	if err := v.updateLauncher(vmi, func(p *corev1.Pod) { v.setPodEnded(p, phase) }); err != nil {
 		return err
 	}
-	v.record(vmi, "Stopped", "The machine has ended, phase "+string(phase))
-	return v.changeVMI(vmi, func(vmi *vmiObject) {
+	v.recordEvent(vmi, "Stopped", "The machine has ended, phase "+string(phase))
+	return v.updateVMI(vmi, func(vmi *vmiObject) {
 		if vmi.IsFinal() {
 			return
 		}
 		delete(vmi.Annotations, guest.KeyDo)
-		showResults(vmi, results)
+		setGuestAnnotations(vmi, results)
 		for _, c := range []kubevirtv1.VirtualMachineInstanceConditionType{kubevirtv1.VirtualMachineInstanceAgentConnected,
 			kubevirtv1.VirtualMachineInstancePaused, kubevirtv1.VirtualMachineInstanceSynchronized, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)} {
 			removeVMICondition(vmi, c)
@@ -208,8 +208,8 @@ func (v *Virt) finish(vmi *vmiObject, phase kubevirtv1.VirtualMachineInstancePha
 	})
 }
 
-// cleanUp removes what is left of an ended instance once somebody deleted it or its pod.
-func (v *Virt) cleanUp(vmi *vmiObject) error {
+// finalizeVMI completes the deletion of a terminated VMI or its pod.
+func (v *Virt) finalizeVMI(vmi *vmiObject) error {
 	pod, err := v.launcher(vmi)
 	if err != nil {
 		return err

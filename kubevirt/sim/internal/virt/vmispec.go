@@ -18,23 +18,23 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// machineType is what KubeVirt 1.9 gives an amd64 machine, in the template and resolved by QEMU.
+// KubeVirt 1.9's default machine type on amd64, as set in the template and as resolved by QEMU.
 const (
 	machineType         = "q35"
 	machineTypeResolved = "pc-q35-rhel9.6.0"
 	architecture        = "amd64"
 )
 
-// guestOS is what every guest agent of the simulator reports.
+// guestOS is reported by every simulated guest agent.
 var guestOS = kubevirtv1.VirtualMachineInstanceGuestOSInfo{
 	ID: "fedora", Name: "Fedora Linux", PrettyName: "Fedora Linux 42 (Server Edition)", Version: "42 (Server Edition)", VersionID: "42",
 	KernelRelease: "6.14.0-63.fc42.x86_64", KernelVersion: "#1 SMP PREEMPT_DYNAMIC", Machine: "x86_64",
 }
 
-// newVMI makes the instance of a VM: the template with instance type, preference and defaults applied.
+// newVMI builds a VMI from the VM's template, instance type, preference and defaults.
 func (v *Virt) newVMI(vm *vmObject) (*vmiObject, error) {
 	template := vm.Spec.Template.Spec.DeepCopy()
-	if err := v.expand(vm, template); err != nil {
+	if err := v.expandTemplate(vm, template); err != nil {
 		return nil, err
 	}
 	annotations := maps.Clone(vm.Spec.Template.ObjectMeta.Annotations)
@@ -61,7 +61,7 @@ func (v *Virt) newVMI(vm *vmObject) (*vmiObject, error) {
 	vmi.Status.VirtualMachineRevisionName = revisionName(vm)
 	v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceReady, corev1.ConditionFalse, kubevirtv1.PodNotExistsReason, "virt-launcher pod has not yet been scheduled")
 	v.setPhase(vmi, kubevirtv1.Pending)
-	v.guests.use(keyOf(vmi), vmi.UID, func(in *instance) { in.template = vm.Spec.Template.Spec.DeepCopy() })
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { dom.template = vm.Spec.Template.Spec.DeepCopy() })
 	return vmi, nil
 }
 
@@ -73,7 +73,7 @@ func generationOf(vmi *vmiObject) int64 {
 	return n
 }
 
-// setVMIDefaults fills what KubeVirt's webhooks fill in an instance.
+// setVMIDefaults applies the defaults of KubeVirt's VMI webhook.
 func setVMIDefaults(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	d := &s.Domain
 	if s.Architecture == "" {
@@ -141,7 +141,7 @@ func setMemoryDefaults(d *kubevirtv1.DomainSpec) {
 		}
 	}
 	if d.Memory.Guest == nil {
-		m := resource.MustParse("8Mi") // KubeVirt's own last resort
+		m := resource.MustParse("8Mi") // KubeVirt's fallback
 		d.Memory.Guest = &m
 	}
 	if d.Resources.Requests == nil {
@@ -152,7 +152,7 @@ func setMemoryDefaults(d *kubevirtv1.DomainSpec) {
 	}
 }
 
-// setRunning fills what virt-handler reports of a started domain.
+// setRunning sets the status that virt-handler reports for a started domain.
 func (v *Virt) setRunning(vmi *vmiObject) {
 	d := &vmi.Spec.Domain
 	s := &vmi.Status
@@ -188,7 +188,7 @@ func (v *Virt) interfaceStatus(vmi *vmiObject) []kubevirtv1.VirtualMachineInstan
 			Name: nic.Name, MAC: nic.MacAddress, InfoSource: "domain", QueueCount: 1, LinkState: "up", PodInterfaceName: fmt.Sprintf("eth%d", i),
 		}
 		if st.MAC == "" {
-			st.MAC = madeUpMAC(string(vmi.UID) + nic.Name) // another one at each start, as without a MAC pool
+			st.MAC = generateMAC(string(vmi.UID) + nic.Name) // changes on every start, as without a MAC pool
 		}
 		if pods[nic.Name] {
 			st.IP = podIP(string(vmi.UID))
@@ -199,34 +199,34 @@ func (v *Virt) interfaceStatus(vmi *vmiObject) []kubevirtv1.VirtualMachineInstan
 	return list
 }
 
-func madeUpMAC(seed string) string {
+func generateMAC(seed string) string {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(seed)) // never fails
 	return net.HardwareAddr(h.Sum([]byte{2, 0})).String()
 }
 
-// volumeStatus is what is reported of the volumes of an instance that gets power. Those of hotplugged ones stay;
-// an instance that was there before this process has them all.
+// volumeStatus returns the volume statuses of a starting VMI. Hotplugged volumes keep their status. In a seeded VMI
+// they have none yet and become Ready.
 func (v *Virt) volumeStatus(vmi *vmiObject) []kubevirtv1.VolumeStatus {
 	var list []kubevirtv1.VolumeStatus
-	at := targets(&vmi.Spec)
+	targets := diskTargets(&vmi.Spec)
 	for _, disk := range vmi.Spec.Domain.Devices.Disks {
 		vol := volumeNamed(vmi.Spec.Volumes, disk.Name)
 		if vol == nil {
 			continue
 		}
-		st := kubevirtv1.VolumeStatus{Name: vol.Name, Target: at[vol.Name]}
-		if claim := claimName(vol); claim != "" {
-			st.PersistentVolumeClaimInfo = v.claimInfo(vmi.Namespace, claim)
+		st := kubevirtv1.VolumeStatus{Name: vol.Name, Target: targets[vol.Name]}
+		if claim := pvcName(vol); claim != "" {
+			st.PersistentVolumeClaimInfo = v.pvcInfo(vmi.Namespace, claim)
 		} else {
-			st.Size = madeUpSize(vol)
+			st.Size = placeholderSize(vol)
 		}
-		if hotpluggable(vol) {
+		if isHotpluggable(vol) {
 			if old := volumeStatusOf(vmi, vol.Name); old != nil {
 				st = *old
 			} else {
 				st.HotplugVolume, st.Phase = &kubevirtv1.HotplugVolumeStatus{}, kubevirtv1.VolumeReady
-				st.Reason, st.Message = phaseTexts(&st)
+				st.Reason, st.Message = describeVolumePhase(&st)
 			}
 		}
 		list = append(list, st)
@@ -234,8 +234,8 @@ func (v *Virt) volumeStatus(vmi *vmiObject) []kubevirtv1.VolumeStatus {
 	return list
 }
 
-// targets are the names of the guest's disks.
-func targets(s *kubevirtv1.VirtualMachineInstanceSpec) map[string]string {
+// diskTargets maps disk names to guest device names, such as vda.
+func diskTargets(s *kubevirtv1.VirtualMachineInstanceSpec) map[string]string {
 	names, letters := map[string]string{}, map[string]byte{}
 	for _, disk := range s.Domain.Devices.Disks {
 		bus := busPrefix(disk)
@@ -259,14 +259,14 @@ func busPrefix(d kubevirtv1.Disk) string {
 	return "sd"
 }
 
-func madeUpSize(vol *kubevirtv1.Volume) int64 {
+func placeholderSize(vol *kubevirtv1.Volume) int64 {
 	if vol.ContainerDisk != nil {
 		return 4 << 30
 	}
 	return 1 << 20
 }
 
-func (v *Virt) claimInfo(namespace, name string) *kubevirtv1.PersistentVolumeClaimInfo {
+func (v *Virt) pvcInfo(namespace, name string) *kubevirtv1.PersistentVolumeClaimInfo {
 	pvc, _, err := load[corev1.PersistentVolumeClaim](v.Store, sim.PersistentVolumeClaims, store.Key{Namespace: namespace, Name: name})
 	if err != nil || pvc == nil {
 		return nil
@@ -275,7 +275,7 @@ func (v *Virt) claimInfo(namespace, name string) *kubevirtv1.PersistentVolumeCla
 		Capacity: pvc.Status.Capacity, Requests: pvc.Spec.Resources.Requests}
 }
 
-// migratable is false for an instance with a claim that only one node may use.
+// migratable returns the LiveMigratable condition, which requires all PVCs to be ReadWriteMany.
 func (v *Virt) migratable(vmi *vmiObject) (corev1.ConditionStatus, string, string) {
 	for _, st := range vmi.Status.VolumeStatus {
 		if i := st.PersistentVolumeClaimInfo; i != nil && !slices.Contains(i.AccessModes, corev1.ReadWriteMany) {

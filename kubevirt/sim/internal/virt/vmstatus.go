@@ -16,11 +16,11 @@ import (
 // maxBackOff is the longest back-off, in units of Delays.BackOff: 300 s with KubeVirt's 10 s.
 const maxBackOff = 30
 
-// updateVMStatus writes what virt-controller reports about the VM that it has acted on, then lets go of an ended
-// instance. The run strategy is that of the VM as acted on: one that was set meanwhile is still to be acted on.
-func (v *Virt) updateVMStatus(acted *vmObject, failure error) error {
-	key := keyOf(acted)
-	strategy, err := acted.RunStrategy()
+// updateVMStatus writes the VM's status and then removes the VM's finalizer from a terminated VMI. It reports the run
+// strategy that was reconciled, because a newer one still has to be acted on.
+func (v *Virt) updateVMStatus(reconciled *vmObject, failure error) error {
+	key := keyOf(reconciled)
+	strategy, err := reconciled.RunStrategy()
 	if err != nil {
 		strategy = "" // an invalid one is not reported
 	}
@@ -28,11 +28,11 @@ func (v *Virt) updateVMStatus(acted *vmObject, failure error) error {
 	if err != nil {
 		return err
 	}
-	_, err = change(v.Store, resource.VirtualMachines, key, status, func(vm *vmObject) error {
+	_, err = update(v.Store, resource.VirtualMachines, key, status, func(vm *vmObject) error {
 		before := vm.Status.DeepCopy()
 		v.setVMStatus(vm, vmi, strategy, failure)
 		if equality.Semantic.DeepEqual(before, &vm.Status) {
-			return errStop
+			return errNoChange
 		}
 		return nil
 	})
@@ -46,7 +46,7 @@ func (v *Virt) removeFinalizer(vmi *vmiObject, name string) error {
 	if !slices.Contains(vmi.Finalizers, name) {
 		return nil
 	}
-	_, err := change(v.Store, resource.VirtualMachineInstances, keyOf(vmi), meta, func(vmi *vmiObject) error {
+	_, err := update(v.Store, resource.VirtualMachineInstances, keyOf(vmi), meta, func(vmi *vmiObject) error {
 		vmi.Finalizers = slices.DeleteFunc(vmi.Finalizers, func(f string) bool { return f == name })
 		return nil
 	})
@@ -56,8 +56,8 @@ func (v *Virt) removeFinalizer(vmi *vmiObject, name string) error {
 func (v *Virt) setVMStatus(vm *vmObject, vmi *vmiObject, strategy kubevirtv1.VirtualMachineRunStrategy, failure error) {
 	s := &vm.Status
 	s.Created = vmi != nil
-	s.Ready = vmi != nil && vmiCondition(vmi, kubevirtv1.VirtualMachineInstanceReady, corev1.ConditionTrue)
-	// an empty value says that the VM was never started
+	s.Ready = vmi != nil && hasVMIConditionStatus(vmi, kubevirtv1.VirtualMachineInstanceReady, corev1.ConditionTrue)
+	// An empty status.runStrategy means that the VM has never started.
 	if strategy != "" && (s.RunStrategy != "" || s.Created) {
 		s.RunStrategy = strategy
 	}
@@ -65,7 +65,7 @@ func (v *Virt) setVMStatus(vm *vmObject, vmi *vmiObject, strategy kubevirtv1.Vir
 	if vmi != nil {
 		s.ObservedGeneration = generationOf(vmi)
 	}
-	if requestDone(vm, vmi) {
+	if isRequestDone(vm, vmi) {
 		s.StateChangeRequests = s.StateChangeRequests[1:]
 	}
 	if len(s.StateChangeRequests) == 0 {
@@ -77,8 +77,8 @@ func (v *Virt) setVMStatus(vm *vmObject, vmi *vmiObject, strategy kubevirtv1.Vir
 	s.VolumeSnapshotStatuses = nil
 }
 
-// requestDone tells whether the first state change request has been carried out.
-func requestDone(vm *vmObject, vmi *vmiObject) bool {
+// isRequestDone reports whether the first state change request is complete.
+func isRequestDone(vm *vmObject, vmi *vmiObject) bool {
 	if len(vm.Status.StateChangeRequests) == 0 {
 		return false
 	}
@@ -113,7 +113,7 @@ func (v *Virt) countStartFailure(vm *vmObject, vmi *vmiObject) {
 	vm.Status.StartFailure = &kubevirtv1.VirtualMachineStartFailure{ConsecutiveFailCount: count, LastFailedVMIUID: vmi.UID, RetryAfterTimestamp: &retry}
 }
 
-// backOff grows with the square of the failures, plus up to half of it.
+// backOff is quadratic in the number of failures, with up to 50% jitter.
 func (v *Virt) backOff(count int) time.Duration {
 	d := time.Duration(count*count) * v.Delays.BackOff
 	if half := d / 2; half > 0 {
@@ -128,13 +128,13 @@ func wasRunning(vmi *vmiObject) bool {
 	})
 }
 
-// setVMConditions copies the instance's conditions; Ready, Failure and RestartRequired are the VM's own.
+// setVMConditions mirrors the VMI's conditions and computes Ready, Failure and RestartRequired.
 func (v *Virt) setVMConditions(vm *vmObject, vmi *vmiObject, failure error) {
-	own := []kubevirtv1.VirtualMachineConditionType{kubevirtv1.VirtualMachineReady, kubevirtv1.VirtualMachineFailure, kubevirtv1.VirtualMachineRestartRequired}
+	vmOwned := []kubevirtv1.VirtualMachineConditionType{kubevirtv1.VirtualMachineReady, kubevirtv1.VirtualMachineFailure, kubevirtv1.VirtualMachineRestartRequired}
 	v.setVMCondition(vm, v.readyCondition(vmi))
 	if failure != nil {
 		reason := "FailedCreate"
-		if r, ok := errors.AsType[reasonedError](failure); ok {
+		if r, ok := errors.AsType[conditionError](failure); ok {
 			reason = r.reason
 		}
 		v.setVMCondition(vm, kubevirtv1.VirtualMachineCondition{Type: kubevirtv1.VirtualMachineFailure, Status: corev1.ConditionTrue, Reason: reason, Message: failure.Error()})
@@ -145,16 +145,16 @@ func (v *Virt) setVMConditions(vm *vmObject, vmi *vmiObject, failure error) {
 	if vmi == nil {
 		return
 	}
-	have := map[kubevirtv1.VirtualMachineConditionType]bool{}
+	onVMI := map[kubevirtv1.VirtualMachineConditionType]bool{}
 	for _, c := range vmi.Status.Conditions {
 		t := kubevirtv1.VirtualMachineConditionType(c.Type)
-		have[t] = true
-		if !slices.Contains(own, t) {
+		onVMI[t] = true
+		if !slices.Contains(vmOwned, t) {
 			v.setVMCondition(vm, kubevirtv1.VirtualMachineCondition{Type: t, Status: c.Status, Reason: c.Reason, Message: c.Message, LastTransitionTime: c.LastTransitionTime})
 		}
 	}
 	vm.Status.Conditions = slices.DeleteFunc(vm.Status.Conditions, func(c kubevirtv1.VirtualMachineCondition) bool {
-		return !slices.Contains(own, c.Type) && !have[c.Type]
+		return !slices.Contains(vmOwned, c.Type) && !onVMI[c.Type]
 	})
 }
 
@@ -174,7 +174,7 @@ func (v *Virt) readyCondition(vmi *vmiObject) kubevirtv1.VirtualMachineCondition
 	return c
 }
 
-// setVMCondition keeps the transition time while nothing changes.
+// setVMCondition sets a condition, preserving its transition time if it is unchanged.
 func (v *Virt) setVMCondition(vm *vmObject, c kubevirtv1.VirtualMachineCondition) {
 	for i, old := range vm.Status.Conditions {
 		if old.Type != c.Type {

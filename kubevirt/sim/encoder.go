@@ -16,75 +16,75 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// form is how objects are written: complete, as a table for people, or metadata only.
-type form interface {
-	object(o *store.Object) ([]byte, error)
-	list(p page) ([]byte, error)
+// encoder encodes objects in full, as a kubectl table, or as metadata only.
+type encoder interface {
+	encodeObject(o *store.Object) ([]byte, error)
+	encodeList(p page) ([]byte, error)
 }
 
-// formOf follows the Accept header. Types other than JSON are never chosen.
-func formOf(q *request, s *store.Store) form {
+// negotiateEncoder selects an encoder from the Accept header. All encoders produce JSON.
+func negotiateEncoder(q *request, s *store.Store) encoder {
 	accept := q.http.Header.Get("Accept")
 	switch {
 	case strings.Contains(accept, "as=Table"):
-		return table{typ: q.typ, include: q.query.Get("includeObject"), now: s.Now()}
+		return tableEncoder{typ: q.typ, include: q.query.Get("includeObject"), now: s.Now()}
 	case strings.Contains(accept, "as=PartialObjectMetadata"):
-		return partial{}
+		return metadataEncoder{}
 	}
-	return complete{q.typ}
+	return fullEncoder{q.typ}
 }
 
-type complete struct{ typ *resource.Type }
+type fullEncoder struct{ typ *resource.Type }
 
-func (complete) object(o *store.Object) ([]byte, error) { return o.JSON, nil }
+func (fullEncoder) encodeObject(o *store.Object) ([]byte, error) { return o.JSON, nil }
 
-func (f complete) list(p page) ([]byte, error) {
+func (e fullEncoder) encodeList(p page) ([]byte, error) {
 	items := make([][]byte, len(p.objects))
 	for i, o := range p.objects {
 		items[i] = o.JSON
 	}
-	return joinItems(f.typ.APIVersion(), f.typ.Kind+"List", p.meta, items)
+	return encodeItems(e.typ.APIVersion(), e.typ.Kind+"List", p.meta, items)
 }
 
-type partial struct{}
+type metadataEncoder struct{}
 
-func (partial) object(o *store.Object) ([]byte, error) {
+func (metadataEncoder) encodeObject(o *store.Object) ([]byte, error) {
 	return json.Marshal(metav1.PartialObjectMetadata{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "meta.k8s.io/v1", Kind: "PartialObjectMetadata"},
 		ObjectMeta: *o.Meta,
 	})
 }
 
-func (f partial) list(p page) ([]byte, error) {
+func (e metadataEncoder) encodeList(p page) ([]byte, error) {
 	items := make([][]byte, len(p.objects))
 	for i, o := range p.objects {
-		b, err := f.object(o)
+		b, err := e.encodeObject(o)
 		if err != nil {
 			return nil, fmt.Errorf("encode metadata: %w", err)
 		}
 		items[i] = b
 	}
-	return joinItems("meta.k8s.io/v1", "PartialObjectMetadataList", p.meta, items)
+	return encodeItems("meta.k8s.io/v1", "PartialObjectMetadataList", p.meta, items)
 }
 
-type table struct {
+type tableEncoder struct {
 	typ     *resource.Type
 	include string
 	now     time.Time
 }
 
-func (f table) object(o *store.Object) ([]byte, error) {
-	return f.list(page{meta: metav1.ListMeta{ResourceVersion: o.Meta.ResourceVersion}, objects: []*store.Object{o}})
+func (e tableEncoder) encodeObject(o *store.Object) ([]byte, error) {
+	return e.encodeList(page{meta: metav1.ListMeta{ResourceVersion: o.Meta.ResourceVersion}, objects: []*store.Object{o}})
 }
 
-func (f table) list(p page) ([]byte, error) {
+func (e tableEncoder) encodeList(p page) ([]byte, error) {
 	t := metav1.Table{
 		TypeMeta:          metav1.TypeMeta{APIVersion: "meta.k8s.io/v1", Kind: "Table"},
 		ListMeta:          p.meta,
 		ColumnDefinitions: []metav1.TableColumnDefinition{{Name: "Name", Type: "string", Format: "name"}},
 		Rows:              []metav1.TableRow{},
 	}
-	for _, c := range f.typ.Columns {
+	for _, c := range e.typ.Columns {
 		kind := c.Type
 		if kind == "date" {
 			kind = "string" // the server prints the age
@@ -92,7 +92,7 @@ func (f table) list(p page) ([]byte, error) {
 		t.ColumnDefinitions = append(t.ColumnDefinitions, metav1.TableColumnDefinition{Name: c.Name, Type: kind})
 	}
 	for _, o := range p.objects {
-		row, err := f.row(o)
+		row, err := e.row(o)
 		if err != nil {
 			return nil, err
 		}
@@ -101,21 +101,21 @@ func (f table) list(p page) ([]byte, error) {
 	return json.Marshal(t)
 }
 
-func (f table) row(o *store.Object) (metav1.TableRow, error) {
+func (e tableEncoder) row(o *store.Object) (metav1.TableRow, error) {
 	var content any
 	if err := json.Unmarshal(o.JSON, &content); err != nil {
 		return metav1.TableRow{}, fmt.Errorf("decode for table: %w", err)
 	}
 	row := metav1.TableRow{Cells: []any{o.Meta.Name}}
-	for _, c := range f.typ.Columns {
-		row.Cells = append(row.Cells, f.cell(c, content))
+	for _, c := range e.typ.Columns {
+		row.Cells = append(row.Cells, e.cell(c, content))
 	}
-	switch f.include {
+	switch e.include {
 	case string(metav1.IncludeNone):
 	case string(metav1.IncludeObject):
 		row.Object = runtime.RawExtension{Raw: o.JSON}
 	default:
-		b, err := partial{}.object(o)
+		b, err := metadataEncoder{}.encodeObject(o)
 		if err != nil {
 			return row, fmt.Errorf("encode metadata: %w", err)
 		}
@@ -124,8 +124,8 @@ func (f table) row(o *store.Object) (metav1.TableRow, error) {
 	return row, nil
 }
 
-// cell is empty where the object has no such field.
-func (f table) cell(c resource.Column, content any) any {
+// cell returns the column's value, or "" if the object has no such field.
+func (e tableEncoder) cell(c resource.Column, content any) any {
 	j := jsonpath.New(c.Name).AllowMissingKeys(true)
 	var b bytes.Buffer
 	if err := j.Parse("{" + c.Path + "}"); err != nil || j.Execute(&b, content) != nil {
@@ -138,5 +138,5 @@ func (f table) cell(c resource.Column, content any) any {
 	if err != nil {
 		return "<unknown>"
 	}
-	return duration.HumanDuration(f.now.Sub(at))
+	return duration.HumanDuration(e.now.Sub(at))
 }

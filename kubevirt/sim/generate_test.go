@@ -9,8 +9,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-func TestGenerateSpreadsRunningAndStoppedMachines(t *testing.T) {
-	c := start(t, sim.Options{Fleet: sim.Generate(40)})
+func TestGenerateSpreadsRunningAndStoppedVMs(t *testing.T) {
+	c := startCluster(t, sim.Options{Fleet: sim.Generate(40)})
 	vms, err := c.virt.KubevirtV1().VirtualMachines("").List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
 	count, macs := map[string]int{}, map[string]bool{}

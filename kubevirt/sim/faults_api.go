@@ -9,13 +9,13 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// faultsPath is beside the Kubernetes API: GET lists the faults in force, POST adds those in the body, one a line,
-// and DELETE takes all away.
+// faultsPath is the fault injection endpoint. GET lists the active faults, POST adds one fault per line of the body,
+// and DELETE removes all.
 const faultsPath = "/faults"
 
 func (a *api) serveFaults(w http.ResponseWriter, r *http.Request, user string) error {
 	if user != DefaultUser {
-		return apierrors.NewForbidden(noResource, "", fmt.Errorf("only %s injects faults", DefaultUser))
+		return apierrors.NewForbidden(noResource, "", fmt.Errorf("only %s may inject faults", DefaultUser))
 	}
 	switch r.Method {
 	case http.MethodGet:
@@ -30,7 +30,7 @@ func (a *api) serveFaults(w http.ResponseWriter, r *http.Request, user string) e
 	}
 	w.Header().Set("Content-Type", "text/plain")
 	for _, rule := range a.faults.Rules() {
-		_, _ = fmt.Fprintln(w, rule) // a client that went away needs no answer
+		_, _ = fmt.Fprintln(w, rule) // fails only if the client has disconnected
 	}
 	return nil
 }

@@ -21,31 +21,31 @@ import (
 )
 
 const (
-	// selectedNode on a claim says that its first consumer has come.
-	selectedNode = "volume.kubernetes.io/selected-node"
-	defaultClass = "storageclass.kubernetes.io/is-default-class"
-	// overhead is what CDI keeps of a claim for its file system.
-	overhead = 0.06
+	// selectedNodeAnnotation is set on a PVC when its first consumer is scheduled.
+	selectedNodeAnnotation = "volume.kubernetes.io/selected-node"
+	defaultClassAnnotation = "storageclass.kubernetes.io/is-default-class"
+	// filesystemOverhead is the fraction of a PVC that CDI reserves for the file system.
+	filesystemOverhead = 0.06
 )
 
 var errNoAccessMode = errors.New("no accessMode specified in StorageProfile")
 
-// reconcileClaim binds a claim, whoever made it, once its storage class lets it.
-func (v *Virt) reconcileClaim(key store.Key) error {
+// reconcilePVC binds a PVC as soon as its storage class allows.
+func (v *Virt) reconcilePVC(key store.Key) error {
 	pvc, _, err := load[corev1.PersistentVolumeClaim](v.Store, resource.PersistentVolumeClaims, key)
 	switch {
 	case err != nil || pvc == nil:
 		return err
 	case pvc.DeletionTimestamp != nil:
-		return v.freeClaim(key)
+		return v.releasePVC(key)
 	case pvc.Status.Phase == corev1.ClaimBound:
 		return nil
 	}
 	class := v.storageClass(pvc.Spec.StorageClassName)
-	if class == nil || (waits(class) && pvc.Annotations[selectedNode] == "") {
+	if class == nil || (waitsForConsumer(class) && pvc.Annotations[selectedNodeAnnotation] == "") {
 		return nil
 	}
-	_, err = change(v.Store, resource.PersistentVolumeClaims, key, spec|status, func(pvc *corev1.PersistentVolumeClaim) error {
+	_, err = update(v.Store, resource.PersistentVolumeClaims, key, spec|status, func(pvc *corev1.PersistentVolumeClaim) error {
 		pvc.Spec.StorageClassName = &class.Name
 		setBound(pvc)
 		return nil
@@ -53,48 +53,48 @@ func (v *Virt) reconcileClaim(key store.Key) error {
 	return err
 }
 
-// claimFinalizer keeps a claim while a pod uses it.
-const claimFinalizer = "kubernetes.io/pvc-protection"
+// pvcFinalizer blocks the deletion of a PVC that a pod uses.
+const pvcFinalizer = "kubernetes.io/pvc-protection"
 
-// freeClaim lets a deleted claim go once no instance uses it.
-func (v *Virt) freeClaim(key store.Key) error {
-	for _, user := range v.users.of(key) {
-		v.holders.set(user, []string{key.Name}) // before the look, so that no change of the instance is missed
+// releasePVC removes the finalizer from a terminating PVC once no VMI or pod uses it.
+func (v *Virt) releasePVC(key store.Key) error {
+	for _, user := range v.vmUsers.usersOf(key) {
+		v.deleteBlockers.add(user, []string{key.Name}) // register before reading, so that no VMI change is missed
 		vmi, err := v.vmi(user)
 		if err != nil {
 			return err
 		}
-		if vmi != nil && vmi.Status.NodeName != "" && !vmi.IsFinal() && usesClaim(vmi, key.Name) {
-			return nil // its next change comes back here
+		if vmi != nil && vmi.Status.NodeName != "" && !vmi.IsFinal() && usesPVC(vmi, key.Name) {
+			return nil // requeued on the VMI's next change
 		}
 	}
-	for _, user := range v.podUsers.of(key) {
+	for _, user := range v.podUsers.usersOf(key) {
 		pod, _, err := load[corev1.Pod](v.Store, resource.Pods, user)
 		if err != nil {
 			return err
 		}
 		if pod != nil && pod.Spec.NodeName != "" {
-			return nil // its end comes back here
+			return nil // requeued when the pod is removed
 		}
 	}
-	_, err := change(v.Store, resource.PersistentVolumeClaims, key, meta, func(pvc *corev1.PersistentVolumeClaim) error {
+	_, err := update(v.Store, resource.PersistentVolumeClaims, key, meta, func(pvc *corev1.PersistentVolumeClaim) error {
 		if pvc.DeletionTimestamp == nil {
-			return errStop
+			return errNoChange
 		}
-		pvc.Finalizers = slices.DeleteFunc(pvc.Finalizers, func(f string) bool { return f == claimFinalizer })
+		pvc.Finalizers = slices.DeleteFunc(pvc.Finalizers, func(f string) bool { return f == pvcFinalizer })
 		return nil
 	})
 	return ignoreNotFound(err)
 }
 
-func usesClaim(vmi *vmiObject, name string) bool {
-	return slices.ContainsFunc(vmi.Spec.Volumes, func(vol kubevirtv1.Volume) bool { return claimName(&vol) == name }) ||
+func usesPVC(vmi *vmiObject, name string) bool {
+	return slices.ContainsFunc(vmi.Spec.Volumes, func(vol kubevirtv1.Volume) bool { return pvcName(&vol) == name }) ||
 		slices.ContainsFunc(vmi.Status.VolumeStatus, func(s kubevirtv1.VolumeStatus) bool {
 			return s.HotplugVolume != nil && s.PersistentVolumeClaimInfo != nil && s.PersistentVolumeClaimInfo.ClaimName == name
 		})
 }
 
-// storageClass is the named class, or the default one when there is no name; nil when there is none.
+// storageClass returns the named class, or the default class if name is nil. It returns nil if there is none.
 func (v *Virt) storageClass(name *string) *storagev1.StorageClass {
 	if name != nil {
 		class, _, err := load[storagev1.StorageClass](v.Store, resource.StorageClasses, store.Key{Name: *name})
@@ -105,29 +105,29 @@ func (v *Virt) storageClass(name *string) *storagev1.StorageClass {
 	}
 	for _, o := range v.Store.List(resource.StorageClasses).Objects {
 		class := &storagev1.StorageClass{}
-		if o.Meta.Annotations[defaultClass] == "true" && o.Into(class) == nil {
+		if o.Meta.Annotations[defaultClassAnnotation] == "true" && o.Into(class) == nil {
 			return class
 		}
 	}
 	return nil
 }
 
-func waits(class *storagev1.StorageClass) bool {
+func waitsForConsumer(class *storagev1.StorageClass) bool {
 	return class.VolumeBindingMode != nil && *class.VolumeBindingMode == storagev1.VolumeBindingWaitForFirstConsumer
 }
 
-// consume is the first consumer of a claim, on a node.
-func (v *Virt) consume(key store.Key, node string) error {
-	return v.noteOnClaim(key, map[string]string{selectedNode: node})
+// selectNode records the node of a PVC's first consumer.
+func (v *Virt) selectNode(key store.Key, node string) error {
+	return v.annotatePVC(key, map[string]string{selectedNodeAnnotation: node})
 }
 
-// noteOnClaim adds annotations to a claim. Those that it has stay.
-func (v *Virt) noteOnClaim(key store.Key, notes map[string]string) error {
-	_, err := change(v.Store, resource.PersistentVolumeClaims, key, meta, func(pvc *corev1.PersistentVolumeClaim) error {
-		all := maps.Clone(notes)
+// annotatePVC adds annotations to a PVC without overwriting existing ones.
+func (v *Virt) annotatePVC(key store.Key, annotations map[string]string) error {
+	_, err := update(v.Store, resource.PersistentVolumeClaims, key, meta, func(pvc *corev1.PersistentVolumeClaim) error {
+		all := maps.Clone(annotations)
 		maps.Copy(all, pvc.Annotations)
 		if len(all) == len(pvc.Annotations) {
-			return errStop
+			return errNoChange
 		}
 		pvc.Annotations = all
 		return nil
@@ -135,41 +135,41 @@ func (v *Virt) noteOnClaim(key store.Key, notes map[string]string) error {
 	return ignoreNotFound(err)
 }
 
-// ensureClaim is the claim of a volume, made when it is missing; nil without an error when that cannot be, which the
-// volume's status then says.
-func (v *Virt) ensureClaim(dv *cdiv1beta1.DataVolume) (*corev1.PersistentVolumeClaim, error) {
+// ensurePVC returns the DataVolume's PVC. It returns nil if it has just created the PVC, or if it cannot create one,
+// which it reports in the DataVolume's status.
+func (v *Virt) ensurePVC(dv *cdiv1beta1.DataVolume) (*corev1.PersistentVolumeClaim, error) {
 	pvc, _, err := load[corev1.PersistentVolumeClaim](v.Store, resource.PersistentVolumeClaims, keyOf(dv))
 	switch {
 	case err != nil:
 		return nil, err
 	case pvc != nil && !metav1.IsControlledBy(pvc, dv):
-		return nil, v.unbound(dv, corev1.ConditionUnknown, "ErrResourceExists", fmt.Sprintf("Resource %q already exists and is not managed by DataVolume", pvc.Name))
+		return nil, v.reportUnbound(dv, corev1.ConditionUnknown, "ErrResourceExists", fmt.Sprintf("Resource %q already exists and is not managed by DataVolume", pvc.Name))
 	case pvc != nil:
 		return pvc, nil
 	}
-	pvc = v.newClaim(dv)
+	pvc = v.newPVC(dv)
 	if dv.Spec.Storage != nil {
-		if err := v.complete(dv.Spec.Storage, &pvc.Spec); err != nil {
-			return nil, v.unbound(dv, corev1.ConditionUnknown, "ErrClaimNotValid", err.Error())
+		if err := v.applyStorageProfile(dv.Spec.Storage, &pvc.Spec); err != nil {
+			return nil, v.reportUnbound(dv, corev1.ConditionUnknown, "ErrClaimNotValid", err.Error())
 		}
 	}
 	if err := create(v.Store, resource.PersistentVolumeClaims, pvc); err != nil && !apierrors.IsAlreadyExists(err) {
 		return nil, err
 	}
-	return nil, nil // its event comes back here
+	return nil, nil // requeued by the PVC's event
 }
 
-func (v *Virt) unbound(dv *cdiv1beta1.DataVolume, s corev1.ConditionStatus, reason, message string) error {
-	return v.changeDataVolume(dv, func(dv *cdiv1beta1.DataVolume) {
+func (v *Virt) reportUnbound(dv *cdiv1beta1.DataVolume, s corev1.ConditionStatus, reason, message string) error {
+	return v.updateDataVolume(dv, func(dv *cdiv1beta1.DataVolume) {
 		dv.Status.Phase = cdiv1beta1.Pending
 		v.setVolumeCondition(dv, cdiv1beta1.DataVolumeBound, s, reason, message)
 	})
 }
 
-// complete takes what a volume's storage does not say from the class's profile, and makes room for the file system.
-func (v *Virt) complete(asked *cdiv1beta1.StorageSpec, spec *corev1.PersistentVolumeClaimSpec) error {
+// applyStorageProfile fills in defaults from the class's StorageProfile and adds the file system overhead.
+func (v *Virt) applyStorageProfile(requested *cdiv1beta1.StorageSpec, spec *corev1.PersistentVolumeClaimSpec) error {
 	name := ""
-	if class := v.storageClass(asked.StorageClassName); class != nil {
+	if class := v.storageClass(requested.StorageClassName); class != nil {
 		name, spec.StorageClassName = class.Name, &class.Name
 	}
 	profile, _, err := load[cdiv1beta1.StorageProfile](v.Store, resource.StorageProfiles, store.Key{Name: name})
@@ -178,43 +178,43 @@ func (v *Virt) complete(asked *cdiv1beta1.StorageSpec, spec *corev1.PersistentVo
 	}
 	if profile != nil {
 		for _, set := range profile.Status.ClaimPropertySets {
-			if asked.VolumeMode != nil && set.VolumeMode != nil && *asked.VolumeMode != *set.VolumeMode {
+			if requested.VolumeMode != nil && set.VolumeMode != nil && *requested.VolumeMode != *set.VolumeMode {
 				continue
 			}
-			if len(asked.AccessModes) == 0 && len(set.AccessModes) > 0 {
+			if len(requested.AccessModes) == 0 && len(set.AccessModes) > 0 {
 				spec.AccessModes = set.AccessModes[:1]
 			}
-			if asked.VolumeMode == nil && set.VolumeMode != nil {
+			if requested.VolumeMode == nil && set.VolumeMode != nil {
 				spec.VolumeMode = set.VolumeMode
 			}
 			break
 		}
 	}
-	if profile == nil && len(asked.AccessModes) == 0 {
+	if profile == nil && len(requested.AccessModes) == 0 {
 		return fmt.Errorf("%w %s", errNoAccessMode, name)
 	}
 	if *spec.VolumeMode == corev1.PersistentVolumeFilesystem {
-		size := math.Ceil(float64(asked.Resources.Requests.Storage().Value()) / (1 - overhead))
+		size := math.Ceil(float64(requested.Resources.Requests.Storage().Value()) / (1 - filesystemOverhead))
 		spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: *apiresource.NewQuantity(int64(size), apiresource.BinarySI)}
 	}
 	return nil
 }
 
-// room is how many bytes a pod can write to a PVC.
-func room(pvc *corev1.PersistentVolumeClaim) int64 {
+// usableBytes returns how much a pod can write to a PVC.
+func usableBytes(pvc *corev1.PersistentVolumeClaim) int64 {
 	if isBlock(pvc) {
 		return pvc.Status.Capacity.Storage().Value()
 	}
 	return freeSpace(pvc.Status.Capacity.Storage().AsApproximateFloat64())
 }
 
-// importRoom is the largest image that CDI can import into a PVC. The download goes to a scratch file system, also
-// for a Block volume.
-func importRoom(pvc *corev1.PersistentVolumeClaim) int64 {
+// maxImportSize returns the size of the largest image that CDI can import into a PVC. The download goes to a scratch
+// file system, even for a Block volume.
+func maxImportSize(pvc *corev1.PersistentVolumeClaim) int64 {
 	if isBlock(pvc) {
-		return freeSpace(float64(room(pvc)) / (1 - overhead))
+		return freeSpace(float64(usableBytes(pvc)) / (1 - filesystemOverhead))
 	}
-	return room(pvc)
+	return usableBytes(pvc)
 }
 
 // freeSpace approximates what a new file system of size bytes leaves to an unprivileged writer: the worse of XFS,
@@ -232,11 +232,11 @@ func setBound(pvc *corev1.PersistentVolumeClaim) {
 	pvc.Status.Capacity = corev1.ResourceList{corev1.ResourceStorage: *pvc.Spec.Resources.Requests.Storage()}
 }
 
-// newClaim makes the claim that CDI makes for a volume. What the guest will find is noted on it.
-func (v *Virt) newClaim(dv *cdiv1beta1.DataVolume) *corev1.PersistentVolumeClaim {
+// newPVC builds a DataVolume's PVC like CDI. The PVC inherits the guest content annotations.
+func (v *Virt) newPVC(dv *cdiv1beta1.DataVolume) *corev1.PersistentVolumeClaim {
 	pvc := &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Name: dv.Name, Namespace: dv.Namespace, Labels: map[string]string{"app": "containerized-data-importer"}, Annotations: maps.Clone(dv.Annotations),
-			Finalizers:      []string{claimFinalizer},
+			Finalizers:      []string{pvcFinalizer},
 			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(dv, resource.DataVolumes.GVK())}},
 		Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimPending},
 	}

@@ -13,27 +13,27 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/virt"
 )
 
-// FaultHelp explains the text of faults to people.
-const FaultHelp = `a fault is words that say which requests it hits (none: all of them) and what it does, as in
+// FaultHelp documents the fault syntax for --help.
+const FaultHelp = `a fault consists of request selectors (default: all requests) and effects, for example
 "verb=list resource=virtualmachines status=500 times=3":
   user=NAME verb=get|list|watch|create|update|patch|delete|deletecollection group=NAME resource=PLURAL[/SUBRESOURCE]
-  latency=DURATION     wait first
-  status=CODE          answer with it; retry-after=DURATION goes with it
-  deny                 answer 403 as if there were no right
-  hang                 never answer
-  drop, drop-answer    cut the connection before, or after, the request is carried out
-  watch-lag=DURATION   delay the events of watches
-  times=N              only so often
-and these happen once: drop-watches resource=PLURAL, expire resource=PLURAL (of resource versions)`
+  latency=DURATION     delay the request
+  status=CODE          respond with this status; retry-after=DURATION sets Retry-After
+  deny                 respond with 403, like an RBAC denial
+  hang                 never respond
+  drop, drop-answer    close the connection before, or after, executing the request
+  watch-lag=DURATION   delay watch events
+  times=N              affect only the next N requests
+one-time faults: drop-watches resource=PLURAL, expire resource=PLURAL (expires resource versions)`
 
 var verbs = []string{"get", "list", "watch", "create", "update", "patch", "delete", "deletecollection"}
 
-// flags are the words without a value.
+// flags returns the options that take no value.
 func (r *Rule) flags() map[string]*bool {
 	return map[string]*bool{"deny": &r.Deny, "hang": &r.Hang, "drop": &r.Drop, "drop-answer": &r.DropAnswer}
 }
 
-// names are the words with a text.
+// names returns the options that take a string.
 func (r *Rule) names() map[string]*string {
 	return map[string]*string{"user": &r.User, "verb": &r.Verb, "group": &r.Group, "resource": &r.Resource}
 }
@@ -46,57 +46,57 @@ func (r *Rule) numbers() map[string]*int {
 	return map[string]*int{"status": &r.Status, "times": &r.Times}
 }
 
-// ParseRule reads a fault in the words of FaultHelp.
+// ParseRule parses a fault. See FaultHelp for the syntax.
 func ParseRule(text string) (Rule, error) {
 	var r Rule
 	for word := range strings.FieldsSeq(text) {
-		if err := r.set(word); err != nil {
+		if err := r.setOption(word); err != nil {
 			return Rule{}, err
 		}
 	}
-	return r, r.check()
+	return r, r.validate()
 }
 
-func (r *Rule) set(word string) error {
-	name, value, given := strings.Cut(word, "=")
-	if flag, ok := r.flags()[name]; ok && !given {
+func (r *Rule) setOption(word string) error {
+	name, value, hasValue := strings.Cut(word, "=")
+	if flag, ok := r.flags()[name]; ok && !hasValue {
 		*flag = true
 		return nil
 	}
 	var err error
-	if text, ok := r.names()[name]; ok && given {
+	if text, ok := r.names()[name]; ok && hasValue {
 		*text = value
-	} else if d, ok := r.durations()[name]; ok && given {
+	} else if d, ok := r.durations()[name]; ok && hasValue {
 		*d, err = time.ParseDuration(value)
-	} else if n, ok := r.numbers()[name]; ok && given {
+	} else if n, ok := r.numbers()[name]; ok && hasValue {
 		*n, err = strconv.Atoi(value)
 	} else {
-		return fmt.Errorf("fault: %q is not understood (see kubevirt-redfish simulate --help)", word)
+		return fmt.Errorf("fault: unknown option %q (see kubevirt-redfish simulate --help)", word)
 	}
 	if err != nil {
-		return fmt.Errorf("fault: %q is not understood: %w", word, err)
+		return fmt.Errorf("fault: invalid option %q: %w", word, err)
 	}
 	return nil
 }
 
-func (r *Rule) check() error {
-	switch ends := r.ends(); {
-	case ends > 1:
-		return errors.New("fault: only one of status, deny, hang, drop and drop-answer can happen to a request")
-	case ends == 0 && r.Latency == 0 && r.WatchLag == 0:
-		return errors.New("fault: it does nothing")
+func (r *Rule) validate() error {
+	switch modes := r.countFailureModes(); {
+	case modes > 1:
+		return errors.New("fault: status, deny, hang, drop and drop-answer are mutually exclusive")
+	case modes == 0 && r.Latency == 0 && r.WatchLag == 0:
+		return errors.New("fault: no effect specified (see kubevirt-redfish simulate --help)")
 	case r.Status != 0 && (r.Status < http.StatusBadRequest || r.Status > 599):
-		return fmt.Errorf("fault: status %d is no failure", r.Status)
+		return fmt.Errorf("fault: status %d must be between 400 and 599", r.Status)
 	case r.Verb != "" && !slices.Contains(verbs, r.Verb):
-		return fmt.Errorf("fault: verb %q is none of %s", r.Verb, strings.Join(verbs, ", "))
+		return fmt.Errorf("fault: unknown verb %q: must be one of %s", r.Verb, strings.Join(verbs, ", "))
 	case min(time.Duration(r.Times), r.Latency, r.WatchLag, r.RetryAfter) < 0:
-		return errors.New("fault: a number is negative")
+		return errors.New("fault: counts and durations must not be negative")
 	}
 	return checkResource(r.Resource)
 }
 
-// ends counts what the rule does to a request, delays apart.
-func (r *Rule) ends() int {
+// countFailureModes counts the rule's effects other than delays.
+func (r *Rule) countFailureModes() int {
 	n := 0
 	for _, on := range r.flags() {
 		if *on {
@@ -109,7 +109,7 @@ func (r *Rule) ends() int {
 	return n
 }
 
-// checkResource refuses what is never asked for; empty means all.
+// checkResource rejects resources that the simulator does not serve. An empty target matches all.
 func checkResource(target string) error {
 	plural, _, _ := strings.Cut(target, "/")
 	served := func(t *resource.Type) bool { return t.Plural == plural }
@@ -121,10 +121,10 @@ func checkResource(target string) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("fault: there is no resource %q", target)
+	return fmt.Errorf("fault: unknown resource %q", target)
 }
 
-// String is the rule in words.
+// String returns the form that ParseRule accepts.
 func (r Rule) String() string {
 	var words []string
 	for name, value := range r.names() {
@@ -151,19 +151,19 @@ func (r Rule) String() string {
 	return strings.Join(words, " ")
 }
 
-// Inject puts a fault in the words of FaultHelp in force.
+// Inject parses and activates a fault. See FaultHelp for the syntax.
 func (f *Faults) Inject(text string) error {
-	once := map[string]func(string){"drop-watches": f.DropWatches, "expire": f.Expire}
+	oneShot := map[string]func(string){"drop-watches": f.DropWatches, "expire": f.Expire}
 	words := strings.Fields(text)
-	if len(words) > 0 && once[words[0]] != nil {
+	if len(words) > 0 && oneShot[words[0]] != nil {
 		plural, ok := strings.CutPrefix(strings.Join(words[1:], " "), "resource=")
 		if !ok || plural == "" {
-			return fmt.Errorf("fault: %s needs resource=PLURAL and nothing else", words[0])
+			return fmt.Errorf("fault: %s takes exactly one option, resource=PLURAL", words[0])
 		}
 		if err := checkResource(plural); err != nil {
 			return err
 		}
-		once[words[0]](plural)
+		oneShot[words[0]](plural)
 		return nil
 	}
 	r, err := ParseRule(text)
@@ -174,7 +174,7 @@ func (f *Faults) Inject(text string) error {
 	return nil
 }
 
-// Rules are the rules in force.
+// Rules returns the active rules.
 func (f *Faults) Rules() []Rule {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -185,9 +185,9 @@ func (f *Faults) Rules() []Rule {
 	return rules
 }
 
-// Clear takes all rules away.
+// Clear removes all rules.
 func (f *Faults) Clear() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.remove(func(*active) bool { return true })
+	f.remove(func(*activeRule) bool { return true })
 }

@@ -20,7 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// AdmitCreate does what KubeVirt's webhooks do to a new object: defaults, then checks.
+// AdmitCreate defaults and validates a new object, like KubeVirt's webhooks.
 func (v *Virt) AdmitCreate(t *resource.Type, d *store.Draft) error {
 	switch t {
 	case resource.VirtualMachines:
@@ -32,16 +32,16 @@ func (v *Virt) AdmitCreate(t *resource.Type, d *store.Draft) error {
 	case resource.Namespaces:
 		d.Meta.Finalizers = append(d.Meta.Finalizers, namespaceFinalizer)
 	case resource.PersistentVolumeClaims:
-		d.Meta.Finalizers = append(d.Meta.Finalizers, claimFinalizer)
+		d.Meta.Finalizers = append(d.Meta.Finalizers, pvcFinalizer)
 	case resource.KubeVirts:
-		return v.install(d)
+		return v.installKubeVirt(d)
 	case resource.CDIs:
 		return v.installCDI(d)
 	}
 	return nil
 }
 
-// AdmitUpdate checks a changed object.
+// AdmitUpdate validates an updated object.
 func (v *Virt) AdmitUpdate(t *resource.Type, d *store.Draft, old *store.Object) error {
 	switch t {
 	case resource.VirtualMachines:
@@ -71,7 +71,7 @@ func (v *Virt) AdmitUpdate(t *resource.Type, d *store.Draft, old *store.Object) 
 	return nil
 }
 
-// setVMDefaults is what KubeVirt writes into the template of a new VM.
+// setVMDefaults applies KubeVirt's defaults to the template of a new VM.
 func setVMDefaults(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	if s.Architecture == "" {
 		s.Architecture = architecture
@@ -87,7 +87,7 @@ func setVMDefaults(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	}
 }
 
-// admitVM checks the spec of a VM, and changes it first when mutate is given.
+// admitVM applies mutate, if not nil, and validates the VM's spec.
 func (v *Virt) admitVM(d *store.Draft, mutate func(*vmObject)) error {
 	vm := &vmObject{}
 	if raw, ok := d.Fields["spec"]; ok {
@@ -109,27 +109,25 @@ func (v *Virt) admitVM(d *store.Draft, mutate func(*vmObject)) error {
 	return deny(vmWebhook, v.checkVM(vm)...)
 }
 
-// vmiWebhook is the name of the webhook that checks changes of instances.
 const vmiWebhook = "virtualmachineinstances-update-validator.kubevirt.io"
 
-// vmWebhook is the name of the webhook that checks VMs.
 const vmWebhook = "virtualmachine-validator.kubevirt.io"
 
-// cause is one reason of a refusal.
+// cause is one reason for denying a request.
 type cause struct {
 	typ            metav1.CauseType
 	field, message string
 }
 
-// vmMutator is the name of the webhook that reads VMs first.
+// vmMutator is the first webhook to see a VM.
 const vmMutator = "virtualmachines-mutator.kubevirt.io"
 
-// RefuseType is the answer to a field of a VM that has the wrong type: want and got are those of JSON.
-func RefuseType(path, want, got string) error {
+// WrongTypeError returns the webhook's error for a mistyped VM field. want and got are JSON type names.
+func WrongTypeError(path, want, got string) error {
 	return deny(vmMutator, cause{metav1.CauseTypeFieldValueInvalid, path, fmt.Sprintf("%s in body must be of type %s: %q", path, want, got)})
 }
 
-// checkSchema is what the mutating webhook and the schema refuse before KubeVirt's own checks.
+// checkSchema runs the checks of the mutating webhook and the CRD schema, which precede the validating webhook.
 func checkSchema(name string, raw json.RawMessage, s *kubevirtv1.VirtualMachineSpec) error {
 	if s.Template == nil {
 		return deny(vmMutator, cause{metav1.CauseTypeFieldValueRequired, "spec.template", "spec.template in body is required"})
@@ -144,7 +142,7 @@ func checkSchema(name string, raw json.RawMessage, s *kubevirtv1.VirtualMachineS
 	}
 	for _, name := range []string{"annotations", "labels"} {
 		if string(spec.Template.Metadata[name]) == "null" {
-			return RefuseType("spec.template.metadata."+name, "object", "null")
+			return WrongTypeError("spec.template.metadata."+name, "object", "null")
 		}
 	}
 	known := []kubevirtv1.RebootPolicy{kubevirtv1.RebootPolicyReboot, kubevirtv1.RebootPolicyTerminate}
@@ -158,8 +156,7 @@ func checkSchema(name string, raw json.RawMessage, s *kubevirtv1.VirtualMachineS
 	})
 }
 
-// Warnings are what a client is told about an object that is admitted: by KubeVirt, and by us of annotations that no
-// guest understands.
+// Warnings returns KubeVirt's admission warnings for an object, plus one for each invalid guest annotation.
 func Warnings(t *resource.Type, d *store.Draft) []string {
 	var spec struct {
 		Running  *bool `json:"running"`
@@ -179,11 +176,11 @@ func Warnings(t *resource.Type, d *store.Draft) []string {
 	return list
 }
 
-// reservedLabels of an instance are KubeVirt's.
+// reservedLabels are the VMI labels that only KubeVirt may change.
 var reservedLabels = []string{kubevirtv1.CreatedByLabel, kubevirtv1.MigrationJobLabel, kubevirtv1.NodeNameLabel,
 	kubevirtv1.MigrationTargetNodeNameLabel, kubevirtv1.NodeSchedulable, kubevirtv1.InstallStrategyLabel}
 
-// deny is the answer of a validating webhook; nil without causes.
+// deny returns a webhook's rejection, or nil if there are no causes.
 func deny(webhook string, causes ...cause) error {
 	if len(causes) == 0 {
 		return nil
@@ -205,7 +202,7 @@ func (v *Virt) checkVM(vm *vmObject) []cause {
 	}
 	causes := checkStrategy(s)
 	causes = append(causes, v.checkDevices(&s.Template.Spec)...)
-	if s.Template.Spec.Domain.RebootPolicy != nil && !v.gate(RebootPolicyGate) {
+	if s.Template.Spec.Domain.RebootPolicy != nil && !v.isGateEnabled(RebootPolicyGate) {
 		causes = append(causes, cause{metav1.CauseTypeFieldValueInvalid, domainPath + ".rebootPolicy",
 			"RebootPolicy is specified but the " + RebootPolicyGate + " feature gate is not enabled"})
 	}
@@ -259,7 +256,7 @@ func (v *Virt) checkDevices(s *kubevirtv1.VirtualMachineInstanceSpec) []cause {
 		case volumeNamed(s.Volumes, disk.Name) != nil:
 		case disk.CDRom == nil:
 			causes = append(causes, cause{metav1.CauseTypeFieldValueInvalid, path + ".name", fmt.Sprintf("%s.Name '%s' not found.", path, disk.Name)})
-		case !v.gate(DeclarativeHotplugGate):
+		case !v.isGateEnabled(DeclarativeHotplugGate):
 			causes = append(causes, cause{metav1.CauseTypeFieldValueInvalid, path + ".name",
 				DeclarativeHotplugGate + " feature gate not enabled, cannot define an empty CD-ROM disk"})
 		}
