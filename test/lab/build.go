@@ -20,64 +20,64 @@ import (
 const (
 	kubernetesVersion = "v1.34.4"
 	kubevirtVersion   = "v1.9.0"
-	keptBuilds        = 3 // in the cache; one is about 320 MB
+	maxCachedBuilds   = 3 // about 320 MB each
 )
 
-// binaries is a folder with the built programs.
+// binaries is a directory of built programs.
 type binaries string
 
 func (b binaries) program(name string) string { return filepath.Join(string(b), name) }
 
-// Built is what Build did.
+// Built is the result of Build.
 type Built struct {
 	Dir    string
 	Cached bool // nothing had to be compiled
 	Wall   time.Duration
-	CPU    time.Duration // user and system, of the compiler and the linker
+	CPU    time.Duration // user and system time of go build
 }
 
-// target is one run of go build: the programs that carry the same version.
+// target is one go build invocation, for programs that share a version.
 type target struct {
 	ldflags  string
 	packages []string
 }
 
 var targets = []target{
-	{stamp(kubevirtVersion, "", "kubevirt.io/client-go/version"), []string{"./cmd/kvgen", "./cmd/virt", "./cmd/fakenode", "./cmd/supervise"}},
-	{stamp(kubernetesVersion, " -X %[1]s.gitMajor=1 -X %[1]s.gitMinor=34", "k8s.io/component-base/version", "k8s.io/client-go/pkg/version"), []string{"./cmd/controlplane"}},
+	{versionLDFlags(kubevirtVersion, "", "kubevirt.io/client-go/version"), []string{"./cmd/kvgen", "./cmd/virt", "./cmd/fakenode", "./cmd/supervise"}},
+	{versionLDFlags(kubernetesVersion, " -X %[1]s.gitMajor=1 -X %[1]s.gitMinor=34", "k8s.io/component-base/version", "k8s.io/client-go/pkg/version"), []string{"./cmd/controlplane"}},
 }
 
-// stamp is the linker's flags that make the version endpoints tell the version; without it they say v0.0.0-master.
-func stamp(version, more string, packages ...string) string {
+// versionLDFlags returns the linker flags that set the reported version, which is otherwise v0.0.0-master.
+func versionLDFlags(version, extra string, packages ...string) string {
 	var flags strings.Builder
 	flags.WriteString("-s -w")
 	for _, p := range packages {
 		fmt.Fprintf(&flags, " -X %[1]s.gitVersion=%[2]s -X %[1]s.gitTreeState=clean -X %[1]s.gitCommit=lab -X %[1]s.buildDate=2026-01-01T00:00:00Z", p, version)
-		if more != "" {
-			fmt.Fprintf(&flags, more, p)
+		if extra != "" {
+			fmt.Fprintf(&flags, extra, p)
 		}
 	}
 	return flags.String()
 }
 
-// DefaultCache is where builds are kept: kubevirt-redfish/lab in the user's cache folder.
+// DefaultCache returns kubevirt-redfish/lab in the user's cache directory.
 func DefaultCache() (string, error) {
 	dir, err := os.UserCacheDir()
 	return filepath.Join(dir, "kubevirt-redfish", "lab"), err
 }
 
-// Build compiles the programs of the module in source into a folder of cache that is named after all inputs, unless it is there.
-// Builds at the same time wait for each other.
+// Build compiles the programs module at source into a subdirectory of cache, named by a hash of its inputs. It reuses
+// an existing build. Concurrent builds are serialized.
 func Build(ctx context.Context, source, cache string, progress io.Writer) (Built, error) {
 	start := time.Now()
-	key, err := inputs(ctx, source)
+	key, err := hashInputs(ctx, source)
 	if err != nil {
 		return Built{}, err
 	}
 	if err := os.MkdirAll(cache, 0o755); err != nil {
 		return Built{}, err
 	}
-	unlock, err := lock(filepath.Join(cache, "lock"))
+	unlock, err := lockFile(filepath.Join(cache, "lock"))
 	if err != nil {
 		return Built{}, err
 	}
@@ -85,7 +85,7 @@ func Build(ctx context.Context, source, cache string, progress io.Writer) (Built
 	b := Built{Dir: filepath.Join(cache, key)}
 	if _, err := os.Stat(b.Dir); err == nil {
 		b.Cached, b.Wall = true, time.Since(start)
-		return b, os.Chtimes(b.Dir, time.Now(), time.Now()) // newest, so that it is kept
+		return b, os.Chtimes(b.Dir, time.Now(), time.Now()) // protects it from pruning
 	}
 	b.CPU, err = compile(ctx, source, cache, b.Dir, progress)
 	b.Wall = time.Since(start)
@@ -97,7 +97,7 @@ func compile(ctx context.Context, source, cache, dir string, progress io.Writer)
 	if err := os.RemoveAll(unfinished); err != nil {
 		return 0, err
 	}
-	if err := seed(cache, unfinished); err != nil {
+	if err := linkNewestBuild(cache, unfinished); err != nil {
 		return 0, err
 	}
 	var cpu time.Duration
@@ -115,15 +115,16 @@ func compile(ctx context.Context, source, cache, dir string, progress io.Writer)
 	if err := os.Rename(unfinished, dir); err != nil {
 		return cpu, err
 	}
-	return cpu, prune(cache)
+	return cpu, pruneBuilds(cache)
 }
 
-// seed links the newest build into dir: go build then skips every program that is up to date. It replaces files, never changes them.
-func seed(cache, dir string) error {
+// linkNewestBuild hard-links the newest build into dir, so that go build skips up-to-date programs. This is safe
+// because go build replaces files instead of modifying them.
+func linkNewestBuild(cache, dir string) error {
 	if err := os.Mkdir(dir, 0o755); err != nil {
 		return err
 	}
-	builds, err := builds(cache)
+	builds, err := listBuilds(cache)
 	if err != nil || len(builds) == 0 {
 		return err
 	}
@@ -140,13 +141,13 @@ func seed(cache, dir string) error {
 	return nil
 }
 
-// prune removes all but the newest builds. Programs that run do not mind.
-func prune(cache string) error {
-	builds, err := builds(cache)
+// pruneBuilds removes the oldest builds. Running programs are not affected.
+func pruneBuilds(cache string) error {
+	builds, err := listBuilds(cache)
 	if err != nil {
 		return err
 	}
-	for _, b := range builds[min(keptBuilds, len(builds)):] {
+	for _, b := range builds[min(maxCachedBuilds, len(builds)):] {
 		if err := os.RemoveAll(filepath.Join(cache, b.Name())); err != nil {
 			return err
 		}
@@ -154,8 +155,8 @@ func prune(cache string) error {
 	return nil
 }
 
-// builds lists the finished builds, newest first.
-func builds(cache string) ([]fs.FileInfo, error) {
+// listBuilds lists the finished builds, newest first.
+func listBuilds(cache string) ([]fs.FileInfo, error) {
 	entries, err := os.ReadDir(cache)
 	if err != nil {
 		return nil, err
@@ -174,11 +175,11 @@ func builds(cache string) ([]fs.FileInfo, error) {
 	return out, nil
 }
 
-// guestModel is the module that the programs share with the product, seen from theirs.
+// guestModel is the path of the guest module, relative to the programs module.
 const guestModel = "../../../kubevirt/guest"
 
-// inputs hashes everything that a build depends on: the modules' files, the flags and the compiler.
-func inputs(ctx context.Context, source string) (string, error) {
+// hashInputs hashes everything that a build depends on: the modules' files, the flags and the compiler.
+func hashInputs(ctx context.Context, source string) (string, error) {
 	sum := sha256.New()
 	cmd := exec.CommandContext(ctx, "go", "env", "GOVERSION", "GOOS", "GOARCH", "GOAMD64", "GOEXPERIMENT")
 	cmd.Dir, cmd.Stderr = source, os.Stderr
@@ -207,7 +208,7 @@ func hashSources(sum io.Writer, dir string) error {
 	})
 }
 
-func lock(file string) (unlock func(), err error) {
+func lockFile(file string) (unlock func(), err error) {
 	f, err := os.OpenFile(file, os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return nil, err

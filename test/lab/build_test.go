@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestBuildIsKeptAsLongAsItsSourcesStay(t *testing.T) {
+func TestBuildKeyChangesOnlyWithItsInputs(t *testing.T) {
 	t.Parallel()
 	root := t.TempDir()
 	write := func(name, text string) {
@@ -17,7 +17,7 @@ func TestBuildIsKeptAsLongAsItsSourcesStay(t *testing.T) {
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 	}
 	key := func() string {
-		k, err := inputs(t.Context(), filepath.Join(root, "test/lab/programs"))
+		k, err := hashInputs(t.Context(), filepath.Join(root, "test/lab/programs"))
 		require.NoError(t, err)
 		return k
 	}
@@ -26,17 +26,17 @@ func TestBuildIsKeptAsLongAsItsSourcesStay(t *testing.T) {
 	first := key()
 	require.Equal(t, first, key())
 	for name, tc := range map[string]struct {
-		file    string
-		another bool
+		file       string
+		wantChange bool
 	}{
-		"a program":                   {"test/lab/programs/main.go", true},
-		"the guest model":             {"kubevirt/guest/guest.go", true},
-		"a new file of it":            {"kubevirt/guest/new.go", true},
-		"a test":                      {"kubevirt/guest/guest_test.go", false},
-		"what the programs don't use": {"kubevirt/sim/sim.go", false},
+		"a program":              {"test/lab/programs/main.go", true},
+		"the guest model":        {"kubevirt/guest/guest.go", true},
+		"a new guest model file": {"kubevirt/guest/new.go", true},
+		"a test":                 {"kubevirt/guest/guest_test.go", false},
+		"an unrelated package":   {"kubevirt/sim/sim.go", false},
 	} {
 		before := key()
 		write(tc.file, "package other // "+name)
-		require.Equal(t, tc.another, before != key(), name)
+		require.Equal(t, tc.wantChange, before != key(), name)
 	}
 }

@@ -1,7 +1,9 @@
-// Package lab builds, starts and stops a real Kubernetes and KubeVirt control plane on loopback: etcd, kube-apiserver,
-// kube-controller-manager, kube-scheduler, virt-api and virt-controller are the real programs, compiled from their Go modules
-// (folder programs); one program of ours, fakenode, plays the nodes with their kubelets, virt-handlers and guests, storage and CDI.
+// Package lab builds, starts and stops a Kubernetes and KubeVirt control plane on loopback. etcd, kube-apiserver,
+// kube-controller-manager, kube-scheduler, virt-api and virt-controller are the real programs, compiled from their Go
+// modules in the programs directory. fakenode simulates kubelets, virt-handlers, guests, storage and CDI. Package
+// kubevirt/guest lists the annotations that control the simulated parts.
 //
-// It imports only the standard library and a YAML parser. The annotations that steer the stand-ins, all of them with prefix
-// guest.kubevirt-redfish.io/, are listed in package kubevirt/guest. Read Options, Up and Build first.
+// It imports only the standard library, its own kube package and a YAML parser.
+//
+// Read first: Options, Up, Build.
 package lab

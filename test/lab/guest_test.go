@@ -10,64 +10,64 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/kube"
 )
 
-// TestGuestLogTellsTheEnd is about what the stand-in writes down; what KubeVirt makes of it is in test/contract.
-func TestGuestLogTellsTheEnd(t *testing.T) {
+// This checks only fakenode's log. test/contract covers how KubeVirt reacts.
+func TestGuestLogRecordsTermination(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
-		machine machine
-		end     func(space)
-		want    string
+		vm        vmSpec
+		terminate func(testNamespace)
+		want      string
 	}{
-		"ignored ACPI": {machine{grace: 1, annotations: map[string]string{"ignore-acpi": "true"}},
-			func(s space) { s.stop(kube.Object{}) }, "end=killed"},
-		"grace period 0": {machine{annotations: map[string]string{"ignore-acpi": "true"}},
-			func(s space) { s.stop(kube.Object{"gracePeriod": 0}) }, `end=\w+ why="(VMI|launcher pod) was deleted, no grace period"`},
-		"shutdown":        {machine{}, func(s space) { s.stop(kube.Object{}) }, "end=off"},
-		"crash":           {machine{}, func(s space) { s.annotate("vm", "do", "crash") }, `end=crashed why="guest crashed"`},
-		"nothing to boot": {machine{grace: 1, annotations: map[string]string{"content.root": "blank"}}, func(s space) { s.stop(kube.Object{}) }, "end=killed"},
+		"ignored ACPI": {vmSpec{grace: 1, annotations: map[string]string{"ignore-acpi": "true"}},
+			func(s testNamespace) { s.stop(kube.Object{}) }, "end=killed"},
+		"grace period 0": {vmSpec{annotations: map[string]string{"ignore-acpi": "true"}},
+			func(s testNamespace) { s.stop(kube.Object{"gracePeriod": 0}) }, `end=\w+ why="(VMI|launcher pod) was deleted, no grace period"`},
+		"shutdown":        {vmSpec{}, func(s testNamespace) { s.stop(kube.Object{}) }, "end=off"},
+		"crash":           {vmSpec{}, func(s testNamespace) { s.annotate("vm", "do", "crash") }, `end=crashed why="guest crashed"`},
+		"nothing to boot": {vmSpec{grace: 1, annotations: map[string]string{"content.root": "blank"}}, func(s testNamespace) { s.stop(kube.Object{}) }, "end=killed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := newSpace(t)
-			s.start("vm", c.machine)
-			before := s.running("vm")
-			c.end(s)
-			s.eventually("the instance is gone", "true", func() string { return fmt.Sprint(uid(s.vmi("vm")) != uid(before)) })
+			s := newNamespace(t)
+			s.createVM("vm", c.vm)
+			before := s.waitRunning("vm")
+			c.terminate(s)
+			s.eventually("the VMI is gone", "true", func() string { return fmt.Sprint(uid(s.vmi("vm")) != uid(before)) })
 			require.Regexp(t, c.want, s.guestLog("vm"))
 		})
 	}
 }
 
-func (s space) stop(options kube.Object) {
+func (s testNamespace) stop(options kube.Object) {
 	s.Helper()
-	_, err := s.Do(s.Context(), http.MethodPut, s.path(subs, onVM, "vm")+"/stop", options, nil)
+	_, err := s.Do(s.Context(), http.MethodPut, s.path(subresources, vms, "vm")+"/stop", options, nil)
 	require.NoError(s, err)
 }
 
 func TestScreenshot(t *testing.T) {
 	t.Parallel()
-	s := newSpace(t)
-	s.start("vm", machine{})
-	s.running("vm")
-	code, err := s.Do(s.Context(), http.MethodGet, s.path(subs, onVMI, "vm")+"/vnc/screenshot", nil, nil)
+	s := newNamespace(t)
+	s.createVM("vm", vmSpec{})
+	s.waitRunning("vm")
+	code, err := s.Do(s.Context(), http.MethodGet, s.path(subresources, vmis, "vm")+"/vnc/screenshot", nil, nil)
 	require.NoError(s, err)
 	require.Equal(s, http.StatusOK, code)
 }
 
-func TestLostNodeKeepsItsVMIRunningButNotReady(t *testing.T) {
-	ownLab(t)
-	s := newSpace(t)
-	s.start("vm", machine{})
-	s.eventually("ready", "True", func() string { return conditionOf(s.vmi("vm"), "Ready") })
+func TestNodeFailureLeavesVMIRunningButNotReady(t *testing.T) {
+	requireOwnLab(t)
+	s := newNamespace(t)
+	s.createVM("vm", vmSpec{})
+	s.eventually("ready", "True", func() string { return conditionStatus(s.vmi("vm"), "Ready") })
 	node := s.vmi("vm").Text("status", "nodeName")
 	down := func(value any) {
-		require.NoError(t, s.Patch(t.Context(), "/api/v1/nodes/"+node, kube.Object{"metadata": map[string]any{"annotations": map[string]any{annotation + "node-down": value}}}, nil))
+		require.NoError(t, s.Patch(t.Context(), "/api/v1/nodes/"+node, kube.Object{"metadata": map[string]any{"annotations": map[string]any{guestPrefix + "node-down": value}}}, nil))
 	}
 	down("true")
-	s.eventually("not ready", "False", func() string { return conditionOf(s.vmi("vm"), "Ready") })
+	s.eventually("not ready", "False", func() string { return conditionStatus(s.vmi("vm"), "Ready") })
 	require.Equal(t, "Running", s.vmi("vm").Text("status", "phase"))
-	code, _ := s.Do(t.Context(), http.MethodPut, s.path(subs, onVMI, "vm")+"/pause", kube.Object{}, nil)
-	require.GreaterOrEqual(t, code, http.StatusInternalServerError, "virt-handler of a lost node must not answer")
+	code, _ := s.Do(t.Context(), http.MethodPut, s.path(subresources, vmis, "vm")+"/pause", kube.Object{}, nil)
+	require.GreaterOrEqual(t, code, http.StatusInternalServerError, "virt-handler on a failed node must not respond")
 	down(nil)
-	s.eventually("ready again", "True", func() string { return conditionOf(s.vmi("vm"), "Ready") })
+	s.eventually("ready again", "True", func() string { return conditionStatus(s.vmi("vm"), "Ready") })
 }

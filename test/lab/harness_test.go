@@ -16,17 +16,17 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/kube"
 )
 
-// suite is the lab that the tests share: that of LAB_KUBECONFIG, or one of their own.
+// suite is the shared lab: the one at LAB_KUBECONFIG, or one that TestMain starts.
 var suite struct {
 	kubeconfig string
-	programs   string // built for an own lab; empty for one of somebody else
+	programs   string // empty for an external lab
 }
 
 func TestMain(m *testing.M) { os.Exit(run(m)) }
 
 func run(m *testing.M) int {
 	flag.Parse()
-	_ = flag.Set("test.parallel", "8") // the tests wait, they do not compute
+	_ = flag.Set("test.parallel", "8") // the tests mostly wait
 	suite.kubeconfig = os.Getenv("LAB_KUBECONFIG")
 	if suite.kubeconfig != "" || testing.Short() {
 		return m.Run()
@@ -69,39 +69,39 @@ func startSuite(state string) error {
 	return err
 }
 
-// ownLab skips a test that would disturb other users of the lab.
-func ownLab(t *testing.T) {
+// requireOwnLab skips a test that would disrupt other users of an external lab.
+func requireOwnLab(t *testing.T) {
 	t.Helper()
 	if suite.programs == "" {
-		t.Skip("needs a lab of its own: LAB_KUBECONFIG is set, or -short")
+		t.Skip("needs a dedicated lab: unset LAB_KUBECONFIG and run without -short")
 	}
 }
 
-// space is a namespace of one test, deleted at its end.
-type space struct {
+// testNamespace is a per-test namespace that is deleted on cleanup.
+type testNamespace struct {
 	*testing.T
 	*kube.Client
 	name string
 }
 
-func newSpace(t *testing.T) space {
+func newNamespace(t *testing.T) testNamespace {
 	t.Helper()
 	if suite.kubeconfig == "" {
-		t.Skip("needs a lab: -short, and LAB_KUBECONFIG is not set")
+		t.Skip("needs a lab: set LAB_KUBECONFIG or run without -short")
 	}
-	return spaceIn(t, suite.kubeconfig)
+	return newNamespaceIn(t, suite.kubeconfig)
 }
 
-func spaceIn(t *testing.T, kubeconfig string) space {
+func newNamespaceIn(t *testing.T, kubeconfig string) testNamespace {
 	t.Helper()
 	config, err := kube.ReadConfig(kubeconfig)
 	require.NoError(t, err)
 	client, err := kube.New(config)
 	require.NoError(t, err)
-	var made kube.Object
-	_, err = client.Do(t.Context(), http.MethodPost, "/api/v1/namespaces", kube.Object{"metadata": map[string]any{"generateName": "test-"}}, &made)
+	var created kube.Object
+	_, err = client.Do(t.Context(), http.MethodPost, "/api/v1/namespaces", kube.Object{"metadata": map[string]any{"generateName": "test-"}}, &created)
 	require.NoError(t, err)
-	s := space{T: t, Client: client, name: made.Text("metadata", "name")}
+	s := testNamespace{T: t, Client: client, name: created.Text("metadata", "name")}
 	t.Cleanup(func() {
 		_, err := client.Do(context.Background(), http.MethodDelete, "/api/v1/namespaces/"+s.name, nil, nil)
 		require.NoError(t, err)
@@ -109,28 +109,22 @@ func spaceIn(t *testing.T, kubeconfig string) space {
 	return s
 }
 
-// in is the same namespace for a subtest: making one is cheap, but deleting one costs a request for each kind.
-func (s space) in(t *testing.T) space {
-	s.T = t
-	return s
-}
-
 const (
-	onVM, onVMI = "virtualmachines", "virtualmachineinstances"
+	vms, vmis = "virtualmachines", "virtualmachineinstances"
 
-	core       = "/api/v1"
-	kubevirt   = "/apis/kubevirt.io/v1"
-	subs       = "/apis/subresources.kubevirt.io/v1"
-	cdi        = "/apis/cdi.kubevirt.io/v1beta1"
-	annotation = "guest.kubevirt-redfish.io/"
+	core         = "/api/v1"
+	kubevirt     = "/apis/kubevirt.io/v1"
+	subresources = "/apis/subresources.kubevirt.io/v1"
+	cdi          = "/apis/cdi.kubevirt.io/v1beta1"
+	guestPrefix  = "guest.kubevirt-redfish.io/"
 )
 
-func (s space) path(group, kind, name string) string {
+func (s testNamespace) path(group, kind, name string) string {
 	return strings.TrimSuffix(fmt.Sprintf("%s/namespaces/%s/%s/%s", group, s.name, kind, name), "/")
 }
 
-// get returns nil for an object that is not there.
-func (s space) get(group, kind, name string) kube.Object {
+// get returns nil if the object does not exist.
+func (s testNamespace) get(group, kind, name string) kube.Object {
 	s.Helper()
 	var o kube.Object
 	code, err := s.Do(s.Context(), http.MethodGet, s.path(group, kind, name), nil, &o)
@@ -141,38 +135,40 @@ func (s space) get(group, kind, name string) kube.Object {
 	return o
 }
 
-func (s space) vm(name string) kube.Object {
+func (s testNamespace) vm(name string) kube.Object {
 	s.Helper()
 	return s.get(kubevirt, "virtualmachines", name)
 }
-func (s space) vmi(name string) kube.Object {
+func (s testNamespace) vmi(name string) kube.Object {
 	s.Helper()
 	return s.get(kubevirt, "virtualmachineinstances", name)
 }
 
-func (s space) create(group, kind string, o kube.Object) {
+func (s testNamespace) create(group, kind string, o kube.Object) {
 	s.Helper()
 	_, err := s.Do(s.Context(), http.MethodPost, s.path(group, kind, ""), o, nil)
 	require.NoError(s, err)
 }
 
-func (s space) patch(group, kind, name string, patch kube.Object) {
+func (s testNamespace) patch(group, kind, name string, patch kube.Object) {
 	s.Helper()
 	require.NoError(s, s.Patch(s.Context(), s.path(group, kind, name), patch, nil))
 }
 
-// annotate sets a guest's annotation on a VMI; nil takes it away.
-func (s space) annotate(vmi, key string, value any) {
+// annotate sets a guest annotation on a VMI. A nil value removes it.
+func (s testNamespace) annotate(vmi, key string, value any) {
 	s.Helper()
-	s.patch(kubevirt, "virtualmachineinstances", vmi, kube.Object{"metadata": map[string]any{"annotations": map[string]any{annotation + key: value}}})
+	s.patch(kubevirt, "virtualmachineinstances", vmi, kube.Object{"metadata": map[string]any{"annotations": map[string]any{guestPrefix + key: value}}})
 }
 
-func note(o kube.Object, key string) string { return o.Text("metadata", "annotations", annotation+key) }
+func guestAnnotation(o kube.Object, key string) string {
+	return o.Text("metadata", "annotations", guestPrefix+key)
+}
 
 func uid(o kube.Object) string { return o.Text("metadata", "uid") }
 
-// conditionOf is "True", "False" or empty.
-func conditionOf(o kube.Object, kind string) string { return condition(o, kind).Text("status") }
+// conditionStatus returns "True", "False" or "".
+func conditionStatus(o kube.Object, kind string) string { return condition(o, kind).Text("status") }
 
 func condition(o kube.Object, kind string) kube.Object {
 	status, _ := o["status"].(map[string]any)
@@ -185,35 +181,35 @@ func condition(o kube.Object, kind string) kube.Object {
 	return nil
 }
 
-const patience = 2 * time.Minute // for what takes a second on an idle machine
+const waitTimeout = 2 * time.Minute // generous; most waits take about a second
 
-// eventually asks until got returns want.
-func (s space) eventually(what, want string, got func() string) {
+// eventually polls until got returns want.
+func (s testNamespace) eventually(description, want string, got func() string) {
 	s.Helper()
 	tick := time.NewTicker(250 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(patience); ; <-tick.C {
+	for deadline := time.Now().Add(waitTimeout); ; <-tick.C {
 		last := got()
 		if last == want {
 			return
 		}
 		if time.Now().After(deadline) {
-			require.Equal(s, want, last, what)
+			require.Equal(s, want, last, description)
 		}
 	}
 }
 
-// machine describes a VM to create, with runStrategy Always; the zero value has a container disk.
-type machine struct {
+// vmSpec describes a VM with runStrategy Always. The zero value has a container disk.
+type vmSpec struct {
 	disk        string // DataVolume; empty: a container disk
 	cd          string // DataVolume in a hotpluggable tray; "empty" for an empty tray
-	cdFirst     bool   // in boot order, else the disk
+	cdFirst     bool   // boot the CD before the disk
 	reboot      string // rebootPolicy
-	grace       int    // termination grace period in seconds; 0 stands for 60
+	grace       int    // termination grace period in seconds; default 60
 	annotations map[string]string
 }
 
-func (m machine) object(name string) kube.Object {
+func (m vmSpec) object(name string) kube.Object {
 	diskOrder, cdOrder := 1, 2
 	if m.cdFirst {
 		diskOrder, cdOrder = 2, 1
@@ -241,7 +237,7 @@ func (m machine) object(name string) kube.Object {
 	}
 	annotations := map[string]any{}
 	for k, v := range m.annotations {
-		annotations[annotation+k] = v
+		annotations[guestPrefix+k] = v
 	}
 	spec := map[string]any{
 		"evictionStrategy": "None", "terminationGracePeriodSeconds": grace,
@@ -257,25 +253,25 @@ func cdVolume(dataVolume string) map[string]any {
 	return map[string]any{"name": "cd", "dataVolume": map[string]any{"name": dataVolume, "hotpluggable": true}}
 }
 
-func (s space) start(name string, m machine) {
+func (s testNamespace) createVM(name string, m vmSpec) {
 	s.Helper()
 	s.create(kubevirt, "virtualmachines", m.object(name))
 }
 
-// running waits for a VMI in phase Running.
-func (s space) running(name string) kube.Object {
+// waitRunning waits for a VMI in phase Running.
+func (s testNamespace) waitRunning(name string) kube.Object {
 	s.Helper()
 	s.eventually(name+" runs", "Running", func() string { return s.vmi(name).Text("status", "phase") })
 	return s.vmi(name)
 }
 
-func (s space) bootedFrom(name, want string) {
+func (s testNamespace) waitBootedFrom(name, want string) {
 	s.Helper()
-	s.eventually(name+" boots", want, func() string { return note(s.vmi(name), "booted-from") })
+	s.eventually(name+" boots", want, func() string { return guestAnnotation(s.vmi(name), "booted-from") })
 }
 
-// guestLog is what happened to all VMIs of that name.
-func (s space) guestLog(name string) string {
+// guestLog returns the log of all VMIs with this name.
+func (s testNamespace) guestLog(name string) string {
 	s.Helper()
 	return s.get(core, "configmaps", "guest-log-"+name).Text("data", "log")
 }

@@ -7,16 +7,16 @@ import (
 	"strings"
 )
 
-// startKubernetes starts etcd and Kubernetes' own programs, and ends when a pod could be made.
+// startKubernetes starts etcd and the Kubernetes control plane, and waits for the API server.
 func (l *lab) startKubernetes(ctx context.Context) error {
 	if err := l.start("etcd", append([]string{l.bin.program("controlplane"), "etcd"}, l.etcdFlags()...)...); err != nil {
 		return err
 	}
-	// kube-apiserver waits for etcd by itself
+	// kube-apiserver retries until etcd is up.
 	if err := l.start("kube-apiserver", append([]string{l.bin.program("controlplane"), "kube-apiserver"}, l.apiserverFlags()...)...); err != nil {
 		return err
 	}
-	if err := l.await(ctx, "kube-apiserver", func(ctx context.Context) error { return l.get(ctx, "/readyz") }); err != nil {
+	if err := l.waitFor(ctx, "kube-apiserver", func(ctx context.Context) error { return l.get(ctx, "/readyz") }); err != nil {
 		return err
 	}
 	if err := l.start("kube-controller-manager", append([]string{l.bin.program("controlplane"), "kube-controller-manager"}, l.controllerManagerFlags()...)...); err != nil {
@@ -25,7 +25,7 @@ func (l *lab) startKubernetes(ctx context.Context) error {
 	return l.start("kube-scheduler", append([]string{l.bin.program("controlplane"), "kube-scheduler"}, l.schedulerFlags()...)...)
 }
 
-// get asks for a path of the API server whose answer is no JSON or does not matter.
+// get requests a path and discards the response body.
 func (l *lab) get(ctx context.Context, path string) error {
 	_, err := l.api.Do(ctx, http.MethodGet, path, nil, nil)
 	return err

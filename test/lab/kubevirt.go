@@ -17,24 +17,25 @@ const (
 	leaderLease = "/apis/coordination.k8s.io/v1/namespaces/kubevirt/leases/virt-controller"
 )
 
-// startKubeVirt installs what virt-operator would, starts KubeVirt's programs and the stand-ins, and ends when a VM could be started.
+// startKubeVirt does virt-operator's job: it installs KubeVirt, starts its programs and fakenode, and waits until VMs
+// can run.
 func (l *lab) startKubeVirt(ctx context.Context) error {
-	if err := l.generate(ctx); err != nil {
+	if err := l.generateManifests(ctx); err != nil {
 		return err
 	}
-	crds, err := l.manifest("crds.json")
+	crds, err := l.readManifest("crds.json")
 	if err != nil {
 		return err
 	}
 	objects := []kube.Object{l.kubeVirt()}
 	if !l.isReal() {
-		// CDI's kinds come before virt-api and virt-controller start: these exit when they appear later
-		crds, objects = append(crds, customResources()...), append(objects, storageObjects()...)
+		// Install CDI's CRDs first: virt-api and virt-controller exit if they appear later.
+		crds, objects = append(crds, cdiCRDs()...), append(objects, storageObjects()...)
 	}
 	if err := l.apply(ctx, crds...); err != nil {
 		return err
 	}
-	if err := l.await(ctx, "custom resources", func(ctx context.Context) error { return l.served(ctx, crds) }); err != nil {
+	if err := l.waitFor(ctx, "custom resources", func(ctx context.Context) error { return l.checkCRDsServed(ctx, crds) }); err != nil {
 		return err
 	}
 	if err := l.apply(ctx, kube.Object{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": namespace}}); err != nil {
@@ -53,7 +54,7 @@ func (l *lab) startKubeVirt(ctx context.Context) error {
 }
 
 func (l *lab) startPrograms(ctx context.Context) error {
-	// a leader that was stopped has left its lease, which would have to run out first
+	// Delete the lease of a previous run instead of waiting for it to expire.
 	if _, err := l.api.Do(ctx, http.MethodDelete, leaderLease, nil, nil); err != nil && kube.Code(err) != http.StatusNotFound {
 		return err
 	}
@@ -66,31 +67,31 @@ func (l *lab) startPrograms(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := l.await(ctx, "virt-api", l.virtAPIHealthy); err != nil {
+	if err := l.waitFor(ctx, "virt-api", l.checkVirtAPI); err != nil {
 		return err
 	}
 	if err := l.applyFiles(ctx, "virt-handler.json", "registration.json"); err != nil {
 		return err
 	}
-	for what, ready := range map[string]func(context.Context) error{
+	for component, ready := range map[string]func(context.Context) error{
 		"subresources": func(ctx context.Context) error { return l.get(ctx, "/apis/subresources.kubevirt.io/v1") },
 		"virt-controller": func(ctx context.Context) error {
 			return l.get(ctx, "/apis/coordination.k8s.io/v1/namespaces/kubevirt/leases/virt-controller")
 		},
-		"nodes": l.nodesReady,
-		"default account": func(ctx context.Context) error {
+		"nodes": l.checkNodesReady,
+		"default ServiceAccount": func(ctx context.Context) error {
 			return l.get(ctx, "/api/v1/namespaces/default/serviceaccounts/default")
 		},
 	} {
-		if err := l.await(ctx, what, ready); err != nil {
+		if err := l.waitFor(ctx, component, ready); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// generate lets kvgen write KubeVirt's manifests.
-func (l *lab) generate(ctx context.Context) error {
+// generateManifests runs kvgen.
+func (l *lab) generateManifests(ctx context.Context) error {
 	cmd := exec.CommandContext(ctx, l.bin.program("kvgen"), "-dir", l.manifests(), "-ca", l.pki("kubevirt-ca.crt"),
 		"-virt-api-port", fmt.Sprint(l.virtAPI), "-version", kubevirtVersion)
 	if out, err := cmd.CombinedOutput(); err != nil {
@@ -101,7 +102,7 @@ func (l *lab) generate(ctx context.Context) error {
 
 func (l *lab) applyFiles(ctx context.Context, names ...string) error {
 	for _, name := range names {
-		objects, err := l.manifest(name)
+		objects, err := l.readManifest(name)
 		if err != nil {
 			return err
 		}
@@ -112,7 +113,7 @@ func (l *lab) applyFiles(ctx context.Context, names ...string) error {
 	return nil
 }
 
-// apply applies objects side by side.
+// apply applies objects concurrently.
 func (l *lab) apply(ctx context.Context, objects ...kube.Object) error {
 	errs := make([]error, len(objects))
 	var wg sync.WaitGroup
@@ -128,8 +129,8 @@ func (l *lab) apply(ctx context.Context, objects ...kube.Object) error {
 	return errors.Join(errs...)
 }
 
-// served asks discovery for the kinds that custom resource definitions declare: it lists them once they are established.
-func (l *lab) served(ctx context.Context, crds []kube.Object) error {
+// checkCRDsServed checks that the CRDs are established, by looking their kinds up in discovery.
+func (l *lab) checkCRDsServed(ctx context.Context, crds []kube.Object) error {
 	for _, crd := range crds {
 		spec := kube.Object(crd["spec"].(map[string]any))
 		for _, v := range spec["versions"].([]any) {
@@ -145,30 +146,30 @@ func (l *lab) served(ctx context.Context, crds []kube.Object) error {
 	return nil
 }
 
-// nodesReady asks for the nodes and for virt-handler's pods on them.
-func (l *lab) nodesReady(ctx context.Context) error {
-	var daemons struct {
+// checkNodesReady checks that all nodes and their virt-handler pods are ready.
+func (l *lab) checkNodesReady(ctx context.Context) error {
+	var daemonSet struct {
 		Status struct{ NumberReady int }
 	}
-	if _, err := l.api.Do(ctx, http.MethodGet, "/apis/apps/v1/namespaces/kubevirt/daemonsets/virt-handler", nil, &daemons); err != nil {
+	if _, err := l.api.Do(ctx, http.MethodGet, "/apis/apps/v1/namespaces/kubevirt/daemonsets/virt-handler", nil, &daemonSet); err != nil {
 		return err
 	}
-	if daemons.Status.NumberReady != l.Nodes {
-		return fmt.Errorf("%d of %d virt-handlers are ready", daemons.Status.NumberReady, l.Nodes)
+	if daemonSet.Status.NumberReady != l.Nodes {
+		return fmt.Errorf("%d of %d virt-handlers are ready", daemonSet.Status.NumberReady, l.Nodes)
 	}
 	var nodes struct{ Items []kube.Object }
 	if _, err := l.api.Do(ctx, http.MethodGet, "/api/v1/nodes", nil, &nodes); err != nil {
 		return err
 	}
 	for _, n := range nodes.Items {
-		if !conditionTrue(n, "Ready") {
+		if !isConditionTrue(n, "Ready") {
 			return fmt.Errorf("%s is not ready", n.Text("metadata", "name"))
 		}
 	}
 	return nil
 }
 
-func conditionTrue(o kube.Object, kind string) bool {
+func isConditionTrue(o kube.Object, kind string) bool {
 	status, _ := o["status"].(map[string]any)
 	conditions, _ := status["conditions"].([]any)
 	for _, c := range conditions {
@@ -196,7 +197,7 @@ func (l *lab) virtControllerCommand() []string {
 		"--launcher-image", "lab.invalid/kubevirt/virt-launcher:" + kubevirtVersion,
 		"--exporter-image", "lab.invalid/kubevirt/virt-exportserver:" + kubevirtVersion,
 		"--prom-cert-file", l.pki("virt-controller.crt"), "--prom-key-file", l.pki("virt-controller.key"),
-		// it ends when it loses its lease, which the default of 15 s makes it do on a busy machine
+		// virt-controller exits if it loses its lease, and the default 15 s is too short under load.
 		"--leader-elect-lease-duration", "40s", "--leader-elect-renew-deadline", "30s", "--leader-elect-retry-period", "3s",
 	}
 }

@@ -18,13 +18,13 @@ import (
 
 const mebibyte = 1 << 20
 
-// image is a medium of a program: the line that says what it is, and padding.
-func image(program string) []byte {
+// newImage returns a GUEST-CONTENT header followed by padding.
+func newImage(program string) []byte {
 	return append([]byte("GUEST-CONTENT "+program+"\n"), bytes.Repeat([]byte{0}, 3*mebibyte)...)
 }
 
-// serve serves images by path; what is not there is 404.
-func serve(t *testing.T, images map[string][]byte) string {
+// serveImages serves images by path and returns the server's URL.
+func serveImages(t *testing.T, images map[string][]byte) string {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		content, ok := images[r.URL.Path]
@@ -38,8 +38,8 @@ func serve(t *testing.T, images map[string][]byte) string {
 	return server.URL
 }
 
-// volume makes a DataVolume; without a URL it is a blank disk.
-func (s space) volume(name, url string) {
+// createDataVolume imports url, or creates a blank disk if url is empty.
+func (s testNamespace) createDataVolume(name, url string) {
 	s.Helper()
 	source := map[string]any{"blank": map[string]any{}}
 	if url != "" {
@@ -50,32 +50,35 @@ func (s space) volume(name, url string) {
 		"metadata": map[string]any{"name": name}, "spec": map[string]any{"source": source, "storage": storage}})
 }
 
-func (s space) dv(name string) kube.Object { s.Helper(); return s.get(cdi, "datavolumes", name) }
-func (s space) pvc(name string) kube.Object {
+func (s testNamespace) dv(name string) kube.Object {
+	s.Helper()
+	return s.get(cdi, "datavolumes", name)
+}
+func (s testNamespace) pvc(name string) kube.Object {
 	s.Helper()
 	return s.get(core, "persistentvolumeclaims", name)
 }
 
-func (s space) dvPhase(name, want string) {
+func (s testNamespace) waitForDVPhase(name, want string) {
 	s.Helper()
 	s.eventually("phase of "+name, want, func() string { return s.dv(name).Text("status", "phase") })
 }
 
 func TestImport(t *testing.T) {
 	t.Parallel()
-	live := image("live")
-	url := serve(t, map[string][]byte{"/live.iso": live})
-	for name, check := range map[string]func(space){
-		"content and program of the medium are told": func(s space) {
-			s.volume("v", url+"/live.iso")
-			s.dvPhase("v", "Succeeded")
+	live := newImage("live")
+	url := serveImages(t, map[string][]byte{"/live.iso": live})
+	for name, check := range map[string]func(testNamespace){
+		"records digest and content on the PVC": func(s testNamespace) {
+			s.createDataVolume("v", url+"/live.iso")
+			s.waitForDVPhase("v", "Succeeded")
 			sum := sha256.Sum256(live)
-			require.Equal(s, hex.EncodeToString(sum[:]), note(s.pvc("v"), "content-sha256"))
-			require.Equal(s, "live", note(s.pvc("v"), "content"))
+			require.Equal(s, hex.EncodeToString(sum[:]), guestAnnotation(s.pvc("v"), "content-sha256"))
+			require.Equal(s, "live", guestAnnotation(s.pvc("v"), "content"))
 			require.Equal(s, "Bound", s.pvc("v").Text("status", "phase"))
 		},
-		"only from loopback": func(s space) {
-			s.volume("v", "http://192.0.2.1/live.iso")
+		"only from loopback": func(s testNamespace) {
+			s.createDataVolume("v", "http://192.0.2.1/live.iso")
 			s.eventually("refused", "true", func() string {
 				return fmt.Sprint(strings.Contains(condition(s.dv("v"), "Running").Text("message"), "192.0.2.1:80 is not a loopback address"))
 			})
@@ -83,30 +86,30 @@ func TestImport(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			check(newSpace(t))
+			check(newNamespace(t))
 		})
 	}
 }
 
-func TestInstallerWithTerminateGivesANewVMIWithTheBootOrderPatchedMeanwhile(t *testing.T) {
+func TestTerminateRebootAppliesPatchedBootOrder(t *testing.T) {
 	t.Parallel()
-	s := newSpace(t)
-	url := serve(t, map[string][]byte{"/installer.iso": image("installer after=2s then=reboot")})
-	s.volume("disk", "")
-	s.volume("iso", url+"/installer.iso")
-	s.dvPhase("iso", "Succeeded")
-	s.start("vm", machine{disk: "disk", cd: "iso", cdFirst: true, reboot: "Terminate"})
-	s.bootedFrom("vm", "cd")
+	s := newNamespace(t)
+	url := serveImages(t, map[string][]byte{"/installer.iso": newImage("installer after=2s then=reboot")})
+	s.createDataVolume("disk", "")
+	s.createDataVolume("iso", url+"/installer.iso")
+	s.waitForDVPhase("iso", "Succeeded")
+	s.createVM("vm", vmSpec{disk: "disk", cd: "iso", cdFirst: true, reboot: "Terminate"})
+	s.waitBootedFrom("vm", "cd")
 	before := s.vmi("vm")
-	s.patch(kubevirt, onVM, "vm", kube.Object{"spec": machine{disk: "disk", cd: "iso", reboot: "Terminate"}.object("vm")["spec"]})
+	s.patch(kubevirt, vms, "vm", kube.Object{"spec": vmSpec{disk: "disk", cd: "iso", reboot: "Terminate"}.object("vm")["spec"]})
 	s.eventually("a new VMI from disk", "root true", func() string {
-		now := s.vmi("vm")
-		if uid(now) == uid(before) {
-			return note(now, "booted-from")
+		current := s.vmi("vm")
+		if uid(current) == uid(before) {
+			return guestAnnotation(current, "booted-from")
 		}
-		return note(now, "booted-from") + " true"
+		return guestAnnotation(current, "booted-from") + " true"
 	})
-	require.Equal(t, "os", note(s.pvc("disk"), "content"))
-	require.Equal(t, "cd", note(s.pvc("disk"), "installed-from"))
+	require.Equal(t, "os", guestAnnotation(s.pvc("disk"), "content"))
+	require.Equal(t, "cd", guestAnnotation(s.pvc("disk"), "installed-from"))
 	require.Contains(t, s.guestLog("vm"), `end=off why="installer reboot with rebootPolicy Terminate"`)
 }

@@ -9,33 +9,33 @@ import (
 	"time"
 )
 
-// Options of a lab. State is needed; the zero values of the others mean the defaults that DefaultOptions returns.
+// Options configures a lab. Start from DefaultOptions and set State.
 type Options struct {
-	// State is the folder for keys, etcd's data, logs and process records. One lab per folder.
+	// State is the directory for keys, etcd data, logs and process records. Each lab needs its own.
 	State string `json:"state"`
-	// PortBase is the first of the 100 ports that a lab may use, see Ports; 0 takes the first free hundred from 16400 on.
+	// PortBase is the first of the lab's 100 ports. Zero selects the first free range from 16400.
 	PortBase int `json:"portBase"`
 	// Nodes is the number of simulated nodes, node-1, node-2 …
 	Nodes int `json:"nodes"`
-	// Gates false plays an older KubeVirt: RebootPolicy and DeclarativeHotplugVolumes are disabled.
+	// Gates enables RebootPolicy and DeclarativeHotplugVolumes. Disable it to behave like an older KubeVirt.
 	Gates bool `json:"gates"`
 	// Real, unless empty, replaces the simulated nodes and CDI with real ones. Up must then run under Isolate.
 	Real Scripts `json:"real,omitempty"`
 
-	Heartbeat  time.Duration `json:"heartbeat"`  // of a node
-	NodeGrace  time.Duration `json:"nodeGrace"`  // without a heartbeat until a node is NotReady
-	Toleration time.Duration `json:"toleration"` // of pods for a node that is NotReady, in whole seconds
+	Heartbeat  time.Duration `json:"heartbeat"`  // interval between node heartbeats
+	NodeGrace  time.Duration `json:"nodeGrace"`  // time without a heartbeat until a node is NotReady
+	Toleration time.Duration `json:"toleration"` // until pods on a NotReady node are evicted; whole seconds
 
-	PodStart    time.Duration `json:"podStart"`    // Pending to Running of a pod
-	Launch      time.Duration `json:"launch"`      // Scheduled to Running of a VMI
-	Boot        time.Duration `json:"boot"`        // from then until a guest's system is up
-	Agent       time.Duration `json:"agent"`       // from then until the agent of an installed system answers
-	Shutdown    time.Duration `json:"shutdown"`    // of a guest that listens
-	Hotplug     time.Duration `json:"hotplug"`     // each step of a hotplug
-	ImportRetry time.Duration `json:"importRetry"` // wait before a failed import is tried again
+	PodStart    time.Duration `json:"podStart"`    // pod Pending to Running
+	Launch      time.Duration `json:"launch"`      // VMI Scheduled to Running
+	Boot        time.Duration `json:"boot"`        // guest boot time
+	Agent       time.Duration `json:"agent"`       // from boot until the guest agent connects
+	Shutdown    time.Duration `json:"shutdown"`    // guest shutdown time
+	Hotplug     time.Duration `json:"hotplug"`     // per hotplug phase
+	ImportRetry time.Duration `json:"importRetry"` // delay before retrying a failed import
 }
 
-// DefaultOptions are short enough for tests and long enough for a busy machine with two cores.
+// DefaultOptions returns delays that keep tests fast but tolerate a loaded two-core machine.
 func DefaultOptions() Options {
 	return Options{
 		Nodes: 3, Gates: true,
@@ -47,15 +47,15 @@ func DefaultOptions() Options {
 
 func (o Options) isReal() bool { return o.Real != "" }
 
-// Validate tells what is wrong with the options.
+// Validate returns an error if the options are invalid.
 func (o Options) Validate() error {
 	switch {
 	case o.State == "":
-		return errors.New("no state folder")
+		return errors.New("a state directory is required")
 	case o.Nodes < 1 || o.Nodes > 99:
-		return fmt.Errorf("%d nodes: 1 to 99 are possible", o.Nodes)
+		return fmt.Errorf("node count %d must be between 1 and 99", o.Nodes)
 	case o.PortBase != 0 && (o.PortBase < 1024 || o.PortBase > 65400):
-		return fmt.Errorf("port base %d: 1024 to 65400 are possible", o.PortBase)
+		return fmt.Errorf("port base %d must be between 1024 and 65400", o.PortBase)
 	case o.isReal():
 		return checkRealHost(os.Geteuid())
 	}
@@ -74,17 +74,17 @@ func portsAt(base int) ports {
 	}
 }
 
-func (p ports) free() error {
+func (p ports) checkFree() error {
 	for _, port := range []int{p.etcd, p.etcdPeer, p.api, p.controllerManager, p.scheduler, p.virtController, p.virtAPI} {
-		if err := free("127.0.0.1", port); err != nil {
+		if err := checkPortFree("127.0.0.1", port); err != nil {
 			return err
 		}
 	}
-	return free("127.0.1.1", p.handler)
+	return checkPortFree("127.0.1.1", p.handler)
 }
 
-func free(host string, port int) error {
-	l, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port))) //nolint:noctx // ends at once
+func checkPortFree(host string, port int) error {
+	l, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port))) //nolint:noctx // closed immediately
 	if err != nil {
 		return fmt.Errorf("port in use: %w", err)
 	}
@@ -94,10 +94,10 @@ func free(host string, port int) error {
 // choosePorts returns the port base to use.
 func choosePorts(wanted int) (int, error) {
 	if wanted != 0 {
-		return wanted, portsAt(wanted).free()
+		return wanted, portsAt(wanted).checkFree()
 	}
 	for base := 16400; base < 20000; base += 100 {
-		if portsAt(base).free() == nil {
+		if portsAt(base).checkFree() == nil {
 			return base, nil
 		}
 	}

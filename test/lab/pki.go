@@ -16,8 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/kube"
 )
 
-// pair is a certificate and its key.
-type pair struct {
+type keyPair struct {
 	cert            *x509.Certificate
 	key             *ecdsa.PrivateKey
 	certPEM, keyPEM []byte
@@ -30,22 +29,22 @@ type subject struct {
 	hosts            []string // DNS names and addresses
 }
 
-// writePKI makes every authority, certificate and kubeconfig of the lab.
+// writePKI generates the lab's CAs, certificates and kubeconfigs.
 func (s state) writePKI(server string) error {
-	cluster, err := s.authority("ca", "lab-ca")
+	cluster, err := s.createCA("ca", "lab-ca")
 	if err != nil {
 		return err
 	}
-	front, err := s.authority("front-proxy-ca", "lab-front-proxy-ca")
+	front, err := s.createCA("front-proxy-ca", "lab-front-proxy-ca")
 	if err != nil {
 		return err
 	}
-	kubevirt, err := s.authority("kubevirt-ca", "kubevirt.io")
+	kubevirt, err := s.createCA("kubevirt-ca", "kubevirt.io")
 	if err != nil {
 		return err
 	}
 	for _, c := range []struct {
-		by *pair
+		issuer *keyPair
 		subject
 	}{
 		{cluster, subject{file: "apiserver", commonName: "kube-apiserver",
@@ -56,7 +55,7 @@ func (s state) writePKI(server string) error {
 		{kubevirt, subject{file: "virt-handler-client", commonName: "kubevirt.io:system:client:virt-handler"}},
 		{kubevirt, subject{file: "virt-handler-server", commonName: "kubevirt.io:system:node:virt-handler", hosts: []string{"127.0.0.1"}}},
 	} {
-		if _, err := s.issue(c.by, c.subject); err != nil {
+		if _, err := s.issue(c.issuer, c.subject); err != nil {
 			return err
 		}
 	}
@@ -70,9 +69,9 @@ func serviceNames(name string) []string {
 	return []string{name, name + ".kubevirt", name + ".kubevirt.svc", name + ".kubevirt.svc.cluster.local", "localhost", "127.0.0.1"}
 }
 
-// writeTokenKey makes the key that signs service account tokens, sa.key, and its public half, sa.pub.
-func (s state) writeTokenKey(by *pair) error {
-	p, err := s.issue(by, subject{file: "sa", commonName: "service-accounts"})
+// writeTokenKey generates sa.key and sa.pub, the key pair for ServiceAccount tokens.
+func (s state) writeTokenKey(issuer *keyPair) error {
+	p, err := s.issue(issuer, subject{file: "sa", commonName: "service-accounts"})
 	if err != nil {
 		return err
 	}
@@ -83,8 +82,8 @@ func (s state) writeTokenKey(by *pair) error {
 	return os.WriteFile(s.pki("sa.pub"), pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: public}), 0o600)
 }
 
-// writeKubeconfigs makes those of the administrator and of each program, as the user that it is in a cluster.
-func (s state) writeKubeconfigs(ca *pair, server string) error {
+// writeKubeconfigs writes kubeconfigs for the administrator and for each program's usual in-cluster identity.
+func (s state) writeKubeconfigs(ca *keyPair, server string) error {
 	serviceAccounts := []string{"system:serviceaccounts", "system:serviceaccounts:kubevirt", "system:authenticated"}
 	for path, user := range map[string]subject{
 		s.kubeconfig():                             {file: "admin", commonName: "lab-admin", groups: []string{"system:masters"}},
@@ -108,21 +107,21 @@ func (s state) writeKubeconfigs(ca *pair, server string) error {
 	return nil
 }
 
-func (s state) authority(file, commonName string) (*pair, error) {
+func (s state) createCA(file, commonName string) (*keyPair, error) {
 	return s.sign(nil, subject{file: file, commonName: commonName}, &x509.Certificate{
 		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature | x509.KeyUsageCRLSign,
 	})
 }
 
-func (s state) issue(by *pair, who subject) (*pair, error) {
-	return s.sign(by, who, &x509.Certificate{
+func (s state) issue(issuer *keyPair, sub subject) (*keyPair, error) {
+	return s.sign(issuer, sub, &x509.Certificate{
 		KeyUsage:    x509.KeyUsageDigitalSignature | x509.KeyUsageKeyEncipherment,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
 	})
 }
 
-// sign completes the template and writes FILE.crt and FILE.key; by nil signs with the new key itself.
-func (s state) sign(by *pair, who subject, template *x509.Certificate) (*pair, error) {
+// sign completes the template and writes FILE.crt and FILE.key. A nil issuer means self-signed.
+func (s state) sign(issuer *keyPair, sub subject, template *x509.Certificate) (*keyPair, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
@@ -131,9 +130,9 @@ func (s state) sign(by *pair, who subject, template *x509.Certificate) (*pair, e
 	if err != nil {
 		return nil, err
 	}
-	template.SerialNumber, template.Subject = serial, pkix.Name{CommonName: who.commonName, Organization: who.groups}
+	template.SerialNumber, template.Subject = serial, pkix.Name{CommonName: sub.commonName, Organization: sub.groups}
 	template.NotBefore, template.NotAfter = time.Now().Add(-time.Hour), time.Now().AddDate(10, 0, 0)
-	for _, host := range who.hosts {
+	for _, host := range sub.hosts {
 		if ip := net.ParseIP(host); ip != nil {
 			template.IPAddresses = append(template.IPAddresses, ip)
 		} else {
@@ -141,17 +140,17 @@ func (s state) sign(by *pair, who subject, template *x509.Certificate) (*pair, e
 		}
 	}
 	parent, signer := template, key
-	if by != nil {
-		parent, signer = by.cert, by.key
+	if issuer != nil {
+		parent, signer = issuer.cert, issuer.key
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, parent, &key.PublicKey, signer)
 	if err != nil {
 		return nil, err
 	}
-	return s.store(who.file, der, key)
+	return s.writeKeyPair(sub.file, der, key)
 }
 
-func (s state) store(file string, der []byte, key *ecdsa.PrivateKey) (*pair, error) {
+func (s state) writeKeyPair(file string, der []byte, key *ecdsa.PrivateKey) (*keyPair, error) {
 	cert, err := x509.ParseCertificate(der)
 	if err != nil {
 		return nil, err
@@ -160,7 +159,7 @@ func (s state) store(file string, der []byte, key *ecdsa.PrivateKey) (*pair, err
 	if err != nil {
 		return nil, err
 	}
-	p := &pair{cert: cert, key: key,
+	p := &keyPair{cert: cert, key: key,
 		certPEM: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}),
 		keyPEM:  pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: pkcs8})}
 	if err := os.WriteFile(s.pki(file+".crt"), p.certPEM, 0o600); err != nil {

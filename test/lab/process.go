@@ -12,21 +12,22 @@ import (
 	"time"
 )
 
-// process is the record of a program's supervisor, kept in the state folder. The start time makes sure that a signal never reaches
-// another process that got the same id later.
+// process identifies a program's supervisor and is stored in the state directory. The start time protects against
+// signalling an unrelated process after PID reuse.
 type process struct {
 	Name    string `json:"name"`
 	PID     int    `json:"pid"`
 	Started string `json:"started"` // in clock ticks since boot, field 22 of /proc/PID/stat
 }
 
-// program is what a supervisor tells about its program.
+// program is the status that a supervisor writes.
 type program struct {
 	PID      int `json:"pid"`
-	Restarts int `json:"restarts"` // after it had ended by itself
+	Restarts int `json:"restarts"`
 }
 
-// start runs a program under a supervisor in a session of its own, so that it outlives us, with its output in logs/NAME.log.
+// start runs a program under a supervisor in a new session, so that it outlives this process. Output goes to
+// logs/NAME.log.
 func (l *lab) start(name string, argv ...string) error {
 	log, err := os.OpenFile(l.log(name), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
 	if err != nil {
@@ -36,17 +37,17 @@ func (l *lab) start(name string, argv ...string) error {
 	if err := os.Remove(l.programRecord(name)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	cmd := exec.Command(l.bin.program("supervise"), append([]string{l.programRecord(name)}, argv...)...) //nolint:noctx // meant to live on
+	cmd := exec.Command(l.bin.program("supervise"), append([]string{l.programRecord(name)}, argv...)...) //nolint:noctx // must outlive the caller
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("start %s: %w", name, err)
 	}
 	p := process{Name: name, PID: cmd.Process.Pid}
-	go func() { _ = cmd.Wait() }() // a zombie would look alive; ends with the process or with us
+	go func() { _ = cmd.Wait() }() // reap it: a zombie would appear alive
 	stat, err := procStat(p.PID)
 	if err != nil {
-		return fmt.Errorf("%s ended at once, see %s", name, log.Name())
+		return fmt.Errorf("%s exited immediately, see %s", name, log.Name())
 	}
 	p.Started = stat.started
 	raw, err := json.Marshal(p)
@@ -56,8 +57,8 @@ func (l *lab) start(name string, argv ...string) error {
 	return os.WriteFile(filepath.Join(l.processes(), name+".json"), raw, 0o600)
 }
 
-// program is the zero value while the supervisor has not written anything.
-func (s state) program(name string) (program, error) {
+// readProgram returns the zero value if the supervisor has not written a status yet.
+func (s state) readProgram(name string) (program, error) {
 	var p program
 	raw, err := os.ReadFile(s.programRecord(name))
 	if errors.Is(err, os.ErrNotExist) {
@@ -69,8 +70,8 @@ func (s state) program(name string) (program, error) {
 	return p, err
 }
 
-// recorded returns the processes of the lab, whether they live or not.
-func (s state) recorded() ([]process, error) {
+// readProcesses returns all recorded supervisors, running or not.
+func (s state) readProcesses() ([]process, error) {
 	files, err := filepath.Glob(filepath.Join(s.processes(), "*.json"))
 	if err != nil {
 		return nil, err
@@ -90,36 +91,36 @@ func (s state) recorded() ([]process, error) {
 	return out, nil
 }
 
-// failing names the programs whose supervisor does not live any more, or that end again and again.
-func (s state) failing() ([]string, error) {
-	all, err := s.recorded()
+// failingPrograms returns the programs that are crash-looping or whose supervisor has exited.
+func (s state) failingPrograms() ([]string, error) {
+	all, err := s.readProcesses()
 	if err != nil {
 		return nil, err
 	}
 	var names []string
 	for _, p := range all {
-		program, err := s.program(p.Name)
+		program, err := s.readProgram(p.Name)
 		if err != nil {
 			return nil, err
 		}
-		if !p.alive() || program.Restarts > toleratedRestarts {
+		if !p.isAlive() || program.Restarts > maxStartupRestarts {
 			names = append(names, p.Name)
 		}
 	}
 	return names, nil
 }
 
-// toleratedRestarts is how often a program may be started again while a lab starts.
-const toleratedRestarts = 2
+// maxStartupRestarts is the number of restarts per program that is tolerated while a lab starts.
+const maxStartupRestarts = 2
 
-func (p process) alive() bool {
+func (p process) isAlive() bool {
 	stat, err := procStat(p.PID)
 	return err == nil && stat.started == p.Started && stat.state != "Z"
 }
 
-// stop ends the process: SIGTERM, and SIGKILL when it still lives after patience.
-func (p process) stop(patience time.Duration) error {
-	if !p.alive() {
+// stop sends SIGTERM, and SIGKILL after timeout.
+func (p process) stop(timeout time.Duration) error {
+	if !p.isAlive() {
 		return nil
 	}
 	if err := syscall.Kill(p.PID, syscall.SIGTERM); err != nil && !errors.Is(err, syscall.ESRCH) {
@@ -127,7 +128,7 @@ func (p process) stop(patience time.Duration) error {
 	}
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(patience); p.alive(); <-tick.C {
+	for deadline := time.Now().Add(timeout); p.isAlive(); <-tick.C {
 		if time.Now().After(deadline) {
 			return syscall.Kill(p.PID, syscall.SIGKILL)
 		}
@@ -145,7 +146,7 @@ func procStat(pid int) (stat, error) {
 	if err != nil {
 		return stat{}, err
 	}
-	_, after, _ := strings.Cut(string(raw), ") ") // the name before it may hold blanks
+	_, after, _ := strings.Cut(string(raw), ") ") // the preceding command name may contain spaces
 	fields := strings.Fields(after)
 	if len(fields) < 20 {
 		return stat{}, fmt.Errorf("/proc/%d/stat: %d fields", pid, len(fields))
@@ -153,8 +154,8 @@ func procStat(pid int) (stat, error) {
 	return stat{state: fields[0], started: fields[19]}, nil
 }
 
-// memory is the resident set in bytes, 0 for a dead process.
-func memory(pid int) int64 {
+// residentBytes returns the resident set size, or 0 if the process has exited.
+func residentBytes(pid int) int64 {
 	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/statm", pid))
 	if err != nil {
 		return 0

@@ -82,11 +82,11 @@ func Command(ctx context.Context, dir string, argv ...string) (*exec.Cmd, error)
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.recorded()
+	all, err := s.readProcesses()
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(all, func(p process) bool { return p.Name == nodeName(1) && p.alive() })
+	i := slices.IndexFunc(all, func(p process) bool { return p.Name == nodeName(1) && p.isAlive() })
 	if i < 0 {
 		return nil, fmt.Errorf("no real lab runs in %s", s)
 	}
@@ -119,7 +119,7 @@ func (l *lab) startNodes(ctx context.Context) error {
 		}
 	}
 	for n := 1; n <= l.Nodes; n++ {
-		if err := l.await(ctx, nodeName(n), func(ctx context.Context) error { return l.get(ctx, "/api/v1/nodes/"+nodeName(n)) }); err != nil {
+		if err := l.waitFor(ctx, nodeName(n), func(ctx context.Context) error { return l.get(ctx, "/api/v1/nodes/"+nodeName(n)) }); err != nil {
 			return err
 		}
 	}

@@ -15,10 +15,10 @@ func TestRealLabIsNeverResumed(t *testing.T) {
 	s := state(t.TempDir())
 	require.NoError(t, s.checkAvailable(withRealNodes))
 
-	require.NoError(t, s.save(simulated))
+	require.NoError(t, s.saveOptions(simulated))
 	require.NoError(t, s.checkAvailable(simulated))
 	require.ErrorContains(t, s.checkAvailable(withRealNodes), "down --clean")
 
-	require.NoError(t, s.save(withRealNodes))
+	require.NoError(t, s.saveOptions(withRealNodes))
 	require.ErrorContains(t, s.checkAvailable(simulated), "down --clean")
 }

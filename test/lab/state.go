@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 )
 
-// state is the folder of a lab.
+// state is a lab's state directory.
 type state string
 
 func (s state) pki(name string) string { return filepath.Join(string(s), "pki", name) }
@@ -33,7 +33,7 @@ func openState(dir string) (state, error) {
 	return state(dir), err
 }
 
-func (s state) make() error {
+func (s state) createDirs() error {
 	for _, d := range []string{filepath.Dir(s.pki("x")), s.logs(), s.processes(), s.manifests()} {
 		if err := os.MkdirAll(d, 0o700); err != nil {
 			return err
@@ -42,8 +42,8 @@ func (s state) make() error {
 	return nil
 }
 
-// saved returns the options of the lab whose data the folder holds; nil when there is none.
-func (s state) saved() (*Options, error) {
+// loadOptions returns the options of the lab that last used the directory, or nil.
+func (s state) loadOptions() (*Options, error) {
 	raw, err := os.ReadFile(s.options())
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
@@ -58,25 +58,25 @@ func (s state) saved() (*Options, error) {
 	return &o, nil
 }
 
-// checkAvailable tells why a lab with these options cannot start in the folder.
+// checkAvailable returns an error if a lab with these options cannot start in the directory.
 func (s state) checkAvailable(o Options) error {
-	running, err := s.recorded()
+	running, err := s.readProcesses()
 	if err != nil {
 		return err
 	}
 	for _, p := range running {
-		if p.alive() {
-			return fmt.Errorf("a lab already runs in %s: %s has process id %d", s, p.Name, p.PID)
+		if p.isAlive() {
+			return fmt.Errorf("a lab is already running in %s: %s has PID %d", s, p.Name, p.PID)
 		}
 	}
-	saved, err := s.saved()
+	saved, err := s.loadOptions()
 	if saved != nil && (saved.isReal() || o.isReal()) {
 		return fmt.Errorf("%s has the data of an earlier lab, and a real lab cannot be resumed; remove it with down --clean", s)
 	}
 	return err
 }
 
-func (s state) save(o Options) error {
+func (s state) saveOptions(o Options) error {
 	raw, err := json.MarshalIndent(o, "", "  ")
 	if err != nil {
 		return err
@@ -84,10 +84,10 @@ func (s state) save(o Options) error {
 	return os.WriteFile(s.options(), raw, 0o600)
 }
 
-// clean removes everything but the logs, and the further paths.
-func (s state) clean(further ...string) error {
+// clean removes the extra paths and all state except the logs.
+func (s state) clean(extra ...string) error {
 	var errs []error
-	for _, path := range append(further, s.etcd(), filepath.Dir(s.pki("x")), s.manifests(), s.processes(), s.options(), s.kubeconfig()) {
+	for _, path := range append(extra, s.etcd(), filepath.Dir(s.pki("x")), s.manifests(), s.processes(), s.options(), s.kubeconfig()) {
 		errs = append(errs, os.RemoveAll(path))
 	}
 	return errors.Join(errs...)

@@ -13,9 +13,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/kube"
 )
 
-const startTimeout = 3 * time.Minute // of a whole lab, on a busy machine
+const startTimeout = 3 * time.Minute // for the whole lab, under load
 
-// lab is one that is being started.
+// lab holds the state of Up.
 type lab struct {
 	Options
 	state
@@ -24,8 +24,9 @@ type lab struct {
 	api *kube.Client
 }
 
-// Up starts a lab with the programs in dir and returns the path of the administrator's kubeconfig once the lab can be used. When it fails it stops
-// what it has started; logs stay in the state folder. A folder that a stopped lab has left is continued.
+// Up starts a lab from the programs in dir, waits until it is ready, and returns the path of the administrator's
+// kubeconfig. It resumes a stopped lab found in the state directory. On failure it stops the programs and keeps the
+// logs.
 func Up(ctx context.Context, dir string, o Options) (string, error) {
 	if err := o.Validate(); err != nil {
 		return "", err
@@ -51,7 +52,7 @@ func Up(ctx context.Context, dir string, o Options) (string, error) {
 			err = fmt.Errorf("start %s: %w (logs in %s)", stage.name, err, l.logs())
 			return "", errors.Join(err, Down(o.State, false))
 		}
-		unlock() // the first ports are in use now, so that nobody takes these hundred
+		unlock() // the first ports are bound, which reserves the range
 		slog.Info("lab", "started", stage.name, "after", time.Since(start).Round(100*time.Millisecond).String())
 	}
 	return l.kubeconfig(), nil
@@ -70,7 +71,7 @@ func (l *lab) stages() []stage {
 	return []stage{kubernetes, kubeVirt}
 }
 
-// lockPorts makes labs that are started at the same time choose one after the other. Unlocking twice does no harm.
+// lockPorts serializes port selection between concurrently starting labs. unlock is idempotent.
 func lockPorts() (unlock func(), err error) {
 	dir, err := DefaultCache()
 	if err == nil {
@@ -79,28 +80,28 @@ func lockPorts() (unlock func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	return lock(filepath.Join(dir, "ports"))
+	return lockFile(filepath.Join(dir, "ports"))
 }
 
-// prepare checks that the folder and the ports are free, and makes keys for a new folder.
+// prepare checks that the state directory and ports are free, and generates the PKI for a new lab.
 func prepare(dir string, o Options) (*lab, error) {
 	s, err := openState(o.State)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.make(); err != nil {
+	if err := s.createDirs(); err != nil {
 		return nil, err
 	}
 	if err := s.checkAvailable(o); err != nil {
 		return nil, err
 	}
-	saved, err := s.saved()
+	saved, err := s.loadOptions()
 	if err != nil {
 		return nil, err
 	}
-	if saved != nil { // keys and registrations name its ports
+	if saved != nil { // existing kubeconfigs and registrations contain the ports
 		if (o.PortBase != 0 && o.PortBase != saved.PortBase) || o.Nodes != saved.Nodes {
-			return nil, fmt.Errorf("%s belongs to a lab with port base %d and %d nodes; take it away with down --clean", s, saved.PortBase, saved.Nodes)
+			return nil, fmt.Errorf("%s belongs to a lab with port base %d and %d nodes; remove it with down --clean", s, saved.PortBase, saved.Nodes)
 		}
 		o.PortBase = saved.PortBase
 	}
@@ -116,7 +117,7 @@ func prepare(dir string, o Options) (*lab, error) {
 	if l.api, err = s.client(); err != nil {
 		return nil, err
 	}
-	return l, s.save(o)
+	return l, s.saveOptions(o)
 }
 
 func (l *lab) server() string { return fmt.Sprintf("https://127.0.0.1:%d", l.ports.api) }
@@ -129,8 +130,8 @@ func (s state) client() (*kube.Client, error) {
 	return kube.New(config)
 }
 
-// await asks until ready returns nil. It gives up when ctx ends, with ready's last answer, or when a program of the lab does not keep running.
-func (l *lab) await(ctx context.Context, what string, ready func(context.Context) error) error {
+// waitFor polls until ready returns nil. It fails with the last error if ctx is done or a program keeps crashing.
+func (l *lab) waitFor(ctx context.Context, component string, ready func(context.Context) error) error {
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
 	for {
@@ -138,68 +139,68 @@ func (l *lab) await(ctx context.Context, what string, ready func(context.Context
 		if err == nil {
 			return nil
 		}
-		failing, recordErr := l.failing()
+		failing, recordErr := l.failingPrograms()
 		if len(failing) > 0 || recordErr != nil {
-			return errors.Join(fmt.Errorf("%s: %s does not keep running: %w", what, strings.Join(failing, ", "), err), recordErr)
+			return errors.Join(fmt.Errorf("%s: %s crashed: %w", component, strings.Join(failing, ", "), err), recordErr)
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("%s: %w: %w", what, ctx.Err(), err)
+			return fmt.Errorf("%s: %w: %w", component, ctx.Err(), err)
 		case <-tick.C:
 		}
 	}
 }
 
-// ProcessStatus is one program of a lab.
+// ProcessStatus is the status of one of a lab's programs.
 type ProcessStatus struct {
 	Name     string
 	PID      int
 	Alive    bool
-	Restarts int   // after it had ended by itself
+	Restarts int
 	RSS      int64 // bytes
 	Log      string
 }
 
-// Status tells how the programs of a lab are; empty when none was started.
+// Status returns the status of a lab's programs. It is empty if none has been started.
 func Status(dir string) ([]ProcessStatus, error) {
 	s, err := openState(dir)
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.recorded()
+	all, err := s.readProcesses()
 	if err != nil {
 		return nil, err
 	}
 	out := make([]ProcessStatus, len(all))
 	for i, p := range all {
-		program, err := s.program(p.Name)
+		program, err := s.readProgram(p.Name)
 		if err != nil {
 			return nil, err
 		}
 		out[i] = ProcessStatus{Name: p.Name, PID: program.PID, Restarts: program.Restarts, Log: s.log(p.Name)}
-		if stat, err := procStat(program.PID); p.alive() && err == nil && stat.state != "Z" {
-			out[i].Alive, out[i].RSS = true, memory(program.PID)
+		if stat, err := procStat(program.PID); p.isAlive() && err == nil && stat.state != "Z" {
+			out[i].Alive, out[i].RSS = true, residentBytes(program.PID)
 		}
 	}
 	return out, nil
 }
 
-// stopOrder is clients first.
+// stopOrder lists clients before their servers.
 var stopOrder = [][]string{
 	{"fakenode", "virt-controller", "virt-api"}, {"kube-scheduler", "kube-controller-manager"}, {"kube-apiserver"}, {"etcd"},
 }
 
-// stopPatience is the time that a program has to end by itself.
-const stopPatience = 15 * time.Second
+// stopTimeout is the time between SIGTERM and SIGKILL.
+const stopTimeout = 15 * time.Second
 
-// Down stops the lab of a state folder, and only what its process records name. Clean also removes keys, data and records, but not the logs.
-// A real lab is always cleaned, since its volumes end with it.
+// Down stops the processes recorded in a state directory, and no others. If clean is set, it also removes all state
+// except the logs. A real lab is always cleaned, because its volumes do not survive a stop.
 func Down(dir string, clean bool) error {
 	s, err := openState(dir)
 	if err != nil {
 		return err
 	}
-	all, err := s.recorded()
+	all, err := s.readProcesses()
 	if err != nil {
 		return err
 	}
@@ -215,7 +216,7 @@ func Down(dir string, clean bool) error {
 	for _, group := range append([][]string{realNodes}, stopOrder...) {
 		results := make(chan error, len(group))
 		for _, name := range group {
-			go func() { results <- byName[name].stop(stopPatience) }()
+			go func() { results <- byName[name].stop(stopTimeout) }()
 		}
 		for range group {
 			errs = append(errs, <-results)

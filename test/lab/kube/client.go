@@ -29,7 +29,7 @@ type resource struct {
 	Namespaced bool   `json:"namespaced"`
 }
 
-// Error is an answer other than 2xx.
+// Error is a non-2xx response.
 type Error struct {
 	Code    int
 	Message string
@@ -37,7 +37,7 @@ type Error struct {
 
 func (e *Error) Error() string { return fmt.Sprintf("%d %s", e.Code, e.Message) }
 
-// Code is the HTTP status of an answer: that of an *Error, 0 for any other error, and 200 without one.
+// Code returns the HTTP status of an *Error, 200 for nil, and 0 for any other error.
 func Code(err error) int {
 	var e *Error
 	switch {
@@ -49,18 +49,18 @@ func Code(err error) int {
 	return 0
 }
 
-// New makes a client from a kubeconfig.
+// New returns a client for a kubeconfig.
 func New(c *Config) (*Client, error) {
-	pair, err := tls.X509KeyPair(c.Users[0].User.Cert, c.Users[0].User.Key)
+	keyPair, err := tls.X509KeyPair(c.Users[0].User.Cert, c.Users[0].User.Key)
 	if err != nil {
 		return nil, err
 	}
-	k := anonymous(c)
-	k.http.Transport.(*http.Transport).TLSClientConfig.Certificates = []tls.Certificate{pair}
+	k := newAnonymous(c)
+	k.http.Transport.(*http.Transport).TLSClientConfig.Certificates = []tls.Certificate{keyPair}
 	return k, nil
 }
 
-func anonymous(c *Config) *Client {
+func newAnonymous(c *Config) *Client {
 	pool := x509.NewCertPool()
 	pool.AppendCertsFromPEM(c.Clusters[0].Cluster.CA)
 	return &Client{server: c.Clusters[0].Cluster.Server, plurals: map[string]resource{}, http: &http.Client{
@@ -68,7 +68,7 @@ func anonymous(c *Config) *Client {
 	}}
 }
 
-// Do sends body as JSON, unless it is nil, and decodes the answer into out, unless that is nil. It returns the HTTP status.
+// Do sends body as JSON, decodes the response into out, and returns the HTTP status. body and out may be nil.
 func (k *Client) Do(ctx context.Context, method, path string, body, out any) (int, error) {
 	return k.send(ctx, method, path, "application/json", body, out)
 }
@@ -93,7 +93,7 @@ func (k *Client) send(ctx context.Context, method, path, contentType string, bod
 		return 0, err
 	}
 	request.Header.Set("Content-Type", contentType)
-	request.Header.Set("Accept", "*/*") // JSON; virt-api refuses application/json for verbs that answer nothing
+	request.Header.Set("Accept", "*/*") // virt-api rejects application/json for verbs without a response body
 	response, err := k.http.Do(request)
 	if err != nil {
 		return 0, err
@@ -104,7 +104,7 @@ func (k *Client) send(ctx context.Context, method, path, contentType string, bod
 		return 0, err
 	}
 	if response.StatusCode >= http.StatusMultipleChoices {
-		return response.StatusCode, &Error{Code: response.StatusCode, Message: message(raw)}
+		return response.StatusCode, &Error{Code: response.StatusCode, Message: errorMessage(raw)}
 	}
 	if out != nil {
 		err = json.Unmarshal(raw, out)
@@ -112,7 +112,7 @@ func (k *Client) send(ctx context.Context, method, path, contentType string, bod
 	return response.StatusCode, err
 }
 
-func message(raw []byte) string {
+func errorMessage(raw []byte) string {
 	var status struct{ Message string }
 	if json.Unmarshal(raw, &status) == nil && status.Message != "" {
 		return status.Message
@@ -123,7 +123,7 @@ func message(raw []byte) string {
 // Object is any Kubernetes object.
 type Object map[string]any
 
-// Text returns the string at a path, empty when there is none.
+// Text returns the string at a path, or "".
 func (o Object) Text(path ...string) string {
 	var v any = map[string]any(o)
 	for _, key := range path {
@@ -158,35 +158,35 @@ func (k *Client) ApplyStatus(ctx context.Context, o Object) error {
 	return nil
 }
 
-// Path is where an object lives, from its apiVersion, kind, name and namespace.
+// Path returns an object's URL path.
 func (k *Client) Path(ctx context.Context, o Object) (string, error) {
-	r, err := k.resource(ctx, o.Text("apiVersion"), o.Text("kind"))
+	r, err := k.discoverResource(ctx, o.Text("apiVersion"), o.Text("kind"))
 	if err != nil {
 		return "", err
 	}
-	path := root(o.Text("apiVersion"))
+	path := apiRoot(o.Text("apiVersion"))
 	if r.Namespaced {
 		path += "/namespaces/" + o.Text("metadata", "namespace")
 	}
 	return path + "/" + r.Name + "/" + o.Text("metadata", "name"), nil
 }
 
-func root(apiVersion string) string {
+func apiRoot(apiVersion string) string {
 	if strings.Contains(apiVersion, "/") {
 		return "/apis/" + apiVersion
 	}
 	return "/api/" + apiVersion
 }
 
-// resource asks the server's discovery, once per group and version.
-func (k *Client) resource(ctx context.Context, apiVersion, kind string) (resource, error) {
+// discoverResource looks up a kind. Results are cached per group version.
+func (k *Client) discoverResource(ctx context.Context, apiVersion, kind string) (resource, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if r, ok := k.plurals[apiVersion+"/"+kind]; ok {
 		return r, nil
 	}
 	var list struct{ Resources []resource }
-	if _, err := k.Do(ctx, http.MethodGet, root(apiVersion), nil, &list); err != nil {
+	if _, err := k.Do(ctx, http.MethodGet, apiRoot(apiVersion), nil, &list); err != nil {
 		return resource{}, err
 	}
 	for _, r := range list.Resources {

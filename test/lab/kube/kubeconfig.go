@@ -1,4 +1,4 @@
-// Package kube is a small client for the Kubernetes API on the standard library: just what starting and testing the lab needs.
+// Package kube is a minimal Kubernetes client for starting and testing the lab. It uses only the standard library.
 package kube
 
 import (
@@ -9,12 +9,12 @@ import (
 
 // Config is a kubeconfig. The lab writes it as JSON, which is YAML too, so that every client reads it.
 type Config struct {
-	APIVersion     string    `json:"apiVersion"`
-	Kind           string    `json:"kind"`
-	Clusters       []cluster `json:"clusters"`
-	Users          []user    `json:"users"`
-	Contexts       []login   `json:"contexts"`
-	CurrentContext string    `json:"current-context"`
+	APIVersion     string         `json:"apiVersion"`
+	Kind           string         `json:"kind"`
+	Clusters       []cluster      `json:"clusters"`
+	Users          []user         `json:"users"`
+	Contexts       []namedContext `json:"contexts"`
+	CurrentContext string         `json:"current-context"`
 }
 
 type cluster struct {
@@ -33,7 +33,7 @@ type user struct {
 	} `json:"user"`
 }
 
-type login struct {
+type namedContext struct {
 	Name    string `json:"name"`
 	Context struct {
 		Cluster string `json:"cluster"`
@@ -41,9 +41,9 @@ type login struct {
 	} `json:"context"`
 }
 
-// NewConfig describes one cluster and one user by PEM texts.
+// NewConfig returns a kubeconfig for one cluster and one user. ca, cert and key are PEM.
 func NewConfig(server string, ca, cert, key []byte) *Config {
-	c := &Config{APIVersion: "v1", Kind: "Config", Clusters: make([]cluster, 1), Users: make([]user, 1), Contexts: make([]login, 1)}
+	c := &Config{APIVersion: "v1", Kind: "Config", Clusters: make([]cluster, 1), Users: make([]user, 1), Contexts: make([]namedContext, 1)}
 	const name = "lab"
 	c.Clusters[0].Name, c.Users[0].Name, c.Contexts[0].Name, c.CurrentContext = name, name, name, name
 	c.Clusters[0].Cluster.Server, c.Clusters[0].Cluster.CA = server, ca
@@ -52,7 +52,7 @@ func NewConfig(server string, ca, cert, key []byte) *Config {
 	return c
 }
 
-// ReadConfig reads a kubeconfig of the lab; others, in YAML, are not understood.
+// ReadConfig reads a kubeconfig written by the lab. YAML is not supported.
 func ReadConfig(file string) (*Config, error) {
 	raw, err := os.ReadFile(file)
 	if err != nil {
@@ -60,10 +60,10 @@ func ReadConfig(file string) (*Config, error) {
 	}
 	var c Config
 	if err := json.Unmarshal(raw, &c); err != nil {
-		return nil, fmt.Errorf("%s is no kubeconfig of the lab: %w", file, err)
+		return nil, fmt.Errorf("%s is not a lab kubeconfig: %w", file, err)
 	}
 	if len(c.Clusters) != 1 || len(c.Users) != 1 {
-		return nil, fmt.Errorf("%s is no kubeconfig of the lab: %d clusters, %d users", file, len(c.Clusters), len(c.Users))
+		return nil, fmt.Errorf("%s is not a lab kubeconfig: %d clusters, %d users", file, len(c.Clusters), len(c.Users))
 	}
 	return &c, nil
 }

@@ -1,4 +1,4 @@
-# The lab's storage classes: lab-rwo (default) and lab-rwx bind at once; lab-local waits for the first consumer and pins to its node.
+# The lab's storage classes: lab-rwo (default) and lab-rwx bind immediately; lab-local waits for the first consumer and pins to its node.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: lab-rwo, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
@@ -23,7 +23,7 @@ reclaimPolicy: Delete
 volumeBindingMode: WaitForFirstConsumer
 parameters: {local: "true"}
 ---
-# What CDI would keep about each class, and about itself.
+# Objects that CDI would create.
 apiVersion: cdi.kubevirt.io/v1beta1
 kind: StorageProfile
 metadata: {name: lab-rwo}

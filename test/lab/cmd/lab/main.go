@@ -16,9 +16,9 @@ import (
 )
 
 const usage = `usage: lab build|up|status|down|deploy|exec [flags]
-  build   compile the programs, unless that was done before
+  build   compile the programs, unless they are cached
   up      build, start a lab and print the path of its kubeconfig
-  status  show the programs of a lab; fails when one has ended
+  status  show the programs of a lab; fails if one has exited
   down    stop a lab
   deploy  rebuild the product and replace its pods in a real lab
   exec    run a command in the network of a real lab
@@ -39,13 +39,13 @@ func main() {
 	}
 }
 
-// buildFlags are those of build and up.
+// buildFlags are shared by build and up.
 type buildFlags struct{ source, cache string }
 
 func (b *buildFlags) add(fs *flag.FlagSet) error {
 	cache, err := lab.DefaultCache()
-	fs.StringVar(&b.source, "programs", "programs", "folder of the programs' module")
-	fs.StringVar(&b.cache, "cache", cache, "folder that keeps built programs")
+	fs.StringVar(&b.source, "programs", "programs", "directory of the programs module")
+	fs.StringVar(&b.cache, "cache", cache, "directory for cached builds")
 	return err
 }
 
@@ -107,72 +107,72 @@ func up(ctx context.Context, args []string) error {
 }
 
 func optionFlags(fs *flag.FlagSet, o *lab.Options) {
-	fs.StringVar(&o.State, "state", "", "folder of the lab (needed)")
-	fs.IntVar(&o.PortBase, "port-base", 0, "first of a hundred ports; 0 takes the first free hundred from 16400 on")
+	fs.StringVar(&o.State, "state", "", "state directory of the lab (required)")
+	fs.IntVar(&o.PortBase, "port-base", 0, "first of 100 ports; 0 selects the first free range from 16400")
 	fs.IntVar(&o.Nodes, "nodes", o.Nodes, "number of nodes")
-	fs.Func("gates", "on, or off to play a KubeVirt without RebootPolicy and DeclarativeHotplugVolumes (default on)", func(v string) error {
+	fs.Func("gates", "on or off: the feature gates RebootPolicy and DeclarativeHotplugVolumes (default on)", func(v string) error {
 		if v != "on" && v != "off" {
-			return errors.New("neither on nor off")
+			return errors.New("must be on or off")
 		}
 		o.Gates = v == "on"
 		return nil
 	})
 	for _, f := range []struct {
-		name string
-		to   *time.Duration
-		what string
+		name  string
+		value *time.Duration
+		usage string
 	}{
-		{"heartbeat", &o.Heartbeat, "time between two heartbeats of a node"},
+		{"heartbeat", &o.Heartbeat, "interval between node heartbeats"},
 		{"node-grace", &o.NodeGrace, "time without a heartbeat until a node is NotReady"},
 		{"toleration", &o.Toleration, "time until pods of a NotReady node are evicted"},
-		{"pod-start", &o.PodStart, "Pending to Running of a pod"},
-		{"launch", &o.Launch, "Scheduled to Running of a VMI"},
-		{"boot", &o.Boot, "from then until a guest's system is up"},
-		{"agent", &o.Agent, "from then until the agent of an installed system answers"},
-		{"shutdown", &o.Shutdown, "how long a guest takes to shut down"},
-		{"hotplug", &o.Hotplug, "each step of a hotplug"},
-		{"import-retry", &o.ImportRetry, "wait before a failed import is tried again"},
+		{"pod-start", &o.PodStart, "time for a pod to go from Pending to Running"},
+		{"launch", &o.Launch, "time for a VMI to go from Scheduled to Running"},
+		{"boot", &o.Boot, "guest boot time"},
+		{"agent", &o.Agent, "time from boot until the guest agent connects"},
+		{"shutdown", &o.Shutdown, "guest shutdown time"},
+		{"hotplug", &o.Hotplug, "duration of each hotplug phase"},
+		{"import-retry", &o.ImportRetry, "delay before retrying a failed import"},
 	} {
-		fs.DurationVar(f.to, f.name, *f.to, f.what)
+		fs.DurationVar(f.value, f.name, *f.value, f.usage)
 	}
 }
 
 func status(_ context.Context, args []string) error {
 	fs := flag.NewFlagSet("status", flag.ExitOnError)
-	state := fs.String("state", "", "folder of the lab (needed)")
+	state := fs.String("state", "", "state directory of the lab (required)")
 	_ = fs.Parse(args)
 	if *state == "" {
-		return errors.New("no state folder")
+		return errors.New("--state is required")
 	}
 	all, err := lab.Status(*state)
 	if err != nil {
 		return err
 	}
 	if len(all) == 0 {
-		return fmt.Errorf("no lab runs in %s", *state)
+		return fmt.Errorf("no lab is running in %s", *state)
 	}
-	ended := 0
+	exited := 0
 	for _, p := range all {
-		how := "running"
+		label := "running"
 		if !p.Alive {
-			how = "ENDED"
-			ended++
+			label = "ENDED"
+			exited++
 		}
-		fmt.Printf("%-24s %8d %-8s %2d restarts %5d MB  %s\n", p.Name, p.PID, how, p.Restarts, p.RSS>>20, p.Log)
+		fmt.Printf("%-24s %8d %-8s %2d restarts %5d MB  %s\n", p.Name, p.PID, label, p.Restarts, p.RSS>>20, p.Log)
 	}
-	if ended > 0 {
-		return fmt.Errorf("%d programs have ended", ended)
+	if exited > 0 {
+		return fmt.Errorf("%d programs have exited", exited)
 	}
 	return nil
 }
 
 func down(_ context.Context, args []string) error {
 	fs := flag.NewFlagSet("down", flag.ExitOnError)
-	state := fs.String("state", "", "folder of the lab (needed)")
-	clean := fs.Bool("clean", false, "also remove keys, data and process records; logs stay")
+	state := fs.String("state", "", "state directory of the lab (required)")
+	clean := fs.Bool("clean", false, "also remove keys, data and process records, but not logs")
 	_ = fs.Parse(args)
 	if *state == "" {
-		return errors.New("no state folder")
+		return errors.New("--state is required")
 	}
 	start := time.Now()
 	if err := lab.Down(*state, *clean); err != nil {

@@ -18,18 +18,18 @@ func hasCondition(vmi *v1.VirtualMachineInstance, t conditionType) bool {
 
 // addCondition sets a condition to True.
 func addCondition(vmi *v1.VirtualMachineInstance, t conditionType, reason, message string) {
-	dropCondition(vmi, t)
+	removeCondition(vmi, t)
 	now := metav1.Now()
 	vmi.Status.Conditions = append(vmi.Status.Conditions, v1.VirtualMachineInstanceCondition{
 		Type: t, Status: corev1.ConditionTrue, Reason: reason, Message: message, LastProbeTime: now, LastTransitionTime: now,
 	})
 }
 
-func dropCondition(vmi *v1.VirtualMachineInstance, t conditionType) {
+func removeCondition(vmi *v1.VirtualMachineInstance, t conditionType) {
 	vmi.Status.Conditions = slices.DeleteFunc(vmi.Status.Conditions, func(c v1.VirtualMachineInstanceCondition) bool { return c.Type == t })
 }
 
-// setPhase moves the VMI to a phase and notes when.
+// setPhase sets the VMI's phase and records the transition time.
 func setPhase(vmi *v1.VirtualMachineInstance, phase v1.VirtualMachineInstancePhase) {
 	vmi.Status.Phase = phase
 	vmi.Status.PhaseTransitionTimestamps = append(vmi.Status.PhaseTransitionTimestamps,

@@ -13,7 +13,7 @@ import (
 
 var upgrader = websocket.Upgrader{CheckOrigin: func(*http.Request) bool { return true }, Subprotocols: []string{"plain.kubevirt.io"}}
 
-// stream makes a byte stream of the binary websocket that virt-api opens.
+// stream adapts virt-api's binary WebSocket to an io.ReadWriter.
 type stream struct {
 	*websocket.Conn
 	rest []byte
@@ -36,11 +36,11 @@ func (s *stream) Write(p []byte) (int, error) {
 	return len(p), s.WriteMessage(websocket.BinaryMessage, p)
 }
 
-// serveConsole is a serial console: it says what the guest booted, then echoes.
+// serveConsole serves a serial console that prints the boot device and then echoes its input.
 func serveConsole(w http.ResponseWriter, r *http.Request, vmi *v1.VirtualMachineInstance) {
 	conn, err := upgrader.Upgrade(w, r, nil)
 	if err != nil {
-		return // Upgrade has answered
+		return // Upgrade has written the error response
 	}
 	defer func() { _ = conn.Close() }()
 	s := &stream{Conn: conn}

@@ -22,7 +22,7 @@ import (
 
 type vmiHandler func(http.ResponseWriter, *http.Request, *v1.VirtualMachineInstance)
 
-// listen opens the HTTPS endpoint of a node's virt-handler, which virt-api dials. The returned function serves until its context ends.
+// listen opens a node's virt-handler HTTPS endpoint for virt-api. The returned function serves until ctx is done.
 func (f *Fleet) listen(ctx context.Context, address string) (func(context.Context), error) {
 	tlsConfig, err := f.endpointTLS()
 	if err != nil {
@@ -37,13 +37,13 @@ func (f *Fleet) listen(ctx context.Context, address string) (func(context.Contex
 		stop := context.AfterFunc(ctx, func() { _ = server.Close() })
 		defer stop()
 		if err := server.Serve(tls.NewListener(raw, tlsConfig)); !errors.Is(err, http.ErrServerClosed) {
-			slog.Error("virt-handler endpoint", "address", address, "err", err)
+			slog.Error("virt-handler endpoint failed", "address", address, "err", err)
 		}
 	}, nil
 }
 
 func (f *Fleet) endpointTLS() (*tls.Config, error) {
-	pair, err := tls.LoadX509KeyPair(filepath.Join(f.PKI, "virt-handler-server.crt"), filepath.Join(f.PKI, "virt-handler-server.key"))
+	keyPair, err := tls.LoadX509KeyPair(filepath.Join(f.PKI, "virt-handler-server.crt"), filepath.Join(f.PKI, "virt-handler-server.key"))
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +53,7 @@ func (f *Fleet) endpointTLS() (*tls.Config, error) {
 	}
 	pool := x509.NewCertPool()
 	pool.AppendCertsFromPEM(ca)
-	return &tls.Config{Certificates: []tls.Certificate{pair}, ClientAuth: tls.RequireAndVerifyClientCert, ClientCAs: pool, MinVersion: tls.VersionTLS12}, nil
+	return &tls.Config{Certificates: []tls.Certificate{keyPair}, ClientAuth: tls.RequireAndVerifyClientCert, ClientCAs: pool, MinVersion: tls.VersionTLS12}, nil
 }
 
 func (f *Fleet) routes() http.Handler {
@@ -61,10 +61,10 @@ func (f *Fleet) routes() http.Handler {
 	for path, h := range map[string]vmiHandler{
 		"pause":          f.servePause,
 		"unpause":        f.serveUnpause,
-		"reset":          f.serveReboot(func(r *running, now time.Time) { r.Reset(now, "reset") }),
-		"softreboot":     f.serveReboot(func(r *running, now time.Time) { r.SoftReboot(now) }),
-		"freeze":         accept,
-		"unfreeze":       accept,
+		"reset":          f.serveReboot(func(r *runningGuest, now time.Time) { r.Reset(now, "reset") }),
+		"softreboot":     f.serveReboot(func(r *runningGuest, now time.Time) { r.SoftReboot(now) }),
+		"freeze":         serveAccepted,
+		"unfreeze":       serveAccepted,
 		"guestosinfo":    serveGuestInfo,
 		"userlist":       serveEmpty[v1.VirtualMachineInstanceGuestOSUserList],
 		"filesystemlist": serveEmpty[v1.VirtualMachineInstanceFileSystemList],
@@ -72,21 +72,22 @@ func (f *Fleet) routes() http.Handler {
 		"vnc":            f.serveVNC,
 		"vnc/screenshot": f.serveScreenshot,
 	} {
-		mux.HandleFunc("/v1/namespaces/{namespace}/virtualmachineinstances/{name}/"+path, f.onVMI(h))
+		mux.HandleFunc("/v1/namespaces/{namespace}/virtualmachineinstances/{name}/"+path, f.withVMI(h))
 	}
 	return mux
 }
 
-// onVMI finds the VMI in the cache; KubeVirt's RBAC lets virt-handler list, watch and update VMIs, but not get them.
-func (f *Fleet) onVMI(h vmiHandler) http.HandlerFunc {
+// withVMI looks the VMI up in the cache, because virt-handler has RBAC permission to list, watch and update VMIs, but
+// not to get them.
+func (f *Fleet) withVMI(h vmiHandler) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		vmi := f.vmi(r.PathValue("namespace") + "/" + r.PathValue("name"))
 		slog.Info("virt-handler request", "method", r.Method, "path", r.URL.Path)
 		switch {
 		case vmi == nil:
 			http.Error(w, "no such VMI here", http.StatusNotFound)
-		case !f.up(vmi.Status.NodeName):
-			panic(http.ErrAbortHandler) // a dead node: drop the connection
+		case !f.isUp(vmi.Status.NodeName):
+			panic(http.ErrAbortHandler) // the node is down
 		case vmi.Status.Phase != v1.Running:
 			http.Error(w, "VMI is not running", http.StatusConflict)
 		default:
@@ -95,14 +96,14 @@ func (f *Fleet) onVMI(h vmiHandler) http.HandlerFunc {
 	}
 }
 
-func accept(w http.ResponseWriter, _ *http.Request, _ *v1.VirtualMachineInstance) {
+func serveAccepted(w http.ResponseWriter, _ *http.Request, _ *v1.VirtualMachineInstance) {
 	w.WriteHeader(http.StatusAccepted)
 }
 
 func (f *Fleet) servePause(w http.ResponseWriter, r *http.Request, vmi *v1.VirtualMachineInstance) {
-	f.change(w, r, vmi, func(vmi *v1.VirtualMachineInstance) {
+	f.updateVMI(w, r, vmi, func(vmi *v1.VirtualMachineInstance) {
 		addCondition(vmi, v1.VirtualMachineInstancePaused, "PausedByUser", "VMI was paused by user")
-		f.withGuest(vmi, func(r *running, now time.Time) error {
+		f.withGuest(vmi, func(r *runningGuest, now time.Time) error {
 			r.Pause(now)
 			return nil
 		})
@@ -110,20 +111,20 @@ func (f *Fleet) servePause(w http.ResponseWriter, r *http.Request, vmi *v1.Virtu
 }
 
 func (f *Fleet) serveUnpause(w http.ResponseWriter, r *http.Request, vmi *v1.VirtualMachineInstance) {
-	f.change(w, r, vmi, func(vmi *v1.VirtualMachineInstance) {
-		dropCondition(vmi, v1.VirtualMachineInstancePaused)
-		f.withGuest(vmi, func(r *running, now time.Time) error {
+	f.updateVMI(w, r, vmi, func(vmi *v1.VirtualMachineInstance) {
+		removeCondition(vmi, v1.VirtualMachineInstancePaused)
+		f.withGuest(vmi, func(r *runningGuest, now time.Time) error {
 			r.Resume(now)
 			return nil
 		})
 	})
 }
 
-var untilFresh = wait.Backoff{Steps: 12, Duration: 20 * time.Millisecond, Factor: 1.5}
+var conflictBackoff = wait.Backoff{Steps: 12, Duration: 20 * time.Millisecond, Factor: 1.5}
 
-// change writes the VMI; a conflict means that the cache is behind, so it looks there again a little later.
-func (f *Fleet) change(w http.ResponseWriter, r *http.Request, vmi *v1.VirtualMachineInstance, edit func(*v1.VirtualMachineInstance)) {
-	err := retry.OnError(untilFresh, apierrors.IsConflict, func() error {
+// updateVMI edits the cached VMI and writes it. On a conflict it retries until the cache has caught up.
+func (f *Fleet) updateVMI(w http.ResponseWriter, r *http.Request, vmi *v1.VirtualMachineInstance, edit func(*v1.VirtualMachineInstance)) {
+	err := retry.OnError(conflictBackoff, apierrors.IsConflict, func() error {
 		current := f.vmi(vmi.Namespace + "/" + vmi.Name)
 		if current == nil || current.UID != vmi.UID {
 			return fmt.Errorf("VMI %s is gone", vmi.Name)
@@ -139,10 +140,10 @@ func (f *Fleet) change(w http.ResponseWriter, r *http.Request, vmi *v1.VirtualMa
 	w.WriteHeader(http.StatusAccepted)
 }
 
-// serveReboot hands the command to the guest; a paused one follows it when it goes on.
-func (f *Fleet) serveReboot(reboot func(r *running, now time.Time)) vmiHandler {
+// serveReboot passes a reboot to the guest. A paused guest reboots when it resumes.
+func (f *Fleet) serveReboot(reboot func(r *runningGuest, now time.Time)) vmiHandler {
 	return func(w http.ResponseWriter, _ *http.Request, vmi *v1.VirtualMachineInstance) {
-		f.withGuest(vmi, func(r *running, now time.Time) error {
+		f.withGuest(vmi, func(r *runningGuest, now time.Time) error {
 			reboot(r, now)
 			return nil
 		})
@@ -163,6 +164,6 @@ func serveEmpty[T any](w http.ResponseWriter, _ *http.Request, _ *v1.VirtualMach
 func writeJSON(w http.ResponseWriter, body any) {
 	w.Header().Set("Content-Type", "application/json")
 	if err := json.NewEncoder(w).Encode(body); err != nil {
-		slog.Warn("virt-handler answer", "err", err)
+		slog.Warn("failed to write virt-handler response", "err", err)
 	}
 }

@@ -1,6 +1,6 @@
-// Package node plays, for every node of the lab, the kubelet (node status, lease, life of pods) and KubeVirt's virt-handler
-// (phases, conditions and volumes of VMIs, the HTTPS endpoint that virt-api dials) with the guest behind it. Nothing is ever
-// executed: no container, no QEMU.
+// Package node simulates the kubelet and virt-handler of every lab node. The kubelet part covers node status, leases
+// and the pod lifecycle. The virt-handler part covers VMI phases, conditions and volumes, the HTTPS endpoint for
+// virt-api, and the guests. No container or QEMU process runs.
 package node
 
 import (
@@ -23,40 +23,40 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/reconcile"
 )
 
-// Options of a Fleet; all are needed.
+// Options configures a Fleet. All fields are required.
 type Options struct {
 	Nodes       int
-	HandlerPort int    // of the virt-handler of node-N on 127.0.1.N
-	PKI         string // folder with virt-handler-server.{crt,key} and kubevirt-ca.crt
+	HandlerPort int    // node-N's virt-handler listens on 127.0.1.N
+	PKI         string // directory with virt-handler-server.{crt,key} and kubevirt-ca.crt
 	Heartbeat   time.Duration
 	Delays      Delays
 }
 
-// Delays of the simulated things.
+// Delays sets the duration of simulated operations.
 type Delays struct {
-	PodStart time.Duration // Pending to Running of a pod
-	Launch   time.Duration // Scheduled to Running of a VMI
-	Boot     time.Duration // of a guest's system, from then until it is up
-	Agent    time.Duration // from then until the guest agent of an installed system answers
-	Shutdown time.Duration // of a guest that listens
-	Hotplug  time.Duration // each step of a hotplug
+	PodStart time.Duration // pod Pending to Running
+	Launch   time.Duration // VMI Scheduled to Running
+	Boot     time.Duration // guest boot time
+	Agent    time.Duration // from boot until the guest agent connects
+	Shutdown time.Duration // guest shutdown time
+	Hotplug  time.Duration // per hotplug phase
 }
 
-// Fleet is all nodes of the lab.
+// Fleet simulates all of the lab's nodes.
 type Fleet struct {
 	Options
 	kube     kubernetes.Interface
-	handlers map[string]kubevirt.Interface // by node: the API as the virt-handler of that node
+	handlers map[string]kubevirt.Interface // by node: a client that impersonates its virt-handler
 	address  map[string]string             // by node
 	nodes    cache.Store
-	claims   cache.Store
+	pvcs     cache.Store
 	pods     cache.Indexer
 	vmis     cache.Indexer
 	synced   []cache.InformerSynced
 	vmiCache cache.SharedIndexInformer
 	podLoop  *reconcile.Loop
 	vmiLoop  *reconcile.Loop
-	memory   memory
+	timers   timers
 	guests   guests
 }
 
@@ -65,7 +65,7 @@ const (
 	byOwner = "owner"
 )
 
-// New prepares the fleet and its caches in factory, which the caller starts before Run.
+// New returns a Fleet and registers its informers with factory, which the caller must start before Run.
 func New(config *rest.Config, kube kubernetes.Interface, factory informers.SharedInformerFactory, o Options) (*Fleet, error) {
 	f := &Fleet{Options: o, kube: kube, handlers: map[string]kubevirt.Interface{}, address: map[string]string{}}
 	for i := 1; i <= o.Nodes; i++ {
@@ -83,8 +83,8 @@ func New(config *rest.Config, kube kubernetes.Interface, factory informers.Share
 	return f, nil
 }
 
-// asVirtHandler impersonates a node's virt-handler: KubeVirt lets one change only the VMIs of the node that its service account
-// token is bound to.
+// asVirtHandler impersonates a node's virt-handler. KubeVirt only lets a virt-handler update VMIs on the node that its
+// ServiceAccount token is bound to.
 func asVirtHandler(config *rest.Config, node string) (kubevirt.Interface, error) {
 	c := rest.CopyConfig(config)
 	c.Impersonate = rest.ImpersonationConfig{
@@ -97,7 +97,7 @@ func asVirtHandler(config *rest.Config, node string) (kubevirt.Interface, error)
 
 func (f *Fleet) watch(config *rest.Config, factory informers.SharedInformerFactory) error {
 	nodes, pods := factory.Core().V1().Nodes().Informer(), factory.Core().V1().Pods().Informer()
-	claims := factory.Core().V1().PersistentVolumeClaims().Informer()
+	pvcs := factory.Core().V1().PersistentVolumeClaims().Informer()
 	client, err := kubevirt.NewForConfig(config)
 	if err != nil {
 		return err
@@ -108,11 +108,11 @@ func (f *Fleet) watch(config *rest.Config, factory informers.SharedInformerFacto
 	if err := pods.AddIndexers(cache.Indexers{byNode: nodeOfPod, byOwner: ownerOfPod}); err != nil {
 		return err
 	}
-	f.nodes, f.claims, f.pods, f.vmis = nodes.GetStore(), claims.GetStore(), pods.GetIndexer(), f.vmiCache.GetIndexer()
+	f.nodes, f.pvcs, f.pods, f.vmis = nodes.GetStore(), pvcs.GetStore(), pods.GetIndexer(), f.vmiCache.GetIndexer()
 	for informer, handler := range map[cache.SharedIndexInformer]cache.ResourceEventHandler{
-		nodes:      cache.ResourceEventHandlerFuncs{UpdateFunc: func(_, o any) { f.nodeChanged(o) }},
+		nodes:      cache.ResourceEventHandlerFuncs{UpdateFunc: func(_, o any) { f.onNodeUpdate(o) }},
 		pods:       f.podLoop.Handler(),
-		f.vmiCache: cache.ResourceEventHandlerFuncs{AddFunc: f.vmiLoop.Add, UpdateFunc: func(_, o any) { f.vmiLoop.Add(o) }, DeleteFunc: f.vmiDeleted},
+		f.vmiCache: cache.ResourceEventHandlerFuncs{AddFunc: f.vmiLoop.Add, UpdateFunc: func(_, o any) { f.vmiLoop.Add(o) }, DeleteFunc: f.onVMIDelete},
 	} {
 		registration, err := informer.AddEventHandler(handler)
 		if err != nil {
@@ -120,11 +120,11 @@ func (f *Fleet) watch(config *rest.Config, factory informers.SharedInformerFacto
 		}
 		f.synced = append(f.synced, registration.HasSynced)
 	}
-	f.synced = append(f.synced, claims.HasSynced)
+	f.synced = append(f.synced, pvcs.HasSynced)
 	return nil
 }
 
-// Run works until ctx ends.
+// Run simulates the nodes until ctx is done.
 func (f *Fleet) Run(ctx context.Context) error {
 	var wg sync.WaitGroup
 	defer wg.Wait()
@@ -133,7 +133,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 		return ctx.Err()
 	}
 	for name, address := range f.address {
-		if err := f.register(ctx, name, address); err != nil {
+		if err := f.registerNode(ctx, name, address); err != nil {
 			return fmt.Errorf("node %s: %w", name, err)
 		}
 		endpoint, err := f.listen(ctx, address)
@@ -141,7 +141,7 @@ func (f *Fleet) Run(ctx context.Context) error {
 			return fmt.Errorf("virt-handler of %s: %w", name, err)
 		}
 		wg.Go(func() { endpoint(ctx) })
-		wg.Go(func() { f.heartbeat(ctx, name) })
+		wg.Go(func() { f.runHeartbeat(ctx, name) })
 	}
 	wg.Go(func() { f.podLoop.Run(ctx, 4) })
 	wg.Go(func() { f.vmiLoop.Run(ctx, 4) })
@@ -149,28 +149,28 @@ func (f *Fleet) Run(ctx context.Context) error {
 	return nil
 }
 
-// Up returns the names of the nodes that live.
+// Up returns the names of the nodes that are not marked down.
 func (f *Fleet) Up() []string {
 	var out []string
 	for name := range f.address {
-		if f.up(name) {
+		if f.isUp(name) {
 			out = append(out, name)
 		}
 	}
 	return out
 }
 
-// up tells whether a node is one of ours and lives.
-func (f *Fleet) up(name string) bool {
-	if _, ours := f.address[name]; !ours {
+// isUp reports whether a node belongs to the fleet and is not marked down.
+func (f *Fleet) isUp(name string) bool {
+	if _, ok := f.address[name]; !ok {
 		return false
 	}
 	o, ok, _ := f.nodes.GetByKey(name)
 	return ok && o.(*corev1.Node).Annotations[guest.KeyNodeDown] != "true"
 }
 
-// nodeChanged wakes everything on a node: it may have come back to life.
-func (f *Fleet) nodeChanged(o any) {
+// onNodeUpdate requeues the node's pods and VMIs, in case the node has recovered.
+func (f *Fleet) onNodeUpdate(o any) {
 	name := o.(*corev1.Node).Name
 	for _, loop := range []struct {
 		index cache.Indexer
@@ -183,12 +183,12 @@ func (f *Fleet) nodeChanged(o any) {
 	}
 }
 
-func (f *Fleet) vmiDeleted(o any) {
+func (f *Fleet) onVMIDelete(o any) {
 	if tombstone, ok := o.(cache.DeletedFinalStateUnknown); ok {
 		o = tombstone.Obj
 	}
 	if v, ok := o.(*v1.VirtualMachineInstance); ok {
-		f.memory.forget(v.UID)
+		f.timers.forget(v.UID)
 		f.guests.forget(v.UID)
 	}
 	f.vmiLoop.Add(o)

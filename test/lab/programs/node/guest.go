@@ -19,21 +19,20 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-// guests are the guests that run. The annotations of their VMIs tell enough to find them again after a restart of this program.
+// guests tracks the running guests. After a restart of fakenode, they are restored from VMI annotations.
 type guests struct {
 	mu    sync.Mutex
-	byUID map[types.UID]*running
+	byUID map[types.UID]*runningGuest
 }
 
-// running is a guest and what was done for it that its VMI may not show yet.
-type running struct {
+// runningGuest is a guest with state that its VMI may not reflect yet.
+type runningGuest struct {
 	*guest.Guest
-	did    string   // the do annotation that has been carried out; the VMI may still carry it
-	recent []string // the youngest lines of its log, for the screen
+	lastAction string   // the guest.KeyDo value already handled, which the VMI may still carry
+	recent     []string // latest log lines, for the screen
 }
 
-// shown is how many lines of its log a guest's screen shows.
-const shown = 10
+const screenLogLines = 10
 
 func (g *guests) forget(uid types.UID) {
 	g.mu.Lock()
@@ -41,23 +40,23 @@ func (g *guests) forget(uid types.UID) {
 	delete(g.byUID, uid)
 }
 
-// withGuest calls act with the guest of a VMI that is at its node, described anew, while nobody else uses it. A guest that is not known
-// is found again, or gets power.
-func (f *Fleet) withGuest(vmi *v1.VirtualMachineInstance, act func(r *running, now time.Time) error) {
-	m, b, bad := f.description(vmi)
+// withGuest calls act with exclusive access to a VMI's guest, after refreshing the guest's configuration. An unknown
+// guest is restored or powered on.
+func (f *Fleet) withGuest(vmi *v1.VirtualMachineInstance, act func(r *runningGuest, now time.Time) error) {
+	m, b, parseErr := f.guestConfig(vmi)
 	f.guests.mu.Lock()
 	defer f.guests.mu.Unlock()
 	now, r := time.Now(), f.guests.byUID[vmi.UID]
 	if r == nil {
-		r = &running{Guest: startOrRestore(vmi, m, b, now)}
+		r = &runningGuest{Guest: startOrRestore(vmi, m, b, now)}
 		if f.guests.byUID == nil {
-			f.guests.byUID = map[types.UID]*running{}
+			f.guests.byUID = map[types.UID]*runningGuest{}
 		}
 		f.guests.byUID[vmi.UID] = r
 	}
 	r.Attach(m)
 	r.Behave(b)
-	r.Complain(now, errors.Join(bad, act(r, now)))
+	r.Complain(now, errors.Join(parseErr, act(r, now)))
 }
 
 func startOrRestore(vmi *v1.VirtualMachineInstance, m guest.Machine, b guest.Behaviour, now time.Time) *guest.Guest {
@@ -71,104 +70,104 @@ func startOrRestore(vmi *v1.VirtualMachineInstance, m guest.Machine, b guest.Beh
 	return g
 }
 
-// sight is what the node sees of a guest.
-type sight struct {
-	state    guest.State
-	agent    bool
-	results  map[string]string
-	did      string // the do annotation that has been carried out
-	happened []guest.Event
-	wake     time.Duration // until the guest changes by itself, 0 for never
+// guestStatus is the node's view of a guest.
+type guestStatus struct {
+	state        guest.State
+	agent        bool
+	results      map[string]string
+	action       string // the guest.KeyDo value already handled
+	events       []guest.Event
+	requeueAfter time.Duration // time until the next transition; 0 if none
 }
 
-// look lets the guest do what it is told and what is due.
-func (f *Fleet) look(vmi *v1.VirtualMachineInstance) sight {
-	var s sight
-	stop := f.stopOf(vmi)
-	f.withGuest(vmi, func(r *running, now time.Time) error {
-		err := r.do(vmi.Annotations[guest.KeyDo], now)
+// syncGuest applies the VMI's annotations and deletion to its guest and returns the guest's status.
+func (f *Fleet) syncGuest(vmi *v1.VirtualMachineInstance) guestStatus {
+	var s guestStatus
+	stop := f.pendingStop(vmi)
+	f.withGuest(vmi, func(r *runningGuest, now time.Time) error {
+		err := r.runAction(vmi.Annotations[guest.KeyDo], now)
 		if stop != nil {
 			r.PowerButton(now)
 		}
-		if stop != nil && stop.left <= 0 && !r.State(now).Final() {
-			r.End(now, guest.Killed, stop.why)
+		if stop != nil && stop.remaining <= 0 && !r.State(now).Final() {
+			r.End(now, guest.Killed, stop.reason)
 		}
-		s = sight{state: r.State(now), agent: r.Agent(now), results: r.Results(now), did: r.did, happened: slices.Clone(r.Happened())}
+		s = guestStatus{state: r.State(now), agent: r.Agent(now), results: r.Results(now), action: r.lastAction, events: slices.Clone(r.Happened())}
 		if at := r.NextChange(now); !at.IsZero() {
-			s.wake = max(at.Sub(now), time.Millisecond)
+			s.requeueAfter = max(at.Sub(now), time.Millisecond)
 		}
 		return err
 	})
 	if stop != nil {
-		s.wake = sooner(s.wake, stop.left)
+		s.requeueAfter = sooner(s.requeueAfter, stop.remaining)
 	}
 	return s
 }
 
-// do carries out an annotation, once, although it is there until the VMI has been written and the cache shows it.
-func (r *running) do(what string, now time.Time) error {
-	if what == r.did {
+// runAction performs a guest.KeyDo action only once, even though the cached VMI keeps the annotation for a while.
+func (r *runningGuest) runAction(action string, now time.Time) error {
+	if action == r.lastAction {
 		return nil
 	}
-	r.did = ""
-	if what == "" {
+	r.lastAction = ""
+	if action == "" {
 		return nil
 	}
-	done, err := r.Do(now, what)
+	done, err := r.Do(now, action)
 	if done {
-		r.did = what
+		r.lastAction = action
 	}
 	return err
 }
 
-// carryOut does to the cluster what the guest did: it writes claims, and tells everything in the guest's log.
-func (f *Fleet) carryOut(ctx context.Context, vmi *v1.VirtualMachineInstance, events []guest.Event) error {
+// applyGuestEvents records installations on their PVCs and appends all events to the guest log.
+func (f *Fleet) applyGuestEvents(ctx context.Context, vmi *v1.VirtualMachineInstance, events []guest.Event) error {
 	if len(events) == 0 {
 		return nil
 	}
 	for _, e := range events {
 		slog.Info("guest", "node", vmi.Status.NodeName, "vmi", vmi.Namespace+"/"+vmi.Name, "event", e.Text)
-		if volume := volumeNamed(vmi, e.Disk); volume != nil && claimName(volume) != "" {
-			if err := f.writeInstalled(ctx, vmi.Namespace, claimName(volume), e.From); err != nil {
-				return fmt.Errorf("install on %s: %w", claimName(volume), err)
+		if volume := volumeNamed(vmi, e.Disk); volume != nil && pvcName(volume) != "" {
+			if err := f.markInstalled(ctx, vmi.Namespace, pvcName(volume), e.From); err != nil {
+				return fmt.Errorf("install on %s: %w", pvcName(volume), err)
 			}
 		}
 	}
-	if err := f.log(ctx, vmi, events); err != nil {
+	if err := f.appendGuestLog(ctx, vmi, events); err != nil {
 		return err
 	}
-	f.withGuest(vmi, func(r *running, _ time.Time) error {
+	f.withGuest(vmi, func(r *runningGuest, _ time.Time) error {
 		r.Noted(len(events))
 		for _, e := range events {
 			r.recent = append(r.recent, e.At.UTC().Format(time.TimeOnly)+" "+e.Text)
 		}
-		r.recent = slices.Clone(r.recent[max(0, len(r.recent)-shown):])
+		r.recent = slices.Clone(r.recent[max(0, len(r.recent)-screenLogLines):])
 		return nil
 	})
 	return nil
 }
 
-// writeInstalled notes on a claim that it holds an operating system now.
-func (f *Fleet) writeInstalled(ctx context.Context, namespace, claim, from string) error {
+// markInstalled records on a PVC that it contains an OS.
+func (f *Fleet) markInstalled(ctx context.Context, namespace, pvc, from string) error {
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{
 		"annotations": map[string]string{guest.KeyContent: string(guest.OS), guest.KeyInstalledFrom: from},
 	}})
 	if err != nil {
 		return err
 	}
-	_, err = f.kube.CoreV1().PersistentVolumeClaims(namespace).Patch(ctx, claim, types.MergePatchType, patch, metav1.PatchOptions{})
+	_, err = f.kube.CoreV1().PersistentVolumeClaims(namespace).Patch(ctx, pvc, types.MergePatchType, patch, metav1.PatchOptions{})
 	if apierrors.IsNotFound(err) {
-		return nil // the disk is gone under its guest
+		return nil // the PVC was deleted while in use
 	}
 	return err
 }
 
-// report makes the VMI show what is seen.
-func report(vmi *v1.VirtualMachineInstance, s sight) {
+// reportGuest copies the guest's status to the VMI.
+func reportGuest(vmi *v1.VirtualMachineInstance, s guestStatus) {
 	if vmi.Annotations == nil {
 		vmi.Annotations = map[string]string{}
 	}
-	if vmi.Annotations[guest.KeyDo] == s.did {
+	if vmi.Annotations[guest.KeyDo] == s.action {
 		delete(vmi.Annotations, guest.KeyDo)
 	}
 	for key, value := range s.results {
@@ -183,7 +182,7 @@ func report(vmi *v1.VirtualMachineInstance, s sight) {
 
 func setAgent(vmi *v1.VirtualMachineInstance, connected bool) {
 	if !connected {
-		dropCondition(vmi, v1.VirtualMachineInstanceAgentConnected)
+		removeCondition(vmi, v1.VirtualMachineInstanceAgentConnected)
 		return
 	}
 	addCondition(vmi, v1.VirtualMachineInstanceAgentConnected, "", "")
@@ -196,13 +195,13 @@ func setAgent(vmi *v1.VirtualMachineInstance, connected bool) {
 	}
 }
 
-// ready answers a readiness probe of the guest.
-func (f *Fleet) ready(vmi *v1.VirtualMachineInstance, probe *corev1.Probe) (ready bool) {
+// probeGuest evaluates a readiness probe.
+func (f *Fleet) probeGuest(vmi *v1.VirtualMachineInstance, probe *corev1.Probe) (ready bool) {
 	if vmi == nil || vmi.Status.Phase != v1.Running {
 		return false
 	}
-	f.withGuest(vmi, func(r *running, now time.Time) error {
-		ready = r.Ready(now, probe.Exec != nil) // KubeVirt makes commands of what goes through the agent
+	f.withGuest(vmi, func(r *runningGuest, now time.Time) error {
+		ready = r.Ready(now, probe.Exec != nil) // KubeVirt converts guest agent probes to exec probes
 		return nil
 	})
 	return ready

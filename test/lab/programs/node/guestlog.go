@@ -12,8 +12,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-// log appends to the guest's ConfigMap. A namespace that is being deleted takes nothing, which is no failure.
-func (f *Fleet) log(ctx context.Context, vmi *v1.VirtualMachineInstance, events []guest.Event) error {
+// appendGuestLog writes events to the guest log ConfigMap. It drops them if the namespace is terminating.
+func (f *Fleet) appendGuestLog(ctx context.Context, vmi *v1.VirtualMachineInstance, events []guest.Event) error {
 	name, api := guest.Log(vmi.Name), f.kube.CoreV1().ConfigMaps(vmi.Namespace)
 	raced := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
 	err := retry.OnError(retry.DefaultBackoff, raced, func() error {

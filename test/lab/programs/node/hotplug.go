@@ -10,11 +10,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/reconcile"
 )
 
-// hotplug does virt-handler's part of volumeStatus: AttachedToNode (by virt-controller) → MountedToPod → Ready, and after a removal
-// from the spec → UnMountedFromPod, after which virt-controller detaches the volume and drops its status. True means that vmi was
-// changed; otherwise again says when it will be.
-func (f *Fleet) hotplug(vmi *v1.VirtualMachineInstance) (changed bool, again time.Duration) {
-	names := targets(vmi)
+// syncHotplug performs virt-handler's volumeStatus transitions. virt-controller sets AttachedToNode, which advances to
+// MountedToPod and Ready. A volume removed from the spec goes to UnMountedFromPod, after which virt-controller detaches
+// it and drops its status.
+func (f *Fleet) syncHotplug(vmi *v1.VirtualMachineInstance) (changed bool, requeueAfter time.Duration) {
+	names := diskTargets(vmi)
 	for i := range vmi.Status.VolumeStatus {
 		s := &vmi.Status.VolumeStatus[i]
 		if s.HotplugVolume == nil {
@@ -23,33 +23,33 @@ func (f *Fleet) hotplug(vmi *v1.VirtualMachineInstance) (changed bool, again tim
 			}
 			continue
 		}
-		next := f.nextStep(vmi, s, names[s.Name])
+		next := f.nextVolumeStatus(vmi, s, names[s.Name])
 		if next == nil {
 			continue
 		}
 		key := fmt.Sprintf("hotplug/%s/%s", s.Name, next.Phase)
-		if left := f.Delays.Hotplug - f.memory.age(vmi.UID, key); left > 0 {
-			again = reconcile.Sooner(again, left)
+		if remaining := f.Delays.Hotplug - f.timers.elapsed(vmi.UID, key); remaining > 0 {
+			requeueAfter = reconcile.Sooner(requeueAfter, remaining)
 			continue
 		}
-		f.memory.restart(vmi.UID, key)
+		f.timers.reset(vmi.UID, key)
 		slog.Info("volume", "vmi", vmi.Namespace+"/"+vmi.Name, "volume", s.Name, "from", s.Phase, "to", next.Phase)
 		s.Phase, s.Reason, s.Message, s.Target = next.Phase, next.Reason, next.Message, next.Target
 		changed = true
 	}
-	return changed, again
+	return changed, requeueAfter
 }
 
-// nextStep is what a hotplugged volume goes to, nil when it stays.
-func (f *Fleet) nextStep(vmi *v1.VirtualMachineInstance, s *v1.VolumeStatus, target string) *v1.VolumeStatus {
+// nextVolumeStatus returns a hotplugged volume's next status, or nil if it cannot advance.
+func (f *Fleet) nextVolumeStatus(vmi *v1.VirtualMachineInstance, s *v1.VolumeStatus, target string) *v1.VolumeStatus {
 	if volumeNamed(vmi, s.Name) == nil {
-		return f.stepOut(vmi, s)
+		return f.nextDetachStatus(vmi, s)
 	}
-	return stepIn(vmi, s, target)
+	return nextAttachStatus(vmi, s, target)
 }
 
-// stepIn is the next step of a volume that is wanted.
-func stepIn(vmi *v1.VirtualMachineInstance, s *v1.VolumeStatus, target string) *v1.VolumeStatus {
+// nextAttachStatus advances a volume that is in the spec.
+func nextAttachStatus(vmi *v1.VirtualMachineInstance, s *v1.VolumeStatus, target string) *v1.VolumeStatus {
 	switch s.Phase {
 	case v1.HotplugVolumeAttachedToNode, v1.VolumeBound, v1.VolumePending:
 		if s.HotplugVolume.AttachPodUID != "" {
@@ -65,25 +65,24 @@ func stepIn(vmi *v1.VirtualMachineInstance, s *v1.VolumeStatus, target string) *
 	return nil
 }
 
-// stepOut is the next step of a volume that is to go. A disc goes when the guest lets go of it.
-func (f *Fleet) stepOut(vmi *v1.VirtualMachineInstance, s *v1.VolumeStatus) *v1.VolumeStatus {
+// nextDetachStatus advances a volume that was removed from the spec. A locked tray blocks it.
+func (f *Fleet) nextDetachStatus(vmi *v1.VirtualMachineInstance, s *v1.VolumeStatus) *v1.VolumeStatus {
 	switch s.Phase {
 	case v1.HotplugVolumeAttachedToNode, v1.HotplugVolumeMounted, v1.VolumeReady:
 	default:
 		return nil
 	}
-	if isCDROM(vmi, s.Name) && vmi.Status.Phase == v1.Running && f.holdsTray(vmi) {
+	if isCDROM(vmi, s.Name) && vmi.Status.Phase == v1.Running && f.isTrayLocked(vmi) {
 		return nil
 	}
 	return &v1.VolumeStatus{Phase: v1.HotplugVolumeUnMounted, Reason: "VolumeUnMountedFromPod",
 		Message: fmt.Sprintf("Volume %s has been unmounted from virt-launcher pod", s.Name)}
 }
 
-// holdsTray tells whether the guest does not let go of its disc.
-func (f *Fleet) holdsTray(vmi *v1.VirtualMachineInstance) (holds bool) {
-	f.withGuest(vmi, func(r *running, now time.Time) error {
-		holds = r.HoldsTray(now)
+func (f *Fleet) isTrayLocked(vmi *v1.VirtualMachineInstance) (locked bool) {
+	f.withGuest(vmi, func(r *runningGuest, now time.Time) error {
+		locked = r.HoldsTray(now)
 		return nil
 	})
-	return holds
+	return locked
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-// machine is a VMI with a CD "cd", a disk "root" and a NIC "nic", in that order.
-func machine(edit func(*v1.VirtualMachineInstance)) *v1.VirtualMachineInstance {
+// newVMI returns a VMI with a CD "cd", a disk "root" and a NIC "nic", in that order.
+func newVMI(edit func(*v1.VirtualMachineInstance)) *v1.VirtualMachineInstance {
 	vmi := &v1.VirtualMachineInstance{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{}}}
 	vmi.Spec.Domain.Devices = v1.Devices{
 		Disks: []v1.Disk{
@@ -30,16 +30,16 @@ func volumeOf(name string, source v1.VolumeSource) v1.Volume {
 	return v1.Volume{Name: name, VolumeSource: source}
 }
 
-func TestMachineIsWhatTheVMISays(t *testing.T) {
+func TestGuestDevicesReflectVMIVolumes(t *testing.T) {
 	t.Parallel()
 	dataVolume := []metav1.OwnerReference{{Kind: "DataVolume", Controller: new(true)}}
-	claims := map[string]*corev1.PersistentVolumeClaim{
+	pvcs := map[string]*corev1.PersistentVolumeClaim{
 		"bare":      {},
 		"imported":  {ObjectMeta: metav1.ObjectMeta{OwnerReferences: dataVolume}},
 		"blank":     {ObjectMeta: metav1.ObjectMeta{OwnerReferences: dataVolume, Annotations: map[string]string{guest.KeyContent: "blank"}}},
 		"installer": {ObjectMeta: metav1.ObjectMeta{OwnerReferences: dataVolume, Annotations: map[string]string{guest.KeyContent: "installer after=2s"}}},
 	}
-	onClaim := func(name string, hotplug bool) v1.VolumeSource {
+	fromDV := func(name string, hotplug bool) v1.VolumeSource {
 		return v1.VolumeSource{DataVolume: &v1.DataVolumeSource{Name: name, Hotpluggable: hotplug}}
 	}
 	hotplugged := func(phase v1.VolumePhase, spec ...v1.Volume) func(*v1.VirtualMachineInstance) {
@@ -49,7 +49,7 @@ func TestMachineIsWhatTheVMISays(t *testing.T) {
 				PersistentVolumeClaimInfo: &v1.PersistentVolumeClaimInfo{ClaimName: "installer"}}}
 		}
 	}
-	cd := volumeOf("cd", onClaim("installer", true))
+	cd := volumeOf("cd", fromDV("installer", true))
 	volumes := func(vs ...v1.Volume) func(*v1.VirtualMachineInstance) {
 		return func(vmi *v1.VirtualMachineInstance) { vmi.Spec.Volumes = vs }
 	}
@@ -57,25 +57,25 @@ func TestMachineIsWhatTheVMISays(t *testing.T) {
 		edit     func(*v1.VirtualMachineInstance)
 		cd, root string
 	}{
-		"no volumes":              {volumes(), "empty", "empty"},
-		"container disks":         {volumes(volumeOf("cd", v1.VolumeSource{ContainerDisk: &v1.ContainerDiskSource{}}), volumeOf("root", v1.VolumeSource{ContainerDisk: &v1.ContainerDiskSource{}})), "live", "os"},
-		"imported claims":         {volumes(volumeOf("cd", onClaim("imported", false)), volumeOf("root", onClaim("imported", false))), "live", "os"},
-		"bare and blank claims":   {volumes(volumeOf("cd", onClaim("bare", false)), volumeOf("root", onClaim("blank", false))), "blank", "blank"},
-		"no such claim":           {volumes(volumeOf("root", onClaim("gone", false))), "empty", "blank"},
-		"seed and scratch":        {volumes(volumeOf("cd", v1.VolumeSource{CloudInitNoCloud: &v1.CloudInitNoCloudSource{}}), volumeOf("root", v1.VolumeSource{EmptyDisk: &v1.EmptyDiskSource{}})), "data", "blank"},
-		"medium not mounted yet":  {hotplugged(v1.HotplugVolumeAttachedToNode, cd), "empty", "empty"},
-		"medium not known yet":    {volumes(cd), "empty", "empty"},
-		"medium mounted":          {hotplugged(v1.VolumeReady, cd), "installer after=2s then=reboot", "empty"},
-		"medium held after eject": {hotplugged(v1.VolumeReady), "installer after=2s then=reboot", "empty"},
-		"medium taken out":        {hotplugged(v1.HotplugVolumeUnMounted), "empty", "empty"},
-		"the instance says otherwise": {func(vmi *v1.VirtualMachineInstance) {
+		"no volumes":            {volumes(), "empty", "empty"},
+		"container disks":       {volumes(volumeOf("cd", v1.VolumeSource{ContainerDisk: &v1.ContainerDiskSource{}}), volumeOf("root", v1.VolumeSource{ContainerDisk: &v1.ContainerDiskSource{}})), "live", "os"},
+		"imported PVCs":         {volumes(volumeOf("cd", fromDV("imported", false)), volumeOf("root", fromDV("imported", false))), "live", "os"},
+		"empty and blank PVCs":  {volumes(volumeOf("cd", fromDV("bare", false)), volumeOf("root", fromDV("blank", false))), "blank", "blank"},
+		"missing PVC":           {volumes(volumeOf("root", fromDV("gone", false))), "empty", "blank"},
+		"seed and scratch":      {volumes(volumeOf("cd", v1.VolumeSource{CloudInitNoCloud: &v1.CloudInitNoCloudSource{}}), volumeOf("root", v1.VolumeSource{EmptyDisk: &v1.EmptyDiskSource{}})), "data", "blank"},
+		"media not mounted yet": {hotplugged(v1.HotplugVolumeAttachedToNode, cd), "empty", "empty"},
+		"media without status":  {volumes(cd), "empty", "empty"},
+		"media mounted":         {hotplugged(v1.VolumeReady, cd), "installer after=2s then=reboot", "empty"},
+		"eject pending":         {hotplugged(v1.VolumeReady), "installer after=2s then=reboot", "empty"},
+		"media ejected":         {hotplugged(v1.HotplugVolumeUnMounted), "empty", "empty"},
+		"VMI annotation overrides PVC": {func(vmi *v1.VirtualMachineInstance) {
 			vmi.Annotations[guest.KeyContentOf+"root"] = "labelled"
-			vmi.Spec.Volumes = []v1.Volume{volumeOf("root", onClaim("blank", false))}
+			vmi.Spec.Volumes = []v1.Volume{volumeOf("root", fromDV("blank", false))}
 		}, "empty", "labelled"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			m, err := machineOf(machine(tc.edit), func(name string) *corev1.PersistentVolumeClaim { return claims[name] })
+			m, err := guestMachine(newVMI(tc.edit), func(name string) *corev1.PersistentVolumeClaim { return pvcs[name] })
 			require.NoError(t, err)
 			require.Equal(t, guest.BIOS, m.Firmware)
 			require.Len(t, m.Devices, 3)
@@ -87,9 +87,9 @@ func TestMachineIsWhatTheVMISays(t *testing.T) {
 	}
 }
 
-func TestFirmwareAndRebootPolicyAreTheVMIs(t *testing.T) {
+func TestFirmwareAndRebootPolicyComeFromVMI(t *testing.T) {
 	t.Parallel()
-	m, err := machineOf(machine(func(vmi *v1.VirtualMachineInstance) {
+	m, err := guestMachine(newVMI(func(vmi *v1.VirtualMachineInstance) {
 		vmi.Spec.Domain.Firmware = &v1.Firmware{Bootloader: &v1.Bootloader{EFI: &v1.EFI{}}}
 		vmi.Spec.Domain.RebootPolicy = new(v1.RebootPolicyTerminate)
 		vmi.Annotations[guest.KeyContentOf+"nic"] = "nonsense"
@@ -99,27 +99,27 @@ func TestFirmwareAndRebootPolicyAreTheVMIs(t *testing.T) {
 	require.True(t, m.TerminateOnReboot)
 }
 
-func TestRestartedNodeFindsItsGuestAgain(t *testing.T) {
+func TestGuestIsRestoredAfterRestart(t *testing.T) {
 	t.Parallel()
-	vmi := machine(func(vmi *v1.VirtualMachineInstance) {
+	vmi := newVMI(func(vmi *v1.VirtualMachineInstance) {
 		vmi.Spec.Volumes = []v1.Volume{volumeOf("root", v1.VolumeSource{ContainerDisk: &v1.ContainerDiskSource{}})}
 		addCondition(vmi, v1.VirtualMachineInstancePaused, "", "")
 	})
-	m, err := machineOf(vmi, nil)
+	m, err := guestMachine(vmi, nil)
 	require.NoError(t, err)
 	now := time.Unix(1000, 0)
 	before := guest.Start(m, guest.Behaviour{}, now)
 	before.Reset(now, "reset")
-	report(vmi, sight{results: before.Results(now)})
+	reportGuest(vmi, guestStatus{results: before.Results(now)})
 
-	found := startOrRestore(vmi, m, guest.Behaviour{}, now.Add(time.Minute))
-	require.Equal(t, before.Results(now), found.Results(now.Add(time.Minute)))
-	require.Empty(t, found.Happened(), "it does not boot again")
-	found.Reset(now.Add(time.Minute), "reset")
-	require.Empty(t, found.Happened(), "it is still paused")
+	restored := startOrRestore(vmi, m, guest.Behaviour{}, now.Add(time.Minute))
+	require.Equal(t, before.Results(now), restored.Results(now.Add(time.Minute)))
+	require.Empty(t, restored.Happened(), "it does not boot again")
+	restored.Reset(now.Add(time.Minute), "reset")
+	require.Empty(t, restored.Happened(), "it is still paused")
 }
 
-func TestUnreadyPodSaysWhy(t *testing.T) {
+func TestPodReadinessReasons(t *testing.T) {
 	t.Parallel()
 	gate := corev1.PodConditionType("kubevirt.io/virtual-machine-unpaused")
 	for name, tc := range map[string]struct {

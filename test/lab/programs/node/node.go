@@ -15,10 +15,10 @@ import (
 	"k8s.io/client-go/util/retry"
 )
 
-// statusPeriod is how often a kubelet writes its node's whole status, beside the lease.
+// statusPeriod is the interval between full node status updates.
 const statusPeriod = 30 * time.Second
 
-func (f *Fleet) register(ctx context.Context, name, address string) error {
+func (f *Fleet) registerNode(ctx context.Context, name, address string) error {
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{
 		Name: name,
 		Labels: map[string]string{
@@ -39,7 +39,7 @@ func (f *Fleet) register(ctx context.Context, name, address string) error {
 
 func now() string { return time.Now().UTC().Format(time.RFC3339) }
 
-// writeNode sets the whole status. Kubernetes' node life-cycle controller changes nodes at the same time, hence the retry.
+// writeNode updates the node's status. It retries on conflicts with the node lifecycle controller.
 func (f *Fleet) writeNode(ctx context.Context, name, address string) error {
 	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		node, err := f.kube.CoreV1().Nodes().Get(ctx, name, metav1.GetOptions{})
@@ -81,16 +81,16 @@ func nodeConditions(old []corev1.NodeCondition) []corev1.NodeCondition {
 	return out
 }
 
-// heartbeat renews a node's lease while the node lives.
-func (f *Fleet) heartbeat(ctx context.Context, name string) {
+// runHeartbeat renews a node's lease whenever the node is up.
+func (f *Fleet) runHeartbeat(ctx context.Context, name string) {
 	tick := time.NewTicker(f.Heartbeat)
 	defer tick.Stop()
 	var written time.Time
 	for {
-		if !f.up(name) {
-			written = time.Time{} // once it is back, its status is written at once
-		} else if err := f.beat(ctx, name, &written); err != nil && ctx.Err() == nil {
-			slog.Warn("heartbeat", "node", name, "err", err)
+		if !f.isUp(name) {
+			written = time.Time{} // write the status as soon as the node recovers
+		} else if err := f.sendHeartbeat(ctx, name, &written); err != nil && ctx.Err() == nil {
+			slog.Warn("heartbeat failed", "node", name, "err", err)
 		}
 		select {
 		case <-ctx.Done():
@@ -100,7 +100,7 @@ func (f *Fleet) heartbeat(ctx context.Context, name string) {
 	}
 }
 
-func (f *Fleet) beat(ctx context.Context, name string, written *time.Time) error {
+func (f *Fleet) sendHeartbeat(ctx context.Context, name string, written *time.Time) error {
 	if err := f.renewLease(ctx, name); err != nil {
 		return err
 	}

@@ -12,21 +12,21 @@ import (
 	v1 "kubevirt.io/api/core/v1"
 )
 
-// syncPod is the kubelet's look at one pod.
+// syncPod reconciles a pod like the kubelet.
 func (f *Fleet) syncPod(ctx context.Context, key string) (time.Duration, error) {
 	o, ok, _ := f.pods.GetByKey(key)
 	if !ok {
 		return 0, nil
 	}
 	p := o.(*corev1.Pod)
-	if !f.up(p.Spec.NodeName) {
+	if !f.isUp(p.Spec.NodeName) {
 		return 0, nil
 	}
 	switch {
 	case p.DeletionTimestamp != nil:
 		return f.terminatePod(ctx, p)
-	case finished(p):
-		f.memory.forget(p.UID)
+	case isTerminated(p):
+		f.timers.forget(p.UID)
 		return 0, nil
 	case p.Status.Phase != corev1.PodRunning:
 		return f.startPod(ctx, p)
@@ -41,16 +41,16 @@ func (f *Fleet) syncPod(ctx context.Context, key string) (time.Duration, error) 
 	return 0, f.writePod(ctx, p)
 }
 
-// terminatePod is what SIGTERM does: virt-launcher shuts its guest down, see stopOf; any other program ends at once.
+// terminatePod simulates SIGTERM. virt-launcher shuts its guest down (see pendingStop); other pods exit immediately.
 func (f *Fleet) terminatePod(ctx context.Context, p *corev1.Pod) (time.Duration, error) {
-	if !isLauncher(p) || finished(p) {
+	if !isLauncher(p) || isTerminated(p) {
 		return 0, f.removePod(ctx, p)
 	}
 	vmi := f.vmiOf(p)
 	if vmi == nil || vmi.IsFinal() || vmi.Status.NodeName == "" {
 		return 0, f.finishPod(ctx, p)
 	}
-	f.vmiLoop.Add(vmi) // which ends the guest, and then lets this pod finish
+	f.vmiLoop.Add(vmi) // syncVMI stops the guest and then requeues this pod
 	return 0, nil
 }
 
@@ -58,16 +58,16 @@ func (f *Fleet) removePod(ctx context.Context, p *corev1.Pod) error {
 	err := f.kube.CoreV1().Pods(p.Namespace).Delete(ctx, p.Name, metav1.DeleteOptions{
 		GracePeriodSeconds: new(int64), Preconditions: &metav1.Preconditions{UID: &p.UID},
 	})
-	f.memory.forget(p.UID)
+	f.timers.forget(p.UID)
 	if apierrors.IsNotFound(err) || apierrors.IsConflict(err) {
-		return nil // already gone, or another pod of that name
+		return nil // already deleted or replaced
 	}
 	return err
 }
 
 func (f *Fleet) startPod(ctx context.Context, p *corev1.Pod) (time.Duration, error) {
-	if left := f.Delays.PodStart - f.memory.age(p.UID, "start"); left > 0 {
-		return left, nil
+	if remaining := f.Delays.PodStart - f.timers.elapsed(p.UID, "start"); remaining > 0 {
+		return remaining, nil
 	}
 	p = p.DeepCopy()
 	started := metav1.Now()
@@ -82,7 +82,7 @@ func (f *Fleet) startPod(ctx context.Context, p *corev1.Pod) (time.Duration, err
 	return 0, f.writePod(ctx, p)
 }
 
-// podIP is an address that nobody dials, but for virt-handler's: there our endpoint listens.
+// podIP returns a fake address, except for virt-handler pods, which get the address of their endpoint.
 func (f *Fleet) podIP(p *corev1.Pod) string {
 	if p.Labels[v1.AppLabel] == "virt-handler" {
 		return f.address[p.Spec.NodeName]
@@ -110,11 +110,11 @@ func (f *Fleet) writePod(ctx context.Context, p *corev1.Pod) error {
 	return err
 }
 
-// setReadiness probes the guest of a running pod and sets the ready conditions. True means that they changed.
+// setReadiness probes the guest, sets the pod's ready conditions, and reports whether they changed.
 func (f *Fleet) setReadiness(p *corev1.Pod) bool {
 	for i, c := range p.Spec.Containers {
 		if isLauncher(p) && c.Name == "compute" && c.ReadinessProbe != nil && i < len(p.Status.ContainerStatuses) {
-			p.Status.ContainerStatuses[i].Ready = f.ready(f.vmiOf(p), c.ReadinessProbe)
+			p.Status.ContainerStatuses[i].Ready = f.probeGuest(f.vmiOf(p), c.ReadinessProbe)
 		}
 	}
 	containers, pod := readiness(p)
@@ -122,7 +122,7 @@ func (f *Fleet) setReadiness(p *corev1.Pod) bool {
 	return setPodCondition(p, pod) || changed
 }
 
-// vmiOf is the VMI that a launcher pod belongs to, nil when it is gone.
+// vmiOf returns a launcher pod's VMI, or nil.
 func (f *Fleet) vmiOf(p *corev1.Pod) *v1.VirtualMachineInstance {
 	owner := metav1.GetControllerOf(p)
 	if owner == nil || !isLauncher(p) {

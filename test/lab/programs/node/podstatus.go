@@ -10,7 +10,7 @@ import (
 
 func isLauncher(p *corev1.Pod) bool { return p.Labels[v1.AppLabel] == "virt-launcher" }
 
-func finished(p *corev1.Pod) bool {
+func isTerminated(p *corev1.Pod) bool {
 	return p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
 }
 
@@ -24,7 +24,7 @@ func containerStatuses(p *corev1.Pod, state corev1.ContainerState, ready bool) [
 	return out
 }
 
-// initStatuses are those of init containers that are done, or run on when they are sidecars (as that of a container disk).
+// initStatuses reports init containers as completed, and sidecars, such as container disks, as running.
 func initStatuses(p *corev1.Pod, running corev1.ContainerState) []corev1.ContainerStatus {
 	var out []corev1.ContainerStatus
 	done := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "Completed"}}
@@ -48,7 +48,7 @@ func podConditionTrue(p *corev1.Pod, t corev1.PodConditionType) bool {
 	return false
 }
 
-// setPodCondition returns whether that changed something.
+// setPodCondition reports whether the condition changed.
 func setPodCondition(p *corev1.Pod, c corev1.PodCondition) bool {
 	c.LastTransitionTime = metav1.Now()
 	for i, old := range p.Status.Conditions {
@@ -65,7 +65,7 @@ func setPodCondition(p *corev1.Pod, c corev1.PodCondition) bool {
 	return true
 }
 
-// readiness are the two ready conditions of a running pod as the kubelet gives them, from its containers and its readiness gates.
+// readiness computes a running pod's ContainersReady and Ready conditions like the kubelet.
 func readiness(p *corev1.Pod) (containers, pod corev1.PodCondition) {
 	containers, pod = corev1.PodCondition{Type: corev1.ContainersReady, Status: corev1.ConditionTrue}, corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionTrue}
 	var unready []string

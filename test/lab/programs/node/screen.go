@@ -21,16 +21,16 @@ const (
 	margin        = 8
 )
 
-// screen is what the guest's screen shows: its boot record, on blue after a boot from disk, on green from CD or network, on red when
-// nothing was booted.
-func (f *Fleet) screen(vmi *v1.VirtualMachineInstance) *image.RGBA {
+// renderScreen draws the guest's boot status. The background is blue after a disk boot, green after a CD or network
+// boot, and red if nothing booted.
+func (f *Fleet) renderScreen(vmi *v1.VirtualMachineInstance) *image.RGBA {
 	var results map[string]string
 	var recent []string
-	f.withGuest(vmi, func(r *running, now time.Time) error {
+	f.withGuest(vmi, func(r *runningGuest, now time.Time) error {
 		results, recent = r.Results(now), r.recent
 		return nil
 	})
-	return drawn(background(vmi, results[guest.KeyBootedFrom]), record(vmi.Namespace+"/"+vmi.Name, results, recent))
+	return drawText(background(vmi, results[guest.KeyBootedFrom]), screenText(vmi.Namespace+"/"+vmi.Name, results, recent))
 }
 
 func background(vmi *v1.VirtualMachineInstance, bootedFrom string) color.RGBA {
@@ -45,8 +45,7 @@ func background(vmi *v1.VirtualMachineInstance, bootedFrom string) color.RGBA {
 	return color.RGBA{G: 0x60, A: 0xff}
 }
 
-// record is the text of a screen.
-func record(name string, results map[string]string, recent []string) []string {
+func screenText(name string, results map[string]string, recent []string) []string {
 	lines := []string{
 		"machine " + name,
 		"boot " + results[guest.KeyBoots] + " at " + results[guest.KeyBootedAt],
@@ -59,10 +58,10 @@ func record(name string, results map[string]string, recent []string) []string {
 	return append(append(lines, ""), recent...)
 }
 
-// drawn writes lines on a background; what does not fit is cut off.
-func drawn(on color.Color, lines []string) *image.RGBA {
+// drawText draws lines on a background, clipped to the screen.
+func drawText(bg color.Color, lines []string) *image.RGBA {
 	m := image.NewRGBA(image.Rect(0, 0, width, height))
-	draw.Draw(m, m.Bounds(), image.NewUniform(on), image.Point{}, draw.Src)
+	draw.Draw(m, m.Bounds(), image.NewUniform(bg), image.Point{}, draw.Src)
 	face := basicfont.Face7x13
 	pen := font.Drawer{Dst: m, Src: image.White, Face: face}
 	for i, line := range lines {

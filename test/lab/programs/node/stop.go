@@ -8,55 +8,55 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-const defaultGracePeriod = 30 * time.Second // KubeVirt's, for a VMI that names none
+const defaultGracePeriod = 30 * time.Second // KubeVirt's default
 
-// stop is the wish that a VMI ends.
-type stop struct {
-	left time.Duration // until its guest is killed
-	why  string
-	// clean is that the kill counts as Succeeded, as virt-handler decides without a grace period.
+// stopRequest is a VMI shutdown in progress.
+type stopRequest struct {
+	remaining time.Duration // until its guest is killed
+	reason    string
+	// clean makes the kill count as Succeeded, as virt-handler does for a grace period of 0.
 	clean bool
 }
 
-// stopOf returns nil while neither the VMI nor its launcher pod is being deleted.
-func (f *Fleet) stopOf(vmi *v1.VirtualMachineInstance) *stop {
-	what := ""
+// pendingStop returns nil unless the VMI or its launcher pod is being deleted.
+func (f *Fleet) pendingStop(vmi *v1.VirtualMachineInstance) *stopRequest {
+	cause := ""
 	if vmi.DeletionTimestamp != nil {
-		what = "VMI was deleted"
+		cause = "VMI was deleted"
 	}
 	pods := f.podsOf(vmi)
 	for _, p := range pods {
-		if p.DeletionTimestamp != nil && what == "" {
-			what = "launcher pod was deleted"
+		if p.DeletionTimestamp != nil && cause == "" {
+			cause = "launcher pod was deleted"
 		}
 	}
-	if what == "" {
+	if cause == "" {
 		return nil
 	}
 	grace := defaultGracePeriod
 	if g := vmi.Spec.TerminationGracePeriodSeconds; g != nil {
 		grace = time.Duration(*g) * time.Second
 	}
-	s := &stop{left: grace - f.memory.age(vmi.UID, "stop"), why: what + ", killed after the grace period"}
+	s := &stopRequest{remaining: grace - f.timers.elapsed(vmi.UID, "stop"), reason: cause + ", killed after the grace period"}
 	if grace == 0 {
-		s.why, s.clean = what+", no grace period", true
+		s.reason, s.clean = cause+", no grace period", true
 	}
-	for _, p := range pods { // a pod may have a shorter one
+	for _, p := range pods { // the pod's grace period may be shorter
 		if g := p.DeletionGracePeriodSeconds; p.DeletionTimestamp != nil && g != nil {
-			if left := time.Duration(*g)*time.Second - f.memory.age(p.UID, "terminating"); left < s.left {
-				s = &stop{left: left, why: "launcher pod was killed"}
+			if remaining := time.Duration(*g)*time.Second - f.timers.elapsed(p.UID, "terminating"); remaining < s.remaining {
+				s = &stopRequest{remaining: remaining, reason: "launcher pod was killed"}
 			}
 		}
 	}
 	return s
 }
 
-// phaseAfter is how a VMI ends whose guest has ended.
-func (f *Fleet) phaseAfter(vmi *v1.VirtualMachineInstance, how guest.State) v1.VirtualMachineInstancePhase {
-	if how == guest.Off {
+// finalPhase maps a guest's final state to a VMI phase.
+func (f *Fleet) finalPhase(vmi *v1.VirtualMachineInstance, state guest.State) v1.VirtualMachineInstancePhase {
+	if state == guest.Off {
 		return v1.Succeeded
 	}
-	if s := f.stopOf(vmi); how == guest.Killed && s != nil && s.clean {
+	if s := f.pendingStop(vmi); state == guest.Killed && s != nil && s.clean {
 		return v1.Succeeded
 	}
 	return v1.Failed

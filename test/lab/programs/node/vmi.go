@@ -15,7 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-// vmi returns the cached VMI, nil when there is none. It may not be changed.
+// vmi returns the cached VMI, or nil. The caller must not modify it.
 func (f *Fleet) vmi(key string) *v1.VirtualMachineInstance {
 	if o, ok, _ := f.vmis.GetByKey(key); ok {
 		return o.(*v1.VirtualMachineInstance)
@@ -32,24 +32,24 @@ func (f *Fleet) writeVMI(ctx context.Context, vmi *v1.VirtualMachineInstance) er
 	return err
 }
 
-// syncVMI is virt-handler's look at one VMI.
+// syncVMI reconciles a VMI like virt-handler.
 func (f *Fleet) syncVMI(ctx context.Context, key string) (time.Duration, error) {
 	vmi := f.vmi(key)
-	if vmi == nil || !f.up(vmi.Status.NodeName) {
+	if vmi == nil || !f.isUp(vmi.Status.NodeName) {
 		return 0, nil
 	}
-	f.wakePods(vmi)
+	f.enqueuePods(vmi)
 	switch vmi.Status.Phase {
 	case v1.Scheduled:
 		return f.startVMI(ctx, vmi)
 	case v1.Running:
-		return f.runVMI(ctx, vmi)
+		return f.syncRunningVMI(ctx, vmi)
 	}
-	return 0, nil // not handed over to the node yet, or ended
+	return 0, nil // not scheduled yet, or already final
 }
 
-// wakePods lets the kubelet look at the pods of a VMI: their readiness and their end depend on it.
-func (f *Fleet) wakePods(vmi *v1.VirtualMachineInstance) {
+// enqueuePods requeues a VMI's pods, whose readiness and termination depend on it.
+func (f *Fleet) enqueuePods(vmi *v1.VirtualMachineInstance) {
 	for _, p := range f.podsOf(vmi) {
 		f.podLoop.Add(p)
 	}
@@ -67,31 +67,31 @@ func (f *Fleet) podsOf(vmi *v1.VirtualMachineInstance) []*corev1.Pod {
 }
 
 // startVMI takes a Scheduled VMI to Running.
-func (f *Fleet) startVMI(ctx context.Context, known *v1.VirtualMachineInstance) (time.Duration, error) {
-	vmi := known.DeepCopy()
-	if f.stopOf(vmi) != nil {
+func (f *Fleet) startVMI(ctx context.Context, cached *v1.VirtualMachineInstance) (time.Duration, error) {
+	vmi := cached.DeepCopy()
+	if f.pendingStop(vmi) != nil {
 		return 0, f.finishVMI(ctx, vmi, v1.Succeeded, "stopped before it ran")
 	}
-	changed, again := f.hotplug(vmi)
+	changed, requeueAfter := f.syncHotplug(vmi)
 	if changed || vmi.Status.SelinuxContext == "" {
-		vmi.Status.SelinuxContext = "none" // without it virt-controller silently makes no attachment pod
-		return again, f.writeVMI(ctx, vmi)
+		vmi.Status.SelinuxContext = "none" // virt-controller creates no attachment pod while this is empty
+		return requeueAfter, f.writeVMI(ctx, vmi)
 	}
-	if !hotplugMounted(vmi) {
-		return again, nil
+	if !allMounted(vmi) {
+		return requeueAfter, nil
 	}
-	if left := f.Delays.Launch - f.memory.age(vmi.UID, "launch"); left > 0 {
-		return left, nil
+	if remaining := f.Delays.Launch - f.timers.elapsed(vmi.UID, "launch"); remaining > 0 {
+		return remaining, nil
 	}
-	if _, b, _ := f.description(vmi); b.StartFail {
-		return 0, f.finishVMI(ctx, vmi, v1.Failed, "told not to start")
+	if _, b, _ := f.guestConfig(vmi); b.StartFail {
+		return 0, f.finishVMI(ctx, vmi, v1.Failed, "start-fail annotation")
 	}
-	f.describe(vmi)
-	return f.observe(ctx, known, vmi)
+	f.setRunning(vmi)
+	return f.syncGuestStatus(ctx, cached, vmi)
 }
 
-// describe fills in what virt-handler knows once the domain runs.
-func (f *Fleet) describe(vmi *v1.VirtualMachineInstance) {
+// setRunning sets the status that virt-handler reports for a started domain.
+func (f *Fleet) setRunning(vmi *v1.VirtualMachineInstance) {
 	setPhase(vmi, v1.Running)
 	addCondition(vmi, v1.VirtualMachineInstanceIsMigratable, "", "")
 	addCondition(vmi, v1.VirtualMachineInstanceIsStorageLiveMigratable, "", "")
@@ -116,37 +116,37 @@ func (f *Fleet) describe(vmi *v1.VirtualMachineInstance) {
 	}
 }
 
-// runVMI looks at a running VMI: its volumes, then its guest.
-func (f *Fleet) runVMI(ctx context.Context, known *v1.VirtualMachineInstance) (time.Duration, error) {
-	vmi := known.DeepCopy()
-	changed, again := f.hotplug(vmi)
+// syncRunningVMI reconciles the volumes first, then the guest.
+func (f *Fleet) syncRunningVMI(ctx context.Context, cached *v1.VirtualMachineInstance) (time.Duration, error) {
+	vmi := cached.DeepCopy()
+	changed, requeueAfter := f.syncHotplug(vmi)
 	if changed {
-		return again, f.writeVMI(ctx, vmi)
+		return requeueAfter, f.writeVMI(ctx, vmi)
 	}
-	wake, err := f.observe(ctx, known, vmi)
-	return sooner(again, wake), err
+	nextChange, err := f.syncGuestStatus(ctx, cached, vmi)
+	return sooner(requeueAfter, nextChange), err
 }
 
-// observe looks at the guest of a VMI, does to the cluster what it did, and writes the VMI when it ended or differs from what is known.
-func (f *Fleet) observe(ctx context.Context, known, vmi *v1.VirtualMachineInstance) (time.Duration, error) {
-	seen := f.look(vmi)
-	if err := f.carryOut(ctx, vmi, seen.happened); err != nil {
+// syncGuestStatus advances the guest, applies its side effects, and writes the VMI if it differs from the cached one.
+func (f *Fleet) syncGuestStatus(ctx context.Context, cached, vmi *v1.VirtualMachineInstance) (time.Duration, error) {
+	status := f.syncGuest(vmi)
+	if err := f.applyGuestEvents(ctx, vmi, status.events); err != nil {
 		return 0, err
 	}
-	report(vmi, seen)
-	if seen.state.Final() {
-		return 0, f.finishVMI(ctx, vmi, f.phaseAfter(vmi, seen.state), string(seen.state))
+	reportGuest(vmi, status)
+	if status.state.Final() {
+		return 0, f.finishVMI(ctx, vmi, f.finalPhase(vmi, status.state), string(status.state))
 	}
-	if equality.Semantic.DeepEqual(known, vmi) {
-		return seen.wake, nil
+	if equality.Semantic.DeepEqual(cached, vmi) {
+		return status.requeueAfter, nil
 	}
-	return seen.wake, f.writeVMI(ctx, vmi)
+	return status.requeueAfter, f.writeVMI(ctx, vmi)
 }
 
-// finishVMI ends a VMI: its domain is gone.
-func (f *Fleet) finishVMI(ctx context.Context, vmi *v1.VirtualMachineInstance, phase v1.VirtualMachineInstancePhase, why string) error {
+// finishVMI moves a VMI to a final phase.
+func (f *Fleet) finishVMI(ctx context.Context, vmi *v1.VirtualMachineInstance, phase v1.VirtualMachineInstancePhase, reason string) error {
 	delete(vmi.Annotations, guest.KeyDo)
-	dropCondition(vmi, v1.VirtualMachineInstanceAgentConnected)
+	removeCondition(vmi, v1.VirtualMachineInstanceAgentConnected)
 	setPhase(vmi, phase)
 	err := f.writeVMI(ctx, vmi)
 	if apierrors.IsNotFound(err) {
@@ -155,6 +155,6 @@ func (f *Fleet) finishVMI(ctx context.Context, vmi *v1.VirtualMachineInstance, p
 	if err != nil {
 		return err
 	}
-	slog.Info("VMI ended", "node", vmi.Status.NodeName, "vmi", vmi.Namespace+"/"+vmi.Name, "phase", phase, "why", why)
+	slog.Info("VMI terminated", "node", vmi.Status.NodeName, "vmi", vmi.Namespace+"/"+vmi.Name, "phase", phase, "why", reason)
 	return nil
 }

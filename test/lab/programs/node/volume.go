@@ -14,8 +14,8 @@ func volumeNamed(vmi *v1.VirtualMachineInstance, name string) *v1.Volume {
 	return nil
 }
 
-// claimName is empty for a volume that is no claim.
-func claimName(volume *v1.Volume) string {
+// pvcName returns the name of a volume's PVC, or "".
+func pvcName(volume *v1.Volume) string {
 	switch {
 	case volume.PersistentVolumeClaim != nil:
 		return volume.PersistentVolumeClaim.ClaimName
@@ -25,23 +25,22 @@ func claimName(volume *v1.Volume) string {
 	return ""
 }
 
-// hotpluggable tells whether the volume is attached by an attachment pod.
-func hotpluggable(volume *v1.Volume) bool {
+func isHotpluggable(volume *v1.Volume) bool {
 	return (volume.PersistentVolumeClaim != nil && volume.PersistentVolumeClaim.Hotpluggable) ||
 		(volume.DataVolume != nil && volume.DataVolume.Hotpluggable)
 }
 
-// hotplugMounted is virt-handler's check before it starts a domain: every hotpluggable volume is there.
-func hotplugMounted(vmi *v1.VirtualMachineInstance) bool {
+// allMounted reports whether all hotpluggable volumes are mounted, which virt-handler requires to start a domain.
+func allMounted(vmi *v1.VirtualMachineInstance) bool {
 	for i := range vmi.Spec.Volumes {
-		if v := &vmi.Spec.Volumes[i]; hotpluggable(v) && !mounted(vmi, v.Name) {
+		if v := &vmi.Spec.Volumes[i]; isHotpluggable(v) && !isMounted(vmi, v.Name) {
 			return false
 		}
 	}
 	return true
 }
 
-func mounted(vmi *v1.VirtualMachineInstance, name string) bool {
+func isMounted(vmi *v1.VirtualMachineInstance, name string) bool {
 	s := volumeStatus(vmi, name)
 	return s != nil && (s.Phase == v1.VolumeReady || s.Phase == v1.HotplugVolumeMounted)
 }
@@ -55,26 +54,26 @@ func volumeStatus(vmi *v1.VirtualMachineInstance, name string) *v1.VolumeStatus 
 	return nil
 }
 
-// plugged is what the guest finds in a device: a hotplugged volume from when it is mounted until it is unmounted, whatever the spec says
-// meanwhile. Nil is an empty drive.
-func plugged(vmi *v1.VirtualMachineInstance, name string) *v1.Volume {
+// attachedVolume returns the volume that the guest sees in a device, or nil. A hotplugged volume is visible from mount
+// to unmount, regardless of the spec.
+func attachedVolume(vmi *v1.VirtualMachineInstance, name string) *v1.Volume {
 	volume, s := volumeNamed(vmi, name), volumeStatus(vmi, name)
 	switch {
 	case s == nil || s.HotplugVolume == nil:
-		if volume != nil && hotpluggable(volume) {
+		if volume != nil && isHotpluggable(volume) {
 			return nil
 		}
 		return volume
-	case !mounted(vmi, name) || s.PersistentVolumeClaimInfo == nil:
+	case !isMounted(vmi, name) || s.PersistentVolumeClaimInfo == nil:
 		return nil
 	}
-	claim := &v1.PersistentVolumeClaimVolumeSource{}
-	claim.ClaimName = s.PersistentVolumeClaimInfo.ClaimName
-	return &v1.Volume{Name: name, VolumeSource: v1.VolumeSource{PersistentVolumeClaim: claim}}
+	pvc := &v1.PersistentVolumeClaimVolumeSource{}
+	pvc.ClaimName = s.PersistentVolumeClaimInfo.ClaimName
+	return &v1.Volume{Name: name, VolumeSource: v1.VolumeSource{PersistentVolumeClaim: pvc}}
 }
 
-// targets gives each disk of the spec the device name that the guest would see.
-func targets(vmi *v1.VirtualMachineInstance) map[string]string {
+// diskTargets maps disk names to guest device names, such as vda.
+func diskTargets(vmi *v1.VirtualMachineInstance) map[string]string {
 	out, count := map[string]string{}, map[string]int{}
 	for _, d := range vmi.Spec.Domain.Devices.Disks {
 		prefix := "sd"
@@ -99,7 +98,6 @@ func busOf(d v1.Disk) v1.DiskBus {
 	return ""
 }
 
-// isCDROM tells whether the spec's disk of that name is a CD-ROM.
 func isCDROM(vmi *v1.VirtualMachineInstance, name string) bool {
 	for _, d := range vmi.Spec.Domain.Devices.Disks {
 		if d.Name == name {

@@ -9,7 +9,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/reconcile"
 )
 
-func TestSoonerTakesZeroForNever(t *testing.T) {
+func TestSoonerTreatsZeroAsNever(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ a, b, want time.Duration }{
 		"both never":  {0, 0, 0},

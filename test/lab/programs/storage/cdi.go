@@ -29,21 +29,23 @@ var (
 
 const bindImmediate = "cdi.kubevirt.io/storage.bind.immediate.requested"
 
-// CDI plays the Containerized Data Importer for DataVolumes: it makes the claim and fills it.
+// CDI simulates the Containerized Data Importer. It creates and populates the PVC of each DataVolume.
 //
-//   - source.http is really downloaded, and only from loopback addresses. certConfigMap, secretRef (basic auth), extraHeaders,
-//     secretExtraHeaders, insecureSkipVerify and checksum work. What came is told in annotations of the claim.
-//   - source.blank ends at once; source.pvc copies the lab's annotations; any other source stays at ImportScheduled.
+//   - source.http is downloaded, from loopback addresses only. certConfigMap, secretRef (basic auth), extraHeaders,
+//     secretExtraHeaders, insecureSkipVerify and checksum are supported. PVC annotations record the result.
+//   - source.blank succeeds immediately, and source.pvc copies the guest annotations.
+//   - Other sources stay in ImportScheduled.
 //
-// Phases are (WaitForFirstConsumer,) ImportScheduled, ImportInProgress, Succeeded. A failed download is tried again for ever, with
-// status.restartCount growing and condition Running=False of reason Error; only a wrong checksum ends in Failed.
-// There are no importer pods, scratch space, populators, format conversion, webhooks or uploads.
+// The phases are WaitForFirstConsumer (if applicable), ImportScheduled, ImportInProgress and Succeeded. A failed
+// download increments status.restartCount, sets Running=False with reason Error, and is retried forever. Only a
+// checksum mismatch leads to Failed. There are no importer pods, scratch space, populators, format conversion, webhooks
+// or uploads.
 type CDI struct {
 	kube        kubernetes.Interface
 	dyn         dynamic.Interface
 	retry       time.Duration
 	upNodes     func() []string
-	claims      cache.Store
+	pvcs        cache.Store
 	classes     cache.Store
 	dataVolumes cache.Store
 	factory     dynamicinformer.DynamicSharedInformerFactory
@@ -52,27 +54,27 @@ type CDI struct {
 	imports     imports
 }
 
-// NewCDI prepares caches in factory, which the caller starts before Run. A failed import is tried again after retry; upNodes names the
-// nodes on which an importer could run.
+// NewCDI registers informers with factory, which the caller must start before Run. retry is the delay after a failed
+// import, and upNodes returns the nodes that can run an importer.
 func NewCDI(kube kubernetes.Interface, dyn dynamic.Interface, factory informers.SharedInformerFactory, retry time.Duration, upNodes func() []string) (*CDI, error) {
-	claims, classes := factory.Core().V1().PersistentVolumeClaims().Informer(), factory.Storage().V1().StorageClasses().Informer()
-	c := &CDI{kube: kube, dyn: dyn, retry: retry, upNodes: upNodes, claims: claims.GetStore(), classes: classes.GetStore(),
+	pvcs, classes := factory.Core().V1().PersistentVolumeClaims().Informer(), factory.Storage().V1().StorageClasses().Informer()
+	c := &CDI{kube: kube, dyn: dyn, retry: retry, upNodes: upNodes, pvcs: pvcs.GetStore(), classes: classes.GetStore(),
 		factory: dynamicinformer.NewDynamicSharedInformerFactory(dyn, 0)}
 	c.loop = reconcile.New("datavolume", c.sync)
 	volumes := c.factory.ForResource(dataVolumes).Informer()
 	c.dataVolumes = volumes.GetStore()
-	c.synced = []cache.InformerSynced{claims.HasSynced, classes.HasSynced, volumes.HasSynced}
+	c.synced = []cache.InformerSynced{pvcs.HasSynced, classes.HasSynced, volumes.HasSynced}
 	if _, err := volumes.AddEventHandler(c.loop.Handler()); err != nil {
 		return nil, err
 	}
-	if _, err := volumes.AddEventHandler(cache.ResourceEventHandlerFuncs{DeleteFunc: c.deleted}); err != nil {
+	if _, err := volumes.AddEventHandler(cache.ResourceEventHandlerFuncs{DeleteFunc: c.onDelete}); err != nil {
 		return nil, err
 	}
-	_, err := claims.AddEventHandler(c.loop.Handler()) // a DataVolume and its claim have the same name
+	_, err := pvcs.AddEventHandler(c.loop.Handler()) // a DataVolume and its PVC share a name
 	return c, err
 }
 
-// Run works until ctx ends.
+// Run reconciles DataVolumes until ctx is done.
 func (c *CDI) Run(ctx context.Context) {
 	c.factory.Start(ctx.Done())
 	if !cache.WaitForCacheSync(ctx.Done(), c.synced...) {
@@ -83,7 +85,7 @@ func (c *CDI) Run(ctx context.Context) {
 	c.factory.Shutdown()
 }
 
-func (c *CDI) deleted(o any) {
+func (c *CDI) onDelete(o any) {
 	if tombstone, ok := o.(cache.DeletedFinalStateUnknown); ok {
 		o = tombstone.Obj
 	}
@@ -92,7 +94,7 @@ func (c *CDI) deleted(o any) {
 	}
 }
 
-// source is the only entry of spec.source.
+// source returns the only entry of spec.source.
 func source(dv *unstructured.Unstructured) (kind string, fields map[string]any) {
 	m, _, _ := unstructured.NestedMap(dv.Object, "spec", "source")
 	for kind, v := range m {
@@ -113,59 +115,59 @@ func (c *CDI) sync(ctx context.Context, key string) (time.Duration, error) {
 	if dv.GetDeletionTimestamp() != nil || phase == "Succeeded" || phase == "Failed" {
 		return 0, nil
 	}
-	claim, err := c.ensureClaim(ctx, dv)
-	if err != nil || claim == nil {
+	pvc, err := c.ensurePVC(ctx, dv)
+	if err != nil || pvc == nil {
 		return 0, err
 	}
-	if claim.Status.Phase != corev1.ClaimBound {
-		return 0, c.waitForBinding(ctx, dv, claim)
+	if pvc.Status.Phase != corev1.ClaimBound {
+		return 0, c.waitForBinding(ctx, dv, pvc)
 	}
-	return 0, c.fill(ctx, dv, claim)
+	return 0, c.populate(ctx, dv, pvc)
 }
 
-func (c *CDI) waitForBinding(ctx context.Context, dv *unstructured.Unstructured, claim *corev1.PersistentVolumeClaim) error {
+func (c *CDI) waitForBinding(ctx context.Context, dv *unstructured.Unstructured, pvc *corev1.PersistentVolumeClaim) error {
 	phase := "ImportScheduled"
 	if kind, _ := source(dv); kind == "pvc" {
 		phase = "CloneScheduled"
 	}
-	if class, ok := classOf(c.classes, claim); ok && waits(class) && claim.Annotations[selectedNode] == "" {
+	if class, ok := classOf(c.classes, pvc); ok && waitsForConsumer(class) && pvc.Annotations[selectedNode] == "" {
 		phase = "WaitForFirstConsumer"
 		nodes := c.upNodes()
 		if _, immediate := dv.GetAnnotations()[bindImmediate]; immediate && len(nodes) > 0 {
-			return c.annotate(ctx, claim, map[string]string{selectedNode: nodes[0]}) // the importer pod would be the first consumer
+			return c.annotatePVC(ctx, pvc, map[string]string{selectedNode: nodes[0]}) // the importer pod would be the first consumer
 		}
 	}
-	return c.status(ctx, dv, func(s status) {
-		s["phase"], s["claimName"], s["progress"] = phase, claim.Name, "N/A"
-		s.condition("Bound", "False", "Pending", fmt.Sprintf("PVC %s Pending", claim.Name))
-		s.condition("Ready", "False", "", "")
-		s.condition("Running", "False", "", "")
+	return c.updateStatus(ctx, dv, func(s status) {
+		s["phase"], s["claimName"], s["progress"] = phase, pvc.Name, "N/A"
+		s.setCondition("Bound", "False", "Pending", fmt.Sprintf("PVC %s Pending", pvc.Name))
+		s.setCondition("Ready", "False", "", "")
+		s.setCondition("Running", "False", "", "")
 	})
 }
 
-func (c *CDI) fill(ctx context.Context, dv *unstructured.Unstructured, claim *corev1.PersistentVolumeClaim) error {
-	kind, from := source(dv)
+func (c *CDI) populate(ctx context.Context, dv *unstructured.Unstructured, pvc *corev1.PersistentVolumeClaim) error {
+	kind, src := source(dv)
 	switch {
 	case dv.GetAnnotations()[guest.KeyImportHold] == "true":
 	case kind == "http":
-		c.imports.start(ctx, dv.GetUID(), func(ctx context.Context) { c.importHTTP(ctx, dv, claim, from) })
+		c.imports.start(ctx, dv.GetUID(), func(ctx context.Context) { c.importHTTP(ctx, dv, pvc, src) })
 		return nil
 	case kind == "blank":
-		return c.finish(ctx, dv, claim, map[string]string{guest.KeyContent: string(guest.Blank)})
+		return c.completeImport(ctx, dv, pvc, map[string]string{guest.KeyContent: string(guest.Blank)})
 	case kind == "pvc":
-		return c.clone(ctx, dv, claim, from)
+		return c.clone(ctx, dv, pvc, src)
 	}
-	return c.status(ctx, dv, func(s status) { s["phase"] = "ImportScheduled" })
+	return c.updateStatus(ctx, dv, func(s status) { s["phase"] = "ImportScheduled" })
 }
 
-func (c *CDI) clone(ctx context.Context, dv *unstructured.Unstructured, claim *corev1.PersistentVolumeClaim, from map[string]any) error {
-	namespace, _ := from["namespace"].(string)
+func (c *CDI) clone(ctx context.Context, dv *unstructured.Unstructured, pvc *corev1.PersistentVolumeClaim, src map[string]any) error {
+	namespace, _ := src["namespace"].(string)
 	if namespace == "" {
 		namespace = dv.GetNamespace()
 	}
-	o, ok, _ := c.claims.GetByKey(namespace + "/" + fmt.Sprint(from["name"]))
+	o, ok, _ := c.pvcs.GetByKey(namespace + "/" + fmt.Sprint(src["name"]))
 	if !ok {
-		return c.status(ctx, dv, func(s status) { s["phase"] = "CloneScheduled" })
+		return c.updateStatus(ctx, dv, func(s status) { s["phase"] = "CloneScheduled" })
 	}
 	annotations := map[string]string{}
 	for k, v := range o.(*corev1.PersistentVolumeClaim).Annotations {
@@ -173,22 +175,22 @@ func (c *CDI) clone(ctx context.Context, dv *unstructured.Unstructured, claim *c
 			annotations[k] = v
 		}
 	}
-	return c.finish(ctx, dv, claim, annotations)
+	return c.completeImport(ctx, dv, pvc, annotations)
 }
 
-func (c *CDI) finish(ctx context.Context, dv *unstructured.Unstructured, claim *corev1.PersistentVolumeClaim, annotations map[string]string) error {
-	if claim.Annotations[guest.KeyContent] != "" { // the DataVolume says what it is to be
+func (c *CDI) completeImport(ctx context.Context, dv *unstructured.Unstructured, pvc *corev1.PersistentVolumeClaim, annotations map[string]string) error {
+	if pvc.Annotations[guest.KeyContent] != "" { // the DataVolume's annotation takes precedence
 		delete(annotations, guest.KeyContent)
 	}
 	annotations["cdi.kubevirt.io/storage.pod.phase"] = "Succeeded"
-	if err := c.annotate(ctx, claim, annotations); err != nil {
+	if err := c.annotatePVC(ctx, pvc, annotations); err != nil {
 		return err
 	}
-	return c.status(ctx, dv, func(s status) {
-		s["phase"], s["progress"], s["claimName"] = "Succeeded", "100.0%", claim.Name
-		s.condition("Bound", "True", "Bound", fmt.Sprintf("PVC %s Bound", claim.Name))
-		s.condition("Ready", "True", "", "")
-		s.condition("Running", "False", "Completed", "Import Complete")
+	return c.updateStatus(ctx, dv, func(s status) {
+		s["phase"], s["progress"], s["claimName"] = "Succeeded", "100.0%", pvc.Name
+		s.setCondition("Bound", "True", "Bound", fmt.Sprintf("PVC %s Bound", pvc.Name))
+		s.setCondition("Ready", "True", "", "")
+		s.setCondition("Running", "False", "Completed", "Import Complete")
 	})
 }
 
@@ -196,14 +198,14 @@ func (c *CDI) profile(ctx context.Context, class string) (*unstructured.Unstruct
 	return c.dyn.Resource(profiles).Get(ctx, class, metav1.GetOptions{})
 }
 
-// imports are the downloads that run, by DataVolume.
+// imports tracks the downloads by DataVolume.
 type imports struct {
 	mu      sync.Mutex
 	running map[types.UID]context.CancelFunc
 	wg      sync.WaitGroup
 }
 
-// start does nothing when the DataVolume has been started before.
+// start runs at most one download per DataVolume.
 func (i *imports) start(ctx context.Context, uid types.UID, run func(context.Context)) {
 	i.mu.Lock()
 	defer i.mu.Unlock()

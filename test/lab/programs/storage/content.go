@@ -22,9 +22,9 @@ var (
 	errTooSmall = errors.New("DataVolume too small to contain image")
 )
 
-// content is what an import wrote: nothing is kept of it but its beginning, size and sums.
-type content struct {
-	limit int64 // bytes that fit into the claim
+// imageWriter retains only an image's leading bytes, size and digests.
+type imageWriter struct {
+	limit int64 // capacity in bytes
 	size  int64
 	head  []byte
 	sum   hash.Hash // SHA-256
@@ -32,9 +32,9 @@ type content struct {
 	want  string
 }
 
-// importRoom is the largest image that CDI can import into a PVC. The download goes to a scratch file system, also
+// maxImportSize is the largest image that CDI can import into a PVC. The download goes to a scratch file system, also
 // for a Block volume. The worse of XFS and ext4 takes about 64 MiB and 7.5 % of it.
-func importRoom(pvc *corev1.PersistentVolumeClaim) int64 {
+func maxImportSize(pvc *corev1.PersistentVolumeClaim) int64 {
 	scratch := pvc.Status.Capacity.Storage().AsApproximateFloat64()
 	if mode := pvc.Spec.VolumeMode; mode != nil && *mode == corev1.PersistentVolumeBlock {
 		scratch /= 1 - fsOverhead
@@ -42,9 +42,9 @@ func importRoom(pvc *corev1.PersistentVolumeClaim) int64 {
 	return max(0, int64(scratch*0.925)-64<<20)
 }
 
-func newContent(claim *corev1.PersistentVolumeClaim, from map[string]any) (*content, error) {
-	c := &content{limit: importRoom(claim), sum: sha256.New()}
-	checksum, _ := from["checksum"].(string)
+func newImageWriter(pvc *corev1.PersistentVolumeClaim, src map[string]any) (*imageWriter, error) {
+	c := &imageWriter{limit: maxImportSize(pvc), sum: sha256.New()}
+	checksum, _ := src["checksum"].(string)
 	if checksum == "" {
 		return c, nil
 	}
@@ -57,7 +57,7 @@ func newContent(claim *corev1.PersistentVolumeClaim, from map[string]any) (*cont
 	return c, nil
 }
 
-func (c *content) Write(p []byte) (int, error) {
+func (c *imageWriter) Write(p []byte) (int, error) {
 	if missing := guest.ImageHead - len(c.head); missing > 0 {
 		c.head = append(c.head, p[:min(missing, len(p))]...)
 	}
@@ -69,8 +69,8 @@ func (c *content) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// annotations tell what came, for the claim.
-func (c *content) annotations() (map[string]string, error) {
+// annotations verifies the image's size and checksum and returns the annotations for its PVC.
+func (c *imageWriter) annotations() (map[string]string, error) {
 	if c.size > c.limit {
 		return nil, errTooSmall
 	}
@@ -83,9 +83,9 @@ func (c *content) annotations() (map[string]string, error) {
 		guest.KeyContentSHA256: hex.EncodeToString(c.sum.Sum(nil)),
 		guest.KeyContentSize:   strconv.FormatInt(c.size, 10),
 	}
-	what, told, err := guest.ImageContent(c.head)
-	if told {
-		out[guest.KeyContent] = what.String()
+	declared, found, err := guest.ImageContent(c.head)
+	if found {
+		out[guest.KeyContent] = declared.String()
 	}
 	return out, err
 }

@@ -19,39 +19,39 @@ import (
 
 const progressPeriod = 500 * time.Millisecond
 
-// importHTTP downloads until it has succeeded, ctx ends or the checksum is wrong.
-func (c *CDI) importHTTP(ctx context.Context, dv *unstructured.Unstructured, claim *corev1.PersistentVolumeClaim, from map[string]any) {
+// importHTTP retries the download until it succeeds, the checksum mismatches or ctx is done.
+func (c *CDI) importHTTP(ctx context.Context, dv *unstructured.Unstructured, pvc *corev1.PersistentVolumeClaim, src map[string]any) {
 	for {
-		c.show(ctx, dv, func(s status) {
-			s["phase"], s["claimName"] = "ImportInProgress", claim.Name
+		c.reportStatus(ctx, dv, func(s status) {
+			s["phase"], s["claimName"] = "ImportInProgress", pvc.Name
 			if s["restartCount"] == nil {
 				s["restartCount"] = int64(0)
 			}
-			s.condition("Bound", "True", "Bound", fmt.Sprintf("PVC %s Bound", claim.Name))
-			s.condition("Ready", "False", "TransferRunning", "")
-			s.condition("Running", "True", "Pod is running", "")
+			s.setCondition("Bound", "True", "Bound", fmt.Sprintf("PVC %s Bound", pvc.Name))
+			s.setCondition("Ready", "False", "TransferRunning", "")
+			s.setCondition("Running", "True", "Pod is running", "")
 		})
-		annotations, err := c.download(ctx, dv, claim, from)
+		annotations, err := c.download(ctx, dv, pvc, src)
 		if err == nil {
-			err = c.finish(ctx, dv, claim, annotations)
+			err = c.completeImport(ctx, dv, pvc, annotations)
 		}
 		if err == nil || ctx.Err() != nil {
 			return
 		}
 		slog.Info("import failed", "datavolume", dv.GetNamespace()+"/"+dv.GetName(), "err", err)
 		if errors.Is(err, errChecksum) {
-			c.show(ctx, dv, func(s status) {
+			c.reportStatus(ctx, dv, func(s status) {
 				s["phase"] = "Failed"
-				s.condition("Ready", "False", "Error", err.Error())
-				s.condition("Running", "False", "Error", err.Error())
+				s.setCondition("Ready", "False", "Error", err.Error())
+				s.setCondition("Running", "False", "Error", err.Error())
 			})
 			return
 		}
-		c.show(ctx, dv, func(s status) {
+		c.reportStatus(ctx, dv, func(s status) {
 			restarts, _ := s["restartCount"].(int64)
 			s["restartCount"], s["progress"] = restarts+1, "N/A"
-			s.condition("Ready", "False", "", "")
-			s.condition("Running", "False", "Error", err.Error())
+			s.setCondition("Ready", "False", "", "")
+			s.setCondition("Running", "False", "Error", err.Error())
 		})
 		select {
 		case <-ctx.Done():
@@ -61,16 +61,16 @@ func (c *CDI) importHTTP(ctx context.Context, dv *unstructured.Unstructured, cla
 	}
 }
 
-// show writes the status; a failure is only logged, as the next write shows the same and more.
-func (c *CDI) show(ctx context.Context, dv *unstructured.Unstructured, edit func(status)) {
-	if err := c.status(ctx, dv, edit); err != nil && ctx.Err() == nil {
-		slog.Warn("status", "datavolume", dv.GetNamespace()+"/"+dv.GetName(), "err", err)
+// reportStatus updates the status and only logs errors, because the next update supersedes this one.
+func (c *CDI) reportStatus(ctx context.Context, dv *unstructured.Unstructured, edit func(status)) {
+	if err := c.updateStatus(ctx, dv, edit); err != nil && ctx.Err() == nil {
+		slog.Warn("failed to update DataVolume status", "datavolume", dv.GetNamespace()+"/"+dv.GetName(), "err", err)
 	}
 }
 
-// download fetches the image and returns what the claim is to be annotated with. Error texts are those of CDI's importer.
-func (c *CDI) download(ctx context.Context, dv *unstructured.Unstructured, claim *corev1.PersistentVolumeClaim, from map[string]any) (map[string]string, error) {
-	client, request, err := c.request(ctx, dv.GetNamespace(), from)
+// download fetches the image and returns the annotations for its PVC. Error messages match CDI's.
+func (c *CDI) download(ctx context.Context, dv *unstructured.Unstructured, pvc *corev1.PersistentVolumeClaim, src map[string]any) (map[string]string, error) {
+	client, request, err := c.newRequest(ctx, dv.GetNamespace(), src)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func (c *CDI) download(ctx context.Context, dv *unstructured.Unstructured, claim
 		return nil, fmt.Errorf("Unable to connect to http data source: expected status code 200, got %d. Status: %s", //nolint:staticcheck // CDI's text
 			response.StatusCode, response.Status)
 	}
-	content, err := newContent(claim, from)
+	content, err := newImageWriter(pvc, src)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (c *CDI) download(ctx context.Context, dv *unstructured.Unstructured, claim
 		return nil, errTooSmall
 	}
 	rate, _ := strconv.ParseInt(dv.GetAnnotations()[guest.KeyImportRate], 10, 64)
-	body := &meter{body: response.Body, rate: rate, start: time.Now()}
+	body := &throttledReader{body: response.Body, rate: rate, start: time.Now()}
 	stop := c.reportProgress(ctx, dv, body, response.ContentLength)
 	_, err = io.Copy(content, body)
 	stop()
@@ -102,8 +102,8 @@ func (c *CDI) download(ctx context.Context, dv *unstructured.Unstructured, claim
 	return content.annotations()
 }
 
-// reportProgress writes the progress now and then until the returned function is called.
-func (c *CDI) reportProgress(ctx context.Context, dv *unstructured.Unstructured, m *meter, total int64) (stop func()) {
+// reportProgress updates the progress periodically until stop is called.
+func (c *CDI) reportProgress(ctx context.Context, dv *unstructured.Unstructured, m *throttledReader, total int64) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	done := make(chan struct{})
 	go func() {
@@ -118,7 +118,7 @@ func (c *CDI) reportProgress(ctx context.Context, dv *unstructured.Unstructured,
 			}
 			if total > 0 {
 				percent := fmt.Sprintf("%.2f%%", 100*float64(m.read.Load())/float64(total))
-				c.show(ctx, dv, func(s status) { s["progress"] = percent })
+				c.reportStatus(ctx, dv, func(s status) { s["progress"] = percent })
 			}
 		}
 	}()
@@ -128,15 +128,15 @@ func (c *CDI) reportProgress(ctx context.Context, dv *unstructured.Unstructured,
 	}
 }
 
-// meter counts what is read, and throttles to rate bytes per second unless that is 0.
-type meter struct {
+// throttledReader counts bytes and limits reads to rate bytes per second. A rate of 0 means no limit.
+type throttledReader struct {
 	body  io.Reader
 	rate  int64
 	start time.Time
 	read  atomic.Int64
 }
 
-func (m *meter) Read(p []byte) (int, error) {
+func (m *throttledReader) Read(p []byte) (int, error) {
 	if m.rate > 0 {
 		p = p[:min(int64(len(p)), m.rate/5+1)]
 		due := m.start.Add(time.Duration(float64(m.read.Load()) / float64(m.rate) * float64(time.Second)))

@@ -1,5 +1,5 @@
-// Package storage plays the parts of a cluster that make and fill volumes: an external provisioner for the lab's storage classes and
-// CDI for DataVolumes. Volumes are objects only; the real PV controller binds them.
+// Package storage simulates an external provisioner for the lab's storage classes, and CDI. Volumes exist only as API
+// objects, which the real PV controller binds.
 package storage
 
 import (
@@ -24,37 +24,38 @@ const (
 
 	// provisionerName is the provisioner of the lab's storage classes.
 	provisionerName = "lab.kubevirt-redfish.io/storage"
-	// noProvision on a claim, "true", keeps it Pending.
+	// noProvision set to "true" keeps a PVC Pending.
 	noProvision = "lab.kubevirt-redfish.io/no-provision"
 )
 
-// Provisioner makes a PersistentVolume for each claim that kube-controller-manager hands to it, and deletes released ones. A class with
-// WaitForFirstConsumer waits for the scheduler's choice and, with parameter local=true, pins the volume to that node.
+// Provisioner creates a PersistentVolume for each PVC assigned to it and deletes released volumes. For
+// WaitForFirstConsumer classes it waits for the selected node, and with the parameter local=true it pins the volume to
+// that node.
 type Provisioner struct {
 	kube    kubernetes.Interface
-	claims  cache.Store
+	pvcs    cache.Store
 	volumes cache.Store
 	classes cache.Store
 	synced  []cache.InformerSynced
-	claim   *reconcile.Loop
-	volume  *reconcile.Loop
+	pvcLoop *reconcile.Loop
+	pvLoop  *reconcile.Loop
 }
 
-// NewProvisioner prepares caches in factory, which the caller starts before Run.
+// NewProvisioner registers informers with factory, which the caller must start before Run.
 func NewProvisioner(kube kubernetes.Interface, factory informers.SharedInformerFactory) (*Provisioner, error) {
-	claims, volumes := factory.Core().V1().PersistentVolumeClaims().Informer(), factory.Core().V1().PersistentVolumes().Informer()
+	pvcs, volumes := factory.Core().V1().PersistentVolumeClaims().Informer(), factory.Core().V1().PersistentVolumes().Informer()
 	classes := factory.Storage().V1().StorageClasses().Informer()
-	p := &Provisioner{kube: kube, claims: claims.GetStore(), volumes: volumes.GetStore(), classes: classes.GetStore(),
-		synced: []cache.InformerSynced{claims.HasSynced, volumes.HasSynced, classes.HasSynced}}
-	p.claim, p.volume = reconcile.New("claim", p.syncClaim), reconcile.New("volume", p.syncVolume)
-	if _, err := claims.AddEventHandler(p.claim.Handler()); err != nil {
+	p := &Provisioner{kube: kube, pvcs: pvcs.GetStore(), volumes: volumes.GetStore(), classes: classes.GetStore(),
+		synced: []cache.InformerSynced{pvcs.HasSynced, volumes.HasSynced, classes.HasSynced}}
+	p.pvcLoop, p.pvLoop = reconcile.New("claim", p.syncPVC), reconcile.New("volume", p.syncPV)
+	if _, err := pvcs.AddEventHandler(p.pvcLoop.Handler()); err != nil {
 		return nil, err
 	}
-	_, err := volumes.AddEventHandler(p.volume.Handler())
+	_, err := volumes.AddEventHandler(p.pvLoop.Handler())
 	return p, err
 }
 
-// Run works until ctx ends.
+// Run provisions volumes until ctx is done.
 func (p *Provisioner) Run(ctx context.Context) {
 	if !cache.WaitForCacheSync(ctx.Done(), p.synced...) {
 		return
@@ -62,13 +63,13 @@ func (p *Provisioner) Run(ctx context.Context) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		p.volume.Run(ctx, 1)
+		p.pvLoop.Run(ctx, 1)
 	}()
-	p.claim.Run(ctx, 1)
+	p.pvcLoop.Run(ctx, 1)
 	<-done
 }
 
-func (p *Provisioner) syncVolume(ctx context.Context, key string) (time.Duration, error) {
+func (p *Provisioner) syncPV(ctx context.Context, key string) (time.Duration, error) {
 	o, ok, _ := p.volumes.GetByKey(key)
 	if !ok {
 		return 0, nil
@@ -85,25 +86,25 @@ func (p *Provisioner) syncVolume(ctx context.Context, key string) (time.Duration
 	return 0, err
 }
 
-func (p *Provisioner) syncClaim(ctx context.Context, key string) (time.Duration, error) {
-	o, ok, _ := p.claims.GetByKey(key)
-	if !ok || !isOurs(o.(*corev1.PersistentVolumeClaim)) {
+func (p *Provisioner) syncPVC(ctx context.Context, key string) (time.Duration, error) {
+	o, ok, _ := p.pvcs.GetByKey(key)
+	if !ok || !needsProvisioning(o.(*corev1.PersistentVolumeClaim)) {
 		return 0, nil
 	}
-	claim := o.(*corev1.PersistentVolumeClaim)
-	class, ok := classOf(p.classes, claim)
-	if !ok || (waits(class) && claim.Annotations[selectedNode] == "") {
+	pvc := o.(*corev1.PersistentVolumeClaim)
+	class, ok := classOf(p.classes, pvc)
+	if !ok || (waitsForConsumer(class) && pvc.Annotations[selectedNode] == "") {
 		return 0, nil
 	}
-	_, err := p.kube.CoreV1().PersistentVolumes().Create(ctx, volumeFor(claim, class), metav1.CreateOptions{})
+	_, err := p.kube.CoreV1().PersistentVolumes().Create(ctx, newPV(pvc, class), metav1.CreateOptions{})
 	if apierrors.IsAlreadyExists(err) {
 		err = nil
 	}
 	return 0, err
 }
 
-// isOurs tells whether a claim waits for a volume of ours.
-func isOurs(c *corev1.PersistentVolumeClaim) bool {
+// needsProvisioning reports whether a PVC is waiting for this provisioner.
+func needsProvisioning(c *corev1.PersistentVolumeClaim) bool {
 	pending := c.Status.Phase == corev1.ClaimPending || c.Status.Phase == ""
 	return pending && c.DeletionTimestamp == nil && c.Spec.VolumeName == "" &&
 		c.Annotations[provisionerOf] == provisionerName && c.Annotations[noProvision] != "true"
@@ -120,11 +121,11 @@ func classOf(classes cache.Store, c *corev1.PersistentVolumeClaim) (*storagev1.S
 	return o.(*storagev1.StorageClass), true
 }
 
-func waits(class *storagev1.StorageClass) bool {
+func waitsForConsumer(class *storagev1.StorageClass) bool {
 	return class.VolumeBindingMode != nil && *class.VolumeBindingMode == storagev1.VolumeBindingWaitForFirstConsumer
 }
 
-func volumeFor(c *corev1.PersistentVolumeClaim, class *storagev1.StorageClass) *corev1.PersistentVolume {
+func newPV(c *corev1.PersistentVolumeClaim, class *storagev1.StorageClass) *corev1.PersistentVolume {
 	name := "pvc-" + string(c.UID)
 	pv := &corev1.PersistentVolume{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{provisionedBy: provisionerName}},

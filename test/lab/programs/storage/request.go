@@ -15,19 +15,19 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// request makes the request that source.http describes, and the client for it.
-func (c *CDI) request(ctx context.Context, namespace string, from map[string]any) (*http.Client, *http.Request, error) {
-	tlsConfig, err := c.tlsConfig(ctx, namespace, from)
+// newRequest builds the client and request for source.http.
+func (c *CDI) newRequest(ctx context.Context, namespace string, src map[string]any) (*http.Client, *http.Request, error) {
+	tlsConfig, err := c.tlsConfig(ctx, namespace, src)
 	if err != nil {
 		return nil, nil, err
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, fmt.Sprint(from["url"]), nil)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, fmt.Sprint(src["url"]), nil)
 	if err != nil {
 		return nil, nil, err
 	}
 	dialer := &net.Dialer{Timeout: 10 * time.Second, Control: loopbackOnly}
 	client := &http.Client{Transport: &http.Transport{DialContext: dialer.DialContext, TLSClientConfig: tlsConfig}}
-	return client, request, c.authorize(ctx, namespace, from, request)
+	return client, request, c.authorize(ctx, namespace, src, request)
 }
 
 func loopbackOnly(_, address string, _ syscall.RawConn) error {
@@ -38,10 +38,10 @@ func loopbackOnly(_, address string, _ syscall.RawConn) error {
 	return nil
 }
 
-func (c *CDI) tlsConfig(ctx context.Context, namespace string, from map[string]any) (*tls.Config, error) {
-	insecure, _ := from["insecureSkipVerify"].(bool)
-	config := &tls.Config{InsecureSkipVerify: insecure} //nolint:gosec // what the DataVolume asks for
-	name, _ := from["certConfigMap"].(string)
+func (c *CDI) tlsConfig(ctx context.Context, namespace string, src map[string]any) (*tls.Config, error) {
+	insecure, _ := src["insecureSkipVerify"].(bool)
+	config := &tls.Config{InsecureSkipVerify: insecure} //nolint:gosec // requested by the DataVolume
+	name, _ := src["certConfigMap"].(string)
 	if name == "" {
 		return config, nil
 	}
@@ -57,9 +57,9 @@ func (c *CDI) tlsConfig(ctx context.Context, namespace string, from map[string]a
 }
 
 // authorize adds the extra headers and the basic authentication.
-func (c *CDI) authorize(ctx context.Context, namespace string, from map[string]any, request *http.Request) error {
-	headers := stringsOf(from["extraHeaders"])
-	for _, name := range stringsOf(from["secretExtraHeaders"]) {
+func (c *CDI) authorize(ctx context.Context, namespace string, src map[string]any, request *http.Request) error {
+	headers := stringsOf(src["extraHeaders"])
+	for _, name := range stringsOf(src["secretExtraHeaders"]) {
 		secret, err := c.secret(ctx, namespace, name)
 		if err != nil {
 			return err
@@ -73,7 +73,7 @@ func (c *CDI) authorize(ctx context.Context, namespace string, from map[string]a
 			request.Header.Add(strings.TrimSpace(key), strings.TrimSpace(value))
 		}
 	}
-	name, _ := from["secretRef"].(string)
+	name, _ := src["secretRef"].(string)
 	if name == "" {
 		return nil
 	}

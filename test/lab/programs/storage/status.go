@@ -18,8 +18,8 @@ import (
 // status is a DataVolume's status.
 type status map[string]any
 
-// condition sets one; its times only move when it changes.
-func (s status) condition(kind, value, reason, message string) {
+// setCondition sets a condition, preserving its timestamps if it is unchanged.
+func (s status) setCondition(kind, value, reason, message string) {
 	list, _ := s["conditions"].([]any)
 	now := time.Now().UTC().Format(time.RFC3339)
 	c := map[string]any{"type": kind, "status": value, "reason": reason, "message": message, "lastTransitionTime": now, "lastHeartbeatTime": now}
@@ -40,8 +40,8 @@ func (s status) condition(kind, value, reason, message string) {
 	s["conditions"] = append(list, c)
 }
 
-// status reads the DataVolume and writes what edit makes of its status, unless that changes nothing.
-func (c *CDI) status(ctx context.Context, dv *unstructured.Unstructured, edit func(status)) error {
+// updateStatus reads the DataVolume, applies edit to its status, and writes any change.
+func (c *CDI) updateStatus(ctx context.Context, dv *unstructured.Unstructured, edit func(status)) error {
 	api := c.dyn.Resource(dataVolumes).Namespace(dv.GetNamespace())
 	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		current, err := api.Get(ctx, dv.GetName(), metav1.GetOptions{})
@@ -66,11 +66,11 @@ func (c *CDI) status(ctx context.Context, dv *unstructured.Unstructured, edit fu
 	})
 }
 
-func (c *CDI) annotate(ctx context.Context, claim *corev1.PersistentVolumeClaim, annotations map[string]string) error {
+func (c *CDI) annotatePVC(ctx context.Context, pvc *corev1.PersistentVolumeClaim, annotations map[string]string) error {
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": annotations}})
 	if err != nil {
 		return err
 	}
-	_, err = c.kube.CoreV1().PersistentVolumeClaims(claim.Namespace).Patch(ctx, claim.Name, types.MergePatchType, patch, metav1.PatchOptions{})
+	_, err = c.kube.CoreV1().PersistentVolumeClaims(pvc.Namespace).Patch(ctx, pvc.Name, types.MergePatchType, patch, metav1.PatchOptions{})
 	return err
 }

@@ -40,7 +40,7 @@ func main() {
 	}
 	command, ok := commands[name]
 	if !ok {
-		fmt.Fprintln(os.Stderr, "controlplane: no program called", name)
+		fmt.Fprintln(os.Stderr, "controlplane: unknown program", name)
 		os.Exit(2)
 	}
 	os.Exit(cli.Run(command()))

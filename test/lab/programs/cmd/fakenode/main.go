@@ -1,5 +1,5 @@
-// Command fakenode is the simulated part of the lab: nodes with their kubelets, virt-handlers and guests (package node), a storage
-// provisioner and CDI (package storage). Package kubevirt/guest of the product names the annotations that steer it.
+// Command fakenode runs the simulated parts of the lab: kubelets, virt-handlers and guests (package node), and a
+// storage provisioner and CDI (package storage). Package kubevirt/guest lists the annotations that control it.
 package main
 
 import (
@@ -26,25 +26,25 @@ func main() {
 	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer cancel()
 	if err := run(ctx); err != nil {
-		slog.Error("fakenode", "err", err)
+		slog.Error("fakenode failed", "err", err)
 		os.Exit(1)
 	}
 }
 
 func run(ctx context.Context) error {
 	var o node.Options
-	kubeconfig := flag.String("kubeconfig", "", "of an administrator; virt-handlers are impersonated")
-	importRetry := flag.Duration("import-retry", time.Second, "wait before a failed import is tried again")
-	flag.StringVar(&o.PKI, "pki", "", "folder with virt-handler's certificates")
+	kubeconfig := flag.String("kubeconfig", "", "administrator's kubeconfig, also used to impersonate virt-handler")
+	importRetry := flag.Duration("import-retry", time.Second, "delay before retrying a failed import")
+	flag.StringVar(&o.PKI, "pki", "", "directory with virt-handler's certificates")
 	flag.IntVar(&o.Nodes, "nodes", 3, "number of nodes")
 	flag.IntVar(&o.HandlerPort, "handler-port", 0, "port of node-N's virt-handler on 127.0.1.N")
-	flag.DurationVar(&o.Heartbeat, "heartbeat", 3*time.Second, "time between two heartbeats of a node")
-	flag.DurationVar(&o.Delays.PodStart, "pod-start", 100*time.Millisecond, "Pending to Running of a pod")
-	flag.DurationVar(&o.Delays.Launch, "launch", 200*time.Millisecond, "Scheduled to Running of a VMI")
-	flag.DurationVar(&o.Delays.Boot, "boot", 100*time.Millisecond, "from then until a guest's system is up")
-	flag.DurationVar(&o.Delays.Agent, "agent", 500*time.Millisecond, "from then until the agent of an installed system answers")
-	flag.DurationVar(&o.Delays.Shutdown, "shutdown", 500*time.Millisecond, "how long a guest takes to shut down")
-	flag.DurationVar(&o.Delays.Hotplug, "hotplug", 200*time.Millisecond, "each step of a hotplug")
+	flag.DurationVar(&o.Heartbeat, "heartbeat", 3*time.Second, "interval between node heartbeats")
+	flag.DurationVar(&o.Delays.PodStart, "pod-start", 100*time.Millisecond, "time for a pod to go from Pending to Running")
+	flag.DurationVar(&o.Delays.Launch, "launch", 200*time.Millisecond, "time for a VMI to go from Scheduled to Running")
+	flag.DurationVar(&o.Delays.Boot, "boot", 100*time.Millisecond, "guest boot time")
+	flag.DurationVar(&o.Delays.Agent, "agent", 500*time.Millisecond, "time from boot until the guest agent connects")
+	flag.DurationVar(&o.Delays.Shutdown, "shutdown", 500*time.Millisecond, "guest shutdown time")
+	flag.DurationVar(&o.Delays.Hotplug, "hotplug", 200*time.Millisecond, "duration of each hotplug phase")
 	flag.Parse()
 	config, err := clientcmd.BuildConfigFromFlags("", *kubeconfig)
 	if err != nil {

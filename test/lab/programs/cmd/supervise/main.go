@@ -1,6 +1,9 @@
-// Command supervise keeps a program of the lab running: supervise RECORD PROGRAM [ARGUMENT...]. It starts the program again when that
-// ends, ends it when it is told to end itself, and takes it along when it is killed. RECORD is a file that tells the program's process
-// id and how often it was started again.
+// Command supervise keeps one of the lab's programs running:
+//
+//	supervise RECORD PROGRAM [ARGUMENT...]
+//
+// It restarts the program when it exits and stops it on SIGINT or SIGTERM. Killing supervise also kills the program.
+// The file RECORD holds the program's PID and restart count.
 package main
 
 import (
@@ -16,9 +19,8 @@ import (
 	"time"
 )
 
-// pause before a program is started again: the first one, doubled each time up to the longest, and the first again after a program
-// that ran for steady.
-type pauses struct{ first, longest, steady time.Duration }
+// backoff doubles the restart delay from initial to max. A run longer than resetAfter resets it.
+type backoff struct{ initial, max, resetAfter time.Duration }
 
 func main() {
 	if len(os.Args) < 3 {
@@ -27,53 +29,53 @@ func main() {
 	}
 	stop := make(chan os.Signal, 1)
 	signal.Notify(stop, os.Interrupt, syscall.SIGTERM)
-	p := pauses{first: 200 * time.Millisecond, longest: 10 * time.Second, steady: 30 * time.Second}
-	if err := supervise(stop, p, os.Args[1], os.Args[2:]); err != nil {
-		slog.Error("supervise", "err", err)
+	b := backoff{initial: 200 * time.Millisecond, max: 10 * time.Second, resetAfter: 30 * time.Second}
+	if err := supervise(stop, b, os.Args[1], os.Args[2:]); err != nil {
+		slog.Error("supervisor failed", "err", err)
 		os.Exit(1)
 	}
 }
 
-// supervise runs the program until it is told to stop.
-func supervise(stop <-chan os.Signal, p pauses, record string, argv []string) error {
-	runtime.LockOSThread() // the kernel ends the program when the thread that started it ends
+// supervise runs the program until stop receives a signal.
+func supervise(stop <-chan os.Signal, b backoff, record string, argv []string) error {
+	runtime.LockOSThread() // Pdeathsig fires when the parent thread exits
 	defer runtime.UnlockOSThread()
-	file, err := os.Open(argv[0]) // and kept open: it may have been deleted from the cache of builds when it is needed again
+	file, err := os.Open(argv[0]) // kept open, because the build may be pruned before a restart
 	if err != nil {
 		return err
 	}
 	defer func() { _ = file.Close() }()
-	pause := p.first
+	delay := b.initial
 	for restarts := 0; ; restarts++ {
 		started := time.Now()
-		cmd := exec.Command(argv[0], argv[1:]...) //nolint:noctx // the lab's own programs, ended by signal
+		cmd := exec.Command(argv[0], argv[1:]...) //nolint:noctx // stopped by signal
 		cmd.Path = fmt.Sprintf("/proc/%d/fd/%d", os.Getpid(), file.Fd())
-		ended, end, err := start(cmd, record, restarts)
+		exited, terminate, err := start(cmd, record, restarts)
 		if err != nil {
 			return err
 		}
 		select {
 		case <-stop:
-			end()
-			slog.Info("the program has been ended", "program", argv[0], "err", <-ended)
+			terminate()
+			slog.Info("program stopped", "program", argv[0], "err", <-exited)
 			return nil
-		case err := <-ended:
-			if time.Since(started) > p.steady {
-				pause = p.first
+		case err := <-exited:
+			if time.Since(started) > b.resetAfter {
+				delay = b.initial
 			}
-			slog.Error("the program has ended and is started again", "program", argv[0], "err", err, "after", pause, "restarts", restarts)
+			slog.Error("program exited, restarting", "program", argv[0], "err", err, "after", delay, "restarts", restarts)
 		}
 		select {
 		case <-stop:
 			return nil
-		case <-time.After(pause):
+		case <-time.After(delay):
 		}
-		pause = min(2*pause, p.longest)
+		delay = min(2*delay, b.max)
 	}
 }
 
-// start returns the program's end and how to ask for it.
-func start(cmd *exec.Cmd, record string, restarts int) (ended <-chan error, end func(), err error) {
+// start runs cmd. It returns a channel for the exit status and a function that sends SIGTERM.
+func start(cmd *exec.Cmd, record string, restarts int) (exited <-chan error, terminate func(), err error) {
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := cmd.Start(); err != nil {
@@ -81,16 +83,16 @@ func start(cmd *exec.Cmd, record string, restarts int) (ended <-chan error, end 
 	}
 	done := make(chan error, 1)
 	go func() { done <- cmd.Wait() }()
-	end = func() { _ = cmd.Process.Signal(syscall.SIGTERM) } // fails when it has ended
-	if err := write(record, cmd.Process.Pid, restarts); err != nil {
-		end()
+	terminate = func() { _ = cmd.Process.Signal(syscall.SIGTERM) } // fails only if it has exited
+	if err := writeRecord(record, cmd.Process.Pid, restarts); err != nil {
+		terminate()
 		return nil, nil, errors.Join(err, <-done)
 	}
-	return done, end, nil
+	return done, terminate, nil
 }
 
-// write replaces the record at once, so that nobody reads half of it.
-func write(record string, pid, restarts int) error {
+// writeRecord replaces the record atomically.
+func writeRecord(record string, pid, restarts int) error {
 	raw, err := json.Marshal(map[string]int{"pid": pid, "restarts": restarts})
 	if err != nil {
 		return err

@@ -13,19 +13,19 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const patience = time.Minute
+const waitTimeout = time.Minute
 
-var quick = pauses{first: time.Millisecond, longest: 4 * time.Millisecond, steady: time.Minute}
+var fastBackoff = backoff{initial: time.Millisecond, max: 4 * time.Millisecond, resetAfter: time.Minute}
 
-// supervised runs a program under supervision and returns its record and how to stop it.
-func supervised(t *testing.T, argv ...string) (record func() (pid, restarts int), stop func()) {
+// startSupervised runs a program and returns functions to read its record and to stop it.
+func startSupervised(t *testing.T, argv ...string) (record func() (pid, restarts int), stop func()) {
 	t.Helper()
 	file, signals, done := filepath.Join(t.TempDir(), "record"), make(chan os.Signal, 1), make(chan error, 1)
-	go func() { done <- supervise(signals, quick, file, argv) }()
+	go func() { done <- supervise(signals, fastBackoff, file, argv) }()
 	record = func() (int, int) {
 		var r struct{ PID, Restarts int }
 		if raw, err := os.ReadFile(file); err == nil {
-			_ = json.Unmarshal(raw, &r) // the zero value is not what is waited for
+			_ = json.Unmarshal(raw, &r) // callers poll until the record is valid
 		}
 		return r.PID, r.Restarts
 	}
@@ -34,38 +34,38 @@ func supervised(t *testing.T, argv ...string) (record func() (pid, restarts int)
 		select {
 		case err := <-done:
 			require.NoError(t, err)
-		case <-time.After(patience):
-			require.Fail(t, "it does not stop")
+		case <-time.After(waitTimeout):
+			require.Fail(t, "the supervisor did not stop")
 		}
 	}
 }
 
-func TestProgramThatEndsIsStartedAgain(t *testing.T) {
+func TestExitedProgramIsRestarted(t *testing.T) {
 	t.Parallel()
 	out := filepath.Join(t.TempDir(), "out")
-	record, stop := supervised(t, "/bin/sh", "-c", "echo ran >> "+out)
+	record, stop := startSupervised(t, "/bin/sh", "-c", "echo ran >> "+out)
 	runs := func() int {
 		text, _ := os.ReadFile(out) // there may be none yet
 		return strings.Count(string(text), "ran")
 	}
-	require.Eventually(t, func() bool { return runs() >= 3 }, patience, time.Millisecond)
+	require.Eventually(t, func() bool { return runs() >= 3 }, waitTimeout, time.Millisecond)
 	stop()
 	_, restarts := record()
-	require.GreaterOrEqual(t, restarts+1, runs(), "the last one may have been ended before it got so far")
+	require.GreaterOrEqual(t, restarts+1, runs(), "the last run may have been stopped before writing")
 }
 
-func TestProgramThatIsKilledIsStartedAgainAndEndsWithItsSupervisor(t *testing.T) {
+func TestKilledProgramIsRestartedAndStopsWithSupervisor(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(t.TempDir(), "sleep")
-	// Copied by another process: a program that this one still has open for writing, be it in a fork for another test, does
-	// not start.
+	// Copy in a subprocess. If this process opened the file for writing, a parallel test's fork could inherit the
+	// descriptor, and exec would fail with ETXTBSY.
 	require.NoError(t, exec.CommandContext(t.Context(), "cp", "/bin/sleep", program).Run())
-	record, stop := supervised(t, program, "1000")
-	require.Eventually(t, func() bool { pid, _ := record(); return pid != 0 }, patience, time.Millisecond)
+	record, stop := startSupervised(t, program, "1000")
+	require.Eventually(t, func() bool { pid, _ := record(); return pid != 0 }, waitTimeout, time.Millisecond)
 	first, _ := record()
 	require.NoError(t, os.Remove(program), "as when its build is pruned")
 	require.NoError(t, syscall.Kill(first, syscall.SIGKILL))
-	require.Eventually(t, func() bool { pid, restarts := record(); return pid != first && restarts == 1 }, patience, time.Millisecond)
+	require.Eventually(t, func() bool { pid, restarts := record(); return pid != first && restarts == 1 }, waitTimeout, time.Millisecond)
 	second, _ := record()
 	stop()
 	require.ErrorIs(t, syscall.Kill(second, 0), syscall.ESRCH)

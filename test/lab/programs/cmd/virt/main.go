@@ -26,7 +26,7 @@ func main() {
 	case "virt-controller":
 		virtcontroller.Execute()
 	default:
-		fmt.Fprintln(os.Stderr, "virt: no program called", name)
+		fmt.Fprintln(os.Stderr, "virt: unknown program", name)
 		os.Exit(2)
 	}
 }

@@ -22,40 +22,40 @@ const fsOverhead = 0.06
 
 var errNoAccessMode = errors.New("no accessMode specified in StorageProfile")
 
-// ensureClaim returns nil without an error while an event has to come first.
-func (c *CDI) ensureClaim(ctx context.Context, dv *unstructured.Unstructured) (*corev1.PersistentVolumeClaim, error) {
-	if o, ok, _ := c.claims.GetByKey(dv.GetNamespace() + "/" + dv.GetName()); ok {
-		claim := o.(*corev1.PersistentVolumeClaim)
-		if metav1.IsControlledBy(claim, dv) {
-			return claim, nil
+// ensurePVC returns the DataVolume's PVC, or nil if the caller must wait for another event.
+func (c *CDI) ensurePVC(ctx context.Context, dv *unstructured.Unstructured) (*corev1.PersistentVolumeClaim, error) {
+	if o, ok, _ := c.pvcs.GetByKey(dv.GetNamespace() + "/" + dv.GetName()); ok {
+		pvc := o.(*corev1.PersistentVolumeClaim)
+		if metav1.IsControlledBy(pvc, dv) {
+			return pvc, nil
 		}
-		return nil, c.unbound(ctx, dv, "Unknown", "ErrResourceExists", fmt.Sprintf("Resource %q already exists and is not managed by DataVolume", claim.Name))
+		return nil, c.reportUnbound(ctx, dv, "Unknown", "ErrResourceExists", fmt.Sprintf("Resource %q already exists and is not managed by DataVolume", pvc.Name))
 	}
-	spec, err := c.claimSpec(ctx, dv)
+	spec, err := c.pvcSpec(ctx, dv)
 	if errors.Is(err, errNoAccessMode) {
-		return nil, c.unbound(ctx, dv, "Unknown", "ErrClaimNotValid", err.Error())
+		return nil, c.reportUnbound(ctx, dv, "Unknown", "ErrClaimNotValid", err.Error())
 	}
 	if err != nil {
 		return nil, err
 	}
-	_, err = c.kube.CoreV1().PersistentVolumeClaims(dv.GetNamespace()).Create(ctx, claimFor(dv, spec), metav1.CreateOptions{})
+	_, err = c.kube.CoreV1().PersistentVolumeClaims(dv.GetNamespace()).Create(ctx, newPVC(dv, spec), metav1.CreateOptions{})
 	switch {
 	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), "exceeded quota"):
-		return nil, c.unbound(ctx, dv, "False", "ErrExceededQuota", err.Error())
+		return nil, c.reportUnbound(ctx, dv, "False", "ErrExceededQuota", err.Error())
 	case apierrors.IsAlreadyExists(err):
 		return nil, nil
 	}
 	return nil, err
 }
 
-func (c *CDI) unbound(ctx context.Context, dv *unstructured.Unstructured, value, reason, message string) error {
-	return c.status(ctx, dv, func(s status) {
+func (c *CDI) reportUnbound(ctx context.Context, dv *unstructured.Unstructured, value, reason, message string) error {
+	return c.updateStatus(ctx, dv, func(s status) {
 		s["phase"] = "Pending"
-		s.condition("Bound", value, reason, message)
+		s.setCondition("Bound", value, reason, message)
 	})
 }
 
-func claimFor(dv *unstructured.Unstructured, spec corev1.PersistentVolumeClaimSpec) *corev1.PersistentVolumeClaim {
+func newPVC(dv *unstructured.Unstructured, spec corev1.PersistentVolumeClaimSpec) *corev1.PersistentVolumeClaim {
 	annotations := maps.Clone(dv.GetAnnotations())
 	if annotations == nil {
 		annotations = map[string]string{}
@@ -71,15 +71,15 @@ func claimFor(dv *unstructured.Unstructured, spec corev1.PersistentVolumeClaimSp
 	}
 }
 
-// claimSpec is spec.pvc as it is, or spec.storage completed from the storage class and its profile.
-func (c *CDI) claimSpec(ctx context.Context, dv *unstructured.Unstructured) (corev1.PersistentVolumeClaimSpec, error) {
+// pvcSpec returns spec.pvc unchanged, or spec.storage with defaults from the storage class and its StorageProfile.
+func (c *CDI) pvcSpec(ctx context.Context, dv *unstructured.Unstructured) (corev1.PersistentVolumeClaimSpec, error) {
 	var spec corev1.PersistentVolumeClaimSpec
 	fields, exact, _ := unstructured.NestedMap(dv.Object, "spec", "pvc")
 	if !exact {
 		fields, _, _ = unstructured.NestedMap(dv.Object, "spec", "storage")
 	}
 	if fields == nil {
-		return spec, errors.New("neither spec.pvc nor spec.storage")
+		return spec, errors.New("DataVolume has neither spec.pvc nor spec.storage")
 	}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &spec); err != nil || exact {
 		return spec, err
@@ -91,9 +91,9 @@ func (c *CDI) claimSpec(ctx context.Context, dv *unstructured.Unstructured) (cor
 		return spec, err
 	}
 	if spec.VolumeMode == nil || *spec.VolumeMode == corev1.PersistentVolumeFilesystem {
-		asked := spec.Resources.Requests[corev1.ResourceStorage]
+		requested := spec.Resources.Requests[corev1.ResourceStorage]
 		spec.Resources.Requests = corev1.ResourceList{
-			corev1.ResourceStorage: *resource.NewQuantity(int64(math.Ceil(float64(asked.Value())/(1-fsOverhead))), resource.BinarySI),
+			corev1.ResourceStorage: *resource.NewQuantity(int64(math.Ceil(float64(requested.Value())/(1-fsOverhead))), resource.BinarySI),
 		}
 	}
 	return spec, nil
@@ -113,25 +113,25 @@ type claimPropertySet struct {
 	VolumeMode  *corev1.PersistentVolumeMode        `json:"volumeMode"`
 }
 
-// applyProfile takes what spec does not say from the first fitting set of the class's StorageProfile.
+// applyProfile fills unset fields from the first matching property set of the class's StorageProfile.
 func (c *CDI) applyProfile(ctx context.Context, spec *corev1.PersistentVolumeClaimSpec) error {
 	class := ""
 	if spec.StorageClassName != nil {
 		class = *spec.StorageClassName
 	}
-	var known struct {
+	var decoded struct {
 		Status struct {
 			ClaimPropertySets []claimPropertySet `json:"claimPropertySets"`
 		} `json:"status"`
 	}
 	profile, err := c.profile(ctx, class)
 	if err == nil {
-		err = runtime.DefaultUnstructuredConverter.FromUnstructured(profile.Object, &known)
+		err = runtime.DefaultUnstructuredConverter.FromUnstructured(profile.Object, &decoded)
 	}
 	if err != nil && !apierrors.IsNotFound(err) {
 		return err
 	}
-	for _, set := range known.Status.ClaimPropertySets {
+	for _, set := range decoded.Status.ClaimPropertySets {
 		if spec.VolumeMode != nil && set.VolumeMode != nil && *spec.VolumeMode != *set.VolumeMode {
 			continue
 		}
