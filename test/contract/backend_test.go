@@ -21,15 +21,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// Environment variables that ask for the lab instead of the simulator: any value of LAB starts labs of our own, and
-// LAB_KUBECONFIG names a running one, LAB_KUBECONFIG_OFF one with its gates off.
+// These environment variables select the lab instead of the simulator. Any value of LAB starts dedicated labs.
+// LAB_KUBECONFIG points to a running lab, and LAB_KUBECONFIG_OFF to one with the gates off.
 const (
 	labVariable              = "LAB"
 	labKubeconfigVariable    = "LAB_KUBECONFIG"
 	labKubeconfigOffVariable = "LAB_KUBECONFIG_OFF"
 )
 
-// backendName tells the two kinds of back ends apart.
 type backendName string
 
 const (
@@ -40,43 +39,44 @@ const (
 // backend is a cluster that the rows run on.
 type backend struct {
 	*client
-	name  backendName
-	admin *rest.Config
-	own   bool // ends with the tests, so that nothing in it has to be cleared away
+	name      backendName
+	admin     *rest.Config
+	ephemeral bool // destroyed after the tests, so it needs no cleanup
 
-	immediate, waiting string // storage classes by binding mode
+	immediateClass, wffcClass string // storage classes: Immediate and WaitForFirstConsumer
 
-	patience time.Duration // for what takes a second on an idle machine
-	quiet    time.Duration // in which something that must not happen would have happened
+	timeout     time.Duration // generous; most waits take about a second
+	quietPeriod time.Duration // how long to check that something does not happen
 
-	// expire makes all versions of a kind that were handed out until now too old; where that takes time, the first ones are.
+	// expire invalidates the resource versions issued so far. It is a no-op on the lab, where the earliest ones have
+	// already expired.
 	expire func(kind)
 
-	// accounts is the namespace of the users with limited rights, and login makes the client of one of them.
-	accounts string
-	login    func(s *space, a account) *client
-	token    func(s *space, a account) string
+	// accountNamespace holds the limited accounts, and login returns a client for one of them.
+	accountNamespace string
+	login            func(s *testNS, acct account) *client
+	token            func(s *testNS, acct account) string
 }
 
-// backends are those of this process, with KubeVirt's gates RebootPolicy and DeclarativeHotplugVolumes on and off.
+// backends have the feature gates RebootPolicy and DeclarativeHotplugVolumes on and off.
 var backends struct{ on, off *backend }
 
-// gatesOn is a namespace on the back end with its gates on, where the rows are that no gate decides about.
-func gatesOn(t *testing.T) *space {
+// gatesOn returns a namespace on the backend with the gates on. Gate-independent rows run here too.
+func gatesOn(t *testing.T) *testNS {
 	t.Helper()
 	t.Parallel()
-	return newSpace(t, present(t, backends.on, labKubeconfigVariable))
+	return newNamespace(t, requireBackend(t, backends.on, labKubeconfigVariable))
 }
 
-// gatesOff is the same with the gates off.
-func gatesOff(t *testing.T) *space {
+// gatesOff returns a namespace on the backend with the gates off.
+func gatesOff(t *testing.T) *testNS {
 	t.Helper()
 	t.Parallel()
-	return newSpace(t, present(t, backends.off, labKubeconfigOffVariable))
+	return newNamespace(t, requireBackend(t, backends.off, labKubeconfigOffVariable))
 }
 
-// present skips where the environment names only one of two running labs.
-func present(t *testing.T, b *backend, variable string) *backend {
+// requireBackend skips the test if its lab is not configured.
+func requireBackend(t *testing.T, b *backend, variable string) *backend {
 	t.Helper()
 	if b == nil {
 		t.Skip(variable + " is not set")
@@ -84,8 +84,8 @@ func present(t *testing.T, b *backend, variable string) *backend {
 	return b
 }
 
-// startBackends starts or finds the clusters and returns how to stop them.
-func startBackends(ctx context.Context) (stop func(well bool) error, err error) {
+// startBackends starts or connects to both clusters.
+func startBackends(ctx context.Context) (stop func(passed bool) error, err error) {
 	on, off := os.Getenv(labKubeconfigVariable), os.Getenv(labKubeconfigOffVariable)
 	switch {
 	case on != "" || off != "":
@@ -120,7 +120,7 @@ func startSimulators(ctx context.Context) (stop func(bool) error, err error) {
 	return stop, nil
 }
 
-// startSimulator starts one whose guests and nodes take milliseconds.
+// startSimulator starts a simulator with millisecond delays.
 func startSimulator(ctx context.Context, gates bool) (*sim.Server, error) {
 	delays := sim.Delays{Schedule: time.Millisecond, Launch: time.Millisecond, Import: time.Millisecond, Hotplug: 10 * time.Millisecond, BackOff: 4 * time.Second,
 		Boot: time.Millisecond, Agent: time.Millisecond, Shutdown: 10 * time.Millisecond}
@@ -136,44 +136,44 @@ func startSimulator(ctx context.Context, gates bool) (*sim.Server, error) {
 
 func newSimulator(server *sim.Server) (*backend, error) {
 	b := &backend{
-		name: simulator, own: true, admin: server.RESTConfig(),
-		immediate: "standard", waiting: "local",
-		patience: 2 * time.Minute, quiet: 100 * time.Millisecond,
-		expire:   func(k kind) { server.Faults().Expire(k.plural) },
-		accounts: accountsOfSimulator,
-		login: func(s *space, a account) *client {
-			c, err := newClient(server.RESTConfigFor(a.user(accountsOfSimulator)))
+		name: simulator, ephemeral: true, admin: server.RESTConfig(),
+		immediateClass: "standard", wffcClass: "local",
+		timeout: 2 * time.Minute, quietPeriod: 100 * time.Millisecond,
+		expire:           func(k kind) { server.Faults().Expire(k.plural) },
+		accountNamespace: simAccountNamespace,
+		login: func(s *testNS, acct account) *client {
+			c, err := newClient(server.RESTConfigFor(acct.user(simAccountNamespace)))
 			require.NoError(s, err)
 			return c
 		},
-		token: func(_ *space, a account) string { return a.name },
+		token: func(_ *testNS, acct account) string { return acct.name },
 	}
 	var err error
 	b.client, err = newClient(b.admin)
 	return b, err
 }
 
-// startLabs starts a lab with the gates on and one with them off, each in a folder of its own.
-func startLabs() (stop func(well bool) error, err error) {
-	folder, err := os.MkdirTemp("", "kubevirt-redfish-contract-")
+// startLabs starts one lab with the gates on and one with them off.
+func startLabs() (stop func(passed bool) error, err error) {
+	dir, err := os.MkdirTemp("", "kubevirt-redfish-contract-")
 	if err != nil {
-		return func(bool) error { return nil }, fmt.Errorf("a folder for the labs: %w", err)
+		return func(bool) error { return nil }, fmt.Errorf("create lab state directory: %w", err)
 	}
-	stop = func(well bool) error {
-		var failed error
+	stop = func(passed bool) error {
+		var stopErr error
 		for _, gates := range []string{"on", "off"} {
-			_, err := labCommand("down", "--state", filepath.Join(folder, gates), "--clean")
-			failed = errors.Join(failed, err)
+			_, err := labCommand("down", "--state", filepath.Join(dir, gates), "--clean")
+			stopErr = errors.Join(stopErr, err)
 		}
-		if well && failed == nil {
-			return os.RemoveAll(folder) //nolint:wrapcheck // says what it is about
+		if passed && stopErr == nil {
+			return os.RemoveAll(dir)
 		}
-		fmt.Fprintln(os.Stderr, "the labs' logs are in", folder)
-		return failed
+		fmt.Fprintln(os.Stderr, "the labs' logs are in", dir)
+		return stopErr
 	}
 	kubeconfigs := map[string]string{}
 	for gates, nodes := range map[string]string{"on": "3", "off": "1"} {
-		kubeconfigs[gates], err = labCommand("up", "--state", filepath.Join(folder, gates), "--nodes", nodes, "--gates", gates)
+		kubeconfigs[gates], err = labCommand("up", "--state", filepath.Join(dir, gates), "--nodes", nodes, "--gates", gates)
 		if err != nil {
 			return stop, err
 		}
@@ -181,7 +181,7 @@ func startLabs() (stop func(well bool) error, err error) {
 	return stop, connectLabs(kubeconfigs["on"], kubeconfigs["off"], true)
 }
 
-// labCommand runs the lab's own program, which lives in another Go module, and returns what it prints.
+// labCommand runs the lab command, which is in another Go module, and returns its output.
 func labCommand(args ...string) (string, error) {
 	_, file, _, _ := runtime.Caller(0)
 	command := exec.Command("go", append([]string{"run", "-C", filepath.Join(filepath.Dir(file), "../lab"), "./cmd/lab"}, args...)...)
@@ -193,32 +193,32 @@ func labCommand(args ...string) (string, error) {
 	return strings.TrimSpace(out.String()), nil
 }
 
-// connectLabs makes the back ends of two running labs; no kubeconfig is no lab.
-func connectLabs(on, off string, own bool) error {
+// connectLabs sets the backends to running labs. An empty kubeconfig leaves its backend nil.
+func connectLabs(on, off string, ephemeral bool) error {
 	var err, errOff error
 	if on != "" {
-		backends.on, err = connectLab(on, own)
+		backends.on, err = connectLab(on, ephemeral)
 	}
 	if off != "" {
-		backends.off, errOff = connectLab(off, own)
+		backends.off, errOff = connectLab(off, ephemeral)
 	}
 	return errors.Join(err, errOff)
 }
 
-func connectLab(kubeconfig string, own bool) (*backend, error) {
+func connectLab(kubeconfig string, ephemeral bool) (*backend, error) {
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
 		return nil, fmt.Errorf("kubeconfig: %w", err)
 	}
 	config.QPS, config.WarningHandler = -1, rest.NoWarnings{}
 	b := &backend{
-		name: lab, own: own, admin: config,
-		immediate: "lab-rwo", waiting: "lab-local",
-		patience: 3 * time.Minute, quiet: time.Second,
-		expire:   func(kind) {},
-		accounts: "contract-" + strings.ToLower(rand.Text()[:6]),
-		login:    (*space).serviceAccount,
-		token:    (*space).serviceAccountToken,
+		name: lab, ephemeral: ephemeral, admin: config,
+		immediateClass: "lab-rwo", wffcClass: "lab-local",
+		timeout: 3 * time.Minute, quietPeriod: time.Second,
+		expire:           func(kind) {},
+		accountNamespace: "contract-" + strings.ToLower(rand.Text()[:6]),
+		login:            (*testNS).createServiceAccount,
+		token:            (*testNS).serviceAccountToken,
 	}
 	b.client, err = newClient(config)
 	return b, err

@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// client calls an API server as one user. It hides nothing: the rows are about codes, reasons and texts.
+// client is a raw HTTP client for one user, because the rows assert status codes, reasons and messages.
 type client struct {
 	http *http.Client
 	host string
@@ -26,49 +26,48 @@ func newClient(config *rest.Config) (*client, error) {
 	return &client{c, strings.TrimSuffix(config.Host, "/")}, nil
 }
 
-// Kinds of patches; the zero value of contentType is plain JSON.
+// Patch content types. An empty content type means plain JSON.
 const (
 	jsonPatch      = "application/json-patch+json"
 	mergePatch     = "application/merge-patch+json"
 	strategicPatch = "application/strategic-merge-patch+json"
 )
 
-// answer is what an API server said.
-type answer struct {
+type response struct {
 	code     int
 	warnings []string
 	body     object
 	raw      string
 }
 
-// String is the code, and for a refusal reason and message.
-func (a answer) String() string {
-	if a.code < http.StatusMultipleChoices {
-		return fmt.Sprint(a.code)
+// String returns the status code and, for errors, the reason and message.
+func (r response) String() string {
+	if r.code < http.StatusMultipleChoices {
+		return fmt.Sprint(r.code)
 	}
-	if a.body == nil {
-		return fmt.Sprintf("%d %s", a.code, strings.TrimSpace(a.raw))
+	if r.body == nil {
+		return fmt.Sprintf("%d %s", r.code, strings.TrimSpace(r.raw))
 	}
-	return fmt.Sprintf("%d %s: %s", a.code, a.body.text("reason"), a.body.text("message"))
+	return fmt.Sprintf("%d %s: %s", r.code, r.body.text("reason"), r.body.text("message"))
 }
 
-// do sends body as JSON, or as it is when it is text; nil sends none.
-func (c *client) do(ctx context.Context, method, path, contentType string, body any) (answer, error) {
-	response, err := c.send(ctx, method, path, contentType, body)
+// do sends a request. A string body is sent verbatim, and any other non-nil body as JSON.
+func (c *client) do(ctx context.Context, method, path, contentType string, body any) (response, error) {
+	resp, err := c.send(ctx, method, path, contentType, body)
 	if err != nil {
-		return answer{}, err
+		return response{}, err
 	}
-	defer func() { _ = response.Body.Close() }()
-	raw, err := io.ReadAll(response.Body)
+	defer func() { _ = resp.Body.Close() }()
+	raw, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return answer{}, fmt.Errorf("%s %s: %w", method, path, err)
+		return response{}, fmt.Errorf("%s %s: %w", method, path, err)
 	}
-	a := answer{code: response.StatusCode, warnings: response.Header.Values("Warning"), raw: string(raw)}
-	_ = json.Unmarshal(raw, &a.body) // not every answer is JSON
-	return a, nil
+	result := response{code: resp.StatusCode, warnings: resp.Header.Values("Warning"), raw: string(raw)}
+	_ = json.Unmarshal(raw, &result.body) // not every response is JSON
+	return result, nil
 }
 
-// send returns the answer with its body unread: a watch has no end.
+// send returns the response with its body unread, as watches need.
 func (c *client) send(ctx context.Context, method, path, contentType string, body any) (*http.Response, error) {
 	text, plain := body.(string)
 	if body != nil && !plain {
@@ -86,10 +85,10 @@ func (c *client) send(ctx context.Context, method, path, contentType string, bod
 		contentType = "application/json"
 	}
 	request.Header.Set("Content-Type", contentType)
-	request.Header.Set("Accept", "*/*") // JSON; virt-api refuses application/json for verbs that answer nothing
-	response, err := c.http.Do(request)
+	request.Header.Set("Accept", "*/*") // virt-api rejects application/json for verbs without a response body
+	resp, err := c.http.Do(request)
 	if err != nil {
 		return nil, fmt.Errorf("%s %s: %w", method, path, err)
 	}
-	return response, nil
+	return resp, nil
 }

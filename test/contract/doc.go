@@ -1,11 +1,11 @@
-// Package contract is one suite of tests for what this project relies on in Kubernetes, KubeVirt and CDI. It runs on two
-// back ends: the simulator (kubevirt/sim), and with LAB=1 or LAB_KUBECONFIG the lab (test/lab), whose control plane is the
-// real one. What the lab answers is the truth; where the simulator differs, the simulator is wrong.
+// Package contract tests the behaviour of Kubernetes, KubeVirt and CDI that this project relies on. The suite runs on
+// the simulator (kubevirt/sim) or, with LAB=1 or LAB_KUBECONFIG, on the lab's real control plane (test/lab). The lab is
+// authoritative: any difference is a bug in the simulator.
 //
-// Every row has a name and runs on both, unless the table of exceptions says by design why not. README.md says how many
-// there are, which the lab only imitates, and how to add one.
+// Each row is a named subtest that runs on both backends, unless it is a listed exception. README.md gives the number
+// of rows, what the lab itself simulates, and how to add a row.
 //
-// It may import kubevirt/sim and kubevirt/guest to start and steer a back end, and client-go; never the product.
+// The package may import kubevirt/sim, kubevirt/guest and client-go, but not the product.
 //
-// Read first: backend, space, powerRows.
+// Read first: backend, testNS, powerRows.
 package contract

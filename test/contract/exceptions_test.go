@@ -1,7 +1,7 @@
 package contract
 
-// exceptions are the rows that hold on one back end only, by design, by their full name. README.md lists them too.
+// exceptions lists, by full name, the rows that by design run on only one backend. Keep README.md in sync.
 var exceptions = map[string]exception{
-	"TestAccess/token_of_a_service_account":                  {simulator, "its users and their tokens are fixed when it starts"},
-	"TestPruning/unknown_fields_of_a_DataVolume_are_dropped": {lab, "its schema of DataVolumes allows everything"},
+	"TestAccess/TokenRequest":                                {simulator, "its users and tokens are fixed at startup"},
+	"TestPruning/unknown_fields_of_a_DataVolume_are_dropped": {lab, "its DataVolume schema allows all fields"},
 }

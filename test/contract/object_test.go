@@ -8,7 +8,7 @@ import (
 // object is any Kubernetes object.
 type object map[string]any
 
-// at returns what is at a path; nil when there is nothing.
+// at returns the value at a path, or nil.
 func (o object) at(path ...string) any {
 	var v any = map[string]any(o)
 	for _, key := range path {
@@ -18,7 +18,7 @@ func (o object) at(path ...string) any {
 	return v
 }
 
-// text is what is at a path as text; empty when there is nothing.
+// text returns the value at a path as a string, or "".
 func (o object) text(path ...string) string {
 	switch v := o.at(path...).(type) {
 	case nil:
@@ -33,7 +33,7 @@ func (o object) text(path ...string) string {
 	}
 }
 
-// list is the list of objects at a path.
+// list returns the objects at a path.
 func (o object) list(path ...string) []object {
 	items, _ := o.at(path...).([]any)
 	out := make([]object, len(items))
@@ -43,8 +43,8 @@ func (o object) list(path ...string) []object {
 	return out
 }
 
-// entry is the first of a list of objects whose key has that value; nil when there is none.
-func (o object) entry(key, value string, path ...string) object {
+// find returns the first object in the list at path whose key has the given value, or nil.
+func (o object) find(key, value string, path ...string) object {
 	for _, item := range o.list(path...) {
 		if item.text(key) == value {
 			return item
@@ -53,19 +53,18 @@ func (o object) entry(key, value string, path ...string) object {
 	return nil
 }
 
-func (o object) uid() string     { return o.text("metadata", "uid") }
-func (o object) name() string    { return o.text("metadata", "name") }
-func (o object) version() string { return o.text("metadata", "resourceVersion") }
-func (o object) phase() string   { return o.text("status", "phase") }
-func (o object) deleting() bool  { return o.text("metadata", "deletionTimestamp") != "" }
+func (o object) uid() string         { return o.text("metadata", "uid") }
+func (o object) name() string        { return o.text("metadata", "name") }
+func (o object) version() string     { return o.text("metadata", "resourceVersion") }
+func (o object) phase() string       { return o.text("status", "phase") }
+func (o object) isTerminating() bool { return o.text("metadata", "deletionTimestamp") != "" }
 
-// condition is "True", "False" or empty.
+// condition returns "True", "False" or "".
 func (o object) condition(kind string) string {
-	return o.entry("type", kind, "status", "conditions").text("status")
+	return o.find("type", kind, "status", "conditions").text("status")
 }
 
-// copy is a deep copy.
-func (o object) copy() object {
+func (o object) deepCopy() object {
 	raw, err := json.Marshal(o)
 	if err != nil {
 		panic(err) // maps of JSON values

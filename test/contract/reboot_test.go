@@ -9,24 +9,24 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-// rebootRow is what comes of something that happens inside a guest, or is done to it.
+// rebootRow is the outcome of a guest reboot, shutdown or crash.
 type rebootRow struct {
 	policy, strategy string
-	act              string // an act of the guest, or a verb
-	after            string
-	end              string // phase in which the instance was last seen, when it ends
+	action           string // a guest action or a verb
+	wantState        string
+	finalPhase       string // empty if the VMI keeps running
 }
 
-// What the VM has become.
+// Resulting states.
 const (
 	sameVMI     = "Running; same VMI"
 	bootedAgain = "Running; same VMI, booted again"
 	newVMI      = "Running; new VMI"
-	endedVMI    = "Stopped; same VMI" // it stays as it ended
-	nothing     = "Stopped; no VMI"
+	finalVMI    = "Stopped; same VMI" // the VMI remains in its final phase
+	withoutVMI  = "Stopped; no VMI"
 )
 
-// rebootRows hold with the gates on and off: without a policy there is nothing to refuse.
+// rebootRows set no rebootPolicy, so they run with the gates on and off.
 var rebootRows = []rebootRow{
 	{"", "Always", "reboot", bootedAgain, ""},
 	{"", "Manual", "reboot", bootedAgain, ""},
@@ -35,21 +35,21 @@ var rebootRows = []rebootRow{
 	{"", "Always", "softreboot", bootedAgain, ""},
 	{"", "Always", "reset", bootedAgain, ""},
 	{"", "Always", "shutdown", newVMI, "Succeeded"},
-	{"", "Manual", "shutdown", endedVMI, "Succeeded"},
-	{"", "Once", "shutdown", endedVMI, "Succeeded"},
-	{"", "RerunOnFailure", "shutdown", nothing, "Succeeded"},
+	{"", "Manual", "shutdown", finalVMI, "Succeeded"},
+	{"", "Once", "shutdown", finalVMI, "Succeeded"},
+	{"", "RerunOnFailure", "shutdown", withoutVMI, "Succeeded"},
 	{"", "Always", "crash", newVMI, "Failed"},
-	{"", "Manual", "crash", endedVMI, "Failed"},
-	{"", "Once", "crash", endedVMI, "Failed"},
+	{"", "Manual", "crash", finalVMI, "Failed"},
+	{"", "Once", "crash", finalVMI, "Failed"},
 	{"", "RerunOnFailure", "crash", newVMI, "Failed"},
 }
 
 // terminateRows need the gate.
 var terminateRows = []rebootRow{
 	{"Terminate", "Always", "reboot", newVMI, "Succeeded"},
-	{"Terminate", "Manual", "reboot", endedVMI, "Succeeded"},
-	{"Terminate", "Once", "reboot", endedVMI, "Succeeded"},
-	{"Terminate", "RerunOnFailure", "reboot", nothing, "Succeeded"},
+	{"Terminate", "Manual", "reboot", finalVMI, "Succeeded"},
+	{"Terminate", "Once", "reboot", finalVMI, "Succeeded"},
+	{"Terminate", "RerunOnFailure", "reboot", withoutVMI, "Succeeded"},
 	{"Terminate", "Always", "softreboot", newVMI, "Succeeded"},
 	{"Terminate", "Always", "reset", newVMI, "Succeeded"},
 	{"Terminate", "Always", "shutdown", newVMI, "Succeeded"},
@@ -58,43 +58,45 @@ var terminateRows = []rebootRow{
 	{"Reboot", "Always", "reset", bootedAgain, ""},
 }
 
-func TestEndOfGuestGatesOn(t *testing.T) { ends(gatesOn(t), append(rebootRows, terminateRows...)) }
+func TestEndOfGuestGatesOn(t *testing.T) {
+	runRebootRows(gatesOn(t), append(rebootRows, terminateRows...))
+}
 
-func TestEndOfGuestGatesOff(t *testing.T) { ends(gatesOff(t), rebootRows) }
+func TestEndOfGuestGatesOff(t *testing.T) { runRebootRows(gatesOff(t), rebootRows) }
 
-func ends(s *space, rows []rebootRow) {
+func runRebootRows(s *testNS, rows []rebootRow) {
 	for i, row := range rows {
-		title := row.strategy + "/" + row.act
+		title := row.strategy + "/" + row.action
 		if row.policy != "" {
 			title = row.policy + "/" + title
 		}
-		s.row(title, func(s *space) { row.check(s, fmt.Sprintf("vm-%d", i)) })
+		s.row(title, func(s *testNS) { row.check(s, fmt.Sprintf("vm-%d", i)) })
 	}
 }
 
-func (row rebootRow) check(s *space, name string) {
-	s.start(name, machine{strategy: row.strategy, reboot: row.policy})
+func (row rebootRow) check(s *testNS, name string) {
+	s.createVM(name, vmSpec{strategy: row.strategy, reboot: row.policy})
 	if row.strategy == "Manual" {
-		s.printable(name, "Stopped")
-		require.Equal(s, "202", s.call(name, "start"))
+		s.waitStatus(name, "Stopped")
+		require.Equal(s, "202", s.callVerb(name, "start"))
 	}
-	vmi := s.running(name)
+	vmi := s.waitRunning(name)
 	s.eventually("agent", "True", func() string { return s.vmi(name).condition("AgentConnected") })
-	s.noRequest(name)
-	before := known{vmi: vmi.uid(), boots: s.note(vmi, guest.KeyBoots)}
-	w := s.open(vmis, named(name))
-	if _, ok := verbs[row.act]; ok {
-		require.Equal(s, "200", s.call(name, row.act))
+	s.waitNoStateChanges(name)
+	before := vmSnapshot{vmi: vmi.uid(), boots: s.annotation(vmi, guest.KeyBoots)}
+	w := s.watch(vmis, byName(name))
+	if _, ok := verbs[row.action]; ok {
+		require.Equal(s, "200", s.callVerb(name, row.action))
 	} else {
-		s.tell(name, guest.KeyDo, row.act)
+		s.annotateVMI(name, guest.KeyDo, row.action)
 	}
-	want := row.strategy + ", " + row.after
-	s.eventually("after "+row.act, want, func() string { return describe(s, name, before) })
-	if row.end != "" {
-		w.collect(row.end, func(e event) string {
-			require.Equal(s, before.vmi, e.Object.uid(), "the end was not seen")
+	want := row.strategy + ", " + row.wantState
+	s.eventually("after "+row.action, want, func() string { return describe(s, name, before) })
+	if row.finalPhase != "" {
+		w.collect(row.finalPhase, func(e event) string {
+			require.Equal(s, before.vmi, e.Object.uid(), "the final phase was not observed")
 			return e.Object.phase()
 		})
 	}
-	s.stays("after "+row.act, want, func() string { return describe(s, name, before) })
+	s.consistently("after "+row.action, want, func() string { return describe(s, name, before) })
 }

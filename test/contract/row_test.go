@@ -13,40 +13,39 @@ import (
 	_ "embed"
 )
 
-// minRows is how many rows the two back ends have to share at least.
+// minRows is the minimum number of rows that run on both backends.
 const minRows = 120
 
-// exception is a row that cannot hold on one back end, by design.
+// exception names the backend on which a row is skipped by design.
 type exception struct {
 	backend backendName
 	reason  string
 }
 
-// count counts the rows of a run.
-var count struct {
+var rowCount struct {
 	sync.Mutex
 	ran, excepted int
 }
 
-// row runs one named row beside others, unless the table of exceptions takes it out.
-func (s *space) row(name string, check func(s *space)) {
+// row runs a check as a parallel subtest.
+func (s *testNS) row(name string, check func(s *testNS)) {
 	s.Helper()
 	s.Run(name, func(t *testing.T) {
 		t.Parallel()
-		s.in(t).checked(check)
+		s.forSubtest(t).runRow(check)
 	})
 }
 
-// checked counts a row and runs its check.
-func (s *space) checked(check func(s *space)) {
+// runRow counts a row and runs its check, unless the row is an exception on this backend.
+func (s *testNS) runRow(check func(s *testNS)) {
 	e, ok := exceptions[s.Name()]
-	count.Lock()
-	if ok || s.alone {
-		count.excepted++
+	rowCount.Lock()
+	if ok || s.singleBackend {
+		rowCount.excepted++
 	} else {
-		count.ran++
+		rowCount.ran++
 	}
-	count.Unlock()
+	rowCount.Unlock()
 	if ok && e.backend == s.backend.name {
 		s.Skipf("not on the %s: %s", e.backend, e.reason)
 	}
@@ -57,19 +56,19 @@ func TestMain(m *testing.M) { os.Exit(run(m)) }
 
 func run(m *testing.M) int {
 	flag.Parse()
-	_ = flag.Set("test.parallel", "16") // the rows wait, they do not compute
+	_ = flag.Set("test.parallel", "16") // the rows mostly wait
 	stop, err := startBackends(context.Background())
 	code := 1
 	if err == nil {
 		code = m.Run()
 	} else {
-		fmt.Fprintln(os.Stderr, "starting the back ends:", err)
+		fmt.Fprintln(os.Stderr, "starting the backends:", err)
 	}
 	if code == 0 {
-		code = counted()
+		code = checkRowCount()
 	}
 	if err := stop(code == 0); err != nil {
-		fmt.Fprintln(os.Stderr, "stopping the back ends:", err)
+		fmt.Fprintln(os.Stderr, "stopping the backends:", err)
 		return 1
 	}
 	return code
@@ -80,18 +79,18 @@ var readme string
 
 var sharedRows = regexp.MustCompile(`(\d+) shared rows`)
 
-// counted fails a whole run that had fewer rows than README.md promises.
-func counted() int {
+// checkRowCount fails a full run whose number of rows differs from the one in README.md.
+func checkRowCount() int {
 	if flag.Lookup("test.run").Value.String() != "" || flag.Lookup("test.skip").Value.String() != "" || testing.Short() || backends.on == nil || backends.off == nil {
 		return 0
 	}
-	promised := 0
+	documented := 0
 	if m := sharedRows.FindStringSubmatch(readme); m != nil {
-		promised, _ = strconv.Atoi(m[1]) // digits
+		documented, _ = strconv.Atoi(m[1]) // digits
 	}
-	fmt.Printf("%s: %d shared rows, %d on one back end only\n", backends.on.name, count.ran, count.excepted)
-	if count.ran != promised || promised < minRows {
-		fmt.Printf("README.md promises %d shared rows; at least %d are needed\n", promised, minRows)
+	fmt.Printf("%s: %d shared rows, %d on one backend only\n", backends.on.name, rowCount.ran, rowCount.excepted)
+	if rowCount.ran != documented || documented < minRows {
+		fmt.Printf("README.md states %d shared rows; at least %d are needed\n", documented, minRows)
 		return 1
 	}
 	return 0

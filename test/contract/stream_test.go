@@ -19,29 +19,29 @@ type event struct {
 
 // stream is an open watch.
 type stream struct {
-	s      *space
-	events chan event // closed at its end
+	s      *testNS
+	events chan event // closed when the watch ends
 }
 
-// open begins a watch of a kind in the namespace; it ends with the test at the latest.
-func (s *space) open(k kind, query url.Values) *stream {
+// watch starts a watch in the namespace. It stops when the test ends.
+func (s *testNS) watch(k kind, query url.Values) *stream {
 	s.Helper()
-	return s.openAt(s.path(k, ""), query)
+	return s.watchPath(s.path(k, ""), query)
 }
 
-// openAt begins a watch anywhere.
-func (s *space) openAt(path string, query url.Values) *stream {
+// watchPath starts a watch on any path.
+func (s *testNS) watchPath(path string, query url.Values) *stream {
 	s.Helper()
 	query.Set("watch", "true")
 	ctx, cancel := context.WithCancel(s.Context())
-	response, err := s.send(ctx, http.MethodGet, path+"?"+query.Encode(), "", nil)
+	resp, err := s.send(ctx, http.MethodGet, path+"?"+query.Encode(), "", nil)
 	require.NoError(s, err)
 	w, done := &stream{s, make(chan event, 1000)}, make(chan struct{})
-	s.Cleanup(func() { cancel(); _ = response.Body.Close(); <-done })
+	s.Cleanup(func() { cancel(); _ = resp.Body.Close(); <-done })
 	go func() {
 		defer close(done)
 		defer close(w.events)
-		for decoder := json.NewDecoder(response.Body); ; {
+		for decoder := json.NewDecoder(resp.Body); ; {
 			var e event
 			if decoder.Decode(&e) != nil {
 				return
@@ -49,24 +49,24 @@ func (s *space) openAt(path string, query url.Values) *stream {
 			w.events <- e
 		}
 	}()
-	require.Equal(s, http.StatusOK, response.StatusCode)
+	require.Equal(s, http.StatusOK, resp.StatusCode)
 	return w
 }
 
-// next is the next event; a zero one at the end of the watch.
+// next returns the next event, or the zero value if the watch has ended.
 func (w *stream) next() event {
 	w.s.Helper()
 	select {
 	case e := <-w.events:
 		return e
-	case <-time.After(w.s.patience):
+	case <-time.After(w.s.timeout):
 		require.Fail(w.s, "no event")
 	}
 	return event{}
 }
 
-// is waits for an event of that type about that object. A bookmark nobody waits for may come at any time.
-func (w *stream) is(kind, name string) object {
+// expect requires the next event to have this type and object name. It skips unexpected bookmarks.
+func (w *stream) expect(kind, name string) object {
 	w.s.Helper()
 	e := w.next()
 	for e.Type == "BOOKMARK" && kind != e.Type {
@@ -76,40 +76,40 @@ func (w *stream) is(kind, name string) object {
 	return e.Object
 }
 
-// silent is a while without an event.
-func (w *stream) silent() {
+// expectNone requires that no event arrives during the quiet period.
+func (w *stream) expectNone() {
 	w.s.Helper()
 	select {
 	case e, open := <-w.events:
 		require.Fail(w.s, "unexpected", "%t %v", open, e)
-	case <-time.After(w.s.quiet):
+	case <-time.After(w.s.quietPeriod):
 	}
 }
 
-// collect is what f says of the events' objects, each once as long as it stays the same, until it says last.
+// collect maps events with f until it returns last. It returns the values without consecutive duplicates.
 func (w *stream) collect(last string, f func(event) string) []string {
 	w.s.Helper()
-	var said []string
+	var values []string
 	for {
 		text := f(w.next())
-		if len(said) == 0 || said[len(said)-1] != text {
-			said = append(said, text)
+		if len(values) == 0 || values[len(values)-1] != text {
+			values = append(values, text)
 		}
 		if text == last {
-			return said
+			return values
 		}
-		if len(said) > 100 {
-			require.Fail(w.s, "never "+last, "%v", said)
+		if len(values) > 100 {
+			require.Fail(w.s, "never "+last, "%v", values)
 		}
 	}
 }
 
 // equalJSON compares two objects as JSON.
-func equalJSON(s *space, want, got any) {
+func equalJSON(s *testNS, want, got any) {
 	s.Helper()
-	a, err := json.Marshal(want)
+	wantJSON, err := json.Marshal(want)
 	require.NoError(s, err)
-	b, err := json.Marshal(got)
+	gotJSON, err := json.Marshal(got)
 	require.NoError(s, err)
-	require.True(s, bytes.Equal(a, b), "want %s, got %s", a, b)
+	require.True(s, bytes.Equal(wantJSON, gotJSON), "want %s, got %s", wantJSON, gotJSON)
 }

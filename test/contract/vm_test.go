@@ -10,30 +10,30 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-// machine describes a VM to create. The zero value has an installed container disk and runStrategy Always.
-type machine struct {
+// vmSpec describes a VM to create. The zero value has a bootable container disk and runStrategy Always.
+type vmSpec struct {
 	strategy  string
 	disk      string // DataVolume; empty: a container disk
-	cd        string // DataVolume in a hotpluggable tray; emptyTray for none in it
-	cdFirst   bool   // in boot order, else the disk
+	cd        string // DataVolume in a hotpluggable CD-ROM drive, or emptyTray
+	cdFirst   bool   // boot the CD before the disk
 	reboot    string // rebootPolicy
-	grace     int    // termination grace period in seconds; 0 stands for 60
+	grace     int    // termination grace period in seconds; default 60
 	behaviour map[string]string
-	labels    map[string]any    // of the template
-	more      map[string]any    // fields of the template's spec, over ours
-	edit      func(spec object) // of the VM
+	labels    map[string]any    // template labels
+	extraSpec map[string]any    // overrides fields of the template's spec
+	edit      func(spec object) // edits the VM's spec last
 }
 
 const emptyTray = "-"
 
-const aMinute = 60 // s
+const defaultGraceSeconds = 60
 
-func (s *space) object(name string, m machine) object {
+func (s *testNS) newVM(name string, m vmSpec) object {
 	if m.strategy == "" {
 		m.strategy = "Always"
 	}
 	if m.grace == 0 {
-		m.grace = aMinute
+		m.grace = defaultGraceSeconds
 	}
 	if m.labels == nil {
 		m.labels = object{}
@@ -48,18 +48,18 @@ func (s *space) object(name string, m machine) object {
 		"evictionStrategy": "None", "terminationGracePeriodSeconds": m.grace,
 		"domain": domain, "networks": []any{object{"name": "default", "pod": object{}}}, "volumes": m.volumes(),
 	}
-	maps.Copy(template, m.more)
+	maps.Copy(template, m.extraSpec)
 	spec := object{"runStrategy": m.strategy, "template": object{
-		"metadata": object{"labels": m.labels, "annotations": words(m.behaviour)}, "spec": template,
+		"metadata": object{"labels": m.labels, "annotations": toObject(m.behaviour)}, "spec": template,
 	}}
-	o := object{"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachine", "metadata": object{"name": name}, "spec": spec}.copy()
+	o := object{"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachine", "metadata": object{"name": name}, "spec": spec}.deepCopy()
 	if m.edit != nil {
 		m.edit(o.at("spec").(map[string]any))
 	}
 	return o
 }
 
-func (m machine) disks() []any {
+func (m vmSpec) disks() []any {
 	diskOrder, cdOrder := 1, 2
 	if m.cdFirst {
 		diskOrder, cdOrder = 2, 1
@@ -71,7 +71,7 @@ func (m machine) disks() []any {
 	return disks
 }
 
-func (m machine) volumes() []any {
+func (m vmSpec) volumes() []any {
 	root := object{"name": "root", "containerDisk": object{"image": "contract.invalid/disk:1"}}
 	if m.disk != "" {
 		root = object{"name": "root", "dataVolume": object{"name": m.disk}}
@@ -83,51 +83,50 @@ func (m machine) volumes() []any {
 	return volumes
 }
 
-// start creates a VM.
-func (s *space) start(name string, m machine) object {
+func (s *testNS) createVM(name string, m vmSpec) object {
 	s.Helper()
-	return s.create(s.path(vms, ""), s.object(name, m))
+	return s.create(s.path(vms, ""), s.newVM(name, m))
 }
 
-func (s *space) vm(name string) object  { return s.see(vms, name) }
-func (s *space) vmi(name string) object { return s.see(vmis, name) }
+func (s *testNS) vm(name string) object  { return s.cached(vms, name) }
+func (s *testNS) vmi(name string) object { return s.cached(vmis, name) }
 
-// running waits for a VMI in phase Running whose guest has booted.
-func (s *space) running(name string) object {
+// waitRunning waits for a VMI in phase Running whose guest has booted.
+func (s *testNS) waitRunning(name string) object {
 	s.Helper()
 	s.eventually(name+" runs", "Running true", func() string {
 		vmi := s.vmi(name)
-		return vmi.phase() + fmt.Sprintf(" %t", s.note(vmi, guest.KeyBoots) != "")
+		return vmi.phase() + fmt.Sprintf(" %t", s.annotation(vmi, guest.KeyBoots) != "")
 	})
 	return s.vmi(name)
 }
 
-// gone waits until there is no VMI. The VM's printable status may say Stopped before.
-func (s *space) gone(name string) {
+// waitNoVMI waits until the VMI is deleted, which can be after the VM reports Stopped.
+func (s *testNS) waitNoVMI(name string) {
 	s.Helper()
 	s.eventually("no VMI", "", func() string { return s.vmi(name).uid() })
 }
 
-func (s *space) printable(name, want string) {
+func (s *testNS) waitStatus(name, want string) {
 	s.Helper()
 	s.eventually(name+"'s printable status", want, func() string { return s.vm(name).text("status", "printableStatus") })
 }
 
-// settled waits until virt-controller has taken note of the VM's end.
-func (s *space) settled(name string) {
+// waitStopped waits until the VM is Stopped and has no pending requests.
+func (s *testNS) waitStopped(name string) {
 	s.Helper()
-	s.printable(name, "Stopped")
-	s.noRequest(name)
+	s.waitStatus(name, "Stopped")
+	s.waitNoStateChanges(name)
 }
 
-// noRequest waits until virt-controller has taken the VM's start or stop request away: before that, KubeVirt refuses the next
-// one with 500, and the start request of a Manual VM whose guest ends meanwhile stays for ever.
-func (s *space) noRequest(name string) {
+// waitNoStateChanges waits until virt-controller has cleared stateChangeRequests. Until then, KubeVirt rejects the next
+// request with 500, and a Manual VM whose guest exits keeps its start request forever.
+func (s *testNS) waitNoStateChanges(name string) {
 	s.Helper()
 	s.eventually("no request is pending", "", func() string { return s.vm(name).text("status", "stateChangeRequests") })
 }
 
-// verb is one of the subresources for power.
+// verb is a request to a power subresource.
 type verb struct {
 	kind   kind
 	action string
@@ -142,7 +141,7 @@ var verbs = map[string]verb{
 	"start dry run":    {vms, "start", object{"dryRun": []any{"All"}}},
 	"stop":             {vms, "stop", object{}},
 	"stop grace 0":     {vms, "stop", object{"gracePeriod": 0}},
-	"stop same grace":  {vms, "stop", object{"gracePeriod": aMinute}},
+	"stop same grace":  {vms, "stop", object{"gracePeriod": defaultGraceSeconds}},
 	"stop dry run":     {vms, "stop", object{"dryRun": []any{"All"}}},
 	"restart":          {vms, "restart", object{}},
 	"restart grace 0":  {vms, "restart", object{"gracePeriodSeconds": 0}},
@@ -156,15 +155,14 @@ var verbs = map[string]verb{
 	"reset":            {vmis, "reset", nil},
 }
 
-// subresource is the path of a subresource of virt-api.
-func (s *space) subresource(k kind, name, what string) string {
-	return s.path(kind{subresources.group, subresources.version, k.plural}, name) + "/" + what
+func (s *testNS) subresourcePath(k kind, name, action string) string {
+	return s.path(kind{subresources.group, subresources.version, k.plural}, name) + "/" + action
 }
 
-// call calls a verb and returns what it answers.
-func (s *space) call(name, what string) string {
+// callVerb sends one of verbs and returns the normalized response.
+func (s *testNS) callVerb(name, action string) string {
 	s.Helper()
-	v, ok := verbs[what]
-	require.True(s, ok, what)
-	return s.said(s.ask(http.MethodPut, s.subresource(v.kind, name, v.action), v.body), name)
+	v, ok := verbs[action]
+	require.True(s, ok, action)
+	return s.normalize(s.request(http.MethodPut, s.subresourcePath(v.kind, name, v.action), v.body), name)
 }
