@@ -151,7 +151,7 @@ func TestAMaintenanceOutlastsAnOutageOfTheAPIAndAChangeOfLeader(t *testing.T) {
 	e.run(0, "release")
 	m.waitEnded(v1alpha1.MaintenanceSucceeded)
 	require.Zero(t, follower.Terminate(t))
-	require.NotContains(t, follower.Log.String(), "a clean shutdown must not log an error", "an orderly end is no error")
+	require.NotContains(t, follower.Log.String(), "leader election lost", "a clean shutdown must not log an error")
 	require.Empty(t, e.cordoned())
 }
 
