@@ -73,7 +73,6 @@ func ParseBehaviour(annotations map[string]string, defaults Behaviour) (Behaviou
 	return b, errors.Join(p.errs...)
 }
 
-// parser parses annotations and collects the errors.
 type parser struct {
 	annotations map[string]string
 	errs        []error

@@ -192,7 +192,6 @@ func (g *Guest) Do(now time.Time, action string) (bool, error) {
 	return true, nil
 }
 
-// actions lists the values that Do accepts.
 var actions = []string{"shutdown", "reboot", "crash", "hang"}
 
 func unknownActionError(action string) error {

@@ -112,7 +112,6 @@ func (g *Guest) installedAt() time.Time {
 	return g.afterUp(g.boot.Device.Content.After)
 }
 
-// shutdownAt returns when the guest begins to shut down.
 func (g *Guest) shutdownAt() time.Time {
 	up := g.afterUp(0)
 	if g.pressedAt.IsZero() || up.IsZero() || g.behaviour.IgnoreACPI {

@@ -40,7 +40,6 @@ type Right struct {
 	Names []string
 }
 
-// apiAudience is the API server's token audience.
 const apiAudience = "https://kubernetes.default.svc"
 
 // users is the user list, which can be replaced at runtime.
@@ -72,7 +71,6 @@ func (u *users) byToken(token string) (User, bool) {
 	return User{}, false
 }
 
-// attributes are the input of an authorization check.
 type attributes struct {
 	user, verb, group, resource, namespace, name string
 }

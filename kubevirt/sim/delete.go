@@ -35,7 +35,6 @@ func deletedStatus(q *request, uid types.UID) *metav1.Status {
 	}
 }
 
-// deleteCollection deletes the matching objects and responds with their list.
 func (a *api) deleteCollection(w http.ResponseWriter, q *request) error {
 	opts, err := parseDeleteOptions(q)
 	if err != nil {
@@ -58,7 +57,6 @@ func (a *api) deleteCollection(w http.ResponseWriter, q *request) error {
 	return nil
 }
 
-// parseDeleteOptions merges the options from the body and the query.
 func parseDeleteOptions(q *request) (metav1.DeleteOptions, error) {
 	var opts metav1.DeleteOptions
 	b, err := readJSON(q)

@@ -13,7 +13,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/virt"
 )
 
-// kubernetesVersion is the response to GET /version.
 var kubernetesVersion = version.Info{Major: "1", Minor: "34", GitVersion: "v1.34.4", Platform: "linux/amd64"}
 
 var storedVerbs = metav1.Verbs{"create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"}
@@ -31,7 +30,6 @@ var virtualResources = map[schema.GroupVersion][]metav1.APIResource{
 	{Group: virt.SubresourceGroup, Version: "v1"}: virt.APIResources(),
 }
 
-// serveDiscovery serves all non-resource URLs.
 func (a *api) serveDiscovery(w http.ResponseWriter, r *http.Request) error {
 	path := strings.TrimSuffix(r.URL.Path, "/")
 	parts := strings.Split(strings.TrimPrefix(path, "/"), "/")

@@ -22,7 +22,6 @@ type encoder interface {
 	encodeList(p page) ([]byte, error)
 }
 
-// negotiateEncoder selects an encoder from the Accept header. All encoders produce JSON.
 func negotiateEncoder(q *request, s *store.Store) encoder {
 	accept := q.http.Header.Get("Accept")
 	switch {

@@ -188,7 +188,6 @@ func (r Rule) statusError(q *request) error {
 	return err
 }
 
-// abortingWriter closes the connection on the first write.
 type abortingWriter struct{}
 
 func (abortingWriter) Header() http.Header       { return http.Header{} }

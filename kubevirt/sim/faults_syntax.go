@@ -28,12 +28,10 @@ one-time faults: drop-watches resource=PLURAL, expire resource=PLURAL (expires r
 
 var verbs = []string{"get", "list", "watch", "create", "update", "patch", "delete", "deletecollection"}
 
-// flags returns the options that take no value.
 func (r *Rule) flags() map[string]*bool {
 	return map[string]*bool{"deny": &r.Deny, "hang": &r.Hang, "drop": &r.Drop, "drop-answer": &r.DropAnswer}
 }
 
-// names returns the options that take a string.
 func (r *Rule) names() map[string]*string {
 	return map[string]*string{"user": &r.User, "verb": &r.Verb, "group": &r.Group, "resource": &r.Resource}
 }

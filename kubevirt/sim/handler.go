@@ -98,7 +98,6 @@ func notServed() error {
 	}}
 }
 
-// writeError converts an error to a Status response.
 func (a *api) writeError(w http.ResponseWriter, err error) {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {

@@ -46,7 +46,6 @@ func (a *api) patch(w http.ResponseWriter, q *request) error {
 	return a.writeObject(w, q, http.StatusOK, o)
 }
 
-// patchTypes returns the patch media types that t supports.
 func patchTypes(t *resource.Type) []string {
 	if t.Strategic {
 		return []string{string(types.JSONPatchType), string(types.MergePatchType), string(types.StrategicMergePatchType)}

@@ -63,7 +63,6 @@ func wrongTypeError(t *resource.Type, object, name string, err error) error {
 	return invalid(t, object, field.Invalid(field.NewPath(name), field.OmitValueType{}, err.Error()))
 }
 
-// jsonType returns the OpenAPI type name.
 func jsonType(k reflect.Kind) string {
 	switch k {
 	case reflect.Bool:

@@ -37,7 +37,6 @@ func (a *api) writeObject(w http.ResponseWriter, q *request, code int, o *store.
 	return nil
 }
 
-// selector filters a list, watch or deletecollection request.
 type selector struct {
 	namespace string
 	labels    labels.Selector
@@ -131,7 +130,6 @@ func (a *api) list(w http.ResponseWriter, q *request) error {
 	return nil
 }
 
-// page is the result of one list request.
 type page struct {
 	meta    metav1.ListMeta
 	objects []*store.Object
@@ -193,7 +191,6 @@ func (a *api) snapshotOf(q *request) (store.Snapshot, continueToken, error) {
 	return snap, p, nil
 }
 
-// snapshotAt returns the snapshot at exactly the requested resourceVersion.
 func (a *api) snapshotAt(q *request) (store.Snapshot, error) {
 	if err := a.checkRevision(q); err != nil {
 		return store.Snapshot{}, err
@@ -247,7 +244,6 @@ func intParam(q *request, name string) (int64, error) {
 	return n, nil
 }
 
-// encodeItems builds a list from encoded items.
 func encodeItems(apiVersion, kind string, meta metav1.ListMeta, items [][]byte) ([]byte, error) {
 	m, err := json.Marshal(meta)
 	if err != nil {

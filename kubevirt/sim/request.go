@@ -97,7 +97,6 @@ func (q *request) target() string {
 	return q.resource + "/" + q.subresource
 }
 
-// checkOptions validates the query parameters of a write.
 func checkOptions(q *request) error {
 	kinds := map[string]string{"create": "CreateOptions", "update": "UpdateOptions", "patch": "PatchOptions", "delete": "DeleteOptions"}
 	kind, ok := kinds[q.verb]

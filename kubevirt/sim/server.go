@@ -241,7 +241,6 @@ func (s *Server) Kubeconfig() ([]byte, error) {
 	return b, nil
 }
 
-// logWriter forwards the HTTP server's error log to slog.
 type logWriter struct{ log *slog.Logger }
 
 func (w logWriter) Write(b []byte) (int, error) {

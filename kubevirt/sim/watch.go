@@ -23,7 +23,6 @@ const (
 	initialEventsEnd    = "k8s.io/initial-events-end"
 )
 
-// watcher streams the changes of one kind to one client.
 type watcher struct {
 	api     *api
 	q       *request
@@ -36,7 +35,6 @@ type watcher struct {
 	pending []delayedEvent
 }
 
-// delayedEvent is an event that a watch-lag fault may delay.
 type delayedEvent struct {
 	store.Event
 	due time.Time

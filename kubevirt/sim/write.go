@@ -93,7 +93,6 @@ func (a *api) checkNamespace(q *request, d *store.Draft) error {
 		fmt.Errorf("unable to create new content in namespace %s because it is being terminated", q.namespace))
 }
 
-// setDefaults applies the API server's defaults for built-in kinds.
 func setDefaults(t *resource.Type, d *store.Draft) {
 	switch t {
 	case resource.Namespaces:
@@ -107,7 +106,6 @@ func setDefaults(t *resource.Type, d *store.Draft) {
 	}
 }
 
-// readDraft reads and checks the object in a request body.
 func (a *api) readDraft(w http.ResponseWriter, q *request) (*store.Draft, error) {
 	b, err := readJSON(q)
 	if err != nil {
@@ -161,7 +159,6 @@ func unknownConversion(q *request, kind metav1.TypeMeta) string {
 	return fmt.Sprintf(": converting (%s.%s) to (%s.%s): unknown conversion", path.Base(kind.APIVersion), kind.Kind, group, q.typ.Kind)
 }
 
-// truncateBody shortens a body for an error message.
 func truncateBody(b []byte) string {
 	const length = 30
 	if len(b) <= length {
@@ -197,7 +194,6 @@ func mergeStringData(t *resource.Type, d *store.Draft) error {
 	return nil
 }
 
-// reportUnknownFields rejects, warns about or ignores unknown fields, depending on fieldValidation.
 func reportUnknownFields(w http.ResponseWriter, q *request, unknown []string) error {
 	if len(unknown) == 0 {
 		return nil

@@ -108,7 +108,6 @@ func (s Source) parseChecksum() (hash.Hash, string, error) {
 	return nil, "", fmt.Errorf("unsupported checksum %q", s.Checksum)
 }
 
-// headWriter retains the first HeadSize bytes.
 type headWriter struct{ bytes []byte }
 
 func (h *headWriter) Write(b []byte) (int, error) {
@@ -116,7 +115,6 @@ func (h *headWriter) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// throttledReader enforces an Import's Rate and Limit.
 type throttledReader struct {
 	*Import
 	ctx   context.Context //nolint:containedctx // the reader lives for a single download

@@ -49,7 +49,6 @@ func (h *history) after(revision uint64) ([]Event, bool) {
 	return h.events[lo:len(h.events):len(h.events)], true
 }
 
-// expire discards all events.
 func (h *history) expire() {
 	if n := len(h.events); n > 0 {
 		h.dropped = h.events[n-1].Revision

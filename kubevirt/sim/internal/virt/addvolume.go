@@ -21,7 +21,6 @@ func hasVolume(req *request) bool {
 	return volumeNamed(req.vm.Spec.Template.Spec.Volumes, req.body.Name) != nil
 }
 
-// addVolume adds a hotpluggable volume and its disk to the VM's template. syncHotplug propagates them to the VMI.
 func addVolume(req *request) error {
 	switch {
 	case req.body.Name == "":

@@ -71,7 +71,6 @@ func (v *Virt) AdmitUpdate(t *resource.Type, d *store.Draft, old *store.Object) 
 	return nil
 }
 
-// setVMDefaults applies KubeVirt's defaults to the template of a new VM.
 func setVMDefaults(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	if s.Architecture == "" {
 		s.Architecture = architecture
@@ -113,7 +112,6 @@ const vmiWebhook = "virtualmachineinstances-update-validator.kubevirt.io"
 
 const vmWebhook = "virtualmachine-validator.kubevirt.io"
 
-// cause is one reason for denying a request.
 type cause struct {
 	typ            metav1.CauseType
 	field, message string
@@ -176,7 +174,6 @@ func Warnings(t *resource.Type, d *store.Draft) []string {
 	return list
 }
 
-// reservedLabels are the VMI labels that only KubeVirt may change.
 var reservedLabels = []string{kubevirtv1.CreatedByLabel, kubevirtv1.MigrationJobLabel, kubevirtv1.NodeNameLabel,
 	kubevirtv1.MigrationTargetNodeNameLabel, kubevirtv1.NodeSchedulable, kubevirtv1.InstallStrategyLabel}
 

@@ -228,7 +228,6 @@ func pvcAtPath(pod *corev1.Pod, path string) string {
 	return ""
 }
 
-// outputFiles tracks the files that a program has opened.
 type outputFiles struct {
 	mu   sync.Mutex
 	list []*outputFile

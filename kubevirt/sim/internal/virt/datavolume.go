@@ -136,7 +136,6 @@ func newDataVolume(vm *vmObject, t *kubevirtv1.DataVolumeTemplateSpec) *cdiv1bet
 	}
 }
 
-// volumesState says whether a VMI's volumes allow it to start.
 type volumesState int
 
 const (
@@ -283,7 +282,6 @@ func scheduledPhase(dv *cdiv1beta1.DataVolume) cdiv1beta1.DataVolumePhase {
 	return cdiv1beta1.ImportScheduled
 }
 
-// setImportScheduled reports that the PVC is bound and the importer has not started.
 func (v *Virt) setImportScheduled(dv *cdiv1beta1.DataVolume) {
 	dv.Status.ClaimName, dv.Status.Phase, dv.Status.Progress = dv.Name, scheduledPhase(dv), "N/A"
 	v.setVolumeCondition(dv, cdiv1beta1.DataVolumeBound, corev1.ConditionTrue, "Bound", "PVC "+dv.Name+" Bound")

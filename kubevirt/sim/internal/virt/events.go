@@ -15,7 +15,6 @@ import (
 // maxEvents bounds the stored Events. A real cluster expires them after an hour instead.
 const maxEvents = 2000
 
-// events tracks the recorded Events, oldest first.
 type events struct {
 	mu     sync.Mutex
 	serial uint64
@@ -37,7 +36,6 @@ func (e *events) add(namespace, name string) (store.Key, *store.Key) {
 	return key, &old
 }
 
-// kindOf returns the type of an Event's involved object.
 func kindOf(o metav1.Object) *resource.Type {
 	switch o.(type) {
 	case *kubevirtv1.VirtualMachine:
@@ -56,20 +54,13 @@ func (v *Virt) recordEvent(o metav1.Object, reason, message string) {
 		_, _, _ = v.Store.Delete(resource.Events, *old, metav1.DeleteOptions{}) // it may already be gone
 	}
 	now := v.now()
-	kind := corev1.EventTypeNormal
-	if reason == reasonFailed {
-		kind = corev1.EventTypeWarning
-	}
 	err := create(v.Store, resource.Events, &corev1.Event{
 		ObjectMeta:     metav1.ObjectMeta{Name: key.Name, Namespace: key.Namespace},
 		InvolvedObject: corev1.ObjectReference{APIVersion: t.APIVersion(), Kind: t.Kind, Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID()},
-		Reason:         reason, Message: message, Type: kind, Count: 1, FirstTimestamp: now, LastTimestamp: now,
+		Reason:         reason, Message: message, Type: corev1.EventTypeNormal, Count: 1, FirstTimestamp: now, LastTimestamp: now,
 		Source: corev1.EventSource{Component: "virtualmachine-controller"},
 	})
 	if err != nil {
 		v.Log.Debug("failed to record Event", "reason", reason, "err", err)
 	}
 }
-
-// reasonFailed is the only reason with type Warning.
-const reasonFailed = "Failed"

@@ -55,7 +55,6 @@ func (t *tasks) start(ctx context.Context, key store.Key, uid types.UID, run fun
 	t.wg.Go(func() { run(ctx) })
 }
 
-// stop cancels an object's task, if any.
 func (t *tasks) stop(key store.Key) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -176,7 +175,6 @@ func (v *Virt) tryImport(ctx context.Context, dv *cdiv1beta1.DataVolume, attempt
 	return permanent, err
 }
 
-// download runs an attempt while reporting its progress.
 func (v *Virt) download(ctx context.Context, dv *cdiv1beta1.DataVolume, attempt *importer.Import) (importer.Image, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	var reporter sync.WaitGroup
@@ -211,7 +209,6 @@ func (v *Virt) reportProgress(ctx context.Context, dv *cdiv1beta1.DataVolume, at
 	return false
 }
 
-// completeImport records the image on the PVC and then marks the DataVolume Succeeded.
 func (v *Virt) completeImport(dv *cdiv1beta1.DataVolume, image importer.Image) error {
 	if err := v.recordImage(keyOf(dv), image); err != nil {
 		return err
@@ -219,7 +216,6 @@ func (v *Virt) completeImport(dv *cdiv1beta1.DataVolume, image importer.Image) e
 	return v.updateDataVolume(dv, v.setImported)
 }
 
-// recordImage annotates a PVC with the image's digest, size and content.
 func (v *Virt) recordImage(pvc store.Key, image importer.Image) error {
 	annotations := map[string]string{guest.KeyContentSHA256: image.SHA256, guest.KeyContentSize: strconv.FormatInt(image.Size, 10)}
 	if content, found, err := guest.ImageContent(image.Head); err != nil {

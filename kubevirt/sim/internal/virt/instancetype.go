@@ -5,7 +5,6 @@ import (
 	instancetypev1beta1 "kubevirt.io/api/instancetype/v1beta1"
 )
 
-// expandTemplate applies the VM's instance type and preference to a copy of its template.
 func (v *Virt) expandTemplate(vm *vmObject, s *kubevirtv1.VirtualMachineInstanceSpec) error {
 	if err := v.expandInstanceType(vm, s); err != nil {
 		return err
@@ -51,7 +50,6 @@ func (v *Virt) expandPreference(vm *vmObject, s *kubevirtv1.VirtualMachineInstan
 	return nil
 }
 
-// applyPreference fills in the fields that the template leaves unset.
 func applyPreference(p *instancetypev1beta1.VirtualMachinePreferenceSpec, s *kubevirtv1.VirtualMachineInstanceSpec) {
 	d := &s.Domain
 	if p.CPU != nil && p.CPU.PreferredCPUTopology != nil && d.CPU != nil {

@@ -27,7 +27,6 @@ type typesUID = types.UID
 // podGracePadding is added to a VMI's grace period to get its launcher pod's, in seconds.
 const podGracePadding = 30
 
-// newLauncher builds a VMI's virt-launcher pod.
 func newLauncher(vmi *vmiObject) *corev1.Pod {
 	grace := int64(defaultGrace + podGracePadding)
 	if g := vmi.Spec.TerminationGracePeriodSeconds; g != nil {
@@ -58,7 +57,6 @@ func newLauncher(vmi *vmiObject) *corev1.Pod {
 	}
 }
 
-// launcher returns a VMI's virt-launcher pod, or nil.
 func (v *Virt) launcher(vmi *vmiObject) (*corev1.Pod, error) {
 	var name string
 	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { name = dom.pod })
@@ -85,7 +83,6 @@ func (v *Virt) updateLauncher(vmi *vmiObject, f func(*corev1.Pod)) error {
 	return ignoreNotFound(err)
 }
 
-// onPodChange enqueues the pod and, for a launcher pod, its VMI.
 func (v *Virt) onPodChange(e store.Event) {
 	if name := e.Object.Meta.Labels[kubevirtv1.DeprecatedVirtualMachineNameLabel]; name != "" {
 		v.enqueue(resource.VirtualMachineInstances, store.Key{Namespace: e.Object.Meta.Namespace, Name: name})
@@ -200,7 +197,6 @@ func (v *Virt) setPodCondition(p *corev1.Pod, c corev1.PodCondition) {
 	p.Status.Conditions[i] = c
 }
 
-// podIP derives an address from a UID.
 func podIP(uid string) string {
 	h := 0
 	for _, c := range strings.ReplaceAll(uid, "-", "") {

@@ -92,7 +92,6 @@ func volumeNamed(volumes []kubevirtv1.Volume, name string) *kubevirtv1.Volume {
 	return nil
 }
 
-// pvcName returns the name of a volume's PVC, or "".
 func pvcName(vol *kubevirtv1.Volume) string {
 	switch {
 	case vol.PersistentVolumeClaim != nil:

@@ -16,7 +16,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// matcherRetryInterval is the requeue delay for a VM whose instance type or preference is missing.
 const matcherRetryInterval = time.Second
 
 // matcher is a VM's reference to an instance type or preference.

@@ -13,7 +13,6 @@ import (
 // namespaceFinalizer blocks deletion until the namespace is empty. A real cluster stores it in the spec.
 const namespaceFinalizer = "kubernetes"
 
-// namespaceRecheck is the requeue delay for a terminating namespace.
 const namespaceRecheck = 50 * time.Millisecond
 
 // reconcileNamespace deletes the contents of a terminating namespace and then removes its finalizer.

@@ -30,7 +30,6 @@ const (
 
 var errNoAccessMode = errors.New("no accessMode specified in StorageProfile")
 
-// reconcilePVC binds a PVC as soon as its storage class allows.
 func (v *Virt) reconcilePVC(key store.Key) error {
 	pvc, _, err := load[corev1.PersistentVolumeClaim](v.Store, resource.PersistentVolumeClaims, key)
 	switch {
@@ -53,7 +52,6 @@ func (v *Virt) reconcilePVC(key store.Key) error {
 	return err
 }
 
-// pvcFinalizer blocks the deletion of a PVC that a pod uses.
 const pvcFinalizer = "kubernetes.io/pvc-protection"
 
 // releasePVC removes the finalizer from a terminating PVC once no VMI or pod uses it.
@@ -116,7 +114,6 @@ func waitsForConsumer(class *storagev1.StorageClass) bool {
 	return class.VolumeBindingMode != nil && *class.VolumeBindingMode == storagev1.VolumeBindingWaitForFirstConsumer
 }
 
-// selectNode records the node of a PVC's first consumer.
 func (v *Virt) selectNode(key store.Key, node string) error {
 	return v.annotatePVC(key, map[string]string{selectedNodeAnnotation: node})
 }
@@ -200,7 +197,6 @@ func (v *Virt) applyStorageProfile(requested *cdiv1beta1.StorageSpec, spec *core
 	return nil
 }
 
-// usableBytes returns how much a pod can write to a PVC.
 func usableBytes(pvc *corev1.PersistentVolumeClaim) int64 {
 	if isBlock(pvc) {
 		return pvc.Status.Capacity.Storage().Value()

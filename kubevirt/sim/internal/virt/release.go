@@ -169,7 +169,6 @@ func (v *Virt) isGateEnabled(name string) bool {
 	return g.enabled[name]
 }
 
-// installCDI sets the status that the CDI operator reports.
 func (v *Virt) installCDI(d *store.Draft) error {
 	version := v.Release.cdi.version
 	status := cdiv1beta1.CDIStatus{}

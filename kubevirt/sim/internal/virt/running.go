@@ -133,7 +133,6 @@ func (s *guestStatus) observe(g *guest.Guest, vmi *vmiObject, now time.Time) {
 	s.events = slices.Clone(g.Happened())
 }
 
-// ackGuestEvents acknowledges the n oldest events after they have been applied.
 func (v *Virt) ackGuestEvents(vmi *vmiObject, n int) {
 	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) {
 		if dom.guest != nil { // nil if the VMI was replaced
@@ -176,7 +175,6 @@ func (dom *domain) killDeadline(vmi *vmiObject, pod *corev1.Pod, now time.Time) 
 	return deadline, grace
 }
 
-// reportGuest copies the guest's status to the VMI.
 func (v *Virt) reportGuest(vmi *vmiObject, s guestStatus, ready podReadiness) {
 	if vmi.Annotations[guest.KeyDo] == s.action { // keep an action that was requested in the meantime
 		delete(vmi.Annotations, guest.KeyDo)

@@ -21,7 +21,6 @@ import (
 // SubresourceGroup is the API group that virt-api serves.
 const SubresourceGroup = "subresources.kubevirt.io"
 
-// request is a subresource request with its target objects.
 type request struct {
 	virt *Virt
 	key  store.Key
@@ -81,7 +80,6 @@ func (v *Virt) Call(method, plural, verb string, key store.Key, body []byte) (in
 
 func notFound(gr schema.GroupResource, name string) error { return apierrors.NewNotFound(gr, name) }
 
-// runAction executes the first matching rule.
 func (v *Virt) runAction(plural, verb string, key store.Key, body []byte) (int, error) {
 	req := &request{virt: v, key: key}
 	if len(body) > 0 {
@@ -142,7 +140,6 @@ func (req *request) conflict(kind, format string, args ...any) error {
 
 func (req *request) dryRun() bool { return len(req.body.DryRun) > 0 }
 
-// setGrace sets the running VMI's termination grace period.
 func (req *request) setGrace(seconds int64) error {
 	if req.vmi == nil || req.vmi.IsFinal() || req.dryRun() {
 		return nil
@@ -270,7 +267,6 @@ func (v *Virt) guestOSInfo(key store.Key) (*kubevirtv1.VirtualMachineInstanceGue
 	}, nil
 }
 
-// version is the response of KubeVirt's version endpoint.
 type version struct {
 	GitVersion   string `json:"gitVersion"`
 	GitCommit    string `json:"gitCommit"`

@@ -93,7 +93,6 @@ func (r rule) plural() string {
 	return resource.VirtualMachineInstances.Plural
 }
 
-// code returns the HTTP status for success.
 func (r rule) code() int {
 	if r.plural() == resource.VirtualMachines.Plural {
 		return http.StatusAccepted

@@ -19,7 +19,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// workers is the number of concurrent reconciles.
 const workers = 2
 
 // Delays sets the duration of simulated operations. Guest annotations override the last three.
@@ -67,7 +66,6 @@ type Virt struct {
 	seedRevision   uint64 // changes up to this revision need no reconcile
 }
 
-// workItem is one object to reconcile.
 type workItem struct {
 	typ *resource.Type
 	key store.Key
@@ -102,7 +100,6 @@ func (v *Virt) Run(ctx context.Context) {
 	v.containers.wg.Wait()
 }
 
-// eventHandlers enqueue the objects affected by an event.
 var eventHandlers = map[*resource.Type]func(*Virt, store.Event){
 	resource.VirtualMachines: func(v *Virt, e store.Event) { v.enqueue(resource.VirtualMachines, e.Object.Key()) },
 	resource.VirtualMachineInstances: func(v *Virt, e store.Event) {

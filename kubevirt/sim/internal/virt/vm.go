@@ -79,7 +79,6 @@ func (v *Virt) reconcileVM(key store.Key) error {
 	return v.updateVMStatus(vm, failure)
 }
 
-// initVMMetadata adds virt-controller's finalizer and annotations to a new VM.
 func initVMMetadata(vm *vmObject) {
 	vm.Finalizers = append(vm.Finalizers, kubevirtv1.VirtualMachineControllerFinalizer)
 	if vm.Annotations == nil {
@@ -151,7 +150,6 @@ func wantsVMI(vm *vmObject, strategy kubevirtv1.VirtualMachineRunStrategy) bool 
 	return false
 }
 
-// syncExisting stops a VMI if the run strategy requires it.
 func (v *Virt) syncExisting(vm *vmObject, vmi *vmiObject, strategy kubevirtv1.VirtualMachineRunStrategy) error {
 	stop := hasStopRequest(vm, vmi)
 	switch strategy {

@@ -48,7 +48,6 @@ func (v *Virt) reconcileVMI(key store.Key) error {
 	return v.finalizeVMI(vmi)
 }
 
-// updateVMI applies f and writes any change to metadata and status.
 func (v *Virt) updateVMI(vmi *vmiObject, f func(*vmiObject)) error {
 	_, err := update(v.Store, resource.VirtualMachineInstances, keyOf(vmi), meta|status, func(cur *vmiObject) error {
 		if cur.UID != vmi.UID {
@@ -70,7 +69,6 @@ func (v *Virt) setPhase(vmi *vmiObject, p kubevirtv1.VirtualMachineInstancePhase
 		kubevirtv1.VirtualMachineInstancePhaseTransitionTimestamp{Phase: p, PhaseTransitionTimestamp: v.now()})
 }
 
-// createLauncher creates the launcher pod once the volumes are ready.
 func (v *Virt) createLauncher(vmi *vmiObject) error {
 	if vmi.DeletionTimestamp != nil {
 		return v.terminateVMI(vmi, kubevirtv1.Failed, nil)
@@ -106,7 +104,6 @@ func (v *Virt) setScheduling(vmi *vmiObject, pod *corev1.Pod) {
 	v.setPhase(vmi, kubevirtv1.Scheduling)
 }
 
-// schedule finds a node for the launcher pod.
 func (v *Virt) schedule(vmi *vmiObject, elapsed time.Duration) error {
 	if vmi.DeletionTimestamp != nil {
 		return v.terminateVMI(vmi, kubevirtv1.Failed, nil)
@@ -142,7 +139,6 @@ func (v *Virt) setScheduled(vmi *vmiObject, node string) {
 	v.setPhase(vmi, kubevirtv1.Scheduled)
 }
 
-// launch starts the hypervisor.
 func (v *Virt) launch(vmi *vmiObject, elapsed time.Duration) error {
 	if vmi.DeletionTimestamp != nil {
 		return v.terminateVMI(vmi, kubevirtv1.Failed, nil)

@@ -25,7 +25,6 @@ const (
 	architecture        = "amd64"
 )
 
-// guestOS is reported by every simulated guest agent.
 var guestOS = kubevirtv1.VirtualMachineInstanceGuestOSInfo{
 	ID: "fedora", Name: "Fedora Linux", PrettyName: "Fedora Linux 42 (Server Edition)", Version: "42 (Server Edition)", VersionID: "42",
 	KernelRelease: "6.14.0-63.fc42.x86_64", KernelVersion: "#1 SMP PREEMPT_DYNAMIC", Machine: "x86_64",
@@ -73,7 +72,6 @@ func generationOf(vmi *vmiObject) int64 {
 	return n
 }
 
-// setVMIDefaults applies the defaults of KubeVirt's VMI webhook.
 func setVMIDefaults(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	d := &s.Domain
 	if s.Architecture == "" {
@@ -152,7 +150,6 @@ func setMemoryDefaults(d *kubevirtv1.DomainSpec) {
 	}
 }
 
-// setRunning sets the status that virt-handler reports for a started domain.
 func (v *Virt) setRunning(vmi *vmiObject) {
 	d := &vmi.Spec.Domain
 	s := &vmi.Status

@@ -77,7 +77,6 @@ func (v *Virt) setVMStatus(vm *vmObject, vmi *vmiObject, strategy kubevirtv1.Vir
 	s.VolumeSnapshotStatuses = nil
 }
 
-// isRequestDone reports whether the first state change request is complete.
 func isRequestDone(vm *vmObject, vmi *vmiObject) bool {
 	if len(vm.Status.StateChangeRequests) == 0 {
 		return false
