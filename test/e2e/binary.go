@@ -12,8 +12,12 @@ import (
 	"sync"
 )
 
-// binaryDir holds the built program. [RunWithLab] removes it.
-var binaryDir string
+var (
+	// binaryDir holds the built program. [RunWithLab] removes it if unlinkBinary could not.
+	binaryDir string
+	// binaryFile keeps the unlinked program open.
+	binaryFile *os.File
+)
 
 // binary builds the program once for the test process, with the race detector if the tests have it.
 var binary = sync.OnceValues(func() (path string, err error) {
@@ -26,8 +30,21 @@ var binary = sync.OnceValues(func() (path string, err error) {
 	if text, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("go build: %w: %s", err, text)
 	}
-	return path, nil
+	return unlinkBinary(path)
 })
+
+// unlinkBinary deletes the program and returns a /proc path to its open descriptor, so that even a test process that
+// panics, times out or is killed leaves nothing behind. Without /proc, it keeps the file and returns path.
+func unlinkBinary(path string) (_ string, err error) {
+	if binaryFile, err = os.Open(path); err != nil {
+		return "", err
+	}
+	descriptor := fmt.Sprintf("/proc/%d/fd/%d", os.Getpid(), binaryFile.Fd())
+	if target, _ := os.Readlink(descriptor); target != path {
+		return path, nil
+	}
+	return descriptor, os.RemoveAll(binaryDir)
+}
 
 func raceEnabled() bool {
 	info, ok := debug.ReadBuildInfo()

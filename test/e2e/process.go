@@ -40,6 +40,7 @@ func Run(t testing.TB, env []string, args ...string) *Process {
 	require.NoError(t, err)
 	p := &Process{Log: &Log{}, Out: &Log{}, ended: make(chan struct{})}
 	p.command = exec.CommandContext(context.WithoutCancel(t.Context()), path, args...)
+	p.command.Args[0] = "kubevirt-redfish"
 	p.command.Dir = t.TempDir()
 	p.command.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + p.command.Dir}, env...)
 	p.command.Stdout, p.command.Stderr = p.Out, p.Log
