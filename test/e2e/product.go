@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"maps"
 	"net/http"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -21,7 +22,10 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/apptest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/notify"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -71,42 +75,56 @@ type Config struct {
 // Start runs a product until the test ends.
 func Start(t testing.TB, c Config) *Product {
 	t.Helper()
-	p := &Product{Metrics: prometheus.NewRegistry(), Log: &Log{}, users: c.Users}
-	logger := slog.New(slog.NewJSONHandler(p.Log, &slog.HandlerOptions{Level: slog.LevelInfo}))
+	p := &Product{Log: &Log{}, users: c.Users, http: &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}}
 	cluster := rest.CopyConfig(c.Cluster)
 	cluster.Wrap(func(next http.RoundTripper) http.RoundTripper { return callCounter{t, next, p} })
-	if c.Wrap != nil {
-		cluster.Wrap(c.Wrap)
+	cluster.Wrap(c.Wrap)
+	listening, done := make(chan struct{}), make(chan error, 1)
+	options := apptest.Options{
+		Cluster: cluster, Namespace: c.Namespace, Accounts: c.Users, Now: c.Now, ConfigDir: t.TempDir(),
+		Logger:      slog.New(slog.NewJSONHandler(p.Log, nil)),
+		EditBackend: c.editBackend,
+		EditService: func(o *redfish.Options) { p.attach(o); close(listening) },
 	}
-	var err error
-	c.Media.Sources.Policy.Loopback = true
-	access := newAccess(t, cluster, c, logger)
-	p.Backend, err = kubevirt.New(kubevirt.Options{
-		Config: cluster, Exposure: auth.NewExposure(c.Chassis), Convention: c.Convention, Logger: logger, Metrics: p.Metrics, Media: c.Media, Credentials: access.credentials, Identities: access.identities,
-		TakeOverAfter: c.TakeOverAfter, ShowTimeout: showTimeout, LookTimeout: lookTimeout,
-	})
-	require.NoError(t, err)
-	certificates, watch := newCertificates(t, cluster, c, logger)
-	events := newSubscribers(t, cluster, c, logger)
-	service := redfish.New(redfish.Options{
-		Subscriptions: events.subscriptions, Sender: events.sender, Lead: events.lead, RetryInterval: 50 * time.Millisecond,
-		Backend: p.Backend, Authenticator: access.authenticator, Sessions: access.sessions, Accounts: access.accounts, Logger: logger, Metrics: p.Metrics,
-		UUID: "5f0c6d42-3b7e-4d29-9d7e-0f5a4a0a3f11", Version: "test", Host: redfish.Host{Name: "bmc.example.test", Addresses: []string{"192.0.2.1"}, Port: 8443},
-		Certificates: certificates, PlatformVersion: p.Backend.KubeVirtVersion, Restart: func() { p.Restarts.Add(1) },
-	})
-	server := startTLS(service, certificates)
 	ctx, cancel := context.WithCancel(context.WithoutCancel(t.Context()))
-	var running sync.WaitGroup
-	for _, run := range append(access.run, p.Backend.Run, watch, certificates.Run, service.Run, events.run) {
-		running.Go(func() { run(ctx) })
+	t.Cleanup(cancel)
+	go func() { done <- apptest.Serve(ctx, options, c.Audiences) }()
+	select {
+	case <-listening:
+	case err := <-done:
+		t.Fatalf("failed to start the server: %v", err)
 	}
-	p.URL, p.http = server.URL, &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
-	p.stop = sync.OnceFunc(func() { service.EndStreams(); server.Close(); cancel(); running.Wait() })
+	p.stop = sync.OnceFunc(func() {
+		p.http.CloseIdleConnections() // shutdown waits 5 s for a connection that never sent a request
+		cancel()
+		if err := <-done; err != nil {
+			t.Errorf("server failed: %v", err)
+		}
+		for _, entry := range p.Log.Records("failed to load a stored account") {
+			t.Error(entry)
+		}
+	})
 	t.Cleanup(p.Stop)
 	if !c.Unready {
-		poll.Until(t, p.Backend.Ready, patience, 5*time.Millisecond, "the machines were not read")
+		poll.Until(t, p.Backend.Ready, patience, 5*time.Millisecond, "the VM cache did not sync")
 	}
 	return p
+}
+
+func (c Config) editBackend(o *kubevirt.Options) {
+	o.Exposure, o.Convention, o.Media = auth.NewExposure(c.Chassis), c.Convention, c.Media
+	o.Media.Sources.Policy.Loopback = true
+	o.TakeOverAfter, o.ShowTimeout, o.LookTimeout = c.TakeOverAfter, showTimeout, lookTimeout
+}
+
+// attach exposes the server's components to the test, gives it a fixed identity and allows event receivers on loopback.
+func (p *Product) attach(o *redfish.Options) {
+	p.URL = "https://127.0.0.1:" + strconv.Itoa(o.Host.Port)
+	p.Backend, p.Metrics = o.Backend.(*kubevirt.Backend), o.Metrics.(*prometheus.Registry)
+	o.UUID = "5f0c6d42-3b7e-4d29-9d7e-0f5a4a0a3f11"
+	o.Host = redfish.Host{Name: "bmc.example.test", Addresses: []string{"192.0.2.1"}, Port: 8443}
+	o.Restart = func() { p.Restarts.Add(1) }
+	o.Sender, o.RetryInterval = notify.New(imagesource.Policy{Loopback: true}, nil), 50*time.Millisecond
 }
 
 // Stop ends the product before the test does.

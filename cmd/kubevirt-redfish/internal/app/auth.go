@@ -45,11 +45,11 @@ func (s *server) newAuthStack(t *target) (*authStack, error) {
 	}
 	a.sessions = auth.NewSessions(options)
 	a.runners = append(a.runners, a.sessions.Run)
-	a.credentials = kubevirt.NewCredentials(client, t.namespace, s.logger, nil)
+	a.credentials = kubevirt.NewCredentials(client, t.namespace, s.logger, s.embedded.Now)
 	a.runners = append(a.runners, a.credentials.Run)
-	authOptions := auth.Options{Sessions: a.sessions, Machines: a.credentials, Addressed: redfish.Addressed}
+	authOptions := auth.Options{Sessions: a.sessions, Machines: a.credentials, Addressed: redfish.Addressed, Now: s.embedded.Now}
 	if identities := s.config.Authentication.Kubernetes; identities.Enabled {
-		a.identities = kubevirt.NewIdentities(client, identities.Audiences, nil)
+		a.identities = kubevirt.NewIdentities(client, identities.Audiences, s.embedded.Now)
 		authOptions.Identities = a.identities
 	}
 	a.authenticator, err = auth.NewAuthenticator(authOptions)

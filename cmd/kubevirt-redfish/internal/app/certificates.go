@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -72,7 +73,7 @@ func (s *server) loadCertificates(ctx context.Context, t *target, o auth.Certifi
 	}
 	if !t.inCluster() {
 		dir, err := os.UserConfigDir()
-		if err != nil {
+		if dir = cmp.Or(s.embedded.ConfigDir, dir); dir == "" {
 			return nil, fmt.Errorf("no directory for the generated key pair; set cert_file and key_file: %w", err)
 		}
 		store := auth.NewFilePairStore(filepath.Join(dir, "kubevirt-redfish", "tls.pem"))

@@ -32,6 +32,7 @@ type App struct {
 type server struct {
 	App
 	options       cli.ServeOptions
+	embedded      Embedded
 	logger        *slog.Logger
 	registry      *prometheus.Registry
 	config        *config.Config
@@ -47,12 +48,17 @@ type server struct {
 	sessions      *auth.MemorySessions // used without a namespace
 }
 
+func (a App) newServer(logger *slog.Logger) *server {
+	return &server{App: a, logger: logger, restart: make(chan struct{}, 1), sessions: &auth.MemorySessions{}}
+}
+
 // Serve runs the Redfish service until ctx is done.
 func (a App) Serve(ctx context.Context, o cli.ServeOptions) error {
 	logging, warnings := config.LoggingFrom(a.Env)
 	logger, flush := newLogger(a.Err, logging)
 	defer flush()
-	s := &server{App: a, options: o, logger: logger, restart: make(chan struct{}, 1), sessions: &auth.MemorySessions{}}
+	s := a.newServer(logger)
+	s.options = o
 	klog.SetSlogLogger(slog.New(debugHandler{s.logger.Handler()}))
 	s.logWarnings(warnings)
 	background, stop := context.WithCancel(context.WithoutCancel(ctx))
@@ -143,18 +149,21 @@ func (s *server) assemble(t *target) error {
 	if s.auth, err = s.newAuthStack(t); err != nil {
 		return err
 	}
-	if err := s.auth.accounts.Configure(accounts); err != nil {
+	if err := s.auth.accounts.Configure(append(accounts, s.embedded.Accounts...)); err != nil {
 		return fmt.Errorf("authentication.users: %w", err)
 	}
 	if s.events, err = s.newEvents(t); err != nil {
 		return err
 	}
 	s.media = t.media
-	s.backend, err = kubevirt.New(kubevirt.Options{
+	options := kubevirt.Options{
 		Config: t.config, Exposure: s.config.Exposure(), Convention: kubevirt.Convention(s.config.SystemIDConvention),
 		Media: s.media(s.config), Credentials: s.auth.credentials, Identities: s.auth.identities, Logger: s.logger, Metrics: s.registry, OnReady: s.raiseGCPercent,
-	})
-	if err != nil {
+	}
+	if s.embedded.EditBackend != nil {
+		s.embedded.EditBackend(&options)
+	}
+	if s.backend, err = kubevirt.New(options); err != nil {
 		return fmt.Errorf("failed to create backend: %w", err)
 	}
 	return nil
@@ -170,12 +179,16 @@ func (s *server) raiseGCPercent() {
 }
 
 func (s *server) newService(t *target, port int, certificates *auth.Certificates) *redfish.Service {
-	return redfish.New(redfish.Options{
+	options := redfish.Options{
 		Backend: s.backend, Authenticator: s.auth.authenticator, Sessions: s.auth.sessions, Accounts: s.auth.accounts, Certificates: certificates,
 		Subscriptions: s.events.subscriptions, Sender: s.events.sender, Lead: s.events.lead,
 		Logger: s.logger, Metrics: s.registry, UUID: t.uuid, Version: s.Version, PlatformVersion: s.backend.KubeVirtVersion, Restart: s.requestRestart,
 		Host: redfish.Host{Name: hostName(t), Addresses: hostAddressStrings(), Port: port},
-	})
+	}
+	if s.embedded.EditService != nil {
+		s.embedded.EditService(&options)
+	}
+	return redfish.New(options)
 }
 
 func (s *server) requestRestart() {
