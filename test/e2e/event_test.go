@@ -246,8 +246,8 @@ func TestReceiversThatRefuseOrHangHoldUpNobody(t *testing.T) {
 func TestSubscriptionsDieWithTheirAccounts(t *testing.T) {
 	t.Parallel()
 	p := one(t)
-	require.Equal(t, http.StatusForbidden, p.Do(t, Operator, http.MethodPost, subscriptionsURI, map[string]string{"Destination": "https://a.example.test/", "Protocol": "Redfish"}).Status)
-	refused := p.Do(t, Admin, http.MethodPost, subscriptionsURI, map[string]string{"Destination": "http://169.254.169.254/", "Protocol": "Redfish"})
+	require.Equal(t, http.StatusForbidden, p.Do(t, Operator, http.MethodPost, subscriptionsURI, map[string]string{"Destination": newReceiver(t).url, "Protocol": "Redfish"}).Status)
+	refused := p.Do(t, Admin, http.MethodPost, subscriptionsURI, map[string]string{"Destination": strings.Replace(newReceiver(t).url, "127.0.0.1", "0.0.0.0", 1), "Protocol": "Redfish"})
 	require.Equal(t, http.StatusBadRequest, refused.Status)
 	account := map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "Administrator"}
 	require.Equal(t, http.StatusCreated, p.Do(t, Admin, http.MethodPost, accountsURI, account).Status)

@@ -110,7 +110,7 @@ func TestIdentitiesOfTheClusterSeeWhatTheyMayThere(t *testing.T) {
 				require.Equal(t, test.patch, n.Send(t, header, "PATCH /redfish/v1/Systems/cp1.node-1", boot).Status, how)
 				insert := "POST /redfish/v1/Systems/cp1.node-1/VirtualMedia/Cd/Actions/VirtualMedia."
 				if test.patch != http.StatusOK {
-					require.Equal(t, test.patch, n.Send(t, header, insert+"InsertMedia", map[string]string{"Image": "http://192.0.2.1/x.iso"}).Status, how)
+					require.Equal(t, test.patch, n.Send(t, header, insert+"InsertMedia", map[string]string{"Image": serveImages(t).URL + "/a.iso"}).Status, how)
 					require.Equal(t, test.patch, n.Send(t, header, insert+"EjectMedia", nil).Status, how)
 				}
 				require.Equal(t, http.StatusForbidden, n.Send(t, header, "PATCH /redfish/v1/SessionService", map[string]int{"SessionTimeout": 60}).Status, "nothing of the service")

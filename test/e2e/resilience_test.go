@@ -63,7 +63,7 @@ func TestAMissingRightInvitesNoRetry(t *testing.T) {
 	}{
 		"to see DataVolumes": {
 			sim.Rule{Group: "cdi.kubevirt.io", Deny: true}, http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia",
-			map[string]any{"Image": "http://img.example.test/a.iso"}, "list and watch DataVolumes",
+			map[string]any{"Image": serveImages(t).URL + "/a.iso"}, "list and watch DataVolumes",
 		},
 		"to patch": {
 			sim.Rule{Verb: "patch", Resource: "virtualmachines", Deny: true}, http.MethodPatch, "",
