@@ -19,8 +19,8 @@ var (
 	binaryFile *os.File
 )
 
-// binary builds the program once for the test process, with the race detector if the tests have it.
-var binary = sync.OnceValues(func() (path string, err error) {
+// buildBinary builds the program once per test process, with the race detector if the tests use it.
+var buildBinary = sync.OnceValues(func() (path string, err error) {
 	if binaryDir, err = os.MkdirTemp("", "kubevirt-redfish-e2e"); err != nil {
 		return "", fmt.Errorf("create a directory for the program: %w", err)
 	}

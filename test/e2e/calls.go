@@ -11,7 +11,7 @@ import (
 // requestDeadline is the time within which the service responds to a write.
 const requestDeadline = 12 * time.Second
 
-// callCounter counts a product's API calls. It fails the test if a write could outlast its Redfish request's deadline.
+// callCounter counts a server's API calls. It fails the test if a write could outlast its Redfish request's deadline.
 type callCounter struct {
 	t       testing.TB
 	next    http.RoundTripper
@@ -30,7 +30,7 @@ func (c callCounter) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // Quiet gives background work a chance to run: it returns after 400 ms without an API call. That does not prove that
-// the product is idle, so a test must pass even if more calls follow.
+// the server is idle, so a test must pass even if more calls follow.
 func (p *Product) Quiet(t testing.TB) {
 	t.Helper()
 	last, since := p.allCalls.Load(), time.Now()
@@ -39,5 +39,5 @@ func (p *Product) Quiet(t testing.TB) {
 			last, since = now, time.Now()
 		}
 		return time.Since(since) > 400*time.Millisecond
-	}, patience, 10*time.Millisecond)
+	}, waitTimeout, 10*time.Millisecond)
 }

@@ -27,8 +27,8 @@ const (
 
 func idRef(uri string) map[string]string { return map[string]string{"@odata.id": uri} }
 
-// trusted reports whether a client that trusts the authority alone gets a connection.
-func trusted(t *testing.T, ca pki.Authority, url string) bool {
+// isTrustedBy reports whether the server's certificate verifies against ca.
+func isTrustedBy(t *testing.T, ca pki.Authority, url string) bool {
 	t.Helper()
 	roots := x509.NewCertPool()
 	roots.AddCert(ca.Certificate)
@@ -40,59 +40,59 @@ func trusted(t *testing.T, ca pki.Authority, url string) bool {
 	return connection.Close() == nil
 }
 
-// A certificate requested from one replica and given to another is served by all of them within a second, and by one
-// that starts later. Open connections go on.
-func TestReplicasTakeOverAReplacedCertificate(t *testing.T) {
+// A certificate requested from one replica and installed on another is served by all, including later ones. Open
+// connections keep working.
+func TestReplicasServeAReplacedCertificate(t *testing.T) {
 	t.Parallel()
-	both, config := replicas(t, 2)
+	both, config := startReplicas(t, 2)
 	a, b := both[0], both[1]
 	ca := pki.NewAuthority(t)
-	asked := a.Do(t, Admin, http.MethodPost, csrURI, map[string]any{"CommonName": "bmc.example.test", "CertificateCollection": idRef(certificatesURI)})
-	require.Equal(t, http.StatusOK, asked.Status, asked.Text)
+	csr := a.Do(t, Admin, http.MethodPost, csrURI, map[string]any{"CommonName": "bmc.example.test", "CertificateCollection": idRef(certificatesURI)})
+	require.Equal(t, http.StatusOK, csr.Status, csr.Text)
 	replace := map[string]any{
 		"CertificateUri": idRef(certificatesURI + "/1"), "CertificateType": "PEM",
-		"CertificateString": string(ca.Sign(t, []byte(asked.Body["CSRString"].(string)), nil)),
+		"CertificateString": string(ca.Sign(t, []byte(csr.Body["CSRString"].(string)), nil)),
 	}
 	require.Equal(t, http.StatusForbidden, b.Do(t, Operator, http.MethodPost, replaceURI, replace).Status)
 	before := b.Calls.Load()
 	replaced := b.Do(t, Admin, http.MethodPost, replaceURI, replace)
 	require.Equal(t, http.StatusNoContent, replaced.Status, replaced.Text)
-	require.LessOrEqual(t, b.Calls.Load()-before, int64(3), "one write, and a read when the watch tells of it, or of another's write before")
-	require.True(t, trusted(t, ca, b.URL), "at once where it was replaced")
-	poll.Until(t, func() bool { return trusted(t, ca, a.URL) }, patience, 10*time.Millisecond)
-	require.True(t, trusted(t, ca, Start(t, config).URL))
+	require.LessOrEqual(t, b.Calls.Load()-before, int64(3), "one write, plus a read for each watch event")
+	require.True(t, isTrustedBy(t, ca, b.URL), "the replica that installed it serves it immediately")
+	poll.Until(t, func() bool { return isTrustedBy(t, ca, a.URL) }, waitTimeout, 10*time.Millisecond)
+	require.True(t, isTrustedBy(t, ca, Start(t, config).URL))
 	for _, p := range both {
 		require.Equal(t, replace["CertificateString"], p.Get(t, Operator, certificatesURI+"/1")["CertificateString"])
 	}
 
 	client, err := kubernetes.NewForConfig(config.Cluster)
 	require.NoError(t, err)
-	secret, err := client.CoreV1().Secrets(ownSpace).Get(t.Context(), "kubevirt-redfish-tls", metav1.GetOptions{})
+	secret, err := client.CoreV1().Secrets(serverNamespace).Get(t.Context(), "kubevirt-redfish-tls", metav1.GetOptions{})
 	require.NoError(t, err)
 	require.Equal(t, corev1.SecretTypeTLS, secret.Type)
-	require.Len(t, secret.Data, 2, "no key is pending any more")
+	require.Len(t, secret.Data, 2, "the pending key must be removed")
 }
 
-// A client library that is widely used replaces the certificate, reads the inventory and resets a manager.
+// gofish replaces the certificate, reads the inventory and resets a manager.
 func TestGofishManagesTheService(t *testing.T) {
 	t.Parallel()
-	p, _ := simulated(t)
+	p, _ := startDefaultCluster(t)
 	ca, service := pki.NewAuthority(t), p.Gofish(t, Admin).Service
 	certificates, err := service.CertificateService()
 	require.NoError(t, err)
-	asked, err := certificates.GenerateCSR(&schemas.CertificateServiceGenerateCSRParameters{CommonName: "bmc.example.test", CertificateCollection: certificatesURI})
+	csr, err := certificates.GenerateCSR(&schemas.CertificateServiceGenerateCSRParameters{CommonName: "bmc.example.test", CertificateCollection: certificatesURI})
 	require.NoError(t, err)
 	locations, err := certificates.CertificateLocations()
 	require.NoError(t, err)
-	places, err := locations.Certificates()
+	installed, err := locations.Certificates()
 	require.NoError(t, err)
-	require.Len(t, places, 3, "one of each manager")
+	require.Len(t, installed, 3, "one per manager")
 	_, err = certificates.ReplaceCertificate(&schemas.CertificateServiceReplaceCertificateParameters{
-		CertificateURI: places[0].ODataID, CertificateType: schemas.PEMCertificateType,
-		CertificateString: string(ca.Sign(t, []byte(asked.CSRString), nil)),
+		CertificateURI: installed[0].ODataID, CertificateType: schemas.PEMCertificateType,
+		CertificateString: string(ca.Sign(t, []byte(csr.CSRString), nil)),
 	})
 	require.NoError(t, err)
-	require.True(t, trusted(t, ca, p.URL))
+	require.True(t, isTrustedBy(t, ca, p.URL))
 
 	updates, err := service.UpdateService()
 	require.NoError(t, err)
@@ -103,7 +103,7 @@ func TestGofishManagesTheService(t *testing.T) {
 	poll.Until(t, func() bool {
 		software, err := updates.SoftwareInventory()
 		return err == nil && len(software) == 1 && strings.HasPrefix(software[0].Version, "v1.9.")
-	}, patience, 10*time.Millisecond)
+	}, waitTimeout, 10*time.Millisecond)
 
 	managers, err := service.Managers()
 	require.NoError(t, err)
@@ -112,14 +112,13 @@ func TestGofishManagesTheService(t *testing.T) {
 	require.Equal(t, int64(1), p.Restarts.Load())
 }
 
-// The program asks for client certificates before anything else, and follows its file of authorities.
-func TestTheProgramAsksForClientCertificates(t *testing.T) {
+func TestClientCertificatesAreRequiredAndCAsReload(t *testing.T) {
 	t.Parallel()
-	_, kubeconfig := cluster(t)
-	folder, ca := t.TempDir(), pki.NewAuthority(t)
-	authorities, file := filepath.Join(folder, "ca.crt"), filepath.Join(folder, "config.yaml")
-	write(t, authorities, string(ca.PEM()))
-	write(t, file, document("password-A")+"server: {tls: {client_ca_file: "+authorities+"}}\n")
+	_, kubeconfig := startOddCluster(t)
+	dir, ca := t.TempDir(), pki.NewAuthority(t)
+	caFile, file := filepath.Join(dir, "ca.crt"), filepath.Join(dir, "config.yaml")
+	writeFile(t, caFile, string(ca.PEM()))
+	writeFile(t, file, configYAML("password-A")+"server: {tls: {client_ca_file: "+caFile+"}}\n")
 	p, e := Serving(t, nil, "--config", file, "--kubeconfig", kubeconfig)
 
 	pair := ca.Client(t)
@@ -136,11 +135,11 @@ func TestTheProgramAsksForClientCertificates(t *testing.T) {
 		return response.StatusCode
 	}
 	require.Equal(t, http.StatusOK, status("password-A", pair))
-	require.Equal(t, http.StatusUnauthorized, status("wrong", pair), "it replaces no password")
-	require.Zero(t, status("password-A"), "not even the log-in is reached")
+	require.Equal(t, http.StatusUnauthorized, status("wrong", pair), "a certificate does not replace the password")
+	require.Zero(t, status("password-A"), "the handshake must fail")
 	_, text := e.get(t, e.Metrics+"/metrics", "", "")
 	require.Contains(t, text, "\nkubevirt_redfish_certificate_expiry_timestamp_seconds 2.", "ten years from now")
-	write(t, authorities, string(pki.NewAuthority(t).PEM()))
-	poll.Until(t, func() bool { return status("password-A", pair) == 0 }, patience, 50*time.Millisecond)
+	writeFile(t, caFile, string(pki.NewAuthority(t).PEM()))
+	poll.Until(t, func() bool { return status("password-A", pair) == 0 }, waitTimeout, 50*time.Millisecond)
 	require.Equal(t, 0, p.Terminate(t))
 }

@@ -12,36 +12,35 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// Ironic sends Enabled only when it is not what it has read: a spent override has to read Disabled, and a target alone
-// arms with what is read.
-func TestATargetAloneArmsWithWhatEnabledReads(t *testing.T) {
+// Ironic omits Enabled if it already has the wanted value, so a consumed override must read Disabled.
+func TestPatchingOnlyTheTargetKeepsEnabled(t *testing.T) {
 	t.Parallel()
-	b, _ := installed(t, sim.Options{}, machine{knobs: map[string]string{guest.KeyContentOf + "iso": "live"}})
-	b.arm(t, "Once", "Pxe")
-	b.override(t, "Target", "Cd")
-	require.Contains(t, b.boot(t), "Once Cd")
+	b, _ := serveTestVM(t, sim.Options{}, vmSpec{annotations: map[string]string{guest.KeyContentOf + "iso": "live"}})
+	b.setOverride(t, "Once", "Pxe")
+	b.patchBoot(t, "Target", "Cd")
+	require.Contains(t, b.overrideState(t), "Once Cd")
 	b.reset(t, "On")
-	b.booting(t, "new:iso")
-	eventually(t, "it is spent: "+b.boot(t), func() bool { return strings.HasPrefix(b.boot(t), "Disabled ") })
-	b.itsOwn(t)
-	b.override(t, "Target", "Cd")
-	require.Contains(t, b.boot(t), "Disabled Cd")
+	b.waitBootHistory(t, "new:iso")
+	eventually(t, "the override is consumed: "+b.overrideState(t), func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled ") })
+	b.waitTemplateRestored(t)
+	b.patchBoot(t, "Target", "Cd")
+	require.Contains(t, b.overrideState(t), "Disabled Cd")
 	b.reset(t, "ForceRestart")
-	b.booting(t, "new:iso new:none")
-	b.override(t, "Enabled", "Once")
+	b.waitBootHistory(t, "new:iso new:none")
+	b.patchBoot(t, "Enabled", "Once")
 	b.reset(t, "ForceRestart")
-	b.booting(t, "new:iso new:none new:iso")
-	b.arm(t, "Continuous", "Cd")
-	b.override(t, "Target", "Hdd")
-	require.Contains(t, b.boot(t), "Continuous Hdd")
+	b.waitBootHistory(t, "new:iso new:none new:iso")
+	b.setOverride(t, "Continuous", "Cd")
+	b.patchBoot(t, "Target", "Hdd")
+	require.Contains(t, b.overrideState(t), "Continuous Hdd")
 }
 
 // Ansible and Tacklebox disable with a target of None, and bmclib writes the whole object back, annotations included.
 func TestBootObjectsOfClientsAreAccepted(t *testing.T) {
 	t.Parallel()
-	b, _ := installed(t, sim.Options{}, machine{})
-	for _, armed := range [][2]string{{"Once", "Cd"}, {"Continuous", "Hdd"}, {"Disabled", "None"}} {
-		b.arm(t, armed[0], armed[1])
+	b, _ := serveTestVM(t, sim.Options{}, vmSpec{})
+	for _, override := range [][2]string{{"Once", "Cd"}, {"Continuous", "Hdd"}, {"Disabled", "None"}} {
+		b.setOverride(t, override[0], override[1])
 		before, template := b.system(t)["Boot"], b.vm(t).Spec.Template
 		calls := b.Calls.Load()
 		a := b.Do(t, Admin, http.MethodPatch, "/redfish/v1/Systems/"+b.id(), map[string]any{"Boot": before})
@@ -52,109 +51,108 @@ func TestBootObjectsOfClientsAreAccepted(t *testing.T) {
 		require.Equal(t, template, b.vm(t).Spec.Template)
 	}
 	for range 2 {
-		b.arm(t, "Disabled", "None")
+		b.setOverride(t, "Disabled", "None")
 	}
 }
 
-// places are where clients look for the drive.
-func places(id string) []string {
-	return []string{cdOf(id), "/redfish/v1/Managers/" + id + "/VirtualMedia/Cd"}
+// driveURIs returns the CD drive's URIs under the system and the manager.
+func driveURIs(id string) []string {
+	return []string{cdURI(id), "/redfish/v1/Managers/" + id + "/VirtualMedia/Cd"}
 }
 
-// sushy ejects without a body, and curl too; clean-up ejects whatever is there, also nothing.
-func TestEjectsOfEmptyAndFullDrivesAreAlike(t *testing.T) {
+// sushy and curl eject without a body, and cleanup scripts eject empty drives.
+func TestEjectIsIdempotent(t *testing.T) {
 	t.Parallel()
-	p, _ := small(t, sim.Options{})
+	p, _ := startFastCluster(t, sim.Options{})
 	s := serveImages(t)
-	for _, place := range places("cp1.node-1") {
+	for _, uri := range driveURIs("cp1.node-1") {
 		for _, body := range []any{nil, map[string]any{}} {
-			for _, what := range []string{"full", "empty", "empty"} {
-				if what == "full" {
+			for _, state := range []string{"full", "empty", "empty"} {
+				if state == "full" {
 					require.Equal(t, http.StatusAccepted, p.insert(t, "cp1.node-1", s.URL+"/a.iso").Status)
 					p.waitCd(t, "cp1.node-1", "Enabled")
 				}
-				a := p.Do(t, Admin, http.MethodPost, place+"/Actions/VirtualMedia.EjectMedia", body)
-				require.Equal(t, http.StatusNoContent, a.Status, "%s at %s: %s", what, place, a.Text)
-				require.Equal(t, false, p.Get(t, Admin, place)["Inserted"])
+				a := p.Do(t, Admin, http.MethodPost, uri+"/Actions/VirtualMedia.EjectMedia", body)
+				require.Equal(t, http.StatusNoContent, a.Status, "%s at %s: %s", state, uri, a.Text)
+				require.Equal(t, false, p.Get(t, Admin, uri)["Inserted"])
 			}
 		}
 	}
 }
 
-// Tacklebox takes any Image but null for a medium, and fails without the member; Ansible finds drives by ImageName.
-func TestDrivesReadAsClientsNeedThem(t *testing.T) {
+// Tacklebox requires Image and treats any non-null value as inserted. Ansible finds drives by ImageName.
+func TestDrivesHaveThePropertiesClientsNeed(t *testing.T) {
 	t.Parallel()
-	p, _ := small(t, sim.Options{})
+	p, _ := startFastCluster(t, sim.Options{})
 	s := serveImages(t)
-	look := func(what string, want map[string]any) {
-		for _, place := range places("cp1.node-1") {
-			body := p.Get(t, Admin, place)
+	check := func(state string, want map[string]any) {
+		for _, uri := range driveURIs("cp1.node-1") {
+			body := p.Get(t, Admin, uri)
 			for member, value := range want {
-				require.Contains(t, body, member, what)
-				require.Equal(t, value, body[member], "%s of the %s drive", member, what)
+				require.Contains(t, body, member, state)
+				require.Equal(t, value, body[member], "%s of the %s drive", member, state)
 			}
 			require.Subset(t, body["MediaTypes"], []any{"CD", "DVD"})
 		}
 	}
 	empty := map[string]any{"Image": nil, "ImageName": nil, "Inserted": false, "ConnectedVia": "NotConnected"}
 	full := map[string]any{"Image": s.URL + "/slow/agent.iso?arch=x86_64", "ImageName": "agent.iso", "Inserted": true, "ConnectedVia": "URI", "WriteProtected": true}
-	look("new", empty)
+	check("new", empty)
 	p.insert(t, "cp1.node-1", full["Image"].(string))
-	look("importing", full)
+	check("importing", full)
 	close(s.released)
 	p.waitCd(t, "cp1.node-1", "Enabled")
-	look("full", full)
+	check("full", full)
 	p.eject(t, "cp1.node-1")
-	look("ejected", empty)
+	check("ejected", empty)
 }
 
-// Tacklebox sends InsertMedia up to three times more when an answer comes late.
+// Tacklebox retries InsertMedia up to three times if the response is slow.
 func TestARepeatedInsertIsHarmless(t *testing.T) {
 	t.Parallel()
-	p, cluster := small(t, sim.Options{})
+	p, cluster := startFastCluster(t, sim.Options{})
 	s := serveImages(t)
-	image, before := s.URL+"/slow/agent.iso", leftovers(t, cluster, "cp1")
+	image, before := s.URL+"/slow/agent.iso", importObjects(t, cluster, "cp1")
 	insert := func(status int) {
 		var sending sync.WaitGroup
-		answers := make([]Answer, 4)
-		for i := range answers {
-			sending.Go(func() { answers[i] = p.insert(t, "cp1.node-1", image) })
+		responses := make([]Answer, 4)
+		for i := range responses {
+			sending.Go(func() { responses[i] = p.insert(t, "cp1.node-1", image) })
 		}
 		sending.Wait()
-		for _, a := range answers {
+		for _, a := range responses {
 			require.Equal(t, status, a.Status, a.Text)
-			require.Equal(t, answers[0].Header.Get("Location"), a.Header.Get("Location"), "it is one task")
+			require.Equal(t, responses[0].Header.Get("Location"), a.Header.Get("Location"), "all requests share one task")
 		}
 	}
 	insert(http.StatusAccepted)
 	close(s.released)
 	p.waitCd(t, "cp1.node-1", "Enabled")
 	insert(http.StatusNoContent)
-	require.Len(t, leftovers(t, cluster, "cp1"), len(before)+2, "one DataVolume and its claim")
+	require.Len(t, importObjects(t, cluster, "cp1"), len(before)+2, "one DataVolume and its PVC")
 	p.eject(t, "cp1.node-1")
 }
 
-// Ironic inspects what it reads alone: it sorts drives by their sizes, takes the first processor, and fails as a whole
-// where a collection is missing.
-func TestEveryMachineCanBeInspected(t *testing.T) {
+// Ironic's inspection sorts drives by size, uses the first processor and fails if any collection is missing.
+func TestEveryVMCanBeInspected(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
 	s := serveImages(t)
 	p.insert(t, "cp1.node-1", s.URL+"/a.iso")
 	p.waitCd(t, "cp1.node-1", "Enabled")
-	for _, id := range members(t, p, Admin, "/redfish/v1/Systems") {
+	for _, id := range memberIDs(t, p, Admin, "/redfish/v1/Systems") {
 		system := "/redfish/v1/Systems/" + id
 		body := p.Get(t, Admin, system)
 		require.Positive(t, body["MemorySummary"].(map[string]any)["TotalSystemMemoryGiB"], id)
-		processors := members(t, p, Admin, system+"/Processors")
+		processors := memberIDs(t, p, Admin, system+"/Processors")
 		require.NotEmpty(t, processors, id)
 		first := p.Get(t, Admin, system+"/Processors/"+processors[0])
 		require.Contains(t, []any{"x86-64", "ARM-A64"}, first["InstructionSet"], id)
 		require.Positive(t, first["TotalThreads"], id)
-		for _, nic := range members(t, p, Admin, system+"/EthernetInterfaces") {
+		for _, nic := range memberIDs(t, p, Admin, system+"/EthernetInterfaces") {
 			require.Contains(t, p.Get(t, Admin, system+"/EthernetInterfaces/"+nic), "MACAddress")
 		}
-		for _, storage := range members(t, p, Admin, system+"/Storage") {
+		for _, storage := range memberIDs(t, p, Admin, system+"/Storage") {
 			drives, _ := p.Get(t, Admin, system+"/Storage/"+storage)["Drives"].([]any)
 			require.NotEmpty(t, drives, "%s of %s", storage, id)
 			for _, d := range drives {

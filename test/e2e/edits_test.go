@@ -18,43 +18,43 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// edited changes labels of the machine and of its template again and again, as another tool does, until it is stopped.
-// It goes on with its next edit when the one before has been made; stop returns how many there were.
-func (b *booted) edited(t *testing.T, pause time.Duration) (made *atomic.Int64, stop func() int64) {
+// startEditing keeps changing labels on the VM and its template, as another controller might. stop returns the number
+// of edits.
+func (b *testVM) startEditing(t *testing.T, pause time.Duration) (count *atomic.Int64, stop func() int64) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
-	made, over := &atomic.Int64{}, make(chan error, 1)
+	count, done := &atomic.Int64{}, make(chan error, 1)
 	go func() {
 		for {
 			select {
 			case <-ctx.Done():
-				over <- nil
+				done <- nil
 				return
 			case <-time.After(pause):
 			}
-			n := made.Load() + 1
+			n := count.Load() + 1
 			patch := fmt.Appendf(nil, `{"metadata":{"labels":{"edit":"%d"}},"spec":{"template":{"metadata":{"labels":{"edit":"%d"}}}}}`, n, n/20)
 			if _, err := b.virt.KubevirtV1().VirtualMachines(b.namespace).Patch(context.WithoutCancel(ctx), b.name, types.MergePatchType, patch, metav1.PatchOptions{}); err != nil {
-				over <- err
+				done <- err
 				return
 			}
-			made.Store(n)
+			count.Store(n)
 		}
 	}()
 	t.Cleanup(cancel)
-	return made, func() int64 {
+	return count, func() int64 {
 		t.Helper()
 		cancel()
-		require.NoError(t, <-over)
-		return made.Load()
+		require.NoError(t, <-done)
+		return count.Load()
 	}
 }
 
-// rich is a machine with much that the product does not know of, and with an instance type.
-func rich() machine {
-	return machine{change: func(vm *virtv1.VirtualMachine) {
+// complexVM has an instance type and many fields that the server does not decode.
+func complexVM() vmSpec {
+	return vmSpec{mutate: func(vm *virtv1.VirtualMachine) {
 		withoutCD(vm)
-		ofInstancetype(vm)
+		withInstancetype(vm)
 		vm.Annotations = map[string]string{"example.com/owner": "somebody", "example.com/since": "2026"}
 		spec := &vm.Spec.Template.Spec
 		spec.Hostname, spec.Subdomain, spec.SchedulerName = "node", "cp", "default-scheduler"
@@ -63,28 +63,28 @@ func rich() machine {
 	}}
 }
 
-// works is all that clients do with a machine, round after round, while somebody else edits it.
-func works(t *testing.T, c *client, rounds int, pause time.Duration) {
+// runCyclesWithEdits repeats insert, boot, power off and eject while another client edits the VM.
+func runCyclesWithEdits(t *testing.T, c *flowClient, rounds int, pause time.Duration) {
 	t.Helper()
 	c.publish("live")
 	before := c.vm(t)
-	edits, stop := c.edited(t, pause)
-	came := make([]string, 0, rounds)
+	edits, stop := c.startEditing(t, pause)
+	boots := make([]string, 0, rounds)
 	for range rounds {
-		began := edits.Load()
+		editsBefore := edits.Load()
 		a := c.insert(t, c.id(), c.image())
 		require.Equal(t, http.StatusAccepted, a.Status, a.Text)
-		c.arm(t, "Once", "Cd")
+		c.setOverride(t, "Once", "Cd")
 		c.reset(t, "On")
-		came = append(came, "on:cd")
-		c.comes(t, came...)
-		c.up(t)
+		boots = append(boots, "on:cd")
+		c.waitBoots(t, boots...)
+		c.waitRunning(t)
 		c.reset(t, "ForceOff")
 		c.WaitPower(t, Admin, c.id(), "Off")
 		c.eject(t, c.id())
-		require.Greater(t, edits.Load(), began, "nobody has edited it meanwhile")
+		require.Greater(t, edits.Load(), editsBefore, "no concurrent edit happened")
 	}
-	c.spent(t)
+	c.waitOverrideConsumed(t)
 	c.cleanUp(t)
 	last := stop()
 	after := c.vm(t)
@@ -99,21 +99,21 @@ func works(t *testing.T, c *client, rounds int, pause time.Duration) {
 	template.ObjectMeta.Labels = nil
 	disks := &template.Spec.Domain.Devices.Disks
 	*disks = slices.DeleteFunc(*disks, func(d virtv1.Disk) bool { return d.Name == "kubevirt-redfish-cd" }) // our empty tray stays
-	require.Equal(t, c.user, *template)
+	require.Equal(t, c.original, *template)
 }
 
-// No conflict reaches a client, no edit is lost, and what the product does not know of stays as it is (KV-01).
-func TestNothingMeetsTheEditsOfOthers(t *testing.T) {
+// Clients see no conflict, no edit is lost, and unknown fields are unchanged.
+func TestConcurrentEditsArePreserved(t *testing.T) {
 	t.Parallel()
 	rounds := 50
 	if testing.Short() {
 		rounds = 5
 	}
-	b, cluster := installable(t, sim.Options{}, rich())
+	b, cluster := newTestVM(t, sim.Options{}, complexVM())
 	createInstancetype(t, b.virt, b.namespace)
 	b.Product = Start(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 	})
-	b.learned(t)
-	works(t, newClient(t, b, true), rounds, 5*time.Millisecond)
+	b.waitCapabilities(t)
+	runCyclesWithEdits(t, newFlowClient(t, b, true), rounds, 5*time.Millisecond)
 }

@@ -20,10 +20,9 @@ import (
 
 const eventServiceURI = "/redfish/v1/EventService"
 
-// happened is the one record of an event, as far as the tests look at it.
-type happened struct{ MessageID, Origin string }
+type eventRecord struct{ MessageID, Origin string }
 
-func recordIn(text []byte) (happened, error) {
+func parseEvent(text []byte) (eventRecord, error) {
 	var event struct {
 		Events []struct {
 			MessageID         string `json:"MessageId"`
@@ -34,13 +33,13 @@ func recordIn(text []byte) (happened, error) {
 	}
 	err := json.Unmarshal(text, &event)
 	if err != nil || len(event.Events) != 1 {
-		return happened{}, err
+		return eventRecord{}, err
 	}
-	return happened{event.Events[0].MessageID, event.Events[0].OriginOfCondition.ID}, nil
+	return eventRecord{event.Events[0].MessageID, event.Events[0].OriginOfCondition.ID}, nil
 }
 
-// stream reads server-sent events into a channel, which closes when the stream ends.
-func stream(t *testing.T, p *Product, header http.Header) <-chan happened {
+// openStream reads server-sent events into a channel, which closes when the stream ends.
+func openStream(t *testing.T, p *Product, header http.Header) <-chan eventRecord {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, p.URL+eventServiceURI+"/SSE", nil)
@@ -50,27 +49,27 @@ func stream(t *testing.T, p *Product, header http.Header) <-chan happened {
 	response, err := p.Client().Do(r) //nolint:bodyclose // the reader does it
 	require.NoError(t, err)
 	require.Equal(t, http.StatusOK, response.StatusCode)
-	events, over := make(chan happened, 1000), make(chan struct{})
+	events, done := make(chan eventRecord, 1000), make(chan struct{})
 	go func() {
-		defer close(over)
+		defer close(done)
 		defer close(events)
 		defer func() { _ = response.Body.Close() }()
 		for lines := bufio.NewScanner(response.Body); lines.Scan(); {
 			if data, ok := strings.CutPrefix(lines.Text(), "data: "); ok {
-				if record, err := recordIn([]byte(data)); err == nil {
+				if record, err := parseEvent([]byte(data)); err == nil {
 					events <- record
 				}
 			}
 		}
 	}()
-	t.Cleanup(func() { cancel(); <-over })
+	t.Cleanup(func() { cancel(); <-done })
 	return events
 }
 
-// awaitEvent reads events until there is one of the message about the machine, and returns those before it.
-func awaitEvent(t *testing.T, from <-chan happened, message, system string) (before []happened) {
+// awaitEvent waits for the message about the system and returns the events before it.
+func awaitEvent(t *testing.T, from <-chan eventRecord, message, system string) (before []eventRecord) {
 	t.Helper()
-	limit := time.After(patience)
+	limit := time.After(waitTimeout)
 	for {
 		select {
 		case h, open := <-from:
@@ -85,14 +84,13 @@ func awaitEvent(t *testing.T, from <-chan happened, message, system string) (bef
 	}
 }
 
-// A stream on any replica has what happens to the machines that its user sees, whoever caused it.
-func TestStreamsTellWhatHappensToMachines(t *testing.T) {
+func TestStreamsReportChangesFromAnyReplica(t *testing.T) {
 	t.Parallel()
-	both, _ := replicas(t, 2)
+	both, _ := startReplicas(t, 2)
 	a, b := both[0], both[1]
-	operator, admin := stream(t, b, basic(string(Operator), Password)), stream(t, a, basic(string(Admin), Password))
+	operator, admin := openStream(t, b, basicAuth(string(Operator), Password)), openStream(t, a, basicAuth(string(Admin), Password))
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
-	for _, events := range []<-chan happened{operator, admin} {
+	for _, events := range []<-chan eventRecord{operator, admin} {
 		awaitEvent(t, events, "ResourcePoweringOn", "cp1.node-1")
 		awaitEvent(t, events, "ResourcePoweredOn", "cp1.node-1")
 	}
@@ -103,11 +101,10 @@ func TestStreamsTellWhatHappensToMachines(t *testing.T) {
 	awaitEvent(t, operator, "ResourcePoweredOff", "cp1.node-1")
 }
 
-// A stream hides machines as all else does, and says nothing of them whatever happens to them.
-func TestStreamsHideTheMachinesOfOthers(t *testing.T) {
+func TestStreamsOmitHiddenVMs(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
-	operator, admin := stream(t, p, basic(string(Operator), Password)), stream(t, p, basic(string(Admin), Password))
+	operator, admin := openStream(t, p, basicAuth(string(Operator), Password)), openStream(t, p, basicAuth(string(Admin), Password))
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-2", "On").Status)
 	awaitEvent(t, admin, "ResourcePoweredOn", "cp1.node-2")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Operator, "cp1.node-1", "On").Status)
@@ -116,42 +113,42 @@ func TestStreamsHideTheMachinesOfOthers(t *testing.T) {
 	}
 }
 
-// A stream ends when its session ends and when its account can no longer be used, wherever that was done.
-func TestStreamsEndWithTheRightToThem(t *testing.T) {
+// The session or account may be deleted on another replica.
+func TestStreamsCloseWhenAccessIsRevoked(t *testing.T) {
 	t.Parallel()
-	both, _ := replicas(t, 2)
+	both, _ := startReplicas(t, 2)
 	a, b := both[0], both[1]
 	body := map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "ReadOnly"}
 	require.Equal(t, http.StatusCreated, a.Do(t, Admin, http.MethodPost, accountsURI, body).Status)
-	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, patience, time.Millisecond)
-	mine, made := logIn(t, b, Operator, Password), logIn(t, b, "made", "pw-A-long")
-	ended, lost, stays := stream(t, b, mine.header()), stream(t, b, made.header()), stream(t, b, basic(string(Admin), Password))
-	require.Equal(t, http.StatusNoContent, a.Send(t, mine.header(), "DELETE "+mine.uri, nil).Status)
+	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, waitTimeout, time.Millisecond)
+	operator, created := logIn(t, b, Operator, Password), logIn(t, b, "made", "pw-A-long")
+	loggedOut, deleted, unaffected := openStream(t, b, operator.header()), openStream(t, b, created.header()), openStream(t, b, basicAuth(string(Admin), Password))
+	require.Equal(t, http.StatusNoContent, a.Send(t, operator.header(), "DELETE "+operator.uri, nil).Status)
 	require.Equal(t, http.StatusNoContent, a.Do(t, Admin, http.MethodDelete, accountsURI+"/made", nil).Status)
-	poll.Until(t, func() bool { return made.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
-	poll.Until(t, func() bool { return mine.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return created.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, time.Millisecond)
+	poll.Until(t, func() bool { return operator.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, time.Millisecond)
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
-	awaitEvent(t, stays, "ResourcePoweredOn", "cp1.node-1")
-	for _, events := range []<-chan happened{ended, lost} {
+	awaitEvent(t, unaffected, "ResourcePoweredOn", "cp1.node-1")
+	for _, events := range []<-chan eventRecord{loggedOut, deleted} {
 		_, open := <-events
-		require.False(t, open, "nothing is told after the end of the right to it")
+		require.False(t, open, "no event may follow the revocation")
 	}
 }
 
-// receiver is a destination of events.
+// receiver is an event destination.
 type receiver struct {
-	url    string
-	events chan happened
-	status atomic.Int32 // what it answers; 0 is 200
-	tries  atomic.Int32
-	hold   chan struct{} // what it waits for before it answers; nil for nothing
+	url      string
+	events   chan eventRecord
+	status   atomic.Int32 // response status; 0 means 200
+	attempts atomic.Int32
+	hold     chan struct{} // if set, blocks responses until closed
 }
 
 func newReceiver(t *testing.T) *receiver {
 	t.Helper()
-	r := &receiver{events: make(chan happened, 1000)}
+	r := &receiver{events: make(chan eventRecord, 1000)}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
-		r.tries.Add(1)
+		r.attempts.Add(1)
 		if r.hold != nil {
 			<-r.hold
 		}
@@ -160,7 +157,7 @@ func newReceiver(t *testing.T) *receiver {
 			return
 		}
 		body, err := io.ReadAll(request.Body)
-		if record, bad := recordIn(body); err == nil && bad == nil {
+		if record, parseErr := parseEvent(body); err == nil && parseErr == nil {
 			r.events <- record
 		}
 	}))
@@ -171,7 +168,7 @@ func newReceiver(t *testing.T) *receiver {
 
 const subscriptionsURI = eventServiceURI + "/Subscriptions"
 
-// subscribe makes a subscription to everything, and waits until it is delivered to.
+// subscribe subscribes the receiver to all events.
 func (r *receiver) subscribe(t *testing.T, p *Product, user auth.UserName) (uri string) {
 	t.Helper()
 	a := p.Do(t, user, http.MethodPost, subscriptionsURI, map[string]any{"Destination": r.url, "Protocol": "Redfish", "Context": "e2e"})
@@ -179,8 +176,8 @@ func (r *receiver) subscribe(t *testing.T, p *Product, user auth.UserName) (uri 
 	return a.Header.Get("Location")
 }
 
-// settle makes changes of a machine until the receiver is told of one: then some replica leads.
-func (r *receiver) settle(t *testing.T, p *Product) {
+// waitForDelivery changes a VM until an event arrives, which shows that a leader is elected.
+func (r *receiver) waitForDelivery(t *testing.T, p *Product) {
 	t.Helper()
 	targets := []string{"Pxe", "Hdd"}
 	for i := 0; ; i++ {
@@ -195,16 +192,15 @@ func (r *receiver) settle(t *testing.T, p *Product) {
 	}
 }
 
-// Of two replicas one delivers, each event once, to subscriptions made on either; when it ends the other goes on, and a
-// restart keeps the subscriptions.
+// Subscriptions work from either replica and survive failover and restart.
 func TestOneReplicaDeliversEachEventOnce(t *testing.T) {
 	t.Parallel()
-	both, config := replicas(t, 2)
+	both, config := startReplicas(t, 2)
 	a, b := both[0], both[1]
 	r := newReceiver(t)
 	uri := r.subscribe(t, b, Admin)
-	poll.Until(t, func() bool { return a.Do(t, Admin, http.MethodGet, uri, nil).Status == http.StatusOK }, patience, 10*time.Millisecond)
-	r.settle(t, a)
+	poll.Until(t, func() bool { return a.Do(t, Admin, http.MethodGet, uri, nil).Status == http.StatusOK }, waitTimeout, 10*time.Millisecond)
+	r.waitForDelivery(t, a)
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
 	count := 0
 	for _, before := range awaitEvent(t, r.events, "ResourcePoweredOn", "cp1.node-1") {
@@ -214,53 +210,53 @@ func TestOneReplicaDeliversEachEventOnce(t *testing.T) {
 	}
 	require.Equal(t, 1, count)
 	a.Stop()
-	r.settle(t, b)
+	r.waitForDelivery(t, b)
 	c := Start(t, config)
 	b.Stop()
-	r.settle(t, c)
+	r.waitForDelivery(t, c)
 	require.Equal(t, http.StatusNoContent, c.Do(t, Admin, http.MethodDelete, uri, nil).Status)
 	require.Equal(t, http.StatusNotFound, c.Do(t, Admin, http.MethodGet, uri, nil).Status)
 }
 
-// A receiver that refuses is tried again until it takes the event; one that never answers holds up no other.
-func TestReceiversThatRefuseOrHangHoldUpNobody(t *testing.T) {
+// Failed deliveries are retried until they succeed.
+func TestFailingReceiversDoNotBlockOthers(t *testing.T) {
 	t.Parallel()
-	p := one(t)
-	hangs, refuses, takes := newReceiver(t), newReceiver(t), newReceiver(t)
-	hangs.hold = make(chan struct{})
-	t.Cleanup(func() { close(hangs.hold) })
-	refuses.status.Store(http.StatusServiceUnavailable)
-	for _, r := range []*receiver{hangs, refuses, takes} {
+	p := startOneReplica(t)
+	hanging, failing, healthy := newReceiver(t), newReceiver(t), newReceiver(t)
+	hanging.hold = make(chan struct{})
+	t.Cleanup(func() { close(hanging.hold) })
+	failing.status.Store(http.StatusServiceUnavailable)
+	for _, r := range []*receiver{hanging, failing, healthy} {
 		r.subscribe(t, p, Admin)
 	}
-	takes.settle(t, p)
+	healthy.waitForDelivery(t, p)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
-	awaitEvent(t, takes.events, "ResourcePoweredOn", "cp1.node-1")
-	poll.Until(t, func() bool { return refuses.tries.Load() >= 3 }, patience, 10*time.Millisecond)
-	require.Empty(t, refuses.events)
-	refuses.status.Store(0)
-	awaitEvent(t, refuses.events, "ResourcePoweredOn", "cp1.node-1")
+	awaitEvent(t, healthy.events, "ResourcePoweredOn", "cp1.node-1")
+	poll.Until(t, func() bool { return failing.attempts.Load() >= 3 }, waitTimeout, 10*time.Millisecond)
+	require.Empty(t, failing.events)
+	failing.status.Store(0)
+	awaitEvent(t, failing.events, "ResourcePoweredOn", "cp1.node-1")
 }
 
-// A subscription needs the whole service, and dies with its account.
-func TestSubscriptionsDieWithTheirAccounts(t *testing.T) {
+// Subscribing also requires access to all chassis and an allowed address, which 0.0.0.0 is not.
+func TestSubscriptionsAreDeletedWithTheirAccount(t *testing.T) {
 	t.Parallel()
-	p := one(t)
+	p := startOneReplica(t)
 	require.Equal(t, http.StatusForbidden, p.Do(t, Operator, http.MethodPost, subscriptionsURI, map[string]string{"Destination": newReceiver(t).url, "Protocol": "Redfish"}).Status)
-	refused := p.Do(t, Admin, http.MethodPost, subscriptionsURI, map[string]string{"Destination": strings.Replace(newReceiver(t).url, "127.0.0.1", "0.0.0.0", 1), "Protocol": "Redfish"})
-	require.Equal(t, http.StatusBadRequest, refused.Status)
+	rejected := p.Do(t, Admin, http.MethodPost, subscriptionsURI, map[string]string{"Destination": strings.Replace(newReceiver(t).url, "127.0.0.1", "0.0.0.0", 1), "Protocol": "Redfish"})
+	require.Equal(t, http.StatusBadRequest, rejected.Status)
 	account := map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "Administrator"}
 	require.Equal(t, http.StatusCreated, p.Do(t, Admin, http.MethodPost, accountsURI, account).Status)
-	r, stays := newReceiver(t), newReceiver(t)
-	made := p.Send(t, logIn(t, p, "made", "pw-A-long").header(), "POST "+subscriptionsURI, map[string]any{"Destination": r.url, "Protocol": "Redfish"})
-	require.Equal(t, http.StatusCreated, made.Status, made.Text)
-	r.settle(t, p)
-	stays.subscribe(t, p, Admin)
+	r, unaffected := newReceiver(t), newReceiver(t)
+	created := p.Send(t, logIn(t, p, "made", "pw-A-long").header(), "POST "+subscriptionsURI, map[string]any{"Destination": r.url, "Protocol": "Redfish"})
+	require.Equal(t, http.StatusCreated, created.Status, created.Text)
+	r.waitForDelivery(t, p)
+	unaffected.subscribe(t, p, Admin)
 	require.Equal(t, http.StatusNoContent, p.Do(t, Admin, http.MethodDelete, accountsURI+"/made", nil).Status)
-	require.Equal(t, http.StatusNotFound, p.Do(t, Admin, http.MethodGet, made.Header.Get("Location"), nil).Status)
+	require.Equal(t, http.StatusNotFound, p.Do(t, Admin, http.MethodGet, created.Header.Get("Location"), nil).Status)
 	for len(r.events) > 0 {
 		<-r.events
 	}
-	stays.settle(t, p)
+	unaffected.waitForDelivery(t, p)
 	require.Empty(t, r.events)
 }

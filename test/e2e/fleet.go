@@ -15,17 +15,17 @@ import (
 )
 
 //go:embed fleets/odd.yaml
-var odd string
+var oddFleetYAML string
 
-// OddFleet is the default fleet in namespace cp1 and machines of every state and shape in namespace cp2.
+// OddFleet returns the default fleet in namespace cp1, plus VMs in unusual states and shapes in cp2.
 func OddFleet(t testing.TB) sim.Fleet {
 	t.Helper()
-	fleet, err := sim.ParseFleet(strings.NewReader(odd))
+	fleet, err := sim.ParseFleet(strings.NewReader(oddFleetYAML))
 	require.NoError(t, err)
 	return sim.DefaultFleet().Add(fleet)
 }
 
-// Chassis of the odd fleet: all of cp1, the labelled machines of cp2, and one machine of cp1 alone.
+// Chassis returns the chassis for [OddFleet]: all of cp1, the labeled VMs of cp2, and a single VM of cp1.
 func Chassis() []auth.Chassis {
 	return []auth.Chassis{
 		{Name: "cp1", Namespace: "cp1", Description: "First control plane"},
@@ -34,7 +34,7 @@ func Chassis() []auth.Chassis {
 	}
 }
 
-// Odd starts a product on a simulated cluster with the odd fleet. Operator sees the chassis single alone.
+// Odd starts a server and a simulator with [OddFleet]. Operator sees only the chassis "single".
 func Odd(t testing.TB, change ...func(*Config)) (*Product, *sim.Server) {
 	t.Helper()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: OddFleet(t)})
@@ -50,30 +50,29 @@ func Odd(t testing.TB, change ...func(*Config)) (*Product, *sim.Server) {
 	return Start(t, c), cluster
 }
 
-// SettleOdd brings the machines of the odd fleet into the states that they are named after, in which they stay
-// for several seconds.
+// SettleOdd drives the VMs of [OddFleet] into the states they are named for, which last several seconds.
 func (p *Product) SettleOdd(t testing.TB) {
 	t.Helper()
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.crashing", "On").Status)
 	for id, state := range map[string]string{"cp1.node-0": "On", "cp2.typed-on": "On", "cp2.stubborn": "On", "cp2.once": "On"} {
 		p.WaitPower(t, Admin, id, state)
 	}
-	p.waitPlatform(t, "cp2.homeless", "PrintableStatus", "ErrorUnschedulable")
-	p.waitPlatform(t, "cp2.crashing", "PrintableStatus", "CrashLoopBackOff")
+	p.waitOemProperty(t, "cp2.homeless", "PrintableStatus", "ErrorUnschedulable")
+	p.waitOemProperty(t, "cp2.crashing", "PrintableStatus", "CrashLoopBackOff")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.once", "Pause").Status)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", "GracefulShutdown").Status)
 	require.Equal(t, "Paused", p.Power(t, Admin, "cp2.once"))
 	require.Equal(t, "PoweringOff", p.Power(t, Admin, "cp2.stubborn"))
-	p.waitPlatform(t, "cp2.stubborn", "PrintableStatus", "Stopping")
-	p.waitPlatform(t, "cp2.once", "PrintableStatus", "Paused")
+	p.waitOemProperty(t, "cp2.stubborn", "PrintableStatus", "Stopping")
+	p.waitOemProperty(t, "cp2.once", "PrintableStatus", "Paused")
 }
 
-// waitPlatform waits for the value of a member of Oem.KubeVirt.
-func (p *Product) waitPlatform(t testing.TB, id, member, value string) {
+// waitOemProperty waits for a property of Oem.KubeVirt to have the value.
+func (p *Product) waitOemProperty(t testing.TB, id, member, value string) {
 	t.Helper()
 	poll.Until(t, func() bool {
 		oem, _ := p.Get(t, Admin, "/redfish/v1/Systems/"+id)["Oem"].(map[string]any)
 		platform, _ := oem["KubeVirt"].(map[string]any)
 		return platform[member] == value
-	}, patience, 10*time.Millisecond, "%s of %s does not become %s", member, id, value)
+	}, waitTimeout, 10*time.Millisecond, "%s of %s does not become %s", member, id, value)
 }

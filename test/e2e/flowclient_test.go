@@ -19,109 +19,108 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// client installs one machine, on the simulator or on the lab, from one image that it serves.
-type client struct {
-	*booted
+// flowClient installs one VM from an image that it serves.
+type flowClient struct {
+	*testVM
 	*isoServer
-	// terminates is true where a reboot of the guest can end the instance, so that the next boot is a new one.
-	terminates bool
+	// hasRebootPolicy is set if a guest reboot can terminate the VMI.
+	hasRebootPolicy bool
 }
 
-func newClient(t *testing.T, b *booted, terminates bool) *client {
+func newFlowClient(t *testing.T, b *testVM, hasRebootPolicy bool) *flowClient {
 	t.Helper()
-	return &client{b, serveISO(t), terminates}
+	return &flowClient{b, serveISO(t), hasRebootPolicy}
 }
 
-// image is the URL of the one image.
-func (c *client) image() string { return c.isoServer.URL + "/agent.x86_64.iso" }
+func (c *flowClient) image() string { return c.isoServer.URL + "/agent.x86_64.iso" }
 
-// threeCalls are insert, once and a reset, with no pause between them, while the image does not come. The machine
-// does not start without it, and does when it has come.
-func (c *client) threeCalls(t *testing.T, how string) {
+// insertAndBoot sends insert, one-time override and reset while the download is blocked. It requires that the VM does
+// not boot, then unblocks the download.
+func (c *flowClient) insertAndBoot(t *testing.T, resetType string) {
 	t.Helper()
-	came, release := c.boots(t), c.hold()
-	began := time.Now()
-	// A source that does not answer at once counts as unchanged.
+	boots, release := c.bootHistory(t), c.block()
+	start := time.Now()
+	// Retry, because a slow image server is treated as unchanged.
 	eventually(t, "the import is accepted", func() bool { return c.insert(t, c.id(), c.image()).Status == http.StatusAccepted })
-	c.arm(t, "Once", "Cd")
-	c.reset(t, how)
-	t.Logf("three calls took %s", time.Since(began))
+	c.setOverride(t, "Once", "Cd")
+	c.reset(t, resetType)
+	t.Logf("three calls took %s", time.Since(start))
 	require.Contains(t, []string{"PoweringOn", "PoweringOff"}, c.Power(t, Admin, c.id()))
 	c.WaitPower(t, Admin, c.id(), "PoweringOn")
-	require.Contains(t, c.boot(t), "Once Cd")
-	require.Equal(t, true, c.Get(t, Admin, cdOf(c.id()))["Inserted"])
-	eventually(t, "the image is asked for", c.wanted)
-	require.Equal(t, came, c.boots(t), "nothing is booted without the image")
+	require.Contains(t, c.overrideState(t), "Once Cd")
+	require.Equal(t, true, c.Get(t, Admin, cdURI(c.id()))["Inserted"])
+	eventually(t, "the download starts", c.hasWaiters)
+	require.Equal(t, boots, c.bootHistory(t), "nothing is booted without the image")
 	release()
 }
 
-// ramdisk is how Ironic boots an image: enabled is Once for its own agent and Continuous for a live ISO.
-func (c *client) ramdisk(t *testing.T, enabled string) {
+// bootRamdisk boots an image as Ironic does: Once for its agent, Continuous for a live ISO.
+func (c *flowClient) bootRamdisk(t *testing.T, enabled string) {
 	t.Helper()
 	c.reset(t, "ForceOff")
 	c.WaitPower(t, Admin, c.id(), "Off")
-	if c.Get(t, Admin, cdOf(c.id()))["Inserted"] == true {
+	if c.Get(t, Admin, cdURI(c.id()))["Inserted"] == true {
 		c.eject(t, c.id())
 	}
 	a := c.insert(t, c.id(), c.image())
 	require.Less(t, a.Status, http.StatusMultipleChoices, a.Text)
-	if !strings.HasSuffix(c.boot(t), " UEFI") {
-		a := c.override(t, "Mode", "UEFI")
+	if !strings.HasSuffix(c.overrideState(t), " UEFI") {
+		a := c.patchBoot(t, "Mode", "UEFI")
 		require.Less(t, a.Status, http.StatusMultipleChoices, a.Text)
-		require.Contains(t, c.boot(t), " UEFI", "else Ironic restarts the machine and waits for it")
+		require.Contains(t, c.overrideState(t), " UEFI", "otherwise Ironic restarts the machine and waits for it")
 	}
 	c.bootFrom(t, "Cd", enabled)
 	c.reset(t, "On")
 }
 
-// bootFrom sets the boot device as Ironic does, which leaves Enabled out when that is what it has read.
-func (c *client) bootFrom(t *testing.T, target, enabled string) {
+// bootFrom sets the boot device as Ironic does, omitting Enabled if it is unchanged.
+func (c *flowClient) bootFrom(t *testing.T, target, enabled string) {
 	t.Helper()
-	words := []string{"Target", target}
-	if !strings.HasPrefix(c.boot(t), enabled+" ") {
-		words = append(words, "Enabled", enabled)
+	parts := []string{"Target", target}
+	if !strings.HasPrefix(c.overrideState(t), enabled+" ") {
+		parts = append(parts, "Enabled", enabled)
 	}
-	a := c.override(t, words...)
+	a := c.patchBoot(t, parts...)
 	require.Less(t, a.Status, http.StatusMultipleChoices, a.Text)
-	require.Contains(t, c.boot(t), enabled+" "+target)
+	require.Contains(t, c.overrideState(t), enabled+" "+target)
 }
 
-// comes waits until the machine has booted from these devices, and no others. Each has how it came to it before a
-// colon: "on" is a start, "reboot" one by the guest under an override, "warm" one by the guest at other times.
-func (c *client) comes(t *testing.T, words ...string) {
+// waitBoots waits for exactly these boots, each written cause:device. The cause is "on" for a start, "reboot" for a
+// guest reboot under an override, and "warm" for any other guest reboot.
+func (c *flowClient) waitBoots(t *testing.T, parts ...string) {
 	t.Helper()
-	c.booting(t, c.came(words))
+	c.waitBootHistory(t, c.expandBoots(parts))
 }
 
-// comesSoFar is comes, with more to follow.
-func (c *client) comesSoFar(t *testing.T, words ...string) {
+// waitBootsPrefix is like waitBoots but allows further boots.
+func (c *flowClient) waitBootsPrefix(t *testing.T, parts ...string) {
 	t.Helper()
-	want := c.came(words)
-	eventually(t, want+" begins "+c.boots(t), func() bool { return strings.HasPrefix(c.boots(t), want) })
+	want := c.expandBoots(parts)
+	eventually(t, want+" begins "+c.bootHistory(t), func() bool { return strings.HasPrefix(c.bootHistory(t), want) })
 }
 
-func (c *client) came(words []string) string {
-	full := strings.ReplaceAll(strings.Join(words, " "), ":cd", ":kubevirt-redfish-cd")
-	return strings.NewReplacer("on:", "new:", "reboot:", c.rebooting(), "warm:", "same:").Replace(full)
+func (c *flowClient) expandBoots(parts []string) string {
+	full := strings.ReplaceAll(strings.Join(parts, " "), ":cd", ":kubevirt-redfish-cd")
+	return strings.NewReplacer("on:", "new:", "reboot:", c.rebootPrefix(), "warm:", "same:").Replace(full)
 }
 
-// rebooting is how a machine comes that its guest has rebooted under an override.
-func (c *client) rebooting() string {
-	if c.terminates {
+// rebootPrefix returns the bootHistory prefix of a guest reboot under an override.
+func (c *flowClient) rebootPrefix() string {
+	if c.hasRebootPolicy {
 		return "new:"
 	}
 	return "same:"
 }
 
-// spent waits until the override is shown as over, and is.
-func (c *client) spent(t *testing.T) {
+// waitOverrideConsumed checks both the system and the VM template.
+func (c *flowClient) waitOverrideConsumed(t *testing.T) {
 	t.Helper()
-	eventually(t, "the override is spent: "+c.boot(t), func() bool { return strings.HasPrefix(c.boot(t), "Disabled None") })
-	eventually(t, "no reboot ends the instance any more: "+c.orders(t), func() bool { return c.vm(t).Spec.Template.Spec.Domain.RebootPolicy == nil })
+	eventually(t, "the override is consumed: "+c.overrideState(t), func() bool { return strings.HasPrefix(c.overrideState(t), "Disabled None") })
+	eventually(t, "the reboot policy is removed: "+c.bootOrders(t), func() bool { return c.vm(t).Spec.Template.Spec.Domain.RebootPolicy == nil })
 }
 
-// up waits until the running instance is shown, not one before it.
-func (b *booted) up(t *testing.T) {
+// waitRunning waits until the system reflects the current VMI, not a previous one.
+func (b *testVM) waitRunning(t *testing.T) {
 	t.Helper()
 	eventually(t, "it is on", func() bool {
 		vmi, err := b.virt.KubevirtV1().VirtualMachineInstances(b.namespace).Get(t.Context(), b.name, metav1.GetOptions{})
@@ -135,16 +134,15 @@ func (b *booted) up(t *testing.T) {
 	})
 }
 
-// does makes the guest do something by itself.
-func (c *client) does(t *testing.T, what string) {
+func (c *flowClient) triggerGuest(t *testing.T, action string) {
 	t.Helper()
-	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, guest.KeyDo, what)
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, guest.KeyDo, action)
 	_, err := c.virt.KubevirtV1().VirtualMachineInstances(c.namespace).Patch(t.Context(), c.name, types.MergePatchType, patch, metav1.PatchOptions{})
 	require.NoError(t, err)
 }
 
-// annotation is one of the running instance, empty without either.
-func (c *client) annotation(t *testing.T, key string) string {
+// vmiAnnotation returns "" if there is no VMI.
+func (c *flowClient) vmiAnnotation(t *testing.T, key string) string {
 	t.Helper()
 	vmi, err := c.virt.KubevirtV1().VirtualMachineInstances(c.namespace).Get(t.Context(), c.name, metav1.GetOptions{})
 	if err != nil {
@@ -153,48 +151,48 @@ func (c *client) annotation(t *testing.T, key string) string {
 	return vmi.Annotations[key]
 }
 
-// cleanUp is off and eject, after which nothing is left of the image.
-func (c *client) cleanUp(t *testing.T) {
+// cleanUp powers off, ejects and requires that no PVC or Secret is leaked.
+func (c *flowClient) cleanUp(t *testing.T) {
 	t.Helper()
 	c.reset(t, "ForceOff")
 	c.WaitPower(t, Admin, c.id(), "Off")
 	c.eject(t, c.id())
-	eventually(t, "nothing is left", func() bool { return len(c.claims(t)) == 0 })
+	eventually(t, "no objects are leaked", func() bool { return len(c.mediaPVCs(t)) == 0 })
 	secrets, err := c.kube.CoreV1().Secrets(c.namespace).List(t.Context(), metav1.ListOptions{LabelSelector: markers.ManagedBy + "=" + markers.Product})
 	require.NoError(t, err)
 	require.Empty(t, secrets.Items)
 }
 
-// claims are the volumes of the namespace that are not the user's.
-func (c *client) claims(t *testing.T) []types.UID {
+// mediaPVCs returns all PVCs in the namespace except the root disk.
+func (c *flowClient) mediaPVCs(t *testing.T) []types.UID {
 	t.Helper()
 	found, err := c.kube.CoreV1().PersistentVolumeClaims(c.namespace).List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
-	var ours []types.UID
+	var uids []types.UID
 	for i := range found.Items {
-		if claim := &found.Items[i]; claim.Name != c.name+"-root" {
-			ours = append(ours, claim.UID)
+		if pvc := &found.Items[i]; pvc.Name != c.name+"-root" {
+			uids = append(uids, pvc.UID)
 		}
 	}
-	slices.Sort(ours)
-	return ours
+	slices.Sort(uids)
+	return uids
 }
 
-// isoServer serves one image, which can be replaced, and kept back from those who want more than its size.
+// isoServer serves one replaceable image. It can block GET while still serving HEAD.
 type isoServer struct {
 	*httptest.Server
 
 	mu       sync.Mutex
 	content  string
-	releases int
-	free     chan struct{} // closed while nothing is kept back
-	waiting  int           // for that
+	version  int
+	released chan struct{} // closed unless blocking
+	waiting  int           // blocked requests
 }
 
 func serveISO(t testing.TB) *isoServer {
 	t.Helper()
 	s := &isoServer{}
-	s.hold()()
+	s.block()()
 	s.Server = httptest.NewServer(s)
 	t.Cleanup(s.Close)
 	return s
@@ -204,34 +202,31 @@ func serveISO(t testing.TB) *isoServer {
 func (s *isoServer) publish(content string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.content, s.releases = content, s.releases+1
+	s.content, s.version = content, s.version+1
 }
 
-// hold keeps the image back until it is released.
-func (s *isoServer) hold() (release func()) {
+func (s *isoServer) block() (release func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	held := make(chan struct{})
-	s.free = held
-	return func() { close(held) }
+	released := make(chan struct{})
+	s.released = released
+	return func() { close(released) }
 }
 
-// wanted reports whether somebody waits for the image.
-func (s *isoServer) wanted() bool {
+func (s *isoServer) hasWaiters() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.waiting > 0
 }
 
-// await returns when nothing is kept back, or the one who waits has gone.
-func (s *isoServer) await(r *http.Request) {
+func (s *isoServer) waitReleased(r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	free := s.free
+	released := s.released
 	s.waiting++
 	s.mu.Unlock()
 	select {
-	case <-free:
+	case <-released:
 	case <-r.Context().Done():
 	}
 	s.mu.Lock()
@@ -240,12 +235,12 @@ func (s *isoServer) await(r *http.Request) {
 
 func (s *isoServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.Method == http.MethodGet {
-		s.await(r)
+		s.waitReleased(r)
 	}
 	s.mu.Lock()
-	content, releases := s.content, s.releases
+	content, version := s.content, s.version
 	s.mu.Unlock()
-	w.Header().Set("ETag", fmt.Sprintf(`"%d"`, releases))
-	text := "GUEST-CONTENT " + content + "\n" + strings.Repeat("\x00", 64<<10+512*releases)
+	w.Header().Set("ETag", fmt.Sprintf(`"%d"`, version))
+	text := "GUEST-CONTENT " + content + "\n" + strings.Repeat("\x00", 64<<10+512*version)
 	http.ServeContent(w, r, "agent.iso", time.Unix(1_700_000_000, 0), strings.NewReader(text))
 }

@@ -14,35 +14,33 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// rotation leads the client of one machine to several replicas: each change goes to the next one, as soon as that shows
-// the machine as the one before does, and reads go where the last change went.
-type rotation struct {
+// roundRobin sends each write to the next replica once it has caught up. Reads go to the replica of the last write.
+type roundRobin struct {
 	t        *testing.T
 	replicas []*Product
-	asked    int
+	current  int
 	next     http.RoundTripper
-	machine  []string // its resources that clients look at
+	uris     []string // the resources to compare
 }
 
-func (r *rotation) RoundTrip(request *http.Request) (*http.Response, error) {
+func (r *roundRobin) RoundTrip(request *http.Request) (*http.Response, error) {
 	if request.Method != http.MethodGet {
-		before := r.replicas[r.asked]
-		r.asked = (r.asked + 1) % len(r.replicas)
-		r.agree(before, r.replicas[r.asked])
+		before := r.replicas[r.current]
+		r.current = (r.current + 1) % len(r.replicas)
+		r.waitInSync(before, r.replicas[r.current])
 	}
-	to, err := url.Parse(r.replicas[r.asked].URL)
+	to, err := url.Parse(r.replicas[r.current].URL)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // never happens: the server's own
+		return nil, err
 	}
 	request = request.Clone(request.Context())
 	request.URL.Host, request.Host = to.Host, ""
-	return r.next.RoundTrip(request) //nolint:wrapcheck // a transport passes errors on as they are
+	return r.next.RoundTrip(request)
 }
 
-// agree waits until two replicas show the machine alike.
-func (r *rotation) agree(a, b *Product) {
-	eventually(r.t, "both replicas show the same", func() bool {
-		for _, uri := range r.machine {
+func (r *roundRobin) waitInSync(a, b *Product) {
+	eventually(r.t, "the replicas are in sync", func() bool {
+		for _, uri := range r.uris {
 			if r.etag(a, uri) != r.etag(b, uri) {
 				return false
 			}
@@ -51,31 +49,29 @@ func (r *rotation) agree(a, b *Product) {
 	})
 }
 
-// etag is that of a resource at one replica.
-func (r *rotation) etag(p *Product, uri string) string {
+func (r *roundRobin) etag(p *Product, uri string) string {
 	read, err := http.NewRequestWithContext(r.t.Context(), http.MethodGet, p.URL+uri, nil)
 	require.NoError(r.t, err)
 	read.SetBasicAuth(string(Admin), Password)
-	answer, err := r.next.RoundTrip(read)
+	resp, err := r.next.RoundTrip(read)
 	require.NoError(r.t, err)
-	require.NoError(r.t, answer.Body.Close())
-	require.Equal(r.t, http.StatusOK, answer.StatusCode)
-	return answer.Header.Get("ETag")
+	require.NoError(r.t, resp.Body.Close())
+	require.Equal(r.t, http.StatusOK, resp.StatusCode)
+	return resp.Header.Get("ETag")
 }
 
-// The flows go through two replicas, which both do what remains to be done in the background, whether or not one of
-// them can be elected.
+// Both replicas reconcile in the background, with or without leader election.
 func TestFlowsThroughTwoReplicas(t *testing.T) {
 	t.Parallel()
 	for name, f := range flows {
-		for rights, gates := range map[string]map[string]bool{"with Leases, gates on": nil, "without Leases, gates off": bothGates["gates off"]} {
-			t.Run(name+"/"+rights, func(t *testing.T) {
+		for variant, gates := range map[string]map[string]bool{"with Leases, gates on": nil, "without Leases, gates off": bothGates["gates off"]} {
+			t.Run(name+"/"+variant, func(t *testing.T) {
 				if name != "agent ISO with BIOS" {
 					tier.Full(t, "repeats a flow of TestFlows")
 				}
 				t.Parallel()
-				b, cluster := installable(t, sim.Options{Gates: gates}, f.machine)
-				_, err := b.kube.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ownSpace}}, metav1.CreateOptions{})
+				b, cluster := newTestVM(t, sim.Options{Gates: gates}, f.vm)
+				_, err := b.kube.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: serverNamespace}}, metav1.CreateOptions{})
 				require.NoError(t, err)
 				elected := gates == nil
 				if !elected {
@@ -84,17 +80,17 @@ func TestFlowsThroughTwoReplicas(t *testing.T) {
 				both := make([]*Product, 2)
 				for i := range both {
 					both[i] = Start(t, Config{
-						Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, Namespace: ownSpace,
+						Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, Namespace: serverNamespace,
 						Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 					})
 					b.Product = both[i]
-					b.learned(t)
+					b.waitCapabilities(t)
 				}
-				newReceiver(t).subscribe(t, b.Product, Admin) // somebody has to be elected to tell it
-				b.http = &http.Client{Transport: &rotation{
-					t: t, replicas: both, next: b.http.Transport, machine: []string{"/redfish/v1/Systems/" + b.id(), cdOf(b.id())},
+				newReceiver(t).subscribe(t, b.Product, Admin) // triggers leader election
+				b.http = &http.Client{Transport: &roundRobin{
+					t: t, replicas: both, next: b.http.Transport, uris: []string{"/redfish/v1/Systems/" + b.id(), cdURI(b.id())},
 				}}
-				f.play(t, newClient(t, b, elected))
+				f.run(t, newFlowClient(t, b, elected))
 				for _, p := range both {
 					denied := p.Log.Records("every replica delivers events: the service may not use Leases of its own namespace")
 					require.Equal(t, elected, len(denied) == 0)

@@ -18,7 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-func members(t testing.TB, p *Product, user auth.UserName, path string) []string {
+func memberIDs(t testing.TB, p *Product, user auth.UserName, path string) []string {
 	t.Helper()
 	body := p.Get(t, user, path)
 	list, ok := body["Members"].([]any)
@@ -33,13 +33,12 @@ func members(t testing.TB, p *Product, user auth.UserName, path string) []string
 	return ids
 }
 
-// UUID and serial number are what the guest sees, the same while off, and every machine has them.
-func TestIdentityIsTheGuestsAndStable(t *testing.T) {
+func TestUUIDAndSerialAreStableAndMatchTheGuest(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtOf(t, cluster)
+	client := virtClient(t, cluster)
 	seen := map[string]string{}
-	for _, id := range members(t, p, Admin, "/redfish/v1/Systems") {
+	for _, id := range memberIDs(t, p, Admin, "/redfish/v1/Systems") {
 		system := p.Get(t, Admin, "/redfish/v1/Systems/"+id)
 		uuid := system["UUID"].(string)
 		require.NotContains(t, seen, uuid, "of %s", id)
@@ -60,13 +59,13 @@ func TestIdentityIsTheGuestsAndStable(t *testing.T) {
 	require.Equal(t, off, p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-1")["UUID"])
 }
 
-// The NICs of a machine stand in the order of its definition, with the same ids and MACs on and off.
+// NICs are listed in spec order.
 func TestInterfacesAreTheSameOnAndOff(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
 	const path = "/redfish/v1/Systems/cp2.rich.node.example/EthernetInterfaces"
-	look := func() (macs []string) {
-		ids := members(t, p, Admin, path)
+	readMACs := func() (macs []string) {
+		ids := memberIDs(t, p, Admin, path)
 		require.Equal(t, []string{"bridge0", "fast0", "default"}, ids)
 		for _, id := range ids {
 			nic := p.Get(t, Admin, path+"/"+id)
@@ -79,29 +78,28 @@ func TestInterfacesAreTheSameOnAndOff(t *testing.T) {
 		}
 		return macs
 	}
-	off := look()
+	off := readMACs()
 	require.Equal(t, []string{"02:00:00:AA:BB:01", "02:00:00:AA:BB:02", "02:00:00:AA:BB:03"}, off)
 	p.Reset(t, Admin, "cp2.rich.node.example", "On")
 	p.WaitPower(t, Admin, "cp2.rich.node.example", "On")
-	require.Equal(t, off, look())
+	require.Equal(t, off, readMACs())
 }
 
-// What is not known is null, and what there is none of is an empty collection.
-func TestTheUnknownIsNullAndNothingIsEmpty(t *testing.T) {
+func TestUnknownValuesAreNullAndMissingDevicesAreEmpty(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
 	nic := p.Get(t, Admin, "/redfish/v1/Systems/cp2.node-0/EthernetInterfaces/default")
 	require.Contains(t, nic, "MACAddress")
 	require.Nil(t, nic["MACAddress"])
-	require.Empty(t, members(t, p, Admin, "/redfish/v1/Systems/cp2.bare/EthernetInterfaces"))
-	require.Empty(t, members(t, p, Admin, "/redfish/v1/Systems/cp2.bare/Storage"))
+	require.Empty(t, memberIDs(t, p, Admin, "/redfish/v1/Systems/cp2.bare/EthernetInterfaces"))
+	require.Empty(t, memberIDs(t, p, Admin, "/redfish/v1/Systems/cp2.bare/Storage"))
 }
 
 // A system, its one manager and its chassis point at each other.
 func TestLinksAreConsistent(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
-	for _, id := range members(t, p, Admin, "/redfish/v1/Systems") {
+	for _, id := range memberIDs(t, p, Admin, "/redfish/v1/Systems") {
 		links := p.Get(t, Admin, "/redfish/v1/Systems/"+id)["Links"].(map[string]any)
 		require.Equal(t, []any{map[string]any{"@odata.id": "/redfish/v1/Managers/" + id}}, links["ManagedBy"])
 		require.Equal(t, []any{map[string]any{"@odata.id": "/redfish/v1/Chassis/" + id}}, links["Chassis"])
@@ -111,13 +109,13 @@ func TestLinksAreConsistent(t *testing.T) {
 	}
 }
 
-// All exposed machines are listed whatever their state, a new one within seconds, and a listed one can be read.
-func TestListedMeansReadableAndExposedMeansListed(t *testing.T) {
+// The collection follows creation, deletion and label changes.
+func TestExposedVMsAreListedAndReadable(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	p.SettleOdd(t)
-	client := virtOf(t, cluster).KubevirtV1().VirtualMachines("cp2")
-	listed := members(t, p, Admin, "/redfish/v1/Systems")
+	client := virtClient(t, cluster).KubevirtV1().VirtualMachines("cp2")
+	listed := memberIDs(t, p, Admin, "/redfish/v1/Systems")
 	require.Equal(t, []string{
 		"cp1.node-0", "cp1.node-1", "cp1.node-2", "cp2.bare", "cp2.crashing", "cp2.homeless", "cp2.node-0", "cp2.once",
 		"cp2.rich.node.example", "cp2.stubborn", "cp2.typed-off", "cp2.typed-on",
@@ -127,33 +125,32 @@ func TestListedMeansReadableAndExposedMeansListed(t *testing.T) {
 	}
 	require.Equal(t, http.StatusNotFound, p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.private", nil).Status)
 
-	fresh := vmOf(t, virtOf(t, cluster), "cp2", "bare").DeepCopy()
+	fresh := readVM(t, virtClient(t, cluster), "cp2", "bare").DeepCopy()
 	fresh.ObjectMeta = metav1.ObjectMeta{Name: "fresh", Labels: fresh.Labels}
 	fresh.Status = virtv1.VirtualMachineStatus{}
 	_, err := client.Create(t.Context(), fresh, metav1.CreateOptions{})
 	require.NoError(t, err)
 	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.fresh", nil).Status == http.StatusOK
-	}, patience, 5*time.Millisecond)
-	require.Contains(t, members(t, p, Admin, "/redfish/v1/Systems"), "cp2.fresh")
+	}, waitTimeout, 5*time.Millisecond)
+	require.Contains(t, memberIDs(t, p, Admin, "/redfish/v1/Systems"), "cp2.fresh")
 
 	require.NoError(t, client.Delete(t.Context(), "stubborn", metav1.DeleteOptions{}))
 	poll.Until(t, func() bool {
-		answer := p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil)
-		return answer.Status == http.StatusNotFound ||
-			answer.Body["Status"].(map[string]any)["State"] == "Disabled" && answer.Body["PowerState"] == "PoweringOff"
-	}, patience, 5*time.Millisecond)
+		resp := p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil)
+		return resp.Status == http.StatusNotFound ||
+			resp.Body["Status"].(map[string]any)["State"] == "Disabled" && resp.Body["PowerState"] == "PoweringOff"
+	}, waitTimeout, 5*time.Millisecond)
 	require.Equal(t, http.StatusConflict, p.Reset(t, Admin, "cp2.stubborn", "On").Status)
 
 	_, err = client.Patch(t.Context(), "typed-off", types.MergePatchType, []byte(`{"metadata":{"labels":{"exposed":null}}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
 	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.typed-off", nil).Status == http.StatusNotFound
-	}, patience, 5*time.Millisecond)
+	}, waitTimeout, 5*time.Millisecond)
 }
 
-// An instance type shows in the sizes of a machine that is on, and of one that is off.
-func TestInstanceTypesShowInTheSizes(t *testing.T) {
+func TestSizesComeFromInstanceTypes(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
 	for _, id := range []string{"cp2.typed-off", "cp2.typed-on"} {
@@ -161,20 +158,20 @@ func TestInstanceTypesShowInTheSizes(t *testing.T) {
 			system := p.Get(t, Admin, "/redfish/v1/Systems/"+id)
 			return system["MemorySummary"].(map[string]any)["TotalSystemMemoryGiB"] == 32.0 &&
 				system["ProcessorSummary"].(map[string]any)["LogicalProcessorCount"] == 8.0
-		}, patience, 10*time.Millisecond, id)
+		}, waitTimeout, 10*time.Millisecond, id)
 	}
 	off := p.Get(t, Admin, "/redfish/v1/Systems/cp2.typed-off")
 	require.Equal(t, "UEFI", off["Boot"].(map[string]any)["BootSourceOverrideMode"], "the preference asks for it")
 	require.InDelta(t, 1, off["ProcessorSummary"].(map[string]any)["Count"], 0, "the preference asks for cores")
 }
 
-// Drives have the sizes that the cluster's objects say, and none is shown before its size is known.
+// A drive is omitted until its size is known.
 func TestDrivesHaveTheirSizes(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
 	const gib = 1 << 30
 	sizes := map[string]float64{}
-	for _, storage := range members(t, p, Admin, "/redfish/v1/Systems/cp2.rich.node.example/Storage") {
+	for _, storage := range memberIDs(t, p, Admin, "/redfish/v1/Systems/cp2.rich.node.example/Storage") {
 		path := "/redfish/v1/Systems/cp2.rich.node.example/Storage/" + storage
 		drives := p.Get(t, Admin, path)["Drives"].([]any)
 		require.NotEmpty(t, drives)
@@ -186,39 +183,37 @@ func TestDrivesHaveTheirSizes(t *testing.T) {
 	require.Equal(t, map[string]float64{"root": 120 * gib, "lun": 20 * gib, "data": 10 * gib}, sizes)
 }
 
-// A caller sees the machines of the granted chassis and nothing else, by no URI and no method.
-func TestACallerSeesOnlyTheGrantedMachines(t *testing.T) {
+func TestUserSeesOnlyGrantedChassis(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
-	require.Equal(t, []string{"cp1.node-1"}, members(t, p, Operator, "/redfish/v1/Systems"))
-	require.Equal(t, []string{"cp1.node-1"}, members(t, p, Operator, "/redfish/v1/Managers"))
-	require.ElementsMatch(t, []string{"cp1.node-1", "single"}, members(t, p, Operator, "/redfish/v1/Chassis"))
+	require.Equal(t, []string{"cp1.node-1"}, memberIDs(t, p, Operator, "/redfish/v1/Systems"))
+	require.Equal(t, []string{"cp1.node-1"}, memberIDs(t, p, Operator, "/redfish/v1/Managers"))
+	require.ElementsMatch(t, []string{"cp1.node-1", "single"}, memberIDs(t, p, Operator, "/redfish/v1/Chassis"))
 	for _, path := range []string{
 		"/redfish/v1/Systems/cp1.node-0", "/redfish/v1/Systems/node-0", "/redfish/v1/Managers/cp1.node-0", "/redfish/v1/Chassis/cp1.node-0",
 		"/redfish/v1/Chassis/cp1", "/redfish/v1/Chassis/cp1/Systems/node-1", "/redfish/v1/Systems/cp2.private",
 	} {
 		hidden, absent := p.Do(t, Operator, http.MethodGet, path, nil), p.Do(t, Operator, http.MethodGet, path+"-absent", nil)
 		require.Equal(t, http.StatusNotFound, hidden.Status, path)
-		require.Equal(t, absent.Status, hidden.Status, "hidden is absent")
+		require.Equal(t, absent.Status, hidden.Status, "a hidden resource must look absent")
 	}
 	require.Equal(t, http.StatusNotFound, p.Reset(t, Operator, "cp1.node-0", "ForceOff").Status)
 	require.Equal(t, "On", p.Power(t, Admin, "cp1.node-0"))
 	require.Equal(t, http.StatusOK, p.Do(t, Operator, http.MethodGet, "/redfish/v1/Chassis/single/Systems/node-1", nil).Status)
 }
 
-// Several machines of one host are driven at the same time without touching each other.
-func TestMachinesDrivenInParallelDoNotMix(t *testing.T) {
+func TestParallelResetsOfDifferentVMsAreIndependent(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
 	var group sync.WaitGroup
 	for i, user := range []auth.UserName{Admin, Operator, Admin} {
 		id := []string{"cp1.node-0", "cp1.node-1", "cp1.node-2"}[i]
 		group.Go(func() {
-			for _, how := range []string{"ForceOff", "On"} {
-				if answer := p.Reset(t, user, id, how); answer.Status >= http.StatusMultipleChoices {
-					t.Errorf("%s of %s: %s", how, id, answer.Text)
+			for _, resetType := range []string{"ForceOff", "On"} {
+				if resp := p.Reset(t, user, id, resetType); resp.Status >= http.StatusMultipleChoices {
+					t.Errorf("%s of %s: %s", resetType, id, resp.Text)
 				}
-				want := map[string]string{"ForceOff": "Off", "On": "On"}[how]
+				want := map[string]string{"ForceOff": "Off", "On": "On"}[resetType]
 				p.WaitPower(t, user, id, want)
 			}
 		})
@@ -229,8 +224,7 @@ func TestMachinesDrivenInParallelDoNotMix(t *testing.T) {
 	}
 }
 
-// Many machines and many clients: answers come from memory, and the cluster is not asked.
-func TestFiveHundredMachinesAreServedFromMemory(t *testing.T) {
+func TestFiveHundredVMsAreServedFromMemory(t *testing.T) {
 	tier.Full(t, "500 VMs")
 	t.Parallel()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.Generate(500)})
@@ -241,7 +235,7 @@ func TestFiveHundredMachinesAreServedFromMemory(t *testing.T) {
 		chassis = append(chassis, auth.Chassis{Name: auth.ChassisName(ns), Namespace: ns})
 	}
 	p := Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: chassis, Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}})
-	ids := members(t, p, Admin, "/redfish/v1/Systems")
+	ids := memberIDs(t, p, Admin, "/redfish/v1/Systems")
 	require.Len(t, ids, 500)
 	before := p.Calls.Load()
 	var group sync.WaitGroup
@@ -249,7 +243,7 @@ func TestFiveHundredMachinesAreServedFromMemory(t *testing.T) {
 		group.Go(func() {
 			for i := range 25 {
 				if p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+ids[worker*25+i], nil).Status != http.StatusOK {
-					t.Error("a listed machine cannot be read")
+					t.Error("a listed system cannot be read")
 				}
 				p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems", nil)
 			}

@@ -25,55 +25,53 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Environment variables that ask for the tests on a real control plane: LAB_KUBECONFIG names a running one, any
-// value of LAB starts one of their own, with the gates of an older KubeVirt when LAB_GATES is off.
+// LAB_KUBECONFIG selects a running lab. Otherwise, setting LAB starts one, with an older KubeVirt's feature gates if
+// LAB_GATES is off.
 const (
 	labVariable           = "LAB"
 	labGatesVariable      = "LAB_GATES"
 	labKubeconfigVariable = "LAB_KUBECONFIG"
 )
 
-// Lab is a real control plane of Kubernetes and KubeVirt with imitated nodes and guests, see test/lab.
+// Lab is a real Kubernetes and KubeVirt control plane with fake nodes and guests; see test/lab.
 type Lab struct {
 	kubeconfig string
 	admin      *rest.Config
 	kube       kubernetes.Interface
 	virt       kubevirtclient.Interface
 	dynamic    dynamic.Interface
-	// own is true of a lab that ends with the tests, so that nothing in it has to be cleared away.
-	own bool
+	// A temporary lab is destroyed after the tests, so it needs no cleanup.
+	temporary bool
 }
 
-// lab is the one that the tests of this process share; nil without.
+// lab is shared by all tests. It may be nil.
 var lab *Lab
 
 const (
-	// spareNode is kept free of machines that do not ask for it, so that a test can lose it. A lab started for the
-	// tests has it.
+	// spareNode is reserved for the node failure test.
 	spareNode = "node-4"
 	labNodes  = "4"
-	// labParallel and simParallel are how many tests wait side by side, on either; they hardly compute.
+	// The default -parallel values are high because the tests mostly wait.
 	labParallel = "16"
 	simParallel = "12"
-	// spareTaint keeps others away from it.
-	spareTaint = "e2e-spare"
+	spareTaint  = "e2e-spare"
 )
 
-// RunWithLab runs the tests of a process. When the environment asks for it, they have a lab meanwhile.
+// RunWithLab runs the tests, with a lab if the environment requests one.
 func RunWithLab(m *testing.M) int {
 	defer func() { _ = os.RemoveAll(binaryDir) }()
-	kubeconfig, own, parallel := os.Getenv(labKubeconfigVariable), false, simParallel
+	kubeconfig, temporary, parallel := os.Getenv(labKubeconfigVariable), false, simParallel
 	stop := func(bool) error { return nil }
 	var err error
 	if kubeconfig == "" && os.Getenv(labVariable) != "" {
-		own = true
+		temporary = true
 		kubeconfig, stop, err = startLab()
 	}
 	if err == nil && kubeconfig != "" {
-		lab, err = connect(context.Background(), kubeconfig, own) // there is no test yet
+		lab, err = connect(context.Background(), kubeconfig, temporary) // there is no test yet
 		parallel = labParallel
 	}
-	_ = flag.Set("test.parallel", parallel) // a flag of the command line comes later and wins
+	_ = flag.Set("test.parallel", parallel) // the command line is parsed later and takes precedence
 	code := 1
 	if err == nil {
 		code = m.Run()
@@ -87,7 +85,7 @@ func RunWithLab(m *testing.M) int {
 	return code
 }
 
-// LabKubeconfig is the path of the administrator's kubeconfig. Without a lab the test is skipped.
+// LabKubeconfig returns the path of the admin kubeconfig. It skips the test if there is no lab.
 func LabKubeconfig(t testing.TB) string {
 	t.Helper()
 	if lab == nil {
@@ -96,22 +94,22 @@ func LabKubeconfig(t testing.TB) string {
 	return lab.kubeconfig
 }
 
-// LabPrograms is the folder of the lab's programs, of which `controlplane kubectl` is a kubectl.
+// LabPrograms returns the directory of the lab's binaries. `controlplane kubectl` acts as kubectl.
 var LabPrograms = sync.OnceValues(func() (string, error) { return labCommand("build") })
 
-// startLab starts a lab in a folder of its own and returns how to stop it, also when it has failed; all being
-// well its logs go too.
-func startLab() (kubeconfig string, stop func(well bool) error, err error) {
+// startLab starts a lab in a temporary directory. Call stop even after an error; it keeps the logs unless the tests
+// passed.
+func startLab() (kubeconfig string, stop func(passed bool) error, err error) {
 	state, err := os.MkdirTemp("", "kubevirt-redfish-lab-")
 	if err != nil {
-		return "", func(bool) error { return nil }, fmt.Errorf("a folder for the lab: %w", err)
+		return "", func(bool) error { return nil }, fmt.Errorf("failed to create the lab directory: %w", err)
 	}
-	stop = func(well bool) error {
+	stop = func(passed bool) error {
 		if _, err := labCommand("down", "--state", state, "--clean"); err != nil {
 			return err
 		}
-		if well {
-			return os.RemoveAll(state) //nolint:wrapcheck // says what it is about
+		if passed {
+			return os.RemoveAll(state)
 		}
 		fmt.Fprintln(os.Stderr, "the lab's logs are in", state)
 		return nil
@@ -120,10 +118,10 @@ func startLab() (kubeconfig string, stop func(well bool) error, err error) {
 	return kubeconfig, stop, err
 }
 
-// labCommand runs the lab's own program, which lives in another Go module, and returns what it prints.
+// labCommand runs the lab command, which is in another module, and returns its output.
 func labCommand(args ...string) (string, error) {
 	_, file, _, _ := runtime.Caller(0)
-	command := exec.Command("go", append([]string{"run", "-C", filepath.Join(filepath.Dir(file), "../lab"), "./cmd/lab"}, args...)...) //nolint:noctx // it bounds itself
+	command := exec.Command("go", append([]string{"run", "-C", filepath.Join(filepath.Dir(file), "../lab"), "./cmd/lab"}, args...)...) //nolint:noctx // it has its own timeouts
 	var out bytes.Buffer
 	command.Stdout, command.Stderr = &out, os.Stderr
 	if err := command.Run(); err != nil {
@@ -132,14 +130,14 @@ func labCommand(args ...string) (string, error) {
 	return strings.TrimSpace(out.String()), nil
 }
 
-// connect makes the clients, as the administrator, and what all tests share.
-func connect(ctx context.Context, kubeconfig string, own bool) (*Lab, error) {
+// connect creates admin clients and the shared ClusterRoles.
+func connect(ctx context.Context, kubeconfig string, temporary bool) (*Lab, error) {
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
 		return nil, fmt.Errorf("kubeconfig: %w", err)
 	}
 	config.QPS, config.WarningHandler = -1, rest.NoWarnings{}
-	l := &Lab{kubeconfig: kubeconfig, admin: config, own: own}
+	l := &Lab{kubeconfig: kubeconfig, admin: config, temporary: temporary}
 	if l.kube, err = kubernetes.NewForConfig(config); err != nil {
 		return nil, fmt.Errorf("client: %w", err)
 	}
@@ -152,7 +150,7 @@ func connect(ctx context.Context, kubeconfig string, own bool) (*Lab, error) {
 	if err := l.reserveSpare(ctx); err != nil {
 		return nil, err
 	}
-	for _, text := range []string{manifest("machines"), documentedRole} {
+	for _, text := range []string{readManifest("machines"), documentedRole} {
 		if err := l.apply(ctx, text); err != nil {
 			return nil, err
 		}
@@ -160,17 +158,17 @@ func connect(ctx context.Context, kubeconfig string, own bool) (*Lab, error) {
 	return l, nil
 }
 
-// reserveSpare keeps the spare node, if the lab has one, for the test that loses it.
+// reserveSpare taints the spare node, if there is one.
 func (l *Lab) reserveSpare(ctx context.Context) error {
 	nodes, err := l.kube.CoreV1().Nodes().List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + spareNode})
 	if err != nil || len(nodes.Items) == 0 {
-		return err //nolint:wrapcheck // says what it is about
+		return err
 	}
 	patch := fmt.Sprintf(`{"spec": {"taints": [{"key": %q, "effect": "NoSchedule"}]}}`, spareTaint)
 	return l.patchNode(ctx, spareNode, patch)
 }
 
-// apply does what kubectl apply does with the documents of a manifest.
+// apply applies each document of a manifest on the server side.
 func (l *Lab) apply(ctx context.Context, text string) error {
 	for document := range strings.SplitSeq(text, "\n---\n") {
 		var o unstructured.Unstructured

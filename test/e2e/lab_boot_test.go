@@ -11,82 +11,79 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-// bootedOn is a machine with an installer on its CD, and a product of its own.
-func (s *Space) bootedOn(t *testing.T, name string, m machine) *booted {
+// serveTestVM creates a VM with an installer CD and starts a server for it.
+func (s *Space) serveTestVM(t *testing.T, name string, m vmSpec) *testVM {
 	t.Helper()
-	if change := m.change; change != nil {
-		m.change = func(vm *virtv1.VirtualMachine) { withInstaller(vm); change(vm) }
+	if change := m.mutate; change != nil {
+		m.mutate = func(vm *virtv1.VirtualMachine) { withInstaller(vm); change(vm) }
 	} else {
-		m.change = withInstaller
+		m.mutate = withInstaller
 	}
-	s.create(t, name, m)
+	s.createVM(t, name, m)
 	p := s.Serve(t)
-	eventually(t, "KubeVirt has given the machine its UUID", func() bool {
+	eventually(t, "KubeVirt assigns a UUID", func() bool {
 		f := s.vm(name).Spec.Template.Spec.Domain.Firmware
 		return f != nil && f.UUID != ""
 	})
-	b := &booted{Product: p, namespace: s.Name, name: name, virt: s.virt, kube: s.kube}
-	b.learned(t)
-	b.user = *b.vm(t).Spec.Template
+	b := &testVM{Product: p, namespace: s.Name, name: name, virt: s.virt, kube: s.kube}
+	b.waitCapabilities(t)
+	b.original = *b.vm(t).Spec.Template
 	return b
 }
 
-// terminates reports whether the lab's KubeVirt has the reboot policy.
-func (s *Space) terminates(t *testing.T, name string) bool {
+func (s *Space) hasRebootPolicy(t *testing.T, name string) bool {
 	t.Helper()
 	patch := []byte(`[{"op":"add","path":"/spec/template/spec/domain/rebootPolicy","value":"Terminate"}]`)
 	_, err := s.virt.KubevirtV1().VirtualMachines(s.Name).Patch(t.Context(), name, types.JSONPatchType, patch, metav1.PatchOptions{DryRun: []string{metav1.DryRunAll}})
 	return err == nil
 }
 
-// The flow of an installer that reboots by itself, with gates on or off as the lab has them.
 func TestLabOnceBootsTheInstallerOnceAndThenTheDisk(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, OurRights)
-	b := s.bootedOn(t, "node", machine{})
-	installsOnce(t, b, s.terminates(t, "node"))
+	b := s.serveTestVM(t, "node", vmSpec{})
+	runInstallOnce(t, b, s.hasRebootPolicy(t, "node"))
 }
 
-// An override of a running machine, its next start, and the definition that a tool has put back meanwhile.
+// The override applies even if another tool has reverted the template.
 func TestLabOverrideWaitsForTheNextStart(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, OurRights)
-	b := s.bootedOn(t, "node", machine{strategy: on, knobs: map[string]string{guest.KeyContentOf + "iso": "live"}})
-	instance := s.runs(t, "node").UID
-	b.arm(t, "Once", "Cd")
-	require.Contains(t, b.orders(t), "root:2 iso:1 default:0")
-	b.wantsRestart(t, true)
-	b.revert(t)
-	b.wantsRestart(t, false) // the product has seen it
-	require.Equal(t, instance, s.uid("node"))
+	b := s.serveTestVM(t, "node", vmSpec{strategy: runAlways, annotations: map[string]string{guest.KeyContentOf + "iso": "live"}})
+	uid := s.waitRunning(t, "node").UID
+	b.setOverride(t, "Once", "Cd")
+	require.Contains(t, b.bootOrders(t), "root:2 iso:1 default:0")
+	b.waitRestartRequired(t, true)
+	b.revertTemplate(t)
+	b.waitRestartRequired(t, false) // the product has seen it
+	require.Equal(t, uid, s.vmiUID("node"))
 	b.reset(t, "ForceRestart")
-	eventually(t, "it came from the CD: "+b.boots(t), func() bool { return len(b.boots(t)) > len("new:none") })
-	require.Equal(t, "new:none new:iso", b.boots(t))
-	b.itsOwn(t)
+	eventually(t, "it boots from the CD: "+b.bootHistory(t), func() bool { return len(b.bootHistory(t)) > len("new:none") })
+	require.Equal(t, "new:none new:iso", b.bootHistory(t))
+	b.waitTemplateRestored(t)
 }
 
-// What cannot be written is refused by the real admission, and what we write is not: all parts at once.
-func TestLabTakesEveryPartOfAConfiguration(t *testing.T) {
+func TestLabAdmissionAcceptsAllBootSettings(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, OurRights)
-	b := s.bootedOn(t, "node", machine{change: func(vm *virtv1.VirtualMachine) { vm.Spec.Template.Spec.Domain.Devices.Disks = nil }})
+	b := s.serveTestVM(t, "node", vmSpec{mutate: func(vm *virtv1.VirtualMachine) { vm.Spec.Template.Spec.Domain.Devices.Disks = nil }})
 	terminate := ""
-	if s.terminates(t, "node") {
+	if s.hasRebootPolicy(t, "node") {
 		terminate = " Terminate"
 	}
 	for _, target := range []string{"Pxe", "Hdd"} {
-		b.arm(t, "Once", target)
+		b.setOverride(t, "Once", target)
 	}
-	require.Equal(t, "root:1 iso:2 default:0"+terminate, b.orders(t), "disks that KubeVirt would add have their order")
-	b.arm(t, "Disabled", "None")
-	b.itsOwn(t)
-	b.override(t, "Mode", "UEFI")
-	require.Equal(t, "Disabled None UEFI", b.boot(t))
+	require.Equal(t, "root:1 iso:2 default:0"+terminate, b.bootOrders(t), "implicit disks get a boot order too")
+	b.setOverride(t, "Disabled", "None")
+	b.waitTemplateRestored(t)
+	b.patchBoot(t, "Mode", "UEFI")
+	require.Equal(t, "Disabled None UEFI", b.overrideState(t))
 	require.False(t, *b.vm(t).Spec.Template.Spec.Domain.Firmware.Bootloader.EFI.SecureBoot)
 	a := b.Do(t, Admin, "PATCH", "/redfish/v1/Systems/"+b.id()+"/SecureBoot", map[string]any{"SecureBootEnable": true})
 	require.Less(t, a.Status, 300, a.Text)
 	require.True(t, *b.vm(t).Spec.Template.Spec.Domain.Firmware.Bootloader.EFI.SecureBoot)
-	b.override(t, "Mode", "Legacy")
-	require.Equal(t, "Disabled None Legacy", b.boot(t))
+	b.patchBoot(t, "Mode", "Legacy")
+	require.Equal(t, "Disabled None Legacy", b.overrideState(t))
 	require.Nil(t, b.vm(t).Spec.Template.Spec.Domain.Firmware.Bootloader.EFI)
 }

@@ -36,7 +36,7 @@ func (c oldCDI) RoundTrip(r *http.Request) (*http.Response, error) {
 	return c.RoundTripper.RoundTrip(r)
 }
 
-// importerLab is a product that runs its own importer on node-local storage, under the shipped role and admission policy.
+// importerLab is a server that runs its own importer on node-local storage, under the shipped role and admission policy.
 type importerLab struct {
 	*Space
 	product *Product
@@ -47,9 +47,9 @@ func newImporterLab(t *testing.T) *importerLab {
 	t.Helper()
 	s := NewSpace(t, OurRights)
 	rename := strings.NewReplacer("kubevirt-redfish-importer", s.Name, "serviceaccount:kubevirt-redfish", "serviceaccount:"+s.Name)
-	binding := strings.Replace(s.moved(manifest("importer")), "metadata:\n", "metadata:\n  namespace: "+s.Name+"\n", 1)
-	require.NoError(t, s.apply(t.Context(), rename.Replace(manifest("importer-role")+"---\n"+binding)))
-	s.awaitRights(t, authorizationv1.ResourceAttributes{Namespace: s.Name, Verb: "watch", Resource: "pods"})
+	binding := strings.Replace(s.withNamespace(readManifest("importer")), "metadata:\n", "metadata:\n  namespace: "+s.Name+"\n", 1)
+	require.NoError(t, s.apply(t.Context(), rename.Replace(readManifest("importer-role")+"---\n"+binding)))
+	s.waitPermissions(t, authorizationv1.ResourceAttributes{Namespace: s.Name, Verb: "watch", Resource: "pods"})
 	source := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(make([]byte, 1024)) }))
 	t.Cleanup(source.Close)
 	account := rest.CopyConfig(s.Account)
@@ -61,10 +61,10 @@ func newImporterLab(t *testing.T) *importerLab {
 	})}
 }
 
-func (l *importerLab) createWithImage(t *testing.T, name string, m machine) string {
+func (l *importerLab) createWithImage(t *testing.T, name string, m vmSpec) string {
 	t.Helper()
-	id := l.create(t, name, m)
-	l.product.found(t, id)
+	id := l.createVM(t, name, m)
+	l.product.waitSystem(t, id)
 	require.Equal(t, http.StatusAccepted, l.product.insert(t, id, l.image).Status)
 	return id
 }
@@ -89,7 +89,7 @@ func (l *importerLab) finishImport(t *testing.T, name string) *corev1.Pod {
 func TestLabImportersSpreadLikeTheirVMs(t *testing.T) {
 	t.Parallel()
 	l, group := newImporterLab(t), map[string]string{"cluster": "a"}
-	member := machine{change: func(vm *virtv1.VirtualMachine) {
+	member := vmSpec{mutate: func(vm *virtv1.VirtualMachine) {
 		vm.Spec.Template.ObjectMeta.Labels = group
 		vm.Spec.Template.Spec.Affinity = &corev1.Affinity{
 			PodAntiAffinity: &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{
@@ -107,7 +107,7 @@ func TestLabImportersSpreadLikeTheirVMs(t *testing.T) {
 	require.Len(t, nodes, 3)
 	for node, name := range nodes {
 		require.Less(t, l.reset(t, l.product, l.Name+"."+name, "On").Status, http.StatusMultipleChoices)
-		require.Equal(t, node, l.runs(t, name).Status.NodeName)
+		require.Equal(t, node, l.waitRunning(t, name).Status.NodeName)
 	}
 }
 
@@ -115,26 +115,26 @@ func TestLabMediumDoesNotPinAVMToANode(t *testing.T) {
 	t.Parallel()
 	l := newImporterLab(t)
 	for _, name := range []string{"cd", "hdd"} {
-		id := l.createWithImage(t, name, machine{})
+		id := l.createWithImage(t, name, vmSpec{})
 		elsewhere := `{"spec":{"template":{"spec":{"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[
 {"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"NotIn","values":["` + l.finishImport(t, name).Spec.NodeName + `"]}]}]}}}}}}}`
 		_, err := l.virt.KubevirtV1().VirtualMachines(l.Name).Patch(t.Context(), name, types.MergePatchType, []byte(elsewhere), metav1.PatchOptions{})
 		require.NoError(t, err)
 		if name == "cd" {
-			(&booted{Product: l.product, namespace: l.Name, name: name}).arm(t, "Once", "Cd")
+			(&testVM{Product: l.product, namespace: l.Name, name: name}).setOverride(t, "Once", "Cd")
 		}
 		require.Less(t, l.reset(t, l.product, id, "On").Status, http.StatusMultipleChoices)
 	}
 	moved := l.finishImport(t, "cd")
-	require.Equal(t, moved.Name, l.runs(t, "cd").Spec.Volumes[1].DataVolume.Name, "a boot medium is imported again")
-	require.Len(t, l.runs(t, "hdd").Spec.Volumes, 1, "any other medium is given up")
-	require.Contains(t, l.product.Do(t, Admin, http.MethodGet, cdOf(l.Name+".hdd"), nil).Text, "where the VM cannot run")
+	require.Equal(t, moved.Name, l.waitRunning(t, "cd").Spec.Volumes[1].DataVolume.Name, "a boot medium is imported again")
+	require.Len(t, l.waitRunning(t, "hdd").Spec.Volumes, 1, "any other medium is given up")
+	require.Contains(t, l.product.Do(t, Admin, http.MethodGet, cdURI(l.Name+".hdd"), nil).Text, "where the VM cannot run")
 }
 
 func TestLabServerCanCreateOnlyImporterPods(t *testing.T) {
 	t.Parallel()
 	l := newImporterLab(t)
-	l.createWithImage(t, "a", machine{})
+	l.createWithImage(t, "a", vmSpec{})
 	importer := l.finishImport(t, "a")
 	client, err := kubernetes.NewForConfig(l.Account)
 	require.NoError(t, err)

@@ -16,8 +16,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
-// gate reports whether the lab's KubeVirt has a feature gate on: it has all but those that it disables.
-func (l *Lab) gate(t *testing.T, name string) bool {
+// hasFeatureGate relies on the lab enabling every gate that is not explicitly disabled.
+func (l *Lab) hasFeatureGate(t *testing.T, name string) bool {
 	t.Helper()
 	found, err := l.dynamic.Resource(schema.GroupVersionResource{Group: "kubevirt.io", Version: "v1", Resource: "kubevirts"}).List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
@@ -27,7 +27,7 @@ func (l *Lab) gate(t *testing.T, name string) bool {
 	return !slices.Contains(disabled, name)
 }
 
-// serveMedia starts a product that imports images into volumes of the class.
+// serveMedia starts a server that imports images into volumes of the class.
 func (s *Space) serveMedia(t *testing.T, class string) *Product {
 	t.Helper()
 	return Start(t, Config{
@@ -37,8 +37,8 @@ func (s *Space) serveMedia(t *testing.T, class string) *Product {
 	})
 }
 
-// volumes are the names of the DataVolumes and claims in the namespace.
-func (s *Space) volumes(t *testing.T) []string {
+// mediaObjects lists the DataVolumes, PVCs and Secrets in the namespace.
+func (s *Space) mediaObjects(t *testing.T) []string {
 	t.Helper()
 	var names []string
 	for _, kind := range []schema.GroupVersionResource{
@@ -53,48 +53,48 @@ func (s *Space) volumes(t *testing.T) []string {
 	return names
 }
 
-// present waits until the running machine has the disc, or has it no more.
-func (s *Space) present(t *testing.T, name string, there bool) {
+// waitDisc waits until the disc is attached to or detached from the VMI.
+func (s *Space) waitDisc(t *testing.T, name string, present bool) {
 	t.Helper()
 	eventually(t, "the disc of "+name, func() bool {
 		vmi := s.vmi(name)
-		return vmi != nil && there == slices.ContainsFunc(vmi.Status.VolumeStatus, func(v virtv1.VolumeStatus) bool {
+		return vmi != nil && present == slices.ContainsFunc(vmi.Status.VolumeStatus, func(v virtv1.VolumeStatus) bool {
 			return v.Name == "kubevirt-redfish-cd" && v.Phase == virtv1.VolumeReady
 		})
 	})
 }
 
-func (p *Product) found(t *testing.T, id string) {
+func (p *Product) waitSystem(t *testing.T, id string) {
 	t.Helper()
-	eventually(t, id+" is known", func() bool { return p.Do(t, Admin, http.MethodGet, cdOf(id), nil).Status == http.StatusOK })
+	eventually(t, id+" is known", func() bool { return p.Do(t, Admin, http.MethodGet, cdURI(id), nil).Status == http.StatusOK })
 }
 
-// A machine that is off gets an image, boots it once, and loses it; on real admission, with the rights of our manifests.
+// Inserts an image into a stopped VM, boots it once and ejects it, in both binding modes.
 func TestLabBootsAnImage(t *testing.T) {
-	bothRights(t, func(t *testing.T, s *Space) {
+	forBothRoles(t, func(t *testing.T, s *Space) {
 		for _, class := range []string{"", "lab-local"} {
 			t.Run("class "+class, func(t *testing.T) {
 				name := "m" + class
-				id := s.create(t, name, machine{})
+				id := s.createVM(t, name, vmSpec{})
 				p, web := s.serveMedia(t, class), serveImages(t)
-				p.found(t, id)
+				p.waitSystem(t, id)
 				system := "/redfish/v1/Systems/" + id
 				require.Equal(t, http.StatusAccepted, p.insert(t, id, web.URL+"/slow/agent.iso").Status)
 				a := p.Do(t, Admin, http.MethodPatch, system, map[string]any{"Boot": map[string]any{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
 				require.Less(t, a.Status, http.StatusMultipleChoices, a.Text)
 				require.Contains(t, []int{http.StatusAccepted, http.StatusNoContent}, s.reset(t, p, id, "On").Status)
 				close(web.released)
-				s.runs(t, name)
+				s.waitRunning(t, name)
 				eventually(t, "it boots the CD", func() bool { return s.vmi(name).Annotations[guest.KeyBootedFrom] == "kubevirt-redfish-cd" })
-				eventually(t, "the override is spent", func() bool {
+				eventually(t, "the override is consumed", func() bool {
 					boot, _ := p.Get(t, Admin, system)["Boot"].(map[string]any)
 					return boot["BootSourceOverrideEnabled"] == "Disabled"
 				})
 				s.reset(t, p, id, "ForceOff")
-				s.gone(t, name)
+				s.waitStopped(t, name)
 				p.eject(t, id)
-				eventually(t, "nothing is left", func() bool { return len(s.volumes(t)) == 0 })
-				eventually(t, "the root disk is as it was", func() bool {
+				eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
+				eventually(t, "the root disk is restored", func() bool {
 					disks := s.vm(name).Spec.Template.Spec.Domain.Devices.Disks
 					return disks[0].Name == "root" && *disks[0].BootOrder == 1
 				})
@@ -103,95 +103,94 @@ func TestLabBootsAnImage(t *testing.T) {
 	})
 }
 
-// Where the import begins with the start, the instance does not wait for ever for a volume that has gone.
-func TestLabStartOutlivesItsMedium(t *testing.T) {
-	bothRights(t, func(t *testing.T, s *Space) {
-		id := s.create(t, "node", machine{})
+// With WaitForFirstConsumer, a VMI must not wait forever for a deleted volume.
+func TestLabStartDoesNotHangOnMissingMedia(t *testing.T) {
+	forBothRoles(t, func(t *testing.T, s *Space) {
+		id := s.createVM(t, "node", vmSpec{})
 		p, web := s.serveMedia(t, "lab-local"), serveImages(t)
-		p.found(t, id)
-		b := &booted{Product: p, namespace: s.Name, name: "node"}
+		p.waitSystem(t, id)
+		b := &testVM{Product: p, namespace: s.Name, name: "node"}
 		require.Equal(t, http.StatusAccepted, p.insert(t, id, web.URL+"/vanishing.iso").Status)
-		b.arm(t, "Once", "Cd")
+		b.setOverride(t, "Once", "Cd")
 		p.waitCd(t, id, "Enabled")
 		b.reset(t, "On")
 		p.waitCd(t, id, "Disabled")
-		require.Contains(t, s.shows(t, p, id, "Off Enabled Warning"), "404")
+		require.Contains(t, s.waitStatus(t, p, id, "Off Enabled Warning"), "404")
 		require.Equal(t, http.StatusConflict, p.Reset(t, Admin, id, "On").Status)
 
 		require.Equal(t, http.StatusAccepted, p.insert(t, id, web.URL+"/slow/agent.iso").Status)
 		p.waitCd(t, id, "Enabled")
 		b.reset(t, "On")
-		eventually(t, "an instance waits for the image", func() bool { return s.vmi("node") != nil })
+		eventually(t, "a VMI waits for the image", func() bool { return s.vmi("node") != nil })
 		p.eject(t, id)
-		s.runs(t, "node")
-		eventually(t, "nothing is left", func() bool { return len(s.volumes(t)) == 0 })
+		s.waitRunning(t, "node")
+		eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
 	})
 }
 
-// Into a running guest where KubeVirt can do that, else from the next start, and the device says which.
-func TestLabChangesDiscsOfARunningMachine(t *testing.T) {
+// Without hotplug, the change applies on the next start, and a condition says so.
+func TestLabChangesDiscsOfARunningVM(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, OurRights)
-	id := s.create(t, "node-0", machine{})
+	id := s.createVM(t, "node-0", vmSpec{})
 	p, web := s.serveMedia(t, ""), serveImages(t)
-	p.found(t, id)
-	hot := s.gate(t, "DeclarativeHotplugVolumes")
+	p.waitSystem(t, id)
+	hotplug := s.hasFeatureGate(t, "DeclarativeHotplugVolumes")
 	p.insert(t, id, web.URL+"/a.iso")
 	p.waitCd(t, id, "Enabled")
 	s.reset(t, p, id, "On")
-	instance := s.runs(t, "node-0").UID
+	uid := s.waitRunning(t, "node-0").UID
 	p.eject(t, id)
-	_, _, says := p.cdState(t, id)
-	if !hot {
-		require.Contains(t, says, "until its next start")
+	_, _, conditions := p.cdState(t, id)
+	if !hotplug {
+		require.Contains(t, conditions, "until its next start")
 	}
 	p.insert(t, id, web.URL+"/b.iso")
 	p.waitCd(t, id, "Enabled")
-	if hot {
-		s.present(t, "node-0", true)
-		eventually(t, "the device says nothing more", func() bool { _, _, says := p.cdState(t, id); return says == "null" })
+	if hotplug {
+		s.waitDisc(t, "node-0", true)
+		eventually(t, "the drive has no conditions", func() bool { _, _, conditions := p.cdState(t, id); return conditions == "null" })
 		p.eject(t, id)
-		s.present(t, "node-0", false)
+		s.waitDisc(t, "node-0", false)
 	} else {
-		_, _, says = p.cdState(t, id)
-		require.Contains(t, says, "from its next start")
+		_, _, conditions = p.cdState(t, id)
+		require.Contains(t, conditions, "from its next start")
 		p.eject(t, id)
 	}
-	require.Equal(t, instance, s.uid("node-0"), "it never restarted")
+	require.Equal(t, uid, s.vmiUID("node-0"), "it never restarted")
 	s.reset(t, p, id, "ForceOff")
-	s.gone(t, "node-0")
-	eventually(t, "nothing is left", func() bool { return len(s.volumes(t)) == 0 })
+	s.waitStopped(t, "node-0")
+	eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
 }
 
-func TestLabShowsWhatIsWrongWithASource(t *testing.T) {
+func TestLabImageSourceErrorsAreReported(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, OurRights)
-	id := s.create(t, "node-0", machine{})
+	id := s.createVM(t, "node-0", vmSpec{})
 	p, web := s.serveMedia(t, ""), serveImages(t)
-	p.found(t, id)
+	p.waitSystem(t, id)
 	require.Equal(t, http.StatusBadRequest, p.insert(t, id, web.URL+"/missing.iso").Status)
 	a := p.insert(t, id, "http://127.0.0.1:9/refused.iso")
 	require.Equal(t, http.StatusAccepted, a.Status, a.Text)
 	require.Equal(t, http.StatusAccepted, s.reset(t, p, id, "On").Status)
-	eventually(t, "the trouble is shown", func() bool { _, health, _ := p.cdState(t, id); return health == "Warning" })
+	eventually(t, "the drive reports a warning", func() bool { _, health, _ := p.cdState(t, id); return health == "Warning" })
 	require.Equal(t, "PoweringOn", p.Power(t, Admin, id))
 	s.reset(t, p, id, "ForceOff")
 	p.eject(t, id)
-	eventually(t, "nothing is left", func() bool { return len(s.volumes(t)) == 0 })
+	eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
 	require.Nil(t, s.vmi("node-0"))
 }
 
-// With the VM goes all that was made for it.
-func TestLabDeletedMachineTakesItsMediaAlong(t *testing.T) {
+func TestLabMediaIsDeletedWithItsVM(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, OurRights)
-	id := s.create(t, "node-0", machine{})
+	id := s.createVM(t, "node-0", vmSpec{})
 	p, web := s.serveMedia(t, ""), serveImages(t)
-	p.found(t, id)
-	a := p.Do(t, Admin, http.MethodPost, cdOf(id)+"/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": web.URL + "/a.iso", "UserName": "me", "Password": "s3cret"})
+	p.waitSystem(t, id)
+	a := p.Do(t, Admin, http.MethodPost, cdURI(id)+"/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": web.URL + "/a.iso", "UserName": "me", "Password": "s3cret"})
 	require.Equal(t, http.StatusAccepted, a.Status, a.Text)
 	p.waitCd(t, id, "Enabled")
-	require.Len(t, s.volumes(t), 3)
+	require.Len(t, s.mediaObjects(t), 3)
 	require.NoError(t, s.virt.KubevirtV1().VirtualMachines(s.Name).Delete(t.Context(), "node-0", metav1.DeleteOptions{}))
-	eventually(t, "nothing is left", func() bool { return len(s.volumes(t)) == 0 })
+	eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
 }

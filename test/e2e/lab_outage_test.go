@@ -11,21 +11,20 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// wire carries connections that can be cut.
-type wire struct {
+// faultyDialer simulates a network outage.
+type faultyDialer struct {
 	mu    sync.Mutex
 	down  bool
 	conns map[net.Conn]bool
 }
 
-var errCut = errors.New("the wire is cut")
+var errNetworkDown = errors.New("network is down")
 
-// dial is for [rest.Config].
-func (w *wire) dial(ctx context.Context, network, address string) (net.Conn, error) {
+func (w *faultyDialer) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.down {
-		return nil, errCut
+		return nil, errNetworkDown
 	}
 	conn, err := (&net.Dialer{}).DialContext(ctx, network, address)
 	if err == nil {
@@ -34,8 +33,8 @@ func (w *wire) dial(ctx context.Context, network, address string) (net.Conn, err
 	return conn, err
 }
 
-// cut ends all connections and refuses others, until it is mended.
-func (w *wire) cut(down bool) {
+// setDown closes all connections. New ones fail while down is set.
+func (w *faultyDialer) setDown(down bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.down = down
@@ -45,31 +44,30 @@ func (w *wire) cut(down bool) {
 	clear(w.conns)
 }
 
-// While the cluster is out of reach, reads go on and say so, and resets ask to be tried again; what happened
-// meanwhile is seen afterwards.
+// During an API outage, reads succeed with a warning and resets return 503. The cache catches up afterwards.
 func TestLabOutageIsSurvived(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, OurRights)
-	line := &wire{conns: map[net.Conn]bool{}}
-	s.Account.Dial = line.dial
+	dialer := &faultyDialer{conns: map[net.Conn]bool{}}
+	s.Account.Dial = dialer.dial
 	p := s.Serve(t)
-	id := s.create(t, "node-0", machine{strategy: on})
-	s.shows(t, p, id, "On Enabled OK")
+	id := s.createVM(t, "node-0", vmSpec{strategy: runAlways})
+	s.waitStatus(t, p, id, "On Enabled OK")
 
-	line.cut(true)
-	require.Contains(t, s.shows(t, p, id, "On Enabled Warning"), "cluster")
-	answer := s.reset(t, p, id, "ForceOff") // callCounter checks the deadline
-	require.Equal(t, http.StatusServiceUnavailable, answer.Status, answer.Text)
-	require.NotEmpty(t, answer.Header.Get("Retry-After"))
-	require.Contains(t, answer.Text, "cluster")
+	dialer.setDown(true)
+	require.Contains(t, s.waitStatus(t, p, id, "On Enabled Warning"), "cluster")
+	resp := s.reset(t, p, id, "ForceOff") // callCounter checks the deadline
+	require.Equal(t, http.StatusServiceUnavailable, resp.Status, resp.Text)
+	require.NotEmpty(t, resp.Header.Get("Retry-After"))
+	require.Contains(t, resp.Text, "cluster")
 	require.True(t, p.Backend.Ready())
 
-	other := s.create(t, "node-1", machine{})
+	other := s.createVM(t, "node-1", vmSpec{})
 	s.stop(t, "node-0", new(int64))
-	s.gone(t, "node-0")
-	line.cut(false)
-	s.shows(t, p, id, "Off Enabled OK")
-	s.shows(t, p, other, "Off Enabled OK")
-	s.accepted(t, p, id, "On")
-	s.shows(t, p, id, "On Enabled OK")
+	s.waitStopped(t, "node-0")
+	dialer.setDown(false)
+	s.waitStatus(t, p, id, "Off Enabled OK")
+	s.waitStatus(t, p, other, "Off Enabled OK")
+	s.mustReset(t, p, id, "On")
+	s.waitStatus(t, p, id, "On Enabled OK")
 }

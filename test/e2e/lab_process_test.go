@@ -11,7 +11,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
-// kubeconfig writes that of the service account.
+// kubeconfig writes the service account's kubeconfig and returns its path.
 func (s *Space) kubeconfig(t *testing.T) string {
 	t.Helper()
 	file := clientcmdapi.NewConfig()
@@ -24,23 +24,22 @@ func (s *Space) kubeconfig(t *testing.T) string {
 	return path
 }
 
-// The program, killed in the moment in which it has accepted a power-on that has to wait, carries it out after a
-// restart.
+// A pending start that was accepted just before a crash completes after the restart.
 func TestLabKilledProcessLosesNothing(t *testing.T) {
-	bothRights(t, func(t *testing.T, s *Space) {
+	forBothRoles(t, func(t *testing.T, s *Space) {
 		config := filepath.Join(t.TempDir(), "config.yaml")
-		write(t, config, strings.ReplaceAll(document("password-A"), "namespace: cp1", "namespace: "+s.Name))
+		writeFile(t, config, strings.ReplaceAll(configYAML("password-A"), "namespace: cp1", "namespace: "+s.Name))
 		args := []string{"--config", config, "--kubeconfig", s.kubeconfig(t)}
-		id := s.create(t, "node-0", stubborn(on))
-		before := s.runs(t, "node-0").UID
+		id := s.createVM(t, "node-0", acpiIgnoringVM(runAlways))
+		before := s.waitRunning(t, "node-0").UID
 		program, e := Serving(t, nil, args...)
 		system := func() string {
 			status, text := e.get(t, e.URL+"/redfish/v1/Systems/"+id, "operator1", "password-A")
 			require.Equal(t, http.StatusOK, status, text)
 			return text
 		}
-		reset := func(how string) int {
-			status, text := e.do(t, http.MethodPost, e.URL+"/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", "operator1", "password-A", `{"ResetType": "`+how+`"}`)
+		reset := func(resetType string) int {
+			status, text := e.do(t, http.MethodPost, e.URL+"/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", "operator1", "password-A", `{"ResetType": "`+resetType+`"}`)
 			require.Less(t, status, 300, text)
 			return status
 		}
@@ -50,9 +49,9 @@ func TestLabKilledProcessLosesNothing(t *testing.T) {
 		require.Equal(t, http.StatusAccepted, reset("On"))
 		program.Kill()
 
-		s.gone(t, "node-0") // nobody starts it while the program is away
+		s.waitStopped(t, "node-0") // stays off while the server is down
 		program, e = Serving(t, nil, args...)
-		after := s.runs(t, "node-0").UID
+		after := s.waitRunning(t, "node-0").UID
 		require.NotEqual(t, before, after)
 		eventually(t, id+" is shown as on", func() bool { return strings.Contains(system(), `"PowerState":"On"`) })
 		require.Equal(t, 0, program.Terminate(t))

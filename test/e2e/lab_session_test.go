@@ -12,11 +12,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// With our rights, which name the two Secrets, replicas on a real API server share sessions and created accounts.
+// The shipped role grants access to the two Secrets by name.
 func TestLabReplicasShareSessionsAndAccounts(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, OurRights)
-	s.awaitRights(t, authorizationv1.ResourceAttributes{Namespace: s.Name, Verb: "watch", Resource: "secrets", Name: "kubevirt-redfish-sessions"})
+	s.waitPermissions(t, authorizationv1.ResourceAttributes{Namespace: s.Name, Verb: "watch", Resource: "secrets", Name: "kubevirt-redfish-sessions"})
 	c := Config{
 		Cluster: s.Account, Chassis: []auth.Chassis{{Name: auth.ChassisName(s.Name), Namespace: s.Name}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}, Namespace: s.Name,
@@ -24,12 +24,12 @@ func TestLabReplicasShareSessionsAndAccounts(t *testing.T) {
 	a, b := Start(t, c), Start(t, c)
 	created := a.Do(t, Admin, http.MethodPost, accountsURI, map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "Operator"})
 	require.Equal(t, http.StatusCreated, created.Status, created.Text)
-	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, waitTimeout, 10*time.Millisecond)
 	session := logIn(t, b, "made", "pw-A-long")
 	require.Equal(t, http.StatusOK, session.status(t, a, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusOK, a.Do(t, Admin, http.MethodPatch, accountsURI+"/made", map[string]string{"Password": "pw-B-long"}).Status)
 	require.Equal(t, http.StatusUnauthorized, session.status(t, a, "/redfish/v1/Systems"))
-	poll.Until(t, func() bool { return session.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return session.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, 10*time.Millisecond)
 	later := Start(t, c)
 	logIn(t, later, "made", "pw-B-long")
 	for _, p := range []*Product{a, b, later} {
@@ -38,8 +38,8 @@ func TestLabReplicasShareSessionsAndAccounts(t *testing.T) {
 	}
 }
 
-// With the documented rights sessions live in memory, and no account can be created.
-func TestLabSessionsWithoutRightsLiveInMemory(t *testing.T) {
+// Accounts cannot be created either.
+func TestLabSessionsStayInMemoryWithoutPermission(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, DocumentedRights)
 	p := Start(t, Config{

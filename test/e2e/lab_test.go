@@ -13,22 +13,22 @@ func TestMain(m *testing.M) {
 	os.Exit(RunWithLab(m))
 }
 
-// bothRights runs a test once with our rights and once with those that are documented.
-func bothRights(t *testing.T, test func(*testing.T, *Space)) {
+// forBothRoles runs test under the shipped and the legacy ClusterRole.
+func forBothRoles(t *testing.T, test func(*testing.T, *Space)) {
 	t.Parallel()
-	for _, rights := range []Rights{OurRights, DocumentedRights} {
-		t.Run(string(rights), func(t *testing.T) {
+	for _, role := range []Rights{OurRights, DocumentedRights} {
+		t.Run(string(role), func(t *testing.T) {
 			t.Parallel()
-			test(t, NewSpace(t, rights))
+			test(t, NewSpace(t, role))
 		})
 	}
 }
 
 func TestLabGofishReadsAndPowerCycles(t *testing.T) {
-	bothRights(t, func(t *testing.T, s *Space) {
-		id := s.create(t, "node-0", machine{})
+	forBothRoles(t, func(t *testing.T, s *Space) {
+		id := s.createVM(t, "node-0", vmSpec{})
 		p := s.Serve(t)
-		eventually(t, "the machine is there", func() bool { return p.Do(t, Admin, "GET", "/redfish/v1/Systems/"+id, nil).Status == 200 })
+		eventually(t, "the system exists", func() bool { return p.Do(t, Admin, "GET", "/redfish/v1/Systems/"+id, nil).Status == 200 })
 		gofishReadsAndPowerCycles(t, p, id)
 	})
 }

@@ -26,21 +26,20 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// Rights are what a product may do on the lab: the name of a ClusterRole.
+// Rights names the ClusterRole that a server has on the lab.
 type Rights string
 
 const (
-	// OurRights are those of manifests.
+	// OurRights is the role in the shipped manifests.
 	OurRights Rights = "kubevirt-redfish-role"
-	// DocumentedRights are those of installations that change the image alone.
+	// DocumentedRights is the legacy role, which installations keep if they only replace the image.
 	DocumentedRights Rights = "documented"
 )
 
 //go:embed testdata/documented-clusterrole.yaml
 var documentedRole string
 
-// manifest is one of our own.
-func manifest(name string) string {
+func readManifest(name string) string {
 	text, err := manifests.Files.ReadFile("rbac/" + name + ".yaml")
 	if err != nil {
 		text, err = manifests.Files.ReadFile("base/server/" + name + ".yaml")
@@ -51,59 +50,59 @@ func manifest(name string) string {
 	return string(text)
 }
 
-// Space is a namespace of one test on the lab, with the machines and the service account of the product.
+// Space is one test's namespace on the lab. It holds the VMs and the server's service account.
 type Space struct {
 	*Lab
-	// Name of the namespace; it is also that of the chassis with all its machines.
+	// Name is the name of the namespace and of its chassis.
 	Name string
-	// Account reaches the lab as the product does: with the token of its service account.
+	// Account authenticates as the server's service account.
 	Account *rest.Config
 
-	rights    Rights
-	vms, vmis watched
+	role      Rights
+	vms, vmis objectCache
 }
 
-// NewSpace makes a namespace until the test ends. Without a lab the test is skipped.
-func NewSpace(t *testing.T, rights Rights) *Space {
+// NewSpace creates a namespace for the test. It skips the test if there is no lab.
+func NewSpace(t *testing.T, role Rights) *Space {
 	t.Helper()
 	LabKubeconfig(t)
 	namespaces := lab.kube.CoreV1().Namespaces()
-	made, err := namespaces.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "e2e-"}}, metav1.CreateOptions{})
+	created, err := namespaces.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "e2e-"}}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	s := &Space{Lab: lab, Name: made.Name, rights: rights}
+	s := &Space{Lab: lab, Name: created.Name, role: role}
 	t.Cleanup(func() {
-		if !s.own {
+		if !s.temporary {
 			require.NoError(t, namespaces.Delete(context.WithoutCancel(t.Context()), s.Name, metav1.DeleteOptions{}))
 		}
 	})
 	s.install(t)
 	s.Account = s.login(t)
-	s.awaitRights(t, ofMachines(s.Name), ofSecrets(s.Name))
+	s.waitPermissions(t, watchVMsAccess(s.Name), createSecretsAccess(s.Name))
 	s.vms = s.watch(t, "virtualmachines", &virtv1.VirtualMachine{})
 	s.vmis = s.watch(t, "virtualmachineinstances", &virtv1.VirtualMachineInstance{})
 	return s
 }
 
-// install applies our manifests as they are but for the namespace, and for the role under other rights.
+// install applies the shipped RBAC manifests with the test's namespace and role.
 func (s *Space) install(t *testing.T) {
 	t.Helper()
-	for _, text := range []string{s.moved(manifest("serviceaccount")), s.moved(manifest("own")), s.bindingIn(s.Name)} {
+	for _, text := range []string{s.withNamespace(readManifest("serviceaccount")), s.withNamespace(readManifest("own")), s.bindingIn(s.Name)} {
 		require.NoError(t, s.apply(t.Context(), text))
 	}
 }
 
-// bindingIn gives the account the rights in the namespace.
+// bindingIn returns a RoleBinding that grants the role in namespace.
 func (s *Space) bindingIn(namespace string) string {
-	text := strings.Replace(s.moved(manifest("bind-namespace")), string(OurRights), string(s.rights), 1)
+	text := strings.Replace(s.withNamespace(readManifest("bind-namespace")), string(OurRights), string(s.role), 1)
 	return strings.Replace(text, "metadata:\n", "metadata:\n  namespace: "+namespace+"\n", 1)
 }
 
-// moved is a manifest with the test's namespace in the place of ours.
-func (s *Space) moved(text string) string {
+// withNamespace moves a manifest to the test's namespace.
+func (s *Space) withNamespace(text string) string {
 	return strings.ReplaceAll(text, "namespace: kubevirt-redfish", "namespace: "+s.Name)
 }
 
-// login is the service account with a token.
+// login returns a client configuration with a service account token.
 func (s *Space) login(t *testing.T) *rest.Config {
 	t.Helper()
 	request, err := s.kube.CoreV1().ServiceAccounts(s.Name).CreateToken(t.Context(), "kubevirt-redfish", &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
@@ -113,43 +112,42 @@ func (s *Space) login(t *testing.T) *rest.Config {
 	return account
 }
 
-// awaitRights waits until the API server has taken note of the bindings.
-func (s *Space) awaitRights(t *testing.T, needed ...authorizationv1.ResourceAttributes) {
+// waitPermissions waits for RBAC bindings to take effect.
+func (s *Space) waitPermissions(t *testing.T, needed ...authorizationv1.ResourceAttributes) {
 	t.Helper()
 	client, err := kubernetes.NewForConfig(s.Account)
 	require.NoError(t, err)
-	for _, right := range needed {
-		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &right}}
+	for _, permission := range needed {
+		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &permission}}
 		poll.Until(t, func() bool {
-			answer, err := client.AuthorizationV1().SelfSubjectAccessReviews().Create(t.Context(), review, metav1.CreateOptions{})
-			return err == nil && answer.Status.Allowed
-		}, patience, 50*time.Millisecond, "%s may not %s", right.Resource, right.Verb)
+			resp, err := client.AuthorizationV1().SelfSubjectAccessReviews().Create(t.Context(), review, metav1.CreateOptions{})
+			return err == nil && resp.Status.Allowed
+		}, waitTimeout, 50*time.Millisecond, "%s: %s is still denied", permission.Resource, permission.Verb)
 	}
 }
 
-// ofMachines and ofSecrets are rights from each of the two bindings.
-func ofMachines(namespace string) authorizationv1.ResourceAttributes {
+// watchVMsAccess and createSecretsAccess each probe one of the two bindings.
+func watchVMsAccess(namespace string) authorizationv1.ResourceAttributes {
 	return authorizationv1.ResourceAttributes{Namespace: namespace, Verb: "watch", Group: "kubevirt.io", Resource: "virtualmachines"}
 }
 
-func ofSecrets(namespace string) authorizationv1.ResourceAttributes {
+func createSecretsAccess(namespace string) authorizationv1.ResourceAttributes {
 	return authorizationv1.ResourceAttributes{Namespace: namespace, Verb: "create", Resource: "secrets"}
 }
 
-// watched are the objects of one kind in a namespace as a watch keeps them: asking the API server again and
-// again would keep the lab from its work.
-type watched struct {
+// objectCache is an informer cache. Polling the API server instead would slow the lab down.
+type objectCache struct {
 	namespace string
 	store     clientcache.Store
 }
 
-// get is the object of that name; nil when there is none.
-func (w watched) get(name string) any {
-	object, _, _ := w.store.GetByKey(w.namespace + "/" + name) // a store in memory has no errors
+// get returns the named object, or nil.
+func (w objectCache) get(name string) any {
+	object, _, _ := w.store.GetByKey(w.namespace + "/" + name) // never fails
 	return object
 }
 
-func (s *Space) watch(t *testing.T, resource string, kind runtime.Object) watched {
+func (s *Space) watch(t *testing.T, resource string, kind runtime.Object) objectCache {
 	t.Helper()
 	store, controller := clientcache.NewInformerWithOptions(clientcache.InformerOptions{
 		ListerWatcher: clientcache.NewListWatchFromClient(s.virt.KubevirtV1().RESTClient(), resource, s.Name, fields.Everything()),
@@ -160,10 +158,10 @@ func (s *Space) watch(t *testing.T, resource string, kind runtime.Object) watche
 	go func() { defer close(done); controller.RunWithContext(ctx) }()
 	t.Cleanup(func() { cancel(); <-done })
 	require.True(t, clientcache.WaitForCacheSync(t.Context().Done(), controller.HasSynced))
-	return watched{s.Name, store}
+	return objectCache{s.Name, store}
 }
 
-// Serve starts a product for the machines of the namespace, as its service account.
+// Serve starts a server for the namespace, using its service account.
 func (s *Space) Serve(t *testing.T) *Product {
 	t.Helper()
 	p := Start(t, Config{
@@ -186,14 +184,14 @@ func (s *Space) Serve(t *testing.T) *Product {
 	return p
 }
 
-// reset posts ComputerSystem.Reset. Unlike [Product.Reset] it says nothing about the time, which other tests take.
-func (s *Space) reset(t *testing.T, p *Product, id, how string) Answer {
+// reset is like [Product.Reset] without the time limit, because other tests load the lab.
+func (s *Space) reset(t *testing.T, p *Product, id, resetType string) Answer {
 	t.Helper()
-	return p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": how})
+	return p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
 }
 
 // patchNode applies a merge patch.
 func (l *Lab) patchNode(ctx context.Context, name, patch string) error {
 	_, err := l.kube.CoreV1().Nodes().Patch(ctx, name, types.MergePatchType, []byte(patch), metav1.PatchOptions{})
-	return err //nolint:wrapcheck // says what it is about
+	return err
 }

@@ -6,27 +6,27 @@ import (
 	"sync"
 )
 
-// Log collects log records.
+// Log collects output. It is safe for concurrent use.
 type Log struct {
 	mu   sync.Mutex
 	text bytes.Buffer
 }
 
-// Write takes one record.
+// Write implements io.Writer.
 func (l *Log) Write(b []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.text.Write(b) //nolint:wrapcheck // never fails
+	return l.text.Write(b)
 }
 
-// String is everything so far.
+// String returns the output so far.
 func (l *Log) String() string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.text.String()
 }
 
-// Records are the records with that message.
+// Records returns the JSON log entries with the given message.
 func (l *Log) Records(message string) []map[string]any {
 	var found []map[string]any
 	for line := range bytes.Lines([]byte(l.String())) {

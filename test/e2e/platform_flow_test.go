@@ -32,7 +32,7 @@ const waitingInstaller = "installer after=0s then=stay"
 // it what to wait for.
 type platformFlow struct {
 	name string
-	play func(t *testing.T, c *client, want installResult) installResult
+	play func(t *testing.T, c *flowClient, want installResult) installResult
 	want func(platformCase) installResult
 }
 
@@ -44,8 +44,8 @@ var platformFlows = []platformFlow{
 
 // wantAfterReboot is the disk if the reboot may end the VMI, or if the disk can be first in the boot order.
 func wantAfterReboot(pc platformCase) installResult {
-	terminates := pc.platform.options.Gates["RebootPolicy"] && pc.strategy.annotated == ""
-	if !terminates && (pc.history == historyLiveISO || pc.history == historyOS) {
+	hasRebootPolicy := pc.platform.options.Gates["RebootPolicy"] && pc.strategy.annotated == ""
+	if !hasRebootPolicy && (pc.history == historyLiveISO || pc.history == historyOS) {
 		return bootsInstaller
 	}
 	return bootsDisk
@@ -60,19 +60,19 @@ func wantAfterPowerOff(pc platformCase) installResult {
 }
 
 // play creates the VM and installs it. Whatever the result, a power cycle must lead to the disk.
-func (pc platformCase) play(t *testing.T, b *booted) installResult {
+func (pc platformCase) play(t *testing.T, b *testVM) installResult {
 	vms := b.virt.KubevirtV1().VirtualMachines(b.namespace)
-	_, err := vms.Create(t.Context(), machine{strategy: pc.strategy.spec, change: pc.customize}.object(b.name), metav1.CreateOptions{})
+	_, err := vms.Create(t.Context(), vmSpec{strategy: pc.strategy.spec, mutate: pc.customize}.build(b.name), metav1.CreateOptions{})
 	require.NoError(t, err)
 	eventually(t, "the System exists", func() bool {
 		return b.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+b.id(), nil).Status == http.StatusOK
 	})
-	c := &client{booted: b, isoServer: serveISO(t)}
+	c := &flowClient{testVM: b, isoServer: serveISO(t)}
 	pc.playHistory(t, c)
 	c.publish(waitingInstaller)
 	want := pc.flow.want(pc)
 	got := pc.flow.play(t, c, want)
-	require.Equal(t, want, got, "boots: %s", c.boots(t))
+	require.Equal(t, want, got, "boots: %s", c.bootHistory(t))
 	c.forceOff(t)
 	require.Equal(t, "root", c.nextBoot(t, func() { c.reset(t, "On") }))
 	require.NoError(t, vms.Delete(t.Context(), b.name, metav1.DeleteOptions{}))
@@ -84,7 +84,7 @@ func (pc platformCase) customize(vm *virtv1.VirtualMachine) {
 	withoutCD(vm)
 	vm.Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:00:00:01"
 	if pc.firmware == "UEFI" {
-		uefi().change(vm)
+		uefiVM().mutate(vm)
 	}
 	if pc.flow.name == "PXE" {
 		vm.Spec.Template.ObjectMeta.Annotations[guest.KeyContentOf+"default"] = waitingInstaller
@@ -101,9 +101,9 @@ func (pc platformCase) customize(vm *virtv1.VirtualMachine) {
 }
 
 // playHistory leaves the VM off, with an empty drive.
-func (pc platformCase) playHistory(t *testing.T, c *client) {
+func (pc platformCase) playHistory(t *testing.T, c *flowClient) {
 	if pc.strategy.spec == virtv1.RunStrategyRerunOnFailure { // KubeVirt starts it when it is created
-		c.up(t)
+		c.waitRunning(t)
 		c.forceOff(t)
 	}
 	switch pc.history {
@@ -114,8 +114,8 @@ func (pc platformCase) playHistory(t *testing.T, c *client) {
 		require.Equal(t, "root", c.nextBoot(t, func() { c.reset(t, "On") }))
 	case historyLiveISO, historyDiskFirst:
 		c.publish("live")
-		require.Equal(t, virtualCD, c.nextBoot(t, func() { c.threeCalls(t, "On") }))
-		c.spent(t)
+		require.Equal(t, virtualCD, c.nextBoot(t, func() { c.insertAndBoot(t, "On") }))
+		c.waitOverrideConsumed(t)
 	}
 	c.forceOff(t)
 	c.eject(t, c.id())
@@ -123,19 +123,19 @@ func (pc platformCase) playHistory(t *testing.T, c *client) {
 
 const virtualCD = "kubevirt-redfish-cd"
 
-func playISO(t *testing.T, c *client, want installResult) installResult {
-	c.installFrom(t, virtualCD, func() { c.threeCalls(t, "On") })
+func playISO(t *testing.T, c *flowClient, want installResult) installResult {
+	c.installFrom(t, virtualCD, func() { c.insertAndBoot(t, "On") })
 	return c.rebootInstaller(t, want)
 }
 
-func playPXE(t *testing.T, c *client, want installResult) installResult {
+func playPXE(t *testing.T, c *flowClient, want installResult) installResult {
 	c.bootFrom(t, "Pxe", "Once")
 	c.installFrom(t, "default", func() { c.reset(t, "On") })
 	return c.rebootInstaller(t, want)
 }
 
 // playIronic follows Ironic's direct deploy interface, which selects the disk and ejects before its agent powers off.
-func playIronic(t *testing.T, c *client, want installResult) installResult {
+func playIronic(t *testing.T, c *flowClient, want installResult) installResult {
 	selfSigned := httptest.NewTLSServer(c.isoServer)
 	t.Cleanup(selfSigned.Close)
 	a := c.insert(t, c.id(), selfSigned.URL+"/boot.iso")
@@ -148,33 +148,33 @@ func playIronic(t *testing.T, c *client, want installResult) installResult {
 	return c.endInstaller(t, "shutdown", want)
 }
 
-func (c *client) forceOff(t *testing.T) {
+func (c *flowClient) forceOff(t *testing.T) {
 	t.Helper()
 	c.reset(t, "ForceOff")
 	c.WaitPower(t, Admin, c.id(), "Off")
 }
 
 // nextBoot returns the device that the guest boots from after start.
-func (c *client) nextBoot(t *testing.T, start func()) string {
+func (c *flowClient) nextBoot(t *testing.T, start func()) string {
 	t.Helper()
-	before := c.boots(t)
+	before := c.bootHistory(t)
 	start()
-	eventually(t, "a boot follows "+before, func() bool { return c.boots(t) != before })
-	c.up(t)
-	_, device, _ := strings.Cut(strings.TrimPrefix(c.boots(t), before), ":")
+	eventually(t, "a boot follows "+before, func() bool { return c.bootHistory(t) != before })
+	c.waitRunning(t)
+	_, device, _ := strings.Cut(strings.TrimPrefix(c.bootHistory(t), before), ":")
 	return device
 }
 
 // installFrom waits until the installer on the device has written the disk.
-func (c *client) installFrom(t *testing.T, device string, start func()) {
+func (c *flowClient) installFrom(t *testing.T, device string, start func()) {
 	t.Helper()
 	require.Equal(t, device, c.nextBoot(t, start))
-	eventually(t, "the disk is written", func() bool { return c.annotation(t, guest.KeyInstalled) == "root" })
-	c.spent(t)
+	eventually(t, "the disk is written", func() bool { return c.vmiAnnotation(t, guest.KeyInstalled) == "root" })
+	c.waitOverrideConsumed(t)
 }
 
 // rebootInstaller also checks that the System warns beforehand if, and only if, the installer boots again.
-func (c *client) rebootInstaller(t *testing.T, want installResult) installResult {
+func (c *flowClient) rebootInstaller(t *testing.T, want installResult) installResult {
 	t.Helper()
 	if want == bootsInstaller { // the Warning follows the patch that restores the boot order
 		eventually(t, "the System warns", func() bool { return strings.Contains(c.conditions(t), " again") })
@@ -186,26 +186,26 @@ func (c *client) rebootInstaller(t *testing.T, want installResult) installResult
 }
 
 // endInstaller makes the guest reboot or shut down and observes what follows. A VM that is expected to boot gets
-// more time before it counts as off, so that a slow machine cannot fail the test.
-func (c *client) endInstaller(t *testing.T, action string, want installResult) installResult {
+// more time before it counts as off, so that a slow host cannot fail the test.
+func (c *flowClient) endInstaller(t *testing.T, action string, want installResult) installResult {
 	t.Helper()
 	limit := 30 * time.Second
 	if want == staysOff {
 		limit = 500 * time.Millisecond
 	}
-	before, lastOn := c.boots(t), time.Now()
-	c.does(t, action)
+	before, lastOn := c.bootHistory(t), time.Now()
+	c.triggerGuest(t, action)
 	eventually(t, "the VM boots or stays off", func() bool {
 		if c.Power(t, Admin, c.id()) != "Off" {
 			lastOn = time.Now()
 		}
-		return time.Since(lastOn) > limit || c.boots(t) != before
+		return time.Since(lastOn) > limit || c.bootHistory(t) != before
 	})
-	_, device, booted := strings.Cut(strings.TrimPrefix(c.boots(t), before), ":")
+	_, device, booted := strings.Cut(strings.TrimPrefix(c.bootHistory(t), before), ":")
 	if !booted {
 		return staysOff
 	}
-	c.up(t)
+	c.waitRunning(t)
 	if device == "root" {
 		return bootsDisk
 	}

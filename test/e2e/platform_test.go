@@ -133,20 +133,20 @@ func (p *platform) run(t *testing.T, cases []platformCase, results platformResul
 	running.Wait()
 }
 
-// start runs the platform and a product that accepts self-signed image servers.
-func (p *platform) start(t *testing.T) *booted {
+// start runs the platform and a server that accepts self-signed image servers.
+func (p *platform) start(t *testing.T) *testVM {
 	t.Helper()
 	options := p.options
-	options.Fleet, options.Delays, options.Program = sim.DefaultFleet(), &sim.Delays{}, runsImporter
+	options.Fleet, options.Delays, options.Program = sim.DefaultFleet(), &sim.Delays{}, runImporter
 	cluster, err := sim.Start(t.Context(), options)
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
-	b := &booted{namespace: "cp1", virt: virtOf(t, cluster), kube: kubernetes.NewForConfigOrDie(cluster.RESTConfig())}
+	b := &testVM{namespace: "cp1", virt: virtClient(t, cluster), kube: kubernetes.NewForConfigOrDie(cluster.RESTConfig())}
 	b.Product = Start(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 		Media: kubevirt.MediaOptions{Unverified: true, Importer: kubevirt.ImporterOptions{Image: "kubevirt-redfish"}},
 	})
-	b.learned(t)
+	b.waitCapabilities(t)
 	return b
 }

@@ -18,14 +18,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-func virtOf(t testing.TB, cluster *sim.Server) kubevirtclient.Interface {
+func virtClient(t testing.TB, cluster *sim.Server) kubevirtclient.Interface {
 	t.Helper()
 	client, err := kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	return client
 }
 
-func vmOf(t testing.TB, client kubevirtclient.Interface, namespace, name string) *virtv1.VirtualMachine {
+func readVM(t testing.TB, client kubevirtclient.Interface, namespace, name string) *virtv1.VirtualMachine {
 	t.Helper()
 	vm, err := client.KubevirtV1().VirtualMachines(namespace).Get(t.Context(), name, metav1.GetOptions{})
 	require.NoError(t, err)
@@ -39,29 +39,28 @@ func vmiUID(t testing.TB, client kubevirtclient.Interface, namespace, name strin
 	return vmi.UID
 }
 
-// A forced power-off takes seconds whatever patience the machine's definition asks for, and leaves that alone.
+// The VM's grace period is left unchanged.
 func TestForceOffDoesNotWaitForTheGracePeriod(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtOf(t, cluster)
-	for _, how := range []string{"ForceRestart", "ForceOff"} {
+	client := virtClient(t, cluster)
+	for _, resetType := range []string{"ForceRestart", "ForceOff"} {
 		p.WaitPower(t, Admin, "cp2.stubborn", "On")
 		before := vmiUID(t, client, "cp2", "stubborn")
-		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", how).Status)
-		if how == "ForceOff" {
+		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", resetType).Status)
+		if resetType == "ForceOff" {
 			p.WaitPower(t, Admin, "cp2.stubborn", "Off")
 		} else {
 			poll.Until(t, func() bool {
 				vmi, err := client.KubevirtV1().VirtualMachineInstances("cp2").Get(t.Context(), "stubborn", metav1.GetOptions{})
 				return err == nil && vmi.UID != before
-			}, patience, 20*time.Millisecond)
+			}, waitTimeout, 20*time.Millisecond)
 		}
 	}
-	require.EqualValues(t, 3600, *vmOf(t, client, "cp2", "stubborn").Spec.Template.Spec.TerminationGracePeriodSeconds)
+	require.EqualValues(t, 3600, *readVM(t, client, "cp2", "stubborn").Spec.Template.Spec.TerminationGracePeriodSeconds)
 }
 
-// A power-on while the machine still shuts down is remembered, shown as a task, and done.
-func TestPowerOnDuringShutdownIsRememberedAndDone(t *testing.T) {
+func TestPowerOnDuringShutdownBecomesATask(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
 	p.WaitPower(t, Admin, "cp2.stubborn", "On")
@@ -72,84 +71,82 @@ func TestPowerOnDuringShutdownIsRememberedAndDone(t *testing.T) {
 	monitor := accepted.Header.Get("Location")
 	require.True(t, strings.HasPrefix(monitor, "/redfish/v1/TaskService/TaskMonitors/"), monitor)
 	require.Equal(t, "PoweringOn", p.Power(t, Admin, "cp2.stubborn"))
-	again := p.Reset(t, Admin, "cp2.stubborn", "On")
-	require.Equal(t, http.StatusAccepted, again.Status)
-	require.Equal(t, monitor, again.Header.Get("Location"), "it is the same task")
+	repeated := p.Reset(t, Admin, "cp2.stubborn", "On")
+	require.Equal(t, http.StatusAccepted, repeated.Status)
+	require.Equal(t, monitor, repeated.Header.Get("Location"), "it is the same task")
 	require.Equal(t, http.StatusAccepted, p.Do(t, Admin, http.MethodGet, monitor, nil).Status)
 
-	hurried := p.Reset(t, Admin, "cp2.stubborn", "ForceRestart") // the power-on may be done before this is answered
-	require.Contains(t, []int{http.StatusAccepted, http.StatusNoContent}, hurried.Status)
+	forced := p.Reset(t, Admin, "cp2.stubborn", "ForceRestart") // the pending start may complete before the response
+	require.Contains(t, []int{http.StatusAccepted, http.StatusNoContent}, forced.Status)
 	p.WaitPower(t, Admin, "cp2.stubborn", "On")
 	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, monitor, nil).Status == http.StatusNoContent
-	}, patience, 10*time.Millisecond, "the task has ended well")
+	}, waitTimeout, 10*time.Millisecond, "the task completes")
 }
 
-// Any power-off gives up a power-on that waits.
-func TestPowerOffCancelsAHeldPowerOn(t *testing.T) {
+func TestPowerOffCancelsAPendingStart(t *testing.T) {
 	t.Parallel()
 	for _, off := range []string{"ForceOff", "GracefulShutdown"} {
 		t.Run(off, func(t *testing.T) {
 			p, cluster := Odd(t)
 			p.WaitPower(t, Admin, "cp2.stubborn", "On")
 			p.Reset(t, Admin, "cp2.stubborn", "GracefulShutdown")
-			held := p.Reset(t, Admin, "cp2.stubborn", "On")
-			require.Equal(t, http.StatusAccepted, held.Status)
+			pending := p.Reset(t, Admin, "cp2.stubborn", "On")
+			require.Equal(t, http.StatusAccepted, pending.Status)
 			require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", off).Status)
 			require.Contains(t, []string{"PoweringOff", "Off"}, p.Power(t, Admin, "cp2.stubborn"))
-			task := p.Get(t, Admin, strings.Replace(held.Header.Get("Location"), "TaskMonitors", "Tasks", 1))
+			task := p.Get(t, Admin, strings.Replace(pending.Header.Get("Location"), "TaskMonitors", "Tasks", 1))
 			require.Equal(t, "Cancelled", task["TaskState"])
 			p.Reset(t, Admin, "cp2.stubborn", "ForceOff")
 			p.WaitPower(t, Admin, "cp2.stubborn", "Off")
-			require.Equal(t, virtv1.RunStrategyHalted, *vmOf(t, virtOf(t, cluster), "cp2", "stubborn").Spec.RunStrategy)
+			require.Equal(t, virtv1.RunStrategyHalted, *readVM(t, virtClient(t, cluster), "cp2", "stubborn").Spec.RunStrategy)
 		})
 	}
 }
 
-// A reset to the state that is already reached changes nothing.
-func TestResetToTheReachedStateChangesNothing(t *testing.T) {
+func TestResetToTheCurrentStateChangesNothing(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtOf(t, cluster)
+	client := virtClient(t, cluster)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
-	uid, generation := vmiUID(t, client, "cp1", "node-0"), vmOf(t, client, "cp1", "node-0").Generation
-	for _, how := range []string{"On", "ForceOn"} {
-		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-0", how).Status)
+	uid, generation := vmiUID(t, client, "cp1", "node-0"), readVM(t, client, "cp1", "node-0").Generation
+	for _, resetType := range []string{"On", "ForceOn"} {
+		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-0", resetType).Status)
 	}
 	require.Equal(t, uid, vmiUID(t, client, "cp1", "node-0"))
-	require.Equal(t, generation, vmOf(t, client, "cp1", "node-0").Generation)
-	before := vmOf(t, client, "cp1", "node-1").ResourceVersion
-	for _, how := range []string{"ForceOff", "GracefulShutdown"} {
-		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", how).Status)
+	require.Equal(t, generation, readVM(t, client, "cp1", "node-0").Generation)
+	before := readVM(t, client, "cp1", "node-1").ResourceVersion
+	for _, resetType := range []string{"ForceOff", "GracefulShutdown"} {
+		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", resetType).Status)
 	}
-	require.Equal(t, before, vmOf(t, client, "cp1", "node-1").ResourceVersion)
+	require.Equal(t, before, readVM(t, client, "cp1", "node-1").ResourceVersion)
 }
 
-// A VM keeps the field that it says its run strategy in, and never has both.
+// A VM keeps using either spec.running or spec.runStrategy, never both.
 func TestTheRunStrategyStaysInItsField(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtOf(t, cluster)
+	client := virtClient(t, cluster)
 	for _, c := range []struct{ id, namespace, name string }{{"cp2.bare", "cp2", "bare"}, {"cp1.node-1", "cp1", "node-1"}} {
-		legacy := vmOf(t, client, c.namespace, c.name).Spec.Running != nil
-		for _, step := range []struct{ how, state string }{
+		legacy := readVM(t, client, c.namespace, c.name).Spec.Running != nil
+		for _, step := range []struct{ resetType, state string }{
 			{"On", "On"}, {"ForceRestart", "On"}, {"GracefulRestart", "On"}, {"ForceOff", "Off"}, {"On", "On"}, {"PushPowerButton", "Off"}, {"PowerCycle", "On"},
 		} {
-			answer := p.Reset(t, Admin, c.id, step.how)
-			require.Contains(t, []int{http.StatusNoContent, http.StatusAccepted}, answer.Status, answer.Text)
+			resp := p.Reset(t, Admin, c.id, step.resetType)
+			require.Contains(t, []int{http.StatusNoContent, http.StatusAccepted}, resp.Status, resp.Text)
 			p.WaitPower(t, Admin, c.id, step.state)
-			vm := vmOf(t, client, c.namespace, c.name)
+			vm := readVM(t, client, c.namespace, c.name)
 			require.Equal(t, legacy, vm.Spec.Running != nil)
 			require.NotEqual(t, legacy, vm.Spec.RunStrategy != nil)
 		}
 	}
 }
 
-// Starting a Halted machine gives it the strategy that its annotation asks for; the others keep their own.
-func TestTheRunStrategyIsTheUsers(t *testing.T) {
+// A Halted VM starts with the strategy in its annotation.
+func TestResetsPreserveTheRunStrategy(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtOf(t, cluster)
+	client := virtClient(t, cluster)
 	p.Stop()
 	wanted := map[string]virtv1.VirtualMachineRunStrategy{"node-1": virtv1.RunStrategyManual, "node-2": virtv1.RunStrategyRerunOnFailure}
 	for name, strategy := range wanted {
@@ -157,29 +154,28 @@ func TestTheRunStrategyIsTheUsers(t *testing.T) {
 		_, err := client.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), name, types.MergePatchType, []byte(patch), metav1.PatchOptions{})
 		require.NoError(t, err)
 	}
-	p = Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: Chassis(), Users: p.users}) // it reads the annotations first
+	p = Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: Chassis(), Users: p.users}) // a new server is sure to see the annotations
 	for name, strategy := range wanted {
-		for _, step := range []struct{ how, state string }{{"On", "On"}, {"ForceRestart", "On"}, {"ForceOff", "Off"}, {"On", "On"}, {"GracefulShutdown", "Off"}} {
-			answer := p.Reset(t, Admin, "cp1."+name, step.how)
-			require.Contains(t, []int{http.StatusNoContent, http.StatusAccepted}, answer.Status, "%s: %s", step.how, answer.Text)
+		for _, step := range []struct{ resetType, state string }{{"On", "On"}, {"ForceRestart", "On"}, {"ForceOff", "Off"}, {"On", "On"}, {"GracefulShutdown", "Off"}} {
+			resp := p.Reset(t, Admin, "cp1."+name, step.resetType)
+			require.Contains(t, []int{http.StatusNoContent, http.StatusAccepted}, resp.Status, "%s: %s", step.resetType, resp.Text)
 			p.WaitPower(t, Admin, "cp1."+name, step.state)
-			require.Equal(t, strategy, *vmOf(t, client, "cp1", name).Spec.RunStrategy)
+			require.Equal(t, strategy, *readVM(t, client, "cp1", name).Spec.RunStrategy)
 		}
 	}
 	p.WaitPower(t, Admin, "cp2.once", "On")
-	for _, step := range []struct{ how, state string }{{"ForceOff", "Off"}, {"On", "On"}, {"ForceRestart", "On"}} {
-		answer := p.Reset(t, Admin, "cp2.once", step.how)
-		require.Less(t, answer.Status, 300, answer.Text)
+	for _, step := range []struct{ resetType, state string }{{"ForceOff", "Off"}, {"On", "On"}, {"ForceRestart", "On"}} {
+		resp := p.Reset(t, Admin, "cp2.once", step.resetType)
+		require.Less(t, resp.Status, 300, resp.Text)
 		p.WaitPower(t, Admin, "cp2.once", step.state)
 	}
-	require.Equal(t, virtv1.RunStrategyOnce, *vmOf(t, client, "cp2", "once").Spec.RunStrategy)
+	require.Equal(t, virtv1.RunStrategyOnce, *readVM(t, client, "cp2", "once").Spec.RunStrategy)
 }
 
-// A machine that no host takes is starting, says why, and can be switched off.
-func TestAMachineWithoutAHostIsStartingAndSaysWhy(t *testing.T) {
+func TestUnschedulableVMIsStartingWithAReason(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
-	p.waitPlatform(t, "cp2.homeless", "PrintableStatus", "ErrorUnschedulable")
+	p.waitOemProperty(t, "cp2.homeless", "PrintableStatus", "ErrorUnschedulable")
 	system := p.Get(t, Admin, "/redfish/v1/Systems/cp2.homeless")
 	require.Equal(t, "PoweringOn", system["PowerState"])
 	status := system["Status"].(map[string]any)
@@ -190,12 +186,11 @@ func TestAMachineWithoutAHostIsStartingAndSaysWhy(t *testing.T) {
 	p.WaitPower(t, Admin, "cp2.homeless", "Off")
 }
 
-// A machine whose starts fail is starting, with a warning.
-func TestACrashLoopingMachineIsShownAsSuch(t *testing.T) {
+func TestCrashLoopingVMIsStartingWithAWarning(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.crashing", "On").Status)
-	p.waitPlatform(t, "cp2.crashing", "PrintableStatus", "CrashLoopBackOff")
+	p.waitOemProperty(t, "cp2.crashing", "PrintableStatus", "CrashLoopBackOff")
 	system := p.Get(t, Admin, "/redfish/v1/Systems/cp2.crashing")
 	require.Equal(t, "PoweringOn", system["PowerState"])
 	require.Equal(t, "Warning", system["Status"].(map[string]any)["Health"])
@@ -203,7 +198,6 @@ func TestACrashLoopingMachineIsShownAsSuch(t *testing.T) {
 	p.WaitPower(t, Admin, "cp2.crashing", "Off")
 }
 
-// What a client reads after its write shows the write, although the watches lag.
 func TestReadsShowWritesDespiteLaggingWatches(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
@@ -217,39 +211,38 @@ func TestReadsShowWritesDespiteLaggingWatches(t *testing.T) {
 				state := p.Power(t, Admin, id)
 				require.Contains(t, []string{step.during, step.after}, state)
 				return state == step.after
-			}, patience, 10*time.Millisecond)
+			}, waitTimeout, 10*time.Millisecond)
 		}
 	}
 }
 
-// However far the watches are behind, a reset is not answered by what the one before it has made untrue.
-func TestResetsFollowOnOneAnotherDespiteLaggingWatches(t *testing.T) {
+// A reset must not be decided on cached state that the previous reset invalidated.
+func TestConsecutiveResetsWorkDespiteLaggingWatches(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
-	client := virtOf(t, cluster)
+	client := virtClient(t, cluster)
 	cluster.Faults().Add(sim.Rule{Verb: "watch", WatchLag: 5 * time.Second})
 	for id, resets := range map[string][2]string{"node-0": {"ForceOff", "On"}, "node-1": {"On", "ForceOff"}} {
 		t.Run(resets[0]+" "+resets[1], func(t *testing.T) {
 			t.Parallel()
 			before := p.Power(t, Admin, "cp1."+id)
-			for _, how := range resets {
-				require.Contains(t, []int{http.StatusNoContent, http.StatusAccepted}, p.Reset(t, Admin, "cp1."+id, how).Status, how)
-				require.NotEqual(t, before, p.Power(t, Admin, "cp1."+id), "after %s", how)
+			for _, resetType := range resets {
+				require.Contains(t, []int{http.StatusNoContent, http.StatusAccepted}, p.Reset(t, Admin, "cp1."+id, resetType).Status, resetType)
+				require.NotEqual(t, before, p.Power(t, Admin, "cp1."+id), "after %s", resetType)
 				before = p.Power(t, Admin, "cp1."+id)
 			}
-			wants := map[string]bool{"On": true, "ForceOff": false}[resets[1]]
+			wantOn := map[string]bool{"On": true, "ForceOff": false}[resets[1]]
 			poll.Until(t, func() bool {
-				vm := vmOf(t, client, "cp1", id)
-				return vm.Status.Ready == wants && vm.Status.Created == wants
-			}, patience, 50*time.Millisecond, "the last reset is what counts")
-			poll.Until(t, func() bool { return (p.Power(t, Admin, "cp1."+id) == "On") == wants }, patience, 50*time.Millisecond)
+				vm := readVM(t, client, "cp1", id)
+				return vm.Status.Ready == wantOn && vm.Status.Created == wantOn
+			}, waitTimeout, 50*time.Millisecond, "the last reset wins")
+			poll.Until(t, func() bool { return (p.Power(t, Admin, "cp1."+id) == "On") == wantOn }, waitTimeout, 50*time.Millisecond)
 		})
 	}
 }
 
-// A reset whose outcome is not known, as its answer was lost, does not decide about the next one.
-func TestAResetWithoutAnAnswerIsNotTakenForUndone(t *testing.T) {
+func TestResetWithALostResponseIsNotAssumedToHaveFailed(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
@@ -257,27 +250,26 @@ func TestAResetWithoutAnAnswerIsNotTakenForUndone(t *testing.T) {
 	cluster.Faults().Add(sim.Rule{Resource: "virtualmachines/start", Verb: "update", DropAnswer: true, Times: 1})
 	require.Equal(t, http.StatusServiceUnavailable, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "ForceOff").Status)
-	client := virtOf(t, cluster)
+	client := virtClient(t, cluster)
 	poll.Until(t, func() bool {
-		vm := vmOf(t, client, "cp1", "node-1")
+		vm := readVM(t, client, "cp1", "node-1")
 		return *vm.Spec.RunStrategy == virtv1.RunStrategyHalted && !vm.Status.Created
-	}, patience, 50*time.Millisecond)
+	}, waitTimeout, 50*time.Millisecond)
 }
 
-// A reset that does not exist is refused and touches nothing.
-func TestUnknownResetsTouchNothing(t *testing.T) {
+func TestInvalidResetTypesAreRejected(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtOf(t, cluster)
-	before := vmOf(t, client, "cp1", "node-1").ResourceVersion
+	client := virtClient(t, cluster)
+	before := readVM(t, client, "cp1", "node-1").ResourceVersion
 	const target = "/redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset"
 	for name, body := range map[string]any{
 		"unknown": map[string]any{"ResetType": "SoftReset"}, "wrong case": map[string]any{"ResetType": "on"},
 		"wrong type": map[string]any{"ResetType": 7}, "missing": map[string]any{}, "no body": nil, "Nmi": map[string]any{"ResetType": "Nmi"},
 	} {
-		answer := p.Do(t, Admin, http.MethodPost, target, body)
-		require.Equal(t, http.StatusBadRequest, answer.Status, name)
-		require.Contains(t, answer.Text, "ResetType", name)
+		resp := p.Do(t, Admin, http.MethodPost, target, body)
+		require.Equal(t, http.StatusBadRequest, resp.Status, name)
+		require.Contains(t, resp.Text, "ResetType", name)
 	}
-	require.Equal(t, before, vmOf(t, client, "cp1", "node-1").ResourceVersion)
+	require.Equal(t, before, readVM(t, client, "cp1", "node-1").ResourceVersion)
 }

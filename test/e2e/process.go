@@ -24,28 +24,27 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// Process is the program as its own process.
+// Process is a running kubevirt-redfish binary.
 type Process struct {
 	// Log is its standard error, Out its standard output.
 	Log, Out *Log
 	command  *exec.Cmd
-	ended    chan struct{}
+	exited   chan struct{}
 }
 
-// Run starts the program; it is killed when the test ends. Nothing of this process's environment but what every
-// program needs reaches it, and env is added.
+// Run starts the binary with only PATH, HOME and env set. It is killed when the test ends.
 func Run(t testing.TB, env []string, args ...string) *Process {
 	t.Helper()
-	path, err := binary()
+	path, err := buildBinary()
 	require.NoError(t, err)
-	p := &Process{Log: &Log{}, Out: &Log{}, ended: make(chan struct{})}
+	p := &Process{Log: &Log{}, Out: &Log{}, exited: make(chan struct{})}
 	p.command = exec.CommandContext(context.WithoutCancel(t.Context()), path, args...)
 	p.command.Args[0] = "kubevirt-redfish"
 	p.command.Dir = t.TempDir()
 	p.command.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + p.command.Dir}, env...)
 	p.command.Stdout, p.command.Stderr = p.Out, p.Log
 	require.NoError(t, p.command.Start())
-	go func() { defer close(p.ended); _ = p.command.Wait() }()
+	go func() { defer close(p.exited); _ = p.command.Wait() }()
 	t.Cleanup(func() {
 		p.Kill()
 		if strings.Contains(p.Log.String(), "WARNING: DATA RACE") {
@@ -58,26 +57,26 @@ func Run(t testing.TB, env []string, args ...string) *Process {
 	return p
 }
 
-// Kill ends the process as a power cut would.
+// Kill sends SIGKILL and waits for the exit.
 func (p *Process) Kill() {
 	_ = p.command.Process.Kill()
-	<-p.ended
+	<-p.exited
 }
 
-// Terminate asks the process to end and returns its exit code.
+// Terminate sends SIGTERM and returns the exit code.
 func (p *Process) Terminate(t testing.TB) int {
 	t.Helper()
 	require.NoError(t, p.command.Process.Signal(syscall.SIGTERM))
 	return p.Exit(t)
 }
 
-// Exit waits for the end of the process and returns its exit code.
+// Exit waits for the process and returns its exit code.
 func (p *Process) Exit(t testing.TB) int {
 	t.Helper()
 	select {
-	case <-p.ended:
-	case <-time.After(patience):
-		require.Fail(t, "the process does not end")
+	case <-p.exited:
+	case <-time.After(waitTimeout):
+		require.Fail(t, "the process did not exit")
 	}
 	return p.command.ProcessState.ExitCode()
 }
@@ -88,8 +87,8 @@ var (
 	portsUsed  atomic.Int64
 )
 
-// FreeAddress is a loopback address that nobody listens on at the moment. Its port is below those that the system gives
-// away by itself: the connections of other tests do not get it meanwhile.
+// FreeAddress returns an unused loopback address. Its port is below the ephemeral range, so outgoing connections cannot
+// take it.
 func FreeAddress(t testing.TB) string {
 	t.Helper()
 	for range 100 {
@@ -103,34 +102,32 @@ func FreeAddress(t testing.TB) string {
 	return ""
 }
 
-// insecure does not verify certificates, as the clients of most hardware controllers.
-var insecure = &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{
+// insecureClient skips certificate verification, like most BMC clients.
+var insecureClient = &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{
 	TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, DisableKeepAlives: true,
 }}
 
-// Endpoint is a running program as its clients reach it.
+// Endpoint holds the base URLs of a running server.
 type Endpoint struct{ URL, Metrics string }
 
-// Serving starts `kubevirt-redfish serve` and waits until it is ready, on other ports when somebody else was faster to
-// take one.
+// Serving starts `kubevirt-redfish serve` and waits until it is ready. It retries on a port conflict.
 func Serving(t testing.TB, env []string, args ...string) (*Process, Endpoint) {
 	t.Helper()
 	for {
-		at, metrics := FreeAddress(t), FreeAddress(t)
-		p := Run(t, env, append([]string{"serve", "--listen", at, "--metrics-listen", metrics}, args...)...)
-		e := Endpoint{URL: "https://" + at, Metrics: "http://" + metrics}
+		address, metrics := FreeAddress(t), FreeAddress(t)
+		p := Run(t, env, append([]string{"serve", "--listen", address, "--metrics-listen", metrics}, args...)...)
+		e := Endpoint{URL: "https://" + address, Metrics: "http://" + metrics}
 		ready := func() bool { status, _ := e.get(t, e.Metrics+"/readyz", "", ""); return status == http.StatusOK }
-		poll.Until(t, func() bool { return p.portTaken() || ready() }, patience, 20*time.Millisecond, "the program does not become ready")
-		if !p.portTaken() {
+		poll.Until(t, func() bool { return p.hasPortConflict() || ready() }, waitTimeout, 20*time.Millisecond, "the program does not become ready")
+		if !p.hasPortConflict() {
 			return p, e
 		}
 	}
 }
 
-// portTaken reports whether the program has ended because it could not listen.
-func (p *Process) portTaken() bool {
+func (p *Process) hasPortConflict() bool {
 	select {
-	case <-p.ended:
+	case <-p.exited:
 		return strings.Contains(p.Log.String(), "address already in use")
 	default:
 		return false
@@ -140,10 +137,10 @@ func (p *Process) portTaken() bool {
 func (e Endpoint) waitReady(t testing.TB) {
 	t.Helper()
 	poll.Until(t, func() bool { status, _ := e.get(t, e.Metrics+"/readyz", "", ""); return status == http.StatusOK },
-		patience, 20*time.Millisecond, "the program does not become ready")
+		waitTimeout, 20*time.Millisecond, "the program does not become ready")
 }
 
-// get returns the status (0 without an answer) and body of a GET with Basic authentication.
+// get sends a GET with Basic authentication. The status is 0 if there is no response.
 func (e Endpoint) get(t testing.TB, url string, user auth.UserName, password string) (int, string) {
 	t.Helper()
 	return e.do(t, http.MethodGet, url, user, password, "")
@@ -157,7 +154,7 @@ func (e Endpoint) do(t testing.TB, method, url string, user auth.UserName, passw
 		r.SetBasicAuth(string(user), password)
 	}
 	r.Header.Set("Content-Type", "application/json")
-	response, err := insecure.Do(r)
+	response, err := insecureClient.Do(r)
 	if err != nil {
 		return 0, err.Error()
 	}
@@ -167,15 +164,16 @@ func (e Endpoint) do(t testing.TB, method, url string, user auth.UserName, passw
 	return response.StatusCode, string(text)
 }
 
-// Do sends what is a method and a path below the Redfish root, and returns the status (0 without an answer) and the body.
-func (e Endpoint) Do(t testing.TB, login *url.Userinfo, what, body string) (int, string) {
+// Do sends a request such as "GET /Systems", relative to the Redfish root. It returns the status (0 if there is no
+// response) and the body.
+func (e Endpoint) Do(t testing.TB, login *url.Userinfo, request, body string) (int, string) {
 	t.Helper()
-	method, path, _ := strings.Cut(what, " ")
+	method, path, _ := strings.Cut(request, " ")
 	password, _ := login.Password()
 	return e.do(t, method, e.URL+"/redfish/v1"+path, auth.UserName(login.Username()), password, body)
 }
 
-// Status is the status of a GET below the Redfish root.
+// Status returns the status of a GET relative to the Redfish root.
 func (e Endpoint) Status(t testing.TB, path string, user auth.UserName, password string) int {
 	t.Helper()
 	status, _ := e.get(t, e.URL+"/redfish/v1"+path, user, password)

@@ -20,8 +20,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// document is a configuration file for namespaces cp1 and cp2.
-func document(password string) string {
+// configYAML returns a configuration for namespaces cp1 and cp2.
+func configYAML(password string) string {
 	return fmt.Sprintf(`
 system_id_convention: enhanced
 chassis:
@@ -33,13 +33,13 @@ authentication:
 `, password)
 }
 
-func write(t testing.TB, path, text string) {
+func writeFile(t testing.TB, path, text string) {
 	t.Helper()
 	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 }
 
-// cluster starts a simulated cluster with the odd fleet and writes its kubeconfig.
-func cluster(t testing.TB) (server *sim.Server, kubeconfig string) {
+// startOddCluster simulates OddFleet and writes its kubeconfig.
+func startOddCluster(t testing.TB) (server *sim.Server, kubeconfig string) {
 	t.Helper()
 	server, err := sim.Start(t.Context(), sim.Options{Fleet: OddFleet(t)})
 	require.NoError(t, err)
@@ -47,23 +47,22 @@ func cluster(t testing.TB) (server *sim.Server, kubeconfig string) {
 	text, err := server.Kubeconfig()
 	require.NoError(t, err)
 	kubeconfig = filepath.Join(t.TempDir(), "kubeconfig")
-	write(t, kubeconfig, string(text))
+	writeFile(t, kubeconfig, string(text))
 	return server, kubeconfig
 }
 
-// The configured password works and no well-known one does; a change of the file acts without a restart, also
-// when it comes as the kubelet's exchange of a link; a bad file changes nothing.
+// Default passwords do not work. The kubelet's symlink swap triggers a reload, and an invalid file is ignored.
 func TestAccountsFollowTheConfigurationFile(t *testing.T) {
 	t.Parallel()
-	_, kubeconfig := cluster(t)
+	_, kubeconfig := startOddCluster(t)
 	mount := t.TempDir()
-	data := func(name, password string) {
+	publish := func(name, password string) {
 		require.NoError(t, os.Mkdir(filepath.Join(mount, name), 0o700))
-		write(t, filepath.Join(mount, name, "config.yaml"), document(password))
+		writeFile(t, filepath.Join(mount, name, "config.yaml"), configYAML(password))
 		require.NoError(t, os.Symlink(name, filepath.Join(mount, "..tmp")))
 		require.NoError(t, os.Rename(filepath.Join(mount, "..tmp"), filepath.Join(mount, "..data")))
 	}
-	data("..first", "password-A")
+	publish("..first", "password-A")
 	require.NoError(t, os.Symlink(filepath.Join("..data", "config.yaml"), filepath.Join(mount, "config.yaml")))
 	p, e := Serving(t, []string{"CONFIG_PATH=" + filepath.Join(mount, "config.yaml")}, "--kubeconfig", kubeconfig)
 
@@ -71,60 +70,58 @@ func TestAccountsFollowTheConfigurationFile(t *testing.T) {
 	for user, password := range map[auth.UserName]string{"admin": "password", "root": "calvin", "operator1": "operator1", "Administrator": "admin"} {
 		require.Equal(t, http.StatusUnauthorized, e.Status(t, "/Systems", user, password), user)
 	}
-	data("..second", "password-B")
-	poll.Until(t, func() bool { return e.Status(t, "/Systems", "operator1", "password-B") == http.StatusOK }, patience, 100*time.Millisecond)
+	publish("..second", "password-B")
+	poll.Until(t, func() bool { return e.Status(t, "/Systems", "operator1", "password-B") == http.StatusOK }, waitTimeout, 100*time.Millisecond)
 	require.Equal(t, http.StatusUnauthorized, e.Status(t, "/Systems", "operator1", "password-A"))
 
 	require.NoError(t, os.Mkdir(filepath.Join(mount, "..third"), 0o700))
-	write(t, filepath.Join(mount, "..third", "config.yaml"), "chassis: [")
+	writeFile(t, filepath.Join(mount, "..third", "config.yaml"), "chassis: [")
 	require.NoError(t, os.Symlink("..third", filepath.Join(mount, "..tmp")))
 	require.NoError(t, os.Rename(filepath.Join(mount, "..tmp"), filepath.Join(mount, "..data")))
-	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "the configuration stays as it was") }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "failed to reload configuration") }, waitTimeout, 50*time.Millisecond)
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems", "operator1", "password-B"))
 	require.NotContains(t, p.Log.String(), "password-", "no credential is logged")
 	require.Equal(t, 0, p.Terminate(t))
 }
 
-// Without usable accounts nothing is served: the process ends with the reason, in one line.
-func TestItFailsClosed(t *testing.T) {
+func TestInvalidConfigurationPreventsStartup(t *testing.T) {
 	t.Parallel()
-	_, kubeconfig := cluster(t)
-	folder := t.TempDir()
-	path := filepath.Join(folder, "config.yaml")
+	_, kubeconfig := startOddCluster(t)
+	dir := t.TempDir()
+	path := filepath.Join(dir, "config.yaml")
 	cases := map[string]struct {
-		text, says string
-		code       int
+		text, wantMessage string
+		code              int
 	}{
 		"no file":            {"", "config.yaml", 2},
 		"no users":           {"chassis: [{name: a, namespace: a}]\nauthentication: {users: []}\n", "authentication.users", 2},
-		"unknown chassis":    {strings.Replace(document("password-A"), "[cp1, cp2]", "[cp3]", 1), "cp3", 2},
-		"slip in a user":     {strings.Replace(document("password-A"), "password:", "pasword:", 1), "pasword", 2},
-		"slip in tls":        {document("password-A") + "server: {tls: {enable: false}}\n", "enable", 2},
-		"missing key files":  {document("password-A") + "server: {tls: {enabled: true, cert_file: /absent/tls.crt, key_file: /absent/tls.key}}\n", "/absent/tls.crt", 1},
-		"unknown convention": {strings.Replace(document("password-A"), "enhanced", "modern", 1), "system_id_convention", 2},
+		"unknown chassis":    {strings.Replace(configYAML("password-A"), "[cp1, cp2]", "[cp3]", 1), "cp3", 2},
+		"typo in a user":     {strings.Replace(configYAML("password-A"), "password:", "pasword:", 1), "pasword", 2},
+		"typo in tls":        {configYAML("password-A") + "server: {tls: {enable: false}}\n", "enable", 2},
+		"missing key files":  {configYAML("password-A") + "server: {tls: {enabled: true, cert_file: /absent/tls.crt, key_file: /absent/tls.key}}\n", "/absent/tls.crt", 1},
+		"unknown convention": {strings.Replace(configYAML("password-A"), "enhanced", "modern", 1), "system_id_convention", 2},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			_ = os.Remove(path)
 			if c.text != "" {
-				write(t, path, c.text)
+				writeFile(t, path, c.text)
 			}
 			p := Run(t, nil, "serve", "--config", path, "--kubeconfig", kubeconfig, "--listen", FreeAddress(t), "--metrics-listen", FreeAddress(t))
 			require.Equal(t, c.code, p.Exit(t), p.Log.String())
-			require.Contains(t, p.Log.String(), c.says)
+			require.Contains(t, p.Log.String(), c.wantMessage)
 			require.Contains(t, p.Log.String(), "kubevirt-redfish: ")
 			require.NotContains(t, p.Log.String(), "goroutine")
 		})
 	}
 }
 
-// A key that nobody knows is a warning that names the nearest known one; flags win over the environment, and that
-// over the file.
+// The warning names the nearest known key. Flags override the environment and the file.
 func TestUnknownKeysWarnAndFlagsWin(t *testing.T) {
 	t.Parallel()
-	_, kubeconfig := cluster(t)
+	_, kubeconfig := startOddCluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
-	write(t, path, document("password-A")+"datavolume: {storage_clas: fast}\nserver: {port: 1}\n")
+	writeFile(t, path, configYAML("password-A")+"datavolume: {storage_clas: fast}\nserver: {port: 1}\n")
 	env := []string{
 		"KUBEVIRT_REDFISH_SERVER_PORT=2", "KUBEVIRT_REDFISH_SERVICE_HOST=10.0.0.1", "KUBEVIRT_REDFISH_PORT=tcp://10.0.0.1:8443", "LOG_LEVEL=info",
 	}
@@ -133,21 +130,20 @@ func TestUnknownKeysWarnAndFlagsWin(t *testing.T) {
 	require.Contains(t, p.Log.String(), "storage_class")
 }
 
-// It is ready once the machines have been read, and stays so while the cluster is away. It lives and its root answers all
-// the time, and its metrics say how it does.
-func TestReadinessBeginsWithTheMachinesAndOutlivesTheCluster(t *testing.T) {
+// Liveness and the service root work throughout, and metrics report the outage.
+func TestReadinessWaitsForSyncAndSurvivesAnAPIOutage(t *testing.T) {
 	t.Parallel()
-	server, kubeconfig := cluster(t)
+	server, kubeconfig := startOddCluster(t)
 	allow := server.Faults().Add(sim.Rule{Verb: "list", Resource: "virtualmachineinstances", Status: http.StatusServiceUnavailable})
 	path := filepath.Join(t.TempDir(), "config.yaml")
-	write(t, path, document("password-A"))
-	at, metrics := FreeAddress(t), FreeAddress(t)
-	Run(t, nil, "serve", "--config", path, "--kubeconfig", kubeconfig, "--listen", at, "--metrics-listen", metrics)
-	e := Endpoint{URL: "https://" + at, Metrics: "http://" + metrics}
-	answers := func(url string) int { status, _ := e.get(t, url, "", ""); return status }
-	eventually(t, "the program lives", func() bool { return answers(e.Metrics+"/healthz") == http.StatusOK })
-	eventually(t, "its root answers", func() bool { return answers(e.URL+"/redfish/v1/") == http.StatusOK })
-	require.Equal(t, http.StatusServiceUnavailable, answers(e.Metrics+"/readyz"))
+	writeFile(t, path, configYAML("password-A"))
+	address, metrics := FreeAddress(t), FreeAddress(t)
+	Run(t, nil, "serve", "--config", path, "--kubeconfig", kubeconfig, "--listen", address, "--metrics-listen", metrics)
+	e := Endpoint{URL: "https://" + address, Metrics: "http://" + metrics}
+	statusOf := func(url string) int { status, _ := e.get(t, url, "", ""); return status }
+	eventually(t, "the server is live", func() bool { return statusOf(e.Metrics+"/healthz") == http.StatusOK })
+	eventually(t, "the service root responds", func() bool { return statusOf(e.URL+"/redfish/v1/") == http.StatusOK })
+	require.Equal(t, http.StatusServiceUnavailable, statusOf(e.Metrics+"/readyz"))
 	require.Equal(t, http.StatusServiceUnavailable, e.Status(t, "/Systems", "operator1", "password-A"))
 	allow()
 	e.waitReady(t)
@@ -158,12 +154,12 @@ func TestReadinessBeginsWithTheMachinesAndOutlivesTheCluster(t *testing.T) {
 		server.Faults().DropWatches(resource)
 	}
 	var text string
-	eventually(t, "the program misses the cluster", func() bool {
+	eventually(t, "the server detects the outage", func() bool {
 		_, text = e.get(t, e.Metrics+"/metrics", "", "")
 		return strings.Contains(text, "\nkubevirt_redfish_api_up 0\n")
 	})
-	require.Equal(t, http.StatusOK, answers(e.Metrics+"/readyz"))
-	require.Equal(t, http.StatusOK, answers(e.Metrics+"/healthz"))
+	require.Equal(t, http.StatusOK, statusOf(e.Metrics+"/readyz"))
+	require.Equal(t, http.StatusOK, statusOf(e.Metrics+"/healthz"))
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems/cp1.node-0", "operator1", "password-A"))
 	for _, metric := range []string{
 		`kubevirt_redfish_http_requests_total{method="GET",route="/redfish/v1/Systems/{SystemId}",status="200"}`,
@@ -174,15 +170,14 @@ func TestReadinessBeginsWithTheMachinesAndOutlivesTheCluster(t *testing.T) {
 	}
 }
 
-// Profiles are there when they are asked for, on an address of this host alone.
-func TestProfilesAreServedOnLoopbackWhenAskedFor(t *testing.T) {
+func TestPprofIsServedOnlyOnLoopback(t *testing.T) {
 	t.Parallel()
-	_, kubeconfig := cluster(t)
+	_, kubeconfig := startOddCluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
-	write(t, path, document("password-A"))
-	at := FreeAddress(t)
-	p, e := Serving(t, []string{"KUBEVIRT_REDFISH_METRICS_PPROF=" + at}, "--config", path, "--kubeconfig", kubeconfig)
-	status, text := e.get(t, "http://"+at+"/debug/pprof/goroutine?debug=1", "", "")
+	writeFile(t, path, configYAML("password-A"))
+	address := FreeAddress(t)
+	p, e := Serving(t, []string{"KUBEVIRT_REDFISH_METRICS_PPROF=" + address}, "--config", path, "--kubeconfig", kubeconfig)
+	status, text := e.get(t, "http://"+address+"/debug/pprof/goroutine?debug=1", "", "")
 	require.Equal(t, http.StatusOK, status)
 	require.Contains(t, text, "goroutine profile")
 	for _, other := range []string{e.Metrics, e.URL} {
@@ -190,13 +185,13 @@ func TestProfilesAreServedOnLoopbackWhenAskedFor(t *testing.T) {
 		require.Equal(t, http.StatusNotFound, status)
 	}
 	require.Equal(t, 0, p.Terminate(t))
-	refused := Run(t, []string{"KUBEVIRT_REDFISH_METRICS_PPROF=:6060"}, "serve", "--config", path, "--kubeconfig", kubeconfig)
-	require.Equal(t, 2, refused.Exit(t))
-	require.Contains(t, refused.Log.String(), "loopback")
+	rejected := Run(t, []string{"KUBEVIRT_REDFISH_METRICS_PPROF=:6060"}, "serve", "--config", path, "--kubeconfig", kubeconfig)
+	require.Equal(t, 2, rejected.Exit(t))
+	require.Contains(t, rejected.Log.String(), "loopback")
 }
 
-// slowReset begins a power-on, which runs until the cluster is allowed to answer it; answered gets its status.
-func (e Endpoint) slowReset(t testing.TB, server *sim.Server) (allow func(), answered <-chan int) {
+// slowReset starts a power-on that blocks until allow is called. result receives its status.
+func (e Endpoint) slowReset(t testing.TB, server *sim.Server) (allow func(), result <-chan int) {
 	t.Helper()
 	allow = server.Faults().Add(sim.Rule{Resource: "virtualmachines/start", Latency: time.Hour})
 	status := make(chan int, 1)
@@ -208,37 +203,35 @@ func (e Endpoint) slowReset(t testing.TB, server *sim.Server) (allow func(), ans
 	poll.Until(t, func() bool {
 		_, text := e.get(t, e.Metrics+"/metrics", "", "")
 		return strings.Contains(text, "kubevirt_redfish_http_requests_running 1")
-	}, patience, 10*time.Millisecond)
+	}, waitTimeout, 10*time.Millisecond)
 	return allow, status
 }
 
-// SIGTERM ends the process with code 0 after the running requests have been answered.
-func TestTerminationFinishesRunningRequests(t *testing.T) {
+func TestSIGTERMDrainsRequests(t *testing.T) {
 	t.Parallel()
-	server, kubeconfig := cluster(t)
+	server, kubeconfig := startOddCluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
-	write(t, path, document("password-A"))
+	writeFile(t, path, configYAML("password-A"))
 	p, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems", "operator1", "password-A"))
-	allow, answered := e.slowReset(t, server)
+	allow, result := e.slowReset(t, server)
 	require.NoError(t, p.command.Process.Signal(syscall.SIGTERM))
-	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "running requests are finished") }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "draining requests") }, waitTimeout, 10*time.Millisecond)
 	allow()
 	require.Equal(t, 0, p.Exit(t))
-	require.Equal(t, http.StatusNoContent, <-answered)
+	require.Equal(t, http.StatusNoContent, <-result)
 }
 
-// Whenever the process is killed, what it had accepted is carried out by the next one.
 func TestNothingAcceptedIsLostWhenTheProcessIsKilled(t *testing.T) {
 	t.Parallel()
-	server, kubeconfig := cluster(t)
-	client := virtOf(t, server)
+	server, kubeconfig := startOddCluster(t)
+	client := virtClient(t, server)
 	path := filepath.Join(t.TempDir(), "config.yaml")
-	write(t, path, document("password-A"))
+	writeFile(t, path, configYAML("password-A"))
 	args := []string{"--config", path, "--kubeconfig", kubeconfig}
 	p, e := Serving(t, nil, args...)
-	reset := func(how string) int {
-		status, text := e.do(t, http.MethodPost, e.URL+"/redfish/v1/Systems/cp2.stubborn/Actions/ComputerSystem.Reset", "operator1", "password-A", `{"ResetType":"`+how+`"}`)
+	reset := func(resetType string) int {
+		status, text := e.do(t, http.MethodPost, e.URL+"/redfish/v1/Systems/cp2.stubborn/Actions/ComputerSystem.Reset", "operator1", "password-A", `{"ResetType":"`+resetType+`"}`)
 		require.Less(t, status, 300, text)
 		return status
 	}
@@ -256,17 +249,17 @@ func TestNothingAcceptedIsLostWhenTheProcessIsKilled(t *testing.T) {
 	poll.Until(t, func() bool {
 		_, text := e.get(t, e.URL+"/redfish/v1/Systems/cp2.stubborn", "operator1", "password-A")
 		return strings.Contains(text, `"PowerState":"On"`)
-	}, patience, 20*time.Millisecond)
+	}, waitTimeout, 20*time.Millisecond)
 	require.NotEqual(t, before, vmiUID(t, client, "cp2", "stubborn"))
 }
 
-// A client that does not get on with its request holds the end up for a bounded time and makes no failure of it.
-func TestTerminationCutsOffAStuckClient(t *testing.T) {
+// Shutdown takes bounded time and still exits with 0.
+func TestSIGTERMDisconnectsAStuckClient(t *testing.T) {
 	tier.Full(t, "waits for the shutdown timeout")
 	t.Parallel()
-	_, kubeconfig := cluster(t)
+	_, kubeconfig := startOddCluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
-	write(t, path, document("password-A"))
+	writeFile(t, path, configYAML("password-A"))
 	p, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
 	connection, err := (&tls.Dialer{Config: &tls.Config{InsecureSkipVerify: true}}).DialContext(t.Context(), "tcp", strings.TrimPrefix(e.URL, "https://"))
 	require.NoError(t, err)
@@ -279,16 +272,15 @@ func TestTerminationCutsOffAStuckClient(t *testing.T) {
 	poll.Until(t, func() bool {
 		_, text := e.get(t, e.Metrics+"/metrics", "", "")
 		return strings.Contains(text, "kubevirt_redfish_http_requests_running 1")
-	}, patience, 10*time.Millisecond)
+	}, waitTimeout, 10*time.Millisecond)
 	require.Equal(t, 0, p.Terminate(t))
-	require.Contains(t, p.Log.String(), "cut off")
+	require.Contains(t, p.Log.String(), "drain timed out")
 }
 
-// The simulation greets with all that a newcomer needs, and its certificate stays over restarts.
-func TestTheSimulationGreets(t *testing.T) {
+func TestSimulationPrintsABanner(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "password")
-	write(t, file, "open sesame\n")
+	writeFile(t, file, "open sesame\n")
 	p, e := Serving(t, nil, "--simulate", "--admin-password-file", file)
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems/cp1.node-0", "admin", "open sesame"))
 	for _, text := range []string{e.URL + "/redfish/v1/", "cp1.node-0", "cp1.node-1", "cp1.node-2", "admin", "curl"} {

@@ -30,49 +30,47 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// Password is that of every user of a [Product].
+// Password is the password of every test user.
 const Password = "correct horse"
 
-// Product is the backend and the Redfish service in process, serving the machines of a cluster over TLS.
+// Product is the server, running in the test process with its production wiring.
 type Product struct {
 	URL     string
 	Backend *kubevirt.Backend
 	Metrics *prometheus.Registry
 	// Calls counts the API calls made for Redfish requests; allCalls includes those of background work.
 	Calls, allCalls atomic.Int64
-	// Restarts counts how often a restart was asked for.
+	// Restarts counts Manager.Reset requests. The server does not actually restart.
 	Restarts atomic.Int64
-	// Log is everything that was logged.
-	Log   *Log
-	http  *http.Client
-	users []auth.Account
-	stop  func()
+	Log      *Log
+	http     *http.Client
+	users    []auth.Account
+	stop     func()
 }
 
-// Config of a [Product].
+// Config configures a [Product].
 type Config struct {
 	Cluster    *rest.Config
 	Chassis    []auth.Chassis
 	Users      []auth.Account
 	Convention kubevirt.Convention
-	// Media is how images are imported; loopback sources are allowed in any case.
+	// Media configures imports. Loopback sources are always allowed.
 	Media kubevirt.MediaOptions
-	// TakeOverAfter is when marks of the earlier product are taken over; default as the product has it.
+	// TakeOverAfter is the delay before legacy state is adopted; 0 means the production default.
 	TakeOverAfter time.Duration
-	// Wrap is put around the transport to the cluster.
+	// Wrap wraps the transport to the API server.
 	Wrap func(http.RoundTripper) http.RoundTripper
-	// Unready returns before the machines are known.
+	// Unready makes Start return before the VM cache has synced.
 	Unready bool
-	// Namespace keeps sessions, created accounts and the TLS key pair in the cluster; empty keeps sessions in memory, and the
-	// pair to this product.
+	// Namespace stores sessions, created accounts and the TLS key pair. If empty, replicas share nothing.
 	Namespace string
-	// Audiences let identities of the cluster log in, unless it is nil.
+	// Audiences, if not nil, enables login with Kubernetes tokens.
 	Audiences []string
-	// Now is the clock of what is known of callers; default time.Now.
+	// Now is the clock for authentication; default time.Now.
 	Now func() time.Time
 }
 
-// Start runs a product until the test ends.
+// Start runs a server until the test ends.
 func Start(t testing.TB, c Config) *Product {
 	t.Helper()
 	p := &Product{Log: &Log{}, users: c.Users, http: &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}}
@@ -106,7 +104,7 @@ func Start(t testing.TB, c Config) *Product {
 	})
 	t.Cleanup(p.Stop)
 	if !c.Unready {
-		poll.Until(t, p.Backend.Ready, patience, 5*time.Millisecond, "the VM cache did not sync")
+		poll.Until(t, p.Backend.Ready, waitTimeout, 5*time.Millisecond, "the VM cache did not sync")
 	}
 	return p
 }
@@ -114,7 +112,7 @@ func Start(t testing.TB, c Config) *Product {
 func (c Config) editBackend(o *kubevirt.Options) {
 	o.Exposure, o.Convention, o.Media = auth.NewExposure(c.Chassis), c.Convention, c.Media
 	o.Media.Sources.Policy.Loopback = true
-	o.TakeOverAfter, o.ShowTimeout, o.LookTimeout = c.TakeOverAfter, showTimeout, lookTimeout
+	o.TakeOverAfter, o.ShowTimeout, o.LookTimeout = c.TakeOverAfter, cacheWaitTimeout, urlProbeTimeout
 }
 
 // attach exposes the server's components to the test, gives it a fixed identity and allows event receivers on loopback.
@@ -127,7 +125,7 @@ func (p *Product) attach(o *redfish.Options) {
 	o.Sender, o.RetryInterval = notify.New(imagesource.Policy{Loopback: true}, nil), 50*time.Millisecond
 }
 
-// Stop ends the product before the test does.
+// Stop shuts the server down before the test ends.
 func (p *Product) Stop() { p.stop() }
 
 // Gofish connects as a user with Basic authentication.
@@ -140,10 +138,10 @@ func (p *Product) Gofish(t testing.TB, user auth.UserName) *gofish.APIClient {
 	return client
 }
 
-// Client is an HTTP client of the product.
+// Client returns an HTTP client that accepts the server's certificate.
 func (p *Product) Client() *http.Client { return p.http }
 
-// Answer is what the product answered.
+// Answer is an HTTP response.
 type Answer struct {
 	Status int
 	Header http.Header
@@ -159,35 +157,34 @@ func (p *Product) Do(t testing.TB, user auth.UserName, method, path string, body
 	return a
 }
 
-// try returns an error when there is no answer.
+// try is like Do but returns transport errors.
 func (p *Product) try(ctx context.Context, user auth.UserName, method, path string, body any) (Answer, error) {
 	credentials := &http.Request{Header: http.Header{}}
 	credentials.SetBasicAuth(string(user), Password)
 	return p.exchange(ctx, credentials.Header, method+" "+path, body)
 }
 
-// Send sends a request with these headers and no others, and body as JSON unless it is nil.
-func (p *Product) Send(t testing.TB, header http.Header, what string, body any) Answer {
+// Send sends a request such as "GET /redfish/v1/" with the given headers. A non-nil body is sent as JSON.
+func (p *Product) Send(t testing.TB, header http.Header, request string, body any) Answer {
 	t.Helper()
-	a, err := p.exchange(t.Context(), header, what, body)
+	a, err := p.exchange(t.Context(), header, request, body)
 	require.NoError(t, err)
 	return a
 }
 
-// exchange does what is a method and a path.
-func (p *Product) exchange(ctx context.Context, header http.Header, what string, body any) (Answer, error) {
+func (p *Product) exchange(ctx context.Context, header http.Header, request string, body any) (Answer, error) {
 	var content io.Reader
 	if body != nil {
 		text, err := json.Marshal(body)
 		if err != nil {
-			return Answer{}, err //nolint:wrapcheck // the test's own value
+			return Answer{}, err
 		}
 		content = bytes.NewReader(text)
 	}
-	method, path, _ := strings.Cut(what, " ")
+	method, path, _ := strings.Cut(request, " ")
 	r, err := http.NewRequestWithContext(ctx, method, p.URL+path, content)
 	if err != nil {
-		return Answer{}, err //nolint:wrapcheck // likewise
+		return Answer{}, err
 	}
 	maps.Copy(r.Header, header)
 	if body != nil {
@@ -195,7 +192,7 @@ func (p *Product) exchange(ctx context.Context, header http.Header, what string,
 	}
 	response, err := p.http.Do(r)
 	if err != nil {
-		return Answer{}, err //nolint:wrapcheck // it says all
+		return Answer{}, err
 	}
 	defer func() { _ = response.Body.Close() }()
 	text, err := io.ReadAll(response.Body)
@@ -203,10 +200,10 @@ func (p *Product) exchange(ctx context.Context, header http.Header, what string,
 	if err == nil && len(text) > 0 && response.Header.Get("Content-Type") == "application/json" {
 		err = json.Unmarshal(text, &a.Body)
 	}
-	return a, err //nolint:wrapcheck // it says all
+	return a, err
 }
 
-// Get reads a resource that must be there.
+// Get reads a resource and requires status 200.
 func (p *Product) Get(t testing.TB, user auth.UserName, path string) map[string]any {
 	t.Helper()
 	a := p.Do(t, user, http.MethodGet, path, nil)
@@ -214,7 +211,7 @@ func (p *Product) Get(t testing.TB, user auth.UserName, path string) map[string]
 	return a.Body
 }
 
-// Power is the PowerState of a system.
+// Power returns the PowerState of a system.
 func (p *Product) Power(t testing.TB, user auth.UserName, id string) string {
 	t.Helper()
 	state, _ := p.Get(t, user, "/redfish/v1/Systems/"+id)["PowerState"].(string)
@@ -222,27 +219,26 @@ func (p *Product) Power(t testing.TB, user auth.UserName, id string) string {
 }
 
 // Reset posts ComputerSystem.Reset.
-func (p *Product) Reset(t testing.TB, user auth.UserName, id, how string) Answer {
+func (p *Product) Reset(t testing.TB, user auth.UserName, id, resetType string) Answer {
 	t.Helper()
-	began := time.Now()
-	answer := p.Do(t, user, http.MethodPost, "/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": how})
-	require.Less(t, time.Since(began), requestDeadline, "%s of %s: the answer waits for an effect that never shows", how, id)
-	return answer
+	start := time.Now()
+	resp := p.Do(t, user, http.MethodPost, "/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
+	require.Less(t, time.Since(start), requestDeadline, "%s of %s: the response timed out waiting for the cache", resetType, id)
+	return resp
 }
 
 const (
-	// patience is for what takes a second or two when nothing else runs.
-	patience = 3 * time.Minute
-	// showTimeout is how long an answer waits for its effect to show: long, so that an answer which has seen it and one
-	// that never will can be told apart on a slow machine: the latter runs into requestDeadline.
-	// kubevirt/deadline_test.go checks the defaults of this timeout and the next.
-	showTimeout = time.Minute
-	// lookTimeout is how long an insertion waits for what its source says: what follows depends on that.
-	lookTimeout = 10 * time.Second
+	// waitTimeout is generous: most waits take a second or two on an idle host.
+	waitTimeout = 3 * time.Minute
+	// cacheWaitTimeout bounds a response's wait for the cache to reflect its write. It is long so that a wait that can
+	// never succeed hits requestDeadline and fails the test. Package kubevirt tests the defaults of both timeouts.
+	cacheWaitTimeout = time.Minute
+	// urlProbeTimeout is long because tests depend on the result of probing the image URL.
+	urlProbeTimeout = 10 * time.Second
 )
 
-// WaitPower waits until the machine shows the power state.
+// WaitPower waits until the system reports the power state.
 func (p *Product) WaitPower(t testing.TB, user auth.UserName, id, state string) {
 	t.Helper()
-	poll.Until(t, func() bool { return p.Power(t, user, id) == state }, patience, 10*time.Millisecond, "%s does not become %s", id, state)
+	poll.Until(t, func() bool { return p.Power(t, user, id) == state }, waitTimeout, 10*time.Millisecond, "%s does not become %s", id, state)
 }

@@ -27,105 +27,103 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// Given after the package: go test -run RandomMedia ./test/e2e -tales 500.
-var randomTales = flag.Int("tales", 24, "how many random stories of media and overrides are told")
+// Usage: go test -run RandomMedia ./test/e2e -tales 500.
+var randomScenarios = flag.Int("tales", 24, "number of random media scenarios")
 
-// tale is a story that chance tells of machine cp1.node-0, and what has been told.
-type tale struct {
+// mediaScenario is a random sequence of requests for cp1.node-0.
+type mediaScenario struct {
 	*Mortal
-	random  *rand.Rand
-	cluster *sim.Server
-	virt    kubevirtclient.Interface
-	image   string // of a live system
-	arms    int    // how often it was to boot from the CD once
-	told    []string
+	random      *rand.Rand
+	cluster     *sim.Server
+	virt        kubevirtclient.Interface
+	image       string // base URL of a live image
+	cdOverrides int    // one-time CD overrides so far
+	history     []string
 }
 
-// steps of tales. A step is over when the product has answered.
-var taleSteps = []func(*tale){
-	func(a *tale) {
-		a.acts("InsertMedia", map[string]any{"Image": a.image + "/a.iso", "VerifyCertificate": false})
+// mediaSteps repeats entries to weight them.
+var mediaSteps = []func(*mediaScenario){
+	func(a *mediaScenario) {
+		a.postMedia("InsertMedia", map[string]any{"Image": a.image + "/a.iso", "VerifyCertificate": false})
 	},
-	func(a *tale) {
-		a.acts("InsertMedia", map[string]any{"Image": a.image + "/a.iso", "VerifyCertificate": false})
+	func(a *mediaScenario) {
+		a.postMedia("InsertMedia", map[string]any{"Image": a.image + "/a.iso", "VerifyCertificate": false})
 	},
-	func(a *tale) {
-		a.acts("InsertMedia", map[string]any{"Image": a.image + "/b.iso", "VerifyCertificate": false, "UserName": "me", "Password": "secret"})
+	func(a *mediaScenario) {
+		a.postMedia("InsertMedia", map[string]any{"Image": a.image + "/b.iso", "VerifyCertificate": false, "UserName": "me", "Password": "secret"})
 	},
-	func(a *tale) { a.acts("EjectMedia", nil) },
-	func(a *tale) { a.arms++; a.boots("Cd", "Once") },
-	func(a *tale) { a.arms++; a.boots("Cd", "Once") },
-	func(a *tale) { a.boots("Hdd", "Once") },
-	func(a *tale) { a.boots("None", "Disabled") },
-	func(a *tale) { a.resets("On") },
-	func(a *tale) { a.resets("ForceOff") },
-	func(a *tale) { a.resets("ForceRestart") },
-	func(a *tale) { a.resets("GracefulShutdown") },
-	(*tale).rests, (*tale).rests,
-	(*tale).reboots,
-	(*tale).Kill, (*tale).Kill,
+	func(a *mediaScenario) { a.postMedia("EjectMedia", nil) },
+	func(a *mediaScenario) { a.cdOverrides++; a.patchBoot("Cd", "Once") },
+	func(a *mediaScenario) { a.cdOverrides++; a.patchBoot("Cd", "Once") },
+	func(a *mediaScenario) { a.patchBoot("Hdd", "Once") },
+	func(a *mediaScenario) { a.patchBoot("None", "Disabled") },
+	func(a *mediaScenario) { a.postReset("On") },
+	func(a *mediaScenario) { a.postReset("ForceOff") },
+	func(a *mediaScenario) { a.postReset("ForceRestart") },
+	func(a *mediaScenario) { a.postReset("GracefulShutdown") },
+	(*mediaScenario).waitIdle, (*mediaScenario).waitIdle,
+	(*mediaScenario).rebootGuest,
+	(*mediaScenario).Kill, (*mediaScenario).Kill,
 }
 
-func (a *tale) says(what string, answer Answer) {
-	a.told = append(a.told, fmt.Sprint(what, " ", answer.Status))
-	require.Contains(a.t, []int{200, 202, 204, 409}, answer.Status, "%s: %s", strings.Join(a.told, ", "), answer.Text)
+func (a *mediaScenario) record(step string, resp Answer) {
+	a.history = append(a.history, fmt.Sprint(step, " ", resp.Status))
+	require.Contains(a.t, []int{200, 202, 204, 409}, resp.Status, "%s: %s", strings.Join(a.history, ", "), resp.Text)
 }
 
-func (a *tale) acts(action string, body any) {
-	a.says(action, a.Do(http.MethodPost, subject+"/VirtualMedia/Cd/Actions/VirtualMedia."+action, body))
+func (a *mediaScenario) postMedia(action string, body any) {
+	a.record(action, a.Do(http.MethodPost, crashSystemURI+"/VirtualMedia/Cd/Actions/VirtualMedia."+action, body))
 }
 
-func (a *tale) boots(target, enabled string) {
+func (a *mediaScenario) patchBoot(target, enabled string) {
 	override := map[string]any{"Boot": map[string]string{"BootSourceOverrideTarget": target, "BootSourceOverrideEnabled": enabled}}
-	a.says(enabled+" "+target, a.Do(http.MethodPatch, subject, override))
+	a.record(enabled+" "+target, a.Do(http.MethodPatch, crashSystemURI, override))
 }
 
-func (a *tale) resets(how string) {
-	a.says(how, a.Do(http.MethodPost, subject+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": how}))
+func (a *mediaScenario) postReset(resetType string) {
+	a.record(resetType, a.Do(http.MethodPost, crashSystemURI+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType}))
 }
 
-// rests lets everything that is under way come to its end.
-func (a *tale) rests() {
-	a.told = append(a.told, "rest")
-	a.eventually("it comes to rest after "+strings.Join(a.told, ", "), func() bool {
-		system := a.Do(http.MethodGet, subject, nil).Body
-		cd := a.Do(http.MethodGet, subject+"/VirtualMedia/Cd", nil).Body
+// waitIdle waits for imports and power transitions to finish.
+func (a *mediaScenario) waitIdle() {
+	a.history = append(a.history, "rest")
+	a.eventually("the VM is idle after "+strings.Join(a.history, ", "), func() bool {
+		system := a.Do(http.MethodGet, crashSystemURI, nil).Body
+		cd := a.Do(http.MethodGet, crashSystemURI+"/VirtualMedia/Cd", nil).Body
 		importing := cd["Status"].(map[string]any)["State"] == "Starting"
 		return !importing && slices.Contains([]any{"On", "Off"}, system["PowerState"])
 	})
 }
 
-// reboots lets the guest reboot, if it runs and an override has been given back.
-func (a *tale) reboots() {
-	a.rests()
-	if a.Do(http.MethodGet, subject, nil).Body["PowerState"] != "On" {
+// rebootGuest does nothing if the VM is off or has an override.
+func (a *mediaScenario) rebootGuest() {
+	a.waitIdle()
+	if a.Do(http.MethodGet, crashSystemURI, nil).Body["PowerState"] != "On" {
 		return
 	}
-	a.eventually("an override that has had its boot is given back", func() bool {
-		vm := vmOf(a.t, a.virt, "cp1", "node-0")
-		return !terminates(vm) || !strings.Contains(a.bootedFrom(), "kubevirt-redfish-cd") || a.armed()
+	a.eventually("the consumed override is cleared", func() bool {
+		vm := readVM(a.t, a.virt, "cp1", "node-0")
+		return !terminatesOnReboot(vm) || !strings.Contains(a.bootedFrom(), "kubevirt-redfish-cd") || a.hasOverride()
 	})
-	if a.armed() {
+	if a.hasOverride() {
 		return
 	}
-	a.told = append(a.told, "reboot")
+	a.history = append(a.history, "reboot")
 	reboot := []byte(`{"metadata":{"annotations":{"` + guest.KeyDo + `":"reboot"}}}`)
 	_, err := a.virt.KubevirtV1().VirtualMachineInstances("cp1").Patch(a.t.Context(), "node-0", types.MergePatchType, reboot, metav1.PatchOptions{})
 	require.NoError(a.t, err)
 }
 
-// armed reports whether an override waits for the next start.
-func (a *tale) armed() bool {
-	return a.Do(http.MethodGet, subject, nil).Body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Once"
+func (a *mediaScenario) hasOverride() bool {
+	return a.Do(http.MethodGet, crashSystemURI, nil).Body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Once"
 }
 
-// bootedFrom is the device of each boot.
-func (a *tale) bootedFrom() string {
-	return strings.Join(boots(guestLog(a.Mortal, a.cluster, "")), " ")
+func (a *mediaScenario) bootedFrom() string {
+	return strings.Join(bootDevices(guestLog(a.Mortal, a.cluster, "")), " ")
 }
 
-// fromCD is how many instances came from our CD.
-func (a *tale) fromCD() int {
+// countCDBoots returns the number of VMIs that booted from the virtual CD.
+func (a *mediaScenario) countCDBoots() int {
 	instances := map[string]bool{}
 	for _, found := range bootLine.FindAllStringSubmatch(guestLog(a.Mortal, a.cluster, ""), -1) {
 		if found[2] == "kubevirt-redfish-cd" {
@@ -135,81 +133,80 @@ func (a *tale) fromCD() int {
 	return len(instances)
 }
 
-// Whatever clients do with media and overrides, and whenever the product is killed meanwhile: a machine boots from the CD
-// at most as often as it was to, and at the end nothing is left over.
+// Under random requests and crashes, a VM boots from CD at most once per override, and no object is leaked.
 func TestRandomMediaAndOverridesLeaveNothing(t *testing.T) {
 	tier.Soak(t)
 	t.Parallel()
-	random := seeded(t, 0)
-	for n := range *randomTales {
-		own := rand.New(rand.NewPCG(random.Uint64(), 0))
-		t.Run(fmt.Sprint("tale ", n), func(t *testing.T) {
+	random := newRandom(t, 0)
+	for n := range *randomScenarios {
+		rng := rand.New(rand.NewPCG(random.Uint64(), 0))
+		t.Run(fmt.Sprint("scenario ", n), func(t *testing.T) {
 			t.Parallel()
 			release := []string{"1.9", "1.8"}[n%2]
 			cluster, err := sim.Start(t.Context(), sim.Options{
-				Fleet: sim.DefaultFleet(), Delays: &sim.Delays{Shutdown: 100 * time.Millisecond}, KubeVirt: release, CDI: "1.65", Program: runsImporter,
+				Fleet: sim.DefaultFleet(), Delays: &sim.Delays{Shutdown: 100 * time.Millisecond}, KubeVirt: release, CDI: "1.65", Program: runImporter,
 			})
 			require.NoError(t, err)
 			t.Cleanup(cluster.Close)
 			serve := httptest.NewServer
-			if own.IntN(2) == 0 {
-				serve = httptest.NewTLSServer // so that our own importer imports
+			if rng.IntN(2) == 0 {
+				serve = httptest.NewTLSServer // forces the built-in importer
 			}
-			image := serve(http.HandlerFunc(servesLive))
+			image := serve(http.HandlerFunc(serveLiveImage))
 			t.Cleanup(image.Close)
-			a := &tale{random: own, cluster: cluster, virt: virtOf(t, cluster), image: image.URL}
+			a := &mediaScenario{random: rng, cluster: cluster, virt: virtClient(t, cluster), image: image.URL}
 			a.Mortal = StartMortal(t, Config{
 				Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 				Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 				Media: kubevirt.MediaOptions{StorageClass: []string{"standard", "local"}[n/2%2], Importer: kubevirt.ImporterOptions{Image: "kubevirt-redfish"}},
-			}, 1+own.IntN(120))
-			a.tell(release)
+			}, 1+rng.IntN(120))
+			a.run(release)
 		})
 	}
 }
 
-func (a *tale) tell(release string) {
-	a.power("On")
-	before, objects := vmOf(a.t, a.virt, "cp1", "node-0"), leftovers(a.t, a.cluster, "cp1")
+func (a *mediaScenario) run(release string) {
+	a.waitPower("On")
+	before, objects := readVM(a.t, a.virt, "cp1", "node-0"), importObjects(a.t, a.cluster, "cp1")
 	for range 14 {
-		taleSteps[a.random.IntN(len(taleSteps))](a)
+		mediaSteps[a.random.IntN(len(mediaSteps))](a)
 	}
-	a.boots("None", "Disabled")
-	a.acts("EjectMedia", nil)
-	a.resets("ForceOff")
-	a.power("Off")
-	told := strings.Join(a.told, ", ")
+	a.patchBoot("None", "Disabled")
+	a.postMedia("EjectMedia", nil)
+	a.postReset("ForceOff")
+	a.waitPower("Off")
+	history := strings.Join(a.history, ", ")
 	var left []string
-	defer a.showsClaims()
+	defer a.logPVCsOnFailure()
 	poll.Until(a.t, func() bool {
-		a.alive()
-		left = leftovers(a.t, a.cluster, "cp1")
+		a.ensureRunning()
+		left = importObjects(a.t, a.cluster, "cp1")
 		return slices.Equal(objects, left)
-	}, patience, 20*time.Millisecond, "%v is left over after %s", &left, told)
-	require.LessOrEqual(a.t, a.fromCD(), a.arms, told)
-	a.eventually("the definition is the user's after "+told, func() bool {
-		after := vmOf(a.t, a.virt, "cp1", "node-0")
-		return a.same(release, before, after)
+	}, waitTimeout, 20*time.Millisecond, "%v is left over after %s", &left, history)
+	require.LessOrEqual(a.t, a.countCDBoots(), a.cdOverrides, history)
+	a.eventually("the template is restored after "+history, func() bool {
+		after := readVM(a.t, a.virt, "cp1", "node-0")
+		return a.isRestored(release, before, after)
 	})
 }
 
-// showsClaims tells, of a tale that has failed, what the claims are and what the machine says of them.
-func (a *tale) showsClaims() {
+func (a *mediaScenario) logPVCsOnFailure() {
 	if a.t.Failed() {
-		claims, err := kubernetes.NewForConfigOrDie(a.cluster.RESTConfig()).CoreV1().RESTClient().Get().
+		pvcs, err := kubernetes.NewForConfigOrDie(a.cluster.RESTConfig()).CoreV1().RESTClient().Get().
 			Namespace("cp1").Resource("persistentvolumeclaims").DoRaw(a.t.Context())
-		a.t.Logf("annotations: %v\nclaims: %s %v", vmOf(a.t, a.virt, "cp1", "node-0").Annotations, claims, err)
+		a.t.Logf("annotations: %v\nclaims: %s %v", readVM(a.t, a.virt, "cp1", "node-0").Annotations, pvcs, err)
 	}
 }
 
-// same reports whether nothing of ours is in the definition. A tray stays where it can be empty.
-func (a *tale) same(release string, before, after *virtv1.VirtualMachine) bool {
-	was, is := &before.Spec.Template.Spec, &after.Spec.Template.Spec
+// isRestored reports whether the server's changes to the VM are gone. An empty drive may remain if KubeVirt supports
+// one.
+func (a *mediaScenario) isRestored(release string, before, after *virtv1.VirtualMachine) bool {
+	original, current := &before.Spec.Template.Spec, &after.Spec.Template.Spec
 	switch {
-	case strings.Contains(after.Annotations[markers.PowerOn], `"waiting"`), len(was.Volumes) != len(is.Volumes), terminates(before) != terminates(after):
+	case strings.Contains(after.Annotations[markers.PowerOn], `"waiting"`), len(original.Volumes) != len(current.Volumes), terminatesOnReboot(before) != terminatesOnReboot(after):
 		return false
 	case release == "1.8":
-		return after.Annotations[markers.Boot] == "" && slices.EqualFunc(was.Domain.Devices.Disks, is.Domain.Devices.Disks, equalDisks)
+		return after.Annotations[markers.Boot] == "" && slices.EqualFunc(original.Domain.Devices.Disks, current.Domain.Devices.Disks, equalDisks)
 	default:
 		return true
 	}

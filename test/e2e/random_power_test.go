@@ -28,96 +28,95 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// Given after the package: go test -run Random ./test/e2e -steps 200 -seed 7.
-var randomSteps = flag.Int("steps", 8, "how many random requests each machine gets")
+// Usage: go test -run Random ./test/e2e -steps 200 -seed 7.
+var randomSteps = flag.Int("steps", 8, "number of random requests per VM")
 
-// seeded is a source of random numbers whose seed is told if the test fails.
-func seeded(t *testing.T, number uint64) *rand.Rand {
+// newRandom returns a generator whose seed is logged if the test fails.
+func newRandom(t *testing.T, number uint64) *rand.Rand {
 	t.Helper()
 	return rand.New(rand.NewPCG(tier.Seed(t), number))
 }
 
-// faulty is the user whose requests to the cluster are hit by faults.
-const faulty = "faulty"
+// faultyUser is the user whose API requests get injected faults.
+const faultyUser = "faulty"
 
-// arena is a machine with two replicas in front of it.
-type arena struct {
+// powerScenario is one VM managed by two replicas.
+type powerScenario struct {
 	*testing.T
 	random   *rand.Rand
 	cluster  *sim.Server
 	replicas [2]*Product
 	virt     kubevirtclient.Interface
 	name     string
-	strategy virtv1.VirtualMachineRunStrategy // that a machine that is on is to have
-	seen     seenInstances
+	strategy virtv1.VirtualMachineRunStrategy // expected while the VM is on
+	seen     vmiSet
 	log      []string
 }
 
-// seenInstances are those that a watch has told of.
-type seenInstances struct {
+type vmiSet struct {
 	mu   sync.Mutex
 	uids map[types.UID]bool
 }
 
-func (s *seenInstances) count() int {
+func (s *vmiSet) count() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.uids)
 }
 
-// arenas are a machine of each run strategy, and one with spec.running, each with its own replicas and faults.
-func arenas() map[string]machine {
+// powerScenarioVMs returns a VM for each run strategy, and one with spec.running.
+func powerScenarioVMs() map[string]vmSpec {
 	halted := virtv1.RunStrategyHalted
-	stubborn := map[string]string{guest.KeyIgnoreACPI: "true"}
-	asked := func(strategy virtv1.VirtualMachineRunStrategy) func(*virtv1.VirtualMachine) {
+	ignoreACPI := map[string]string{guest.KeyIgnoreACPI: "true"}
+	requested := func(strategy virtv1.VirtualMachineRunStrategy) func(*virtv1.VirtualMachine) {
 		return func(vm *virtv1.VirtualMachine) {
 			vm.Annotations = map[string]string{markers.RunStrategy: string(strategy)}
 		}
 	}
-	return map[string]machine{
-		"always": {strategy: halted, grace: 1}, "stubborn": {strategy: halted, grace: 1, knobs: stubborn}, "running": {running: new(bool), grace: 1},
-		"manual": {strategy: virtv1.RunStrategyManual, grace: 1}, "once": {strategy: halted, grace: 1, change: asked(virtv1.RunStrategyOnce)},
-		"rerun": {strategy: halted, grace: 1, change: asked(virtv1.RunStrategyRerunOnFailure)},
+	return map[string]vmSpec{
+		"always": {strategy: halted, grace: 1}, "stubborn": {strategy: halted, grace: 1, annotations: ignoreACPI}, "running": {running: new(bool), grace: 1},
+		"manual": {strategy: virtv1.RunStrategyManual, grace: 1}, "once": {strategy: halted, grace: 1, mutate: requested(virtv1.RunStrategyOnce)},
+		"rerun": {strategy: halted, grace: 1, mutate: requested(virtv1.RunStrategyRerunOnFailure)},
 	}
 }
 
-func newArena(t *testing.T, name string, m machine) *arena {
+func newPowerScenario(t *testing.T, name string, m vmSpec) *powerScenario {
 	t.Helper()
-	vm := m.object(name)
+	vm := m.build(name)
 	vm.Namespace = "cp1"
-	fleet, err := sim.FleetOf(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}}, runtimeOf(vm))
+	fleet, err := sim.FleetOf(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}}, withTypeMeta(vm))
 	require.NoError(t, err)
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: fleet, Delays: &sim.Delays{Launch: 30 * time.Millisecond, Shutdown: 100 * time.Millisecond}, Users: []sim.User{{Name: faulty, Token: faulty}}})
+	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: fleet, Delays: &sim.Delays{Launch: 30 * time.Millisecond, Shutdown: 100 * time.Millisecond}, Users: []sim.User{{Name: faultyUser, Token: faultyUser}}})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
-	a := &arena{T: t, random: seeded(t, uint64(len(name))), cluster: cluster, virt: virtOf(t, cluster), name: name, strategy: virtv1.RunStrategyAlways}
+	a := &powerScenario{T: t, random: newRandom(t, uint64(len(name))), cluster: cluster, virt: virtClient(t, cluster), name: name, strategy: virtv1.RunStrategyAlways}
 	if m.strategy == virtv1.RunStrategyManual {
 		a.strategy = m.strategy
-	} else if asked := vm.Annotations[markers.RunStrategy]; asked != "" {
-		a.strategy = virtv1.VirtualMachineRunStrategy(asked)
+	} else if requested := vm.Annotations[markers.RunStrategy]; requested != "" {
+		a.strategy = virtv1.VirtualMachineRunStrategy(requested)
 	}
 	for i := range a.replicas {
 		a.replicas[i] = Start(t, Config{
-			Cluster: cluster.RESTConfigFor(faulty), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
+			Cluster: cluster.RESTConfigFor(faultyUser), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 			Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 		})
 	}
-	a.watch()
+	a.watchVMIs()
 	return a
 }
 
-// watch notes all instances that there are.
-func (a *arena) watch() {
+// watchVMIs records the UID of every VMI.
+func (a *powerScenario) watchVMIs() {
 	a.seen.uids = map[types.UID]bool{}
 	ctx, cancel := context.WithCancel(a.Context())
 	w, err := a.virt.KubevirtV1().VirtualMachineInstances("cp1").Watch(ctx, metav1.ListOptions{})
 	require.NoError(a, err)
-	over := make(chan struct{})
-	a.Cleanup(func() { cancel(); <-over })
+	done := make(chan struct{})
+	a.Cleanup(func() { cancel(); <-done })
 	go func() {
-		defer close(over)
+		defer close(done)
 		for e := range w.ResultChan() {
-			if vmi, is := e.Object.(*virtv1.VirtualMachineInstance); is {
+			if vmi, ok := e.Object.(*virtv1.VirtualMachineInstance); ok {
 				a.seen.mu.Lock()
 				a.seen.uids[vmi.UID] = true
 				a.seen.mu.Unlock()
@@ -126,7 +125,6 @@ func (a *arena) watch() {
 	}()
 }
 
-// randomFaults hit some of the next requests of the replicas.
 var randomFaults = []sim.Rule{
 	{}, {}, {},
 	{Group: "subresources.kubevirt.io", DropAnswer: true}, {Group: "subresources.kubevirt.io", Drop: true},
@@ -137,33 +135,33 @@ var randomFaults = []sim.Rule{
 	{Resource: "virtualmachines", Verb: "list", Status: http.StatusInternalServerError}, {Resource: "virtualmachines", Verb: "list", Drop: true},
 }
 
-// disturb puts another fault, and another lag of the watches, in the place of the last ones.
-func (a *arena) disturb() {
+// injectFault replaces the current fault and watch lag with random ones.
+func (a *powerScenario) injectFault() {
 	faults := a.cluster.Faults()
 	faults.Clear()
 	lag := []time.Duration{0, 20 * time.Millisecond, 100 * time.Millisecond, 400 * time.Millisecond}[a.random.IntN(4)]
 	if lag > 0 {
-		faults.Add(sim.Rule{User: faulty, Verb: "watch", WatchLag: lag})
+		faults.Add(sim.Rule{User: faultyUser, Verb: "watch", WatchLag: lag})
 	}
 	fault := randomFaults[a.random.IntN(len(randomFaults))]
 	if fault != (sim.Rule{}) {
-		fault.User, fault.Times = faulty, 1+a.random.IntN(2)
+		fault.User, fault.Times = faultyUser, 1+a.random.IntN(2)
 		faults.Add(fault)
 	}
 	a.log = append(a.log, fmt.Sprintf("lag %s, %s", lag, fault))
 }
 
-func (a *arena) reset(p *Product, how string) int {
-	answer, err := p.try(a.Context(), Admin, http.MethodPost, "/redfish/v1/Systems/cp1."+a.name+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": how})
+func (a *powerScenario) reset(p *Product, resetType string) int {
+	resp, err := p.try(a.Context(), Admin, http.MethodPost, "/redfish/v1/Systems/cp1."+a.name+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
 	if err != nil {
 		return 0
 	}
-	return answer.Status
+	return resp.Status
 }
 
-// state is what has become of the machine, by the cluster: "On", "Off", "Paused", or why it is neither.
-func (a *arena) state() string {
-	vm := vmOf(a, a.virt, "cp1", a.name)
+// state returns "On", "Off", "Paused" or a transitional state, according to the API server.
+func (a *powerScenario) state() string {
+	vm := readVM(a, a.virt, "cp1", a.name)
 	vmi, err := a.virt.KubevirtV1().VirtualMachineInstances("cp1").Get(a.Context(), a.name, metav1.GetOptions{})
 	gone := apierrors.IsNotFound(err)
 	require.True(a, err == nil || gone, err)
@@ -172,7 +170,7 @@ func (a *arena) state() string {
 	live := !gone && !vmi.IsFinal()
 	switch {
 	case strings.Contains(vm.Annotations[markers.PowerOn], `"waiting"`):
-		return "held"
+		return "pending start"
 	case len(vm.Status.StateChangeRequests) > 0:
 		return "requested"
 	case !live && (strategy == virtv1.RunStrategyAlways || strategy == virtv1.RunStrategyOnce && gone):
@@ -182,7 +180,7 @@ func (a *arena) state() string {
 	case !live:
 		return "Off"
 	case vmi.Status.Phase != virtv1.Running || vmi.DeletionTimestamp != nil || strategy == virtv1.RunStrategyHalted:
-		return "on its way"
+		return "in transition"
 	case slices.ContainsFunc(vmi.Status.Conditions, func(c virtv1.VirtualMachineInstanceCondition) bool {
 		return c.Type == virtv1.VirtualMachineInstancePaused && c.Status == corev1.ConditionTrue
 	}):
@@ -192,8 +190,8 @@ func (a *arena) state() string {
 	}
 }
 
-// settles waits until the machine is in one of the states, by the cluster and by both replicas.
-func (a *arena) settles(states ...string) string {
+// waitState waits until the API server and both replicas agree on one of the states.
+func (a *powerScenario) waitState(states ...string) string {
 	a.Helper()
 	var last string
 	poll.Until(a, func() bool {
@@ -205,43 +203,42 @@ func (a *arena) settles(states ...string) string {
 			}
 		}
 		return slices.Contains(states, last)
-	}, 60*time.Second, 20*time.Millisecond, "%s instead of %s:\n%s", stringer{&last}, states, stringer{new(strings.Join(a.log, "\n"))})
+	}, 60*time.Second, 20*time.Millisecond, "%s instead of %s:\n%s", lazyString{&last}, states, lazyString{new(strings.Join(a.log, "\n"))})
 	return last
 }
 
-// stringer tells a text as it is when it is told.
-type stringer struct{ text *string }
+// lazyString reads its text only when it is formatted.
+type lazyString struct{ text *string }
 
-func (s stringer) String() string { return *s.text }
+func (s lazyString) String() string { return *s.text }
 
-// keptUsers requires that nothing is left of resets but their effect.
-func (a *arena) keptUsers() {
+func (a *powerScenario) waitStrategyRestored() {
 	a.Helper()
 	poll.Until(a, func() bool {
-		vm := vmOf(a, a.virt, "cp1", a.name)
+		vm := readVM(a, a.virt, "cp1", a.name)
 		strategy, err := vm.RunStrategy()
 		require.NoError(a, err)
 		return strategy == a.strategy && vm.Annotations[markers.StoppedRunStrategy] == ""
-	}, 30*time.Second, 20*time.Millisecond, "the run strategy is not the user's:\n%s", strings.Join(a.log, "\n"))
+	}, 30*time.Second, 20*time.Millisecond, "the run strategy was not restored:\n%s", strings.Join(a.log, "\n"))
 }
 
 var randomResets = []string{
 	"On", "ForceOn", "ForceOff", "ForceOff", "GracefulShutdown", "GracefulRestart", "ForceRestart", "PowerCycle", "PushPowerButton", "Pause", "Resume",
 }
 
-// endsOf are the states in which a reset of a machine ends that was in one of the states.
-func endsOf(how string, was []string) []string {
-	switch how {
+// endStates returns the possible states after a reset.
+func endStates(resetType string, before []string) []string {
+	switch resetType {
 	case "ForceOff", "GracefulShutdown":
 		return []string{"Off"}
 	case "Pause":
 		return []string{"Paused"}
 	case "PushPowerButton":
 		var ends []string
-		if slices.Contains(was, "Off") {
+		if slices.Contains(before, "Off") {
 			ends = append(ends, "On")
 		}
-		if !slices.Equal(was, []string{"Off"}) {
+		if !slices.Equal(before, []string{"Off"}) {
 			ends = append(ends, "Off")
 		}
 		return ends
@@ -250,104 +247,101 @@ func endsOf(how string, was []string) []string {
 	}
 }
 
-// instancesOf is how many a reset makes that was told done.
-func instancesOf(how, was string) int {
-	restart := slices.Contains([]string{"GracefulRestart", "ForceRestart", "PowerCycle"}, how)
-	if was == "Off" && endsOf(how, []string{was})[0] == "On" || restart {
+// newVMICount returns how many VMIs a successful reset creates.
+func newVMICount(resetType, before string) int {
+	restart := slices.Contains([]string{"GracefulRestart", "ForceRestart", "PowerCycle"}, resetType)
+	if before == "Off" && endStates(resetType, []string{before})[0] == "On" || restart {
 		return 1
 	}
 	return 0
 }
 
-// What one client is told of resets is so, whatever the watches and the calls of the replicas suffer: a machine ends as
-// the last reset that was told done says, with one new instance for each that makes one.
-func TestRandomResetsEndAsTold(t *testing.T) {
+// Despite API faults and watch lag, the VM ends in the state of the last successful reset, with exactly one new VMI per
+// start or restart.
+func TestRandomResetsMatchTheirResponses(t *testing.T) {
 	tier.Soak(t)
 	t.Parallel()
-	for name, m := range arenas() {
+	for name, m := range powerScenarioVMs() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			newArena(t, name, m).play(*randomSteps)
+			newPowerScenario(t, name, m).run(*randomSteps)
 		})
 	}
 }
 
-func (a *arena) play(steps int) {
-	might := []string{a.settles("On", "Off")}
-	instances, settled := a.seen.count(), true
+func (a *powerScenario) run(steps int) {
+	possible := []string{a.waitState("On", "Off")}
+	vmis, settled := a.seen.count(), true
 	p := a.replicas[0]
 	for range steps {
-		if settled { // else the other replica may be a moment behind
+		if settled { // otherwise the other replica may lag
 			p = a.replicas[a.random.IntN(2)]
 		}
-		a.disturb()
-		how := randomResets[a.random.IntN(len(randomResets))]
-		status := a.reset(p, how)
-		a.log = append(a.log, fmt.Sprintf("%s at replica %d: %d, of %s", how, slices.Index(a.replicas[:], p), status, might))
+		a.injectFault()
+		resetType := randomResets[a.random.IntN(len(randomResets))]
+		status := a.reset(p, resetType)
+		a.log = append(a.log, fmt.Sprintf("%s at replica %d: %d, of %s", resetType, slices.Index(a.replicas[:], p), status, possible))
 		require.Contains(a, []int{http.StatusNoContent, http.StatusAccepted, http.StatusConflict, http.StatusServiceUnavailable}, status, strings.Join(a.log, "\n"))
 		done := status < http.StatusMultipleChoices
 		if settled && done {
-			instances += instancesOf(how, might[0])
+			vmis += newVMICount(resetType, possible[0])
 		}
-		ends := endsOf(how, might)
+		ends := endStates(resetType, possible)
 		switch {
 		case !done:
-			ends = append(ends, might...) // perhaps it was done all the same
-		case how == "PushPowerButton" && !settled:
+			ends = append(ends, possible...) // it may have taken effect anyway
+		case resetType == "PushPowerButton" && !settled:
 			ends = []string{"On", "Off"} // it may be in the middle of a restart
 		}
 		exact := settled && done
-		might, settled = ends, a.random.IntN(2) == 0
+		possible, settled = ends, a.random.IntN(2) == 0
 		if settled {
-			might = []string{a.settles(might...)}
-			a.counts(&instances, exact)
+			possible = []string{a.waitState(possible...)}
+			a.checkVMICount(&vmis, exact)
 		}
 	}
 	a.cluster.Faults().Clear()
-	a.settles(might...)
-	a.ends()
+	a.waitState(possible...)
+	a.powerCycle()
 }
 
-// counts requires that there have been so many instances, if that is known.
-func (a *arena) counts(instances *int, exact bool) {
+// checkVMICount asserts the count if it is exact, and otherwise updates it.
+func (a *powerScenario) checkVMICount(vmis *int, exact bool) {
 	a.Helper()
 	if !exact {
-		*instances = a.seen.count()
+		*vmis = a.seen.count()
 		return
 	}
-	poll.Until(a, func() bool { return a.seen.count() == *instances }, patience, 5*time.Millisecond, "not %d instances:\n%s", *instances, strings.Join(a.log, "\n"))
+	poll.Until(a, func() bool { return a.seen.count() == *vmis }, waitTimeout, 5*time.Millisecond, "expected %d VMIs:\n%s", *vmis, strings.Join(a.log, "\n"))
 }
 
-// ends switches the machine off and on again, undisturbed.
-func (a *arena) ends() {
+func (a *powerScenario) powerCycle() {
 	a.Helper()
-	for _, how := range []string{"ForceOff", "On"} {
-		status := a.reset(a.replicas[a.random.IntN(2)], how)
-		require.Contains(a, []int{http.StatusNoContent, http.StatusAccepted}, status, "%s:\n%s", how, strings.Join(a.log, "\n"))
-		a.settles(endsOf(how, nil)...)
+	for _, resetType := range []string{"ForceOff", "On"} {
+		status := a.reset(a.replicas[a.random.IntN(2)], resetType)
+		require.Contains(a, []int{http.StatusNoContent, http.StatusAccepted}, status, "%s:\n%s", resetType, strings.Join(a.log, "\n"))
+		a.waitState(endStates(resetType, nil)...)
 	}
-	a.keptUsers()
+	a.waitStrategyRestored()
 }
 
-// However many clients have sent resets at the same time, the machine comes to rest, and does what it is told then.
-func TestRandomResetsOfManyClientsLeaveAMachineThatObeys(t *testing.T) {
+func TestRandomConcurrentResetsLeaveTheVMUsable(t *testing.T) {
 	tier.Soak(t)
 	t.Parallel()
-	for name, m := range arenas() {
+	for name, m := range powerScenarioVMs() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			a := newArena(t, name, m)
-			a.settles("On", "Off")
-			a.crowd(*randomSteps)
+			a := newPowerScenario(t, name, m)
+			a.waitState("On", "Off")
+			a.runConcurrentClients(*randomSteps)
 			a.cluster.Faults().Clear()
-			a.settles("On", "Off", "Paused")
-			a.ends()
+			a.waitState("On", "Off", "Paused")
+			a.powerCycle()
 		})
 	}
 }
 
-// crowd are three clients at the same time.
-func (a *arena) crowd(steps int) {
+func (a *powerScenario) runConcurrentClients(steps int) {
 	var clients sync.WaitGroup
 	for range 3 {
 		random := rand.New(rand.NewPCG(a.random.Uint64(), 1))
@@ -357,11 +351,11 @@ func (a *arena) crowd(steps int) {
 			}
 		})
 	}
-	over := make(chan struct{})
-	go func() { clients.Wait(); close(over) }()
-	for tick := time.NewTicker(50 * time.Millisecond); ; a.disturb() {
+	done := make(chan struct{})
+	go func() { clients.Wait(); close(done) }()
+	for tick := time.NewTicker(50 * time.Millisecond); ; a.injectFault() {
 		select {
-		case <-over:
+		case <-done:
 			tick.Stop()
 			return
 		case <-tick.C:

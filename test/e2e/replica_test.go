@@ -8,8 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// What one replica has done the other shows, goes on with and takes back.
-func TestReplicasShowWhatAnotherHasDone(t *testing.T) {
+func TestReplicasShareTasksAndOverrides(t *testing.T) {
 	t.Parallel()
 	a, cluster := Odd(t)
 	b := Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: Chassis(), Users: a.users})
@@ -18,10 +17,10 @@ func TestReplicasShowWhatAnotherHasDone(t *testing.T) {
 	b.WaitPower(t, Admin, id, "On")
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Admin, id, "GracefulShutdown").Status)
 	b.WaitPower(t, Admin, id, "PoweringOff")
-	held := b.Reset(t, Admin, id, "On")
-	require.Equal(t, http.StatusAccepted, held.Status, held.Text)
+	pending := b.Reset(t, Admin, id, "On")
+	require.Equal(t, http.StatusAccepted, pending.Status, pending.Text)
 	a.WaitPower(t, Admin, id, "PoweringOn")
-	monitor := held.Header.Get("Location")
+	monitor := pending.Header.Get("Location")
 	require.Equal(t, http.StatusAccepted, a.Do(t, Admin, http.MethodGet, monitor, nil).Status)
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Admin, id, "ForceOff").Status)
 	b.WaitPower(t, Admin, id, "Off")

@@ -21,7 +21,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// A change that the cluster does not carry out is answered in time, as something that a retry may cure.
 // callCounter checks the deadline.
 func TestFailingWritesAre503WithRetryAfter(t *testing.T) {
 	t.Parallel()
@@ -29,7 +28,7 @@ func TestFailingWritesAre503WithRetryAfter(t *testing.T) {
 		"internal error":    {Group: "subresources.kubevirt.io", Status: http.StatusInternalServerError},
 		"unavailable":       {Group: "subresources.kubevirt.io", Status: http.StatusServiceUnavailable},
 		"cut connection":    {Group: "subresources.kubevirt.io", Drop: true},
-		"never an answer":   {Group: "subresources.kubevirt.io", Latency: time.Minute},
+		"no response":       {Group: "subresources.kubevirt.io", Latency: time.Minute},
 		"too many requests": {Group: "subresources.kubevirt.io", Status: http.StatusTooManyRequests, RetryAfter: time.Second},
 	}
 	for name, rule := range cases {
@@ -40,10 +39,10 @@ func TestFailingWritesAre503WithRetryAfter(t *testing.T) {
 			t.Parallel()
 			p, cluster := Odd(t)
 			remove := cluster.Faults().Add(rule)
-			answer := p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
-			require.Equal(t, http.StatusServiceUnavailable, answer.Status, answer.Text)
-			require.NotEmpty(t, answer.Header.Get("Retry-After"))
-			require.Contains(t, answer.Text, "cluster")
+			resp := p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
+			require.Equal(t, http.StatusServiceUnavailable, resp.Status, resp.Text)
+			require.NotEmpty(t, resp.Header.Get("Retry-After"))
+			require.Contains(t, resp.Text, "cluster")
 			require.Equal(t, http.StatusOK, p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.node-1", nil).Status)
 			remove()
 			require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
@@ -51,21 +50,21 @@ func TestFailingWritesAre503WithRetryAfter(t *testing.T) {
 	}
 }
 
-// A right that the service lacks does not come by trying again: the answer names it and asks for no retry.
-func TestAMissingRightInvitesNoRetry(t *testing.T) {
+// The response names the permission.
+func TestMissingPermissionIs501WithoutRetryAfter(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
-		rule   sim.Rule
-		method string
-		path   string
-		body   map[string]any
-		right  string
+		rule       sim.Rule
+		method     string
+		path       string
+		body       map[string]any
+		permission string
 	}{
-		"to see DataVolumes": {
+		"list DataVolumes": {
 			sim.Rule{Group: "cdi.kubevirt.io", Deny: true}, http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia",
 			map[string]any{"Image": serveImages(t).URL + "/a.iso"}, "list and watch DataVolumes",
 		},
-		"to patch": {
+		"patch VMs": {
 			sim.Rule{Verb: "patch", Resource: "virtualmachines", Deny: true}, http.MethodPatch, "",
 			map[string]any{"Boot": map[string]any{"BootSourceOverrideTarget": "Pxe", "BootSourceOverrideEnabled": "Once"}}, "patch virtualmachines",
 		},
@@ -78,16 +77,16 @@ func TestAMissingRightInvitesNoRetry(t *testing.T) {
 			t.Cleanup(cluster.Close)
 			cluster.Faults().Add(tc.rule)
 			p := Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: Chassis(), Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}})
-			answer := p.Do(t, Admin, tc.method, "/redfish/v1/Systems/cp1.node-0"+tc.path, tc.body)
-			require.Equal(t, http.StatusNotImplemented, answer.Status, answer.Text)
-			require.Empty(t, answer.Header.Get("Retry-After"))
-			require.Contains(t, answer.Text, tc.right)
+			resp := p.Do(t, Admin, tc.method, "/redfish/v1/Systems/cp1.node-0"+tc.path, tc.body)
+			require.Equal(t, http.StatusNotImplemented, resp.Status, resp.Text)
+			require.Empty(t, resp.Header.Get("Retry-After"))
+			require.Contains(t, resp.Text, tc.permission)
 		})
 	}
 }
 
-// While the cluster's API is away reads go on and say so; readiness stays; when it is back, everything catches up.
-func TestReadsGoOnWhileTheClusterIsAway(t *testing.T) {
+// Systems report a warning, the server stays ready, and the cache catches up afterwards.
+func TestReadsContinueDuringAnAPIOutage(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
@@ -98,26 +97,25 @@ func TestReadsGoOnWhileTheClusterIsAway(t *testing.T) {
 	health := func() any {
 		return p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-0")["Status"].(map[string]any)["Health"]
 	}
-	poll.Until(t, func() bool { return health() == "Warning" }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return health() == "Warning" }, waitTimeout, 50*time.Millisecond)
 	require.True(t, p.Backend.Ready())
-	require.Len(t, members(t, p, Admin, "/redfish/v1/Systems"), 12)
+	require.Len(t, memberIDs(t, p, Admin, "/redfish/v1/Systems"), 12)
 	require.NotEmpty(t, p.Log.Records("the cluster's API does not answer; reads go on from memory"))
 	const down = "# HELP kubevirt_redfish_api_up 1 while the cluster's API server answers the watches.\n# TYPE kubevirt_redfish_api_up gauge\nkubevirt_redfish_api_up 0\n"
 	require.NoError(t, testutil.GatherAndCompare(p.Metrics, strings.NewReader(down), "kubevirt_redfish_api_up"))
-	require.Equal(t, http.StatusServiceUnavailable, p.Reset(t, Admin, "cp1.node-1", "ForceOff").Status, "nobody knows whether it is still off")
+	require.Equal(t, http.StatusServiceUnavailable, p.Reset(t, Admin, "cp1.node-1", "ForceOff").Status, "the cached Off state may be stale")
 
 	remove()
-	client := virtOf(t, cluster)
+	client := virtClient(t, cluster)
 	require.NoError(t, client.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-2", metav1.DeleteOptions{}))
-	poll.Until(t, func() bool { return health() == "OK" }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return health() == "OK" }, waitTimeout, 50*time.Millisecond)
 	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.node-2", nil).Status == http.StatusNotFound
-	}, patience, 50*time.Millisecond, "what happened meanwhile is seen")
+	}, waitTimeout, 50*time.Millisecond, "the cache catches up")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 }
 
-// What failed in a namespace that is no longer exposed says nothing about the others.
-func TestANamespaceThatIsNoLongerExposedIsNotMissed(t *testing.T) {
+func TestWatchFailuresOfRemovedNamespacesAreForgotten(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	remove := cluster.Faults().Add(sim.Rule{Drop: true})
@@ -127,87 +125,84 @@ func TestANamespaceThatIsNoLongerExposedIsNotMissed(t *testing.T) {
 	health := func() any {
 		return p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-1")["Status"].(map[string]any)["Health"]
 	}
-	poll.Until(t, func() bool { return health() == "Warning" }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return health() == "Warning" }, waitTimeout, 50*time.Millisecond)
 	p.Backend.Expose(auth.NewExposure(Chassis()[:1]))
 	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.typed-off", nil).Status == http.StatusNotFound
-	}, patience, 50*time.Millisecond)
+	}, waitTimeout, 50*time.Millisecond)
 	remove()
-	poll.Until(t, func() bool { return health() == "OK" }, patience, 50*time.Millisecond)
+	poll.Until(t, func() bool { return health() == "OK" }, waitTimeout, 50*time.Millisecond)
 
 	p.Backend.Expose(auth.NewExposure(Chassis()))
 	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems", nil).Body["Members@odata.count"] == 12.0
-	}, patience, 50*time.Millisecond, "it is read anew")
+	}, waitTimeout, 50*time.Millisecond, "the namespace is listed again")
 }
 
-// A power-off that overtakes a held power-on holds, also when that is carried out at the very moment.
-func TestAPowerOffIsNotUndoneByTheHeldPowerOnBefore(t *testing.T) {
+func TestPowerOffWinsARaceWithAPendingStart(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtOf(t, cluster).KubevirtV1()
-	machines, grace := client.VirtualMachines("cp1"), int64(0)
-	_, err := machines.Patch(t.Context(), "node-0", types.MergePatchType, []byte(`{"spec":{"runStrategy":"Manual"}}`), metav1.PatchOptions{})
+	client := virtClient(t, cluster).KubevirtV1()
+	vms, grace := client.VirtualMachines("cp1"), int64(0)
+	_, err := vms.Patch(t.Context(), "node-0", types.MergePatchType, []byte(`{"spec":{"runStrategy":"Manual"}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
-	deaf := []byte(`{"metadata":{"annotations":{"` + guest.KeyIgnoreACPI + `":"true"}}}`) // so that its shutdown lasts until it is stopped
-	_, err = client.VirtualMachineInstances("cp1").Patch(t.Context(), "node-0", types.MergePatchType, deaf, metav1.PatchOptions{})
+	ignoreACPI := []byte(`{"metadata":{"annotations":{"` + guest.KeyIgnoreACPI + `":"true"}}}`) // the shutdown then lasts until the forced stop
+	_, err = client.VirtualMachineInstances("cp1").Patch(t.Context(), "node-0", types.MergePatchType, ignoreACPI, metav1.PatchOptions{})
 	require.NoError(t, err)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-0", "GracefulShutdown").Status)
 	require.Equal(t, http.StatusAccepted, p.Reset(t, Admin, "cp1.node-0", "On").Status)
-	// While the second shutdown is on its way to the cluster, the guest ends and its start is requested.
+	// While the second shutdown request is delayed, the guest stops and the pending start fires.
 	cluster.Faults().Add(sim.Rule{Verb: "patch", Resource: "virtualmachines", Latency: 1500 * time.Millisecond})
-	require.NoError(t, machines.Stop(t.Context(), "node-0", &virtv1.StopOptions{GracePeriod: &grace}))
+	require.NoError(t, vms.Stop(t.Context(), "node-0", &virtv1.StopOptions{GracePeriod: &grace}))
 	off := p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/cp1.node-0/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "GracefulShutdown"})
 	require.Equal(t, http.StatusNoContent, off.Status, off.Text)
 	require.Contains(t, []string{"PoweringOff", "Off"}, p.Power(t, Admin, "cp1.node-0"))
 	p.WaitPower(t, Admin, "cp1.node-0", "Off")
 }
 
-// A watch that the server has forgotten is begun anew, and nothing is missed.
-func TestExpiredWatchesAreBegunAnew(t *testing.T) {
+func TestExpiredWatchesRelist(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	p.Quiet(t)
-	client := virtOf(t, cluster)
+	client := virtClient(t, cluster)
 	cluster.Faults().Expire("virtualmachines")
 	cluster.Faults().DropWatches("virtualmachines")
 	require.NoError(t, client.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-2", metav1.DeleteOptions{}))
 	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.node-2", nil).Status == http.StatusNotFound
-	}, patience, 20*time.Millisecond)
+	}, waitTimeout, 20*time.Millisecond)
 }
 
-// Until the machines have been read, nothing is said to be absent.
-func TestBeforeItIsReadyNothingIsAbsent(t *testing.T) {
+func TestReadsAre503BeforeTheCacheSyncs(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t, func(c *Config) {
 		c.Unready = true
 		c.Cluster.Host = "https://127.0.0.1:1"
 	})
 	for _, path := range []string{"/redfish/v1/Systems", "/redfish/v1/Systems/cp1.node-0", "/redfish/v1/Chassis", "/redfish/v1/Managers"} {
-		answer := p.Do(t, Admin, http.MethodGet, path, nil)
-		require.Equal(t, http.StatusServiceUnavailable, answer.Status, path)
-		require.NotEmpty(t, answer.Header.Get("Retry-After"))
+		resp := p.Do(t, Admin, http.MethodGet, path, nil)
+		require.Equal(t, http.StatusServiceUnavailable, resp.Status, path)
+		require.NotEmpty(t, resp.Header.Get("Retry-After"))
 	}
-	require.Equal(t, http.StatusOK, p.Do(t, Admin, http.MethodGet, "/redfish/v1/", nil).Status, "the root is a probe")
+	require.Equal(t, http.StatusOK, p.Do(t, Admin, http.MethodGet, "/redfish/v1/", nil).Status, "probes use the service root")
 	require.False(t, p.Backend.Ready())
 }
 
-// A machine is neither shown nor worked on before its instance has been read too: it would look as if it were off.
-func TestAMachineIsKnownOnlyWithItsInstance(t *testing.T) {
+// Without its VMI, a running VM would appear to be off.
+func TestVMIsNotServedUntilVMIsAreSynced(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtOf(t, cluster)
+	client := virtClient(t, cluster)
 	p.WaitPower(t, Admin, "cp2.stubborn", "On")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", "GracefulShutdown").Status)
 	require.Equal(t, http.StatusAccepted, p.Reset(t, Admin, "cp2.stubborn", "On").Status)
 	p.Stop()
-	before := vmOf(t, client, "cp2", "stubborn")
+	before := readVM(t, client, "cp2", "stubborn")
 
 	for name, rule := range map[string]sim.Rule{
-		"the instances come late":         {Verb: "list", Resource: "virtualmachineinstances", Latency: time.Hour},
-		"the instances may not be listed": {Verb: "list", Resource: "virtualmachineinstances", Deny: true},
+		"listing VMIs is slow":   {Verb: "list", Resource: "virtualmachineinstances", Latency: time.Hour},
+		"listing VMIs is denied": {Verb: "list", Resource: "virtualmachineinstances", Deny: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			remove := cluster.Faults().Add(rule)
@@ -215,44 +210,43 @@ func TestAMachineIsKnownOnlyWithItsInstance(t *testing.T) {
 			second := Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: Chassis(), Unready: true, Users: p.users})
 			second.Quiet(t)
 			require.Equal(t, http.StatusServiceUnavailable, second.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil).Status)
-			require.Equal(t, before.Spec.RunStrategy, vmOf(t, client, "cp2", "stubborn").Spec.RunStrategy)
+			require.Equal(t, before.Spec.RunStrategy, readVM(t, client, "cp2", "stubborn").Spec.RunStrategy)
 			remove()
 			poll.Until(t, func() bool {
-				answer := second.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil)
-				return answer.Status == http.StatusOK && answer.Body["PowerState"] == "PoweringOn"
-			}, patience, 20*time.Millisecond)
-			require.Equal(t, before.Spec.RunStrategy, vmOf(t, client, "cp2", "stubborn").Spec.RunStrategy)
+				resp := second.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil)
+				return resp.Status == http.StatusOK && resp.Body["PowerState"] == "PoweringOn"
+			}, waitTimeout, 20*time.Millisecond)
+			require.Equal(t, before.Spec.RunStrategy, readVM(t, client, "cp2", "stubborn").Spec.RunStrategy)
 		})
 	}
 }
 
-// everyOther refuses every other change of a VM with a conflict that comes of no change of the VM.
-func everyOther(next http.RoundTripper) http.RoundTripper {
+// conflictEveryOtherPatch returns spurious conflicts, which no watch event follows.
+func conflictEveryOtherPatch(next http.RoundTripper) http.RoundTripper {
 	var n atomic.Int64
-	return tripper(func(r *http.Request) (*http.Response, error) {
+	return roundTripperFunc(func(r *http.Request) (*http.Response, error) {
 		if r.Method != http.MethodPatch || r.URL.Query().Get("dryRun") != "" || n.Add(1)%2 == 0 {
-			return next.RoundTrip(r) //nolint:wrapcheck // a transport passes errors on as they are
+			return next.RoundTrip(r)
 		}
-		refusal := `{"kind":"Status","apiVersion":"v1","status":"Failure","reason":"Conflict","code":409,"message":"something else has changed"}`
+		body := `{"kind":"Status","apiVersion":"v1","status":"Failure","reason":"Conflict","code":409,"message":"something else has changed"}`
 		return &http.Response{
-			StatusCode: http.StatusConflict, Header: http.Header{"Content-Type": {"application/json"}}, Body: io.NopCloser(strings.NewReader(refusal)), Request: r,
+			StatusCode: http.StatusConflict, Header: http.Header{"Content-Type": {"application/json"}}, Body: io.NopCloser(strings.NewReader(body)), Request: r,
 		}, nil
 	})
 }
 
-// What was promised is tried again after a conflict, also when the machine has not changed.
-func TestAConflictWithoutAChangeIsNotTheEnd(t *testing.T) {
+func TestConflictIsRetriedWithoutAWatchEvent(t *testing.T) {
 	t.Parallel()
-	p, cluster := small(t, sim.Options{}, func(c *Config) { c.Wrap = everyOther })
+	p, cluster := startFastCluster(t, sim.Options{}, func(c *Config) { c.Wrap = conflictEveryOtherPatch })
 	const id = "cp1.node-1"
 	s := serveImages(t)
 	require.Equal(t, http.StatusAccepted, p.insert(t, id, s.URL+"/slow/a.iso").Status)
-	armed := p.Do(t, Admin, http.MethodPatch, "/redfish/v1/Systems/"+id, map[string]any{"Boot": map[string]any{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
-	require.Equal(t, http.StatusOK, armed.Status, armed.Text)
+	patched := p.Do(t, Admin, http.MethodPatch, "/redfish/v1/Systems/"+id, map[string]any{"Boot": map[string]any{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
+	require.Equal(t, http.StatusOK, patched.Status, patched.Text)
 	require.Equal(t, http.StatusAccepted, p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"}).Status)
 	close(s.released)
 	p.waitCd(t, id, "Enabled")
 	p.WaitPower(t, Admin, id, "On")
-	client := virtOf(t, cluster)
-	eventually(t, "the override is given back", func() bool { return !terminates(vmOf(t, client, "cp1", "node-1")) })
+	client := virtClient(t, cluster)
+	eventually(t, "the override is cleared", func() bool { return !terminatesOnReboot(readVM(t, client, "cp1", "node-1")) })
 }

@@ -14,9 +14,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// administered is a configuration with an administrator of the service beside the user of two chassis.
-func administered(extra string) string {
-	return document("password-A") + "    - {username: admin, password: password-A, chassis: ['*']}\n" + extra
+// adminConfigYAML adds a service administrator to configYAML.
+func adminConfigYAML(extra string) string {
+	return configYAML("password-A") + "    - {username: admin, password: password-A, chassis: ['*']}\n" + extra
 }
 
 func (e Endpoint) resetManager(t *testing.T) {
@@ -25,13 +25,12 @@ func (e Endpoint) resetManager(t *testing.T) {
 	require.Equal(t, http.StatusNoContent, status, text)
 }
 
-// A restart of the manager ends neither requests, nor sessions, nor the certificate of anybody; the configuration is read
-// anew, unless it cannot be used.
-func TestAManagerRestartEndsNothingOfOthers(t *testing.T) {
+// The restart also reloads the configuration, unless it is invalid.
+func TestManagerRestartKeepsRequestsSessionsAndCertificate(t *testing.T) {
 	t.Parallel()
-	server, kubeconfig := cluster(t)
+	server, kubeconfig := startOddCluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
-	write(t, path, administered(""))
+	writeFile(t, path, adminConfigYAML(""))
 	p, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
 	status, text := e.do(t, http.MethodPost, e.URL+sessionsURI, "", "", `{"UserName":"operator1","Password":"password-A"}`)
 	require.Equal(t, http.StatusCreated, status, text)
@@ -46,32 +45,31 @@ func TestAManagerRestartEndsNothingOfOthers(t *testing.T) {
 	}
 	before := certificate()
 
-	allow, answered := e.slowReset(t, server)
-	write(t, path, strings.Replace(administered(""), "enhanced", "legacy", 1))
+	allow, result := e.slowReset(t, server)
+	writeFile(t, path, strings.Replace(adminConfigYAML(""), "enhanced", "legacy", 1))
 	e.resetManager(t)
 	allow()
-	require.Equal(t, http.StatusNoContent, <-answered, "a running request is finished")
+	require.Equal(t, http.StatusNoContent, <-result, "an in-flight request completes")
 	restarted := func(times int) func() bool {
 		return func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == times }
 	}
-	poll.Until(t, restarted(2), patience, 10*time.Millisecond)
+	poll.Until(t, restarted(2), waitTimeout, 10*time.Millisecond)
 	e.waitReady(t)
 	require.Equal(t, before, certificate())
 	_, text = e.get(t, e.URL+"/redfish/v1/Managers", "operator1", "password-A")
-	require.Contains(t, text, "/Managers/node-0", "a key that takes a restart is used")
+	require.Contains(t, text, "/Managers/node-0", "a key that requires a restart takes effect")
 	status, text = e.get(t, e.URL+session.ID, "operator1", "password-A")
 	require.Equal(t, http.StatusOK, status, text)
 
-	write(t, path, "chassis: [")
+	writeFile(t, path, "chassis: [")
 	e.resetManager(t)
-	poll.Until(t, restarted(3), patience, 10*time.Millisecond)
+	poll.Until(t, restarted(3), waitTimeout, 10*time.Millisecond)
 	e.waitReady(t)
-	require.Contains(t, p.Log.String(), "the configuration stays as it was")
+	require.Contains(t, p.Log.String(), "failed to reload configuration")
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems/cp1.node-1", "operator1", "password-A"))
 	require.Equal(t, 0, p.Terminate(t))
 }
 
-// goroutines is how many the program has.
 func (e Endpoint) goroutines(t *testing.T) int {
 	t.Helper()
 	_, text := e.get(t, e.Metrics+"/metrics", "", "")
@@ -83,32 +81,32 @@ func (e Endpoint) goroutines(t *testing.T) int {
 	return number
 }
 
-// A restart leaves the simulated machines as they are, and asks nobody to log in anew.
+// The simulated VMs and the admin password are unchanged.
 func TestTheSimulationSurvivesAManagerRestart(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "password")
-	write(t, file, "password-A\n")
+	writeFile(t, file, "password-A\n")
 	p, e := Serving(t, nil, "--simulate", "--admin-password-file", file)
 	status, text := e.do(t, http.MethodPost, e.URL+"/redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset", "admin", "password-A", `{"ResetType":"On"}`)
 	require.Less(t, status, 300, text)
 	e.resetManager(t)
-	poll.Until(t, func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == 2 }, patience, 10*time.Millisecond)
+	poll.Until(t, func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == 2 }, waitTimeout, 10*time.Millisecond)
 	poll.Until(t, func() bool {
 		_, text := e.get(t, e.URL+"/redfish/v1/Systems/cp1.node-1", "admin", "password-A")
 		return strings.Contains(text, `"PowerState":"On"`)
-	}, patience, 20*time.Millisecond)
-	require.Equal(t, 1, strings.Count(p.Out.String(), "Simulated KubeVirt"), "it greets once")
+	}, waitTimeout, 20*time.Millisecond)
+	require.Equal(t, 1, strings.Count(p.Out.String(), "Simulated KubeVirt"), "the banner is printed once")
 	settled := func() int {
 		var count int
-		poll.Until(t, func() bool { before := count; count = e.goroutines(t); return before == count }, patience, 500*time.Millisecond)
+		poll.Until(t, func() bool { before := count; count = e.goroutines(t); return before == count }, waitTimeout, 500*time.Millisecond)
 		return count
 	}
 	before := settled()
 	for i := range 5 {
 		e.resetManager(t)
-		poll.Until(t, func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == 3+i }, patience, 10*time.Millisecond)
+		poll.Until(t, func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == 3+i }, waitTimeout, 10*time.Millisecond)
 		e.waitReady(t)
 	}
-	require.LessOrEqual(t, settled(), before+5, "what was started before has ended")
+	require.LessOrEqual(t, settled(), before+5, "goroutines leaked")
 	require.Equal(t, 0, p.Terminate(t))
 }

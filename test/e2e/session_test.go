@@ -19,23 +19,23 @@ import (
 )
 
 const (
-	sessionsURI = "/redfish/v1/SessionService/Sessions"
-	accountsURI = "/redfish/v1/AccountService/Accounts"
-	ownSpace    = "kubevirt-redfish"
+	sessionsURI     = "/redfish/v1/SessionService/Sessions"
+	accountsURI     = "/redfish/v1/AccountService/Accounts"
+	serverNamespace = "kubevirt-redfish"
 )
 
-// replicas starts products on one simulated cluster, in which they keep sessions and accounts.
-func replicas(t *testing.T, count int) ([]*Product, Config) {
+// startReplicas starts servers that share sessions and accounts through one simulator.
+func startReplicas(t *testing.T, count int) ([]*Product, Config) {
 	t.Helper()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
 	client, err := kubernetes.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
-	_, err = client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ownSpace}}, metav1.CreateOptions{})
+	_, err = client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: serverNamespace}}, metav1.CreateOptions{})
 	require.NoError(t, err)
 	users := []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis), User(t, Operator, auth.Operator, "cp1")}
-	c := Config{Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, Users: users, Namespace: ownSpace}
+	c := Config{Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, Users: users, Namespace: serverNamespace}
 	products := make([]*Product, count)
 	for i := range products {
 		products[i] = Start(t, c)
@@ -43,13 +43,12 @@ func replicas(t *testing.T, count int) ([]*Product, Config) {
 	return products, c
 }
 
-func one(t *testing.T) *Product {
+func startOneReplica(t *testing.T) *Product {
 	t.Helper()
-	products, _ := replicas(t, 1)
+	products, _ := startReplicas(t, 1)
 	return products[0]
 }
 
-// session is a client's, on whichever replica.
 type session struct{ token, uri string }
 
 func logIn(t *testing.T, p *Product, user auth.UserName, password string) session {
@@ -61,16 +60,15 @@ func logIn(t *testing.T, p *Product, user auth.UserName, password string) sessio
 
 func (s session) header() http.Header { return http.Header{"X-Auth-Token": {s.token}} }
 
-// status is what the replica answers the session on a GET.
+// status returns the status of a GET with the session's token.
 func (s session) status(t *testing.T, p *Product, path string) int {
 	t.Helper()
 	return p.Send(t, s.header(), "GET "+path, nil).Status
 }
 
-// A client library that is widely used works with sessions, and ends its own.
-func TestGofishWorksWithSessions(t *testing.T) { // AUTH-04
+func TestGofishWorksWithSessions(t *testing.T) {
 	t.Parallel()
-	p := one(t)
+	p := startOneReplica(t)
 	client, err := gofish.ConnectContext(t.Context(), gofish.ClientConfig{
 		Endpoint: p.URL, Username: string(Operator), Password: Password, HTTPClient: p.Client(),
 	})
@@ -91,10 +89,9 @@ func TestGofishWorksWithSessions(t *testing.T) { // AUTH-04
 	require.Error(t, err)
 }
 
-// gofish makes, changes and removes an account as an administrator.
 func TestGofishManagesAccounts(t *testing.T) {
 	t.Parallel()
-	p := one(t)
+	p := startOneReplica(t)
 	client := p.Gofish(t, Admin)
 	service, err := client.Service.AccountService()
 	require.NoError(t, err)
@@ -114,10 +111,10 @@ func TestGofishManagesAccounts(t *testing.T) {
 	require.Equal(t, http.StatusNoContent, p.Do(t, Admin, http.MethodDelete, accountsURI+"/installer", nil).Status)
 }
 
-// A token that one replica gave out works on the other at once, and on one that starts later; so does its end.
-func TestSessionsAreValidOnAllReplicasAndOverARestart(t *testing.T) { // AUTH-10
+// A logout also applies to all replicas.
+func TestSessionsAreValidOnAllReplicasAndOverARestart(t *testing.T) {
 	t.Parallel()
-	three, config := replicas(t, 3)
+	three, config := startReplicas(t, 3)
 	a, b, c := three[0], three[1], three[2]
 	s := logIn(t, a, Operator, Password)
 	for range 5 {
@@ -131,13 +128,12 @@ func TestSessionsAreValidOnAllReplicasAndOverARestart(t *testing.T) { // AUTH-10
 	require.Equal(t, http.StatusOK, s.status(t, restarted, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusNoContent, restarted.Send(t, s.header(), "DELETE "+s.uri, nil).Status)
 	require.Equal(t, http.StatusUnauthorized, s.status(t, restarted, "/redfish/v1/Systems"))
-	poll.Until(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, time.Millisecond)
 }
 
-// Log-ins and log-outs of many clients, among reads, all succeed, and nothing is left of them (SCAL-04).
-func TestLogInsAndLogOutsInParallel(t *testing.T) {
+func TestConcurrentLoginsAndLogouts(t *testing.T) {
 	// Not parallel: the clients queue for one Secret, and other tests would use up their request deadline.
-	both, _ := replicas(t, 2)
+	both, _ := startReplicas(t, 2)
 	var clients sync.WaitGroup
 	for i := range tier.Size(8, 50) {
 		clients.Go(func() {
@@ -149,13 +145,13 @@ func TestLogInsAndLogOutsInParallel(t *testing.T) {
 					return
 				}
 				s := session{a.Header.Get("X-Auth-Token"), a.Header.Get("Location")}
-				for _, what := range []string{"GET /redfish/v1/Systems/cp1.node-0", "GET " + s.uri, "DELETE " + s.uri} {
-					if a := p.Send(t, s.header(), what, nil); a.Status != http.StatusOK && a.Status != http.StatusNoContent {
-						t.Error(what, a.Status, a.Text)
+				for _, request := range []string{"GET /redfish/v1/Systems/cp1.node-0", "GET " + s.uri, "DELETE " + s.uri} {
+					if a := p.Send(t, s.header(), request, nil); a.Status != http.StatusOK && a.Status != http.StatusNoContent {
+						t.Error(request, a.Status, a.Text)
 					}
 				}
 				if status := s.status(t, p, "/redfish/v1/Systems"); status != http.StatusUnauthorized {
-					t.Error("after the log-out", status)
+					t.Error("after logout", status)
 				}
 			}
 		})
@@ -166,27 +162,25 @@ func TestLogInsAndLogOutsInParallel(t *testing.T) {
 	}
 }
 
-// A password that is changed on one replica ends the account's sessions on all, within a second.
-func TestAChangedPasswordEndsSessionsOnAllReplicas(t *testing.T) { // AUTH-02
+func TestAChangedPasswordEndsSessionsOnAllReplicas(t *testing.T) {
 	t.Parallel()
-	both, _ := replicas(t, 2)
+	both, _ := startReplicas(t, 2)
 	a, b := both[0], both[1]
 	created := a.Do(t, Admin, http.MethodPost, accountsURI, map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "Operator"})
 	require.Equal(t, http.StatusCreated, created.Status, created.Text)
-	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, waitTimeout, time.Millisecond)
 	s := logIn(t, b, "made", "pw-A-long")
 	require.Equal(t, http.StatusOK, s.status(t, a, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusOK, b.Do(t, Admin, http.MethodPatch, accountsURI+"/made", map[string]string{"Password": "pw-B-long"}).Status)
 	require.Equal(t, http.StatusUnauthorized, s.status(t, b, "/redfish/v1/Systems"))
-	poll.Until(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, patience, time.Millisecond)
+	poll.Until(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, time.Millisecond)
 	logIn(t, b, "made", "pw-B-long")
 }
 
-// Reads of a session cost the cluster nothing; a log-in costs it one call.
-func TestReadsOfASessionMakeNoCallsAndALogInOne(t *testing.T) {
+func TestLoginTakesOneAPIRequestAndReadsNone(t *testing.T) {
 	t.Parallel()
-	p := one(t)
-	logIn(t, p, Operator, Password) // makes the Secret
+	p := startOneReplica(t)
+	logIn(t, p, Operator, Password) // creates the Secret
 	before := p.Calls.Load()
 	s := logIn(t, p, Operator, Password)
 	require.Equal(t, before+1, p.Calls.Load())
@@ -196,11 +190,10 @@ func TestReadsOfASessionMakeNoCallsAndALogInOne(t *testing.T) {
 	require.Equal(t, before+1, p.Calls.Load())
 }
 
-// Hundreds of sessions of one user disturb nobody.
-func TestManySessionsOfOneUserDisturbNobody(t *testing.T) { // AUTH-07
+func TestSessionLimitIsPerUser(t *testing.T) {
 	tier.Full(t, "500 logins")
 	t.Parallel()
-	p := one(t)
+	p := startOneReplica(t)
 	admin := logIn(t, p, Admin, Password)
 	for range 500 {
 		logIn(t, p, Operator, Password)
@@ -209,16 +202,16 @@ func TestManySessionsOfOneUserDisturbNobody(t *testing.T) { // AUTH-07
 	require.Equal(t, http.StatusOK, last.status(t, p, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusOK, admin.status(t, p, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusOK, p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems", nil).Status)
-	require.Len(t, p.Get(t, Admin, sessionsURI)["Members"], 201, "no more than 200 of a user are kept")
+	require.Len(t, p.Get(t, Admin, sessionsURI)["Members"], 201, "at most 200 sessions per user")
 }
 
-func TestDefaultCredentialsOfOtherProductsAreRefused(t *testing.T) { // AUTH-01
+func TestCommonBMCDefaultPasswordsAreRejected(t *testing.T) {
 	t.Parallel()
-	p := one(t)
+	p := startOneReplica(t)
 	for user, password := range map[string]string{"admin": "password", "root": "calvin", "ADMIN": "ADMIN", "Administrator": "admin"} {
 		a := p.Send(t, nil, "POST "+sessionsURI, map[string]string{"UserName": user, "Password": password})
 		require.Equal(t, http.StatusUnauthorized, a.Status)
 		require.NotEmpty(t, a.Header.Get("WWW-Authenticate"))
 	}
-	require.Len(t, p.Log.Records("audit"), 4, "each failed log-in is recorded")
+	require.Len(t, p.Log.Records("audit"), 4, "each failed login is audited")
 }

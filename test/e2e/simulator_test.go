@@ -13,8 +13,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// simulated starts a product on a simulated cluster with the default fleet.
-func simulated(t testing.TB) (*Product, *sim.Server) {
+// startDefaultCluster starts a server and a simulator with the default fleet.
+func startDefaultCluster(t testing.TB) (*Product, *sim.Server) {
 	t.Helper()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
 	require.NoError(t, err)
@@ -26,10 +26,9 @@ func simulated(t testing.TB) (*Product, *sim.Server) {
 	}), cluster
 }
 
-// A client library that is widely used lists, reads and power-cycles a machine.
 func TestGofishReadsAndPowerCycles(t *testing.T) {
 	t.Parallel()
-	p, _ := simulated(t)
+	p, _ := startDefaultCluster(t)
 	gofishReadsAndPowerCycles(t, p, "cp1.node-1")
 }
 
@@ -43,23 +42,23 @@ func gofishReadsAndPowerCycles(t *testing.T, p *Product, id string) {
 			system = s
 		}
 	}
-	require.NotNil(t, system, "the machine is listed")
+	require.NotNil(t, system, "the VM is listed")
 	readEverything(t, system)
 	readServices(t, client.Service)
-	require.NoError(t, reset(system, schemas.OnResetType))
+	require.NoError(t, resetSystem(system, schemas.OnResetType))
 	p.WaitPower(t, Admin, id, "On")
-	require.NoError(t, reset(system, schemas.ForceRestartResetType))
+	require.NoError(t, resetSystem(system, schemas.ForceRestartResetType))
 	p.WaitPower(t, Admin, id, "On")
-	require.NoError(t, reset(system, schemas.ForceOffResetType))
+	require.NoError(t, resetSystem(system, schemas.ForceOffResetType))
 	p.WaitPower(t, Admin, id, "Off")
 }
 
-func reset(system *schemas.ComputerSystem, how schemas.ResetType) error {
-	_, err := system.Reset(how)
-	return err //nolint:wrapcheck // a test looks at it
+func resetSystem(system *schemas.ComputerSystem, resetType schemas.ResetType) error {
+	_, err := system.Reset(resetType)
+	return err
 }
 
-// readEverything reads all that a system links to.
+// readEverything reads every resource that a system links to.
 func readEverything(t *testing.T, system *schemas.ComputerSystem) {
 	t.Helper()
 	processors, err := system.Processors()
@@ -98,8 +97,8 @@ func readEverything(t *testing.T, system *schemas.ComputerSystem) {
 	require.NotEmpty(t, chassis)
 }
 
-// readServices reads what else the root links to, and what that does. JsonSchemas are left out: the library takes their
-// Location for one object, which is a list by the standard's schema.
+// readServices reads the other services. It skips JsonSchemas, because gofish decodes Location as an object although
+// the schema defines an array.
 func readServices(t *testing.T, root *gofish.Service) {
 	t.Helper()
 	managers, err := root.Managers()
@@ -158,7 +157,7 @@ func readServices(t *testing.T, root *gofish.Service) {
 	require.NoError(t, err)
 }
 
-// readAll reads what the administrator can reach by links, and returns how many resources that are.
+// readAll follows all links as the administrator and returns the number of resources.
 func readAll(t *testing.T, p *Product) int {
 	t.Helper()
 	read := map[string]bool{}
@@ -177,10 +176,10 @@ func readAll(t *testing.T, p *Product) int {
 	return len(read)
 }
 
-// Reads cost the cluster nothing, whatever is read; a reset costs it one call, and none when the state is already reached.
-func TestReadsMakeNoCallsAndAResetOne(t *testing.T) {
+// A reset to the current state takes none either.
+func TestResetTakesOneAPIRequestAndReadsNone(t *testing.T) {
 	t.Parallel()
-	p, _ := simulated(t)
+	p, _ := startDefaultCluster(t)
 	p.Quiet(t)
 	const id = "cp1.node-1"
 	calls := func(do func()) int64 {
@@ -189,9 +188,9 @@ func TestReadsMakeNoCallsAndAResetOne(t *testing.T) {
 		return p.Calls.Load() - before
 	}
 	require.Zero(t, calls(func() { require.Greater(t, readAll(t, p), 100) }))
-	resets := func(how string, want int64) {
+	resets := func(resetType string, want int64) {
 		t.Helper()
-		require.Equal(t, want, calls(func() { require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, id, how).Status) }), how)
+		require.Equal(t, want, calls(func() { require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, id, resetType).Status) }), resetType)
 	}
 	resets("ForceOff", 0)
 	resets("On", 1)

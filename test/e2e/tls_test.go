@@ -18,15 +18,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// keyPair is a self-signed pair for the name, in PEM.
+// keyPair returns a self-signed key pair in PEM.
 func keyPair(t testing.TB, name string) (certificate, key string) {
 	t.Helper()
 	c, k := pki.SelfSigned(t, &x509.Certificate{Subject: pkix.Name{CommonName: name}, DNSNames: []string{name}, NotAfter: time.Now().Add(time.Hour)})
 	return string(c), string(k)
 }
 
-// shown is the name on the certificate that new connections get.
-func (e Endpoint) shown(t testing.TB) string {
+func (e Endpoint) servedCommonName(t testing.TB) string {
 	t.Helper()
 	dialer := tls.Dialer{Config: &tls.Config{InsecureSkipVerify: true}}
 	conn, err := dialer.DialContext(t.Context(), "tcp", strings.TrimPrefix(e.URL, "https://"))
@@ -35,24 +34,23 @@ func (e Endpoint) shown(t testing.TB) string {
 	return conn.(*tls.Conn).ConnectionState().PeerCertificates[0].Subject.CommonName
 }
 
-// A replaced key pair is used by new connections; half a pair and garbage leave the last good one; open
-// connections live on.
+// New connections use the new key pair and open ones keep working. A mismatched or invalid pair is ignored.
 func TestAReplacedKeyPairIsUsedWithoutARestart(t *testing.T) {
 	t.Parallel()
-	_, kubeconfig := cluster(t)
-	folder := t.TempDir()
-	certFile, keyFile, config := filepath.Join(folder, "tls.crt"), filepath.Join(folder, "tls.key"), filepath.Join(folder, "config.yaml")
+	_, kubeconfig := startOddCluster(t)
+	dir := t.TempDir()
+	certFile, keyFile, config := filepath.Join(dir, "tls.crt"), filepath.Join(dir, "tls.key"), filepath.Join(dir, "config.yaml")
 	certificate, key := keyPair(t, "first")
-	write(t, certFile, certificate)
-	write(t, keyFile, key)
-	write(t, config, document("password-A")+"server: {tls: {enabled: true, cert_file: "+certFile+", key_file: "+keyFile+"}}\n")
+	writeFile(t, certFile, certificate)
+	writeFile(t, keyFile, key)
+	writeFile(t, config, configYAML("password-A")+"server: {tls: {enabled: true, cert_file: "+certFile+", key_file: "+keyFile+"}}\n")
 	p, e := Serving(t, nil, "--config", config, "--kubeconfig", kubeconfig)
-	require.Equal(t, "first", e.shown(t))
+	require.Equal(t, "first", e.servedCommonName(t))
 	open := &http.Client{Transport: &http.Transport{MaxConnsPerHost: 1, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 	read := func() string {
 		response, err := open.Get(e.URL + "/redfish/v1/")
 		require.NoError(t, err)
-		_, err = io.Copy(io.Discard, response.Body) // or the connection is not used again
+		_, err = io.Copy(io.Discard, response.Body) // lets the connection be reused
 		require.NoError(t, err)
 		require.NoError(t, response.Body.Close())
 		return response.TLS.PeerCertificates[0].Subject.CommonName
@@ -60,23 +58,22 @@ func TestAReplacedKeyPairIsUsedWithoutARestart(t *testing.T) {
 	require.Equal(t, "first", read())
 
 	certificate, key = keyPair(t, "second")
-	write(t, certFile, certificate)
-	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "the TLS certificate stays as it was") }, patience, 50*time.Millisecond, "half a pair")
-	require.Equal(t, "first", e.shown(t))
-	write(t, keyFile, key)
-	poll.Until(t, func() bool { return e.shown(t) == "second" }, patience, 50*time.Millisecond)
-	require.Equal(t, "first", read(), "an open connection lives on")
+	writeFile(t, certFile, certificate)
+	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "failed to reload TLS certificate") }, waitTimeout, 50*time.Millisecond, "mismatched key pair")
+	require.Equal(t, "first", e.servedCommonName(t))
+	writeFile(t, keyFile, key)
+	poll.Until(t, func() bool { return e.servedCommonName(t) == "second" }, waitTimeout, 50*time.Millisecond)
+	require.Equal(t, "first", read(), "an open connection keeps working")
 
-	write(t, certFile, "garbage")
+	writeFile(t, certFile, "garbage")
 	poll.Until(t, func() bool {
 		_, text := e.get(t, e.Metrics+"/metrics", "", "")
 		return strings.Contains(text, `kubevirt_redfish_certificate_reloads_total{result="refused"} 2`)
-	}, patience, 50*time.Millisecond)
-	require.Equal(t, "second", e.shown(t))
+	}, waitTimeout, 50*time.Millisecond)
+	require.Equal(t, "second", e.servedCommonName(t))
 }
 
-// Without given files a pair is generated, and the next process shows the same one.
-func TestAGeneratedKeyPairIsKept(t *testing.T) {
+func TestGeneratedKeyPairSurvivesARestart(t *testing.T) {
 	t.Parallel()
 	home := t.TempDir()
 	peer := func() []byte {
@@ -96,16 +93,16 @@ func TestAGeneratedKeyPairIsKept(t *testing.T) {
 	require.Equal(t, first, peer())
 }
 
-// It serves on IPv6, and on both families where no address is given; nothing in an answer names an address.
-func TestItServesOnBothFamilies(t *testing.T) {
+// Responses must not contain the listen address.
+func TestWildcardAddressServesIPv4AndIPv6(t *testing.T) {
 	t.Parallel()
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "[::1]:0")
 	if err != nil {
-		t.Skip("this machine has no IPv6 loopback")
+		t.Skip("this host has no IPv6 loopback")
 	}
 	require.NoError(t, listener.Close())
 	file := filepath.Join(t.TempDir(), "password")
-	write(t, file, "open sesame")
+	writeFile(t, file, "open sesame")
 	_, port, err := net.SplitHostPort(FreeAddress(t))
 	require.NoError(t, err)
 	metrics := FreeAddress(t)
@@ -119,12 +116,12 @@ func TestItServesOnBothFamilies(t *testing.T) {
 	}
 }
 
-// With TLS off it speaks plain HTTP, for a route that ends TLS.
-func TestItServesPlainHTTPWhenToldTo(t *testing.T) {
+// This is for Routes that terminate TLS.
+func TestPlainHTTPWhenTLSIsDisabled(t *testing.T) {
 	t.Parallel()
-	_, kubeconfig := cluster(t)
+	_, kubeconfig := startOddCluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
-	write(t, path, document("password-A")+"server: {tls: {enabled: \"False\"}}\n")
+	writeFile(t, path, configYAML("password-A")+"server: {tls: {enabled: \"False\"}}\n")
 	_, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
 	e.URL = strings.Replace(e.URL, "https://", "http://", 1)
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems", "operator1", "password-A"))

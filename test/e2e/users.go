@@ -15,7 +15,7 @@ const (
 	Operator auth.UserName = "operator1"
 )
 
-// User is an account with [Password], verified at the lowest cost.
+// User returns an account with [Password], hashed at the lowest bcrypt cost.
 func User(t testing.TB, name auth.UserName, role auth.Role, chassis ...auth.ChassisName) auth.Account {
 	t.Helper()
 	hash, err := bcrypt.GenerateFromPassword([]byte(Password), bcrypt.MinCost)

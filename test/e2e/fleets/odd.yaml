@@ -1,4 +1,4 @@
-# Machines in every state and shape that a service has to show. Namespace cp2 unless said otherwise.
+# VMs in unusual states and shapes, in namespace cp2 unless noted.
 apiVersion: v1
 kind: Namespace
 metadata: {name: cp2}
@@ -50,7 +50,7 @@ spec:
       networks: [{name: default, pod: {}}]
       volumes: [{name: root, containerDisk: {image: registry.example.test/os}}]
 ---
-# Never started, no NIC, no disk, BIOS, sizes from requests alone, the old running field.
+# Never started, no NIC, no disk, BIOS, sized only by requests, uses spec.running.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata: {name: bare, namespace: cp2, labels: {exposed: "yes"}}
@@ -110,7 +110,7 @@ kind: PersistentVolumeClaim
 metadata: {name: rich-lun, namespace: cp2}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
 ---
-# No host takes it.
+# Unschedulable.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata: {name: homeless, namespace: cp2, labels: {exposed: "yes"}}
@@ -122,7 +122,7 @@ spec:
       domain: {memory: {guest: 1Gi}, devices: {interfaces: [{name: default, masquerade: {}}]}}
       networks: [{name: default, pod: {}}]
 ---
-# Its starts fail, once it is switched on.
+# Crash-loops when started.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata: {name: crashing, namespace: cp2, labels: {exposed: "yes"}}
@@ -134,7 +134,7 @@ spec:
       domain: {memory: {guest: 1Gi}, devices: {interfaces: [{name: default, masquerade: {}}]}}
       networks: [{name: default, pod: {}}]
 ---
-# Ignores the power button, with the longest patience.
+# Ignores the power button, with a one-hour grace period.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata: {name: stubborn, namespace: cp2, labels: {exposed: "yes"}}

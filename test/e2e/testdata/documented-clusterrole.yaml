@@ -1,5 +1,5 @@
-# The rights that the documentation gives to the service: installations that change only the image have these.
-# They name the power actions in the wrong API group, so that start, stop and restart are refused.
+# The documented role of the legacy implementation. Installations that only replace the image keep it.
+# It lists the power subresources in the wrong API group, so start, stop and restart are denied.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

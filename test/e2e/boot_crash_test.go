@@ -15,9 +15,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// Once means once, whenever the product is killed during the Agent-based Installer's three calls or the slow import: the
-// installer boots one time, then the disk; also where KubeVirt cannot end the override with the reboot.
-func TestAKillAtAnyPointBootsTheInstallerOnce(t *testing.T) {
+// Covers crashes during the Agent-based Installer's three requests and during a slow import, with and without
+// RebootPolicy.
+func TestCrashAtAnyPointBootsTheInstallerOnce(t *testing.T) {
 	t.Parallel()
 	for name, gates := range bothGates {
 		t.Run(name, func(t *testing.T) {
@@ -25,26 +25,26 @@ func TestAKillAtAnyPointBootsTheInstallerOnce(t *testing.T) {
 				tier.Full(t, "one simulator per crash point")
 			}
 			t.Parallel()
-			points := installWithKill(t, gates, 0)
+			points := installWithCrash(t, gates, 0)
 			require.Greater(t, points, 10)
 			for at := 1; at <= points; at += stride() {
 				t.Run(fmt.Sprintf("point %d of %d", at, points), func(t *testing.T) {
 					t.Parallel()
-					installWithKill(t, gates, at)
+					installWithCrash(t, gates, at)
 				})
 			}
 		})
 	}
 }
 
-// installWithKill returns the number of points that the story had.
-func installWithKill(t *testing.T, gates map[string]bool, at int) int {
+// installWithCrash crashes the server at the given point and returns the number of crash points.
+func installWithCrash(t *testing.T, gates map[string]bool, at int) int {
 	t.Helper()
 	const system = "/redfish/v1/Systems/cp1.node"
-	b, cluster := installable(t, sim.Options{Gates: gates}, uefi())
-	c := newClient(t, b, gates == nil)
+	b, cluster := newTestVM(t, sim.Options{Gates: gates}, uefiVM())
+	c := newFlowClient(t, b, gates == nil)
 	c.publish("installer after=10ms then=stay")
-	release := c.hold()
+	release := c.block()
 	m := StartMortal(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
@@ -56,17 +56,16 @@ func installWithKill(t *testing.T, gates map[string]bool, at int) int {
 	send(http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": c.image()})
 	send(http.MethodPatch, "", map[string]any{"Boot": map[string]any{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
 	send(http.MethodPost, "/Actions/ComputerSystem.Reset", map[string]any{"ResetType": "On"})
-	m.eventually("the image is asked for", c.wanted)
-	require.Empty(t, b.boots(t), "nothing is booted without the image")
+	m.eventually("the download starts", c.hasWaiters)
+	require.Empty(t, b.bootHistory(t), "nothing is booted without the image")
 	release()
-	// The installer takes longer than the product's new start: an override that is still there when the guest
-	// reboots cannot but boot it again.
-	m.eventually("it has installed, and the override is given back", func() bool {
-		return c.annotation(t, guest.KeyInstalled) == "root" && !strings.Contains(b.vm(t).Annotations[markers.Boot], `"Once"`)
+	// Wait for the restarted server to clear the override, or the reboot would run the installer again.
+	m.eventually("the disk is installed and the override is cleared", func() bool {
+		return c.vmiAnnotation(t, guest.KeyInstalled) == "root" && !strings.Contains(b.vm(t).Annotations[markers.Boot], `"Once"`)
 	})
-	c.does(t, "reboot")
-	m.eventually("it boots again", func() bool { return strings.Contains(b.boots(t), " ") })
-	c.comes(t, "on:cd", "reboot:root")
-	require.Equal(t, "root:1 kubevirt-redfish-cd:2 default:0", b.orders(t))
+	c.triggerGuest(t, "reboot")
+	m.eventually("it boots again", func() bool { return strings.Contains(b.bootHistory(t), " ") })
+	c.waitBoots(t, "on:cd", "reboot:root")
+	require.Equal(t, "root:1 kubevirt-redfish-cd:2 default:0", b.bootOrders(t))
 	return m.Points()
 }

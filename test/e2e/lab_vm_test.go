@@ -18,17 +18,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// machine describes a VirtualMachine with a disk and a NIC; its zero value is Halted.
-type machine struct {
-	strategy virtv1.VirtualMachineRunStrategy
-	running  *bool // in the place of the strategy
-	grace    int64 // seconds; 0 stands for 60
-	knobs    map[string]string
-	// change makes what is special.
-	change func(*virtv1.VirtualMachine)
+// vmSpec describes a VM with a disk and a NIC. The zero value is Halted.
+type vmSpec struct {
+	strategy    virtv1.VirtualMachineRunStrategy
+	running     *bool // replaces strategy
+	grace       int64 // seconds; default 60
+	annotations map[string]string
+	mutate      func(*virtv1.VirtualMachine)
 }
 
-func (m machine) object(name string) *virtv1.VirtualMachine {
+func (m vmSpec) build(name string) *virtv1.VirtualMachine {
 	if m.strategy == "" {
 		m.strategy = virtv1.RunStrategyHalted
 	}
@@ -39,7 +38,7 @@ func (m machine) object(name string) *virtv1.VirtualMachine {
 	vm := &virtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: virtv1.VirtualMachineSpec{
 		RunStrategy: &m.strategy,
 		Template: &virtv1.VirtualMachineInstanceTemplateSpec{
-			ObjectMeta: metav1.ObjectMeta{Annotations: m.knobs},
+			ObjectMeta: metav1.ObjectMeta{Annotations: m.annotations},
 			Spec: virtv1.VirtualMachineInstanceSpec{
 				TerminationGracePeriodSeconds: &m.grace,
 				Domain: virtv1.DomainSpec{
@@ -61,66 +60,66 @@ func (m machine) object(name string) *virtv1.VirtualMachine {
 	if m.running != nil {
 		vm.Spec.RunStrategy, vm.Spec.Running = nil, m.running
 	}
-	if m.change != nil {
-		m.change(vm)
+	if m.mutate != nil {
+		m.mutate(vm)
 	}
 	return vm
 }
 
-// create makes the machine and returns its system id.
-func (s *Space) create(t *testing.T, name string, m machine) string {
+// createVM returns the new VM's system ID.
+func (s *Space) createVM(t *testing.T, name string, m vmSpec) string {
 	t.Helper()
-	_, err := s.virt.KubevirtV1().VirtualMachines(s.Name).Create(t.Context(), m.object(name), metav1.CreateOptions{})
+	_, err := s.virt.KubevirtV1().VirtualMachines(s.Name).Create(t.Context(), m.build(name), metav1.CreateOptions{})
 	require.NoError(t, err)
-	eventually(t, name+" is there", func() bool { return s.vm(name) != nil })
+	eventually(t, name+" exists", func() bool { return s.vm(name) != nil })
 	return s.Name + "." + name
 }
 
-// vm is the VirtualMachine; nil when there is none. It may be a moment old.
+// vm returns the cached VM, or nil.
 func (s *Space) vm(name string) *virtv1.VirtualMachine {
 	found, _ := s.vms.get(name).(*virtv1.VirtualMachine)
 	return found
 }
 
-// vmi is the VirtualMachineInstance; nil when there is none. It may be a moment old.
+// vmi returns the cached VMI, or nil.
 func (s *Space) vmi(name string) *virtv1.VirtualMachineInstance {
 	found, _ := s.vmis.get(name).(*virtv1.VirtualMachineInstance)
 	return found
 }
 
-// uid of the instance, empty when there is none.
-func (s *Space) uid(name string) types.UID {
+// vmiUID returns "" if there is no VMI.
+func (s *Space) vmiUID(name string) types.UID {
 	if vmi := s.vmi(name); vmi != nil {
 		return vmi.UID
 	}
 	return ""
 }
 
-// eventually waits until it is so. It asks in the test's own goroutine, so that asking may fail the test.
-func eventually(t *testing.T, what string, reached func() bool) {
+// eventually polls on the test goroutine, so condition may fail the test.
+func eventually(t *testing.T, what string, condition func() bool) {
 	t.Helper()
-	poll.Until(t, reached, patience, 50*time.Millisecond, what)
+	poll.Until(t, condition, waitTimeout, 50*time.Millisecond, what)
 }
 
-// runs waits until the instance is Running and no request is pending.
-func (s *Space) runs(t *testing.T, name string) *virtv1.VirtualMachineInstance {
+// waitRunning waits until the VMI is Running and no state change request is pending.
+func (s *Space) waitRunning(t *testing.T, name string) *virtv1.VirtualMachineInstance {
 	t.Helper()
 	eventually(t, name+" runs", func() bool {
 		vmi := s.vmi(name)
 		return vmi != nil && vmi.Status.Phase == virtv1.Running
 	})
-	s.settled(t, name)
+	s.waitSettled(t, name)
 	return s.vmi(name)
 }
 
-// gone waits until there is no instance and no request is pending.
-func (s *Space) gone(t *testing.T, name string) {
+// waitStopped waits until there is no VMI and no state change request is pending.
+func (s *Space) waitStopped(t *testing.T, name string) {
 	t.Helper()
-	eventually(t, name+" has no instance", func() bool { return s.vmi(name) == nil })
-	s.settled(t, name)
+	eventually(t, name+" has no VMI", func() bool { return s.vmi(name) == nil })
+	s.waitSettled(t, name)
 }
 
-func (s *Space) settled(t *testing.T, name string) {
+func (s *Space) waitSettled(t *testing.T, name string) {
 	t.Helper()
 	eventually(t, name+" has no request", func() bool {
 		vm := s.vm(name)
@@ -128,14 +127,13 @@ func (s *Space) settled(t *testing.T, name string) {
 	})
 }
 
-// stop is the stop of a user other than the product.
+// stop stops the VM through KubeVirt, bypassing the server.
 func (s *Space) stop(t *testing.T, name string, grace *int64) {
 	t.Helper()
 	require.NoError(t, s.virt.KubevirtV1().VirtualMachines(s.Name).Stop(t.Context(), name, &virtv1.StopOptions{GracePeriod: grace}))
 }
 
-// ending waits until the instance is on its way down.
-func (s *Space) ending(t *testing.T, name string) {
+func (s *Space) waitTerminating(t *testing.T, name string) {
 	t.Helper()
 	eventually(t, name+" shuts down", func() bool {
 		vmi := s.vmi(name)
@@ -143,15 +141,14 @@ func (s *Space) ending(t *testing.T, name string) {
 	})
 }
 
-// guest makes the guest do something by itself: shutdown, crash or hang.
-func (s *Space) guest(t *testing.T, name, what string) {
+// triggerGuest makes the guest shut down, crash or hang.
+func (s *Space) triggerGuest(t *testing.T, name, action string) {
 	t.Helper()
-	patch := fmt.Sprintf(`{"metadata": {"annotations": {%q: %q}}}`, guest.KeyDo, what)
+	patch := fmt.Sprintf(`{"metadata": {"annotations": {%q: %q}}}`, guest.KeyDo, action)
 	_, err := s.virt.KubevirtV1().VirtualMachineInstances(s.Name).Patch(t.Context(), name, types.MergePatchType, []byte(patch), metav1.PatchOptions{})
 	require.NoError(t, err)
 }
 
-// onSpare puts a machine on the spare node.
 func onSpare(vm *virtv1.VirtualMachine) {
 	spec := &vm.Spec.Template.Spec
 	spec.NodeSelector = map[string]string{corev1.LabelHostname: spareNode}

@@ -29,26 +29,26 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// earlier is what the earlier product has left of an insertion: an image in its CD, or on its way there.
-type earlier struct {
+// legacyState is what the legacy implementation leaves on a VM after an insert.
+type legacyState struct {
 	image string
-	// content is what has been imported; empty while a pod imports it.
+	// content is the imported image; empty while the import pod runs.
 	content string
-	// once is an override for one boot from the CD, power a reset that waits for the import; empty without.
+	// once sets a one-time CD override. power, if set, is a reset that waits for the import.
 	once  bool
 	power string
-	// older is left on a KubeVirt without the reboot policy, which has dropped it.
-	older bool
+	// noRebootPolicy imitates a KubeVirt that dropped the field.
+	noRebootPolicy bool
 }
 
-const earlierNumber = "-bootiso-1700000000-123456"
+const legacyPVCSuffix = "-bootiso-1700000000-123456"
 
-// leaveOn puts it on a machine, with its claim and its pod, in one call as far as the machine is concerned.
-func (e earlier) leaveOn(t testing.TB, virt kubevirtclient.Interface, kube kubernetes.Interface, namespace, name string) {
+// apply creates the PVC and pod, then changes the VM in a single update.
+func (e legacyState) apply(t testing.TB, virt kubevirtclient.Interface, kube kubernetes.Interface, namespace, name string) {
 	t.Helper()
-	claim, labels := name+earlierNumber, map[string]string{markers.EarlierOwner: name}
+	pvcName, labels := name+legacyPVCSuffix, map[string]string{markers.EarlierOwner: name}
 	pvc := &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Name: claim, Labels: labels, Annotations: map[string]string{guest.KeyContent: e.content}},
+		ObjectMeta: metav1.ObjectMeta{Name: pvcName, Labels: labels, Annotations: map[string]string{guest.KeyContent: e.content}},
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 			Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}},
@@ -56,47 +56,47 @@ func (e earlier) leaveOn(t testing.TB, virt kubevirtclient.Interface, kube kuber
 	}
 	if e.content == "" {
 		pvc.Annotations = nil
-		e.startPod(t, kube, namespace, claim, labels)
+		e.startPod(t, kube, namespace, pvcName, labels)
 	}
 	_, err := kube.CoreV1().PersistentVolumeClaims(namespace).Create(t.Context(), pvc, metav1.CreateOptions{})
 	require.NoError(t, err)
 	require.NoError(t, retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		vm, err := virt.KubevirtV1().VirtualMachines(namespace).Get(t.Context(), name, metav1.GetOptions{})
 		if err == nil {
-			e.mark(vm, claim)
+			e.mutateVM(vm, pvcName)
 			_, err = virt.KubevirtV1().VirtualMachines(namespace).Update(t.Context(), vm, metav1.UpdateOptions{})
 		}
-		return err //nolint:wrapcheck // told apart by its kind
+		return err
 	}))
 }
 
-func (e earlier) startPod(t testing.TB, kube kubernetes.Interface, namespace, claim string, labels map[string]string) {
+func (e legacyState) startPod(t testing.TB, kube kubernetes.Interface, namespace, pvcName string, labels map[string]string) {
 	t.Helper()
 	_, err := kube.CoreV1().Pods(namespace).Create(t.Context(), &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Name: "copy-iso", Labels: labels},
 		Spec: corev1.PodSpec{
 			SchedulerName: "none", Containers: []corev1.Container{{Name: "copy", Image: "registry.invalid/curl:1"}},
 			Volumes: []corev1.Volume{{Name: "iso", VolumeSource: corev1.VolumeSource{
-				PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim},
+				PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: pvcName},
 			}}},
 		},
 	}, metav1.CreateOptions{})
 	require.NoError(t, err)
 }
 
-func (e earlier) mark(vm *virtv1.VirtualMachine, claim string) {
+func (e legacyState) mutateVM(vm *virtv1.VirtualMachine, pvcName string) {
 	spec := &vm.Spec.Template.Spec
-	notes, labels := map[string]string{markers.EarlierImage: e.image}, map[string]string{}
+	annotations, labels := map[string]string{markers.EarlierImage: e.image}, map[string]string{}
 	cd := virtv1.Disk{Name: markers.EarlierDisk, DiskDevice: virtv1.DiskDevice{CDRom: &virtv1.CDRomTarget{Bus: virtv1.DiskBusSATA}}}
 	if e.once {
 		labels[markers.EarlierOnce] = "enabled"
 		root := &spec.Domain.Devices.Disks[0]
-		maps.Copy(notes, map[string]string{
+		maps.Copy(annotations, map[string]string{
 			markers.EarlierEnabled: "Once", markers.EarlierTarget: "Cd", markers.EarlierInstance: "", markers.EarlierPolicy: "",
 			markers.EarlierOrders: fmt.Sprintf(`[{"diskName":%q,"bootOrder":%d}]`, root.Name, *root.BootOrder),
 		})
 		cd.BootOrder, root.BootOrder = new(uint(1)), new(uint(2))
-		if !e.older {
+		if !e.noRebootPolicy {
 			spec.Domain.RebootPolicy = new(virtv1.RebootPolicyTerminate)
 		}
 	}
@@ -108,9 +108,9 @@ func (e earlier) mark(vm *virtv1.VirtualMachine, claim string) {
 	}
 	spec.Domain.Devices.Disks = append(spec.Domain.Devices.Disks, cd)
 	spec.Volumes = append(spec.Volumes, virtv1.Volume{Name: cd.Name, VolumeSource: virtv1.VolumeSource{
-		PersistentVolumeClaim: &virtv1.PersistentVolumeClaimVolumeSource{PersistentVolumeClaimVolumeSource: corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim}},
+		PersistentVolumeClaim: &virtv1.PersistentVolumeClaimVolumeSource{PersistentVolumeClaimVolumeSource: corev1.PersistentVolumeClaimVolumeSource{ClaimName: pvcName}},
 	}})
-	for key, value := range notes {
+	for key, value := range annotations {
 		metav1.SetMetaDataAnnotation(&vm.ObjectMeta, key, value)
 	}
 	for key, value := range labels {
@@ -118,8 +118,8 @@ func (e earlier) mark(vm *virtv1.VirtualMachine, claim string) {
 	}
 }
 
-// earlierMarks are the labels and annotations of the earlier product on a machine.
-func earlierMarks(vm *virtv1.VirtualMachine) []string {
+// legacyMarkers returns the legacy labels and annotations on vm.
+func legacyMarkers(vm *virtv1.VirtualMachine) []string {
 	var found []string
 	for _, name := range []string{
 		markers.EarlierOnce, markers.EarlierImport, markers.EarlierPower, markers.EarlierEnabled, markers.EarlierTarget, markers.EarlierMode,
@@ -134,125 +134,123 @@ func earlierMarks(vm *virtv1.VirtualMachine) []string {
 	return found
 }
 
-// takenOver waits until nothing says any more that the earlier product was there.
-func (c *client) takenOver(t *testing.T) {
+func (c *flowClient) waitAdopted(t *testing.T) {
 	t.Helper()
-	eventually(t, "the marks are taken over", func() bool { return len(earlierMarks(c.vm(t))) == 0 })
+	eventually(t, "the legacy markers are removed", func() bool { return len(legacyMarkers(c.vm(t))) == 0 })
 }
 
-// shows requires what a client reads of a pending override and of the CD.
-func (c *client) shows(t *testing.T, boot string, inserted bool) {
+// requireState checks the reported override and CD drive.
+func (c *flowClient) requireState(t *testing.T, boot string, inserted bool) {
 	t.Helper()
-	require.Contains(t, c.boot(t), boot)
-	cd := c.Get(t, Admin, cdOf(c.id()))
+	require.Contains(t, c.overrideState(t), boot)
+	cd := c.Get(t, Admin, cdURI(c.id()))
 	require.Equal(t, inserted, cd["Inserted"])
 	if inserted {
 		require.Equal(t, c.image(), cd["Image"])
 	}
 }
 
-// takeovers are flows that the earlier product has begun and ours ends.
-var takeovers = map[string]func(t *testing.T, c *client){
-	"insert, once; now On; boots the CD of then, installs, reboots; boots the disk; eject removes it": armedBefore,
-	"insert, once, On, and its import ends only now":                                                  importingBefore,
-	"insert of a running machine; it is ejected at once, and another is inserted":                     ejectedAtOnce,
+// adoptionFlows are begun by the legacy implementation and finished by this server.
+var adoptionFlows = map[string]func(t *testing.T, c *flowClient){
+	"imported image with a one-time override":     adoptOverride,
+	"running import with a pending start":         adoptRunningImport,
+	"eject and replace the image of a running VM": ejectLegacyMedia,
 }
 
-func TestTakeovers(t *testing.T) {
+func TestLegacyStateIsAdopted(t *testing.T) {
 	t.Parallel()
-	for name, play := range takeovers {
+	for name, run := range adoptionFlows {
 		for gates, set := range bothGates {
 			t.Run(name+"/"+gates, func(t *testing.T) {
 				t.Parallel()
-				b, cluster := installable(t, sim.Options{Gates: set}, uefi())
+				b, cluster := newTestVM(t, sim.Options{Gates: set}, uefiVM())
 				b.Product = Start(t, Config{
 					Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 					Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}, TakeOverAfter: time.Second,
 				})
-				b.learned(t)
-				play(t, newClient(t, b, set == nil))
+				b.waitCapabilities(t)
+				run(t, newFlowClient(t, b, set == nil))
 			})
 		}
 	}
 }
 
-// had leaves on the machine what the earlier product has.
-func (c *client) had(t *testing.T, e earlier) {
+func (c *flowClient) applyLegacyState(t *testing.T, e legacyState) {
 	t.Helper()
-	e.image, e.older = c.image(), !c.terminates
-	e.leaveOn(t, c.virt, c.kube, c.namespace, c.name)
+	e.image, e.noRebootPolicy = c.image(), !c.hasRebootPolicy
+	e.apply(t, c.virt, c.kube, c.namespace, c.name)
 }
 
-func armedBefore(t *testing.T, c *client) {
-	c.had(t, earlier{content: "installer after=1s then=reboot", once: true})
-	eventually(t, "it is seen", func() bool { return c.Get(t, Admin, cdOf(c.id()))["Inserted"] == true })
-	c.shows(t, "Once Cd", true)
-	c.takenOver(t)
-	c.shows(t, "Once Cd", true)
-	require.Equal(t, http.StatusNoContent, c.insert(t, c.id(), c.image()).Status, "the same is in")
+func adoptOverride(t *testing.T, c *flowClient) {
+	c.applyLegacyState(t, legacyState{content: "installer after=1s then=reboot", once: true})
+	eventually(t, "the server sees the legacy state", func() bool { return c.Get(t, Admin, cdURI(c.id()))["Inserted"] == true })
+	c.requireState(t, "Once Cd", true)
+	c.waitAdopted(t)
+	c.requireState(t, "Once Cd", true)
+	require.Equal(t, http.StatusNoContent, c.insert(t, c.id(), c.image()).Status, "the image is already inserted")
 	require.Equal(t, http.StatusConflict, c.insert(t, c.id(), c.image()+"2").Status)
 	c.reset(t, "On")
-	c.booting(t, "new:cdrom0 "+c.rebooting()+"root")
-	c.spent(t)
-	c.shows(t, "Disabled None", true)
-	require.Contains(t, c.orders(t), "root:1 cdrom0:0")
-	c.up(t)
+	c.waitBootHistory(t, "new:cdrom0 "+c.rebootPrefix()+"root")
+	c.waitOverrideConsumed(t)
+	c.requireState(t, "Disabled None", true)
+	require.Contains(t, c.bootOrders(t), "root:1 cdrom0:0")
+	c.waitRunning(t)
 	c.cleanUp(t)
-	c.shows(t, "Disabled None", false)
-	require.Equal(t, c.user, *c.vm(t).Spec.Template)
+	c.requireState(t, "Disabled None", false)
+	require.Equal(t, c.original, *c.vm(t).Spec.Template)
 }
 
-func importingBefore(t *testing.T, c *client) {
+func adoptRunningImport(t *testing.T, c *flowClient) {
 	c.publish("installer after=1s then=reboot")
-	release := c.hold()
-	c.had(t, earlier{once: true, power: "On"})
-	eventually(t, "it is seen", func() bool { return c.Power(t, Admin, c.id()) == "PoweringOn" })
-	c.shows(t, "Once Cd", true)
-	eventually(t, "the image is asked for", c.wanted)
-	c.takenOver(t)
-	c.shows(t, "Once Cd", true)
+	release := c.block()
+	c.applyLegacyState(t, legacyState{once: true, power: "On"})
+	eventually(t, "the server sees the legacy state", func() bool { return c.Power(t, Admin, c.id()) == "PoweringOn" })
+	c.requireState(t, "Once Cd", true)
+	eventually(t, "the download starts", c.hasWaiters)
+	c.waitAdopted(t)
+	c.requireState(t, "Once Cd", true)
 	require.Equal(t, "PoweringOn", c.Power(t, Admin, c.id()))
-	require.Empty(t, c.boots(t), "nothing is booted without the image")
-	eventually(t, "what imported is gone", func() bool {
+	require.Empty(t, c.bootHistory(t), "nothing is booted without the image")
+	eventually(t, "the legacy import pod is deleted", func() bool {
 		_, err := c.kube.CoreV1().Pods(c.namespace).Get(t.Context(), "copy-iso", metav1.GetOptions{})
 		return apierrors.IsNotFound(err)
 	})
-	eventually(t, "its claim is gone", func() bool { return len(c.claims(t)) == 1 })
+	eventually(t, "the legacy PVC is deleted", func() bool { return len(c.mediaPVCs(t)) == 1 })
 	release()
-	c.comes(t, "on:cd", "reboot:root")
-	c.spent(t)
-	c.up(t)
+	c.waitBoots(t, "on:cd", "reboot:root")
+	c.waitOverrideConsumed(t)
+	c.waitRunning(t)
 	c.cleanUp(t)
 }
 
-func ejectedAtOnce(t *testing.T, c *client) {
+func ejectLegacyMedia(t *testing.T, c *flowClient) {
 	c.reset(t, "On")
-	c.up(t)
+	c.waitRunning(t)
 	c.publish("live")
-	c.had(t, earlier{content: "live", power: "ForceRestart"})
-	eventually(t, "it is seen", func() bool { return c.Get(t, Admin, cdOf(c.id()))["Inserted"] == true })
+	c.applyLegacyState(t, legacyState{content: "live", power: "ForceRestart"})
+	eventually(t, "the server sees the legacy state", func() bool { return c.Get(t, Admin, cdURI(c.id()))["Inserted"] == true })
 	c.eject(t, c.id())
-	require.Empty(t, earlierMarks(c.vm(t)))
-	require.Equal(t, c.user, *c.vm(t).Spec.Template)
+	require.Empty(t, legacyMarkers(c.vm(t)))
+	require.Equal(t, c.original, *c.vm(t).Spec.Template)
 	require.Equal(t, http.StatusAccepted, c.insert(t, c.id(), c.image()).Status)
-	eventually(t, "the old claim is gone, the new one is there", func() bool {
-		_, err := c.kube.CoreV1().PersistentVolumeClaims(c.namespace).Get(t.Context(), c.name+earlierNumber, metav1.GetOptions{})
-		return apierrors.IsNotFound(err) && len(c.claims(t)) == 1
+	eventually(t, "a new PVC replaces the legacy one", func() bool {
+		_, err := c.kube.CoreV1().PersistentVolumeClaims(c.namespace).Get(t.Context(), c.name+legacyPVCSuffix, metav1.GetOptions{})
+		return apierrors.IsNotFound(err) && len(c.mediaPVCs(t)) == 1
 	})
-	c.arm(t, "Once", "Cd")
+	c.setOverride(t, "Once", "Cd")
 	c.reset(t, "ForceRestart")
-	eventually(t, "the new one is booted", func() bool { return c.annotation(t, guest.KeyProgram) == string(guest.Live) })
+	eventually(t, "the new one is booted", func() bool { return c.vmiAnnotation(t, guest.KeyProgram) == string(guest.Live) })
 	c.cleanUp(t)
 }
 
-// remarking is somebody who marks the machine anew with each change that takes the mark away, so that nobody ever sees it
-// without one.
-type remarking struct {
+// relabelingTransport turns each removal of a legacy label into a new value, as if the legacy implementation were still
+// running.
+type relabelingTransport struct {
 	next http.RoundTripper
-	n    *atomic.Int64 // how often
+	n    *atomic.Int64
 }
 
-func (m remarking) RoundTrip(r *http.Request) (*http.Response, error) {
+func (m relabelingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if r.Method != http.MethodPatch {
 		return m.next.RoundTrip(r)
 	}
@@ -274,8 +272,8 @@ func (m remarking) RoundTrip(r *http.Request) (*http.Response, error) {
 	return m.next.RoundTrip(r)
 }
 
-// Where somebody else marks the machine again each time, requests are refused with a reason, and the machine is left alone.
-func TestMarksThatComeBackEachTimeAreAConflict(t *testing.T) {
+// The request is rejected with a reason, and the VM is unchanged.
+func TestReappearingLegacyMarkersAreAConflict(t *testing.T) {
 	t.Parallel()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
 	require.NoError(t, err)
@@ -288,13 +286,13 @@ func TestMarksThatComeBackEachTimeAreAConflict(t *testing.T) {
 	var marked atomic.Int64
 	p := Start(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "rack", Namespace: "cp1"}}, Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
-		Wrap:          func(next http.RoundTripper) http.RoundTripper { return remarking{next, &marked} },
+		Wrap:          func(next http.RoundTripper) http.RoundTripper { return relabelingTransport{next, &marked} },
 		TakeOverAfter: time.Hour, // so that no other work is counted
 	})
-	before := vmOf(t, virt, "cp1", "node-0").Spec
+	before := readVM(t, virt, "cp1", "node-0").Spec
 	a := p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/cp1.node-0/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
 	require.Equal(t, http.StatusConflict, a.Status, a.Text)
 	require.Contains(t, a.Text, "Somebody goes on marking the machine")
-	require.EqualValues(t, 5, marked.Load(), "it is tried again, and not for ever")
-	require.Equal(t, before, vmOf(t, virt, "cp1", "node-0").Spec)
+	require.EqualValues(t, 5, marked.Load(), "retries must be bounded")
+	require.Equal(t, before, readVM(t, virt, "cp1", "node-0").Spec)
 }

@@ -1,0 +1,473 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/kubernetes"
+	virtv1 "kubevirt.io/api/core/v1"
+	"kubevirt.io/client-go/containerizeddataimporter"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
+)
+
+// crashScenario sends requests for the running VM cp1.node-0 and asserts the result.
+type crashScenario func(m *Mortal, cluster *sim.Server)
+
+const crashSystemURI = "/redfish/v1/Systems/cp1.node-0"
+
+func (m *Mortal) reset(resetType string) {
+	m.t.Helper()
+	resp := m.Do(http.MethodPost, crashSystemURI+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
+	require.Contains(m.t, []int{http.StatusNoContent, http.StatusAccepted}, resp.Status, resp.Text)
+}
+
+func (m *Mortal) waitPower(state string) {
+	m.t.Helper()
+	m.Becomes(crashSystemURI, func(body map[string]any) bool { return body["PowerState"] == state })
+}
+
+// requireRestarted requires a new running VMI, an unchanged spec and no leftover annotations.
+func requireRestarted(m *Mortal, cluster *sim.Server, before *virtv1.VirtualMachine, uid any) {
+	m.t.Helper()
+	client := virtClient(m.t, cluster)
+	m.waitPower("On")
+	require.NotEqual(m.t, uid, vmiUID(m.t, client, "cp1", "node-0"))
+	vm := readVM(m.t, client, "cp1", "node-0")
+	require.Equal(m.t, before.Spec, vm.Spec)
+	require.NotContains(m.t, vm.Annotations[markers.PowerOn], `"waiting"`)
+	require.NotContains(m.t, vm.Annotations, markers.StoppedRunStrategy)
+}
+
+// guestLog returns the guest log without the prefix since.
+func guestLog(m *Mortal, cluster *sim.Server, since string) string {
+	m.t.Helper()
+	kube, err := kubernetes.NewForConfig(cluster.RESTConfig())
+	require.NoError(m.t, err)
+	log, err := kube.CoreV1().ConfigMaps("cp1").Get(m.t.Context(), guest.Log("node-0"), metav1.GetOptions{})
+	require.True(m.t, err == nil || apierrors.IsNotFound(err), err)
+	return strings.TrimPrefix(log.Data["log"], since)
+}
+
+func bootDevices(log string) []string {
+	var from []string
+	for _, found := range bootLine.FindAllStringSubmatch(log, -1) {
+		from = append(from, found[2])
+	}
+	return from
+}
+
+func terminatesOnReboot(vm *virtv1.VirtualMachine) bool {
+	p := vm.Spec.Template.Spec.Domain.RebootPolicy
+	return p != nil && *p == virtv1.RebootPolicyTerminate
+}
+
+// eventually polls condition, restarting the server as needed.
+func (m *Mortal) eventually(what string, condition func() bool) {
+	m.t.Helper()
+	poll.Until(m.t, func() bool { m.ensureRunning(); return condition() }, waitTimeout, 20*time.Millisecond, what)
+}
+
+func (m *Mortal) mediaAction(action string, body any) {
+	m.t.Helper()
+	resp := m.Do(http.MethodPost, crashSystemURI+"/VirtualMedia/Cd/Actions/VirtualMedia."+action, body)
+	require.Less(m.t, resp.Status, http.StatusMultipleChoices, resp.Text)
+}
+
+// reinstall sends an installer's requests back to back. The VM must boot the image once, then the disk.
+func reinstall(m *Mortal, cluster *sim.Server) {
+	reinstallFrom(m, cluster, httptest.NewServer(http.HandlerFunc(serveLiveImage)), map[string]any{})
+}
+
+// reinstallUnverified uses the built-in importer, because CDI before 1.66 cannot skip TLS verification.
+func reinstallUnverified(m *Mortal, cluster *sim.Server) {
+	reinstallFrom(m, cluster, httptest.NewTLSServer(http.HandlerFunc(serveLiveImage)), map[string]any{"VerifyCertificate": false})
+}
+
+func serveLiveImage(w http.ResponseWriter, _ *http.Request) {
+	_, _ = io.WriteString(w, "GUEST-CONTENT live\n"+strings.Repeat("\x00", 64<<10))
+}
+
+func reinstallFrom(m *Mortal, cluster *sim.Server, image *httptest.Server, medium map[string]any) {
+	m.t.Cleanup(image.Close)
+	medium["Image"] = image.URL + "/agent.iso"
+	client := virtClient(m.t, cluster)
+	before, objects, log := readVM(m.t, client, "cp1", "node-0"), importObjects(m.t, cluster, "cp1"), guestLog(m, cluster, "")
+	m.reset("ForceOff")
+	m.mediaAction("InsertMedia", medium)
+	override := map[string]any{"Boot": map[string]string{"BootSourceOverrideEnabled": "Once", "BootSourceOverrideTarget": "Cd"}}
+	require.Equal(m.t, http.StatusOK, m.Do(http.MethodPatch, crashSystemURI, override).Status)
+	m.reset("On")
+	m.Becomes(crashSystemURI, func(body map[string]any) bool {
+		return body["PowerState"] == "On" && body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Disabled"
+	})
+	m.eventually("the template is restored", func() bool {
+		return !terminatesOnReboot(readVM(m.t, client, "cp1", "node-0"))
+	})
+	m.requireDiskBootsNext(cluster, log, "kubevirt-redfish-cd")
+	m.mediaAction("EjectMedia", nil)
+	if hasGatesOff(m.t, cluster) {
+		m.reset("ForceOff") // the VMI still uses the disc
+	}
+	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+	m.reset("ForceOff")
+	m.waitPower("Off")
+	after := readVM(m.t, client, "cp1", "node-0")
+	require.Equal(m.t, before.Spec.Template.Spec.Volumes, after.Spec.Template.Spec.Volumes)
+	require.Equal(m.t, before.Spec.Template.Spec.Domain.RebootPolicy, after.Spec.Template.Spec.Domain.RebootPolicy)
+}
+
+// adoptLegacyInstall has the server finish an installation that the legacy implementation began, then ejects.
+func adoptLegacyInstall(m *Mortal, cluster *sim.Server) {
+	image := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = io.WriteString(w, "GUEST-CONTENT live\n"+strings.Repeat("\x00", 64<<10))
+	}))
+	m.t.Cleanup(image.Close)
+	virt, kube := virtClient(m.t, cluster), kubernetes.NewForConfigOrDie(cluster.RESTConfig())
+	m.reset("ForceOff")
+	m.waitPower("Off")
+	before, objects, log := readVM(m.t, virt, "cp1", "node-0"), importObjects(m.t, cluster, "cp1"), guestLog(m, cluster, "")
+	legacyState{image: image.URL + "/agent.iso", once: true, power: "On"}.apply(m.t, virt, kube, "cp1", "node-0")
+	m.eventually("the medium is booted", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 0 })
+	m.eventually("the override is consumed", func() bool { return !terminatesOnReboot(readVM(m.t, virt, "cp1", "node-0")) })
+	require.Empty(m.t, legacyMarkers(readVM(m.t, virt, "cp1", "node-0")))
+	m.mediaAction("EjectMedia", nil)
+	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+	m.reset("ForceRestart")
+	m.eventually("the disk is booted", func() bool { return slices.Contains(bootDevices(guestLog(m, cluster, log)), "root") })
+	require.Equal(m.t, []string{"kubevirt-redfish-cd", "root"}, bootDevices(guestLog(m, cluster, log)))
+	after := readVM(m.t, virt, "cp1", "node-0").Spec.Template.Spec
+	require.Equal(m.t, before.Spec.Template.Spec.Volumes, after.Volumes)
+	require.Equal(m.t, before.Spec.Template.Spec.Domain.RebootPolicy, after.Domain.RebootPolicy)
+}
+
+// runImporter is the program of a simulated importer pod.
+func runImporter(ctx context.Context, c sim.Container) (int, string) {
+	job, err := importer.FromEnvironment(func(name string) (string, bool) { value, set := c.Env[name]; return value, set })
+	if err == nil {
+		err = importer.Run(ctx, job, importer.Options{
+			Target: func() (io.WriteCloser, error) { return c.Open("/disk/disk.img") }, Logger: slog.New(slog.DiscardHandler),
+		})
+	}
+	if err != nil {
+		return importer.ExitCode(err), err.Error()
+	}
+	return 0, ""
+}
+
+func (m *Mortal) setOverride(target, enabled string) {
+	m.t.Helper()
+	override := map[string]any{"Boot": map[string]string{"BootSourceOverrideTarget": target, "BootSourceOverrideEnabled": enabled}}
+	resp := m.Do(http.MethodPatch, crashSystemURI, override)
+	require.Equal(m.t, http.StatusOK, resp.Status, resp.Text)
+}
+
+// publishImage serves an image with the given guest content and returns the InsertMedia body.
+func publishImage(t testing.TB, content string) map[string]any {
+	t.Helper()
+	image := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = io.WriteString(w, "GUEST-CONTENT "+content+"\n"+strings.Repeat("\x00", 64<<10))
+	}))
+	t.Cleanup(image.Close)
+	return map[string]any{"Image": image.URL + "/a.iso"}
+}
+
+// deployWithIronic boots an installer that powers off from inside. The VM must stay off.
+func deployWithIronic(m *Mortal, cluster *sim.Server) {
+	client := virtClient(m.t, cluster)
+	patch := []byte(`{"metadata":{"annotations":{"` + markers.RunStrategy + `":"RerunOnFailure"}}}`)
+	_, err := client.KubevirtV1().VirtualMachines("cp1").Patch(m.t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
+	require.NoError(m.t, err)
+	objects, log := importObjects(m.t, cluster, "cp1"), guestLog(m, cluster, "")
+	m.reset("ForceOff")
+	m.waitPower("Off")
+	m.mediaAction("EjectMedia", nil)
+	m.mediaAction("InsertMedia", publishImage(m.t, "installer after=1s then=poweroff"))
+	m.setOverride("Cd", "Once")
+	m.reset("On")
+	m.eventually("the installer is booted", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 0 })
+	m.waitPower("Off")
+	m.Becomes(crashSystemURI, func(body map[string]any) bool {
+		return body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Disabled"
+	})
+	m.mediaAction("EjectMedia", nil)
+	m.setOverride("Hdd", "Continuous")
+	m.reset("On")
+	m.waitPower("On")
+	m.eventually("the disk is booted", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 1 })
+	require.Equal(m.t, []string{"kubevirt-redfish-cd", "root"}, bootDevices(guestLog(m, cluster, log)))
+	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+}
+
+// bootLiveISO boots an ISO until it is ejected. A retried restart may boot it an extra time.
+func bootLiveISO(m *Mortal, cluster *sim.Server) {
+	objects, log := importObjects(m.t, cluster, "cp1"), guestLog(m, cluster, "")
+	from := func() []string { return slices.Compact(bootDevices(guestLog(m, cluster, log))) }
+	m.reset("ForceOff")
+	m.waitPower("Off")
+	m.mediaAction("InsertMedia", publishImage(m.t, "live"))
+	m.setOverride("Cd", "Continuous")
+	m.reset("On")
+	m.eventually("the ISO is booted", func() bool { return len(from()) > 0 })
+	m.waitPower("On")
+	m.reset("ForceRestart")
+	m.waitPower("On")
+	m.mediaAction("EjectMedia", nil)
+	m.setOverride("None", "Disabled")
+	m.reset("ForceRestart")
+	m.eventually("the disk is booted", func() bool { return slices.Contains(from(), "root") })
+	require.Equal(m.t, []string{"kubevirt-redfish-cd", "root"}, from())
+	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+}
+
+// bootFromNetwork boots from the network once, then from disk.
+func bootFromNetwork(m *Mortal, cluster *sim.Server) {
+	client := virtClient(m.t, cluster)
+	patch := []byte(`{"spec":{"template":{"metadata":{"annotations":{"` + guest.KeyContentOf + `machine":"live"}}}}}`)
+	before, err := client.KubevirtV1().VirtualMachines("cp1").Patch(m.t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
+	require.NoError(m.t, err)
+	log := guestLog(m, cluster, "")
+	m.reset("ForceOff")
+	m.waitPower("Off")
+	m.setOverride("Pxe", "Once")
+	m.reset("On")
+	m.Becomes(crashSystemURI, func(body map[string]any) bool {
+		return body["PowerState"] == "On" && body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Disabled"
+	})
+	m.eventually("the template is restored", func() bool { return !terminatesOnReboot(readVM(m.t, client, "cp1", "node-0")) })
+	m.requireDiskBootsNext(cluster, log, "machine")
+	require.Equal(m.t, before.Spec.Template, readVM(m.t, client, "cp1", "node-0").Spec.Template)
+}
+
+// hasGatesOff reports whether the cluster lacks RebootPolicy and media hotplug.
+func hasGatesOff(t testing.TB, cluster *sim.Server) bool {
+	t.Helper()
+	kv, err := virtClient(t, cluster).KubevirtV1().KubeVirts("kubevirt").Get(t.Context(), "kubevirt", metav1.GetOptions{})
+	require.NoError(t, err)
+	config := kv.Spec.Configuration.DeveloperConfiguration
+	return config != nil && len(config.DisabledFeatureGates) > 0
+}
+
+// requireDiskBootsNext requires one boot from device, then one from disk after a guest reboot, or a power cycle if the
+// gates are off.
+func (m *Mortal) requireDiskBootsNext(cluster *sim.Server, log, device string) {
+	m.t.Helper()
+	m.eventually("the device is booted", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 0 })
+	if hasGatesOff(m.t, cluster) {
+		m.reset("ForceOff")
+		m.reset("On")
+	} else {
+		reboot := []byte(`{"metadata":{"annotations":{"` + guest.KeyDo + `":"reboot"}}}`)
+		_, err := virtClient(m.t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Patch(m.t.Context(), "node-0", types.MergePatchType, reboot, metav1.PatchOptions{})
+		require.NoError(m.t, err)
+	}
+	m.eventually("it boots again", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 1 })
+	require.Equal(m.t, []string{device, "root"}, bootDevices(guestLog(m, cluster, log)))
+}
+
+// bootRebuiltISO inserts the same URL after the image has changed. The new image must boot.
+func bootRebuiltISO(m *Mortal, cluster *sim.Server) {
+	image, objects := serveISO(m.t), importObjects(m.t, cluster, "cp1")
+	medium := map[string]any{"Image": image.URL + "/agent.iso"}
+	m.reset("ForceOff")
+	m.waitPower("Off")
+	log := guestLog(m, cluster, "")
+	image.publish("data") // not bootable
+	m.mediaAction("InsertMedia", medium)
+	m.Becomes(crashSystemURI+"/VirtualMedia/Cd", func(body map[string]any) bool { return body["Status"].(map[string]any)["State"] == "Enabled" })
+	image.publish("live")
+	m.mediaAction("InsertMedia", medium)
+	m.setOverride("Cd", "Once")
+	m.reset("On")
+	m.eventually("it boots", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 0 })
+	require.Equal(m.t, []string{"kubevirt-redfish-cd"}, bootDevices(guestLog(m, cluster, log)))
+	m.reset("ForceOff")
+	m.mediaAction("EjectMedia", nil)
+	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+}
+
+// shareImport inserts one image into two VMs. It must survive the first eject.
+func shareImport(m *Mortal, cluster *sim.Server) {
+	image := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		http.ServeContent(w, r, "agent.iso", time.Unix(1_700_000_000, 0), strings.NewReader("GUEST-CONTENT live\n"+strings.Repeat("\x00", 64<<10)))
+	}))
+	m.t.Cleanup(image.Close)
+	objects := importObjects(m.t, cluster, "cp1")
+	drive := func(n int) string { return fmt.Sprintf("/redfish/v1/Systems/cp1.node-%d/VirtualMedia/Cd", n) }
+	act := func(n int, action string, body any) {
+		resp := m.Do(http.MethodPost, drive(n)+"/Actions/VirtualMedia."+action, body)
+		require.Less(m.t, resp.Status, http.StatusMultipleChoices, resp.Text)
+	}
+	enabled := func(body map[string]any) bool {
+		status := body["Status"].(map[string]any)
+		return body["Inserted"] == true && status["State"] == "Enabled" && status["Health"] == "OK"
+	}
+	for n := range 2 {
+		act(n, "InsertMedia", map[string]any{"Image": image.URL + "/agent.iso"})
+	}
+	for n := range 2 {
+		m.Becomes(drive(n), enabled)
+	}
+	if sharesMedium(m.t, cluster, "node-0") && sharesMedium(m.t, cluster, "node-1") { // a slow URL probe disables sharing
+		m.eventually("they use one volume", func() bool { return sharedVolumeOwnerCounts(m.t, cluster) == "2" })
+	}
+	act(0, "EjectMedia", nil)
+	m.Becomes(drive(1), enabled)
+	m.eventually("one VM uses it", func() bool {
+		return strings.Trim(sharedVolumeOwnerCounts(m.t, cluster), "1") == "" && len(importObjects(m.t, cluster, "cp1")) == len(objects)+2
+	})
+	m.Becomes(drive(1), enabled)
+	act(1, "EjectMedia", nil)
+	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+}
+
+// sharesMedium reports whether the VM's CD uses a shared DataVolume.
+func sharesMedium(t testing.TB, cluster *sim.Server, name string) bool {
+	t.Helper()
+	return strings.Contains(readVM(t, virtClient(t, cluster), "cp1", name).Annotations[markers.MediaCd], `"shared":1`)
+}
+
+func sharedVolumeOwnerCounts(t testing.TB, cluster *sim.Server) string {
+	t.Helper()
+	cdi, err := containerizeddataimporter.NewForConfig(cluster.RESTConfig())
+	require.NoError(t, err)
+	volumes, err := cdi.CdiV1beta1().DataVolumes("cp1").List(t.Context(), metav1.ListOptions{})
+	require.NoError(t, err)
+	var users []string
+	for i := range volumes.Items {
+		if volumes.Items[i].Annotations[markers.Shared] != "" {
+			users = append(users, strconv.Itoa(len(volumes.Items[i].OwnerReferences)))
+		}
+	}
+	return strings.Join(users, " ")
+}
+
+// insertAndEject inserts into the running VM or, with power, into the stopped VM and starts it.
+func insertAndEject(m *Mortal, cluster *sim.Server, power bool) {
+	s := serveImages(m.t)
+	client := virtClient(m.t, cluster)
+	before := readVM(m.t, client, "cp1", "node-0")
+	cd := cdURI("cp1.node-0")
+	if power {
+		m.reset("ForceOff")
+		m.waitPower("Off")
+	}
+	a := m.Do(http.MethodPost, cd+"/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": s.URL + "/a.iso"})
+	require.Contains(m.t, []int{http.StatusAccepted, http.StatusNoContent}, a.Status, a.Text)
+	if power {
+		m.reset("On")
+		m.waitPower("On")
+	}
+	m.Becomes(cd, func(body map[string]any) bool { return body["Status"].(map[string]any)["State"] == "Enabled" })
+	a = m.Do(http.MethodPost, cd+"/Actions/VirtualMedia.EjectMedia", map[string]any{})
+	require.Equal(m.t, http.StatusNoContent, a.Status, a.Text)
+	m.Becomes(cd, func(body map[string]any) bool { return body["Inserted"] == false })
+	poll.Until(m.t, func() bool { m.ensureRunning(); return len(importObjects(m.t, cluster, "cp1")) == 6 }, waitTimeout, 10*time.Millisecond)
+	vm := readVM(m.t, client, "cp1", "node-0")
+	require.Equal(m.t, before.Spec.Template.Spec.Volumes, vm.Spec.Template.Spec.Volumes)
+}
+
+var crashScenarios = map[string]crashScenario{
+	"off, and on while it shuts down": func(m *Mortal, cluster *sim.Server) {
+		client := virtClient(m.t, cluster)
+		before, uid := readVM(m.t, client, "cp1", "node-0"), vmiUID(m.t, client, "cp1", "node-0")
+		m.reset("GracefulShutdown")
+		m.reset("On")
+		requireRestarted(m, cluster, before, uid)
+	},
+	"restart by force": func(m *Mortal, cluster *sim.Server) {
+		client := virtClient(m.t, cluster)
+		before, uid := readVM(m.t, client, "cp1", "node-0"), vmiUID(m.t, client, "cp1", "node-0")
+		m.reset("ForceOff")
+		m.reset("ForceRestart")
+		requireRestarted(m, cluster, before, uid)
+	},
+	"reinstalled from an ISO":             reinstall,
+	"deployed by Ironic":                  deployWithIronic,
+	"an ISO for two VMs":                  shareImport,
+	"a rebuilt ISO":                       bootRebuiltISO,
+	"a live ISO":                          bootLiveISO,
+	"insert into a running VM, and eject": func(m *Mortal, cluster *sim.Server) { insertAndEject(m, cluster, false) },
+	"insert, on, and eject":               func(m *Mortal, cluster *sim.Server) { insertAndEject(m, cluster, true) },
+	"booted from the network":             bootFromNetwork,
+	"adopted from the legacy implementation during an import": adoptLegacyInstall,
+	"reinstalled with the built-in importer":                  reinstallUnverified,
+	"off, on and off again": func(m *Mortal, cluster *sim.Server) {
+		m.reset("GracefulShutdown")
+		m.reset("On")
+		m.reset("ForceOff")
+		m.waitPower("Off")
+		require.Equal(m.t, virtv1.RunStrategyHalted, *readVM(m.t, virtClient(m.t, cluster), "cp1", "node-0").Spec.RunStrategy)
+	},
+}
+
+// The restarted server finishes interrupted work, and client retries are harmless.
+func TestCrashAtAnyPointLosesNothing(t *testing.T) {
+	t.Parallel()
+	run := func(name string, scenario crashScenario, gates map[string]bool) {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			points := runWithCrash(t, scenario, gates, 0)
+			require.Greater(t, points, 5)
+			if testing.Short() && !slices.Contains(shortCrashScenarios, name) {
+				return
+			}
+			for at := 1; at <= points; at += stride() {
+				t.Run(fmt.Sprintf("point %d of %d", at, points), func(t *testing.T) {
+					t.Parallel()
+					runWithCrash(t, scenario, gates, at)
+				})
+			}
+		})
+	}
+	for name, scenario := range crashScenarios {
+		run(name, scenario, nil)
+	}
+	for _, name := range []string{"deployed by Ironic", "a live ISO", "a rebuilt ISO", "reinstalled from an ISO", "booted from the network"} {
+		run(name+", gates off", crashScenarios[name], bothGates["gates off"])
+	}
+}
+
+// shortCrashScenarios get crashes under -short too. The other scenarios then run once, without a crash.
+var shortCrashScenarios = []string{"off, and on while it shuts down", "reinstalled from an ISO"}
+
+// stride is the distance between the crash points that are tested.
+func stride() int { return tier.Size(4, 1) }
+
+// runWithCrash crashes the server at the given point and returns the number of crash points.
+func runWithCrash(t *testing.T, scenario crashScenario, gates map[string]bool, at int) int {
+	t.Helper()
+	cluster, err := sim.Start(t.Context(), sim.Options{
+		Fleet: sim.DefaultFleet(), Delays: &sim.Delays{Shutdown: 200 * time.Millisecond}, CDI: "1.65", Program: runImporter, Gates: gates,
+	})
+	require.NoError(t, err)
+	t.Cleanup(cluster.Close)
+	m := StartMortal(t, Config{
+		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
+		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}, TakeOverAfter: 50 * time.Millisecond,
+		Media: kubevirt.MediaOptions{Share: true, AccessMode: "ReadWriteMany", Importer: kubevirt.ImporterOptions{Image: "kubevirt-redfish"}},
+	}, at)
+	m.waitPower("On")
+	scenario(m, cluster)
+	return m.Points()
+}
