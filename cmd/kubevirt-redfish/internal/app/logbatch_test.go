@@ -101,3 +101,10 @@ func TestChangesLoginsAndDenialsAreWrittenImmediately(t *testing.T) {
 		})
 	}
 }
+
+func TestBatchingDoesNotAllocate(t *testing.T) {
+	entry := slog.NewRecord(time.Time{}, slog.LevelInfo, redfish.AccessRecord, 0)
+	entry.Add("method", "GET", "status", 200)
+	h := batchHandler{Handler: slog.DiscardHandler}
+	require.Zero(t, testing.AllocsPerRun(10, func() { _ = h.Handle(t.Context(), entry) }))
+}
