@@ -69,7 +69,7 @@ func TestLintOnTheSimulator(t *testing.T) {
 	require.Equal(t, 3, newer.code)
 	require.Equal(t, "kubevirt-redfish: 9 findings\n", newer.err)
 	require.Equal(t, 18, strings.Count(newer.out, "\n"))
-	require.Contains(t, newer.out, "VirtualMachine ocp50/control-plane-0: firmware: It names no firmware, ")
+	require.Contains(t, newer.out, "VirtualMachine ocp50/control-plane-0: firmware: It sets no firmware, ")
 	require.Contains(t, newer.out, "\n    fix: set spec.template.spec.domain.firmware.bootloader to ")
 	require.Equal(t, 0, runLint(t, kubeconfig, "-n", "ocp50", "--accept", "firmware,mac-address,termination-grace-period").code)
 
@@ -127,12 +127,12 @@ func TestLintFollowsTheCluster(t *testing.T) {
 		require.Contains(t, found.out, text)
 	}
 	patchPDB(`{"spec":{"minAvailable":null,"maxUnavailable":1}}`)
-	requireFinding("PodDisruptionBudget prod/prod: disruption-budget: spec.maxUnavailable cannot")
+	requireFinding("PodDisruptionBudget prod/prod: disruption-budget: spec.maxUnavailable does not work")
 	patchPDB(`{"spec":{"minAvailable":2,"maxUnavailable":null}}`)
 	patchVM(`{"spec":{"template":{"metadata":{"labels":{"vcp-cluster":null}}}}}`)
 	requireFinding("VirtualMachine prod/control-plane-1: template-labels: ")
 	patchVM(`{"spec":{"template":{"metadata":{"labels":{"vcp-cluster":"prod"}},"spec":{"evictionStrategy":"LiveMigrate"}}}}`)
-	requireFinding("VirtualMachine prod/control-plane-1: eviction-strategy: The eviction strategy LiveMigrate")
+	requireFinding("VirtualMachine prod/control-plane-1: eviction-strategy: Eviction strategy LiveMigrate")
 	patchVM(`{"spec":{"template":{"spec":{"evictionStrategy":"None"}}}}`)
 	require.Equal(t, lintResult{}, runLint(t, kubeconfig, "-n", "prod"))
 }

@@ -58,11 +58,11 @@ func TestSimulatorRejectsInvalidOptions(t *testing.T) {
 		options cli.SimulateOptions
 		want    string
 	}{
-		"an invalid fleet": {cli.SimulateOptions{Fleet: invalid}, "simulator: load fleet " + invalid + ": object 2, Rocket b/a: the simulator has no Rocket of v1"},
+		"an invalid fleet": {cli.SimulateOptions{Fleet: invalid}, "simulator: load fleet " + invalid + ": object 2, Rocket b/a: the simulator does not support kind Rocket in v1"},
 		"no certificate":   {cli.SimulateOptions{TLSCert: "/nowhere", TLSKey: "/nowhere"}, "--tls-cert: open /nowhere: no such file or directory"},
 		"an empty token":   {cli.SimulateOptions{TokenFile: empty}, "--token-file: " + empty + " is empty"},
-		"an invalid fault": {cli.SimulateOptions{ClusterOptions: cli.ClusterOptions{Faults: []string{"drop hang"}}}, "fault: only one of status, deny, hang, drop and drop-answer can happen to a request"},
-		"an unknown gate":  {cli.SimulateOptions{ClusterOptions: cli.ClusterOptions{Gates: map[string]bool{"X": true}}}, `simulator: KubeVirt v1.9.0 has no feature gate "X" that the simulator acts on; it has: DeclarativeHotplugVolumes, HotplugVolumes, RebootPolicy`},
+		"an invalid fault": {cli.SimulateOptions{ClusterOptions: cli.ClusterOptions{Faults: []string{"drop hang"}}}, "fault: status, deny, hang, drop and drop-answer are mutually exclusive"},
+		"an unknown gate":  {cli.SimulateOptions{ClusterOptions: cli.ClusterOptions{Gates: map[string]bool{"X": true}}}, `simulator: simulated KubeVirt v1.9.0 has no feature gate "X"; supported gates: DeclarativeHotplugVolumes, HotplugVolumes, RebootPolicy`},
 		"an unknown fleet": {cli.SimulateOptions{Fleet: "/nowhere"}, "fleet: open /nowhere: no such file or directory"},
 	} {
 		t.Run(name, func(t *testing.T) {
