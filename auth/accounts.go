@@ -15,36 +15,34 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// Errors of changes of accounts that a caller decides on.
+// Errors returned by [Accounts].
 var (
-	ErrAccountExists = errors.New("there is an account of that name")
-	ErrNoAccount     = errors.New("there is no account of that name")
-	// ErrConfigured is the answer to changes of an account that comes from the configuration.
-	ErrConfigured = errors.New("the account is part of the configuration")
-	// ErrNoAccountStore is the answer where accounts that clients create cannot be kept.
-	ErrNoAccountStore = errors.New("accounts cannot be kept")
-	// ErrSamePassword is the answer to a password that was to be another one.
-	ErrSamePassword = errors.New("the password is the same as before")
+	ErrAccountExists = errors.New("account already exists")
+	ErrNoAccount     = errors.New("account not found")
+	// ErrConfigured rejects a change to an account defined in the configuration.
+	ErrConfigured = errors.New("account is defined in the configuration")
+	// ErrNoAccountStore means that client-created accounts cannot be stored.
+	ErrNoAccountStore = errors.New("no account store available")
+	// ErrSamePassword rejects a new password that equals the old one.
+	ErrSamePassword = errors.New("password is unchanged")
 )
 
-// Limits of the passwords that clients set: characters at least, and at most the bytes that bcrypt reads.
+// Limits on client-set passwords: the minimum in characters, the maximum (bcrypt's) in bytes.
 const (
 	MinPasswordLength = 8
 	MaxPasswordLength = 72
 )
 
-// AccountStore keeps the accounts that clients have created.
+// AccountStore persists client-created accounts.
 type AccountStore interface {
-	// Change replaces the accounts by edited ones and returns when reports show them: one platform call, more only when
-	// others change them at the same time. An error of the edit is wrapped and changes nothing. The edit may be called
-	// several times.
+	// Change applies edit and returns once the result has been reported. It makes one API call, and calls edit again
+	// after a conflict. An error from edit is wrapped and aborts the change.
 	Change(ctx context.Context, edit func(map[UserName]Account) error) error
-	// OnChange sets who is told of the accounts, now and whenever they change. A report must not be changed, and the
-	// receiver must not call back.
+	// OnChange calls report now and after every change. report must not modify its argument or call the store.
 	OnChange(report func(map[UserName]Account))
 }
 
-// Accounts are those of the configuration and those that clients have created. An [Authenticator] always has both.
+// Accounts merges configured and client-created accounts for an [Authenticator].
 type Accounts struct {
 	authenticator *Authenticator
 	store         AccountStore
@@ -55,17 +53,17 @@ type Accounts struct {
 	created    map[UserName]Account
 }
 
-// NewAccounts keeps the accounts of the authenticator from now on. The store is nil where clients cannot create any;
-// onError is told of a created account that cannot be used.
-func NewAccounts(of *Authenticator, store AccountStore, onError func(error)) *Accounts {
-	a := &Accounts{authenticator: of, store: store, onError: onError}
+// NewAccounts manages the authenticator's accounts. With a nil store, clients cannot create any. onError is called for
+// each invalid stored account.
+func NewAccounts(authenticator *Authenticator, store AccountStore, onError func(error)) *Accounts {
+	a := &Accounts{authenticator: authenticator, store: store, onError: onError}
 	if store != nil {
-		store.OnChange(a.take)
+		store.OnChange(a.setCreated)
 	}
 	return a
 }
 
-// Configure replaces the accounts of the configuration. It changes nothing when one of them cannot be used.
+// Configure replaces the configured accounts. It changes nothing if one is invalid.
 func (a *Accounts) Configure(accounts []Account) error {
 	configured := slices.Clone(accounts)
 	for i := range configured {
@@ -81,15 +79,14 @@ func (a *Accounts) Configure(accounts []Account) error {
 	return nil
 }
 
-// take replaces the created accounts by what the store reports.
-func (a *Accounts) take(created map[UserName]Account) {
+func (a *Accounts) setCreated(created map[UserName]Account) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.created = created
 	a.publish()
 }
 
-// publish gives the authenticator all accounts. A configured one hides a created one of its name.
+// publish updates the authenticator. A configured account shadows a created one of the same name.
 func (a *Accounts) publish() {
 	all := slices.Clone(a.configured)
 	for _, name := range slices.Sorted(maps.Keys(a.created)) {
@@ -103,37 +100,37 @@ func (a *Accounts) publish() {
 	}
 	directory, err := NewDirectory(all...)
 	if err != nil {
-		panic(err) // each of them has been looked at
+		panic(err) // every account has been validated
 	}
 	a.authenticator.SetDirectory(directory)
 }
 
-// List is all accounts, in the order of their names.
+// List returns all accounts, sorted by name.
 func (a *Accounts) List() []Account {
 	list := slices.Collect(maps.Values(a.authenticator.directory.Load().accounts))
 	slices.SortFunc(list, func(x, y Account) int { return cmp.Compare(x.Name, y.Name) })
 	return list
 }
 
-// Find is the account of that name.
+// Find returns the named account.
 func (a *Accounts) Find(name UserName) (Account, bool) {
 	return a.authenticator.directory.Load().Find(name)
 }
 
-// Principal is the caller that the account would be now; false when it cannot be used.
+// Principal returns the account's current principal, or false if it is missing or disabled.
 func (a *Accounts) Principal(name UserName) (Principal, bool) {
 	account, known := a.Find(name)
-	return account.principal(), known && account.usable()
+	return account.principal(), known && account.isEnabled()
 }
 
-// Create makes an account: one call to the store. The errors are ErrAccountExists and ErrNoAccountStore.
+// Create adds an account with one store call. It may return ErrAccountExists or ErrNoAccountStore.
 func (a *Accounts) Create(ctx context.Context, account Account) error {
 	if err := account.validate(); err != nil {
 		return err
 	}
 	return a.change(ctx, func(created map[UserName]Account) error {
 		_, known := a.Find(account.Name)
-		if _, kept := created[account.Name]; kept || known {
+		if _, stored := created[account.Name]; stored || known {
 			return ErrAccountExists
 		}
 		created[account.Name] = account
@@ -141,11 +138,10 @@ func (a *Accounts) Create(ctx context.Context, account Account) error {
 	})
 }
 
-// Change edits a created account: one call to the store. The errors are ErrNoAccount, ErrConfigured and
-// ErrNoAccountStore.
+// Change edits a created account with one store call. It may return ErrNoAccount, ErrConfigured or ErrNoAccountStore.
 func (a *Accounts) Change(ctx context.Context, name UserName, edit func(*Account)) error {
 	return a.change(ctx, func(created map[UserName]Account) error {
-		account, err := a.editable(created, name)
+		account, err := a.findEditable(created, name)
 		if err != nil {
 			return err
 		}
@@ -155,10 +151,10 @@ func (a *Accounts) Change(ctx context.Context, name UserName, edit func(*Account
 	})
 }
 
-// Remove ends a created account, with the errors of Change.
+// Remove deletes a created account. It returns the same errors as Change.
 func (a *Accounts) Remove(ctx context.Context, name UserName) error {
 	return a.change(ctx, func(created map[UserName]Account) error {
-		if _, err := a.editable(created, name); err != nil {
+		if _, err := a.findEditable(created, name); err != nil {
 			return err
 		}
 		delete(created, name)
@@ -166,7 +162,7 @@ func (a *Accounts) Remove(ctx context.Context, name UserName) error {
 	})
 }
 
-func (a *Accounts) editable(created map[UserName]Account, name UserName) (Account, error) {
+func (a *Accounts) findEditable(created map[UserName]Account, name UserName) (Account, error) {
 	if known, ok := a.Find(name); ok && known.Configured {
 		return Account{}, ErrConfigured
 	}
@@ -182,30 +178,30 @@ func (a *Accounts) change(ctx context.Context, edit func(map[UserName]Account) e
 		return ErrNoAccountStore
 	}
 	if err := a.store.Change(ctx, edit); err != nil {
-		return fmt.Errorf("accounts: %w", err)
+		return fmt.Errorf("failed to update accounts: %w", err)
 	}
 	return nil
 }
 
-// Names of created accounts are part of URIs and of the keys of a Secret.
-var createdName = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}$`)
+// Account names appear in URIs and Secret keys.
+var namePattern = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}$`)
 
 // ValidName reports whether a created account may have the name.
-func ValidName(name string) bool { return createdName.MatchString(name) }
+func ValidName(name string) bool { return namePattern.MatchString(name) }
 
 // ValidLength reports whether a client may set the password.
 func ValidLength(password string) bool {
 	return utf8.RuneCountInString(password) >= MinPasswordLength && len(password) <= MaxPasswordLength
 }
 
-// NewPassword hashes a password that a client sets, when it is the turn of the request's source. The errors are those
-// of [Authenticator.Authenticate], of a text that bcrypt does not take, and ErrSamePassword for that of unlike.
-func (a *Accounts) NewPassword(r *http.Request, text string, unlike Password) (Password, error) {
-	if err := a.authenticator.queue.enter(r.Context(), sourceOf(r)); err != nil {
-		return Password{}, fmt.Errorf("hash the password: %w", err)
+// NewPassword hashes a client-set password, queued like a login. It returns the errors of [Authenticator.Authenticate]
+// and bcrypt, or ErrSamePassword if text matches previous.
+func (a *Accounts) NewPassword(r *http.Request, text string, previous Password) (Password, error) {
+	if err := a.authenticator.queue.acquire(r.Context(), clientAddr(r)); err != nil {
+		return Password{}, fmt.Errorf("failed to hash password: %w", err)
 	}
-	defer a.authenticator.queue.leave()
-	if unlike.hash != "" && bcrypt.CompareHashAndPassword([]byte(unlike.hash), []byte(text)) == nil {
+	defer a.authenticator.queue.release()
+	if previous.hash != "" && bcrypt.CompareHashAndPassword([]byte(previous.hash), []byte(text)) == nil {
 		return Password{}, ErrSamePassword
 	}
 	hash, err := HashPassword(text)
@@ -215,10 +211,10 @@ func (a *Accounts) NewPassword(r *http.Request, text string, unlike Password) (P
 	return HashedPassword(hash)
 }
 
-// Locked reports whether some source has tried so many wrong passwords of the account that it must wait.
+// Locked reports whether any client address is locked out of the account.
 func (a *Accounts) Locked(account *Account) bool {
-	return a.authenticator.lockout.any(account, a.authenticator.now())
+	return a.authenticator.lockout.hasLocked(account, a.authenticator.now())
 }
 
-// Unlock lets all sources try the account again at once.
+// Unlock clears the account's lockouts.
 func (a *Accounts) Unlock(name UserName) { a.authenticator.lockout.clear(name) }

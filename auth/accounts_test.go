@@ -11,18 +11,17 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// accountsInMemory is an AccountStore.
-type accountsInMemory struct {
+type fakeAccountStore struct {
 	accounts map[UserName]Account
 	report   func(map[UserName]Account)
 }
 
-func (m *accountsInMemory) OnChange(report func(map[UserName]Account)) {
+func (m *fakeAccountStore) OnChange(report func(map[UserName]Account)) {
 	m.report = report
 	report(m.accounts)
 }
 
-func (m *accountsInMemory) Change(_ context.Context, edit func(map[UserName]Account) error) error {
+func (m *fakeAccountStore) Change(_ context.Context, edit func(map[UserName]Account) error) error {
 	next := map[UserName]Account{}
 	maps.Copy(next, m.accounts)
 	if err := edit(next); err != nil {
@@ -33,61 +32,61 @@ func (m *accountsInMemory) Change(_ context.Context, edit func(map[UserName]Acco
 	return nil
 }
 
-// withAccounts is an authenticator with operator1 (pw-A) from the configuration and a store for created accounts.
-func withAccounts(t *testing.T) (*Authenticator, *Accounts, *accountsInMemory) {
-	a, _, _ := counted(t, Options{}, &Directory{})
-	store := &accountsInMemory{}
+// withAccounts configures operator1 (pw-A) and an empty account store.
+func withAccounts(t *testing.T) (*Authenticator, *Accounts, *fakeAccountStore) {
+	a, _, _ := newCountingAuth(t, Options{}, &Directory{})
+	store := &fakeAccountStore{}
 	accounts := NewAccounts(a, store, func(err error) { t.Log(err) })
 	require.NoError(t, accounts.Configure([]Account{operator(hashed(t, "pw-A", bcrypt.MinCost))}))
 	return a, accounts, store
 }
 
-func created(t *testing.T, name UserName) Account {
+func newAccount(t *testing.T, name UserName) Account {
 	return Account{Name: name, Password: hashed(t, "pw-new", bcrypt.MinCost), Role: ReadOnly, Grants: NewGrants("lab")}
 }
 
-func TestCreatedAccountsLiveBesideConfiguredOnes(t *testing.T) {
+func TestCreatedAndConfiguredAccountsCoexist(t *testing.T) {
 	a, accounts, _ := withAccounts(t)
-	require.NoError(t, accounts.Create(t.Context(), created(t, "made")))
-	require.NoError(t, try(t, a, friend, "made", "pw-new"))
-	require.NoError(t, try(t, a, friend, "operator1", "pw-A"))
+	require.NoError(t, accounts.Create(t.Context(), newAccount(t, "created")))
+	require.NoError(t, loginFrom(t, a, otherClient, "created", "pw-new"))
+	require.NoError(t, loginFrom(t, a, otherClient, "operator1", "pw-A"))
 	var names []UserName
 	for _, account := range accounts.List() {
 		names = append(names, account.Name)
 		require.Equal(t, account.Name == "operator1", account.Configured)
 	}
-	require.Equal(t, []UserName{"made", "operator1"}, names)
+	require.Equal(t, []UserName{"created", "operator1"}, names)
 
-	require.NoError(t, accounts.Change(t.Context(), "made", func(account *Account) { account.Disabled = true }))
-	require.ErrorIs(t, try(t, a, friend, "made", "pw-new"), ErrUnauthenticated)
-	require.NoError(t, accounts.Change(t.Context(), "made", func(account *Account) { account.Disabled, account.MustChangePassword = false, true }))
-	who, err := a.Authenticate(request(t, "made", "pw-new"))
+	require.NoError(t, accounts.Change(t.Context(), "created", func(account *Account) { account.Disabled = true }))
+	require.ErrorIs(t, loginFrom(t, a, otherClient, "created", "pw-new"), ErrUnauthenticated)
+	require.NoError(t, accounts.Change(t.Context(), "created", func(account *Account) { account.Disabled, account.MustChangePassword = false, true }))
+	principal, err := a.Authenticate(request(t, "created", "pw-new"))
 	require.NoError(t, err)
-	require.True(t, who.MustChangePassword)
-	require.NoError(t, accounts.Remove(t.Context(), "made"))
-	require.ErrorIs(t, try(t, a, friend, "made", "pw-new"), ErrUnauthenticated)
+	require.True(t, principal.MustChangePassword)
+	require.NoError(t, accounts.Remove(t.Context(), "created"))
+	require.ErrorIs(t, loginFrom(t, a, otherClient, "created", "pw-new"), ErrUnauthenticated)
 }
 
-func TestRefusedChangesOfAccounts(t *testing.T) {
-	rename := func(account *Account) { account.Role = "Root" }
+func TestInvalidAccountChangesAreRejected(t *testing.T) {
+	setInvalidRole := func(account *Account) { account.Role = "Root" }
 	tests := map[string]struct {
 		do   func(a *Accounts) error
 		want error
 	}{
-		"create a configured one":   {func(a *Accounts) error { return a.Create(t.Context(), created(t, "operator1")) }, ErrAccountExists},
-		"create one twice":          {func(a *Accounts) error { return a.Create(t.Context(), created(t, "made")) }, ErrAccountExists},
-		"change a configured one":   {func(a *Accounts) error { return a.Change(t.Context(), "operator1", rename) }, ErrConfigured},
+		"create a configured one":   {func(a *Accounts) error { return a.Create(t.Context(), newAccount(t, "operator1")) }, ErrAccountExists},
+		"create one twice":          {func(a *Accounts) error { return a.Create(t.Context(), newAccount(t, "created")) }, ErrAccountExists},
+		"change a configured one":   {func(a *Accounts) error { return a.Change(t.Context(), "operator1", setInvalidRole) }, ErrConfigured},
 		"remove a configured one":   {func(a *Accounts) error { return a.Remove(t.Context(), "operator1") }, ErrConfigured},
-		"change one that is not":    {func(a *Accounts) error { return a.Change(t.Context(), "nobody", rename) }, ErrNoAccount},
-		"remove one that is not":    {func(a *Accounts) error { return a.Remove(t.Context(), "nobody") }, ErrNoAccount},
-		"an unknown role":           {func(a *Accounts) error { return a.Change(t.Context(), "made", rename) }, nil},
-		"create one without a name": {func(a *Accounts) error { return a.Create(t.Context(), created(t, "")) }, nil},
-		"without a store":           {func(a *Accounts) error { a.store = nil; return a.Create(t.Context(), created(t, "x")) }, ErrNoAccountStore},
+		"change a missing one":      {func(a *Accounts) error { return a.Change(t.Context(), "nobody", setInvalidRole) }, ErrNoAccount},
+		"remove a missing one":      {func(a *Accounts) error { return a.Remove(t.Context(), "nobody") }, ErrNoAccount},
+		"an unknown role":           {func(a *Accounts) error { return a.Change(t.Context(), "created", setInvalidRole) }, nil},
+		"create one without a name": {func(a *Accounts) error { return a.Create(t.Context(), newAccount(t, "")) }, nil},
+		"without a store":           {func(a *Accounts) error { a.store = nil; return a.Create(t.Context(), newAccount(t, "x")) }, ErrNoAccountStore},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, accounts, store := withAccounts(t)
-			require.NoError(t, accounts.Create(t.Context(), created(t, "made")))
+			require.NoError(t, accounts.Create(t.Context(), newAccount(t, "created")))
 			before := maps.Clone(store.accounts)
 			err := test.do(accounts)
 			require.Error(t, err)
@@ -99,24 +98,24 @@ func TestRefusedChangesOfAccounts(t *testing.T) {
 	}
 }
 
-// The file has the last word: an account that it names later hides the created one, and a bad one spoils no other.
-func TestTheConfigurationHidesCreatedAccounts(t *testing.T) {
+// Also, an invalid stored account does not affect the others.
+func TestConfiguredAccountShadowsCreatedOne(t *testing.T) {
 	a, accounts, store := withAccounts(t)
-	require.NoError(t, accounts.Create(t.Context(), created(t, "made")))
-	now := created(t, "made")
-	now.Password, now.Role = hashed(t, "pw-file", bcrypt.MinCost), Operator
-	require.NoError(t, accounts.Configure([]Account{now}))
-	require.ErrorIs(t, try(t, a, friend, "made", "pw-new"), ErrUnauthenticated)
-	require.NoError(t, try(t, a, friend, "made", "pw-file"))
-	require.Error(t, accounts.Configure([]Account{now, now}), "and what cannot be used changes nothing")
-	require.NoError(t, try(t, a, friend, "made", "pw-file"))
+	require.NoError(t, accounts.Create(t.Context(), newAccount(t, "created")))
+	configured := newAccount(t, "created")
+	configured.Password, configured.Role = hashed(t, "pw-file", bcrypt.MinCost), Operator
+	require.NoError(t, accounts.Configure([]Account{configured}))
+	require.ErrorIs(t, loginFrom(t, a, otherClient, "created", "pw-new"), ErrUnauthenticated)
+	require.NoError(t, loginFrom(t, a, otherClient, "created", "pw-file"))
+	require.Error(t, accounts.Configure([]Account{configured, configured}), "an invalid configuration changes nothing")
+	require.NoError(t, loginFrom(t, a, otherClient, "created", "pw-file"))
 
-	store.report(map[UserName]Account{"broken": {Name: "broken"}, "fine": created(t, "fine")})
-	require.NoError(t, try(t, a, friend, "fine", "pw-new"))
-	require.ErrorIs(t, try(t, a, friend, "broken", ""), ErrUnauthenticated)
+	store.report(map[UserName]Account{"broken": {Name: "broken"}, "fine": newAccount(t, "fine")})
+	require.NoError(t, loginFrom(t, a, otherClient, "fine", "pw-new"))
+	require.ErrorIs(t, loginFrom(t, a, otherClient, "broken", ""), ErrUnauthenticated)
 }
 
-func TestNamesAndLengths(t *testing.T) {
+func TestNameAndPasswordValidation(t *testing.T) {
 	for name, valid := range map[string]bool{
 		"a": true, "rfpv_a.b-c": true, strings.Repeat("x", 63): true, "": false, ".": false, "-a": false, "a/b": false, "a:b": false, "ä": false,
 		strings.Repeat("x", 64): false, "a b": false, "a\n": false,
@@ -131,14 +130,14 @@ func TestNamesAndLengths(t *testing.T) {
 	}
 }
 
-func TestNewPasswordsWaitForTheirTurn(t *testing.T) {
+func TestPasswordHashingIsQueued(t *testing.T) {
 	a, accounts, _ := withAccounts(t)
 	password, err := accounts.NewPassword(request(t, "", ""), "correct horse", Password{})
 	require.NoError(t, err)
 	require.True(t, IsHash(password.Hash()))
 	a.queue.free = 0
-	ctx, leave := context.WithCancel(t.Context())
-	leave()
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
 	_, err = accounts.NewPassword(request(t, "", "").WithContext(ctx), "correct horse", Password{})
 	require.ErrorIs(t, err, context.Canceled)
 }

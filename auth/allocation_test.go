@@ -1,6 +1,6 @@
 //go:build !race
 
-// Under the race detector sync.Pool drops what it is given at random, so that allocations say nothing.
+// Under the race detector sync.Pool drops items at random, which distorts allocation counts.
 
 package auth
 
@@ -13,7 +13,7 @@ import (
 )
 
 func BenchmarkAuthenticateVerified(b *testing.B) {
-	a, compares, _ := counted(b, Options{}, directory(b, operator(hashed(b, "pw-A", bcrypt.MinCost))))
+	a, compares, _ := newCountingAuth(b, Options{}, directory(b, operator(hashed(b, "pw-A", bcrypt.MinCost))))
 	r := request(b, "operator1", "pw-A")
 	b.ReportAllocs()
 	for b.Loop() {
@@ -25,7 +25,7 @@ func BenchmarkAuthenticateVerified(b *testing.B) {
 }
 
 func TestVerifiedRequestsDoNotAllocate(t *testing.T) {
-	a, _, _ := counted(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
+	a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
 	r := request(t, "operator1", "pw-A")
 	_, err := a.Authenticate(r)
 	require.NoError(t, err)
@@ -33,8 +33,8 @@ func TestVerifiedRequestsDoNotAllocate(t *testing.T) {
 	require.Zero(t, allocations)
 }
 
-func TestRequestsOfSessionsDoNotAllocate(t *testing.T) {
-	a, _, _ := counted(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
+func TestSessionRequestsDoNotAllocate(t *testing.T) {
+	a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
 	r := withToken(t, logIn(t, a).Token)
 	_, err := a.Authenticate(r)
 	require.NoError(t, err)
@@ -43,10 +43,10 @@ func TestRequestsOfSessionsDoNotAllocate(t *testing.T) {
 	require.Zero(t, allocations)
 }
 
-func TestRequestsOfMachinesUsersDoNotAllocate(t *testing.T) {
-	a := machinesOf(t, Options{}, &Directory{}, fleetOf(t, mostCompared)...)
+func TestPerVMUserRequestsDoNotAllocate(t *testing.T) {
+	a := newMachineEnv(t, Options{}, &Directory{}, vmCredentials(t, maxCompared)...)
 	for name, r := range map[string]*http.Request{
-		"Basic": asking(t, "admin", "pw-1", "cp1.m1"), "a token": withToken(t, logInAs(t, a, "admin", "pw-1").Token),
+		"Basic": vmRequest(t, "admin", "pw-1", "cp1.m1"), "a token": withToken(t, logInAs(t, a, "admin", "pw-1").Token),
 	} {
 		_, err := a.Authenticate(r)
 		require.NoError(t, err)
@@ -57,7 +57,7 @@ func TestRequestsOfMachinesUsersDoNotAllocate(t *testing.T) {
 }
 
 func BenchmarkAuthenticateSession(b *testing.B) {
-	a, _, _ := counted(b, Options{}, directory(b, operator(hashed(b, "pw-A", bcrypt.MinCost))))
+	a, _, _ := newCountingAuth(b, Options{}, directory(b, operator(hashed(b, "pw-A", bcrypt.MinCost))))
 	r := withToken(b, logIn(b, a).Token)
 	b.ReportAllocs()
 	for b.Loop() {

@@ -42,8 +42,8 @@ func request(t testing.TB, user, password string) *http.Request {
 	return r
 }
 
-// counted makes an authenticator that counts its bcrypt compares and their work (in rounds).
-func counted(t testing.TB, o Options, d *Directory) (a *Authenticator, compares, rounds *atomic.Int64) {
+// newCountingAuth returns an authenticator that counts its bcrypt comparisons and rounds.
+func newCountingAuth(t testing.TB, o Options, d *Directory) (a *Authenticator, compares, rounds *atomic.Int64) {
 	a, err := NewAuthenticator(o)
 	require.NoError(t, err)
 	compares, rounds = new(atomic.Int64), new(atomic.Int64)
@@ -52,7 +52,7 @@ func counted(t testing.TB, o Options, d *Directory) (a *Authenticator, compares,
 		require.NoError(t, err)
 		compares.Add(1)
 		rounds.Add(1 << cost)
-		if bytes.Equal(hash, unmatchable(cost)) {
+		if bytes.Equal(hash, dummyHash(cost)) {
 			return bcrypt.ErrMismatchedHashAndPassword // as TestDummyHashTakesTheWholeWork shows
 		}
 		return bcrypt.CompareHashAndPassword(hash, password)
@@ -66,7 +66,7 @@ func operator(p Password) Account {
 }
 
 func TestOnlyValidCredentialsAuthenticate(t *testing.T) {
-	a, _, _ := counted(t, Options{}, directory(t,
+	a, _, _ := newCountingAuth(t, Options{}, directory(t,
 		operator(hashed(t, "pw-A", bcrypt.MinCost)),
 		Account{Name: "plain", Password: plain(t, "with:colon"), Role: ReadOnly},
 	))
@@ -102,7 +102,7 @@ func TestOnlyValidCredentialsAuthenticate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := request(t, "", "")
 			r.Header = test.header
-			for range 2 { // the second time the right ones come from the cache
+			for range 2 { // the second attempt may hit the cache
 				p, err := a.Authenticate(r)
 				if test.user == "" {
 					require.ErrorIs(t, err, ErrUnauthenticated)
@@ -116,7 +116,7 @@ func TestOnlyValidCredentialsAuthenticate(t *testing.T) {
 	}
 }
 
-func TestNoAccountsRefuseEveryone(t *testing.T) {
+func TestEmptyDirectoryRejectsEveryone(t *testing.T) {
 	a, err := NewAuthenticator(Options{})
 	require.NoError(t, err)
 	for _, d := range []*Directory{nil, {}, directory(t)} {
@@ -131,24 +131,24 @@ func TestNoAccountsRefuseEveryone(t *testing.T) {
 }
 
 func TestEveryAttemptCostsTheSameWork(t *testing.T) {
-	const most = 7
+	const maxCost = 7
 	d := directory(t,
-		Account{Name: "dear", Password: hashed(t, "right-1", most), Role: Operator},
+		Account{Name: "costly", Password: hashed(t, "right-1", maxCost), Role: Operator},
 		Account{Name: "cheap", Password: hashed(t, "right-2", bcrypt.MinCost), Role: Operator},
 	)
-	a, compares, rounds := counted(t, Options{}, d)
+	a, compares, rounds := newCountingAuth(t, Options{}, d)
 	tests := map[string]struct{ user, password string }{
-		"dear, right":  {"dear", "right-1"},
-		"dear, wrong":  {"dear", "wrong"},
-		"cheap, right": {"cheap", "right-2"},
-		"cheap, wrong": {"cheap", "wrong"},
-		"unknown user": {"nobody", "right-1"},
+		"costly, right": {"costly", "right-1"},
+		"costly, wrong": {"costly", "wrong"},
+		"cheap, right":  {"cheap", "right-2"},
+		"cheap, wrong":  {"cheap", "wrong"},
+		"unknown user":  {"nobody", "right-1"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			rounds.Store(0)
 			_, _ = a.Authenticate(request(t, test.user, test.password))
-			require.EqualValues(t, 1<<most, rounds.Load())
+			require.EqualValues(t, 1<<maxCost, rounds.Load())
 		})
 	}
 
@@ -168,12 +168,12 @@ func TestEveryAttemptCostsTheSameWork(t *testing.T) {
 
 func TestDummyHashTakesTheWholeWork(t *testing.T) {
 	for cost := bcrypt.MinCost; cost <= bcrypt.MinCost+1; cost++ {
-		require.ErrorIs(t, bcrypt.CompareHashAndPassword(unmatchable(cost), []byte("x")), bcrypt.ErrMismatchedHashAndPassword)
+		require.ErrorIs(t, bcrypt.CompareHashAndPassword(dummyHash(cost), []byte("x")), bcrypt.ErrMismatchedHashAndPassword)
 	}
 }
 
-func TestWrongPasswordsAreNeverRemembered(t *testing.T) {
-	a, compares, _ := counted(t, Options{CacheSize: 1}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
+func TestWrongPasswordsAreNotCached(t *testing.T) {
+	a, compares, _ := newCountingAuth(t, Options{CacheSize: 1}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
 	_, err := a.Authenticate(request(t, "operator1", "pw-A"))
 	require.NoError(t, err)
 	for range 3 {
@@ -183,10 +183,10 @@ func TestWrongPasswordsAreNeverRemembered(t *testing.T) {
 	require.EqualValues(t, 4, compares.Load(), "each guess is paid for")
 	_, err = a.Authenticate(request(t, "operator1", "pw-A"))
 	require.NoError(t, err)
-	require.EqualValues(t, 4, compares.Load(), "guesses do not push out the verified credential")
+	require.EqualValues(t, 4, compares.Load(), "guesses do not evict the verified credential")
 }
 
-func TestDirectoryChangesActAtOnce(t *testing.T) {
+func TestDirectoryChangesApplyImmediately(t *testing.T) {
 	hash := hashed(t, "pw-A", bcrypt.MinCost)
 	tests := map[string]struct {
 		after Directory
@@ -206,7 +206,7 @@ func TestDirectoryChangesActAtOnce(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			a, _, _ := counted(t, Options{}, directory(t, operator(hash)))
+			a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hash)))
 			_, err := a.Authenticate(request(t, "operator1", "pw-A"))
 			require.NoError(t, err)
 			a.SetDirectory(&test.after)
@@ -221,11 +221,11 @@ func TestDirectoryChangesActAtOnce(t *testing.T) {
 	}
 }
 
-func TestVerdictOnOldAccountsIsNotUsed(t *testing.T) {
+func TestResultForOldDirectoryIsDiscarded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a, _, _ := counted(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-		real, hold := a.compare, make(chan struct{})
-		a.compare = func(hash, password []byte) error { <-hold; return real(hash, password) }
+		a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
+		compare, hold := a.compare, make(chan struct{})
+		a.compare = func(hash, password []byte) error { <-hold; return compare(hash, password) }
 		results := make(chan error, 2)
 		try := func() { _, err := a.Authenticate(request(t, "operator1", "pw-B")); results <- err }
 		go try()
@@ -241,7 +241,7 @@ func TestVerdictOnOldAccountsIsNotUsed(t *testing.T) {
 
 func TestVerifiedCredentialExpiresWhenUnused(t *testing.T) {
 	now := time.Unix(1_700_000_000, 0)
-	a, compares, _ := counted(t, Options{Now: func() time.Time { return now }, CacheLife: time.Minute},
+	a, compares, _ := newCountingAuth(t, Options{Now: func() time.Time { return now }, CacheLife: time.Minute},
 		directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
 	for _, step := range []struct {
 		pause time.Duration
@@ -254,11 +254,11 @@ func TestVerifiedCredentialExpiresWhenUnused(t *testing.T) {
 	}
 }
 
-func TestFirstRequestsOfOneCredentialVerifyOnce(t *testing.T) {
+func TestConcurrentLoginsVerifyOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a, compares, _ := counted(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-		real, hold := a.compare, make(chan struct{})
-		a.compare = func(hash, password []byte) error { <-hold; return real(hash, password) }
+		a, compares, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
+		compare, hold := a.compare, make(chan struct{})
+		a.compare = func(hash, password []byte) error { <-hold; return compare(hash, password) }
 		var group sync.WaitGroup
 		var granted atomic.Int64
 		for range 64 {
@@ -276,13 +276,13 @@ func TestFirstRequestsOfOneCredentialVerifyOnce(t *testing.T) {
 	})
 }
 
-func TestVerificationThatHasJustEndedIsNotRepeated(t *testing.T) {
-	a, compares, _ := counted(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
+func TestFinishedVerificationIsNotRepeated(t *testing.T) {
+	a, compares, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
 	r := request(t, "operator1", "pw-A")
 	_, err := a.Authenticate(r)
 	require.NoError(t, err)
-	// A request that looked into the cache before, and asks to share the verification only now.
-	v, err := a.verifyTogether(t.Context(), a.digester.sum(r.Header.Get("Authorization")), &credentials{name: "operator1", password: []byte("pw-A"), from: sourceOf(r)})
+	// This request missed the cache just before the verification finished.
+	v, err := a.verifyShared(t.Context(), a.digester.sum(r.Header.Get("Authorization")), &credentials{name: "operator1", password: []byte("pw-A"), from: clientAddr(r)})
 	require.NoError(t, err)
 	require.Equal(t, UserName("operator1"), v.account.Name)
 	require.EqualValues(t, 1, compares.Load())
@@ -290,7 +290,7 @@ func TestVerificationThatHasJustEndedIsNotRepeated(t *testing.T) {
 
 func TestBcryptLeavesACoreFree(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a, _, _ := counted(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
+		a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
 		var running atomic.Int64
 		hold := make(chan struct{})
 		a.compare = func(_, _ []byte) error { running.Add(1); <-hold; return bcrypt.ErrMismatchedHashAndPassword }
@@ -306,34 +306,34 @@ func TestBcryptLeavesACoreFree(t *testing.T) {
 	})
 }
 
-func TestLeavingWhileWaiting(t *testing.T) {
+func TestFollowerTakesOverCanceledVerification(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a, compares, _ := counted(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
+		a, compares, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
 		slots := a.queue.free
-		a.queue.free = 0 // all are taken by others
-		leader, leave := context.WithCancel(t.Context())
+		a.queue.free = 0 // all slots are busy
+		leader, cancel := context.WithCancel(t.Context())
 		type outcome struct {
-			who string
-			err error
+			name string
+			err  error
 		}
 		results := make(chan outcome)
-		try := func(who string, ctx context.Context) {
+		try := func(name string, ctx context.Context) {
 			_, err := a.Authenticate(request(t, "operator1", "pw-A").WithContext(ctx))
-			results <- outcome{who, err}
+			results <- outcome{name, err}
 		}
 		go try("leader", leader)
 		synctest.Wait()
 		go try("follower", t.Context())
 		synctest.Wait()
 
-		leave()
+		cancel()
 		first := <-results
-		require.Equal(t, "leader", first.who)
+		require.Equal(t, "leader", first.name)
 		require.ErrorIs(t, first.err, context.Canceled)
 		require.NotErrorIs(t, first.err, ErrUnauthenticated)
-		require.Zero(t, compares.Load(), "nobody verifies for a caller that has left")
+		require.Zero(t, compares.Load(), "no verification for a canceled request")
 
-		a.queue.leave()
+		a.queue.release()
 		require.Equal(t, outcome{"follower", nil}, <-results)
 		require.EqualValues(t, 1, compares.Load())
 		a.queue.free += slots - 1

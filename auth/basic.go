@@ -12,27 +12,27 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// maxBasicHeader bounds the header before anything is computed from it: base64 of the longest name and password.
+// maxBasicHeader fits the longest name and password in base64.
 const maxBasicHeader = 2048
 
 const basicPrefix = "Basic "
 
-// presentBasic finds the credential of HTTP Basic (RFC 7617).
-func presentBasic(h http.Header) (string, bool) {
-	return presentAuthorization(h, basicPrefix, maxBasicHeader)
+// extractBasic returns the HTTP Basic header (RFC 7617).
+func extractBasic(h http.Header) (string, bool) {
+	return extractAuthorization(h, basicPrefix, maxBasicHeader)
 }
 
-// presentAuthorization finds the header of one scheme. A request with two Authorization headers presents none: which of
-// them counts would be anybody's guess.
-func presentAuthorization(h http.Header, prefix string, longest int) (string, bool) {
+// extractAuthorization returns the Authorization header if it has the prefix. Duplicate headers are ambiguous and count
+// as none.
+func extractAuthorization(h http.Header, prefix string, maxLen int) (string, bool) {
 	values := h["Authorization"]
-	if len(values) != 1 || len(values[0]) > longest || len(values[0]) < len(prefix) {
+	if len(values) != 1 || len(values[0]) > maxLen || len(values[0]) < len(prefix) {
 		return "", false
 	}
 	return values[0], strings.EqualFold(values[0][:len(prefix)], prefix)
 }
 
-// parseBasic splits the header that presentBasic returned. The password may contain colons.
+// parseBasic decodes a Basic header. The password may contain colons.
 func parseBasic(header string) (UserName, []byte, bool) {
 	_, encoded, _ := strings.Cut(header, " ")
 	decoded, err := base64.StdEncoding.DecodeString(strings.Trim(encoded, " "))
@@ -43,28 +43,28 @@ func parseBasic(header string) (UserName, []byte, bool) {
 	return UserName(name), []byte(password), ok && name != ""
 }
 
-// standing is what credentials are judged by at one moment.
-type standing struct {
+// snapshot holds the credentials that are valid at one moment.
+type snapshot struct {
 	accounts *Directory
 	machines *machineDirectory
 }
 
-func (a *Authenticator) standing() standing { return standing{a.directory.Load(), a.machines.Load()} }
+func (a *Authenticator) snapshot() snapshot { return snapshot{a.directory.Load(), a.machines.Load()} }
 
-// verdict is the outcome of one verification, shared by all requests of one source that waited for it.
-type verdict struct {
+// loginResult is the outcome of one verification, shared by the requests that waited for it.
+type loginResult struct {
 	account Account
-	// proof is what the credential opens when it is not an account's; nil when it is.
+	// proof is set for a per-VM credential, and nil for an account.
 	proof *machineProof
-	// refused is why the credential may not be used; nil when it may.
-	refused error
-	// on is what the verdict is about. On anything else it says nothing.
-	on standing
+	// err is why the credential was rejected.
+	err error
+	// The result is valid for this snapshot only.
+	snapshot snapshot
 }
 
-func (v *verdict) principal() Principal {
+func (v *loginResult) principal() Principal {
 	if v.proof != nil {
-		return v.proof.who
+		return v.proof.principal
 	}
 	return v.account.principal()
 }
@@ -77,15 +77,14 @@ func (a *Authenticator) verifyBasic(r *http.Request, header string) (Principal, 
 	return v.principal(), nil
 }
 
-// maxRenewals bounds how often a credential that changes all the time is looked at for one request.
+// maxRenewals limits how often one request rereads a credential that keeps changing.
 const maxRenewals = 3
 
-// verify answers from the caches of what has been verified, else by a verification. What it says about machines is as
-// fresh as it must be.
-func (a *Authenticator) verify(r *http.Request, header string) (verdict, error) {
-	key, machine := a.digester.sum(header), a.addressed(r)
+// verify checks a Basic header, and repeats the check after refreshing stale per-VM credentials.
+func (a *Authenticator) verify(r *http.Request, header string) (loginResult, error) {
+	key, machine := a.digester.sum(header), a.targetID(r)
 	for range maxRenewals {
-		v, err := a.judge(r, key, header, machine)
+		v, err := a.verifyCached(r, key, header, machine)
 		if err != nil || v.proof == nil {
 			return v, err
 		}
@@ -93,44 +92,44 @@ func (a *Authenticator) verify(r *http.Request, header string) (verdict, error) 
 			return v, err
 		}
 	}
-	return verdict{}, ErrBusy
+	return loginResult{}, ErrBusy
 }
 
-func (a *Authenticator) judge(r *http.Request, key digest, header, machine string) (verdict, error) {
-	v := verdict{on: a.standing()}
-	if account, ok := a.verified.find(v.on.accounts, key, a.now()); ok {
+func (a *Authenticator) verifyCached(r *http.Request, key digest, header, machine string) (loginResult, error) {
+	v := loginResult{snapshot: a.snapshot()}
+	if account, ok := a.verified.find(v.snapshot.accounts, key, a.now()); ok {
 		v.account = account
 		return v, nil
 	}
-	if v.proof = a.proofs.find(v.on.machines, key, header, a.now()); v.proof != nil && v.proof.missing(machine) == (scope{}) {
+	if v.proof = a.proofs.find(v.snapshot.machines, key, header, a.now()); v.proof != nil && v.proof.remaining(machine) == (scope{}) {
 		return v, nil
 	}
 	name, password, ok := parseBasic(header)
 	if !ok {
-		return verdict{}, ErrUnauthenticated
+		return loginResult{}, ErrUnauthenticated
 	}
-	return a.verifyTogether(r.Context(), key, &credentials{name, password, header, machine, sourceOf(r)})
+	return a.verifyShared(r.Context(), key, &credentials{name, password, header, machine, clientAddr(r)})
 }
 
-// verifyTogether shares one verification with all requests that present the same credential from the same source
-// meanwhile, about the same machine. Another source has a place of its own in the queue.
-func (a *Authenticator) verifyTogether(ctx context.Context, key digest, c *credentials) (verdict, error) {
+// verifyShared runs one verification for concurrent requests with the same credential, client address and target VM.
+// Each address keeps its own place in the queue.
+func (a *Authenticator) verifyShared(ctx context.Context, key digest, c *credentials) (loginResult, error) {
 	for {
 		shared := a.flights.DoChan(string(key[:])+c.from.String()+c.machine, func() (any, error) { return a.login(ctx, key, c) })
 		select {
 		case <-ctx.Done():
-			return verdict{}, fmt.Errorf("verify the credentials: %w", ctx.Err())
+			return loginResult{}, fmt.Errorf("failed to verify credentials: %w", ctx.Err())
 		case result := <-shared:
-			v, _ := result.Val.(verdict)
+			v, _ := result.Val.(loginResult)
 			switch {
 			case errors.Is(result.Err, context.Canceled), errors.Is(result.Err, context.DeadlineExceeded):
-				// The request which did the work has left: the next round does it for this one.
+				// The request doing the work was canceled; retry.
 			case result.Err != nil:
-				return verdict{}, fmt.Errorf("verify the credentials: %w", result.Err)
-			case v.on != a.standing():
-				// The accounts have changed meanwhile: the next round asks the new ones.
+				return loginResult{}, fmt.Errorf("failed to verify credentials: %w", result.Err)
+			case v.snapshot != a.snapshot():
+				// The accounts changed meanwhile; retry.
 			default:
-				return v, v.refused
+				return v, v.err
 			}
 		}
 	}
@@ -140,102 +139,99 @@ type credentials struct {
 	name     UserName
 	password []byte
 	header   string
-	machine  string // that the request is about; empty for none
+	machine  string // the request's target VM, if any
 	from     netip.Addr
 }
 
-// attempt is what failures are counted by: those of the user name everywhere, or at one machine. Names longer than those
-// of accounts and of machines are cut: nobody has them.
-func (c *credentials) attempt(machine string) attemptKey {
-	const longest, longestMachine = 64, 320
-	return attemptKey{c.name[:min(len(c.name), longest)], machine[:min(len(machine), longestMachine)], c.from}
+// attemptKey returns the lockout key for one VM or, with "", for the user name. Impossibly long names are truncated.
+func (c *credentials) attemptKey(machine string) attemptKey {
+	const maxLen, maxMachineLen = 64, 320
+	return attemptKey{c.name[:min(len(c.name), maxLen)], machine[:min(len(machine), maxMachineLen)], c.from}
 }
 
-// login waits for its turn and verifies. Only a right credential is remembered, so that wrong ones can neither fill
-// the cache nor become cheaper. The error is ErrBusy or that of ctx.
-func (a *Authenticator) login(ctx context.Context, key digest, c *credentials) (verdict, error) {
-	if v, _, done := a.settled(key, c); done {
+// login queues and verifies. Only valid credentials are cached, so wrong ones can neither fill the cache nor become
+// cheaper. The error is ErrBusy or ctx's.
+func (a *Authenticator) login(ctx context.Context, key digest, c *credentials) (loginResult, error) {
+	if v, _, done := a.precheck(key, c); done {
 		return v, nil
 	}
-	if err := a.queue.enter(ctx, c.from); err != nil {
-		return verdict{}, err
+	if err := a.queue.acquire(ctx, c.from); err != nil {
+		return loginResult{}, err
 	}
-	defer a.queue.leave()
-	// What others did meanwhile may have settled it: the same credential, or too many wrong ones.
-	v, in, done := a.settled(key, c)
+	defer a.queue.release()
+	// The credential may have been cached or locked out during the wait.
+	v, todo, done := a.precheck(key, c)
 	switch {
 	case done:
-	case v.proof == nil && in.everywhere && a.isAccount(&v, key, c):
+	case v.proof == nil && todo.all && a.verifyAccount(&v, key, c):
 	default:
-		a.openMachines(&v, key, c, in)
+		a.verifyMachineUser(&v, key, c, todo)
 	}
 	return v, nil
 }
 
-// settled is the verdict when it can be told without a verification, else what is to be compared with. Whether an
-// account or a machine is there makes no difference to being locked out.
-func (a *Authenticator) settled(key digest, c *credentials) (v verdict, in scope, done bool) {
+// precheck returns the result if the caches or a lockout decide it, and otherwise what is left to compare. A lockout
+// does not reveal whether the account or VM exists.
+func (a *Authenticator) precheck(key digest, c *credentials) (v loginResult, todo scope, done bool) {
 	now := a.now()
-	v.on = a.standing()
-	if account, ok := a.verified.find(v.on.accounts, key, now); ok {
+	v.snapshot = a.snapshot()
+	if account, ok := a.verified.find(v.snapshot.accounts, key, now); ok {
 		v.account = account
-		return v, in, true
+		return v, todo, true
 	}
-	in = scope{addressed: c.machine != "" && len(v.on.machines.users) > 0, everywhere: true}
-	if v.proof = a.proofs.find(v.on.machines, key, c.header, now); v.proof != nil {
-		in = v.proof.missing(c.machine)
+	todo = scope{target: c.machine != "" && len(v.snapshot.machines.users) > 0, all: true}
+	if v.proof = a.proofs.find(v.snapshot.machines, key, c.header, now); v.proof != nil {
+		todo = v.proof.remaining(c.machine)
 	}
-	in.everywhere = in.everywhere && !a.lockout.locked(c.attempt(""), v.on.accounts.accounts[c.name].Password, now)
-	in.addressed = in.addressed && !a.lockout.lockedAt(c, now)
-	if in == (scope{}) && v.proof == nil {
-		v.refused = &LoginError{User: c.name, Locked: true}
+	todo.all = todo.all && !a.lockout.isLocked(c.attemptKey(""), v.snapshot.accounts.accounts[c.name].Password, now)
+	todo.target = todo.target && !a.lockout.isLockedAt(c, now)
+	if todo == (scope{}) && v.proof == nil {
+		v.err = &LoginError{User: c.name, Locked: true}
 	}
-	return v, in, in == scope{}
+	return v, todo, todo == scope{}
 }
 
-// isAccount verifies the credential as that of an account.
-func (a *Authenticator) isAccount(v *verdict, key digest, c *credentials) bool {
-	account, ok := v.on.accounts.login(c, max(v.on.machines.cost, bcrypt.MinCost), a.compare)
+func (a *Authenticator) verifyAccount(v *loginResult, key digest, c *credentials) bool {
+	account, ok := v.snapshot.accounts.login(c, max(v.snapshot.machines.cost, bcrypt.MinCost), a.compare)
 	if !ok {
 		return false
 	}
-	a.lockout.passed(c.attempt(""))
-	a.verified.remember(key, account, a.now())
+	a.lockout.reset(c.attemptKey(""))
+	a.verified.add(key, account, a.now())
 	v.account = account
 	return true
 }
 
-// openMachines verifies the credential as that of machines, where it is no account's.
-func (a *Authenticator) openMachines(v *verdict, key digest, c *credentials, in scope) {
-	proven := v.on.machines.match(c, in, a.compare)
-	known := v.proof
-	if known == nil && proven != nil {
-		known = newMachineProof(v.on.machines.users[c.name], proven)
-		known.unsearched = true
+func (a *Authenticator) verifyMachineUser(v *loginResult, key digest, c *credentials, todo scope) {
+	matched := v.snapshot.machines.match(c, todo, a.compare)
+	proof := v.proof
+	if proof == nil && matched != nil {
+		proof = newMachineProof(v.snapshot.machines.users[c.name], matched)
+		proof.unsearched = true
 	}
-	if known != nil {
-		v.proof = known.with(proven, c.machine, in)
+	if proof != nil {
+		v.proof = proof.withMatches(matched, c.machine, todo)
 	} else {
-		v.refused = &LoginError{User: c.name}
+		v.err = &LoginError{User: c.name}
 	}
-	a.count(v, c, in)
+	a.recordAttempt(v, c, todo)
 	if v.proof != nil {
-		a.proofs.remember(key, v.proof, a.now())
+		a.proofs.add(key, v.proof, a.now())
 	}
 }
 
-// count counts what was wrong. A user name that opens one machine forgives no guesses at another one of that name.
-func (a *Authenticator) count(v *verdict, c *credentials, in scope) {
-	if in.everywhere && v.proof == nil {
-		a.lockout.failed(c.attempt(""), v.on.accounts.accounts[c.name].Password, a.now())
+// recordAttempt updates the lockout. Success on one VM does not reset the user name's failures on another.
+func (a *Authenticator) recordAttempt(v *loginResult, c *credentials, todo scope) {
+	if todo.all && v.proof == nil {
+		a.lockout.recordFailure(c.attemptKey(""), v.snapshot.accounts.accounts[c.name].Password, a.now())
 	}
-	if !in.addressed {
+	if !todo.target {
 		return
 	}
-	if v.proof != nil && v.proof.opens(c.machine) {
-		a.lockout.passed(c.attempt(c.machine))
+	if v.proof != nil && v.proof.covers(c.machine) {
+		a.lockout.reset(c.attemptKey(c.machine))
 		return
 	}
-	a.lockout.failedAt(c, a.now())
+	a.lockout.recordFailureAt(c, a.now())
 	a.store.Suspect(c.machine)
 }

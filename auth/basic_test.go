@@ -23,11 +23,11 @@ func FuzzAuthorization(f *testing.F) {
 		r := request(t, "", "")
 		r.Header = http.Header{"Authorization": {value}}
 		p, err := a.Authenticate(r)
-		user, password, parsed := r.BasicAuth() // the standard library as the second opinion
+		user, password, parsed := r.BasicAuth() // cross-check with the standard library
 		if err != nil {
 			require.ErrorIs(t, err, ErrUnauthenticated)
 			require.Equal(t, Principal{}, p)
-			require.False(t, parsed && user == "operator1" && password == "pw-A", "refused a right credential")
+			require.False(t, parsed && user == "operator1" && password == "pw-A", "rejected a valid credential")
 			return
 		}
 		name, text, ok := parseBasic(value)

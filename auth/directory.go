@@ -7,7 +7,7 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// Account is a user who can log in, and what that user may do.
+// Account is a user with a password, role and grants.
 type Account struct {
 	Name     UserName
 	Password Password
@@ -15,39 +15,36 @@ type Account struct {
 	Grants   Grants
 	// Disabled accounts cannot be used.
 	Disabled bool
-	// MustChangePassword lets the account do nothing but that.
+	// MustChangePassword blocks every other operation.
 	MustChangePassword bool
 	// Configured accounts come from the configuration and can only be changed there.
 	Configured bool
 }
 
-// usable reports whether the account can be used at all.
-func (a *Account) usable() bool { return !a.Disabled }
+func (a *Account) isEnabled() bool { return !a.Disabled }
 
-// Directory is an immutable set of accounts. A change is a new Directory. The zero value has no account and
-// refuses everyone.
+// Directory is an immutable set of accounts. The zero value rejects everyone.
 type Directory struct {
 	accounts map[UserName]Account
-	// cost is the work of every verification: that of the most expensive account.
+	// cost is the highest bcrypt cost of any account. Every verification pays it.
 	cost int
 }
 
-// NewDirectory refuses accounts without a name or a password, with an unknown role, and two of one name. It reports
-// all of them together.
+// NewDirectory validates the accounts and reports all missing names and passwords, unknown roles and duplicates.
 func NewDirectory(accounts ...Account) (*Directory, error) {
 	d := &Directory{accounts: make(map[UserName]Account, len(accounts)), cost: bcrypt.MinCost}
-	var problems []error
+	var errs []error
 	for _, account := range accounts {
 		if err := account.validate(); err != nil {
-			problems = append(problems, err)
+			errs = append(errs, err)
 		}
-		if _, twice := d.accounts[account.Name]; twice {
-			problems = append(problems, fmt.Errorf("account %q: the name is used twice", account.Name))
+		if _, duplicate := d.accounts[account.Name]; duplicate {
+			errs = append(errs, fmt.Errorf("account %q: duplicate name", account.Name))
 		}
 		d.accounts[account.Name] = account
-		d.cost = max(d.cost, account.Password.work())
+		d.cost = max(d.cost, account.Password.effectiveCost())
 	}
-	if err := errors.Join(problems...); err != nil {
+	if err := errors.Join(errs...); err != nil {
 		return nil, err
 	}
 	return d, nil
@@ -65,30 +62,27 @@ func (a *Account) validate() error {
 	return nil
 }
 
-// work is the bcrypt cost that the password asks for. Plaintext asks for the default, so that guessing it costs
-// as much as guessing a hashed one.
-func (p Password) work() int {
+// effectiveCost returns the bcrypt cost. Plaintext gets the default, so it is no cheaper to guess than a hash.
+func (p Password) effectiveCost() int {
 	if p.hash == "" {
 		return bcrypt.DefaultCost
 	}
 	return p.cost
 }
 
-// Find is the account of that name.
+// Find returns the named account.
 func (d *Directory) Find(name UserName) (Account, bool) {
 	account, ok := d.accounts[name]
 	return account, ok
 }
 
-// login is the account with these credentials. It always spends the work of one verification, for an unknown name
-// too, and of one that costs atLeast that much.
-func (d *Directory) login(c *credentials, atLeast int, compare compareFunc) (Account, bool) {
+// login returns the matching account. It does the same work, at least minCost, even for an unknown name.
+func (d *Directory) login(c *credentials, minCost int, compare compareFunc) (Account, bool) {
 	account := d.accounts[c.name]
-	ok := account.Password.matches(c.password, max(d.cost, atLeast), compare)
-	return account, ok && account.usable()
+	ok := account.Password.matches(c.password, max(d.cost, minCost), compare)
+	return account, ok && account.isEnabled()
 }
 
-// principal is the caller behind the account, as it is now.
 func (a *Account) principal() Principal {
 	return Principal{User: a.Name, Role: a.Role, Grants: a.Grants, MustChangePassword: a.MustChangePassword}
 }

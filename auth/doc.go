@@ -1,11 +1,9 @@
-// Package auth says who a request is made by and what that caller may see and do.
+// Package auth authenticates requests and decides what the caller may see and do.
 //
-// It holds accounts, users of single machines and the verification of their credentials, sessions, roles and
-// their privileges, the exposure of machines through chassis, and the TLS material of the service. State that
-// outlives the process sits behind small interfaces which the platform package implements.
+// It covers accounts, per-VM credentials, cluster tokens, sessions, roles and the exposure of VMs through chassis.
+// Package kubevirt implements its store interfaces.
 //
-// It imports the standard library, golang.org/x and an LRU only: no Kubernetes package, and no other package of
-// this project.
+// It may import the standard library, golang.org/x, an LRU cache and auth/tlscert, but no Kubernetes package.
 //
-// Read first: [Principal] (the caller), [Authenticator] (credentials in, principal out), [Sessions].
+// Read first: [Principal], [Authenticator], [Sessions].
 package auth

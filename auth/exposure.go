@@ -2,24 +2,24 @@ package auth
 
 import "slices"
 
-// Chassis selects the machines of one namespace under one name that can be granted to users.
+// Chassis is a named selection of one namespace's VMs that can be granted to users.
 type Chassis struct {
 	Name        ChassisName
 	Namespace   string
 	Description string
-	// Labels must all be on the machine, with exactly these values. Empty selects by Names alone.
+	// Labels, if set, must all match the VM's labels.
 	Labels map[string]string
-	// Names, when not empty, must contain the machine's name.
+	// Names, if set, must contain the VM's name.
 	Names []string
 
 	declared bool
 }
 
-// Declared reports whether this is no configured chassis, but holds what [Exposure.With] has added in a namespace. Its name
-// is [AllChassis], so that no other grant of chassis covers it.
+// Declared reports whether [Exposure.With] added this chassis. It is then named [AllChassis], so that no other chassis
+// grant covers it.
 func (c *Chassis) Declared() bool { return c.declared }
 
-// Selects reports whether the chassis contains the machine.
+// Selects reports whether the chassis contains the VM.
 func (c *Chassis) Selects(namespace, name string, labels map[string]string) bool {
 	if c.declared || c.Namespace != namespace || len(c.Names) > 0 && !slices.Contains(c.Names, name) {
 		return false
@@ -32,12 +32,12 @@ func (c *Chassis) Selects(namespace, name string, labels map[string]string) bool
 	return true
 }
 
-// Exposure is the immutable list of configured chassis, in the order of the configuration, and of declared ones
-// behind them. A machine that is in none does not exist for any caller.
+// Exposure is an immutable list of chassis: the configured ones in order, then the declared ones. A VM that is in none
+// is hidden from every caller.
 type Exposure struct {
 	chassis     []Chassis
 	byNamespace map[string][]int
-	declared    map[MachineRef]int // the index of its chassis
+	declared    map[MachineRef]int // index into chassis
 }
 
 // NewExposure indexes the chassis. The caller must not change them afterwards.
@@ -50,7 +50,7 @@ func NewExposure(chassis []Chassis) *Exposure {
 	return e
 }
 
-// With is the configured exposure e and these machines, whatever its chassis select.
+// With returns a copy of the configured exposure e that also exposes the given VMs.
 func (e *Exposure) With(machines []MachineRef) *Exposure {
 	chassis, declared := slices.Clone(e.chassis), make(map[MachineRef]int, len(machines))
 	sorted := slices.SortedFunc(slices.Values(machines), MachineRef.compare)
@@ -60,21 +60,21 @@ func (e *Exposure) With(machines []MachineRef) *Exposure {
 		}
 		declared[m] = len(chassis) - 1
 	}
-	with := NewExposure(chassis)
-	with.declared = declared
-	return with
+	extended := NewExposure(chassis)
+	extended.declared = declared
+	return extended
 }
 
-// Declares is the index of the declared chassis that holds the machine, if one does.
+// Declares returns the index of the VM's declared chassis, if any.
 func (e *Exposure) Declares(m MachineRef) (int, bool) {
 	i, ok := e.declared[m]
 	return i, ok
 }
 
-// Chassis is the list, in order. It must not be changed.
+// Chassis returns the list. Do not modify it.
 func (e *Exposure) Chassis() []Chassis { return e.chassis }
 
-// Namespaces are the namespaces of all chassis, sorted.
+// Namespaces returns the namespaces of all chassis, sorted.
 func (e *Exposure) Namespaces() []string {
 	names := make([]string, 0, len(e.byNamespace))
 	for ns := range e.byNamespace {
@@ -84,7 +84,7 @@ func (e *Exposure) Namespaces() []string {
 	return names
 }
 
-// Of appends to into the indexes (in [Exposure.Chassis]) of the configured chassis that contain the machine, ascending.
+// Of appends the ascending [Exposure.Chassis] indexes of the configured chassis that contain the VM.
 func (e *Exposure) Of(into []int, namespace, name string, labels map[string]string) []int {
 	for _, i := range e.byNamespace[namespace] {
 		if e.chassis[i].Selects(namespace, name, labels) {

@@ -6,18 +6,18 @@ import (
 	"strings"
 )
 
-// MachineRef names one machine during its life: a later one of the same name has another UID.
+// MachineRef identifies a VM. A recreated VM has a different UID.
 type MachineRef struct{ Namespace, Name, UID string }
 
-// ID is the machine's id whatever the convention of ids is.
+// ID returns "<namespace>.<name>", regardless of the ID convention.
 func (m MachineRef) ID() string { return m.Namespace + "." + m.Name }
 
 func (m MachineRef) compare(other MachineRef) int {
 	return cmp.Or(cmp.Compare(m.Namespace, other.Namespace), cmp.Compare(m.Name, other.Name), cmp.Compare(m.UID, other.UID))
 }
 
-// Grants is what a caller may see: chassis with all that is in them; or exposed machines, those of namespaces and single
-// ones. The zero value grants nothing.
+// Grants is what a caller may see: either whole chassis, or exposed VMs by namespace and individually. The zero value
+// grants nothing.
 type Grants struct {
 	all        bool
 	names      []ChassisName // sorted, unique
@@ -26,7 +26,7 @@ type Grants struct {
 	key        string
 }
 
-// NewGrants makes the set of the given chassis. [AllChassis] among them grants everything.
+// NewGrants grants the given chassis. [AllChassis] grants everything.
 func NewGrants(names ...ChassisName) Grants {
 	if slices.Contains(names, AllChassis) {
 		return Grants{all: true, key: string(AllChassis)}
@@ -42,7 +42,7 @@ func NewGrants(names ...ChassisName) Grants {
 	return g
 }
 
-// NewMachineGrants makes the set of the given machines. They are seen where a chassis exposes them, but no chassis is.
+// NewMachineGrants grants the given VMs, if they are exposed, but not their chassis.
 func NewMachineGrants(machines ...MachineRef) Grants {
 	sorted := slices.Clone(machines)
 	slices.SortFunc(sorted, MachineRef.compare)
@@ -55,8 +55,7 @@ func NewMachineGrants(machines ...MachineRef) Grants {
 	return g
 }
 
-// NewNamespaceGrants makes the set of all machines of the namespaces, and of the given ones besides. They are seen where a
-// chassis exposes them, but no chassis is.
+// NewNamespaceGrants is like [NewMachineGrants], and also grants all exposed VMs in the namespaces.
 func NewNamespaceGrants(namespaces []string, machines ...MachineRef) Grants {
 	g := NewMachineGrants(machines...)
 	g.namespaces = slices.Compact(slices.Sorted(slices.Values(namespaces)))
@@ -66,10 +65,10 @@ func NewNamespaceGrants(namespaces []string, machines ...MachineRef) Grants {
 	return g
 }
 
-// All reports whether every chassis is granted, and with it the rights on the service itself.
+// All reports whether every chassis is granted, as service-wide operations require.
 func (g Grants) All() bool { return g.all }
 
-// Names are the granted chassis, sorted, or [AllChassis] alone.
+// Names returns the granted chassis, sorted, or only [AllChassis].
 func (g Grants) Names() []ChassisName {
 	if g.all {
 		return []ChassisName{AllChassis}
@@ -86,7 +85,7 @@ func (g Grants) Has(name ChassisName) bool {
 	return found
 }
 
-// HasMachine reports whether the machine is granted, if it is exposed, otherwise than by a chassis.
+// HasMachine reports whether the VM is granted individually or by namespace.
 func (g Grants) HasMachine(m MachineRef) bool {
 	if g.HasNamespace(m.Namespace) {
 		return true
@@ -95,16 +94,16 @@ func (g Grants) HasMachine(m MachineRef) bool {
 	return found
 }
 
-// Machines are those that are granted by themselves, sorted. They must not be changed.
+// Machines returns the individually granted VMs, sorted. Do not modify them.
 func (g Grants) Machines() []MachineRef { return g.machines }
 
-// HasNamespace reports whether all exposed machines of the namespace are granted.
+// HasNamespace reports whether all exposed VMs in the namespace are granted.
 func (g Grants) HasNamespace(namespace string) bool {
 	_, found := slices.BinarySearch(g.namespaces, namespace)
 	return found
 }
 
-// HasIn reports whether machines of the namespace are granted otherwise than by a chassis.
+// HasIn reports whether any VM in the namespace is granted individually or by namespace.
 func (g Grants) HasIn(namespace string) bool {
 	if g.HasNamespace(namespace) {
 		return true
@@ -113,7 +112,7 @@ func (g Grants) HasIn(namespace string) bool {
 	return found
 }
 
-// Places is equal for sets of the same chassis, or of machines in the same namespaces: for all callers of one tenant.
+// Places returns a tenant key, equal for grants of the same chassis or of VMs in the same namespaces.
 func (g Grants) Places() string {
 	if len(g.machines) == 0 {
 		return g.key
@@ -126,5 +125,5 @@ func (g Grants) Places() string {
 	return ":" + strings.Join(slices.Compact(namespaces), ":")
 }
 
-// Key is equal for equal sets only, so that what was computed for a set can be kept under it.
+// Key returns a cache key that is equal only for equal grants.
 func (g Grants) Key() string { return g.key }

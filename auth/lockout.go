@@ -9,20 +9,20 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 )
 
-// What AccountService says about lockouts. Guessing is bound to some 600 tries an hour for each source.
+// Lockout policy, as AccountService reports it. It allows about 600 guesses an hour per client address.
 const (
 	LockoutThreshold = 10
 	LockoutDuration  = time.Minute
 )
 
-// lockout counts wrong passwords of an account from a source. It never counts one source's for another, so that
-// nobody can lock out others; what has been verified before, and sessions, are not asked for it at all.
+// lockout counts failed logins per user and client address, so that nobody can lock out others. Cached credentials and
+// sessions bypass it.
 type lockout struct {
 	mu       sync.Mutex
 	attempts *lru.Cache[attemptKey, *attempt]
 }
 
-// attemptKey is an account, or the user of one machine, and who tries.
+// attemptKey identifies an account, or one VM's user, and a client address.
 type attemptKey struct {
 	name    UserName
 	machine string
@@ -30,48 +30,46 @@ type attemptKey struct {
 }
 
 type attempt struct {
-	failed int
-	last   time.Time
-	// against is the password that was guessed at: when it changes, all begins anew.
-	against Password
+	failures int
+	last     time.Time
+	// password is the one being guessed. Changing it resets the count.
+	password Password
 }
 
-// keptAttempts bounds the memory. Whoever pushes out an own entry has paid for thousands of verifications.
-const keptAttempts = 4096
+// maxAttempts bounds memory. Evicting one's own entry costs thousands of verifications.
+const maxAttempts = 4096
 
 func newLockout() *lockout {
-	attempts, err := lru.New[attemptKey, *attempt](keptAttempts)
+	attempts, err := lru.New[attemptKey, *attempt](maxAttempts)
 	if err != nil {
 		panic(err) // only for a size below one
 	}
 	return &lockout{attempts: attempts}
 }
 
-func (a *attempt) over(now time.Time) bool { return now.Sub(a.last) >= LockoutDuration }
+func (a *attempt) isExpired(now time.Time) bool { return now.Sub(a.last) >= LockoutDuration }
 
-// locked reports whether the source must wait before it may try the account again.
-func (l *lockout) locked(key attemptKey, against Password, now time.Time) bool {
-	return l.count(key, against, now) >= LockoutThreshold
+func (l *lockout) isLocked(key attemptKey, password Password, now time.Time) bool {
+	return l.count(key, password, now) >= LockoutThreshold
 }
 
-// count is how many wrong passwords still count.
-func (l *lockout) count(key attemptKey, against Password, now time.Time) int {
+// count returns the number of unexpired failures.
+func (l *lockout) count(key attemptKey, password Password, now time.Time) int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	a, ok := l.attempts.Get(key)
-	if !ok || a.over(now) || a.against != against {
+	if !ok || a.isExpired(now) || a.password != password {
 		return 0
 	}
-	return a.failed
+	return a.failures
 }
 
-// anyNamespace is for guesses at all machines of a name, which are made by their ids.
+// anyNamespace prefixes the total of guesses, made by ID, at all VMs with one name.
 const anyNamespace = "*."
 
-// lockedAt reports whether the source must wait before it may try the user of the machine again. A machine has two names:
-// guesses by the one count for the other, whether there is such a machine or not.
-func (l *lockout) lockedAt(c *credentials, now time.Time) bool {
-	count := func(machine string) int { return l.count(c.attempt(machine), Password{}, now) }
+// isLockedAt is isLocked for the target VM. Guesses by ID and by bare name add up, whether or not the VM exists.
+func (l *lockout) isLockedAt(c *credentials, now time.Time) bool {
+	count := func(machine string) int { return l.count(c.attemptKey(machine), Password{}, now) }
 	others := count(anyNamespace + c.machine)
 	if _, name, isID := strings.Cut(c.machine, "."); isID {
 		others = max(others, count(name))
@@ -79,45 +77,42 @@ func (l *lockout) lockedAt(c *credentials, now time.Time) bool {
 	return count(c.machine)+others >= LockoutThreshold
 }
 
-// failedAt counts a wrong password of the user of the machine.
-func (l *lockout) failedAt(c *credentials, now time.Time) {
-	l.failed(c.attempt(c.machine), Password{}, now)
+func (l *lockout) recordFailureAt(c *credentials, now time.Time) {
+	l.recordFailure(c.attemptKey(c.machine), Password{}, now)
 	if _, name, isID := strings.Cut(c.machine, "."); isID {
-		l.failed(c.attempt(anyNamespace+name), Password{}, now)
+		l.recordFailure(c.attemptKey(anyNamespace+name), Password{}, now)
 	}
 }
 
-// failed counts a wrong password.
-func (l *lockout) failed(key attemptKey, against Password, now time.Time) {
+func (l *lockout) recordFailure(key attemptKey, password Password, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	a, ok := l.attempts.Get(key)
-	if !ok || a.over(now) || a.against != against {
-		a = &attempt{against: against}
+	if !ok || a.isExpired(now) || a.password != password {
+		a = &attempt{password: password}
 		l.attempts.Add(key, a)
 	}
-	a.failed++
+	a.failures++
 	a.last = now
 }
 
-// passed forgets the source's wrong passwords.
-func (l *lockout) passed(key attemptKey) {
+func (l *lockout) reset(key attemptKey) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.attempts.Remove(key)
 }
 
-// any reports whether some source is locked out of the account.
-func (l *lockout) any(account *Account, now time.Time) bool {
+// hasLocked reports whether any address is locked out of the account.
+func (l *lockout) hasLocked(account *Account, now time.Time) bool {
 	for _, key := range l.attempts.Keys() {
-		if key.name == account.Name && key.machine == "" && l.locked(key, account.Password, now) {
+		if key.name == account.Name && key.machine == "" && l.isLocked(key, account.Password, now) {
 			return true
 		}
 	}
 	return false
 }
 
-// clear lets all sources try the account again.
+// clear unlocks the account for all addresses.
 func (l *lockout) clear(name UserName) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

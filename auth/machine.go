@@ -9,8 +9,7 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// MachineCredential is a user name and a password that open one machine and nothing else. Many machines may have the
-// same user name, with the same password or with others.
+// MachineCredential is a login for one VM. VMs may share a user name, with the same or different passwords.
 type MachineCredential struct {
 	Machine  MachineRef
 	User     UserName
@@ -19,64 +18,62 @@ type MachineCredential struct {
 	Fresh Freshness
 }
 
-// Freshness is how well a credential that is not watched is known.
+// Freshness tracks the age of a credential that cannot be watched.
 type Freshness interface {
-	// Use notes that the credential is used, and reports whether it was looked at recently enough for that.
+	// Use records a use and reports whether the credential was read recently enough.
 	Use() bool
-	// Renew looks at it again, with one platform call shared by all who ask, and returns when what was found has been
-	// reported. The error is that of ctx.
+	// Renew rereads the credential with one shared API call and returns once the result has been reported. It fails
+	// only with ctx's error.
 	Renew(ctx context.Context) error
 }
 
-// MachineStore keeps the credentials of machines.
+// MachineStore supplies per-VM credentials.
 type MachineStore interface {
-	// OnChange sets who is told of the credentials, now and whenever they change. A report must not be changed, and the
-	// receiver must not call back.
+	// OnChange calls report now and after every change. report must not modify its argument or call the store.
 	OnChange(report func([]MachineCredential))
-	// Suspect says that a wrong password was given for the machine with the id, so that it may be time to look again for
-	// a new one. It never blocks.
+	// Suspect hints that a login to the VM failed, so its password may have been rotated. It never blocks.
 	Suspect(machine string)
 }
 
-// mostCompared is how many different hashes a request that names no machine is compared with, and MaxMachineHashCost
-// what each may cost. All machines of a control plane can have passwords of their own.
+// A request that targets no VM is compared with up to maxCompared hashes, enough for one per control plane member. Each
+// may cost up to MaxMachineHashCost.
 const (
-	mostCompared       = 5
+	maxCompared        = 5
 	MaxMachineHashCost = 12
 )
 
-// machineDirectory is an immutable set of credentials. The zero value refuses everyone.
+// machineDirectory is an immutable set of per-VM credentials. The zero value rejects everyone.
 type machineDirectory struct {
 	users map[UserName]*machineUser
-	// cost is the work of one comparison: that of the most expensive password.
+	// cost is the highest bcrypt cost. Every comparison pays it.
 	cost int
 	// hashed means that some password is a hash.
 	hashed bool
 }
 
-// machineUser is what one user name opens.
+// machineUser holds the credentials that share a user name.
 type machineUser struct {
-	name   UserName
-	opens  map[Password][]MachineCredential // in the order of the machines
-	hashed []Password
-	byID   map[string][]Password
-	byName map[string][]Password // by the bare name, two at the most: that is one too many
+	name       UserName
+	byPassword map[Password][]MachineCredential // sorted by VM
+	hashed     []Password
+	byID       map[string][]Password
+	byName     map[string][]Password // by bare name; capped at two, which is already ambiguous
 }
 
-// at are the passwords of the machine that a request calls so. An id comes first, which others may give their machines as
-// a name; a name that means machines with different passwords means none.
-func (u *machineUser) at(machine string) []Password {
-	if own := u.byID[machine]; own != nil {
-		return own
+// passwordsFor looks a VM up by ID first, because another tenant could use that ID as a name. A name shared by VMs with
+// different passwords matches nothing.
+func (u *machineUser) passwordsFor(machine string) []Password {
+	if passwords := u.byID[machine]; passwords != nil {
+		return passwords
 	}
-	if own := u.byName[machine]; len(own) == 1 {
-		return own
+	if passwords := u.byName[machine]; len(passwords) == 1 {
+		return passwords
 	}
 	return nil
 }
 
-// newMachineDirectory keeps what is the same in the old one, so that a change of one user concerns no other. What cannot
-// be used is left out.
+// newMachineDirectory skips invalid credentials. It reuses unchanged users from old, so that their cached proofs stay
+// valid.
 func newMachineDirectory(credentials []MachineCredential, old *machineDirectory) *machineDirectory {
 	d := &machineDirectory{users: map[UserName]*machineUser{}, cost: bcrypt.MinCost}
 	sorted := slices.Clone(credentials)
@@ -89,12 +86,12 @@ func newMachineDirectory(credentials []MachineCredential, old *machineDirectory)
 		}
 	}
 	for name, user := range d.users {
-		if before := old.users[name]; before != nil && maps.EqualFunc(before.opens, user.opens, slices.Equal) {
-			d.users[name] = before
+		if previous := old.users[name]; previous != nil && maps.EqualFunc(previous.byPassword, user.byPassword, slices.Equal) {
+			d.users[name] = previous
 		}
 	}
 	if maps.Equal(d.users, old.users) {
-		return old // else what is being verified would be verified again
+		return old // avoids restarting verifications in flight
 	}
 	return d
 }
@@ -102,77 +99,76 @@ func newMachineDirectory(credentials []MachineCredential, old *machineDirectory)
 func (d *machineDirectory) add(c *MachineCredential) {
 	user := d.users[c.User]
 	if user == nil {
-		user = &machineUser{name: c.User, opens: map[Password][]MachineCredential{}, byID: map[string][]Password{}, byName: map[string][]Password{}}
+		user = &machineUser{name: c.User, byPassword: map[Password][]MachineCredential{}, byID: map[string][]Password{}, byName: map[string][]Password{}}
 		d.users[c.User] = user
 	}
-	d.cost = max(d.cost, c.Password.work())
+	d.cost = max(d.cost, c.Password.effectiveCost())
 	if c.Password.hash != "" {
 		d.hashed = true
-		if user.opens[c.Password] == nil {
+		if user.byPassword[c.Password] == nil {
 			user.hashed = append(user.hashed, c.Password)
 		}
 	}
-	user.opens[c.Password] = append(user.opens[c.Password], *c)
+	user.byPassword[c.Password] = append(user.byPassword[c.Password], *c)
 	id, name := c.Machine.ID(), c.Machine.Name
-	if own := user.byID[id]; !slices.Contains(own, c.Password) {
-		user.byID[id] = append(own, c.Password)
+	if passwords := user.byID[id]; !slices.Contains(passwords, c.Password) {
+		user.byID[id] = append(passwords, c.Password)
 	}
-	if own := user.byName[name]; len(own) < 2 && !slices.Contains(own, c.Password) {
-		user.byName[name] = append(own, c.Password)
+	if passwords := user.byName[name]; len(passwords) < 2 && !slices.Contains(passwords, c.Password) {
+		user.byName[name] = append(passwords, c.Password)
 	}
 }
 
-// scope is which passwords a credential is compared with: those of the machine that the request is about, and those of
-// all that have the user name.
-type scope struct{ addressed, everywhere bool }
+// scope selects the passwords to compare: the target VM's, or all with the user name.
+type scope struct{ target, all bool }
 
-// few reports whether the passwords are few enough to be compared with all of them.
-func (u *machineUser) few() bool { return len(u.hashed) <= mostCompared }
+// hasFewHashes reports whether comparing all hashes is affordable.
+func (u *machineUser) hasFewHashes() bool { return len(u.hashed) <= maxCompared }
 
-// candidates are the hashes to be compared with, mostCompared and one at the most. The user may be nil.
+// candidates returns up to maxCompared+1 hashes to compare. u may be nil.
 func (u *machineUser) candidates(machine string, s scope) []Password {
 	var list []Password
 	if u == nil {
 		return list
 	}
-	if s.everywhere && u.few() {
+	if s.all && u.hasFewHashes() {
 		list = append(list, u.hashed...)
 	}
-	if s.addressed {
-		own := slices.DeleteFunc(slices.Clone(u.at(machine)), func(p Password) bool { return p.hash == "" || slices.Contains(list, p) })
-		list = append(list, own[:min(len(own), 1)]...) // a machine has one hash
+	if s.target {
+		passwords := slices.DeleteFunc(slices.Clone(u.passwordsFor(machine)), func(p Password) bool { return p.hash == "" || slices.Contains(list, p) })
+		list = append(list, passwords[:min(len(passwords), 1)]...) // a VM has one hash
 	}
 	return list
 }
 
-// match returns those of the user's passwords in the scope that the text is. It takes the same work whatever there is:
-// for a user name and a machine that do not exist, too. Plain ones are found by their digest.
+// match returns the passwords in scope that c matches. It does the same work whether or not the user and VM exist.
+// Plaintext passwords are looked up by digest.
 func (d *machineDirectory) match(c *credentials, s scope, compare compareFunc) []Password {
-	var proven []Password
+	var matched []Password
 	user := d.users[c.name]
 	candidates := user.candidates(c.machine, s)
 	for _, password := range candidates {
 		if password.matches(c.password, d.cost, compare) {
-			proven = append(proven, password)
+			matched = append(matched, password)
 		}
 	}
 	for range d.comparisons(s) - len(candidates) {
-		_ = compare(unmatchable(d.cost), c.password)
+		_ = compare(dummyHash(d.cost), c.password)
 	}
-	plain := plainOf(c.password)
-	if user != nil && (s.everywhere && user.opens[plain] != nil || s.addressed && slices.Contains(user.at(c.machine), plain)) {
-		proven = append(proven, plain)
+	plain := digestPassword(c.password)
+	if user != nil && (s.all && user.byPassword[plain] != nil || s.target && slices.Contains(user.passwordsFor(c.machine), plain)) {
+		matched = append(matched, plain)
 	}
-	return proven
+	return matched
 }
 
-// comparisons is how many a scope takes. Everywhere means that one has been made for an account.
+// comparisons returns the fixed number of bcrypt runs for a scope. With s.all, the account check has run one.
 func (d *machineDirectory) comparisons(s scope) int {
 	switch {
-	case !s.everywhere:
+	case !s.all:
 		return 1
 	case d.hashed:
-		return mostCompared + 1
+		return maxCompared + 1
 	default:
 		return 0
 	}

@@ -12,40 +12,40 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 )
 
-// machineProof is what is known of a user name and a password that open machines. All but used never changes.
+// machineProof records which VMs a verified user name and password give access to. Only used is mutable.
 type machineProof struct {
-	user   *machineUser
-	proven []Password
-	// unsearched means that the user has passwords since that have not been compared with.
+	user    *machineUser
+	matched []Password
+	// unsearched means that some of the user's passwords have not been compared yet.
 	unsearched bool
-	// tried are machines that have been asked for in vain, where there are too many passwords to compare with all.
-	tried []string
-	who   Principal
-	fresh []Freshness
-	used  atomic.Int64 // unix nanoseconds
+	// tried lists VMs that did not match, when there are too many hashes to compare all.
+	tried     []string
+	principal Principal
+	fresh     []Freshness
+	used      atomic.Int64 // unix nanoseconds
 }
 
-// ofMachines marks the names of callers that machines' credentials make, so that they are never those of accounts:
-// "admin@cp1.node-0" is the user admin of that machine, and of others with the same password; [Owner] tells them apart.
-const ofMachines = "@"
+// machineUserSeparator keeps per-VM users apart from accounts. "admin@cp1.node-0" is the user admin of that VM and of
+// others with the same password; see [Owner].
+const machineUserSeparator = "@"
 
-// machineUserName is the user name that the caller has given; false for that of an account.
+// machineUserName returns a per-VM user's login name, or false for an account.
 func machineUserName(caller UserName) (UserName, bool) {
-	name, _, ok := strings.Cut(string(caller), ofMachines)
+	name, _, ok := strings.Cut(string(caller), machineUserSeparator)
 	return UserName(name), ok
 }
 
-// newMachineProof returns nil when the passwords open nothing.
-func newMachineProof(user *machineUser, proven []Password) *machineProof {
+// newMachineProof returns nil if the passwords belong to no VM.
+func newMachineProof(user *machineUser, matched []Password) *machineProof {
 	p := &machineProof{user: user}
 	var machines []MachineRef
-	for _, password := range proven {
-		opens := user.opens[password]
-		if len(opens) == 0 || slices.Contains(p.proven, password) {
+	for _, password := range matched {
+		creds := user.byPassword[password]
+		if len(creds) == 0 || slices.Contains(p.matched, password) {
 			continue
 		}
-		p.proven = append(p.proven, password)
-		for _, c := range opens {
+		p.matched = append(p.matched, password)
+		for _, c := range creds {
 			machines = append(machines, c.Machine)
 			if c.Fresh != nil && !slices.Contains(p.fresh, c.Fresh) {
 				p.fresh = append(p.fresh, c.Fresh)
@@ -56,58 +56,57 @@ func newMachineProof(user *machineUser, proven []Password) *machineProof {
 		return nil
 	}
 	grants := NewMachineGrants(machines...)
-	p.who = Principal{User: user.name + ofMachines + UserName(grants.Machines()[0].ID()), Role: Operator, Grants: grants}
+	p.principal = Principal{User: user.name + machineUserSeparator + UserName(grants.Machines()[0].ID()), Role: Operator, Grants: grants}
 	return p
 }
 
-// opens reports whether the machine with the id is among those that are opened.
-func (p *machineProof) opens(machine string) bool {
-	return slices.ContainsFunc(p.user.at(machine), func(password Password) bool { return slices.Contains(p.proven, password) })
+func (p *machineProof) covers(machine string) bool {
+	return slices.ContainsFunc(p.user.passwordsFor(machine), func(password Password) bool { return slices.Contains(p.matched, password) })
 }
 
-// missing is what is left to compare for a request about the machine; empty for one about none.
-func (p *machineProof) missing(machine string) scope {
-	all := p.user.few() && !p.unsearched
+// remaining returns what is left to compare for a request that targets machine, which may be "".
+func (p *machineProof) remaining(machine string) scope {
+	all := p.user.hasFewHashes() && !p.unsearched
 	return scope{
-		addressed:  machine != "" && !all && !p.opens(machine) && !slices.Contains(p.tried, machine),
-		everywhere: p.unsearched,
+		target: machine != "" && !all && !p.covers(machine) && !slices.Contains(p.tried, machine),
+		all:    p.unsearched,
 	}
 }
 
-// maxTried bounds what is kept for one credential.
+// maxTried bounds the memory per credential.
 const maxTried = 64
 
-// with is the proof with what a comparison has found.
-func (p *machineProof) with(more []Password, machine string, s scope) *machineProof {
-	next := newMachineProof(p.user, append(slices.Clone(p.proven), more...))
-	next.unsearched = p.unsearched && !s.everywhere
-	if s.addressed && !next.opens(machine) && len(p.tried) < maxTried {
+// withMatches returns a copy extended by a comparison's result.
+func (p *machineProof) withMatches(more []Password, machine string, s scope) *machineProof {
+	next := newMachineProof(p.user, append(slices.Clone(p.matched), more...))
+	next.unsearched = p.unsearched && !s.all
+	if s.target && !next.covers(machine) && len(p.tried) < maxTried {
 		next.tried = append(slices.Clone(p.tried), machine)
 	}
 	return next
 }
 
-// under is the proof after the user's credentials have changed; nil when nothing is left of it.
-func (p *machineProof) under(user *machineUser, password []byte) *machineProof {
+// rebase returns the proof for the user's changed credentials, or nil if it no longer holds.
+func (p *machineProof) rebase(user *machineUser, password []byte) *machineProof {
 	if user == nil {
 		return nil
 	}
-	proven := p.proven
-	if plain := plainOf(password); !slices.Contains(proven, plain) {
-		proven = append(slices.Clone(proven), plain)
+	matched := p.matched
+	if plain := digestPassword(password); !slices.Contains(matched, plain) {
+		matched = append(slices.Clone(matched), plain)
 	}
-	next := newMachineProof(user, proven)
+	next := newMachineProof(user, matched)
 	if next == nil {
 		return nil
 	}
 	compared := func(h Password) bool {
-		return slices.Contains(next.proven, h) || p.user.few() && !p.unsearched && slices.Contains(p.user.hashed, h)
+		return slices.Contains(next.matched, h) || p.user.hasFewHashes() && !p.unsearched && slices.Contains(p.user.hashed, h)
 	}
-	next.unsearched = user.few() && slices.ContainsFunc(user.hashed, func(h Password) bool { return !compared(h) })
+	next.unsearched = user.hasFewHashes() && slices.ContainsFunc(user.hashed, func(h Password) bool { return !compared(h) })
 	return next
 }
 
-// renew looks again at the credentials that have not been looked at for too long, and reports whether there were any.
+// renew rereads stale credentials and reports whether there were any.
 func (p *machineProof) renew(ctx context.Context) (bool, error) {
 	var stale []Freshness
 	for _, f := range p.fresh {
@@ -118,46 +117,46 @@ func (p *machineProof) renew(ctx context.Context) (bool, error) {
 	if stale == nil {
 		return false, nil
 	}
-	var working sync.WaitGroup
+	var wg sync.WaitGroup
 	for _, f := range stale {
-		working.Go(func() { _ = f.Renew(ctx) }) // fails with ctx alone
+		wg.Go(func() { _ = f.Renew(ctx) }) // ctx is checked below
 	}
-	working.Wait()
+	wg.Wait()
 	if err := ctx.Err(); err != nil {
-		return true, fmt.Errorf("look at the credentials of a machine: %w", err)
+		return true, fmt.Errorf("failed to refresh VM credentials: %w", err)
 	}
 	return true, nil
 }
 
-// machineProofs remembers proofs, as verifiedCache does for accounts.
-type machineProofs struct {
+// proofCache is the per-VM counterpart of verifiedCache.
+type proofCache struct {
 	entries *lru.Cache[digest, *machineProof]
-	life    time.Duration
+	ttl     time.Duration
 }
 
-func newMachineProofs(size int, life time.Duration) *machineProofs {
+func newProofCache(size int, ttl time.Duration) *proofCache {
 	entries, err := lru.New[digest, *machineProof](size)
 	if err != nil {
 		panic("auth: the size of the credential cache must be positive")
 	}
-	return &machineProofs{entries, life}
+	return &proofCache{entries, ttl}
 }
 
-// find returns what is still true of a proof; nil when there is none. The header is that which the key was made of.
-func (c *machineProofs) find(d *machineDirectory, key digest, header string, now time.Time) *machineProof {
+// find returns the cached proof, rebased on d, or nil. key is the digest of header.
+func (c *proofCache) find(d *machineDirectory, key digest, header string, now time.Time) *machineProof {
 	p, ok := c.entries.Get(key)
 	if !ok {
 		return nil
 	}
 	if user := d.users[p.user.name]; user != p.user {
 		_, password, _ := parseBasic(header)
-		was := p.used.Load()
-		if p = p.under(user, password); p != nil {
-			p.used.Store(was)
+		lastUsed := p.used.Load()
+		if p = p.rebase(user, password); p != nil {
+			p.used.Store(lastUsed)
 			c.entries.Add(key, p)
 		}
 	}
-	if p == nil || now.UnixNano()-p.used.Load() > int64(c.life) {
+	if p == nil || now.UnixNano()-p.used.Load() > int64(c.ttl) {
 		c.entries.Remove(key)
 		return nil
 	}
@@ -165,7 +164,7 @@ func (c *machineProofs) find(d *machineDirectory, key digest, header string, now
 	return p
 }
 
-func (c *machineProofs) remember(key digest, p *machineProof, now time.Time) {
+func (c *proofCache) add(key digest, p *machineProof, now time.Time) {
 	p.used.Store(now.UnixNano())
 	c.entries.Add(key, p)
 }

@@ -12,23 +12,23 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// MaxHashCost bounds the bcrypt cost of an account: every attempt to log in costs as much as the most expensive
-// account, so one exaggerated hash (a cost of 15 takes about 2.4 s) would slow down everybody.
+// MaxHashCost limits an account's bcrypt cost. Every login costs as much as the most expensive account, so one
+// excessive hash (cost 15 takes about 2.4 s) slows down everybody.
 const MaxHashCost = 15
 
 // maxPasswordBytes bounds a plaintext password, so that a legitimate Authorization header is bounded too.
 const maxPasswordBytes = 1024
 
-// Password is what an account is verified against. The zero value matches nothing. Two passwords are equal (==) when
-// they were made from the same text, or from the same hash. It never prints what it holds.
+// Password is a stored password. The zero value matches nothing. Passwords built from the same text or hash are equal
+// (==). It never prints its content.
 type Password struct {
-	// digest stands for the plaintext: fixed in length, so that comparing it tells nothing about the text.
+	// digest replaces the plaintext, so that a comparison does not leak its length.
 	digest [sha256.Size]byte
 	hash   string
 	cost   int
 }
 
-// PlainPassword is the password with exactly this text, of 1 to 1024 bytes.
+// PlainPassword wraps a plaintext password of 1 to 1024 bytes.
 func PlainPassword(text string) (Password, error) {
 	if text == "" {
 		return Password{}, errors.New("the password is empty")
@@ -36,15 +36,15 @@ func PlainPassword(text string) (Password, error) {
 	if len(text) > maxPasswordBytes {
 		return Password{}, fmt.Errorf("the password is longer than %d bytes", maxPasswordBytes)
 	}
-	return plainOf([]byte(text)), nil
+	return digestPassword([]byte(text)), nil
 }
 
-func plainOf(text []byte) Password { return Password{digest: sha256.Sum256(text)} }
+func digestPassword(text []byte) Password { return Password{digest: sha256.Sum256(text)} }
 
 // saltAndSum is how a hash ends: 22 characters of salt and 31 of the sum, in bcrypt's base64.
 var saltAndSum = regexp.MustCompile(`\$[./A-Za-z0-9]{53}$`)
 
-// HashedPassword is the password behind a bcrypt hash ($2a$, $2b$ or $2y$).
+// HashedPassword wraps a bcrypt hash ($2a$, $2b$ or $2y$).
 func HashedPassword(hash string) (Password, error) {
 	if !IsHash(hash) {
 		return Password{}, errors.New("not a bcrypt hash ($2a$, $2b$ or $2y$ and 60 characters)")
@@ -59,14 +59,14 @@ func HashedPassword(hash string) (Password, error) {
 	return Password{hash: hash, cost: cost}, nil
 }
 
-// HashPassword makes the bcrypt hash that [HashedPassword] takes. bcrypt reads 72 bytes, longer texts are refused.
+// HashPassword returns a hash for [HashedPassword]. It rejects more than bcrypt's 72 bytes.
 func HashPassword(text string) (string, error) {
 	if text == "" {
 		return "", errors.New("the password is empty")
 	}
 	hash, err := bcrypt.GenerateFromPassword([]byte(text), bcrypt.DefaultCost)
 	if err != nil {
-		return "", fmt.Errorf("hash the password: %w", err)
+		return "", fmt.Errorf("failed to hash password: %w", err)
 	}
 	return string(hash), nil
 }
@@ -78,7 +78,7 @@ func IsHash(text string) bool {
 		(strings.HasPrefix(text, "$2a$") || strings.HasPrefix(text, "$2b$") || strings.HasPrefix(text, "$2y$"))
 }
 
-// Hash is the bcrypt hash of a password that is one; empty for others.
+// Hash returns the bcrypt hash, or "" for a plaintext password.
 func (p Password) Hash() string { return p.hash }
 
 // String hides the password from every %s and %v.
@@ -93,24 +93,24 @@ func (Password) LogValue() slog.Value { return slog.StringValue("[hidden]") }
 // compareFunc is bcrypt.CompareHashAndPassword; tests count its calls.
 type compareFunc func(hash, password []byte) error
 
-// matches compares in the work of 1<<cost bcrypt rounds, whatever kind of password p is and whether it matches.
+// matches always spends 1<<cost bcrypt rounds.
 //
-// A hash of cost c takes 1<<c rounds; what is missing to 1<<cost is the sum of 1<<i for i from c to cost-1, spent on
-// hashes that nothing matches. So a hash cheaper than the others (htpasswd makes cost 5) cannot be told by its time.
+// A hash of cost c takes 1<<c rounds, and dummy hashes of costs c to cost-1 make up the difference. So timing does not
+// reveal a cheaper hash, such as htpasswd's cost 5.
 func (p Password) matches(text []byte, cost int, compare compareFunc) bool {
 	if p.hash == "" {
-		given := sha256.Sum256(text) // of no text is it the zero digest that stands for "no password"
-		_ = compare(unmatchable(cost), text)
+		given := sha256.Sum256(text) // never the zero digest, which means "no password"
+		_ = compare(dummyHash(cost), text)
 		return subtle.ConstantTimeCompare(given[:], p.digest[:]) == 1
 	}
 	err := compare([]byte(p.hash), text)
 	for c := p.cost; c < cost; c++ {
-		_ = compare(unmatchable(c), text)
+		_ = compare(dummyHash(c), text)
 	}
 	return err == nil
 }
 
-// unmatchable is a well-formed hash of the cost for which nobody knows a password. Its result is ignored anyway.
-func unmatchable(cost int) []byte {
+// dummyHash returns a well-formed hash with no known password.
+func dummyHash(cost int) []byte {
 	return fmt.Appendf(nil, "$2a$%02d$%s", cost, strings.Repeat(".", 22+31))
 }

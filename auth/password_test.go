@@ -11,9 +11,9 @@ import (
 )
 
 func TestHashesOfCommonToolsAreAccepted(t *testing.T) {
-	made, err := bcrypt.GenerateFromPassword([]byte("pw-A"), bcrypt.MinCost)
+	hash, err := bcrypt.GenerateFromPassword([]byte("pw-A"), bcrypt.MinCost)
 	require.NoError(t, err)
-	rest := strings.TrimPrefix(string(made), "$2a$")
+	rest := strings.TrimPrefix(string(hash), "$2a$")
 	tests := map[string]struct {
 		hash  string
 		valid bool
@@ -64,7 +64,7 @@ func TestPlainPasswordLimits(t *testing.T) {
 	_, err = PlainPassword(strings.Repeat("x", maxPasswordBytes+1))
 	require.Error(t, err)
 	longest := strings.Repeat("x", maxPasswordBytes)
-	a, _, _ := counted(t, Options{}, directory(t, operator(plain(t, longest))))
+	a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(plain(t, longest))))
 	_, err = a.Authenticate(request(t, "operator1", longest))
 	require.NoError(t, err, "the longest password fits into the header")
 }
@@ -81,7 +81,7 @@ func TestHashPasswordRoundTrip(t *testing.T) {
 	require.ErrorIs(t, err, bcrypt.ErrPasswordTooLong)
 }
 
-func TestDirectoryRefusesUnusableAccounts(t *testing.T) {
+func TestDirectoryRejectsInvalidAccounts(t *testing.T) {
 	good := operator(plain(t, "pw-A"))
 	tests := map[string]struct {
 		change func(*Account)
@@ -91,7 +91,7 @@ func TestDirectoryRefusesUnusableAccounts(t *testing.T) {
 		"no password":  {func(a *Account) { a.Password = Password{} }, "no password"},
 		"no role":      {func(a *Account) { a.Role = "" }, "unknown role"},
 		"unknown role": {func(a *Account) { a.Role = "Root" }, "unknown role"},
-		"twice":        {func(*Account) {}, "used twice"},
+		"twice":        {func(*Account) {}, "duplicate name"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -8,41 +8,38 @@ import (
 // UserName is the name of an account, as in ManagerAccount.UserName.
 type UserName string
 
-// ChassisName is the name of a configured chassis: a namespace, or a selection of its machines.
+// ChassisName is the name of a configured [Chassis].
 type ChassisName string
 
-// AllChassis is the grant that covers every chassis and the rights that concern the whole service.
+// AllChassis grants every chassis and service-wide operations.
 const AllChassis ChassisName = "*"
 
-// Principal is the authenticated caller of a request. It is a value: a later change of the account does
-// not reach requests that are already running.
+// Principal is the authenticated caller. It is a copy, so account changes do not affect running requests.
 type Principal struct {
 	User   UserName
 	Role   Role
 	Grants Grants
-	// Session is the one that the request is part of; empty for one with a name and a password.
+	// Session is empty unless the request used a session token.
 	Session SessionID
-	// Identity is the caller's on the platform, whose rights there decide about changes to machines; nil for accounts and
-	// for users of machines.
+	// Identity is set for cluster users, whose RBAC permissions decide which VMs they may change.
 	Identity *Identity
-	// MustChangePassword allows nothing but to change the own password.
+	// MustChangePassword blocks every other operation.
 	MustChangePassword bool
 }
 
-// Owner is whom sessions, streams and records of changes belong to. To see what is the own takes no right on others', so
-// that it must not be the name alone: the user of a machine is called after one machine, also with a password that opens
-// more, or others by now.
+// Owner identifies who owns a session, stream or audit entry, and so may read it. The user name is not enough: a per-VM
+// user is named after one VM, but its password may cover more or, later, different ones.
 type Owner string
 
-// Owner of what the caller makes.
+// Owner returns the owner of what the caller creates.
 func (p *Principal) Owner() Owner {
-	if _, ofMachine := machineUserName(p.User); !ofMachine || p.Identity != nil {
+	if _, perVM := machineUserName(p.User); !perVM || p.Identity != nil {
 		return Owner(p.User)
 	}
-	const enough = 12
-	opens := sha256.Sum256([]byte(p.Grants.Key()))
-	return Owner(p.User) + "#" + Owner(hex.EncodeToString(opens[:enough]))
+	const hashLen = 12
+	hash := sha256.Sum256([]byte(p.Grants.Key()))
+	return Owner(p.User) + "#" + Owner(hex.EncodeToString(hash[:hashLen]))
 }
 
-// CanAll reports whether the caller has the privilege on the whole service, which takes the grant of all chassis.
+// CanAll reports whether the caller has the privilege and is granted all chassis.
 func (p *Principal) CanAll(privilege Privilege) bool { return p.Grants.All() && p.Role.Can(privilege) }

@@ -9,12 +9,12 @@ import (
 	"sync"
 )
 
-// ErrBusy is the answer to a source that has too many credentials waiting to be verified.
-var ErrBusy = errors.New("too many log-ins at once")
+// ErrBusy means that a client address has too many logins queued.
+var ErrBusy = errors.New("too many concurrent logins")
 
-// sourceOf is where a request comes from, as far as it matters to share something fairly: an address, or an IPv6
-// network of 64 bits, within which a client may take any address. It reads no header: these say what a client wants.
-func sourceOf(r *http.Request) netip.Addr {
+// clientAddr returns the peer's IPv4 address or IPv6 /64, within which a client can pick any address. It ignores
+// headers, which the client controls.
+func clientAddr(r *http.Request) netip.Addr {
 	from, err := netip.ParseAddrPort(r.RemoteAddr)
 	if err != nil {
 		return netip.Addr{}
@@ -23,96 +23,94 @@ func sourceOf(r *http.Request) netip.Addr {
 	if address.Is4() {
 		return address
 	}
-	const ofOneClient = 64
-	return netip.PrefixFrom(address, ofOneClient).Masked().Addr()
+	const prefixBits = 64
+	return netip.PrefixFrom(address, prefixBits).Masked().Addr()
 }
 
-// queue hands out the right to use a core for bcrypt, to one source after the other: whoever sends a flood waits for
-// itself, and everybody else for one verification of each other source at the most.
-type queue struct {
-	mu    sync.Mutex
-	free  int
-	lines map[netip.Addr][]chan struct{} // who waits, by source
-	turns []netip.Addr                   // the sources in lines, the next one first
+// fairQueue is a semaphore that serves client addresses round-robin, so that one cannot starve the others.
+type fairQueue struct {
+	mu      sync.Mutex
+	free    int
+	waiters map[netip.Addr][]chan struct{}
+	order   []netip.Addr // keys of waiters, next first
 }
 
-// longestLine bounds how many of one source wait.
-const longestLine = 64
+// maxWaiters applies per client address.
+const maxWaiters = 64
 
-func newQueue(slots int) *queue {
-	return &queue{free: slots, lines: map[netip.Addr][]chan struct{}{}}
+func newFairQueue(slots int) *fairQueue {
+	return &fairQueue{free: slots, waiters: map[netip.Addr][]chan struct{}{}}
 }
 
-// enter blocks until it is the caller's turn; leave must follow. The error is ErrBusy or that of ctx.
-func (q *queue) enter(ctx context.Context, from netip.Addr) error {
-	turn, err := q.join(from)
-	if err != nil || turn == nil {
+// acquire waits for a slot, which the caller must release. The error is ErrBusy or ctx's.
+func (q *fairQueue) acquire(ctx context.Context, from netip.Addr) error {
+	ready, err := q.enqueue(from)
+	if err != nil || ready == nil {
 		return err
 	}
 	select {
-	case <-turn:
+	case <-ready:
 		return nil
 	case <-ctx.Done():
-		if !q.withdraw(from, turn) {
-			q.leave() // the turn has come at the same moment
+		if !q.cancel(from, ready) {
+			q.release() // granted concurrently
 		}
-		return ctx.Err() //nolint:wrapcheck // the caller looks at its kind
+		return ctx.Err()
 	}
 }
 
-// join gives a channel that is closed when it is the caller's turn; nil when it is at once.
-func (q *queue) join(from netip.Addr) (chan struct{}, error) {
+// enqueue returns a channel that closes when a slot is granted, or nil if one was free.
+func (q *fairQueue) enqueue(from netip.Addr) (chan struct{}, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.free > 0 {
 		q.free--
 		return nil, nil
 	}
-	line := q.lines[from]
-	if len(line) == longestLine {
+	waiters := q.waiters[from]
+	if len(waiters) == maxWaiters {
 		return nil, ErrBusy
 	}
-	if len(line) == 0 {
-		q.turns = append(q.turns, from)
+	if len(waiters) == 0 {
+		q.order = append(q.order, from)
 	}
-	turn := make(chan struct{})
-	q.lines[from] = append(line, turn)
-	return turn, nil
+	ready := make(chan struct{})
+	q.waiters[from] = append(waiters, ready)
+	return ready, nil
 }
 
-// leave passes the right on.
-func (q *queue) leave() {
+func (q *fairQueue) release() {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if len(q.turns) == 0 {
+	if len(q.order) == 0 {
 		q.free++
 		return
 	}
-	from := q.turns[0]
-	q.turns = q.turns[1:]
-	line := q.lines[from]
-	close(line[0])
-	q.lines[from] = line[1:]
-	if len(line) == 1 {
-		delete(q.lines, from)
+	from := q.order[0]
+	q.order = q.order[1:]
+	waiters := q.waiters[from]
+	close(waiters[0])
+	q.waiters[from] = waiters[1:]
+	if len(waiters) == 1 {
+		delete(q.waiters, from)
 		return
 	}
-	q.turns = append(q.turns, from)
+	q.order = append(q.order, from)
 }
 
-// withdraw reports whether the turn had not come yet.
-func (q *queue) withdraw(from netip.Addr, turn chan struct{}) bool {
+// cancel removes a waiter. It returns false if the slot was already granted.
+func (q *fairQueue) cancel(from netip.Addr, ready chan struct{}) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	line := q.lines[from]
-	at := slices.Index(line, turn)
-	if at < 0 {
+	waiters := q.waiters[from]
+	i := slices.Index(waiters, ready)
+	if i < 0 {
 		return false
 	}
-	q.lines[from] = slices.Delete(line, at, at+1)
-	if len(line) == 1 {
-		delete(q.lines, from)
-		q.turns = slices.DeleteFunc(q.turns, func(s netip.Addr) bool { return s == from })
+	q.waiters[from] = slices.Delete(waiters, i, i+1)
+	if len(waiters) == 1 {
+		delete(q.waiters, from)
+		q.order = slices.DeleteFunc(q.order, func(s netip.Addr) bool { return s == from })
 	}
 	return true
 }

@@ -15,15 +15,15 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// slow makes every verification take 70 ms of the clock, which is what the default cost takes.
-func slow(a *Authenticator) {
-	real := a.compare
-	a.compare = func(hash, password []byte) error { time.Sleep(verification); return real(hash, password) }
+// slowDownBcrypt makes each comparison take as long as at the default cost.
+func slowDownBcrypt(a *Authenticator) {
+	compare := a.compare
+	a.compare = func(hash, password []byte) error { time.Sleep(bcryptTime); return compare(hash, password) }
 }
 
-const verification = 70 * time.Millisecond
+const bcryptTime = 70 * time.Millisecond
 
-func try(t *testing.T, a *Authenticator, from, user, password string) error {
+func loginFrom(t *testing.T, a *Authenticator, from, user, password string) error {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	r := request(t, user, password).WithContext(ctx)
@@ -32,8 +32,8 @@ func try(t *testing.T, a *Authenticator, from, user, password string) error {
 	return err
 }
 
-// A first log-in waits for the verification that runs and for one of each other source, whatever floods there are.
-func TestAFloodOfWrongPasswordsStarvesNobodyElse(t *testing.T) {
+// A login waits only for the running verification and one per other address.
+func TestPasswordFloodDoesNotStarveOthers(t *testing.T) {
 	tests := map[string]struct {
 		sources int
 		user    func(i int) string
@@ -45,15 +45,15 @@ func TestAFloodOfWrongPasswordsStarvesNobodyElse(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				a, _, _ := counted(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-				slow(a)
-				a.queue = newQueue(1)
-				ctx, end := context.WithCancel(t.Context())
+				a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
+				slowDownBcrypt(a)
+				a.queue = newFairQueue(1)
+				ctx, cancel := context.WithCancel(t.Context())
 				var group sync.WaitGroup
 				for client := range 100 {
-					group.Go(func() { // at once again and again
+					group.Go(func() {
 						for i := client; ctx.Err() == nil; i += 100 {
-							err := try(t, a, fmt.Sprintf("192.0.2.%d:1234", client%test.sources), test.user(i), fmt.Sprint("wrong", i))
+							err := loginFrom(t, a, fmt.Sprintf("192.0.2.%d:1234", client%test.sources), test.user(i), fmt.Sprint("wrong", i))
 							if errors.Is(err, ErrBusy) || err.Error() == "not authenticated: locked out" {
 								time.Sleep(10 * time.Millisecond)
 							}
@@ -61,87 +61,85 @@ func TestAFloodOfWrongPasswordsStarvesNobodyElse(t *testing.T) {
 					})
 				}
 				time.Sleep(time.Second)
-				began := time.Now()
-				err := try(t, a, "198.51.100.7:1234", "operator1", "pw-A")
-				took := time.Since(began)
-				end()
+				start := time.Now()
+				err := loginFrom(t, a, "198.51.100.7:1234", "operator1", "pw-A")
+				elapsed := time.Since(start)
+				cancel()
 				group.Wait()
 				require.NoError(t, err)
-				require.LessOrEqual(t, took, time.Duration(test.sources+2)*verification)
-				t.Log(took)
+				require.LessOrEqual(t, elapsed, time.Duration(test.sources+2)*bcryptTime)
+				t.Log(elapsed)
 			})
 		})
 	}
 }
 
-// From the flood's own address a first log-in waits for what is in line before it: little, when one account is
-// guessed at, and a bounded time otherwise.
-func TestAFloodFromTheSameAddressIsBounded(t *testing.T) {
+// A login from the flood's address waits behind it, but the lockout cuts a flood against one account short.
+func TestFloodFromSameAddressIsBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		a, compares, _ := counted(t, Options{}, directory(t,
+		a, compares, _ := newCountingAuth(t, Options{}, directory(t,
 			operator(hashed(t, "pw-A", bcrypt.MinCost)), Account{Name: "other", Password: hashed(t, "pw-A", bcrypt.MinCost), Role: ReadOnly}))
-		slow(a)
-		a.queue = newQueue(1)
+		slowDownBcrypt(a)
+		a.queue = newFairQueue(1)
 		var group sync.WaitGroup
 		for i := range 60 {
-			group.Go(func() { _ = try(t, a, "192.0.2.1:1", "operator1", fmt.Sprint("wrong", i)) })
+			group.Go(func() { _ = loginFrom(t, a, "192.0.2.1:1", "operator1", fmt.Sprint("wrong", i)) })
 		}
 		synctest.Wait()
-		began := time.Now()
-		require.NoError(t, try(t, a, "192.0.2.1:1", "other", "pw-A"))
-		require.LessOrEqual(t, time.Since(began), (LockoutThreshold+1)*verification)
+		start := time.Now()
+		require.NoError(t, loginFrom(t, a, "192.0.2.1:1", "other", "pw-A"))
+		require.LessOrEqual(t, time.Since(start), (LockoutThreshold+1)*bcryptTime)
 		require.EqualValues(t, LockoutThreshold+1, compares.Load())
 		group.Wait()
 	})
 }
 
-func TestALineIsBounded(t *testing.T) {
+func TestWaitersPerAddressAreBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		q := newQueue(0)
+		q := newFairQueue(0)
 		a, b := netip.MustParseAddr("192.0.2.1"), netip.MustParseAddr("192.0.2.2")
-		ctx, leave := context.WithCancel(t.Context())
+		ctx, cancel := context.WithCancel(t.Context())
 		var group sync.WaitGroup
-		for range longestLine {
-			group.Go(func() { _ = q.enter(ctx, a) })
+		for range maxWaiters {
+			group.Go(func() { _ = q.acquire(ctx, a) })
 		}
 		synctest.Wait()
-		require.ErrorIs(t, q.enter(ctx, a), ErrBusy)
+		require.ErrorIs(t, q.acquire(ctx, a), ErrBusy)
 		var entered bool
-		group.Go(func() { entered = q.enter(t.Context(), b) == nil })
+		group.Go(func() { entered = q.acquire(t.Context(), b) == nil })
 		synctest.Wait()
-		q.leave() // the first of a
-		q.leave() // then b
+		q.release() // the first of a
+		q.release() // then b
 		synctest.Wait()
 		require.True(t, entered)
-		leave()
+		cancel()
 		group.Wait()
-		require.Empty(t, q.lines)
-		require.Empty(t, q.turns)
+		require.Empty(t, q.waiters)
+		require.Empty(t, q.order)
 		require.Zero(t, q.free)
 	})
 }
 
-// Whoever leaves while waiting takes nothing along: all slots are free again afterwards.
-func TestTheQueueLosesNoSlot(t *testing.T) {
-	q := newQueue(3)
+func TestCanceledWaitersLeakNoSlots(t *testing.T) {
+	q := newFairQueue(3)
 	var group sync.WaitGroup
 	for i := range 200 {
 		group.Go(func() {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Duration(i%7)*50*time.Microsecond)
 			defer cancel()
-			if err := q.enter(ctx, netip.AddrFrom4([4]byte{192, 0, 2, byte(i % 5)})); err == nil {
+			if err := q.acquire(ctx, netip.AddrFrom4([4]byte{192, 0, 2, byte(i % 5)})); err == nil {
 				runtime.Gosched()
-				q.leave()
+				q.release()
 			}
 		})
 	}
 	group.Wait()
 	require.Equal(t, 3, q.free)
-	require.Empty(t, q.lines)
-	require.Empty(t, q.turns)
+	require.Empty(t, q.waiters)
+	require.Empty(t, q.order)
 }
 
-func TestSourcesOfRequests(t *testing.T) {
+func TestClientAddr(t *testing.T) {
 	tests := map[string]struct{ remote, want string }{
 		"IPv4":                   {"192.0.2.1:1234", "192.0.2.1"},
 		"IPv4 in IPv6":           {"[::ffff:192.0.2.1]:1234", "192.0.2.1"},
@@ -155,7 +153,7 @@ func TestSourcesOfRequests(t *testing.T) {
 			r := request(t, "", "")
 			r.RemoteAddr = test.remote
 			r.Header.Set("X-Forwarded-For", "198.51.100.1")
-			require.Equal(t, test.want, sourceOf(r).String())
+			require.Equal(t, test.want, clientAddr(r).String())
 		})
 	}
 }

@@ -12,7 +12,7 @@ const (
 	ReadOnly      Role = "ReadOnly"
 )
 
-// Privilege is one of the standard privileges that DSP0266 assigns to roles and asks of operations.
+// Privilege is a standard Redfish privilege.
 type Privilege string
 
 // The privileges that DSP0266 defines.
@@ -31,10 +31,10 @@ var rolePrivileges = map[Role][]Privilege{
 	ReadOnly:      {Login, ConfigureSelf},
 }
 
-// Roles are the standard ones.
+// Roles lists the standard roles.
 var Roles = []Role{Administrator, Operator, ReadOnly}
 
-// Privileges are what DSP0266 assigns to the role. They must not be changed.
+// Privileges returns the role's privileges. Do not modify them.
 func (r Role) Privileges() []Privilege { return rolePrivileges[r] }
 
 // Valid reports whether r is one of the standard roles.

@@ -13,23 +13,23 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// inBackground runs what keeps sessions until the function that it returns has stopped it.
-func inBackground(t *testing.T, s *Sessions) func() {
+// startSessions starts s.Run and returns a function that stops it.
+func startSessions(t *testing.T, s *Sessions) func() {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
-	var running sync.WaitGroup
-	running.Go(func() { s.Run(ctx) })
+	var wg sync.WaitGroup
+	wg.Go(func() { s.Run(ctx) })
 	return func() {
 		stop()
-		running.Wait()
+		wg.Wait()
 	}
 }
 
 func TestIdleSessionsEndAndUsedOnesDoNot(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &shared{}
-		a := replicaOf(t, s, 0)
-		defer inBackground(t, a.sessions)()
+		s := &sharedStore{}
+		a := newReplica(t, s, 0)
+		defer startSessions(t, a.sessions)()
 		require.NoError(t, a.sessions.SetTimeout(t.Context(), time.Minute))
 		idle, used := logIn(t, a), logIn(t, a)
 		for range 4 {
@@ -44,47 +44,46 @@ func TestIdleSessionsEndAndUsedOnesDoNot(t *testing.T) {
 		require.Len(t, a.sessions.List(), 1)
 		time.Sleep(time.Minute)
 		synctest.Wait()
-		require.Len(t, s.kept(), 1, "what has ended is removed in time, without being asked for")
+		require.Len(t, s.stored(), 1, "expired sessions are deleted in the background")
 		time.Sleep(time.Minute)
 		synctest.Wait()
-		require.Empty(t, s.kept())
+		require.Empty(t, s.stored())
 		require.Empty(t, a.sessions.index.Load().byToken)
-		before := s.count()
+		before := s.writeCount()
 		time.Sleep(time.Hour)
-		require.Equal(t, before, s.count(), "nothing is written when nothing happens")
+		require.Equal(t, before, s.writeCount(), "nothing is written when nothing happens")
 	})
 }
 
-// Sessions of a user that the configuration has no more are not shown, and removed before they end by themselves.
+// They are hidden immediately and deleted before they expire.
 func TestSessionsOfRemovedUsersAreRemoved(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &shared{}
-		a := replicaOf(t, s, 0)
-		defer inBackground(t, a.sessions)()
+		s := &sharedStore{}
+		a := newReplica(t, s, 0)
+		defer startSessions(t, a.sessions)()
 		opened := logIn(t, a)
 		a.SetDirectory(directory(t))
 		require.Empty(t, a.sessions.List())
 		_, found := a.sessions.Find(opened.Session.ID)
 		require.False(t, found)
-		require.Len(t, s.kept(), 1)
+		require.Len(t, s.stored(), 1)
 		time.Sleep(DefaultSessionTimeout / writesPerTimeout)
 		synctest.Wait()
-		require.Empty(t, s.kept())
+		require.Empty(t, s.stored())
 	})
 }
 
-// However often sessions are used, that is written at most four times within the timeout, for all together; and a
-// replica that started later knows it.
-func TestLastUseIsWrittenSeldom(t *testing.T) {
+// All sessions share at most four writes per timeout, and a new replica sees the result.
+func TestLastUseWritesAreBatched(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &shared{}
-		a := replicaOf(t, s, 0)
-		defer inBackground(t, a.sessions)()
+		s := &sharedStore{}
+		a := newReplica(t, s, 0)
+		defer startSessions(t, a.sessions)()
 		var all []Opened
 		for range 5 {
 			all = append(all, logIn(t, a))
 		}
-		before := s.count()
+		before := s.writeCount()
 		for range 180 {
 			time.Sleep(10*time.Second - time.Millisecond)
 			for _, opened := range all {
@@ -93,46 +92,46 @@ func TestLastUseIsWrittenSeldom(t *testing.T) {
 			}
 		}
 		synctest.Wait()
-		require.Equal(t, before+writesPerTimeout-1, s.count(), "the fourth is due in a moment")
+		require.Equal(t, before+writesPerTimeout-1, s.writeCount(), "the fourth is due in a moment")
 		time.Sleep(20 * time.Minute)
 		synctest.Wait()
-		require.Equal(t, before+writesPerTimeout, s.count(), "and no more when nothing is used")
-		later := replicaOf(t, s, 0)
+		require.Equal(t, before+writesPerTimeout, s.writeCount(), "and no more when nothing is used")
+		later := newReplica(t, s, 0)
 		_, err := later.Authenticate(withToken(t, all[0].Token))
 		require.NoError(t, err)
 		require.Len(t, later.sessions.List(), len(all))
 	})
 }
 
-func TestAFailingStoreLosesNoUse(t *testing.T) {
+func TestLastUseWriteIsRetried(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &shared{}
+		s := &sharedStore{}
 		var failures []error
 		sessions := NewSessions(SessionOptions{Store: s.replica(), OnError: func(err error) { failures = append(failures, err) }})
 		a, err := NewAuthenticator(Options{Sessions: sessions})
 		require.NoError(t, err)
 		a.SetDirectory(directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-		defer inBackground(t, sessions)()
+		defer startSessions(t, sessions)()
 		opened := logIn(t, a)
 		time.Sleep(time.Minute)
 		_, err = a.Authenticate(withToken(t, opened.Token))
 		require.NoError(t, err)
-		away := errors.New("away")
-		s.fail(away)
+		errStore := errors.New("unavailable")
+		s.setError(errStore)
 		_, err = a.LogIn(request(t, "", ""), "operator1", "pw-A")
-		require.ErrorIs(t, err, away)
+		require.ErrorIs(t, err, errStore)
 		time.Sleep(10 * time.Minute)
 		synctest.Wait()
 		require.Len(t, failures, 1)
-		s.fail(nil)
+		s.setError(nil)
 		time.Sleep(10 * time.Minute)
 		synctest.Wait()
-		require.Equal(t, opened.Session.Used.Add(time.Minute).Unix(), s.kept()[opened.Session.ID].Used.Unix())
+		require.Equal(t, opened.Session.Used.Add(time.Minute).Unix(), s.stored()[opened.Session.ID].Used.Unix())
 	})
 }
 
-// Hundreds of sessions of one user push out their own kind, the longest idle first, and nobody else's.
-func TestSessionsOfAUserAreBounded(t *testing.T) { // AUTH-07
+// The user's longest idle sessions are evicted, and nobody else's.
+func TestSessionLimitPerUser(t *testing.T) {
 	hash := hashed(t, "pw-A", bcrypt.MinCost)
 	now := time.Unix(1_700_000_000, 0)
 	clock := func() time.Time { return now }
@@ -149,7 +148,7 @@ func TestSessionsOfAUserAreBounded(t *testing.T) { // AUTH-07
 		require.NoError(t, err)
 		logIn(t, a)
 	}
-	require.Len(t, sessions.List(), sessionsPerUser+1)
+	require.Len(t, sessions.List(), maxSessionsPerUser+1)
 	for name, token := range map[string]string{"another user's": other.Token, "the one in use": busy.Token} {
 		_, err = a.Authenticate(withToken(t, token))
 		require.NoError(t, err, name)
@@ -160,10 +159,10 @@ func TestSessionsOfAUserAreBounded(t *testing.T) { // AUTH-07
 	require.NoError(t, err)
 }
 
-func TestAllSessionsTogetherAreBounded(t *testing.T) {
+func TestTotalSessionLimit(t *testing.T) {
 	sessions := NewSessions(SessionOptions{})
 	state := SessionState{Sessions: map[SessionID]Session{}}
-	for i := range sessionsInAll {
+	for i := range maxSessions {
 		id := SessionID(fmt.Sprint(i))
 		state.Sessions[id] = Session{ID: id, User: UserName(fmt.Sprint("user", i%100)), Used: time.Now()}
 	}
@@ -171,23 +170,23 @@ func TestAllSessionsTogetherAreBounded(t *testing.T) {
 	account := operator(plain(t, "pw-A"))
 	_, opened, err := sessions.Open(t.Context(), Opener{account.Name, Owner(account.Name), []Password{account.Password}, "192.0.2.1"})
 	require.NoError(t, err)
-	require.Len(t, sessions.List(), sessionsInAll)
+	require.Len(t, sessions.List(), maxSessions)
 	_, found := sessions.Find(opened.ID)
 	require.True(t, found)
 }
 
-func TestAllSessionsOfAUserCanBeEnded(t *testing.T) {
-	s := &shared{}
+func TestCloseAllClosesOneUsersSessions(t *testing.T) {
+	s := &sharedStore{}
 	sessions := NewSessions(SessionOptions{Store: s.replica()})
 	one, two := operator(plain(t, "pw-A")), Account{Name: "other", Password: plain(t, "pw-A"), Role: ReadOnly}
 	for _, account := range []*Account{&one, &one, &two} {
 		_, _, err := sessions.Open(t.Context(), Opener{account.Name, Owner(account.Name), []Password{account.Password}, ""})
 		require.NoError(t, err)
 	}
-	before := s.count()
+	before := s.writeCount()
 	require.NoError(t, sessions.CloseAll(t.Context(), "operator1"))
 	require.NoError(t, sessions.CloseAll(t.Context(), "operator1"))
-	require.Equal(t, before+1, s.count())
+	require.Equal(t, before+1, s.writeCount())
 	left := sessions.List()
 	require.Len(t, left, 1)
 	require.Equal(t, UserName("other"), left[0].User)

@@ -12,7 +12,6 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// withToken is a request of a session.
 func withToken(t testing.TB, token string) *http.Request {
 	r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/redfish/v1/Systems", nil)
 	r.Header.Set("X-Auth-Token", token)
@@ -27,8 +26,8 @@ func logIn(t testing.TB, a *Authenticator) Opened {
 	return opened
 }
 
-// shared is a store that several replicas use; its reports come late by lag.
-type shared struct {
+// sharedStore is a session store for several replicas.
+type sharedStore struct {
 	mu      sync.Mutex
 	lag     time.Duration
 	state   SessionState
@@ -37,13 +36,13 @@ type shared struct {
 	err     error
 }
 
-// replica is the store as one replica sees it: its own writes at once, those of others late.
+// replica sees its own writes immediately and those of others after lag.
 type replica struct {
-	*shared
+	*sharedStore
 	own int
 }
 
-func (s *shared) replica() *replica { return &replica{shared: s} }
+func (s *sharedStore) replica() *replica { return &replica{sharedStore: s} }
 
 func (r *replica) OnChange(report func(SessionState)) {
 	r.mu.Lock()
@@ -60,7 +59,7 @@ func (r *replica) Change(_ context.Context, edit func(*SessionState)) error {
 		return r.err
 	}
 	r.writes++
-	r.state = r.state.edited(edit)
+	r.state = r.state.withEdit(edit)
 	for id, session := range r.state.Sessions {
 		session.Used = session.Used.Truncate(time.Second)
 		r.state.Sessions[id] = session
@@ -75,21 +74,19 @@ func (r *replica) Change(_ context.Context, edit func(*SessionState)) error {
 	return nil
 }
 
-// kept is what has been written.
-func (s *shared) kept() map[SessionID]Session {
+func (s *sharedStore) stored() map[SessionID]Session {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.state.Sessions
 }
 
-// fail makes all writes fail, or none.
-func (s *shared) fail(err error) {
+func (s *sharedStore) setError(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.err = err
 }
 
-func (s *shared) count() int {
+func (s *sharedStore) writeCount() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.writes
@@ -101,8 +98,7 @@ var hashOfA = sync.OnceValue(func() Password {
 	return Password{hash: string(hash), cost: bcrypt.MinCost}
 })
 
-// replicaOf is an authenticator on the shared store.
-func replicaOf(t testing.TB, s *shared, lag time.Duration) *Authenticator {
+func newReplica(t testing.TB, s *sharedStore, lag time.Duration) *Authenticator {
 	a, err := NewAuthenticator(Options{Sessions: NewSessions(SessionOptions{Store: s.replica(), Lag: lag})})
 	require.NoError(t, err)
 	a.SetDirectory(directory(t, operator(hashOfA())))

@@ -7,11 +7,11 @@ import (
 	"net/http"
 )
 
-// tokenLength is that of 32 bytes in base64url without padding.
+// tokenLength is 32 bytes in unpadded base64url.
 const tokenLength = 43
 
-// presentToken finds the token of a session. One that is empty, or is there twice, is a token too: a wrong one.
-func presentToken(h http.Header) (string, bool) {
+// extractToken returns the session token. An empty or repeated header counts as an invalid token.
+func extractToken(h http.Header) (string, bool) {
 	values, ok := h["X-Auth-Token"]
 	if len(values) != 1 {
 		return "", ok
@@ -19,14 +19,14 @@ func presentToken(h http.Header) (string, bool) {
 	return values[0], true
 }
 
-// verifyToken answers from the open sessions. The rights are those that the account has now.
+// verifyToken returns the session's principal with the account's current role and grants.
 func (a *Authenticator) verifyToken(r *http.Request, token string) (Principal, error) {
 	if len(token) != tokenLength {
 		return Principal{}, ErrUnauthenticated
 	}
 	var text [tokenLength]byte
 	copy(text[:], token)
-	l := a.sessions.of(r.Context(), sha256.Sum256(text[:]))
+	l := a.sessions.findByToken(r.Context(), sha256.Sum256(text[:]))
 	if l == nil {
 		return Principal{}, ErrUnauthenticated
 	}
@@ -34,20 +34,19 @@ func (a *Authenticator) verifyToken(r *http.Request, token string) (Principal, e
 		return a.verifyMachineToken(r.Context(), l, name, token)
 	}
 	account, known := a.directory.Load().accounts[l.User]
-	if !known || !account.usable() || !l.proved(&account.Password) && !l.prove(token, account.Password) {
+	if !known || !account.isEnabled() || !l.isVerified(&account.Password) && !l.verify(token, account.Password) {
 		return Principal{}, ErrUnauthenticated
 	}
 	l.used.Store(a.now().UnixNano())
-	who := account.principal()
-	who.Session = l.ID
-	return who, nil
+	principal := account.principal()
+	principal.Session = l.ID
+	return principal, nil
 }
 
-// verifyMachineToken answers for a session of a user of machines. It opens those of which the passwords that opened it
-// are valid now.
+// verifyMachineToken grants a per-VM user's session the VMs on which its passwords are still valid.
 func (a *Authenticator) verifyMachineToken(ctx context.Context, l *liveSession, name UserName, token string) (Principal, error) {
 	for range maxRenewals {
-		proof := l.machines(token, a.machines.Load().users[name])
+		proof := l.machineProof(token, a.machines.Load().users[name])
 		if proof == nil {
 			return Principal{}, ErrUnauthenticated
 		}
@@ -59,23 +58,23 @@ func (a *Authenticator) verifyMachineToken(ctx context.Context, l *liveSession, 
 			continue
 		}
 		l.used.Store(a.now().UnixNano())
-		who := proof.who
-		who.User, who.Session = l.User, l.ID
-		return who, nil
+		principal := proof.principal
+		principal.User, principal.Session = l.User, l.ID
+		return principal, nil
 	}
 	return Principal{}, ErrBusy
 }
 
-// Opened is a session that was opened just now.
+// Opened is the result of a login.
 type Opened struct {
 	Session Session
-	// Token is for the client alone.
+	// Token must go only to the client.
 	Token string
-	// Who has logged in.
+	// Who is the user that logged in.
 	Who Principal
 }
 
-// LogIn verifies a name and a password as if they came by Basic, with the same errors, and opens a session.
+// LogIn verifies credentials like Basic authentication, with the same errors, and creates a session.
 func (a *Authenticator) LogIn(r *http.Request, name, password string) (Opened, error) {
 	header := basicPrefix + base64.StdEncoding.EncodeToString([]byte(name+":"+password))
 	if len(header) > maxBasicHeader {
@@ -85,19 +84,19 @@ func (a *Authenticator) LogIn(r *http.Request, name, password string) (Opened, e
 	if err != nil {
 		return Opened{}, err
 	}
-	return a.open(r.Context(), &v, sourceOf(r).String())
+	return a.openSession(r.Context(), &v, clientAddr(r).String())
 }
 
-func (a *Authenticator) open(ctx context.Context, v *verdict, from string) (Opened, error) {
-	who := v.principal()
+func (a *Authenticator) openSession(ctx context.Context, v *loginResult, from string) (Opened, error) {
+	principal := v.principal()
 	passwords := []Password{v.account.Password}
 	if v.proof != nil {
-		passwords = v.proof.proven
+		passwords = v.proof.matched
 	}
-	token, session, err := a.sessions.Open(ctx, Opener{who.User, who.Owner(), passwords, from})
+	token, session, err := a.sessions.Open(ctx, Opener{principal.User, principal.Owner(), passwords, from})
 	if err != nil {
 		return Opened{}, err
 	}
-	who.Session = session.ID
-	return Opened{Session: session, Token: token, Who: who}, nil
+	principal.Session = session.ID
+	return Opened{Session: session, Token: token, Who: principal}, nil
 }

@@ -1,4 +1,4 @@
-package auth
+package tlscert
 
 import (
 	"context"
@@ -50,7 +50,7 @@ func (s *memoryStore) Load(context.Context) (Material, error) {
 	return Material{Pair: *s.pair, Pending: s.pending}, nil
 }
 
-// set puts the store into a state from outside.
+// set simulates an external change.
 func (s *memoryStore) set(pair *Pair, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -81,11 +81,11 @@ func (s *memoryStore) Change(_ context.Context, edit func(*Material) error) erro
 	return nil
 }
 
-func TestGeneratedCertificateIsForItsNamesAndLastsTenYears(t *testing.T) {
+func TestGeneratedCertificateNamesAndValidity(t *testing.T) {
 	now := time.Now()
 	c, err := GeneratedCertificates(t.Context(), &memoryStore{}, testNames, CertificateOptions{Now: func() time.Time { return now }})
 	require.NoError(t, err)
-	leaf := served(t, c)
+	leaf := servedLeaf(t, c)
 	require.Equal(t, elliptic.P256(), leaf.PublicKey.(*ecdsa.PublicKey).Curve)
 	roots := x509.NewCertPool()
 	roots.AddCert(leaf)
@@ -98,28 +98,28 @@ func TestGeneratedCertificateIsForItsNamesAndLastsTenYears(t *testing.T) {
 	_, err = leaf.Verify(x509.VerifyOptions{Roots: roots, DNSName: "other.example.test", CurrentTime: now})
 	require.Error(t, err)
 	_, err = GeneratedCertificates(t.Context(), &memoryStore{}, Names{}, CertificateOptions{})
-	require.ErrorContains(t, err, "no names are given")
+	require.ErrorContains(t, err, "no DNS names or IPs")
 }
 
 func TestReplicasAgreeOnOnePair(t *testing.T) {
 	other := newPair(t)
 	stores := map[string]*memoryStore{
-		"stored before":           {pair: &other},
-		"another one was earlier": {raced: &other},
+		"already stored":                {pair: &other},
+		"another replica wins the race": {raced: &other},
 	}
 	for name, store := range stores {
 		t.Run(name, func(t *testing.T) {
 			c, err := GeneratedCertificates(t.Context(), store, testNames, CertificateOptions{})
 			require.NoError(t, err)
-			require.Equal(t, leafOf(t, other), served(t, c))
+			require.Equal(t, parseLeaf(t, other), servedLeaf(t, c))
 			require.Zero(t, store.saves)
 		})
 	}
 }
 
-func TestOnlyOurOwnPairIsRenewed(t *testing.T) {
+func TestOnlyGeneratedPairIsRenewed(t *testing.T) {
 	ours := newPair(t)
-	end := leafOf(t, ours).NotAfter
+	end := parseLeaf(t, ours).NotAfter
 	foreign, key := pki.SelfSigned(t, &x509.Certificate{
 		Subject: pkix.Name{Organization: []string{"Example"}}, DNSNames: []string{"bmc.example.test"}, NotBefore: end.AddDate(-1, 0, 0), NotAfter: end,
 	})
@@ -128,75 +128,75 @@ func TestOnlyOurOwnPairIsRenewed(t *testing.T) {
 		now     time.Time
 		renewed bool
 	}{
-		"ours, life left":    {ours, end.Add(-renewBefore - time.Hour), false},
-		"ours, near its end": {ours, end.Add(-renewBefore + time.Hour), true},
-		"foreign, ended":     {Pair{foreign, key}, end.AddDate(1, 0, 0), false},
+		"generated, valid":    {ours, end.Add(-renewBefore - time.Hour), false},
+		"generated, expiring": {ours, end.Add(-renewBefore + time.Hour), true},
+		"external, expired":   {Pair{foreign, key}, end.AddDate(1, 0, 0), false},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			store := &memoryStore{pair: &test.pair}
 			c, err := GeneratedCertificates(t.Context(), store, testNames, CertificateOptions{Now: func() time.Time { return test.now }})
 			require.NoError(t, err)
-			require.Equal(t, leafOf(t, *store.pair), served(t, c))
-			require.Equal(t, test.renewed, !leafOf(t, test.pair).Equal(served(t, c)))
+			require.Equal(t, parseLeaf(t, *store.pair), servedLeaf(t, c))
+			require.Equal(t, test.renewed, !parseLeaf(t, test.pair).Equal(servedLeaf(t, c)))
 		})
 	}
 }
 
-func TestStoreTroubleKeepsThePairInUse(t *testing.T) {
+func TestStoreErrorKeepsCurrentPair(t *testing.T) {
 	store := &memoryStore{}
-	running(t, func(o CertificateOptions) *Certificates {
+	withReloader(t, func(o CertificateOptions) *Certificates {
 		c, err := GeneratedCertificates(t.Context(), store, testNames, o)
 		require.NoError(t, err)
 		return c
-	}, func(c *Certificates, settle func() []error) {
-		before := served(t, c)
+	}, func(c *Certificates, tick func() []error) {
+		before := servedLeaf(t, c)
 		store.set(nil, errors.New("forbidden"))
-		require.Len(t, settle(), 1)
-		require.Empty(t, settle(), "reported once")
-		require.Equal(t, before, served(t, c))
+		require.Len(t, tick(), 1)
+		require.Empty(t, tick(), "reported once")
+		require.Equal(t, before, servedLeaf(t, c))
 
-		store.set(nil, nil) // removed by a person, to get a new one
-		require.Equal(t, []error{nil}, settle())
-		require.NotEqual(t, before, served(t, c))
+		store.set(nil, nil) // deleted to force a new one
+		require.Equal(t, []error{nil}, tick())
+		require.NotEqual(t, before, servedLeaf(t, c))
 	})
 }
 
 func TestUnusableStoredPairIsLeftAlone(t *testing.T) {
 	store := &memoryStore{pair: &Pair{Certificate: []byte("x"), Key: []byte("y")}}
 	_, err := GeneratedCertificates(t.Context(), store, testNames, CertificateOptions{})
-	require.ErrorContains(t, err, "use the key pair")
+	require.ErrorContains(t, err, "invalid TLS key pair")
 	require.Zero(t, store.saves)
 }
 
-// keep stores the pair if there is none, and returns what is stored then.
-func keep(t *testing.T, store PairStore, pair Pair) Material {
-	var kept Material
+// storeIfEmpty returns the store's content afterwards.
+func storeIfEmpty(t *testing.T, store PairStore, pair Pair) Material {
+	var result Material
 	err := store.Change(t.Context(), func(m *Material) error {
 		if m.Key == nil {
 			m.Pair = pair
 		}
-		kept = *m
+		result = *m
 		return nil
 	})
 	if err != nil {
 		t.Error(err)
 	}
-	return kept
+	return result
 }
 
-func TestPairFile(t *testing.T) {
+func TestFilePairStore(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "state", "tls.pem")
 	store, ctx := NewFilePairStore(path), t.Context()
 	_, err := store.Load(ctx)
 	require.ErrorIs(t, err, ErrNoPair)
 
 	first, second := newPair(t), newPair(t)
-	require.Equal(t, first, keep(t, store, first).Pair)
-	require.Equal(t, first, keep(t, store, second).Pair, "the first one stays")
-	refused := errors.New("refused")
-	require.ErrorIs(t, store.Change(ctx, func(m *Material) error { m.Pair = second; return refused }), refused)
-	require.Equal(t, first, keep(t, store, second).Pair, "an error changes nothing")
+	require.Equal(t, first, storeIfEmpty(t, store, first).Pair)
+	require.Equal(t, first, storeIfEmpty(t, store, second).Pair, "the first one stays")
+	errEdit := errors.New("refused")
+	require.ErrorIs(t, store.Change(ctx, func(m *Material) error { m.Pair = second; return errEdit }), errEdit)
+	require.Equal(t, first, storeIfEmpty(t, store, second).Pair, "an error changes nothing")
 	whole := Material{Pair: second, Pending: joinKeys([][]byte{first.Key, newPair(t).Key})}
 	require.NoError(t, store.Change(ctx, func(m *Material) error { *m = whole; return nil }))
 	loaded, err := store.Load(ctx)
@@ -216,30 +216,30 @@ func TestProcessesThatStartTogetherShareThePairFile(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "tls.pem")
 		var processes sync.WaitGroup
 		begin := make(chan struct{})
-		kept := make([]Material, 8)
-		for i := range kept {
-			own := newPair(t)
+		result := make([]Material, 8)
+		for i := range result {
+			pair := newPair(t)
 			processes.Go(func() {
 				<-begin
-				kept[i] = keep(t, NewFilePairStore(path), own)
+				result[i] = storeIfEmpty(t, NewFilePairStore(path), pair)
 			})
 		}
 		close(begin)
 		processes.Wait()
 		stored, err := NewFilePairStore(path).Load(t.Context())
 		require.NoError(t, err)
-		for _, m := range kept {
+		for _, m := range result {
 			require.Equal(t, stored, m)
 		}
 	}
 }
 
-// Where nothing can be stored a pair lives in memory, and the one in use stays when the right to its store is lost.
-func TestWithoutAStoreThePairLivesInMemory(t *testing.T) {
+// The current key pair also survives losing access to the store.
+func TestPairStaysInMemoryWithoutStore(t *testing.T) {
 	store := &memoryStore{err: ErrNoPairStore}
 	c, err := GeneratedCertificates(t.Context(), store, testNames, CertificateOptions{})
 	require.NoError(t, err)
-	before := served(t, c)
+	before := servedLeaf(t, c)
 	for _, state := range []struct {
 		pair *Pair
 		err  error
@@ -248,7 +248,7 @@ func TestWithoutAStoreThePairLivesInMemory(t *testing.T) {
 		changed, err := c.refresh(t.Context())
 		require.NoError(t, err)
 		require.False(t, changed)
-		require.Equal(t, before, served(t, c))
+		require.Equal(t, before, servedLeaf(t, c))
 	}
 	_, err = c.Request(t.Context(), &x509.CertificateRequest{}, KeyP256)
 	require.ErrorIs(t, err, ErrNoPairStore)
@@ -261,5 +261,5 @@ func TestWithoutAStoreThePairLivesInMemory(t *testing.T) {
 	changed, err := c.refresh(t.Context())
 	require.NoError(t, err)
 	require.False(t, changed)
-	require.Equal(t, leafOf(t, stored), served(t, c))
+	require.Equal(t, parseLeaf(t, stored), servedLeaf(t, c))
 }

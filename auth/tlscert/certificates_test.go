@@ -1,4 +1,4 @@
-package auth
+package tlscert
 
 import (
 	"context"
@@ -22,20 +22,20 @@ func newPair(t *testing.T) Pair {
 	return pair
 }
 
-func served(t *testing.T, c *Certificates) *x509.Certificate {
+func servedLeaf(t *testing.T, c *Certificates) *x509.Certificate {
 	certificate, err := c.GetCertificate(nil)
 	require.NoError(t, err)
 	return certificate.Leaf
 }
 
-func leafOf(t *testing.T, p Pair) *x509.Certificate {
+func parseLeaf(t *testing.T, p Pair) *x509.Certificate {
 	parsed, err := tls.X509KeyPair(p.Certificate, p.Key)
 	require.NoError(t, err)
 	return parsed.Leaf
 }
 
-// running starts Run in fake time; settle waits until a change has been noticed and returns what was reported.
-func running(t *testing.T, start func(CertificateOptions) *Certificates, steps func(c *Certificates, settle func() []error)) {
+// withReloader starts Run in fake time. tick waits one interval and returns what OnReload received.
+func withReloader(t *testing.T, start func(CertificateOptions) *Certificates, steps func(c *Certificates, tick func() []error)) {
 	synctest.Test(t, func(t *testing.T) {
 		reported := make(chan error, 16)
 		c := start(CertificateOptions{OnReload: func(err error) { reported <- err }})
@@ -56,7 +56,7 @@ func running(t *testing.T, start func(CertificateOptions) *Certificates, steps f
 	})
 }
 
-func TestFilesAreFollowedAndBrokenOnesIgnored(t *testing.T) {
+func TestFilesAreReloadedUnlessInvalid(t *testing.T) {
 	dir := t.TempDir()
 	certFile, keyFile := filepath.Join(dir, "tls.crt"), filepath.Join(dir, "tls.key")
 	write := func(certificate, key []byte) {
@@ -65,13 +65,13 @@ func TestFilesAreFollowedAndBrokenOnesIgnored(t *testing.T) {
 	}
 	first, second := newPair(t), newPair(t)
 	write(first.Certificate, first.Key)
-	running(t, func(o CertificateOptions) *Certificates {
+	withReloader(t, func(o CertificateOptions) *Certificates {
 		c, err := FileCertificates(t.Context(), certFile, keyFile, o)
 		require.NoError(t, err)
 		return c
-	}, func(c *Certificates, settle func() []error) {
-		require.Empty(t, settle())
-		require.Equal(t, leafOf(t, first), served(t, c))
+	}, func(c *Certificates, tick func() []error) {
+		require.Empty(t, tick())
+		require.Equal(t, parseLeaf(t, first), servedLeaf(t, c))
 
 		broken := map[string]func(){
 			"new certificate, old key": func() { write(second.Certificate, first.Key) },
@@ -81,22 +81,22 @@ func TestFilesAreFollowedAndBrokenOnesIgnored(t *testing.T) {
 		}
 		for name, breakPair := range broken {
 			breakPair()
-			errs := settle()
+			errs := tick()
 			require.Len(t, errs, 1, name)
 			require.Error(t, errs[0], name)
-			require.Empty(t, settle(), "%s: reported once", name)
-			require.Equal(t, leafOf(t, first), served(t, c), name)
+			require.Empty(t, tick(), "%s: reported once", name)
+			require.Equal(t, parseLeaf(t, first), servedLeaf(t, c), name)
 			write(first.Certificate, first.Key)
-			require.Empty(t, settle(), "%s: the old pair again is no change", name)
+			require.Empty(t, tick(), "%s: restoring the key pair is not a change", name)
 		}
 
 		write(second.Certificate, second.Key)
-		require.Equal(t, []error{nil}, settle())
-		require.Equal(t, leafOf(t, second), served(t, c))
+		require.Equal(t, []error{nil}, tick())
+		require.Equal(t, parseLeaf(t, second), servedLeaf(t, c))
 	})
 }
 
-func TestSymlinkSwapOfTheKubeletIsFollowed(t *testing.T) {
+func TestKubeletSymlinkSwapIsReloaded(t *testing.T) {
 	dir := t.TempDir()
 	publish := func(version string, p Pair) {
 		require.NoError(t, os.Mkdir(filepath.Join(dir, version), 0o700))
@@ -110,14 +110,14 @@ func TestSymlinkSwapOfTheKubeletIsFollowed(t *testing.T) {
 	for _, name := range []string{"tls.crt", "tls.key"} {
 		require.NoError(t, os.Symlink(filepath.Join("..data", name), filepath.Join(dir, name)))
 	}
-	running(t, func(o CertificateOptions) *Certificates {
+	withReloader(t, func(o CertificateOptions) *Certificates {
 		c, err := FileCertificates(t.Context(), filepath.Join(dir, "tls.crt"), filepath.Join(dir, "tls.key"), o)
 		require.NoError(t, err)
 		return c
-	}, func(c *Certificates, settle func() []error) {
+	}, func(c *Certificates, tick func() []error) {
 		publish("..v2", second)
-		require.Equal(t, []error{nil}, settle())
-		require.Equal(t, leafOf(t, second), served(t, c))
+		require.Equal(t, []error{nil}, tick())
+		require.Equal(t, parseLeaf(t, second), servedLeaf(t, c))
 	})
 }
 
@@ -125,31 +125,31 @@ func TestMissingFilesAtStartAreAnError(t *testing.T) {
 	missing := filepath.Join(t.TempDir(), "tls.crt")
 	_, err := FileCertificates(t.Context(), missing, missing, CertificateOptions{})
 	require.ErrorIs(t, err, os.ErrNotExist)
-	require.ErrorContains(t, err, "read the certificate")
+	require.ErrorContains(t, err, "failed to read TLS certificate")
 }
 
-func TestNewConnectionsGetTheNewCertificateAndOldOnesLiveOn(t *testing.T) {
+func TestRotationAffectsOnlyNewConnections(t *testing.T) {
 	for _, host := range []string{"127.0.0.1", "::1"} {
 		t.Run(host, func(t *testing.T) {
 			store := &memoryStore{}
 			c, err := GeneratedCertificates(t.Context(), store, testNames, CertificateOptions{})
 			require.NoError(t, err)
 			url := serveTLS(t, c.TLSConfig(), host)
-			old := clientTrusting(t, served(t, c))
-			before := fetch(t, old, url)
+			old := clientTrusting(t, servedLeaf(t, c))
+			before := fetchCertificate(t, old, url)
 
 			pair := newPair(t)
 			store.pair = &pair
 			changed, err := c.refresh(t.Context())
 			require.NoError(t, err)
 			require.True(t, changed)
-			require.True(t, before.Equal(fetch(t, old, url)), "the open connection goes on")
-			require.True(t, leafOf(t, pair).Equal(fetch(t, clientTrusting(t, served(t, c)), url)))
+			require.True(t, before.Equal(fetchCertificate(t, old, url)), "the open connection survives")
+			require.True(t, parseLeaf(t, pair).Equal(fetchCertificate(t, clientTrusting(t, servedLeaf(t, c)), url)))
 		})
 	}
 }
 
-// serveTLS answers 200 to everything at the URL that it returns.
+// serveTLS starts a server that always responds 200 and returns its URL.
 func serveTLS(t *testing.T, config *tls.Config, host string) string {
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", net.JoinHostPort(host, "0"))
 	if err != nil && host == "::1" {
@@ -176,8 +176,8 @@ func clientTrusting(t *testing.T, certificate *x509.Certificate) *http.Client {
 	return &http.Client{Transport: transport}
 }
 
-// fetch is the certificate of the connection that a request was made on.
-func fetch(t *testing.T, client *http.Client, url string) *x509.Certificate {
+// fetchCertificate sends a request and returns the server's certificate.
+func fetchCertificate(t *testing.T, client *http.Client, url string) *x509.Certificate {
 	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url, nil)
 	require.NoError(t, err)
 	response, err := client.Do(request)
@@ -187,7 +187,7 @@ func fetch(t *testing.T, client *http.Client, url string) *x509.Certificate {
 	return response.TLS.PeerCertificates[0]
 }
 
-func TestOldTLSVersionsAreRefused(t *testing.T) {
+func TestOldTLSVersionsAreRejected(t *testing.T) {
 	c, err := GeneratedCertificates(t.Context(), &memoryStore{}, testNames, CertificateOptions{})
 	require.NoError(t, err)
 	for version, accepted := range map[uint16]bool{tls.VersionTLS11: false, tls.VersionTLS12: true, tls.VersionTLS13: true} {

@@ -1,4 +1,4 @@
-package auth
+package tlscert
 
 import (
 	"bytes"
@@ -17,10 +17,10 @@ import (
 	"time"
 )
 
-// KeyKind is a kind of private key that a certificate can be requested for.
+// KeyKind is the algorithm and size of a CSR's key.
 type KeyKind string
 
-// The kinds of keys.
+// Supported keys.
 const (
 	KeyP256    KeyKind = "P-256"
 	KeyP384    KeyKind = "P-384"
@@ -30,48 +30,47 @@ const (
 )
 
 const (
-	// maxPending is how many requests may wait for their certificate; a further one makes the oldest useless.
-	maxPending = 4
-	// longestChain is how many certificates may stand in one replacement.
-	longestChain = 10
-	// clockSkew is how far the clock of an authority may be ahead.
+	// maxPending limits outstanding CSRs. One more invalidates the oldest.
+	maxPending     = 4
+	maxChainLength = 10
+	// clockSkew is how far a CA's clock may be ahead.
 	clockSkew = 5 * time.Minute
 )
 
-// ErrGivenCertificate says that the certificate comes from given files.
-var ErrGivenCertificate = errors.New("the certificate comes from given files")
+// ErrGivenCertificate rejects replacing a certificate that comes from files.
+var ErrGivenCertificate = errors.New("certificate is loaded from files")
 
-// CertificateError says why a certificate cannot take the place of the one in use. Reason is for the client.
+// CertificateError rejects a replacement certificate. Reason is shown to the client.
 type CertificateError struct {
 	Reason string
-	// Malformed means that it is none at all.
+	// Malformed means that it could not be parsed.
 	Malformed bool
 }
 
-// Error is the text for the log.
-func (e *CertificateError) Error() string { return "the certificate cannot be used: " + e.Reason }
+// Error implements error.
+func (e *CertificateError) Error() string { return "invalid certificate: " + e.Reason }
 
-// Request makes a private key, which is kept where the pair is and shown to nobody, and a request in PEM for a
-// certificate of it. The template has the subject and the names. It takes one write of the store.
+// Request generates a private key, saves it with one store write and returns a PEM CSR with the template's subject and
+// names. The key is never disclosed.
 func (c *Certificates) Request(ctx context.Context, template *x509.CertificateRequest, kind KeyKind) ([]byte, error) {
 	if c.Given() {
 		return nil, ErrGivenCertificate
 	}
 	key, err := newKey(kind)
 	if err != nil {
-		return nil, fmt.Errorf("generate a private key: %w", err)
+		return nil, fmt.Errorf("failed to generate private key: %w", err)
 	}
 	request, err := x509.CreateCertificateRequest(rand.Reader, template, key)
 	if err != nil {
-		return nil, fmt.Errorf("make a request for a certificate: %w", err)
+		return nil, fmt.Errorf("failed to create CSR: %w", err)
 	}
 	encoded, err := encodeKey(key)
 	if err != nil {
 		return nil, err
 	}
-	err = c.kept.store.Change(ctx, func(m *Material) error {
+	err = c.generator.store.Change(ctx, func(m *Material) error {
 		if m.Key == nil {
-			return ErrNoPair // it was removed, and is about to be made anew
+			return ErrNoPair // deleted, and about to be regenerated
 		}
 		m.Pending = joinKeys(append([][]byte{encoded}, splitKeys(m.Pending)...))
 		return nil
@@ -94,9 +93,8 @@ func newKey(kind KeyKind) (crypto.Signer, error) {
 	}
 }
 
-// Replace takes a certificate chain in PEM, the certificate first, in place of the one in use. It must be for the key of
-// a request, or for the one in use. It takes one write of the store, and other replicas follow. Errors are a
-// [*CertificateError], or those of the store.
+// Replace installs a PEM chain, leaf first, for the current key or that of a pending CSR. It makes one store write,
+// which other replicas pick up. It returns a [*CertificateError] or the store's error.
 func (c *Certificates) Replace(ctx context.Context, chain []byte) error {
 	if c.Given() {
 		return ErrGivenCertificate
@@ -105,76 +103,76 @@ func (c *Certificates) Replace(ctx context.Context, chain []byte) error {
 	if err != nil {
 		return err
 	}
-	if err := c.usable(certificates[0]); err != nil {
+	if err := c.validate(certificates[0]); err != nil {
 		return err
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	var pair Pair
-	err = c.kept.store.Change(ctx, func(m *Material) error {
+	err = c.generator.store.Change(ctx, func(m *Material) error {
 		pair, err = m.replace(certificates)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	changed, err := c.take(pair)
+	changed, err := c.setPair(pair)
 	if changed {
 		c.onReload(nil)
 	}
 	return err
 }
 
-// parseChain reads certificates; nothing else may stand beside them.
+// parseChain accepts only certificate blocks.
 func parseChain(chain []byte) ([]*x509.Certificate, error) {
 	malformed := func(reason string) error { return &CertificateError{Reason: reason, Malformed: true} }
 	var certificates []*x509.Certificate
 	rest := chain
 	for block, after := pem.Decode(rest); block != nil; block, after = pem.Decode(rest) {
 		if rest = after; block.Type != pemCertificate {
-			return nil, malformed("It has a PEM block that is no certificate. Private keys are made by the service, with GenerateCSR.")
+			return nil, malformed("A PEM block is not a certificate. Do not upload a private key; use GenerateCSR.")
 		}
 		parsed, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {
-			return nil, malformed("It has a PEM block that cannot be read as an X.509 certificate.")
+			return nil, malformed("A PEM block cannot be read as an X.509 certificate.")
 		}
 		certificates = append(certificates, parsed)
 	}
 	switch {
 	case len(certificates) == 0 || bytes.Contains(rest, []byte("-----BEGIN")):
-		return nil, malformed("It is not in PEM.")
-	case len(certificates) > longestChain:
-		return nil, malformed(fmt.Sprintf("It has more than %d certificates.", longestChain))
+		return nil, malformed("The certificate is not in PEM format.")
+	case len(certificates) > maxChainLength:
+		return nil, malformed(fmt.Sprintf("The chain has more than %d certificates.", maxChainLength))
 	}
 	return certificates, nil
 }
 
-// usable refuses a certificate that clients would not accept whatever they trust.
-func (c *Certificates) usable(leaf *x509.Certificate) error {
-	const oldest = 3 // the version of X.509 with names
+// validate rejects a certificate that no client would accept.
+func (c *Certificates) validate(leaf *x509.Certificate) error {
+	const minVersion = 3 // the first with alternative names
 	now := c.now()
 	usages := leaf.ExtKeyUsage
 	server := slices.Contains(usages, x509.ExtKeyUsageServerAuth) || slices.Contains(usages, x509.ExtKeyUsageAny)
 	switch {
 	case now.After(leaf.NotAfter):
-		return &CertificateError{Reason: "It expired on " + leaf.NotAfter.UTC().Format(time.RFC3339) + "."}
+		return &CertificateError{Reason: "The certificate expired on " + leaf.NotAfter.UTC().Format(time.RFC3339) + "."}
 	case leaf.NotBefore.After(now.Add(clockSkew)):
-		return &CertificateError{Reason: "It is not valid before " + leaf.NotBefore.UTC().Format(time.RFC3339) + "."}
-	case leaf.Version < oldest:
-		return &CertificateError{Reason: "It is not of version 3 of X.509."}
+		return &CertificateError{Reason: "The certificate is not valid before " + leaf.NotBefore.UTC().Format(time.RFC3339) + "."}
+	case leaf.Version < minVersion:
+		return &CertificateError{Reason: "The certificate must be X.509 version 3."}
 	case !server && len(usages)+len(leaf.UnknownExtKeyUsage) > 0:
-		return &CertificateError{Reason: "It is not for servers: its extended key usage lacks server authentication."}
+		return &CertificateError{Reason: "The certificate's extended key usage must include server authentication."}
 	}
 	return nil
 }
 
-// replace makes a pair of the chain and the key that belongs to it, which is no longer pending then.
+// replace pairs the chain with its key and removes that key from Pending.
 func (m *Material) replace(chain []*x509.Certificate) (Pair, error) {
 	pending := splitKeys(m.Pending)
 	candidates := append(pending, m.Key)
-	at := slices.IndexFunc(candidates, func(key []byte) bool { return belongs(key, chain[0]) })
+	at := slices.IndexFunc(candidates, func(key []byte) bool { return keyMatches(key, chain[0]) })
 	if at < 0 {
-		return Pair{}, &CertificateError{Reason: "It is not for a key of this service. Only the newest requests of GenerateCSR count."}
+		return Pair{}, &CertificateError{Reason: "The certificate matches neither the current key nor a recent GenerateCSR request."}
 	}
 	der := make([][]byte, len(chain))
 	for i := range chain {
@@ -187,13 +185,11 @@ func (m *Material) replace(chain []*x509.Certificate) (Pair, error) {
 	return m.Pair, nil
 }
 
-// belongs reports whether the certificate is for the private key.
-func belongs(key []byte, certificate *x509.Certificate) bool {
+func keyMatches(key []byte, certificate *x509.Certificate) bool {
 	_, err := tls.X509KeyPair(encodeChain([][]byte{certificate.Raw}), key)
 	return err == nil
 }
 
-// splitKeys are the keys of one text in PEM.
 func splitKeys(text []byte) [][]byte {
 	var keys [][]byte
 	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
@@ -202,7 +198,7 @@ func splitKeys(text []byte) [][]byte {
 	return keys
 }
 
-// joinKeys is one text of the first keys, as many as may wait.
+// joinKeys concatenates the first maxPending keys.
 func joinKeys(keys [][]byte) []byte {
 	return bytes.Join(keys[:min(len(keys), maxPending)], nil)
 }

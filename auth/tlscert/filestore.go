@@ -1,4 +1,4 @@
-package auth
+package tlscert
 
 import (
 	"bytes"
@@ -12,19 +12,19 @@ import (
 	"sync"
 )
 
-// FilePairStore keeps the pair in one file that only its owner can read, so that no reader ever meets half a pair. The
-// first key in it is that of the certificate, those after it are pending.
+// FilePairStore uses a single file of mode 0600, so that updates are atomic. Its first key is the certificate's; the
+// others are pending.
 type FilePairStore struct {
 	path string
-	mu   sync.Mutex // held while this process changes the file
+	mu   sync.Mutex // serializes this process's writes
 }
 
-// NewFilePairStore keeps the pair at path. Its directory is made when needed.
+// NewFilePairStore returns a store at path. It creates the directory on first write.
 func NewFilePairStore(path string) *FilePairStore { return &FilePairStore{path: path} }
 
 var _ PairStore = (*FilePairStore)(nil)
 
-// Changed is part of [PairStore].
+// Changed implements [PairStore].
 func (*FilePairStore) Changed() <-chan struct{} { return nil }
 
 // Load reads the file.
@@ -51,8 +51,8 @@ func (s *FilePairStore) Load(context.Context) (Material, error) {
 	return m, nil
 }
 
-// Change writes a new file and puts it in place: the first one as a link, which fails when another process was first, a
-// later one by a rename. Two processes that change it at the same moment may both do so; the later one counts.
+// Change creates the file with a hard link, which fails if another process was first, and updates it with a rename,
+// where the last writer wins.
 func (s *FilePairStore) Change(ctx context.Context, edit func(*Material) error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -65,22 +65,21 @@ func (s *FilePairStore) Change(ctx context.Context, edit func(*Material) error) 
 		if err := edit(&m); err != nil {
 			return err
 		}
-		written, err := s.write(m)
+		temp, err := s.writeTemp(m)
 		if err != nil {
 			return err
 		}
 		if !first {
-			return os.Rename(written, s.path)
+			return os.Rename(temp, s.path)
 		}
-		err = os.Link(written, s.path)
-		if err = errors.Join(err, os.Remove(written)); !errors.Is(err, fs.ErrExist) {
+		err = os.Link(temp, s.path)
+		if err = errors.Join(err, os.Remove(temp)); !errors.Is(err, fs.ErrExist) {
 			return err
 		}
 	}
 }
 
-// write makes a complete file beside the final one.
-func (s *FilePairStore) write(m Material) (string, error) {
+func (s *FilePairStore) writeTemp(m Material) (string, error) {
 	directory := filepath.Dir(s.path)
 	if err := os.MkdirAll(directory, 0o700); err != nil {
 		return "", err
@@ -91,7 +90,7 @@ func (s *FilePairStore) write(m Material) (string, error) {
 	}
 	_, err = file.Write(bytes.Join([][]byte{m.Certificate, m.Key, m.Pending}, nil))
 	if err = errors.Join(err, file.Close()); err != nil {
-		return "", fmt.Errorf("write %s: %w", file.Name(), errors.Join(err, os.Remove(file.Name())))
+		return "", fmt.Errorf("failed to write %s: %w", file.Name(), errors.Join(err, os.Remove(file.Name())))
 	}
 	return file.Name(), nil
 }

@@ -1,4 +1,4 @@
-package auth
+package tlscert
 
 import (
 	"crypto/tls"
@@ -14,8 +14,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
 
-// connects reports whether a client with the certificate, which resumes its sessions, gets an answer.
-func connects(t *testing.T, url string, sessions tls.ClientSessionCache, pairs ...tls.Certificate) bool {
+// canConnect reports whether a client that attempts TLS resumption gets a response.
+func canConnect(t *testing.T, url string, sessions tls.ClientSessionCache, pairs ...tls.Certificate) bool {
 	config := &tls.Config{InsecureSkipVerify: true, Certificates: pairs, ClientSessionCache: sessions}
 	client := &http.Client{Transport: &http.Transport{TLSClientConfig: config, DisableKeepAlives: true, ForceAttemptHTTP2: true}}
 	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url, nil)
@@ -24,19 +24,17 @@ func connects(t *testing.T, url string, sessions tls.ClientSessionCache, pairs .
 	if err != nil {
 		return false
 	}
-	require.Equal(t, 2, response.ProtoMajor, "HTTP/2 also behind the gate")
+	require.Equal(t, 2, response.ProtoMajor, "mutual TLS keeps HTTP/2")
 	require.NoError(t, response.Body.Close())
 	require.False(t, response.TLS.DidResume, "the certificate is verified each time")
 	return true
 }
 
-// Clients without a certificate of the authority do not get as far as the log-in, unless it is optional; the file is
-// followed.
-func TestClientCertificatesAreAGate(t *testing.T) {
+func TestMutualTLSVerifiesClientsAgainstCurrentCAs(t *testing.T) {
 	first, second := pki.NewAuthority(t), pki.NewAuthority(t)
 	for _, optional := range []bool{false, true} {
 		path := filepath.Join(t.TempDir(), "ca.crt")
-		write := func(text []byte) { // at once, as it is looked at all the time
+		write := func(text []byte) { // atomically, because the file is polled
 			require.NoError(t, os.WriteFile(path+".new", text, 0o600))
 			require.NoError(t, os.Rename(path+".new", path))
 		}
@@ -50,19 +48,19 @@ func TestClientCertificatesAreAGate(t *testing.T) {
 		url := serveTLS(t, c.TLSConfig(), "127.0.0.1")
 		sessions := tls.NewLRUClientSessionCache(8)
 		known, other := first.Client(t), second.Client(t)
-		require.True(t, connects(t, url, sessions, known))
-		require.False(t, connects(t, url, sessions, other), "one that is given must be right")
-		require.Equal(t, optional, connects(t, url, sessions))
+		require.True(t, canConnect(t, url, sessions, known))
+		require.False(t, canConnect(t, url, sessions, other), "a presented certificate must be valid")
+		require.Equal(t, optional, canConnect(t, url, sessions))
 
 		var run sync.WaitGroup
 		run.Go(func() { clients.Run(t.Context()) })
 		write([]byte("no certificate"))
 		require.Error(t, <-reported)
-		require.True(t, connects(t, url, sessions, known), "the last good ones stay")
+		require.True(t, canConnect(t, url, sessions, known), "the last valid bundle stays in use")
 		write(second.PEM())
 		require.NoError(t, <-reported)
-		require.True(t, connects(t, url, sessions, other))
-		require.False(t, connects(t, url, sessions, known))
+		require.True(t, canConnect(t, url, sessions, other))
+		require.False(t, canConnect(t, url, sessions, known))
 		t.Cleanup(run.Wait)
 	}
 	_, err := NewClientCAs(t.Context(), ClientCAOptions{File: filepath.Join(t.TempDir(), "absent")})

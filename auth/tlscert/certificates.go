@@ -1,4 +1,4 @@
-package auth
+package tlscert
 
 import (
 	"bytes"
@@ -21,32 +21,31 @@ func (p Pair) Equal(other Pair) bool {
 	return bytes.Equal(p.Certificate, other.Certificate) && bytes.Equal(p.Key, other.Key)
 }
 
-// CertificateOptions of [Certificates].
+// CertificateOptions configures [Certificates].
 type CertificateOptions struct {
 	// Now is the clock; default time.Now.
 	Now func() time.Time
-	// OnReload, if set, is called with nil when a new pair is in use, and with an error when there is a new one that
-	// cannot be used and the last good one stays. A failure is reported when it begins, not while it lasts.
+	// OnReload, if set, gets nil after a reload, or an error if the new key pair is unusable and the old one stays. A
+	// lasting failure is reported once.
 	OnReload func(error)
-	// Clients, if set, is who may connect at all.
+	// Clients, if set, enables mutual TLS.
 	Clients *ClientCAs
 }
 
-// Certificates is the TLS certificate of the service. It is replaced while the service runs; open connections live on
-// with the one they began with.
+// Certificates holds the serving certificate. Replacing it does not affect open connections.
 type Certificates struct {
-	follower
-	current atomic.Pointer[tls.Certificate]
-	load    func(context.Context) (Pair, error)
-	kept    *generator // nil for given files
-	clients *ClientCAs
-	now     func() time.Time
+	reloader
+	current   atomic.Pointer[tls.Certificate]
+	load      func(context.Context) (Pair, error)
+	generator *generator // nil for FileCertificates
+	clients   *ClientCAs
+	now       func() time.Time
 
-	mu   sync.Mutex // held while a pair is taken over
+	mu   sync.Mutex // serializes reloads
 	pair Pair
 }
 
-// FileCertificates serves the pair in the files and follows their changes. It fails when there is no usable pair now.
+// FileCertificates serves and reloads the key pair in the files. It fails if they are unusable now.
 func FileCertificates(ctx context.Context, certFile, keyFile string, o CertificateOptions) (*Certificates, error) {
 	c := newCertificates(o)
 	c.interval = filesInterval
@@ -58,11 +57,11 @@ func FileCertificates(ctx context.Context, certFile, keyFile string, o Certifica
 func readPair(certFile, keyFile string) (Pair, error) {
 	certificate, err := os.ReadFile(certFile) //nolint:gosec // the path is from the configuration
 	if err != nil {
-		return Pair{}, fmt.Errorf("read the certificate: %w", err)
+		return Pair{}, fmt.Errorf("failed to read TLS certificate: %w", err)
 	}
 	key, err := os.ReadFile(keyFile) //nolint:gosec // the path is from the configuration
 	if err != nil {
-		return Pair{}, fmt.Errorf("read the private key: %w", err)
+		return Pair{}, fmt.Errorf("failed to read TLS private key: %w", err)
 	}
 	return Pair{Certificate: certificate, Key: key}, nil
 }
@@ -75,12 +74,11 @@ func newCertificates(o CertificateOptions) *Certificates {
 		o.Now = time.Now
 	}
 	c := &Certificates{clients: o.Clients, now: o.Now}
-	c.look, c.onReload = c.refresh, o.OnReload
+	c.reload, c.onReload = c.refresh, o.OnReload
 	return c
 }
 
-// refresh takes over the pair that load finds and reports whether it is another one. On an error the current one
-// stays.
+// refresh reloads the key pair and reports whether it changed. On error the current one stays.
 func (c *Certificates) refresh(ctx context.Context) (bool, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -88,27 +86,27 @@ func (c *Certificates) refresh(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return c.take(pair)
+	return c.setPair(pair)
 }
 
-// take makes the pair the current one. The caller holds the lock.
-func (c *Certificates) take(pair Pair) (bool, error) {
+// setPair starts serving pair. The caller holds mu.
+func (c *Certificates) setPair(pair Pair) (bool, error) {
 	if c.current.Load() != nil && pair.Equal(c.pair) {
 		return false, nil
 	}
 	certificate, err := tls.X509KeyPair(pair.Certificate, pair.Key)
 	if err != nil {
-		return false, fmt.Errorf("use the key pair: %w", err)
+		return false, fmt.Errorf("invalid TLS key pair: %w", err)
 	}
 	c.current.Store(&certificate)
 	c.pair = pair
 	return true, nil
 }
 
-// Given reports whether the certificate comes from given files, where alone it can be replaced.
-func (c *Certificates) Given() bool { return c.kept == nil }
+// Given reports whether the certificate comes from files and can only be replaced there.
+func (c *Certificates) Given() bool { return c.generator == nil }
 
-// Current is the certificate in use, and its chain in PEM, which begins with it.
+// Current returns the serving certificate and its PEM chain, leaf first.
 func (c *Certificates) Current() (leaf *x509.Certificate, chain []byte) {
 	served := c.current.Load()
 	return served.Leaf, encodeChain(served.Certificate)
@@ -122,13 +120,12 @@ func encodeChain(certificates [][]byte) []byte {
 	return chain
 }
 
-// GetCertificate is for [tls.Config]; it is the same certificate for every client.
+// GetCertificate implements the [tls.Config] callback.
 func (c *Certificates) GetCertificate(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	return c.current.Load(), nil
 }
 
-// TLSConfig is the configuration of the listener: TLS 1.2 or newer, HTTP/2 offered, and client certificates asked for
-// where they are wanted.
+// TLSConfig returns the listener's configuration: TLS 1.2 or newer, HTTP/2 and, if enabled, mutual TLS.
 func (c *Certificates) TLSConfig() *tls.Config {
 	config := &tls.Config{
 		MinVersion:     tls.VersionTLS12,
@@ -136,7 +133,7 @@ func (c *Certificates) TLSConfig() *tls.Config {
 		GetCertificate: c.GetCertificate,
 	}
 	if c.clients != nil {
-		c.clients.guard(config)
+		c.clients.configure(config)
 	}
 	return config
 }

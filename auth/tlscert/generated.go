@@ -1,4 +1,4 @@
-package auth
+package tlscert
 
 import (
 	"bytes"
@@ -19,54 +19,50 @@ import (
 )
 
 const (
-	// generatedLife is that of the certificates in hardware controllers: clients pin a self-signed certificate, and a
-	// renewal behind their backs would lock them out.
-	generatedLife = 10 * 365 * 24 * time.Hour
-	// renewBefore is what must be left of the life; below, a new pair is made.
-	renewBefore = 30 * 24 * time.Hour
-	// generatedBy marks the pairs made here: no others are ever replaced by themselves.
+	// generatedValidity matches hardware BMCs: clients pin self-signed certificates, so a renewal locks them out.
+	generatedValidity = 10 * 365 * 24 * time.Hour
+	renewBefore       = 30 * 24 * time.Hour
+	// generatedBy marks our own certificates, the only ones renewed automatically.
 	generatedBy = "kubevirt-redfish"
 )
 
 var (
-	// ErrNoPair says that a store is empty.
+	// ErrNoPair means that the store is empty.
 	ErrNoPair = errors.New("no key pair is stored")
-	// ErrNoPairStore says that there is nowhere to keep key pairs.
-	ErrNoPairStore = errors.New("there is nowhere to keep a key pair")
+	// ErrNoPairStore means that key pairs cannot be stored.
+	ErrNoPairStore = errors.New("no key pair store available")
 )
 
-// Material is what a [PairStore] keeps. The zero value stands for nothing.
+// Material is the content of a [PairStore].
 type Material struct {
 	Pair
-	// Pending are the private keys of requests for which no certificate has come yet, in PEM, the newest first.
+	// Pending holds the PEM private keys of outstanding CSRs, newest first.
 	Pending []byte
 }
 
-// PairStore keeps the generated pair, so that all replicas and restarts use the same one.
+// PairStore shares the generated key pair across replicas and restarts.
 type PairStore interface {
-	// Load returns ErrNoPair when none is stored, ErrNoPairStore where nothing can be.
+	// Load may return ErrNoPair or ErrNoPairStore.
 	Load(context.Context) (Material, error)
-	// Change replaces what is stored by what edit makes of it; edit is called again when another replica was faster. It
-	// returns ErrNoPairStore where nothing can be stored. Errors of edit are wrapped.
+	// Change applies edit, again after a conflict, and wraps its error. It may return ErrNoPairStore.
 	Change(ctx context.Context, edit func(*Material) error) error
-	// Changed has a value after changes, whoever made them; nil for a store that does not notice.
+	// Changed signals changes by any writer. It is nil if the store cannot watch.
 	Changed() <-chan struct{}
 }
 
-// Names are what a generated certificate is valid for. They count when the pair is made; one that is stored stays
-// as it is. To have a new one made, remove it from its store.
+// Names are a generated certificate's alternative names. To apply new ones, delete the stored key pair.
 type Names struct {
 	DNS []string
 	IPs []netip.Addr
 }
 
-// GeneratedCertificates serves the pair in the store, and makes one (self-signed, ECDSA P-256, ten years) when there
-// is none or when it ends within 30 days. A pair in the store that was not made here is served and never renewed.
-// Where nothing can be stored the pair lives in memory.
+// GeneratedCertificates serves the stored key pair. It generates one (self-signed, ECDSA P-256, ten years) if there is
+// none or its own expires within 30 days; it never renews others. If nothing can be stored, the key pair stays in
+// memory.
 func GeneratedCertificates(ctx context.Context, store PairStore, names Names, o CertificateOptions) (*Certificates, error) {
 	c := newCertificates(o)
-	c.kept = &generator{store: store, names: names, now: c.now}
-	c.interval, c.changed, c.load = storeInterval, store.Changed(), c.kept.load
+	c.generator = &generator{store: store, names: names, now: c.now}
+	c.interval, c.changed, c.load = storeInterval, store.Changed(), c.generator.load
 	_, err := c.refresh(ctx)
 	return c, err
 }
@@ -76,22 +72,22 @@ type generator struct {
 	names Names
 	now   func() time.Time
 
-	last   Pair // what load returned last
-	unkept bool // it could not be stored
+	last     Pair // the last result of load
+	inMemory bool // last could not be stored
 }
 
 func (g *generator) load(ctx context.Context) (Pair, error) {
 	stored, err := g.store.Load(ctx)
 	switch {
 	case err == nil && !g.mustRenew(stored.Pair):
-		g.last, g.unkept = stored.Pair, false
+		g.last, g.inMemory = stored.Pair, false
 		return g.last, nil
 	case errors.Is(err, ErrNoPairStore):
-		g.unkept = true
+		g.inMemory = true
 	case err != nil && !errors.Is(err, ErrNoPair):
-		return Pair{}, fmt.Errorf("load the generated key pair: %w", err)
+		return Pair{}, fmt.Errorf("failed to load TLS key pair: %w", err)
 	}
-	if g.unkept && g.last.Key != nil && !g.mustRenew(g.last) {
+	if g.inMemory && g.last.Key != nil && !g.mustRenew(g.last) {
 		return g.last, nil
 	}
 	if err := g.renew(ctx); err != nil {
@@ -100,30 +96,30 @@ func (g *generator) load(ctx context.Context) (Pair, error) {
 	return g.last, nil
 }
 
-// renew makes a pair and stores it, unless another replica was first.
+// renew generates and stores a key pair, unless another replica was first.
 func (g *generator) renew(ctx context.Context) error {
-	made, err := generatePair(g.names, g.now())
+	pair, err := generatePair(g.names, g.now())
 	if err != nil {
 		return err
 	}
 	err = g.store.Change(ctx, func(m *Material) error {
 		if m.Key == nil || g.mustRenew(m.Pair) {
-			m.Pair = made
+			m.Pair = pair
 		}
 		g.last = m.Pair
 		return nil
 	})
-	if g.unkept = errors.Is(err, ErrNoPairStore); g.unkept {
-		g.last = made
+	if g.inMemory = errors.Is(err, ErrNoPairStore); g.inMemory {
+		g.last = pair
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("save the generated key pair: %w", err)
+		return fmt.Errorf("failed to save TLS key pair: %w", err)
 	}
 	return nil
 }
 
-// mustRenew is false for what cannot be read: whoever put it there learns of it by the error.
+// mustRenew is false for an invalid key pair, which is reported, not overwritten.
 func (g *generator) mustRenew(p Pair) bool {
 	parsed, err := tls.X509KeyPair(p.Certificate, p.Key)
 	if err != nil {
@@ -135,11 +131,11 @@ func (g *generator) mustRenew(p Pair) bool {
 	return ours && g.now().Add(renewBefore).After(leaf.NotAfter)
 }
 
-// generatePair reads crypto/rand whatever the tests inject elsewhere: a key from another source is never wanted.
+// generatePair always uses crypto/rand, even in tests.
 func generatePair(names Names, now time.Time) (Pair, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		return Pair{}, fmt.Errorf("generate a private key: %w", err)
+		return Pair{}, fmt.Errorf("failed to generate private key: %w", err)
 	}
 	template, err := certificateTemplate(names, now, &key.PublicKey)
 	if err != nil {
@@ -147,7 +143,7 @@ func generatePair(names Names, now time.Time) (Pair, error) {
 	}
 	certificate, err := x509.CreateCertificate(rand.Reader, template, template, &key.PublicKey, key)
 	if err != nil {
-		return Pair{}, fmt.Errorf("generate a certificate: %w", err)
+		return Pair{}, fmt.Errorf("failed to generate certificate: %w", err)
 	}
 	encodedKey, err := encodeKey(key)
 	if err != nil {
@@ -156,7 +152,7 @@ func generatePair(names Names, now time.Time) (Pair, error) {
 	return Pair{Certificate: encodeChain([][]byte{certificate}), Key: encodedKey}, nil
 }
 
-// The types of PEM blocks.
+// PEM block types.
 const (
 	pemCertificate = "CERTIFICATE"
 	pemKey         = "PRIVATE KEY"
@@ -166,18 +162,18 @@ const (
 func encodeKey(key any) ([]byte, error) {
 	der, err := x509.MarshalPKCS8PrivateKey(key)
 	if err != nil {
-		return nil, fmt.Errorf("encode the private key: %w", err)
+		return nil, fmt.Errorf("failed to encode private key: %w", err)
 	}
 	return pem.EncodeToMemory(&pem.Block{Type: pemKey, Bytes: der}), nil
 }
 
 func certificateTemplate(names Names, now time.Time, key *ecdsa.PublicKey) (*x509.Certificate, error) {
 	if len(names.DNS)+len(names.IPs) == 0 {
-		return nil, errors.New("generate a certificate: no names are given")
+		return nil, errors.New("failed to generate certificate: no DNS names or IPs")
 	}
 	public, err := key.Bytes()
 	if err != nil {
-		return nil, fmt.Errorf("encode the public key: %w", err)
+		return nil, fmt.Errorf("failed to encode public key: %w", err)
 	}
 	id := sha256.Sum256(public)
 	addresses := make([]net.IP, len(names.IPs))
@@ -187,12 +183,12 @@ func certificateTemplate(names Names, now time.Time, key *ecdsa.PublicKey) (*x50
 	return &x509.Certificate{
 		Subject:     pkix.Name{Organization: []string{generatedBy}, CommonName: generatedBy},
 		NotBefore:   now.Add(-time.Hour), // for clients whose clock is behind
-		NotAfter:    now.Add(generatedLife),
+		NotAfter:    now.Add(generatedValidity),
 		DNSNames:    names.DNS,
 		IPAddresses: addresses,
 		KeyUsage:    x509.KeyUsageDigitalSignature,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
-		// Strict clients ask for both, though the certificate signs nothing but itself.
+		// Strict clients require both, even when self-signed.
 		BasicConstraintsValid: true,
 		SubjectKeyId:          id[:20],
 	}, nil

@@ -18,7 +18,7 @@ type digest [sha256.Size]byte
 // digester computes HMAC-SHA256 under a key that lives as long as the process.
 type digester struct{ pool sync.Pool }
 
-// digestState is kept in the pool: making an HMAC costs seven allocations, resetting one none.
+// digestState is pooled: a new HMAC costs seven allocations, a reset none.
 type digestState struct {
 	mac hash.Hash
 	buf []byte
@@ -47,11 +47,10 @@ func (d *digester) sum(text string) digest {
 	return sum
 }
 
-// verifiedCache remembers which credentials have been verified, and against which password. It holds neither rights
-// nor the credential.
+// verifiedCache maps credential digests to the password they matched. It holds neither privileges nor credentials.
 type verifiedCache struct {
 	entries *lru.Cache[digest, *verifiedEntry]
-	life    time.Duration
+	ttl     time.Duration
 }
 
 type verifiedEntry struct {
@@ -60,24 +59,23 @@ type verifiedEntry struct {
 	used     atomic.Int64 // unix nanoseconds
 }
 
-func newVerifiedCache(size int, life time.Duration) *verifiedCache {
+func newVerifiedCache(size int, ttl time.Duration) *verifiedCache {
 	entries, err := lru.New[digest, *verifiedEntry](size)
 	if err != nil {
 		panic("auth: the size of the credential cache must be positive")
 	}
-	return &verifiedCache{entries: entries, life: life}
+	return &verifiedCache{entries: entries, ttl: ttl}
 }
 
-// find returns the account as it is in the directory now, if the credential was verified against the password that
-// the account still has. Every use prolongs the life of the entry.
+// find returns the current account if its password is unchanged. A hit renews the entry's TTL.
 func (c *verifiedCache) find(d *Directory, key digest, now time.Time) (Account, bool) {
 	entry, ok := c.entries.Get(key)
 	if !ok {
 		return Account{}, false
 	}
 	account, known := d.accounts[entry.name]
-	expired := now.UnixNano()-entry.used.Load() > int64(c.life)
-	if !known || !account.usable() || expired || account.Password != entry.password {
+	expired := now.UnixNano()-entry.used.Load() > int64(c.ttl)
+	if !known || !account.isEnabled() || expired || account.Password != entry.password {
 		c.entries.Remove(key)
 		return Account{}, false
 	}
@@ -85,7 +83,7 @@ func (c *verifiedCache) find(d *Directory, key digest, now time.Time) (Account, 
 	return account, true
 }
 
-func (c *verifiedCache) remember(key digest, account Account, now time.Time) {
+func (c *verifiedCache) add(key digest, account Account, now time.Time) {
 	entry := &verifiedEntry{name: account.Name, password: account.Password}
 	entry.used.Store(now.UnixNano())
 	c.entries.Add(key, entry)
