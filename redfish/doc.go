@@ -1,11 +1,15 @@
-// Package redfish is the Redfish service: routes, resources, protocol rules, messages and tasks.
+// Package redfish implements the Redfish service as an http.Handler. It reaches VMs only through [Backend].
 //
-// It knows machines only through [Backend] and never imports a Kubernetes or KubeVirt package; the words
-// here are Redfish's. One file holds one resource or one protocol concern, routes.go holds every URI with its
-// methods and handlers, and privilege.go what these take of their callers.
+// Files are grouped by prefix:
 //
-// It may import the standard library, packages auth and schemas, the router and metrics libraries.
+//   - backend: the interface to the cluster and its data types
+//   - http: routing, privileges, request bodies, errors and caching; http_routes.go lists every URI
+//   - query: $expand, $filter, $select and paging
+//   - event: subscriptions, push delivery and SSE
+//   - resource: one file per Redfish resource
 //
-// Read first: [Backend] (what a platform provides), [System] (the description of a machine),
-// [Service] (the HTTP handler).
+// It may import the standard library, auth, auth/tlscert, schemas, and the router, cache, UUID and metrics libraries,
+// but no Kubernetes or KubeVirt package.
+//
+// Read first: [Backend], [System], [Service].
 package redfish

@@ -11,27 +11,25 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
-// Occurrence is one change of a machine that subscribers are told of. One of Power, Health, Boot, Media and Task is
-// set; Health may go with Media.
+// Occurrence is a VM event. One of Power, Health, Boot, Media and Task is set; Health may accompany Media.
 type Occurrence struct {
 	At time.Time
-	// Seen is the id under which the caller sees the machine now; false when it is hidden or gone.
-	Seen func(who auth.Principal) (SystemID, bool)
-	// Power and Health are the new ones; Health is that of the device if Media is set.
+	// Seen returns the VM's current ID for a caller, or false if it is hidden or gone.
+	Seen func(principal auth.Principal) (SystemID, bool)
+	// Power and Health are the new values. Health is the device's if Media is set.
 	Power  PowerState
 	Health Health
-	// Boot says that the override, the order or the firmware have changed.
+	// Boot means that the override, order or firmware changed.
 	Boot bool
 	// Media is the device that has changed.
 	Media MediaID
-	// Task has begun or ended.
+	// Task started or ended.
 	Task *Task
 }
 
-// EventType is the old kind of an event, which clients still choose by.
+// EventType is deprecated in Redfish, but clients still filter by it.
 type EventType string
 
-// The kinds of events that are sent.
 const (
 	eventAlert   EventType = "Alert"
 	eventStatus  EventType = "StatusChange"
@@ -58,24 +56,24 @@ type eventBody struct {
 
 // eventRecord is one event. Severity repeats MessageSeverity because older clients read only that.
 type eventRecord struct {
-	Type      EventType `json:"EventType"`
-	ID        string    `json:"EventId"`
-	MemberID  string    `json:"MemberId"`
-	Timestamp string    `json:"EventTimestamp,omitempty"`
-	GroupID   *int64    `json:"EventGroupId,omitempty"`
-	MessageID string    `json:"MessageId"`
-	Message   string    `json:"Message,omitempty"`
-	Args      []string  `json:"MessageArgs"`
-	Health    Health    `json:"MessageSeverity"`
-	Severity  Health    `json:"Severity"`
-	Advice    string    `json:"Resolution,omitempty"`
-	Origin    *link     `json:"OriginOfCondition,omitempty"`
+	Type       EventType `json:"EventType"`
+	ID         string    `json:"EventId"`
+	MemberID   string    `json:"MemberId"`
+	Timestamp  string    `json:"EventTimestamp,omitempty"`
+	GroupID    *int64    `json:"EventGroupId,omitempty"`
+	MessageID  string    `json:"MessageId"`
+	Message    string    `json:"Message,omitempty"`
+	Args       []string  `json:"MessageArgs"`
+	Health     Health    `json:"MessageSeverity"`
+	Severity   Health    `json:"Severity"`
+	Resolution string    `json:"Resolution,omitempty"`
+	Origin     *link     `json:"OriginOfCondition,omitempty"`
 
-	of schema // the origin's
+	originType schema // empty for a test event
 }
 
-// happening is what subscribers are told: an occurrence, or a test event.
-type happening struct {
+// queuedEvent is a VM event or a test event.
+type queuedEvent struct {
 	id string
 	Occurrence
 	test *eventRecord
@@ -83,59 +81,58 @@ type happening struct {
 
 // powerEvents are the messages for a new power state.
 var powerEvents = map[PowerState]struct{ message, text string }{
-	PowerOn:          {"ResourcePoweredOn", "The machine %s is on."},
-	PowerPoweringOn:  {"ResourcePoweringOn", "The machine %s is being powered on."},
-	PowerOff:         {"ResourcePoweredOff", "The machine %s is off."},
-	PowerPoweringOff: {"ResourcePoweringOff", "The machine %s is being powered off."},
-	PowerPaused:      {"ResourcePaused", "The machine %s is paused."},
+	PowerOn:          {"ResourcePoweredOn", "System %s is on."},
+	PowerPoweringOn:  {"ResourcePoweringOn", "System %s is powering on."},
+	PowerOff:         {"ResourcePoweredOff", "System %s is off."},
+	PowerPoweringOff: {"ResourcePoweringOff", "System %s is powering off."},
+	PowerPaused:      {"ResourcePaused", "System %s is paused."},
 }
 
-// recordFor is the event as the caller may see it; nil when it is about nothing that the caller sees.
-func (h *happening) recordFor(who auth.Principal) *eventRecord {
-	if h.test != nil {
-		if !service.met(&who, "") {
+// recordFor renders the event for a caller, or returns nil if it is hidden.
+func (e *queuedEvent) recordFor(principal auth.Principal) *eventRecord {
+	if e.test != nil {
+		if !needManager.allows(&principal, "") {
 			return nil
 		}
-		return h.test
+		return e.test
 	}
-	id, seen := h.Seen(who)
-	if !seen {
+	id, visible := e.Seen(principal)
+	if !visible {
 		return nil
 	}
-	r := h.record(id)
-	r.ID, r.MemberID, r.Timestamp = h.id, "0", timestamp(h.At)
+	r := e.record(id)
+	r.ID, r.MemberID, r.Timestamp = e.id, "0", timestamp(e.At)
 	r.Severity = r.Health
 	return &r
 }
 
-// record words the occurrence.
 func (o *Occurrence) record(id SystemID) eventRecord {
-	uri, of := systemURI(id), schemaComputerSystem
+	uri, typ := systemURI(id), schemaComputerSystem
 	if o.Media != "" {
-		uri, of = uri+"/VirtualMedia/"+string(o.Media), schemaVirtualMedia
+		uri, typ = uri+"/VirtualMedia/"+string(o.Media), schemaVirtualMedia
 	}
-	r := eventRecord{Type: eventUpdated, Health: HealthOK, Args: []string{}, Origin: &link{uri}, of: of, Advice: "Read the resource for its present state."}
+	r := eventRecord{Type: eventUpdated, Health: HealthOK, Args: []string{}, Origin: &link{uri}, originType: typ, Resolution: "Read the resource for its current state."}
 	switch {
 	case o.Task != nil:
 		m := o.Task.message()
 		r.Type, r.MessageID, r.Message, r.Args, r.Health = eventStatus, m.MessageID, m.Message, m.MessageArgs, m.MessageSeverity
-		r.Origin, r.of = &link{tasksURI + "/" + string(o.Task.ID)}, schemaTask
+		r.Origin, r.originType = &link{tasksURI + "/" + string(o.Task.ID)}, schemaTask
 	case o.Power != "":
 		e := powerEvents[o.Power]
 		r.Type, r.MessageID, r.Message, r.Args = eventStatus, resourceEvents+e.message, fmt.Sprintf(e.text, id), []string{uri}
 	case o.Health != "":
 		r.Type, r.MessageID, r.Args, r.Health = eventAlert, resourceEvents+"ResourceStatusChanged"+string(o.Health), []string{uri, string(o.Health)}, o.Health
-		r.Message = fmt.Sprintf("The health of %s is %s now.", cmp.Or(string(o.Media), string(id)), o.Health)
+		r.Message = fmt.Sprintf("The health of %s is now %s.", cmp.Or(string(o.Media), string(id)), o.Health)
 	default:
 		r.MessageID, r.Message = resourceEvents+"ResourceChanged", "The boot configuration of "+string(id)+" has changed."
 		if o.Media != "" {
-			r.Message = "What is in the device " + string(o.Media) + " of " + string(id) + " has changed."
+			r.Message = "The media in device " + string(o.Media) + " of " + string(id) + " has changed."
 		}
 	}
 	return r
 }
 
-// body is the Event that a subscriber gets.
+// body encodes the Event payload.
 func (r *eventRecord) body(context string) []byte {
 	text, err := json.Marshal(eventBody{ODataType: schemaEvent, ID: r.ID, Name: "Event", Context: context, Events: []eventRecord{*r}})
 	if err != nil {
@@ -144,28 +141,28 @@ func (r *eventRecord) body(context string) []byte {
 	return text
 }
 
-// EventFilter is which events a subscriber wants: those that each of its lists allows. An empty list allows all.
+// EventFilter selects the events that match all of its non-empty lists.
 type EventFilter struct {
 	Types        []EventType `json:"types,omitempty"`
 	Registries   []string    `json:"registries,omitempty"`
-	Resources    []string    `json:"resources,omitempty"` // kinds, as "ComputerSystem"
+	Resources    []string    `json:"resources,omitempty"` // such as "ComputerSystem"
 	Messages     []string    `json:"messages,omitempty"`  // ids, with or without their registry and its version
 	Severities   []Health    `json:"severities,omitempty"`
 	Origins      []string    `json:"origins,omitempty"` // URIs
 	Subordinates bool        `json:"subordinates,omitempty"`
 }
 
-// wants reports whether the filter lets an event pass. A test event always passes.
-func (f *EventFilter) wants(r *eventRecord) bool {
-	if r.of == "" {
+// matches is always true for a test event.
+func (f *EventFilter) matches(r *eventRecord) bool {
+	if r.originType == "" {
 		return true
 	}
 	registry, _, _ := strings.Cut(r.MessageID, ".")
 	return allows(f.Types, func(t EventType) bool { return t == r.Type }) &&
 		allows(f.Registries, func(name string) bool { return name == registry }) &&
-		allows(f.Resources, func(kind string) bool { return kind == r.of.kind() }) &&
-		allows(f.Messages, func(id string) bool { return sameMessage(id, r.MessageID) }) &&
-		allows(f.Severities, func(h Health) bool { return h == r.Health }) &&
+		allows(f.Resources, func(kind string) bool { return kind == r.originType.kind() }) &&
+		allows(f.Messages, func(id string) bool { return isSameMessage(id, r.MessageID) }) &&
+		allows(f.Severities, func(health Health) bool { return health == r.Health }) &&
 		allows(f.Origins, func(uri string) bool {
 			return uri == r.Origin.ODataID || f.Subordinates && strings.HasPrefix(r.Origin.ODataID, uri+"/")
 		})
@@ -176,8 +173,8 @@ func allows[T any](list []T, matches func(T) bool) bool {
 	return len(list) == 0 || slices.ContainsFunc(list, matches)
 }
 
-// sameMessage compares ids of messages by registry and key; the key alone will do, and versions do not count.
-func sameMessage(wanted, id string) bool {
+// isSameMessage compares message IDs, ignoring versions. wanted may omit the registry.
+func isSameMessage(wanted, id string) bool {
 	registry, _, _ := strings.Cut(id, ".")
 	key := id[strings.LastIndexByte(id, '.')+1:]
 	wantedKey := wanted[strings.LastIndexByte(wanted, '.')+1:]

@@ -6,40 +6,40 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
-// Operation is one method of one route, and what it takes, for the tests.
+// Operation is one method of a route and its access rule.
 type Operation struct {
-	Method, Path string
-	Of           string
-	Privilege    auth.Privilege
-	Service, Own bool
+	Method, Path        string
+	Type                string
+	Privilege           auth.Privilege
+	AllChassis, OrOwner bool
 }
 
-// Operations are all of them.
+// Operations returns every operation in the route table.
 func Operations() []Operation {
 	var all []Operation
 	for _, rt := range routes() {
 		for method, m := range map[string]struct {
-			there bool
-			takes demand
+			served bool
+			rule   accessRule
 		}{
-			http.MethodGet:    {rt.get != nil || rt.raw != nil, rt.demands.get},
-			http.MethodPost:   {rt.post != nil, rt.demands.post},
-			http.MethodPatch:  {rt.patch != nil, rt.demands.patch},
-			http.MethodDelete: {rt.remove != nil, rt.demands.remove},
+			http.MethodGet:    {rt.get != nil || rt.raw != nil, rt.rules.get},
+			http.MethodPost:   {rt.post != nil, rt.rules.post},
+			http.MethodPatch:  {rt.patch != nil, rt.rules.patch},
+			http.MethodDelete: {rt.remove != nil, rt.rules.remove},
 		} {
-			if m.there {
-				all = append(all, Operation{method, rt.path, rt.of.kind(), m.takes.privilege, m.takes.service, m.takes.own})
+			if m.served {
+				all = append(all, Operation{method, rt.path, rt.schema.kind(), m.rule.privilege, m.rule.allChassis, m.rule.orOwner})
 			}
 		}
 	}
 	return all
 }
 
-// UnknownKind asks for the privileges of a kind of resource that has none.
-func UnknownKind() { demandsOf("Nonsense.v1_0_0") }
+// UnknownKind looks up a type that is not in the privilege table.
+func UnknownKind() { rulesFor("Nonsense.v1_0_0") }
 
-// MissingMethod is the check of a route with a method that its kind of resource does not have.
+// MissingMethod validates a route whose method is not in the privilege table.
 func MissingMethod() {
-	rt := route{path: "/x", of: schemaChassis, demands: demandsOf(schemaChassis), remove: func(*call) error { return nil }}
-	rt.check()
+	rt := route{path: "/x", schema: schemaChassis, rules: rulesFor(schemaChassis), remove: func(*request) error { return nil }}
+	rt.mustHaveRules()
 }

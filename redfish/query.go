@@ -1,6 +1,7 @@
 package redfish
 
 import (
+	"fmt"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -9,40 +10,38 @@ import (
 	"strings"
 )
 
-// query is what the query parameters of a GET ask for (DSP0266, section "Query parameters"). A nil one asks for the
-// resource as it is.
+// query holds the parsed parameters of a GET (DSP0266, section "Query parameters").
 type query struct {
-	only   bool
-	expand *expansion
-	choose selection // nil takes all
-	filter condition // nil takes all
-	skip   int
-	top    *int // nil takes all
+	only      bool
+	expand    *expansion
+	selection selection // nil selects all
+	filter    predicate // nil matches all
+	skip      int
+	top       *int // nil means no limit
 	// rest is the query without $skip, for the link to the next page.
 	rest string
 }
 
-// expansion says which links become what they lead to, and how often in turn.
+// expansion is a parsed $expand.
 type expansion struct {
 	links, others bool
 	levels        int
 }
 
-// The limits of queries.
 const (
-	// maxLevels of $expand: two are a collection, its members and what these link to.
+	// maxLevels lets $expand reach a collection's members and their links.
 	maxLevels = 2
-	// longestQuery is in bytes.
-	longestQuery = 2048
-	// longestPart is the number of names in $select, and of conditions in $filter.
-	longestPart = 64
+	// maxQueryLength is in bytes.
+	maxQueryLength = 2048
+	// maxQueryTerms limits names in $select and comparisons in $filter.
+	maxQueryTerms = 64
 )
 
 // parameterParsers are the supported query parameters.
 var parameterParsers = map[string]func(q *query, value string) error{
 	"only": func(q *query, value string) error {
 		q.only = true
-		return refuseUnless(value == "", "only", value)
+		return checkFormat(value == "", "only", value)
 	},
 	"$expand": parseExpand,
 	"$select": parseSelect,
@@ -55,11 +54,11 @@ var parameterParsers = map[string]func(q *query, value string) error{
 	},
 }
 
-// parseQuery reads the query of a request. Unknown parameters are ignored, unless they begin with a $: what these
-// ask for would change the answer.
+// parseQuery returns nil if there are no supported parameters. It ignores unknown ones unless they start with $, since
+// those would change the response.
 func parseQuery(raw string) (*query, error) {
-	if len(raw) > longestQuery {
-		return nil, &Error{Status: http.StatusBadRequest, Message: MsgQueryNotSupported, Detail: "The query is too long."}
+	if len(raw) > maxQueryLength {
+		return nil, &Error{Status: http.StatusBadRequest, Message: MsgQueryNotSupported, Detail: fmt.Sprintf("The query string exceeds the limit of %d bytes.", maxQueryLength)}
 	}
 	var q query
 	var seen, rest []string
@@ -69,7 +68,7 @@ func parseQuery(raw string) (*query, error) {
 		parse := parameterParsers[name]
 		switch {
 		case parse == nil && strings.HasPrefix(name, "$"):
-			return nil, &Error{Status: http.StatusNotImplemented, Message: MsgQueryParameterUnsupported, Args: []string{shorten(name, longestValue)}}
+			return nil, &Error{Status: http.StatusNotImplemented, Message: MsgQueryParameterUnsupported, Args: []string{truncate(name, maxShownValue)}}
 		case parse == nil:
 			continue
 		case slices.Contains(seen, name):
@@ -85,7 +84,7 @@ func parseQuery(raw string) (*query, error) {
 	}
 	switch {
 	case seen == nil:
-		return nil, nil //nolint:nilnil // nothing is asked for
+		return nil, nil
 	case q.only && len(seen) > 1:
 		return nil, invalidCombination()
 	}
@@ -93,7 +92,7 @@ func parseQuery(raw string) (*query, error) {
 	return &q, nil
 }
 
-// unescape leaves what is badly escaped as it is: no parameter has such a name or value.
+// unescape returns badly escaped text unchanged; it then matches no name or value.
 func unescape(text string) string {
 	plain, err := url.QueryUnescape(text)
 	if err != nil {
@@ -102,22 +101,22 @@ func unescape(text string) string {
 	return plain
 }
 
-var expandForm = regexp.MustCompile(`^([*.~])(?:\(\$levels=([0-9]{1,9})\))?$`)
+var expandPattern = regexp.MustCompile(`^([*.~])(?:\(\$levels=([0-9]{1,9})\))?$`)
 
 func parseExpand(q *query, value string) error {
-	parts := expandForm.FindStringSubmatch(value)
+	parts := expandPattern.FindStringSubmatch(value)
 	if parts == nil {
-		return refuseUnless(false, "$expand", value)
+		return queryFormatError("$expand", value, "")
 	}
 	q.expand = &expansion{links: parts[1] != ".", others: parts[1] != "~", levels: 1}
 	if parts[2] == "" {
 		return nil
 	}
-	q.expand.levels, _ = strconv.Atoi(parts[2]) // nine digits at the most
+	q.expand.levels, _ = strconv.Atoi(parts[2]) // at most nine digits
 	if q.expand.levels < 1 || q.expand.levels > maxLevels {
 		return &Error{
 			Status: http.StatusBadRequest, Message: MsgQueryParameterOutOfRange,
-			Args: []string{shorten(value, longestValue), "$expand", "1 to " + strconv.Itoa(maxLevels)},
+			Args: []string{truncate(value, maxShownValue), "$expand", "1 to " + strconv.Itoa(maxLevels)},
 		}
 	}
 	return nil
@@ -126,9 +125,9 @@ func parseExpand(q *query, value string) error {
 func parseNumber(name, value string) (int, error) {
 	n, err := strconv.Atoi(value)
 	if err != nil {
-		return 0, &Error{Status: http.StatusBadRequest, Message: MsgQueryParameterValueType, Args: []string{shorten(value, longestValue), name}, Err: err}
+		return 0, &Error{Status: http.StatusBadRequest, Message: MsgQueryParameterValueType, Args: []string{truncate(value, maxShownValue), name}, Err: err}
 	}
-	return n, refuseUnless(n >= 0, name, value)
+	return n, checkFormat(n >= 0, name, value)
 }
 
 func parseFilterParameter(q *query, value string) (err error) {
@@ -136,23 +135,25 @@ func parseFilterParameter(q *query, value string) (err error) {
 	return err
 }
 
-// refuseUnless is nil when the value of the parameter is right.
-func refuseUnless(right bool, name, value string) error {
-	if right {
+func checkFormat(valid bool, name, value string) error {
+	if valid {
 		return nil
 	}
-	return &Error{Status: http.StatusBadRequest, Message: MsgQueryParameterValueFormat, Args: []string{shorten(value, longestValue), name}}
+	return queryFormatError(name, value, "")
+}
+
+func queryFormatError(name, value, detail string) error {
+	return &Error{Status: http.StatusBadRequest, Message: MsgQueryParameterValueFormat, Args: []string{truncate(value, maxShownValue), name}, Detail: detail}
 }
 
 func invalidCombination() error {
 	return &Error{Status: http.StatusBadRequest, Message: MsgQueryCombinationInvalid}
 }
 
-// paging reports whether only a part of a collection is asked for.
-func (q *query) paging() bool { return q.filter != nil || q.top != nil || q.skip > 0 }
+func (q *query) isPaged() bool { return q.filter != nil || q.top != nil || q.skip > 0 }
 
-// next is the query of the page that follows when so many members have been skipped.
-func (q *query) next(skip int) string {
+// nextPage returns the query string with $skip set to skip.
+func (q *query) nextPage(skip int) string {
 	next := "$skip=" + strconv.Itoa(skip)
 	if q.rest == "" {
 		return next

@@ -21,14 +21,14 @@ const (
 	roles   = "/redfish/v1/AccountService/Roles"
 )
 
-// ask sends a GET whose query is given as it is meant, unescaped.
-func ask(s http.Handler, as, uri, query string) *httptest.ResponseRecorder {
-	r := get(as, uri)
+// getQuery sends a GET, escaping the spaces in query.
+func getQuery(s http.Handler, user, uri, query string) *httptest.ResponseRecorder {
+	r := get(user, uri)
 	r.URL.RawQuery = strings.ReplaceAll(query, " ", "%20")
 	return serve(s, r)
 }
 
-func objectOf(t *testing.T, resp *httptest.ResponseRecorder) map[string]any {
+func decodeOK(t *testing.T, resp *httptest.ResponseRecorder) map[string]any {
 	t.Helper()
 	require.Equal(t, http.StatusOK, resp.Code, resp.Body.String())
 	var object map[string]any
@@ -36,8 +36,8 @@ func objectOf(t *testing.T, resp *httptest.ResponseRecorder) map[string]any {
 	return object
 }
 
-// at follows keys and, written as numbers, indices.
-func at(t *testing.T, from any, path ...any) any {
+// jsonAt follows a path of object keys and array indexes.
+func jsonAt(t *testing.T, from any, path ...any) any {
 	t.Helper()
 	for _, step := range path {
 		switch step := step.(type) {
@@ -59,12 +59,12 @@ func isLink(v any) bool {
 	return len(object) == 1 && object["@odata.id"] != nil
 }
 
-func TestAPageIsAValidCollection(t *testing.T) {
+func TestPageIsValidCollection(t *testing.T) {
 	schemas := conformance.FromEnv(t)
-	s := redfish.New(options(odd()))
+	s := redfish.New(options(newBackend()))
 	for _, query := range []string{"$top=2&$skip=1", "$skip=1000", "$filter=PowerState eq 'On'"} {
 		for _, uri := range []string{systems, "/redfish/v1/Chassis", roles} {
-			require.NoError(t, schemas.Validate(ask(s, "admin", uri, query).Body.Bytes()), "%s?%s", uri, query)
+			require.NoError(t, schemas.Validate(getQuery(s, "admin", uri, query).Body.Bytes()), "%s?%s", uri, query)
 		}
 	}
 }
@@ -76,23 +76,23 @@ func TestSelect(t *testing.T) {
 		under      []any
 		want       string
 	}{
-		"properties":          {roles + "/Operator", "$select=Name,AssignedPrivileges", nil, "AssignedPrivileges Name"},
-		"a space":             {roles + "/Operator", "$select=Name, Id", nil, "Id Name"},
-		"unknown":             {node0, "$select=Nonsense", nil, ""},
-		"an object":           {node0, "$select=Status", nil, "Status"},
-		"a part":              {node0, "$select=Status/State", []any{"Status"}, "State"},
-		"a part and all":      {node0, "$select=Status/State,Status", []any{"Status"}, "Health State"},
-		"all and a part":      {node0, "$select=Status,Status/State", []any{"Status"}, "Health State"},
-		"two parts":           {node0, "$select=Status/State,Status/Health", []any{"Status"}, "Health State"},
-		"annotations of one":  {node0, "$select=Boot/BootSourceOverrideMode", []any{"Boot"}, "BootSourceOverrideMode BootSourceOverrideMode@Redfish.AllowableValues"},
-		"the count stays":     {systems, "$select=Members", nil, "Members Members@odata.count"},
-		"of what is expanded": {systems, "$expand=.&$select=Members/PowerState", []any{"Members", 0}, "PowerState @odata.etag @odata.id @odata.type"},
-		"and what is not":     {systems, "$expand=.&$select=Name", nil, "Name"},
+		"properties":                        {roles + "/Operator", "$select=Name,AssignedPrivileges", nil, "AssignedPrivileges Name"},
+		"a space":                           {roles + "/Operator", "$select=Name, Id", nil, "Id Name"},
+		"unknown":                           {node0, "$select=Nonsense", nil, ""},
+		"an object":                         {node0, "$select=Status", nil, "Status"},
+		"a part":                            {node0, "$select=Status/State", []any{"Status"}, "State"},
+		"a part and all":                    {node0, "$select=Status/State,Status", []any{"Status"}, "Health State"},
+		"all and a part":                    {node0, "$select=Status,Status/State", []any{"Status"}, "Health State"},
+		"two parts":                         {node0, "$select=Status/State,Status/Health", []any{"Status"}, "Health State"},
+		"annotations follow their property": {node0, "$select=Boot/BootSourceOverrideMode", []any{"Boot"}, "BootSourceOverrideMode BootSourceOverrideMode@Redfish.AllowableValues"},
+		"the count stays":                   {systems, "$select=Members", nil, "Members Members@odata.count"},
+		"inside expanded members":           {systems, "$expand=.&$select=Members/PowerState", []any{"Members", 0}, "PowerState @odata.etag @odata.id @odata.type"},
+		"expanded members not selected":     {systems, "$expand=.&$select=Name", nil, "Name"},
 	}
-	s := redfish.New(options(odd()))
+	s := redfish.New(options(newBackend()))
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			object, _ := at(t, objectOf(t, ask(s, "admin", test.uri, test.query)), test.under...).(map[string]any)
+			object, _ := jsonAt(t, decodeOK(t, getQuery(s, "admin", test.uri, test.query)), test.under...).(map[string]any)
 			want := test.want
 			if test.under == nil {
 				want += always
@@ -102,12 +102,11 @@ func TestSelect(t *testing.T) {
 	}
 }
 
-// found are the last segments of the members' URIs.
-func found(t *testing.T, object map[string]any) []string {
+func memberIDs(t *testing.T, object map[string]any) []string {
 	t.Helper()
 	var ids []string
-	for _, member := range at(t, object, "Members").([]any) {
-		uri, _ := at(t, member, "@odata.id").(string)
+	for _, member := range jsonAt(t, object, "Members").([]any) {
+		uri, _ := jsonAt(t, member, "@odata.id").(string)
 		ids = append(ids, uri[strings.LastIndexByte(uri, '/')+1:])
 	}
 	return ids
@@ -130,41 +129,41 @@ func TestFilter(t *testing.T) {
 		"a quote":          {roles, "RoleId eq 'O''Hara'", ""},
 		"nothing":          {roles, "RoleId eq null", ""},
 		"another type":     {roles, "RoleId gt 5", ""},
-		"an absent one":    {roles, "Nonsense eq null", "Administrator Operator ReadOnly"},
+		"absent property":  {roles, "Nonsense eq null", "Administrator Operator ReadOnly"},
 		"within an object": {systems, "Status/State eq 'UnavailableOffline'", "cp1.lost"},
 		"a number":         {systems, "MemorySummary/TotalSystemMemoryGiB ge 16.0 and PowerState eq 'Paused'", "cp1.paused"},
 		"OEM":              {systems, "Oem/KubeVirt/Name eq 'arm'", "cp1.arm"},
 	}
-	s := redfish.New(options(odd()))
+	s := redfish.New(options(newBackend()))
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			got := objectOf(t, ask(s, "admin", test.uri, "$filter="+test.filter))
-			ids := found(t, got)
+			got := decodeOK(t, getQuery(s, "admin", test.uri, "$filter="+test.filter))
+			ids := memberIDs(t, got)
 			require.Equal(t, strings.Fields(test.want), append([]string{}, ids...))
-			require.InDelta(t, len(ids), at(t, got, "Members@odata.count"), 0)
+			require.InDelta(t, len(ids), jsonAt(t, got, "Members@odata.count"), 0)
 			require.NotContains(t, got, "Members@odata.nextLink")
 		})
 	}
 }
 
-// Following the links to next pages gives every member once and in order, with whatever else was asked for.
+// Following nextLink yields every member once, in order, and preserves the other parameters.
 func TestPaging(t *testing.T) {
-	s := redfish.New(options(odd()))
-	all := found(t, objectOf(t, ask(s, "admin", systems, "")))
-	on := found(t, objectOf(t, ask(s, "admin", systems, "$filter=PowerState eq 'On'")))
+	s := redfish.New(options(newBackend()))
+	all := memberIDs(t, decodeOK(t, getQuery(s, "admin", systems, "")))
+	on := memberIDs(t, decodeOK(t, getQuery(s, "admin", systems, "$filter=PowerState eq 'On'")))
 	tests := map[string]struct {
 		query string
 		want  []string
 	}{
-		"pages of 7":      {"$top=7", all},
-		"pages of 1":      {"$top=1&$skip=0", all},
-		"one page":        {"$top=1000", all},
-		"from the third":  {"$skip=2&$top=5", all[2:]},
-		"without an end":  {"$skip=3", all[3:]},
-		"beyond the end":  {"$skip=9999", nil},
-		"nothing":         {"$top=0", nil},
-		"of what is left": {"$filter=PowerState eq 'On'&$top=2", on},
-		"expanded":        {"$expand=.&%24top=4", all},
+		"pages of 7":       {"$top=7", all},
+		"pages of 1":       {"$top=1&$skip=0", all},
+		"one page":         {"$top=1000", all},
+		"from the third":   {"$skip=2&$top=5", all[2:]},
+		"skip without top": {"$skip=3", all[3:]},
+		"beyond the end":   {"$skip=9999", nil},
+		"nothing":          {"$top=0", nil},
+		"filtered":         {"$filter=PowerState eq 'On'&$top=2", on},
+		"expanded":         {"$expand=.&%24top=4", all},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -174,13 +173,13 @@ func TestPaging(t *testing.T) {
 				total = len(on)
 			}
 			for uri, query := systems, test.query; uri != ""; {
-				page := objectOf(t, ask(s, "admin", uri, query))
-				require.InDelta(t, total, at(t, page, "Members@odata.count"), 0)
+				page := decodeOK(t, getQuery(s, "admin", uri, query))
+				require.InDelta(t, total, jsonAt(t, page, "Members@odata.count"), 0)
 				require.Equal(t, systems, page["@odata.id"])
-				got = append(got, found(t, page)...)
+				got = append(got, memberIDs(t, page)...)
 				next, _ := page["Members@odata.nextLink"].(string)
 				uri, query, _ = strings.Cut(next, "?")
-				require.Equal(t, strings.Contains(test.query, "expand") && len(found(t, page)) > 0, len(found(t, page)) > 0 && !isLink(at(t, page, "Members", 0)))
+				require.Equal(t, strings.Contains(test.query, "expand") && len(memberIDs(t, page)) > 0, len(memberIDs(t, page)) > 0 && !isLink(jsonAt(t, page, "Members", 0)))
 			}
 			require.Equal(t, test.want, got)
 		})
@@ -188,19 +187,19 @@ func TestPaging(t *testing.T) {
 }
 
 func TestOnly(t *testing.T) {
-	s := redfish.New(options(odd()))
+	s := redfish.New(options(newBackend()))
 	require.Len(t, members(t, s, systems, "reader"), 1)
 	one := members(t, s, systems, "reader")[0]
-	plain, only := serve(s, get("reader", one)), ask(s, "reader", systems, "only")
+	plain, only := serve(s, get("reader", one)), getQuery(s, "reader", systems, "only")
 	require.Equal(t, plain.Body.String(), only.Body.String())
 	require.Equal(t, plain.Header(), only.Header())
-	require.Equal(t, serve(s, get("admin", systems)).Body.String(), ask(s, "admin", systems, "only").Body.String())
-	require.Equal(t, serve(s, get("nobody", systems)).Body.String(), ask(s, "nobody", systems, "only").Body.String())
+	require.Equal(t, serve(s, get("admin", systems)).Body.String(), getQuery(s, "admin", systems, "only").Body.String())
+	require.Equal(t, serve(s, get("nobody", systems)).Body.String(), getQuery(s, "nobody", systems, "only").Body.String())
 }
 
-// Another representation has no ETag that a client could take for that of the resource, and is never "not modified".
-func TestWhatAQueryMakesHasNoETag(t *testing.T) {
-	s := redfish.New(options(odd()))
+// A query yields a different representation, so it has no ETag header and never returns 304.
+func TestQueryResponseHasNoETagHeader(t *testing.T) {
+	s := redfish.New(options(newBackend()))
 	etag := serve(s, get("admin", systems)).Header().Get("Etag")
 	for _, query := range []string{"$expand=.", "$select=Name", "$top=1", "$skip=1", "$filter=Id eq 'x'"} {
 		for _, method := range []string{http.MethodGet, http.MethodHead} {
@@ -214,41 +213,41 @@ func TestWhatAQueryMakesHasNoETag(t *testing.T) {
 			require.Equal(t, []string{"GET, HEAD"}, resp.Header()["Allow"])
 			require.Equal(t, method == http.MethodHead, resp.Body.Len() == 0)
 			if method == http.MethodGet {
-				require.Equal(t, etag, objectOf(t, resp)["@odata.etag"], "that of the resource, for If-Match")
+				require.Equal(t, etag, decodeOK(t, resp)["@odata.etag"], "the resource's ETag, for If-Match")
 			}
 		}
 	}
 }
 
 func queryFailures() map[string]failureCase {
-	bad := func(as, uri, query string, message ...string) failureCase {
-		r := get(as, uri)
+	bad := func(user, uri, query string, message ...string) failureCase {
+		r := get(user, uri)
 		r.URL.RawQuery = strings.ReplaceAll(query, " ", "%20")
-		return failureCase{r, nil, failed(400, message)}
+		return failureCase{r, nil, newFailure(400, message)}
 	}
 	format := func(parameter, value string) failureCase {
 		return bad("admin", systems, parameter+"="+url.QueryEscape(value), "QueryParameterValueFormatError", value, parameter)
 	}
 	cases := map[string]failureCase{
-		"400 only with a value":      bad("admin", systems, "only=foo", "QueryParameterValueFormatError", "foo", "only"),
-		"400 only on a resource":     bad("admin", node0, "only", "QueryNotSupportedOnResource"),
-		"400 only on a service":      bad("admin", "/redfish/v1/AccountService", "only", "QueryNotSupportedOnResource"),
-		"400 only with another":      bad("admin", systems, "only&$top=1", "QueryCombinationInvalid"),
-		"400 twice":                  bad("admin", systems, "$top=1&%24top=2", "QueryCombinationInvalid"),
-		"400 filter of a resource":   bad("admin", roles+"/Operator", "$filter=RoleId eq 'Operator'", "QueryNotSupportedOnResource"),
-		"400 pages of a resource":    bad("admin", node0, "$top=1", "QueryNotSupportedOnResource"),
-		"400 select of no resource":  bad("", "/redfish/v1/odata", "$select=value", "QueryNotSupportedOnResource"),
-		"400 too many levels":        bad("admin", systems, "$expand=.($levels=3)", "QueryParameterOutOfRange", ".($levels=3)", "$expand", "1 to 2"),
-		"400 no level":               bad("admin", systems, "$expand=*($levels=0)", "QueryParameterOutOfRange", "*($levels=0)", "$expand", "1 to 2"),
-		"400 top is no number":       bad("admin", systems, "$top=x", "QueryParameterValueTypeError", "x", "$top"),
-		"400 skip is too large":      bad("admin", systems, "$skip=99999999999999999999", "QueryParameterValueTypeError", "99999999999999999999", "$skip"),
-		"400 negative top":           format("$top", "-1"),
-		"400 negative skip":          format("$skip", "-1"),
-		"400 query of an action":     {post("admin", node0+reset+"?$select=Name", on), nil, failed(400, []string{"QueryNotSupportedOnOperation"})},
-		"400 query of a PATCH":       {patch(node0+"?only", bootBody(`"BootSourceOverrideTarget":"Cd"`)), nil, failed(400, []string{"QueryNotSupportedOnOperation"})},
-		"501 unknown of an action":   {post("admin", node0+reset+"?$x", on), nil, failed(501, []string{"QueryParameterUnsupported", "$x"})},
-		"404 of what is not there":   {get("admin", systems+"/cp1.nope?$select=Name"), nil, failed(404, []string{"ResourceMissingAtURI", systems + "/cp1.nope"})},
-		"400 a query without an end": {get("admin", systems+"?"+strings.Repeat("a", 5000)), nil, failed(400, []string{"QueryNotSupported"})},
+		"400 only with a value":           bad("admin", systems, "only=foo", "QueryParameterValueFormatError", "foo", "only"),
+		"400 only on a resource":          bad("admin", node0, "only", "QueryNotSupportedOnResource"),
+		"400 only on a service":           bad("admin", "/redfish/v1/AccountService", "only", "QueryNotSupportedOnResource"),
+		"400 only with another":           bad("admin", systems, "only&$top=1", "QueryCombinationInvalid"),
+		"400 repeated parameter":          bad("admin", systems, "$top=1&%24top=2", "QueryCombinationInvalid"),
+		"400 filter of a resource":        bad("admin", roles+"/Operator", "$filter=RoleId eq 'Operator'", "QueryNotSupportedOnResource"),
+		"400 pages of a resource":         bad("admin", node0, "$top=1", "QueryNotSupportedOnResource"),
+		"400 select on a non-resource":    bad("", "/redfish/v1/odata", "$select=value", "QueryNotSupportedOnResource"),
+		"400 too many levels":             bad("admin", systems, "$expand=.($levels=3)", "QueryParameterOutOfRange", ".($levels=3)", "$expand", "1 to 2"),
+		"400 no level":                    bad("admin", systems, "$expand=*($levels=0)", "QueryParameterOutOfRange", "*($levels=0)", "$expand", "1 to 2"),
+		"400 top is no number":            bad("admin", systems, "$top=x", "QueryParameterValueTypeError", "x", "$top"),
+		"400 skip is too large":           bad("admin", systems, "$skip=99999999999999999999", "QueryParameterValueTypeError", "99999999999999999999", "$skip"),
+		"400 negative top":                format("$top", "-1"),
+		"400 negative skip":               format("$skip", "-1"),
+		"400 query of an action":          {post("admin", node0+reset+"?$select=Name", resetOn), nil, newFailure(400, []string{"QueryNotSupportedOnOperation"})},
+		"400 query of a PATCH":            {patch(node0+"?only", bootBody(`"BootSourceOverrideTarget":"Cd"`)), nil, newFailure(400, []string{"QueryNotSupportedOnOperation"})},
+		"501 unknown query on an action":  {post("admin", node0+reset+"?$x", resetOn), nil, newFailure(501, []string{"QueryParameterUnsupported", "$x"})},
+		"404 query on a missing resource": {get("admin", systems+"/cp1.nope?$select=Name"), nil, newFailure(404, []string{"ResourceMissingAtURI", systems + "/cp1.nope"})},
+		"400 query too long":              {get("admin", systems+"?"+strings.Repeat("a", 5000)), nil, newFailure(400, []string{"QueryNotSupported"})},
 	}
 	for _, value := range []string{"", "x", ".x", ".(levels=1)", ".($levels=)", ".($levels=-1)", "Members", "*,~"} {
 		cases["400 expand "+value] = format("$expand", value)
@@ -266,18 +265,18 @@ func queryFailures() map[string]failureCase {
 }
 
 func TestQueriesAreBounded(t *testing.T) {
-	s := redfish.New(options(odd()))
+	s := redfish.New(options(newBackend()))
 	for name, query := range map[string]string{
 		"many names":      "$select=" + strings.Repeat("a,", 100) + "a",
 		"deep filter":     "$filter=" + strings.Repeat("(", 100) + "Name eq 1" + strings.Repeat(")", 100),
 		"many negations":  "$filter=" + strings.Repeat("not ", 100) + "Name eq 1",
 		"many conditions": "$filter=" + strings.Repeat("a eq 1 or ", 100) + "a eq 1",
 	} {
-		require.Equal(t, http.StatusBadRequest, ask(s, "admin", systems, query).Code, name)
+		require.Equal(t, http.StatusBadRequest, getQuery(s, "admin", systems, query).Code, name)
 	}
 }
 
-// FuzzQuery: whatever the query, the answer is whole and of an expected kind.
+// FuzzQuery checks that any query gets a well-formed response that leaks no hidden VM.
 func FuzzQuery(f *testing.F) {
 	for _, query := range []string{
 		"only", "$expand=*($levels=2)", "$select=Members/Status/State,Name", "$filter=not (Name eq 'a''b') or Id ne null", "$top=3&$skip=1&$expand=~", "$filter=a eq 1e3",
@@ -287,10 +286,10 @@ func FuzzQuery(f *testing.F) {
 			f.Add(uri, query)
 		}
 	}
-	s := redfish.New(options(marked()))
+	s := redfish.New(options(newMarkedBackend()))
 	f.Fuzz(func(t *testing.T, uri, query string) {
 		if target, err := url.ParseRequestURI(uri); err != nil || target.Path == "" {
-			t.Skip("no request")
+			t.Skip("invalid request")
 		}
 		r := get("reader", "/")
 		r.URL.Path, r.URL.RawQuery = uri, query

@@ -2,13 +2,13 @@ package redfish
 
 import "path"
 
-// resource is what a GET answers with; every one of them begins with a head or is a collection.
+// resource is the body of a GET response.
 type resource interface {
-	// describedBy is the Link header.
+	// describedBy returns the Link header.
 	describedBy() string
 }
 
-// head is what every resource begins with. The ETag is spliced in when the bytes are made.
+// head holds the properties common to all resources. render adds the ETag.
 type head struct {
 	ODataID   string `json:"@odata.id"`
 	ODataType schema `json:"@odata.type"`
@@ -16,14 +16,13 @@ type head struct {
 	Name      string `json:"Name"`
 }
 
-// newHead makes the head of the resource at uri, whose last segment is its Id.
-func newHead(uri string, of schema, name string) head {
-	return head{ODataID: uri, ODataType: of, ID: path.Base(uri), Name: name}
+// newHead uses the last segment of uri as the Id.
+func newHead(uri string, typ schema, name string) head {
+	return head{ODataID: uri, ODataType: typ, ID: path.Base(uri), Name: name}
 }
 
 func (h head) describedBy() string { return h.ODataType.describedBy() }
 
-// collection is every resource collection.
 type collection struct {
 	ODataID   string `json:"@odata.id"`
 	ODataType schema `json:"@odata.type"`
@@ -34,20 +33,19 @@ type collection struct {
 
 func (c collection) describedBy() string { return c.ODataType.describedBy() }
 
-// newCollection makes a collection with members in the order given.
-func newCollection(uri string, of schema, name string, members []link) collection {
+func newCollection(uri string, typ schema, name string, members []link) collection {
 	if members == nil {
 		members = []link{}
 	}
-	return collection{ODataID: uri, ODataType: of, Name: name, Count: len(members), Members: members}
+	return collection{ODataID: uri, ODataType: typ, Name: name, Count: len(members), Members: members}
 }
 
-// link is a reference to a resource: an object with @odata.id alone.
+// link is a reference to a resource.
 type link struct {
 	ODataID string `json:"@odata.id"`
 }
 
-// linksTo makes the references uri/<id> in the order of ids.
+// linksTo returns a link to uri/<id> for each ID.
 func linksTo[ID ~string](uri string, ids []ID) []link {
 	links := make([]link, len(ids))
 	for i, id := range ids {
@@ -63,8 +61,8 @@ type statusBody struct {
 	Conditions []conditionBody `json:"Conditions,omitempty"`
 }
 
-// enabled is the status of what is always there and well, as the parts of a machine, on or off.
-var enabled = statusBody{State: StateEnabled, Health: HealthOK}
+// statusOK is for components that are always healthy, even when the VM is off.
+var statusOK = statusBody{State: StateEnabled, Health: HealthOK}
 
 type conditionBody struct {
 	MessageID   string   `json:"MessageId"`
@@ -74,8 +72,8 @@ type conditionBody struct {
 	Timestamp   string   `json:"Timestamp,omitempty"`
 }
 
-// statusOf renders a machine's status; uri is the resource that the conditions are about.
-func statusOf(uri string, s Status) statusBody {
+// newStatusBody renders the status of the resource at uri.
+func newStatusBody(uri string, s Status) statusBody {
 	body := statusBody{State: s.State, Health: s.Health}
 	for _, c := range s.Conditions {
 		cond := conditionBody{
@@ -90,7 +88,7 @@ func statusOf(uri string, s Status) statusBody {
 	return body
 }
 
-// optional is null in JSON when the value is the zero value.
+// optional maps the zero value to JSON null.
 func optional[T comparable](v T) *T {
 	var zero T
 	if v == zero {

@@ -2,11 +2,10 @@ package redfish
 
 import "strings"
 
-// schema is a DMTF schema in one version, as "Chassis.v1_28_0"; collections have none, as
-// "ChassisCollection".
+// schema is a versioned DMTF schema name, such as "Chassis.v1_28_0". Collections have no version.
 type schema string
 
-// The schemas of all resources, of release 2025.4 of the bundle DSP8010.
+// Schemas from DSP8010 release 2025.4.
 const (
 	schemaAccountService              schema = "AccountService.v1_18_1"
 	schemaActionInfo                  schema = "ActionInfo.v1_5_0"
@@ -70,8 +69,8 @@ const (
 	schemaVolumeCollection            schema = "VolumeCollection"
 )
 
-// published are all of the above: what $metadata lists besides the own schema.
-var published = []schema{
+// publishedSchemas lists all of the above for $metadata.
+var publishedSchemas = []schema{
 	schemaAccountService, schemaActionInfo, schemaBios, schemaBootOption, schemaBootOptionCollection,
 	schemaCertificate, schemaCertificateCollection, schemaCertificateLocations, schemaCertificateService,
 	schemaChassis, schemaChassisCollection, schemaComputerSystem, schemaComputerSystemCollection, schemaDrive,
@@ -88,27 +87,26 @@ var published = []schema{
 	schemaVirtualMedia, schemaVirtualMediaCollection, schemaVolume, schemaVolumeCollection,
 }
 
-// kind is the schema's name without a version.
+// kind returns the name without the version.
 func (s schema) kind() string {
 	kind, _, _ := strings.Cut(string(s), ".")
 	return kind
 }
 
-// MarshalText makes the value of @odata.type.
+// MarshalText returns the @odata.type value.
 func (s schema) MarshalText() ([]byte, error) {
 	return []byte("#" + string(s) + "." + s.kind()), nil
 }
 
-// folder is where the schema is published; it is only ever named, never fetched. Volumes are SNIA's and
-// have a folder of their own.
-func (s schema) folder() string {
+// baseURL is only referenced, never fetched. Volume schemas belong to SNIA Swordfish.
+func (s schema) baseURL() string {
 	if s == schemaVolume || s == schemaVolumeCollection {
 		return "http://redfish.dmtf.org/schemas/swordfish/v1/"
 	}
 	return "http://redfish.dmtf.org/schemas/v1/"
 }
 
-// describedBy is the Link header of the schema's resources (DSP0266, section "Link header").
+// describedBy returns the Link header (DSP0266, section "Link header").
 func (s schema) describedBy() string {
-	return "<" + s.folder() + string(s) + ".json>; rel=describedby"
+	return "<" + s.baseURL() + string(s) + ".json>; rel=describedby"
 }

@@ -9,13 +9,14 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 )
 
-// Authenticator turns credentials into callers. Both methods return [auth.ErrUnauthenticated] when there are none or
-// they are wrong, and [auth.ErrBusy] when too many come from one source; they may block while they verify them.
+// Authenticator maps credentials to principals. Both methods may block. They return [auth.ErrUnauthenticated] for
+// missing or wrong credentials, and [auth.ErrBusy] for too many from one address.
 type Authenticator interface {
 	Authenticate(r *http.Request) (auth.Principal, error)
-	// LogIn opens a session, with one platform call where sessions are kept there.
+	// LogIn creates a session with at most one API call.
 	LogIn(r *http.Request, name, password string) (auth.Opened, error)
 }
 
@@ -23,38 +24,36 @@ type Authenticator interface {
 type Options struct {
 	Backend       Backend
 	Authenticator Authenticator
-	// Sessions and Accounts are those that the Authenticator knows. Required.
+	// Sessions and Accounts must be the Authenticator's. Required.
 	Sessions *auth.Sessions
 	Accounts *auth.Accounts
-	// Certificates is the TLS certificate under which the service is reached; nil without TLS.
-	Certificates *auth.Certificates
-	// Logger gets one record per request and one per change. Required.
+	// Certificates is the serving certificate; nil without TLS.
+	Certificates *tlscert.Certificates
+	// Logger receives the access and audit logs. Required.
 	Logger *slog.Logger
 	// Metrics is where the request metrics are registered. Required.
 	Metrics prometheus.Registerer
-	// UUID identifies the service over restarts and replicas: ServiceRoot.UUID.
+	// UUID is ServiceRoot.UUID, stable across restarts and replicas.
 	UUID string
-	// Version of the product: Manager.FirmwareVersion.
+	// Version is reported as Manager.FirmwareVersion.
 	Version string
-	// PlatformVersion is the version of KubeVirt; empty until it is known. Required.
+	// PlatformVersion returns KubeVirt's version, or "" until it is known. Required.
 	PlatformVersion func() string
-	// Restart restarts the service once the running requests are finished, without waiting for that: Manager.Reset.
-	// Required.
+	// Restart begins a graceful restart for Manager.Reset and must not block. Required.
 	Restart func()
-	// Host says under which name, addresses and port managers are reached.
+	// Host is the address that managers report.
 	Host Host
-	// Subscriptions are kept there; default in memory.
+	// Subscriptions stores push subscriptions; default in memory.
 	Subscriptions SubscriptionStore
-	// Sender delivers events to subscriptions; nil where none can be made.
+	// Sender delivers events. Nil disables push subscriptions.
 	Sender Sender
-	// Lead tells whether this replica is the one that delivers events to the subscriptions which all share, until ctx
-	// ends. Default: it is.
-	Lead func(ctx context.Context, tell func(leading bool))
-	// RetryInterval is the first pause after a failed delivery; default 10 s. Tests use less.
+	// Lead runs the leader election for push delivery until ctx is done. By default this replica leads.
+	Lead func(ctx context.Context, notify func(leading bool))
+	// RetryInterval is the initial delivery backoff; default 10 s.
 	RetryInterval time.Duration
 	// Now is the clock; default time.Now.
 	Now func() time.Time
-	// NewRequestID makes the id of requests that bring none; default: 16 random hexadecimal digits.
+	// NewRequestID generates IDs for requests without one; default 16 random hex digits.
 	NewRequestID func() string
 }
 
@@ -68,14 +67,14 @@ type Host struct {
 // Service is the Redfish service, an http.Handler for everything below /redfish.
 type Service struct {
 	Options
-	uris    *uris
-	pages   *pages
-	metrics *metrics
-	audits  *audits
-	hub     *hub
+	router    *router
+	responses *responseCache
+	metrics   *metrics
+	audits    *auditStore
+	hub       *hub
 }
 
-// New makes a service.
+// New returns a Service.
 func New(opts Options) *Service {
 	if opts.Now == nil {
 		opts.Now = time.Now
@@ -93,30 +92,30 @@ func New(opts Options) *Service {
 		opts.NewRequestID = newRequestID
 	}
 	m := newMetrics(opts.Metrics)
-	s := &Service{Options: opts, uris: newURIs(routes()), pages: newPages(), metrics: m, audits: newAudits(), hub: newHub(&opts, m.eventsDropped)}
-	opts.Subscriptions.OnChange(s.hub.take)
+	s := &Service{Options: opts, router: newRouter(routes()), responses: newResponseCache(), metrics: m, audits: newAuditStore(), hub: newHub(&opts, m.eventsDropped)}
+	opts.Subscriptions.OnChange(s.hub.syncSubscriptions)
 	return s
 }
 
-// EndStreams ends all streams of events, which would keep a server from an orderly end, and lets none begin.
+// EndStreams closes the event streams, which would block a graceful shutdown, and rejects new ones.
 func (s *Service) EndStreams() { s.hub.close() }
 
-// ServeHTTP answers one request: it gives it an id, survives its panics, and leaves one record of it.
+// ServeHTTP assigns a request ID, serves the request, recovers from panics and logs the result.
 func (s *Service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	c := &call{service: s, ResponseWriter: w, r: r, began: s.Now(), id: [1]string{s.requestID(r)}}
+	req := &request{service: s, ResponseWriter: w, r: r, start: s.Now(), id: [1]string{s.requestID(r)}}
 	header := w.Header()
 	header["Odata-Version"] = headerODataVersion
 	header["Cache-Control"] = headerNoStore
-	header["X-Request-Id"] = c.id[:]
+	header["X-Request-Id"] = req.id[:]
 	s.metrics.running.Inc()
-	defer c.record()
-	defer c.recover()
-	if err := c.serve(); err != nil {
-		c.fail(err)
+	defer req.logRequest()
+	defer req.recoverPanic()
+	if err := req.serve(); err != nil {
+		req.sendError(err)
 	}
 }
 
-// Header values that never change; shared, so that they cost no allocation.
+// Constant header values, shared to avoid allocations.
 var (
 	headerODataVersion = []string{"4.0"}
 	headerNoStore      = []string{"no-store"}

@@ -19,7 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// callers are who the tests log in as: the name is the user, without a password.
+// callers can authenticate by user name alone.
 var callers = map[string]auth.Principal{
 	"admin":    {User: "admin", Role: auth.Administrator, Grants: auth.NewGrants(auth.AllChassis)},
 	"operator": {User: "operator", Role: auth.Operator, Grants: auth.NewGrants("cp1")},
@@ -28,7 +28,7 @@ var callers = map[string]auth.Principal{
 	"nobody":   {User: "nobody", Role: auth.Operator},
 }
 
-// password is that of all callers where one is needed.
+// password is every caller's real password.
 const password = "correct horse"
 
 var passwordHash = sync.OnceValue(func() auth.Password {
@@ -43,70 +43,71 @@ var passwordHash = sync.OnceValue(func() auth.Password {
 	return hash
 })
 
-// byName is the authenticator of the tests: it takes callers at their word, and knows all others and all sessions.
-type byName struct{ *auth.Authenticator }
+// nameAuthenticator admits callers without a password. It delegates other users and sessions.
+type nameAuthenticator struct{ *auth.Authenticator }
 
-func (n byName) Authenticate(r *http.Request) (auth.Principal, error) {
+func (n nameAuthenticator) Authenticate(r *http.Request) (auth.Principal, error) {
 	name, _, basic := r.BasicAuth()
 	if name == "slow" {
 		<-r.Context().Done()
 		return auth.Principal{}, fmt.Errorf("verify: %w", r.Context().Err())
 	}
-	if who, ok := callers[name]; ok && basic && r.Header["X-Auth-Token"] == nil {
-		return who, nil
+	if principal, ok := callers[name]; ok && basic && r.Header["X-Auth-Token"] == nil {
+		return principal, nil
 	}
-	return n.Authenticator.Authenticate(r) //nolint:wrapcheck // a test looks at it
+	return n.Authenticator.Authenticate(r)
 }
 
-// always is an authenticator that costs nothing.
-type always auth.Principal
+// fixedAuthenticator returns one principal without allocating.
+type fixedAuthenticator auth.Principal
 
-func (a always) Authenticate(*http.Request) (auth.Principal, error) { return auth.Principal(a), nil }
+func (a fixedAuthenticator) Authenticate(*http.Request) (auth.Principal, error) {
+	return auth.Principal(a), nil
+}
 
-func (always) LogIn(*http.Request, string, string) (auth.Opened, error) {
+func (fixedAuthenticator) LogIn(*http.Request, string, string) (auth.Opened, error) {
 	return auth.Opened{}, auth.ErrUnauthenticated
 }
 
-// madeAccounts keeps the accounts that tests create.
-type madeAccounts struct {
-	kept   map[auth.UserName]auth.Account
+type fakeAccountStore struct {
+	stored map[auth.UserName]auth.Account
 	report func(map[auth.UserName]auth.Account)
 }
 
-func (m *madeAccounts) OnChange(report func(map[auth.UserName]auth.Account)) { m.report = report }
+func (m *fakeAccountStore) OnChange(report func(map[auth.UserName]auth.Account)) { m.report = report }
 
-func (m *madeAccounts) Change(_ context.Context, edit func(map[auth.UserName]auth.Account) error) error {
-	next := maps.Clone(m.kept)
+func (m *fakeAccountStore) Change(_ context.Context, edit func(map[auth.UserName]auth.Account) error) error {
+	next := maps.Clone(m.stored)
 	if next == nil {
 		next = map[auth.UserName]auth.Account{}
 	}
 	if err := edit(next); err != nil {
 		return err
 	}
-	m.kept = next
+	m.stored = next
 	m.report(next)
 	return nil
 }
 
-// withAccess makes the accounts of callers real.
-func withAccess(o *redfish.Options) {
-	clock := func() time.Time { return then }
+// configureAuth creates real accounts for callers.
+func configureAuth(o *redfish.Options) {
+	clock := func() time.Time { return testTime }
 	o.Sessions = auth.NewSessions(auth.SessionOptions{Now: clock})
 	authenticator, err := auth.NewAuthenticator(auth.Options{Now: clock, Sessions: o.Sessions})
 	if err != nil {
 		panic(err)
 	}
-	o.Accounts = auth.NewAccounts(authenticator, &madeAccounts{}, func(err error) { panic(err) })
+	o.Accounts = auth.NewAccounts(authenticator, &fakeAccountStore{}, func(err error) { panic(err) })
 	var accounts []auth.Account
-	for name, who := range callers {
-		if who.Role != "" {
-			accounts = append(accounts, auth.Account{Name: auth.UserName(name), Password: passwordHash(), Role: who.Role, Grants: who.Grants})
+	for name, principal := range callers {
+		if principal.Role != "" {
+			accounts = append(accounts, auth.Account{Name: auth.UserName(name), Password: passwordHash(), Role: principal.Role, Grants: principal.Grants})
 		}
 	}
 	if err := o.Accounts.Configure(accounts); err != nil {
 		panic(err)
 	}
-	o.Authenticator = byName{authenticator}
+	o.Authenticator = nameAuthenticator{authenticator}
 }
 
 func options(backend redfish.Backend) redfish.Options {
@@ -115,15 +116,15 @@ func options(backend redfish.Backend) redfish.Options {
 		UUID: "92384634-2938-2342-8820-489239905423", Version: "1.2.3",
 		Host:         redfish.Host{Name: "bmc.example.test", Addresses: []string{"192.0.2.10", "2001:db8::10"}, Port: 8443},
 		Certificates: testCertificates(), PlatformVersion: func() string { return "v1.9.0" }, Restart: func() {},
-		Now:          func() time.Time { return then },
+		Now:          func() time.Time { return testTime },
 		NewRequestID: func() string { return "0123456789abcdef" },
 	}
-	withAccess(&o)
+	configureAuth(&o)
 	return o
 }
 
-// request makes a request; as is a name in callers, or empty.
-func request(method, uri, as, body string) *http.Request {
+// request builds a request from one of callers, or an anonymous one for "".
+func request(method, uri, user, body string) *http.Request {
 	var content io.Reader
 	if body != "" {
 		content = strings.NewReader(body)
@@ -132,8 +133,8 @@ func request(method, uri, as, body string) *http.Request {
 	if body != "" {
 		r.Header.Set("Content-Type", "application/json")
 	}
-	if as != "" {
-		r.SetBasicAuth(as, "")
+	if user != "" {
+		r.SetBasicAuth(user, "")
 	}
 	return r
 }

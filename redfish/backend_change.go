@@ -1,0 +1,96 @@
+package redfish
+
+import (
+	"log/slog"
+	"strings"
+)
+
+// Change is a requested update of a VM's configuration. Nil fields are left unchanged.
+type Change struct {
+	// Enabled and Target are set independently. The boot override is active unless one is Disabled or None. Setting
+	// only Target reactivates it with the reported Enabled value.
+	Enabled *BootOverrideEnabled
+	Target  *BootSource
+	// Next selects one of [Boot].Devices for [BootNext]. The zero value clears it.
+	Next *BootDevice
+	// UEFI selects UEFI or BIOS for the next start. Reads reflect it immediately.
+	UEFI *bool
+	// SecureBoot applies to the next start and requires UEFI.
+	SecureBoot *bool
+	// Order lists the IDs of all [Boot].Devices in the new boot order.
+	Order []string
+}
+
+func (c *Change) auditAttrs() []slog.Attr {
+	var attrs []slog.Attr
+	if c.Enabled != nil {
+		attrs = append(attrs, slog.String("override", string(*c.Enabled)))
+	}
+	if c.Target != nil {
+		attrs = append(attrs, slog.String("target", string(*c.Target)))
+	}
+	if c.Next != nil {
+		attrs = append(attrs, slog.String("next", c.Next.ID))
+	}
+	if c.UEFI != nil {
+		attrs = append(attrs, slog.Bool("uefi", *c.UEFI))
+	}
+	if c.SecureBoot != nil {
+		attrs = append(attrs, slog.Bool("secureBoot", *c.SecureBoot))
+	}
+	if c.Order != nil {
+		attrs = append(attrs, slog.String("order", strings.Join(c.Order, " ")))
+	}
+	return attrs
+}
+
+// conflictArgs returns the rejected property and the one it conflicts with.
+func (c *Change) conflictArgs() []string {
+	switch {
+	case c.Target != nil && *c.Target == BootNext && c.Enabled != nil && *c.Enabled == BootContinuous:
+		return []string{"BootSourceOverrideEnabled", "BootSourceOverrideTarget"}
+	case c.SecureBoot != nil:
+		return []string{"SecureBootEnable", "BootSourceOverrideMode"}
+	case c.UEFI != nil:
+		return []string{"BootSourceOverrideMode", "SecureBootEnable"}
+	case c.Order != nil:
+		return []string{"BootOrder", "BootOptions"}
+	case c.Next != nil, c.Target != nil && *c.Target == BootNext:
+		return []string{"BootSourceOverrideTarget", "BootNext"}
+	default:
+		return []string{"BootSourceOverrideTarget", "BootOptions"}
+	}
+}
+
+// MediaID is the Id of a virtual media device.
+type MediaID string
+
+// Every VM has these devices.
+const (
+	MediaCd  MediaID = "Cd"
+	MediaUSB MediaID = "USBStick"
+)
+
+// Medium is an image to insert.
+type Medium struct {
+	// Image is an http or https URL.
+	Image string
+	// UserName and Password are optional credentials for the image server. Password requires UserName.
+	UserName, Password string
+	// Verify enables TLS verification of the image server. Nil uses the device's or the configured default.
+	Verify *bool
+}
+
+// VirtualMedia is the state of a virtual media device.
+type VirtualMedia struct {
+	ID MediaID
+	// Image is the URL as the client gave it; empty for an empty device.
+	Image string
+	// Inserted is true as soon as an import has begun, and false once it has failed.
+	Inserted bool
+	// UserName is the login for the image server, if any.
+	UserName string
+	// Verify reports whether TLS is verified for this image or, in an empty device, the next.
+	Verify bool
+	Status Status
+}

@@ -1,0 +1,170 @@
+package redfish_test
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"sync"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// fakeBackend is an in-memory Backend that enforces grants.
+type fakeBackend struct {
+	machines []*fakeMachine // in canonical order
+	chassis  []auth.Chassis
+	tasks    []redfish.Task
+	version  redfish.Version // of every listing
+	err      error           // returned by every read
+
+	mu     sync.Mutex
+	report func(redfish.Occurrence) // nil without a listener
+}
+
+// fakeMachine records writes without applying them.
+type fakeMachine struct {
+	redfish.System
+	version   redfish.Version
+	resets    []redfish.ResetType
+	reset     func(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, error) // nil succeeds
+	changes   []redfish.Change
+	media     []string       // media calls received
+	task      redfish.TaskID // returned by InsertMedia
+	writeErr  error          // returned by Configure and the media calls
+	events    []redfish.PlatformEvent
+	eventsErr error
+}
+
+func (m *fakeMachine) ID() redfish.SystemID      { return m.System.ID }
+func (m *fakeMachine) Identity() string          { return m.KubeVirt.Namespace + "/" + m.KubeVirt.Name }
+func (m *fakeMachine) Version() redfish.Version  { return m.version }
+func (m *fakeMachine) Describe() *redfish.System { described := m.System; return &described }
+
+func (m *fakeMachine) Events() ([]redfish.PlatformEvent, error) { return m.events, m.eventsErr }
+
+func (m *fakeMachine) Reset(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, error) {
+	m.resets = append(m.resets, resetType)
+	if m.reset == nil {
+		return "", nil
+	}
+	return m.reset(ctx, resetType)
+}
+
+func (m *fakeMachine) Configure(_ context.Context, change redfish.Change) error {
+	m.changes = append(m.changes, change)
+	return m.writeErr
+}
+
+func (m *fakeMachine) InsertMedia(_ context.Context, device redfish.MediaID, medium redfish.Medium) (redfish.TaskID, error) {
+	m.media = append(m.media, fmt.Sprintf("insert %s %+v", device, medium))
+	return m.task, m.writeErr
+}
+
+func (m *fakeMachine) EjectMedia(_ context.Context, device redfish.MediaID) error {
+	m.media = append(m.media, "eject "+string(device))
+	return m.writeErr
+}
+
+func (m *fakeMachine) VerifyMedia(_ context.Context, device redfish.MediaID, verify bool) error {
+	m.media = append(m.media, fmt.Sprintf("verify %s %t", device, verify))
+	return m.writeErr
+}
+
+func machineRef(namespace, name string) auth.MachineRef {
+	return auth.MachineRef{Namespace: namespace, Name: name, UID: namespace + "/" + name}
+}
+
+func (f *fakeBackend) isVisible(principal auth.Principal, m *fakeMachine) bool {
+	// Each namespace is a chassis.
+	return principal.Grants.Has(auth.ChassisName(m.KubeVirt.Namespace)) || principal.Grants.HasMachine(machineRef(m.KubeVirt.Namespace, m.KubeVirt.Name))
+}
+
+func (f *fakeBackend) Machine(principal auth.Principal, id redfish.SystemID) (redfish.Machine, error) {
+	if f.err != nil {
+		return nil, f.err
+	}
+	for _, m := range f.machines {
+		if alias := redfish.SystemID(m.KubeVirt.Namespace + "." + m.KubeVirt.Name); (m.ID() == id || alias == id) && f.isVisible(principal, m) {
+			return m, nil
+		}
+	}
+	return nil, redfish.ErrNotFound
+}
+
+func (f *fakeBackend) listing(include func(*fakeMachine) bool) *redfish.Listing {
+	list := &redfish.Listing{Version: f.version}
+	for _, m := range f.machines {
+		if include(m) {
+			list.IDs = append(list.IDs, m.ID())
+		}
+	}
+	return list
+}
+
+func (f *fakeBackend) Machines(principal auth.Principal) (*redfish.Listing, error) {
+	return f.listing(func(m *fakeMachine) bool { return f.isVisible(principal, m) }), f.err
+}
+
+func (f *fakeBackend) Resolve(principal auth.Principal, chassis auth.ChassisName, name string) (redfish.SystemID, error) {
+	if f.err != nil || !principal.Grants.Has(chassis) {
+		return "", cmp.Or(f.err, redfish.ErrNotFound)
+	}
+	for _, m := range f.machines {
+		if m.KubeVirt.Name == name && m.KubeVirt.Namespace == string(chassis) {
+			return m.ID(), nil
+		}
+	}
+	return "", redfish.ErrNotFound
+}
+
+func (f *fakeBackend) Chassis(principal auth.Principal) ([]redfish.Chassis, error) {
+	var granted []redfish.Chassis
+	for _, c := range f.chassis {
+		if principal.Grants.Has(c.Name) {
+			inside := f.listing(func(m *fakeMachine) bool { return m.KubeVirt.Namespace == string(c.Name) })
+			granted = append(granted, redfish.Chassis{Name: c.Name, Description: c.Description, Machines: inside})
+		}
+	}
+	return granted, f.err
+}
+
+func (f *fakeBackend) Follow(report func(redfish.Occurrence)) (stop func()) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.report = report
+	return func() {
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		f.report = nil
+	}
+}
+
+// emit publishes a VM event. It returns false if there is no listener.
+func (f *fakeBackend) emit(id redfish.SystemID, o redfish.Occurrence) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.report == nil {
+		return false
+	}
+	o.At = testTime
+	o.Seen = func(principal auth.Principal) (redfish.SystemID, bool) {
+		m, err := f.Machine(principal, id)
+		if err != nil {
+			return "", false
+		}
+		return m.ID(), true
+	}
+	f.report(o)
+	return true
+}
+
+func (f *fakeBackend) Tasks(principal auth.Principal) ([]redfish.Task, error) {
+	var visible []redfish.Task
+	for _, task := range f.tasks {
+		if _, err := f.Machine(principal, task.System); err == nil {
+			visible = append(visible, task)
+		}
+	}
+	return visible, f.err
+}

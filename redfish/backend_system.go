@@ -1,0 +1,97 @@
+package redfish
+
+import "time"
+
+// System describes a VM as its guest sees it. Unknown values are zero, and are rendered as null or omitted.
+type System struct {
+	ID           SystemID
+	UUID         string // SMBIOS system UUID, lower case
+	SerialNumber string
+	AssetTag     string
+	Manufacturer string
+	Model        string
+	SKU          string
+	HostName     string // as the guest agent reports it
+	Power        PowerState
+	Status       Status
+	Resets       []ResetType // what ComputerSystem.Reset accepts
+	Boot         Boot
+	Firmware     Firmware
+	Processors   Processors
+	MemoryMiB    int64              // 0 when unknown
+	Interfaces   []NetworkInterface // in VM spec order
+	Disks        []Disk             // likewise, without CD-ROMs
+	LastReset    time.Time          // when the VMI started; zero when off
+	Media        []VirtualMedia
+	Tasks        []Task
+	KubeVirt     KubeVirt
+}
+
+// Firmware is a VM's firmware configuration.
+type Firmware struct {
+	UEFI       bool
+	SecureBoot bool   // enabled in the VM spec; requires UEFI
+	SecureNow  bool   // enabled in the running VMI
+	Version    string // shown as BiosVersion
+}
+
+// Processors is the CPU topology. Unknown counts are zero.
+type Processors struct {
+	Sockets, CoresPerSocket, ThreadsPerCore int
+	// Architecture is amd64, arm64 or s390x.
+	Architecture string
+	Model        string
+}
+
+// NetworkInterface is a NIC.
+type NetworkInterface struct {
+	ID        string // the name in the VM spec, URI-safe
+	MAC       string // upper-case, colons; empty until known
+	Connected bool   // the VM is running and the link is up
+	Addresses []string
+	BootOrder int // 0 if not bootable
+}
+
+// Disk is a drive that the guest sees.
+type Disk struct {
+	ID            string // the name in the VM spec, URI-safe
+	Bus           Bus
+	CapacityBytes int64 // 0 until known
+	SerialNumber  string
+	BootOrder     int // 0 if not bootable
+	// Source describes the volume, such as "persistentVolumeClaim root".
+	Source string
+}
+
+// Bus is how a disk is attached.
+type Bus string
+
+// The buses of KubeVirt's disks.
+const (
+	BusVirtio Bus = "virtio"
+	BusSATA   Bus = "sata"
+	BusSCSI   Bus = "scsi"
+	BusUSB    Bus = "usb"
+)
+
+// KubeVirt holds the properties of Oem.KubeVirt.
+type KubeVirt struct {
+	Namespace       string
+	Name            string
+	RunStrategy     string
+	PrintableStatus string
+	Node            string // where the VMI runs
+	InstanceUID     string // of the VMI
+	Phase           string // of the VMI
+	GuestAgent      bool   // connected
+	GuestOS         string
+	RestartRequired bool
+	Instancetype    string
+	Preference      string
+	Conditions      []PlatformCondition
+}
+
+// PlatformCondition is a VM or VMI condition.
+type PlatformCondition struct {
+	Type, Status, Reason, Message string
+}

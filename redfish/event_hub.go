@@ -1,0 +1,253 @@
+package redfish
+
+import (
+	"errors"
+	"net/http"
+	"sync"
+	"sync/atomic"
+)
+
+// hub fans events out to subscribers. It watches the backend only while it has recipients.
+type hub struct {
+	backend Backend
+	// changed signals added or removed subscriptions.
+	changed chan struct{}
+	dropped func(events int)
+	// recipients is copy-on-write.
+	recipients atomic.Pointer[[]*subscriber]
+
+	mu          sync.Mutex
+	subscribers map[SubscriptionID]*subscriber
+	leading     bool   // this replica delivers to push subscriptions
+	stop        func() // stops the backend watch; nil without recipients
+	closed      bool
+}
+
+// subscriber is a subscription and its event queue.
+type subscriber struct {
+	Subscription
+	queue chan *queuedEvent
+	done  chan struct{}
+	stop  func() // closes done
+	// tenant is a stream's quota key; see [auth.Grants.Places].
+	tenant string
+	// hasWorker is never set for streams, whose handlers deliver.
+	hasWorker bool
+	// failure is nil if the last delivery succeeded.
+	failure atomic.Pointer[Condition]
+}
+
+const (
+	// Stream limits per replica. In addition, a tenant may open a stream only while it holds fewer than remain free.
+	maxStreamsPerUser = 10
+	maxStreams        = 100
+	// queueLength is per subscriber. On overflow a stream is closed and a push subscription drops its oldest event.
+	queueLength = 256
+)
+
+func newHub(o *Options, dropped func(int)) *hub {
+	h := &hub{
+		backend: o.Backend, dropped: dropped,
+		subscribers: map[SubscriptionID]*subscriber{}, changed: make(chan struct{}, 1),
+	}
+	h.recipients.Store(&[]*subscriber{})
+	return h
+}
+
+func newSubscriber(s Subscription) *subscriber {
+	done := make(chan struct{})
+	return &subscriber{Subscription: s, queue: make(chan *queuedEvent, queueLength), done: done, stop: sync.OnceFunc(func() { close(done) })}
+}
+
+var errShuttingDown = errors.New("service is shutting down")
+
+func (h *hub) addStream(s *subscriber) error {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.closed {
+		return unavailableError(errShuttingDown)
+	}
+	own, tenant, all := h.countStreams(s)
+	if own >= maxStreamsPerUser || tenant >= maxStreams-all {
+		return &Error{
+			Status: http.StatusServiceUnavailable, Message: MsgEventSubscriptionLimit, RetryAfter: retrySeconds,
+			Detail: "Too many event streams are open for this user or tenant.",
+		}
+	}
+	h.subscribers[s.ID] = s
+	h.updateRecipients()
+	return nil
+}
+
+// countStreams counts the streams of s's owner, of its tenant and in total. The caller holds mu.
+func (h *hub) countStreams(s *subscriber) (own, tenant, all int) {
+	for _, other := range h.subscribers {
+		if !other.isStream() {
+			continue
+		}
+		all++
+		if other.tenant == s.tenant {
+			tenant++
+		}
+		if other.owner() == s.owner() {
+			own++
+		}
+	}
+	return own, tenant, all
+}
+
+func (h *hub) remove(id SubscriptionID) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if s := h.subscribers[id]; s != nil {
+		s.stop()
+		delete(h.subscribers, id)
+		h.updateRecipients()
+	}
+}
+
+// close ends all streams and rejects new ones.
+func (h *hub) close() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.closed = true
+	for _, s := range h.subscribers {
+		if s.isStream() {
+			s.stop()
+		}
+	}
+}
+
+// syncSubscriptions makes the push subscribers match the store.
+func (h *hub) syncSubscriptions(stored map[SubscriptionID]Subscription) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for id, s := range h.subscribers {
+		if _, exists := stored[id]; !exists && !s.isStream() {
+			s.stop()
+			delete(h.subscribers, id)
+		}
+	}
+	for id, sub := range stored {
+		sub.ID = id
+		old := h.subscribers[id]
+		if old != nil && old.Context == sub.Context && old.Retry == sub.Retry { // the only mutable fields
+			continue
+		}
+		if old != nil {
+			old.stop()
+		}
+		h.subscribers[id] = newSubscriber(sub)
+	}
+	h.updateRecipients()
+	select {
+	case h.changed <- struct{}{}:
+	default: // a signal is already pending
+	}
+}
+
+// claimNew returns the push subscribers for which the caller must start a worker.
+func (h *hub) claimNew() []*subscriber {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	var list []*subscriber
+	for _, s := range h.subscribers {
+		if !s.isStream() && !s.hasWorker {
+			s.hasWorker = true
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+func (h *hub) hasPushSubscribers() bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, s := range h.subscribers {
+		if !s.isStream() {
+			return true
+		}
+	}
+	return false
+}
+
+func (h *hub) setLeading(leading bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.leading = leading
+	h.updateRecipients()
+}
+
+// updateRecipients also starts or stops the backend watch. The caller holds mu.
+func (h *hub) updateRecipients() {
+	recipients := make([]*subscriber, 0, len(h.subscribers))
+	for _, s := range h.subscribers {
+		if s.isStream() || h.leading {
+			recipients = append(recipients, s)
+		}
+	}
+	h.recipients.Store(&recipients)
+	switch {
+	case len(recipients) > 0 && h.stop == nil:
+		h.stop = h.backend.Follow(h.publish)
+	case len(recipients) == 0 && h.stop != nil:
+		h.stop()
+		h.stop = nil
+	}
+}
+
+// publish must not lock mu, which is held while stop waits for it.
+func (h *hub) publish(o Occurrence) {
+	ev := &queuedEvent{id: newRequestID(), Occurrence: o}
+	for _, s := range *h.recipients.Load() {
+		h.enqueue(s, ev)
+	}
+}
+
+// publishTest queues a test event for every subscriber on this replica.
+func (h *hub) publishTest(r *eventRecord) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, s := range h.subscribers {
+		h.enqueue(s, &queuedEvent{id: newRequestID(), test: r})
+	}
+}
+
+// enqueue never blocks.
+func (h *hub) enqueue(s *subscriber, ev *queuedEvent) {
+	for {
+		select {
+		case <-s.done:
+			return
+		case s.queue <- ev:
+			return
+		default:
+		}
+		h.dropped(1)
+		if s.isStream() {
+			s.stop()
+			return
+		}
+		select {
+		case <-s.queue: // drop the oldest
+		default:
+		}
+	}
+}
+
+// list returns all push subscriptions and this replica's streams.
+func (h *hub) list() []Subscription {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	all := make([]Subscription, 0, len(h.subscribers))
+	for _, s := range h.subscribers {
+		all = append(all, s.Subscription)
+	}
+	return all
+}
+
+func (h *hub) find(id SubscriptionID) *subscriber {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.subscribers[id]
+}

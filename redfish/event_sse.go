@@ -1,0 +1,102 @@
+package redfish
+
+import (
+	"errors"
+	"net/http"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+)
+
+const (
+	// Heartbeats keep proxies from closing a stream, detect dead clients and reauthenticate. With reviews cached for 20
+	// s, a revocation takes effect within 30 s.
+	heartbeatInterval = 5 * time.Second
+	// sseTimeout bounds one write to a stream.
+	sseTimeout = 10 * time.Second
+	sseType    = "text/event-stream"
+)
+
+// stream is an open stream of server-sent events (DSP0266, section "Server-sent events").
+type stream struct {
+	*request
+	*subscriber
+	control *http.ResponseController
+}
+
+// serveSSE streams the events of visible VMs until the client disconnects or loses access. Each event and heartbeat
+// reauthenticates the request, so a stream keeps its session alive and ends with it.
+func serveSSE(req *request) error {
+	if req.r.Header["Accept"] == nil { // such a client would wait for the body to end
+		return &Error{Status: http.StatusNotAcceptable, Message: MsgHeaderInvalid, Args: []string{"Accept"}}
+	}
+	s := stream{req, newSubscriber(Subscription{
+		ID: SubscriptionID("sse-" + req.service.NewRequestID()), User: req.principal.User, Streamed: req.principal.Owner(), Destination: streamScheme + req.r.RemoteAddr,
+	}), http.NewResponseController(req.ResponseWriter)}
+	s.tenant = req.principal.Grants.Places()
+	if req.r.Method == http.MethodHead {
+		s.sendHeaders()
+		return nil
+	}
+	if err := req.service.hub.addStream(s.subscriber); err != nil {
+		return err
+	}
+	defer req.service.hub.remove(s.ID)
+	s.sendHeaders()
+	s.run()
+	return nil
+}
+
+// sendHeaders also lifts the read deadline.
+func (s *stream) sendHeaders() {
+	_ = s.control.SetReadDeadline(time.Time{}) // unsupported only where there is no deadline
+	header := s.Header()
+	header["Allow"] = s.route.allow
+	header.Set("Content-Type", sseType)
+	s.WriteHeader(http.StatusOK)
+	if s.r.Method != http.MethodHead {
+		_ = s.write(": open\n\n") // the next write reports a failure
+	}
+}
+
+// run sends events until the stream ends.
+func (s *stream) run() {
+	ticker := time.NewTicker(heartbeatInterval)
+	defer ticker.Stop()
+	for {
+		var ev *queuedEvent
+		select {
+		case <-s.r.Context().Done():
+			return
+		case <-s.done:
+			return
+		case <-ticker.C:
+		case ev = <-s.queue:
+		}
+		principal, err := s.service.Authenticator.Authenticate(s.r)
+		if err != nil || principal.MustChangePassword || !principal.Role.Can(auth.Login) || s.sendEvent(principal, ev) != nil {
+			return
+		}
+	}
+}
+
+// sendEvent sends ev if the caller may see it, or a heartbeat for nil.
+func (s *stream) sendEvent(principal auth.Principal, ev *queuedEvent) error {
+	if ev == nil {
+		return s.write(": alive\n\n")
+	}
+	record := ev.recordFor(principal)
+	if record == nil {
+		return nil
+	}
+	return s.write("id: " + ev.id + "\ndata: " + string(record.body("")) + "\n\n") // JSON has no line breaks
+}
+
+func (s *stream) write(text string) error {
+	_ = s.control.SetWriteDeadline(time.Now().Add(sseTimeout)) // connections use the real clock
+	_, err := s.Write([]byte(text))
+	if flushErr := s.control.Flush(); !errors.Is(flushErr, http.ErrNotSupported) {
+		err = errors.Join(err, flushErr)
+	}
+	return err
+}

@@ -1,0 +1,99 @@
+package redfish
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"mime"
+	"net/http"
+	"strings"
+)
+
+const (
+	// maxBody is in bytes. The largest legitimate body, a certificate, is far smaller.
+	maxBody = 128 << 10
+	// maxDepth limits JSON nesting to twice what any resource needs.
+	maxDepth = 16
+)
+
+// readBody parses the body as a JSON object. It returns nil for an empty body.
+func (req *request) readBody() (map[string]json.RawMessage, error) {
+	text, err := io.ReadAll(http.MaxBytesReader(req.ResponseWriter, req.r.Body, maxBody))
+	var tooLarge *http.MaxBytesError
+	switch {
+	case errors.As(err, &tooLarge):
+		return nil, err
+	case err != nil: // truncated, too slow or badly framed: a client error
+		return nil, &Error{Status: http.StatusBadRequest, Message: MsgMalformedJSON, Err: err}
+	}
+	if len(text) == 0 {
+		return nil, nil
+	}
+	if !isJSON(req.r.Header.Get("Content-Type")) {
+		return nil, &Error{Status: http.StatusUnsupportedMediaType, Message: MsgUnrecognizedRequestBody}
+	}
+	if syntaxErr, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(text, new(json.RawMessage))); ok {
+		// Err stays nil: the cause quotes a character of the body, which must not be logged.
+		return nil, &Error{Status: http.StatusBadRequest, Message: MsgMalformedJSON, Detail: describeSyntaxError(text, syntaxErr)}
+	}
+	d := json.NewDecoder(bytes.NewReader(text))
+	d.UseNumber()
+	if err := checkShape(d, maxDepth); err != nil {
+		return nil, err
+	}
+	var members map[string]json.RawMessage
+	if err := json.Unmarshal(text, &members); err != nil || members == nil {
+		return nil, &Error{Status: http.StatusBadRequest, Message: MsgUnrecognizedRequestBody, Err: err}
+	}
+	return members, nil
+}
+
+// describeSyntaxError returns the position and cause of err in text.
+func describeSyntaxError(text []byte, err *json.SyntaxError) string {
+	before, cause := text[:max(err.Offset-1, 0)], err.Error()
+	switch {
+	case bytes.HasPrefix(text, []byte("\uFEFF")):
+		cause = "remove the byte order mark (BOM)"
+	case strings.ContainsAny(cause, "}]") && bytes.HasSuffix(bytes.TrimSpace(before), []byte(",")):
+		cause = "remove the trailing comma"
+	}
+	line, column := bytes.Count(before, []byte("\n"))+1, len(before)-bytes.LastIndexByte(before, '\n')
+	return fmt.Sprintf("Line %d, column %d: %s.", line, column, cause)
+}
+
+// checkShape rejects valid JSON that is nested too deeply or has duplicate keys.
+func checkShape(d *json.Decoder, depth int) error {
+	start := mustToken(d)
+	if start != json.Delim('{') && start != json.Delim('[') {
+		return nil
+	}
+	if depth == 0 {
+		return &Error{Status: http.StatusBadRequest, Message: MsgUnrecognizedRequestBody, Detail: fmt.Sprintf("JSON nesting exceeds the limit of %d levels.", maxDepth)}
+	}
+	seen := map[string]bool{}
+	for d.More() {
+		if start == json.Delim('{') {
+			name, _ := mustToken(d).(string)
+			if seen[name] {
+				return &Error{Status: http.StatusBadRequest, Message: MsgPropertyDuplicate, Args: []string{truncate(name, maxShownValue)}}
+			}
+			seen[name] = true
+		}
+		if err := checkShape(d, depth-1); err != nil {
+			return err
+		}
+	}
+	mustToken(d)
+	return nil
+}
+
+// isJSON accepts application/json with any parameters, and a missing type: hand-written scripts leave it out.
+func isJSON(contentType string) bool {
+	if contentType == "" {
+		return true
+	}
+	kind, _, err := mime.ParseMediaType(contentType)
+	return err == nil && kind == "application/json"
+}

@@ -1,0 +1,207 @@
+package redfish
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+)
+
+// route is a URI pattern and its handlers.
+type route struct {
+	path string
+	// schema is the type of the resource, or of an action's resource. It selects the privileges.
+	schema schema
+	// get serves GET and HEAD. It is nil for an action.
+	get reader
+	// raw serves GET and HEAD for non-resources, such as a task monitor.
+	raw handler
+	// media lists the acceptable media types; default JSON.
+	media []string
+	post  handler
+	// patch requires get, for the ETag.
+	patch  handler
+	remove handler
+	// owner is nil for resources without one.
+	owner func(req *request) auth.Owner
+
+	rules *accessRules // derived from schema
+	allow []string     // the Allow header, derived from the handlers
+}
+
+// reader locates a resource and must check that the caller may see it.
+type reader func(req *request) (content, error)
+
+// handler writes its own response.
+type handler func(req *request) error
+
+// writeTimeout covers all API calls of a write, so that clients get an error before they time out.
+const writeTimeout = 12 * time.Second
+
+var knownMethods = map[string]bool{
+	http.MethodGet: true, http.MethodHead: true, http.MethodPost: true, http.MethodPatch: true,
+	http.MethodPut: true, http.MethodDelete: true, http.MethodOptions: true, http.MethodTrace: true, http.MethodConnect: true,
+}
+
+// ServeHTTP is never called. The router, which only matches, requires an http.Handler.
+func (rt *route) ServeHTTP(http.ResponseWriter, *http.Request) {}
+
+func (rt *route) serve(req *request) error {
+	switch method := req.r.Method; {
+	case method == http.MethodGet || method == http.MethodHead:
+		return rt.serveRead(req)
+	case method == http.MethodPost && rt.post != nil:
+		return rt.serveWrite(req, rt.rules.post, rt.post)
+	case method == http.MethodPatch && rt.patch != nil:
+		return rt.serveWrite(req, rt.rules.patch, rt.patch)
+	case method == http.MethodDelete && rt.remove != nil:
+		return rt.serveWrite(req, rt.rules.remove, rt.remove)
+	}
+	return rt.rejectMethod(req)
+}
+
+// rejectMethod rejects an unsupported method. A 404 takes precedence.
+func (rt *route) rejectMethod(req *request) error {
+	if err := rt.checkExists(req); err != nil {
+		return err
+	}
+	status := http.StatusNotImplemented
+	if knownMethods[req.r.Method] {
+		status = http.StatusMethodNotAllowed
+	}
+	return &Error{Status: status, Message: MsgOperationNotAllowed}
+}
+
+// serveWrite authorizes a write and runs it with a deadline. A client disconnect does not cancel it.
+func (rt *route) serveWrite(req *request, rule accessRule, handle handler) error {
+	req.auditAttrs = append(req.auditAttrs, slog.String("action", req.r.Method+" "+rt.path))
+	if rule != public && !rule.allows(&req.principal, rt.ownerOf(req)) {
+		if err := rt.checkExists(req); err != nil {
+			return err
+		}
+		return rule.forbiddenError(&req.principal)
+	}
+	switch {
+	case req.queryErr != nil:
+		return req.queryErr
+	case req.query != nil:
+		return &Error{Status: http.StatusBadRequest, Message: MsgQueryNotSupportedOnOperation}
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(req.r.Context()), writeTimeout)
+	defer cancel()
+	req.r = req.r.WithContext(ctx)
+	return handle(req)
+}
+
+func (rt *route) ownerOf(req *request) auth.Owner {
+	if rt.owner == nil {
+		return ""
+	}
+	return rt.owner(req)
+}
+
+// checkExists returns ErrNotFound for an absent or hidden resource, so that a 403 or 405 cannot reveal it.
+func (rt *route) checkExists(req *request) error {
+	var err error
+	if rt.get != nil {
+		_, err = rt.load(req)
+	} else if req.vars["SystemId"] != "" {
+		_, err = req.machine()
+	}
+	return err
+}
+
+// load returns the rendered resource, or ErrNotFound if the caller may not read it.
+func (rt *route) load(req *request) (*response, error) {
+	if rt.owner != nil && !rt.rules.get.allows(&req.principal, rt.owner(req)) {
+		return nil, ErrNotFound
+	}
+	source, err := rt.get(req)
+	if err != nil {
+		return nil, err
+	}
+	return req.service.responses.get(source)
+}
+
+func (rt *route) serveRead(req *request) error {
+	if req.r.ContentLength != 0 {
+		// HTTP/2 clients treat a response sent before the end of the body as a stream error.
+		_, _ = io.Copy(io.Discard, http.MaxBytesReader(req.ResponseWriter, req.r.Body, maxBody))
+	}
+	if req.queryErr != nil {
+		return req.queryErr
+	}
+	if err := rt.checkAccept(req); err != nil {
+		return err
+	}
+	if rt.raw != nil {
+		if req.query != nil {
+			return &Error{Status: http.StatusBadRequest, Message: MsgQueryNotSupportedOnRes}
+		}
+		return rt.raw(req)
+	}
+	if rt.get == nil {
+		return rt.rejectMethod(req)
+	}
+	resp, err := rt.load(req)
+	if err != nil {
+		return err
+	}
+	if req.query != nil {
+		return req.serveQuery(resp)
+	}
+	req.sendResponse(resp)
+	return nil
+}
+
+// sendResponse sends a rendered resource, or 304 if the ETag matches.
+func (req *request) sendResponse(resp *response) {
+	header := req.Header()
+	header["Etag"] = resp.etag
+	header["Allow"] = req.route.allow
+	header["Link"] = resp.link
+	if sent := req.r.Header["If-None-Match"]; sent != nil && matchesETag(sent, resp.etag[0]) {
+		req.WriteHeader(http.StatusNotModified)
+		return
+	}
+	header["Content-Type"] = headerJSON
+	body := req.encodeBody(resp)
+	req.WriteHeader(http.StatusOK)
+	if req.r.Method != http.MethodHead {
+		_, _ = req.Write(body) // fails only if the client is gone
+	}
+}
+
+// matchesETag uses weak comparison (RFC 9110, section 13.1.2).
+func matchesETag(sent []string, etag string) bool {
+	for _, list := range sent {
+		for candidate := range strings.SplitSeq(list, ",") {
+			candidate = strings.TrimPrefix(strings.TrimSpace(candidate), "W/")
+			if candidate == etag || candidate == "*" {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (rt *route) allowHeader() []string {
+	var methods []string
+	if rt.get != nil || rt.raw != nil {
+		methods = append(methods, "GET", "HEAD")
+	}
+	if rt.post != nil {
+		methods = append(methods, "POST")
+	}
+	if rt.patch != nil {
+		methods = append(methods, "PATCH")
+	}
+	if rt.remove != nil {
+		methods = append(methods, "DELETE")
+	}
+	return []string{strings.Join(methods, ", ")}
+}

@@ -1,0 +1,86 @@
+package redfish
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+)
+
+const (
+	rootURI     = "/redfish/v1"
+	systemsURI  = rootURI + "/Systems"
+	managersURI = rootURI + "/Managers"
+	chassisURI  = rootURI + "/Chassis"
+
+	metadataURI = rootURI + "/$metadata"
+	odataURI    = rootURI + "/odata"
+
+	sessionServiceURI = rootURI + "/SessionService"
+	sessionsURI       = sessionServiceURI + "/Sessions"
+
+	accountServiceURI = rootURI + "/AccountService"
+	accountsURI       = accountServiceURI + "/Accounts"
+	rolesURI          = accountServiceURI + "/Roles"
+	privilegeMapURI   = accountServiceURI + "/PrivilegeMap"
+
+	certificateServiceURI   = rootURI + "/CertificateService"
+	certificateLocationsURI = certificateServiceURI + "/CertificateLocations"
+
+	updateServiceURI     = rootURI + "/UpdateService"
+	firmwareInventoryURI = updateServiceURI + "/FirmwareInventory"
+	softwareInventoryURI = updateServiceURI + "/SoftwareInventory"
+
+	taskServiceURI  = rootURI + "/TaskService"
+	tasksURI        = taskServiceURI + "/Tasks"
+	taskMonitorsURI = taskServiceURI + "/TaskMonitors"
+)
+
+// rewritePath changes the path that is served and logged.
+func (req *request) rewritePath(path string) {
+	req.r = req.r.WithContext(req.r.Context())
+	target := *req.r.URL
+	target.Path, target.RawPath = path, ""
+	req.r.URL = &target
+}
+
+// trimSlash drops a trailing slash. It does not redirect, because clients do not follow redirects on POST.
+func (req *request) trimSlash() {
+	if path := req.r.URL.Path; len(path) > 1 && path[len(path)-1] == '/' {
+		req.rewritePath(path[:len(path)-1])
+	}
+}
+
+// Addressed returns the VM ID in the request's URI, or "". The VM need not exist.
+func Addressed(r *http.Request) string {
+	for _, collection := range []string{systemsURI, managersURI, chassisURI} {
+		if rest, ok := strings.CutPrefix(r.URL.Path, collection+"/"); ok {
+			id, _, _ := strings.Cut(rest, "/")
+			return id
+		}
+	}
+	return ""
+}
+
+// resolveAlias rewrites the legacy Chassis/{chassis}/Systems/{name} URIs to canonical ones.
+func (req *request) resolveAlias() error {
+	rest, ok := strings.CutPrefix(req.r.URL.Path, chassisURI+"/")
+	if !ok {
+		return nil
+	}
+	chassis, rest, ok := strings.Cut(rest, "/Systems/")
+	if !ok || strings.Contains(chassis, "/") {
+		return nil
+	}
+	name, rest, deeper := strings.Cut(rest, "/")
+	id, err := req.service.Backend.Resolve(req.principal, auth.ChassisName(chassis), name)
+	if err != nil {
+		return err
+	}
+	path := systemURI(id)
+	if deeper {
+		path += "/" + rest
+	}
+	req.rewritePath(path)
+	return nil
+}

@@ -1,0 +1,211 @@
+package redfish
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+)
+
+// maxExpanded limits the links expanded per response. The rest stay links.
+const maxExpanded = 20_000
+
+// serveQuery applies the query to a response. It sends no ETag header; @odata.etag remains the whole resource's.
+func (req *request) serveQuery(resp *response) error {
+	q := req.query
+	if (q.only || q.isPaged()) && !resp.collection {
+		return &Error{Status: http.StatusBadRequest, Message: MsgQueryNotSupportedOnRes}
+	}
+	if q.only {
+		req.sendOnly(resp)
+		return nil
+	}
+	body := resp.body
+	if q.isPaged() {
+		var err error
+		if body, err = req.paginate(body); err != nil {
+			return err
+		}
+	}
+	header := req.Header()
+	header["Allow"] = req.route.allow
+	header["Link"] = resp.link
+	header["Content-Type"] = headerJSON
+	req.WriteHeader(http.StatusOK)
+	if req.r.Method == http.MethodHead {
+		return nil
+	}
+	out := queryWriter{req: req, out: bufio.NewWriterSize(req, queryBufferSize), budget: maxExpanded}
+	pos := position{selection: q.selection}
+	if q.expand != nil {
+		pos.levels = q.expand.levels
+	}
+	out.writeValue(body, pos)
+	_ = out.out.Flush() // fails only if the client is gone
+	return nil
+}
+
+const queryBufferSize = 32 << 10
+
+// queryWriter streams a resource with $select and $expand applied, without caching the result.
+type queryWriter struct {
+	req    *request
+	out    *bufio.Writer
+	budget int // resources that may still be expanded
+}
+
+// position is the query's state at one JSON value.
+type position struct {
+	selection selection
+	levels    int  // remaining $expand levels
+	inside    bool // a property of the resource, not the resource itself
+	links     bool // in Links
+}
+
+// writeValue leaves write errors to the final Flush.
+func (w *queryWriter) writeValue(v json.RawMessage, pos position) {
+	switch {
+	case pos.selection == nil && pos.levels == 0:
+		_, _ = w.out.Write(v)
+	case v[0] == '[':
+		w.writeArray(v, pos)
+	case v[0] != '{':
+		_, _ = w.out.Write(v)
+	default:
+		if resp := w.expandLink(v, pos); resp != nil {
+			w.writeValue(resp.body, position{selection: pos.selection, levels: pos.levels - 1})
+			return
+		}
+		w.writeObject(v, pos)
+	}
+}
+
+func (w *queryWriter) writeObject(v json.RawMessage, pos position) {
+	separator := byte('{')
+	eachMember(v, func(name string, value json.RawMessage) {
+		child, selected := pos.selection.lookup(name)
+		if !selected {
+			return
+		}
+		next := position{selection: child, levels: pos.levels, inside: true, links: pos.links || !pos.inside && name == "Links"}
+		if strings.Contains(name, "@") {
+			next.levels = 0
+		}
+		_ = w.out.WriteByte(separator)
+		separator = ','
+		quoted, _ := json.Marshal(name) // a string
+		_, _ = w.out.Write(quoted)
+		_ = w.out.WriteByte(':')
+		w.writeValue(value, next)
+	})
+	if separator == '{' {
+		_ = w.out.WriteByte('{')
+	}
+	_ = w.out.WriteByte('}')
+}
+
+func (w *queryWriter) writeArray(v json.RawMessage, pos position) {
+	_ = w.out.WriteByte('[')
+	first := true
+	eachElement(v, func(element json.RawMessage) {
+		if !first {
+			_ = w.out.WriteByte(',')
+		}
+		first = false
+		w.writeValue(element, pos)
+	})
+	_ = w.out.WriteByte(']')
+}
+
+// expandLink returns the resource that replaces v, or nil if v is not a link to expand.
+func (w *queryWriter) expandLink(v json.RawMessage, pos position) *response {
+	if pos.levels == 0 || !pos.inside || w.budget == 0 {
+		return nil
+	}
+	if expand := w.req.query.expand; pos.links && !expand.links || !pos.links && !expand.others {
+		return nil
+	}
+	uri, hasPrefix := bytes.CutPrefix(v, []byte(`{"@odata.id":"`))
+	uri, hasSuffix := bytes.CutSuffix(uri, []byte(`"}`))
+	if !hasPrefix || !hasSuffix || bytes.ContainsAny(uri, `"\`) {
+		return nil
+	}
+	_, resp := w.req.subrequest(string(uri))
+	if resp != nil {
+		w.budget--
+	}
+	return resp
+}
+
+// subrequest reads another resource as the same caller. It returns nil if that is hidden or gone, or the client has
+// disconnected.
+func (req *request) subrequest(uri string) (*request, *response) {
+	if req.r.Context().Err() != nil || !strings.HasPrefix(uri, rootURI+"/") || strings.Contains(uri, "#") {
+		return nil, nil
+	}
+	sub := &request{ResponseWriter: req.ResponseWriter, service: req.service, r: req.r, principal: req.principal}
+	sub.rewritePath(uri)
+	sub.trimSlash()
+	var known bool
+	if sub.routeMatch, known = req.service.router.match(sub.r); !known || sub.route.get == nil || sub.mustChangePassword() {
+		return nil, nil
+	}
+	resp, err := sub.route.load(sub)
+	if err != nil {
+		return nil, nil // the link is left as it is
+	}
+	return sub, resp
+}
+
+// sendOnly sends a collection's sole member, or else the collection.
+func (req *request) sendOnly(resp *response) {
+	if members := parseMembers(resp.body); len(members) == 1 {
+		if sub, member := req.subrequest(members[0].ODataID); member != nil {
+			req.routeMatch, resp = sub.routeMatch, member
+		}
+	}
+	req.sendResponse(resp)
+}
+
+func parseMembers(body []byte) []link {
+	var rendered struct{ Members []link }
+	if err := json.Unmarshal(body, &rendered); err != nil {
+		panic(fmt.Errorf("failed to parse rendered collection: %w", err))
+	}
+	return rendered.Members
+}
+
+// eachMember visits the members of a valid JSON object in order.
+func eachMember(object json.RawMessage, visit func(name string, value json.RawMessage)) {
+	d := json.NewDecoder(bytes.NewReader(object))
+	for _ = mustToken(d); d.More(); {
+		name, _ := mustToken(d).(string)
+		visit(name, mustValue(d))
+	}
+}
+
+// eachElement visits the elements of a valid JSON array.
+func eachElement(array json.RawMessage, visit func(json.RawMessage)) {
+	d := json.NewDecoder(bytes.NewReader(array))
+	for _ = mustToken(d); d.More(); {
+		visit(mustValue(d))
+	}
+}
+
+func mustToken(d *json.Decoder) json.Token {
+	t, err := d.Token()
+	if err != nil {
+		panic(fmt.Errorf("failed to parse validated JSON: %w", err))
+	}
+	return t
+}
+
+func mustValue(d *json.Decoder) json.RawMessage {
+	var v json.RawMessage
+	if err := d.Decode(&v); err != nil {
+		panic(fmt.Errorf("failed to parse validated JSON: %w", err))
+	}
+	return v
+}

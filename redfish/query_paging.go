@@ -1,0 +1,81 @@
+package redfish
+
+import (
+	"encoding/json"
+)
+
+// paginate applies $filter, $skip and $top to a rendered collection. The count covers all matching members.
+func (req *request) paginate(body []byte) ([]byte, error) {
+	q := req.query
+	members := parseMembers(body)
+	if q.filter != nil {
+		var err error
+		if members, err = req.filterMembers(members); err != nil {
+			return nil, err
+		}
+	}
+	total := len(members)
+	members = members[min(q.skip, total):]
+	hasMore := q.top != nil && *q.top < len(members)
+	if hasMore {
+		members = members[:*q.top]
+	}
+	return collectionPage{total: total, members: members, hasMore: hasMore && len(members) > 0, query: q}.render(body), nil
+}
+
+// filterMembers reads every member to evaluate $filter.
+func (req *request) filterMembers(members []link) ([]link, error) {
+	matched := []link{}
+	for _, member := range members {
+		_, resp := req.subrequest(member.ODataID)
+		if resp == nil {
+			continue
+		}
+		var body map[string]any
+		if err := json.Unmarshal(resp.body, &body); err != nil {
+			panic(err) // we rendered it
+		}
+		if req.query.filter(body) {
+			matched = append(matched, member)
+		}
+	}
+	return matched, req.r.Context().Err()
+}
+
+type collectionPage struct {
+	total   int
+	members []link
+	hasMore bool
+	query   *query
+}
+
+// render replaces the members of a rendered collection with the page's.
+func (p collectionPage) render(body []byte) []byte {
+	out := []byte("{")
+	add := func(name string, value any) {
+		quoted, _ := json.Marshal(name) // neither can fail: strings, numbers and links
+		text, _ := json.Marshal(value)
+		if len(out) > 1 {
+			out = append(out, ',')
+		}
+		out = append(append(append(out, quoted...), ':'), text...)
+	}
+	var uri string
+	eachMember(body, func(name string, value json.RawMessage) {
+		switch name {
+		case "Members@odata.count":
+			add(name, p.total)
+			if p.hasMore {
+				add("Members@odata.nextLink", uri+"?"+p.query.nextPage(p.query.skip+len(p.members)))
+			}
+		case "Members":
+			add(name, p.members)
+		default:
+			if name == "@odata.id" {
+				_ = json.Unmarshal(value, &uri) // our own string
+			}
+			add(name, value)
+		}
+	})
+	return append(out, '}')
+}

@@ -1,0 +1,141 @@
+package redfish
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"hash/fnv"
+	"math"
+	"slices"
+)
+
+type bootOption struct {
+	head
+	Reference   string     `json:"BootOptionReference"`
+	DisplayName string     `json:"DisplayName"`
+	Enabled     bool       `json:"BootOptionEnabled"`
+	Alias       BootSource `json:"Alias"`
+	Writeable   []string   `json:"@Redfish.WriteableProperties"`
+}
+
+// bootOptionIDs returns the devices' IDs in boot order. As in UEFI, an ID survives reordering: it is a hash of the
+// device name, incremented on collision.
+func bootOptionIDs(m *System) []string {
+	ids := make([]string, len(m.Boot.Devices))
+	taken := map[uint16]bool{}
+	for _, i := range indexesByName(m.Boot.Devices) {
+		number := m.Boot.Devices[i].number()
+		for taken[number] {
+			number++
+		}
+		taken[number] = true
+		ids[i] = fmt.Sprintf("Boot%04X", number)
+	}
+	return ids
+}
+
+// indexesByName orders the devices independently of the boot order.
+func indexesByName(devices []BootDevice) []int {
+	positions := make([]int, len(devices))
+	for i := range positions {
+		positions[i] = i
+	}
+	slices.SortFunc(positions, func(a, b int) int {
+		return cmp.Or(cmp.Compare(devices[a].Source, devices[b].Source), cmp.Compare(devices[a].ID, devices[b].ID))
+	})
+	return positions
+}
+
+func (d *BootDevice) number() uint16 {
+	hash := fnv.New32a()
+	_, _ = hash.Write([]byte(string(d.Source) + "/" + d.ID)) // never fails
+	sum := hash.Sum32()
+	return uint16(sum>>16) ^ uint16(sum&math.MaxUint16)
+}
+
+func bootOptionCollection(_ *Service, m *System, _ map[string]string) (resource, error) {
+	uri := systemURI(m.ID) + "/BootOptions"
+	return newCollection(uri, schemaBootOptionCollection, "Boot Options", linksTo(uri, bootOptionIDs(m))), nil
+}
+
+func bootOptionResource(_ *Service, m *System, vars map[string]string) (resource, error) {
+	for i, id := range bootOptionIDs(m) {
+		if id != vars["BootOptionId"] {
+			continue
+		}
+		device := m.Boot.Devices[i]
+		return bootOption{
+			head:      newHead(systemURI(m.ID)+"/BootOptions/"+id, schemaBootOption, "Boot Option "+id),
+			Reference: id, DisplayName: string(device.Source) + " " + device.ID, Enabled: true, Alias: device.Source,
+			Writeable: bootOptionWritable.names(""),
+		}, nil
+	}
+	return nil, ErrNotFound
+}
+
+// patchBootOption accepts only BootOptionEnabled=true: a device that is not bootable has no boot option.
+func patchBootOption(req *request) error {
+	return req.servePatch(bootOptionWritable, func() error { return nil })
+}
+
+var bootOptionWritable = writable{"BootOptionEnabled": func(value json.RawMessage) MessageID {
+	var enabled *bool
+	switch err := json.Unmarshal(value, &enabled); {
+	case err != nil || enabled == nil:
+		return MsgPropertyValueTypeError
+	case !*enabled:
+		return MsgPropertyValueNotInList
+	}
+	return ""
+}}
+
+// bootNextID returns "" if BootNext is unset or its device is gone.
+func bootNextID(m *System) string {
+	if i := slices.Index(m.Boot.Devices, m.Boot.Next); i >= 0 {
+		return bootOptionIDs(m)[i]
+	}
+	return ""
+}
+
+// bootNextSetter accepts a boot option ID, or null or "" to clear it.
+func bootNextSetter(dst **BootDevice, m *System) setter {
+	return func(value json.RawMessage) MessageID {
+		var id string
+		if err := json.Unmarshal(value, &id); err != nil {
+			return MsgPropertyValueTypeError
+		}
+		switch i := slices.Index(bootOptionIDs(m), id); {
+		case i >= 0:
+			*dst = &m.Boot.Devices[i]
+		case id != "":
+			return MsgPropertyValueNotInList
+		case bootNextID(m) != "":
+			*dst = &BootDevice{}
+		}
+		return ""
+	}
+}
+
+// bootOrderSetter accepts a permutation of all boot option IDs.
+func bootOrderSetter(dst *[]string, m *System) setter {
+	return func(value json.RawMessage) MessageID {
+		var wanted []string
+		if err := json.Unmarshal(value, &wanted); err != nil || wanted == nil {
+			return MsgPropertyValueTypeError
+		}
+		known := bootOptionIDs(m)
+		order := make([]string, 0, len(known))
+		for _, id := range wanted {
+			if i := slices.Index(known, id); i >= 0 && !slices.Contains(order, m.Boot.Devices[i].ID) {
+				order = append(order, m.Boot.Devices[i].ID)
+			}
+		}
+		if len(order) != len(known) || len(wanted) != len(known) {
+			return MsgPropertyValueNotInList
+		}
+		if !slices.Equal(wanted, known) {
+			*dst = order
+		}
+		return ""
+	}
+}

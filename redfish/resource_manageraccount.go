@@ -1,0 +1,313 @@
+package redfish
+
+import (
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"net/http"
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+)
+
+type managerAccount struct {
+	head
+	Description string              `json:"Description,omitempty"`
+	UserName    auth.UserName       `json:"UserName"`
+	Password    *string             `json:"Password"` // write-only: always null
+	RoleID      auth.Role           `json:"RoleId"`
+	Enabled     bool                `json:"Enabled"`
+	Locked      bool                `json:"Locked"`
+	MustChange  bool                `json:"PasswordChangeRequired"`
+	Types       []string            `json:"AccountTypes"`
+	Links       managerAccountLinks `json:"Links"`
+	Oem         managerAccountOem   `json:"Oem"`
+	Writeable   []string            `json:"@Redfish.WriteableProperties"`
+}
+
+// managerAccountOem holds the chassis grants, which have no standard property.
+type managerAccountOem struct {
+	KubeVirt managerAccountKubeVirt `json:"KubeVirt"`
+}
+
+type managerAccountKubeVirt struct {
+	ODataType string             `json:"@odata.type"`
+	Chassis   []auth.ChassisName `json:"Chassis"`
+	Writeable []string           `json:"@Redfish.WriteableProperties"`
+}
+
+type managerAccountLinks struct {
+	Role link `json:"Role"`
+}
+
+func accountURI(name auth.UserName) string { return accountsURI + "/" + string(name) }
+
+func (s *Service) accountResource(a *auth.Account) managerAccount {
+	w := new(accountChange).setters(nil, a)
+	body := managerAccount{
+		head: newHead(accountURI(a.Name), schemaManagerAccount, "Account of "+string(a.Name)), UserName: a.Name, RoleID: a.Role,
+		Enabled: !a.Disabled, Locked: s.Accounts.Locked(a), MustChange: a.MustChangePassword, Types: accountTypes,
+		Links:     managerAccountLinks{Role: link{roleURI(a.Role)}},
+		Oem:       managerAccountOem{managerAccountKubeVirt{oemType("ManagerAccount"), append([]auth.ChassisName{}, a.Grants.Names()...), w.names("Oem/KubeVirt")}},
+		Writeable: w.names(""),
+	}
+	if a.Configured {
+		body.Description = "Defined in the service configuration. Change it there."
+	}
+	return body
+}
+
+// accountCollection lists the accounts that the caller may read.
+func accountCollection(req *request) (content, error) {
+	return content{build: func() (resource, error) {
+		var names []auth.UserName
+		for _, a := range req.service.Accounts.List() {
+			if ownerOrUsers.allows(&req.principal, auth.Owner(a.Name)) {
+				names = append(names, a.Name)
+			}
+		}
+		return newCollection(accountsURI, schemaManagerAccountCollection, "Accounts", linksTo(accountsURI, names)), nil
+	}}, nil
+}
+
+func accountName(req *request) auth.UserName { return auth.UserName(req.vars["ManagerAccountId"]) }
+
+func accountOwner(req *request) auth.Owner { return auth.Owner(accountName(req)) }
+
+func accountByID(req *request) (content, error) {
+	found, ok := req.service.Accounts.Find(accountName(req))
+	if !ok {
+		return content{}, ErrNotFound
+	}
+	return content{build: func() (resource, error) { return req.service.accountResource(&found), nil }}, nil
+}
+
+// accountChange is a parsed POST or PATCH body.
+type accountChange struct {
+	name       *auth.UserName
+	password   *string
+	role       *auth.Role
+	enabled    *bool
+	locked     *bool
+	mustChange *bool
+	chassis    *[]auth.ChassisName
+}
+
+// adminSetters returns the properties that require ConfigureUsers.
+func (a *accountChange) adminSetters(req *request) writable {
+	return writable{
+		"RoleId": enumSetter(&a.role, auth.Roles), "Enabled": valueSetter(&a.enabled), "PasswordChangeRequired": nullableSetter(&a.mustChange),
+		"Oem/KubeVirt/Chassis": a.setChassis(req),
+	}
+}
+
+// setters returns the writable properties. A configured account can only be unlocked.
+func (a *accountChange) setters(req *request, account *auth.Account) writable {
+	if account.Configured {
+		return writable{"Locked": a.setLocked}
+	}
+	w := a.adminSetters(req)
+	w["Locked"], w["Password"] = a.setLocked, a.setPassword
+	return w
+}
+
+// setChassis accepts configured chassis names and "*".
+func (a *accountChange) setChassis(req *request) setter {
+	return func(value json.RawMessage) MessageID {
+		if msg := valueSetter(&a.chassis)(value); msg != "" {
+			return msg
+		}
+		known, err := req.service.Backend.Chassis(req.principal)
+		for _, name := range *a.chassis {
+			exists := slices.ContainsFunc(known, func(k Chassis) bool { return k.Name == name })
+			if name != auth.AllChassis && (err != nil || !exists) {
+				return MsgPropertyValueNotInList
+			}
+		}
+		return ""
+	}
+}
+
+func (a *accountChange) setPassword(value json.RawMessage) MessageID {
+	if msg := valueSetter(&a.password)(value); msg != "" {
+		return msg
+	}
+	if !auth.ValidLength(*a.password) {
+		return MsgPropertyValueFormat
+	}
+	return ""
+}
+
+// setLocked accepts only false, which clears lockouts.
+func (a *accountChange) setLocked(value json.RawMessage) MessageID {
+	if msg := valueSetter(&a.locked)(value); msg != "" {
+		return msg
+	}
+	if *a.locked {
+		return MsgPropertyValueNotInList
+	}
+	return ""
+}
+
+// apply updates the account. A nil password leaves it unchanged.
+func (a *accountChange) apply(account *auth.Account, password *auth.Password) {
+	if password != nil {
+		account.Password, account.MustChangePassword = *password, false
+	}
+	if a.role != nil {
+		account.Role = *a.role
+	}
+	if a.enabled != nil {
+		account.Disabled = !*a.enabled
+	}
+	if a.mustChange != nil {
+		account.MustChangePassword = *a.mustChange
+	}
+	if a.chassis != nil {
+		account.Grants = auth.NewGrants(*a.chassis...)
+	}
+}
+
+// hashPassword returns the new password, or nil if there is none. A required change must not reuse the old one.
+func (a *accountChange) hashPassword(req *request, account *auth.Account) (*auth.Password, error) {
+	if a.password == nil {
+		return nil, nil
+	}
+	var previous auth.Password
+	if account.MustChangePassword {
+		previous = account.Password
+	}
+	password, err := req.service.Accounts.NewPassword(req.r, *a.password, previous)
+	if errors.Is(err, auth.ErrSamePassword) {
+		apiErr := propertyError(MsgPropertyValueError, "Password", nil)
+		apiErr.Detail = "The new password must differ from the current one."
+		return nil, apiErr
+	}
+	return &password, err
+}
+
+// setName accepts URI-safe names except "Members", which is a route.
+func (a *accountChange) setName(value json.RawMessage) MessageID {
+	if msg := valueSetter(&a.name)(value); msg != "" {
+		return msg
+	}
+	if !auth.ValidName(string(*a.name)) || *a.name == "Members" {
+		return MsgPropertyValueFormat
+	}
+	return ""
+}
+
+func setTypes(value json.RawMessage) MessageID {
+	var types *[]string
+	if msg := valueSetter(&types)(value); msg != "" {
+		return msg
+	}
+	if !slices.Equal(*types, accountTypes) {
+		return MsgPropertyValueNotInList
+	}
+	return ""
+}
+
+// createAccount grants the new account at most its creator's chassis.
+func createAccount(req *request) error {
+	var a accountChange
+	w := a.adminSetters(req)
+	w["UserName"], w["Password"], w["Locked"], w["AccountTypes"] = a.setName, a.setPassword, a.setLocked, setTypes
+	if err := req.parseCreate(w, "UserName", "Password", "RoleId"); err != nil {
+		return err
+	}
+	req.auditAttrs = append(req.auditAttrs, slog.String("account", string(*a.name)), slog.String("role", string(*a.role)))
+	account := auth.Account{Name: *a.name, Grants: req.principal.Grants}
+	password, err := a.hashPassword(req, &account)
+	if err != nil {
+		return err
+	}
+	a.apply(&account, password)
+	if err := req.service.Accounts.Create(req.r.Context(), account); err != nil {
+		return accountError(account.Name, err)
+	}
+	return req.sendCreated(accountURI(account.Name), req.service.accountResource(&account), nil)
+}
+
+// patchAccount lets owners change their password. Everything else requires ConfigureUsers.
+func patchAccount(req *request) error {
+	found, ok := req.service.Accounts.Find(accountName(req))
+	if !ok {
+		return ErrNotFound
+	}
+	var a accountChange
+	denied := false
+	isAdmin := needUsers.allows(&req.principal, "") && !req.principal.MustChangePassword
+	w := a.setters(req, &found)
+	for name := range w {
+		if name != "Password" && !isAdmin {
+			w[name] = func(json.RawMessage) MessageID { denied = true; return "" }
+		}
+	}
+	req.auditAttrs = append(req.auditAttrs, slog.String("account", string(found.Name)))
+	return req.servePatch(w, func() error {
+		if denied {
+			return &Error{Status: http.StatusForbidden, Message: MsgInsufficientPrivilege}
+		}
+		return req.changeAccount(&found, &a)
+	})
+}
+
+// changeAccount saves the change. Setting a password or disabling the account closes its sessions.
+func (req *request) changeAccount(found *auth.Account, a *accountChange) error {
+	name := found.Name
+	if a.locked != nil {
+		req.service.Accounts.Unlock(name)
+	}
+	if *a == (accountChange{locked: a.locked}) {
+		return nil
+	}
+	password, err := a.hashPassword(req, found)
+	if err != nil {
+		return err
+	}
+	err = req.service.Accounts.Change(req.r.Context(), name, func(account *auth.Account) { a.apply(account, password) })
+	if err != nil {
+		return accountError(name, err)
+	}
+	if password == nil && (a.enabled == nil || *a.enabled) {
+		return nil
+	}
+	return req.service.Sessions.CloseAll(req.r.Context(), name)
+}
+
+func deleteAccount(req *request) error {
+	name := accountName(req)
+	req.auditAttrs = append(req.auditAttrs, slog.String("account", truncate(string(name), maxShownValue)))
+	if err := req.service.Accounts.Remove(req.r.Context(), name); err != nil {
+		return accountError(name, err)
+	}
+	if err := errors.Join(req.service.Sessions.CloseAll(req.r.Context(), name), req.service.unsubscribe(req.r.Context(), name)); err != nil {
+		return err
+	}
+	req.sendNoContent()
+	return nil
+}
+
+func accountError(name auth.UserName, err error) error {
+	switch {
+	case errors.Is(err, auth.ErrNoAccount):
+		return ErrNotFound
+	case errors.Is(err, auth.ErrAccountExists):
+		return &Error{Status: http.StatusConflict, Message: MsgResourceAlreadyExists, Args: []string{schemaManagerAccount.kind(), "UserName", string(name)}, Err: err}
+	case errors.Is(err, auth.ErrConfigured):
+		return &Error{Status: http.StatusConflict, Message: MsgResourceCannotBeDeleted, Detail: "The account is defined in the service configuration. Remove it there.", Err: err}
+	case errors.Is(err, auth.ErrNoAccountStore):
+		apiErr := &Error{Status: http.StatusNotImplemented, Message: MsgGeneralError, Err: err}
+		if refusal := (*Refusal)(nil); !errors.As(err, &refusal) {
+			apiErr.Detail = "Accounts cannot be changed: the service has no namespace to store them in. Run it in a cluster or set --namespace."
+		}
+		return apiErr
+	default:
+		return err
+	}
+}
+
+func (req *request) passwordChangeRequired() error {
+	return &Error{Status: http.StatusForbidden, Message: MsgPasswordChangeRequired, Args: []string{accountURI(req.principal.User)}}
+}

@@ -1,0 +1,93 @@
+package redfish
+
+import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+)
+
+type session struct {
+	head
+	UserName auth.UserName `json:"UserName"`
+	Password *string       `json:"Password"` // write-only: always null
+	Created  string        `json:"CreatedTime"`
+	From     *string       `json:"ClientOriginIPAddress"`
+	Type     string        `json:"SessionType"`
+}
+
+func sessionURI(id auth.SessionID) string { return sessionsURI + "/" + string(id) }
+
+func sessionResource(s *auth.Session) session {
+	return session{
+		head: newHead(sessionURI(s.ID), schemaSession, "Session of "+string(s.User)), UserName: s.User,
+		Created: timestamp(s.Created), From: optional(s.From), Type: "Redfish",
+	}
+}
+
+// sessionCollection lists the sessions that the caller may read.
+func sessionCollection(req *request) (content, error) {
+	return content{build: func() (resource, error) {
+		var ids []auth.SessionID
+		for _, s := range req.service.Sessions.List() {
+			if ownerOrManager.allows(&req.principal, req.ownerOf(&s)) {
+				ids = append(ids, s.ID)
+			}
+		}
+		return newCollection(sessionsURI, schemaSessionCollection, "Sessions", linksTo(sessionsURI, ids)), nil
+	}}, nil
+}
+
+func sessionByID(req *request) (content, error) {
+	found, ok := req.session()
+	if !ok {
+		return content{}, ErrNotFound
+	}
+	return content{build: func() (resource, error) { return sessionResource(&found), nil }}, nil
+}
+
+func (req *request) session() (auth.Session, bool) {
+	return req.service.Sessions.Find(auth.SessionID(req.vars["SessionId"]))
+}
+
+func sessionOwner(req *request) auth.Owner {
+	found, _ := req.session()
+	return req.ownerOf(&found)
+}
+
+// ownerOf returns a session's owner. Callers always own their current session, even if its grants have changed.
+func (req *request) ownerOf(s *auth.Session) auth.Owner {
+	if s.ID == req.principal.Session && s.ID != "" {
+		return req.principal.Owner()
+	}
+	return s.Owner
+}
+
+// createSession logs in with the credentials in the body only.
+func createSession(req *request) error {
+	var name, password *string
+	if err := req.parseCreate(writable{"UserName": valueSetter(&name), "Password": valueSetter(&password)}, "UserName", "Password"); err != nil {
+		return err
+	}
+	opened, err := req.service.Authenticator.LogIn(req.r, *name, *password)
+	if err != nil {
+		return err
+	}
+	req.principal = opened.Who
+	var info []Message
+	if req.principal.MustChangePassword {
+		info = append(info, newMessage(MsgPasswordChangeRequired, []string{accountURI(req.principal.User)}))
+	}
+	req.Header()["X-Auth-Token"] = []string{opened.Token}
+	return req.sendCreated(sessionURI(opened.Session.ID), sessionResource(&opened.Session), info)
+}
+
+// deleteSession logs out.
+func deleteSession(req *request) error {
+	found, ok := req.session()
+	if !ok {
+		return ErrNotFound
+	}
+	if err := req.service.Sessions.Close(req.r.Context(), found.ID); err != nil {
+		return err
+	}
+	req.sendNoContent()
+	return nil
+}

@@ -1,0 +1,244 @@
+package redfish
+
+import (
+	"errors"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"path"
+	"slices"
+	"strings"
+)
+
+type virtualMedia struct {
+	head
+	MediaTypes        []string          `json:"MediaTypes"`
+	Image             *string           `json:"Image"`
+	ImageName         *string           `json:"ImageName"`
+	Inserted          bool              `json:"Inserted"`
+	ConnectedVia      string            `json:"ConnectedVia"`
+	WriteProtected    bool              `json:"WriteProtected"`
+	TransferProtocol  *string           `json:"TransferProtocolType"`
+	TransferMethod    *string           `json:"TransferMethod"`
+	UserName          *string           `json:"UserName"`
+	Password          *string           `json:"Password"` // write-only: always null
+	VerifyCertificate bool              `json:"VerifyCertificate"`
+	Status            statusBody        `json:"Status"`
+	Actions           map[string]action `json:"Actions"`
+	Writeable         []string          `json:"@Redfish.WriteableProperties"`
+}
+
+// mediaAliases holds the legacy implementation's device names.
+var mediaAliases = map[string]MediaID{"cdrom0": MediaCd}
+
+const (
+	insertAction = "VirtualMedia.InsertMedia"
+	ejectAction  = "VirtualMedia.EjectMedia"
+)
+
+// Values of TransferMethod and TransferProtocolType.
+const (
+	transferStream = "Stream"
+	protocolHTTP   = "HTTP"
+	protocolHTTPS  = "HTTPS"
+)
+
+// virtualMediaBuilders returns the builders for the System or Manager tree. Both show the same devices.
+func virtualMediaBuilders(owner func(SystemID) string) (buildCollection, buildDevice builder) {
+	buildCollection = func(_ *Service, m *System, _ map[string]string) (resource, error) {
+		ids := make([]MediaID, len(m.Media))
+		for i := range m.Media {
+			ids[i] = m.Media[i].ID
+		}
+		uri := owner(m.ID) + "/VirtualMedia"
+		return newCollection(uri, schemaVirtualMediaCollection, "Virtual Media", linksTo(uri, ids)), nil
+	}
+	buildDevice = func(_ *Service, m *System, vars map[string]string) (resource, error) {
+		device, err := m.findMedia(vars["VirtualMediaId"])
+		if err != nil {
+			return nil, err
+		}
+		return device.resource(owner(m.ID) + "/VirtualMedia/" + string(device.ID)), nil
+	}
+	return buildCollection, buildDevice
+}
+
+// findMedia returns a device by ID or alias, or ErrNotFound.
+func (m *System) findMedia(name string) (*VirtualMedia, error) {
+	id, alias := mediaAliases[name]
+	if !alias {
+		id = MediaID(name)
+	}
+	if i := slices.IndexFunc(m.Media, func(d VirtualMedia) bool { return d.ID == id }); i >= 0 {
+		return &m.Media[i], nil
+	}
+	return nil, ErrNotFound
+}
+
+func (d *VirtualMedia) resource(uri string) virtualMedia {
+	body := virtualMedia{
+		head:       newHead(uri, schemaVirtualMedia, "Virtual CD"),
+		MediaTypes: []string{"CD", "DVD"}, Image: optional(d.Image), ImageName: optional(imageName(d.Image)),
+		Inserted: d.Inserted, ConnectedVia: "NotConnected", WriteProtected: true, UserName: optional(d.UserName),
+		VerifyCertificate: d.Verify, Status: newStatusBody(uri, d.Status), Writeable: (&mediaPatch{current: d}).writable().names(""),
+		Actions: map[string]action{
+			"#" + insertAction: {Target: uri + "/Actions/" + insertAction, Info: uri + insertInfo}, "#" + ejectAction: {Target: uri + "/Actions/" + ejectAction},
+		},
+	}
+	if d.ID == MediaUSB {
+		body.Name, body.MediaTypes = "Virtual USB Stick", []string{"USBStick"}
+	}
+	if d.Inserted {
+		body.ConnectedVia = "URI"
+	}
+	if d.Image != "" {
+		body.TransferProtocol, body.TransferMethod = optional(transferProtocol(d.Image)), optional(transferStream)
+	}
+	return body
+}
+
+// imageName returns the URL's last path segment, or else its host. Clients treat an empty name as an empty device.
+func imageName(image string) string {
+	u, err := url.Parse(image)
+	if err != nil || image == "" {
+		return image
+	}
+	if name := path.Base(u.Path); name != "." && name != "/" {
+		return name
+	}
+	return u.Host
+}
+
+func transferProtocol(image string) string {
+	if scheme, _, _ := strings.Cut(image, ":"); strings.EqualFold(scheme, "https") {
+		return protocolHTTPS
+	}
+	return protocolHTTP
+}
+
+// insertMedia handles InsertMedia. It responds 202 with the import task, or 204 if the medium is already inserted.
+func insertMedia(req *request) error {
+	m, device, err := req.mediaDevice()
+	if err != nil {
+		return err
+	}
+	params, err := req.parseParameters(insertAction, parameterNames(insertParameters)...)
+	if err != nil {
+		return err
+	}
+	medium, err := parseMedium(params)
+	if err != nil {
+		return err
+	}
+	req.auditImage(medium.Image)
+	task, err := m.InsertMedia(req.r.Context(), device.ID, medium)
+	switch {
+	case errors.Is(err, ErrInvalid):
+		return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueError, Args: []string{"Image", insertAction}, Err: err}
+	case err != nil:
+		return insertError(err)
+	case task != "":
+		return req.sendAccepted(task)
+	}
+	req.sendNoContent()
+	return nil
+}
+
+// auditImage logs only the image's server. The rest of the URL may be secret.
+func (req *request) auditImage(image string) {
+	if u, err := url.Parse(image); err == nil {
+		req.auditAttrs = append(req.auditAttrs, slog.String("image", u.Scheme+"://"+truncate(u.Host, maxShownValue)))
+	}
+}
+
+// parseMedium parses the parameters of InsertMedia. Some support only one value.
+func parseMedium(p parameters) (Medium, error) {
+	image, err := p.required("Image")
+	if err != nil {
+		return Medium{}, err
+	}
+	medium := Medium{Image: image}
+	inserted, protected, method, protocol := true, true, transferStream, transferProtocol(image)
+	for name, dst := range map[string]any{
+		"Inserted": &inserted, "WriteProtected": &protected, "UserName": &medium.UserName, "Password": &medium.Password,
+		"TransferProtocolType": &protocol, "TransferMethod": &method, "VerifyCertificate": &medium.Verify,
+	} {
+		if err := p.optional(name, dst); err != nil {
+			return Medium{}, err
+		}
+	}
+	for name, unsupported := range map[string]bool{
+		"Inserted": !inserted, "WriteProtected": !protected, "TransferMethod": method != transferStream,
+		"TransferProtocolType": protocol != transferProtocol(image),
+	} {
+		if unsupported {
+			return Medium{}, &Error{Status: http.StatusBadRequest, Message: MsgActionParameterNotSupported, Args: []string{name, insertAction}}
+		}
+	}
+	switch {
+	case !isImageURL(image):
+		return Medium{}, p.formatError("Image", image)
+	case medium.Password != "" && medium.UserName == "":
+		return Medium{}, p.missing("UserName")
+	}
+	return medium, nil
+}
+
+// insertError reports an occupied device as ResourceInUse.
+func insertError(err error) error {
+	if errors.Is(err, ErrConflict) {
+		return &Error{Status: http.StatusConflict, Message: MsgResourceInUse, Err: err}
+	}
+	return err
+}
+
+// ejectMedia handles EjectMedia, which has no parameters and often no body.
+func ejectMedia(req *request) error {
+	m, device, err := req.mediaDevice()
+	if err != nil {
+		return err
+	}
+	if _, err := req.parseParameters(ejectAction); err != nil {
+		return err
+	}
+	if err := m.EjectMedia(req.r.Context(), device.ID); err != nil {
+		return err
+	}
+	req.sendNoContent()
+	return nil
+}
+
+// patchVirtualMedia serves clients that insert and eject by setting Image or Inserted.
+func patchVirtualMedia(req *request) error {
+	m, device, err := req.mediaDevice()
+	if err != nil {
+		return err
+	}
+	p := mediaPatch{current: device}
+	return req.servePatch(p.writable(), func() error { return p.apply(req, m) })
+}
+
+// mediaDevice returns the VM and device in the URI.
+func (req *request) mediaDevice() (Machine, *VirtualMedia, error) {
+	m, err := req.machine()
+	if err != nil {
+		return nil, nil, err
+	}
+	device, err := m.Describe().findMedia(req.vars["VirtualMediaId"])
+	return m, device, err
+}
+
+const maxImageURL = 4096 // bytes
+
+// isImageURL checks syntax only. It rejects credentials in the URL, which every reader of the device would see.
+func isImageURL(image string) bool {
+	u, err := url.Parse(image)
+	return err == nil && len(image) <= maxImageURL && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "" && u.User == nil && u.Fragment == ""
+}
+
+func stringValue(s *string) string {
+	if s == nil {
+		return ""
+	}
+	return *s
+}
