@@ -8,13 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// eventAssertions are about events and discovery.
+// eventAssertions cover events and discovery.
 var eventAssertions = map[string]assertion{
-	"SERV_EVENT_POST_RESP":            {check: subscribes},
-	"SERV_EVENT_ERROR_ON_BAD_REQUEST": {check: subscribesOverHTTPAlone},
+	"SERV_EVENT_POST_RESP":            {check: checkSubscribe},
+	"SERV_EVENT_ERROR_ON_BAD_REQUEST": {check: checkUnsupportedProtocol},
 
-	"SERV_SSE_*":                                   {check: streams},
-	"SEC_SESSION_TERMINATION_SIDE_EFFECTS":         {absent: streamsOutlastNoSession},
+	"SERV_SSE_*":                                   {check: checkSSE},
+	"SEC_SESSION_TERMINATION_SIDE_EFFECTS":         {notApplicable: streamEndsWithSession},
 	"SERV_SSDP_CAN_BE_DISABLED":                    noDiscovery,
 	"SERV_SSDP_USN_MATCHES_SERVICE_ROOT_UUID":      noDiscovery,
 	"SERV_SSDP_UUID_IN_CANONICAL_FORMAT":           noDiscovery,
@@ -30,12 +30,12 @@ const (
 	streamURI        = "/redfish/v1/EventService/SSE"
 )
 
-// subscription is what the validator sends.
+// subscription returns the body that the validator sends.
 func subscription(protocol string) map[string]string {
 	return map[string]string{"Context": "validator", "Protocol": protocol, "Destination": "https://192.168.1.50/events"}
 }
 
-func subscribes(t *testing.T, s *subject) {
+func checkSubscribe(t *testing.T, s *testEnv) {
 	got := s.Send(t, s.admin, "POST "+subscriptionsURI, subscription("Redfish"))
 	require.Equal(t, http.StatusCreated, got.Status)
 	uri := got.Header.Get("Location")
@@ -43,13 +43,13 @@ func subscribes(t *testing.T, s *subject) {
 	require.Equal(t, http.StatusNoContent, s.Send(t, s.admin, "DELETE "+uri, nil).Status)
 }
 
-func subscribesOverHTTPAlone(t *testing.T, s *subject) {
+func checkUnsupportedProtocol(t *testing.T, s *testEnv) {
 	got := s.Send(t, s.admin, "POST "+subscriptionsURI, subscription("FTP"))
 	require.Equal(t, http.StatusBadRequest, got.Status)
 }
 
-// openStream begins a stream of events. It ends with the test, or when the answer's body is closed.
-func (s *subject) openStream(t *testing.T, header http.Header) *http.Response {
+// openStream opens an SSE stream, which is closed at the end of the test.
+func (s *testEnv) openStream(t *testing.T, header http.Header) *http.Response {
 	t.Helper()
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, s.URL+streamURI, nil)
 	require.NoError(t, err)
@@ -61,19 +61,17 @@ func (s *subject) openStream(t *testing.T, header http.Header) *http.Response {
 	return response
 }
 
-// subscriptions are the members of their collection.
-func (s *subject) subscriptions(t *testing.T) []any {
+func (s *testEnv) subscriptions(t *testing.T) []any {
 	t.Helper()
 	members, _ := s.get(t, subscriptionsURI).Body["Members"].([]any)
 	return members
 }
 
-// streams: a stream has the right type, is a subscription that goes with it, ends when that is deleted, and is not given
-// to those who want JSON.
-func streams(t *testing.T, s *subject) {
-	refused := s.admin.Clone()
-	refused.Set("Accept", "application/json")
-	got := s.Send(t, refused, "GET "+streamURI, nil)
+// checkSSE checks the media type, and that a stream is listed as a subscription whose deletion closes it.
+func checkSSE(t *testing.T, s *testEnv) {
+	acceptJSON := s.admin.Clone()
+	acceptJSON.Set("Accept", "application/json")
+	got := s.Send(t, acceptJSON, "GET "+streamURI, nil)
 	require.Equal(t, http.StatusNotAcceptable, got.Status)
 	require.NotEmpty(t, got.Body["error"])
 	before := len(s.subscriptions(t))
@@ -90,9 +88,9 @@ func streams(t *testing.T, s *subject) {
 	require.Len(t, s.subscriptions(t), before)
 }
 
-// streamsOutlastNoSession: the validator would have a stream go on after the end of its session. Here it ends, as the
-// right to it has.
-const streamsOutlastNoSession = "a stream ends with its session"
+// A deliberate deviation: the validator expects a stream to outlive its session, but that would outlive its
+// authorization.
+const streamEndsWithSession = "a stream ends with its session"
 
-// noDiscovery: multicast does not leave a cluster.
-var noDiscovery = assertion{absent: "the service does not take part in SSDP", check: lacks(networkProtocolURI, "SSDP")}
+// Multicast does not leave a cluster.
+var noDiscovery = assertion{notApplicable: "SSDP is not supported", check: checkNoProperty(networkProtocolURI, "SSDP")}

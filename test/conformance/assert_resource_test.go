@@ -14,54 +14,54 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
 
-// resourceAssertions are about URIs, media types and ETags of all resources.
+// resourceAssertions cover URIs, media types and ETags.
 var resourceAssertions = map[string]assertion{
-	"PROTO_URI_SAFE_CHARS":                 {check: uris(`^[A-Za-z0-9\-._~:/@!$&'()*+,;=]+$`)},
-	"PROTO_URI_NO_ENCODED_CHARS":           {check: uris(`^[^%]+$`)},
-	"PROTO_URI_RELATIVE_REFS":              {check: uris(`^/[^/].*[^/]$|^/redfish/v1/$`)},
-	"PROTO_HTTP_SUPPORTED_METHODS":         {check: supportedMethods},
-	"PROTO_HTTP_UNSUPPORTED_METHODS":       {check: unsupportedMethods},
-	"PROTO_REDIRECT_ENFORCES_TARGET_PRIVS": {absent: "plain HTTP on the port is not redirected", check: plainHTTPFails},
-	"PROTO_JSON_ALL_RESOURCES":             {check: everyAnswer(isJSON)},
-	"PROTO_JSON_RFC":                       {check: everyAnswer(isJSON)},
-	"PROTO_JSON_ACCEPTED":                  {check: jsonAccepted},
-	"PROTO_ETAG_ON_GET_ACCOUNT":            {check: accountsHaveETags},
-	"RESP_HEADERS_ETAG":                    {check: accountsHaveETags},
-	"PROTO_ETAG_RFC7232":                   {check: everyAnswer(hasWellFormedETag)},
-	"PROTO_STD_URI_SERVICE_ROOT":           {check: open(rootURI)},
-	"PROTO_STD_URIS_SUPPORTED":             {check: open("/redfish", rootURI, odataURI, metadataURI)},
-	"PROTO_STD_URI_VERSION":                {check: versions},
-	"PROTO_STD_URI_SERVICE_ROOT_REDIRECT":  {check: rootWithoutSlash},
+	"PROTO_URI_SAFE_CHARS":                 {check: checkURIsMatch(`^[A-Za-z0-9\-._~:/@!$&'()*+,;=]+$`)},
+	"PROTO_URI_NO_ENCODED_CHARS":           {check: checkURIsMatch(`^[^%]+$`)},
+	"PROTO_URI_RELATIVE_REFS":              {check: checkURIsMatch(`^/[^/].*[^/]$|^/redfish/v1/$`)},
+	"PROTO_HTTP_SUPPORTED_METHODS":         {check: checkSupportedMethods},
+	"PROTO_HTTP_UNSUPPORTED_METHODS":       {check: checkUnsupportedMethods},
+	"PROTO_REDIRECT_ENFORCES_TARGET_PRIVS": {notApplicable: "plain HTTP on the port is not redirected", check: checkPlainHTTPFails},
+	"PROTO_JSON_ALL_RESOURCES":             {check: checkEveryResponse(requireJSON)},
+	"PROTO_JSON_RFC":                       {check: checkEveryResponse(requireJSON)},
+	"PROTO_JSON_ACCEPTED":                  {check: checkWritesReturnJSON},
+	"PROTO_ETAG_ON_GET_ACCOUNT":            {check: checkAccountETags},
+	"RESP_HEADERS_ETAG":                    {check: checkAccountETags},
+	"PROTO_ETAG_RFC7232":                   {check: checkEveryResponse(requireValidETag)},
+	"PROTO_STD_URI_SERVICE_ROOT":           {check: checkPublic(rootURI)},
+	"PROTO_STD_URIS_SUPPORTED":             {check: checkPublic("/redfish", rootURI, odataURI, metadataURI)},
+	"PROTO_STD_URI_VERSION":                {check: checkVersions},
+	"PROTO_STD_URI_SERVICE_ROOT_REDIRECT":  {check: checkRootWithoutSlash},
 }
 
-// uris matches every URI in an answer, and those of what is created.
-func uris(form string) func(*testing.T, *subject) {
+// checkURIsMatch covers all linked and newly created resources.
+func checkURIsMatch(form string) func(*testing.T, *testEnv) {
 	want := regexp.MustCompile(form)
-	return func(t *testing.T, s *subject) {
+	return func(t *testing.T, s *testEnv) {
 		t.Helper()
-		all := s.read(t)
+		all := s.allResources(t)
 		require.Greater(t, len(all), 300)
 		for uri := range all {
 			require.Regexp(t, want, uri)
 		}
-		require.Regexp(t, want, s.account(t, auth.ReadOnly).uri)
+		require.Regexp(t, want, s.createAccount(t, auth.ReadOnly).uri)
 		require.Regexp(t, want, s.logIn(t, string(e2e.Admin), e2e.Password).Header.Get("Location"))
 	}
 }
 
-func everyAnswer(check func(*testing.T, e2e.Answer)) func(*testing.T, *subject) {
-	return func(t *testing.T, s *subject) {
+func checkEveryResponse(check func(*testing.T, e2e.Answer)) func(*testing.T, *testEnv) {
+	return func(t *testing.T, s *testEnv) {
 		t.Helper()
-		for uri, answer := range s.read(t) {
-			require.Equal(t, http.StatusOK, answer.Status, uri)
-			check(t, answer)
+		for uri, resp := range s.allResources(t) {
+			require.Equal(t, http.StatusOK, resp.Status, uri)
+			check(t, resp)
 		}
 	}
 }
 
-// open reads without credentials.
-func open(uris ...string) func(*testing.T, *subject) {
-	return func(t *testing.T, s *subject) {
+// checkPublic reads the URIs without credentials.
+func checkPublic(uris ...string) func(*testing.T, *testEnv) {
+	return func(t *testing.T, s *testEnv) {
 		t.Helper()
 		for _, uri := range uris {
 			got := s.Send(t, nil, "GET "+uri, nil)
@@ -70,12 +70,12 @@ func open(uris ...string) func(*testing.T, *subject) {
 				require.Contains(t, got.Text, "Edmx")
 				continue
 			}
-			isJSON(t, got)
+			requireJSON(t, got)
 		}
 	}
 }
 
-func isJSON(t *testing.T, a e2e.Answer) {
+func requireJSON(t *testing.T, a e2e.Answer) {
 	t.Helper()
 	kind, _, err := mime.ParseMediaType(a.Header.Get("Content-Type"))
 	require.NoError(t, err)
@@ -85,22 +85,22 @@ func isJSON(t *testing.T, a e2e.Answer) {
 
 var entityTag = regexp.MustCompile(`^(W/)?"[^"]+"$`)
 
-func hasWellFormedETag(t *testing.T, a e2e.Answer) {
+func requireValidETag(t *testing.T, a e2e.Answer) {
 	t.Helper()
 	require.Regexp(t, entityTag, a.Header.Get("ETag"))
-	if inBody, there := a.Body["@odata.etag"]; there {
+	if inBody, present := a.Body["@odata.etag"]; present {
 		require.Equal(t, a.Header.Get("ETag"), inBody)
 	}
 }
 
-func supportedMethods(t *testing.T, s *subject) {
-	a := s.account(t, auth.ReadOnly) // a POST
+func checkSupportedMethods(t *testing.T, s *testEnv) {
+	a := s.createAccount(t, auth.ReadOnly) // a POST
 	require.Equal(t, http.StatusOK, s.get(t, a.uri).Status)
 	require.Equal(t, http.StatusOK, s.Send(t, s.admin, "PATCH "+a.uri, map[string]any{"Enabled": false}).Status)
 	require.Equal(t, http.StatusNoContent, s.Send(t, s.admin, "DELETE "+a.uri, nil).Status)
 }
 
-func unsupportedMethods(t *testing.T, s *subject) {
+func checkUnsupportedMethods(t *testing.T, s *testEnv) {
 	for method, want := range map[string]int{"DELETE": 405, "PATCH": 405, "POST": 405, "PUT": 405, "FAKEMETHODFORTEST": 501} {
 		for _, body := range []any{nil, map[string]any{}} {
 			require.Equal(t, want, s.Send(t, s.admin, method+" "+rootURI, body).Status, method)
@@ -108,30 +108,29 @@ func unsupportedMethods(t *testing.T, s *subject) {
 	}
 }
 
-// jsonAccepted: answers to requests with a body are JSON as well.
-func jsonAccepted(t *testing.T, s *subject) {
-	a := s.account(t, auth.ReadOnly)
-	isJSON(t, s.Send(t, s.admin, "PATCH "+a.uri, map[string]any{"Enabled": false}))
-	isJSON(t, s.logIn(t, string(e2e.Admin), e2e.Password))
+func checkWritesReturnJSON(t *testing.T, s *testEnv) {
+	a := s.createAccount(t, auth.ReadOnly)
+	requireJSON(t, s.Send(t, s.admin, "PATCH "+a.uri, map[string]any{"Enabled": false}))
+	requireJSON(t, s.logIn(t, string(e2e.Admin), e2e.Password))
 }
 
-func accountsHaveETags(t *testing.T, s *subject) {
+func checkAccountETags(t *testing.T, s *testEnv) {
 	seen := 0
-	for uri, answer := range s.read(t) {
+	for uri, resp := range s.allResources(t) {
 		if strings.HasPrefix(uri, accountsURI+"/") {
-			hasWellFormedETag(t, answer)
+			requireValidETag(t, resp)
 			seen++
 		}
 	}
 	require.Positive(t, seen)
-	hasWellFormedETag(t, s.get(t, s.account(t, auth.ReadOnly).uri))
+	requireValidETag(t, s.get(t, s.createAccount(t, auth.ReadOnly).uri))
 }
 
-func versions(t *testing.T, s *subject) {
+func checkVersions(t *testing.T, s *testEnv) {
 	require.JSONEq(t, `{"v1":"/redfish/v1/"}`, s.Send(t, nil, "GET /redfish", nil).Text)
 }
 
-func rootWithoutSlash(t *testing.T, s *subject) {
+func checkRootWithoutSlash(t *testing.T, s *testEnv) {
 	got := s.Send(t, nil, "GET "+strings.TrimSuffix(rootURI, "/"), nil)
 	require.Equal(t, http.StatusOK, got.Status)
 	require.Equal(t, rootURI, got.Body["@odata.id"])

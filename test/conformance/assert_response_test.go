@@ -16,57 +16,57 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
 
-// responseAssertions are about headers and special bodies of answers.
+// responseAssertions cover response headers, errors and the OData documents.
 var responseAssertions = map[string]assertion{
-	"RESP_HEADERS_ACCESS_CONTROL_ALLOW_ORIGIN": {absent: "optional: browsers of other origins are not served", check: noCORS},
-	"RESP_HEADERS_ALLOW_METHOD_NOT_ALLOWED":    {check: allowOf405},
-	"RESP_HEADERS_ALLOW_GET_OR_HEAD":           {check: allowOfReads},
-	"RESP_HEADERS_CACHE_CONTROL":               {check: rootHeader("Cache-Control", "no-store")},
-	"RESP_HEADERS_ODATA_VERSION":               {check: rootHeader("OData-Version", "4.0")},
-	"RESP_HEADERS_CONTENT_TYPE":                {check: mediaTypes},
-	"RESP_HEADERS_LINK_REL_DESCRIBED_BY":       {check: described},
-	"RESP_HEADERS_LINK_SCHEMA_VER_MATCH":       {check: described},
-	"RESP_HEADERS_LOCATION":                    {check: locations},
-	"RESP_HEADERS_WWW_AUTHENTICATE":            {check: challenged},
-	"RESP_HEADERS_X_AUTH_TOKEN":                {check: tokens},
-	"RESP_STATUS_BAD_REQUEST":                  {check: badRequest},
-	"RESP_STATUS_INTERNAL_SERVER_ERROR":        {absent: "nothing that is sent makes it fail; where a failure is planted, package redfish tests its body"},
-	"RESP_ODATA_METADATA_MIME_TYPE":            {check: mediaTypes},
-	"RESP_ODATA_METADATA_ENTITY_CONTAINER":     {check: entityContainer},
-	"RESP_ODATA_SERVICE_MIME_TYPE":             {check: open(odataURI)},
-	"RESP_ODATA_SERVICE_CONTEXT":               {check: odataContext},
-	"RESP_ODATA_SERVICE_VALUE_PROP":            {check: odataContext},
+	"RESP_HEADERS_ACCESS_CONTROL_ALLOW_ORIGIN": {notApplicable: "CORS is optional and not supported", check: checkNoCORS},
+	"RESP_HEADERS_ALLOW_METHOD_NOT_ALLOWED":    {check: checkAllowOn405},
+	"RESP_HEADERS_ALLOW_GET_OR_HEAD":           {check: checkAllowOnReads},
+	"RESP_HEADERS_CACHE_CONTROL":               {check: checkRootHeader("Cache-Control", "no-store")},
+	"RESP_HEADERS_ODATA_VERSION":               {check: checkRootHeader("OData-Version", "4.0")},
+	"RESP_HEADERS_CONTENT_TYPE":                {check: checkMediaTypes},
+	"RESP_HEADERS_LINK_REL_DESCRIBED_BY":       {check: checkSchemaLinks},
+	"RESP_HEADERS_LINK_SCHEMA_VER_MATCH":       {check: checkSchemaLinks},
+	"RESP_HEADERS_LOCATION":                    {check: checkLocation},
+	"RESP_HEADERS_WWW_AUTHENTICATE":            {check: checkAuthChallenge},
+	"RESP_HEADERS_X_AUTH_TOKEN":                {check: checkTokens},
+	"RESP_STATUS_BAD_REQUEST":                  {check: checkBadRequest},
+	"RESP_STATUS_INTERNAL_SERVER_ERROR":        {notApplicable: "no request causes a 500; package redfish tests the body with injected failures"},
+	"RESP_ODATA_METADATA_MIME_TYPE":            {check: checkMediaTypes},
+	"RESP_ODATA_METADATA_ENTITY_CONTAINER":     {check: checkEntityContainer},
+	"RESP_ODATA_SERVICE_MIME_TYPE":             {check: checkPublic(odataURI)},
+	"RESP_ODATA_SERVICE_CONTEXT":               {check: checkODataContext},
+	"RESP_ODATA_SERVICE_VALUE_PROP":            {check: checkODataContext},
 }
 
-func noCORS(t *testing.T, s *subject) {
-	_, header := s.raw(t, "GET "+rootURI, "", with(nil, "Origin", "https://elsewhere.example.test"))
+func checkNoCORS(t *testing.T, s *testEnv) {
+	_, header := s.sendRaw(t, "GET "+rootURI, "", withHeader(nil, "Origin", "https://elsewhere.example.test"))
 	require.Empty(t, header.Get("Access-Control-Allow-Origin"))
 }
 
-func allowOf405(t *testing.T, s *subject) {
-	for _, what := range []string{"POST " + rootURI, "PUT " + systemURI, "DELETE " + systemsURI, "PATCH " + sessionsURI} {
-		got := s.Send(t, s.admin, what, map[string]any{})
+func checkAllowOn405(t *testing.T, s *testEnv) {
+	for _, requestLine := range []string{"POST " + rootURI, "PUT " + systemURI, "DELETE " + systemsURI, "PATCH " + sessionsURI} {
+		got := s.Send(t, s.admin, requestLine, map[string]any{})
 		require.Equal(t, http.StatusMethodNotAllowed, got.Status)
-		method, _, _ := strings.Cut(what, " ")
+		method, _, _ := strings.Cut(requestLine, " ")
 		require.Contains(t, got.Header.Get("Allow"), "GET")
 		require.NotContains(t, got.Header.Get("Allow"), method)
 	}
 }
 
-func allowOfReads(t *testing.T, s *subject) {
+func checkAllowOnReads(t *testing.T, s *testEnv) {
 	for _, method := range []string{"GET", "HEAD"} {
 		require.Equal(t, "GET, HEAD", s.Send(t, nil, method+" "+rootURI, nil).Header.Get("Allow"))
 	}
 }
 
-func rootHeader(name, want string) func(*testing.T, *subject) {
-	return func(t *testing.T, s *subject) {
+func checkRootHeader(name, want string) func(*testing.T, *testEnv) {
+	return func(t *testing.T, s *testEnv) {
 		t.Helper()
 		require.Equal(t, want, s.Send(t, nil, "GET "+rootURI, nil).Header.Get(name))
 	}
 }
 
-func mediaTypes(t *testing.T, s *subject) {
+func checkMediaTypes(t *testing.T, s *testEnv) {
 	for uri, want := range map[string]string{rootURI: "application/json", metadataURI: "application/xml"} {
 		kind, parameters, err := mime.ParseMediaType(s.Send(t, nil, "GET "+uri, nil).Header.Get("Content-Type"))
 		require.NoError(t, err)
@@ -77,9 +77,9 @@ func mediaTypes(t *testing.T, s *subject) {
 
 var describedBy = regexp.MustCompile(`<([^>]+)>; *rel="?describedby`)
 
-// described: the Link of every resource names the schema in the version of its type.
-func described(t *testing.T, s *subject) {
-	for uri, got := range s.read(t) {
+// checkSchemaLinks checks that each Link header names the schema version in @odata.type.
+func checkSchemaLinks(t *testing.T, s *testEnv) {
+	for uri, got := range s.allResources(t) {
 		link := describedBy.FindStringSubmatch(got.Header.Get("Link"))
 		require.NotNil(t, link, uri)
 		kind, _ := got.Body["@odata.type"].(string)
@@ -88,13 +88,13 @@ func described(t *testing.T, s *subject) {
 	require.Regexp(t, describedBy, s.Send(t, nil, "HEAD "+rootURI, nil).Header.Get("Link"))
 }
 
-func locations(t *testing.T, s *subject) {
-	a := s.account(t, auth.ReadOnly)
+func checkLocation(t *testing.T, s *testEnv) {
+	a := s.createAccount(t, auth.ReadOnly)
 	require.Equal(t, accountsURI+"/"+a.name, a.uri)
 	require.NotEmpty(t, s.logIn(t, a.name, a.password).Header.Get("X-Auth-Token"))
 }
 
-func challenged(t *testing.T, s *subject) {
+func checkAuthChallenge(t *testing.T, s *testEnv) {
 	for _, uri := range []string{sessionsURI, networkProtocolURI, systemsURI, accountsURI, accountServiceURI, privilegeMapURI} {
 		got := s.Send(t, nil, "GET "+uri, nil)
 		require.Equal(t, http.StatusUnauthorized, got.Status, uri)
@@ -102,8 +102,9 @@ func challenged(t *testing.T, s *subject) {
 	}
 }
 
-// tokens differ, are long, and are not hexadecimal, for which there would be statistics that a good one fails at times.
-func tokens(t *testing.T, s *subject) {
+// checkTokens checks uniqueness and length. The validator's randomness tests, which good tokens sometimes fail, apply
+// only to hexadecimal ones.
+func checkTokens(t *testing.T, s *testEnv) {
 	seen := map[string]bool{}
 	for range 5 {
 		text := s.logIn(t, string(e2e.Admin), e2e.Password).Header.Get("X-Auth-Token")
@@ -115,14 +116,14 @@ func tokens(t *testing.T, s *subject) {
 	require.Len(t, seen, 5)
 }
 
-func badRequest(t *testing.T, s *subject) {
+func checkBadRequest(t *testing.T, s *testEnv) {
 	got := s.Send(t, s.admin, "POST "+accountsURI, map[string]any{"UserName": "x"})
 	require.Equal(t, http.StatusBadRequest, got.Status)
-	isJSON(t, got)
+	requireJSON(t, got)
 	require.NotEmpty(t, messageIDs(t, got))
 }
 
-func entityContainer(t *testing.T, s *subject) {
+func checkEntityContainer(t *testing.T, s *testEnv) {
 	var doc struct {
 		Schemas []struct {
 			Containers []struct{} `xml:"EntityContainer"`
@@ -132,7 +133,7 @@ func entityContainer(t *testing.T, s *subject) {
 	require.Len(t, doc.Schemas[0].Containers, 1)
 }
 
-func odataContext(t *testing.T, s *subject) {
+func checkODataContext(t *testing.T, s *testEnv) {
 	body := s.Send(t, nil, "GET "+odataURI, nil).Body
 	require.Equal(t, metadataURI, body["@odata.context"])
 	require.NotEmpty(t, body["value"].([]any))

@@ -12,18 +12,18 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// transportAssertions are about TLS.
+// transportAssertions cover TLS.
 var transportAssertions = map[string]assertion{
-	"SEC_TLS_1_1":                   {check: handshake},
-	"SEC_CERTS_CONFORM_X509V3":      {check: handshake},
-	"SEC_DEFAULT_CERT_REPLACE":      {check: certificateCanBeReplaced},
-	"SEC_BASIC_AUTH_OVER_HTTPS":     {check: plainHTTPFails},
-	"SEC_SESSION_CREATE_HTTPS_ONLY": {check: plainHTTPFails},
+	"SEC_TLS_1_1":                   {check: checkHandshake},
+	"SEC_CERTS_CONFORM_X509V3":      {check: checkHandshake},
+	"SEC_DEFAULT_CERT_REPLACE":      {check: checkCertificateReplaceable},
+	"SEC_BASIC_AUTH_OVER_HTTPS":     {check: checkPlainHTTPFails},
+	"SEC_SESSION_CREATE_HTTPS_ONLY": {check: checkPlainHTTPFails},
 }
 
-func (s *subject) address() string { return strings.TrimPrefix(s.URL, "https://") }
+func (s *testEnv) address() string { return strings.TrimPrefix(s.URL, "https://") }
 
-func handshake(t *testing.T, s *subject) {
+func checkHandshake(t *testing.T, s *testEnv) {
 	config := s.Client().Transport.(*http.Transport).TLSClientConfig.Clone()
 	config.ServerName = "example.com" // a name of the test server's certificate
 	dialer := tls.Dialer{Config: config}
@@ -37,7 +37,7 @@ func handshake(t *testing.T, s *subject) {
 	require.ErrorContains(t, err, "protocol version not supported")
 }
 
-func certificateCanBeReplaced(t *testing.T, s *subject) {
+func checkCertificateReplaceable(t *testing.T, s *testEnv) {
 	https, _ := s.get(t, networkProtocolURI).Body["HTTPS"].(map[string]any)
 	require.NotEmpty(t, https)
 	collection, _ := https["Certificates"].(map[string]any)
@@ -46,7 +46,7 @@ func certificateCanBeReplaced(t *testing.T, s *subject) {
 	require.Contains(t, actions, "#CertificateService.ReplaceCertificate")
 }
 
-func plainHTTPFails(t *testing.T, s *subject) {
+func checkPlainHTTPFails(t *testing.T, s *testEnv) {
 	for _, request := range []string{"GET " + sessionsURI, "POST " + sessionsURI} {
 		c, err := new(net.Dialer).DialContext(t.Context(), "tcp", s.address())
 		require.NoError(t, err)

@@ -7,30 +7,30 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// assertion is a row of the table of what DMTF's protocol validator asserts.
+// assertion is one assertion of DMTF's Redfish Protocol Validator.
 type assertion struct {
-	// check is what the product must do or, where the assertion is not about it, the proof that it has no such thing.
-	check func(t *testing.T, s *subject)
-	// absent is why the assertion is not about the product.
-	absent string
+	// check tests the behavior or, with notApplicable, that the feature is absent.
+	check func(t *testing.T, s *testEnv)
+	// notApplicable is the reason why the assertion does not apply.
+	notApplicable string
 }
 
-// assertionTables are all of them, by the validator's ids. Every row is a test of TestAssertions with that name.
+// assertionTables are keyed by the validator's IDs, which become the subtest names.
 var assertionTables = []map[string]assertion{
 	resourceAssertions, requestHeaderAssertions, readAssertions, writeAssertions, responseAssertions, eventAssertions,
 	sessionAssertions, privilegeAssertions, transportAssertions,
 }
 
-// sseAssertions is how many assertions about server-sent events stand in one row: the validator tests none.
+// sseAssertions is the number of assertions in the SERV_SSE_* row. The validator tests none of them.
 const sseAssertions = 13
 
-// The validator has 122 assertions. A row without a check would be a row without a test.
+// The validator has 122 assertions.
 func TestEveryAssertionHasARow(t *testing.T) {
 	seen, rows := map[string]bool{}, 0
 	for _, table := range assertionTables {
 		for id, row := range table {
-			require.False(t, seen[id], "%s stands in two tables", id)
-			require.True(t, row.check != nil || row.absent != "", "%s has neither a test nor a reason", id)
+			require.False(t, seen[id], "%s appears in two tables", id)
+			require.True(t, row.check != nil || row.notApplicable != "", "%s has neither a test nor a reason", id)
 			seen[id] = true
 			rows++
 			if strings.HasSuffix(id, "*") {
@@ -42,12 +42,12 @@ func TestEveryAssertionHasARow(t *testing.T) {
 }
 
 func TestAssertions(t *testing.T) {
-	s := newSubject(t)
+	s := newTestEnv(t)
 	for _, table := range assertionTables {
 		for id, row := range table {
 			t.Run(id, func(t *testing.T) {
-				if row.absent != "" {
-					t.Log("not about this service: " + row.absent)
+				if row.notApplicable != "" {
+					t.Log("not applicable: " + row.notApplicable)
 				}
 				if row.check != nil {
 					row.check(t, s)

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Client says which service is checked and as whom.
+// Client identifies the service to check and the credentials to use.
 type Client struct {
 	Base   string       // scheme, host and port, without a slash at the end
 	HTTP   *http.Client // nil means http.DefaultClient; redirects are never followed
@@ -22,15 +22,15 @@ type request struct {
 	ifNoneMatch string
 }
 
-// answer is one response, read completely.
-type answer struct {
+// response is a fully read HTTP response.
+type response struct {
 	status int
 	header http.Header
 	body   []byte
 }
 
 // do sends r. It asks for no compression, since some services give compressed bodies another ETag.
-func (c Client) do(ctx context.Context, r request) (*answer, error) {
+func (c Client) do(ctx context.Context, r request) (*response, error) {
 	req, err := http.NewRequestWithContext(ctx, r.method, c.Base+r.uri, strings.NewReader(r.body))
 	if err != nil {
 		return nil, fmt.Errorf("%s %s: %w", r.method, r.uri, err)
@@ -43,7 +43,7 @@ func (c Client) do(ctx context.Context, r request) (*answer, error) {
 	if r.ifNoneMatch != "" {
 		req.Header.Set("If-None-Match", r.ifNoneMatch)
 	}
-	resp, err := c.plain().Do(req)
+	resp, err := c.httpClient().Do(req)
 	if err != nil {
 		return nil, fmt.Errorf("%s %s: %w", r.method, r.uri, err)
 	}
@@ -52,11 +52,11 @@ func (c Client) do(ctx context.Context, r request) (*answer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s %s: %w", r.method, r.uri, err)
 	}
-	return &answer{status: resp.StatusCode, header: resp.Header, body: body}, nil
+	return &response{status: resp.StatusCode, header: resp.Header, body: body}, nil
 }
 
-// plain is the HTTP client without redirects: a client of Redfish must not need them.
-func (c Client) plain() *http.Client {
+// httpClient disables redirects, which a Redfish client must not need.
+func (c Client) httpClient() *http.Client {
 	var h http.Client
 	if c.HTTP != nil {
 		h = *c.HTTP

@@ -12,34 +12,33 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
 
-// clientNeeds are what some client fails or does damage without, or with. What is about boot, media and inventory is in
-// test/e2e.
-var clientNeeds = map[string]func(*testing.T, *subject){
-	"the root answers without credentials and without a redirect": rootsAnswer,
-	"a slash at the end makes no difference":                      slashes,
-	"the root links what clients begin with":                      rootLinks,
-	"a session takes no Authorization":                            sessionsTakeNone,
-	"a dead token is 401":                                         deadTokens,
-	"a system has what no client can do without":                  systemMembers,
-	"a system has its manager, which has the same id":             managersOfSystems,
-	"the reset types that installers send are listed":             resetTypes,
-	"errors have both severities":                                 errorForm,
-	"If-Match of actions is ignored (HTTP-02)":                    staleActions,
-	"If-Match of PATCH is taken in every form (HTTP-04)":          formsOfIfMatch,
-	"ETags are alike in header and body and stay (HTTP-01)":       stableETags,
-	"a system has no settings object":                             noSettings,
-	"no name switches on the quirks of a vendor":                  harmlessNames,
-	"the registries and schemas that are listed are here":         filesAreLocal,
-	"what belongs to others is 404, not 403":                      hiddenIsAbsent,
-	"every member of a collection can be read":                    membersCanBeRead,
-	"errors about images do not make clients guess names":         imageErrors,
-	"queries of clients that test for expansion are answered":     queriesOfClients,
-	"collections are on one page by default":                      onePage,
+// clientRequirements lists behavior that real clients depend on. test/e2e covers boot, media and inventory.
+var clientRequirements = map[string]func(*testing.T, *testEnv){
+	"the root needs no credentials or redirect":        checkRootURIs,
+	"a trailing slash is ignored":                      checkTrailingSlashes,
+	"the root links to the entry points":               checkRootLinks,
+	"login needs no Authorization header":              checkAnonymousLogin,
+	"a revoked token gets 401":                         checkRevokedToken,
+	"a system has the essential properties":            checkSystemProperties,
+	"a system has its manager, which has the same id":  checkSystemManagers,
+	"the reset types that installers send are listed":  checkResetTypes,
+	"errors have both severities":                      checkErrorFormat,
+	"actions ignore If-Match":                          checkActionsIgnoreIfMatch,
+	"PATCH accepts every form of If-Match":             checkIfMatchForms,
+	"ETags are stable and equal in header and body":    checkStableETags,
+	"a system has no settings object":                  checkNoSystemSettings,
+	"no name triggers vendor quirks":                   checkNoVendorQuirks,
+	"listed registries and schemas are served locally": checkFilesAreLocal,
+	"hidden resources get 404, not 403":                checkHiddenIsNotFound,
+	"every member of a collection can be read":         checkMembersReadable,
+	"image errors do not trigger client fallbacks":     checkImageErrors,
+	"expand probes succeed":                            checkExpandProbes,
+	"collections are on one page by default":           checkSinglePage,
 }
 
-func TestWhatClientsNeed(t *testing.T) { newSubject(t).check(t, clientNeeds) }
+func TestClientRequirements(t *testing.T) { newTestEnv(t).runChecks(t, clientRequirements) }
 
-func rootsAnswer(t *testing.T, s *subject) {
+func checkRootURIs(t *testing.T, s *testEnv) {
 	client := *s.Client()
 	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	for _, uri := range []string{"/redfish", "/redfish/", "/redfish/v1", "/redfish/v1/"} {
@@ -52,7 +51,7 @@ func rootsAnswer(t *testing.T, s *subject) {
 	}
 }
 
-func slashes(t *testing.T, s *subject) {
+func checkTrailingSlashes(t *testing.T, s *testEnv) {
 	for _, uri := range []string{systemsURI, systemURI, sessionsURI, networkProtocolURI} {
 		require.Equal(t, s.get(t, uri).Text, s.get(t, uri+"/").Text)
 	}
@@ -60,7 +59,7 @@ func slashes(t *testing.T, s *subject) {
 	require.Equal(t, http.StatusNoContent, s.Send(t, s.admin, "POST "+reset, map[string]string{"ResetType": "On"}).Status)
 }
 
-func rootLinks(t *testing.T, s *subject) {
+func checkRootLinks(t *testing.T, s *testEnv) {
 	root := s.get(t, rootURI).Body
 	for _, name := range []string{"Systems", "Managers", "Chassis", "SessionService"} {
 		require.Equal(t, http.StatusOK, s.get(t, linkTo(t, root, name)).Status)
@@ -71,14 +70,14 @@ func rootLinks(t *testing.T, s *subject) {
 	}
 }
 
-func sessionsTakeNone(t *testing.T, s *subject) {
+func checkAnonymousLogin(t *testing.T, s *testEnv) {
 	opened := s.logIn(t, string(e2e.Operator), e2e.Password)
 	require.NotEmpty(t, opened.Header.Get("X-Auth-Token"))
 	require.Equal(t, opened.Body["@odata.id"], opened.Header.Get("Location"))
 	require.Equal(t, http.StatusOK, s.Send(t, basic(string(e2e.Operator), e2e.Password), "GET "+systemsURI, nil).Status, "Basic works everywhere, too")
 }
 
-func deadTokens(t *testing.T, s *subject) {
+func checkRevokedToken(t *testing.T, s *testEnv) {
 	opened := s.logIn(t, string(e2e.Admin), e2e.Password)
 	require.Equal(t, http.StatusNoContent, s.Send(t, token(opened), "DELETE "+opened.Header.Get("Location"), nil).Status)
 	for _, uri := range []string{systemsURI, systemURI, "/redfish/v1/Nonsense"} {
@@ -88,20 +87,20 @@ func deadTokens(t *testing.T, s *subject) {
 	}
 }
 
-// systems are all systems, by URI.
-func (s *subject) systems(t *testing.T) map[string]map[string]any {
+// systems returns all systems by URI.
+func (s *testEnv) systems(t *testing.T) map[string]map[string]any {
 	t.Helper()
 	found := map[string]map[string]any{}
-	for uri, answer := range s.read(t) {
+	for uri, resp := range s.allResources(t) {
 		if rest, below := strings.CutPrefix(uri, systemsURI+"/"); below && !strings.Contains(rest, "/") {
-			found[uri] = answer.Body
+			found[uri] = resp.Body
 		}
 	}
 	require.Greater(t, len(found), 10)
 	return found
 }
 
-func systemMembers(t *testing.T, s *subject) {
+func checkSystemProperties(t *testing.T, s *testEnv) {
 	for uri, body := range s.systems(t) {
 		require.NotEmpty(t, body["Boot"], uri)
 		require.NotEmpty(t, body["Actions"], uri)
@@ -112,7 +111,7 @@ func systemMembers(t *testing.T, s *subject) {
 	}
 }
 
-func managersOfSystems(t *testing.T, s *subject) {
+func checkSystemManagers(t *testing.T, s *testEnv) {
 	for uri, body := range s.systems(t) {
 		links, _ := body["Links"].(map[string]any)
 		id := strings.TrimPrefix(uri, systemsURI)
@@ -123,7 +122,7 @@ func managersOfSystems(t *testing.T, s *subject) {
 	}
 }
 
-func resetTypes(t *testing.T, s *subject) {
+func checkResetTypes(t *testing.T, s *testEnv) {
 	for uri, body := range s.systems(t) {
 		actions, _ := body["Actions"].(map[string]any)
 		reset, _ := actions["#ComputerSystem.Reset"].(map[string]any)
@@ -132,42 +131,42 @@ func resetTypes(t *testing.T, s *subject) {
 	}
 }
 
-func errorForm(t *testing.T, s *subject) {
-	for _, what := range []string{"GET " + systemsURI + "/cp1.nope", "POST " + systemURI + "/Actions/ComputerSystem.Reset", "PUT " + systemURI} {
-		got := s.Send(t, s.admin, what, map[string]any{})
+func checkErrorFormat(t *testing.T, s *testEnv) {
+	for _, requestLine := range []string{"GET " + systemsURI + "/cp1.nope", "POST " + systemURI + "/Actions/ComputerSystem.Reset", "PUT " + systemURI} {
+		got := s.Send(t, s.admin, requestLine, map[string]any{})
 		require.NotEmpty(t, messageIDs(t, got))
 		for _, message := range got.Body["error"].(map[string]any)["@Message.ExtendedInfo"].([]any) {
 			for _, name := range []string{"MessageId", "Message", "MessageArgs", "MessageSeverity", "Severity", "Resolution"} {
-				require.Contains(t, message, name, what)
+				require.Contains(t, message, name, requestLine)
 			}
 		}
 	}
 }
 
-func staleActions(t *testing.T, s *subject) {
-	stale := with(s.admin, "If-Match", `"stale"`)
-	for what, body := range map[string]any{
+func checkActionsIgnoreIfMatch(t *testing.T, s *testEnv) {
+	stale := withHeader(s.admin, "If-Match", `"stale"`)
+	for requestLine, body := range map[string]any{
 		"POST " + systemURI + "/Actions/ComputerSystem.Reset":                    map[string]string{"ResetType": "On"},
 		"POST " + systemURI + "/VirtualMedia/Cd/Actions/VirtualMedia.EjectMedia": nil,
 	} {
-		require.Equal(t, http.StatusNoContent, s.Send(t, stale, what, body).Status, what)
+		require.Equal(t, http.StatusNoContent, s.Send(t, stale, requestLine, body).Status, requestLine)
 	}
 }
 
-func formsOfIfMatch(t *testing.T, s *subject) {
+func checkIfMatchForms(t *testing.T, s *testEnv) {
 	const uri = systemsURI + "/cp1.node-1"
 	body := map[string]any{"Boot": map[string]string{"BootSourceOverrideEnabled": "Disabled"}}
 	etag := s.get(t, uri).Header.Get("ETag")
 	for _, form := range []string{etag, "W/" + etag, strings.Trim(etag, `"`), "*"} {
-		require.Equal(t, http.StatusOK, s.Send(t, with(s.admin, "If-Match", form), "PATCH "+uri, body).Status, form)
+		require.Equal(t, http.StatusOK, s.Send(t, withHeader(s.admin, "If-Match", form), "PATCH "+uri, body).Status, form)
 	}
 	require.Equal(t, http.StatusOK, s.Send(t, s.admin, "PATCH "+uri, body).Status)
-	refused := s.Send(t, with(s.admin, "If-Match", `"outdated"`), "PATCH "+uri, body)
-	require.Equal(t, http.StatusPreconditionFailed, refused.Status)
-	require.Equal(t, []string{"PreconditionFailed"}, messageIDs(t, refused))
+	rejected := s.Send(t, withHeader(s.admin, "If-Match", `"outdated"`), "PATCH "+uri, body)
+	require.Equal(t, http.StatusPreconditionFailed, rejected.Status)
+	require.Equal(t, []string{"PreconditionFailed"}, messageIDs(t, rejected))
 }
 
-func stableETags(t *testing.T, s *subject) {
+func checkStableETags(t *testing.T, s *testEnv) {
 	for _, uri := range []string{systemsURI + "/cp1.node-2", "/redfish/v1/Managers/cp1.node-2", "/redfish/v1/SessionService"} {
 		first, second := s.get(t, uri), s.get(t, uri)
 		require.Regexp(t, `^"[^"]+"$`, first.Header.Get("ETag"))
@@ -176,14 +175,14 @@ func stableETags(t *testing.T, s *subject) {
 	}
 }
 
-func noSettings(t *testing.T, s *subject) {
+func checkNoSystemSettings(t *testing.T, s *testEnv) {
 	for uri, body := range s.systems(t) {
 		require.NotContains(t, body, "@Redfish.Settings", uri)
 	}
 }
 
-// harmlessNames: the values of Vendor, Manufacturer and Model have no word on which clients switch.
-func harmlessNames(t *testing.T, s *subject) {
+// Clients enable vendor workarounds on substrings of Vendor, Manufacturer and Model.
+func checkNoVendorQuirks(t *testing.T, s *testEnv) {
 	names := []any{s.get(t, rootURI).Body["Vendor"], s.get(t, rootURI).Body["Product"]}
 	for _, body := range s.systems(t) {
 		names = append(names, body["Manufacturer"], body["Model"])
@@ -197,10 +196,10 @@ func harmlessNames(t *testing.T, s *subject) {
 	require.NotContains(t, s.get(t, rootURI).Body, "Oem")
 }
 
-func filesAreLocal(t *testing.T, s *subject) {
+func checkFilesAreLocal(t *testing.T, s *testEnv) {
 	seen := 0
-	for uri, answer := range s.read(t) {
-		files, _ := answer.Body["Location"].([]any)
+	for uri, resp := range s.allResources(t) {
+		files, _ := resp.Body["Location"].([]any)
 		for _, file := range files {
 			local, _ := file.(map[string]any)["Uri"].(string)
 			require.Equal(t, http.StatusOK, s.get(t, local).Status, uri)
@@ -210,26 +209,26 @@ func filesAreLocal(t *testing.T, s *subject) {
 	require.Positive(t, seen)
 }
 
-func hiddenIsAbsent(t *testing.T, s *subject) {
+func checkHiddenIsNotFound(t *testing.T, s *testEnv) {
 	operator := basic(string(e2e.Operator), e2e.Password)
-	for what, body := range map[string]any{
+	for requestLine, body := range map[string]any{
 		"GET " + systemURI: nil, "PATCH " + systemURI: map[string]any{}, "GET " + networkProtocolURI: nil,
 		"POST " + systemURI + "/Actions/ComputerSystem.Reset": map[string]string{"ResetType": "On"},
 	} {
-		require.Equal(t, http.StatusNotFound, s.Send(t, operator, what, body).Status, what)
+		require.Equal(t, http.StatusNotFound, s.Send(t, operator, requestLine, body).Status, requestLine)
 	}
-	reader := s.account(t, auth.ReadOnly)
+	reader := s.createAccount(t, auth.ReadOnly)
 	got := s.Send(t, reader.header(), "POST "+systemURI+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
-	require.Equal(t, http.StatusForbidden, got.Status, "who sees it and may not")
+	require.Equal(t, http.StatusForbidden, got.Status, "visible, but without the privilege")
 }
 
-func membersCanBeRead(t *testing.T, s *subject) {
-	for uri, answer := range s.read(t) {
-		require.Equal(t, http.StatusOK, answer.Status, uri)
+func checkMembersReadable(t *testing.T, s *testEnv) {
+	for uri, resp := range s.allResources(t) {
+		require.Equal(t, http.StatusOK, resp.Status, uri)
 	}
 }
 
-func imageErrors(t *testing.T, s *subject) {
+func checkImageErrors(t *testing.T, s *testEnv) {
 	for _, image := range []any{"ftp://img.example.test/a.iso", "nonsense", "", nil, 7} {
 		got := s.Send(t, s.admin, "POST "+systemURI+"/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": image})
 		require.Equal(t, http.StatusBadRequest, got.Status, image)
@@ -240,14 +239,14 @@ func imageErrors(t *testing.T, s *subject) {
 	}
 }
 
-func queriesOfClients(t *testing.T, s *subject) {
+func checkExpandProbes(t *testing.T, s *testEnv) {
 	for _, uri := range []string{systemURI + "/Storage", "/redfish/v1/Chassis/cp1.node-0", systemsURI} {
 		require.Equal(t, http.StatusOK, s.get(t, uri+"?$expand=.($levels=1)").Status)
 	}
 }
 
-func onePage(t *testing.T, s *subject) {
-	for uri, answer := range s.read(t) {
-		require.NotContains(t, answer.Body, "Members@odata.nextLink", uri)
+func checkSinglePage(t *testing.T, s *testEnv) {
+	for uri, resp := range s.allResources(t) {
+		require.NotContains(t, resp.Body, "Members@odata.nextLink", uri)
 	}
 }

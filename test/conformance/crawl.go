@@ -10,14 +10,14 @@ import (
 	"strings"
 )
 
-// Options of a crawl.
+// Options configures [Crawl].
 type Options struct {
 	Schemas *Schemas // required
 	// Limit ends a crawl with an error when a service links more resources than this; 0 means 10,000.
 	Limit int
 }
 
-// Rule names one demand on a resource, as in the tables of rules.go.
+// Rule names a check in rules.go.
 type Rule string
 
 // Finding is one violation of a rule.
@@ -31,13 +31,13 @@ func (f Finding) String() string { return fmt.Sprintf("%s: %s: %s", f.URI, f.Rul
 
 // Report is the outcome of a crawl.
 type Report struct {
-	// Types is the @odata.type of every URI that answered with a JSON object.
+	// Types maps each URI that returned a JSON object to its @odata.type.
 	Types map[string]string
 	// Findings are sorted by URI, rule and detail.
 	Findings []Finding
 }
 
-// String gives one line per finding.
+// String returns one line per finding.
 func (r *Report) String() string {
 	var b strings.Builder
 	for _, f := range r.Findings {
@@ -46,27 +46,27 @@ func (r *Report) String() string {
 	return b.String()
 }
 
-// resource is one URI that some link leads to, and what a GET of it gave.
+// resource is a linked URI and its GET response.
 type resource struct {
 	uri    string // as linked, without fragment and trailing slash
 	from   string // the first resource that links here
 	member bool   // linked from Members of a collection
-	got    *answer
-	body   map[string]any // nil when the answer is not a JSON object
+	resp   *response
+	body   map[string]any // nil unless the response is a JSON object
 	typ    odataType
 	entry  *Entry // nil when the manifest does not know the type
 	links  []link
 	crawl  *crawl
 }
 
-// path is the URI without its query.
+// path returns the URI without its query.
 func (r *resource) path() string {
 	path, _, _ := strings.Cut(r.uri, "?")
 	return path
 }
 
-// page tells whether this is a further page of a collection and no resource of its own.
-func (r *resource) page() bool { return r.path() != r.uri }
+// isNextPage reports whether r is a later page of a collection.
+func (r *resource) isNextPage() bool { return r.path() != r.uri }
 
 type crawl struct {
 	client  Client
@@ -74,8 +74,8 @@ type crawl struct {
 	found   map[string]*resource
 }
 
-// Crawl reads every resource that can be reached from start, each once, and applies every rule to it.
-// It fails only when the service cannot be talked to; what is wrong with the answers is in the report.
+// Crawl reads each resource reachable from start once and applies every rule. Violations go into the report; an error
+// means that the crawl could not finish.
 func Crawl(ctx context.Context, client Client, start string, opts Options) (*Report, error) {
 	if opts.Schemas == nil {
 		return nil, errors.New("crawl: no schemas")
@@ -124,10 +124,10 @@ func (c *crawl) collect(ctx context.Context, start string, limit int) error {
 
 func (c *crawl) read(ctx context.Context, r *resource) error {
 	var err error
-	if r.got, err = c.client.do(ctx, request{method: "GET", uri: r.uri}); err != nil {
+	if r.resp, err = c.client.do(ctx, request{method: "GET", uri: r.uri}); err != nil {
 		return err
 	}
-	if r.body, err = decode(r.got.body); err != nil || r.got.status != 200 {
+	if r.body, err = decode(r.resp.body); err != nil || r.resp.status != 200 {
 		r.body = nil // a finding of the rules, not a failure of the crawl
 		return nil   //nolint:nilerr // likewise
 	}
@@ -136,6 +136,6 @@ func (c *crawl) read(ctx context.Context, r *resource) error {
 	if e, ok := c.schemas.manifest[r.typ.name]; ok {
 		r.entry = &e
 	}
-	r.links = linksOf(r)
+	r.links = findLinks(r)
 	return nil
 }

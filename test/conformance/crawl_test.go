@@ -22,7 +22,7 @@ const (
 // withEveryLink adds a resource behind each kind of link to the correct service.
 func withEveryLink() *service {
 	s := newService()
-	action("@Redfish.ActionInfo", infoURI)(s)
+	setActionMember("@Redfish.ActionInfo", infoURI)(s)
 	set(systemURI, "Redundancy", []any{redundancy()})(s)
 	s.items[infoURI] = newItem("GET, HEAD", infoURI, "#ActionInfo.v1_5_0.ActionInfo", map[string]any{"Id": "ResetActionInfo"})
 
@@ -62,19 +62,19 @@ func TestCrawlFollowsEveryKindOfLink(t *testing.T) {
 	require.NotContains(t, report.Types, "/published")
 }
 
-func TestCrawlLeavesTheOriginOfALogEntryAlone(t *testing.T) {
+func TestCrawlSkipsOriginOfCondition(t *testing.T) {
 	const uri = "/redfish/v1/Systems/vm1/LogServices/Log/Entries/1"
 	s := newService()
-	other(uri, "#LogEntry.v1_21_0.LogEntry", map[string]any{
+	addResource(uri, "#LogEntry.v1_21_0.LogEntry", map[string]any{
 		"Id": "1", "EntryType": "Event", "Links": map[string]any{"OriginOfCondition": ref(systemsURI + "/gone")},
 	})(s)
 	require.Empty(t, crawlService(t, s).String())
 }
 
-func TestCrawlDoesNotLookIntoSchemaFiles(t *testing.T) {
+func TestCrawlSkipsSchemaFiles(t *testing.T) {
 	const uri = "/redfish/v1/JsonSchemas/System"
 	s := newService()
-	other(uri, "#JsonSchemaFile.v1_1_5.JsonSchemaFile", map[string]any{
+	addResource(uri, "#JsonSchemaFile.v1_1_5.JsonSchemaFile", map[string]any{
 		"Id": "System", "Schema": "#System.v1_0_0.System", "Languages": []any{"en"},
 		"Location": []any{map[string]any{"Language": "en", "Uri": "/schemas/System.json"}},
 	})(s)
@@ -109,7 +109,7 @@ func TestCrawlReadsEachResourceOnceBeforeItProbes(t *testing.T) {
 	require.ElementsMatch(t, want, requests[:len(want)])
 }
 
-// A service that does not say what it allows might allow anything.
+// Without an Allow header, any write might succeed.
 func TestCrawlSendsNoWriteToAResourceWithoutAllow(t *testing.T) {
 	s := newService()
 	onRead(systemURI, func(h http.Header) { h.Del("Allow") })(s)
@@ -125,7 +125,7 @@ func TestCrawlSendsNoWriteToAResourceWithoutAllow(t *testing.T) {
 	}, crawlService(t, s).Findings)
 }
 
-func TestCrawlSendsTheHeadersOfTheClient(t *testing.T) {
+func TestCrawlSendsClientHeaders(t *testing.T) {
 	authorization := "Basic " + base64.StdEncoding.EncodeToString([]byte("a:b"))
 	s := newService()
 	s.fault = func(_ http.ResponseWriter, r *http.Request) bool {
@@ -146,7 +146,7 @@ func (unreachable) RoundTrip(*http.Request) (*http.Response, error) {
 	return nil, errors.New("connection refused")
 }
 
-func TestCrawlFailsWhenItCannotBeDone(t *testing.T) {
+func TestCrawlErrors(t *testing.T) {
 	tests := map[string]struct {
 		transport http.RoundTripper
 		opts      Options

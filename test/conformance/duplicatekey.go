@@ -6,7 +6,7 @@ import (
 	"strconv"
 )
 
-// duplicateKeys lists the members that stand twice in one object of body. Text that is no JSON has none.
+// duplicateKeys lists the keys that appear twice in one object. It stops at a syntax error.
 func duplicateKeys(body []byte) []string {
 	var found []string
 	scanKeys(json.NewDecoder(bytes.NewReader(body)), "", &found)
@@ -26,7 +26,7 @@ func scanKeys(d *json.Decoder, at string, found *[]string) bool {
 			token, _ := d.Token()
 			key, ok := token.(string)
 			if seen[key] {
-				*found = append(*found, at+"/"+key+" stands twice")
+				*found = append(*found, at+"/"+key+" appears twice")
 			}
 			seen[key] = true
 			if !ok || !scanKeys(d, at+"/"+key, found) {

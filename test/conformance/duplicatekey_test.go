@@ -12,13 +12,13 @@ func TestDuplicateKeysAreFoundInEveryObject(t *testing.T) {
 		want []string
 	}{
 		"none":                 {`{"a":{"a":1},"b":[{"a":1},{"a":2}]}`, nil},
-		"at the top":           {`{"a":1,"b":2,"a":3}`, []string{"/a stands twice"}},
-		"in an object":         {`{"a":{"b":1,"b":1}}`, []string{"/a/b stands twice"}},
-		"in an array":          {`{"a":[1,{"b":1,"b":[]}],"c":1}`, []string{"/a/1/b stands twice"}},
-		"after a nested one":   {`{"a":{},"b":[],"a":1}`, []string{"/a stands twice"}},
-		"written another way":  {`{"a":1,"\u0061":2}`, []string{"/a stands twice"}},
-		"three times":          {`{"a":1,"a":2,"a":3}`, []string{"/a stands twice", "/a stands twice"}},
-		"before it breaks off": {`{"a":1,"a":2,`, []string{"/a stands twice"}},
+		"at the top":           {`{"a":1,"b":2,"a":3}`, []string{"/a appears twice"}},
+		"in an object":         {`{"a":{"b":1,"b":1}}`, []string{"/a/b appears twice"}},
+		"in an array":          {`{"a":[1,{"b":1,"b":[]}],"c":1}`, []string{"/a/1/b appears twice"}},
+		"after a nested one":   {`{"a":{},"b":[],"a":1}`, []string{"/a appears twice"}},
+		"written another way":  {`{"a":1,"\u0061":2}`, []string{"/a appears twice"}},
+		"three times":          {`{"a":1,"a":2,"a":3}`, []string{"/a appears twice", "/a appears twice"}},
+		"before it breaks off": {`{"a":1,"a":2,`, []string{"/a appears twice"}},
 		"no JSON":              {`not found`, nil},
 		"nothing":              {``, nil},
 	}

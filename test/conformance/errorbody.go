@@ -41,9 +41,8 @@ func readRegistries(dir string) (map[string]registry, error) {
 // messageID is prefix, version in two or three numbers, key.
 var messageID = regexp.MustCompile(`^([A-Za-z]+)\.([0-9]+\.[0-9]+(?:\.[0-9]+)?)\.([A-Za-z]+)$`)
 
-// arguments returns how many arguments the message has, or why there is no such message. The version
-// is that of the registry at hand, with or without the last number.
-func (s *Schemas) arguments(id string) (int, error) {
+// argumentCount looks a message up. The ID must have the registry's version, with or without the last number.
+func (s *Schemas) argumentCount(id string) (int, error) {
 	m := messageID.FindStringSubmatch(id)
 	if m == nil {
 		return 0, fmt.Errorf("%q is not of the form Registry.x.y.Key", id)
@@ -59,8 +58,8 @@ func (s *Schemas) arguments(id string) (int, error) {
 	return message.NumberOfArgs, nil
 }
 
-// ErrorBody checks the body of an error response: the error schema, message ids that exist, and what
-// clients read of each message, Severity next to MessageSeverity included.
+// ErrorBody checks an error response: its schema, its message IDs and the properties that clients read, including both
+// Severity and MessageSeverity.
 func (s *Schemas) ErrorBody(body []byte) error {
 	object, err := decode(body)
 	if err != nil {
@@ -75,7 +74,7 @@ func (s *Schemas) ErrorBody(body []byte) error {
 		errs = append(errs, errors.New("error.message is empty"))
 	}
 	code, _ := content["code"].(string)
-	if _, err := s.arguments(code); err != nil {
+	if _, err := s.argumentCount(code); err != nil {
 		errs = append(errs, fmt.Errorf("error.code: %w", err))
 	}
 	messages, _ := content["@Message.ExtendedInfo"].([]any)
@@ -91,7 +90,7 @@ func (s *Schemas) ErrorBody(body []byte) error {
 	return errors.Join(errs...)
 }
 
-// Event checks what a subscriber gets: the schema of an Event, and the messages of its records as those of an error.
+// Event checks an event payload: its schema, and its messages as in ErrorBody.
 func (s *Schemas) Event(body []byte) error {
 	object, err := decode(body)
 	if err != nil {
@@ -123,7 +122,7 @@ func (s *Schemas) messageProblems(message map[string]any) []string {
 		out = append(out, fmt.Sprintf("MessageSeverity is %q, Severity is %v", severity, message["Severity"]))
 	}
 	id, _ := message["MessageId"].(string)
-	if want, err := s.arguments(id); err != nil {
+	if want, err := s.argumentCount(id); err != nil {
 		out = append(out, "MessageId: "+err.Error())
 	} else if args, isArray := message["MessageArgs"].([]any); !isArray || len(args) != want {
 		out = append(out, fmt.Sprintf("MessageArgs has %d of %d arguments", len(args), want))
@@ -132,9 +131,9 @@ func (s *Schemas) messageProblems(message map[string]any) []string {
 }
 
 // errorProblems checks an error response with its headers.
-func (s *Schemas) errorProblems(a *answer) []string {
-	r := &resource{got: a}
-	out := slices.Concat(contentType(r), odataVersion(r), cacheControl(r))
+func (s *Schemas) errorProblems(a *response) []string {
+	r := &resource{resp: a}
+	out := slices.Concat(checkContentType(r), checkODataVersion(r), checkCacheControl(r))
 	if err := s.ErrorBody(a.body); err != nil {
 		out = append(out, strings.Split(err.Error(), "\n")...)
 	}

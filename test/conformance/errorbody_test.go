@@ -61,7 +61,7 @@ func TestErrorBody(t *testing.T) {
 	}
 }
 
-func TestErrorBodyThatIsNoObject(t *testing.T) {
+func TestErrorBodyRejectsInvalidJSON(t *testing.T) {
 	schemas := FromEnv(t)
 	require.ErrorContains(t, schemas.ErrorBody([]byte("404 page not found")), "not valid JSON")
 	require.ErrorContains(t, schemas.ErrorBody(nil), "not valid JSON")

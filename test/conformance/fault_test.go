@@ -20,7 +20,7 @@ func without(body map[string]any, name string) map[string]any {
 	return body
 }
 
-// redundancy is an object with an @odata.id that is a part of the system, no resource.
+// redundancy returns an embedded object that has an @odata.id but is not a resource.
 func redundancy() map[string]any {
 	return map[string]any{
 		"@odata.id": systemURI + "#/Redundancy/0", "MemberId": "0", "Name": "Redundancy", "Mode": "N+m",
@@ -28,22 +28,22 @@ func redundancy() map[string]any {
 	}
 }
 
-func action(name string, value any) func(*service) {
+func setActionMember(name string, value any) func(*service) {
 	return func(s *service) {
 		actions := s.items[systemURI].body["Actions"].(map[string]any)
 		actions["#ComputerSystem.Reset"].(map[string]any)[name] = value
 	}
 }
 
-// other adds a read-only resource to which an OEM member of the root leads.
-func other(uri, odataType string, body map[string]any) func(*service) {
+// addResource adds a read-only resource, linked from the root's Oem.
+func addResource(uri, odataType string, body map[string]any) func(*service) {
 	return func(s *service) {
 		s.items[uri] = newItem("GET, HEAD", uri, odataType, body)
 		s.items[root].body["Oem"] = map[string]any{"Test": ref(uri)}
 	}
 }
 
-// onRead changes the headers of the answers to GET and HEAD of one resource.
+// onRead edits one resource's GET and HEAD response headers.
 func onRead(uri string, change func(http.Header)) func(*service) {
 	return func(s *service) {
 		s.header = func(r *http.Request, h http.Header) {
@@ -54,14 +54,14 @@ func onRead(uri string, change func(http.Header)) func(*service) {
 	}
 }
 
-// instead gives another answer to one method on exactly one path.
-func instead(method, path string, answer func(*service, http.ResponseWriter, *http.Request)) func(*service) {
+// override replaces the handler for one method and path.
+func override(method, path string, handle func(*service, http.ResponseWriter, *http.Request)) func(*service) {
 	return func(s *service) {
 		s.fault = func(w http.ResponseWriter, r *http.Request) bool {
 			if r.Method != method || r.URL.Path != path {
 				return false
 			}
-			answer(newService(), w, r)
+			handle(newService(), w, r)
 			return true
 		}
 	}

@@ -13,10 +13,10 @@ const root = "/redfish/v1/"
 type link struct {
 	uri    string
 	path   string // JSON pointer of the object or property that holds it
-	member bool   // it stands in Members of a collection
+	member bool   // listed in a collection's Members
 }
 
-// canonical is the form in which a linked resource is asked for.
+// canonical normalizes a linked URI.
 func canonical(uri string) string {
 	uri, _, _ = strings.Cut(uri, "#")
 	if uri = strings.TrimRight(uri, "/"); uri == strings.TrimRight(root, "/") {
@@ -25,14 +25,14 @@ func canonical(uri string) string {
 	return uri
 }
 
-// linksOf finds what r links to. A JsonSchemaFile leads to no resources; PublicationUri leads out of
-// the service, and the origin of a log entry may be gone.
-func linksOf(r *resource) []link {
+// findLinks returns r's local links. It skips schema files, external PublicationUris and log entry origins, which may
+// be gone.
+func findLinks(r *resource) []link {
 	if r.typ.name == "JsonSchemaFile" {
 		return nil
 	}
 	var out []link
-	gather("", r.body, func(l link) {
+	walkLinks("", r.body, func(l link) {
 		l.member = strings.HasSuffix(r.typ.name, "Collection") && strings.HasPrefix(l.path, "/Members/")
 		if local := strings.HasPrefix(l.uri, "/"); local {
 			out = append(out, l)
@@ -41,7 +41,7 @@ func linksOf(r *resource) []link {
 	return out
 }
 
-func gather(at string, value any, add func(link)) {
+func walkLinks(at string, value any, add func(link)) {
 	switch v := value.(type) {
 	case map[string]any:
 		for key, child := range v {
@@ -50,26 +50,26 @@ func gather(at string, value any, add func(link)) {
 			case at == "" && key == "@odata.id", key == "OriginOfCondition":
 			case isText && key == "@odata.id":
 				add(link{uri: text, path: at})
-			case isText && leads(key):
+			case isText && isURIProperty(key):
 				add(link{uri: text, path: at + "/" + key})
 			case key == "Oem":
-				gather(at+"/"+key, child, func(l link) {
+				walkLinks(at+"/"+key, child, func(l link) {
 					if strings.HasPrefix(l.uri, "/redfish/") {
 						add(l)
 					}
 				})
 			default:
-				gather(at+"/"+key, child, add)
+				walkLinks(at+"/"+key, child, add)
 			}
 		}
 	case []any:
 		for i, child := range v {
-			gather(at+"/"+strconv.Itoa(i), child, add)
+			walkLinks(at+"/"+strconv.Itoa(i), child, add)
 		}
 	}
 }
 
-// leads tells whether a property holds the URI of a resource as plain text.
-func leads(key string) bool {
+// isURIProperty reports whether the property holds a resource URI as a string.
+func isURIProperty(key string) bool {
 	return slices.Contains([]string{"Uri", "@Redfish.ActionInfo"}, key) || strings.HasSuffix(key, "@odata.nextLink")
 }

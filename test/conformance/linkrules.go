@@ -9,33 +9,33 @@ import (
 	"strings"
 )
 
-// odataID: a resource names itself as it is linked; the service root has two names.
-func odataID(r *resource) []string {
+// checkODataID requires @odata.id to equal the linked URI. The root may omit its slash.
+func checkODataID(r *resource) []string {
 	id, ok := r.body["@odata.id"].(string)
 	if !ok || id == r.path() || canonical(id) == root && r.path() == root {
 		return nil
 	}
-	return one("@odata.id is %q", id)
+	return violation("@odata.id is %q", id)
 }
 
-func uriPattern(r *resource) []string {
+func checkURIPattern(r *resource) []string {
 	if r.entry == nil || r.entry.matches(r.path()) {
 		return nil
 	}
-	return one("no URI of %s: %s", r.entry.Type, strings.Join(r.entry.URIs, ", "))
+	return violation("no URI of %s: %s", r.entry.Type, strings.Join(r.entry.URIs, ", "))
 }
 
-func idSegment(r *resource) []string {
+func checkIDSegment(r *resource) []string {
 	if id, ok := r.body["Id"]; ok && r.member && id != path.Base(r.path()) {
-		return one("Id is %q", id)
+		return violation("Id is %q", id)
 	}
 	return nil
 }
 
-// count compares each X@odata.count with X; where there are more pages it counts all of them.
-func count(r *resource) []string {
+// checkCount compares each X@odata.count with X. In a paged collection it may be larger.
+func checkCount(r *resource) []string {
 	var out []string
-	objects(r.body, func(at string, object map[string]any) {
+	walkObjects(r.body, func(at string, object map[string]any) {
 		for key, value := range object {
 			name, ok := strings.CutSuffix(key, "@odata.count")
 			elements, isArray := object[name].([]any)
@@ -44,7 +44,7 @@ func count(r *resource) []string {
 			}
 			number, _ := value.(json.Number)
 			n, err := strconv.Atoi(number.String())
-			paged := r.page() || object[name+"@odata.nextLink"] != nil
+			paged := r.isNextPage() || object[name+"@odata.nextLink"] != nil
 			if err != nil || n < len(elements) || n > len(elements) && !paged {
 				out = append(out, at+"/"+key+" is "+number.String()+" for "+strconv.Itoa(len(elements)))
 			}
@@ -53,11 +53,10 @@ func count(r *resource) []string {
 	return out
 }
 
-// reference: what points at another resource holds its @odata.id and nothing else. An object with a
-// fragment in its @odata.id is a part of a resource.
-func reference(r *resource) []string {
+// checkReference requires links to contain only @odata.id. Objects with a fragment in it are embedded, not links.
+func checkReference(r *resource) []string {
 	var out []string
-	objects(r.body, func(at string, object map[string]any) {
+	walkObjects(r.body, func(at string, object map[string]any) {
 		id, ok := object["@odata.id"].(string)
 		if at == "" || !ok || len(object) == 1 || strings.Contains(id, "#") {
 			return
@@ -70,10 +69,10 @@ func reference(r *resource) []string {
 // safeURI is an absolute path without percent-encoded or unsafe characters and empty segments.
 var safeURI = regexp.MustCompile(`^(/[A-Za-z0-9._~:@!$&'()*+,;=-]+)+(\?[^#\s]*)?(#\S*)?$`)
 
-// linkForm holds for links inside of the service; an Uri may lead elsewhere.
-func linkForm(r *resource) []string {
+// checkLinkForm exempts Uri properties, which may be external.
+func checkLinkForm(r *resource) []string {
 	var out []string
-	gather("", r.body, func(l link) {
+	walkLinks("", r.body, func(l link) {
 		if strings.HasSuffix(l.path, "/Uri") || l.uri == root || safeURI.MatchString(l.uri) {
 			return
 		}
@@ -82,9 +81,9 @@ func linkForm(r *resource) []string {
 	return out
 }
 
-func linkType(r *resource) []string {
+func checkLinkType(r *resource) []string {
 	var out []string
-	r.crawl.schemas.files.properties(r.typ, r.body, func(p property) {
+	r.crawl.schemas.files.walkProperties(r.typ, r.body, func(p property) {
 		object, _ := p.value.(map[string]any)
 		uri, ok := object["@odata.id"].(string)
 		target := r.crawl.found[canonical(uri)]
@@ -98,10 +97,10 @@ func linkType(r *resource) []string {
 	return out
 }
 
-// actionTarget: scripts build an action's URI from the resource's instead of reading the target.
-func actionTarget(r *resource) []string {
+// checkActionTarget requires the standard target, which scripts construct instead of reading.
+func checkActionTarget(r *resource) []string {
 	var out []string
-	r.actions(func(at, name string, action map[string]any) {
+	r.walkActions(func(at, name string, action map[string]any) {
 		if want := r.path() + at + "/" + name; action["target"] != want {
 			out = append(out, name+" has another target than "+want)
 		}
@@ -109,9 +108,9 @@ func actionTarget(r *resource) []string {
 	return out
 }
 
-func actionMembers(r *resource) []string {
+func checkActionMembers(r *resource) []string {
 	var out []string
-	r.actions(func(_, name string, action map[string]any) {
+	r.walkActions(func(_, name string, action map[string]any) {
 		for key := range action {
 			if key != "target" && key != "title" && !strings.Contains(key, "@Redfish.") {
 				out = append(out, name+" has the member "+key)
@@ -121,8 +120,8 @@ func actionMembers(r *resource) []string {
 	return out
 }
 
-// actions visits the actions of r; at is /Actions or, for OEM ones, /Actions/Oem.
-func (r *resource) actions(visit func(at, name string, action map[string]any)) {
+// walkActions visits r's actions. at is /Actions or /Actions/Oem.
+func (r *resource) walkActions(visit func(at, name string, action map[string]any)) {
 	each := func(at string, set map[string]any) {
 		for key, value := range set {
 			name, ok := strings.CutPrefix(key, "#")

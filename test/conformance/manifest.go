@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// Entry is what the schema says about a resource type beyond its properties; manifest.json holds one
-// per type, by name.
+// Entry holds a resource type's URIs and capabilities. manifest.json maps type names to entries.
 type Entry struct {
 	Type       string   // the @odata.type to use
 	URIs       []string // patterns such as /redfish/v1/Systems/{ComputerSystemId}; empty means anywhere
@@ -35,8 +34,7 @@ func readManifest(name string) (map[string]Entry, error) {
 	return entries, nil
 }
 
-// matches tells whether a resource of the type may stand at uri. A settings object has the type of
-// the resource that it belongs to and stands below it.
+// matches reports whether the type is allowed at uri. A settings object has its parent's type.
 func (e Entry) matches(uri string) bool {
 	if len(e.patterns) == 0 {
 		return true

@@ -26,7 +26,7 @@ func (p Problem) String() string {
 // Problems are all violations in one body.
 type Problems []Problem
 
-// Error gives one line per problem.
+// Error returns one line per problem.
 func (ps Problems) Error() string {
 	lines := make([]string, 0, len(ps))
 	for _, p := range ps {
@@ -44,7 +44,7 @@ func (ps Problems) add(prefix string, p Problem) Problems {
 	return append(ps, p)
 }
 
-func problemsOf(e *jsonschema.ValidationError) Problems {
+func toProblems(e *jsonschema.ValidationError) Problems {
 	var out Problems
 	for _, leaf := range leaves(e) {
 		at := pointer(leaf.InstanceLocation)
@@ -66,7 +66,7 @@ func pointer(steps []string) string {
 	return "/" + strings.Join(steps, "/")
 }
 
-// reason is the library's wording without the place in front of it.
+// reason returns the library's message without its location prefix.
 func reason(leaf *jsonschema.ValidationError) string {
 	text := leaf.Error()
 	if _, after, ok := strings.Cut(text, "': "); ok && strings.HasPrefix(text, "at '") {
@@ -75,15 +75,15 @@ func reason(leaf *jsonschema.ValidationError) string {
 	return text
 }
 
-// leaves returns the violations that caused e. Of alternatives only the one that was probably meant
-// is told: the schemas list every version, a plain reference and null next to each other.
+// leaves returns the violations behind e. For an anyOf it follows only the likeliest alternative, because the schemas
+// list every version, a reference and null.
 func leaves(e *jsonschema.ValidationError) []*jsonschema.ValidationError {
 	if len(e.Causes) == 0 {
 		return []*jsonschema.ValidationError{e}
 	}
 	if _, ok := e.ErrorKind.(*kind.AnyOf); ok {
 		return leaves(slices.MaxFunc(e.Causes, func(a, b *jsonschema.ValidationError) int {
-			return likeness(a, len(e.InstanceLocation)) - likeness(b, len(e.InstanceLocation))
+			return rankAlternative(a, len(e.InstanceLocation)) - rankAlternative(b, len(e.InstanceLocation))
 		}))
 	}
 	var all []*jsonschema.ValidationError
@@ -93,9 +93,9 @@ func leaves(e *jsonschema.ValidationError) []*jsonschema.ValidationError {
 	return all
 }
 
-// likeness ranks an alternative for a value at the given depth: a false schema is never meant, a
-// resource not without its @odata.type, a reference seldom.
-func likeness(e *jsonschema.ValidationError, depth int) int {
+// rankAlternative scores an alternative for the value at depth. From least likely: a false schema, a resource without
+// @odata.type, a reference, anything else.
+func rankAlternative(e *jsonschema.ValidationError, depth int) int {
 	rank := 3
 	for _, leaf := range leaves(e) {
 		if len(leaf.InstanceLocation) > depth {

@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// property is one value in a body together with what the schemas say about it.
+// property is a value in a body, with its schema annotations.
 type property struct {
 	path  string // JSON pointer
 	value any
-	// deprecated is said of the property or of its value.
+	// deprecated applies to the property or its enum value.
 	deprecated, readOnly, writeOnly bool
 	// types are the resource types that a link here may lead to; none means any.
 	types []string
@@ -22,39 +22,38 @@ type node struct {
 	schema map[string]any
 }
 
-// properties calls visit for every property and array element of body; where no schema knows
-// one, as in Oem, nothing is said about it.
-func (f files) properties(t odataType, body map[string]any, visit func(property)) {
+// walkProperties visits every property and array element. Those without a schema, as in Oem, have no annotations.
+func (f files) walkProperties(t odataType, body map[string]any, visit func(property)) {
 	if start, ok := f.resolve(t.file(), t.fragment()); ok {
 		nodes, _ := f.expand(start)
-		f.object("", body, nodes, visit)
+		f.walkObject("", body, nodes, visit)
 	}
 }
 
-func (f files) object(at string, body map[string]any, nodes []node, visit func(property)) {
+func (f files) walkObject(at string, body map[string]any, nodes []node, visit func(property)) {
 	for key, value := range body {
 		p := property{path: at + "/" + key, value: value}
-		var places []node
+		var schemas []node
 		for _, n := range nodes {
 			known, _ := n.schema["properties"].(map[string]any)
 			schema, ok := known[key].(map[string]any)
 			if !ok {
 				continue
 			}
-			places = append(places, node{file: n.file, schema: schema})
+			schemas = append(schemas, node{file: n.file, schema: schema})
 			p.deprecated = p.deprecated || schema["deprecated"] != nil
 			p.readOnly = p.readOnly || schema["readonly"] == true
 			p.writeOnly = p.writeOnly || schema["writeOnly"] == true
 		}
-		f.value(p, places, visit)
+		f.walkValue(p, schemas, visit)
 	}
 }
 
-// value visits p and what is in it; places are the schemas that apply to it.
-func (f files) value(p property, places []node, visit func(property)) {
+// walkValue visits p and its children.
+func (f files) walkValue(p property, schemas []node, visit func(property)) {
 	var nodes []node
-	for _, place := range places {
-		more, types := f.expand(place)
+	for _, n := range schemas {
+		more, types := f.expand(n)
 		nodes, p.types = append(nodes, more...), append(p.types, types...)
 	}
 	for _, n := range nodes {
@@ -65,7 +64,7 @@ func (f files) value(p property, places []node, visit func(property)) {
 	visit(p)
 	switch v := p.value.(type) {
 	case map[string]any:
-		f.object(p.path, v, nodes, visit)
+		f.walkObject(p.path, v, nodes, visit)
 	case []any:
 		var items []node
 		for _, n := range nodes {
@@ -74,13 +73,12 @@ func (f files) value(p property, places []node, visit func(property)) {
 			}
 		}
 		for i, element := range v {
-			f.value(property{path: p.path + "/" + strconv.Itoa(i), value: element}, items, visit)
+			f.walkValue(property{path: p.path + "/" + strconv.Itoa(i), value: element}, items, visit)
 		}
 	}
 }
 
-// expand follows references and alternatives down to schemas that say something themselves. It also
-// returns the resource types named on the way.
+// expand resolves $ref and anyOf to concrete schemas, and returns the resource types named on the way.
 func (f files) expand(n node) (nodes []node, types []string) {
 	if ref, ok := n.schema["$ref"].(string); ok {
 		target, ok := f.resolve(n.file, ref)
@@ -107,8 +105,8 @@ func (f files) expand(n node) (nodes []node, types []string) {
 	return nodes, types
 }
 
-// objects calls visit for body and every object in it outside of Oem, with its JSON pointer.
-func objects(body map[string]any, visit func(path string, object map[string]any)) {
+// walkObjects visits body and its nested objects, except in Oem, with their JSON pointers.
+func walkObjects(body map[string]any, visit func(path string, object map[string]any)) {
 	eachObject("", body, visit)
 }
 

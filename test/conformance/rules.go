@@ -6,50 +6,49 @@ import (
 	"mime"
 )
 
-// Every rule returns one text for each violation. The rules of an answer come first; the others need
-// a body that is a JSON object.
+// A rule returns one message per violation. All but responseRules need a body that is a JSON object.
 var (
-	answerRules = map[Rule]func(*resource) []string{
-		"status":       status,
-		"content-type": contentType,
-		"json-object":  jsonObject,
-		"json-keys":    jsonKeys,
+	responseRules = map[Rule]func(*resource) []string{
+		"status":       checkStatus,
+		"content-type": checkContentType,
+		"json-object":  checkJSONObject,
+		"json-keys":    checkJSONKeys,
 	}
 	bodyRules = map[Rule]func(*resource) []string{
 		// schemarules.go
-		"schema":       validSchema,
-		"required":     required,
-		"deprecated":   deprecated,
-		"empty-string": emptyString,
-		"write-only":   writeOnly,
-		"copyright":    copyright,
+		"schema":       checkSchema,
+		"required":     checkRequired,
+		"deprecated":   checkDeprecated,
+		"empty-string": checkEmptyString,
+		"write-only":   checkWriteOnly,
+		"copyright":    checkCopyright,
 		// linkrules.go
-		"odata-id":       odataID,
-		"uri-pattern":    uriPattern,
-		"id-segment":     idSegment,
-		"count":          count,
-		"reference":      reference,
-		"link-form":      linkForm,
-		"link-type":      linkType,
-		"action-target":  actionTarget,
-		"action-members": actionMembers,
+		"odata-id":       checkODataID,
+		"uri-pattern":    checkURIPattern,
+		"id-segment":     checkIDSegment,
+		"count":          checkCount,
+		"reference":      checkReference,
+		"link-form":      checkLinkForm,
+		"link-type":      checkLinkType,
+		"action-target":  checkActionTarget,
+		"action-members": checkActionMembers,
 		// headerrules.go
-		"odata-version": odataVersion,
-		"cache-control": cacheControl,
-		"described-by":  describedBy,
-		"etag":          etag,
-		"allow":         allow,
+		"odata-version": checkODataVersion,
+		"cache-control": checkCacheControl,
+		"described-by":  checkDescribedBy,
+		"etag":          checkETag,
+		"allow":         checkAllow,
 	}
 	// probeRules send requests of their own. They are not applied to further pages of a collection.
 	probeRules = map[Rule]func(context.Context, *resource) []string{
 		// headerrules.go
-		"head":           head,
-		"not-modified":   notModified,
-		"trailing-slash": trailingSlash,
+		"head":           probeHEAD,
+		"not-modified":   probeNotModified,
+		"trailing-slash": probeTrailingSlash,
 		// methodrules.go
-		"unknown-child":  unknownChild,
-		"unknown-action": unknownAction,
-		"wrong-method":   wrongMethod,
+		"unknown-child":  probeUnknownChild,
+		"unknown-action": probeUnknownAction,
+		"wrong-method":   probeWrongMethod,
 	}
 )
 
@@ -61,7 +60,7 @@ func (r *resource) check(ctx context.Context) []Finding {
 			found = append(found, Finding{URI: r.uri, Rule: rule, Detail: d})
 		}
 	}
-	for rule, check := range answerRules {
+	for rule, check := range responseRules {
 		add(rule, check(r))
 	}
 	if r.body == nil {
@@ -70,7 +69,7 @@ func (r *resource) check(ctx context.Context) []Finding {
 	for rule, check := range bodyRules {
 		add(rule, check(r))
 	}
-	if r.page() {
+	if r.isNextPage() {
 		return found
 	}
 	for rule, probe := range probeRules {
@@ -79,32 +78,31 @@ func (r *resource) check(ctx context.Context) []Finding {
 	return found
 }
 
-func status(r *resource) []string {
-	if r.got.status != 200 {
-		return one("GET answers %d, linked from %s", r.got.status, r.from)
+func checkStatus(r *resource) []string {
+	if r.resp.status != 200 {
+		return violation("GET returned %d, linked from %s", r.resp.status, r.from)
 	}
 	return nil
 }
 
-func contentType(r *resource) []string {
-	got := r.got.header.Get("Content-Type")
+func checkContentType(r *resource) []string {
+	got := r.resp.header.Get("Content-Type")
 	if media, _, err := mime.ParseMediaType(got); err != nil || media != "application/json" {
-		return one("Content-Type is %q", got)
+		return violation("Content-Type is %q", got)
 	}
 	return nil
 }
 
-func jsonObject(r *resource) []string {
-	if r.got.status != 200 {
+func checkJSONObject(r *resource) []string {
+	if r.resp.status != 200 {
 		return nil
 	}
-	if _, err := decode(r.got.body); err != nil {
-		return one("%v", err)
+	if _, err := decode(r.resp.body); err != nil {
+		return violation("%v", err)
 	}
 	return nil
 }
 
-func jsonKeys(r *resource) []string { return duplicateKeys(r.got.body) }
+func checkJSONKeys(r *resource) []string { return duplicateKeys(r.resp.body) }
 
-// one is the result of a rule with a single violation.
-func one(format string, args ...any) []string { return []string{fmt.Sprintf(format, args...)} }
+func violation(format string, args ...any) []string { return []string{fmt.Sprintf(format, args...)} }

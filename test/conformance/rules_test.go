@@ -45,20 +45,20 @@ type fault struct {
 	apply  func(s *service)
 	uri    string
 	rule   Rule
-	detail string // part of what the finding says
+	detail string // a substring of the finding
 }
 
 var faults = map[string]fault{
-	"link to nothing": {
+	"dangling link": {
 		func(s *service) { delete(s.items, sessionURI) },
-		sessionURI, "status", "GET answers 404, linked from " + sessionsURI,
+		sessionURI, "status", "GET returned 404, linked from " + sessionsURI,
 	},
 	"body announced as text": {
 		onRead(systemURI, func(h http.Header) { h.Set("Content-Type", "text/plain") }),
 		systemURI, "content-type", "text/plain",
 	},
 	"body is an array": {
-		instead(http.MethodGet, systemURI, func(_ *service, w http.ResponseWriter, _ *http.Request) {
+		override(http.MethodGet, systemURI, func(_ *service, w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", "application/json")
 			_, _ = w.Write([]byte("[]"))
 		}),
@@ -66,7 +66,7 @@ var faults = map[string]fault{
 	},
 	"member twice": {
 		func(s *service) { s.items[systemURI].raw = `"Name":"vm1"` },
-		systemURI, "json-keys", "/Name stands twice",
+		systemURI, "json-keys", "/Name appears twice",
 	},
 	"unknown enumeration value": {
 		set(systemURI, "PowerState", "Broken"),
@@ -140,12 +140,12 @@ var faults = map[string]fault{
 		set(systemURI, "Actions", map[string]any{"Oem": map[string]any{"#Test.Do": map[string]any{"target": systemURI + "/Do"}}}),
 		systemURI, "action-target", systemURI + "/Actions/Oem/Test.Do",
 	},
-	"session where none may be": {
-		other("/redfish/v1/Oem/1", "#Session.v1_8_0.Session", map[string]any{"Id": "1"}),
+	"session at an invalid URI": {
+		addResource("/redfish/v1/Oem/1", "#Session.v1_8_0.Session", map[string]any{"Id": "1"}),
 		"/redfish/v1/Oem/1", "uri-pattern", "/redfish/v1/SessionService/Sessions/{SessionId}",
 	},
 	"password shown": {
-		other(accountURI, "#ManagerAccount.v1_14_1.ManagerAccount", map[string]any{"Id": "1", "AccountTypes": []any{"Redfish"}, "Password": "x"}),
+		addResource(accountURI, "#ManagerAccount.v1_14_1.ManagerAccount", map[string]any{"Id": "1", "AccountTypes": []any{"Redfish"}, "Password": "x"}),
 		accountURI, "write-only", "/Password",
 	},
 	"expanded member": {
@@ -153,11 +153,11 @@ var faults = map[string]fault{
 		sessionsURI, "reference", "/Members/0 holds more",
 	},
 	"action somewhere else": {
-		action("target", systemURI+"/Reset"),
+		setActionMember("target", systemURI+"/Reset"),
 		systemURI, "action-target", "ComputerSystem.Reset has another target",
 	},
 	"action with a foreign member": {
-		action("@Message.Note", "x"),
+		setActionMember("@Message.Note", "x"),
 		systemURI, "action-members", "@Message.Note",
 	},
 	"no OData-Version": {
@@ -209,12 +209,12 @@ var faults = map[string]fault{
 		systemURI, "head", "another Link",
 	},
 	"HEAD with a body": {
-		instead(http.MethodHead, systemURI, asMethod(http.MethodGet)),
+		override(http.MethodHead, systemURI, asMethod(http.MethodGet)),
 		systemURI, "head", "with a body",
 	},
-	"HEAD refused": {
-		instead(http.MethodHead, systemURI, asMethod(http.MethodPut)),
-		systemURI, "head", "HEAD answers 405",
+	"HEAD rejected": {
+		override(http.MethodHead, systemURI, asMethod(http.MethodPut)),
+		systemURI, "head", "HEAD returned 405",
 	},
 	"If-None-Match ignored": {
 		func(s *service) { s.fault = ignoreIfNoneMatch },
@@ -229,24 +229,24 @@ var faults = map[string]fault{
 		systemURI, "not-modified", `ETag "1"`,
 	},
 	"redirect from the slash": {
-		instead(http.MethodGet, systemURI+"/", redirect),
-		systemURI, "trailing-slash", "answers 301",
+		override(http.MethodGet, systemURI+"/", redirect),
+		systemURI, "trailing-slash", "returned 301",
 	},
-	"another answer with the slash": {
-		instead(http.MethodGet, systemURI+"/", asPath(systemsURI)),
+	"different response with a slash": {
+		override(http.MethodGet, systemURI+"/", asPath(systemsURI)),
 		systemURI, "trailing-slash", "something else",
 	},
 	"anything is a child": {
-		instead(http.MethodGet, systemURI+"/NoSuchChild", asPath(systemURI)),
-		systemURI, "unknown-child", "answers 200, not 404",
+		override(http.MethodGet, systemURI+"/NoSuchChild", asPath(systemURI)),
+		systemURI, "unknown-child", "returned 200, not 404",
 	},
 	"anything is an action": {
-		instead(http.MethodPost, systemURI+"/Actions/ComputerSystem.NoSuchAction", noContent),
-		systemURI, "unknown-action", "answers 204, not 404",
+		override(http.MethodPost, systemURI+"/Actions/ComputerSystem.NoSuchAction", noContent),
+		systemURI, "unknown-action", "returned 204, not 404",
 	},
 	"method accepted after all": {
-		instead(http.MethodDelete, systemURI, noContent),
-		systemURI, "wrong-method", "DELETE " + systemURI + " answers 204, not 405",
+		override(http.MethodDelete, systemURI, noContent),
+		systemURI, "wrong-method", "DELETE " + systemURI + " returned 204, not 405",
 	},
 	"405 without Allow": {
 		func(s *service) { s.header = deleteWithoutAllow },
@@ -278,6 +278,6 @@ func TestEveryRuleHasAFault(t *testing.T) {
 	for _, f := range faults {
 		broken[f.rule] = true
 	}
-	rules := slices.Concat(slices.Collect(maps.Keys(answerRules)), slices.Collect(maps.Keys(bodyRules)), slices.Collect(maps.Keys(probeRules)))
+	rules := slices.Concat(slices.Collect(maps.Keys(responseRules)), slices.Collect(maps.Keys(bodyRules)), slices.Collect(maps.Keys(probeRules)))
 	require.ElementsMatch(t, rules, slices.Collect(maps.Keys(broken)))
 }

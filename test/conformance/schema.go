@@ -26,7 +26,7 @@ const (
 	annotationsFile = "redfish-payload-annotations.v1_3_0.json"
 )
 
-// Schemas answers whether a body is a valid Redfish resource. It is safe for concurrent use.
+// Schemas validates Redfish bodies. It is safe for concurrent use.
 type Schemas struct {
 	files      files
 	manifest   map[string]Entry
@@ -103,7 +103,7 @@ func (s *Schemas) ValidateObject(body map[string]any) error {
 	return nil
 }
 
-// problems lists what is wrong with body. The error says that there is no schema for it.
+// problems lists body's violations. It fails if there is no schema for it.
 func (s *Schemas) problems(body map[string]any) (Problems, error) {
 	pointer, err := s.pointer(body)
 	if err != nil {
@@ -113,8 +113,8 @@ func (s *Schemas) problems(body map[string]any) (Problems, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The schemas of resources take any value for an annotation; these have a schema of their own.
-	objects(body, func(path string, object map[string]any) {
+	// Resource schemas accept any annotation value, so check annotations separately.
+	walkObjects(body, func(path string, object map[string]any) {
 		more, cerr := s.check(annotationsFile, object)
 		err = errors.Join(err, cerr)
 		for _, p := range more {
@@ -150,7 +150,7 @@ func (s *Schemas) check(pointer string, value any) (Problems, error) {
 	}
 	var invalid *jsonschema.ValidationError
 	if err := schema.Validate(value); errors.As(err, &invalid) {
-		return problemsOf(invalid), nil
+		return toProblems(invalid), nil
 	} else if err != nil {
 		return nil, fmt.Errorf("validate against %s: %w", pointer, err)
 	}

@@ -12,7 +12,7 @@ import (
 
 const system = `{"@odata.id":"/redfish/v1/Systems/1","@odata.type":"#ComputerSystem.v1_27_0.ComputerSystem","Id":"1","Name":"n"`
 
-func TestValidateNamesPlaceAndReason(t *testing.T) {
+func TestValidateReportsPathAndReason(t *testing.T) {
 	tests := map[string]struct {
 		body string
 		want string // empty means valid
@@ -25,8 +25,8 @@ func TestValidateNamesPlaceAndReason(t *testing.T) {
 		"two values":             {`{} {}`, "not valid JSON"},
 		"an array":               {`[]`, "not a JSON object"},
 		"no type":                {`{"Id":"1"}`, `@odata.type "" is not of the form`},
-		"a version not in here":  {`{"@odata.type":"#ComputerSystem.v1_0_0.ComputerSystem"}`, `the bundle has "#ComputerSystem.v1_27_0.ComputerSystem"`},
-		"a type not in here":     {`{"@odata.type":"#Toaster.v1_0_0.Toaster"}`, "no schema in the bundle"},
+		"unknown version":        {`{"@odata.type":"#ComputerSystem.v1_0_0.ComputerSystem"}`, `the bundle has "#ComputerSystem.v1_27_0.ComputerSystem"`},
+		"unknown type":           {`{"@odata.type":"#Toaster.v1_0_0.Toaster"}`, "no schema in the bundle"},
 		"null where not allowed": {system + `,"Status":null}`, "/Status: got null, want object"},
 		"unknown property":       {system + `,"Color":"red"}`, "additional properties 'Color' not allowed"},
 		"unknown nested":         {system + `,"Boot":{"Color":"red"}}`, "/Boot: additional properties 'Color' not allowed"},
@@ -54,7 +54,7 @@ func TestValidateNamesPlaceAndReason(t *testing.T) {
 	}
 }
 
-func TestValidateTellsEveryProblem(t *testing.T) {
+func TestValidateReportsEveryProblem(t *testing.T) {
 	err := FromEnv(t).Validate([]byte(system + `,"Status":{"Health":"Fine"},"PowerState":1}`))
 	var problems Problems
 	require.ErrorAs(t, err, &problems)
@@ -62,13 +62,13 @@ func TestValidateTellsEveryProblem(t *testing.T) {
 }
 
 // The count is in the schema of the collection and in that of the annotations.
-func TestValidateTellsAProblemOnce(t *testing.T) {
+func TestValidateReportsEachProblemOnce(t *testing.T) {
 	err := FromEnv(t).Validate([]byte(`{"@odata.id":"/x","@odata.type":"#ChassisCollection.ChassisCollection","Name":"n","Members":[],"Members@odata.count":"0"}`))
 	require.EqualError(t, err, "/Members@odata.count: got string, want integer")
 }
 
-// What links may lead to is there as a type, but in no version: nothing but a reference is valid.
-func TestAVersionThatIsNotInTheBundleAcceptsNothing(t *testing.T) {
+// Link targets are bundled without a versioned schema, so only a reference to them is valid.
+func TestUnbundledVersionIsRejected(t *testing.T) {
 	const chassis = `{"@odata.id":"/c","@odata.type":"#Chassis.v1_28_0.Chassis","Id":"1","Name":"n","ChassisType":"Rack","PowerSubsystem":`
 	schemas := FromEnv(t)
 	require.NoError(t, schemas.Validate([]byte(chassis+`{"@odata.id":"/c/p"}}`)))
@@ -133,7 +133,7 @@ func TestFromEnvSkipsOnlyWhenTheVariableIsNotSet(t *testing.T) {
 	}
 }
 
-func TestValidateCompilesWhileOthersValidate(t *testing.T) {
+func TestValidateIsSafeForConcurrentUse(t *testing.T) {
 	FromEnv(t)
 	schemas, err := Load(os.Getenv(EnvDir))
 	require.NoError(t, err)

@@ -8,8 +8,7 @@ import (
 	"strings"
 )
 
-// files holds the JSON Schema files by name, changed only as repair says. It is never written to after
-// readFiles.
+// files holds the repaired JSON Schema files by name. It is read-only after readFiles.
 type files map[string]map[string]any
 
 func readFiles(dir string) (files, error) {
@@ -63,7 +62,7 @@ func (f files) has(ref string) bool {
 	return address == "" || f[path.Base(address)] != nil
 }
 
-// Load answers the compiler's references from the files; it implements jsonschema.URLLoader.
+// Load implements jsonschema.URLLoader.
 func (f files) Load(url string) (any, error) {
 	doc, ok := f[path.Base(url)]
 	if !ok {
@@ -72,7 +71,7 @@ func (f files) Load(url string) (any, error) {
 	return doc, nil
 }
 
-// resolve follows ref as it stands in file. It is false when there is nothing.
+// resolve follows ref relative to file.
 func (f files) resolve(file, ref string) (node, bool) {
 	address, fragment, _ := strings.Cut(ref, "#")
 	if address != "" {

@@ -4,11 +4,11 @@ import (
 	"slices"
 )
 
-// validSchema leaves the members that the manifest requires to the rule "required".
-func validSchema(r *resource) []string {
+// checkSchema leaves missing top-level properties to checkRequired.
+func checkSchema(r *resource) []string {
 	problems, err := r.crawl.schemas.problems(r.body)
 	if err != nil {
-		return one("%v", err)
+		return violation("%v", err)
 	}
 	var out []string
 	for _, p := range problems {
@@ -20,7 +20,7 @@ func validSchema(r *resource) []string {
 	return out
 }
 
-func required(r *resource) []string {
+func checkRequired(r *resource) []string {
 	if r.entry == nil {
 		return nil
 	}
@@ -33,24 +33,24 @@ func required(r *resource) []string {
 	return out
 }
 
-func deprecated(r *resource) []string {
-	return r.where(func(p property) bool { return p.deprecated })
+func checkDeprecated(r *resource) []string {
+	return r.findProperties(func(p property) bool { return p.deprecated })
 }
 
-// emptyString: a read-only value that is not known is null or left out.
-func emptyString(r *resource) []string {
-	return r.where(func(p property) bool { return p.readOnly && p.value == "" })
+// checkEmptyString requires unknown read-only values to be null or omitted.
+func checkEmptyString(r *resource) []string {
+	return r.findProperties(func(p property) bool { return p.readOnly && p.value == "" })
 }
 
-// writeOnly: what can only be written, such as a password, reads as null.
-func writeOnly(r *resource) []string {
-	return r.where(func(p property) bool { return p.writeOnly && p.value != nil })
+// checkWriteOnly requires write-only properties, such as passwords, to be null.
+func checkWriteOnly(r *resource) []string {
+	return r.findProperties(func(p property) bool { return p.writeOnly && p.value != nil })
 }
 
-// where lists the paths of the properties that match.
-func (r *resource) where(match func(property) bool) []string {
+// findProperties returns the paths of matching properties.
+func (r *resource) findProperties(match func(property) bool) []string {
 	var out []string
-	r.crawl.schemas.files.properties(r.typ, r.body, func(p property) {
+	r.crawl.schemas.files.walkProperties(r.typ, r.body, func(p property) {
 		if match(p) {
 			out = append(out, p.path)
 		}
@@ -58,9 +58,9 @@ func (r *resource) where(match func(property) bool) []string {
 	return out
 }
 
-func copyright(r *resource) []string {
+func checkCopyright(r *resource) []string {
 	if _, ok := r.body["@Redfish.Copyright"]; ok && r.typ.name != "MessageRegistry" {
-		return one("only a message registry may have @Redfish.Copyright")
+		return violation("only a message registry may have @Redfish.Copyright")
 	}
 	return nil
 }

@@ -25,16 +25,16 @@ const (
 type item struct {
 	allow string
 	body  map[string]any
-	tag   string // the ETag, when it is not to be made from the body
-	raw   string // a member that is put in front of Name as it stands
+	tag   string // overrides the computed ETag
+	raw   string // raw JSON to insert before Name
 }
 
 // service is a small correct Redfish service: a root, two collections, a member in each.
 type service struct {
 	items map[string]*item
-	// fault may answer instead of the service; it is false when it leaves the request alone.
+	// fault may intercept a request, and returns true if it did.
 	fault func(w http.ResponseWriter, r *http.Request) bool
-	// header is called last before the headers of an answer go out.
+	// header may edit the response headers before they are sent.
 	header func(r *http.Request, h http.Header)
 }
 
@@ -72,8 +72,7 @@ func newService() *service {
 	}}
 }
 
-// RoundTrip answers without a network, so that a test also sees what net/http would hide, such as a
-// body in an answer to HEAD.
+// RoundTrip bypasses the network, which exposes what net/http would hide, such as a body in a HEAD response.
 func (s *service) RoundTrip(r *http.Request) (*http.Response, error) {
 	w := httptest.NewRecorder()
 	s.ServeHTTP(w, r)
@@ -91,10 +90,10 @@ func (s *service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	it := s.items[canonical(r.URL.RequestURI())]
 	switch {
 	case it == nil:
-		s.refuse(w, r, http.StatusNotFound, "ResourceMissingAtURI", r.URL.Path)
+		s.sendError(w, r, http.StatusNotFound, "ResourceMissingAtURI", r.URL.Path)
 	case !slices.Contains(strings.Split(it.allow, ", "), r.Method):
 		h.Set("Allow", it.allow)
-		s.refuse(w, r, http.StatusMethodNotAllowed, "OperationNotAllowed")
+		s.sendError(w, r, http.StatusMethodNotAllowed, "OperationNotAllowed")
 	default:
 		s.read(w, r, it)
 	}
@@ -117,7 +116,7 @@ func (s *service) read(w http.ResponseWriter, r *http.Request, it *item) {
 	s.send(w, r, status, body)
 }
 
-func (s *service) refuse(w http.ResponseWriter, r *http.Request, status int, key string, args ...any) {
+func (s *service) sendError(w http.ResponseWriter, r *http.Request, status int, key string, args ...any) {
 	body, _ := json.Marshal(errorBody(key, append([]any{}, args...)))
 	s.send(w, r, status, body)
 }

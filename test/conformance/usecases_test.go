@@ -14,8 +14,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// useCases are what DMTF's use-case checkers do.
-var useCases = map[string]func(*testing.T, *subject){
+// useCases mirror DMTF's use-case checkers.
+var useCases = map[string]func(*testing.T, *testEnv){
 	"accounts":           accountUseCase,
 	"power":              powerUseCase,
 	"one-time boot":      bootUseCase,
@@ -23,19 +23,19 @@ var useCases = map[string]func(*testing.T, *subject){
 	"queries":            queryUseCase,
 }
 
-func TestUseCases(t *testing.T) { newSubject(t).check(t, useCases) }
+func TestUseCases(t *testing.T) { newTestEnv(t).runChecks(t, useCases) }
 
-func accountUseCase(t *testing.T, s *subject) {
+func accountUseCase(t *testing.T, s *testEnv) {
 	const password = "hUPgd9Z4"
-	made := s.Send(t, s.admin, "POST "+accountsURI, map[string]string{"UserName": "testuser1", "Password": password, "RoleId": "Administrator"})
-	require.Equal(t, http.StatusCreated, made.Status, made.Text)
-	uri := made.Header.Get("Location")
+	created := s.Send(t, s.admin, "POST "+accountsURI, map[string]string{"UserName": "testuser1", "Password": password, "RoleId": "Administrator"})
+	require.Equal(t, http.StatusCreated, created.Status, created.Text)
+	uri := created.Header.Get("Location")
 	require.Equal(t, true, s.get(t, uri).Body["Enabled"])
 	s.logIn(t, "testuser1", password)
 	wrong := s.Send(t, nil, "POST "+sessionsURI, map[string]string{"UserName": "testuser1", "Password": password + "x"})
 	require.Equal(t, http.StatusUnauthorized, wrong.Status)
 	for _, role := range []string{"ReadOnly", "Operator", "Administrator"} {
-		header := with(s.admin, "If-Match", s.get(t, uri).Header.Get("ETag"))
+		header := withHeader(s.admin, "If-Match", s.get(t, uri).Header.Get("ETag"))
 		require.Equal(t, http.StatusOK, s.Send(t, header, "PATCH "+uri, map[string]string{"RoleId": role}).Status)
 		require.Equal(t, role, s.get(t, uri).Body["RoleId"])
 	}
@@ -43,29 +43,29 @@ func accountUseCase(t *testing.T, s *subject) {
 	require.Equal(t, http.StatusNotFound, s.get(t, uri).Status)
 }
 
-// powerUseCase: all types but ForceOff end with the machine on, whatever it was before.
-func powerUseCase(t *testing.T, s *subject) {
+// Every reset type but ForceOff leaves the VM on, from any state.
+func powerUseCase(t *testing.T, s *testEnv) {
 	const id = "cp1.node-1"
-	for _, how := range []string{"ForceOff", "ForceRestart", "PowerCycle", "On", "ForceOn"} {
-		require.Less(t, s.Reset(t, e2e.Admin, id, how).Status, 300, how)
+	for _, resetType := range []string{"ForceOff", "ForceRestart", "PowerCycle", "On", "ForceOn"} {
+		require.Less(t, s.Reset(t, e2e.Admin, id, resetType).Status, 300, resetType)
 		want := "On"
-		if how == "ForceOff" {
+		if resetType == "ForceOff" {
 			want = "Off"
 		}
 		s.WaitPower(t, e2e.Admin, id, want)
 	}
 }
 
-func bootUseCase(t *testing.T, s *subject) {
+func bootUseCase(t *testing.T, s *testEnv) {
 	const id = "cp1.node-2"
 	uri := systemsURI + "/" + id
 	set := func(target, enabled string) {
 		body := map[string]any{"Boot": map[string]string{"BootSourceOverrideTarget": target, "BootSourceOverrideEnabled": enabled}}
 		var status int
 		poll.Until(t, func() bool { // the ETag of a booting system can change between GET and PATCH
-			status = s.Send(t, with(s.admin, "If-Match", s.get(t, uri).Header.Get("ETag")), "PATCH "+uri, body).Status
+			status = s.Send(t, withHeader(s.admin, "If-Match", s.get(t, uri).Header.Get("ETag")), "PATCH "+uri, body).Status
 			return status != http.StatusPreconditionFailed
-		}, patience, 50*time.Millisecond)
+		}, testTimeout, 50*time.Millisecond)
 		require.Equal(t, http.StatusOK, status)
 		boot, _ := s.get(t, uri).Body["Boot"].(map[string]any)
 		require.Equal(t, target, boot["BootSourceOverrideTarget"])
@@ -77,11 +77,11 @@ func bootUseCase(t *testing.T, s *subject) {
 	poll.Until(t, func() bool {
 		boot, _ := s.get(t, uri).Body["Boot"].(map[string]any)
 		return boot["BootSourceOverrideEnabled"] == "Disabled"
-	}, patience, 50*time.Millisecond)
+	}, testTimeout, 50*time.Millisecond)
 	set("None", "Disabled")
 }
 
-func managerInterfaceUseCase(t *testing.T, s *subject) {
+func managerInterfaceUseCase(t *testing.T, s *testEnv) {
 	interfaces, _ := s.get(t, "/redfish/v1/Managers/cp1.node-0/EthernetInterfaces").Body["Members"].([]any)
 	require.NotEmpty(t, interfaces)
 	for _, member := range interfaces {
@@ -96,7 +96,7 @@ func managerInterfaceUseCase(t *testing.T, s *subject) {
 	}
 }
 
-func queryUseCase(t *testing.T, s *subject) {
+func queryUseCase(t *testing.T, s *testEnv) {
 	for filter, want := range map[string][]string{
 		"RoleId eq 'Operator'": {"Operator"}, "not (RoleId eq 'Operator')": {"Administrator", "ReadOnly"},
 		"RoleId eq 'Operator' or RoleId eq 'ReadOnly'": {"Operator", "ReadOnly"},
@@ -110,12 +110,12 @@ func queryUseCase(t *testing.T, s *subject) {
 	require.Equal(t, http.StatusBadRequest, s.get(t, rolesURI+"/Operator?$filter=RoleId%20eq%20'Operator'").Status)
 	chosen := s.get(t, rolesURI+"/Operator?$select=Name,AssignedPrivileges").Body
 	require.ElementsMatch(t, []string{"@odata.etag", "@odata.id", "@odata.type", "AssignedPrivileges", "Name"}, slices.Collect(maps.Keys(chosen)))
-	for how, want := range map[string][2]bool{"*": {true, true}, ".": {true, false}, "~": {false, true}} {
+	for mode, want := range map[string][2]bool{"*": {true, true}, ".": {true, false}, "~": {false, true}} {
 		for _, levels := range []string{"", "($levels=1)"} {
-			body := s.get(t, rootURI+"?$expand="+how+levels).Body
+			body := s.get(t, rootURI+"?$expand="+mode+levels).Body
 			systems, _ := body["Systems"].(map[string]any)
 			sessions, _ := body["Links"].(map[string]any)["Sessions"].(map[string]any)
-			require.Equal(t, want, [2]bool{len(systems) > 1, len(sessions) > 1}, how)
+			require.Equal(t, want, [2]bool{len(systems) > 1, len(sessions) > 1}, mode)
 		}
 	}
 	one := s.Send(t, basic(string(e2e.Operator), e2e.Password), "GET "+systemsURI+"?only", nil)

@@ -1,5 +1,4 @@
-// Package pki makes the certificates that tests need. It may import nothing of this project, so that every package's
-// tests can use it.
+// Package pki creates certificates for tests. It imports nothing from this project, so any test can use it.
 package pki
 
 import (
@@ -24,7 +23,7 @@ type Authority struct {
 	key         crypto.Signer
 }
 
-// NewAuthority makes one, named Test CA of Example; its certificate is valid for a year.
+// NewAuthority returns a CA named "CN=Test CA,O=Example" that is valid for a year.
 func NewAuthority(t testing.TB) Authority {
 	t.Helper()
 	key := newKey(t)
@@ -38,37 +37,37 @@ func NewAuthority(t testing.TB) Authority {
 	return Authority{certificate, key}
 }
 
-// PEM is the authority's own certificate.
+// PEM returns the CA certificate.
 func (a Authority) PEM() []byte { return encode("CERTIFICATE", a.Certificate.Raw) }
 
-// Sign makes a server's certificate of a request, both in PEM; change, unless it is nil, may spoil it before.
+// Sign issues a PEM server certificate for a PEM CSR. change, if set, edits the template.
 func (a Authority) Sign(t testing.TB, request []byte, change func(*x509.Certificate)) []byte {
 	t.Helper()
-	asked := ParseRequest(t, request)
+	csr := ParseRequest(t, request)
 	template := &x509.Certificate{
-		SerialNumber: big.NewInt(2), Subject: asked.Subject, DNSNames: asked.DNSNames, IPAddresses: asked.IPAddresses,
+		SerialNumber: big.NewInt(2), Subject: csr.Subject, DNSNames: csr.DNSNames, IPAddresses: csr.IPAddresses,
 		NotBefore: time.Now().Add(-time.Minute), NotAfter: time.Now().AddDate(0, 3, 0), ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}
 	if change != nil {
 		change(template)
 	}
-	return encode("CERTIFICATE", create(t, template, a.Certificate, asked.PublicKey, a.key))
+	return encode("CERTIFICATE", create(t, template, a.Certificate, csr.PublicKey, a.key))
 }
 
-// ParseRequest reads a single request in PEM that is signed with its own key.
+// ParseRequest parses a single PEM CSR and verifies its signature.
 func ParseRequest(t testing.TB, request []byte) *x509.CertificateRequest {
 	t.Helper()
 	block, rest := pem.Decode(request)
 	require.NotNil(t, block, "not in PEM")
 	require.Empty(t, rest)
 	require.Equal(t, "CERTIFICATE REQUEST", block.Type)
-	asked, err := x509.ParseCertificateRequest(block.Bytes)
+	csr, err := x509.ParseCertificateRequest(block.Bytes)
 	require.NoError(t, err)
-	require.NoError(t, asked.CheckSignature())
-	return asked
+	require.NoError(t, csr.CheckSignature())
+	return csr
 }
 
-// Client makes a client's key and certificate.
+// Client issues a client certificate with a new key.
 func (a Authority) Client(t testing.TB) tls.Certificate {
 	t.Helper()
 	key := newKey(t)
@@ -79,7 +78,7 @@ func (a Authority) Client(t testing.TB) tls.Certificate {
 	return tls.Certificate{Certificate: [][]byte{create(t, template, a.Certificate, key.Public(), a.key)}, PrivateKey: key}
 }
 
-// SelfSigned makes a key and a certificate of the template that is signed with it, both in PEM.
+// SelfSigned returns a self-signed certificate and its new key, both in PEM.
 func SelfSigned(t testing.TB, template *x509.Certificate) (certificate, key []byte) {
 	t.Helper()
 	private := newKey(t)

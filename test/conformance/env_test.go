@@ -28,21 +28,21 @@ const (
 	odataURI           = "/redfish/v1/odata"
 )
 
-// subject is the product that assertions are about, with an administrator of it.
-type subject struct {
+// testEnv is a running product with administrator credentials.
+type testEnv struct {
 	*e2e.Product
-	admin http.Header
-	names atomic.Int64
-	read  func(t *testing.T) map[string]e2e.Answer
+	admin        http.Header
+	names        atomic.Int64
+	allResources func(t *testing.T) map[string]e2e.Answer
 }
 
-func newSubject(t *testing.T) *subject {
+func newTestEnv(t *testing.T) *testEnv {
 	t.Helper()
-	p, _ := e2e.Odd(t, func(c *e2e.Config) { c.Namespace = "cp1" }) // accounts and sessions are kept there
-	s := &subject{Product: p, admin: basic(string(e2e.Admin), e2e.Password)}
+	p, _ := e2e.Odd(t, func(c *e2e.Config) { c.Namespace = "cp1" }) // stores accounts and sessions
+	s := &testEnv{Product: p, admin: basic(string(e2e.Admin), e2e.Password)}
 	var once sync.Once
 	var all map[string]e2e.Answer
-	s.read = func(t *testing.T) map[string]e2e.Answer {
+	s.allResources = func(t *testing.T) map[string]e2e.Answer {
 		t.Helper()
 		once.Do(func() { all = s.crawl(t) })
 		return all
@@ -50,8 +50,7 @@ func newSubject(t *testing.T) *subject {
 	return s
 }
 
-// check runs a table of checks, each a test of its own.
-func (s *subject) check(t *testing.T, table map[string]func(*testing.T, *subject)) {
+func (s *testEnv) runChecks(t *testing.T, table map[string]func(*testing.T, *testEnv)) {
 	for name, check := range table {
 		t.Run(name, func(t *testing.T) { check(t, s) })
 	}
@@ -63,8 +62,8 @@ func basic(user, password string) http.Header {
 	return r.Header
 }
 
-// with is the header with one more field.
-func with(h http.Header, name, value string) http.Header {
+// withHeader returns a copy of h with one more field.
+func withHeader(h http.Header, name, value string) http.Header {
 	h = h.Clone()
 	if h == nil {
 		h = http.Header{}
@@ -73,13 +72,13 @@ func with(h http.Header, name, value string) http.Header {
 	return h
 }
 
-func (s *subject) get(t *testing.T, uri string) e2e.Answer {
+func (s *testEnv) get(t *testing.T, uri string) e2e.Answer {
 	t.Helper()
 	return s.Send(t, s.admin, "GET "+uri, nil)
 }
 
-// crawl reads what an administrator can reach by links.
-func (s *subject) crawl(t *testing.T) map[string]e2e.Answer {
+// crawl reads every resource that an administrator can reach.
+func (s *testEnv) crawl(t *testing.T) map[string]e2e.Answer {
 	t.Helper()
 	all := map[string]e2e.Answer{}
 	for queue := []string{rootURI}; len(queue) > 0; queue = queue[1:] {
@@ -93,7 +92,7 @@ func (s *subject) crawl(t *testing.T) map[string]e2e.Answer {
 	return all
 }
 
-// linksIn are the values of @odata.id below the resource itself.
+// linksIn returns all @odata.id and @Redfish.ActionInfo values.
 func linksIn(value any) []string {
 	var found []string
 	switch value := value.(type) {
@@ -112,35 +111,33 @@ func linksIn(value any) []string {
 	return found
 }
 
-// linkTo is the URI that the property of a resource leads to.
+// linkTo returns the URI of the link at path.
 func linkTo(t *testing.T, body map[string]any, path ...string) string {
 	t.Helper()
 	for _, name := range path {
-		below, ok := body[name].(map[string]any)
+		child, ok := body[name].(map[string]any)
 		require.True(t, ok, "no %s", strings.Join(path, "/"))
-		body = below
+		body = child
 	}
 	uri, _ := body["@odata.id"].(string)
 	return uri
 }
 
-// account is one that was made for a check.
 type account struct{ uri, name, password string }
 
 func (a account) header() http.Header { return basic(a.name, a.password) }
 
-// account makes one.
-func (s *subject) account(t *testing.T, role auth.Role) account {
+func (s *testEnv) createAccount(t *testing.T, role auth.Role) account {
 	t.Helper()
 	a := account{name: fmt.Sprintf("rfpv%d", s.names.Add(1)), password: "Aa1-longer.than.8"}
-	made := s.Send(t, s.admin, "POST "+accountsURI, map[string]any{"UserName": a.name, "Password": a.password, "RoleId": role})
-	require.Equal(t, http.StatusCreated, made.Status, made.Text)
-	a.uri = made.Header.Get("Location")
+	created := s.Send(t, s.admin, "POST "+accountsURI, map[string]any{"UserName": a.name, "Password": a.password, "RoleId": role})
+	require.Equal(t, http.StatusCreated, created.Status, created.Text)
+	a.uri = created.Header.Get("Location")
 	return a
 }
 
 // logIn opens a session.
-func (s *subject) logIn(t *testing.T, name, password string) e2e.Answer {
+func (s *testEnv) logIn(t *testing.T, name, password string) e2e.Answer {
 	t.Helper()
 	opened := s.Send(t, nil, "POST "+sessionsURI, map[string]string{"UserName": name, "Password": password})
 	require.Equal(t, http.StatusCreated, opened.Status, opened.Text)
@@ -151,19 +148,18 @@ func token(a e2e.Answer) http.Header {
 	return http.Header{"X-Auth-Token": {a.Header.Get("X-Auth-Token")}}
 }
 
-// messageIDs are the keys of the messages of an error.
+// messageIDs returns the message keys of an error response.
 func messageIDs(t *testing.T, a e2e.Answer) []string {
 	t.Helper()
 	failure, _ := a.Body["error"].(map[string]any)
 	require.NotEmpty(t, failure["code"])
 	require.NotEmpty(t, failure["message"])
-	return idsOf(t, failure)
+	return extendedInfoIDs(t, failure)
 }
 
-// idsOf are the keys of the messages in an object.
-func idsOf(t *testing.T, in map[string]any) []string {
+func extendedInfoIDs(t *testing.T, object map[string]any) []string {
 	t.Helper()
-	info, _ := in["@Message.ExtendedInfo"].([]any)
+	info, _ := object["@Message.ExtendedInfo"].([]any)
 	ids := make([]string, 0, len(info))
 	for _, message := range info {
 		id, _ := message.(map[string]any)["MessageId"].(string)
