@@ -1,235 +1,238 @@
 package kubevirt
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
-	"fmt"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
-	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/informer"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // Options configures a [Backend].
 type Options struct {
-	// Config reaches the API server. Its rate limit is replaced unless it is set.
+	// Config connects to the API server. If QPS is unset, the limit is 100 requests per second.
 	Config *rest.Config
-	// Exposure is what is served; it can be replaced later.
+	// Exposure selects the VMs to serve. [Backend.Expose] replaces it.
 	Exposure *auth.Exposure
-	// Convention of canonical ids; default [Enhanced].
+	// Convention selects the form of system IDs; default [Enhanced].
 	Convention Convention
-	// Media is how images are imported; it can be replaced later.
+	// Media configures image imports. [Backend.SetMedia] replaces it.
 	Media MediaOptions
-	// Credentials, if set, are kept for the machines of this backend. They must run for it to become ready.
+	// Credentials, if set, tracks the BMC credentials of this backend's VMs. The backend is not ready until it runs.
 	Credentials *Credentials
-	// Identities, if set, are asked what callers may do to the machines of this backend.
+	// Identities, if set, authorizes Kubernetes users for this backend's VMs.
 	Identities *Identities
 	Logger     *slog.Logger
 	Metrics    prometheus.Registerer
-	// OnReady, if set, is called once, when the state of all machines has been read for the first time.
+	// OnReady, if set, is called once, when the cache has first synced.
 	OnReady func()
-	// TakeOverAfter is how long the marks of the earlier product on a VM must not have changed before they are taken
-	// over without a request for the machine, since that product may still be there; default one minute.
+	// TakeOverAfter is how long a VM's legacy labels and annotations must be unchanged before they are adopted in the
+	// background, since the legacy implementation may still be running; default one minute.
 	TakeOverAfter time.Duration
-	// ShowTimeout is how long an answer waits for reads to show its effect; default 2 s.
+	// ShowTimeout is how long a response waits for the cache to reflect a change; default 2 s.
 	ShowTimeout time.Duration
-	// LookTimeout bounds the look at a source within a request; default 800 ms, so that it is answered within a second.
+	// LookTimeout limits the probe of an image URL during a request; default 800 ms, to respond within a second.
 	LookTimeout time.Duration
 	// Now is the clock; default time.Now.
 	Now func() time.Time
-	// NewID makes the random part of task ids, lower-case hexadecimal; default from crypto/rand.
+	// NewID returns the random part of a task ID in lower-case hexadecimal; default from crypto/rand.
 	NewID func() string
 }
 
-// Backend answers for the machines of a cluster. It implements [redfish.Backend].
+// Backend serves the VMs of a cluster. It implements [redfish.Backend].
 type Backend struct {
 	Options
-	store     *store
-	events    *eventLog
-	cache     *cache
-	exposed   exposed
-	listings  listings
-	takedowns takedowns
-	actor     *actor
-	worker    *worker
-	rights    *knownRights
-	known     knownAbilities
-	patience  *patience
-	metrics   *metrics
-	media     atomic.Pointer[mediaSettings]
-	version   atomic.Pointer[string] // of KubeVirt; nil until known
+	store       *store.Store
+	events      *store.EventLog
+	informer    *informer.Informer
+	permissions *kubeapi.Permissions
+	client      *apply.Client
+	media       *media.Reconciler
+	reconciler  *reconciler
+	metrics     *metrics
+	exposed     exposureState
+	listings    store.Listings
+	disruptions disruptions
+	version     atomic.Pointer[string] // of KubeVirt; nil until known
 }
 
-// Rate limit of calls to the API server, per second: client-go's default of 5 would throttle a server.
+// client-go's default of 5 requests per second is too low for a server.
 const (
-	callsPerSecond = 100
-	callsBurst     = 200
+	defaultQPS   = 100
+	defaultBurst = 200
 )
 
-// New makes a backend. Nothing is read before Run.
+// New returns a backend. It makes no requests before Run.
 func New(opts Options) (*Backend, error) {
-	if opts.Now == nil {
-		opts.Now = time.Now
-	}
-	if opts.TakeOverAfter == 0 {
-		opts.TakeOverAfter = time.Minute
-	}
-	if opts.ShowTimeout == 0 {
-		opts.ShowTimeout = 2 * time.Second
-	}
-	if opts.LookTimeout == 0 {
-		opts.LookTimeout = 800 * time.Millisecond
-	}
-	if opts.NewID == nil {
-		opts.NewID = newID
-	}
-	if opts.Convention == "" {
-		opts.Convention = Enhanced
-	}
+	opts.setDefaults()
+	b := &Backend{Options: opts, store: store.New(opts.Exposure), events: store.NewEventLog(), metrics: newMetrics(opts.Metrics)}
 	config := rest.CopyConfig(opts.Config)
 	if config.QPS == 0 {
-		config.QPS, config.Burst = callsPerSecond, callsBurst
+		config.QPS, config.Burst = defaultQPS, defaultBurst
 	}
 	config.DisableCompression = true // costs more CPU than it saves inside a cluster
-	b := &Backend{Options: opts, store: newStore(opts.Exposure), events: newEventLog(), metrics: newMetrics(opts.Metrics)}
-	now := func() time.Time { return b.Now() }
-	b.patience, b.rights = newPatience(now, opts.Logger), newKnownRights(opts.Logger, opts.Metrics, now)
-	b.exposed.configured = opts.Exposure
-	b.SetMedia(opts.Media)
-	config.Wrap(b.metrics.countCalls)
-	var err error
-	if b.actor, err = newActor(config, b.store); err != nil {
+	config.Wrap(b.metrics.countRequests)
+	clients, err := kubeapi.NewClients(config)
+	if err != nil {
 		return nil, err
 	}
-	b.cache, b.worker = newCache(b), newWorker(b)
-	b.store.changed, b.known.worse = b.worker.noticed, b.worker.reviewAll
+	b.assemble(clients)
+	b.SetMedia(opts.Media)
 	if opts.Credentials != nil {
-		opts.Credentials.follow(b)
+		opts.Credentials.attach(b)
 	}
-	b.store.now = now
 	if opts.Identities != nil {
-		opts.Identities.store, opts.Identities.rights = b.store, b.rights
+		opts.Identities.store, opts.Identities.permissions = b.store, b.permissions
 	}
 	return b, nil
 }
 
-func newActor(config *rest.Config, s *store) (*actor, error) {
-	client, err := rest.HTTPClientFor(config)
-	if err != nil {
-		return nil, fmt.Errorf("connecting to the cluster: %w", err)
+func (o *Options) setDefaults() {
+	if o.Now == nil {
+		o.Now = time.Now
 	}
-	a := &actor{store: s}
-	if a.virt, err = kubevirtclient.NewForConfigAndClient(config, client); err != nil {
-		return nil, fmt.Errorf("client of KubeVirt: %w", err)
+	if o.NewID == nil {
+		o.NewID = newID
 	}
-	if a.kube, err = kubernetes.NewForConfigAndClient(config, client); err != nil {
-		return nil, fmt.Errorf("client of Kubernetes: %w", err)
-	}
-	a.raw = a.virt.KubevirtV1().RESTClient()
-	return a, nil
+	o.TakeOverAfter = cmp.Or(o.TakeOverAfter, time.Minute)
+	o.ShowTimeout = cmp.Or(o.ShowTimeout, 2*time.Second)
+	o.LookTimeout = cmp.Or(o.LookTimeout, 800*time.Millisecond)
+	o.Convention = cmp.Or(o.Convention, Enhanced)
 }
 
-// Run watches the cluster and does the background work until ctx ends.
+// assemble creates the components and connects them.
+func (b *Backend) assemble(clients *kubeapi.Clients) {
+	now := func() time.Time { return b.Now() }
+	b.exposed.configured = b.Exposure
+	b.permissions, b.reconciler = kubeapi.NewPermissions(b.Logger, b.Metrics, now), newReconciler(b)
+	b.store.Now, b.store.OnChange = now, b.reconciler.onMachineChange
+	b.client = &apply.Client{
+		Clients: clients, Store: b.store, Permissions: b.permissions, Backoff: apply.NewBackoff(now, b.Logger),
+		Logger: b.Logger, Now: now, OnCapabilityLoss: b.reconciler.enqueueAll,
+	}
+	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, RequeueAfter: b.reconciler.queue.AddAfter}
+	b.informer = informer.New(informer.Options{
+		Clients: clients, Store: b.store, Events: b.events, Permissions: b.permissions, Logger: b.Logger, Now: now, APIUp: b.metrics.apiUp,
+		ImporterEnabled: b.media.ImporterEnabled, OnNamespaceSynced: b.reconciler.enqueueNamespace, OnReady: b.reportReady,
+	})
+}
+
+// Run watches the cluster and reconciles VMs until ctx ends.
 func (b *Backend) Run(ctx context.Context) {
-	var working sync.WaitGroup
-	working.Go(func() { b.worker.run(ctx) })
-	working.Go(func() { b.followVersion(ctx) })
-	b.cache.run(ctx)
-	working.Wait()
+	var wg sync.WaitGroup
+	wg.Go(func() { b.reconciler.run(ctx) })
+	wg.Go(func() { b.pollVersion(ctx) })
+	b.informer.Run(ctx)
+	wg.Wait()
 }
 
-// Ready reports whether the state of all machines has been read once. It stays true when the API server is
-// lost later.
-func (b *Backend) Ready() bool { return b.cache.ready() }
+// Ready reports whether the cache has synced once. It stays true during a later API server outage.
+func (b *Backend) Ready() bool { return b.informer.HasSynced() }
 
-// started tells, once, what has been found. A chassis without machines is mostly one with a wrong selector.
-func (b *Backend) started() {
+// reportReady logs the size of each chassis and calls OnReady. An empty chassis usually has a wrong selector.
+func (b *Backend) reportReady() {
 	if b.Credentials != nil {
-		b.Credentials.publish() // without the pause between reports: callers come now
+		b.Credentials.publish() // at once, since requests are about to arrive
 	}
-	found, err := b.Chassis(auth.Principal{Grants: auth.NewGrants(auth.AllChassis)})
-	if err == nil { // else the exposure has just changed
-		counts := make([]any, 0, len(found))
-		for _, c := range found {
+	chassis, err := b.Chassis(auth.Principal{Grants: auth.NewGrants(auth.AllChassis)})
+	if err == nil { // otherwise the exposure has just changed
+		counts := make([]any, 0, len(chassis))
+		for _, c := range chassis {
 			counts = append(counts, slog.Int(string(c.Name), len(c.Machines.IDs)))
 			if len(c.Machines.IDs) == 0 {
-				b.Logger.Warn("a chassis has no machines: nothing matches its namespace, names and labels", "chassis", string(c.Name))
+				b.Logger.Warn("chassis has no VMs; check its namespace, names and labels", "chassis", string(c.Name))
 			}
 		}
-		b.Logger.Info("the machines have been read", slog.Group("chassis", counts...))
+		b.Logger.Info("VM cache synced", slog.Group("chassis", counts...))
 	}
 	if b.OnReady != nil {
 		b.OnReady()
 	}
 }
 
-// Machine is part of [redfish.Backend].
-func (b *Backend) Machine(who auth.Principal, id redfish.SystemID) (redfish.Machine, error) {
-	f := b.store.find(who, string(id), b.Convention)
-	if f.machine == nil {
-		return nil, b.missing(who)
+// Machine implements [redfish.Backend].
+func (b *Backend) Machine(principal auth.Principal, id redfish.SystemID) (redfish.Machine, error) {
+	f := b.store.Find(principal, string(id), b.Convention)
+	if f.Machine == nil {
+		return nil, b.notFoundError(principal)
 	}
-	if !f.known {
+	if !f.Synced {
 		return nil, redfish.ErrNotReady
 	}
-	return &handle{found: f, backend: b, now: b.Now(), caller: who.Identity}, nil
+	return &system{Snapshot: f, backend: b, now: b.Now(), identity: principal.Identity}, nil
 }
 
-// missing is why the caller sees nothing: there is nothing, or it has not been read yet.
-func (b *Backend) missing(who auth.Principal) error {
-	if !b.knowsAll(who) {
+// notFoundError returns ErrNotReady if the system may exist but is not cached yet.
+func (b *Backend) notFoundError(principal auth.Principal) error {
+	if !b.isSyncedFor(principal) {
 		return redfish.ErrNotReady
 	}
 	return redfish.ErrNotFound
 }
 
-// Machines is part of [redfish.Backend].
-func (b *Backend) Machines(who auth.Principal) (*redfish.Listing, error) {
-	if !b.knowsAll(who) {
+// Machines implements [redfish.Backend].
+func (b *Backend) Machines(principal auth.Principal) (*redfish.Listing, error) {
+	if !b.isSyncedFor(principal) {
 		return nil, redfish.ErrNotReady
 	}
-	return b.listings.of(b.store, who, auth.AllChassis, b.Convention), nil
+	return b.listings.Get(b.store, principal, auth.AllChassis, b.Convention), nil
 }
 
-// Resolve is part of [redfish.Backend].
-func (b *Backend) Resolve(who auth.Principal, in auth.ChassisName, name string) (redfish.SystemID, error) {
-	if id := b.store.resolve(who, in, name, b.Convention); id != "" {
+// Resolve implements [redfish.Backend].
+func (b *Backend) Resolve(principal auth.Principal, chassis auth.ChassisName, name string) (redfish.SystemID, error) {
+	if id := b.store.Resolve(principal, chassis, name, b.Convention); id != "" {
 		return id, nil
 	}
-	return "", b.missing(who)
+	return "", b.notFoundError(principal)
 }
 
-// Chassis is part of [redfish.Backend].
-func (b *Backend) Chassis(who auth.Principal) ([]redfish.Chassis, error) {
-	if !b.knowsAll(who) {
+// Chassis implements [redfish.Backend].
+func (b *Backend) Chassis(principal auth.Principal) ([]redfish.Chassis, error) {
+	if !b.isSyncedFor(principal) {
 		return nil, redfish.ErrNotReady
 	}
-	configured := b.store.granted(who)
+	configured := b.store.GrantedChassis(principal)
 	granted := make([]redfish.Chassis, len(configured))
 	for i, c := range configured {
-		granted[i] = redfish.Chassis{Name: c.Name, Description: c.Description, Machines: b.listings.of(b.store, who, c.Name, b.Convention)}
+		granted[i] = redfish.Chassis{Name: c.Name, Description: c.Description, Machines: b.listings.Get(b.store, principal, c.Name, b.Convention)}
 	}
 	return granted, nil
 }
 
-// Tasks is part of [redfish.Backend].
-func (b *Backend) Tasks(who auth.Principal) ([]redfish.Task, error) {
-	if !b.knowsAll(who) {
+// Tasks implements [redfish.Backend].
+func (b *Backend) Tasks(principal auth.Principal) ([]redfish.Task, error) {
+	if !b.isSyncedFor(principal) {
 		return nil, redfish.ErrNotReady
 	}
-	return b.store.tasks(who, b.Now(), b.Convention), nil
+	var tasks []redfish.Task
+	for id, m := range b.store.FindAll(principal, b.Convention, func(m *model.Machine) bool { return m.PendingStart != nil || m.Media != nil }) {
+		for _, task := range render.Tasks(m, b.Now()) {
+			task.System = id
+			tasks = append(tasks, task)
+		}
+	}
+	slices.SortFunc(tasks, func(x, y redfish.Task) int { return cmp.Compare(x.ID, y.ID) })
+	return tasks, nil
 }
 
-// newID is short because it is unique per machine only.
+// newID is short because it needs to be unique only per VM.
 func newID() string {
 	var random [6]byte
 	if _, err := rand.Read(random[:]); err != nil {

@@ -11,52 +11,58 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// patchVM applies a merge patch to node-0 and waits until the cache has it.
+// PatchVM applies a merge patch to node-0 and waits until the cache has it.
 func (b *Backend) patchVM(t *testing.T, patch string) {
 	t.Helper()
-	vm, err := b.actor.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-0", types.MergePatchType, []byte(patch), metav1.PatchOptions{})
+	vm, err := b.client.Virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-0", types.MergePatchType, []byte(patch), metav1.PatchOptions{})
 	require.NoError(t, err)
-	b.becomes(t, func(m *machine) bool { return m.vm.version >= uint64(numbered(t, vm.ResourceVersion)) })
+	b.becomes(t, func(m *model.Machine) bool {
+		return m.VM.ResourceVersion >= uint64(modeltest.Numbered(t, vm.ResourceVersion))
+	})
 }
 
 // tellGuest makes the guest of node-0 reboot or shut down.
 func (b *Backend) tellGuest(t *testing.T, action string) {
 	t.Helper()
 	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, guest.KeyDo, action)
-	_, err := b.actor.virt.KubevirtV1().VirtualMachineInstances("cp1").Patch(t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
+	_, err := b.client.Virt.KubevirtV1().VirtualMachineInstances("cp1").Patch(t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
 	require.NoError(t, err)
 }
 
 // bootFromCD restarts node-0 from a CD and waits until a one-time override is consumed.
-func (b *Backend) bootFromCD(t *testing.T, enabled redfish.BootOverrideEnabled) *machine {
+func (b *Backend) bootFromCD(t *testing.T, enabled redfish.BootOverrideEnabled) *model.Machine {
 	t.Helper()
 	b.patchVM(t, `{"spec":{"template":{"metadata":{"annotations":null}}}}`) // no shutdown delay
 	b.reset(t, redfish.ResetForceOff)
 	b.becomes(t, isDown)
 	b.insert(t, "node-0", servesImages(t).URL+"/a.iso")
-	b.configure(t, override(enabled, redfish.BootCd))
+	b.configure(t, modeltest.Override(enabled, redfish.BootCd))
 	b.reset(t, redfish.ResetOn)
-	return b.becomes(t, func(m *machine) bool { return hasRun(m) && !m.spent() && !m.hold.waiting() && len(m.vm.requests) == 0 })
+	return b.becomes(t, func(m *model.Machine) bool {
+		return hasRun(m) && !m.IsOverrideConsumed() && !m.PendingStart.IsWaiting() && len(m.VM.Requests) == 0
+	})
 }
 
-func (b *Backend) requireBootFromDiskAfter(t *testing.T, installer *machine) {
+func (b *Backend) requireBootFromDiskAfter(t *testing.T, installer *model.Machine) {
 	t.Helper()
-	m := b.becomes(t, func(m *machine) bool {
-		return hasRun(m) && m.vmi.uid != installer.vmi.uid && !m.hold.waiting() && len(m.vm.requests) == 0
+	m := b.becomes(t, func(m *model.Machine) bool {
+		return hasRun(m) && m.VMI.UID != installer.VMI.UID && !m.PendingStart.IsWaiting() && len(m.VM.Requests) == 0
 	})
-	require.Equal(t, redfish.BootHdd, m.vmi.hardware.tries()[0].Source)
-	require.Equal(t, installer.vm.strategy, m.vm.strategy)
+	require.Equal(t, redfish.BootHdd, m.VMI.Hardware.BootSequence()[0].Source)
+	require.Equal(t, installer.VM.RunStrategy, m.VM.RunStrategy)
 }
 
 // requireStaysOff checks that the current VMI is the last one.
-func (b *Backend) requireStaysOff(t *testing.T, last *machine) {
+func (b *Backend) requireStaysOff(t *testing.T, last *model.Machine) {
 	t.Helper()
-	m := b.becomes(t, func(m *machine) bool { return isOff(m) && !strings.Contains(m.vm.annotations.Boot, "restart") })
-	require.Equal(t, last.hold, m.hold, "no further start was queued")
+	m := b.becomes(t, func(m *model.Machine) bool { return isOff(m) && !strings.Contains(m.VM.Annotations.Boot, "restart") })
+	require.Equal(t, last.PendingStart, m.PendingStart, "no further start was queued")
 }
 
 func TestRebootAfterOnceEndsOnDisk(t *testing.T) {
@@ -80,7 +86,7 @@ func TestRebootAfterOnceEndsOnDisk(t *testing.T) {
 				b.tellGuest(t, "reboot")
 				b, _ = s.runWith(t, fromHere)
 				b.requireBootFromDiskAfter(t, installer)
-				installed := b.store.get(node0)
+				installed := b.store.Get(modeltest.Node0)
 				b.tellGuest(t, "shutdown")
 				b.requireStaysOff(t, installed)
 			})
@@ -94,11 +100,11 @@ func TestExpectedPowerOffAfterOnceStaysOff(t *testing.T) {
 		"ForceOff":         func(t *testing.T, b *Backend) { b.reset(t, redfish.ResetForceOff) },
 		"GracefulShutdown": func(t *testing.T, b *Backend) { b.reset(t, redfish.ResetGracefulShutdown) },
 		"virtctl stop": func(t *testing.T, b *Backend) {
-			require.NoError(t, b.actor.virt.KubevirtV1().VirtualMachines("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
+			require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachines("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
 		},
 		"ejected": func(t *testing.T, b *Backend) { b.eject(t, "node-0"); b.tellGuest(t, "shutdown") },
 		"boot target changed": func(t *testing.T, b *Backend) {
-			b.configure(t, override(redfish.BootContinuous, redfish.BootHdd))
+			b.configure(t, modeltest.Override(redfish.BootContinuous, redfish.BootHdd))
 			b.tellGuest(t, "shutdown")
 		},
 		"run strategy annotation": func(t *testing.T, b *Backend) {
@@ -106,7 +112,7 @@ func TestExpectedPowerOffAfterOnceStaysOff(t *testing.T) {
 			b.tellGuest(t, "shutdown")
 		},
 	} {
-		for _, run := range []strategy{manual, rerunOnFailure} {
+		for _, run := range []model.RunStrategy{model.Manual, model.RerunOnFailure} {
 			t.Run(name+", "+string(run), func(t *testing.T) {
 				t.Parallel()
 				b, _ := simulatedWith(t, sim.Options{Delays: quick()}).runWith(t, fromHere)
@@ -123,7 +129,7 @@ func TestRebootFollowsAChangedContinuousOverride(t *testing.T) {
 	t.Parallel()
 	b, _ := simulatedWith(t, sim.Options{Delays: quick()}).runWith(t, fromHere)
 	installer := b.bootFromCD(t, redfish.BootContinuous)
-	b.configure(t, override(redfish.BootContinuous, redfish.BootHdd))
+	b.configure(t, modeltest.Override(redfish.BootContinuous, redfish.BootHdd))
 	b.tellGuest(t, "reboot")
 	b.requireBootFromDiskAfter(t, installer)
 }
@@ -136,54 +142,12 @@ func TestRebootDoesNotPowerOffOnHarvester(t *testing.T) {
 		b.reset(t, redfish.ResetForceOff)
 		b.patchVM(t, `{"metadata":{"annotations":{"harvesterhci.io/vmRunStrategy":"RerunOnFailure"}}}`)
 		installer := b.bootFromCD(t, enabled)
-		require.Equal(t, rerunOnFailure, installer.vm.strategy)
+		require.Equal(t, model.RerunOnFailure, installer.VM.RunStrategy)
 		if enabled == redfish.BootContinuous {
-			require.Empty(t, installer.vmi.hardware.rebootPolicy)
+			require.Empty(t, installer.VMI.Hardware.RebootPolicy)
 			continue
 		}
 		b.tellGuest(t, "reboot")
 		b.requireBootFromDiskAfter(t, installer)
 	}
-}
-
-func TestTargetStandsForAllDevicesOfItsKind(t *testing.T) {
-	for devices, want := range map[string]map[string]int64{
-		"root=disk:1 a=nic b=nic":           {"a": 1, "b": 2, "root": 3},
-		"root=disk:1 a=nic b=nic:3 c=nic:2": {"c": 1, "b": 2, "root": 3},
-	} {
-		d := defined(t, strings.Fields(devices))
-		e, err := configure(d.machine(), override(redfish.BootOnce, redfish.BootPxe), d.can)
-		require.NoError(t, err)
-		d.apply(e)
-		require.Equal(t, want, d.orders(), devices)
-	}
-}
-
-func TestStateThatARebootLosesIsReported(t *testing.T) {
-	m := equipped(machineIn(halted, "ended"))
-	m.boot = &bootIntent{Version: 1, Enabled: redfish.BootOnce, Target: redfish.BootCd}
-	m.vm.template.rebootPolicy, m.vm.template.disks[0].volume = rebootPolicyTerminate, "emptyDisk"
-	conditions := fmt.Sprint(described(m, nil).Status.Conditions)
-	require.Contains(t, conditions, "disk root (emptyDisk)")
-	require.Contains(t, conditions, "interface pod")
-}
-
-func TestGracefulResetUnpausesFirst(t *testing.T) {
-	for _, how := range []redfish.ResetType{redfish.ResetGracefulShutdown, redfish.ResetGracefulRestart, redfish.ResetPushPowerButton} {
-		require.Equal(t, unpause, decide(machineIn(always, "paused"), how, moment{may: allRights, now: noon}).calls[0].do, how)
-	}
-}
-
-// A live read can return a VMI whose deletion the watch has delivered meanwhile.
-func TestLateLiveReadDoesNotUndoAStop(t *testing.T) {
-	m := machineIn(rerunOnFailure, "running")
-	m.vm.annotations.Boot = `{"v":1,"enabled":"Disabled","target":"None","restart":"vmi-1"}`
-	m.vmi.deleted = noon
-	s := backendOn(t, "http://127.0.0.1:0", m).store
-	ended := *m.vmi
-	ended.phase, ended.version = phaseSucceeded, m.vmi.version+1
-	s.setVMI(m.key, &ended)
-	s.dropVMI(m.key, ended.version+1)
-	s.looked(m.key, &ended, ended.version)
-	require.False(t, s.get(m.key).restartDue())
 }

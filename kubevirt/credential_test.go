@@ -24,49 +24,11 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
-
-func openerOf(machines ...auth.MachineRef) auth.Principal {
-	return auth.Principal{User: "admin@x", Role: auth.Operator, Grants: auth.NewMachineGrants(machines...)}
-}
-
-// A machine that is granted by itself is seen where a chassis exposes it, as long as it is that one.
-func TestMachinesGrantedByThemselves(t *testing.T) {
-	s := storeOf([]auth.Chassis{{Name: "one", Namespace: "cp1", Labels: map[string]string{"exposed": "yes"}}, {Name: "two", Namespace: "cp2"}},
-		vmNamed("cp1", "a", 1), vmNamed("cp2", "a", 2), vmNamed("cp2", "b", 3))
-	s.setKnown("cp1", true)
-	s.setKnown("cp2", true)
-	lists := map[Convention]*listings{Enhanced: {}, Legacy: {}}
-	list := func(who auth.Principal, convention Convention) []redfish.SystemID {
-		return lists[convention].of(s, who, auth.AllChassis, convention).IDs
-	}
-	refOf := func(namespace, name string) auth.MachineRef { return s.get(key{namespace, name}).ref() }
-	who := openerOf(refOf("cp2", "a"))
-	require.Equal(t, []redfish.SystemID{"cp2.a"}, list(who, Enhanced))
-	require.Equal(t, []redfish.SystemID{"a"}, list(who, Legacy))
-	for id, seen := range map[string]bool{"cp2.a": true, "a": true, "cp2.b": false, "b": false, "cp1.a": false, "two": false} {
-		require.Equal(t, seen, s.find(who, id, Enhanced).machine != nil, id)
-		require.Equal(t, seen, s.find(who, id, Legacy).machine != nil, id)
-	}
-	require.Empty(t, s.granted(who), "no configured chassis")
-	require.Empty(t, s.resolve(who, "two", "a", Enhanced), "nor what is below it")
-	require.Empty(t, list(openerOf(refOf("cp1", "a")), Enhanced), "no chassis exposes it")
-	require.Nil(t, s.find(openerOf(refOf("cp1", "a")), "cp1.a", Enhanced).machine)
-
-	first := lists[Enhanced].of(s, who, auth.AllChassis, Enhanced)
-	require.Same(t, first, lists[Enhanced].of(s, who, auth.AllChassis, Enhanced))
-	reborn := vmNamed("cp2", "a", 9)
-	reborn.uid = "another life"
-	s.setVM(reborn.key, reborn)
-	require.Empty(t, list(who, Enhanced), "another machine of that name")
-	require.Nil(t, s.find(who, "cp2.a", Enhanced).machine)
-	s.setKnown("cp1", false)
-	require.True(t, s.knowsAll(who), "other namespaces do not matter")
-	s.setKnown("cp2", false)
-	require.False(t, s.knowsAll(who))
-}
 
 // wallet is the credentials of a cluster, with a clock and all that they report.
 type wallet struct {
@@ -75,17 +37,17 @@ type wallet struct {
 	reads    *atomic.Int64
 	reported atomic.Pointer[[]auth.MachineCredential]
 	passed   atomic.Int64
-	machines map[key]*machine
+	machines map[model.Key]*model.Machine
 }
 
 func walletOf(t *testing.T) *wallet {
 	t.Helper()
-	cluster, secrets := secretsOf(t)
-	client, reads := clientOf(t, cluster)
-	w := &wallet{secrets: secrets, reads: reads, machines: map[key]*machine{}}
+	cluster, secrets := apitest.StartCluster(t)
+	client, reads := apitest.CountingClient(t, cluster)
+	w := &wallet{secrets: secrets, reads: reads, machines: map[model.Key]*model.Machine{}}
 	start := time.Unix(1_700_000_000, 0)
 	w.Credentials = NewCredentials(client, "cp1", slog.New(slog.DiscardHandler), func() time.Time { return start.Add(time.Duration(w.passed.Load())) })
-	w.look = func(k key) *machine { return w.machines[k] }
+	w.lookup = func(k model.Key) *model.Machine { return w.machines[k] }
 	w.OnChange(func(all []auth.MachineCredential) { w.reported.Store(&all) })
 	return w
 }
@@ -106,14 +68,14 @@ func (w *wallet) pass(d time.Duration) { w.passed.Add(int64(d)) }
 func (w *wallet) put(t *testing.T, secret string, machines ...string) {
 	t.Helper()
 	for _, name := range machines {
-		vm := vmNamed("cp1", name, 1)
-		vm.annotations.Credentials = secret
+		vm := modeltest.VM("cp1", name, 1)
+		vm.Annotations.Credentials = secret
 		if secret == "" {
-			vm.annotations.Credentials = "of-" + name
+			vm.Annotations.Credentials = "of-" + name
 		}
-		m := &machine{key: vm.key, vm: vm}
-		w.machines[vm.key] = m
-		w.noticed(vm.key, m)
+		m := &model.Machine{Key: vm.Key, VM: vm}
+		w.machines[vm.Key] = m
+		w.onMachineChange(vm.Key, m)
 	}
 	w.publish()
 }
@@ -130,7 +92,7 @@ func (w *wallet) make(t *testing.T, name, password string) {
 func (w *wallet) tick(t *testing.T) int64 {
 	t.Helper()
 	before := w.reads.Load()
-	w.readDue(t.Context())
+	w.pollSecrets(t.Context())
 	return w.reads.Load() - before
 }
 
@@ -140,7 +102,9 @@ func TestManyChangesAreReportedTogether(t *testing.T) {
 		c := NewCredentials(nil, "", slog.New(slog.DiscardHandler), nil)
 		var reports, last atomic.Int64
 		c.OnChange(func(all []auth.MachineCredential) { reports.Add(1); last.Store(int64(len(all))) })
-		c.look = func(k key) *machine { return &machine{key: k, vm: vmNamed(k.namespace, k.name, 1)} }
+		c.lookup = func(k model.Key) *model.Machine {
+			return &model.Machine{Key: k, VM: modeltest.VM(k.Namespace, k.Name, 1)}
+		}
 		hash, err := auth.HashPassword("pw")
 		require.NoError(t, err)
 		ctx, end := context.WithCancel(t.Context())
@@ -153,13 +117,13 @@ func TestManyChangesAreReportedTogether(t *testing.T) {
 			require.NoError(t, err)
 			data = maps.Clone(data)
 			data["uid-cp1-"+name] = record
-			c.takeOwn(data)
+			c.setGenerated(data)
 			time.Sleep(10 * time.Millisecond)
 		}
-		time.Sleep(reportPause)
+		time.Sleep(publishInterval)
 		synctest.Wait()
 		require.EqualValues(t, 100, last.Load())
-		require.LessOrEqual(t, reports.Load(), int64(1+2+time.Second/reportPause))
+		require.LessOrEqual(t, reports.Load(), int64(1+2+time.Second/publishInterval))
 		end()
 		<-over
 	})
@@ -173,12 +137,12 @@ func TestSecretsAreReadAgainAndAgain(t *testing.T) {
 	require.EqualValues(t, 1, w.tick(t))
 	require.Equal(t, []string{"a", "b"}, w.names())
 	require.Zero(t, w.tick(t))
-	w.pass(readAgain - 1)
+	w.pass(pollInterval - 1)
 	require.Zero(t, w.tick(t))
 	w.pass(1)
 	require.EqualValues(t, 1, w.tick(t))
 	for k := range w.machines {
-		w.noticed(k, &machine{key: k})
+		w.onMachineChange(k, &model.Machine{Key: k})
 	}
 	w.publish()
 	require.Empty(t, w.names())
@@ -190,35 +154,35 @@ func TestSecretsAreReadAgainAndAgain(t *testing.T) {
 func TestUsedSecretsComeBeforeIdleOnes(t *testing.T) {
 	w := walletOf(t)
 	var machines []string
-	for i := range 3 * mostIdleReads {
+	for i := range 3 * maxIdleReads {
 		machines = append(machines, fmt.Sprintf("m%02d", i))
 		w.make(t, "of-"+machines[i], "pw")
 	}
 	w.put(t, "", machines...)
 	require.EqualValues(t, len(machines), w.tick(t), "new ones are read at once")
-	used := w.Credentials.secrets[key{"cp1", "of-m29"}]
+	used := w.Credentials.secrets[model.Key{Namespace: "cp1", Name: "of-m29"}]
 	for range 10 {
 		require.True(t, used.Use())
-		w.pass(readAgain)
-		require.EqualValues(t, mostIdleReads+1, w.tick(t))
+		w.pass(pollInterval)
+		require.EqualValues(t, maxIdleReads+1, w.tick(t))
 		require.True(t, used.Use(), "it is never too old")
 	}
 }
 
 func TestMostReadsOfATickAreBounded(t *testing.T) {
 	w := walletOf(t)
-	for i := range 2 * mostUsedReads {
+	for i := range 2 * maxActiveReads {
 		w.put(t, "", fmt.Sprint("m", i))
 	}
-	require.EqualValues(t, mostUsedReads, w.tick(t))
-	require.EqualValues(t, mostUsedReads, w.tick(t))
+	require.EqualValues(t, maxActiveReads, w.tick(t))
+	require.EqualValues(t, maxActiveReads, w.tick(t))
 	require.Zero(t, w.tick(t))
 }
 
 // Many changes at once are one report, which costs as much as there are machines.
 func TestWhatATickFindsIsReportedOnce(t *testing.T) {
 	w := walletOf(t)
-	for i := range mostIdleReads {
+	for i := range maxIdleReads {
 		name := fmt.Sprint("m", i)
 		w.make(t, "of-"+name, "pw")
 		w.put(t, "", name)
@@ -228,8 +192,8 @@ func TestWhatATickFindsIsReportedOnce(t *testing.T) {
 	reports = 0
 	w.tick(t)
 	require.Equal(t, 1, reports)
-	require.Len(t, w.names(), mostIdleReads)
-	w.pass(readAgain)
+	require.Len(t, w.names(), maxIdleReads)
+	w.pass(pollInterval)
 	w.tick(t)
 	require.Equal(t, 1, reports, "nothing has changed")
 }
@@ -242,9 +206,9 @@ func TestAWrongPasswordMakesTheSecretDue(t *testing.T) {
 		w.tick(t)
 		w.Suspect(id)
 		require.Zero(t, w.tick(t), "it was read just now")
-		w.pass(readSuspect)
+		w.pass(suspectPollInterval)
 		require.EqualValues(t, 1, w.tick(t))
-		w.pass(readSuspect)
+		w.pass(suspectPollInterval)
 		require.Zero(t, w.tick(t))
 		w.Suspect("cp1.nothing")
 		w.Suspect("")
@@ -256,19 +220,19 @@ func TestThoseWhoRenewTogetherReadOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var reads atomic.Int64
 		answer := make(chan struct{})
-		client, err := kubernetes.NewForConfig(&rest.Config{Host: "http://api.example.test", QPS: -1, Transport: secretTripper(func(r *http.Request) (*http.Response, error) {
+		client, err := kubernetes.NewForConfig(&rest.Config{Host: "http://api.example.test", QPS: -1, Transport: apitest.RoundTripper(func(r *http.Request) (*http.Response, error) {
 			reads.Add(1)
 			<-answer
 			text := `{"kind":"Secret","apiVersion":"v1","metadata":{"namespace":"cp1","name":"of-a"}}`
 			return &http.Response{StatusCode: http.StatusOK, Header: http.Header{"Content-Type": {"application/json"}}, Body: io.NopCloser(strings.NewReader(text)), Request: r}, nil
 		})})
 		require.NoError(t, err)
-		vm := vmNamed("cp1", "a", 1)
-		vm.annotations.Credentials = "of-a"
+		vm := modeltest.VM("cp1", "a", 1)
+		vm.Annotations.Credentials = "of-a"
 		c := NewCredentials(client, "", slog.New(slog.DiscardHandler), nil)
-		c.noticed(vm.key, &machine{key: vm.key, vm: vm})
+		c.onMachineChange(vm.Key, &model.Machine{Key: vm.Key, VM: vm})
 		c.publish()
-		secret := c.secrets[key{"cp1", "of-a"}]
+		secret := c.secrets[model.Key{Namespace: "cp1", Name: "of-a"}]
 		var group sync.WaitGroup
 		for range 64 {
 			group.Go(func() {
@@ -301,35 +265,35 @@ func TestTheControllersSecret(t *testing.T) {
 		require.NoError(t, err)
 		return text
 	}
-	vm := vmNamed("cp1", "a", 1)
-	w.machines[vm.key] = &machine{key: vm.key, vm: vm}
+	vm := modeltest.VM("cp1", "a", 1)
+	w.machines[vm.Key] = &model.Machine{Key: vm.Key, VM: vm}
 	tests := map[string]struct {
 		data map[string][]byte
 		want []string
 	}{
-		"right":            {map[string][]byte{vm.uid: value(func(*markers.BMCCredentials) {})}, []string{"a"}},
+		"right":            {map[string][]byte{vm.UID: value(func(*markers.BMCCredentials) {})}, []string{"a"}},
 		"another UID":      {map[string][]byte{"old": value(func(*markers.BMCCredentials) {})}, []string{}},
-		"old and new":      {map[string][]byte{"old": value(func(*markers.BMCCredentials) {}), vm.uid: value(func(*markers.BMCCredentials) {})}, []string{"a"}},
-		"another machine":  {map[string][]byte{vm.uid: value(func(c *markers.BMCCredentials) { c.Name = "b" })}, []string{}},
-		"a later version":  {map[string][]byte{vm.uid: value(func(c *markers.BMCCredentials) { c.Version = 2 })}, []string{}},
-		"no hash":          {map[string][]byte{vm.uid: value(func(c *markers.BMCCredentials) { c.Hash = "pw" })}, []string{}},
-		"a name that lies": {map[string][]byte{vm.uid: value(func(c *markers.BMCCredentials) { c.Username = "admin@cp1.b" })}, []string{}},
-		"nonsense":         {map[string][]byte{vm.uid: []byte("{")}, []string{}},
+		"old and new":      {map[string][]byte{"old": value(func(*markers.BMCCredentials) {}), vm.UID: value(func(*markers.BMCCredentials) {})}, []string{"a"}},
+		"another machine":  {map[string][]byte{vm.UID: value(func(c *markers.BMCCredentials) { c.Name = "b" })}, []string{}},
+		"a later version":  {map[string][]byte{vm.UID: value(func(c *markers.BMCCredentials) { c.Version = 2 })}, []string{}},
+		"no hash":          {map[string][]byte{vm.UID: value(func(c *markers.BMCCredentials) { c.Hash = "pw" })}, []string{}},
+		"a name that lies": {map[string][]byte{vm.UID: value(func(c *markers.BMCCredentials) { c.Username = "admin@cp1.b" })}, []string{}},
+		"nonsense":         {map[string][]byte{vm.UID: []byte("{")}, []string{}},
 		"nothing":          {nil, []string{}},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			w.takeOwn(test.data)
+			w.setGenerated(test.data)
 			w.publish()
 			require.Equal(t, test.want, w.names())
 		})
 	}
-	w.takeOwn(tests["right"].data)
+	w.setGenerated(tests["right"].data)
 	w.publish()
-	w.noticed(vm.key, &machine{key: vm.key})
+	w.onMachineChange(vm.Key, &model.Machine{Key: vm.Key})
 	w.publish()
 	require.Empty(t, w.names(), "the machine is gone")
-	w.noticed(vm.key, w.machines[vm.key])
+	w.onMachineChange(vm.Key, w.machines[vm.Key])
 	w.publish()
 	require.Equal(t, []string{"a"}, w.names())
 }

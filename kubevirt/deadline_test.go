@@ -17,15 +17,17 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// stalledAPI is an API server that never responds, except to a start if acceptsStart is set.
-type stalledAPI struct{ acceptsStart bool }
+// stalledAPI is an API server that never responds, except to writes if acceptsWrites is set.
+type stalledAPI struct{ acceptsWrites bool }
 
 func (a stalledAPI) RoundTrip(r *http.Request) (*http.Response, error) {
-	if a.acceptsStart && strings.HasSuffix(r.URL.Path, "/start") {
-		return &http.Response{StatusCode: http.StatusAccepted, Body: io.NopCloser(strings.NewReader(""))}, nil
+	if a.acceptsWrites && r.Method != http.MethodGet {
+		return &http.Response{StatusCode: http.StatusAccepted, Body: io.NopCloser(strings.NewReader(`{"metadata":{"resourceVersion":"1"}}`))}, nil
 	}
 	<-r.Context().Done()
 	return nil, r.Context().Err()
@@ -37,16 +39,16 @@ func stalledResolver(ctx context.Context, _ string) ([]netip.Addr, error) {
 }
 
 // handle returns a stopped VM on a backend with the default timeouts. It uses no sockets, so it works under synctest.
-func (a stalledAPI) handle(t *testing.T) *handle {
+func (a stalledAPI) handle(t *testing.T) *system {
 	t.Helper()
 	b, err := New(Options{
 		Config: &rest.Config{Host: "http://api.invalid", Transport: a}, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
 		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: MediaOptions{Sources: imagesource.Options{Resolve: stalledResolver}},
 	})
 	require.NoError(t, err)
-	t.Cleanup(func() { b.worker.run(t.Context()) }) // the context has ended by then: this shuts the queues down
-	m := machineIn(halted, "ended")
-	b.store.setVM(m.key, m.vm)
+	t.Cleanup(func() { b.reconciler.run(t.Context()) }) // the context has ended by then: this shuts the queues down
+	m := modeltest.Machine(model.Halted, "ended")
+	b.store.SetVM(m.Key, m.VM)
 	return b.handleOf(t)
 }
 
@@ -64,7 +66,7 @@ func TestUnansweredResetEndsInTime(t *testing.T) {
 func TestAcceptedResetWaitsTwoSecondsForTheCache(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		began := time.Now()
-		_, err := stalledAPI{acceptsStart: true}.handle(t).Reset(t.Context(), redfish.ResetOn)
+		_, err := stalledAPI{acceptsWrites: true}.handle(t).Reset(t.Context(), redfish.ResetOn)
 		require.NoError(t, err)
 		require.Equal(t, 2*time.Second, time.Since(began))
 	})
@@ -72,10 +74,10 @@ func TestAcceptedResetWaitsTwoSecondsForTheCache(t *testing.T) {
 
 func TestInsertWaitsLessThanASecondForTheImageSource(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h := stalledAPI{}.handle(t)
-		in := &insertion{handle: h, Medium: redfish.Medium{Image: "http://images.invalid/a.iso"}, settings: h.backend.media.Load()}
+		s := stalledAPI{acceptsWrites: true}.handle(t)
+		s.backend.store.SetVolumesSynced("cp1", true)
 		began := time.Now()
-		_, err := in.look(t.Context())
+		_, err := s.InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: "http://images.invalid/a.iso"})
 		require.NoError(t, err)
 		require.Equal(t, 800*time.Millisecond, time.Since(began))
 	})

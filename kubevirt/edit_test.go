@@ -5,6 +5,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -15,12 +19,12 @@ func TestDevicesAreNotArrangedForAnOverrideThatHasChangedMeanwhile(t *testing.T)
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	s.member(t, planeIn("cp1"), 0)
 	b, _ := s.runWith(t, fromHere)
-	made, can := b.machineNamed(t, "prod-0").machine, abilities{rebootPolicy: true, emptyTray: true}
-	require.NoError(t, b.actor.edit(t.Context(), made, layout(made, nil, nil, can)))
+	created, caps := b.machineNamed(t, "prod-0").Machine, model.Capabilities{RebootPolicy: true, EmptyTray: true}
+	require.NoError(t, b.client.PatchVM(t.Context(), created, plan.Template(created, nil, nil, caps)))
 	before := b.machineNamed(t, "prod-0")
-	require.NoError(t, before.Configure(t.Context(), override("Once", "Cd")))
-	require.Equal(t, before.vm.generation, b.machineNamed(t, "prod-0").vm.generation)
-	err := b.actor.edit(t.Context(), before.machine, layout(before.machine, nil, []drive{{device: redfish.MediaCd}}, can))
+	require.NoError(t, before.Configure(t.Context(), modeltest.Override("Once", "Cd")))
+	require.Equal(t, before.VM.Generation, b.machineNamed(t, "prod-0").VM.Generation)
+	err := b.client.PatchVM(t.Context(), before.Machine, plan.Template(before.Machine, nil, []model.DesiredDrive{{Device: redfish.MediaCd}}, caps))
 	require.Error(t, err)
-	require.True(t, overtaken(err), err)
+	require.True(t, kubeapi.IsConflict(err), err)
 }

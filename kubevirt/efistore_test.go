@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -33,28 +34,20 @@ func TestSecureBootFollowsThePersistentEFIStore(t *testing.T) {
 	poll.Until(t, func() bool { return strings.Contains(s.patched(), "efi-store") }, time.Minute, time.Millisecond)
 
 	restartWith(`{"secureBoot":true}`) // as with kubectl
-	system := b.handleOf(t).Describe()
-	require.Equal(t, redfish.Firmware{UEFI: true, Version: "edk2"}, system.Firmware)
-	require.Contains(t, fmt.Sprint(system.Status.Conditions), "persistent-state-for=node-0")
+	description := b.handleOf(t).Describe()
+	require.Equal(t, redfish.Firmware{UEFI: true, Version: "edk2"}, description.Firmware)
+	require.Contains(t, fmt.Sprint(description.Status.Conditions), "persistent-state-for=node-0")
 
 	b.reset(t, redfish.ResetForceOff)
 	b.becomes(t, isDown)
 	require.ErrorIs(t, enable(), redfish.ErrConflict)
-	claims := b.core(t).CoreV1().PersistentVolumeClaims("cp1")
-	stores, err := claims.List(t.Context(), metav1.ListOptions{LabelSelector: "persistent-state-for=node-0"})
+	pvcs := b.core(t).CoreV1().PersistentVolumeClaims("cp1")
+	stores, err := pvcs.List(t.Context(), metav1.ListOptions{LabelSelector: "persistent-state-for=node-0"})
 	require.NoError(t, err)
-	require.NoError(t, claims.Delete(t.Context(), stores.Items[0].Name, metav1.DeleteOptions{}))
-	b.becomes(t, func(m *machine) bool { return described(m, nil).Firmware.SecureBoot })
+	require.NoError(t, pvcs.Delete(t.Context(), stores.Items[0].Name, metav1.DeleteOptions{}))
+	b.becomes(t, func(*model.Machine) bool { return b.handleOf(t).Describe().Firmware.SecureBoot })
 	require.NoError(t, enable())
 	b.reset(t, redfish.ResetOn)
-	require.True(t, described(b.becomes(t, hasRun), nil).Firmware.SecureNow)
-}
-
-func TestSecureBootOfAnOlderStoreIsMarkedAsAssumed(t *testing.T) {
-	m := equipped(machineIn(always, "running"))
-	m.vm.template.written.persistent, m.vmi.hardware.written.persistent = true, true
-	m.statePVC = &identity{uid: "pvc-1", created: m.vmi.created}
-	require.Empty(t, m.secureBootConditions())
-	m.statePVC.created = m.vmi.created.Add(-time.Hour)
-	require.Contains(t, fmt.Sprint(m.secureBootConditions()), "assumed")
+	b.becomes(t, hasRun)
+	require.True(t, b.handleOf(t).Describe().Firmware.SecureNow)
 }

@@ -8,40 +8,42 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
-// exposed is what is served: what the configuration selects, and the declared machines, for which a controller keeps
-// credentials. Only who may write Secrets of our namespace, and so the configuration too, can declare one.
-type exposed struct {
-	mu         sync.Mutex // held until store and cache have a change
+// exposureState holds the configured chassis and the declared VMs, which are those for which the controller stores
+// credentials. Declaring a VM takes write access to Secrets in the service's namespace, as changing the configuration
+// does.
+type exposureState struct {
+	mu         sync.Mutex // held until the store and the informer have the change
 	configured *auth.Exposure
 	declared   map[auth.MachineRef]bool
 }
 
-// Expose replaces the configured chassis, within a moment.
+// Expose replaces the configured chassis. New namespaces sync in the background.
 func (b *Backend) Expose(exposure *auth.Exposure) {
 	b.exposed.mu.Lock()
 	defer b.exposed.mu.Unlock()
 	b.exposed.configured = exposure
-	b.serveExposed()
+	b.applyExposure()
 }
 
-// declare replaces the declared machines.
+// declare replaces the declared VMs.
 func (b *Backend) declare(machines map[auth.MachineRef]bool) {
 	b.exposed.mu.Lock()
 	defer b.exposed.mu.Unlock()
 	if !maps.Equal(machines, b.exposed.declared) {
 		b.exposed.declared = machines
-		b.serveExposed()
+		b.applyExposure()
 	}
 }
 
-func (b *Backend) serveExposed() {
+func (b *Backend) applyExposure() {
 	all := b.exposed.configured.With(slices.Collect(maps.Keys(b.exposed.declared)))
-	b.store.expose(all)
-	b.cache.follow(all.Namespaces())
+	b.store.Expose(all)
+	b.informer.SetNamespaces(all.Namespaces())
 }
 
-// knowsAll reports whether what the caller does not find is absent. Declared machines are waited for at the start alone.
-func (b *Backend) knowsAll(who auth.Principal) bool {
-	seesDeclared := b.Credentials != nil && who.Grants.All()
-	return b.store.knowsAll(who) && (!seesDeclared || b.Ready())
+// IsSyncedFor reports whether a system that the principal does not find is really absent. It waits for declared VMs
+// only at startup.
+func (b *Backend) isSyncedFor(principal auth.Principal) bool {
+	seesDeclared := b.Credentials != nil && principal.Grants.All()
+	return b.store.IsSyncedFor(principal) && (!seesDeclared || b.Ready())
 }

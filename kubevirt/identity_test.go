@@ -16,6 +16,9 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -41,7 +44,7 @@ func (j *judge) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(review)
 }
 
-func identitiesOf(t *testing.T, j *judge, s *store, audiences ...string) *Identities {
+func identitiesOf(t *testing.T, j *judge, s *store.Store, audiences ...string) *Identities {
 	t.Helper()
 	server := httptest.NewServer(j)
 	t.Cleanup(server.Close)
@@ -68,15 +71,15 @@ func TestATokenCountsWhenItIsMeantForUs(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			who, err := identitiesOf(t, &judge{token: test.status}, nil, test.audiences...).Review(t.Context(), "token")
+			identity, err := identitiesOf(t, &judge{token: test.status}, nil, test.audiences...).Review(t.Context(), "token")
 			if !test.ok {
 				require.ErrorIs(t, err, auth.ErrUnauthenticated)
 				return
 			}
 			require.NoError(t, err)
-			require.Equal(t, auth.UserName("robot"), who.User)
-			require.Equal(t, map[string][]string{"scope": {"x"}}, who.Extra)
-			require.NotEmpty(t, who.Key)
+			require.Equal(t, auth.UserName("robot"), identity.User)
+			require.Equal(t, map[string][]string{"scope": {"x"}}, identity.Extra)
+			require.NotEmpty(t, identity.Key)
 		})
 	}
 }
@@ -89,19 +92,19 @@ func TestIdentitiesThatDifferHaveDifferentKeys(t *testing.T) {
 		{Username: "a", Groups: []string{"x,y"}}, {Username: "a", Extra: map[string]authenticationv1.ExtraValue{"k": {"v"}}},
 	}
 	for _, info := range infos {
-		who, err := identitiesOf(t, &judge{token: authenticationv1.TokenReviewStatus{Authenticated: true, User: info}}, nil).Review(t.Context(), "token")
+		identity, err := identitiesOf(t, &judge{token: authenticationv1.TokenReviewStatus{Authenticated: true, User: info}}, nil).Review(t.Context(), "token")
 		require.NoError(t, err)
-		keys[who.Key] = true
+		keys[identity.Key] = true
 	}
 	require.Len(t, keys, len(infos))
 }
 
 func TestWhatIsAskedForAListIsBounded(t *testing.T) {
-	var vms []*vmRecord
-	for i := range 3 * mostQuestions {
-		vms = append(vms, vmNamed("cp1", fmt.Sprintf("m%03d", i), uint64(i+1)))
+	var vms []*model.VM
+	for i := range 3 * maxReviewsPerListing {
+		vms = append(vms, modeltest.VM("cp1", fmt.Sprintf("m%03d", i), uint64(i+1)))
 	}
-	s := storeOf([]auth.Chassis{{Name: "one", Namespace: "cp1"}, {Name: "two", Namespace: "cp2"}}, append(vms, vmNamed("cp2", "a", 1))...)
+	s := storeOf([]auth.Chassis{{Name: "one", Namespace: "cp1"}, {Name: "two", Namespace: "cp2"}}, append(vms, modeltest.VM("cp2", "a", 1))...)
 	tests := map[string]struct {
 		allowed           func(*authorizationv1.ResourceAttributes) bool
 		questions         int64
@@ -110,8 +113,8 @@ func TestWhatIsAskedForAListIsBounded(t *testing.T) {
 	}{
 		"all namespaces at once": {func(a *authorizationv1.ResourceAttributes) bool { return a.Verb == "list" }, 1, 0, true, true},
 		"one namespace":          {func(a *authorizationv1.ResourceAttributes) bool { return a.Verb == "list" && a.Namespace == "cp1" }, 4, 0, true, true},
-		"single machines":        {func(a *authorizationv1.ResourceAttributes) bool { return a.Verb == "get" }, mostQuestions, mostQuestions - 3, false, true},
-		"nothing":                {func(*authorizationv1.ResourceAttributes) bool { return false }, mostQuestions, 0, false, false},
+		"single machines":        {func(a *authorizationv1.ResourceAttributes) bool { return a.Verb == "get" }, maxReviewsPerListing, maxReviewsPerListing - 3, false, true},
+		"nothing":                {func(*authorizationv1.ResourceAttributes) bool { return false }, maxReviewsPerListing, 0, false, false},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -125,11 +128,11 @@ func TestWhatIsAskedForAListIsBounded(t *testing.T) {
 				require.Equal(t, test.questions, j.asked.Load())
 				require.Len(t, grants.Machines(), test.machines)
 				require.Equal(t, test.namespaces, grants.HasNamespace("cp1"))
-				require.Equal(t, test.first, grants.HasMachine(s.get(key{"cp1", "m000"}).ref()))
+				require.Equal(t, test.first, grants.HasMachine(s.Get(model.Key{Namespace: "cp1", Name: "m000"}).Ref()))
 			}
 			beyond, err := i.Sees(t.Context(), &auth.Identity{User: "robot", Key: "k"}, "cp1.m599")
 			require.NoError(t, err)
-			require.Equal(t, test.first, beyond.HasMachine(s.get(key{"cp1", "m599"}).ref()), "it can be read all the same")
+			require.Equal(t, test.first, beyond.HasMachine(s.Get(model.Key{Namespace: "cp1", Name: "m599"}).Ref()), "it can be read all the same")
 		})
 	}
 }
@@ -138,7 +141,7 @@ func TestADenialOutweighsAnAllowance(t *testing.T) {
 	j := &judge{access: func(*authorizationv1.ResourceAttributes) authorizationv1.SubjectAccessReviewStatus {
 		return authorizationv1.SubjectAccessReviewStatus{Allowed: true, Denied: true}
 	}}
-	i := identitiesOf(t, j, storeOf([]auth.Chassis{{Name: "one", Namespace: "cp1"}}, vmNamed("cp1", "a", 1)))
+	i := identitiesOf(t, j, storeOf([]auth.Chassis{{Name: "one", Namespace: "cp1"}}, modeltest.VM("cp1", "a", 1)))
 	grants, err := i.Sees(t.Context(), &auth.Identity{User: "robot", Key: "k"}, "cp1.a")
 	require.NoError(t, err)
 	require.Equal(t, auth.NewNamespaceGrants(nil), grants)
@@ -146,14 +149,14 @@ func TestADenialOutweighsAnAllowance(t *testing.T) {
 
 // Every reset that there is takes a right; one that is forgotten is refused.
 func TestEveryResetTakesARight(t *testing.T) {
-	for _, how := range []redfish.ResetType{
+	for _, resetType := range []redfish.ResetType{
 		redfish.ResetOn, redfish.ResetForceOn, redfish.ResetForceOff, redfish.ResetGracefulShutdown, redfish.ResetGracefulRestart, redfish.ResetForceRestart,
 		redfish.ResetPowerCycle, redfish.ResetPushPowerButton, redfish.ResetPause, redfish.ResetResume,
 	} {
-		require.NotEmpty(t, resetRights[how], how)
+		require.NotEmpty(t, resetAccess[resetType], resetType)
 	}
-	h := &handle{caller: &auth.Identity{}, backend: &Backend{}}
-	require.ErrorIs(t, h.permit(t.Context(), resetRights["Nmi"]...), redfish.ErrDenied)
-	require.ErrorIs(t, h.permit(t.Context(), toConfigure), redfish.ErrDenied, "nobody to ask")
-	require.NoError(t, (&handle{}).permit(t.Context()), "accounts have no rights on the cluster")
+	s := &system{identity: &auth.Identity{}, backend: &Backend{}}
+	require.ErrorIs(t, s.authorize(t.Context(), resetAccess["Nmi"]...), redfish.ErrDenied)
+	require.ErrorIs(t, s.authorize(t.Context(), updateVM), redfish.ErrDenied, "nobody to ask")
+	require.NoError(t, (&system{}).authorize(t.Context()), "accounts have no rights on the cluster")
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -26,7 +27,7 @@ func TestNewContentIsNoticedOfASourceThatDidNotAnswerAtFirst(t *testing.T) {
 	})
 	b, _ := s.runWith(t, fromHere)
 	b.insert(t, "node-1", images.URL+"/x.iso")
-	b.reaches(t, "node-1", holds(mediaReady))
+	b.reaches(t, "node-1", holds(model.MediaReady))
 	require.Empty(t, b.insert(t, "node-1", images.URL+"/x.iso"))
 	age.Store(60)
 	require.NotEmpty(t, b.insert(t, "node-1", images.URL+"/x.iso"))
@@ -42,7 +43,7 @@ func TestAnUnverifiedImageIsImportedAnewWhenItIsToBeVerified(t *testing.T) {
 	_, err := b.machineNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, what)
 	require.ErrorIs(t, err, redfish.ErrConflict, "while it is being imported")
 	release()
-	b.reaches(t, "node-1", holds(mediaReady))
+	b.reaches(t, "node-1", holds(model.MediaReady))
 	task, err := b.machineNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, what)
 	require.NoError(t, err)
 	require.NotEmpty(t, task)
@@ -67,6 +68,6 @@ func TestAMediumWithCredentialsCanBeWrittenBack(t *testing.T) {
 	for _, password := range []string{"s3cret", ""} {
 		_, err := b.machineNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/guarded.iso", UserName: "me", Password: password})
 		require.NoError(t, err)
-		b.reaches(t, "node-1", holds(mediaReady))
+		b.reaches(t, "node-1", holds(model.MediaReady))
 	}
 }

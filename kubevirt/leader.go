@@ -10,12 +10,14 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/leaderelection"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 )
 
 // eventLease is the Lease whose holder delivers events to subscriptions.
 const eventLease = "kubevirt-redfish-events"
 
-// Leader finds out which replica delivers events.
+// Leader elects the replica that delivers events.
 type Leader struct {
 	client    kubernetes.Interface
 	namespace string
@@ -23,56 +25,56 @@ type Leader struct {
 	logger    *slog.Logger
 }
 
-// NewLeader makes one that uses a Lease of the namespace. The identity is that of this replica alone.
+// NewLeader uses a Lease in the namespace. The identity must be unique to this replica.
 func NewLeader(client kubernetes.Interface, namespace, identity string, logger *slog.Logger) *Leader {
 	return &Leader{client, namespace, identity, logger}
 }
 
-// Times of the Lease: how long a replica that has died holds up the others, and how often it is renewed. They are what
-// Kubernetes' own controllers use.
+// The same timing as in Kubernetes' own controllers.
 const (
 	leaseDuration = 15 * time.Second
 	renewDeadline = 10 * time.Second
 	retryPeriod   = 2 * time.Second
 )
 
-// Lead tells whether this replica leads, from now on until ctx ends. Without the right to Leases every replica does.
-func (l *Leader) Lead(ctx context.Context, tell func(leading bool)) {
+// Lead calls notify whenever this replica gains or loses leadership, until ctx ends. Without RBAC permission for
+// Leases, every replica leads.
+func (l *Leader) Lead(ctx context.Context, notify func(leading bool)) {
 	leases := l.client.CoordinationV1()
-	if _, err := leases.Leases(l.namespace).Get(ctx, eventLease, metav1.GetOptions{}); err != nil && refusedByRBAC(err) {
-		l.logger.Warn("every replica delivers events: the service may not use Leases of its own namespace", "err", err)
-		tell(true)
+	if _, err := leases.Leases(l.namespace).Get(ctx, eventLease, metav1.GetOptions{}); err != nil && kubeapi.IsRBACDenied(err) {
+		l.logger.Warn("permission to use Lease denied; every replica delivers events", "err", err)
+		notify(true)
 		<-ctx.Done()
-		tell(false)
+		notify(false)
 		return
 	}
-	for ctx.Err() == nil { // an elector ends when it has lost the Lease
+	for ctx.Err() == nil { // elect returns when the Lease is lost
 		l.elect(ctx, &resourcelock.LeaseLock{
 			LeaseMeta: metav1.ObjectMeta{Namespace: l.namespace, Name: eventLease}, Client: leases,
 			LockConfig: resourcelock.ResourceLockConfig{Identity: l.identity},
-		}, tell)
+		}, notify)
 	}
 }
 
 // elect waits for the Lease and holds it for as long as it can.
-func (l *Leader) elect(ctx context.Context, lock resourcelock.Interface, tell func(leading bool)) {
+func (l *Leader) elect(ctx context.Context, lock resourcelock.Interface, notify func(leading bool)) {
 	var mu sync.Mutex
-	over := false
+	stopped := false
 	leaderelection.RunOrDie(ctx, leaderelection.LeaderElectionConfig{
 		Lock: lock, LeaseDuration: leaseDuration, RenewDeadline: renewDeadline, RetryPeriod: retryPeriod, ReleaseOnCancel: true, Name: eventLease,
 		Callbacks: leaderelection.LeaderCallbacks{
-			OnStartedLeading: func(context.Context) { // in a goroutine that nobody waits for
+			OnStartedLeading: func(context.Context) { // runs in its own goroutine, possibly after OnStoppedLeading
 				mu.Lock()
 				defer mu.Unlock()
-				if !over {
-					tell(true)
+				if !stopped {
+					notify(true)
 				}
 			},
 			OnStoppedLeading: func() {
 				mu.Lock()
 				defer mu.Unlock()
-				over = true
-				tell(false)
+				stopped = true
+				notify(false)
 			},
 		},
 	})

@@ -14,14 +14,15 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"kubevirt.io/client-go/containerizeddataimporter"
-	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -108,7 +109,7 @@ func (c *aheadClock) set(o *Options) {
 // passes lets an import's time run out.
 func (c *aheadClock) passes(b *Backend) {
 	c.ahead.Store(int64(time.Hour))
-	b.worker.reviewAll()
+	b.reconciler.enqueueAll()
 }
 
 // fromHere are options under which images come from this machine.
@@ -117,11 +118,11 @@ var fromHere = MediaOptions{Sources: imagesource.Options{Policy: imagesource.Pol
 // quick makes all delays of the simulator small.
 func quick() *sim.Delays { return &sim.Delays{} }
 
-func (b *Backend) machineNamed(t *testing.T, name string) *handle {
+func (b *Backend) machineNamed(t *testing.T, name string) *system {
 	t.Helper()
-	m, err := b.Machine(callerOf("cp1"), redfish.SystemID("cp1."+name))
+	m, err := b.Machine(modeltest.Principal("cp1"), redfish.SystemID("cp1."+name))
 	require.NoError(t, err)
-	return m.(*handle)
+	return m.(*system)
 }
 
 func (b *Backend) device(t *testing.T, name string, device redfish.MediaID) redfish.VirtualMedia {
@@ -147,28 +148,28 @@ func (b *Backend) eject(t *testing.T, name string) {
 }
 
 // reaches waits until the machine is as asked.
-func (b *Backend) reaches(t *testing.T, name string, as func(m *machine) bool) *machine {
+func (b *Backend) reaches(t *testing.T, name string, condition func(m *model.Machine) bool) *model.Machine {
 	t.Helper()
-	k := key{"cp1", name}
+	k := model.Key{Namespace: "cp1", Name: name}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	reached := b.store.await(ctx, k, func(m *machine) bool { return m != nil && m.vm != nil && as(m) })
-	m := b.store.get(k)
-	require.True(t, reached, "left as %+v, media %+v, hold %+v", m, m.medium(redfish.MediaCd), m.hold)
+	reached := b.store.Await(ctx, k, func(m *model.Machine) bool { return m != nil && m.VM != nil && condition(m) })
+	m := b.store.Get(k)
+	require.True(t, reached, "left as %+v, media %+v, hold %+v", m, m.Medium(redfish.MediaCd), m.PendingStart)
 	return m
 }
 
-func holds(state mediaState) func(m *machine) bool {
-	return func(m *machine) bool { return m.medium(redfish.MediaCd).is(state) }
+func holds(state model.MediaState) func(m *model.Machine) bool {
+	return func(m *model.Machine) bool { return m.Medium(redfish.MediaCd).Is(state) }
 }
 
 // hasVolume reports whether there is a volume for the CD.
-func hasVolume(m *machine) bool { return m.volume(redfish.MediaCd) != nil }
+func hasVolume(m *model.Machine) bool { return m.Volume(redfish.MediaCd) != nil }
 
 // noVolumes waits until no volume of ours is left.
 func (b *Backend) noVolumes(t *testing.T) {
 	t.Helper()
-	poll.Until(t, func() bool { return len(b.store.volumesOf("cp1")) == 0 }, time.Minute, time.Millisecond)
+	poll.Until(t, func() bool { return len(b.store.VolumeKeys("cp1")) == 0 }, time.Minute, time.Millisecond)
 }
 
 // wrote are the writes since it was asked last, with those that are on their way.
@@ -200,7 +201,7 @@ func TestInsertTakesThreeWritesAndEjectTwo(t *testing.T) {
 	b, _ := s.runWith(t, fromHere)
 	task := b.insert(t, "node-1", images.URL+"/a.iso")
 	require.NotEmpty(t, task)
-	b.reaches(t, "node-1", holds(mediaReady))
+	b.reaches(t, "node-1", holds(model.MediaReady))
 	s.hasWritten(t, "PATCH virtualmachines", "POST datavolumes", "PATCH virtualmachines")
 	require.Equal(t, redfish.TaskCompleted, b.taskState(t, task))
 	b.eject(t, "node-1")
@@ -216,7 +217,7 @@ func TestStatesOfADevice(t *testing.T) {
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	release := images.holds("/slow.iso")
 	b, _ := s.runWith(t, fromHere)
-	m := func() *handle { return b.machineNamed(t, "node-1") }
+	m := func() *system { return b.machineNamed(t, "node-1") }
 	insert := func(image string) (redfish.TaskID, error) {
 		return m().InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: image})
 	}
@@ -242,7 +243,7 @@ func TestStatesOfADevice(t *testing.T) {
 	require.Equal(t, redfish.TaskRunning, b.taskState(t, first))
 
 	release()
-	b.reaches(t, "node-1", holds(mediaReady))
+	b.reaches(t, "node-1", holds(model.MediaReady))
 	shows(slow, true, redfish.StateEnabled, redfish.HealthOK)
 	again, err = insert(slow)
 	require.NoError(t, err)
@@ -275,13 +276,13 @@ func TestTheSameURLWithAnotherImageIsImportedAgain(t *testing.T) {
 	})
 	b, _ := s.runWith(t, fromHere)
 	b.insert(t, "node-1", images.URL+"/daily.iso")
-	first := b.reaches(t, "node-1", holds(mediaReady)).volume(redfish.MediaCd)
+	first := b.reaches(t, "node-1", holds(model.MediaReady)).Volume(redfish.MediaCd)
 	require.Empty(t, b.insert(t, "node-1", images.URL+"/daily.iso"))
 	stamp.Add(3600)
 	require.NotEmpty(t, b.insert(t, "node-1", images.URL+"/daily.iso"))
-	b.reaches(t, "node-1", func(m *machine) bool {
-		v := m.volume(redfish.MediaCd)
-		return holds(mediaReady)(m) && v != nil && v.uid != first.uid && len(m.media.volumes) == 1
+	b.reaches(t, "node-1", func(m *model.Machine) bool {
+		v := m.Volume(redfish.MediaCd)
+		return holds(model.MediaReady)(m) && v != nil && v.UID != first.UID && len(m.Media.Volumes) == 1
 	})
 }
 
@@ -298,7 +299,7 @@ func TestEjectAndInsertInTheSameSecond(t *testing.T) {
 		require.True(t, b.device(t, "node-1", redfish.MediaCd).Inserted)
 	}
 	t.Log("ten times in", time.Since(began))
-	b.reaches(t, "node-1", func(m *machine) bool { return holds(mediaReady)(m) && len(m.media.volumes) == 1 })
+	b.reaches(t, "node-1", func(m *model.Machine) bool { return holds(model.MediaReady)(m) && len(m.Media.Volumes) == 1 })
 }
 
 func (b *Backend) cdi(t *testing.T) containerizeddataimporter.Interface {
@@ -315,80 +316,30 @@ func (b *Backend) core(t *testing.T) kubernetes.Interface {
 	return client
 }
 
-func TestVolumesAreMadeAsConfigured(t *testing.T) {
-	s := mediaSettings{MediaOptions: MediaOptions{StorageClass: "fast", AccessMode: "ReadWriteMany", VolumeMode: "Block", CertConfigMap: "ca", DefaultSize: 5}}
-	m := machineFor("off")
-	secret, unverified := *mediumIn("secret"), *mediumIn("importing")
-	unverified.Image, unverified.Unverified, unverified.Source = "HTTPS://img.example.test/a.iso", true, "f00"
-
-	dv := s.dataVolume(m, redfish.MediaCd, &secret, 700<<20)
-	name := volumeName("vm-1", redfish.MediaCd, &secret)
-	require.Equal(t, name, dv.Name)
-	require.Equal(t, map[string]string{"app.kubernetes.io/managed-by": "kubevirt-redfish"}, dv.Labels)
-	require.Equal(t, "Cd/5", dv.Annotations["kubevirt-redfish.io/medium"])
-	require.Equal(t, []metav1.OwnerReference{{APIVersion: "kubevirt.io/v1", Kind: "VirtualMachine", Name: "node-0", UID: "vm-1"}}, dv.OwnerReferences, "not a controller: the VM has not made it")
-	require.Equal(t, &cdiv1beta1.DataVolumeSourceHTTP{URL: imageURL, SecretRef: name, CertConfigMap: "ca"}, dv.Spec.Source.HTTP)
-	require.Equal(t, "fast", *dv.Spec.Storage.StorageClassName)
-	require.Equal(t, []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}, dv.Spec.Storage.AccessModes)
-	require.Equal(t, corev1.PersistentVolumeBlock, *dv.Spec.Storage.VolumeMode)
-	require.Equal(t, int64(1026<<20), dv.Spec.Storage.Resources.Requests.Storage().Value())
-
-	dv = s.dataVolume(m, redfish.MediaUSB, &unverified, 0)
-	require.Equal(t, &cdiv1beta1.DataVolumeSourceHTTP{URL: unverified.Image, InsecureSkipVerify: new(true)}, dv.Spec.Source.HTTP)
-	require.Equal(t, "f00", dv.Annotations["kubevirt-redfish.io/source"])
-	require.Equal(t, int64(5), dv.Spec.Storage.Resources.Requests.Storage().Value())
-
-	capped := mediaSettings{MediaOptions: MediaOptions{DefaultSize: 10 << 30, MaxSize: 1 << 30}}
-	dv = capped.dataVolume(m, redfish.MediaCd, mediumIn("importing?"), 0)
-	require.Equal(t, int64(1383<<20), dv.Spec.Storage.Resources.Requests.Storage().Value(), "an image of unknown size")
-
-	plain := (&mediaSettings{}).dataVolume(m, redfish.MediaCd, mediumIn("importing"), 1)
-	require.Nil(t, plain.Spec.Storage.StorageClassName)
-	require.Empty(t, plain.Spec.Storage.AccessModes)
-	require.Nil(t, plain.Spec.Storage.VolumeMode)
-	require.Equal(t, int64(1<<30), plain.Spec.Storage.Resources.Requests.Storage().Value())
-}
-
-func TestSizesOfVolumes(t *testing.T) {
-	const mib = 1 << 20
-	for name, tc := range map[string]struct{ image, want int64 }{
-		"a small one":    {mib, 1024 * mib},
-		"700 MiB":        {700 * mib, 1026 * mib},
-		"one byte more":  {700*mib + 1, 1027 * mib},
-		"8000 MiB":       {8000 * mib, 9056 * mib},
-		"an unknown one": {0, 3 << 30},
-	} {
-		t.Run(name, func(t *testing.T) {
-			got := (&mediaSettings{MediaOptions: MediaOptions{DefaultSize: 3 << 30}}).request(tc.image)
-			require.Equal(t, tc.want, got)
-			require.Zero(t, got%mib)
-		})
-	}
-}
-
 // waitsForRoom waits until an import may not begin since there are as many as may.
 func (b *Backend) waitsForRoom(t *testing.T, name string) {
 	t.Helper()
-	m := b.reaches(t, name, holds(mediaImporting))
-	a, err := b.nextMediaStep(t.Context(), m)
+	m := b.reaches(t, name, holds(model.MediaImporting))
+	step, err := b.media.NextStep(t.Context(), m)
 	require.NoError(t, err)
-	require.Equal(t, mediaWait, a.do)
-	require.ErrorIs(t, b.beginImport(t.Context(), m, redfish.MediaCd, 1), errFull)
+	require.Equal(t, plan.MediaWait, step.Verb)
+	_, reserved := b.store.ReserveImport("cp1", 1)
+	require.False(t, reserved)
 }
 
 func TestImportsOfANamespaceAreLimited(t *testing.T) {
 	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	release := images.holds("/slow.iso")
-	media := fromHere
-	media.Limit = 1
-	b, _ := s.runWith(t, media)
+	options := fromHere
+	options.Limit = 1
+	b, _ := s.runWith(t, options)
 	b.insert(t, "node-1", images.URL+"/slow.iso")
 	b.reaches(t, "node-1", hasVolume)
 	b.insert(t, "node-2", images.URL+"/a.iso")
 	b.waitsForRoom(t, "node-2")
 	release()
-	b.reaches(t, "node-2", holds(mediaReady))
+	b.reaches(t, "node-2", holds(model.MediaReady))
 }
 
 // An import counts whichever replica has begun it, also one that is gone.
@@ -396,41 +347,18 @@ func TestTheLimitOfImportsIsOneForAllReplicas(t *testing.T) {
 	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	release := images.holds("/slow.iso")
-	media := fromHere
-	media.Limit = 1
-	one, stop := s.runWith(t, media)
+	options := fromHere
+	options.Limit = 1
+	one, stop := s.runWith(t, options)
 	one.insert(t, "node-1", images.URL+"/slow.iso")
 	one.reaches(t, "node-1", hasVolume)
-	two, _ := s.runWith(t, media)
+	two, _ := s.runWith(t, options)
 	stop()
 	two.reaches(t, "node-1", hasVolume)
 	two.insert(t, "node-2", images.URL+"/a.iso")
 	two.waitsForRoom(t, "node-2")
 	release()
-	two.reaches(t, "node-2", holds(mediaReady))
-}
-
-// The limit holds for machines that are worked on at the same time, and for what an annotation says.
-func TestParallelImportsKeepTheLimits(t *testing.T) {
-	m := withDrive(machineFor("off"), mediumIn("importing"))
-	ask, answer := make(chan struct{}), make(chan struct{})
-	b, patches := scripted(t, m, func() (int, any) {
-		close(ask)
-		<-answer
-		return http.StatusConflict, statusText(409, metav1.StatusReasonAlreadyExists, "exists")
-	})
-	options := MediaOptions{Limit: 1, MaxSize: 1 << 30}
-	b.SetMedia(options)
-	var first sync.WaitGroup
-	first.Go(func() { b.beginImport(t.Context(), m, redfish.MediaCd, 1) }) //nolint:errcheck // it is on its way that counts
-	<-ask
-	require.ErrorIs(t, b.beginImport(t.Context(), m, redfish.MediaUSB, 1), errFull)
-	close(answer)
-	first.Wait()
-	require.Zero(t, b.store.imports("cp1"))
-	require.NoError(t, b.beginImport(t.Context(), m, redfish.MediaCd, 1<<50))
-	require.Len(t, *patches, 1)
-	require.Contains(t, (*patches)[0], tooLargeReason)
+	two.reaches(t, "node-2", holds(model.MediaReady))
 }
 
 func TestTwoReplicasImportOnce(t *testing.T) {
@@ -440,17 +368,17 @@ func TestTwoReplicasImportOnce(t *testing.T) {
 	two, _ := s.runWith(t, fromHere)
 	for range 5 {
 		one.insert(t, "node-1", images.URL+"/a.iso")
-		two.reaches(t, "node-1", holds(mediaReady))
-		two.reaches(t, "node-1", func(m *machine) bool { return len(m.media.volumes) == 1 })
+		two.reaches(t, "node-1", holds(model.MediaReady))
+		two.reaches(t, "node-1", func(m *model.Machine) bool { return len(m.Media.Volumes) == 1 })
 		two.eject(t, "node-1")
-		one.reaches(t, "node-1", holds(mediaEmpty))
+		one.reaches(t, "node-1", holds(model.MediaEmpty))
 		one.noVolumes(t)
 		two.noVolumes(t)
 	}
-	made := strings.Count(strings.Join(s.wrote(), ","), "POST datavolumes")
-	require.GreaterOrEqual(t, made, 5)
+	created := strings.Count(strings.Join(s.wrote(), ","), "POST datavolumes")
+	require.GreaterOrEqual(t, created, 5)
 	// A replica that has not seen the ejection yet may make the volume once more, of the same name; it goes again.
-	require.LessOrEqual(t, made, 10, "at most once for each insertion")
+	require.LessOrEqual(t, created, 10, "at most once for each insertion")
 }
 
 func TestNothingIsLeftAfterTheVMHasGone(t *testing.T) {
@@ -459,10 +387,10 @@ func TestNothingIsLeftAfterTheVMHasGone(t *testing.T) {
 	b, _ := s.runWith(t, fromHere)
 	b.insert(t, "node-1", images.URL+"/a.iso")
 	b.insert(t, "node-2", images.URL+"/a.iso")
-	b.reaches(t, "node-1", holds(mediaReady))
-	b.reaches(t, "node-2", holds(mediaReady))
-	require.NoError(t, b.actor.virt.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-1", metav1.DeleteOptions{}))
-	poll.Until(t, func() bool { return len(b.store.volumesOf("cp1")) == 1 }, time.Minute, time.Millisecond)
+	b.reaches(t, "node-1", holds(model.MediaReady))
+	b.reaches(t, "node-2", holds(model.MediaReady))
+	require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-1", metav1.DeleteOptions{}))
+	poll.Until(t, func() bool { return len(b.store.VolumeKeys("cp1")) == 1 }, time.Minute, time.Millisecond)
 	require.True(t, b.device(t, "node-2", redfish.MediaCd).Inserted, "that of the other machine is untouched")
 }
 
@@ -473,10 +401,10 @@ func TestTheUSBStickIsADeviceOfItsOwn(t *testing.T) {
 	b.insert(t, "node-1", images.URL+"/a.iso")
 	_, err := b.machineNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaUSB, redfish.Medium{Image: images.URL + "/b.iso"})
 	require.NoError(t, err)
-	m := b.reaches(t, "node-1", func(m *machine) bool {
-		return holds(mediaReady)(m) && m.medium(redfish.MediaUSB).is(mediaReady) && len(m.vm.template.slots) == 2
+	m := b.reaches(t, "node-1", func(m *model.Machine) bool {
+		return holds(model.MediaReady)(m) && m.Medium(redfish.MediaUSB).Is(model.MediaReady) && len(m.VM.Template.Drives) == 2
 	})
-	require.NotEqual(t, m.slot(redfish.MediaCd).claim, m.slot(redfish.MediaUSB).claim)
+	require.NotEqual(t, m.Drive(redfish.MediaCd).PVC, m.Drive(redfish.MediaUSB).PVC)
 	b.eject(t, "node-1")
 	require.Equal(t, images.URL+"/b.iso", b.device(t, "node-1", redfish.MediaUSB).Image)
 	require.NoError(t, b.machineNamed(t, "node-1").EjectMedia(t.Context(), redfish.MediaUSB))
@@ -488,7 +416,7 @@ func TestMediaDoNotMindThatOthersChangeTheVM(t *testing.T) {
 	t.Parallel()
 	images, s := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()})
 	b, _ := s.runWith(t, fromHere)
-	owner := b.actor.virt.KubevirtV1().VirtualMachines("cp1")
+	owner := b.client.Virt.KubevirtV1().VirtualMachines("cp1")
 	ctx, cancel := context.WithCancel(t.Context())
 	var changing sync.WaitGroup
 	var changes int
@@ -502,7 +430,7 @@ func TestMediaDoNotMindThatOthersChangeTheVM(t *testing.T) {
 	})
 	for range 20 {
 		b.insert(t, "node-1", images.URL+"/a.iso")
-		b.reaches(t, "node-1", holds(mediaReady))
+		b.reaches(t, "node-1", holds(model.MediaReady))
 		b.eject(t, "node-1")
 	}
 	cancel()

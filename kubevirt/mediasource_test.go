@@ -14,6 +14,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -79,15 +81,15 @@ func TestSourcesThatTellLittleAreImported(t *testing.T) {
 		_, _ = w.Write([]byte(isoText))
 		w.(http.Flusher).Flush()
 	})
-	media := fromHere
-	media.DefaultSize = 3 << 30
-	b, _ := s.runWith(t, media)
+	options := fromHere
+	options.DefaultSize = 3 << 30
+	b, _ := s.runWith(t, options)
 	for path, size := range map[string]int64{"/nohead.iso": 1 << 30, "/chunked.iso": 3 << 30} {
 		b.insert(t, "node-1", images.URL+path)
-		v := b.reaches(t, "node-1", holds(mediaReady)).volume(redfish.MediaCd)
-		made, err := b.cdi(t).CdiV1beta1().DataVolumes("cp1").Get(t.Context(), v.name, metav1.GetOptions{})
+		v := b.reaches(t, "node-1", holds(model.MediaReady)).Volume(redfish.MediaCd)
+		created, err := b.cdi(t).CdiV1beta1().DataVolumes("cp1").Get(t.Context(), v.Name, metav1.GetOptions{})
 		require.NoError(t, err)
-		require.Equal(t, size, made.Spec.Storage.Resources.Requests.Storage().Value(), path)
+		require.Equal(t, size, created.Spec.Storage.Resources.Requests.Storage().Value(), path)
 		b.eject(t, "node-1")
 	}
 	b.noVolumes(t)
@@ -114,15 +116,15 @@ func TestSourcesThatAreHardToReachAreImported(t *testing.T) {
 				case <-r.Context().Done():
 				}
 			})
-			media := fromHere
-			media.DefaultSize, media.Sources.Proxy = 3<<30, tc.proxy
-			b, _ := s.runWith(t, media, hasty)
+			options := fromHere
+			options.DefaultSize, options.Sources.Proxy = 3<<30, tc.proxy
+			b, _ := s.runWith(t, options, hasty)
 			b.insert(t, "node-1", images.URL+"/late.iso")
 			close(accepted)
-			v := b.reaches(t, "node-1", holds(mediaReady)).volume(redfish.MediaCd)
-			made, err := b.cdi(t).CdiV1beta1().DataVolumes("cp1").Get(t.Context(), v.name, metav1.GetOptions{})
+			v := b.reaches(t, "node-1", holds(model.MediaReady)).Volume(redfish.MediaCd)
+			created, err := b.cdi(t).CdiV1beta1().DataVolumes("cp1").Get(t.Context(), v.Name, metav1.GetOptions{})
 			require.NoError(t, err)
-			require.Equal(t, tc.size, made.Spec.Storage.Resources.Requests.Storage().Value())
+			require.Equal(t, tc.size, created.Spec.Storage.Resources.Requests.Storage().Value())
 		})
 	}
 }
@@ -152,7 +154,7 @@ func TestImagesDoNotPassThroughTheProcess(t *testing.T) {
 		ours.Store(0)
 		others.Store(0)
 		b.insert(t, "node-1", images.URL+path)
-		b.reaches(t, "node-1", holds(mediaReady))
+		b.reaches(t, "node-1", holds(model.MediaReady))
 		require.LessOrEqual(t, ours.Load(), int64(512), path)
 		require.GreaterOrEqual(t, others.Load(), int64(len(isoText)), path)
 		b.eject(t, "node-1")
@@ -168,7 +170,7 @@ type tallied struct {
 
 func (w tallied) Write(p []byte) (int, error) {
 	w.bytes.Add(int64(len(p)))
-	return w.ResponseWriter.Write(p) //nolint:wrapcheck // as it is
+	return w.ResponseWriter.Write(p)
 }
 
 // What failed is tried again when a client asks for the same once more.
@@ -185,12 +187,12 @@ func TestAFailedImportIsBegunAgainByTheSameURL(t *testing.T) {
 	})
 	b, _ := s.runWith(t, fromHere)
 	first := b.insert(t, "node-1", images.URL+"/later.iso")
-	b.reaches(t, "node-1", holds(mediaFailed))
+	b.reaches(t, "node-1", holds(model.MediaFailed))
 	there.Store(true)
 	second := b.insert(t, "node-1", images.URL+"/later.iso")
 	require.NotEmpty(t, second)
 	require.NotEqual(t, first, second)
-	b.reaches(t, "node-1", holds(mediaReady))
+	b.reaches(t, "node-1", holds(model.MediaReady))
 	require.Equal(t, redfish.TaskCompleted, b.taskState(t, second))
 	b.eject(t, "node-1")
 	b.noVolumes(t)
@@ -204,7 +206,7 @@ func TestAFailingImportIsShownAndGivenUp(t *testing.T) {
 		patient  bool // it is given up when its time is over
 	}{
 		"gone":                    {http.NotFound, "404", false},
-		"the connection is reset": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "does not get on", true},
+		"the connection is reset": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "is not progressing", true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			images, s, clock := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()}), &aheadClock{}
@@ -212,10 +214,13 @@ func TestAFailingImportIsShownAndGivenUp(t *testing.T) {
 			b, _ := s.runWith(t, fromHere, clock.set)
 			task := b.insert(t, "node-1", images.URL+"/failing.iso?token=s3cret")
 			if tc.patient {
-				b.reaches(t, "node-1", func(m *machine) bool { v := m.volume(redfish.MediaCd); return v != nil && v.restarts >= definiteAfter })
+				b.reaches(t, "node-1", func(m *model.Machine) bool {
+					v := m.Volume(redfish.MediaCd)
+					return v != nil && v.Restarts >= model.MaxImporterRestarts
+				})
 				clock.passes(b)
 			}
-			b.reaches(t, "node-1", holds(mediaFailed))
+			b.reaches(t, "node-1", holds(model.MediaFailed))
 			d := b.device(t, "node-1", redfish.MediaCd)
 			require.False(t, d.Inserted)
 			require.Equal(t, redfish.Status{State: redfish.StateDisabled, Health: redfish.HealthCritical, Conditions: d.Status.Conditions}, d.Status)
@@ -226,7 +231,7 @@ func TestAFailingImportIsShownAndGivenUp(t *testing.T) {
 			b.noVolumes(t)
 			clock.ahead.Store(0)
 			b.insert(t, "node-1", images.URL+"/a.iso") // another medium needs no eject
-			b.reaches(t, "node-1", holds(mediaReady))
+			b.reaches(t, "node-1", holds(model.MediaReady))
 			b.eject(t, "node-1")
 			b.noVolumes(t)
 		})
@@ -240,13 +245,13 @@ func TestCredentialsAreInASecretThatGoesWithTheVolume(t *testing.T) {
 	b, _ := s.runWith(t, fromHere)
 	_, err := b.machineNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/secret.iso", UserName: "me", Password: "s3cret"})
 	require.NoError(t, err)
-	m := b.reaches(t, "node-1", holds(mediaReady))
-	require.NotContains(t, m.vm.annotations.MediaCd, "s3cret")
+	m := b.reaches(t, "node-1", holds(model.MediaReady))
+	require.NotContains(t, m.VM.Annotations.MediaCd, "s3cret")
 	require.Equal(t, "me", b.device(t, "node-1", redfish.MediaCd).UserName)
 	secrets := b.core(t).CoreV1().Secrets("cp1")
-	secret, err := secrets.Get(t.Context(), m.volume(redfish.MediaCd).name, metav1.GetOptions{})
+	secret, err := secrets.Get(t.Context(), m.Volume(redfish.MediaCd).Name, metav1.GetOptions{})
 	require.NoError(t, err)
-	require.Equal(t, m.volume(redfish.MediaCd).uid, string(secret.OwnerReferences[0].UID))
+	require.Equal(t, m.Volume(redfish.MediaCd).UID, string(secret.OwnerReferences[0].UID))
 	b.eject(t, "node-1")
 	b.noVolumes(t)
 	poll.Until(t, func() bool {
@@ -258,7 +263,7 @@ func TestCredentialsAreInASecretThatGoesWithTheVolume(t *testing.T) {
 
 func TestUnverifiedSourcesNeedANewCDI(t *testing.T) {
 	t.Parallel()
-	for release, state := range map[string]mediaState{"1.66": mediaReady, "1.65": mediaFailed} {
+	for release, state := range map[string]model.MediaState{"1.66": model.MediaReady, "1.65": model.MediaFailed} {
 		t.Run(release, func(t *testing.T) {
 			s := simulatedWith(t, sim.Options{Delays: quick(), CDI: release})
 			images := servesSecurely(t)
@@ -267,8 +272,8 @@ func TestUnverifiedSourcesNeedANewCDI(t *testing.T) {
 			require.NoError(t, err)
 			m := b.reaches(t, "node-1", holds(state))
 			require.False(t, b.device(t, "node-1", redfish.MediaCd).Verify)
-			if state == mediaFailed {
-				require.Contains(t, m.medium(redfish.MediaCd).Message, "CDI before 1.66")
+			if state == model.MediaFailed {
+				require.Contains(t, m.Medium(redfish.MediaCd).Message, "CDI before 1.66")
 				b.noVolumes(t)
 			}
 		})
@@ -289,19 +294,19 @@ func TestADeviceIsToldWhetherToVerify(t *testing.T) {
 	}
 	verify(false)
 	require.True(t, b.device(t, "node-1", redfish.MediaUSB).Verify)
-	tasks, err := b.Tasks(callerOf("cp1"))
+	tasks, err := b.Tasks(modeltest.Principal("cp1"))
 	require.NoError(t, err)
 	require.Empty(t, tasks)
 
 	b.insert(t, "node-1", images.URL+"/a.iso")
-	require.True(t, b.reaches(t, "node-1", holds(mediaReady)).medium(redfish.MediaCd).Unverified)
+	require.True(t, b.reaches(t, "node-1", holds(model.MediaReady)).Medium(redfish.MediaCd).Unverified)
 	b.eject(t, "node-1")
 	require.False(t, b.device(t, "node-1", redfish.MediaCd).Verify)
 	b.noVolumes(t)
 	s.wrote()
 	verify(true)
 	b.insert(t, "node-1", images.URL+"/a.iso")
-	require.False(t, b.machineNamed(t, "node-1").medium(redfish.MediaCd).Unverified)
+	require.False(t, b.machineNamed(t, "node-1").Medium(redfish.MediaCd).Unverified)
 }
 
 func TestAnImportSurvivesAConnectionThatIsReset(t *testing.T) {
@@ -321,9 +326,9 @@ func TestAnImportSurvivesAConnectionThatIsReset(t *testing.T) {
 	})
 	b, _ := s.runWith(t, fromHere)
 	task := b.insert(t, "node-1", images.URL+"/once.iso")
-	b.reaches(t, "node-1", func(m *machine) bool {
+	b.reaches(t, "node-1", func(m *model.Machine) bool {
 		require.NotEqual(t, redfish.TaskException, b.taskState(t, task))
-		return holds(mediaReady)(m)
+		return holds(model.MediaReady)(m)
 	})
 	require.EqualValues(t, 2, downloads.Load())
 }
@@ -332,16 +337,16 @@ func TestSourcesBehindACABundle(t *testing.T) {
 	t.Parallel()
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	images := servesSecurely(t)
-	media := fromHere
-	media.CertConfigMap = "ca-bundle"
-	b, _ := s.runWith(t, media)
+	options := fromHere
+	options.CertConfigMap = "ca-bundle"
+	b, _ := s.runWith(t, options)
 	bundle := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: images.Certificate().Raw})
 	_, err := b.core(t).CoreV1().ConfigMaps("cp1").Create(t.Context(), &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Name: "ca-bundle"}, Data: map[string]string{"ca.pem": string(bundle)},
 	}, metav1.CreateOptions{})
 	require.NoError(t, err)
 	b.insert(t, "node-1", images.URL+"/a.iso")
-	m := b.reaches(t, "node-1", holds(mediaReady))
-	require.Equal(t, int64(len(isoText)), m.medium(redfish.MediaCd).Size, "the size was asked with the bundle")
+	m := b.reaches(t, "node-1", holds(model.MediaReady))
+	require.Equal(t, int64(len(isoText)), m.Medium(redfish.MediaCd).Size, "the size was asked with the bundle")
 	require.True(t, b.device(t, "node-1", redfish.MediaCd).Verify)
 }

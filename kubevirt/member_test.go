@@ -15,6 +15,10 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -57,38 +61,38 @@ func (s *replicas) member(t *testing.T, plane *v1alpha1.VirtualizedControlPlane,
 	return vm
 }
 
-func (b *Backend) resetMember(t *testing.T, name string, how redfish.ResetType) error {
+func (b *Backend) resetMember(t *testing.T, name string, resetType redfish.ResetType) error {
 	t.Helper()
-	_, err := b.machineNamed(t, name).Reset(t.Context(), how)
+	_, err := b.machineNamed(t, name).Reset(t.Context(), resetType)
 	return err
 }
 
 func TestAnInstallationLeavesAMemberAsItWasMade(t *testing.T) {
 	t.Parallel()
 	images, s, plane := servesImages(t), simulatedWith(t, sim.Options{Delays: quick()}), planeIn("cp1")
-	made := s.member(t, plane, 0)
+	created := s.member(t, plane, 0)
 	want, err := vmpolicy.Machine(plane, 0, withTray)
 	require.NoError(t, err)
 	b, _ := s.runWith(t, fromHere)
-	undrifted := func(as func(*machine) bool) kubevirtv1.VirtualMachineInstanceSpec {
+	undrifted := func(condition func(*model.Machine) bool) kubevirtv1.VirtualMachineInstanceSpec {
 		t.Helper()
-		b.reaches(t, "prod-0", as)
+		b.reaches(t, "prod-0", condition)
 		have, err := s.machinesIn("cp1").Get(t.Context(), "prod-0", metav1.GetOptions{})
 		require.NoError(t, err)
 		require.Empty(t, vmpolicy.Drift(want, have))
 		return have.Spec.Template.Spec
 	}
-	for _, how := range []redfish.ResetType{redfish.ResetOn, redfish.ResetForceRestart} {
+	for _, resetType := range []redfish.ResetType{redfish.ResetOn, redfish.ResetForceRestart} {
 		b.insert(t, "prod-0", images.URL+"/a.iso")
-		require.Equal(t, made.Spec.Template.Spec.Domain, undrifted(holds(mediaReady)).Domain)
-		require.NoError(t, b.machineNamed(t, "prod-0").Configure(t.Context(), override("Once", "Cd")))
-		disks := undrifted(func(m *machine) bool { return m.override().armed() }).Domain.Devices.Disks
+		require.Equal(t, created.Spec.Template.Spec.Domain, undrifted(holds(model.MediaReady)).Domain)
+		require.NoError(t, b.machineNamed(t, "prod-0").Configure(t.Context(), modeltest.Override("Once", "Cd")))
+		disks := undrifted(func(m *model.Machine) bool { return m.Override().IsArmed() }).Domain.Devices.Disks
 		require.Equal(t, markers.CdDisk, disks[2].Name)
 		require.Less(t, *disks[2].BootOrder, *disks[0].BootOrder)
-		require.NoError(t, b.resetMember(t, "prod-0", how))
-		require.Equal(t, made.Spec.Template.Spec.Domain, undrifted(func(m *machine) bool { return !m.terminates() }).Domain)
+		require.NoError(t, b.resetMember(t, "prod-0", resetType))
+		require.Equal(t, created.Spec.Template.Spec.Domain, undrifted(func(m *model.Machine) bool { return !m.OwnsTerminate() }).Domain)
 		b.eject(t, "prod-0")
-		require.Equal(t, made.Spec.Template.Spec, undrifted(func(m *machine) bool { return !hasVolume(m) }))
+		require.Equal(t, created.Spec.Template.Spec, undrifted(func(m *model.Machine) bool { return !hasVolume(m) }))
 	}
 }
 
@@ -101,15 +105,15 @@ func TestDisksOfMembersAreNotTakenForMedia(t *testing.T) {
 	waiting := planeIn("cp1")
 	waiting.Spec.RootDisk.StorageClassName = "missing" // never done, and no import that another has to wait for
 	s.member(t, waiting, 2)
-	media := fromHere
-	media.Limit = 1
-	b, stop := s.runWith(t, media, clock.set)
-	require.Nil(t, b.machineNamed(t, "prod-0").media)
+	options := fromHere
+	options.Limit = 1
+	b, stop := s.runWith(t, options, clock.set)
+	require.Nil(t, b.machineNamed(t, "prod-0").Media)
 	b.insert(t, "prod-0", images.URL+"/a.iso")
-	b.reaches(t, "prod-0", holds(mediaReady))
+	b.reaches(t, "prod-0", holds(model.MediaReady))
 	b.eject(t, "prod-0")
 	clock.passes(b)
-	b.worker.handle(t.Context(), everywhere)
+	b.reconciler.reconcile(t.Context(), clusterKey)
 	var writes []string
 	poll.Until(t, func() bool {
 		writes = append(writes, s.wrote()...)
@@ -129,17 +133,19 @@ func TestAMemberThatAwaitsItsHostIsNotCritical(t *testing.T) {
 	plane.Spec.Start, plane.Spec.Placement.NodeSelector = true, map[string]string{"rack": "none"}
 	s.member(t, plane, 0)
 	b, _ := s.runWith(t, fromHere, clock.set)
-	b.reaches(t, "prod-0", func(m *machine) bool { return m.live() && m.vmi.conditions.find("PodScheduled").is("False") })
+	b.reaches(t, "prod-0", func(m *model.Machine) bool {
+		return m.IsActive() && m.VMI.Conditions.Find("PodScheduled").HasStatus("False")
+	})
 	clock.passes(b)
 	require.Equal(t, redfish.HealthCritical, b.machineNamed(t, "prod-0").Describe().Status.Health)
 	s.mark(t, "prod-0", markers.AwaitsHost, "true")
-	b.reaches(t, "prod-0", func(m *machine) bool { return m.vm.awaitsHost })
+	b.reaches(t, "prod-0", func(m *model.Machine) bool { return m.VM.AwaitsNode })
 	require.Equal(t, redfish.HealthWarning, b.machineNamed(t, "prod-0").Describe().Status.Health)
 }
 
 func (s *replicas) mark(t *testing.T, name, annotation, value string) {
 	t.Helper()
-	patch := []byte(`{"metadata":{"annotations":{` + quote(annotation) + `:` + quote(value) + `}}}`)
+	patch := []byte(`{"metadata":{"annotations":{` + apitest.Quote(annotation) + `:` + apitest.Quote(value) + `}}}`)
 	_, err := s.machinesIn("cp1").Patch(t.Context(), name, types.MergePatchType, patch, metav1.PatchOptions{})
 	require.NoError(t, err)
 }
@@ -149,8 +155,8 @@ func TestTheTrayThatAMemberWasMadeWithStaysWhileKubeVirtAdmitsIt(t *testing.T) {
 	s := simulatedWith(t, sim.Options{Delays: quick()})
 	s.member(t, planeIn("cp1"), 0)
 	b, _ := s.runWith(t, fromHere)
-	m, can := b.machineNamed(t, "prod-0").machine, abilities{emptyTray: true}
-	require.Equal(t, []drive{{device: redfish.MediaCd}}, m.wantedDrives(can))
-	require.False(t, m.strayDrive(can))
-	require.True(t, m.strayDrive(abilities{}))
+	m, caps := b.machineNamed(t, "prod-0").Machine, model.Capabilities{EmptyTray: true}
+	require.Equal(t, []model.DesiredDrive{{Device: redfish.MediaCd}}, m.DesiredDrives(caps))
+	require.False(t, plan.HasInvalidDrive(m, caps))
+	require.True(t, plan.HasInvalidDrive(m, model.Capabilities{}))
 }

@@ -16,6 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -42,9 +44,9 @@ func needsImporter() sim.Options {
 
 // withImporter are options under which our own importer may be used.
 func withImporter() MediaOptions {
-	media := fromHere
-	media.Importer.Image = "registry.example.test/kubevirt-redfish:v1"
-	return media
+	options := fromHere
+	options.Importer.Image = "registry.example.test/kubevirt-redfish:v1"
+	return options
 }
 
 func (b *Backend) insertUnverified(t *testing.T, device redfish.MediaID, what redfish.Medium) redfish.TaskID {
@@ -56,8 +58,8 @@ func (b *Backend) insertUnverified(t *testing.T, device redfish.MediaID, what re
 }
 
 // hasPod reports whether an importer of ours works on the CD.
-func hasPod(m *machine) bool {
-	return m.volume(redfish.MediaCd) != nil && m.volume(redfish.MediaCd).pod != nil
+func hasPod(m *model.Machine) bool {
+	return m.Volume(redfish.MediaCd) != nil && m.Volume(redfish.MediaCd).Pod != nil
 }
 
 // nothingLeft waits until no object of ours is left in the cluster.
@@ -69,11 +71,11 @@ func (b *Backend) nothingLeft(t *testing.T) {
 	poll.Until(t, func() bool {
 		pods, err := core.Pods("cp1").List(t.Context(), ours)
 		require.NoError(t, err)
-		claims, err := core.PersistentVolumeClaims("cp1").List(t.Context(), ours)
+		pvcs, err := core.PersistentVolumeClaims("cp1").List(t.Context(), ours)
 		require.NoError(t, err)
 		secrets, err := core.Secrets("cp1").List(t.Context(), ours)
 		require.NoError(t, err)
-		return len(pods.Items)+len(claims.Items)+len(secrets.Items) == 0
+		return len(pods.Items)+len(pvcs.Items)+len(secrets.Items) == 0
 	}, time.Minute, 10*time.Millisecond)
 }
 
@@ -93,20 +95,20 @@ func TestUnverifiedSourcesAreImportedByOurselvesWhereCDICannot(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			images, s := servesSecurely(t), simulatedWith(t, sim.Options{Delays: quick(), CDI: tc.cdi, Program: runsImporter})
-			media := withImporter()
-			tc.media(&media)
-			b, _ := s.runWith(t, media)
+			options := withImporter()
+			tc.media(&options)
+			b, _ := s.runWith(t, options)
 			task := b.insertUnverified(t, tc.device, redfish.Medium{Image: images.URL + "/a.iso"})
-			m := b.reaches(t, "node-1", func(m *machine) bool { return m.medium(tc.device).is(mediaReady) })
+			m := b.reaches(t, "node-1", func(m *model.Machine) bool { return m.Medium(tc.device).Is(model.MediaReady) })
 			require.Equal(t, redfish.TaskCompleted, b.taskState(t, task))
-			v := m.volume(tc.device)
-			require.Equal(t, tc.own, v.ours)
-			require.Equal(t, volumeSucceeded, v.phase)
-			claim, err := b.core(t).CoreV1().PersistentVolumeClaims("cp1").Get(t.Context(), v.name, metav1.GetOptions{})
+			v := m.Volume(tc.device)
+			require.Equal(t, tc.own, v.BuiltIn)
+			require.Equal(t, model.VolumeSucceeded, v.Phase)
+			pvc, err := b.core(t).CoreV1().PersistentVolumeClaims("cp1").Get(t.Context(), v.Name, metav1.GetOptions{})
 			require.NoError(t, err)
-			require.Equal(t, "40979", claim.Annotations["guest.kubevirt-redfish.io/content-size"], "the bytes are there")
+			require.Equal(t, "40979", pvc.Annotations["guest.kubevirt-redfish.io/content-size"], "the bytes are there")
 			require.Equal(t, redfish.HealthOK, b.device(t, "node-1", tc.device).Status.Health)
-			b.reaches(t, "node-1", func(m *machine) bool { return m.volume(tc.device).pod == nil })
+			b.reaches(t, "node-1", func(m *model.Machine) bool { return m.Volume(tc.device).Pod == nil })
 			require.NoError(t, b.machineNamed(t, "node-1").EjectMedia(t.Context(), tc.device))
 			b.nothingLeft(t)
 		})
@@ -122,9 +124,9 @@ func TestAnImporterOfOursHoldsTheStartAndIsBooted(t *testing.T) {
 	b.reaches(t, "node-1", hasPod)
 	_, err := b.machineNamed(t, "node-1").Reset(t.Context(), redfish.ResetOn)
 	require.NoError(t, err)
-	require.True(t, b.store.get(key{"cp1", "node-1"}).hold.waiting())
+	require.True(t, b.store.Get(model.Key{Namespace: "cp1", Name: "node-1"}).PendingStart.IsWaiting())
 	release()
-	b.reaches(t, "node-1", func(m *machine) bool { return m.live() && m.inGuest(redfish.MediaCd) })
+	b.reaches(t, "node-1", func(m *model.Machine) bool { return m.IsActive() && m.IsInGuest(redfish.MediaCd) })
 }
 
 func TestCredentialsOfAnImporterOfOursAreInItsSecretAlone(t *testing.T) {
@@ -146,11 +148,11 @@ func TestCredentialsOfAnImporterOfOursAreInItsSecretAlone(t *testing.T) {
 	b, _ := s.runWith(t, withImporter())
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/secret.iso", UserName: "me", Password: "s3cret"})
 	m := b.reaches(t, "node-1", hasPod)
-	pod, err := b.core(t).CoreV1().Pods("cp1").Get(t.Context(), m.volume(redfish.MediaCd).name, metav1.GetOptions{})
+	pod, err := b.core(t).CoreV1().Pods("cp1").Get(t.Context(), m.Volume(redfish.MediaCd).Name, metav1.GetOptions{})
 	require.NoError(t, err)
 	require.NotContains(t, pod.String(), "s3cret")
 	begin()
-	b.reaches(t, "node-1", holds(mediaReady))
+	b.reaches(t, "node-1", holds(model.MediaReady))
 	b.eject(t, "node-1")
 	b.nothingLeft(t)
 }
@@ -165,9 +167,9 @@ func TestAFailingImporterOfOursIsShownAndGivenUp(t *testing.T) {
 	b, _ := s.runWith(t, withImporter())
 	for path, reason := range map[string]string{"/later404.iso": "404", "/away.iso": "not allowed"} {
 		task := b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + path + "?token=s3cret"})
-		m := b.reaches(t, "node-1", holds(mediaFailed))
-		require.Contains(t, m.medium(redfish.MediaCd).Message, reason)
-		require.NotContains(t, m.medium(redfish.MediaCd).Message, "s3cret")
+		m := b.reaches(t, "node-1", holds(model.MediaFailed))
+		require.Contains(t, m.Medium(redfish.MediaCd).Message, reason)
+		require.NotContains(t, m.Medium(redfish.MediaCd).Message, "s3cret")
 		require.Equal(t, redfish.TaskException, b.taskState(t, task))
 		b.nothingLeft(t)
 	}
@@ -179,9 +181,9 @@ func TestWhyAnImporterOfOursDoesNotGetOnIsShown(t *testing.T) {
 	images.seems("/busy.iso", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) })
 	b, _ := s.runWith(t, withImporter())
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/busy.iso"})
-	b.reaches(t, "node-1", func(m *machine) bool {
-		why, _ := m.hindered(redfish.MediaCd, time.Now().Add(stallAfter))
-		return strings.Contains(why, "does not get on: the source answers 503")
+	b.reaches(t, "node-1", func(m *model.Machine) bool {
+		reason, _ := m.DeviceProblem(redfish.MediaCd, time.Now().Add(model.StallAfter))
+		return strings.Contains(reason, "is not progressing: the source answers 503")
 	})
 	b.eject(t, "node-1") // also while it runs
 	b.nothingLeft(t)
@@ -200,9 +202,9 @@ func TestAnImporterOfOursThatFindsNoNodeLeavesNothing(t *testing.T) {
 		require.NoError(t, err)
 	}
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
-	b.reaches(t, "node-1", func(m *machine) bool {
-		why, _ := m.hindered(redfish.MediaCd, time.Now().Add(stallAfter))
-		return strings.Contains(why, "nodes are available")
+	b.reaches(t, "node-1", func(m *model.Machine) bool {
+		reason, _ := m.DeviceProblem(redfish.MediaCd, time.Now().Add(model.StallAfter))
+		return strings.Contains(reason, "nodes are available")
 	})
 	s.wrote()
 	b.eject(t, "node-1")
@@ -217,27 +219,27 @@ func TestAnImporterOfOursThatIsLostIsMadeAnew(t *testing.T) {
 	release := images.holds("/held.iso")
 	b, stop := s.runWith(t, withImporter())
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/held.iso"})
-	first := b.reaches(t, "node-1", hasPod).volume(redfish.MediaCd)
+	first := b.reaches(t, "node-1", hasPod).Volume(redfish.MediaCd)
 	pods := b.core(t).CoreV1().Pods("cp1")
-	_, err := pods.Patch(t.Context(), first.name, types.MergePatchType, []byte(`{"status":{"phase":"Failed","reason":"Evicted","message":"The node was low on resource"}}`), metav1.PatchOptions{}, "status")
+	_, err := pods.Patch(t.Context(), first.Name, types.MergePatchType, []byte(`{"status":{"phase":"Failed","reason":"Evicted","message":"The node was low on resource"}}`), metav1.PatchOptions{}, "status")
 	require.NoError(t, err)
-	other := func(than string) func(m *machine) bool {
-		return func(m *machine) bool {
-			v := m.volume(redfish.MediaCd)
-			require.NotNil(t, v, "%+v", m.medium(redfish.MediaCd))
-			pod := v.pod
-			return pod != nil && pod.uid != than && pod.deleted.IsZero()
+	other := func(than string) func(m *model.Machine) bool {
+		return func(m *model.Machine) bool {
+			v := m.Volume(redfish.MediaCd)
+			require.NotNil(t, v, "%+v", m.Medium(redfish.MediaCd))
+			pod := v.Pod
+			return pod != nil && pod.UID != than && pod.Deleted.IsZero()
 		}
 	}
-	second := b.reaches(t, "node-1", other(first.pod.uid)).volume(redfish.MediaCd)
-	require.Equal(t, first.uid, second.uid)
+	second := b.reaches(t, "node-1", other(first.Pod.UID)).Volume(redfish.MediaCd)
+	require.Equal(t, first.UID, second.UID)
 	stop() // and what happens while nobody looks is found later
-	require.NoError(t, pods.Delete(t.Context(), second.name, metav1.DeleteOptions{}))
+	require.NoError(t, pods.Delete(t.Context(), second.Name, metav1.DeleteOptions{}))
 	b, _ = s.runWith(t, withImporter())
-	third := b.reaches(t, "node-1", other(second.pod.uid)).volume(redfish.MediaCd)
-	require.Equal(t, first.uid, third.uid)
+	third := b.reaches(t, "node-1", other(second.Pod.UID)).Volume(redfish.MediaCd)
+	require.Equal(t, first.UID, third.UID)
 	release()
-	b.reaches(t, "node-1", holds(mediaReady))
+	b.reaches(t, "node-1", holds(model.MediaReady))
 	b.eject(t, "node-1")
 	b.nothingLeft(t)
 }
@@ -250,20 +252,20 @@ func TestAPodOfAnImporterWithoutItsClaimGoes(t *testing.T) {
 	clock := &aheadClock{}
 	b, _ := s.runWith(t, withImporter(), clock.set)
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/held.iso"})
-	filled := b.reaches(t, "node-1", hasPod).volume(redfish.MediaCd)
+	filled := b.reaches(t, "node-1", hasPod).Volume(redfish.MediaCd)
 	pods := b.core(t).CoreV1().Pods("cp1")
-	late, err := pods.Get(t.Context(), filled.name, metav1.GetOptions{})
+	late, err := pods.Get(t.Context(), filled.Name, metav1.GetOptions{})
 	require.NoError(t, err)
 	b.eject(t, "node-1")
 	b.nothingLeft(t)
 	late.ObjectMeta = metav1.ObjectMeta{Name: late.Name, Labels: late.Labels, OwnerReferences: late.OwnerReferences}
 	_, err = pods.Create(t.Context(), late, metav1.CreateOptions{})
 	require.NoError(t, err)
-	poll.Until(t, func() bool { return len(b.store.podsOf("cp1")) == 1 }, time.Minute, 5*time.Millisecond)
-	b.worker.handle(t.Context(), everywhere)
-	require.Len(t, b.store.podsOf("cp1"), 1, "its claim may not have been read yet")
-	clock.ahead.Store(int64(orphanAge))
-	b.worker.handle(t.Context(), everywhere)
+	poll.Until(t, func() bool { return len(b.store.PodKeys("cp1")) == 1 }, time.Minute, 5*time.Millisecond)
+	b.reconciler.reconcile(t.Context(), clusterKey)
+	require.Len(t, b.store.PodKeys("cp1"), 1, "its claim may not have been read yet")
+	clock.ahead.Store(int64(model.OrphanAge))
+	b.reconciler.reconcile(t.Context(), clusterKey)
 	b.nothingLeft(t)
 }
 
@@ -274,7 +276,7 @@ func TestAnImporterOfOursGoesWithItsMachine(t *testing.T) {
 	b, _ := s.runWith(t, withImporter())
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/held.iso"})
 	b.reaches(t, "node-1", hasPod)
-	require.NoError(t, b.actor.virt.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-1", metav1.DeleteOptions{}))
+	require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-1", metav1.DeleteOptions{}))
 	b.nothingLeft(t)
 }
 
@@ -284,15 +286,15 @@ func TestAnImporterOfOursRunsWhereItsMachineCan(t *testing.T) {
 	images, s := servesSecurely(t), simulatedWith(t, needsImporter())
 	t.Cleanup(images.holds("/held.iso"))
 	b, _ := s.runWith(t, withImporter())
-	_, err := b.actor.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-1", types.MergePatchType,
+	_, err := b.client.Virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-1", types.MergePatchType,
 		[]byte(`{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/arch":"amd64"},"tolerations":[{"operator":"Exists"}]}}}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
-	running := b.becomes(t, func(m *machine) bool { return m.live() && m.vmi.node != "" })
+	running := b.becomes(t, func(m *model.Machine) bool { return m.IsActive() && m.VMI.Node != "" })
 	podOf := func(name string) *corev1.Pod {
 		_, err := b.machineNamed(t, name).InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/held.iso", Verify: new(false)})
 		require.NoError(t, err)
-		v := b.reaches(t, name, hasPod).volume(redfish.MediaCd)
-		pod, err := b.core(t).CoreV1().Pods("cp1").Get(t.Context(), v.name, metav1.GetOptions{})
+		v := b.reaches(t, name, hasPod).Volume(redfish.MediaCd)
+		pod, err := b.core(t).CoreV1().Pods("cp1").Get(t.Context(), v.Name, metav1.GetOptions{})
 		require.NoError(t, err)
 		return pod
 	}
@@ -303,7 +305,7 @@ func TestAnImporterOfOursRunsWhereItsMachineCan(t *testing.T) {
 	on := podOf("node-0")
 	require.Len(t, on.Spec.Volumes, 1)
 	terms := on.Spec.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms
-	require.Equal(t, []string{running.vmi.node}, terms[0].MatchFields[0].Values)
+	require.Equal(t, []string{running.VMI.Node}, terms[0].MatchFields[0].Values)
 }
 
 func TestTwoReplicasRunOneImporterOfOurs(t *testing.T) {
@@ -312,7 +314,7 @@ func TestTwoReplicasRunOneImporterOfOurs(t *testing.T) {
 	b, _ := s.runWith(t, withImporter())
 	s.runWith(t, withImporter())
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
-	b.reaches(t, "node-1", holds(mediaReady))
+	b.reaches(t, "node-1", holds(model.MediaReady))
 	b.eject(t, "node-1")
 	b.nothingLeft(t)
 }
@@ -335,55 +337,10 @@ func TestWithoutTheRightsAnImporterOfOursIsRefusedWithTheReason(t *testing.T) {
 			s.user = "system:serviceaccount:a:b"
 			b, _ := s.runWith(t, withImporter())
 			b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
-			m := b.reaches(t, "node-1", holds(mediaFailed))
-			require.Contains(t, m.medium(redfish.MediaCd).Message, "create, delete of persistentvolumeclaims; list, watch, create, delete of pods")
+			m := b.reaches(t, "node-1", holds(model.MediaFailed))
+			require.Contains(t, m.Medium(redfish.MediaCd).Message, "create and delete on persistentvolumeclaims; list, watch, create and delete on pods")
 		})
 	}
-}
-
-// What runs beside machines of others may do nothing but fill its volume, near the machine.
-func TestThePodOfAnImporterIsConfined(t *testing.T) {
-	media := withImporter()
-	media.Importer.Proxy = map[string]string{"HTTPS_PROXY": "http://proxy.example.test"}
-	b := backendOn(t, "http://127.0.0.1:0", machineFor("off"))
-	b.SetMedia(media)
-	v := &volumeRecord{identity: identity{key: key{"cp1", "kubevirt-redfish-x"}}, owner: key{"cp1", "node-0"}, ownerUID: "vm-1", bytes: 110 << 20}
-	where := &placement{NodeSelector: map[string]string{"zone": "a"}, claims: []string{"root"}}
-	pod, err := b.media.Load().importerPod(v, &medium{Image: "https://img.example.test/a.iso", UserName: "me"}, where)
-	require.NoError(t, err)
-	spec, c := &pod.Spec, &pod.Spec.Containers[0]
-	require.True(t, *spec.SecurityContext.RunAsNonRoot)
-	require.Equal(t, corev1.SeccompProfileTypeRuntimeDefault, spec.SecurityContext.SeccompProfile.Type)
-	require.NotNil(t, spec.SecurityContext.FSGroup)
-	require.False(t, *spec.AutomountServiceAccountToken)
-	require.False(t, *c.SecurityContext.AllowPrivilegeEscalation)
-	require.True(t, *c.SecurityContext.ReadOnlyRootFilesystem)
-	require.Equal(t, []corev1.Capability{"ALL"}, c.SecurityContext.Capabilities.Drop)
-	require.NotEmpty(t, c.Resources.Requests)
-	require.NotEmpty(t, c.Resources.Limits)
-	require.Equal(t, media.Importer.Image, c.Image)
-	require.Equal(t, []string{"import", "--to", "/disk/disk.img", "--message-to", "/dev/termination-log"}, c.Args)
-	require.Equal(t, map[string]string{"zone": "a"}, spec.NodeSelector)
-	require.Len(t, spec.Volumes, 2, "the machine's disk, for the scheduler")
-	require.Equal(t, []corev1.VolumeMount{{Name: "image", MountPath: "/disk"}}, c.VolumeMounts, "which the importer does not get")
-	require.Equal(t, "VirtualMachine", pod.OwnerReferences[0].Kind)
-	values := map[string]string{}
-	for _, e := range c.Env {
-		if e.ValueFrom != nil {
-			values[e.Name] = e.ValueFrom.SecretKeyRef.Name + "/" + e.ValueFrom.SecretKeyRef.Key
-			continue
-		}
-		values[e.Name] = e.Value
-	}
-	require.Equal(t, "kubevirt-redfish-x/secretKey", values[importer.EnvPassword])
-	require.Equal(t, "http://proxy.example.test", values["HTTPS_PROXY"])
-	require.Equal(t, "104857600", values[importer.EnvLimit], "the file system needs a part of the volume")
-	v.block = true
-	pod, err = b.media.Load().importerPod(v, &medium{Image: "https://img.example.test/a.iso"}, where)
-	require.NoError(t, err)
-	require.Equal(t, []corev1.VolumeDevice{{Name: "image", DevicePath: "/dev/import"}}, pod.Spec.Containers[0].VolumeDevices)
-	require.Equal(t, "/dev/import", pod.Spec.Containers[0].Args[2])
-	require.Empty(t, pod.Spec.Containers[0].VolumeMounts)
 }
 
 // A replica that has seen the importer go, but not yet that its claim was attached, would empty the disc of a guest.
@@ -395,9 +352,9 @@ func TestNoImporterIsStartedForAMediumThatHasChanged(t *testing.T) {
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/held.iso"})
 	behind := b.reaches(t, "node-1", hasPod)
 	release()
-	b.reaches(t, "node-1", func(m *machine) bool { return holds(mediaReady)(m) && !hasPod(m) })
+	b.reaches(t, "node-1", func(m *model.Machine) bool { return holds(model.MediaReady)(m) && !hasPod(m) })
 	s.wrote()
-	require.NoError(t, b.beginFilling(t.Context(), behind, redfish.MediaCd))
+	require.NoError(t, b.media.Execute(t.Context(), behind, plan.MediaStep{Verb: plan.MediaStartImporter, Device: redfish.MediaCd}))
 	require.NotContains(t, s.wrote(), "POST pods")
 }
 
@@ -408,17 +365,17 @@ func TestAClaimThatIsMadeAnewIsFilledAnew(t *testing.T) {
 	b, _ := s.runWith(t, withImporter())
 	b.learned(t)
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/slow.iso"})
-	v := b.reaches(t, "node-1", hasPod).volume(redfish.MediaCd)
+	v := b.reaches(t, "node-1", hasPod).Volume(redfish.MediaCd)
 	heal := s.Faults().Add(sim.Rule{Verb: "patch", Resource: "virtualmachines", Status: 500})
 	release()
-	b.reaches(t, "node-1", func(m *machine) bool { return m.volume(redfish.MediaCd).phase == volumeSucceeded })
+	b.reaches(t, "node-1", func(m *model.Machine) bool { return m.Volume(redfish.MediaCd).Phase == model.VolumeSucceeded })
 	s.Faults().Add(sim.Rule{Resource: "pods", WatchLag: time.Second})
-	claims := b.core(t).CoreV1().PersistentVolumeClaims("cp1")
-	require.NoError(t, claims.Delete(t.Context(), v.name, metav1.DeleteOptions{}))
-	b.reaches(t, "node-1", func(m *machine) bool { return hasVolume(m) && m.volume(redfish.MediaCd).uid != v.uid })
+	pvcs := b.core(t).CoreV1().PersistentVolumeClaims("cp1")
+	require.NoError(t, pvcs.Delete(t.Context(), v.Name, metav1.DeleteOptions{}))
+	b.reaches(t, "node-1", func(m *model.Machine) bool { return hasVolume(m) && m.Volume(redfish.MediaCd).UID != v.UID })
 	heal()
-	b.reaches(t, "node-1", holds(mediaReady))
-	claim, err := claims.Get(t.Context(), v.name, metav1.GetOptions{})
+	b.reaches(t, "node-1", holds(model.MediaReady))
+	pvc, err := pvcs.Get(t.Context(), v.Name, metav1.GetOptions{})
 	require.NoError(t, err)
-	require.Equal(t, "40979", claim.Annotations["guest.kubevirt-redfish.io/content-size"], "an empty claim is attached")
+	require.Equal(t, "40979", pvc.Annotations["guest.kubevirt-redfish.io/content-size"], "an empty claim is attached")
 }

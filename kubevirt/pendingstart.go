@@ -2,108 +2,116 @@ package kubevirt
 
 import (
 	"context"
+	"fmt"
 	"math"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/informer"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 )
 
-// finish takes the next step of a held power-on. Each step tests that the power-on is still held as it was
-// read, so that a reset in between cancels it, and a step that another replica takes too is taken once.
-func (b *Backend) finish(ctx context.Context, m *machine) error {
-	if !m.hold.waiting() || m.hold.Version > powerOnVersion || !m.vm.deleted.IsZero() {
+// reconcilePendingStart takes the next step of a pending start. Each step tests the annotation, so a concurrent reset
+// cancels it and only one replica succeeds.
+func (b *Backend) reconcilePendingStart(ctx context.Context, m *model.Machine) error {
+	if !m.PendingStart.IsWaiting() || m.PendingStart.Version > model.PendingStartVersion || !m.VM.Deleted.IsZero() {
 		return nil
 	}
-	c, ok := holdStep(m, b.Now())
+	call, ok := plan.NextStartCall(m, b.Now())
 	if !ok {
-		return b.expireHold(ctx, m)
+		return b.expirePendingStart(ctx, m)
 	}
-	if c.starts() && m.configured() {
-		c = c.arranged(m, b.arranging(ctx, m))
+	if call.StartsVMI() && m.HasBootOrMedia() {
+		call = call.WithTemplatePatch(m, b.templatePatch(ctx, m))
 	}
-	s := step{key: m.key, kind: string(c.do), from: m.vm.annotations.PowerOn + string(c.to)}
-	if b.worker.waits(s) {
+	write := apply.Write{Key: m.Key, Kind: string(call.Verb), Input: m.VM.Annotations.PowerOn + string(call.RunStrategy)}
+	if b.reconciler.isBackingOff(write) {
 		return nil
 	}
-	err := b.actor.act(ctx, m, c)
+	err := b.client.Do(ctx, m, call)
 	switch {
 	case err == nil:
-		b.patience.took(s)
-		b.Logger.Info("held power-on", "system", m.enhanced(), "namespace", m.namespace, "step", string(c.do), "strategy", string(c.to))
+		b.client.Backoff.Record(write)
+		b.Logger.Info("reconciled pending start", "system", m.EnhancedID(), "namespace", m.Namespace, "step", string(call.Verb), "strategy", string(call.RunStrategy))
 		return nil
 	case apierrors.IsNotFound(err):
 		return nil
-	case overtaken(err), b.known.wrong(err):
-		return err //nolint:wrapcheck // only retried
+	case kubeapi.IsConflict(err), b.client.CorrectCapabilities(err):
+		return err
 	case apierrors.IsInvalid(err), apierrors.IsForbidden(err):
-		return b.failHold(ctx, m, reasonOf(err))
+		return b.failPendingStart(ctx, m, kubeapi.StatusMessage(err))
 	default:
-		return err //nolint:wrapcheck // only retried
+		return err
 	}
 }
 
-// arranged is the next call for a held start whose template lacks e.
-func (c call) arranged(m *machine, e edit) call {
-	switch {
-	case c.arranges() && e.empty():
-		c.edit.spec = []operation{sameSpec(m)} // the template is right as it was read
-	case c.arranges():
-		c.edit = e
-	case !e.empty():
-		return call{do: arrange, edit: e} // the start is the step after
-	}
-	return c
-}
-
-// expireHold fails a pending start whose previous VMI does not go away. Imports have a timeout of their own.
-func (b *Backend) expireHold(ctx context.Context, m *machine) error {
-	if m.importing() {
+// expirePendingStart fails a pending start whose previous VMI does not go away. Imports have a timeout of their own.
+func (b *Backend) expirePendingStart(ctx context.Context, m *model.Machine) error {
+	if m.IsImporting() {
 		return nil
 	}
 	timeout := shutdownTimeout
-	if m.vmi != nil {
-		timeout += time.Duration(min(max(m.vmi.hardware.grace, 0), math.MaxInt32)) * time.Second
+	if m.VMI != nil {
+		timeout += time.Duration(min(max(m.VMI.Hardware.GracePeriod, 0), math.MaxInt32)) * time.Second
 	}
-	if left := m.hold.Since.Add(timeout).Sub(b.Now()); left > 0 {
-		b.worker.queue.AddAfter(m.key, left)
+	if remaining := m.PendingStart.Since.Add(timeout).Sub(b.Now()); remaining > 0 {
+		b.reconciler.queue.AddAfter(m.Key, remaining)
 		return nil
 	}
-	return b.failHold(ctx, m, "The previous VMI did not end within "+timeout.String()+". Check its node, then power on again.")
+	return b.failPendingStart(ctx, m, "The previous VMI did not end within "+timeout.String()+". Check its node, then power on again.")
 }
 
 // shutdownTimeout is how long a pending start waits beyond the grace period of the previous VMI.
 const shutdownTimeout = 30 * time.Minute
 
-// failHold ends a held power-on that the cluster refuses.
-func (b *Backend) failHold(ctx context.Context, m *machine, why string) error {
-	if err := b.actor.act(ctx, m, call{do: annotate, hold: m.hold.ended(holdFailed, why, b.Now())}); err != nil {
-		return err //nolint:wrapcheck // only retried
+func (b *Backend) failPendingStart(ctx context.Context, m *model.Machine, reason string) error {
+	if err := b.client.Do(ctx, m, plan.Call{Verb: plan.Annotate, PendingStart: m.PendingStart.WithOutcome(model.StartFailed, reason, b.Now())}); err != nil {
+		return err
 	}
-	b.holdFailed(m, why)
+	b.client.LogStartFailure(m, reason)
 	return nil
 }
 
-// holdFailed leaves a record of a power-on that was promised and will not come.
-func (b *Backend) holdFailed(m *machine, why string) {
-	b.Logger.Warn("the held power-on failed", "system", m.enhanced(), "namespace", m.namespace, "reset", m.hold.Reset, "reason", why)
+// abortStuckStart stops a VMI that is stuck on a volume. It reads the VMI live first, because an eject must never stop
+// a running guest.
+func (b *Backend) abortStuckStart(ctx context.Context, m *model.Machine) error {
+	// A VM that has requests or still reads as Halted does not reflect its start yet.
+	settled := len(m.VM.Requests) == 0 && m.VM.RunStrategy != model.Halted && !m.PendingStart.IsWaiting() && m.VM.Deleted.IsZero()
+	if !settled || !m.IsStuckOnVolume() || !b.store.VolumesSynced(m.Namespace) {
+		return nil
+	}
+	found, _, err := informer.ListByName[model.WireVMI, *model.VMI](ctx, b.client.Clients, kubeapi.VMIPath(m.Namespace), m.Name)
+	if err != nil || len(found) == 0 || found[0].ResourceVersion != m.VMI.ResourceVersion {
+		return err // the watch queues a changed VMI again
+	}
+	c := plan.AbortStart(m, b.NewID(), b.Now())
+	if err := b.client.Do(ctx, m, c); err != nil {
+		return fmt.Errorf("failed to abort a start that waits for a missing medium: %w", err)
+	}
+	b.Logger.Warn("aborted a start that waited for a missing medium", "system", m.EnhancedID(), "namespace", m.Namespace, "again", c.PendingStart.IsWaiting())
+	return nil
 }
 
-// holdStep is the next call of a held power-on; none while it has to wait. A call that writes the hold tests it
-// too, also where it stays as it is.
-func holdStep(m *machine, now time.Time) (call, bool) {
-	done := m.hold.ended(holdDone, "", now)
-	switch to := m.startStrategy(); {
-	case m.live() && !m.ending(), !m.live() && m.wanted(): // it is on, or will be
-		return call{do: annotate, hold: done}, true
-	case m.live(), m.blocked(), m.importing(), m.vm.strategy == waitAsReceiver:
-		return call{}, false
-	case m.vm.strategy == once: // somebody gave it back while the ended instance was in the way
-		return call{do: setStrategy, to: halted, keep: once, hold: m.hold}, true
-	case m.vm.strategy == halted && m.startsByRequest(to): // then a request, see below
-		return call{do: setStrategy, to: to, hold: m.hold}, true
-	case m.vm.strategy == halted:
-		return call{do: setStrategy, to: to, hold: done}, true
+// dropStaleStrategy removes a saved run strategy that would be wrong after the next stop.
+func (b *Backend) dropStaleStrategy(ctx context.Context, m *model.Machine) error {
+	write := apply.Write{Key: m.Key, Kind: string(plan.DropSavedStrategy), Input: string(m.VM.Annotations.StoppedRunStrategy)}
+	if !m.HasStaleStrategy() || !m.VM.Deleted.IsZero() || b.reconciler.isBackingOff(write) {
+		return nil
+	}
+	err := b.client.Do(ctx, m, plan.Call{Verb: plan.DropSavedStrategy})
+	switch {
+	case err == nil:
+		b.client.Backoff.Record(write)
+		return nil
+	case apierrors.IsNotFound(err):
+		return nil
+	case !kubeapi.IsConflict(err) && (apierrors.IsInvalid(err) || apierrors.IsForbidden(err)):
+		return nil // retried when the VM changes
 	default:
-		return call{do: request}, true
+		return err
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -23,8 +24,8 @@ func protected(t *testing.T, how string, change ...func(*Options)) (*replicas, *
 		s.mark(t, name, markers.ResetProtection, how)
 	}
 	b, _ := s.runWith(t, fromHere, append(change, func(o *Options) { o.ShowTimeout = time.Minute })...)
-	b.reaches(t, "prod-0", (*machine).up)
-	b.reaches(t, "prod-1", (*machine).up)
+	b.reaches(t, "prod-0", (*model.Machine).IsReady)
+	b.reaches(t, "prod-1", (*model.Machine).IsReady)
 	return s, b
 }
 
@@ -32,15 +33,15 @@ func TestASecondMemberIsNotTakenDown(t *testing.T) {
 	_, b := protected(t, "Refuse")
 	for _, first := range []redfish.ResetType{redfish.ResetPause, redfish.ResetForceOff} {
 		require.NoError(t, b.resetMember(t, "prod-0", first))
-		for _, how := range []redfish.ResetType{"ForceOff", "GracefulShutdown", "GracefulRestart", "ForceRestart", "PowerCycle", "PushPowerButton", "Pause"} {
-			err := b.resetMember(t, "prod-1", how)
-			require.ErrorIs(t, err, redfish.ErrConflict, how)
+		for _, resetType := range []redfish.ResetType{"ForceOff", "GracefulShutdown", "GracefulRestart", "ForceRestart", "PowerCycle", "PushPowerButton", "Pause"} {
+			err := b.resetMember(t, "prod-1", resetType)
+			require.ErrorIs(t, err, redfish.ErrConflict, resetType)
 			require.NotContains(t, err.Error(), "prod")
 		}
 		require.NoError(t, b.resetMember(t, "prod-1", redfish.ResetOn))
 	}
 	require.NoError(t, b.resetMember(t, "prod-0", redfish.ResetOn))
-	b.reaches(t, "prod-0", (*machine).up)
+	b.reaches(t, "prod-0", (*model.Machine).IsReady)
 	require.NoError(t, b.resetMember(t, "prod-1", redfish.ResetForceOff))
 }
 
@@ -49,16 +50,16 @@ func TestAWarningIsForReadyMembersAndHindersNothing(t *testing.T) {
 	require.NoError(t, b.resetMember(t, "prod-0", redfish.ResetForceOff))
 	require.NoError(t, b.resetMember(t, "prod-1", redfish.ResetPause))
 	require.NoError(t, b.resetMember(t, "prod-1", redfish.ResetForceOff))
-	require.Equal(t, 1, int(testutil.ToFloat64(b.metrics.risky.WithLabelValues(resultWarned))))
+	require.Equal(t, 1, int(testutil.ToFloat64(b.metrics.riskyResets.WithLabelValues(resultWarned))))
 }
 
 func TestOfTwoSimultaneousResetsOnePasses(t *testing.T) {
 	s, b := protected(t, "Refuse")
 	let := s.Faults().Add(sim.Rule{Resource: "virtualmachines/stop", Latency: time.Minute})
 	results := make(chan error, 2)
-	for _, h := range []*handle{b.machineNamed(t, "prod-0"), b.machineNamed(t, "prod-1")} {
+	for _, s := range []*system{b.machineNamed(t, "prod-0"), b.machineNamed(t, "prod-1")} {
 		go func() {
-			_, err := h.Reset(t.Context(), redfish.ResetForceOff)
+			_, err := s.Reset(t.Context(), redfish.ResetForceOff)
 			results <- err
 		}()
 	}
@@ -76,16 +77,4 @@ func TestAResetThatMayHaveBeenDoneCountsForAWhile(t *testing.T) {
 	require.ErrorIs(t, b.resetMember(t, "prod-1", redfish.ResetForceOff), redfish.ErrConflict)
 	clock.passes(b)
 	require.NoError(t, b.resetMember(t, "prod-1", redfish.ResetForceOff))
-}
-
-func TestAMemberIsUpOnlyWhileItRunsAndIsReady(t *testing.T) {
-	ready := func(m *machine) { m.vmi.conditions = keep(condition{kind: "Ready", status: "True"}) }
-	notReady := func(m *machine) { m.vmi.conditions = keep(condition{kind: "Ready", status: "False"}) }
-	require.True(t, with(always, "running", ready).up())
-	for name, m := range map[string]*machine{
-		"off": with(halted, "ended"), "stopping": with(always, "stopping", ready), "starting": with(always, "scheduling"),
-		"paused": with(always, "paused"), "not ready, or lost": with(always, "running", notReady),
-	} {
-		require.False(t, m.up(), name)
-	}
 }

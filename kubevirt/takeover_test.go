@@ -17,6 +17,9 @@ import (
 	"k8s.io/client-go/kubernetes"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -49,8 +52,8 @@ func (p *predecessor) writes(t *testing.T, patch string) {
 	require.NoError(t, err)
 	version, err := strconv.ParseUint(vm.ResourceVersion, 10, 64)
 	require.NoError(t, err)
-	p.b.reaches(t, "node-1", func(m *machine) bool { return m.vm.version >= version })
-	p.b.worker.handle(t.Context(), key{"cp1", "node-1"}) // as its worker does some time
+	p.b.reaches(t, "node-1", func(m *model.Machine) bool { return m.VM.ResourceVersion >= version })
+	p.b.reconciler.reconcile(t.Context(), model.Key{Namespace: "cp1", Name: "node-1"}) // as its worker does some time
 }
 
 // passes lets time pass, and something happen that has nothing to do with the marks.
@@ -71,7 +74,9 @@ func TestMarksAreTakenOverAfterAMinute(t *testing.T) {
 		p.passes(t, 30*time.Second) // and what it takes the test to come here
 		require.Empty(t, p.wrote())
 		p.passes(t, 31*time.Second)
-		p.b.reaches(t, "node-1", func(m *machine) bool { return m.inherits.IsZero() && m.boot != nil && m.boot.Target == redfish.BootHdd })
+		p.b.reaches(t, "node-1", func(m *model.Machine) bool {
+			return m.LegacySince.IsZero() && m.Boot != nil && m.Boot.Target == redfish.BootHdd
+		})
 		p.hasWritten(t, "PATCH virtualmachines")
 		p.passes(t, time.Minute)
 		require.Empty(t, p.wrote(), "once")
@@ -89,8 +94,8 @@ func TestReplicasTakeOverOnce(t *testing.T) {
 	p.virt = kubevirtclient.NewForConfigOrDie(p.RESTConfig())
 	p.writes(t, continuousHdd)
 	for _, b := range []*Backend{p.b, other} {
-		b.reaches(t, "node-1", func(m *machine) bool { return m.inherits.IsZero() && m.boot != nil })
-		b.worker.handle(t.Context(), key{"cp1", "node-1"})
+		b.reaches(t, "node-1", func(m *model.Machine) bool { return m.LegacySince.IsZero() && m.Boot != nil })
+		b.reconciler.reconcile(t.Context(), model.Key{Namespace: "cp1", Name: "node-1"})
 	}
 	p.hasWritten(t, "PATCH virtualmachines")
 }
@@ -105,7 +110,7 @@ func TestRequestsTakeOverAtOnce(t *testing.T) {
 		"eject":  func(m redfish.Machine) error { return m.EjectMedia(t.Context(), redfish.MediaCd) },
 		"verify": func(m redfish.Machine) error { return m.VerifyMedia(t.Context(), redfish.MediaCd, false) },
 		"insert": func(m redfish.Machine) error {
-			_, err := m.InsertMedia(t.Context(), redfish.MediaUSB, redfish.Medium{Image: imageURL})
+			_, err := m.InsertMedia(t.Context(), redfish.MediaUSB, redfish.Medium{Image: modeltest.ImageURL})
 			return err
 		},
 	}
@@ -114,7 +119,7 @@ func TestRequestsTakeOverAtOnce(t *testing.T) {
 			p := succeed(t)
 			p.writes(t, continuousHdd)
 			p.writes(t, `{"metadata":{"labels":{"`+markers.EarlierPower+`":"On"}}}`)
-			m, err := p.b.Machine(callerOf("cp1"), "cp1.node-1")
+			m, err := p.b.Machine(modeltest.Principal("cp1"), "cp1.node-1")
 			require.NoError(t, err)
 			require.Equal(t, redfish.PowerPoweringOn, m.Describe().Power)
 			require.Equal(t, redfish.BootContinuous, m.Describe().Boot.Enabled)
@@ -135,19 +140,19 @@ func TestRequestsTakeOverAtOnce(t *testing.T) {
 }
 
 // ejects is an eject of the earlier product's image, and waits until that has been done with.
-func (p *predecessor) ejects(t *testing.T, claim string) {
+func (p *predecessor) ejects(t *testing.T, pvc string) {
 	t.Helper()
-	ejected := fmt.Sprintf("%q", `{"v":1,"id":"a","insert":1,"state":"empty","since":"2026-01-01T00:00:00Z","earlier":"`+claim+`"}`)
+	ejected := fmt.Sprintf("%q", `{"v":1,"id":"a","insert":1,"state":"empty","since":"2026-01-01T00:00:00Z","earlier":"`+pvc+`"}`)
 	p.writes(t, `{"metadata":{"annotations":{"`+markers.MediaCd+`":`+ejected+`}}}`)
-	p.b.reaches(t, "node-1", func(m *machine) bool { return m.medium(redfish.MediaCd).earlier() == "" })
+	p.b.reaches(t, "node-1", func(m *model.Machine) bool { return m.Medium(redfish.MediaCd).LegacyPVCName() == "" })
 }
 
 // Of the pods that use the claim of an ejected image only those go that the earlier product has made for the machine.
 func TestPodsOfOthersStayWhenAClaimOfTheEarlierProductGoes(t *testing.T) {
-	const claim = "node-1-bootiso-1700000000-123456"
+	const pvc = "node-1-bootiso-1700000000-123456"
 	p := succeed(t)
 	_, err := p.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Name: claim},
+		ObjectMeta: metav1.ObjectMeta{Name: pvc},
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 			Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}},
@@ -160,12 +165,12 @@ func TestPodsOfOthersStayWhenAClaimOfTheEarlierProductGoes(t *testing.T) {
 			ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{markers.EarlierOwner: of}},
 			Spec: corev1.PodSpec{
 				SchedulerName: "none", Containers: []corev1.Container{{Name: "c", Image: "registry.invalid/c:1"}},
-				Volumes: []corev1.Volume{fromClaim("iso", claim)},
+				Volumes: []corev1.Volume{{Name: "iso", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: pvc}}}},
 			},
 		}, metav1.CreateOptions{})
 		require.NoError(t, err)
 	}
-	p.ejects(t, claim)
+	p.ejects(t, pvc)
 	for name, stays := range map[string]bool{"copies": false, "reads": true, "looks": true} {
 		pod, err := pods.Get(t.Context(), name, metav1.GetOptions{})
 		require.True(t, err == nil || apierrors.IsNotFound(err), err)
@@ -199,8 +204,8 @@ func TestEjectedClaimOfTheEarlierProductGoes(t *testing.T) {
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
 			p := succeed(t)
-			claims := p.kube.CoreV1().PersistentVolumeClaims("cp1")
-			_, err := claims.Create(t.Context(), &corev1.PersistentVolumeClaim{
+			pvcs := p.kube.CoreV1().PersistentVolumeClaims("cp1")
+			_, err := pvcs.Create(t.Context(), &corev1.PersistentVolumeClaim{
 				ObjectMeta: metav1.ObjectMeta{Name: tc.claim, Labels: tc.labels},
 				Spec: corev1.PersistentVolumeClaimSpec{
 					AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
@@ -221,11 +226,11 @@ func TestEjectedClaimOfTheEarlierProductGoes(t *testing.T) {
 				p.Faults().Clear()
 			}
 			goes := func() bool {
-				claim, err := claims.Get(t.Context(), tc.claim, metav1.GetOptions{})
-				return apierrors.IsNotFound(err) || err == nil && claim.DeletionTimestamp != nil
+				pvc, err := pvcs.Get(t.Context(), tc.claim, metav1.GetOptions{})
+				return apierrors.IsNotFound(err) || err == nil && pvc.DeletionTimestamp != nil
 			}
 			require.Equal(t, !tc.stays, goes())
-			require.Equal(t, tc.deny == "", p.b.rights.has(rightDiscard, "cp1"))
+			require.Equal(t, tc.deny == "", p.b.permissions.ShouldTry(kubeapi.DeleteLegacyMedia, "cp1"))
 		})
 	}
 }

@@ -2,32 +2,33 @@ package kubevirt
 
 import (
 	"context"
-	"encoding/json"
 	"time"
 
 	utilversion "k8s.io/apimachinery/pkg/util/version"
 	"k8s.io/apimachinery/pkg/version"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 )
 
 const (
-	// versionPath is KubeVirt's own version, which it tells without asking for any right.
+	// versionPath needs no RBAC permission.
 	versionPath = "/apis/subresources.kubevirt.io/v1/version"
-	// versionLife is after what time the version is read again, since KubeVirt is updated while we run.
-	versionLife = 10 * time.Minute
-	// versionRetry is when it is tried again.
-	versionRetry = 30 * time.Second
+	// versionTTL is how soon a KubeVirt upgrade is noticed.
+	versionTTL     = 10 * time.Minute
+	versionRetry   = 30 * time.Second
+	versionTimeout = 5 * time.Second
 )
 
-// KubeVirtVersion is the version of KubeVirt, as "v1.9.0"; empty until it is known.
+// KubeVirtVersion returns a version such as "v1.9.0", or "" until it is known.
 func (b *Backend) KubeVirtVersion() string {
-	if known := b.version.Load(); known != nil {
-		return *known
+	if cached := b.version.Load(); cached != nil {
+		return *cached
 	}
 	return ""
 }
 
-// followVersion reads the version until ctx ends.
-func (b *Backend) followVersion(ctx context.Context) {
+// pollVersion reads the version until ctx ends.
+func (b *Backend) pollVersion(ctx context.Context) {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for {
@@ -36,30 +37,26 @@ func (b *Backend) followVersion(ctx context.Context) {
 			return
 		case <-timer.C:
 		}
-		next := versionLife
-		if err := b.learnVersion(ctx); err != nil {
+		next := versionTTL
+		if err := b.readVersion(ctx); err != nil {
 			next = versionRetry
-			b.Logger.Debug("the version of KubeVirt is not known", "err", err)
+			b.Logger.Debug("failed to read KubeVirt version", "err", err)
 		}
 		timer.Reset(next)
 	}
 }
 
-func (b *Backend) learnVersion(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+func (b *Backend) readVersion(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, versionTimeout)
 	defer cancel()
-	text, err := b.actor.raw.Get().AbsPath(versionPath).Do(ctx).Raw()
-	if err != nil {
-		return err //nolint:wrapcheck // it says all
+	var info version.Info
+	if err := kubeapi.Send(ctx, b.client.Raw.Get().AbsPath(versionPath), nil, &info); err != nil {
+		return err
 	}
-	var told version.Info
-	if err := json.Unmarshal(text, &told); err != nil {
-		return err //nolint:wrapcheck // likewise
+	if differences := versionDifferences(info.GitVersion); differences != nil && info.GitVersion != b.KubeVirtVersion() {
+		b.Logger.Warn("KubeVirt is older than 1.7, the oldest supported version", "version", info.GitVersion, "differences", differences)
 	}
-	if differences := versionDifferences(told.GitVersion); differences != nil && told.GitVersion != b.KubeVirtVersion() {
-		b.Logger.Warn("KubeVirt is older than 1.7, the oldest supported version", "version", told.GitVersion, "differences", differences)
-	}
-	b.version.Store(&told.GitVersion)
+	b.version.Store(&info.GitVersion)
 	return nil
 }
 

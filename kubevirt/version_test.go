@@ -16,6 +16,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 )
 
 // The version is asked for until it is told, and again later; no failure takes away what is known.
@@ -28,7 +32,7 @@ func TestTheVersionOfKubeVirtIsFollowed(t *testing.T) {
 		var now atomic.Pointer[answer]
 		var asked atomic.Int64
 		answers := func(status int, text string) { now.Store(&answer{status, text}) }
-		client, err := kubernetes.NewForConfig(&rest.Config{Host: "http://api.example.test", Transport: secretTripper(func(r *http.Request) (*http.Response, error) {
+		client, err := kubernetes.NewForConfig(&rest.Config{Host: "http://api.example.test", Transport: apitest.RoundTripper(func(r *http.Request) (*http.Response, error) {
 			asked.Add(1)
 			require.Equal(t, versionPath, r.URL.Path)
 			a := now.Load()
@@ -39,11 +43,11 @@ func TestTheVersionOfKubeVirtIsFollowed(t *testing.T) {
 		})})
 		require.NoError(t, err)
 		b := follower()
-		b.Logger, b.actor = slog.New(slog.DiscardHandler), &actor{raw: client.RESTClient()}
+		b.Logger, b.client = slog.New(slog.DiscardHandler), &apply.Client{Clients: &kubeapi.Clients{Raw: client.RESTClient()}}
 		ctx, end := context.WithCancel(t.Context())
 		over := make(chan struct{})
 		answers(503, "")
-		go func() { b.followVersion(ctx); close(over) }()
+		go func() { b.pollVersion(ctx); close(over) }()
 		after := func(pause time.Duration, asks int64, want string) {
 			t.Helper()
 			time.Sleep(pause)
@@ -59,7 +63,7 @@ func TestTheVersionOfKubeVirtIsFollowed(t *testing.T) {
 		answers(200, `{"gitVersion":"v1.9.0"}`)
 		after(versionRetry, 1, "v1.9.0")
 		answers(403, "")
-		after(versionLife-time.Second, 0, "v1.9.0")
+		after(versionTTL-time.Second, 0, "v1.9.0")
 		after(time.Second, 1, "v1.9.0")
 		answers(200, `{"gitVersion":"v1.9.1"}`)
 		after(versionRetry, 1, "v1.9.1")
@@ -73,12 +77,12 @@ func TestOldKubeVirtGetsOneWarningThatNamesWhatDiffers(t *testing.T) {
 		"v1.4.1": {"rebootPolicy", "live CD", "ForceOff"}, "v1.5.3": {"rebootPolicy", "live CD"}, "v1.6.0-12-g1": {"rebootPolicy", "ForceOff"},
 		"v1.6.1": {"rebootPolicy"}, "v1.7.0": nil, "v0.0.0-master": nil, "devel": nil,
 	} {
-		server := newAPI(t, func(*http.Request, string) (int, any) { return http.StatusOK, `{"gitVersion":"` + version + `"}` })
+		server := apitest.NewServer(t, func(*http.Request, string) (int, any) { return http.StatusOK, `{"gitVersion":"` + version + `"}` })
 		var log strings.Builder
 		b := backendOn(t, server.URL, nil)
 		b.Logger = slog.New(slog.NewTextHandler(&log, nil))
 		for range 2 {
-			require.NoError(t, b.learnVersion(t.Context()))
+			require.NoError(t, b.readVersion(t.Context()))
 		}
 		require.Equal(t, want, regexp.MustCompile(`rebootPolicy|live CD|ForceOff`).FindAllString(log.String(), -1), version)
 	}

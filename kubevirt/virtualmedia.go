@@ -1,73 +1,63 @@
 package kubevirt
 
 import (
-	"strings"
-	"time"
+	"context"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// virtualMedia describes the machine's devices.
-func (h *handle) virtualMedia() []redfish.VirtualMedia {
-	list := make([]redfish.VirtualMedia, 0, len(mediaDevices))
-	for _, device := range mediaDevices {
-		list = append(list, mediaView(h.machine, device, h.backend.media.Load().Unverified, h.now))
+// InsertMedia implements [redfish.Machine].
+func (s *system) InsertMedia(ctx context.Context, device redfish.MediaID, request redfish.Medium) (redfish.TaskID, error) {
+	m, err := s.beginChange(ctx)
+	if err != nil {
+		return "", err
 	}
-	return list
+	return s.backend.media.Insert(ctx, m, device, request)
 }
 
-// mediaView is the device as clients see it; unverified is what the configuration says for an empty one.
-func mediaView(m *machine, device redfish.MediaID, unverified bool, now time.Time) redfish.VirtualMedia {
-	i := m.medium(device)
-	d := redfish.VirtualMedia{ID: device, Verify: i.verifiesNext(!unverified), Status: mediaStatus(m, device, now)}
-	if i.is(mediaEmpty) {
-		return d
-	}
-	d.Image, d.UserName, d.Inserted = i.Image, i.UserName, !i.is(mediaFailed)
-	if d.Inserted || i.told() == nil {
-		d.Verify = !i.Unverified
-	}
-	return d
-}
-
-func mediaStatus(m *machine, device redfish.MediaID, now time.Time) redfish.Status {
-	i, s := m.medium(device), enabled(redfish.HealthOK)
-	add := func(c redfish.Condition) {
-		if c.Message != "" {
-			s.Health, s.Conditions = s.Health.Worst(c.Severity), append(s.Conditions, c)
+// EjectMedia implements [redfish.Machine].
+func (s *system) EjectMedia(ctx context.Context, device redfish.MediaID) error {
+	return s.changeMedium(ctx, device, func(medium *model.Medium) *model.Medium {
+		if medium.Is(model.MediaEmpty) {
+			return medium
 		}
-	}
-	switch {
-	case i.is(mediaEmpty):
-		s.State = redfish.StateDisabled
-	case i.is(mediaFailed):
-		s.State, s.Health = redfish.StateDisabled, redfish.HealthCritical
-		add(because(redfish.HealthCritical, i.Message, i.Ended))
-	case i.is(mediaImporting):
-		s.State = redfish.StateStarting
-	case !m.holds(device):
-		add(because(redfish.HealthWarning, "The volume of the medium is gone; insert it again.", time.Time{}))
-		return s
-	}
-	if s.State != redfish.StateDisabled {
-		why, since := m.hindered(device, now)
-		add(because(redfish.HealthWarning, why, since))
-	}
-	add(m.guestCondition(device, now))
-	return s
+		return medium.AsEjected(s.backend.Now())
+	})
 }
 
-// failedMedia is why the last import into one of the machine's devices failed; nil when none did.
-func (m *machine) failedMedia() *medium {
-	for _, device := range mediaDevices {
-		if i := m.medium(device); i.is(mediaFailed) {
-			return i
+// VerifyMedia implements [redfish.Machine].
+func (s *system) VerifyMedia(ctx context.Context, device redfish.MediaID, verify bool) error {
+	b := s.backend
+	return s.changeMedium(ctx, device, func(medium *model.Medium) *model.Medium {
+		if medium == nil {
+			medium = &model.Medium{Version: model.MediumVersion, VM: s.VM.UID, ID: b.NewID(), State: model.MediaEmpty, Since: b.Now().UTC()}
 		}
-	}
-	return nil
+		next := *medium
+		next.Verify = &verify
+		return &next
+	})
 }
 
-func isHTTPS(image string) bool {
-	scheme, _, _ := strings.Cut(image, ":")
-	return strings.EqualFold(scheme, "https")
+// changeMedium replaces the device's medium, which may be nil, unless change returns the same pointer.
+func (s *system) changeMedium(ctx context.Context, device redfish.MediaID, change func(*model.Medium) *model.Medium) error {
+	m, err := s.beginChange(ctx)
+	if err != nil {
+		return err
+	}
+	b := s.backend
+	return b.client.Retry(ctx, m, func(m *model.Machine) (bool, error) {
+		next := change(m.Medium(device))
+		if next == m.Medium(device) {
+			return false, nil
+		}
+		if err := plan.CheckMutable(m, device); err != nil {
+			return false, err
+		}
+		return b.client.ClassifyError(m, plan.Call{}, b.media.SetMedium(ctx, m, device, next))
+	})
 }
+
+// SetMedia replaces the options for future imports.
+func (b *Backend) SetMedia(opts MediaOptions) { b.media.SetOptions(opts) }

@@ -20,6 +20,12 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -83,13 +89,13 @@ func (s *replicas) run(t *testing.T) (b *Backend, stop func()) {
 	return s.runWith(t, MediaOptions{})
 }
 
-func (s *replicas) runWith(t *testing.T, media MediaOptions, change ...func(*Options)) (b *Backend, stop func()) {
+func (s *replicas) runWith(t *testing.T, options MediaOptions, change ...func(*Options)) (b *Backend, stop func()) {
 	t.Helper()
 	config := s.RESTConfigFor(s.user)
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return patches{next, s} })
 	opts := Options{
 		Config: config, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
-		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: media, LookTimeout: 10 * time.Second, // as a slow machine needs
+		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: options, LookTimeout: 10 * time.Second, // as a slow machine needs
 	}
 	for _, f := range change {
 		f(&opts)
@@ -97,13 +103,13 @@ func (s *replicas) runWith(t *testing.T, media MediaOptions, change ...func(*Opt
 	b, err := New(opts)
 	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(t.Context())
-	var running sync.WaitGroup
-	running.Go(func() { b.Run(ctx) })
-	stop = func() { cancel(); running.Wait() }
+	var wg sync.WaitGroup
+	wg.Go(func() { b.Run(ctx) })
+	stop = func() { cancel(); wg.Wait() }
 	t.Cleanup(stop)
 	poll.Until(t, b.Ready, time.Minute, time.Millisecond)
-	if media.Importer.Image != "" { // before that a request which needs an importer of ours is to come again
-		poll.Until(t, func() bool { return b.store.readsPods("cp1") || !b.rights.has(rightPods, "cp1") }, time.Minute, time.Millisecond)
+	if options.Importer.Image != "" { // before that a request which needs an importer of ours is to come again
+		poll.Until(t, func() bool { return b.store.PodsSynced("cp1") || !b.permissions.ShouldTry(kubeapi.WatchPods, "cp1") }, time.Minute, time.Millisecond)
 	}
 	return b, stop
 }
@@ -134,31 +140,29 @@ func (s *replicas) holdsOut(t *testing.T) (let func()) {
 	return func() { tell(guest.KeyDo, "shutdown") }
 }
 
-var node0 = key{"cp1", "node-0"}
-
 // becomes waits until node-0 is as asked.
-func (b *Backend) becomes(t *testing.T, as func(m *machine) bool) *machine {
+func (b *Backend) becomes(t *testing.T, condition func(m *model.Machine) bool) *model.Machine {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	reached := b.store.await(ctx, node0, func(m *machine) bool { return m != nil && m.vm != nil && as(m) })
-	m := b.store.get(node0)
-	require.True(t, reached, "left as %+v, its VM %+v, its instance %+v", m, m.vm, m.vmi)
+	reached := b.store.Await(ctx, modeltest.Node0, func(m *model.Machine) bool { return m != nil && m.VM != nil && condition(m) })
+	m := b.store.Get(modeltest.Node0)
+	require.True(t, reached, "left as %+v, its VM %+v, its instance %+v", m, m.VM, m.VMI)
 	return m
 }
 
-func (b *Backend) reset(t *testing.T, how redfish.ResetType) redfish.TaskID {
+func (b *Backend) reset(t *testing.T, resetType redfish.ResetType) redfish.TaskID {
 	t.Helper()
-	m, err := b.Machine(callerOf("cp1"), "cp1.node-0")
+	m, err := b.Machine(modeltest.Principal("cp1"), "cp1.node-0")
 	require.NoError(t, err)
-	task, err := m.Reset(t.Context(), how)
+	task, err := m.Reset(t.Context(), resetType)
 	require.NoError(t, err)
 	return task
 }
 
 func (b *Backend) taskState(t *testing.T, id redfish.TaskID) redfish.TaskState {
 	t.Helper()
-	tasks, err := b.Tasks(callerOf("cp1"))
+	tasks, err := b.Tasks(modeltest.Principal("cp1"))
 	require.NoError(t, err)
 	for _, task := range tasks {
 		if task.ID == id {
@@ -168,13 +172,13 @@ func (b *Backend) taskState(t *testing.T, id redfish.TaskID) redfish.TaskState {
 	return ""
 }
 
-func isOn(m *machine) bool {
-	power, _ := powerOf(m, noon)
+func isOn(m *model.Machine) bool {
+	power, _ := render.PowerState(m, modeltest.Noon)
 	return power == redfish.PowerOn
 }
 
-func isOff(m *machine) bool {
-	power, _ := powerOf(m, noon)
+func isOff(m *model.Machine) bool {
+	power, _ := render.PowerState(m, modeltest.Noon)
 	return power == redfish.PowerOff
 }
 
@@ -183,7 +187,7 @@ func TestHeldPowerOnIsDoneOnceByTwoReplicas(t *testing.T) {
 	s := simulated(t)
 	one, _ := s.run(t)
 	two, _ := s.run(t)
-	first := one.becomes(t, isOn).vmi.uid
+	first := one.becomes(t, isOn).VMI.UID
 	let := s.holdsOut(t)
 	one.reset(t, redfish.ResetGracefulShutdown)
 	require.Equal(t, redfish.PowerPoweringOff, one.handleOf(t).Describe().Power)
@@ -191,10 +195,10 @@ func TestHeldPowerOnIsDoneOnceByTwoReplicas(t *testing.T) {
 	require.NotEmpty(t, task, "it is held while the guest shuts down")
 	require.Equal(t, redfish.PowerPoweringOn, one.handleOf(t).Describe().Power)
 	let()
-	two.becomes(t, func(m *machine) bool { return m.hold != nil && m.hold.State == holdDone })
-	again := two.becomes(t, func(m *machine) bool { return isOn(m) && m.vmi.uid != first })
-	require.Equal(t, always, again.vm.strategy)
-	one.becomes(t, func(m *machine) bool { return isOn(m) && m.vmi.uid == again.vmi.uid })
+	two.becomes(t, func(m *model.Machine) bool { return m.PendingStart != nil && m.PendingStart.State == model.StartDone })
+	again := two.becomes(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID != first })
+	require.Equal(t, model.Always, again.VM.RunStrategy)
+	one.becomes(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID == again.VMI.UID })
 	require.Equal(t, redfish.TaskCompleted, one.taskState(t, task))
 	require.Equal(t, 1, s.starts())
 }
@@ -219,79 +223,79 @@ func TestHeldPowerOnOutlivesTheProcess(t *testing.T) {
 	t.Parallel()
 	s := simulated(t)
 	b, stop := s.run(t)
-	first := b.becomes(t, isOn).vmi.uid
+	first := b.becomes(t, isOn).VMI.UID
 	let := s.holdsOut(t)
 	b.reset(t, redfish.ResetGracefulShutdown)
 	task := b.reset(t, redfish.ResetOn)
 	stop()
 	let()
 	b, _ = s.run(t)
-	again := b.becomes(t, func(m *machine) bool { return isOn(m) && m.vmi.uid != first })
-	require.False(t, again.hold.waiting())
+	again := b.becomes(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID != first })
+	require.False(t, again.PendingStart.IsWaiting())
 	require.Equal(t, redfish.TaskCompleted, b.taskState(t, task))
 }
 
 func TestHeldPowerOnThatIsDeniedFails(t *testing.T) {
-	m := with(halted, "hold")
+	m := modeltest.MachineWith(model.Halted, "hold")
 	patched := func(state string) string {
 		return `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"12","annotations":{"kubevirt-redfish.io/power-on":` +
-			quote(state) + `}},"spec":{"runStrategy":"Halted"}}`
+			apitest.Quote(state) + `}},"spec":{"runStrategy":"Halted"}}`
 	}
-	server := newAPI(t, func(_ *http.Request, body string) (int, any) {
+	server := apitest.NewServer(t, func(_ *http.Request, body string) (int, any) {
 		if strings.Contains(body, "/spec/runStrategy") {
-			return http.StatusUnprocessableEntity, statusText(422, metav1.StatusReasonInvalid, "admission webhook denied the request: exceeded quota")
+			return http.StatusUnprocessableEntity, apitest.Status(422, metav1.StatusReasonInvalid, "admission webhook denied the request: exceeded quota")
 		}
 		require.Contains(t, body, `\"state\":\"failed\"`)
-		return http.StatusOK, patched(waiting("old").ended(holdFailed, "exceeded quota", noon).String())
+		return http.StatusOK, patched(modeltest.PendingStart("old").WithOutcome(model.StartFailed, "exceeded quota", modeltest.Noon).String())
 	})
 	b := backendOn(t, server.URL, m)
-	require.NoError(t, b.finish(t.Context(), b.store.get(m.key)))
-	require.Len(t, server.requests(), 2)
-	system := b.handleOf(t).Describe()
-	require.Equal(t, redfish.PowerOff, system.Power)
-	require.Equal(t, redfish.HealthWarning, system.Status.Health)
-	require.Contains(t, system.Status.Conditions[0].Message, "exceeded quota")
-	require.NoError(t, b.finish(t.Context(), b.store.get(m.key)))
-	require.Len(t, server.requests(), 2, "it is over")
+	require.NoError(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.Len(t, server.Requests(), 2)
+	description := b.handleOf(t).Describe()
+	require.Equal(t, redfish.PowerOff, description.Power)
+	require.Equal(t, redfish.HealthWarning, description.Status.Health)
+	require.Contains(t, description.Status.Conditions[0].Message, "exceeded quota")
+	require.NoError(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.Len(t, server.Requests(), 2, "it is over")
 }
 
 func TestHeldPowerOnIsTriedAgainAfterAnOutage(t *testing.T) {
-	m := with(halted, "hold")
+	m := modeltest.MachineWith(model.Halted, "hold")
 	down := true
-	server := newAPI(t, func(*http.Request, string) (int, any) {
+	server := apitest.NewServer(t, func(*http.Request, string) (int, any) {
 		if down {
-			return http.StatusInternalServerError, statusText(500, metav1.StatusReasonInternalError, "etcd is away")
+			return http.StatusInternalServerError, apitest.Status(500, metav1.StatusReasonInternalError, "etcd is away")
 		}
 		return http.StatusOK, `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"12"},"spec":{"runStrategy":"Always"}}`
 	})
 	b := backendOn(t, server.URL, m)
-	require.Error(t, b.finish(t.Context(), b.store.get(m.key)))
-	require.True(t, b.store.get(m.key).hold.waiting())
+	require.Error(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.True(t, b.store.Get(m.Key).PendingStart.IsWaiting())
 	down = false
-	require.NoError(t, b.finish(t.Context(), b.store.get(m.key)))
-	require.Equal(t, always, b.store.get(m.key).vm.strategy)
+	require.NoError(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.Equal(t, model.Always, b.store.Get(m.Key).VM.RunStrategy)
 }
 
 func TestEachStepOfAPowerOnTestsThatItIsStillHeld(t *testing.T) {
-	held := waiting("old")
-	test := `{"op":"test","path":"/metadata/annotations/kubevirt-redfish.io~1power-on","value":` + quote(held.String()) + `}`
+	held := modeltest.PendingStart("old")
+	test := `{"op":"test","path":"/metadata/annotations/kubevirt-redfish.io~1power-on","value":` + apitest.Quote(held.String()) + `}`
 	version := `{"op":"test","path":"/metadata/resourceVersion","value":"10"}`
-	for _, run := range strategies {
-		for state := range states {
-			for _, to := range []strategy{always, rerunOnFailure, manual, once} {
-				m := with(run, state, func(m *machine) {
-					m.hold, m.vm.annotated, m.vm.annotations.PowerOn, m.vm.annotations.RunStrategy = held, true, held.String(), to
+	for _, run := range modeltest.Strategies {
+		for state := range modeltest.States {
+			for _, to := range []model.RunStrategy{model.Always, model.RerunOnFailure, model.Manual, model.Once} {
+				m := modeltest.MachineWith(run, state, func(m *model.Machine) {
+					m.PendingStart, m.VM.HasAnnotations, m.VM.Annotations.PowerOn, m.VM.Annotations.RunStrategy = held, true, held.String(), to
 				})
-				if _, ok := holdStep(m, noon); !ok || !m.vm.deleted.IsZero() {
+				if _, ok := plan.NextStartCall(m, modeltest.Noon); !ok || !m.VM.Deleted.IsZero() {
 					continue
 				}
 				var sent string
-				server := newAPI(t, func(_ *http.Request, body string) (int, any) {
+				server := apitest.NewServer(t, func(_ *http.Request, body string) (int, any) {
 					sent = body
-					return http.StatusConflict, statusText(409, metav1.StatusReasonConflict, "no")
+					return http.StatusConflict, apitest.Status(409, metav1.StatusReasonConflict, "no")
 				})
 				b := backendOn(t, server.URL, nil)
-				require.True(t, overtaken(b.finish(t.Context(), m)), "it is tried again")
+				require.True(t, kubeapi.IsConflict(b.reconcilePendingStart(t.Context(), m)), "it is tried again")
 				require.True(t, strings.Contains(sent, test) || strings.Contains(sent, version), "%s %s to %s: %s", run, state, to, sent)
 				if strings.Contains(sent, "done") && !strings.Contains(sent, "runStrategy") {
 					require.Contains(t, sent, version, "%s %s to %s: it is on only as long as its requests stand", run, state, to)
@@ -303,11 +307,11 @@ func TestEachStepOfAPowerOnTestsThatItIsStillHeld(t *testing.T) {
 }
 
 func TestPowerOnOfANewerFormatIsLeftAlone(t *testing.T) {
-	m := with(halted, "hold")
-	m.hold.Version = powerOnVersion + 1
+	m := modeltest.MachineWith(model.Halted, "hold")
+	m.PendingStart.Version = model.PendingStartVersion + 1
 	b := backendOn(t, "http://localhost:1", nil)
-	require.NoError(t, b.finish(t.Context(), m))
-	require.Equal(t, "~", brief(decide(m, redfish.ResetOn, moment{may: allRights, now: noon})), "it is known to be held all the same")
+	require.NoError(t, b.reconcilePendingStart(t.Context(), m))
+	require.Equal(t, plan.Plan{Pending: true}, plan.Reset(m, redfish.ResetOn, plan.ResetInput{Allowed: allRights, Now: modeltest.Noon}), "it is known to be held all the same")
 }
 
 // The strategy that a stop of ours keeps is for the next start: when the owner starts the machine with another one,
@@ -316,23 +320,23 @@ func TestAStrategyOfTheOwnersOutdatesTheOneThatWasKept(t *testing.T) {
 	t.Parallel()
 	s := simulated(t)
 	b, _ := s.run(t)
-	owner := b.actor.virt.KubevirtV1().VirtualMachines("cp1")
-	set := func(run strategy) {
+	owner := b.client.Virt.KubevirtV1().VirtualMachines("cp1")
+	set := func(run model.RunStrategy) {
 		patch := `{"spec":{"runStrategy":"` + string(run) + `"}}`
 		_, err := owner.Patch(t.Context(), "node-0", types.MergePatchType, []byte(patch), metav1.PatchOptions{})
 		require.NoError(t, err)
-		b.becomes(t, func(m *machine) bool { return m.vm.strategy == run })
+		b.becomes(t, func(m *model.Machine) bool { return m.VM.RunStrategy == run })
 	}
 	b.becomes(t, isOn)
-	set(once)
+	set(model.Once)
 	b.reset(t, redfish.ResetForceOff)
 	kept := b.becomes(t, isOff)
-	require.Equal(t, once, kept.vm.annotations.StoppedRunStrategy)
+	require.Equal(t, model.Once, kept.VM.Annotations.StoppedRunStrategy)
 
-	set(always)
-	b.becomes(t, func(m *machine) bool { return isOn(m) && !m.keepsStale() })
+	set(model.Always)
+	b.becomes(t, func(m *model.Machine) bool { return isOn(m) && !m.HasStaleStrategy() })
 	b.reset(t, redfish.ResetForceOff)
 	b.becomes(t, isOff)
 	b.reset(t, redfish.ResetOn)
-	require.Equal(t, always, b.becomes(t, isOn).vm.strategy)
+	require.Equal(t, model.Always, b.becomes(t, isOn).VM.RunStrategy)
 }

@@ -1,0 +1,159 @@
+package kubevirt
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Configure implements [redfish.Machine].
+func (s *system) Configure(ctx context.Context, change redfish.Change) error {
+	m, err := s.beginChange(ctx)
+	if err != nil {
+		return err
+	}
+	b := s.backend
+	var lastErr error
+	for range apply.MaxAttempts {
+		if m.HasVM() && m.VMLagsVMI() {
+			m = b.client.AwaitChange(ctx, m) // a VMI that is already starting must not consume the override
+		}
+		if !m.IsVM(s.VM.UID) {
+			return redfish.ErrNotFound
+		}
+		patch, err := b.planChange(ctx, m, change)
+		if err != nil {
+			return err
+		}
+		retry, rejection := b.client.ClassifyError(m, plan.Call{Verb: plan.PatchTemplate}, b.client.PatchVM(ctx, m, patch))
+		if !retry {
+			return rejection
+		}
+		lastErr = rejection
+		m = b.client.AwaitChange(ctx, m)
+	}
+	return lastErr
+}
+
+// planChange detects KubeVirt's capabilities only if the change depends on them.
+func (b *Backend) planChange(ctx context.Context, m *model.Machine, change redfish.Change) (plan.Patch, error) {
+	var caps model.Capabilities
+	if plan.AffectsBoot(change) {
+		var err error
+		if caps, err = b.client.Capabilities(ctx, m); err != nil {
+			_, rejection := b.client.ClassifyError(m, plan.Call{Verb: plan.PatchTemplate}, err)
+			return plan.Patch{}, rejection
+		}
+	}
+	return plan.Configure(m, change, caps)
+}
+
+// TemplatePatch reapplies what another writer, such as a GitOps tool, has reverted. It is applied only before a start,
+// to avoid fighting that writer.
+func (b *Backend) templatePatch(ctx context.Context, m *model.Machine) plan.Patch {
+	if !m.HasBootOrMedia() {
+		return plan.Patch{}
+	}
+	caps, err := b.client.Capabilities(ctx, m)
+	if err != nil {
+		b.Logger.Warn("KubeVirt capabilities are unknown; updating only the boot order before the start",
+			"namespace", m.Namespace, "system", m.EnhancedID(), "err", err)
+		caps = m.CapabilitiesInUse()
+	}
+	if b.losesAlways(ctx, m, caps) {
+		caps.RebootPolicy = false
+	}
+	return plan.Template(m, nil, m.DesiredDrives(caps), caps)
+}
+
+// reconcileOverride restores the template after a consumed override, and updates an override that no longer suits the
+// VM.
+func (b *Backend) reconcileOverride(ctx context.Context, m *model.Machine) error {
+	if !m.IsOverrideConsumed() && !m.OwnsTerminate() && !m.DiskFirstChanged() || !m.VM.Deleted.IsZero() || b.reconciler.isBackingOff(restoreWrite(m)) {
+		return nil
+	}
+	return b.restoreTemplate(ctx, m)
+}
+
+func restoreWrite(m *model.Machine) apply.Write {
+	return apply.Write{Key: m.Key, Kind: "restore", Input: m.VM.Annotations.Boot}
+}
+
+// consumeOverride stores that the override is consumed, before a reset deletes the VMI that proves it. A failure does
+// not block the reset, since the reconciler retries.
+func (b *Backend) consumeOverride(ctx context.Context, m *model.Machine) *model.Machine {
+	ctx, cancel := context.WithTimeout(ctx, b.ShowTimeout)
+	defer cancel()
+	if err := b.restoreTemplate(ctx, m); err != nil && kubeapi.IsConflict(err) {
+		return b.client.AwaitChange(ctx, m)
+	}
+	return b.store.Get(m.Key)
+}
+
+// restoreTemplate is reconcileOverride without backoff.
+func (b *Backend) restoreTemplate(ctx context.Context, m *model.Machine) error {
+	caps, err := b.client.Capabilities(ctx, m)
+	if err != nil {
+		caps = m.CapabilitiesInUse()
+	}
+	if !m.IsOverrideConsumed() && !m.MustRemoveTerminate(caps) && !m.DiskFirstChanged() {
+		return nil
+	}
+	err = b.client.PatchVM(ctx, m, plan.Template(m, nil, m.DesiredDrives(caps), caps))
+	switch {
+	case err == nil:
+		b.client.Backoff.Record(restoreWrite(m))
+		if m.IsOverrideConsumed() {
+			b.Logger.Info("boot override has ended", "system", m.EnhancedID(), "namespace", m.Namespace)
+		}
+		return nil
+	case apierrors.IsNotFound(err):
+		return nil
+	default:
+		b.client.CorrectCapabilities(err)
+		return err
+	}
+}
+
+// reconcileRestart replaces a due restart with a pending start in one patch, or removes an obsolete restart. It decides
+// on a live read, because the VMI watch may not yet have delivered the VMI that another replica named.
+func (b *Backend) reconcileRestart(ctx context.Context, m *model.Machine) error {
+	write := apply.Write{Key: m.Key, Kind: "restart", Input: m.VM.Annotations.Boot}
+	if !m.IsRestartDecided() || b.reconciler.isBackingOff(write) {
+		return nil
+	}
+	b.client.Backoff.Record(write) // also on failure: the live read queues the VM again
+	b.store.MarkStale(m.Key)       // so that the read cannot bring back a VMI that is deleted meanwhile
+	if err := b.client.ReadLive(ctx, m); err != nil {
+		return err
+	}
+	if m = b.store.Get(m.Key); !m.IsRestartDecided() {
+		return nil
+	}
+	patch := plan.RemoveRestart(m)
+	if m.IsRestartDue() {
+		patch.SetAnnotation(m, markers.PowerOn, model.NewPendingStart(m, b.NewID(), redfish.ResetOn, b.Now()).String())
+	}
+	if err := b.client.PatchVM(ctx, m, patch); err != nil {
+		return fmt.Errorf("failed to update the restart after a one-time boot: %w", err)
+	}
+	return nil
+}
+
+// losesAlways reports whether the override relies on run strategy Always while an admission webhook, such as
+// Harvester's, gives the VM another one when it starts.
+func (b *Backend) losesAlways(ctx context.Context, m *model.Machine, caps model.Capabilities) bool {
+	if boot := m.Override(); m.VM.RunStrategy != model.Halted || boot.BootsInstallerOnce() || !m.WantsTerminate(boot, caps) {
+		return false
+	}
+	started, err := b.client.DryRun(ctx, m, plan.StrategyOps(m, model.Always))
+	return err == nil && started.Spec.RunStrategy != "" && started.Spec.RunStrategy != model.Always
+}

@@ -1,0 +1,129 @@
+package kubevirt
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// transitionBuffer is ample, since a transition takes microseconds to process.
+const transitionBuffer = 8192
+
+// deadlineTick is how often to check for status changes that time alone causes.
+const deadlineTick = 10 * time.Second
+
+// Follow implements [redfish.Backend]. The initial list of VMs causes no events.
+func (b *Backend) Follow(notify func(redfish.Occurrence)) (stop func()) {
+	transitions, done := make(chan store.Transition, transitionBuffer), make(chan struct{})
+	var wg sync.WaitGroup
+	wg.Go(func() {
+		tick, last := time.NewTicker(deadlineTick), b.Now()
+		defer tick.Stop()
+		for {
+			select {
+			case t := <-transitions:
+				for _, event := range b.transitionEvents(t) {
+					notify(event)
+				}
+			case <-tick.C:
+				now := b.Now()
+				for _, event := range b.deadlineEvents(last, now) {
+					notify(event)
+				}
+				last = now
+			case <-done:
+				return
+			}
+		}
+	})
+	b.store.Subscribe(transitions)
+	return func() {
+		b.store.Subscribe(nil)
+		close(done)
+		wg.Wait()
+	}
+}
+
+// deadlineEvents returns the events that the passing of time has caused.
+func (b *Backend) deadlineEvents(after, until time.Time) []redfish.Occurrence {
+	var list []redfish.Occurrence
+	for _, m := range b.store.WithDeadlineBetween(after, until) {
+		list = append(list, b.diffEvents(store.Transition{Before: m, After: m}, after, until)...)
+	}
+	return list
+}
+
+func (b *Backend) transitionEvents(t store.Transition) []redfish.Occurrence {
+	now := b.Now()
+	return b.diffEvents(t, now, now)
+}
+
+// diffEvents compares what a client would read before and after a transition.
+func (b *Backend) diffEvents(t store.Transition, then, now time.Time) []redfish.Occurrence {
+	var list []redfish.Occurrence
+	add := func(event redfish.Occurrence) {
+		event.At, event.Seen = now, b.systemIDResolver(t.After)
+		list = append(list, event)
+	}
+	for _, task := range changedTasks(t, now) {
+		add(redfish.Occurrence{Task: &task})
+	}
+	oldPower, oldStatus := render.PowerState(t.Before, then)
+	power, status := render.PowerState(t.After, now)
+	if power != oldPower {
+		add(redfish.Occurrence{Power: power})
+	}
+	if status.Health != oldStatus.Health {
+		add(redfish.Occurrence{Health: status.Health})
+	}
+	if bootChanged(t) {
+		add(redfish.Occurrence{Boot: true})
+	}
+	for _, device := range model.MediaDevices {
+		old, current := render.VirtualMedia(t.Before, device, false, then), render.VirtualMedia(t.After, device, false, now)
+		if old.Status.Health != current.Status.Health {
+			add(redfish.Occurrence{Media: device, Health: current.Status.Health})
+		}
+		if old.Image != current.Image || old.Inserted != current.Inserted || old.Status.State != current.Status.State {
+			add(redfish.Occurrence{Media: device})
+		}
+	}
+	return list
+}
+
+// systemIDResolver returns a function that looks up the VM's ID for a principal at delivery time.
+func (b *Backend) systemIDResolver(m *model.Machine) func(auth.Principal) (redfish.SystemID, bool) {
+	k, uid := m.Key, m.VM.UID
+	return func(principal auth.Principal) (redfish.SystemID, bool) {
+		f := b.store.Find(principal, k.EnhancedID(), b.Convention)
+		if !f.IsVM(uid) {
+			return "", false
+		}
+		return f.SystemID, true
+	}
+}
+
+// bootChanged reports whether the override, boot order or firmware has changed.
+func bootChanged(t store.Transition) bool {
+	old, current := render.Boot(t.Before), render.Boot(t.After)
+	oldEFI, oldSecure := t.Before.Firmware()
+	efi, secure := t.After.Firmware()
+	return old.Enabled != current.Enabled || old.Target != current.Target || old.Next != current.Next || oldEFI != efi || oldSecure != secure || !slices.Equal(old.Devices, current.Devices)
+}
+
+// changedTasks returns the tasks that have started or finished.
+func changedTasks(t store.Transition, now time.Time) []redfish.Task {
+	if t.Before.PendingStart == t.After.PendingStart && t.Before.Media == t.After.Media {
+		return nil
+	}
+	before := render.Tasks(t.Before, now)
+	return slices.DeleteFunc(render.Tasks(t.After, now), func(task redfish.Task) bool {
+		return slices.ContainsFunc(before, func(old redfish.Task) bool { return old.ID == task.ID && old.State == task.State })
+	})
+}

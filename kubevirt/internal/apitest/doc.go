@@ -1,0 +1,2 @@
+// Package apitest has API servers and clients for tests.
+package apitest

@@ -1,0 +1,63 @@
+package apply
+
+import (
+	"log/slog"
+	"time"
+
+	"k8s.io/client-go/util/flowcontrol"
+	"k8s.io/utils/clock"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+)
+
+// Backoff delays a background write that another controller, such as a GitOps tool, keeps reverting. The first write
+// is never delayed, and ten quiet minutes reset the delay.
+type Backoff struct {
+	delays *flowcontrol.Backoff
+	logger *slog.Logger
+}
+
+// Write identifies a background write. One that follows from other input is a different write.
+type Write struct {
+	model.Key
+	Kind, Input string
+}
+
+func (w Write) id() string { return w.EnhancedID() + "/" + w.Kind + "/" + w.Input }
+
+const (
+	minDelay, maxDelay = time.Second, 5 * time.Minute
+	// warnDelay is reached with the third write.
+	warnDelay = 4 * minDelay
+)
+
+type injectedClock struct {
+	clock.RealClock
+	now func() time.Time
+}
+
+func (c injectedClock) Now() time.Time { return c.now() }
+
+func NewBackoff(now func() time.Time, logger *slog.Logger) *Backoff {
+	delays := flowcontrol.NewBackOff(minDelay, maxDelay)
+	delays.Clock = injectedClock{now: now}
+	return &Backoff{delays, logger}
+}
+
+// delay returns 0 if the write may be made now, and otherwise a time after which it may.
+func (b *Backoff) Delay(w Write) time.Duration {
+	if !b.delays.IsInBackOffSinceUpdate(w.id(), b.delays.Clock.Now()) {
+		return 0
+	}
+	return b.delays.Get(w.id())
+}
+
+// record doubles the delay before the next equal write.
+func (b *Backoff) Record(w Write) {
+	b.delays.GC()
+	b.delays.Next(w.id(), b.delays.Clock.Now())
+	if b.delays.Get(w.id()) == warnDelay {
+		b.logger.Warn("another controller keeps reverting a change to the VM; backing off",
+			"namespace", w.Namespace, "system", w.EnhancedID(), "step", w.Kind)
+	}
+}

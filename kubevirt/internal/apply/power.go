@@ -1,0 +1,152 @@
+package apply
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// PowerPermissions returns the permissions that a reset in the namespace should try to use.
+func (c *Client) PowerPermissions(namespace string) plan.PowerPermissions {
+	try := func(p kubeapi.Permission) bool { return c.Permissions.ShouldTry(p, namespace) }
+	return plan.PowerPermissions{Start: try(kubeapi.StartVMs), Stop: try(kubeapi.StopVMs), Restart: try(kubeapi.RestartVMs), DeletePods: try(kubeapi.DeletePods)}
+}
+
+// LogStartFailure logs that an accepted power-on will not happen.
+func (c *Client) LogStartFailure(m *model.Machine, reason string) {
+	c.Logger.Warn("pending start failed", "system", m.EnhancedID(), "namespace", m.Namespace, "reset", m.PendingStart.Reset, "reason", reason)
+}
+
+// do executes a call that was planned for m. Patches test the state that they were planned for, so a concurrent change
+// causes a conflict.
+func (c *Client) Do(ctx context.Context, m *model.Machine, call plan.Call) error {
+	vms := c.Virt.KubevirtV1().VirtualMachines(m.Namespace)
+	vmis := c.Virt.KubevirtV1().VirtualMachineInstances(m.Namespace)
+	switch call.Verb {
+	case plan.Start:
+		return vms.Start(ctx, m.Name, &virtv1.StartOptions{})
+	case plan.Stop:
+		return vms.Stop(ctx, m.Name, &virtv1.StopOptions{GracePeriod: gracePeriod(call)})
+	case plan.Restart:
+		return vms.Restart(ctx, m.Name, &virtv1.RestartOptions{GracePeriodSeconds: gracePeriod(call)})
+	case plan.Pause:
+		return vmis.Pause(ctx, m.Name, &virtv1.PauseOptions{})
+	case plan.Unpause:
+		return vmis.Unpause(ctx, m.Name, &virtv1.UnpauseOptions{})
+	case plan.SetStrategy, plan.Annotate, plan.DropSavedStrategy:
+		return c.SendPatch(ctx, m, "", call.Operations(m))
+	case plan.PatchTemplate:
+		return c.PatchVM(ctx, m, call.Patch)
+	case plan.ClearRequests, plan.RequestStart:
+		return c.SendPatch(ctx, m, "/status", call.Operations(m))
+	case plan.DeleteLauncher:
+		return c.deleteLauncher(ctx, m)
+	default:
+		return fmt.Errorf("unknown verb %q", call.Verb)
+	}
+}
+
+func gracePeriod(call plan.Call) *int64 {
+	if !call.Force {
+		return nil
+	}
+	return new(int64)
+}
+
+// DeleteLauncher deletes the VMI's pod with a grace period of one second. It never force-deletes, which could run the
+// VM twice if its node is unreachable.
+func (c *Client) deleteLauncher(ctx context.Context, m *model.Machine) error {
+	pods := c.Kube.CoreV1().Pods(m.Namespace)
+	list, err := pods.List(ctx, metav1.ListOptions{LabelSelector: virtv1.CreatedByLabel + "=" + m.VMI.UID})
+	if err != nil {
+		return err
+	}
+	for i := range list.Items {
+		uid, grace := list.Items[i].UID, int64(1)
+		opts := metav1.DeleteOptions{GracePeriodSeconds: &grace, Preconditions: &metav1.Preconditions{UID: &uid}}
+		if err := pods.Delete(ctx, list.Items[i].Name, opts); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ExecuteCalls makes the calls in order. After a failure, retry says whether to plan again.
+func (c *Client) ExecuteCalls(ctx context.Context, m *model.Machine, calls []plan.Call) (retry bool, err error) {
+	for i, call := range calls {
+		if i > 0 && calls[i-1].Verb != plan.Unpause { // unpause leaves the VM as it was read
+			m = c.Store.Get(m.Key) // with the changes of the previous calls
+			if !m.HasVM() {
+				return false, redfish.ErrNotFound
+			}
+		}
+		if call.Verb == plan.DeleteLauncher && m.VMI == nil {
+			continue
+		}
+		if err := c.Do(ctx, m, call); err != nil {
+			if retry, err := c.ClassifyError(m, call, err); err != nil {
+				return retry, err
+			}
+		} else if permission, ok := optionalPermissions[call.Verb]; ok {
+			c.Permissions.RecordAllowed(permission, m.Namespace)
+		}
+	}
+	return false, nil
+}
+
+// ClassifyError converts the error of a call to one for the client, or to nil if the VM is already in the target state.
+func (c *Client) ClassifyError(m *model.Machine, call plan.Call, err error) (retry bool, rejection error) {
+	switch {
+	case err == nil:
+		return false, nil
+	case kubeapi.IsRBACDenied(err):
+		permission, fallback := optionalPermissions[call.Verb]
+		if fallback {
+			c.Permissions.RecordDenied(permission, m.Namespace)
+		}
+		return fallback, &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: kubeapi.DeniedReason(err), Err: err}
+	case isAlreadyDone(call, err.Error()):
+		return false, nil
+	case kubeapi.IsConflict(err):
+		if call.Verb == plan.Stop {
+			c.Store.MarkStale(m.Key) // a VM that is not running may be about to start
+		}
+		return true, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "KubeVirt rejected the request in the VM's current state: " + kubeapi.StatusMessage(err), Err: err}
+	case apierrors.IsNotFound(err) && (call.Verb == plan.Pause || call.Verb == plan.Unpause):
+		return true, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "The VM is not running.", Err: err}
+	case apierrors.IsNotFound(err):
+		return false, redfish.ErrNotFound
+	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
+		return c.CorrectCapabilities(err), &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "KubeVirt rejected the request: " + kubeapi.StatusMessage(err), Err: err}
+	default:
+		c.Store.MarkStale(m.Key) // the call may have been applied
+		return false, &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: kubeapi.WriteFailureReason(err, "The Kubernetes API server did not perform the action."), Err: err}
+	}
+}
+
+// isAlreadyDone reports whether KubeVirt rejected the call as redundant. A stop that fails with "not running" does not
+// count, since the VM may be between two VMIs.
+func isAlreadyDone(call plan.Call, message string) bool {
+	switch call.Verb {
+	case plan.Stop:
+		return strings.Contains(message, "shorter graceperiod")
+	case plan.Pause:
+		return strings.Contains(message, "already paused")
+	case plan.Unpause:
+		return strings.Contains(message, "not paused")
+	default:
+		return false
+	}
+}
+
+// optionalPermissions holds the permissions for which plans have a fallback.
+var optionalPermissions = map[plan.Verb]kubeapi.Permission{plan.Start: kubeapi.StartVMs, plan.Stop: kubeapi.StopVMs, plan.Restart: kubeapi.RestartVMs, plan.DeleteLauncher: kubeapi.DeletePods}

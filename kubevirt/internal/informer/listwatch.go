@@ -1,0 +1,203 @@
+package informer
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/rest"
+	clientcache "k8s.io/client-go/tools/cache"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+const (
+	// pageSize bounds memory use: 250 objects of 12 KiB are about 3 MiB of JSON.
+	pageSize = 250
+	// maxConcurrentPages bounds memory use at startup, when all namespaces are listed at once. Two are enough to decode
+	// one page while the server prepares the next.
+	maxConcurrentPages = 2
+	// pageTimeout detects a hanging server.
+	pageTimeout = time.Minute
+)
+
+// source lists and watches one resource in one namespace, and decodes it directly into cached objects.
+type source[W any, R model.Object, P model.Wire[W, R]] struct {
+	client rest.Interface
+	path   string
+	// Optional label and field selectors.
+	selector, fields string
+	// pageSlots is a semaphore that sources share.
+	pageSlots chan struct{}
+	// onResponse receives the result of each request.
+	onResponse func(err error)
+}
+
+// page is a list of cached objects that a reflector can extract items from.
+type page[R model.Object] struct {
+	metav1.ListMeta
+	Items []R
+}
+
+func (p *page[R]) GetObjectKind() schema.ObjectKind { return schema.EmptyObjectKind }
+func (p *page[R]) DeepCopyObject() runtime.Object   { return p }
+
+func (s *source[W, R, P]) listWatch() clientcache.ListerWatcher {
+	return pagedOnly{&clientcache.ListWatch{ListWithContextFunc: s.list, WatchFuncWithContext: s.watch}}
+}
+
+// pagedOnly disables streaming lists. A stream is decoded twice and takes more than twice the CPU time of pages.
+type pagedOnly struct{ *clientcache.ListWatch }
+
+// IsWatchListSemanticsUnSupported is called by the reflector.
+func (pagedOnly) IsWatchListSemanticsUnSupported() bool { return true }
+
+func (s *source[W, R, P]) list(ctx context.Context, opts metav1.ListOptions) (runtime.Object, error) {
+	select {
+	case s.pageSlots <- struct{}{}:
+		defer func() { <-s.pageSlots }()
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	ctx, cancel := context.WithTimeout(ctx, pageTimeout)
+	defer cancel()
+	request := s.request().Param("limit", strconv.Itoa(pageSize))
+	if opts.Continue != "" {
+		request.Param("continue", opts.Continue)
+	} else if opts.ResourceVersion != "" && opts.ResourceVersion != "0" {
+		// With resourceVersion 0 the server would ignore the limit.
+		request.Param("resourceVersion", opts.ResourceVersion)
+	}
+	var wirePage struct {
+		Metadata metav1.ListMeta `json:"metadata"`
+		Items    []W             `json:"items"`
+	}
+	if err := s.readPage(ctx, request, &wirePage); err != nil {
+		s.onResponse(err)
+		return nil, err
+	}
+	out := &page[R]{ListMeta: wirePage.Metadata, Items: make([]R, 0, len(wirePage.Items))}
+	for i := range wirePage.Items {
+		converted, err := P(&wirePage.Items[i]).Convert()
+		if err != nil {
+			return nil, err
+		}
+		out.Items = append(out.Items, converted)
+	}
+	s.onResponse(nil)
+	return out, nil
+}
+
+// pageBuffers avoids what would be most of the garbage at startup.
+var pageBuffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
+
+func (s *source[W, R, P]) readPage(ctx context.Context, request *rest.Request, into any) error {
+	body, err := request.Stream(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = body.Close() }()
+	buffer := pageBuffers.Get().(*bytes.Buffer)
+	defer pageBuffers.Put(buffer)
+	buffer.Reset()
+	if _, err := buffer.ReadFrom(body); err != nil {
+		return fmt.Errorf("failed to read %s: %w", s.path, err)
+	}
+	if err := json.Unmarshal(buffer.Bytes(), into); err != nil {
+		return fmt.Errorf("failed to decode %s: %w", s.path, err)
+	}
+	return nil
+}
+
+func (s *source[W, R, P]) request() *rest.Request {
+	request := s.client.Get().AbsPath(s.path)
+	if s.selector != "" {
+		request.Param("labelSelector", s.selector)
+	}
+	if s.fields != "" {
+		request.Param("fieldSelector", s.fields)
+	}
+	return request
+}
+
+func (s *source[W, R, P]) watch(ctx context.Context, opts metav1.ListOptions) (watch.Interface, error) {
+	request := s.request().Param("watch", "true").Param("allowWatchBookmarks", "true").Param("resourceVersion", opts.ResourceVersion)
+	if opts.TimeoutSeconds != nil {
+		request.Param("timeoutSeconds", strconv.FormatInt(*opts.TimeoutSeconds, 10))
+	}
+	stream, err := request.Stream(ctx)
+	s.onResponse(err)
+	if err != nil {
+		return nil, err
+	}
+	events := &eventDecoder[W, R, P]{stream: stream, json: json.NewDecoder(stream)}
+	return watch.NewStreamWatcher(events, apierrors.NewClientErrorReporter(500, "watch", "ClientWatchDecoding")), nil
+}
+
+// eventDecoder reads the events of a watch.
+type eventDecoder[W any, R model.Object, P model.Wire[W, R]] struct {
+	stream io.ReadCloser
+	json   *json.Decoder
+}
+
+// Decode blocks until there is an event.
+func (d *eventDecoder[W, R, P]) Decode() (watch.EventType, runtime.Object, error) {
+	var frame struct {
+		Type   watch.EventType `json:"type"`
+		Object json.RawMessage `json:"object"`
+	}
+	if err := d.json.Decode(&frame); err != nil {
+		return "", nil, err
+	}
+	if frame.Type == watch.Error {
+		var status metav1.Status
+		if err := json.Unmarshal(frame.Object, &status); err != nil {
+			return "", nil, fmt.Errorf("failed to decode a watch error: %w", err)
+		}
+		return watch.Error, &status, nil
+	}
+	var object W
+	if err := json.Unmarshal(frame.Object, &object); err != nil {
+		return "", nil, fmt.Errorf("failed to decode a watch event: %w", err)
+	}
+	converted, err := P(&object).Convert()
+	return frame.Type, converted, err
+}
+
+// Close ends the watch.
+func (d *eventDecoder[W, R, P]) Close() { _ = d.stream.Close() }
+
+// resourceOf and namespaceOf parse the path of a source.
+func resourceOf(path string) string { return path[strings.LastIndexByte(path, '/')+1:] }
+
+func namespaceOf(path string) string {
+	_, rest, _ := strings.Cut(path, "/namespaces/")
+	namespace, _, _ := strings.Cut(rest, "/")
+	return namespace
+}
+
+// ListByName reads an object from the API server and returns it, if it exists, with the list's resourceVersion. It uses
+// list because the service has no permission to get.
+func ListByName[W any, R model.Object, P model.Wire[W, R]](ctx context.Context, clients *kubeapi.Clients, path, name string) (list []R, version uint64, err error) {
+	from := source[W, R, P]{client: clients.Raw, path: path, fields: "metadata.name=" + name, pageSlots: make(chan struct{}, 1), onResponse: func(error) {}}
+	found, err := from.list(ctx, metav1.ListOptions{})
+	if err != nil {
+		return nil, 0, &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: kubeapi.ReadFailedReason, Err: err}
+	}
+	all := found.(*page[R])
+	version, _ = strconv.ParseUint(all.ResourceVersion, 10, 64) // always a number
+	return all.Items, version, nil
+}

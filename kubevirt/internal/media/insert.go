@@ -1,0 +1,214 @@
+package media
+
+import (
+	"context"
+	"errors"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// insertion holds the state of one InsertMedia request.
+type insertion struct {
+	r      *Reconciler
+	m      *model.Machine // as it was when the request began
+	device redfish.MediaID
+	redfish.Medium
+	settings *Settings
+	next     model.Medium // the medium to write, without ID and sequence number
+}
+
+// Insert validates an image and stores it as the device's medium. It returns the import's task, or "" if the image is
+// already inserted.
+func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfish.MediaID, request redfish.Medium) (redfish.TaskID, error) {
+	in := &insertion{r: r, m: m, device: device, Medium: request, settings: r.settingsFor(m)}
+	if reason := in.settings.checkURL(request.Image); reason != "" {
+		return "", plan.Invalid(reason)
+	}
+	if err := r.CheckCanImport(m.Namespace); err != nil {
+		return "", err
+	}
+	kind := plan.ClassifyInsert(m, device, request.Image)
+	if task, done, err := in.earlyResult(m, kind); done {
+		return task, err
+	}
+	found, err := in.probe(ctx)
+	if err != nil {
+		return "", err
+	}
+	if kind == plan.InsertUnchanged && !imageChanged(m.Volume(device), found.Fingerprint()) && !in.needsVerification(m) {
+		return "", nil
+	}
+	in.prepare(found)
+	return in.write(ctx, kind)
+}
+
+// CheckCanImport returns an error unless the namespace's DataVolumes can be read.
+func (r *Reconciler) CheckCanImport(namespace string) error {
+	if r.Store.VolumesSynced(namespace) {
+		return nil
+	}
+	if r.Permissions.IsDenied(kubeapi.WatchDataVolumes, namespace) {
+		return &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: "The service has no RBAC permission to list and watch DataVolumes."}
+	}
+	return &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The DataVolumes of the namespace cannot be read (yet). Is CDI installed on the cluster?"}
+}
+
+// earlyResult handles the cases that need no probe of the image URL.
+func (in *insertion) earlyResult(m *model.Machine, kind plan.InsertCase) (task redfish.TaskID, done bool, err error) {
+	switch kind {
+	case plan.InsertRunning:
+		if in.needsVerification(m) {
+			return "", true, plan.Conflict("The image is being imported without verification; eject it first.")
+		}
+		return m.TaskID(m.Medium(in.device).ID), true, nil
+	case plan.InsertConflict:
+		return "", true, plan.Conflict("Another medium is inserted; eject it first.")
+	default:
+		return "", false, nil
+	}
+}
+
+// probe asks the image server for size and fingerprint. An unreachable server is no error: the importer may reach it.
+func (in *insertion) probe(ctx context.Context) (imagesource.Found, error) {
+	ctx, cancel := context.WithTimeout(ctx, in.r.ProbeTimeout)
+	defer cancel()
+	found, err := in.settings.prober.Look(ctx, imagesource.Source{
+		URL: in.Image, UserName: in.UserName, Password: in.Password, Unverified: in.skipsVerification(), Roots: in.r.trustedRoots(ctx, in.m.Namespace, in.settings),
+	})
+	if unusable := (*imagesource.Unusable)(nil); errors.As(err, &unusable) {
+		return found, plan.Invalid(unusable.Reason)
+	}
+	if in.settings.isTooLarge(max(found.Size, found.PackedSize)) {
+		return found, plan.Invalid(tooLargeReason)
+	}
+	return found, nil
+}
+
+const tooLargeReason = "The image is larger than the configured limit (datavolume.max_size)."
+
+func (s *Settings) isTooLarge(size int64) bool { return s.MaxSize > 0 && size > s.MaxSize }
+
+// skipsVerification applies the request, the device's setting and the configuration, in that order.
+func (in *insertion) skipsVerification() bool {
+	if in.Verify != nil {
+		return !*in.Verify
+	}
+	return !in.m.Medium(in.device).ShouldVerify(!in.settings.Unverified)
+}
+
+// needsVerification reports whether the request demands TLS verification that the current medium has not had.
+func (in *insertion) needsVerification(m *model.Machine) bool {
+	return in.Verify != nil && *in.Verify && m.Medium(in.device).Unverified && model.IsHTTPS(in.Image)
+}
+
+// imageChanged reports whether the server is known to have another image than the volume.
+func imageChanged(v *model.Volume, fingerprint string) bool {
+	return v != nil && v.Fingerprint != "" && fingerprint != "" && v.Fingerprint != fingerprint
+}
+
+func (in *insertion) prepare(found imagesource.Found) {
+	in.next = model.Medium{
+		Version: model.MediumVersion, VM: in.m.VM.UID, State: model.MediaImporting, Image: in.Image, UserName: in.UserName, Unverified: in.skipsVerification(),
+		Size: found.Size, Fingerprint: found.Fingerprint(), Since: in.r.Now().UTC(),
+	}
+	if found.Identified() && in.next.IsShareable() {
+		if in.next.Shared = plan.ChooseSharedName(in.next, in.r.shareStates(in.m.Namespace, in.settings)); in.next.Shared > 0 {
+			in.next.Version = model.SharedMediumVersion
+		}
+	}
+}
+
+// write stores the medium on the VM, from where the reconciler continues.
+func (in *insertion) write(ctx context.Context, kind plan.InsertCase) (task redfish.TaskID, err error) {
+	err = in.r.Retry(ctx, in.m, func(m *model.Machine) (retry bool, err error) {
+		if err := plan.CheckMutable(m, in.device); err != nil {
+			return false, err
+		}
+		if reason := m.AttachBlocker(in.device); reason != "" {
+			return false, plan.Conflict(reason)
+		}
+		if current := plan.ClassifyInsert(m, in.device, in.Image); current != kind {
+			var done bool
+			if task, done, err = in.earlyResult(m, current); done {
+				return false, err
+			}
+		}
+		old, next := m.Medium(in.device), in.next
+		next.ID, next.Insertion, next.Verify, next.LegacyPVC = in.r.NewID(), m.NextInsertion(in.device), old.VerifySetting(), old.LegacyPVCName()
+		if retry, err := in.createVolumeEarly(ctx, m, &next); err != nil {
+			return retry, err
+		}
+		if err = in.r.SetMedium(ctx, m, in.device, &next); err == nil {
+			task = m.TaskID(next.ID)
+		}
+		return in.r.ClassifyError(m, plan.Call{}, err)
+	})
+	return task, err
+}
+
+// createVolumeEarly creates the volume during the request in two cases. Credentials go into a Secret that the volume
+// owns. And after an RBAC denial, the client should learn at once whether that persists.
+func (in *insertion) createVolumeEarly(ctx context.Context, m *model.Machine, next *model.Medium) (retry bool, err error) {
+	if in.UserName == "" && !in.r.Permissions.IsDenied(kubeapi.CreateDataVolumes, m.Namespace) {
+		return false, nil
+	}
+	*next = *next.AsExclusive() // the shared volume may exist already
+	created, err := in.r.createVolume(ctx, m, in.device, next, next.Size)
+	if err == nil && in.UserName != "" {
+		if err = in.r.createSecret(ctx, created, in.UserName, in.Password); err != nil {
+			_ = in.r.releaseVolume(ctx, m, created) // it would count against the import limit until it is collected
+		}
+	}
+	switch {
+	case err == nil:
+		return false, nil
+	case errors.As(err, new(setupError)):
+		return false, plan.Conflict(err.Error())
+	case errors.Is(err, errImportLimit):
+		return false, &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The namespace has reached its limit of concurrent imports. Retry later."}
+	case kubeapi.IsRBACDenied(err):
+		return false, &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: kubeapi.DeniedReason(err), Err: err}
+	case apierrors.IsForbidden(err), apierrors.IsInvalid(err):
+		return false, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "The cluster rejected the volume for the image: " + kubeapi.StatusMessage(err), Err: err}
+	default:
+		retry = apierrors.IsAlreadyExists(err) || kubeapi.IsConflict(err)
+		return retry, &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The image was not inserted: the Kubernetes API server did not create its volume.", Err: err}
+	}
+}
+
+// SetMedium writes the device's annotation and the resulting template changes in one patch.
+func (r *Reconciler) SetMedium(ctx context.Context, m *model.Machine, device redfish.MediaID, next *model.Medium) error {
+	patch, err := r.mediumPatch(ctx, m, device, next)
+	if err != nil || patch.IsEmpty() {
+		return err
+	}
+	return r.PatchVM(ctx, m, patch)
+}
+
+// mediumPatch changes the template only to attach or detach a volume. Detaching works even if KubeVirt's capabilities
+// are unknown.
+func (r *Reconciler) mediumPatch(ctx context.Context, m *model.Machine, device redfish.MediaID, next *model.Medium) (plan.Patch, error) {
+	var patch plan.Patch
+	if old := m.Medium(device); old.Is(model.MediaReady) || next.Is(model.MediaReady) {
+		caps, err := r.Capabilities(ctx, m)
+		if err != nil && next.Is(model.MediaReady) {
+			return plan.Patch{}, err
+		}
+		if err != nil {
+			caps = m.CapabilitiesInUse()
+		}
+		boot := m.Override()
+		if device == redfish.MediaCd && next.Is(model.MediaEmpty) {
+			boot = boot.WithoutRestart() // the client has taken over, and the guest may power itself off
+		}
+		patch = plan.Template(m, boot, m.WithMedium(device, next).DesiredDrives(caps), caps)
+	}
+	patch.SetAnnotation(m, model.MediaAnnotations[device], next.String())
+	return patch, nil
+}

@@ -1,0 +1,289 @@
+package media
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Reconciler imports images and attaches them to VMs. Call SetOptions before any other method.
+type Reconciler struct {
+	*apply.Client
+	// NewID returns the random part of a task ID.
+	NewID func() string
+	// ProbeTimeout limits the probe of an image URL during Insert.
+	ProbeTimeout time.Duration
+	// RequeueAfter schedules another reconcile of a VM.
+	RequeueAfter func(model.Key, time.Duration)
+
+	current atomic.Pointer[Settings]
+}
+
+// backgroundProbeTimeout limits the probe of an image server that did not respond during the request.
+const backgroundProbeTimeout = 30 * time.Second
+
+// NextStep returns the next step for the VM's virtual media. Changes of the template wait until KubeVirt's capabilities
+// are known.
+func (r *Reconciler) NextStep(ctx context.Context, m *model.Machine) (plan.MediaStep, error) {
+	if !m.HasMedia() || !m.LegacySince.IsZero() {
+		return plan.MediaStep{Verb: plan.MediaWait}, nil
+	}
+	if !r.Store.VolumesSynced(m.Namespace) {
+		return plan.UnreadableStep(m, r.Now(), r.Settings().Timeout), nil
+	}
+	caps, err := r.Capabilities(ctx, m)
+	if err != nil {
+		caps = m.CapabilitiesInUse()
+	}
+	s := r.settingsFor(m)
+	step := plan.NextMediaStep(m, plan.MediaInput{
+		Now: r.Now(), Timeout: s.Timeout, AtImportLimit: r.atImportLimit(m.Namespace, s), CheckURL: s.checkURL, Caps: caps, ShareState: r.shareStates(m.Namespace, s),
+		NodeOf: func(pvc string) string { return r.Store.NodeOf(model.Key{Namespace: m.Namespace, Name: pvc}) },
+	})
+	if err != nil && (step.Verb == plan.MediaAttach || step.Verb == plan.MediaSyncDrives) {
+		return plan.MediaStep{Verb: plan.MediaWait}, r.recordResult(m, err)
+	}
+	return step, nil
+}
+
+// recordResult stores a step's failure for clients to see, or clears it, and returns err. A conflict is not a failure.
+func (r *Reconciler) recordResult(m *model.Machine, err error) error {
+	var failure model.StepFailure
+	if err != nil && !kubeapi.IsConflict(err) {
+		failure = model.StepFailure{Reason: "the request to the Kubernetes API server failed", Since: r.Now()}
+		switch status := apierrors.APIStatus(nil); {
+		case errors.As(err, &status):
+			failure.Reason = model.TruncateMessage(imagesource.Scrub(status.Status().Message))
+		case errors.Is(err, errImportLimit):
+			failure.Reason = errImportLimit.Error()
+		case errors.Is(err, errPodsNotSynced):
+			failure.Reason = errPodsNotSynced.Error()
+		}
+	}
+	r.Store.SetMediaFailure(m.Key, failure)
+	return err
+}
+
+func (r *Reconciler) atImportLimit(namespace string, s *Settings) bool {
+	return s.Limit > 0 && r.Store.RunningImports(namespace) >= s.Limit
+}
+
+// execute runs a step. It takes effect once even if several replicas run it: a volume's name is unique to an insertion,
+// a deletion names the UID, and a patch has preconditions.
+func (r *Reconciler) Execute(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
+	return r.recordResult(m, r.executeStep(ctx, m, step))
+}
+
+func (r *Reconciler) executeStep(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
+	var err error
+	switch medium := m.Medium(step.Device); step.Verb {
+	case plan.MediaWait, plan.MediaProbe:
+		return nil
+	case plan.MediaCreate:
+		if !step.Shared {
+			m = m.WithMedium(step.Device, medium.AsExclusive())
+		}
+		return r.startImport(ctx, m, step.Device, medium.Size)
+	case plan.MediaJoin:
+		err = r.joinShare(ctx, m, step.Device)
+	case plan.MediaStartImporter:
+		err = r.startImporter(ctx, m, step.Device)
+	case plan.MediaStopImporter:
+		err = r.deleteImporter(ctx, step.Volume.Pod)
+	case plan.MediaAttach:
+		err = r.attachVolume(ctx, m, step)
+	case plan.MediaMove:
+		err = r.SetMedium(ctx, m, step.Device, r.movedMedium(m, step.Device))
+	case plan.MediaSyncDrives:
+		err = r.syncDrives(ctx, m)
+	case plan.MediaFail:
+		return r.failImport(ctx, m, step.Device, step.Reason)
+	case plan.MediaRelease:
+		err = r.releaseVolume(ctx, m, step.Volume)
+	case plan.MediaDeleteLegacy:
+		err = r.cleanUpLegacyMedium(ctx, m, step.Device)
+	}
+	return r.handleResult(ctx, m, step, err)
+}
+
+// attachVolume adds the device's volume to the VM's template.
+func (r *Reconciler) attachVolume(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
+	next, v := m.Medium(step.Device).AsAttached(step.Hotpluggable, r.Now()), m.Volume(step.Device)
+	if v == nil || v.Share == nil {
+		next = next.AsExclusive()
+	}
+	if v != nil && v.WaitsForConsumer() && next.Deferred.IsZero() {
+		next.Deferred = next.Ended
+	}
+	return r.SetMedium(ctx, m, step.Device, next)
+}
+
+// requiredPermission returns the permission of a step that is postponed when it is denied, or "".
+func requiredPermission(step plan.MediaStep) kubeapi.Permission {
+	switch step.Verb {
+	case plan.MediaRelease:
+		return releasePermission(step.Volume)
+	case plan.MediaJoin:
+		return kubeapi.PatchDataVolumes // meanwhile the VM gets an exclusive volume
+	case plan.MediaStopImporter:
+		return kubeapi.DeletePods
+	default:
+		return ""
+	}
+}
+
+func (r *Reconciler) syncDrives(ctx context.Context, m *model.Machine) error {
+	caps, err := r.Capabilities(ctx, m)
+	if err != nil {
+		return err
+	}
+	return r.PatchVM(ctx, m, plan.Template(m, nil, m.DesiredDrives(caps), caps))
+}
+
+// handleResult returns an error only if the step should be retried.
+func (r *Reconciler) handleResult(ctx context.Context, m *model.Machine, step plan.MediaStep, err error) error {
+	switch permission := requiredPermission(step); {
+	case permission != "" && r.Permissions.Observe(permission, m.Namespace, err):
+		r.RequeueAfter(m.Key, kubeapi.DenialRetry)
+		return nil
+	case err == nil:
+		r.Backoff.Record(WriteOf(step, m))
+		r.Logger.Info("reconciled virtual media", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(step.Device), "step", string(step.Verb))
+		return nil
+	case apierrors.IsNotFound(err):
+		return nil
+	case kubeapi.IsConflict(err):
+		return err
+	case errors.As(err, new(setupError)):
+		return r.failImport(ctx, m, step.Device, err.Error())
+	case !r.CorrectCapabilities(err) && step.Verb == plan.MediaAttach && (apierrors.IsInvalid(err) || apierrors.IsForbidden(err)):
+		return r.failImport(ctx, m, step.Device, "KubeVirt rejected the medium: "+kubeapi.StatusMessage(err))
+	default:
+		return fmt.Errorf("failed to reconcile virtual media (%s): %w", step.Verb, err)
+	}
+}
+
+// ProbeAndImport asks the image server for the size, which may be slow, and starts the import.
+func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, device redfish.MediaID) error {
+	s, medium := r.settingsFor(m), m.Medium(device)
+	probeCtx, cancel := context.WithTimeout(ctx, backgroundProbeTimeout)
+	defer cancel()
+	found, err := s.prober.Look(probeCtx, imagesource.Source{URL: medium.Image, Unverified: medium.Unverified, Roots: r.trustedRoots(probeCtx, m.Namespace, s)})
+	switch unusable := (*imagesource.Unusable)(nil); {
+	case errors.As(err, &unusable):
+		return r.failImport(ctx, m, device, unusable.Reason)
+	case s.isTooLarge(found.PackedSize):
+		return r.failImport(ctx, m, device, tooLargeReason)
+	case ctx.Err() != nil:
+		return nil // shutting down; another replica continues
+	}
+	if current := r.Store.Get(m.Key); current == nil || current.Medium(device) == nil || current.Medium(device).ID != medium.ID || !current.Medium(device).Is(model.MediaImporting) {
+		return nil // it was ejected meanwhile
+	}
+	probed := *medium.AsExclusive()
+	probed.Fingerprint = cmp.Or(found.Fingerprint(), medium.Fingerprint) // stored on the volume to detect a changed image
+	return r.recordResult(m, r.startImport(ctx, m.WithMedium(device, &probed), device, found.Size))
+}
+
+func (r *Reconciler) startImport(ctx context.Context, m *model.Machine, device redfish.MediaID, size int64) error {
+	if r.Settings().isTooLarge(size) { // the size may come from the annotation
+		return r.failImport(ctx, m, device, tooLargeReason)
+	}
+	_, err := r.createVolume(ctx, m, device, m.Medium(device), size)
+	switch {
+	case err == nil:
+		r.Backoff.Record(WriteOf(plan.MediaStep{Verb: plan.MediaCreate, Device: device}, m))
+		r.Logger.Info("reconciled virtual media", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(device), "step", string(plan.MediaCreate))
+		return nil
+	case apierrors.IsAlreadyExists(err):
+		return nil // created by another replica, or still terminating
+	case kubeapi.IsRBACDenied(err):
+		return r.failImport(ctx, m, device, "The service has no RBAC permission to create DataVolumes.")
+	case errors.As(err, new(setupError)):
+		return r.failImport(ctx, m, device, err.Error())
+	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
+		return r.failImport(ctx, m, device, "The cluster rejected the volume for the image: "+kubeapi.StatusMessage(err))
+	default:
+		return fmt.Errorf("failed to create the image's volume: %w", err)
+	}
+}
+
+// FailImport fails an import and the start that waits for it, so that the VM does not start without its medium.
+func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device redfish.MediaID, reason string) error {
+	now := r.Now()
+	reason = imagesource.Scrub(reason)
+	patch, err := r.mediumPatch(ctx, m, device, m.Medium(device).AsFailed(reason, now))
+	if err != nil {
+		return err
+	}
+	waiting := m.PendingStart.IsWaiting() && m.PendingStart.Version <= model.PendingStartVersion
+	if waiting {
+		patch.SetAnnotation(m, markers.PowerOn, m.PendingStart.WithOutcome(model.StartFailed, model.ImportFailedPrefix+reason, now).String())
+	}
+	err = r.PatchVM(ctx, m, patch)
+	switch {
+	case err == nil:
+		r.Backoff.Record(WriteOf(plan.MediaStep{Verb: plan.MediaFail, Device: device}, m))
+		r.Logger.Warn("failed to import virtual media image", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(device), "reason", reason)
+		if waiting {
+			r.LogStartFailure(m, "the import of the image failed")
+		}
+		return nil
+	case apierrors.IsNotFound(err):
+		return nil
+	default:
+		return fmt.Errorf("failed to mark the import as failed: %w", err)
+	}
+}
+
+// releasePermission returns the permission needed to delete or leave the volume.
+func releasePermission(r *model.Volume) kubeapi.Permission {
+	switch {
+	case r.BuiltIn:
+		return kubeapi.DeletePVCs
+	case r.Share != nil && len(r.Share.Owners) > 1:
+		return kubeapi.PatchDataVolumes
+	}
+	return kubeapi.DeleteDataVolumes
+}
+
+// movedMedium returns a new insertion of the device's image.
+func (r *Reconciler) movedMedium(m *model.Machine, device redfish.MediaID) *model.Medium {
+	next := *m.Medium(device).AsExclusive()
+	next.ID, next.Insertion, next.State = r.NewID(), m.NextInsertion(device), model.MediaImporting
+	next.Since, next.Ended, next.Deferred = r.Now().UTC(), time.Time{}, time.Time{}
+	next.AvoidNode = r.Store.NodeOf(m.Volume(device).Key)
+	return &next
+}
+
+// WriteOf identifies a step for the revert backoff.
+func WriteOf(step plan.MediaStep, m *model.Machine) apply.Write {
+	write := apply.Write{Key: m.Key, Kind: string(step.Verb)}
+	switch {
+	case step.Volume != nil && step.Volume.Share != nil: // a VM may join and leave it repeatedly
+		write.Input = step.Volume.Name + m.VM.Annotations.MediaCd + m.VM.Annotations.MediaUSB
+	case step.Volume != nil:
+		write.Input = step.Volume.Name
+	case step.Device == "":
+		write.Input = m.VM.Annotations.MediaCd + m.VM.Annotations.MediaUSB
+	default:
+		write.Input = string(step.Device) + m.VM.Annotations.Value(model.MediaAnnotations[step.Device])
+	}
+	if step.Verb == plan.MediaProbe {
+		write.Kind = string(plan.MediaCreate) // a probe ends by creating the volume
+	}
+	return write
+}

@@ -1,0 +1,80 @@
+package media
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/base32"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+func (s *Settings) isSharingEnabled() bool {
+	return s.Share && (s.AccessMode == "" || s.AccessMode == "ReadWriteMany")
+}
+
+func (s *Settings) storageFingerprint() string {
+	sum := sha256.Sum256([]byte(strings.Join([]string{s.StorageClass, s.AccessMode, s.VolumeMode, s.CertConfigMap}, "/") + s.Network))
+	return strings.ToLower(base32.StdEncoding.EncodeToString(sum[:10]))
+}
+
+// shareStates returns a lookup for the shared volumes of a namespace.
+func (r *Reconciler) shareStates(namespace string, s *Settings) func(name string) plan.ShareState {
+	return func(name string) plan.ShareState {
+		if !s.isSharingEnabled() || !r.Permissions.ShouldTry(kubeapi.PatchDataVolumes, namespace) || !r.Permissions.ShouldTry(kubeapi.WatchPVCs, namespace) {
+			return plan.ShareClosed
+		}
+		v, pvc := r.Store.Volume(model.Key{Namespace: namespace, Name: name})
+		return shareStateOf(v, pvc, s, r.Now())
+	}
+}
+
+func shareStateOf(v *model.Volume, pvc store.PVCState, s *Settings, now time.Time) plan.ShareState {
+	if v == nil {
+		return plan.ShareAbsent
+	}
+	reason, _ := v.ImportError()
+	switch {
+	case v.Share == nil, !v.Share.IsKnownFormat(), len(v.Share.Owners) == 0, v.Share.Storage != s.storageFingerprint(), !v.Deleted.IsZero(), reason != "":
+		return plan.ShareClosed
+	case v.Phase != model.VolumeSucceeded && !v.WaitsForConsumer() && !now.Before(v.Created.Add(s.Timeout)):
+		return plan.ShareClosed
+	case pvc.ReadWriteMany:
+		return plan.ShareOpen
+	case pvc != store.PVCState{}:
+		return plan.ShareUnsupported
+	case now.Before(v.Created.Add(plan.StorageClassTimeout)):
+		return plan.SharePending
+	default:
+		return plan.ShareClosed
+	}
+}
+
+// joinShare adds the insertion to the users of the image's shared volume.
+func (r *Reconciler) joinShare(ctx context.Context, m *model.Machine, device redfish.MediaID) error {
+	medium := m.Medium(device)
+	v, _ := r.Store.Volume(model.Key{Namespace: m.Namespace, Name: medium.SharedName()})
+	if v == nil || v.Share == nil {
+		return nil // deleted meanwhile
+	}
+	return r.patchDataVolume(ctx, v, plan.JoinOps(v, m, m.VolumeUser(device, medium)))
+}
+
+func (r *Reconciler) patchDataVolume(ctx context.Context, v *model.Volume, ops []plan.Operation) error {
+	var patched model.WireDataVolume
+	if err := kubeapi.Send(ctx, r.Raw.Patch(types.JSONPatchType).AbsPath(kubeapi.DataVolumePath(v.Namespace), v.Name), ops, &patched); err != nil {
+		return err
+	}
+	v, err := patched.Convert()
+	if err == nil {
+		r.Store.SetVolumeFromResponse(v)
+	}
+	return err
+}

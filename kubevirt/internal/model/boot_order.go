@@ -1,0 +1,229 @@
+package model
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// BootDevice is a disk, CD-ROM drive or interface of a VM's template.
+type BootDevice struct {
+	Kind redfish.BootSource // Hdd, Cd or Pxe
+	Name string
+	// Index is the position in the spec's list of disks or interfaces, or -1.
+	Index int
+	// The current bootOrder, the one that the user set, and the one to write. 0 means unset.
+	Order, UserOrder, DesiredOrder int64
+	// bootable is true for a disk that can hold an operating system, unlike a cloud-init disk.
+	bootable  bool
+	VirtualCD bool
+	// Implicit is true for a disk that the user did not list.
+	Implicit bool
+}
+
+// BootDevices lists a template's disks and CD-ROM drives, then the virtual CD, then the interfaces.
+type BootDevices []*BootDevice
+
+// ListBootDevices returns the devices of a template. It recovers the user's boot orders from b.
+func ListBootDevices(h *Hardware, b *BootState, withCD bool) BootDevices {
+	var list BootDevices
+	cd := &BootDevice{Kind: redfish.BootCd, Name: DiskNames[redfish.MediaCd], Index: -1, VirtualCD: true}
+	for i := range h.Disks {
+		switch d := &h.Disks[i]; {
+		case !h.isMediaDrive(d.Name):
+			list = append(list, d.bootDevice(i, b.Disks[d.Name]))
+		case d.Name == cd.Name && !d.implicit:
+			cd.Index, cd.Order = i, d.BootOrder
+		}
+	}
+	if withCD {
+		list = append(list, cd)
+	}
+	for i, n := range h.NICs {
+		d := &BootDevice{Kind: redfish.BootPxe, Name: n.Name, Index: i, Order: n.BootOrder}
+		d.UserOrder = b.NICs[n.Name].userOrder(n.BootOrder)
+		list = append(list, d)
+	}
+	if len(b.Disks)+len(b.NICs) > 0 {
+		list.resolveDuplicates()
+	}
+	return list
+}
+
+// resolveDuplicates renumbers the user's boot orders permanently if a saved one has since been given to another device.
+func (l BootDevices) resolveDuplicates() {
+	ordered := l.Filter(func(d *BootDevice) bool { return d.UserOrder > 0 }).UserSequence()
+	for i, number := range ordered.IncreasingOrders() {
+		ordered[i].UserOrder = number
+	}
+}
+
+func (d *Disk) bootDevice(index int, r OrderChange) *BootDevice {
+	b := &BootDevice{Kind: redfish.BootHdd, Name: d.Name, Index: index, Order: d.BootOrder, UserOrder: r.userOrder(d.BootOrder), Implicit: d.implicit}
+	if d.CDROM {
+		b.Kind = redfish.BootCd
+	}
+	if d.implicit {
+		b.Index = -1
+	}
+	b.Implicit = d.implicit || r.Added && r.Applied == d.BootOrder && d.bare // otherwise the user has edited the entry
+	b.bootable = !d.CDROM && d.VolumeKind != "" && d.VolumeKind != volumeCloudInit
+	return b
+}
+
+// UserOrder returns the original boot order, or the current one if the user has changed it since.
+func (r OrderChange) userOrder(current int64) int64 {
+	if r.Applied == current {
+		return r.Original
+	}
+	return current
+}
+
+// UserSequence returns the boot sequence that the user defined. Without any bootOrder, libvirt boots the first disk.
+func (l BootDevices) UserSequence() BootDevices {
+	ordered := l.Filter(func(d *BootDevice) bool { return d.UserOrder > 0 })
+	slices.SortStableFunc(ordered, func(a, b *BootDevice) int {
+		// Of two equal boot orders, the one that the user set most recently comes first.
+		return cmp.Or(cmp.Compare(a.UserOrder, b.UserOrder), -cmp.Compare(tieBreak(a), tieBreak(b)))
+	})
+	if len(ordered) > 0 {
+		return ordered
+	}
+	for _, d := range l {
+		if d.bootable {
+			return BootDevices{d}
+		}
+	}
+	return nil
+}
+
+// tieBreak returns 1 if the user set the device's current boot order.
+func tieBreak(d *BootDevice) int {
+	if d.Order == d.UserOrder {
+		return 1
+	}
+	return 0
+}
+
+func (l BootDevices) Filter(keep func(*BootDevice) bool) BootDevices {
+	var list BootDevices
+	for _, d := range l {
+		if keep(d) {
+			list = append(list, d)
+		}
+	}
+	return list
+}
+
+func (d *BootDevice) option() redfish.BootDevice {
+	return redfish.BootDevice{ID: d.Name, Source: d.Kind}
+}
+
+// options converts the devices to Redfish boot options.
+func (l BootDevices) Options() []redfish.BootDevice {
+	var list []redfish.BootDevice
+	for _, d := range l {
+		list = append(list, d.option())
+	}
+	return list
+}
+
+// SelectedBy returns the devices that the override puts first.
+func (l BootDevices) SelectedBy(b *BootState) BootDevices {
+	switch {
+	case !b.IsArmed():
+		return nil
+	case b.Target == redfish.BootNext:
+		return l.Filter(func(d *BootDevice) bool { return b.Targets(d.option()) })
+	default:
+		return l.ForTarget(b.Target)
+	}
+}
+
+// ForTarget returns the devices of an override target: the virtual CD, then the devices of that kind that have a
+// user-defined boot order, or all of them if none has.
+func (l BootDevices) ForTarget(target redfish.BootSource) BootDevices {
+	devices := l.UserSequence().Filter(func(d *BootDevice) bool { return d.Kind == target && d.UserOrder > 0 })
+	if len(devices) == 0 {
+		devices = l.Filter(func(d *BootDevice) bool {
+			return d.Kind == target && !d.VirtualCD && (d.bootable || target != redfish.BootHdd)
+		})
+	}
+	return append(l.Filter(func(d *BootDevice) bool { return d.Kind == target && d.VirtualCD }), devices...)
+}
+
+// sequence returns the desired boot sequence.
+func (l BootDevices) sequence(b *BootState) BootDevices {
+	seq := l.UserSequence()
+	rank := len(seq)
+	if b.CDPosition != nil {
+		rank = min(*b.CDPosition, rank)
+	}
+	for _, d := range l {
+		if d.VirtualCD {
+			seq = slices.Insert(slices.Clone(seq), rank, d)
+		}
+	}
+	first := l.SelectedBy(b)
+	if len(first) == 0 {
+		return seq
+	}
+	if disks := l.ForTarget(redfish.BootHdd); b.AfterDisk && !b.TargetsDisk() && len(disks) > 0 {
+		first = append(disks[:1], first...)
+	}
+	return append(first, seq.Filter(func(d *BootDevice) bool { return !slices.Contains(first, d) })...)
+}
+
+// AssignOrders sets the desired boot order of each device. Without an override or a virtual CD, that is the user's.
+func (l BootDevices) AssignOrders(b *BootState) {
+	for _, d := range l {
+		d.DesiredOrder = 0
+	}
+	seq := l.sequence(b)
+	if len(l.SelectedBy(b)) == 0 {
+		if !slices.ContainsFunc(l, func(d *BootDevice) bool { return d.UserOrder > 0 || d.VirtualCD }) {
+			return // libvirt's default
+		}
+		seq.assignUserOrders()
+		return
+	}
+	for i, d := range seq {
+		d.DesiredOrder = int64(i) + 1
+	}
+}
+
+// assignUserOrders numbers the devices in sequence, preserving the user's numbers where possible.
+func (l BootDevices) assignUserOrders() {
+	for i, number := range l.IncreasingOrders() {
+		l[i].DesiredOrder = number
+	}
+}
+
+// IncreasingOrders returns the user's boot orders, raised where needed to be strictly increasing. On overflow it
+// returns 1, 2, 3 and so on.
+func (l BootDevices) IncreasingOrders() []int64 {
+	list := make([]int64, len(l))
+	var last int64
+	for i, d := range l {
+		if last == math.MaxInt64 {
+			for j := range list {
+				list[j] = int64(j) + 1
+			}
+			return list
+		}
+		last = max(d.UserOrder, last+1)
+		list[i] = last
+	}
+	return list
+}
+
+// BootSequence returns the devices in the order in which the firmware tries them.
+func (h *Hardware) BootSequence() []redfish.BootDevice {
+	list := ListBootDevices(h, &noOverride, len(h.Drives) > 0)
+	for _, d := range list {
+		d.UserOrder = d.Order
+	}
+	return list.UserSequence().Options()
+}

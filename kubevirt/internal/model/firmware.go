@@ -1,0 +1,94 @@
+package model
+
+import "encoding/json"
+
+// stateLabel is KubeVirt's label on the PVC with a VM's persistent EFI variables and TPM state. Its value is the VM's name.
+const stateLabel = "persistent-state-for"
+
+// EFIStore is the value of the annotation [markers.EFIStore]. KubeVirt fills a persistent EFI variable store at the first
+// start, with or without Secure Boot keys. Later changes of secureBoot in the VM do not reach the guest.
+type EFIStore struct {
+	Version    int    `json:"v"`
+	PVC        string `json:"pvc"` // UID
+	SecureBoot bool   `json:"secureBoot"`
+	// Assumed says that SecureBoot comes from a later VMI than the one that created the store.
+	Assumed bool `json:"assumed,omitempty"`
+}
+
+const EFIStoreVersion = 1
+
+// RecordedEFIStore parses the annotation. It returns the zero value if that is absent or malformed.
+func (m *Machine) RecordedEFIStore() EFIStore {
+	var recorded EFIStore
+	if json.Unmarshal([]byte(m.VM.Annotations.EFIStore), &recorded) != nil {
+		return EFIStore{}
+	}
+	return recorded
+}
+
+// CurrentEFIStore describes the VM's persistent EFI variable store. It returns nil if there is none or its state is unknown.
+func (m *Machine) CurrentEFIStore() *EFIStore {
+	if m.StatePVC == nil {
+		return nil
+	}
+	current, running := m.RecordedEFIStore(), m.IsActive() && m.VMI.HasRun() && m.VMI.Hardware.Present.Persistent
+	migrated := running && m.StatePVC.Created.After(m.VMI.RunningSince) // a live migration may copy the store to a new PVC
+	switch {
+	case current.Version == EFIStoreVersion && (current.PVC == m.StatePVC.UID || migrated):
+	case running:
+		current = EFIStore{Version: EFIStoreVersion, SecureBoot: m.VMI.Hardware.SecureBoot, Assumed: m.StatePVC.Created.Before(m.VMI.Created)}
+	default:
+		return nil
+	}
+	current.PVC = m.StatePVC.UID
+	return &current
+}
+
+// SecureBootOf returns the Secure Boot state that a guest with this spec gets.
+func (m *Machine) SecureBootOf(h *Hardware) bool {
+	if stored := m.CurrentEFIStore(); stored != nil && h.Present.Persistent {
+		return stored.SecureBoot
+	}
+	return h.SecureBoot
+}
+
+// FixedSecureBoot returns the only Secure Boot state that the VM can have with UEFI, or nil if it can have both.
+func (m *Machine) FixedSecureBoot() *bool {
+	h := m.FirmwareSource()
+	switch stored := m.CurrentEFIStore(); {
+	case !h.Present.Persistent && !m.Override().Persistent:
+		return nil
+	case stored != nil:
+		return &stored.SecureBoot
+	case h.EFI && (m.StatePVC != nil || m.IsActive() && m.VMI.Hardware.Present.Persistent):
+		return &h.SecureBoot
+	default:
+		return nil
+	}
+}
+
+func (m *Machine) SecureBootRemedy() string {
+	return "The VM's persistent EFI variables keep the Secure Boot state of their first start. To change it, power off and delete the PVC labelled " +
+		stateLabel + "=" + m.Name + "; this also deletes the boot entries and the TPM state."
+}
+
+// firmware returns the firmware settings for the next start.
+func (m *Machine) Firmware() (efi, secureBoot bool) {
+	h := m.FirmwareSource()
+	return h.EFI, m.SecureBootOf(h)
+}
+
+// FirmwareSource returns the template, or the expanded spec if a preference selects the firmware
+// (pkg/instancetype/preference/apply: firmware.go).
+func (m *Machine) FirmwareSource() *Hardware {
+	switch {
+	case m.VM.Template.Present.bootloader || m.VM.Preference == "":
+		return &m.VM.Template
+	case m.Expanded != nil:
+		return m.Expanded
+	case m.VMI != nil:
+		return &m.VMI.Hardware
+	default:
+		return &m.VM.Template
+	}
+}

@@ -1,0 +1,114 @@
+package model
+
+import "cmp"
+
+// watchOrder orders a machine's sources. The VM watch, the VMI watch and responses to requests can each be ahead.
+type watchOrder struct {
+	origin vmiOrigin
+	// LatestVMIVersion is the highest resourceVersion of any VMI seen.
+	LatestVMIVersion uint64
+	// LiveReadVersion is the resourceVersion of a live read that the VMI watch has yet to reach.
+	LiveReadVersion uint64
+	// vmiExpected is true if the VM reports a VMI that the VMI watch has yet to deliver.
+	vmiExpected bool
+	// VMFromResponse is true if the VM comes from a response that the VM watch has yet to reach.
+	VMFromResponse bool
+	// MaybeStale is true after a write with an unknown outcome.
+	MaybeStale bool
+}
+
+// history holds what this replica has observed and the current objects no longer show.
+type history struct {
+	// StoppingUID is the VMI for which a stop was requested. The request can disappear from the VM before the VMI does.
+	StoppingUID string
+	// ReadyUID is the VMI that has been Ready.
+	ReadyUID string
+	// StartError is virt-handler's last error while the VM starts, or nil.
+	StartError *Condition
+	// bootObserved is true once a VMI has consumed the one-time override.
+	bootObserved bool
+	// Stopped is true if the last VMI was stopped or deleted, as opposed to ending by itself.
+	Stopped bool
+	DiskUse DiskUse
+}
+
+// vmiOrigin identifies a VMI. If the VMI was first seen Pending and newer than the cached VM, vmVersion is that VM's
+// resourceVersion.
+type vmiOrigin struct {
+	uid       string
+	vmVersion uint64
+}
+
+// VMLagsVMI reports whether the VMI was created for a newer version of the VM than the cached one. A Halted VM gets no
+// new VMI, so the VM has been started and its watch is behind.
+func (m *Machine) VMLagsVMI() bool {
+	return m.VMI != nil && m.origin.vmVersion != 0 && m.origin == vmiOrigin{m.VMI.UID, m.VM.ResourceVersion}
+}
+
+// SetVM replaces the VM and parses its annotations.
+func (m *Machine) SetVM(vm *VM) {
+	same, unusedAt := vm != nil && m.IsVM(vm.UID), m.UnusedAt()
+	starting := same && m.VMI == nil && m.WillStart()
+	m.bootObserved = m.bootObserved && same && m.VM.Annotations.Boot == vm.Annotations.Boot
+	m.VM, m.PendingStart, m.Boot, m.Media = vm, nil, nil, nil
+	m.vmiExpected = starting && vm.HasVMI && vm.RunStrategy != Halted
+	if vm != nil {
+		m.PendingStart, m.Boot = vm.pendingStart(), ParseBootState(vm.Annotations.Boot)
+		m.Media = ParseMedia(vm)
+	}
+	if !same || m.DiskUse == DiskUnused && m.UnusedAt() < unusedAt { // another replica has seen a guest run
+		m.DiskUse = DiskUseUnknown
+	}
+}
+
+func (m *Machine) SetVMI(vmi *VMI) {
+	if vmi == nil && m.VMI != nil && m.Expanded == nil {
+		m.Expanded = &m.VMI.Hardware // an approximation until the spec has been expanded
+	}
+	m.VMI = vmi
+}
+
+// TrackHistory records facts that later versions of the VM and VMI no longer show.
+func (m *Machine) TrackHistory() {
+	m.trackDiskUse()
+	m.trackStartError()
+	if m.VMI == nil {
+		m.StoppingUID, m.ReadyUID, m.origin = "", "", vmiOrigin{}
+		return
+	}
+	m.vmiExpected, m.bootObserved = false, m.VM != nil && m.LegacySince.IsZero() && m.IsOverrideConsumed()
+	m.Stopped = m.Stopped && (m.VMI.UID == m.origin.uid || m.VMI.ResourceVersion <= m.LatestVMIVersion) // until there is a newer VMI
+	m.LatestVMIVersion = max(m.LatestVMIVersion, m.VMI.ResourceVersion)
+	if m.VMI.UID != m.origin.uid {
+		m.origin = vmiOrigin{uid: m.VMI.UID}
+		if isNew := m.VMI.Phase == "" || m.VMI.Phase == PhasePending; isNew && m.VM != nil && m.VMI.ResourceVersion > m.VM.ResourceVersion {
+			m.origin.vmVersion = m.VM.ResourceVersion
+		}
+	}
+	m.trackStop()
+	if m.VMI.Conditions.IsTrue("Ready") {
+		m.ReadyUID = m.VMI.UID
+	}
+}
+
+// trackStop remembers stop requests for the current VMI.
+func (m *Machine) trackStop() {
+	switch {
+	case m.VM == nil:
+	case m.HasRequest(ActionStop):
+		m.StoppingUID = m.VMI.UID
+	case m.VMI.Deleted.IsZero() && m.VMI.ResourceVersion > m.VM.ResourceVersion:
+		m.StoppingUID = "" // the request was withdrawn, or this newer VMI would be terminating
+	}
+	m.Stopped = m.Stopped || m.StoppingUID == m.VMI.UID || m.IsActive() && !m.VMI.Deleted.IsZero()
+}
+
+// trackStartError remembers virt-handler's last error, which it removes from the VMI between retries.
+func (m *Machine) trackStartError() {
+	switch {
+	case m.VM == nil, m.VMI == nil && !m.WillStart(), m.VMI != nil && m.VMI.HasRun():
+		m.StartError = nil
+	case m.VMI != nil && m.VMI.Node != "":
+		m.StartError = cmp.Or(m.VMI.SyncError(), m.StartError)
+	}
+}

@@ -1,0 +1,78 @@
+package model
+
+import (
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+)
+
+// Machine is a VM with its VMI and the state derived from them. It is immutable: the store replaces it on every change.
+type Machine struct {
+	Key
+	VM  *VM  // nil while only a VMI of that name exists
+	VMI *VMI // nil if there is none
+	// Revision increases with every change, across all machines.
+	Revision uint64
+	// Chassis holds the ascending indexes of the chassis that expose the VM.
+	Chassis []int
+
+	// The parsed annotations, each nil if absent. While the VM has legacy markers, they reflect those.
+	PendingStart *PendingStart
+	Boot         *BootState
+	Media        *MediaSet
+	// LegacySince is when the current legacy markers were first seen, or zero if there are none.
+	LegacySince  time.Time
+	MediaFailure StepFailure
+	// StatePVC holds the VM's persistent EFI variables and TPM state; nil if there is none.
+	StatePVC *Meta
+	// Expanded is the template with instance type and preference applied; nil if unknown or not needed.
+	Expanded    *Hardware
+	ExpandedFor ExpansionKey
+
+	watchOrder
+	history
+}
+
+// HasVM reports whether the VM exists. m may be nil.
+func (m *Machine) HasVM() bool { return m != nil && m.VM != nil }
+
+// IsVM reports whether the VM exists and has not been recreated with another UID. m may be nil.
+func (m *Machine) IsVM(uid string) bool { return m.HasVM() && m.VM.UID == uid }
+
+// hardware returns what the guest sees, or would see after a start. It returns nil if that is not known yet.
+func (m *Machine) Hardware() *Hardware {
+	switch {
+	case m.VMI != nil && !m.VMI.IsFinal():
+		return &m.VMI.Hardware
+	case m.VM.Instancetype == "" && m.VM.Preference == "":
+		return &m.VM.Template
+	case m.Expanded == nil && m.VMI != nil:
+		return &m.VMI.Hardware // an approximation until the spec has been expanded
+	default:
+		return m.Expanded
+	}
+}
+
+// ExpansionKey holds everything that the expanded spec of a VM depends on.
+type ExpansionKey struct {
+	uid        string
+	generation int64
+	revisions  string
+}
+
+func (r *VM) ExpansionKey() ExpansionKey { return ExpansionKey{r.UID, r.Generation, r.Revisions} }
+
+// NeedsExpansion reports whether the hardware is unknown until the instance type and preference are applied.
+func (m *Machine) NeedsExpansion() bool {
+	return m.VM != nil && (m.VM.Instancetype != "" || m.VM.Preference != "") && !m.IsActive() && m.ExpandedFor != m.VM.ExpansionKey()
+}
+
+// ref identifies the VM in grants. m.VM must not be nil.
+func (m *Machine) Ref() auth.MachineRef {
+	return auth.MachineRef{Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID}
+}
+
+// HasBootOrMedia reports whether this service manages any part of the template.
+func (m *Machine) HasBootOrMedia() bool {
+	return m.Boot != nil || m.HasMedia()
+}

@@ -1,0 +1,109 @@
+package model
+
+import (
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// MediaDevices lists the virtual media devices of every VM.
+var MediaDevices = []redfish.MediaID{redfish.MediaCd, redfish.MediaUSB}
+
+// DiskNames maps each device to the name of its disk and volume. The names must not change: KubeVirt uses them to find
+// the drive of a running VMI.
+var DiskNames = map[redfish.MediaID]string{
+	redfish.MediaCd:  markers.CdDisk,
+	redfish.MediaUSB: "kubevirt-redfish-usb",
+}
+
+// DesiredDrive is a virtual media drive that a template should have.
+type DesiredDrive struct {
+	Device redfish.MediaID
+	// Volume is empty for an empty tray, which only a CD can have.
+	Volume string
+	// Hotpluggable is possible only for a CD.
+	Hotpluggable bool
+	// Legacy keeps the CD of the legacy implementation unchanged.
+	Legacy bool
+}
+
+// isMediaDrive reports whether the named disk is a virtual media drive.
+func (h *Hardware) isMediaDrive(name string) bool {
+	return slices.ContainsFunc(h.Drives, func(s Drive) bool { return DiskNames[s.Device] == name })
+}
+
+// ExpectsDrive reports whether the device has had a medium, or the controller created the VM with its drive.
+func (m *Machine) ExpectsDrive(device redfish.MediaID) bool {
+	return m.Medium(device) != nil || device == redfish.MediaCd && m.VM.Labels[markers.ManagedBy] == markers.Product
+}
+
+// drive returns the device's drive in the template, or nil.
+func (m *Machine) Drive(device redfish.MediaID) *Drive { return m.VM.Template.Drive(device) }
+
+func (h *Hardware) Drive(device redfish.MediaID) *Drive {
+	for i := range h.Drives {
+		if h.Drives[i].Device == device {
+			return &h.Drives[i]
+		}
+	}
+	return nil
+}
+
+// hasNameConflict reports whether a disk or volume of the user has the name of the device's drive.
+func (h *Hardware) hasNameConflict(device redfish.MediaID) bool {
+	return h.Drive(device) == nil && slices.ContainsFunc(h.Disks, func(d Disk) bool { return d.Name == DiskNames[device] })
+}
+
+// AttachBlocker returns why the device's drive cannot be added to the template, or "".
+func (m *Machine) AttachBlocker(device redfish.MediaID) string {
+	switch {
+	case m.Boot.IsNewerFormat():
+		return NewerFormatReason
+	case m.VM.Template.hasNameConflict(device):
+		return "The VM already has a disk or volume named " + DiskNames[device] + "."
+	default:
+		return ""
+	}
+}
+
+// DesiredDrives returns the virtual media drives that the template should have. If KubeVirt supports empty trays, an
+// existing CD drive stays for the next medium.
+func (m *Machine) DesiredDrives(caps Capabilities) []DesiredDrive {
+	var list []DesiredDrive
+	for _, device := range MediaDevices {
+		medium := m.Medium(device)
+		switch {
+		case medium.IsAdopted():
+			list = append(list, DesiredDrive{Device: device, Legacy: true})
+		case m.VM.Template.hasNameConflict(device):
+		case medium.Is(MediaReady):
+			list = append(list, DesiredDrive{Device: device, Volume: m.AttachedVolumeName(device, medium), Hotpluggable: medium.Hotpluggable && caps.EmptyTray})
+		case device == redfish.MediaCd && m.ExpectsDrive(device) && m.Drive(device) != nil && caps.EmptyTray:
+			list = append(list, DesiredDrive{Device: device})
+		}
+	}
+	return list
+}
+
+// UsesVolume reports whether a virtual media drive has the volume.
+func (h *Hardware) UsesVolume(volume string) bool {
+	return slices.ContainsFunc(h.Drives, func(s Drive) bool { return s.PVC == volume })
+}
+
+// HasTray reports whether a running VMI has the device's drive. A VMI without it gets the medium at the next start, and
+// KubeVirt must not try to hotplug the volume before that.
+func (m *Machine) HasTray(device redfish.MediaID) bool {
+	return m.IsActive() && !m.IsStopping() && m.VMI.Hardware.Drive(device) != nil
+}
+
+const NewerFormatReason = "A newer version of the service manages the VM's devices."
+
+// CapabilitiesInUse returns capabilities that leave the template's drives and rebootPolicy unchanged.
+func (m *Machine) CapabilitiesInUse() Capabilities {
+	caps := Capabilities{RebootPolicy: m.OwnsTerminate()}
+	for _, s := range m.VM.Template.Drives {
+		caps.EmptyTray = caps.EmptyTray || s.Hotpluggable || s.PVC == ""
+	}
+	return caps
+}

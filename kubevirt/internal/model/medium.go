@@ -1,0 +1,188 @@
+package model
+
+import (
+	"crypto/sha256"
+	"encoding/base32"
+	"encoding/json"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Medium is the value of the annotations [markers.MediaCd] and [markers.MediaUSB]: the desired content of a virtual
+// media device, or the outcome of the last insertion. It is immutable.
+//
+// Anyone who can edit the VM can write it. The URL is therefore checked again before each import, and the volume's name
+// is derived, never read from it.
+type Medium struct {
+	// Version is the format version. A value with a newer one is never modified.
+	Version   int        `json:"v"`
+	VM        string     `json:"vm,omitempty"` // UID
+	ID        string     `json:"id"`           // random; part of the task ID
+	Insertion int64      `json:"insert"`       // sequence number per device
+	State     MediaState `json:"state"`
+	Image     string     `json:"image,omitempty"` // the URL as the client gave it
+	// UserName is for the image server. The password is in a Secret that the volume owns.
+	UserName   string `json:"user,omitempty"`
+	Unverified bool   `json:"unverified,omitempty"` // skip TLS verification
+	// Verify is the device's VerifyCertificate setting, the default for insertions. If nil, the configuration decides.
+	Verify *bool `json:"verify,omitempty"`
+	// Size in bytes and Fingerprint come from probing the URL. They are zero if the server did not respond in time.
+	Size        int64  `json:"size,omitempty"`
+	Fingerprint string `json:"source,omitempty"`
+	// Shared selects one of the names of the image's shared volume, starting at 1. 0 means an exclusive volume.
+	Shared int `json:"shared,omitempty"`
+	// Hotpluggable is true if the volume can be removed from a running VMI.
+	Hotpluggable bool      `json:"hot,omitempty"`
+	Since        time.Time `json:"since"`
+	// Ended is when the import ended, or the volume was attached.
+	Ended time.Time `json:"ended,omitzero"`
+	// Deferred is when the volume was attached, if its import was still waiting for a consumer then.
+	Deferred time.Time `json:"deferred,omitzero"`
+	// AvoidNode had an earlier import of the image, and the VM could not run there.
+	AvoidNode string    `json:"avoidNode,omitempty"`
+	Ejected   time.Time `json:"ejected,omitzero"`
+	// Message says why an import failed.
+	Message string `json:"message,omitempty"`
+	// LegacyPVC is a PVC of the legacy implementation. It holds the image in state ready, and is deleted otherwise.
+	LegacyPVC string `json:"earlier,omitempty"`
+	// Cancelled is true if the medium was ejected during its import.
+	Cancelled bool `json:"cancelled,omitempty"`
+}
+
+const (
+	// MediumVersion is the format that this code writes.
+	MediumVersion = 1
+	// SharedMediumVersion is written with Shared. Code that ignores Shared would take the volume for deleted.
+	SharedMediumVersion = 2
+)
+
+type MediaState string
+
+const (
+	MediaImporting MediaState = "importing"
+	MediaReady     MediaState = "ready"
+	MediaFailed    MediaState = "failed"
+	MediaEmpty     MediaState = "empty" // ejected
+)
+
+// MediaAnnotations maps each device to its annotation.
+var MediaAnnotations = map[redfish.MediaID]string{redfish.MediaCd: markers.MediaCd, redfish.MediaUSB: markers.MediaUSB}
+
+// maxInsertion keeps a sequence number from an annotation from overflowing.
+const maxInsertion = 1 << 52
+
+// ParseMedium returns nil if the annotation is absent or invalid.
+func ParseMedium(text string) *Medium {
+	if text == "" {
+		return nil
+	}
+	var medium Medium
+	if json.Unmarshal([]byte(text), &medium) != nil || medium.Version < 1 || !validTaskID.MatchString(medium.ID) || medium.Insertion < 0 || medium.Insertion > maxInsertion || medium.Size < 0 {
+		return nil
+	}
+	if medium.LegacyPVC != "" && !isObjectName(medium.LegacyPVC) {
+		return nil
+	}
+	if medium.Shared < 0 || medium.Shared > SharedNames || !medium.IsShareable() {
+		medium.Shared = 0
+	}
+	return &medium
+}
+
+// String returns the annotation's value.
+func (medium *Medium) String() string {
+	text, err := json.Marshal(medium)
+	if err != nil {
+		panic(err) // strings, numbers and times only
+	}
+	return string(text)
+}
+
+// is reports whether the medium is in the state. A nil medium is empty.
+func (medium *Medium) Is(state MediaState) bool {
+	if medium == nil {
+		return state == MediaEmpty
+	}
+	return medium.State == state
+}
+
+// IsNewerFormat reports whether a newer version of the service has written the annotation.
+func (medium *Medium) IsNewerFormat() bool {
+	return medium != nil && medium.Version > SharedMediumVersion
+}
+
+// VerifySetting returns Verify, or nil for a nil medium.
+func (medium *Medium) VerifySetting() *bool {
+	if medium == nil {
+		return nil
+	}
+	return medium.Verify
+}
+
+// ShouldVerify reports whether an insertion verifies the server's certificate by default.
+func (medium *Medium) ShouldVerify(configured bool) bool {
+	if verify := medium.VerifySetting(); verify != nil {
+		return *verify
+	}
+	return configured
+}
+
+const MaxMessageLength = 512
+
+// AsAttached returns a copy for when the volume is in the VM's template.
+func (medium *Medium) AsAttached(hot bool, now time.Time) *Medium {
+	next := *medium
+	next.State, next.Hotpluggable, next.Ended, next.Message = MediaReady, hot, now.UTC(), ""
+	return &next
+}
+
+// AsFailed returns a copy for a failed import.
+func (medium *Medium) AsFailed(reason string, now time.Time) *Medium {
+	next := *medium
+	next.State, next.Message, next.Ended, next.Hotpluggable = MediaFailed, TruncateMessage(reason), now.UTC(), false
+	return &next
+}
+
+func TruncateMessage(reason string) string {
+	if len(reason) > MaxMessageLength {
+		return strings.ToValidUTF8(reason[:MaxMessageLength], "") + "…"
+	}
+	return reason
+}
+
+// AsEjected returns an empty medium that retains the task's outcome and the sequence number.
+func (medium *Medium) AsEjected(now time.Time) *Medium {
+	next := &Medium{Version: MediumVersion, VM: medium.VM, ID: medium.ID, Insertion: medium.Insertion, State: MediaEmpty, Verify: medium.Verify, Since: medium.Since, Ended: medium.Ended, Ejected: now.UTC(), Message: medium.Message}
+	next.LegacyPVC, next.Deferred = medium.LegacyPVC, medium.Deferred
+	if medium.State == MediaImporting {
+		next.Cancelled, next.Ended = true, now.UTC()
+	}
+	return next
+}
+
+// VolumeName returns the name of an insertion's DataVolume, PVC and Secret. It is unique even among concurrent
+// insertions, so none reuses another's volume or one that is being deleted.
+func VolumeName(vmUID string, device redfish.MediaID, medium *Medium) string {
+	sum := sha256.Sum256([]byte(vmUID + "/" + MediumLabel(device, medium.Insertion) + "/" + medium.ID))
+	return "kubevirt-redfish-" + strings.ToLower(base32.StdEncoding.EncodeToString(sum[:15]))
+}
+
+// VolumeNames matches the results of VolumeName.
+var VolumeNames = regexp.MustCompile(`^kubevirt-redfish-[a-z2-7]{24}$`)
+
+// MediumLabel returns the value of [markers.Medium].
+func MediumLabel(device redfish.MediaID, n int64) string {
+	return string(device) + "/" + strconv.FormatInt(n, 10)
+}
+
+func IsHTTPS(image string) bool {
+	scheme, _, _ := strings.Cut(image, ":")
+	return strings.EqualFold(scheme, "https")
+}
+
+const ImportFailedPrefix = "The import of the image failed: "

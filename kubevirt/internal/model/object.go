@@ -1,0 +1,169 @@
+package model
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Key identifies an object of a given kind.
+type Key struct{ Namespace, Name string }
+
+// Object is the cached form of an API object. It is immutable and holds only the fields that are read.
+type Object interface {
+	*VM | *VMI | *PVC | *Volume | *Event | *Pod
+	runtime.Object
+	Metadata() Meta
+}
+
+// Meta is the metadata of an [Object].
+type Meta struct {
+	Key
+	UID             string
+	ResourceVersion uint64 // Kubernetes documents it as an increasing number
+	Created         time.Time
+	Deleted         time.Time // zero without a deletionTimestamp
+}
+
+func (m *Meta) Metadata() Meta { return *m }
+
+// DeepCopyObject implements runtime.Object. Each kind overrides it to return itself, since objects are immutable.
+func (m *Meta) DeepCopyObject() runtime.Object { return nil }
+
+// GetObjectKind implements runtime.Object.
+func (m *Meta) GetObjectKind() schema.ObjectKind { return schema.EmptyObjectKind }
+
+// GetObjectMeta returns the fields that a reflector reads.
+func (m *Meta) GetObjectMeta() metav1.Object {
+	return &metav1.ObjectMeta{Name: m.Name, Namespace: m.Namespace, ResourceVersion: strconv.FormatUint(m.ResourceVersion, 10)}
+}
+
+// VM is a VirtualMachine.
+type VM struct {
+	Meta
+	Generation     int64
+	Labels         map[string]string
+	Annotations    Annotations
+	HasAnnotations bool
+	AwaitsNode     bool // a node that it could run on is under maintenance
+	DiskFirst      bool // see markers.BootDiskFirst
+	Protection     Protection
+	LegacyMarkers  LegacyMarkers
+
+	RunStrategy        RunStrategy // spec.runStrategy, or the equivalent of spec.running
+	UsesSpecRunning    bool        // spec.running is set instead of spec.runStrategy
+	StatusStrategy     RunStrategy // status.runStrategy, which virt-controller has last acted on
+	Instancetype       string      // "Kind/name", or empty
+	Preference         string
+	Revisions          string // names of the ControllerRevisions of instancetype and preference
+	Template           Hardware
+	PrintableStatus    string
+	HasVMI             bool // status.created
+	everStarted        bool
+	ObservedGeneration int64 // the generation from which the last VMI was created
+	Conditions         Conditions
+	Requests           []ChangeRequest
+	StartFailures      int
+	RetryAfter         time.Time
+}
+
+// VMI is a VirtualMachineInstance.
+type VMI struct {
+	Meta
+	Hardware     Hardware
+	Phase        string
+	Node         string
+	RunningSince time.Time
+	Conditions   Conditions
+	NICs         []NICStatus
+	Volumes      []VolumeStatus
+	Topology     Topology // currentCPUTopology; zero when not reported
+	Memory       int64    // guestCurrent in bytes; 0 when not reported
+	GuestOS      string
+}
+
+// PVC is a PersistentVolumeClaim.
+type PVC struct {
+	Meta
+	Bytes         int64
+	Bound         bool
+	ReadWriteMany bool
+	// StateOf names the VM whose persistent EFI variables and TPM state it holds, if any.
+	StateOf string
+	// Class is its storage class, and node the node for which it was provisioned, if any.
+	Class, Node string
+	// MediaVolume is set if the built-in importer writes to this PVC.
+	MediaVolume *Volume
+}
+
+// ChangeRequest is an item of a VM's status.stateChangeRequests.
+type ChangeRequest struct{ Action, UID string }
+
+// NICStatus is an item of a VMI's status.interfaces.
+type NICStatus struct {
+	Name, MAC string
+	Down      bool
+	Addresses []string
+}
+
+// VolumeStatus is an item of a VMI's status.VolumeStatus.
+type VolumeStatus struct {
+	Name  string
+	pvc   string // set for virtual media only
+	Bytes int64
+	// ready is true once a hotplugged volume is attached to the guest.
+	ready bool
+}
+
+func (r *VM) DeepCopyObject() runtime.Object  { return r }
+func (r *VMI) DeepCopyObject() runtime.Object { return r }
+func (r *PVC) DeepCopyObject() runtime.Object { return r }
+
+// RunStrategy is a VM's run strategy.
+type RunStrategy string
+
+const (
+	Always         RunStrategy = "Always"
+	RerunOnFailure RunStrategy = "RerunOnFailure"
+	Manual         RunStrategy = "Manual"
+	Once           RunStrategy = "Once"
+	Halted         RunStrategy = "Halted"
+	WaitAsReceiver RunStrategy = "WaitAsReceiver"
+)
+
+// Phases of a VirtualMachineInstance.
+const (
+	PhasePending   = "Pending"
+	PhaseRunning   = "Running"
+	PhaseSucceeded = "Succeeded"
+	PhaseFailed    = "Failed"
+)
+
+// IsFinal reports whether the VMI has finished.
+func (r *VMI) IsFinal() bool { return r.Phase == PhaseSucceeded || r.Phase == PhaseFailed }
+
+// compare orders keys by namespace, then name.
+func (k Key) Compare(other Key) int {
+	if c := strings.Compare(k.Namespace, other.Namespace); c != 0 {
+		return c
+	}
+	return strings.Compare(k.Name, other.Name)
+}
+
+// TaskID returns the Redfish ID of a task of the VM. It does not depend on the system ID convention.
+func (k Key) TaskID(id string) redfish.TaskID { return redfish.TaskID(k.EnhancedID() + "." + id) }
+
+// EnhancedID returns the system ID that is valid under every convention.
+func (k Key) EnhancedID() string { return k.Namespace + "." + k.Name }
+
+func SortedKeys(keys []Key) []Key {
+	slices.SortFunc(keys, Key.Compare)
+	return slices.Compact(keys)
+}

@@ -1,0 +1,2 @@
+// Package modeltest builds machines, media and volumes for tests.
+package modeltest

@@ -1,0 +1,143 @@
+package modeltest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// WithNameConflict gives the VM a disk of the user's with the name of the virtual CD.
+func WithNameConflict(m *model.Machine) *model.Machine {
+	m.VM.Template.Disks = append(m.VM.Template.Disks, model.Disk{Name: "kubevirt-redfish-cd"})
+	return m
+}
+
+// ImageURL is what the media of the tests hold.
+const ImageURL = "http://img.example.test/a.iso?token=s3cret"
+
+// Medium is a medium in a named state of the table, inserted for the fifth time a minute ago.
+func Medium(state string) *model.Medium {
+	medium := &model.Medium{Version: model.MediumVersion, ID: "task", Insertion: 5, Image: ImageURL, Size: 700 << 20, Since: Noon.Add(-time.Minute), State: model.MediaState(state)}
+	switch state {
+	case "none":
+		return nil
+	case "importing?":
+		medium.State, medium.Size = model.MediaImporting, 0
+	case "secret":
+		medium.State, medium.UserName = model.MediaImporting, "me"
+	case "ready-hot":
+		medium.State, medium.Hotpluggable = model.MediaReady, true
+	case "newer":
+		medium.State, medium.Version = model.MediaImporting, model.SharedMediumVersion+1
+	case "empty":
+		medium = medium.AsEjected(Noon)
+	case "failed":
+		medium = medium.AsFailed("no such image", Noon)
+	}
+	return medium
+}
+
+// Volume is the CD's DataVolume in a named state of the table; nil without.
+func Volume(state string) *model.Volume {
+	n := map[string]int64{"old": 4, "next": 6}[state]
+	if n == 0 {
+		n = 5
+	}
+	v := &model.Volume{
+		Meta:  model.Meta{Key: model.Key{Namespace: "cp1", Name: model.VolumeName("vm-1", redfish.MediaCd, &model.Medium{ID: "task", Insertion: n})}, UID: "dv-1", ResourceVersion: 20, Created: Noon.Add(-time.Minute)},
+		Owner: model.Key{Namespace: "cp1", Name: "node-0"}, OwnerUID: "vm-1", Device: redfish.MediaCd, Insertion: n, Phase: "ImportInProgress", Progress: "12.5%",
+	}
+	broken := func(restarts int, message string) {
+		v.Restarts, v.Running = restarts, &model.Condition{Kind: "Running", Status: "False", Reason: "Error", Message: message, Since: Noon.Add(-30 * time.Second)}
+	}
+	switch state {
+	case "-":
+		return nil
+	case "pending":
+		v.Phase = model.VolumePending
+	case "wait":
+		v.Phase = model.VolumeWaitsForConsumer
+	case "error":
+		broken(7, "Unable to connect to http data source: connection refused")
+	case "404":
+		broken(2, "Unable to connect to http data source: expected status code 200, got 404. Status: 404 Not Found")
+	case "failed":
+		v.Phase = model.VolumeFailed
+	case "deleted":
+		v.Deleted = Noon
+	case "done", "old":
+		v.Phase = model.VolumeSucceeded
+	case "claim", "filling", "filled", "evicted", "going", "hopeless", "held":
+		return ownVolumeIn(state, v)
+	}
+	return v
+}
+
+// ownVolumeIn makes of a volume the claim of our own importer.
+func ownVolumeIn(state string, v *model.Volume) *model.Volume {
+	v.Phase, v.Progress, v.BuiltIn = "", "", true
+	pod := &model.Pod{Meta: model.Meta{Key: v.Key, UID: "pod-1"}, PVCUID: v.UID, Phase: model.PhaseRunning}
+	switch state {
+	case "claim":
+		pod = nil
+	case "filled":
+		pod.Phase = model.PodSucceeded
+	case "evicted":
+		pod.Phase, pod.Problem = model.PodFailed, "Evicted: low on resource"
+	case "going":
+		pod.Deleted = Noon
+	case "hopeless":
+		pod.Problem, pod.Permanent = "The source has no such image: it answers 404.", true
+	case "held":
+		v.Deleted = Noon
+	}
+	return model.BuiltInImport{PVC: v, Pod: pod}.Volume()
+}
+
+// WithCD is a machine with something in its CD drive.
+func WithCD(m *model.Machine, medium *model.Medium, volumes ...*model.Volume) *model.Machine {
+	if medium != nil {
+		m.VM.Annotations.MediaCd, m.VM.HasAnnotations = medium.String(), true
+	}
+	m.Media = model.ParseMedia(m.VM).WithVolumes(volumes)
+	return m
+}
+
+// MachineFor is a machine of a column of the table.
+func MachineFor(column string) *model.Machine {
+	name, _, _ := strings.Cut(column, "-can")
+	m := Machine(model.Always, "running")
+	switch name {
+	case "off":
+		m = Machine(model.Halted, "ended")
+	case "on+tray":
+		m.VMI.Hardware.Drives = []model.Drive{{Device: redfish.MediaCd}}
+	}
+	return m
+}
+
+// SharedMedium is one whose volume is to be shared.
+func SharedMedium(state model.MediaState) *model.Medium {
+	medium := Medium(string(state))
+	medium.Version, medium.Fingerprint, medium.Shared = model.SharedMediumVersion, "f00", 1
+	return medium
+}
+
+// SharedVolumeOf is the volume of a medium, with users.
+func SharedVolumeOf(t *testing.T, medium *model.Medium, users ...model.VolumeUser) *model.Volume {
+	t.Helper()
+	all := model.Sharing{Version: model.SharingVersion, Users: users}
+	v := &model.Volume{Meta: model.Meta{Key: model.Key{Namespace: "cp1", Name: medium.SharedName()}, UID: "dv-1", ResourceVersion: 20, Created: Noon.Add(-time.Minute)}, Fingerprint: medium.Fingerprint, Phase: model.VolumeSucceeded}
+	v.Share = &model.Share{Sharing: all, Annotation: all.String()}
+	for _, u := range users {
+		name := "node-9"
+		if u.VM == "vm-1" {
+			name = "node-0"
+		}
+		v.Share.Owners = append(v.Share.Owners, model.VolumeOwner{Key: model.Key{Namespace: "cp1", Name: name}, UID: u.VM})
+	}
+	return v
+}

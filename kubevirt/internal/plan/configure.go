@@ -1,0 +1,156 @@
+package plan
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Configure returns the patch for a change of the boot or firmware settings. It is empty if nothing has to change.
+func Configure(m *model.Machine, change redfish.Change, caps model.Capabilities) (Patch, error) {
+	switch {
+	case !m.VM.Deleted.IsZero():
+		return Patch{}, Conflict("The VM is being deleted.")
+	case m.Boot.IsNewerFormat():
+		return Patch{}, Conflict("A newer version of the service manages the VM's boot settings.")
+	}
+	firmware, err := configureFirmware(m, change)
+	if err != nil {
+		return Patch{}, err
+	}
+	boot, err := configureBoot(m, change, caps)
+	if err != nil {
+		return Patch{}, err
+	}
+	if efi, _ := m.Firmware(); change.UEFI != nil && *change.UEFI != efi {
+		boot.Persistent, boot.Restart = efi && m.FirmwareSource().Present.Persistent, ""
+		if m.VMI == nil && boot.IsArmed() { // an existing VMI may already use the override
+			boot.AfterDisk = m.ShouldBootAfterDisk(boot, caps, *change.UEFI)
+		}
+	}
+	if change.Order != nil {
+		if boot, err = reorderDevices(m, boot, change.Order); err != nil {
+			return Patch{}, err
+		}
+	}
+	patch := Patch{Spec: firmware}
+	if AffectsBoot(change) { // even without a change: another writer may have reverted the template
+		devices := Template(m, boot, m.DesiredDrives(caps), caps)
+		patch.Spec, patch.annotations = append(patch.Spec, devices.Spec...), devices.annotations
+	}
+	return patch, nil
+}
+
+// AffectsBoot reports whether the change sets the override, the boot mode or the boot order.
+func AffectsBoot(change redfish.Change) bool {
+	return change.Enabled != nil || change.Target != nil || change.Next != nil || change.UEFI != nil || change.Order != nil
+}
+
+func Conflict(reason string) error {
+	return &redfish.Refusal{Kind: redfish.ErrConflict, Reason: reason}
+}
+
+func Invalid(reason string) error { return &redfish.Refusal{Kind: redfish.ErrInvalid, Reason: reason} }
+
+// configureBoot returns the new boot state. A repeated request does not set the override again, since a VMI may be
+// about to consume it.
+func configureBoot(m *model.Machine, change redfish.Change, caps model.Capabilities) (*model.BootState, error) {
+	old := m.Override()
+	next := *old
+	if change.Enabled != nil {
+		next.Enabled = *change.Enabled
+	}
+	if change.Target != nil {
+		next.Target = *change.Target
+		if !slices.Contains(m.BootTargets(), next.Target) {
+			return nil, Invalid("The VM has no boot device for the target " + string(next.Target) + ".")
+		}
+	}
+	if change.Next != nil {
+		next.Next = model.BootDeviceRef(*change.Next)
+	}
+	if next.Enabled == old.Enabled && next.Target == old.Target && (next.Next == old.Next || next.Target != redfish.BootNext) {
+		return &next, nil
+	}
+	if err := validateBootNext(m, &next); err != nil {
+		return nil, err
+	}
+	armed := next.WithoutOverride()
+	armed.Enabled, armed.Target, armed.Next = next.Enabled, next.Target, next.Next
+	if armed.IsArmed() && armed.Enabled == redfish.BootOnce {
+		armed.Since, armed.Generation = max(m.VM.ResourceVersion, m.LatestVMIVersion), m.VM.Generation
+		if m.VMI != nil {
+			armed.VMI = m.VMI.UID
+		}
+		efi, _ := m.Firmware()
+		armed.AfterDisk = m.ShouldBootAfterDisk(armed, caps, efi)
+	}
+	return armed, nil
+}
+
+// validateBootNext applies the rules of ComputerSystem.Boot.BootNext.
+func validateBootNext(m *model.Machine, b *model.BootState) error {
+	switch {
+	case !b.IsArmed() || b.Target != redfish.BootNext:
+		return nil
+	case b.Enabled != redfish.BootOnce:
+		return Invalid("UefiBootNext applies to one boot: set BootSourceOverrideEnabled to Once.")
+	case len(m.BootOrder().SelectedBy(b)) == 0:
+		return Invalid("UefiBootNext requires BootNext to be an entry of BootOrder.")
+	default:
+		return nil
+	}
+}
+
+// reorderDevices changes the persistent boot order.
+func reorderDevices(m *model.Machine, b *model.BootState, ids []string) (*model.BootState, error) {
+	current := m.BootOrder()
+	var desired model.BootDevices
+	for _, id := range ids {
+		i := slices.IndexFunc(current, func(d *model.BootDevice) bool { return d.Name == id && !slices.Contains(desired, d) })
+		if i < 0 {
+			return nil, Invalid("BootOrder entry " + id + " is not a boot option, or appears twice.")
+		}
+		desired = append(desired, current[i])
+	}
+	switch {
+	case len(desired) != len(current):
+		return nil, Invalid("BootOrder must list all boot options.")
+	case slices.Equal(desired, current):
+		return b, nil
+	}
+	next := *b.WithoutRestart()
+	next.Disks, next.NICs = maps.Clone(b.Disks), maps.Clone(b.NICs)
+	isUserDevice := func(d *model.BootDevice) bool { return !d.VirtualCD }
+	if position := slices.IndexFunc(desired, func(d *model.BootDevice) bool { return d.VirtualCD }); position >= 0 {
+		next.CDPosition = &position
+		if position == len(desired)-1 {
+			next.CDPosition = nil
+		}
+	}
+	reassignOrders(&next, current.Filter(isUserDevice), desired.Filter(isUserDevice))
+	return &next, nil
+}
+
+// reassignOrders gives the boot orders of the current sequence to the devices of the desired one.
+func reassignOrders(b *model.BootState, current, desired model.BootDevices) {
+	if slices.Equal(current, desired) {
+		return
+	}
+	numbers := current.IncreasingOrders()
+	for i, d := range desired {
+		r := model.OrderChange{Original: numbers[i], Applied: d.Order, Added: d.Implicit && d.Index >= 0}
+		switch {
+		case d.Kind == redfish.BootPxe && b.NICs == nil:
+			b.NICs = map[string]model.OrderChange{d.Name: r}
+		case d.Kind == redfish.BootPxe:
+			b.NICs[d.Name] = r
+		case b.Disks == nil:
+			b.Disks = map[string]model.OrderChange{d.Name: r}
+		default:
+			b.Disks[d.Name] = r
+		}
+	}
+}

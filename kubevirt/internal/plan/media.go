@@ -1,0 +1,284 @@
+package plan
+
+import (
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// MediaVerb is the kind of a [MediaStep].
+type MediaVerb string
+
+const (
+	MediaWait MediaVerb = "wait"
+	// MediaProbe asks the image server for the size, then continues as MediaCreate.
+	MediaProbe MediaVerb = "probe"
+	// MediaCreate creates the volume, which starts the import.
+	MediaCreate MediaVerb = "create"
+	// MediaJoin adds the VM to the users of a shared volume.
+	MediaJoin MediaVerb = "join"
+	// MediaStartImporter and MediaStopImporter create and delete the pod of the built-in importer.
+	MediaStartImporter MediaVerb = "start importer"
+	MediaStopImporter  MediaVerb = "stop importer"
+	// MediaAttach adds the volume to the VM's template.
+	MediaAttach MediaVerb = "attach"
+	// MediaMove imports the image again, because its volume is on a node where the VM cannot run.
+	MediaMove MediaVerb = "move"
+	// MediaSyncDrives corrects the drives in the template.
+	MediaSyncDrives MediaVerb = "sync drives"
+	// MediaFail marks an import as failed.
+	MediaFail MediaVerb = "fail"
+	// MediaDeleteLegacy deletes an unused PVC of the legacy implementation.
+	MediaDeleteLegacy MediaVerb = "delete legacy PVC"
+	// MediaRelease deletes an unused volume, or leaves a shared volume to its other users.
+	MediaRelease MediaVerb = "release"
+)
+
+// MediaStep is one step of reconciling a VM's virtual media.
+type MediaStep struct {
+	Verb   MediaVerb
+	Device redfish.MediaID
+	// Reason is for MediaFail.
+	Reason string
+	// Hotpluggable is for MediaAttach.
+	Hotpluggable bool
+	// Shared is for MediaCreate.
+	Shared bool
+	// Volume is for MediaRelease and MediaStopImporter.
+	Volume *model.Volume
+	// RequeueAt, unless zero, is when to reconcile again even without a change.
+	RequeueAt time.Time
+}
+
+// MediaInput is what a step depends on besides the machine.
+type MediaInput struct {
+	Now time.Time
+	// Timeout limits an import.
+	Timeout time.Duration
+	// AtImportLimit is true if the namespace has the maximum number of running imports.
+	AtImportLimit bool
+	// CheckURL returns why an image URL is not allowed, or "".
+	CheckURL   func(image string) string
+	Caps       model.Capabilities
+	ShareState func(name string) ShareState
+	// NodeOf returns the node to which a PVC may be local, or "".
+	NodeOf func(pvc string) string
+}
+
+const (
+	// StorageClassTimeout is how long CDI is given to find a usable storage class.
+	StorageClassTimeout = 30 * time.Second
+	// limitPollInterval is how often a queued import checks the namespace's import limit.
+	limitPollInterval = time.Second
+)
+
+// NextMediaStep returns the next step for a VM's virtual media. The table testdata/media.txt specifies it.
+//
+// Invalid drives come first, then unused volumes, then each device. After a failure, invalid drives come last so that
+// they do not block the rest.
+func NextMediaStep(m *model.Machine, in MediaInput) MediaStep {
+	next := MediaStep{Verb: MediaWait}
+	if m.VM == nil || !m.VM.Deleted.IsZero() || !m.HasMedia() {
+		return next
+	}
+	invalidDrive := HasInvalidDrive(m, in.Caps)
+	if invalidDrive && m.MediaFailure.Reason == "" {
+		return MediaStep{Verb: MediaSyncDrives}
+	}
+	for _, v := range m.MediaVolumes() {
+		orphan, requeueAt := isOrphaned(m, v, in.Now)
+		switch {
+		case orphan:
+			return MediaStep{Verb: MediaRelease, Device: v.Device, Volume: v}
+		case hasObsoletePod(m, v):
+			return MediaStep{Verb: MediaStopImporter, Device: v.Device, Volume: v}
+		}
+		next.RequeueAt = earliest(next.RequeueAt, requeueAt)
+	}
+	for _, device := range model.MediaDevices {
+		step := deviceStep(m, device, in)
+		if step.Verb != MediaWait {
+			step.Device = device
+			return step
+		}
+		next.RequeueAt = earliest(next.RequeueAt, step.RequeueAt)
+	}
+	if invalidDrive {
+		next.Verb = MediaSyncDrives
+	}
+	return next
+}
+
+func earliest(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}
+
+func deviceStep(m *model.Machine, device redfish.MediaID, in MediaInput) MediaStep {
+	medium, v := m.Medium(device), m.Volume(device)
+	switch {
+	case medium.IsNewerFormat():
+		return MediaStep{Verb: MediaWait}
+	case isLegacyPVCUnused(m, medium):
+		return MediaStep{Verb: MediaDeleteLegacy}
+	case medium.Is(model.MediaReady):
+		return readyStep(m, device, in)
+	case !medium.Is(model.MediaImporting):
+		return MediaStep{Verb: MediaWait}
+	}
+	if reason := in.CheckURL(medium.Image); reason != "" { // the annotation is untrusted, and the policy may have changed
+		return MediaStep{Verb: MediaFail, Reason: reason}
+	}
+	if v == nil {
+		return createStep(m, medium, in)
+	}
+	return volumeStep(m, device, v, in)
+}
+
+// volumeStep handles an import whose volume exists.
+func volumeStep(m *model.Machine, device redfish.MediaID, v *model.Volume, in MediaInput) MediaStep {
+	switch {
+	case !v.Deleted.IsZero():
+		return terminatingStep(v, in)
+	case v.Phase == model.VolumeSucceeded:
+		anyNode := (!m.IsActive() || m.IsStopping()) && in.NodeOf(v.Name) == ""
+		return attachStep(m, v, in, canHotplug(device, in.Caps) && (anyNode || m.HasTray(device)))
+	case v.WaitsForConsumer():
+		// A running VMI with a tray consumes the volume now. Otherwise the next start does.
+		return attachStep(m, v, in, canHotplug(device, in.Caps) && m.HasTray(device))
+	case v.BuiltIn && v.Pod == nil && in.Now.Before(v.Created.Add(in.Timeout)):
+		return MediaStep{Verb: MediaStartImporter}
+	default:
+		return timeoutStep(v, v.Created, in)
+	}
+}
+
+// terminatingStep waits until a deleted volume is gone, so that it can be recreated.
+func terminatingStep(v *model.Volume, in MediaInput) MediaStep {
+	deadline := v.Created.Add(in.Timeout)
+	if !in.Now.Before(deadline) {
+		return MediaStep{Verb: MediaFail, Reason: "The image's volume was deleted and is stuck terminating."}
+	}
+	return MediaStep{Verb: MediaWait, RequeueAt: deadline}
+}
+
+// minRetryPeriod is how long attaching is retried even after the timeout, for imports that completed while the service
+// was down.
+const minRetryPeriod = time.Minute
+
+// attachStep handles a volume that is ready to be added to the template.
+func attachStep(m *model.Machine, v *model.Volume, in MediaInput, hotpluggable bool) MediaStep {
+	reason, deadline := m.MediaFailure.Reason, v.Created.Add(in.Timeout)
+	if tried := m.MediaFailure.Since.Add(min(minRetryPeriod, in.Timeout)); tried.After(deadline) {
+		deadline = tried
+	}
+	blocker := m.AttachBlocker(v.Device)
+	if blocker != "" {
+		reason, deadline = blocker, v.Created.Add(in.Timeout)
+	}
+	switch {
+	case reason == "":
+		return MediaStep{Verb: MediaAttach, Hotpluggable: hotpluggable}
+	case !in.Now.Before(deadline):
+		return MediaStep{Verb: MediaFail, Reason: "The image could not be attached to the VM: " + reason}
+	case blocker != "":
+		return MediaStep{Verb: MediaWait, RequeueAt: deadline}
+	default:
+		return MediaStep{Verb: MediaAttach, Hotpluggable: hotpluggable, RequeueAt: deadline}
+	}
+}
+
+// createStep handles an import that has no volume yet.
+func createStep(m *model.Machine, medium *model.Medium, in MediaInput) MediaStep {
+	share := ShareClosed
+	if medium.Shared > 0 {
+		share = in.ShareState(medium.SharedName())
+	}
+	switch deadline := medium.Since.Add(in.Timeout); {
+	case !in.Now.Before(deadline) && m.MediaFailure.Reason != "":
+		return MediaStep{Verb: MediaFail, Reason: "The import could not start: " + m.MediaFailure.Reason}
+	case !in.Now.Before(deadline):
+		return MediaStep{Verb: MediaFail, Reason: "The import could not start within " + in.Timeout.String() + "."}
+	case medium.UserName != "": // the request created the volume, but the watch may be behind
+		return missingVolumeStep(medium, in)
+	case share == ShareOpen:
+		return MediaStep{Verb: MediaJoin, RequeueAt: in.Now.Add(sharePollInterval)}
+	case share == SharePending:
+		return MediaStep{Verb: MediaWait, RequeueAt: earliest(in.Now.Add(sharePollInterval), deadline)}
+	case in.AtImportLimit:
+		return MediaStep{Verb: MediaWait, RequeueAt: earliest(in.Now.Add(limitPollInterval), deadline)}
+	case medium.Size == 0:
+		return MediaStep{Verb: MediaProbe}
+	case share == ShareAbsent:
+		return MediaStep{Verb: MediaCreate, Shared: true, RequeueAt: in.Now.Add(sharePollInterval)}
+	default:
+		return MediaStep{Verb: MediaCreate}
+	}
+}
+
+// missingVolumeStep handles a volume that cannot be recreated, because only the request knew the password.
+func missingVolumeStep(medium *model.Medium, in MediaInput) MediaStep {
+	if deadline := medium.Since.Add(model.OrphanAge); in.Now.Before(deadline) {
+		return MediaStep{Verb: MediaWait, RequeueAt: deadline}
+	}
+	return MediaStep{Verb: MediaFail, Reason: "The image's volume was deleted together with its credentials. Insert the image again."}
+}
+
+// timeoutStep waits for a running import, and fails it on a permanent error or a timeout.
+func timeoutStep(v *model.Volume, started time.Time, in MediaInput) MediaStep {
+	reason, since := v.Problem(started, in.Now)
+	deadline := started.Add(in.Timeout)
+	if v.HasNoStorageClass() {
+		if since.IsZero() {
+			since = v.Created
+		}
+		deadline = earliest(deadline, since.Add(StorageClassTimeout))
+	}
+	switch {
+	case v.HasFailedPermanently():
+		return MediaStep{Verb: MediaFail, Reason: reason}
+	case in.Now.Before(deadline):
+		return MediaStep{Verb: MediaWait, RequeueAt: deadline}
+	case reason == "":
+		return MediaStep{Verb: MediaFail, Reason: "The import did not finish within " + in.Timeout.String() + "."}
+	default:
+		return MediaStep{Verb: MediaFail, Reason: "The import timed out after " + deadline.Sub(started).Round(time.Second).String() + ". " + reason}
+	}
+}
+
+// readyStep handles an attached volume. Its import may not start until the VM does.
+func readyStep(m *model.Machine, device redfish.MediaID, in MediaInput) MediaStep {
+	medium, v := m.Medium(device), m.Volume(device)
+	switch {
+	case v == nil, !v.Deleted.IsZero(), m.Boot.IsNewerFormat():
+		return MediaStep{Verb: MediaWait}
+	case v.Phase == model.VolumeSucceeded:
+		return unpinStep(m, device, v, in)
+	case v.WaitsForConsumer() && medium.Hotpluggable && !m.IsActive():
+		return MediaStep{Verb: MediaAttach} // its VMI is gone; the next one can wait for a plain volume
+	}
+	if started := m.ImportStart(device, v); !started.IsZero() {
+		return timeoutStep(v, started, in)
+	}
+	return MediaStep{Verb: MediaWait}
+}
+
+// UnreadableStep times out imports while the namespace's DataVolumes cannot be read.
+func UnreadableStep(m *model.Machine, now time.Time, timeout time.Duration) MediaStep {
+	next := MediaStep{Verb: MediaWait}
+	for _, device := range model.MediaDevices {
+		if medium := m.Medium(device); m.IsImportingInto(device) && !medium.IsNewerFormat() {
+			if next.RequeueAt = earliest(next.RequeueAt, medium.Since.Add(timeout)); !now.Before(next.RequeueAt) {
+				return MediaStep{Verb: MediaFail, Device: device, Reason: "The service cannot list and watch the DataVolumes of the namespace."}
+			}
+		}
+	}
+	return next
+}
+
+func canHotplug(device redfish.MediaID, caps model.Capabilities) bool {
+	return device == redfish.MediaCd && caps.EmptyTray
+}

@@ -1,0 +1,280 @@
+package plan
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Template returns the patch that brings a VM's virtual media drives, boot orders and rebootPolicy to the desired
+// state, and records the original values in the boot annotation. The patch is empty if the template is up to date or
+// the annotation has a newer format. The table testdata/template.txt specifies it.
+//
+// boot is the desired boot state, or nil for the current one. drives lists all desired drives. Empty trays and
+// hotplugging are used only if caps allows them.
+func Template(m *model.Machine, boot *model.BootState, drives []model.DesiredDrive, caps model.Capabilities) Patch {
+	if m.Boot.IsNewerFormat() {
+		return Patch{}
+	}
+	if boot == nil {
+		boot = m.Override()
+	}
+	p := templatePlanner{m: m, h: &m.VM.Template, boot: *boot, caps: caps}
+	p.drives = slices.DeleteFunc(slices.Clone(drives), func(d model.DesiredDrive) bool {
+		return d.Legacy || d.Volume == "" && (d.Device != redfish.MediaCd || !caps.EmptyTray)
+	})
+	p.devices = model.ListBootDevices(p.h, boot, p.desiredDrive(redfish.MediaCd) != nil)
+	if medium := m.Medium(redfish.MediaCd); p.h.HasLegacyCD(medium) && !slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Legacy }) {
+		p.obsoleteCD = p.h.LegacyCD
+		p.devices = slices.DeleteFunc(p.devices, func(d *model.BootDevice) bool { return d.Name == markers.EarlierDisk })
+	}
+	p.updateAfterDisk()
+	p.devices.AssignOrders(&p.boot)
+	p.planBootOrders()
+	p.planRebootPolicy()
+	p.planVolumes()
+	p.planDisks()
+	patch := Patch{Spec: slices.Concat(p.set, p.removed, p.added)}
+	patch.SetAnnotation(m, markers.Boot, p.boot.String())
+	return patch
+}
+
+// templatePlanner collects patch operations in an order that keeps list indexes valid: updates, then removals from last
+// to first, then appends.
+type templatePlanner struct {
+	m       *model.Machine
+	h       *model.Hardware
+	caps    model.Capabilities
+	drives  []model.DesiredDrive
+	devices model.BootDevices
+	// obsoleteCD is the legacy implementation's drive, if it is to be removed.
+	obsoleteCD *model.Drive
+	// boot becomes the new annotation.
+	boot                model.BootState
+	set, removed, added []Operation
+}
+
+const (
+	specPath    = "/spec/template/spec"
+	domainPath  = specPath + "/domain"
+	disksPath   = domainPath + "/devices/disks"
+	nicsPath    = domainPath + "/devices/interfaces"
+	PolicyPath  = domainPath + "/rebootPolicy"
+	volumesPath = specPath + "/volumes"
+)
+
+// desiredDrive returns nil if the device should have no drive.
+func (p *templatePlanner) desiredDrive(device redfish.MediaID) *model.DesiredDrive {
+	for i := range p.drives {
+		if p.drives[i].Device == device {
+			return &p.drives[i]
+		}
+	}
+	return nil
+}
+
+// currentDrive returns indexes of -1 if the device has no drive.
+func (p *templatePlanner) currentDrive(device redfish.MediaID) model.Drive {
+	for _, s := range p.h.Drives {
+		if s.Device == device {
+			return s
+		}
+	}
+	return model.Drive{Device: device, DiskIndex: -1, VolumeIndex: -1}
+}
+
+// updateAfterDisk applies what has changed about the disk since the override was armed.
+func (p *templatePlanner) updateAfterDisk() {
+	switch m, boot := p.m, &p.boot; {
+	case boot.IsArmed() && (m.VM.DiskFirst || boot.DiskFirst):
+		efi, _ := m.Firmware()
+		boot.AfterDisk, boot.DiskFirst = m.ShouldBootAfterDisk(boot, p.caps, efi), m.VM.DiskFirst
+	case boot.AfterDisk && m.IsDiskUsed() && !boot.IsAppliedTo(p.h) && (m.VMI == nil || !boot.IsAppliedTo(&m.VMI.Hardware)):
+		boot.AfterDisk = false // a guest has run without the target and may have written to the disk
+	}
+}
+
+// planBootOrders sets the boot orders of the listed devices and records the original ones.
+func (p *templatePlanner) planBootOrders() {
+	p.boot.Disks, p.boot.NICs = map[string]model.OrderChange{}, map[string]model.OrderChange{}
+	if p.desiredDrive(redfish.MediaCd) == nil {
+		p.boot.CDPosition = nil
+	}
+	explicit := p.mustListImplicitDisks()
+	for _, d := range p.devices {
+		path, changes := disksPath, p.boot.Disks
+		if d.Kind == redfish.BootPxe {
+			path, changes = nicsPath, p.boot.NICs
+		}
+		added := d.Implicit && explicit
+		if !d.VirtualCD && (d.DesiredOrder != d.UserOrder || added) {
+			changes[d.Name] = model.OrderChange{Original: d.UserOrder, Applied: d.DesiredOrder, Added: added}
+		}
+		if d.Index < 0 || d.Implicit && !explicit {
+			continue
+		}
+		p.setOrder(path+"/"+strconv.Itoa(d.Index)+"/bootOrder", d)
+	}
+}
+
+func (p *templatePlanner) setOrder(path string, d *model.BootDevice) {
+	switch {
+	case d.Order == d.DesiredOrder:
+	case d.DesiredOrder == 0:
+		p.set = append(p.set, Operation{Op: "remove", Path: path})
+	default:
+		p.set = append(p.set, Operation{Op: "add", Path: path, Value: d.DesiredOrder})
+	}
+}
+
+// mustListImplicitDisks reports whether implicit disks need entries: for a boot order, or to stay ahead of the virtual
+// media drives.
+func (p *templatePlanner) mustListImplicitDisks() bool {
+	return len(p.drives) > 0 || slices.ContainsFunc(p.devices, func(d *model.BootDevice) bool { return d.Implicit && d.DesiredOrder > 0 })
+}
+
+// planRebootPolicy sets or restores rebootPolicy. With Terminate, a guest reboot creates a VMI from the template of
+// that moment.
+func (p *templatePlanner) planRebootPolicy() {
+	current, original := p.h.RebootPolicy, p.h.RebootPolicy
+	if p.boot.OriginalPolicy != nil && current == model.RebootPolicyTerminate {
+		original = *p.boot.OriginalPolicy
+	}
+	p.boot.OriginalPolicy = nil
+	desired := original
+	if p.hasTargetDevice() && p.m.WantsTerminate(&p.boot, p.caps) {
+		desired = model.RebootPolicyTerminate
+		if desired != original {
+			p.boot.OriginalPolicy = &original
+		}
+	}
+	switch {
+	case current == desired:
+	case desired == "":
+		p.set = append(p.set, Operation{Op: "remove", Path: PolicyPath})
+	default:
+		p.set = append(p.set, Operation{Op: "add", Path: PolicyPath, Value: desired})
+	}
+}
+
+func (p *templatePlanner) hasTargetDevice() bool { return len(p.devices.SelectedBy(&p.boot)) > 0 }
+
+// planVolumes adds, replaces and removes the virtual media volumes.
+func (p *templatePlanner) planVolumes() {
+	l := listEdit{path: volumesPath, exists: p.h.Present.Volumes, size: int(p.h.Present.VolumeCount)}
+	if p.obsoleteCD != nil {
+		l.remove = append(l.remove, int(p.obsoleteCD.VolumeIndex))
+	}
+	for _, device := range model.MediaDevices {
+		d, s := p.desiredDrive(device), p.currentDrive(device)
+		if d == nil || d.Volume == "" {
+			if s.VolumeIndex >= 0 {
+				l.remove = append(l.remove, int(s.VolumeIndex))
+			}
+			continue
+		}
+		hot := d.Hotpluggable && p.caps.EmptyTray
+		volume := map[string]any{"name": model.DiskNames[device], "dataVolume": dataVolumeSource(d.Volume, hot)}
+		switch {
+		case s.VolumeIndex < 0:
+			l.add = append(l.add, volume)
+		case s.PVC != d.Volume || s.Hotpluggable != hot:
+			p.set = append(p.set, Operation{Op: "replace", Path: volumesPath + "/" + strconv.Itoa(int(s.VolumeIndex)), Value: volume})
+		}
+	}
+	p.editList(l)
+}
+
+func dataVolumeSource(name string, hotpluggable bool) map[string]any {
+	if hotpluggable {
+		return map[string]any{"name": name, "hotpluggable": true}
+	}
+	return map[string]any{"name": name}
+}
+
+// planDisks adds and removes the entries of implicit disks, then those of the virtual media drives.
+func (p *templatePlanner) planDisks() {
+	l := listEdit{path: disksPath, exists: p.h.Present.Disks, size: p.h.ListedDisks()}
+	if p.obsoleteCD != nil {
+		l.remove = append(l.remove, int(p.obsoleteCD.DiskIndex))
+	}
+	explicit := p.mustListImplicitDisks()
+	for _, d := range p.devices {
+		switch {
+		case d.VirtualCD || !d.Implicit || explicit == (d.Index >= 0):
+		case explicit:
+			l.add = append(l.add, withBootOrder(map[string]any{"name": d.Name}, d.DesiredOrder))
+		default:
+			l.remove = append(l.remove, d.Index)
+		}
+	}
+	for _, device := range model.MediaDevices {
+		d, s := p.desiredDrive(device), p.currentDrive(device)
+		switch {
+		case d == nil && s.DiskIndex >= 0:
+			l.remove = append(l.remove, int(s.DiskIndex))
+		case d != nil && s.DiskIndex < 0:
+			l.add = append(l.add, withBootOrder(p.diskEntry(device), p.desiredOrder(device)))
+		}
+	}
+	p.editList(l)
+}
+
+func withBootOrder(disk map[string]any, order int64) map[string]any {
+	if order > 0 {
+		disk["bootOrder"] = order
+	}
+	return disk
+}
+
+func (p *templatePlanner) desiredOrder(device redfish.MediaID) int64 {
+	for _, d := range p.devices {
+		if d.VirtualCD && d.Name == model.DiskNames[device] {
+			return d.DesiredOrder
+		}
+	}
+	return 0
+}
+
+// diskEntry always names the bus, because arm64 and s390x do not support KubeVirt's default for CD-ROMs.
+func (p *templatePlanner) diskEntry(device redfish.MediaID) map[string]any {
+	if device == redfish.MediaUSB {
+		return map[string]any{"name": model.DiskNames[device], "disk": map[string]any{"bus": "usb", "readonly": true}}
+	}
+	bus := "scsi"
+	if a := p.h.Architecture; a == "" || a == model.ArchitectureAMD64 {
+		bus = "sata"
+	}
+	return map[string]any{"name": model.DiskNames[device], "cdrom": map[string]any{"bus": bus}}
+}
+
+// listEdit holds the indexes to remove from a list in the template, and the items to append.
+type listEdit struct {
+	path   string
+	exists bool
+	size   int
+	remove []int
+	add    []any
+}
+
+// editList removes a list that becomes empty, and creates one that is missing.
+func (p *templatePlanner) editList(l listEdit) {
+	if l.exists && len(l.remove) == l.size && len(l.remove) > 0 {
+		p.removed = append(p.removed, Operation{Op: "remove", Path: l.path})
+		l.exists, l.remove = false, nil
+	}
+	slices.Sort(l.remove)
+	for _, i := range slices.Backward(l.remove) {
+		p.removed = append(p.removed, Operation{Op: "remove", Path: l.path + "/" + strconv.Itoa(i)})
+	}
+	if !l.exists && len(l.add) > 0 {
+		p.added = append(p.added, Operation{Op: "add", Path: l.path, Value: l.add})
+		return
+	}
+	for _, item := range l.add {
+		p.added = append(p.added, Operation{Op: "add", Path: l.path + "/-", Value: item})
+	}
+}

@@ -1,0 +1,104 @@
+package render
+
+import (
+	"slices"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// bootConditions warn where a guest's reboot differs from that of a physical server. They do not affect Health.
+func bootConditions(m *model.Machine) []redfish.Condition {
+	var list []redfish.Condition
+	for _, message := range append([]string{rebootWarning(m)}, lossWarnings(m)...) {
+		if message != "" {
+			list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
+		}
+	}
+	return list
+}
+
+func rebootWarning(m *model.Machine) string {
+	b, running := m.Override(), m.IsActive() && m.VMI.HasRun()
+	switch {
+	case running && (rebootsFromStaleDevice(m) || m.IsOverrideConsumed() && m.Boot.IsAppliedTo(&m.VMI.Hardware) && outlastsReboot(m, m.Boot)):
+		return "The guest was started with a one-time boot override. A reboot from inside the guest boots from " +
+			string(m.VMI.Hardware.BootSequence()[0].Source) + " again. To end the override, reset the system through Redfish, or power it off and on."
+	case running && !m.IsStopping() && m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate && !m.RunsAlways() && b.Restart == "":
+		return "A reboot from inside the guest will leave the VM off: the VMI has rebootPolicy Terminate and the run strategy is " + string(m.VM.RunStrategy) + "."
+	case outlastsReboot(m, b):
+		return "The boot override holds for the next start, including all reboots from inside the guest, because rebootPolicy cannot be used. " +
+			"If the disk is not bootable, annotate the VM with " + markers.BootDiskFirst + "=true."
+	default:
+		return ""
+	}
+}
+
+// outlastsReboot reports whether a one-time override will still be in effect after a guest's reboot.
+func outlastsReboot(m *model.Machine, b *model.BootState) bool {
+	return b.BootsInstallerOnce() && !b.AfterDisk && m.VM.Template.RebootPolicy != model.RebootPolicyTerminate && len(m.BootDevices().SelectedBy(b)) > 0
+}
+
+// lossWarnings name what an installer loses when its reboot replaces the VMI.
+func lossWarnings(m *model.Machine) []string {
+	h := &m.VM.Template
+	if b := m.Override(); !b.IsArmed() || b.TargetsDisk() {
+		if !m.IsActive() || m.VMI.Hardware.RebootPolicy == h.RebootPolicy {
+			return nil
+		}
+		h = &m.VMI.Hardware // it has consumed an override
+	}
+	if h.RebootPolicy != model.RebootPolicyTerminate {
+		return nil
+	}
+	var list []string
+	disks := m.BootDevices().ForTarget(redfish.BootHdd)
+	for _, d := range h.Disks {
+		if len(disks) > 0 && d.Name == disks[0].Name && slices.Contains([]string{"emptyDisk", "containerDisk", "ephemeral"}, d.VolumeKind) {
+			list = append(list, "The guest's reboot replaces the VMI, which discards an installation on disk "+d.Name+" ("+d.VolumeKind+"). Use a PVC.")
+		}
+	}
+	for _, n := range h.NICs {
+		if n.MAC == "" {
+			list = append(list, "The guest's reboot replaces the VMI, which may change the MAC address of interface "+n.Name+". Set its macAddress.")
+		}
+	}
+	return list
+}
+
+// rebootsFromStaleDevice reports whether a guest reboot uses another device than a new VMI would. Booting a disk
+// instead of a CD or the network needs no warning.
+func rebootsFromStaleDevice(m *model.Machine) bool {
+	current, next := m.VMI.Hardware.BootSequence(), m.VM.Template.BootSequence()
+	switch {
+	case len(current) == 0, m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate:
+		return false
+	case len(next) == 0, next[0].Source != current[0].Source:
+		return current[0].Source != redfish.BootHdd
+	default:
+		return next[0] != current[0] && !m.Override().IsArmed()
+	}
+}
+
+// Boot returns the override and the persistent boot order. It reads the template, so clients see their writes at
+// once.
+func Boot(m *model.Machine) redfish.Boot {
+	b := m.Override()
+	return redfish.Boot{Enabled: b.Enabled, Target: b.Target, Next: redfish.BootDevice(b.Next), Targets: m.BootTargets(), Devices: m.BootOrder().Options()}
+}
+
+func secureBootConditions(m *model.Machine) []redfish.Condition {
+	switch h, stored := m.FirmwareSource(), m.CurrentEFIStore(); {
+	case stored == nil, !h.Present.Persistent:
+		return nil
+	case stored.SecureBoot != h.SecureBoot:
+		return []redfish.Condition{newCondition(redfish.HealthWarning, "secureBoot in the VirtualMachine has no effect. "+m.SecureBootRemedy(), time.Time{})}
+	case stored.SecureBoot && stored.Assumed:
+		return []redfish.Condition{newCondition(redfish.HealthOK, "Secure Boot is assumed from the VMI's spec: the service did not see the first start, "+
+			"which fixed it in the persistent EFI variables. Verify it in the guest.", time.Time{})}
+	default:
+		return nil
+	}
+}

@@ -1,0 +1,171 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// PowerState returns the power state and status of a machine. The first case that applies decides.
+func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.Status) {
+	switch {
+	case !m.VM.Deleted.IsZero():
+		return offUnless(m.IsActive()), redfish.Status{State: redfish.StateDisabled, Health: redfish.HealthOK}
+	case m.PendingStart.IsWaiting():
+		return redfish.PowerPoweringOn, pendingStartStatus(m, now)
+	case m.IsStopping():
+		return redfish.PowerPoweringOff, enabledStatus(redfish.HealthOK)
+	case m.IsActive() && m.VMI.Phase == model.PhaseRunning:
+		return runningState(m)
+	case m.IsActive():
+		return redfish.PowerPoweringOn, startingStatus(m, now)
+	case m.WillStart(), m.IsRestartDue():
+		return redfish.PowerPoweringOn, retryingStatus(m, now)
+	case m.VMI == nil && m.PendingStart != nil && m.PendingStart.State == model.StartFailed:
+		return redfish.PowerOff, enabledStatus(redfish.HealthWarning, newCondition(redfish.HealthWarning, "The pending start failed: "+m.PendingStart.Message, m.PendingStart.Ended))
+	case m.VMI == nil && failedMedium(m) != nil:
+		failed := failedMedium(m)
+		return redfish.PowerOff, enabledStatus(redfish.HealthWarning, newCondition(redfish.HealthWarning, "The last import of an image failed: "+failed.Message, failed.Ended))
+	default:
+		return redfish.PowerOff, enabledStatus(redfish.HealthOK)
+	}
+}
+
+func pendingStartStatus(m *model.Machine, now time.Time) redfish.Status {
+	s := redfish.Status{State: redfish.StateStarting, Health: redfish.HealthOK}
+	if m.IsImporting() {
+		reason, stalled := waitReason(m, now)
+		if stalled {
+			s.Health = redfish.HealthWarning
+		}
+		s.Conditions = []redfish.Condition{newCondition(s.Health, reason, m.PendingStart.Since)}
+	}
+	return s
+}
+
+func offUnless(active bool) redfish.PowerState {
+	if active {
+		return redfish.PowerPoweringOff
+	}
+	return redfish.PowerOff
+}
+
+func enabledStatus(health redfish.Health, conditions ...redfish.Condition) redfish.Status {
+	return redfish.Status{State: redfish.StateEnabled, Health: health, Conditions: conditions}
+}
+
+func newCondition(severity redfish.Health, message string, since time.Time) redfish.Condition {
+	return redfish.Condition{Severity: severity, Message: message, Since: since}
+}
+
+func runningState(m *model.Machine) (redfish.PowerState, redfish.Status) {
+	ready := m.VMI.Conditions.Find("Ready")
+	notReady := ready != nil && ready.Status == "False"
+	switch paused := m.VMI.Conditions.Find("Paused"); {
+	case paused != nil && paused.Status == "True":
+		if paused.Reason == "PausedIOError" {
+			return redfish.PowerPaused, enabledStatus(redfish.HealthCritical, newCondition(redfish.HealthCritical, "The guest is paused because of an I/O error.", paused.Since))
+		}
+		return redfish.PowerPaused, enabledStatus(redfish.HealthOK)
+	case notReady && ready.Reason == "":
+		// Only the node controller sets a pod's Ready condition to False without a reason (kubernetes
+		// pkg/controller/util/node: MarkPodsNotReady).
+		unreachable := newCondition(redfish.HealthCritical, "Node "+m.VMI.Node+" is not reachable.", ready.Since)
+		return redfish.PowerOn, redfish.Status{State: redfish.StateUnavailableOffline, Health: redfish.HealthCritical, Conditions: []redfish.Condition{unreachable}}
+	case notReady && m.ReadyUID == m.VMI.UID:
+		return redfish.PowerOn, enabledStatus(redfish.HealthWarning, newCondition(redfish.HealthWarning, model.WithCause("The guest is no longer ready", ready.Message), ready.Since))
+	default:
+		return redfish.PowerOn, enabledStatus(redfish.HealthOK)
+	}
+}
+
+// startingStatus describes a VMI that is not Running yet.
+func startingStatus(m *model.Machine, now time.Time) redfish.Status {
+	s := redfish.Status{State: redfish.StateStarting, Health: redfish.HealthOK}
+	if since, reason := m.UnschedulableSince(); !since.IsZero() { // no suitable node, or a missing PVC
+		s.Health = redfish.HealthWarning
+		if now.Sub(since) >= model.CriticalAfter && !m.VM.AwaitsNode {
+			s.Health = redfish.HealthCritical
+		}
+		s.Conditions = []redfish.Condition{newCondition(s.Health, model.WithCause("The VM cannot be scheduled", reason), since)}
+		return s
+	}
+	if problem := startProblem(m, now); problem != "" {
+		s.Health = redfish.HealthWarning
+		s.Conditions = []redfish.Condition{newCondition(s.Health, problem, time.Time{})}
+	}
+	return s
+}
+
+// retryingStatus describes a VM for which KubeVirt has yet to create a VMI.
+func retryingStatus(m *model.Machine, now time.Time) redfish.Status {
+	s := redfish.Status{State: redfish.StateStarting, Health: redfish.HealthOK}
+	message := cmp.Or(importProblem(m, now), vmProblem(m.VM))
+	if n := m.VM.StartFailures; n > 0 {
+		message = "The start failed " + strconv.Itoa(n) + " times in a row"
+		if !m.VM.RetryAfter.IsZero() {
+			message += "; the next attempt is not before " + m.VM.RetryAfter.UTC().Format(time.RFC3339)
+		}
+		message += "."
+	}
+	if message != "" {
+		s.Health = redfish.HealthWarning
+		s.Conditions = []redfish.Condition{newCondition(s.Health, message, time.Time{})}
+	}
+	return s
+}
+
+// statusMessages explains the values of status.printableStatus that block a start.
+var statusMessages = map[string]string{
+	"CrashLoopBackOff":   "The VM crashes repeatedly during startup.",
+	"ErrorUnschedulable": "The VM cannot be scheduled.",
+	"ErrImagePull":       "A container image of the VM cannot be pulled.",
+	"ImagePullBackOff":   "A container image of the VM cannot be pulled.",
+	"ErrorPvcNotFound":   "A PersistentVolumeClaim of the VM does not exist.",
+	"DataVolumeError":    "A DataVolume of the VM has failed.",
+}
+
+// vmProblem returns what blocks the VM's start, or "".
+func vmProblem(vm *model.VM) string {
+	if failure := vm.Conditions.Find("Failure"); failure != nil && failure.Status == "True" {
+		return model.WithCause("KubeVirt cannot start the VM", failure.Message)
+	}
+	return statusMessages[vm.PrintableStatus]
+}
+
+// importProblem returns why an unfinished import into any device does not advance.
+func importProblem(m *model.Machine, now time.Time) string {
+	for _, device := range model.MediaDevices {
+		medium, v := m.Medium(device), m.Volume(device)
+		if medium.Is(model.MediaImporting) || medium.Is(model.MediaReady) && v != nil && v.Phase != model.VolumeSucceeded {
+			if reason, _ := m.DeviceProblem(device, now); reason != "" {
+				return reason
+			}
+		}
+	}
+	return ""
+}
+
+// startProblem returns why a VMI that is not Running yet does not advance.
+func startProblem(m *model.Machine, now time.Time) string {
+	if reason := cmp.Or(importProblem(m, now), vmProblem(m.VM)); reason != "" || !model.IsStalled(m.VMI.Created, now) && m.VM.StartFailures == 0 {
+		return reason
+	}
+	if c := cmp.Or(m.VMI.SyncError(), m.StartError); c != nil {
+		return startErrorMessage(c)
+	}
+	for _, s := range m.AwaitedDrives() {
+		if s.Hotpluggable && m.VMI.Node != "" && m.VMI.GuestPVC(s.Device) == "" {
+			return fmt.Sprintf("The start waits for volume %s to be attached on node %s.", s.PVC, m.VMI.Node)
+		}
+	}
+	return ""
+}
+
+func startErrorMessage(c *model.Condition) string {
+	return model.WithCause("KubeVirt cannot start the VMI", c.Message)
+}

@@ -1,0 +1,206 @@
+package render
+
+import (
+	"crypto/sha1" //nolint:gosec // version 5 UUIDs are defined with SHA-1
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Input is what a system's description depends on besides the machine.
+type Input struct {
+	ID  redfish.SystemID
+	Now time.Time
+	// UnreachableSince is the start of the current API server outage, or zero.
+	UnreachableSince time.Time
+	// ForceDenied is true if RBAC denies both ways to skip the grace period.
+	ForceDenied bool
+	// Unverified is the configured default for TLS verification of image servers.
+	Unverified bool
+	PVCSize    func(model.Key) int64
+}
+
+// System describes a machine as a Redfish system.
+func System(m *model.Machine, in Input) *redfish.System {
+	power, status := statusOf(m, in)
+	hw := m.Hardware()
+	unknown := hw == nil
+	if unknown {
+		hw = &m.VM.Template // good for disks and interfaces, but not for CPUs and memory
+	}
+	s := &redfish.System{
+		ID: in.ID, UUID: firmwareUUID(m, hw), SerialNumber: hw.Serial, AssetTag: hw.Asset, SKU: hw.SKU,
+		Manufacturer: "KubeVirt", Model: "None", Power: power, Status: status, Resets: model.ResetTypes,
+		Firmware:   firmwareOf(m, hw),
+		Boot:       Boot(m),
+		Interfaces: interfacesOf(m, hw), Disks: disksOf(m, hw, in),
+		KubeVirt: platformOf(m),
+	}
+	if s.SerialNumber == "" {
+		s.SerialNumber = s.UUID
+	}
+	if !unknown || m.IsActive() {
+		s.Processors, s.MemoryMiB = processorsOf(m, hw), memoryOf(m, hw)
+	}
+	if m.IsActive() {
+		s.LastReset = m.VMI.RunningSince
+	}
+	for _, device := range model.MediaDevices {
+		s.Media = append(s.Media, VirtualMedia(m, device, in.Unverified, in.Now))
+	}
+	s.Tasks = Tasks(m, in.Now)
+	for i := range s.Tasks {
+		s.Tasks[i].System = in.ID
+	}
+	return s
+}
+
+// statusOf adds conditions about the service and the boot settings to [PowerState].
+func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
+	power, status := PowerState(m, in.Now)
+	if !in.UnreachableSince.IsZero() {
+		status.Health = status.Health.Worst(redfish.HealthWarning)
+		status.Conditions = append(status.Conditions, newCondition(redfish.HealthWarning, "The Kubernetes API server is unreachable; this is the last known state.", in.UnreachableSince))
+	}
+	if m.IsStopping() && in.ForceDenied {
+		status.Conditions = append(status.Conditions, newCondition(redfish.HealthOK, "The guest gets its full grace period: the service has no RBAC permission to force a stop.", time.Time{}))
+	}
+	if c := m.StartError; c != nil && !m.IsActive() && !m.Stopped {
+		status.Conditions = append(status.Conditions, newCondition(redfish.HealthWarning, startErrorMessage(c), c.Since))
+	}
+	if failed := failedMedium(m); failed != nil && m.IsActive() {
+		status.Conditions = append(status.Conditions, newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
+	}
+	status.Conditions = append(status.Conditions, bootConditions(m)...)
+	status.Conditions = append(status.Conditions, secureBootConditions(m)...)
+	return power, status
+}
+
+// firmwareUUIDNamespace is used by KubeVirt before 1.6 to derive a default UUID
+// (pkg/virt-controller/watch/vm/firmware.go).
+var firmwareUUIDNamespace = uuid.MustParse("6a1a24a1-4061-4607-8bf4-a3963d0c5895")
+
+// firmwareUUID returns the guest's SMBIOS UUID.
+func firmwareUUID(m *model.Machine, hw *model.Hardware) string {
+	for _, id := range []string{hw.UUID, m.VM.Template.UUID} {
+		if id != "" {
+			return strings.ToLower(id)
+		}
+	}
+	return uuid.NewHash(sha1.New(), firmwareUUIDNamespace, []byte(m.Name), 5).String() //nolint:gosec // see the import
+}
+
+func firmwareOf(m *model.Machine, hw *model.Hardware) redfish.Firmware {
+	f := redfish.Firmware{Version: "SeaBIOS"}
+	f.UEFI, f.SecureBoot = m.Firmware()
+	if hw.EFI {
+		f.Version = "edk2"
+	}
+	f.SecureNow = m.IsActive() && m.SecureBootOf(&m.VMI.Hardware)
+	return f
+}
+
+// maxSockets is KVM's limit. It bounds memory use: a spec may ask for billions of sockets, and each is a resource.
+const maxSockets = 4096
+
+func processorsOf(m *model.Machine, hw *model.Hardware) redfish.Processors {
+	t := hw.Topology
+	if m.IsActive() && m.VMI.Topology.IsSet() {
+		t = m.VMI.Topology
+	}
+	architecture := hw.Architecture
+	if architecture == "" {
+		architecture = model.ArchitectureAMD64
+	}
+	cpuModel := hw.CPUModel
+	if cpuModel == "" {
+		cpuModel = "host-model" // KubeVirt's default
+	}
+	return redfish.Processors{
+		Sockets: min(int(t.Sockets), maxSockets), CoresPerSocket: int(t.Cores), ThreadsPerCore: int(t.Threads), Architecture: architecture, Model: cpuModel,
+	}
+}
+
+func memoryOf(m *model.Machine, hw *model.Hardware) int64 {
+	const mebi = 1 << 20
+	if m.IsActive() && m.VMI.Memory > 0 {
+		return m.VMI.Memory / mebi
+	}
+	return hw.Memory / mebi
+}
+
+func interfacesOf(m *model.Machine, hw *model.Hardware) []redfish.NetworkInterface {
+	list := make([]redfish.NetworkInterface, 0, len(hw.NICs))
+	for _, n := range hw.NICs {
+		nic := redfish.NetworkInterface{ID: n.Name, MAC: formatMAC(n.MAC), BootOrder: int(n.BootOrder)}
+		if m.IsActive() {
+			nic.Connected = m.VMI.Phase == model.PhaseRunning
+			for _, state := range m.VMI.NICs {
+				if state.Name == n.Name {
+					nic.Addresses, nic.Connected = state.Addresses, nic.Connected && !state.Down
+					if nic.MAC == "" {
+						nic.MAC = formatMAC(state.MAC)
+					}
+				}
+			}
+		}
+		list = append(list, nic)
+	}
+	return list
+}
+
+func formatMAC(mac string) string { return strings.ToUpper(strings.ReplaceAll(mac, "-", ":")) }
+
+func disksOf(m *model.Machine, hw *model.Hardware, in Input) []redfish.Disk {
+	list := make([]redfish.Disk, 0, len(hw.Disks))
+	for i := range hw.Disks {
+		d := &hw.Disks[i]
+		if d.CDROM {
+			continue
+		}
+		source := d.VolumeKind
+		if d.PVC != "" {
+			source += " " + d.PVC
+		}
+		list = append(list, redfish.Disk{
+			ID: d.Name, Bus: redfish.Bus(d.Bus), CapacityBytes: diskSize(m, d, in), SerialNumber: d.Serial, BootOrder: int(d.BootOrder), Source: source,
+		})
+	}
+	return list
+}
+
+// diskSize returns the size in bytes from the VMI's status, the PVC or the spec, in that order. It returns 0 if
+// unknown.
+func diskSize(m *model.Machine, d *model.Disk, in Input) int64 {
+	if m.IsActive() {
+		for _, v := range m.VMI.Volumes {
+			if v.Name == d.Name && v.Bytes > 0 {
+				return v.Bytes
+			}
+		}
+	}
+	if size := in.PVCSize(model.Key{Namespace: m.Namespace, Name: d.PVC}); d.PVC != "" && size > 0 {
+		return size
+	}
+	return d.Bytes
+}
+
+func platformOf(m *model.Machine) redfish.KubeVirt {
+	p := redfish.KubeVirt{
+		Namespace: m.Namespace, Name: m.Name, RunStrategy: string(m.VM.RunStrategy), PrintableStatus: m.VM.PrintableStatus,
+		RestartRequired: m.VM.Conditions.IsTrue("RestartRequired"), Instancetype: m.VM.Instancetype, Preference: m.VM.Preference,
+	}
+	for _, packed := range m.VM.Conditions {
+		c := packed.Unpack()
+		p.Conditions = append(p.Conditions, redfish.PlatformCondition{Type: c.Kind, Status: c.Status, Reason: c.Reason, Message: c.Message})
+	}
+	if m.VMI != nil {
+		p.Node, p.InstanceUID, p.Phase, p.GuestOS = m.VMI.Node, m.VMI.UID, m.VMI.Phase, m.VMI.GuestOS
+		p.GuestAgent = m.VMI.Conditions.IsTrue("AgentConnected")
+	}
+	return p
+}

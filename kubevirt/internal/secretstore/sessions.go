@@ -1,0 +1,156 @@
+package secretstore
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"k8s.io/client-go/kubernetes"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+)
+
+// SessionLag is how long a session change on one replica may take to reach the others.
+const SessionLag = time.Second
+
+// Names of Secrets in the service's namespace.
+const (
+	sessionSecret = "kubevirt-redfish-sessions" //nolint:gosec // a name, not a secret
+	accountSecret = "kubevirt-redfish-accounts" //nolint:gosec // a name, not a secret
+)
+
+// Sessions stores sessions in a Secret, so that they are valid on every replica and survive a restart. If RBAC denies
+// writing the Secret, each replica keeps its sessions in memory. It implements [auth.SessionStore].
+type Sessions struct {
+	secret *Secret
+	memory atomic.Pointer[auth.MemorySessions] // nil until a write is denied
+	notify func(auth.SessionState)
+	logger *slog.Logger
+}
+
+var _ auth.SessionStore = (*Sessions)(nil)
+
+func NewSessions(client kubernetes.Interface, namespace string, logger *slog.Logger) *Sessions {
+	return &Sessions{secret: NewSecret(client, namespace, sessionSecret, logger), logger: logger}
+}
+
+// Run watches the Secret until ctx ends.
+func (s *Sessions) Run(ctx context.Context) { s.secret.Run(ctx) }
+
+// OnChange implements [auth.SessionStore].
+func (s *Sessions) OnChange(notify func(auth.SessionState)) {
+	s.notify = notify
+	s.secret.OnChange(func(data map[string][]byte) {
+		if s.memory.Load() == nil {
+			notify(decodeSessions(data))
+		}
+	})
+}
+
+// Change implements [auth.SessionStore].
+func (s *Sessions) Change(ctx context.Context, edit func(*auth.SessionState)) error {
+	if memory := s.memory.Load(); memory != nil {
+		return memory.Change(ctx, edit)
+	}
+	err := s.secret.Update(ctx, func(data map[string][]byte) error {
+		state := decodeSessions(data)
+		edit(&state)
+		return encodeSessions(data, state)
+	})
+	if !errors.Is(err, errDenied) {
+		return err
+	}
+	s.logger.Warn("permission to write Secret denied; sessions are valid on this replica only", "err", err)
+	return s.fallBackToMemory(ctx, edit)
+}
+
+// fallBackToMemory switches to an empty in-memory store.
+func (s *Sessions) fallBackToMemory(ctx context.Context, edit func(*auth.SessionState)) error {
+	memory := &auth.MemorySessions{}
+	if s.memory.CompareAndSwap(nil, memory) {
+		memory.OnChange(s.notify)
+	}
+	return s.memory.Load().Change(ctx, edit)
+}
+
+// timeoutKey cannot collide with the other keys, which are hexadecimal session IDs.
+const timeoutKey = "timeout"
+
+// storedSession is a value in the Secret. Times are Unix seconds, and Proof is the concatenation of all proofs.
+type storedSession struct {
+	Version int           `json:"v"`
+	User    auth.UserName `json:"user"`
+	Owner   auth.Owner    `json:"owner"`
+	Token   []byte        `json:"token"`
+	Proof   []byte        `json:"proof"`
+	Created int64         `json:"created"`
+	Used    int64         `json:"used"`
+	From    string        `json:"from,omitempty"`
+}
+
+// formatVersion is the version of the stored values. Values of other versions are preserved.
+const formatVersion = 1
+
+func decodeSessions(data map[string][]byte) auth.SessionState {
+	state := auth.SessionState{Sessions: make(map[auth.SessionID]auth.Session, len(data))}
+	for key, value := range data {
+		if key == timeoutKey {
+			timeout, _ := time.ParseDuration(string(value)) // an invalid value is ignored
+			if timeout >= auth.MinSessionTimeout && timeout <= auth.MaxSessionTimeout {
+				state.Timeout = timeout
+			}
+			continue
+		}
+		if session, ok := decodeSession(auth.SessionID(key), value); ok {
+			state.Sessions[session.ID] = session
+		}
+	}
+	return state
+}
+
+func decodeSession(id auth.SessionID, value []byte) (auth.Session, bool) {
+	var r storedSession
+	s := auth.Session{ID: id}
+	if json.Unmarshal(value, &r) != nil || r.Version != formatVersion || len(r.Token) != len(s.Token) || len(r.Proof) == 0 || len(r.Proof)%len(auth.Proof{}) != 0 {
+		return s, false
+	}
+	s.User, s.Owner, s.Created, s.Used, s.From = r.User, r.Owner, time.Unix(r.Created, 0), time.Unix(r.Used, 0), r.From
+	copy(s.Token[:], r.Token)
+	for proof := range slices.Chunk(r.Proof, len(auth.Proof{})) {
+		s.Proofs = append(s.Proofs, auth.Proof(proof))
+	}
+	return s, true
+}
+
+// encodeSessions writes the state into data. It preserves entries that it cannot decode.
+func encodeSessions(data map[string][]byte, state auth.SessionState) error {
+	for key, value := range data {
+		if _, kept := state.Sessions[auth.SessionID(key)]; kept {
+			continue
+		}
+		if _, valid := decodeSession(auth.SessionID(key), value); valid {
+			delete(data, key)
+		}
+	}
+	for id, s := range state.Sessions {
+		var proof []byte
+		for i := range s.Proofs {
+			proof = append(proof, s.Proofs[i][:]...)
+		}
+		value, err := json.Marshal(storedSession{
+			Version: formatVersion, User: s.User, Owner: s.Owner, Token: s.Token[:], Proof: proof, Created: s.Created.Unix(), Used: s.Used.Unix(), From: s.From,
+		})
+		if err != nil {
+			return err
+		}
+		data[string(id)] = value
+	}
+	if state.Timeout != 0 {
+		data[timeoutKey] = []byte(state.Timeout.String())
+	}
+	return nil
+}

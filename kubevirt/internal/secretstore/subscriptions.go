@@ -1,0 +1,107 @@
+package secretstore
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"sync/atomic"
+
+	"k8s.io/client-go/kubernetes"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// subscriptionSecret holds the event subscriptions, including their HTTP headers.
+const subscriptionSecret = "kubevirt-redfish-subscriptions" //nolint:gosec // a name, not a secret
+
+// Subscriptions stores event subscriptions in a Secret, so that all replicas share them and they survive a restart. If
+// RBAC denies writing the Secret, each replica keeps its own in memory. It implements [redfish.SubscriptionStore].
+type Subscriptions struct {
+	secret *Secret
+	memory atomic.Pointer[redfish.MemorySubscriptions] // nil until a write is denied
+	notify func(map[redfish.SubscriptionID]redfish.Subscription)
+	logger *slog.Logger
+}
+
+var _ redfish.SubscriptionStore = (*Subscriptions)(nil)
+
+func NewSubscriptions(client kubernetes.Interface, namespace string, logger *slog.Logger) *Subscriptions {
+	return &Subscriptions{secret: NewSecret(client, namespace, subscriptionSecret, logger), logger: logger}
+}
+
+// Run watches the Secret until ctx ends.
+func (s *Subscriptions) Run(ctx context.Context) { s.secret.Run(ctx) }
+
+// OnChange implements [redfish.SubscriptionStore].
+func (s *Subscriptions) OnChange(notify func(map[redfish.SubscriptionID]redfish.Subscription)) {
+	s.notify = notify
+	s.secret.OnChange(func(data map[string][]byte) {
+		if s.memory.Load() == nil {
+			notify(decodeSubscriptions(data))
+		}
+	})
+}
+
+// Change implements [redfish.SubscriptionStore].
+func (s *Subscriptions) Change(ctx context.Context, edit func(map[redfish.SubscriptionID]redfish.Subscription) error) error {
+	if memory := s.memory.Load(); memory != nil {
+		return memory.Change(ctx, edit)
+	}
+	err := s.secret.Update(ctx, func(data map[string][]byte) error {
+		subscriptions := decodeSubscriptions(data)
+		if err := edit(subscriptions); err != nil {
+			return err
+		}
+		return encodeSubscriptions(data, subscriptions)
+	})
+	if !errors.Is(err, errDenied) {
+		return err
+	}
+	s.logger.Warn("permission to write Secret denied; event subscriptions exist on this replica only", "err", err)
+	memory := &redfish.MemorySubscriptions{}
+	if s.memory.CompareAndSwap(nil, memory) {
+		memory.OnChange(s.notify)
+	}
+	return s.memory.Load().Change(ctx, edit)
+}
+
+// storedSubscription is a value in the Secret. Its key is the subscription's ID.
+type storedSubscription struct {
+	Version int `json:"v"`
+	redfish.Subscription
+}
+
+func decodeSubscription(value []byte) (redfish.Subscription, bool) {
+	var r storedSubscription
+	return r.Subscription, json.Unmarshal(value, &r) == nil && r.Version == formatVersion
+}
+
+func decodeSubscriptions(data map[string][]byte) map[redfish.SubscriptionID]redfish.Subscription {
+	subscriptions := make(map[redfish.SubscriptionID]redfish.Subscription, len(data))
+	for id, value := range data {
+		if s, ok := decodeSubscription(value); ok {
+			s.ID = redfish.SubscriptionID(id)
+			subscriptions[s.ID] = s
+		}
+	}
+	return subscriptions
+}
+
+// encodeSubscriptions writes the subscriptions into data. It preserves entries that it cannot decode.
+func encodeSubscriptions(data map[string][]byte, subscriptions map[redfish.SubscriptionID]redfish.Subscription) error {
+	for id, value := range data {
+		_, kept := subscriptions[redfish.SubscriptionID(id)]
+		if _, valid := decodeSubscription(value); valid && !kept {
+			delete(data, id)
+		}
+	}
+	for id, s := range subscriptions {
+		value, err := json.Marshal(storedSubscription{formatVersion, s})
+		if err != nil {
+			return err
+		}
+		data[string(id)] = value
+	}
+	return nil
+}

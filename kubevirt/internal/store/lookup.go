@@ -1,0 +1,232 @@
+package store
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Convention selects the form of canonical system IDs.
+type Convention string
+
+const (
+	// Enhanced IDs are "<namespace>.<name>".
+	Enhanced Convention = "enhanced"
+	// Legacy IDs are the VM's name. A VM keeps its enhanced ID if an earlier chassis of the client has a VM of that
+	// name, or if the name is another VM's enhanced ID.
+	Legacy Convention = "legacy"
+)
+
+// Snapshot is a machine and the store's state at the time of a lookup.
+type Snapshot struct {
+	*model.Machine
+	Epoch            uint64
+	UnreachableSince time.Time
+	// SystemID is the canonical ID for the principal.
+	SystemID redfish.SystemID
+	// Synced is false while the VMI may be missing from the cache.
+	Synced bool
+}
+
+// VersionAt changes whenever the system's description may. The top byte of Object covers changes that time alone causes.
+func (s Snapshot) VersionAt(now time.Time) redfish.Version {
+	return redfish.Version{Object: s.Revision | s.DeadlinesPassed(now)<<56, Service: s.Epoch}
+}
+
+// find looks up a system ID in either form, the enhanced one first. Machine is nil if the system is absent or hidden
+// from the principal.
+func (s *Store) Find(principal auth.Principal, id string, convention Convention) Snapshot {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	f := Snapshot{Epoch: s.epoch, UnreachableSince: s.unreachable, SystemID: redfish.SystemID(id)}
+	if f.Machine = s.byEnhancedID(principal, id); f.Machine != nil && convention == Enhanced {
+		f.Synced = s.synced[f.Namespace]
+		return f
+	}
+	if f.Machine == nil {
+		f.Machine = s.byName(principal, id)
+	}
+	if f.Machine != nil {
+		f.SystemID, f.Synced = s.canonicalID(principal, f.Key, convention), s.synced[f.Namespace]
+	}
+	return f
+}
+
+func (s *Store) byEnhancedID(principal auth.Principal, id string) *model.Machine {
+	namespace, name, ok := strings.Cut(id, ".") // a namespace has no dots, a name may
+	if !ok {
+		return nil
+	}
+	m := s.machines[model.Key{Namespace: namespace, Name: name}]
+	if m == nil || !s.isVisible(principal, m) {
+		return nil
+	}
+	return m
+}
+
+// byName returns the named machine from the first of the principal's chassis that has one.
+func (s *Store) byName(principal auth.Principal, name string) *model.Machine {
+	for i := range s.exposure.Chassis() {
+		if m := s.inChassis(principal, i, name); m != nil {
+			return m
+		}
+	}
+	return nil
+}
+
+// inChassis returns the named machine of a chassis if it is visible. Declared VMs are not found by name, or a tenant
+// could take over the name of another tenant's VM.
+func (s *Store) inChassis(principal auth.Principal, i int, name string) *model.Machine {
+	chassis := &s.exposure.Chassis()[i]
+	k := model.Key{Namespace: chassis.Namespace, Name: name}
+	if _, member := s.members[i].set[k]; !member || chassis.Declared() {
+		return nil
+	}
+	if m := s.machines[k]; principal.Grants.Has(chassis.Name) || principal.Grants.HasMachine(m.Ref()) {
+		return m
+	}
+	return nil
+}
+
+// IsVisible reports whether the VM is exposed and granted to the principal, by chassis or individually.
+func (s *Store) isVisible(principal auth.Principal, m *model.Machine) bool {
+	for _, i := range m.Chassis {
+		if principal.Grants.Has(s.exposure.Chassis()[i].Name) {
+			return true
+		}
+	}
+	return len(m.Chassis) > 0 && principal.Grants.HasMachine(m.Ref())
+}
+
+// canonicalID requires the lock.
+func (s *Store) canonicalID(principal auth.Principal, k model.Key, convention Convention) redfish.SystemID {
+	if convention == Legacy {
+		if first := s.byName(principal, k.Name); first != nil && first.Key == k && s.byEnhancedID(principal, k.Name) == nil {
+			return redfish.SystemID(k.Name)
+		}
+	}
+	return redfish.SystemID(k.EnhancedID())
+}
+
+// resolve returns the canonical ID of the named VM in a chassis, or "" if it is absent or hidden.
+func (s *Store) Resolve(principal auth.Principal, chassis auth.ChassisName, name string, convention Convention) redfish.SystemID {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	for i, c := range s.exposure.Chassis() {
+		if c.Name == chassis && principal.Grants.Has(chassis) {
+			if m := s.inChassis(principal, i, name); m != nil {
+				return s.canonicalID(principal, m.Key, convention)
+			}
+		}
+	}
+	return ""
+}
+
+// FindAll returns the matching machines that the principal can see, by canonical ID.
+func (s *Store) FindAll(principal auth.Principal, convention Convention, match func(*model.Machine) bool) map[redfish.SystemID]*model.Machine {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	found := map[redfish.SystemID]*model.Machine{}
+	for k, m := range s.machines {
+		if match(m) && s.isVisible(principal, m) {
+			found[s.canonicalID(principal, k, convention)] = m
+		}
+	}
+	return found
+}
+
+// CurrentExposure returns the exposure, which is immutable.
+func (s *Store) CurrentExposure() *auth.Exposure {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.exposure
+}
+
+// IsSyncedFor reports whether all configured chassis that the principal can see are synced.
+func (s *Store) IsSyncedFor(principal auth.Principal) bool {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	for i := range s.relevantChassis(principal, auth.AllChassis) {
+		if c := &s.exposure.Chassis()[i]; !c.Declared() && !s.synced[c.Namespace] {
+			return false
+		}
+	}
+	return true
+}
+
+// GrantedChassis returns the principal's chassis in configured order.
+func (s *Store) GrantedChassis(principal auth.Principal) []*auth.Chassis {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	var chassis []*auth.Chassis
+	for i := range s.selectedChassis(principal, auth.AllChassis) {
+		if c := &s.exposure.Chassis()[i]; !c.Declared() {
+			chassis = append(chassis, c)
+		}
+	}
+	return chassis
+}
+
+// candidates returns the exposed VMs that an ID may refer to. It includes the VM of an enhanced ID even if that does
+// not exist, so that response times do not reveal whether it does.
+func (s *Store) Candidates(id string) []auth.MachineRef {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	var refs []auth.MachineRef
+	exposed := s.exposure.Namespaces()
+	if namespace, name, ok := strings.Cut(id, "."); ok && slices.Contains(exposed, namespace) && len(name) <= maxNameLength {
+		refs = append(refs, auth.MachineRef{Namespace: namespace, Name: name})
+		if m := s.machines[model.Key{Namespace: namespace, Name: name}]; m != nil && len(m.Chassis) > 0 {
+			refs[0] = m.Ref()
+		}
+	}
+	for _, namespace := range exposed {
+		if m := s.machines[model.Key{Namespace: namespace, Name: id}]; m != nil && len(m.Chassis) > 0 {
+			refs = append(refs, m.Ref())
+		}
+	}
+	return refs
+}
+
+// maxNameLength is the limit for Kubernetes object names.
+const maxNameLength = 253
+
+// ExposedByNamespace returns the sorted keys of all exposed VMs.
+func (s *Store) ExposedByNamespace() map[string][]model.Key {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	exposed := map[string][]model.Key{}
+	for i, c := range s.exposure.Chassis() {
+		exposed[c.Namespace] = append(exposed[c.Namespace], s.members[i].list()...)
+	}
+	for namespace, keys := range exposed {
+		slices.SortFunc(keys, model.Key.Compare)
+		exposed[namespace] = slices.Compact(keys)
+	}
+	return exposed
+}
+
+const (
+	// maxProbeTargetsPerNamespace keeps one tenant's invalid VMs from crowding out the others.
+	maxProbeTargetsPerNamespace = 2
+	maxProbeTargets             = 8
+)
+
+// ProbeTargets returns some VMs on which KubeVirt's capabilities can be detected.
+func (s *Store) ProbeTargets(exclude model.Key) []*model.Machine {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	var list []*model.Machine
+	perNamespace := map[string]int{}
+	for k, m := range s.machines {
+		if k != exclude && m.VM != nil && m.VM.Deleted.IsZero() && perNamespace[k.Namespace] < maxProbeTargetsPerNamespace && len(list) < maxProbeTargets {
+			perNamespace[k.Namespace]++
+			list = append(list, m)
+		}
+	}
+	return list
+}

@@ -1,0 +1,95 @@
+package store
+
+import (
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+)
+
+// PVCSize returns the size in bytes, or 0 if it is unknown.
+func (s *Store) PVCSize(k model.Key) int64 {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.pvcs[k].Bytes
+}
+
+func (s *Store) IsPVCBound(k model.Key) bool {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.pvcs[k].bound
+}
+
+// PVCState is what is cached of every PVC.
+type PVCState struct {
+	Bytes                int64
+	bound                bool
+	ReadWriteMany        bool
+	stateOf, class, node string
+}
+
+// SetPVC stores a PVC, or deletes it for nil.
+func (s *Store) SetPVC(k model.Key, pvc *model.PVC) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var state PVCState
+	var volume *model.Volume
+	if pvc != nil {
+		state, volume = PVCState{pvc.Bytes, pvc.Bound, pvc.ReadWriteMany, pvc.StateOf, pvc.Class, pvc.Node}, pvc.MediaVolume
+	}
+	s.trackStatePVC(k, pvc)
+	s.updateBuiltIn(k, func(o *model.BuiltInImport) {
+		if volume == nil || o.PVC == nil || o.PVC.UID != volume.UID || volume.ResourceVersion >= o.PVC.ResourceVersion {
+			o.PVC = volume // otherwise a write's response arrived before the watch
+		}
+	})
+	if s.pvcs[k] == state {
+		return
+	}
+	if state.Bytes != s.pvcs[k].Bytes {
+		s.epoch++
+	}
+	if s.pvcs[k] = state; state == (PVCState{}) {
+		delete(s.pvcs, k)
+	}
+}
+
+func (s *Store) PVCKeys(namespace string) []model.Key {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return keysIn(s.pvcs, namespace, nil)
+}
+
+// trackStatePVC links a persistent-state PVC to its VM; pvc is nil after its deletion. The caller holds the lock.
+func (s *Store) trackStatePVC(k model.Key, pvc *model.PVC) {
+	vm := model.Key{Namespace: k.Namespace, Name: s.pvcs[k].stateOf}
+	switch known := s.statePVCs[vm]; {
+	case pvc != nil && pvc.StateOf != "" && pvc.Deleted.IsZero():
+		vm.Name = pvc.StateOf
+		s.statePVCs[vm] = &pvc.Meta
+	case known != nil && known.Key == k:
+		delete(s.statePVCs, vm)
+	default:
+		return
+	}
+	s.update(vm, func(*model.Machine) {})
+}
+
+// SharedDiskClass returns the storage class of the VM's first PVC if all its PVCs are ReadWriteMany, else "".
+func (s *Store) SharedDiskClass(m *model.Machine) (class string) {
+	for _, name := range slices.Backward(m.VM.Template.UserPVCs()) {
+		_, pvc := s.Volume(model.Key{Namespace: m.Namespace, Name: name})
+		if !pvc.ReadWriteMany {
+			return ""
+		}
+		class = pvc.class
+	}
+	return class
+}
+
+// NodeOf returns the node for which a ReadWriteOnce PVC was provisioned, or "". Its volume may be local to that node.
+func (s *Store) NodeOf(k model.Key) string {
+	if _, pvc := s.Volume(k); !pvc.ReadWriteMany {
+		return pvc.node
+	}
+	return ""
+}

@@ -1,0 +1,140 @@
+package store
+
+import (
+	"sync"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+)
+
+// Store caches the current machine for each VM. Machines are immutable, so the lock guards only the maps.
+type Store struct {
+	mu        sync.RWMutex
+	machines  map[model.Key]*model.Machine
+	pvcs      map[model.Key]PVCState
+	statePVCs map[model.Key]*model.Meta // by VM
+	volumes   volumeIndex
+	exposure  *auth.Exposure
+	members   []members       // by chassis index
+	synced    map[string]bool // namespaces whose VMs and VMIs have been listed
+	waiters   map[model.Key][]chan struct{}
+	revision  uint64
+	// epoch counts changes that affect many machines: of the exposure, PVC sizes and the API server's reachability.
+	epoch uint64
+	// exposureVersion invalidates cached listings when the exposure changes.
+	exposureVersion uint64
+	// unreachable is the start of the current API server outage, or zero.
+	unreachable time.Time
+	// OnChange is called under the lock for each changed machine. It must not block or call the store.
+	OnChange func(k model.Key, m *model.Machine)
+	Now      func() time.Time
+	// transitions is nil without a subscriber.
+	transitions chan<- Transition
+}
+
+func New(exposure *auth.Exposure) *Store {
+	s := &Store{
+		machines: map[model.Key]*model.Machine{}, pvcs: map[model.Key]PVCState{}, volumes: newVolumeIndex(), synced: map[string]bool{}, waiters: map[model.Key][]chan struct{}{},
+		statePVCs: map[model.Key]*model.Meta{}, OnChange: func(model.Key, *model.Machine) {}, Now: time.Now,
+	}
+	s.Expose(exposure)
+	return s
+}
+
+// get returns the current machine, or nil.
+func (s *Store) Get(k model.Key) *model.Machine {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.machines[k]
+}
+
+// update replaces the machine with a changed copy. The caller holds the lock.
+func (s *Store) update(k model.Key, change func(*model.Machine)) {
+	old := s.machines[k]
+	next := model.Machine{Key: k}
+	if old != nil {
+		next = *old
+	}
+	change(&next)
+	next.Media, next.StatePVC = next.Media.WithVolumes(s.volumes.byOwner[k]), s.statePVCs[k]
+	s.revision++
+	next.Revision = s.revision
+	next.TrackHistory()
+	if next.VM == nil && next.VMI == nil {
+		delete(s.machines, k)
+	} else {
+		s.machines[k] = &next
+	}
+	s.assignChassis(&next, old)
+	next.ApplyLegacyState(old, s.Now)
+	s.wakeWaiters(k)
+	s.OnChange(k, &next)
+	s.publishTransition(old, &next)
+}
+
+// SetSynced records whether the VMs and VMIs of a namespace have been listed.
+func (s *Store) SetSynced(namespace string, synced bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.synced[namespace] == synced {
+		return
+	}
+	s.synced[namespace] = synced
+	for i, c := range s.exposure.Chassis() {
+		if c.Declared() && c.Namespace == namespace {
+			s.members[i].version++ // see listed
+		}
+	}
+}
+
+// IsSynced reports whether a namespace has been listed. Until then, a missing VMI does not mean that a VM is off.
+func (s *Store) IsSynced(namespace string) bool {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.synced[namespace]
+}
+
+func (s *Store) SyncedNamespaces() []string {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	var list []string
+	for namespace, synced := range s.synced {
+		if synced {
+			list = append(list, namespace)
+		}
+	}
+	return list
+}
+
+// UnreachableSince returns the start of the current API server outage, or zero.
+func (s *Store) UnreachableSince() time.Time {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.unreachable
+}
+
+// SetUnreachable records the start of an outage, or its end for the zero time.
+func (s *Store) SetUnreachable(since time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.unreachable = since
+	s.epoch++
+}
+
+// keys returns the matching machines of a namespace.
+func (s *Store) Keys(namespace string, match func(*model.Machine) bool) []model.Key {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return keysIn(s.machines, namespace, match)
+}
+
+// keysIn returns the keys of a namespace whose values match. A nil match accepts all.
+func keysIn[V any](objects map[model.Key]V, namespace string, match func(V) bool) (keys []model.Key) {
+	for k, v := range objects {
+		if k.Namespace == namespace && (match == nil || match(v)) {
+			keys = append(keys, k)
+		}
+	}
+	return keys
+}

@@ -1,0 +1,200 @@
+package kubevirt
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"k8s.io/client-go/util/workqueue"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// reconciler does the background work for VMs: imports, pending starts, restoring templates and adoption. Its state is
+// stored on the objects, so any replica can continue after a crash.
+type reconciler struct {
+	backend *Backend
+	queue   workqueue.TypedRateLimitingInterface[model.Key]
+	// probeQueue holds VMs whose image URL must be probed, which can be slow.
+	probeQueue workqueue.TypedRateLimitingInterface[model.Key]
+}
+
+const (
+	minRetryDelay = 200 * time.Millisecond
+	maxRetryDelay = 30 * time.Second
+)
+
+const reconcileTimeout = 30 * time.Second
+
+func newReconciler(b *Backend) *reconciler {
+	queue := func() workqueue.TypedRateLimitingInterface[model.Key] {
+		return workqueue.NewTypedRateLimitingQueue(workqueue.NewTypedItemExponentialFailureRateLimiter[model.Key](minRetryDelay, maxRetryDelay))
+	}
+	return &reconciler{backend: b, queue: queue(), probeQueue: queue()}
+}
+
+// clusterKey queues periodic cluster-wide work. A key without a name queues work for a namespace.
+var clusterKey = model.Key{}
+
+func (r *reconciler) onMachineChange(k model.Key, m *model.Machine) {
+	if m.HasVM() && needsReconcile(m) {
+		r.queue.Add(k)
+	}
+}
+
+func needsReconcile(m *model.Machine) bool {
+	return m.PendingStart.IsWaiting() || m.HasBootOrMedia() || m.NeedsExpansion() || m.HasStaleStrategy() || !m.LegacySince.IsZero() || m.StatePVC != nil || m.DesiredUnused() != 0
+}
+
+// enqueueNamespace queues the VMs of a namespace that has synced.
+func (r *reconciler) enqueueNamespace(namespace string) {
+	for _, k := range r.backend.store.Keys(namespace, func(m *model.Machine) bool { return m.VM != nil }) {
+		r.onMachineChange(k, r.backend.store.Get(k))
+	}
+	r.queue.Add(model.Key{Namespace: namespace})
+}
+
+func (r *reconciler) enqueueAll() {
+	for _, namespace := range r.backend.store.SyncedNamespaces() {
+		r.enqueueNamespace(namespace)
+	}
+}
+
+const (
+	// reconcileWorkers keeps one slow response from blocking all VMs.
+	reconcileWorkers = 4
+	// probeWorkers is large because probes are cheap but can take 30 seconds.
+	probeWorkers = 32
+)
+
+// run processes the queues until ctx ends.
+func (r *reconciler) run(ctx context.Context) {
+	stop := context.AfterFunc(ctx, func() { r.queue.ShutDown(); r.probeQueue.ShutDown() })
+	defer stop()
+	r.queue.AddAfter(clusterKey, apply.CapabilitiesTTL)
+	var wg sync.WaitGroup
+	for range reconcileWorkers {
+		wg.Go(func() { processQueue(ctx, r.queue, r.reconcile) })
+	}
+	for range probeWorkers {
+		wg.Go(func() { processQueue(ctx, r.probeQueue, r.probeImage) })
+	}
+	wg.Wait()
+}
+
+func processQueue(ctx context.Context, queue workqueue.TypedRateLimitingInterface[model.Key], handle func(context.Context, model.Key)) {
+	for {
+		k, shutDown := queue.Get()
+		if shutDown {
+			return
+		}
+		handle(ctx, k)
+		queue.Done(k)
+	}
+}
+
+func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
+	ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
+	defer cancel()
+	switch {
+	case k == clusterKey:
+		r.backend.client.RefreshCapabilities(ctx)
+		r.backend.media.DeleteOrphanedImporters(ctx)
+		r.queue.AddAfter(clusterKey, apply.CapabilitiesTTL)
+		return
+	case k.Name == "":
+		r.prefetchCapabilities(ctx, k)
+		return
+	}
+	m := r.backend.store.Get(k)
+	if !m.HasVM() || !r.backend.store.IsSynced(k.Namespace) {
+		r.queue.Forget(k) // enqueueNamespace adds it again after the sync
+		return
+	}
+	b := r.backend
+	var err error
+	if m.LegacySince.IsZero() {
+		err = errors.Join(r.reconcileMedia(ctx, m), b.abortStuckStart(ctx, m), b.reconcilePendingStart(ctx, m), b.dropStaleStrategy(ctx, m), b.reconcileOverride(ctx, m),
+			b.reconcileRestart(ctx, m), b.recordDiskUse(ctx, m), b.recordEFIStore(ctx, m), b.expandSpec(ctx, m))
+	} else {
+		err = errors.Join(r.adoptWhenIdle(ctx, m), b.expandSpec(ctx, m))
+	}
+	if err != nil {
+		r.requeue(r.queue, k, err)
+		return
+	}
+	r.queue.Forget(k)
+}
+
+// requeue retries with backoff. That includes conflicts, because not every conflict is followed by a watch event.
+func (r *reconciler) requeue(queue workqueue.TypedRateLimitingInterface[model.Key], k model.Key, err error) {
+	if !kubeapi.IsConflict(err) {
+		r.backend.Logger.Warn("failed to reconcile VirtualMachine; retrying", "namespace", k.Namespace, "system", k.EnhancedID(), "err", err)
+	}
+	queue.AddRateLimited(k)
+}
+
+// prefetchCapabilities runs the detection before a request needs it. If it fails, that request reports the error.
+func (r *reconciler) prefetchCapabilities(ctx context.Context, k model.Key) {
+	for _, vmKey := range r.backend.store.Keys(k.Namespace, func(m *model.Machine) bool { return m.VM != nil && m.VM.Deleted.IsZero() }) {
+		if m := r.backend.store.Get(vmKey); m.HasVM() {
+			if _, err := r.backend.client.Capabilities(ctx, m); err != nil {
+				r.backend.Logger.Debug("KubeVirt capabilities are not known yet", "namespace", k.Namespace, "err", err)
+			}
+			return
+		}
+	}
+}
+
+// reconcileMedia takes one step. The resulting change queues the VM again.
+func (r *reconciler) reconcileMedia(ctx context.Context, m *model.Machine) error {
+	step, err := r.backend.media.NextStep(ctx, m)
+	if err != nil {
+		return err
+	}
+	if !step.RequeueAt.IsZero() {
+		r.queue.AddAfter(m.Key, step.RequeueAt.Sub(r.backend.Now()))
+	}
+	switch {
+	case step.Verb != plan.MediaWait && r.isBackingOff(media.WriteOf(step, m)):
+		return nil
+	case step.Verb == plan.MediaProbe:
+		r.probeQueue.Add(m.Key)
+	}
+	return r.backend.media.Execute(ctx, m, step)
+}
+
+// isBackingOff reports whether a reverted write must wait, and if so queues the VM for later.
+func (r *reconciler) isBackingOff(write apply.Write) bool {
+	delay := r.backend.client.Backoff.Delay(write)
+	if delay > 0 {
+		r.queue.AddAfter(write.Key, delay)
+	}
+	return delay > 0
+}
+
+func (r *reconciler) probeImage(ctx context.Context, k model.Key) {
+	m := r.backend.store.Get(k)
+	if !m.HasVM() {
+		return
+	}
+	step, err := r.backend.media.NextStep(ctx, m)
+	if err != nil || step.Verb != plan.MediaProbe {
+		r.queue.Add(k)
+		return
+	}
+	if err := r.backend.media.ProbeAndImport(ctx, m, step.Device); err != nil {
+		r.requeue(r.probeQueue, k, err)
+		return
+	}
+	r.probeQueue.Forget(k)
+	r.queue.Add(k) // the other device may have work too
+}
+
+var _ redfish.Backend = (*Backend)(nil)

@@ -1,0 +1,160 @@
+package kubevirt
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Reset implements [redfish.Machine].
+func (s *system) Reset(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, error) {
+	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
+		return "", err
+	}
+	m, err := s.backend.adoptNow(ctx, s.Machine, true)
+	if err != nil {
+		return "", err
+	}
+	done, err := s.backend.checkResetProtection(s.Key, resetType)
+	if err != nil {
+		return "", err
+	}
+	task, err := s.backend.performReset(ctx, m, resetType)
+	done(err)
+	return task, err
+}
+
+// performReset plans and executes a reset, and plans again after a conflict or a denial that has a fallback.
+func (b *Backend) performReset(ctx context.Context, initial *model.Machine, resetType redfish.ResetType) (redfish.TaskID, error) {
+	m, id := initial, b.NewID()
+	var lastErr error
+	for range apply.MaxAttempts {
+		var err error
+		if m, err = b.catchUp(ctx, m, resetType); err != nil {
+			return "", err
+		}
+		if !m.IsVM(initial.VM.UID) {
+			return "", redfish.ErrNotFound
+		}
+		if isRestartType(resetType) && hasRestarted(initial, m) {
+			return "", nil
+		}
+		p := plan.Reset(m, resetType, plan.ResetInput{
+			Allowed: b.client.PowerPermissions(m.Namespace), Now: b.Now(), TaskID: id, TemplatePatch: b.templatePatch(ctx, m),
+		})
+		if p.Rejection != "" {
+			return "", &redfish.Refusal{Kind: redfish.ErrConflict, Reason: p.Rejection}
+		}
+		if len(p.Calls) == 0 && b.isAPIUnreachable() {
+			return "", &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: kubeapi.ReadFailedReason}
+		}
+		retry, err := b.client.ExecuteCalls(ctx, m, p.Calls)
+		if err == nil {
+			return b.awaitPlan(ctx, m, p), nil
+		}
+		if !retry {
+			return "", err
+		}
+		if lastErr = err; errors.Is(err, redfish.ErrForbidden) {
+			m = b.store.Get(m.Key) // the fallback needs no change of the VM
+		} else {
+			m = b.client.AwaitChange(ctx, m)
+		}
+	}
+	return "", lastErr
+}
+
+func (b *Backend) isAPIUnreachable() bool { return !b.store.UnreachableSince().IsZero() }
+
+// catchUp returns the machine after the imminent changes that the reset depends on.
+func (b *Backend) catchUp(ctx context.Context, m *model.Machine, resetType redfish.ResetType) (*model.Machine, error) {
+	m, err := b.client.RefreshIfStale(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	if m.HasVM() && m.VMLagsVMI() {
+		m = b.client.AwaitChange(ctx, m)
+	}
+	if m.HasVM() && m.IsOverrideConsumed() {
+		m = b.consumeOverride(ctx, m)
+	}
+	if m.HasVM() && isRestartType(resetType) && awaitsOverride(m) {
+		m = b.awaitNextVMI(ctx, m)
+	}
+	return m, nil
+}
+
+func isRestartType(resetType redfish.ResetType) bool {
+	return resetType == redfish.ResetGracefulRestart || resetType == redfish.ResetForceRestart || resetType == redfish.ResetPowerCycle
+}
+
+// hasRestarted reports whether a new VMI with the current boot order has appeared since the request began, from a
+// pending start or from KubeVirt.
+func hasRestarted(before, current *model.Machine) bool {
+	switch {
+	case !current.IsActive() || current.IsStopping():
+		return false
+	case before.IsActive():
+		return current.VMI.UID != before.VMI.UID
+	default:
+		return awaitsOverride(before) && slices.Equal(current.VMI.Hardware.BootSequence(), current.VM.Template.BootSequence())
+	}
+}
+
+// awaitsOverride reports whether the VM is between two VMIs. The next may have been created before the override was
+// written and not be cached yet.
+func awaitsOverride(m *model.Machine) bool {
+	return !m.IsActive() && m.WillStart() && m.Override().IsArmed()
+}
+
+// awaitNextVMI waits briefly for the next VMI. One that has not appeared by then will use the current template.
+func (b *Backend) awaitNextVMI(ctx context.Context, m *model.Machine) *model.Machine {
+	ctx, cancel := context.WithTimeout(ctx, b.ShowTimeout)
+	defer cancel()
+	b.store.Await(ctx, m.Key, func(current *model.Machine) bool {
+		return !current.HasVM() || current.IsActive() || !current.WillStart()
+	})
+	return b.store.Get(m.Key)
+}
+
+// awaitPlan waits for a limited time until the cache reflects the plan, and returns the task of a pending start.
+func (b *Backend) awaitPlan(ctx context.Context, m *model.Machine, p plan.Plan) redfish.TaskID {
+	if len(p.Calls) > 0 && p.IsVisible != nil {
+		started := b.Now()
+		b.awaitEffect(ctx, m, func(m *model.Machine) bool { return !m.HasVM() || p.IsVisible(m) })
+		b.metrics.watchLag.Observe(b.Now().Sub(started).Seconds())
+	}
+	if !p.Pending {
+		return ""
+	}
+	if current := b.store.Get(m.Key); current != nil && current.PendingStart != nil {
+		return current.TaskID(current.PendingStart.ID)
+	}
+	return ""
+}
+
+// awaitEffect waits until the machine meets the condition. If the watches are slow, it reads the VM live. If that fails
+// too, the next reset repeats the live read.
+func (b *Backend) awaitEffect(ctx context.Context, m *model.Machine, condition func(*model.Machine) bool) {
+	ctx, cancel := context.WithTimeout(ctx, b.ShowTimeout)
+	defer cancel()
+	watchCtx, cancel := context.WithTimeout(ctx, liveReadAfter)
+	defer cancel()
+	if b.store.Await(watchCtx, m.Key, condition) {
+		return
+	}
+	b.store.MarkStale(m.Key)
+	if b.client.ReadLive(ctx, m) == nil {
+		b.store.Await(ctx, m.Key, condition)
+	}
+}
+
+// liveReadAfter is how long a request waits for the watches before it reads the VM live.
+const liveReadAfter = time.Second
