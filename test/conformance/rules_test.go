@@ -210,7 +210,7 @@ var faults = map[string]fault{
 	},
 	"HEAD with a body": {
 		override(http.MethodHead, systemURI, asMethod(http.MethodGet)),
-		systemURI, "head", "with a body",
+		systemURI, "head", "returned a body",
 	},
 	"HEAD rejected": {
 		override(http.MethodHead, systemURI, asMethod(http.MethodPut)),
