@@ -113,7 +113,7 @@ func (i *Identities) reviewError(permission kubeapi.Permission, err error) error
 	if kubeapi.IsRBACDenied(err) {
 		i.permissions.RecordDenied(permission, "")
 	}
-	return &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The Kubernetes API server could not verify the client's identity or permissions.", Err: err}
+	return kubeapi.Unavailable("The Kubernetes API server could not verify the client's identity or permissions.", err)
 }
 
 // authorize returns a cached or new decision. Concurrent equal requests share one review.
@@ -159,7 +159,8 @@ func (i *Identities) reviewAccess(ctx context.Context, identity *auth.Identity, 
 		Spec: authorizationv1.SubjectAccessReviewSpec{
 			User: string(identity.User), UID: identity.UID, Groups: identity.Groups, Extra: extra,
 			ResourceAttributes: &authorizationv1.ResourceAttributes{
-				Verb: request.verb, Group: request.group, Version: "v1", Resource: request.resource, Subresource: request.subresource, Namespace: request.namespace, Name: request.name,
+				Verb: request.verb, Group: request.group, Version: "v1", Resource: request.resource,
+				Subresource: request.subresource, Namespace: request.namespace, Name: request.name,
 			},
 		},
 	}, metav1.CreateOptions{})

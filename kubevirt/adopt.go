@@ -18,7 +18,7 @@ import (
 // machine. A reset replaces a legacy pending start.
 func (b *Backend) adoptNow(ctx context.Context, m *model.Machine, reset bool) (*model.Machine, error) {
 	uid := m.VM.UID
-	var lastErr error = &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "The VM's legacy labels and annotations keep changing. Check that the legacy implementation is stopped."}
+	lastErr := plan.Conflict("The VM's legacy labels and annotations keep changing. Check that the legacy implementation is stopped.")
 	for range apply.MaxAttempts {
 		switch {
 		case !m.IsVM(uid):

@@ -56,7 +56,7 @@ func (b *Backend) planChange(ctx context.Context, m *model.Machine, change redfi
 	return plan.Configure(m, change, caps)
 }
 
-// TemplatePatch reapplies what another writer, such as a GitOps tool, has reverted. It is applied only before a start,
+// templatePatch reapplies what another writer, such as a GitOps tool, has reverted. It is applied only before a start,
 // to avoid fighting that writer.
 func (b *Backend) templatePatch(ctx context.Context, m *model.Machine) plan.Patch {
 	if !m.HasBootOrMedia() {

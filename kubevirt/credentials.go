@@ -58,7 +58,8 @@ func NewCredentials(client kubernetes.Interface, namespace string, logger *slog.
 		now = time.Now
 	}
 	c := &Credentials{
-		client: client, logger: logger, now: now, lookup: func(model.Key) *model.Machine { return nil }, recordDenied: func(kubeapi.Permission, string) {}, wake: make(chan struct{}, 1),
+		client: client, logger: logger, now: now, lookup: func(model.Key) *model.Machine { return nil },
+		recordDenied: func(kubeapi.Permission, string) {}, wake: make(chan struct{}, 1),
 		generated: map[model.Key]map[string]auth.MachineCredential{}, tracked: map[model.Key]credentialRef{},
 		secrets: map[model.Key]*credentialSecret{}, notify: func([]auth.MachineCredential) {}, declare: func(map[auth.MachineRef]bool) {},
 	}
@@ -144,7 +145,9 @@ func (c *Credentials) setGenerated(data map[string][]byte) {
 		if generated[k] == nil {
 			generated[k] = map[string]auth.MachineCredential{}
 		}
-		generated[k][uid] = auth.MachineCredential{Machine: auth.MachineRef{Namespace: r.Namespace, Name: r.Name, UID: uid}, User: auth.UserName(r.Username), Password: password}
+		generated[k][uid] = auth.MachineCredential{
+			Machine: auth.MachineRef{Namespace: r.Namespace, Name: r.Name, UID: uid}, User: auth.UserName(r.Username), Password: password,
+		}
 		declared[generated[k][uid].Machine] = true
 	}
 	c.declare(declared)
@@ -231,7 +234,7 @@ func (c *Credentials) publishLocked() {
 		if credential, ok := generated[k][m.uid]; ok {
 			all = append(all, credential)
 		}
-		if s := c.secrets[model.Key{Namespace: k.Namespace, Name: m.secret}]; s != nil && s.login != (login{}) {
+		if s := c.secrets[k.Sibling(m.secret)]; s != nil && s.login != (login{}) {
 			all = append(all, auth.MachineCredential{
 				Machine: auth.MachineRef{Namespace: k.Namespace, Name: k.Name, UID: m.uid}, User: s.login.user, Password: s.login.password, Fresh: s,
 			})
@@ -247,7 +250,7 @@ func (c *Credentials) syncSecrets(tracked map[model.Key]credentialRef) {
 		if m.uid == "" || m.secret == "" {
 			continue
 		}
-		secretKey := model.Key{Namespace: k.Namespace, Name: m.secret}
+		secretKey := k.Sibling(m.secret)
 		referenced[secretKey] = true
 		if c.secrets[secretKey] == nil {
 			c.secrets[secretKey] = &credentialSecret{Key: secretKey, owner: c}
@@ -262,7 +265,7 @@ func (c *Credentials) Suspect(machine string) {
 	var referenced []model.Key
 	for k, m := range c.tracked {
 		if m.secret != "" && (k.Name == machine || k.EnhancedID() == machine) {
-			referenced = append(referenced, model.Key{Namespace: k.Namespace, Name: m.secret})
+			referenced = append(referenced, k.Sibling(m.secret))
 		}
 	}
 	c.trackMu.Unlock()

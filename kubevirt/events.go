@@ -114,7 +114,8 @@ func bootChanged(t store.Transition) bool {
 	old, current := render.Boot(t.Before), render.Boot(t.After)
 	oldEFI, oldSecure := t.Before.Firmware()
 	efi, secure := t.After.Firmware()
-	return old.Enabled != current.Enabled || old.Target != current.Target || old.Next != current.Next || oldEFI != efi || oldSecure != secure || !slices.Equal(old.Devices, current.Devices)
+	return old.Enabled != current.Enabled || old.Target != current.Target || old.Next != current.Next ||
+		oldEFI != efi || oldSecure != secure || !slices.Equal(old.Devices, current.Devices)
 }
 
 // changedTasks returns the tasks that have started or finished.

@@ -41,7 +41,7 @@ func (b *Backend) applyExposure() {
 	b.informer.SetNamespaces(all.Namespaces())
 }
 
-// IsSyncedFor reports whether a system that the principal does not find is really absent. It waits for declared VMs
+// isSyncedFor reports whether a system that the principal does not find is really absent. It waits for declared VMs
 // only at startup.
 func (b *Backend) isSyncedFor(principal auth.Principal) bool {
 	seesDeclared := b.Credentials != nil && principal.Grants.All()

@@ -49,7 +49,8 @@ func (r *reconciler) onMachineChange(k model.Key, m *model.Machine) {
 }
 
 func needsReconcile(m *model.Machine) bool {
-	return m.PendingStart.IsWaiting() || m.HasBootOrMedia() || m.NeedsExpansion() || m.HasStaleStrategy() || !m.LegacySince.IsZero() || m.StatePVC != nil || m.DesiredUnused() != 0
+	return m.PendingStart.IsWaiting() || m.HasBootOrMedia() || m.NeedsExpansion() || m.HasStaleStrategy() ||
+		!m.LegacySince.IsZero() || m.StatePVC != nil || m.DesiredUnused() != 0
 }
 
 // enqueueNamespace queues the VMs of a namespace that has synced.
@@ -120,8 +121,17 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 	b := r.backend
 	var err error
 	if m.LegacySince.IsZero() {
-		err = errors.Join(r.reconcileMedia(ctx, m), b.abortStuckStart(ctx, m), b.reconcilePendingStart(ctx, m), b.dropStaleStrategy(ctx, m), b.reconcileOverride(ctx, m),
-			b.reconcileRestart(ctx, m), b.recordDiskUse(ctx, m), b.recordEFIStore(ctx, m), b.expandSpec(ctx, m))
+		err = errors.Join(
+			r.reconcileMedia(ctx, m),
+			b.abortStuckStart(ctx, m),
+			b.reconcilePendingStart(ctx, m),
+			b.dropStaleStrategy(ctx, m),
+			b.reconcileOverride(ctx, m),
+			b.reconcileRestart(ctx, m),
+			b.recordDiskUse(ctx, m),
+			b.recordEFIStore(ctx, m),
+			b.expandSpec(ctx, m),
+		)
 	} else {
 		err = errors.Join(r.adoptWhenIdle(ctx, m), b.expandSpec(ctx, m))
 	}

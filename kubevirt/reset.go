@@ -50,10 +50,10 @@ func (b *Backend) performReset(ctx context.Context, initial *model.Machine, rese
 			Allowed: b.client.PowerPermissions(m.Namespace), Now: b.Now(), TaskID: id, TemplatePatch: b.templatePatch(ctx, m),
 		})
 		if p.Rejection != "" {
-			return "", &redfish.Refusal{Kind: redfish.ErrConflict, Reason: p.Rejection}
+			return "", plan.Conflict(p.Rejection)
 		}
 		if len(p.Calls) == 0 && b.isAPIUnreachable() {
-			return "", &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: kubeapi.ReadFailedReason}
+			return "", kubeapi.Unavailable(kubeapi.ReadFailedReason, nil)
 		}
 		retry, err := b.client.ExecuteCalls(ctx, m, p.Calls)
 		if err == nil {

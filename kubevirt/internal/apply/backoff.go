@@ -44,7 +44,7 @@ func NewBackoff(now func() time.Time, logger *slog.Logger) *Backoff {
 	return &Backoff{delays, logger}
 }
 
-// delay returns 0 if the write may be made now, and otherwise a time after which it may.
+// Delay returns 0 if the write may be made now, and otherwise a time after which it may.
 func (b *Backoff) Delay(w Write) time.Duration {
 	if !b.delays.IsInBackOffSinceUpdate(w.id(), b.delays.Clock.Now()) {
 		return 0
@@ -52,7 +52,7 @@ func (b *Backoff) Delay(w Write) time.Duration {
 	return b.delays.Get(w.id())
 }
 
-// record doubles the delay before the next equal write.
+// Record doubles the delay before the next equal write.
 func (b *Backoff) Record(w Write) {
 	b.delays.GC()
 	b.delays.Next(w.id(), b.delays.Clock.Now())

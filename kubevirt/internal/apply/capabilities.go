@@ -38,7 +38,7 @@ const (
 	probeTimeout = 5 * time.Second
 )
 
-// capabilities returns the cached capabilities, or detects them with three dry runs on m or another VM. If detection
+// Capabilities returns the cached capabilities, or detects them with three dry runs on m or another VM. If detection
 // fails, the previous result remains valid.
 func (c *Client) Capabilities(ctx context.Context, m *model.Machine) (model.Capabilities, error) {
 	cache, started := &c.detected, c.Now()

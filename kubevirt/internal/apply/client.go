@@ -29,7 +29,7 @@ type Client struct {
 	detected capabilityCache
 }
 
-// retry runs attempt on m, and on newer versions of the same VM for as long as it asks for a retry.
+// Retry runs attempt on m, and on newer versions of the same VM for as long as it asks for a retry.
 func (c *Client) Retry(ctx context.Context, m *model.Machine, attempt func(*model.Machine) (retry bool, err error)) (err error) {
 	uid := m.VM.UID
 	for range MaxAttempts {

@@ -26,7 +26,7 @@ func (c *Client) LogStartFailure(m *model.Machine, reason string) {
 	c.Logger.Warn("pending start failed", "system", m.EnhancedID(), "namespace", m.Namespace, "reset", m.PendingStart.Reset, "reason", reason)
 }
 
-// do executes a call that was planned for m. Patches test the state that they were planned for, so a concurrent change
+// Do executes a call that was planned for m. Patches test the state that they were planned for, so a concurrent change
 // causes a conflict.
 func (c *Client) Do(ctx context.Context, m *model.Machine, call plan.Call) error {
 	vms := c.Virt.KubevirtV1().VirtualMachines(m.Namespace)
@@ -62,7 +62,7 @@ func gracePeriod(call plan.Call) *int64 {
 	return new(int64)
 }
 
-// DeleteLauncher deletes the VMI's pod with a grace period of one second. It never force-deletes, which could run the
+// deleteLauncher deletes the VMI's pod with a grace period of one second. It never force-deletes, which could run the
 // VM twice if its node is unreachable.
 func (c *Client) deleteLauncher(ctx context.Context, m *model.Machine) error {
 	pods := c.Kube.CoreV1().Pods(m.Namespace)
@@ -113,23 +113,23 @@ func (c *Client) ClassifyError(m *model.Machine, call plan.Call, err error) (ret
 		if fallback {
 			c.Permissions.RecordDenied(permission, m.Namespace)
 		}
-		return fallback, &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: kubeapi.DeniedReason(err), Err: err}
+		return fallback, kubeapi.Denied(err)
 	case isAlreadyDone(call, err.Error()):
 		return false, nil
 	case kubeapi.IsConflict(err):
 		if call.Verb == plan.Stop {
 			c.Store.MarkStale(m.Key) // a VM that is not running may be about to start
 		}
-		return true, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "KubeVirt rejected the request in the VM's current state: " + kubeapi.StatusMessage(err), Err: err}
+		return true, kubeapi.Rejected("KubeVirt rejected the request in the VM's current state", err)
 	case apierrors.IsNotFound(err) && (call.Verb == plan.Pause || call.Verb == plan.Unpause):
 		return true, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "The VM is not running.", Err: err}
 	case apierrors.IsNotFound(err):
 		return false, redfish.ErrNotFound
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		return c.CorrectCapabilities(err), &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "KubeVirt rejected the request: " + kubeapi.StatusMessage(err), Err: err}
+		return c.CorrectCapabilities(err), kubeapi.Rejected("KubeVirt rejected the request", err)
 	default:
 		c.Store.MarkStale(m.Key) // the call may have been applied
-		return false, &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: kubeapi.WriteFailureReason(err, "The Kubernetes API server did not perform the action."), Err: err}
+		return false, kubeapi.Unavailable(kubeapi.WriteFailureReason(err, "The Kubernetes API server did not perform the action."), err)
 	}
 }
 
@@ -149,4 +149,6 @@ func isAlreadyDone(call plan.Call, message string) bool {
 }
 
 // optionalPermissions holds the permissions for which plans have a fallback.
-var optionalPermissions = map[plan.Verb]kubeapi.Permission{plan.Start: kubeapi.StartVMs, plan.Stop: kubeapi.StopVMs, plan.Restart: kubeapi.RestartVMs, plan.DeleteLauncher: kubeapi.DeletePods}
+var optionalPermissions = map[plan.Verb]kubeapi.Permission{
+	plan.Start: kubeapi.StartVMs, plan.Stop: kubeapi.StopVMs, plan.Restart: kubeapi.RestartVMs, plan.DeleteLauncher: kubeapi.DeletePods,
+}

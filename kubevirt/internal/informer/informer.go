@@ -55,7 +55,7 @@ type namespaceWatch struct {
 	synced  map[string]bool // by path: true if listed, false if denied
 }
 
-// IsSynced reports whether the namespace can be served. Without permission to list VMIs it cannot, because running VMs
+// isSynced reports whether the namespace can be served. Without permission to list VMIs it cannot, because running VMs
 // would appear off, unless there is no permission to list VMs either.
 func (w *namespaceWatch) isSynced(namespace string) bool {
 	return len(w.synced) == requiredWatches && (w.synced[kubeapi.VMIPath(namespace)] || !w.synced[kubeapi.VMPath(namespace)])
@@ -99,7 +99,7 @@ func (inf *Informer) wakeUp() {
 	}
 }
 
-// run watches until ctx ends, then waits for the watches to end.
+// Run watches until ctx ends, then waits for the watches to end.
 func (inf *Informer) Run(ctx context.Context) {
 	for {
 		inf.syncWatches(ctx)

@@ -21,7 +21,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 const (
@@ -195,7 +194,7 @@ func ListByName[W any, R model.Object, P model.Wire[W, R]](ctx context.Context, 
 	from := source[W, R, P]{client: clients.Raw, path: path, fields: "metadata.name=" + name, pageSlots: make(chan struct{}, 1), onResponse: func(error) {}}
 	found, err := from.list(ctx, metav1.ListOptions{})
 	if err != nil {
-		return nil, 0, &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: kubeapi.ReadFailedReason, Err: err}
+		return nil, 0, kubeapi.Unavailable(kubeapi.ReadFailedReason, err)
 	}
 	all := found.(*page[R])
 	version, _ = strconv.ParseUint(all.ResourceVersion, 10, 64) // always a number

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 const unknownOutcomeReason = "The Kubernetes API server failed or did not respond, so it is not known whether the change was applied. Read the resource before you retry the request."
@@ -49,4 +51,14 @@ func StatusMessage(err error) string {
 		return status.Status().Message
 	}
 	return "no reason given"
+}
+
+// Unavailable returns an error that the client should retry. The cause, which may be nil, is only logged.
+func Unavailable(reason string, cause error) error {
+	return &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: reason, Err: cause}
+}
+
+// Rejected returns a conflict for the client that quotes the API server's message.
+func Rejected(reason string, cause error) error {
+	return &redfish.Refusal{Kind: redfish.ErrConflict, Reason: reason + ": " + StatusMessage(cause), Err: cause}
 }

@@ -9,6 +9,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // Permission is an RBAC permission of the service account. The values are metric labels and must not change.
@@ -75,7 +77,7 @@ func (p *Permissions) IsDenied(permission Permission, namespace string) bool {
 	return denied
 }
 
-// observe records the result of a request that needed the permission, and reports whether it was denied.
+// Observe records the result of a request that needed the permission, and reports whether it was denied.
 func (p *Permissions) Observe(permission Permission, namespace string, err error) (denied bool) {
 	if denied = IsRBACDenied(err); denied {
 		p.RecordDenied(permission, namespace)
@@ -108,12 +110,13 @@ func (p *Permissions) RecordDenied(permission Permission, namespace string) {
 // deniedRequest extracts the verb and the resource from an RBAC error.
 var deniedRequest = regexp.MustCompile(`cannot ([a-z]+) resource "([a-z0-9./-]+)"`)
 
-// DeniedReason describes an RBAC error to a client. It names the permission but not the service account.
-func DeniedReason(err error) string {
+// Denied converts an RBAC error to one for the client, which names the permission but not the service account.
+func Denied(err error) error {
+	reason := "The service is missing an RBAC permission."
 	if match := deniedRequest.FindStringSubmatch(err.Error()); match != nil {
-		return "The service has no RBAC permission to " + match[1] + " " + match[2] + " in the VM's namespace."
+		reason = "The service has no RBAC permission to " + match[1] + " " + match[2] + " in the VM's namespace."
 	}
-	return "The service is missing an RBAC permission."
+	return &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: reason, Err: err}
 }
 
 // IsRBACDenied distinguishes an RBAC denial from other 403 responses, such as those of KubeVirt or a quota.

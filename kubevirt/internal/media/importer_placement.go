@@ -42,7 +42,7 @@ func (r *Reconciler) importerPlacement(ctx context.Context, m *model.Machine, de
 		return where, nil
 	}
 	where.NodeSelector, where.Affinity = labels.Merge(spec.NodeSelector, labels.Set{virtv1.NodeSchedulable: "true"}), cmp.Or(spec.Affinity, where.Affinity)
-	where.pvcs = slices.DeleteFunc(m.VM.Template.UserPVCs(), func(name string) bool { return !r.Store.IsPVCBound(model.Key{Namespace: m.Namespace, Name: name}) })
+	where.pvcs = slices.DeleteFunc(m.VM.Template.UserPVCs(), func(name string) bool { return !r.Store.IsPVCBound(m.Sibling(name)) })
 	where.requireNode(corev1.NodeSelectorOpNotIn, m.Medium(device).AvoidNode)
 	return where, r.avoidSiblings(ctx, m, where)
 }
@@ -86,7 +86,7 @@ func (r *Reconciler) stoppedSiblings(m *model.Machine, vms []virtv1.VirtualMachi
 		return nil // the API server rejects the pod and names the reason
 	}
 	for i := range vms {
-		other := r.Store.Get(model.Key{Namespace: m.Namespace, Name: vms[i].Name})
+		other := r.Store.Get(m.Sibling(vms[i].Name))
 		if !other.HasVM() || other.Key == m.Key || other.IsActive() && other.VMI.Node != "" {
 			continue
 		}

@@ -56,7 +56,7 @@ func (r *Reconciler) CheckCanImport(namespace string) error {
 	if r.Permissions.IsDenied(kubeapi.WatchDataVolumes, namespace) {
 		return &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: "The service has no RBAC permission to list and watch DataVolumes."}
 	}
-	return &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The DataVolumes of the namespace cannot be read (yet). Is CDI installed on the cluster?"}
+	return kubeapi.Unavailable("The DataVolumes of the namespace cannot be read (yet). Is CDI installed on the cluster?", nil)
 }
 
 // earlyResult handles the cases that need no probe of the image URL.
@@ -171,14 +171,14 @@ func (in *insertion) createVolumeEarly(ctx context.Context, m *model.Machine, ne
 	case errors.As(err, new(setupError)):
 		return false, plan.Conflict(err.Error())
 	case errors.Is(err, errImportLimit):
-		return false, &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The namespace has reached its limit of concurrent imports. Retry later."}
+		return false, kubeapi.Unavailable("The namespace has reached its limit of concurrent imports. Retry later.", nil)
 	case kubeapi.IsRBACDenied(err):
-		return false, &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: kubeapi.DeniedReason(err), Err: err}
+		return false, kubeapi.Denied(err)
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err):
-		return false, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "The cluster rejected the volume for the image: " + kubeapi.StatusMessage(err), Err: err}
+		return false, kubeapi.Rejected("The cluster rejected the volume for the image", err)
 	default:
 		retry = apierrors.IsAlreadyExists(err) || kubeapi.IsConflict(err)
-		return retry, &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The image was not inserted: the Kubernetes API server did not create its volume.", Err: err}
+		return retry, kubeapi.Unavailable("The image was not inserted: the Kubernetes API server did not create its volume.", err)
 	}
 }
 

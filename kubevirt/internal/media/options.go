@@ -67,7 +67,7 @@ type Settings struct {
 	prober *imagesource.Prober
 }
 
-// settings returns the current settings, without the overrides of any chassis.
+// Settings returns the current settings, without the overrides of any chassis.
 func (r *Reconciler) Settings() *Settings { return r.current.Load() }
 
 // ImporterEnabled reports whether the built-in importer is configured.
@@ -102,7 +102,7 @@ func (s *Settings) networkAnnotations() map[string]string {
 	return map[string]string{"k8s.v1.cni.cncf.io/networks": s.Network}
 }
 
-// CheckURL returns why an image URL is not allowed, or "".
+// checkURL returns why an image URL is not allowed, or "".
 func (s *Settings) checkURL(image string) string {
 	if err := s.Sources.Policy.Check(image); err != nil {
 		return err.Error()

@@ -51,7 +51,7 @@ func (r *Reconciler) NextStep(ctx context.Context, m *model.Machine) (plan.Media
 	s := r.settingsFor(m)
 	step := plan.NextMediaStep(m, plan.MediaInput{
 		Now: r.Now(), Timeout: s.Timeout, AtImportLimit: r.atImportLimit(m.Namespace, s), CheckURL: s.checkURL, Caps: caps, ShareState: r.shareStates(m.Namespace, s),
-		NodeOf: func(pvc string) string { return r.Store.NodeOf(model.Key{Namespace: m.Namespace, Name: pvc}) },
+		NodeOf: func(pvc string) string { return r.Store.NodeOf(m.Sibling(pvc)) },
 	})
 	if err != nil && (step.Verb == plan.MediaAttach || step.Verb == plan.MediaSyncDrives) {
 		return plan.MediaStep{Verb: plan.MediaWait}, r.recordResult(m, err)
@@ -81,7 +81,7 @@ func (r *Reconciler) atImportLimit(namespace string, s *Settings) bool {
 	return s.Limit > 0 && r.Store.RunningImports(namespace) >= s.Limit
 }
 
-// execute runs a step. It takes effect once even if several replicas run it: a volume's name is unique to an insertion,
+// Execute runs a step. It takes effect once even if several replicas run it: a volume's name is unique to an insertion,
 // a deletion names the UID, and a patch has preconditions.
 func (r *Reconciler) Execute(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
 	return r.recordResult(m, r.executeStep(ctx, m, step))
@@ -190,7 +190,7 @@ func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, devic
 	case ctx.Err() != nil:
 		return nil // shutting down; another replica continues
 	}
-	if current := r.Store.Get(m.Key); current == nil || current.Medium(device) == nil || current.Medium(device).ID != medium.ID || !current.Medium(device).Is(model.MediaImporting) {
+	if current := r.Store.Get(m.Key); current == nil || !current.Medium(device).Is(model.MediaImporting) || current.Medium(device).ID != medium.ID {
 		return nil // it was ejected meanwhile
 	}
 	probed := *medium.AsExclusive()
@@ -221,7 +221,7 @@ func (r *Reconciler) startImport(ctx context.Context, m *model.Machine, device r
 	}
 }
 
-// FailImport fails an import and the start that waits for it, so that the VM does not start without its medium.
+// failImport fails an import and the start that waits for it, so that the VM does not start without its medium.
 func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device redfish.MediaID, reason string) error {
 	now := r.Now()
 	reason = imagesource.Scrub(reason)

@@ -60,7 +60,7 @@ func shareStateOf(v *model.Volume, pvc store.PVCState, s *Settings, now time.Tim
 // joinShare adds the insertion to the users of the image's shared volume.
 func (r *Reconciler) joinShare(ctx context.Context, m *model.Machine, device redfish.MediaID) error {
 	medium := m.Medium(device)
-	v, _ := r.Store.Volume(model.Key{Namespace: m.Namespace, Name: medium.SharedName()})
+	v, _ := r.Store.Volume(m.Sibling(medium.SharedName()))
 	if v == nil || v.Share == nil {
 		return nil // deleted meanwhile
 	}

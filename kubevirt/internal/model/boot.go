@@ -2,7 +2,7 @@ package model
 
 import "github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 
-// override returns the effective boot state. It is never nil.
+// Override returns the effective boot state. It is never nil.
 func (m *Machine) Override() *BootState {
 	switch {
 	case m.Boot == nil:
@@ -69,7 +69,7 @@ func (m *Machine) BootDevices() BootDevices {
 	return ListBootDevices(&m.VM.Template, m.Override(), withCD)
 }
 
-// bootOrder returns the persistent boot order, which applies without an override.
+// BootOrder returns the persistent boot order, which applies without an override.
 func (m *Machine) BootOrder() BootDevices {
 	return m.BootDevices().sequence(m.Override().WithoutOverride())
 }

@@ -73,7 +73,7 @@ func (d *Disk) bootDevice(index int, r OrderChange) *BootDevice {
 	return b
 }
 
-// UserOrder returns the original boot order, or the current one if the user has changed it since.
+// userOrder returns the original boot order, or the current one if the user has changed it since.
 func (r OrderChange) userOrder(current int64) int64 {
 	if r.Applied == current {
 		return r.Original
@@ -121,7 +121,7 @@ func (d *BootDevice) option() redfish.BootDevice {
 	return redfish.BootDevice{ID: d.Name, Source: d.Kind}
 }
 
-// options converts the devices to Redfish boot options.
+// Options converts the devices to Redfish boot options.
 func (l BootDevices) Options() []redfish.BootDevice {
 	var list []redfish.BootDevice
 	for _, d := range l {

@@ -124,7 +124,7 @@ func (b *BootState) IsArmed() bool {
 	return b != nil && b.Enabled != redfish.BootDisabled && b.Target != redfish.BootNone
 }
 
-// targets reports whether the override selects the device.
+// Targets reports whether the override selects the device.
 func (b *BootState) Targets(d redfish.BootDevice) bool {
 	return d.Source == b.Target || b.Target == redfish.BootNext && BootDeviceRef(d) == b.Next
 }

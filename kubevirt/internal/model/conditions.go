@@ -46,7 +46,7 @@ func (p packedCondition) Unpack() Condition {
 	return Condition{c.kind, c.status, c.reason, c.message, time.Unix(p.Since, 0).UTC()}
 }
 
-// find returns the condition of a type, or nil.
+// Find returns the condition of a type, or nil.
 func (l Conditions) Find(kind string) *Condition {
 	for _, packed := range l {
 		if packed.text.Value().kind == kind {

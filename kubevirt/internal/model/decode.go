@@ -24,7 +24,8 @@ func (w *WireVM) Convert() (*VM, error) {
 	r := &VM{
 		Meta: id, Generation: w.Metadata.Generation, Labels: internLabels(w.Metadata.Labels),
 		RunStrategy: w.Spec.RunStrategy, StatusStrategy: w.Status.RunStrategy,
-		Template: w.Spec.Template.Spec.hardware(), PrintableStatus: intern(w.Status.PrintableStatus), HasVMI: w.Status.Created, Conditions: convertConditions(w.Status.Conditions),
+		Template: w.Spec.Template.Spec.hardware(), PrintableStatus: intern(w.Status.PrintableStatus),
+		HasVMI: w.Status.Created, Conditions: convertConditions(w.Status.Conditions),
 	}
 	r.everStarted, r.ObservedGeneration = w.Status.Created || w.Status.Observed != 0, w.Status.Observed
 	if a := w.Metadata.Annotations; a != nil {

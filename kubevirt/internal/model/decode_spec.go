@@ -222,7 +222,7 @@ func quantityValue(q *resource.Quantity) int64 {
 	return q.Value()
 }
 
-// hardware returns the hardware of the VM's template.
+// Hardware returns the hardware of the VM's template.
 func (w *WireVM) Hardware() *Hardware {
 	h := w.Spec.Template.Spec.hardware()
 	h.applyDataVolumeTemplates(w.Spec.DataVolumeTemplates)

@@ -72,7 +72,7 @@ func (m *Machine) SecureBootRemedy() string {
 		stateLabel + "=" + m.Name + "; this also deletes the boot entries and the TPM state."
 }
 
-// firmware returns the firmware settings for the next start.
+// Firmware returns the firmware settings for the next start.
 func (m *Machine) Firmware() (efi, secureBoot bool) {
 	h := m.FirmwareSource()
 	return h.EFI, m.SecureBootOf(h)

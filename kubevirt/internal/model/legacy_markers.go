@@ -17,7 +17,7 @@ type LegacyMarker struct {
 
 type LegacyMarkers []LegacyMarker
 
-// LegacyMarkers returns the VM's markers in a fixed order.
+// legacyMarkers returns the VM's markers in a fixed order.
 func (w *wireMeta) legacyMarkers() LegacyMarkers {
 	var list LegacyMarkers
 	for _, name := range []string{markers.EarlierOnce, markers.EarlierImport, markers.EarlierPower} {
@@ -76,16 +76,16 @@ func (h *Hardware) HasLegacyCD(medium *Medium) bool {
 }
 
 // LegacyPVCName returns LegacyPVC, or "" for a nil medium.
-func (medium *Medium) LegacyPVCName() string {
-	if medium == nil {
+func (m *Medium) LegacyPVCName() string {
+	if m == nil {
 		return ""
 	}
-	return medium.LegacyPVC
+	return m.LegacyPVC
 }
 
 // IsAdopted reports whether the image is in the legacy implementation's drive.
-func (medium *Medium) IsAdopted() bool {
-	return medium.LegacyPVCName() != "" && medium.State == MediaReady
+func (m *Medium) IsAdopted() bool {
+	return m.LegacyPVCName() != "" && m.State == MediaReady
 }
 
 // legacyPVCSuffix follows the VM's name in a legacy PVC's name: the Unix time and six digits.

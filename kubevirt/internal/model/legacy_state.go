@@ -223,7 +223,8 @@ func (l *LegacyState) convertPendingStart(m *Machine) {
 		l.Dropped = append(l.Dropped, markers.EarlierPower)
 	default:
 		l.PendingStart = &PendingStart{
-			Version: PendingStartVersion, VM: m.VM.UID, ID: m.legacyTaskID(markers.EarlierPower), Reset: resetType, State: StartWaiting, Since: m.LegacySince.UTC().Truncate(time.Second),
+			Version: PendingStartVersion, VM: m.VM.UID, ID: m.legacyTaskID(markers.EarlierPower),
+			Reset: resetType, State: StartWaiting, Since: m.LegacySince.UTC().Truncate(time.Second),
 		}
 	}
 }

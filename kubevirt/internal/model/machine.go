@@ -39,7 +39,7 @@ func (m *Machine) HasVM() bool { return m != nil && m.VM != nil }
 // IsVM reports whether the VM exists and has not been recreated with another UID. m may be nil.
 func (m *Machine) IsVM(uid string) bool { return m.HasVM() && m.VM.UID == uid }
 
-// hardware returns what the guest sees, or would see after a start. It returns nil if that is not known yet.
+// Hardware returns what the guest sees, or would see after a start. It returns nil if that is not known yet.
 func (m *Machine) Hardware() *Hardware {
 	switch {
 	case m.VMI != nil && !m.VMI.IsFinal():
@@ -67,7 +67,7 @@ func (m *Machine) NeedsExpansion() bool {
 	return m.VM != nil && (m.VM.Instancetype != "" || m.VM.Preference != "") && !m.IsActive() && m.ExpandedFor != m.VM.ExpansionKey()
 }
 
-// ref identifies the VM in grants. m.VM must not be nil.
+// Ref identifies the VM in grants. m.VM must not be nil.
 func (m *Machine) Ref() auth.MachineRef {
 	return auth.MachineRef{Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID}
 }

@@ -51,7 +51,7 @@ func (m *Machine) MediaVolumes() []*Volume {
 	return m.Media.Volumes
 }
 
-// medium returns the device's medium, or nil.
+// Medium returns the device's medium, or nil.
 func (m *Machine) Medium(device redfish.MediaID) *Medium {
 	switch {
 	case m.Media == nil:
@@ -63,7 +63,7 @@ func (m *Machine) Medium(device redfish.MediaID) *Medium {
 	}
 }
 
-// volume returns the volume of the device's medium, or nil. An import that was meant to be shared may use an exclusive
+// Volume returns the volume of the device's medium, or nil. An import that was meant to be shared may use an exclusive
 // volume instead. Attaching the volume makes that choice final.
 func (m *Machine) Volume(device redfish.MediaID) *Volume {
 	medium := m.Medium(device)

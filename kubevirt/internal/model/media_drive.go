@@ -38,7 +38,7 @@ func (m *Machine) ExpectsDrive(device redfish.MediaID) bool {
 	return m.Medium(device) != nil || device == redfish.MediaCd && m.VM.Labels[markers.ManagedBy] == markers.Product
 }
 
-// drive returns the device's drive in the template, or nil.
+// Drive returns the device's drive in the template, or nil.
 func (m *Machine) Drive(device redfish.MediaID) *Drive { return m.VM.Template.Drive(device) }
 
 func (h *Hardware) Drive(device redfish.MediaID) *Drive {

@@ -82,7 +82,8 @@ func ParseMedium(text string) *Medium {
 		return nil
 	}
 	var medium Medium
-	if json.Unmarshal([]byte(text), &medium) != nil || medium.Version < 1 || !validTaskID.MatchString(medium.ID) || medium.Insertion < 0 || medium.Insertion > maxInsertion || medium.Size < 0 {
+	if json.Unmarshal([]byte(text), &medium) != nil || medium.Version < 1 || !validTaskID.MatchString(medium.ID) ||
+		medium.Insertion < 0 || medium.Insertion > maxInsertion || medium.Size < 0 {
 		return nil
 	}
 	if medium.LegacyPVC != "" && !isObjectName(medium.LegacyPVC) {
@@ -95,38 +96,38 @@ func ParseMedium(text string) *Medium {
 }
 
 // String returns the annotation's value.
-func (medium *Medium) String() string {
-	text, err := json.Marshal(medium)
+func (m *Medium) String() string {
+	text, err := json.Marshal(m)
 	if err != nil {
 		panic(err) // strings, numbers and times only
 	}
 	return string(text)
 }
 
-// is reports whether the medium is in the state. A nil medium is empty.
-func (medium *Medium) Is(state MediaState) bool {
-	if medium == nil {
+// Is reports whether the medium is in the state. A nil medium is empty.
+func (m *Medium) Is(state MediaState) bool {
+	if m == nil {
 		return state == MediaEmpty
 	}
-	return medium.State == state
+	return m.State == state
 }
 
 // IsNewerFormat reports whether a newer version of the service has written the annotation.
-func (medium *Medium) IsNewerFormat() bool {
-	return medium != nil && medium.Version > SharedMediumVersion
+func (m *Medium) IsNewerFormat() bool {
+	return m != nil && m.Version > SharedMediumVersion
 }
 
 // VerifySetting returns Verify, or nil for a nil medium.
-func (medium *Medium) VerifySetting() *bool {
-	if medium == nil {
+func (m *Medium) VerifySetting() *bool {
+	if m == nil {
 		return nil
 	}
-	return medium.Verify
+	return m.Verify
 }
 
 // ShouldVerify reports whether an insertion verifies the server's certificate by default.
-func (medium *Medium) ShouldVerify(configured bool) bool {
-	if verify := medium.VerifySetting(); verify != nil {
+func (m *Medium) ShouldVerify(configured bool) bool {
+	if verify := m.VerifySetting(); verify != nil {
 		return *verify
 	}
 	return configured
@@ -135,15 +136,15 @@ func (medium *Medium) ShouldVerify(configured bool) bool {
 const MaxMessageLength = 512
 
 // AsAttached returns a copy for when the volume is in the VM's template.
-func (medium *Medium) AsAttached(hot bool, now time.Time) *Medium {
-	next := *medium
+func (m *Medium) AsAttached(hot bool, now time.Time) *Medium {
+	next := *m
 	next.State, next.Hotpluggable, next.Ended, next.Message = MediaReady, hot, now.UTC(), ""
 	return &next
 }
 
 // AsFailed returns a copy for a failed import.
-func (medium *Medium) AsFailed(reason string, now time.Time) *Medium {
-	next := *medium
+func (m *Medium) AsFailed(reason string, now time.Time) *Medium {
+	next := *m
 	next.State, next.Message, next.Ended, next.Hotpluggable = MediaFailed, TruncateMessage(reason), now.UTC(), false
 	return &next
 }
@@ -156,10 +157,13 @@ func TruncateMessage(reason string) string {
 }
 
 // AsEjected returns an empty medium that retains the task's outcome and the sequence number.
-func (medium *Medium) AsEjected(now time.Time) *Medium {
-	next := &Medium{Version: MediumVersion, VM: medium.VM, ID: medium.ID, Insertion: medium.Insertion, State: MediaEmpty, Verify: medium.Verify, Since: medium.Since, Ended: medium.Ended, Ejected: now.UTC(), Message: medium.Message}
-	next.LegacyPVC, next.Deferred = medium.LegacyPVC, medium.Deferred
-	if medium.State == MediaImporting {
+func (m *Medium) AsEjected(now time.Time) *Medium {
+	next := &Medium{
+		Version: MediumVersion, VM: m.VM, ID: m.ID, Insertion: m.Insertion, State: MediaEmpty, Verify: m.Verify,
+		Since: m.Since, Ended: m.Ended, Ejected: now.UTC(), Message: m.Message,
+	}
+	next.LegacyPVC, next.Deferred = m.LegacyPVC, m.Deferred
+	if m.State == MediaImporting {
 		next.Cancelled, next.Ended = true, now.UTC()
 	}
 	return next

@@ -97,7 +97,7 @@ type PVC struct {
 	ReadWriteMany bool
 	// StateOf names the VM whose persistent EFI variables and TPM state it holds, if any.
 	StateOf string
-	// Class is its storage class, and node the node for which it was provisioned, if any.
+	// Class is its storage class, and Node the node for which it was provisioned, if any.
 	Class, Node string
 	// MediaVolume is set if the built-in importer writes to this PVC.
 	MediaVolume *Volume
@@ -113,7 +113,7 @@ type NICStatus struct {
 	Addresses []string
 }
 
-// VolumeStatus is an item of a VMI's status.VolumeStatus.
+// VolumeStatus is an item of a VMI's status.volumeStatus.
 type VolumeStatus struct {
 	Name  string
 	pvc   string // set for virtual media only
@@ -149,7 +149,10 @@ const (
 // IsFinal reports whether the VMI has finished.
 func (r *VMI) IsFinal() bool { return r.Phase == PhaseSucceeded || r.Phase == PhaseFailed }
 
-// compare orders keys by namespace, then name.
+// Sibling returns the key of another object in the same namespace.
+func (k Key) Sibling(name string) Key { return Key{k.Namespace, name} }
+
+// Compare orders keys by namespace, then name.
 func (k Key) Compare(other Key) int {
 	if c := strings.Compare(k.Namespace, other.Namespace); c != 0 {
 		return c

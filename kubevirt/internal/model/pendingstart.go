@@ -54,7 +54,7 @@ func ParsePendingStart(text string) *PendingStart {
 	return &p
 }
 
-// PendingStart returns nil also if the annotation was copied from another VM.
+// pendingStart returns nil also if the annotation was copied from another VM.
 func (r *VM) pendingStart() *PendingStart {
 	p := ParsePendingStart(r.Annotations.PowerOn)
 	if p == nil || !r.matchesUID(p.VM) {

@@ -76,7 +76,7 @@ func (m *Machine) ImportStart(device redfish.MediaID, v *Volume) time.Time {
 	return Latest(since, v.Created, medium.Ended)
 }
 
-// problem returns the error or the stall of an import that could run from started, and since when it has lasted.
+// Problem returns the error or the stall of an import that could run from started, and since when it has lasted.
 func (r *Volume) Problem(started, now time.Time) (reason string, since time.Time) {
 	if reason, since = r.ImportError(); reason != "" {
 		return reason, since

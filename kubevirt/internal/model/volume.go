@@ -53,7 +53,7 @@ func (v *Volume) WaitsForConsumer() bool {
 	return v.Phase == VolumeWaitsForConsumer || v.Phase == VolumePendingPopulation
 }
 
-// percent returns the import's progress, 0 for a nil volume, or nil if the progress is unknown.
+// Percent returns the import's progress, 0 for a nil volume, or nil if the progress is unknown.
 func (v *Volume) Percent() *int {
 	if v == nil {
 		return new(0)

@@ -131,7 +131,7 @@ type BuiltInImport struct {
 	Pod *Pod
 }
 
-// volume returns the PVC with the status that a DataVolume would have.
+// Volume returns the PVC with the status that a DataVolume would have.
 func (o BuiltInImport) Volume() *Volume {
 	r := *o.PVC
 	r.Pod, r.Phase = o.Pod, VolumePending

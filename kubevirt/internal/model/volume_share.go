@@ -132,23 +132,23 @@ const SharedNames = 3
 
 // SharedName returns the name of the image's shared volume. It includes the size and fingerprint, so a new image at the
 // same URL gets a new volume.
-func (medium *Medium) SharedName() string {
-	sum := sha256.Sum256([]byte("shared/" + strconv.Itoa(medium.Shared) + "/" + strconv.FormatInt(medium.Size, 10) + "/" + medium.Fingerprint + "/" + medium.Image))
+func (m *Medium) SharedName() string {
+	sum := sha256.Sum256([]byte("shared/" + strconv.Itoa(m.Shared) + "/" + strconv.FormatInt(m.Size, 10) + "/" + m.Fingerprint + "/" + m.Image))
 	return "kubevirt-redfish-" + strings.ToLower(base32.StdEncoding.EncodeToString(sum[:15]))
 }
 
 // IsShareable reports whether any client would get the same image: it needs no credentials, TLS verification is not
 // skipped, and its size and fingerprint are known.
-func (medium *Medium) IsShareable() bool {
-	return medium.UserName == "" && (!medium.Unverified || !IsHTTPS(medium.Image)) && medium.Size > 0 && medium.Fingerprint != ""
+func (m *Medium) IsShareable() bool {
+	return m.UserName == "" && (!m.Unverified || !IsHTTPS(m.Image)) && m.Size > 0 && m.Fingerprint != ""
 }
 
 // AsExclusive returns a copy that uses an exclusive volume.
-func (medium *Medium) AsExclusive() *Medium {
-	if medium.Shared == 0 {
-		return medium
+func (m *Medium) AsExclusive() *Medium {
+	if m.Shared == 0 {
+		return m
 	}
-	next := *medium
+	next := *m
 	next.Version, next.Shared = MediumVersion, 0
 	return &next
 }
@@ -185,7 +185,7 @@ func (m *Machine) sharedVolume(device redfish.MediaID, medium *Medium) *Volume {
 	return nil
 }
 
-// ownerReference returns a reference to the VM.
+// OwnerReference returns a reference to the VM.
 func (m *Machine) OwnerReference() metav1.OwnerReference {
 	return metav1.OwnerReference{APIVersion: "kubevirt.io/v1", Kind: "VirtualMachine", Name: m.Name, UID: types.UID(m.VM.UID)}
 }

@@ -304,7 +304,7 @@ type WirePVC struct {
 	} `json:"status"`
 }
 
-// value returns an annotation that this service writes.
+// Value returns an annotation that this service writes.
 func (a *Annotations) Value(name string) string {
 	switch name {
 	case markers.PowerOn:

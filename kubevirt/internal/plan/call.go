@@ -53,7 +53,7 @@ func (c Call) StartsVMI() bool {
 	return c.Verb == Start || c.Verb == Restart || c.Verb == RequestStart || c.Verb == SetStrategy && c.RunStrategy != model.Halted
 }
 
-// operations returns the JSON patch of a call that updates the VM or its status, or nil for other calls.
+// Operations returns the JSON patch of a call that updates the VM or its status, or nil for other calls.
 func (c Call) Operations(m *model.Machine) []Operation {
 	switch c.Verb {
 	case SetStrategy:

@@ -32,7 +32,7 @@ func (p *Patch) SetAnnotation(m *model.Machine, name, value string) {
 	p.annotations[name] = value
 }
 
-// operations returns the JSON patch with its preconditions.
+// Operations returns the JSON patch with its preconditions.
 func (p Patch) Operations(m *model.Machine) []Operation {
 	var ops []Operation
 	// The boot annotation describes the cached spec, so writing it requires that spec.

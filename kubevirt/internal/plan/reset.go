@@ -91,7 +91,7 @@ type resetPlanner struct {
 	ResetInput
 }
 
-// WithTemplatePatch applies the template patch before or together with a start.
+// withTemplatePatch applies the template patch before or together with a start.
 func (r resetPlanner) withTemplatePatch(p Plan) Plan {
 	i := slices.IndexFunc(p.Calls, Call.StartsVMI)
 	if i < 0 || r.TemplatePatch.IsEmpty() {

@@ -18,7 +18,7 @@ func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.St
 	case m.PendingStart.IsWaiting():
 		return redfish.PowerPoweringOn, pendingStartStatus(m, now)
 	case m.IsStopping():
-		return redfish.PowerPoweringOff, enabledStatus(redfish.HealthOK)
+		return redfish.PowerPoweringOff, healthy
 	case m.IsActive() && m.VMI.Phase == model.PhaseRunning:
 		return runningState(m)
 	case m.IsActive():
@@ -26,12 +26,12 @@ func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.St
 	case m.WillStart(), m.IsRestartDue():
 		return redfish.PowerPoweringOn, retryingStatus(m, now)
 	case m.VMI == nil && m.PendingStart != nil && m.PendingStart.State == model.StartFailed:
-		return redfish.PowerOff, enabledStatus(redfish.HealthWarning, newCondition(redfish.HealthWarning, "The pending start failed: "+m.PendingStart.Message, m.PendingStart.Ended))
+		return redfish.PowerOff, degradedStatus(redfish.HealthWarning, "The pending start failed: "+m.PendingStart.Message, m.PendingStart.Ended)
 	case m.VMI == nil && failedMedium(m) != nil:
 		failed := failedMedium(m)
-		return redfish.PowerOff, enabledStatus(redfish.HealthWarning, newCondition(redfish.HealthWarning, "The last import of an image failed: "+failed.Message, failed.Ended))
+		return redfish.PowerOff, degradedStatus(redfish.HealthWarning, "The last import of an image failed: "+failed.Message, failed.Ended)
 	default:
-		return redfish.PowerOff, enabledStatus(redfish.HealthOK)
+		return redfish.PowerOff, healthy
 	}
 }
 
@@ -54,8 +54,10 @@ func offUnless(active bool) redfish.PowerState {
 	return redfish.PowerOff
 }
 
-func enabledStatus(health redfish.Health, conditions ...redfish.Condition) redfish.Status {
-	return redfish.Status{State: redfish.StateEnabled, Health: health, Conditions: conditions}
+var healthy = redfish.Status{State: redfish.StateEnabled, Health: redfish.HealthOK}
+
+func degradedStatus(health redfish.Health, message string, since time.Time) redfish.Status {
+	return redfish.Status{State: redfish.StateEnabled, Health: health, Conditions: []redfish.Condition{newCondition(health, message, since)}}
 }
 
 func newCondition(severity redfish.Health, message string, since time.Time) redfish.Condition {
@@ -68,18 +70,18 @@ func runningState(m *model.Machine) (redfish.PowerState, redfish.Status) {
 	switch paused := m.VMI.Conditions.Find("Paused"); {
 	case paused != nil && paused.Status == "True":
 		if paused.Reason == "PausedIOError" {
-			return redfish.PowerPaused, enabledStatus(redfish.HealthCritical, newCondition(redfish.HealthCritical, "The guest is paused because of an I/O error.", paused.Since))
+			return redfish.PowerPaused, degradedStatus(redfish.HealthCritical, "The guest is paused because of an I/O error.", paused.Since)
 		}
-		return redfish.PowerPaused, enabledStatus(redfish.HealthOK)
+		return redfish.PowerPaused, healthy
 	case notReady && ready.Reason == "":
 		// Only the node controller sets a pod's Ready condition to False without a reason (kubernetes
 		// pkg/controller/util/node: MarkPodsNotReady).
 		unreachable := newCondition(redfish.HealthCritical, "Node "+m.VMI.Node+" is not reachable.", ready.Since)
 		return redfish.PowerOn, redfish.Status{State: redfish.StateUnavailableOffline, Health: redfish.HealthCritical, Conditions: []redfish.Condition{unreachable}}
 	case notReady && m.ReadyUID == m.VMI.UID:
-		return redfish.PowerOn, enabledStatus(redfish.HealthWarning, newCondition(redfish.HealthWarning, model.WithCause("The guest is no longer ready", ready.Message), ready.Since))
+		return redfish.PowerOn, degradedStatus(redfish.HealthWarning, model.WithCause("The guest is no longer ready", ready.Message), ready.Since)
 	default:
-		return redfish.PowerOn, enabledStatus(redfish.HealthOK)
+		return redfish.PowerOn, healthy
 	}
 }
 

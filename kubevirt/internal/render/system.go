@@ -62,21 +62,22 @@ func System(m *model.Machine, in Input) *redfish.System {
 // statusOf adds conditions about the service and the boot settings to [PowerState].
 func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	power, status := PowerState(m, in.Now)
+	add := func(c ...redfish.Condition) { status.Conditions = append(status.Conditions, c...) }
 	if !in.UnreachableSince.IsZero() {
 		status.Health = status.Health.Worst(redfish.HealthWarning)
-		status.Conditions = append(status.Conditions, newCondition(redfish.HealthWarning, "The Kubernetes API server is unreachable; this is the last known state.", in.UnreachableSince))
+		add(newCondition(redfish.HealthWarning, "The Kubernetes API server is unreachable; this is the last known state.", in.UnreachableSince))
 	}
 	if m.IsStopping() && in.ForceDenied {
-		status.Conditions = append(status.Conditions, newCondition(redfish.HealthOK, "The guest gets its full grace period: the service has no RBAC permission to force a stop.", time.Time{}))
+		add(newCondition(redfish.HealthOK, "The guest gets its full grace period: the service has no RBAC permission to force a stop.", time.Time{}))
 	}
 	if c := m.StartError; c != nil && !m.IsActive() && !m.Stopped {
-		status.Conditions = append(status.Conditions, newCondition(redfish.HealthWarning, startErrorMessage(c), c.Since))
+		add(newCondition(redfish.HealthWarning, startErrorMessage(c), c.Since))
 	}
 	if failed := failedMedium(m); failed != nil && m.IsActive() {
-		status.Conditions = append(status.Conditions, newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
+		add(newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
 	}
-	status.Conditions = append(status.Conditions, bootConditions(m)...)
-	status.Conditions = append(status.Conditions, secureBootConditions(m)...)
+	add(bootConditions(m)...)
+	add(secureBootConditions(m)...)
 	return power, status
 }
 
@@ -183,7 +184,7 @@ func diskSize(m *model.Machine, d *model.Disk, in Input) int64 {
 			}
 		}
 	}
-	if size := in.PVCSize(model.Key{Namespace: m.Namespace, Name: d.PVC}); d.PVC != "" && size > 0 {
+	if size := in.PVCSize(m.Sibling(d.PVC)); d.PVC != "" && size > 0 {
 		return size
 	}
 	return d.Bytes

@@ -24,7 +24,7 @@ func VirtualMedia(m *model.Machine, device redfish.MediaID, unverified bool, now
 }
 
 func mediaStatus(m *model.Machine, device redfish.MediaID, now time.Time) redfish.Status {
-	medium, s := m.Medium(device), enabledStatus(redfish.HealthOK)
+	medium, s := m.Medium(device), healthy
 	add := func(c redfish.Condition) {
 		if c.Message != "" {
 			s.Health, s.Conditions = s.Health.Worst(c.Severity), append(s.Conditions, c)

@@ -40,7 +40,9 @@ func (a *Accounts) Change(ctx context.Context, edit func(map[auth.UserName]auth.
 		return encodeAccounts(data, accounts)
 	})
 	if errors.Is(err, errDenied) {
-		return &redfish.Refusal{Kind: auth.ErrNoAccountStore, Reason: "Accounts cannot be changed: the service has no RBAC permission to write Secrets in its namespace.", Err: err}
+		return &redfish.Refusal{
+			Kind: auth.ErrNoAccountStore, Reason: "Accounts cannot be changed: the service has no RBAC permission to write Secrets in its namespace.", Err: err,
+		}
 	}
 	return err
 }

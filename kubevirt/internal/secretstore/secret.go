@@ -23,7 +23,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 var errDenied = errors.New("permission to write the Secret denied")
@@ -68,11 +67,12 @@ func dataOf(secret *corev1.Secret) map[string][]byte {
 	return secret.Data
 }
 
-// run watches the Secret until ctx ends.
+// Run watches the Secret until ctx ends.
 func (s *Secret) Run(ctx context.Context) {
 	byName := fields.OneTermEqualSelector(metav1.ObjectNameField, s.name)
 	source := clientcache.NewListWatchFromClient(s.client.CoreV1().RESTClient(), "secrets", s.namespace, byName)
-	clientcache.NewReflectorWithOptions(reportingListWatch{source, s.handleWatchError}, &corev1.Secret{}, secretSink{s}, clientcache.ReflectorOptions{Name: s.name}).RunWithContext(ctx)
+	options := clientcache.ReflectorOptions{Name: s.name}
+	clientcache.NewReflectorWithOptions(reportingListWatch{source, s.handleWatchError}, &corev1.Secret{}, secretSink{s}, options).RunWithContext(ctx)
 }
 
 // reportingListWatch passes the error of each list and watch to onError.
@@ -176,7 +176,7 @@ func isStale(err error) bool {
 	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err)
 }
 
-// update applies change to the data. It makes one request, plus two for each conflict with another replica, and returns
+// Update applies change to the data. It makes one request, plus two for each conflict with another replica, and returns
 // after notify has run. It returns errDenied if RBAC denies the write, and wraps an error of change.
 func (s *Secret) Update(ctx context.Context, change func(data map[string][]byte) error) error {
 	select {
@@ -251,5 +251,5 @@ func (s *Secret) writeError(err error) error {
 	if kubeapi.IsRBACDenied(err) {
 		return fmt.Errorf("failed to update Secret %s: %w: %w", s.name, errDenied, err)
 	}
-	return &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: kubeapi.WriteFailureReason(err, "The Kubernetes API server did not store the change."), Err: fmt.Errorf("failed to update Secret %s: %w", s.name, err)}
+	return kubeapi.Unavailable(kubeapi.WriteFailureReason(err, "The Kubernetes API server did not store the change."), fmt.Errorf("failed to update Secret %s: %w", s.name, err))
 }

@@ -11,7 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 )
 
 const (
@@ -20,14 +20,14 @@ const (
 	pendingKeys = "pending.key"
 )
 
-// PairSecret stores the generated TLS key pair in a kubernetes.io/tls Secret. It implements [auth.PairStore].
+// PairSecret stores the generated TLS key pair in a kubernetes.io/tls Secret. It implements [tlscert.PairStore].
 type PairSecret struct {
 	secret    *Secret
 	changed   chan struct{}
 	logDenial sync.Once
 }
 
-var _ auth.PairStore = (*PairSecret)(nil)
+var _ tlscert.PairStore = (*PairSecret)(nil)
 
 func NewPairSecret(client kubernetes.Interface, namespace string, logger *slog.Logger) *PairSecret {
 	s := &PairSecret{secret: NewSecret(client, namespace, tlsSecret, logger), changed: make(chan struct{}, 1)}
@@ -45,26 +45,26 @@ func (s *PairSecret) signalChange(map[string][]byte) {
 	}
 }
 
-// Changed implements [auth.PairStore].
+// Changed implements [tlscert.PairStore].
 func (s *PairSecret) Changed() <-chan struct{} { return s.changed }
 
-// Load implements [auth.PairStore] with one request.
-func (s *PairSecret) Load(ctx context.Context) (auth.Material, error) {
+// Load implements [tlscert.PairStore] with one request.
+func (s *PairSecret) Load(ctx context.Context) (tlscert.Material, error) {
 	secret, err := s.secret.read(ctx)
 	switch {
 	case apierrors.IsForbidden(err):
-		return auth.Material{}, s.deniedError(err)
+		return tlscert.Material{}, s.deniedError(err)
 	case err != nil:
-		return auth.Material{}, fmt.Errorf("failed to get Secret %s: %w", s.secret.name, err)
+		return tlscert.Material{}, fmt.Errorf("failed to get Secret %s: %w", s.secret.name, err)
 	case secret == nil:
-		return auth.Material{}, auth.ErrNoPair
+		return tlscert.Material{}, tlscert.ErrNoPair
 	}
 	s.secret.observe(secret)
 	return decodeMaterial(secret.Data), nil
 }
 
-// Change implements [auth.PairStore] with one request, plus two for each conflict with another replica.
-func (s *PairSecret) Change(ctx context.Context, edit func(*auth.Material) error) error {
+// Change implements [tlscert.PairStore] with one request, plus two for each conflict with another replica.
+func (s *PairSecret) Change(ctx context.Context, edit func(*tlscert.Material) error) error {
 	err := s.secret.Update(ctx, func(data map[string][]byte) error {
 		m := decodeMaterial(data)
 		if err := edit(&m); err != nil {
@@ -86,12 +86,12 @@ func (s *PairSecret) deniedError(err error) error {
 	s.logDenial.Do(func() {
 		s.secret.logger.Warn("access to Secret denied; the generated TLS key pair is kept in memory", "err", err)
 	})
-	return fmt.Errorf("%w: %w", auth.ErrNoPairStore, err)
+	return fmt.Errorf("%w: %w", tlscert.ErrNoPairStore, err)
 }
 
-func decodeMaterial(data map[string][]byte) auth.Material {
-	return auth.Material{
-		Pair:    auth.Pair{Certificate: data[corev1.TLSCertKey], Key: data[corev1.TLSPrivateKeyKey]},
+func decodeMaterial(data map[string][]byte) tlscert.Material {
+	return tlscert.Material{
+		Pair:    tlscert.Pair{Certificate: data[corev1.TLSCertKey], Key: data[corev1.TLSPrivateKeyKey]},
 		Pending: data[pendingKeys],
 	}
 }

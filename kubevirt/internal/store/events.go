@@ -28,7 +28,7 @@ func NewEventLog() *EventLog {
 	return &EventLog{all: map[model.Key]*model.Event{}, byMachine: map[model.Key][]*model.Event{}, denied: map[string]bool{}}
 }
 
-// put stores an Event, or deletes it for nil.
+// Put stores an Event, or deletes it for nil.
 func (l *EventLog) Put(k model.Key, r *model.Event) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -77,7 +77,7 @@ func compareEvents(a, b *model.Event) int {
 	return cmp.Or(a.Last.Compare(b.Last), cmp.Compare(a.ResourceVersion, b.ResourceVersion))
 }
 
-// keys returns a namespace's Events about one kind of object, or about all for "".
+// Keys returns a namespace's Events about one kind of object, or about all for "".
 func (l *EventLog) Keys(namespace, kind string) []model.Key {
 	l.mu.RLock()
 	defer l.mu.RUnlock()

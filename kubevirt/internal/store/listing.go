@@ -19,7 +19,7 @@ type Listings struct {
 
 const maxListings = 1024
 
-// get returns the systems that the principal can see in a chassis, or in all for auth.AllChassis.
+// Get returns the systems that the principal can see in a chassis, or in all for auth.AllChassis.
 func (l *Listings) Get(s *Store, principal auth.Principal, in auth.ChassisName, convention Convention) *redfish.Listing {
 	name := principal.Grants.Key() + "\x00" + string(in)
 	version := s.listVersion(principal, in, convention)
@@ -133,7 +133,7 @@ func (s *Store) individualGrants(principal auth.Principal) []model.Key {
 	return keys
 }
 
-// expose replaces the exposure and reassigns all machines to chassis.
+// Expose replaces the exposure and reassigns all machines to chassis.
 func (s *Store) Expose(exposure *auth.Exposure) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

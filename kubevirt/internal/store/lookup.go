@@ -37,7 +37,7 @@ func (s Snapshot) VersionAt(now time.Time) redfish.Version {
 	return redfish.Version{Object: s.Revision | s.DeadlinesPassed(now)<<56, Service: s.Epoch}
 }
 
-// find looks up a system ID in either form, the enhanced one first. Machine is nil if the system is absent or hidden
+// Find looks up a system ID in either form, the enhanced one first. Machine is nil if the system is absent or hidden
 // from the principal.
 func (s *Store) Find(principal auth.Principal, id string, convention Convention) Snapshot {
 	s.mu.RLock()
@@ -92,7 +92,7 @@ func (s *Store) inChassis(principal auth.Principal, i int, name string) *model.M
 	return nil
 }
 
-// IsVisible reports whether the VM is exposed and granted to the principal, by chassis or individually.
+// isVisible reports whether the VM is exposed and granted to the principal, by chassis or individually.
 func (s *Store) isVisible(principal auth.Principal, m *model.Machine) bool {
 	for _, i := range m.Chassis {
 		if principal.Grants.Has(s.exposure.Chassis()[i].Name) {
@@ -112,7 +112,7 @@ func (s *Store) canonicalID(principal auth.Principal, k model.Key, convention Co
 	return redfish.SystemID(k.EnhancedID())
 }
 
-// resolve returns the canonical ID of the named VM in a chassis, or "" if it is absent or hidden.
+// Resolve returns the canonical ID of the named VM in a chassis, or "" if it is absent or hidden.
 func (s *Store) Resolve(principal auth.Principal, chassis auth.ChassisName, name string, convention Convention) redfish.SystemID {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -171,7 +171,7 @@ func (s *Store) GrantedChassis(principal auth.Principal) []*auth.Chassis {
 	return chassis
 }
 
-// candidates returns the exposed VMs that an ID may refer to. It includes the VM of an enhanced ID even if that does
+// Candidates returns the exposed VMs that an ID may refer to. It includes the VM of an enhanced ID even if that does
 // not exist, so that response times do not reveal whether it does.
 func (s *Store) Candidates(id string) []auth.MachineRef {
 	s.mu.RLock()

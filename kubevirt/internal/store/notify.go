@@ -18,7 +18,7 @@ func (s *Store) wakeWaiters(k model.Key) {
 	}
 }
 
-// await blocks until the machine, which may be nil, meets the condition. It returns false if ctx ends first.
+// Await blocks until the machine, which may be nil, meets the condition. It returns false if ctx ends first.
 func (s *Store) Await(ctx context.Context, k model.Key, condition func(*model.Machine) bool) bool {
 	changed := make(chan struct{}, 1)
 	s.mu.Lock()
@@ -68,7 +68,7 @@ func (s *Store) WithDeadlineBetween(after, until time.Time) []*model.Machine {
 	return list
 }
 
-// subscribe sets the channel that receives transitions, or none for nil.
+// Subscribe sets the channel that receives transitions, or none for nil.
 func (s *Store) Subscribe(transitions chan<- Transition) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

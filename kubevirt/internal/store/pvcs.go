@@ -61,7 +61,7 @@ func (s *Store) PVCKeys(namespace string) []model.Key {
 
 // trackStatePVC links a persistent-state PVC to its VM; pvc is nil after its deletion. The caller holds the lock.
 func (s *Store) trackStatePVC(k model.Key, pvc *model.PVC) {
-	vm := model.Key{Namespace: k.Namespace, Name: s.pvcs[k].stateOf}
+	vm := k.Sibling(s.pvcs[k].stateOf)
 	switch known := s.statePVCs[vm]; {
 	case pvc != nil && pvc.StateOf != "" && pvc.Deleted.IsZero():
 		vm.Name = pvc.StateOf
@@ -77,7 +77,7 @@ func (s *Store) trackStatePVC(k model.Key, pvc *model.PVC) {
 // SharedDiskClass returns the storage class of the VM's first PVC if all its PVCs are ReadWriteMany, else "".
 func (s *Store) SharedDiskClass(m *model.Machine) (class string) {
 	for _, name := range slices.Backward(m.VM.Template.UserPVCs()) {
-		_, pvc := s.Volume(model.Key{Namespace: m.Namespace, Name: name})
+		_, pvc := s.Volume(m.Sibling(name))
 		if !pvc.ReadWriteMany {
 			return ""
 		}

@@ -35,14 +35,15 @@ type Store struct {
 
 func New(exposure *auth.Exposure) *Store {
 	s := &Store{
-		machines: map[model.Key]*model.Machine{}, pvcs: map[model.Key]PVCState{}, volumes: newVolumeIndex(), synced: map[string]bool{}, waiters: map[model.Key][]chan struct{}{},
+		machines: map[model.Key]*model.Machine{}, pvcs: map[model.Key]PVCState{}, volumes: newVolumeIndex(),
+		synced: map[string]bool{}, waiters: map[model.Key][]chan struct{}{},
 		statePVCs: map[model.Key]*model.Meta{}, OnChange: func(model.Key, *model.Machine) {}, Now: time.Now,
 	}
 	s.Expose(exposure)
 	return s
 }
 
-// get returns the current machine, or nil.
+// Get returns the current machine, or nil.
 func (s *Store) Get(k model.Key) *model.Machine {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -122,7 +123,7 @@ func (s *Store) SetUnreachable(since time.Time) {
 	s.epoch++
 }
 
-// keys returns the matching machines of a namespace.
+// Keys returns the matching machines of a namespace.
 func (s *Store) Keys(namespace string, match func(*model.Machine) bool) []model.Key {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

@@ -69,7 +69,7 @@ func (s *Store) SetVolumeFromResponse(r *model.Volume) {
 	}
 }
 
-// volume returns the named media volume, or nil, and the state of the PVC with that name.
+// Volume returns the named media volume, or nil, and the state of the PVC with that name.
 func (s *Store) Volume(k model.Key) (*model.Volume, PVCState) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -130,7 +130,8 @@ func (s *Store) ReserveImport(namespace string, limit int) (release func(), ok b
 func (s *Store) countImports(namespace string) int {
 	n := s.volumes.reserved[namespace]
 	for k, v := range s.volumes.all {
-		if k.Namespace == namespace && v.Deleted.IsZero() && !v.WaitsForConsumer() && v.Phase != model.VolumeSucceeded && v.Phase != model.VolumeFailed && !s.machines[v.Owner].IsImported(v) {
+		if k.Namespace == namespace && v.Deleted.IsZero() && !v.WaitsForConsumer() && v.Phase != model.VolumeSucceeded &&
+			v.Phase != model.VolumeFailed && !s.machines[v.Owner].IsImported(v) {
 			n++
 		}
 	}
