@@ -45,12 +45,12 @@ linters:
     depguard:
       rules:
         protocol:
-          files: ["**/redfish/*.go", "**/auth/*.go", "!$test"]
+          files: ["**/redfish/*.go", "**/auth/*.go", "**/auth/tlscert/*.go", "!$test"]
           deny:
             - pkg: k8s.io
-              desc: the protocol does not know the platform
+              desc: redfish and auth must not depend on Kubernetes
             - pkg: kubevirt.io
-              desc: the protocol does not know the platform
+              desc: redfish and auth must not depend on Kubernetes
         guest:
           files: ["**/kubevirt/guest/*.go", "!$test"]
           allow: [$gostd]

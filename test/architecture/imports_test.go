@@ -1,8 +1,12 @@
-// Package architecture holds the rules of who may import what.
+// Package architecture tests the import rules of docs/architecture.md.
 package architecture
 
 import (
+	"bytes"
+	"encoding/json"
+	"maps"
 	"os/exec"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -10,42 +14,46 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const module = "github.com/kubevirt-redfish/kubevirt-redfish/"
+const (
+	module  = "github.com/kubevirt-redfish/kubevirt-redfish/"
+	backend = "kubevirt/internal/"
+)
 
-// The direction of imports: what each package must not depend on, directly or through others.
-func TestImportsPointInTheAgreedDirection(t *testing.T) {
+var (
+	kubernetes = []string{"k8s.io", "kubevirt.io", "sigs.k8s.io"}
+	apiClients = []string{"k8s.io/client-go", "kubevirt.io/client-go", "sigs.k8s.io/controller-runtime"}
+	// withoutIO are the packages that only compute.
+	withoutIO = []string{
+		backend + "model", backend + "plan", backend + "render", backend + "store", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
+	}
+)
+
+// A forbidden path covers the packages below it, and indirect dependencies count.
+func TestForbiddenDependencies(t *testing.T) {
 	rules := map[string]struct{ packages, forbidden []string }{
-		"the protocol does not know the platform": {
-			[]string{"redfish", "auth"}, []string{"k8s.io/", "kubevirt.io/", "sigs.k8s.io/", module + "kubevirt", module + "cmd"},
+		"the protocol is independent of the platform": {[]string{"redfish", "auth"}, append([]string{"kubevirt"}, kubernetes...)},
+		"auth is independent of the protocol":         {[]string{"auth"}, []string{"redfish"}},
+		"the simulator shares no code with the product": {[]string{"kubevirt/sim"}, []string{
+			"redfish", "auth", "kubevirt/internal", "kubevirt/markers", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/notify", "cmd", "test",
+		}},
+		"leaf packages do not use Kubernetes": {[]string{"kubevirt/guest", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/markers"}, kubernetes},
+		"pure packages have no API client":    {withoutIO, apiClients},
+		"vmpolicy does not use the server":    {[]string{"vmpolicy"}, []string{"kubevirt/sim", "redfish", "auth", "cmd"}},
+		"controllers do not use the server":   {[]string{"controlplane"}, []string{"redfish", "kubevirt/sim", "test", "cmd"}},
+		"the server uses neither controllers nor simulator": {
+			[]string{"kubevirt", "redfish", "auth"}, []string{"controlplane", "vmpolicy", "kubevirt/sim", "test", "cmd"},
 		},
-		"accounts know nothing of the protocol": {[]string{"auth"}, []string{module + "redfish"}},
-		"the simulator imitates the cluster, not the product": {
-			[]string{"kubevirt/sim"}, []string{
-				module + "redfish", module + "auth", module + "kubevirt/markers", module + "kubevirt/imagesource", module + "kubevirt/importer",
-				module + "kubevirt/notify", module + "cmd", module + "test",
-			},
+		"the binary has no test code": {
+			[]string{"cmd/kubevirt-redfish"}, []string{"test", backend + "modeltest", backend + "apitest", "cmd/kubevirt-redfish/apptest"},
 		},
-		"the guest model stands alone":  {[]string{"kubevirt/guest"}, []string{"k8s.io/", "kubevirt.io/", module}},
-		"image sources stand alone":     {[]string{"kubevirt/imagesource"}, []string{"k8s.io/", "kubevirt.io/", module}},
-		"the importer imports, no more": {[]string{"kubevirt/importer"}, []string{"k8s.io/", "kubevirt.io/", module + "kubevirt/markers", module + "kubevirt/sim", module + "redfish", module + "auth"}},
-		"markers stand alone":           {[]string{"kubevirt/markers"}, []string{"k8s.io/", "kubevirt.io/", module}},
-		"the rules of control planes do no I/O": {
-			[]string{"vmpolicy"}, []string{"k8s.io/client-go", "kubevirt.io/client-go", "sigs.k8s.io/controller-runtime", module + "kubevirt/sim", module + "redfish", module + "auth", module + "cmd"},
-		},
-		"who may be taken down is decided without I/O": {
-			[]string{"controlplane/quorum", "controlplane/v1alpha1"}, []string{"k8s.io/client-go", "sigs.k8s.io/controller-runtime"},
-		},
-		"the controllers do not know the server":   {[]string{"controlplane"}, []string{module + "redfish", module + "kubevirt/sim", module + "test", module + "cmd"}},
-		"the server does not know the controllers": {[]string{"kubevirt", "redfish", "auth"}, []string{module + "controlplane", module + "vmpolicy"}},
-		"the product does not need itself":         {[]string{"kubevirt", "redfish", "auth"}, []string{module + "kubevirt/sim", module + "test", module + "cmd"}},
-		"the conformance checks talk HTTP":         {[]string{"test/conformance"}, []string{module + "redfish", module + "kubevirt", module + "auth"}},
+		"conformance checks use only HTTP": {[]string{"test/conformance"}, []string{"redfish", "kubevirt", "auth"}},
 	}
 	for name, rule := range rules {
 		t.Run(name, func(t *testing.T) {
-			for _, pkg := range rule.packages {
-				for _, dep := range dependencies(t, module+pkg) {
-					for _, prefix := range rule.forbidden {
-						require.False(t, dep == strings.TrimSuffix(prefix, "/") || strings.HasPrefix(dep, prefix), "%s depends on %s", pkg, dep)
+			for _, path := range rule.packages {
+				for _, dep := range lookUp(t, path).Deps {
+					for _, forbidden := range rule.forbidden {
+						require.False(t, strings.HasPrefix(dep+"/", forbidden+"/"), "%s depends on %s", path, dep)
 					}
 				}
 			}
@@ -53,33 +61,89 @@ func TestImportsPointInTheAgreedDirection(t *testing.T) {
 	}
 }
 
-// Their libraries depend on these packages for parts that are not used, so what they import themselves counts.
-func TestPureRulesImportNothingForIO(t *testing.T) {
-	text, err := exec.CommandContext(t.Context(), "go", "list", "-f", `{{join .Imports " "}}`, module+"vmpolicy", module+"controlplane/quorum").Output()
-	require.NoError(t, err)
-	for _, pkg := range []string{"os", "os/exec", "net/http", "syscall"} {
-		require.NotContains(t, strings.Fields(string(text)), pkg)
+func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
+	for path, allowed := range map[string][]string{
+		"auth/tlscert": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {}, "kubevirt/markers": {}, "kubevirt/importer": {"kubevirt/imagesource"},
+	} {
+		for _, dep := range lookUp(t, path).Deps {
+			if _, inProject := packages(t)[dep]; inProject {
+				require.Contains(t, allowed, dep, "%s depends on %s", path, dep)
+			}
+		}
 	}
 }
 
-// dependencyLists has a line for each package of the project: its import path, then those of all its dependencies.
-var dependencyLists = sync.OnceValues(func() ([]byte, error) {
-	return exec.Command("go", "list", "-f", `{{.ImportPath}} {{join .Deps " "}}`, module+"...").Output()
-})
+func TestBackendPackagesImportInOneDirection(t *testing.T) {
+	allowed := map[string][]string{
+		"model":       {},
+		"plan":        {"model"},
+		"render":      {"model"},
+		"store":       {"model"},
+		"kubeapi":     {},
+		"secretstore": {"kubeapi"},
+		"informer":    {"model", "store", "kubeapi"},
+		"apply":       {"model", "store", "kubeapi", "informer", "plan"},
+		"media":       {"model", "store", "kubeapi", "plan", "apply"},
+		"modeltest":   {"model"},
+		"apitest":     {},
+	}
+	names := backendNames(slices.Collect(maps.Keys(packages(t))))
+	require.ElementsMatch(t, slices.Collect(maps.Keys(allowed)), names, "every package needs a rule")
+	for _, name := range names {
+		require.Subset(t, allowed[name], backendNames(lookUp(t, backend+name).Imports), "imports of %s", name)
+	}
+}
 
-// dependencies are all packages that pkg is built from, itself excepted.
-func dependencies(t *testing.T, pkg string) []string {
-	t.Helper()
-	text, err := dependencyLists()
-	require.NoError(t, err)
-	_, rest, found := strings.Cut("\n"+string(text), "\n"+pkg+" ")
-	require.True(t, found, "there is no package %s", pkg)
-	line, _, _ := strings.Cut(rest, "\n")
-	var others []string
-	for dep := range strings.FieldsSeq(line) {
-		if !strings.HasPrefix(dep, pkg+"/internal/") {
-			others = append(others, dep)
+func TestBackendRootStaysSmall(t *testing.T) {
+	require.LessOrEqual(t, len(lookUp(t, "kubevirt").GoFiles), 24, "move code to a package under %s", backend)
+}
+
+// Only direct imports count, because the API type libraries import these packages.
+func TestPurePackagesImportNothingForIO(t *testing.T) {
+	for _, path := range withoutIO {
+		for _, forbidden := range []string{"os", "os/exec", "net/http", "syscall"} {
+			require.NotContains(t, lookUp(t, path).Imports, forbidden, path)
 		}
 	}
-	return others
+}
+
+// backendNames returns the names of those paths that are under kubevirt/internal.
+func backendNames(paths []string) (names []string) {
+	for _, path := range paths {
+		if name, ok := strings.CutPrefix(path, backend); ok {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// goPackage is an entry of go list, with the project's paths relative to the module.
+type goPackage struct {
+	ImportPath             string
+	GoFiles, Imports, Deps []string
+}
+
+var listPackages = sync.OnceValues(func() (map[string]goPackage, error) {
+	out, err := exec.Command("go", "list", "-json=ImportPath,GoFiles,Imports,Deps", module+"...").Output()
+	all, decoder := map[string]goPackage{}, json.NewDecoder(bytes.NewReader(bytes.ReplaceAll(out, []byte(module), nil)))
+	for err == nil && decoder.More() {
+		var p goPackage
+		err = decoder.Decode(&p)
+		all[p.ImportPath] = p
+	}
+	return all, err
+})
+
+func packages(t *testing.T) map[string]goPackage {
+	t.Helper()
+	all, err := listPackages()
+	require.NoError(t, err)
+	return all
+}
+
+func lookUp(t *testing.T, path string) goPackage {
+	t.Helper()
+	p, ok := packages(t)[path]
+	require.True(t, ok, "there is no package %s", path)
+	return p
 }
