@@ -1,4 +1,4 @@
-// Package schemas holds the machine-readable descriptions that the product publishes.
+// Package schemas embeds the schemas of the configuration file and of the Redfish OEM extension.
 //
 // It imports nothing. Read first: [Config], [Oem].
 package schemas
@@ -15,7 +15,7 @@ var Config []byte
 //go:embed KubeVirt.v1_0_0.json
 var Oem []byte
 
-// OemCSDL is the same in OData's language.
+// OemCSDL describes the same OEM objects in OData CSDL, for $metadata.
 //
 //go:embed KubeVirt_v1.xml
 var OemCSDL []byte
