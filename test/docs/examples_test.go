@@ -1,0 +1,149 @@
+package docs
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+)
+
+func TestExamples(t *testing.T) {
+	binary := filepath.Join(t.TempDir(), "kubevirt-redfish")
+	run(t, exec.CommandContext(t.Context(), "go", "build", "-C", root, "-ldflags=-s -w", "-o", binary, "./cmd/kubevirt-redfish"))
+
+	t.Run("the quick start powers on a VM", func(t *testing.T) {
+		blocks := codeBlocks(readSection(t, "README.md", "Quick start"), "sh")
+		require.Len(t, blocks, 2)
+		require.Regexp(t, `^make run `, blocks[0])
+		output := startServer(t, binary).runScript(t, blocks[1])
+		require.Regexp(t, `(?s)"PowerState":"Off".*"PowerState":"(Powering)?On"`, output)
+		require.NotContains(t, output, `"error"`)
+	})
+
+	t.Run("a simulated VM installs from an ISO", func(t *testing.T) {
+		blocks := codeBlocks(readSection(t, "docs/simulator.md", "Install a VM from an ISO"), "sh")
+		require.Len(t, blocks, 1)
+		s := startServer(t, binary)
+		images := httptest.NewServer(http.FileServer(http.Dir(s.dir)))
+		defer images.Close()
+		require.Regexp(t, `^(20\d\n){3}$`, s.runScript(t, strings.ReplaceAll(blocks[0], "http://127.0.0.1:8000", images.URL)))
+		s.awaitOutput(t, `(?s)(from=kubevirt-redfish-cd .*installed=root .*from=root )`)
+	})
+
+	t.Run("configurations are valid", func(t *testing.T) {
+		checked := 0
+		for name, text := range readPages(t) {
+			for _, block := range codeBlocks(text, "yaml") {
+				if isConfiguration(t, block) {
+					checked++
+					t.Run(name, func(t *testing.T) { checkConfiguration(t, binary, block) })
+				}
+			}
+		}
+		require.NotZero(t, checked)
+	})
+}
+
+// isConfiguration reports whether a YAML block has a top-level key of the configuration file.
+func isConfiguration(t *testing.T, block string) bool {
+	for key := range readSchema(t).Properties {
+		if strings.Contains("\n"+block, "\n"+key+":") {
+			return true
+		}
+	}
+	return false
+}
+
+// checkConfiguration runs config check on an example. It adds the required user to a fragment that has none.
+func checkConfiguration(t *testing.T, binary, example string) {
+	var config map[string]any
+	require.NoError(t, yaml.UnmarshalStrict([]byte(example), &config))
+	if config["authentication"] == nil {
+		config["authentication"] = map[string]any{}
+	}
+	if authentication := config["authentication"].(map[string]any); authentication["users"] == nil {
+		authentication["users"] = []any{map[string]any{"username": "admin", "password": "example", "chassis": []string{"*"}}}
+	}
+	content, err := yaml.Marshal(config)
+	require.NoError(t, err)
+	file := filepath.Join(t.TempDir(), "config.yaml")
+	require.NoError(t, os.WriteFile(file, content, 0o600))
+	run(t, exec.CommandContext(t.Context(), binary, "config", "check", file))
+}
+
+// server is a running "make run". Its home directory and its output are in dir.
+type server struct{ dir string }
+
+// startServer runs the binary with the arguments that the Makefile gives it, on free ports.
+func startServer(t *testing.T, binary string) server {
+	if _, err := exec.LookPath("curl"); err != nil {
+		t.Skip("the example needs curl")
+	}
+	recipe := findAll(`(?m)^run:.*\n\tbin/kubevirt-redfish (.*) \$\(ARGS\)`, readFile(t, "Makefile"))
+	require.Len(t, recipe, 1)
+	s := server{dir: t.TempDir()}
+	output, err := os.Create(filepath.Join(s.dir, "output"))
+	require.NoError(t, err)
+	cmd := s.command(t, binary, strings.Fields(recipe[0]+" --listen 127.0.0.1:0 --metrics-listen 127.0.0.1:0")...)
+	cmd.Stdout, cmd.Stderr = output, output
+	require.NoError(t, cmd.Start())
+	t.Cleanup(func() {
+		_ = cmd.Wait() // killed when the test's context ends
+		require.NoError(t, output.Close())
+		if t.Failed() {
+			t.Log(s.readOutput(t))
+		}
+	})
+	readyURL := "http://" + s.awaitOutput(t, `"metrics":"(.+?)"`) + "/readyz"
+	poll.Until(t, func() bool { return s.command(t, "curl", "-sf", readyURL).Run() == nil }, time.Minute, 50*time.Millisecond)
+	return s
+}
+
+// command keeps the developer's proxy, configuration and key pair out of the test.
+func (s server) command(t *testing.T, name string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(t.Context(), name, args...)
+	cmd.Dir, cmd.Env = s.dir, []string{"HOME=" + s.dir, "PATH=" + os.Getenv("PATH")}
+	return cmd
+}
+
+// runScript runs shell commands with the address and the password that the server has printed.
+func (s server) runScript(t *testing.T, script string) string {
+	const documentedURL = "https://127.0.0.1:8443"
+	require.Contains(t, script, documentedURL)
+	cmd := s.command(t, "sh", "-euc", strings.ReplaceAll(script, documentedURL, s.awaitOutput(t, `(https://[\d.:]+)/redfish`)))
+	cmd.Env = append(cmd.Env, "PW="+s.awaitOutput(t, `"admin:(.+?)"`))
+	return run(t, cmd)
+}
+
+// awaitOutput waits until the server's output matches and returns the pattern's first group.
+func (s server) awaitOutput(t *testing.T, pattern string) string {
+	t.Helper()
+	var groups []string
+	poll.Until(t, func() bool {
+		groups = findAll(pattern, s.readOutput(t))
+		return len(groups) > 0
+	}, time.Minute, 50*time.Millisecond, "the server did not print %s", pattern)
+	return groups[0]
+}
+
+func (s server) readOutput(t *testing.T) string {
+	output, err := os.ReadFile(filepath.Join(s.dir, "output"))
+	require.NoError(t, err)
+	return string(output)
+}
+
+func run(t *testing.T, cmd *exec.Cmd) string {
+	t.Helper()
+	output, err := cmd.CombinedOutput()
+	require.NoError(t, err, "%s", output)
+	return string(output)
+}
