@@ -1,0 +1,75 @@
+package compat
+
+import (
+	"net/http"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+)
+
+// sampleValues has a value of each flag type. The help shows placeholders in place of types, so a type is checked by
+// parsing its sample.
+var sampleValues = map[string]string{
+	"bool": "false", "int": "3", "int64": "5000000000", "duration": "1m30s", "quantity": "3Gi",
+	"string": "text", "stringSlice": "a,b", "stringArray": `a "b`, "stringToString": "a=true,b=false",
+}
+
+func TestReleasedCommandsAndFlagsAreAccepted(t *testing.T) {
+	t.Parallel()
+	type flag struct{ Name, Shorthand, Type, Default, Implied string }
+	// Only the parts that pflag generates: shorthand, name, the value implied by a bare flag, and the default.
+	helpLine := regexp.MustCompile(`(?m)^  (?:-(\w),|   ) --([\w-]+)(?: \S+\[="(.*?)"\])? .*?(?:\(default "?([^ "]*)"?\))?$`)
+	for command, flags := range decode[map[string][]flag](t, readFixture(t, "flags.yaml")) {
+		t.Run(command, func(t *testing.T) {
+			args := append(strings.Fields(command)[1:], "--help")
+			for _, f := range flags {
+				args = append(args, "--"+f.Name+"="+sampleValues[f.Type])
+			}
+			process := e2e.Run(t, nil, args...)
+			require.Zero(t, process.Exit(t))
+			require.Regexp(t, `Usage:\s+`+command+`\s`, process.Out.String())
+
+			current := map[string]flag{}
+			for _, match := range helpLine.FindAllStringSubmatch(process.Out.String(), -1) {
+				current[match[2]] = flag{Name: match[2], Shorthand: match[1], Implied: match[3], Default: match[4]}
+			}
+			for _, want := range flags {
+				got := current[want.Name]
+				got.Type = want.Type
+				if want.Shorthand == "" {
+					got.Shorthand = "" // adding one is compatible
+				}
+				require.Equal(t, want, got)
+			}
+		})
+	}
+}
+
+func TestReleasedConfigKeysAreAccepted(t *testing.T) {
+	t.Parallel()
+	path, err := filepath.Abs("testdata/config.yaml")
+	require.NoError(t, err)
+	process := e2e.Run(t, nil, "config", "check", path) // fails on unknown keys
+	require.Zero(t, process.Exit(t), process.Out)
+}
+
+// The server ignores a value that looks like a Service address and logs the variable's name, which proves that it was read.
+func TestReleasedEnvironmentVariablesAreRead(t *testing.T) {
+	t.Parallel()
+	path, err := filepath.Abs("testdata/server.yaml")
+	require.NoError(t, err)
+	env := []string{"CONFIG_PATH=" + path}
+	names := strings.Fields(readFixture(t, "environment.txt"))
+	for _, name := range names {
+		env = append(env, name+"=tcp://ignored")
+	}
+	process, endpoint := e2e.Serving(t, env, "--simulate")
+	require.Equal(t, http.StatusOK, endpoint.Status(t, "/Chassis/vms", "admin", "admin-password"), "CONFIG_PATH")
+	require.Zero(t, process.Terminate(t))
+	require.Subset(t, regexp.MustCompile(`[A-Z]+_\w+`).FindAllString(process.Log.String(), -1), names)
+}

@@ -1,0 +1,165 @@
+package compat
+
+import (
+	"encoding/json"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+const crdVersion = "kubevirt-redfish.io/v1alpha1"
+
+func TestReleasedCRDFieldsAreUnchanged(t *testing.T) {
+	type crd struct {
+		Spec   any
+		Fields map[string]map[string]any
+	}
+	for file, released := range decode[map[string]crd](t, readFixture(t, "crds.yaml")) {
+		data, err := os.ReadFile(filepath.Join("../../manifests/base/crd", file))
+		require.NoError(t, err)
+		spec := decode[map[string]any](t, string(data))["spec"].(map[string]any)
+		require.Equal(t, released.Spec, pruneTo(released.Spec, spec))
+
+		fields := map[string]map[string]any{}
+		for _, item := range spec["versions"].([]any) {
+			if version := item.(map[string]any); version["served"].(bool) {
+				flattenSchema(fields, version["name"].(string), version["schema"].(map[string]any)["openAPIV3Schema"])
+			}
+		}
+		for path, want := range released.Fields {
+			got := fields[path]
+			if want["enum"] != nil && got["enum"] != nil { // new values are compatible
+				require.Subset(t, got["enum"], want["enum"], "%s: %s", file, path)
+				got["enum"] = want["enum"]
+			}
+			require.Equal(t, want, got, "%s: %s", file, path)
+		}
+	}
+}
+
+// flattenSchema adds the type, default and constraints of schema and of each field below it to fields.
+func flattenSchema(fields map[string]map[string]any, path string, schema any) {
+	fields[path] = map[string]any{}
+	for keyword, value := range schema.(map[string]any) {
+		switch keyword {
+		case "description", "x-kubernetes-validations":
+		case "items":
+			flattenSchema(fields, path+"[]", value)
+		case "properties":
+			for name, property := range value.(map[string]any) {
+				flattenSchema(fields, path+"."+name, property)
+			}
+		default:
+			fields[path][keyword] = value
+		}
+	}
+}
+
+func findObject(t *testing.T, objects []*unstructured.Unstructured, kind, name string) *unstructured.Unstructured {
+	t.Helper()
+	for _, object := range objects {
+		if object.GetKind() == kind && object.GetName() == name {
+			return object
+		}
+	}
+	require.FailNow(t, "objects.yaml has no "+kind+" "+name)
+	return nil
+}
+
+// roundTrip decodes object strictly into a T and requires that encoding it again loses nothing.
+func roundTrip[T any](t *testing.T, object *unstructured.Unstructured) *T {
+	t.Helper()
+	typed := new(T)
+	require.NoError(t, runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(object.Object, typed, true))
+	data, err := json.Marshal(typed)
+	require.NoError(t, err)
+	require.Equal(t, object.Object, pruneTo(object.Object, decode[unstructured.Unstructured](t, string(data)).Object))
+	return typed
+}
+
+// A changed revision hash would restart every member of every control plane after an upgrade.
+func TestReleasedCustomResourcesDecodeAndNeedNoRollout(t *testing.T) {
+	objects := decode[[]*unstructured.Unstructured](t, readFixture(t, "objects.yaml"))
+	roundTrip[v1alpha1.HostMaintenance](t, findObject(t, objects, "HostMaintenance", "firmware-update"))
+	plane := roundTrip[v1alpha1.VirtualizedControlPlane](t, findObject(t, objects, "VirtualizedControlPlane", "prod"))
+	for i := range int(plane.Spec.Replicas) {
+		desired, err := vmpolicy.Machine(plane, i, vmpolicy.Abilities{})
+		require.NoError(t, err)
+		stored := roundTrip[kubevirtv1.VirtualMachine](t, findObject(t, objects, "VirtualMachine", desired.Name))
+		require.NotEmpty(t, vmpolicy.Revision(stored))
+		require.Equal(t, vmpolicy.Revision(stored), vmpolicy.Revision(desired))
+		require.Empty(t, vmpolicy.Drift(desired, stored))
+		for _, volume := range vmpolicy.DataVolumes(plane, i) {
+			require.Equal(t, findObject(t, objects, "DataVolume", volume.Name).GetLabels(), volume.Labels)
+		}
+	}
+}
+
+const webhookConfig = `
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: kubevirt-redfish-guard, resourceVersion: "1"}
+webhooks: [{clientConfig: {url: "https://localhost"}}]`
+
+func TestControllerResumesFromReleasedObjects(t *testing.T) {
+	t.Parallel()
+	c := restoreCluster(t)
+	c.stubObjects(t,
+		findObject(t, c.objects, "VirtualizedControlPlane", "prod"),
+		findObject(t, c.objects, "HostMaintenance", "firmware-update"),
+		decode[*unstructured.Unstructured](t, webhookConfig))
+	snapshot := func() map[string]any {
+		state := map[string]any{}
+		for _, stored := range c.objects {
+			if stored.GetNamespace() == "cp" || stored.GetKind() == "Node" {
+				live := decode[unstructured.Unstructured](t, send(t, http.MethodGet, c.url+objectPath(stored), nil, nil).body)
+				state[objectPath(stored)] = []any{live.GetUID(), live.GetLabels(), live.GetAnnotations(), live.Object["spec"], live.Object["data"]}
+			}
+		}
+		return state
+	}
+	before := snapshot()
+
+	guardURL, metricsURL := startController(t, c)
+	reconciled := regexp.MustCompile(`reconcile_time_seconds_count\{controller="(virtualizedcontrolplane|hostmaintenance)"\} [1-9]`)
+	poll.Until(t, func() bool {
+		return len(reconciled.FindAllString(send(t, http.MethodGet, metricsURL+"/metrics", nil, nil).body, -1)) == 2
+	}, timeout, pollInterval, "the controllers did not reconcile")
+	require.Equal(t, before, snapshot(), "members, disks, BMC passwords and the cordon must survive an upgrade")
+
+	// The guard's metric appears with the first eviction.
+	pods := decode[corev1.PodList](t, send(t, http.MethodGet, c.url+"/api/v1/namespaces/cp/pods", nil, nil).body)
+	review := map[string]any{"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": map[string]any{"namespace": "cp", "name": pods.Items[0].Name}}
+	require.Equal(t, http.StatusOK, send(t, http.MethodPost, guardURL, nil, review).status)
+	requireMetrics(t, metricsURL, "metrics-controller.txt")
+}
+
+// startController waits until the controller is ready, and tries other ports if another process took one first.
+func startController(t *testing.T, c *cluster) (guardURL, metricsURL string) {
+	t.Helper()
+	for {
+		guard, metrics := e2e.FreeAddress(t), e2e.FreeAddress(t)
+		process := e2e.Run(t, nil, "controller", "--kubeconfig", c.kubeconfig, "--namespace", "bmc", "--leader-elect=false", "--listen", guard, "--metrics-listen", metrics)
+		isPortTaken := func() bool { return strings.Contains(process.Log.String(), "address already in use") }
+		poll.Until(t, func() bool {
+			return isPortTaken() || send(t, http.MethodGet, "http://"+metrics+"/readyz", nil, nil).status == http.StatusOK
+		}, timeout, pollInterval, "the controller did not become ready")
+		if !isPortTaken() {
+			return "https://" + guard, "http://" + metrics
+		}
+	}
+}

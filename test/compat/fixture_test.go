@@ -1,0 +1,102 @@
+package compat
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+)
+
+func TestMain(m *testing.M) {
+	os.Exit(e2e.RunWithLab(m)) // removes the built binary
+}
+
+// capturedAt is when objects.yaml was dumped, in Unix seconds.
+const capturedAt = 1798203679
+
+const (
+	timeout      = 30 * time.Second
+	pollInterval = 50 * time.Millisecond
+)
+
+var (
+	rfc3339Time = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`)
+	sessionTime = regexp.MustCompile(`"(created|used)":\d+`)
+)
+
+func readFixture(t *testing.T, name string) string {
+	t.Helper()
+	data, err := os.ReadFile(filepath.Join("testdata", name))
+	require.NoError(t, err)
+	require.NotEmpty(t, data)
+	return string(data)
+}
+
+func decode[T any](t *testing.T, text string) (value T) {
+	t.Helper()
+	require.NoError(t, yaml.UnmarshalStrict([]byte(text), &value))
+	return value
+}
+
+// shiftTimes adds age to every timestamp in text, so that sessions, tasks and imports have not expired.
+func shiftTimes(t *testing.T, text string, age time.Duration) string {
+	t.Helper()
+	text = rfc3339Time.ReplaceAllStringFunc(text, func(match string) string {
+		const layout = "2006-01-02T15:04:05"
+		parsed, err := time.Parse(layout, match)
+		require.NoError(t, err)
+		return parsed.Add(age).Format(layout)
+	})
+	return sessionTime.ReplaceAllStringFunc(text, func(match string) string {
+		key, value, _ := strings.Cut(match, ":")
+		seconds, err := strconv.ParseInt(value, 10, 64)
+		require.NoError(t, err)
+		return fmt.Sprint(key, ":", time.Unix(seconds, 0).Add(age).Unix())
+	})
+}
+
+// pruneTo returns the JSON value got without the object members that want lacks, so that comparing the two allows
+// additions.
+func pruneTo(want, got any) any {
+	switch got := got.(type) {
+	case map[string]any:
+		if want, ok := want.(map[string]any); ok {
+			pruned := map[string]any{}
+			for key := range want {
+				if value, found := got[key]; found {
+					pruned[key] = pruneTo(want[key], value)
+				}
+			}
+			return pruned
+		}
+	case []any:
+		if want, ok := want.([]any); ok && len(want) == len(got) {
+			pruned := make([]any, len(got))
+			for i := range got {
+				pruned[i] = pruneTo(want[i], got[i])
+			}
+			return pruned
+		}
+	}
+	return got
+}
+
+// requireEventually polls get until it returns want, and shows the difference if it never does.
+func requireEventually(t *testing.T, want any, get func() any, subject string) {
+	t.Helper()
+	got := get()
+	for deadline := time.Now().Add(timeout); !reflect.DeepEqual(want, got) && time.Now().Before(deadline); got = get() {
+		time.Sleep(pollInterval)
+	}
+	require.Equal(t, want, got, subject)
+}
