@@ -104,11 +104,7 @@ func (b *BootState) String() string {
 		len(b.Disks) == 0 && len(b.NICs) == 0 && b.OriginalPolicy == nil && b.CDPosition == nil && !b.Persistent && b.Unused == 0 && b.Restart == "" {
 		return ""
 	}
-	text, err := json.Marshal(b)
-	if err != nil {
-		panic(err) // strings and numbers only
-	}
-	return string(text)
+	return annotationValue(b)
 }
 
 // WithoutOverride returns a copy with the override disabled.

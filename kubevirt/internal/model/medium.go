@@ -96,13 +96,7 @@ func ParseMedium(text string) *Medium {
 }
 
 // String returns the annotation's value.
-func (m *Medium) String() string {
-	text, err := json.Marshal(m)
-	if err != nil {
-		panic(err) // strings, numbers and times only
-	}
-	return string(text)
-}
+func (m *Medium) String() string { return annotationValue(m) }
 
 // Is reports whether the medium is in the state. A nil medium is empty.
 func (m *Medium) Is(state MediaState) bool {

@@ -68,13 +68,7 @@ func (r *VM) pendingStart() *PendingStart {
 func (r *VM) matchesUID(uid string) bool { return uid == "" || uid == r.UID }
 
 // String returns the annotation's value.
-func (p *PendingStart) String() string {
-	text, err := json.Marshal(p)
-	if err != nil {
-		panic(err) // strings and times only
-	}
-	return string(text)
-}
+func (p *PendingStart) String() string { return annotationValue(p) }
 
 // IsWaiting reports whether there is a waiting start, in any format version.
 func (p *PendingStart) IsWaiting() bool { return p != nil && p.State == StartWaiting }

@@ -40,13 +40,7 @@ type VolumeUser struct {
 }
 
 // String returns the annotation's value.
-func (s Sharing) String() string {
-	text, err := json.Marshal(s)
-	if err != nil {
-		panic(err) // strings, numbers and times only
-	}
-	return string(text)
-}
+func (s Sharing) String() string { return annotationValue(s) }
 
 // Share holds the users and owners of a shared volume. It is immutable.
 type Share struct {

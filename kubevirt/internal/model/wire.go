@@ -1,6 +1,7 @@
 package model
 
 import (
+	"encoding/json"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -320,4 +321,13 @@ func (a *Annotations) Value(name string) string {
 	default:
 		panic("unknown annotation " + name) // a programming error
 	}
+}
+
+// annotationValue encodes a struct of strings, numbers and times, which cannot fail.
+func annotationValue(v any) string {
+	text, err := json.Marshal(v)
+	if err != nil {
+		panic(err)
+	}
+	return string(text)
 }

@@ -27,17 +27,17 @@ func (a *Accounts) Run(ctx context.Context) { a.secret.Run(ctx) }
 
 // OnChange implements [auth.AccountStore].
 func (a *Accounts) OnChange(notify func(map[auth.UserName]auth.Account)) {
-	a.secret.OnChange(func(data map[string][]byte) { notify(decodeAccounts(data)) })
+	a.secret.OnChange(func(data map[string][]byte) { notify(decodeEntries(data, decodeAccount)) })
 }
 
 // Change implements [auth.AccountStore]. It returns auth.ErrNoAccountStore if RBAC denies the write.
 func (a *Accounts) Change(ctx context.Context, edit func(map[auth.UserName]auth.Account) error) error {
 	err := a.secret.Update(ctx, func(data map[string][]byte) error {
-		accounts := decodeAccounts(data)
+		accounts := decodeEntries(data, decodeAccount)
 		if err := edit(accounts); err != nil {
 			return err
 		}
-		return encodeAccounts(data, accounts)
+		return encodeEntries(data, accounts, decodeAccount, toStoredAccount)
 	})
 	if errors.Is(err, errDenied) {
 		return &redfish.Refusal{
@@ -57,16 +57,6 @@ type storedAccount struct {
 	MustChangePassword bool               `json:"mustChangePassword,omitempty"`
 }
 
-func decodeAccounts(data map[string][]byte) map[auth.UserName]auth.Account {
-	accounts := make(map[auth.UserName]auth.Account, len(data))
-	for name, value := range data {
-		if account, ok := decodeAccount(auth.UserName(name), value); ok {
-			accounts[account.Name] = account
-		}
-	}
-	return accounts
-}
-
 func decodeAccount(name auth.UserName, value []byte) (auth.Account, bool) {
 	var r storedAccount
 	if json.Unmarshal(value, &r) != nil || r.Version != formatVersion || !auth.ValidName(string(name)) {
@@ -79,23 +69,9 @@ func decodeAccount(name auth.UserName, value []byte) (auth.Account, bool) {
 	}, err == nil
 }
 
-// encodeAccounts writes the accounts into data. It preserves entries that it cannot decode.
-func encodeAccounts(data map[string][]byte, accounts map[auth.UserName]auth.Account) error {
-	for name, value := range data {
-		_, kept := accounts[auth.UserName(name)]
-		if _, valid := decodeAccount(auth.UserName(name), value); valid && !kept {
-			delete(data, name)
-		}
+func toStoredAccount(a auth.Account) any {
+	return storedAccount{
+		Version: formatVersion, Hash: a.Password.Hash(), Role: a.Role, Chassis: a.Grants.Names(),
+		Disabled: a.Disabled, MustChangePassword: a.MustChangePassword,
 	}
-	for name, account := range accounts {
-		value, err := json.Marshal(storedAccount{
-			Version: formatVersion, Hash: account.Password.Hash(), Role: account.Role, Chassis: account.Grants.Names(),
-			Disabled: account.Disabled, MustChangePassword: account.MustChangePassword,
-		})
-		if err != nil {
-			return err
-		}
-		data[string(name)] = value
-	}
-	return nil
 }

@@ -92,22 +92,11 @@ type storedSession struct {
 	From    string        `json:"from,omitempty"`
 }
 
-// formatVersion is the version of the stored values. Values of other versions are preserved.
-const formatVersion = 1
-
 func decodeSessions(data map[string][]byte) auth.SessionState {
-	state := auth.SessionState{Sessions: make(map[auth.SessionID]auth.Session, len(data))}
-	for key, value := range data {
-		if key == timeoutKey {
-			timeout, _ := time.ParseDuration(string(value)) // an invalid value is ignored
-			if timeout >= auth.MinSessionTimeout && timeout <= auth.MaxSessionTimeout {
-				state.Timeout = timeout
-			}
-			continue
-		}
-		if session, ok := decodeSession(auth.SessionID(key), value); ok {
-			state.Sessions[session.ID] = session
-		}
+	state := auth.SessionState{Sessions: decodeEntries(data, decodeSession)}
+	timeout, _ := time.ParseDuration(string(data[timeoutKey])) // a missing or invalid value is ignored
+	if timeout >= auth.MinSessionTimeout && timeout <= auth.MaxSessionTimeout {
+		state.Timeout = timeout
 	}
 	return state
 }
@@ -126,31 +115,17 @@ func decodeSession(id auth.SessionID, value []byte) (auth.Session, bool) {
 	return s, true
 }
 
-// encodeSessions writes the state into data. It preserves entries that it cannot decode.
 func encodeSessions(data map[string][]byte, state auth.SessionState) error {
-	for key, value := range data {
-		if _, kept := state.Sessions[auth.SessionID(key)]; kept {
-			continue
-		}
-		if _, valid := decodeSession(auth.SessionID(key), value); valid {
-			delete(data, key)
-		}
+	if state.Timeout != 0 {
+		data[timeoutKey] = []byte(state.Timeout.String())
 	}
-	for id, s := range state.Sessions {
+	return encodeEntries(data, state.Sessions, decodeSession, func(s auth.Session) any {
 		var proof []byte
 		for i := range s.Proofs {
 			proof = append(proof, s.Proofs[i][:]...)
 		}
-		value, err := json.Marshal(storedSession{
+		return storedSession{
 			Version: formatVersion, User: s.User, Owner: s.Owner, Token: s.Token[:], Proof: proof, Created: s.Created.Unix(), Used: s.Used.Unix(), From: s.From,
-		})
-		if err != nil {
-			return err
 		}
-		data[string(id)] = value
-	}
-	if state.Timeout != 0 {
-		data[timeoutKey] = []byte(state.Timeout.String())
-	}
-	return nil
+	})
 }

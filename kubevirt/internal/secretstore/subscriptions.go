@@ -72,36 +72,17 @@ type storedSubscription struct {
 	redfish.Subscription
 }
 
-func decodeSubscription(value []byte) (redfish.Subscription, bool) {
+func decodeSubscription(id redfish.SubscriptionID, value []byte) (redfish.Subscription, bool) {
 	var r storedSubscription
-	return r.Subscription, json.Unmarshal(value, &r) == nil && r.Version == formatVersion
+	err := json.Unmarshal(value, &r)
+	r.ID = id
+	return r.Subscription, err == nil && r.Version == formatVersion
 }
 
 func decodeSubscriptions(data map[string][]byte) map[redfish.SubscriptionID]redfish.Subscription {
-	subscriptions := make(map[redfish.SubscriptionID]redfish.Subscription, len(data))
-	for id, value := range data {
-		if s, ok := decodeSubscription(value); ok {
-			s.ID = redfish.SubscriptionID(id)
-			subscriptions[s.ID] = s
-		}
-	}
-	return subscriptions
+	return decodeEntries(data, decodeSubscription)
 }
 
-// encodeSubscriptions writes the subscriptions into data. It preserves entries that it cannot decode.
 func encodeSubscriptions(data map[string][]byte, subscriptions map[redfish.SubscriptionID]redfish.Subscription) error {
-	for id, value := range data {
-		_, kept := subscriptions[redfish.SubscriptionID(id)]
-		if _, valid := decodeSubscription(value); valid && !kept {
-			delete(data, id)
-		}
-	}
-	for id, s := range subscriptions {
-		value, err := json.Marshal(storedSubscription{formatVersion, s})
-		if err != nil {
-			return err
-		}
-		data[string(id)] = value
-	}
-	return nil
+	return encodeEntries(data, subscriptions, decodeSubscription, func(s redfish.Subscription) any { return storedSubscription{formatVersion, s} })
 }
