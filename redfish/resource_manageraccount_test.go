@@ -2,8 +2,8 @@ package redfish_test
 
 import (
 	"encoding/json"
+	"log/slog"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -278,13 +278,11 @@ func TestPasswordsAreNeverEchoedOrLogged(t *testing.T) {
 		post("", sessions, credentials("operator", secret)), post("", sessions, `{"UserName":"operator","Password":{"x":"`+secret+`"}}`),
 		basicRequest("operator", secret, http.MethodGet, node0, ""),
 	} {
-		f := newBackend()
-		body := httptest.NewRecorder()
-		records, _ := captureLog(t, f, r.Clone(t.Context()))
-		text, err := json.Marshal(records)
-		require.NoError(t, err)
-		require.NotContains(t, string(text), secret)
-		redfish.New(options(f)).ServeHTTP(body, r)
-		require.NotContains(t, body.Body.String(), secret)
+		var log strings.Builder
+		opts := options(newBackend())
+		opts.Logger = slog.New(slog.NewJSONHandler(&log, nil))
+		require.NotContains(t, serve(redfish.New(opts), r).Body.String(), secret)
+		require.NotEmpty(t, log.String())
+		require.NotContains(t, log.String(), secret)
 	}
 }

@@ -259,9 +259,8 @@ func TestImportOverTLSWithCredentials(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := startImport(t, &sim.Delays{BackOff: 50 * time.Millisecond}, httpDataVolume(secure.URL+tc.path, tc.edits...))
-			if tc.wantErr != "no credentials" { // the ConfigMap and Secrets may be created after the DataVolume
-				waitFor(t, func() bool { return p.dataVolume(t).Status.Phase != "" })
-			}
+			// The ConfigMap and Secrets may be created after the DataVolume.
+			waitFor(t, func() bool { return p.dataVolume(t).Status.Phase != "" })
 			_, err := p.kube.CoreV1().ConfigMaps("cp1").Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "ca"}, Data: map[string]string{"ca.pem": ca}}, metav1.CreateOptions{})
 			require.NoError(t, err)
 			for secret, data := range map[string]map[string]string{"auth": {"accessKeyId": "u", "secretKey": "p"}, "headers": {"b": "X-B: 2"}} {
