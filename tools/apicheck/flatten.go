@@ -109,7 +109,7 @@ func (f *flattener) formatUnderlying(named *types.Named) string {
 	for field := range structure.Fields() {
 		switch {
 		case field.Embedded():
-			fields = append(fields, f.formatType(field.Type()))
+			fields = append(fields, f.formatEmbedded(field))
 		case field.Exported():
 			fields = append(fields, field.Name()+" "+f.formatType(field.Type()))
 		case !types.Comparable(field.Type()):
@@ -120,6 +120,19 @@ func (f *flattener) formatUnderlying(named *types.Named) string {
 		fields = append(fields, "_ func()")
 	}
 	return "struct{" + strings.Join(fields, ";") + "}"
+}
+
+// formatEmbedded keeps the name of an embedded field independent of the flattened name of its type. An unexported alias
+// promotes the members, and an ordinary field carries the name.
+func (f *flattener) formatEmbedded(field *types.Var) string {
+	typ := f.formatType(field.Type())
+	if !field.Exported() {
+		return typ
+	}
+	base := strings.TrimPrefix(typ, "*")
+	alias := "embedded_" + nonIdentifier.ReplaceAllString(base, "_")
+	f.declarations[alias] = "type " + alias + " = " + base
+	return strings.TrimSuffix(typ, base) + alias + ";" + field.Name() + " " + typ
 }
 
 // formatType returns typ with flattened names. A types.Qualifier sees only the package of a name, so it marks the

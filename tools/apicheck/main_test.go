@@ -14,7 +14,8 @@ import (
 const (
 	releasedSource = `
 const Limit = 3
-type Store struct{ Name string; size int }
+type Meta struct{ ID int }
+type Store struct{ Meta; Name string; size int }
 func (*Store) Close() {}
 func New() *Store { return nil }
 type Backend interface{ Open() *Store }`
@@ -22,6 +23,7 @@ type Backend interface{ Open() *Store }`
 	aliasSource = `
 import "` + modulePrefix + `internal/store"
 const Limit = store.Limit
+type Meta = store.Meta
 type Store = store.Store
 type Backend = store.Backend
 func New() *Store { return store.New() }`
@@ -51,6 +53,7 @@ func TestMovedTypesAreComparedThroughTheirAliases(t *testing.T) {
 		"removed method":         {"Close()", "close()", "Close: removed"},
 		"changed method":         {"Close()", "Close(int)", "Close: changed"},
 		"removed field":          {"Name", "name", "Name: removed"},
+		"no longer embedded":     {"Meta;", "Meta Meta;", "ID: removed"},
 		"changed constant":       {"3", "4", "Auth_Limit: value changed"},
 		"added interface method": {"Open()", "Sync(); Open()", "Sync: added"},
 		"no longer comparable":   {"size int", "size []int", "comparable"},
