@@ -1,4 +1,4 @@
-# The build needs no network but the Go module proxy; the result is the program alone.
+# The build needs network access only for Go modules. The image holds the binary and CA certificates.
 FROM docker.io/library/golang:1.26 AS build
 ARG VERSION=unknown
 WORKDIR /src

@@ -1,4 +1,4 @@
-# Everything a developer does here. `make help` lists it.
+# Development tasks. `make help` lists them.
 GO      ?= go
 TOOLS    = $(GO) tool -modfile=tools/go.mod
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
@@ -15,89 +15,89 @@ TESTFLAGS = -count=1 -vet=off -timeout 60m
 # GOGC trades memory for CPU time, in the linker as in the tests.
 TEST     = GOGC=400 $(GO) test $(TESTFLAGS)
 # The slowest packages come first, so that the others are linked while they wait.
-ALL      = ./test/e2e ./kubevirt ./test/contract ./test/conformance ./... $(GUEST)
-PRODUCT  = ./kubevirt ./redfish ./auth ./cmd/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
+ALL      = ./test/e2e ./kubevirt ./test/contract ./test/conformance ./test/compat ./... $(GUEST)
+PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./cmd/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 
 .DEFAULT_GOAL = help
 
 .PHONY: help
-help: ## this list
+help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sort | awk -F ':.*## ' '{printf "  %-20s %s\n", $$1, $$2}'
 
 .PHONY: build
-build: ## the program, in bin/
+build: ## build bin/kubevirt-redfish
 	$(GO) build -ldflags '$(LDFLAGS)' -o bin/kubevirt-redfish ./cmd/kubevirt-redfish
 
 .PHONY: run
-run: build ## build, then serve simulated machines (stop with Ctrl-C)
+run: build ## build, then serve simulated VMs (stop with Ctrl-C)
 	bin/kubevirt-redfish serve --simulate $(ARGS)
 
 .PHONY: test
-test: ## the fast tests: unit, simulator, conformance (see docs/testing.md)
+test: ## run the fast tests: unit, simulator, conformance, compatibility (see docs/testing.md)
 	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
 	$(TEST) -short -p 4 $(ALL)
 
 .PHONY: test-full
-test-full: test-long race test-lab ## test-long, race and test-lab; run it before a release
+test-full: test-long race test-lab ## run test-long, race and test-lab; do this before a release
 
 .PHONY: test-long
-test-long: ## all tests that need no lab, at full size
+test-long: ## run all tests that need no lab, at full size
 	$(TEST) $(ALL)
 
 .PHONY: test-lab
-test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-controllers ## all tests on a real Kubernetes and KubeVirt control plane
+test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-controllers ## run all tests on the lab, a real Kubernetes and KubeVirt control plane
 
 .PHONY: test-lab-self
-test-lab-self: ## the tests of the lab itself
+test-lab-self: ## test the lab itself
 	$(LAB) build
 	CGO_ENABLED=0 $(GO) test -C test/lab/programs $(TESTFLAGS) -trimpath ./node ./reconcile ./cmd/supervise
 	$(GO) test -C test/lab $(TESTFLAGS) ./...
 
 .PHONY: test-lab-contract
-test-lab-contract: ## the simulator's contract on the lab, and kubectl on the simulator
+test-lab-contract: ## run the contract tests on the lab, and kubectl against the simulator
 	KUBECTL="$$($(LAB) build)/controlplane kubectl" $(TEST) -run Kubectl ./kubevirt/sim
 	LAB=1 $(TEST) ./test/contract
 
 .PHONY: test-lab-flows
-test-lab-flows: ## the Redfish service on the lab, with feature gates on and off
+test-lab-flows: ## test the Redfish service on the lab, with feature gates on and off
 	LAB=1 $(TEST) -run ^TestLab ./test/e2e
 	LAB=1 LAB_GATES=off $(TEST) -run '^TestLab(Flows|BootsAnImage|ChangesDiscs)' ./test/e2e
 
 .PHONY: test-lab-controllers
-test-lab-controllers: ## the controllers on the lab, under the race detector
+test-lab-controllers: ## test the controllers on the lab, under the race detector
 	LAB=1 $(TEST) -race ./test/controlplane
 
 .PHONY: test-real
-test-real: ## real guests on real virt-handler, QEMU and CDI (needs root)
+test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
 	LAB_REAL=1 $(TEST) -v ./test/real
 
 .PHONY: soak
-soak: soak-random fuzz ## soak-random and fuzz
+soak: soak-random fuzz ## run soak-random and fuzz
 
 .PHONY: soak-random
-soak-random: ## long runs of the concurrent random tests, with SEED
+soak-random: ## run the randomized concurrency tests at length, with SEED
 	$(TEST) -race -run ^TestRandom ./kubevirt/sim/internal/store -seed $(SEED)
 	$(TEST) -race -run ^TestRandom ./kubevirt/sim -seed $(SEED) -random 60s
 	$(TEST) -run ^TestRandom ./test/e2e -seed $(SEED) -steps 50 -tales 100
 
 .PHONY: lab
-lab: ## start the control plane for a person; prints KUBECONFIG
+lab: ## start a lab for manual use and print its KUBECONFIG
 	@echo "export KUBECONFIG=$$($(LAB) up --state $(LAB_DIR))"
 
 .PHONY: lab-stop
-lab-stop: ## stop it
+lab-stop: ## stop that lab
 	$(LAB) down --state $(LAB_DIR)
 
 .PHONY: race
-race: ## the fast tests under the race detector
+race: ## run the fast tests under the race detector
 	$(TEST) -race -short -parallel 4 $(ALL)
 
 .PHONY: race-product
-race-product: ## the same for the product's packages, without the exhaustive tables and schema validation
+race-product: ## like race, but only production packages, without exhaustive tables and schema validation
 	REDFISH_SCHEMA_DIR= $(TEST) -race -short -p 3 -skip '^TestEvery(Resource|Operation|Failure|Reset)' $(PRODUCT)
 
 .PHONY: lint
-lint: ## static checks of all modules but that of the lab's programs
+lint: ## lint all modules except the lab's programs
 	$(TOOLS) golangci-lint run ./...
 	cd kubevirt/guest && $(GO) tool -modfile=../../tools/go.mod golangci-lint run ./...
 	cd test/lab && $(GO) tool -modfile=../../tools/go.mod golangci-lint run ./...
@@ -108,17 +108,18 @@ fmt: ## format all code
 	gofmt -w $$(git ls-files '*.go')
 
 .PHONY: generate
-generate: ## write anew what is made from code: resource definitions, deep copies, the recorded answers of the service
+generate: ## regenerate CRDs, deep copy functions, golden responses and the configuration reference
 	$(GENERATE) output:crd:dir=manifests/base/crd
-	$(GO) test ./redfish -count=1 -run '^TestAnswersAreAsRecorded$$' -update
+	$(GO) test ./redfish -count=1 -run '^TestGoldenResponses$$' -update
+	$(GO) test ./test/docs -count=1 -update
 
 .PHONY: verify
-verify: verify-api ## what must not change by building: formatting, module files, what is generated
+verify: verify-api ## check API compatibility, formatting, module files and generated code
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
 	@for module in . kubevirt/guest test/lab; do (cd $$module && $(GO) mod tidy -diff) || exit 1; done
 	$(GO) mod verify
-	@made=$$(mktemp -d) && trap 'rm -r $$made' EXIT && $(GENERATE) output:crd:dir=$$made/crd output:object:dir=$$made && \
-		diff -r $$made/crd manifests/base/crd && diff $$made/zz_generated.deepcopy.go controlplane/v1alpha1
+	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && $(GENERATE) output:crd:dir=$$tmp/crd output:object:dir=$$tmp && \
+		diff -r $$tmp/crd manifests/base/crd && diff $$tmp/zz_generated.deepcopy.go controlplane/v1alpha1
 
 .PHONY: verify-api
 verify-api: ## check that the exported Go API is compatible with the release
@@ -126,7 +127,7 @@ verify-api: ## check that the exported Go API is compatible with the release
 	$(GO) run -C tools ./apicheck ../test/compat/testdata/api.txt .. ../kubevirt/guest ../test/lab
 
 .PHONY: fuzz
-fuzz: ## each fuzz target for FUZZTIME
+fuzz: ## run each fuzz target for FUZZTIME
 	@for target in $$(grep -rlE '^func Fuzz' --include='*_test.go' . | xargs -n1 dirname | sort -u); do \
 		for f in $$(grep -rhoE '^func Fuzz[A-Za-z0-9_]+' $$target/*_test.go | awk '{print $$2}'); do \
 			echo "$$target $$f"; $(GO) test -C $$target -run '^$$' -fuzz "^$$f\$$" -fuzzminimizetime 20x -fuzztime $(FUZZTIME) || exit 1; \
@@ -134,13 +135,13 @@ fuzz: ## each fuzz target for FUZZTIME
 	done
 
 .PHONY: bench
-bench: ## what it costs: ratios and exact counts
+bench: ## measure CPU, memory and API requests against their limits
 	$(GO) test -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp
 
 .PHONY: bench-lab
-bench-lab: ## the time that we add to a maintenance, on the lab
+bench-lab: ## measure the time that the controller adds to a maintenance, on the lab
 	LAB=1 $(GO) test -run '^$$' -bench . -benchtime 1x ./test/controlplane
 
 .PHONY: image
-image: ## the container image (needs a container engine)
+image: ## build the container image (needs a container engine)
 	docker build -f Containerfile --build-arg VERSION=$(VERSION) -t kubevirt-redfish:$(VERSION) .
