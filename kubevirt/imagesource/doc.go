@@ -1,12 +1,11 @@
-// Package imagesource decides which sources of images may be used, and looks at a source before it is imported:
-// whether the image is there, how large it is, and which one it is.
+// Package imagesource decides which image URLs are allowed, and probes a URL for the image's existence, size and
+// identity before an import.
 //
-// The server looks at headers and at the first bytes only; images are imported by others, of which our own importer
-// opens them here, within the same rules. A source that does not answer is no
-// error of the source: whoever imports may reach what we do not. Nothing of a URL's query and no credentials get into
-// an error.
+// The server reads only headers and the first bytes. The built-in importer downloads through this package, under the
+// same policy. An unreachable source is not a permanent failure, because the importer may reach hosts that the server
+// cannot. Errors never contain credentials or a URL's query.
 //
-// It imports the standard library only.
+// It imports only the standard library.
 //
-// Read first: [Policy] (what is allowed), [Prober] (how a source is looked at), [Unusable] (why one is not used).
+// Read first: [Policy], [Prober], [Unusable].
 package imagesource

@@ -10,59 +10,59 @@ import (
 	"net/http"
 )
 
-// Image is an image on its way.
+// Image is a download in progress.
 type Image struct {
-	// Size in bytes; -1 when the source does not say it.
-	Size   int64
-	reader *bufio.Reader
-	body   io.Closer
-	idle   func()
+	// Size is in bytes, or -1 if unknown.
+	Size      int64
+	reader    *bufio.Reader
+	body      io.Closer
+	closeIdle func()
 }
 
-// Open asks the source for its image, which is read until ctx ends; the caller closes it. An [Unusable] is definite, as
-// for an image that would have to be unpacked or converted first.
+// Open starts a download that lasts until ctx ends. The caller closes the image. Permanent failures, such as an image
+// that needs unpacking or conversion, are an [Unusable].
 func (p *Prober) Open(ctx context.Context, s Source) (*Image, error) {
 	u, err := p.Policy.parse(s.URL)
 	if err != nil {
 		return nil, err
 	}
-	if err := p.resolve(ctx, u.Hostname()); err != nil {
+	if err := p.checkResolved(ctx, u.Hostname()); err != nil {
 		return nil, err
 	}
-	client, closeIdle := p.client(s)
+	client, closeIdle := p.newClient(s)
 	image, err := open(ctx, client, s)
 	if err != nil {
 		closeIdle()
-		return nil, scrubbed(err)
+		return nil, scrubError(err)
 	}
-	image.idle = closeIdle
+	image.closeIdle = closeIdle
 	return image, nil
 }
 
 func open(ctx context.Context, client *http.Client, s Source) (*Image, error) {
-	request, err := s.request(ctx, http.MethodGet)
+	request, err := s.newRequest(ctx, http.MethodGet)
 	if err != nil {
 		return nil, err
 	}
 	response, err := client.Do(request)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // scrubbed by the caller
+		return nil, err
 	}
-	image := &Image{Size: response.ContentLength, reader: bufio.NewReaderSize(response.Body, looked), body: response.Body}
-	err = judge(response.StatusCode)
+	image := &Image{Size: response.ContentLength, reader: bufio.NewReaderSize(response.Body, sniffLength), body: response.Body}
+	err = checkStatus(response.StatusCode)
 	if err == nil {
-		begin, _ := image.reader.Peek(looked) // an error comes again with what is read
-		err = raw(begin)
+		prefix, _ := image.reader.Peek(sniffLength) // the next Read reports any error
+		err = checkRaw(prefix)
 	}
 	if err != nil {
-		_ = response.Body.Close() // the image is not wanted
+		_ = response.Body.Close()
 		return nil, err
 	}
 	return image, nil
 }
 
-// judge is the error of a status; nil when there is an image.
-func judge(status int) error {
+// checkStatus returns nil if the status announces an image. The server parses its messages from importer pods.
+func checkStatus(status int) error {
 	switch status {
 	case http.StatusOK, http.StatusPartialContent:
 		return nil
@@ -73,52 +73,52 @@ func judge(status int) error {
 	}
 }
 
-// formats are the first bytes of what is no image of a disc or disk as it is.
+// formats maps magic bytes to the formats that are not raw.
 var formats = map[string]string{
 	"\x1f\x8b": "gzip", "\xfd7zXZ\x00": "xz", "\x28\xb5\x2f\xfd": "zstd", "QFI\xfb": "qcow2", "KDMV": "VMDK", "vhdxfile": "VHDX",
 }
 
-// raw is the error of an image that cannot be written as it comes.
-func raw(begin []byte) error {
-	if isPage(begin) {
-		return unusable("The source answers with a web page, not with an image.")
+// checkRaw rejects content that cannot be written to a volume unchanged.
+func checkRaw(prefix []byte) error {
+	if isHTML(prefix) {
+		return unusable("The source returned a web page instead of an image.")
 	}
-	if format := formatOf(begin); format != "" {
-		return unusable("The image is %s; without verification of the source only raw images are imported, as ISO.", format)
+	if format := detectFormat(prefix); format != "" {
+		return unusable("The image is %s. Without certificate verification, only raw images such as ISOs can be imported.", format)
 	}
 	return nil
 }
 
-// formatOf names the format of an image by its first bytes. It returns "" for a raw image.
-func formatOf(begin []byte) string {
+// detectFormat returns the format of an image by its first bytes, or "" if it is raw.
+func detectFormat(prefix []byte) string {
 	for magic, format := range formats {
-		if bytes.HasPrefix(begin, []byte(magic)) {
+		if bytes.HasPrefix(prefix, []byte(magic)) {
 			return format
 		}
 	}
 	return ""
 }
 
-// Read is part of io.Reader.
+// Read implements io.Reader.
 func (i *Image) Read(b []byte) (int, error) {
 	n, err := i.reader.Read(b)
 	if err != nil && !errors.Is(err, io.EOF) {
-		err = scrubbed(err)
+		err = scrubError(err)
 	}
-	return n, err //nolint:wrapcheck // io.EOF has to stay as it is
+	return n, err
 }
 
-// Close ends the connection.
+// Close closes the connection.
 func (i *Image) Close() error {
 	err := i.body.Close()
-	i.idle()
-	return err //nolint:wrapcheck // nobody looks at it
+	i.closeIdle()
+	return err
 }
 
-// scrubbed keeps a definite error and takes what is secret out of any other.
-func scrubbed(err error) error {
-	if definite := (*Unusable)(nil); errors.As(err, &definite) {
-		return definite
+// scrubError returns an [Unusable] unchanged and applies [Scrub] to any other error.
+func scrubError(err error) error {
+	if permanent := (*Unusable)(nil); errors.As(err, &permanent) {
+		return permanent
 	}
 	return errors.New(Scrub(err.Error()))
 }

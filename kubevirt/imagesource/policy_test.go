@@ -17,7 +17,7 @@ func networks(texts ...string) []netip.Prefix {
 	return all
 }
 
-func TestSourcesThatAreAllowed(t *testing.T) {
+func TestPolicyAllowsOnlyPermittedURLs(t *testing.T) {
 	open := Policy{}
 	hosts := Policy{Hosts: []string{"img.example.test", "*.cdn.example.test", "192.0.2.7"}}
 	nets := Policy{Networks: networks("10.1.0.0/16", "2001:db8::/32", "127.0.0.0/8")}
@@ -39,7 +39,7 @@ func TestSourcesThatAreAllowed(t *testing.T) {
 		"file":                             {open, "file:///etc/passwd", false},
 		"nfs":                              {open, "nfs://img.example.test/a.iso", false},
 		"opaque":                           {open, "http:img.example.test", false},
-		"nonsense":                         {open, "http://[::1", false},
+		"malformed":                        {open, "http://[::1", false},
 		"empty":                            {open, "", false},
 		"too long":                         {open, "http://img.example.test/" + strings.Repeat("t", 5000), false},
 		"credentials in the URL":           {open, "http://me:secret@img.example.test/a.iso", false},
@@ -49,7 +49,7 @@ func TestSourcesThatAreAllowed(t *testing.T) {
 		"loopback in hexadecimal":          {open, "http://0x7f000001/a.iso", false},
 		"loopback, IPv6":                   {open, "http://[::1]/a.iso", false},
 		"loopback, mapped":                 {open, "http://[::ffff:127.0.0.1]/a.iso", false},
-		"loopback, translated":             {open, "http://[64:ff9b::7f00:1]/a.iso", false},
+		"loopback, NAT64":                  {open, "http://[64:ff9b::7f00:1]/a.iso", false},
 		"loopback by name":                 {open, "http://localhost:8080/a.iso", false},
 		"loopback by name, dot":            {open, "http://LOCALHOST./a.iso", false},
 		"below localhost":                  {open, "http://a.localhost/a.iso", false},
@@ -64,7 +64,7 @@ func TestSourcesThatAreAllowed(t *testing.T) {
 		"metadata by name":                 {open, "http://metadata.google.internal/", false},
 		"simulator: loopback":              {Policy{Loopback: true}, "http://127.0.0.1:1/a.iso", true},
 		"simulator: localhost":             {Policy{Loopback: true}, "http://localhost:1/a.iso", true},
-		"simulator: metadata all the same": {Policy{Loopback: true}, "http://169.254.169.254/", false},
+		"simulator: metadata stays denied": {Policy{Loopback: true}, "http://169.254.169.254/", false},
 		"scheme":                           {Policy{Schemes: []string{"https"}}, "https://img.example.test/a.iso", true},
 		"other scheme":                     {Policy{Schemes: []string{"https"}}, "http://img.example.test/a.iso", false},
 		"listed host":                      {hosts, "http://IMG.example.test./a.iso", true},
@@ -78,7 +78,7 @@ func TestSourcesThatAreAllowed(t *testing.T) {
 		"listed network, IPv6":             {nets, "http://[2001:db8::10]:8080/a.iso", true},
 		"other network":                    {nets, "http://10.2.2.3/a.iso", false},
 		"listed loopback":                  {nets, "http://127.0.0.1/a.iso", true},
-		"name, its addresses decide":       {nets, "http://img.example.test/a.iso", true},
+		"name is checked once resolved":    {nets, "http://img.example.test/a.iso", true},
 		"host or network: host":            {both, "http://img.example.test/a.iso", true},
 		"host or network: network":         {both, "http://10.1.2.3/a.iso", true},
 		"host or network: neither":         {both, "http://10.2.2.3/a.iso", false},
@@ -90,14 +90,14 @@ func TestSourcesThatAreAllowed(t *testing.T) {
 				require.NoError(t, err)
 				return
 			}
-			var definite *Unusable
-			require.ErrorAs(t, err, &definite)
+			var permanent *Unusable
+			require.ErrorAs(t, err, &permanent)
 			require.NotContains(t, err.Error(), "secret")
 		})
 	}
 }
 
-func TestNothingSecretOfAURLIsShown(t *testing.T) {
+func TestScrubKeepsOnlySchemeAndHost(t *testing.T) {
 	tests := map[string]struct{ text, want string }{
 		"query":           {`Get "http://h.test/a.iso?token=s3": EOF`, `Get "http://h.test": EOF`},
 		"fragment":        {`http://h.test/a.iso#s3 failed`, `http://h.test failed`},

@@ -19,40 +19,39 @@ import (
 
 var image = strings.Repeat("\x00", 4000) + "CD001"
 
-// served serves an image in the usual way.
-func served(w http.ResponseWriter, r *http.Request) {
+func serveImage(w http.ResponseWriter, r *http.Request) {
 	http.ServeContent(w, r, "a.iso", time.Unix(1_700_000_000, 0), strings.NewReader(image))
 }
 
-func look200(t *testing.T, p *Prober, s Source) (Found, error) {
+func probeWithTimeout(t *testing.T, p *Prober, s Source) (Found, error) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	return p.Look(ctx, s)
 }
 
-func TestWhatASourceSays(t *testing.T) {
+func TestProbeClassifiesResponses(t *testing.T) {
 	tests := map[string]struct {
-		path     string
-		serve    http.HandlerFunc
-		size     int64
-		definite string // part of the reason; empty for none
-		fails    bool   // indefinitely
+		path          string
+		serve         http.HandlerFunc
+		size          int64
+		wantPermanent string // part of the reason; empty for none
+		wantTransient bool
 	}{
-		"usual server": {serve: served, size: int64(len(image))},
+		"usual server": {serve: serveImage, size: int64(len(image))},
 		"HEAD is forbidden": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
 			if r.Method == http.MethodHead {
 				w.WriteHeader(http.StatusForbidden)
 				return
 			}
-			served(w, r)
+			serveImage(w, r)
 		}},
-		"HEAD says 404, GET has it": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
+		"HEAD returns 404, GET succeeds": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
 			if r.Method == http.MethodHead {
 				w.WriteHeader(http.StatusNotFound)
 				return
 			}
-			served(w, r)
+			serveImage(w, r)
 		}},
 		"no ranges": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
 			r.Header.Del("Range")
@@ -60,7 +59,7 @@ func TestWhatASourceSays(t *testing.T) {
 				w.WriteHeader(http.StatusMethodNotAllowed)
 				return
 			}
-			served(w, r)
+			serveImage(w, r)
 		}},
 		"chunked without a length": {serve: func(w http.ResponseWriter, r *http.Request) {
 			for range 10 {
@@ -68,33 +67,33 @@ func TestWhatASourceSays(t *testing.T) {
 				w.(http.Flusher).Flush()
 			}
 		}},
-		"redirect":              {path: "/moved", serve: served, size: int64(len(image))},
-		"redirect for ever":     {path: "/loop", serve: served, definite: "too often"},
-		"redirect to metadata":  {path: "/metadata", serve: served, definite: "169.254.169.254 is not allowed"},
-		"redirect to a file":    {path: "/file", serve: served, definite: "begin with"},
-		"redirect to a secret":  {path: "/userinfo", serve: served, definite: "Credentials"},
-		"compressed":            {path: "/a.iso.xz", serve: served},
-		"missing":               {serve: http.NotFound, definite: "404"},
-		"gone":                  {serve: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusGone) }, definite: "410"},
-		"ailing":                {serve: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) }, fails: true},
-		"credentials are asked": {serve: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) }, definite: "UserName and Password"},
+		"redirect":                  {path: "/moved", serve: serveImage, size: int64(len(image))},
+		"redirect loop":             {path: "/loop", serve: serveImage, wantPermanent: "too often"},
+		"redirect to metadata":      {path: "/metadata", serve: serveImage, wantPermanent: "169.254.169.254 is not allowed"},
+		"redirect to a file":        {path: "/file", serve: serveImage, wantPermanent: "begin with"},
+		"redirect with credentials": {path: "/userinfo", serve: serveImage, wantPermanent: "Credentials"},
+		"compressed":                {path: "/a.iso.xz", serve: serveImage},
+		"missing":                   {serve: http.NotFound, wantPermanent: "404"},
+		"gone":                      {serve: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusGone) }, wantPermanent: "410"},
+		"server error":              {serve: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) }, wantTransient: true},
+		"credentials required":      {serve: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) }, wantPermanent: "UserName and Password"},
 		"HEAD asks for credentials, GET does not": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
 			if r.Method == http.MethodHead {
 				w.WriteHeader(http.StatusUnauthorized)
 				return
 			}
-			served(w, r)
+			serveImage(w, r)
 		}},
 		"gzip without its extension": {serve: func(w http.ResponseWriter, r *http.Request) {
 			http.ServeContent(w, r, "a.iso", time.Time{}, strings.NewReader("\x1f\x8b"+image))
 		}},
-		"hangs up": {serve: func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, fails: true},
-		"web page": {definite: "web page", serve: func(w http.ResponseWriter, r *http.Request) {
+		"connection closed": {serve: func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, wantTransient: true},
+		"web page": {wantPermanent: "web page", serve: func(w http.ResponseWriter, r *http.Request) {
 			http.ServeContent(w, r, "index.html", time.Time{}, strings.NewReader("\n<!DOCTYPE html><p>Please log in."+strings.Repeat(" ", 2048)))
 		}},
-		"image that is called a page": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
+		"image served as text/html": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", "text/html")
-			served(w, r)
+			serveImage(w, r)
 		}},
 	}
 	redirects := map[string]string{
@@ -110,15 +109,15 @@ func TestWhatASourceSays(t *testing.T) {
 				tc.serve(w, r)
 			}))
 			defer server.Close()
-			found, err := look200(t, NewProber(Options{Policy: Policy{Loopback: true}}), Source{URL: server.URL + tc.path + "?token=s3cret"})
-			var definite *Unusable
+			found, err := probeWithTimeout(t, NewProber(Options{Policy: Policy{Loopback: true}}), Source{URL: server.URL + tc.path + "?token=s3cret"})
+			var permanent *Unusable
 			switch {
-			case tc.definite != "":
-				require.ErrorAs(t, err, &definite)
-				require.Contains(t, definite.Reason, tc.definite)
-			case tc.fails:
+			case tc.wantPermanent != "":
+				require.ErrorAs(t, err, &permanent)
+				require.Contains(t, permanent.Reason, tc.wantPermanent)
+			case tc.wantTransient:
 				require.Error(t, err)
-				require.NotErrorAs(t, err, &definite)
+				require.NotErrorAs(t, err, &permanent)
 				require.NotContains(t, err.Error(), "s3cret")
 			default:
 				require.NoError(t, err)
@@ -128,7 +127,7 @@ func TestWhatASourceSays(t *testing.T) {
 	}
 }
 
-func TestAnotherImageHasAnotherFingerprint(t *testing.T) {
+func TestFingerprintChangesWithImage(t *testing.T) {
 	one := Found{Size: 1, ETag: `"a"`}
 	require.NotEmpty(t, one.Fingerprint())
 	require.Equal(t, one.Fingerprint(), Found{Size: 1, ETag: `"a"`}.Fingerprint())
@@ -144,7 +143,7 @@ func TestCredentialsAndCertificates(t *testing.T) {
 			w.WriteHeader(http.StatusUnauthorized)
 			return
 		}
-		served(w, r)
+		serveImage(w, r)
 	}))
 	defer server.Close()
 	roots := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
@@ -160,15 +159,15 @@ func TestCredentialsAndCertificates(t *testing.T) {
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
 			tc.source.URL = server.URL + "/a.iso"
-			found, err := look200(t, NewProber(Options{Policy: Policy{Loopback: true}}), tc.source)
+			found, err := probeWithTimeout(t, NewProber(Options{Policy: Policy{Loopback: true}}), tc.source)
 			require.Equal(t, tc.size == 0, err != nil, "%v", err)
 			require.Equal(t, tc.size, found.Size)
 		})
 	}
 }
 
-// A refusal of credentials is definite when it comes from a server that has got them.
-func TestWrongCredentialsAreToldAtOnce(t *testing.T) {
+// A 401 is permanent only if that server received the credentials.
+func TestRejectedCredentialsArePermanent(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/elsewhere" {
 			w.Header().Set("Location", "http://"+strings.Replace(r.Host, "127.0.0.1", "localhost", 1)+"/a.iso")
@@ -179,21 +178,21 @@ func TestWrongCredentialsAreToldAtOnce(t *testing.T) {
 	}))
 	defer server.Close()
 	for path, want := range map[string]bool{"/a.iso": true, "/elsewhere": false} {
-		_, err := look200(t, NewProber(Options{Policy: Policy{Loopback: true}}), Source{URL: server.URL + path, UserName: "me", Password: "guess"})
-		var definite *Unusable
-		require.Equal(t, want, errors.As(err, &definite), "%s: %v", path, err)
+		_, err := probeWithTimeout(t, NewProber(Options{Policy: Policy{Loopback: true}}), Source{URL: server.URL + path, UserName: "me", Password: "guess"})
+		var permanent *Unusable
+		require.Equal(t, want, errors.As(err, &permanent), "%s: %v", path, err)
 	}
 }
 
-func TestNamesAreJudgedByTheirAddresses(t *testing.T) {
-	server := httptest.NewServer(http.HandlerFunc(served))
+func TestResolvedAddressesAreChecked(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(serveImage))
 	defer server.Close()
 	_, port, err := net.SplitHostPort(server.Listener.Addr().String())
 	require.NoError(t, err)
 	tests := map[string]struct {
-		policy   Policy
-		resolved []netip.Addr
-		definite bool
+		policy        Policy
+		resolved      []netip.Addr
+		wantPermanent bool
 	}{
 		"a loopback address":                    {Policy{}, []netip.Addr{netip.MustParseAddr("127.0.0.1")}, true},
 		"one of two is a metadata address":      {Policy{}, []netip.Addr{netip.MustParseAddr("192.0.2.1"), netip.MustParseAddr("169.254.169.254")}, true},
@@ -210,53 +209,53 @@ func TestNamesAreJudgedByTheirAddresses(t *testing.T) {
 				}
 				return tc.resolved, nil
 			}})
-			_, err := look200(t, p, Source{URL: "http://img.invalid:" + port + "/a.iso"})
-			var definite *Unusable
+			_, err := probeWithTimeout(t, p, Source{URL: "http://img.invalid:" + port + "/a.iso"})
+			var permanent *Unusable
 			require.Error(t, err)
-			require.Equal(t, tc.definite, errors.As(err, &definite), err)
+			require.Equal(t, tc.wantPermanent, errors.As(err, &permanent), err)
 		})
 	}
 }
 
-// A name may mean an ordinary address when it is looked up and another one when it is connected to.
-func TestAddressesAreJudgedAgainWhenConnecting(t *testing.T) {
-	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Error("it is connected to") }))
+// With DNS rebinding, a name resolves to an allowed address for the check and to another for the connection.
+func TestDialChecksAddressAgain(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Error("unexpected connection") }))
 	defer server.Close()
 	p := NewProber(Options{Resolve: func(context.Context, string) ([]netip.Addr, error) { return nil, nil }})
 	_, err := p.Policy.Dial(t.Context(), "tcp", server.Listener.Addr().String())
-	var definite *Unusable
-	require.ErrorAs(t, err, &definite)
+	var permanent *Unusable
+	require.ErrorAs(t, err, &permanent)
 }
 
-func TestProxyMayHaveAnyAddressButNotTheSource(t *testing.T) {
-	var asked []string
+func TestPolicyAppliesToSourceButNotProxy(t *testing.T) {
+	var requested []string
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		asked = append(asked, r.URL.Host)
-		served(w, r)
+		requested = append(requested, r.URL.Host)
+		serveImage(w, r)
 	}))
 	defer proxy.Close()
-	at, err := url.Parse(proxy.URL)
+	proxyURL, err := url.Parse(proxy.URL)
 	require.NoError(t, err)
-	p := NewProber(Options{Proxy: http.ProxyURL(at), Resolve: func(context.Context, string) ([]netip.Addr, error) { return nil, errors.New("only the proxy knows") }})
-	found, err := look200(t, p, Source{URL: "http://img.invalid/a.iso"})
+	p := NewProber(Options{Proxy: http.ProxyURL(proxyURL), Resolve: func(context.Context, string) ([]netip.Addr, error) { return nil, errors.New("only the proxy knows") }})
+	found, err := probeWithTimeout(t, p, Source{URL: "http://img.invalid/a.iso"})
 	require.NoError(t, err)
 	require.Equal(t, int64(len(image)), found.Size)
-	require.Equal(t, []string{"img.invalid", "img.invalid"}, asked)
-	_, err = look200(t, p, Source{URL: "http://169.254.169.254/"})
+	require.Equal(t, []string{"img.invalid", "img.invalid"}, requested)
+	_, err = probeWithTimeout(t, p, Source{URL: "http://169.254.169.254/"})
 	require.Error(t, err)
-	require.Len(t, asked, 2)
+	require.Len(t, requested, 2)
 }
 
-func TestASourceThatNeverAnswersTakesNoLongerThanAllowed(t *testing.T) {
+func TestProbeHonorsDeadline(t *testing.T) {
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer func() { _ = listener.Close() }()
 	ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
 	defer cancel()
 	_, err = NewProber(Options{Policy: Policy{Loopback: true}}).Look(ctx, Source{URL: "http://" + listener.Addr().String() + "/a.iso?token=s3cret"})
-	var definite *Unusable
+	var permanent *Unusable
 	require.Error(t, err)
-	require.NotErrorAs(t, err, &definite)
+	require.NotErrorAs(t, err, &permanent)
 	require.NotContains(t, err.Error(), "s3cret")
 
 	// The exact time, on a fake clock: the requests stall in the choice of a proxy, before any socket is opened.
@@ -264,9 +263,9 @@ func TestASourceThatNeverAnswersTakesNoLongerThanAllowed(t *testing.T) {
 		stall := func(r *http.Request) (*url.URL, error) { <-r.Context().Done(); return nil, r.Context().Err() }
 		ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
 		defer cancel()
-		began := time.Now()
+		start := time.Now()
 		_, err := NewProber(Options{Policy: Policy{Loopback: true}, Proxy: stall}).Look(ctx, Source{URL: "http://" + listener.Addr().String()})
 		require.Error(t, err)
-		require.Equal(t, 200*time.Millisecond, time.Since(began))
+		require.Equal(t, 200*time.Millisecond, time.Since(start))
 	})
 }

@@ -1,11 +1,10 @@
-// Package importer writes the image of a source to a volume as it comes. It is what the importer pod runs, beside a
-// machine, where CDI cannot import: over https without verification of the certificate, before CDI 1.66. The bytes go
-// from the source to the volume and never through the server.
+// Package importer copies a raw image from a URL to a volume. It runs in the importer pod, which handles imports that
+// CDI cannot, such as https without certificate verification before CDI 1.66. No image data passes through the server.
 //
-// A job reaches the pod in its environment. Sources are judged by the same rules as in the server, redirects included.
-// Why an import failed is the last word of the pod; nothing of a URL's query and no credentials get into it or the log.
+// The pod reads its job from the environment and enforces the server's source policy, also on redirects. It reports a
+// failure in its termination message. Neither that nor the log contains credentials or a URL's query.
 //
-// It imports the standard library and imagesource only.
+// It imports only the standard library and imagesource.
 //
-// Read first: [Job] (what is imported), [Run] (how), [ExitCode] (what the pod makes of an error).
+// Read first: [Job], [Run], [ExitCode].
 package importer

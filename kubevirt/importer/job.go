@@ -8,7 +8,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
-// The environment of a job.
+// Environment variables that describe a job.
 const (
 	EnvURL     = "IMPORT_URL"
 	EnvSources = "IMPORT_SOURCES" // an imagesource.Policy as JSON
@@ -21,32 +21,32 @@ const (
 // Job is one import. The certificate of its source is not verified.
 type Job struct {
 	URL                string
-	UserName, Password string // empty without
-	// Sources that are allowed, for redirects above all.
+	UserName, Password string // optional
+	// Sources is the policy for the URL and its redirects.
 	Sources imagesource.Policy
-	// Limit of the image in bytes: what its volume has room for. It is positive.
+	// Limit is the capacity of the volume in bytes. It must be positive.
 	Limit int64
 }
 
-// Environment is the job as variables, but for the credentials.
+// Environment returns the job as environment variables, without the credentials.
 func (j *Job) Environment() (map[string]string, error) {
 	sources, err := json.Marshal(j.Sources)
 	if err != nil {
-		return nil, fmt.Errorf("encoding the sources: %w", err)
+		return nil, fmt.Errorf("failed to encode the source policy: %w", err)
 	}
 	return map[string]string{EnvURL: j.URL, EnvSources: string(sources), EnvLimit: strconv.FormatInt(j.Limit, 10)}, nil
 }
 
 // FromEnvironment reads a job.
 func FromEnvironment(lookup func(name string) (string, bool)) (*Job, error) {
-	text := func(name string) string { value, _ := lookup(name); return value }
-	j := &Job{URL: text(EnvURL), UserName: text(EnvUserName), Password: text(EnvPassword)}
-	if err := json.Unmarshal([]byte(text(EnvSources)), &j.Sources); err != nil {
+	getenv := func(name string) string { value, _ := lookup(name); return value }
+	j := &Job{URL: getenv(EnvURL), UserName: getenv(EnvUserName), Password: getenv(EnvPassword)}
+	if err := json.Unmarshal([]byte(getenv(EnvSources)), &j.Sources); err != nil {
 		return nil, fmt.Errorf("%s: %w", EnvSources, err)
 	}
 	var err error
-	if j.Limit, err = strconv.ParseInt(text(EnvLimit), 10, 64); err != nil || j.Limit <= 0 {
-		return nil, fmt.Errorf("%s has to be a number of bytes", EnvLimit)
+	if j.Limit, err = strconv.ParseInt(getenv(EnvLimit), 10, 64); err != nil || j.Limit <= 0 {
+		return nil, fmt.Errorf("%s must be a positive number of bytes", EnvLimit)
 	}
 	return j, nil
 }

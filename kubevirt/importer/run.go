@@ -14,119 +14,118 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
-// Options of Run.
+// Options configures Run.
 type Options struct {
-	// Target opens where the image goes. It is called once there is an image.
+	// Target opens the destination. It is called only after the source has responded with an image.
 	Target func() (io.WriteCloser, error)
-	// Proxy chooses the proxy of a request; default none.
+	// Proxy is like http.Transport.Proxy.
 	Proxy  func(*http.Request) (*url.URL, error)
 	Logger *slog.Logger
-	// Stall is how long the source may send nothing; default a minute.
+	// Stall is the idle timeout of the download. The default is one minute.
 	Stall time.Duration
 }
 
 const (
-	defaultStall = time.Minute
-	// progressEvery is how often the log says how far the import is.
-	progressEvery = 10 * time.Second
-	bufferSize    = 1 << 20
+	defaultStall     = time.Minute
+	progressInterval = 10 * time.Second
+	bufferSize       = 1 << 20
 )
 
-// What a process exits with.
+// Exit codes of the importer.
 const (
 	ExitFailure = 1
-	// ExitDefinite is an error that stays when the import is tried again.
+	// ExitDefinite marks a permanent failure.
 	ExitDefinite = 3
 )
 
-// ExitCode is what a process exits with for an error of Run.
+// ExitCode returns the exit code for an error of Run.
 func ExitCode(err error) int {
-	switch definite := (*imagesource.Unusable)(nil); {
+	switch permanent := (*imagesource.Unusable)(nil); {
 	case err == nil:
 		return 0
-	case errors.As(err, &definite):
+	case errors.As(err, &permanent):
 		return ExitDefinite
 	default:
 		return ExitFailure
 	}
 }
 
-// Run imports the image once. An error may be told to clients; a definite one is an [imagesource.Unusable].
+// Run makes one import attempt. Errors are safe to show to clients; permanent ones are an [imagesource.Unusable].
 func Run(ctx context.Context, j *Job, o Options) error {
 	if o.Stall == 0 {
 		o.Stall = defaultStall
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	stalled := fmt.Errorf("the source has sent nothing for %s", o.Stall)
+	stalled := fmt.Errorf("the source sent no data for %s", o.Stall)
 	watchdog := time.AfterFunc(o.Stall, func() { cancel(stalled) })
 	defer watchdog.Stop()
 	err := copyImage(ctx, j, &o, func() { watchdog.Reset(o.Stall) })
-	if err != nil && context.Cause(ctx) == stalled { //nolint:errorlint // this very error
+	if err != nil && context.Cause(ctx) == stalled { //nolint:errorlint // compares identity
 		return stalled
 	}
 	return err
 }
 
-func copyImage(ctx context.Context, j *Job, o *Options, alive func()) error {
+func copyImage(ctx context.Context, j *Job, o *Options, onProgress func()) error {
 	prober := imagesource.NewProber(imagesource.Options{Policy: j.Sources, Proxy: o.Proxy})
 	image, err := prober.Open(ctx, imagesource.Source{URL: j.URL, UserName: j.UserName, Password: j.Password, Unverified: true})
 	if err != nil {
-		return err //nolint:wrapcheck // made for clients
+		return err
 	}
-	defer func() { _ = image.Close() }() // read to its end, or given up
+	defer func() { _ = image.Close() }()
 	if image.Size > j.Limit {
 		return errTooLarge
 	}
 	target, err := o.Target()
 	if err != nil {
-		return fmt.Errorf("opening the volume: %w", err)
+		return fmt.Errorf("failed to open the volume: %w", err)
 	}
-	w := &writer{target: target, size: image.Size, limit: j.Limit, alive: alive, log: o.Logger, told: time.Now()}
+	w := &progressWriter{target: target, size: image.Size, limit: j.Limit, onProgress: onProgress, log: o.Logger, lastLog: time.Now()}
 	_, err = io.CopyBuffer(w, image, make([]byte, bufferSize))
 	if err == nil {
-		err = context.Cause(ctx) // the source may have ended its answer since we hang up
+		err = context.Cause(ctx) // cancellation can look like a clean end of the response
 	}
-	if closed := target.Close(); err == nil && closed != nil {
-		err = fmt.Errorf("writing to the volume: %w", closed)
+	if closeErr := target.Close(); err == nil && closeErr != nil {
+		err = fmt.Errorf("failed to write to the volume: %w", closeErr)
 	}
 	switch {
 	case errors.Is(err, syscall.ENOSPC):
 		return errTooLarge
 	case err != nil:
 		return err
-	case w.done == 0:
-		return &imagesource.Unusable{Reason: "The source answers with an empty image."}
+	case w.written == 0:
+		return &imagesource.Unusable{Reason: "The source returned an empty image."}
 	}
-	o.Logger.Info("imported", "bytes", w.done)
+	o.Logger.Info("imported", "bytes", w.written)
 	return nil
 }
 
 var errTooLarge = &imagesource.Unusable{Reason: "The image does not fit into its volume."}
 
-// writer counts what is written, and says it now and then.
-type writer struct {
-	target            io.Writer
-	done, size, limit int64 // size is -1 when unknown
-	alive             func()
-	log               *slog.Logger
-	told              time.Time
+// progressWriter enforces the size limit and logs progress.
+type progressWriter struct {
+	target               io.Writer
+	written, size, limit int64 // size is -1 when unknown
+	onProgress           func()
+	log                  *slog.Logger
+	lastLog              time.Time
 }
 
-// Write is part of io.Writer.
-func (w *writer) Write(b []byte) (int, error) {
-	w.alive()
-	if w.done+int64(len(b)) > w.limit {
+// Write implements io.Writer.
+func (w *progressWriter) Write(b []byte) (int, error) {
+	w.onProgress()
+	if w.written+int64(len(b)) > w.limit {
 		return 0, errTooLarge
 	}
 	n, err := w.target.Write(b)
-	w.done += int64(n)
-	if now := time.Now(); now.Sub(w.told) >= progressEvery {
-		w.told = now
-		w.log.Info("importing", "bytes", w.done, "of", w.size)
+	w.written += int64(n)
+	if now := time.Now(); now.Sub(w.lastLog) >= progressInterval {
+		w.lastLog = now
+		w.log.Info("importing", "bytes", w.written, "of", w.size)
 	}
 	if err != nil {
-		err = fmt.Errorf("writing to the volume: %w", err)
+		err = fmt.Errorf("failed to write to the volume: %w", err)
 	}
 	return n, err
 }

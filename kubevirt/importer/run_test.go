@@ -23,8 +23,8 @@ import (
 
 var content = strings.Repeat("an image ", 100<<10)
 
-// served is a source with a certificate that nobody trusts.
-func served(t *testing.T) *httptest.Server {
+// startSource starts an image server with an untrusted certificate.
+func startSource(t *testing.T) *httptest.Server {
 	t.Helper()
 	mux := http.NewServeMux()
 	iso := func(w http.ResponseWriter, r *http.Request) {
@@ -61,29 +61,29 @@ func served(t *testing.T) *httptest.Server {
 	return s
 }
 
-func TestAnImageIsWrittenAsItCame(t *testing.T) {
-	source, here := served(t), imagesource.Policy{Loopback: true}
+func TestRunCopiesImageOrClassifiesFailure(t *testing.T) {
+	source, loopback := startSource(t), imagesource.Policy{Loopback: true}
 	for name, tc := range map[string]struct {
 		job    Job
 		reason string
 		code   int
 		stall  time.Duration // default a minute
 	}{
-		"with its size":        {job: Job{URL: "/a.iso", Sources: here}},
-		"without":              {job: Job{URL: "/chunked.iso", Sources: here}},
-		"redirected":           {job: Job{URL: "/moved.iso", Sources: here}},
-		"credentials":          {job: Job{URL: "/secret.iso", Sources: here, UserName: "me", Password: "s3cret"}},
-		"just as much":         {job: Job{URL: "/chunked.iso", Sources: here, Limit: int64(len(content))}},
-		"wrong credentials":    {Job{URL: "/secret.iso", Sources: here, UserName: "me", Password: "s3cret?"}, "answers 401", ExitFailure, 0},
-		"missing":              {Job{URL: "/no.iso?token=s3cret", Sources: here}, "answers 404", ExitDefinite, 0},
-		"too large":            {Job{URL: "/a.iso", Sources: here, Limit: 1000}, "does not fit", ExitDefinite, 0},
-		"too large in the end": {Job{URL: "/chunked.iso", Sources: here, Limit: int64(len(content)) - 1}, "does not fit", ExitDefinite, 0},
-		"cut off":              {Job{URL: "/short.iso?token=s3cret", Sources: here}, "unexpected EOF", ExitFailure, 0},
-		"silent":               {Job{URL: "/hangs.iso", Sources: here}, "has sent nothing for", ExitFailure, time.Second},
-		"packed":               {Job{URL: "/packed.iso", Sources: here}, "gzip", ExitDefinite, 0},
-		"empty":                {Job{URL: "/empty.iso", Sources: here}, "empty image", ExitDefinite, 0},
-		"forbidden":            {Job{URL: "/a.iso"}, "not allowed", ExitDefinite, 0},
-		"redirected away":      {Job{URL: "/metadata.iso", Sources: here}, "not allowed", ExitDefinite, 0},
+		"known size":              {job: Job{URL: "/a.iso", Sources: loopback}},
+		"unknown size":            {job: Job{URL: "/chunked.iso", Sources: loopback}},
+		"redirected":              {job: Job{URL: "/moved.iso", Sources: loopback}},
+		"credentials":             {job: Job{URL: "/secret.iso", Sources: loopback, UserName: "me", Password: "s3cret"}},
+		"exactly at the limit":    {job: Job{URL: "/chunked.iso", Sources: loopback, Limit: int64(len(content))}},
+		"wrong credentials":       {Job{URL: "/secret.iso", Sources: loopback, UserName: "me", Password: "s3cret?"}, "answers 401", ExitFailure, 0},
+		"missing":                 {Job{URL: "/no.iso?token=s3cret", Sources: loopback}, "answers 404", ExitDefinite, 0},
+		"too large":               {Job{URL: "/a.iso", Sources: loopback, Limit: 1000}, "does not fit", ExitDefinite, 0},
+		"too large, unknown size": {Job{URL: "/chunked.iso", Sources: loopback, Limit: int64(len(content)) - 1}, "does not fit", ExitDefinite, 0},
+		"truncated":               {Job{URL: "/short.iso?token=s3cret", Sources: loopback}, "unexpected EOF", ExitFailure, 0},
+		"stalled":                 {Job{URL: "/hangs.iso", Sources: loopback}, "sent no data for", ExitFailure, time.Second},
+		"packed":                  {Job{URL: "/packed.iso", Sources: loopback}, "gzip", ExitDefinite, 0},
+		"empty":                   {Job{URL: "/empty.iso", Sources: loopback}, "empty image", ExitDefinite, 0},
+		"forbidden":               {Job{URL: "/a.iso"}, "not allowed", ExitDefinite, 0},
+		"redirected away":         {Job{URL: "/metadata.iso", Sources: loopback}, "not allowed", ExitDefinite, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -93,10 +93,10 @@ func TestAnImageIsWrittenAsItCame(t *testing.T) {
 				job.Limit = 1 << 30
 			}
 			var log strings.Builder
-			to := filepath.Join(t.TempDir(), "disk.img")
-			require.NoError(t, os.WriteFile(to, []byte(content+"what was there before"), 0o600))
+			path := filepath.Join(t.TempDir(), "disk.img")
+			require.NoError(t, os.WriteFile(path, []byte(content+"what was there before"), 0o600))
 			err := Run(t.Context(), &job, Options{
-				Target: func() (io.WriteCloser, error) { return Target(to) }, Stall: cmp.Or(tc.stall, time.Minute), Logger: slog.New(slog.NewTextHandler(&log, nil)),
+				Target: func() (io.WriteCloser, error) { return Target(path) }, Stall: cmp.Or(tc.stall, time.Minute), Logger: slog.New(slog.NewTextHandler(&log, nil)),
 			})
 			require.Equal(t, tc.code, ExitCode(err), err)
 			require.NotContains(t, log.String(), "s3cret")
@@ -105,39 +105,39 @@ func TestAnImageIsWrittenAsItCame(t *testing.T) {
 				require.NotContains(t, err.Error(), "s3cret")
 				return
 			}
-			got, err := os.ReadFile(to)
+			got, err := os.ReadFile(path)
 			require.NoError(t, err)
 			require.Equal(t, sha256.Sum256([]byte(content)), sha256.Sum256(got), "%d bytes of %d", len(got), len(content))
 		})
 	}
 }
 
-// givesUp is a volume that nobody waits for any more once it has so many bytes.
-type givesUp struct {
-	after int
-	leave func()
+// cancelingWriter cancels the import after a number of bytes.
+type cancelingWriter struct {
+	remaining int
+	cancel    func()
 }
 
-func (w *givesUp) Write(b []byte) (int, error) {
-	if w.after -= len(b); w.after <= 0 {
-		w.leave()
+func (w *cancelingWriter) Write(b []byte) (int, error) {
+	if w.remaining -= len(b); w.remaining <= 0 {
+		w.cancel()
 	}
 	return len(b), nil
 }
 
-func (*givesUp) Close() error { return nil }
+func (*cancelingWriter) Close() error { return nil }
 
-// The end of an answer proves nothing when it comes as we hang up: the source may have ended it because of that.
-func TestWhatEndsWhenItIsGivenUpIsNotTakenForWhole(t *testing.T) {
-	ctx, leave := context.WithCancel(t.Context())
-	job := &Job{URL: served(t).URL + "/a.iso", Limit: 1 << 30, Sources: imagesource.Policy{Loopback: true}}
+// An EOF that coincides with cancellation does not prove that the image is complete.
+func TestCanceledImportFails(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	job := &Job{URL: startSource(t).URL + "/a.iso", Limit: 1 << 30, Sources: imagesource.Policy{Loopback: true}}
 	err := Run(ctx, job, Options{
-		Target: func() (io.WriteCloser, error) { return &givesUp{len(content), leave}, nil }, Logger: slog.New(slog.DiscardHandler),
+		Target: func() (io.WriteCloser, error) { return &cancelingWriter{len(content), cancel}, nil }, Logger: slog.New(slog.DiscardHandler),
 	})
 	require.ErrorIs(t, err, context.Canceled)
 }
 
-func TestAJobReachesThePod(t *testing.T) {
+func TestJobRoundTripsThroughEnvironment(t *testing.T) {
 	job := Job{URL: "https://img.example.test/a.iso?token=x", UserName: "me", Password: "s3cret", Limit: 4096, Sources: imagesource.Policy{
 		Schemes: []string{"https"}, Hosts: []string{"*.example.test"}, Networks: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}, Loopback: true,
 	}}
@@ -151,9 +151,9 @@ func TestAJobReachesThePod(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, &job, read)
 	for _, name := range []string{EnvSources, EnvLimit} {
-		lacking := maps.Clone(variables)
-		delete(lacking, name)
-		_, err := FromEnvironment(func(name string) (string, bool) { value, set := lacking[name]; return value, set })
+		incomplete := maps.Clone(variables)
+		delete(incomplete, name)
+		_, err := FromEnvironment(func(name string) (string, bool) { value, set := incomplete[name]; return value, set })
 		require.ErrorContains(t, err, name)
 	}
 }

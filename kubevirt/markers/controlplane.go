@@ -1,53 +1,52 @@
 package markers
 
-// Cluster is the documented label that names, on a VirtualMachine and on its template, the target cluster whose control
-// plane it is a member of.
+// Cluster is the label, on a VM and its template, that names the cluster whose control plane the VM belongs to.
 const Cluster = "vcp-cluster"
 
 // CdDisk is the name of the CD-ROM drive of virtual media in a VirtualMachine's template.
 const CdDisk = "kubevirt-redfish-cd"
 
-// Annotations that users put on the VirtualMachines of control planes.
+// Annotations that users set on control-plane VMs.
 const (
-	// Guard, "true" on any member of a control plane that is made by hand, has the eviction guard protect all of them.
+	// Guard, set to "true" on any member of an unmanaged control plane, enables the eviction guard for all members.
 	Guard = Prefix + "guard"
-	// Stabilization (a duration) and TargetSecret, beside Guard, are what health.stabilization and health.target.secretName
-	// are to a VirtualizedControlPlane.
+	// Stabilization (a duration) and TargetSecret accompany Guard. They correspond to health.stabilization and
+	// health.target.secretName of a VirtualizedControlPlane.
 	Stabilization = Prefix + "stabilization"
 	TargetSecret  = Prefix + "target-secret"
-	// LeftEtcd, "true", lets a member beyond spec.replicas be deleted.
+	// LeftEtcd, set to "true", allows deleting a member beyond spec.replicas.
 	LeftEtcd = Prefix + "left-etcd"
-	// ResetProtection is Warn or Refuse: what the BMC does about a reset that takes this member down while another one with
-	// the annotation is down. The controller sets it on the members that are installed.
+	// ResetProtection (Warn or Refuse) selects how the BMC handles a reset that takes this member down while another
+	// annotated member is down. The controller sets it on installed members.
 	ResetProtection = Prefix + "reset-protection"
 )
 
-// Annotations that the controller puts on them.
+// Annotations that the controller sets on control-plane VMs.
 const (
-	// Applied is what it has written last, by which it tells its own from what others have added.
+	// Applied is the last applied configuration. It separates the controller's fields from those of others.
 	Applied = Prefix + "applied"
-	// Revision, on the template and so on instances, is a hash of what it has written there.
+	// Revision is a hash of the applied template. VMIs inherit it from the template.
 	Revision = Prefix + "revision"
-	// TargetHealth is what the target cluster has said of the member.
+	// TargetHealth is the member's health as reported by the target cluster.
 	TargetHealth = Prefix + "target-health"
-	// AwaitsHost is "true" while the member finds no host and one that it could use is cordoned.
+	// AwaitsHost is "true" while the member is unschedulable and a suitable node is cordoned.
 	AwaitsHost = Prefix + "awaits-host"
 )
 
-// Member, a label of the DataVolume of a disk, names the VirtualMachine that it was made for.
+// Member is the label on a disk's DataVolume that names its VM.
 const Member = Prefix + "member"
 
 const (
-	// Release, an annotation of a HostMaintenance, names the host whose hold is to end.
+	// Release is the annotation on a HostMaintenance that names the held node to release.
 	Release = Prefix + "release"
-	// CordonedBy, an annotation of a Node, names the HostMaintenance whose cordon it has. Both are written together.
+	// CordonedBy is the annotation on a node that names the HostMaintenance that cordoned it, in the same write.
 	CordonedBy = Prefix + "cordoned-by"
-	// Finalizer keeps a VirtualizedControlPlane or a HostMaintenance until what it has done is cleared away.
+	// Finalizer blocks the deletion of a VirtualizedControlPlane or HostMaintenance until cleanup is done.
 	Finalizer = Prefix + "cleanup"
 )
 
-// Controller is the value of the label Component on the pods of the controllers.
+// Controller is the value of the Component label on controller pods.
 const Controller = "controller"
 
-// LeaderLease is the name of the Lease that their leader holds.
+// LeaderLease names the controllers' leader election Lease.
 const LeaderLease = "kubevirt-redfish-controller"

@@ -1,22 +1,22 @@
 package markers
 
-// CredentialsSecret is the Secret of the service's namespace in which a controller keeps credentials of machines. Its keys
-// are the UIDs of VirtualMachines, its values JSON objects as [BMCCredentials].
+// CredentialsSecret names the Secret in the server's namespace where the controller stores BMC credentials. It maps VM
+// UIDs to [BMCCredentials] as JSON.
 const CredentialsSecret = "kubevirt-redfish-bmc-credentials" //nolint:gosec // a name, not a secret
 
-// BMCCredentials are what opens one machine. They end with it: a later VirtualMachine of its name has another UID.
+// BMCCredentials grant access to one VM. They do not apply to a recreated VM, which has a new UID.
 type BMCCredentials struct {
-	// Version of the format: CredentialsVersion. Others are left alone.
+	// Version is CredentialsVersion. Entries of other versions are ignored.
 	Version int `json:"v"`
-	// Namespace and Name are those of the VirtualMachine.
+	// Namespace and Name identify the VM.
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
 	Username  string `json:"username"`
-	// Hash is the bcrypt hash of the password, of a cost of 12 at the most.
+	// Hash is the bcrypt hash of the password, with a cost of at most 12.
 	Hash string `json:"hash"`
-	// Source stands for the version of the Secret that they were taken from. It is the controller's own.
+	// Source identifies the version of the Secret that was hashed. Only the controller reads it.
 	Source []byte `json:"source,omitempty"`
 }
 
-// CredentialsVersion is the one version of [BMCCredentials].
+// CredentialsVersion is the format version of [BMCCredentials].
 const CredentialsVersion = 1

@@ -1,51 +1,49 @@
-// Package markers names the labels and annotations that the product puts on objects of the cluster, and those
-// of the earlier product that it takes over.
+// Package markers defines the labels and annotations that the project sets on Kubernetes objects, and those that it
+// adopts from the legacy implementation. It imports nothing.
 //
-// Values that carry state are JSON objects with a member "v", the version of their format: a replica leaves
-// alone what a newer one has written. The package imports nothing of Kubernetes and nothing of this project.
+// Values that carry state are JSON objects whose member "v" is the format version. A replica does not modify a value of
+// a newer version.
 package markers
 
-// Prefix is the domain of all our labels and annotations.
+// Prefix is the domain of the project's labels and annotations.
 const Prefix = "kubevirt-redfish.io/"
 
-// Objects that the product makes carry the label ManagedBy with the value Product.
+// Objects that the project creates have the label ManagedBy with the value Product.
 const (
 	ManagedBy = "app.kubernetes.io/managed-by"
 	Product   = "kubevirt-redfish"
-	// Pods of the importer carry the label Component with the value Importer as well.
+	// Importer pods also have the label Component with the value Importer.
 	Component = "app.kubernetes.io/component"
 	Importer  = "importer"
-	// Claim, a label of these pods, is the UID of the claim that one fills.
+	// Claim is the label on an importer pod with the UID of its PVC.
 	Claim = Prefix + "claim"
-	// ImportFor, a label of these pods, is the UID of the VirtualMachine that gets the image.
+	// ImportFor is the label on an importer pod with the UID of its VM.
 	ImportFor = Prefix + "import-for"
 )
 
 const (
-	// RunStrategy, on a VirtualMachine, is set by users: the run strategy that a start gives to a Halted
-	// machine: Always (the default), RerunOnFailure, Manual or Once.
+	// RunStrategy, set by users, is the run strategy that a Halted VM starts with: Always (the default),
+	// RerunOnFailure, Manual or Once.
 	RunStrategy = Prefix + "run-strategy"
-	// StoppedRunStrategy, on a VirtualMachine that we had to make Halted, is the strategy that it had. The
-	// next start gives it back and removes the annotation.
+	// StoppedRunStrategy is the run strategy that a VM had before the server halted it. The next start restores it and
+	// removes the annotation.
 	StoppedRunStrategy = Prefix + "stopped-run-strategy"
-	// PowerOn, on a VirtualMachine, holds a power-on that could not be done at once, and then its outcome.
+	// PowerOn holds a VM's pending start, and later its outcome.
 	PowerOn = Prefix + "power-on"
-	// Boot, on a VirtualMachine, is the boot override with what it has changed of the user's definition.
+	// Boot holds a VM's boot override and the original values of the fields that it changed.
 	Boot = Prefix + "boot"
 	// BootDiskFirst, set to "true" on a VirtualMachine by users, puts the disk before the target of a one-time override
 	// where rebootPolicy cannot end the override, even if the disk is not known to be blank.
 	BootDiskFirst = Prefix + "boot-disk-first"
 	// EFIStore, on a VirtualMachine, is the Secure Boot state with which its persistent EFI variables were created.
 	EFIStore = Prefix + "efi-store"
-	// MediaCd and MediaUSB, on a VirtualMachine, are what is, or is to be, in its virtual media devices, and how the
-	// last import ended.
+	// MediaCd and MediaUSB hold the desired content of a VM's virtual media devices and the outcome of the last import.
 	MediaCd  = Prefix + "media-cd"
 	MediaUSB = Prefix + "media-usb"
 )
 
-// Credentials is set by users: as an annotation of a VirtualMachine it names a Secret of its namespace with the user name
-// and the password of its BMC; the Secret needs the label of that name with the value "true", and its type may be that
-// name too.
+// Credentials is the annotation with which users name a Secret, in the VM's namespace, that holds its BMC user name and
+// password. The Secret needs the same key as a label with the value "true", and may use it as its type.
 const Credentials = Prefix + "bmc-credentials"
 
 // Annotations of the DataVolumes that hold images.
@@ -54,6 +52,6 @@ const (
 	Medium = Prefix + "medium"
 	// Source is the fingerprint of the image at its source.
 	Source = Prefix + "source"
-	// Shared, instead of Medium, is on a DataVolume that several machines may use: which do, and for which insertion.
+	// Shared replaces Medium on a shared DataVolume and lists the VMs and insertions that use it.
 	Shared = Prefix + "shared"
 )

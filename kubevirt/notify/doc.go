@@ -1,6 +1,5 @@
-// Package notify delivers events to the destinations of subscriptions, over HTTP and within a policy of what may be
-// reached: the same as for the sources of images, so that nobody reaches this host, its neighbours or a cloud's
-// metadata through us.
+// Package notify posts Redfish events to subscribers. It enforces the same kind of policy as for image sources, so that
+// a subscription cannot reach loopback, link-local or cloud metadata addresses.
 //
 // It may import redfish and kubevirt/imagesource.
 //

@@ -20,45 +20,44 @@ import (
 type Sender struct {
 	policy             atomic.Pointer[imagesource.Policy]
 	proxy              func(*http.Request) (*url.URL, error)
-	verified, trusting http.Client
+	verified, insecure http.Client
 }
 
 var _ redfish.Sender = (*Sender)(nil)
 
-// New makes a sender. Proxy chooses the proxy of a request, as http.ProxyFromEnvironment; nil is none. A proxy may have
-// any address.
+// New returns a Sender. proxy is like http.Transport.Proxy; the policy does not apply to the proxy's address.
 func New(policy imagesource.Policy, proxy func(*http.Request) (*url.URL, error)) *Sender {
 	s := &Sender{proxy: proxy}
 	s.SetPolicy(policy)
-	s.verified, s.trusting = s.client(false), s.client(true)
+	s.verified, s.insecure = s.newClient(false), s.newClient(true)
 	return s
 }
 
-// SetPolicy replaces the policy, for subscriptions that there are as well.
+// SetPolicy replaces the policy, also for existing subscriptions.
 func (s *Sender) SetPolicy(policy imagesource.Policy) { s.policy.Store(&policy) }
 
-// client never follows a redirect: what was subscribed is what gets events.
-func (s *Sender) client(trusting bool) http.Client {
-	secure := &tls.Config{InsecureSkipVerify: trusting} //nolint:gosec // what the subscriber asks for
-	direct := &http.Transport{TLSClientConfig: secure, DisableKeepAlives: true}
+// newClient returns a client that follows no redirects, so only the subscribed URL gets events.
+func (s *Sender) newClient(insecure bool) http.Client {
+	tlsConfig := &tls.Config{InsecureSkipVerify: insecure} //nolint:gosec // what the subscriber asks for
+	direct := &http.Transport{TLSClientConfig: tlsConfig, DisableKeepAlives: true}
 	direct.DialContext = func(ctx context.Context, network, target string) (net.Conn, error) {
-		return s.policy.Load().Dial(ctx, network, target) //nolint:wrapcheck // told as it is
+		return s.policy.Load().Dial(ctx, network, target)
 	}
-	proxied := &http.Transport{TLSClientConfig: secure, DisableKeepAlives: true, Proxy: s.proxy}
+	proxied := &http.Transport{TLSClientConfig: tlsConfig, DisableKeepAlives: true, Proxy: s.proxy}
 	return http.Client{
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		Transport: roundTripper(func(r *http.Request) (*http.Response, error) {
 			if s.proxy != nil {
 				if proxy, err := s.proxy(r); proxy != nil || err != nil {
-					return proxied.RoundTrip(r) //nolint:wrapcheck // a transport passes errors on as they are
+					return proxied.RoundTrip(r)
 				}
 			}
-			return direct.RoundTrip(r) //nolint:wrapcheck // likewise
+			return direct.RoundTrip(r)
 		}),
 	}
 }
 
-// Check is part of [redfish.Sender]. Names are judged again by their addresses, with each delivery.
+// Check implements [redfish.Sender]. Resolved addresses are checked on each delivery.
 func (s *Sender) Check(destination string) error {
 	if err := s.policy.Load().Check(destination); err != nil {
 		return &redfish.Refusal{Kind: redfish.ErrInvalid, Reason: err.Error()}
@@ -66,17 +65,16 @@ func (s *Sender) Check(destination string) error {
 	return nil
 }
 
-// mostAnswer bounds what is read of an answer, which nobody needs.
-const mostAnswer = 4 << 10
+const maxResponseBytes = 4 << 10
 
-// Send is part of [redfish.Sender]. Every answer of 200 to 299 means that the event was taken.
+// Send implements [redfish.Sender]. Any 2xx status counts as delivered.
 func (s *Sender) Send(ctx context.Context, d redfish.Delivery) error {
 	if err := s.Check(d.URL); err != nil {
-		return errors.New("the destination is not allowed any more")
+		return errors.New("the destination is no longer allowed")
 	}
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, d.URL, bytes.NewReader(d.Body))
 	if err != nil {
-		return errors.New("the destination is no URL")
+		return errors.New("the destination is not a valid URL")
 	}
 	for name, value := range d.Headers {
 		r.Header.Set(name, value)
@@ -86,29 +84,29 @@ func (s *Sender) Send(ctx context.Context, d redfish.Delivery) error {
 	if r.Header.Get("User-Agent") == "" {
 		r.Header.Set("User-Agent", "kubevirt-redfish")
 	}
-	client := &s.trusting
+	client := &s.insecure
 	if d.Verify {
 		client = &s.verified
 	}
 	response, err := client.Do(r)
 	if err != nil {
-		return told(err)
+		return scrubError(err)
 	}
-	defer func() { _ = response.Body.Close() }() // nothing of it is needed
-	_, _ = io.CopyN(io.Discard, response.Body, mostAnswer)
+	defer func() { _ = response.Body.Close() }()
+	_, _ = io.CopyN(io.Discard, response.Body, maxResponseBytes)
 	if response.StatusCode < http.StatusOK || response.StatusCode >= http.StatusMultipleChoices {
-		return fmt.Errorf("the destination answers %d", response.StatusCode)
+		return fmt.Errorf("the destination returned HTTP %d", response.StatusCode)
 	}
 	return nil
 }
 
-// told is what may be shown of a failure: not the URL, and not what the policy says of images.
-func told(err error) error {
-	if refused := (*imagesource.Unusable)(nil); errors.As(err, &refused) {
+// scrubError returns an error for clients, without the URL or the policy's wording about images.
+func scrubError(err error) error {
+	if denied := (*imagesource.Unusable)(nil); errors.As(err, &denied) {
 		return errors.New("the destination has an address that is not allowed")
 	}
-	if failed := (*url.Error)(nil); errors.As(err, &failed) {
-		err = failed.Err
+	if urlErr := (*url.Error)(nil); errors.As(err, &urlErr) {
+		err = urlErr.Err
 	}
 	return errors.New(imagesource.Scrub(err.Error()))
 }

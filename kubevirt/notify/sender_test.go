@@ -21,7 +21,7 @@ func delivery(url string) redfish.Delivery {
 	return redfish.Delivery{URL: url, Headers: map[string]string{"Authorization": "Bearer hunter2", "Content-Type": "text/plain"}, Body: []byte(`{"a":1}`)}
 }
 
-func TestAnEventIsPosted(t *testing.T) {
+func TestSendPostsEvent(t *testing.T) {
 	var got *http.Request
 	var body []byte
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -35,7 +35,7 @@ func TestAnEventIsPosted(t *testing.T) {
 	require.Equal(t, http.MethodPost, got.Method)
 	require.Equal(t, "/in?token=hunter3", got.URL.RequestURI())
 	require.Equal(t, "Bearer hunter2", got.Header.Get("Authorization"))
-	require.Equal(t, "application/json", got.Header.Get("Content-Type"), "not the subscriber's to say")
+	require.Equal(t, "application/json", got.Header.Get("Content-Type"), "a subscriber cannot override it")
 	require.JSONEq(t, `{"a":1}`, string(body))
 	d.Verify = true
 	err := notify.New(local, nil).Send(t.Context(), d)
@@ -43,8 +43,8 @@ func TestAnEventIsPosted(t *testing.T) {
 	require.NotContains(t, err.Error(), "hunter")
 }
 
-// What is no success is a failure: a redirect, too, which could lead anywhere.
-func TestOnlySuccessIsSuccess(t *testing.T) {
+// Redirects fail too, because they could lead anywhere.
+func TestNon2xxStatusFails(t *testing.T) {
 	for _, status := range []int{301, 302, 307, 400, 404, 429, 500, 503} {
 		reached := 0
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -59,31 +59,31 @@ func TestOnlySuccessIsSuccess(t *testing.T) {
 	}
 }
 
-// refusal is told to the client: the reason, and nothing of the URL that may be secret.
-func refusal(t *testing.T, err error, reason string) {
+// requireRejected checks the exact reason, which must not reveal secret parts of the URL.
+func requireRejected(t *testing.T, err error, reason string) {
 	t.Helper()
 	require.ErrorIs(t, err, redfish.ErrInvalid)
-	refused, is := errors.AsType[*redfish.Refusal](err)
-	require.True(t, is)
-	require.Equal(t, reason, refused.Reason)
+	rejection, ok := errors.AsType[*redfish.Refusal](err)
+	require.True(t, ok)
+	require.Equal(t, reason, rejection.Reason)
 }
 
-// Nothing is sent to where nothing may be sent, whatever the name of it means, and whenever that was forbidden.
-func TestForbiddenDestinationsGetNothing(t *testing.T) {
+// The policy also applies to destinations that were allowed when they were subscribed.
+func TestDeniedDestinationsAreNotContacted(t *testing.T) {
 	reached := false
 	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { reached = true }))
 	defer server.Close()
-	const address = " is not allowed: its address is not to be reached from here."
+	const address = " is not allowed: it has a loopback, link-local or other restricted address."
 	for target, reason := range map[string]string{
 		server.URL: "127.0.0.1" + address, "http://169.254.169.254/": "169.254.169.254" + address, "http://[fd00:ec2::254]/": "fd00:ec2::254" + address,
 		"http://localhost/": "localhost" + address, "http://metadata.google.internal/": "metadata.google.internal" + address,
 		"ftp://a.example.test/": "The URL has to begin with http: or https:.", "file:///etc/passwd": "The URL has to begin with http: or https:.",
-		"": "The URL has to begin with http: or https:.", "http:///in": "The URL has to name a host.", "http://[::1": "A URL is needed.",
-		"http://user:pw@a.example.test/": "Credentials do not belong into the URL; there are properties for them.",
-		"http://127.1/":                  "The host of the URL is an address in a form that is not understood.",
+		"": "The URL has to begin with http: or https:.", "http:///in": "The URL must include a host.", "http://[::1": "The URL is malformed.",
+		"http://user:pw@a.example.test/": "Credentials are not allowed in the URL. Send them as separate properties.",
+		"http://127.1/":                  "The URL's host is an IP address in an unsupported notation.",
 	} {
 		s := notify.New(imagesource.Policy{}, nil)
-		refusal(t, s.Check(target), reason)
+		requireRejected(t, s.Check(target), reason)
 		require.Error(t, s.Send(t.Context(), delivery(target)), target)
 	}
 	s := notify.New(local, nil)
@@ -92,19 +92,19 @@ func TestForbiddenDestinationsGetNothing(t *testing.T) {
 	require.Error(t, s.Send(t.Context(), delivery(server.URL)))
 	s.SetPolicy(imagesource.Policy{Hosts: []string{"allowed.example.test"}})
 	require.NoError(t, s.Check("https://allowed.example.test/"))
-	refusal(t, s.Check("https://other.example.test/in?token=hunter2"), "other.example.test is not allowed by the service's configuration.")
+	requireRejected(t, s.Check("https://other.example.test/in?token=hunter2"), "other.example.test is not allowed by the service's configuration.")
 	require.False(t, reached)
 }
 
-func TestAProxyIsHonoured(t *testing.T) {
-	var asked string
-	proxy := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { asked = r.URL.String() }))
+func TestSendUsesProxy(t *testing.T) {
+	var requested string
+	proxy := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { requested = r.URL.String() }))
 	defer proxy.Close()
-	at, err := url.Parse(proxy.URL)
+	proxyURL, err := url.Parse(proxy.URL)
 	require.NoError(t, err)
-	s := notify.New(imagesource.Policy{}, http.ProxyURL(at))
+	s := notify.New(imagesource.Policy{}, http.ProxyURL(proxyURL))
 	require.NoError(t, s.Send(t.Context(), delivery("http://events.example.test/in")))
-	require.Equal(t, "http://events.example.test/in", asked)
-	require.Error(t, s.Send(t.Context(), delivery("http://169.254.169.254/")), "nor by the proxy")
-	require.NotContains(t, asked, "169")
+	require.Equal(t, "http://events.example.test/in", requested)
+	require.Error(t, s.Send(t.Context(), delivery("http://169.254.169.254/")), "the policy applies behind a proxy too")
+	require.NotContains(t, requested, "169")
 }

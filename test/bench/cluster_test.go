@@ -16,49 +16,48 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
-// startCluster starts a cluster with these machines and returns the kubeconfig for it.
-func startCluster(b *testing.B, m machines) (kubeconfig string) {
+// startCluster starts a stub API server for the fleet and returns its kubeconfig.
+func startCluster(b *testing.B, m fleet) (kubeconfig string) {
 	b.Helper()
 	kubeconfig = filepath.Join(b.TempDir(), "kubeconfig")
 	var ready bool
-	startRole(b, "cluster", kubeconfig, strconv.Itoa(m.count), strconv.Itoa(m.namespaces)).hear(b, &ready)
+	startRole(b, "cluster", kubeconfig, strconv.Itoa(m.count), strconv.Itoa(m.namespaces)).readReport(b, &ready)
 	require.True(b, ready)
 	return kubeconfig
 }
 
-// serveCluster is the role of an API server as a cache sees it: lists in pages, over HTTP/2, from bytes that
-// are encoded once, and watches on which nothing happens.
-func serveCluster(ctx context.Context, arguments []string, tell func(any)) {
-	m := machinesOf(arguments[1:])
+// serveCluster is the stub API server role. It serves paginated lists of pre-encoded objects over HTTP/2, and idle
+// watches.
+func serveCluster(ctx context.Context, args []string, report func(any)) {
+	m := parseFleet(args[1:])
 	router := http.NewServeMux()
-	for _, of := range []kind{vmKind, vmiKind} {
-		objects := m.objects(of)
-		router.HandleFunc("GET /apis/kubevirt.io/v1/namespaces/{namespace}/"+of.plural, func(w http.ResponseWriter, r *http.Request) {
-			answer(ctx, w, r, objects[r.PathValue("namespace")])
+	for _, k := range []kind{vmKind, vmiKind} {
+		objects := m.objects(k)
+		router.HandleFunc("GET /apis/kubevirt.io/v1/namespaces/{namespace}/"+k.plural, func(w http.ResponseWriter, r *http.Request) {
+			serveListOrWatch(ctx, w, r, objects[r.PathValue("namespace")])
 		})
 	}
-	for _, without := range []string{"/api/v1/namespaces/{namespace}/persistentvolumeclaims", "/apis/cdi.kubevirt.io/v1beta1/namespaces/{namespace}/datavolumes"} {
-		router.HandleFunc("GET "+without, func(w http.ResponseWriter, r *http.Request) { answer(ctx, w, r, nil) })
+	for _, emptyPath := range []string{"/api/v1/namespaces/{namespace}/persistentvolumeclaims", "/apis/cdi.kubevirt.io/v1beta1/namespaces/{namespace}/datavolumes"} {
+		router.HandleFunc("GET "+emptyPath, func(w http.ResponseWriter, r *http.Request) { serveListOrWatch(ctx, w, r, nil) })
 	}
 	server := httptest.NewUnstartedServer(router)
 	server.EnableHTTP2 = true
 	server.StartTLS()
-	must(writeKubeconfig(arguments[0], server))
-	tell(true)
+	must(writeKubeconfig(args[0], server))
+	report(true)
 	<-ctx.Done()
 	server.CloseClientConnections()
 }
 
-func machinesOf(arguments []string) machines {
-	count, err := strconv.Atoi(arguments[0])
+func parseFleet(args []string) fleet {
+	count, err := strconv.Atoi(args[0])
 	must(err)
-	namespaces, err := strconv.Atoi(arguments[1])
+	namespaces, err := strconv.Atoi(args[1])
 	must(err)
-	return machines{count, namespaces}
+	return fleet{count, namespaces}
 }
 
-// answer is a page of a list, or a watch.
-func answer(ctx context.Context, w http.ResponseWriter, r *http.Request, objects [][]byte) {
+func serveListOrWatch(ctx context.Context, w http.ResponseWriter, r *http.Request, objects [][]byte) {
 	w.Header().Set("Content-Type", "application/json")
 	query := r.URL.Query()
 	if query.Get("watch") == "true" {
@@ -74,18 +73,17 @@ func answer(ctx context.Context, w http.ResponseWriter, r *http.Request, objects
 	if err != nil {
 		limit = len(objects)
 	}
-	_, _ = w.Write(page(objects, from, limit)) // a client that has left needs no answer
+	_, _ = w.Write(encodePage(objects, from, limit))
 }
 
-// page is the JSON text of a list.
-func page(objects [][]byte, from, limit int) []byte {
-	until := min(from+limit, len(objects))
+func encodePage(objects [][]byte, from, limit int) []byte {
+	end := min(from+limit, len(objects))
 	next := ""
-	if until < len(objects) {
-		next = fmt.Sprintf(`,"continue":"%d","remainingItemCount":%d`, until, len(objects)-until)
+	if end < len(objects) {
+		next = fmt.Sprintf(`,"continue":"%d","remainingItemCount":%d`, end, len(objects)-end)
 	}
 	text := fmt.Appendf(nil, `{"apiVersion":"v1","kind":"List","metadata":{"resourceVersion":"%d"%s},"items":[`, lastVersion, next)
-	for i := from; i < until; i++ {
+	for i := from; i < end; i++ {
 		if i > from {
 			text = append(text, ',')
 		}

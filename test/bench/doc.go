@@ -1,9 +1,9 @@
-// Package bench measures what the product costs. Everything is compared within one run: with a bare HTTP
-// server that serves the same bytes, or with decoding the same objects once. Only ratios and exact counts can
-// fail; absolute numbers depend on the machine and are printed for people.
+// Package bench measures CPU time, memory and API requests. Each run has its own baseline: a bare HTTP server that
+// serves the same bytes, or decoding the same objects once. Only ratios and exact counts can fail; absolute numbers
+// depend on the hardware and are only printed.
 //
-// The servers that are measured are processes of their own: the product's real binary, and stand-ins that are
-// this test binary started again in another role. It may import everything but what is internal to a command.
+// Each measured server is a separate process: the real binary, or this test binary re-executed in a role. The package
+// may import anything that is not internal.
 //
-// Read first: role (the processes), machines (the synthetic cluster), load (the client that asks).
+// Read first: role (child processes), fleet (synthetic VMs), load (the client).
 package bench

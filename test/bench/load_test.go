@@ -15,15 +15,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// connections is how many requests are under way at a time.
+// connections is the number of concurrent requests.
 const connections = 8
 
-// load asks one server over keep-alive connections. It is cheap, so that the machine is busy with the server.
+// load sends requests over keep-alive connections. It is minimal, to leave the CPU to the server.
 type load struct{ connections []*connection }
 
 type connection struct {
 	tls    *tls.Conn
-	answer *bufio.Reader
+	reader *bufio.Reader
 }
 
 // connect opens the connections, with TLS 1.3.
@@ -39,12 +39,12 @@ func connect(b *testing.B, address string) *load {
 	return l
 }
 
-// get is the text of a request. The credentials are sent to every server, so that all read the same bytes.
-func get(path, user string) []byte {
-	return getWith(path, func(r *http.Request) { r.SetBasicAuth(user, password) })
+// encodeGet returns a request in wire format. The baseline gets credentials too, so both servers read the same bytes.
+func encodeGet(path, user string) []byte {
+	return encodeGetWith(path, func(r *http.Request) { r.SetBasicAuth(user, password) })
 }
 
-func getWith(path string, authorize func(*http.Request)) []byte {
+func encodeGetWith(path string, authorize func(*http.Request)) []byte {
 	r, err := http.NewRequest(http.MethodGet, "https://localhost"+path, nil)
 	must(err)
 	r.Header.Set("Accept", "application/json")
@@ -55,46 +55,46 @@ func getWith(path string, authorize func(*http.Request)) []byte {
 }
 
 // run makes n requests and returns how long they took, and the size of one body.
-func (l *load) run(b *testing.B, request []byte, n int) (took time.Duration, size int64) {
+func (l *load) run(b *testing.B, request []byte, n int) (elapsed time.Duration, size int64) {
 	b.Helper()
-	var left, body atomic.Int64
-	left.Store(int64(n))
-	failed := make(chan error, len(l.connections))
-	var asking sync.WaitGroup
-	began := time.Now()
+	var remaining, body atomic.Int64
+	remaining.Store(int64(n))
+	errs := make(chan error, len(l.connections))
+	var workers sync.WaitGroup
+	startTime := time.Now()
 	for _, c := range l.connections {
-		asking.Go(func() {
-			for left.Add(-1) >= 0 {
-				n, err := c.ask(request)
+		workers.Go(func() {
+			for remaining.Add(-1) >= 0 {
+				n, err := c.roundTrip(request)
 				if err != nil {
-					failed <- err
+					errs <- err
 					return
 				}
 				body.Store(int64(n))
 			}
 		})
 	}
-	asking.Wait()
-	took = time.Since(began)
-	close(failed)
-	require.NoError(b, <-failed)
-	return took, body.Load()
+	workers.Wait()
+	elapsed = time.Since(startTime)
+	close(errs)
+	require.NoError(b, <-errs)
+	return elapsed, body.Load()
 }
 
-// ask makes a request and returns the size of the body of its answer, which must be 200.
-func (c *connection) ask(request []byte) (size int, err error) {
+// roundTrip sends a request and returns the size of the response body. The status must be 200.
+func (c *connection) roundTrip(request []byte) (size int, err error) {
 	if _, err := c.tls.Write(request); err != nil {
 		return 0, err
 	}
-	status, err := c.answer.ReadSlice('\n')
+	status, err := c.reader.ReadSlice('\n')
 	if err != nil {
 		return 0, err
 	}
 	if !bytes.HasPrefix(status, []byte("HTTP/1.1 200")) {
-		return 0, fmt.Errorf("answered %s", status)
+		return 0, fmt.Errorf("unexpected status %s", status)
 	}
 	for {
-		line, err := c.answer.ReadSlice('\n')
+		line, err := c.reader.ReadSlice('\n')
 		if err != nil {
 			return 0, err
 		}
@@ -107,5 +107,5 @@ func (c *connection) ask(request []byte) (size int, err error) {
 			}
 		}
 	}
-	return c.answer.Discard(size)
+	return c.reader.Discard(size)
 }

@@ -24,44 +24,44 @@ import (
 )
 
 const (
-	// heapPerMachine is what a VirtualMachine with its instance may occupy, in bytes.
-	heapPerMachine = 5 << 10
-	// heapOfPages is what the rendered bodies may occupy however many machines there are: the 2048 that are
-	// kept, at somewhat more than the usual 4 KiB, with their headers.
-	heapOfPages = 2048 * 6 << 10
+	// maxHeapPerVM is the limit in bytes for a VM and its VMI.
+	maxHeapPerVM = 5 << 10
+	// maxResponseCacheHeap is independent of the number of VMs: 2048 cached responses of about 4 KiB, plus headers and
+	// a margin.
+	maxResponseCacheHeap = 2048 * 6 << 10
 )
 
-// BenchmarkHeap measures what 5,000 machines occupy after a garbage collection, in a process that holds the
-// real cache and service: after the start, and after every machine has been read.
+// BenchmarkHeap measures the live heap of the real cache and service with 5,000 VMs, after the initial sync and after
+// every system has been read.
 func BenchmarkHeap(b *testing.B) {
-	m := machines{count: 5000, namespaces: 1}
+	m := fleet{count: 5000, namespaces: 1}
 	cache := startRole(b, "cache", startCluster(b, m), strconv.Itoa(m.count), strconv.Itoa(m.namespaces))
-	var empty, full, crawled, again int
-	for _, heap := range []*int{&empty, &full, &crawled, &again} {
-		cache.hear(b, heap)
+	var empty, full, crawled, recrawled int
+	for _, heap := range []*int{&empty, &full, &crawled, &recrawled} {
+		cache.readReport(b, heap)
 	}
-	perMachine := float64(full-empty) / float64(m.count)
+	perVM := float64(full-empty) / float64(m.count)
 	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(perMachine/1024, "KiB/machine")
-	note("heap of 5,000 machines, KiB each", "%.2f", perMachine/1024)
-	atMost(b, "heap of 5,000 machines, of 5 KiB each", perMachine/heapPerMachine, 1)
-	note("heap of pages after reading every machine, MiB", "%.1f", float64(crawled-full)/(1<<20))
-	atMost(b, "heap of pages, of 2,048 pages of 6 KiB", float64(crawled-full)/heapOfPages, 1)
-	atMost(b, "heap after reading all once more, of that before", float64(again)/float64(crawled), 1.05)
+	b.ReportMetric(perVM/1024, "KiB/machine")
+	record("heap per VM with 5,000 VMs, KiB", "%.2f", perVM/1024)
+	checkRatio(b, "heap per VM / 5 KiB", perVM/maxHeapPerVM, 1)
+	record("response cache after reading every system, MiB", "%.1f", float64(crawled-full)/(1<<20))
+	checkRatio(b, "response cache / (2,048 × 6 KiB)", float64(crawled-full)/maxResponseCacheHeap, 1)
+	checkRatio(b, "heap after second read of every system / after first", float64(recrawled)/float64(crawled), 1.05)
 }
 
-// fillCache is the role of a process that runs the cache and the service without a listener, and tells its heap
-// when it is empty, filled, read through once, and once more.
-func fillCache(ctx context.Context, arguments []string, tell func(any)) {
-	m := machinesOf(arguments[1:])
-	service, backend := assemble(arguments[0], m.allNamespaces())
-	tell(heap())
+// fillCache is the role that runs the cache and service without a listener. It reports its heap when empty, when
+// synced, and after each of two reads of all systems.
+func fillCache(ctx context.Context, args []string, report func(any)) {
+	m := parseFleet(args[1:])
+	service, backend := newService(args[0], m.allNamespaces())
+	report(liveHeap())
 	var running sync.WaitGroup
 	running.Go(func() { backend.Run(ctx) })
 	for poll := time.NewTicker(pollInterval); !backend.Ready(); {
 		<-poll.C
 	}
-	tell(heap())
+	report(liveHeap())
 	for range 2 {
 		for i := range m.count {
 			r := httptest.NewRequestWithContext(ctx, http.MethodGet, "/redfish/v1/Systems/"+m.namespace(i)+"."+m.name(i), nil)
@@ -71,15 +71,15 @@ func fillCache(ctx context.Context, arguments []string, tell func(any)) {
 				panic(w.Body.String())
 			}
 		}
-		tell(heap())
+		report(liveHeap())
 	}
 	running.Wait()
 	runtime.KeepAlive(service)
 }
 
-// heap is the size of the living objects in bytes.
-func heap() uint64 {
-	for range 3 { // what the pools keep is let go by the second collection
+// liveHeap returns the bytes of reachable objects.
+func liveHeap() uint64 {
+	for range 3 { // sync.Pool contents survive one collection
 		runtime.GC()
 	}
 	var stats runtime.MemStats
@@ -87,8 +87,8 @@ func heap() uint64 {
 	return stats.HeapAlloc
 }
 
-// assemble puts backend, accounts and service together as the program does.
-func assemble(kubeconfig string, namespaces []string) (*redfish.Service, *kubevirt.Backend) {
+// newService wires backend, accounts and service as the binary does.
+func newService(kubeconfig string, namespaces []string) (*redfish.Service, *kubevirt.Backend) {
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	must(err)
 	chassis := make([]auth.Chassis, len(namespaces))
@@ -111,19 +111,18 @@ func assemble(kubeconfig string, namespaces []string) (*redfish.Service, *kubevi
 	}), backend
 }
 
-// BenchmarkAllocations counts the allocations of a GET of a machine in backend, accounts and service together:
-// all that the program adds to those of net/http.
+// BenchmarkAllocations counts the allocations that a GET of a system adds to those of net/http.
 func BenchmarkAllocations(b *testing.B) {
-	m := machines{count: 10, namespaces: 1}
-	service, backend := assemble(startCluster(b, m), m.allNamespaces())
+	m := fleet{count: 10, namespaces: 1}
+	service, backend := newService(startCluster(b, m), m.allNamespaces())
 	ctx, stop := context.WithCancel(b.Context())
 	var running sync.WaitGroup
 	running.Go(func() { backend.Run(ctx) })
 	defer func() { stop(); running.Wait() }()
 	poll.Until(b, backend.Ready, startTimeout, pollInterval)
 	for name, authorize := range map[string]func(*http.Request){
-		"name and password": func(r *http.Request) { r.SetBasicAuth(userAll, password) },
-		"token":             func(r *http.Request) { r.Header.Set("X-Auth-Token", tokenOf(b, service)) },
+		"Basic auth": func(r *http.Request) { r.SetBasicAuth(userAll, password) },
+		"token":      func(r *http.Request) { r.Header.Set("X-Auth-Token", createSession(b, service)) },
 	} {
 		r := httptest.NewRequestWithContext(ctx, http.MethodGet, "/redfish/v1/Systems/"+m.namespace(0)+"."+m.name(0), nil)
 		authorize(r)
@@ -131,24 +130,24 @@ func BenchmarkAllocations(b *testing.B) {
 		allocations := testing.AllocsPerRun(1000, func() { service.ServeHTTP(w, r) })
 		require.Equal(b, http.StatusOK, w.status)
 		b.ReportMetric(allocations, "allocs/request")
-		exactly(b, "allocations of a GET of a machine with "+name, 5, int(allocations))
+		requireCount(b, "allocations per GET of a system with "+name, 5, int(allocations))
 	}
 	b.ReportMetric(0, "ns/op")
 }
 
-// tokenOf is the token of a new session.
-func tokenOf(b *testing.B, service http.Handler) string {
+// createSession returns the token of a new session.
+func createSession(b *testing.B, service http.Handler) string {
 	b.Helper()
 	w := httptest.NewRecorder()
-	service.ServeHTTP(w, httptest.NewRequestWithContext(b.Context(), http.MethodPost, sessionsPath, strings.NewReader(logIn)))
+	service.ServeHTTP(w, httptest.NewRequestWithContext(b.Context(), http.MethodPost, sessionsPath, strings.NewReader(loginBody)))
 	require.Equal(b, http.StatusCreated, w.Code)
 	return w.Header().Get("X-Auth-Token")
 }
 
-// sessionsPath and logIn open a session of the user who sees all.
+// The request that creates a session for userAll.
 const (
 	sessionsPath = "/redfish/v1/SessionService/Sessions"
-	logIn        = `{"UserName":"` + userAll + `","Password":"` + password + `"}`
+	loginBody    = `{"UserName":"` + userAll + `","Password":"` + password + `"}`
 )
 
 // discard is a ResponseWriter that allocates nothing.

@@ -16,18 +16,18 @@ var vmText []byte
 //go:embed testdata/vmi.json
 var vmiText []byte
 
-// kind is a resource of the synthetic cluster: the JSON text of one object with words to be replaced in it.
+// kind is a resource of the stub API server. Its template is a JSON object with placeholders.
 type kind struct{ plural, template string }
 
-// Both kinds are as large as those of a cluster that is in use: about 12.6 and 12.5 KB, of which managedFields
-// are 4.6 and 6.3 KB, and the last applied configuration of a VM some 3 KB.
+// The objects have production sizes: about 12.6 and 12.5 KB, including 4.6 and 6.3 KB of managedFields and, for the VM,
+// 3 KB of last applied configuration.
 var (
 	vmKind  = kind{"virtualmachines", withMetadata(vmText, []string{"metadata", "spec"}, []string{"status"})}
 	vmiKind = kind{"virtualmachineinstances", withMetadata(vmiText, []string{"metadata", "spec"}, []string{"status"}, []string{"status"})}
 )
 
-// withMetadata adds what the machinery of Kubernetes adds to an object: who owns which fields, one entry for
-// each set of top-level members, and on a VirtualMachine what kubectl has applied.
+// withMetadata adds a managedFields entry for each set of top-level fields in owned and, to a VM, kubectl's last
+// applied configuration.
 func withMetadata(text []byte, owned ...[]string) string {
 	var object map[string]any
 	must(json.Unmarshal(text, &object))
@@ -53,7 +53,7 @@ func withMetadata(text []byte, owned ...[]string) string {
 	return string(encode(object))
 }
 
-// fieldsOf is the set of fields of a value as managedFields has it.
+// fieldsOf returns the fields of value in FieldsV1 format.
 func fieldsOf(value any) map[string]any {
 	fields := map[string]any{}
 	switch v := value.(type) {
@@ -82,43 +82,42 @@ func encode(value any) []byte {
 	return text
 }
 
-// share is how many machines there are for each one that the user with few machines may see.
-const share = 100
+// userFew sees one in visibleEvery VMs.
+const visibleEvery = 100
 
-// machines names the machines of a synthetic cluster: n of them, spread evenly over namespaces.
-type machines struct{ count, namespaces int }
+// fleet describes synthetic VMs that are spread evenly over namespaces.
+type fleet struct{ count, namespaces int }
 
-func (m machines) namespace(i int) string { return fmt.Sprintf("ns-%02d", i%m.namespaces) }
-func (m machines) name(i int) string      { return fmt.Sprintf("node-%05d", i) }
+func (m fleet) namespace(i int) string { return fmt.Sprintf("ns-%02d", i%m.namespaces) }
+func (m fleet) name(i int) string      { return fmt.Sprintf("node-%05d", i) }
 
-// objects are the objects of a kind by namespace, encoded, in the order of their names.
-func (m machines) objects(of kind) map[string][][]byte {
+// objects returns the encoded objects of a kind by namespace, sorted by name.
+func (m fleet) objects(k kind) map[string][][]byte {
 	all := map[string][][]byte{}
 	for i := range m.count {
 		namespace := m.namespace(i)
-		all[namespace] = append(all[namespace], []byte(m.words(i).Replace(of.template)))
+		all[namespace] = append(all[namespace], []byte(m.placeholders(i).Replace(k.template)))
 	}
 	return all
 }
 
-// words fill the template of the machine with that number.
-func (m machines) words(i int) *strings.Replacer {
+// placeholders returns the template values of VM i.
+func (m fleet) placeholders(i int) *strings.Replacer {
 	number := fmt.Sprintf("%07x", i)
 	return strings.NewReplacer(
 		"NAMESPACE", m.namespace(i), "NAME", m.name(i), "NUMBER", number, "NODE", fmt.Sprintf("host-%02d", i%50),
 		"VERSION", strconv.Itoa(firstVersion+i), "MAC", fmt.Sprintf("00:%02x:%02x", i>>8&0xff, i&0xff), "CLUSTER", fmt.Sprintf("cluster-%04d", i/3),
-		"ADDRESS", fmt.Sprintf("16.%d.%d", i>>8&0xff, i&0xff), "SHARE", strconv.Itoa(i%share),
+		"ADDRESS", fmt.Sprintf("16.%d.%d", i>>8&0xff, i&0xff), "SHARE", strconv.Itoa(i%visibleEvery),
 	)
 }
 
-// firstVersion is the resourceVersion of the first machine; that of the cluster is higher than all.
+// The resourceVersions of the first VM and of lists.
 const (
 	firstVersion = 1000
 	lastVersion  = 1 << 30
 )
 
-// allNamespaces are the namespaces that have machines.
-func (m machines) allNamespaces() []string {
+func (m fleet) allNamespaces() []string {
 	var names []string
 	for i := range m.namespaces {
 		names = append(names, m.namespace(i))
@@ -127,7 +126,7 @@ func (m machines) allNamespaces() []string {
 	return names
 }
 
-// must is for what can only fail by a defect of the benchmark itself.
+// must panics on errors that only a bug in the benchmark can cause.
 func must(err error) {
 	if err != nil {
 		panic(err)

@@ -12,9 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// role is what this test binary does when it is started again as another process. It tells its parent what the
-// parent needs, once for each call of tell, and ends when ctx does.
-type role func(ctx context.Context, arguments []string, tell func(any))
+// role is the main function of a child process. It sends values to its parent with report and returns when ctx ends.
+type role func(ctx context.Context, args []string, report func(any))
 
 var roles = map[string]role{"bare": serveBare, "cluster": serveCluster, "decode": decodeOnce, "cache": fillCache}
 
@@ -22,11 +21,11 @@ var roles = map[string]role{"bare": serveBare, "cluster": serveCluster, "decode"
 const roleVariable = "KUBEVIRT_REDFISH_BENCH_ROLE"
 
 func TestMain(m *testing.M) {
-	play, isChild := roles[os.Getenv(roleVariable)]
+	run, isChild := roles[os.Getenv(roleVariable)]
 	if !isChild {
 		code := m.Run()
 		printTable(os.Stdout)
-		_ = os.RemoveAll(buildFolder) // nothing is lost by what stays
+		_ = os.RemoveAll(buildDir)
 		os.Exit(code)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
@@ -34,22 +33,22 @@ func TestMain(m *testing.M) {
 		_, _ = io.Copy(io.Discard, os.Stdin) // until the parent closes it or is gone
 		cancel()
 	}()
-	play(ctx, os.Args[1:], func(what any) { must(json.NewEncoder(os.Stdout).Encode(what)) })
+	run(ctx, os.Args[1:], func(value any) { must(json.NewEncoder(os.Stdout).Encode(value)) })
 	os.Exit(0)
 }
 
 // process is a running child.
 type process struct {
-	pid   int
-	told  *bufio.Reader
-	stdin io.Closer
-	end   func()
+	pid    int
+	stdout *bufio.Reader
+	stdin  io.Closer
+	stop   func()
 }
 
-// startRole starts this binary in a role. It ends with the benchmark, or when end is called.
-func startRole(b *testing.B, name string, arguments ...string) *process {
+// startRole re-executes this binary in a role. It runs until stop is called or the benchmark ends.
+func startRole(b *testing.B, name string, args ...string) *process {
 	b.Helper()
-	cmd := exec.Command(os.Args[0], arguments...)
+	cmd := exec.Command(os.Args[0], args...)
 	cmd.Env = append(os.Environ(), roleVariable+"="+name)
 	cmd.Stderr = os.Stderr
 	return start(b, cmd)
@@ -62,24 +61,24 @@ func start(b *testing.B, cmd *exec.Cmd) *process {
 	stdout, err := cmd.StdoutPipe()
 	require.NoError(b, err)
 	require.NoError(b, cmd.Start())
-	p := &process{pid: cmd.Process.Pid, told: bufio.NewReader(stdout), stdin: stdin}
-	ended := false
-	p.end = func() {
-		if !ended {
-			ended = true
+	p := &process{pid: cmd.Process.Pid, stdout: bufio.NewReader(stdout), stdin: stdin}
+	stopped := false
+	p.stop = func() {
+		if !stopped {
+			stopped = true
 			_ = stdin.Close()
 			_ = cmd.Process.Signal(os.Interrupt)
-			_ = cmd.Wait() // an interrupted process may say anything
+			_ = cmd.Wait() // the exit status after an interrupt is irrelevant
 		}
 	}
-	b.Cleanup(p.end)
+	b.Cleanup(p.stop)
 	return p
 }
 
-// hear reads what a role tells.
-func (p *process) hear(b *testing.B, into any) {
+// readReport decodes the next value that the child reports.
+func (p *process) readReport(b *testing.B, into any) {
 	b.Helper()
-	line, err := p.told.ReadBytes('\n')
+	line, err := p.stdout.ReadBytes('\n')
 	require.NoError(b, err, "the process ended early")
 	require.NoError(b, json.Unmarshal(line, into))
 }

@@ -22,32 +22,32 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
 
-// Users of the product: one sees every machine, the other one of a hundred.
+// userAll sees every VM, userFew one in a hundred.
 const (
 	userAll  = "all"
 	userFew  = "few"
 	password = "correct horse battery staple"
 )
 
-// product is the real program, as it is shipped, with its log going to a file.
+// product is the real binary, logging to a file.
 type product struct {
 	*process
 	address, metrics string
 	client           *http.Client
 }
 
-// buildFolder is where the program was built; empty when it was not.
-var buildFolder string
+// buildDir holds the binary once it is built.
+var buildDir string
 
 // binary builds the program once, with the flags of the Makefile.
 var binary = sync.OnceValues(func() (path string, err error) {
-	if buildFolder, err = os.MkdirTemp("", "kubevirt-redfish-bench"); err != nil {
+	if buildDir, err = os.MkdirTemp("", "kubevirt-redfish-bench"); err != nil {
 		return "", err
 	}
-	path = filepath.Join(buildFolder, "kubevirt-redfish")
+	path = filepath.Join(buildDir, "kubevirt-redfish")
 	build := exec.Command("go", "build", "-ldflags", "-s -w", "-o", path, "../../cmd/kubevirt-redfish")
 	if text, err := build.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("building the program: %w: %s", err, text)
+		return "", fmt.Errorf("failed to build the binary: %w: %s", err, text)
 	}
 	return path, nil
 })
@@ -70,7 +70,6 @@ func startProduct(b *testing.B, flags ...string) *product {
 	return p
 }
 
-// freeAddress is an address on which nothing listens.
 func freeAddress(b *testing.B) string {
 	b.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -82,22 +81,22 @@ func freeAddress(b *testing.B) string {
 const (
 	// startTimeout bounds a start on a busy machine.
 	startTimeout = 2 * time.Minute
-	// pollInterval is how exactly a start is timed.
+	// pollInterval is the resolution of startup times.
 	pollInterval = 5 * time.Millisecond
 )
 
-// waitReady waits until the program has read all machines.
+// waitReady waits until the cache has synced.
 func (p *product) waitReady(b *testing.B) {
 	b.Helper()
 	ctx, cancel := context.WithTimeout(b.Context(), startTimeout)
 	defer cancel()
-	ask := time.NewTicker(pollInterval)
-	defer ask.Stop()
-	for range ask.C {
+	ticker := time.NewTicker(pollInterval)
+	defer ticker.Stop()
+	for range ticker.C {
 		r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+p.metrics+"/readyz", nil)
 		require.NoError(b, err)
 		response, err := p.client.Do(r)
-		require.NoError(b, ctx.Err(), "the program does not become ready")
+		require.NoError(b, ctx.Err(), "the server did not become ready")
 		if err == nil {
 			_ = response.Body.Close()
 			if response.StatusCode == http.StatusOK {
@@ -107,7 +106,7 @@ func (p *product) waitReady(b *testing.B) {
 	}
 }
 
-// do makes a request as the user who sees all, and returns the status and the body.
+// do sends a request as user and returns the status and body.
 func (p *product) do(b *testing.B, method, path, user, body string) (int, []byte) {
 	b.Helper()
 	r, err := http.NewRequestWithContext(b.Context(), method, "https://"+p.address+path, strings.NewReader(body))
@@ -122,19 +121,18 @@ func (p *product) do(b *testing.B, method, path, user, body string) (int, []byte
 	return response.StatusCode, text
 }
 
-// logIn is the token of a new session.
+// logIn returns the token of a new session.
 func (p *product) logIn(b *testing.B) string {
 	b.Helper()
-	response, err := p.client.Post("https://"+p.address+sessionsPath, "application/json", strings.NewReader(logIn))
+	response, err := p.client.Post("https://"+p.address+sessionsPath, "application/json", strings.NewReader(loginBody))
 	require.NoError(b, err)
 	defer func() { _ = response.Body.Close() }()
 	require.Equal(b, http.StatusCreated, response.StatusCode)
 	return response.Header.Get("X-Auth-Token")
 }
 
-// configure writes a configuration: a chassis for each namespace with all its machines, and one with those of
-// the user who sees few.
-func configure(b *testing.B, namespaces []string, pair keyPair) (path string) {
+// writeConfig writes a config with two chassis per namespace: one with all VMs, and one with those of userFew.
+func writeConfig(b *testing.B, namespaces []string, pair keyPair) (path string) {
 	b.Helper()
 	var chassis []map[string]any
 	var few []string
@@ -159,16 +157,16 @@ func configure(b *testing.B, namespaces []string, pair keyPair) (path string) {
 	return path
 }
 
-// keyPair is the files of a certificate and its key.
+// keyPair holds the paths of a certificate and its key.
 type keyPair struct{ certificate, key string }
 
-// newKeyPair makes one of the kind that the program generates: ECDSA on P-256.
+// newKeyPair uses ECDSA P-256, like the certificate that the server generates.
 func newKeyPair(b *testing.B) keyPair {
 	b.Helper()
 	certificate, key := pki.SelfSigned(b, &x509.Certificate{DNSNames: []string{"localhost"}, NotAfter: time.Now().Add(time.Hour)})
-	folder := b.TempDir()
+	dir := b.TempDir()
 	write := func(name string, text []byte) string {
-		path := filepath.Join(folder, name)
+		path := filepath.Join(dir, name)
 		require.NoError(b, os.WriteFile(path, text, 0o600))
 		return path
 	}

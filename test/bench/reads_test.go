@@ -9,43 +9,40 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// rounds is how often the two servers are compared, in turns; the median of all comparisons counts. Many short
-// rounds are better than few long ones: what else the machine does hits both servers of a round.
+// rounds is the number of comparisons, of which the median counts. With many short rounds, background load affects both
+// servers alike.
 const rounds = 31
 
-// warmUp is how many rounds' requests are made before anything counts.
-const warmUp = 5
+const warmUpRounds = 5
 
-// readCase is what is asked for, and how much dearer than the bare server it may be.
+// readCase is a request and its CPU limit relative to the baseline.
 type readCase struct {
-	what, path, user string
-	requests         int // of one round: for about a twentieth of a second of the server's time
-	limit            float64
-	token            string // of a session, instead of the user's password
+	label, path, user string
+	requests          int // per round, for about 50 ms of server time
+	limit             float64
+	token             string // of a session, instead of the user's password
 }
 
-// text is the request for that path.
-func (c *readCase) text(path string) []byte {
+func (c *readCase) encodeRequest(path string) []byte {
 	if c.token != "" {
-		return getWith(path, func(r *http.Request) { r.Header.Set("X-Auth-Token", c.token) })
+		return encodeGetWith(path, func(r *http.Request) { r.Header.Set("X-Auth-Token", c.token) })
 	}
-	return get(path, c.user)
+	return encodeGet(path, c.user)
 }
 
-// BenchmarkReads compares the CPU time of a request with that of a bare server which sends the same bytes with
-// the same certificate: a machine, with a password and in a session, the collection of all machines, and that of the user who sees one of a
-// hundred. A machine may cost 1.4 times as much, a collection 1.5 times.
+// BenchmarkReads compares the CPU time per request with that of a bare server that sends the same bytes with the same
+// certificate. A system may cost 1.4 times as much, a collection 1.5 times.
 func BenchmarkReads(b *testing.B) {
 	for _, count := range []int{1000, 10000} {
-		m := machines{count: count, namespaces: 4}
+		m := fleet{count: count, namespaces: 4}
 		pair := newKeyPair(b)
-		p := startProduct(b, "--config", configure(b, m.allNamespaces(), pair), "--kubeconfig", startCluster(b, m))
+		p := startProduct(b, "--config", writeConfig(b, m.allNamespaces(), pair), "--kubeconfig", startCluster(b, m))
 		p.waitReady(b)
 		cases := map[string]readCase{
-			"system": {"GET of a machine", "/redfish/v1/Systems/" + m.namespace(0) + "." + m.name(0), userAll, 2000, 1.4, ""},
-			"token":  {"GET of a machine in a session", "/redfish/v1/Systems/" + m.namespace(0) + "." + m.name(0), userAll, 2000, 1.4, p.logIn(b)},
-			"all":    {"collection of all", "/redfish/v1/Systems", userAll, 500000 / (500 + count), 1.5, ""},
-			"few":    {"collection of one in a hundred", "/redfish/v1/Systems", userFew, 2000, 1.5, ""},
+			"system": {"GET of a system", "/redfish/v1/Systems/" + m.namespace(0) + "." + m.name(0), userAll, 2000, 1.4, ""},
+			"token":  {"GET of a system with a token", "/redfish/v1/Systems/" + m.namespace(0) + "." + m.name(0), userAll, 2000, 1.4, p.logIn(b)},
+			"all":    {"full collection", "/redfish/v1/Systems", userAll, 500000 / (500 + count), 1.5, ""},
+			"few":    {"1% of the collection", "/redfish/v1/Systems", userFew, 2000, 1.5, ""},
 		}
 		bodies := map[string][]byte{}
 		for _, c := range cases {
@@ -58,29 +55,29 @@ func BenchmarkReads(b *testing.B) {
 		for _, name := range []string{"system", "token", "all", "few"} {
 			b.Run(fmt.Sprintf("%s/machines=%d", name, count), func(b *testing.B) {
 				c := cases[name]
-				what := fmt.Sprintf("%s, %d machines", c.what, count)
-				cost[name] = compare(b, what, c,
-					&server{p.process, connect(b, p.address), c.text(c.path)},
-					&server{bare, connect(b, address), c.text("/" + c.user + c.path)})
+				label := fmt.Sprintf("%s, %d VMs", c.label, count)
+				cost[name] = compare(b, label, c,
+					&server{p.process, connect(b, p.address), c.encodeRequest(c.path)},
+					&server{bare, connect(b, address), c.encodeRequest("/" + c.user + c.path)})
 				if name == "few" && cost["all"].bare > 0 {
 					few, all := cost["few"], cost["all"]
-					note(what+": of the cost of all, and on the bare server", "%.3f and %.3f", few.product/all.product, few.bare/all.bare)
+					record(label+": CPU / full collection, server and baseline", "%.3f and %.3f", few.product/all.product, few.bare/all.bare)
 				}
 			})
 		}
-		p.end()
-		bare.end()
+		p.stop()
+		bare.stop()
 	}
 }
 
-// server is one that is compared, and what is asked of it.
+// server is one side of a comparison.
 type server struct {
 	process *process
 	load    *load
 	request []byte
 }
 
-// round is what a number of requests took.
+// round is the measurement of one batch of requests.
 type round struct {
 	cpu, wall time.Duration
 	size      int64
@@ -96,31 +93,31 @@ func (s *server) measure(b *testing.B, requests int) round {
 // costs are the CPU times of a request in microseconds.
 type costs struct{ product, bare float64 }
 
-// compare asks the two servers in turns.
-func compare(b *testing.B, what string, c readCase, product, bare *server) costs {
+// compare measures the two servers alternately.
+func compare(b *testing.B, label string, c readCase, product, bare *server) costs {
 	b.Helper()
 	for _, s := range []*server{product, bare} {
-		s.measure(b, warmUp*c.requests) // connections and heap are then as they stay
+		s.measure(b, warmUpRounds*c.requests) // lets connections and heap stabilize
 	}
 	var cpu, speed, absolute, reference []float64
 	for i := range rounds {
 		pair := [2]*server{product, bare}
-		var took [2]round
+		var results [2]round
 		for j := range pair {
-			j = (i + j) % 2 // the one that is asked first changes with each round
-			took[j] = pair[j].measure(b, c.requests)
+			j = (i + j) % 2 // alternate which server goes first
+			results[j] = pair[j].measure(b, c.requests)
 		}
-		require.Equal(b, took[1].size, took[0].size, "both send the same bytes")
-		cpu = append(cpu, float64(took[0].cpu)/float64(took[1].cpu))
-		speed = append(speed, float64(took[1].wall)/float64(took[0].wall))
-		absolute = append(absolute, microseconds(took[0].cpu)/float64(c.requests))
-		reference = append(reference, microseconds(took[1].cpu)/float64(c.requests))
+		require.Equal(b, results[1].size, results[0].size, "both send the same bytes")
+		cpu = append(cpu, float64(results[0].cpu)/float64(results[1].cpu))
+		speed = append(speed, float64(results[1].wall)/float64(results[0].wall))
+		absolute = append(absolute, microseconds(results[0].cpu)/float64(c.requests))
+		reference = append(reference, microseconds(results[1].cpu)/float64(c.requests))
 	}
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(median(absolute), "cpu-µs/request")
-	atMost(b, what+": CPU per request, of a bare server's", median(cpu), c.limit)
-	note(what+": the same in µs, both", "%.1f and %.1f", median(absolute), median(reference))
-	note(what+": requests per second, of a bare server's", "%.2f", median(speed))
+	checkRatio(b, label+": CPU per request / baseline", median(cpu), c.limit)
+	record(label+": CPU µs, server and baseline", "%.1f and %.1f", median(absolute), median(reference))
+	record(label+": requests per second / baseline", "%.2f", median(speed))
 	return costs{median(absolute), median(reference)}
 }
 

@@ -18,54 +18,54 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// BenchmarkCalls counts the requests to the API server that the program itself reports: none for a read, one for
-// a reset, none for a reset to the state that is reached already.
+// BenchmarkCalls counts API requests by the server's own metric: none for a read, one for a reset, and none for a reset
+// to the current state.
 func BenchmarkCalls(b *testing.B) {
 	const (
-		user    = "admin" // the one of a simulation without a configuration
-		machine = "/redfish/v1/Systems/cp1.node-1"
+		user       = "admin" // the default user of --simulate
+		systemPath = "/redfish/v1/Systems/cp1.node-1"
 	)
 	secret := filepath.Join(b.TempDir(), "password")
 	require.NoError(b, os.WriteFile(secret, []byte(password), 0o600))
 	p := startProduct(b, "--simulate", "--admin-password-file", secret)
 	p.waitReady(b)
-	settled := p.calls(b)
-	poll.Until(b, func() bool { // with its lists and watches, and what it finds out about the cluster
+	settled := p.apiRequests(b)
+	poll.Until(b, func() bool { // wait for the initial lists, watches and capability detection
 		before := settled
-		settled = p.calls(b)
+		settled = p.apiRequests(b)
 		return settled == before
 	}, startTimeout, 2*time.Second)
-	during := func(do func()) int {
-		before := p.calls(b)
+	countRequests := func(do func()) int {
+		before := p.apiRequests(b)
 		do()
-		return p.calls(b) - before
+		return p.apiRequests(b) - before
 	}
-	exactly(b, "API calls of 100 reads", 0, during(func() {
+	requireCount(b, "API calls of 100 reads", 0, countRequests(func() {
 		for range 100 {
-			status, _ := p.do(b, http.MethodGet, machine, user, "")
+			status, _ := p.do(b, http.MethodGet, systemPath, user, "")
 			require.Equal(b, http.StatusOK, status)
 		}
 	}))
 	for _, reset := range []struct {
-		how, reaches string
-		calls        int
+		resetType, wantState string
+		wantRequests         int
 	}{{"ForceOff", "Off", 0}, {"On", "On", 1}, {"On", "On", 0}, {"ForceRestart", "On", 1}, {"GracefulShutdown", "Off", 1}} {
-		exactly(b, "API calls of "+reset.how, reset.calls, during(func() {
-			status, body := p.do(b, http.MethodPost, machine+"/Actions/ComputerSystem.Reset", user, `{"ResetType":"`+reset.how+`"}`)
+		requireCount(b, "API calls of "+reset.resetType, reset.wantRequests, countRequests(func() {
+			status, body := p.do(b, http.MethodPost, systemPath+"/Actions/ComputerSystem.Reset", user, `{"ResetType":"`+reset.resetType+`"}`)
 			require.Equal(b, http.StatusNoContent, status, string(body))
 		}))
 		poll.Until(b, func() bool {
 			var system struct{ PowerState string }
-			_, body := p.do(b, http.MethodGet, machine, user, "")
+			_, body := p.do(b, http.MethodGet, systemPath, user, "")
 			require.NoError(b, json.Unmarshal(body, &system))
-			return system.PowerState == reset.reaches
+			return system.PowerState == reset.wantState
 		}, time.Minute, pollInterval)
 	}
 	b.ReportMetric(0, "ns/op")
 }
 
-// calls is how many requests to the API server the program has made.
-func (p *product) calls(b *testing.B) int {
+// apiRequests returns the number of requests sent to the API server so far.
+func (p *product) apiRequests(b *testing.B) int {
 	b.Helper()
 	response, err := p.client.Get("http://" + p.metrics + "/metrics")
 	require.NoError(b, err)

@@ -13,90 +13,87 @@ import (
 )
 
 const (
-	// peakAtStart is the largest resident size of the program until it is ready with 5,000 machines, in bytes.
-	peakAtStart = 120 << 20
-	// starts is how often a start is compared with decoding the same objects.
+	// maxStartupRSS limits the peak RSS in bytes until the server is ready with 5,000 VMs.
+	maxStartupRSS = 120 << 20
+	// starts is the number of measured startups.
 	starts = 3
 )
 
-// BenchmarkStart measures a start of the program on 5,000 machines until it is ready: its CPU time, of that of
-// decoding the same objects once in a process of its own, and the largest resident size. Machines in one
-// namespace are read page by page, those in many namespaces at once.
+// BenchmarkStart measures startup with 5,000 VMs: peak RSS, and CPU time relative to decoding the same objects in a
+// separate process. One namespace is listed page by page, many are listed concurrently.
 func BenchmarkStart(b *testing.B) {
 	for _, namespaces := range []int{1, 50} {
 		b.Run(fmt.Sprintf("namespaces=%d", namespaces), func(b *testing.B) {
-			m := machines{count: 5000, namespaces: namespaces}
+			m := fleet{count: 5000, namespaces: namespaces}
 			cluster := startCluster(b, m)
-			config := configure(b, m.allNamespaces(), newKeyPair(b))
+			config := writeConfig(b, m.allNamespaces(), newKeyPair(b))
 			var cpu, absolute, reference, wall, peak []float64
 			for range starts {
-				decoding := decode(b, m)
-				took := startOnce(b, config, cluster)
-				cpu = append(cpu, float64(took.cpu)/float64(decoding))
-				absolute, reference = append(absolute, took.cpu.Seconds()), append(reference, decoding.Seconds())
-				wall, peak = append(wall, took.wall.Seconds()), append(peak, float64(took.peak))
+				decoding := measureDecoding(b, m)
+				cost := startOnce(b, config, cluster)
+				cpu = append(cpu, float64(cost.cpu)/float64(decoding))
+				absolute, reference = append(absolute, cost.cpu.Seconds()), append(reference, decoding.Seconds())
+				wall, peak = append(wall, cost.wall.Seconds()), append(peak, float64(cost.peak))
 			}
-			what := fmt.Sprintf("start on 5,000 machines in %d namespaces", namespaces)
+			label := fmt.Sprintf("startup with 5,000 VMs in %d namespaces", namespaces)
 			b.ReportMetric(0, "ns/op")
 			b.ReportMetric(median(wall), "s-to-ready")
 			b.ReportMetric(median(peak)/(1<<20), "peak-MiB")
-			atMost(b, what+": CPU, of decoding the objects once", median(cpu), 2)
-			note(what+": the same in s, both", "%.2f and %.2f", median(absolute), median(reference))
-			note(what+": s until ready", "%.2f", median(wall))
-			note(what+": peak resident MiB", "%.0f", median(peak)/(1<<20))
-			atMost(b, what+": peak resident size, of 120 MiB", median(peak)/peakAtStart, 1)
+			checkRatio(b, label+": CPU / decoding the objects once", median(cpu), 2)
+			record(label+": CPU s, server and baseline", "%.2f and %.2f", median(absolute), median(reference))
+			record(label+": s until ready", "%.2f", median(wall))
+			record(label+": peak resident MiB", "%.0f", median(peak)/(1<<20))
+			checkRatio(b, label+": peak RSS / 120 MiB", median(peak)/maxStartupRSS, 1)
 		})
 	}
 }
 
-// begun is what a start took.
-type begun struct {
+type startupCost struct {
 	cpu, wall time.Duration
 	peak      int
 }
 
-func startOnce(b *testing.B, config, cluster string) begun {
+func startOnce(b *testing.B, config, cluster string) startupCost {
 	b.Helper()
-	began := time.Now()
+	startTime := time.Now()
 	p := startProduct(b, "--config", config, "--kubeconfig", cluster)
 	p.waitReady(b)
-	took := begun{p.cpu(b), time.Since(began), p.memory(b, "VmHWM")}
-	p.end()
-	return took
+	cost := startupCost{p.cpu(b), time.Since(startTime), p.memory(b, "VmHWM")}
+	p.stop()
+	return cost
 }
 
-// decode is the CPU time of decoding all objects once.
-func decode(b *testing.B, m machines) time.Duration {
+// measureDecoding returns the CPU time of decoding all objects once.
+func measureDecoding(b *testing.B, m fleet) time.Duration {
 	b.Helper()
 	reference := startRole(b, "decode", strconv.Itoa(m.count), strconv.Itoa(m.namespaces))
-	var took time.Duration
-	reference.hear(b, &took)
-	reference.end()
-	require.Positive(b, took)
-	return took
+	var cost time.Duration
+	reference.readReport(b, &cost)
+	reference.stop()
+	require.Positive(b, cost)
+	return cost
 }
 
-// decodeOnce is the role of the reference for a start: encoding/json decodes pages of the size that the product
-// asks for into the view types, and nothing is kept of them. The objects are made page by page, outside the
-// measured time, so that the heap is as small as in a program that reads them from the network, and the garbage
-// collector as busy.
-func decodeOnce(_ context.Context, arguments []string, tell func(any)) {
-	m := machinesOf(arguments)
+// decodeOnce is the baseline role for startup. It decodes pages of the server's page size into the view types and
+// discards them. Each page is generated just before, outside the measured time, so that heap size and GC load match a
+// program that reads from the network.
+func decodeOnce(_ context.Context, args []string, report func(any)) {
+	m := parseFleet(args)
 	const limit = 250
-	var took time.Duration
+	var cost time.Duration
 	for from := 0; from < m.count; from += limit {
-		took += decodePage[vmView](m, vmKind, from, limit)
-		took += decodePage[vmiView](m, vmiKind, from, limit)
+		cost += decodePage[vmView](m, vmKind, from, limit)
+		cost += decodePage[vmiView](m, vmiKind, from, limit)
 	}
-	tell(took)
+	report(cost)
 }
 
-func decodePage[T any](m machines, of kind, from, limit int) time.Duration {
+func decodePage[T any](m fleet, k kind, from, limit int) time.Duration {
 	var objects [][]byte
 	for i := from; i < min(from+limit, m.count); i++ {
-		objects = append(objects, []byte(m.words(i).Replace(of.template)))
+		objects = append(objects, []byte(m.placeholders(i).Replace(k.template)))
 	}
-	text := page(objects, 0, limit)
+	text := encodePage(objects, 0, limit)
 	before := ownCPU()
 	var list struct{ Items []T }
 	must(json.Unmarshal(text, &list))
@@ -106,7 +103,7 @@ func decodePage[T any](m machines, of kind, from, limit int) time.Duration {
 	return ownCPU() - before
 }
 
-// ownCPU is the CPU time of this process.
+// ownCPU returns the CPU time of this process.
 func ownCPU() time.Duration {
 	var usage syscall.Rusage
 	must(syscall.Getrusage(syscall.RUSAGE_SELF, &usage))

@@ -10,36 +10,35 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// line is a measured quantity.
-type line struct{ quantity, value, limit string }
+type row struct{ quantity, value, limit string }
 
-// table is what this run has measured, printed at its end: benchmarks that fail print none of their metrics.
-var table []line
+// table holds all results and is printed at the end, because a failed benchmark prints no metrics.
+var table []row
 
-// note keeps a number for the table that nothing depends on.
-func note(quantity, format string, value ...any) {
-	table = append(table, line{quantity, fmt.Sprintf(format, value...), ""})
+// record adds a result that has no limit.
+func record(quantity, format string, value ...any) {
+	table = append(table, row{quantity, fmt.Sprintf(format, value...), ""})
 }
 
-// atMost fails the benchmark when the ratio is above its limit.
-func atMost(b *testing.B, quantity string, ratio, limit float64) {
+// checkRatio records a ratio and fails the benchmark if it exceeds limit.
+func checkRatio(b *testing.B, quantity string, ratio, limit float64) {
 	b.Helper()
-	table = append(table, line{quantity, fmt.Sprintf("%.2f", ratio), fmt.Sprintf("≤ %.2f", limit)})
+	table = append(table, row{quantity, fmt.Sprintf("%.2f", ratio), fmt.Sprintf("≤ %.2f", limit)})
 	if ratio > limit {
 		b.Errorf("%s: %.2f, above %.2f", quantity, ratio, limit)
 	}
 }
 
-// exactly fails the benchmark when the count is another one.
-func exactly(b *testing.B, quantity string, want, got int) {
+// requireCount records a count and fails the benchmark unless it equals want.
+func requireCount(b *testing.B, quantity string, want, got int) {
 	b.Helper()
-	table = append(table, line{quantity, fmt.Sprint(got), fmt.Sprintf("= %d", want)})
+	table = append(table, row{quantity, fmt.Sprint(got), fmt.Sprintf("= %d", want)})
 	require.Equal(b, want, got, quantity)
 }
 
 func printTable(to io.Writer) {
 	aligned := tabwriter.NewWriter(to, 0, 0, 1, ' ', 0)
-	lines := slices.Concat([]line{{"quantity", "value", "goal"}, {"---", "---", "---"}}, table)
+	lines := slices.Concat([]row{{"quantity", "value", "goal"}, {"---", "---", "---"}}, table)
 	for _, l := range lines {
 		_, err := fmt.Fprintf(aligned, "| %s\t| %s\t| %s\t|\n", l.quantity, l.value, l.limit)
 		must(err)

@@ -6,9 +6,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// The view types are the parts of the two kinds that a BMC has to know: what a program cannot avoid to decode. The
-// product has its own, which are much alike; these are apart from them so that the reference does not change
-// when the product does.
+// The view types hold the VM and VMI fields that any BMC must decode. They deliberately duplicate the server's types,
+// so that the baseline does not change with the server.
 
 type metadataView struct {
 	Name              string            `json:"name"`
