@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 )
 
@@ -130,11 +131,11 @@ func TestLabKeyPairIsStoredInASecret(t *testing.T) {
 			return kubevirt.NewPairSecret(client, s.Name, slog.New(slog.NewJSONHandler(log, nil)))
 		}
 		_, err = store().Load(t.Context())
-		require.ErrorIs(t, err, auth.ErrNoPair)
-		first := auth.Material{Pair: auth.Pair{Certificate: []byte("certificate 1"), Key: []byte("key 1")}}
-		second := auth.Material{Pair: auth.Pair{Certificate: []byte("certificate 2"), Key: []byte("key 2")}, Pending: []byte("key 3")}
-		require.NoError(t, store().Change(t.Context(), func(m *auth.Material) error { *m = first; return nil }))
-		require.NoError(t, store().Change(t.Context(), func(m *auth.Material) error {
+		require.ErrorIs(t, err, tlscert.ErrNoPair)
+		first := tlscert.Material{Pair: tlscert.Pair{Certificate: []byte("certificate 1"), Key: []byte("key 1")}}
+		second := tlscert.Material{Pair: tlscert.Pair{Certificate: []byte("certificate 2"), Key: []byte("key 2")}, Pending: []byte("key 3")}
+		require.NoError(t, store().Change(t.Context(), func(m *tlscert.Material) error { *m = first; return nil }))
+		require.NoError(t, store().Change(t.Context(), func(m *tlscert.Material) error {
 			if m.Key == nil {
 				*m = second
 			}
@@ -146,7 +147,7 @@ func TestLabKeyPairIsStoredInASecret(t *testing.T) {
 		replacing := store()
 		_, err = replacing.Load(t.Context())
 		require.NoError(t, err)
-		require.NoError(t, replacing.Change(t.Context(), func(m *auth.Material) error { *m = second; return nil }))
+		require.NoError(t, replacing.Change(t.Context(), func(m *tlscert.Material) error { *m = second; return nil }))
 		stored, err = store().Load(t.Context())
 		require.NoError(t, err)
 		require.Equal(t, second, stored)

@@ -14,14 +14,14 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 )
 
 // startCertificates loads the configured key pair, or a generated one shared by all replicas, and reloads it until ctx
 // is done. It returns nil if TLS is off.
-func (s *server) startCertificates(ctx context.Context, t *target, running *sync.WaitGroup) (*auth.Certificates, error) {
+func (s *server) startCertificates(ctx context.Context, t *target, running *sync.WaitGroup) (*tlscert.Certificates, error) {
 	if !s.config.Server.TLS.Enabled {
 		return nil, nil
 	}
@@ -40,9 +40,9 @@ func (s *server) startCertificates(ctx context.Context, t *target, running *sync
 			s.logger.Info(success)
 		}
 	}
-	options := auth.CertificateOptions{OnReload: onReload("TLS certificate reloaded", "failed to reload TLS certificate; keeping the previous one")}
+	options := tlscert.CertificateOptions{OnReload: onReload("TLS certificate reloaded", "failed to reload TLS certificate; keeping the previous one")}
 	if file := s.config.Server.TLS.ClientCAFile; file != "" {
-		clients, err := auth.NewClientCAs(ctx, auth.ClientCAOptions{
+		clients, err := tlscert.NewClientCAs(ctx, tlscert.ClientCAOptions{
 			File: file, Optional: s.config.Server.TLS.ClientAuth == config.ClientAuthOptional,
 			OnReload: onReload("client CAs reloaded", "failed to reload client CAs; keeping the previous ones"),
 		})
@@ -67,17 +67,17 @@ func (s *server) startCertificates(ctx context.Context, t *target, running *sync
 	return certificates, nil
 }
 
-func (s *server) loadCertificates(ctx context.Context, t *target, o auth.CertificateOptions, running *sync.WaitGroup) (*auth.Certificates, error) {
+func (s *server) loadCertificates(ctx context.Context, t *target, o tlscert.CertificateOptions, running *sync.WaitGroup) (*tlscert.Certificates, error) {
 	if files := s.config.Server.TLS; files.CertFile != "" {
-		return auth.FileCertificates(ctx, files.CertFile, files.KeyFile, o)
+		return tlscert.FileCertificates(ctx, files.CertFile, files.KeyFile, o)
 	}
 	if !t.inCluster() {
 		dir, err := os.UserConfigDir()
 		if dir = cmp.Or(s.embedded.ConfigDir, dir); dir == "" {
 			return nil, fmt.Errorf("no directory for the generated key pair; set cert_file and key_file: %w", err)
 		}
-		store := auth.NewFilePairStore(filepath.Join(dir, "kubevirt-redfish", "tls.pem"))
-		return auth.GeneratedCertificates(ctx, store, certificateNames(t, s.config.Server.TLS.Hosts), o)
+		store := tlscert.NewFilePairStore(filepath.Join(dir, "kubevirt-redfish", "tls.pem"))
+		return tlscert.GeneratedCertificates(ctx, store, certificateNames(t, s.config.Server.TLS.Hosts), o)
 	}
 	client, err := kubernetes.NewForConfig(t.config)
 	if err != nil {
@@ -85,11 +85,11 @@ func (s *server) loadCertificates(ctx context.Context, t *target, o auth.Certifi
 	}
 	store := kubevirt.NewPairSecret(client, t.namespace, s.logger)
 	running.Go(func() { store.Run(ctx) })
-	return auth.GeneratedCertificates(ctx, store, certificateNames(t, s.config.Server.TLS.Hosts), o)
+	return tlscert.GeneratedCertificates(ctx, store, certificateNames(t, s.config.Server.TLS.Hosts), o)
 }
 
 // checkHosts warns about configured hosts that the certificate lacks. It is not replaced, because clients may pin it.
-func (s *server) checkHosts(certificates *auth.Certificates) {
+func (s *server) checkHosts(certificates *tlscert.Certificates) {
 	leaf, _ := certificates.Current()
 	for _, host := range s.config.Server.TLS.Hosts {
 		if leaf.VerifyHostname(host) != nil {
@@ -98,8 +98,8 @@ func (s *server) checkHosts(certificates *auth.Certificates) {
 	}
 }
 
-func certificateNames(t *target, configured []string) auth.Names {
-	n := auth.Names{DNS: []string{"localhost"}, IPs: append(hostAddresses(), netip.MustParseAddr("127.0.0.1"), netip.IPv6Loopback())}
+func certificateNames(t *target, configured []string) tlscert.Names {
+	n := tlscert.Names{DNS: []string{"localhost"}, IPs: append(hostAddresses(), netip.MustParseAddr("127.0.0.1"), netip.IPv6Loopback())}
 	if host, err := os.Hostname(); err == nil && !t.inCluster() {
 		n.DNS = append(n.DNS, host) // a pod's hostname is short-lived
 	}

@@ -16,7 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 )
 
 // pipeListener is an in-memory listener that works with synctest.
@@ -175,7 +175,7 @@ func discard(c net.Conn) { _, _ = io.Copy(io.Discard, c) }
 
 func testTLS(t *testing.T) *tls.Config {
 	t.Helper()
-	certificates, err := auth.GeneratedCertificates(t.Context(), auth.NewFilePairStore(filepath.Join(t.TempDir(), "tls.pem")), auth.Names{DNS: []string{"x"}}, auth.CertificateOptions{})
+	certificates, err := tlscert.GeneratedCertificates(t.Context(), tlscert.NewFilePairStore(filepath.Join(t.TempDir(), "tls.pem")), tlscert.Names{DNS: []string{"x"}}, tlscert.CertificateOptions{})
 	require.NoError(t, err)
 	return certificates.TLSConfig()
 }

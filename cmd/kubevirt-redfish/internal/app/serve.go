@@ -15,6 +15,7 @@ import (
 	"k8s.io/klog/v2"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/cli"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
@@ -178,7 +179,7 @@ func (s *server) raiseGCPercent() {
 	}
 }
 
-func (s *server) newService(t *target, port int, certificates *auth.Certificates) *redfish.Service {
+func (s *server) newService(t *target, port int, certificates *tlscert.Certificates) *redfish.Service {
 	options := redfish.Options{
 		Backend: s.backend, Authenticator: s.auth.authenticator, Sessions: s.auth.sessions, Accounts: s.auth.accounts, Certificates: certificates,
 		Subscriptions: s.events.subscriptions, Sender: s.events.sender, Lead: s.events.lead,
