@@ -292,7 +292,7 @@ func TestReappearingLegacyMarkersAreAConflict(t *testing.T) {
 	before := readVM(t, virt, "cp1", "node-0").Spec
 	a := p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/cp1.node-0/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
 	require.Equal(t, http.StatusConflict, a.Status, a.Text)
-	require.Contains(t, a.Text, "Somebody goes on marking the machine")
+	require.Contains(t, a.Text, "legacy labels and annotations keep changing")
 	require.EqualValues(t, 5, marked.Load(), "retries must be bounded")
 	require.Equal(t, before, readVM(t, virt, "cp1", "node-0").Spec)
 }

@@ -345,7 +345,7 @@ func TestOnlyLabeledCredentialSecretsAreUsed(t *testing.T) {
 				env.waitStatus(test.want, "admin", "pw-A", "Systems/cp1.node-0")
 				return
 			}
-			poll.Until(t, func() bool { return strings.Contains(env.Log.String(), "cannot be used") }, waitTimeout, 5*time.Millisecond)
+			poll.Until(t, func() bool { return strings.Contains(env.Log.String(), "cannot use BMC credentials Secret") }, waitTimeout, 5*time.Millisecond)
 			require.Equal(t, test.want, env.status("admin", "pw-A", "Systems/cp1.node-0"))
 			require.Equal(t, test.want, env.status("admin", "", "Systems/cp1.node-0"))
 			require.NotContains(t, env.Log.String(), "pw-A")

@@ -92,7 +92,7 @@ func TestFlowsThroughTwoReplicas(t *testing.T) {
 				}}
 				f.run(t, newFlowClient(t, b, elected))
 				for _, p := range both {
-					denied := p.Log.Records("every replica delivers events: the service may not use Leases of its own namespace")
+					denied := p.Log.Records("permission to use Lease denied; every replica delivers events")
 					require.Equal(t, elected, len(denied) == 0)
 				}
 			})

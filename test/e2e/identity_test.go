@@ -209,7 +209,7 @@ func TestFailedReviewsDenyAccessWith503(t *testing.T) {
 			require.Equal(t, http.StatusOK, env.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems", nil).Status, "accounts need no cluster")
 			remove()
 			require.Len(t, env.members(bearer(fakeToken("robot")), "Systems"), 3)
-			require.Equal(t, rule.Deny, strings.Contains(env.Log.String(), "lacks a right"))
+			require.Equal(t, rule.Deny, strings.Contains(env.Log.String(), permissionDeniedMessage))
 		})
 	}
 }

@@ -55,11 +55,11 @@ func TestLabOutageIsSurvived(t *testing.T) {
 	s.waitStatus(t, p, id, "On Enabled OK")
 
 	dialer.setDown(true)
-	require.Contains(t, s.waitStatus(t, p, id, "On Enabled Warning"), "cluster")
+	require.Contains(t, s.waitStatus(t, p, id, "On Enabled Warning"), "API server")
 	resp := s.reset(t, p, id, "ForceOff") // callCounter checks the deadline
 	require.Equal(t, http.StatusServiceUnavailable, resp.Status, resp.Text)
 	require.NotEmpty(t, resp.Header.Get("Retry-After"))
-	require.Contains(t, resp.Text, "cluster")
+	require.Contains(t, resp.Text, "API server")
 	require.True(t, p.Backend.Ready())
 
 	other := s.createVM(t, "node-1", vmSpec{})

@@ -19,7 +19,7 @@ import (
 
 const (
 	missingPermissionsMetric = "kubevirt_redfish_missing_rights"
-	permissionDeniedMessage  = "the service lacks a right on the cluster"
+	permissionDeniedMessage  = "RBAC permission denied; grant it to the service account"
 )
 
 // useAllPermissions reads a VM with an instance type and sends every kind of reset.
@@ -64,7 +64,7 @@ func TestLabMissingPermissionsAreReportedOnce(t *testing.T) {
 		require.Equal(t, 1, logged, permission)
 	}
 	require.Len(t, p.Log.Records(permissionDeniedMessage), len(lines))
-	want := "# HELP " + missingPermissionsMetric + " 1 for each right on the cluster that was refused to the service.\n# TYPE " + missingPermissionsMetric + " gauge\n" + strings.Join(lines, "\n") + "\n"
+	want := "# HELP " + missingPermissionsMetric + " 1 for each RBAC permission that the Kubernetes API server has denied to the service.\n# TYPE " + missingPermissionsMetric + " gauge\n" + strings.Join(lines, "\n") + "\n"
 	require.NoError(t, testutil.GatherAndCompare(p.Metrics, strings.NewReader(want), missingPermissionsMetric))
 }
 

@@ -33,8 +33,8 @@ func TestLabReplicasShareSessionsAndAccounts(t *testing.T) {
 	later := Start(t, c)
 	logIn(t, later, "made", "pw-B-long")
 	for _, p := range []*Product{a, b, later} {
-		require.NotContains(t, p.Log.String(), "memory of this replica")
-		require.NotContains(t, p.Log.String(), "may not be watched")
+		require.NotContains(t, p.Log.String(), "on this replica only")
+		require.NotContains(t, p.Log.String(), "permission to watch Secret denied")
 	}
 }
 

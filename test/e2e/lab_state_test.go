@@ -100,7 +100,7 @@ var stateCases = map[string]stateCase{
 	}},
 	"probe-has-not-passed-yet": {vmSpec: vmSpec{strategy: runAlways, mutate: withProbe, annotations: map[string]string{guest.KeyAgent: "false"}}, want: "On Enabled OK", setUp: noSetUp},
 	"running":                  {vmSpec: vmSpec{strategy: runAlways}, want: "On Enabled OK", setUp: noSetUp},
-	"unschedulable":            {vmSpec: vmSpec{strategy: runAlways, mutate: unschedulable}, want: "PoweringOn Starting Warning", message: "The machine cannot be scheduled: 0/", setUp: noSetUp},
+	"unschedulable":            {vmSpec: vmSpec{strategy: runAlways, mutate: unschedulable}, want: "PoweringOn Starting Warning", message: "The VM cannot be scheduled: 0/", setUp: noSetUp},
 	"missing-pvc":              {vmSpec: vmSpec{strategy: runAlways, mutate: withMissingPVC}, want: "PoweringOn Starting Warning", message: "missing does not exist", setUp: noSetUp},
 	"crash-loop":               {vmSpec: vmSpec{strategy: runAlways, annotations: map[string]string{guest.KeyStartFail: "true"}}, want: "PoweringOn Starting Warning", message: "The start failed", setUp: noSetUp},
 	"guest-powered-off": {vmSpec: vmSpec{strategy: runOnce}, want: "Off Enabled OK", setUp: func(t *testing.T, s *Space, _ *Product, name string) {

@@ -61,7 +61,7 @@ func TestLogServicesListEventsAndAuditEntries(t *testing.T) {
 
 	audit := logEntries(t, a, Operator, "/redfish/v1/Managers/cp1.node-1/LogServices/Audit")
 	require.Len(t, audit, 1)
-	require.Contains(t, audit[0]["Message"], `reset="On" was answered 204`)
+	require.Contains(t, audit[0]["Message"], `reset="On" returned 204`)
 	require.Equal(t, string(Operator), audit[0]["Username"])
 }
 

@@ -42,7 +42,7 @@ func TestFailingWritesAre503WithRetryAfter(t *testing.T) {
 			resp := p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
 			require.Equal(t, http.StatusServiceUnavailable, resp.Status, resp.Text)
 			require.NotEmpty(t, resp.Header.Get("Retry-After"))
-			require.Contains(t, resp.Text, "cluster")
+			require.Contains(t, resp.Text, "API server")
 			require.Equal(t, http.StatusOK, p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.node-1", nil).Status)
 			remove()
 			require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
@@ -100,8 +100,8 @@ func TestReadsContinueDuringAnAPIOutage(t *testing.T) {
 	poll.Until(t, func() bool { return health() == "Warning" }, waitTimeout, 50*time.Millisecond)
 	require.True(t, p.Backend.Ready())
 	require.Len(t, memberIDs(t, p, Admin, "/redfish/v1/Systems"), 12)
-	require.NotEmpty(t, p.Log.Records("the cluster's API does not answer; reads go on from memory"))
-	const down = "# HELP kubevirt_redfish_api_up 1 while the cluster's API server answers the watches.\n# TYPE kubevirt_redfish_api_up gauge\nkubevirt_redfish_api_up 0\n"
+	require.NotEmpty(t, p.Log.Records("Kubernetes API server is unreachable; serving reads from the cache"))
+	const down = "# HELP kubevirt_redfish_api_up 1 while the Kubernetes API server responds to lists and watches.\n# TYPE kubevirt_redfish_api_up gauge\nkubevirt_redfish_api_up 0\n"
 	require.NoError(t, testutil.GatherAndCompare(p.Metrics, strings.NewReader(down), "kubevirt_redfish_api_up"))
 	require.Equal(t, http.StatusServiceUnavailable, p.Reset(t, Admin, "cp1.node-1", "ForceOff").Status, "the cached Off state may be stale")
 

@@ -191,7 +191,7 @@ func serveTestVM(t *testing.T, opts sim.Options, m vmSpec) (b *testVM, restart f
 // waitCapabilities waits for the server's startup API requests to finish.
 func (b *testVM) waitCapabilities(t *testing.T) {
 	t.Helper()
-	eventually(t, "KubeVirt capabilities are detected", func() bool { return strings.Contains(b.Log.String(), "what KubeVirt can do") })
+	eventually(t, "KubeVirt capabilities are detected", func() bool { return strings.Contains(b.Log.String(), "detected KubeVirt capabilities") })
 	b.Quiet(t)
 }
 
