@@ -38,8 +38,9 @@ func stalledResolver(ctx context.Context, _ string) ([]netip.Addr, error) {
 	return nil, ctx.Err()
 }
 
-// handle returns a stopped VM on a backend with the default timeouts. It uses no sockets, so it works under synctest.
-func (a stalledAPI) handle(t *testing.T) *system {
+// newSystem returns a stopped VM on a backend with the default timeouts. It uses no sockets, so it works under
+// synctest.
+func (a stalledAPI) newSystem(t *testing.T) *system {
 	t.Helper()
 	b, err := New(Options{
 		Config: &rest.Config{Host: "http://api.invalid", Transport: a}, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
@@ -49,36 +50,36 @@ func (a stalledAPI) handle(t *testing.T) *system {
 	t.Cleanup(func() { b.reconciler.run(t.Context()) }) // the context has ended by then: this shuts the queues down
 	m := modeltest.Machine(model.Halted, "ended")
 	b.store.SetVM(m.Key, m.VM)
-	return b.handleOf(t)
+	return b.node0(t)
 }
 
-func TestUnansweredResetEndsInTime(t *testing.T) {
+func TestResetWithoutAResponseEndsAtTheDeadline(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 		defer cancel()
-		began := time.Now()
-		_, err := stalledAPI{}.handle(t).Reset(ctx, redfish.ResetOn)
+		start := time.Now()
+		_, err := stalledAPI{}.newSystem(t).Reset(ctx, redfish.ResetOn)
 		require.ErrorIs(t, err, redfish.ErrUnavailable)
-		require.Equal(t, 100*time.Millisecond, time.Since(began))
+		require.Equal(t, 100*time.Millisecond, time.Since(start))
 	})
 }
 
 func TestAcceptedResetWaitsTwoSecondsForTheCache(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		began := time.Now()
-		_, err := stalledAPI{acceptsWrites: true}.handle(t).Reset(t.Context(), redfish.ResetOn)
+		start := time.Now()
+		_, err := stalledAPI{acceptsWrites: true}.newSystem(t).Reset(t.Context(), redfish.ResetOn)
 		require.NoError(t, err)
-		require.Equal(t, 2*time.Second, time.Since(began))
+		require.Equal(t, 2*time.Second, time.Since(start))
 	})
 }
 
 func TestInsertWaitsLessThanASecondForTheImageSource(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := stalledAPI{acceptsWrites: true}.handle(t)
+		s := stalledAPI{acceptsWrites: true}.newSystem(t)
 		s.backend.store.SetVolumesSynced("cp1", true)
-		began := time.Now()
+		start := time.Now()
 		_, err := s.InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: "http://images.invalid/a.iso"})
 		require.NoError(t, err)
-		require.Equal(t, 800*time.Millisecond, time.Since(began))
+		require.Equal(t, 800*time.Millisecond, time.Since(start))
 	})
 }

@@ -22,8 +22,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// declares makes the controller's Secret hold these machines alone.
-func (s *replicas) declares(t *testing.T, machines ...auth.MachineRef) {
+// declareVMs replaces the entries of the controller's credentials Secret.
+func (s *testCluster) declareVMs(t *testing.T, machines ...auth.MachineRef) {
 	t.Helper()
 	hash, err := bcrypt.GenerateFromPassword([]byte("correct horse"), bcrypt.MinCost)
 	require.NoError(t, err)
@@ -31,14 +31,16 @@ func (s *replicas) declares(t *testing.T, machines ...auth.MachineRef) {
 	require.NoError(t, secret.Update(t.Context(), func(data map[string][]byte) error {
 		clear(data)
 		for _, m := range machines {
-			data[m.UID] = []byte(modeltest.Text(t, markers.BMCCredentials{Version: 1, Namespace: m.Namespace, Name: m.Name, Username: "admin", Hash: string(hash)}))
+			data[m.UID] = []byte(modeltest.ToJSON(t, markers.BMCCredentials{
+				Version: 1, Namespace: m.Namespace, Name: m.Name, Username: "admin", Hash: string(hash),
+			}))
 		}
 		return nil
 	}))
 }
 
-// runDeclared is a replica that reads that Secret, once it is ready.
-func (s *replicas) runDeclared(t *testing.T, chassis ...auth.Chassis) *Backend {
+// startWithCredentials starts a replica that reads the controller's Secret, and waits until it is ready.
+func (s *testCluster) startWithCredentials(t *testing.T, chassis ...auth.Chassis) *Backend {
 	t.Helper()
 	logger := slog.New(slog.DiscardHandler)
 	credentials, started := NewCredentials(kubernetes.NewForConfigOrDie(s.RESTConfig()), "kubevirt", logger, nil), make(chan struct{})
@@ -58,19 +60,19 @@ func (s *replicas) runDeclared(t *testing.T, chassis ...auth.Chassis) *Backend {
 	return b
 }
 
-func (b *Backend) lists(principal auth.Principal, want ...redfish.SystemID) bool {
+func (b *Backend) hasSystems(principal auth.Principal, want ...redfish.SystemID) bool {
 	list, err := b.Machines(principal)
 	return err == nil && slices.Equal(list.IDs, want)
 }
 
-func TestADeclaredMachineNeedsNoChassis(t *testing.T) {
+func TestDeclaredVMNeedsNoChassis(t *testing.T) {
 	t.Parallel()
-	s, all := simulated(t), modeltest.Principal(auth.AllChassis)
-	ref := auth.MachineRef{Namespace: "cp1", Name: "prod-0", UID: string(s.member(t, planeIn("cp1"), 0).UID)}
-	s.declares(t, ref, auth.MachineRef{Namespace: "cp1", Name: "node-0", UID: "an-earlier-one"}, auth.MachineRef{Namespace: "..", Name: "a", UID: "b"})
-	b := s.runDeclared(t)
-	require.True(t, b.lists(all, "cp1.prod-0"), "from the moment that it is ready")
-	require.True(t, b.lists(modeltest.MachinePrincipal(ref), "cp1.prod-0"))
+	s, all := startClusterWithDelays(t), modeltest.Principal(auth.AllChassis)
+	ref := auth.MachineRef{Namespace: "cp1", Name: "prod-0", UID: string(s.createMember(t, newControlPlane("cp1"), 0).UID)}
+	s.declareVMs(t, ref, auth.MachineRef{Namespace: "cp1", Name: "node-0", UID: "an-earlier-one"}, auth.MachineRef{Namespace: "..", Name: "a", UID: "b"})
+	b := s.startWithCredentials(t)
+	require.True(t, b.hasSystems(all, "cp1.prod-0"), "listed as soon as the replica is ready")
+	require.True(t, b.hasSystems(modeltest.MachinePrincipal(ref), "cp1.prod-0"))
 	for _, id := range []redfish.SystemID{"cp1.node-0", "cp1.node-1", "prod-0"} {
 		_, err := b.Machine(all, id)
 		require.ErrorIs(t, err, redfish.ErrNotFound, id)
@@ -80,33 +82,33 @@ func TestADeclaredMachineNeedsNoChassis(t *testing.T) {
 	require.Empty(t, chassis)
 
 	b.Expose(auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1", Names: []string{"node-1"}}}))
-	require.True(t, b.lists(all, "node-1", "cp1.prod-0"))
+	require.True(t, b.hasSystems(all, "node-1", "cp1.prod-0"))
 	_, err = b.Machine(modeltest.Principal("cp1"), "cp1.prod-0")
 	require.ErrorIs(t, err, redfish.ErrNotFound)
-	s.declares(t)
-	poll.Until(t, func() bool { return b.lists(all, "node-1") }, time.Minute, time.Millisecond)
+	s.declareVMs(t)
+	poll.Until(t, func() bool { return b.hasSystems(all, "node-1") }, time.Minute, time.Millisecond)
 }
 
-func TestANewNamespaceDisturbsNobody(t *testing.T) {
+func TestUnsyncedNamespaceDoesNotAffectOthers(t *testing.T) {
 	t.Parallel()
-	s, all := simulated(t), modeltest.Principal(auth.AllChassis)
-	b := s.runDeclared(t, auth.Chassis{Name: "cp1", Namespace: "cp1", Names: []string{"node-1"}})
-	ref := auth.MachineRef{Namespace: "default", Name: "prod-0", UID: string(s.member(t, planeIn("default"), 0).UID)}
-	let := s.Faults().Add(sim.Rule{Verb: "list", Resource: "virtualmachineinstances", Latency: time.Hour})
-	s.declares(t, ref)
+	s, all := startClusterWithDelays(t), modeltest.Principal(auth.AllChassis)
+	b := s.startWithCredentials(t, auth.Chassis{Name: "cp1", Namespace: "cp1", Names: []string{"node-1"}})
+	ref := auth.MachineRef{Namespace: "default", Name: "prod-0", UID: string(s.createMember(t, newControlPlane("default"), 0).UID)}
+	removeFault := s.Faults().Add(sim.Rule{Verb: "list", Resource: "virtualmachineinstances", Latency: time.Hour})
+	s.declareVMs(t, ref)
 	poll.Until(t, func() bool { return b.store.Get(model.Key{Namespace: "default", Name: "prod-0"}) != nil }, time.Minute, time.Millisecond)
 	require.True(t, b.Ready())
-	require.True(t, b.lists(all, "node-1"))
+	require.True(t, b.hasSystems(all, "node-1"))
 	_, err := b.Machine(modeltest.MachinePrincipal(ref), "default.prod-0")
-	require.ErrorIs(t, err, redfish.ErrNotReady, "it may run")
-	let()
-	poll.Until(t, func() bool { return b.lists(all, "node-1", "default.prod-0") }, time.Minute, time.Millisecond)
+	require.ErrorIs(t, err, redfish.ErrNotReady, "the VMIs have not synced")
+	removeFault()
+	poll.Until(t, func() bool { return b.hasSystems(all, "node-1", "default.prod-0") }, time.Minute, time.Millisecond)
 }
 
-func TestWithNothingToServeAReplicaIsReady(t *testing.T) {
+func TestReplicaWithoutVMsIsReady(t *testing.T) {
 	t.Parallel()
-	s := simulated(t)
-	require.True(t, s.runDeclared(t).lists(modeltest.Principal(auth.AllChassis)))
+	s := startClusterWithDelays(t)
+	require.True(t, s.startWithCredentials(t).hasSystems(modeltest.Principal(auth.AllChassis)))
 	s.Faults().Add(sim.Rule{Resource: "secrets", Deny: true})
-	require.True(t, s.runDeclared(t).lists(modeltest.Principal(auth.AllChassis)))
+	require.True(t, s.startWithCredentials(t).hasSystems(modeltest.Principal(auth.AllChassis)))
 }

@@ -22,53 +22,53 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 )
 
-// The version is asked for until it is told, and again later; no failure takes away what is known.
-func TestTheVersionOfKubeVirtIsFollowed(t *testing.T) {
+// Failed reads are retried and keep the last known version.
+func TestKubeVirtVersionIsPolled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		type answer struct {
-			status int // 0 for none
+		type response struct {
+			status int // 0 for a connection error
 			text   string
 		}
-		var now atomic.Pointer[answer]
-		var asked atomic.Int64
-		answers := func(status int, text string) { now.Store(&answer{status, text}) }
-		client, err := kubernetes.NewForConfig(&rest.Config{Host: "http://api.example.test", Transport: apitest.RoundTripper(func(r *http.Request) (*http.Response, error) {
-			asked.Add(1)
+		var current atomic.Pointer[response]
+		var requests atomic.Int64
+		respondWith := func(status int, text string) { current.Store(&response{status, text}) }
+		client, err := kubernetes.NewForConfig(&rest.Config{Host: "http://api.example.test", Transport: apitest.RoundTripperFunc(func(r *http.Request) (*http.Response, error) {
+			requests.Add(1)
 			require.Equal(t, versionPath, r.URL.Path)
-			a := now.Load()
+			a := current.Load()
 			if a.status == 0 {
 				return nil, errors.New("no connection")
 			}
 			return &http.Response{StatusCode: a.status, Header: http.Header{}, Body: io.NopCloser(strings.NewReader(a.text)), Request: r}, nil
 		})})
 		require.NoError(t, err)
-		b := follower()
+		b := newOfflineBackend()
 		b.Logger, b.client = slog.New(slog.DiscardHandler), &apply.Client{Clients: &kubeapi.Clients{Raw: client.RESTClient()}}
-		ctx, end := context.WithCancel(t.Context())
-		over := make(chan struct{})
-		answers(503, "")
-		go func() { b.pollVersion(ctx); close(over) }()
-		after := func(pause time.Duration, asks int64, want string) {
+		ctx, cancel := context.WithCancel(t.Context())
+		done := make(chan struct{})
+		respondWith(503, "")
+		go func() { b.pollVersion(ctx); close(done) }()
+		requireAfter := func(pause time.Duration, wantRequests int64, want string) {
 			t.Helper()
 			time.Sleep(pause)
 			synctest.Wait()
-			require.Equal(t, asks, asked.Swap(0))
+			require.Equal(t, wantRequests, requests.Swap(0))
 			require.Equal(t, want, b.KubeVirtVersion())
 		}
-		after(0, 1, "")
-		answers(200, "nonsense")
-		after(versionRetry, 1, "")
-		answers(0, "")
-		after(versionRetry, 1, "")
-		answers(200, `{"gitVersion":"v1.9.0"}`)
-		after(versionRetry, 1, "v1.9.0")
-		answers(403, "")
-		after(versionTTL-time.Second, 0, "v1.9.0")
-		after(time.Second, 1, "v1.9.0")
-		answers(200, `{"gitVersion":"v1.9.1"}`)
-		after(versionRetry, 1, "v1.9.1")
-		end()
-		<-over
+		requireAfter(0, 1, "")
+		respondWith(200, "nonsense")
+		requireAfter(versionRetry, 1, "")
+		respondWith(0, "")
+		requireAfter(versionRetry, 1, "")
+		respondWith(200, `{"gitVersion":"v1.9.0"}`)
+		requireAfter(versionRetry, 1, "v1.9.0")
+		respondWith(403, "")
+		requireAfter(versionTTL-time.Second, 0, "v1.9.0")
+		requireAfter(time.Second, 1, "v1.9.0")
+		respondWith(200, `{"gitVersion":"v1.9.1"}`)
+		requireAfter(versionRetry, 1, "v1.9.1")
+		cancel()
+		<-done
 	})
 }
 
@@ -79,7 +79,7 @@ func TestOldKubeVirtGetsOneWarningThatNamesWhatDiffers(t *testing.T) {
 	} {
 		server := apitest.NewServer(t, func(*http.Request, string) (int, any) { return http.StatusOK, `{"gitVersion":"` + version + `"}` })
 		var log strings.Builder
-		b := backendOn(t, server.URL, nil)
+		b := newUnstartedBackend(t, server.URL, nil)
 		b.Logger = slog.New(slog.NewTextHandler(&log, nil))
 		for range 2 {
 			require.NoError(t, b.readVersion(t.Context()))

@@ -1,2 +1,4 @@
-// Package apitest has API servers and clients for tests.
+// Package apitest provides scripted and simulated API servers for tests. It imports no sibling package.
+//
+// Read first: [NewServer], [StartCluster].
 package apitest

@@ -21,61 +21,64 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// api stands in for the API server: it answers as scripted and notes what was asked.
-type api struct {
+// Server is a scripted API server that records its requests.
+type Server struct {
 	*httptest.Server
-	mu      sync.Mutex
-	asked   []string
-	respond func(r *http.Request, body string) (int, any)
+	mu       sync.Mutex
+	requests []string
+	respond  func(r *http.Request, body string) (int, any)
 }
 
-// NewServer serves respond and notes "METHOD path" of each request, with the path's common beginning left out.
-func NewServer(t *testing.T, respond func(r *http.Request, body string) (int, any)) *api {
+// NewServer starts a server that runs until the test ends. respond returns the status code, and the body as a string or
+// nil.
+func NewServer(t *testing.T, respond func(r *http.Request, body string) (int, any)) *Server {
 	t.Helper()
-	a := &api{respond: respond}
-	a.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s := &Server{respond: respond}
+	s.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
 		path := r.URL.Path[strings.LastIndex(r.URL.Path, "/cp1/")+len("/cp1/"):]
-		a.mu.Lock()
-		a.asked = append(a.asked, r.Method+" "+path)
-		a.mu.Unlock()
-		code, answer := a.respond(r, string(body))
+		s.mu.Lock()
+		s.requests = append(s.requests, r.Method+" "+path)
+		s.mu.Unlock()
+		code, response := s.respond(r, string(body))
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(code)
-		if answer != nil {
-			_, _ = io.WriteString(w, answer.(string))
+		if response != nil {
+			_, _ = io.WriteString(w, response.(string))
 		}
 	}))
-	t.Cleanup(a.Close)
-	return a
+	t.Cleanup(s.Close)
+	return s
 }
 
-func (a *api) Requests() []string {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return slices.Clone(a.asked)
+// Requests returns the requests so far as "METHOD path", with paths relative to the namespace cp1.
+func (s *Server) Requests() []string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.requests)
 }
 
-// Status is an error as the API server writes it.
-func Status(code int, reason metav1.StatusReason, message string) string {
-	return `{"kind":"Status","apiVersion":"v1","status":"Failure","code":` + strconv.Itoa(code) + `,"reason":"` + string(reason) + `","message":` + Quote(message) + `}`
+// StatusJSON returns the body of an API error.
+func StatusJSON(code int, reason metav1.StatusReason, message string) string {
+	return `{"kind":"Status","apiVersion":"v1","status":"Failure","code":` + strconv.Itoa(code) + `,"reason":"` + string(reason) + `","message":` + QuoteJSON(message) + `}`
 }
 
-func Quote(text string) string {
+// QuoteJSON returns text as a JSON string.
+func QuoteJSON(text string) string {
 	quoted, err := json.Marshal(text)
 	if err != nil {
-		panic(err) // never fails for text
+		panic(err) // strings always encode
 	}
 	return string(quoted)
 }
 
-// RecordPatches starts an API server that records patches and responds to each POST with the result of created.
-func RecordPatches(t *testing.T, created func() (int, any)) (url string, patches *[]string) {
+// StartPatchRecorder starts an API server that records patches and responds to each POST with the result of onCreate.
+func StartPatchRecorder(t *testing.T, onCreate func() (int, any)) (url string, patches *[]string) {
 	t.Helper()
 	patches = new([]string)
 	server := NewServer(t, func(r *http.Request, body string) (int, any) {
 		if r.Method == http.MethodPost {
-			return created()
+			return onCreate()
 		}
 		if r.Method != http.MethodGet && r.URL.Query().Get("dryRun") == "" {
 			*patches = append(*patches, body)
@@ -85,6 +88,7 @@ func RecordPatches(t *testing.T, created func() (int, any)) (url string, patches
 	return server.URL, patches
 }
 
+// StartCluster runs a simulated cluster until the test ends. It also returns a client for the Secrets in cp1.
 func StartCluster(t *testing.T) (*sim.Server, corev1client.SecretInterface) {
 	t.Helper()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
@@ -95,17 +99,18 @@ func StartCluster(t *testing.T) (*sim.Server, corev1client.SecretInterface) {
 	return cluster, client.CoreV1().Secrets("cp1")
 }
 
-type RoundTripper func(*http.Request) (*http.Response, error)
+// RoundTripperFunc adapts a function to [http.RoundTripper].
+type RoundTripperFunc func(*http.Request) (*http.Response, error)
 
-func (f RoundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+func (f RoundTripperFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
-// CountingClient is a client whose requests are counted, all but lists and watches.
-func CountingClient(t *testing.T, cluster *sim.Server) (client kubernetes.Interface, requests *atomic.Int64) {
+// NewCountingClient returns a client that counts its requests, except lists and watches.
+func NewCountingClient(t *testing.T, cluster *sim.Server) (client kubernetes.Interface, requests *atomic.Int64) {
 	t.Helper()
 	requests = new(atomic.Int64)
 	config := rest.CopyConfig(cluster.RESTConfig())
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
-		return RoundTripper(func(r *http.Request) (*http.Response, error) {
+		return RoundTripperFunc(func(r *http.Request) (*http.Response, error) {
 			if r.URL.RawQuery == "" {
 				requests.Add(1)
 			}

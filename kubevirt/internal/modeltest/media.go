@@ -2,29 +2,31 @@ package modeltest
 
 import (
 	"strings"
-	"testing"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// WithNameConflict gives the VM a disk of the user's with the name of the virtual CD.
+// WithNameConflict gives the VM a user-defined disk with the name of the virtual CD.
 func WithNameConflict(m *model.Machine) *model.Machine {
 	m.VM.Template.Disks = append(m.VM.Template.Disks, model.Disk{Name: "kubevirt-redfish-cd"})
 	return m
 }
 
-// ImageURL is what the media of the tests hold.
+// ImageURL is the image of every test medium. Its query must never appear in a message.
 const ImageURL = "http://img.example.test/a.iso?token=s3cret"
 
-// Medium is a medium in a named state of the table, inserted for the fifth time a minute ago.
+// Medium returns a medium in a state named in plan/testdata/media.txt. It is the fifth insertion, made a minute ago.
 func Medium(state string) *model.Medium {
-	medium := &model.Medium{Version: model.MediumVersion, ID: "task", Insertion: 5, Image: ImageURL, Size: 700 << 20, Since: Noon.Add(-time.Minute), State: model.MediaState(state)}
+	medium := &model.Medium{
+		Version: model.MediumVersion, ID: "task", Insertion: 5, Image: ImageURL, Size: 700 << 20, Since: Noon.Add(-time.Minute),
+		State: model.MediaState(state),
+	}
 	switch state {
 	case "none":
 		return nil
-	case "importing?":
+	case "unprobed":
 		medium.State, medium.Size = model.MediaImporting, 0
 	case "secret":
 		medium.State, medium.UserName = model.MediaImporting, "me"
@@ -40,18 +42,23 @@ func Medium(state string) *model.Medium {
 	return medium
 }
 
-// Volume is the CD's DataVolume in a named state of the table; nil without.
+// Volume returns the CD's volume in a state named in plan/testdata/media.txt, or nil for "-".
 func Volume(state string) *model.Volume {
 	n := map[string]int64{"old": 4, "next": 6}[state]
 	if n == 0 {
 		n = 5
 	}
 	v := &model.Volume{
-		Meta:  model.Meta{Key: model.Key{Namespace: "cp1", Name: model.VolumeName("vm-1", redfish.MediaCd, &model.Medium{ID: "task", Insertion: n})}, UID: "dv-1", ResourceVersion: 20, Created: Noon.Add(-time.Minute)},
+		Meta: model.Meta{
+			Key: model.Key{Namespace: "cp1", Name: model.VolumeName("vm-1", redfish.MediaCd, &model.Medium{ID: "task", Insertion: n})},
+			UID: "dv-1", ResourceVersion: 20, Created: Noon.Add(-time.Minute),
+		},
 		Owner: model.Key{Namespace: "cp1", Name: "node-0"}, OwnerUID: "vm-1", Device: redfish.MediaCd, Insertion: n, Phase: "ImportInProgress", Progress: "12.5%",
 	}
-	broken := func(restarts int, message string) {
-		v.Restarts, v.Running = restarts, &model.Condition{Kind: "Running", Status: "False", Reason: "Error", Message: message, Since: Noon.Add(-30 * time.Second)}
+	setError := func(restarts int, message string) {
+		v.Restarts, v.Running = restarts, &model.Condition{
+			Kind: "Running", Status: "False", Reason: "Error", Message: message, Since: Noon.Add(-30 * time.Second),
+		}
 	}
 	switch state {
 	case "-":
@@ -61,43 +68,43 @@ func Volume(state string) *model.Volume {
 	case "wait":
 		v.Phase = model.VolumeWaitsForConsumer
 	case "error":
-		broken(7, "Unable to connect to http data source: connection refused")
+		setError(7, "Unable to connect to http data source: connection refused")
 	case "404":
-		broken(2, "Unable to connect to http data source: expected status code 200, got 404. Status: 404 Not Found")
+		setError(2, "Unable to connect to http data source: expected status code 200, got 404. Status: 404 Not Found")
 	case "failed":
 		v.Phase = model.VolumeFailed
 	case "deleted":
 		v.Deleted = Noon
 	case "done", "old":
 		v.Phase = model.VolumeSucceeded
-	case "claim", "filling", "filled", "evicted", "going", "hopeless", "held":
-		return ownVolumeIn(state, v)
+	case "pvc-only", "pod-running", "pod-done", "pod-evicted", "pod-deleted", "pod-fatal", "pvc-deleted":
+		return builtInVolume(state, v)
 	}
 	return v
 }
 
-// ownVolumeIn makes of a volume the claim of our own importer.
-func ownVolumeIn(state string, v *model.Volume) *model.Volume {
+// builtInVolume turns v into a PVC of the built-in importer.
+func builtInVolume(state string, v *model.Volume) *model.Volume {
 	v.Phase, v.Progress, v.BuiltIn = "", "", true
 	pod := &model.Pod{Meta: model.Meta{Key: v.Key, UID: "pod-1"}, PVCUID: v.UID, Phase: model.PhaseRunning}
 	switch state {
-	case "claim":
+	case "pvc-only":
 		pod = nil
-	case "filled":
+	case "pod-done":
 		pod.Phase = model.PodSucceeded
-	case "evicted":
+	case "pod-evicted":
 		pod.Phase, pod.Problem = model.PodFailed, "Evicted: low on resource"
-	case "going":
+	case "pod-deleted":
 		pod.Deleted = Noon
-	case "hopeless":
+	case "pod-fatal":
 		pod.Problem, pod.Permanent = "The source has no such image: it answers 404.", true
-	case "held":
+	case "pvc-deleted":
 		v.Deleted = Noon
 	}
 	return model.BuiltInImport{PVC: v, Pod: pod}.Volume()
 }
 
-// WithCD is a machine with something in its CD drive.
+// WithCD sets the CD's medium, unless that is nil, and the media volumes of m. It returns m.
 func WithCD(m *model.Machine, medium *model.Medium, volumes ...*model.Volume) *model.Machine {
 	if medium != nil {
 		m.VM.Annotations.MediaCd, m.VM.HasAnnotations = medium.String(), true
@@ -106,9 +113,9 @@ func WithCD(m *model.Machine, medium *model.Medium, volumes ...*model.Volume) *m
 	return m
 }
 
-// MachineFor is a machine of a column of the table.
-func MachineFor(column string) *model.Machine {
-	name, _, _ := strings.Cut(column, "-can")
+// MediaMachine returns the machine for a column of plan/testdata/media.txt.
+func MediaMachine(column string) *model.Machine {
+	name, _, _ := strings.Cut(column, "-nogate")
 	m := Machine(model.Always, "running")
 	switch name {
 	case "off":
@@ -119,19 +126,21 @@ func MachineFor(column string) *model.Machine {
 	return m
 }
 
-// SharedMedium is one whose volume is to be shared.
+// SharedMedium returns a medium that uses a shared volume.
 func SharedMedium(state model.MediaState) *model.Medium {
 	medium := Medium(string(state))
 	medium.Version, medium.Fingerprint, medium.Shared = model.SharedMediumVersion, "f00", 1
 	return medium
 }
 
-// SharedVolumeOf is the volume of a medium, with users.
-func SharedVolumeOf(t *testing.T, medium *model.Medium, users ...model.VolumeUser) *model.Volume {
-	t.Helper()
-	all := model.Sharing{Version: model.SharingVersion, Users: users}
-	v := &model.Volume{Meta: model.Meta{Key: model.Key{Namespace: "cp1", Name: medium.SharedName()}, UID: "dv-1", ResourceVersion: 20, Created: Noon.Add(-time.Minute)}, Fingerprint: medium.Fingerprint, Phase: model.VolumeSucceeded}
-	v.Share = &model.Share{Sharing: all, Annotation: all.String()}
+// SharedVolume returns the imported shared volume of a medium.
+func SharedVolume(medium *model.Medium, users ...model.VolumeUser) *model.Volume {
+	sharing := model.Sharing{Version: model.SharingVersion, Users: users}
+	v := &model.Volume{
+		Meta:        model.Meta{Key: model.Key{Namespace: "cp1", Name: medium.SharedName()}, UID: "dv-1", ResourceVersion: 20, Created: Noon.Add(-time.Minute)},
+		Fingerprint: medium.Fingerprint, Phase: model.VolumeSucceeded,
+	}
+	v.Share = &model.Share{Sharing: sharing, Annotation: sharing.String()}
 	for _, u := range users {
 		name := "node-9"
 		if u.VM == "vm-1" {

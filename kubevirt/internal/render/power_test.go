@@ -1,6 +1,7 @@
 package render
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -12,124 +13,151 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-func onVM(kind, status, reason, message string) func(m *model.Machine) {
-	return func(m *model.Machine) {
-		m.VM.Conditions = append(m.VM.Conditions, model.PackConditions(model.Condition{Kind: kind, Status: status, Reason: reason, Message: message, Since: modeltest.Noon.Add(-time.Minute)})...)
-	}
+func withRequests(requests ...model.ChangeRequest) func(m *model.Machine) {
+	return func(m *model.Machine) { m.VM.Requests = requests }
 }
 
-func printable(status string) func(m *model.Machine) {
+func withPrintableStatus(status string) func(m *model.Machine) {
 	return func(m *model.Machine) { m.VM.PrintableStatus = status }
 }
 
-// wasReady is what the store remembers of an instance that has been Ready.
-func wasReady(m *model.Machine) { m.ReadyUID = m.VMI.UID }
+// markOnceReady records that the VMI has been Ready, as the store does.
+func markOnceReady(m *model.Machine) { m.ReadyUID = m.VMI.UID }
 
-func deleted(m *model.Machine) { m.VM.Deleted = modeltest.Noon }
+func markDeleted(m *model.Machine) { m.VM.Deleted = modeltest.Noon }
 
-func ended(state model.StartState, message string) func(m *model.Machine) {
+func withStartOutcome(state model.StartState, message string) func(m *model.Machine) {
 	return func(m *model.Machine) {
 		m.PendingStart = modeltest.PendingStart("old").WithOutcome(state, message, modeltest.Noon)
 	}
 }
 
+// Each case is named after the rule that decides it. The groups are in order of precedence.
 func TestPowerStateAndHealth(t *testing.T) {
+	machine, unschedulableFor := modeltest.Machine, modeltest.UnschedulableFor
 	const (
-		ok, warning, critical = redfish.HealthOK, redfish.HealthWarning, redfish.HealthCritical
-		enabled, starting     = redfish.StateEnabled, redfish.StateStarting
+		on, off                 = redfish.PowerOn, redfish.PowerOff
+		poweringOn, poweringOff = redfish.PowerPoweringOn, redfish.PowerPoweringOff
+		ok, warning, critical   = redfish.HealthOK, redfish.HealthWarning, redfish.HealthCritical
+		enabled, starting       = redfish.StateEnabled, redfish.StateStarting
 	)
+	start := model.ChangeRequest{Action: model.ActionStart}
+	stop := model.ChangeRequest{Action: model.ActionStop, UID: "vmi-1"}
+	staleStop := model.ChangeRequest{Action: model.ActionStop, UID: "vmi-0"}
 	paused := modeltest.WithVMICondition("Paused", "True", "PausedByUser", "")
 	ioError := modeltest.WithVMICondition("Paused", "True", "PausedIOError", "")
-	nodeLost := modeltest.WithVMICondition("Ready", "False", "", "")
+	nodeDown := modeltest.WithVMICondition("Ready", "False", "", "")
 	probeFails := modeltest.WithVMICondition("Ready", "False", "ContainersNotReady", "containers with unready status: [compute]")
-	noPods := onVM("Failure", "True", "FailedCreate", "exceeded quota")
+	createFails := withVMCondition("Failure", "True", "FailedCreate", "exceeded quota")
 	backOff := func(m *model.Machine) { m.VM.StartFailures, m.VM.RetryAfter = 3, modeltest.Noon.Add(time.Minute) }
 	tests := map[string]struct {
 		m       *model.Machine
 		power   redfish.PowerState
 		state   redfish.State
 		health  redfish.Health
-		because string // part of the only condition's message
+		message string // part of the only condition's message
 	}{
-		"1: deleted, no instance":            {modeltest.MachineWith(model.Always, "ended", deleted), redfish.PowerOff, redfish.StateDisabled, ok, ""},
-		"1: deleted, ended instance":         {modeltest.MachineWith(model.Always, "failed", deleted), redfish.PowerOff, redfish.StateDisabled, ok, ""},
-		"1: deleted, running":                {modeltest.MachineWith(model.Always, "running", deleted), redfish.PowerPoweringOff, redfish.StateDisabled, ok, ""},
-		"1 before 2: deleted, power-on held": {modeltest.MachineWith(model.Halted, "hold", deleted), redfish.PowerOff, redfish.StateDisabled, ok, ""},
-		"1 before 4: deleted, paused":        {modeltest.MachineWith(model.Always, "paused", deleted), redfish.PowerPoweringOff, redfish.StateDisabled, ok, ""},
-		"2: held, no instance":               {modeltest.MachineWith(model.Halted, "hold"), redfish.PowerPoweringOn, starting, ok, ""},
-		"2 before 3: held, stopping":         {modeltest.MachineWith(model.Halted, "hold+vmi"), redfish.PowerPoweringOn, starting, ok, ""},
-		"2 before 9: held, ended instance":   {modeltest.MachineWith(model.Once, "succeeded", func(m *model.Machine) { m.PendingStart = modeltest.PendingStart("x") }), redfish.PowerPoweringOn, starting, ok, ""},
-		"3: deletion":                        {modeltest.MachineWith(model.Always, "stopping"), redfish.PowerPoweringOff, enabled, ok, ""},
-		"3: stop request": {modeltest.MachineWith(model.Manual, "running", func(m *model.Machine) {
-			m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStop, UID: "vmi-1"}}
-		}), redfish.PowerPoweringOff, enabled, ok, ""},
-		"3: a restart is queued": {modeltest.MachineWith(model.Always, "running", func(m *model.Machine) {
-			m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStop, UID: "vmi-1"}, {Action: model.ActionStart, UID: ""}}
-		}), redfish.PowerPoweringOff, enabled, ok, ""},
-		"3: Halted":                         {modeltest.MachineWith(model.Halted, "running"), redfish.PowerPoweringOff, enabled, ok, ""},
-		"3 before 4: Halted, paused":        {modeltest.MachineWith(model.Halted, "paused"), redfish.PowerPoweringOff, enabled, ok, ""},
-		"3 before 5: deletion, host lost":   {modeltest.MachineWith(model.Always, "stopping", nodeLost, wasReady), redfish.PowerPoweringOff, enabled, ok, ""},
-		"3 before 7: Halted, unschedulable": {modeltest.MachineWith(model.Halted, "scheduling", modeltest.UnschedulableFor(time.Hour)), redfish.PowerPoweringOff, enabled, ok, ""},
-		"not 3: a stop request for the one before": {modeltest.MachineWith(model.Manual, "running", func(m *model.Machine) {
-			m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStop, UID: "vmi-0"}}
-		}), redfish.PowerOn, enabled, ok, ""},
-		"4: paused":                                 {modeltest.MachineWith(model.Always, "paused"), redfish.PowerPaused, enabled, ok, ""},
-		"4: paused by an I/O error":                 {modeltest.MachineWith(model.Always, "running", ioError), redfish.PowerPaused, enabled, critical, "I/O error"},
-		"4 before 5: paused, host lost":             {modeltest.MachineWith(model.Always, "running", paused, nodeLost), redfish.PowerPaused, enabled, ok, ""},
-		"4 before 6: paused, probe fails":           {modeltest.MachineWith(model.Always, "running", paused, probeFails, wasReady), redfish.PowerPaused, enabled, ok, ""},
-		"not 4: no longer paused":                   {modeltest.MachineWith(model.Always, "running", modeltest.WithVMICondition("Paused", "False", "", "")), redfish.PowerOn, enabled, ok, ""},
-		"5: host lost":                              {modeltest.MachineWith(model.Always, "running", nodeLost), redfish.PowerOn, redfish.StateUnavailableOffline, critical, "host-1"},
-		"5 before 6: host lost, was ready":          {modeltest.MachineWith(model.Always, "running", nodeLost, wasReady), redfish.PowerOn, redfish.StateUnavailableOffline, critical, "host-1"},
-		"6: running":                                {modeltest.MachineWith(model.Always, "running", modeltest.WithVMICondition("Ready", "True", "", "")), redfish.PowerOn, enabled, ok, ""},
-		"6: no Ready condition yet":                 {modeltest.MachineWith(model.Always, "running"), redfish.PowerOn, enabled, ok, ""},
-		"6: probe has not passed yet":               {modeltest.MachineWith(model.Always, "running", probeFails), redfish.PowerOn, enabled, ok, ""},
-		"6: probe fails after having passed":        {modeltest.MachineWith(model.Always, "running", probeFails, wasReady), redfish.PowerOn, enabled, warning, "unready status"},
-		"6: a probe that passed for the one before": {modeltest.MachineWith(model.Always, "running", probeFails, func(m *model.Machine) { m.ReadyUID = "vmi-0" }), redfish.PowerOn, enabled, ok, ""},
-		"6: a restart would change something":       {modeltest.MachineWith(model.Always, "running", onVM("RestartRequired", "True", "", "")), redfish.PowerOn, enabled, ok, ""},
-		"6: printable status does not matter":       {modeltest.MachineWith(model.Always, "running", printable("CrashLoopBackOff")), redfish.PowerOn, enabled, ok, ""},
-		"7: scheduling":                             {modeltest.MachineWith(model.Always, "scheduling"), redfish.PowerPoweringOn, starting, ok, ""},
-		"7: no phase yet":                           {modeltest.MachineWith(model.Always, "scheduling", func(m *model.Machine) { m.VMI.Phase = "" }), redfish.PowerPoweringOn, starting, ok, ""},
-		"7: scheduled":                              {modeltest.MachineWith(model.Manual, "scheduling", func(m *model.Machine) { m.VMI.Phase = "Scheduled" }), redfish.PowerPoweringOn, starting, ok, ""},
-		"7: unschedulable":                          {modeltest.MachineWith(model.Always, "scheduling", modeltest.UnschedulableFor(time.Second)), redfish.PowerPoweringOn, starting, warning, "0/3 nodes fit"},
-		"7: unschedulable, almost 10 min":           {modeltest.MachineWith(model.Always, "scheduling", modeltest.UnschedulableFor(10*time.Minute-time.Second)), redfish.PowerPoweringOn, starting, warning, "0/3 nodes fit"},
-		"7: unschedulable, 10 min":                  {modeltest.MachineWith(model.Always, "scheduling", modeltest.UnschedulableFor(10*time.Minute)), redfish.PowerPoweringOn, starting, critical, "0/3 nodes fit"},
-		"7: unschedulable, awaits its host":         {modeltest.MachineWith(model.Always, "scheduling", modeltest.UnschedulableFor(time.Hour), func(m *model.Machine) { m.VM.AwaitsNode = true }), redfish.PowerPoweringOn, starting, warning, "0/3 nodes fit"},
-		"7: image cannot be pulled":                 {modeltest.MachineWith(model.Always, "scheduling", printable("ErrImagePull")), redfish.PowerPoweringOn, starting, warning, "cannot be pulled"},
-		"7 before 8: a start request is left over":  {modeltest.MachineWith(model.Manual, "scheduling", func(m *model.Machine) { m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStart, UID: ""}} }), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: Always, no instance":                    {modeltest.MachineWith(model.Always, "ended"), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: Always, ended well":                     {modeltest.MachineWith(model.Always, "succeeded"), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: Always, failed":                         {modeltest.MachineWith(model.Always, "failed"), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: Once, never started":                    {modeltest.MachineWith(model.Once, "never"), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: RerunOnFailure, never started":          {modeltest.MachineWith(model.RerunOnFailure, "never"), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: RerunOnFailure, failed":                 {modeltest.MachineWith(model.RerunOnFailure, "failed"), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: start request, Manual":                  {modeltest.MachineWith(model.Manual, "request"), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: start request, Manual, ended": {modeltest.MachineWith(model.Manual, "succeeded", func(m *model.Machine) {
-			m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStop, UID: "vmi-1"}, {Action: model.ActionStart, UID: ""}}
-		}), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: start request, Halted":                {modeltest.MachineWith(model.Halted, "request"), redfish.PowerPoweringOn, starting, ok, ""},
-		"8: back-off":                             {modeltest.MachineWith(model.Always, "ended", backOff, printable("CrashLoopBackOff")), redfish.PowerPoweringOn, starting, warning, "3 times in a row; the next attempt is not before 2026-07-01T12:01:00Z"},
-		"8: the instance cannot be made":          {modeltest.MachineWith(model.Always, "ended", noPods), redfish.PowerPoweringOn, starting, warning, "exceeded quota"},
-		"8: a volume is missing":                  {modeltest.MachineWith(model.Always, "ended", printable("ErrorPvcNotFound")), redfish.PowerPoweringOn, starting, warning, "PersistentVolumeClaim"},
-		"8 before 10: wanted, a power-on failed":  {modeltest.MachineWith(model.Always, "ended", ended(model.StartFailed, "no")), redfish.PowerPoweringOn, starting, ok, ""},
-		"9: Manual, ended well":                   {modeltest.MachineWith(model.Manual, "succeeded"), redfish.PowerOff, enabled, ok, ""},
-		"9: Manual, failed":                       {modeltest.MachineWith(model.Manual, "failed"), redfish.PowerOff, enabled, ok, ""},
-		"9: Manual, a request that nobody serves": {modeltest.MachineWith(model.Manual, "succeeded", func(m *model.Machine) { m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStart, UID: ""}} }), redfish.PowerOff, enabled, ok, ""},
-		"9: Once, ended":                          {modeltest.MachineWith(model.Once, "succeeded"), redfish.PowerOff, enabled, ok, ""},
-		"9: Halted, ended":                        {modeltest.MachineWith(model.Halted, "succeeded"), redfish.PowerOff, enabled, ok, ""},
-		"9: RerunOnFailure, ended well":           {modeltest.MachineWith(model.RerunOnFailure, "succeeded"), redfish.PowerOff, enabled, ok, ""},
-		"9: RerunOnFailure, stopped by force":     {modeltest.MachineWith(model.RerunOnFailure, "killed"), redfish.PowerOff, enabled, ok, ""},
-		"10: Halted":                              {modeltest.MachineWith(model.Halted, "never"), redfish.PowerOff, enabled, ok, ""},
-		"10: Manual":                              {modeltest.MachineWith(model.Manual, "never"), redfish.PowerOff, enabled, ok, ""},
-		"10: RerunOnFailure, ended":               {modeltest.MachineWith(model.RerunOnFailure, "ended"), redfish.PowerOff, enabled, ok, ""},
-		"10: waits for a migration":               {modeltest.MachineWith(model.WaitAsReceiver, "never"), redfish.PowerOff, enabled, ok, ""},
-		"10: printable status does not matter":    {modeltest.MachineWith(model.Halted, "ended", printable("DataVolumeError")), redfish.PowerOff, enabled, ok, ""},
-		"10: a stop request is left over": {modeltest.MachineWith(model.Manual, "ended", func(m *model.Machine) {
-			m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStop, UID: "vmi-1"}}
-		}), redfish.PowerOff, enabled, ok, ""},
-		"10: a held power-on was done":                 {modeltest.MachineWith(model.Halted, "ended", ended(model.StartDone, "")), redfish.PowerOff, enabled, ok, ""},
-		"10: a held power-on was cancelled":            {modeltest.MachineWith(model.Halted, "ended", ended(model.StartCancelled, "by ForceOff")), redfish.PowerOff, enabled, ok, ""},
-		"10: a held power-on failed":                   {modeltest.MachineWith(model.Halted, "ended", ended(model.StartFailed, "exceeded quota")), redfish.PowerOff, enabled, warning, "exceeded quota"},
-		"9 before 10: ended instance, power-on failed": {modeltest.MachineWith(model.Halted, "succeeded", ended(model.StartFailed, "no")), redfish.PowerOff, enabled, ok, ""},
+		"deleted: no VMI":                  {machine(model.Always, "ended", markDeleted), off, redfish.StateDisabled, ok, ""},
+		"deleted: finished VMI":            {machine(model.Always, "failed", markDeleted), off, redfish.StateDisabled, ok, ""},
+		"deleted: running":                 {machine(model.Always, "running", markDeleted), poweringOff, redfish.StateDisabled, ok, ""},
+		"deleted: despite a pending start": {machine(model.Halted, "pending", markDeleted), off, redfish.StateDisabled, ok, ""},
+		"deleted: despite a pause":         {machine(model.Always, "paused", markDeleted), poweringOff, redfish.StateDisabled, ok, ""},
+		"pending start: no VMI":            {machine(model.Halted, "pending"), poweringOn, starting, ok, ""},
+		"pending start: VMI stopping":      {machine(model.Halted, "pending+vmi"), poweringOn, starting, ok, ""},
+		"pending start: finished VMI": {
+			machine(model.Once, "succeeded", func(m *model.Machine) { m.PendingStart = modeltest.PendingStart("x") }), poweringOn, starting, ok, "",
+		},
+		"stopping: VMI deleted":                {machine(model.Always, "stopping"), poweringOff, enabled, ok, ""},
+		"stopping: stop request":               {machine(model.Manual, "running", withRequests(stop)), poweringOff, enabled, ok, ""},
+		"stopping: restart queued":             {machine(model.Always, "running", withRequests(stop, start)), poweringOff, enabled, ok, ""},
+		"stopping: Halted":                     {machine(model.Halted, "running"), poweringOff, enabled, ok, ""},
+		"stopping: despite a pause":            {machine(model.Halted, "paused"), poweringOff, enabled, ok, ""},
+		"stopping: node unreachable":           {machine(model.Always, "stopping", nodeDown, markOnceReady), poweringOff, enabled, ok, ""},
+		"stopping: unschedulable":              {machine(model.Halted, "scheduling", unschedulableFor(time.Hour)), poweringOff, enabled, ok, ""},
+		"running: stop request for an old VMI": {machine(model.Manual, "running", withRequests(staleStop)), on, enabled, ok, ""},
+		"paused: by the user":                  {machine(model.Always, "paused"), redfish.PowerPaused, enabled, ok, ""},
+		"paused: by an I/O error":              {machine(model.Always, "running", ioError), redfish.PowerPaused, enabled, critical, "I/O error"},
+		"paused: node unreachable":             {machine(model.Always, "running", paused, nodeDown), redfish.PowerPaused, enabled, ok, ""},
+		"paused: probe fails":                  {machine(model.Always, "running", paused, probeFails, markOnceReady), redfish.PowerPaused, enabled, ok, ""},
+		"running: no longer paused": {
+			machine(model.Always, "running", modeltest.WithVMICondition("Paused", "False", "", "")), on, enabled, ok, "",
+		},
+		"node unreachable: never ready": {machine(model.Always, "running", nodeDown), on, redfish.StateUnavailableOffline, critical, "host-1"},
+		"node unreachable: was ready": {
+			machine(model.Always, "running", nodeDown, markOnceReady), on, redfish.StateUnavailableOffline, critical, "host-1",
+		},
+		"running: ready":                     {machine(model.Always, "running", modeltest.WithVMICondition("Ready", "True", "", "")), on, enabled, ok, ""},
+		"running: no Ready condition yet":    {machine(model.Always, "running"), on, enabled, ok, ""},
+		"running: probe has not passed yet":  {machine(model.Always, "running", probeFails), on, enabled, ok, ""},
+		"running: probe fails after passing": {machine(model.Always, "running", probeFails, markOnceReady), on, enabled, warning, "unready status"},
+		"running: only an old VMI was ready": {
+			machine(model.Always, "running", probeFails, func(m *model.Machine) { m.ReadyUID = "vmi-0" }), on, enabled, ok, "",
+		},
+		"running: restart required":         {machine(model.Always, "running", withVMCondition("RestartRequired", "True", "", "")), on, enabled, ok, ""},
+		"running: printable status ignored": {machine(model.Always, "running", withPrintableStatus("CrashLoopBackOff")), on, enabled, ok, ""},
+		"starting: scheduling":              {machine(model.Always, "scheduling"), poweringOn, starting, ok, ""},
+		"starting: no phase yet": {
+			machine(model.Always, "scheduling", func(m *model.Machine) { m.VMI.Phase = "" }), poweringOn, starting, ok, "",
+		},
+		"starting: scheduled": {
+			machine(model.Manual, "scheduling", func(m *model.Machine) { m.VMI.Phase = "Scheduled" }), poweringOn, starting, ok, "",
+		},
+		"starting: unschedulable": {
+			machine(model.Always, "scheduling", unschedulableFor(time.Second)), poweringOn, starting, warning, "0/3 nodes fit",
+		},
+		"starting: unschedulable, almost 10 min": {
+			machine(model.Always, "scheduling", unschedulableFor(10*time.Minute-time.Second)), poweringOn, starting, warning, "0/3 nodes fit",
+		},
+		"starting: unschedulable, 10 min": {
+			machine(model.Always, "scheduling", unschedulableFor(10*time.Minute)), poweringOn, starting, critical, "0/3 nodes fit",
+		},
+		"starting: awaits its node": {
+			machine(model.Always, "scheduling", unschedulableFor(time.Hour), func(m *model.Machine) { m.VM.AwaitsNode = true }), poweringOn,
+			starting, warning, "0/3 nodes fit",
+		},
+		"starting: image cannot be pulled": {
+			machine(model.Always, "scheduling", withPrintableStatus("ErrImagePull")), poweringOn, starting, warning, "cannot be pulled",
+		},
+		"starting: leftover start request":          {machine(model.Manual, "scheduling", withRequests(start)), poweringOn, starting, ok, ""},
+		"will start: Always, no VMI":                {machine(model.Always, "ended"), poweringOn, starting, ok, ""},
+		"will start: Always, succeeded":             {machine(model.Always, "succeeded"), poweringOn, starting, ok, ""},
+		"will start: Always, failed":                {machine(model.Always, "failed"), poweringOn, starting, ok, ""},
+		"will start: Once, never started":           {machine(model.Once, "never"), poweringOn, starting, ok, ""},
+		"will start: RerunOnFailure, never started": {machine(model.RerunOnFailure, "never"), poweringOn, starting, ok, ""},
+		"will start: RerunOnFailure, failed":        {machine(model.RerunOnFailure, "failed"), poweringOn, starting, ok, ""},
+		"will start: start request, Manual":         {machine(model.Manual, "request"), poweringOn, starting, ok, ""},
+		"will start: request, finished VMI":         {machine(model.Manual, "succeeded", withRequests(stop, start)), poweringOn, starting, ok, ""},
+		"will start: start request, Halted":         {machine(model.Halted, "request"), poweringOn, starting, ok, ""},
+		"will start: backoff": {
+			machine(model.Always, "ended", backOff, withPrintableStatus("CrashLoopBackOff")), poweringOn, starting, warning,
+			"3 times in a row; the next attempt is not before 2026-07-01T12:01:00Z",
+		},
+		"will start: VMI creation fails": {machine(model.Always, "ended", createFails), poweringOn, starting, warning, "exceeded quota"},
+		"will start: a volume is missing": {
+			machine(model.Always, "ended", withPrintableStatus("ErrorPvcNotFound")), poweringOn, starting, warning, "PersistentVolumeClaim",
+		},
+		"will start: pending start failed":     {machine(model.Always, "ended", withStartOutcome(model.StartFailed, "no")), poweringOn, starting, ok, ""},
+		"finished: Manual, succeeded":          {machine(model.Manual, "succeeded"), off, enabled, ok, ""},
+		"finished: Manual, failed":             {machine(model.Manual, "failed"), off, enabled, ok, ""},
+		"finished: stuck start request":        {machine(model.Manual, "succeeded", withRequests(start)), off, enabled, ok, ""},
+		"finished: Once":                       {machine(model.Once, "succeeded"), off, enabled, ok, ""},
+		"finished: Halted":                     {machine(model.Halted, "succeeded"), off, enabled, ok, ""},
+		"finished: RerunOnFailure, succeeded":  {machine(model.RerunOnFailure, "succeeded"), off, enabled, ok, ""},
+		"finished: RerunOnFailure, forced off": {machine(model.RerunOnFailure, "killed"), off, enabled, ok, ""},
+		"off: Halted":                          {machine(model.Halted, "never"), off, enabled, ok, ""},
+		"off: Manual":                          {machine(model.Manual, "never"), off, enabled, ok, ""},
+		"off: RerunOnFailure, ended":           {machine(model.RerunOnFailure, "ended"), off, enabled, ok, ""},
+		"off: waits for a migration":           {machine(model.WaitAsReceiver, "never"), off, enabled, ok, ""},
+		"off: printable status ignored":        {machine(model.Halted, "ended", withPrintableStatus("DataVolumeError")), off, enabled, ok, ""},
+		"off: leftover stop request":           {machine(model.Manual, "ended", withRequests(stop)), off, enabled, ok, ""},
+		"off: pending start done":              {machine(model.Halted, "ended", withStartOutcome(model.StartDone, "")), off, enabled, ok, ""},
+		"off: pending start cancelled": {
+			machine(model.Halted, "ended", withStartOutcome(model.StartCancelled, "by ForceOff")), off, enabled, ok, "",
+		},
+		"off: pending start failed": {
+			machine(model.Halted, "ended", withStartOutcome(model.StartFailed, "exceeded quota")), off, enabled, warning, "exceeded quota",
+		},
+		"finished: pending start failed": {machine(model.Halted, "succeeded", withStartOutcome(model.StartFailed, "no")), off, enabled, ok, ""},
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -137,30 +165,33 @@ func TestPowerStateAndHealth(t *testing.T) {
 			require.Equal(t, tc.power, power)
 			require.Equal(t, tc.state, status.State)
 			require.Equal(t, tc.health, status.Health)
-			if tc.because == "" {
+			if tc.message == "" {
 				require.Empty(t, status.Conditions)
 				return
 			}
 			require.Len(t, status.Conditions, 1)
-			require.Contains(t, status.Conditions[0].Message, tc.because)
+			require.Contains(t, status.Conditions[0].Message, tc.message)
 			require.Equal(t, tc.health, status.Conditions[0].Severity)
 		})
 	}
 }
 
 func TestVersionChangesWhenWaitingBecomesCritical(t *testing.T) {
-	began := modeltest.Noon.Add(-time.Minute)
-	critical := began.Add(10 * time.Minute)
+	machine, unschedulableFor := modeltest.Machine, modeltest.UnschedulableFor
+	since := modeltest.Noon.Add(-time.Minute)
+	critical := since.Add(10 * time.Minute)
 	tests := map[string]struct {
 		m       *model.Machine
 		changes bool
 	}{
-		"unschedulable":        {modeltest.MachineWith(model.Always, "scheduling", modeltest.UnschedulableFor(time.Minute)), true},
-		"without a time of it": {modeltest.MachineWith(model.Always, "scheduling", modeltest.UnschedulableFor(0), func(m *model.Machine) { m.VMI.Conditions[0].Since, m.VMI.Created = time.Time{}.Unix(), began }), true},
-		"schedulable":          {modeltest.MachineWith(model.Always, "scheduling"), false},
-		"running":              {modeltest.MachineWith(model.Always, "running"), false},
-		"off":                  {modeltest.MachineWith(model.Halted, "ended"), false},
-		"ended instance":       {modeltest.MachineWith(model.Manual, "failed", modeltest.UnschedulableFor(time.Minute)), false},
+		"unschedulable": {machine(model.Always, "scheduling", unschedulableFor(time.Minute)), true},
+		"no transition time": {
+			machine(model.Always, "scheduling", unschedulableFor(0), func(m *model.Machine) { m.VMI.Conditions[0].Since, m.VMI.Created = time.Time{}.Unix(), since }), true,
+		},
+		"schedulable":  {machine(model.Always, "scheduling"), false},
+		"running":      {machine(model.Always, "running"), false},
+		"off":          {machine(model.Halted, "ended"), false},
+		"finished VMI": {machine(model.Manual, "failed", unschedulableFor(time.Minute)), false},
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -177,4 +208,19 @@ func TestVersionChangesWhenWaitingBecomesCritical(t *testing.T) {
 			require.Equal(t, tc.changes, health(critical.Add(-1)) != health(critical))
 		})
 	}
+}
+
+func TestLibvirtErrorIsReportedBetweenRetries(t *testing.T) {
+	m := modeltest.Machine(model.Always, "scheduling",
+		func(m *model.Machine) { m.VMI.Phase, m.VMI.Node, m.VMI.Created = "Scheduled", "host-1", modeltest.Noon },
+		modeltest.WithVMICondition("Synchronized", "False", "", "unsupported CPU mode"))
+	m.VMI.Conditions = nil
+	m.TrackHistory()
+	require.Equal(t, redfish.HealthOK, renderSystemAfter(m, 5*time.Second).Status.Health)
+	status := renderSystemAfter(m, 90*time.Second).Status
+	require.Equal(t, redfish.HealthWarning, status.Health)
+	require.Contains(t, fmt.Sprint(status.Conditions), "unsupported CPU mode")
+	m.VMI.Phase = model.PhaseRunning
+	m.TrackHistory()
+	require.Empty(t, renderSystemAfter(m, 90*time.Second).Status.Conditions)
 }

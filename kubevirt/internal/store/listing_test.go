@@ -12,13 +12,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-func TestListingStaysTheSameWhileNothingChanges(t *testing.T) {
-	s := storeOf([]auth.Chassis{{Name: "one", Namespace: "cp1"}, {Name: "two", Namespace: "cp2"}}, modeltest.VM("cp1", "a", 1), modeltest.VM("cp2", "a", 1))
+func TestListingIsReusedUntilItChanges(t *testing.T) {
+	s := newStore([]auth.Chassis{{Name: "one", Namespace: "cp1"}, {Name: "two", Namespace: "cp2"}}, modeltest.VM("cp1", "a", 1), modeltest.VM("cp2", "a", 1))
 	var lists Listings
 	principal := modeltest.Principal("one")
-	of := func() *redfish.Listing { return lists.Get(s, principal, auth.AllChassis, Enhanced) }
-	first := of()
-	require.Same(t, first, of())
+	list := func() *redfish.Listing { return lists.Get(s, principal, auth.AllChassis, Enhanced) }
+	first := list()
+	require.Same(t, first, list())
 	require.Same(t, first, lists.Get(s, modeltest.Principal("one"), auth.AllChassis, Enhanced), "another user with the same grants")
 	require.NotSame(t, first, lists.Get(s, modeltest.Principal("one", "two"), auth.AllChassis, Enhanced))
 	require.NotSame(t, first, lists.Get(s, principal, "one", Enhanced))
@@ -27,45 +27,45 @@ func TestListingStaysTheSameWhileNothingChanges(t *testing.T) {
 	s.SetVMI(model.Key{Namespace: "cp1", Name: "a"}, modeltest.VMI(model.PhaseRunning))
 	s.SetPVC(model.Key{Namespace: "cp1", Name: "a"}, &model.PVC{Bytes: 1})
 	s.SetVM(model.Key{Namespace: "cp2", Name: "b"}, modeltest.VM("cp2", "b", 3))
-	require.Same(t, first, of(), "a machine changed, or one that is not in it came")
+	require.Same(t, first, list(), "the members are unchanged")
 
 	s.SetVM(model.Key{Namespace: "cp1", Name: "b"}, modeltest.VM("cp1", "b", 4))
-	second := of()
+	second := list()
 	require.Equal(t, []redfish.SystemID{"cp1.a", "cp1.b"}, second.IDs)
 	require.NotEqual(t, first.Version, second.Version)
-	require.Equal(t, []redfish.SystemID{"cp1.a"}, first.IDs, "what was handed out does not change")
+	require.Equal(t, []redfish.SystemID{"cp1.a"}, first.IDs, "a returned listing is immutable")
 	s.SetVM(model.Key{Namespace: "cp1", Name: "b"}, nil)
-	require.Equal(t, first.IDs, of().IDs)
-	require.NotEqual(t, first.Version, of().Version)
+	require.Equal(t, first.IDs, list().IDs)
+	require.NotEqual(t, first.Version, list().Version)
 }
 
-func TestListedNamesFollowTheOtherChassis(t *testing.T) {
-	s := storeOf([]auth.Chassis{{Name: "one", Namespace: "cp1"}, {Name: "two", Namespace: "cp2"}}, modeltest.VM("cp2", "a", 1))
+func TestLegacyIDsDependOnOtherChassis(t *testing.T) {
+	s := newStore([]auth.Chassis{{Name: "one", Namespace: "cp1"}, {Name: "two", Namespace: "cp2"}}, modeltest.VM("cp2", "a", 1))
 	var lists Listings
-	of := func() []redfish.SystemID { return lists.Get(s, modeltest.Principal("one", "two"), "two", Legacy).IDs }
-	require.Equal(t, []redfish.SystemID{"a"}, of())
+	list := func() []redfish.SystemID { return lists.Get(s, modeltest.Principal("one", "two"), "two", Legacy).IDs }
+	require.Equal(t, []redfish.SystemID{"a"}, list())
 	s.SetVM(model.Key{Namespace: "cp1", Name: "a"}, modeltest.VM("cp1", "a", 2))
-	require.Equal(t, []redfish.SystemID{"cp2.a"}, of(), "an earlier chassis has one of that name now")
+	require.Equal(t, []redfish.SystemID{"cp2.a"}, list(), "an earlier chassis now has a VM of that name")
 	s.SetVM(model.Key{Namespace: "cp1", Name: "a"}, nil)
-	require.Equal(t, []redfish.SystemID{"a"}, of())
+	require.Equal(t, []redfish.SystemID{"a"}, list())
 }
 
 func TestListingOfSeveralChassisNamesEachMachineOnce(t *testing.T) {
-	s := storeOf([]auth.Chassis{{Name: "z", Namespace: "cp2"}, {Name: "all", Namespace: "cp1"}, {Name: "some", Namespace: "cp1", Names: []string{"b"}}},
+	s := newStore([]auth.Chassis{{Name: "z", Namespace: "cp2"}, {Name: "all", Namespace: "cp1"}, {Name: "some", Namespace: "cp1", Names: []string{"b"}}},
 		modeltest.VM("cp1", "c", 1), modeltest.VM("cp1", "b", 2), modeltest.VM("cp2", "a", 3), modeltest.VM("cp1", "a", 4))
 	var lists Listings
 	require.Equal(t, []redfish.SystemID{"cp1.a", "cp1.b", "cp1.c", "cp2.a"}, lists.Get(s, modeltest.Principal("*"), auth.AllChassis, Enhanced).IDs)
 	require.Equal(t, []redfish.SystemID{"cp1.b", "cp2.a"}, lists.Get(s, modeltest.Principal("some", "z"), auth.AllChassis, Enhanced).IDs)
 }
 
-func TestListingOfNothingIsEmptyNotNil(t *testing.T) {
+func TestEmptyListingIsNotNil(t *testing.T) {
 	var lists Listings
-	require.Equal(t, []redfish.SystemID{}, lists.Get(storeOf(nil), modeltest.Principal("*"), auth.AllChassis, Enhanced).IDs)
+	require.Equal(t, []redfish.SystemID{}, lists.Get(newStore(nil), modeltest.Principal("*"), auth.AllChassis, Enhanced).IDs)
 }
 
-func TestListingCostsWhatItReturns(t *testing.T) {
+func TestListingAllocationsDoNotDependOnOtherChassis(t *testing.T) {
 	allocations := func(others int) float64 {
-		s := storeOf([]auth.Chassis{{Name: "big", Namespace: "cp1"}, {Name: "small", Namespace: "cp2"}})
+		s := newStore([]auth.Chassis{{Name: "big", Namespace: "cp1"}, {Name: "small", Namespace: "cp2"}})
 		for i := range others {
 			s.SetVM(model.Key{Namespace: "cp1", Name: fmt.Sprint(i)}, modeltest.VM("cp1", fmt.Sprint(i), 1))
 		}
@@ -73,15 +73,15 @@ func TestListingCostsWhatItReturns(t *testing.T) {
 			s.SetVM(model.Key{Namespace: "cp2", Name: fmt.Sprint(i)}, modeltest.VM("cp2", fmt.Sprint(i), 1))
 		}
 		return testing.AllocsPerRun(200, func() {
-			var lists Listings // nothing is kept
+			var lists Listings // an empty cache
 			require.Len(t, lists.Get(s, modeltest.Principal("small"), auth.AllChassis, Enhanced).IDs, 5)
 		})
 	}
 	require.InDelta(t, allocations(10), allocations(10_000), 2)
 }
 
-func TestKeptListingsAreBounded(t *testing.T) {
-	s := storeOf([]auth.Chassis{{Name: "one", Namespace: "cp1"}}, modeltest.VM("cp1", "a", 1))
+func TestListingCacheIsBounded(t *testing.T) {
+	s := newStore([]auth.Chassis{{Name: "one", Namespace: "cp1"}}, modeltest.VM("cp1", "a", 1))
 	var lists Listings
 	for i := range 3 * maxListings {
 		lists.Get(s, modeltest.Principal("one", auth.ChassisName(fmt.Sprint(i))), auth.AllChassis, Enhanced)

@@ -1,13 +1,10 @@
 package store
 
 import (
-	"context"
 	"fmt"
 	"strconv"
 	"sync"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -18,177 +15,24 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-func storeOf(chassis []auth.Chassis, vms ...*model.VM) *Store {
-	s := New(auth.NewExposure(chassis))
-	for _, vm := range vms {
-		s.SetVM(vm.Key, vm)
-	}
-	return s
-}
-
-// sees reports whether the caller finds the machine.
-func (s *Store) sees(principal auth.Principal, id string) bool {
-	return s.Find(principal, id, Enhanced).Machine != nil
-}
-
-func TestChassisContainWhatTheySelect(t *testing.T) {
-	s := storeOf([]auth.Chassis{
-		{Name: "everything", Namespace: "cp1"},
-		{Name: "labelled", Namespace: "cp1", Labels: map[string]string{"role": "master", "tier": "1"}},
-		{Name: "named", Namespace: "cp1", Names: []string{"a", "z"}},
-		{Name: "both", Namespace: "cp1", Labels: map[string]string{"role": "master"}, Names: []string{"b"}},
-		{Name: "elsewhere", Namespace: "cp2"},
-	},
-		modeltest.VM("cp1", "a", 1), modeltest.VM("cp1", "b", 2, "role", "master", "tier", "1", "more", "x"),
-		modeltest.VM("cp1", "c", 3, "role", "master"), modeltest.VM("cp2", "a", 4, "role", "master", "tier", "1"),
-	)
-	tests := map[auth.ChassisName][]redfish.SystemID{
-		"everything": {"cp1.a", "cp1.b", "cp1.c"},
-		"labelled":   {"cp1.b"},
-		"named":      {"cp1.a"},
-		"both":       {"cp1.b"},
-		"elsewhere":  {"cp2.a"},
-		"unknown":    {},
-		"*":          {"cp1.a", "cp1.b", "cp1.c", "cp2.a"},
-	}
-	for name, want := range tests {
-		t.Run(string(name), func(t *testing.T) {
-			principal := modeltest.Principal(name)
-			require.Equal(t, want, s.list(principal, auth.AllChassis, Enhanced).IDs)
-			for _, id := range []string{"cp1.a", "cp1.b", "cp1.c", "cp2.a"} {
-				require.Equal(t, contains(want, id), s.sees(principal, id), "listed and found are the same: %s", id)
-			}
-		})
-	}
-}
-
-func contains(ids []redfish.SystemID, id string) bool {
-	for _, i := range ids {
-		if string(i) == id {
-			return true
-		}
-	}
-	return false
-}
-
-func TestMachineMovesWithItsLabels(t *testing.T) {
-	s := storeOf([]auth.Chassis{
-		{Name: "blue", Namespace: "cp1", Labels: map[string]string{"colour": "blue"}},
-		{Name: "red", Namespace: "cp1", Labels: map[string]string{"colour": "red"}},
-	}, modeltest.VM("cp1", "a", 1, "colour", "blue"))
-	require.True(t, s.sees(modeltest.Principal("blue"), "cp1.a"))
-
-	s.SetVM(model.Key{Namespace: "cp1", Name: "a"}, modeltest.VM("cp1", "a", 2, "colour", "red"))
-	require.False(t, s.sees(modeltest.Principal("blue"), "cp1.a"))
-	require.Empty(t, s.list(modeltest.Principal("blue"), "blue", Enhanced).IDs)
-	require.True(t, s.sees(modeltest.Principal("red"), "cp1.a"))
-	require.Len(t, s.list(modeltest.Principal("red"), "red", Enhanced).IDs, 1)
-
-	s.SetVM(model.Key{Namespace: "cp1", Name: "a"}, modeltest.VM("cp1", "a", 3))
-	require.False(t, s.sees(modeltest.Principal("*"), "cp1.a"))
-	require.Empty(t, s.list(modeltest.Principal("*"), "*", Enhanced).IDs)
-}
-
-func TestHiddenEqualsAbsent(t *testing.T) {
-	s := storeOf([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}, {Name: "cp2", Namespace: "cp2"}},
-		modeltest.VM("cp1", "a", 1), modeltest.VM("cp2", "secret", 2), modeltest.VM("other", "x", 3))
-	s.SetVMI(model.Key{Namespace: "cp1", Name: "orphan"}, modeltest.VMI(model.PhaseRunning))
-	for _, id := range []string{"cp2.secret", "secret", "other.x", "x", "cp1.orphan", "orphan", "cp1.nope", "nope", "", ".", "cp1.", ".a", "cp1", "cp1.a.b"} {
-		for _, convention := range []Convention{Enhanced, Legacy} {
-			require.Equal(t, Snapshot{Epoch: s.epoch, SystemID: redfish.SystemID(id)}, s.Find(modeltest.Principal("cp1"), id, convention), "%s %q", convention, id)
-		}
-	}
-	require.Empty(t, s.Resolve(modeltest.Principal("cp1"), "cp2", "secret", Enhanced))
-	require.Empty(t, s.Resolve(modeltest.Principal("cp1"), "cp1", "nope", Enhanced))
-	require.Empty(t, s.Resolve(modeltest.Principal("cp1"), "nope", "a", Enhanced))
-	require.EqualValues(t, "cp1.a", s.Resolve(modeltest.Principal("cp1"), "cp1", "a", Enhanced))
-	require.False(t, s.sees(modeltest.Principal(), "cp1.a"), "no grant, no machine")
-}
-
-func TestVMThatIsGoneIsHiddenAtOnce(t *testing.T) {
-	s := storeOf([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, modeltest.VM("cp1", "a", 1))
-	k := model.Key{Namespace: "cp1", Name: "a"}
-	s.SetVMI(k, modeltest.VMI(model.PhaseRunning))
-	s.SetVM(k, nil)
-	require.False(t, s.sees(modeltest.Principal("cp1"), "cp1.a"), "its instance is still there")
-	require.Empty(t, s.list(modeltest.Principal("cp1"), "cp1", Enhanced).IDs)
-	s.SetVMI(k, nil)
-	require.Nil(t, s.Get(k))
-	require.Empty(t, s.machines)
-}
-
-func TestReplacedExposureActsAtOnce(t *testing.T) {
-	s := storeOf([]auth.Chassis{{Name: "one", Namespace: "cp1", Names: []string{"a"}}}, modeltest.VM("cp1", "a", 1), modeltest.VM("cp1", "b", 2))
+func TestNewExposureAppliesImmediately(t *testing.T) {
+	s := newStore([]auth.Chassis{{Name: "one", Namespace: "cp1", Names: []string{"a"}}}, modeltest.VM("cp1", "a", 1), modeltest.VM("cp1", "b", 2))
 	principal := modeltest.Principal("one", "two")
 	before := s.Find(principal, "cp1.a", Enhanced)
 	list := s.list(principal, "*", Enhanced)
 	s.Expose(auth.NewExposure([]auth.Chassis{{Name: "two", Namespace: "cp1", Names: []string{"b"}}}))
-	require.False(t, s.sees(principal, "cp1.a"))
-	require.True(t, s.sees(principal, "cp1.b"))
+	require.False(t, s.canFind(principal, "cp1.a"))
+	require.True(t, s.canFind(principal, "cp1.b"))
 	require.NotEqual(t, list.Version, s.list(principal, "*", Enhanced).Version)
 	require.Equal(t, []redfish.SystemID{"cp1.b"}, s.list(principal, "*", Enhanced).IDs)
 
 	s.Expose(auth.NewExposure([]auth.Chassis{{Name: "one", Namespace: "cp1", Names: []string{"a"}}}))
-	again := s.Find(principal, "cp1.a", Enhanced)
-	require.NotEqual(t, before.VersionAt(modeltest.Noon), again.VersionAt(modeltest.Noon), "an old page is not taken for the new one")
-}
-
-func TestAnswersAreShownAndNeverResurrect(t *testing.T) {
-	k := model.Key{Namespace: "cp1", Name: "a"}
-	chassis := []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}
-	withUID := func(vm *model.VM, uid string) *model.VM { vm.UID = uid; return vm }
-	tests := map[string]struct {
-		happens func(s *Store)
-		want    uint64 // version of the VM afterwards; 0 for none
-	}{
-		"a newer state":  {func(s *Store) { s.SetVMFromResponse(modeltest.VM("cp1", "a", 12)) }, 12},
-		"an older state": {func(s *Store) { s.SetVMFromResponse(modeltest.VM("cp1", "a", 8)) }, 10},
-		"the same state": {func(s *Store) { s.SetVMFromResponse(modeltest.VM("cp1", "a", 10)) }, 10},
-		"the watch comes after": {func(s *Store) {
-			s.SetVMFromResponse(modeltest.VM("cp1", "a", 12))
-			s.SetVM(k, modeltest.VM("cp1", "a", 11))
-		}, 12},
-		"the watch goes on": {func(s *Store) {
-			s.SetVMFromResponse(modeltest.VM("cp1", "a", 12))
-			s.SetVM(k, modeltest.VM("cp1", "a", 13))
-		}, 13},
-		"seen to go before": {func(s *Store) { s.SetVM(k, nil); s.SetVMFromResponse(modeltest.VM("cp1", "a", 12)) }, 0},
-		"gone, an instance is left": {func(s *Store) {
-			s.SetVMI(k, modeltest.VMI("Running"))
-			s.SetVM(k, nil)
-			s.SetVMFromResponse(modeltest.VM("cp1", "a", 12))
-		}, 0},
-		"gone and made anew": {func(s *Store) {
-			s.SetVM(k, nil)
-			s.SetVM(k, withUID(modeltest.VM("cp1", "a", 11), "new"))
-			s.SetVMFromResponse(modeltest.VM("cp1", "a", 12))
-		}, 11},
-		"goes after":                 {func(s *Store) { s.SetVMFromResponse(modeltest.VM("cp1", "a", 12)); s.SetVM(k, nil) }, 0},
-		"another one of an old name": {func(s *Store) { s.SetVM(k, withUID(modeltest.VM("cp1", "a", 3), "restored")) }, 3},
-		"the cluster is set back":    {func(s *Store) { s.SetVM(k, modeltest.VM("cp1", "a", 3)) }, 3},
-		"set back after a write": {func(s *Store) {
-			s.SetVMFromResponse(modeltest.VM("cp1", "a", 12))
-			s.SetVM(k, modeltest.VM("cp1", "a", 12))
-			s.SetVM(k, modeltest.VM("cp1", "a", 3))
-		}, 3},
-		"one that was never there": {func(s *Store) { s.SetVMFromResponse(modeltest.VM("cp1", "b", 99)) }, 10},
-	}
-	for name, tc := range tests {
-		t.Run(name, func(t *testing.T) {
-			s := storeOf(chassis, modeltest.VM("cp1", "a", 10))
-			tc.happens(s)
-			var version uint64
-			if m := s.Get(k); m != nil && m.VM != nil {
-				version = m.VM.ResourceVersion
-			}
-			require.Equal(t, tc.want, version)
-			require.Nil(t, s.Get(model.Key{Namespace: "cp1", Name: "b"}))
-		})
-	}
+	after := s.Find(principal, "cp1.a", Enhanced)
+	require.NotEqual(t, before.VersionAt(modeltest.Noon), after.VersionAt(modeltest.Noon), "cached responses are invalidated")
 }
 
 func TestEveryChangeIsANewVersion(t *testing.T) {
-	s := storeOf([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, modeltest.VM("cp1", "a", 1), modeltest.VM("cp1", "b", 2))
+	s := newStore([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, modeltest.VM("cp1", "a", 1), modeltest.VM("cp1", "b", 2))
 	version := func(id string) redfish.Version {
 		return s.Find(modeltest.Principal("cp1"), id, Enhanced).VersionAt(modeltest.Noon)
 	}
@@ -217,80 +61,7 @@ func TestEveryChangeIsANewVersion(t *testing.T) {
 	require.Equal(t, last, version("cp1.a"), "nothing changed")
 }
 
-func TestAwaitSeesEveryChange(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		s := storeOf([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, modeltest.VM("cp1", "a", 1))
-		k := model.Key{Namespace: "cp1", Name: "a"}
-		atLeast := func(version uint64) func(*model.Machine) bool {
-			return func(m *model.Machine) bool { return m != nil && m.VM.ResourceVersion >= version }
-		}
-		require.True(t, s.Await(t.Context(), k, atLeast(1)), "it is so already")
-
-		var waiting sync.WaitGroup
-		for i := range uint64(50) {
-			waiting.Go(func() {
-				ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-				defer cancel()
-				require.True(t, s.Await(ctx, k, atLeast(2+i)))
-			})
-		}
-		for i := range uint64(60) {
-			if i%7 == 0 {
-				synctest.Wait() // let some of them block first
-			}
-			s.SetVM(k, modeltest.VM("cp1", "a", 2+i))
-			s.SetVM(model.Key{Namespace: "cp1", Name: "b"}, modeltest.VM("cp1", "b", 100+i))
-		}
-		waiting.Wait()
-		require.Empty(t, s.waiters, "nobody is left")
-	})
-}
-
-func TestAwaitEndsWithItsContext(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		s := storeOf(nil)
-		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
-		defer cancel()
-		began := time.Now()
-		require.False(t, s.Await(ctx, model.Key{Namespace: "cp1", Name: "a"}, func(m *model.Machine) bool { return m != nil }))
-		require.Equal(t, 2*time.Second, time.Since(began))
-		require.Empty(t, s.waiters)
-	})
-}
-
-func TestAwaitLosesNoWakeUp(t *testing.T) {
-	// The change comes between the look at the machine and the wait for the next one.
-	s := storeOf([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}})
-	k := model.Key{Namespace: "cp1", Name: "a"}
-	looked := 0
-	require.True(t, s.Await(t.Context(), k, func(m *model.Machine) bool {
-		if looked++; looked == 1 {
-			s.SetVM(k, modeltest.VM("cp1", "a", 1))
-			return false
-		}
-		return m != nil
-	}))
-	require.Equal(t, 2, looked)
-}
-
-// What has come by the end of the wait counts, though nobody has looked yet.
-func TestAwaitLooksOnceMoreAtItsEnd(t *testing.T) {
-	for range 50 {
-		s := storeOf([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}})
-		k := model.Key{Namespace: "cp1", Name: "a"}
-		ctx, cancel := context.WithCancel(t.Context())
-		require.True(t, s.Await(ctx, k, func(m *model.Machine) bool {
-			if ctx.Err() != nil {
-				return m != nil
-			}
-			s.SetVM(k, modeltest.VM("cp1", "a", 1))
-			cancel()
-			return false
-		}))
-	}
-}
-
-func TestStoreIsSafeForManyAtOnce(t *testing.T) {
+func TestStoreIsSafeForConcurrentUse(t *testing.T) {
 	one := auth.NewExposure([]auth.Chassis{{Name: "a", Namespace: "cp1"}, {Name: "b", Namespace: "cp2"}, {Name: "c", Namespace: "cp3"}})
 	two := auth.NewExposure([]auth.Chassis{{Name: "c", Namespace: "cp3"}, {Name: "b", Namespace: "cp2"}})
 	s := New(one)
@@ -330,4 +101,12 @@ func TestStoreIsSafeForManyAtOnce(t *testing.T) {
 		})
 	}
 	wg.Wait()
+}
+
+func TestForeignVolumeIsNotCached(t *testing.T) {
+	foreign := modeltest.Decode[model.WireDataVolume, *model.Volume](t, `{"metadata":{"name":"v","namespace":"cp1","uid":"dv-1","resourceVersion":"7",
+		"annotations":{"kubevirt-redfish.io/medium":"Cd"},"ownerReferences":[{"kind":"VirtualMachine","name":"node-0","uid":"vm-1"}]}}`)
+	s := newStore(nil)
+	s.SetVolume(foreign.Key, foreign)
+	require.Empty(t, s.VolumeKeys("cp1"))
 }

@@ -1,0 +1,102 @@
+package plan
+
+import (
+	"strings"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// renderSystem returns the system as a client reads it. pvcs holds the cached PVC sizes in bytes.
+func renderSystem(m *model.Machine, pvcs map[string]int64, change ...func(*render.Input)) *redfish.System {
+	in := render.Input{ID: "cp1.node-0", Now: modeltest.Noon, PVCSize: func(k model.Key) int64 { return pvcs[k.Name] }}
+	for _, f := range change {
+		f(&in)
+	}
+	return render.System(m, in)
+}
+
+var (
+	emptyTrayCaps     = model.Capabilities{EmptyTray: true}
+	allowAnyURL       = func(string) string { return "" }
+	defaultMediaInput = MediaInput{
+		Now: modeltest.Noon, Timeout: 30 * time.Minute, CheckURL: allowAnyURL, Caps: emptyTrayCaps, NodeOf: func(string) string { return "" },
+	}
+)
+
+func formatStep(step MediaStep) string {
+	text := strings.ReplaceAll(string(step.Verb), " ", "-")
+	if step.Hotpluggable {
+		text += "-hot"
+	}
+	return text
+}
+
+func bootNext(enabled redfish.BootOverrideEnabled, kind redfish.BootSource, name string) redfish.Change {
+	change := modeltest.BootOverride(enabled, redfish.BootNext)
+	change.Next = &redfish.BootDevice{ID: name, Source: kind}
+	return change
+}
+
+var allPermissions = PowerPermissions{Start: true, Stop: true, Restart: true, DeletePods: true}
+
+var defaultResetInput = ResetInput{Allowed: allPermissions, Now: modeltest.Noon, TaskID: "new"}
+
+func stoppedWithCD(medium *model.Medium, volumes ...*model.Volume) *model.Machine {
+	return modeltest.WithCD(modeltest.MediaMachine("off"), medium, volumes...)
+}
+
+// formatPlan returns a plan in the notation of testdata/reset.txt.
+func formatPlan(p Plan) string {
+	if p.Rejection != "" {
+		return "409"
+	}
+	var calls []string
+	for _, c := range p.Calls {
+		calls = append(calls, formatCall(c))
+	}
+	text := strings.Join(calls, "+")
+	switch {
+	case p.Pending:
+		return "~" + text
+	case text == "":
+		return "-"
+	default:
+		return text
+	}
+}
+
+func formatCall(c Call) string {
+	text := map[Verb]string{RequestStart: "request", DeleteLauncher: "kill"}[c.Verb]
+	switch {
+	case text != "":
+	case c.Verb == SetStrategy:
+		text = string(c.RunStrategy)
+	case c.Verb == Annotate && c.PendingStart.IsWaiting():
+		return "pending"
+	case c.Verb == Annotate && c.PendingStart != nil:
+		return map[model.StartState]string{model.StartCancelled: "cancel", model.StartDone: "done", model.StartFailed: "fail"}[c.PendingStart.State]
+	case c.Verb == ClearRequests:
+		text = "withdraw"
+	default:
+		text = string(c.Verb)
+	}
+	if c.Force {
+		text += "0"
+	}
+	if c.SavedStrategy != "" {
+		text += "(" + string(c.SavedStrategy) + ")"
+	}
+	if c.PendingStart != nil {
+		text += "!"
+	}
+	return text
+}
+
+// renderSystemAfter returns the system as a client reads it some time after noon.
+func renderSystemAfter(m *model.Machine, d time.Duration) *redfish.System {
+	return renderSystem(m, nil, func(in *render.Input) { in.Now = modeltest.Noon.Add(d) })
+}

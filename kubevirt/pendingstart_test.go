@@ -1,0 +1,274 @@
+package kubevirt
+
+import (
+	"bytes"
+	"log/slog"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// countStarts returns how many patches set the run strategy to Always.
+func (s *testCluster) countStarts() int {
+	return strings.Count(s.patchBodies(), `{"op":"replace","path":"/spec/runStrategy","value":"Always"}`)
+}
+
+func TestTwoReplicasPerformAPendingStartOnce(t *testing.T) {
+	t.Parallel()
+	s := startClusterWithDelays(t)
+	one, _ := s.startReplica(t)
+	two, _ := s.startReplica(t)
+	first := one.waitForNode0(t, isOn).VMI.UID
+	finishShutdown := s.blockShutdown(t)
+	one.reset(t, redfish.ResetGracefulShutdown)
+	require.Equal(t, redfish.PowerPoweringOff, one.node0(t).Describe().Power)
+	task := one.reset(t, redfish.ResetOn)
+	require.NotEmpty(t, task, "the start is pending while the guest shuts down")
+	require.Equal(t, redfish.PowerPoweringOn, one.node0(t).Describe().Power)
+	finishShutdown()
+	two.waitForNode0(t, func(m *model.Machine) bool { return m.PendingStart != nil && m.PendingStart.State == model.StartDone })
+	restarted := two.waitForNode0(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID != first })
+	require.Equal(t, model.Always, restarted.VM.RunStrategy)
+	one.waitForNode0(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID == restarted.VMI.UID })
+	require.Equal(t, redfish.TaskCompleted, one.taskState(t, task))
+	require.Equal(t, 1, s.countStarts())
+}
+
+func TestPendingStartIsCancelledByForceOff(t *testing.T) {
+	t.Parallel()
+	s := startClusterWithDelays(t)
+	b, _ := s.startReplica(t)
+	b.waitForNode0(t, isOn)
+	s.blockShutdown(t)
+	b.reset(t, redfish.ResetGracefulShutdown)
+	task := b.reset(t, redfish.ResetOn)
+	require.Equal(t, redfish.TaskRunning, b.taskState(t, task))
+	b.reset(t, redfish.ResetForceOff)
+	require.Equal(t, redfish.TaskCancelled, b.taskState(t, task))
+	b.waitForNode0(t, isOff)
+	require.Zero(t, s.countStarts())
+	require.Equal(t, redfish.PowerOff, b.node0(t).Describe().Power)
+}
+
+func TestPendingStartSurvivesAServerRestart(t *testing.T) {
+	t.Parallel()
+	s := startClusterWithDelays(t)
+	b, stop := s.startReplica(t)
+	first := b.waitForNode0(t, isOn).VMI.UID
+	finishShutdown := s.blockShutdown(t)
+	b.reset(t, redfish.ResetGracefulShutdown)
+	task := b.reset(t, redfish.ResetOn)
+	stop()
+	finishShutdown()
+	b, _ = s.startReplica(t)
+	restarted := b.waitForNode0(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID != first })
+	require.False(t, restarted.PendingStart.IsWaiting())
+	require.Equal(t, redfish.TaskCompleted, b.taskState(t, task))
+}
+
+func TestRejectedPendingStartFails(t *testing.T) {
+	m := modeltest.Machine(model.Halted, "pending")
+	patched := func(state string) string {
+		return `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"12","annotations":{"kubevirt-redfish.io/power-on":` +
+			apitest.QuoteJSON(state) + `}},"spec":{"runStrategy":"Halted"}}`
+	}
+	server := apitest.NewServer(t, func(_ *http.Request, body string) (int, any) {
+		if strings.Contains(body, "/spec/runStrategy") {
+			return http.StatusUnprocessableEntity, apitest.StatusJSON(422, metav1.StatusReasonInvalid, "admission webhook denied the request: exceeded quota")
+		}
+		require.Contains(t, body, `\"state\":\"failed\"`)
+		return http.StatusOK, patched(modeltest.PendingStart("old").WithOutcome(model.StartFailed, "exceeded quota", modeltest.Noon).String())
+	})
+	b := newUnstartedBackend(t, server.URL, m)
+	require.NoError(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.Len(t, server.Requests(), 2)
+	description := b.node0(t).Describe()
+	require.Equal(t, redfish.PowerOff, description.Power)
+	require.Equal(t, redfish.HealthWarning, description.Status.Health)
+	require.Contains(t, description.Status.Conditions[0].Message, "exceeded quota")
+	require.NoError(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.Len(t, server.Requests(), 2, "a failed start is not retried")
+}
+
+func TestPendingStartIsRetriedAfterAnOutage(t *testing.T) {
+	m := modeltest.Machine(model.Halted, "pending")
+	down := true
+	server := apitest.NewServer(t, func(*http.Request, string) (int, any) {
+		if down {
+			return http.StatusInternalServerError, apitest.StatusJSON(500, metav1.StatusReasonInternalError, "etcd is unavailable")
+		}
+		return http.StatusOK, `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"12"},"spec":{"runStrategy":"Always"}}`
+	})
+	b := newUnstartedBackend(t, server.URL, m)
+	require.Error(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.True(t, b.store.Get(m.Key).PendingStart.IsWaiting())
+	down = false
+	require.NoError(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.Equal(t, model.Always, b.store.Get(m.Key).VM.RunStrategy)
+}
+
+func TestPendingStartPatchesHaveAPrecondition(t *testing.T) {
+	pending := modeltest.PendingStart("old")
+	test := `{"op":"test","path":"/metadata/annotations/kubevirt-redfish.io~1power-on","value":` + apitest.QuoteJSON(pending.String()) + `}`
+	version := `{"op":"test","path":"/metadata/resourceVersion","value":"10"}`
+	for _, run := range modeltest.RunStrategies {
+		for state := range modeltest.States {
+			for _, to := range []model.RunStrategy{model.Always, model.RerunOnFailure, model.Manual, model.Once} {
+				m := modeltest.Machine(run, state, func(m *model.Machine) {
+					m.PendingStart, m.VM.HasAnnotations, m.VM.Annotations.PowerOn, m.VM.Annotations.RunStrategy = pending, true, pending.String(), to
+				})
+				if _, ok := plan.NextStartCall(m, modeltest.Noon); !ok || !m.VM.Deleted.IsZero() {
+					continue
+				}
+				var sent string
+				server := apitest.NewServer(t, func(_ *http.Request, body string) (int, any) {
+					sent = body
+					return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, "no")
+				})
+				b := newUnstartedBackend(t, server.URL, nil)
+				require.True(t, kubeapi.IsConflict(b.reconcilePendingStart(t.Context(), m)), "a conflict is returned for a retry")
+				require.True(t, strings.Contains(sent, test) || strings.Contains(sent, version), "%s %s to %s: %s", run, state, to, sent)
+				if strings.Contains(sent, "done") && !strings.Contains(sent, "runStrategy") {
+					require.Contains(t, sent, version, "%s %s to %s: completion depends on unchanged state change requests", run, state, to)
+				}
+				server.Close()
+			}
+		}
+	}
+}
+
+func TestPendingStartInANewerFormatIsNotModified(t *testing.T) {
+	m := modeltest.Machine(model.Halted, "pending")
+	m.PendingStart.Version = model.PendingStartVersion + 1
+	b := newUnstartedBackend(t, "http://localhost:1", nil)
+	require.NoError(t, b.reconcilePendingStart(t.Context(), m))
+	require.Equal(t, plan.Plan{Pending: true},
+		plan.Reset(m, redfish.ResetOn, plan.ResetInput{Allowed: allPermissions, Now: modeltest.Noon}),
+		"the start still counts as pending")
+}
+
+func TestStartIsPendingDuringAnImport(t *testing.T) {
+	t.Parallel()
+	powerOn := func(b *Backend) (redfish.TaskID, error) {
+		return b.systemNamed(t, "node-1").Reset(t.Context(), redfish.ResetOn)
+	}
+	isRunning := func(m *model.Machine) bool { return m.IsActive() && m.VMI.Phase == model.PhaseRunning }
+	t.Run("starts after the import", func(t *testing.T) {
+		images, s := startImageServer(t), startCluster(t)
+		release := images.blockDownload("/slow.iso")
+		b, _ := s.startReplicaWith(t, loopbackMedia)
+		b.insert(t, "node-1", images.URL+"/slow.iso")
+		task, err := powerOn(b)
+		require.NoError(t, err)
+		require.NotEmpty(t, task)
+		description := b.systemNamed(t, "node-1").Describe()
+		require.Equal(t, redfish.PowerPoweringOn, description.Power)
+		require.Contains(t, description.Status.Conditions[0].Message, "has been imported")
+		b.waitFor(t, "node-1", hasVolume)
+		require.False(t, b.store.Get(model.Key{Namespace: "cp1", Name: "node-1"}).IsActive())
+		release()
+		m := b.waitFor(t, "node-1", isRunning)
+		require.True(t, m.Medium(redfish.MediaCd).Is(model.MediaReady))
+		require.Equal(t, redfish.TaskCompleted, b.taskState(t, task))
+	})
+	t.Run("fails with the import", func(t *testing.T) {
+		images, s, clock := startImageServer(t), startCluster(t), &offsetClock{}
+		images.blockDownload("/slow.iso")
+		var log bytes.Buffer
+		b, stop := s.startReplicaWith(t, loopbackMedia, clock.install, func(o *Options) { o.Logger = slog.New(slog.NewJSONHandler(&log, nil)) })
+		b.insert(t, "node-1", images.URL+"/slow.iso")
+		task, err := powerOn(b)
+		require.NoError(t, err)
+		b.waitFor(t, "node-1", hasVolume)
+		clock.expireTimeouts(b)
+		m := b.waitFor(t, "node-1", func(m *model.Machine) bool { return m.PendingStart != nil && !m.PendingStart.IsWaiting() })
+		require.Equal(t, model.StartFailed, m.PendingStart.State)
+		require.True(t, m.Medium(redfish.MediaCd).Is(model.MediaFailed), "one patch fails both")
+		require.Equal(t, redfish.TaskException, b.taskState(t, task))
+		description := b.systemNamed(t, "node-1").Describe()
+		require.Equal(t, redfish.PowerOff, description.Power)
+		require.Equal(t, redfish.HealthWarning, description.Status.Health)
+		b.waitForNoVolumes(t)
+		require.False(t, b.store.Get(model.Key{Namespace: "cp1", Name: "node-1"}).IsActive())
+		stop()
+		require.Contains(t, log.String(), `"msg":"pending start failed"`)
+	})
+	t.Run("is cancelled by ForceOff", func(t *testing.T) {
+		images, s := startImageServer(t), startCluster(t)
+		release := images.blockDownload("/slow.iso")
+		b, _ := s.startReplicaWith(t, loopbackMedia)
+		b.insert(t, "node-1", images.URL+"/slow.iso")
+		task, err := powerOn(b)
+		require.NoError(t, err)
+		_, err = b.systemNamed(t, "node-1").Reset(t.Context(), redfish.ResetForceOff)
+		require.NoError(t, err)
+		require.Equal(t, redfish.TaskCancelled, b.taskState(t, task))
+		release()
+		m := b.waitFor(t, "node-1", hasCDState(model.MediaReady))
+		require.True(t, m.WillBeOff())
+	})
+	t.Run("starts without the medium after an eject", func(t *testing.T) {
+		images, s := startImageServer(t), startCluster(t)
+		images.blockDownload("/slow.iso")
+		b, _ := s.startReplicaWith(t, loopbackMedia)
+		b.insert(t, "node-1", images.URL+"/slow.iso")
+		_, err := powerOn(b)
+		require.NoError(t, err)
+		b.eject(t, "node-1")
+		b.waitFor(t, "node-1", isRunning)
+	})
+}
+
+func TestRestartDuringAnImportStopsNowAndStartsWithTheMedium(t *testing.T) {
+	t.Parallel()
+	for _, resetType := range []redfish.ResetType{redfish.ResetForceRestart, redfish.ResetGracefulRestart} {
+		t.Run(string(resetType), func(t *testing.T) {
+			images, s := startImageServer(t), startCluster(t)
+			release := images.blockDownload("/slow.iso")
+			b, _ := s.startReplicaWith(t, loopbackMedia)
+			first := b.waitForNode0(t, isOn).VMI.UID
+			b.insert(t, "node-0", images.URL+"/slow.iso")
+			require.NotEmpty(t, b.reset(t, resetType))
+			require.Equal(t, redfish.PowerPoweringOn, b.node0(t).Describe().Power)
+			b.waitForNode0(t, func(m *model.Machine) bool { return m.VMI == nil })
+			release()
+			m := b.waitForNode0(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID != first })
+			require.True(t, m.Medium(redfish.MediaCd).Is(model.MediaReady))
+			require.Equal(t, model.Always, m.VM.RunStrategy)
+		})
+	}
+}
+
+func TestPendingStartTimesOutWhenTheOldVMIStays(t *testing.T) {
+	t.Parallel()
+	s, clock := startCluster(t), &offsetClock{}
+	b, _ := s.startReplicaWith(t, loopbackMedia, clock.install)
+	s.blockShutdown(t)
+	b.reset(t, redfish.ResetGracefulShutdown)
+	task := b.reset(t, redfish.ResetOn)
+	clock.expireTimeouts(b)
+	b.waitForNode0(t, func(m *model.Machine) bool { return !m.PendingStart.IsWaiting() })
+	require.Equal(t, redfish.TaskException, b.taskState(t, task))
+}
+
+// A pending start must not be written for an import that has just failed: the VM would start without its medium.
+func TestPendingStartPatchTestsTheMedium(t *testing.T) {
+	m := modeltest.WithCD(modeltest.MediaMachine("off"), modeltest.Medium("importing"))
+	b, patches := newRecordingBackend(t, m)
+	p := plan.Reset(m, redfish.ResetOn, plan.ResetInput{Allowed: allPermissions, Now: modeltest.Noon, TaskID: "new"})
+	require.True(t, p.Pending)
+	require.Len(t, p.Calls, 1)
+	require.NoError(t, b.client.Do(t.Context(), m, p.Calls[0]))
+	require.Contains(t, (*patches)[0],
+		`{"op":"test","path":"/metadata/annotations/kubevirt-redfish.io~1media-cd","value":`+apitest.QuoteJSON(m.VM.Annotations.MediaCd)+`}`)
+}

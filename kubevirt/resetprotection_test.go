@@ -1,0 +1,83 @@
+package kubevirt
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus/testutil"
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// startProtectedMembers runs prod-0 and prod-1 with reset protection. It adds two stopped VMs that must not count as
+// their siblings: a member without the annotation, and a member of another control plane.
+func startProtectedMembers(t *testing.T, mode string, change ...func(*Options)) (*testCluster, *Backend) {
+	t.Helper()
+	s, plane, other := startCluster(t), newControlPlane("cp1"), newControlPlane("cp1")
+	s.createMember(t, plane, 2)
+	plane.Spec.Start, other.Name = true, "other"
+	for _, name := range []string{s.createMember(t, plane, 0).Name, s.createMember(t, plane, 1).Name, s.createMember(t, other, 0).Name} {
+		s.annotateVM(t, name, markers.ResetProtection, mode)
+	}
+	b, _ := s.startReplicaWith(t, loopbackMedia, append(change, func(o *Options) { o.ShowTimeout = time.Minute })...)
+	b.waitFor(t, "prod-0", (*model.Machine).IsReady)
+	b.waitFor(t, "prod-1", (*model.Machine).IsReady)
+	return s, b
+}
+
+func TestProtectionRejectsStoppingASecondMember(t *testing.T) {
+	_, b := startProtectedMembers(t, "Refuse")
+	for _, first := range []redfish.ResetType{redfish.ResetPause, redfish.ResetForceOff} {
+		require.NoError(t, b.tryReset(t, "prod-0", first))
+		for _, resetType := range []redfish.ResetType{
+			"ForceOff", "GracefulShutdown", "GracefulRestart", "ForceRestart", "PowerCycle", "PushPowerButton", "Pause",
+		} {
+			err := b.tryReset(t, "prod-1", resetType)
+			require.ErrorIs(t, err, redfish.ErrConflict, resetType)
+			require.NotContains(t, err.Error(), "prod")
+		}
+		require.NoError(t, b.tryReset(t, "prod-1", redfish.ResetOn))
+	}
+	require.NoError(t, b.tryReset(t, "prod-0", redfish.ResetOn))
+	b.waitFor(t, "prod-0", (*model.Machine).IsReady)
+	require.NoError(t, b.tryReset(t, "prod-1", redfish.ResetForceOff))
+}
+
+func TestWarnModeAllowsResetsAndCountsOnlyReadyMembers(t *testing.T) {
+	_, b := startProtectedMembers(t, "Warn")
+	require.NoError(t, b.tryReset(t, "prod-0", redfish.ResetForceOff))
+	require.NoError(t, b.tryReset(t, "prod-1", redfish.ResetPause))
+	require.NoError(t, b.tryReset(t, "prod-1", redfish.ResetForceOff))
+	require.Equal(t, 1, int(testutil.ToFloat64(b.metrics.riskyResets.WithLabelValues(resultWarned))))
+}
+
+func TestOnlyOneOfTwoConcurrentResetsSucceeds(t *testing.T) {
+	s, b := startProtectedMembers(t, "Refuse")
+	removeFault := s.Faults().Add(sim.Rule{Resource: "virtualmachines/stop", Latency: time.Minute})
+	results := make(chan error, 2)
+	for _, s := range []*system{b.systemNamed(t, "prod-0"), b.systemNamed(t, "prod-1")} {
+		go func() {
+			_, err := s.Reset(t.Context(), redfish.ResetForceOff)
+			results <- err
+		}()
+	}
+	require.ErrorIs(t, <-results, redfish.ErrConflict)
+	removeFault()
+	require.NoError(t, <-results)
+}
+
+func TestResetWithUnknownOutcomeBlocksOthersTemporarily(t *testing.T) {
+	clock := &offsetClock{}
+	s, b := startProtectedMembers(t, "Refuse", clock.install)
+	removeFault := s.Faults().Add(sim.Rule{Resource: "virtualmachines/stop", Status: http.StatusInternalServerError})
+	require.ErrorIs(t, b.tryReset(t, "prod-0", redfish.ResetForceOff), redfish.ErrUnavailable)
+	removeFault()
+	require.ErrorIs(t, b.tryReset(t, "prod-1", redfish.ResetForceOff), redfish.ErrConflict)
+	clock.expireTimeouts(b)
+	require.NoError(t, b.tryReset(t, "prod-1", redfish.ResetForceOff))
+}
