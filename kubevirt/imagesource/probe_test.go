@@ -69,7 +69,7 @@ func TestProbeClassifiesResponses(t *testing.T) {
 		}},
 		"redirect":                  {path: "/moved", serve: serveImage, size: int64(len(image))},
 		"redirect loop":             {path: "/loop", serve: serveImage, wantPermanent: "too often"},
-		"redirect to metadata":      {path: "/metadata", serve: serveImage, wantPermanent: "169.254.169.254 is not allowed"},
+		"redirect to a denied host": {path: "/denied", serve: serveImage, wantPermanent: "localhost is not allowed"},
 		"redirect to a file":        {path: "/file", serve: serveImage, wantPermanent: "begin with"},
 		"redirect with credentials": {path: "/userinfo", serve: serveImage, wantPermanent: "Credentials"},
 		"compressed":                {path: "/a.iso.xz", serve: serveImage},
@@ -97,19 +97,20 @@ func TestProbeClassifiesResponses(t *testing.T) {
 		}},
 	}
 	redirects := map[string]string{
-		"/moved": "/a.iso", "/loop": "/loop", "/metadata": "http://169.254.169.254/", "/file": "file:///etc/passwd", "/userinfo": "http://a:b@127.0.0.1/",
+		"/moved": "/a.iso", "/loop": "/loop", "/denied": "http://localhost:PORT/", "/file": "file:///etc/passwd", "/userinfo": "http://a:b@127.0.0.1:PORT/",
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 				if to := redirects[r.URL.Path]; to != "" {
-					http.Redirect(w, r, to, http.StatusFound)
+					_, port, _ := net.SplitHostPort(r.Host)
+					http.Redirect(w, r, strings.Replace(to, "PORT", port, 1), http.StatusFound)
 					return
 				}
 				tc.serve(w, r)
 			}))
 			defer server.Close()
-			found, err := probeWithTimeout(t, NewProber(Options{Policy: Policy{Loopback: true}}), Source{URL: server.URL + tc.path + "?token=s3cret"})
+			found, err := probeWithTimeout(t, NewProber(Options{Policy: Policy{Networks: networks("127.0.0.1/32")}}), Source{URL: server.URL + tc.path + "?token=s3cret"})
 			var permanent *Unusable
 			switch {
 			case tc.wantPermanent != "":
@@ -185,10 +186,6 @@ func TestRejectedCredentialsArePermanent(t *testing.T) {
 }
 
 func TestResolvedAddressesAreChecked(t *testing.T) {
-	server := httptest.NewServer(http.HandlerFunc(serveImage))
-	defer server.Close()
-	_, port, err := net.SplitHostPort(server.Listener.Addr().String())
-	require.NoError(t, err)
 	tests := map[string]struct {
 		policy        Policy
 		resolved      []netip.Addr
@@ -203,13 +200,14 @@ func TestResolvedAddressesAreChecked(t *testing.T) {
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
-			p := NewProber(Options{Policy: tc.policy, Resolve: func(context.Context, string) ([]netip.Addr, error) {
+			neverDial := func(*http.Request) (*url.URL, error) { return nil, errors.New("unreachable") }
+			p := NewProber(Options{Policy: tc.policy, Proxy: neverDial, Resolve: func(context.Context, string) ([]netip.Addr, error) {
 				if tc.resolved == nil {
 					return nil, errors.New("no such host")
 				}
 				return tc.resolved, nil
 			}})
-			_, err := probeWithTimeout(t, p, Source{URL: "http://img.invalid:" + port + "/a.iso"})
+			_, err := probeWithTimeout(t, p, Source{URL: "http://img.invalid/a.iso"})
 			var permanent *Unusable
 			require.Error(t, err)
 			require.Equal(t, tc.wantPermanent, errors.As(err, &permanent), err)
@@ -241,7 +239,7 @@ func TestPolicyAppliesToSourceButNotProxy(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, int64(len(image)), found.Size)
 	require.Equal(t, []string{"img.invalid", "img.invalid"}, requested)
-	_, err = probeWithTimeout(t, p, Source{URL: "http://169.254.169.254/"})
+	_, err = probeWithTimeout(t, p, Source{URL: proxy.URL})
 	require.Error(t, err)
 	require.Len(t, requested, 2)
 }

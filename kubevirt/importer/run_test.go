@@ -54,7 +54,9 @@ func startSource(t *testing.T) *httptest.Server {
 	mux.HandleFunc("/packed.iso", func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "\x1f\x8b"+content) })
 	mux.HandleFunc("/empty.iso", func(http.ResponseWriter, *http.Request) {})
 	mux.Handle("/moved.iso", http.RedirectHandler("/a.iso", http.StatusFound))
-	mux.Handle("/metadata.iso", http.RedirectHandler("http://169.254.169.254/latest?token=s3cret", http.StatusFound))
+	mux.HandleFunc("/denied.iso", func(w http.ResponseWriter, r *http.Request) {
+		http.Redirect(w, r, "https://"+strings.Replace(r.Host, "127.0.0.1", "localhost", 1)+"/a.iso?token=s3cret", http.StatusFound)
+	})
 	s := httptest.NewTLSServer(mux)
 	s.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, slog.LevelError)
 	t.Cleanup(s.Close)
@@ -83,7 +85,7 @@ func TestRunCopiesImageOrClassifiesFailure(t *testing.T) {
 		"packed":                  {Job{URL: "/packed.iso", Sources: loopback}, "gzip", ExitDefinite, 0},
 		"empty":                   {Job{URL: "/empty.iso", Sources: loopback}, "empty image", ExitDefinite, 0},
 		"forbidden":               {Job{URL: "/a.iso"}, "not allowed", ExitDefinite, 0},
-		"redirected away":         {Job{URL: "/metadata.iso", Sources: loopback}, "not allowed", ExitDefinite, 0},
+		"redirected away":         {Job{URL: "/denied.iso", Sources: imagesource.Policy{Loopback: true, Hosts: []string{"127.0.0.1"}}}, "not allowed", ExitDefinite, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -82,7 +82,8 @@ func TestDeniedDestinationsAreNotContacted(t *testing.T) {
 		"http://user:pw@a.example.test/": "Credentials are not allowed in the URL. Send them as separate properties.",
 		"http://127.1/":                  "The URL's host is an IP address in an unsupported notation.",
 	} {
-		s := notify.New(imagesource.Policy{}, nil)
+		// The proxy function stops a request that gets past the policy, before anything is dialed.
+		s := notify.New(imagesource.Policy{}, func(*http.Request) (*url.URL, error) { reached = true; return nil, errors.ErrUnsupported })
 		requireRejected(t, s.Check(target), reason)
 		require.Error(t, s.Send(t.Context(), delivery(target)), target)
 	}
@@ -105,6 +106,6 @@ func TestSendUsesProxy(t *testing.T) {
 	s := notify.New(imagesource.Policy{}, http.ProxyURL(proxyURL))
 	require.NoError(t, s.Send(t.Context(), delivery("http://events.example.test/in")))
 	require.Equal(t, "http://events.example.test/in", requested)
-	require.Error(t, s.Send(t.Context(), delivery("http://169.254.169.254/")), "the policy applies behind a proxy too")
-	require.NotContains(t, requested, "169")
+	require.Error(t, s.Send(t.Context(), delivery(proxy.URL+"/denied")), "the policy applies behind a proxy too")
+	require.NotContains(t, requested, "denied")
 }
