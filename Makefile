@@ -78,7 +78,7 @@ soak: soak-random fuzz ## run soak-random and fuzz
 soak-random: ## run the randomized concurrency tests at length, with SEED
 	$(TEST) -race -run ^TestRandom ./kubevirt/sim/internal/store -seed $(SEED)
 	$(TEST) -race -run ^TestRandom ./kubevirt/sim -seed $(SEED) -random 60s
-	$(TEST) -run ^TestRandom ./test/e2e -seed $(SEED) -steps 50 -tales 100
+	$(TEST) -run ^TestRandom ./test/e2e -seed $(SEED) -steps 50 -scenarios 100
 
 .PHONY: lab
 lab: ## start a lab for manual use and print its KUBECONFIG

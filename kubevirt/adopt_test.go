@@ -117,7 +117,7 @@ func TestRequestsAdoptImmediately(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newAdoptionFixture(t)
 			f.patchAndReconcile(t, continuousHdd)
-			f.patchAndReconcile(t, `{"metadata":{"labels":{"`+markers.EarlierPower+`":"On"}}}`)
+			f.patchAndReconcile(t, `{"metadata":{"labels":{"`+markers.LegacyPower+`":"On"}}}`)
 			m, err := f.b.Machine(modeltest.Principal("cp1"), "cp1.node-1")
 			require.NoError(t, err)
 			require.Equal(t, redfish.PowerPoweringOn, m.Describe().Power)
@@ -125,8 +125,8 @@ func TestRequestsAdoptImmediately(t *testing.T) {
 			require.NoError(t, request(m))
 			vm, err := f.virt.KubevirtV1().VirtualMachines("cp1").Get(t.Context(), "node-1", metav1.GetOptions{})
 			require.NoError(t, err)
-			require.NotContains(t, vm.Labels, markers.EarlierPower)
-			require.NotContains(t, vm.Annotations, markers.EarlierEnabled)
+			require.NotContains(t, vm.Labels, markers.LegacyPower)
+			require.NotContains(t, vm.Annotations, markers.LegacyEnabled)
 			if name == "off" {
 				require.NotContains(t, vm.Annotations, markers.PowerOn)
 				require.Equal(t, []string{"PATCH virtualmachines"}, f.takeWrites(), "the VM is not started")
@@ -161,7 +161,7 @@ func TestLegacyPVCCleanupDeletesOnlyItsOwnPods(t *testing.T) {
 	pods := f.kube.CoreV1().Pods("cp1")
 	for name, owner := range map[string]string{"importer": "node-1", "other-vm": "node-0", "no-owner": ""} {
 		_, err := pods.Create(t.Context(), &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{markers.EarlierOwner: owner}},
+			ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{markers.LegacyOwner: owner}},
 			Spec: corev1.PodSpec{
 				SchedulerName: "none", Containers: []corev1.Container{{Name: "c", Image: "registry.invalid/c:1"}},
 				Volumes: []corev1.Volume{{
@@ -182,7 +182,7 @@ func TestLegacyPVCCleanupDeletesOnlyItsOwnPods(t *testing.T) {
 // A PVC stays if it belongs to someone else or cannot be deleted.
 func TestEjectedLegacyPVCIsDeleted(t *testing.T) {
 	const legacyName = "node-1-bootiso-1700000000-123456"
-	owner := func(name string) map[string]string { return map[string]string{markers.EarlierOwner: name} }
+	owner := func(name string) map[string]string { return map[string]string{markers.LegacyOwner: name} }
 	tests := map[string]struct {
 		pvc          string
 		labels       map[string]string

@@ -19,7 +19,7 @@ const transitionBuffer = 8192
 const deadlineTick = 10 * time.Second
 
 // Follow implements [redfish.Backend]. The initial list of VMs causes no events.
-func (b *Backend) Follow(notify func(redfish.Occurrence)) (stop func()) {
+func (b *Backend) Follow(notify func(redfish.VMEvent)) (stop func()) {
 	transitions, done := make(chan store.Transition, transitionBuffer), make(chan struct{})
 	var wg sync.WaitGroup
 	wg.Go(func() {
@@ -51,47 +51,47 @@ func (b *Backend) Follow(notify func(redfish.Occurrence)) (stop func()) {
 }
 
 // deadlineEvents returns the events that the passing of time has caused.
-func (b *Backend) deadlineEvents(after, until time.Time) []redfish.Occurrence {
-	var list []redfish.Occurrence
+func (b *Backend) deadlineEvents(after, until time.Time) []redfish.VMEvent {
+	var list []redfish.VMEvent
 	for _, m := range b.store.WithDeadlineBetween(after, until) {
 		list = append(list, b.diffEvents(store.Transition{Before: m, After: m}, after, until)...)
 	}
 	return list
 }
 
-func (b *Backend) transitionEvents(t store.Transition) []redfish.Occurrence {
+func (b *Backend) transitionEvents(t store.Transition) []redfish.VMEvent {
 	now := b.Now()
 	return b.diffEvents(t, now, now)
 }
 
 // diffEvents compares what a client would read before and after a transition.
-func (b *Backend) diffEvents(t store.Transition, then, now time.Time) []redfish.Occurrence {
-	var list []redfish.Occurrence
-	add := func(event redfish.Occurrence) {
+func (b *Backend) diffEvents(t store.Transition, then, now time.Time) []redfish.VMEvent {
+	var list []redfish.VMEvent
+	add := func(event redfish.VMEvent) {
 		event.At, event.Seen = now, b.systemIDResolver(t.After)
 		list = append(list, event)
 	}
 	for _, task := range changedTasks(t, now) {
-		add(redfish.Occurrence{Task: &task})
+		add(redfish.VMEvent{Task: &task})
 	}
 	oldPower, oldStatus := render.PowerState(t.Before, then)
 	power, status := render.PowerState(t.After, now)
 	if power != oldPower {
-		add(redfish.Occurrence{Power: power})
+		add(redfish.VMEvent{Power: power})
 	}
 	if status.Health != oldStatus.Health {
-		add(redfish.Occurrence{Health: status.Health})
+		add(redfish.VMEvent{Health: status.Health})
 	}
 	if bootChanged(t) {
-		add(redfish.Occurrence{Boot: true})
+		add(redfish.VMEvent{Boot: true})
 	}
 	for _, device := range model.MediaDevices {
 		old, current := render.VirtualMedia(t.Before, device, false, then), render.VirtualMedia(t.After, device, false, now)
 		if old.Status.Health != current.Status.Health {
-			add(redfish.Occurrence{Media: device, Health: current.Status.Health})
+			add(redfish.VMEvent{Media: device, Health: current.Status.Health})
 		}
 		if old.Image != current.Image || old.Inserted != current.Inserted || old.Status.State != current.Status.State {
-			add(redfish.Occurrence{Media: device})
+			add(redfish.VMEvent{Media: device})
 		}
 	}
 	return list

@@ -15,7 +15,7 @@ import (
 )
 
 // stripEvents clears the fields that tests cannot compare.
-func stripEvents(list []redfish.Occurrence) []redfish.Occurrence {
+func stripEvents(list []redfish.VMEvent) []redfish.VMEvent {
 	for i := range list {
 		list[i].At, list[i].Seen = time.Time{}, nil
 	}
@@ -39,19 +39,19 @@ func TestTransitionsProduceEvents(t *testing.T) {
 	tests := map[string]struct {
 		before, after         string // keys of modeltest.States
 		editBefore, editAfter func(*model.Machine)
-		want                  []redfish.Occurrence
+		want                  []redfish.VMEvent
 	}{
 		"no change":        {"running", "running", unchanged, unchanged, nil},
-		"power on":         {"scheduling", "running", unchanged, unchanged, []redfish.Occurrence{{Power: redfish.PowerOn}}},
-		"paused":           {"running", "paused", unchanged, unchanged, []redfish.Occurrence{{Power: redfish.PowerPaused}}},
-		"powering off":     {"running", "stopping", unchanged, unchanged, []redfish.Occurrence{{Power: redfish.PowerPoweringOff}}},
-		"override set":     {"running", "running", unchanged, armed, []redfish.Occurrence{{Boot: true}}},
-		"override cleared": {"running", "running", armed, unchanged, []redfish.Occurrence{{Boot: true}}},
+		"power on":         {"scheduling", "running", unchanged, unchanged, []redfish.VMEvent{{Power: redfish.PowerOn}}},
+		"paused":           {"running", "paused", unchanged, unchanged, []redfish.VMEvent{{Power: redfish.PowerPaused}}},
+		"powering off":     {"running", "stopping", unchanged, unchanged, []redfish.VMEvent{{Power: redfish.PowerPoweringOff}}},
+		"override set":     {"running", "running", unchanged, armed, []redfish.VMEvent{{Boot: true}}},
+		"override cleared": {"running", "running", armed, unchanged, []redfish.VMEvent{{Boot: true}}},
 		"import started": {
 			"running", "running", unchanged, medium(model.MediaImporting),
-			[]redfish.Occurrence{{Task: &redfish.Task{}}, {Media: redfish.MediaCd}},
+			[]redfish.VMEvent{{Task: &redfish.Task{}}, {Media: redfish.MediaCd}},
 		},
-		"import failed": {"running", "running", medium(model.MediaImporting), medium(model.MediaFailed), []redfish.Occurrence{
+		"import failed": {"running", "running", medium(model.MediaImporting), medium(model.MediaFailed), []redfish.VMEvent{
 			{Task: &redfish.Task{}}, {Media: redfish.MediaCd, Health: redfish.HealthCritical}, {Media: redfish.MediaCd},
 		}},
 	}
@@ -79,15 +79,15 @@ func TestHealthChangeAtADeadlineProducesOneEvent(t *testing.T) {
 		m.VMI.Conditions = model.PackConditions(model.Condition{Kind: "PodScheduled", Status: "False", Since: time.Now()})
 		b.store.SetVM(m.Key, m.VM)
 		b.store.SetVMI(m.Key, m.VMI)
-		events := make(chan redfish.Occurrence, 10)
-		stop := b.Follow(func(o redfish.Occurrence) { events <- o })
+		events := make(chan redfish.VMEvent, 10)
+		stop := b.Follow(func(o redfish.VMEvent) { events <- o })
 		time.Sleep(10*time.Minute - deadlineTick)
 		synctest.Wait()
 		require.Empty(t, events)
 		time.Sleep(2*deadlineTick + time.Second)
 		synctest.Wait()
 		require.Len(t, events, 1)
-		require.Equal(t, []redfish.Occurrence{{Health: redfish.HealthCritical}}, stripEvents([]redfish.Occurrence{<-events}))
+		require.Equal(t, []redfish.VMEvent{{Health: redfish.HealthCritical}}, stripEvents([]redfish.VMEvent{<-events}))
 		time.Sleep(time.Hour)
 		stop()
 		require.Empty(t, events)
@@ -97,8 +97,8 @@ func TestHealthChangeAtADeadlineProducesOneEvent(t *testing.T) {
 // The initial state, a recreated VM and an unsynced namespace produce no events, and none follow stop.
 func TestOnlyTransitionsProduceEvents(t *testing.T) {
 	b := newOfflineBackend()
-	events := make(chan redfish.Occurrence, 10)
-	stop := b.Follow(func(o redfish.Occurrence) { events <- o })
+	events := make(chan redfish.VMEvent, 10)
+	stop := b.Follow(func(o redfish.VMEvent) { events <- o })
 	on, off := modeltest.Machine(model.Always, "running"), modeltest.Machine(model.Halted, "ended")
 	version := uint64(100)
 	deliverVM := func(m *model.Machine, uid string) {

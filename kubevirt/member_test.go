@@ -25,7 +25,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-var allCapabilities = vmpolicy.Abilities{RebootPolicy: true, EmptyTray: true}
+var allCapabilities = vmpolicy.Capabilities{RebootPolicy: true, EmptyTray: true}
 
 func newControlPlane(namespace string) *v1alpha1.VirtualizedControlPlane {
 	return &v1alpha1.VirtualizedControlPlane{

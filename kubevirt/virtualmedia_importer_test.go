@@ -264,11 +264,11 @@ func TestTwoReplicasRunOneImporter(t *testing.T) {
 func TestDeniedImporterNamesTheRequiredPermissions(t *testing.T) {
 	t.Parallel()
 	all := []string{"get", "list", "watch", "create", "update", "patch", "delete"}
-	vmRule := sim.Right{Groups: []string{"kubevirt.io", "subresources.kubevirt.io", "cdi.kubevirt.io"}, Resources: []string{"*"}, Verbs: all}
-	core := func(resource string, verbs ...string) sim.Right {
-		return sim.Right{Groups: []string{""}, Resources: []string{resource}, Verbs: verbs}
+	vmRule := sim.Permission{Groups: []string{"kubevirt.io", "subresources.kubevirt.io", "cdi.kubevirt.io"}, Resources: []string{"*"}, Verbs: all}
+	core := func(resource string, verbs ...string) sim.Permission {
+		return sim.Permission{Groups: []string{""}, Resources: []string{resource}, Verbs: verbs}
 	}
-	for name, rules := range map[string][]sim.Right{
+	for name, rules := range map[string][]sim.Permission{
 		"pods denied":          {vmRule, core("persistentvolumeclaims", all...)},
 		"creating PVCs denied": {vmRule, core("persistentvolumeclaims", "list", "watch"), core("pods", all...)},
 		"creating pods denied": {vmRule, core("persistentvolumeclaims", all...), core("pods", "list", "watch")},

@@ -44,7 +44,7 @@ type Backend interface {
 	Tasks(principal auth.Principal) ([]Task, error)
 	// Follow calls report serially for each VM event until stop returns. report may block briefly. There is at most one
 	// listener, and no cost without one.
-	Follow(report func(Occurrence)) (stop func())
+	Follow(report func(VMEvent)) (stop func())
 }
 
 // Machine is an immutable snapshot of a VM that the caller may see.

@@ -19,7 +19,7 @@ type fakeBackend struct {
 	err      error           // returned by every read
 
 	mu     sync.Mutex
-	report func(redfish.Occurrence) // nil without a listener
+	report func(redfish.VMEvent) // nil without a listener
 }
 
 // fakeMachine records writes without applying them.
@@ -129,7 +129,7 @@ func (f *fakeBackend) Chassis(principal auth.Principal) ([]redfish.Chassis, erro
 	return granted, f.err
 }
 
-func (f *fakeBackend) Follow(report func(redfish.Occurrence)) (stop func()) {
+func (f *fakeBackend) Follow(report func(redfish.VMEvent)) (stop func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.report = report
@@ -141,7 +141,7 @@ func (f *fakeBackend) Follow(report func(redfish.Occurrence)) (stop func()) {
 }
 
 // emit publishes a VM event. It returns false if there is no listener.
-func (f *fakeBackend) emit(id redfish.SystemID, o redfish.Occurrence) bool {
+func (f *fakeBackend) emit(id redfish.SystemID, o redfish.VMEvent) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.report == nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
-// Occurrence is a VM event. One of Power, Health, Boot, Media and Task is set; Health may accompany Media.
-type Occurrence struct {
+// VMEvent is a change of a VM. One of Power, Health, Boot, Media and Task is set; Health may accompany Media.
+type VMEvent struct {
 	At time.Time
 	// Seen returns the VM's current ID for a caller, or false if it is hidden or gone.
 	Seen func(principal auth.Principal) (SystemID, bool)
@@ -75,7 +75,7 @@ type eventRecord struct {
 // queuedEvent is a VM event or a test event.
 type queuedEvent struct {
 	id string
-	Occurrence
+	VMEvent
 	test *eventRecord
 }
 
@@ -106,7 +106,7 @@ func (e *queuedEvent) recordFor(principal auth.Principal) *eventRecord {
 	return &r
 }
 
-func (o *Occurrence) record(id SystemID) eventRecord {
+func (o *VMEvent) record(id SystemID) eventRecord {
 	uri, typ := systemURI(id), schemaComputerSystem
 	if o.Media != "" {
 		uri, typ = uri+"/VirtualMedia/"+string(o.Media), schemaVirtualMedia
@@ -181,3 +181,6 @@ func isSameMessage(wanted, id string) bool {
 	wantedRegistry, _, qualified := strings.Cut(wanted, ".")
 	return wantedKey == key && (!qualified || wantedRegistry == registry)
 }
+
+// Deprecated: Use [VMEvent].
+type Occurrence = VMEvent

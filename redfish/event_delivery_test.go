@@ -121,7 +121,7 @@ func TestEventsAreDelivered(t *testing.T) {
 	schemas := conformance.FromEnv(t)
 	s := newPushEnv(t)
 	uri := s.subscribe(t, `,"HttpHeaders":[{"authorization":"Bearer hunter3"}],"VerifyCertificate":true`)
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Power: redfish.PowerOn})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOn})
 	d, event := s.nextDelivery(t)
 	require.Equal(t, destination, d.URL)
 	require.Equal(t, map[string]string{"Authorization": "Bearer hunter3"}, d.Headers)
@@ -141,7 +141,7 @@ func TestEventsAreDelivered(t *testing.T) {
 
 func TestSubscriptionFilters(t *testing.T) {
 	task := redfish.Task{ID: "cp1.node-0.a1", System: "cp1.node-0", Name: "Reset On", State: redfish.TaskCompleted}
-	all := []redfish.Occurrence{{Power: redfish.PowerOn}, {Health: redfish.HealthWarning}, {Media: redfish.MediaCd}, {Boot: true}, {Task: &task}}
+	all := []redfish.VMEvent{{Power: redfish.PowerOn}, {Health: redfish.HealthWarning}, {Media: redfish.MediaCd}, {Boot: true}, {Task: &task}}
 	tests := map[string]struct {
 		filter string
 		want   []string
@@ -185,8 +185,8 @@ func TestFailedDeliveryIsRetriedInOrder(t *testing.T) {
 	s := newPushEnv(t)
 	s.setFailing(destination, true)
 	uri := s.subscribe(t, "")
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Power: redfish.PowerOn})
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Power: redfish.PowerOff})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOn})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOff})
 	poll.Until(t, func() bool { return s.attemptCount(destination) > deliveryAttempts }, testTimeout, time.Millisecond)
 	require.Contains(t, serve(s, get("admin", uri)).Body.String(), "The last delivery failed: the destination returned 500")
 	s.setFailing(destination, false)
@@ -203,7 +203,7 @@ func TestTerminateAfterRetriesDeletesSubscription(t *testing.T) {
 	s := newPushEnv(t)
 	s.setFailing(destination, true)
 	uri := s.subscribe(t, `,"DeliveryRetryPolicy":"TerminateAfterRetries"`)
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Power: redfish.PowerOn})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOn})
 	poll.Until(t, func() bool { return serve(s, get("admin", uri)).Code == http.StatusNotFound }, testTimeout, time.Millisecond)
 	require.Equal(t, deliveryAttempts, s.attemptCount(destination))
 	s.waitForWatch(t, false)
@@ -218,11 +218,11 @@ func TestFailingDestinationDoesNotBlockOthers(t *testing.T) {
 	resp := serve(s, post("admin", subscriptions, strings.Replace(subscriptionBody(""), destination, other, 1)))
 	require.Equal(t, http.StatusCreated, resp.Code)
 	for range 300 {
-		s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+		s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 		d, _ := s.nextDelivery(t)
 		require.Equal(t, other, d.URL)
 	}
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Power: redfish.PowerOff})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOff})
 	s.nextDelivery(t)
 	s.setFailing(destination, false)
 	count, last := 0, ""
@@ -265,10 +265,10 @@ func TestSubscriptionEndsWhenAccessIsRevoked(t *testing.T) {
 			resp := serve(s, r)
 			require.Equal(t, http.StatusCreated, resp.Code, resp.Body)
 			s.waitForWatch(t, true)
-			s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+			s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 			s.nextDelivery(t)
 			revoke(t, s.opts.Accounts)
-			s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+			s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 			poll.Until(t, func() bool {
 				return serve(s, get("admin", resp.Header().Get("Location"))).Code == http.StatusNotFound
 			}, testTimeout, time.Millisecond)
@@ -296,13 +296,13 @@ func TestOnlyTheLeaderDelivers(t *testing.T) {
 	resp := serve(s, post("admin", subscriptions, subscriptionBody("")))
 	require.Equal(t, http.StatusCreated, resp.Code)
 	lead <- false
-	require.False(t, s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true}), "a follower does not watch the backend")
+	require.False(t, s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true}), "a follower does not watch the backend")
 	require.Equal(t, http.StatusNoContent, serve(s, post("admin", "/redfish/v1/EventService/Actions/EventService.SubmitTestEvent", `{"MessageId":"A.1.0.B"}`)).Code)
 	_, event := s.nextDelivery(t)
 	require.Equal(t, "A.1.0.B", onlyRecord(t, event)["MessageId"])
 	lead <- true
 	s.waitForWatch(t, true)
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 	s.nextDelivery(t)
 }
 
@@ -356,7 +356,7 @@ func TestPatchSubscription(t *testing.T) {
 	require.Contains(t, resp.Body.String(), `"Context":"other"`)
 	require.Contains(t, resp.Body.String(), `"DeliveryRetryPolicy":"RetryForever"`)
 	require.Equal(t, http.StatusBadRequest, serve(s, request(http.MethodPatch, uri, "admin", `{"Destination":"https://elsewhere.example.test/"}`)).Code)
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 	_, event := s.nextDelivery(t)
 	require.Equal(t, "other", event["Context"])
 }

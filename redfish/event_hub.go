@@ -197,8 +197,8 @@ func (h *hub) updateRecipients() {
 }
 
 // publish must not lock mu, which is held while stop waits for it.
-func (h *hub) publish(o Occurrence) {
-	ev := &queuedEvent{id: newRequestID(), Occurrence: o}
+func (h *hub) publish(o VMEvent) {
+	ev := &queuedEvent{id: newRequestID(), VMEvent: o}
 	for _, s := range *h.recipients.Load() {
 		h.enqueue(s, ev)
 	}

@@ -118,11 +118,11 @@ func origin(record map[string]any) any {
 
 func TestStreamSendsEventsOfVisibleVMs(t *testing.T) {
 	s := newStreamEnv(t)
-	require.False(t, s.backend.emit("cp1.node-0", redfish.Occurrence{Power: redfish.PowerOn}), "no listener yet")
+	require.False(t, s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOn}), "no listener yet")
 	admin, operator := s.open(t, "admin"), s.open(t, "operator")
-	s.backend.emit("cp2.node-0", redfish.Occurrence{Power: redfish.PowerOff})
-	s.backend.emit("nobody.sees", redfish.Occurrence{Power: redfish.PowerOff})
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Health: redfish.HealthCritical})
+	s.backend.emit("cp2.node-0", redfish.VMEvent{Power: redfish.PowerOff})
+	s.backend.emit("nobody.sees", redfish.VMEvent{Power: redfish.PowerOff})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Health: redfish.HealthCritical})
 	id, event := admin.readEvent(t)
 	require.Equal(t, "#Event.v1_13_0.Event", event["@odata.type"])
 	record := onlyRecord(t, event)
@@ -140,7 +140,7 @@ func TestStreamSendsEventsOfVisibleVMs(t *testing.T) {
 	_ = admin.Body.Close()
 	_ = operator.Body.Close()
 	poll.Until(t, func() bool {
-		return !s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+		return !s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 	}, testTimeout, time.Millisecond, "the backend watch stops with the last stream")
 }
 
@@ -172,10 +172,10 @@ func TestStreamEndsWithItsSession(t *testing.T) {
 	s := newStreamEnv(t)
 	session := logIn(t, s, "operator")
 	l := s.open(t, session.token)
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 	l.readEvent(t)
 	require.Equal(t, http.StatusNoContent, serve(s, request(http.MethodDelete, session.uri, "admin", "")).Code)
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 	l.requireEOF(t)
 }
 
@@ -184,11 +184,11 @@ func TestStreamUsesCurrentGrants(t *testing.T) {
 	account := auth.Account{Name: "created", Password: passwordHash(), Role: auth.Operator, Grants: auth.NewGrants("cp1")}
 	require.NoError(t, s.opts.Accounts.Create(t.Context(), account))
 	l := s.open(t, logIn(t, s, "created").token)
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 	l.readEvent(t)
 	require.NoError(t, s.opts.Accounts.Change(t.Context(), "created", func(a *auth.Account) { a.Grants = auth.NewGrants("cp2") }))
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
-	s.backend.emit("cp2.node-0", redfish.Occurrence{Boot: true})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
+	s.backend.emit("cp2.node-0", redfish.VMEvent{Boot: true})
 	_, event := l.readEvent(t)
 	require.Equal(t, system+"cp2.node-0", origin(onlyRecord(t, event)))
 }
@@ -415,13 +415,13 @@ func TestSlowStreamIsClosedWithoutBlockingOthers(t *testing.T) {
 	<-w.started
 	other := s.open(t, "operator")
 	for range 200 {
-		s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+		s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 	}
 	for range 200 {
 		other.readEvent(t)
 	}
 	for range 200 {
-		s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+		s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 	}
 	for range 200 {
 		other.readEvent(t)

@@ -16,18 +16,18 @@ func TestEventsUseRegistryMessages(t *testing.T) {
 	task := redfish.Task{ID: "cp1.node-0.a1", System: "cp1.node-0", Name: "Reset On", State: redfish.TaskCompleted}
 	schemas := conformance.FromEnv(t)
 	tests := map[string]struct {
-		occurrence   redfish.Occurrence
+		occurrence   redfish.VMEvent
 		message, uri string
 	}{
-		"on":             {redfish.Occurrence{Power: redfish.PowerOn}, "ResourceEvent.1.4.ResourcePoweredOn", node0},
-		"powering on":    {redfish.Occurrence{Power: redfish.PowerPoweringOn}, "ResourceEvent.1.4.ResourcePoweringOn", node0},
-		"powering off":   {redfish.Occurrence{Power: redfish.PowerPoweringOff}, "ResourceEvent.1.4.ResourcePoweringOff", node0},
-		"paused":         {redfish.Occurrence{Power: redfish.PowerPaused}, "ResourceEvent.1.4.ResourcePaused", node0},
-		"well":           {redfish.Occurrence{Health: redfish.HealthOK}, "ResourceEvent.1.4.ResourceStatusChangedOK", node0},
-		"boot":           {redfish.Occurrence{Boot: true}, "ResourceEvent.1.4.ResourceChanged", node0},
-		"medium":         {redfish.Occurrence{Media: redfish.MediaCd}, "ResourceEvent.1.4.ResourceChanged", node0 + "/VirtualMedia/Cd"},
-		"import failed":  {redfish.Occurrence{Media: redfish.MediaCd, Health: redfish.HealthCritical}, "ResourceEvent.1.4.ResourceStatusChangedCritical", node0 + "/VirtualMedia/Cd"},
-		"task completed": {redfish.Occurrence{Task: &task}, "TaskEvent.1.0.TaskCompletedOK", "/redfish/v1/TaskService/Tasks/cp1.node-0.a1"},
+		"on":             {redfish.VMEvent{Power: redfish.PowerOn}, "ResourceEvent.1.4.ResourcePoweredOn", node0},
+		"powering on":    {redfish.VMEvent{Power: redfish.PowerPoweringOn}, "ResourceEvent.1.4.ResourcePoweringOn", node0},
+		"powering off":   {redfish.VMEvent{Power: redfish.PowerPoweringOff}, "ResourceEvent.1.4.ResourcePoweringOff", node0},
+		"paused":         {redfish.VMEvent{Power: redfish.PowerPaused}, "ResourceEvent.1.4.ResourcePaused", node0},
+		"well":           {redfish.VMEvent{Health: redfish.HealthOK}, "ResourceEvent.1.4.ResourceStatusChangedOK", node0},
+		"boot":           {redfish.VMEvent{Boot: true}, "ResourceEvent.1.4.ResourceChanged", node0},
+		"medium":         {redfish.VMEvent{Media: redfish.MediaCd}, "ResourceEvent.1.4.ResourceChanged", node0 + "/VirtualMedia/Cd"},
+		"import failed":  {redfish.VMEvent{Media: redfish.MediaCd, Health: redfish.HealthCritical}, "ResourceEvent.1.4.ResourceStatusChangedCritical", node0 + "/VirtualMedia/Cd"},
+		"task completed": {redfish.VMEvent{Task: &task}, "TaskEvent.1.0.TaskCompletedOK", "/redfish/v1/TaskService/Tasks/cp1.node-0.a1"},
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -53,7 +53,7 @@ func TestEventIDsAreRandom(t *testing.T) {
 	operator := s.open(t, "operator")
 	ids := map[string]bool{}
 	for range 20 {
-		s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+		s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 		id, event := operator.readEvent(t)
 		require.Regexp(t, `^id: [0-9a-f]{16}\n$`, id)
 		require.Equal(t, strings.TrimSpace(id[len("id: "):]), onlyRecord(t, event)["EventId"])
@@ -75,7 +75,7 @@ func TestSubmitTestEvent(t *testing.T) {
 	record := onlyRecord(t, event)
 	require.Equal(t, "a\nid: 7", record["EventId"])
 	require.Equal(t, "Warning", record["Severity"])
-	s.backend.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+	s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 	_, event = operator.readEvent(t)
 	require.Equal(t, "ResourceEvent.1.4.ResourceChanged", onlyRecord(t, event)["MessageId"], "the test event was not for a user of one chassis")
 	for name, body := range map[string]string{

@@ -261,7 +261,7 @@ func TestRandomRequests(t *testing.T) {
 		for _, m := range f.machines {
 			m.resets, m.changes, m.media = nil, nil, nil // do not count the fake's memory
 		}
-		f.emit("cp1.node-0", redfish.Occurrence{Boot: true})
+		f.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 		if i == requests/2 {
 			half = heapAlloc()
 		}

@@ -64,7 +64,7 @@ func Audit(inventory *Inventory, options Options) Report {
 }
 
 func (a *audit) checkPlane(p *controlPlane) []Finding {
-	if len(p.members) > MostMembers {
+	if len(p.members) > MaxMembers {
 		return []Finding{p.tooManyMembers().finding(KindControlPlane, p.namespace, p.name)}
 	}
 	findings := a.checkPDBs(p)

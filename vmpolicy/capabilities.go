@@ -8,8 +8,8 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// Abilities are the optional capabilities of a hosting cluster.
-type Abilities struct {
+// Capabilities are the optional features of a hosting cluster.
+type Capabilities struct {
 	// RebootPolicy ends a VMI when its guest reboots, which one-time boot overrides need.
 	RebootPolicy bool
 	// EmptyTray allows empty CD-ROM drives and media hotplug.
@@ -18,9 +18,9 @@ type Abilities struct {
 	PersistentEFI bool
 }
 
-// AbilitiesOf detects a cluster's capabilities. Both feature gates default to on since KubeVirt 1.9
+// CapabilitiesOf detects a cluster's capabilities. Both feature gates default to on since KubeVirt 1.9
 // (pkg/virt-config/featuregate). An unparsable version counts as older.
-func AbilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Abilities {
+func CapabilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Capabilities {
 	var listed, disabled []string
 	if d := k.Spec.Configuration.DeveloperConfiguration; d != nil {
 		listed, disabled = d.FeatureGates, d.DisabledFeatureGates
@@ -30,7 +30,7 @@ func AbilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Abili
 	enabled := func(gate string) bool {
 		return slices.Contains(listed, gate) || beta && !slices.Contains(disabled, gate)
 	}
-	return Abilities{
+	return Capabilities{
 		RebootPolicy:  enabled("RebootPolicy"),
 		EmptyTray:     enabled("DeclarativeHotplugVolumes") && !slices.Contains(listed, "HotplugVolumes"),
 		PersistentEFI: StorageClass(classes, k.Spec.Configuration.VMStateStorageClass) != nil,
@@ -47,4 +47,12 @@ func StorageClass(classes []storagev1.StorageClass, name string) *storagev1.Stor
 		}
 	}
 	return nil
+}
+
+// Deprecated: Use [Capabilities].
+type Abilities = Capabilities
+
+// Deprecated: Use [CapabilitiesOf].
+func AbilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Capabilities {
+	return CapabilitiesOf(k, classes)
 }

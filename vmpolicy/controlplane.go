@@ -109,12 +109,12 @@ func (p *controlPlane) others(m *member) []*member {
 	return slices.DeleteFunc(slices.Clone(p.members), func(o *member) bool { return o == m })
 }
 
-// MostMembers is the maximum control plane size.
-const MostMembers = 5
+// MaxMembers is the maximum control plane size.
+const MaxMembers = 5
 
 // tooManyMembers replaces all other findings, which would only follow from the wrong grouping.
 func (p *controlPlane) tooManyMembers() problem {
-	return problem{RuleMembers, fmt.Sprintf("%d VMs are grouped as one control plane, but the maximum is %d; the other rules were skipped.", len(p.members), MostMembers),
+	return problem{RuleMembers, fmt.Sprintf("%d VMs are grouped as one control plane, but the maximum is %d; the other rules were skipped.", len(p.members), MaxMembers),
 		"select the members with --selector, or label the VMs of each control plane and their templates " + ClusterLabel + "=NAME"}
 }
 
@@ -127,3 +127,6 @@ func (p *controlPlane) checkOddCount() []problem {
 	return []problem{{RuleMembers, fmt.Sprintf("It has %d members (%s), which tolerate no more failures than %d.", n, joinNames(names(p.members)), n-1),
 		"use 1, 3 or 5 members; if some VMs are not members, exclude them with --selector"}}
 }
+
+// Deprecated: Use [MaxMembers].
+const MostMembers = MaxMembers

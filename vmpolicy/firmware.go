@@ -103,14 +103,14 @@ func (a *audit) expectedFirmware(m *member, actual Firmware) (want Firmware, rea
 		}
 		return want, "the installer uses bootMode " + string(want)
 	}
-	requested := m.vm.Annotations[markers.EarlierMode]
+	requested := m.vm.Annotations[markers.LegacyMode]
 	switch {
 	case requested == "UEFI" && actual == FirmwareBIOS:
 		want = FirmwareUEFI
 	case requested == "Legacy" && actual != FirmwareBIOS:
 		want = FirmwareBIOS
 	}
-	return want, fmt.Sprintf("a Redfish client requested boot mode %s (annotation %s)", requested, markers.EarlierMode)
+	return want, fmt.Sprintf("a Redfish client requested boot mode %s (annotation %s)", requested, markers.LegacyMode)
 }
 
 // defaultFirmware returns KubeVirt's default, or "" if that is neither BIOS nor UEFI.

@@ -39,7 +39,7 @@ func Owner(plane *v1alpha1.VirtualizedControlPlane) metav1.OwnerReference {
 // Machine builds a member's VM from a defaulted control plane, sharing no memory with it. The UUID, serial number and
 // MAC addresses derive from names, so installers and DHCP recognize a recreated member. It fails only on an invalid
 // spec.template.
-func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Abilities) (*kubevirtv1.VirtualMachine, error) {
+func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabilities) (*kubevirtv1.VirtualMachine, error) {
 	b := builder{plane: plane, spec: plane.Spec.DeepCopy(), index: index, name: MemberName(plane.Name, index), caps: caps}
 	template, err := applyOverlay(b.template(), plane.Spec.Template)
 	if err != nil {
@@ -67,7 +67,7 @@ type builder struct {
 	spec  *v1alpha1.VirtualizedControlPlaneSpec
 	index int
 	name  string
-	caps  Abilities
+	caps  Capabilities
 }
 
 func (b builder) template() *kubevirtv1.VirtualMachineInstanceTemplateSpec {

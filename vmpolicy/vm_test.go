@@ -20,7 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-var allCapabilities = vmpolicy.Abilities{RebootPolicy: true, EmptyTray: true, PersistentEFI: true}
+var allCapabilities = vmpolicy.Capabilities{RebootPolicy: true, EmptyTray: true, PersistentEFI: true}
 
 // newPlane returns a defaulted control plane with the YAML spec applied.
 func newPlane(t *testing.T, spec string) *v1alpha1.VirtualizedControlPlane {
@@ -90,7 +90,7 @@ func TestRevisionAndIdentityAreStable(t *testing.T) {
 	vm := buildVM(t, "{}")
 	domain := vm.Spec.Template.Spec.Domain
 	require.Equal(t, "r0a7eb0619f05 55698b72-c298-5dea-bb7e-b5009c171569 02:51:e3:41:ed:12", vmpolicy.Revision(vm)+" "+string(domain.Firmware.UUID)+" "+domain.Devices.Interfaces[0].MacAddress)
-	other, err := vmpolicy.Machine(newPlane(t, "{replicas: 5, start: true, bmc: {labels: {a: b}}, health: {stabilization: 1h}}"), 0, vmpolicy.Abilities{})
+	other, err := vmpolicy.Machine(newPlane(t, "{replicas: 5, start: true, bmc: {labels: {a: b}}, health: {stabilization: 1h}}"), 0, vmpolicy.Capabilities{})
 	require.NoError(t, err)
 	require.Equal(t, vmpolicy.Revision(vm), vmpolicy.Revision(other), "these fields must not cause a restart")
 }
@@ -194,18 +194,18 @@ func FuzzOverlayAndAppliedAnnotation(f *testing.F) {
 	})
 }
 
-func TestAbilitiesFollowVersionGatesAndStorage(t *testing.T) {
+func TestCapabilitiesFollowVersionGatesAndStorage(t *testing.T) {
 	classes := read[[]storagev1.StorageClass](t, []byte(`[{metadata: {name: a, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}}]`))
 	for _, c := range []struct {
 		version, configuration string
-		want                   vmpolicy.Abilities
+		want                   vmpolicy.Capabilities
 	}{
 		{"v1.9.0", "", allCapabilities},
-		{"v1.8.2", "vmStateStorageClass: gone", vmpolicy.Abilities{}},
+		{"v1.8.2", "vmStateStorageClass: gone", vmpolicy.Capabilities{}},
 		{"v1.8.2", "developerConfiguration: {featureGates: [RebootPolicy, DeclarativeHotplugVolumes]}", allCapabilities},
-		{"v1.9.0", "developerConfiguration: {featureGates: [HotplugVolumes], disabledFeatureGates: [RebootPolicy]}", vmpolicy.Abilities{PersistentEFI: true}},
+		{"v1.9.0", "developerConfiguration: {featureGates: [HotplugVolumes], disabledFeatureGates: [RebootPolicy]}", vmpolicy.Capabilities{PersistentEFI: true}},
 	} {
 		k := read[kubevirtv1.KubeVirt](t, []byte("{status: {observedKubeVirtVersion: "+c.version+"}, spec: {configuration: {"+c.configuration+"}}}"))
-		require.Equal(t, c.want, vmpolicy.AbilitiesOf(&k, classes), c)
+		require.Equal(t, c.want, vmpolicy.CapabilitiesOf(&k, classes), c)
 	}
 }

@@ -115,6 +115,6 @@ func (r *Reconciler) recordTransition(before, after *v1alpha1.HostMaintenance) {
 }
 
 func (r *Reconciler) recordEvent(m *v1alpha1.HostMaintenance, eventType, reason, message string) {
-	hosting.Tell(r.Recorder, m, corev1.Event{Type: eventType, Reason: reason, Message: message})
+	hosting.RecordEvent(r.Recorder, m, corev1.Event{Type: eventType, Reason: reason, Message: message})
 	r.Logger.Info("maintenance", "maintenance", m.Name, "reason", reason, "message", message)
 }

@@ -139,7 +139,7 @@ func (r *reconciler) setCondition(ctx context.Context, checked *v1alpha1.Virtual
 		if c.Reason == string(Passed) {
 			e.Type = corev1.EventTypeNormal
 		}
-		hosting.Tell(r.recorder, after, e)
+		hosting.RecordEvent(r.recorder, after, e)
 	}
 	return nil
 }

@@ -81,8 +81,8 @@ func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve
 	return f.readAttachments(ctx, reader)
 }
 
-func (f *Facts) capabilities() vmpolicy.Abilities {
-	return vmpolicy.AbilitiesOf(&f.cluster.kubeVirt, f.cluster.classes)
+func (f *Facts) capabilities() vmpolicy.Capabilities {
+	return vmpolicy.CapabilitiesOf(&f.cluster.kubeVirt, f.cluster.classes)
 }
 
 // member returns a representative spec: members differ only in names and addresses.

@@ -42,7 +42,7 @@ type Member struct {
 	Installed       bool
 	InstallingSince time.Time
 
-	// Phase is empty for a normally running guest until Judge sets it.
+	// Phase is empty for a normally running guest until UpdatePhase sets it.
 	Phase v1alpha1.MemberPhase
 	// Since is when the phase began and Until when it expires. Each is zero if unknown.
 	Since, Until time.Time
@@ -51,8 +51,8 @@ type Member struct {
 // Timing holds the durations of [v1alpha1.Health].
 type Timing struct{ Stabilization, Start, Install time.Duration }
 
-// Judge sets the phase of a running member and updates Installed and InstallingSince.
-func (m *Member) Judge(t Timing, now time.Time) {
+// UpdatePhase sets the phase of a running member and updates Installed and InstallingSince.
+func (m *Member) UpdatePhase(t Timing, now time.Time) {
 	if m.Phase == v1alpha1.MemberOff || m.Phase == v1alpha1.MemberMissing {
 		m.InstallingSince = time.Time{} // the next attempt gets the full timeout
 	}
@@ -129,3 +129,9 @@ func sooner(a, b time.Time) time.Time {
 	}
 	return b
 }
+
+// Deprecated: Use [Member.UpdatePhase].
+func (m *Member) Judge(t Timing, now time.Time) { m.UpdatePhase(t, now) }
+
+// Deprecated: Use [Member.SchedulerMessage].
+func (m *Member) SchedulerSays() string { return m.SchedulerMessage() }

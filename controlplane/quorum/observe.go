@@ -43,7 +43,7 @@ func Observe(o *Objects, now time.Time) *Group {
 	for _, m := range g.Members {
 		o.observeMember(m, g.Target != nil)
 		o.restoreStatus(m)
-		m.Judge(timing, now)
+		m.UpdatePhase(timing, now)
 		if o.hasLeftEtcd(m) {
 			m.Phase, m.Problem = v1alpha1.MemberLeaving, ""
 		}
@@ -118,7 +118,7 @@ func (o *Objects) restoreStatus(m *Member) {
 
 // Controls reports whether Plane owns the member's VM. It checks the name too, since owner references can be forged.
 func (o *Objects) Controls(m *Member) bool {
-	return o.Plane != nil && m.VM != nil && metav1.IsControlledBy(m.VM, o.Plane) && isMemberName(o.Name, vmpolicy.MostMembers, m.Name)
+	return o.Plane != nil && m.VM != nil && metav1.IsControlledBy(m.VM, o.Plane) && isMemberName(o.Name, vmpolicy.MaxMembers, m.Name)
 }
 
 // Surplus reports whether an owned member is beyond spec.replicas.

@@ -109,8 +109,8 @@ func setPending(m *Member) {
 	}
 }
 
-// SchedulerSays returns the scheduler's message for an unschedulable member.
-func (m *Member) SchedulerSays() string {
+// SchedulerMessage returns the scheduler's message for an unschedulable member.
+func (m *Member) SchedulerMessage() string {
 	return condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)).Message
 }
 

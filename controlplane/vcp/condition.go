@@ -70,7 +70,7 @@ func (s *scope) placed() metav1.Condition {
 		if s.Hosts.Awaited(s.group, m) {
 			return condFalse(v1alpha1.Placed, "AwaitingHost", m.Name+" is waiting for a cordoned node, which is expected without a spare node")
 		}
-		return condFalse(v1alpha1.Placed, "NoFreeHost", "no node is available for "+m.Name+": "+m.SchedulerSays())
+		return condFalse(v1alpha1.Placed, "NoFreeHost", "no node is available for "+m.Name+": "+m.SchedulerMessage())
 	}
 	if m := s.group.First(func(m *quorum.Member) bool { return len(s.group.On(m.Host)) > 1 }); m != nil {
 		return condFalse(v1alpha1.Placed, "SharedHost", "more than one member is on "+m.Host)

@@ -127,6 +127,6 @@ func eventType(warning bool) string {
 }
 
 func (s *scope) recordEvent(plane *v1alpha1.VirtualizedControlPlane, kind, reason, message string) {
-	hosting.Tell(s.Recorder, plane, corev1.Event{Type: kind, Reason: reason, Message: message})
+	hosting.RecordEvent(s.Recorder, plane, corev1.Event{Type: kind, Reason: reason, Message: message})
 	s.Logger.Info("control plane", "namespace", plane.Namespace, "controlPlane", plane.Name, "reason", reason, "message", message)
 }

@@ -30,7 +30,7 @@ func desiredVMs(plane *v1alpha1.VirtualizedControlPlane) (map[string]*kubevirtv1
 	all := map[string]*kubevirtv1.VirtualMachine{}
 	taken := map[string]bool{}
 	for i := range int(plane.Spec.Replicas) {
-		vm, err := vmpolicy.Machine(plane, i, vmpolicy.Abilities{})
+		vm, err := vmpolicy.Machine(plane, i, vmpolicy.Capabilities{})
 		if err != nil {
 			return nil, provisionError{"InvalidTemplate", err.Error()}
 		}
@@ -121,9 +121,9 @@ func (s *scope) prepareVM(ctx context.Context, name string) (*kubevirtv1.Virtual
 	if err := s.ensureVolumes(ctx, name); err != nil {
 		return nil, err
 	}
-	var capabilities vmpolicy.Abilities
+	var capabilities vmpolicy.Capabilities
 	if len(kubeVirts.Items) > 0 {
-		capabilities = vmpolicy.AbilitiesOf(&kubeVirts.Items[0], classes.Items)
+		capabilities = vmpolicy.CapabilitiesOf(&kubeVirts.Items[0], classes.Items)
 	}
 	return vmpolicy.Machine(s.Plane, indexOf(name), capabilities)
 }

@@ -266,7 +266,7 @@ func TestRestoreFromStatusAnnotations(t *testing.T) {
 			require.True(t, ok)
 			require.Equal(t, before.Results(at(5)), restored.Results(at(5)))
 			require.Equal(t, before.State(at(20)), restored.State(at(20)))
-			require.Empty(t, restored.Happened())
+			require.Empty(t, restored.PendingEvents())
 		})
 	}
 	_, ok := guest.Restore(installed, slow, map[string]string{guest.KeyBoots: "1"})
@@ -277,12 +277,12 @@ func TestRepeatedErrorIsLoggedOnce(t *testing.T) {
 	g := guest.Start(installed, guest.Behaviour{}, at(0))
 	drainEvents(g)
 	invalid := errors.New("what?")
-	g.Complain(at(1), invalid)
-	g.Complain(at(2), invalid)
+	g.RecordError(at(1), invalid)
+	g.RecordError(at(2), invalid)
 	require.Equal(t, []string{`not understood: "what?"`}, drainEvents(g))
-	g.Complain(at(3), nil)
+	g.RecordError(at(3), nil)
 	require.Empty(t, drainEvents(g))
-	g.Complain(at(4), invalid)
+	g.RecordError(at(4), invalid)
 	require.Len(t, drainEvents(g), 1)
 }
 

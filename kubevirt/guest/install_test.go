@@ -30,10 +30,10 @@ func machineWithCD(content string, diskFirst bool) guest.Machine {
 // drainEvents returns and acknowledges the pending events.
 func drainEvents(g *guest.Guest) []string {
 	var lines []string
-	for _, e := range g.Happened() {
+	for _, e := range g.PendingEvents() {
 		lines = append(lines, e.Text)
 	}
-	g.Noted(len(lines))
+	g.AckEvents(len(lines))
 	return lines
 }
 
@@ -80,9 +80,9 @@ func TestInstallationIsReportedOnce(t *testing.T) {
 	require.Empty(t, g.Results(at(0))[guest.KeyInstalled])
 	require.False(t, g.Agent(at(9)), "an installer has no agent")
 	require.Equal(t, "root", g.Results(at(9))[guest.KeyInstalled])
-	require.Equal(t, guest.Event{At: at(9), Text: "installed=root from=cd", Disk: "root", From: "cd"}, g.Happened()[1])
-	require.Len(t, g.Happened(), 2)
-	g.Noted(2)
+	require.Equal(t, guest.Event{At: at(9), Text: "installed=root from=cd", Disk: "root", From: "cd"}, g.PendingEvents()[1])
+	require.Len(t, g.PendingEvents(), 2)
+	g.AckEvents(2)
 	g.Attach(machineWithCD("installer after=1s then=stay", true)) // the PVC does not record the installation yet
 	g.Reset(at(10), "reset")
 	require.Equal(t, []string{`boot=2 from=root program="os" why=reset`}, drainEvents(g))

@@ -15,18 +15,18 @@ type Event struct {
 	Disk, From string
 }
 
-// Happened returns the events not yet acknowledged with Noted, oldest first.
-func (g *Guest) Happened() []Event { return g.events }
+// PendingEvents returns the events not yet acknowledged with AckEvents, oldest first.
+func (g *Guest) PendingEvents() []Event { return g.events }
 
-// Noted acknowledges the oldest n events.
-func (g *Guest) Noted(n int) { g.events = g.events[n:] }
+// AckEvents acknowledges the oldest n events.
+func (g *Guest) AckEvents(n int) { g.events = g.events[n:] }
 
 func (g *Guest) recordEvent(at time.Time, text string) {
 	g.events = append(g.events, Event{At: at, Text: text})
 }
 
-// Complain records an event for invalid guest annotations, unless err is nil or repeats the previous error.
-func (g *Guest) Complain(at time.Time, err error) {
+// RecordError records an event for invalid guest annotations, unless err is nil or repeats the previous error.
+func (g *Guest) RecordError(at time.Time, err error) {
 	text := ""
 	if err != nil {
 		text = fmt.Sprintf("not understood: %q", err)
@@ -114,3 +114,12 @@ func AppendLog(log string, at time.Time, uid, text string) string {
 	log += fmt.Sprintf("%s vmi=%s %s\n", at.UTC().Format("2006-01-02T15:04:05.000Z"), uid, text)
 	return log[max(0, len(log)-maxLogSize):]
 }
+
+// Deprecated: Use [Guest.PendingEvents].
+func (g *Guest) Happened() []Event { return g.PendingEvents() }
+
+// Deprecated: Use [Guest.AckEvents].
+func (g *Guest) Noted(n int) { g.AckEvents(n) }
+
+// Deprecated: Use [Guest.RecordError].
+func (g *Guest) Complain(at time.Time, err error) { g.RecordError(at, err) }

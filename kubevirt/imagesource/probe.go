@@ -82,9 +82,9 @@ func (f Found) Fingerprint() string {
 // maxRedirects matches the default of net/http, which the importer uses.
 const maxRedirects = 10
 
-// Look probes the source until ctx ends. An [Unusable] is permanent. Any other error means only that the probe failed
+// Probe inspects the source until ctx ends. An [Unusable] is permanent. Any other error means only that the probe failed
 // from this process.
-func (p *Prober) Look(ctx context.Context, s Source) (Found, error) {
+func (p *Prober) Probe(ctx context.Context, s Source) (Found, error) {
 	u, err := p.Policy.parse(s.URL)
 	if err != nil {
 		return Found{}, err
@@ -311,3 +311,6 @@ func isCompressed(urlPath string) bool {
 type roundTripper func(*http.Request) (*http.Response, error)
 
 func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+// Deprecated: Use [Prober.Probe].
+func (p *Prober) Look(ctx context.Context, s Source) (Found, error) { return p.Probe(ctx, s) }

@@ -27,7 +27,7 @@ func probeWithTimeout(t *testing.T, p *Prober, s Source) (Found, error) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	return p.Look(ctx, s)
+	return p.Probe(ctx, s)
 }
 
 func TestProbeClassifiesResponses(t *testing.T) {
@@ -250,7 +250,7 @@ func TestProbeHonorsDeadline(t *testing.T) {
 	defer func() { _ = listener.Close() }()
 	ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
 	defer cancel()
-	_, err = NewProber(Options{Policy: Policy{Loopback: true}}).Look(ctx, Source{URL: "http://" + listener.Addr().String() + "/a.iso?token=s3cret"})
+	_, err = NewProber(Options{Policy: Policy{Loopback: true}}).Probe(ctx, Source{URL: "http://" + listener.Addr().String() + "/a.iso?token=s3cret"})
 	var permanent *Unusable
 	require.Error(t, err)
 	require.NotErrorAs(t, err, &permanent)
@@ -262,7 +262,7 @@ func TestProbeHonorsDeadline(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
 		defer cancel()
 		start := time.Now()
-		_, err := NewProber(Options{Policy: Policy{Loopback: true}, Proxy: stall}).Look(ctx, Source{URL: "http://" + listener.Addr().String()})
+		_, err := NewProber(Options{Policy: Policy{Loopback: true}, Proxy: stall}).Probe(ctx, Source{URL: "http://" + listener.Addr().String()})
 		require.Error(t, err)
 		require.Equal(t, 200*time.Millisecond, time.Since(start))
 	})

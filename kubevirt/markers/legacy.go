@@ -2,32 +2,40 @@ package markers
 
 // Labels that the legacy implementation set on VMs.
 const (
-	// EarlierOnce is "enabled" while a one-time boot override is pending.
-	EarlierOnce = "redfish.boot.once"
-	// EarlierImport names the object that is importing the CD image.
-	EarlierImport = "importing.redfish/cdrom0"
-	// EarlierPower is the reset type that waits for the import.
-	EarlierPower = "power-after-import.redfish"
+	// LegacyOnce is "enabled" while a one-time boot override is pending.
+	LegacyOnce = "redfish.boot.once"
+	// LegacyImport names the object that is importing the CD image.
+	LegacyImport = "importing.redfish/cdrom0"
+	// LegacyPower is the reset type that waits for the import.
+	LegacyPower = "power-after-import.redfish"
 )
 
 // Annotations that the legacy implementation set on VMs.
 const (
-	// EarlierEnabled, EarlierTarget and EarlierMode hold the last requested boot override.
-	EarlierEnabled = "redfish.boot.source.override.enabled"
-	EarlierTarget  = "redfish.boot.source.override.target"
-	EarlierMode    = "redfish.boot.source.override.mode"
-	// EarlierOrders holds the boot orders before a one-time override, as [{"diskName":"a","bootOrder":1}].
-	EarlierOrders = "redfish.boot.once.original-config"
-	// EarlierInstance is the UID of the VMI, if any, when the override was set.
-	EarlierInstance = "redfish.boot.once.vmi-uid"
-	// EarlierPolicy is the reboot policy, if any, before the override.
-	EarlierPolicy = "redfish.boot.once.original-reboot-policy"
-	// EarlierImage is the URL of the image in the CD.
-	EarlierImage = "virtual-media.redfish/cdrom0"
+	// LegacyEnabled, LegacyTarget and LegacyMode hold the last requested boot override.
+	LegacyEnabled = "redfish.boot.source.override.enabled"
+	LegacyTarget  = "redfish.boot.source.override.target"
+	LegacyMode    = "redfish.boot.source.override.mode"
+	// LegacyOrders holds the boot orders before a one-time override, as [{"diskName":"a","bootOrder":1}].
+	LegacyOrders = "redfish.boot.once.original-config"
+	// LegacyVMI is the UID of the VMI, if any, when the override was set.
+	LegacyVMI = "redfish.boot.once.vmi-uid"
+	// LegacyPolicy is the reboot policy, if any, before the override.
+	LegacyPolicy = "redfish.boot.once.original-reboot-policy"
+	// LegacyImage is the URL of the image in the CD.
+	LegacyImage = "virtual-media.redfish/cdrom0"
 )
 
-// EarlierOwner is the label on legacy pods and PVCs that names their VM.
-const EarlierOwner = "vm.redfish"
+// LegacyOwner is the label on legacy pods and PVCs that names their VM.
+const LegacyOwner = "vm.redfish"
 
-// EarlierDisk names the disk and volume that the legacy implementation added to a VM.
-const EarlierDisk = "cdrom0"
+// LegacyDisk names the disk and volume that the legacy implementation added to a VM.
+const LegacyDisk = "cdrom0"
+
+// Deprecated: Use the Legacy names.
+const (
+	EarlierOnce, EarlierImport, EarlierPower      = LegacyOnce, LegacyImport, LegacyPower
+	EarlierEnabled, EarlierTarget, EarlierMode    = LegacyEnabled, LegacyTarget, LegacyMode
+	EarlierOrders, EarlierInstance, EarlierPolicy = LegacyOrders, LegacyVMI, LegacyPolicy
+	EarlierImage, EarlierOwner, EarlierDisk       = LegacyImage, LegacyOwner, LegacyDisk
+)

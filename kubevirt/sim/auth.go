@@ -26,11 +26,11 @@ type User struct {
 	// Audiences are the token's audiences. The default is the API server's.
 	Audiences []string
 	// Rights are the user's RBAC permissions. Nil allows everything.
-	Rights []Right
+	Rights []Permission
 }
 
-// Right is an RBAC rule. "*" matches everything.
-type Right struct {
+// Permission is an RBAC rule. "*" matches everything.
+type Permission struct {
 	Groups    []string
 	Resources []string // with the subresource after a slash
 	Verbs     []string
@@ -78,13 +78,13 @@ type attributes struct {
 func (u *users) isAllowed(a attributes) bool {
 	for _, user := range u.all() {
 		if user.Name == a.user {
-			return user.Rights == nil || slices.ContainsFunc(user.Rights, func(r Right) bool { return r.allows(a) })
+			return user.Rights == nil || slices.ContainsFunc(user.Rights, func(r Permission) bool { return r.allows(a) })
 		}
 	}
 	return false
 }
 
-func (r Right) allows(a attributes) bool {
+func (r Permission) allows(a attributes) bool {
 	has := func(list []string, v string) bool { return slices.Contains(list, "*") || slices.Contains(list, v) }
 	return has(r.Groups, a.group) && has(r.Resources, a.resource) && has(r.Verbs, a.verb) &&
 		(len(r.Namespaces) == 0 || has(r.Namespaces, a.namespace)) && (len(r.Names) == 0 || has(r.Names, a.name))
@@ -118,3 +118,6 @@ func forbidden(q *request) error {
 		Message: fmt.Sprintf("%s is forbidden: User %q cannot %s resource %q in API group %q %s", subject, q.user, q.verb, q.target(), q.group, scope),
 	}}
 }
+
+// Deprecated: Use [Permission].
+type Right = Permission

@@ -97,7 +97,7 @@ func TestReleasedCustomResourcesDecodeAndNeedNoRollout(t *testing.T) {
 	roundTrip[v1alpha1.HostMaintenance](t, findObject(t, objects, "HostMaintenance", "firmware-update"))
 	plane := roundTrip[v1alpha1.VirtualizedControlPlane](t, findObject(t, objects, "VirtualizedControlPlane", "prod"))
 	for i := range int(plane.Spec.Replicas) {
-		desired, err := vmpolicy.Machine(plane, i, vmpolicy.Abilities{})
+		desired, err := vmpolicy.Machine(plane, i, vmpolicy.Abilities{}) //nolint:staticcheck // the released name
 		require.NoError(t, err)
 		stored := roundTrip[kubevirtv1.VirtualMachine](t, findObject(t, objects, "VirtualMachine", desired.Name))
 		require.NotEmpty(t, vmpolicy.Revision(stored))

@@ -49,7 +49,7 @@ func checkURIsMatch(form string) func(*testing.T, *testEnv) {
 	}
 }
 
-func checkEveryResponse(check func(*testing.T, e2e.Answer)) func(*testing.T, *testEnv) {
+func checkEveryResponse(check func(*testing.T, e2e.Response)) func(*testing.T, *testEnv) {
 	return func(t *testing.T, s *testEnv) {
 		t.Helper()
 		for uri, resp := range s.allResources(t) {
@@ -75,7 +75,7 @@ func checkPublic(uris ...string) func(*testing.T, *testEnv) {
 	}
 }
 
-func requireJSON(t *testing.T, a e2e.Answer) {
+func requireJSON(t *testing.T, a e2e.Response) {
 	t.Helper()
 	kind, _, err := mime.ParseMediaType(a.Header.Get("Content-Type"))
 	require.NoError(t, err)
@@ -85,7 +85,7 @@ func requireJSON(t *testing.T, a e2e.Answer) {
 
 var entityTag = regexp.MustCompile(`^(W/)?"[^"]+"$`)
 
-func requireValidETag(t *testing.T, a e2e.Answer) {
+func requireValidETag(t *testing.T, a e2e.Response) {
 	t.Helper()
 	require.Regexp(t, entityTag, a.Header.Get("ETag"))
 	if inBody, present := a.Body["@odata.etag"]; present {

@@ -71,7 +71,7 @@ func checkNoCookies(t *testing.T, s *testEnv) {
 func checkNoSecretsInErrors(t *testing.T, s *testEnv) {
 	a := s.createAccount(t, auth.ReadOnly)
 	live := token(s.logIn(t, a.name, a.password)).Get("X-Auth-Token")
-	for _, got := range []e2e.Answer{
+	for _, got := range []e2e.Response{
 		s.Send(t, basic(a.name, "Cc3-wrong.password"), "GET "+sessionsURI, nil),
 		s.Send(t, http.Header{"X-Auth-Token": {live + "x"}}, "GET "+sessionsURI, nil),
 		s.Send(t, nil, "POST "+sessionsURI, map[string]string{"UserName": a.name, "Password": "Cc3-wrong.password"}),

@@ -33,7 +33,7 @@ type testEnv struct {
 	*e2e.Product
 	admin        http.Header
 	names        atomic.Int64
-	allResources func(t *testing.T) map[string]e2e.Answer
+	allResources func(t *testing.T) map[string]e2e.Response
 }
 
 func newTestEnv(t *testing.T) *testEnv {
@@ -41,8 +41,8 @@ func newTestEnv(t *testing.T) *testEnv {
 	p, _ := e2e.Odd(t, func(c *e2e.Config) { c.Namespace = "cp1" }) // stores accounts and sessions
 	s := &testEnv{Product: p, admin: basic(string(e2e.Admin), e2e.Password)}
 	var once sync.Once
-	var all map[string]e2e.Answer
-	s.allResources = func(t *testing.T) map[string]e2e.Answer {
+	var all map[string]e2e.Response
+	s.allResources = func(t *testing.T) map[string]e2e.Response {
 		t.Helper()
 		once.Do(func() { all = s.crawl(t) })
 		return all
@@ -72,15 +72,15 @@ func withHeader(h http.Header, name, value string) http.Header {
 	return h
 }
 
-func (s *testEnv) get(t *testing.T, uri string) e2e.Answer {
+func (s *testEnv) get(t *testing.T, uri string) e2e.Response {
 	t.Helper()
 	return s.Send(t, s.admin, "GET "+uri, nil)
 }
 
 // crawl reads every resource that an administrator can reach.
-func (s *testEnv) crawl(t *testing.T) map[string]e2e.Answer {
+func (s *testEnv) crawl(t *testing.T) map[string]e2e.Response {
 	t.Helper()
-	all := map[string]e2e.Answer{}
+	all := map[string]e2e.Response{}
 	for queue := []string{rootURI}; len(queue) > 0; queue = queue[1:] {
 		uri := queue[0]
 		if _, seen := all[uri]; seen {
@@ -137,19 +137,19 @@ func (s *testEnv) createAccount(t *testing.T, role auth.Role) account {
 }
 
 // logIn opens a session.
-func (s *testEnv) logIn(t *testing.T, name, password string) e2e.Answer {
+func (s *testEnv) logIn(t *testing.T, name, password string) e2e.Response {
 	t.Helper()
 	opened := s.Send(t, nil, "POST "+sessionsURI, map[string]string{"UserName": name, "Password": password})
 	require.Equal(t, http.StatusCreated, opened.Status, opened.Text)
 	return opened
 }
 
-func token(a e2e.Answer) http.Header {
+func token(a e2e.Response) http.Header {
 	return http.Header{"X-Auth-Token": {a.Header.Get("X-Auth-Token")}}
 }
 
 // messageIDs returns the message keys of an error response.
-func messageIDs(t *testing.T, a e2e.Answer) []string {
+func messageIDs(t *testing.T, a e2e.Response) []string {
 	t.Helper()
 	failure, _ := a.Body["error"].(map[string]any)
 	require.NotEmpty(t, failure["code"])

@@ -40,7 +40,7 @@ func simulatedUsers() []sim.User {
 	for _, acct := range []account{reader, starter} {
 		u := sim.User{Name: acct.user(simAccountNamespace), Token: acct.name}
 		for _, r := range acct.rules {
-			u.Rights = append(u.Rights, sim.Right{Groups: []string{r.group}, Resources: []string{r.resource}, Verbs: []string{r.verb}, Namespaces: []string{simAccountNamespace}})
+			u.Rights = append(u.Rights, sim.Permission{Groups: []string{r.group}, Resources: []string{r.resource}, Verbs: []string{r.verb}, Namespaces: []string{simAccountNamespace}})
 		}
 		users = append(users, u)
 	}

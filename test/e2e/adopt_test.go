@@ -46,7 +46,7 @@ const legacyPVCSuffix = "-bootiso-1700000000-123456"
 // apply creates the PVC and pod, then changes the VM in a single update.
 func (e legacyState) apply(t testing.TB, virt kubevirtclient.Interface, kube kubernetes.Interface, namespace, name string) {
 	t.Helper()
-	pvcName, labels := name+legacyPVCSuffix, map[string]string{markers.EarlierOwner: name}
+	pvcName, labels := name+legacyPVCSuffix, map[string]string{markers.LegacyOwner: name}
 	pvc := &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Name: pvcName, Labels: labels, Annotations: map[string]string{guest.KeyContent: e.content}},
 		Spec: corev1.PersistentVolumeClaimSpec{
@@ -86,14 +86,14 @@ func (e legacyState) startPod(t testing.TB, kube kubernetes.Interface, namespace
 
 func (e legacyState) mutateVM(vm *virtv1.VirtualMachine, pvcName string) {
 	spec := &vm.Spec.Template.Spec
-	annotations, labels := map[string]string{markers.EarlierImage: e.image}, map[string]string{}
-	cd := virtv1.Disk{Name: markers.EarlierDisk, DiskDevice: virtv1.DiskDevice{CDRom: &virtv1.CDRomTarget{Bus: virtv1.DiskBusSATA}}}
+	annotations, labels := map[string]string{markers.LegacyImage: e.image}, map[string]string{}
+	cd := virtv1.Disk{Name: markers.LegacyDisk, DiskDevice: virtv1.DiskDevice{CDRom: &virtv1.CDRomTarget{Bus: virtv1.DiskBusSATA}}}
 	if e.once {
-		labels[markers.EarlierOnce] = "enabled"
+		labels[markers.LegacyOnce] = "enabled"
 		root := &spec.Domain.Devices.Disks[0]
 		maps.Copy(annotations, map[string]string{
-			markers.EarlierEnabled: "Once", markers.EarlierTarget: "Cd", markers.EarlierInstance: "", markers.EarlierPolicy: "",
-			markers.EarlierOrders: fmt.Sprintf(`[{"diskName":%q,"bootOrder":%d}]`, root.Name, *root.BootOrder),
+			markers.LegacyEnabled: "Once", markers.LegacyTarget: "Cd", markers.LegacyVMI: "", markers.LegacyPolicy: "",
+			markers.LegacyOrders: fmt.Sprintf(`[{"diskName":%q,"bootOrder":%d}]`, root.Name, *root.BootOrder),
 		})
 		cd.BootOrder, root.BootOrder = new(uint(1)), new(uint(2))
 		if !e.noRebootPolicy {
@@ -101,10 +101,10 @@ func (e legacyState) mutateVM(vm *virtv1.VirtualMachine, pvcName string) {
 		}
 	}
 	if e.content == "" {
-		labels[markers.EarlierImport] = "copy-iso"
+		labels[markers.LegacyImport] = "copy-iso"
 	}
 	if e.power != "" {
-		labels[markers.EarlierPower] = e.power
+		labels[markers.LegacyPower] = e.power
 	}
 	spec.Domain.Devices.Disks = append(spec.Domain.Devices.Disks, cd)
 	spec.Volumes = append(spec.Volumes, virtv1.Volume{Name: cd.Name, VolumeSource: virtv1.VolumeSource{
@@ -122,8 +122,8 @@ func (e legacyState) mutateVM(vm *virtv1.VirtualMachine, pvcName string) {
 func legacyMarkers(vm *virtv1.VirtualMachine) []string {
 	var found []string
 	for _, name := range []string{
-		markers.EarlierOnce, markers.EarlierImport, markers.EarlierPower, markers.EarlierEnabled, markers.EarlierTarget, markers.EarlierMode,
-		markers.EarlierOrders, markers.EarlierInstance, markers.EarlierPolicy, markers.EarlierImage,
+		markers.LegacyOnce, markers.LegacyImport, markers.LegacyPower, markers.LegacyEnabled, markers.LegacyTarget, markers.LegacyMode,
+		markers.LegacyOrders, markers.LegacyVMI, markers.LegacyPolicy, markers.LegacyImage,
 	} {
 		_, label := vm.Labels[name]
 		_, annotation := vm.Annotations[name]
@@ -259,7 +259,7 @@ func (m relabelingTransport) RoundTrip(r *http.Request) (*http.Response, error) 
 		return nil, err
 	}
 	for _, op := range ops {
-		if op["op"] == "remove" && op["path"] == "/metadata/labels/"+markers.EarlierOnce {
+		if op["op"] == "remove" && op["path"] == "/metadata/labels/"+markers.LegacyOnce {
 			op["op"], op["value"] = "replace", strconv.FormatInt(m.n.Add(1), 10)
 		}
 	}
@@ -280,7 +280,7 @@ func TestReappearingLegacyMarkersAreAConflict(t *testing.T) {
 	t.Cleanup(cluster.Close)
 	virt, err := kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
-	mark := []byte(`{"metadata":{"labels":{"` + markers.EarlierOnce + `":"x"}}}`)
+	mark := []byte(`{"metadata":{"labels":{"` + markers.LegacyOnce + `":"x"}}}`)
 	_, err = virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-0", types.MergePatchType, mark, metav1.PatchOptions{})
 	require.NoError(t, err)
 	var marked atomic.Int64

@@ -45,27 +45,27 @@ func installWithCrash(t *testing.T, gates map[string]bool, at int) int {
 	c := newFlowClient(t, b, gates == nil)
 	c.publish("installer after=10ms then=stay")
 	release := c.block()
-	m := StartMortal(t, Config{
+	p := StartCrashing(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 	}, at)
 	send := func(method, path string, body map[string]any) {
-		a := m.Do(method, system+path, body)
+		a := p.Do(method, system+path, body)
 		require.Less(t, a.Status, http.StatusMultipleChoices, a.Text)
 	}
 	send(http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": c.image()})
 	send(http.MethodPatch, "", map[string]any{"Boot": map[string]any{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
 	send(http.MethodPost, "/Actions/ComputerSystem.Reset", map[string]any{"ResetType": "On"})
-	m.eventually("the download starts", c.hasWaiters)
+	p.eventually("the download starts", c.hasWaiters)
 	require.Empty(t, b.bootHistory(t), "nothing is booted without the image")
 	release()
 	// Wait for the restarted server to clear the override, or the reboot would run the installer again.
-	m.eventually("the disk is installed and the override is cleared", func() bool {
+	p.eventually("the disk is installed and the override is cleared", func() bool {
 		return c.vmiAnnotation(t, guest.KeyInstalled) == "root" && !strings.Contains(b.vm(t).Annotations[markers.Boot], `"Once"`)
 	})
 	c.triggerGuest(t, "reboot")
-	m.eventually("it boots again", func() bool { return strings.Contains(b.bootHistory(t), " ") })
+	p.eventually("it boots again", func() bool { return strings.Contains(b.bootHistory(t), " ") })
 	c.waitBoots(t, "on:cd", "reboot:root")
 	require.Equal(t, "root:1 kubevirt-redfish-cd:2 default:0", b.bootOrders(t))
-	return m.Points()
+	return p.Points()
 }

@@ -115,7 +115,7 @@ func TestARepeatedInsertIsHarmless(t *testing.T) {
 	image, before := s.URL+"/slow/agent.iso", importObjects(t, cluster, "cp1")
 	insert := func(status int) {
 		var sending sync.WaitGroup
-		responses := make([]Answer, 4)
+		responses := make([]Response, 4)
 		for i := range responses {
 			sending.Go(func() { responses[i] = p.insert(t, "cp1.node-1", image) })
 		}

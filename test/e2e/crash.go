@@ -14,10 +14,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// Mortal is a [Product] with crash injection. It crashes once, at a numbered point, and restarts on the next use. There
-// is a crash point before and after each API write and at each watch event. As after kill -9, a crashed server makes no
-// more API requests and sends no responses.
-type Mortal struct {
+// CrashingProduct is a [Product] with crash injection. It crashes once, at a numbered point, and restarts on the next
+// use. There is a crash point before and after each API write and at each watch event. As after kill -9, a crashed server
+// makes no more API requests and sends no responses.
+type CrashingProduct struct {
 	t        testing.TB
 	config   Config
 	crashAt  int64
@@ -34,56 +34,56 @@ type serverRun struct {
 	onCrash chan struct{}
 }
 
-// StartMortal starts a server that crashes at the given point, counted from 1. With 0, it never does.
-func StartMortal(t testing.TB, c Config, at int) *Mortal {
+// StartCrashing starts a server that crashes at the given point, counted from 1. With 0, it never does.
+func StartCrashing(t testing.TB, c Config, at int) *CrashingProduct {
 	t.Helper()
-	m := &Mortal{t: t, config: c, crashAt: int64(at)}
-	t.Cleanup(m.stopping.Wait)
-	m.start()
-	return m
+	p := &CrashingProduct{t: t, config: c, crashAt: int64(at)}
+	t.Cleanup(p.stopping.Wait)
+	p.start()
+	return p
 }
 
-func (m *Mortal) start() {
+func (p *CrashingProduct) start() {
 	run := &serverRun{onCrash: make(chan struct{})}
-	c := m.config
+	c := p.config
 	c.Wrap = func(next http.RoundTripper) http.RoundTripper {
-		return &crashTransport{next: next, mortal: m, run: run}
+		return &crashTransport{next: next, product: p, run: run}
 	}
 	c.Unready = true // it may crash before it is ready
-	run.product = Start(m.t, c)
-	m.current = run
-	poll.Until(m.t, func() bool { return run.product.Backend.Ready() || run.crashed.Load() }, waitTimeout, 5*time.Millisecond, "the VM cache did not sync")
+	run.product = Start(p.t, c)
+	p.current = run
+	poll.Until(p.t, func() bool { return run.product.Backend.Ready() || run.crashed.Load() }, waitTimeout, 5*time.Millisecond, "the VM cache did not sync")
 }
 
 // Points returns the number of crash points passed so far.
-func (m *Mortal) Points() int { return int(m.points.Load()) }
+func (p *CrashingProduct) Points() int { return int(p.points.Load()) }
 
 // passCrashPoint counts a point, crashes if it is the chosen one, and reports whether run has crashed.
-func (m *Mortal) passCrashPoint(run *serverRun) bool {
-	if m.points.Add(1) == m.crashAt && run.crashed.CompareAndSwap(false, true) {
+func (p *CrashingProduct) passCrashPoint(run *serverRun) bool {
+	if p.points.Add(1) == p.crashAt && run.crashed.CompareAndSwap(false, true) {
 		close(run.onCrash)
 	}
 	return run.crashed.Load()
 }
 
 // ensureRunning restarts the server if it has crashed.
-func (m *Mortal) ensureRunning() *serverRun {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.current.crashed.Load() {
-		m.stopping.Go(m.current.product.Stop) // in the background, because its requests may hang until their deadline
-		m.start()
+func (p *CrashingProduct) ensureRunning() *serverRun {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.current.crashed.Load() {
+		p.stopping.Go(p.current.product.Stop) // in the background, because its requests may hang until their deadline
+		p.start()
 	}
-	return m.current
+	return p.current
 }
 
 // Do retries a request until a running server responds with a status below 500.
-func (m *Mortal) Do(method, path string, body any) Answer {
-	m.t.Helper()
-	var resp Answer
-	poll.Until(m.t, func() bool {
-		run := m.ensureRunning()
-		ctx, cancel := context.WithCancel(m.t.Context())
+func (p *CrashingProduct) Do(method, path string, body any) Response {
+	p.t.Helper()
+	var resp Response
+	poll.Until(p.t, func() bool {
+		run := p.ensureRunning()
+		ctx, cancel := context.WithCancel(p.t.Context())
 		defer cancel()
 		go func() {
 			select {
@@ -100,19 +100,19 @@ func (m *Mortal) Do(method, path string, body any) Answer {
 }
 
 // Becomes waits until the resource satisfies condition.
-func (m *Mortal) Becomes(path string, condition func(body map[string]any) bool) {
-	m.t.Helper()
-	var last Answer
-	poll.Until(m.t, func() bool {
-		last = m.Do(http.MethodGet, path, nil)
+func (p *CrashingProduct) Becomes(path string, condition func(body map[string]any) bool) {
+	p.t.Helper()
+	var last Response
+	poll.Until(p.t, func() bool {
+		last = p.Do(http.MethodGet, path, nil)
 		return last.Status == http.StatusOK && condition(last.Body)
 	}, waitTimeout, 10*time.Millisecond, "last response for %s: %+v", path, &last)
 }
 
 type crashTransport struct {
-	next   http.RoundTripper
-	mortal *Mortal
-	run    *serverRun
+	next    http.RoundTripper
+	product *CrashingProduct
+	run     *serverRun
 }
 
 var errCrashed = errors.New("the server has crashed")
@@ -121,14 +121,14 @@ func (f *crashTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if f.run.crashed.Load() {
 		return nil, errCrashed
 	}
-	if r.Method != http.MethodGet && f.mortal.passCrashPoint(f.run) {
+	if r.Method != http.MethodGet && f.product.passCrashPoint(f.run) {
 		return nil, errCrashed
 	}
 	response, err := f.next.RoundTrip(r)
 	if err != nil {
 		return nil, err
 	}
-	if r.Method != http.MethodGet && f.mortal.passCrashPoint(f.run) {
+	if r.Method != http.MethodGet && f.product.passCrashPoint(f.run) {
 		_ = response.Body.Close()
 		return nil, errCrashed
 	}
@@ -147,7 +147,7 @@ type watchBody struct {
 func (e *watchBody) Read(b []byte) (int, error) {
 	n, err := e.ReadCloser.Read(b)
 	for range bytes.Count(b[:n], []byte("\n")) {
-		e.transport.mortal.passCrashPoint(e.transport.run)
+		e.transport.product.passCrashPoint(e.transport.run)
 	}
 	if e.transport.run.crashed.Load() {
 		return 0, errCrashed
@@ -156,8 +156,8 @@ func (e *watchBody) Read(b []byte) (int, error) {
 }
 
 // Kill crashes the server now.
-func (m *Mortal) Kill() {
-	run := m.ensureRunning()
+func (p *CrashingProduct) Kill() {
+	run := p.ensureRunning()
 	if run.crashed.CompareAndSwap(false, true) {
 		close(run.onCrash)
 	}

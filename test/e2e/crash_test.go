@@ -32,40 +32,40 @@ import (
 )
 
 // crashScenario sends requests for the running VM cp1.node-0 and asserts the result.
-type crashScenario func(m *Mortal, cluster *sim.Server)
+type crashScenario func(p *CrashingProduct, cluster *sim.Server)
 
 const crashSystemURI = "/redfish/v1/Systems/cp1.node-0"
 
-func (m *Mortal) reset(resetType string) {
-	m.t.Helper()
-	resp := m.Do(http.MethodPost, crashSystemURI+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
-	require.Contains(m.t, []int{http.StatusNoContent, http.StatusAccepted}, resp.Status, resp.Text)
+func (p *CrashingProduct) reset(resetType string) {
+	p.t.Helper()
+	resp := p.Do(http.MethodPost, crashSystemURI+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
+	require.Contains(p.t, []int{http.StatusNoContent, http.StatusAccepted}, resp.Status, resp.Text)
 }
 
-func (m *Mortal) waitPower(state string) {
-	m.t.Helper()
-	m.Becomes(crashSystemURI, func(body map[string]any) bool { return body["PowerState"] == state })
+func (p *CrashingProduct) waitPower(state string) {
+	p.t.Helper()
+	p.Becomes(crashSystemURI, func(body map[string]any) bool { return body["PowerState"] == state })
 }
 
 // requireRestarted requires a new running VMI, an unchanged spec and no leftover annotations.
-func requireRestarted(m *Mortal, cluster *sim.Server, before *virtv1.VirtualMachine, uid any) {
-	m.t.Helper()
-	client := virtClient(m.t, cluster)
-	m.waitPower("On")
-	require.NotEqual(m.t, uid, vmiUID(m.t, client, "cp1", "node-0"))
-	vm := readVM(m.t, client, "cp1", "node-0")
-	require.Equal(m.t, before.Spec, vm.Spec)
-	require.NotContains(m.t, vm.Annotations[markers.PowerOn], `"waiting"`)
-	require.NotContains(m.t, vm.Annotations, markers.StoppedRunStrategy)
+func requireRestarted(p *CrashingProduct, cluster *sim.Server, before *virtv1.VirtualMachine, uid any) {
+	p.t.Helper()
+	client := virtClient(p.t, cluster)
+	p.waitPower("On")
+	require.NotEqual(p.t, uid, vmiUID(p.t, client, "cp1", "node-0"))
+	vm := readVM(p.t, client, "cp1", "node-0")
+	require.Equal(p.t, before.Spec, vm.Spec)
+	require.NotContains(p.t, vm.Annotations[markers.PowerOn], `"waiting"`)
+	require.NotContains(p.t, vm.Annotations, markers.StoppedRunStrategy)
 }
 
 // guestLog returns the guest log without the prefix since.
-func guestLog(m *Mortal, cluster *sim.Server, since string) string {
-	m.t.Helper()
+func guestLog(p *CrashingProduct, cluster *sim.Server, since string) string {
+	p.t.Helper()
 	kube, err := kubernetes.NewForConfig(cluster.RESTConfig())
-	require.NoError(m.t, err)
-	log, err := kube.CoreV1().ConfigMaps("cp1").Get(m.t.Context(), guest.Log("node-0"), metav1.GetOptions{})
-	require.True(m.t, err == nil || apierrors.IsNotFound(err), err)
+	require.NoError(p.t, err)
+	log, err := kube.CoreV1().ConfigMaps("cp1").Get(p.t.Context(), guest.Log("node-0"), metav1.GetOptions{})
+	require.True(p.t, err == nil || apierrors.IsNotFound(err), err)
 	return strings.TrimPrefix(log.Data["log"], since)
 }
 
@@ -78,87 +78,87 @@ func bootDevices(log string) []string {
 }
 
 func terminatesOnReboot(vm *virtv1.VirtualMachine) bool {
-	p := vm.Spec.Template.Spec.Domain.RebootPolicy
-	return p != nil && *p == virtv1.RebootPolicyTerminate
+	policy := vm.Spec.Template.Spec.Domain.RebootPolicy
+	return policy != nil && *policy == virtv1.RebootPolicyTerminate
 }
 
 // eventually polls condition, restarting the server as needed.
-func (m *Mortal) eventually(what string, condition func() bool) {
-	m.t.Helper()
-	poll.Until(m.t, func() bool { m.ensureRunning(); return condition() }, waitTimeout, 20*time.Millisecond, what)
+func (p *CrashingProduct) eventually(what string, condition func() bool) {
+	p.t.Helper()
+	poll.Until(p.t, func() bool { p.ensureRunning(); return condition() }, waitTimeout, 20*time.Millisecond, what)
 }
 
-func (m *Mortal) mediaAction(action string, body any) {
-	m.t.Helper()
-	resp := m.Do(http.MethodPost, crashSystemURI+"/VirtualMedia/Cd/Actions/VirtualMedia."+action, body)
-	require.Less(m.t, resp.Status, http.StatusMultipleChoices, resp.Text)
+func (p *CrashingProduct) mediaAction(action string, body any) {
+	p.t.Helper()
+	resp := p.Do(http.MethodPost, crashSystemURI+"/VirtualMedia/Cd/Actions/VirtualMedia."+action, body)
+	require.Less(p.t, resp.Status, http.StatusMultipleChoices, resp.Text)
 }
 
 // reinstall sends an installer's requests back to back. The VM must boot the image once, then the disk.
-func reinstall(m *Mortal, cluster *sim.Server) {
-	reinstallFrom(m, cluster, httptest.NewServer(http.HandlerFunc(serveLiveImage)), map[string]any{})
+func reinstall(p *CrashingProduct, cluster *sim.Server) {
+	reinstallFrom(p, cluster, httptest.NewServer(http.HandlerFunc(serveLiveImage)), map[string]any{})
 }
 
 // reinstallUnverified uses the built-in importer, because CDI before 1.66 cannot skip TLS verification.
-func reinstallUnverified(m *Mortal, cluster *sim.Server) {
-	reinstallFrom(m, cluster, httptest.NewTLSServer(http.HandlerFunc(serveLiveImage)), map[string]any{"VerifyCertificate": false})
+func reinstallUnverified(p *CrashingProduct, cluster *sim.Server) {
+	reinstallFrom(p, cluster, httptest.NewTLSServer(http.HandlerFunc(serveLiveImage)), map[string]any{"VerifyCertificate": false})
 }
 
 func serveLiveImage(w http.ResponseWriter, _ *http.Request) {
 	_, _ = io.WriteString(w, "GUEST-CONTENT live\n"+strings.Repeat("\x00", 64<<10))
 }
 
-func reinstallFrom(m *Mortal, cluster *sim.Server, image *httptest.Server, medium map[string]any) {
-	m.t.Cleanup(image.Close)
+func reinstallFrom(p *CrashingProduct, cluster *sim.Server, image *httptest.Server, medium map[string]any) {
+	p.t.Cleanup(image.Close)
 	medium["Image"] = image.URL + "/agent.iso"
-	client := virtClient(m.t, cluster)
-	before, objects, log := readVM(m.t, client, "cp1", "node-0"), importObjects(m.t, cluster, "cp1"), guestLog(m, cluster, "")
-	m.reset("ForceOff")
-	m.mediaAction("InsertMedia", medium)
+	client := virtClient(p.t, cluster)
+	before, objects, log := readVM(p.t, client, "cp1", "node-0"), importObjects(p.t, cluster, "cp1"), guestLog(p, cluster, "")
+	p.reset("ForceOff")
+	p.mediaAction("InsertMedia", medium)
 	override := map[string]any{"Boot": map[string]string{"BootSourceOverrideEnabled": "Once", "BootSourceOverrideTarget": "Cd"}}
-	require.Equal(m.t, http.StatusOK, m.Do(http.MethodPatch, crashSystemURI, override).Status)
-	m.reset("On")
-	m.Becomes(crashSystemURI, func(body map[string]any) bool {
+	require.Equal(p.t, http.StatusOK, p.Do(http.MethodPatch, crashSystemURI, override).Status)
+	p.reset("On")
+	p.Becomes(crashSystemURI, func(body map[string]any) bool {
 		return body["PowerState"] == "On" && body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Disabled"
 	})
-	m.eventually("the template is restored", func() bool {
-		return !terminatesOnReboot(readVM(m.t, client, "cp1", "node-0"))
+	p.eventually("the template is restored", func() bool {
+		return !terminatesOnReboot(readVM(p.t, client, "cp1", "node-0"))
 	})
-	m.requireDiskBootsNext(cluster, log, "kubevirt-redfish-cd")
-	m.mediaAction("EjectMedia", nil)
-	if hasGatesOff(m.t, cluster) {
-		m.reset("ForceOff") // the VMI still uses the disc
+	p.requireDiskBootsNext(cluster, log, "kubevirt-redfish-cd")
+	p.mediaAction("EjectMedia", nil)
+	if hasGatesOff(p.t, cluster) {
+		p.reset("ForceOff") // the VMI still uses the disc
 	}
-	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
-	m.reset("ForceOff")
-	m.waitPower("Off")
-	after := readVM(m.t, client, "cp1", "node-0")
-	require.Equal(m.t, before.Spec.Template.Spec.Volumes, after.Spec.Template.Spec.Volumes)
-	require.Equal(m.t, before.Spec.Template.Spec.Domain.RebootPolicy, after.Spec.Template.Spec.Domain.RebootPolicy)
+	p.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(p.t, cluster, "cp1")) })
+	p.reset("ForceOff")
+	p.waitPower("Off")
+	after := readVM(p.t, client, "cp1", "node-0")
+	require.Equal(p.t, before.Spec.Template.Spec.Volumes, after.Spec.Template.Spec.Volumes)
+	require.Equal(p.t, before.Spec.Template.Spec.Domain.RebootPolicy, after.Spec.Template.Spec.Domain.RebootPolicy)
 }
 
 // adoptLegacyInstall has the server finish an installation that the legacy implementation began, then ejects.
-func adoptLegacyInstall(m *Mortal, cluster *sim.Server) {
+func adoptLegacyInstall(p *CrashingProduct, cluster *sim.Server) {
 	image := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, "GUEST-CONTENT live\n"+strings.Repeat("\x00", 64<<10))
 	}))
-	m.t.Cleanup(image.Close)
-	virt, kube := virtClient(m.t, cluster), kubernetes.NewForConfigOrDie(cluster.RESTConfig())
-	m.reset("ForceOff")
-	m.waitPower("Off")
-	before, objects, log := readVM(m.t, virt, "cp1", "node-0"), importObjects(m.t, cluster, "cp1"), guestLog(m, cluster, "")
-	legacyState{image: image.URL + "/agent.iso", once: true, power: "On"}.apply(m.t, virt, kube, "cp1", "node-0")
-	m.eventually("the medium is booted", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 0 })
-	m.eventually("the override is consumed", func() bool { return !terminatesOnReboot(readVM(m.t, virt, "cp1", "node-0")) })
-	require.Empty(m.t, legacyMarkers(readVM(m.t, virt, "cp1", "node-0")))
-	m.mediaAction("EjectMedia", nil)
-	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
-	m.reset("ForceRestart")
-	m.eventually("the disk is booted", func() bool { return slices.Contains(bootDevices(guestLog(m, cluster, log)), "root") })
-	require.Equal(m.t, []string{"kubevirt-redfish-cd", "root"}, bootDevices(guestLog(m, cluster, log)))
-	after := readVM(m.t, virt, "cp1", "node-0").Spec.Template.Spec
-	require.Equal(m.t, before.Spec.Template.Spec.Volumes, after.Volumes)
-	require.Equal(m.t, before.Spec.Template.Spec.Domain.RebootPolicy, after.Domain.RebootPolicy)
+	p.t.Cleanup(image.Close)
+	virt, kube := virtClient(p.t, cluster), kubernetes.NewForConfigOrDie(cluster.RESTConfig())
+	p.reset("ForceOff")
+	p.waitPower("Off")
+	before, objects, log := readVM(p.t, virt, "cp1", "node-0"), importObjects(p.t, cluster, "cp1"), guestLog(p, cluster, "")
+	legacyState{image: image.URL + "/agent.iso", once: true, power: "On"}.apply(p.t, virt, kube, "cp1", "node-0")
+	p.eventually("the medium is booted", func() bool { return len(bootDevices(guestLog(p, cluster, log))) > 0 })
+	p.eventually("the override is consumed", func() bool { return !terminatesOnReboot(readVM(p.t, virt, "cp1", "node-0")) })
+	require.Empty(p.t, legacyMarkers(readVM(p.t, virt, "cp1", "node-0")))
+	p.mediaAction("EjectMedia", nil)
+	p.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(p.t, cluster, "cp1")) })
+	p.reset("ForceRestart")
+	p.eventually("the disk is booted", func() bool { return slices.Contains(bootDevices(guestLog(p, cluster, log)), "root") })
+	require.Equal(p.t, []string{"kubevirt-redfish-cd", "root"}, bootDevices(guestLog(p, cluster, log)))
+	after := readVM(p.t, virt, "cp1", "node-0").Spec.Template.Spec
+	require.Equal(p.t, before.Spec.Template.Spec.Volumes, after.Volumes)
+	require.Equal(p.t, before.Spec.Template.Spec.Domain.RebootPolicy, after.Domain.RebootPolicy)
 }
 
 // runImporter is the program of a simulated importer pod.
@@ -175,11 +175,11 @@ func runImporter(ctx context.Context, c sim.Container) (int, string) {
 	return 0, ""
 }
 
-func (m *Mortal) setOverride(target, enabled string) {
-	m.t.Helper()
+func (p *CrashingProduct) setOverride(target, enabled string) {
+	p.t.Helper()
 	override := map[string]any{"Boot": map[string]string{"BootSourceOverrideTarget": target, "BootSourceOverrideEnabled": enabled}}
-	resp := m.Do(http.MethodPatch, crashSystemURI, override)
-	require.Equal(m.t, http.StatusOK, resp.Status, resp.Text)
+	resp := p.Do(http.MethodPatch, crashSystemURI, override)
+	require.Equal(p.t, http.StatusOK, resp.Status, resp.Text)
 }
 
 // publishImage serves an image with the given guest content and returns the InsertMedia body.
@@ -193,70 +193,70 @@ func publishImage(t testing.TB, content string) map[string]any {
 }
 
 // deployWithIronic boots an installer that powers off from inside. The VM must stay off.
-func deployWithIronic(m *Mortal, cluster *sim.Server) {
-	client := virtClient(m.t, cluster)
+func deployWithIronic(p *CrashingProduct, cluster *sim.Server) {
+	client := virtClient(p.t, cluster)
 	patch := []byte(`{"metadata":{"annotations":{"` + markers.RunStrategy + `":"RerunOnFailure"}}}`)
-	_, err := client.KubevirtV1().VirtualMachines("cp1").Patch(m.t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
-	require.NoError(m.t, err)
-	objects, log := importObjects(m.t, cluster, "cp1"), guestLog(m, cluster, "")
-	m.reset("ForceOff")
-	m.waitPower("Off")
-	m.mediaAction("EjectMedia", nil)
-	m.mediaAction("InsertMedia", publishImage(m.t, "installer after=1s then=poweroff"))
-	m.setOverride("Cd", "Once")
-	m.reset("On")
-	m.eventually("the installer is booted", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 0 })
-	m.waitPower("Off")
-	m.Becomes(crashSystemURI, func(body map[string]any) bool {
+	_, err := client.KubevirtV1().VirtualMachines("cp1").Patch(p.t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
+	require.NoError(p.t, err)
+	objects, log := importObjects(p.t, cluster, "cp1"), guestLog(p, cluster, "")
+	p.reset("ForceOff")
+	p.waitPower("Off")
+	p.mediaAction("EjectMedia", nil)
+	p.mediaAction("InsertMedia", publishImage(p.t, "installer after=1s then=poweroff"))
+	p.setOverride("Cd", "Once")
+	p.reset("On")
+	p.eventually("the installer is booted", func() bool { return len(bootDevices(guestLog(p, cluster, log))) > 0 })
+	p.waitPower("Off")
+	p.Becomes(crashSystemURI, func(body map[string]any) bool {
 		return body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Disabled"
 	})
-	m.mediaAction("EjectMedia", nil)
-	m.setOverride("Hdd", "Continuous")
-	m.reset("On")
-	m.waitPower("On")
-	m.eventually("the disk is booted", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 1 })
-	require.Equal(m.t, []string{"kubevirt-redfish-cd", "root"}, bootDevices(guestLog(m, cluster, log)))
-	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+	p.mediaAction("EjectMedia", nil)
+	p.setOverride("Hdd", "Continuous")
+	p.reset("On")
+	p.waitPower("On")
+	p.eventually("the disk is booted", func() bool { return len(bootDevices(guestLog(p, cluster, log))) > 1 })
+	require.Equal(p.t, []string{"kubevirt-redfish-cd", "root"}, bootDevices(guestLog(p, cluster, log)))
+	p.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(p.t, cluster, "cp1")) })
 }
 
 // bootLiveISO boots an ISO until it is ejected. A retried restart may boot it an extra time.
-func bootLiveISO(m *Mortal, cluster *sim.Server) {
-	objects, log := importObjects(m.t, cluster, "cp1"), guestLog(m, cluster, "")
-	from := func() []string { return slices.Compact(bootDevices(guestLog(m, cluster, log))) }
-	m.reset("ForceOff")
-	m.waitPower("Off")
-	m.mediaAction("InsertMedia", publishImage(m.t, "live"))
-	m.setOverride("Cd", "Continuous")
-	m.reset("On")
-	m.eventually("the ISO is booted", func() bool { return len(from()) > 0 })
-	m.waitPower("On")
-	m.reset("ForceRestart")
-	m.waitPower("On")
-	m.mediaAction("EjectMedia", nil)
-	m.setOverride("None", "Disabled")
-	m.reset("ForceRestart")
-	m.eventually("the disk is booted", func() bool { return slices.Contains(from(), "root") })
-	require.Equal(m.t, []string{"kubevirt-redfish-cd", "root"}, from())
-	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+func bootLiveISO(p *CrashingProduct, cluster *sim.Server) {
+	objects, log := importObjects(p.t, cluster, "cp1"), guestLog(p, cluster, "")
+	from := func() []string { return slices.Compact(bootDevices(guestLog(p, cluster, log))) }
+	p.reset("ForceOff")
+	p.waitPower("Off")
+	p.mediaAction("InsertMedia", publishImage(p.t, "live"))
+	p.setOverride("Cd", "Continuous")
+	p.reset("On")
+	p.eventually("the ISO is booted", func() bool { return len(from()) > 0 })
+	p.waitPower("On")
+	p.reset("ForceRestart")
+	p.waitPower("On")
+	p.mediaAction("EjectMedia", nil)
+	p.setOverride("None", "Disabled")
+	p.reset("ForceRestart")
+	p.eventually("the disk is booted", func() bool { return slices.Contains(from(), "root") })
+	require.Equal(p.t, []string{"kubevirt-redfish-cd", "root"}, from())
+	p.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(p.t, cluster, "cp1")) })
 }
 
 // bootFromNetwork boots from the network once, then from disk.
-func bootFromNetwork(m *Mortal, cluster *sim.Server) {
-	client := virtClient(m.t, cluster)
+func bootFromNetwork(p *CrashingProduct, cluster *sim.Server) {
+	client := virtClient(p.t, cluster)
 	patch := []byte(`{"spec":{"template":{"metadata":{"annotations":{"` + guest.KeyContentOf + `machine":"live"}}}}}`)
-	before, err := client.KubevirtV1().VirtualMachines("cp1").Patch(m.t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
-	require.NoError(m.t, err)
-	log := guestLog(m, cluster, "")
-	m.reset("ForceOff")
-	m.waitPower("Off")
-	m.setOverride("Pxe", "Once")
-	m.reset("On")
-	m.Becomes(crashSystemURI, func(body map[string]any) bool {
+	before, err := client.KubevirtV1().VirtualMachines("cp1").Patch(p.t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
+	require.NoError(p.t, err)
+	log := guestLog(p, cluster, "")
+	p.reset("ForceOff")
+	p.waitPower("Off")
+	p.setOverride("Pxe", "Once")
+	p.reset("On")
+	p.Becomes(crashSystemURI, func(body map[string]any) bool {
 		return body["PowerState"] == "On" && body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Disabled"
 	})
-	m.eventually("the template is restored", func() bool { return !terminatesOnReboot(readVM(m.t, client, "cp1", "node-0")) })
-	m.requireDiskBootsNext(cluster, log, "machine")
-	require.Equal(m.t, before.Spec.Template, readVM(m.t, client, "cp1", "node-0").Spec.Template)
+	p.eventually("the template is restored", func() bool { return !terminatesOnReboot(readVM(p.t, client, "cp1", "node-0")) })
+	p.requireDiskBootsNext(cluster, log, "machine")
+	require.Equal(p.t, before.Spec.Template, readVM(p.t, client, "cp1", "node-0").Spec.Template)
 }
 
 // hasGatesOff reports whether the cluster lacks RebootPolicy and media hotplug.
@@ -270,53 +270,53 @@ func hasGatesOff(t testing.TB, cluster *sim.Server) bool {
 
 // requireDiskBootsNext requires one boot from device, then one from disk after a guest reboot, or a power cycle if the
 // gates are off.
-func (m *Mortal) requireDiskBootsNext(cluster *sim.Server, log, device string) {
-	m.t.Helper()
-	m.eventually("the device is booted", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 0 })
-	if hasGatesOff(m.t, cluster) {
-		m.reset("ForceOff")
-		m.reset("On")
+func (p *CrashingProduct) requireDiskBootsNext(cluster *sim.Server, log, device string) {
+	p.t.Helper()
+	p.eventually("the device is booted", func() bool { return len(bootDevices(guestLog(p, cluster, log))) > 0 })
+	if hasGatesOff(p.t, cluster) {
+		p.reset("ForceOff")
+		p.reset("On")
 	} else {
 		reboot := []byte(`{"metadata":{"annotations":{"` + guest.KeyDo + `":"reboot"}}}`)
-		_, err := virtClient(m.t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Patch(m.t.Context(), "node-0", types.MergePatchType, reboot, metav1.PatchOptions{})
-		require.NoError(m.t, err)
+		_, err := virtClient(p.t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Patch(p.t.Context(), "node-0", types.MergePatchType, reboot, metav1.PatchOptions{})
+		require.NoError(p.t, err)
 	}
-	m.eventually("it boots again", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 1 })
-	require.Equal(m.t, []string{device, "root"}, bootDevices(guestLog(m, cluster, log)))
+	p.eventually("it boots again", func() bool { return len(bootDevices(guestLog(p, cluster, log))) > 1 })
+	require.Equal(p.t, []string{device, "root"}, bootDevices(guestLog(p, cluster, log)))
 }
 
 // bootRebuiltISO inserts the same URL after the image has changed. The new image must boot.
-func bootRebuiltISO(m *Mortal, cluster *sim.Server) {
-	image, objects := serveISO(m.t), importObjects(m.t, cluster, "cp1")
+func bootRebuiltISO(p *CrashingProduct, cluster *sim.Server) {
+	image, objects := serveISO(p.t), importObjects(p.t, cluster, "cp1")
 	medium := map[string]any{"Image": image.URL + "/agent.iso"}
-	m.reset("ForceOff")
-	m.waitPower("Off")
-	log := guestLog(m, cluster, "")
+	p.reset("ForceOff")
+	p.waitPower("Off")
+	log := guestLog(p, cluster, "")
 	image.publish("data") // not bootable
-	m.mediaAction("InsertMedia", medium)
-	m.Becomes(crashSystemURI+"/VirtualMedia/Cd", func(body map[string]any) bool { return body["Status"].(map[string]any)["State"] == "Enabled" })
+	p.mediaAction("InsertMedia", medium)
+	p.Becomes(crashSystemURI+"/VirtualMedia/Cd", func(body map[string]any) bool { return body["Status"].(map[string]any)["State"] == "Enabled" })
 	image.publish("live")
-	m.mediaAction("InsertMedia", medium)
-	m.setOverride("Cd", "Once")
-	m.reset("On")
-	m.eventually("it boots", func() bool { return len(bootDevices(guestLog(m, cluster, log))) > 0 })
-	require.Equal(m.t, []string{"kubevirt-redfish-cd"}, bootDevices(guestLog(m, cluster, log)))
-	m.reset("ForceOff")
-	m.mediaAction("EjectMedia", nil)
-	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+	p.mediaAction("InsertMedia", medium)
+	p.setOverride("Cd", "Once")
+	p.reset("On")
+	p.eventually("it boots", func() bool { return len(bootDevices(guestLog(p, cluster, log))) > 0 })
+	require.Equal(p.t, []string{"kubevirt-redfish-cd"}, bootDevices(guestLog(p, cluster, log)))
+	p.reset("ForceOff")
+	p.mediaAction("EjectMedia", nil)
+	p.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(p.t, cluster, "cp1")) })
 }
 
 // shareImport inserts one image into two VMs. It must survive the first eject.
-func shareImport(m *Mortal, cluster *sim.Server) {
+func shareImport(p *CrashingProduct, cluster *sim.Server) {
 	image := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		http.ServeContent(w, r, "agent.iso", time.Unix(1_700_000_000, 0), strings.NewReader("GUEST-CONTENT live\n"+strings.Repeat("\x00", 64<<10)))
 	}))
-	m.t.Cleanup(image.Close)
-	objects := importObjects(m.t, cluster, "cp1")
+	p.t.Cleanup(image.Close)
+	objects := importObjects(p.t, cluster, "cp1")
 	drive := func(n int) string { return fmt.Sprintf("/redfish/v1/Systems/cp1.node-%d/VirtualMedia/Cd", n) }
 	act := func(n int, action string, body any) {
-		resp := m.Do(http.MethodPost, drive(n)+"/Actions/VirtualMedia."+action, body)
-		require.Less(m.t, resp.Status, http.StatusMultipleChoices, resp.Text)
+		resp := p.Do(http.MethodPost, drive(n)+"/Actions/VirtualMedia."+action, body)
+		require.Less(p.t, resp.Status, http.StatusMultipleChoices, resp.Text)
 	}
 	enabled := func(body map[string]any) bool {
 		status := body["Status"].(map[string]any)
@@ -326,19 +326,19 @@ func shareImport(m *Mortal, cluster *sim.Server) {
 		act(n, "InsertMedia", map[string]any{"Image": image.URL + "/agent.iso"})
 	}
 	for n := range 2 {
-		m.Becomes(drive(n), enabled)
+		p.Becomes(drive(n), enabled)
 	}
-	if sharesMedium(m.t, cluster, "node-0") && sharesMedium(m.t, cluster, "node-1") { // a slow URL probe disables sharing
-		m.eventually("they use one volume", func() bool { return sharedVolumeOwnerCounts(m.t, cluster) == "2" })
+	if sharesMedium(p.t, cluster, "node-0") && sharesMedium(p.t, cluster, "node-1") { // a slow URL probe disables sharing
+		p.eventually("they use one volume", func() bool { return sharedVolumeOwnerCounts(p.t, cluster) == "2" })
 	}
 	act(0, "EjectMedia", nil)
-	m.Becomes(drive(1), enabled)
-	m.eventually("one VM uses it", func() bool {
-		return strings.Trim(sharedVolumeOwnerCounts(m.t, cluster), "1") == "" && len(importObjects(m.t, cluster, "cp1")) == len(objects)+2
+	p.Becomes(drive(1), enabled)
+	p.eventually("one VM uses it", func() bool {
+		return strings.Trim(sharedVolumeOwnerCounts(p.t, cluster), "1") == "" && len(importObjects(p.t, cluster, "cp1")) == len(objects)+2
 	})
-	m.Becomes(drive(1), enabled)
+	p.Becomes(drive(1), enabled)
 	act(1, "EjectMedia", nil)
-	m.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(m.t, cluster, "cp1")) })
+	p.eventually("no objects are leaked", func() bool { return slices.Equal(objects, importObjects(p.t, cluster, "cp1")) })
 }
 
 // sharesMedium reports whether the VM's CD uses a shared DataVolume.
@@ -363,61 +363,61 @@ func sharedVolumeOwnerCounts(t testing.TB, cluster *sim.Server) string {
 }
 
 // insertAndEject inserts into the running VM or, with power, into the stopped VM and starts it.
-func insertAndEject(m *Mortal, cluster *sim.Server, power bool) {
-	s := serveImages(m.t)
-	client := virtClient(m.t, cluster)
-	before := readVM(m.t, client, "cp1", "node-0")
+func insertAndEject(p *CrashingProduct, cluster *sim.Server, power bool) {
+	s := serveImages(p.t)
+	client := virtClient(p.t, cluster)
+	before := readVM(p.t, client, "cp1", "node-0")
 	cd := cdURI("cp1.node-0")
 	if power {
-		m.reset("ForceOff")
-		m.waitPower("Off")
+		p.reset("ForceOff")
+		p.waitPower("Off")
 	}
-	a := m.Do(http.MethodPost, cd+"/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": s.URL + "/a.iso"})
-	require.Contains(m.t, []int{http.StatusAccepted, http.StatusNoContent}, a.Status, a.Text)
+	a := p.Do(http.MethodPost, cd+"/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": s.URL + "/a.iso"})
+	require.Contains(p.t, []int{http.StatusAccepted, http.StatusNoContent}, a.Status, a.Text)
 	if power {
-		m.reset("On")
-		m.waitPower("On")
+		p.reset("On")
+		p.waitPower("On")
 	}
-	m.Becomes(cd, func(body map[string]any) bool { return body["Status"].(map[string]any)["State"] == "Enabled" })
-	a = m.Do(http.MethodPost, cd+"/Actions/VirtualMedia.EjectMedia", map[string]any{})
-	require.Equal(m.t, http.StatusNoContent, a.Status, a.Text)
-	m.Becomes(cd, func(body map[string]any) bool { return body["Inserted"] == false })
-	poll.Until(m.t, func() bool { m.ensureRunning(); return len(importObjects(m.t, cluster, "cp1")) == 6 }, waitTimeout, 10*time.Millisecond)
-	vm := readVM(m.t, client, "cp1", "node-0")
-	require.Equal(m.t, before.Spec.Template.Spec.Volumes, vm.Spec.Template.Spec.Volumes)
+	p.Becomes(cd, func(body map[string]any) bool { return body["Status"].(map[string]any)["State"] == "Enabled" })
+	a = p.Do(http.MethodPost, cd+"/Actions/VirtualMedia.EjectMedia", map[string]any{})
+	require.Equal(p.t, http.StatusNoContent, a.Status, a.Text)
+	p.Becomes(cd, func(body map[string]any) bool { return body["Inserted"] == false })
+	poll.Until(p.t, func() bool { p.ensureRunning(); return len(importObjects(p.t, cluster, "cp1")) == 6 }, waitTimeout, 10*time.Millisecond)
+	vm := readVM(p.t, client, "cp1", "node-0")
+	require.Equal(p.t, before.Spec.Template.Spec.Volumes, vm.Spec.Template.Spec.Volumes)
 }
 
 var crashScenarios = map[string]crashScenario{
-	"off, and on while it shuts down": func(m *Mortal, cluster *sim.Server) {
-		client := virtClient(m.t, cluster)
-		before, uid := readVM(m.t, client, "cp1", "node-0"), vmiUID(m.t, client, "cp1", "node-0")
-		m.reset("GracefulShutdown")
-		m.reset("On")
-		requireRestarted(m, cluster, before, uid)
+	"off, and on while it shuts down": func(p *CrashingProduct, cluster *sim.Server) {
+		client := virtClient(p.t, cluster)
+		before, uid := readVM(p.t, client, "cp1", "node-0"), vmiUID(p.t, client, "cp1", "node-0")
+		p.reset("GracefulShutdown")
+		p.reset("On")
+		requireRestarted(p, cluster, before, uid)
 	},
-	"restart by force": func(m *Mortal, cluster *sim.Server) {
-		client := virtClient(m.t, cluster)
-		before, uid := readVM(m.t, client, "cp1", "node-0"), vmiUID(m.t, client, "cp1", "node-0")
-		m.reset("ForceOff")
-		m.reset("ForceRestart")
-		requireRestarted(m, cluster, before, uid)
+	"restart by force": func(p *CrashingProduct, cluster *sim.Server) {
+		client := virtClient(p.t, cluster)
+		before, uid := readVM(p.t, client, "cp1", "node-0"), vmiUID(p.t, client, "cp1", "node-0")
+		p.reset("ForceOff")
+		p.reset("ForceRestart")
+		requireRestarted(p, cluster, before, uid)
 	},
 	"reinstalled from an ISO":             reinstall,
 	"deployed by Ironic":                  deployWithIronic,
 	"an ISO for two VMs":                  shareImport,
 	"a rebuilt ISO":                       bootRebuiltISO,
 	"a live ISO":                          bootLiveISO,
-	"insert into a running VM, and eject": func(m *Mortal, cluster *sim.Server) { insertAndEject(m, cluster, false) },
-	"insert, on, and eject":               func(m *Mortal, cluster *sim.Server) { insertAndEject(m, cluster, true) },
+	"insert into a running VM, and eject": func(p *CrashingProduct, cluster *sim.Server) { insertAndEject(p, cluster, false) },
+	"insert, on, and eject":               func(p *CrashingProduct, cluster *sim.Server) { insertAndEject(p, cluster, true) },
 	"booted from the network":             bootFromNetwork,
 	"adopted from the legacy implementation during an import": adoptLegacyInstall,
 	"reinstalled with the built-in importer":                  reinstallUnverified,
-	"off, on and off again": func(m *Mortal, cluster *sim.Server) {
-		m.reset("GracefulShutdown")
-		m.reset("On")
-		m.reset("ForceOff")
-		m.waitPower("Off")
-		require.Equal(m.t, virtv1.RunStrategyHalted, *readVM(m.t, virtClient(m.t, cluster), "cp1", "node-0").Spec.RunStrategy)
+	"off, on and off again": func(p *CrashingProduct, cluster *sim.Server) {
+		p.reset("GracefulShutdown")
+		p.reset("On")
+		p.reset("ForceOff")
+		p.waitPower("Off")
+		require.Equal(p.t, virtv1.RunStrategyHalted, *readVM(p.t, virtClient(p.t, cluster), "cp1", "node-0").Spec.RunStrategy)
 	},
 }
 
@@ -462,12 +462,12 @@ func runWithCrash(t *testing.T, scenario crashScenario, gates map[string]bool, a
 	})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
-	m := StartMortal(t, Config{
+	p := StartCrashing(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}, TakeOverAfter: 50 * time.Millisecond,
 		Media: kubevirt.MediaOptions{Share: true, AccessMode: "ReadWriteMany", Importer: kubevirt.ImporterOptions{Image: "kubevirt-redfish"}},
 	}, at)
-	m.waitPower("On")
-	scenario(m, cluster)
-	return m.Points()
+	p.waitPower("On")
+	scenario(p, cluster)
+	return p.Points()
 }

@@ -41,7 +41,7 @@ type tenantEnv struct {
 const serviceUser = "system:serviceaccount:kubevirt-redfish:kubevirt-redfish"
 
 // newTenantEnv gives the server the listed permissions, or all if there are none.
-func newTenantEnv(t *testing.T, permissions ...sim.Right) *tenantEnv {
+func newTenantEnv(t *testing.T, permissions ...sim.Permission) *tenantEnv {
 	t.Helper()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet(), Users: []sim.User{{Name: serviceUser, Token: "of the service", Rights: permissions}}})
 	require.NoError(t, err)
@@ -392,14 +392,14 @@ func TestCachedCredentialsWorkDuringAnAPIOutage(t *testing.T) {
 }
 
 // manifestPermissions returns a manifest's RBAC rules, limited to namespaces if any are given.
-func manifestPermissions(t *testing.T, name string, namespaces ...string) (permissions []sim.Right) {
+func manifestPermissions(t *testing.T, name string, namespaces ...string) (permissions []sim.Permission) {
 	t.Helper()
 	text := []byte(readManifest(name))
 	first, _, _ := strings.Cut(string(text), "\n---\n")
 	var role rbacv1.ClusterRole
 	require.NoError(t, yaml.Unmarshal([]byte(first), &role))
 	for _, rule := range role.Rules {
-		permissions = append(permissions, sim.Right{Groups: rule.APIGroups, Resources: rule.Resources, Verbs: rule.Verbs, Namespaces: namespaces})
+		permissions = append(permissions, sim.Permission{Groups: rule.APIGroups, Resources: rule.Resources, Verbs: rule.Verbs, Namespaces: namespaces})
 	}
 	return permissions
 }

@@ -23,19 +23,19 @@ func fakeToken(account string) string {
 }
 
 // serviceAccount returns a user whose token has the audience bmc.
-func serviceAccount(name string, permissions ...sim.Right) sim.User {
+func serviceAccount(name string, permissions ...sim.Permission) sim.User {
 	return sim.User{
 		Name: "system:serviceaccount:tenant:" + name, UID: "uid of " + name, Groups: []string{"system:serviceaccounts", "system:authenticated"},
-		Token: fakeToken(name), Audiences: []string{"bmc"}, Rights: append([]sim.Right{}, permissions...),
+		Token: fakeToken(name), Audiences: []string{"bmc"}, Rights: append([]sim.Permission{}, permissions...),
 	}
 }
 
-func allowVerb(verb, resource string, names ...string) sim.Right {
+func allowVerb(verb, resource string, names ...string) sim.Permission {
 	group := "kubevirt.io"
 	if strings.Contains(resource, "/") {
 		group = "subresources.kubevirt.io"
 	}
-	return sim.Right{Groups: []string{group}, Resources: []string{resource}, Verbs: []string{verb}, Namespaces: []string{"cp1"}, Names: names}
+	return sim.Permission{Groups: []string{group}, Resources: []string{resource}, Verbs: []string{verb}, Namespaces: []string{"cp1"}, Names: names}
 }
 
 // newTokenEnv starts a server with Kubernetes login enabled, on a cluster with these users.
@@ -71,20 +71,20 @@ func TestTokenAccessFollowsRBAC(t *testing.T) {
 	t.Parallel()
 	const on, off = "ForceOn", "ForceOff"
 	tests := map[string]struct {
-		permissions []sim.Right
+		permissions []sim.Permission
 		wantVisible []string
 		resets      map[string]int
 		patch       int
 	}{
 		"none":                    {nil, []string{}, nil, http.StatusNotFound},
-		"get of one":              {[]sim.Right{allowVerb("get", "virtualmachines", "node-1")}, []string{"cp1.node-1"}, map[string]int{on: 403, off: 403}, http.StatusForbidden},
-		"get of all":              {[]sim.Right{allowVerb("get", "virtualmachines")}, []string{"cp1.node-0", "cp1.node-1", "cp1.node-2"}, map[string]int{on: 403}, http.StatusForbidden},
-		"list":                    {[]sim.Right{allowVerb("list", "virtualmachines")}, []string{"cp1.node-0", "cp1.node-1", "cp1.node-2"}, map[string]int{off: 403}, http.StatusForbidden},
-		"get and stop":            {[]sim.Right{allowVerb("get", "virtualmachines", "node-1"), allowVerb("update", "virtualmachines/stop", "node-1")}, []string{"cp1.node-1"}, map[string]int{on: 403, "PushPowerButton": 403, "GracefulRestart": 403, off: 204}, http.StatusForbidden},
-		"get and start":           {[]sim.Right{allowVerb("get", "virtualmachines", "node-1"), allowVerb("update", "virtualmachines/start")}, []string{"cp1.node-1"}, map[string]int{off: 403, on: 204}, http.StatusForbidden},
-		"get and update":          {[]sim.Right{allowVerb("get", "virtualmachines", "node-1"), allowVerb("update", "virtualmachines")}, []string{"cp1.node-1"}, map[string]int{off: 403}, http.StatusOK},
-		"update without get":      {[]sim.Right{allowVerb("update", "virtualmachines"), allowVerb("update", "virtualmachines/stop")}, []string{}, nil, http.StatusNotFound},
-		"get and stop of another": {[]sim.Right{allowVerb("get", "virtualmachines"), allowVerb("update", "virtualmachines/stop", "node-0")}, []string{"cp1.node-0", "cp1.node-1", "cp1.node-2"}, map[string]int{off: 403}, http.StatusForbidden},
+		"get of one":              {[]sim.Permission{allowVerb("get", "virtualmachines", "node-1")}, []string{"cp1.node-1"}, map[string]int{on: 403, off: 403}, http.StatusForbidden},
+		"get of all":              {[]sim.Permission{allowVerb("get", "virtualmachines")}, []string{"cp1.node-0", "cp1.node-1", "cp1.node-2"}, map[string]int{on: 403}, http.StatusForbidden},
+		"list":                    {[]sim.Permission{allowVerb("list", "virtualmachines")}, []string{"cp1.node-0", "cp1.node-1", "cp1.node-2"}, map[string]int{off: 403}, http.StatusForbidden},
+		"get and stop":            {[]sim.Permission{allowVerb("get", "virtualmachines", "node-1"), allowVerb("update", "virtualmachines/stop", "node-1")}, []string{"cp1.node-1"}, map[string]int{on: 403, "PushPowerButton": 403, "GracefulRestart": 403, off: 204}, http.StatusForbidden},
+		"get and start":           {[]sim.Permission{allowVerb("get", "virtualmachines", "node-1"), allowVerb("update", "virtualmachines/start")}, []string{"cp1.node-1"}, map[string]int{off: 403, on: 204}, http.StatusForbidden},
+		"get and update":          {[]sim.Permission{allowVerb("get", "virtualmachines", "node-1"), allowVerb("update", "virtualmachines")}, []string{"cp1.node-1"}, map[string]int{off: 403}, http.StatusOK},
+		"update without get":      {[]sim.Permission{allowVerb("update", "virtualmachines"), allowVerb("update", "virtualmachines/stop")}, []string{}, nil, http.StatusNotFound},
+		"get and stop of another": {[]sim.Permission{allowVerb("get", "virtualmachines"), allowVerb("update", "virtualmachines/stop", "node-0")}, []string{"cp1.node-0", "cp1.node-1", "cp1.node-2"}, map[string]int{off: 403}, http.StatusForbidden},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -121,7 +121,7 @@ func TestTokenAccessFollowsRBAC(t *testing.T) {
 
 func TestInvalidTokensAreRejected(t *testing.T) {
 	t.Parallel()
-	all := sim.Right{Groups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}}
+	all := sim.Permission{Groups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}}
 	foreign := serviceAccount("foreign", all)
 	foreign.Audiences = nil // valid only for the API server
 	env := newTokenEnv(t, serviceAccount("robot", all), foreign)
@@ -148,7 +148,7 @@ func TestInvalidTokensAreRejected(t *testing.T) {
 func TestTokenLoginIsDisabledByDefault(t *testing.T) {
 	t.Parallel()
 	env := newTenantEnv(t)
-	env.cluster.SetUsers(serviceAccount("robot", sim.Right{Groups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}}))
+	env.cluster.SetUsers(serviceAccount("robot", sim.Permission{Groups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}}))
 	for scheme, header := range tokenHeaders("robot") {
 		require.Equal(t, http.StatusUnauthorized, env.Send(t, header, "GET /redfish/v1/Systems", nil).Status, scheme)
 	}
@@ -156,7 +156,7 @@ func TestTokenLoginIsDisabledByDefault(t *testing.T) {
 
 func TestIdentitiesAreRevokedWithinThirtySeconds(t *testing.T) {
 	t.Parallel()
-	permissions := []sim.Right{allowVerb("list", "virtualmachines"), allowVerb("update", "virtualmachines/stop")}
+	permissions := []sim.Permission{allowVerb("list", "virtualmachines"), allowVerb("update", "virtualmachines/stop")}
 	tests := map[string]struct {
 		remaining  []sim.User
 		get, reset int

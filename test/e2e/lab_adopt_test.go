@@ -8,7 +8,7 @@ func TestLabLegacyStateIsAdopted(t *testing.T) {
 	for name, run := range adoptionFlows {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := NewSpace(t, DocumentedRights)
+			s := NewSpace(t, LegacyRole)
 			b := s.serveTestVM(t, "node", uefiVM())
 			run(t, newFlowClient(t, b, s.hasRebootPolicy(t, "node")))
 		})

@@ -40,7 +40,7 @@ func (s *Space) hasRebootPolicy(t *testing.T, name string) bool {
 
 func TestLabOnceBootsTheInstallerOnceAndThenTheDisk(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	b := s.serveTestVM(t, "node", vmSpec{})
 	runInstallOnce(t, b, s.hasRebootPolicy(t, "node"))
 }
@@ -48,7 +48,7 @@ func TestLabOnceBootsTheInstallerOnceAndThenTheDisk(t *testing.T) {
 // The override applies even if another tool has reverted the template.
 func TestLabOverrideWaitsForTheNextStart(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	b := s.serveTestVM(t, "node", vmSpec{strategy: runAlways, annotations: map[string]string{guest.KeyContentOf + "iso": "live"}})
 	uid := s.waitRunning(t, "node").UID
 	b.setOverride(t, "Once", "Cd")
@@ -65,7 +65,7 @@ func TestLabOverrideWaitsForTheNextStart(t *testing.T) {
 
 func TestLabAdmissionAcceptsAllBootSettings(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	b := s.serveTestVM(t, "node", vmSpec{mutate: func(vm *virtv1.VirtualMachine) { vm.Spec.Template.Spec.Domain.Devices.Disks = nil }})
 	terminate := ""
 	if s.hasRebootPolicy(t, "node") {

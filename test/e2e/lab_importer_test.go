@@ -45,7 +45,7 @@ type importerLab struct {
 
 func newImporterLab(t *testing.T) *importerLab {
 	t.Helper()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	rename := strings.NewReplacer("kubevirt-redfish-importer", s.Name, "serviceaccount:kubevirt-redfish", "serviceaccount:"+s.Name)
 	binding := strings.Replace(s.withNamespace(readManifest("importer")), "metadata:\n", "metadata:\n  namespace: "+s.Name+"\n", 1)
 	require.NoError(t, s.apply(t.Context(), rename.Replace(readManifest("importer-role")+"---\n"+binding)))

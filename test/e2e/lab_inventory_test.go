@@ -46,7 +46,7 @@ func TestLabInstanceTypesShowWhileOff(t *testing.T) {
 		createInstancetype(t, s.virt, s.Name)
 		id := s.createVM(t, "node-0", vmSpec{mutate: withInstancetype})
 		s.waitStatus(t, p, id, "Off Enabled OK")
-		if s.role == OurRights {
+		if s.role == ShippedRole {
 			eventually(t, "the sizes are known", func() bool { cpus, _ := systemSizes(t, p, id); return cpus != nil })
 		} else {
 			eventually(t, "expand-spec is denied", func() bool { return len(p.Log.Records(permissionDeniedMessage)) > 0 })
@@ -67,7 +67,7 @@ func TestLabInstanceTypesShowWhileOff(t *testing.T) {
 // VMs with the same name in different namespaces have distinct UUIDs, which are stable across power cycles.
 func TestLabUUIDMatchesTheGuest(t *testing.T) {
 	t.Parallel()
-	s, other := NewSpace(t, OurRights), NewSpace(t, OurRights)
+	s, other := NewSpace(t, ShippedRole), NewSpace(t, ShippedRole)
 	require.NoError(t, s.apply(t.Context(), s.bindingIn(other.Name)))
 	s.waitPermissions(t, watchVMsAccess(other.Name))
 	p := Start(t, Config{
@@ -102,7 +102,7 @@ func TestLabUUIDMatchesTheGuest(t *testing.T) {
 // NICs are listed in spec order. One without a MAC address gets it from KubeVirt.
 func TestLabInterfacesAreTheSameOnAndOff(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	p := s.Serve(t)
 	id := s.createVM(t, "node-0", vmSpec{strategy: runManual, mutate: withThreeNICs})
 	bare := s.createVM(t, "bare", vmSpec{mutate: func(vm *virtv1.VirtualMachine) {
@@ -149,7 +149,7 @@ func withThreeNICs(vm *virtv1.VirtualMachine) {
 
 func TestLabCollectionFollowsCreateAndDelete(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	p := s.Serve(t)
 	require.Empty(t, memberIDs(t, p, Admin, "/redfish/v1/Systems"))
 	id := s.createVM(t, "node-0", vmSpec{})

@@ -131,7 +131,7 @@ func TestLabStartDoesNotHangOnMissingMedia(t *testing.T) {
 // Without hotplug, the change applies on the next start, and a condition says so.
 func TestLabChangesDiscsOfARunningVM(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	id := s.createVM(t, "node-0", vmSpec{})
 	p, web := s.serveMedia(t, ""), serveImages(t)
 	p.waitSystem(t, id)
@@ -165,7 +165,7 @@ func TestLabChangesDiscsOfARunningVM(t *testing.T) {
 
 func TestLabImageSourceErrorsAreReported(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	id := s.createVM(t, "node-0", vmSpec{})
 	p, web := s.serveMedia(t, ""), serveImages(t)
 	p.waitSystem(t, id)
@@ -183,7 +183,7 @@ func TestLabImageSourceErrorsAreReported(t *testing.T) {
 
 func TestLabMediaIsDeletedWithItsVM(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	id := s.createVM(t, "node-0", vmSpec{})
 	p, web := s.serveMedia(t, ""), serveImages(t)
 	p.waitSystem(t, id)

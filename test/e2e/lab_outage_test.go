@@ -47,7 +47,7 @@ func (w *faultyDialer) setDown(down bool) {
 // During an API outage, reads succeed with a warning and resets return 503. The cache catches up afterwards.
 func TestLabOutageIsSurvived(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	dialer := &faultyDialer{conns: map[net.Conn]bool{}}
 	s.Account.Dial = dialer.dial
 	p := s.Serve(t)

@@ -138,7 +138,7 @@ func TestLabPowerOnDuringShutdownCompletes(t *testing.T) {
 // Reads and no-op resets make no API requests. Other resets make one.
 func TestLabAPIRequestCounts(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	p := s.Serve(t)
 	id := s.createVM(t, "node-0", vmSpec{})
 	s.waitStatus(t, p, id, "Off Enabled OK")

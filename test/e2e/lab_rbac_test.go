@@ -39,7 +39,7 @@ func (s *Space) useAllPermissions(t *testing.T, p *Product) {
 
 func TestLabShippedRoleIsSufficient(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	p := s.Serve(t)
 	s.useAllPermissions(t, p)
 	require.Empty(t, p.Log.Records(permissionDeniedMessage))
@@ -49,7 +49,7 @@ func TestLabShippedRoleIsSufficient(t *testing.T) {
 // Everything still works with the legacy role. Each missing permission gets one log entry and a metric.
 func TestLabMissingPermissionsAreReportedOnce(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, DocumentedRights)
+	s := NewSpace(t, LegacyRole)
 	p := s.Serve(t)
 	s.useAllPermissions(t, p)
 	var lines []string
@@ -71,7 +71,7 @@ func TestLabMissingPermissionsAreReportedOnce(t *testing.T) {
 // Other namespaces are still served.
 func TestLabUnreadableNamespaceIsEmpty(t *testing.T) {
 	t.Parallel()
-	s, other := NewSpace(t, OurRights), NewSpace(t, OurRights)
+	s, other := NewSpace(t, ShippedRole), NewSpace(t, ShippedRole)
 	id, hidden := s.createVM(t, "node-0", vmSpec{}), other.createVM(t, "node-0", vmSpec{})
 	p := Start(t, Config{
 		Cluster: s.Account,
@@ -88,7 +88,7 @@ func TestLabUnreadableNamespaceIsEmpty(t *testing.T) {
 
 func TestLabShippedRoleIsMinimal(t *testing.T) {
 	t.Parallel()
-	s, other := NewSpace(t, OurRights), NewSpace(t, OurRights)
+	s, other := NewSpace(t, ShippedRole), NewSpace(t, ShippedRole)
 	require.NoError(t, s.apply(t.Context(), s.withNamespace(readManifest("identity"))))
 	client, err := kubernetes.NewForConfig(s.Account)
 	require.NoError(t, err)

@@ -97,7 +97,7 @@ func resetCases(t *testing.T) []*resetCase {
 	return cases
 }
 
-// permissionSensitiveCases returns the cases that need a permission which DocumentedRights lacks.
+// permissionSensitiveCases returns the cases that need a permission which LegacyRole lacks.
 func permissionSensitiveCases(t *testing.T) []*resetCase {
 	t.Helper()
 	needed := []string{"On", "ForceOff", "GracefulShutdown", "ForceRestart"}
@@ -110,7 +110,7 @@ func permissionSensitiveCases(t *testing.T) []*resetCase {
 // run strategy.
 func TestLabResetsMatchTheTable(t *testing.T) {
 	t.Parallel()
-	for role, cases := range map[Rights][]*resetCase{OurRights: resetCases(t), DocumentedRights: permissionSensitiveCases(t)} {
+	for role, cases := range map[ClusterRole][]*resetCase{ShippedRole: resetCases(t), LegacyRole: permissionSensitiveCases(t)} {
 		t.Run(string(role), func(t *testing.T) {
 			t.Parallel()
 			s := NewSpace(t, role)
@@ -138,7 +138,7 @@ func (r resetTest) run(t *testing.T) {
 	r.waitInitialState(t, id)
 	for i, resetType := range r.resets {
 		resp := r.reset(t, r.p, id, resetType)
-		if resp.Status != http.StatusAccepted || r.role == OurRights {
+		if resp.Status != http.StatusAccepted || r.role == ShippedRole {
 			require.Equal(t, r.statuses[i], resp.Status, "%s: %s", resetType, resp.Text)
 		}
 		if resp.Status < 300 {
@@ -251,7 +251,7 @@ func (r resetTest) currentState(t *testing.T, id string, before types.UID) strin
 	return power
 }
 
-func (r resetTest) waitTask(t *testing.T, resp Answer) {
+func (r resetTest) waitTask(t *testing.T, resp Response) {
 	t.Helper()
 	monitor := resp.Header.Get("Location")
 	require.NotEmpty(t, monitor)

@@ -15,7 +15,7 @@ import (
 // The shipped role grants access to the two Secrets by name.
 func TestLabReplicasShareSessionsAndAccounts(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	s.waitPermissions(t, authorizationv1.ResourceAttributes{Namespace: s.Name, Verb: "watch", Resource: "secrets", Name: "kubevirt-redfish-sessions"})
 	c := Config{
 		Cluster: s.Account, Chassis: []auth.Chassis{{Name: auth.ChassisName(s.Name), Namespace: s.Name}},
@@ -41,7 +41,7 @@ func TestLabReplicasShareSessionsAndAccounts(t *testing.T) {
 // Accounts cannot be created either.
 func TestLabSessionsStayInMemoryWithoutPermission(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, DocumentedRights)
+	s := NewSpace(t, LegacyRole)
 	p := Start(t, Config{
 		Cluster: s.Account, Chassis: []auth.Chassis{{Name: auth.ChassisName(s.Name), Namespace: s.Name}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}, Namespace: "kube-system",

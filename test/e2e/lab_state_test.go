@@ -133,7 +133,7 @@ func withMissingPVC(vm *virtv1.VirtualMachine) {
 
 func TestLabStatesAreReported(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	p := s.Serve(t)
 	for name, tc := range stateCases {
 		t.Run(name, func(t *testing.T) {
@@ -149,7 +149,7 @@ func TestLabStatesAreReported(t *testing.T) {
 
 func TestLabTerminatingVMRejectsResets(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	p := s.Serve(t)
 	id := s.createVM(t, "node-0", acpiIgnoringVM(runAlways))
 	s.waitRunning(t, "node-0")
@@ -166,7 +166,7 @@ func TestLabTerminatingVMRejectsResets(t *testing.T) {
 
 func TestLabUnschedulableVMIsPoweringOnUntilForcedOff(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	p := s.Serve(t)
 	id := s.createVM(t, "node-0", vmSpec{mutate: unschedulable})
 	s.waitStatus(t, p, id, "Off Enabled OK")
@@ -183,7 +183,7 @@ func TestLabUnschedulableVMIsPoweringOnUntilForcedOff(t *testing.T) {
 // A VM on a failed node is reported as on but unavailable. A reset completes when the node returns.
 func TestLabNodeFailureIsReported(t *testing.T) {
 	t.Parallel()
-	s := NewSpace(t, OurRights)
+	s := NewSpace(t, ShippedRole)
 	if _, err := s.kube.CoreV1().Nodes().Get(t.Context(), spareNode, metav1.GetOptions{}); err != nil {
 		t.Skip("needs a lab with four nodes: lab up --nodes 4")
 	}

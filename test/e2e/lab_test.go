@@ -16,7 +16,7 @@ func TestMain(m *testing.M) {
 // forBothRoles runs test under the shipped and the legacy ClusterRole.
 func forBothRoles(t *testing.T, test func(*testing.T, *Space)) {
 	t.Parallel()
-	for _, role := range []Rights{OurRights, DocumentedRights} {
+	for _, role := range []ClusterRole{ShippedRole, LegacyRole} {
 		t.Run(string(role), func(t *testing.T) {
 			t.Parallel()
 			test(t, NewSpace(t, role))

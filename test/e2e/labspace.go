@@ -26,14 +26,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// Rights names the ClusterRole that a server has on the lab.
-type Rights string
+// ClusterRole names the ClusterRole that a server has on the lab.
+type ClusterRole string
 
 const (
-	// OurRights is the role in the shipped manifests.
-	OurRights Rights = "kubevirt-redfish-role"
-	// DocumentedRights is the legacy role, which installations keep if they only replace the image.
-	DocumentedRights Rights = "documented"
+	// ShippedRole is the role in the shipped manifests.
+	ShippedRole ClusterRole = "kubevirt-redfish-role"
+	// LegacyRole is the legacy role, which installations keep if they only replace the image.
+	LegacyRole ClusterRole = "documented"
 )
 
 //go:embed testdata/documented-clusterrole.yaml
@@ -58,12 +58,12 @@ type Space struct {
 	// Account authenticates as the server's service account.
 	Account *rest.Config
 
-	role      Rights
+	role      ClusterRole
 	vms, vmis objectCache
 }
 
 // NewSpace creates a namespace for the test. It skips the test if there is no lab.
-func NewSpace(t *testing.T, role Rights) *Space {
+func NewSpace(t *testing.T, role ClusterRole) *Space {
 	t.Helper()
 	LabKubeconfig(t)
 	namespaces := lab.kube.CoreV1().Namespaces()
@@ -93,7 +93,7 @@ func (s *Space) install(t *testing.T) {
 
 // bindingIn returns a RoleBinding that grants the role in namespace.
 func (s *Space) bindingIn(namespace string) string {
-	text := strings.Replace(s.withNamespace(readManifest("bind-namespace")), string(OurRights), string(s.role), 1)
+	text := strings.Replace(s.withNamespace(readManifest("bind-namespace")), string(ShippedRole), string(s.role), 1)
 	return strings.Replace(text, "metadata:\n", "metadata:\n  namespace: "+namespace+"\n", 1)
 }
 
@@ -185,7 +185,7 @@ func (s *Space) Serve(t *testing.T) *Product {
 }
 
 // reset is like [Product.Reset] without the time limit, because other tests load the lab.
-func (s *Space) reset(t *testing.T, p *Product, id, resetType string) Answer {
+func (s *Space) reset(t *testing.T, p *Product, id, resetType string) Response {
 	t.Helper()
 	return p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
 }

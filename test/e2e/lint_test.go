@@ -90,7 +90,7 @@ func TestLintOnTheSimulator(t *testing.T) {
 }
 
 // policyCluster simulates policyFleet and returns the kubeconfig of a user with these permissions; nil means all.
-func policyCluster(t *testing.T, permissions []sim.Right) (cluster *sim.Server, kubeconfig string) {
+func policyCluster(t *testing.T, permissions []sim.Permission) (cluster *sim.Server, kubeconfig string) {
 	t.Helper()
 	fleet, err := sim.ParseFleet(strings.NewReader(policyFleet(t)))
 	require.NoError(t, err)
@@ -141,7 +141,7 @@ func TestLintRoleIsSufficientAndMinimal(t *testing.T) {
 	t.Parallel()
 	all := manifestPermissions(t, "lint")
 	cluster, kubeconfig := policyCluster(t, all)
-	lintWith := func(permissions []sim.Right) lintResult {
+	lintWith := func(permissions []sim.Permission) lintResult {
 		cluster.SetUsers(sim.User{Name: "pipeline", Token: "of-the-pipeline", Rights: permissions})
 		return runLint(t, kubeconfig, "-l", "vcp-cluster=prod")
 	}

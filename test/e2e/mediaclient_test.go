@@ -54,7 +54,7 @@ func serveImages(t testing.TB) *imageServer {
 
 func cdURI(id string) string { return "/redfish/v1/Systems/" + id + "/VirtualMedia/Cd" }
 
-func (p *Product) insert(t testing.TB, id, image string) Answer {
+func (p *Product) insert(t testing.TB, id, image string) Response {
 	t.Helper()
 	return p.Do(t, Admin, http.MethodPost, cdURI(id)+"/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": image})
 }

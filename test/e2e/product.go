@@ -141,8 +141,8 @@ func (p *Product) Gofish(t testing.TB, user auth.UserName) *gofish.APIClient {
 // Client returns an HTTP client that accepts the server's certificate.
 func (p *Product) Client() *http.Client { return p.http }
 
-// Answer is an HTTP response.
-type Answer struct {
+// Response is an HTTP response.
+type Response struct {
 	Status int
 	Header http.Header
 	Body   map[string]any
@@ -150,7 +150,7 @@ type Answer struct {
 }
 
 // Do sends a request as the user; body is sent as JSON unless it is nil.
-func (p *Product) Do(t testing.TB, user auth.UserName, method, path string, body any) Answer {
+func (p *Product) Do(t testing.TB, user auth.UserName, method, path string, body any) Response {
 	t.Helper()
 	a, err := p.try(t.Context(), user, method, path, body)
 	require.NoError(t, err)
@@ -158,33 +158,33 @@ func (p *Product) Do(t testing.TB, user auth.UserName, method, path string, body
 }
 
 // try is like Do but returns transport errors.
-func (p *Product) try(ctx context.Context, user auth.UserName, method, path string, body any) (Answer, error) {
+func (p *Product) try(ctx context.Context, user auth.UserName, method, path string, body any) (Response, error) {
 	credentials := &http.Request{Header: http.Header{}}
 	credentials.SetBasicAuth(string(user), Password)
 	return p.exchange(ctx, credentials.Header, method+" "+path, body)
 }
 
 // Send sends a request such as "GET /redfish/v1/" with the given headers. A non-nil body is sent as JSON.
-func (p *Product) Send(t testing.TB, header http.Header, request string, body any) Answer {
+func (p *Product) Send(t testing.TB, header http.Header, request string, body any) Response {
 	t.Helper()
 	a, err := p.exchange(t.Context(), header, request, body)
 	require.NoError(t, err)
 	return a
 }
 
-func (p *Product) exchange(ctx context.Context, header http.Header, request string, body any) (Answer, error) {
+func (p *Product) exchange(ctx context.Context, header http.Header, request string, body any) (Response, error) {
 	var content io.Reader
 	if body != nil {
 		text, err := json.Marshal(body)
 		if err != nil {
-			return Answer{}, err
+			return Response{}, err
 		}
 		content = bytes.NewReader(text)
 	}
 	method, path, _ := strings.Cut(request, " ")
 	r, err := http.NewRequestWithContext(ctx, method, p.URL+path, content)
 	if err != nil {
-		return Answer{}, err
+		return Response{}, err
 	}
 	maps.Copy(r.Header, header)
 	if body != nil {
@@ -192,11 +192,11 @@ func (p *Product) exchange(ctx context.Context, header http.Header, request stri
 	}
 	response, err := p.http.Do(r)
 	if err != nil {
-		return Answer{}, err
+		return Response{}, err
 	}
 	defer func() { _ = response.Body.Close() }()
 	text, err := io.ReadAll(response.Body)
-	a := Answer{Status: response.StatusCode, Header: response.Header, Text: string(text)}
+	a := Response{Status: response.StatusCode, Header: response.Header, Text: string(text)}
 	if err == nil && len(text) > 0 && response.Header.Get("Content-Type") == "application/json" {
 		err = json.Unmarshal(text, &a.Body)
 	}
@@ -219,7 +219,7 @@ func (p *Product) Power(t testing.TB, user auth.UserName, id string) string {
 }
 
 // Reset posts ComputerSystem.Reset.
-func (p *Product) Reset(t testing.TB, user auth.UserName, id, resetType string) Answer {
+func (p *Product) Reset(t testing.TB, user auth.UserName, id, resetType string) Response {
 	t.Helper()
 	start := time.Now()
 	resp := p.Do(t, user, http.MethodPost, "/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})

@@ -27,12 +27,12 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// Usage: go test -run RandomMedia ./test/e2e -tales 500.
-var randomScenarios = flag.Int("tales", 24, "number of random media scenarios")
+// Usage: go test -run RandomMedia ./test/e2e -scenarios 500.
+var randomScenarios = flag.Int("scenarios", 24, "number of random media scenarios")
 
 // mediaScenario is a random sequence of requests for cp1.node-0.
 type mediaScenario struct {
-	*Mortal
+	*CrashingProduct
 	random      *rand.Rand
 	cluster     *sim.Server
 	virt        kubevirtclient.Interface
@@ -66,7 +66,7 @@ var mediaSteps = []func(*mediaScenario){
 	(*mediaScenario).Kill, (*mediaScenario).Kill,
 }
 
-func (a *mediaScenario) record(step string, resp Answer) {
+func (a *mediaScenario) record(step string, resp Response) {
 	a.history = append(a.history, fmt.Sprint(step, " ", resp.Status))
 	require.Contains(a.t, []int{200, 202, 204, 409}, resp.Status, "%s: %s", strings.Join(a.history, ", "), resp.Text)
 }
@@ -119,13 +119,13 @@ func (a *mediaScenario) hasOverride() bool {
 }
 
 func (a *mediaScenario) bootedFrom() string {
-	return strings.Join(bootDevices(guestLog(a.Mortal, a.cluster, "")), " ")
+	return strings.Join(bootDevices(guestLog(a.CrashingProduct, a.cluster, "")), " ")
 }
 
 // countCDBoots returns the number of VMIs that booted from the virtual CD.
 func (a *mediaScenario) countCDBoots() int {
 	instances := map[string]bool{}
-	for _, found := range bootLine.FindAllStringSubmatch(guestLog(a.Mortal, a.cluster, ""), -1) {
+	for _, found := range bootLine.FindAllStringSubmatch(guestLog(a.CrashingProduct, a.cluster, ""), -1) {
 		if found[2] == "kubevirt-redfish-cd" {
 			instances[found[1]] = true
 		}
@@ -155,7 +155,7 @@ func TestRandomMediaAndOverridesLeaveNothing(t *testing.T) {
 			image := serve(http.HandlerFunc(serveLiveImage))
 			t.Cleanup(image.Close)
 			a := &mediaScenario{random: rng, cluster: cluster, virt: virtClient(t, cluster), image: image.URL}
-			a.Mortal = StartMortal(t, Config{
+			a.CrashingProduct = StartCrashing(t, Config{
 				Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 				Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 				Media: kubevirt.MediaOptions{StorageClass: []string{"standard", "local"}[n/2%2], Importer: kubevirt.ImporterOptions{Image: "kubevirt-redfish"}},

@@ -85,7 +85,7 @@ func (b *testVM) conditions(t testing.TB) string {
 }
 
 // patchBoot takes alternating names and values. Names omit the prefix BootSourceOverride.
-func (b *testVM) patchBoot(t testing.TB, parts ...string) Answer {
+func (b *testVM) patchBoot(t testing.TB, parts ...string) Response {
 	t.Helper()
 	boot := map[string]any{}
 	for i := 0; i < len(parts); i += 2 {

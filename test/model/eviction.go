@@ -87,7 +87,7 @@ func (w *World) Watch(p *Plane) (*quorum.Group, *[5]Machine) {
 		if seen[i].Power != Absent {
 			m := seen[i].member(tick)
 			m.Name = Name(i)
-			m.Judge(quorum.Timing{Stabilization: stabilization * time.Second, Start: time.Hour}, w.Now())
+			m.UpdatePhase(quorum.Timing{Stabilization: stabilization * time.Second, Start: time.Hour}, w.Now())
 			g.Members = append(g.Members, m)
 		}
 	}

@@ -78,7 +78,7 @@ func (in *insertion) earlyResult(m *model.Machine, kind plan.InsertCase) (task r
 func (in *insertion) probe(ctx context.Context) (imagesource.Found, error) {
 	ctx, cancel := context.WithTimeout(ctx, in.r.ProbeTimeout)
 	defer cancel()
-	found, err := in.settings.prober.Look(ctx, imagesource.Source{
+	found, err := in.settings.prober.Probe(ctx, imagesource.Source{
 		URL: in.Image, UserName: in.UserName, Password: in.Password, Unverified: in.skipsVerification(), Roots: in.r.trustedRoots(ctx, in.m.Namespace, in.settings),
 	})
 	if unusable := (*imagesource.Unusable)(nil); errors.As(err, &unusable) {

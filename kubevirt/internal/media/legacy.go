@@ -39,7 +39,7 @@ func (r *Reconciler) deleteLegacyPVC(ctx context.Context, m *model.Machine, name
 	if err != nil {
 		return err
 	}
-	if owner, labelled := pvc.Labels[markers.EarlierOwner]; labelled && owner != m.Name || !labelled && !model.IsLegacyPVCName(m.Name, name) {
+	if owner, labelled := pvc.Labels[markers.LegacyOwner]; labelled && owner != m.Name || !labelled && !model.IsLegacyPVCName(m.Name, name) {
 		return nil
 	}
 	if err := r.deleteLegacyImporters(ctx, m, pvc); err != nil {
@@ -52,7 +52,7 @@ func (r *Reconciler) deleteLegacyPVC(ctx context.Context, m *model.Machine, name
 // delay its deletion.
 func (r *Reconciler) deleteLegacyImporters(ctx context.Context, m *model.Machine, pvc *corev1.PersistentVolumeClaim) error {
 	pods := r.Kube.CoreV1().Pods(m.Namespace)
-	list, err := pods.List(ctx, metav1.ListOptions{LabelSelector: markers.EarlierOwner})
+	list, err := pods.List(ctx, metav1.ListOptions{LabelSelector: markers.LegacyOwner})
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (r *Reconciler) deleteLegacyImporters(ctx context.Context, m *model.Machine
 	}
 	for i := range list.Items {
 		pod := &list.Items[i]
-		if pod.Labels[markers.EarlierOwner] != m.Name || !slices.ContainsFunc(pod.Spec.Volumes, uses) {
+		if pod.Labels[markers.LegacyOwner] != m.Name || !slices.ContainsFunc(pod.Spec.Volumes, uses) {
 			continue
 		}
 		err := pods.Delete(ctx, pod.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &pod.UID}})

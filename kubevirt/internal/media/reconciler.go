@@ -181,7 +181,7 @@ func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, devic
 	s, medium := r.settingsFor(m), m.Medium(device)
 	probeCtx, cancel := context.WithTimeout(ctx, backgroundProbeTimeout)
 	defer cancel()
-	found, err := s.prober.Look(probeCtx, imagesource.Source{URL: medium.Image, Unverified: medium.Unverified, Roots: r.trustedRoots(probeCtx, m.Namespace, s)})
+	found, err := s.prober.Probe(probeCtx, imagesource.Source{URL: medium.Image, Unverified: medium.Unverified, Roots: r.trustedRoots(probeCtx, m.Namespace, s)})
 	switch unusable := (*imagesource.Unusable)(nil); {
 	case errors.As(err, &unusable):
 		return r.failImport(ctx, m, device, unusable.Reason)

@@ -20,7 +20,7 @@ type LegacyMarkers []LegacyMarker
 // legacyMarkers returns the VM's markers in a fixed order.
 func (w *wireMeta) legacyMarkers() LegacyMarkers {
 	var list LegacyMarkers
-	for _, name := range []string{markers.EarlierOnce, markers.EarlierImport, markers.EarlierPower} {
+	for _, name := range []string{markers.LegacyOnce, markers.LegacyImport, markers.LegacyPower} {
 		if value, present := w.Labels[name]; present {
 			list = append(list, LegacyMarker{true, name, value})
 		}
@@ -32,9 +32,9 @@ func (w *wireMeta) legacyMarkers() LegacyMarkers {
 		name  string
 		value *string
 	}{
-		{markers.EarlierEnabled, w.Annotations.Enabled}, {markers.EarlierTarget, w.Annotations.Target}, {markers.EarlierMode, w.Annotations.Mode},
-		{markers.EarlierOrders, w.Annotations.Orders}, {markers.EarlierInstance, w.Annotations.VMI},
-		{markers.EarlierPolicy, w.Annotations.Policy}, {markers.EarlierImage, w.Annotations.Image},
+		{markers.LegacyEnabled, w.Annotations.Enabled}, {markers.LegacyTarget, w.Annotations.Target}, {markers.LegacyMode, w.Annotations.Mode},
+		{markers.LegacyOrders, w.Annotations.Orders}, {markers.LegacyVMI, w.Annotations.VMI},
+		{markers.LegacyPolicy, w.Annotations.Policy}, {markers.LegacyImage, w.Annotations.Image},
 	} {
 		if a.value != nil {
 			list = append(list, LegacyMarker{false, a.name, *a.value})
@@ -55,12 +55,12 @@ func (l LegacyMarkers) value(name string) (value string, present bool) {
 func (w *wireSpec) legacyCD() *Drive {
 	s := &Drive{DiskIndex: -1, VolumeIndex: -1}
 	for i := range w.Domain.Devices.Disks {
-		if d := &w.Domain.Devices.Disks[i]; d.Name == markers.EarlierDisk && d.CDROM != nil {
+		if d := &w.Domain.Devices.Disks[i]; d.Name == markers.LegacyDisk && d.CDROM != nil {
 			s.DiskIndex = int16(i)
 		}
 	}
 	for i := range w.Volumes {
-		if v := &w.Volumes[i]; v.Name == markers.EarlierDisk && v.PersistentVolumeClaim != nil {
+		if v := &w.Volumes[i]; v.Name == markers.LegacyDisk && v.PersistentVolumeClaim != nil {
 			s.VolumeIndex, s.PVC = int16(i), v.PersistentVolumeClaim.ClaimName
 		}
 	}

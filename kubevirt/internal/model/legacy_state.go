@@ -82,8 +82,8 @@ const maxLegacyURLLength = 4096
 // convertMedium sets the CD's image. An unfinished import is repeated, because nothing would report how the legacy
 // import ends.
 func (l *LegacyState) convertMedium(m *Machine) {
-	image, inserted := m.VM.LegacyMarkers.value(markers.EarlierImage)
-	_, importing := m.VM.LegacyMarkers.value(markers.EarlierImport)
+	image, inserted := m.VM.LegacyMarkers.value(markers.LegacyImage)
+	_, importing := m.VM.LegacyMarkers.value(markers.LegacyImport)
 	medium := m.Medium(redfish.MediaCd)
 	var pvc string
 	if cd := m.VM.Template.LegacyCD; cd != nil && mayBeLegacyPVCName(m.Name, cd.PVC) {
@@ -93,16 +93,16 @@ func (l *LegacyState) convertMedium(m *Machine) {
 	switch {
 	case usable:
 	case inserted:
-		l.Dropped = append(l.Dropped, markers.EarlierImage)
+		l.Dropped = append(l.Dropped, markers.LegacyImage)
 		return
 	case importing:
-		l.Dropped = append(l.Dropped, markers.EarlierImport)
+		l.Dropped = append(l.Dropped, markers.LegacyImport)
 		return
 	default:
 		return
 	}
 	l.CD = &Medium{
-		Version: MediumVersion, VM: m.VM.UID, ID: m.legacyTaskID(markers.EarlierImage), Insertion: m.NextInsertion(redfish.MediaCd),
+		Version: MediumVersion, VM: m.VM.UID, ID: m.legacyTaskID(markers.LegacyImage), Insertion: m.NextInsertion(redfish.MediaCd),
 		State: MediaReady, Image: image, Since: m.LegacySince.UTC(), Verify: medium.VerifySetting(), LegacyPVC: pvc,
 	}
 	if importing {
@@ -124,19 +124,19 @@ func (m *Machine) legacyTaskID(marker string) string {
 
 // convertOverride sets a pending one-time override, or a continuous one that the template still reflects.
 func (l *LegacyState) convertOverride(m *Machine) {
-	pending, _ := m.VM.LegacyMarkers.value(markers.EarlierOnce)
-	enabled, _ := m.VM.LegacyMarkers.value(markers.EarlierEnabled)
-	wanted, _ := m.VM.LegacyMarkers.value(markers.EarlierTarget)
+	pending, _ := m.VM.LegacyMarkers.value(markers.LegacyOnce)
+	enabled, _ := m.VM.LegacyMarkers.value(markers.LegacyEnabled)
+	wanted, _ := m.VM.LegacyMarkers.value(markers.LegacyTarget)
 	target, first := redfish.BootSource(wanted), m.VM.Template.BootSequence()
 	switch {
 	case m.Boot.IsArmed(), m.Boot.IsNewerFormat():
 		if pending != "" {
-			l.Dropped = append(l.Dropped, markers.EarlierOnce)
+			l.Dropped = append(l.Dropped, markers.LegacyOnce)
 		}
 	case pending == "enabled":
 		l.convertOnce(m, target)
 	case pending != "":
-		l.Dropped = append(l.Dropped, markers.EarlierOnce)
+		l.Dropped = append(l.Dropped, markers.LegacyOnce)
 	case enabled == string(redfish.BootContinuous) && len(first) > 0 && first[0].Source == target:
 		next := *m.Override()
 		next.Enabled, next.Target = redfish.BootContinuous, target
@@ -151,11 +151,11 @@ func (l *LegacyState) convertOnce(m *Machine, target redfish.BootSource) {
 	next.OriginalPolicy = m.legacyOriginalPolicy()
 	if slices.Contains(m.BootTargets(), target) && target != redfish.BootNone && target != redfish.BootNext {
 		next.Enabled, next.Target = redfish.BootOnce, target
-		if uid, _ := m.VM.LegacyMarkers.value(markers.EarlierInstance); len(uid) <= maxUIDLength {
+		if uid, _ := m.VM.LegacyMarkers.value(markers.LegacyVMI); len(uid) <= maxUIDLength {
 			next.VMI = uid
 		}
 	} else {
-		l.Dropped = append(l.Dropped, markers.EarlierTarget)
+		l.Dropped = append(l.Dropped, markers.LegacyTarget)
 	}
 	l.Boot = &next
 }
@@ -165,10 +165,10 @@ const maxUIDLength = 64
 // legacyOrderChanges returns the boot orders that the legacy implementation changed. A disk that it did not record had
 // none.
 func (m *Machine) legacyOrderChanges(l *LegacyState) map[string]OrderChange {
-	text, present := m.VM.LegacyMarkers.value(markers.EarlierOrders)
+	text, present := m.VM.LegacyMarkers.value(markers.LegacyOrders)
 	before, ok := parseLegacyOrders(text)
 	if present && !ok {
-		l.Dropped = append(l.Dropped, markers.EarlierOrders)
+		l.Dropped = append(l.Dropped, markers.LegacyOrders)
 	}
 	native, changed := m.Override().Disks, map[string]OrderChange{}
 	for i := range m.VM.Template.Disks {
@@ -200,7 +200,7 @@ func parseLegacyOrders(text string) (orders map[string]int64, ok bool) {
 
 // legacyOriginalPolicy returns the rebootPolicy that the legacy implementation replaced, or nil.
 func (m *Machine) legacyOriginalPolicy() *string {
-	old, present := m.VM.LegacyMarkers.value(markers.EarlierPolicy)
+	old, present := m.VM.LegacyMarkers.value(markers.LegacyPolicy)
 	if !present || m.VM.Template.RebootPolicy != RebootPolicyTerminate || old != "" && old != rebootPolicyReboot {
 		return nil
 	}
@@ -215,15 +215,15 @@ var powerOnResets = []redfish.ResetType{
 // convertPendingStart sets a start that waits for an import. It drops the request if the VM is running, because the
 // request's age is unknown, or if the VM would start without its image.
 func (l *LegacyState) convertPendingStart(m *Machine) {
-	resetType, present := m.VM.LegacyMarkers.value(markers.EarlierPower)
-	_, importing := m.VM.LegacyMarkers.value(markers.EarlierImport)
+	resetType, present := m.VM.LegacyMarkers.value(markers.LegacyPower)
+	_, importing := m.VM.LegacyMarkers.value(markers.LegacyImport)
 	switch {
 	case !present:
 	case m.PendingStart.IsWaiting(), m.IsActive() && !m.IsStopping(), importing && l.CD == nil, !slices.Contains(powerOnResets, redfish.ResetType(resetType)):
-		l.Dropped = append(l.Dropped, markers.EarlierPower)
+		l.Dropped = append(l.Dropped, markers.LegacyPower)
 	default:
 		l.PendingStart = &PendingStart{
-			Version: PendingStartVersion, VM: m.VM.UID, ID: m.legacyTaskID(markers.EarlierPower),
+			Version: PendingStartVersion, VM: m.VM.UID, ID: m.legacyTaskID(markers.LegacyPower),
 			Reset: resetType, State: StartWaiting, Since: m.LegacySince.UTC().Truncate(time.Second),
 		}
 	}

@@ -29,7 +29,7 @@ func Template(m *model.Machine, boot *model.BootState, drives []model.DesiredDri
 	p.devices = model.ListBootDevices(p.h, boot, p.desiredDrive(redfish.MediaCd) != nil)
 	if medium := m.Medium(redfish.MediaCd); p.h.HasLegacyCD(medium) && !slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Legacy }) {
 		p.obsoleteCD = p.h.LegacyCD
-		p.devices = slices.DeleteFunc(p.devices, func(d *model.BootDevice) bool { return d.Name == markers.EarlierDisk })
+		p.devices = slices.DeleteFunc(p.devices, func(d *model.BootDevice) bool { return d.Name == markers.LegacyDisk })
 	}
 	p.updateAfterDisk()
 	p.devices.AssignOrders(&p.boot)

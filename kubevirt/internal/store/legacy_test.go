@@ -26,7 +26,7 @@ const legacyPVC = "node-0-bootiso-1700000000-123456"
 func legacyVM(legacyMarkers map[string]string, change func(vm map[string]any)) map[string]any {
 	labels, annotations := map[string]string{}, map[string]string{}
 	for name, value := range legacyMarkers {
-		if slices.Contains([]string{markers.EarlierOnce, markers.EarlierImport, markers.EarlierPower}, name) {
+		if slices.Contains([]string{markers.LegacyOnce, markers.LegacyImport, markers.LegacyPower}, name) {
 			labels[name] = value
 		} else {
 			annotations[name] = value
@@ -98,11 +98,11 @@ func formatLegacyState(l model.LegacyState) string {
 func TestLegacyMarkersAreTranslated(t *testing.T) {
 	const wantImport = "importing http://img.example.test/a.iso " + legacyPVC + " #1"
 	once := map[string]string{
-		markers.EarlierOnce: "enabled", markers.EarlierEnabled: "Once", markers.EarlierTarget: "Cd", markers.EarlierMode: "UEFI",
-		markers.EarlierOrders: `[{"diskName":"root","bootOrder":1}]`, markers.EarlierInstance: "vmi-0", markers.EarlierPolicy: "Reboot",
+		markers.LegacyOnce: "enabled", markers.LegacyEnabled: "Once", markers.LegacyTarget: "Cd", markers.LegacyMode: "UEFI",
+		markers.LegacyOrders: `[{"diskName":"root","bootOrder":1}]`, markers.LegacyVMI: "vmi-0", markers.LegacyPolicy: "Reboot",
 	}
-	image := map[string]string{markers.EarlierImage: "http://img.example.test/a.iso"}
-	importing := map[string]string{markers.EarlierImage: "http://img.example.test/a.iso", markers.EarlierImport: "copy-iso-1", markers.EarlierPower: "On"}
+	image := map[string]string{markers.LegacyImage: "http://img.example.test/a.iso"}
+	importing := map[string]string{markers.LegacyImage: "http://img.example.test/a.iso", markers.LegacyImport: "copy-iso-1", markers.LegacyPower: "On"}
 	with := func(base map[string]string, words ...string) map[string]string {
 		changed := maps.Clone(base)
 		for i := 0; i < len(words); i += 2 {
@@ -133,75 +133,75 @@ func TestLegacyMarkersAreTranslated(t *testing.T) {
 		want    string
 	}{
 		"once":                     {markers: once, want: "Once Cd, cdrom0:0, root:1, policy=Reboot, vmi=vmi-0"},
-		"once, no original policy": {markers: with(once, markers.EarlierPolicy, ""), want: "Once Cd, cdrom0:0, root:1, policy=, vmi=vmi-0"},
-		"once, user's Terminate":   {markers: with(once, markers.EarlierPolicy, "Terminate"), want: "Once Cd, cdrom0:0, root:1, vmi=vmi-0"},
-		"once, no policy marker":   {markers: with(once, markers.EarlierPolicy, "absent"), want: "Once Cd, cdrom0:0, root:1, vmi=vmi-0"},
+		"once, no original policy": {markers: with(once, markers.LegacyPolicy, ""), want: "Once Cd, cdrom0:0, root:1, policy=, vmi=vmi-0"},
+		"once, user's Terminate":   {markers: with(once, markers.LegacyPolicy, "Terminate"), want: "Once Cd, cdrom0:0, root:1, vmi=vmi-0"},
+		"once, no policy marker":   {markers: with(once, markers.LegacyPolicy, "absent"), want: "Once Cd, cdrom0:0, root:1, vmi=vmi-0"},
 		"once, no original orders": {
-			markers: with(once, markers.EarlierOrders, "null", markers.EarlierInstance, ""), want: "Once Cd, cdrom0:0, root:0, policy=Reboot",
+			markers: with(once, markers.LegacyOrders, "null", markers.LegacyVMI, ""), want: "Once Cd, cdrom0:0, root:0, policy=Reboot",
 		},
 		"once, a disk without an order": {
-			markers: with(once, markers.EarlierOrders, `[{"diskName":"root","bootOrder":null},{"diskName":"gone","bootOrder":3}]`),
+			markers: with(once, markers.LegacyOrders, `[{"diskName":"root","bootOrder":null},{"diskName":"gone","bootOrder":3}]`),
 			want:    "Once Cd, cdrom0:0, root:0, policy=Reboot, vmi=vmi-0",
 		},
 		"once, broken JSON": {
-			markers: with(once, markers.EarlierOrders, `[{"diskName":`),
-			want:    "Once Cd, cdrom0:0, root:0, policy=Reboot, vmi=vmi-0, dropped " + markers.EarlierOrders,
+			markers: with(once, markers.LegacyOrders, `[{"diskName":`),
+			want:    "Once Cd, cdrom0:0, root:0, policy=Reboot, vmi=vmi-0, dropped " + markers.LegacyOrders,
 		},
 		"once, negative order": {
-			markers: with(once, markers.EarlierOrders, `[{"diskName":"root","bootOrder":-1}]`),
-			want:    "Once Cd, cdrom0:0, root:0, policy=Reboot, vmi=vmi-0, dropped " + markers.EarlierOrders,
+			markers: with(once, markers.LegacyOrders, `[{"diskName":"root","bootOrder":-1}]`),
+			want:    "Once Cd, cdrom0:0, root:0, policy=Reboot, vmi=vmi-0, dropped " + markers.LegacyOrders,
 		},
 		"once, target has no device": {
-			markers: with(once, markers.EarlierTarget, "Pxe"),
-			want:    "Disabled None, cdrom0:0, root:1, policy=Reboot, dropped " + markers.EarlierTarget,
+			markers: with(once, markers.LegacyTarget, "Pxe"),
+			want:    "Disabled None, cdrom0:0, root:1, policy=Reboot, dropped " + markers.LegacyTarget,
 		},
-		"once, invalid label": {markers: with(once, markers.EarlierOnce, "perhaps"), want: "dropped " + markers.EarlierOnce},
+		"once, invalid label": {markers: with(once, markers.LegacyOnce, "perhaps"), want: "dropped " + markers.LegacyOnce},
 		"once, override already armed": {
 			markers: once, vm: withAnnotation(markers.Boot, `{"v":1,"enabled":"Continuous","target":"Hdd"}`),
-			want: "dropped " + markers.EarlierOnce,
+			want: "dropped " + markers.LegacyOnce,
 		},
 		"once, orders already changed": {
-			markers: with(once, markers.EarlierOrders, `[{"diskName":"root","bootOrder":7}]`),
+			markers: with(once, markers.LegacyOrders, `[{"diskName":"root","bootOrder":7}]`),
 			vm:      withAnnotation(markers.Boot, `{"v":1,"enabled":"Disabled","target":"None","disks":{"root":{"was":3,"is":7}}}`),
 			want:    "Once Cd, cdrom0:0, root:3, policy=Reboot, vmi=vmi-0",
 		},
-		"once, consumed":          {markers: with(once, markers.EarlierOnce, "absent")},
-		"continuous":              {markers: map[string]string{markers.EarlierEnabled: "Continuous", markers.EarlierTarget: "Cd"}, want: "Continuous Cd"},
-		"continuous, not applied": {markers: map[string]string{markers.EarlierEnabled: "Continuous", markers.EarlierTarget: "Hdd"}},
+		"once, consumed":          {markers: with(once, markers.LegacyOnce, "absent")},
+		"continuous":              {markers: map[string]string{markers.LegacyEnabled: "Continuous", markers.LegacyTarget: "Cd"}, want: "Continuous Cd"},
+		"continuous, not applied": {markers: map[string]string{markers.LegacyEnabled: "Continuous", markers.LegacyTarget: "Hdd"}},
 		"inserted":                {markers: image, want: "ready http://img.example.test/a.iso " + legacyPVC + " #1"},
 		"inserted after an eject": {
 			markers: image, vm: withAnnotation(markers.MediaCd, modeltest.Medium("empty").String()),
 			want: "ready http://img.example.test/a.iso " + legacyPVC + " #6",
 		},
 		"inserted, drive occupied": {
-			markers: image, vm: withAnnotation(markers.MediaCd, modeltest.Medium("ready").String()), want: "dropped " + markers.EarlierImage,
+			markers: image, vm: withAnnotation(markers.MediaCd, modeltest.Medium("ready").String()), want: "dropped " + markers.LegacyImage,
 		},
 		"inserted, truncated PVC name": {markers: image, vm: func(vm map[string]any) {
 			setName(vm, strings.Repeat("n", 60))
 			withPVC(strings.Repeat("n", 52) + "-0a1b2c3d")(vm)
 		}, want: "ready http://img.example.test/a.iso " + strings.Repeat("n", 52) + "-0a1b2c3d #1"},
-		"inserted, user's PVC":     {markers: image, vm: withPVC("my-own-iso"), want: "dropped " + markers.EarlierImage},
-		"inserted, the CD is gone": {markers: image, vm: func(vm map[string]any) { delete(spec(vm), "volumes") }, want: "dropped " + markers.EarlierImage},
-		"inserted, invalid URL":    {markers: map[string]string{markers.EarlierImage: "file:///etc/passwd"}, want: "dropped " + markers.EarlierImage},
+		"inserted, user's PVC":     {markers: image, vm: withPVC("my-own-iso"), want: "dropped " + markers.LegacyImage},
+		"inserted, the CD is gone": {markers: image, vm: func(vm map[string]any) { delete(spec(vm), "volumes") }, want: "dropped " + markers.LegacyImage},
+		"inserted, invalid URL":    {markers: map[string]string{markers.LegacyImage: "file:///etc/passwd"}, want: "dropped " + markers.LegacyImage},
 		"inserted, a huge URL": {
-			markers: map[string]string{markers.EarlierImage: "http://a/" + strings.Repeat("x", 1<<17)}, want: "dropped " + markers.EarlierImage,
+			markers: map[string]string{markers.LegacyImage: "http://a/" + strings.Repeat("x", 1<<17)}, want: "dropped " + markers.LegacyImage,
 		},
 		"importing, on":                {markers: importing, want: wantImport + ", pending On"},
-		"importing, restart while off": {markers: with(importing, markers.EarlierPower, "ForceRestart"), want: wantImport + ", pending ForceRestart"},
-		"importing, restart while on": {markers: with(importing, markers.EarlierPower, "ForceRestart"), vmi: running,
-			vm: func(vm map[string]any) { vm["spec"].(map[string]any)["runStrategy"] = "Always" }, want: wantImport + ", dropped " + markers.EarlierPower},
-		"importing, off": {markers: with(importing, markers.EarlierPower, "ForceOff"), want: wantImport + ", dropped " + markers.EarlierPower},
+		"importing, restart while off": {markers: with(importing, markers.LegacyPower, "ForceRestart"), want: wantImport + ", pending ForceRestart"},
+		"importing, restart while on": {markers: with(importing, markers.LegacyPower, "ForceRestart"), vmi: running,
+			vm: func(vm map[string]any) { vm["spec"].(map[string]any)["runStrategy"] = "Always" }, want: wantImport + ", dropped " + markers.LegacyPower},
+		"importing, off": {markers: with(importing, markers.LegacyPower, "ForceOff"), want: wantImport + ", dropped " + markers.LegacyPower},
 		"importing, the CD is gone": {
 			markers: importing, vm: func(vm map[string]any) { delete(spec(vm), "volumes") },
 			want: "importing http://img.example.test/a.iso  #1, pending On",
 		},
 		"importing without a URL": {
-			markers: with(importing, markers.EarlierImage, "absent"),
-			want:    "dropped " + markers.EarlierImport + ", dropped " + markers.EarlierPower,
+			markers: with(importing, markers.LegacyImage, "absent"),
+			want:    "dropped " + markers.LegacyImport + ", dropped " + markers.LegacyPower,
 		},
 		"on, start already pending": {
-			markers: map[string]string{markers.EarlierPower: "On"},
-			vm:      withAnnotation(markers.PowerOn, `{"v":1,"id":"a","reset":"On","state":"waiting"}`), want: "dropped " + markers.EarlierPower,
+			markers: map[string]string{markers.LegacyPower: "On"},
+			vm:      withAnnotation(markers.PowerOn, `{"v":1,"id":"a","reset":"On","state":"waiting"}`), want: "dropped " + markers.LegacyPower,
 		},
 		"unknown device": {markers: map[string]string{"virtual-media.redfish/floppy": "http://img.example.test/a.img"}},
 	}
@@ -217,7 +217,7 @@ func setName(vm map[string]any, name string) { vm["metadata"].(map[string]any)["
 
 func TestReadsReflectLegacyStateBeforeAdoption(t *testing.T) {
 	m := cacheVM(t, legacyVM(map[string]string{
-		markers.EarlierOnce: "enabled", markers.EarlierTarget: "Cd", markers.EarlierImage: modeltest.ImageURL, markers.EarlierImport: "cdi-claim", markers.EarlierPower: "On",
+		markers.LegacyOnce: "enabled", markers.LegacyTarget: "Cd", markers.LegacyImage: modeltest.ImageURL, markers.LegacyImport: "cdi-claim", markers.LegacyPower: "On",
 	}, nil), nil)
 	boot, cd := render.Boot(m), render.VirtualMedia(m, redfish.MediaCd, false, modeltest.Noon)
 	power, _ := render.PowerState(m, modeltest.Noon)
@@ -232,7 +232,7 @@ func TestReadsReflectLegacyStateBeforeAdoption(t *testing.T) {
 func TestAdoptedMediumIsInTheGuest(t *testing.T) {
 	vmi := &model.VMI{Meta: model.Meta{Key: modeltest.Node0, UID: "vmi-1", ResourceVersion: 5}, Phase: model.PhaseRunning}
 	vm := func(vm map[string]any) { vm["spec"].(map[string]any)["runStrategy"] = "Always" }
-	image := map[string]string{markers.EarlierImage: modeltest.ImageURL}
+	image := map[string]string{markers.LegacyImage: modeltest.ImageURL}
 	m := cacheVM(t, legacyVM(image, vm), vmi)
 	require.Len(t, render.VirtualMedia(m, redfish.MediaCd, false, modeltest.Noon).Status.Conditions, 1, "the guest gets it at the next start")
 	withCD := *vmi
@@ -250,7 +250,7 @@ func TestAdoptedMediumIsInTheGuest(t *testing.T) {
 
 // A legacy server may still be managing those VMs.
 func TestLegacyMarkersOfUnexposedVMsAreIgnored(t *testing.T) {
-	m := cacheVM(t, legacyVM(map[string]string{markers.EarlierPower: "On"}, nil), nil)
+	m := cacheVM(t, legacyVM(map[string]string{markers.LegacyPower: "On"}, nil), nil)
 	s := New(auth.NewExposure(nil))
 	s.SetVM(modeltest.Node0, m.VM)
 	require.Nil(t, s.Get(modeltest.Node0).PendingStart)
@@ -275,10 +275,10 @@ func TestLegacySinceRestartsWhenMarkersChange(t *testing.T) {
 		s.SetVM(modeltest.Node0, &vm)
 		return s.Get(modeltest.Node0).LegacySince
 	}
-	first := observe(model.LegacyMarkers{{IsLabel: true, Name: markers.EarlierOnce, Value: "enabled"}})
+	first := observe(model.LegacyMarkers{{IsLabel: true, Name: markers.LegacyOnce, Value: "enabled"}})
 	require.Equal(t, modeltest.Noon.Add(time.Second), first)
-	require.Equal(t, first, observe(model.LegacyMarkers{{IsLabel: true, Name: markers.EarlierOnce, Value: "enabled"}}))
-	require.Equal(t, modeltest.Noon.Add(2*time.Second), observe(model.LegacyMarkers{{IsLabel: true, Name: markers.EarlierPower, Value: "On"}}))
+	require.Equal(t, first, observe(model.LegacyMarkers{{IsLabel: true, Name: markers.LegacyOnce, Value: "enabled"}}))
+	require.Equal(t, modeltest.Noon.Add(2*time.Second), observe(model.LegacyMarkers{{IsLabel: true, Name: markers.LegacyPower, Value: "On"}}))
 	require.True(t, s.Get(modeltest.Node0).PendingStart.IsWaiting())
 	require.Zero(t, observe(nil))
 	require.Nil(t, s.Get(modeltest.Node0).PendingStart)
@@ -291,8 +291,8 @@ func FuzzLegacyMarkers(f *testing.F) {
 	f.Add("", "None", "[null,{}]", "Terminate", "http://\x00", "PushPowerButton")
 	f.Fuzz(func(t *testing.T, once, target, orders, policy, image, power string) {
 		m := cacheVM(t, legacyVM(map[string]string{
-			markers.EarlierOnce: once, markers.EarlierTarget: target, markers.EarlierOrders: orders, markers.EarlierPolicy: policy,
-			markers.EarlierEnabled: once, markers.EarlierImage: image, markers.EarlierPower: power,
+			markers.LegacyOnce: once, markers.LegacyTarget: target, markers.LegacyOrders: orders, markers.LegacyPolicy: policy,
+			markers.LegacyEnabled: once, markers.LegacyImage: image, markers.LegacyPower: power,
 		}, nil), nil)
 		legacy := m.LegacyState()
 		if legacy.Boot != nil {

@@ -35,7 +35,7 @@ func newFixture(t *testing.T) *fixture {
 		},
 	}}
 	for i := range 3 {
-		vm, err := vmpolicy.Machine(d.plane, i, vmpolicy.Abilities{RebootPolicy: true, EmptyTray: true})
+		vm, err := vmpolicy.Machine(d.plane, i, vmpolicy.Capabilities{RebootPolicy: true, EmptyTray: true})
 		require.NoError(t, err)
 		vm.OwnerReferences = nil // the simulator has no control planes
 		d.vms = append(d.vms, vm)

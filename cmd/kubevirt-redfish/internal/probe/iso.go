@@ -12,7 +12,7 @@ func (p *Prober) checkISO(ctx context.Context) (result preflight.Result, size in
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	sources := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}})
-	switch found, err := sources.Look(ctx, imagesource.Source{URL: p.ISO, Roots: p.Roots}); {
+	switch found, err := sources.Probe(ctx, imagesource.Source{URL: p.ISO, Roots: p.Roots}); {
 	case err != nil:
 		return preflight.Failed.Because("Failed to fetch the image: %s.", imagesource.Scrub(err.Error())).WithFix("correct the URL, or pass its CA with --ca-file"), 0
 	case found.Size == 0:

@@ -96,7 +96,7 @@ func (v *Virt) syncGuest(vmi *vmiObject, pod *corev1.Pod) guestStatus {
 				s.action = action
 			}
 		}
-		g.Complain(now, errors.Join(contentErr, behaviourErr, actionErr))
+		g.RecordError(now, errors.Join(contentErr, behaviourErr, actionErr))
 		deadline, grace := dom.enforceShutdown(vmi, pod, now)
 		s.observe(g, vmi, now)
 		if s.finalPhase == kubevirtv1.Failed && grace == 0 && g.State(now) == guest.Killed {
@@ -130,13 +130,13 @@ func (s *guestStatus) observe(g *guest.Guest, vmi *vmiObject, now time.Time) {
 		s.ready = g.Ready(now, probe.GuestAgentPing != nil || probe.Exec != nil)
 	}
 	s.requeueAt = g.NextChange(now)
-	s.events = slices.Clone(g.Happened())
+	s.events = slices.Clone(g.PendingEvents())
 }
 
 func (v *Virt) ackGuestEvents(vmi *vmiObject, n int) {
 	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) {
 		if dom.guest != nil { // nil if the VMI was replaced
-			dom.guest.Noted(n)
+			dom.guest.AckEvents(n)
 		}
 	})
 }

@@ -176,7 +176,7 @@ func (v *Virt) newRunningVMI(vm *vmObject) (*vmiObject, *corev1.Pod, error) {
 		dom.observePhase(kubevirtv1.Running, now)
 		dom.guest = guest.Start(m, b, now.Add(-seededUptime))
 		s.observe(dom.guest, vmi, now)
-		dom.guest.Noted(len(s.events)) // do not log a boot that predates the simulation
+		dom.guest.AckEvents(len(s.events)) // do not log a boot that predates the simulation
 	})
 	ready := v.readiness(vmi, s)
 	v.setPodReady(pod, ready)

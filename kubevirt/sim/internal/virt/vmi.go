@@ -166,7 +166,7 @@ func (v *Virt) powerOn(vmi *vmiObject) {
 	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) {
 		now := v.Clock.Now()
 		dom.guest = guest.Start(m, b, now)
-		dom.guest.Complain(now, errors.Join(contentErr, behaviourErr))
+		dom.guest.RecordError(now, errors.Join(contentErr, behaviourErr))
 		dom.observePhase(kubevirtv1.Running, now)
 		if vmi.Spec.StartStrategy != nil && *vmi.Spec.StartStrategy == kubevirtv1.StartStrategyPaused {
 			dom.guest.Pause(now)

@@ -56,7 +56,7 @@ func (f *Fleet) withGuest(vmi *v1.VirtualMachineInstance, act func(r *runningGue
 	}
 	r.Attach(m)
 	r.Behave(b)
-	r.Complain(now, errors.Join(parseErr, act(r, now)))
+	r.RecordError(now, errors.Join(parseErr, act(r, now)))
 }
 
 func startOrRestore(vmi *v1.VirtualMachineInstance, m guest.Machine, b guest.Behaviour, now time.Time) *guest.Guest {
@@ -92,7 +92,7 @@ func (f *Fleet) syncGuest(vmi *v1.VirtualMachineInstance) guestStatus {
 		if stop != nil && stop.remaining <= 0 && !r.State(now).Final() {
 			r.End(now, guest.Killed, stop.reason)
 		}
-		s = guestStatus{state: r.State(now), agent: r.Agent(now), results: r.Results(now), action: r.lastAction, events: slices.Clone(r.Happened())}
+		s = guestStatus{state: r.State(now), agent: r.Agent(now), results: r.Results(now), action: r.lastAction, events: slices.Clone(r.PendingEvents())}
 		if at := r.NextChange(now); !at.IsZero() {
 			s.requeueAfter = max(at.Sub(now), time.Millisecond)
 		}
@@ -137,7 +137,7 @@ func (f *Fleet) applyGuestEvents(ctx context.Context, vmi *v1.VirtualMachineInst
 		return err
 	}
 	f.withGuest(vmi, func(r *runningGuest, _ time.Time) error {
-		r.Noted(len(events))
+		r.AckEvents(len(events))
 		for _, e := range events {
 			r.recent = append(r.recent, e.At.UTC().Format(time.TimeOnly)+" "+e.Text)
 		}

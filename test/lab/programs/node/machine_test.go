@@ -114,9 +114,9 @@ func TestGuestIsRestoredAfterRestart(t *testing.T) {
 
 	restored := startOrRestore(vmi, m, guest.Behaviour{}, now.Add(time.Minute))
 	require.Equal(t, before.Results(now), restored.Results(now.Add(time.Minute)))
-	require.Empty(t, restored.Happened(), "it does not boot again")
+	require.Empty(t, restored.PendingEvents(), "it does not boot again")
 	restored.Reset(now.Add(time.Minute), "reset")
-	require.Empty(t, restored.Happened(), "it is still paused")
+	require.Empty(t, restored.PendingEvents(), "it is still paused")
 }
 
 func TestPodReadinessReasons(t *testing.T) {
