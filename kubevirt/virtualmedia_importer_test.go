@@ -124,7 +124,7 @@ func TestStalledImporterIsReportedWithItsCause(t *testing.T) {
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/busy.iso"})
 	b.waitFor(t, "node-1", func(m *model.Machine) bool {
 		reason, _ := m.DeviceProblem(redfish.MediaCd, time.Now().Add(model.StallAfter))
-		return strings.Contains(reason, "is not progressing: the source answers 503")
+		return strings.Contains(reason, "is not progressing: expected HTTP status 200, got 503")
 	})
 	b.eject(t, "node-1") // while the importer is running
 	b.waitForCleanup(t)

@@ -48,7 +48,7 @@ func TestInvalidSourcesAreRejected(t *testing.T) {
 	}{
 		"metadata":  {"http://169.254.169.254/a.iso", loopbackMedia, "not allowed"},
 		"loopback":  {images.URL + "/a.iso", MediaOptions{}, "not allowed"},
-		"scheme":    {"nfs://img.example.test/a.iso", loopbackMedia, "has to begin with"},
+		"scheme":    {"nfs://img.example.test/a.iso", loopbackMedia, "must begin with"},
 		"missing":   {images.URL + "/missing.iso", loopbackMedia, "404"},
 		"web page":  {images.URL + "/page.iso", loopbackMedia, "web page"},
 		"too large": {images.URL + "/a.iso", small, "larger"},

@@ -28,7 +28,7 @@ type fakeSender struct {
 
 func (r *fakeSender) Check(url string) error {
 	if !strings.HasPrefix(url, "https://") {
-		return &redfish.Refusal{Kind: redfish.ErrInvalid, Reason: "The URL has to begin with https:."}
+		return &redfish.Refusal{Kind: redfish.ErrInvalid, Reason: "The URL must begin with https:."}
 	}
 	return nil
 }
@@ -317,7 +317,7 @@ func TestInvalidSubscriptionsAreRejected(t *testing.T) {
 		"no destination":        {"admin", `{"Protocol":"Redfish"}`, http.StatusBadRequest, "CreateFailedMissingReqProperties"},
 		"no protocol":           {"admin", `{"Destination":"https://a.example.test/"}`, http.StatusBadRequest, "CreateFailedMissingReqProperties"},
 		"another protocol":      {"admin", `{"Destination":"https://a.example.test/","Protocol":"FTP"}`, http.StatusBadRequest, "PropertyValueNotInList"},
-		"forbidden destination": {"admin", `{"Destination":"http://127.0.0.1/?token=hunter3","Protocol":"Redfish"}`, http.StatusBadRequest, `"code":"Base.1.22.PropertyValueFormatError","message":"The URL has to begin with https:. The value`},
+		"forbidden destination": {"admin", `{"Destination":"http://127.0.0.1/?token=hunter3","Protocol":"Redfish"}`, http.StatusBadRequest, `"code":"Base.1.22.PropertyValueFormatError","message":"The URL must begin with https:. The value`},
 		"unknown type":          {"admin", subscriptionBody(`,"EventTypes":["MetricReport"]`), http.StatusBadRequest, "PropertyValueNotInList"},
 		"unknown policy":        {"admin", subscriptionBody(`,"DeliveryRetryPolicy":"SuspendRetries"`), http.StatusBadRequest, "PropertyValueNotInList"},
 		"reserved header":       {"admin", subscriptionBody(`,"HttpHeaders":[{"host":"hunter3"}]`), http.StatusBadRequest, "PropertyValueFormatError"},

@@ -111,7 +111,7 @@ func (c *certificate) ensureSecret(ctx context.Context, host string) (map[string
 	}
 	chain, key, err := cert.GenerateSelfSignedCertKey(host, nil, nil)
 	if err != nil {
-		return nil, fmt.Errorf("generate certificate: %w", err)
+		return nil, fmt.Errorf("failed to generate certificate: %w", err)
 	}
 	secret.Data = map[string][]byte{corev1.TLSCertKey: chain, corev1.TLSPrivateKeyKey: key, previousKey: previous}
 	if secret.ResourceVersion == "" {

@@ -35,7 +35,7 @@ type Options struct {
 func AddTo(ctx context.Context, mgr manager.Manager, o Options) error {
 	for _, kind := range hosting.Kinds() {
 		if _, err := mgr.GetCache().GetInformer(ctx, kind); err != nil {
-			return fmt.Errorf("watch %T: %w", kind, err)
+			return fmt.Errorf("failed to watch %T: %w", kind, err)
 		}
 	}
 	s := &server{
@@ -84,7 +84,7 @@ func (*server) NeedLeaderElection() bool { return false }
 func (s *server) Start(ctx context.Context) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Listen)
 	if err != nil {
-		return fmt.Errorf("start eviction guard: %w", err)
+		return fmt.Errorf("failed to start eviction guard: %w", err)
 	}
 	var wg sync.WaitGroup
 	defer wg.Wait()

@@ -23,7 +23,7 @@ import (
 func Hosts(ctx context.Context, r client.Reader) (quorum.Hosts, error) {
 	var nodes corev1.NodeList
 	if err := r.List(ctx, &nodes, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list nodes: %w", err)
+		return nil, fmt.Errorf("failed to list nodes: %w", err)
 	}
 	hosts := make(quorum.Hosts, len(nodes.Items))
 	for i := range nodes.Items {
@@ -61,7 +61,7 @@ func listObjects(ctx context.Context, r client.Reader, namespace string, selecto
 	err = errors.Join(r.List(ctx, &vms, in, shared, selector), r.List(ctx, &vmis, in, shared, selector),
 		r.List(ctx, &pods, in, shared, selector), r.List(ctx, &pdbs, in, shared))
 	if err != nil {
-		return nil, fmt.Errorf("read control planes: %w", err)
+		return nil, fmt.Errorf("failed to read control planes: %w", err)
 	}
 	return &quorum.Objects{Machines: vms.Items, Instances: vmis.Items, Launchers: pods.Items, Budgets: pdbs.Items, Hosts: hosts}, nil
 }
@@ -75,7 +75,7 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	}
 	var planes v1alpha1.VirtualizedControlPlaneList
 	if err := r.List(ctx, &planes, client.UnsafeDisableDeepCopy); err != nil && !meta.IsNoMatchError(err) {
-		return nil, nil, fmt.Errorf("read control planes: %w", err)
+		return nil, nil, fmt.Errorf("failed to read control planes: %w", err)
 	}
 	var groups []*quorum.Group
 	for _, o := range splitByPlane(all, planes.Items) {

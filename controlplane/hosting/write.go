@@ -67,7 +67,7 @@ func Annotate(ctx context.Context, c client.Client, o client.Object, want map[st
 	}
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"uid": o.GetUID(), "annotations": changes}})
 	if err != nil {
-		return fmt.Errorf("encode patch: %w", err)
+		return fmt.Errorf("failed to encode patch: %w", err)
 	}
 	return client.IgnoreNotFound(c.Patch(ctx, o.DeepCopyObject().(client.Object), client.RawPatch(types.MergePatchType, patch)))
 }

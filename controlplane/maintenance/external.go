@@ -44,7 +44,7 @@ func ReadOthers(ctx context.Context, r client.Reader, now time.Time) (Others, er
 		if apierrors.IsForbidden(err) {
 			o.Warnings = append(o.Warnings, "cannot detect drains by other operators: "+err.Error())
 		} else if client.IgnoreNotFound(err) != nil && !meta.IsNoMatchError(err) {
-			return Others{}, fmt.Errorf("detect drains by other operators: %w", err)
+			return Others{}, fmt.Errorf("failed to detect drains by other operators: %w", err)
 		}
 	}
 	for _, l := range leases.Items {

@@ -66,7 +66,7 @@ func forEach[T runtime.Object](ctx context.Context, l *lister, q query, visit fu
 		case isAbsent(err):
 			return
 		case err != nil:
-			l.err = fmt.Errorf("list %s: %w", q.kind, err)
+			l.err = fmt.Errorf("failed to list %s: %w", q.kind, err)
 			return
 		}
 		l.err = meta.EachListItem(page, func(o runtime.Object) error { visit(o.(T)); return nil })

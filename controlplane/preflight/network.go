@@ -42,7 +42,7 @@ func (f *Facts) readAttachments(ctx context.Context, reader client.Reader) error
 		o := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition"}}
 		err := reader.Get(ctx, key, o)
 		if err != nil && !isAbsent(err) && !apierrors.IsForbidden(err) {
-			return fmt.Errorf("get NetworkAttachmentDefinition %s: %w", key, err)
+			return fmt.Errorf("failed to get NetworkAttachmentDefinition %s: %w", key, err)
 		}
 		config, _, _ := unstructured.NestedString(o.Object, "spec", "config")
 		f.attachments[n.Name] = attachment{err, config, corev1.ResourceName(o.GetAnnotations()["k8s.v1.cni.cncf.io/resourceName"])}

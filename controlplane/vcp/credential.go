@@ -142,7 +142,7 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 	if !bytes.Equal(previous.Source, current.Source) && bcrypt.CompareHashAndPassword([]byte(previous.Hash), password) != nil {
 		hash, err := bcrypt.GenerateFromPassword(password, bcrypt.DefaultCost)
 		if err != nil {
-			return nil, fmt.Errorf("hash password: %w", err)
+			return nil, fmt.Errorf("failed to hash password: %w", err)
 		}
 		current.Hash = string(hash)
 	}
@@ -218,7 +218,7 @@ func (s *scope) storeHashes(ctx context.Context, stored, entries map[string][]by
 	}
 	text, err := json.Marshal(map[string]any{"data": changes})
 	if err != nil {
-		return fmt.Errorf("encode patch: %w", err)
+		return fmt.Errorf("failed to encode patch: %w", err)
 	}
 	if stored == nil {
 		if err := s.Client.Create(ctx, s.hashesSecret()); client.IgnoreAlreadyExists(err) != nil {

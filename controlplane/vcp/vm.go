@@ -174,7 +174,7 @@ func (s *scope) patchVM(ctx context.Context, vm *kubevirtv1.VirtualMachine, drif
 	if len(drift) > 0 {
 		text, err := json.Marshal(drift)
 		if err != nil {
-			return fmt.Errorf("encode patch: %w", err)
+			return fmt.Errorf("failed to encode patch: %w", err)
 		}
 		vm = vm.DeepCopy()
 		err = s.Client.Patch(ctx, vm, client.RawPatch(types.JSONPatchType, text))

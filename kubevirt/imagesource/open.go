@@ -67,9 +67,9 @@ func checkStatus(status int) error {
 	case http.StatusOK, http.StatusPartialContent:
 		return nil
 	case http.StatusNotFound, http.StatusGone:
-		return unusable("The source has no such image: it answers %d.", status)
+		return unusable("The source has no such image: expected HTTP status 200, got %d.", status)
 	default:
-		return fmt.Errorf("the source answers %d", status)
+		return fmt.Errorf("expected HTTP status 200, got %d", status)
 	}
 }
 

@@ -50,7 +50,7 @@ func (p *Policy) parse(raw string) (*url.URL, error) {
 		return nil, unusable("The URL is malformed.") // the cause quotes the URL
 	}
 	if !slices.Contains(p.schemes(), u.Scheme) {
-		return nil, unusable("The URL has to begin with %s.", strings.Join(p.schemes(), ": or ")+":")
+		return nil, unusable("The URL must begin with %s.", strings.Join(p.schemes(), ": or ")+":")
 	}
 	if u.Opaque != "" || u.Hostname() == "" {
 		return nil, unusable("The URL must include a host.")

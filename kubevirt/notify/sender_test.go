@@ -77,8 +77,8 @@ func TestDeniedDestinationsAreNotContacted(t *testing.T) {
 	for target, reason := range map[string]string{
 		server.URL: "127.0.0.1" + address, "http://169.254.169.254/": "169.254.169.254" + address, "http://[fd00:ec2::254]/": "fd00:ec2::254" + address,
 		"http://localhost/": "localhost" + address, "http://metadata.google.internal/": "metadata.google.internal" + address,
-		"ftp://a.example.test/": "The URL has to begin with http: or https:.", "file:///etc/passwd": "The URL has to begin with http: or https:.",
-		"": "The URL has to begin with http: or https:.", "http:///in": "The URL must include a host.", "http://[::1": "The URL is malformed.",
+		"ftp://a.example.test/": "The URL must begin with http: or https:.", "file:///etc/passwd": "The URL must begin with http: or https:.",
+		"": "The URL must begin with http: or https:.", "http:///in": "The URL must include a host.", "http://[::1": "The URL is malformed.",
 		"http://user:pw@a.example.test/": "Credentials are not allowed in the URL. Send them as separate properties.",
 		"http://127.1/":                  "The URL's host is an IP address in an unsupported notation.",
 	} {

@@ -53,7 +53,7 @@ func fromProtobuf(b []byte) ([]byte, error) {
 	}
 	obj.GetObjectKind().SetGroupVersionKind(*gvk)
 	if b, err = json.Marshal(obj); err != nil {
-		return nil, fmt.Errorf("convert protobuf to JSON: %w", err)
+		return nil, fmt.Errorf("failed to convert protobuf to JSON: %w", err)
 	}
 	return b, nil
 }

@@ -59,7 +59,7 @@ func (e metadataEncoder) encodeList(p page) ([]byte, error) {
 	for i, o := range p.objects {
 		b, err := e.encodeObject(o)
 		if err != nil {
-			return nil, fmt.Errorf("encode metadata: %w", err)
+			return nil, fmt.Errorf("failed to encode metadata: %w", err)
 		}
 		items[i] = b
 	}
@@ -103,7 +103,7 @@ func (e tableEncoder) encodeList(p page) ([]byte, error) {
 func (e tableEncoder) row(o *store.Object) (metav1.TableRow, error) {
 	var content any
 	if err := json.Unmarshal(o.JSON, &content); err != nil {
-		return metav1.TableRow{}, fmt.Errorf("decode for table: %w", err)
+		return metav1.TableRow{}, fmt.Errorf("failed to decode for table: %w", err)
 	}
 	row := metav1.TableRow{Cells: []any{o.Meta.Name}}
 	for _, c := range e.typ.Columns {
@@ -116,7 +116,7 @@ func (e tableEncoder) row(o *store.Object) (metav1.TableRow, error) {
 	default:
 		b, err := metadataEncoder{}.encodeObject(o)
 		if err != nil {
-			return row, fmt.Errorf("encode metadata: %w", err)
+			return row, fmt.Errorf("failed to encode metadata: %w", err)
 		}
 		row.Object = runtime.RawExtension{Raw: b}
 	}

@@ -57,11 +57,11 @@ func ParseFleet(r io.Reader) (Fleet, error) {
 			return f, nil
 		}
 		if err != nil {
-			return f, fmt.Errorf("read fleet: %w", err)
+			return f, fmt.Errorf("failed to read fleet: %w", err)
 		}
 		b, err := yaml.YAMLToJSON(doc)
 		if err != nil {
-			return f, fmt.Errorf("read fleet: %w", err)
+			return f, fmt.Errorf("failed to read fleet: %w", err)
 		}
 		if string(b) != "null" {
 			f.objects = append(f.objects, b)

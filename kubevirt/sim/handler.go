@@ -115,7 +115,7 @@ func (a *api) writeError(w http.ResponseWriter, err error) {
 func (a *api) writeJSON(w http.ResponseWriter, code int, v any) {
 	b, err := json.Marshal(v)
 	if err != nil {
-		a.writeError(w, fmt.Errorf("encode response: %w", err))
+		a.writeError(w, fmt.Errorf("failed to encode response: %w", err))
 		return
 	}
 	a.writeBytes(w, code, b)

@@ -47,7 +47,7 @@ func (s schemas) prune(t *resource.Type, d *store.Draft) ([]string, error) {
 		}
 		b, err := json.Marshal(v)
 		if err != nil {
-			return nil, fmt.Errorf("encode pruned field: %w", err)
+			return nil, fmt.Errorf("failed to encode pruned field: %w", err)
 		}
 		d.Fields[name] = b
 	}

@@ -247,7 +247,7 @@ func intParam(q *request, name string) (int64, error) {
 func encodeItems(apiVersion, kind string, meta metav1.ListMeta, items [][]byte) ([]byte, error) {
 	m, err := json.Marshal(meta)
 	if err != nil {
-		return nil, fmt.Errorf("encode list metadata: %w", err)
+		return nil, fmt.Errorf("failed to encode list metadata: %w", err)
 	}
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `{"apiVersion":%q,"kind":%q,"metadata":%s,"items":[`, apiVersion, kind, m)

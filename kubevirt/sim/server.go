@@ -110,11 +110,11 @@ func Start(ctx context.Context, o Options) (*Server, error) {
 		Harvester: o.Harvester, Program: o.Program})
 	releaseSchemas := schemas{release.MissingFields()}
 	if err := o.Fleet.seed(v, releaseSchemas); err != nil {
-		return nil, fmt.Errorf("load fleet%s: %w", o.Fleet.file, err)
+		return nil, fmt.Errorf("failed to load fleet%s: %w", o.Fleet.file, err)
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", o.Listen)
 	if err != nil {
-		return nil, fmt.Errorf("listen for the simulated API: %w", err)
+		return nil, fmt.Errorf("failed to listen for the simulated API: %w", err)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	s := &Server{
@@ -236,7 +236,7 @@ func (s *Server) Kubeconfig() ([]byte, error) {
 	c.CurrentContext = name
 	b, err := clientcmd.Write(*c)
 	if err != nil {
-		return nil, fmt.Errorf("write kubeconfig: %w", err)
+		return nil, fmt.Errorf("failed to write kubeconfig: %w", err)
 	}
 	return b, nil
 }

@@ -20,17 +20,17 @@ const certificateLifetime = 10 * 365 * 24 * time.Hour
 func newCertificate() (tls.Certificate, []byte, error) {
 	caKey, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		return tls.Certificate{}, nil, fmt.Errorf("generate CA key: %w", err)
+		return tls.Certificate{}, nil, fmt.Errorf("failed to generate CA key: %w", err)
 	}
 	ca := certificateTemplate("kubevirt-redfish simulator CA")
 	ca.IsCA, ca.BasicConstraintsValid, ca.KeyUsage = true, true, x509.KeyUsageCertSign
 	caDER, err := x509.CreateCertificate(rand.Reader, ca, ca, &caKey.PublicKey, caKey)
 	if err != nil {
-		return tls.Certificate{}, nil, fmt.Errorf("create CA: %w", err)
+		return tls.Certificate{}, nil, fmt.Errorf("failed to create CA: %w", err)
 	}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		return tls.Certificate{}, nil, fmt.Errorf("generate key: %w", err)
+		return tls.Certificate{}, nil, fmt.Errorf("failed to generate key: %w", err)
 	}
 	leaf := certificateTemplate("kubevirt-redfish simulator")
 	leaf.DNSNames = []string{"localhost"}
@@ -38,7 +38,7 @@ func newCertificate() (tls.Certificate, []byte, error) {
 	leaf.KeyUsage, leaf.ExtKeyUsage = x509.KeyUsageDigitalSignature, []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 	der, err := x509.CreateCertificate(rand.Reader, leaf, ca, &key.PublicKey, caKey)
 	if err != nil {
-		return tls.Certificate{}, nil, fmt.Errorf("create certificate: %w", err)
+		return tls.Certificate{}, nil, fmt.Errorf("failed to create certificate: %w", err)
 	}
 	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key}, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: caDER}), nil
 }

@@ -225,7 +225,7 @@ func (s *watcher) sendBookmark(initialEnd bool) error {
 	}
 	b, err := json.Marshal(map[string]any{"apiVersion": s.q.typ.APIVersion(), "kind": s.q.typ.Kind, "metadata": meta})
 	if err != nil {
-		return fmt.Errorf("encode bookmark: %w", err)
+		return fmt.Errorf("failed to encode bookmark: %w", err)
 	}
 	if err := s.out.Encode(watchEvent{watch.Bookmark, b}); err != nil {
 		return err
@@ -242,7 +242,7 @@ func (s *watcher) sendError(err error) error {
 	st.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}
 	b, err := json.Marshal(&st)
 	if err != nil {
-		return fmt.Errorf("encode status: %w", err)
+		return fmt.Errorf("failed to encode status: %w", err)
 	}
 	if err := s.out.Encode(watchEvent{watch.Error, b}); err != nil {
 		return err

@@ -187,7 +187,7 @@ func mergeStringData(t *resource.Type, d *store.Draft) error {
 	}
 	b, err := json.Marshal(data)
 	if err != nil {
-		return fmt.Errorf("encode data: %w", err)
+		return fmt.Errorf("failed to encode data: %w", err)
 	}
 	d.Fields["data"] = b
 	delete(d.Fields, "stringData")

@@ -89,7 +89,7 @@ func (r *Volume) Problem(started, now time.Time) (reason string, since time.Time
 		if r.progressed.IsZero() {
 			return "", time.Time{} // the importer reports no percentage
 		}
-		return "The import makes no progress at " + r.Progress + ".", since
+		return "The import is not progressing: it has stopped at " + r.Progress + ".", since
 	}
 	return WithCause("The importer for volume "+r.Name+" has not started", r.unmetConditions()), since
 }

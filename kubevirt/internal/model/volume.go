@@ -119,6 +119,7 @@ func (v *Volume) quotaError() *Condition {
 const MaxImporterRestarts = 2
 
 // permanentErrors matches importer errors that a retry does not fix: a missing image, wrong credentials, or no space.
+// "answers" is the wording of importer pods that the first release started.
 var permanentErrors = regexp.MustCompile(`(got|answers) (401|403|404|410)|401 Unauthorized|403 Forbidden|404 Not Found|410 Gone|too small to contain|no space left|no such host`)
 
 // certificateErrors match the errors of Go and of curl for a certificate that fails verification.

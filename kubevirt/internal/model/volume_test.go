@@ -31,7 +31,7 @@ func TestImporterPodProblemIsDecoded(t *testing.T) {
 			`Get "https://h.test": EOF`, false,
 		},
 		"failed, restarted": {
-			`{"phase":"Running","containerStatuses":[{"restartCount":2,"state":{"running":{}},"lastState":{"terminated":{"exitCode":1,"reason":"Error","message":"the source answers 503"}}}]}`,
+			`{"phase":"Running","containerStatuses":[{"restartCount":2,"state":{"running":{}},"lastState":{"terminated":{"exitCode":1,"reason":"Error","message":"expected HTTP status 200, got 503"}}}]}`,
 			"", false,
 		},
 		"permanent failure, restarted": {
@@ -39,8 +39,8 @@ func TestImporterPodProblemIsDecoded(t *testing.T) {
 			"h.test is not allowed.", true,
 		},
 		"permanent failure": {
-			`{"phase":"Running","containerStatuses":[{"state":{"terminated":{"exitCode":3,"reason":"Error","message":"The source has no such image: it answers 404."}}}]}`,
-			"The source has no such image: it answers 404.", true,
+			`{"phase":"Running","containerStatuses":[{"state":{"terminated":{"exitCode":3,"reason":"Error","message":"The source has no such image: expected HTTP status 200, got 404."}}}]}`,
+			"The source has no such image: expected HTTP status 200, got 404.", true,
 		},
 		"killed": {
 			`{"phase":"Running","containerStatuses":[{"state":{"waiting":{"reason":"CrashLoopBackOff"}},"lastState":{"terminated":{"exitCode":137,"reason":"OOMKilled"}}}]}`,
@@ -51,7 +51,7 @@ func TestImporterPodProblemIsDecoded(t *testing.T) {
 			"Evicted: The node was low on resource: memory.", false,
 		},
 		"succeeded after a failure": {
-			`{"phase":"Succeeded","containerStatuses":[{"restartCount":1,"state":{"terminated":{"exitCode":0,"reason":"Completed"}},"lastState":{"terminated":{"exitCode":1,"message":"the source answers 503"}}}]}`, "", false,
+			`{"phase":"Succeeded","containerStatuses":[{"restartCount":1,"state":{"terminated":{"exitCode":0,"reason":"Completed"}},"lastState":{"terminated":{"exitCode":1,"message":"expected HTTP status 200, got 503"}}}]}`, "", false,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -97,7 +97,7 @@ func builtInVolume(state string, v *model.Volume) *model.Volume {
 	case "pod-deleted":
 		pod.Deleted = Noon
 	case "pod-fatal":
-		pod.Problem, pod.Permanent = "The source has no such image: it answers 404.", true
+		pod.Problem, pod.Permanent = "The source has no such image: expected HTTP status 200, got 404.", true
 	case "pvc-deleted":
 		v.Deleted = Noon
 	}

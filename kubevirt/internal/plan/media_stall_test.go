@@ -57,7 +57,8 @@ func TestPermanentImporterErrorsEndTheImport(t *testing.T) {
 	for message, hint := range map[string]string{
 		"tls: failed to verify certificate: x509: certificate signed by unknown authority": "cert_config_map",
 		"expected status code 200, got 403. Status: 403 Forbidden":                         "403",
-		"the source answers 401": "401",
+		"expected HTTP status 200, got 401":                                                "401",
+		"the source answers 401":                                                           "401", // from an importer pod of the first release
 	} {
 		v := modeltest.Volume("404")
 		v.Running.Message = message

@@ -56,7 +56,7 @@ func TestImportWritesImageOrFailureReason(t *testing.T) {
 	require.Error(t, runImport("/missing.iso"))
 	message, err := os.ReadFile(options.MessageFile)
 	require.NoError(t, err)
-	require.Equal(t, "The source has no such image: it answers 404.", string(message))
+	require.Equal(t, "The source has no such image: expected HTTP status 200, got 404.", string(message))
 	require.NotContains(t, log.String(), "s3cret")
 }
 

@@ -58,7 +58,7 @@ func TestSimulatorRejectsInvalidOptions(t *testing.T) {
 		options cli.SimulateOptions
 		want    string
 	}{
-		"an invalid fleet": {cli.SimulateOptions{Fleet: invalid}, "simulator: load fleet " + invalid + ": object 2, Rocket b/a: the simulator does not support kind Rocket in v1"},
+		"an invalid fleet": {cli.SimulateOptions{Fleet: invalid}, "simulator: failed to load fleet " + invalid + ": object 2, Rocket b/a: the simulator does not support kind Rocket in v1"},
 		"no certificate":   {cli.SimulateOptions{TLSCert: "/nowhere", TLSKey: "/nowhere"}, "--tls-cert: open /nowhere: no such file or directory"},
 		"an empty token":   {cli.SimulateOptions{TokenFile: empty}, "--token-file: " + empty + " is empty"},
 		"an invalid fault": {cli.SimulateOptions{ClusterOptions: cli.ClusterOptions{Faults: []string{"drop hang"}}}, "fault: status, deny, hang, drop and drop-answer are mutually exclusive"},

@@ -17,7 +17,7 @@ func TestImportExitCodes(t *testing.T) {
 		code int
 	}{
 		"done":        {args, nil, 0},
-		"retryable":   {args, errors.New("the source answers 503"), 1},
+		"retryable":   {args, errors.New("expected HTTP status 200, got 503"), 1},
 		"permanent":   {args, &imagesource.Unusable{Reason: "The source has no such image."}, 3},
 		"no target":   {[]string{"import"}, nil, ExitUsage},
 		"an argument": {append(args, "http://img.example.test/"), nil, ExitUsage},

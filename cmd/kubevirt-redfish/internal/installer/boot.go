@@ -107,14 +107,14 @@ func (b *memberBoot) run(ctx context.Context) error {
 	b.report("inserting the image")
 	inserted, err := b.insertMedia(ctx, b.ISO)
 	if err != nil {
-		return fmt.Errorf("inserting the image: %w", err)
+		return fmt.Errorf("failed to insert the image: %w", err)
 	}
 	if err := b.setBootOverride(ctx, "Once", "Cd"); err != nil {
-		return b.clearOverride(ctx, fmt.Errorf("setting the boot override: %w", err))
+		return b.clearOverride(ctx, fmt.Errorf("failed to set the boot override: %w", err))
 	}
 	b.report("one-time CD boot set; sending reset " + string(b.resetType))
 	if _, err := b.reset(ctx, b.resetType); err != nil {
-		return b.clearOverride(ctx, fmt.Errorf("reset %s: %w", b.resetType, err))
+		return b.clearOverride(ctx, fmt.Errorf("failed to send reset %s: %w", b.resetType, err))
 	}
 	if err = b.waitForImport(ctx, inserted.TaskMonitor); err == nil {
 		err = b.waitForStart(ctx)
@@ -142,7 +142,7 @@ func (b *memberBoot) waitForImport(ctx context.Context, monitor string) error {
 	for monitor != "" {
 		task, err := b.poll(ctx, monitor)
 		if err != nil {
-			return fmt.Errorf("importing the image: %w", err)
+			return fmt.Errorf("failed to import the image: %w", err)
 		}
 		if monitor = task.TaskMonitor; monitor != "" {
 			b.report(task.Messages.appendTo(fmt.Sprintf("importing, %d%%", task.PercentComplete/10*10)))

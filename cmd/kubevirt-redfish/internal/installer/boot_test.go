@@ -163,12 +163,12 @@ func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
 
 func TestFailuresAreReportedAndClearTheOverride(t *testing.T) {
 	for want, change := range map[string]func(*testEnv){
-		"certificate.*--ca-file":   func(s *testEnv) { s.TLS = nil },
-		"refused.*--bmc-url":       func(s *testEnv) { s.BMC.Host = "127.0.0.1:1" },
-		"401 Unauthorized":         func(s *testEnv) { s.secrets[0].Data["password"] = []byte("another one") },
-		"inserting the image.*404": func(s *testEnv) { s.ISO = s.images + "/missing.iso" },
+		"certificate.*--ca-file":          func(s *testEnv) { s.TLS = nil },
+		"refused.*--bmc-url":              func(s *testEnv) { s.BMC.Host = "127.0.0.1:1" },
+		"401 Unauthorized":                func(s *testEnv) { s.secrets[0].Data["password"] = []byte("another one") },
+		"failed to insert the image.*404": func(s *testEnv) { s.ISO = s.images + "/missing.iso" },
 		// The import can fail before or after the reset.
-		"(importing|import of) the image.*404": func(s *testEnv) { s.ISO = s.images + "/vanishing.iso" },
+		"import (of )?the image.*404": func(s *testEnv) { s.ISO = s.images + "/vanishing.iso" },
 	} {
 		t.Run(want, func(t *testing.T) {
 			s := newTestEnv(t, passThrough)

@@ -92,7 +92,7 @@ func (p *Prober) runJob(ctx context.Context, job *batchv1.Job) (message string, 
 		return false, err
 	})
 	if err != nil {
-		return "", fmt.Errorf("waiting for Job %s: %w", job.Name, err)
+		return "", fmt.Errorf("failed to wait for Job %s: %w", job.Name, err)
 	}
 	return message, nil
 }

@@ -62,7 +62,7 @@ func Admit(ctx context.Context, c client.Client, manifest *unstructured.Unstruct
 		return c.Update(ctx, o, client.DryRunAll, strict)
 	})
 	if err != nil {
-		return nil, fmt.Errorf("dry run: %w", err)
+		return nil, fmt.Errorf("failed to validate VirtualizedControlPlane %s in a dry run: %w", manifest.GetName(), err)
 	}
 	plane := &v1alpha1.VirtualizedControlPlane{}
 	return plane, runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, plane)

@@ -133,7 +133,7 @@ func (s *Store) deleteDependents(owner types.UID) error {
 	s.mu.Unlock()
 	for _, r := range refs {
 		if _, _, deleteErr := s.Delete(r.kind, r.key, metav1.DeleteOptions{}); deleteErr != nil && !apierrors.IsNotFound(deleteErr) {
-			err = errors.Join(err, fmt.Errorf("delete dependents of %s: %w", owner, deleteErr))
+			err = errors.Join(err, fmt.Errorf("failed to delete dependents of %s: %w", owner, deleteErr))
 		}
 	}
 	return err

@@ -44,7 +44,7 @@ func (o *Object) AtRevisionOf(later *Object) *Object {
 // Into decodes the object into its Go type.
 func (o *Object) Into(v any) error {
 	if err := json.Unmarshal(o.JSON, v); err != nil {
-		return fmt.Errorf("decode %s %s/%s: %w", o.Type.Kind, o.Meta.Namespace, o.Meta.Name, err)
+		return fmt.Errorf("failed to decode %s %s/%s: %w", o.Type.Kind, o.Meta.Namespace, o.Meta.Name, err)
 	}
 	return nil
 }
@@ -64,11 +64,11 @@ func (o *Object) Draft() *Draft {
 func ParseDraft(b []byte) (*Draft, error) {
 	d := &Draft{}
 	if err := json.Unmarshal(b, &d.Fields); err != nil {
-		return nil, fmt.Errorf("decode object: %w", err)
+		return nil, fmt.Errorf("failed to decode object: %w", err)
 	}
 	if m, ok := d.Fields["metadata"]; ok {
 		if err := json.Unmarshal(m, &d.Meta); err != nil {
-			return nil, fmt.Errorf("decode metadata: %w", err)
+			return nil, fmt.Errorf("failed to decode metadata: %w", err)
 		}
 	}
 	for _, f := range systemFields {
@@ -81,7 +81,7 @@ func ParseDraft(b []byte) (*Draft, error) {
 func DraftOf(v any) (*Draft, error) {
 	b, err := json.Marshal(v)
 	if err != nil {
-		return nil, fmt.Errorf("encode object: %w", err)
+		return nil, fmt.Errorf("failed to encode object: %w", err)
 	}
 	typed, ok := v.(interface{ GetObjectMeta() metav1.Object })
 	if !ok {
@@ -134,7 +134,7 @@ const typeMetaSize = 120
 func (d *Draft) encode(t *resource.Type) ([]byte, error) {
 	meta, err := json.Marshal(&d.Meta)
 	if err != nil {
-		return nil, fmt.Errorf("encode metadata: %w", err)
+		return nil, fmt.Errorf("failed to encode metadata: %w", err)
 	}
 	size := typeMetaSize + len(meta)
 	for name, raw := range d.Fields {

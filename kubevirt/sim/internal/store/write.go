@@ -165,10 +165,10 @@ func sameJSON(a, b json.RawMessage) (bool, error) {
 	}
 	var va, vb any
 	if err := json.Unmarshal(a, &va); err != nil {
-		return false, fmt.Errorf("decode field: %w", err)
+		return false, fmt.Errorf("failed to decode field: %w", err)
 	}
 	if err := json.Unmarshal(b, &vb); err != nil {
-		return false, fmt.Errorf("decode field: %w", err)
+		return false, fmt.Errorf("failed to decode field: %w", err)
 	}
 	return reflect.DeepEqual(va, vb), nil
 }

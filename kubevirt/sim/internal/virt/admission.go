@@ -101,7 +101,7 @@ func (v *Virt) admitVM(d *store.Draft, mutate func(*vmObject)) error {
 		mutate(vm)
 		b, err := json.Marshal(&vm.Spec)
 		if err != nil {
-			return fmt.Errorf("encode spec: %w", err)
+			return fmt.Errorf("failed to encode spec: %w", err)
 		}
 		d.Fields["spec"] = b
 	}

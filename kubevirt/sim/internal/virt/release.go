@@ -109,7 +109,7 @@ func (v *Virt) installKubeVirt(d *store.Draft) error {
 	for name, into := range map[string]any{"spec": &kv.Spec, "status": &kv.Status} {
 		if raw, ok := d.Fields[name]; ok {
 			if err := json.Unmarshal(raw, into); err != nil {
-				return fmt.Errorf("read KubeVirt: %w", err)
+				return fmt.Errorf("failed to read KubeVirt: %w", err)
 			}
 		}
 	}
@@ -176,7 +176,7 @@ func (v *Virt) installCDI(d *store.Draft) error {
 	status.ObservedVersion, status.TargetVersion, status.OperatorVersion = version, version, version
 	b, err := json.Marshal(status)
 	if err != nil {
-		return fmt.Errorf("encode status: %w", err)
+		return fmt.Errorf("failed to encode status: %w", err)
 	}
 	d.Fields["status"] = b
 	return nil

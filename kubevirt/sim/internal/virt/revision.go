@@ -25,7 +25,7 @@ func revisionName(vm *vmObject) string {
 func (v *Virt) createStartRevision(vm *vmObject) error {
 	spec, err := json.Marshal(map[string]any{"spec": vm.Spec})
 	if err != nil {
-		return fmt.Errorf("encode revision: %w", err)
+		return fmt.Errorf("failed to encode revision: %w", err)
 	}
 	name := revisionName(vm)
 	if old, ok := v.revisions.Swap(keyOf(vm), name); ok && old != name {

@@ -95,7 +95,7 @@ func (v *Virt) createImported(dv *cdiv1beta1.DataVolume) error {
 func (v *Virt) seedVM(d *store.Draft) error {
 	vm := &vmObject{ObjectMeta: d.Meta}
 	if err := json.Unmarshal(d.Fields["spec"], &vm.Spec); err != nil {
-		return fmt.Errorf("seed %s/%s: %w", d.Meta.Namespace, d.Meta.Name, err)
+		return fmt.Errorf("failed to seed %s/%s: %w", d.Meta.Namespace, d.Meta.Name, err)
 	}
 	return v.SeedVM(vm)
 }

@@ -263,7 +263,7 @@ func createWith(s *store.Store, t *resource.Type, v any, opts store.Options) err
 		return err
 	}
 	if _, err := s.Create(t, d, opts); err != nil {
-		return fmt.Errorf("create %s: %w", t.Kind, err)
+		return fmt.Errorf("failed to create %s: %w", t.Kind, err)
 	}
 	return nil
 }
