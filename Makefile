@@ -7,6 +7,7 @@ GUEST    = github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest
 LAB      = $(GO) run -C test/lab ./cmd/lab
 LAB_DIR ?= $(HOME)/.cache/kubevirt-redfish/lab-state
 GENERATE = $(TOOLS) controller-gen object crd paths=./controlplane/v1alpha1
+GOFILES  = $$(git ls-files --cached --others --exclude-standard '*.go')
 FUZZTIME ?= 20s
 SEED    ?= 1
 # No cached results: Go's test cache does not see what a subprocess reads. No vet: it would analyze every dependency,
@@ -105,7 +106,7 @@ lint: ## lint all modules except the lab's programs
 
 .PHONY: fmt
 fmt: ## format all code
-	gofmt -w $$(git ls-files '*.go')
+	@gofmt -l -w $(GOFILES)
 
 .PHONY: generate
 generate: ## regenerate CRDs, deep copy functions, golden responses and the configuration reference
@@ -115,7 +116,7 @@ generate: ## regenerate CRDs, deep copy functions, golden responses and the conf
 
 .PHONY: verify
 verify: verify-api ## check API compatibility, formatting, module files and generated code
-	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
+	@test -z "$$(gofmt -l $(GOFILES))" || { gofmt -l $(GOFILES); exit 1; }
 	@for module in . kubevirt/guest test/lab; do (cd $$module && $(GO) mod tidy -diff) || exit 1; done
 	$(GO) mod verify
 	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && $(GENERATE) output:crd:dir=$$tmp/crd output:object:dir=$$tmp && \
