@@ -3,13 +3,11 @@ package controlplane
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"log/slog"
 	"net/http"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"k8s.io/apimachinery/pkg/api/meta"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/config"
@@ -54,9 +52,6 @@ func Run(ctx context.Context, cluster *rest.Config, o Options) error {
 	})
 	if err == nil {
 		err = addControllers(ctx, mgr, o)
-	}
-	if meta.IsNoMatchError(err) {
-		return fmt.Errorf("missing CRD; install KubeVirt, CDI and manifests/base/crd: %w", err)
 	}
 	if err != nil {
 		return err

@@ -290,7 +290,7 @@ func TestInsertFailsFastAfterCreateWasDenied(t *testing.T) {
 	b.waitFor(t, "node-1", hasCDState(model.MediaFailed))
 	_, err := b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
 	require.ErrorIs(t, err, redfish.ErrForbidden)
-	require.ErrorContains(t, err, "The service has no RBAC permission to create datavolumes in the VM's namespace.")
+	require.ErrorContains(t, err, "The service has no RBAC permission to create datavolumes in the VM's namespace")
 	require.True(t, b.permissions.ShouldTry(kubeapi.CreateDataVolumes, "cp2"), "other namespaces are not affected")
 	allow()
 	b.insert(t, "node-1", images.URL+"/a.iso")

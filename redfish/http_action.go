@@ -25,7 +25,11 @@ func (req *request) parseParameters(action string, known ...string) (parameters,
 	}
 	for name := range values {
 		if !slices.Contains(known, name) && !strings.Contains(name, "@") {
-			return parameters{}, &Error{Status: http.StatusBadRequest, Message: MsgActionParameterUnknown, Args: []string{action, truncate(name, maxShownValue)}}
+			unknown := &Error{Status: http.StatusBadRequest, Message: MsgActionParameterUnknown, Args: []string{action, truncate(name, maxShownValue)}}
+			if i := slices.IndexFunc(known, func(k string) bool { return strings.EqualFold(k, name) }); i >= 0 {
+				unknown.Detail = "Parameter names are case-sensitive: use " + known[i] + "."
+			}
+			return parameters{}, unknown
 		}
 	}
 	return parameters{action: action, values: values}, nil
@@ -39,7 +43,7 @@ func (p parameters) required(name string) (string, error) {
 	}
 	var value *string
 	if err := json.Unmarshal(raw, &value); err != nil || value == nil {
-		return "", p.typeError(name, raw)
+		return "", p.typeError(name, name+" must be a string.")
 	}
 	return *value, nil
 }
@@ -51,7 +55,7 @@ func (p parameters) optional(name string, dst any) error {
 		return nil
 	}
 	if err := json.Unmarshal(raw, dst); err != nil {
-		return p.typeError(name, raw)
+		return p.typeError(name, "")
 	}
 	return nil
 }
@@ -60,8 +64,9 @@ func (p parameters) missing(name string) error {
 	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterMissing, Args: []string{p.action, name}}
 }
 
-func (p parameters) typeError(name string, raw json.RawMessage) error {
-	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueTypeError, Args: []string{displayValue(name, string(raw)), name, p.action}}
+func (p parameters) typeError(name, detail string) error {
+	args := []string{displayValue(name, string(p.values[name])), name, p.action}
+	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueTypeError, Args: args, Detail: detail}
 }
 
 func (p parameters) notInList(name string, allowed ...string) error {

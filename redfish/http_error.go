@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
@@ -47,7 +48,7 @@ type Refusal struct {
 func (r *Refusal) Error() string {
 	text := r.Kind.Error() + ": " + r.Reason
 	if r.Err != nil {
-		text += ": " + r.Err.Error()
+		text = strings.TrimSuffix(text, ".") + ": " + r.Err.Error()
 	}
 	return text
 }

@@ -25,7 +25,7 @@ func parseFilter(text string) (predicate, error) {
 	p := filterParser{tokens: tokens, failed: !ok}
 	found := p.parseOr()
 	if p.failed || len(p.tokens) > 0 {
-		return nil, queryFormatError("$filter", text, "")
+		return nil, queryFormatError("$filter", text, "Write comparisons like PowerState eq 'On'.")
 	}
 	return found, nil
 }

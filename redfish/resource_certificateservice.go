@@ -94,7 +94,7 @@ func (req *request) resolveLink(p parameters, name string, typ schema) (link, er
 	}
 	var ref link
 	if json.Unmarshal(raw, &ref.ODataID) != nil && json.Unmarshal(raw, &ref) != nil {
-		return link{}, p.typeError(name, raw)
+		return link{}, p.typeError(name, name+` must be a link, like {"@odata.id": "/redfish/v1/..."}.`)
 	}
 	sub, found := req.subrequest(ref.ODataID)
 	if found == nil || sub.route.schema != typ {

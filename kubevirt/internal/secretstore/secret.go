@@ -173,7 +173,12 @@ func versionOf(secret *corev1.Secret) uint64 {
 var conflictRetry = wait.Backoff{Steps: 30, Duration: time.Millisecond, Jitter: 4}
 
 func isStale(err error) bool {
-	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err)
+	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) && !isNamespaceMissing(err)
+}
+
+func isNamespaceMissing(err error) bool {
+	status, ok := errors.AsType[*apierrors.StatusError](err)
+	return ok && apierrors.IsNotFound(err) && status.ErrStatus.Details != nil && status.ErrStatus.Details.Kind == "namespaces"
 }
 
 // Update applies change to the data. It makes one request, plus two for each conflict with another replica, and returns
@@ -251,5 +256,9 @@ func (s *Secret) writeError(err error) error {
 	if kubeapi.IsRBACDenied(err) {
 		return fmt.Errorf("failed to update Secret %s: %w: %w", s.name, errDenied, err)
 	}
-	return kubeapi.Unavailable(kubeapi.WriteFailureReason(err, "The Kubernetes API server did not store the change."), fmt.Errorf("failed to update Secret %s: %w", s.name, err))
+	reason := kubeapi.WriteFailureReason(err, "The Kubernetes API server did not store the change.")
+	if isNamespaceMissing(err) {
+		reason = "The service's namespace does not exist. Create it, or correct --namespace."
+	}
+	return kubeapi.Unavailable(reason, fmt.Errorf("failed to update Secret %s: %w", s.name, err))
 }

@@ -25,6 +25,15 @@ func TestUpdateThatTimesOutFails(t *testing.T) {
 	require.ErrorIs(t, err, redfish.ErrUnavailable)
 }
 
+func TestMissingNamespaceIsReportedWithoutRetries(t *testing.T) {
+	cluster, _ := apitest.StartCluster(t)
+	client, writes := apitest.NewCountingClient(t, cluster)
+	err := NewSecret(client, "typo", "a", slog.New(slog.DiscardHandler)).Update(t.Context(), func(map[string][]byte) error { return nil })
+	require.ErrorIs(t, err, redfish.ErrUnavailable)
+	require.ErrorContains(t, err, `Create it, or correct --namespace: failed to update Secret a: namespaces "typo" not found`)
+	require.EqualValues(t, 1, writes.Load())
+}
+
 func TestDeletingTheSecretEndsAllSessions(t *testing.T) {
 	cluster, secrets := apitest.StartCluster(t)
 	a := startSessionReplica(t, cluster)

@@ -23,8 +23,10 @@ func newConfig() *cobra.Command {
 		Short: "Validate a configuration file",
 		Long: "Reports every error in a configuration file, including unknown keys. Environment variables and flags are " +
 			"ignored.",
-		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return usageError{errors.New("config check requires one FILE")}
+			}
 			if _, _, err := config.Load(config.Source{Path: args[0], Strict: true}); err != nil {
 				return err
 			}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
@@ -74,6 +75,9 @@ func execute(ctx context.Context, args []string, s Streams, c Commands) error {
 	command, err := root.ExecuteContextC(ctx)
 	if err != nil && !started {
 		return usageError{fmt.Errorf("%w (see %s --help)", err, command.CommandPath())}
+	}
+	if meta.IsNoMatchError(err) {
+		return fmt.Errorf("a CRD is missing; install KubeVirt, CDI and manifests/base: %w", err)
 	}
 	return err
 }

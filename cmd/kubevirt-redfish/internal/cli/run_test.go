@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -118,7 +119,7 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 		"invalid boot mode":        {[]string{"lint", "--boot-mode=BIOS"}, `--boot-mode: "BIOS" must be one of UEFI, UEFISecureBoot, legacy`},
 		"create-config":            {[]string{"-create-config", "x"}, "--create-config is not supported; start from the documented example and validate it with: kubevirt-redfish config check FILE"},
 		"config alone":             {[]string{"config"}, "missing subcommand: use config check FILE"},
-		"check without a file":     {[]string{"config", "check"}, "accepts 1 arg(s), received 0 (see kubevirt-redfish config check --help)"},
+		"check without a file":     {[]string{"config", "check"}, "config check requires one FILE"},
 		"check of a missing file":  {[]string{"config", "check", "/nowhere"}, "/nowhere: the file does not exist"},
 		"password as an argument":  {[]string{"hash-password", "geheim"}, "the password is read from standard input, not from the arguments (see kubevirt-redfish hash-password --help)"},
 	}
@@ -169,8 +170,12 @@ func TestServeExitCodes(t *testing.T) {
 		code int
 		want string
 	}{
-		"failure":         {errors.New("listen: address\nin use"), ExitFailure, "kubevirt-redfish: listen: address in use\n"},
-		"configuration":   {missing, ExitUsage, "kubevirt-redfish: " + missing.Error() + "\n"},
+		"failure":       {errors.New("listen: address\nin use"), ExitFailure, "kubevirt-redfish: listen: address in use\n"},
+		"configuration": {missing, ExitUsage, "kubevirt-redfish: " + missing.Error() + "\n"},
+		"missing CRD": {
+			&meta.NoKindMatchError{}, ExitFailure,
+			"kubevirt-redfish: a CRD is missing; install KubeVirt, CDI and manifests/base: " + (&meta.NoKindMatchError{}).Error() + "\n",
+		},
 		"nothing":         {nil, ExitOK, ""},
 		"interrupted":     {context.Canceled, ExitFailure, "kubevirt-redfish: context canceled\n"},
 		"several in file": {config.Problems{{Path: "a", Text: "x"}, {Path: "b", Line: 2, Text: "y"}}, ExitUsage, "kubevirt-redfish: a: x\nkubevirt-redfish: b (line 2): y\n"},
@@ -207,6 +212,12 @@ func TestYAMLErrorMentionsTabs(t *testing.T) {
 	for _, args := range [][]string{{"config", "check", path}, {"preflight", "-f", path}} {
 		require.Regexp(t, "line 2: .*indent with spaces, not tabs", run(t, "", nil, args...).err)
 	}
+}
+
+func TestYAMLErrorSuggestsQuotes(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "config.yaml")
+	require.NoError(t, os.WriteFile(path, []byte("authentication:\n  users: [{chassis: [*]}]\n"), 0o600))
+	require.Regexp(t, `line 2: .*quote values that start with \*`, run(t, "", nil, "config", "check", path).err)
 }
 
 func TestHashPassword(t *testing.T) {

@@ -45,10 +45,10 @@ func (d *decoder) decodeDocument(c *Config, content []byte) bool {
 	return root.Content[0].Kind == yaml.MappingNode
 }
 
-// WithYAMLHint adds the likely causes to the YAML parser's error for a tab.
+// WithYAMLHint adds the likely causes to the YAML parser's errors for a tab and for a reserved character.
 func WithYAMLHint(err error) error {
-	if strings.Contains(err.Error(), "cannot start any token") {
-		return fmt.Errorf("%w (indent with spaces, not tabs; quote values that start with @, %% or `)", err)
+	if strings.Contains(err.Error(), "cannot start any token") || strings.Contains(err.Error(), "expected alphabetic or numeric") {
+		return fmt.Errorf("%w (indent with spaces, not tabs; quote values that start with *, &, @, %% or `)", err)
 	}
 	return err
 }

@@ -202,7 +202,7 @@ func TestProblemsNameKeyAndLine(t *testing.T) {
 			chassis("- {name: A_b, namespace: n}\n- {name: b}\n"),
 			[]string{
 				`chassis[0].name (line 2): must be 1 to 63 characters of a-z, 0-9 and -, not "A_b"`,
-				`chassis[1].namespace (line 3): must be 1 to 63 characters of a-z, 0-9 and -, not ""`,
+				`chassis[1].namespace (line 3): is required`,
 			},
 		},
 		"chassis selector": {
@@ -212,7 +212,7 @@ func TestProblemsNameKeyAndLine(t *testing.T) {
 		"empty user": {
 			user("username: ''"),
 			[]string{
-				`authentication.users[0].username (line 4): must be 1 to 63 letters, digits, _ and -, not ""`,
+				`authentication.users[0].username (line 4): is required`,
 				"authentication.users[0].password (line 4): the password is empty",
 				`authentication.users[0].chassis (line 4): at least one is required; "*" grants all`,
 			},

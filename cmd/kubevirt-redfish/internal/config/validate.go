@@ -83,19 +83,27 @@ func (t *TLS) validate(p *Problems) {
 	}
 }
 
+// checkName reports whether a required name matches pattern, which rule describes. If not, it adds a problem.
+func (p *Problems) checkName(path, name string, pattern *regexp.Regexp, rule string) bool {
+	valid := pattern.MatchString(name)
+	if name == "" {
+		p.add(path, "is required")
+	} else if !valid {
+		p.add(path, "must be %s, not %q", rule, name)
+	}
+	return valid
+}
+
 func (c *Config) validateChassis(p *Problems) {
+	const labelRule = "1 to 63 characters of a-z, 0-9 and -"
 	seen := map[string]bool{}
 	for i := range c.Chassis {
 		chassis, path := &c.Chassis[i], fmt.Sprintf("chassis[%d]", i)
-		if !labelPattern.MatchString(chassis.Name) {
-			p.add(path+".name", "must be 1 to 63 characters of a-z, 0-9 and -, not %q", chassis.Name)
-		} else if seen[chassis.Name] {
+		if p.checkName(path+".name", chassis.Name, labelPattern, labelRule) && seen[chassis.Name] {
 			p.add(path+".name", "%q is used twice", chassis.Name)
 		}
 		seen[chassis.Name] = true
-		if !labelPattern.MatchString(chassis.Namespace) {
-			p.add(path+".namespace", "must be 1 to 63 characters of a-z, 0-9 and -, not %q", chassis.Namespace)
-		}
+		p.checkName(path+".namespace", chassis.Namespace, labelPattern, labelRule)
 		chassis.DataVolume.validate(p, path+".datavolume")
 		if slices.Contains(chassis.VMSelector.Names, "") {
 			p.add(path+".vm_selector.names", "a name is empty")
@@ -119,9 +127,7 @@ func (c *Config) validateUsers(p *Problems) {
 	seen := map[string]bool{}
 	for i := range c.Authentication.Users {
 		user, path := &c.Authentication.Users[i], fmt.Sprintf("authentication.users[%d]", i)
-		if !userPattern.MatchString(user.Username) {
-			p.add(path+".username", "must be 1 to 63 letters, digits, _ and -, not %q", user.Username)
-		} else if seen[user.Username] {
+		if p.checkName(path+".username", user.Username, userPattern, "1 to 63 letters, digits, _ and -") && seen[user.Username] {
 			p.add(path+".username", "%q is used twice", user.Username)
 		}
 		seen[user.Username] = true
