@@ -59,7 +59,7 @@ func TestPatch(t *testing.T) {
 			o := s.newVM(vm, vmSpec{strategy: "Halted"})
 			meta(o)["annotations"] = object{"contract.invalid/mine": "1"}
 			s.create(s.path(vms, ""), o)
-			s.eventually("settled", "False", func() string { return s.vm(vm).condition("Ready") })
+			s.waitSettled(vm)
 			before := s.get(vms, vm)
 			resp := s.patch(row.contentType, s.path(vms, vm)+row.sub, row.body)
 			require.Equal(s, row.want, s.normalize(resp, vm))
@@ -131,7 +131,7 @@ func TestUpdate(t *testing.T) {
 		s.row(name, func(s *testNS) {
 			vm := rowName(name)
 			s.createVM(vm, vmSpec{strategy: "Halted"})
-			s.eventually("settled", "False", func() string { return s.vm(vm).condition("Ready") })
+			s.waitSettled(vm)
 			o := s.get(vms, vm)
 			row.change(o)
 			require.Equal(s, row.want, maskUIDAndVersion(s.normalize(s.request(http.MethodPut, s.path(vms, vm), o), vm), s.vm(vm)))
@@ -209,7 +209,7 @@ func TestDryRun(t *testing.T) {
 	})
 	s.row("patch is returned and not stored", func(s *testNS) {
 		s.createVM("kept", vmSpec{strategy: "Halted"})
-		s.eventually("settled", "False", func() string { return s.vm("kept").condition("Ready") })
+		s.waitSettled("kept")
 		before := s.get(vms, "kept")
 		resp := s.patch(mergePatch, s.path(vms, "kept")+"?dryRun=All", object{"spec": object{"runStrategy": "Always"}})
 		require.Equal(s, "Always", resp.body.text("spec", "runStrategy"), resp)

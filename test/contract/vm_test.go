@@ -101,6 +101,16 @@ func (s *testNS) waitRunning(name string) object {
 	return s.vmi(name)
 }
 
+// waitSettled waits until no controller has more to write to a new, stopped VM. On the lab, the snapshot controller
+// updates the status independently of the VM controller.
+func (s *testNS) waitSettled(name string) {
+	s.Helper()
+	s.eventually(name+" has settled", "False true", func() string {
+		vm := s.vm(name)
+		return fmt.Sprintf("%s %t", vm.condition("Ready"), s.backend.name != lab || vm.at("status", "volumeSnapshotStatuses") != nil)
+	})
+}
+
 // waitNoVMI waits until the VMI is deleted, which can be after the VM reports Stopped.
 func (s *testNS) waitNoVMI(name string) {
 	s.Helper()
