@@ -154,7 +154,7 @@ func TestLabChangesDiscsOfARunningVM(t *testing.T) {
 		s.waitDisc(t, "node-0", false)
 	} else {
 		_, _, conditions = p.cdState(t, id)
-		require.Contains(t, conditions, "at its next start")
+		require.Contains(t, conditions, "has the ejected medium until its next start", "the guest keeps the first disc")
 		p.eject(t, id)
 	}
 	require.Equal(t, uid, s.vmiUID("node-0"), "it never restarted")
