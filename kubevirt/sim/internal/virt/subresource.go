@@ -148,7 +148,7 @@ func (req *request) setGrace(seconds int64) error {
 		vmi.Spec.TerminationGracePeriodSeconds = &seconds
 		return nil
 	})
-	return ignoreNotFound(err)
+	return err
 }
 
 func (req *request) setStrategy(s kubevirtv1.VirtualMachineRunStrategy) error {
@@ -209,14 +209,13 @@ func (req *request) setPaused(on bool) error {
 			dom.guest.Resume(now)
 		}
 	})
-	err := req.virt.updateVMI(req.vmi, func(vmi *vmiObject) {
+	return req.virt.updateVMI(req.vmi, func(vmi *vmiObject) {
 		if on {
 			req.virt.setVMICondition(vmi, kubevirtv1.VirtualMachineInstancePaused, corev1.ConditionTrue, "PausedByUser", "VMI was paused by user")
 		} else {
 			removeVMICondition(vmi, kubevirtv1.VirtualMachineInstancePaused)
 		}
 	})
-	return ignoreNotFound(err) // a resumed guest may have finished its shutdown already
 }
 
 func (req *request) reset(soft bool) {

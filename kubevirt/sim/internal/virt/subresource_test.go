@@ -160,6 +160,19 @@ func TestStopAndRestartSetVMIGracePeriod(t *testing.T) {
 	}
 }
 
+// A forced stop can finish the deletion of a terminating VM while it is still updating that VM.
+func TestObjectDeletedDuringAnUpdateCountsAsAbsent(t *testing.T) {
+	v := newIdleVirt(t)
+	v.storeVM(t, manual, "", nil)
+	vm, err := update(v.Store, resource.VirtualMachines, testKey, status, func(vm *vmObject) error {
+		vm.Status.Ready = true
+		_, _, err := v.Store.Delete(resource.VirtualMachines, testKey, metav1.DeleteOptions{})
+		return err
+	})
+	require.NoError(t, err)
+	require.Nil(t, vm)
+}
+
 func TestBackOffIsQuadraticAndCapped(t *testing.T) {
 	v := newIdleVirt(t)
 	v.Delays.BackOff = 10 * time.Second

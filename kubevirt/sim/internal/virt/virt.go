@@ -231,7 +231,7 @@ func update[T any](s *store.Store, t *resource.Type, key store.Key, parts part, 
 			return v, nil
 		}
 		if !apierrors.IsConflict(err) {
-			return nil, err
+			return nil, ignoreNotFound(err)
 		}
 	}
 }
