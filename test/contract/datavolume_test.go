@@ -67,18 +67,20 @@ func (s *testNS) waitDVPhase(name, want string) {
 	s.eventually("phase of "+name, want, func() string { return s.dv(name).phase() })
 }
 
-// waitImportMessage waits until the message of the Running condition matches pattern.
-func (s *testNS) waitImportMessage(name, pattern string) object {
+// waitImportMessage waits until the message of the Running condition matches pattern, and returns that version
+// of the DataVolume.
+func (s *testNS) waitImportMessage(name, pattern string) (dv object) {
 	s.Helper()
 	want := regexp.MustCompile(pattern)
 	s.eventually("message of "+name, pattern, func() string {
-		message := s.dv(name).find("type", "Running", "status", "conditions").text("message")
+		dv = s.dv(name)
+		message := dv.find("type", "Running", "status", "conditions").text("message")
 		if want.MatchString(message) {
 			return pattern
 		}
-		return s.dv(name).phase() + " " + message
+		return dv.phase() + " " + message
 	})
-	return s.dv(name)
+	return dv
 }
 
 func TestDataVolume(t *testing.T) {
@@ -268,14 +270,14 @@ func (i imageServer) deleteWhileImporting(s *testNS, name string) {
 	s.createDV(name, dataVolume{url: i.url + "/live.iso", annotations: toObject(map[string]string{guest.KeyImportRate: "1000"})})
 	s.waitDVPhase(name, "ImportInProgress")
 	require.Equal(s, 200, s.remove(dataVolumes, name, nil).code)
-	s.eventually("both are gone", "", func() string { return s.dv(name).uid() + s.cached(pvcs, name).uid() })
+	s.waitDeleted(name, dataVolumes, pvcs)
 }
 
 func (i imageServer) deleteRemovesPVC(s *testNS, name string) {
 	s.createDV(name, dataVolume{url: i.url + "/live.iso"})
 	s.waitDVPhase(name, "Succeeded")
 	require.Equal(s, 200, s.remove(dataVolumes, name, nil).code)
-	s.eventually("both are gone", "", func() string { return s.dv(name).uid() + s.cached(pvcs, name).uid() })
+	s.waitDeleted(name, dataVolumes, pvcs)
 }
 
 func (i imageServer) vmWaitsForImport(s *testNS, name string) {
@@ -306,9 +308,7 @@ func (i imageServer) dataVolumeTemplate(s *testNS, name string) {
 	require.Equal(s, created.uid(), owner.text("uid"))
 	require.Equal(s, "true", owner.text("controller"))
 	require.Equal(s, 200, s.remove(vms, name, nil).code)
-	s.eventually("all are gone", "", func() string {
-		return s.vm(name).uid() + s.vmi(name).uid() + s.dv(name).uid() + s.cached(pvcs, name).uid()
-	})
+	s.waitDeleted(name, vms, vmis, dataVolumes, pvcs)
 }
 
 // Two VMs use the same ReadWriteMany ISO: one from its start, the other by hotplug.

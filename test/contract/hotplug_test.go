@@ -345,8 +345,8 @@ func (i imageServer) installFallThrough(s *testNS, name string) {
 	s.importISO(name+"-iso", i.url+"/installer.iso")
 	s.createVM(name, vmSpec{disk: name, cd: name + "-iso"})
 	before := s.waitRunning(name)
-	require.Equal(s, "cd", s.annotation(before, guest.KeyBootedFrom))
-	s.eventually("installed", "2 root", func() string {
+	s.eventually("installed from the CD", "cd", func() string { return s.annotation(s.cached(pvcs, name), guest.KeyInstalledFrom) })
+	s.eventually("rebooted from the disk", "2 root", func() string {
 		return s.annotation(s.vmi(name), guest.KeyBoots) + " " + s.annotation(s.vmi(name), guest.KeyBootedFrom)
 	})
 	require.Equal(s, before.uid(), s.vmi(name).uid())

@@ -388,5 +388,5 @@ func terminatingVM(s *testNS, name string) {
 	require.Equal(s, "200", s.remove(vms, name, nil).String())
 	s.waitStatus(name, "Terminating")
 	s.annotateVMI(name, guest.KeyDo, "shutdown")
-	s.eventually("VM is gone, and its VMI", "", func() string { return s.vm(name).uid() + s.vmi(name).uid() })
+	s.waitDeleted(name, vms, vmis)
 }

@@ -181,6 +181,20 @@ func (s *testNS) consistently(description, want string, got func() string) {
 	}
 }
 
+// waitDeleted waits until the objects of these kinds with this name no longer exist. A live read confirms each
+// deletion, because a lagging cache may not have seen the object yet.
+func (s *testNS) waitDeleted(name string, kinds ...kind) {
+	s.Helper()
+	for _, k := range kinds {
+		s.eventually(k.plural+"/"+name+" is deleted", "", func() string {
+			if uid := s.cached(k, name).uid(); uid != "" {
+				return uid
+			}
+			return s.get(k, name).uid()
+		})
+	}
+}
+
 // watchCache caches a namespace's objects, because polling would overload the backend.
 type watchCache struct {
 	factory dynamicinformer.DynamicSharedInformerFactory

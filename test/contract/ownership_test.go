@@ -49,10 +49,7 @@ func deletedVM(s *testNS, name string) {
 	s.create(s.path(secrets, ""), object{"metadata": object{"name": name, "ownerReferences": ownerRefs(vm, "VirtualMachine")}})
 	s.waitDVPhase(name, "Succeeded")
 	require.Equal(s, "200", s.remove(vms, name, nil).String())
-	s.eventually("all are gone", "", func() string {
-		return s.vm(name).uid() + s.vmi(name).uid() + s.dv(name).uid() + s.cached(pvcs, name).uid()
-	})
-	s.eventually("and the Secret", "", func() string { return s.cached(secrets, name).uid() })
+	s.waitDeleted(name, vms, vmis, dataVolumes, pvcs, secrets)
 }
 
 func foreground(s *testNS, name string) {
@@ -73,8 +70,11 @@ func orphans(s *testNS, name string) {
 	s.create(s.path(secrets, ""), object{"metadata": object{"name": name, "ownerReferences": []any{
 		object{"apiVersion": "v1", "kind": "ConfigMap", "name": name, "uid": owner.uid()},
 	}}})
+	// The garbage collector orphans only the dependents that it has seen. Once it has collected a later Secret, it has
+	// seen this one.
+	absentOwner(s, name+"-later")
 	require.Equal(s, 200, s.remove(configMaps, name, object{"propagationPolicy": "Orphan"}).code)
-	s.eventually("the owner is gone", "", func() string { return s.cached(configMaps, name).uid() })
+	s.waitDeleted(name, configMaps)
 	s.eventually("owner reference removed", "", func() string { return s.cached(secrets, name).text("metadata", "ownerReferences") })
 	s.consistently("it stays", "true", func() string { return fmt.Sprint(s.cached(secrets, name) != nil) })
 }
@@ -83,7 +83,7 @@ func orphanedVMI(s *testNS, name string) {
 	s.createVM(name, vmSpec{})
 	s.waitRunning(name)
 	require.Equal(s, 200, s.remove(vms, name, object{"propagationPolicy": "Orphan"}).code)
-	s.eventually("the VM is gone", "", func() string { return s.vm(name).uid() })
+	s.waitDeleted(name, vms)
 	s.consistently("the VMI keeps running", "Running", func() string { return s.vmi(name).phase() })
 }
 
@@ -91,7 +91,7 @@ func absentOwner(s *testNS, name string) {
 	s.create(s.path(secrets, ""), object{"metadata": object{"name": name, "ownerReferences": []any{
 		object{"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachine", "name": "none", "uid": "11111111-2222-3333-4444-555555555555"},
 	}}})
-	s.eventually("collected", "", func() string { return s.cached(secrets, name).uid() })
+	s.waitDeleted(name, secrets)
 }
 
 func secondOwner(s *testNS, name string) {
@@ -106,7 +106,7 @@ func secondOwner(s *testNS, name string) {
 		return refs[0].text("uid")
 	})
 	require.Equal(s, 200, s.remove(vms, two.name(), nil).code)
-	s.eventually("none", "", func() string { return s.cached(secrets, name).uid() })
+	s.waitDeleted(name, secrets)
 }
 
 const testFinalizer = "contract.invalid/held"
@@ -124,7 +124,7 @@ func finalizerBlocksVM(s *testNS, name string) {
 	require.Equal(s, "200", s.patch(jsonPatch, s.path(vms, name), []any{
 		object{"op": "test", "path": "/metadata/finalizers", "value": []any{testFinalizer}}, object{"op": "remove", "path": "/metadata/finalizers"},
 	}).String())
-	s.eventually("gone", "", func() string { return s.vm(name).uid() })
+	s.waitDeleted(name, vms)
 }
 
 func finalizerBlocksSecret(s *testNS, name string) {
@@ -166,7 +166,7 @@ func deletedTwice(s *testNS, name string) {
 func sameName(s *testNS, name string) {
 	first := s.createVM(name, vmSpec{strategy: "Halted"})
 	require.Equal(s, 200, s.remove(vms, name, nil).code)
-	s.eventually("gone", "", func() string { return s.vm(name).uid() })
+	s.waitDeleted(name, vms)
 	second := s.createVM(name, vmSpec{strategy: "Halted"})
 	require.NotEqual(s, first.uid(), second.uid())
 	require.NotEqual(s, first.text("spec", "template", "spec", "domain", "firmware", "uuid"), second.text("spec", "template", "spec", "domain", "firmware", "uuid"))
@@ -187,7 +187,7 @@ func pvcInUse(s *testNS, name string) {
 	s.consistently("and in use", "true Running", func() string { return fmt.Sprint(s.cached(pvcs, name).isTerminating()) + " " + s.vmi(name).phase() })
 	require.Equal(s, "202", s.callVerb(name, "stop grace 0"))
 	s.waitNoVMI(name)
-	s.eventually("gone", "", func() string { return s.cached(pvcs, name).uid() })
+	s.waitDeleted(name, pvcs)
 }
 
 func deletedNamespace(s *testNS) {
@@ -200,9 +200,8 @@ func deletedNamespace(s *testNS) {
 	require.Equal(s, "200 Terminating", fmt.Sprintf("%d %s", resp.code, resp.body.phase()))
 	rejected := s.request(http.MethodPost, s.path(secrets, ""), object{"metadata": object{"name": "late"}})
 	require.Equal(s, `403 Forbidden: secrets "NAME" is forbidden: unable to create new content in namespace NAMESPACE because it is being terminated`, s.normalize(rejected, "late"))
-	s.eventually("all are gone", "", func() string {
-		return s.vm("vm").uid() + s.vmi("vm").uid() + s.dv("data").uid() + s.cached(pvcs, "data").uid()
-	})
+	s.waitDeleted("vm", vms, vmis)
+	s.waitDeleted("data", dataVolumes, pvcs)
 	w.collect("DELETED", func(e event) string { return e.Type })
 }
 
@@ -222,10 +221,12 @@ func changedOwners(s *testNS, name string) {
 	leave := []any{object{"op": "test", "path": owners + "/0/uid", "value": one.uid()}, object{"op": "test", "path": owners + "/1/uid", "value": two.uid()}, object{"op": "remove", "path": owners + "/0"}}
 	require.Equal(s, 200, s.patch(jsonPatch, s.path(dataVolumes, name), leave).code)
 	require.Equal(s, 200, s.remove(vms, one.name(), nil).code)
-	s.eventually("the first is gone", "", func() string { return s.vm(one.name()).uid() })
-	s.consistently("the volume stays", two.uid(), func() string { return s.dv(name).list("metadata", "ownerReferences")[0].text("uid") })
+	s.waitDeleted(one.name(), vms)
+	s.consistently("the volume stays", two.uid(), func() string {
+		return s.dv(name).find("kind", "VirtualMachine", "metadata", "ownerReferences").text("uid")
+	})
 	require.Equal(s, 200, s.remove(vms, two.name(), nil).code)
-	s.eventually("all are gone", "", func() string { return s.dv(name).uid() + s.cached(pvcs, name).uid() })
+	s.waitDeleted(name, dataVolumes, pvcs)
 }
 
 func deleteWithPreconditions(s *testNS, name string) {
@@ -238,5 +239,5 @@ func deleteWithPreconditions(s *testNS, name string) {
 	s.eventually("deleted", "200", func() string {
 		return fmt.Sprint(s.remove(dataVolumes, name, atVersion(s.get(dataVolumes, name).version())).code)
 	})
-	s.eventually("gone", "", func() string { return s.dv(name).uid() + s.cached(pvcs, name).uid() })
+	s.waitDeleted(name, dataVolumes, pvcs)
 }

@@ -91,14 +91,14 @@ func (s *testNS) createVM(name string, m vmSpec) object {
 func (s *testNS) vm(name string) object  { return s.cached(vms, name) }
 func (s *testNS) vmi(name string) object { return s.cached(vmis, name) }
 
-// waitRunning waits for a VMI in phase Running whose guest has booted.
-func (s *testNS) waitRunning(name string) object {
+// waitRunning waits for a VMI in phase Running whose guest has booted, and returns that version of it.
+func (s *testNS) waitRunning(name string) (vmi object) {
 	s.Helper()
 	s.eventually(name+" runs", "Running true", func() string {
-		vmi := s.vmi(name)
+		vmi = s.vmi(name)
 		return vmi.phase() + fmt.Sprintf(" %t", s.annotation(vmi, guest.KeyBoots) != "")
 	})
-	return s.vmi(name)
+	return vmi
 }
 
 // waitSettled waits until no controller has more to write to a new, stopped VM. On the lab, the snapshot controller
