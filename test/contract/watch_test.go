@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // isolatedNamespace gives a row its own namespace, so that its watches see no other row's objects.
@@ -150,21 +152,32 @@ func watchListWithoutMatch(s *testNS) {
 		s.normalize(s.list(quietKind, "watch=true&sendInitialEvents=true&allowWatchBookmarks=true"), ""))
 }
 
+// watchPastUnmatchedChange starts a short watch that has no events, but is behind the current resource version.
+// Otherwise the API server has no reason to send a bookmark.
+func watchPastUnmatchedChange(s *testNS, allowBookmarks bool) *stream {
+	unmatched := object{"metadata": object{"generateName": "unmatched-"}}
+	from := s.create(s.path(quietKind, ""), unmatched).version()
+	s.create(s.path(quietKind, ""), unmatched)
+	return s.watch(quietKind, query("resourceVersion", from, "fieldSelector", "metadata.name=none",
+		"allowWatchBookmarks", strconv.FormatBool(allowBookmarks), "timeoutSeconds", "4"))
+}
+
 func watchBookmark(s *testNS) {
-	from := s.createSecret("before", nil).version()
-	w := s.watch(quietKind, query("resourceVersion", from, "allowWatchBookmarks", "true", "timeoutSeconds", "4"))
-	bookmark := w.expect("BOOKMARK", "")
-	require.Equal(s, "Secret v1", bookmark.text("kind")+" "+bookmark.text("apiVersion"))
+	var e event
+	poll.Until(s, func() bool { // a busy API server may end a watch before its bookmark is sent
+		e = watchPastUnmatchedChange(s, true).next()
+		return e.Type != ""
+	}, s.timeout, 0)
+	bookmark := e.Object
+	require.Equal(s, "BOOKMARK Secret v1", e.Type+" "+bookmark.text("kind")+" "+bookmark.text("apiVersion"))
 	require.Empty(s, bookmark.text("metadata", "annotations"))
 	require.NotEmpty(s, bookmark.version())
 	s.createSecret("after", nil)
-	s.watch(quietKind, query("resourceVersion", bookmark.version())).expect("ADDED", "after")
+	s.watch(quietKind, query("resourceVersion", bookmark.version(), "fieldSelector", "metadata.name=after")).expect("ADDED", "after")
 }
 
 func watchNoBookmark(s *testNS) {
-	from := s.createSecret("before", nil).version()
-	w := s.watch(quietKind, query("resourceVersion", from, "timeoutSeconds", "4"))
-	require.Equal(s, event{}, w.next())
+	require.Equal(s, event{}, watchPastUnmatchedChange(s, false).next())
 }
 
 func watchTooOld(s *testNS) {
