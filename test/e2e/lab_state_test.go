@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	virtv1 "kubevirt.io/api/core/v1"
 
@@ -184,9 +185,11 @@ func TestLabUnschedulableVMIsPoweringOnUntilForcedOff(t *testing.T) {
 func TestLabNodeFailureIsReported(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, ShippedRole)
-	if _, err := s.kube.CoreV1().Nodes().Get(t.Context(), spareNode, metav1.GetOptions{}); err != nil {
+	_, err := s.kube.CoreV1().Nodes().Get(t.Context(), spareNode, metav1.GetOptions{})
+	if apierrors.IsNotFound(err) {
 		t.Skip("needs a lab with four nodes: lab up --nodes 4")
 	}
+	require.NoError(t, err)
 	p := s.Serve(t)
 	id := s.createVM(t, "node-0", vmSpec{strategy: runAlways, mutate: onSpare})
 	s.waitRunning(t, "node-0")
