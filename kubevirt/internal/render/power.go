@@ -10,6 +10,28 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
+// statusOf adds conditions about the service and the boot settings to [PowerState].
+func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
+	power, status := PowerState(m, in.Now)
+	add := func(c ...redfish.Condition) { status.Conditions = append(status.Conditions, c...) }
+	if !in.UnreachableSince.IsZero() {
+		status.Health = status.Health.Worst(redfish.HealthWarning)
+		add(newCondition(redfish.HealthWarning, "The Kubernetes API server is unreachable; this is the last known state.", in.UnreachableSince))
+	}
+	if m.IsStopping() && in.ForceDenied {
+		add(newCondition(redfish.HealthOK, "The guest gets its full grace period: the service has no RBAC permission to force a stop.", time.Time{}))
+	}
+	if c := m.StartError; c != nil && !m.IsActive() && !m.Stopped {
+		add(newCondition(redfish.HealthWarning, startErrorMessage(c), c.Since))
+	}
+	if failed := failedMedium(m); failed != nil && m.IsActive() {
+		add(newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
+	}
+	add(bootConditions(m)...)
+	add(secureBootConditions(m)...)
+	return power, status
+}
+
 // PowerState returns the power state and status of a machine. The first case that applies decides.
 func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.Status) {
 	switch {

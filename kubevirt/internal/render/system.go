@@ -59,28 +59,6 @@ func System(m *model.Machine, in Input) *redfish.System {
 	return s
 }
 
-// statusOf adds conditions about the service and the boot settings to [PowerState].
-func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
-	power, status := PowerState(m, in.Now)
-	add := func(c ...redfish.Condition) { status.Conditions = append(status.Conditions, c...) }
-	if !in.UnreachableSince.IsZero() {
-		status.Health = status.Health.Worst(redfish.HealthWarning)
-		add(newCondition(redfish.HealthWarning, "The Kubernetes API server is unreachable; this is the last known state.", in.UnreachableSince))
-	}
-	if m.IsStopping() && in.ForceDenied {
-		add(newCondition(redfish.HealthOK, "The guest gets its full grace period: the service has no RBAC permission to force a stop.", time.Time{}))
-	}
-	if c := m.StartError; c != nil && !m.IsActive() && !m.Stopped {
-		add(newCondition(redfish.HealthWarning, startErrorMessage(c), c.Since))
-	}
-	if failed := failedMedium(m); failed != nil && m.IsActive() {
-		add(newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
-	}
-	add(bootConditions(m)...)
-	add(secureBootConditions(m)...)
-	return power, status
-}
-
 // firmwareUUIDNamespace is used by KubeVirt before 1.6 to derive a default UUID
 // (pkg/virt-controller/watch/vm/firmware.go).
 var firmwareUUIDNamespace = uuid.MustParse("6a1a24a1-4061-4607-8bf4-a3963d0c5895")
