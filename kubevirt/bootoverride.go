@@ -10,6 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -21,26 +22,22 @@ func (s *system) Configure(ctx context.Context, change redfish.Change) error {
 		return err
 	}
 	b := s.backend
-	var lastErr error
-	for range apply.MaxAttempts {
-		if m.HasVM() && m.VMLagsVMI() {
-			m = b.client.AwaitChange(ctx, m) // a VMI that is already starting must not consume the override
+	return b.client.Retry(ctx, m, func(m *model.Machine) (bool, error) {
+		if m.VMLagsVMI() { // a VMI that is already starting must not consume the override
+			if m = b.client.AwaitChange(ctx, m); !m.IsVM(s.VM.UID) {
+				return false, redfish.ErrNotFound
+			}
 		}
-		if !m.IsVM(s.VM.UID) {
-			return redfish.ErrNotFound
-		}
-		patch, err := b.planChange(ctx, m, change)
+		resolved, err := change.Resolve(render.Settings(m))
 		if err != nil {
-			return err
+			return false, err
 		}
-		retry, rejection := b.client.ClassifyError(m, plan.Call{Verb: plan.PatchTemplate}, b.client.PatchVM(ctx, m, patch))
-		if !retry {
-			return rejection
+		patch, err := b.planChange(ctx, m, resolved)
+		if err != nil {
+			return false, err
 		}
-		lastErr = rejection
-		m = b.client.AwaitChange(ctx, m)
-	}
-	return lastErr
+		return b.client.ClassifyError(m, plan.Call{Verb: plan.PatchTemplate}, b.client.PatchVM(ctx, m, patch))
+	})
 }
 
 // planChange detects KubeVirt's capabilities only if the change depends on them.

@@ -13,6 +13,8 @@ const (
 	BootNext BootSource = "UefiBootNext"
 )
 
+var bootSources = []BootSource{BootNone, BootCd, BootPxe, BootHdd, BootNext}
+
 // BootOverrideEnabled is Boot.BootSourceOverrideEnabled.
 type BootOverrideEnabled string
 

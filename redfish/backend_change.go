@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// Change is a requested update of a VM's configuration. Nil fields are left unchanged.
+// Change is a requested update of a VM's configuration. Nil fields are left unchanged. In Next and Order, a boot
+// option that the request's snapshot lacks has its BootOptionReference as ID; see [Change.Resolve].
 type Change struct {
 	// Enabled and Target are set independently. The boot override is active unless one is Disabled or None. Setting
 	// only Target reactivates it with the reported Enabled value.
@@ -19,6 +20,11 @@ type Change struct {
 	SecureBoot *bool
 	// Order lists the IDs of all [Boot].Devices in the new boot order.
 	Order []string
+	// AssetTag applies to the next start. Reads reflect it immediately. "" clears it.
+	AssetTag *string
+	// Indicator and IndicatorActive are two views of one state. [Change.Resolve] merges them into Indicator.
+	Indicator       *Indicator
+	IndicatorActive *bool
 }
 
 func (c *Change) auditAttrs() []slog.Attr {
@@ -39,7 +45,16 @@ func (c *Change) auditAttrs() []slog.Attr {
 		attrs = append(attrs, slog.Bool("secureBoot", *c.SecureBoot))
 	}
 	if c.Order != nil {
-		attrs = append(attrs, slog.String("order", strings.Join(c.Order, " ")))
+		attrs = append(attrs, slog.String("order", truncate(strings.Join(c.Order, " "), maxShownPath)))
+	}
+	if c.AssetTag != nil {
+		attrs = append(attrs, slog.String("assetTag", truncate(*c.AssetTag, maxShownValue)))
+	}
+	if c.Indicator != nil {
+		attrs = append(attrs, slog.String("indicator", truncate(string(*c.Indicator), maxShownValue)))
+	}
+	if c.IndicatorActive != nil {
+		attrs = append(attrs, slog.Bool("indicatorActive", *c.IndicatorActive))
 	}
 	return attrs
 }

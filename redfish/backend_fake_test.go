@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"reflect"
 	"sync"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -52,7 +53,13 @@ func (m *fakeMachine) Reset(ctx context.Context, resetType redfish.ResetType) (r
 }
 
 func (m *fakeMachine) Configure(_ context.Context, change redfish.Change) error {
-	m.changes = append(m.changes, change)
+	change, err := change.Resolve(&m.System)
+	if err != nil {
+		return err
+	}
+	if !reflect.ValueOf(change).IsZero() {
+		m.changes = append(m.changes, change)
+	}
 	return m.writeErr
 }
 

@@ -1,13 +1,17 @@
 package redfish
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // System describes a VM as its guest sees it. Unknown values are zero, and are rendered as null or omitted.
 type System struct {
 	ID           SystemID
 	UUID         string // SMBIOS system UUID, lower case
 	SerialNumber string
-	AssetTag     string
+	AssetTag     string    // for the next start
+	Indicator    Indicator // the zero value is IndicatorOff
 	Manufacturer string
 	Model        string
 	SKU          string
@@ -26,6 +30,23 @@ type System struct {
 	Tasks        []Task
 	KubeVirt     KubeVirt
 }
+
+// Indicator is the state of the light that identifies a system.
+type Indicator string
+
+// The values of IndicatorLED.
+const (
+	IndicatorLit      Indicator = "Lit"
+	IndicatorBlinking Indicator = "Blinking"
+	IndicatorOff      Indicator = "Off"
+)
+
+var indicators = []Indicator{IndicatorLit, IndicatorBlinking, IndicatorOff}
+
+// isActive returns the value of LocationIndicatorActive.
+func (i Indicator) isActive() bool { return i != IndicatorOff }
+
+func (m *System) indicator() Indicator { return cmp.Or(m.Indicator, IndicatorOff) }
 
 // Firmware is a VM's firmware configuration.
 type Firmware struct {

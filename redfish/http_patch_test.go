@@ -114,7 +114,6 @@ func patchFailures() map[string]failureCase {
 		"400 unknown target":            {patch(node0, bootBody(`"BootSourceOverrideTarget":"Floppy"`)), nil, newFailure(400, []string{"PropertyValueNotInList", "Floppy", "BootSourceOverrideTarget"})},
 		"400 wrong spelling":            {patch(node0, bootBody(`"BootSourceOverrideMode":"Uefi"`)), nil, newFailure(400, []string{"PropertyValueNotInList", "Uefi", "BootSourceOverrideMode"})},
 		"400 one bad value among good":  {patch(node0, bootBody(`"BootSourceOverrideTarget":"Cd","BootSourceOverrideEnabled":"once"`)), nil, newFailure(400, []string{"PropertyValueNotInList", "once", "BootSourceOverrideEnabled"})},
-		"400 null":                      {patch(node0, bootBody(`"BootSourceOverrideTarget":null`)), nil, newFailure(400, []string{"PropertyValueTypeError", "null", "BootSourceOverrideTarget"})},
 		"400 wrong type":                {patch(node0, bootBody(`"BootSourceOverrideEnabled":1`)), nil, newFailure(400, []string{"PropertyValueTypeError", "1", "BootSourceOverrideEnabled"})},
 		"400 no object":                 {patch(node0, `{"Boot":7}`), nil, newFailure(400, []string{"PropertyValueTypeError", "7", "Boot"})},
 		"400 order with unknown option": {patch(node0, bootBody(`"BootOrder":["Boot7B1B","Boot0009"]`)), nil, newFailure(400, []string{"PropertyValueNotInList", `["Boot7B1B","Boot0009"]`, "BootOrder"})},

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"math"
+	"regexp"
 	"slices"
 )
 
@@ -97,44 +98,45 @@ func bootNextID(m *System) string {
 	return ""
 }
 
+var bootOptionID = regexp.MustCompile(`^Boot[0-9A-F]{4}$`)
+
+// bootDevice returns the device of a boot option. If the snapshot has none, the backend looks for it by that ID.
+func bootDevice(m *System, ids []string, id string) BootDevice {
+	if i := slices.Index(ids, id); i >= 0 {
+		return m.Boot.Devices[i]
+	}
+	return BootDevice{ID: id}
+}
+
 // bootNextSetter accepts a boot option ID, or null or "" to clear it.
 func bootNextSetter(dst **BootDevice, m *System) setter {
 	return func(value json.RawMessage) MessageID {
 		var id string
-		if err := json.Unmarshal(value, &id); err != nil {
+		switch err := json.Unmarshal(value, &id); {
+		case err != nil:
 			return MsgPropertyValueTypeError
-		}
-		switch i := slices.Index(bootOptionIDs(m), id); {
-		case i >= 0:
-			*dst = &m.Boot.Devices[i]
-		case id != "":
+		case id != "" && !bootOptionID.MatchString(id):
 			return MsgPropertyValueNotInList
-		case bootNextID(m) != "":
-			*dst = &BootDevice{}
 		}
+		*dst = new(bootDevice(m, bootOptionIDs(m), id))
 		return ""
 	}
 }
 
-// bootOrderSetter accepts a permutation of all boot option IDs.
+// bootOrderSetter accepts a list of boot option IDs.
 func bootOrderSetter(dst *[]string, m *System) setter {
 	return func(value json.RawMessage) MessageID {
 		var wanted []string
-		if err := json.Unmarshal(value, &wanted); err != nil || wanted == nil {
+		if err := json.Unmarshal(value, &wanted); err != nil {
 			return MsgPropertyValueTypeError
 		}
-		known := bootOptionIDs(m)
-		order := make([]string, 0, len(known))
+		ids := bootOptionIDs(m)
+		*dst = make([]string, 0, len(wanted))
 		for _, id := range wanted {
-			if i := slices.Index(known, id); i >= 0 && !slices.Contains(order, m.Boot.Devices[i].ID) {
-				order = append(order, m.Boot.Devices[i].ID)
+			if !bootOptionID.MatchString(id) {
+				return MsgPropertyValueNotInList
 			}
-		}
-		if len(order) != len(known) || len(wanted) != len(known) {
-			return MsgPropertyValueNotInList
-		}
-		if !slices.Equal(wanted, known) {
-			*dst = order
+			*dst = append(*dst, bootDevice(m, ids, id).ID)
 		}
 		return ""
 	}

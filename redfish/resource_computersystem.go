@@ -1,14 +1,10 @@
 package redfish
 
-import (
-	"encoding/json"
-	"errors"
-	"net/http"
-	"time"
-)
+import "time"
 
 type computerSystem struct {
 	head
+	identification
 	SystemType       string            `json:"SystemType"`
 	UUID             *string           `json:"UUID"`
 	Manufacturer     *string           `json:"Manufacturer"`
@@ -16,7 +12,6 @@ type computerSystem struct {
 	SKU              *string           `json:"SKU"`
 	SerialNumber     *string           `json:"SerialNumber"`
 	PartNumber       *string           `json:"PartNumber"`
-	AssetTag         *string           `json:"AssetTag"`
 	HostName         *string           `json:"HostName"`
 	BiosVersion      *string           `json:"BiosVersion"`
 	PowerState       PowerState        `json:"PowerState"`
@@ -37,6 +32,19 @@ type computerSystem struct {
 	Links            computerSysLinks  `json:"Links"`
 	Actions          map[string]action `json:"Actions"`
 	Oem              oemBody           `json:"Oem"`
+}
+
+// identification holds the writable properties that a ComputerSystem shares with its Chassis.
+type identification struct {
+	AssetTag        *string   `json:"AssetTag"`
+	Indicator       Indicator `json:"IndicatorLED"` // deprecated, but the only one that most clients know
+	IndicatorActive bool      `json:"LocationIndicatorActive"`
+	Writeable       []string  `json:"@Redfish.WriteableProperties"`
+}
+
+func newIdentification(m *System) identification {
+	state := m.indicator()
+	return identification{AssetTag: optional(m.AssetTag), Indicator: state, IndicatorActive: state.isActive(), Writeable: systemWriteable}
 }
 
 type computerSysLinks struct {
@@ -81,7 +89,7 @@ func computerSystemResource(_ *Service, m *System, _ map[string]string) (resourc
 		head:       newHead(uri, schemaComputerSystem, string(m.ID)),
 		SystemType: "Virtual",
 		UUID:       optional(m.UUID), Manufacturer: optional(m.Manufacturer), Model: optional(m.Model), SKU: optional(m.SKU),
-		SerialNumber: optional(m.SerialNumber), AssetTag: optional(m.AssetTag), HostName: optional(m.HostName),
+		SerialNumber: optional(m.SerialNumber), identification: newIdentification(m), HostName: optional(m.HostName),
 		BiosVersion: optional(m.Firmware.Version), PowerState: m.Power, LastResetTime: optional(timestamp(m.LastReset)),
 		Status: newStatusBody(uri, m.Status), Boot: newBootBody(uri, m),
 		ProcessorSummary: newProcessorSummary(m), MemorySummary: newMemorySummary(m),
@@ -98,40 +106,6 @@ func computerSystemResource(_ *Service, m *System, _ map[string]string) (resourc
 	}, nil
 }
 
-// patchSystem changes the boot configuration.
-func patchSystem(req *request) error {
-	m, err := req.machine()
-	if err != nil {
-		return err
-	}
-	var change Change
-	return req.servePatch(change.systemSetters(m.Describe()), func() error { return req.configure(m, change) })
-}
-
-func (c *Change) systemSetters(m *System) writable {
-	return writable{
-		"Boot/BootSourceOverrideEnabled": enumSetter(&c.Enabled, overrides),
-		"Boot/BootSourceOverrideTarget":  enumSetter(&c.Target, m.Boot.Targets),
-		"Boot/BootSourceOverrideMode":    bootModeSetter(&c.UEFI),
-		"Boot/BootNext":                  bootNextSetter(&c.Next, m),
-		"Boot/BootOrder":                 bootOrderSetter(&c.Order, m),
-	}
-}
-
-// configure applies and audits a change.
-func (req *request) configure(m Machine, change Change) error {
-	attrs := change.auditAttrs()
-	if attrs == nil {
-		return nil // nothing to change
-	}
-	req.auditAttrs = append(req.auditAttrs, attrs...)
-	err := m.Configure(req.r.Context(), change)
-	if errors.Is(err, ErrInvalid) {
-		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueConflict, Args: change.conflictArgs(), Err: err}
-	}
-	return err
-}
-
 func systemURI(id SystemID) string { return systemsURI + "/" + string(id) }
 
 func newBootBody(uri string, m *System) bootBody {
@@ -139,7 +113,7 @@ func newBootBody(uri string, m *System) bootBody {
 		Enabled: m.Boot.Enabled, EnabledAllowed: overrides,
 		Target: m.Boot.Target, TargetAllowed: m.Boot.Targets, Mode: m.Firmware.bootMode(), ModeAllowed: bootModes,
 		BootNext: optional(bootNextID(m)), BootOptions: link{uri + "/BootOptions"}, BootOrder: bootOptionIDs(m),
-		Writeable: new(Change).systemSetters(m).names("Boot"),
+		Writeable: bootWriteable,
 	}
 }
 
@@ -156,19 +130,6 @@ func (f Firmware) bootMode() string {
 		return modeUEFI
 	}
 	return modeLegacy
-}
-
-func bootModeSetter(dst **bool) setter {
-	var mode *string
-	set := enumSetter(&mode, bootModes)
-	return func(value json.RawMessage) MessageID {
-		if msg := set(value); msg != "" {
-			return msg
-		}
-		uefi := *mode == modeUEFI
-		*dst = &uefi
-		return ""
-	}
 }
 
 func newProcessorSummary(m *System) processorSummary {

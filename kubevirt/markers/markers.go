@@ -37,6 +37,8 @@ const (
 	BootDiskFirst = Prefix + "boot-disk-first"
 	// EFIStore, on a VirtualMachine, is the Secure Boot state with which its persistent EFI variables were created.
 	EFIStore = Prefix + "efi-store"
+	// Indicator is the state of a VM's IndicatorLED: Lit or Blinking. Any other value, or none, means Off.
+	Indicator = Prefix + "indicator-led"
 	// MediaCd and MediaUSB hold the desired content of a VM's virtual media devices and the outcome of the last import.
 	MediaCd  = Prefix + "media-cd"
 	MediaUSB = Prefix + "media-usb"

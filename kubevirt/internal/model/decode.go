@@ -32,7 +32,6 @@ func (w *WireVM) Convert() (*VM, error) {
 		r.Annotations, r.HasAnnotations = a.Annotations, true
 		r.AwaitsNode, r.Protection = a.AwaitsNode == "true", protections[a.ResetProtection]
 		r.DiskFirst = a.DiskFirst == "true"
-		r.Annotations.wireLegacyAnnotations = wireLegacyAnnotations{} // cached in LegacyMarkers instead
 	}
 	r.LegacyMarkers = w.Metadata.legacyMarkers()
 	if w.Spec.RunStrategy == "" {

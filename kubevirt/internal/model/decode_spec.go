@@ -11,11 +11,14 @@ const (
 func (w *wireSpec) hardware() Hardware {
 	d := &w.Domain
 	h := Hardware{
-		Asset: intern(d.Chassis.Asset), SKU: intern(d.Chassis.SKU), Architecture: intern(w.Architecture), CPUModel: intern(d.CPU.Model),
+		Architecture: intern(w.Architecture), CPUModel: intern(d.CPU.Model),
 		Topology: d.topology(), Memory: d.memory(), GracePeriod: -1, RebootPolicy: intern(d.RebootPolicy), Present: w.specFields(),
 	}
 	if d.Firmware != nil {
 		h.UUID, h.Serial = d.Firmware.UUID, d.Firmware.Serial
+	}
+	if d.Chassis != nil {
+		h.Asset, h.SKU = intern(d.Chassis.Asset), intern(d.Chassis.SKU)
 	}
 	h.EFI, h.SecureBoot = w.firmware()
 	if h.CPUModel == "" && w.Architecture == architectureARM64 {
@@ -47,6 +50,7 @@ func (w *wireSpec) firmware() (efi, secureBoot bool) {
 func (w *wireSpec) specFields() SpecFields {
 	d := &w.Domain
 	present := SpecFields{Firmware: d.Firmware != nil, Features: d.Features != nil, Disks: d.Devices.Disks != nil, Volumes: w.Volumes != nil}
+	present.Chassis = d.Chassis != nil
 	present.VolumeCount = int16(len(w.Volumes)) //nolint:gosec // a VM has few volumes
 	if present.Firmware && d.Firmware.Bootloader != nil {
 		b := d.Firmware.Bootloader

@@ -28,7 +28,7 @@ type Hardware struct {
 // SpecFields records which optional fields a spec has, so that a JSON patch adds only the missing parents.
 type SpecFields struct {
 	Firmware, bootloader, EFI, Persistent bool
-	Features, SMM                         bool
+	Features, SMM, Chassis                bool
 	// SMMOff is true if SMM is explicitly disabled.
 	SMMOff         bool
 	Disks, Volumes bool

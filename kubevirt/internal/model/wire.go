@@ -25,6 +25,7 @@ type wireMeta struct {
 
 type wireAnnotations struct {
 	Annotations
+	wireLegacyAnnotations
 	AwaitsNode      string `json:"kubevirt-redfish.io/awaits-host"`
 	DiskFirst       string `json:"kubevirt-redfish.io/boot-disk-first"`
 	ResetProtection string `json:"kubevirt-redfish.io/reset-protection"`
@@ -40,7 +41,7 @@ type Annotations struct {
 	MediaCd            string      `json:"kubevirt-redfish.io/media-cd"`
 	MediaUSB           string      `json:"kubevirt-redfish.io/media-usb"`
 	Credentials        string      `json:"kubevirt-redfish.io/bmc-credentials"`
-	wireLegacyAnnotations
+	Indicator          string      `json:"kubevirt-redfish.io/indicator-led"`
 }
 
 // wireLegacyAnnotations holds the annotations of the legacy implementation. Absent ones are nil.
@@ -156,7 +157,7 @@ type wireDomain struct {
 		} `json:"smm"`
 	} `json:"features"`
 	RebootPolicy string `json:"rebootPolicy"`
-	Chassis      struct {
+	Chassis      *struct {
 		Asset string `json:"asset"`
 		SKU   string `json:"sku"`
 	} `json:"chassis"`
@@ -314,6 +315,8 @@ func (a *Annotations) Value(name string) string {
 		return a.Boot
 	case markers.EFIStore:
 		return a.EFIStore
+	case markers.Indicator:
+		return a.Indicator
 	case markers.MediaCd:
 		return a.MediaCd
 	case markers.MediaUSB:

@@ -8,12 +8,24 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// Configure returns the patch for a change of the boot or firmware settings. It is empty if nothing has to change.
-func Configure(m *model.Machine, change redfish.Change, caps model.Capabilities) (Patch, error) {
-	switch {
-	case !m.VM.Deleted.IsZero():
+// Configure returns the patch for a resolved change of the VM's settings. It is empty if nothing has to change.
+func Configure(m *model.Machine, change redfish.Change, caps model.Capabilities) (patch Patch, err error) {
+	if !m.VM.Deleted.IsZero() {
 		return Patch{}, Conflict("The VM is being deleted.")
-	case m.Boot.IsNewerFormat():
+	}
+	if AffectsBoot(change) || change.SecureBoot != nil {
+		if patch, err = bootPatch(m, change, caps); err != nil {
+			return Patch{}, err
+		}
+	}
+	patch.Spec = append(patch.Spec, assetTagOps(&m.VM.Template, change.AssetTag)...)
+	patch.setIndicator(m, change.Indicator)
+	return patch, nil
+}
+
+// bootPatch changes the boot and firmware settings.
+func bootPatch(m *model.Machine, change redfish.Change, caps model.Capabilities) (Patch, error) {
+	if m.Boot.IsNewerFormat() {
 		return Patch{}, Conflict("A newer version of the service manages the VM's boot settings.")
 	}
 	firmware, err := configureFirmware(m, change)

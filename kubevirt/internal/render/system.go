@@ -33,7 +33,7 @@ func System(m *model.Machine, in Input) *redfish.System {
 		hw = &m.VM.Template // good for disks and interfaces, but not for CPUs and memory
 	}
 	s := &redfish.System{
-		ID: in.ID, UUID: firmwareUUID(m, hw), SerialNumber: hw.Serial, AssetTag: hw.Asset, SKU: hw.SKU,
+		ID: in.ID, UUID: firmwareUUID(m, hw), SerialNumber: hw.Serial, AssetTag: m.VM.Template.Asset, Indicator: indicatorOf(m), SKU: hw.SKU,
 		Manufacturer: "KubeVirt", Model: "None", Power: power, Status: status, Resets: model.ResetTypes,
 		Firmware:   firmwareOf(m, hw),
 		Boot:       Boot(m),
@@ -57,6 +57,18 @@ func System(m *model.Machine, in Input) *redfish.System {
 		s.Tasks[i].System = in.ID
 	}
 	return s
+}
+
+// Settings describes only what a [redfish.Change] is resolved against.
+func Settings(m *model.Machine) *redfish.System {
+	return &redfish.System{Boot: Boot(m), AssetTag: m.VM.Template.Asset, Indicator: indicatorOf(m)}
+}
+
+func indicatorOf(m *model.Machine) redfish.Indicator {
+	if state := redfish.Indicator(m.VM.Annotations.Indicator); state == redfish.IndicatorLit || state == redfish.IndicatorBlinking {
+		return state
+	}
+	return ""
 }
 
 // firmwareUUIDNamespace is used by KubeVirt before 1.6 to derive a default UUID
