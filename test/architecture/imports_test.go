@@ -36,7 +36,7 @@ func TestForbiddenDependencies(t *testing.T) {
 		"the simulator shares no code with the product": {[]string{"kubevirt/sim"}, []string{
 			"redfish", "auth", "kubevirt/internal", "kubevirt/markers", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/notify", "cmd", "test",
 		}},
-		"leaf packages do not use Kubernetes": {[]string{"kubevirt/guest", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/markers"}, kubernetes},
+		"leaf packages do not use Kubernetes": {[]string{"kubevirt/guest", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/inputfile", "kubevirt/markers"}, kubernetes},
 		"pure packages have no API client":    {withoutIO, apiClients},
 		"vmpolicy does not use the server":    {[]string{"vmpolicy"}, []string{"kubevirt/sim", "redfish", "auth", "cmd"}},
 		"controllers do not use the server":   {[]string{"controlplane"}, []string{"redfish", "kubevirt/sim", "test", "cmd"}},
@@ -63,7 +63,8 @@ func TestForbiddenDependencies(t *testing.T) {
 
 func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 	for path, allowed := range map[string][]string{
-		"auth/tlscert": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {}, "kubevirt/markers": {}, "kubevirt/importer": {"kubevirt/imagesource"},
+		"auth/tlscert": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
+		"kubevirt/importer": {"kubevirt/imagesource"},
 	} {
 		for _, dep := range lookUp(t, path).Deps {
 			if _, inProject := packages(t)[dep]; inProject {
