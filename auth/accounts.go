@@ -194,6 +194,17 @@ func ValidLength(password string) bool {
 	return utf8.RuneCountInString(password) >= MinPasswordLength && len(password) <= MaxPasswordLength
 }
 
+// CheckLogin applies [ValidName] and [ValidLength]. The error completes a sentence about where the login is stored.
+func CheckLogin(name, password string) error {
+	if !ValidName(name) {
+		return errors.New("needs a username of up to 63 letters, digits, _, - and dots, without a line break")
+	}
+	if !ValidLength(password) {
+		return fmt.Errorf("needs a password of %d to %d characters", MinPasswordLength, MaxPasswordLength)
+	}
+	return nil
+}
+
 // NewPassword hashes a client-set password, queued like a login. It returns the errors of [Authenticator.Authenticate]
 // and bcrypt, or ErrSamePassword if text matches previous.
 func (a *Accounts) NewPassword(r *http.Request, text string, previous Password) (Password, error) {

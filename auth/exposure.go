@@ -11,6 +11,8 @@ type Chassis struct {
 	Labels map[string]string
 	// Names, if set, must contain the VM's name.
 	Names []string
+	// Empty makes the chassis select no VM.
+	Empty bool
 
 	declared bool
 }
@@ -21,7 +23,7 @@ func (c *Chassis) Declared() bool { return c.declared }
 
 // Selects reports whether the chassis contains the VM.
 func (c *Chassis) Selects(namespace, name string, labels map[string]string) bool {
-	if c.declared || c.Namespace != namespace || len(c.Names) > 0 && !slices.Contains(c.Names, name) {
+	if c.declared || c.Empty || c.Namespace != namespace || len(c.Names) > 0 && !slices.Contains(c.Names, name) {
 		return false
 	}
 	for key, want := range c.Labels {

@@ -8,6 +8,8 @@ import (
 	"log/slog"
 	"regexp"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/crypto/bcrypt"
 )
@@ -69,6 +71,22 @@ func HashPassword(text string) (string, error) {
 		return "", fmt.Errorf("failed to hash password: %w", err)
 	}
 	return string(hash), nil
+}
+
+// PasswordWarning says what a password contains that its owner probably cannot see and will not type, or returns "". The
+// text completes "the password ..." and does not quote it. Such a password is still valid.
+func PasswordWarning(text string) string {
+	switch {
+	case strings.ContainsAny(text, "\r\n"):
+		return "contains a line break, which clients must send too"
+	case !utf8.ValidString(text):
+		return "is not valid UTF-8, so clients must send the same bytes"
+	case strings.ContainsFunc(text, func(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf) }):
+		return "contains a control or invisible character, which clients must send too"
+	case strings.TrimSpace(text) != text:
+		return "starts or ends with white space, which clients must send too"
+	}
+	return ""
 }
 
 // IsHash reports whether the text has the form of a bcrypt hash.

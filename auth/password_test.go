@@ -103,3 +103,12 @@ func TestDirectoryRejectsInvalidAccounts(t *testing.T) {
 		})
 	}
 }
+
+func TestInvisibleCharactersInPasswordsGetAWarning(t *testing.T) {
+	for _, text := range []string{"pw\n", "pw\r", " pw", "pw\u00a0", "\ufeffpw", "p\u200bw", "p\x00w", "p\tw", "p\xe4w"} {
+		require.NotEmpty(t, PasswordWarning(text), "%q", text)
+	}
+	for _, text := range []string{"pw", "two words", "pä55🔑", "!&*#"} {
+		require.Empty(t, PasswordWarning(text), text)
+	}
+}

@@ -43,6 +43,8 @@ const (
 type login struct {
 	user     auth.UserName
 	password auth.Password
+	// warning is from [auth.PasswordWarning].
+	warning string
 }
 
 // credentialSecret is a Secret that VMs refer to. It is polled, because permission to watch Secrets would expose all of
@@ -97,6 +99,9 @@ func (s *credentialSecret) refresh(ctx context.Context) {
 	s.owner.mu.Lock()
 	if found != s.login && (err == nil || s.isRevoked(err)) {
 		s.login, s.owner.dirty = found, true
+		if found.warning != "" {
+			s.owner.logger.Warn("suspicious password in BMC credentials Secret", "namespace", s.Namespace, "secret", s.Name, "problem", found.warning)
+		}
 	}
 	s.logError(err)
 	s.owner.mu.Unlock()
@@ -160,13 +165,14 @@ func parseLogin(secret *corev1.Secret) (login, error) {
 	}
 	user := string(secret.Data[corev1.BasicAuthUsernameKey])
 	if !auth.ValidName(user) {
-		return login{}, invalidSecretError("the username must be up to 63 letters, digits, underscores, hyphens and dots")
+		return login{}, invalidSecretError("the username must be up to 63 letters, digits, underscores, hyphens and dots, without a line break")
 	}
-	password, err := auth.PlainPassword(string(secret.Data[corev1.BasicAuthPasswordKey]))
+	text := string(secret.Data[corev1.BasicAuthPasswordKey])
+	password, err := auth.PlainPassword(text)
 	if err != nil {
 		return login{}, invalidSecretError(err.Error())
 	}
-	return login{auth.UserName(user), password}, nil
+	return login{auth.UserName(user), password, auth.PasswordWarning(text)}, nil
 }
 
 func (c *Credentials) markSuspected(keys []model.Key) {

@@ -97,6 +97,23 @@ func (f *credentialsFixture) pollAndCountReads(t *testing.T) int64 {
 }
 
 // A stream of changes is published a few times per second, and the last change is not lost.
+func TestPasswordWithALineBreakWorksAndIsLoggedOnce(t *testing.T) {
+	f := newCredentialsFixture(t)
+	var log strings.Builder
+	f.logger = slog.New(slog.NewTextHandler(&log, nil))
+	f.createSecret(t, "bmc", "walnut-42\n")
+	f.addVMs(t, "bmc", "a")
+	for range 2 {
+		require.EqualValues(t, 1, f.pollAndCountReads(t))
+		f.advance(pollInterval)
+	}
+	want, err := auth.PlainPassword("walnut-42\n")
+	require.NoError(t, err)
+	require.Equal(t, want, (*f.published.Load())[0].Password)
+	require.Equal(t, 1, strings.Count(log.String(), "contains a line break"))
+	require.NotContains(t, log.String(), "walnut")
+}
+
 func TestCredentialChangesArePublishedInBatches(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCredentials(nil, "", slog.New(slog.DiscardHandler), nil)

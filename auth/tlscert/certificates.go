@@ -30,6 +30,8 @@ type CertificateOptions struct {
 	OnReload func(error)
 	// Clients, if set, enables mutual TLS.
 	Clients *ClientCAs
+	// ReadFile reads a PEM file for [FileCertificates]; default os.ReadFile.
+	ReadFile func(path string) ([]byte, error)
 }
 
 // Certificates holds the serving certificate. Replacing it does not affect open connections.
@@ -47,19 +49,22 @@ type Certificates struct {
 
 // FileCertificates serves and reloads the key pair in the files. It fails if they are unusable now.
 func FileCertificates(ctx context.Context, certFile, keyFile string, o CertificateOptions) (*Certificates, error) {
+	if o.ReadFile == nil {
+		o.ReadFile = os.ReadFile
+	}
 	c := newCertificates(o)
 	c.interval = filesInterval
-	c.load = func(context.Context) (Pair, error) { return readPair(certFile, keyFile) }
+	c.load = func(context.Context) (Pair, error) { return readPair(o.ReadFile, certFile, keyFile) }
 	_, err := c.refresh(ctx)
 	return c, err
 }
 
-func readPair(certFile, keyFile string) (Pair, error) {
-	certificate, err := os.ReadFile(certFile) //nolint:gosec // the path is from the configuration
+func readPair(readFile func(string) ([]byte, error), certFile, keyFile string) (Pair, error) {
+	certificate, err := readFile(certFile)
 	if err != nil {
 		return Pair{}, fmt.Errorf("failed to read TLS certificate: %w", err)
 	}
-	key, err := os.ReadFile(keyFile) //nolint:gosec // the path is from the configuration
+	key, err := readFile(keyFile)
 	if err != nil {
 		return Pair{}, fmt.Errorf("failed to read TLS private key: %w", err)
 	}

@@ -18,6 +18,8 @@ type ClientCAOptions struct {
 	Optional bool
 	// OnReload is as in [CertificateOptions].
 	OnReload func(error)
+	// ReadFile reads File; default os.ReadFile.
+	ReadFile func(path string) ([]byte, error)
 }
 
 // ClientCAs is a reloading CA bundle for mutual TLS. A client certificate only admits the connection; the caller must
@@ -25,6 +27,7 @@ type ClientCAOptions struct {
 type ClientCAs struct {
 	reloader
 	file     string
+	readFile func(string) ([]byte, error)
 	optional bool
 	pool     atomic.Pointer[x509.CertPool]
 	content  []byte // only Run uses it after construction
@@ -35,14 +38,17 @@ func NewClientCAs(ctx context.Context, o ClientCAOptions) (*ClientCAs, error) {
 	if o.OnReload == nil {
 		o.OnReload = func(error) {}
 	}
-	c := &ClientCAs{file: o.File, optional: o.Optional}
+	if o.ReadFile == nil {
+		o.ReadFile = os.ReadFile
+	}
+	c := &ClientCAs{file: o.File, readFile: o.ReadFile, optional: o.Optional}
 	c.reloader = reloader{interval: filesInterval, reload: c.read, onReload: o.OnReload}
 	_, err := c.read(ctx)
 	return c, err
 }
 
 func (c *ClientCAs) read(context.Context) (bool, error) {
-	content, err := os.ReadFile(c.file)
+	content, err := c.readFile(c.file)
 	if err != nil {
 		return false, fmt.Errorf("failed to read client CA file: %w", err)
 	}

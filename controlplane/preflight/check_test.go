@@ -68,6 +68,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 		"storage": {
 			"no class":    {spec("dataDisks: [{name: etcd, storageClassName: nvme}]"), Failed, "nvme"},
 			"no profile":  {objects{"StorageProfile /fast": gone}, Failed, "no access mode"},
+			"wrong unit":  {spec("rootDisk: {size: 120Mi}"), Warning, "120Mi is too small"},
 			"other modes": {spec("rootDisk: {accessMode: ReadWriteOncePod}"), Warning, "modes"},
 		},
 		"storage-topology": {

@@ -80,9 +80,16 @@ func (d disk) waitsForConsumer() bool {
 	return d.class != nil && ptr.Deref(d.class.VolumeBindingMode, "") == storagev1.VolumeBindingWaitForFirstConsumer
 }
 
+// minRootDiskBytes is low enough for the smallest distributions. It finds a wrong unit.
+const minRootDiskBytes = 1 << 30
+
 func (f *Facts) checkStorage() (r Report) {
 	for _, d := range f.disks() {
 		r = append(r, d.check())
+	}
+	if size := f.plane.Spec.RootDisk.Size.Quantity(); size.CmpInt64(minRootDiskBytes) < 0 {
+		r = append(r, Warning.Because("Disk %s: %s is too small for the operating system of a node.", vmpolicy.RootDisk, f.plane.Spec.RootDisk.Size).
+			WithFix("check the unit of rootDisk.size, which cannot be changed later; the default is 120Gi"))
 	}
 	return r
 }

@@ -130,8 +130,8 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 	if secret.Labels[markers.Credentials] != "true" {
 		return nil, unusableSecret(secret.Name, "has no label "+markers.Credentials+"=true")
 	}
-	if !auth.ValidName(user) || !auth.ValidLength(string(password)) {
-		return nil, unusableSecret(secret.Name, "needs a username of up to 63 letters, digits, _, - and dots, and a password of 8 to 72 characters")
+	if err := auth.CheckLogin(user, string(password)); err != nil {
+		return nil, unusableSecret(secret.Name, err.Error())
 	}
 	var previous markers.BMCCredentials
 	_ = json.Unmarshal(known, &previous) // a malformed entry is regenerated
@@ -139,7 +139,11 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 	current := markers.BMCCredentials{
 		Version: markers.CredentialsVersion, Namespace: s.Plane.Namespace, Name: member, Username: user, Hash: previous.Hash, Source: source[:6],
 	}
-	if !bytes.Equal(previous.Source, current.Source) && bcrypt.CompareHashAndPassword([]byte(previous.Hash), password) != nil {
+	changed := !bytes.Equal(previous.Source, current.Source)
+	if warning := auth.PasswordWarning(string(password)); warning != "" && changed {
+		s.recordEvent(s.Plane, corev1.EventTypeWarning, "SuspiciousPassword", "The password in Secret "+secret.Name+" "+warning)
+	}
+	if changed && bcrypt.CompareHashAndPassword([]byte(previous.Hash), password) != nil {
 		hash, err := bcrypt.GenerateFromPassword(password, bcrypt.DefaultCost)
 		if err != nil {
 			return nil, fmt.Errorf("failed to hash password: %w", err)

@@ -20,6 +20,10 @@ type Policy struct {
 	Networks []netip.Prefix
 	// Loopback lifts the restriction on loopback addresses, for the simulator and tests.
 	Loopback bool
+	// DenyAll allows no host, whatever the other fields say.
+	DenyAll bool `json:",omitempty"`
+	// Key, if set, is the section of the configuration that holds this policy. Errors name it.
+	Key string `json:",omitempty"`
 }
 
 // Unusable is a permanent failure of a source. Reason is safe to show to clients.
@@ -70,6 +74,9 @@ func (p *Policy) schemes() []string {
 
 // checkHost validates a host name or IP literal.
 func (p *Policy) checkHost(host string) error {
+	if p.DenyAll {
+		return p.unlistedError(host)
+	}
 	if address, err := netip.ParseAddr(host); err == nil {
 		return p.checkAddress(host, address)
 	}
@@ -77,13 +84,13 @@ func (p *Policy) checkHost(host string) error {
 	last := name[strings.LastIndexByte(name, '.')+1:]
 	switch {
 	case last == "localhost" && !p.Loopback, name == "metadata.google.internal":
-		return restrictedError(host)
+		return p.restrictedError(host, "use its IP address and add that")
 	case isNumber(last):
 		return unusable("The URL's host is an IP address in an unsupported notation.")
 	case p.isListed(host), len(p.Networks) > 0, len(p.Hosts) == 0: // checked once resolved
 		return nil
 	default:
-		return unlistedError(host)
+		return p.unlistedError(host)
 	}
 }
 
@@ -93,11 +100,11 @@ func (p *Policy) checkAddress(host string, address netip.Addr) error {
 	case slices.ContainsFunc(p.Networks, func(n netip.Prefix) bool { return n.Contains(address) }):
 		return nil
 	case address.IsLoopback() && !p.Loopback, isReserved(address):
-		return restrictedError(host)
+		return p.restrictedError(host, "add the address")
 	case p.isListed(host), len(p.Hosts) == 0 && len(p.Networks) == 0:
 		return nil
 	default:
-		return unlistedError(host)
+		return p.unlistedError(host)
 	}
 }
 
@@ -115,12 +122,20 @@ func (p *Policy) isListed(host string) bool {
 	})
 }
 
-func restrictedError(host string) error {
-	return unusable("%s is not allowed: it has a loopback, link-local or other restricted address.", host)
+func (p *Policy) restrictedError(host, fix string) error {
+	const reason = "%s is not allowed: it has a loopback, link-local or other restricted address."
+	if p.Key == "" {
+		return unusable(reason, host)
+	}
+	return unusable(reason+" To allow it, %s to %s.networks in the service's configuration.", host, fix, p.Key)
 }
 
-func unlistedError(host string) error {
-	return unusable("%s is not allowed by the service's configuration.", host)
+func (p *Policy) unlistedError(host string) error {
+	const reason = "%s is not allowed by the service's configuration."
+	if p.Key == "" {
+		return unusable(reason, host)
+	}
+	return unusable(reason+" To allow it, add it to %s.hosts.", host, p.Key)
 }
 
 func canonical(host string) string { return strings.ToLower(strings.TrimSuffix(host, ".")) }

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	_ "embed"
@@ -15,10 +14,10 @@ import (
 	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/kubernetes/scheme"
-	"sigs.k8s.io/yaml"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/resource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/virt"
@@ -47,26 +46,16 @@ func DefaultFleet() Fleet {
 	return f
 }
 
-// ParseFleet reads a YAML file of one or more documents.
+// fleetLimits admits 10,000 VMs as kubectl prints them.
+var fleetLimits = inputfile.Limits{Bytes: 64 << 20, Nodes: 5_000_000}
+
+// ParseFleet reads Kubernetes objects or lists of them as YAML or JSON, up to 64 MiB and 5,000,000 YAML nodes.
 func ParseFleet(r io.Reader) (Fleet, error) {
-	var f Fleet
-	docs := utilyaml.NewYAMLReader(bufio.NewReader(r))
-	for {
-		doc, err := docs.Read()
-		if errors.Is(err, io.EOF) {
-			return f, nil
-		}
-		if err != nil {
-			return f, fmt.Errorf("failed to read fleet: %w", err)
-		}
-		b, err := yaml.YAMLToJSON(doc)
-		if err != nil {
-			return f, fmt.Errorf("failed to read fleet: %w", err)
-		}
-		if string(b) != "null" {
-			f.objects = append(f.objects, b)
-		}
+	objects, err := inputfile.Objects(r, fleetLimits)
+	if err != nil {
+		return Fleet{}, fmt.Errorf("failed to read fleet: %w", err)
 	}
+	return Fleet{objects: objects}, nil
 }
 
 // From returns a copy of the fleet that names file in its errors.
@@ -177,6 +166,12 @@ func parseFleetObject(s schemas, kind metav1.TypeMeta, b []byte) (fleetObject, e
 	}
 	if !t.ClusterScoped && d.Meta.Namespace == "" {
 		d.Meta.Namespace = "default"
+	}
+	if err := checkName(t, &d.Meta); err != nil {
+		return fleetObject{}, err
+	}
+	if d.Meta.Namespace != "" && len(validation.IsDNS1123Label(d.Meta.Namespace)) > 0 {
+		return fleetObject{}, errors.New("metadata.namespace must be up to 63 lowercase letters, digits and hyphens")
 	}
 	unknown, err := s.prune(t, d)
 	if err != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
 // startCertificates loads the configured key pair, or a generated one shared by all replicas, and reloads it until ctx
@@ -40,10 +41,13 @@ func (s *server) startCertificates(ctx context.Context, t *target, running *sync
 			s.logger.Info(success)
 		}
 	}
-	options := tlscert.CertificateOptions{OnReload: onReload("TLS certificate reloaded", "failed to reload TLS certificate; keeping the previous one")}
+	options := tlscert.CertificateOptions{
+		ReadFile: inputfile.ReadPEM,
+		OnReload: onReload("TLS certificate reloaded", "failed to reload TLS certificate; keeping the previous one"),
+	}
 	if file := s.config.Server.TLS.ClientCAFile; file != "" {
 		clients, err := tlscert.NewClientCAs(ctx, tlscert.ClientCAOptions{
-			File: file, Optional: s.config.Server.TLS.ClientAuth == config.ClientAuthOptional,
+			File: file, ReadFile: inputfile.ReadPEM, Optional: s.config.Server.TLS.ClientAuth == config.ClientAuthOptional,
 			OnReload: onReload("client CAs reloaded", "failed to reload client CAs; keeping the previous ones"),
 		})
 		if err != nil {

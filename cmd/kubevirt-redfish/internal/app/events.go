@@ -28,7 +28,7 @@ type events struct {
 // namespace, they stay in memory.
 func (s *server) newEvents(t *target) (*events, error) {
 	e := &events{policy: func(c *config.Config) imagesource.Policy {
-		policy := c.Events.Destinations.Policy()
+		policy := c.EventPolicy()
 		policy.Loopback = t.simulated
 		return policy
 	}}

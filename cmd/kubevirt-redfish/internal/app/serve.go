@@ -43,7 +43,7 @@ type server struct {
 	auth          *authStack
 	events        *events
 	reloads       *prometheus.CounterVec
-	password      string // the simulation's admin password, for the banner
+	password      secretFile // the simulation's admin password, for the banner
 	bannerPrinted bool
 	restart       chan struct{}        // signaled by Manager.Reset
 	sessions      *auth.MemorySessions // used without a namespace

@@ -1,11 +1,14 @@
 package app
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/tls"
+	"errors"
 	"fmt"
+	"log/slog"
 	"os"
 	"runtime/debug"
 	"slices"
@@ -15,8 +18,10 @@ import (
 	"k8s.io/client-go/rest"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/cli"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
@@ -45,7 +50,7 @@ func (a App) Simulate(ctx context.Context, o cli.SimulateOptions) error {
 	defer cluster.Close()
 	_, _ = fmt.Fprintf(a.Out, "The simulated cluster serves at %s. ", cluster.URL())
 	if o.KubeconfigOut != "" {
-		_, _ = fmt.Fprintf(a.Out, "Try:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", o.KubeconfigOut)
+		_, _ = fmt.Fprintf(a.Out, "Try:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", shellQuote(o.KubeconfigOut))
 	} else if kubeconfig, err := cluster.Kubeconfig(); err == nil {
 		_, _ = fmt.Fprintf(a.Out, "Its kubeconfig:\n\n%s\n", kubeconfig)
 	}
@@ -102,34 +107,58 @@ func prepareCluster(cluster *sim.Server, o cli.ClusterOptions) error {
 // loadCredentials reads the simulated API server's key pair and token.
 func loadCredentials(o cli.SimulateOptions, options *sim.Options) error {
 	if o.TLSCert != "" {
-		pair, err := tls.LoadX509KeyPair(o.TLSCert, o.TLSKey)
+		certificate, err := inputfile.ReadPEM(o.TLSCert)
 		if err != nil {
-			return config.Problems{{Text: "--tls-cert: " + err.Error()}}
+			return flagProblem("--tls-cert", err)
 		}
-		ca := cmp.Or(o.TLSCA, o.TLSCert)
-		if options.CA, err = os.ReadFile(ca); err != nil { //nolint:gosec // the path comes from a flag
-			return config.Problems{{Text: "--tls-ca: " + err.Error()}}
+		key, err := inputfile.ReadPEM(o.TLSKey)
+		if err != nil {
+			return flagProblem("--tls-key", err)
+		}
+		pair, err := tls.X509KeyPair(certificate, key)
+		if err != nil {
+			return flagProblem("--tls-cert", err)
+		}
+		if options.CA, err = inputfile.ReadPEM(cmp.Or(o.TLSCA, o.TLSCert)); err != nil {
+			return flagProblem("--tls-ca", err)
 		}
 		options.Certificate = &pair
 	}
 	if o.TokenFile == "" {
 		return nil
 	}
-	token, err := readSecretFile("--token-file", o.TokenFile)
-	options.Token = token
+	token, err := readSecretFile("--token-file", o.TokenFile, options.Logger)
+	options.Token = token.text
 	return err
 }
 
-func readSecretFile(flag, path string) (string, error) {
-	text, err := os.ReadFile(path) //nolint:gosec // the path comes from a flag
+func flagProblem(flag string, err error) error {
+	return config.Problems{{Text: flag + ": " + err.Error()}}
+}
+
+// secretFile is a password or token.
+type secretFile struct {
+	text string
+	// verbatim is set if a shell's $(cat FILE) gives the same text: the file has no byte-order mark or final CR.
+	verbatim bool
+}
+
+func readSecretFile(flag, path string, logger *slog.Logger) (secretFile, error) {
+	content, err := inputfile.ReadFile(path, inputfile.MaxSecretBytes)
 	if err != nil {
-		return "", config.Problems{{Text: flag + ": " + err.Error()}}
+		return secretFile{}, flagProblem(flag, err)
 	}
-	secret := strings.TrimRight(string(text), "\r\n")
-	if secret == "" {
-		return "", config.Problems{{Text: flag + ": " + path + " is empty"}}
+	text, err := inputfile.Secret(bytes.NewReader(content))
+	if err != nil {
+		return secretFile{}, flagProblem(flag, err)
 	}
-	return secret, nil
+	if text == "" {
+		return secretFile{}, flagProblem(flag, errors.New(path+" is empty"))
+	}
+	if warning := auth.PasswordWarning(text); warning != "" {
+		logger.Warn("suspicious password or token", "file", path, "problem", warning)
+	}
+	return secretFile{text, text == strings.TrimRight(string(content), "\n")}, nil
 }
 
 func (s *server) configureSimulation(ctx context.Context, t *target, source config.Source) error {
@@ -150,7 +179,7 @@ func (s *server) configureSimulation(ctx context.Context, t *target, source conf
 		namespace, _, _ := strings.Cut(name, ".")
 		namespaces = append(namespaces, namespace)
 	}
-	s.config = config.ForSimulation(password, slices.Compact(namespaces))
+	s.config = config.ForSimulation(password.text, slices.Compact(namespaces))
 	warnings, err := source.Override(s.config)
 	if err != nil {
 		return err
@@ -159,11 +188,11 @@ func (s *server) configureSimulation(ctx context.Context, t *target, source conf
 	return nil
 }
 
-func (s *server) adminPassword() (string, error) {
+func (s *server) adminPassword() (secretFile, error) {
 	if s.options.AdminPasswordFile == "" {
-		return rand.Text(), nil
+		return secretFile{text: rand.Text()}, nil
 	}
-	return readSecretFile("--admin-password-file", s.options.AdminPasswordFile)
+	return readSecretFile("--admin-password-file", s.options.AdminPasswordFile, s.logger)
 }
 
 // listVMNames returns all VMs as sorted "<namespace>.<name>" strings.

@@ -131,7 +131,7 @@ func readFleet(path string) (sim.Fleet, error) {
 	defer func() { _ = file.Close() }()
 	fleet, err := sim.ParseFleet(file)
 	if err != nil {
-		return sim.Fleet{}, fmt.Errorf("fleet %s: %w", path, config.WithYAMLHint(err))
+		return sim.Fleet{}, fmt.Errorf("fleet %s: %w", path, err)
 	}
 	return fleet.From(path), nil
 }

@@ -21,18 +21,29 @@ func newConfig() *cobra.Command {
 	group.AddCommand(&cobra.Command{
 		Use:   "check FILE",
 		Short: "Validate a configuration file",
-		Long: "Reports every error in a configuration file, including unknown keys. Environment variables and flags are " +
-			"ignored.",
+		Long: "Reports every error in a configuration file, including unknown keys. Warnings and hints do not change the exit " +
+			"code. Environment variables and flags are ignored.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return usageError{errors.New("config check requires one FILE")}
 			}
-			if _, _, err := config.Load(config.Source{Path: args[0], Strict: true}); err != nil {
-				return err
-			}
-			_, err := fmt.Fprintf(cmd.OutOrStdout(), "%s: ok\n", args[0])
-			return err
+			return checkConfig(cmd, args[0])
 		},
 	})
 	return group
+}
+
+func checkConfig(cmd *cobra.Command, path string) error {
+	c, warnings, err := config.Load(config.Source{Path: path, Strict: true})
+	for _, warning := range warnings {
+		warn(cmd, path+": "+warning.String())
+	}
+	if err != nil {
+		return err
+	}
+	for _, hint := range c.Hints() {
+		cmd.PrintErrf("%s: hint: %s: %s\n", program, path, hint)
+	}
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s: ok\n", path)
+	return err
 }

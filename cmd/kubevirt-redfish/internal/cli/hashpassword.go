@@ -1,17 +1,16 @@
 package cli
 
 import (
-	"bufio"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
 func newHashPassword() *cobra.Command {
@@ -31,6 +30,9 @@ func newHashPassword() *cobra.Command {
 			if err != nil {
 				return fmt.Errorf("failed to read password: %w", err)
 			}
+			if warning := auth.PasswordWarning(password); warning != "" {
+				warn(cmd, "the password "+warning)
+			}
 			hash, err := auth.HashPassword(password)
 			if err != nil {
 				return err
@@ -45,11 +47,7 @@ func newHashPassword() *cobra.Command {
 func readPassword(in io.Reader, prompt io.Writer) (string, error) {
 	file, ok := in.(*os.File)
 	if !ok || !term.IsTerminal(int(file.Fd())) {
-		line, err := bufio.NewReader(in).ReadString('\n')
-		if err != nil && !errors.Is(err, io.EOF) {
-			return "", err
-		}
-		return strings.TrimRight(line, "\r\n"), nil
+		return inputfile.SecretLine(in)
 	}
 	var typed [2]string
 	for i, question := range []string{"Password: ", "Again: "} {

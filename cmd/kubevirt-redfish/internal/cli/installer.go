@@ -8,14 +8,16 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"os"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/installer"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
 // memberFlags selects members of a control plane.
@@ -32,7 +34,10 @@ func (f *memberFlags) addTo(cmd *cobra.Command) {
 	flags.StringVar(&f.bmc, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status)")
 }
 
-func (f *memberFlags) read(ctx context.Context, c Commands, name string) (*installer.Plane, error) {
+func (f *memberFlags) read(ctx context.Context, cmd *cobra.Command, c Commands, name string) (*installer.Plane, error) {
+	if cmd.Flags().Changed("member") && len(f.members) == 0 {
+		return nil, usageError{errors.New("--member is empty; omit it to select all members")}
+	}
 	bmc := parseHTTPURL(f.bmc)
 	if f.bmc != "" && (bmc == nil || strings.Trim(bmc.Path, "/") != "") {
 		return nil, usageError{errors.New("--bmc-url must be an http or https URL without a path")}
@@ -41,7 +46,16 @@ func (f *memberFlags) read(ctx context.Context, c Commands, name string) (*insta
 	if err != nil {
 		return nil, err
 	}
-	return installer.Read(ctx, cluster, installer.Selection{Namespace: cmp.Or(f.namespace, c.Namespace(f.kubeconfig)), Name: name, Members: f.members, BMC: bmc})
+	plane, err := installer.Read(ctx, cluster, installer.Selection{Namespace: cmp.Or(f.namespace, c.Namespace(f.kubeconfig)), Name: name, Members: f.members, BMC: bmc})
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range plane.Members {
+		if warning := auth.PasswordWarning(m.Password); warning != "" {
+			warn(cmd, "the password of "+m.Name+" in Secret "+m.BMCSecretName+" "+warning)
+		}
+	}
+	return plane, nil
 }
 
 // parseHTTPURL returns nil unless text is an http or https URL without credentials.
@@ -64,10 +78,16 @@ func newSnippets(c Commands) *cobra.Command {
 			if len(args) != 2 || !slices.Contains(kinds, args[0]) {
 				return fmt.Errorf("snippets requires one of %s, and the name of a control plane", strings.Join(kinds, ", "))
 			}
+			if o.TargetNamespace != "" && len(validation.IsDNS1123Label(o.TargetNamespace)) > 0 {
+				return fmt.Errorf("--target-namespace: %q must be up to 63 lowercase letters, digits and hyphens", o.TargetNamespace)
+			}
+			if o.InfraEnv != "" && len(validation.IsDNS1123Subdomain(o.InfraEnv)) > 0 {
+				return fmt.Errorf("--infraenv: %q must be the name of a Kubernetes object", o.InfraEnv)
+			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			plane, err := selection.read(cmd.Context(), c, args[1])
+			plane, err := selection.read(cmd.Context(), cmd, c, args[1])
 			if err != nil {
 				return err
 			}
@@ -102,7 +122,7 @@ func newBoot(c Commands) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, cancel := context.WithTimeoutCause(cmd.Context(), f.timeout, errors.New("--timeout exceeded"))
 			defer cancel()
-			plane, err := f.read(ctx, c, args[0])
+			plane, err := f.read(ctx, cmd, c, args[0])
 			if err != nil {
 				return err
 			}
@@ -141,13 +161,23 @@ func (f *bootFlags) validate(_ *cobra.Command, args []string) (err error) {
 }
 
 func (f *bootFlags) loadCAFile() (*tls.Config, error) {
-	text, err := os.ReadFile(f.caFile)
+	text, err := readCAFile(f.caFile)
+	if err != nil {
+		return nil, err
+	}
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM(text)
+	return &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}, nil
+}
+
+// readCAFile returns PEM with at least one certificate.
+func readCAFile(path string) ([]byte, error) {
+	text, err := inputfile.ReadPEM(path)
 	if err != nil {
 		return nil, fmt.Errorf("--ca-file: %w", err)
 	}
-	roots := x509.NewCertPool()
-	if !roots.AppendCertsFromPEM(text) {
-		return nil, fmt.Errorf("--ca-file: %s contains no PEM certificate", f.caFile)
+	if !x509.NewCertPool().AppendCertsFromPEM(text) {
+		return nil, fmt.Errorf("--ca-file: %s contains no PEM certificate", path)
 	}
-	return &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}, nil
+	return text, nil
 }

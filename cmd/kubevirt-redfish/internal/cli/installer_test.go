@@ -10,15 +10,18 @@ import (
 func TestSnippetsAndBootValidateArgumentsBeforeConnecting(t *testing.T) {
 	const boot = "boot prod --iso http://images.test/a.iso "
 	for line, want := range map[string]string{
-		"snippets abi":                         "the name of a control plane",
-		"snippets upi prod":                    "one of abi, ipi",
-		"snippets abi prod --bmc-url bmc.test": "--bmc-url",
-		"boot prod --iso a.iso":                "serve a local file over HTTP",
-		"boot prod":                            "--iso is required",
-		"boot --iso http://images.test/a.iso":  "the name of one control plane",
-		boot + "--timeout 0":                   "must be positive",
-		boot + "--insecure --ca-file a":        "mutually exclusive",
-		boot + "--ca-file doc.go":              "no PEM certificate",
+		"snippets abi":                                 "the name of a control plane",
+		"snippets upi prod":                            "one of abi, ipi",
+		"snippets abi prod --bmc-url bmc.test":         "--bmc-url",
+		"boot prod --iso a.iso":                        "serve a local file over HTTP",
+		"snippets ztp prod --target-namespace No_Good": "--target-namespace",
+		"snippets agent prod --infraenv No_Good":       "--infraenv",
+		boot + "--member=":                             "--member is empty",
+		"boot prod":                                    "--iso is required",
+		"boot --iso http://images.test/a.iso":          "the name of one control plane",
+		boot + "--timeout 0":                           "must be positive",
+		boot + "--insecure --ca-file a":                "mutually exclusive",
+		boot + "--ca-file doc.go":                      "no PEM certificate",
 	} {
 		var stderr strings.Builder
 		require.Equal(t, ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, Commands{}), line)

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/probe"
 )
 
@@ -40,7 +39,7 @@ func newPreflight(run func(context.Context, PreflightOptions) error) *cobra.Comm
 				err = errors.New("--latency-parallel and --latency-timeout must be positive")
 			}
 			if err == nil && caFile != "" {
-				o.Roots, err = os.ReadFile(filepath.Clean(caFile))
+				o.Roots, err = readCAFile(caFile)
 			}
 			if err == nil {
 				o.Manifest, err = readManifest(file, cmd.InOrStdin(), namespace)
@@ -67,21 +66,21 @@ func newPreflight(run func(context.Context, PreflightOptions) error) *cobra.Comm
 	return cmd
 }
 
-func readManifest(file string, in io.Reader, namespace string) (manifest *unstructured.Unstructured, err error) {
-	var text []byte
-	switch file {
-	case "":
-		err = errors.New("is required")
-	case "-":
-		text, err = io.ReadAll(in)
-	default:
-		text, err = os.ReadFile(filepath.Clean(file))
+func readManifest(path string, in io.Reader, namespace string) (*unstructured.Unstructured, error) {
+	if path == "" {
+		return nil, errors.New("--filename: is required")
 	}
-	if err == nil {
-		manifest, err = probe.Parse(text)
+	if path != "-" {
+		file, err := os.Open(filepath.Clean(path))
+		if err != nil {
+			return nil, fmt.Errorf("--filename: %w", err)
+		}
+		defer func() { _ = file.Close() }()
+		in = file
 	}
+	manifest, err := probe.Parse(in)
 	if err != nil {
-		return nil, fmt.Errorf("--filename: %w", config.WithYAMLHint(err))
+		return nil, fmt.Errorf("--filename: %w", err)
 	}
 	manifest.SetNamespace(cmp.Or(namespace, manifest.GetNamespace()))
 	return manifest, nil

@@ -150,4 +150,9 @@ func errorLines(err error) []string {
 	return []string{oneLine(err.Error())}
 }
 
+// warn writes a warning to standard error.
+func warn(cmd *cobra.Command, text string) {
+	cmd.PrintErrf("%s: warning: %s\n", program, oneLine(text))
+}
+
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

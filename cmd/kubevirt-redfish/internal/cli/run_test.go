@@ -206,6 +206,36 @@ func TestConfigCheck(t *testing.T) {
 	}, run(t, "", nil, "config", "check", path))
 }
 
+func TestConfigCheckPrintsWarningsAndHints(t *testing.T) {
+	const content = `chassis: [{name: a, namespace: blue}, {name: b, namespace: blue}, {name: c, namespace: red}]
+authentication:
+  users:
+  - {username: one, password: pw, chassis: [a, b], role: ""}
+  - {username: two, password: pw, chassis: [a, c]}
+  - {username: all, password: pw, chassis: ["*"]}
+`
+	path := filepath.Join(t.TempDir(), "config.yaml")
+	warning := "kubevirt-redfish: warning: " + path + ": authentication.users[0].role (line 4): is empty, so the user is ReadOnly\n"
+	require.NoError(t, os.WriteFile(path, []byte(content+"system_id_convention: enhanced\n"), 0o600))
+	require.Equal(t, runResult{out: path + ": ok\n", err: warning}, run(t, "", nil, "config", "check", path))
+
+	require.NoError(t, os.WriteFile(path, []byte(content), 0o600))
+	o := run(t, "", nil, "config", "check", path)
+	require.Equal(t, ExitOK, o.code)
+	require.Regexp(t, "^"+regexp.QuoteMeta(warning)+".*hint: .*two sees 2 namespaces with legacy IDs.*enhanced\n.*hint: .*all sees 2 .*\n$", o.err)
+}
+
+func TestOversizedFilesAreUsageErrors(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "agent.iso")
+	require.NoError(t, os.WriteFile(path, nil, 0o600))
+	require.NoError(t, os.Truncate(path, 20<<20))
+	for limit, args := range map[string][]string{"4 MiB": {"config", "check", path}, "16 MiB": {"preflight", "-f", path}} {
+		o := run(t, "", nil, args...)
+		require.Equal(t, ExitUsage, o.code)
+		require.Contains(t, o.err, "larger than the limit of "+limit)
+	}
+}
+
 func TestYAMLErrorMentionsTabs(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "input.yaml")
 	require.NoError(t, os.WriteFile(path, []byte("metadata:\n\tname: a\n"), 0o600))
@@ -223,6 +253,7 @@ func TestYAMLErrorSuggestsQuotes(t *testing.T) {
 func TestHashPassword(t *testing.T) {
 	for name, stdin := range map[string]string{
 		"line": "pw-A\n", "no line end": "pw-A", "Windows line end": "pw-A\r\n", "more lines": "pw-A\nignored\n",
+		"byte-order mark": "\ufeffpw-A\n", "UTF-16": "\xff\xfep\x00w\x00-\x00A\x00\r\x00\n\x00",
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := run(t, stdin, nil, "hash-password")
@@ -238,6 +269,9 @@ func TestHashPassword(t *testing.T) {
 	}
 	o := run(t, "\n", nil, "hash-password")
 	require.Equal(t, runResult{code: ExitFailure, err: "kubevirt-redfish: the password is empty\n"}, o)
+	o = run(t, "pw-A \n", nil, "hash-password")
+	require.Equal(t, ExitOK, o.code)
+	require.Contains(t, o.err, "warning: the password starts or ends with white space")
 }
 
 func requireLogin(t *testing.T, d *auth.Directory, password string) {

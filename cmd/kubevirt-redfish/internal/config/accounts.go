@@ -3,6 +3,7 @@ package config
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
@@ -21,6 +22,7 @@ func (c *Config) AuthChassis() []auth.Chassis {
 			Description: from.Description,
 			Labels:      from.VMSelector.Labels,
 			Names:       from.VMSelector.Names,
+			Empty:       from.VMSelector.none,
 		}
 	}
 	return chassis
@@ -37,6 +39,32 @@ func (c *Config) Accounts() ([]auth.Account, error) {
 		accounts[i] = account
 	}
 	return accounts, nil
+}
+
+// Hints returns advice on a valid configuration that may well be intended, so the server does not log it.
+func (c *Config) Hints() Problems {
+	if c.SystemIDConvention != Legacy {
+		return nil
+	}
+	namespaces := map[string][]string{}
+	for i := range c.Chassis {
+		namespaces[c.Chassis[i].Name] = []string{c.Chassis[i].Namespace}
+	}
+	namespaces[string(auth.AllChassis)] = c.Exposure().Namespaces()
+	var hints Problems
+	for i, user := range c.Authentication.Users {
+		var seen []string
+		for _, name := range user.Chassis {
+			seen = append(seen, namespaces[name]...)
+		}
+		slices.Sort(seen)
+		if seen = slices.Compact(seen); len(seen) > 1 {
+			hints.add(fmt.Sprintf("authentication.users[%d]", i), "%s sees %d namespaces with legacy IDs: if a VM name is in several, "+
+				"creating or deleting a VM can move its ID to another VM; set system_id_convention: enhanced", user.Username, len(seen))
+		}
+	}
+	hints.finish(nil)
+	return hints
 }
 
 func (u *User) account() (auth.Account, error) {
@@ -65,6 +93,8 @@ func (p Password) verifier() (auth.Password, error) {
 	switch {
 	case p.Hash != "":
 		return auth.HashedPassword(p.Hash)
+	case p.Plain == "":
+		return auth.Password{}, errors.New("the password is empty; quote one that starts with #, ! or &")
 	case auth.IsHash(p.Plain):
 		return auth.Password{}, errors.New("is a hash; write it as password: {hash: ...}")
 	}

@@ -92,6 +92,9 @@ type ChassisDataVolume struct {
 type VMSelector struct {
 	Labels map[string]string `yaml:"labels"`
 	Names  []string          `yaml:"names"`
+
+	// none is set if an empty list of names is the only criterion.
+	none bool
 }
 
 // Authentication configures logins.
@@ -112,7 +115,7 @@ type User struct {
 	Username string   `yaml:"username"`
 	Password Password `yaml:"password"`
 	Chassis  []string `yaml:"chassis"`
-	// Role applies to the granted chassis. The default is Administrator.
+	// Role applies to the granted chassis. It is Administrator if omitted; the loader sets an empty one to ReadOnly.
 	Role auth.Role `yaml:"role"`
 }
 
@@ -185,6 +188,9 @@ type Sources struct {
 	Hosts []string `yaml:"hosts"`
 	// Networks lists CIDRs, which may include otherwise blocked addresses.
 	Networks []string `yaml:"networks"`
+
+	// none is set if a list is empty and no server is listed.
+	none bool
 }
 
 // Metrics configures the metrics and health endpoint.

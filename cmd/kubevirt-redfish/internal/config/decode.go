@@ -1,16 +1,17 @@
 package config
 
 import (
-	"bytes"
 	"encoding"
 	"errors"
 	"fmt"
-	"io"
 	"reflect"
 	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
 // decoder reads YAML into a Config. Unlike yaml.Unmarshal, it accepts quoted numbers and reports every error and
@@ -19,46 +20,40 @@ type decoder struct {
 	strict   bool
 	problems Problems
 	warnings Problems
-	lines    map[string]int
+	// lines has the line of every key in the file, by path.
+	lines map[string]int
 }
+
+// limits admits several thousand chassis and users, and keeps a reload well below the server's memory limit.
+var limits = inputfile.Limits{Bytes: 4 << 20, Nodes: 200_000}
 
 // decodeDocument sets the keys present in content. It reports whether content is a single YAML mapping.
 func (d *decoder) decodeDocument(c *Config, content []byte) bool {
-	var root, extra yaml.Node
-	source := yaml.NewDecoder(bytes.NewReader(content))
-	if err := source.Decode(&root); errors.Is(err, io.EOF) {
-		d.problems.add("", "the file is empty")
-		return false
-	} else if err != nil {
-		d.problems.add("", "%s", strings.TrimPrefix(WithYAMLHint(err).Error(), "yaml: "))
-		return false
+	var root *yaml.Node
+	err := inputfile.Documents(content, limits, func(document *yaml.Node) error {
+		if root != nil {
+			return errors.New("the file must be one YAML document")
+		}
+		root = document
+		return nil
+	})
+	if err == nil && root == nil {
+		err = errors.New("the file is empty")
 	}
-	if err := source.Decode(&extra); !errors.Is(err, io.EOF) {
-		d.problems.add("", "the file must be one YAML document")
-		return false
-	}
-	if isNull(root.Content[0]) {
-		d.problems.add("", "the file is empty")
+	if err != nil {
+		d.problems.add("", "%s", err)
 		return false
 	}
-	d.decodeValue(reflect.ValueOf(c).Elem(), root.Content[0], "")
-	return root.Content[0].Kind == yaml.MappingNode
-}
-
-// WithYAMLHint adds the likely causes to the YAML parser's errors for a tab and for a reserved character.
-func WithYAMLHint(err error) error {
-	if strings.Contains(err.Error(), "cannot start any token") || strings.Contains(err.Error(), "expected alphabetic or numeric") {
-		return fmt.Errorf("%w (indent with spaces, not tabs; quote values that start with *, &, @, %% or `)", err)
-	}
-	return err
+	d.decodeValue(reflect.ValueOf(c).Elem(), root, "")
+	return root.Kind == yaml.MappingNode
 }
 
 func (d *decoder) decodeValue(v reflect.Value, n *yaml.Node, path string) {
-	if n.Kind == yaml.AliasNode {
-		n = n.Alias
-	}
 	d.lines[path] = n.Line
-	if isNull(n) {
+	if inputfile.IsNull(n) || d.problems.isFull() {
+		return
+	}
+	if v.Type() == reflect.TypeFor[Password]() && !d.checkPassword(n, path) {
 		return
 	}
 	_, textual := reflect.TypeAssert[encoding.TextUnmarshaler](v.Addr())
@@ -81,6 +76,24 @@ func (d *decoder) decodeValue(v reflect.Value, n *yaml.Node, path string) {
 	}
 }
 
+// checkPassword warns if a password is probably not what its author meant, and reports whether to decode it. Its
+// messages quote nothing: YAML may have taken part of the password for a tag, an anchor or a key.
+func (d *decoder) checkPassword(n *yaml.Node, path string) bool {
+	switch {
+	case n.Kind == yaml.MappingNode && len(n.Content) == 2 && n.Content[0].Value == "hash":
+	case n.Kind != yaml.ScalarNode:
+		d.addProblem(n, path, "must be text or {hash: ...}; quote a password that starts with { or [")
+		return false
+	case n.Style&yaml.TaggedStyle != 0 && n.Tag != "!!str":
+		d.warnings.add(path, "starts with a YAML tag (!), which is not part of the password; quote the password")
+	case n.Anchor != "":
+		d.warnings.add(path, "starts with a YAML anchor (&), which is not part of the password; quote the password")
+	case auth.PasswordWarning(n.Value) != "":
+		d.warnings.add(path, "%s", auth.PasswordWarning(n.Value))
+	}
+	return true
+}
+
 func (d *decoder) decodeStruct(v reflect.Value, n *yaml.Node, path string) {
 	fields := fieldsByKey(v.Type())
 	d.visitPairs(n, path, func(key string, keyNode, value *yaml.Node) {
@@ -90,11 +103,12 @@ func (d *decoder) decodeStruct(v reflect.Value, n *yaml.Node, path string) {
 			d.lines[keyPath] = keyNode.Line
 			return
 		}
-		unknown := Problem{Path: keyPath, Line: keyNode.Line, Text: unknownKeyMessage(path, key, fields)}
+		report := &d.warnings
 		if d.strict || isStrictSection(path) {
-			d.problems = append(d.problems, unknown)
-		} else {
-			d.warnings = append(d.warnings, unknown)
+			report = &d.problems
+		}
+		if !report.isFull() {
+			report.append(Problem{Path: keyPath, Line: keyNode.Line, Text: unknownKeyMessage(path, key, fields)})
 		}
 	})
 }
@@ -123,7 +137,7 @@ func (d *decoder) visitPairs(n *yaml.Node, path string, visit func(key string, k
 }
 
 func (d *decoder) addProblem(n *yaml.Node, path, text string) {
-	d.problems = append(d.problems, Problem{Path: path, Line: n.Line, Text: text})
+	d.problems.append(Problem{Path: path, Line: n.Line, Text: text})
 }
 
 // isStrictSection reports whether unknown keys under path are always errors.
@@ -135,8 +149,6 @@ func isStrictSection(path string) bool {
 	}
 	return false
 }
-
-func isNull(n *yaml.Node) bool { return n.Kind == yaml.ScalarNode && n.Tag == "!!null" }
 
 func isScalar(k reflect.Kind) bool {
 	return k == reflect.String || k == reflect.Bool || k == reflect.Int

@@ -13,7 +13,9 @@
 // Numbers and booleans may be quoted. An unknown key is a warning, unless [Source].Strict is set or a typo could
 // widen access: under authentication, chassis, server.tls, datavolume.sources and events.destinations.
 //
-// It imports auth and the options of kubevirt, and reads the environment only through [LookupEnv].
+// A key that is present but empty never widens access without a warning; see empty.go.
+//
+// It imports auth, inputfile and the options of kubevirt, and reads the environment only through [LookupEnv].
 //
 // Read first: [Config], [Source], [Problems].
 package config

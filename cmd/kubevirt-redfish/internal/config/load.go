@@ -1,7 +1,6 @@
 package config
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -9,9 +8,10 @@ import (
 	"net"
 	"os"
 	"reflect"
-	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
 var defaultPaths = []string{"config.yaml", "config/config.yaml", "/etc/kubevirt-redfish/config.yaml"}
@@ -48,7 +48,7 @@ func FindFile(flag string, lookup LookupEnv) (string, error) {
 // Load reads the file, applies overrides and validates the result. It also returns warnings. The error names the file
 // and wraps [Problems].
 func Load(s Source) (*Config, Problems, error) {
-	content, err := os.ReadFile(s.Path)
+	content, err := inputfile.ReadFile(s.Path, limits.Bytes)
 	c := s.newChange(content, err)
 	return c.Config, c.Warnings, c.Err
 }
@@ -76,9 +76,10 @@ func (s Source) parse(content []byte) (*Config, Problems, error) {
 	d := decoder{strict: s.Strict, lines: map[string]int{}}
 	if d.decodeDocument(c, content) {
 		s.override(c, &d)
+		d.checkEmptyValues(c)
 	}
-	d.problems.setLines(d.lines)
-	slices.SortStableFunc(d.problems, func(a, b Problem) int { return cmp.Compare(a.Line, b.Line) })
+	d.problems.finish(d.lines)
+	d.warnings.finish(d.lines)
 	if err := d.problems.asError(); err != nil {
 		return nil, d.warnings, err
 	}
@@ -97,6 +98,7 @@ func (s Source) override(c *Config, d *decoder) {
 		d.applyEnv(reflect.ValueOf(c).Elem(), "", s.Env)
 	}
 	d.problems.addNew(c.validate())
+	c.DataVolume.warnOfMissingUnits(&d.warnings)
 	s.applyFlags(c, &d.problems)
 }
 

@@ -72,7 +72,7 @@ func TestProblemsAreSortedByLine(t *testing.T) {
 func TestEveryKeyInQuotes(t *testing.T) {
 	c, warnings, err := Load(Source{Path: "testdata/quoted.yaml", Strict: true})
 	require.NoError(t, err)
-	require.Empty(t, warnings)
+	require.EqualError(t, warnings, "chassis[1].vm_selector (line 27): is empty, so the chassis has every VM of the namespace")
 	require.Equal(t, &Config{
 		Server: Server{
 			Host: "::", Port: 9443, TrustedProxies: []string{"10.2.0.0/16"}, TestMode: true,
@@ -213,7 +213,7 @@ func TestProblemsNameKeyAndLine(t *testing.T) {
 			user("username: ''"),
 			[]string{
 				`authentication.users[0].username (line 4): is required`,
-				"authentication.users[0].password (line 4): the password is empty",
+				"authentication.users[0].password (line 4): the password is empty; quote one that starts with #, ! or &",
 				`authentication.users[0].chassis (line 4): at least one is required; "*" grants all`,
 			},
 		},

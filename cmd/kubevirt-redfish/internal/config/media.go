@@ -22,7 +22,7 @@ func (c *Config) Media() kubevirt.MediaOptions {
 		chassis[auth.ChassisName(entry.Name)] = kubevirt.ChassisMediaOptions(entry.DataVolume)
 	}
 	return kubevirt.MediaOptions{
-		Sources:      imagesource.Options{Policy: v.Sources.Policy()},
+		Sources:      imagesource.Options{Policy: v.Sources.policy("datavolume.sources")},
 		StorageClass: v.StorageClass, AccessMode: v.AccessMode, VolumeMode: v.VolumeMode,
 		DefaultSize: size.Value(), MaxSize: maxSize, Unverified: v.AllowInsecureTLS, CertConfigMap: v.CertConfigMap,
 		Timeout: time.Duration(v.ISODownloadTimeout), Limit: v.MaxImports, Share: v.ShareImports,
@@ -42,9 +42,13 @@ func (v *DataVolume) maxSize() (int64, error) {
 	return size.Value(), err
 }
 
-// Policy converts s, which must have been validated.
-func (s *Sources) Policy() imagesource.Policy {
-	policy := imagesource.Policy{Schemes: s.Schemes, Hosts: s.Hosts}
+// EventPolicy returns the allowed event destinations. c must be valid.
+func (c *Config) EventPolicy() imagesource.Policy {
+	return c.Events.Destinations.policy("events.destinations")
+}
+
+func (s *Sources) policy(key string) imagesource.Policy {
+	policy := imagesource.Policy{Schemes: s.Schemes, Hosts: s.Hosts, DenyAll: s.none, Key: key}
 	for _, text := range s.Networks {
 		if network, err := netip.ParsePrefix(text); err == nil {
 			policy.Networks = append(policy.Networks, network)

@@ -17,7 +17,7 @@ func TestMediaOptionsMatchTheFile(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, kubevirt.MediaOptions{
 		Sources: imagesource.Options{Policy: imagesource.Policy{
-			Schemes: []string{"https"}, Hosts: []string{"img.example.test", "*.cdn.example.test"}, Networks: []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16")},
+			Key: "datavolume.sources", Schemes: []string{"https"}, Hosts: []string{"img.example.test", "*.cdn.example.test"}, Networks: []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16")},
 		}},
 		StorageClass: "fast", AccessMode: "ReadWriteMany", VolumeMode: "Block", DefaultSize: 20 << 30, MaxSize: 8 << 30, Unverified: true,
 		CertConfigMap: "ca-bundle", Timeout: 90 * time.Minute, Limit: 4, Share: true, Importer: kubevirt.ImporterOptions{Image: "registry.example.test/kubevirt-redfish:v1"},
@@ -26,6 +26,7 @@ func TestMediaOptionsMatchTheFile(t *testing.T) {
 		},
 	}, c.Media())
 	require.Equal(t, kubevirt.MediaOptions{
+		Sources:     imagesource.Options{Policy: imagesource.Policy{Key: "datavolume.sources"}},
 		DefaultSize: 10 << 30, MinSize: 1 << 30, MaxSize: 100 << 30, Timeout: 30 * time.Minute, Chassis: map[auth.ChassisName]kubevirt.ChassisMediaOptions{},
 	}, Default().Media())
 }

@@ -1,7 +1,9 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -46,7 +48,32 @@ func (p Problems) asError() error {
 }
 
 func (p *Problems) add(path, format string, args ...any) {
-	*p = append(*p, Problem{Path: path, Text: fmt.Sprintf(format, args...)})
+	p.append(Problem{Path: path, Text: fmt.Sprintf(format, args...)})
+}
+
+// A report has at most maxProblems entries, and maxTextLength characters in each path and text.
+const (
+	maxProblems   = 100
+	maxTextLength = 400
+)
+
+// append keeps one problem beyond the limit, which finish replaces with a notice.
+func (p *Problems) append(problem Problem) {
+	if !p.isFull() {
+		problem.Path, problem.Text = fmt.Sprintf("%.*s", maxTextLength, problem.Path), fmt.Sprintf("%.*s", maxTextLength, problem.Text)
+		*p = append(*p, problem)
+	}
+}
+
+func (p Problems) isFull() bool { return len(p) > maxProblems }
+
+// finish sets missing line numbers and sorts by them.
+func (p Problems) finish(lines map[string]int) {
+	p.setLines(lines)
+	slices.SortStableFunc(p, func(a, b Problem) int { return cmp.Compare(a.Line, b.Line) })
+	if p.isFull() {
+		p[maxProblems] = Problem{Text: fmt.Sprintf("more problems follow; the limit is %d per report", maxProblems)}
+	}
 }
 
 // addNew skips paths that already have a problem, so an unparsable value is not also reported as missing.
@@ -57,7 +84,7 @@ func (p *Problems) addNew(found Problems) {
 	}
 	for _, problem := range found {
 		if !reported[problem.Path] {
-			*p = append(*p, problem)
+			p.append(problem)
 		}
 	}
 }

@@ -197,6 +197,15 @@ func (v *DataVolume) validateSizes(p *Problems) {
 	}
 }
 
+// warnOfMissingUnits finds sizes that are valid but too small for any image.
+func (v *DataVolume) warnOfMissingUnits(warnings *Problems) {
+	for _, key := range [][2]string{{"storage_size", v.StorageSize}, {"max_size", v.MaxSize}} {
+		if size, err := resource.ParseQuantity(key[1]); err == nil && size.Sign() > 0 && size.CmpInt64(1<<20) < 0 {
+			warnings.add("datavolume."+key[0], "%s is less than 1Mi; add a unit, as in 10Gi", key[1])
+		}
+	}
+}
+
 func (v *ChassisDataVolume) validate(p *Problems, path string) {
 	validateObjectName(p, path+".storage_class", v.StorageClass)
 	validateObjectName(p, path+".cert_config_map", v.CertConfigMap)

@@ -5,6 +5,8 @@ import (
 	"crypto/sha256"
 	"os"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
 // pollInterval makes a change take effect within 2 s, after two equal reads.
@@ -35,7 +37,7 @@ func Watch(ctx context.Context, s Source, current *Config, report func(Change)) 
 		if info, err := os.Stat(s.Path); err == nil && info.Mode()&os.ModeNamedPipe != 0 {
 			continue // reading a drained pipe may block forever
 		}
-		content, err := os.ReadFile(s.Path)
+		content, err := inputfile.ReadFile(s.Path, limits.Bytes)
 		state := newFileState(content, err)
 		stable := state == previous
 		previous = state

@@ -13,6 +13,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -119,6 +120,9 @@ func (m *Member) read(ctx context.Context, c client.Reader, namespace string) er
 	m.Username, m.Password = string(secret.Data[corev1.BasicAuthUsernameKey]), string(secret.Data[corev1.BasicAuthPasswordKey])
 	if m.Username == "" || m.Password == "" {
 		return fmt.Errorf("the Secret %s lacks username or password", secret.Name)
+	}
+	if err := auth.CheckLogin(m.Username, m.Password); err != nil {
+		return fmt.Errorf("the Secret %s %w", secret.Name, err)
 	}
 	return nil
 }

@@ -65,6 +65,8 @@ func TestReadErrorsNameTheMissingObject(t *testing.T) {
 		"the members are prod-0, prod-1, prod-2": func(d *fixture) { d.Members = []string{"prod-3"} },
 		"prod-3: not created yet":                func(d *fixture) { d.plane.Spec.Replicas = 5 },
 		"prod-1-bmc has no label":                func(d *fixture) { d.secrets[1].Labels = nil },
+		"prod-1-bmc needs a password of 8 to 72": func(d *fixture) { d.secrets[1].Data["password"] = []byte("0123") },
+		"prod-1-bmc needs a username":            func(d *fixture) { d.secrets[1].Data["username"] = []byte("admin\n") },
 		"prod-1-bmc lacks username or password":  func(d *fixture) { d.secrets[1].Data = nil },
 	} {
 		d := newFixture(t)

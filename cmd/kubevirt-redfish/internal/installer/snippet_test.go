@@ -61,7 +61,7 @@ func TestSnippetsOfASingleInstalledMemberWithAllOptions(t *testing.T) {
 }
 
 func TestPasswordsSurviveYAMLQuoting(t *testing.T) {
-	for _, password := range []string{"12345678", "a\"b\\c'\nkind: Pod", "grün\u2028\x7f"} {
+	for _, password := range []string{"12345678", "a\"b\\c'\nkind: Pod", "grün\u2028\x7f.."} {
 		d := newFixture(t)
 		d.secrets[0].Data["password"] = []byte(password)
 		var first corev1.Secret

@@ -1,9 +1,6 @@
 package probe
 
 import (
-	"bufio"
-	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,23 +9,27 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	"k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
+// manifestLimits leaves room for a bundle with other objects, such as CRDs.
+var manifestLimits = inputfile.Limits{Bytes: 16 << 20, Nodes: 500_000}
+
 // Parse returns the only VirtualizedControlPlane in a YAML or JSON stream.
-func Parse(text []byte) (*unstructured.Unstructured, error) {
+func Parse(r io.Reader) (*unstructured.Unstructured, error) {
+	objects, err := inputfile.Objects(r, manifestLimits)
+	if err != nil {
+		return nil, err
+	}
 	var planes []*unstructured.Unstructured
-	for documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text))); ; {
-		document, err := documents.Read()
-		if errors.Is(err, io.EOF) {
-			break
-		}
+	for _, object := range objects {
 		o := &unstructured.Unstructured{}
-		if err := cmp.Or(err, utilyaml.UnmarshalStrict(document, &o.Object)); err != nil {
+		if err := json.Unmarshal(object, &o.Object); err != nil {
 			return nil, err
 		}
 		if o.GetKind() == "VirtualizedControlPlane" {

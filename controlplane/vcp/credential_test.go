@@ -1,0 +1,40 @@
+package vcp
+
+import (
+	"encoding/json"
+	"log/slog"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/crypto/bcrypt"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/events"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+func TestPasswordWithALineBreakWorksAndGetsOneEvent(t *testing.T) {
+	secret := &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Name: "own", Labels: map[string]string{markers.Credentials: "true"}},
+		Data:       map[string][]byte{"username": []byte("admin"), "password": []byte("walnut-42\n")},
+	}
+	recorder := events.NewFakeRecorder(2)
+	s := &scope{Reconciler: &Reconciler{Logger: slog.New(slog.DiscardHandler)}, Objects: &quorum.Objects{}}
+	s.Live, s.Recorder = fake.NewClientBuilder().WithObjects(secret).Build(), recorder
+	s.Plane = &v1alpha1.VirtualizedControlPlane{}
+	s.Plane.Spec.BMC.SecretNames = []string{secret.Name}
+	entry, err := s.hashEntry(t.Context(), "cp-0", nil)
+	require.NoError(t, err)
+	_, err = s.hashEntry(t.Context(), "cp-0", entry)
+	require.NoError(t, err)
+
+	var stored markers.BMCCredentials
+	require.NoError(t, json.Unmarshal(entry, &stored))
+	require.NoError(t, bcrypt.CompareHashAndPassword([]byte(stored.Hash), secret.Data["password"]))
+	require.Len(t, recorder.Events, 1)
+	require.Contains(t, <-recorder.Events, "Warning SuspiciousPassword The password in Secret own contains a line break")
+}

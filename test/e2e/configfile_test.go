@@ -1,0 +1,49 @@
+package e2e
+
+import (
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+)
+
+func TestReloadNeverWidensAccessOrTakesAnOversizedFile(t *testing.T) {
+	t.Parallel()
+	const vm, user = "/Systems/cp1.node-0", "authentication: {users: [{username: a, password: password-A, chassis: [cp1]}]}\n"
+	selecting := func(names string) string {
+		return "chassis: [{name: cp1, namespace: cp1, vm_selector: {names: [" + names + "]}}]\n" + user
+	}
+	_, kubeconfig := startOddCluster(t)
+	path := filepath.Join(t.TempDir(), "config.yaml")
+	writeFile(t, path, selecting("node-0")+"datavolume: {sources: {}}\n")
+	p, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
+	waitForLog := func(text string) {
+		poll.Until(t, func() bool { return strings.Contains(p.Log.String(), text) }, waitTimeout, 50*time.Millisecond)
+	}
+	replace := func(content string) {
+		writeFile(t, path+".new", content)
+		require.NoError(t, os.Rename(path+".new", path))
+	}
+	waitForLog("datavolume.sources (line 3): is empty")
+
+	for limit, content := range map[string]string{
+		"limit of 4 MiB": selecting("") + strings.Repeat("#", 4<<20),
+		"limit of 200000 YAML nodes": user + "chassis:\n- &c {name: cp1, namespace: a, vm_selector: {names: [" +
+			strings.Repeat("a,", 3000) + "]}}\n" + strings.Repeat("- *c\n", 3000),
+	} {
+		replace(content)
+		waitForLog(limit)
+		require.Equal(t, http.StatusOK, e.Status(t, vm, "a", "password-A"))
+	}
+
+	replace(selecting(""))
+	waitForLog("is empty, so the chassis has no VMs")
+	poll.Until(t, func() bool { return e.Status(t, vm, "a", "password-A") == http.StatusNotFound }, waitTimeout, 50*time.Millisecond)
+	require.Equal(t, 0, p.Terminate(t))
+}
