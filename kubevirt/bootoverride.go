@@ -42,15 +42,18 @@ func (s *system) Configure(ctx context.Context, change redfish.Change) error {
 
 // planChange detects KubeVirt's capabilities only if the change depends on them.
 func (b *Backend) planChange(ctx context.Context, m *model.Machine, change redfish.Change) (plan.Patch, error) {
+	cd, err := b.media.MediumFor(ctx, m, change)
+	if err != nil {
+		return plan.Patch{}, err
+	}
 	var caps model.Capabilities
 	if plan.AffectsBoot(change) {
-		var err error
 		if caps, err = b.client.Capabilities(ctx, m); err != nil {
 			_, rejection := b.client.ClassifyError(m, plan.Call{Verb: plan.PatchTemplate}, err)
 			return plan.Patch{}, rejection
 		}
 	}
-	return plan.Configure(m, change, caps)
+	return plan.ConfigureWithCD(m, change, cd, caps)
 }
 
 // templatePatch reapplies what another writer, such as a GitOps tool, has reverted. It is applied only before a start,
@@ -68,16 +71,58 @@ func (b *Backend) templatePatch(ctx context.Context, m *model.Machine) plan.Patc
 	if b.losesAlways(ctx, m, caps) {
 		caps.RebootPolicy = false
 	}
+	if m.IsBootImageUnused(m.Override()) {
+		return plan.EjectBootImage(m, caps, b.Now())
+	}
 	return plan.Template(m, nil, m.DesiredDrives(caps), caps)
 }
 
 // reconcileOverride restores the template after a consumed override, and updates an override that no longer suits the
 // VM.
 func (b *Backend) reconcileOverride(ctx context.Context, m *model.Machine) error {
+	if canEjectBootImage(m) {
+		return b.ejectBootImage(ctx, m) // its patch restores the template too
+	}
 	if !m.IsOverrideConsumed() && !m.OwnsTerminate() && !m.DiskFirstChanged() || !m.VM.Deleted.IsZero() || b.reconciler.isBackingOff(restoreWrite(m)) {
 		return nil
 	}
 	return b.restoreTemplate(ctx, m)
+}
+
+// canEjectBootImage leaves a VM that is about to start to templatePatch, which cannot take the image from a new guest.
+func canEjectBootImage(m *model.Machine) bool {
+	if !m.HasVM() || !m.VM.Deleted.IsZero() || !m.IsBootImageUnused(m.Override()) {
+		return false
+	}
+	return !m.Medium(redfish.MediaCd).Is(model.MediaReady) || !m.WillStart()
+}
+
+// ejectBootImage ejects the image of a UefiHttp override that has ended, since clients never do. It decides on a live
+// read, because the VMI watch may not yet have delivered the guest that runs from the image.
+func (b *Backend) ejectBootImage(ctx context.Context, m *model.Machine) error {
+	write := apply.Write{Key: m.Key, Kind: "eject", Input: m.VM.Annotations.MediaCd}
+	if b.reconciler.isBackingOff(write) {
+		return nil
+	}
+	b.client.Backoff.Record(write) // also on failure: the live read queues the VM again
+	b.store.MarkStale(m.Key)
+	if err := b.client.ReadLive(ctx, m); err != nil {
+		return err
+	}
+	if m = b.store.Get(m.Key); !canEjectBootImage(m) {
+		return nil
+	}
+	caps, err := b.client.Capabilities(ctx, m)
+	if err != nil {
+		caps = m.CapabilitiesInUse()
+	}
+	patch := plan.EjectBootImage(m, caps, b.Now())
+	patch.Spec = append(plan.TestResourceVersion(m), patch.Spec...) // a start request changes only the status
+	if err := b.client.PatchVM(ctx, m, patch); err != nil {
+		return fmt.Errorf("failed to eject the image of HttpBootUri: %w", err)
+	}
+	b.Logger.Info("ejected the image of HttpBootUri", "system", m.EnhancedID(), "namespace", m.Namespace)
+	return nil
 }
 
 func restoreWrite(m *model.Machine) apply.Write {

@@ -11,9 +11,11 @@ const (
 	BootHdd  BootSource = "Hdd"
 	// BootNext boots [Boot].Next, once.
 	BootNext BootSource = "UefiBootNext"
+	// BootHTTP boots the ISO image at [Boot].HTTPURI.
+	BootHTTP BootSource = "UefiHttp"
 )
 
-var bootSources = []BootSource{BootNone, BootCd, BootPxe, BootHdd, BootNext}
+var bootSources = []BootSource{BootNone, BootCd, BootPxe, BootHdd, BootNext, BootHTTP}
 
 // BootOverrideEnabled is Boot.BootSourceOverrideEnabled.
 type BootOverrideEnabled string
@@ -32,6 +34,7 @@ type Boot struct {
 	Enabled BootOverrideEnabled
 	Target  BootSource
 	Next    BootDevice   // the device for BootNext, if any
+	HTTPURI string       // the image for BootHTTP, if any
 	Targets []BootSource // allowable
 	Devices []BootDevice // in boot order
 }

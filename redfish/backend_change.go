@@ -1,8 +1,18 @@
 package redfish
 
 import (
+	"fmt"
 	"log/slog"
+	"net/url"
 	"strings"
+)
+
+// Kinds of ErrInvalid with which [Machine].Configure rejects the target [BootHTTP].
+var (
+	// ErrBootURI means that the image of HttpBootUri is not allowed, missing or no ISO.
+	ErrBootURI = fmt.Errorf("%w for HttpBootUri", ErrInvalid)
+	// ErrBootMode means that the VM would start with BIOS.
+	ErrBootMode = fmt.Errorf("%w in this boot mode", ErrInvalid)
 )
 
 // Change is a requested update of a VM's configuration. Nil fields are left unchanged. In Next and Order, a boot
@@ -14,6 +24,8 @@ type Change struct {
 	Target  *BootSource
 	// Next selects one of [Boot].Devices for [BootNext]. The zero value clears it.
 	Next *BootDevice
+	// HTTPBootURI is the ISO image for [BootHTTP]. "" clears it.
+	HTTPBootURI *string
 	// UEFI selects UEFI or BIOS for the next start. Reads reflect it immediately.
 	UEFI *bool
 	// SecureBoot applies to the next start and requires UEFI.
@@ -38,6 +50,9 @@ func (c *Change) auditAttrs() []slog.Attr {
 	if c.Next != nil {
 		attrs = append(attrs, slog.String("next", c.Next.ID))
 	}
+	if c.HTTPBootURI != nil {
+		attrs = append(attrs, slog.String("httpBootUri", serverOf(*c.HTTPBootURI)))
+	}
 	if c.UEFI != nil {
 		attrs = append(attrs, slog.Bool("uefi", *c.UEFI))
 	}
@@ -57,6 +72,15 @@ func (c *Change) auditAttrs() []slog.Attr {
 		attrs = append(attrs, slog.Bool("indicatorActive", *c.IndicatorActive))
 	}
 	return attrs
+}
+
+// serverOf returns the scheme and host of a URL, or "". The rest may be secret.
+func serverOf(uri string) string {
+	u, err := url.Parse(uri)
+	if err != nil || !isImageURL(uri) {
+		return ""
+	}
+	return u.Scheme + "://" + truncate(u.Host, maxShownValue)
 }
 
 // conflictArgs returns the rejected property and the one it conflicts with.

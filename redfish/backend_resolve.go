@@ -16,7 +16,7 @@ import (
 func (c *Change) Resolve(current *System) (Change, error) {
 	resolved := *c
 	for _, resolve := range []func(*System) error{
-		resolved.checkTarget, resolved.resolveNext, resolved.resolveOrder, resolved.resolveIndicator, resolved.resolveAssetTag,
+		resolved.checkTarget, resolved.resolveNext, resolved.resolveOrder, resolved.resolveHTTPURI, resolved.resolveIndicator, resolved.resolveAssetTag,
 	} {
 		if err := resolve(current); err != nil {
 			return Change{}, err
@@ -82,6 +82,19 @@ func optionIDsOf(order []string, m *System) []string {
 		}
 	}
 	return shown
+}
+
+// resolveHTTPURI drops an empty value that clears nothing, which many clients send with every override.
+func (c *Change) resolveHTTPURI(m *System) error {
+	switch uri := c.HTTPBootURI; {
+	case uri == nil:
+	case *uri == "" && m.Boot.HTTPURI == "":
+		c.HTTPBootURI = nil
+	case *uri != "" && !isImageURL(*uri):
+		hint := fmt.Sprintf("Use an absolute http or https URL of at most %d bytes, without credentials or a fragment.", maxImageURL)
+		return invalidValue(MsgPropertyValueFormat, "Boot/HttpBootUri", redacted, hint)
+	}
+	return nil
 }
 
 // resolveIndicator merges the two views of the indicator. If they disagree, the one that differs from the current state

@@ -67,6 +67,7 @@ type bootBody struct {
 	Mode           string                `json:"BootSourceOverrideMode"`
 	ModeAllowed    []string              `json:"BootSourceOverrideMode@Redfish.AllowableValues"`
 	BootNext       *string               `json:"BootNext"`
+	HTTPURI        *string               `json:"HttpBootUri"`
 	BootOptions    link                  `json:"BootOptions"`
 	BootOrder      []string              `json:"BootOrder"`
 	Writeable      []string              `json:"@Redfish.WriteableProperties"`
@@ -113,7 +114,7 @@ func newBootBody(uri string, m *System) bootBody {
 		Enabled: m.Boot.Enabled, EnabledAllowed: overrides,
 		Target: m.Boot.Target, TargetAllowed: m.Boot.Targets, Mode: m.Firmware.bootMode(), ModeAllowed: bootModes,
 		BootNext: optional(bootNextID(m)), BootOptions: link{uri + "/BootOptions"}, BootOrder: bootOptionIDs(m),
-		Writeable: bootWriteable,
+		HTTPURI: optional(m.Boot.HTTPURI), Writeable: bootWriteable,
 	}
 }
 

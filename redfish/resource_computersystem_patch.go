@@ -30,6 +30,7 @@ func (c *Change) systemSetters(m *System) writable {
 		"Boot/BootSourceOverrideTarget":  unlessEmpty(enumSetter(&c.Target, bootSources)),
 		"Boot/BootSourceOverrideMode":    unlessEmpty(bootModeSetter(&c.UEFI)),
 		"Boot/BootNext":                  bootNextSetter(&c.Next, m),
+		"Boot/HttpBootUri":               clearableSetter(&c.HTTPBootURI),
 		"Boot/BootOrder":                 orNull(bootOrderSetter(&c.Order, m)),
 	}
 	maps.Copy(w, c.identificationSetters())
@@ -91,6 +92,10 @@ func (req *request) configure(m Machine, change Change) error {
 	switch _, named := errors.AsType[*Error](err); {
 	case named, !errors.Is(err, ErrInvalid):
 		return err
+	case errors.Is(err, ErrBootURI):
+		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueError, Args: []string{"HttpBootUri"}, Related: []string{"#/Boot/HttpBootUri"}, Err: err}
+	case errors.Is(err, ErrBootMode):
+		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueConflict, Args: []string{"BootSourceOverrideTarget", "BootSourceOverrideMode"}, Err: err}
 	default:
 		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueConflict, Args: change.conflictArgs(), Err: err}
 	}

@@ -77,20 +77,24 @@ func TestEmptyBootPropertiesAreUnset(t *testing.T) {
 func TestRejectedSystemPatchNamesTheCause(t *testing.T) {
 	for body, want := range map[string]string{
 		`{"AssetTag":7}`: "PropertyValueTypeError",
-		`{"AssetTag":"` + strings.Repeat("x", 65) + `"}`:              "at most 64 printable characters",
-		`{"AssetTag":"a\nb"}`:                                         "at most 64 printable characters",
-		`{"AssetTag":"a\u0000"}`:                                      "at most 64 printable characters",
-		`{"AssetTag":"\ud800"}`:                                       "at most 64 printable characters",
-		`{"IndicatorLED":"Unknown"}`:                                  "Lit, Blinking, Off",
-		`{"LocationIndicatorActive":"yes"}`:                           "PropertyValueTypeError",
-		`{"IndicatorLED":"Blinking","LocationIndicatorActive":false}`: "PropertyValueConflict",
-		bootBody(`"BootNext":"Boot0000"`):                             "Boot7B1B, BootA2D5",
-		bootBody(`"BootOrder":["Boot7B1B"]`):                          "Boot7B1B, BootA2D5",
-		bootBody(`"BootOrder":["default","root"]`):                    "PropertyValueNotInList",
+		`{"AssetTag":"` + strings.Repeat("x", 65) + `"}`:                  "at most 64 printable characters",
+		`{"AssetTag":"a\nb"}`:                                             "at most 64 printable characters",
+		`{"AssetTag":"a\u0000"}`:                                          "at most 64 printable characters",
+		`{"AssetTag":"\ud800"}`:                                           "at most 64 printable characters",
+		`{"IndicatorLED":"Unknown"}`:                                      "Lit, Blinking, Off",
+		`{"LocationIndicatorActive":"yes"}`:                               "PropertyValueTypeError",
+		`{"IndicatorLED":"Blinking","LocationIndicatorActive":false}`:     "PropertyValueConflict",
+		bootBody(`"HttpBootUri":"tftp://a.example.test/a.iso"`):           "absolute http or https URL",
+		bootBody(`"HttpBootUri":"http://me:s3cret@a.example.test/a.iso"`): "without credentials",
+		bootBody(`"HttpBootUri":false`):                                   "PropertyValueTypeError",
+		bootBody(`"BootNext":"Boot0000"`):                                 "Boot7B1B, BootA2D5",
+		bootBody(`"BootOrder":["Boot7B1B"]`):                              "Boot7B1B, BootA2D5",
+		bootBody(`"BootOrder":["default","root"]`):                        "PropertyValueNotInList",
 	} {
 		status, text, changes := patchNode0(body, func(m *redfish.System) { m.Indicator = redfish.IndicatorLit })
 		require.Equal(t, http.StatusBadRequest, status, body)
 		require.Contains(t, text, want, body)
+		require.NotContains(t, text, "s3cret")
 		require.Empty(t, changes, body)
 	}
 }

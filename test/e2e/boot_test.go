@@ -135,7 +135,7 @@ func TestBootObjectIsCompleteWithoutAnOverride(t *testing.T) {
 			}
 			boot := b.system(t)["Boot"].(map[string]any)
 			require.Equal(t, "Disabled None "+mode, b.overrideState(t))
-			require.ElementsMatch(t, []any{"None", "Pxe", "Cd", "Hdd", "UefiBootNext"}, boot["BootSourceOverrideTarget@Redfish.AllowableValues"])
+			require.ElementsMatch(t, []any{"None", "Pxe", "Cd", "Hdd", "UefiBootNext", "UefiHttp"}, boot["BootSourceOverrideTarget@Redfish.AllowableValues"])
 			require.Contains(t, boot["BootSourceOverrideMode@Redfish.AllowableValues"], mode)
 		}
 	}

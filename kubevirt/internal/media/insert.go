@@ -78,9 +78,7 @@ func (in *insertion) earlyResult(m *model.Machine, kind plan.InsertCase) (task r
 func (in *insertion) probe(ctx context.Context) (imagesource.Found, error) {
 	ctx, cancel := context.WithTimeout(ctx, in.r.ProbeTimeout)
 	defer cancel()
-	found, err := in.settings.prober.Probe(ctx, imagesource.Source{
-		URL: in.Image, UserName: in.UserName, Password: in.Password, Unverified: in.skipsVerification(), Roots: in.r.trustedRoots(ctx, in.m.Namespace, in.settings),
-	})
+	found, err := in.settings.prober.Probe(ctx, in.source(ctx))
 	if unusable := (*imagesource.Unusable)(nil); errors.As(err, &unusable) {
 		return found, plan.Invalid(unusable.Reason)
 	}
@@ -88,6 +86,12 @@ func (in *insertion) probe(ctx context.Context) (imagesource.Found, error) {
 		return found, plan.Invalid(tooLargeReason)
 	}
 	return found, nil
+}
+
+func (in *insertion) source(ctx context.Context) imagesource.Source {
+	return imagesource.Source{
+		URL: in.Image, UserName: in.UserName, Password: in.Password, Unverified: in.skipsVerification(), Roots: in.r.trustedRoots(ctx, in.m.Namespace, in.settings),
+	}
 }
 
 const tooLargeReason = "The image is larger than the configured limit (datavolume.max_size)."
@@ -124,6 +128,13 @@ func (in *insertion) prepare(found imagesource.Found) {
 	}
 }
 
+// numbered returns the prepared medium as the successor of the device's current one.
+func (in *insertion) numbered(m *model.Machine) model.Medium {
+	old, next := m.Medium(in.device), in.next
+	next.ID, next.Insertion, next.Verify, next.LegacyPVC = in.r.NewID(), m.NextInsertion(in.device), old.VerifySetting(), old.LegacyPVCName()
+	return next
+}
+
 // write stores the medium on the VM, from where the reconciler continues.
 func (in *insertion) write(ctx context.Context, kind plan.InsertCase) (task redfish.TaskID, err error) {
 	err = in.r.Retry(ctx, in.m, func(m *model.Machine) (retry bool, err error) {
@@ -139,8 +150,7 @@ func (in *insertion) write(ctx context.Context, kind plan.InsertCase) (task redf
 				return false, err
 			}
 		}
-		old, next := m.Medium(in.device), in.next
-		next.ID, next.Insertion, next.Verify, next.LegacyPVC = in.r.NewID(), m.NextInsertion(in.device), old.VerifySetting(), old.LegacyPVCName()
+		next := in.numbered(m)
 		if retry, err := in.createVolumeEarly(ctx, m, &next); err != nil {
 			return retry, err
 		}

@@ -86,5 +86,8 @@ func (m *Machine) BootTargets() []redfish.BootSource {
 	if len(devices.sequence(&noOverride)) > 0 {
 		list = append(list, redfish.BootNext)
 	}
+	if m.VM.Template.Architecture != architectureS390X { // also with BIOS: Ironic checks the list before it sets the mode
+		list = append(list, redfish.BootHTTP)
+	}
 	return list
 }

@@ -14,6 +14,10 @@ type BootState struct {
 	Version int                         `json:"v"`
 	Enabled redfish.BootOverrideEnabled `json:"enabled"`
 	Target  redfish.BootSource          `json:"target"`
+	// HTTP is true if the target Cd stands for UefiHttp.
+	HTTP bool `json:"http,omitempty"`
+	// HTTPURI is HttpBootUri. It outlasts the override.
+	HTTPURI string `json:"uri,omitempty"`
 	// Next is the device for the target UefiBootNext.
 	Next BootDeviceRef `json:"next,omitzero"`
 	// VMI is the UID of the VMI that existed when the override was set, if any.
@@ -100,7 +104,7 @@ func (b *BootState) IsNewerFormat() bool { return b != nil && b.Version > BootSt
 
 // String returns the annotation's value, or "" if there is nothing to store.
 func (b *BootState) String() string {
-	if b.Enabled == redfish.BootDisabled && b.Target == redfish.BootNone && b.Next.ID == "" &&
+	if b.Enabled == redfish.BootDisabled && b.Target == redfish.BootNone && b.Next.ID == "" && b.HTTPURI == "" &&
 		len(b.Disks) == 0 && len(b.NICs) == 0 && b.OriginalPolicy == nil && b.CDPosition == nil && !b.Persistent && b.Unused == 0 && b.Restart == "" {
 		return ""
 	}
@@ -111,6 +115,7 @@ func (b *BootState) String() string {
 func (b *BootState) WithoutOverride() *BootState {
 	next := *b
 	next.Enabled, next.Target, next.VMI, next.AfterDisk = redfish.BootDisabled, redfish.BootNone, "", false
+	next.HTTP = false
 	next.Next, next.Since, next.Generation, next.Restart, next.DiskFirst = BootDeviceRef{}, 0, 0, "", false
 	return &next
 }

@@ -5,6 +5,7 @@ import "k8s.io/apimachinery/pkg/api/resource"
 const (
 	ArchitectureAMD64 = "amd64"
 	architectureARM64 = "arm64"
+	architectureS390X = "s390x"
 )
 
 // hardware returns what the guest sees, with KubeVirt's defaults applied.

@@ -29,6 +29,8 @@ type Medium struct {
 	// UserName is for the image server. The password is in a Secret that the volume owns.
 	UserName   string `json:"user,omitempty"`
 	Unverified bool   `json:"unverified,omitempty"` // skip TLS verification
+	// HTTPBoot is true if the service inserted the image for the boot target UefiHttp. It then also ejects it.
+	HTTPBoot bool `json:"httpBoot,omitempty"`
 	// Verify is the device's VerifyCertificate setting, the default for insertions. If nil, the configuration decides.
 	Verify *bool `json:"verify,omitempty"`
 	// Size in bytes and Fingerprint come from probing the URL. They are zero if the server did not respond in time.

@@ -55,9 +55,9 @@ func bootPatch(m *model.Machine, change redfish.Change, caps model.Capabilities)
 	return patch, nil
 }
 
-// AffectsBoot reports whether the change sets the override, the boot mode or the boot order.
+// AffectsBoot reports whether the change sets the override, its URI, the boot mode or the boot order.
 func AffectsBoot(change redfish.Change) bool {
-	return change.Enabled != nil || change.Target != nil || change.Next != nil || change.UEFI != nil || change.Order != nil
+	return change.Enabled != nil || change.Target != nil || change.Next != nil || change.UEFI != nil || change.Order != nil || change.HTTPBootURI != nil
 }
 
 func Conflict(reason string) error {
@@ -69,28 +69,19 @@ func Invalid(reason string) error { return &redfish.Refusal{Kind: redfish.ErrInv
 // configureBoot returns the new boot state. A repeated request does not set the override again, since a VMI may be
 // about to consume it.
 func configureBoot(m *model.Machine, change redfish.Change, caps model.Capabilities) (*model.BootState, error) {
+	if change.Target != nil && !slices.Contains(m.BootTargets(), *change.Target) {
+		return nil, Invalid("The VM has no boot device for the target " + string(*change.Target) + ".")
+	}
 	old := m.Override()
-	next := *old
-	if change.Enabled != nil {
-		next.Enabled = *change.Enabled
+	next := requestedOverride(old, change)
+	if isSameOverride(old, next) {
+		return next, nil
 	}
-	if change.Target != nil {
-		next.Target = *change.Target
-		if !slices.Contains(m.BootTargets(), next.Target) {
-			return nil, Invalid("The VM has no boot device for the target " + string(next.Target) + ".")
-		}
-	}
-	if change.Next != nil {
-		next.Next = model.BootDeviceRef(*change.Next)
-	}
-	if next.Enabled == old.Enabled && next.Target == old.Target && (next.Next == old.Next || next.Target != redfish.BootNext) {
-		return &next, nil
-	}
-	if err := validateBootNext(m, &next); err != nil {
+	if err := validateBootNext(m, next); err != nil {
 		return nil, err
 	}
 	armed := next.WithoutOverride()
-	armed.Enabled, armed.Target, armed.Next = next.Enabled, next.Target, next.Next
+	armed.Enabled, armed.Target, armed.HTTP, armed.Next = next.Enabled, next.Target, next.HTTP, next.Next
 	if armed.IsArmed() && armed.Enabled == redfish.BootOnce {
 		armed.Since, armed.Generation = max(m.VM.ResourceVersion, m.LatestVMIVersion), m.VM.Generation
 		if m.VMI != nil {
@@ -100,6 +91,31 @@ func configureBoot(m *model.Machine, change redfish.Change, caps model.Capabilit
 		armed.AfterDisk = m.ShouldBootAfterDisk(armed, caps, efi)
 	}
 	return armed, nil
+}
+
+// requestedOverride returns a copy of old with the values that the change sets.
+func requestedOverride(old *model.BootState, change redfish.Change) *model.BootState {
+	next := *old
+	if change.Enabled != nil {
+		next.Enabled = *change.Enabled
+	}
+	if change.Target != nil {
+		next.SetTarget(*change.Target)
+	}
+	if change.Next != nil {
+		next.Next = model.BootDeviceRef(*change.Next)
+	}
+	if change.HTTPBootURI != nil && *change.HTTPBootURI != old.HTTPURI {
+		next.HTTPURI, next.Restart = *change.HTTPBootURI, ""
+	}
+	return &next
+}
+
+// isSameOverride ignores the settings of other targets.
+func isSameOverride(a, b *model.BootState) bool {
+	target := a.ReportedTarget()
+	return a.Enabled == b.Enabled && target == b.ReportedTarget() &&
+		(target != redfish.BootNext || a.Next == b.Next) && (target != redfish.BootHTTP || a.HTTPURI == b.HTTPURI)
 }
 
 // validateBootNext applies the rules of ComputerSystem.Boot.BootNext.

@@ -227,7 +227,7 @@ func (d *fakeVM) configure(c redfish.Change) {
 	d.apply(patch)
 	m := d.machine()
 	require.True(d.t, c.Enabled == nil || m.Override().Enabled == *c.Enabled)
-	require.True(d.t, c.Target == nil || m.Override().Target == *c.Target)
+	require.True(d.t, c.Target == nil || m.Override().ReportedTarget() == *c.Target)
 	patch, err = Configure(m, c, d.caps)
 	require.NoError(d.t, err)
 	require.True(d.t, patch.IsEmpty(), "repeating the change is not a no-op: %+v", patch)

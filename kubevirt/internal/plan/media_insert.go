@@ -18,10 +18,12 @@ const (
 func ClassifyInsert(m *model.Machine, device redfish.MediaID, image string) InsertCase {
 	medium := m.Medium(device)
 	switch {
-	case !medium.Is(model.MediaImporting) && !medium.Is(model.MediaReady):
+	case !medium.IsInserted():
 		return InsertImport
 	case medium.Image != image:
 		return InsertConflict
+	case medium.IsBootImage(): // the client's own medium is not ejected when the override ends
+		return InsertImport
 	case medium.Is(model.MediaImporting):
 		return InsertRunning
 	case !m.HasVolume(device): // the volume was deleted

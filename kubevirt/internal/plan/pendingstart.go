@@ -43,12 +43,7 @@ func NextStartCall(m *model.Machine, now time.Time) (Call, bool) {
 
 // bootMediumFailed reports whether the override targets the virtual CD and its import has failed.
 func bootMediumFailed(m *model.Machine) bool {
-	return m.Medium(redfish.MediaCd).Is(model.MediaFailed) && bootsVirtualCD(m)
-}
-
-func bootsVirtualCD(m *model.Machine) bool {
-	b := m.Override()
-	return b.IsArmed() && b.Targets(redfish.BootDevice{ID: model.DiskNames[redfish.MediaCd], Source: redfish.BootCd})
+	return m.Medium(redfish.MediaCd).Is(model.MediaFailed) && m.Override().BootsVirtualCD()
 }
 
 // AbortStart halts a VM that is stuck on a volume and turns its start into a pending start. That fails at once if the

@@ -31,7 +31,7 @@ func TestUSBStickIsNotABootDevice(t *testing.T) {
 	d.syncTemplate()
 	m := d.machine()
 	require.NotNil(t, m.Drive(redfish.MediaUSB))
-	require.Equal(t, []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootPxe}, m.BootTargets())
+	require.Equal(t, []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootPxe, redfish.BootHTTP}, m.BootTargets())
 	require.NotContains(t, deviceNames(m.BootOrder()), model.DiskNames[redfish.MediaUSB])
 	require.Empty(t, d.bootOrders())
 }

@@ -12,12 +12,26 @@ import (
 // bootConditions warn where a guest's reboot differs from that of a physical server. They do not affect Health.
 func bootConditions(m *model.Machine) []redfish.Condition {
 	var list []redfish.Condition
-	for _, message := range append([]string{rebootWarning(m)}, lossWarnings(m)...) {
+	for _, message := range append([]string{bootImageWarning(m), rebootWarning(m)}, lossWarnings(m)...) {
 		if message != "" {
 			list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
 		}
 	}
 	return list
+}
+
+// bootImageWarning says why UefiHttp will not boot the image of HttpBootUri. A failed import has its own condition.
+func bootImageWarning(m *model.Machine) string {
+	switch b, cd := m.Override(), m.Medium(redfish.MediaCd); {
+	case !b.BootsHTTP():
+		return ""
+	case b.HTTPURI == "":
+		return "The target UefiHttp has nothing to boot. Set HttpBootUri; a URI from DHCP is not supported."
+	case cd.Is(model.MediaEmpty), cd.Image != b.HTTPURI:
+		return "The image of HttpBootUri was ejected from the virtual CD. Set the target UefiHttp again."
+	default:
+		return ""
+	}
 }
 
 func rebootWarning(m *model.Machine) string {
@@ -86,7 +100,10 @@ func rebootsFromStaleDevice(m *model.Machine) bool {
 // once.
 func Boot(m *model.Machine) redfish.Boot {
 	b := m.Override()
-	return redfish.Boot{Enabled: b.Enabled, Target: b.Target, Next: redfish.BootDevice(b.Next), Targets: m.BootTargets(), Devices: m.BootOrder().Options()}
+	return redfish.Boot{
+		Enabled: b.Enabled, Target: b.ReportedTarget(), Next: redfish.BootDevice(b.Next), HTTPURI: b.HTTPURI,
+		Targets: m.BootTargets(), Devices: m.BootOrder().Options(),
+	}
 }
 
 func secureBootConditions(m *model.Machine) []redfish.Condition {

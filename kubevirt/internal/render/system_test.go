@@ -29,7 +29,7 @@ func TestStoppedVMIsRenderedFromItsTemplate(t *testing.T) {
 		MemoryMiB:  16 * 1024,
 		Boot: redfish.Boot{
 			Enabled: redfish.BootDisabled, Target: redfish.BootNone,
-			Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootPxe, redfish.BootHdd, redfish.BootNext},
+			Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootPxe, redfish.BootHdd, redfish.BootNext, redfish.BootHTTP},
 			Devices: []redfish.BootDevice{{ID: "root", Source: redfish.BootHdd}, {ID: "machine", Source: redfish.BootPxe}},
 		},
 		Interfaces: []redfish.NetworkInterface{
@@ -193,7 +193,7 @@ func TestVMWithoutDevicesHasEmptyLists(t *testing.T) {
 	require.Empty(t, s.Interfaces)
 	require.NotNil(t, s.Disks)
 	require.Empty(t, s.Disks)
-	require.Equal(t, []redfish.BootSource{redfish.BootNone, redfish.BootCd}, s.Boot.Targets)
+	require.Equal(t, []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootHTTP}, s.Boot.Targets)
 	require.Empty(t, s.Boot.Devices)
 	require.Equal(t, "SeaBIOS", s.Firmware.Version)
 }

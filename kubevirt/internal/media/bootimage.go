@@ -1,0 +1,154 @@
+package media
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/url"
+	"regexp"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// MediumFor returns the medium that the virtual CD must have after a change of the boot settings. That is the current
+// one, possibly nil, unless the change concerns the target UefiHttp. It may probe the image, but writes nothing.
+func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change redfish.Change) (*model.Medium, error) {
+	current := m.Medium(redfish.MediaCd)
+	step, err := plan.NextBootImageStep(m, change)
+	if uri := change.HTTPBootURI; err == nil && uri != nil && *uri != "" && *uri != m.Override().HTTPURI {
+		err = r.settingsFor(m).checkBootURI(*uri)
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case step.Eject:
+		return current.AsEjected(r.Now()), nil
+	case step.Insert == "", current.Is(model.MediaImporting) && current.Image == step.Insert:
+		return current, nil
+	}
+	in := &insertion{r: r, m: m, device: redfish.MediaCd, Medium: redfish.Medium{Image: step.Insert}, settings: r.settingsFor(m)}
+	medium, err := in.importBootImage(ctx, step.Rearmed)
+	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok && errors.Is(err, redfish.ErrBootURI) && change.HTTPBootURI == nil {
+		return in.failBootImage(refusal.Reason, step.Rearmed), nil
+	}
+	return medium, err
+}
+
+// importBootImage returns a new medium for the image, or the current one if it has the image.
+func (in *insertion) importBootImage(ctx context.Context, rearmed bool) (*model.Medium, error) {
+	found, err := in.checkBootImage(ctx)
+	switch {
+	case err != nil:
+		return nil, err
+	case in.isCurrent(found, rearmed):
+		return in.m.Medium(in.device), nil
+	default:
+		return in.bootImage(found), nil
+	}
+}
+
+// failBootImage handles an unusable URI that an earlier request has set. The next request may replace it, so this one
+// succeeds, and the failed medium makes a start fail until then.
+func (in *insertion) failBootImage(reason string, rearmed bool) *model.Medium {
+	if in.isCurrent(imagesource.Found{}, rearmed) {
+		return in.m.Medium(in.device)
+	}
+	return in.bootImage(imagesource.Found{}).AsFailed(reason, in.r.Now())
+}
+
+// checkBootImage returns an error unless the image is an ISO that can be imported into the CD.
+func (in *insertion) checkBootImage(ctx context.Context) (imagesource.Found, error) {
+	if err := in.settings.checkBootURI(in.Image); err != nil { // it may come from the annotation
+		return imagesource.Found{}, err
+	}
+	if err := in.r.CheckCanImport(in.m.Namespace); err != nil {
+		return imagesource.Found{}, err
+	}
+	if reason := in.m.AttachBlocker(in.device); reason != "" {
+		return imagesource.Found{}, plan.Conflict(reason)
+	}
+	return in.probeISO(ctx)
+}
+
+// isCurrent reports whether the CD already has the image. A new override needs proof of that, because Ironic publishes
+// another image under the same URI for each boot.
+func (in *insertion) isCurrent(found imagesource.Found, rearmed bool) bool {
+	switch cd, v := in.m.Medium(in.device), in.m.Volume(in.device); {
+	case !cd.Is(model.MediaReady), cd.Image != in.Image, v == nil:
+		return false
+	case rearmed:
+		return found.Identified() && v.Fingerprint == found.Fingerprint()
+	default:
+		return !imageChanged(v, found.Fingerprint())
+	}
+}
+
+func (in *insertion) bootImage(found imagesource.Found) *model.Medium {
+	in.prepare(found)
+	next := in.numbered(in.m)
+	next.HTTPBoot = true
+	return &next
+}
+
+const notISOReason = "UefiHttp boots only ISO images."
+
+func invalidBootURI(reason string) error {
+	return &redfish.Refusal{Kind: redfish.ErrBootURI, Reason: reason}
+}
+
+// checkBootURI rejects what is certain to fail without asking the image server.
+func (s *Settings) checkBootURI(uri string) error {
+	if reason := s.checkURL(uri); reason != "" {
+		return invalidBootURI(reason)
+	}
+	if strings.HasSuffix(lowerPath(uri), ".efi") {
+		return invalidBootURI("The URI names an EFI program. " + notISOReason)
+	}
+	return nil
+}
+
+// isoNames matches the paths that firmware takes for ISO images, also if the importer has to unpack them.
+var isoNames = regexp.MustCompile(`\.iso(\.gz|\.xz|\.zst)?$`)
+
+func lowerPath(uri string) string {
+	u, err := url.Parse(uri)
+	if err != nil {
+		return ""
+	}
+	return strings.ToLower(u.Path)
+}
+
+// probeISO is probe for an image that must be an ISO by its name or its content.
+func (in *insertion) probeISO(ctx context.Context) (imagesource.Found, error) {
+	ctx, cancel := context.WithTimeout(ctx, in.r.ProbeTimeout)
+	defer cancel()
+	found, err := in.probe(ctx)
+	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok {
+		return found, invalidBootURI(refusal.Reason)
+	}
+	if err == nil && !isoNames.MatchString(lowerPath(in.Image)) && in.lacksISOSignature(ctx) {
+		return found, invalidBootURI("The image has neither a name that ends in .iso nor the signature of ISO 9660. " + notISOReason)
+	}
+	return found, err
+}
+
+// The first volume descriptor is in sector 16, and has the signature after its type (ECMA-119).
+const (
+	isoSignature    = "CD001"
+	isoSignatureEnd = 16*2048 + 1 + len(isoSignature)
+)
+
+// lacksISOSignature returns false if the image cannot be read in time, since the importer may still reach it.
+func (in *insertion) lacksISOSignature(ctx context.Context) bool {
+	image, err := in.settings.prober.Open(ctx, in.source(ctx))
+	if err != nil {
+		return errors.As(err, new(*imagesource.Unusable))
+	}
+	defer func() { _ = image.Close() }()
+	start, err := io.ReadAll(io.LimitReader(image, int64(isoSignatureEnd)))
+	return err == nil && (len(start) < isoSignatureEnd || !strings.HasSuffix(string(start), isoSignature))
+}

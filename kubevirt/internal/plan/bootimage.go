@@ -1,0 +1,76 @@
+package plan
+
+import (
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// BootImageStep is what a change of the boot settings means for the virtual CD. The zero value leaves it alone.
+type BootImageStep struct {
+	// Insert is the URI whose image the CD must hold.
+	Insert string
+	// Rearmed is true if the override was not armed for UefiHttp before, so the URI may have new content.
+	Rearmed bool
+	Eject   bool
+}
+
+// NextBootImageStep returns the step for a change, or why UefiHttp is not possible.
+func NextBootImageStep(m *model.Machine, change redfish.Change) (BootImageStep, error) {
+	old, cd := m.Override(), m.Medium(redfish.MediaCd)
+	next := requestedOverride(old, change)
+	setsOverride := change.Enabled != nil || change.Target != nil || change.HTTPBootURI != nil
+	efi, _ := requestedFirmware(m.FirmwareSource(), nil, change)
+	switch {
+	case next.BootsHTTP() && !efi && (setsOverride || change.UEFI != nil):
+		return BootImageStep{}, &redfish.Refusal{Kind: redfish.ErrBootMode, Reason: "The target UefiHttp requires the boot mode UEFI. Use the target Cd with BIOS."}
+	case !setsOverride:
+		return BootImageStep{}, nil
+	case !next.BootsHTTP(), next.HTTPURI == "" && old.BootsHTTP():
+		cleared := next.HTTPURI == "" && old.HTTPURI != ""
+		return BootImageStep{Eject: cleared && cd.IsBootImage() || m.IsBootImageUnused(next)}, nil
+	case !cd.IsInserted(), cd.IsBootImage():
+		return BootImageStep{Insert: next.HTTPURI, Rearmed: !old.BootsHTTP(), Eject: next.HTTPURI == "" && cd.IsBootImage()}, nil
+	case cd.Image != next.HTTPURI:
+		return BootImageStep{}, Conflict("The target UefiHttp uses the virtual CD, which holds another image; eject it first.")
+	default:
+		return BootImageStep{}, nil // the client has inserted the image itself, and will eject it
+	}
+}
+
+// ConfigureWithCD is [Configure] with cd as the medium of the virtual CD, in one patch. The patch tests the medium even
+// if it stays, so that a concurrent request or ejection cannot leave UefiHttp without its image.
+func ConfigureWithCD(m *model.Machine, change redfish.Change, cd *model.Medium, caps model.Capabilities) (Patch, error) {
+	if cd == m.Medium(redfish.MediaCd) {
+		patch, err := Configure(m, change, caps)
+		if !patch.IsEmpty() && m.VM.HasAnnotations && (cd.IsBootImage() || requestedOverride(m.Override(), change).BootsHTTP()) {
+			patch.Spec = append(patch.Spec, testAnnotation(markers.MediaCd, m.VM.Annotations.MediaCd))
+		}
+		return patch, err
+	}
+	if err := CheckMutable(m, redfish.MediaCd); err != nil {
+		return Patch{}, err
+	}
+	patch, err := Configure(m.WithMedium(redfish.MediaCd, cd), change, caps)
+	if err != nil {
+		return Patch{}, err
+	}
+	return patch.withCD(m, cd), nil
+}
+
+// EjectBootImage returns the patch that ejects the image of HttpBootUri and brings the template up to date.
+func EjectBootImage(m *model.Machine, caps model.Capabilities, now time.Time) Patch {
+	cd := m.Medium(redfish.MediaCd).AsEjected(now)
+	return Template(m, nil, m.WithMedium(redfish.MediaCd, cd).DesiredDrives(caps), caps).withCD(m, cd)
+}
+
+// withCD adds the medium, which was chosen for the cached boot annotation. Any spec operation makes the patch test that.
+func (p Patch) withCD(m *model.Machine, cd *model.Medium) Patch {
+	if len(p.Spec) == 0 {
+		p.Spec = []Operation{TestGeneration(m)}
+	}
+	p.SetAnnotation(m, markers.MediaCd, cd.String())
+	return p
+}
