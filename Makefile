@@ -39,7 +39,7 @@ test: ## run the fast tests: unit, simulator, conformance, compatibility (see do
 	$(TEST) -short -p 4 $(ALL)
 
 .PHONY: test-full
-test-full: test-long race test-lab ## run test-long, race and test-lab; do this before a release
+test-full: test-long race test-clients test-lab ## run test-long, race, test-clients and test-lab; do this before a release
 
 .PHONY: test-long
 test-long: ## run all tests that need no lab, at full size
@@ -67,6 +67,10 @@ test-lab-flows: ## test the Redfish service on the lab, with feature gates on an
 .PHONY: test-lab-controllers
 test-lab-controllers: ## test the controllers on the lab, under the race detector
 	LAB=1 $(TEST) -race ./test/controlplane
+
+.PHONY: test-clients
+test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool and bmclib (downloads them; needs Debian 12)
+	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root $(TEST) -parallel 10 ./test/clients
 
 .PHONY: test-real
 test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
@@ -102,6 +106,7 @@ lint: ## lint all modules except the lab's programs
 	$(TOOLS) golangci-lint run ./...
 	cd kubevirt/guest && $(GO) tool -modfile=../../tools/go.mod golangci-lint run ./...
 	cd test/lab && $(GO) tool -modfile=../../tools/go.mod golangci-lint run ./...
+	cd test/clients/bmclib && $(GO) tool -modfile=../../../tools/go.mod golangci-lint run ./...
 	cd tools && $(GO) tool golangci-lint run ./...
 
 .PHONY: fmt
@@ -117,7 +122,7 @@ generate: ## regenerate CRDs, deep copy functions, golden responses and the conf
 .PHONY: verify
 verify: verify-api ## check API compatibility, formatting, module files and generated code
 	@test -z "$$(gofmt -l $(GOFILES))" || { gofmt -l $(GOFILES); exit 1; }
-	@for module in . kubevirt/guest test/lab; do (cd $$module && $(GO) mod tidy -diff) || exit 1; done
+	@for module in . kubevirt/guest test/lab test/clients/bmclib; do (cd $$module && $(GO) mod tidy -diff) || exit 1; done
 	$(GO) mod verify
 	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && $(GENERATE) output:crd:dir=$$tmp/crd output:object:dir=$$tmp && \
 		diff -r $$tmp/crd manifests/base/crd && diff $$tmp/zz_generated.deepcopy.go controlplane/v1alpha1

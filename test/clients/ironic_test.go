@@ -1,0 +1,139 @@
+package clients
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	virtv1 "kubevirt.io/api/core/v1"
+)
+
+// One Ironic serves all subtests, because it is slow to start.
+func TestIronic(t *testing.T) {
+	clientsRoot(t)
+	t.Parallel()
+	i := startIronic(t)
+	t.Run("power", i.testPower)
+	t.Run("boot device", i.testBootDevice)
+	t.Run("inspection", i.testInspection)
+	t.Run("live ISO", i.testLiveISO)
+	t.Run("boot mode and secure boot", i.testFirmware)
+	t.Run("indicator", i.testIndicator)
+	t.Run("BIOS registry", i.testBIOSRegistry)
+	t.Run("guest ignores ACPI", i.testIgnoredACPI)
+	t.Run("lost node", i.testLostNode)
+	for _, strategy := range []virtv1.VirtualMachineRunStrategy{virtv1.RunStrategyManual, virtv1.RunStrategyRerunOnFailure} {
+		t.Run("agent deployment under "+string(strategy), func(t *testing.T) { i.testAgentDeployment(t, strategy) })
+	}
+}
+
+func (i *ironic) testPower(t *testing.T) {
+	n := i.enroll(t, newMachine(t))
+	require.Equal(t, "power off", n.waitIdle(t).at("power_state"))
+	n.change(t, "power", "power on")
+	n.waitBoots(t, "root")
+	n.change(t, "power", "rebooting")
+	n.waitBoots(t, "root", "root")
+	n.change(t, "power", "soft rebooting")
+	n.waitBoots(t, "root", "root", "root")
+	n.requireCleanShutdown(t)
+	require.Equal(t, "power off", n.change(t, "power", "soft power off").at("power_state"))
+	n.requireOff(t)
+	n.requireCleanShutdown(t)
+}
+
+func (i *ironic) testBootDevice(t *testing.T) {
+	n := i.enroll(t, newMachine(t))
+	n.call(t, "PUT /management/boot_device", object{"boot_device": "pxe"})
+	require.Equal(t, object{"boot_device": "pxe", "persistent": false}, n.call(t, "GET /management/boot_device", nil).value)
+	n.change(t, "power", "power on")
+	n.waitBoots(t, "nic")
+	n.change(t, "power", "rebooting")
+	n.waitBoots(t, "nic", "root")
+	n.call(t, "PUT /management/boot_device", object{"boot_device": "pxe", "persistent": true})
+	n.change(t, "power", "rebooting")
+	n.waitBoots(t, "nic", "root", "nic")
+	require.Equal(t, object{"boot_device": "pxe", "persistent": true}, n.call(t, "GET /management/boot_device", nil).value)
+}
+
+func (i *ironic) testInspection(t *testing.T) {
+	n := i.enroll(t, newMachine(t))
+	n.provision(t, "inspect", "manageable")
+	require.Equal(t, object{
+		"vendor": "KubeVirt", "cpu_arch": "x86_64", "cpus": 8.0, "memory_mb": "16384", "local_gb": "119", "capabilities": "boot_mode:uefi",
+	}, n.waitIdle(t).at("properties"))
+	require.Equal(t, "02:00:00:00:00:01", n.call(t, "GET /ports", nil).at("ports", 0, "address"))
+	require.Empty(t, n.boots(t), "the inspection is out of band")
+}
+
+// The VM runs at first, so the deployment has to stop it.
+func (i *ironic) testLiveISO(t *testing.T) {
+	n := i.enroll(t, newMachine(t, running))
+	n.provision(t, "provide", "available")
+	n.set(t, "/instance_info", object{"boot_iso": serveISO(t, "live"), "capabilities": object{"secure_boot": "true"}})
+	n.provision(t, "active", "active")
+	n.waitBoots(t, "root", "cd")
+	require.True(t, hasSecureBoot(n.vmi(t).Spec))
+	n.change(t, "power", "rebooting")
+	n.waitBoots(t, "root", "cd", "cd")
+
+	n.provision(t, "deleted", "available")
+	n.requireOff(t)
+	n.waitEjected(t)
+	require.False(t, hasSecureBoot(n.vm(t).Spec.Template.Spec))
+}
+
+func hasSecureBoot(spec virtv1.VirtualMachineInstanceSpec) bool {
+	bootloader := spec.Domain.Firmware.Bootloader
+	return bootloader != nil && bootloader.EFI != nil && (bootloader.EFI.SecureBoot == nil || *bootloader.EFI.SecureBoot)
+}
+
+func (i *ironic) testFirmware(t *testing.T) {
+	n := i.enroll(t, newMachine(t))
+	require.Equal(t, true, n.change(t, "secure_boot", true).at("secure_boot"))
+	n.change(t, "power", "power on")
+	n.waitBoots(t, "root")
+	require.True(t, hasSecureBoot(n.vmi(t).Spec))
+	n.change(t, "power", "power off")
+	require.Equal(t, false, n.change(t, "secure_boot", false).at("secure_boot"))
+	require.Equal(t, "bios", n.change(t, "boot_mode", "bios").at("boot_mode"))
+	n.change(t, "power", "power on")
+	n.waitBoots(t, "root", "root")
+	require.False(t, n.vmi(t).IsBootloaderEFI())
+}
+
+func (i *ironic) testIndicator(t *testing.T) {
+	n := i.enroll(t, newMachine(t))
+	name := string(n.vm(t).Spec.Template.Spec.Domain.Firmware.UUID) + "@system"
+	// Ironic 21.4 cannot list the indicators of any system that has SimpleStorage: it reads an attribute that sushy lacks.
+	n.call(t, "PUT /management/indicators/"+name, object{"state": "blinking"})
+	require.Equal(t, "blinking", n.call(t, "GET /management/indicators/"+name, nil).at("state"))
+	n.requireStored(t, "IndicatorLED", "Blinking")
+}
+
+func (i *ironic) testBIOSRegistry(t *testing.T) {
+	n := i.enroll(t, newMachine(t))
+	setting := n.call(t, "GET /bios/BootMode", nil)
+	require.Equal(t, "UEFI", setting.at("BootMode", "value"))
+	require.Equal(t, "Enumeration", setting.at("BootMode", "attribute_type"))
+	require.ElementsMatch(t, []any{"UEFI", "Legacy"}, setting.at("BootMode", "allowable_values"))
+	require.Equal(t, false, setting.at("BootMode", "read_only"))
+}
+
+// Metal3 asks for a soft power-off first, and for a hard one only if that fails.
+func (i *ironic) testIgnoredACPI(t *testing.T) {
+	n := i.enroll(t, newMachine(t, running, ignoringACPI))
+	n.requirePowerFailure(t, "soft power off")
+	n.requireRunning(t)
+	require.Equal(t, "power off", n.change(t, "power", "power off").at("power_state"))
+	n.requireOff(t)
+}
+
+func (i *ironic) testLostNode(t *testing.T) {
+	n := i.enroll(t, newMachine(t, running))
+	restore := n.loseNode(t)
+	n.requirePowerFailure(t, "power off")
+	n.requireRunning(t)
+	restore()
+	require.Equal(t, "power off", n.change(t, "power", "power off").at("power_state"))
+	n.requireOff(t)
+}
