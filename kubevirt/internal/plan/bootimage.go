@@ -31,6 +31,14 @@ func NextBootImageStep(m *model.Machine, change redfish.Change) (BootImageStep, 
 	case !next.BootsHTTP(), next.HTTPURI == "" && old.BootsHTTP():
 		cleared := next.HTTPURI == "" && old.HTTPURI != ""
 		return BootImageStep{Eject: cleared && cd.IsBootImage() || m.IsBootImageUnused(next)}, nil
+	default:
+		return httpBootStep(cd, old, next)
+	}
+}
+
+// httpBootStep returns the step for an override that is armed for UefiHttp.
+func httpBootStep(cd *model.Medium, old, next *model.BootState) (BootImageStep, error) {
+	switch {
 	case !cd.IsInserted(), cd.IsBootImage():
 		return BootImageStep{Insert: next.HTTPURI, Rearmed: !old.BootsHTTP(), Eject: next.HTTPURI == "" && cd.IsBootImage()}, nil
 	case cd.Image != next.HTTPURI:
