@@ -81,7 +81,7 @@ func render(c content) (*response, error) {
 		link: []string{res.describedBy()}, version: c.version,
 	}
 	resp.body = body
-	_, resp.collection = res.(collection)
+	_, resp.collection = res.(interface{ isCollection() })
 	if _, bare := res.(interface{ withoutETag() }); !bare {
 		resp.body = splice(body, `{"@odata.etag":`+strconv.Quote(resp.etag[0])+`,`)
 	}

@@ -148,7 +148,6 @@ func uriFailures() map[string]failureCase {
 		"404 reset of unknown system": {post("admin", "/redfish/v1/Systems/cp1.nope"+reset, resetOn), nil, missing("/redfish/v1/Systems/cp1.nope" + reset)},
 		"404 PATCH of unknown system": {request(http.MethodPatch, "/redfish/v1/Systems/cp1.nope", "admin", "{}"), nil, missing("/redfish/v1/Systems/cp1.nope")},
 		"404 unknown URI":             {get("admin", "/redfish/v1/Nonsense"), nil, missing("/redfish/v1/Nonsense")},
-		"404 double slash":            {get("admin", "/redfish/v1//Systems"), nil, missing("/redfish/v1//Systems")},
 		"404 unknown action":          {post("admin", node0+"/Actions/ComputerSystem.Explode", "{}"), nil, newFailure(404, []string{"ActionNotSupported", "ComputerSystem.Explode"})},
 		"404 unknown media action":    {post("admin", node0+"/VirtualMedia/Cd/Actions/VirtualMedia.Explode", "{}"), nil, newFailure(404, []string{"ActionNotSupported", "VirtualMedia.Explode"})},
 	}
@@ -236,7 +235,7 @@ func TestErrorsMentionOnlyExistingAnnotations(t *testing.T) {
 	for name, tc := range map[string]struct{ uri, body string }{
 		"boot target": {node0, `{"Boot":{"BootSourceOverrideTarget":"Floppy"}}`},
 		"write":       {emptyCD, `{"WriteProtected":false}`},
-		"method":      {emptyCD, `{"TransferMethod":"Upload"}`},
+		"method":      {emptyCD, `{"TransferMethod":"Carry"}`},
 		"boot option": {node0 + "/BootOptions/BootA2D5", `{"BootOptionEnabled":false}`},
 		"boot order":  {node0, `{"Boot":{"BootOrder":[]}}`},
 		"role":        {createdAccount, `{"RoleId":"Root"}`},

@@ -44,17 +44,31 @@ func (req *request) rewritePath(path string) {
 	req.r.URL = &target
 }
 
-// trimSlash drops a trailing slash. It does not redirect, because clients do not follow redirects on POST.
-func (req *request) trimSlash() {
-	if path := req.r.URL.Path; len(path) > 1 && path[len(path)-1] == '/' {
-		req.rewritePath(path[:len(path)-1])
+// normalizePath serves the request at its clean path. It does not redirect, because clients do not follow redirects on
+// POST.
+func (req *request) normalizePath() {
+	if path := cleanPath(req.r.URL.Path); path != req.r.URL.Path {
+		req.rewritePath(path)
 	}
+}
+
+// cleanPath drops repeated and trailing slashes, and allocates only for repeated ones. Unlike path.Clean it keeps "..",
+// which could lead past a proxy's path rules.
+func cleanPath(path string) string {
+	for strings.Contains(path, "//") {
+		path = strings.ReplaceAll(path, "//", "/")
+	}
+	if len(path) > 1 {
+		return strings.TrimSuffix(path, "/")
+	}
+	return path
 }
 
 // Addressed returns the VM ID in the request's URI, or "". The VM need not exist.
 func Addressed(r *http.Request) string {
+	path := cleanPath(r.URL.Path)
 	for _, collection := range []string{systemsURI, managersURI, chassisURI} {
-		if rest, ok := strings.CutPrefix(r.URL.Path, collection+"/"); ok {
+		if rest, ok := strings.CutPrefix(path, collection+"/"); ok {
 			id, _, _ := strings.Cut(rest, "/")
 			return id
 		}

@@ -87,6 +87,7 @@ var privileges = slices.Concat([]accessRules{
 	schemaSimpleStorageCollection, schemaSimpleStorage, schemaBootOptionCollection, schemaCertificateLocations, schemaCertificateCollection,
 	schemaCertificate, schemaUpdateService, schemaSoftwareInventoryCollection, schemaSoftwareInventory,
 	schemaLogServiceCollection, schemaLogService, schemaLogEntryCollection, schemaLogEntry,
+	schemaMessageRegistryFileCollection, schemaMessageRegistryFile,
 ))
 
 // readOnly returns rows for types that any logged-in user may read.

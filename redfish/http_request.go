@@ -59,7 +59,7 @@ func (req *request) serve() error {
 	if v := req.r.Header["Odata-Version"]; len(v) > 0 && v[0] != headerODataVersion[0] {
 		return &Error{Status: http.StatusPreconditionFailed, Message: MsgHeaderInvalid, Args: []string{"OData-Version"}}
 	}
-	req.trimSlash()
+	req.normalizePath()
 	if req.r.URL.RawQuery != "" {
 		req.query, req.queryErr = parseQuery(req.r.URL.RawQuery)
 	}

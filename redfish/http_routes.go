@@ -4,7 +4,7 @@ import "slices"
 
 // routes returns the route table. The router tries it in order, so polled URIs come first.
 func routes() []route {
-	table := slices.Concat(systemRoutes(), managerRoutes(), serviceRoutes(), accessRoutes(), logRoutes(), certificateRoutes(), eventRoutes())
+	table := slices.Concat(systemRoutes(), managerRoutes(), serviceRoutes(), accessRoutes(), logRoutes(), certificateRoutes(), eventRoutes(), registryRoutes())
 	for i := range table {
 		table[i].rules = rulesFor(table[i].schema)
 		table[i].allow = table[i].allowHeader()
@@ -99,7 +99,7 @@ func serviceRoutes() []route {
 		{path: jsonSchemasURI, schema: schemaJSONSchemaFileCollection, get: static(jsonSchemaCollection)},
 		{path: oemSchemaURI, schema: schemaJSONSchemaFile, get: static(jsonSchemaResource)},
 		{path: oemSchemaTextURI, schema: schemaJSONSchemaFile, raw: serveOemSchema},
-		{path: oemCSDLURI, schema: schemaJSONSchemaFile, raw: serveOemCSDL, media: mediaXML},
+		{path: oemCSDLURI, schema: schemaServiceRoot, raw: serveOemCSDL, media: mediaXML}, // public, like $metadata, which refers to it
 		{path: chassisURI, schema: schemaChassisCollection, get: chassisCollection},
 		{path: chassisURI + "/{ChassisId}", schema: schemaChassis, get: chassisByID},
 		{path: chassisURI + "/{ChassisId}/Systems", schema: schemaComputerSystemCollection, get: chassisSystems},
@@ -175,4 +175,16 @@ func eventRoutes() []route {
 		{path: subscriptionsURI + "/Members", schema: schemaEventDestinationCollection, post: createSubscription},
 		{path: subscriptionsURI + "/{EventDestinationId}", schema: schemaEventDestination, get: subscriptionByID, patch: patchSubscription, remove: deleteSubscription, owner: subscriptionOwner},
 	}
+}
+
+func registryRoutes() []route {
+	table := []route{{path: registriesURI, schema: schemaMessageRegistryFileCollection, get: static(registryCollection)}}
+	for _, r := range registries {
+		table = append(
+			table,
+			route{path: r.fileURI(), schema: schemaMessageRegistryFile, get: static(r.file)},
+			route{path: r.contentURI(), schema: schemaMessageRegistryFile, get: static(r.content)},
+		)
+	}
+	return table
 }

@@ -78,6 +78,9 @@ func (w *queryWriter) writeValue(v json.RawMessage, pos position) {
 			w.writeValue(resp.body, position{selection: pos.selection, levels: pos.levels - 1})
 			return
 		}
+		if pos.inside && isEmbedded(v) { // it uses up a level, like the link that it stands for
+			pos = position{selection: pos.selection, levels: max(pos.levels-1, 0)}
+		}
 		w.writeObject(v, pos)
 	}
 }
@@ -142,12 +145,12 @@ func (w *queryWriter) expandLink(v json.RawMessage, pos position) *response {
 // subrequest reads another resource as the same caller. It returns nil if that is hidden or gone, or the client has
 // disconnected.
 func (req *request) subrequest(uri string) (*request, *response) {
+	uri = cleanPath(uri)
 	if req.r.Context().Err() != nil || !strings.HasPrefix(uri, rootURI+"/") || strings.Contains(uri, "#") {
 		return nil, nil
 	}
 	sub := &request{ResponseWriter: req.ResponseWriter, service: req.service, r: req.r, principal: req.principal}
 	sub.rewritePath(uri)
-	sub.trimSlash()
 	var known bool
 	if sub.routeMatch, known = req.service.router.match(sub.r); !known || sub.route.get == nil || sub.mustChangePassword() {
 		return nil, nil
@@ -162,19 +165,33 @@ func (req *request) subrequest(uri string) (*request, *response) {
 // sendOnly sends a collection's sole member, or else the collection.
 func (req *request) sendOnly(resp *response) {
 	if members := parseMembers(resp.body); len(members) == 1 {
-		if sub, member := req.subrequest(members[0].ODataID); member != nil {
+		if sub, member := req.subrequest(memberURI(members[0])); member != nil {
 			req.routeMatch, resp = sub.routeMatch, member
 		}
 	}
 	req.sendResponse(resp)
 }
 
-func parseMembers(body []byte) []link {
-	var rendered struct{ Members []link }
+// parseMembers returns the links or embedded resources of a rendered collection.
+func parseMembers(body []byte) []json.RawMessage {
+	var rendered struct{ Members []json.RawMessage }
 	if err := json.Unmarshal(body, &rendered); err != nil {
 		panic(fmt.Errorf("failed to parse rendered collection: %w", err))
 	}
 	return rendered.Members
+}
+
+func memberURI(member json.RawMessage) string {
+	var l link
+	if err := json.Unmarshal(member, &l); err != nil {
+		panic(fmt.Errorf("failed to parse rendered member: %w", err))
+	}
+	return l.ODataID
+}
+
+// isEmbedded tells a rendered resource, which starts with a [head], from links and other objects.
+func isEmbedded(v json.RawMessage) bool {
+	return bytes.HasPrefix(v, []byte(`{"@odata.id":`)) && bytes.Contains(v, []byte(`,"@odata.type":`))
 }
 
 // eachMember visits the members of a valid JSON object in order.

@@ -24,15 +24,19 @@ func (req *request) paginate(body []byte) ([]byte, error) {
 }
 
 // filterMembers reads every member to evaluate $filter.
-func (req *request) filterMembers(members []link) ([]link, error) {
-	matched := []link{}
+func (req *request) filterMembers(members []json.RawMessage) ([]json.RawMessage, error) {
+	matched := []json.RawMessage{}
 	for _, member := range members {
-		_, resp := req.subrequest(member.ODataID)
-		if resp == nil {
-			continue
+		whole := member
+		if !isEmbedded(member) {
+			_, resp := req.subrequest(memberURI(member))
+			if resp == nil {
+				continue
+			}
+			whole = resp.body
 		}
 		var body map[string]any
-		if err := json.Unmarshal(resp.body, &body); err != nil {
+		if err := json.Unmarshal(whole, &body); err != nil {
 			panic(err) // we rendered it
 		}
 		if req.query.filter(body) {
@@ -44,7 +48,7 @@ func (req *request) filterMembers(members []link) ([]link, error) {
 
 type collectionPage struct {
 	total   int
-	members []link
+	members []json.RawMessage
 	hasMore bool
 	query   *query
 }
@@ -53,7 +57,7 @@ type collectionPage struct {
 func (p collectionPage) render(body []byte) []byte {
 	out := []byte("{")
 	add := func(name string, value any) {
-		quoted, _ := json.Marshal(name) // neither can fail: strings, numbers and links
+		quoted, _ := json.Marshal(name) // neither can fail: strings, numbers and rendered JSON
 		text, _ := json.Marshal(value)
 		if len(out) > 1 {
 			out = append(out, ',')

@@ -23,21 +23,26 @@ func newHead(uri string, typ schema, name string) head {
 
 func (h head) describedBy() string { return h.ODataType.describedBy() }
 
-type collection struct {
+// collectionOf has links as members, or whole resources where the schema specifies OData.AutoExpand.
+type collectionOf[M any] struct {
 	ODataID   string `json:"@odata.id"`
 	ODataType schema `json:"@odata.type"`
 	Name      string `json:"Name"`
 	Count     int    `json:"Members@odata.count"`
-	Members   []link `json:"Members"`
+	Members   []M    `json:"Members"`
 }
 
-func (c collection) describedBy() string { return c.ODataType.describedBy() }
+type collection = collectionOf[link]
 
-func newCollection(uri string, typ schema, name string, members []link) collection {
+func (c collectionOf[M]) describedBy() string { return c.ODataType.describedBy() }
+
+func (collectionOf[M]) isCollection() {}
+
+func newCollection[M any](uri string, typ schema, name string, members []M) collectionOf[M] {
 	if members == nil {
-		members = []link{}
+		members = []M{}
 	}
-	return collection{ODataID: uri, ODataType: typ, Name: name, Count: len(members), Members: members}
+	return collectionOf[M]{ODataID: uri, ODataType: typ, Name: name, Count: len(members), Members: members}
 }
 
 // link is a reference to a resource.

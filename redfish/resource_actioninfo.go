@@ -10,7 +10,7 @@ type actionParameter struct {
 	Name     string   `json:"Name"`
 	Required bool     `json:"Required"`
 	DataType string   `json:"DataType"`
-	Allowed  []string `json:"AllowableValues,omitempty"`
+	Allowed  []string `json:"AllowableValues,omitempty"` // for strings only: Ansible fails on others
 	Numbers  []string `json:"AllowableNumbers,omitempty"`
 }
 
@@ -48,12 +48,12 @@ func toStrings[T ~string](values []T) []string {
 
 var insertParameters = []actionParameter{
 	{Name: "Image", Required: true, DataType: typeString},
-	{Name: "Inserted", DataType: typeBoolean, Allowed: []string{"true"}},
-	{Name: "WriteProtected", DataType: typeBoolean, Allowed: []string{"true"}},
+	{Name: "Inserted", DataType: typeBoolean},
+	{Name: "WriteProtected", DataType: typeBoolean},
 	{Name: "UserName", DataType: typeString},
 	{Name: "Password", DataType: typeString},
-	{Name: "TransferProtocolType", DataType: typeString, Allowed: []string{protocolHTTP, protocolHTTPS}},
-	{Name: "TransferMethod", DataType: typeString, Allowed: []string{transferStream}},
+	{Name: "TransferProtocolType", DataType: typeString, Allowed: transferProtocols},
+	{Name: "TransferMethod", DataType: typeString, Allowed: transferMethods},
 	{Name: "VerifyCertificate", DataType: typeBoolean},
 }
 

@@ -46,15 +46,13 @@ func TestResetActionInfoMatchesAction(t *testing.T) {
 func TestInsertMediaActionInfoIsAccurate(t *testing.T) {
 	for _, uri := range []string{emptyCD, manager + "cp1.node-0/VirtualMedia/Cd", manager + "cp1.node-0/VirtualMedia/USBStick"} {
 		s := redfish.New(options(newBackend()))
-		_, parameters := readAction(t, s, uri, "VirtualMedia.InsertMedia")
+		action, parameters := readAction(t, s, uri, "VirtualMedia.InsertMedia")
+		require.Equal(t, []any{"HTTP", "HTTPS"}, action["TransferProtocolType@Redfish.AllowableValues"], "Ironic does not read ActionInfo")
 		for _, parameter := range parameters {
 			for _, value := range sampleValues(parameter) {
 				body := map[string]any{"Image": "http://img.example.test/a.iso", "UserName": "reader", "Password": "x"}
 				if parameter.Name != "Image" {
 					body[parameter.Name] = value
-				}
-				if parameter.AllowableValues != nil && value == "HTTPS" {
-					body["Image"] = "https://img.example.test/a.iso"
 				}
 				text, err := json.Marshal(body)
 				require.NoError(t, err)
@@ -71,7 +69,7 @@ func TestInsertMediaActionInfoIsAccurate(t *testing.T) {
 // sampleValues returns values that the ActionInfo allows.
 func sampleValues(p parameterInfo) []any {
 	switch {
-	case p.DataType == "Boolean" && p.AllowableValues == nil:
+	case p.Name == "VerifyCertificate":
 		return []any{true, false}
 	case p.DataType == "Boolean":
 		return []any{true}
@@ -168,6 +166,9 @@ func TestEveryActionDescribesItsParameters(t *testing.T) {
 			require.NoError(t, json.Unmarshal(serve(s, get("admin", info)).Body.Bytes(), &described), "%s of %s", name, uri)
 			require.NotEmpty(t, described.Parameters, "%s of %s", name, uri)
 			seen++
+			for _, parameter := range described.Parameters {
+				require.True(t, parameter.DataType == "String" || parameter.AllowableValues == nil, "Ansible compares %s with strings", parameter.Name)
+			}
 			for _, parameter := range append(described.Parameters, parameterInfo{Name: "Nonsense"}) {
 				rejected := serve(s, post("admin", action["target"].(string), `{"`+parameter.Name+`":{"no":"value of any parameter"}}`)).Body.String()
 				unknown := strings.Contains(rejected, "ParameterUnknown") || strings.Contains(rejected, "PropertyUnknown")

@@ -2,6 +2,7 @@ package redfish
 
 type bios struct {
 	head
+	Registry   string         `json:"AttributeRegistry"`
 	Attributes biosAttributes `json:"Attributes"`
 	Settings   settingsBody   `json:"@Redfish.Settings"`
 }
@@ -13,14 +14,15 @@ type settingsBody struct {
 	ApplyTimes []string `json:"SupportedApplyTimes"`
 }
 
-// biosSettings holds the writable attributes.
+// biosSettings holds the attributes for the next start.
 type biosSettings struct {
 	head
-	Attributes biosMode `json:"Attributes"`
+	Registry   string            `json:"AttributeRegistry"`
+	Attributes pendingAttributes `json:"Attributes"`
 }
 
-type biosMode struct {
-	BootMode  string   `json:"BootMode"`
+type pendingAttributes struct {
+	biosAttributes
 	Writeable []string `json:"@Redfish.WriteableProperties"`
 }
 
@@ -32,23 +34,27 @@ type biosAttributes struct {
 	MemoryMiB      *int64 `json:"MemorySizeMiB"`
 }
 
-func biosResource(_ *Service, m *System, _ map[string]string) (resource, error) {
+func newBiosAttributes(m *System) biosAttributes {
 	p := m.Processors
+	return biosAttributes{
+		BootMode: m.Firmware.bootMode(), Sockets: optional(p.Sockets), CoresPerSocket: optional(p.CoresPerSocket),
+		ThreadsPerCore: optional(p.ThreadsPerCore), MemoryMiB: optional(m.MemoryMiB),
+	}
+}
+
+func biosResource(_ *Service, m *System, _ map[string]string) (resource, error) {
 	uri := systemURI(m.ID) + "/Bios"
 	return bios{
 		head:     newHead(uri, schemaBios, "BIOS"),
 		Settings: settingsBody{ODataType: "#Settings.v1_4_0.Settings", Object: link{uri + "/Settings"}, ApplyTimes: []string{"OnReset"}},
-		Attributes: biosAttributes{
-			BootMode: m.Firmware.bootMode(), Sockets: optional(p.Sockets), CoresPerSocket: optional(p.CoresPerSocket),
-			ThreadsPerCore: optional(p.ThreadsPerCore), MemoryMiB: optional(m.MemoryMiB),
-		},
+		Registry: biosRegistryID, Attributes: newBiosAttributes(m),
 	}, nil
 }
 
 func biosSettingsResource(_ *Service, m *System, _ map[string]string) (resource, error) {
 	return biosSettings{
-		head:       newHead(systemURI(m.ID)+"/Bios/Settings", schemaBios, "BIOS Settings"),
-		Attributes: biosMode{m.Firmware.bootMode(), new(Change).biosSetters().names("Attributes")},
+		head:     newHead(systemURI(m.ID)+"/Bios/Settings", schemaBios, "BIOS Settings"),
+		Registry: biosRegistryID, Attributes: pendingAttributes{newBiosAttributes(m), new(Change).biosSetters().names("Attributes")},
 	}, nil
 }
 

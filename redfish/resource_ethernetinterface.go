@@ -1,6 +1,10 @@
 package redfish
 
-import "net/netip"
+import (
+	"encoding/json"
+	"net"
+	"net/netip"
+)
 
 type ethernetInterface struct {
 	head
@@ -10,8 +14,8 @@ type ethernetInterface struct {
 	LinkStatus   string                  `json:"LinkStatus"`
 	HostName     *string                 `json:"HostName"`
 	FQDN         *string                 `json:"FQDN,omitempty"`
-	IPv4         []addressBody           `json:"IPv4Addresses"`
-	IPv6         []addressBody           `json:"IPv6Addresses"`
+	IPv4         []ipv4Address           `json:"IPv4Addresses"`
+	IPv6         []ipv6Address           `json:"IPv6Addresses"`
 	Status       statusBody              `json:"Status"`
 	Links        *ethernetInterfaceLinks `json:"Links,omitempty"`
 }
@@ -20,10 +24,20 @@ type ethernetInterfaceLinks struct {
 	Chassis link `json:"Chassis"`
 }
 
-// addressBody is a member of IPv4Addresses or IPv6Addresses. PrefixLength is IPv6 only.
-type addressBody struct {
-	Address      string `json:"Address"`
-	PrefixLength *int   `json:"PrefixLength,omitempty"`
+// ipv4Address and ipv6Address have null for what the service cannot know. Clients expect those properties anyway.
+type ipv4Address struct {
+	Address    string  `json:"Address"`
+	SubnetMask *string `json:"SubnetMask"`
+	Origin     *string `json:"AddressOrigin"`
+	// Gateway belongs in the first address only.
+	Gateway json.RawMessage `json:"Gateway,omitempty"`
+}
+
+type ipv6Address struct {
+	Address      string  `json:"Address"`
+	PrefixLength *int    `json:"PrefixLength"`
+	Origin       *string `json:"AddressOrigin"`
+	State        *string `json:"AddressState"`
 }
 
 // ethernetInterfaceCollection lists the interfaces in VM spec order.
@@ -59,8 +73,8 @@ func ethernetInterfaceResource(_ *Service, m *System, vars map[string]string) (r
 }
 
 // addressBodies splits IPs and CIDRs by family, skipping invalid and unspecified addresses.
-func addressBodies(texts []string) (v4, v6 []addressBody) {
-	v4, v6 = []addressBody{}, []addressBody{}
+func addressBodies(texts []string) (v4 []ipv4Address, v6 []ipv6Address) {
+	v4, v6 = []ipv4Address{}, []ipv6Address{}
 	for _, text := range texts {
 		prefix, err := netip.ParsePrefix(text)
 		address := prefix.Addr()
@@ -73,10 +87,22 @@ func addressBodies(texts []string) (v4, v6 []addressBody) {
 		switch {
 		case address.IsUnspecified():
 		case address.Is4():
-			v4 = append(v4, addressBody{Address: address.String()})
+			v4 = append(v4, ipv4Address{Address: address.String(), SubnetMask: subnetMask(prefix.Bits())})
 		default:
-			v6 = append(v6, addressBody{Address: address.String(), PrefixLength: optional(max(prefix.Bits(), 0))})
+			v6 = append(v6, ipv6Address{Address: address.String(), PrefixLength: optional(max(prefix.Bits(), 0))})
 		}
 	}
+	if len(v4) > 0 {
+		v4[0].Gateway = json.RawMessage("null")
+	}
 	return v4, v6
+}
+
+// subnetMask returns nil if bits is not the length of an IPv4 prefix.
+func subnetMask(bits int) *string {
+	mask := net.CIDRMask(bits, 8*net.IPv4len)
+	if mask == nil {
+		return nil
+	}
+	return new(net.IP(mask).String())
 }

@@ -21,12 +21,15 @@ func oemType(definition string) string { return "#" + string(oemSchema) + "." + 
 
 type jsonSchemaFile struct {
 	head
-	Languages []string             `json:"Languages"`
-	Schema    string               `json:"Schema"`
-	Location  []jsonSchemaLocation `json:"Location"`
+	Languages []string       `json:"Languages"`
+	Schema    string         `json:"Schema"`
+	Location  []fileLocation `json:"Location"`
 }
 
-type jsonSchemaLocation struct {
+const english = "en"
+
+// fileLocation is where the service hosts a schema or registry.
+type fileLocation struct {
 	Language string `json:"Language"`
 	URI      string `json:"Uri"`
 }
@@ -36,11 +39,10 @@ func jsonSchemaCollection(*Service) resource {
 }
 
 func jsonSchemaResource(*Service) resource {
-	const english = "en"
 	return jsonSchemaFile{
 		head:      newHead(oemSchemaURI, schemaJSONSchemaFile, "Schema of the OEM objects"),
 		Languages: []string{english}, Schema: "#" + oemSchema.kind() + "." + oemSchema.kind(),
-		Location: []jsonSchemaLocation{{english, oemSchemaTextURI}},
+		Location: []fileLocation{{english, oemSchemaTextURI}},
 	}
 }
 

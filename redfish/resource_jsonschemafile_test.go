@@ -6,6 +6,7 @@ import (
 	"encoding/xml"
 	"maps"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -109,4 +110,13 @@ func TestOemJSONSchemaMatchesCSDL(t *testing.T) {
 		slices.Sort(inXML[kind.Name])
 	}
 	require.Equal(t, inJSON, inXML)
+}
+
+func TestSchemasThatMetadataRefersToArePublic(t *testing.T) {
+	s := redfish.New(options(newBackend()))
+	local := regexp.MustCompile(`Uri="(/[^"]+)"`).FindAllStringSubmatch(serve(s, get("", "/redfish/v1/$metadata")).Body.String(), -1)
+	require.NotEmpty(t, local)
+	for _, match := range local {
+		require.Equal(t, http.StatusOK, serve(s, get("", match[1])).Code, match[1])
+	}
 }

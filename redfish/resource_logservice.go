@@ -58,11 +58,7 @@ func logEntriesReader(find logFinder) reader {
 	return func(req *request) (content, error) {
 		found, err := find(req)
 		return content{build: func() (resource, error) {
-			members := make([]link, len(found.entries))
-			for i := range found.entries {
-				members[i].ODataID = found.entries[i].ODataID
-			}
-			return newCollection(found.Entries.ODataID, schemaLogEntryCollection, "Log Entries", members), nil
+			return newCollection(found.Entries.ODataID, schemaLogEntryCollection, "Log Entries", found.entries), nil
 		}}, err
 	}
 }

@@ -15,15 +15,17 @@ const auditEntries = "/LogServices/Audit/Entries"
 
 func readLogEntries(t *testing.T, s *redfish.Service, user, uri string) []map[string]any {
 	t.Helper()
-	var list struct{ Members []map[string]string }
+	var list struct{ Members []map[string]any }
 	resp := serve(s, get(user, uri))
 	require.Equal(t, http.StatusOK, resp.Code, resp.Body)
 	require.NoError(t, json.Unmarshal(resp.Body.Bytes(), &list))
 	entries := make([]map[string]any, len(list.Members))
 	for i, member := range list.Members {
-		resp := serve(s, get(user, member["@odata.id"]))
+		resp := serve(s, get(user, member["@odata.id"].(string)))
 		require.Equal(t, http.StatusOK, resp.Code, resp.Body)
 		require.NoError(t, json.Unmarshal(resp.Body.Bytes(), &entries[i]))
+		delete(entries[i], "@odata.etag")
+		require.Equal(t, entries[i], member, "the collection holds whole entries")
 	}
 	return entries
 }
@@ -90,6 +92,22 @@ func TestLogURIsAndPaging(t *testing.T) {
 	require.Contains(t, resp.Body.String(), `"Members@odata.count":2`)
 	require.Contains(t, resp.Body.String(), "$skip=1")
 	require.Contains(t, resp.Body.String(), "/e2")
+}
+
+func TestQueriesKeepLogEntriesWhole(t *testing.T) {
+	s := redfish.New(options(newBackend()))
+	const uri = node0 + "/LogServices/Events/Entries"
+	members := func(query string) any { return decodeOK(t, serve(s, get("admin", uri+query)))["Members"] }
+	all := members("").([]any)
+	require.Len(t, all, 2)
+	require.Contains(t, all[0], "Message")
+	for query, want := range map[string][]any{
+		"?$top=1": all[:1], "?$skip=1": all[1:], "?$skip=9": {}, "?$filter=Id+eq+'e1'": all[1:], "?$expand=.": all, "?$expand=*": all, "?$expand=.($levels=2)": all,
+	} {
+		require.Equal(t, want, members(query), query)
+	}
+	first := members("?$expand=*($levels=2)").([]any)[0].(map[string]any)
+	require.Equal(t, "cp1.node-0", jsonAt(t, first, "Links", "OriginOfCondition", "Id"))
 }
 
 func TestEventLogIsDisabledWithoutPermission(t *testing.T) {

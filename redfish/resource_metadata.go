@@ -84,7 +84,7 @@ func serveOData(req *request) error {
 		{Name: "Service", URL: rootURI + "/"}, {Name: "Systems", URL: systemsURI}, {Name: "Managers", URL: managersURI},
 		{Name: "Chassis", URL: chassisURI}, {Name: "SessionService", URL: sessionServiceURI}, {Name: "AccountService", URL: accountServiceURI},
 		{Name: "EventService", URL: eventServiceURI}, {Name: "UpdateService", URL: updateServiceURI}, {Name: "Tasks", URL: taskServiceURI},
-		{Name: "JsonSchemas", URL: jsonSchemasURI}, {Name: "Sessions", URL: sessionsURI},
+		{Name: "JsonSchemas", URL: jsonSchemasURI}, {Name: "Registries", URL: registriesURI}, {Name: "Sessions", URL: sessionsURI},
 	}
 	if req.service.Certificates != nil {
 		members = append(members, odataMember{Name: "CertificateService", URL: certificateServiceURI})

@@ -26,6 +26,7 @@ type serviceRoot struct {
 	UpdateService  link             `json:"UpdateService"`
 	Tasks          link             `json:"Tasks"`
 	JSONSchemas    link             `json:"JsonSchemas"`
+	Registries     link             `json:"Registries"`
 	EventService   link             `json:"EventService"`
 	Links          serviceRootLinks `json:"Links"`
 }
@@ -66,7 +67,7 @@ func serviceRootResource(s *Service) resource {
 		},
 		Systems: link{systemsURI}, Managers: link{managersURI}, Chassis: link{chassisURI},
 		SessionService: link{sessionServiceURI}, AccountService: link{accountServiceURI}, UpdateService: link{updateServiceURI}, Tasks: link{taskServiceURI},
-		JSONSchemas: link{jsonSchemasURI}, EventService: link{eventServiceURI},
+		JSONSchemas: link{jsonSchemasURI}, Registries: link{registriesURI}, EventService: link{eventServiceURI},
 		Links: serviceRootLinks{Sessions: link{sessionsURI}},
 	}
 	body.ODataID, body.ID = rootURI+"/", "RootService"

@@ -1,11 +1,12 @@
 package redfish
 
-// updateService has no actions: software is updated through the cluster.
+// updateService has no actions: software is updated through the cluster. sushy still requires the property.
 type updateService struct {
 	head
 	Status            statusBody `json:"Status"`
 	FirmwareInventory link       `json:"FirmwareInventory"`
 	SoftwareInventory link       `json:"SoftwareInventory"`
+	Actions           struct{}   `json:"Actions"`
 }
 
 type softwareInventory struct {

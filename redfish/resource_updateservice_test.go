@@ -15,7 +15,7 @@ func TestUpdateServiceReportsOnlyKnownData(t *testing.T) {
 	s := redfish.New(o)
 	require.Contains(t, serve(s, get("reader", "/redfish/v1/UpdateService/SoftwareInventory/KubeVirt")).Body.String(), `"Version":null`)
 	require.Contains(t, serve(s, get("reader", "/redfish/v1/UpdateService/FirmwareInventory/BMC")).Body.String(), `"Version":"1.2.3"`)
-	require.NotContains(t, serve(s, get("admin", "/redfish/v1/UpdateService")).Body.String(), "Actions")
+	require.Contains(t, serve(s, get("admin", "/redfish/v1/UpdateService")).Body.String(), `"Actions":{}`)
 	for _, uri := range []string{"/FirmwareInventory/KubeVirt", "/SoftwareInventory/BMC"} {
 		require.Equal(t, http.StatusNotFound, serve(s, get("admin", "/redfish/v1/UpdateService"+uri)).Code)
 	}

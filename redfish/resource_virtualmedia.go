@@ -12,20 +12,26 @@ import (
 
 type virtualMedia struct {
 	head
-	MediaTypes        []string          `json:"MediaTypes"`
-	Image             *string           `json:"Image"`
-	ImageName         *string           `json:"ImageName"`
-	Inserted          bool              `json:"Inserted"`
-	ConnectedVia      string            `json:"ConnectedVia"`
-	WriteProtected    bool              `json:"WriteProtected"`
-	TransferProtocol  *string           `json:"TransferProtocolType"`
-	TransferMethod    *string           `json:"TransferMethod"`
-	UserName          *string           `json:"UserName"`
-	Password          *string           `json:"Password"` // write-only: always null
-	VerifyCertificate bool              `json:"VerifyCertificate"`
-	Status            statusBody        `json:"Status"`
-	Actions           map[string]action `json:"Actions"`
-	Writeable         []string          `json:"@Redfish.WriteableProperties"`
+	MediaTypes        []string               `json:"MediaTypes"`
+	Image             *string                `json:"Image"`
+	ImageName         *string                `json:"ImageName"`
+	Inserted          bool                   `json:"Inserted"`
+	ConnectedVia      string                 `json:"ConnectedVia"`
+	WriteProtected    bool                   `json:"WriteProtected"`
+	TransferProtocol  *string                `json:"TransferProtocolType"`
+	TransferMethod    *string                `json:"TransferMethod"`
+	UserName          *string                `json:"UserName"`
+	Password          *string                `json:"Password"` // write-only: always null
+	VerifyCertificate bool                   `json:"VerifyCertificate"`
+	Status            statusBody             `json:"Status"`
+	Actions           map[string]mediaAction `json:"Actions"`
+	Writeable         []string               `json:"@Redfish.WriteableProperties"`
+}
+
+// mediaAction repeats the transfer protocols for Ironic, which does not read ActionInfo.
+type mediaAction struct {
+	action
+	Protocols []string `json:"TransferProtocolType@Redfish.AllowableValues,omitempty"`
 }
 
 // mediaAliases holds the legacy implementation's device names.
@@ -41,6 +47,12 @@ const (
 	transferStream = "Stream"
 	protocolHTTP   = "HTTP"
 	protocolHTTPS  = "HTTPS"
+)
+
+// Both are only hints: the URL's scheme decides the protocol, and every image is imported.
+var (
+	transferProtocols = []string{protocolHTTP, protocolHTTPS}
+	transferMethods   = []string{transferStream, "Upload"}
 )
 
 // virtualMediaBuilders returns the builders for the System or Manager tree. Both show the same devices.
@@ -81,8 +93,9 @@ func (d *VirtualMedia) resource(uri string) virtualMedia {
 		MediaTypes: []string{"CD", "DVD"}, Image: optional(d.Image), ImageName: optional(imageName(d.Image)),
 		Inserted: d.Inserted, ConnectedVia: "NotConnected", WriteProtected: true, UserName: optional(d.UserName),
 		VerifyCertificate: d.Verify, Status: newStatusBody(uri, d.Status), Writeable: (&mediaPatch{current: d}).writable().names(""),
-		Actions: map[string]action{
-			"#" + insertAction: {Target: uri + "/Actions/" + insertAction, Info: uri + insertInfo}, "#" + ejectAction: {Target: uri + "/Actions/" + ejectAction},
+		Actions: map[string]mediaAction{
+			"#" + insertAction: {action{Target: uri + "/Actions/" + insertAction, Info: uri + insertInfo}, transferProtocols},
+			"#" + ejectAction:  {action: action{Target: uri + "/Actions/" + ejectAction}},
 		},
 	}
 	if d.ID == MediaUSB {
@@ -168,8 +181,8 @@ func parseMedium(p parameters) (Medium, error) {
 		}
 	}
 	for name, unsupported := range map[string]bool{
-		"Inserted": !inserted, "WriteProtected": !protected, "TransferMethod": method != transferStream,
-		"TransferProtocolType": protocol != transferProtocol(image),
+		"Inserted": !inserted, "WriteProtected": !protected, "TransferMethod": !slices.Contains(transferMethods, method),
+		"TransferProtocolType": !slices.Contains(transferProtocols, protocol),
 	} {
 		if unsupported {
 			return Medium{}, &Error{Status: http.StatusBadRequest, Message: MsgActionParameterNotSupported, Args: []string{name, insertAction}}

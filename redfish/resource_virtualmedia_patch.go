@@ -44,8 +44,8 @@ func (p *mediaPatch) writable() writable {
 			}
 			return ""
 		},
-		"TransferMethod":       orNull(enumSetter(&method, []string{transferStream})),
-		"TransferProtocolType": orNull(enumSetter(&protocol, []string{protocolHTTP, protocolHTTPS})),
+		"TransferMethod":       orNull(enumSetter(&method, transferMethods)),
+		"TransferProtocolType": orNull(enumSetter(&protocol, transferProtocols)),
 	}
 }
 

@@ -138,7 +138,7 @@ func mediaFailures() map[string]failureCase {
 		"400 credentials in the URL":           {insert(`{"Image":"http://u:hunter2@img.example.test/a.iso"}`), nil, format},
 		"400 writable media":                   {insert(`{"Image":"http://a.example.test/a","WriteProtected":false}`), nil, unsupported("WriteProtected")},
 		"400 not to be inserted":               {insert(`{"Image":"http://a.example.test/a","Inserted":false}`), nil, unsupported("Inserted")},
-		"400 upload":                           {insert(`{"Image":"http://a.example.test/a","TransferMethod":"Upload"}`), nil, unsupported("TransferMethod")},
+		"400 unknown method":                   {insert(`{"Image":"http://a.example.test/a","TransferMethod":"Carry"}`), nil, unsupported("TransferMethod")},
 		"400 protocol does not match URL":      {insert(`{"Image":"http://a.example.test/a","TransferProtocolType":"NFS"}`), nil, unsupported("TransferProtocolType")},
 		"400 password of wrong type":           {insert(`{"Image":"http://a.example.test/a","Password":123456}`), nil, newFailure(400, []string{"ActionParameterValueTypeError", "(not shown)", "Password", "VirtualMedia.InsertMedia"})},
 		"400 password without user":            {insert(`{"Image":"http://a.example.test/a","Password":"hunter2"}`), nil, newFailure(400, []string{"ActionParameterMissing", "VirtualMedia.InsertMedia", "UserName"})},

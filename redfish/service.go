@@ -60,7 +60,7 @@ type Options struct {
 // Host is where the service listens, as managers show it.
 type Host struct {
 	Name      string
-	Addresses []string
+	Addresses []string // IPs, or CIDRs to report the subnet too
 	Port      int
 }
 

@@ -114,7 +114,7 @@ func options(backend redfish.Backend) redfish.Options {
 	o := redfish.Options{
 		Backend: backend, Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(),
 		UUID: "92384634-2938-2342-8820-489239905423", Version: "1.2.3",
-		Host:         redfish.Host{Name: "bmc.example.test", Addresses: []string{"192.0.2.10", "2001:db8::10"}, Port: 8443},
+		Host:         redfish.Host{Name: "bmc.example.test", Addresses: []string{"192.0.2.10/24", "192.0.2.11", "2001:db8::10/64"}, Port: 8443},
 		Certificates: testCertificates(), PlatformVersion: func() string { return "v1.9.0" }, Restart: func() {},
 		Now:          func() time.Time { return testTime },
 		NewRequestID: func() string { return "0123456789abcdef" },

@@ -3,6 +3,7 @@ package conformance_test
 import (
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -30,13 +31,16 @@ const (
 	streamURI        = "/redfish/v1/EventService/SSE"
 )
 
-// subscription returns the body that the validator sends.
-func subscription(protocol string) map[string]string {
-	return map[string]string{"Context": "validator", "Protocol": protocol, "Destination": "https://192.168.1.50/events"}
+// subscription returns the body that the validator sends, with a receiver that runs until the test ends.
+func subscription(t *testing.T, protocol string) map[string]string {
+	t.Helper()
+	receiver := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	t.Cleanup(receiver.Close)
+	return map[string]string{"Context": "validator", "Protocol": protocol, "Destination": receiver.URL + "/events"}
 }
 
 func checkSubscribe(t *testing.T, s *testEnv) {
-	got := s.Send(t, s.admin, "POST "+subscriptionsURI, subscription("Redfish"))
+	got := s.Send(t, s.admin, "POST "+subscriptionsURI, subscription(t, "Redfish"))
 	require.Equal(t, http.StatusCreated, got.Status)
 	uri := got.Header.Get("Location")
 	require.Equal(t, http.StatusOK, s.get(t, uri).Status)
@@ -44,7 +48,7 @@ func checkSubscribe(t *testing.T, s *testEnv) {
 }
 
 func checkUnsupportedProtocol(t *testing.T, s *testEnv) {
-	got := s.Send(t, s.admin, "POST "+subscriptionsURI, subscription("FTP"))
+	got := s.Send(t, s.admin, "POST "+subscriptionsURI, subscription(t, "FTP"))
 	require.Equal(t, http.StatusBadRequest, got.Status)
 }
 

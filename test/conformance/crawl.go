@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -44,6 +45,18 @@ func (r *Report) String() string {
 		b.WriteString(f.String() + "\n")
 	}
 	return b.String()
+}
+
+// neededDeprecated matches the deprecated properties that a service must keep, as "type path". Installers need the
+// first two, and the schema itself still requires the third.
+var neededDeprecated = regexp.MustCompile(`^(#Manager\.\S+ /VirtualMedia|#(ComputerSystem|Chassis)\.\S+ /IndicatorLED|#MessageRegistry\.\S+ /Messages/\w+/Severity)$`)
+
+// Unexpected is like String, but omits deprecated properties that clients need.
+func (r *Report) Unexpected() string {
+	rest := Report{Findings: slices.DeleteFunc(slices.Clone(r.Findings), func(f Finding) bool {
+		return f.Rule == "deprecated" && neededDeprecated.MatchString(r.Types[f.URI]+" "+f.Detail)
+	})}
+	return rest.String()
 }
 
 // resource is a linked URI and its GET response.

@@ -5,7 +5,7 @@
 // Read first: [Schemas], [Client], [Report]. The rules are in rules.go; each has a test that makes it fail.
 //
 // The schemas are not part of this module. [FromEnv] reads them from REDFISH_SCHEMA_DIR and skips the test if that is
-// unset. The directory holds json/ (DSP8010), registries/ (DSP8011) and manifest.json (see [Entry]).
+// unset. The directory holds json/ and csdl/ (DSP8010), registries/ (DSP8011) and manifest.json (see [Entry]).
 //
 // This package's tests also check the product against the Redfish Protocol Validator (assertions_test.go; other tests
 // cite its IDs, such as SEC_HEADERS_FIRST), interoperability profiles (profile_test.go), known clients

@@ -43,6 +43,18 @@ func addResource(uri, odataType string, body map[string]any) func(*service) {
 	}
 }
 
+const entriesURI = systemURI + "/LogServices/Log/Entries"
+
+// addLog adds a log with one entry. member returns the entry's place in Members.
+func addLog(member func(entry map[string]any) any) func(*service) {
+	return func(s *service) {
+		entry := newItem("GET, HEAD", entriesURI+"/1", "#LogEntry.v1_21_0.LogEntry", map[string]any{"Id": "1", "EntryType": "Event"})
+		s.items[entriesURI+"/1"] = entry
+		members := map[string]any{"Members": []any{member(entry.body)}, "Members@odata.count": 1}
+		addResource(entriesURI, "#LogEntryCollection.LogEntryCollection", members)(s)
+	}
+}
+
 // onRead edits one resource's GET and HEAD response headers.
 func onRead(uri string, change func(http.Header)) func(*service) {
 	return func(s *service) {

@@ -58,7 +58,7 @@ func checkReference(r *resource) []string {
 	var out []string
 	walkObjects(r.body, func(at string, object map[string]any) {
 		id, ok := object["@odata.id"].(string)
-		if at == "" || !ok || len(object) == 1 || strings.Contains(id, "#") {
+		if at == "" || !ok || len(object) == 1 || strings.Contains(id, "#") || r.isAutoExpanded(at) {
 			return
 		}
 		out = append(out, at+" holds more than @odata.id")

@@ -2,7 +2,10 @@ package conformance_test
 
 import (
 	"encoding/base64"
+	"maps"
 	"net/http"
+	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -45,6 +48,44 @@ func startSlowDeletion(t *testing.T, p *e2e.Product, cluster *sim.Server) {
 	}, testTimeout, 10*time.Millisecond)
 }
 
+// useService creates what a fresh service lacks: an account, a session, a subscription, a task, and entries in both
+// logs of the VMs that the users with the least access see.
+func useService(t *testing.T, p *e2e.Product) {
+	t.Helper()
+	s := &testEnv{Product: p, admin: basic(string(e2e.Admin), e2e.Password)}
+	created := s.createAccount(t, auth.ReadOnly)
+	s.logIn(t, created.name, created.password)
+	require.Equal(t, http.StatusCreated, s.Send(t, s.admin, "POST "+subscriptionsURI, subscription(t, "Redfish")).Status)
+
+	images := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		http.ServeContent(w, r, "", time.Time{}, strings.NewReader(strings.Repeat("iso", 4096)))
+	}))
+	t.Cleanup(images.Close)
+	inserted := s.Send(t, s.admin, "POST "+systemsURI+"/cp1.node-1/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", map[string]string{"Image": images.URL + "/a.iso"})
+	require.Equal(t, http.StatusAccepted, inserted.Status, inserted.Text)
+	poll.Until(t, func() bool {
+		return s.get(t, inserted.Header.Get("Location")).Status == http.StatusNoContent
+	}, testTimeout, 20*time.Millisecond)
+
+	require.Equal(t, http.StatusBadRequest, p.Reset(t, e2e.Admin, "cp1.node-0", "Nonsense").Status)
+	poll.Until(t, func() bool {
+		return len(linksIn(s.get(t, systemsURI+"/cp2.crashing/LogServices/Events/Entries").Body["Members"])) > 0
+	}, testTimeout, 20*time.Millisecond)
+}
+
+// requireKinds guards against a crawl that missed the results of useService.
+func requireKinds(t *testing.T, report *conformance.Report, user auth.UserName) {
+	t.Helper()
+	parts := []string{"/Audit/Entries/"}
+	if user == e2e.Admin {
+		parts = append(parts, "/Events/Entries/", "/Tasks/", "/Sessions/", "/Subscriptions/", "/Accounts/rfpv")
+	}
+	uris := strings.Join(slices.Collect(maps.Keys(report.Types)), "\n")
+	for _, part := range parts {
+		require.Contains(t, uris, part)
+	}
+}
+
 // Every resource and link is valid, for every VM state and kind of caller.
 func TestProductConforms(t *testing.T) {
 	schemas := conformance.FromEnv(t)
@@ -71,11 +112,12 @@ func TestProductConforms(t *testing.T) {
 				tier.Full(t, "another crawl of hundreds of resources")
 			}
 			p, cluster := e2e.Odd(t, func(config *e2e.Config) {
-				config.Convention = c.convention
+				config.Convention, config.Namespace = c.convention, "cp1"
 				config.Users = append(config.Users, e2e.User(t, "reader", auth.ReadOnly, auth.AllChassis),
 					e2e.User(t, "everywhere", auth.Operator, auth.AllChassis), e2e.User(t, "owner", auth.Administrator, "cp1"))
 			})
 			p.SettleOdd(t)
+			useService(t, p)
 			if c.setup != nil {
 				c.setup(t, p, cluster)
 			}
@@ -84,7 +126,8 @@ func TestProductConforms(t *testing.T) {
 			report, err := conformance.Crawl(t.Context(), client, "/redfish/v1/", conformance.Options{Schemas: schemas})
 			require.NoError(t, err)
 			require.Greater(t, len(report.Types), c.minResources)
-			require.Empty(t, findingsExceptDeprecated(report, "Manager", "VirtualMedia"))
+			require.Empty(t, report.Unexpected())
+			requireKinds(t, report, c.user)
 		})
 	}
 }
@@ -109,16 +152,4 @@ func addVMCredentials(t *testing.T, p *e2e.Product, cluster *sim.Server) {
 	poll.Until(t, func() bool {
 		return p.Do(t, perVMUser, http.MethodGet, "/redfish/v1/Systems", nil).Status == http.StatusOK
 	}, testTimeout, 300*time.Millisecond) // poll slowly to avoid a lockout
-}
-
-// findingsExceptDeprecated omits one deprecated property. Most installers still need Manager.VirtualMedia.
-func findingsExceptDeprecated(report *conformance.Report, resource, property string) string {
-	var out strings.Builder
-	for line := range strings.Lines(report.String()) {
-		if strings.Contains(line, "deprecated") && strings.Contains(line, "/"+resource+"s/") && strings.Contains(line, property) {
-			continue
-		}
-		out.WriteString(line)
-	}
-	return out.String()
 }

@@ -32,6 +32,8 @@ var (
 		"link-type":      checkLinkType,
 		"action-target":  checkActionTarget,
 		"action-members": checkActionMembers,
+		// autoexpand.go
+		"auto-expand": checkAutoExpand,
 		// headerrules.go
 		"odata-version": checkODataVersion,
 		"cache-control": checkCacheControl,

@@ -34,6 +34,12 @@ func TestCorrectServiceHasNoFindings(t *testing.T) {
 	}, report.Types)
 }
 
+func TestLogEntriesMayBeEmbedded(t *testing.T) {
+	s := newService()
+	addLog(func(entry map[string]any) any { return entry })(s)
+	require.Empty(t, crawlService(t, s).String())
+}
+
 func TestDescribedByMayLeaveOutTheVersion(t *testing.T) {
 	s := newService()
 	onRead(systemURI, func(h http.Header) { h.Set("Link", `</schemas/ComputerSystem.json#/definitions>; rel="describedby"`) })(s)
@@ -151,6 +157,14 @@ var faults = map[string]fault{
 	"expanded member": {
 		func(s *service) { s.items[sessionsURI].body["Members"] = []any{s.items[sessionURI].body} },
 		sessionsURI, "reference", "/Members/0 holds more",
+	},
+	"link in place of an embedded object": {
+		set(systemURI, "Redundancy", []any{ref(systemURI + "#/Redundancy/0")}),
+		systemURI, "auto-expand", "/Redundancy/0 is a link",
+	},
+	"link in place of a log entry": {
+		addLog(func(entry map[string]any) any { return ref(entry["@odata.id"].(string)) }),
+		entriesURI, "auto-expand", "/Members/0 is a link",
 	},
 	"action somewhere else": {
 		setActionMember("target", systemURI+"/Reset"),

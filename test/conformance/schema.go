@@ -31,6 +31,8 @@ type Schemas struct {
 	files      files
 	manifest   map[string]Entry
 	registries map[string]registry
+	// autoExpanded maps a resource type to its properties with OData.AutoExpand.
+	autoExpanded map[string][]string
 
 	mu       sync.Mutex // guards compiler and compiled
 	compiler *jsonschema.Compiler
@@ -74,6 +76,9 @@ func Load(dir string) (*Schemas, error) {
 		return nil, err
 	}
 	if s.registries, err = readRegistries(filepath.Join(dir, "registries")); err != nil {
+		return nil, err
+	}
+	if s.autoExpanded, err = readAutoExpanded(filepath.Join(dir, "csdl")); err != nil {
 		return nil, err
 	}
 	s.compiler.DefaultDraft(jsonschema.Draft7) // which also asserts formats

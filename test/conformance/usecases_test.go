@@ -82,14 +82,25 @@ func bootUseCase(t *testing.T, s *testEnv) {
 }
 
 func managerInterfaceUseCase(t *testing.T, s *testEnv) {
-	interfaces, _ := s.get(t, "/redfish/v1/Managers/cp1.node-0/EthernetInterfaces").Body["Members"].([]any)
+	required := map[string][]string{
+		"IPv4Addresses": {"Address", "SubnetMask", "AddressOrigin"},
+		"IPv6Addresses": {"Address", "PrefixLength", "AddressOrigin", "AddressState"},
+	}
+	interfaces := linksIn(s.get(t, "/redfish/v1/Managers/cp1.node-0/EthernetInterfaces").Body["Members"])
 	require.NotEmpty(t, interfaces)
-	for _, member := range interfaces {
-		body := s.get(t, member.(map[string]any)["@odata.id"].(string)).Body
-		for _, kind := range []string{"IPv4Addresses", "IPv6Addresses"} {
-			addresses, _ := body[kind].([]any)
-			for _, address := range addresses {
-				require.NotContains(t, []any{nil, "", "0.0.0.0", "::"}, address.(map[string]any)["Address"])
+	for _, uri := range interfaces {
+		body := s.get(t, uri).Body
+		require.NotEmpty(t, body["IPv4Addresses"])
+		for kind, names := range required {
+			for i, element := range body[kind].([]any) {
+				address := element.(map[string]any)
+				require.Subset(t, slices.Collect(maps.Keys(address)), names)
+				require.NotNil(t, address["Address"])
+				for name, value := range address {
+					require.NotContains(t, []any{"", "0.0.0.0", "::"}, value, name)
+				}
+				_, hasGateway := address["Gateway"]
+				require.Equal(t, kind == "IPv4Addresses" && i == 0, hasGateway, "only the first IPv4 address has a Gateway")
 			}
 		}
 		require.NotContains(t, body, "VLAN")

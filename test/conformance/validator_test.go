@@ -15,6 +15,7 @@ var validatorRules = map[string][]Rule{
 	"required, null, write-only, ranges, times":      {"required", "write-only", "schema"},
 	"IDs match URIs":                                 {"odata-id", "uri-pattern", "id-segment"},
 	"links are plain references to the right type":   {"link-type", "link-form", "reference", "count"},
+	"auto-expanded properties hold whole objects":    {"auto-expand"},
 	"action targets and members":                     {"action-target", "action-members"},
 	"Allow matches the schema":                       {"allow", "wrong-method"},
 	"no copyright":                                   {"copyright"},
