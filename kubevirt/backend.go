@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"log/slog"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -19,15 +18,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/informer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // Options configures a [Backend].
 type Options struct {
-	// Config connects to the API server. If QPS is unset, the limit is 100 requests per second.
+	// Config connects to the API server. If QPS is unset, requests are limited only in their concurrency per
+	// namespace.
 	Config *rest.Config
 	// Exposure selects the VMs to serve. [Backend.Expose] replaces it.
 	Exposure *auth.Exposure
@@ -50,6 +48,9 @@ type Options struct {
 	ShowTimeout time.Duration
 	// LookTimeout limits the probe of an image URL during a request; default 800 ms, to respond within a second.
 	LookTimeout time.Duration
+	// RequestTimeout limits each API request that a Redfish request makes, and UpdateTimeout each patch of a VM. Zero
+	// leaves only the deadline of the Redfish request or the reconcile.
+	RequestTimeout, UpdateTimeout time.Duration
 	// Now is the clock; default time.Now.
 	Now func() time.Time
 	// NewID returns the random part of a task ID in lower-case hexadecimal; default from crypto/rand.
@@ -69,15 +70,9 @@ type Backend struct {
 	metrics     *metrics
 	exposed     exposureState
 	listings    store.Listings
-	disruptions disruptions
+	disconnect  func()
 	version     atomic.Pointer[string] // of KubeVirt; nil until known
 }
-
-// client-go's default of 5 requests per second is too low for a server.
-const (
-	defaultQPS   = 100
-	defaultBurst = 200
-)
 
 // New returns a backend. It makes no requests before Run.
 func New(opts Options) (*Backend, error) {
@@ -85,10 +80,12 @@ func New(opts Options) (*Backend, error) {
 	b := &Backend{Options: opts, store: store.New(opts.Exposure), events: store.NewEventLog(), metrics: newMetrics(opts.Metrics)}
 	config := rest.CopyConfig(opts.Config)
 	if config.QPS == 0 {
-		config.QPS, config.Burst = defaultQPS, defaultBurst
+		config.QPS = -1 // one rate for all namespaces would let a burst in one delay a ForceOff in another
 	}
 	config.DisableCompression = true // costs more CPU than it saves inside a cluster
+	b.disconnect = kubeapi.ManageConnections(config)
 	config.Wrap(b.metrics.countRequests)
+	config.Wrap(kubeapi.LimitRequests(opts.RequestTimeout))
 	clients, err := kubeapi.NewClients(config)
 	if err != nil {
 		return nil, err
@@ -125,7 +122,7 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 	b.store.Now, b.store.OnChange = now, b.reconciler.onMachineChange
 	b.client = &apply.Client{
 		Clients: clients, Store: b.store, Permissions: b.permissions, Backoff: apply.NewBackoff(now, b.Logger),
-		Logger: b.Logger, Now: now, OnCapabilityLoss: b.reconciler.enqueueAll,
+		Logger: b.Logger, Now: now, UpdateTimeout: b.UpdateTimeout, OnCapabilityLoss: b.reconciler.enqueueAll,
 	}
 	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, RequeueAfter: b.reconciler.queue.AddAfter}
 	b.informer = informer.New(informer.Options{
@@ -136,6 +133,8 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 
 // Run watches the cluster and reconciles VMs until ctx ends.
 func (b *Backend) Run(ctx context.Context) {
+	defer b.disconnect()
+	ctx = kubeapi.Background(ctx)
 	var wg sync.WaitGroup
 	wg.Go(func() { b.reconciler.run(ctx) })
 	wg.Go(func() { b.pollVersion(ctx) })
@@ -169,6 +168,14 @@ func (b *Backend) reportReady() {
 
 // Machine implements [redfish.Backend].
 func (b *Backend) Machine(principal auth.Principal, id redfish.SystemID) (redfish.Machine, error) {
+	s, err := b.findSystem(principal, id)
+	if err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+func (b *Backend) findSystem(principal auth.Principal, id redfish.SystemID) (*system, error) {
 	f := b.store.Find(principal, string(id), b.Convention)
 	if f.Machine == nil {
 		return nil, b.notFoundError(principal)
@@ -214,22 +221,6 @@ func (b *Backend) Chassis(principal auth.Principal) ([]redfish.Chassis, error) {
 		granted[i] = redfish.Chassis{Name: c.Name, Description: c.Description, Machines: b.listings.Get(b.store, principal, c.Name, b.Convention)}
 	}
 	return granted, nil
-}
-
-// Tasks implements [redfish.Backend].
-func (b *Backend) Tasks(principal auth.Principal) ([]redfish.Task, error) {
-	if !b.isSyncedFor(principal) {
-		return nil, redfish.ErrNotReady
-	}
-	var tasks []redfish.Task
-	for id, m := range b.store.FindAll(principal, b.Convention, func(m *model.Machine) bool { return m.PendingStart != nil || m.Media != nil }) {
-		for _, task := range render.Tasks(m, b.Now()) {
-			task.System = id
-			tasks = append(tasks, task)
-		}
-	}
-	slices.SortFunc(tasks, func(x, y redfish.Task) int { return cmp.Compare(x.ID, y.ID) })
-	return tasks, nil
 }
 
 // newID is short because it needs to be unique only per VM.

@@ -173,11 +173,11 @@ func (b *Backend) reconcileRestart(ctx context.Context, m *model.Machine) error 
 		return nil
 	}
 	b.client.Backoff.Record(write) // also on failure: the live read queues the VM again
-	b.store.MarkStale(m.Key)       // so that the read cannot bring back a VMI that is deleted meanwhile
-	if err := b.client.ReadLive(ctx, m); err != nil {
+	m, err := b.client.ReadLive(ctx, m)
+	if err != nil {
 		return err
 	}
-	if m = b.store.Get(m.Key); !m.IsRestartDecided() {
+	if !m.IsRestartDecided() {
 		return nil
 	}
 	patch := plan.RemoveRestart(m)

@@ -43,7 +43,7 @@ func stalledResolver(ctx context.Context, _ string) ([]netip.Addr, error) {
 func (a stalledAPI) newSystem(t *testing.T) *system {
 	t.Helper()
 	b, err := New(Options{
-		Config: &rest.Config{Host: "http://api.invalid", Transport: a}, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
+		Config: &rest.Config{Host: "http://api.invalid", Transport: confirmCache(a)}, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
 		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: MediaOptions{Sources: imagesource.Options{Resolve: stalledResolver}},
 	})
 	require.NoError(t, err)

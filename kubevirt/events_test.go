@@ -44,7 +44,7 @@ func TestTransitionsProduceEvents(t *testing.T) {
 		"no change":        {"running", "running", unchanged, unchanged, nil},
 		"power on":         {"scheduling", "running", unchanged, unchanged, []redfish.VMEvent{{Power: redfish.PowerOn}}},
 		"paused":           {"running", "paused", unchanged, unchanged, []redfish.VMEvent{{Power: redfish.PowerPaused}}},
-		"powering off":     {"running", "stopping", unchanged, unchanged, []redfish.VMEvent{{Power: redfish.PowerPoweringOff}}},
+		"shutting down":    {"running", "stopping", unchanged, unchanged, nil},
 		"override set":     {"running", "running", unchanged, armed, []redfish.VMEvent{{Boot: true}}},
 		"override cleared": {"running", "running", armed, unchanged, []redfish.VMEvent{{Boot: true}}},
 		"import started": {

@@ -200,12 +200,31 @@ func (c *offsetClock) expireTimeouts(b *Backend) {
 }
 
 // newUnstartedBackend returns a backend for the API server at url, with m in its store unless that is nil. It runs no
-// watches.
+// watches, and its live reads do not reach the server but confirm the cache.
 func newUnstartedBackend(t *testing.T, url string, m *model.Machine) *Backend {
+	t.Helper()
+	return newBackendWithTransport(t, url, m, confirmCache)
+}
+
+// confirmCache responds to live reads of node-0 with objects that are no newer than the cached ones.
+func confirmCache(next http.RoundTripper) http.RoundTripper {
+	return apitest.RoundTripperFunc(func(r *http.Request) (*http.Response, error) {
+		if r.URL.Query().Get("fieldSelector") != "metadata.name=node-0" {
+			return next.RoundTrip(r)
+		}
+		body := `{"metadata":{"resourceVersion":"0"},"items":[]}`
+		if strings.HasSuffix(r.URL.Path, "/virtualmachines") {
+			body = `{"items":[{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"1"}}]}`
+		}
+		return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(body))}, nil
+	})
+}
+
+func newBackendWithTransport(t *testing.T, url string, m *model.Machine, wrap func(http.RoundTripper) http.RoundTripper) *Backend {
 	t.Helper()
 	b, err := New(Options{
 		Config: &rest.Config{
-			Host: url, ContentConfig: rest.ContentConfig{ContentType: "application/json"},
+			Host: url, WrapTransport: wrap, ContentConfig: rest.ContentConfig{ContentType: "application/json"},
 		}, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
 		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), NewID: func() string { return "c0ffee" },
 	})
@@ -362,7 +381,7 @@ func (b *Backend) resetVM(t *testing.T, name string, resetType redfish.ResetType
 
 func isOn(m *model.Machine) bool {
 	power, _ := render.PowerState(m, modeltest.Noon)
-	return power == redfish.PowerOn
+	return power == redfish.PowerOn && !m.IsStopping()
 }
 
 func isOff(m *model.Machine) bool {

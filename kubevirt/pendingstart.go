@@ -9,7 +9,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/informer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -84,9 +83,9 @@ func (b *Backend) abortStuckStart(ctx context.Context, m *model.Machine) error {
 	if !settled || !m.IsStuckOnVolume() || !b.store.VolumesSynced(m.Namespace) {
 		return nil
 	}
-	found, _, err := informer.ListByName[model.WireVMI, *model.VMI](ctx, b.client.Clients, kubeapi.VMIPath(m.Namespace), m.Name)
-	if err != nil || len(found) == 0 || found[0].ResourceVersion != m.VMI.ResourceVersion {
-		return err // the watch queues a changed VMI again
+	live, err := b.client.ReadLive(ctx, m)
+	if err != nil || live.VMI == nil || live.VMI.ResourceVersion != m.VMI.ResourceVersion {
+		return err // the store queues a changed VMI again
 	}
 	c := plan.AbortStart(m, b.NewID(), b.Now())
 	if err := b.client.Do(ctx, m, c); err != nil {

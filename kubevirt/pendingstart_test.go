@@ -31,7 +31,7 @@ func TestTwoReplicasPerformAPendingStartOnce(t *testing.T) {
 	first := one.waitForNode0(t, isOn).VMI.UID
 	finishShutdown := s.blockShutdown(t)
 	one.reset(t, redfish.ResetGracefulShutdown)
-	require.Equal(t, redfish.PowerPoweringOff, one.node0(t).Describe().Power)
+	require.Equal(t, redfish.PowerOn, one.node0(t).Describe().Power)
 	task := one.reset(t, redfish.ResetOn)
 	require.NotEmpty(t, task, "the start is pending while the guest shuts down")
 	require.Equal(t, redfish.PowerPoweringOn, one.node0(t).Describe().Power)

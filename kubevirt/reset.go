@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -18,16 +17,17 @@ func (s *system) Reset(ctx context.Context, resetType redfish.ResetType) (redfis
 	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
 		return "", err
 	}
-	m, err := s.backend.adoptNow(ctx, s.Machine, true)
+	m, claim, err := s.beginReset(ctx, resetType)
 	if err != nil {
 		return "", err
 	}
-	done, err := s.backend.checkResetProtection(s.Key, resetType)
-	if err != nil {
-		return "", err
+	var task redfish.TaskID
+	if !m.IsVM(s.VM.UID) {
+		err = redfish.ErrNotFound
+	} else if m, err = s.backend.adoptNow(ctx, m, true); err == nil {
+		task, err = s.backend.performReset(ctx, m, resetType)
 	}
-	task, err := s.backend.performReset(ctx, m, resetType)
-	done(err)
+	claim.release(ctx, err)
 	return task, err
 }
 
@@ -36,11 +36,7 @@ func (b *Backend) performReset(ctx context.Context, initial *model.Machine, rese
 	m, id := initial, b.NewID()
 	var lastErr error
 	for range apply.MaxAttempts {
-		var err error
-		if m, err = b.catchUp(ctx, m, resetType); err != nil {
-			return "", err
-		}
-		if !m.IsVM(initial.VM.UID) {
+		if m = b.catchUp(ctx, m, resetType); !m.IsVM(initial.VM.UID) {
 			return "", redfish.ErrNotFound
 		}
 		if isRestartType(resetType) && hasRestarted(initial, m) {
@@ -51,9 +47,6 @@ func (b *Backend) performReset(ctx context.Context, initial *model.Machine, rese
 		})
 		if p.Rejection != "" {
 			return "", plan.Conflict(p.Rejection)
-		}
-		if len(p.Calls) == 0 && b.isAPIUnreachable() {
-			return "", kubeapi.Unavailable(kubeapi.ReadFailedReason, nil)
 		}
 		retry, err := b.client.ExecuteCalls(ctx, m, p.Calls)
 		if err == nil {
@@ -71,14 +64,8 @@ func (b *Backend) performReset(ctx context.Context, initial *model.Machine, rese
 	return "", lastErr
 }
 
-func (b *Backend) isAPIUnreachable() bool { return !b.store.UnreachableSince().IsZero() }
-
 // catchUp returns the machine after the imminent changes that the reset depends on.
-func (b *Backend) catchUp(ctx context.Context, m *model.Machine, resetType redfish.ResetType) (*model.Machine, error) {
-	m, err := b.client.RefreshIfStale(ctx, m)
-	if err != nil {
-		return nil, err
-	}
+func (b *Backend) catchUp(ctx context.Context, m *model.Machine, resetType redfish.ResetType) *model.Machine {
 	if m.HasVM() && m.VMLagsVMI() {
 		m = b.client.AwaitChange(ctx, m)
 	}
@@ -88,7 +75,7 @@ func (b *Backend) catchUp(ctx context.Context, m *model.Machine, resetType redfi
 	if m.HasVM() && isRestartType(resetType) && awaitsOverride(m) {
 		m = b.awaitNextVMI(ctx, m)
 	}
-	return m, nil
+	return m
 }
 
 func isRestartType(resetType redfish.ResetType) bool {
@@ -116,9 +103,7 @@ func awaitsOverride(m *model.Machine) bool {
 
 // awaitNextVMI waits briefly for the next VMI. One that has not appeared by then will use the current template.
 func (b *Backend) awaitNextVMI(ctx context.Context, m *model.Machine) *model.Machine {
-	ctx, cancel := context.WithTimeout(ctx, b.ShowTimeout)
-	defer cancel()
-	b.store.Await(ctx, m.Key, func(current *model.Machine) bool {
+	b.awaitEffect(ctx, m, func(current *model.Machine) bool {
 		return !current.HasVM() || current.IsActive() || !current.WillStart()
 	})
 	return b.store.Get(m.Key)
@@ -140,8 +125,7 @@ func (b *Backend) awaitPlan(ctx context.Context, m *model.Machine, p plan.Plan) 
 	return ""
 }
 
-// awaitEffect waits until the machine meets the condition. If the watches are slow, it reads the VM live. If that fails
-// too, the next reset repeats the live read.
+// awaitEffect waits until the machine meets the condition. If the watches are slow, it reads the VM live.
 func (b *Backend) awaitEffect(ctx context.Context, m *model.Machine, condition func(*model.Machine) bool) {
 	ctx, cancel := context.WithTimeout(ctx, b.ShowTimeout)
 	defer cancel()
@@ -150,8 +134,7 @@ func (b *Backend) awaitEffect(ctx context.Context, m *model.Machine, condition f
 	if b.store.Await(watchCtx, m.Key, condition) {
 		return
 	}
-	b.store.MarkStale(m.Key)
-	if b.client.ReadLive(ctx, m) == nil {
+	if _, err := b.client.ReadLive(ctx, m); err == nil {
 		b.store.Await(ctx, m.Key, condition)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -71,7 +72,7 @@ func TestRestartBetweenVMIsAppliesTheOverride(t *testing.T) {
 	}
 }
 
-func TestResetMakesOneRequest(t *testing.T) {
+func TestResetMakesOneWrite(t *testing.T) {
 	queueStart := func(m *model.Machine) { m.VMI, m.VM.Requests = nil, []model.ChangeRequest{{Action: model.ActionStart}} }
 	tests := map[string]struct {
 		run       model.RunStrategy
@@ -138,6 +139,7 @@ func TestResetRetriesConflictsALimitedNumberOfTimes(t *testing.T) {
 		return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, "the object has been modified")
 	})
 	b := newUnstartedBackend(t, server.URL, m)
+	withUID := func(vm *model.VM) *model.VM { vm.UID, vm.RunStrategy = m.VM.UID, model.Halted; return vm }
 	stop := make(chan struct{})
 	var writer sync.WaitGroup
 	writer.Go(func() { // a competing writer
@@ -146,11 +148,10 @@ func TestResetRetriesConflictsALimitedNumberOfTimes(t *testing.T) {
 			case <-stop:
 				return
 			case <-time.After(2 * time.Millisecond):
-				b.store.SetVM(m.Key, modeltest.VM("cp1", "node-0", i))
+				b.store.SetVM(m.Key, withUID(modeltest.VM("cp1", "node-0", i)))
 			}
 		}
 	})
-	b.store.SetVM(m.Key, modeltest.VM("cp1", "node-0", 1))
 	_, err := b.node0(t).Reset(t.Context(), redfish.ResetOn)
 	close(stop)
 	writer.Wait()
@@ -214,16 +215,18 @@ func TestForceOffFallsBackWhenStopIsDenied(t *testing.T) {
 		{"op":"test","path":"/metadata/uid","value":"vm-1"},
 		{"op":"test","path":"/spec/runStrategy","value":"Always"},
 		{"op":"replace","path":"/spec/runStrategy","value":"Halted"}]`, patches[0])
-	require.Equal(t, redfish.PowerPoweringOff, b.node0(t).Describe().Power)
+	require.True(t, b.node0(t).IsStopping())
 	require.True(t, b.permissions.IsDenied(kubeapi.StopVMs, "cp1"))
 }
 
 // A VM that KubeVirt reports as not running may have a start request that the cache does not show yet.
 func TestRejectedStopIsVerifiedByALiveRead(t *testing.T) {
 	const vm = `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"%d"},"spec":{"runStrategy":%q},"status":{"runStrategy":"Manual","stateChangeRequests":[%s]}}`
+	var rejected atomic.Bool
 	server := apitest.NewServer(t, func(r *http.Request, _ string) (int, any) {
 		switch {
 		case strings.HasSuffix(r.URL.Path, "/stop"):
+			rejected.Store(true)
 			return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, "VM is not running")
 		case strings.HasSuffix(r.URL.Path, "/virtualmachineinstances"):
 			return http.StatusOK, `{"metadata":{"resourceVersion":"50"},"items":[]}`
@@ -235,11 +238,18 @@ func TestRejectedStopIsVerifiedByALiveRead(t *testing.T) {
 			return http.StatusOK, fmt.Sprintf(vm, 52, "Halted", "")
 		}
 	})
-	b := newUnstartedBackend(t, server.URL, modeltest.Machine(model.Manual, "running"))
+	b := newBackendWithTransport(t, server.URL, modeltest.Machine(model.Manual, "running"), func(next http.RoundTripper) http.RoundTripper {
+		return apitest.RoundTripperFunc(func(r *http.Request) (*http.Response, error) {
+			if rejected.Load() {
+				return next.RoundTrip(r)
+			}
+			return confirmCache(next).RoundTrip(r)
+		})
+	})
 	_, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff)
 	require.NoError(t, err)
 	require.Equal(t, []string{
-		"PUT virtualmachines/node-0/stop", "GET virtualmachineinstances", "GET virtualmachines",
+		"PUT virtualmachines/node-0/stop", "GET virtualmachines", "GET virtualmachineinstances",
 		"PATCH virtualmachines/node-0/status", "PATCH virtualmachines/node-0",
 	}, server.Requests())
 	require.Equal(t, redfish.PowerOff, b.node0(t).Describe().Power)
@@ -287,9 +297,9 @@ func TestDeniedForcedStopIsReported(t *testing.T) {
 	}
 	description := describeWithout("stopping", kubeapi.StopVMs, kubeapi.DeletePods)
 	require.Equal(t, redfish.HealthOK, description.Status.Health)
-	require.Len(t, description.Status.Conditions, 1)
-	require.Contains(t, description.Status.Conditions[0].Message, "grace period")
-	require.Empty(t, describeWithout("stopping", kubeapi.StopVMs).Status.Conditions)
+	require.Len(t, description.Status.Conditions, 2)
+	require.Contains(t, description.Status.Conditions[1].Message, "grace period")
+	require.Len(t, describeWithout("stopping", kubeapi.StopVMs).Status.Conditions, 1, "only the shutdown is reported")
 	require.Empty(t, describeWithout("ended", kubeapi.StopVMs, kubeapi.DeletePods).Status.Conditions)
 }
 

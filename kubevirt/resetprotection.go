@@ -1,12 +1,15 @@
 package kubevirt
 
 import (
+	"context"
 	"errors"
 	"slices"
-	"sync"
+	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -17,72 +20,106 @@ const (
 	resultRefused = "refused"
 )
 
-// disruptions holds the resets of protected members that this replica has allowed and the cache may not reflect yet.
-type disruptions struct {
-	mu   sync.Mutex // taken before the store's lock
-	list []*disruption
+// claimTTL is how long a claim counts if its reset never shows.
+const claimTTL = time.Minute
+
+// isProtected reports whether reset protection applies: the reset interrupts a ready, annotated member.
+func isProtected(m *model.Machine, resetType redfish.ResetType) bool {
+	disruptive := resetType != redfish.ResetOn && resetType != redfish.ResetForceOn && resetType != redfish.ResetResume
+	return disruptive && m.IsReady() && m.VM.Protection != model.ProtectionOff && m.VM.Labels[markers.Cluster] != ""
 }
 
-type disruption struct {
-	vmiUID  string
-	expires time.Time // zero while the request runs
-}
-
-// disruptionTTL is how long a reset counts if the cache never reflects it.
-const disruptionTTL = time.Minute
-
-// isDisruptive reports whether the reset interrupts a running guest.
-func isDisruptive(resetType redfish.ResetType) bool {
-	return resetType != redfish.ResetOn && resetType != redfish.ResetForceOn && resetType != redfish.ResetResume
-}
-
-// checkResetProtection allows or rejects a reset, using only the cache. An allowed member counts as down from then on.
-// The caller must pass the reset's result to done.
-func (b *Backend) checkResetProtection(k model.Key, resetType redfish.ResetType) (done func(error), err error) {
-	b.disruptions.mu.Lock()
-	defer b.disruptions.mu.Unlock()
-	m := b.store.Get(k)
-	if !isDisruptive(resetType) || !m.IsReady() || m.VM.Protection == model.ProtectionOff || m.VM.Labels[markers.Cluster] == "" {
-		return func(error) {}, nil
+// beginReset returns the live machine if reset protection allows the reset. The caller passes the reset's result to the
+// release method of the claim, which may be nil.
+func (s *system) beginReset(ctx context.Context, resetType redfish.ResetType) (m *model.Machine, claim *resetClaim, err error) {
+	m = s.Machine
+	if !isProtected(m, resetType) {
+		if m, err = s.readLive(ctx); err != nil || !isProtected(m, resetType) {
+			return m, nil, err
+		}
 	}
-	switch down := b.siblingsDown(m); {
+	for range apply.MaxAttempts {
+		var members []apply.Member
+		if m, members, err = s.readMembers(ctx, m.VM.Labels[markers.Cluster]); err != nil || !isProtected(m, resetType) {
+			return m, nil, err
+		}
+		if err := s.backend.checkSiblings(m, members, resetType); err != nil || m.VM.Protection != model.ProtectionRefuse {
+			return m, nil, err
+		}
+		if len(members) == 0 {
+			continue // the label has changed
+		}
+		claim = &resetClaim{backend: s.backend, on: members[0].Machine, member: m.Key, value: m.VMI.UID + " " + s.backend.Now().UTC().Format(time.RFC3339Nano)}
+		err = s.backend.client.SendPatch(ctx, claim.on, "", plan.ClaimOps(members[0].ClaimVersion, claim.value))
+		var retry bool
+		if retry, err = s.backend.client.ClassifyError(claim.on, plan.Call{Verb: plan.Annotate}, err); !retry {
+			return s.backend.store.Get(m.Key), claim, err
+		}
+	}
+	return nil, nil, apply.Contended(err)
+}
+
+// readMembers returns the live machine and the protected members of a control plane.
+func (s *system) readMembers(ctx context.Context, cluster string) (*model.Machine, []apply.Member, error) {
+	members, err := s.backend.client.ReadMembers(ctx, s.Namespace, cluster)
+	if err != nil {
+		return nil, nil, err
+	}
+	i := slices.IndexFunc(members, func(m apply.Member) bool { return m.IsVM(s.VM.UID) })
+	if i < 0 {
+		m, err := s.readLive(ctx)
+		return m, nil, err
+	}
+	m, err := s.ifVisible(members[i].Machine)
+	return m, slices.DeleteFunc(members, func(m apply.Member) bool { return m.VM.Protection == model.ProtectionOff }), err
+}
+
+// checkSiblings rejects or logs a reset while another member is down or has claimed a reset.
+func (b *Backend) checkSiblings(m *model.Machine, members []apply.Member, resetType redfish.ResetType) error {
+	var down []string
+	for _, other := range members {
+		if other.Key != m.Key && (!other.IsReady() || other.VMI.UID == claimedVMI(members[0].Claim, b.Now())) {
+			down = append(down, other.Name)
+		}
+	}
+	switch {
 	case len(down) == 0:
 	case m.VM.Protection == model.ProtectionRefuse:
 		b.metrics.riskyResets.WithLabelValues(resultRefused).Inc()
-		return nil, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "Reset protection: another member of this VM's control plane is down " +
-			"or not ready, so this reset could break etcd quorum. Retry when all other members are ready."}
+		return plan.Conflict("Reset protection: another member of this VM's control plane is down " +
+			"or not ready, so this reset could break etcd quorum. Retry when all other members are ready.")
 	default:
 		b.metrics.riskyResets.WithLabelValues(resultWarned).Inc()
 		b.Logger.Warn("resetting a control-plane member while another member is down",
 			"system", m.EnhancedID(), "namespace", m.Namespace, "reset", string(resetType), "down", down)
 	}
-	d := &disruption{vmiUID: m.VMI.UID}
-	b.disruptions.list = append(b.disruptions.list, d)
-	return func(err error) { b.finishDisruption(k, d, err) }, nil
+	return nil
 }
 
-// siblingsDown returns the other protected members that are down or about to be. The caller holds disruptions.mu.
-func (b *Backend) siblingsDown(m *model.Machine) (names []string) {
-	now := b.Now()
-	b.disruptions.list = slices.DeleteFunc(b.disruptions.list, func(d *disruption) bool { return !d.expires.IsZero() && now.After(d.expires) })
-	down := func(other *model.Machine) bool {
-		sibling := other.Key != m.Key && other.VM != nil && other.VM.Protection != model.ProtectionOff &&
-			other.VM.Labels[markers.Cluster] == m.VM.Labels[markers.Cluster]
-		return sibling && (!other.IsReady() || slices.ContainsFunc(b.disruptions.list, func(d *disruption) bool { return d.vmiUID == other.VMI.UID }))
-	}
-	for _, k := range b.store.Keys(m.Namespace, down) {
-		names = append(names, k.Name)
-	}
-	return names
+// resetClaim announces a reset that has been allowed but may not show yet. All replicas write it to the first member,
+// and only if that is unchanged since they read the members, so of two concurrent resets one sees the other.
+type resetClaim struct {
+	backend *Backend
+	on      *model.Machine
+	member  model.Key
+	value   string
 }
 
-// finishDisruption removes a reset that the cache reflects or that has certainly failed.
-func (b *Backend) finishDisruption(k model.Key, d *disruption, outcome error) {
-	b.disruptions.mu.Lock()
-	defer b.disruptions.mu.Unlock()
-	if b.store.Get(k).IsReady() && (outcome == nil || errors.Is(outcome, redfish.ErrUnavailable)) {
-		d.expires = b.Now().Add(disruptionTTL)
+// claimedVMI returns the UID in a claim, or "" if the claim is absent, invalid or expired.
+func claimedVMI(claim string, now time.Time) string {
+	uid, text, _ := strings.Cut(claim, " ")
+	if since, err := time.Parse(time.RFC3339, text); err != nil || now.Sub(since).Abs() > claimTTL {
+		return ""
+	}
+	return uid
+}
+
+// release removes the claim if the reset shows or has certainly failed. Otherwise the claim expires.
+func (c *resetClaim) release(ctx context.Context, outcome error) {
+	if c == nil || c.backend.store.Get(c.member).IsReady() && (outcome == nil || errors.Is(outcome, redfish.ErrUnavailable)) {
 		return
 	}
-	b.disruptions.list = slices.DeleteFunc(b.disruptions.list, func(other *disruption) bool { return other == d })
+	if err := c.backend.client.SendPatch(ctx, c.on, "", plan.ReleaseClaimOps(c.value)); err != nil {
+		c.backend.Logger.Debug("failed to remove the reset claim", "system", c.on.EnhancedID(), "namespace", c.on.Namespace, "err", err)
+	}
 }

@@ -58,9 +58,10 @@ func TestWarnModeAllowsResetsAndCountsOnlyReadyMembers(t *testing.T) {
 
 func TestOnlyOneOfTwoConcurrentResetsSucceeds(t *testing.T) {
 	s, b := startProtectedMembers(t, "Refuse")
+	other, _ := s.startReplica(t)
 	removeFault := s.Faults().Add(sim.Rule{Resource: "virtualmachines/stop", Latency: time.Minute})
 	results := make(chan error, 2)
-	for _, s := range []*system{b.systemNamed(t, "prod-0"), b.systemNamed(t, "prod-1")} {
+	for _, s := range []*system{b.systemNamed(t, "prod-0"), other.systemNamed(t, "prod-1")} {
 		go func() {
 			_, err := s.Reset(t.Context(), redfish.ResetForceOff)
 			results <- err

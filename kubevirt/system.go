@@ -2,6 +2,7 @@ package kubevirt
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -43,16 +44,41 @@ func (s *system) Version() redfish.Version { return s.VersionAt(s.now) }
 func (s *system) Describe() *redfish.System {
 	b := s.backend
 	return render.System(s.Machine, render.Input{
-		ID: s.SystemID, Now: s.now, UnreachableSince: s.UnreachableSince, Unverified: b.media.Settings().Unverified,
+		ID: s.SystemID, Now: s.now, UnreachableSince: s.StaleSince, Unverified: b.media.Settings().Unverified,
 		ForceDenied: b.permissions.IsDenied(kubeapi.StopVMs, s.Namespace) && b.permissions.IsDenied(kubeapi.DeletePods, s.Namespace),
 		PVCSize:     b.store.PVCSize,
 	})
 }
 
-// beginChange authorizes a change of the VM's settings and returns the machine to base it on.
+// beginChange authorizes a change of the VM's settings and returns the live machine to base it on.
 func (s *system) beginChange(ctx context.Context) (*model.Machine, error) {
 	if err := s.authorize(ctx, updateVM); err != nil {
 		return nil, err
 	}
-	return s.backend.adoptNow(ctx, s.Machine, false)
+	m, err := s.readLive(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return s.backend.adoptNow(ctx, m, false)
+}
+
+// readLive returns the machine's current state. The cache may lag behind a change that another replica has made.
+func (s *system) readLive(ctx context.Context) (*model.Machine, error) {
+	m, err := s.backend.client.ReadLive(ctx, s.Machine)
+	if err != nil {
+		return nil, err
+	}
+	return s.ifVisible(m)
+}
+
+// ifVisible returns m if it is still in the chassis for which the client was authorized.
+func (s *system) ifVisible(m *model.Machine) (*model.Machine, error) {
+	switch {
+	case slices.Equal(m.Chassis, s.Chassis):
+		return m, nil
+	case len(m.Chassis) == 0:
+		return nil, redfish.ErrNotFound
+	default:
+		return nil, kubeapi.Unavailable("The VM's chassis have changed. Retry the request.", nil)
+	}
 }

@@ -188,12 +188,15 @@ func TestRunningVMIIsNotAbortedFromAStaleCache(t *testing.T) {
 	b, s := startWithLocalStorage(t, model.Always)
 	b.insert(t, "node-0", images.URL+"/slow.iso")
 	b.reset(t, redfish.ResetOn)
-	b.waitForNode0(t, func(m *model.Machine) bool { return isImportInProgress(m) && m.IsActive() })
+	starting := b.waitForNode0(t, func(m *model.Machine) bool { return isImportInProgress(m) && m.IsActive() }).VMI
 	s.Faults().Add(sim.Rule{Resource: "virtualmachineinstances", WatchLag: time.Hour})
 	release()
 	b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.PrintableStatus == "Running" })
 	b.eject(t, "node-0")
-	require.NoError(t, b.abortStuckStart(t.Context(), b.waitForNode0(t, (*model.Machine).IsStuckOnVolume)))
+	stale := *b.store.Get(modeltest.Node0) // as on a replica that has not handled the eject
+	stale.VMI = starting
+	require.True(t, stale.IsStuckOnVolume())
+	require.NoError(t, b.abortStuckStart(t.Context(), &stale))
 	require.Equal(t, model.Always, b.store.Get(modeltest.Node0).VM.RunStrategy)
 }
 

@@ -47,7 +47,15 @@ type Backend interface {
 	Follow(report func(VMEvent)) (stop func())
 }
 
-// Machine is an immutable snapshot of a VM that the caller may see.
+// TaskFinder is an optional interface of a [Backend] whose list of tasks can lag behind other replicas.
+type TaskFinder interface {
+	// Task returns ErrNotFound if the task is absent or hidden. It reads the task's VM from the API server first if the
+	// cache does not have the task.
+	Task(ctx context.Context, principal auth.Principal, id TaskID) (*Task, error)
+}
+
+// Machine is an immutable snapshot of a VM that the caller may see. Methods that change the VM first read its current
+// state from the API server, with two calls that their comments do not count.
 type Machine interface {
 	ID() SystemID
 	// Identity is stable for the VM's lifetime and, unlike ID, the same for all callers.

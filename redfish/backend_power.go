@@ -1,5 +1,7 @@
 package redfish
 
+import "encoding/json"
+
 // PowerState is Resource.PowerState.
 type PowerState string
 
@@ -10,7 +12,12 @@ const (
 	PowerPoweringOn  PowerState = "PoweringOn"
 	PowerPoweringOff PowerState = "PoweringOff"
 	PowerPaused      PowerState = "Paused"
+	// PowerUnknown is sent as null.
+	PowerUnknown PowerState = ""
 )
+
+// MarshalJSON implements [json.Marshaler].
+func (p PowerState) MarshalJSON() ([]byte, error) { return json.Marshal(optional(string(p))) }
 
 // ResetType is Resource.ResetType, the parameter of ComputerSystem.Reset.
 type ResetType string

@@ -2,6 +2,7 @@ package redfish
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 )
 
@@ -100,6 +101,11 @@ func (req *request) sendAccepted(id TaskID) error {
 
 // task returns ErrNotFound unless the task belongs to a visible VM.
 func (req *request) task(id TaskID) (*Task, error) {
+	if finder, ok := req.service.Backend.(TaskFinder); ok {
+		ctx, cancel := context.WithTimeout(req.r.Context(), writeTimeout)
+		defer cancel()
+		return finder.Task(ctx, req.principal, id)
+	}
 	all, err := req.service.Backend.Tasks(req.principal)
 	if err != nil {
 		return nil, err

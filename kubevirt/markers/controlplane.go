@@ -21,6 +21,10 @@ const (
 	ResetProtection = Prefix + "reset-protection"
 )
 
+// ResetClaim is the annotation on the first protected member of a control plane that announces a reset in progress. Its
+// value is the UID of the affected VMI, a space and an RFC 3339 time.
+const ResetClaim = Prefix + "reset-claim"
+
 // Annotations that the controller sets on control-plane VMs.
 const (
 	// Applied is the last applied configuration. It separates the controller's fields from those of others.

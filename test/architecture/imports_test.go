@@ -83,7 +83,7 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		"kubeapi":     {},
 		"secretstore": {"kubeapi"},
 		"informer":    {"model", "store", "kubeapi"},
-		"apply":       {"model", "store", "kubeapi", "informer", "plan"},
+		"apply":       {"model", "store", "kubeapi", "plan"},
 		"media":       {"model", "store", "kubeapi", "plan", "apply"},
 		"modeltest":   {"model"},
 		"apitest":     {},

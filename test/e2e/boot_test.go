@@ -42,11 +42,11 @@ func TestBootWhileServerIsDownConsumesTheOverride(t *testing.T) {
 	b.waitBootHistory(t, "new:iso new:root")
 }
 
-// Repeating the same override takes none.
-func TestOverrideTakesOneAPIRequest(t *testing.T) {
+// Repeating the same override takes only the reads.
+func TestOverrideTakesTwoReadsAndOneWrite(t *testing.T) {
 	t.Parallel()
 	b, _ := serveTestVM(t, sim.Options{}, vmSpec{})
-	for _, want := range []int64{1, 0} {
+	for _, want := range []int64{3, 2} {
 		before := b.Calls.Load()
 		b.setOverride(t, "Once", "Cd")
 		require.Equal(t, want, b.Calls.Load()-before)

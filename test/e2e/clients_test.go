@@ -47,7 +47,7 @@ func TestBootObjectsOfClientsAreAccepted(t *testing.T) {
 		require.Less(t, a.Status, http.StatusMultipleChoices, a.Text)
 		require.NotContains(t, a.Text, "ExtendedInfo")
 		require.Equal(t, before, b.system(t)["Boot"])
-		require.Equal(t, calls, b.Calls.Load(), "there is nothing to change")
+		require.Equal(t, calls+liveReads, b.Calls.Load(), "there is nothing to change")
 		require.Equal(t, template, b.vm(t).Spec.Template)
 	}
 	for range 2 {

@@ -62,7 +62,7 @@ func (p *Product) SettleOdd(t testing.TB) {
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.once", "Pause").Status)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", "GracefulShutdown").Status)
 	require.Equal(t, "Paused", p.Power(t, Admin, "cp2.once"))
-	require.Equal(t, "PoweringOff", p.Power(t, Admin, "cp2.stubborn"))
+	require.Equal(t, ShuttingDown, p.Power(t, Admin, "cp2.stubborn"))
 	p.waitOemProperty(t, "cp2.stubborn", "PrintableStatus", "Stopping")
 	p.waitOemProperty(t, "cp2.once", "PrintableStatus", "Paused")
 }

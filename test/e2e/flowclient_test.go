@@ -45,7 +45,7 @@ func (c *flowClient) insertAndBoot(t *testing.T, resetType string) {
 	c.setOverride(t, "Once", "Cd")
 	c.reset(t, resetType)
 	t.Logf("three calls took %s", time.Since(start))
-	require.Contains(t, []string{"PoweringOn", "PoweringOff"}, c.Power(t, Admin, c.id()))
+	require.Contains(t, []string{"PoweringOn", ShuttingDown}, c.Power(t, Admin, c.id()))
 	c.WaitPower(t, Admin, c.id(), "PoweringOn")
 	require.Contains(t, c.overrideState(t), "Once Cd")
 	require.Equal(t, true, c.Get(t, Admin, cdURI(c.id()))["Inserted"])

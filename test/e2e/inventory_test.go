@@ -139,7 +139,7 @@ func TestExposedVMsAreListedAndReadable(t *testing.T) {
 	poll.Until(t, func() bool {
 		resp := p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil)
 		return resp.Status == http.StatusNotFound ||
-			resp.Body["Status"].(map[string]any)["State"] == "Disabled" && resp.Body["PowerState"] == "PoweringOff"
+			resp.Body["Status"].(map[string]any)["State"] == "Disabled" && powerOf(resp.Body) == ShuttingDown
 	}, waitTimeout, 5*time.Millisecond)
 	require.Equal(t, http.StatusConflict, p.Reset(t, Admin, "cp2.stubborn", "On").Status)
 

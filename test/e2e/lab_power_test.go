@@ -135,7 +135,7 @@ func TestLabPowerOnDuringShutdownCompletes(t *testing.T) {
 	})
 }
 
-// Reads and no-op resets make no API requests. Other resets make one.
+// A GET makes no API request. A reset makes its live reads and at most one write.
 func TestLabAPIRequestCounts(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, ShippedRole)
@@ -151,7 +151,7 @@ func TestLabAPIRequestCounts(t *testing.T) {
 	resets := func(want int64, resetTypes ...string) {
 		t.Helper()
 		for _, resetType := range resetTypes {
-			calls(want, resetType, func() { require.Equal(t, http.StatusNoContent, s.reset(t, p, id, resetType).Status) })
+			calls(liveReads+want, resetType, func() { require.Equal(t, http.StatusNoContent, s.reset(t, p, id, resetType).Status) })
 		}
 	}
 	eventually(t, "virt-controller has defaulted the spec", func() bool {

@@ -155,8 +155,8 @@ func (r resetTest) run(t *testing.T) {
 // allowedPowerStates lists what a read right after the response may return.
 var allowedPowerStates = map[string][]string{
 	"same":   {"On"},
-	"new":    {"PoweringOn", "On", "PoweringOff"}, // a restart goes down first
-	"off":    {"PoweringOff", "Off"},
+	"new":    {"PoweringOn", "On", ShuttingDown}, // a restart goes down first
+	"off":    {ShuttingDown, "Off"},
 	"paused": {"Paused"},
 }
 
@@ -212,10 +212,10 @@ func (r resetTest) beginShutdown(t *testing.T, name string) {
 // waitInitialState waits until the server's cache has the initial state.
 func (r resetTest) waitInitialState(t *testing.T, id string) {
 	t.Helper()
-	want := map[string]string{"off": "Off", "running": "On", "paused": "Paused", "stopping": "PoweringOff", "ended": "Off"}[r.state]
+	want := map[string]string{"off": "Off", "running": "On", "paused": "Paused", "stopping": ShuttingDown, "ended": "Off"}[r.state]
 	eventually(t, id+" shows "+want, func() bool {
 		a := r.p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+id, nil)
-		return a.Body["PowerState"] == want
+		return powerOf(a.Body) == want
 	})
 }
 

@@ -68,25 +68,25 @@ const (
 
 // stateCases is in order of precedence. Node failure has its own test.
 var stateCases = map[string]stateCase{
-	"deleted": {vmSpec: acpiIgnoringVM(runAlways), want: "PoweringOff Disabled OK", setUp: func(t *testing.T, s *Space, p *Product, name string) {
+	"deleted": {vmSpec: acpiIgnoringVM(runAlways), want: "On Disabled OK", message: "shutting down", setUp: func(t *testing.T, s *Space, p *Product, name string) {
 		s.waitRunning(t, name)
 		require.NoError(t, s.virt.KubevirtV1().VirtualMachines(s.Name).Delete(t.Context(), name, metav1.DeleteOptions{}))
 	}},
 	"pending-start": {vmSpec: acpiIgnoringVM(runAlways), want: "PoweringOn Starting OK", setUp: func(t *testing.T, s *Space, p *Product, name string) {
 		s.waitRunning(t, name)
 		s.stop(t, name, nil)
-		s.waitStatus(t, p, s.Name+"."+name, "PoweringOff Enabled OK")
+		p.WaitPower(t, Admin, s.Name+"."+name, ShuttingDown)
 		require.Equal(t, http.StatusAccepted, s.reset(t, p, s.Name+"."+name, "On").Status)
 	}},
-	"vmi-deleted": {vmSpec: acpiIgnoringVM(runAlways), want: "PoweringOff Enabled OK", setUp: func(t *testing.T, s *Space, _ *Product, name string) {
+	"vmi-deleted": {vmSpec: acpiIgnoringVM(runAlways), want: "On Enabled OK", message: "shutting down", setUp: func(t *testing.T, s *Space, _ *Product, name string) {
 		s.waitRunning(t, name)
 		require.NoError(t, s.virt.KubevirtV1().VirtualMachineInstances(s.Name).Delete(t.Context(), name, metav1.DeleteOptions{}))
 	}},
-	"halting": {vmSpec: acpiIgnoringVM(runAlways), want: "PoweringOff Enabled OK", setUp: func(t *testing.T, s *Space, _ *Product, name string) {
+	"halting": {vmSpec: acpiIgnoringVM(runAlways), want: "On Enabled OK", message: "shutting down", setUp: func(t *testing.T, s *Space, _ *Product, name string) {
 		s.waitRunning(t, name)
 		s.stop(t, name, nil)
 	}},
-	"stop-request": {vmSpec: acpiIgnoringVM(virtv1.RunStrategyRerunOnFailure), want: "PoweringOff Enabled OK", setUp: func(t *testing.T, s *Space, _ *Product, name string) {
+	"stop-request": {vmSpec: acpiIgnoringVM(virtv1.RunStrategyRerunOnFailure), want: "On Enabled OK", message: "shutting down", setUp: func(t *testing.T, s *Space, _ *Product, name string) {
 		s.waitRunning(t, name)
 		s.stop(t, name, nil)
 	}},
@@ -141,8 +141,11 @@ func TestLabStatesAreReported(t *testing.T) {
 			t.Parallel()
 			id := s.createVM(t, name, tc.vmSpec)
 			tc.setUp(t, s, p, name)
-			messages := s.waitStatus(t, p, id, tc.want)
-			require.Contains(t, messages, tc.message)
+			var messages string
+			eventually(t, id+" reports "+tc.message, func() bool {
+				messages = s.waitStatus(t, p, id, tc.want)
+				return strings.Contains(messages, tc.message)
+			})
 			require.Equal(t, tc.message == "", messages == "", messages)
 		})
 	}
@@ -155,7 +158,7 @@ func TestLabTerminatingVMRejectsResets(t *testing.T) {
 	id := s.createVM(t, "node-0", acpiIgnoringVM(runAlways))
 	s.waitRunning(t, "node-0")
 	require.NoError(t, s.virt.KubevirtV1().VirtualMachines(s.Name).Delete(t.Context(), "node-0", metav1.DeleteOptions{}))
-	s.waitStatus(t, p, id, "PoweringOff Disabled OK")
+	s.waitStatus(t, p, id, "On Disabled OK")
 	for _, resetType := range []string{"On", "ForceOff", "ForceRestart"} {
 		require.Equal(t, http.StatusConflict, s.reset(t, p, id, resetType).Status, resetType)
 	}
@@ -198,7 +201,10 @@ func TestLabNodeFailureIsReported(t *testing.T) {
 	t.Cleanup(func() { s.restoreSpare(t) })
 	require.Contains(t, s.waitStatus(t, p, id, "On UnavailableOffline Critical"), spareNode)
 	require.Equal(t, http.StatusNoContent, s.reset(t, p, id, "ForceOff").Status)
-	s.waitStatus(t, p, id, "PoweringOff Enabled OK")
+	s.waitTerminating(t, "node-0")
+	require.Contains(t, s.waitStatus(t, p, id, "On UnavailableOffline Critical"), "may still run")
+	p.Quiet(t)
+	s.waitStatus(t, p, id, "On UnavailableOffline Critical")
 	s.restoreSpare(t)
 	s.waitStatus(t, p, id, "Off Enabled OK")
 }

@@ -65,7 +65,7 @@ func TestPowerOnDuringShutdownBecomesATask(t *testing.T) {
 	p, _ := Odd(t)
 	p.WaitPower(t, Admin, "cp2.stubborn", "On")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", "GracefulShutdown").Status)
-	require.Equal(t, "PoweringOff", p.Power(t, Admin, "cp2.stubborn"))
+	require.Equal(t, ShuttingDown, p.Power(t, Admin, "cp2.stubborn"))
 	accepted := p.Reset(t, Admin, "cp2.stubborn", "On")
 	require.Equal(t, http.StatusAccepted, accepted.Status, accepted.Text)
 	monitor := accepted.Header.Get("Location")
@@ -94,7 +94,7 @@ func TestPowerOffCancelsAPendingStart(t *testing.T) {
 			pending := p.Reset(t, Admin, "cp2.stubborn", "On")
 			require.Equal(t, http.StatusAccepted, pending.Status)
 			require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", off).Status)
-			require.Contains(t, []string{"PoweringOff", "Off"}, p.Power(t, Admin, "cp2.stubborn"))
+			require.Contains(t, []string{ShuttingDown, "Off"}, p.Power(t, Admin, "cp2.stubborn"))
 			task := p.Get(t, Admin, strings.Replace(pending.Header.Get("Location"), "TaskMonitors", "Tasks", 1))
 			require.Equal(t, "Cancelled", task["TaskState"])
 			p.Reset(t, Admin, "cp2.stubborn", "ForceOff")
@@ -205,7 +205,7 @@ func TestReadsShowWritesDespiteLaggingWatches(t *testing.T) {
 	cluster.Faults().Add(sim.Rule{Verb: "watch", WatchLag: 300 * time.Millisecond})
 	const id = "cp1.node-1"
 	for range tier.Size(3, 50) {
-		for _, step := range []struct{ reset, during, after string }{{"On", "PoweringOn", "On"}, {"ForceOff", "PoweringOff", "Off"}} {
+		for _, step := range []struct{ reset, during, after string }{{"On", "PoweringOn", "On"}, {"ForceOff", ShuttingDown, "Off"}} {
 			require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, id, step.reset).Status)
 			poll.Until(t, func() bool {
 				state := p.Power(t, Admin, id)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/tls"
 	"encoding/json"
+	"fmt"
 	"io"
 	"log/slog"
 	"maps"
@@ -211,10 +212,20 @@ func (p *Product) Get(t testing.TB, user auth.UserName, path string) map[string]
 	return a.Body
 }
 
-// Power returns the PowerState of a system.
+// ShuttingDown is what [Product.Power] returns for a system that is On and has the condition of a shutdown.
+const ShuttingDown = "ShuttingDown"
+
+// Power returns the PowerState of a system, or [ShuttingDown].
 func (p *Product) Power(t testing.TB, user auth.UserName, id string) string {
 	t.Helper()
-	state, _ := p.Get(t, user, "/redfish/v1/Systems/"+id)["PowerState"].(string)
+	return powerOf(p.Get(t, user, "/redfish/v1/Systems/"+id))
+}
+
+func powerOf(system map[string]any) string {
+	state, _ := system["PowerState"].(string)
+	if state == "On" && strings.Contains(fmt.Sprint(system["Status"]), "The guest is shutting down.") {
+		return ShuttingDown
+	}
 	return state
 }
 

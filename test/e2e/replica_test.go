@@ -16,7 +16,7 @@ func TestReplicasShareTasksAndOverrides(t *testing.T) {
 	a.WaitPower(t, Admin, id, "On")
 	b.WaitPower(t, Admin, id, "On")
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Admin, id, "GracefulShutdown").Status)
-	b.WaitPower(t, Admin, id, "PoweringOff")
+	b.WaitPower(t, Admin, id, ShuttingDown)
 	pending := b.Reset(t, Admin, id, "On")
 	require.Equal(t, http.StatusAccepted, pending.Status, pending.Text)
 	a.WaitPower(t, Admin, id, "PoweringOn")

@@ -100,7 +100,15 @@ func TestReadsContinueDuringAnAPIOutage(t *testing.T) {
 	poll.Until(t, func() bool { return health() == "Warning" }, waitTimeout, 50*time.Millisecond)
 	require.True(t, p.Backend.Ready())
 	require.Len(t, memberIDs(t, p, Admin, "/redfish/v1/Systems"), 12)
-	require.NotEmpty(t, p.Log.Records("Kubernetes API server is unreachable; serving reads from the cache"))
+	eventually(t, "the outage is logged", func() bool {
+		return len(p.Log.Records("Kubernetes API server is unreachable; serving reads from the cache")) > 0
+	})
+	for _, collection := range []string{"Systems", "Chassis"} {
+		stopped := p.Get(t, Admin, "/redfish/v1/"+collection+"/cp1.node-1")
+		require.Contains(t, stopped, "PowerState")
+		require.Nil(t, stopped["PowerState"], "the VM may have started since")
+	}
+	require.Equal(t, "On", p.Power(t, Admin, "cp1.node-0"))
 	const down = "# HELP kubevirt_redfish_api_up 1 while the Kubernetes API server responds to lists and watches.\n# TYPE kubevirt_redfish_api_up gauge\nkubevirt_redfish_api_up 0\n"
 	require.NoError(t, testutil.GatherAndCompare(p.Metrics, strings.NewReader(down), "kubevirt_redfish_api_up"))
 	require.Equal(t, http.StatusServiceUnavailable, p.Reset(t, Admin, "cp1.node-1", "ForceOff").Status, "the cached Off state may be stale")
@@ -157,7 +165,7 @@ func TestPowerOffWinsARaceWithAPendingStart(t *testing.T) {
 	require.NoError(t, vms.Stop(t.Context(), "node-0", &virtv1.StopOptions{GracePeriod: &grace}))
 	off := p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/cp1.node-0/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "GracefulShutdown"})
 	require.Equal(t, http.StatusNoContent, off.Status, off.Text)
-	require.Contains(t, []string{"PoweringOff", "Off"}, p.Power(t, Admin, "cp1.node-0"))
+	require.Contains(t, []string{ShuttingDown, "Off"}, p.Power(t, Admin, "cp1.node-0"))
 	p.WaitPower(t, Admin, "cp1.node-0", "Off")
 }
 

@@ -176,8 +176,11 @@ func readAll(t *testing.T, p *Product) int {
 	return len(read)
 }
 
-// A reset to the current state takes none either.
-func TestResetTakesOneAPIRequestAndReadsNone(t *testing.T) {
+// liveReads is the number of API requests on which a change is decided.
+const liveReads = 2
+
+// A reset to the current state writes nothing.
+func TestResetTakesOneWriteAndGETTakesNoRequest(t *testing.T) {
 	t.Parallel()
 	p, _ := startDefaultCluster(t)
 	p.Quiet(t)
@@ -190,7 +193,7 @@ func TestResetTakesOneAPIRequestAndReadsNone(t *testing.T) {
 	require.Zero(t, calls(func() { require.Greater(t, readAll(t, p), 100) }))
 	resets := func(resetType string, want int64) {
 		t.Helper()
-		require.Equal(t, want, calls(func() { require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, id, resetType).Status) }), resetType)
+		require.Equal(t, liveReads+want, calls(func() { require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, id, resetType).Status) }), resetType)
 	}
 	resets("ForceOff", 0)
 	resets("On", 1)

@@ -73,8 +73,8 @@ func TestFailedCallsAreClassified(t *testing.T) {
 			verb: plan.Restart, err: apierrors.NewInternalError(errors.New("unable to complete request: stop/start already underway")),
 			want: redfish.ErrConflict, retry: true,
 		},
-		"patch test failed":             {verb: plan.SetStrategy, err: testFailed, want: redfish.ErrConflict, retry: true},
-		"patch test failed in virt-api": {verb: plan.Stop, err: apierrors.NewInternalError(testFailed), want: redfish.ErrConflict, retry: true},
+		"patch test failed":             {verb: plan.SetStrategy, err: testFailed, want: redfish.ErrUnavailable, retry: true},
+		"patch test failed in virt-api": {verb: plan.Stop, err: apierrors.NewInternalError(testFailed), want: redfish.ErrUnavailable, retry: true},
 		"pod recreated": {
 			verb: plan.DeleteLauncher, err: conflict("the UID in the precondition does not match"), want: redfish.ErrConflict, retry: true,
 		},

@@ -116,10 +116,9 @@ func (c *Client) ClassifyError(m *model.Machine, call plan.Call, err error) (ret
 		return fallback, kubeapi.Denied(err)
 	case isAlreadyDone(call, err.Error()):
 		return false, nil
+	case kubeapi.IsFailedPrecondition(err):
+		return true, Contended(err)
 	case kubeapi.IsConflict(err):
-		if call.Verb == plan.Stop {
-			c.Store.MarkStale(m.Key) // a VM that is not running may be about to start
-		}
 		return true, kubeapi.Rejected("KubeVirt rejected the request in the VM's current state", err)
 	case apierrors.IsNotFound(err) && (call.Verb == plan.Pause || call.Verb == plan.Unpause):
 		return true, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "The VM is not running.", Err: err}
@@ -128,7 +127,6 @@ func (c *Client) ClassifyError(m *model.Machine, call plan.Call, err error) (ret
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
 		return c.CorrectCapabilities(err), kubeapi.Rejected("KubeVirt rejected the request", err)
 	default:
-		c.Store.MarkStale(m.Key) // the call may have been applied
 		return false, kubeapi.Unavailable(kubeapi.WriteFailureReason(err, "The Kubernetes API server did not perform the action."), err)
 	}
 }

@@ -45,6 +45,8 @@ type Informer struct {
 	logged     map[string]bool   // paths whose current failure has been logged
 	once       sync.Once         // for OnReady
 	everSynced bool
+	// unreachableSince is the start of the reported outage, or zero.
+	unreachableSince time.Time
 	// incomplete is true while more namespaces are expected before the first sync.
 	incomplete bool
 }
@@ -175,7 +177,7 @@ func (inf *Informer) purge(namespace string) {
 	inf.mu.Lock()
 	defer inf.mu.Unlock()
 	delete(inf.watched, namespace)
-	maps.DeleteFunc(inf.failing, func(path string, _ outage) bool { return namespaceOf(path) == namespace })
+	maps.DeleteFunc(inf.failing, func(path string, _ outage) bool { return kubeapi.NamespaceOf(path) == namespace })
 	inf.reportOutage()
 }
 

@@ -43,6 +43,9 @@ type source[W any, R model.Object, P model.Wire[W, R]] struct {
 	pageSlots chan struct{}
 	// onResponse receives the result of each request.
 	onResponse func(err error)
+	// onList, if set, is called before the first page of each list is requested.
+	onList    func()
+	staleness *staleness
 }
 
 // page is a list of cached objects that a reflector can extract items from.
@@ -76,9 +79,8 @@ func (s *source[W, R, P]) list(ctx context.Context, opts metav1.ListOptions) (ru
 	request := s.request().Param("limit", strconv.Itoa(pageSize))
 	if opts.Continue != "" {
 		request.Param("continue", opts.Continue)
-	} else if opts.ResourceVersion != "" && opts.ResourceVersion != "0" {
-		// With resourceVersion 0 the server would ignore the limit.
-		request.Param("resourceVersion", opts.ResourceVersion)
+	} else if s.onList != nil { // without a resourceVersion, the list is at least as new as every response so far
+		s.onList()
 	}
 	var wirePage struct {
 		Metadata metav1.ListMeta `json:"metadata"`
@@ -97,6 +99,9 @@ func (s *source[W, R, P]) list(ctx context.Context, opts metav1.ListOptions) (ru
 		out.Items = append(out.Items, converted)
 	}
 	s.onResponse(nil)
+	if out.Continue == "" {
+		s.staleness.closed()
+	}
 	return out, nil
 }
 
@@ -142,7 +147,8 @@ func (s *source[W, R, P]) watch(ctx context.Context, opts metav1.ListOptions) (w
 	if err != nil {
 		return nil, err
 	}
-	events := &eventDecoder[W, R, P]{stream: stream, json: json.NewDecoder(stream)}
+	s.staleness.opened()
+	events := &eventDecoder[W, R, P]{stream: kubeapi.NotifyClose(stream, sync.OnceFunc(s.staleness.closed)), json: json.NewDecoder(stream)}
 	return watch.NewStreamWatcher(events, apierrors.NewClientErrorReporter(500, "watch", "ClientWatchDecoding")), nil
 }
 
@@ -179,24 +185,5 @@ func (d *eventDecoder[W, R, P]) Decode() (watch.EventType, runtime.Object, error
 // Close ends the watch.
 func (d *eventDecoder[W, R, P]) Close() { _ = d.stream.Close() }
 
-// resourceOf and namespaceOf parse the path of a source.
+// resourceOf parses the path of a source.
 func resourceOf(path string) string { return path[strings.LastIndexByte(path, '/')+1:] }
-
-func namespaceOf(path string) string {
-	_, rest, _ := strings.Cut(path, "/namespaces/")
-	namespace, _, _ := strings.Cut(rest, "/")
-	return namespace
-}
-
-// ListByName reads an object from the API server and returns it, if it exists, with the list's resourceVersion. It uses
-// list because the service has no permission to get.
-func ListByName[W any, R model.Object, P model.Wire[W, R]](ctx context.Context, clients *kubeapi.Clients, path, name string) (list []R, version uint64, err error) {
-	from := source[W, R, P]{client: clients.Raw, path: path, fields: "metadata.name=" + name, pageSlots: make(chan struct{}, 1), onResponse: func(error) {}}
-	found, err := from.list(ctx, metav1.ListOptions{})
-	if err != nil {
-		return nil, 0, kubeapi.Unavailable(kubeapi.ReadFailedReason, err)
-	}
-	all := found.(*page[R])
-	version, _ = strconv.ParseUint(all.ResourceVersion, 10, 64) // always a number
-	return all.Items, version, nil
-}

@@ -22,9 +22,9 @@ const unreachableAfter = 5 * time.Second
 // handleResponse tracks permissions and outages. A denial or a missing CRD means that there is nothing to read.
 func (inf *Informer) handleResponse(path string, err error, onDenied func()) {
 	if permission := kubeapi.Permission("list and watch " + resourceOf(path)); err == nil {
-		inf.Permissions.RecordAllowed(permission, namespaceOf(path))
+		inf.Permissions.RecordAllowed(permission, kubeapi.NamespaceOf(path))
 	} else if apierrors.IsForbidden(err) {
-		inf.Permissions.RecordDenied(permission, namespaceOf(path))
+		inf.Permissions.RecordDenied(permission, kubeapi.NamespaceOf(path))
 		onDenied()
 		err = nil
 	}
@@ -34,7 +34,7 @@ func (inf *Informer) handleResponse(path string, err error, onDenied func()) {
 	inf.mu.Lock()
 	defer inf.mu.Unlock()
 	if err != nil && !inf.logged[path] && !errors.Is(err, context.Canceled) && !apierrors.IsResourceExpired(err) && !apierrors.IsGone(err) {
-		inf.Logger.Warn("failed to list or watch; retrying", "resource", resourceOf(path), "namespace", namespaceOf(path), "err", err)
+		inf.Logger.Warn("failed to list or watch; retrying", "resource", resourceOf(path), "namespace", kubeapi.NamespaceOf(path), "err", err)
 	}
 	inf.logged[path] = err != nil
 	if !isUnavailable(err) {
@@ -43,6 +43,24 @@ func (inf *Informer) handleResponse(path string, err error, onDenied func()) {
 		inf.failing[path] = outage{inf.Now(), err}
 	}
 	inf.reportOutage()
+}
+
+// errWatchDown is the cause of an outage while the request that reopens a watch has not even failed yet.
+var errWatchDown = errors.New("the watch has ended and the API server has not accepted a new one")
+
+// handleStaleness counts a watch that is down as a failure, since a hanging request reports none.
+func (inf *Informer) handleStaleness(path string, since time.Time) {
+	inf.mu.Lock()
+	defer inf.mu.Unlock()
+	if _, failing := inf.failing[path]; since.IsZero() || failing || inf.logged[path] {
+		return
+	}
+	inf.failing[path] = outage{since, errWatchDown}
+	time.AfterFunc(unreachableAfter-inf.Now().Sub(since), func() {
+		inf.mu.Lock()
+		defer inf.mu.Unlock()
+		inf.reportOutage()
+	})
 }
 
 // currentOutage returns the oldest failure if it has lasted for unreachableAfter.
@@ -59,17 +77,17 @@ func (inf *Informer) currentOutage() outage {
 	return first
 }
 
-// reportOutage publishes the start or end of an outage to the store, the log and the metric. The caller holds the lock.
+// reportOutage publishes the start or end of an outage to the log and the metric. The caller holds the lock.
 func (inf *Informer) reportOutage() {
 	current := inf.currentOutage()
 	if current.since.IsZero() {
 		inf.APIUp.Set(1)
 	}
-	old := inf.Store.UnreachableSince()
+	old := inf.unreachableSince
 	if old.IsZero() == current.since.IsZero() {
 		return
 	}
-	inf.Store.SetUnreachable(current.since)
+	inf.unreachableSince = current.since
 	if current.since.IsZero() {
 		inf.Logger.Info("Kubernetes API server is reachable again", "away", inf.Now().Sub(old).Round(time.Millisecond).String())
 		return

@@ -25,11 +25,13 @@ func (inf *Informer) watchMachines(ctx context.Context, namespace string, wg *sy
 	hasVMI := func(m *model.Machine) bool { return m.VMI != nil }
 	startReflector[model.WireVM](ctx, inf, virt, wg, kubeapi.VMPath(namespace), &sink[*model.VM]{
 		set: s.SetVM, keys: func() []model.Key { return s.Keys(namespace, (*model.Machine).HasVM) },
+		staleness: inf.trackStaleness(kubeapi.VMPath(namespace)), onList: func() { s.ForgetVMResponses(namespace) },
 		onSynced: func() { inf.markSynced(namespace, kubeapi.VMPath(namespace), true) },
 		onDenied: func() { inf.markSynced(namespace, kubeapi.VMPath(namespace), false) },
 	})
 	startReflector[model.WireVMI](ctx, inf, virt, wg, vmis, &sink[*model.VMI]{
 		set: s.SetVMI, deleteAt: s.DeleteVMI, keys: func() []model.Key { return s.Keys(namespace, hasVMI) },
+		staleness: inf.trackStaleness(vmis), onList: func() { s.ForgetVMIResponses(namespace) },
 		onSynced: func() { s.ResetDiskUse(namespace); inf.markSynced(namespace, vmis, true) },
 		onDenied: func() { inf.markSynced(namespace, vmis, false) },
 	})
@@ -51,6 +53,14 @@ func (inf *Informer) watchMachines(ctx context.Context, namespace string, wg *sy
 		},
 	})
 	inf.watchEvents(ctx, namespace, wg)
+}
+
+// trackStaleness reports to the store, the log and the metric whether the watch of a path is down.
+func (inf *Informer) trackStaleness(path string) *staleness {
+	return &staleness{now: inf.Now, report: func(since time.Time) {
+		inf.Store.SetStale(kubeapi.NamespaceOf(path), resourceOf(path), since)
+		inf.handleStaleness(path, since)
+	}}
 }
 
 // watchEvents watches the Events of VMs and VMIs. Readiness does not depend on them.
@@ -82,12 +92,12 @@ func (inf *Informer) watchImporters(ctx context.Context, namespace string, wg *s
 func startReflector[W any, R model.Object, P model.Wire[W, R]](ctx context.Context, inf *Informer, client rest.Interface, wg *sync.WaitGroup, path string, into *sink[R]) {
 	from := &source[W, R, P]{
 		client: client, path: path, selector: into.selector, fields: into.fields, pageSlots: cmp.Or(into.pageSlots, inf.pageSlots),
-		onResponse: func(err error) { inf.handleResponse(path, err, into.onDenied) },
+		onResponse: func(err error) { inf.handleResponse(path, err, into.onDenied) }, onList: into.onList, staleness: into.staleness,
 	}
 	reflector := clientcache.NewReflectorWithOptions(from.listWatch(), runtime.Object(R(nil)), into, clientcache.ReflectorOptions{
 		Name: path, Backoff: &wait.Backoff{Duration: 500 * time.Millisecond, Factor: 2, Jitter: 0.5, Steps: 10, Cap: cmp.Or(into.maxBackoff, 5*time.Second)},
 	})
-	wg.Go(func() { reflector.RunWithContext(ctx) })
+	wg.Go(func() { reflector.RunWithContext(ctx); into.staleness.stop() })
 }
 
 // sink configures a reflector and receives its objects. It implements [clientcache.ReflectorStore].
@@ -101,6 +111,8 @@ type sink[R model.Object] struct {
 	keys       func() []model.Key
 	onSynced   func()
 	onDenied   func()
+	onList     func()     // optional
+	staleness  *staleness // optional
 }
 
 func (s *sink[R]) Add(object any) error    { return s.Update(object) }

@@ -39,9 +39,12 @@ const ReadFailedReason = "Could not read the VM's state from the Kubernetes API 
 // IsConflict reports whether a write failed because the object has changed. Besides 409, that covers a failed JSON
 // patch test (422 from the API server, 500 from virt-api) and a state change request in progress.
 func IsConflict(err error) bool {
-	text := err.Error()
-	return apierrors.IsConflict(err) || strings.Contains(text, "already underway") ||
-		strings.Contains(text, "the server rejected our request due to an error in our request")
+	return apierrors.IsConflict(err) || strings.Contains(err.Error(), "already underway") || IsFailedPrecondition(err)
+}
+
+// IsFailedPrecondition reports whether a test of a JSON patch failed.
+func IsFailedPrecondition(err error) bool {
+	return strings.Contains(err.Error(), "the server rejected our request due to an error in our request")
 }
 
 // StatusMessage returns the API server's message. Unlike err.Error(), it names only the VM's objects and fields.

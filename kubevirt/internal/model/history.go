@@ -7,14 +7,14 @@ type watchOrder struct {
 	origin vmiOrigin
 	// LatestVMIVersion is the highest resourceVersion of any VMI seen.
 	LatestVMIVersion uint64
-	// LiveReadVersion is the resourceVersion of a live read that the VMI watch has yet to reach.
-	LiveReadVersion uint64
+	// VMIVersion is the resourceVersion at which the VMI, or its absence, was last observed.
+	VMIVersion uint64
 	// vmiExpected is true if the VM reports a VMI that the VMI watch has yet to deliver.
 	vmiExpected bool
 	// VMFromResponse is true if the VM comes from a response that the VM watch has yet to reach.
 	VMFromResponse bool
-	// MaybeStale is true after a write with an unknown outcome.
-	MaybeStale bool
+	// VMIFromResponse is true if VMIVersion comes from a live read that the VMI watch has yet to reach.
+	VMIFromResponse bool
 }
 
 // history holds what this replica has observed and the current objects no longer show.
@@ -27,6 +27,8 @@ type history struct {
 	StartError *Condition
 	// bootObserved is true once a VMI has consumed the one-time override.
 	bootObserved bool
+	// nodeLost is true while the node of the running VMI is known to be unreachable.
+	nodeLost bool
 	// Stopped is true if the last VMI was stopped or deleted, as opposed to ending by itself.
 	Stopped bool
 	DiskUse DiskUse
@@ -68,10 +70,24 @@ func (m *Machine) SetVMI(vmi *VMI) {
 	m.VMI = vmi
 }
 
+// MarkConsistent records that the VM and then the VMI have been read live, so neither lags behind the other.
+func (m *Machine) MarkConsistent() {
+	m.origin.vmVersion = 0
+	m.vmiExpected = m.vmiExpected && m.VMIVersion < m.VM.ResourceVersion
+}
+
+// SkipHistory records that a VMI may have come and gone unobserved.
+func (m *Machine) SkipHistory() {
+	if m.DiskUse == DiskUnused {
+		m.DiskUse = DiskUseUnknown
+	}
+}
+
 // TrackHistory records facts that later versions of the VM and VMI no longer show.
 func (m *Machine) TrackHistory() {
 	m.trackDiskUse()
 	m.trackStartError()
+	m.trackLostNode()
 	if m.VMI == nil {
 		m.StoppingUID, m.ReadyUID, m.origin = "", "", vmiOrigin{}
 		return

@@ -163,6 +163,11 @@ func (k Key) Compare(other Key) int {
 // TaskID returns the Redfish ID of a task of the VM. It does not depend on the system ID convention.
 func (k Key) TaskID(id string) redfish.TaskID { return redfish.TaskID(k.EnhancedID() + "." + id) }
 
+// SystemOfTask returns the enhanced system ID within a task ID.
+func SystemOfTask(id redfish.TaskID) redfish.SystemID {
+	return redfish.SystemID(id[:max(strings.LastIndexByte(string(id), '.'), 0)])
+}
+
 // EnhancedID returns the system ID that is valid under every convention.
 func (k Key) EnhancedID() string { return k.Namespace + "." + k.Name }
 

@@ -123,7 +123,9 @@ func TestConditionsReportTheFallback(t *testing.T) {
 		require.Equal(t, redfish.HealthOK, renderSystem(m, nil).Status.Health)
 		var texts []string
 		for _, c := range renderSystem(m, nil).Status.Conditions {
-			texts = append(texts, c.Message)
+			if !strings.Contains(c.Message, "shutting down") { // the fake VM is Halted while it boots
+				texts = append(texts, c.Message)
+			}
 		}
 		return strings.Join(texts, " ")
 	}

@@ -15,8 +15,12 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	power, status := PowerState(m, in.Now)
 	add := func(c ...redfish.Condition) { status.Conditions = append(status.Conditions, c...) }
 	if !in.UnreachableSince.IsZero() {
+		message := "The Kubernetes API server is unreachable; this is the last known state."
+		if power == redfish.PowerOff { // a fence agent would trust it
+			power, message = redfish.PowerUnknown, "The Kubernetes API server is unreachable; the VM was off, but may have started since."
+		}
 		status.Health = status.Health.Worst(redfish.HealthWarning)
-		add(newCondition(redfish.HealthWarning, "The Kubernetes API server is unreachable; this is the last known state.", in.UnreachableSince))
+		add(newCondition(redfish.HealthWarning, message, in.UnreachableSince))
 	}
 	if m.IsStopping() && in.ForceDenied {
 		add(newCondition(redfish.HealthOK, "The guest gets its full grace period: the service has no RBAC permission to force a stop.", time.Time{}))
@@ -32,15 +36,20 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	return power, status
 }
 
-// PowerState returns the power state and status of a machine. The first case that applies decides.
+// PowerState returns the power state and status of a machine. The first case that applies decides. It never returns
+// PoweringOff, which Ironic takes for Off.
 func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.Status) {
-	switch {
+	switch lost := m.NodeLostSince(now); {
+	case !lost.IsZero():
+		return redfish.PowerOn, lostNodeStatus(m, lost)
+	case !m.VM.Deleted.IsZero() && m.IsActive():
+		return redfish.PowerOn, shutdownStatus(redfish.StateDisabled)
 	case !m.VM.Deleted.IsZero():
-		return offUnless(m.IsActive()), redfish.Status{State: redfish.StateDisabled, Health: redfish.HealthOK}
+		return redfish.PowerOff, redfish.Status{State: redfish.StateDisabled, Health: redfish.HealthOK}
 	case m.PendingStart.IsWaiting():
 		return redfish.PowerPoweringOn, pendingStartStatus(m, now)
 	case m.IsStopping():
-		return redfish.PowerPoweringOff, healthy
+		return redfish.PowerOn, shutdownStatus(redfish.StateEnabled)
 	case m.IsActive() && m.VMI.Phase == model.PhaseRunning:
 		return runningState(m)
 	case m.IsActive():
@@ -57,6 +66,16 @@ func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.St
 	}
 }
 
+func lostNodeStatus(m *model.Machine, since time.Time) redfish.Status {
+	message := "Node " + m.VMI.Node + " is not reachable."
+	if m.IsStopping() {
+		message += " The guest may still run: it cannot be stopped until the node returns or is fenced."
+	}
+	status := degradedStatus(redfish.HealthCritical, message, since)
+	status.State = redfish.StateUnavailableOffline
+	return status
+}
+
 func pendingStartStatus(m *model.Machine, now time.Time) redfish.Status {
 	s := redfish.Status{State: redfish.StateStarting, Health: redfish.HealthOK}
 	if m.IsImporting() {
@@ -69,11 +88,9 @@ func pendingStartStatus(m *model.Machine, now time.Time) redfish.Status {
 	return s
 }
 
-func offUnless(active bool) redfish.PowerState {
-	if active {
-		return redfish.PowerPoweringOff
-	}
-	return redfish.PowerOff
+func shutdownStatus(state redfish.State) redfish.Status {
+	shutdown := newCondition(redfish.HealthOK, "The guest is shutting down.", time.Time{})
+	return redfish.Status{State: state, Health: redfish.HealthOK, Conditions: []redfish.Condition{shutdown}}
 }
 
 var healthy = redfish.Status{State: redfish.StateEnabled, Health: redfish.HealthOK}
@@ -95,11 +112,6 @@ func runningState(m *model.Machine) (redfish.PowerState, redfish.Status) {
 			return redfish.PowerPaused, degradedStatus(redfish.HealthCritical, "The guest is paused because of an I/O error.", paused.Since)
 		}
 		return redfish.PowerPaused, healthy
-	case notReady && ready.Reason == "":
-		// Only the node controller sets a pod's Ready condition to False without a reason (kubernetes
-		// pkg/controller/util/node: MarkPodsNotReady).
-		unreachable := newCondition(redfish.HealthCritical, "Node "+m.VMI.Node+" is not reachable.", ready.Since)
-		return redfish.PowerOn, redfish.Status{State: redfish.StateUnavailableOffline, Health: redfish.HealthCritical, Conditions: []redfish.Condition{unreachable}}
 	case notReady && m.ReadyUID == m.VMI.UID:
 		return redfish.PowerOn, degradedStatus(redfish.HealthWarning, model.WithCause("The guest is no longer ready", ready.Message), ready.Since)
 	default:

@@ -36,17 +36,18 @@ func withStartOutcome(state model.StartState, message string) func(m *model.Mach
 func TestPowerStateAndHealth(t *testing.T) {
 	machine, unschedulableFor := modeltest.Machine, modeltest.UnschedulableFor
 	const (
-		on, off                 = redfish.PowerOn, redfish.PowerOff
-		poweringOn, poweringOff = redfish.PowerPoweringOn, redfish.PowerPoweringOff
-		ok, warning, critical   = redfish.HealthOK, redfish.HealthWarning, redfish.HealthCritical
-		enabled, starting       = redfish.StateEnabled, redfish.StateStarting
+		on, off               = redfish.PowerOn, redfish.PowerOff
+		poweringOn            = redfish.PowerPoweringOn
+		ok, warning, critical = redfish.HealthOK, redfish.HealthWarning, redfish.HealthCritical
+		enabled, starting     = redfish.StateEnabled, redfish.StateStarting
+		offline               = redfish.StateUnavailableOffline
 	)
 	start := model.ChangeRequest{Action: model.ActionStart}
 	stop := model.ChangeRequest{Action: model.ActionStop, UID: "vmi-1"}
 	staleStop := model.ChangeRequest{Action: model.ActionStop, UID: "vmi-0"}
 	paused := modeltest.WithVMICondition("Paused", "True", "PausedByUser", "")
 	ioError := modeltest.WithVMICondition("Paused", "True", "PausedIOError", "")
-	nodeDown := modeltest.WithVMICondition("Ready", "False", "", "")
+	nodeDown := func(m *model.Machine) { modeltest.WithVMICondition("Ready", "False", "", "")(m); m.TrackHistory() }
 	probeFails := modeltest.WithVMICondition("Ready", "False", "ContainersNotReady", "containers with unready status: [compute]")
 	createFails := withVMCondition("Failure", "True", "FailedCreate", "exceeded quota")
 	backOff := func(m *model.Machine) { m.VM.StartFailures, m.VM.RetryAfter = 3, modeltest.Noon.Add(time.Minute) }
@@ -57,34 +58,34 @@ func TestPowerStateAndHealth(t *testing.T) {
 		health  redfish.Health
 		message string // part of the only condition's message
 	}{
+		"node lost: never ready":           {machine(model.Always, "running", nodeDown), on, offline, critical, "host-1"},
+		"node lost: was ready":             {machine(model.Always, "running", nodeDown, markOnceReady), on, offline, critical, "host-1"},
+		"node lost: stopping":              {machine(model.Always, "stopping", nodeDown), on, offline, critical, "may still run"},
+		"node lost: paused":                {machine(model.Always, "running", paused, nodeDown), on, offline, critical, "host-1"},
+		"node lost: VM deleted":            {machine(model.Always, "running", markDeleted, nodeDown), on, offline, critical, "host-1"},
+		"node lost: pending start":         {machine(model.Halted, "pending+vmi", nodeDown), on, offline, critical, "host-1"},
 		"deleted: no VMI":                  {machine(model.Always, "ended", markDeleted), off, redfish.StateDisabled, ok, ""},
 		"deleted: finished VMI":            {machine(model.Always, "failed", markDeleted), off, redfish.StateDisabled, ok, ""},
-		"deleted: running":                 {machine(model.Always, "running", markDeleted), poweringOff, redfish.StateDisabled, ok, ""},
+		"deleted: running":                 {machine(model.Always, "running", markDeleted), on, redfish.StateDisabled, ok, "shutting down"},
 		"deleted: despite a pending start": {machine(model.Halted, "pending", markDeleted), off, redfish.StateDisabled, ok, ""},
-		"deleted: despite a pause":         {machine(model.Always, "paused", markDeleted), poweringOff, redfish.StateDisabled, ok, ""},
+		"deleted: despite a pause":         {machine(model.Always, "paused", markDeleted), on, redfish.StateDisabled, ok, "shutting down"},
 		"pending start: no VMI":            {machine(model.Halted, "pending"), poweringOn, starting, ok, ""},
 		"pending start: VMI stopping":      {machine(model.Halted, "pending+vmi"), poweringOn, starting, ok, ""},
 		"pending start: finished VMI": {
 			machine(model.Once, "succeeded", func(m *model.Machine) { m.PendingStart = modeltest.PendingStart("x") }), poweringOn, starting, ok, "",
 		},
-		"stopping: VMI deleted":                {machine(model.Always, "stopping"), poweringOff, enabled, ok, ""},
-		"stopping: stop request":               {machine(model.Manual, "running", withRequests(stop)), poweringOff, enabled, ok, ""},
-		"stopping: restart queued":             {machine(model.Always, "running", withRequests(stop, start)), poweringOff, enabled, ok, ""},
-		"stopping: Halted":                     {machine(model.Halted, "running"), poweringOff, enabled, ok, ""},
-		"stopping: despite a pause":            {machine(model.Halted, "paused"), poweringOff, enabled, ok, ""},
-		"stopping: node unreachable":           {machine(model.Always, "stopping", nodeDown, markOnceReady), poweringOff, enabled, ok, ""},
-		"stopping: unschedulable":              {machine(model.Halted, "scheduling", unschedulableFor(time.Hour)), poweringOff, enabled, ok, ""},
+		"stopping: VMI deleted":                {machine(model.Always, "stopping"), on, enabled, ok, "shutting down"},
+		"stopping: stop request":               {machine(model.Manual, "running", withRequests(stop)), on, enabled, ok, "shutting down"},
+		"stopping: restart queued":             {machine(model.Always, "running", withRequests(stop, start)), on, enabled, ok, "shutting down"},
+		"stopping: Halted":                     {machine(model.Halted, "running"), on, enabled, ok, "shutting down"},
+		"stopping: despite a pause":            {machine(model.Halted, "paused"), on, enabled, ok, "shutting down"},
+		"stopping: unschedulable":              {machine(model.Halted, "scheduling", unschedulableFor(time.Hour)), on, enabled, ok, "shutting down"},
 		"running: stop request for an old VMI": {machine(model.Manual, "running", withRequests(staleStop)), on, enabled, ok, ""},
 		"paused: by the user":                  {machine(model.Always, "paused"), redfish.PowerPaused, enabled, ok, ""},
 		"paused: by an I/O error":              {machine(model.Always, "running", ioError), redfish.PowerPaused, enabled, critical, "I/O error"},
-		"paused: node unreachable":             {machine(model.Always, "running", paused, nodeDown), redfish.PowerPaused, enabled, ok, ""},
 		"paused: probe fails":                  {machine(model.Always, "running", paused, probeFails, markOnceReady), redfish.PowerPaused, enabled, ok, ""},
 		"running: no longer paused": {
 			machine(model.Always, "running", modeltest.WithVMICondition("Paused", "False", "", "")), on, enabled, ok, "",
-		},
-		"node unreachable: never ready": {machine(model.Always, "running", nodeDown), on, redfish.StateUnavailableOffline, critical, "host-1"},
-		"node unreachable: was ready": {
-			machine(model.Always, "running", nodeDown, markOnceReady), on, redfish.StateUnavailableOffline, critical, "host-1",
 		},
 		"running: ready":                     {machine(model.Always, "running", modeltest.WithVMICondition("Ready", "True", "", "")), on, enabled, ok, ""},
 		"running: no Ready condition yet":    {machine(model.Always, "running"), on, enabled, ok, ""},

@@ -211,6 +211,7 @@ func TestStatusReportsAnUnreachableAPIServer(t *testing.T) {
 	require.Equal(t, redfish.HealthWarning, s.Status.Health)
 	require.Equal(t, modeltest.Noon.Add(-time.Minute), s.Status.Conditions[0].Since)
 	require.Equal(t, redfish.HealthCritical,
-		renderSystem(modeltest.Machine(model.Always, "running", modeltest.WithVMICondition("Ready", "False", "", "")), nil, unreachable).Status.Health,
+		renderSystem(modeltest.Machine(model.Always, "running", modeltest.WithVMICondition("Paused", "True", "PausedIOError", "")), nil, unreachable).Status.Health,
 		"the worst health wins")
+	require.Equal(t, redfish.PowerUnknown, renderSystem(modeltest.Machine(model.Halted, "ended"), nil, unreachable).Power)
 }

@@ -24,8 +24,9 @@ const (
 // Snapshot is a machine and the store's state at the time of a lookup.
 type Snapshot struct {
 	*model.Machine
-	Epoch            uint64
-	UnreachableSince time.Time
+	Epoch uint64
+	// StaleSince is when the watch of the VM or VMI went down, or zero.
+	StaleSince time.Time
 	// SystemID is the canonical ID for the principal.
 	SystemID redfish.SystemID
 	// Synced is false while the VMI may be missing from the cache.
@@ -42,16 +43,16 @@ func (s Snapshot) VersionAt(now time.Time) redfish.Version {
 func (s *Store) Find(principal auth.Principal, id string, convention Convention) Snapshot {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	f := Snapshot{Epoch: s.epoch, UnreachableSince: s.unreachable, SystemID: redfish.SystemID(id)}
+	f := Snapshot{Epoch: s.epoch, SystemID: redfish.SystemID(id)}
 	if f.Machine = s.byEnhancedID(principal, id); f.Machine != nil && convention == Enhanced {
-		f.Synced = s.synced[f.Namespace]
+		f.Synced, f.StaleSince = s.synced[f.Namespace], s.staleSince(f.Namespace)
 		return f
 	}
 	if f.Machine == nil {
 		f.Machine = s.byName(principal, id)
 	}
 	if f.Machine != nil {
-		f.SystemID, f.Synced = s.canonicalID(principal, f.Key, convention), s.synced[f.Namespace]
+		f.SystemID, f.Synced, f.StaleSince = s.canonicalID(principal, f.Key, convention), s.synced[f.Namespace], s.staleSince(f.Namespace)
 	}
 	return f
 }

@@ -27,31 +27,89 @@ func (s *Store) SetVMFromResponse(vm *model.VM) {
 
 // SetVMI stores a VMI from the watch, unless a live read is newer.
 func (s *Store) SetVMI(k model.Key, vmi *model.VMI) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if old := s.machines[k]; vmi != nil && old != nil && vmi.ResourceVersion < old.LiveReadVersion {
-		return
+	var version uint64
+	if vmi != nil {
+		version = vmi.ResourceVersion
 	}
-	s.update(k, func(m *model.Machine) {
-		m.SetVMI(vmi)
-		m.LiveReadVersion = 0 // the watch has caught up
-	})
+	s.setVMIAt(k, vmi, version)
 }
 
 // DeleteVMI removes a VMI that was deleted at a resourceVersion, unless a live read is newer.
-func (s *Store) DeleteVMI(k model.Key, version uint64) {
+func (s *Store) DeleteVMI(k model.Key, version uint64) { s.setVMIAt(k, nil, version) }
+
+func (s *Store) setVMIAt(k model.Key, vmi *model.VMI, version uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	old := s.machines[k]
-	if old == nil || version < old.LiveReadVersion {
-		return
-	}
-	s.update(k, func(m *model.Machine) {
-		m.SetVMI(nil)
-		if m.LiveReadVersion = 0; m.MaybeStale {
-			m.LiveReadVersion = version // a live read may be in flight
+	switch old := s.machines[k]; {
+	case old == nil && vmi == nil:
+	case old != nil && old.VMIFromResponse && version != 0 && version < old.VMIVersion:
+		if vmi != nil && (old.VMI == nil || old.VMI.UID != vmi.UID) {
+			s.amend(k, (*model.Machine).SkipHistory)
 		}
+	default:
+		s.update(k, func(m *model.Machine) { m.SetVMI(vmi); m.VMIVersion, m.VMIFromResponse = version, false })
+	}
+}
+
+// SetLive stores a VM and its VMI, nil if there is none, from a live read, unless the cache is newer. version is the
+// resourceVersion of the VMI's list. It returns the current machine, and never restores a deleted VM.
+func (s *Store) SetLive(vm *model.VM, vmi *model.VMI, version uint64) *model.Machine {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	old := s.machines[vm.Key]
+	if !old.IsVM(vm.UID) {
+		return old
+	}
+	newVM, currentVMI := vm.ResourceVersion > old.VM.ResourceVersion, version >= old.VMIVersion
+	newVMI := currentVMI && versionOf(vmi) != versionOf(old.VMI)
+	apply := s.amend // the usual case: the watches have delivered everything
+	if newVM || newVMI || old.VMLagsVMI() || old.VMI == nil && old.WillStart() {
+		apply = s.update
+	}
+	apply(vm.Key, func(m *model.Machine) {
+		if newVMI {
+			m.SetVMI(vmi)
+		}
+		if currentVMI {
+			m.VMIVersion, m.VMIFromResponse = version, true
+		}
+		if newVM {
+			if m.VMI == nil && vm.ObservedGeneration != m.VM.ObservedGeneration {
+				m.SkipHistory()
+			}
+			m.SetVM(vm)
+			m.VMFromResponse = true
+		}
+		m.TrackHistory()
+		m.MarkConsistent()
 	})
+	return s.machines[vm.Key]
+}
+
+func versionOf(vmi *model.VMI) uint64 {
+	if vmi == nil {
+		return 0
+	}
+	return vmi.ResourceVersion
+}
+
+// ForgetVMResponses makes the next list of a namespace's VMs win over all responses so far. Its resourceVersions are
+// lower if the cluster has been restored from a backup.
+func (s *Store) ForgetVMResponses(namespace string) {
+	s.amendAll(namespace, func(m *model.Machine) bool { return m.VMFromResponse }, func(m *model.Machine) { m.VMFromResponse = false })
+}
+
+// ForgetVMIResponses is ForgetVMResponses for VMIs.
+func (s *Store) ForgetVMIResponses(namespace string) {
+	s.amendAll(namespace, func(m *model.Machine) bool { return m.VMIVersion != 0 }, func(m *model.Machine) { m.VMIVersion, m.VMIFromResponse = 0, false })
+}
+
+func (s *Store) amendAll(namespace string, match func(*model.Machine) bool, change func(*model.Machine)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, k := range keysIn(s.machines, namespace, match) {
+		s.amend(k, change)
+	}
 }
 
 // SetExpanded stores the hardware of the expanded spec, unless the VM has changed since.
@@ -67,33 +125,7 @@ func (s *Store) SetExpanded(vm *model.VM, h *model.Hardware) {
 func (s *Store) ResetDiskUse(namespace string) {
 	for _, k := range s.Keys(namespace, func(m *model.Machine) bool { return m.DiskUse == model.DiskUnused }) {
 		s.mu.Lock()
-		s.update(k, func(m *model.Machine) { m.DiskUse = model.DiskUseUnknown })
+		s.update(k, (*model.Machine).SkipHistory)
 		s.mu.Unlock()
-	}
-}
-
-// SetLiveVMI stores the result of a live read, nil if there was no VMI, unless the cache is newer.
-func (s *Store) SetLiveVMI(k model.Key, vmi *model.VMI, version uint64) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	old := s.machines[k]
-	if old == nil {
-		return
-	}
-	s.update(k, func(m *model.Machine) {
-		m.MaybeStale = false
-		if version >= m.LatestVMIVersion && version >= m.LiveReadVersion {
-			m.SetVMI(vmi)
-			m.LiveReadVersion = version
-		}
-	})
-}
-
-// MarkStale records that the cache may not reflect a write.
-func (s *Store) MarkStale(k model.Key) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.machines[k] != nil {
-		s.update(k, func(m *model.Machine) { m.MaybeStale = true })
 	}
 }

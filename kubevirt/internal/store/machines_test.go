@@ -68,14 +68,15 @@ func TestNewerOfLiveReadAndWatchWins(t *testing.T) {
 		events func(s *Store)
 		want   *model.VMI
 	}{
-		"read no VMI, stale update":       {func(s *Store) { s.SetLiveVMI(k, nil, 30); s.SetVMI(k, newVMI("old", 20)) }, nil},
-		"read no VMI, stale delete":       {func(s *Store) { s.SetLiveVMI(k, nil, 30); s.DeleteVMI(k, 25) }, nil},
-		"read no VMI, new VMI":            {func(s *Store) { s.SetLiveVMI(k, nil, 30); s.DeleteVMI(k, 25); s.SetVMI(k, fresh) }, fresh},
-		"read new VMI, stale delete":      {func(s *Store) { s.SetLiveVMI(k, fresh, 45); s.DeleteVMI(k, 25) }, fresh},
-		"read new VMI, current delete":    {func(s *Store) { s.SetLiveVMI(k, fresh, 45); s.DeleteVMI(k, 50) }, nil},
-		"stale read after a new VMI":      {func(s *Store) { s.DeleteVMI(k, 25); s.SetVMI(k, fresh); s.SetLiveVMI(k, old, 20) }, fresh},
-		"stale read after a delete":       {func(s *Store) { s.MarkStale(k); s.DeleteVMI(k, 25); s.SetLiveVMI(k, old, 20) }, nil},
-		"version drops after catching up": {func(s *Store) { s.SetLiveVMI(k, nil, 30); s.SetVMI(k, newVMI("fresh", 50)); s.SetVMI(k, fresh) }, fresh},
+		"read no VMI, stale update":       {func(s *Store) { s.SetLive(s.Get(k).VM, nil, 30); s.SetVMI(k, newVMI("old", 20)) }, nil},
+		"read no VMI, stale delete":       {func(s *Store) { s.SetLive(s.Get(k).VM, nil, 30); s.DeleteVMI(k, 25) }, nil},
+		"read no VMI, new VMI":            {func(s *Store) { s.SetLive(s.Get(k).VM, nil, 30); s.DeleteVMI(k, 25); s.SetVMI(k, fresh) }, fresh},
+		"read new VMI, stale delete":      {func(s *Store) { s.SetLive(s.Get(k).VM, fresh, 45); s.DeleteVMI(k, 25) }, fresh},
+		"read new VMI, current delete":    {func(s *Store) { s.SetLive(s.Get(k).VM, fresh, 45); s.DeleteVMI(k, 50) }, nil},
+		"stale read after a new VMI":      {func(s *Store) { s.DeleteVMI(k, 25); s.SetVMI(k, fresh); s.SetLive(s.Get(k).VM, old, 20) }, fresh},
+		"stale read after a delete":       {func(s *Store) { s.DeleteVMI(k, 25); s.SetLive(s.Get(k).VM, old, 20) }, nil},
+		"cluster restored after a read":   {func(s *Store) { s.SetLive(s.Get(k).VM, nil, 90); s.ForgetVMIResponses("cp1"); s.SetVMI(k, fresh) }, fresh},
+		"version drops after catching up": {func(s *Store) { s.SetLive(s.Get(k).VM, nil, 30); s.SetVMI(k, newVMI("fresh", 50)); s.SetVMI(k, fresh) }, fresh},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := New(auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}))
@@ -98,7 +99,7 @@ func TestLateLiveReadDoesNotUndoAStop(t *testing.T) {
 	ended.Phase, ended.ResourceVersion = model.PhaseSucceeded, m.VMI.ResourceVersion+1
 	s.SetVMI(m.Key, &ended)
 	s.DeleteVMI(m.Key, ended.ResourceVersion+1)
-	s.SetLiveVMI(m.Key, &ended, ended.ResourceVersion)
+	s.SetLive(m.VM, &ended, ended.ResourceVersion)
 	require.False(t, s.Get(m.Key).IsRestartDue())
 }
 

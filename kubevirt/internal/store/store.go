@@ -20,12 +20,12 @@ type Store struct {
 	synced    map[string]bool // namespaces whose VMs and VMIs have been listed
 	waiters   map[model.Key][]chan struct{}
 	revision  uint64
-	// epoch counts changes that affect many machines: of the exposure, PVC sizes and the API server's reachability.
+	// epoch counts changes that affect many machines: of the exposure, PVC sizes and stale namespaces.
 	epoch uint64
 	// exposureVersion invalidates cached listings when the exposure changes.
 	exposureVersion uint64
-	// unreachable is the start of the current API server outage, or zero.
-	unreachable time.Time
+	// stale holds the namespaces whose VM or VMI watch is down: since when, by resource.
+	stale map[string]map[string]time.Time
 	// OnChange is called under the lock for each changed machine. It must not block or call the store.
 	OnChange func(k model.Key, m *model.Machine)
 	Now      func() time.Time
@@ -36,7 +36,7 @@ type Store struct {
 func New(exposure *auth.Exposure) *Store {
 	s := &Store{
 		machines: map[model.Key]*model.Machine{}, pvcs: map[model.Key]PVCState{}, volumes: newVolumeIndex(),
-		synced: map[string]bool{}, waiters: map[model.Key][]chan struct{}{},
+		synced: map[string]bool{}, stale: map[string]map[string]time.Time{}, waiters: map[model.Key][]chan struct{}{},
 		statePVCs: map[model.Key]*model.Meta{}, OnChange: func(model.Key, *model.Machine) {}, Now: time.Now,
 	}
 	s.Expose(exposure)
@@ -74,6 +74,14 @@ func (s *Store) update(k model.Key, change func(*model.Machine)) {
 	s.publishTransition(old, &next)
 }
 
+// amend replaces an existing machine with a copy that differs only in bookkeeping, and notifies nobody. The caller holds
+// the lock.
+func (s *Store) amend(k model.Key, change func(*model.Machine)) {
+	next := *s.machines[k]
+	change(&next)
+	s.machines[k] = &next
+}
+
 // SetSynced records whether the VMs and VMIs of a namespace have been listed.
 func (s *Store) SetSynced(namespace string, synced bool) {
 	s.mu.Lock()
@@ -108,19 +116,34 @@ func (s *Store) SyncedNamespaces() []string {
 	return list
 }
 
-// UnreachableSince returns the start of the current API server outage, or zero.
-func (s *Store) UnreachableSince() time.Time {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	return s.unreachable
-}
-
-// SetUnreachable records the start of an outage, or its end for the zero time.
-func (s *Store) SetUnreachable(since time.Time) {
+// SetStale records since when the watch of a resource has been down, or for the zero time that it works.
+func (s *Store) SetStale(namespace, resource string, since time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.unreachable = since
+	resources := s.stale[namespace]
+	switch {
+	case resources[resource].Equal(since):
+		return
+	case since.IsZero() && len(resources) == 1:
+		delete(s.stale, namespace)
+	case since.IsZero():
+		delete(resources, resource)
+	case resources == nil:
+		s.stale[namespace] = map[string]time.Time{resource: since}
+	default:
+		resources[resource] = since
+	}
 	s.epoch++
+}
+
+// staleSince returns since when a namespace's machines have not been updated, or zero. The caller holds the lock.
+func (s *Store) staleSince(namespace string) (first time.Time) {
+	for _, since := range s.stale[namespace] {
+		if first.IsZero() || since.Before(first) {
+			first = since
+		}
+	}
+	return first
 }
 
 // Keys returns the matching machines of a namespace.

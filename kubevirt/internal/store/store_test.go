@@ -51,7 +51,7 @@ func TestEveryChangeIsANewVersion(t *testing.T) {
 	for _, change := range []func(){
 		func() { s.SetPVC(model.Key{Namespace: "cp1", Name: "disk"}, &model.PVC{Bytes: modeltest.GiB}) },
 		func() { s.SetPVC(model.Key{Namespace: "cp1", Name: "disk"}, nil) },
-		func() { s.SetUnreachable(modeltest.Noon) },
+		func() { s.SetStale("cp1", "virtualmachines", modeltest.Noon) },
 	} {
 		change()
 		require.NotEqual(t, last, version("cp1.a"))

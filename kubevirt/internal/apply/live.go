@@ -1,0 +1,143 @@
+package apply
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strconv"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// ReadLive reads m's VM and VMI from the API server, with two requests, and caches them. The result reflects every write
+// that any replica has acknowledged. It returns ErrNotFound if the VM has been deleted.
+func (c *Client) ReadLive(ctx context.Context, m *model.Machine) (*model.Machine, error) {
+	live, err := c.readSelected(ctx, m.Namespace, "fieldSelector", "metadata.name="+m.Name)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(live.vms) == 0:
+		return nil, redfish.ErrNotFound
+	case live.vms[0].UID != m.VM.UID:
+		return nil, kubeapi.Unavailable("The VM has been recreated. Retry the request.", nil)
+	}
+	current := c.Store.SetLive(live.vms[0].VM, live.vmis[m.Name], live.version)
+	if !current.IsVM(m.VM.UID) {
+		return nil, redfish.ErrNotFound
+	}
+	return current, nil
+}
+
+// Member is a VM of a control plane.
+type Member struct {
+	*model.Machine
+	// Claim is the value of [markers.ResetClaim] at ClaimVersion, the VM's resourceVersion when it was read.
+	Claim        string
+	ClaimVersion uint64
+}
+
+// ReadMembers is ReadLive for all VMs of a control plane, in the order of their names. It makes two requests, and two
+// more for each VM that has no VMI with the control plane's label.
+func (c *Client) ReadMembers(ctx context.Context, namespace, cluster string) ([]Member, error) {
+	live, err := c.readSelected(ctx, namespace, "labelSelector", markers.Cluster+"="+cluster)
+	if err != nil {
+		return nil, err
+	}
+	members := make([]Member, 0, len(live.vms))
+	for _, vm := range live.vms {
+		m := &model.Machine{Key: vm.Key, VM: vm.VM, VMI: live.vmis[vm.Name]}
+		switch {
+		case !c.Store.Get(vm.Key).IsVM(vm.UID): // too new for the cache
+		case m.VMI != nil:
+			m = c.Store.SetLive(m.VM, m.VMI, live.version)
+		default:
+			if m, err = c.ReadLive(ctx, m); err != nil {
+				return nil, kubeapi.Unavailable(kubeapi.ReadFailedReason, err)
+			}
+		}
+		members = append(members, Member{m, vm.claim, vm.ResourceVersion})
+	}
+	members = slices.DeleteFunc(members, func(m Member) bool { return !m.HasVM() })
+	slices.SortFunc(members, func(a, b Member) int { return a.Compare(b.Key) })
+	return members, nil
+}
+
+// selection is the result of a live read.
+type selection struct {
+	vms  []liveVM
+	vmis map[string]*model.VMI // by name
+	// version is the resourceVersion of the list of VMIs.
+	version uint64
+}
+
+// readSelected lists VMs and VMIs, because the service has no permission to get them. It reads the VMs first: KubeVirt
+// removes a start request from a VM only after it has created the VMI, so one of the two lists shows the start.
+func (c *Client) readSelected(ctx context.Context, namespace, parameter, selector string) (*selection, error) {
+	var vms struct{ Items []liveVM }
+	var vmis struct {
+		Metadata metav1.ListMeta
+		Items    []model.WireVMI
+	}
+	err := kubeapi.Send(ctx, c.Raw.Get().AbsPath(kubeapi.VMPath(namespace)).Param(parameter, selector), nil, &vms)
+	if err == nil {
+		err = kubeapi.Send(ctx, c.Raw.Get().AbsPath(kubeapi.VMIPath(namespace)).Param(parameter, selector), nil, &vmis)
+	}
+	if err != nil {
+		return nil, kubeapi.Unavailable(kubeapi.ReadFailedReason, err)
+	}
+	live := &selection{vms: vms.Items, vmis: map[string]*model.VMI{}}
+	live.version, _ = strconv.ParseUint(vmis.Metadata.ResourceVersion, 10, 64) // always a number
+	for i := range vmis.Items {
+		vmi, err := vmis.Items[i].Convert()
+		if err != nil {
+			return nil, kubeapi.Unavailable(kubeapi.ReadFailedReason, err)
+		}
+		live.vmis[vmi.Name] = vmi
+	}
+	return live, nil
+}
+
+// liveVM is a VM with its reset claim, which is never cached.
+type liveVM struct {
+	*model.VM
+	claim string
+}
+
+func (v *liveVM) UnmarshalJSON(data []byte) (err error) {
+	var wire model.WireVM
+	if err := json.Unmarshal(data, &wire); err != nil {
+		return err
+	}
+	if v.VM, err = wire.Convert(); err != nil || v.Protection == model.ProtectionOff {
+		return err
+	}
+	var object metav1.PartialObjectMetadata
+	err = json.Unmarshal(data, &object)
+	v.claim = object.Annotations[markers.ResetClaim]
+	return err
+}
+
+const (
+	// MaxAttempts limits how often a change is planned again after a conflict.
+	MaxAttempts = 5
+	// conflictWait is how long a retry waits for KubeVirt to move on from a state in which it rejects a call.
+	conflictWait = 500 * time.Millisecond
+)
+
+// AwaitChange returns a newer version of m after a conflict, or nil if the VM is gone. It reads the VM live unless the
+// cache has a newer one. If nothing has changed, it waits briefly.
+func (c *Client) AwaitChange(ctx context.Context, m *model.Machine) *model.Machine {
+	if cached := c.Store.Get(m.Key); cached.HasVM() && cached.VM.ResourceVersion == m.VM.ResourceVersion {
+		_, _ = c.ReadLive(ctx, m) // the next attempt tests its preconditions and reports the failure
+	}
+	ctx, cancel := context.WithTimeout(ctx, conflictWait)
+	defer cancel()
+	c.Store.Await(ctx, m.Key, func(current *model.Machine) bool { return current == nil || current.Revision != m.Revision })
+	return c.Store.Get(m.Key)
+}
