@@ -104,12 +104,12 @@ func (b *Backend) ejectBootImage(ctx context.Context, m *model.Machine) error {
 	if b.reconciler.isBackingOff(write) {
 		return nil
 	}
-	b.client.Backoff.Record(write) // also on failure: the live read queues the VM again
-	b.store.MarkStale(m.Key)
-	if err := b.client.ReadLive(ctx, m); err != nil {
+	b.client.Backoff.Record(write) // also on failure, since the live read may queue the VM again
+	m, err := b.client.ReadLive(ctx, m)
+	if err != nil {
 		return err
 	}
-	if m = b.store.Get(m.Key); !canEjectBootImage(m) {
+	if !canEjectBootImage(m) {
 		return nil
 	}
 	caps, err := b.client.Capabilities(ctx, m)
@@ -172,7 +172,7 @@ func (b *Backend) reconcileRestart(ctx context.Context, m *model.Machine) error 
 	if !m.IsRestartDecided() || b.reconciler.isBackingOff(write) {
 		return nil
 	}
-	b.client.Backoff.Record(write) // also on failure: the live read queues the VM again
+	b.client.Backoff.Record(write) // also on failure, since the live read may queue the VM again
 	m, err := b.client.ReadLive(ctx, m)
 	if err != nil {
 		return err

@@ -144,7 +144,7 @@ func (a *api) listPage(q *request) (page, error) {
 	if err != nil {
 		return page{}, err
 	}
-	snap, after, err := a.snapshotOf(q)
+	snap, after, err := a.snapshotOf(q, sel)
 	if err != nil {
 		return page{}, err
 	}
@@ -169,13 +169,16 @@ func (a *api) listPage(q *request) (page, error) {
 	return p, nil
 }
 
-func (a *api) snapshotOf(q *request) (store.Snapshot, continueToken, error) {
+func (a *api) snapshotOf(q *request, sel selector) (store.Snapshot, continueToken, error) {
 	token := q.query.Get("continue")
+	name, single := sel.fields.RequiresExactMatch("metadata.name")
 	switch {
 	case token != "":
 	case q.query.Get("resourceVersionMatch") == string(metav1.ResourceVersionMatchExact):
 		snap, err := a.snapshotAt(q)
 		return snap, continueToken{}, err
+	case single && q.namespace != "":
+		return a.store.ListOne(q.typ, store.Key{Namespace: q.namespace, Name: name}), continueToken{}, a.checkRevision(q)
 	default:
 		return a.store.List(q.typ), continueToken{}, a.checkRevision(q)
 	}

@@ -18,7 +18,7 @@ import (
 // ReadLive reads m's VM and VMI from the API server, with two requests, and caches them. The result reflects every write
 // that any replica has acknowledged. It returns ErrNotFound if the VM has been deleted.
 func (c *Client) ReadLive(ctx context.Context, m *model.Machine) (*model.Machine, error) {
-	live, err := c.readSelected(ctx, m.Namespace, "fieldSelector", "metadata.name="+m.Name)
+	live, err := c.readSelected(ctx, m.Namespace, byName(m.Name))
 	switch {
 	case err != nil:
 		return nil, err
@@ -45,7 +45,7 @@ type Member struct {
 // ReadMembers is ReadLive for all VMs of a control plane, in the order of their names. It makes two requests, and two
 // more for each VM that has no VMI with the control plane's label.
 func (c *Client) ReadMembers(ctx context.Context, namespace, cluster string) ([]Member, error) {
-	live, err := c.readSelected(ctx, namespace, "labelSelector", markers.Cluster+"="+cluster)
+	live, err := c.readSelected(ctx, namespace, selector{"labelSelector", markers.Cluster + "=" + cluster})
 	if err != nil {
 		return nil, err
 	}
@@ -68,6 +68,43 @@ func (c *Client) ReadMembers(ctx context.Context, namespace, cluster string) ([]
 	return members, nil
 }
 
+// ReadVolume reads a virtual media volume from the API server: a DataVolume, or the PVC of the built-in importer. It
+// returns nil if there is neither.
+func (c *Client) ReadVolume(ctx context.Context, k model.Key) (*model.Volume, error) {
+	var dataVolumes struct{ Items []model.WireDataVolume }
+	var pvcs struct{ Items []model.WirePVC }
+	if err := c.list(ctx, kubeapi.DataVolumePath(k.Namespace), byName(k.Name), &dataVolumes); err != nil {
+		return nil, err
+	}
+	if len(dataVolumes.Items) > 0 {
+		return dataVolumes.Items[0].Convert()
+	}
+	if c.Permissions.IsDenied(kubeapi.WatchPVCs, k.Namespace) {
+		return nil, nil
+	}
+	if err := c.list(ctx, kubeapi.PVCPath(k.Namespace), byName(k.Name), &pvcs); err != nil || len(pvcs.Items) == 0 {
+		return nil, err
+	}
+	pvc, err := pvcs.Items[0].Convert()
+	if err != nil {
+		return nil, err
+	}
+	return pvc.MediaVolume, nil
+}
+
+// selector is a query parameter of a list.
+type selector struct{ parameter, value string }
+
+func byName(name string) selector { return selector{"fieldSelector", "metadata.name=" + name} }
+
+// list makes a consistent read. The service has no permission to get single objects.
+func (c *Client) list(ctx context.Context, path string, by selector, into any) error {
+	if err := kubeapi.Send(ctx, c.Raw.Get().AbsPath(path).Param(by.parameter, by.value), nil, into); err != nil {
+		return kubeapi.Unavailable(kubeapi.ReadFailedReason, err)
+	}
+	return nil
+}
+
 // selection is the result of a live read.
 type selection struct {
 	vms  []liveVM
@@ -76,20 +113,19 @@ type selection struct {
 	version uint64
 }
 
-// readSelected lists VMs and VMIs, because the service has no permission to get them. It reads the VMs first: KubeVirt
-// removes a start request from a VM only after it has created the VMI, so one of the two lists shows the start.
-func (c *Client) readSelected(ctx context.Context, namespace, parameter, selector string) (*selection, error) {
+// readSelected reads the VMs before their VMIs. KubeVirt removes a start request from a VM only after it has created the
+// VMI, so one of the two lists shows the start.
+func (c *Client) readSelected(ctx context.Context, namespace string, by selector) (*selection, error) {
 	var vms struct{ Items []liveVM }
 	var vmis struct {
 		Metadata metav1.ListMeta
 		Items    []model.WireVMI
 	}
-	err := kubeapi.Send(ctx, c.Raw.Get().AbsPath(kubeapi.VMPath(namespace)).Param(parameter, selector), nil, &vms)
-	if err == nil {
-		err = kubeapi.Send(ctx, c.Raw.Get().AbsPath(kubeapi.VMIPath(namespace)).Param(parameter, selector), nil, &vmis)
+	if err := c.list(ctx, kubeapi.VMPath(namespace), by, &vms); err != nil {
+		return nil, err
 	}
-	if err != nil {
-		return nil, kubeapi.Unavailable(kubeapi.ReadFailedReason, err)
+	if err := c.list(ctx, kubeapi.VMIPath(namespace), by, &vmis); err != nil {
+		return nil, err
 	}
 	live := &selection{vms: vms.Items, vmis: map[string]*model.VMI{}}
 	live.version, _ = strconv.ParseUint(vmis.Metadata.ResourceVersion, 10, 64) // always a number

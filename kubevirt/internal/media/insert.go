@@ -33,7 +33,10 @@ func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfis
 	if err := r.CheckCanImport(m.Namespace); err != nil {
 		return "", err
 	}
-	kind := plan.ClassifyInsert(m, device, request.Image)
+	kind, volume, err := in.classify(ctx)
+	if err != nil {
+		return "", err
+	}
 	if task, done, err := in.earlyResult(m, kind); done {
 		return task, err
 	}
@@ -41,11 +44,25 @@ func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfis
 	if err != nil {
 		return "", err
 	}
-	if kind == plan.InsertUnchanged && !imageChanged(m.Volume(device), found.Fingerprint()) && !in.needsVerification(m) {
+	if kind == plan.InsertUnchanged && !imageChanged(volume, found.Fingerprint()) && !in.needsVerification(m) {
 		return "", nil
 	}
 	in.prepare(found)
 	return in.write(ctx, kind)
+}
+
+// classify returns the case of the request and the device's volume. Before it replaces a medium whose volume is not
+// cached, it looks for that volume live: another replica may have just imported it.
+func (in *insertion) classify(ctx context.Context) (plan.InsertCase, *model.Volume, error) {
+	kind, medium := plan.ClassifyInsert(in.m, in.device, in.Image), in.m.Medium(in.device)
+	if kind != plan.InsertImport || !medium.Is(model.MediaReady) || medium.IsAdopted() {
+		return kind, in.m.Volume(in.device), nil
+	}
+	volume, err := in.r.ReadVolume(ctx, in.m.Sibling(in.m.AttachedVolumeName(in.device, medium)))
+	if volume != nil && volume.Deleted.IsZero() {
+		kind = plan.InsertUnchanged
+	}
+	return kind, volume, err
 }
 
 // CheckCanImport returns an error unless the namespace's DataVolumes can be read.

@@ -83,6 +83,17 @@ func (s *Store) List(t *resource.Type) Snapshot {
 	return s.snapshot(t)
 }
 
+// ListOne is List for a single object, which may be absent. Its cost does not depend on the number of objects.
+func (s *Store) ListOne(t *resource.Type, k Key) Snapshot {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	snap := Snapshot{Revision: s.revision}
+	if o := s.kinds[t].objects[k]; o != nil {
+		snap.Objects = []*Object{o}
+	}
+	return snap
+}
+
 // ListAt returns the objects of a kind at a revision, or false if the history does not cover it.
 func (s *Store) ListAt(t *resource.Type, revision uint64) (Snapshot, bool) {
 	s.mu.RLock()
