@@ -37,7 +37,7 @@ func (b *Backend) bootFromCD(t *testing.T, enabled redfish.BootOverrideEnabled) 
 	b.configure(t, modeltest.BootOverride(enabled, redfish.BootCd))
 	b.reset(t, redfish.ResetOn)
 	return b.waitForNode0(t, func(m *model.Machine) bool {
-		return hasRun(m) && !m.IsOverrideConsumed() && !m.PendingStart.IsWaiting() && len(m.VM.Requests) == 0
+		return hasRun(m) && m.VM.RunStrategy != model.Halted && !m.IsOverrideConsumed() && !m.PendingStart.IsWaiting() && len(m.VM.Requests) == 0
 	})
 }
 

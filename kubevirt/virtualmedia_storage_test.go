@@ -194,7 +194,7 @@ func TestRunningVMIIsNotAbortedFromAStaleCache(t *testing.T) {
 	b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.PrintableStatus == "Running" })
 	b.eject(t, "node-0")
 	stale := *b.store.Get(modeltest.Node0) // as on a replica that has not handled the eject
-	stale.VMI = starting
+	stale.VMI, stale.Media = starting, stale.Media.WithVolumes(nil)
 	require.True(t, stale.IsStuckOnVolume())
 	require.NoError(t, b.abortStuckStart(t.Context(), &stale))
 	require.Equal(t, model.Always, b.store.Get(modeltest.Node0).VM.RunStrategy)
