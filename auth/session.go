@@ -51,6 +51,12 @@ type SessionStore interface {
 	OnChange(report func(SessionState))
 }
 
+// SessionRefresher is a [SessionStore] whose reports may lag. It is read before an unknown token is rejected.
+type SessionRefresher interface {
+	// Refresh returns once the current state has been reported. It makes at most one API call.
+	Refresh(ctx context.Context) error
+}
+
 // MemorySessions is an in-memory [SessionStore]. The zero value is ready to use.
 type MemorySessions struct {
 	mu     sync.Mutex

@@ -220,17 +220,16 @@ func (s *Sessions) Find(id SessionID) (Session, bool) {
 	return l.Session, true
 }
 
-// findByToken returns an open session, or nil. It may block for Lag.
-func (s *Sessions) findByToken(ctx context.Context, token TokenHash) *liveSession {
+// findByToken returns an open session, or nil. For an unknown token it may block for Lag and a read of the store.
+func (s *Sessions) findByToken(ctx context.Context, token TokenHash) (l *liveSession, err error) {
 	index := s.index.Load()
-	l := index.byToken[token]
-	if l == nil && s.Lag > 0 {
-		l = s.waiter.await(ctx, s, token)
+	if l = index.byToken[token]; l == nil && s.Lag > 0 {
+		l, err = s.waiter.await(ctx, s, token)
 	}
 	if l == nil || l.idle(s.Now()) > index.timeout {
-		return nil
+		return nil, err
 	}
-	return l
+	return l, nil
 }
 
 func (s *Sessions) change(ctx context.Context, edit func(*SessionState)) error {

@@ -26,7 +26,10 @@ func (a *Authenticator) verifyToken(r *http.Request, token string) (Principal, e
 	}
 	var text [tokenLength]byte
 	copy(text[:], token)
-	l := a.sessions.findByToken(r.Context(), sha256.Sum256(text[:]))
+	l, err := a.sessions.findByToken(r.Context(), sha256.Sum256(text[:]))
+	if err != nil {
+		return Principal{}, err
+	}
 	if l == nil {
 		return Principal{}, ErrUnauthenticated
 	}

@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"context"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -161,12 +162,69 @@ func TestUnknownTokenWaitersAreBounded(t *testing.T) {
 				_, err := a.Authenticate(withToken(t, fmt.Sprintf("%043d", i)))
 				mu.Lock()
 				defer mu.Unlock()
-				if errors.Is(err, ErrUnauthenticated) && time.Since(start) == 0 {
+				if errors.Is(err, ErrBusy) && time.Since(start) == 0 {
 					immediate++
 				}
 			})
 		}
 		group.Wait()
 		require.Equal(t, 9*maxTokenWaiters, immediate)
+	})
+}
+
+// refreshingReplica can read the store without waiting for its watch.
+type refreshingReplica struct {
+	*replica
+	reads int
+}
+
+func (r *refreshingReplica) Refresh(context.Context) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.reads++; r.err == nil {
+		r.reports[r.own](r.state)
+	}
+	return r.err
+}
+
+func newRefreshingReplica(t *testing.T, s *sharedStore) (*Authenticator, *refreshingReplica) {
+	store := &refreshingReplica{replica: s.replica()}
+	a, err := NewAuthenticator(Options{Sessions: NewSessions(SessionOptions{Store: store, Lag: time.Second})})
+	require.NoError(t, err)
+	a.SetDirectory(directory(t, operator(hashOfA())))
+	return a, store
+}
+
+func TestValidTokenIsNeverRejectedByALaggingReplica(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &sharedStore{lag: time.Hour}
+		lagging, _ := newRefreshingReplica(t, s)
+		opened := logIn(t, newReplica(t, s, time.Second))
+		outage := errors.New("outage")
+		s.setError(outage)
+		_, err := lagging.Authenticate(withToken(t, opened.Token))
+		require.ErrorIs(t, err, outage)
+		require.NotErrorIs(t, err, ErrUnauthenticated)
+		s.setError(nil)
+		_, err = lagging.Authenticate(withToken(t, opened.Token))
+		require.NoError(t, err)
+	})
+}
+
+func TestUnknownTokensShareOneRead(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a, store := newRefreshingReplica(t, &sharedStore{})
+		for range 2 { // the second time, the tokens are known to be wrong
+			errs := make([]error, maxTokenWaiters)
+			var group sync.WaitGroup
+			for i := range errs {
+				group.Go(func() { _, errs[i] = a.Authenticate(withToken(t, fmt.Sprintf("%043d", i))) })
+			}
+			group.Wait()
+			for _, err := range errs {
+				require.ErrorIs(t, err, ErrUnauthenticated)
+			}
+			require.Equal(t, 1, store.reads)
+		}
 	})
 }

@@ -252,6 +252,19 @@ func (s *Secret) read(ctx context.Context) (*corev1.Secret, error) {
 	return secret, err
 }
 
+// refresh caches the Secret as it is now, if it exists and RBAC allows reading it.
+func (s *Secret) refresh(ctx context.Context) error {
+	secret, err := s.read(ctx)
+	switch {
+	case kubeapi.IsRBACDenied(err):
+	case err != nil:
+		return kubeapi.Unavailable("The Kubernetes API server cannot be reached. Retry the request.", fmt.Errorf("failed to read Secret %s: %w", s.name, err))
+	case secret != nil:
+		s.observe(secret)
+	}
+	return nil
+}
+
 func (s *Secret) writeError(err error) error {
 	if kubeapi.IsRBACDenied(err) {
 		return fmt.Errorf("failed to update Secret %s: %w: %w", s.name, errDenied, err)

@@ -32,7 +32,10 @@ type Sessions struct {
 	logger *slog.Logger
 }
 
-var _ auth.SessionStore = (*Sessions)(nil)
+var (
+	_ auth.SessionStore     = (*Sessions)(nil)
+	_ auth.SessionRefresher = (*Sessions)(nil)
+)
 
 func NewSessions(client kubernetes.Interface, namespace string, logger *slog.Logger) *Sessions {
 	return &Sessions{secret: NewSecret(client, namespace, sessionSecret, logger), logger: logger}
@@ -49,6 +52,14 @@ func (s *Sessions) OnChange(notify func(auth.SessionState)) {
 			notify(decodeSessions(data))
 		}
 	})
+}
+
+// Refresh implements [auth.SessionRefresher].
+func (s *Sessions) Refresh(ctx context.Context) error {
+	if s.memory.Load() != nil {
+		return nil
+	}
+	return s.secret.refresh(ctx)
 }
 
 // Change implements [auth.SessionStore].

@@ -2,6 +2,7 @@ package secretstore
 
 import (
 	"fmt"
+	"log/slog"
 	"net/http"
 	"sync"
 	"testing"
@@ -125,4 +126,24 @@ func TestLoginFailsDuringAnAPIOutage(t *testing.T) {
 	removeFault()
 	a.open(t, "two")
 	require.Len(t, a.List(), 2)
+}
+
+func TestRefreshReadsSessionsWithoutTheWatch(t *testing.T) {
+	cluster, _ := apitest.StartCluster(t)
+	client, _ := apitest.NewCountingClient(t, cluster)
+	store := NewSessions(client, "cp1", slog.New(slog.DiscardHandler))
+	unwatched := auth.NewSessions(auth.SessionOptions{Store: store})
+	require.NoError(t, store.Refresh(t.Context()), "the Secret does not exist yet")
+	created := startSessionReplica(t, cluster).open(t, "one")
+
+	removeFault := cluster.Faults().Add(sim.Rule{Resource: "secrets", Status: http.StatusInternalServerError})
+	require.ErrorIs(t, store.Refresh(t.Context()), redfish.ErrUnavailable)
+	removeFault()
+	removeFault = cluster.Faults().Add(sim.Rule{Resource: "secrets", Deny: true})
+	require.NoError(t, store.Refresh(t.Context()), "without the permission, replicas share no sessions")
+	removeFault()
+	require.Empty(t, unwatched.List())
+
+	require.NoError(t, store.Refresh(t.Context()))
+	require.Equal(t, []auth.Session{created}, unwatched.List())
 }
