@@ -32,7 +32,7 @@ func TestObjectsAreTheSameInEverySavedForm(t *testing.T) {
 	for name, content := range forms {
 		got, err := read(content)
 		require.NoError(t, err, name)
-		require.Equal(t, `{"kind":"A","note":"ä\n🔑\n"}`+"\n"+`{"kind":"B"}`, got, name)
+		require.Equal(t, []string{`{"kind":"A","note":"ä\n🔑\n"}`, b}, strings.Split(got, "\n"), name)
 	}
 }
 
@@ -64,7 +64,7 @@ func TestAcceptedManifests(t *testing.T) {
 }
 
 func TestScalarsHaveTheSameTypesAsInKubectl(t *testing.T) {
-	for _, value := range strings.Split(`yes|"yes"|Off|!!str on|!!bool yes|true|~||0123|0o17|089|0x1f|1_000|1e3|1.0|-.5|9223372036854775808|`+
+	for _, value := range strings.SplitSeq(`yes|"yes"|Off|!!str on|!!bool yes|true|~||0123|0o17|089|0x1f|1_000|1e3|1.0|-.5|9223372036854775808|`+
 		`2026-01-02|2026-01-02T03:04:05Z|02:00:00:00:00:01|12:30|16Gi|!!binary YQ==|!custom a|!!int "1"|<<|=`, "|") {
 		want, err := kubeyaml.YAMLToJSON([]byte("key: " + value))
 		require.NoError(t, err, value)

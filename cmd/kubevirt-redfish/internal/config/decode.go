@@ -53,9 +53,12 @@ func (d *decoder) decodeValue(v reflect.Value, n *yaml.Node, path string) {
 	if inputfile.IsNull(n) || d.problems.isFull() {
 		return
 	}
-	if v.Type() == reflect.TypeFor[Password]() && !d.checkPassword(n, path) {
-		return
+	if v.Type() != reflect.TypeFor[Password]() || d.checkPassword(n, path) {
+		d.decodeByKind(v, n, path)
 	}
+}
+
+func (d *decoder) decodeByKind(v reflect.Value, n *yaml.Node, path string) {
 	_, textual := reflect.TypeAssert[encoding.TextUnmarshaler](v.Addr())
 	switch {
 	case n.Kind == yaml.ScalarNode && (textual || isScalar(v.Kind())):
