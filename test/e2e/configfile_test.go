@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"net/http"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -46,4 +47,26 @@ func TestReloadNeverWidensAccessOrTakesAnOversizedFile(t *testing.T) {
 	waitForLog("is empty, so the chassis has no VMs")
 	poll.Until(t, func() bool { return e.Status(t, vm, "a", "password-A") == http.StatusNotFound }, waitTimeout, 50*time.Millisecond)
 	require.Equal(t, 0, p.Terminate(t))
+}
+
+// The API server answers in the end, so the requests would succeed without the configured limits.
+func TestConfiguredTimeoutsLimitAPIRequests(t *testing.T) {
+	t.Parallel()
+	const system = "/Systems/cp1.node-1"
+	for key, test := range map[string]struct{ fault, request, body string }{
+		"kubevirt: {timeout: 1}": {"resource=virtualmachines/start", "POST " + system + "/Actions/ComputerSystem.Reset", `{"ResetType": "On"}`},
+		"datavolume: {vm_update_timeout: 100ms}": {
+			"verb=patch resource=virtualmachines", "PATCH " + system, `{"Boot": {"BootSourceOverrideTarget": "Pxe", "BootSourceOverrideEnabled": "Continuous"}}`,
+		},
+	} {
+		t.Run(key, func(t *testing.T) {
+			cluster, kubeconfig := startOddCluster(t)
+			path := filepath.Join(t.TempDir(), "config.yaml")
+			writeFile(t, path, configYAML("password-A")+key)
+			_, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
+			require.NoError(t, cluster.Faults().Inject(test.fault+" latency=6s"))
+			status, body := e.Do(t, url.UserPassword("operator1", "password-A"), test.request, test.body)
+			require.Equal(t, http.StatusServiceUnavailable, status, body)
+		})
+	}
 }

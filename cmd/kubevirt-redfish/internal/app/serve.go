@@ -9,6 +9,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
@@ -160,6 +161,7 @@ func (s *server) assemble(t *target) error {
 	options := kubevirt.Options{
 		Config: t.config, Exposure: s.config.Exposure(), Convention: kubevirt.Convention(s.config.SystemIDConvention),
 		Media: s.media(s.config), Credentials: s.auth.credentials, Identities: s.auth.identities, Logger: s.logger, Metrics: s.registry, OnReady: s.raiseGCPercent,
+		RequestTimeout: time.Duration(s.config.KubeVirt.Timeout) * time.Second, UpdateTimeout: time.Duration(s.config.DataVolume.VMUpdateTimeout),
 	}
 	if s.embedded.EditBackend != nil {
 		s.embedded.EditBackend(&options)
@@ -236,6 +238,7 @@ func keysNeedingRestart(started, file *config.Config) []string {
 		{"system_id_convention", started.SystemIDConvention != file.SystemIDConvention},
 		{"metrics", started.Metrics != file.Metrics},
 		{"kubevirt", started.KubeVirt != file.KubeVirt},
+		{"datavolume.vm_update_timeout", started.DataVolume.VMUpdateTimeout != file.DataVolume.VMUpdateTimeout},
 		{"datavolume.importer_image", started.DataVolume.ImporterImage == "" && file.DataVolume.ImporterImage != ""}, // pods are not watched
 	} {
 		if key.differs {

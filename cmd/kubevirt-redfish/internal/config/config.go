@@ -122,7 +122,7 @@ type User struct {
 // KubeVirt is the kubevirt section.
 type KubeVirt struct {
 	APIVersion string `yaml:"api_version"`
-	// Timeout, in seconds, is validated and has no effect.
+	// Timeout, in seconds, limits each API request that a Redfish request makes.
 	Timeout int `yaml:"timeout"`
 	// AllowInsecureTLS is accepted and has no effect.
 	AllowInsecureTLS bool `yaml:"allow_insecure_tls"`
