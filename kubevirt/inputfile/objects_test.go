@@ -64,7 +64,7 @@ func TestAcceptedManifests(t *testing.T) {
 }
 
 func TestScalarsHaveTheSameTypesAsInKubectl(t *testing.T) {
-	for _, value := range strings.SplitSeq(`yes|"yes"|Off|!!str on|!!bool yes|true|~||0123|0o17|089|0x1f|1_000|1e3|1.0|-.5|9223372036854775808|`+
+	for value := range strings.SplitSeq(`yes|"yes"|Off|!!str on|!!bool yes|true|~||0123|0o17|089|0x1f|1_000|1e3|1.0|-.5|9223372036854775808|`+
 		`2026-01-02|2026-01-02T03:04:05Z|02:00:00:00:00:01|12:30|16Gi|!!binary YQ==|!custom a|!!int "1"|<<|=`, "|") {
 		want, err := kubeyaml.YAMLToJSON([]byte("key: " + value))
 		require.NoError(t, err, value)
