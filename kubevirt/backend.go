@@ -138,6 +138,7 @@ func (b *Backend) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	wg.Go(func() { b.reconciler.run(ctx) })
 	wg.Go(func() { b.pollVersion(ctx) })
+	wg.Go(func() { b.reportAmbiguousNames(ctx) })
 	b.informer.Run(ctx)
 	wg.Wait()
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -16,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func TestTasksAreListedOnlyForVisibleVMs(t *testing.T) {
@@ -84,4 +86,20 @@ func TestDeniedPermissionAffectsOneNamespaceForOneMinute(t *testing.T) {
 	clock.offset.Store(int64(time.Minute))
 	b.reset(t, redfish.ResetForceOff)
 	require.Contains(t, s.takeWrites(), "PUT virtualmachines", "the stop subresource is tried again")
+}
+
+func TestAmbiguousLegacyIDsAreReported(t *testing.T) {
+	t.Parallel()
+	s := startCluster(t)
+	var log bytes.Buffer
+	b, stop := s.startReplicaWith(t, MediaOptions{}, func(o *Options) {
+		o.Logger, o.Convention = slog.New(slog.NewJSONHandler(&log, nil)), Legacy
+		o.Exposure = auth.NewExposure([]auth.Chassis{{Name: "red", Namespace: "red"}, {Name: "a", Namespace: "cp1"}, {Name: "b", Namespace: "cp1"}})
+	})
+	b.createObject(t, "/api/v1/namespaces", `{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"red"}}`)
+	b.createObject(t, kubeapi.VMPath("red"), strings.Replace(blankVM, `"name":"new"`, `"name":"node-1"`, 1))
+	poll.Until(t, func() bool { return testutil.ToFloat64(b.metrics.ambiguousNames) == 1 }, time.Minute, 20*time.Millisecond)
+	stop()
+	require.Equal(t, 1, strings.Count(log.String(), "several namespaces"), log.String())
+	require.Contains(t, log.String(), `"system":"node-1","namespaces":["red","cp1"]`)
 }

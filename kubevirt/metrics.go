@@ -8,10 +8,11 @@ import (
 )
 
 type metrics struct {
-	requests    *prometheus.CounterVec
-	watchLag    prometheus.Histogram
-	apiUp       prometheus.Gauge
-	riskyResets *prometheus.CounterVec
+	requests       *prometheus.CounterVec
+	watchLag       prometheus.Histogram
+	apiUp          prometheus.Gauge
+	riskyResets    *prometheus.CounterVec
+	ambiguousNames prometheus.Gauge
 }
 
 func newMetrics(registry prometheus.Registerer) *metrics {
@@ -26,13 +27,16 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		apiUp: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "kubevirt_redfish_api_up", Help: "1 while the Kubernetes API server responds to lists and watches.",
 		}),
+		ambiguousNames: prometheus.NewGauge(prometheus.GaugeOpts{
+			Name: "kubevirt_redfish_ambiguous_system_ids", Help: "VM names that are exposed in several namespaces; 0 unless system IDs are in the legacy form.",
+		}),
 		riskyResets: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "kubevirt_redfish_risky_resets_total", Help: "Resets of a ready control-plane member while another member was down, by result (warned or refused).",
 		}, []string{"result"}),
 	}
 	m.riskyResets.WithLabelValues(resultWarned) // start at 0, so that the first reset is an increase
 	m.riskyResets.WithLabelValues(resultRefused)
-	registry.MustRegister(m.riskyResets, m.requests, m.watchLag, m.apiUp)
+	registry.MustRegister(m.riskyResets, m.requests, m.watchLag, m.apiUp, m.ambiguousNames)
 	return m
 }
 

@@ -18,8 +18,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// BenchmarkCalls counts API requests by the server's own metric: none for a read, one for a reset, and none for a reset
-// to the current state.
+// BenchmarkCalls counts API requests by the server's own metric: none for a read, and for a change two reads and one
+// write, which a change to the current state omits.
 func BenchmarkCalls(b *testing.B) {
 	const (
 		user       = "admin" // the default user of --simulate
@@ -29,12 +29,7 @@ func BenchmarkCalls(b *testing.B) {
 	require.NoError(b, os.WriteFile(secret, []byte(password), 0o600))
 	p := startProduct(b, "--simulate", "--admin-password-file", secret)
 	p.waitReady(b)
-	settled := p.apiRequests(b)
-	poll.Until(b, func() bool { // wait for the initial lists, watches and capability detection
-		before := settled
-		settled = p.apiRequests(b)
-		return settled == before
-	}, startTimeout, 2*time.Second)
+	p.waitIdle(b)
 	countRequests := func(do func()) int {
 		before := p.apiRequests(b)
 		do()
@@ -49,19 +44,46 @@ func BenchmarkCalls(b *testing.B) {
 	for _, reset := range []struct {
 		resetType, wantState string
 		wantRequests         int
-	}{{"ForceOff", "Off", 0}, {"On", "On", 1}, {"On", "On", 0}, {"ForceRestart", "On", 1}, {"GracefulShutdown", "Off", 1}} {
+	}{{"ForceOff", "Off", 2}, {"On", "On", 3}, {"On", "On", 2}, {"ForceRestart", "On", 3}, {"GracefulShutdown", "Off", 3}} {
 		requireCount(b, "API calls of "+reset.resetType, reset.wantRequests, countRequests(func() {
 			status, body := p.do(b, http.MethodPost, systemPath+"/Actions/ComputerSystem.Reset", user, `{"ResetType":"`+reset.resetType+`"}`)
 			require.Equal(b, http.StatusNoContent, status, string(body))
 		}))
 		poll.Until(b, func() bool {
-			var system struct{ PowerState string }
+			var system struct {
+				PowerState string
+				Status     struct{ Conditions []any }
+			}
 			_, body := p.do(b, http.MethodGet, systemPath, user, "")
 			require.NoError(b, json.Unmarshal(body, &system))
-			return system.PowerState == reset.wantState
+			return system.PowerState == reset.wantState && len(system.Status.Conditions) == 0 // no longer shutting down
 		}, time.Minute, pollInterval)
 	}
+	for _, change := range []struct {
+		label, method, path, body string
+		wantRequests              int
+	}{
+		{"a boot override", http.MethodPatch, "", `{"Boot":{"BootSourceOverrideEnabled":"Continuous","BootSourceOverrideTarget":"Hdd"}}`, 3},
+		{"ejecting from an empty drive", http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.EjectMedia", `{}`, 2},
+	} {
+		p.waitIdle(b)
+		requireCount(b, "API calls of "+change.label, change.wantRequests, countRequests(func() {
+			status, body := p.do(b, change.method, systemPath+change.path, user, change.body)
+			require.Less(b, status, http.StatusMultipleChoices, string(body))
+		}))
+	}
 	b.ReportMetric(0, "ns/op")
+}
+
+// waitIdle waits until background work, such as the initial lists and capability detection, makes no more requests.
+func (p *product) waitIdle(b *testing.B) {
+	b.Helper()
+	settled := -1
+	poll.Until(b, func() bool {
+		before := settled
+		settled = p.apiRequests(b)
+		return settled == before
+	}, startTimeout, 2*time.Second)
 }
 
 // apiRequests returns the number of requests sent to the API server so far.

@@ -36,6 +36,9 @@ func (r *Reconciler) shareStates(namespace string, s *Settings) func(name string
 	}
 }
 
+// maxShareUsers bounds the size of a shared DataVolume, and the work that each change of it causes.
+const maxShareUsers = 100
+
 func shareStateOf(v *model.Volume, pvc store.PVCState, s *Settings, now time.Time) plan.ShareState {
 	if v == nil {
 		return plan.ShareAbsent
@@ -43,6 +46,8 @@ func shareStateOf(v *model.Volume, pvc store.PVCState, s *Settings, now time.Tim
 	reason, _ := v.ImportError()
 	switch {
 	case v.Share == nil, !v.Share.IsKnownFormat(), len(v.Share.Owners) == 0, v.Share.Storage != s.storageFingerprint(), !v.Deleted.IsZero(), reason != "":
+		return plan.ShareClosed
+	case len(v.Share.Users) >= maxShareUsers:
 		return plan.ShareClosed
 	case v.Phase != model.VolumeSucceeded && !v.WaitsForConsumer() && !now.Before(v.Created.Add(s.Timeout)):
 		return plan.ShareClosed

@@ -372,6 +372,7 @@ func TestShareStateOfAVolume(t *testing.T) {
 		"terminating":               {rwx, func(v *model.Volume) { v.Deleted = modeltest.Noon }, plan.ShareClosed},
 		"different storage options": {rwx, func(v *model.Volume) { v.Share.Storage = "other" }, plan.ShareClosed},
 		"newer format":              {rwx, func(v *model.Volume) { v.Share.Version++ }, plan.ShareClosed},
+		"full":                      {rwx, func(v *model.Volume) { v.Share.Users = make([]model.VolumeUser, maxShareUsers) }, plan.ShareClosed},
 		"no owner":                  {rwx, func(v *model.Volume) { v.Share.Owners = nil }, plan.ShareClosed},
 		"not shared":                {rwx, func(v *model.Volume) { v.Share = nil }, plan.ShareClosed},
 		"ReadWriteOnce":             {rwo, func(*model.Volume) {}, plan.ShareUnsupported},

@@ -22,7 +22,7 @@ const maxListings = 1024
 // Get returns the systems that the principal can see in a chassis, or in all for auth.AllChassis.
 func (l *Listings) Get(s *Store, principal auth.Principal, in auth.ChassisName, convention Convention) *redfish.Listing {
 	name := principal.Grants.Key() + "\x00" + string(in)
-	version := s.listVersion(principal, in, convention)
+	version := s.ListVersion(principal, in, convention)
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if cached := l.cached[name]; cached != nil && cached.Version == version {
@@ -61,8 +61,8 @@ func (s *Store) relevantChassis(principal auth.Principal, in auth.ChassisName) i
 	}
 }
 
-// listVersion changes whenever the result of list does.
-func (s *Store) listVersion(principal auth.Principal, in auth.ChassisName, convention Convention) redfish.Version {
+// ListVersion changes whenever the list of systems does.
+func (s *Store) ListVersion(principal auth.Principal, in auth.ChassisName, convention Convention) redfish.Version {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.listVersionLocked(principal, in, convention)

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -125,6 +126,23 @@ func (s *Store) Resolve(principal auth.Principal, chassis auth.ChassisName, name
 		}
 	}
 	return ""
+}
+
+// AmbiguousNames returns the VM names that configured chassis expose in several namespaces, with those namespaces in the
+// order in which a lookup by name tries them.
+func (s *Store) AmbiguousNames() map[string][]string {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	names := map[string][]string{}
+	for i, c := range s.exposure.Chassis() {
+		for k := range s.members[i].set {
+			if !c.Declared() && !slices.Contains(names[k.Name], k.Namespace) {
+				names[k.Name] = append(names[k.Name], k.Namespace)
+			}
+		}
+	}
+	maps.DeleteFunc(names, func(_ string, namespaces []string) bool { return len(namespaces) < 2 })
+	return names
 }
 
 // FindAll returns the matching machines that the principal can see, by canonical ID.

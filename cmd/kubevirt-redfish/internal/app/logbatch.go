@@ -21,11 +21,21 @@ const (
 type batchHandler struct {
 	slog.Handler
 	out *batchWriter
+	// derived is true if Handler adds attributes or a group.
+	derived bool
 }
 
 func (h batchHandler) Handle(ctx context.Context, r slog.Record) error {
+	read := isSuccessfulRead(&r)
+	if read && !h.derived {
+		var buffer [512]byte
+		if line, ok := appendPlainRecord(buffer[:0], &r); ok {
+			_, err := h.out.Write(line)
+			return err
+		}
+	}
 	err := h.Handler.Handle(ctx, r)
-	if !isSuccessfulRead(&r) {
+	if !read {
 		h.out.flush()
 	}
 	return err
@@ -47,11 +57,11 @@ func isSuccessfulRead(r *slog.Record) bool {
 }
 
 func (h batchHandler) WithAttrs(attrs []slog.Attr) slog.Handler {
-	return batchHandler{h.Handler.WithAttrs(attrs), h.out}
+	return batchHandler{h.Handler.WithAttrs(attrs), h.out, true}
 }
 
 func (h batchHandler) WithGroup(name string) slog.Handler {
-	return batchHandler{h.Handler.WithGroup(name), h.out}
+	return batchHandler{h.Handler.WithGroup(name), h.out, true}
 }
 
 type batchWriter struct {

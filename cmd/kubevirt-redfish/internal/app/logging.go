@@ -17,7 +17,7 @@ func newLogger(w io.Writer, l config.Logging) (logger *slog.Logger, flush func()
 	}
 	out := &batchWriter{out: w}
 	out.timer = time.AfterFunc(maxBatchDelay, out.flush)
-	return slog.New(batchHandler{slog.NewJSONHandler(out, &slog.HandlerOptions{Level: level}), out}), out.flush
+	return slog.New(batchHandler{slog.NewJSONHandler(out, &slog.HandlerOptions{Level: level}), out, false}), out.flush
 }
 
 // debugHandler demotes all entries to debug. client-go logs every retry, and the backend already logs the failure once.
