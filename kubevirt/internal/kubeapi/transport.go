@@ -6,7 +6,6 @@ import (
 	"net"
 	"net/http"
 	"strings"
-	"sync"
 	"time"
 
 	utilnet "k8s.io/apimachinery/pkg/util/net"
@@ -46,51 +45,6 @@ func enablePings(rt http.RoundTripper) http.RoundTripper {
 		enablePings(t.WrappedRoundTripper())
 	}
 	return rt
-}
-
-type backgroundKey struct{}
-
-// Background marks the requests of watches and reconcilers, whose number is bounded by their goroutines.
-func Background(ctx context.Context) context.Context {
-	return context.WithValue(ctx, backgroundKey{}, true)
-}
-
-// maxInFlight is the number of concurrent requests for one namespace.
-const maxInFlight = 32
-
-// LimitRequests returns a wrapper that queues requests per namespace, so that a burst in one namespace delays no other.
-// A positive timeout limits each request once it is sent. [Background] requests are exempt from both.
-func LimitRequests(timeout time.Duration) transport.WrapperFunc {
-	return func(next http.RoundTripper) http.RoundTripper { return &limiter{next: next, timeout: timeout} }
-}
-
-type limiter struct {
-	next    http.RoundTripper
-	timeout time.Duration
-	slots   sync.Map // namespace to chan struct{}; only exposed namespaces occur
-}
-
-func (l *limiter) RoundTrip(r *http.Request) (*http.Response, error) {
-	ctx := r.Context()
-	if ctx.Value(backgroundKey{}) != nil {
-		return l.next.RoundTrip(r)
-	}
-	entry, _ := l.slots.LoadOrStore(NamespaceOf(r.URL.Path), make(chan struct{}, maxInFlight))
-	slots := entry.(chan struct{})
-	select {
-	case slots <- struct{}{}:
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
-	ctx, cancel := WithOptionalTimeout(ctx, l.timeout)
-	release := sync.OnceFunc(func() { cancel(); <-slots })
-	response, err := l.next.RoundTrip(r.WithContext(ctx))
-	if err != nil {
-		release()
-		return nil, err
-	}
-	response.Body = NotifyClose(response.Body, release)
-	return response, nil
 }
 
 // WithOptionalTimeout is [context.WithTimeout], except that a zero timeout sets no deadline.

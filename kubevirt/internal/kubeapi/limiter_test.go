@@ -66,3 +66,29 @@ func TestTimeoutAppliesToForegroundRequests(t *testing.T) {
 		require.Equal(t, time.Minute, time.Since(start))
 	})
 }
+
+func TestEarliestDeadlineIsAdmittedFirst(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var q queue
+		for range maxInFlight {
+			require.NoError(t, q.acquire(t.Context()))
+		}
+		admitted := make(chan time.Duration, 3)
+		for _, timeout := range []time.Duration{time.Hour, time.Second, time.Minute} {
+			go func() {
+				ctx, cancel := context.WithTimeout(t.Context(), timeout)
+				defer cancel()
+				if q.acquire(ctx) == nil {
+					admitted <- timeout
+				}
+			}()
+			synctest.Wait()
+		}
+		time.Sleep(2 * time.Second) // one request gives up
+		for _, want := range []time.Duration{time.Minute, time.Hour} {
+			q.release()
+			require.Equal(t, want, <-admitted)
+		}
+		require.Equal(t, maxInFlight, q.inFlight)
+	})
+}
