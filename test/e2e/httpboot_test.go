@@ -184,6 +184,7 @@ func TestHTTPBootLeavesTheClientsMediumAlone(t *testing.T) {
 
 	b.eject(t, httpBootID)
 	b.setBoot(t, httpBoot("Once", uri))
+	b.waitCd(t, httpBootID, "Enabled")
 	require.Equal(t, http.StatusAccepted, b.insert(t, httpBootID, uri).Status, "the client takes the medium over")
 	b.setOverride(t, "Disabled", "None")
 	require.Equal(t, uri, b.image(t))

@@ -31,33 +31,30 @@ func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change red
 		return current, nil
 	}
 	in := &insertion{r: r, m: m, device: redfish.MediaCd, Medium: redfish.Medium{Image: step.Insert}, settings: r.settingsFor(m)}
-	medium, err := in.importBootImage(ctx, step.Rearmed)
-	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok && errors.Is(err, redfish.ErrBootURI) && change.HTTPBootURI == nil {
-		return in.failBootImage(refusal.Reason, step.Rearmed), nil
-	}
-	return medium, err
+	return in.planBootImage(ctx, step)
 }
 
-// importBootImage returns a new medium for the image, or the current one if it has the image.
-func (in *insertion) importBootImage(ctx context.Context, rearmed bool) (*model.Medium, error) {
+// planBootImage returns a new medium for the image, or the current one if it has the image. An unusable URI that an
+// earlier request has set is no error, since the next request may replace it. Its failed medium blocks a start instead.
+func (in *insertion) planBootImage(ctx context.Context, step plan.BootImageStep) (*model.Medium, error) {
 	found, err := in.checkBootImage(ctx)
+	var failure string
+	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok && !step.SetsURI && errors.Is(err, redfish.ErrBootURI) {
+		failure = refusal.Reason
+	} else if err != nil {
+		return nil, err
+	}
+	volume, err := in.attachedVolume(ctx)
 	switch {
 	case err != nil:
 		return nil, err
-	case in.isCurrent(found, rearmed):
+	case hasImage(volume, found, step.Rearmed):
 		return in.m.Medium(in.device), nil
+	case failure != "":
+		return in.bootImage(imagesource.Found{}).AsFailed(failure, in.r.Now()), nil
 	default:
 		return in.bootImage(found), nil
 	}
-}
-
-// failBootImage handles an unusable URI that an earlier request has set. The next request may replace it, so this one
-// succeeds, and the failed medium makes a start fail until then.
-func (in *insertion) failBootImage(reason string, rearmed bool) *model.Medium {
-	if in.isCurrent(imagesource.Found{}, rearmed) {
-		return in.m.Medium(in.device)
-	}
-	return in.bootImage(imagesource.Found{}).AsFailed(reason, in.r.Now())
 }
 
 // checkBootImage returns an error unless the image is an ISO that can be imported into the CD.
@@ -74,17 +71,13 @@ func (in *insertion) checkBootImage(ctx context.Context) (imagesource.Found, err
 	return in.probeISO(ctx)
 }
 
-// isCurrent reports whether the CD already has the image. A new override needs proof of that, because Ironic publishes
-// another image under the same URI for each boot.
-func (in *insertion) isCurrent(found imagesource.Found, rearmed bool) bool {
-	switch cd, v := in.m.Medium(in.device), in.m.Volume(in.device); {
-	case !cd.Is(model.MediaReady), cd.Image != in.Image, v == nil:
-		return false
-	case rearmed:
-		return found.Identified() && v.Fingerprint == found.Fingerprint()
-	default:
-		return !imageChanged(v, found.Fingerprint())
+// hasImage reports whether the volume, which may be nil, has the image that was found. A new override needs proof of
+// that, because Ironic publishes another image under the same URI for each boot.
+func hasImage(v *model.Volume, found imagesource.Found, rearmed bool) bool {
+	if rearmed {
+		return v != nil && found.Identified() && v.Fingerprint == found.Fingerprint()
 	}
+	return v != nil && !imageChanged(v, found.Fingerprint())
 }
 
 func (in *insertion) bootImage(found imagesource.Found) *model.Medium {

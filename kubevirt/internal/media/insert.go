@@ -51,18 +51,34 @@ func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfis
 	return in.write(ctx, kind)
 }
 
-// classify returns the case of the request and the device's volume. Before it replaces a medium whose volume is not
-// cached, it looks for that volume live: another replica may have just imported it.
+// classify returns the case of the request and the device's volume.
 func (in *insertion) classify(ctx context.Context) (plan.InsertCase, *model.Volume, error) {
 	kind, medium := plan.ClassifyInsert(in.m, in.device, in.Image), in.m.Medium(in.device)
-	if kind != plan.InsertImport || !medium.Is(model.MediaReady) || medium.IsAdopted() {
+	if kind != plan.InsertImport || medium.IsBootImage() {
 		return kind, in.m.Volume(in.device), nil
 	}
-	volume, err := in.r.ReadVolume(ctx, in.m.Sibling(in.m.AttachedVolumeName(in.device, medium)))
-	if volume != nil && volume.Deleted.IsZero() {
+	volume, err := in.attachedVolume(ctx)
+	if volume != nil {
 		kind = plan.InsertUnchanged
 	}
 	return kind, volume, err
+}
+
+// attachedVolume returns the volume that holds the requested image in the device, or nil. It looks for a volume that is
+// not cached live, since another replica may have just imported it.
+func (in *insertion) attachedVolume(ctx context.Context) (*model.Volume, error) {
+	medium := in.m.Medium(in.device)
+	if !medium.Is(model.MediaReady) || medium.Image != in.Image || medium.IsAdopted() {
+		return nil, nil
+	}
+	if volume := in.m.Volume(in.device); volume != nil {
+		return volume, nil
+	}
+	volume, err := in.r.ReadVolume(ctx, in.m.Sibling(in.m.AttachedVolumeName(in.device, medium)))
+	if volume == nil || !volume.Deleted.IsZero() {
+		return nil, err
+	}
+	return volume, nil
 }
 
 // CheckCanImport returns an error unless the namespace's DataVolumes can be read.

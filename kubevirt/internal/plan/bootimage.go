@@ -14,6 +14,8 @@ type BootImageStep struct {
 	Insert string
 	// Rearmed is true if the override was not armed for UefiHttp before, so the URI may have new content.
 	Rearmed bool
+	// SetsURI is true if Insert comes from the change, and not from an earlier one.
+	SetsURI bool
 	Eject   bool
 }
 
@@ -32,15 +34,15 @@ func NextBootImageStep(m *model.Machine, change redfish.Change) (BootImageStep, 
 		cleared := next.HTTPURI == "" && old.HTTPURI != ""
 		return BootImageStep{Eject: cleared && cd.IsBootImage() || m.IsBootImageUnused(next)}, nil
 	default:
-		return httpBootStep(cd, old, next)
+		return httpBootStep(cd, old, change)
 	}
 }
 
 // httpBootStep returns the step for an override that is armed for UefiHttp.
-func httpBootStep(cd *model.Medium, old, next *model.BootState) (BootImageStep, error) {
-	switch {
+func httpBootStep(cd *model.Medium, old *model.BootState, change redfish.Change) (BootImageStep, error) {
+	switch next := requestedOverride(old, change); {
 	case !cd.IsInserted(), cd.IsBootImage():
-		return BootImageStep{Insert: next.HTTPURI, Rearmed: !old.BootsHTTP(), Eject: next.HTTPURI == "" && cd.IsBootImage()}, nil
+		return BootImageStep{Insert: next.HTTPURI, Rearmed: !old.BootsHTTP(), SetsURI: change.HTTPBootURI != nil, Eject: next.HTTPURI == "" && cd.IsBootImage()}, nil
 	case cd.Image != next.HTTPURI:
 		return BootImageStep{}, Conflict("The target UefiHttp uses the virtual CD, which holds another image; eject it first.")
 	default:

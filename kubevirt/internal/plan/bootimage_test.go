@@ -39,7 +39,7 @@ func TestBootImageIsEjectedUnlessAGuestMayUseIt(t *testing.T) {
 		"other target after a failure": {model.MediaFailed, running, disk, BootImageStep{Eject: true}},
 		"target Cd":                    {model.MediaReady, nil, redfish.Change{Target: new(redfish.BootCd)}, BootImageStep{}},
 		"URI cleared while running":    {model.MediaReady, running, redfish.Change{HTTPBootURI: new("")}, BootImageStep{Eject: true}},
-		"URI replaced":                 {model.MediaReady, nil, redfish.Change{HTTPBootURI: new(bootURI + "?2")}, BootImageStep{Insert: bootURI + "?2"}},
+		"URI replaced":                 {model.MediaReady, nil, redfish.Change{HTTPBootURI: new(bootURI + "?2")}, BootImageStep{Insert: bootURI + "?2", SetsURI: true}},
 		"unrelated change":             {model.MediaFailed, nil, redfish.Change{AssetTag: new("a")}, BootImageStep{}},
 	}
 	for name, tc := range tests {
