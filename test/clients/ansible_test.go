@@ -21,7 +21,7 @@ func (r replica) ansible(t *testing.T, module string, args object) document {
 	command := python(t, installed(t, "usr/bin/ansible"), "localhost", "--inventory", "localhost,", "--connection", "local", "--tree", "results",
 		"--extra-vars", "ansible_python_interpreter="+installed(t, "usr/bin/python3"),
 		"--module-name", "community.general."+module, "--args", toJSON(t, all))
-	command.Env = append(command.Env, "ANSIBLE_CONFIG="+writeFile(t, "ansible.cfg", ""), "ANSIBLE_REMOTE_TMP="+command.Dir)
+	command.Env = append(command.Env, "ANSIBLE_CONFIG="+writeFile(t, "ansible.cfg", ""), "ANSIBLE_REMOTE_TMP="+command.Dir, "ANSIBLE_NO_TARGET_SYSLOG=1")
 	run(t, command).succeed(t)
 	return parse(t, readFile(t, filepath.Join(command.Dir, "results", "localhost")))
 }

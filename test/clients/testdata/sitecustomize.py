@@ -18,3 +18,4 @@ def confine(event, args):
 
 
 sys.addaudithook(confine)
+sys.modules["_uuid"] = None  # it would ask the host's uuidd
