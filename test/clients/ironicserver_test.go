@@ -33,8 +33,8 @@ func startIronic(t *testing.T) *ironic {
 	command.Env = append(command.Env, "PYTHONWARNINGS=ignore")
 	command.Stdout, command.Stderr = i.log, i.log
 	require.NoError(t, command.Start())
-	exited := make(chan error, 1)
-	go func() { exited <- command.Wait() }()
+	exited := make(chan struct{}, 1)
+	go func() { _ = command.Wait(); exited <- struct{}{} }() // the end of the test kills it
 	t.Cleanup(func() { <-exited })
 	poll.Until(t, func() bool {
 		require.Empty(t, exited, "Ironic has exited:\n%s", i.log)
