@@ -318,7 +318,7 @@ func TestInvalidSubscriptionsAreRejected(t *testing.T) {
 		"no protocol":           {"admin", `{"Destination":"https://a.example.test/"}`, http.StatusBadRequest, "CreateFailedMissingReqProperties"},
 		"another protocol":      {"admin", `{"Destination":"https://a.example.test/","Protocol":"FTP"}`, http.StatusBadRequest, "PropertyValueNotInList"},
 		"forbidden destination": {"admin", `{"Destination":"http://127.0.0.1/?token=hunter3","Protocol":"Redfish"}`, http.StatusBadRequest, `"code":"Base.1.22.PropertyValueFormatError","message":"The URL must begin with https:. The value`},
-		"unknown type":          {"admin", subscriptionBody(`,"EventTypes":["MetricReport"]`), http.StatusBadRequest, "PropertyValueNotInList"},
+		"unknown type":          {"admin", subscriptionBody(`,"EventTypes":["Nonsense"]`), http.StatusBadRequest, "PropertyValueNotInList"},
 		"unknown policy":        {"admin", subscriptionBody(`,"DeliveryRetryPolicy":"SuspendRetries"`), http.StatusBadRequest, "PropertyValueNotInList"},
 		"reserved header":       {"admin", subscriptionBody(`,"HttpHeaders":[{"host":"hunter3"}]`), http.StatusBadRequest, "PropertyValueFormatError"},
 		"header with a break":   {"admin", subscriptionBody(`,"HttpHeaders":[{"X":"hunter3\r\nY: z"}]`), http.StatusBadRequest, "PropertyValueFormatError"},

@@ -2,12 +2,10 @@ package redfish
 
 import (
 	"encoding/json"
-	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
 // parameters are the members of an action's request body.
@@ -16,30 +14,57 @@ type parameters struct {
 	values map[string]json.RawMessage
 }
 
-// parseParameters reads an action's body and rejects unknown parameters. Common clients omit the body, so that counts
-// as {} with any content type.
+// harmlessParameters may accompany any action: the action's name, which early Redfish services needed, and extensions
+// meant for other vendors.
+var harmlessParameters = []string{"Action", "Oem"}
+
+const applyTime = "@Redfish.OperationApplyTime"
+
+// parseParameters reads an action's body. Common clients omit it, so that counts as {} with any content type. Unknown
+// parameters are rejected unless they are empty or harmless, since a response without a body cannot warn about them.
 func (req *request) parseParameters(action string, known ...string) (parameters, error) {
 	values, err := req.readBody()
 	if err != nil {
 		return parameters{}, err
 	}
-	for name := range values {
-		if !slices.Contains(known, name) && !strings.Contains(name, "@") {
-			unknown := &Error{Status: http.StatusBadRequest, Message: MsgActionParameterUnknown, Args: []string{action, truncate(name, maxShownValue)}}
-			if i := slices.IndexFunc(known, func(k string) bool { return strings.EqualFold(k, name) }); i >= 0 {
-				unknown.Detail = "Parameter names are case-sensitive: use " + known[i] + "."
-			}
-			return parameters{}, unknown
+	p := parameters{action: action, values: values}
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		switch {
+		case slices.Contains(known, name), slices.Contains(harmlessParameters, name), isEmpty(values[name]):
+		case name == applyTime && unquote(values[name]) != "Immediate":
+			return parameters{}, p.notInList(name, "Immediate")
+		case !strings.Contains(name, "@"):
+			return parameters{}, p.unknown(name, known)
 		}
 	}
-	return parameters{action: action, values: values}, nil
+	return p, nil
+}
+
+func (p parameters) unknown(name string, known []string) error {
+	detail := "The parameters are: " + strings.Join(known, ", ") + "."
+	if i := slices.IndexFunc(known, func(k string) bool { return strings.EqualFold(k, name) }); i >= 0 {
+		detail = "Parameter names are case-sensitive: use " + known[i] + "."
+	}
+	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterUnknown, Args: []string{p.action, truncate(name, maxShownValue)}, Detail: detail}
+}
+
+// oneOf returns a mandatory parameter with one of the allowed values.
+func (p parameters) oneOf(name string, allowed ...string) (string, error) {
+	if p.values[name] == nil {
+		return "", p.missing(name, allowedHint(name, allowed))
+	}
+	value, err := p.required(name)
+	if err == nil && !slices.Contains(allowed, value) {
+		return "", p.notInList(name, allowed...)
+	}
+	return value, err
 }
 
 // required returns a mandatory string parameter.
 func (p parameters) required(name string) (string, error) {
 	raw, ok := p.values[name]
 	if !ok {
-		return "", p.missing(name)
+		return "", p.missing(name, "")
 	}
 	var value *string
 	if err := json.Unmarshal(raw, &value); err != nil || value == nil {
@@ -48,20 +73,17 @@ func (p parameters) required(name string) (string, error) {
 	return *value, nil
 }
 
-// optional decodes a parameter that may be absent or null.
+// optional decodes a parameter that may be absent or empty.
 func (p parameters) optional(name string, dst any) error {
 	raw, ok := p.values[name]
-	if !ok {
+	if !ok || isEmpty(raw) || decodeValue(raw, dst) == nil {
 		return nil
 	}
-	if err := json.Unmarshal(raw, dst); err != nil {
-		return p.typeError(name, "")
-	}
-	return nil
+	return p.typeError(name, typeHint(name, func(sample json.RawMessage) bool { return decodeValue(sample, dst) == nil }))
 }
 
-func (p parameters) missing(name string) error {
-	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterMissing, Args: []string{p.action, name}}
+func (p parameters) missing(name, detail string) error {
+	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterMissing, Args: []string{p.action, name}, Detail: detail}
 }
 
 func (p parameters) typeError(name, detail string) error {
@@ -74,13 +96,9 @@ func (p parameters) notInList(name string, allowed ...string) error {
 	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueNotInList, Args: args, Detail: allowedHint(name, allowed)}
 }
 
-func allowedHint(name string, allowed []string) string {
-	return name + " must be one of: " + strings.Join(allowed, ", ") + "."
-}
-
 // notSupported rejects a parameter that does not apply to this request.
-func (p parameters) notSupported(name string) error {
-	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterNotSupported, Args: []string{name, p.action}}
+func (p parameters) notSupported(name, detail string) error {
+	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterNotSupported, Args: []string{name, p.action}, Detail: detail}
 }
 
 // formatError rejects a malformed value or list element.
@@ -90,23 +108,6 @@ func (p parameters) formatError(name, value string) error {
 
 func (p parameters) invalid(name, reason string) error {
 	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueError, Args: []string{name, p.action}, Detail: reason}
-}
-
-// valueHints describes valid values where the schema does not.
-var valueHints = map[string]string{
-	"Image":     "Use an absolute http or https URL without credentials or a fragment.",
-	"Password":  fmt.Sprintf("A password must have at least %d characters and at most %d bytes.", auth.MinPasswordLength, auth.MaxPasswordLength),
-	"BootOrder": "List each entry of the current BootOrder exactly once.",
-	"BootNext":  "Use an entry of BootOrder.",
-	"RoleId":    "The roles are Administrator, Operator and ReadOnly.",
-	"Chassis":   "Use configured chassis names from /redfish/v1/Chassis, or \"*\" for all.",
-}
-
-func valueHint(name, value string) string {
-	if name == "Image" && len(value) > maxImageURL {
-		return fmt.Sprintf("The URL is too long: %d bytes, and the limit is %d.", len(value), maxImageURL)
-	}
-	return valueHints[name]
 }
 
 const redacted = "(not shown)"

@@ -18,7 +18,7 @@ const (
 	maxDepth = 16
 )
 
-// readBody parses the body as a JSON object. It returns nil for an empty body.
+// readBody parses the body as a JSON object. It returns nil for no body, whitespace and null.
 func (req *request) readBody() (map[string]json.RawMessage, error) {
 	text, err := io.ReadAll(http.MaxBytesReader(req.ResponseWriter, req.r.Body, maxBody))
 	var tooLarge *http.MaxBytesError
@@ -28,7 +28,8 @@ func (req *request) readBody() (map[string]json.RawMessage, error) {
 	case err != nil: // truncated, too slow or badly framed: a client error
 		return nil, &Error{Status: http.StatusBadRequest, Message: MsgMalformedJSON, Err: err}
 	}
-	if len(text) == 0 {
+	text = bytes.TrimPrefix(text, []byte("\uFEFF")) // RFC 8259 lets parsers ignore a byte order mark
+	if rest := bytes.TrimSpace(text); len(rest) == 0 || string(rest) == "null" {
 		return nil, nil
 	}
 	if !isJSON(req.r.Header.Get("Content-Type")) {
@@ -44,7 +45,7 @@ func (req *request) readBody() (map[string]json.RawMessage, error) {
 		return nil, err
 	}
 	var members map[string]json.RawMessage
-	if err := json.Unmarshal(text, &members); err != nil || members == nil {
+	if err := json.Unmarshal(text, &members); err != nil {
 		return nil, &Error{Status: http.StatusBadRequest, Message: MsgUnrecognizedRequestBody, Err: err}
 	}
 	return members, nil
@@ -54,8 +55,8 @@ func (req *request) readBody() (map[string]json.RawMessage, error) {
 func describeSyntaxError(text []byte, err *json.SyntaxError) string {
 	before, cause := text[:max(err.Offset-1, 0)], err.Error()
 	switch {
-	case bytes.HasPrefix(text, []byte("\uFEFF")):
-		cause = "remove the byte order mark (BOM)"
+	case bytes.HasPrefix(text, []byte("\xff\xfe")), bytes.HasPrefix(text, []byte("\xfe\xff")):
+		cause = "it is UTF-16; send UTF-8"
 	case strings.ContainsAny(cause, "}]") && bytes.HasSuffix(bytes.TrimSpace(before), []byte(",")):
 		cause = "remove the trailing comma"
 	}

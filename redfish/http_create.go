@@ -1,11 +1,18 @@
 package redfish
 
 import (
+	"encoding/json"
+	"maps"
 	"net/http"
 	"slices"
+	"strings"
 )
 
-// parseCreate reads a POST body, rejecting missing and unknown properties (DSP0266, section "Create (POST)").
+// descriptive lists properties that clients give a new resource, but that the service assigns or has no use for.
+var descriptive = []string{"Id", "Name", "Description", "Links", "Oem"}
+
+// parseCreate reads a POST body (DSP0266, section "Create (POST)"). It skips descriptive properties and empty optional
+// ones. Unlike a PATCH it rejects unknown ones, which may have been meant to restrict the new resource.
 func (req *request) parseCreate(w writable, required ...string) error {
 	body, err := req.readBody()
 	if err != nil {
@@ -14,13 +21,16 @@ func (req *request) parseCreate(w writable, required ...string) error {
 	if body == nil {
 		return &Error{Status: http.StatusBadRequest, Message: MsgUnrecognizedRequestBody}
 	}
+	maps.DeleteFunc(body, func(name string, value json.RawMessage) bool {
+		return isEmpty(value) && !slices.Contains(required, name) || slices.Contains(descriptive, name) && !w.hasChildren(name)
+	})
 	p := bodyParser{writable: w}
 	if err := p.parseObject("", body, nil); err != nil {
 		return err
 	}
 	for _, name := range required {
 		if !slices.Contains(p.set, name) {
-			return &Error{Status: http.StatusBadRequest, Message: MsgCreateFailedMissing, Args: []string{name}, Related: []string{"#/" + name}}
+			return property{path: name}.error(MsgCreateFailedMissing, "The required properties are: "+strings.Join(required, ", ")+".")
 		}
 	}
 	return nil

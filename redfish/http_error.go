@@ -121,6 +121,11 @@ type errorDetail struct {
 }
 
 func (e *Error) body() errorBody {
+	m := e.message()
+	return errorBody{Error: errorDetail{Code: m.MessageID, Message: m.Message, Info: []Message{m}}}
+}
+
+func (e *Error) message() Message {
 	m := newMessage(e.Message, e.Args)
 	m.RelatedProps = e.Related
 	switch {
@@ -129,5 +134,5 @@ func (e *Error) body() errorBody {
 	case e.Detail != "":
 		m.Message = e.Detail + " " + m.Message
 	}
-	return errorBody{Error: errorDetail{Code: m.MessageID, Message: m.Message, Info: []Message{m}}}
+	return m
 }

@@ -100,7 +100,7 @@ func bodyFailures() map[string]failureCase {
 	return map[string]failureCase{
 		"400 malformed JSON":         {post("admin", node0+reset, `{"ResetType":`), nil, newFailure(400, []string{"MalformedJSON"})},
 		"400 no JSON object":         {post("admin", node0+reset, `["On"]`), nil, newFailure(400, []string{"UnrecognizedRequestBody"})},
-		"400 null body":              {post("admin", node0+reset, `null`), nil, newFailure(400, []string{"UnrecognizedRequestBody"})},
+		"400 null body":              {post("admin", node0+reset, `null`), nil, parameter("ActionParameterMissing", action, "ResetType")},
 		"400 two documents":          {post("admin", node0+reset, resetOn+resetOn), nil, newFailure(400, []string{"MalformedJSON"})},
 		"400 missing parameter":      {post("admin", node0+reset, `{}`), nil, parameter("ActionParameterMissing", action, "ResetType")},
 		"400 no body":                {post("admin", node0+reset, ""), nil, parameter("ActionParameterMissing", action, "ResetType")},

@@ -61,13 +61,11 @@ func TestNotInListErrorNamesAllowableValues(t *testing.T) {
 
 func TestMalformedJSONErrorNamesPositionAndCause(t *testing.T) {
 	for name, test := range map[string]struct{ body, prefix string }{
-		"BOM":                     {"\uFEFF" + resetOn, "Line 1, column 1: remove the byte order mark (BOM)."},
 		"trailing comma":          {"{\n  \"ResetType\": \"On\",\n}", "Line 3, column 1: remove the trailing comma."},
 		"trailing comma in array": {`{"a":[1,]}`, "Line 1, column 9: remove the trailing comma."},
 		"unquoted value":          {`{"Password":hunter2}`, "Line 1, column 13: invalid character 'h'"},
 		"truncated":               {`{"ResetType":`, "Line 1, column 13: unexpected end of JSON input."},
 		"truncated in a string":   {`{"a":",}`, "Line 1, column 8: unexpected end of JSON input."},
-		"only whitespace":         {" ", "Line 1, column 1: unexpected end of JSON input."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			messageCase{post("admin", node0+reset, test.body), 400, "MalformedJSON", test.prefix}.run(t, options(newBackend()))

@@ -119,7 +119,7 @@ func patchFailures() map[string]failureCase {
 		"400 order with unknown option": {patch(node0, bootBody(`"BootOrder":["Boot7B1B","Boot0009"]`)), nil, newFailure(400, []string{"PropertyValueNotInList", `["Boot7B1B","Boot0009"]`, "BootOrder"})},
 		"400 order that is incomplete":  {patch(node0, bootBody(`"BootOrder":["Boot7B1B"]`)), nil, newFailure(400, []string{"PropertyValueNotInList", `["Boot7B1B"]`, "BootOrder"})},
 		"400 order with a repetition":   {patch(node0, bootBody(`"BootOrder":["Boot7B1B","Boot7B1B"]`)), nil, newFailure(400, []string{"PropertyValueNotInList", `["Boot7B1B","Boot7B1B"]`, "BootOrder"})},
-		"400 unsupported boot property": {patch(node0, bootBody(`"BootSourceOverrideTarget":"Cd","UefiTargetBootSourceOverride":"x"`)), nil, newFailure(400, []string{"PropertyUnknown", "UefiTargetBootSourceOverride"})},
+		"400 unsupported boot property": {patch(node0, bootBody(`"UefiTargetBootSourceOverride":"x"`)), nil, newFailure(400, []string{"PropertyUnknown", "UefiTargetBootSourceOverride"})},
 		"400 unknown BootNext":          {patch(node0, bootBody(`"BootNext":"Boot0000"`)), nil, newFailure(400, []string{"PropertyValueNotInList", "Boot0000", "BootNext"})},
 		"400 BootNext as a number":      {patch(node0, bootBody(`"BootNext":1`)), nil, newFailure(400, []string{"PropertyValueTypeError", "1", "BootNext"})},
 		"400 unknown property":          {patch(node0, `{"Bogus":1}`), nil, newFailure(400, []string{"PropertyUnknown", "Bogus"})},

@@ -165,18 +165,26 @@ func TestCSRReflectsParameters(t *testing.T) {
 	require.Equal(t, []string{"bmc@example.test"}, parsed.EmailAddresses)
 	require.Len(t, parsed.IPAddresses, 2)
 	require.Empty(t, pki.ParseRequest(t, generateCSR(t, s, map[string]any{"CommonName": "Our BMC"})).DNSNames, "the common name is not a host name")
+	personal := pki.ParseRequest(t, generateCSR(t, s, map[string]any{
+		"Country": "ch", "ContactPerson": "Operations", "KeyUsage": []string{"ServerAuthentication"}, "AlternativeNames": []string{""}, "KeyBitLength": "",
+	}))
+	require.Equal(t, []string{"CH"}, personal.Subject.Country)
+	require.Contains(t, personal.Subject.String(), "2.5.4.41=")
 
 	keys := map[string]struct {
 		params map[string]any
 		bits   int // of an RSA key; of a curve otherwise
 		rsa    bool
 	}{
-		"default":     {nil, 256, false},
-		"ECDSA":       {map[string]any{"KeyPairAlgorithm": "TPM_ALG_ECDSA"}, 256, false},
-		"a curve":     {map[string]any{"KeyCurveId": "TPM_ECC_NIST_P384"}, 384, false},
-		"RSA":         {map[string]any{"KeyPairAlgorithm": "TPM_ALG_RSA"}, 3072, true},
-		"a length":    {map[string]any{"KeyBitLength": 2048}, 2048, true},
-		"RSA of 4096": {map[string]any{"KeyPairAlgorithm": "TPM_ALG_RSA", "KeyBitLength": 4096}, 4096, true},
+		"default":                 {nil, 256, false},
+		"ECDSA":                   {map[string]any{"KeyPairAlgorithm": "TPM_ALG_ECDSA"}, 256, false},
+		"a curve":                 {map[string]any{"KeyCurveId": "TPM_ECC_NIST_P384"}, 384, false},
+		"RSA":                     {map[string]any{"KeyPairAlgorithm": "TPM_ALG_RSA"}, 3072, true},
+		"a length":                {map[string]any{"KeyBitLength": 2048}, 2048, true},
+		"RSA with a curve":        {map[string]any{"KeyPairAlgorithm": "TPM_ALG_RSA", "KeyBitLength": 2048, "KeyCurveId": "TPM_ECC_NIST_P256"}, 2048, true},
+		"ECDSA with RSA's length": {map[string]any{"KeyPairAlgorithm": "TPM_ALG_ECDSA", "KeyBitLength": 2048}, 256, false},
+		"a curve's length":        {map[string]any{"KeyBitLength": 384}, 384, false},
+		"RSA of 4096":             {map[string]any{"KeyPairAlgorithm": "TPM_ALG_RSA", "KeyBitLength": 4096}, 4096, true},
 	}
 	for name, test := range keys {
 		t.Run(name, func(t *testing.T) {
@@ -236,8 +244,7 @@ func TestInvalidCSRParametersAreRejected(t *testing.T) {
 		"unknown algorithm":     {map[string]any{"KeyPairAlgorithm": "TPM_ALG_SM2"}, 400, []string{"ActionParameterValueNotInList", "TPM_ALG_SM2"}},
 		"unknown curve":         {map[string]any{"KeyCurveId": "TPM_ECC_BN_P256"}, 400, []string{"ActionParameterValueNotInList"}},
 		"short RSA key":         {map[string]any{"KeyBitLength": 1024}, 400, []string{"ActionParameterValueNotInList", "1024"}},
-		"a curve for RSA":       {map[string]any{"KeyPairAlgorithm": "TPM_ALG_RSA", "KeyCurveId": "TPM_ECC_NIST_P256"}, 400, []string{"ActionParameterNotSupported"}},
-		"a length for ECDSA":    {map[string]any{"KeyPairAlgorithm": "TPM_ALG_ECDSA", "KeyBitLength": 256}, 400, []string{"ActionParameterNotSupported"}},
+		"two kinds of key":      {map[string]any{"KeyBitLength": 2048, "KeyCurveId": "TPM_ECC_NIST_P256"}, 400, []string{"ActionParameterNotSupported", "KeyBitLength"}},
 		"key usage":             {map[string]any{"KeyUsage": []string{"CodeSigning"}}, 400, []string{"ActionParameterNotSupported", "KeyUsage"}},
 		"a password":            {map[string]any{"ChallengePassword": "secret-A"}, 400, []string{"ActionParameterNotSupported"}},
 		"unknown parameter":     {map[string]any{"Colour": "red"}, 400, []string{"ActionParameterUnknown"}},
@@ -259,7 +266,6 @@ func TestInvalidReplacementKeepsCertificate(t *testing.T) {
 		"another form":       {map[string]any{"CertificateString": good, "CertificateType": "PKCS7"}, 400, []string{"ActionParameterValueNotInList", "PKCS7"}},
 		"no URI":             {map[string]any{"CertificateString": good, "CertificateUri": nil}, 400, []string{"ActionParameterMissing", "CertificateUri"}},
 		"wrong URI":          {map[string]any{"CertificateString": good, "CertificateUri": idRef(path.Dir(certificateURI))}, 400, []string{"must link to a Certificate"}},
-		"with a password":    {map[string]any{"CertificateString": good, "Password": "secret-A"}, 400, []string{"ActionParameterNotSupported", "Password"}},
 		"malformed":          {map[string]any{"CertificateString": "x"}, 400, []string{"ActionParameterValueFormatError", "not in PEM"}},
 		"with a private key": {map[string]any{"CertificateString": good + private}, 400, []string{"ActionParameterValueFormatError", "GenerateCSR"}},
 		"wrong type":         {map[string]any{"CertificateString": []string{private}}, 400, []string{"ActionParameterValueTypeError"}},

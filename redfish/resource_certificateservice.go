@@ -60,7 +60,7 @@ func generateCSR(req *request) error {
 	if req.service.Certificates == nil {
 		return ErrNotFound
 	}
-	p, err := req.parseParameters(generateCSRAction, append(parameterNames(csrParameters), unsupportedInCSR...)...)
+	p, err := req.parseParameters(generateCSRAction, append(parameterNames(csrParameters), "ChallengePassword")...)
 	if err != nil {
 		return err
 	}
@@ -85,25 +85,24 @@ func generateCSR(req *request) error {
 	return nil
 }
 
-// resolveLink returns the canonical form of a parameter that links to a visible resource of type typ. It also accepts a
-// bare URI, which a widely used library sends.
+// resolveLink returns the canonical form of a parameter that links to a visible resource of type typ.
 func (req *request) resolveLink(p parameters, name string, typ schema) (link, error) {
 	raw, ok := p.values[name]
 	if !ok {
-		return link{}, p.missing(name)
+		return link{}, p.missing(name, "")
 	}
-	var ref link
-	if json.Unmarshal(raw, &ref.ODataID) != nil && json.Unmarshal(raw, &ref) != nil {
+	var uri linkValue
+	if json.Unmarshal(raw, &uri) != nil {
 		return link{}, p.typeError(name, name+` must be a link, like {"@odata.id": "/redfish/v1/..."}.`)
 	}
-	sub, found := req.subrequest(ref.ODataID)
+	sub, found := req.subrequest(string(uri))
 	if found == nil || sub.route.schema != typ {
-		return link{}, p.invalid(name, "The value must link to a "+typ.kind()+" of this service.")
+		return link{}, p.invalid(name, name+" must link to a "+typ.kind()+" of this service.")
 	}
-	return ref, json.Unmarshal(found.body, &ref)
+	return link{memberURI(found.body)}, nil
 }
 
-// replaceCertificate installs the certificate issued for a CSR.
+// replaceCertificate installs the certificate issued for a CSR. Password is ignored: no private key is read.
 func replaceCertificate(req *request) error {
 	if req.service.Certificates == nil {
 		return ErrNotFound
@@ -116,15 +115,8 @@ func replaceCertificate(req *request) error {
 	if err != nil {
 		return err
 	}
-	certType, err := p.required("CertificateType")
-	if err != nil {
+	if _, err := p.oneOf("CertificateType", typePEM, typePEMChain); err != nil {
 		return err
-	}
-	if certType != typePEM && certType != typePEMChain {
-		return p.notInList("CertificateType", typePEM, typePEMChain)
-	}
-	if raw, ok := p.values["Password"]; ok && !isEmpty(raw) {
-		return p.notSupported("Password")
 	}
 	chain, err := p.required("CertificateString")
 	if err != nil {

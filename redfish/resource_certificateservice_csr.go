@@ -3,10 +3,13 @@ package redfish
 import (
 	"cmp"
 	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/asn1"
 	"fmt"
 	"net"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 )
@@ -23,6 +26,8 @@ const (
 var (
 	curves  = map[string]tlscert.KeyKind{defaultCurve: tlscert.KeyP256, "TPM_ECC_NIST_P384": tlscert.KeyP384}
 	lengths = map[int]tlscert.KeyKind{2048: tlscert.KeyRSA2048, defaultLength: tlscert.KeyRSA3072, 4096: tlscert.KeyRSA4096}
+
+	curvesByLength = map[int]string{256: defaultCurve, 384: "TPM_ECC_NIST_P384"}
 
 	curveNames  = []string{defaultCurve, "TPM_ECC_NIST_P384"}
 	lengthNames = []string{"2048", "3072", "4096"}
@@ -41,10 +46,27 @@ var csrParameters = []actionParameter{
 	{Name: "KeyPairAlgorithm", DataType: typeString, Allowed: []string{algorithmECDSA, algorithmRSA}},
 	{Name: "KeyCurveId", DataType: typeString, Allowed: curveNames},
 	{Name: "KeyBitLength", DataType: typeNumber, Numbers: lengthNames},
+	{Name: "KeyUsage", DataType: typeStrings},
+	{Name: "ContactPerson", DataType: typeString},
+	{Name: "GivenName", DataType: typeString},
+	{Name: "Surname", DataType: typeString},
+	{Name: "Initials", DataType: typeString},
+	{Name: "UnstructuredName", DataType: typeString},
 }
 
-// unsupportedInCSR lists parameters that must be empty: the CA decides them, or nobody uses them.
-var unsupportedInCSR = []string{"KeyUsage", "ChallengePassword", "ContactPerson", "GivenName", "Surname", "Initials", "UnstructuredName"}
+// tlsKeyUsages are those of a TLS certificate. They are accepted, but left to the CA.
+var tlsKeyUsages = []string{
+	"DigitalSignature", "NonRepudiation", "KeyEncipherment", "DataEncipherment", "KeyAgreement", "ServerAuthentication", "ClientAuthentication",
+}
+
+// personalParts are the subject's attributes that pkix.Name has no field for (X.520 and PKCS #9).
+var personalParts = []struct {
+	name string
+	oid  asn1.ObjectIdentifier
+}{
+	{"ContactPerson", []int{2, 5, 4, 41}}, {"GivenName", []int{2, 5, 4, 42}}, {"Surname", []int{2, 5, 4, 4}},
+	{"Initials", []int{2, 5, 4, 43}}, {"UnstructuredName", []int{1, 2, 840, 113549, 1, 9, 2}},
+}
 
 const (
 	// maxSubjectPart is X.520's limit.
@@ -54,7 +76,7 @@ const (
 
 var (
 	hostPattern    = regexp.MustCompile(`^(\*\.)?[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$`)
-	countryPattern = regexp.MustCompile(`^[A-Z]{2}$`)
+	countryPattern = regexp.MustCompile(`^[A-Za-z]{2}$`)
 	emailPattern   = regexp.MustCompile(`^[!-?A-~]+@[A-Za-z0-9.-]+$`)
 	partPattern    = regexp.MustCompile(`^\PC+$`)
 )
@@ -86,12 +108,38 @@ func (p parameters) csrTemplate() (*x509.CertificateRequest, error) {
 		}
 	}
 	r.EmailAddresses = email
-	for _, name := range unsupportedInCSR {
-		if raw, ok := p.values[name]; ok && !isEmpty(raw) {
-			return nil, p.notSupported(name)
+	for i, country := range r.Subject.Country {
+		r.Subject.Country[i] = strings.ToUpper(country)
+	}
+	return r, cmp.Or(p.parsePersonalParts(&r.Subject), p.parseAltNames(r), p.checkLeftToCA())
+}
+
+func (p parameters) parsePersonalParts(subject *pkix.Name) error {
+	for _, part := range personalParts {
+		var values []string
+		if err := p.parseSubjectPart(part.name, &values, partPattern); err != nil {
+			return err
+		}
+		for _, value := range values {
+			subject.ExtraNames = append(subject.ExtraNames, pkix.AttributeTypeAndValue{Type: part.oid, Value: value})
 		}
 	}
-	return r, p.parseAltNames(r)
+	return nil
+}
+
+// checkLeftToCA checks the parameters that do not go into the request.
+func (p parameters) checkLeftToCA() error {
+	var usages []string
+	if err := p.optional("KeyUsage", &usages); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(usages, func(usage string) bool { return !slices.Contains(tlsKeyUsages, usage) }) {
+		return p.notSupported("KeyUsage", allowedHint("Each KeyUsage", tlsKeyUsages))
+	}
+	if raw, ok := p.values["ChallengePassword"]; ok && !isEmpty(raw) {
+		return p.notSupported("ChallengePassword", "The request cannot carry a challenge password.")
+	}
+	return nil
 }
 
 func (p parameters) parseSubjectPart(name string, dst *[]string, pattern *regexp.Regexp) error {
@@ -120,7 +168,7 @@ func (p parameters) parseAltNames(r *x509.CertificateRequest) error {
 	for i, name := range alternative {
 		address := net.ParseIP(name)
 		switch {
-		case slices.Contains(alternative[:i], name):
+		case name == "", slices.Contains(alternative[:i], name):
 		case address != nil:
 			r.IPAddresses = append(r.IPAddresses, address)
 		case hostPattern.MatchString(name) && len(name) <= 253:
@@ -132,7 +180,8 @@ func (p parameters) parseAltNames(r *x509.CertificateRequest) error {
 	return nil
 }
 
-// keyKind returns the requested key type; default ECDSA P-256.
+// keyKind returns the requested key type; default ECDSA P-256. It ignores a parameter of another algorithm than the
+// given one.
 func (p parameters) keyKind() (tlscert.KeyKind, error) {
 	algorithm, curve, length := "", "", 0
 	for name, dst := range map[string]any{"KeyPairAlgorithm": &algorithm, "KeyCurveId": &curve, "KeyBitLength": &length} {
@@ -140,20 +189,19 @@ func (p parameters) keyKind() (tlscert.KeyKind, error) {
 			return "", err
 		}
 	}
-	rsa := algorithm == algorithmRSA || algorithm == "" && length != 0
+	rsa := algorithm == algorithmRSA || algorithm == "" && curve == "" && length != 0 && curvesByLength[length] == ""
+	curve = cmp.Or(curve, curvesByLength[length], defaultCurve)
 	switch {
 	case !rsa && algorithm != "" && algorithm != algorithmECDSA:
 		return "", p.notInList("KeyPairAlgorithm", algorithmECDSA, algorithmRSA)
-	case rsa && curve != "":
-		return "", p.notSupported("KeyCurveId")
 	case rsa && lengths[cmp.Or(length, defaultLength)] == "":
 		return "", p.notInList("KeyBitLength", lengthNames...)
 	case rsa:
 		return lengths[cmp.Or(length, defaultLength)], nil
-	case length != 0:
-		return "", p.notSupported("KeyBitLength")
-	case curves[cmp.Or(curve, defaultCurve)] == "":
+	case algorithm == "" && length != 0 && curvesByLength[length] != curve:
+		return "", p.notSupported("KeyBitLength", "KeyBitLength and KeyCurveId describe different keys. Set KeyPairAlgorithm to choose.")
+	case curves[curve] == "":
 		return "", p.notInList("KeyCurveId", curveNames...)
 	}
-	return curves[cmp.Or(curve, defaultCurve)], nil
+	return curves[curve], nil
 }

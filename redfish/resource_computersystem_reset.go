@@ -4,7 +4,6 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
-	"slices"
 )
 
 const resetAction = "ComputerSystem.Reset"
@@ -19,16 +18,12 @@ func resetSystem(req *request) error {
 	if err != nil {
 		return err
 	}
-	value, err := params.required("ResetType")
+	value, err := params.oneOf("ResetType", toStrings(m.Describe().Resets)...)
 	if err != nil {
 		return err
 	}
-	resetType := ResetType(value)
-	if allowed := m.Describe().Resets; !slices.Contains(allowed, resetType) {
-		return params.notInList("ResetType", toStrings(allowed)...)
-	}
 	req.auditAttrs = append(req.auditAttrs, slog.String("reset", value))
-	task, err := m.Reset(req.r.Context(), resetType)
+	task, err := m.Reset(req.r.Context(), ResetType(value))
 	switch {
 	case errors.Is(err, ErrConflict):
 		return &Error{Status: http.StatusConflict, Message: MsgActionParameterValueConflict, Args: []string{"ResetType", value}, Err: err}

@@ -1,18 +1,19 @@
 package redfish
 
 import (
-	"encoding/json"
 	"regexp"
+	"slices"
 	"time"
 )
 
 // testEvent holds the parameters of SubmitTestEvent. Only MessageId is required.
 type testEvent struct {
-	messageID, id, at, message, origin *string
-	kind                               *EventType
-	health                             *Health
-	args                               *[]string
-	group                              *int64
+	messageID, id, at, message *string
+	origin                     *linkValue
+	kind                       *EventType
+	health, severity           *Health
+	args                       *[]string
+	group                      *int64
 }
 
 // See DSP0266, section "MessageId format".
@@ -27,24 +28,12 @@ func isTime(text string) bool {
 	return err == nil
 }
 
-func stringSetter(isValid func(string) bool, dst **string) setter {
-	return func(value json.RawMessage) MessageID {
-		if msg := valueSetter(dst)(value); msg != "" {
-			return msg
-		}
-		if !isValid(**dst) {
-			return MsgPropertyValueFormat
-		}
-		return ""
-	}
-}
-
 func (t *testEvent) writable() writable {
 	return writable{
-		"MessageId": stringSetter(isMessageID, &t.messageID), "EventId": nullableSetter(&t.id), "EventTimestamp": orNull(stringSetter(isTime, &t.at)),
-		"EventType": orNull(enumSetter(&t.kind, eventTypes)), "Message": nullableSetter(&t.message), "MessageArgs": nullableSetter(&t.args),
-		"MessageSeverity": orNull(enumSetter(&t.health, severities)), "Severity": nullableSetter(new(*string)), "OriginOfCondition": nullableSetter(&t.origin),
-		"EventGroupId": nullableSetter(&t.group),
+		"MessageId": stringSetter(isMessageID, &t.messageID), "EventId": valueSetter(&t.id), "EventTimestamp": stringSetter(isTime, &t.at),
+		"EventType": enumSetter(&t.kind, filterTypes), "Message": valueSetter(&t.message), "MessageArgs": valueSetter(&t.args),
+		"MessageSeverity": enumSetter(&t.health, severities), "Severity": valueSetter(&t.severity), "OriginOfCondition": valueSetter(&t.origin),
+		"EventGroupId": valueSetter(&t.group),
 	}
 }
 
@@ -54,7 +43,7 @@ var testEventParameters = []actionParameter{
 	{Name: "MessageArgs", DataType: typeStrings},
 	{Name: "MessageSeverity", DataType: typeString, Allowed: toStrings(severities)},
 	{Name: "Severity", DataType: typeString},
-	{Name: "EventType", DataType: typeString, Allowed: toStrings(eventTypes)},
+	{Name: "EventType", DataType: typeString, Allowed: toStrings(filterTypes)},
 	{Name: "EventId", DataType: typeString},
 	{Name: "EventTimestamp", DataType: typeString},
 	{Name: "EventGroupId", DataType: typeNumber},
@@ -73,9 +62,12 @@ func (t *testEvent) record(id string, now time.Time) *eventRecord {
 		Type: valueOr(t.kind, eventOther), ID: valueOr(t.id, id), MemberID: "0", Timestamp: valueOr(t.at, timestamp(now)), GroupID: t.group,
 		MessageID: *t.messageID, Message: valueOr(t.message, ""), Args: valueOr(t.args, []string{}), Health: valueOr(t.health, HealthOK),
 	}
+	if t.health == nil && slices.Contains(severities, valueOr(t.severity, "")) { // the deprecated parameter is free text
+		r.Health = *t.severity
+	}
 	r.Severity = r.Health
 	if t.origin != nil {
-		r.Origin = &link{*t.origin}
+		r.Origin = &link{string(*t.origin)}
 	}
 	return r
 }
@@ -94,7 +86,7 @@ func submitTestEvent(req *request) error {
 		return err
 	}
 	if t.messageID == nil {
-		return parameters{action: testEventAction}.missing("MessageId")
+		return parameters{action: testEventAction}.missing("MessageId", valueHints["MessageId"])
 	}
 	req.service.hub.publishTest(t.record(newRequestID(), req.service.Now()))
 	req.sendNoContent()

@@ -43,7 +43,7 @@ type managerAccountLinks struct {
 func accountURI(name auth.UserName) string { return accountsURI + "/" + string(name) }
 
 func (s *Service) accountResource(a *auth.Account) managerAccount {
-	w := new(accountChange).setters(nil, a)
+	w := new(accountChange).setters(a)
 	body := managerAccount{
 		head: newHead(accountURI(a.Name), schemaManagerAccount, "Account of "+string(a.Name)), UserName: a.Name, RoleID: a.Role,
 		Enabled: !a.Disabled, Locked: s.Accounts.Locked(a), MustChange: a.MustChangePassword, Types: accountTypes,
@@ -93,60 +93,46 @@ type accountChange struct {
 	chassis    *[]auth.ChassisName
 }
 
-// adminSetters returns the properties that require ConfigureUsers.
-func (a *accountChange) adminSetters(req *request) writable {
+const chassisProperty = "Oem/KubeVirt/Chassis"
+
+// commonSetters serve both POST and PATCH. Setting Locked to false clears lockouts.
+func (a *accountChange) commonSetters() writable {
 	return writable{
 		"RoleId": enumSetter(&a.role, auth.Roles), "Enabled": valueSetter(&a.enabled), "PasswordChangeRequired": nullableSetter(&a.mustChange),
-		"Oem/KubeVirt/Chassis": a.setChassis(req),
+		chassisProperty: valueSetter(&a.chassis), "Locked": falseSetter(&a.locked), "Password": stringSetter(auth.ValidLength, &a.password),
 	}
 }
 
 // setters returns the writable properties. A configured account can only be unlocked.
-func (a *accountChange) setters(req *request, account *auth.Account) writable {
+func (a *accountChange) setters(account *auth.Account) writable {
 	if account.Configured {
-		return writable{"Locked": a.setLocked}
+		return writable{"Locked": falseSetter(&a.locked)}
 	}
-	w := a.adminSetters(req)
-	w["Locked"], w["Password"] = a.setLocked, a.setPassword
-	return w
+	return a.commonSetters()
 }
 
-// setChassis accepts configured chassis names and "*".
-func (a *accountChange) setChassis(req *request) setter {
-	return func(value json.RawMessage) MessageID {
-		if msg := valueSetter(&a.chassis)(value); msg != "" {
-			return msg
+// checkChassis accepts "*", configured chassis, and those that the account already has.
+func (a *accountChange) checkChassis(req *request, granted auth.Grants) error {
+	if a.chassis == nil {
+		return nil
+	}
+	configured, err := req.service.Backend.Chassis(req.principal)
+	if err != nil {
+		return err
+	}
+	allowed := []auth.ChassisName{auth.AllChassis}
+	for i := range configured {
+		allowed = append(allowed, configured[i].Name)
+	}
+	for _, name := range *a.chassis {
+		if !slices.Contains(allowed, name) && !slices.Contains(granted.Names(), name) {
+			sent, _ := json.Marshal(*a.chassis) // strings always encode
+			rejection := propertyError(MsgPropertyValueNotInList, chassisProperty, sent)
+			rejection.Detail = allowedHint("Each chassis", toStrings(allowed))
+			return rejection
 		}
-		known, err := req.service.Backend.Chassis(req.principal)
-		for _, name := range *a.chassis {
-			exists := slices.ContainsFunc(known, func(k Chassis) bool { return k.Name == name })
-			if name != auth.AllChassis && (err != nil || !exists) {
-				return MsgPropertyValueNotInList
-			}
-		}
-		return ""
 	}
-}
-
-func (a *accountChange) setPassword(value json.RawMessage) MessageID {
-	if msg := valueSetter(&a.password)(value); msg != "" {
-		return msg
-	}
-	if !auth.ValidLength(*a.password) {
-		return MsgPropertyValueFormat
-	}
-	return ""
-}
-
-// setLocked accepts only false, which clears lockouts.
-func (a *accountChange) setLocked(value json.RawMessage) MessageID {
-	if msg := valueSetter(&a.locked)(value); msg != "" {
-		return msg
-	}
-	if *a.locked {
-		return MsgPropertyValueNotInList
-	}
-	return ""
+	return nil
 }
 
 // apply updates the account. A nil password leaves it unchanged.
@@ -186,34 +172,19 @@ func (a *accountChange) hashPassword(req *request, account *auth.Account) (*auth
 	return &password, err
 }
 
-// setName accepts URI-safe names except "Members", which is a route.
-func (a *accountChange) setName(value json.RawMessage) MessageID {
-	if msg := valueSetter(&a.name)(value); msg != "" {
-		return msg
-	}
-	if !auth.ValidName(string(*a.name)) || *a.name == "Members" {
-		return MsgPropertyValueFormat
-	}
-	return ""
-}
-
-func setTypes(value json.RawMessage) MessageID {
-	var types *[]string
-	if msg := valueSetter(&types)(value); msg != "" {
-		return msg
-	}
-	if !slices.Equal(*types, accountTypes) {
-		return MsgPropertyValueNotInList
-	}
-	return ""
-}
+// isAccountName accepts URI-safe names except "Members", which is a route.
+func isAccountName(name auth.UserName) bool { return auth.ValidName(string(name)) && name != "Members" }
 
 // createAccount grants the new account at most its creator's chassis.
 func createAccount(req *request) error {
 	var a accountChange
-	w := a.adminSetters(req)
-	w["UserName"], w["Password"], w["Locked"], w["AccountTypes"] = a.setName, a.setPassword, a.setLocked, setTypes
+	w := a.commonSetters()
+	w["UserName"] = checkedSetter(&a.name, MsgPropertyValueFormat, isAccountName)
+	w["AccountTypes"] = checkedSetter(new(*[]string), MsgPropertyValueNotInList, func(types []string) bool { return slices.Equal(types, accountTypes) })
 	if err := req.parseCreate(w, "UserName", "Password", "RoleId"); err != nil {
+		return err
+	}
+	if err := a.checkChassis(req, req.principal.Grants); err != nil {
 		return err
 	}
 	req.auditAttrs = append(req.auditAttrs, slog.String("account", string(*a.name)), slog.String("role", string(*a.role)))
@@ -236,18 +207,17 @@ func patchAccount(req *request) error {
 		return ErrNotFound
 	}
 	var a accountChange
-	denied := false
 	isAdmin := needUsers.allows(&req.principal, "") && !req.principal.MustChangePassword
-	w := a.setters(req, &found)
+	w := a.setters(&found)
 	for name := range w {
 		if name != "Password" && !isAdmin {
-			w[name] = func(json.RawMessage) MessageID { denied = true; return "" }
+			w[name] = func(json.RawMessage) MessageID { return MsgInsufficientPrivilege }
 		}
 	}
 	req.auditAttrs = append(req.auditAttrs, slog.String("account", string(found.Name)))
 	return req.servePatch(w, func() error {
-		if denied {
-			return &Error{Status: http.StatusForbidden, Message: MsgInsufficientPrivilege}
+		if err := a.checkChassis(req, found.Grants); err != nil {
+			return err
 		}
 		return req.changeAccount(&found, &a)
 	})

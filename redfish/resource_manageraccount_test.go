@@ -200,8 +200,9 @@ func TestLockedAccountIsReportedAndUnlocked(t *testing.T) {
 	}
 	require.Equal(t, http.StatusUnauthorized, serve(s, basicRequest("rfpv1", "Aa1-longer.enough", http.MethodGet, createdAccount, "")).Code)
 	require.Equal(t, true, decodeBody(t, serve(s, get("admin", createdAccount)))["Locked"])
-	require.Equal(t, http.StatusBadRequest, serve(s, patchAccount("admin", createdAccount, `{"Locked":true}`)).Code)
+	require.Equal(t, true, decodeOK(t, serve(s, patchAccount("admin", createdAccount, `{"Locked":true}`)))["Locked"], "unchanged")
 	require.Equal(t, false, decodeBody(t, serve(s, patchAccount("admin", createdAccount, `{"Locked":false}`)))["Locked"])
+	require.Equal(t, http.StatusBadRequest, serve(s, patchAccount("admin", createdAccount, `{"Locked":true}`)).Code)
 	require.Equal(t, http.StatusOK, serve(s, basicRequest("rfpv1", "Aa1-longer.enough", http.MethodGet, createdAccount, "")).Code)
 }
 
@@ -245,7 +246,7 @@ func accountFailures() map[string]failureCase {
 		"400 unsupported account type":      {with(`"UserName"`, `"AccountTypes":["SNMP"],"UserName"`), nil, newFailure(400, []string{"PropertyValueNotInList", `["SNMP"]`, "AccountTypes"})},
 		"400 account with unknown property": {with(`"UserName"`, `"BogusProp":1,"UserName"`), nil, newFailure(400, []string{"PropertyUnknown", "BogusProp"})},
 		"400 PATCH of an account, unknown":  {patchAccount("admin", accounts+"/reader", `{"BogusProp":1}`), nil, newFailure(400, []string{"PropertyUnknown", "BogusProp"})},
-		"400 PATCH of an account, mixed":    {patchAccount("admin", accounts+"/reader", `{"Locked":false,"BogusProp":1}`), nil, newFailure(400, []string{"PropertyUnknown", "BogusProp"})},
+		"400 PATCH of an account, a typo":   {patchAccount("admin", accounts+"/reader", `{"Locked":false,"Lock":true}`), nil, newFailure(400, []string{"PropertyUnknown", "Lock"})},
 		"400 PATCH of an account, OData":    {patchAccount("admin", accounts+"/reader", `{"@odata.id":"`+accounts+`/reader/"}`), nil, newFailure(400, []string{"NoOperation"})},
 		"403 account by an operator":        {post("operator", accounts, newAccount), nil, newFailure(403, []string{"InsufficientPrivilege"})},
 		"404 no such role":                  {get("admin", accountService+"/Roles/Root"), nil, newFailure(404, []string{"ResourceMissingAtURI", accountService + "/Roles/Root"})},

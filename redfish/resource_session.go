@@ -63,7 +63,9 @@ func (req *request) ownerOf(s *auth.Session) auth.Owner {
 // createSession logs in with the credentials in the body only.
 func createSession(req *request) error {
 	var name, password *string
-	if err := req.parseCreate(writable{"UserName": valueSetter(&name), "Password": valueSetter(&password)}, "UserName", "Password"); err != nil {
+	unused := valueSetter(new(*string))
+	w := writable{"UserName": valueSetter(&name), "Password": valueSetter(&password), "Context": unused, "SessionType": unused}
+	if err := req.parseCreate(w, "UserName", "Password"); err != nil {
 		return err
 	}
 	opened, err := req.service.Authenticator.LogIn(req.r, *name, *password)

@@ -1,7 +1,6 @@
 package redfish
 
 import (
-	"encoding/json"
 	"log/slog"
 	"time"
 
@@ -37,18 +36,9 @@ func patchSessionService(req *request) error {
 }
 
 func sessionServiceWritable(seconds **int64) writable {
-	return writable{"SessionTimeout": timeoutSetter(seconds)}
+	return writable{"SessionTimeout": checkedSetter(seconds, MsgPropertyValueOutOfRange, isSessionTimeout)}
 }
 
-func timeoutSetter(dst **int64) setter {
-	set := valueSetter(dst)
-	return func(value json.RawMessage) MessageID {
-		if msg := set(value); msg != "" {
-			return msg
-		}
-		if s := **dst; s < int64(auth.MinSessionTimeout/time.Second) || s > int64(auth.MaxSessionTimeout/time.Second) {
-			return MsgPropertyValueOutOfRange
-		}
-		return ""
-	}
+func isSessionTimeout(seconds int64) bool {
+	return seconds >= int64(auth.MinSessionTimeout/time.Second) && seconds <= int64(auth.MaxSessionTimeout/time.Second)
 }

@@ -75,13 +75,13 @@ func virtualMediaBuilders(owner func(SystemID) string) (buildCollection, buildDe
 	return buildCollection, buildDevice
 }
 
-// findMedia returns a device by ID or alias, or ErrNotFound.
+// findMedia returns a device by alias or by ID in any case, or ErrNotFound.
 func (m *System) findMedia(name string) (*VirtualMedia, error) {
 	id, alias := mediaAliases[name]
 	if !alias {
 		id = MediaID(name)
 	}
-	if i := slices.IndexFunc(m.Media, func(d VirtualMedia) bool { return d.ID == id }); i >= 0 {
+	if i := slices.IndexFunc(m.Media, func(d VirtualMedia) bool { return strings.EqualFold(string(d.ID), string(id)) }); i >= 0 {
 		return &m.Media[i], nil
 	}
 	return nil, ErrNotFound
@@ -135,11 +135,11 @@ func insertMedia(req *request) error {
 	if err != nil {
 		return err
 	}
-	params, err := req.parseParameters(insertAction, parameterNames(insertParameters)...)
+	params, err := req.parseParameters(insertAction, mediaParameters...)
 	if err != nil {
 		return err
 	}
-	medium, err := parseMedium(params)
+	medium, err := parseMedium(params, device.ID)
 	if err != nil {
 		return err
 	}
@@ -164,39 +164,6 @@ func (req *request) auditImage(image string) {
 	}
 }
 
-// parseMedium parses the parameters of InsertMedia. Some support only one value.
-func parseMedium(p parameters) (Medium, error) {
-	image, err := p.required("Image")
-	if err != nil {
-		return Medium{}, err
-	}
-	medium := Medium{Image: image}
-	inserted, protected, method, protocol := true, true, transferStream, transferProtocol(image)
-	for name, dst := range map[string]any{
-		"Inserted": &inserted, "WriteProtected": &protected, "UserName": &medium.UserName, "Password": &medium.Password,
-		"TransferProtocolType": &protocol, "TransferMethod": &method, "VerifyCertificate": &medium.Verify,
-	} {
-		if err := p.optional(name, dst); err != nil {
-			return Medium{}, err
-		}
-	}
-	for name, unsupported := range map[string]bool{
-		"Inserted": !inserted, "WriteProtected": !protected, "TransferMethod": !slices.Contains(transferMethods, method),
-		"TransferProtocolType": !slices.Contains(transferProtocols, protocol),
-	} {
-		if unsupported {
-			return Medium{}, &Error{Status: http.StatusBadRequest, Message: MsgActionParameterNotSupported, Args: []string{name, insertAction}}
-		}
-	}
-	switch {
-	case !isImageURL(image):
-		return Medium{}, p.formatError("Image", image)
-	case medium.Password != "" && medium.UserName == "":
-		return Medium{}, p.missing("UserName")
-	}
-	return medium, nil
-}
-
 // insertError reports an occupied device as ResourceInUse.
 func insertError(err error) error {
 	if errors.Is(err, ErrConflict) {
@@ -205,13 +172,13 @@ func insertError(err error) error {
 	return err
 }
 
-// ejectMedia handles EjectMedia, which has no parameters and often no body.
+// ejectMedia handles EjectMedia, which needs no parameters and often has no body.
 func ejectMedia(req *request) error {
 	m, device, err := req.mediaDevice()
 	if err != nil {
 		return err
 	}
-	if _, err := req.parseParameters(ejectAction); err != nil {
+	if _, err := req.parseParameters(ejectAction, mediaParameters...); err != nil {
 		return err
 	}
 	if err := m.EjectMedia(req.r.Context(), device.ID); err != nil {

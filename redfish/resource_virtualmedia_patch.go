@@ -1,9 +1,11 @@
 package redfish
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"net/http"
+	"strings"
 )
 
 // mediaPatch is a PATCH of a virtual media device.
@@ -18,40 +20,36 @@ type mediaPatch struct {
 }
 
 func (p *mediaPatch) writable() writable {
-	var protocol, method *string
-	return writable{
-		"Image": func(value json.RawMessage) MessageID {
-			var image *string
-			if err := json.Unmarshal(value, &image); err != nil {
-				return MsgPropertyValueTypeError
-			}
-			if image != nil && !isImageURL(*image) {
-				return MsgPropertyValueFormat
-			}
-			empty := ""
-			if p.image = image; image == nil {
-				p.image = &empty
-			}
-			return ""
-		},
-		"Inserted": valueSetter(&p.inserted), "UserName": nullableSetter(&p.user), "Password": nullableSetter(&p.password), "VerifyCertificate": valueSetter(&p.verify),
-		"WriteProtected": func(value json.RawMessage) MessageID {
-			if msg := valueSetter(&p.protected)(value); msg != "" {
-				return msg
-			}
-			if !*p.protected {
-				return MsgPropertyValueNotInList
-			}
-			return ""
-		},
-		"TransferMethod":       orNull(enumSetter(&method, transferMethods)),
-		"TransferProtocolType": orNull(enumSetter(&protocol, transferProtocols)),
+	hint := func(allowed []string) setter {
+		return orNull(checkedSetter(new(*string), MsgPropertyValueNotInList, isOneOf(allowed)))
 	}
+	return writable{
+		"Image": p.setImage, "Inserted": valueSetter(&p.inserted), "UserName": nullableSetter(&p.user), "Password": nullableSetter(&p.password),
+		"VerifyCertificate": valueSetter(&p.verify), "WriteProtected": valueSetter(&p.protected),
+		"TransferMethod": hint(transferMethods), "TransferProtocolType": hint(transferProtocols),
+	}
+}
+
+// setImage accepts a URL, or null or "" to eject.
+func (p *mediaPatch) setImage(value json.RawMessage) MessageID {
+	var image string
+	if err := json.Unmarshal(value, &image); err != nil {
+		return MsgPropertyValueTypeError
+	}
+	trimmed := strings.TrimSpace(image)
+	if image != "" && !isImageURL(trimmed) {
+		return MsgPropertyValueFormat
+	}
+	p.image = &trimmed
+	return ""
 }
 
 // apply inserts or ejects, depending on the combination of properties.
 func (p *mediaPatch) apply(req *request, m Machine) error {
-	if err := p.validate(); err != nil {
+	if p.repeatsLogin() {
+		p.image = nil
+	}
+	if err := cmp.Or(p.checkProtected(), p.validate()); err != nil {
 		return err
 	}
 	switch {
@@ -82,20 +80,34 @@ func (p *mediaPatch) ejects() bool {
 	return p.inserted != nil && !*p.inserted || p.image != nil && *p.image == ""
 }
 
+// repeatsLogin reports whether the patch writes back an inserted image with its user name. Inserting it again would fail
+// for lack of the password, which reads as null.
+func (p *mediaPatch) repeatsLogin() bool {
+	return p.current.Inserted && p.desiredImage() == p.current.Image && stringValue(p.user) != "" && !p.changesLogin()
+}
+
+// checkProtected tolerates WriteProtected=false in an eject, and beside a CD's image.
+func (p *mediaPatch) checkProtected() error {
+	if valueOr(p.protected, true) || p.ejects() || p.image != nil && p.current.ID == MediaCd {
+		return nil
+	}
+	return propertyError(MsgPropertyValueNotInList, "WriteProtected", json.RawMessage("false"))
+}
+
 // validate rejects contradictory or incomplete combinations.
 func (p *mediaPatch) validate() error {
 	inserts := p.inserted != nil && *p.inserted
 	switch {
 	case stringValue(p.password) != "" && stringValue(p.user) == "":
-		return missingProperty("UserName")
+		return missingProperty("UserName", passwordNeedsUser)
 	case inserts && p.desiredImage() == "", p.dropsImage():
-		return propertyConflict("Inserted", "Image")
+		return propertyConflict("Inserted", "Image", "A device is Inserted exactly when it has an Image.")
 	case p.ejects() || p.image != nil || inserts && !p.current.Inserted:
 		return nil
 	case p.changesLogin():
-		return missingProperty("Image")
+		return missingProperty("Image", "Credentials apply to one insertion.")
 	case p.current.Inserted && p.changesVerify():
-		return propertyConflict("VerifyCertificate", "Image") // the download has already started
+		return propertyConflict("VerifyCertificate", "Image", "The download has already started. Eject the medium first.")
 	default:
 		return nil
 	}
@@ -121,6 +133,6 @@ func (p *mediaPatch) applyVerify(req *request, m Machine) error {
 	return m.VerifyMedia(req.r.Context(), p.current.ID, *p.verify)
 }
 
-func propertyConflict(property, other string) error {
-	return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueConflict, Args: []string{property, other}, Related: []string{"#/" + property}}
+func propertyConflict(property, other, detail string) error {
+	return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueConflict, Args: []string{property, other}, Related: []string{"#/" + property}, Detail: detail}
 }

@@ -136,7 +136,7 @@ func mediaFailures() map[string]failureCase {
 		"400 another scheme":                   {insert(`{"Image":"nfs://img.example.test/a.iso","TransferProtocolType":"HTTP"}`), nil, format},
 		"400 no host":                          {insert(`{"Image":"http:///a.iso"}`), nil, format},
 		"400 credentials in the URL":           {insert(`{"Image":"http://u:hunter2@img.example.test/a.iso"}`), nil, format},
-		"400 writable media":                   {insert(`{"Image":"http://a.example.test/a","WriteProtected":false}`), nil, unsupported("WriteProtected")},
+		"400 writable media":                   {post("operator", emptyStick+insertMedia, `{"Image":"http://a.example.test/a","WriteProtected":false}`), nil, unsupported("WriteProtected")},
 		"400 not to be inserted":               {insert(`{"Image":"http://a.example.test/a","Inserted":false}`), nil, unsupported("Inserted")},
 		"400 unknown method":                   {insert(`{"Image":"http://a.example.test/a","TransferMethod":"Carry"}`), nil, unsupported("TransferMethod")},
 		"400 protocol does not match URL":      {insert(`{"Image":"http://a.example.test/a","TransferProtocolType":"NFS"}`), nil, unsupported("TransferProtocolType")},

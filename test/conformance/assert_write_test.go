@@ -55,8 +55,9 @@ func checkFailedPOST(t *testing.T, s *testEnv) {
 func checkMixedPATCH(t *testing.T, s *testEnv) {
 	a := s.createAccount(t, auth.ReadOnly)
 	got := s.Send(t, s.admin, "PATCH "+a.uri, map[string]any{"Password": "Bb2-longer.than.8", "BogusProp": "x"})
-	require.Equal(t, http.StatusBadRequest, got.Status)
-	require.Equal(t, http.StatusOK, s.Send(t, a.header(), "GET "+a.uri, nil).Status, "nothing was changed")
+	require.Equal(t, http.StatusOK, got.Status)
+	require.Equal(t, []string{"PropertyUnknown"}, extendedInfoIDs(t, got.Body))
+	require.Equal(t, http.StatusOK, s.Send(t, basic(a.name, "Bb2-longer.than.8"), "GET "+a.uri, nil).Status)
 
 	got = s.Send(t, s.admin, "PATCH "+a.uri, map[string]any{"RoleId": "Operator", "UserName": "other"})
 	require.Equal(t, http.StatusOK, got.Status)
