@@ -185,20 +185,9 @@ func (req *request) logRequest() {
 	if handler := log.Handler(); handler.Enabled(ctx, access.Level) {
 		_ = handler.Handle(ctx, access) // as Logger does
 	}
-	if req.auditAttrs == nil {
-		return
+	if req.auditAttrs != nil {
+		req.logAudit(access.Time, from)
 	}
-	if req.target != nil {
-		req.service.audits.add(req.target.Identity(), auditEntry{at: access.Time, attrs: req.auditAttrs, user: req.principal.User, owner: req.principal.Owner(), from: from, status: req.status})
-	}
-	attrs := append([]slog.Attr{
-		slog.String("request", req.id[0]), slog.String("user", string(req.principal.User)), slog.String("from", from),
-		slog.String("system", string(req.system)), slog.Int("status", req.status),
-	}, req.auditAttrs...)
-	if req.err != nil {
-		attrs = append(attrs, slog.String("err", req.err.Error()))
-	}
-	log.LogAttrs(ctx, slog.LevelInfo, "audit", attrs...)
 }
 
 // requestID returns the client's ID if it is safe to log, or a new one.

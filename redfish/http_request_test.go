@@ -51,6 +51,7 @@ func auditEntry(system, user string, status int, more logEntry) logEntry {
 		"level": "INFO", "msg": "audit", "request": "0123456789abcdef", "system": system, "user": user, "from": "192.0.2.1",
 		"status": float64(status), "action": "POST /redfish/v1/Systems/{SystemId}/Actions/ComputerSystem.Reset",
 	}
+	r["namespace"], _, _ = strings.Cut(system, ".")
 	maps.Copy(r, more)
 	return r
 }
@@ -84,7 +85,7 @@ func readLogCases() map[string]logCase {
 		},
 		"unknown user": {
 			request(http.MethodHead, node0, strings.Repeat("s", 99), ""), nil,
-			[]logEntry{accessEntry("HEAD", node0, "", "", 401), failedLoginEntry(strings.Repeat("s", 64)+"…", nil)},
+			[]logEntry{accessEntry("HEAD", node0, "", "", 401), failedLoginEntry(strings.Repeat("s", 64)+"…", logEntry{"system": "cp1.node-0", "namespace": "cp1"})},
 		},
 		"no credentials": {
 			request(http.MethodHead, node0, "", ""), nil,

@@ -29,6 +29,10 @@ var goldenURIs = map[string][]string{
 		"/redfish/v1/TaskService", "/redfish/v1/EventService", "/redfish/v1/EventService/Subscriptions", "/redfish/v1/UpdateService", "/redfish/v1/UpdateService/FirmwareInventory", "/redfish/v1/UpdateService/FirmwareInventory/BMC",
 		"/redfish/v1/UpdateService/SoftwareInventory", "/redfish/v1/UpdateService/SoftwareInventory/KubeVirt",
 	},
+	"registries": {
+		registries, registries + "/KubeVirt.1.0.0", registries + "/KubeVirt.1.0.0/KubeVirt.1.0.0.json",
+		registries + "/BiosAttributeRegistry.1.0.0/BiosAttributeRegistry.1.0.0.json",
+	},
 	"certificates": {
 		"/redfish/v1/CertificateService", "/redfish/v1/CertificateService/CertificateLocations", "/redfish/v1/CertificateService/GenerateCSRActionInfo",
 		"/redfish/v1/CertificateService/ReplaceCertificateActionInfo", manager + "cp1.node-0/NetworkProtocol/HTTPS/Certificates",

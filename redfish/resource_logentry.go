@@ -31,6 +31,7 @@ type logEntry struct {
 	Severity       Health         `json:"Severity"`
 	Message        string         `json:"Message"`
 	MessageID      string         `json:"MessageId,omitempty"`
+	MessageArgs    []string       `json:"MessageArgs,omitempty"`
 	Originator     string         `json:"Originator,omitempty"`
 	OriginatorType string         `json:"OriginatorType"`
 	Username       *auth.UserName `json:"Username,omitempty"`

@@ -124,8 +124,9 @@ func managerLog(req *request) (*machineLog, error) {
 	found := newLog(managersURI, m.ID(), auditLog)
 	found.Description = "Recent write requests handled by this replica since it started."
 	found.Purposes, found.Max = []string{"Security", "Operations"}, maxAudits
+	system := m.Describe()
 	for _, a := range req.service.audits.list(m.Identity()) {
-		found.entries = append(found.entries, a.toLogEntry(found.Entries.ODataID, m.ID(), &req.principal))
+		found.entries = append(found.entries, a.toLogEntry(found.Entries.ODataID, system, &req.principal))
 	}
 	return found, nil
 }

@@ -67,22 +67,21 @@ func (a *auditStore) list(machine string) []auditEntry {
 }
 
 // toLogEntry includes the user only if viewer may also see that user's sessions.
-func (a *auditEntry) toLogEntry(entries string, system SystemID, viewer *auth.Principal) logEntry {
-	e := newLogEntry(entries, strconv.FormatInt(a.id, 36), "KubeVirt Redfish audit record", system)
+func (a *auditEntry) toLogEntry(entries string, m *System, viewer *auth.Principal) logEntry {
+	e := newLogEntry(entries, strconv.FormatInt(a.id, 36), "KubeVirt Redfish audit record", m.ID)
 	e.Created, e.OriginatorType = timestamp(a.at), "Client"
-	words := make([]string, 0, len(a.attrs)+1)
-	for _, attr := range a.attrs {
-		if attr.Key == "action" {
-			e.MessageID = attr.Value.String()
-			words = append(words, e.MessageID)
-			continue
+	words := make([]string, len(a.attrs))
+	for i, attr := range a.attrs {
+		if words[i] = attr.Value.String(); attr.Key != "action" {
+			words[i] = attr.Key + "=" + strconv.Quote(words[i])
 		}
-		words = append(words, attr.Key+"="+strconv.Quote(attr.Value.String()))
 	}
-	e.Message = strings.Join(append(words, "returned "+strconv.Itoa(a.status)), " ")
+	message := requestAccepted
 	if a.status >= http.StatusBadRequest {
-		e.Severity = HealthWarning
+		message = requestFailed
 	}
+	e.Severity, e.MessageArgs = message.severity, []string{strings.Join(words, " "), strconv.Itoa(a.status), m.KubeVirt.Name, m.KubeVirt.Namespace}
+	e.MessageID, e.Message = message.format(e.MessageArgs)
 	if ownerOrManager.allows(viewer, a.owner) {
 		e.Username, e.OriginAddress = optional(a.user), addressURL(a.from)
 	}

@@ -41,11 +41,11 @@ func TestAuditLogListsWrites(t *testing.T) {
 	entries := readLogEntries(t, s, "operator", manager+"cp1.node-0"+auditEntries)
 	require.Len(t, entries, 2, "excludes reads and other VMs")
 	action := "POST /redfish/v1/Systems/{SystemId}/Actions/ComputerSystem.Reset"
-	require.Equal(t, action+" returned 400", entries[0]["Message"])
+	require.Equal(t, action+" returned 400 for VM node-0 in namespace cp1.", entries[0]["Message"])
 	require.Equal(t, "Warning", entries[0]["Severity"])
 	require.NotContains(t, entries[0], "Username", "another user's entry")
 	require.NotContains(t, entries[0], "OriginAddress")
-	require.Equal(t, action+` reset="On" returned 204`, entries[1]["Message"])
+	require.Equal(t, action+` reset="On" returned 204 for VM node-0 in namespace cp1.`, entries[1]["Message"])
 	require.Equal(t, "operator", entries[1]["Username"])
 	require.Equal(t, "https://192.0.2.1", entries[1]["OriginAddress"])
 

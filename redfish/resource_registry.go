@@ -13,6 +13,7 @@ type registry struct {
 
 var registries = []registry{
 	{biosRegistryName, biosRegistryTitle, biosRegistryResource},
+	{oemRegistryName, oemRegistryTitle, messageRegistryResource},
 }
 
 // All hosted registries have one version.

@@ -3,6 +3,7 @@ package redfish_test
 import (
 	"maps"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -54,4 +55,35 @@ func TestBiosRegistryDescribesEveryAttribute(t *testing.T) {
 		}
 	}
 	require.ElementsMatch(t, slices.Collect(maps.Keys(current)), names)
+}
+
+// Every message with our prefix is in the registry, and the registry has no message that is never sent.
+func TestOemMessagesResolve(t *testing.T) {
+	f := newBackend()
+	for _, severity := range []redfish.Health{redfish.HealthOK, redfish.HealthWarning, redfish.HealthCritical} {
+		f.machines[0].Status.Conditions = append(f.machines[0].Status.Conditions, redfish.Condition{Severity: severity, Message: "At 10%2 of its limit."})
+	}
+	s := redfish.New(options(f))
+	serve(s, post("admin", node0+reset, resetOn))
+	serve(s, post("admin", node0+reset, "{}"))
+	known := readRegistry(t, s, "KubeVirt.1.0.0")["Messages"].(map[string]any)
+
+	messages := jsonAt(t, decodeOK(t, serve(s, get("admin", node0))), "Status", "Conditions").([]any)
+	messages = append(messages, decodeOK(t, serve(s, get("admin", manager+"cp1.node-0"+auditEntries)))["Members"].([]any)...)
+	sent := map[string]bool{}
+	for _, element := range messages {
+		message := element.(map[string]any)
+		key, isOurs := strings.CutPrefix(message["MessageId"].(string), "KubeVirt.1.0.")
+		require.True(t, isOurs, key)
+		require.Contains(t, known, key)
+		sent[key] = true
+		entry := known[key].(map[string]any)
+		require.Len(t, message["MessageArgs"], int(entry["NumberOfArgs"].(float64)))
+		require.Equal(t, entry["MessageSeverity"], message["Severity"])
+		text := regexp.MustCompile(`%\d`).ReplaceAllStringFunc(entry["Message"].(string), func(arg string) string {
+			return message["MessageArgs"].([]any)[arg[1]-'1'].(string)
+		})
+		require.Equal(t, text, message["Message"])
+	}
+	require.Len(t, sent, len(known))
 }

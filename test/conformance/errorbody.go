@@ -41,13 +41,18 @@ func readRegistries(dir string) (map[string]registry, error) {
 // messageID is prefix, version in two or three numbers, key.
 var messageID = regexp.MustCompile(`^([A-Za-z]+)\.([0-9]+\.[0-9]+(?:\.[0-9]+)?)\.([A-Za-z]+)$`)
 
-// argumentCount looks a message up. The ID must have the registry's version, with or without the last number.
+// argumentCount looks a message up in DMTF's registries.
 func (s *Schemas) argumentCount(id string) (int, error) {
+	prefix, _, _ := strings.Cut(id, ".")
+	return s.registries[prefix].argumentCount(id)
+}
+
+// argumentCount looks a message up. The ID must have the registry's version, with or without the last number.
+func (r registry) argumentCount(id string) (int, error) {
 	m := messageID.FindStringSubmatch(id)
 	if m == nil {
 		return 0, fmt.Errorf("%q is not of the form Registry.x.y.Key", id)
 	}
-	r := s.registries[m[1]]
 	if r.RegistryVersion != m[2] && !strings.HasPrefix(r.RegistryVersion, m[2]+".") {
 		return 0, fmt.Errorf("%q is not of a known registry version", id)
 	}

@@ -55,6 +55,21 @@ func addLog(member func(entry map[string]any) any) func(*service) {
 	}
 }
 
+func setCondition(id string) func(*service) {
+	return set(systemURI, "Status", map[string]any{"Conditions": []any{map[string]any{"MessageId": id}}})
+}
+
+// addRegistry hosts an empty message registry with the prefix Ours.
+func addRegistry() func(*service) {
+	const uri = "/redfish/v1/Registries/Ours/Ours.json"
+	return func(s *service) {
+		addResource(uri, "#MessageRegistry.v1_7_0.MessageRegistry", map[string]any{
+			"Id": "Ours.1.0.0", "Language": "en", "OwningEntity": "us", "RegistryPrefix": "Ours", "RegistryVersion": "1.0.0", "Messages": map[string]any{},
+		})(s)
+		delete(s.items[uri].body, "@odata.id")
+	}
+}
+
 // onRead edits one resource's GET and HEAD response headers.
 func onRead(uri string, change func(http.Header)) func(*service) {
 	return func(s *service) {

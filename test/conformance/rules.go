@@ -32,6 +32,8 @@ var (
 		"link-type":      checkLinkType,
 		"action-target":  checkActionTarget,
 		"action-members": checkActionMembers,
+		// messagerules.go
+		"message-id": checkMessageIDs,
 		// autoexpand.go
 		"auto-expand": checkAutoExpand,
 		// headerrules.go

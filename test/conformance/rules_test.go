@@ -166,6 +166,18 @@ var faults = map[string]fault{
 		addLog(func(entry map[string]any) any { return ref(entry["@odata.id"].(string)) }),
 		entriesURI, "auto-expand", "/Members/0 is a link",
 	},
+	"message of a registry that is not hosted": {
+		setCondition("Ours.1.0.Hot"),
+		systemURI, "message-id", "not of a known registry",
+	},
+	"message that the hosted registry lacks": {
+		both(addRegistry(), setCondition("Ours.1.0.Cold")),
+		systemURI, "message-id", "not in the registry",
+	},
+	"message without its arguments": {
+		setCondition("Base.1.22.PropertyUnknown"),
+		systemURI, "message-id", "0 of 1 arguments",
+	},
 	"action somewhere else": {
 		setActionMember("target", systemURI+"/Reset"),
 		systemURI, "action-target", "ComputerSystem.Reset has another target",

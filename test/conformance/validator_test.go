@@ -18,6 +18,7 @@ var validatorRules = map[string][]Rule{
 	"auto-expanded properties hold whole objects":    {"auto-expand"},
 	"action targets and members":                     {"action-target", "action-members"},
 	"Allow matches the schema":                       {"allow", "wrong-method"},
+	"beyond the validator: messages resolve":         {"message-id"},
 	"no copyright":                                   {"copyright"},
 	"nothing deprecated, no empty strings":           {"deprecated", "empty-string"},
 	"required headers":                               {"odata-version", "cache-control", "described-by", "etag", "head", "not-modified"},
