@@ -18,6 +18,8 @@ type system struct {
 	store.Snapshot
 	backend *Backend
 	now     time.Time
+	// live is true if the request has already read the VM from the API server.
+	live bool
 	// identity is set for Kubernetes users, and nil for clients that are authorized by role.
 	identity *auth.Identity
 }
@@ -62,8 +64,22 @@ func (s *system) beginChange(ctx context.Context) (*model.Machine, error) {
 	return s.backend.adoptNow(ctx, m, false)
 }
 
+// Refresh implements [redfish.Refresher].
+func (s *system) Refresh(ctx context.Context) (redfish.Machine, error) {
+	m, err := s.readLive(ctx)
+	if err != nil {
+		return nil, err
+	}
+	live := *s
+	live.Machine, live.live = m, true
+	return &live, nil
+}
+
 // readLive returns the machine's current state. The cache may lag behind a change that another replica has made.
 func (s *system) readLive(ctx context.Context) (*model.Machine, error) {
+	if m := s.backend.store.Get(s.Key); s.live && m.IsVM(s.VM.UID) {
+		return s.ifVisible(m)
+	}
 	m, err := s.backend.client.ReadLive(ctx, s.Machine)
 	if err != nil {
 		return nil, err

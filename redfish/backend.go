@@ -82,6 +82,12 @@ type Machine interface {
 	VerifyMedia(ctx context.Context, device MediaID, verify bool) error
 }
 
+// Refresher is an optional interface of a [Machine] that can lag behind other replicas.
+type Refresher interface {
+	// Refresh reads the VM from the API server, with two calls, and returns a snapshot whose changes do not repeat them.
+	Refresh(ctx context.Context) (Machine, error)
+}
+
 // Version identifies a state. Different VMs never share a version, because one URI can name different VMs for different
 // callers.
 type Version struct {

@@ -1,5 +1,7 @@
 package redfish
 
+import "net/http"
+
 // builder builds a resource from a VM and the URI variables. It returns ErrNotFound if the VM has no such part.
 type builder func(s *Service, m *System, vars map[string]string) (resource, error)
 
@@ -20,8 +22,13 @@ func (req *request) machine() (Machine, error) {
 	return req.machineByID(SystemID(req.vars["SystemId"]))
 }
 
+// machineByID reads the VM live at the start of a PATCH, whose If-Match and body are compared with the resource.
 func (req *request) machineByID(id SystemID) (Machine, error) {
 	m, err := req.service.Backend.Machine(req.principal, id)
+	if cached, ok := m.(Refresher); ok && req.r.Method == http.MethodPatch && req.target == nil {
+		req.system, req.target = m.ID(), m // for the audit record if the read fails
+		m, err = cached.Refresh(req.r.Context())
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -4,8 +4,11 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
 func TestReplicasShareTasksAndOverrides(t *testing.T) {
@@ -35,4 +38,27 @@ func TestReplicasShareTasksAndOverrides(t *testing.T) {
 		shown := b.Get(t, Admin, "/redfish/v1/Systems/cp1.node-1")["Boot"].(map[string]any)
 		return shown["BootSourceOverrideEnabled"] == "Once" && shown["BootSourceOverrideTarget"] == "Pxe"
 	})
+}
+
+func TestIfMatchIsCheckedAgainstTheLiveState(t *testing.T) {
+	t.Parallel()
+	a, cluster := Odd(t)
+	cluster.SetUsers(sim.User{Name: "lagging", Token: "lagging"})
+	cluster.Faults().Add(sim.Rule{User: "lagging", WatchLag: time.Hour})
+	b := Start(t, Config{Cluster: cluster.RESTConfigFor("lagging"), Chassis: Chassis(), Users: a.users})
+	setTag := func(p *Product, tag, etag string) Response {
+		r := &http.Request{Header: http.Header{"If-Match": {etag}}}
+		r.SetBasicAuth(string(Admin), Password)
+		return p.Send(t, r.Header, "PATCH /redfish/v1/Systems/cp1.node-1", map[string]any{"AssetTag": tag})
+	}
+	a.Quiet(t)
+	first := setTag(b, "first", "*").Header.Get("ETag")
+	second := setTag(a, "second", first)
+	require.Equal(t, http.StatusOK, second.Status, second.Text)
+	require.Equal(t, http.StatusPreconditionFailed, setTag(b, "lost update", first).Status)
+
+	third := setTag(a, "third", second.Header.Get("ETag"))
+	calls := b.Calls.Load()
+	require.Equal(t, http.StatusOK, setTag(b, "fourth", third.Header.Get("ETag")).Status)
+	require.EqualValues(t, liveReads+1, b.Calls.Load()-calls)
 }
