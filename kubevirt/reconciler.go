@@ -42,6 +42,9 @@ func newReconciler(b *Backend) *reconciler {
 // clusterKey queues periodic cluster-wide work. A key without a name queues work for a namespace.
 var clusterKey = model.Key{}
 
+// pruneKey queues the periodic cleanup of the backoff. No VM has an empty namespace.
+var pruneKey = model.Key{Name: "prune"}
+
 func (r *reconciler) onMachineChange(k model.Key, m *model.Machine) {
 	if m.HasVM() && needsReconcile(m) {
 		r.queue.Add(k)
@@ -79,6 +82,7 @@ func (r *reconciler) run(ctx context.Context) {
 	stop := context.AfterFunc(ctx, func() { r.queue.ShutDown(); r.probeQueue.ShutDown() })
 	defer stop()
 	r.queue.AddAfter(clusterKey, apply.CapabilitiesTTL)
+	r.queue.Add(pruneKey)
 	var wg sync.WaitGroup
 	for range reconcileWorkers {
 		wg.Go(func() { processQueue(ctx, r.queue, r.reconcile) })
@@ -104,6 +108,10 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 	ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
 	defer cancel()
 	switch {
+	case k == pruneKey:
+		r.backend.client.Backoff.Prune()
+		r.queue.AddAfter(pruneKey, time.Minute)
+		return
 	case k == clusterKey:
 		r.backend.client.RefreshCapabilities(ctx)
 		r.backend.media.DeleteOrphanedImporters(ctx)

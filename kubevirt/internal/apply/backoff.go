@@ -1,7 +1,9 @@
 package apply
 
 import (
+	"hash/maphash"
 	"log/slog"
+	"strconv"
 	"time"
 
 	"k8s.io/client-go/util/flowcontrol"
@@ -23,7 +25,10 @@ type Write struct {
 	Kind, Input string
 }
 
-func (w Write) id() string { return w.EnhancedID() + "/" + w.Kind + "/" + w.Input }
+// id is a hash, because the input can be a whole annotation and is remembered for ten minutes.
+func (w Write) id() string { return strconv.FormatUint(maphash.Comparable(writeSeed, w), 36) }
+
+var writeSeed = maphash.MakeSeed()
 
 const (
 	minDelay, maxDelay = time.Second, 5 * time.Minute
@@ -52,9 +57,11 @@ func (b *Backoff) Delay(w Write) time.Duration {
 	return b.delays.Get(w.id())
 }
 
+// Prune forgets the writes whose delay has been reset. It visits all writes, so call it periodically.
+func (b *Backoff) Prune() { b.delays.GC() }
+
 // Record doubles the delay before the next equal write.
 func (b *Backoff) Record(w Write) {
-	b.delays.GC()
 	b.delays.Next(w.id(), b.delays.Clock.Now())
 	if b.delays.Get(w.id()) == warnDelay {
 		b.logger.Warn("another controller keeps reverting a change to the VM; backing off",

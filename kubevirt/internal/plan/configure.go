@@ -83,7 +83,7 @@ func configureBoot(m *model.Machine, change redfish.Change, caps model.Capabilit
 	armed := next.WithoutOverride()
 	armed.Enabled, armed.Target, armed.HTTP, armed.Next = next.Enabled, next.Target, next.HTTP, next.Next
 	if armed.IsArmed() && armed.Enabled == redfish.BootOnce {
-		armed.Since, armed.Generation = max(m.VM.ResourceVersion, m.LatestVMIVersion), m.VM.Generation
+		armed.Since, armed.Generation = max(m.VM.ResourceVersion, m.LatestVMIVersion, m.VMIVersion), m.VM.Generation
 		if m.VMI != nil {
 			armed.VMI = m.VMI.UID
 		}

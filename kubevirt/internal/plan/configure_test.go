@@ -195,3 +195,13 @@ func TestTargetSelectsAllDevicesOfItsKind(t *testing.T) {
 		require.Equal(t, want, d.bootOrders(), devices)
 	}
 }
+
+// Another replica's watch may still deliver versions of a VMI that a live read has found deleted.
+func TestDeletedVMIDoesNotConsumeANewOverride(t *testing.T) {
+	d := newFakeVM(t, strings.Fields("root=disk:1 iso=cd"))
+	m := d.machine()
+	m.VMIVersion = m.VM.ResourceVersion + 5
+	boot, err := configureBoot(m, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd), model.Capabilities{})
+	require.NoError(t, err)
+	require.Equal(t, m.VMIVersion, boot.Since)
+}
