@@ -56,6 +56,6 @@ func TestRevertedWritesAreLoggedOnce(t *testing.T) {
 	}
 	require.Equal(t, 1, strings.Count(log.String(), "reverting"), log.String())
 	now = modeltest.Noon.Add(time.Hour)
-	backoff.Record(Write{Key: modeltest.Node0, Kind: "attach"})
+	backoff.Prune()
 	require.Zero(t, backoff.delays.Get(Write{Key: modeltest.Node0, Kind: "restore"}.id()), "expired entries are deleted")
 }
