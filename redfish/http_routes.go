@@ -101,7 +101,7 @@ func serviceRoutes() []route {
 		{path: oemSchemaTextURI, schema: schemaJSONSchemaFile, raw: serveOemSchema},
 		{path: oemCSDLURI, schema: schemaServiceRoot, raw: serveOemCSDL, media: mediaXML}, // public, like $metadata, which refers to it
 		{path: chassisURI, schema: schemaChassisCollection, get: chassisCollection},
-		{path: chassisURI + "/{ChassisId}", schema: schemaChassis, get: chassisByID},
+		{path: chassisURI + "/{ChassisId}", schema: schemaChassis, get: chassisByID, patch: patchChassis},
 		{path: chassisURI + "/{ChassisId}/Systems", schema: schemaComputerSystemCollection, get: chassisSystems},
 		{path: updateServiceURI, schema: schemaUpdateService, get: static(updateServiceResource)},
 		{path: firmwareInventoryURI, schema: schemaSoftwareInventoryCollection, get: static(firmwareInventory)},

@@ -142,6 +142,9 @@ func TestEveryPatchableResourceListsWriteableProperties(t *testing.T) {
 		if op.Type == "ManagerAccount" {
 			uri = accounts + "/reader"
 		}
+		if op.Type == "Chassis" {
+			uri = "/redfish/v1/Chassis/cp1.node-0" // a configured chassis has nothing writable
+		}
 		declared := 0
 		walkWriteable(nil, decodeOK(t, serve(s, get("admin", uri))), func(_ []string, _ map[string]any, names []any) { declared += len(names) })
 		require.Positive(t, declared, uri)

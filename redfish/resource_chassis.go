@@ -15,11 +15,23 @@ type chassis struct {
 	Model        *string      `json:"Model"`
 	SKU          *string      `json:"SKU"`
 	SerialNumber *string      `json:"SerialNumber"`
-	AssetTag     *string      `json:"AssetTag"`
 	UUID         *string      `json:"UUID,omitempty"`
 	PowerState   PowerState   `json:"PowerState"`
 	Status       statusBody   `json:"Status"`
 	Links        chassisLinks `json:"Links"`
+}
+
+// machineChassisBody is the chassis of one VM.
+type machineChassisBody struct {
+	chassis
+	identification
+}
+
+// rackChassisBody is a configured chassis. It stands for many VMs, so it has nothing writable.
+type rackChassisBody struct {
+	chassis
+	AssetTag  *string   `json:"AssetTag"` // always null
+	Writeable [0]string `json:"@Redfish.WriteableProperties"`
 }
 
 type chassisLinks struct {
@@ -63,19 +75,32 @@ func chassisByID(req *request) (content, error) {
 		return content{}, err
 	}
 	return content{key: req.configuredKey(found), version: found.Machines.Version, build: func() (resource, error) {
-		return rackChassis(found), nil
+		return rackChassisBody{chassis: rackChassis(found)}, nil
 	}}, nil
 }
 
 func machineChassis(_ *Service, m *System, _ map[string]string) (resource, error) {
 	uri := chassisURI + "/" + string(m.ID)
-	return chassis{
+	return machineChassisBody{identification: newIdentification(m), chassis: chassis{
 		head:        newHead(uri, schemaChassis, "Chassis of "+string(m.ID)),
 		ChassisType: "StandAlone", Manufacturer: optional(m.Manufacturer), Model: optional(m.Model), SKU: optional(m.SKU),
-		SerialNumber: optional(m.SerialNumber), AssetTag: optional(m.AssetTag), UUID: optional(m.UUID),
+		SerialNumber: optional(m.SerialNumber), UUID: optional(m.UUID),
 		PowerState: m.Power, Status: newStatusBody(uri, m.Status),
 		Links: chassisLinks{Systems: []link{{systemURI(m.ID)}}, Managers: []link{{managerURI(m.ID)}}},
-	}, nil
+	}}, nil
+}
+
+// patchChassis changes the asset tag and the indicator that a VM's chassis shares with its system.
+func patchChassis(req *request) error {
+	m, err := req.machineByID(SystemID(req.vars["ChassisId"]))
+	switch {
+	case errors.Is(err, ErrNotFound): // a configured chassis, if any
+		return req.servePatch(writable{}, func() error { return nil })
+	case err != nil:
+		return err
+	}
+	var change Change
+	return req.servePatch(change.identificationSetters(), func() error { return req.configure(m, change) })
 }
 
 // rackChassis renders a configured chassis.

@@ -98,3 +98,14 @@ func TestRejectedSystemPatchNamesTheCause(t *testing.T) {
 		require.Empty(t, changes, body)
 	}
 }
+
+func TestOnlyTheChassisOfAVMIsWritable(t *testing.T) {
+	const chassis, body = "/redfish/v1/Chassis/", `{"IndicatorLED":"Lit","AssetTag":"R7"}`
+	f := newBackend()
+	s := redfish.New(options(f))
+	require.Equal(t, http.StatusBadRequest, serve(s, patch(chassis+"cp1", body)).Code)
+	require.Equal(t, http.StatusNotFound, serve(s, patch(chassis+"cp2.node-0", body)).Code)
+	require.Equal(t, http.StatusForbidden, serve(s, request(http.MethodPatch, chassis+"cp2.node-0", "reader", body)).Code)
+	require.Equal(t, http.StatusOK, serve(s, patch(chassis+"cp1.node-0", body)).Code)
+	require.Equal(t, []redfish.Change{{Indicator: new(redfish.IndicatorLit), AssetTag: new("R7")}}, f.machines[0].changes)
+}

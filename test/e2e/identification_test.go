@@ -29,6 +29,7 @@ func TestIndicatorIsStoredOnTheVM(t *testing.T) {
 	require.Equal(t, []any{"Lit", true}, views(b.patchSystem(t, map[string]any{"LocationIndicatorActive": true})))
 	require.Equal(t, []any{"Blinking", true}, views(b.patchSystem(t, map[string]any{"IndicatorLED": "Blinking"})))
 	restart()
+	require.Equal(t, []any{"Blinking", true}, views(b.Get(t, Admin, "/redfish/v1/Chassis/"+b.id())))
 	require.Equal(t, []any{"Blinking", true}, views(b.system(t)))
 	require.Equal(t, []any{"Off", false}, views(b.patchSystem(t, map[string]any{"LocationIndicatorActive": false})))
 	require.NotContains(t, b.vm(t).Annotations, markers.Indicator)
