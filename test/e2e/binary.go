@@ -19,8 +19,14 @@ var (
 	binaryFile *os.File
 )
 
+// binaryVariable is the environment variable with the absolute path of a program to test instead of this source tree.
+const binaryVariable = "E2E_BINARY"
+
 // buildBinary builds the program once per test process, with the race detector if the tests use it.
 var buildBinary = sync.OnceValues(func() (path string, err error) {
+	if path = os.Getenv(binaryVariable); path != "" {
+		return path, nil
+	}
 	if binaryDir, err = os.MkdirTemp("", "kubevirt-redfish-e2e"); err != nil {
 		return "", fmt.Errorf("create a directory for the program: %w", err)
 	}

@@ -32,6 +32,9 @@ type Process struct {
 	exited   chan struct{}
 }
 
+// maxLogShown is how many bytes from the end of a process's log a failed test prints.
+const maxLogShown = 64 << 10
+
 // Run starts the binary with only PATH, HOME and env set. It is killed when the test ends.
 func Run(t testing.TB, env []string, args ...string) *Process {
 	t.Helper()
@@ -50,8 +53,8 @@ func Run(t testing.TB, env []string, args ...string) *Process {
 		if strings.Contains(p.Log.String(), "WARNING: DATA RACE") {
 			t.Error("the program has a data race")
 		}
-		if t.Failed() {
-			t.Logf("standard error of %v:\n%s", args, p.Log)
+		if text := p.Log.String(); t.Failed() {
+			t.Logf("standard error of %v:\n%s", args, text[max(0, len(text)-maxLogShown):])
 		}
 	})
 	return p

@@ -160,9 +160,14 @@ func (p *Product) Do(t testing.TB, user auth.UserName, method, path string, body
 
 // try is like Do but returns transport errors.
 func (p *Product) try(ctx context.Context, user auth.UserName, method, path string, body any) (Response, error) {
+	return p.exchange(ctx, BasicHeader(user), method+" "+path, body)
+}
+
+// BasicHeader returns the header that authenticates a test user.
+func BasicHeader(user auth.UserName) http.Header {
 	credentials := &http.Request{Header: http.Header{}}
 	credentials.SetBasicAuth(string(user), Password)
-	return p.exchange(ctx, credentials.Header, method+" "+path, body)
+	return credentials.Header
 }
 
 // Send sends a request such as "GET /redfish/v1/" with the given headers. A non-nil body is sent as JSON.
@@ -174,6 +179,17 @@ func (p *Product) Send(t testing.TB, header http.Header, request string, body an
 }
 
 func (p *Product) exchange(ctx context.Context, header http.Header, request string, body any) (Response, error) {
+	return Client{URL: p.URL, HTTP: p.http}.Send(ctx, header, request, body)
+}
+
+// Client sends Redfish requests to one server.
+type Client struct {
+	URL  string
+	HTTP *http.Client
+}
+
+// Send sends a request such as "GET /redfish/v1/" with the given headers. A non-nil body is sent as JSON.
+func (c Client) Send(ctx context.Context, header http.Header, request string, body any) (Response, error) {
 	var content io.Reader
 	if body != nil {
 		text, err := json.Marshal(body)
@@ -183,7 +199,7 @@ func (p *Product) exchange(ctx context.Context, header http.Header, request stri
 		content = bytes.NewReader(text)
 	}
 	method, path, _ := strings.Cut(request, " ")
-	r, err := http.NewRequestWithContext(ctx, method, p.URL+path, content)
+	r, err := http.NewRequestWithContext(ctx, method, c.URL+path, content)
 	if err != nil {
 		return Response{}, err
 	}
@@ -191,7 +207,7 @@ func (p *Product) exchange(ctx context.Context, header http.Header, request stri
 	if body != nil {
 		r.Header.Set("Content-Type", "application/json")
 	}
-	response, err := p.http.Do(r)
+	response, err := c.HTTP.Do(r)
 	if err != nil {
 		return Response{}, err
 	}
