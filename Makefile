@@ -16,7 +16,7 @@ TESTFLAGS = -count=1 -vet=off -timeout 60m
 # GOGC trades memory for CPU time, in the linker as in the tests.
 TEST     = GOGC=400 $(GO) test $(TESTFLAGS)
 # The slowest packages come first, so that the others are linked while they wait.
-ALL      = ./test/e2e ./kubevirt ./test/contract ./test/conformance ./test/compat ./... $(GUEST)
+ALL      = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat ./... $(GUEST)
 PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./cmd/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 
 .DEFAULT_GOAL = help
@@ -77,13 +77,18 @@ test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
 	LAB_REAL=1 $(TEST) -v ./test/real
 
 .PHONY: soak
-soak: soak-random fuzz ## run soak-random and fuzz
+soak: soak-service soak-random fuzz ## run soak-service, soak-random and fuzz
+
+.PHONY: soak-service
+soak-service: ## run two replicas through outages and kills: 15 minutes, 5,000 VMs, 50 clients, with SEED
+	$(TEST) -v ./test/soak -soak -seed $(SEED) $(ARGS)
 
 .PHONY: soak-random
 soak-random: ## run the randomized concurrency tests at length, with SEED
 	$(TEST) -race -run ^TestRandom ./kubevirt/sim/internal/store -seed $(SEED)
 	$(TEST) -race -run ^TestRandom ./kubevirt/sim -seed $(SEED) -random 60s
 	$(TEST) -run ^TestRandom ./test/e2e -seed $(SEED) -steps 50 -scenarios 100
+	$(TEST) -run ^TestRandom ./test/history -seed $(SEED) -rounds 60
 
 .PHONY: lab
 lab: ## start a lab for manual use and print its KUBECONFIG
