@@ -7,11 +7,19 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
+// auditAction marks a routed request as an attempted change.
+func (req *request) auditAction() {
+	req.auditAttrs = append(req.auditAttrs, slog.String("action", req.r.Method+" "+req.route.path))
+}
+
 // logAudit records a write or a failed login in the process log and, if the caller may see the VM, in its audit log.
 func (req *request) logAudit(at time.Time, from string) {
 	id := SystemID(Addressed(req.r))
 	if req.target == nil && id != "" && req.principal.Role.Can(auth.Login) {
-		_, _ = req.machineByID(id) // the request was rejected before its handler looked the VM up
+		// The request was rejected before its handler looked the VM up.
+		if m, err := req.service.Backend.Machine(req.principal, id); err == nil {
+			req.system, req.target = m.ID(), m
+		}
 	}
 	attrs := []slog.Attr{slog.String("request", req.id[0]), slog.String("user", string(req.principal.User)), slog.String("from", from)}
 	system, namespace := req.system, ""

@@ -1,7 +1,9 @@
 package redfish_test
 
 import (
+	"log/slog"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -20,6 +22,7 @@ func TestAuditNamesNamespace(t *testing.T) {
 		"enhanced alias":      {post("operator", system+"cp1.legacy"+reset, resetOn), 204, "legacy"},
 		"legacy URI":          {post("operator", chassis+"cp1/Systems/legacy"+reset, resetOn), 204, "legacy"},
 		"manager":             {post("operator", manager+"legacy/VirtualMedia/Cd"+insertMedia, image), 204, "legacy"},
+		"chassis":             {patch(chassis+"legacy", `{"AssetTag":"a"}`), 200, "legacy"},
 		"invalid body":        {post("operator", legacy+reset, "{"), 400, "legacy"},
 		"invalid query":       {post("operator", legacy+reset+"?$top=1", resetOn), 400, "legacy"},
 		"unknown device":      {post("operator", legacy+"/VirtualMedia/Floppy"+ejectMedia, ""), 404, "legacy"},
@@ -50,4 +53,16 @@ func TestAuditLogNamesNamespaceOfRejectedRequests(t *testing.T) {
 	entries := readLogEntries(t, s, "operator", manager+"legacy"+auditEntries)
 	require.Len(t, entries, 1)
 	require.Contains(t, entries[0]["Message"], "returned 400 for VM legacy in namespace cp1.")
+}
+
+func TestChangeBeforeRequiredPasswordChangeIsAudited(t *testing.T) {
+	var log strings.Builder
+	opts, principal := options(newBackend()), callers["operator"]
+	principal.MustChangePassword = true
+	opts.Authenticator, opts.Logger = fixedAuthenticator(principal), slog.New(slog.NewTextHandler(&log, nil))
+	s := redfish.New(opts)
+	require.Equal(t, http.StatusForbidden, serve(s, get("", system+"legacy")).Code)
+	require.NotContains(t, log.String(), "msg=audit")
+	require.Equal(t, http.StatusForbidden, serve(s, post("", system+"legacy"+reset, resetOn)).Code)
+	require.Contains(t, log.String(), "system=legacy namespace=cp1 status=403")
 }

@@ -3,7 +3,6 @@ package redfish
 import (
 	"context"
 	"io"
-	"log/slog"
 	"net/http"
 	"strings"
 	"time"
@@ -78,7 +77,7 @@ func (rt *route) rejectMethod(req *request) error {
 
 // serveWrite authorizes a write and runs it with a deadline. A client disconnect does not cancel it.
 func (rt *route) serveWrite(req *request, rule accessRule, handle handler) error {
-	req.auditAttrs = append(req.auditAttrs, slog.String("action", req.r.Method+" "+rt.path))
+	req.auditAction()
 	if rule != public && !rule.allows(&req.principal, rt.ownerOf(req)) {
 		if err := rt.checkExists(req); err != nil {
 			return err

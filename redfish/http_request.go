@@ -81,6 +81,9 @@ func (req *request) serve() error {
 		return req.notFoundError()
 	}
 	if req.mustChangePassword() {
+		if method := req.r.Method; method == http.MethodPost || method == http.MethodPatch || method == http.MethodDelete {
+			req.auditAction()
+		}
 		return req.passwordChangeRequired()
 	}
 	return req.route.serve(req)

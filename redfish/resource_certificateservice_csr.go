@@ -189,7 +189,7 @@ func (p parameters) keyKind() (tlscert.KeyKind, error) {
 			return "", err
 		}
 	}
-	rsa := algorithm == algorithmRSA || algorithm == "" && curve == "" && length != 0 && curvesByLength[length] == ""
+	rsa := cmp.Or(algorithm, impliedAlgorithm(curve, length)) == algorithmRSA
 	curve = cmp.Or(curve, curvesByLength[length], defaultCurve)
 	switch {
 	case !rsa && algorithm != "" && algorithm != algorithmECDSA:
@@ -204,4 +204,11 @@ func (p parameters) keyKind() (tlscert.KeyKind, error) {
 		return "", p.notInList("KeyCurveId", curveNames...)
 	}
 	return curves[curve], nil
+}
+
+func impliedAlgorithm(curve string, length int) string {
+	if curve == "" && length != 0 && curvesByLength[length] == "" {
+		return algorithmRSA
+	}
+	return algorithmECDSA
 }

@@ -42,7 +42,7 @@ func parseMedium(p parameters, device MediaID) (Medium, error) {
 	return medium, nil
 }
 
-const passwordNeedsUser = "A Password needs a UserName." //nolint:gosec // a message
+const passwordNeedsUser = "A Password needs a UserName."
 
 // unsupported returns the name of a parameter that cannot be honoured, or "".
 func (o insertOptions) unsupported(device MediaID) string {
