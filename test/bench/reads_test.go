@@ -13,7 +13,9 @@ import (
 // servers alike.
 const rounds = 31
 
-const warmUpRounds = 5
+// warmUpRounds precede each comparison. Before the first one, heapWarmUp requests take the server through a garbage
+// collection cycle: until then it touches new pages, which a long-running server does not.
+const warmUpRounds, heapWarmUp = 5, 100_000
 
 // readCase is a request and its CPU limit relative to the baseline.
 type readCase struct {
@@ -51,6 +53,7 @@ func BenchmarkReads(b *testing.B) {
 			bodies["/"+c.user+c.path] = body
 		}
 		bare, address := startBare(b, pair, bodies)
+		connect(b, p.address).run(b, encodeGet(cases["system"].path, userAll), heapWarmUp)
 		cost := map[string]costs{}
 		for _, name := range []string{"system", "token", "all", "few"} {
 			b.Run(fmt.Sprintf("%s/machines=%d", name, count), func(b *testing.B) {
