@@ -3,6 +3,7 @@ package kubevirt
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -237,4 +238,28 @@ func TestDrivePatchConflictsWithAConcurrentOverride(t *testing.T) {
 	err := b.client.PatchVM(t.Context(), before.Machine, plan.Template(before.Machine, nil, []model.DesiredDrive{{Device: redfish.MediaCd}}, caps))
 	require.Error(t, err)
 	require.True(t, kubeapi.IsConflict(err), err)
+}
+
+// A client that reads the system during an import writes back its BootOrder, with the ETag, after the import.
+func TestBootOrderDoesNotChangeWhenAnImportFinishes(t *testing.T) {
+	t.Parallel()
+	for _, reverse := range []bool{false, true} {
+		images := startImageServer(t)
+		release := images.blockDownload("/slow.iso")
+		b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+		_, err := b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/slow.iso"})
+		require.NoError(t, err)
+		if reverse {
+			var order []string
+			for _, d := range slices.Backward(b.systemNamed(t, "node-1").Describe().Boot.Devices) {
+				order = append(order, d.ID)
+			}
+			require.NoError(t, b.systemNamed(t, "node-1").Configure(t.Context(), redfish.Change{Order: order}))
+		}
+		before := b.systemNamed(t, "node-1").Describe().Boot
+		release()
+		b.waitFor(t, "node-1", hasCDState(model.MediaReady))
+		require.Equal(t, before, b.systemNamed(t, "node-1").Describe().Boot)
+		require.Equal(t, reverse, before.Devices[0].Source == redfish.BootCd)
+	}
 }

@@ -4,6 +4,7 @@ type memory struct {
 	head
 	MemoryType  string     `json:"MemoryType"`
 	CapacityMiB *int64     `json:"CapacityMiB"`
+	VolatileMiB *int64     `json:"VolatileSizeMiB"`
 	Status      statusBody `json:"Status"`
 }
 
@@ -21,6 +22,6 @@ func memoryResource(_ *Service, m *System, vars map[string]string) (resource, er
 	}
 	return memory{
 		head:       newHead(systemURI(m.ID)+"/Memory/"+memoryModule, schemaMemory, "Memory"),
-		MemoryType: "DRAM", CapacityMiB: optional(m.MemoryMiB), Status: statusOK,
+		MemoryType: "DRAM", CapacityMiB: optional(m.MemoryMiB), VolatileMiB: optional(m.MemoryMiB), Status: statusOK,
 	}, nil
 }
