@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -20,7 +21,7 @@ func systemStatus(t *testing.T, p *Product, id string) (text, messages string) {
 	t.Helper()
 	body := p.Get(t, Admin, "/redfish/v1/Systems/"+id)
 	state, _ := body["Status"].(map[string]any)
-	text = strings.Join([]string{body["PowerState"].(string), state["State"].(string), state["Health"].(string)}, " ")
+	text = strings.Join([]string{fmt.Sprint(body["PowerState"]), state["State"].(string), state["Health"].(string)}, " ")
 	conditions, _ := state["Conditions"].([]any)
 	for _, c := range conditions {
 		messages += c.(map[string]any)["Message"].(string) + "\n"
