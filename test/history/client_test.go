@@ -3,6 +3,7 @@ package history
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
@@ -147,9 +148,22 @@ func (s *subject) settle(ctx context.Context) error {
 			return nil
 		}
 		if time.Now().After(deadline) {
-			return fmt.Errorf("the VM does not settle (has a VMI: %t): %s", vmi != nil, vm)
+			return s.unsettledError(vm, vmi)
 		}
 	}
+}
+
+func (s *subject) unsettledError(vm e2e.StoredVM, vmi *virtv1.VirtualMachineInstance) error {
+	lines := []string{"the VM does not settle: " + vm.String()}
+	if vmi != nil {
+		lines = append(lines, fmt.Sprintf("  VMI %s: %s, first boot device %s, deleted %v", vmi.UID, vmi.Status.Phase, firstBootDevice(vmi), vmi.DeletionTimestamp))
+	}
+	lines = append(lines, "The last writes:")
+	writes := slices.DeleteFunc(slices.Clone(s.history), func(op porcupine.Operation) bool { return op.Input.(input).verb == read || op.Input.(input).verb == lookUp })
+	for _, op := range writes[max(0, len(writes)-shownSteps):] {
+		lines = append(lines, describe(op))
+	}
+	return errors.New(strings.Join(lines, "\n"))
 }
 
 // settled returns the observation, and whether the guest and the annotations have caught up with the intent.
