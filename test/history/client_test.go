@@ -179,11 +179,12 @@ func settled(vm e2e.StoredVM, vmi *virtv1.VirtualMachineInstance) (output, bool)
 	return out, !vm.IsBusy() && wanted != off && vmi.IsRunning() && vmi.DeletionTimestamp == nil && !isSpent
 }
 
-// firstBootDevice returns the target that the VMI's boot order begins with.
+// firstBootDevice returns the target that the VMI's boot order begins with. A CD that shares its number with
+// another device was hotplugged after the boot.
 func firstBootDevice(vmi *virtv1.VirtualMachineInstance) string {
 	kinds, orders := map[uint]string{}, []uint{}
 	add := func(order *uint, kind string) {
-		if order != nil {
+		if order != nil && (kinds[*order] == "" || kind != "Cd") {
 			kinds[*order], orders = kind, append(orders, *order)
 		}
 	}
