@@ -105,6 +105,9 @@ func (a *Accounts) publish() {
 	a.authenticator.SetDirectory(directory)
 }
 
+// Refresh implements [Refresher].
+func (a *Accounts) Refresh(ctx context.Context) error { return Refresh(ctx, a.store) }
+
 // List returns all accounts, sorted by name.
 func (a *Accounts) List() []Account {
 	list := slices.Collect(maps.Values(a.authenticator.directory.Load().accounts))

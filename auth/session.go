@@ -51,10 +51,18 @@ type SessionStore interface {
 	OnChange(report func(SessionState))
 }
 
-// SessionRefresher is a [SessionStore] whose reports may lag. It is read before an unknown token is rejected.
-type SessionRefresher interface {
+// Refresher is an optional interface of a store whose reports may lag behind other replicas.
+type Refresher interface {
 	// Refresh returns once the current state has been reported. It makes at most one API call.
 	Refresh(ctx context.Context) error
+}
+
+// Refresh refreshes a store if it is a [Refresher].
+func Refresh(ctx context.Context, store any) error {
+	if refresher, ok := store.(Refresher); ok {
+		return refresher.Refresh(ctx)
+	}
+	return nil
 }
 
 // MemorySessions is an in-memory [SessionStore]. The zero value is ready to use.

@@ -73,7 +73,7 @@ func (w *tokenWaiter) await(ctx context.Context, s *Sessions, token TokenHash) (
 
 // refresh reads the store, unless a read with a number above arrival has succeeded. Waiters thus share one read per Lag.
 func (w *tokenWaiter) refresh(ctx context.Context, store SessionStore, arrival uint64) error {
-	refresher, ok := store.(SessionRefresher)
+	refresher, ok := store.(Refresher)
 	if !ok {
 		return nil
 	}

@@ -27,6 +27,8 @@ type route struct {
 	remove handler
 	// owner is nil for resources without one.
 	owner func(req *request) auth.Owner
+	// store, if set, returns the store that holds the resource, which may be an [auth.Refresher].
+	store func(s *Service) any
 
 	rules *accessRules // derived from schema
 	allow []string     // the Allow header, derived from the handlers
@@ -78,6 +80,12 @@ func (rt *route) rejectMethod(req *request) error {
 // serveWrite authorizes a write and runs it with a deadline. A client disconnect does not cancel it.
 func (rt *route) serveWrite(req *request, rule accessRule, handle handler) error {
 	req.auditAction()
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(req.r.Context()), writeTimeout)
+	defer cancel()
+	req.r = req.r.WithContext(ctx)
+	if err := rt.refreshStore(req); err != nil {
+		return err
+	}
 	if rule != public && !rule.allows(&req.principal, rt.ownerOf(req)) {
 		if err := rt.checkExists(req); err != nil {
 			return err
@@ -90,10 +98,16 @@ func (rt *route) serveWrite(req *request, rule accessRule, handle handler) error
 	case req.query != nil:
 		return &Error{Status: http.StatusBadRequest, Message: MsgQueryNotSupportedOnOperation}
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(req.r.Context()), writeTimeout)
-	defer cancel()
-	req.r = req.r.WithContext(ctx)
+	req.readsLive = req.r.Method == http.MethodPatch
 	return handle(req)
+}
+
+// refreshStore catches up with other replicas before a PATCH, and before a write to a resource that is not cached.
+func (rt *route) refreshStore(req *request) error {
+	if rt.store == nil || req.r.Method != http.MethodPatch && rt.checkExists(req) == nil {
+		return nil
+	}
+	return auth.Refresh(req.r.Context(), rt.store(req.service))
 }
 
 func (rt *route) ownerOf(req *request) auth.Owner {

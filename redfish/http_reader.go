@@ -1,7 +1,5 @@
 package redfish
 
-import "net/http"
-
 // builder builds a resource from a VM and the URI variables. It returns ErrNotFound if the VM has no such part.
 type builder func(s *Service, m *System, vars map[string]string) (resource, error)
 
@@ -25,7 +23,8 @@ func (req *request) machine() (Machine, error) {
 // machineByID reads the VM live at the start of a PATCH, whose If-Match and body are compared with the resource.
 func (req *request) machineByID(id SystemID) (Machine, error) {
 	m, err := req.service.Backend.Machine(req.principal, id)
-	if cached, ok := m.(Refresher); ok && req.r.Method == http.MethodPatch && req.target == nil {
+	if cached, ok := m.(Refresher); ok && req.readsLive {
+		req.readsLive = false
 		req.system, req.target = m.ID(), m // for the audit record if the read fails
 		m, err = cached.Refresh(req.r.Context())
 	}

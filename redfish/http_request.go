@@ -28,6 +28,7 @@ type request struct {
 	queryErr   error
 	id         [1]string // an array, to serve as a header value
 	start      time.Time
+	readsLive  bool // the next lookup of a VM reads it from the API server
 	status     int
 	bytes      int
 	system     SystemID    // the target VM's ID

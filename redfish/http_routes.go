@@ -122,11 +122,13 @@ func accessRoutes() []route {
 		{path: sessionServiceURI, schema: schemaSessionService, get: sessionServiceResource, patch: patchSessionService},
 		{path: sessionsURI, schema: schemaSessionCollection, get: sessionCollection, post: createSession},
 		{path: sessionsURI + "/Members", schema: schemaSessionCollection, post: createSession},
-		{path: sessionsURI + "/{SessionId}", schema: schemaSession, get: sessionByID, remove: deleteSession, owner: sessionOwner},
+		{path: sessionsURI + "/{SessionId}", schema: schemaSession, get: sessionByID, remove: deleteSession, owner: sessionOwner,
+			store: func(s *Service) any { return s.Sessions.Store }},
 		{path: accountServiceURI, schema: schemaAccountService, get: static(accountServiceResource)},
 		{path: accountsURI, schema: schemaManagerAccountCollection, get: accountCollection, post: createAccount},
 		{path: accountsURI + "/Members", schema: schemaManagerAccountCollection, post: createAccount},
-		{path: accountsURI + "/{ManagerAccountId}", schema: schemaManagerAccount, get: accountByID, patch: patchAccount, remove: deleteAccount, owner: accountOwner},
+		{path: accountsURI + "/{ManagerAccountId}", schema: schemaManagerAccount, get: accountByID, patch: patchAccount, remove: deleteAccount, owner: accountOwner,
+			store: func(s *Service) any { return s.Accounts }},
 		{path: rolesURI, schema: schemaRoleCollection, get: static(roleCollection)},
 		{path: rolesURI + "/{RoleId}", schema: schemaRole, get: roleByID},
 		{path: privilegeMapURI, schema: schemaPrivilegeRegistry, get: static(privilegeMap)},
@@ -173,7 +175,8 @@ func eventRoutes() []route {
 		{path: streamURI, schema: schemaEventService, raw: serveSSE, media: mediaStream},
 		{path: subscriptionsURI, schema: schemaEventDestinationCollection, get: subscriptionCollection, post: createSubscription},
 		{path: subscriptionsURI + "/Members", schema: schemaEventDestinationCollection, post: createSubscription},
-		{path: subscriptionsURI + "/{EventDestinationId}", schema: schemaEventDestination, get: subscriptionByID, patch: patchSubscription, remove: deleteSubscription, owner: subscriptionOwner},
+		{path: subscriptionsURI + "/{EventDestinationId}", schema: schemaEventDestination, get: subscriptionByID, patch: patchSubscription, remove: deleteSubscription, owner: subscriptionOwner,
+			store: func(s *Service) any { return s.Subscriptions }},
 	}
 }
 

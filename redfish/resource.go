@@ -77,8 +77,7 @@ type conditionBody struct {
 	Timestamp   string   `json:"Timestamp,omitempty"`
 }
 
-// newStatusBody renders the status of the resource at a URI.
-func newStatusBody(_ string, s Status) statusBody {
+func newStatusBody(s Status) statusBody {
 	body := statusBody{State: s.State, Health: s.Health}
 	for _, c := range s.Conditions {
 		cond := conditionBody{MessageArgs: []string{c.Message}, Severity: c.Severity}

@@ -11,7 +11,7 @@ import (
 
 // rounds is the number of comparisons, of which the median counts. With many short rounds, background load affects both
 // servers alike.
-const rounds = 31
+const rounds = 61
 
 // warmUpRounds precede each comparison. Before the first one, heapWarmUp requests take the server through a garbage
 // collection cycle: until then it touches new pages, which a long-running server does not.

@@ -190,7 +190,8 @@ func TestLabMediaIsDeletedWithItsVM(t *testing.T) {
 	a := p.Do(t, Admin, http.MethodPost, cdURI(id)+"/Actions/VirtualMedia.InsertMedia", map[string]any{"Image": web.URL + "/a.iso", "UserName": "me", "Password": "s3cret"})
 	require.Equal(t, http.StatusAccepted, a.Status, a.Text)
 	p.waitCd(t, id, "Enabled")
-	require.Len(t, s.mediaObjects(t), 3)
+	// An attempt that conflicted with virt-controller leaves a volume, which is deleted in the background.
+	eventually(t, "the DataVolume, its PVC and its Secret exist", func() bool { return len(s.mediaObjects(t)) == 3 })
 	require.NoError(t, s.virt.KubevirtV1().VirtualMachines(s.Name).Delete(t.Context(), "node-0", metav1.DeleteOptions{}))
 	eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
 }

@@ -1,7 +1,9 @@
 package e2e
 
 import (
+	"errors"
 	"net/http"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -214,4 +216,38 @@ func TestCommonBMCDefaultPasswordsAreRejected(t *testing.T) {
 		require.NotEmpty(t, a.Header.Get("WWW-Authenticate"))
 	}
 	require.Len(t, p.Log.Records("audit"), 4, "each failed login is audited")
+}
+
+func TestLaggingReplicaChangesWhatAnotherHasJustCreated(t *testing.T) {
+	t.Parallel()
+	products, c := startReplicas(t, 1)
+	c.Wrap = func(next http.RoundTripper) http.RoundTripper { return secretsUnwatched{next} }
+	a, b := products[0], Start(t, c)
+	for _, create := range []struct {
+		path string
+		body map[string]any
+	}{
+		{sessionsURI, map[string]any{"UserName": Operator, "Password": Password}},
+		{accountsURI, map[string]any{"UserName": "made", "Password": "pw-A-long", "RoleId": "ReadOnly"}},
+		{"/redfish/v1/EventService/Subscriptions", map[string]any{"Destination": "http://127.0.0.1:1/events", "Protocol": "Redfish"}},
+	} {
+		created := a.Do(t, Admin, http.MethodPost, create.path, create.body)
+		require.Equal(t, http.StatusCreated, created.Status, created.Text)
+		deleted := b.Do(t, Admin, http.MethodDelete, created.Header.Get("Location"), nil)
+		require.Equal(t, http.StatusNoContent, deleted.Status, "%s: %s", create.path, deleted.Text)
+	}
+}
+
+// secretsUnwatched blocks the watches of Secrets.
+type secretsUnwatched struct{ next http.RoundTripper }
+
+func (s secretsUnwatched) RoundTrip(r *http.Request) (*http.Response, error) {
+	if strings.HasSuffix(r.URL.Path, "/secrets") && r.URL.Query().Get("watch") == "true" {
+		if r.URL.Query().Has("sendInitialEvents") { // the client falls back to a list
+			return nil, errors.ErrUnsupported
+		}
+		<-r.Context().Done()
+		return nil, r.Context().Err()
+	}
+	return s.next.RoundTrip(r)
 }

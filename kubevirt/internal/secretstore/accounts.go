@@ -30,6 +30,9 @@ func (a *Accounts) OnChange(notify func(map[auth.UserName]auth.Account)) {
 	a.secret.OnChange(func(data map[string][]byte) { notify(decodeEntries(data, decodeAccount)) })
 }
 
+// Refresh implements [auth.Refresher].
+func (a *Accounts) Refresh(ctx context.Context) error { return a.secret.refresh(ctx) }
+
 // Change implements [auth.AccountStore]. It returns auth.ErrNoAccountStore if RBAC denies the write.
 func (a *Accounts) Change(ctx context.Context, edit func(map[auth.UserName]auth.Account) error) error {
 	err := a.secret.Update(ctx, func(data map[string][]byte) error {

@@ -34,7 +34,7 @@ type Sessions struct {
 
 var (
 	_ auth.SessionStore     = (*Sessions)(nil)
-	_ auth.SessionRefresher = (*Sessions)(nil)
+	_ auth.Refresher = (*Sessions)(nil)
 )
 
 func NewSessions(client kubernetes.Interface, namespace string, logger *slog.Logger) *Sessions {
@@ -54,7 +54,7 @@ func (s *Sessions) OnChange(notify func(auth.SessionState)) {
 	})
 }
 
-// Refresh implements [auth.SessionRefresher].
+// Refresh implements [auth.Refresher].
 func (s *Sessions) Refresh(ctx context.Context) error {
 	if s.memory.Load() != nil {
 		return nil

@@ -43,6 +43,9 @@ func (s *Subscriptions) OnChange(notify func(map[redfish.SubscriptionID]redfish.
 	})
 }
 
+// Refresh implements [auth.Refresher].
+func (s *Subscriptions) Refresh(ctx context.Context) error { return s.secret.refresh(ctx) }
+
 // Change implements [redfish.SubscriptionStore].
 func (s *Subscriptions) Change(ctx context.Context, edit func(map[redfish.SubscriptionID]redfish.Subscription) error) error {
 	if memory := s.memory.Load(); memory != nil {

@@ -132,22 +132,29 @@ func hostName(t *target) string {
 	return name
 }
 
-func hostAddresses() []netip.Addr {
-	var list []netip.Addr
+// hostPrefixes returns the host's global addresses with their subnets.
+func hostPrefixes() []netip.Prefix {
+	var list []netip.Prefix
 	all, _ := net.InterfaceAddrs() // optional
 	for _, a := range all {
 		prefix, err := netip.ParsePrefix(a.String())
 		if err == nil && prefix.Addr().IsGlobalUnicast() {
-			list = append(list, prefix.Addr())
+			list = append(list, prefix)
 		}
 	}
 	return list
 }
 
-func hostAddressStrings() []string {
-	var texts []string
-	for _, a := range hostAddresses() {
-		texts = append(texts, a.String())
+func hostAddresses() (list []netip.Addr) {
+	for _, prefix := range hostPrefixes() {
+		list = append(list, prefix.Addr())
 	}
-	return texts
+	return list
+}
+
+func hostCIDRs() (list []string) {
+	for _, prefix := range hostPrefixes() {
+		list = append(list, prefix.String())
+	}
+	return list
 }

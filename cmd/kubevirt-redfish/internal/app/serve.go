@@ -186,7 +186,7 @@ func (s *server) newService(t *target, port int, certificates *tlscert.Certifica
 		Backend: s.backend, Authenticator: s.auth.authenticator, Sessions: s.auth.sessions, Accounts: s.auth.accounts, Certificates: certificates,
 		Subscriptions: s.events.subscriptions, Sender: s.events.sender, Lead: s.events.lead,
 		Logger: s.logger, Metrics: s.registry, UUID: t.uuid, Version: s.Version, PlatformVersion: s.backend.KubeVirtVersion, Restart: s.requestRestart,
-		Host: redfish.Host{Name: hostName(t), Addresses: hostAddressStrings(), Port: port},
+		Host: redfish.Host{Name: hostName(t), Addresses: hostCIDRs(), Port: port},
 	}
 	if s.embedded.EditService != nil {
 		s.embedded.EditService(&options)
