@@ -159,7 +159,9 @@ func (s *subject) unsettledError(vm e2e.StoredVM, vmi *virtv1.VirtualMachineInst
 		lines = append(lines, fmt.Sprintf("  VMI %s: %s, first boot device %s, deleted %v", vmi.UID, vmi.Status.Phase, firstBootDevice(vmi), vmi.DeletionTimestamp))
 	}
 	lines = append(lines, "The last writes:")
-	writes := slices.DeleteFunc(slices.Clone(s.history), func(op porcupine.Operation) bool { return op.Input.(input).verb == read || op.Input.(input).verb == lookUp })
+	writes := slices.DeleteFunc(slices.Clone(s.history), func(op porcupine.Operation) bool {
+		return op.Input.(input).verb == read || op.Input.(input).verb == lookUp
+	})
 	for _, op := range writes[max(0, len(writes)-shownSteps):] {
 		lines = append(lines, describe(op))
 	}

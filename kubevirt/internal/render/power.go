@@ -56,13 +56,19 @@ func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.St
 		return redfish.PowerPoweringOn, startingStatus(m, now)
 	case m.WillStart(), m.IsRestartDue():
 		return redfish.PowerPoweringOn, retryingStatus(m, now)
-	case m.VMI == nil && m.PendingStart != nil && m.PendingStart.State == model.StartFailed:
-		return redfish.PowerOff, degradedStatus(redfish.HealthWarning, "The pending start failed: "+m.PendingStart.Message, m.PendingStart.Ended)
-	case m.VMI == nil && failedMedium(m) != nil:
-		failed := failedMedium(m)
-		return redfish.PowerOff, degradedStatus(redfish.HealthWarning, "The last import of an image failed: "+failed.Message, failed.Ended)
 	default:
-		return redfish.PowerOff, healthy
+		return redfish.PowerOff, stoppedStatus(m)
+	}
+}
+
+func stoppedStatus(m *model.Machine) redfish.Status {
+	switch failed := failedMedium(m); {
+	case m.VMI == nil && m.PendingStart != nil && m.PendingStart.State == model.StartFailed:
+		return degradedStatus(redfish.HealthWarning, "The pending start failed: "+m.PendingStart.Message, m.PendingStart.Ended)
+	case m.VMI == nil && failed != nil:
+		return degradedStatus(redfish.HealthWarning, "The last import of an image failed: "+failed.Message, failed.Ended)
+	default:
+		return healthy
 	}
 }
 

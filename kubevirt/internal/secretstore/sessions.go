@@ -33,8 +33,8 @@ type Sessions struct {
 }
 
 var (
-	_ auth.SessionStore     = (*Sessions)(nil)
-	_ auth.Refresher = (*Sessions)(nil)
+	_ auth.SessionStore = (*Sessions)(nil)
+	_ auth.Refresher    = (*Sessions)(nil)
 )
 
 func NewSessions(client kubernetes.Interface, namespace string, logger *slog.Logger) *Sessions {
