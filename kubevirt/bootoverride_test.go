@@ -3,7 +3,6 @@ package kubevirt
 import (
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -240,26 +239,17 @@ func TestDrivePatchConflictsWithAConcurrentOverride(t *testing.T) {
 	require.True(t, kubeapi.IsConflict(err), err)
 }
 
-// A client that reads the system during an import writes back its BootOrder, with the ETag, after the import.
-func TestBootOrderDoesNotChangeWhenAnImportFinishes(t *testing.T) {
+func TestBootOrderFromBeforeAnImportIsAccepted(t *testing.T) {
 	t.Parallel()
-	for _, reverse := range []bool{false, true} {
-		images := startImageServer(t)
-		release := images.blockDownload("/slow.iso")
-		b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
-		_, err := b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/slow.iso"})
-		require.NoError(t, err)
-		if reverse {
-			var order []string
-			for _, d := range slices.Backward(b.systemNamed(t, "node-1").Describe().Boot.Devices) {
-				order = append(order, d.ID)
-			}
-			require.NoError(t, b.systemNamed(t, "node-1").Configure(t.Context(), redfish.Change{Order: order}))
-		}
-		before := b.systemNamed(t, "node-1").Describe().Boot
-		release()
-		b.waitFor(t, "node-1", hasCDState(model.MediaReady))
-		require.Equal(t, before, b.systemNamed(t, "node-1").Describe().Boot)
-		require.Equal(t, reverse, before.Devices[0].Source == redfish.BootCd)
+	b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+	var order []string
+	for _, d := range b.node0(t).Describe().Boot.Devices {
+		order = append(order, d.ID)
 	}
+	b.insert(t, "node-0", startImageServer(t).URL+"/a.iso")
+	b.waitForNode0(t, hasCDState(model.MediaReady))
+	withCD := b.node0(t).Describe().Boot.Devices
+	require.Len(t, withCD, len(order)+1)
+	b.configure(t, redfish.Change{Order: order})
+	require.Equal(t, withCD, b.node0(t).Describe().Boot.Devices)
 }

@@ -49,10 +49,10 @@ func TestTransitionsProduceEvents(t *testing.T) {
 		"override cleared": {"running", "running", armed, unchanged, []redfish.VMEvent{{Boot: true}}},
 		"import started": {
 			"running", "running", unchanged, medium(model.MediaImporting),
-			[]redfish.VMEvent{{Task: &redfish.Task{}}, {Boot: true}, {Media: redfish.MediaCd}},
+			[]redfish.VMEvent{{Task: &redfish.Task{}}, {Media: redfish.MediaCd}},
 		},
 		"import failed": {"running", "running", medium(model.MediaImporting), medium(model.MediaFailed), []redfish.VMEvent{
-			{Task: &redfish.Task{}}, {Boot: true}, {Media: redfish.MediaCd, Health: redfish.HealthCritical}, {Media: redfish.MediaCd},
+			{Task: &redfish.Task{}}, {Media: redfish.MediaCd, Health: redfish.HealthCritical}, {Media: redfish.MediaCd},
 		}},
 	}
 	for name, tc := range tests {

@@ -77,11 +77,14 @@ type conditionBody struct {
 	Timestamp   string   `json:"Timestamp,omitempty"`
 }
 
-func newStatusBody(s Status) statusBody {
+// newStatusBody renders the status of the resource at uri.
+func newStatusBody(uri string, s Status) statusBody {
 	body := statusBody{State: s.State, Health: s.Health}
 	for _, c := range s.Conditions {
-		cond := conditionBody{MessageArgs: []string{c.Message}, Severity: c.Severity}
-		cond.MessageID, cond.Message = conditionMessages[HealthOK.Worst(c.Severity)].format(cond.MessageArgs)
+		cond := conditionBody{
+			MessageID: resourceEvents + "ResourceStatusChanged" + string(c.Severity), Message: c.Message,
+			MessageArgs: []string{uri, string(c.Severity)}, Severity: c.Severity,
+		}
 		if !c.Since.IsZero() {
 			cond.Timestamp = timestamp(c.Since)
 		}

@@ -85,7 +85,7 @@ func machineChassis(_ *Service, m *System, _ map[string]string) (resource, error
 		head:        newHead(uri, schemaChassis, "Chassis of "+string(m.ID)),
 		ChassisType: "StandAlone", Manufacturer: optional(m.Manufacturer), Model: optional(m.Model), SKU: optional(m.SKU),
 		SerialNumber: optional(m.SerialNumber), UUID: optional(m.UUID),
-		PowerState: m.Power, Status: newStatusBody(m.Status),
+		PowerState: m.Power, Status: newStatusBody(uri, m.Status),
 		Links: chassisLinks{Systems: []link{{systemURI(m.ID)}}, Managers: []link{{managerURI(m.ID)}}},
 	}}, nil
 }

@@ -92,7 +92,7 @@ func computerSystemResource(_ *Service, m *System, _ map[string]string) (resourc
 		UUID:       optional(m.UUID), Manufacturer: optional(m.Manufacturer), Model: optional(m.Model), SKU: optional(m.SKU),
 		SerialNumber: optional(m.SerialNumber), identification: newIdentification(m), HostName: optional(m.HostName),
 		BiosVersion: optional(m.Firmware.Version), PowerState: m.Power, LastResetTime: optional(timestamp(m.LastReset)),
-		Status: newStatusBody(m.Status), Boot: newBootBody(uri, m),
+		Status: newStatusBody(uri, m.Status), Boot: newBootBody(uri, m),
 		ProcessorSummary: newProcessorSummary(m), MemorySummary: newMemorySummary(m),
 		Processors: link{uri + "/Processors"}, Memory: link{uri + "/Memory"},
 		Ethernet: link{uri + "/EthernetInterfaces"}, Storage: link{uri + "/Storage"}, SimpleStorage: link{uri + "/SimpleStorage"},

@@ -52,7 +52,7 @@ func eventDestinationResource(s *Subscription, failure *Condition) eventDestinat
 	body.Origins, body.Subordinate = toLinks(f.Origins), f.Subordinates
 	body.Writeable = new(subscriptionChange).writable().names("")
 	if failure != nil {
-		body.Status = newStatusBody(Status{State: StateEnabled, Health: HealthWarning, Conditions: []Condition{*failure}})
+		body.Status = newStatusBody(uri, Status{State: StateEnabled, Health: HealthWarning, Conditions: []Condition{*failure}})
 	}
 	return body
 }

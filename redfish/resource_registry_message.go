@@ -23,28 +23,18 @@ type oemMessage struct {
 }
 
 var (
-	conditionArgs = []string{"The explanation."}
-	requestArgs   = []string{"The method, URI pattern and details of the request.", "The HTTP status code.", "The name of the VM.", "The namespace of the VM."}
+	requestArgs = []string{"The method, URI pattern and details of the request.", "The HTTP status code.", "The name of the VM.", "The namespace of the VM."}
 
-	// conditionMessages are by severity.
-	conditionMessages = map[Health]oemMessage{
-		HealthOK:       {"ConditionInfo", HealthOK, "Explains the state of a healthy resource.", "%1", conditionArgs, "None."},
-		HealthWarning:  {"ConditionWarning", HealthWarning, "Explains why a resource needs attention.", "%1", conditionArgs, conditionResolution},
-		HealthCritical: {"ConditionCritical", HealthCritical, "Explains why a resource does not work.", "%1", conditionArgs, conditionResolution},
-	}
 	requestAccepted = oemMessage{"RequestAccepted", HealthOK, "A request to change a VM was accepted.", requestText, requestArgs, "None."}
 	requestFailed   = oemMessage{
 		"RequestFailed", HealthWarning, "A request to change a VM was rejected or failed.", requestText, requestArgs,
 		"Search the service log for the audit record, which has the cause.",
 	}
 
-	oemMessages = []oemMessage{conditionMessages[HealthOK], conditionMessages[HealthWarning], conditionMessages[HealthCritical], requestAccepted, requestFailed}
+	oemMessages = []oemMessage{requestAccepted, requestFailed}
 )
 
-const (
-	conditionResolution = "Remove the cause that the message names."
-	requestText         = "%1 returned %2 for VM %3 in namespace %4."
-)
+const requestText = "%1 returned %2 for VM %3 in namespace %4."
 
 // format returns the MessageId and the Message.
 func (m oemMessage) format(args []string) (id, text string) {

@@ -60,16 +60,12 @@ func TestBiosRegistryDescribesEveryAttribute(t *testing.T) {
 // Every message with our prefix is in the registry, and the registry has no message that is never sent.
 func TestOemMessagesResolve(t *testing.T) {
 	f := newBackend()
-	for _, severity := range []redfish.Health{redfish.HealthOK, redfish.HealthWarning, redfish.HealthCritical} {
-		f.machines[0].Status.Conditions = append(f.machines[0].Status.Conditions, redfish.Condition{Severity: severity, Message: "At 10%2 of its limit."})
-	}
 	s := redfish.New(options(f))
 	serve(s, post("admin", node0+reset, resetOn))
 	serve(s, post("admin", node0+reset, "{}"))
 	known := readRegistry(t, s, "KubeVirt.1.0.0")["Messages"].(map[string]any)
 
-	messages := jsonAt(t, decodeOK(t, serve(s, get("admin", node0))), "Status", "Conditions").([]any)
-	messages = append(messages, decodeOK(t, serve(s, get("admin", manager+"cp1.node-0"+auditEntries)))["Members"].([]any)...)
+	messages := decodeOK(t, serve(s, get("admin", manager+"cp1.node-0"+auditEntries)))["Members"].([]any)
 	sent := map[string]bool{}
 	for _, element := range messages {
 		message := element.(map[string]any)

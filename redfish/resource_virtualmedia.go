@@ -92,7 +92,7 @@ func (d *VirtualMedia) resource(uri string) virtualMedia {
 		head:       newHead(uri, schemaVirtualMedia, "Virtual CD"),
 		MediaTypes: []string{"CD", "DVD"}, Image: optional(d.Image), ImageName: optional(imageName(d.Image)),
 		Inserted: d.Inserted, ConnectedVia: "NotConnected", WriteProtected: true, UserName: optional(d.UserName),
-		VerifyCertificate: d.Verify, Status: newStatusBody(d.Status), Writeable: (&mediaPatch{current: d}).writable().names(""),
+		VerifyCertificate: d.Verify, Status: newStatusBody(uri, d.Status), Writeable: (&mediaPatch{current: d}).writable().names(""),
 		Actions: map[string]mediaAction{
 			"#" + insertAction: {action{Target: uri + "/Actions/" + insertAction, Info: uri + insertInfo}, transferProtocols},
 			"#" + ejectAction:  {action: action{Target: uri + "/Actions/" + ejectAction}},

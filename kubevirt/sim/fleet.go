@@ -143,6 +143,9 @@ func (f Fleet) parse(s schemas) ([]fleetObject, error) {
 		if err := json.Unmarshal(b, &kind); err != nil {
 			return nil, fmt.Errorf("object %d: %w", i+1, err)
 		}
+		if kind.Kind == "" || kind.APIVersion == "" {
+			return nil, fmt.Errorf("object %d has no apiVersion or kind; a fleet holds Kubernetes manifests, and a configuration goes to --config", i+1)
+		}
 		m, err := parseFleetObject(s, kind.TypeMeta, b)
 		if err != nil {
 			return nil, fmt.Errorf("object %d, %s %s/%s: %w", i+1, kind.Kind, kind.Namespace, kind.Name, err)

@@ -49,3 +49,10 @@ func TestFleetLimitsAdmitTenThousandVMs(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, objects, 100)
 }
+
+func TestConfigurationIsNotAFleet(t *testing.T) {
+	fleet, err := ParseFleet(strings.NewReader("chassis: []\n"))
+	require.NoError(t, err)
+	_, err = Start(t.Context(), Options{Fleet: fleet})
+	require.ErrorContains(t, err, "no apiVersion or kind")
+}

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // bmclib is the path of the program in the directory bmclib.
@@ -62,6 +64,10 @@ func (b bmclib) testVirtualMedia(t *testing.T) {
 	m := newMachine(t)
 	b.call(t, m, "media", serveISO(t, "data"))
 	b.call(t, m, "media", serveISO(t, "installer after=2s then=reboot"))
+	// The system's ETag changes when the import ends, and bmclib does not read it again after a 412.
+	poll.Until(t, func() bool {
+		return m.get(t, "/Systems/"+systemID+"/VirtualMedia/Cd").at("Status", "State") == "Enabled"
+	}, waitTimeout, pollInterval)
 	b.call(t, m, "boot", "cdrom")
 	b.call(t, m, "power", "on")
 	m.waitBoots(t, "cd", "root")

@@ -69,14 +69,9 @@ func (m *Machine) BootDevices() BootDevices {
 	return ListBootDevices(&m.VM.Template, m.Override(), withCD)
 }
 
-// BootOrder returns the persistent boot order, which applies without an override. It has the virtual CD from the start
-// of an import, so that it does not change by itself between a client's read and its write.
+// BootOrder returns the persistent boot order, which applies without an override.
 func (m *Machine) BootOrder() BootDevices {
-	devices := m.BootDevices()
-	if m.Medium(redfish.MediaCd).Is(MediaImporting) && !m.VM.Template.hasNameConflict(redfish.MediaCd) {
-		devices = ListBootDevices(&m.VM.Template, m.Override(), true)
-	}
-	return devices.sequence(m.Override().WithoutOverride())
+	return m.BootDevices().sequence(m.Override().WithoutOverride())
 }
 
 // BootTargets returns the allowable override targets. Cd is always allowed, and takes effect when a medium is inserted.
@@ -88,7 +83,7 @@ func (m *Machine) BootTargets() []redfish.BootSource {
 			list = append(list, target)
 		}
 	}
-	if len(m.BootOrder()) > 0 {
+	if len(devices.sequence(&noOverride)) > 0 {
 		list = append(list, redfish.BootNext)
 	}
 	if m.VM.Template.Architecture != architectureS390X { // also with BIOS: Ironic checks the list before it sets the mode

@@ -100,7 +100,7 @@ func (p *templatePlanner) updateAfterDisk() {
 // planBootOrders sets the boot orders of the listed devices and records the original ones.
 func (p *templatePlanner) planBootOrders() {
 	p.boot.Disks, p.boot.NICs = map[string]model.OrderChange{}, map[string]model.OrderChange{}
-	if p.desiredDrive(redfish.MediaCd) == nil && !p.m.Medium(redfish.MediaCd).Is(model.MediaImporting) {
+	if p.desiredDrive(redfish.MediaCd) == nil {
 		p.boot.CDPosition = nil
 	}
 	explicit := p.mustListImplicitDisks()
