@@ -60,7 +60,13 @@ func (c *Change) resolveOrder(m *System) error {
 			positions = append(positions, i)
 		}
 	}
-	if len(positions) != len(ids) || len(c.Order) != len(ids) {
+	valid := len(positions) == len(c.Order)
+	for i, d := range m.Boot.Devices { // the virtual CD appears when its import ends, maybe after the client's read
+		if d.Source == BootCd && !slices.Contains(positions, i) {
+			positions = slices.Insert(positions, min(i, len(positions)), i)
+		}
+	}
+	if !valid || len(positions) != len(ids) {
 		shown, _ := json.Marshal(optionIDsOf(c.Order, m)) // strings always encode
 		return notInList("Boot/BootOrder", string(shown), "List each of these exactly once: "+joinValues(ids)+".")
 	}

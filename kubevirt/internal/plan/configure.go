@@ -143,10 +143,6 @@ func reorderDevices(m *model.Machine, b *model.BootState, ids []string) (*model.
 		}
 		desired = append(desired, current[i])
 	}
-	// The virtual CD appears when its import ends, which may be after the client has read the order.
-	if i := slices.IndexFunc(current, func(d *model.BootDevice) bool { return d.VirtualCD }); i >= 0 && !slices.Contains(desired, current[i]) {
-		desired = slices.Insert(desired, min(i, len(desired)), current[i])
-	}
 	switch {
 	case len(desired) != len(current):
 		return nil, Invalid("BootOrder must list all boot options.")
