@@ -47,6 +47,8 @@ type Informer struct {
 	everSynced bool
 	// unreachableSince is the start of the reported outage, or zero.
 	unreachableSince time.Time
+	// stopped is true once Run is ending, so that no timer logs after it has returned.
+	stopped bool
 	// incomplete is true while more namespaces are expected before the first sync.
 	incomplete bool
 }
@@ -110,6 +112,9 @@ func (inf *Informer) Run(ctx context.Context) {
 		}
 		select {
 		case <-ctx.Done():
+			inf.mu.Lock()
+			inf.stopped = true
+			inf.mu.Unlock()
 			for _, w := range inf.watchedExcept(nil) {
 				w.running.Wait()
 			}

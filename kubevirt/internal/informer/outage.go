@@ -59,7 +59,9 @@ func (inf *Informer) handleStaleness(path string, since time.Time) {
 	time.AfterFunc(unreachableAfter-inf.Now().Sub(since), func() {
 		inf.mu.Lock()
 		defer inf.mu.Unlock()
-		inf.reportOutage()
+		if !inf.stopped {
+			inf.reportOutage()
+		}
 	})
 }
 
