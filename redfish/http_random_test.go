@@ -46,6 +46,9 @@ func (g *requestGenerator) request() (*http.Request, redfish.Operation) {
 	uri, _ := pick(g.Rand, g.targets).expandURI(op.Path)
 	uri = strings.ReplaceAll(uri, "{SessionId}", pick(g.Rand, append(g.created[sessions], "gone")))
 	uri = strings.ReplaceAll(uri, "{EventDestinationId}", pick(g.Rand, append(g.created[subscriptions], "gone")))
+	if op.Method == http.MethodPatch && strings.HasSuffix(op.Path, "{ChassisId}") {
+		uri += ".node-0" // only the chassis of a VM is writable
+	}
 	method := op.Method
 	if g.IntN(4) == 0 {
 		method = pick(g.Rand, []string{"GET", "HEAD", "POST", "PATCH", "PUT", "DELETE", "OPTIONS", "BREW", "TRACE"})
@@ -154,7 +157,8 @@ var validBodies = map[string][]string{
 	"VirtualMedia.EjectMedia":      {"", "{}"},
 	"Cd":                           {`{"Image":null,"Inserted":true}`, `{"Image":"http://img.example.test/a.iso?` + secret + `"}`},
 	"ComputerSystem.Reset":         {resetOn},
-	"cp1.node-0":                   {bootBody(`"BootSourceOverrideTarget":"Cd"`), bootBody(`"BootOrder":[{}]`)},
+	"cp1.node-0":                   {bootBody(`"BootSourceOverrideTarget":"Cd"`), bootBody(`"BootOrder":[{}]`), `{"AssetTag":"a"}`},
+	"cp2.node-0":                   {`{"AssetTag":"a"}`, `{"IndicatorLED":"Lit"}`},
 	"Settings":                     {`{"Attributes":{"BootMode":"UEFI"}}`},
 	"SecureBoot":                   {`{"SecureBootEnable":false}`},
 	"Boot7B1B":                     {`{"BootOptionEnabled":true}`},
@@ -226,12 +230,12 @@ func heapAlloc() int64 {
 
 // Valid and invalid requests cover every operation without a 500, a logged secret or a memory or goroutine leak.
 func TestRandomRequests(t *testing.T) {
-	tier.Full(t, "10,000 requests")
+	tier.Full(t, "30,000 requests")
 	f := newBackend()
 	opts := options(f)
 	opts.Logger, opts.Sender, opts.RetryInterval = slog.New(slog.NewJSONHandler(leakDetector{t}, nil)), flakySender{}, 10*time.Millisecond
 	s := redfish.New(opts)
-	const seed, requests = 20260302, 10_000
+	const seed, requests = 20260302, 30_000
 	g := &requestGenerator{Rand: rand.New(rand.NewPCG(seed, 0)), operations: redfish.Operations(), targets: targets(), created: map[string][]string{}}
 	slices.SortFunc(g.operations, func(a, b redfish.Operation) int {
 		return cmp.Compare(a.Path+" "+a.Method, b.Path+" "+b.Method)
@@ -244,7 +248,7 @@ func TestRandomRequests(t *testing.T) {
 	var half int64
 	for i := range requests {
 		r, op := g.request()
-		if strings.HasSuffix(r.URL.Path, "/EventService/SSE") { // a stream lasts until its client leaves
+		if strings.Contains(r.URL.Path, "/SSE") { // a stream lasts until its client leaves
 			ctx, cancel := context.WithTimeout(t.Context(), 10*time.Millisecond)
 			defer cancel()
 			r = r.WithContext(ctx)
