@@ -15,7 +15,7 @@ const RootDisk = "root"
 // DataVolumes returns a member's blank disks, root first. They have no owner, so that garbage collection can never
 // delete etcd's data.
 func DataVolumes(plane *v1alpha1.VirtualizedControlPlane, index int) (all []*cdiv1.DataVolume) {
-	member := MemberName(plane.Name, index)
+	member := NameOf(plane, index)
 	for _, d := range disksOf(&plane.Spec) {
 		volume := &cdiv1.DataVolume{
 			ObjectMeta: metav1.ObjectMeta{Namespace: plane.Namespace, Name: VolumeName(member, d.Name), Labels: Labels(plane.Name)},

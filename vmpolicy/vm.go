@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"net"
-	"strconv"
 
 	"github.com/google/uuid"
 	corev1 "k8s.io/api/core/v1"
@@ -17,9 +16,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
-
-// MemberName returns the VM name for a zero-based index.
-func MemberName(plane string, index int) string { return plane + "-" + strconv.Itoa(index) }
 
 // Labels returns the labels of every object created for a control plane.
 func Labels(plane string) map[string]string {
@@ -40,7 +36,7 @@ func Owner(plane *v1alpha1.VirtualizedControlPlane) metav1.OwnerReference {
 // MAC addresses derive from names, so installers and DHCP recognize a recreated member. It fails only on an invalid
 // spec.template.
 func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabilities) (*kubevirtv1.VirtualMachine, error) {
-	b := builder{plane: plane, spec: plane.Spec.DeepCopy(), index: index, name: MemberName(plane.Name, index), caps: caps}
+	b := builder{plane: plane, spec: plane.Spec.DeepCopy(), index: index, name: NameOf(plane, index), caps: caps}
 	template, err := applyOverlay(b.template(), plane.Spec.Template)
 	if err != nil {
 		return nil, fmt.Errorf("spec.template: %w", err)

@@ -18,6 +18,8 @@ type Group struct {
 	Guarded bool
 	// Target configures target cluster health checks. Nil disables them.
 	Target *v1alpha1.Target
+	// Unverified is why the members' health says nothing about etcd, or "".
+	Unverified string
 	// Budgets names the PDBs that select its members.
 	Budgets []string
 	// Obstacle is why those PDBs block every eviction, or "".
@@ -64,12 +66,14 @@ func (g *Group) Redundant() bool { return g.Size() > g.Quorum() }
 // State summarizes a control plane's health.
 type State string
 
-// States: all members healthy, a quorum healthy, no quorum healthy, no quorum installed.
+// States: all members healthy, a quorum healthy, no quorum healthy, no quorum installed, and the target cluster
+// cannot be queried.
 const (
 	Healthy      State = "Healthy"
 	Held         State = "QuorumHeld"
 	Lost         State = "QuorumLost"
 	NotInstalled State = "NotInstalled"
+	Unknown      State = "Unknown"
 )
 
 // State returns the current state.

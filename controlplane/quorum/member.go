@@ -28,6 +28,8 @@ type Member struct {
 	Problem string
 	// Agent is true while the guest agent is connected.
 	Agent bool
+	// Agentless is true if its health rests on the target cluster alone. It persists in the status.
+	Agentless bool
 	// Unschedulable is true while no node fits.
 	Unschedulable bool
 	// Installer is true if the VMI tries CD or network before its disk.

@@ -30,6 +30,8 @@ type Objects struct {
 	// Budgets holds every PDB in the namespace.
 	Budgets []policyv1.PodDisruptionBudget
 	Hosts   Hosts
+	// VerdictsExpire is when the members' verdicts become too old to rely on. The zero time means never.
+	VerdictsExpire time.Time
 }
 
 // Observe returns the control plane's state at now. Watches lag independently; a member whose objects disagree is not
@@ -84,7 +86,7 @@ func (o *Objects) collectMembers(g *Group) {
 		return g.Member(name)
 	}
 	for i := 0; o.Plane != nil && i < int(o.Plane.Spec.Replicas); i++ {
-		member(vmpolicy.MemberName(o.Name, i))
+		member(vmpolicy.NameOf(o.Plane, i))
 	}
 	for i := range o.Machines {
 		member(o.Machines[i].Name).VM = &o.Machines[i]
@@ -118,7 +120,7 @@ func (o *Objects) restoreStatus(m *Member) {
 
 // Controls reports whether Plane owns the member's VM. It checks the name too, since owner references can be forged.
 func (o *Objects) Controls(m *Member) bool {
-	return o.Plane != nil && m.VM != nil && metav1.IsControlledBy(m.VM, o.Plane) && isMemberName(o.Name, vmpolicy.MaxMembers, m.Name)
+	return o.Plane != nil && m.VM != nil && metav1.IsControlledBy(m.VM, o.Plane) && vmpolicy.IndexOf(o.Plane, m.Name) >= 0
 }
 
 // Surplus reports whether an owned member is beyond spec.replicas.
@@ -126,17 +128,8 @@ func (o *Objects) Surplus(m *Member) bool { return o.Controls(m) && !Declared(o.
 
 // Declared reports whether the spec asks for a member of that name.
 func Declared(plane *v1alpha1.VirtualizedControlPlane, name string) bool {
-	return isMemberName(plane.Name, int(plane.Spec.Replicas), name)
-}
-
-// isMemberName reports whether name belongs to one of the first n members.
-func isMemberName(plane string, n int, name string) bool {
-	for i := range n {
-		if name == vmpolicy.MemberName(plane, i) {
-			return true
-		}
-	}
-	return false
+	index := vmpolicy.IndexOf(plane, name)
+	return index >= 0 && index < int(plane.Spec.Replicas)
 }
 
 func (o *Objects) hasLeftEtcd(m *Member) bool {

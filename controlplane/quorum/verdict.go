@@ -21,9 +21,17 @@ type Verdict struct {
 	Instance types.UID `json:"instance,omitempty"`
 	// Problem is empty if the target's API server and the member's etcd are healthy.
 	Problem string `json:"problem,omitempty"`
-	// Left is the spec generation at which this surplus member was seen to have left etcd, or 0.
+	// Unknown is true if the target cluster could not be queried. Problem says why.
+	Unknown bool `json:"unknown,omitempty"`
+	// NotConnected is true if the kubeconfig Secret has never existed, as before an installation. Problem says so.
+	NotConnected bool `json:"notConnected,omitempty"`
+	// Updating is why the target cluster may be about to take this member down itself, or "".
+	Updating string `json:"updating,omitempty"`
+	// BootID is the boot ID of the member's node in the target cluster.
+	BootID string `json:"bootID,omitempty"`
+	// Left is the spec generation at which this member was seen to have left etcd, or 0.
 	Left int64 `json:"left,omitempty"`
-	// Since is when the verdict last changed.
+	// Since is when Instance or Problem last changed.
 	Since time.Time `json:"since"`
 }
 

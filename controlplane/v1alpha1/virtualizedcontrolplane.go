@@ -54,6 +54,10 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	Replicas int32 `json:"replicas,omitempty"`
+	// Members names the first members, instead of NAME-0, NAME-1 and so on.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=5
+	Members []Member `json:"members,omitempty"`
 	// CPU is the number of cores of each member.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=512
@@ -124,10 +128,25 @@ type VirtualizedControlPlaneSpec struct {
 	// retained disks.
 	// +kubebuilder:default=Retain
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
+	// DeletionProtection refuses the deletion of this object. If it is deleted anyway, its members keep running.
+	DeletionProtection bool `json:"deletionProtection,omitempty"`
+	// Paused stops the controller from creating, changing, restarting and deleting VMs and disks. The status, the
+	// PodDisruptionBudget, credentials and drains are not affected.
+	Paused bool `json:"paused,omitempty"`
+	// AllowDowntime lets drains and rollouts take down a control plane that has a single member.
+	AllowDowntime bool `json:"allowDowntime,omitempty"`
 	// AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that the Compliant condition ignores.
 	// +listType=set
-	// +kubebuilder:validation:items:Enum=members;disruption-budget;shared-host;shared-disk-host;live-migration;eviction-strategy;run-strategy;template-labels;readiness-probe;anti-affinity;firmware;mac-address;pinned-disk;termination-grace-period
+	// +kubebuilder:validation:items:Enum=members;disruption-budget;shared-host;shared-disk-host;live-migration;eviction-strategy;run-strategy;template-labels;readiness-probe;anti-affinity;firmware;mac-address;pinned-disk;termination-grace-period;priority-class;cpu-overcommit;etcd-health
 	AcceptedRules []string `json:"acceptedRules,omitempty"`
+}
+
+// Member is one VM.
+type Member struct {
+	// Name of the VirtualMachine.
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
 }
 
 // Size is a number of bytes with a unit, such as 16Gi.
@@ -254,6 +273,8 @@ const (
 
 // Readiness configures the guest agent probe. The PodDisruptionBudget counts members that pass it.
 type Readiness struct {
+	// Disabled removes the probe, for guests without a guest agent. Health then rests on health.target alone.
+	Disabled bool `json:"disabled,omitempty"`
 	// Exec is a command to run in the guest, such as an etcd check. By default the agent is pinged.
 	// +listType=atomic
 	Exec []string `json:"exec,omitempty"`
@@ -329,25 +350,3 @@ type BMC struct {
 	// +kubebuilder:default=Warn
 	ResetProtection string `json:"resetProtection,omitempty"`
 }
-
-// Cluster describes the target cluster for preflight and snippets. It does not affect the VMs.
-type Cluster struct {
-	// Domain is CLUSTER.BASEDOMAIN. Preflight resolves api, api-int and *.apps under it.
-	// +kubebuilder:validation:MaxLength=230
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
-	Domain string `json:"domain,omitempty"`
-	// APIVIPs are the addresses of api and api-int.
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=2
-	APIVIPs []IP `json:"apiVIPs,omitempty"`
-	// IngressVIPs are the addresses of *.apps.
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=2
-	IngressVIPs []IP `json:"ingressVIPs,omitempty"`
-}
-
-// IP is an IPv4 or IPv6 address.
-//
-// +kubebuilder:validation:MaxLength=45
-// +kubebuilder:validation:XValidation:rule="isIP(self)",message="must be an IP address"
-type IP string

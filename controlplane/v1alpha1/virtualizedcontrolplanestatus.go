@@ -18,7 +18,8 @@ type VirtualizedControlPlaneStatus struct {
 	// +listType=map
 	// +listMapKey=name
 	Members []MemberStatus `json:"members,omitempty"`
-	// Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Progressing and Compliant.
+	// Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Progressing, Compliant and
+	// EtcdVerified.
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
@@ -42,6 +43,8 @@ const (
 	Progressing = "Progressing"
 	// Compliant means lint has no findings.
 	Compliant = "Compliant"
+	// EtcdVerified means the members' health includes the target cluster's view of etcd.
+	EtcdVerified = "EtcdVerified"
 )
 
 // MemberStatus is the state of one VM.
@@ -59,6 +62,10 @@ type MemberStatus struct {
 	ReadySince *metav1.Time `json:"readySince,omitempty"`
 	// GuestAgent is true while the guest agent is connected.
 	GuestAgent bool `json:"guestAgent,omitempty"`
+	// Agentless is true if the guest has never run a guest agent, so that its health rests on the target cluster alone.
+	Agentless bool `json:"agentless,omitempty"`
+	// RootVolume is the UID of the PersistentVolumeClaim that Installed refers to.
+	RootVolume types.UID `json:"rootVolume,omitempty"`
 	// Installed is true from its first healthy boot from disk until it boots an installer again.
 	Installed bool `json:"installed,omitempty"`
 	// InstallingSince is when installTimeout started.
@@ -76,8 +83,8 @@ type MemberStatus struct {
 	BMCSecretName string `json:"bmcSecretName,omitempty"`
 }
 
-// MemberPhase is Missing, Off, Pending, Installing, Stalled, Starting, Healthy, Unhealthy, Migrating, Stopping, Lost or
-// Leaving.
+// MemberPhase is Missing, Off, Pending, Installing, Stalled, Starting, Healthy, Unhealthy, Unknown, Migrating, Stopping,
+// Lost or Leaving.
 type MemberPhase string
 
 // MemberPhase values.
@@ -98,6 +105,8 @@ const (
 	MemberHealthy MemberPhase = "Healthy"
 	// MemberUnhealthy runs and fails a check.
 	MemberUnhealthy MemberPhase = "Unhealthy"
+	// MemberUnknown passes its own checks, but the target cluster cannot be queried.
+	MemberUnknown MemberPhase = "Unknown"
 	// MemberMigrating is being live-migrated.
 	MemberMigrating MemberPhase = "Migrating"
 	// MemberStopping is shutting down.

@@ -162,8 +162,8 @@ func (s *scope) secretName(member string) (name string, given bool) {
 	switch names := s.Plane.Spec.BMC.SecretNames; {
 	case len(names) == 1:
 		return names[0], true
-	case indexOf(member) < len(names):
-		return names[indexOf(member)], true
+	case vmpolicy.IndexOf(s.Plane, member) < len(names):
+		return names[vmpolicy.IndexOf(s.Plane, member)], true
 	default:
 		return member + "-bmc", false
 	}

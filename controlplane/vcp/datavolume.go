@@ -28,7 +28,7 @@ func (s *scope) readVolumes(ctx context.Context) error {
 
 // ensureVolumes creates a member's missing DataVolumes. It rejects a foreign one, which an installer would wipe.
 func (s *scope) ensureVolumes(ctx context.Context, member string) error {
-	for _, want := range vmpolicy.DataVolumes(s.Plane, indexOf(member)) {
+	for _, want := range vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, member)) {
 		if slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool { return v.Name == want.Name }) || isReplaced(s.group.Member(member), want) {
 			continue
 		}

@@ -13,9 +13,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
+
+// budget holds the variable fields of the PDB.
+type budget struct {
+	minAvailable int
+	// evictUnready selects unhealthyPodEvictionPolicy AlwaysAllow.
+	evictUnready bool
+}
+
+// desiredBudget allows evicting unready pods when stalled members would otherwise block drains forever.
+func desiredBudget(g *quorum.Group) budget {
+	minAvailable := vmpolicy.MinAvailable(len(g.Members))
+	stalled := g.First(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberStalled && g.Refusal(m) == nil })
+	return budget{minAvailable, stalled != nil && g.Count((*quorum.Member).Healthy) < minAvailable}
+}
+
+// evictMember requests a running member's restart. A denial is a TooManyRequests error.
+func (s *scope) evictMember(ctx context.Context, m *quorum.Member) error {
+	return hosting.Evict(ctx, s.Core, m.Pod)
+}
 
 // findPDB returns the PDB named after the control plane, or nil.
 func (s *scope) findPDB() *policyv1.PodDisruptionBudget {

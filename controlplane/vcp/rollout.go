@@ -8,7 +8,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // rollout is the input for deciding a control plane's next step.
@@ -18,13 +17,6 @@ type rollout struct {
 	budget budget
 	// members are declared or surplus.
 	members []candidate
-}
-
-// budget holds the variable fields of the PDB.
-type budget struct {
-	minAvailable int
-	// evictUnready selects unhealthyPodEvictionPolicy AlwaysAllow.
-	evictUnready bool
 }
 
 // candidate is a member and how it differs from the spec.
@@ -72,13 +64,6 @@ func (r *rollout) next() step {
 		return upgrade
 	}
 	return cmp.Or(down, upgrade)
-}
-
-// desiredBudget allows evicting unready pods when stalled members would otherwise block drains forever.
-func desiredBudget(g *quorum.Group) budget {
-	minAvailable := vmpolicy.MinAvailable(len(g.Members))
-	stalled := g.First(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberStalled && g.Refusal(m) == nil })
-	return budget{minAvailable, stalled != nil && g.Count((*quorum.Member).Healthy) < minAvailable}
 }
 
 // scaleDown deletes members that have left etcd, one at a time, while no installed member is down.

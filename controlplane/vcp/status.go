@@ -63,7 +63,7 @@ func (s *scope) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
 	previous := s.previousStatus(m.Name)
 	status := v1alpha1.MemberStatus{
 		Name: m.Name, Phase: m.Phase, Message: m.Problem, Host: m.Host, Instance: m.Instance, ReadySince: apiTime(m.Ready), GuestAgent: m.Agent,
-		Installed: m.Installed, InstallingSince: apiTime(m.InstallingSince), LastDisruption: previous.LastDisruption,
+		Agentless: m.Agentless, Installed: m.Installed, InstallingSince: apiTime(m.InstallingSince), LastDisruption: previous.LastDisruption,
 	}
 	if previous.Phase == v1alpha1.MemberHealthy && (!m.Healthy() || previous.Instance != m.Instance) {
 		status.LastDisruption = apiTime(s.now)

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -21,7 +20,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -45,72 +43,6 @@ func desiredVMs(plane *v1alpha1.VirtualizedControlPlane) (map[string]*kubevirtv1
 	return all, nil
 }
 
-// indexOf returns an owned member's index, which is always one digit.
-func indexOf(member string) int { return int(member[len(member)-1] - '0') }
-
-func (s *scope) newRollout() *rollout {
-	r := &rollout{group: s.group, budget: s.currentBudget()}
-	for _, m := range s.group.Members {
-		c := candidate{Member: m, surplus: s.Surplus(m), deleting: m.VM != nil && m.VM.DeletionTimestamp != nil}
-		switch want := s.desired[m.Name]; {
-		case want == nil && !c.surplus:
-			continue
-		case c.surplus, c.deleting:
-		case !s.Controls(m):
-			c.absent = true
-		default:
-			revision := vmpolicy.Revision(want)
-			c.oldTemplate = vmpolicy.Revision(m.VM) != revision
-			c.oldVMI = m.Instance != "" && m.VMI.Annotations[markers.Revision] != revision
-			c.blocker = s.restartBlocker(m)
-		}
-		r.members = append(r.members, c)
-	}
-	return r
-}
-
-func (s *scope) restartBlocker(m *quorum.Member) string {
-	switch {
-	case s.Hosts.Cordoned(m.Host):
-		return "its node is cordoned"
-	case m.Pod == nil:
-		return "its launcher pod was not found"
-	default:
-		return m.Hindrance
-	}
-}
-
-// applyStep performs the step's write. A denied eviction is not an error; it changes the step's message.
-func (s *scope) applyStep(ctx context.Context, next *step) (err error) {
-	switch next.verb {
-	case setBudget:
-		return s.applyPDB(ctx, next.budget)
-	case create:
-		err = s.createVM(ctx, next.member.Name)
-	case update:
-		err = s.updateVM(ctx, next.member)
-	case discard:
-		err = hosting.Delete(ctx, s.Client, next.member.VMI)
-	case evict:
-		if err = hosting.Evict(ctx, s.Core, next.member.Pod); apierrors.IsTooManyRequests(err) {
-			next.message = next.member.Name + " is waiting: its eviction was denied"
-			s.requeueIn(retryAfter / 5)
-			return nil
-		}
-	case remove:
-		if err = s.verifyGeneration(ctx); err == nil {
-			err = hosting.Delete(ctx, s.Client, next.member.VM)
-		}
-	default:
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("%s: %w", next.member.Name, err)
-	}
-	s.recordEvent(s.Plane, corev1.EventTypeNormal, string(next.verb)+"Member", next.message)
-	return nil
-}
-
 // prepareVM checks a member's MAC addresses, ensures its disks and builds its VM for this cluster.
 func (s *scope) prepareVM(ctx context.Context, name string) (*kubevirtv1.VirtualMachine, error) {
 	var kubeVirts kubevirtv1.KubeVirtList
@@ -125,7 +57,7 @@ func (s *scope) prepareVM(ctx context.Context, name string) (*kubevirtv1.Virtual
 	if len(kubeVirts.Items) > 0 {
 		capabilities = vmpolicy.CapabilitiesOf(&kubeVirts.Items[0], classes.Items)
 	}
-	return vmpolicy.Machine(s.Plane, indexOf(name), capabilities)
+	return vmpolicy.Machine(s.Plane, vmpolicy.IndexOf(s.Plane, name), capabilities)
 }
 
 // createVM creates a VM, or adopts one that lost its label or its owner reference, as in a restore.
@@ -198,15 +130,7 @@ func (s *scope) reconcileVMs(ctx context.Context) (err error) {
 		if want := s.desired[m.Name]; want != nil && s.synced[m.Name] != m.VM.ResourceVersion && vmpolicy.Revision(want) == vmpolicy.Revision(m.VM) {
 			err = cmp.Or(err, s.patchVM(ctx, m.VM, vmpolicy.Drift(want, m.VM)))
 		}
-		annotations := map[string]string{markers.ResetProtection: "", markers.AwaitsHost: ""}
-		if protection := s.Plane.Spec.BMC.ResetProtection; protection != "Off" && m.Phase != v1alpha1.MemberLeaving &&
-			(m.Installed || m.VM.Annotations[markers.ResetProtection] != "") { // a member being reinstalled still counts as down
-			annotations[markers.ResetProtection] = protection
-		}
-		if s.Hosts.Awaited(s.group, m) {
-			annotations[markers.AwaitsHost] = "true"
-		}
-		err = cmp.Or(err, hosting.Annotate(ctx, s.Client, m.VM, annotations))
+		err = cmp.Or(err, hosting.Annotate(ctx, s.Client, m.VM, s.bmcAnnotations(m)))
 	}
 	return err
 }

@@ -21,6 +21,16 @@ const (
 	ResetProtection = Prefix + "reset-protection"
 )
 
+// Annotations on a VirtualizedControlPlane.
+const (
+	// Confirm holds the token from the Progressing condition that lets a held rollout continue.
+	Confirm = Prefix + "confirm"
+	// Restart lists, separated by commas, the UIDs of the VMIs to restart one at a time.
+	Restart = Prefix + "restart"
+	// Replacing records the progress of a member's replacement.
+	Replacing = Prefix + "replacing"
+)
+
 // ResetClaim is the annotation on the first protected member of a control plane that announces a reset in progress. Its
 // value is the UID of the affected VMI, a space and an RFC 3339 time.
 const ResetClaim = Prefix + "reset-claim"
@@ -33,6 +43,8 @@ const (
 	Revision = Prefix + "revision"
 	// TargetHealth is the member's health as reported by the target cluster.
 	TargetHealth = Prefix + "target-health"
+	// HealthyVMI is the UID of a VMI that is healthy although it has no guest agent to pass its readiness probe.
+	HealthyVMI = Prefix + "healthy-vmi"
 	// AwaitsHost is "true" while the member is unschedulable and a suitable node is cordoned.
 	AwaitsHost = Prefix + "awaits-host"
 )
@@ -45,6 +57,8 @@ const (
 	Release = Prefix + "release"
 	// CordonedBy is the annotation on a node that names the HostMaintenance that cordoned it, in the same write.
 	CordonedBy = Prefix + "cordoned-by"
+	// Override is the annotation on a node that lets its members be evicted whatever their control plane's state.
+	Override = Prefix + "override"
 	// Finalizer blocks the deletion of a VirtualizedControlPlane or HostMaintenance until cleanup is done.
 	Finalizer = Prefix + "cleanup"
 )
@@ -54,3 +68,9 @@ const Controller = "controller"
 
 // LeaderLease names the controllers' leader election Lease.
 const LeaderLease = "kubevirt-redfish-controller"
+
+// TargetHealthLease names the Lease that shows whether the [TargetHealth] annotations are current.
+const TargetHealthLease = "kubevirt-redfish-target-health"
+
+// MemberPriorityClass names the default PriorityClass of members.
+const MemberPriorityClass = "kubevirt-redfish-control-plane"

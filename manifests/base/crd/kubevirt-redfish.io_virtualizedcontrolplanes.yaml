@@ -90,9 +90,16 @@ spec:
                   - mac-address
                   - pinned-disk
                   - termination-grace-period
+                  - priority-class
+                  - cpu-overcommit
+                  - etcd-health
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              allowDowntime:
+                description: AllowDowntime lets drains and rollouts take down a control
+                  plane that has a single member.
+                type: boolean
               architecture:
                 default: amd64
                 description: Architecture of the members and their nodes.
@@ -179,6 +186,37 @@ spec:
                     maxItems: 2
                     type: array
                     x-kubernetes-list-type: atomic
+                  loadBalancer:
+                    description: LoadBalancer says who serves the VIPs. The default
+                      is ClusterManaged.
+                    enum:
+                    - ClusterManaged
+                    - UserManaged
+                    type: string
+                  machineNetworks:
+                    description: MachineNetworks are the members' subnets, at most
+                      one for each IP family.
+                    items:
+                      description: CIDR is an IPv4 or IPv6 address with a prefix length,
+                        such as 192.0.2.0/24.
+                      format: cidr
+                      maxLength: 49
+                      type: string
+                    maxItems: 2
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  workerNetworks:
+                    description: WorkerNetworks are the workers' subnets. They default
+                      to machineNetworks.
+                    items:
+                      description: CIDR is an IPv4 or IPv6 address with a prefix length,
+                        such as 192.0.2.0/24.
+                      format: cidr
+                      maxLength: 49
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               cpu:
                 default: 8
@@ -257,6 +295,10 @@ spec:
                 - Retain
                 - Delete
                 type: string
+              deletionProtection:
+                description: DeletionProtection refuses the deletion of this object.
+                  If it is deleted anyway, its members keep running.
+                type: boolean
               firmware:
                 default: UEFI
                 description: Firmware is applied at creation and when this field changes.
@@ -320,6 +362,23 @@ spec:
                 - 2Mi
                 - 1Gi
                 type: string
+              members:
+                description: Members names the first members, instead of NAME-0, NAME-1
+                  and so on.
+                items:
+                  description: Member is one VM.
+                  properties:
+                    name:
+                      description: Name of the VirtualMachine.
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 5
+                type: array
+                x-kubernetes-list-type: atomic
               memory:
                 default: 16Gi
                 description: Memory is the guest memory of each member, such as 16Gi.
@@ -383,6 +442,11 @@ spec:
                 - message: only one pod network is allowed; the others need a networkAttachmentDefinition
                   rule: size(self.filter(n, !has(n.networkAttachmentDefinition)))
                     <= 1
+              paused:
+                description: |-
+                  Paused stops the controller from creating, changing, restarting and deleting VMs and disks. The status, the
+                  PodDisruptionBudget, credentials and drains are not affected.
+                type: boolean
               placement:
                 default: {}
                 description: Placement controls which nodes members run on.
@@ -640,6 +704,10 @@ spec:
                 description: Readiness configures the guest agent probe. The PodDisruptionBudget
                   counts members that pass it.
                 properties:
+                  disabled:
+                    description: Disabled removes the probe, for guests without a
+                      guest agent. Health then rests on health.target alone.
+                    type: boolean
                   exec:
                     description: Exec is a command to run in the guest, such as an
                       etcd check. By default the agent is pinged.
@@ -776,8 +844,9 @@ spec:
             description: VirtualizedControlPlaneStatus is the last observed state.
             properties:
               conditions:
-                description: Conditions are PreflightPassed, Provisioned, Placed,
-                  Installing, Available, Degraded, Progressing and Compliant.
+                description: |-
+                  Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Progressing, Compliant and
+                  EtcdVerified.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -855,6 +924,11 @@ spec:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
+                    agentless:
+                      description: Agentless is true if the guest has never run a
+                        guest agent, so that its health rests on the target cluster
+                        alone.
+                      type: boolean
                     bmcAddress:
                       description: 'BMCAddress is in Metal3 format: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME.'
                       type: string
@@ -895,12 +969,16 @@ spec:
                       type: string
                     phase:
                       description: |-
-                        MemberPhase is Missing, Off, Pending, Installing, Stalled, Starting, Healthy, Unhealthy, Migrating, Stopping, Lost or
-                        Leaving.
+                        MemberPhase is Missing, Off, Pending, Installing, Stalled, Starting, Healthy, Unhealthy, Unknown, Migrating, Stopping,
+                        Lost or Leaving.
                       type: string
                     readySince:
                       description: ReadySince is when it began to pass all checks.
                       format: date-time
+                      type: string
+                    rootVolume:
+                      description: RootVolume is the UID of the PersistentVolumeClaim
+                        that Installed refers to.
                       type: string
                   required:
                   - name

@@ -93,7 +93,7 @@ func newRoot(s Streams, c Commands) *cobra.Command {
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.SetVersionTemplate(program + " {{.Version}}\n")
 	root.AddCommand(append(maintenanceCommands(c.Connect), newController(c.Controller))...)
-	root.AddCommand(newSnippets(c), newBoot(c))
+	root.AddCommand(newSnippets(c), newBoot(c), newConnect(c), newRestart(c), newReplace(c), newAdopt(c))
 	root.AddCommand(newPreflight(c.Preflight), newFsyncProbe())
 	root.SetIn(s.In)
 	root.SetOut(s.Out)

@@ -1,0 +1,77 @@
+package vcp
+
+import (
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+func (s *scope) newRollout() *rollout {
+	r := &rollout{group: s.group, budget: s.currentBudget()}
+	for _, m := range s.group.Members {
+		c := candidate{Member: m, surplus: s.Surplus(m), deleting: m.VM != nil && m.VM.DeletionTimestamp != nil}
+		switch want := s.desired[m.Name]; {
+		case want == nil && !c.surplus:
+			continue
+		case c.surplus, c.deleting:
+		case !s.Controls(m):
+			c.absent = true
+		default:
+			revision := vmpolicy.Revision(want)
+			c.oldTemplate = vmpolicy.Revision(m.VM) != revision
+			c.oldVMI = m.Instance != "" && m.VMI.Annotations[markers.Revision] != revision
+			c.blocker = s.restartBlocker(m)
+		}
+		r.members = append(r.members, c)
+	}
+	return r
+}
+
+func (s *scope) restartBlocker(m *quorum.Member) string {
+	switch {
+	case s.Hosts.Cordoned(m.Host):
+		return "its node is cordoned"
+	case m.Pod == nil:
+		return "its launcher pod was not found"
+	default:
+		return m.Hindrance
+	}
+}
+
+// applyStep performs the step's write. A denied eviction is not an error; it changes the step's message.
+func (s *scope) applyStep(ctx context.Context, next *step) (err error) {
+	switch next.verb {
+	case setBudget:
+		return s.applyPDB(ctx, next.budget)
+	case create:
+		err = s.createVM(ctx, next.member.Name)
+	case update:
+		err = s.updateVM(ctx, next.member)
+	case discard:
+		err = hosting.Delete(ctx, s.Client, next.member.VMI)
+	case evict:
+		if err = s.evictMember(ctx, next.member); apierrors.IsTooManyRequests(err) {
+			next.message = next.member.Name + " is waiting: its eviction was denied"
+			s.requeueIn(retryAfter / 5)
+			return nil
+		}
+	case remove:
+		if err = s.verifyGeneration(ctx); err == nil {
+			err = hosting.Delete(ctx, s.Client, next.member.VM)
+		}
+	default:
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", next.member.Name, err)
+	}
+	s.recordEvent(s.Plane, corev1.EventTypeNormal, string(next.verb)+"Member", next.message)
+	return nil
+}
