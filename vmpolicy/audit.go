@@ -46,7 +46,7 @@ type audit struct {
 	disks   diskIndex
 }
 
-// Audit applies every rule to every control plane in the inventory. Findings are grouped by control plane, with those
+// Audit applies all but the advisory rules to every control plane in the inventory. Findings are grouped by control plane, with those
 // about individual members last.
 func Audit(inventory *Inventory, options Options) Report {
 	a := &audit{Inventory: inventory, options: options, nodes: vmNodes(inventory.Nodes), macs: indexMACs(inventory.Machines), disks: indexDisks(inventory)}

@@ -1,6 +1,7 @@
 package vmpolicy_test
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +15,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -124,6 +128,46 @@ func relabel(set map[string]string) edit {
 	}
 }
 
+// stateClaim gives control-plane-1 a PVC for EFI variables on host-1, as the VMI and the PVC's label report it.
+func stateClaim(in *vmpolicy.Inventory) {
+	claim, volume := in.Claims[1].DeepCopy(), in.Volumes[1].DeepCopy()
+	claim.Name, claim.Labels = "persistent-state-for-control-plane-1-x7k2p", map[string]string{"persistent-state-for": "control-plane-1"}
+	claim.Spec.VolumeName, volume.Name = "state", "state"
+	in.Claims, in.Volumes = append(in.Claims, *claim), append(in.Volumes, *volume)
+	pin(len(in.Volumes)-1, "host-1")(in)
+	in.Machines[1].Spec.Template.Spec.Domain.Firmware.Bootloader.EFI.Persistent = new(true)
+	in.Instances[1].Status.VolumeStatus = []kubevirtv1.VolumeStatus{
+		{Name: "persistent-state-for-this-vm", PersistentVolumeClaimInfo: &kubevirtv1.PersistentVolumeClaimInfo{ClaimName: claim.Name}},
+	}
+}
+
+func stopped(in *vmpolicy.Inventory) { in.Instances = nil }
+
+// managed makes a VirtualizedControlPlane the controller of the VMs and the PDB.
+func managed(in *vmpolicy.Inventory) {
+	owners := []metav1.OwnerReference{vmpolicy.Owner(&v1alpha1.VirtualizedControlPlane{})}
+	in.Budgets[0].OwnerReferences = owners
+	for i := range in.Machines {
+		in.Machines[i].OwnerReferences = owners
+	}
+}
+
+func single(in *vmpolicy.Inventory) { in.Machines, in.Instances = in.Machines[:1], in.Instances[:1] }
+
+func annotated(key, value string) edit {
+	return vm(func(m *kubevirtv1.VirtualMachine) { metav1.SetMetaDataAnnotation(&m.ObjectMeta, key, value) })
+}
+
+func verdict(v quorum.Verdict) edit {
+	text, _ := json.Marshal(v)
+	return annotated(markers.TargetHealth, string(text))
+}
+
+var (
+	noProbe = spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.ReadinessProbe = nil })
+	openPDB = pdb(withMinAvailable(intstr.FromInt(0)))
+)
+
 func combine(edits ...edit) edit {
 	return func(in *vmpolicy.Inventory) {
 		for _, e := range edits {
@@ -209,6 +253,11 @@ func TestCompliantVariantsHaveNoFindings(t *testing.T) {
 			nic := &m.Spec.Template.Spec.Domain.Devices.Interfaces[0]
 			nic.MacAddress, nic.Bridge, nic.Masquerade = "02:00:00:aa:00:00", nil, &kubevirtv1.InterfaceMasquerade{}
 		}),
+		"no probe, connected target":          combine(noProbe, managed, verdict(quorum.Verdict{})),
+		"no probe, guarded with a target":     combine(noProbe, annotated(markers.Guard, "true")),
+		"single member that may be down":      combine(single, managed, openPDB),
+		"PDB opened for an override":          combine(managed, openPDB, pdb(func(s *policyv1.PodDisruptionBudgetSpec) { s.UnhealthyPodEvictionPolicy = new(policyv1.AlwaysAllow) })),
+		"state PVC that is no longer mounted": combine(stateClaim, stopped, template(efi(nil))),
 		"finished VMI": func(in *vmpolicy.Inventory) {
 			in.Instances[1].Status.NodeName, in.Instances[1].Status.Phase = "host-0", kubevirtv1.Succeeded
 		},

@@ -4,15 +4,25 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/selection"
+	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// diskIndex maps each PVC that is known to be pinned to its node.
-type diskIndex map[pvcKey]string
+// stateLabel names the VM on KubeVirt's PVC for EFI variables and TPM state. It is also the prefix of the PVC's name.
+const stateLabel = "persistent-state-for"
+
+// diskIndex holds the PVCs that are known to be pinned.
+type diskIndex struct {
+	// nodes maps each to its node.
+	nodes map[pvcKey]string
+	// states maps a VM to the name of its state PVC.
+	states map[pvcKey]string
+}
 
 type pvcKey struct{ namespace, name string }
 
@@ -24,11 +34,14 @@ func indexDisks(inventory *Inventory) diskIndex {
 			pinned[inventory.Volumes[i].Name] = node
 		}
 	}
-	index := diskIndex{}
+	index := diskIndex{map[pvcKey]string{}, map[pvcKey]string{}}
 	for i := range inventory.Claims {
 		c := &inventory.Claims[i]
 		if node := pinned[c.Spec.VolumeName]; node != "" {
-			index[pvcKey{c.Namespace, c.Name}] = node
+			index.nodes[pvcKey{c.Namespace, c.Name}] = node
+			if vm := c.Labels[stateLabel]; vm != "" {
+				index.states[pvcKey{c.Namespace, vm}] = c.Name
+			}
 		}
 	}
 	return index
@@ -70,11 +83,39 @@ func matchesAll(requirements []corev1.NodeSelectorRequirement, set labels.Set) b
 func (a *audit) pinnedDisks(m *member) map[string][]string {
 	pins := map[string][]string{}
 	for _, v := range m.template.Spec.Volumes {
-		if node := a.disks[pvcKey{m.vm.Namespace, pvcName(v)}]; node != "" {
+		if node := a.disks.nodes[pvcKey{m.vm.Namespace, pvcName(v)}]; node != "" {
 			pins[node] = append(pins[node], v.Name)
 		}
 	}
 	return pins
+}
+
+// StateClaim returns the name of the PVC with a VMI's EFI variables and TPM state, or "". No volume of the spec names it.
+func StateClaim(vmi *kubevirtv1.VirtualMachineInstance) string {
+	for i := range vmi.Status.VolumeStatus {
+		if claim := vmi.Status.VolumeStatus[i].PersistentVolumeClaimInfo; claim != nil && strings.HasPrefix(claim.ClaimName, stateLabel+"-") {
+			return claim.ClaimName
+		}
+	}
+	return ""
+}
+
+// pinnedState returns a member's state PVC and the node that it is pinned to. The node is "" if there is none.
+func (a *audit) pinnedState(m *member) (claim, node string) {
+	if m.vmi != nil {
+		claim = StateClaim(m.vmi)
+	}
+	if claim == "" && persistsState(&m.template.Spec.Domain) {
+		claim = a.disks.states[pvcKey{m.vm.Namespace, m.vm.Name}]
+	}
+	return claim, a.disks.nodes[pvcKey{m.vm.Namespace, claim}]
+}
+
+func persistsState(d *kubevirtv1.DomainSpec) bool {
+	if f := d.Firmware; f != nil && f.Bootloader != nil && f.Bootloader.EFI != nil && ptr.Deref(f.Bootloader.EFI.Persistent, false) {
+		return true
+	}
+	return d.Devices.TPM != nil && ptr.Deref(d.Devices.TPM.Persistent, false)
 }
 
 // pvcName returns a volume's PVC name, or "". A DataVolume and its PVC share a name.
@@ -96,13 +137,22 @@ func (a *audit) checkPinnedDisks(m *member) (problems []problem) {
 			fmt.Sprintf("Disk %s is pinned to %s: the member cannot run elsewhere while that node is down.", joinNames(pins[node]), node),
 			"use shared storage or, if you need local disk speed, accept this rule"})
 	}
+	if claim, node := a.pinnedState(m); node != "" && pins[node] == nil {
+		problems = append(problems, problem{RulePinnedDisk,
+			fmt.Sprintf("Its EFI and TPM state in PVC %s is pinned to %s: the member cannot run elsewhere while that node is down.", claim, node),
+			"set KubeVirt's vmStateStorageClass to shared storage and, while the member is off, delete the PVC, which loses that state; or accept this rule"})
+	}
 	return problems
 }
 
 func (a *audit) checkSharedDiskNodes(p *controlPlane) (problems []problem) {
 	byNode := map[string][]*member{}
 	for _, m := range p.members {
-		for node := range a.pinnedDisks(m) {
+		pins := a.pinnedDisks(m)
+		for node := range pins {
+			byNode[node] = append(byNode[node], m)
+		}
+		if _, node := a.pinnedState(m); node != "" && pins[node] == nil {
 			byNode[node] = append(byNode[node], m)
 		}
 	}

@@ -77,7 +77,25 @@ func (p *controlPlane) missingPDB() problem {
 		p.labelFix() + "create a PodDisruptionBudget with the spec " + toJSON(BudgetSpec(len(p.members), p.labels()))}
 }
 
+// isOpened reports whether the controller has lifted its own PDB, for spec.allowDowntime or an administrator's
+// override. It reverts such a change by anyone else.
+func (b pdb) isOpened() bool {
+	return isManaged(b) && b.Spec.MinAvailable != nil && *b.Spec.MinAvailable == intstr.FromInt32(0)
+}
+
+// checkOpenedPDB is advisory. A single member's PDB stays open for good, any other only during an override.
+func (a *audit) checkOpenedPDB(p *controlPlane) []problem {
+	if len(p.members) == 1 || !slices.ContainsFunc(a.findPDBs(p), pdb.isOpened) {
+		return nil
+	}
+	return []problem{{RuleDisruptionBudget, "Its PodDisruptionBudget has minAvailable 0, as during an administrator's override: only the eviction guard protects quorum.",
+		"wait for the override to end; if there is none, check that the controller runs"}}
+}
+
 func (b pdb) checkLimits(p *controlPlane) (problems []problem) {
+	if b.isOpened() {
+		return nil
+	}
 	want, quorum := MinAvailable(len(p.members)), len(p.members)/2+1
 	fix := fmt.Sprintf("set spec.minAvailable to %d and omit spec.maxUnavailable", want)
 	report := func(reason string) { problems = append(problems, problem{RuleDisruptionBudget, reason, fix}) }

@@ -4,5 +4,5 @@
 // next start uses, and to the running VMI. The package does no I/O. It may import API types, apimachinery and
 // kubevirt/markers.
 //
-// Read first: [Machine] (the desired VM), [Drift] (the patch towards it), [Audit] (lint).
+// Read first: [Machine] (the desired VM), [Drift] (the patch towards it), [Audit] and [Warnings] (lint).
 package vmpolicy

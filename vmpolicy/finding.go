@@ -28,11 +28,19 @@ const (
 	RuleTerminationPeriod Rule = "termination-grace-period"
 )
 
+// The advisory rules, which only [Warnings] applies.
+const (
+	RuleEtcdHealth    Rule = "etcd-health"
+	RulePriorityClass Rule = "priority-class"
+	RuleCPUOvercommit Rule = "cpu-overcommit"
+)
+
 // Rules returns all rule names.
 func Rules() []Rule {
 	return []Rule{
 		RuleMembers, RuleDisruptionBudget, RuleSharedHost, RuleSharedDiskHost, RuleLiveMigration, RuleEvictionStrategy, RuleRunStrategy,
 		RuleTemplateLabels, RuleReadinessProbe, RuleAntiAffinity, RuleFirmware, RuleMACAddress, RulePinnedDisk, RuleTerminationPeriod,
+		RuleEtcdHealth, RulePriorityClass, RuleCPUOvercommit,
 	}
 }
 

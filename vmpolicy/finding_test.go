@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -57,6 +58,7 @@ var faults = map[string]fault{
 	}), []string{budget}, "spec.maxUnavailable does not work for VM pods"},
 	"a percentage":   {pdb(withMinAvailable(intstr.FromString("67%"))), []string{budget}, "percentage"},
 	"neither":        {pdb(func(s *policyv1.PodDisruptionBudgetSpec) { s.MinAvailable = nil }), []string{budget}, "protects nothing"},
+	"minAvailable 0": {openPDB, []string{budget}, "break etcd's quorum of 2"},
 	"minAvailable 1": {pdb(withMinAvailable(intstr.FromInt(1))), []string{budget}, "break etcd's quorum of 2"},
 	"minAvailable 3": {pdb(withMinAvailable(intstr.FromInt(3))), []string{budget}, "none can be evicted"},
 	"minAvailable 3 of 5": {func(in *vmpolicy.Inventory) {
@@ -92,9 +94,10 @@ var faults = map[string]fault{
 	"the label on the VM only": {combine(vm(func(m *kubevirtv1.VirtualMachine) { delete(m.Spec.Template.ObjectMeta.Labels, "vcp-cluster") }), func(in *vmpolicy.Inventory) { delete(in.Instances[1].Labels, "vcp-cluster") }), []string{"template-labels" + second}, "are on the VM but not on its template"},
 	"label missing on the VMI": {func(in *vmpolicy.Inventory) { delete(in.Instances[1].Labels, "vcp-cluster") }, []string{"template-labels" + second}, "predates the template labels"},
 
-	"no probe":            {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.ReadinessProbe = nil }), perMember("readiness-probe", "prod/control-plane-"), "ready before the guest has booted"},
-	"no probe on the VMI": {func(in *vmpolicy.Inventory) { in.Instances[1].Spec.ReadinessProbe = nil }, []string{"readiness-probe" + second}, "predates the template fix"},
-	"an empty probe":      {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.ReadinessProbe = &kubevirtv1.Probe{} }, "control-plane-1"), []string{"readiness-probe" + second}, "has no handler"},
+	"no probe":                       {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.ReadinessProbe = nil }), perMember("readiness-probe", "prod/control-plane-"), "ready before the guest has booted"},
+	"no probe, target not connected": {combine(noProbe, managed, verdict(quorum.Verdict{NotConnected: true})), perMember("readiness-probe", "prod/control-plane-"), "no readiness probe"},
+	"no probe on the VMI":            {func(in *vmpolicy.Inventory) { in.Instances[1].Spec.ReadinessProbe = nil }, []string{"readiness-probe" + second}, "predates the template fix"},
+	"an empty probe":                 {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.ReadinessProbe = &kubevirtv1.Probe{} }, "control-plane-1"), []string{"readiness-probe" + second}, "has no handler"},
 	"a probe on the wrong network": {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) {
 		s.ReadinessProbe.Handler = kubevirtv1.Handler{HTTPGet: &corev1.HTTPGetAction{}}
 	}, "control-plane-1"), []string{"readiness-probe" + second}, "uses the pod network"},
@@ -144,7 +147,10 @@ var faults = map[string]fault{
 		m.Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:AA:00:01"
 	}), []string{"mac-address" + second}, "prod/worker-0"},
 
-	"pinned disk": {pin(1, "host-1"), []string{"pinned-disk" + second}, "Disk root is pinned to host-1"},
+	"pinned EFI state":                        {combine(stateClaim, func(in *vmpolicy.Inventory) { in.Claims[3].Labels = nil }), []string{"pinned-disk" + second}, "PVC persistent-state-for-control-plane-1-x7k2p"},
+	"pinned EFI state of a stopped member":    {combine(stateClaim, stopped), []string{"pinned-disk" + second}, "pinned to host-1"},
+	"EFI state on the node of another's disk": {combine(stateClaim, pin(0, "host-1")), []string{"shared-disk-host" + plane, "pinned-disk VirtualMachine prod/control-plane-0", "pinned-disk" + second}, "cannot be separated"},
+	"pinned disk":                             {pin(1, "host-1"), []string{"pinned-disk" + second}, "Disk root is pinned to host-1"},
 	"pinned disk with an empty term": {combine(pin(1, "host-1"), func(in *vmpolicy.Inventory) {
 		required := in.Volumes[1].Spec.NodeAffinity.Required
 		required.NodeSelectorTerms = append(required.NodeSelectorTerms, corev1.NodeSelectorTerm{})
@@ -207,6 +213,9 @@ func TestEveryRuleHasAFaultCase(t *testing.T) {
 			rule, _, _ := strings.Cut(want, " ")
 			covered = append(covered, vmpolicy.Rule(rule))
 		}
+	}
+	for _, c := range advice {
+		covered = append(covered, c.want...)
 	}
 	slices.Sort(covered)
 	require.ElementsMatch(t, vmpolicy.Rules(), slices.Compact(covered))

@@ -14,11 +14,17 @@ func ReadinessProbe() *kubevirtv1.Probe {
 	}
 }
 
-// checkProbe requires a probe that reaches the guest, because the PDB counts ready pods.
-func checkProbe(_ *controlPlane, _ *member, spec *kubevirtv1.VirtualMachineInstanceSpec) *problem {
+// checkProbe requires a probe that reaches the guest, because the PDB counts ready pods. A guest without an agent
+// may omit it if the eviction guard gets its health from the target cluster.
+func checkProbe(p *controlPlane, m *member, spec *kubevirtv1.VirtualMachineInstanceSpec) *problem {
 	fix := "set " + specPath + "readinessProbe to " + toJSON(ReadinessProbe()) + ", and run qemu-guest-agent in the guest"
 	probe := spec.ReadinessProbe
 	switch {
+	case m.template.Spec.ReadinessProbe == nil && p.isGuarded() && p.isConnected():
+		return nil
+	case probe == nil && isManaged(m.vm) && m.template.Spec.ReadinessProbe == nil:
+		return &problem{RuleReadinessProbe, "It has no readiness probe and its target cluster is not connected, so nothing checks the guest.",
+			"once the cluster is installed, run kubevirt-redfish connect; or unset spec.readiness.disabled"}
 	case probe == nil:
 		return &problem{RuleReadinessProbe, "It has no readiness probe: its pod is ready before the guest has booted, so the PDB counts it as healthy.", fix}
 	case probe.GuestAgentPing != nil || probe.Exec != nil:

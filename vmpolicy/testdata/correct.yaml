@@ -5,6 +5,7 @@ metadata:
   name: control-plane-@
   namespace: prod
   labels: {redfish-enabled: "true", vcp-cluster: prod}
+  annotations: {kubevirt-redfish.io/target-secret: prod-reader}
 spec:
   runStrategy: Always
   dataVolumeTemplates:
@@ -17,6 +18,7 @@ spec:
       labels: {redfish-enabled: "true", vcp-cluster: prod}
     spec:
       evictionStrategy: None
+      priorityClassName: kubevirt-redfish-control-plane
       terminationGracePeriodSeconds: 300
       affinity:
         podAntiAffinity:
@@ -33,6 +35,7 @@ spec:
       domain:
         cpu: {cores: 8}
         memory: {guest: 16Gi}
+        resources: {requests: {cpu: 8}}
         features: {smm: {}}
         firmware: {bootloader: {efi: {secureBoot: true}}}
         devices:

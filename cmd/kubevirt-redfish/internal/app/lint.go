@@ -8,7 +8,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/lint"
 )
 
-// Lint checks control plane VMs. It returns [cli.Findings] if a rule is violated.
+// Lint checks control plane VMs. It returns [cli.Findings] if there are findings or, with o.Strict, warnings.
 func (a App) Lint(ctx context.Context, o cli.LintOptions) error {
 	config, _, err := clusterConfig(o.Kubeconfig)
 	if err != nil {
@@ -26,11 +26,16 @@ func (a App) Lint(ctx context.Context, o cli.LintOptions) error {
 		for _, text := range report.Unchecked {
 			_, _ = fmt.Fprintf(a.Err, "kubevirt-redfish: %s\n", text)
 		}
+		_ = report.WriteWarnings(a.Err)
 	}
 	if err := write(a.Out); err != nil {
 		return fmt.Errorf("failed to write report: %w", err)
 	}
-	if n := len(report.Findings); n > 0 {
+	n := len(report.Findings)
+	if o.Strict {
+		n += len(report.Warnings)
+	}
+	if n > 0 {
 		return cli.Findings(n)
 	}
 	return nil

@@ -19,7 +19,8 @@ type LintOptions struct {
 	Namespace string
 	// Audit selects the VMs and rules.
 	Audit vmpolicy.Options
-	JSON  bool
+	// Strict also counts warnings as findings.
+	JSON, Strict bool
 }
 
 // Findings is the number of findings of lint or preflight, as an error.
@@ -42,7 +43,8 @@ func newLint(run func(context.Context, LintOptions) error) *cobra.Command {
 		Long: "Checks that control plane VMs and their PodDisruptionBudgets can survive node drains and failures.\n" +
 			"Read-only; needs the RBAC permissions in manifests/rbac/lint.yaml.\n\n" +
 			"VMs in a namespace with the same " + vmpolicy.ClusterLabel + " label form one control plane. So do unlabeled VMs, but next to labeled ones\n" +
-			"they are skipped unless --selector matches them. Exit codes: 0 no findings, 1 error, 2 usage error, 3 findings.\n\n" +
+			"they are skipped unless --selector matches them. Exit codes: 0 no findings, 1 error, 2 usage error, 3 findings.\n" +
+			"Warnings go to standard error, and count as findings only with --strict.\n\n" +
 			"Rules: " + strings.Join(toStrings(vmpolicy.Rules()), ", "),
 		Args: noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
@@ -76,6 +78,7 @@ func newLint(run func(context.Context, LintOptions) error) *cobra.Command {
 	addKubeconfigFlag(flags, &o.Kubeconfig)
 	flags.StringVar(&bootMode, "boot-mode", "", "boot `MODE` configured in the installer: UEFI, UEFISecureBoot or legacy (default: from each VM)")
 	flags.StringSliceVar(&accepted, "accept", nil, "`RULES` to ignore, such as pinned-disk")
+	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings")
 	flags.StringVarP(&output, "output", "o", "text", "`FORMAT` of the report: text or json")
 	return cmd
 }

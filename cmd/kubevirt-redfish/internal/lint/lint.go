@@ -17,6 +17,8 @@ import (
 // Report is the result of [Run].
 type Report struct {
 	vmpolicy.Report
+	// Warnings come from the advisory rules.
+	Warnings []vmpolicy.Finding `json:"warnings,omitempty"`
 	// Unchecked describes the skipped checks, one line per resource that could not be listed.
 	Unchecked []string `json:"unchecked,omitempty"`
 }
@@ -50,7 +52,7 @@ func Run(ctx context.Context, config *rest.Config, namespace string, options vmp
 			return nil, fmt.Errorf("failed to list %s: %w", l.resource, err)
 		}
 	}
-	report.Report = vmpolicy.Audit(&inventory, options)
+	report.Report, report.Warnings = vmpolicy.Audit(&inventory, options), vmpolicy.Warnings(&inventory, options)
 	if report.Machines == 0 {
 		return nil, noVMsError(namespace, options)
 	}
