@@ -1,6 +1,8 @@
 package vmpolicy
 
 import (
+	"cmp"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
@@ -11,6 +13,9 @@ import (
 
 // RootDisk is the name and serial number of a member's boot disk.
 const RootDisk = "root"
+
+// DefaultAccessMode rules out live migration, which stalls etcd and needs a spare node.
+const DefaultAccessMode = corev1.ReadWriteOnce
 
 // DataVolumes returns a member's blank disks, root first. They have no owner, so that garbage collection can never
 // delete etcd's data.
@@ -32,9 +37,7 @@ func storageOf(d v1alpha1.Disk) *cdiv1.StorageSpec {
 	if d.StorageClassName != "" {
 		storage.StorageClassName = &d.StorageClassName
 	}
-	if d.AccessMode != "" {
-		storage.AccessModes = []corev1.PersistentVolumeAccessMode{d.AccessMode}
-	}
+	storage.AccessModes = []corev1.PersistentVolumeAccessMode{cmp.Or(d.AccessMode, DefaultAccessMode)}
 	if d.VolumeMode != "" {
 		storage.VolumeMode = &d.VolumeMode
 	}

@@ -36,7 +36,8 @@ type applied struct {
 
 const appliedVersion = 1
 
-// recordApplied annotates a new VM with its revision and managed fields. Changing the hash restarts every member.
+// recordApplied annotates a new VM with its revision and managed fields. Changing the hash restarts every member,
+// so new defaults belong in [Defaults].
 func recordApplied(vm *kubevirtv1.VirtualMachine) {
 	managed := vm.Spec.Template.DeepCopy()
 	firmware := firmwareOf(&managed.Spec)
@@ -87,10 +88,7 @@ func Drift(want, have *kubevirtv1.VirtualMachine) []Operation {
 	if last.Firmware != "" && last.Firmware != next.Firmware {
 		p.add("/spec/template/spec/domain/firmware/bootloader", nextBootloader(want, have))
 	}
-	if len(p) == 0 {
-		return nil
-	}
-	return append([]Operation{{"test", "/metadata/uid", have.UID}, {"test", "/metadata/generation", have.Generation}}, p...)
+	return p.guarded(have)
 }
 
 // nextBootloader preserves EFI persistence; otherwise KubeVirt would delete the variables.
@@ -113,6 +111,14 @@ type patch []Operation
 
 func (p *patch) add(path string, value any) { *p = append(*p, Operation{"add", path, value}) }
 func (p *patch) remove(path string)         { *p = append(*p, Operation{Op: "remove", Path: path}) }
+
+// guarded returns the operations behind a test that vm's spec is unchanged, or nil if there are none.
+func (p *patch) guarded(vm *kubevirtv1.VirtualMachine) []Operation {
+	if len(*p) == 0 {
+		return nil
+	}
+	return append([]Operation{{"test", "/metadata/uid", vm.UID}, {"test", "/metadata/generation", vm.Generation}}, *p...)
+}
 
 var pointerEscapes = strings.NewReplacer("~", "~0", "/", "~1")
 

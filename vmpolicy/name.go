@@ -1,9 +1,14 @@
 package vmpolicy
 
 import (
+	"slices"
 	"strconv"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // MemberName returns the default VM name for a zero-based index.
@@ -25,4 +30,18 @@ func IndexOf(plane *v1alpha1.VirtualizedControlPlane, name string) int {
 		}
 	}
 	return -1
+}
+
+// Unadopted returns the sorted names of vms, the VMs with plane's cluster label, if none of them is plane's member.
+// They are then an unmanaged control plane of the same name, and plane must create nothing.
+func Unadopted(plane *v1alpha1.VirtualizedControlPlane, vms []kubevirtv1.VirtualMachine) (names []string) {
+	for i := range vms {
+		vm := &vms[i]
+		if (vm.Labels[markers.ManagedBy] == markers.Product || metav1.IsControlledBy(vm, plane)) && IndexOf(plane, vm.Name) >= 0 {
+			return nil
+		}
+		names = append(names, vm.Name)
+	}
+	slices.Sort(names)
+	return names
 }

@@ -36,7 +36,7 @@ func applyOverlay(base *kubevirtv1.VirtualMachineInstanceTemplateSpec, patch *ru
 		return nil, errors.New("the label " + ClusterLabel + " cannot be changed")
 	case t.Spec.EvictionStrategy == nil || *t.Spec.EvictionStrategy != EvictionStrategy:
 		return nil, errors.New("evictionStrategy cannot be changed")
-	case t.Spec.ReadinessProbe == nil || t.Spec.Domain.Firmware == nil || t.Spec.Domain.Firmware.Bootloader == nil:
+	case t.Spec.ReadinessProbe == nil && base.Spec.ReadinessProbe != nil || t.Spec.Domain.Firmware == nil || t.Spec.Domain.Firmware.Bootloader == nil:
 		return nil, errors.New("readinessProbe, firmware and bootloader cannot be removed")
 	}
 	// The merge puts added devices first, but guests name devices by their order.

@@ -90,6 +90,9 @@ func (b builder) template() *kubevirtv1.VirtualMachineInstanceTemplateSpec {
 
 func (b builder) probe() *kubevirtv1.Probe {
 	p, r := ReadinessProbe(), b.spec.Readiness
+	if r.Disabled {
+		return nil
+	}
 	if len(r.Exec) > 0 {
 		p.Handler = kubevirtv1.Handler{Exec: &corev1.ExecAction{Command: r.Exec}}
 	}

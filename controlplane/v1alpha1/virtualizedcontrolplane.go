@@ -101,7 +101,7 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:default={}
 	// +optional
 	Placement Placement `json:"placement,omitzero"`
-	// PriorityClassName is set on the members' pods.
+	// PriorityClassName is set on the members' pods. It defaults to kubevirt-redfish-control-plane if that class exists.
 	PriorityClassName string `json:"priorityClassName,omitempty"`
 	// TerminationGracePeriodSeconds is how long a guest may take to shut down.
 	// +kubebuilder:validation:Minimum=1
@@ -192,7 +192,7 @@ type Disk struct {
 	// StorageClassName defaults to the cluster's default class.
 	// +kubebuilder:validation:MaxLength=253
 	StorageClassName string `json:"storageClassName,omitempty"`
-	// AccessMode defaults from the class's StorageProfile.
+	// AccessMode defaults to ReadWriteOnce, which rules out live migration.
 	// +kubebuilder:validation:Enum=ReadWriteOnce;ReadWriteOncePod;ReadWriteMany
 	AccessMode corev1.PersistentVolumeAccessMode `json:"accessMode,omitempty"`
 	// VolumeMode defaults from the class's StorageProfile.
@@ -241,6 +241,8 @@ type Network struct {
 type Placement struct {
 	// NodeSelector lists required node labels.
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
+	// Tolerations are added to the default ones, which keep members on a not-ready or unreachable node without a time
+	// limit. A toleration of one of these taints replaces its default.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:XValidation:rule="self.all(t, !has(t.tolerationSeconds) || t.tolerationSeconds >= 0 && t.tolerationSeconds <= 1000000000)",message="tolerationSeconds is out of range"

@@ -66,6 +66,9 @@ func (s *scope) createVolume(ctx context.Context, want *cdiv1.DataVolume) error 
 
 // reconcileVolumes recreates deleted DataVolumes and applies the deletion policy after a scale-down.
 func (s *scope) reconcileVolumes(ctx context.Context) (err error) {
+	if s.Plane.Spec.Paused {
+		return nil
+	}
 	for _, m := range s.group.Members {
 		if s.desired[m.Name] != nil && s.Controls(m) {
 			err = cmp.Or(err, s.ensureVolumes(ctx, m.Name))

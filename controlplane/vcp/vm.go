@@ -9,17 +9,21 @@ import (
 	"slices"
 	"strings"
 
+	schedulingv1 "k8s.io/api/scheduling/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -60,35 +64,66 @@ func (s *scope) prepareVM(ctx context.Context, name string) (*kubevirtv1.Virtual
 	return vmpolicy.Machine(s.Plane, vmpolicy.IndexOf(s.Plane, name), capabilities)
 }
 
-// createVM creates a VM, or adopts one that lost its label or its owner reference, as in a restore.
+// createVM creates a VM, or reclaims an existing one.
 func (s *scope) createVM(ctx context.Context, name string) error {
-	if err := s.verifyGeneration(ctx); err != nil {
+	if err := cmp.Or(s.adoptionError(), s.verifyGeneration(ctx)); err != nil {
 		return err
 	}
 	vm := &kubevirtv1.VirtualMachine{}
-	switch err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Plane.Namespace, Name: name}, vm); {
-	case apierrors.IsNotFound(err):
-		if vm, err = s.prepareVM(ctx, name); err != nil {
-			return err
-		}
-		return s.Client.Create(ctx, vm)
-	case err != nil:
+	err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Plane.Namespace, Name: name}, vm)
+	if err == nil {
+		return s.reclaimVM(ctx, vm)
+	}
+	if !apierrors.IsNotFound(err) {
 		return err
-	case metav1.IsControlledBy(vm, s.Plane) && s.isManaged(vm):
+	}
+	defaults, err := s.readDefaults(ctx)
+	if err != nil {
+		return err
+	}
+	if vm, err = s.prepareVM(ctx, name); err != nil {
+		return err
+	}
+	defaults.Set(&vm.Spec.Template.Spec, &s.desired[name].Spec.Template.Spec)
+	return s.Client.Create(ctx, vm)
+}
+
+// reclaimVM takes back a member that lost its label or its owner, as in a restore or a reinstallation.
+func (s *scope) reclaimVM(ctx context.Context, vm *kubevirtv1.VirtualMachine) error {
+	owner, current := vmpolicy.Owner(s.Plane), metav1.GetControllerOf(vm)
+	orphaned := current == nil || current.APIVersion == owner.APIVersion && current.Kind == owner.Kind && current.Name == owner.Name
+	switch controlled := metav1.IsControlledBy(vm, s.Plane); {
+	case controlled && s.isManaged(vm):
 		return errStale
-	case metav1.IsControlledBy(vm, s.Plane):
-		return hosting.Change(ctx, s.Client, vm, func(vm *kubevirtv1.VirtualMachine) {
-			vm.Labels = labels.Merge(vm.Labels, vmpolicy.Labels(s.Plane.Name))
-		})
-	case s.isManaged(vm) && metav1.GetControllerOf(vm) == nil:
-		return hosting.Change(ctx, s.Client, vm, func(vm *kubevirtv1.VirtualMachine) {
-			vm.OwnerReferences = append(vm.OwnerReferences, vmpolicy.Owner(s.Plane))
-		})
+	case controlled, orphaned && s.isManaged(vm):
+		return hosting.Change(ctx, s.Client, vm, s.takeControl)
 	default:
-		return nameTaken("VirtualMachine", name)
+		return nameTaken("VirtualMachine", vm.Name)
 	}
 }
 
+// takeControl labels a VM and replaces its controller reference. Other owners stay.
+func (s *scope) takeControl(vm *kubevirtv1.VirtualMachine) {
+	vm.Labels = labels.Merge(vm.Labels, vmpolicy.Labels(s.Plane.Name))
+	others := slices.DeleteFunc(vm.OwnerReferences, func(o metav1.OwnerReference) bool { return ptr.Deref(o.Controller, false) })
+	vm.OwnerReferences = append([]metav1.OwnerReference{vmpolicy.Owner(s.Plane)}, others...)
+}
+
+// adoptionError explains why nothing is created while an unmanaged control plane has the same name, or returns nil.
+func (s *scope) adoptionError() error {
+	names := vmpolicy.Unadopted(s.Plane, s.Machines)
+	if len(names) == 0 {
+		return nil
+	}
+	advice := "use another name, or delete this object and run"
+	if len(s.Plane.Spec.Members) > 0 {
+		advice = "to adopt them, run"
+	}
+	return provisionError{"AwaitingAdoption", fmt.Sprintf("VMs that are not members have the label %s=%s, so nothing is created; %s: kubevirt-redfish adopt -n %s %[2]s %[5]s",
+		markers.Cluster, s.Plane.Name, advice, s.Plane.Namespace, strings.Join(names, " "))}
+}
+
+// updateVM writes the spec's template and the defaults to a member that is stopped or may restart.
 func (s *scope) updateVM(ctx context.Context, m *quorum.Member) error {
 	want, err := s.prepareVM(ctx, m.Name)
 	if err != nil {
@@ -98,39 +133,76 @@ func (s *scope) updateVM(ctx context.Context, m *quorum.Member) error {
 	if len(drift) == 0 {
 		return provisionError{"NewerVersion", "the VM was written by a newer controller version"}
 	}
-	return s.patchVM(ctx, m.VM, drift)
+	_, err = s.patchWithDefaults(ctx, m.VM, drift)
+	return err
 }
 
-// patchVM treats any response as synced, so that it never fights a mutating webhook.
-func (s *scope) patchVM(ctx context.Context, vm *kubevirtv1.VirtualMachine, drift []vmpolicy.Operation) error {
-	if len(drift) > 0 {
-		text, err := json.Marshal(drift)
-		if err != nil {
-			return fmt.Errorf("failed to encode patch: %w", err)
-		}
-		vm = vm.DeepCopy()
-		err = s.Client.Patch(ctx, vm, client.RawPatch(types.JSONPatchType, text))
-		if apierrors.IsInvalid(err) && strings.Contains(err.Error(), "due to an error in our request") { // how a failed test operation is reported
-			return errStale
-		}
-		if err != nil {
-			return err
-		}
+// applyDefaults writes the defaults that a member's VM lacks. Call it only just before restarting the member.
+func (s *scope) applyDefaults(ctx context.Context, m *quorum.Member) (changed bool, err error) {
+	if s.desired[m.Name] == nil || !s.Controls(m) {
+		return false, nil
 	}
-	s.synced[vm.Name] = vm.ResourceVersion
-	return nil
+	return s.patchWithDefaults(ctx, m.VM, nil)
+}
+
+// patchWithDefaults applies drift and then the defaults, which depend on its result.
+func (s *scope) patchWithDefaults(ctx context.Context, vm *kubevirtv1.VirtualMachine, drift []vmpolicy.Operation) (changed bool, err error) {
+	defaults, err := s.readDefaults(ctx)
+	if err != nil {
+		return false, err
+	}
+	patched, err := s.patchVM(ctx, vm, drift)
+	if err == nil {
+		patched, err = s.patchVM(ctx, patched, defaults.Patch(s.desired[vm.Name], patched))
+	}
+	return err == nil && patched.ResourceVersion != vm.ResourceVersion, err
+}
+
+// readDefaults makes one API call. The permission for it is missing if only the image was upgraded.
+func (s *scope) readDefaults(ctx context.Context) (vmpolicy.Defaults, error) {
+	err := s.Live.Get(ctx, client.ObjectKey{Name: markers.MemberPriorityClass}, &schedulingv1.PriorityClass{})
+	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || meta.IsNoMatchError(err) {
+		return vmpolicy.Defaults{}, nil
+	}
+	return vmpolicy.Defaults{PriorityClass: true}, err
+}
+
+// patchVM returns the patched VM. It makes no call for an empty patch.
+func (s *scope) patchVM(ctx context.Context, vm *kubevirtv1.VirtualMachine, patch []vmpolicy.Operation) (*kubevirtv1.VirtualMachine, error) {
+	if len(patch) == 0 {
+		return vm, nil
+	}
+	text, err := json.Marshal(patch)
+	if err != nil {
+		return nil, fmt.Errorf("failed to encode patch: %w", err)
+	}
+	patched := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: vm.Namespace, Name: vm.Name}}
+	err = s.Client.Patch(ctx, patched, client.RawPatch(types.JSONPatchType, text))
+	if apierrors.IsInvalid(err) && strings.Contains(err.Error(), "due to an error in our request") { // how a failed test operation is reported
+		return nil, errStale
+	}
+	return patched, err
 }
 
 // reconcileVMs reverts drift and sets the annotations that the BMC server reads.
 func (s *scope) reconcileVMs(ctx context.Context) (err error) {
 	for _, m := range s.group.Members {
-		if !s.Controls(m) || m.VM.DeletionTimestamp != nil {
-			continue
+		if s.Controls(m) && m.VM.DeletionTimestamp == nil {
+			err = cmp.Or(err, s.revertDrift(ctx, m.VM), hosting.Annotate(ctx, s.Client, m.VM, s.bmcAnnotations(m)))
 		}
-		if want := s.desired[m.Name]; want != nil && s.synced[m.Name] != m.VM.ResourceVersion && vmpolicy.Revision(want) == vmpolicy.Revision(m.VM) {
-			err = cmp.Or(err, s.patchVM(ctx, m.VM, vmpolicy.Drift(want, m.VM)))
-		}
-		err = cmp.Or(err, hosting.Annotate(ctx, s.Client, m.VM, s.bmcAnnotations(m)))
+	}
+	return err
+}
+
+// revertDrift treats any response as synced, so that it never fights a mutating webhook.
+func (s *scope) revertDrift(ctx context.Context, vm *kubevirtv1.VirtualMachine) error {
+	want := s.desired[vm.Name]
+	if s.Plane.Spec.Paused || want == nil || s.synced[vm.Name] == vm.ResourceVersion || vmpolicy.Revision(want) != vmpolicy.Revision(vm) {
+		return nil
+	}
+	vm, err := s.patchVM(ctx, vm, vmpolicy.Drift(want, vm))
+	if err == nil {
+		s.synced[vm.Name] = vm.ResourceVersion
 	}
 	return err
 }

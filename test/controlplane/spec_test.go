@@ -24,6 +24,7 @@ var effects = map[string][]struct{ spec, path, want string }{
 		{"{}", "{.spec.domain.cpu.cores} {.spec.domain.memory.guest} {.root.spec.storage.resources.requests.storage}", "8 16Gi 120Gi"},
 		{"{}", "{.spec.domain.firmware.bootloader.efi}", `{"persistent":true,"secureBoot":false}`},
 		{"{}", "{.spec.domain.devices.disks[*].bootOrder} {.spec.domain.devices.disks[1].cdrom.bus}", "1 2 sata"},
+		{"{}", "{.root.spec.storage.accessModes[0]} {.spec.tolerations[*].key}", "ReadWriteOnce node.kubernetes.io/not-ready node.kubernetes.io/unreachable"},
 		{"{}", "{.spec.networks[0].pod} {.spec.domain.devices.interfaces[0].masquerade}", "{} {}"},
 		{"{}", "{.spec.readinessProbe}", `{"failureThreshold":3,"guestAgentPing":{},"initialDelaySeconds":120,"periodSeconds":20,"successThreshold":3,"timeoutSeconds":10}`},
 		{"{}", "{.spec..requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey}", "kubernetes.io/hostname"},
@@ -51,13 +52,16 @@ var effects = map[string][]struct{ spec, path, want string }{
 		{"template: {spec: {domain: {devices: {disks: [{name: etcd, cache: none}]}}}}", "{.spec.domain.devices.disks[1].cache} {.spec.domain.devices.disks[1].disk.bus}", "none virtio"},
 		{"start: true", "{.vm.spec.runStrategy}", "Always"},
 	},
-	"bios": {{"{replicas: 1, firmware: BIOS}", "{.spec.domain.firmware.bootloader}", `{"bios":{}}`}},
-	"arm":  {{"{replicas: 1, architecture: arm64}", "{.spec.architecture} {.spec.domain.devices.disks[1].cdrom.bus}", "arm64 scsi"}},
+	"bios": {
+		{"{replicas: 1, firmware: BIOS}", "{.spec.domain.firmware.bootloader}", `{"bios":{}}`},
+		{"readiness: {disabled: true}", "{.spec..guestAgentPing}", ""},
+	},
+	"arm": {{"{replicas: 1, architecture: arm64}", "{.spec.architecture} {.spec.domain.devices.disks[1].cdrom.bus}", "arm64 scsi"}},
 }
 
 func TestEachFieldHasItsEffect(t *testing.T) {
 	lab := newEnv(t)
-	covered := "health: cluster: deletionPolicy: secretNames: resetProtection:" // these change no VM, and have tests of their own
+	covered := "health: cluster: deletionPolicy: secretNames: resetProtection: members: deletionProtection: paused: allowDowntime:" // these have tests of their own
 	for name, rows := range effects {
 		var parts []string
 		for _, row := range rows {
@@ -76,7 +80,7 @@ func TestEachFieldHasItsEffect(t *testing.T) {
 			require.NoError(t, json.Unmarshal(text, &objects))
 			for _, row := range rows {
 				var found strings.Builder
-				path := jsonpath.New(row.spec)
+				path := jsonpath.New(row.spec).AllowMissingKeys(row.want == "")
 				require.NoError(t, path.Parse(row.path))
 				require.NoError(t, path.Execute(&found, objects), row.spec)
 				require.Equal(t, row.want, strings.ReplaceAll(found.String(), e.namespace, "NS"), row.spec)

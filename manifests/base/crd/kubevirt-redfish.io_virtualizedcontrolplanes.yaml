@@ -235,7 +235,8 @@ spec:
                   description: DataDisk is an additional disk.
                   properties:
                     accessMode:
-                      description: AccessMode defaults from the class's StorageProfile.
+                      description: AccessMode defaults to ReadWriteOnce, which rules
+                        out live migration.
                       enum:
                       - ReadWriteOnce
                       - ReadWriteOncePod
@@ -466,6 +467,9 @@ spec:
                     description: NodeSelector lists required node labels.
                     type: object
                   tolerations:
+                    description: |-
+                      Tolerations are added to the default ones, which keep members on a not-ready or unreachable node without a time
+                      limit. A toleration of one of these taints replaces its default.
                     items:
                       description: |-
                         The pod this Toleration is attached to tolerates any taint that matches
@@ -698,7 +702,8 @@ spec:
                         || c.minDomains > 0 && c.minDomains <= 1000))
                 type: object
               priorityClassName:
-                description: PriorityClassName is set on the members' pods.
+                description: PriorityClassName is set on the members' pods. It defaults
+                  to kubevirt-redfish-control-plane if that class exists.
                 type: string
               readiness:
                 description: Readiness configures the guest agent probe. The PodDisruptionBudget
@@ -776,7 +781,8 @@ spec:
                   /dev/vda.
                 properties:
                   accessMode:
-                    description: AccessMode defaults from the class's StorageProfile.
+                    description: AccessMode defaults to ReadWriteOnce, which rules
+                      out live migration.
                     enum:
                     - ReadWriteOnce
                     - ReadWriteOncePod

@@ -1,0 +1,141 @@
+package vcp
+
+import (
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/events"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+// vmCluster is a fake cluster with the fixture's control plane.
+type vmCluster struct {
+	*testing.T
+	client client.Client
+}
+
+func newVMCluster(t *testing.T, edit func(*quorum.Objects), extra ...client.Object) vmCluster {
+	t.Helper()
+	o := fixture.ControlPlane("cp1")
+	for i := range o.Machines {
+		o.Machines[i].Generation = 1
+	}
+	edit(o)
+	extra = append(extra, fixture.Host(0), fixture.Host(1), fixture.Host(2))
+	return vmCluster{t, fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(append(fixture.Namespaced(o), extra...)...).Build()}
+}
+
+// scope starts a reconcile.
+func (c vmCluster) scope() *scope {
+	c.Helper()
+	o, err := hosting.Read(c.Context(), c.client, client.ObjectKey{Namespace: "cp1", Name: "prod"})
+	require.NoError(c, err)
+	r := &Reconciler{Client: c.client, Live: c.client, Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler)}
+	s := &scope{Reconciler: r, Objects: o, planeCache: r.cacheFor(o.Plane), now: fixture.Started.Add(time.Hour)}
+	s.group = quorum.Observe(o, s.now)
+	require.NoError(c, s.readVolumes(c.Context()))
+	return s
+}
+
+func (c vmCluster) vm(name string) *kubevirtv1.VirtualMachine {
+	c.Helper()
+	var vm kubevirtv1.VirtualMachine
+	require.NoError(c, c.client.Get(c.Context(), client.ObjectKey{Namespace: "cp1", Name: name}, &vm))
+	return &vm
+}
+
+func (c vmCluster) dataVolumes() []cdiv1.DataVolume {
+	c.Helper()
+	var list cdiv1.DataVolumeList
+	require.NoError(c, c.client.List(c.Context(), &list))
+	return list.Items
+}
+
+func memberPriorityClass() client.Object {
+	return &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: markers.MemberPriorityClass}}
+}
+
+func TestDefaultsReachAMemberOnlyAtCreationUpdateOrRestart(t *testing.T) {
+	c := newVMCluster(t, func(*quorum.Objects) {}, memberPriorityClass())
+	before := c.vm("prod-0").Spec
+	require.NoError(t, c.scope().reconcileVMs(t.Context()))
+	require.Equal(t, before, c.vm("prod-0").Spec, "an upgrade changes no VM")
+
+	for _, want := range []bool{true, false} {
+		s := c.scope()
+		changed, err := s.applyDefaults(t.Context(), s.group.Member("prod-0"))
+		require.NoError(t, err)
+		require.Equal(t, want, changed)
+	}
+	require.NoError(t, c.client.Delete(t.Context(), c.vm("prod-1")))
+	require.NoError(t, c.scope().createVM(t.Context(), "prod-1"))
+	require.NoError(t, hosting.Change(t.Context(), c.client, c.scope().Plane, func(p *v1alpha1.VirtualizedControlPlane) { p.Spec.CPU++ }))
+	s := c.scope()
+	require.NoError(t, s.updateVM(t.Context(), s.group.Member("prod-2")))
+	for _, name := range []string{"prod-0", "prod-1", "prod-2"} {
+		spec := c.vm(name).Spec.Template.Spec
+		require.Equal(t, markers.MemberPriorityClass, spec.PriorityClassName, name)
+		require.Len(t, spec.Tolerations, 2, name)
+	}
+	require.Equal(t, []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}, c.dataVolumes()[0].Spec.Storage.AccessModes)
+}
+
+func TestMissingPriorityClassIsNotUsed(t *testing.T) {
+	c := newVMCluster(t, func(o *quorum.Objects) {
+		o.Machines[0].Spec.Template.Spec.PriorityClassName = markers.MemberPriorityClass
+	})
+	s := c.scope()
+	_, err := s.applyDefaults(t.Context(), s.group.Member("prod-0"))
+	require.NoError(t, err)
+	require.Empty(t, c.vm("prod-0").Spec.Template.Spec.PriorityClassName)
+}
+
+func TestPausedControlPlaneKeepsDriftAndCreatesNoDisks(t *testing.T) {
+	for paused, want := range map[bool]struct{ cores, disks int }{true: {1, 0}, false: {8, 3}} {
+		c := newVMCluster(t, func(o *quorum.Objects) {
+			o.Plane.Spec.Paused, o.Plane.Spec.BMC.ResetProtection, o.Machines[0].Spec.Template.Spec.Domain.CPU.Cores = paused, "Refuse", 1
+		})
+		require.NoError(t, c.scope().reconcileVMs(t.Context()))
+		require.NoError(t, c.scope().reconcileVolumes(t.Context()))
+		require.EqualValues(t, want.cores, c.vm("prod-0").Spec.Template.Spec.Domain.CPU.Cores)
+		require.Len(t, c.dataVolumes(), want.disks)
+		require.Equal(t, "Refuse", c.vm("prod-0").Annotations[markers.ResetProtection])
+	}
+}
+
+func TestMemberOfAnEarlierControlPlaneIsReclaimed(t *testing.T) {
+	namespace := metav1.OwnerReference{APIVersion: "v1", Kind: "Namespace", Name: "cp1", UID: "namespace"}
+	c := newVMCluster(t, func(o *quorum.Objects) {
+		o.Plane.UID = "reinstalled"
+		o.Machines[0].OwnerReferences = append(o.Machines[0].OwnerReferences, namespace)
+		o.Machines[1].OwnerReferences[0].Kind = "VirtualMachinePool"
+	})
+	require.NoError(t, c.scope().createVM(t.Context(), "prod-0"))
+	require.True(t, metav1.IsControlledBy(c.vm("prod-0"), c.scope().Plane))
+	require.Equal(t, []metav1.OwnerReference{namespace}, c.vm("prod-0").OwnerReferences[1:])
+	require.ErrorContains(t, c.scope().createVM(t.Context(), "prod-1"), "does not belong")
+}
+
+func TestNothingIsCreatedBesideAnUnmanagedControlPlane(t *testing.T) {
+	clone := func() client.Object {
+		return &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "master-0", Labels: map[string]string{markers.Cluster: "prod"}}}
+	}
+	c := newVMCluster(t, func(o *quorum.Objects) { o.Machines = nil }, clone())
+	require.ErrorContains(t, c.scope().createVM(t.Context(), "prod-0"), "kubevirt-redfish adopt -n cp1 prod master-0")
+	require.Empty(t, c.dataVolumes())
+	require.NoError(t, newVMCluster(t, func(*quorum.Objects) {}, clone()).scope().adoptionError(), "a stray clone stops nothing")
+}
