@@ -61,65 +61,87 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 		}
 		return reconcile.Result{}, err
 	}
-	state, queryErr := r.queryTarget(ctx, group)
+	p := r.poll(ctx, group)
 	if ctx.Err() != nil {
 		return reconcile.Result{}, ctx.Err()
 	}
-	machines := machinesOf(group)
-	for i, m := range group.Members {
-		verdict := quorum.Verdict{Version: quorum.VerdictVersion, Instance: m.Instance}
-		if queryErr != nil {
-			verdict.Problem = queryErr.Error()
-		} else if verdict.Problem = state.verdict(machines[i]); objects.Surplus(m) && state.hasLeftEtcd(machines[i], machines) {
-			verdict.Left = objects.Plane.Generation
+	if objects.Plane != nil {
+		p.generation = objects.Plane.Generation
+	}
+	for _, m := range group.Members {
+		if err := r.storeVerdict(ctx, m, p); err != nil {
+			r.logger.Warn("failed to store target health", "namespace", group.Namespace, "member", m.Name, "err", err)
 		}
-		r.storeVerdict(ctx, m, verdict, errors.Unwrap(queryErr))
 	}
 	return reconcile.Result{RequeueAfter: max(time.Second, group.Target.Interval.Value())}, nil
 }
 
-func (r *reconciler) queryTarget(ctx context.Context, group *quorum.Group) (*snapshot, error) {
+func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
+	p := &poll{machines: machinesOf(group)}
+	var secret corev1.Secret
+	if p.err = r.readSecret(ctx, group, &secret); p.err == nil {
+		p.secretVersion = secret.ResourceVersion
+		p.state, p.err = query(ctx, &secret)
+	}
+	p.time = r.now()
+	return p
+}
+
+const unreadableSecret = "failed to read target kubeconfig Secret"
+
+func (r *reconciler) readSecret(ctx context.Context, group *quorum.Group, into *corev1.Secret) error {
 	name := group.Target.SecretName
 	if strings.Contains(name, "/") {
-		return nil, errors.New("the target kubeconfig Secret must be in the same namespace")
+		return errors.New("the target kubeconfig Secret must be in the same namespace")
 	}
-	var secret corev1.Secret
-	if err := r.live.Get(ctx, client.ObjectKey{Namespace: group.Namespace, Name: name}, &secret); err != nil {
-		return nil, &queryError{text: fmt.Sprintf("failed to read target kubeconfig Secret %s (%s)", name, apierrors.ReasonForError(err)), cause: err}
+	switch err := r.live.Get(ctx, client.ObjectKey{Namespace: group.Namespace, Name: name}, into); {
+	case apierrors.IsNotFound(err):
+		return &queryError{text: "target kubeconfig Secret " + name + " does not exist", cause: errNoSecret}
+	case err != nil:
+		return &queryError{text: fmt.Sprintf("%s %s (%s)", unreadableSecret, name, apierrors.ReasonForError(err)), cause: err}
+	default:
+		return nil
 	}
-	cluster, err := connect(secret.Data["kubeconfig"])
+}
+
+// KubeconfigKey is the key of the kubeconfig in its Secret.
+const KubeconfigKey = "kubeconfig"
+
+func query(ctx context.Context, secret *corev1.Secret) (*snapshot, error) {
+	cluster, err := connect(secret.Data[KubeconfigKey])
 	if err != nil {
-		return nil, fmt.Errorf("invalid target kubeconfig Secret %s: %w", name, err)
+		return nil, fmt.Errorf("invalid target kubeconfig Secret %s: %w", secret.Name, err)
 	}
 	return cluster.readState(ctx)
 }
 
 // storeVerdict writes a changed verdict. A failed write is retried by the next poll, without backoff.
-func (r *reconciler) storeVerdict(ctx context.Context, m *quorum.Member, verdict quorum.Verdict, cause error) {
-	previous := quorum.VerdictOf(m.VM)
-	previous.Since = time.Time{}
-	if m.VM == nil || previous == verdict {
-		return
+func (r *reconciler) storeVerdict(ctx context.Context, m *quorum.Member, p *poll) error {
+	next := p.recordFor(m)
+	if m.VM == nil || next == recordOf(m.VM) {
+		return nil
 	}
-	verdict.Since = r.now().UTC().Truncate(time.Second)
-	text, err := json.Marshal(verdict)
+	text, err := json.Marshal(next)
 	if err == nil {
 		err = hosting.Annotate(ctx, r.client, m.VM, map[string]string{markers.TargetHealth: string(text)})
 	}
-	if err != nil {
-		r.logger.Warn("failed to store target health", "namespace", m.VM.Namespace, "member", m.Name, "err", err)
-		return
+	if err == nil {
+		r.logger.Info("target health changed", "namespace", m.VM.Namespace, "member", m.Name, "problem", next.Problem, "updating", next.Updating, "err", errors.Unwrap(p.err))
 	}
-	r.logger.Info("target health changed", "namespace", m.VM.Namespace, "member", m.Name, "problem", verdict.Problem, "err", cause)
+	return err
 }
 
 func machinesOf(group *quorum.Group) []machine {
 	all := make([]machine, len(group.Members))
 	for i, m := range group.Members {
-		all[i].name = m.Name
-		if m.VM != nil && m.VM.Spec.Template != nil && m.VM.Spec.Template.Spec.Domain.Firmware != nil {
-			all[i].uuid = string(m.VM.Spec.Template.Spec.Domain.Firmware.UUID)
-		}
+		all[i] = machineOf(m)
 	}
 	return all
+}
+
+func machineOf(m *quorum.Member) machine {
+	if m.VM == nil || m.VM.Spec.Template == nil || m.VM.Spec.Template.Spec.Domain.Firmware == nil {
+		return machine{name: m.Name}
+	}
+	return machine{m.Name, string(m.VM.Spec.Template.Spec.Domain.Firmware.UUID)}
 }

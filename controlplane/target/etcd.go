@@ -14,14 +14,27 @@ import (
 
 // item holds the fields read from a Node, Pod, ConfigMap or OpenShift Etcd.
 type item struct {
-	Metadata struct{ Name string }
-	Data     map[string]string
-	Spec     struct{ NodeName string }
-	Status   struct {
+	Metadata struct {
+		Name        string
+		Annotations machineConfig
+	}
+	Data map[string]string
+	Spec struct {
+		NodeName      string
+		Unschedulable bool
+	}
+	Status struct {
 		Conditions []condition
 		Addresses  []struct{ Address string }
-		NodeInfo   struct{ SystemUUID string }
+		NodeInfo   struct{ SystemUUID, BootID string }
 	}
+}
+
+// machineConfig holds the node annotations of OpenShift's machine-config operator.
+type machineConfig struct {
+	State   string `json:"machineconfiguration.openshift.io/state"`
+	Current string `json:"machineconfiguration.openshift.io/currentConfig"`
+	Desired string `json:"machineconfiguration.openshift.io/desiredConfig"`
 }
 
 type condition struct{ Type, Status, Message string }
@@ -151,6 +164,31 @@ func (s *snapshot) verdict(m machine) string {
 	default:
 		return ""
 	}
+}
+
+// updating returns why the target cluster may be about to take the member down, or "". An etcd revision restarts one
+// member after another, so it applies to all.
+func (s *snapshot) updating(m machine) string {
+	switch node := s.findNode(m); {
+	case node == nil:
+		return ""
+	case node.Metadata.Annotations.State == "Working" || node.Metadata.Annotations.Desired != node.Metadata.Annotations.Current:
+		return "the machine-config operator is updating its node in the target cluster"
+	case node.Spec.Unschedulable:
+		return "its node in the target cluster is cordoned"
+	case s.etcd.condition("NodeInstallerProgressing").Status == "True":
+		return "the target cluster is rolling out an etcd revision"
+	default:
+		return ""
+	}
+}
+
+// bootID returns the boot ID of the member's node, or "". It is truncated because it is stored.
+func (s *snapshot) bootID(m machine) string {
+	if node := s.findNode(m); node != nil {
+		return fmt.Sprintf("%.64s", node.Status.NodeInfo.BootID)
+	}
+	return ""
 }
 
 // EtcdMembersAvailable is True as long as there is a quorum. Only its message names the missing members: "3 members are

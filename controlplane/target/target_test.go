@@ -28,10 +28,11 @@ func (rs responses) with(name, body string) responses {
 	return changed
 }
 
-func (rs responses) readState(t *testing.T) (*snapshot, error) {
+// serve starts a target that answers with the current value of rs, and returns a kubeconfig for it.
+func serve(t *testing.T, rs *responses) []byte {
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch body := rs[path.Base(r.URL.Path)]; {
+		switch body := (*rs)[path.Base(r.URL.Path)]; {
 		case r.Header.Get("Authorization") != "Bearer s3cret", body == "":
 			http.Error(w, "s3cret", http.StatusNotFound)
 		case body[0] == '/':
@@ -41,9 +42,14 @@ func (rs responses) readState(t *testing.T) (*snapshot, error) {
 			_, _ = w.Write(text)
 		}
 	}))
-	defer server.Close()
+	t.Cleanup(server.Close)
 	ca := base64.StdEncoding.EncodeToString(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
-	c, err := connect(kubeconfig(fmt.Sprintf("server: %q, certificate-authority-data: %s", server.URL, ca), "token: s3cret"))
+	return kubeconfig(fmt.Sprintf("server: %q, certificate-authority-data: %s", server.URL, ca), "token: s3cret")
+}
+
+func readState(t *testing.T, rs responses) (*snapshot, error) {
+	t.Helper()
+	c, err := connect(serve(t, &rs))
 	require.NoError(t, err)
 	return c.readState(t.Context())
 }
@@ -80,7 +86,7 @@ func TestDetectsUnhealthyAndRemovedMembers(t *testing.T) {
 		"etcd outside pods":          {plain, "", ""},
 		"kubeadm":                    {plain.with("pods", "items: [{spec: {nodeName: a}, status: {"+ready+"}}, {spec: {nodeName: b.example.com}}]"), "bc", ""},
 	} {
-		state, err := c.target.readState(t)
+		state, err := readState(t, c.target)
 		require.NoError(t, err, name)
 		for _, m := range machines {
 			require.Equal(t, strings.Contains(c.unhealthy, m.name), state.verdict(m) != "", "%s: %s is unhealthy", name, m.name)
@@ -97,7 +103,7 @@ func TestErrorsDoNotLeakResponses(t *testing.T) {
 		"target API server returned 302 for /readyz":     openShift.with("readyz", "/nodes"),
 		"target response for /api/v1/nodes is malformed": openShift.with("nodes", "s3cret"),
 	} {
-		_, err := target.readState(t)
+		_, err := readState(t, target)
 		require.EqualError(t, err, want)
 	}
 }

@@ -1,0 +1,225 @@
+package target
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/serializer"
+	"k8s.io/apimachinery/pkg/types"
+	clienttesting "k8s.io/client-go/testing"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+var prod = client.ObjectKey{Namespace: "cp", Name: "prod"}
+
+// site is the control plane prod in a fake hosting cluster, with a mock OpenShift target and a manual clock.
+type site struct {
+	*testing.T
+	*reconciler
+	objects    *quorum.Objects
+	target     responses
+	kubeconfig []byte
+	time       time.Time
+	// patches counts attempts to write a VM, which fail with patchErr.
+	patches  int
+	patchErr error
+}
+
+func newSite(t *testing.T, edits ...func(*quorum.Objects)) *site {
+	t.Helper()
+	s := &site{T: t, objects: fixture.ControlPlane(prod.Namespace), time: fixture.Started.Add(time.Hour), target: withFirstNode("", "", "first")}
+	s.kubeconfig = serve(t, &s.target)
+	s.objects.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader", Interval: "10s"}
+	for _, edit := range edits {
+		edit(s.objects)
+	}
+	scheme := hosting.Scheme()
+	tracker := clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder()) // the default cannot encode a VMI
+	c := fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(fixture.Namespaced(s.objects)...).
+		WithObjects(fixture.Host(0), fixture.Host(1), fixture.Host(2), s.secret()).WithInterceptorFuncs(interceptor.Funcs{
+		Patch: func(ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
+			if s.patches++; s.patchErr != nil {
+				return s.patchErr
+			}
+			return c.Patch(ctx, o, patch, options...)
+		},
+	}).Build()
+	s.reconciler = &reconciler{client: c, live: c, now: func() time.Time { return s.time }, logger: slog.New(slog.DiscardHandler)}
+	return s
+}
+
+// withFirstNode returns a healthy target in which the node prod-0 has the given annotations, spec and boot ID.
+func withFirstNode(annotations, spec, bootID string) responses {
+	const node = "\n- {metadata: {name: prod-%d, annotations: {%s}}, spec: {%s}, status: {addresses: [{address: 192.0.2.%d}], nodeInfo: {bootID: '%s'}, " + ready + "}}"
+	return openShift.with("nodes", "items:"+fmt.Sprintf(node, 0, annotations, spec, 1, bootID)+fmt.Sprintf(node, 1, "", "", 2, "b")+fmt.Sprintf(node, 2, "", "", 3, "c"))
+}
+
+func (s *site) secret() *corev1.Secret {
+	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: prod.Namespace, Name: "reader"}, Data: map[string][]byte{"kubeconfig": s.kubeconfig}}
+}
+
+// verdicts polls after one interval and returns what is stored.
+func (s *site) verdicts() (all []quorum.Verdict) {
+	s.Helper()
+	s.time = s.time.Add(10 * time.Second)
+	_, err := s.Reconcile(s.Context(), reconcile.Request{NamespacedName: prod})
+	require.NoError(s, err)
+	var vms kubevirtv1.VirtualMachineList
+	require.NoError(s, s.client.List(s.Context(), &vms))
+	for i := range vms.Items {
+		all = append(all, quorum.VerdictOf(&vms.Items[i]))
+	}
+	return all
+}
+
+func (s *site) stopFirstMember() {
+	require.NoError(s, s.client.Delete(s.Context(), &s.objects.Instances[0]))
+}
+
+func (s *site) startFirstMember(uid types.UID) {
+	vmi := &s.objects.Instances[0]
+	vmi.UID, vmi.ResourceVersion, vmi.CreationTimestamp = uid, "", metav1.NewTime(s.time)
+	require.NoError(s, s.client.Create(s.Context(), vmi))
+}
+
+func TestUpdateInTargetIsReportedWithoutAffectingHealth(t *testing.T) {
+	const mco = "machineconfiguration.openshift.io/"
+	revision := strings.Replace(openShift["cluster"], "[", "[{type: NodeInstallerProgressing, status: 'True'}, ", 1)
+	for name, c := range map[string]struct {
+		target   responses
+		updating []bool
+	}{
+		"up to date":    {withFirstNode(mco+"state: Done, "+mco+"currentConfig: a, "+mco+"desiredConfig: a", "", "first"), []bool{false, false, false}},
+		"cordoned":      {withFirstNode("", "unschedulable: true", "first"), []bool{true, false, false}},
+		"being updated": {withFirstNode(mco+"state: Working", "", "first"), []bool{true, false, false}},
+		"next in turn":  {withFirstNode(mco+"state: Done, "+mco+"currentConfig: a, "+mco+"desiredConfig: b", "", "first"), []bool{true, false, false}},
+		"etcd revision": {withFirstNode("", "", "first").with("cluster", revision), []bool{true, true, true}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSite(t)
+			before := s.verdicts()
+			s.target = c.target
+			for i, v := range s.verdicts() {
+				require.Equal(t, c.updating[i], v.Updating != "", "member %d", i)
+				v.Updating = ""
+				require.Equal(t, before[i], v, "nothing else changes, or the stabilization period would start again")
+			}
+		})
+	}
+}
+
+func TestUnchangedVerdictIsNotWritten(t *testing.T) {
+	s := newSite(t)
+	require.Equal(t, s.verdicts(), s.verdicts())
+	require.Equal(t, 3, s.patches)
+}
+
+func TestFailedQueryIsUnknown(t *testing.T) {
+	for problem, fail := range map[string]func(*site){
+		"target API server returned 404 for /readyz":     func(s *site) { s.target = nil },
+		"target kubeconfig Secret reader does not exist": func(s *site) { require.NoError(s, s.client.Delete(s.Context(), s.secret())) },
+		"invalid target kubeconfig Secret reader":        func(s *site) { s.kubeconfig = nil; require.NoError(s, s.client.Update(s.Context(), s.secret())) },
+	} {
+		s := newSite(t)
+		require.False(t, s.verdicts()[0].Unknown)
+		fail(s)
+		for range 2 {
+			v := s.verdicts()[0]
+			require.True(t, v.Unknown, problem)
+			require.False(t, v.NotConnected, problem)
+			require.Contains(t, v.Problem, problem)
+		}
+	}
+}
+
+func TestMissingSecretIsNotConnectedUntilTargetHasAnswered(t *testing.T) {
+	s := newSite(t)
+	s.target = nil
+	require.True(t, s.verdicts()[0].Unknown)
+	require.NoError(t, s.client.Delete(t.Context(), s.secret()))
+	for range 2 {
+		v := s.verdicts()[0]
+		require.True(t, v.NotConnected)
+		require.False(t, v.Unknown)
+		require.NotEmpty(t, v.Problem, "earlier releases read only this field")
+	}
+}
+
+func TestReleasedVerdictOfMissingSecretIsNotConnectedUnlessInstalled(t *testing.T) {
+	s := newSite(t, func(o *quorum.Objects) {
+		o.Plane.Status.Members[0].Installed = false
+		for i := range o.Machines {
+			metav1.SetMetaDataAnnotation(&o.Machines[i].ObjectMeta, markers.TargetHealth, `{"v":1,"problem":"failed to read target kubeconfig Secret reader (NotFound)"}`)
+		}
+	})
+	require.NoError(t, s.client.Delete(t.Context(), s.secret()))
+	verdicts := s.verdicts()
+	require.True(t, verdicts[0].NotConnected)
+	require.True(t, verdicts[1].Unknown)
+}
+
+func TestNewVMIIsNotHealthyWhileNodeReportsOldBootID(t *testing.T) {
+	for name, between := range map[string]func(*site){
+		"immediate restart": func(*site) {},
+		"time without VMI":  func(s *site) { s.verdicts() },
+		"target outage":     func(s *site) { s.target = nil; s.verdicts() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSite(t)
+			require.Empty(t, s.verdicts()[0].Problem)
+			s.stopFirstMember()
+			between(s)
+			s.startFirstMember("second")
+			for _, target := range []responses{s.target, nil, withFirstNode("", "", ""), withFirstNode("", "", "first")} {
+				s.target = target
+				require.NotEmpty(t, s.verdicts()[0].Problem)
+			}
+			s.target = withFirstNode("", "", "second")
+			v := s.verdicts()[0]
+			require.Equal(t, quorum.Verdict{Version: 1, Instance: "second", BootID: "second", Since: s.time}, v)
+		})
+	}
+}
+
+func TestOldBootIDDoesNotBlockForEver(t *testing.T) {
+	s := newSite(t)
+	s.verdicts()
+	s.stopFirstMember()
+	s.startFirstMember("second")
+	require.Contains(t, s.verdicts()[0].Problem, "has not reported since the VM restarted")
+	s.time = s.time.Add(10 * time.Minute)
+	require.Empty(t, s.verdicts()[0].Problem)
+}
+
+func TestNodeWithoutBootIDIsNotHeldBack(t *testing.T) {
+	s := newSite(t)
+	s.target = withFirstNode("", "", "")
+	s.verdicts()
+	s.stopFirstMember()
+	s.startFirstMember("second")
+	require.Empty(t, s.verdicts()[0].Problem)
+}
+
+func TestDeclaredMemberIsSeenToLeaveEtcd(t *testing.T) {
+	s := newSite(t)
+	s.target = s.target.with("etcd-endpoints", "data: {b2: 192.0.2.2, c3: 192.0.2.3}")
+	verdicts := s.verdicts()
+	require.Equal(t, []int64{1, 0, 0}, []int64{verdicts[0].Left, verdicts[1].Left, verdicts[2].Left})
+}

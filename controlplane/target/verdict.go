@@ -1,0 +1,98 @@
+package target
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"strings"
+	"time"
+
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// record is the content of [markers.TargetHealth]: the verdict, and what the next poll must remember.
+type record struct {
+	quorum.Verdict
+	// SecretVersion is the resourceVersion of the kubeconfig Secret that the poll used.
+	SecretVersion string `json:"secretVersion,omitempty"`
+	// OldBoot is true if BootID was already seen before this VMI existed.
+	OldBoot bool `json:"oldBoot,omitempty"`
+	// WasConnected is true in an Unknown verdict if the target cluster has answered before.
+	WasConnected bool `json:"wasConnected,omitempty"`
+}
+
+func recordOf(vm *kubevirtv1.VirtualMachine) (r record) {
+	if vm == nil || json.Unmarshal([]byte(vm.Annotations[markers.TargetHealth]), &r) != nil || r.Version != quorum.VerdictVersion {
+		return record{}
+	}
+	return r
+}
+
+// SecretVersionOf returns the resourceVersion of the kubeconfig Secret behind the VM's verdict, or "".
+func SecretVersionOf(vm *kubevirtv1.VirtualMachine) string { return recordOf(vm).SecretVersion }
+
+// poll is the result of one query of a target cluster.
+type poll struct {
+	// state is valid if err is nil.
+	state         *snapshot
+	err           error
+	secretVersion string
+	machines      []machine
+	// generation is that of the spec, or 0 if the control plane is unmanaged.
+	generation int64
+	time       time.Time
+}
+
+var errNoSecret = errors.New("target kubeconfig Secret not found")
+
+// oldBootTimeout is how long a new VMI's node may report an old boot ID. A node that is still ready after that is
+// running: Kubernetes notices a dead one within a minute, or five with OpenShift's slowest latency profile.
+const oldBootTimeout = 10 * time.Minute
+
+// recordFor returns the member's next record.
+func (p *poll) recordFor(m *quorum.Member) record {
+	previous := recordOf(m.VM)
+	next := record{Verdict: quorum.Verdict{Version: quorum.VerdictVersion, Instance: m.Instance}, SecretVersion: p.secretVersion}
+	if p.err == nil {
+		p.describe(machineOf(m), &next.Verdict)
+	} else {
+		next.Problem, next.WasConnected = p.err.Error(), previous.connected(m)
+		next.NotConnected = errors.Is(p.err, errNoSecret) && !next.WasConnected
+		next.Unknown = !next.NotConnected
+	}
+	next.BootID = cmp.Or(next.BootID, previous.BootID)
+	if next.OldBoot = p.isOldBoot(m, previous, next.BootID); next.OldBoot {
+		next.Problem = cmp.Or(next.Problem, "its node in the target cluster has not reported since the VM restarted")
+	}
+	next.Since = previous.Since
+	if next.Instance != previous.Instance || next.Problem != previous.Problem || next.Since.IsZero() {
+		next.Since = p.time.UTC().Truncate(time.Second)
+	}
+	return next
+}
+
+// describe fills in what the target cluster says about a member.
+func (p *poll) describe(m machine, v *quorum.Verdict) {
+	v.Problem, v.Updating, v.BootID = p.state.verdict(m), p.state.updating(m), p.state.bootID(m)
+	if p.state.hasLeftEtcd(m, p.machines) {
+		v.Left = p.generation
+	}
+}
+
+// isOldBoot reports whether the node's status may describe an earlier VMI, which stays ready for a while after it died.
+func (p *poll) isOldBoot(m *quorum.Member, previous record, bootID string) bool {
+	timedOut := !m.Started.IsZero() && p.time.Sub(m.Started) >= oldBootTimeout
+	return bootID != "" && bootID == previous.BootID && (previous.OldBoot || previous.Instance != m.Instance) && !timedOut
+}
+
+// connected reports whether the target cluster has ever answered for this member.
+func (r record) connected(m *quorum.Member) bool {
+	if r.Version == 0 || r.Unknown || r.NotConnected {
+		return r.WasConnected
+	}
+	// Earlier releases stored a missing Secret like any other problem. It kept a new member from being installed.
+	return m.Installed || !strings.HasPrefix(r.Problem, unreadableSecret)
+}
