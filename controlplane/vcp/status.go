@@ -21,11 +21,18 @@ import (
 
 // updateStatus writes a changed status, then emits an Event for each transition.
 func (s *scope) updateStatus(ctx context.Context, next step, failure error) error {
+	roots, err := s.observeRootVolumes(ctx)
+	if err != nil {
+		return err
+	}
 	compliant, err := s.compliant(ctx)
 	if err != nil {
 		return err
 	}
 	status := s.buildStatus(s.provisioned(next, failure), s.placed(), s.installing(), s.available(), s.degraded(), s.progressing(next), compliant)
+	for i := range status.Members {
+		status.Members[i].RootVolume = roots[status.Members[i].Name]
+	}
 	if equality.Semantic.DeepEqual(status, s.Plane.Status) {
 		return nil
 	}
