@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -119,4 +120,17 @@ func TestServerGetsProxyAndTrustedCA(t *testing.T) {
 	require.Contains(t, c.Env, corev1.EnvVar{Name: "SSL_CERT_DIR", Value: c.VolumeMounts[1].MountPath})
 	require.Equal(t, c.VolumeMounts[1].Name, pod.Volumes[1].Name)
 	require.Equal(t, read[corev1.ConfigMap](t, "server/trusted-ca.yaml").Name, pod.Volumes[1].ConfigMap.Name)
+}
+
+func TestCrashLoopingReplicasDoNotBlockDrains(t *testing.T) {
+	for _, dir := range []string{"server/", "controller/"} {
+		pdb := read[policyv1.PodDisruptionBudget](t, dir+"poddisruptionbudget.yaml")
+		require.Equal(t, new(policyv1.AlwaysAllow), pdb.Spec.UnhealthyPodEvictionPolicy, dir)
+	}
+}
+
+func TestControllerHasAPriority(t *testing.T) {
+	class := read[schedulingv1.PriorityClass](t, "controller/priorityclass.yaml")
+	require.Positive(t, class.Value)
+	require.Equal(t, class.Name, read[appsv1.Deployment](t, "controller/deployment.yaml").Spec.Template.Spec.PriorityClassName)
 }

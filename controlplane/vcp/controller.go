@@ -71,6 +71,9 @@ const (
 
 // AddTo registers the reconciler. It runs on the leader only.
 func (r *Reconciler) AddTo(mgr manager.Manager) error {
+	if err := mgr.Add(manager.RunnableFunc(r.keepPriorityClass)); err != nil {
+		return err
+	}
 	sameNamespace := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 		return r.requestsIn(ctx, o.GetNamespace())
 	})

@@ -7,6 +7,7 @@ resources:
   - crd/kubevirt-redfish.io_virtualizedcontrolplanes.yaml
   - controller/rbac.yaml
   - controller/preflight.yaml
+  - controller/priorityclass.yaml
   - controller/deployment.yaml
   - controller/poddisruptionbudget.yaml
   - controller/service.yaml

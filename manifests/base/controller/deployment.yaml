@@ -14,6 +14,7 @@ spec:
       labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
     spec:
       serviceAccountName: kubevirt-redfish-controller
+      priorityClassName: kubevirt-redfish-controller
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       topologySpreadConstraints:
         - maxSkew: 1

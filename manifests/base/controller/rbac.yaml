@@ -47,7 +47,7 @@ rules:
     verbs: [list, watch]
   - apiGroups: [scheduling.k8s.io]
     resources: [priorityclasses]
-    verbs: [get]
+    verbs: [get, create] # the members' class
   - apiGroups: [""]
     resources: [pods, persistentvolumeclaims, persistentvolumes]
     verbs: [list, watch]

@@ -7,5 +7,6 @@ metadata:
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
 spec:
   minAvailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow # crash-looping replicas must not block drains
   selector:
     matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
