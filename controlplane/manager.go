@@ -76,8 +76,10 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
 		Namespace: o.Namespace,
 	}
+	guardOptions := guard.Options{Namespace: o.Namespace, Listen: o.GuardListen, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry}
 	return cmp.Or(
-		guard.AddTo(ctx, mgr, guard.Options{Namespace: o.Namespace, Listen: o.GuardListen, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry}),
+		guard.AddTo(ctx, mgr, guardOptions),
+		guard.AddProbeTo(mgr, guardOptions),
 		planes.AddTo(mgr),
 		drains.AddTo(mgr),
 		preflight.AddTo(mgr, recorder),

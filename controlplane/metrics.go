@@ -36,7 +36,7 @@ func collect(ctx context.Context, cache client.Reader, out chan<- prometheus.Met
 	if err != nil || cache.List(ctx, &maintenances) != nil {
 		return
 	}
-	states := map[string]float64{string(quorum.Healthy): 0, string(quorum.Held): 0, string(quorum.Lost): 0, string(quorum.NotInstalled): 0}
+	states := map[string]float64{string(quorum.Healthy): 0, string(quorum.Held): 0, string(quorum.Lost): 0, string(quorum.NotInstalled): 0, string(quorum.Unknown): 0}
 	for _, g := range groups {
 		states[string(g.State())]++
 	}

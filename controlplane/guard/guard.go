@@ -4,9 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"maps"
 	"net/http"
-	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -14,95 +12,115 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 type guard struct {
-	cache     client.Reader
-	now       func() time.Time
+	gate      eviction.Gate
 	logger    *slog.Logger
+	recorder  events.EventRecorder
 	evictions *prometheus.CounterVec
-
-	mu       sync.Mutex
-	admitted map[client.ObjectKey]admitted
+	// admitting holds a token during an admission, so that one replica's requests do not conflict on the Lease.
+	admitting chan struct{}
 }
 
-// admitted is a control plane's last allowed eviction. It serializes concurrent evictions that the PDB would not stop:
-// those of unready pods, and those under a lax user-written PDB.
-type admitted struct {
-	member string
-	until  time.Time
+func guardFor(mgr manager.Manager, o Options) *guard {
+	return newGuard(mgr.GetClient(), mgr.GetAPIReader(), mgr.GetEventRecorder(markers.Prefix+markers.Controller), o)
 }
 
-// maxCacheLag is how long an allowed eviction may take to reach the cache. It is below the 5 s retry interval of
-// drains, so that an eviction which is always rejected elsewhere cannot starve the others.
-const maxCacheLag = 3 * time.Second
+func newGuard(cached client.Client, live client.Reader, recorder events.EventRecorder, o Options) *guard {
+	return &guard{
+		gate:   eviction.Gate{Client: cached, Live: live, Namespace: o.Namespace, Now: o.Now},
+		logger: o.Logger, recorder: recorder, admitting: make(chan struct{}, 1),
+		evictions: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "kubevirt_redfish_guard_evictions_total", Help: "Evictions of running members, by the guard's decision.",
+		}, []string{"outcome"}),
+	}
+}
 
-// Handle responds 429, which drains print and retry, if the member cannot be spared. It makes no API call.
+// decisionTimeout is below the webhook's timeout, after which the API server would allow the eviction.
+const decisionTimeout = 5 * time.Second
+
+// Handle responds 429, which drains print and retry, if the member cannot be spared. A denial usually makes no API call.
 func (g *guard) Handle(ctx context.Context, request admission.Request) admission.Response {
-	group, member, err := g.findMember(ctx, client.ObjectKey{Namespace: request.Namespace, Name: request.Name})
+	dryRun := isDryRun(request)
+	if dryRun && request.Name == probePod {
+		return deny(probeReply)
+	}
+	ctx, cancel := context.WithTimeout(ctx, decisionTimeout)
+	defer cancel()
+	d, err := g.decide(ctx, client.ObjectKey{Namespace: request.Namespace, Name: request.Name}, dryRun)
 	if err != nil {
 		g.logger.Error("failed to evaluate eviction", "namespace", request.Namespace, "pod", request.Name, "err", err)
-		return deny("failed to read control plane state")
+		d.Blocker = "failed to evaluate the eviction; see the log of the kubevirt-redfish controller"
 	}
-	if member == nil || !group.Guarded || !member.MayVote() {
-		return admission.Allowed("")
+	if d.Member != nil && !dryRun {
+		g.record(d, request.UserInfo.Username)
 	}
-	dryRun := isDryRun(request)
-	outcome, response := "allowed", admission.Allowed("")
-	reason := g.admit(group, member, dryRun)
-	if reason != "" {
-		outcome, response = "refused", deny(reason)
+	if d.Blocker != "" {
+		return deny(d.Blocker)
 	}
-	if !dryRun {
-		g.evictions.WithLabelValues(outcome).Inc()
-		g.logger.Info("eviction", "namespace", group.Namespace, "member", member.Name, "user", request.UserInfo.Username, "outcome", outcome, "reason", reason)
-	}
-	return response
+	return admission.Allowed("")
 }
 
-// findMember returns the member that runs in the pod, or nil.
-func (g *guard) findMember(ctx context.Context, key client.ObjectKey) (*quorum.Group, *quorum.Member, error) {
+// decide returns the zero decision for a pod that runs no guarded member.
+func (g *guard) decide(ctx context.Context, key client.ObjectKey, dryRun bool) (eviction.Decision, error) {
 	var pod corev1.Pod
-	if err := g.cache.Get(ctx, key, &pod); err != nil {
-		return nil, nil, client.IgnoreNotFound(err)
+	if err := g.gate.Client.Get(ctx, key, &pod); err != nil {
+		return eviction.Decision{}, client.IgnoreNotFound(err)
 	}
-	if pod.DeletionTimestamp != nil || quorum.Finished(&pod) {
-		return nil, nil, nil
+	vmi := metav1.GetControllerOfNoCopy(&pod)
+	if vmi == nil || pod.Spec.NodeName == "" || pod.DeletionTimestamp != nil || quorum.Finished(&pod) {
+		return eviction.Decision{}, nil
 	}
-	objects, err := hosting.Read(ctx, g.cache, hosting.KeyOf(&pod))
-	if err != nil {
-		return nil, nil, err
+	switch d, err := g.gate.Check(ctx, hosting.KeyOf(&pod), vmi.UID); {
+	case err != nil || d.Member == nil || !d.Group.Guarded && d.Member.Override == nil:
+		return eviction.Decision{}, err
+	case d.Blocker != "":
+		return d, nil
+	default:
+		return g.admit(ctx, &pod, dryRun)
 	}
-	group := quorum.Observe(objects, g.now())
-	return group, group.First(func(m *quorum.Member) bool { return m.VMI != nil && metav1.IsControlledBy(&pod, m.VMI) }), nil
 }
 
-// admit records the eviction and returns "", or returns the reason to deny it.
-func (g *guard) admit(group *quorum.Group, member *quorum.Member, dryRun bool) string {
-	now := g.now()
-	if refusal := group.Refusal(member); refusal != nil {
-		return refusal.At(now)
+// admit confirms a decision on live objects. During a drain it also deletes a pod that only its PDB would keep; the API
+// server then accepts the eviction. Without a cordon it deletes nothing, because callers are not authenticated.
+func (g *guard) admit(ctx context.Context, pod *corev1.Pod, dryRun bool) (eviction.Decision, error) {
+	select {
+	case g.admitting <- struct{}{}:
+		defer func() { <-g.admitting }()
+	case <-ctx.Done():
+		return eviction.Decision{}, fmt.Errorf("too many concurrent evictions: %w", ctx.Err())
 	}
-	if group.Obstacle != "" {
-		return group.Obstacle
+	d, err := g.gate.Admit(ctx, hosting.KeyOf(pod), metav1.GetControllerOfNoCopy(pod).UID, dryRun)
+	if err != nil || dryRun || d.Member == nil || d.Blocker != "" || !d.Cordoned {
+		return d, err
 	}
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	maps.DeleteFunc(g.admitted, func(_ client.ObjectKey, a admitted) bool { return !now.Before(a.until) })
-	key := client.ObjectKey{Namespace: group.Namespace, Name: group.Name}
-	if last, found := g.admitted[key]; found && last.member != member.Name {
-		return fmt.Sprintf("member %s of %s is being evicted", last.member, group.Name)
+	if d.Member.Override != nil || d.Group.BudgetBlocks(d.Member) {
+		err = g.gate.DeletePod(ctx, pod)
 	}
-	if !dryRun {
-		g.admitted[key] = admitted{member.Name, now.Add(maxCacheLag)}
+	return d, err
+}
+
+func (g *guard) record(d eviction.Decision, user string) {
+	outcome, reason := "allowed", d.Blocker
+	if d.Blocker != "" {
+		outcome = "refused"
+	} else if d.Group.Overridden(d.Member) {
+		outcome, reason = "overridden", d.Member.Override.String()+"; evicted by "+user+" although "+d.Group.Blocker(d.Member)
+		hosting.RecordEvent(g.recorder, d.Member.VMI, corev1.Event{Type: corev1.EventTypeWarning, Reason: "EvictionOverridden", Message: reason})
 	}
-	return ""
+	g.evictions.WithLabelValues(outcome).Inc()
+	g.logger.Info("eviction", "namespace", d.Group.Namespace, "member", d.Member.Name, "user", user, "outcome", outcome, "reason", reason)
 }
 
 // isDryRun also checks the Eviction body, the only place that kubectl drain --dry-run=server marks.

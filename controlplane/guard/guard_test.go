@@ -1,42 +1,148 @@
 package guard
 
 import (
+	"context"
 	"crypto/x509"
+	"errors"
 	"log/slog"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/events"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
-func TestGuardAllowsOneOfTwoConcurrentEvictions(t *testing.T) {
-	now := fixture.Started.Add(time.Hour)
-	cache := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Host(0), fixture.Host(1), fixture.Host(2)).
-		WithObjects(fixture.Namespaced(fixture.ControlPlane("cp1"))...).WithObjects(fixture.Namespaced(fixture.ControlPlane("cp2"))...).Build()
-	g := newGuard(cache, Options{Now: func() time.Time { return now }, Logger: slog.New(slog.DiscardHandler)})
-	review := func(namespace, pod, eviction string) admission.Response {
-		var r admission.Request
-		r.Namespace, r.Name, r.Object.Raw = namespace, pod, []byte(eviction)
-		return g.Handle(t.Context(), r)
+// testCluster is an API server with guard replicas whose caches are up to date.
+type testCluster struct {
+	client.WithWatch
+	t        *testing.T
+	now      time.Time
+	recorder *events.FakeRecorder
+}
+
+func newCluster(t *testing.T, planes ...*quorum.Objects) *testCluster {
+	builder := fake.NewClientBuilder().WithScheme(hosting.Scheme())
+	for _, node := range planes[0].Hosts {
+		builder.WithObjects(node)
 	}
-	require.True(t, review("cp1", "launcher-prod-2", `{"deleteOptions": {"dryRun": ["All"]}}`).Allowed)
-	require.True(t, review("cp1", "launcher-prod-0", "{}").Allowed, "a dry run must not block other members")
-	require.True(t, review("cp1", "launcher-prod-0", "{}").Allowed)
-	require.Equal(t, &metav1.Status{Code: http.StatusTooManyRequests, Reason: "TooManyRequests", Message: "member prod-0 of prod is being evicted"},
-		review("cp1", "launcher-prod-1", "{}").Result)
-	require.True(t, review("cp1", "any-other-pod", "{}").Allowed)
-	require.True(t, review("cp2", "launcher-prod-1", "{}").Allowed)
-	now = now.Add(maxCacheLag)
-	require.True(t, review("cp1", "launcher-prod-1", "{}").Allowed, "an eviction that never happened must expire")
+	for _, o := range planes {
+		builder.WithObjects(fixture.Namespaced(o)...)
+	}
+	return &testCluster{WithWatch: builder.Build(), t: t, now: fixture.Started.Add(2 * time.Hour), recorder: events.NewFakeRecorder(9)}
+}
+
+// review returns the reason why a new replica denies the eviction of NAMESPACE/MEMBER, or "".
+func (c *testCluster) review(member, eviction string) string {
+	var r admission.Request
+	namespace, name, _ := strings.Cut(member, "/")
+	r.Namespace, r.Name, r.Object.Raw, r.UserInfo.Username = namespace, "launcher-"+name, []byte(eviction), "drainer"
+	g := newGuard(c, c, c.recorder, Options{Namespace: "ours", Now: func() time.Time { return c.now }, Logger: slog.New(slog.DiscardHandler)})
+	response := g.Handle(c.t.Context(), r)
+	if !response.Allowed {
+		require.EqualValues(c.t, http.StatusTooManyRequests, response.Result.Code)
+	}
+	return response.Result.Message
+}
+
+func (c *testCluster) hasPod(member string) bool {
+	return c.Get(c.t.Context(), client.ObjectKey{Namespace: "cp1", Name: "launcher-" + member}, &corev1.Pod{}) == nil
+}
+
+const dryRun = `{"deleteOptions": {"dryRun": ["All"]}}`
+
+func TestReplicasAllowOneOfTwoConcurrentEvictions(t *testing.T) {
+	c := newCluster(t, fixture.ControlPlane("cp1"), fixture.ControlPlane("cp2"))
+	require.Empty(t, c.review("cp1/prod-2", dryRun))
+	require.Empty(t, c.review("cp1/prod-0", "{}"), "a dry run must not block other members")
+	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.Equal(t, "member prod-0 of prod is being evicted", c.review("cp1/prod-1", "{}"))
+	require.Empty(t, c.review("cp1/any-other-pod", "{}"))
+	require.Empty(t, c.review("cp2/prod-1", "{}"))
+	c.now = c.now.Add(quorum.AdmissionTTL)
+	require.Empty(t, c.review("cp1/prod-1", "{}"), "an eviction that never happened must expire")
+}
+
+func TestReplicaThatLosesTheRaceDecidesAgain(t *testing.T) {
+	c := newCluster(t, fixture.ControlPlane("cp1"))
+	rival := *c
+	c.WithWatch = interceptor.NewClient(c.WithWatch, interceptor.Funcs{Create: func(ctx context.Context, api client.WithWatch, o client.Object, _ ...client.CreateOption) error {
+		require.Empty(t, rival.review("cp1/prod-0", "{}"))
+		return api.Create(ctx, o)
+	}})
+	require.Equal(t, "member prod-0 of prod is being evicted", c.review("cp1/prod-1", "{}"))
+}
+
+func TestEvictionIsDeniedIfItCannotBeRecorded(t *testing.T) {
+	c := newCluster(t, fixture.ControlPlane("cp1"))
+	c.WithWatch = interceptor.NewClient(c.WithWatch, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+		return errors.New("etcd is full")
+	}})
+	require.Contains(t, c.review("cp1/prod-0", "{}"), "failed to evaluate the eviction")
+}
+
+func TestOneNodeHasTheTurnAcrossControlPlanes(t *testing.T) {
+	east := fixture.ControlPlane("cp1")
+	east.Hosts["host-0"].Spec.Unschedulable, east.Hosts["host-1"].Spec.Unschedulable = true, true
+	c := newCluster(t, east, fixture.ControlPlane("cp2"))
+	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.Equal(t, "the drain of host-1 waits for its turn: in namespace cp1, member prod-0 of prod is being evicted", c.review("cp2/prod-1", "{}"))
+	require.Empty(t, c.review("cp2/prod-0", "{}"))
+}
+
+func TestGuardDeniesEvictionOfAMemberThatWouldReinstall(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	next := &o.Machines[0].Spec.Template.Spec
+	next.Domain.Devices.Disks[0].BootOrder, next.Volumes = new(uint(3)), append(next.Volumes, kubevirtv1.Volume{Name: markers.CdDisk})
+	require.Contains(t, newCluster(t, o).review("cp1/prod-0", "{}"), "its next start would boot from CD")
+}
+
+func TestDrainBypassesThePDBForGuestsWithoutAgent(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Status.Members, o.Hosts["host-0"].Spec.Unschedulable = nil, true
+	for i := range 3 {
+		o.Instances[i].Status.Conditions, o.Launchers[i].Status.Conditions = nil, nil
+	}
+	c := newCluster(t, o)
+	require.Empty(t, c.review("cp1/prod-1", "{}"))
+	require.True(t, c.hasPod("prod-1"), "its node is not being drained")
+	c.now = c.now.Add(quorum.AdmissionTTL)
+	require.Empty(t, c.review("cp1/prod-0", dryRun))
+	require.True(t, c.hasPod("prod-0"))
+	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.False(t, c.hasPod("prod-0"))
+}
+
+func TestOverrideAppliesToItsNodeAndControlPlaneUntilItExpires(t *testing.T) {
+	planes := []*quorum.Objects{fixture.ControlPlane("cp1"), fixture.ControlPlane("cp2")}
+	for _, o := range planes {
+		o.Instances[2].Status.Conditions = nil
+	}
+	planes[0].Hosts["host-0"].Annotations = map[string]string{
+		markers.Override: `{"controlPlanes": ["cp1/prod"], "user": "admin", "reason": "kernel\nupdate", "until": "2026-01-01T03:00:00Z"}`,
+	}
+	c := newCluster(t, planes...)
+	require.Contains(t, c.review("cp1/prod-1", "{}"), "prod-2 of prod is unhealthy")
+	require.Contains(t, c.review("cp2/prod-0", "{}"), "prod-2 of prod is unhealthy")
+	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.Equal(t, "Warning EvictionOverridden override by admin until 2026-01-01T03:00:00Z: kernel update; "+
+		"evicted by drainer although member prod-2 of prod is unhealthy: guest agent not connected", <-c.recorder.Events)
+	c.now = c.now.Add(time.Hour)
+	require.Contains(t, c.review("cp1/prod-0", "{}"), "prod-2 of prod is unhealthy")
 }
 
 func TestEveryReplicaIsTrustedThroughARenewal(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
@@ -40,20 +39,11 @@ func AddTo(ctx context.Context, mgr manager.Manager, o Options) error {
 	}
 	s := &server{
 		Options:     o,
-		guard:       newGuard(mgr.GetCache(), o),
+		guard:       guardFor(mgr, o),
 		certificate: &certificate{reader: mgr.GetAPIReader(), client: mgr.GetClient(), namespace: o.Namespace, now: o.Now},
 	}
 	ready := func(*http.Request) error { _, err := s.certificate.current(nil); return err }
 	return errors.Join(o.Metrics.Register(s.guard.evictions), mgr.Add(s), mgr.AddMetricsServerExtraHandler("/readyz", healthCheck(ready)))
-}
-
-func newGuard(cache client.Reader, o Options) *guard {
-	return &guard{
-		cache: cache, now: o.Now, logger: o.Logger, admitted: map[client.ObjectKey]admitted{},
-		evictions: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "kubevirt_redfish_guard_evictions_total", Help: "Evictions of running members, by the guard's decision.",
-		}, []string{"outcome"}),
-	}
 }
 
 type healthCheck func(*http.Request) error

@@ -16,8 +16,8 @@ type Cluster struct {
 	Others Others
 }
 
-// Check returns the reasons why the nodes cannot be drained together now, if any. With allowDowntime, single-member
-// control planes do not block.
+// Check returns the reasons why the nodes cannot be drained together now, if any. With allowDowntime, control planes
+// that have a single member or no quorum to lose do not block.
 func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
 	for _, host := range hosts {
 		switch holder := c.otherOperator(host); {
@@ -43,7 +43,7 @@ func groupBlocker(g *quorum.Group, hosts []string, allowDowntime bool) (reason s
 	var first *quorum.Member
 	for _, m := range g.Members {
 		switch {
-		case !m.MayVote() || !slices.Contains(hosts, m.Host):
+		case !m.MayVote() || m.Override != nil || !slices.Contains(hosts, m.Host):
 		case first == nil:
 			first, reason = m, memberBlocker(g, m, allowDowntime)
 		case first.Host != m.Host:
@@ -55,34 +55,33 @@ func groupBlocker(g *quorum.Group, hosts []string, allowDowntime bool) (reason s
 	return reason
 }
 
-// memberBlocker returns why a member cannot be taken down now, or "".
+// memberBlocker returns why a member cannot be drained now, or "". It leaves out the turn among drains, which
+// [Cluster.Check] covers by asking every control plane on the node, and the guard for each eviction.
 func memberBlocker(g *quorum.Group, m *quorum.Member, allowDowntime bool) string {
-	switch refusal := g.Refusal(m); {
-	case !m.MayVote():
-		return ""
-	case refusal != nil && (refusal.Cause != nil || !allowDowntime):
-		return refusal.String()
-	case m.Hindrance != "":
-		return "member " + m.Name + " of " + g.Name + " cannot be restarted: " + m.Hindrance
-	case m.Pod != nil && toleratesCordon(m.Pod):
-		return "member " + m.Name + " of " + g.Name + " tolerates a cordon and would be rescheduled to the same node"
-	case refusal != nil: // downtime is allowed: deleting the VMI bypasses the PDB
-		return ""
-	default:
-		return g.Obstacle
+	if allowDowntime {
+		g = new(*g)
+		g.AllowDowntime = true
 	}
+	reason := quorum.Drains{}.Blocker(g, m)
+	if reason == "" && m.MayVote() && m.Pod != nil && toleratesCordon(m.Pod) {
+		return "member " + m.Name + " of " + g.Name + " tolerates a cordon and would be rescheduled to the same node"
+	}
+	return reason
 }
 
 // Warnings returns what could make maintenance of these nodes slow or risky.
 func (c *Cluster) Warnings(hosts []string) []string {
 	all := slices.Clone(c.Others.Warnings)
+	if deadlock := (quorum.Drains{Groups: c.Groups, Hosts: c.Hosts}).Deadlock(); deadlock != nil {
+		all = slices.Insert(all, 0, deadlock.String())
+	}
 	for _, name := range slices.Sorted(maps.Keys(c.Hosts)) {
 		switch holder := c.otherOperator(name); {
 		case holder != "":
 			all = append(all, holder+" is working on "+name)
 		case c.Hosts[name].Annotations[markers.CordonedBy] != "":
 		case !c.Hosts.Ready(name):
-			all = append(all, name+" is not ready; its members are not rescheduled until it recovers or is fenced")
+			all = append(all, name+" is not ready; "+quorum.FreeMembers(name))
 		case c.Hosts.Cordoned(name):
 			all = append(all, name+" was cordoned externally and stays cordoned")
 		}
@@ -109,9 +108,7 @@ func (c *Cluster) risksOn(hosts []string) (all []string) {
 }
 
 func (c *Cluster) risks(g *quorum.Group, m *quorum.Member) (all []string) {
-	if g.Obstacle != "" {
-		all = append(all, g.Obstacle)
-	}
+	all = slices.DeleteFunc([]string{g.Obstacle, g.Unverified}, func(risk string) bool { return risk == "" })
 	if len(g.Budgets) == 0 {
 		all = append(all, "no PodDisruptionBudget protects it")
 	}

@@ -113,12 +113,14 @@ func TestWarningsReportEachRisk(t *testing.T) {
 	s := stateAt(v1alpha1.HostChecking)
 	g := s.Groups[0]
 	s.Hosts["host-3"], g.Members[0].VM.Annotations[markers.ResetProtection] = fixture.Host(3), "Refuse"
+	require.Regexp(t, `^\[cp1/prod: etcd is not verified; .* connect`+"`]$", s.Warnings([]string{"host-0"}))
+	g.Unverified = ""
 	require.Empty(t, s.Warnings([]string{"host-0"}))
 
 	s.Hosts["host-3"].Spec.Taints = []corev1.Taint{{Key: "a", Effect: corev1.TaintEffectNoSchedule}}
 	s.Hosts["host-2"].Status.Conditions, g.Members[2].Host, g.Guarded, g.Budgets, g.Members[0].VM.Annotations = nil, "host-1", false, nil, nil
 	warnings := s.Warnings([]string{"host-0"})
-	for i, want := range []string{"host-2 is not ready", "no PodDisruptionBudget", "guard=true", "more than one member is on host-1", "no spare node", "remediation"} {
+	for i, want := range []string{"kubectl taint node host-2 node.kubernetes.io/out-of-service", "no PodDisruptionBudget", "guard=true", "more than one member is on host-1", "no spare node", "remediation"} {
 		require.Contains(t, warnings[i], want)
 	}
 }

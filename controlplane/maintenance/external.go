@@ -54,7 +54,7 @@ func ReadOthers(ctx context.Context, r client.Reader, now time.Time) (Others, er
 	}
 	for _, pool := range pools.Items {
 		if n := maxUnavailable(pool.Object); n > 1 {
-			o.Warnings = append(o.Warnings, fmt.Sprintf("MachineConfigPool %s cordons %d nodes at once, and their drains block each other; set its maxUnavailable to 1", pool.GetName(), n))
+			o.Warnings = append(o.Warnings, fmt.Sprintf("MachineConfigPool %s cordons %d nodes at once, but their drains take turns and can time out; set its maxUnavailable to 1", pool.GetName(), n))
 		}
 	}
 	return o, nil

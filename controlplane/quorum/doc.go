@@ -3,5 +3,5 @@
 // The eviction guard, rollouts, host maintenance and the CLI all use this one rule. The package does no I/O and reads
 // no clock. It may import API types, vmpolicy and kubevirt/markers.
 //
-// Read first: [Group.Refusal] (the rule), [Member.UpdatePhase] (member phases), [Observe].
+// Read first: [Group.Refusal] (the quorum rule), [Drains.Blocker] (the decision on an eviction), [Observe].
 package quorum

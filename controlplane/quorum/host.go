@@ -19,6 +19,11 @@ func (h Hosts) Ready(name string) bool {
 	})
 }
 
+// FreeMembers says how to let the members of a dead node start elsewhere.
+func FreeMembers(host string) string {
+	return "if it does not recover, power it off and then run `kubectl taint node " + host + " " + corev1.TaintNodeOutOfService + "=nodeshutdown:NoExecute`"
+}
+
 // Cordoned reports whether the node exists and is unschedulable.
 func (h Hosts) Cordoned(name string) bool { return h[name] != nil && h[name].Spec.Unschedulable }
 

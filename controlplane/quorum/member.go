@@ -38,6 +38,15 @@ type Member struct {
 	Disc bool
 	// Hindrance is why a restart would not restore the member, or "".
 	Hindrance string
+	// Failing is true if the target cluster reports a problem with this VMI, and Unknown if the only problem is that the
+	// target cluster cannot be queried.
+	Failing, Unknown bool
+	// Updating is why the target cluster may be about to take it down itself, or "".
+	Updating string
+	// Evicting is true from the admission of its eviction until that shows in its objects.
+	Evicting bool
+	// Override is the administrator's override on its node, if that applies to its control plane.
+	Override *Override
 	// WasHealthy is true if this VMI has ever been healthy.
 	WasHealthy bool
 	// Installed and InstallingSince persist in the VirtualizedControlPlane's status.
@@ -58,9 +67,12 @@ func (m *Member) UpdatePhase(t Timing, now time.Time) {
 	if m.Phase == v1alpha1.MemberOff || m.Phase == v1alpha1.MemberMissing {
 		m.InstallingSince = time.Time{} // the next attempt gets the full timeout
 	}
-	if m.Phase != "" {
-		return
+	if m.Phase == "" {
+		m.setRunningPhase(t, now)
 	}
+}
+
+func (m *Member) setRunningPhase(t Timing, now time.Time) {
 	stable := m.Ready.Add(t.Stabilization)
 	switch ready := !m.Ready.IsZero(); {
 	case m.Installer:
@@ -79,6 +91,8 @@ func (m *Member) UpdatePhase(t Timing, now time.Time) {
 		m.Until = sooner(m.Until, stable)
 	case !m.Installed:
 		m.setInstallPhase(t, now)
+	case m.Unknown:
+		m.Phase = v1alpha1.MemberUnknown
 	case !m.WasHealthy && now.Before(m.Started.Add(t.Start)):
 		m.Phase, m.Since, m.Until = v1alpha1.MemberStarting, m.Started, m.Started.Add(t.Start)
 	default:

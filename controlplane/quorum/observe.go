@@ -30,6 +30,9 @@ type Objects struct {
 	// Budgets holds every PDB in the namespace.
 	Budgets []policyv1.PodDisruptionBudget
 	Hosts   Hosts
+	// PinnedClaims holds the names of the claims that are bound to a volume with node affinity. It is needed only for the
+	// volumes in the template of a VM that has a medium in a CD-ROM drive. See [ClaimName].
+	PinnedClaims map[string]bool
 	// VerdictsExpire is when the members' verdicts become too old to rely on. The zero time means never.
 	VerdictsExpire time.Time
 }
@@ -43,13 +46,23 @@ func Observe(o *Objects, now time.Time) *Group {
 	timing := Timing{health.Stabilization.Value(), health.StartTimeout.Value(), health.InstallTimeout.Value()}
 	o.collectMembers(g)
 	for _, m := range g.Members {
-		o.observeMember(m, g.Target != nil)
+		o.observeMember(m)
 		o.restoreStatus(m)
+		if m.Phase == "" {
+			m.checkHealth(o.currentVerdict(g, m, now), timing, now)
+		}
 		m.UpdatePhase(timing, now)
 		if o.hasLeftEtcd(m) {
 			m.Phase, m.Problem = v1alpha1.MemberLeaving, ""
 		}
 	}
+	for _, m := range g.Members {
+		m.Hindrance = o.hindrance(g, m)
+		if m.Override = OverrideOf(o.Hosts[m.Host], now).of(g); m.Override != nil {
+			m.Until = sooner(m.Until, m.Override.Until)
+		}
+	}
+	g.Unverified = g.unverified()
 	o.checkPDBs(g)
 	return g
 }
@@ -57,7 +70,7 @@ func Observe(o *Objects, now time.Time) *Group {
 // healthConfig returns spec.health or, if unmanaged, the defaults overridden by VM annotations.
 func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 	if o.Plane != nil {
-		g.Guarded = true
+		g.Managed, g.Guarded, g.AllowDowntime = true, true, o.Plane.Spec.AllowDowntime && o.Plane.Spec.Replicas == 1
 		return o.Plane.Spec.Health
 	}
 	health := v1alpha1.Health{StartTimeout: "10m", InstallTimeout: "1h"}
@@ -110,8 +123,9 @@ func (o *Objects) restoreStatus(m *Member) {
 		if previous.Name != m.Name {
 			continue
 		}
-		m.Installed = previous.Installed
-		m.WasHealthy = previous.Instance == m.Instance && (previous.Phase == v1alpha1.MemberHealthy || previous.Phase == v1alpha1.MemberUnhealthy)
+		m.Installed, m.Agentless = previous.Installed, previous.Agentless
+		m.WasHealthy = previous.Instance == m.Instance &&
+			(previous.Phase == v1alpha1.MemberHealthy || previous.Phase == v1alpha1.MemberUnhealthy || previous.Phase == v1alpha1.MemberUnknown)
 		if previous.InstallingSince != nil {
 			m.InstallingSince = previous.InstallingSince.Time
 		}

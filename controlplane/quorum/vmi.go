@@ -1,7 +1,6 @@
 package quorum
 
 import (
-	"math"
 	"slices"
 	"time"
 
@@ -12,7 +11,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-func (o *Objects) observeMember(m *Member, hasTarget bool) {
+// observeMember leaves the phase empty if the guest runs normally.
+func (o *Objects) observeMember(m *Member) {
 	if m.VMI == nil || m.VMI.IsFinal() {
 		m.Phase, m.Problem = phaseWithoutVMI(m.VM)
 		return
@@ -21,31 +21,15 @@ func (o *Objects) observeMember(m *Member, hasTarget bool) {
 	launchers := o.findLaunchers(m)
 	switch migration := m.VMI.Status.MigrationState; {
 	case m.Host != "" && !o.Hosts.Ready(m.Host):
-		m.Phase, m.Problem = v1alpha1.MemberLost, "its node "+m.Host+" is not ready"
+		m.Phase, m.Problem = v1alpha1.MemberLost, "its node "+m.Host+" is not ready; "+FreeMembers(m.Host)
 	case isStopping(m):
 		m.Phase = v1alpha1.MemberStopping
 	case m.VMI.Status.Phase != kubevirtv1.Running:
-		setPending(m)
+		o.setPending(m)
 	case launchers > 1 || migration != nil && !migration.Completed && !migration.Failed:
 		m.Phase = v1alpha1.MemberMigrating
 	default:
 		m.Started, m.Installer = startTime(m.VMI), bootsInstaller(&m.VMI.Spec)
-		observeNextStart(m, hasTarget)
-		checkHealth(m, hasTarget)
-	}
-}
-
-// observeNextStart inspects the VM's template. An ejected disc may remain in the VMI until the next start.
-func observeNextStart(m *Member, hasTarget bool) {
-	if m.VM == nil || m.VM.Spec.Template == nil {
-		return
-	}
-	next := &m.VM.Spec.Template.Spec
-	m.Disc = !hasTarget && hasDisc(&m.VMI.Spec) && hasDisc(next)
-	if strategy, _ := m.VM.RunStrategy(); strategy != kubevirtv1.RunStrategyAlways {
-		m.Hindrance = "with runStrategy " + string(strategy) + " it would stay off"
-	} else if !m.Installer && bootsInstaller(next) {
-		m.Hindrance = "its next start would boot from CD or network"
 	}
 }
 
@@ -67,11 +51,14 @@ func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 	return v1alpha1.MemberPending, problem
 }
 
-// findLaunchers sets m.Pod and returns the number of unfinished pods of the VMI.
+// findLaunchers sets m.Pod and returns the number of unfinished pods of the VMI that have a node. A migration
+// target that cannot be scheduled never starts.
 func (o *Objects) findLaunchers(m *Member) (n int) {
 	for i := range o.Launchers {
 		if pod := &o.Launchers[i]; metav1.IsControlledBy(pod, m.VMI) && !Finished(pod) {
-			n++
+			if pod.Spec.NodeName != "" {
+				n++
+			}
 			if m.Pod == nil || pod.Spec.NodeName == m.Host {
 				m.Pod = pod
 			}
@@ -99,44 +86,22 @@ func isStopping(m *Member) bool {
 		})
 }
 
-func setPending(m *Member) {
+func (o *Objects) setPending(m *Member) {
 	m.Phase, m.Since = v1alpha1.MemberPending, m.VMI.CreationTimestamp.Time
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceSynchronized); c.Status == corev1.ConditionFalse {
 		m.Problem = sanitize(c.Message)
 	}
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)); c.Reason == corev1.PodReasonUnschedulable {
 		m.Unschedulable, m.Problem = true, "no node is available"
+		if o.isPinnedByISO(m) {
+			m.Problem += "; " + pinnedISO
+		}
 	}
 }
 
 // SchedulerMessage returns the scheduler's message for an unschedulable member.
 func (m *Member) SchedulerMessage() string {
 	return condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)).Message
-}
-
-// checkHealth sets m.Ready if all checks pass, or m.Problem to the first failure.
-func checkHealth(m *Member, hasTarget bool) {
-	agent := condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected)
-	m.Agent = agent.Status == corev1.ConditionTrue
-	probe := readiness(m.Pod)
-	verdict := Verdict{Instance: m.Instance}
-	if hasTarget {
-		verdict = VerdictOf(m.VM)
-	}
-	switch {
-	case condition(m.VMI, kubevirtv1.VirtualMachineInstancePaused).Status == corev1.ConditionTrue:
-		m.Problem = "the VM is paused"
-	case !m.Agent:
-		m.Problem = "guest agent not connected"
-	case probe.Status != corev1.ConditionTrue:
-		m.Problem = "readiness probe is failing"
-	case verdict.Instance != m.Instance:
-		m.Problem = "waiting for the first target cluster health check"
-	case verdict.Problem != "":
-		m.Problem = sanitize(verdict.Problem)
-	default: // virt-handler sets only LastProbeTime on the agent condition
-		m.Ready = slices.MaxFunc([]time.Time{m.Started, agent.LastProbeTime.Time, probe.LastTransitionTime.Time, verdict.Since}, time.Time.Compare)
-	}
 }
 
 func condition(vmi *kubevirtv1.VirtualMachineInstance, kind kubevirtv1.VirtualMachineInstanceConditionType) kubevirtv1.VirtualMachineInstanceCondition {
@@ -166,24 +131,4 @@ func startTime(vmi *kubevirtv1.VirtualMachineInstance) time.Time {
 		}
 	}
 	return vmi.CreationTimestamp.Time
-}
-
-// bootsInstaller reports whether the network or a loaded CD-ROM precedes every disk in the boot order. A permanent
-// override to disk, as Ironic leaves behind, does not count.
-func bootsInstaller(spec *kubevirtv1.VirtualMachineInstanceSpec) (installer bool) {
-	first := uint(math.MaxUint)
-	for _, d := range spec.Domain.Devices.Disks {
-		if isBootable(spec, d) && *d.BootOrder < first {
-			first, installer = *d.BootOrder, d.CDRom != nil
-		}
-	}
-	return installer || slices.ContainsFunc(spec.Domain.Devices.Interfaces, func(i kubevirtv1.Interface) bool { return i.BootOrder != nil && *i.BootOrder < first })
-}
-
-func hasDisc(spec *kubevirtv1.VirtualMachineInstanceSpec) bool {
-	return slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.CDRom != nil && isBootable(spec, d) })
-}
-
-func isBootable(spec *kubevirtv1.VirtualMachineInstanceSpec, d kubevirtv1.Disk) bool {
-	return d.BootOrder != nil && slices.ContainsFunc(spec.Volumes, func(v kubevirtv1.Volume) bool { return v.Name == d.Name })
 }

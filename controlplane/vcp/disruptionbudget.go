@@ -12,9 +12,9 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -26,16 +26,17 @@ type budget struct {
 	evictUnready bool
 }
 
-// desiredBudget allows evicting unready pods when stalled members would otherwise block drains forever.
+// desiredBudget keeps all but one member, unless downtime is allowed or an administrator's override needs a member to go.
 func desiredBudget(g *quorum.Group) budget {
-	minAvailable := vmpolicy.MinAvailable(len(g.Members))
-	stalled := g.First(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberStalled && g.Refusal(m) == nil })
-	return budget{minAvailable, stalled != nil && g.Count((*quorum.Member).Healthy) < minAvailable}
+	if g.AllowDowntime && len(g.Members) == 1 || g.First(g.Overridden) != nil {
+		return budget{0, true}
+	}
+	return budget{minAvailable: vmpolicy.MinAvailable(len(g.Members))}
 }
 
 // evictMember requests a running member's restart. A denial is a TooManyRequests error.
 func (s *scope) evictMember(ctx context.Context, m *quorum.Member) error {
-	return hosting.Evict(ctx, s.Core, m.Pod)
+	return eviction.Gate{Client: s.Client, Live: s.Live, Namespace: s.ServerNamespace, Now: s.Now}.Evict(ctx, s.Core, s.group, m)
 }
 
 // findPDB returns the PDB named after the control plane, or nil.

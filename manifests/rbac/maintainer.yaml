@@ -13,3 +13,7 @@ rules:
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [list]}
   - {apiGroups: [machineconfiguration.openshift.io], resources: [machineconfigpools], verbs: [list]}
+  # Whether an ISO ties a member to its node.
+  - {apiGroups: [""], resources: [persistentvolumeclaims, persistentvolumes], verbs: [get, list]}
+  # A dry run that shows whether the API server reaches the eviction guard. No such pod exists.
+  - {apiGroups: [""], resources: [pods/eviction], resourceNames: [virt-launcher-guard-probe], verbs: [create]}

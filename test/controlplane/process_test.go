@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -34,7 +35,7 @@ type apiProxy struct {
 	kubeconfig string
 	// down simulates an API server outage.
 	down atomic.Bool
-	// writes logs each successful write, except Events and leader election.
+	// writes logs each successful write, except to Events and to Leases that hold no step of an operation.
 	writes, forbidden e2e.Log
 	// failAfterWrite starts an outage after the next write commits and before its response is delivered.
 	failAfterWrite atomic.Bool
@@ -71,6 +72,8 @@ func (e *env) newProxy(namespace, account string) *apiProxy {
 	return p
 }
 
+var bookkeepingLease = regexp.MustCompile(`/leases/kubevirt-redfish-(controller|evictions|target-health)$`)
+
 func (p *apiProxy) onResponse(response *http.Response) error {
 	r := response.Request
 	switch {
@@ -79,7 +82,7 @@ func (p *apiProxy) onResponse(response *http.Response) error {
 			_, _ = fmt.Fprintln(&p.forbidden, r.Method, r.URL.Path, string(body))
 		}
 		return errors.New("forbidden")
-	case r.Method == http.MethodGet, response.StatusCode >= 300, strings.Contains(r.URL.Path, "/events"), strings.HasSuffix(r.URL.Path, "/leases/kubevirt-redfish-controller"):
+	case r.Method == http.MethodGet, response.StatusCode >= 300, strings.Contains(r.URL.Path, "/events"), bookkeepingLease.MatchString(r.URL.Path):
 		return nil
 	}
 	_, _ = fmt.Fprintln(&p.writes, r.Method, r.URL.Path)

@@ -31,7 +31,7 @@ func (w *WireVM) Convert() (*VM, error) {
 	if a := w.Metadata.Annotations; a != nil {
 		r.Annotations, r.HasAnnotations = a.Annotations, true
 		r.AwaitsNode, r.Protection = a.AwaitsNode == "true", protections[a.ResetProtection]
-		r.DiskFirst = a.DiskFirst == "true"
+		r.DiskFirst, r.HealthyVMI = a.DiskFirst == "true", a.HealthyVMI
 	}
 	r.LegacyMarkers = w.Metadata.legacyMarkers()
 	if w.Spec.RunStrategy == "" {

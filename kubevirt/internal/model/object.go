@@ -55,6 +55,7 @@ type VM struct {
 	AwaitsNode     bool // a node that it could run on is under maintenance
 	DiskFirst      bool // see markers.BootDiskFirst
 	Protection     Protection
+	HealthyVMI     string // see markers.HealthyVMI
 	LegacyMarkers  LegacyMarkers
 
 	RunStrategy        RunStrategy // spec.runStrategy, or the equivalent of spec.running

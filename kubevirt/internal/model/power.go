@@ -161,5 +161,5 @@ var protections = map[string]Protection{"Warn": ProtectionWarn, "Refuse": Protec
 // IsReady reports whether the guest is running, ready and not stopping.
 func (m *Machine) IsReady() bool {
 	return m.HasVM() && m.VM.Deleted.IsZero() && m.IsActive() && m.VMI.Phase == PhaseRunning &&
-		!m.IsStopping() && !m.IsPaused() && m.VMI.Conditions.IsTrue("Ready")
+		!m.IsStopping() && !m.IsPaused() && (m.VMI.Conditions.IsTrue("Ready") || m.VM.HealthyVMI == m.VMI.UID)
 }

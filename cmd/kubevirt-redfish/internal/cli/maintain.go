@@ -45,7 +45,7 @@ func maintenanceCommands(connect connector) []*cobra.Command {
 	}, func(ctx context.Context, c maintain.Console, args []string) error {
 		return c.Abort(ctx, strings.Join(args, ""))
 	})
-	return []*cobra.Command{status, newDrain(connect), newMaintain(connect), release, abort}
+	return []*cobra.Command{status, newDrain(connect), newMaintain(connect), release, abort, newOverride(connect)}
 }
 
 func newDrain(connect connector) *cobra.Command {
@@ -95,7 +95,7 @@ func newMaintain(connect connector) *cobra.Command {
 	flags.StringVar(&hold, "hold", "release", "what a drained node waits for: `release` (the command), reboot, or a duration such as 10m")
 	flags.BoolVarP(&follow, "follow", "f", false, "show progress; exit with 1 unless all nodes succeed")
 	flags.StringVar(&m.Name, "name", "", "`NAME` of the HostMaintenance (default: generated)")
-	flags.BoolVar(&m.Spec.AllowDowntime, "allow-downtime", false, "allow single-member control planes to go down with their node")
+	flags.BoolVar(&m.Spec.AllowDowntime, "allow-downtime", false, "allow control planes with a single member, or without quorum, to go down with their node")
 	flags.BoolVar(&m.Spec.Rebalance, "rebalance", false, "at the end, restart members that share a node if another is free")
 	return cmd
 }

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/guard"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
@@ -41,6 +42,7 @@ func (c Console) Check(ctx context.Context, nodes []string) error {
 	c.printMembers(cluster, func(g *quorum.Group) bool {
 		return g.First(func(m *quorum.Member) bool { return slices.Contains(nodes, m.Host) }) != nil
 	})
+	c.probeGuard(ctx, cluster)
 	c.printLines("warning: ", cluster.Warnings(nodes))
 	if reasons := cluster.Check(nodes, false); len(reasons) > 0 {
 		c.printLines("blocked: ", reasons)
@@ -61,7 +63,7 @@ func (c Console) Status(ctx context.Context) error {
 		return err
 	}
 	nodes := slices.Sorted(maps.Keys(cluster.Hosts))
-	c.printPlanes(cluster)
+	c.printPlanes(cluster, c.probeGuard(ctx, cluster))
 	c.printMembers(cluster, func(*quorum.Group) bool { return true })
 	c.printNodes(cluster, nodes)
 	var rows [][]string
@@ -85,6 +87,7 @@ func (c Console) readCluster(ctx context.Context, nodes []string) (cluster *main
 		}
 	}
 	cluster.Others, err = maintenance.ReadOthers(ctx, c.Client, c.Now())
+	cluster.Others.Warnings = append(cluster.Others.Warnings, c.describeOverrides(cluster.Hosts)...)
 	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
 		cluster.Others.Warnings = append(cluster.Others.Warnings, "no controller holds the leader Lease; maintenance is stalled and only PDBs protect control planes")
 	}
@@ -93,14 +96,33 @@ func (c Console) readCluster(ctx context.Context, nodes []string) (cluster *main
 
 var yesNo = map[bool]string{true: "yes", false: "no"}
 
-func (c Console) printPlanes(cluster *maintenance.Cluster) {
+// probeGuard returns whether evictions reach the guard: yes, no or unknown. It adds a warning unless they do.
+func (c Console) probeGuard(ctx context.Context, cluster *maintenance.Cluster) string {
+	if !slices.ContainsFunc(cluster.Groups, func(g *quorum.Group) bool { return g.Guarded }) {
+		return yesNo[false]
+	}
+	err := guard.Probe(ctx, c.Client)
+	if err != nil {
+		cluster.Others.Warnings = append(cluster.Others.Warnings, err.Error())
+	}
+	if err != nil && !errors.Is(err, guard.ErrUnreachable) {
+		return "unknown"
+	}
+	return yesNo[err == nil]
+}
+
+func (c Console) printPlanes(cluster *maintenance.Cluster, guardReachable string) {
 	if len(cluster.Groups) == 0 {
 		c.printf("There is no VirtualizedControlPlane, and no VM with the label %s.\n", markers.Cluster)
 	}
 	var rows [][]string
 	for _, g := range cluster.Groups {
 		healthy := fmt.Sprintf("%d/%d", g.Count((*quorum.Member).Healthy), g.Size())
-		rows = append(rows, []string{g.String(), string(g.State()), healthy, strings.Join(g.Budgets, ","), yesNo[g.Guarded], yesNo[g.DisruptionAllowed()]})
+		guarded := yesNo[false]
+		if g.Guarded {
+			guarded = guardReachable
+		}
+		rows = append(rows, []string{g.String(), string(g.State()), healthy, strings.Join(g.Budgets, ","), guarded, yesNo[g.DisruptionAllowed()]})
 	}
 	c.printTable("CONTROL PLANE\tSTATE\tHEALTHY\tBUDGET\tGUARDED\tDISRUPTION ALLOWED", rows)
 }

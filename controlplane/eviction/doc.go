@@ -1,0 +1,7 @@
+// Package eviction serializes the evictions of members across all controller replicas.
+//
+// The decision is in package quorum. This package repeats it on live objects and records it in a Lease, with a
+// precondition. It may import quorum and hosting.
+//
+// Read first: [Gate.Admit], [Gate.Evict].
+package eviction

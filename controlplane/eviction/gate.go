@@ -1,0 +1,114 @@
+package eviction
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+)
+
+// Gate admits evictions. All fields are required.
+type Gate struct {
+	// Client reads from a cache built with [hosting.CacheOptions]. Live bypasses it.
+	Client client.Client
+	Live   client.Reader
+	// Namespace holds the Lease.
+	Namespace string
+	Now       func() time.Time
+}
+
+// Decision is the result of a request to evict a VMI.
+type Decision struct {
+	Group *quorum.Group
+	// Member is nil if the VMI no longer runs.
+	Member *quorum.Member
+	// Blocker is why the eviction is denied, or "".
+	Blocker string
+	// Cordoned is true if the member's node is.
+	Cordoned bool
+}
+
+// Check decides on the cache alone, so it misses evictions that were admitted a moment ago.
+func (g Gate) Check(ctx context.Context, plane client.ObjectKey, vmi types.UID) (Decision, error) {
+	return g.decide(ctx, g.Client, plane, vmi, nil)
+}
+
+// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes five API calls, and
+// repeats them if another eviction is admitted meanwhile.
+func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID, dryRun bool) (d Decision, err error) {
+	isLostRace := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
+	err = retry.OnError(retry.DefaultRetry, isLostRace, func() error {
+		// The Lease is read first: an admission that has expired by now shows in the objects read afterwards.
+		lease, admissions, err := g.readAdmissions(ctx)
+		if err != nil {
+			return err
+		}
+		d, err = g.decide(ctx, liveMembers{g.Client, g.Live}, plane, vmi, admissions)
+		if err != nil || d.Member == nil || d.Blocker != "" || dryRun {
+			return err
+		}
+		admissions[vmi] = g.Now()
+		return g.writeAdmissions(ctx, lease, admissions)
+	})
+	return d, err
+}
+
+// decide reads the member's own control plane from r, and those that share cordoned nodes from the cache.
+func (g Gate) decide(ctx context.Context, r client.Reader, plane client.ObjectKey, vmi types.UID, admissions quorum.Admissions) (Decision, error) {
+	objects, err := hosting.Read(ctx, r, plane)
+	if err != nil {
+		return Decision{}, err
+	}
+	drains := quorum.Drains{Hosts: objects.Hosts, Now: g.Now()}
+	d := Decision{Group: quorum.Observe(objects, drains.Now)}
+	if d.Member = d.Group.First(func(m *quorum.Member) bool { return m.Instance == vmi && m.MayVote() }); d.Member == nil {
+		return d, nil
+	}
+	if d.Cordoned = drains.Hosts.Cordoned(d.Member.Host); d.Cordoned {
+		if drains.Groups, err = g.othersOnCordonedNodes(ctx, plane, drains.Hosts); err != nil {
+			return Decision{}, err
+		}
+	}
+	drains.Groups = append(drains.Groups, d.Group)
+	admissions.Mark(drains.Groups)
+	if d.Blocker = drains.Blocker(d.Group, d.Member); d.Blocker != "" && d.Cordoned {
+		if deadlock := drains.Deadlock(); deadlock != nil {
+			d.Blocker += "; " + deadlock.String()
+		}
+	}
+	return d, nil
+}
+
+// Evict takes down a member that the caller has found free to go. A denial is a TooManyRequests error.
+func (g Gate) Evict(ctx context.Context, core rest.Interface, group *quorum.Group, m *quorum.Member) error {
+	if !group.BudgetBlocks(m) {
+		return hosting.Evict(ctx, core, m.Pod) // the guard admits it
+	}
+	switch d, err := g.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, m.Instance, false); {
+	case err != nil || d.Member == nil:
+		return err
+	case d.Blocker != "":
+		return apierrors.NewTooManyRequests(d.Blocker, 0)
+	default:
+		return g.DeletePod(ctx, m.Pod)
+	}
+}
+
+// DeletePod does what an eviction does after the PDB check. Call it only directly after [Gate.Admit].
+func (g Gate) DeletePod(ctx context.Context, pod *corev1.Pod) error {
+	ctx, cancel := context.WithTimeout(ctx, quorum.AdmissionTTL/2)
+	defer cancel()
+	if err := g.Client.Delete(ctx, pod, client.Preconditions{UID: &pod.UID}); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("failed to delete pod %s: %w", pod.Name, err)
+	}
+	return nil
+}

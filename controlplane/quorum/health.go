@@ -1,0 +1,78 @@
+package quorum
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+)
+
+// currentVerdict returns what the target cluster says about the member's VMI, or nil if no target cluster is connected.
+func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
+	if g.Target == nil {
+		return nil
+	}
+	switch verdict := VerdictOf(m.VM); {
+	case verdict.NotConnected:
+		return nil
+	case !o.VerdictsExpire.IsZero() && !now.Before(o.VerdictsExpire):
+		return &Verdict{Instance: m.Instance, Unknown: true, Problem: "the last target cluster health check is too old"}
+	case verdict.Instance != m.Instance:
+		return &Verdict{Problem: "waiting for the first target cluster health check"}
+	default:
+		return &verdict
+	}
+}
+
+// checkHealth sets a running member's Ready if all checks pass, or Problem to the first failure.
+func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
+	m.Agent = condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected).Status == corev1.ConditionTrue
+	m.Agentless = !m.Agent && (m.Agentless || verdict != nil && m.expectsNoAgent(t, now))
+	// An ejected disc may remain in the VMI until the next start.
+	m.Disc = verdict == nil && hasDisc(&m.VMI.Spec) && nextSpec(m) != nil && hasDisc(nextSpec(m))
+	m.Ready, m.Problem = m.checkGuest(m.Agentless && verdict != nil)
+	if verdict == nil {
+		return
+	}
+	m.Updating = sanitize(verdict.Updating)
+	m.Failing = verdict.Problem != "" && !verdict.Unknown && verdict.Instance == m.Instance
+	switch {
+	case m.Problem != "":
+	case verdict.Problem != "":
+		m.Ready, m.Problem, m.Unknown = time.Time{}, sanitize(verdict.Problem), verdict.Unknown
+	default:
+		m.Ready = later(m.Ready, verdict.Since)
+	}
+}
+
+// expectsNoAgent is false for an installed guest that has lost its agent: that shows a hang or a reboot long before the
+// target cluster does.
+func (m *Member) expectsNoAgent(t Timing, now time.Time) bool {
+	return m.VMI.Spec.ReadinessProbe == nil || !m.Installed && !now.Before(m.Started.Add(min(t.Start, t.Install)))
+}
+
+// checkGuest returns since when the checks of the hosting cluster pass, or the first failure.
+func (m *Member) checkGuest(agentless bool) (since time.Time, problem string) {
+	agent, probe := condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected), readiness(m.Pod)
+	switch p := m.VMI.Spec.ReadinessProbe; {
+	case condition(m.VMI, kubevirtv1.VirtualMachineInstancePaused).Status == corev1.ConditionTrue:
+		return time.Time{}, "the VM is paused"
+	case !m.Agent && !agentless:
+		return time.Time{}, "guest agent not connected"
+	case agentless && m.Pod != nil && p != nil && (p.GuestAgentPing != nil || p.Exec != nil): // these can never pass
+		return m.Started, ""
+	case probe.Status != corev1.ConditionTrue:
+		return time.Time{}, "readiness probe is failing"
+	default: // virt-handler sets only LastProbeTime on the agent condition
+		return slices.MaxFunc([]time.Time{m.Started, agent.LastProbeTime.Time, probe.LastTransitionTime.Time}, time.Time.Compare), ""
+	}
+}
+
+// unverified returns why the members' health says nothing about etcd, or "".
+func (g *Group) unverified() string {
+	if g.Target != nil && g.First(func(m *Member) bool { return VerdictOf(m.VM).NotConnected }) == nil {
+		return ""
+	}
+	return "etcd is not verified; once the cluster is installed, run `kubevirt-redfish connect`"
+}

@@ -1,0 +1,106 @@
+package quorum
+
+import (
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// Refusal is why a member may not be taken down.
+type Refusal struct {
+	Group *Group
+	// Cause is the member to wait for. It is nil if the control plane is not redundant.
+	Cause *Member
+}
+
+// Refusal returns why the member may not be taken down now, or nil if it may.
+//
+// A failed check does not prove that etcd is down; it may be just the guest agent. So any running member may go only
+// while all others are healthy, with the exceptions in [Group.tolerates].
+func (g *Group) Refusal(m *Member) *Refusal {
+	switch {
+	case !m.MayVote():
+		return nil
+	case m.Phase == v1alpha1.MemberInstalling, m.Phase == v1alpha1.MemberMigrating: // the PDB counts a migrating member twice
+		return &Refusal{g, m}
+	case !g.Redundant() && m.Phase != v1alpha1.MemberStalled:
+		return &Refusal{g, nil}
+	}
+	if cause := g.First(func(other *Member) bool { return other != m && !g.tolerates(m, other) }); cause != nil {
+		return &Refusal{g, cause}
+	}
+	return nil
+}
+
+// tolerates reports whether other's phase lets m be taken down. Unhealthy members do not block each other while the
+// healthy ones have quorum, and stalled installations do not block drains forever.
+func (g *Group) tolerates(m, other *Member) bool {
+	if other.Evicting || other.Updating != "" {
+		return other.Phase == v1alpha1.MemberLeaving
+	}
+	switch other.Phase {
+	case v1alpha1.MemberHealthy, v1alpha1.MemberLeaving:
+		return true
+	case v1alpha1.MemberUnhealthy:
+		return m.Phase == v1alpha1.MemberUnhealthy && g.Count((*Member).Healthy) >= g.Quorum()
+	case v1alpha1.MemberStalled:
+		return m.Phase == v1alpha1.MemberStalled && !other.Failing
+	case v1alpha1.MemberOff, v1alpha1.MemberMissing: // a quorum of stalled members may be a working cluster without guest agents
+		return m.Phase == v1alpha1.MemberStalled && g.Count((*Member).MayVote) < g.Quorum()
+	default:
+		return false
+	}
+}
+
+// Blocker returns why the member may not be restarted now, or "". It is the decision that rollouts and drains share:
+// the quorum rule, whether the member would come back, and whether its PDBs can ever allow it.
+func (g *Group) Blocker(m *Member) string { return g.blockerAt(m, time.Time{}) }
+
+func (g *Group) blockerAt(m *Member, now time.Time) string {
+	switch refusal := g.Refusal(m); {
+	case !m.MayVote():
+		return ""
+	case refusal != nil && !refusal.isWaived():
+		return refusal.At(now)
+	case m.Hindrance != "":
+		return "member " + m.Name + " of " + g.Name + " cannot be restarted: " + m.Hindrance
+	case refusal != nil: // downtime is allowed, so the PDBs are bypassed
+		return ""
+	default:
+		return g.Obstacle
+	}
+}
+
+// isWaived reports whether AllowDowntime covers the refusal.
+func (r *Refusal) isWaived() bool {
+	g := r.Group
+	isOn := func(m *Member) bool { return m.Phase != v1alpha1.MemberOff && m.Phase != v1alpha1.MemberMissing }
+	return g.AllowDowntime && (r.Cause == nil || !isOn(r.Cause) && g.Count(isOn) < g.Quorum())
+}
+
+// DisruptionAllowed reports whether a healthy member may be evicted now.
+func (g *Group) DisruptionAllowed() bool {
+	return g.First(func(m *Member) bool { return m.Healthy() && g.Blocker(m) == "" }) != nil
+}
+
+// BudgetBlocks reports whether the PDB of a managed control plane would deny the member's eviction. The PDB counts only
+// ready pods, so it never lets guests without an agent go. It is not relaxed for them, because it must hold while the
+// controller is down. Instead the pod is deleted when [Group.Blocker] allows it.
+func (g *Group) BudgetBlocks(m *Member) bool {
+	ready := g.Count(func(other *Member) bool { return other != m && readiness(other.Pod).Status == corev1.ConditionTrue })
+	return g.Managed && ready < vmpolicy.MinAvailable(len(g.Members))
+}
+
+// String returns the reason without a duration, so the text is stable.
+func (r *Refusal) String() string { return r.At(time.Time{}) }
+
+// At returns the reason with its duration at now.
+func (r *Refusal) At(now time.Time) string {
+	if r.Cause == nil {
+		return r.Group.Name + " has no member to spare and would go down; set allowDowntime in its spec or in a HostMaintenance"
+	}
+	return r.Group.Describe(r.Cause, now)
+}
