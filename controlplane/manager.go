@@ -83,7 +83,7 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 		planes.AddTo(mgr),
 		drains.AddTo(mgr),
 		preflight.AddTo(mgr, recorder),
-		target.AddTo(mgr, time.Now, o.Logger),
+		target.AddWithLease(mgr, target.Options{Namespace: o.Namespace, Now: time.Now, Logger: o.Logger}),
 		metrics.Registry.Register(collector(func(out chan<- prometheus.Metric) { collect(ctx, mgr.GetCache(), out) })),
 	)
 }

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"strings"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,19 +26,22 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// CacheOptions restricts cached VMs, VMIs, pods and DataVolumes to those of control planes, and Secrets to the password
-// hashes in namespace. Cached objects lack unused fields: patch them, never update them.
+// CacheOptions restricts cached VMs, VMIs, pods and DataVolumes to those of control planes, and Secrets and Leases to
+// the password hashes and the target health Lease in namespace. Cached objects lack unused fields: patch them, never
+// update them.
 func CacheOptions(namespace string) cache.Options {
 	labelled, err := labels.Parse(markers.Cluster)
 	utilruntime.Must(err)
+	named := func(name string) cache.ByObject {
+		return cache.ByObject{Namespaces: map[string]cache.Config{namespace: {}}, Field: fields.OneTermEqualSelector("metadata.name", name)}
+	}
 	return cache.Options{DefaultTransform: stripUnusedFields, ByObject: map[client.Object]cache.ByObject{
 		&kubevirtv1.VirtualMachine{}:         {Label: labelled},
 		&kubevirtv1.VirtualMachineInstance{}: {Label: labelled},
 		&corev1.Pod{}:                        {Label: labelled},
 		&cdiv1.DataVolume{}:                  {Label: labelled},
-		&corev1.Secret{}: {
-			Namespaces: map[string]cache.Config{namespace: {}}, Field: fields.OneTermEqualSelector("metadata.name", markers.CredentialsSecret),
-		},
+		&corev1.Secret{}:                     named(markers.CredentialsSecret),
+		&coordinationv1.Lease{}:              named(markers.TargetHealthLease),
 	}}
 }
 
@@ -45,7 +49,7 @@ func CacheOptions(namespace string) cache.Options {
 func Kinds() []client.Object {
 	return []client.Object{
 		&v1alpha1.VirtualizedControlPlane{}, &kubevirtv1.VirtualMachine{}, &kubevirtv1.VirtualMachineInstance{},
-		&corev1.Pod{}, &policyv1.PodDisruptionBudget{}, &corev1.Node{},
+		&corev1.Pod{}, &policyv1.PodDisruptionBudget{}, &corev1.Node{}, &coordinationv1.Lease{},
 	}
 }
 

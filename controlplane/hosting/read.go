@@ -38,7 +38,11 @@ func Read(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.O
 	if err != nil {
 		return nil, err
 	}
-	o.Namespace, o.Name = key.Namespace, key.Name
+	leases, err := readFreshness(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	o.Namespace, o.Name, o.VerdictsExpire = key.Namespace, key.Name, leases.expiry(key)
 	var plane v1alpha1.VirtualizedControlPlane
 	if err = r.Get(ctx, key, &plane, client.UnsafeDisableDeepCopy); err == nil {
 		o.Plane = &plane
@@ -77,8 +81,13 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	if err := r.List(ctx, &planes, client.UnsafeDisableDeepCopy); err != nil && !meta.IsNoMatchError(err) {
 		return nil, nil, fmt.Errorf("failed to read control planes: %w", err)
 	}
+	leases, err := readFreshness(ctx, r)
+	if err != nil {
+		return nil, nil, err
+	}
 	var groups []*quorum.Group
-	for _, o := range splitByPlane(all, planes.Items) {
+	for key, o := range splitByPlane(all, planes.Items) {
+		o.VerdictsExpire = leases.expiry(key)
 		if g := quorum.Observe(o, now); len(g.Members) > 0 {
 			groups = append(groups, g)
 		}

@@ -29,23 +29,46 @@ import (
 // workers is high so that unresponsive targets do not delay the others.
 const workers = 16
 
-// AddTo makes the leader poll each configured target at its interval. A poll reads the Secret once and writes each
-// changed verdict.
+// Options configures [AddWithLease]. All fields are required.
+type Options struct {
+	// Namespace holds [markers.TargetHealthLease].
+	Namespace string
+	Now       func() time.Time
+	Logger    *slog.Logger
+}
+
+// AddWithLease makes the leader poll each configured target at its interval. A poll reads the Secret once and writes
+// each changed verdict. One Lease for all control planes shows which verdicts are current.
+func AddWithLease(mgr manager.Manager, o Options) error {
+	r := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)
+	return errors.Join(r.addTo(mgr), mgr.Add(&leaseWriter{reconciler: r, namespace: o.Namespace}))
+}
+
+// AddTo is [AddWithLease] without the Lease, so a verdict that cannot be replaced never expires.
 func AddTo(mgr manager.Manager, now func() time.Time, logger *slog.Logger) error {
+	return newReconciler(mgr.GetClient(), mgr.GetAPIReader(), Options{Now: now, Logger: logger}).addTo(mgr)
+}
+
+type reconciler struct {
+	client    client.Client
+	live      client.Reader
+	now       func() time.Time
+	logger    *slog.Logger
+	deadlines deadlines
+}
+
+func newReconciler(cached client.Client, live client.Reader, o Options) *reconciler {
+	return &reconciler{client: cached, live: live, now: o.Now, logger: o.Logger, deadlines: deadlines{all: map[client.ObjectKey]deadline{}}}
+}
+
+func (r *reconciler) addTo(mgr manager.Manager) error {
 	secretChanged := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return e.ObjectOld.GetAnnotations()[markers.TargetSecret] != e.ObjectNew.GetAnnotations()[markers.TargetSecret]
 	}}
 	return builder.ControllerManagedBy(mgr).Named("target").WithOptions(controller.Options{MaxConcurrentReconciles: workers}).
 		For(&v1alpha1.VirtualizedControlPlane{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&kubevirtv1.VirtualMachine{}, hosting.EnqueueGroup, builder.WithPredicates(predicate.Or(secretChanged, predicate.LabelChangedPredicate{}))).
-		Complete(&reconciler{client: mgr.GetClient(), live: mgr.GetAPIReader(), now: now, logger: logger})
-}
-
-type reconciler struct {
-	client client.Client
-	live   client.Reader
-	now    func() time.Time
-	logger *slog.Logger
+		Complete(r)
 }
 
 // Reconcile implements [reconcile.Reconciler].
@@ -56,6 +79,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	}
 	group := quorum.Observe(objects, r.now())
 	if group.Target == nil {
+		r.deadlines.forget(request.NamespacedName)
 		for i := range objects.Machines {
 			err = errors.Join(err, hosting.Annotate(ctx, r.client, &objects.Machines[i], map[string]string{markers.TargetHealth: ""}))
 		}
@@ -68,12 +92,17 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if objects.Plane != nil {
 		p.generation = objects.Plane.Generation
 	}
+	interval := max(time.Second, group.Target.Interval.Value())
+	staleAt := p.time.Add(interval + maxPollDelay)
 	for _, m := range group.Members {
 		if err := r.storeVerdict(ctx, m, p); err != nil {
 			r.logger.Warn("failed to store target health", "namespace", group.Namespace, "member", m.Name, "err", err)
+			staleAt = time.Time{}
+			r.deadlines.set(request.NamespacedName, staleAt) // at once: the next write may take as long to fail
 		}
 	}
-	return reconcile.Result{RequeueAfter: max(time.Second, group.Target.Interval.Value())}, nil
+	r.deadlines.set(request.NamespacedName, staleAt)
+	return reconcile.Result{RequeueAfter: interval}, nil
 }
 
 func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {

@@ -61,7 +61,7 @@ func newSite(t *testing.T, edits ...func(*quorum.Objects)) *site {
 			return c.Patch(ctx, o, patch, options...)
 		},
 	}).Build()
-	s.reconciler = &reconciler{client: c, live: c, now: func() time.Time { return s.time }, logger: slog.New(slog.DiscardHandler)}
+	s.reconciler = newReconciler(c, c, Options{Now: func() time.Time { return s.time }, Logger: slog.New(slog.DiscardHandler)})
 	return s
 }
 

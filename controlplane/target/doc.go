@@ -1,7 +1,7 @@
 // Package target polls the API server and etcd health of target clusters. It stores the results on the member VMs,
-// where every guard replica, the other controllers and the CLI read them.
+// where every guard replica, the other controllers and the CLI read them. A Lease shows which results are current.
 //
 // It may import quorum and hosting.
 //
-// Read first: [AddTo], cluster.readState, snapshot.verdict, connect.
+// Read first: [AddWithLease], cluster.readState, poll.recordFor, leaseWriter.
 package target

@@ -1,0 +1,123 @@
+package hosting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// Freshness is the content of [markers.TargetHealthLease]: which verdicts of target clusters can be relied on.
+type Freshness struct {
+	// Renewed is when the leader last confirmed that all verdicts but the stale ones were current.
+	Renewed time.Time
+	// Duration is how long that holds.
+	Duration time.Duration
+	// Stale lists control planes as [StaleList] does.
+	Stale string
+}
+
+// staleAnnotation holds [Freshness.Stale].
+const staleAnnotation = markers.Prefix + "stale"
+
+// FreshnessOf decodes a Lease. One that was never renewed has expired.
+func FreshnessOf(lease *coordinationv1.Lease) Freshness {
+	f := Freshness{Renewed: time.Unix(0, 0), Stale: lease.Annotations[staleAnnotation]}
+	if spec := &lease.Spec; spec.RenewTime != nil && spec.LeaseDurationSeconds != nil {
+		f.Renewed, f.Duration = spec.RenewTime.Time, time.Duration(*spec.LeaseDurationSeconds)*time.Second
+	}
+	return f
+}
+
+// StoreIn encodes f into a Lease.
+func (f Freshness) StoreIn(lease *coordinationv1.Lease) {
+	lease.Spec.RenewTime, lease.Spec.LeaseDurationSeconds = new(metav1.NewMicroTime(f.Renewed)), new(int32(f.Duration.Seconds()))
+	metav1.SetMetaDataAnnotation(&lease.ObjectMeta, staleAnnotation, f.Stale)
+}
+
+// Expiry returns when a control plane's verdicts expire. For a stale one that is in the past, even with clock skew.
+func (f Freshness) Expiry(plane client.ObjectKey) time.Time {
+	if f.Stale != "" {
+		for _, entry := range staleEntries {
+			if strings.Contains(f.Stale, " "+entry(plane)+" ") {
+				return f.Renewed.Add(-f.Duration)
+			}
+		}
+	}
+	return f.Renewed.Add(f.Duration)
+}
+
+// staleEntries are the ways to list a control plane, most precise first.
+var staleEntries = []func(client.ObjectKey) string{
+	func(key client.ObjectKey) string { return key.Namespace + "/" + key.Name },
+	func(key client.ObjectKey) string { return key.Namespace + "/*" },
+	func(client.ObjectKey) string { return "*" },
+}
+
+// maxStaleBytes holds 1,000 of the longest names, in half the space that annotations may take.
+const maxStaleBytes = 128 << 10
+
+// StaleList returns the sorted NAMESPACE/NAME of the control planes, each between spaces. If that is too long it lists
+// whole namespaces, or else all control planes.
+func StaleList(planes []client.ObjectKey) (list string) {
+	if len(planes) == 0 {
+		return ""
+	}
+	for _, entry := range staleEntries {
+		entries := make([]string, len(planes))
+		for i, plane := range planes {
+			entries[i] = entry(plane)
+		}
+		slices.Sort(entries)
+		if list = " " + strings.Join(slices.Compact(entries), " ") + " "; len(list) <= maxStaleBytes {
+			break
+		}
+	}
+	return list
+}
+
+// FreshnessChanged passes the Lease updates that make verdicts stale or current, and drops plain renewals.
+var FreshnessChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	old := FreshnessOf(e.ObjectOld.(*coordinationv1.Lease))
+	return old.Stale != e.ObjectNew.GetAnnotations()[staleAnnotation] || time.Since(old.Renewed) >= old.Duration
+}}
+
+// freshnessLeases holds every Lease with the right name. The cache has only the controller's. The CLI cannot tell that
+// one from a tenant's, so the earliest expiry counts.
+type freshnessLeases []Freshness
+
+// readFreshness makes one list call. It finds no Lease if that is forbidden.
+func readFreshness(ctx context.Context, r client.Reader) (all freshnessLeases, err error) {
+	var leases coordinationv1.LeaseList
+	// The cache ignores Raw. It would need an index for a field selector.
+	named := &client.ListOptions{Raw: &metav1.ListOptions{FieldSelector: "metadata.name=" + markers.TargetHealthLease}}
+	if err := r.List(ctx, &leases, named, client.UnsafeDisableDeepCopy); err != nil && !apierrors.IsForbidden(err) {
+		return nil, fmt.Errorf("failed to read Lease %s: %w", markers.TargetHealthLease, err)
+	}
+	for i := range leases.Items {
+		if leases.Items[i].Name == markers.TargetHealthLease {
+			all = append(all, FreshnessOf(&leases.Items[i]))
+		}
+	}
+	return all, nil
+}
+
+// expiry returns the zero time if there is no Lease.
+func (all freshnessLeases) expiry(plane client.ObjectKey) (earliest time.Time) {
+	for _, f := range all {
+		if t := f.Expiry(plane); earliest.IsZero() || t.Before(earliest) {
+			earliest = t
+		}
+	}
+	return earliest
+}
