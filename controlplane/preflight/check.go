@@ -20,16 +20,22 @@ var checks = []struct {
 	{"cdi", (*Facts).checkCDI, []kind{kindCDIs, kindCDIConfigs}},
 	{checkHosts, (*Facts).checkNodes, []kind{kindNodes, kindAllPods, kindKubeVirts, kindClasses}},
 	{"storage", (*Facts).checkStorage, []kind{kindClasses, kindProfiles, kindPVCs}},
-	{"storage-topology", (*Facts).checkTopology, []kind{kindClasses, kindProfiles, kindPVCs, kindPVs, kindNodes}},
+	{"storage-topology", (*Facts).checkTopology, []kind{kindClasses, kindProfiles, kindPVCs, kindPVs, kindNodes, kindKubeVirts}},
 	{"persistent-efi", (*Facts).checkEFI, []kind{kindKubeVirts, kindClasses}},
 	{"quota", (*Facts).checkQuota, []kind{kindQuotas, kindPods, kindPVCs, kindVMs}},
 	{"limit-range", (*Facts).checkLimitRanges, []kind{kindLimitRanges, kindQuotas, kindPVCs}},
 	{"network", (*Facts).checkNetworks, nil},
 	{"mac-address", (*Facts).checkMACs, []kind{kindAllVMs, kindVMIs}},
 	{"vip", (*Facts).checkVIPs, nil},
+	{"subnet", (*Facts).checkSubnets, nil},
+	{"address-pool", (*Facts).checkPools, nil},
 	{"dns", (*Facts).checkDNS, nil},
 	{"live-migration", (*Facts).checkMigration, []kind{kindKubeVirts, kindClasses, kindProfiles}},
 	{"readiness-probe", (*Facts).checkProbe, nil},
+	{"guest-agent", (*Facts).checkGuestAgent, nil},
+	{"priority-class", (*Facts).checkPriority, []kind{kindPriorityClass}},
+	{"cpu-overcommit", (*Facts).checkCPURequest, []kind{kindKubeVirts}},
+	{"downtime", (*Facts).checkDowntime, nil},
 }
 
 // Check runs all checks. It does no I/O.

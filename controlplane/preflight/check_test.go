@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -21,15 +22,29 @@ func TestValidClusterPassesEveryCheck(t *testing.T) {
 
 func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 	const (
-		member   = vmpolicy.ClusterLabel + ": prod, kubevirt.io: virt-launcher"
-		vm       = "{metadata: {labels: {" + member + "}}, spec: {template: {spec: {domain: {devices: {interfaces: [{macAddress: 02-00-00-00-00-0A}]}}}}}}"
-		migrates = "spec: {workloadUpdateStrategy: {workloadUpdateMethods: [LiveMigrate]}}"
-		local    = "{provisioner: topolvm.io, volumeBindingMode: WaitForFirstConsumer}"
-		used     = "{spec: {hard: {requests.memory: 50Gi, requests.storage: 400Gi}}, status: {used: {requests.memory: 16Gi, requests.storage: 120Gi}}}"
+		member      = vmpolicy.ClusterLabel + ": prod, kubevirt.io: virt-launcher"
+		vm          = "{metadata: {labels: {" + member + "}}, spec: {template: {spec: {domain: {devices: {interfaces: [{macAddress: 02-00-00-00-00-0A}]}}}}}}"
+		migrates    = "spec: {workloadUpdateStrategy: {workloadUpdateMethods: [LiveMigrate]}}"
+		local       = "{provisioner: topolvm.io, volumeBindingMode: WaitForFirstConsumer}"
+		openShift   = "metadata: {labels: {node.openshift.io/os_id: rhcos}}"
+		userManaged = "spec: {cluster: {loadBalancer: UserManaged}}"
+		served      = "status: {loadBalancer: {ingress: [{ip: 192.0.2.1}]}}"
+		used        = "{spec: {hard: {requests.memory: 50Gi, requests.storage: 400Gi}}, status: {used: {requests.memory: 16Gi, requests.storage: 120Gi}}}"
 	)
 	spec := func(s string) objects { return objects{planeKey: "spec: {" + s + "}"} }
 	hard := func(s string) objects { return objects{quotaKey: "spec: {hard: {" + s + "}}"} }
 	limit := func(s string) objects { return objects{limitRangeKey: "spec: {limits: [{" + s + "}]}"} }
+	cluster := func(s string) objects { return spec("cluster: {" + s + "}") }
+	pool := func(s string) objects { return objects{poolKey: "spec: {addresses: [" + s + "]}"} }
+	attached := func(namespace, node string) objects {
+		return objects{
+			planeKey: "spec: {networks: [{name: m, networkAttachmentDefinition: " + namespace + "/machines}]}",
+			"NetworkAttachmentDefinition " + namespace + "/machines": cni(`"type": "bridge"`), "Node /a": node,
+		}
+	}
+	state := func(class string) objects {
+		return objects{kubeVirtKey: "spec: {configuration: {vmStateStorageClass: state}}", "StorageClass /state": class}
+	}
 	for check, cases := range map[Check]map[string]struct {
 		changes    objects
 		wantStatus Status
@@ -63,6 +78,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"dedicated":            {spec("dedicatedCPUs: true"), Failed, "CPU manager"},
 			"huge pages":           {spec("hugepages: 1Gi"), Failed, "hugepages-1Gi"},
 			"device":               {objects{networkKey: "metadata: {annotations: {k8s.v1.cni.cncf.io/resourceName: a.test/br1}}"}, Failed, "a.test/br1"},
+			"EFI state":            {state("allowedTopologies: [{matchLabelExpressions: [{key: host, values: [a, b]}]}]"), Failed, "c is outside"},
 			"storage":              {objects{classKey: "allowedTopologies: [{matchLabelExpressions: [{key: host, values: [a, b]}]}]"}, Failed, "c is outside"},
 		},
 		"storage": {
@@ -72,8 +88,13 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"other modes": {spec("rootDisk: {accessMode: ReadWriteOncePod}"), Warning, "modes"},
 		},
 		"storage-topology": {
-			"local":       {objects{classKey: local}, Warning, "pins"},
-			"bound early": {objects{"PersistentVolume /v": "spec: {storageClassName: fast, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: host, operator: In, values: [a]}]}]}}}"}, Failed, "before"},
+			"local":                 {objects{classKey: local}, Warning, "pins"},
+			"EFI state":             {state(local), Warning, "EFI state: class state pins"},
+			"EFI state bound early": {state("provisioner: topolvm.io"), Failed, "EFI state"},
+			"no EFI state":          {state(local).and(spec("firmware: BIOS")), Passed, ""},
+			"shared, bound late":    {objects{classKey: "volumeBindingMode: WaitForFirstConsumer", planeKey: "spec: {rootDisk: {accessMode: ReadWriteOnce}}"}, Passed, ""},
+			"unknown, bound late":   {state("volumeBindingMode: WaitForFirstConsumer"), Warning, "may pin"},
+			"bound early":           {objects{"PersistentVolume /v": "spec: {storageClassName: fast, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: host, operator: In, values: [a]}]}]}}}"}, Failed, "before"},
 		},
 		"persistent-efi": {"no class": {objects{kubeVirtKey: "spec: {configuration: {vmStateStorageClass: none}}"}, Warning, "cannot"}},
 		"quota": {
@@ -95,13 +116,17 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"PVC":     {limit("type: PersistentVolumeClaim, max: {storage: 100Gi}"), Failed, "disk root"},
 		},
 		"network": {
-			"absent":     {spec("networks: [{name: m, networkAttachmentDefinition: foreign/machines}]"), Failed, "not exist"},
-			"masquerade": {spec("networks: [{name: pod}]"), Warning, "masquerade"},
-			"macvlan":    {objects{networkKey: cni(`"plugins": [{"type": "macvlan"}]`)}, Failed, "segment"},
-			"sriov":      {objects{networkKey: cni(`"type": "sriov"`)}, Failed, "binding"},
-			"unknown":    {objects{networkKey: cni(`"type": "foreign"`)}, Warning, "not known"},
-			"ipam":       {objects{networkKey: cni(`"type": "bridge", "ipam": {"type": "dhcp"}`)}, Warning, "addresses"},
-			"broken":     {objects{networkKey: cni(`?`)}, Failed, "CNI"},
+			"absent":             {spec("networks: [{name: m, networkAttachmentDefinition: foreign/machines}]"), Failed, "not exist"},
+			"masquerade":         {spec("networks: [{name: pod}]"), Warning, "masquerade"},
+			"macvlan":            {objects{networkKey: cni(`"plugins": [{"type": "macvlan"}]`)}, Failed, "segment"},
+			"sriov":              {objects{networkKey: cni(`"type": "sriov"`)}, Failed, "binding"},
+			"unknown":            {objects{networkKey: cni(`"type": "foreign"`)}, Warning, "not known"},
+			"ipam":               {objects{networkKey: cni(`"type": "bridge", "ipam": {"type": "dhcp"}`)}, Warning, "addresses"},
+			"other namespace":    {attached("shared", ""), Passed, ""},
+			"isolated namespace": {attached("shared", openShift), Failed, "OpenShift"},
+			"global namespace":   {attached("default", openShift), Passed, ""},
+			"own namespace":      {attached("site", openShift), Passed, ""},
+			"broken":             {objects{networkKey: cni(`?`)}, Failed, "CNI"},
 		},
 		"mac-address": {
 			"taken":   {objects{"VirtualMachine foreign/foreign": vm}, Failed, "prod-0"},
@@ -109,11 +134,49 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"running": {objects{"VirtualMachineInstance foreign/foreign": `{spec: {domain: {devices: {interfaces: [{name: m}]}}}, status: {interfaces: [{name: m, mac: "02:00:00:00:00:0a"}]}}`}, Failed, "prod-0"},
 		},
 		"vip": {
-			"node":        {objects{"Node /a": "status: {addresses: [{address: 192.0.2.1}]}"}, Failed, "192.0.2.1"},
-			"service":     {objects{"Service foreign/foreign": "status: {loadBalancer: {ingress: [{ip: 192.0.2.2}]}}"}, Failed, "192.0.2.2"},
-			"own service": {objects{"Service site/api": "spec: {externalIPs: [192.0.2.1], selector: {" + member + "}}"}, Passed, ""},
-			"other plane": {objects{"VirtualizedControlPlane foreign/foreign": "spec: {cluster: {apiVIPs: [192.0.2.2]}}"}, Failed, "192.0.2.2"},
-			"twice":       {spec("cluster: {apiVIPs: [192.0.2.2]}"), Warning, "twice"},
+			"node":                     {objects{"Node /a": "status: {addresses: [{address: 192.0.2.1}]}"}, Failed, "192.0.2.1"},
+			"service":                  {objects{"Service foreign/foreign": "status: {loadBalancer: {ingress: [{ip: 192.0.2.2}]}}"}, Failed, "192.0.2.2"},
+			"own service":              {objects{"Service site/api": "spec: {externalIPs: [192.0.2.1], selector: {" + member + "}}"}, Passed, ""},
+			"other plane":              {objects{"VirtualizedControlPlane foreign/foreign": "spec: {cluster: {apiVIPs: [192.0.2.2]}}"}, Failed, "192.0.2.2"},
+			"twice":                    {spec("cluster: {apiVIPs: [192.0.2.2]}"), Warning, "twice"},
+			"one load balancer":        {cluster("apiVIPs: [192.0.2.2], loadBalancer: UserManaged"), Passed, ""},
+			"user's Service":           {objects{planeKey: userManaged, "Service site/api": served}, Passed, ""},
+			"user's Service elsewhere": {objects{planeKey: userManaged, "Service foreign/foreign": served}, Warning, "another namespace"},
+			"user-managed on a node":   {objects{planeKey: userManaged, "Node /a": "status: {addresses: [{address: 192.0.2.1}]}"}, Failed, "192.0.2.1"},
+		},
+		"subnet": {
+			"unknown":                      {cluster("machineNetworks: null"), NotChecked, "machineNetworks"},
+			"API VIP outside":              {cluster("apiVIPs: [198.51.100.1], workerNetworks: [192.0.2.0/24, 198.51.100.0/24]"), Failed, "API VIP 198.51.100.1"},
+			"ingress VIP outside":          {cluster("ingressVIPs: [198.51.100.1]"), Failed, "Ingress VIP 198.51.100.1"},
+			"ingress VIP with the members": {cluster("workerNetworks: [198.51.100.0/24]"), Failed, "Ingress VIP 192.0.2.2"},
+			"different subnets":            {cluster("ingressVIPs: [198.51.100.1], workerNetworks: [198.51.100.0/24]"), Warning, "assisted installer"},
+			"user-managed":                 {cluster("ingressVIPs: [198.51.100.1], loadBalancer: UserManaged"), Passed, "any subnet"},
+			"dual stack":                   {cluster("apiVIPs: [192.0.2.1, '2001:DB8::1'], machineNetworks: [192.0.2.9/24, '2001:db8::/64']"), Passed, ""},
+			"missing family":               {cluster("apiVIPs: [192.0.2.1, '2001:db8::1']"), Failed, "2001:db8::1"},
+		},
+		"address-pool": {
+			"CIDR":                      {pool("192.0.2.2/32"), Failed, "192.0.2.2"},
+			"start of a range":          {pool("198.51.100.0/24, 192.0.2.2-192.0.2.9"), Failed, "192.0.2.2"},
+			"end of a range":            {pool("192.0.1.200 - 192.0.2.1"), Failed, "192.0.2.1"},
+			"IPv6":                      {pool("'2001:db8::1-2001:db8::ff'").and(cluster("apiVIPs: ['2001:db8::a']")), Failed, "2001:db8::a"},
+			"elsewhere":                 {pool("192.0.2.3-192.0.2.9, '::/0', nonsense, a-192.0.2.9"), Passed, ""},
+			"on request only":           {objects{poolKey: "spec: {addresses: [192.0.2.0/24], autoAssign: false}"}, Warning, "requests it"},
+			"own Service":               {pool("192.0.2.1/32").and(objects{"Service site/api": "spec: {externalIPs: [192.0.2.1], selector: {" + member + "}}"}), Passed, ""},
+			"user's Service":            {pool("192.0.2.1/32").and(objects{planeKey: userManaged, "Service site/api": served}), Passed, ""},
+			"user's Service is missing": {pool("192.0.2.1/32").and(objects{planeKey: userManaged}), Warning, "no Service"},
+		},
+		"priority-class": {
+			"no default": {objects{priorityKey: gone}, Warning, "preempt"},
+			"absent":     {spec("priorityClassName: high"), Failed, "high does not exist"},
+			"zero":       {spec("priorityClassName: low").and(objects{"PriorityClass /low": "value: 0"}), Warning, "priority 0"},
+		},
+		"cpu-overcommit": {
+			"default":   {spec("template: null"), Warning, "800m CPU for 8 vCPUs"},
+			"dedicated": {spec("template: null, dedicatedCPUs: true"), Passed, ""},
+		},
+		"downtime": {
+			"single member": {spec("replicas: 1"), Warning, "automatic node upgrade"},
+			"allowed":       {spec("replicas: 1, allowDowntime: true"), Passed, "goes down"},
 		},
 		"dns": {
 			"absent":     {spec("cluster: {domain: none.test}"), Failed, "api.none.test"},
@@ -126,17 +189,47 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"own disks":    {objects{kubeVirtKey: migrates, planeKey: "spec: {rootDisk: {accessMode: ReadWriteOnce}}"}, Passed, "cannot"},
 		},
 		"readiness-probe": {"exec": {spec("readiness: {exec: [ls]}"), Warning, "guest-exec"}},
+		"guest-agent": {
+			"required":        {nil, Passed, "must run qemu-guest-agent"},
+			"missing":         {objects{planeKey: "status: {members: [{name: prod-0, agentless: true}]}"}, Warning, "prod-0"},
+			"no health check": {spec("readiness: {disabled: true}"), Failed, "health.target"},
+			"target alone":    {spec("readiness: {disabled: true}, health: {target: {secretName: reader}}"), Passed, "no guest agent"},
+		},
 	} {
 		for name, c := range cases {
 			t.Run(string(check)+"/"+name, func(t *testing.T) {
 				report := reportOf(t, clusterWith(t, c.changes))
 				require.NotContains(t, report.condition(1).Message, "foreign")
-				worst := slices.DeleteFunc(report, func(r Result) bool { return r.Check != check }).With(Failed, Warning, NotChecked, Passed)[0]
+				results := resultsOf(report, check).With(Failed, Warning, NotChecked, Passed)
+				require.NotEmpty(t, results)
+				worst := results[0]
 				require.Equal(t, c.wantStatus, worst.Status, worst)
 				require.Contains(t, worst.Reason, c.wantReason)
 				require.Equal(t, c.wantStatus == Passed, worst.Fix == "")
 			})
 		}
+	}
+}
+
+func resultsOf(report Report, check Check) Report {
+	return slices.DeleteFunc(report, func(r Result) bool { return r.Check != check })
+}
+
+func TestAcceptedRulesSilenceWarningsButNotFailures(t *testing.T) {
+	const accepted = "template: null, acceptedRules: [priority-class, cpu-overcommit]"
+	require.Equal(t, "Passed", reportOf(t, clusterWith(t, objects{priorityKey: gone, planeKey: "spec: {" + accepted + "}"})).Verdict())
+	require.Equal(t, "Failed", reportOf(t, clusterWith(t, objects{planeKey: "spec: {priorityClassName: high, " + accepted + "}"})).Verdict())
+}
+
+func TestMetalLBMayBeAbsentOrBroken(t *testing.T) {
+	for want, err := range map[Status]error{Passed: &meta.NoKindMatchError{}, NotChecked: apierrors.NewServiceUnavailable("webhook")} {
+		report := reportOf(t, afterList(clusterWith(t, nil), func(l client.ObjectList, _ *client.ListOptions) error {
+			if l.GetObjectKind().GroupVersionKind().Group == "metallb.io" {
+				return err
+			}
+			return nil
+		}))
+		require.Len(t, resultsOf(report, "address-pool").With(want), 1)
 	}
 }
 

@@ -35,19 +35,31 @@ type cluster struct {
 	// volumeAffinity samples one PV's node affinity per storage class.
 	volumeAffinity map[string]*corev1.VolumeNodeAffinity
 	// owners is keyed by canonical MAC or IP address.
-	owners map[string][]addressOwner
+	owners map[string]addressOwners
+	pools  []addressPool
 }
 
 // addressOwner is an object that uses an address, and its control plane, if any.
 type addressOwner struct {
-	name  string
-	plane client.ObjectKey
+	kind       string
+	key, plane client.ObjectKey
+}
+
+func (o addressOwner) isService() bool { return o.kind == "Service" }
+
+type addressOwners []addressOwner
+
+func (all addressOwners) names() (names []string) {
+	for _, o := range all {
+		names = append(names, o.kind+" "+strings.TrimPrefix(o.key.String(), "/"))
+	}
+	return names
 }
 
 func readCluster(ctx context.Context, reader client.Reader) (*cluster, error) {
 	c := &cluster{
 		unread: map[kind]string{}, requested: map[string]map[client.ObjectKey]amounts{}, profiles: map[string][]cdiv1.ClaimPropertySet{},
-		volumeAffinity: map[string]*corev1.VolumeNodeAffinity{}, owners: map[string][]addressOwner{},
+		volumeAffinity: map[string]*corev1.VolumeNodeAffinity{}, owners: map[string]addressOwners{},
 	}
 	l := &lister{reader: reader, unread: c.unread}
 	forEach(ctx, l, listOf(kindKubeVirts, &kubevirtv1.KubeVirtList{}), func(o *kubevirtv1.KubeVirt) { c.kubeVirt = *o })
@@ -61,6 +73,7 @@ func readCluster(ctx context.Context, reader client.Reader) (*cluster, error) {
 	forEach(ctx, l, listOf(kindServices, &corev1.ServiceList{}), c.addService)
 	forEach(ctx, l, listOf(kindAllVMs, &kubevirtv1.VirtualMachineList{}), func(o *kubevirtv1.VirtualMachine) { c.addAddresses("VM", o, macsOf(o)...) })
 	forEach(ctx, l, listOf(kindVMIs, &kubevirtv1.VirtualMachineInstanceList{}), c.addVMI)
+	c.readPools(ctx, reader)
 	return c, l.err
 }
 
@@ -109,7 +122,7 @@ func (c *cluster) addVMI(vmi *kubevirtv1.VirtualMachineInstance) {
 }
 
 func (c *cluster) addAddresses(kind string, o client.Object, addresses ...string) {
-	owner := addressOwner{kind + " " + strings.TrimPrefix(client.ObjectKeyFromObject(o).String(), "/"), hosting.KeyOf(o)}
+	owner := addressOwner{kind, client.ObjectKeyFromObject(o), hosting.KeyOf(o)}
 	for _, address := range addresses {
 		if key := canonical(address); key != "" && !slices.Contains(c.owners[key], owner) {
 			c.owners[key] = append(c.owners[key], owner)

@@ -41,11 +41,11 @@ func TestAGenerationIsCheckedUntilItPasses(t *testing.T) {
 	}
 	other := &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: "foreign"}}
 
-	require.Equal(t, outcome{11, 5, 1, retryAfter}, run(prod))
+	require.Equal(t, outcome{12, 5, 1, retryAfter}, run(prod))
 	require.Equal(t, outcome{0, 5, 2, retryAfter}, run(client.ObjectKeyFromObject(other)), "the cluster snapshot is shared")
 	failed := planeOf(t, c)
 	now = now.Add(retryAfter)
-	require.Equal(t, outcome{11, 5, 2, retryAfter}, run(prod))
+	require.Equal(t, outcome{12, 5, 2, retryAfter}, run(prod))
 	require.Equal(t, failed, planeOf(t, c), "an unchanged condition is not rewritten")
 
 	require.NoError(t, c.Delete(t.Context(), other))
@@ -56,7 +56,7 @@ func TestAGenerationIsCheckedUntilItPasses(t *testing.T) {
 	changed := planeOf(t, c)
 	changed.Generation, changed.Spec.Readiness.Exec = 2, []string{"ls"}
 	require.NoError(t, c.Update(t.Context(), changed))
-	require.Equal(t, outcome{11, 5, 4, 0}, run(prod))
+	require.Equal(t, outcome{12, 5, 4, 0}, run(prod))
 	require.Equal(t, "PassedWithWarnings", currentCondition(planeOf(t, c)).Reason)
 }
 

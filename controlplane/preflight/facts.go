@@ -4,6 +4,7 @@ import (
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -29,6 +30,8 @@ type Facts struct {
 	pvcs        []corev1.PersistentVolumeClaim
 	quotas      []corev1.ResourceQuota
 	limitRanges []corev1.LimitRange
+	// priorityClass is nil if it does not exist.
+	priorityClass *schedulingv1.PriorityClass
 	// attachments is keyed by network name.
 	attachments map[string]attachment
 	// otherVIPs maps a canonical VIP to the other control planes that declare it.
@@ -61,7 +64,7 @@ func newFacts(c *cluster, plane *v1alpha1.VirtualizedControlPlane) *Facts {
 	return f
 }
 
-// readNamespace makes five list calls, resolves DNS names and gets each network.
+// readNamespace makes five list calls, resolves DNS names and gets the PriorityClass and each network.
 func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve Resolver) error {
 	if f.invalid != nil {
 		return nil //nolint:nilerr // Check reports it
@@ -77,6 +80,9 @@ func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve
 	if l.err != nil {
 		return l.err
 	}
+	if err := f.readPriorityClass(ctx, reader); err != nil {
+		return err
+	}
 	f.records = resolveRecords(ctx, resolve, f.plane.Spec.Cluster)
 	return f.readAttachments(ctx, reader)
 }
@@ -91,11 +97,11 @@ func (f *Facts) member() *kubevirtv1.VirtualMachineInstanceSpec {
 }
 
 // otherOwners returns the users of an address outside this control plane.
-func (f *Facts) otherOwners(address string) (names []string) {
+func (f *Facts) otherOwners(address string) (others addressOwners) {
 	for _, owner := range f.cluster.owners[canonical(address)] {
 		if owner.plane != client.ObjectKeyFromObject(f.plane) {
-			names = append(names, owner.name)
+			others = append(others, owner)
 		}
 	}
-	return names
+	return others
 }

@@ -21,10 +21,15 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // objects maps "Kind namespace/name" to YAML. clusterWith merges them into a valid cluster; gone removes an object.
 type objects map[string]string
+
+func (o objects) and(more objects) objects {
+	return objects(labels.Merge(labels.Set(o), labels.Set(more)))
+}
 
 const (
 	gone = "null"
@@ -35,13 +40,17 @@ const (
 	networkKey    = "NetworkAttachmentDefinition site/machines"
 	quotaKey      = "ResourceQuota site/quota"
 	limitRangeKey = "LimitRange site/range"
+	priorityKey   = "PriorityClass /" + markers.MemberPriorityClass
+	poolKey       = "IPAddressPool foreign/foreign"
 )
 
 func validObjects() objects {
 	all := objects{
 		planeKey: `{metadata: {generation: 1}, spec: {replicas: 3, cpu: 8, memory: 16Gi, architecture: amd64, firmware: UEFI, rootDisk: {size: 120Gi},
   networks: [{name: machines, networkAttachmentDefinition: machines, macAddresses: ["02:00:00:00:00:0a"]}], placement: {topologyKey: host},
-  cluster: {domain: prod.test, apiVIPs: [192.0.2.1], ingressVIPs: [192.0.2.2]}}}`,
+  cluster: {domain: prod.test, apiVIPs: [192.0.2.1], ingressVIPs: [192.0.2.2], machineNetworks: [192.0.2.0/24]},
+  template: {spec: {domain: {resources: {requests: {cpu: 8}}}}}}}`,
+		priorityKey:            "value: 1000",
 		kubeVirtKey:            "status: {observedKubeVirtVersion: v1.9.0}",
 		classKey:               `metadata: {annotations: {storageclass.kubernetes.io/is-default-class: "true"}}`,
 		networkKey:             cni(`"type": "bridge"`),
@@ -67,6 +76,7 @@ var (
 		"VirtualizedControlPlane": v1alpha1.GroupVersion.String(), "StorageClass": "storage.k8s.io/v1", "NetworkAttachmentDefinition": "k8s.cni.cncf.io/v1",
 		"KubeVirt": "kubevirt.io/v1", "VirtualMachine": "kubevirt.io/v1", "VirtualMachineInstance": "kubevirt.io/v1",
 		"CDI": "cdi.kubevirt.io/v1beta1", "StorageProfile": "cdi.kubevirt.io/v1beta1",
+		"PriorityClass": "scheduling.k8s.io/v1", "IPAddressPool": "metallb.io/v1beta1",
 	}
 	prod = client.ObjectKey{Namespace: "site", Name: "prod"}
 )

@@ -21,7 +21,7 @@ func (f *Facts) checkMACs() (r Report) {
 	own := map[string][]string{}
 	for _, vm := range f.members {
 		for _, mac := range macsOf(vm) {
-			if others := append(f.otherOwners(mac), own[mac]...); len(others) > 0 {
+			if others := append(f.otherOwners(mac).names(), own[mac]...); len(others) > 0 {
 				r = append(r, Failed.Because("MAC address %s of %s is already in use.", mac, vm.Name).
 					WithFix("set unused addresses in spec.networks[].macAddresses").withDetail(joinTruncated(others)))
 			}

@@ -1,6 +1,7 @@
 package preflight
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 
 // attachment summarizes a NetworkAttachmentDefinition.
 type attachment struct {
+	namespace string
 	// err is set if it is absent or forbidden.
 	err    error
 	config string
@@ -45,7 +47,7 @@ func (f *Facts) readAttachments(ctx context.Context, reader client.Reader) error
 			return fmt.Errorf("failed to get NetworkAttachmentDefinition %s: %w", key, err)
 		}
 		config, _, _ := unstructured.NestedString(o.Object, "spec", "config")
-		f.attachments[n.Name] = attachment{err, config, corev1.ResourceName(o.GetAnnotations()["k8s.v1.cni.cncf.io/resourceName"])}
+		f.attachments[n.Name] = attachment{key.Namespace, err, config, corev1.ResourceName(o.GetAnnotations()["k8s.v1.cni.cncf.io/resourceName"])}
 	}
 	return nil
 }
@@ -59,11 +61,32 @@ func (f *Facts) checkNetworks() (r Report) {
 	for _, nic := range nics {
 		if a, ok := f.attachments[nic.Name]; ok {
 			result := a.check(nic)
+			if result.Status != Failed {
+				result = cmp.Or(f.checkIsolation(a), result)
+			}
 			result.Reason = "The NetworkAttachmentDefinition of network " + nic.Name + " " + result.Reason
 			r = append(r, result)
 		}
 	}
 	return r.orPassed("Members are on the pod network without masquerade.")
+}
+
+// globalNamespaces are exempt from the namespace isolation of OpenShift's Multus.
+var globalNamespaces = []string{"default", "openshift-multus", "openshift-sriov-network-operator", "openshift-cnv"}
+
+// checkIsolation returns the end of a sentence, or the zero Result if Multus lets the members use the definition.
+func (f *Facts) checkIsolation(a attachment) Result {
+	isOpenShift := func(n corev1.Node) bool { return n.Labels["node.openshift.io/os_id"] != "" }
+	switch {
+	case a.namespace == f.plane.Namespace || slices.Contains(globalNamespaces, a.namespace):
+		return Result{}
+	case slices.ContainsFunc(f.cluster.nodes, isOpenShift):
+		return Failed.Because("is in another namespace, which Multus refuses on OpenShift.").WithFix("create it in this namespace, or in default")
+	case f.reportUnread(kindNodes) != nil:
+		return NotChecked.Because("is in another namespace, which Multus refuses if this is OpenShift. Nodes cannot be listed to tell.").WithFix(fixPermissions)
+	default:
+		return Result{}
+	}
 }
 
 // check returns the end of a sentence. The definition may be in another namespace, so its content goes in Detail.

@@ -60,7 +60,7 @@ func (f *Facts) capacity() capacity {
 	c := capacity{domains: map[string]bool{}}
 	need := f.launcher().requests.plus(1, amounts{corev1.ResourcePods: 1})
 	maps.DeleteFunc(need, func(_ corev1.ResourceName, n int64) bool { return n <= 0 })
-	disks := f.disks()
+	disks := f.volumes()
 	for i := range f.cluster.nodes {
 		node := &f.cluster.nodes[i]
 		free := f.free(node)

@@ -10,6 +10,8 @@ import (
 	podresource "k8s.io/component-helpers/resource"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 const (
@@ -105,6 +107,18 @@ func (f *Facts) cores() int64 {
 
 func (f *Facts) hasDedicatedCPUs() bool {
 	return ptr.Deref(f.member().Domain.CPU, kubevirtv1.CPU{}).DedicatedCPUPlacement
+}
+
+func (f *Facts) checkCPURequest() Report {
+	switch requests := f.compute().requests; {
+	case f.accepts(vmpolicy.RuleCPUOvercommit):
+		return nil
+	case requests[cpu] >= 1000*f.cores():
+		return Report{Passed.Because("A member requests a full CPU for each vCPU.")}
+	default:
+		return Report{Warning.Because("A member requests %s CPU for %d vCPUs: on a busy node etcd can miss heartbeats and lose its leader.", requests.format(cpu), f.cores()).
+			WithFix("set spec.dedicatedCPUs or spec.template.spec.domain.resources.requests.cpu, or add cpu-overcommit to spec.acceptedRules")}
+	}
 }
 
 // importer returns the resources of a CDI importer pod.

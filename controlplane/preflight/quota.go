@@ -2,12 +2,10 @@ package preflight
 
 import (
 	"cmp"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -66,12 +64,8 @@ func (f *Facts) steadyUsage() amounts {
 	for _, d := range f.disks() {
 		usage = usage.plus(d.missing, pvcUsage(d.class, f.pvcSize(d))).plus(d.missing, amounts{countDataVolumes: 1})
 	}
-	class := vmpolicy.StorageClass(f.cluster.classes, f.cluster.kubeVirt.Spec.Configuration.VMStateStorageClass)
-	for _, vm := range f.members {
-		stored := slices.ContainsFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Labels[stateLabel] == vm.Name })
-		if class != nil && f.plane.Spec.Firmware != v1alpha1.FirmwareBIOS && !stored {
-			usage = usage.plus(1, pvcUsage(class, stateSize))
-		}
+	if state := f.efiState(); state.class != nil {
+		usage = usage.plus(state.missing, pvcUsage(state.class, stateSize))
 	}
 	return usage
 }

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/utils/ptr"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -41,6 +42,28 @@ func (f *Facts) disks() []disk {
 	return disks
 }
 
+// stateDisk is the display name of KubeVirt's PVC for EFI variables.
+const stateDisk = "EFI state"
+
+// efiState describes the PVC for EFI variables. Its class is nil if members have none.
+func (f *Facts) efiState() disk {
+	d := disk{DataDisk: v1alpha1.DataDisk{Name: stateDisk}}
+	bootloader := ptr.Deref(ptr.Deref(f.member().Domain.Firmware, kubevirtv1.Firmware{}).Bootloader, kubevirtv1.Bootloader{})
+	if bootloader.EFI == nil || !ptr.Deref(bootloader.EFI.Persistent, false) {
+		return d
+	}
+	d.class = vmpolicy.StorageClass(f.cluster.classes, f.cluster.kubeVirt.Spec.Configuration.VMStateStorageClass)
+	for _, vm := range f.members {
+		if !slices.ContainsFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Labels[stateLabel] == vm.Name }) {
+			d.missing++
+		}
+	}
+	return d
+}
+
+// volumes returns everything that can tie a member to a node.
+func (f *Facts) volumes() []disk { return append(f.disks(), f.efiState()) }
+
 // resolveDisk fills unset modes from the first matching StorageProfile entry, as CDI does.
 func (f *Facts) resolveDisk(spec v1alpha1.DataDisk) disk {
 	d := disk{DataDisk: spec, class: vmpolicy.StorageClass(f.cluster.classes, spec.StorageClassName)}
@@ -64,6 +87,10 @@ func (f *Facts) EtcdClass() string {
 	disks := f.disks()
 	return disks[max(0, slices.IndexFunc(disks, func(d disk) bool { return d.Name == "etcd" }))].StorageClassName
 }
+
+// RootClass returns the storage class of the root disk, which holds etcd's data unless the guest mounts another disk
+// there. It is "" if unknown.
+func (f *Facts) RootClass() string { return f.disks()[0].StorageClassName }
 
 // pvcSize returns bytes, including CDI's filesystem overhead.
 func (f *Facts) pvcSize(d disk) int64 {

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -15,26 +16,36 @@ import (
 var localProvisioners = []string{"topolvm", "hostpath", "local-path", "openebs.io/local", "local.csi.openebs.io", "zfs.csi.openebs.io"}
 
 func (f *Facts) checkTopology() (r Report) {
-	const fix = "use shared storage or, if you need local disk speed, add pinned-disk to spec.acceptedRules"
-	for _, d := range f.disks() {
+	for _, d := range f.volumes() {
 		if d.class == nil {
 			continue
+		}
+		name, fix := "Disk "+d.Name, "use shared storage or, if you need local disk speed, add pinned-disk to spec.acceptedRules"
+		if d.Name == stateDisk {
+			name, fix = d.Name, "set KubeVirt's vmStateStorageClass to shared storage, or add pinned-disk to spec.acceptedRules"
 		}
 		_, seen := f.cluster.volumeAffinity[d.class.Name]
 		switch local := f.cluster.isNodeLocal(d.class); {
 		case local && !d.waitsForConsumer() && d.missing > 0 && len(f.members) > 1:
-			r = append(r, Failed.Because("Disk %s: class %s binds volumes to nodes before members are scheduled, so two may need the same node.", d.Name, d.class.Name).
+			r = append(r, Failed.Because("%s: class %s binds volumes to nodes before members are scheduled, so two may need the same node.", name, d.class.Name).
 				WithFix("use a class with the volumeBindingMode WaitForFirstConsumer"))
 		case f.accepts(vmpolicy.RulePinnedDisk):
 		case local:
-			r = append(r, Warning.Because("Disk %s: class %s pins each member to its node, so it cannot move to a spare node.", d.Name, d.class.Name).WithFix(fix))
-		case !seen && d.waitsForConsumer() && d.AccessMode != corev1.ReadWriteMany:
-			r = append(r, Warning.Because("Disk %s: class %s binds where a member first runs, which may pin it to that node.", d.Name, d.class.Name).WithFix(fix))
+			r = append(r, Warning.Because("%s: class %s pins each member to its node, so it cannot move to a spare node.", name, d.class.Name).WithFix(fix))
+		case !seen && d.waitsForConsumer() && !f.cluster.isShared(d):
+			r = append(r, Warning.Because("%s: class %s binds where a member first runs, which may pin it to that node.", name, d.class.Name).WithFix(fix))
 		default:
-			r = append(r, Passed.Because("Disk %s: class %s does not appear to be node-local.", d.Name, d.class.Name))
+			r = append(r, Passed.Because("%s: class %s does not appear to be node-local.", name, d.class.Name))
 		}
 	}
 	return r
+}
+
+// isShared reports whether several nodes can mount a volume of the disk's class.
+func (c *cluster) isShared(d disk) bool {
+	return d.AccessMode == corev1.ReadWriteMany || slices.ContainsFunc(c.profiles[d.class.Name], func(s cdiv1.ClaimPropertySet) bool {
+		return slices.Contains(s.AccessModes, corev1.ReadWriteMany)
+	})
 }
 
 // isNodeLocal decides from an existing PV of the class, or else from the provisioner name.

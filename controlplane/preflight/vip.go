@@ -23,20 +23,53 @@ func (f *Facts) addOtherVIPs(other *v1alpha1.VirtualizedControlPlane) {
 	}
 }
 
+func (f *Facts) isUserManaged() bool {
+	return f.plane.Spec.Cluster.LoadBalancer == v1alpha1.UserManaged
+}
+
+// isServed reports whether a Service that may be this control plane's load balancer holds the VIP.
+func (f *Facts) isServed(vip string) bool {
+	return slices.ContainsFunc(f.cluster.owners[vip], func(o addressOwner) bool {
+		return o.isService() && (f.isUserManaged() || o.plane == client.ObjectKeyFromObject(f.plane))
+	})
+}
+
+const fixAddress = "choose another address in spec.cluster"
+
 func (f *Facts) checkVIPs() Report {
 	vips := vipsOf(f.plane)
 	if vips == nil {
 		return nil
 	}
-	const fix = "choose another address in spec.cluster"
 	r := f.reportUnread(kindNodes, kindServices, kindPlanes)
 	for i, vip := range vips {
-		switch others := append(f.otherOwners(vip), f.otherVIPs[vip]...); {
-		case slices.Contains(vips[:i], vip):
-			r = append(r, Warning.Because("%s is listed twice, which requires your own load balancer.", vip).WithFix(fix))
-		case len(others) > 0:
-			r = append(r, Failed.Because("%s belongs to a node, a Service or another control plane.", vip).WithFix(fix).withDetail(joinTruncated(others)))
+		if !slices.Contains(vips[:i], vip) {
+			r = append(r, f.checkVIP(vip)...)
+		} else if !f.isUserManaged() {
+			r = append(r, Warning.Because("%s is listed twice, which requires your own load balancer.", vip).
+				WithFix(fixAddress+", or set its loadBalancer to UserManaged"))
 		}
 	}
-	return r.orPassed("No node, Service or other control plane uses the VIPs.")
+	return r.orPassed("No node, unrelated Service or other control plane uses the VIPs.")
+}
+
+// checkVIP lets a Service be the user's load balancer. It needs no selector, as members are rarely on the pod network.
+func (f *Facts) checkVIP(vip string) Report {
+	var conflicts, elsewhere addressOwners
+	for _, o := range f.otherOwners(vip) {
+		if !o.isService() || !f.isUserManaged() || o.plane.Name != "" {
+			conflicts = append(conflicts, o)
+		} else if o.key.Namespace != f.plane.Namespace {
+			elsewhere = append(elsewhere, o)
+		}
+	}
+	switch names := append(conflicts.names(), f.otherVIPs[vip]...); {
+	case len(names) > 0:
+		return Report{Failed.Because("%s belongs to a node, a Service or another control plane.", vip).WithFix(fixAddress).withDetail(joinTruncated(names))}
+	case len(elsewhere) > 0:
+		return Report{Warning.Because("%s belongs to a Service in another namespace.", vip).
+			WithFix("unless that is your load balancer, " + fixAddress).withDetail(joinTruncated(elsewhere.names()))}
+	default:
+		return nil
+	}
 }
