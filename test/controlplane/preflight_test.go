@@ -3,6 +3,7 @@ package controlplane
 import (
 	"fmt"
 	"os"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -37,33 +38,55 @@ func TestPreflightChecksAManifestBeforeAndAfterItIsApplied(t *testing.T) {
 	require.EqualValues(t, "80Gi", p.object().Spec.Memory)
 }
 
-func TestPreflightMeasuresStorageOnEachHostAndLeavesNothing(t *testing.T) {
+func TestPreflightMeasuresBothClassesUnderLoadAndLeavesNothing(t *testing.T) {
 	e := newEnv(t)
 	e.patch(get[corev1.Namespace](e, e.namespace), "metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}")
-	command := e2e.Run(t, nil, "preflight", "--kubeconfig", e.kubeconfig, "-n", e.namespace, "--latency-image", "kubevirt-redfish",
+	command := e2e.Run(t, nil, "preflight", "--kubeconfig", e.kubeconfig, "-n", e.namespace, "--latency-image", "kubevirt-redfish", "--latency-clusters=2",
 		"-f", e.file(e.manifest("prod", "dataDisks: [{name: etcd, storageClassName: lab-local}]")))
-	var pods corev1.PodList
-	e.eventually("three probes run at once", func() bool {
-		e.list(&pods, client.MatchingFields{"status.phase": "Running"})
-		return len(pods.Items) == 3
-	})
 
 	// The test acts as the kubelet. It runs one container's command for real and accepts any result.
-	result := e.file("")
-	e2e.Run(t, nil, append(pods.Items[0].Spec.Containers[0].Args, "--dir", t.TempDir(), "--size=23000", "--result-file", result)...).Exit(t)
+	const fast, slow = `{"writes": 9, "p99Ms": 2}`, `{"writes": 9, "p99Ms": 25}`
+	pods, result := e.runningProbes(true), e.file("")
+	e2e.Run(t, nil, append(pods[0].Spec.Containers[0].Args, "--dir", t.TempDir(), "--size=23000", "--result-file", result)...).Exit(t)
 	measured, err := os.ReadFile(result)
 	require.NoError(t, err)
-	messages := map[string]string{"node-1": string(measured), "node-2": `{"writes": 9, "p99Ms": 25}`, "node-3": `{"writes": 9, "p99Ms": 2}`}
-	for _, pod := range pods.Items {
-		ended := pod.DeepCopy()
-		ended.Status.Phase = corev1.PodSucceeded
-		ended.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: messages[pod.Spec.NodeName]}}
-		require.NoError(t, e.client.Status().Patch(e.ctx(), ended, client.MergeFrom(&pod)))
-	}
+	var pvcs corev1.PersistentVolumeClaimList
+	e.list(&pvcs)
+	require.Len(t, pvcs.Items, 6, "one for each writer")
+	e.endProbes(pods, map[string][]string{"node-1": {string(measured), string(measured)}, "node-2": {fast, slow}, "node-3": {fast, fast}})
+	e.endProbes(e.runningProbes(false), map[string][]string{"node-1": {slow, fast}, "node-2": {fast, fast}, "node-3": {fast, fast}})
 
 	require.Equal(t, 3, command.Exit(t))
-	for _, line := range []string{"lab-local on node-1: .* 10 writes", "Failed .*node-2: .*too slow", "Passed .*node-3: .*fast enough"} {
+	for _, line := range []string{
+		"lab-local on node-1, slowest of 2 writers: .* 10 writes", "Failed .*lab-local on node-2.*too slow", "Passed .*lab-local on node-3.*fast enough",
+		"Warning .* on node-1.*too slow.*root disk",
+	} {
 		require.Regexp(t, line, command.Out.String())
 	}
 	e.eventually("Jobs, pods and PVCs are deleted", func() bool { return e.kubectl("get", "jobs,pods,pvc", "-o", "name").succeeds() == "" })
+}
+
+// runningProbes waits for three latency pods on the local class, or on another.
+func (e *env) runningProbes(local bool) []corev1.Pod {
+	var pods corev1.PodList
+	e.eventually("three probes run at once", func() bool {
+		e.list(&pods, client.MatchingFields{"status.phase": "Running"})
+		pods.Items = slices.DeleteFunc(pods.Items, func(p corev1.Pod) bool {
+			return (*p.Spec.Volumes[0].Ephemeral.VolumeClaimTemplate.Spec.StorageClassName == "lab-local") != local
+		})
+		return len(pods.Items) == 3
+	})
+	return pods.Items
+}
+
+// endProbes terminates each pod's containers with the messages for its node.
+func (e *env) endProbes(pods []corev1.Pod, messages map[string][]string) {
+	for _, pod := range pods {
+		ended := pod.DeepCopy()
+		ended.Status.Phase = corev1.PodSucceeded
+		for i, message := range messages[pod.Spec.NodeName] {
+			ended.Status.ContainerStatuses[i].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: message}}
+		}
+		require.NoError(e, e.client.Status().Patch(e.ctx(), ended, client.MergeFrom(&pod)))
+	}
 }

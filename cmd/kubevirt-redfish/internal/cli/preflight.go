@@ -38,6 +38,9 @@ func newPreflight(run func(context.Context, PreflightOptions) error) *cobra.Comm
 			if o.Latency.Parallel < 0 || o.Latency.Timeout <= 0 {
 				err = errors.New("--latency-parallel and --latency-timeout must be positive")
 			}
+			if o.Latency.Clusters < 1 || o.Latency.Clusters > probe.MaxClusters {
+				err = fmt.Errorf("--latency-clusters must be 1 to %d", probe.MaxClusters)
+			}
 			if err == nil && caFile != "" {
 				o.Roots, err = readCAFile(caFile)
 			}
@@ -61,7 +64,8 @@ func newPreflight(run func(context.Context, PreflightOptions) error) *cobra.Comm
 	flags.StringVar(&o.ISO, "iso", "", "`URL` of the installer's image")
 	flags.Var(&maxSize, "iso-max-size", "`SIZE` configured as datavolume.max_size in the BMC server")
 	flags.StringVar(&o.Latency.Image, "latency-image", "", "measure storage latency on each candidate node with Jobs that run this `IMAGE` of "+program)
-	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of concurrent Jobs (default: spec.replicas)")
+	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of nodes to measure at once (default: spec.replicas)")
+	flags.IntVar(&o.Latency.Clusters, "latency-clusters", 1, "measure under the load of this `NUMBER` of clusters, with one writer and volume for each on every node")
 	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
 	return cmd
 }

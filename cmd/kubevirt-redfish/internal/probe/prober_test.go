@@ -67,6 +67,9 @@ func TestVIPMustBeUnusedUntilMembersRun(t *testing.T) {
 		var plane v1alpha1.VirtualizedControlPlane
 		plane.Spec.Cluster = v1alpha1.Cluster{APIVIPs: []v1alpha1.IP{"::1"}, IngressVIPs: []v1alpha1.IP{"127.0.0.1"}}
 		require.Len(t, p.checkVIPs(t.Context(), &plane).With(want), 2)
+		balanced := plane.DeepCopy()
+		balanced.Spec.Cluster.LoadBalancer = v1alpha1.UserManaged
+		require.Empty(t, p.checkVIPs(t.Context(), balanced))
 		plane.Status.Members = []v1alpha1.MemberStatus{{Host: "a"}}
 		require.Empty(t, p.checkVIPs(t.Context(), &plane))
 	}
@@ -80,6 +83,15 @@ func TestImageMustExistAndFit(t *testing.T) {
 		result, _ := p.checkISO(t.Context())
 		require.Regexp(t, want, result)
 		require.NotContains(t, result.Reason, "secret")
+	}
+}
+
+func TestTheSlowestWriterDecides(t *testing.T) {
+	const fast, slow = `{"writes": 9, "p99Ms": 2}`, `{"writes": 9, "p99Ms": 25}`
+	for want, messages := range map[string][]string{
+		"Passed .*p99 2.000": {fast, fast}, "Failed .*p99 25.000": {fast, slow, fast}, "NotChecked .*OOMKilled": {fast, "OOMKilled"},
+	} {
+		require.Regexp(t, want, latencyResult(messages, nil))
 	}
 }
 

@@ -15,9 +15,11 @@ import (
 
 const dialTimeout = 3 * time.Second
 
-// checkVIPs is skipped once members run, because they may own the VIPs.
+// checkVIPs is skipped once members run, because they may own the VIPs, and for a user-managed load balancer, which
+// answers without them.
 func (p *Prober) checkVIPs(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (r preflight.Report) {
-	if slices.ContainsFunc(plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Host != "" || m.Installed }) {
+	if plane.Spec.Cluster.LoadBalancer == v1alpha1.UserManaged ||
+		slices.ContainsFunc(plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Host != "" || m.Installed }) {
 		return nil
 	}
 	for _, ip := range plane.Spec.Cluster.APIVIPs {
@@ -30,7 +32,7 @@ func (p *Prober) checkVIPs(ctx context.Context, plane *v1alpha1.VirtualizedContr
 }
 
 func (p *Prober) checkUnused(ctx context.Context, address string) preflight.Result {
-	const fix = "choose an unused address in spec.cluster, or omit it for an external load balancer"
+	const fix = "choose an unused address in spec.cluster, or set its loadBalancer to UserManaged"
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
 	switch conn, err := p.Dial(ctx, "tcp", address); {
