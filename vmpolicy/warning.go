@@ -44,9 +44,13 @@ func (p *controlPlane) checkPriority() []problem {
 	if exposed == nil {
 		return nil
 	}
+	fix := "set " + specPath + "priorityClassName to " + markers.MemberPriorityClass + ", then restart the members one at a time"
+	if isManaged(p.members[0].vm) {
+		fix = "check that the PriorityClass " + markers.MemberPriorityClass + " exists, then run: kubevirt-redfish restart " + p.name + " -n " + p.namespace
+	}
 	return []problem{{RulePriorityClass,
 		fmt.Sprintf("No priority class protects %s: pods with a higher priority can preempt several members at once, despite the PDB.", joinNames(exposed)),
-		"set priorityClassName to " + markers.MemberPriorityClass + " in the spec of the VirtualizedControlPlane, or else of the VM templates; members need a restart"}}
+		fix}}
 }
 
 // checkCPURequests wants a full CPU per vCPU. By default KubeVirt requests a tenth.

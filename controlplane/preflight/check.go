@@ -16,6 +16,8 @@ var checks = []struct {
 	run   func(*Facts) Report
 	needs []kind
 }{
+	{"members", (*Facts).checkUnadopted, []kind{kindVMs}},
+	{"identity", (*Facts).checkIdentity, []kind{kindVMs}},
 	{"kubevirt", (*Facts).checkKubeVirt, []kind{kindKubeVirts}},
 	{"cdi", (*Facts).checkCDI, []kind{kindCDIs, kindCDIConfigs}},
 	{checkHosts, (*Facts).checkNodes, []kind{kindNodes, kindAllPods, kindKubeVirts, kindClasses}},
@@ -30,7 +32,7 @@ var checks = []struct {
 	{"subnet", (*Facts).checkSubnets, nil},
 	{"address-pool", (*Facts).checkPools, nil},
 	{"dns", (*Facts).checkDNS, nil},
-	{"live-migration", (*Facts).checkMigration, []kind{kindKubeVirts, kindClasses, kindProfiles}},
+	{"live-migration", (*Facts).checkMigration, []kind{kindKubeVirts, kindPVCs}},
 	{"readiness-probe", (*Facts).checkProbe, nil},
 	{"guest-agent", (*Facts).checkGuestAgent, nil},
 	{"priority-class", (*Facts).checkPriority, []kind{kindPriorityClass}},

@@ -82,10 +82,11 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"storage":              {objects{classKey: "allowedTopologies: [{matchLabelExpressions: [{key: host, values: [a, b]}]}]"}, Failed, "c is outside"},
 		},
 		"storage": {
-			"no class":    {spec("dataDisks: [{name: etcd, storageClassName: nvme}]"), Failed, "nvme"},
-			"no profile":  {objects{"StorageProfile /fast": gone}, Failed, "no access mode"},
-			"wrong unit":  {spec("rootDisk: {size: 120Mi}"), Warning, "120Mi is too small"},
-			"other modes": {spec("rootDisk: {accessMode: ReadWriteOncePod}"), Warning, "modes"},
+			"no class":     {spec("dataDisks: [{name: etcd, storageClassName: nvme}]"), Failed, "nvme"},
+			"no profile":   {objects{"StorageProfile /fast": gone}, Warning, "does not list"},
+			"default mode": {nil, Passed, "ReadWriteOnce"},
+			"wrong unit":   {spec("rootDisk: {size: 120Mi}"), Warning, "120Mi is too small"},
+			"other modes":  {spec("rootDisk: {accessMode: ReadWriteOncePod}"), Warning, "modes"},
 		},
 		"storage-topology": {
 			"local":                 {objects{classKey: local}, Warning, "pins"},
@@ -174,6 +175,10 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"default":   {spec("template: null"), Warning, "800m CPU for 8 vCPUs"},
 			"dedicated": {spec("template: null, dedicatedCPUs: true"), Passed, ""},
 		},
+		"members": {
+			"unmanaged":             {objects{"VirtualMachine site/master-0": "metadata: {labels: {" + member + "}}"}, Failed, "master-0"},
+			"another control plane": {objects{"VirtualMachine site/master-0": "metadata: {labels: {" + vmpolicy.ClusterLabel + ": stage}}"}, Passed, ""},
+		},
 		"downtime": {
 			"single member": {spec("replicas: 1"), Warning, "automatic node upgrade"},
 			"allowed":       {spec("replicas: 1, allowDowntime: true"), Passed, "goes down"},
@@ -185,8 +190,9 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"timeout":    {spec("cluster: {domain: silent.test}"), NotChecked, "DNS lookup of api.silent.test failed"},
 		},
 		"live-migration": {
-			"shared disks": {objects{kubeVirtKey: migrates}, Warning, "migrate"},
-			"own disks":    {objects{kubeVirtKey: migrates, planeKey: "spec: {rootDisk: {accessMode: ReadWriteOnce}}"}, Passed, "cannot"},
+			"shared disks":         {objects{kubeVirtKey: migrates, planeKey: "spec: {rootDisk: {accessMode: ReadWriteMany}}"}, Warning, "migrate"},
+			"existing shared disk": {objects{kubeVirtKey: migrates, "PersistentVolumeClaim site/prod-1-root": "spec: {accessModes: [ReadWriteMany]}"}, Warning, "prod-1"},
+			"own disks":            {objects{kubeVirtKey: migrates}, Passed, "cannot"},
 		},
 		"readiness-probe": {"exec": {spec("readiness: {exec: [ls]}"), Warning, "guest-exec"}},
 		"guest-agent": {
@@ -219,6 +225,21 @@ func TestAcceptedRulesSilenceWarningsButNotFailures(t *testing.T) {
 	const accepted = "template: null, acceptedRules: [priority-class, cpu-overcommit]"
 	require.Equal(t, "Passed", reportOf(t, clusterWith(t, objects{priorityKey: gone, planeKey: "spec: {" + accepted + "}"})).Verdict())
 	require.Equal(t, "Failed", reportOf(t, clusterWith(t, objects{planeKey: "spec: {priorityClassName: high, " + accepted + "}"})).Verdict())
+}
+
+func TestChangesToInstalledMembersAreNamed(t *testing.T) {
+	const rename = "networks: [{name: vlan20, networkAttachmentDefinition: machines}], dataDisks: [{name: etcd-data}]"
+	before := planeOf(t, clusterWith(t, objects{planeKey: "spec: {members: [{name: master}], dataDisks: [{name: etcd}]}"}))
+	vm, err := vmpolicy.Machine(before, 0, vmpolicy.Capabilities{})
+	require.NoError(t, err)
+	check := func(spec, installed string) Report {
+		c := clusterWith(t, objects{planeKey: "{spec: {members: [{name: master}], " + spec + "}, status: {members: [{name: master, installed: " + installed + "}]}}"})
+		require.NoError(t, c.Create(t.Context(), vm.DeepCopy()))
+		return resultsOf(reportOf(t, c), "identity")
+	}
+	require.Regexp(t, "Failed .*master.*disk etcd is removed; network machines is removed", check(rename, "true"))
+	require.Len(t, check(rename, "false").With(Passed), 1)
+	require.Len(t, check("cpu: 4, dataDisks: [{name: etcd}, {name: logs}]", "true").With(Passed), 1)
 }
 
 func TestMetalLBMayBeAbsentOrBroken(t *testing.T) {

@@ -24,7 +24,7 @@ type Facts struct {
 	invalid error
 	unread  map[kind]string
 
-	// pods and vms belong to existing members. pvcs covers the namespace.
+	// pods and vms have the control plane's label. pvcs covers the namespace.
 	pods        []corev1.Pod
 	vms         []kubevirtv1.VirtualMachine
 	pvcs        []corev1.PersistentVolumeClaim
@@ -71,7 +71,7 @@ func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve
 	}
 	l, ns := &lister{reader: reader, unread: f.unread}, client.InNamespace(f.plane.Namespace)
 	forEach(ctx, l, listOf(kindLimitRanges, &corev1.LimitRangeList{}, ns), appendTo(&f.limitRanges))
-	forEach(ctx, l, listOf(kindVMs, &kubevirtv1.VirtualMachineList{}, ns, client.MatchingLabels(vmpolicy.Labels(f.plane.Name))), appendTo(&f.vms))
+	forEach(ctx, l, listOf(kindVMs, &kubevirtv1.VirtualMachineList{}, ns, client.MatchingLabels{vmpolicy.ClusterLabel: f.plane.Name}), appendTo(&f.vms))
 	forEach(ctx, l, listOf(kindPods, &corev1.PodList{}, ns, client.MatchingLabels(vmpolicy.LauncherLabels(f.plane.Name))), appendTo(&f.pods))
 	forEach(ctx, l, listOf(kindPVCs, &corev1.PersistentVolumeClaimList{}, ns), appendTo(&f.pvcs))
 	// Read quotas last, so that a concurrently created object counts twice rather than never. Only failures are

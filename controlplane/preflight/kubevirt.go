@@ -5,6 +5,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -43,15 +44,32 @@ func (f *Facts) checkEFI() Report {
 }
 
 func (f *Facts) checkMigration() Report {
-	switch {
+	switch migratable := f.migratableMembers(); {
 	case f.accepts(vmpolicy.RuleLiveMigration):
 		return nil
 	case !slices.Contains(f.cluster.kubeVirt.Spec.WorkloadUpdateStrategy.WorkloadUpdateMethods, kubevirtv1.WorkloadUpdateMethodLiveMigrate):
 		return Report{Passed.Because("KubeVirt updates do not migrate VMs.")}
-	case slices.ContainsFunc(f.disks(), func(d disk) bool { return d.AccessMode != corev1.ReadWriteMany }):
+	case migratable == nil:
 		return Report{Passed.Because("Members cannot be migrated: not all their disks are ReadWriteMany.")}
 	default:
-		return Report{Warning.Because("All disks are ReadWriteMany, so KubeVirt updates live-migrate the members, which is unsupported for control planes.").
-			WithFix("set accessMode ReadWriteOnce on a disk, or remove LiveMigrate from KubeVirt's workloadUpdateMethods")}
+		return Report{Warning.Because("KubeVirt updates live-migrate members whose disks are all ReadWriteMany, which is unsupported for control planes: %s.", joinTruncated(migratable)).
+			WithFix("give the members a ReadWriteOnce disk, or remove LiveMigrate from KubeVirt's workloadUpdateMethods")}
 	}
+}
+
+// migratableMembers goes by the PVCs that exist, whose access mode can differ from what a new one would get.
+func (f *Facts) migratableMembers() (names []string) {
+	exclusive := func(volume *cdiv1.DataVolume) bool {
+		modes := volume.Spec.Storage.AccessModes
+		if i := slices.IndexFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Name == volume.Name }); i >= 0 {
+			modes = f.pvcs[i].Spec.AccessModes
+		}
+		return !slices.Contains(modes, corev1.ReadWriteMany)
+	}
+	for i, vm := range f.members {
+		if !slices.ContainsFunc(vmpolicy.DataVolumes(f.plane, i), exclusive) {
+			names = append(names, vm.Name)
+		}
+	}
+	return names
 }

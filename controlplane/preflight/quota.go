@@ -55,7 +55,12 @@ func quotaShortfalls(usage amounts, q *corev1.ResourceQuota) []string {
 // steadyUsage returns the quota that the members need beyond their current usage.
 func (f *Facts) steadyUsage() amounts {
 	vmi := amounts{countVMIs: 1}
-	usage := amounts{countVMs: int64(len(f.members) - len(f.vms))}.plus(len(f.members), f.launcher().usage().plus(1, vmi))
+	usage := amounts{}.plus(len(f.members), f.launcher().usage().plus(1, vmi))
+	for _, vm := range f.members {
+		if f.existingVM(vm.Name) == nil {
+			usage[countVMs]++
+		}
+	}
 	for i := range f.pods {
 		if !finished(&f.pods[i]) {
 			usage = usage.plus(-1, podResources(&f.pods[i]).usage().plus(1, vmi))

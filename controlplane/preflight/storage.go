@@ -64,19 +64,18 @@ func (f *Facts) efiState() disk {
 // volumes returns everything that can tie a member to a node.
 func (f *Facts) volumes() []disk { return append(f.disks(), f.efiState()) }
 
-// resolveDisk fills unset modes from the first matching StorageProfile entry, as CDI does.
+// resolveDisk fills an unset volume mode from the first matching StorageProfile entry, as CDI does.
 func (f *Facts) resolveDisk(spec v1alpha1.DataDisk) disk {
 	d := disk{DataDisk: spec, class: vmpolicy.StorageClass(f.cluster.classes, spec.StorageClassName)}
+	d.AccessMode = cmp.Or(d.AccessMode, vmpolicy.DefaultAccessMode)
 	if d.class != nil {
 		d.StorageClassName = d.class.Name
 	}
 	for _, set := range f.cluster.profiles[d.StorageClassName] {
 		volume := ptr.Deref(set.VolumeMode, corev1.PersistentVolumeFilesystem)
-		for _, access := range set.AccessModes {
-			if cmp.Or(d.AccessMode, access) == access && cmp.Or(d.VolumeMode, volume) == volume {
-				d.AccessMode, d.VolumeMode, d.offered = access, volume, true
-				return d
-			}
+		if slices.Contains(set.AccessModes, d.AccessMode) && cmp.Or(d.VolumeMode, volume) == volume {
+			d.VolumeMode, d.offered = volume, true
+			return d
 		}
 	}
 	return d
@@ -129,9 +128,8 @@ func (d disk) check() Result {
 	case d.offered:
 		return Passed.Because("Disk %s: class %s, %s, %s, binding %s.", d.Name, d.class.Name, d.AccessMode, d.VolumeMode,
 			ptr.Deref(d.class.VolumeBindingMode, storagev1.VolumeBindingImmediate))
-	case d.AccessMode == "":
-		return Failed.Because("Disk %s: StorageProfile %s has no access mode for it, so CDI cannot create the PVC.", d.Name, d.class.Name).
-			WithFix("set the disk's accessMode and volumeMode, or claimPropertySets of the StorageProfile")
+	case d.missing == 0:
+		return Passed.Because("Disk %s: class %s; its PVCs exist.", d.Name, d.class.Name)
 	default:
 		return Warning.Because("Disk %s: StorageProfile %s does not list its modes, so its PVCs may never bind.", d.Name, d.class.Name).
 			WithFix("use an accessMode and volumeMode that the storage supports")
