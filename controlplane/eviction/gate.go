@@ -42,7 +42,7 @@ func (g Gate) Check(ctx context.Context, plane client.ObjectKey, vmi types.UID) 
 	return g.decide(ctx, g.Client, plane, vmi, nil)
 }
 
-// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes five API calls, and
+// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes six API calls, and
 // repeats them if another eviction is admitted meanwhile.
 func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID, dryRun bool) (d Decision, err error) {
 	isLostRace := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
@@ -73,6 +73,11 @@ func (g Gate) decide(ctx context.Context, r client.Reader, plane client.ObjectKe
 	if d.Member = d.Group.First(func(m *quorum.Member) bool { return m.Instance == vmi && m.MayVote() }); d.Member == nil {
 		return d, nil
 	}
+	var node corev1.Node // a drain's first eviction can arrive before its cordon is in the cache
+	if err := r.Get(ctx, client.ObjectKey{Name: d.Member.Host}, &node); client.IgnoreNotFound(err) != nil {
+		return Decision{}, fmt.Errorf("failed to read node: %w", err)
+	}
+	drains.Hosts[d.Member.Host] = &node
 	if d.Cordoned = drains.Hosts.Cordoned(d.Member.Host); d.Cordoned {
 		if drains.Groups, err = g.othersOnCordonedNodes(ctx, plane, drains.Hosts); err != nil {
 			return Decision{}, err

@@ -12,10 +12,17 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
-// liveMembers reads VMs, VMIs and pods from the API server and everything else from the cache.
+// liveMembers reads VMs, VMIs, pods and single nodes from the API server and everything else from the cache.
 type liveMembers struct {
 	client.Reader
 	live client.Reader
+}
+
+func (r liveMembers) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+	if _, isNode := o.(*corev1.Node); isNode {
+		return r.live.Get(ctx, key, o, options...)
+	}
+	return r.Reader.Get(ctx, key, o, options...)
 }
 
 func (r liveMembers) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {

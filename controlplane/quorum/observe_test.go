@@ -32,12 +32,15 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		o.Instances[0].Spec.Volumes = append(o.Instances[0].Spec.Volumes, kubevirtv1.Volume{Name: markers.CdDisk})
 		o.Machines[0].Spec.Template.Spec.Volumes = o.Instances[0].Spec.Volumes
 	}
-	verdict := func(vmiUID, problem string) edit {
+	verdict := func(vmiUID, problem string, flags ...string) edit {
 		return func(o *quorum.Objects) {
 			o.Plane.Spec.Health.Target = &v1alpha1.Target{}
-			o.Machines[0].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q,"problem":"%s"}`, vmiUID, problem)
+			o.Machines[0].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q,"problem":"%s"%s}`, vmiUID, problem, strings.Join(flags, ""))
 		}
 	}
+	good := verdict("cp1-prod-0-instance", "")
+	notReady := func(o *quorum.Objects) { o.Launchers[0].Status.Conditions = nil }
+	agentless := func(o *quorum.Objects) { o.Plane.Status.Members[0].Agentless = true }
 	for name, c := range map[string]struct {
 		want  string
 		edits []edit
@@ -75,15 +78,29 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		"restart requested": {"stopping", []edit{func(o *quorum.Objects) {
 			o.Machines[0].Status.StateChangeRequests = []kubevirtv1.VirtualMachineStateChangeRequest{{Action: "Stop"}}
 		}}},
-		"halted":                     {"stopping", []edit{halted}},
-		"halted and ended":           {"off", []edit{halted, ended}},
-		"ended":                      {"pending", []edit{ended}},
-		"no VM":                      {"missing", []edit{ended, func(o *quorum.Objects) { o.Machines = o.Machines[1:] }}},
-		"node not ready":             {"lost: its node host-0 is not ready; " + quorum.FreeMembers("host-0"), []edit{func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions[0].Status = "Unknown" }}},
-		"a good verdict":             {"healthy (for 4m0s)", []edit{verdict("cp1-prod-0-instance", "")}},
-		"verdict for a previous VMI": {"starting (for 5m0s): waiting for the first target cluster health check", []edit{verdict("earlier", "")}},
-		"verdict with control codes": {"starting (for 5m0s): a [2J b", []edit{verdict("cp1-prod-0-instance", `a\u001b[2J\nb`)}},
-		"left-etcd but not surplus":  {"healthy (for 4m0s)", []edit{func(o *quorum.Objects) { o.Machines[0].Annotations[markers.LeftEtcd] = "true" }}},
+		"halted":                             {"stopping", []edit{halted}},
+		"halted and ended":                   {"off", []edit{halted, ended}},
+		"ended":                              {"pending", []edit{ended}},
+		"no VM":                              {"missing", []edit{ended, func(o *quorum.Objects) { o.Machines = o.Machines[1:] }}},
+		"node not ready":                     {"lost: its node host-0 is not ready; " + quorum.FreeMembers("host-0"), []edit{func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions[0].Status = "Unknown" }}},
+		"a good verdict":                     {"healthy (for 4m0s)", []edit{verdict("cp1-prod-0-instance", "")}},
+		"verdict for a previous VMI":         {"starting (for 5m0s): waiting for the first target cluster health check", []edit{verdict("earlier", "")}},
+		"verdict with control codes":         {"starting (for 5m0s): a [2J b", []edit{verdict("cp1-prod-0-instance", `a\u001b[2J\nb`)}},
+		"target cannot be queried":           {"in an unknown state: 401", []edit{verdict("cp1-prod-0-instance", "401", `,"unknown":true`)}},
+		"expired verdict":                    {"in an unknown state: the last target cluster health check is too old", []edit{verdict("cp1-prod-0-instance", ""), func(o *quorum.Objects) { o.VerdictsExpire = now }}},
+		"Secret not created yet":             {"healthy (for 4m0s)", []edit{fresh, verdict("earlier", "no Secret", `,"notConnected":true`)}},
+		"no agent, before the start timeout": {"installing (for 5m0s): guest agent not connected", []edit{fresh, noAgent, good}},
+		"no agent, after the start timeout":  {"healthy (for 4m0s)", []edit{fresh, noAgent, notReady, good, func(o *quorum.Objects) { o.Plane.Spec.Health.StartTimeout = "5m" }}},
+		"no agent and no probe":              {"healthy (for 4m0s)", []edit{noAgent, good, func(o *quorum.Objects) { o.Instances[0].Spec.ReadinessProbe = nil }}},
+		"no agent, as before the restart":    {"healthy (for 4m0s)", []edit{noAgent, notReady, good, agentless}},
+		"no agent and a bad verdict":         {"starting (for 5m0s): down", []edit{noAgent, notReady, verdict("cp1-prod-0-instance", "down"), agentless}},
+		"no agent and no target":             {"starting (for 5m0s): guest agent not connected", []edit{noAgent, agentless}},
+		"agent lost despite a good verdict":  {"unhealthy: guest agent not connected", []edit{noAgent, good, func(o *quorum.Objects) { o.Plane.Spec.Health.StartTimeout = "1m" }}},
+		"unscheduled migration target": {"healthy (for 4m0s)", []edit{func(o *quorum.Objects) {
+			o.Launchers = append([]corev1.Pod{o.Launchers[0]}, o.Launchers...)
+			o.Launchers[0].Spec.NodeName, o.Launchers[0].Status = "", corev1.PodStatus{Phase: corev1.PodPending}
+		}}},
+		"left-etcd but not surplus": {"healthy (for 4m0s)", []edit{func(o *quorum.Objects) { o.Machines[0].Annotations[markers.LeftEtcd] = "true" }}},
 	} {
 		o := fixture.ControlPlane("cp1")
 		for _, change := range c.edits {
@@ -116,4 +133,44 @@ func TestStoppedCloneIsNotAMember(t *testing.T) {
 	o.Machines = append(o.Machines, o.Machines[0])
 	o.Machines[3].Name = "prod-0-clone" // keeps the label and the owner reference
 	require.Len(t, quorum.Observe(o, fixture.Started).Members, 3)
+}
+
+func TestISOOnLocalStorageIsNamedAsTheObstacle(t *testing.T) {
+	o, now := fixture.ControlPlane("cp1"), fixture.Started.Add(time.Hour)
+	next := &o.Machines[0].Spec.Template.Spec
+	next.Volumes = append(next.Volumes, kubevirtv1.Volume{Name: markers.CdDisk, VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "iso"}}})
+	blocker := func() string { g := quorum.Observe(o, now); return g.Blocker(g.Members[0]) }
+	o.PinnedClaims = map[string]bool{"iso": true}
+	require.Empty(t, blocker(), "without a spare node the member waits for its own")
+	o.Hosts["host-3"] = fixture.Host(3)
+	require.Contains(t, blocker(), "eject the ISO")
+	o.PinnedClaims["prod-0-root"] = true
+	require.Empty(t, blocker(), "an eject would not free the member")
+
+	o.PinnedClaims["prod-0-root"] = false
+	o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable"}}}
+	require.Contains(t, quorum.Observe(o, now).Members[0].Problem, "no node is available; its ISO is on node-local storage")
+}
+
+func TestTargetClusterBlocksTheOtherMembers(t *testing.T) {
+	for want, c := range map[string]struct {
+		verdict   string
+		installed bool
+	}{
+		"member prod-0 of prod is healthy, but its node is cordoned": {`"updating":"its node is cordoned"`, true},
+		"member prod-0 of prod is stalled: etcd is down":             {`"problem":"etcd is down"`, false},
+	} {
+		o := fixture.ControlPlane("cp1")
+		o.Plane.Spec.Health.Target = &v1alpha1.Target{}
+		for i := range 3 {
+			verdict := []string{c.verdict, `"problem":""`, `"problem":""`}[i]
+			if o.Plane.Status.Members[i].Installed = c.installed; i == 1 && !c.installed {
+				verdict = `"problem":"not ready"`
+			}
+			o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q,%s}`, o.Instances[i].UID, verdict)
+		}
+		g := quorum.Observe(o, fixture.Started.Add(2*time.Hour))
+		require.Equal(t, want, g.Blocker(g.Members[1]))
+		require.Empty(t, g.Unverified)
+	}
 }

@@ -51,6 +51,8 @@ func TestInstalledBelongsToTheRootClaim(t *testing.T) {
 // insertISO loads the drive that a blank disk falls through to.
 func insertISO(s *site, member string) {
 	iso := kubevirtv1.Volume{Name: markers.CdDisk}
-	modify(s, member, func(vm *kubevirtv1.VirtualMachine) { vm.Spec.Template.Spec.Volumes = append(vm.Spec.Template.Spec.Volumes, iso) })
+	modify(s, member, func(vm *kubevirtv1.VirtualMachine) {
+		vm.Spec.Template.Spec.Volumes = append(vm.Spec.Template.Spec.Volumes, iso)
+	})
 	modify(s, member, func(vmi *kubevirtv1.VirtualMachineInstance) { vmi.Spec.Volumes = append(vmi.Spec.Volumes, iso) })
 }

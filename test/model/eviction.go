@@ -3,6 +3,7 @@ package model
 import (
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
@@ -13,7 +14,7 @@ import (
 func (w *World) Evict(vmi types.UID) {
 	for _, p := range w.Planes {
 		for i := range p.Machines {
-			if m := &p.Machines[i]; m.Instance == vmi && m.Power == Running && w.pdbAllows(p, m) {
+			if m := &p.Machines[i]; m.Instance == vmi && m.Power == Running && (p.Agentless || w.pdbAllows(p, m)) {
 				w.Stop(p, m)
 			}
 		}
@@ -82,7 +83,14 @@ func Name(index int) string { return "abcde"[index : index+1] }
 func (w *World) Watch(p *Plane) (*quorum.Group, *[5]Machine) {
 	tick := w.tick - w.IntN(maxLag+1)
 	seen := &p.history[tick%len(p.history)]
-	g := &quorum.Group{Namespace: p.Name, Name: p.Name, Members: make([]*quorum.Member, 0, len(seen))}
+	return w.group(p, seen, tick), seen
+}
+
+// Read returns the current view of a control plane.
+func (w *World) Read(p *Plane) *quorum.Group { return w.group(p, &p.Machines, w.tick) }
+
+func (w *World) group(p *Plane, seen *[5]Machine, tick int) *quorum.Group {
+	g := &quorum.Group{Namespace: p.Name, Name: p.Name, Guarded: true, Members: make([]*quorum.Member, 0, len(seen))}
 	for i := range seen {
 		if seen[i].Power != Absent {
 			m := seen[i].member(tick)
@@ -91,11 +99,14 @@ func (w *World) Watch(p *Plane) (*quorum.Group, *[5]Machine) {
 			g.Members = append(g.Members, m)
 		}
 	}
-	return g, seen
+	return g
 }
 
+// anyNode is a launcher pod without scheduling constraints.
+var anyNode = &corev1.Pod{}
+
 func (m *Machine) member(tick int) *quorum.Member {
-	seen := &quorum.Member{Instance: m.Instance, Host: m.Host, Installed: true}
+	seen := &quorum.Member{Instance: m.Instance, Host: m.Host, Installed: true, Pod: anyNode, Unschedulable: m.Power == Pending}
 	switch readyTick := max(m.ready, m.etcdHealthy); {
 	case m.Left:
 		seen.Phase = v1alpha1.MemberLeaving

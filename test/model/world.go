@@ -50,8 +50,9 @@ type World struct {
 	// Violation is the first broken invariant. Disruptions counts voluntary disruptions.
 	Violation   error
 	Disruptions int
-	// Drained is the node under an external drain, or "".
+	// Drained is the node under an external drain, or "". NoDrain leaves all drains to the test.
 	Drained string
+	NoDrain bool
 
 	tick, lastUID int
 	lost          string
@@ -61,8 +62,10 @@ type World struct {
 type Plane struct {
 	Name         string
 	MinAvailable int
-	Machines     [5]Machine
-	history      [maxLag + 1][5]Machine
+	// Agentless guests never pass their probe, so the PDB does not limit their evictions.
+	Agentless bool
+	Machines  [5]Machine
+	history   [maxLag + 1][5]Machine
 }
 
 // Power is a VM's lifecycle state.
@@ -166,7 +169,9 @@ func (w *World) Tick() {
 		}
 		p.history[w.tick%len(p.history)] = p.Machines
 	}
-	w.drainExternally()
+	if !w.NoDrain {
+		w.drainExternally()
+	}
 }
 
 func (w *World) failNodes() {
