@@ -40,6 +40,10 @@ type Objects struct {
 // Observe returns the control plane's state at now. Watches lag independently; a member whose objects disagree is not
 // healthy.
 func Observe(o *Objects, now time.Time) *Group {
+	if o.Plane != nil && len(vmpolicy.Unadopted(o.Plane, o.Machines)) > 0 { // it only shares the name of an unmanaged one
+		o = new(*o)
+		o.Plane = nil
+	}
 	g := &Group{Namespace: o.Namespace, Name: o.Name}
 	health := o.healthConfig(g)
 	g.Target = health.Target

@@ -174,3 +174,14 @@ func TestTargetClusterBlocksTheOtherMembers(t *testing.T) {
 		require.Empty(t, g.Unverified)
 	}
 }
+
+func TestControlPlaneNamedLikeUnmanagedVMsDoesNotBlockTheirDrains(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	for i := range 3 {
+		name := fmt.Sprint("master-", i)
+		o.Machines[i].ObjectMeta, o.Instances[i].Name = metav1.ObjectMeta{Name: name}, name
+	}
+	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+	require.Len(t, g.Members, 3)
+	require.True(t, g.DisruptionAllowed())
+}

@@ -1,6 +1,7 @@
 package vcp
 
 import (
+	"cmp"
 	"context"
 	"reflect"
 
@@ -63,7 +64,7 @@ func (s *scope) applyPDB(ctx context.Context, want budget) error {
 	if want.evictUnready {
 		policy = policyv1.AlwaysAllow
 	}
-	if err := s.verifyGeneration(ctx); err != nil {
+	if err := cmp.Or(s.adoptionError(), s.verifyGeneration(ctx)); err != nil {
 		return err
 	}
 	switch b := s.findPDB(); {
