@@ -61,8 +61,8 @@ func (f *Facts) checkMigration() Report {
 func (f *Facts) migratableMembers() (names []string) {
 	exclusive := func(volume *cdiv1.DataVolume) bool {
 		modes := volume.Spec.Storage.AccessModes
-		if i := slices.IndexFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Name == volume.Name }); i >= 0 {
-			modes = f.pvcs[i].Spec.AccessModes
+		if pvc := f.findPVC(volume.Name); pvc != nil {
+			modes = pvc.Spec.AccessModes
 		}
 		return !slices.Contains(modes, corev1.ReadWriteMany)
 	}

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -27,19 +28,40 @@ type disk struct {
 	missing int
 }
 
-func (f *Facts) disks() []disk {
-	disks := []disk{f.resolveDisk(v1alpha1.DataDisk{Name: vmpolicy.RootDisk, Disk: f.plane.Spec.RootDisk})}
-	for _, d := range f.plane.Spec.DataDisks {
-		disks = append(disks, f.resolveDisk(d))
-	}
-	for member := range f.members {
-		for i, volume := range vmpolicy.DataVolumes(f.plane, member) {
-			if !slices.ContainsFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Name == volume.Name }) {
-				disks[i].missing++
+// disks returns the members' distinct disks, a root disk first. Those of adopted members can differ from the spec's.
+func (f *Facts) disks() (disks []disk) {
+	for index, vm := range f.members {
+		for i, volume := range vmpolicy.DataVolumes(f.plane, index) {
+			name := strings.TrimPrefix(volume.Name, vmpolicy.VolumeName(vm.Name, ""))
+			if i == 0 {
+				name = vmpolicy.RootDisk
+			}
+			d := f.resolveDisk(v1alpha1.DataDisk{Name: name, Disk: specOf(volume.Spec.Storage)})
+			at := slices.IndexFunc(disks, func(other disk) bool { return other.DataDisk == d.DataDisk })
+			if at < 0 {
+				at, disks = len(disks), append(disks, d)
+			}
+			if f.findPVC(volume.Name) == nil {
+				disks[at].missing++
 			}
 		}
 	}
 	return disks
+}
+
+func specOf(s *cdiv1.StorageSpec) v1alpha1.Disk {
+	return v1alpha1.Disk{
+		Size: v1alpha1.Size(s.Resources.Requests.Storage().String()), StorageClassName: ptr.Deref(s.StorageClassName, ""),
+		AccessMode: s.AccessModes[0], VolumeMode: ptr.Deref(s.VolumeMode, ""),
+	}
+}
+
+// findPVC returns nil if the PVC does not exist.
+func (f *Facts) findPVC(name string) *corev1.PersistentVolumeClaim {
+	if i := slices.IndexFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Name == name }); i >= 0 {
+		return &f.pvcs[i]
+	}
+	return nil
 }
 
 // stateDisk is the display name of KubeVirt's PVC for EFI variables.
@@ -67,7 +89,6 @@ func (f *Facts) volumes() []disk { return append(f.disks(), f.efiState()) }
 // resolveDisk fills an unset volume mode from the first matching StorageProfile entry, as CDI does.
 func (f *Facts) resolveDisk(spec v1alpha1.DataDisk) disk {
 	d := disk{DataDisk: spec, class: vmpolicy.StorageClass(f.cluster.classes, spec.StorageClassName)}
-	d.AccessMode = cmp.Or(d.AccessMode, vmpolicy.DefaultAccessMode)
 	if d.class != nil {
 		d.StorageClassName = d.class.Name
 	}
