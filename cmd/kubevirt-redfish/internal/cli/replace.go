@@ -1,5 +1,110 @@
 package cli
 
-import "github.com/spf13/cobra"
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
 
-func newReplace(Commands) *cobra.Command { return &cobra.Command{Use: "replace", Hidden: true} }
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/replace"
+)
+
+type replaceFlags struct {
+	bootFlags
+	leftEtcd, again, yes bool
+}
+
+func newReplace(c Commands) *cobra.Command {
+	var f replaceFlags
+	cmd := &cobra.Command{
+		Use:   "replace MEMBER",
+		Short: "Destroy a control plane member's VM and disks, and install it again",
+		Long: "Deletes the disks and the VM of one member of a VirtualizedControlPlane. Its data is lost. The controller creates it again with\n" +
+			"blank disks. The command then boots it from --iso, or lets an installer such as Metal3 provision it, and waits until it is healthy.\n\n" +
+			"All other members must be healthy, and this one must have been removed from etcd. After an interruption, run the command again.",
+		Args: f.validate,
+		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, c, args[0]) },
+	}
+	flags := cmd.Flags()
+	addKubeconfigFlag(flags, &f.kubeconfig)
+	flags.StringVarP(&f.namespace, "namespace", "n", "", "`NAMESPACE` of the control plane (default: from the kubeconfig context)")
+	flags.BoolVar(&f.yes, "yes", false, "delete the disks without asking")
+	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "confirm that you have removed the member from etcd")
+	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before")
+	flags.StringVar(&f.ISO, "iso", "", "`URL` of the image to boot, reachable from the hosting cluster")
+	flags.StringVar(&f.bmc, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status)")
+	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC's certificate (default: system CAs)")
+	flags.BoolVar(&f.insecure, "insecure", false, "do not verify the BMC's certificate")
+	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "how long to wait for the new member to be healthy")
+	return cmd
+}
+
+// validate also checks the flags that are used only after the disks are gone.
+func (f *replaceFlags) validate(cmd *cobra.Command, args []string) error {
+	switch bmc := parseHTTPURL(f.bmc); {
+	case len(args) != 1:
+		return errors.New("replace requires the name of one member's VM")
+	case f.timeout <= 0:
+		return errors.New("--timeout must be positive")
+	case f.bmc != "" && (bmc == nil || strings.Trim(bmc.Path, "/") != ""):
+		return errors.New("--bmc-url must be an http or https URL without a path")
+	case cmd.Flags().Changed("iso") || f.bmc != "" || f.caFile != "" || f.insecure:
+		return f.bootFlags.validate(cmd, args)
+	default:
+		return nil
+	}
+}
+
+func (f *replaceFlags) run(cmd *cobra.Command, c Commands, member string) error {
+	cluster, err := c.Connect(f.kubeconfig)
+	if err != nil {
+		return err
+	}
+	o := replace.Options{
+		Member:   client.ObjectKey{Namespace: cmp.Or(f.namespace, c.Namespace(f.kubeconfig)), Name: member},
+		LeftEtcd: f.leftEtcd, Again: f.again, Timeout: f.timeout, Out: cmd.OutOrStdout(), Now: time.Now,
+		Confirm: func(ctx context.Context, warning string) error {
+			cmd.PrintErrln(warning)
+			if f.yes {
+				return nil
+			}
+			return askForName(ctx, cmd, member)
+		},
+	}
+	if f.ISO != "" {
+		f.members = []string{member}
+		o.Boot = func(ctx context.Context, name string) error {
+			plane, err := f.read(ctx, cmd, c, name)
+			if err != nil {
+				return err
+			}
+			return plane.Boot(ctx, o.Out, f.BootOptions)
+		}
+	}
+	return replace.Run(cmd.Context(), cluster, o)
+}
+
+// askForName reads in the background, because Ctrl-C cancels ctx but does not end a read.
+func askForName(ctx context.Context, cmd *cobra.Command, name string) error {
+	cmd.PrintErrf("Type %s to continue: ", name)
+	answer := make(chan string, 1)
+	go func() {
+		lines := bufio.NewScanner(cmd.InOrStdin())
+		lines.Scan()
+		answer <- strings.TrimSpace(lines.Text())
+	}()
+	select {
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	case text := <-answer:
+		if text != name {
+			return errors.New("not confirmed; type the member's name, or use --yes")
+		}
+		return nil
+	}
+}

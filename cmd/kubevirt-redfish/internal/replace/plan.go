@@ -1,0 +1,88 @@
+package replace
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// plan sets r.record and, if anything is left to delete, runs the checks and asks for confirmation. It writes nothing.
+func (r *replacement) plan(ctx context.Context) error {
+	s, err := r.read(ctx)
+	if err != nil {
+		return err
+	}
+	want, err := vmpolicy.Machine(s.Plane, vmpolicy.IndexOf(s.Plane, r.Member.Name), vmpolicy.Capabilities{})
+	if err != nil {
+		return fmt.Errorf("the controller cannot create the new VM: %w", err)
+	}
+	if r.saved = s.stored != nil; r.saved {
+		r.record = *s.stored
+		r.report("resuming the replacement that began at " + r.record.Since.Format(time.RFC3339))
+	} else if r.record, err = r.newRecord(s, want); err != nil {
+		return err
+	}
+	if !s.hasOldObjects(r.record) {
+		return nil
+	}
+	if err := cmp.Or(s.checkPossible(), checkUnshared(ctx, r.client, r.Member, s.oldVolumes(r.record))); err != nil {
+		return err
+	}
+	if risk := s.risk(r.LeftEtcd); risk != "" {
+		return errors.New(risk)
+	}
+	return r.Confirm(ctx, r.warning(s, want))
+}
+
+func (r *replacement) newRecord(s *state, want *kubevirtv1.VirtualMachine) (record, error) {
+	vm := s.member.VM
+	if vm == nil {
+		return record{}, fmt.Errorf("it has no VM; see the condition %s of %s", v1alpha1.Provisioned, s.Name)
+	}
+	if at, found := vm.Annotations[markers.Replaced]; found && !r.Again {
+		return record{}, fmt.Errorf("it was already replaced at %q; to destroy its new disks too, add --again", at)
+	}
+	planned := record{Version: recordVersion, Member: vm.Name, Since: r.Now().UTC().Truncate(time.Second), Stage: stageDeleting, VM: vm.UID}
+	for _, v := range s.memberVolumes(want) {
+		planned.Volumes = append(planned.Volumes, v.GetUID())
+	}
+	return planned, nil
+}
+
+// warning lists what will be deleted.
+func (r *replacement) warning(s *state, want *kubevirtv1.VirtualMachine) string {
+	lines := []string{fmt.Sprintf("This permanently destroys the data of member %s of %s. It deletes:", r.Member.Name, s.group)}
+	for _, v := range s.oldVolumes(r.record) {
+		lines = append(lines, "  "+describe(v))
+	}
+	if vm := s.member.VM; vm != nil && vm.UID == r.record.VM {
+		lines = append(lines, "  VirtualMachine "+vm.Name+", with the objects that it owns")
+		if before, after := identity(vm), identity(want); before != after {
+			lines = append(lines, fmt.Sprintf("The new VM follows the spec, so its identity changes from %q to %q.", before, after))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// identity returns the UUID and MAC addresses, by which installers and DHCP recognize a VM.
+func identity(vm *kubevirtv1.VirtualMachine) string {
+	domain := &vm.Spec.Template.Spec.Domain
+	var parts []string
+	for _, nic := range domain.Devices.Interfaces {
+		parts = append(parts, strings.ReplaceAll(nic.MacAddress, "-", ":"))
+	}
+	if domain.Firmware != nil {
+		parts = slices.Insert(parts, 0, string(domain.Firmware.UUID))
+	}
+	return strings.ToLower(strings.Join(parts, " "))
+}

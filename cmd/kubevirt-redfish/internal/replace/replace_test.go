@@ -1,0 +1,249 @@
+package replace
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+	"testing/synctest"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+var wantDeletions = []string{
+	"delete *v1beta1.DataVolume prod-0-etcd", "delete *v1beta1.DataVolume prod-0-root", "delete *v1.PersistentVolumeClaim prod-0-etcd",
+	"delete *v1.PersistentVolumeClaim prod-0-root", "delete *v1.PersistentVolumeClaim state-of-prod-0", "delete *v1.VirtualMachine prod-0",
+}
+
+func inCluster(t *testing.T, edit func(*quorum.Objects), test func(*testing.T, *cluster)) {
+	synctest.Test(t, func(t *testing.T) { test(t, newCluster(t, edit)) })
+}
+
+func (c *cluster) requireReplacedOnce() {
+	c.t.Helper()
+	require.Equal(c.t, wantDeletions, c.deletions(), c.out.String())
+	require.Equal(c.t, 1, c.boots)
+	require.NotContains(c.t, c.plane().Annotations, markers.Replacing)
+	require.Equal(c.t, identity(&c.original.Machines[0]), identity(c.vm()))
+}
+
+func TestResumesAfterEveryWriteAndNeverWipesTheNewDisks(t *testing.T) {
+	for _, start := range []bool{false, true} {
+		edit, writes := func(o *quorum.Objects) { o.Plane.Spec.Start = start }, 0
+		inCluster(t, edit, func(t *testing.T, c *cluster) {
+			require.NoError(t, c.run(c.options()), &c.out)
+			c.requireReplacedOnce()
+			writes = len(c.writes)
+		})
+		for n := 1; n <= writes; n++ {
+			t.Run(fmt.Sprintf("start %t, write %d", start, n), func(t *testing.T) {
+				inCluster(t, edit, func(t *testing.T, c *cluster) {
+					c.killAfter(n)
+					require.ErrorIs(t, c.run(c.options()), errKilled)
+					if n < writes {
+						require.NoError(t, c.run(c.options()), &c.out)
+					}
+					require.ErrorContains(t, c.run(c.options()), "already replaced")
+					c.requireReplacedOnce()
+				})
+			})
+		}
+	}
+}
+
+func TestRetriesAWriteWhoseResponseWasLost(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		c.afterWrite = func() error {
+			if c.writes[len(c.writes)-1] == "boot" {
+				return nil
+			}
+			return apierrors.NewServiceUnavailable("restarting")
+		}
+		require.NoError(t, c.run(c.options()), &c.out)
+		c.requireReplacedOnce()
+	})
+}
+
+func TestAgainReplacesAReplacement(t *testing.T) {
+	inCluster(t, func(o *quorum.Objects) { o.Machines[0].Annotations[markers.Replaced] = "2025-01-01T00:00:00Z" }, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.Again = true
+		require.NoError(t, c.run(o))
+		c.requireReplacedOnce()
+	})
+}
+
+func withTarget(o *quorum.Objects, verdictOfMember string) {
+	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "target", Interval: "10s"}
+	for i := range o.Machines {
+		o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q}`, o.Instances[i].UID)
+	}
+	o.Machines[0].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q%s}`, o.Instances[0].UID, verdictOfMember)
+}
+
+func TestRefusesWithoutWriting(t *testing.T) {
+	replacing := func(text string) func(*quorum.Objects) {
+		return func(o *quorum.Objects) { o.Plane.Annotations = map[string]string{markers.Replacing: text} }
+	}
+	unconfirmed := func(o *Options) { o.LeftEtcd = false }
+	for name, tc := range map[string]struct {
+		objects func(*quorum.Objects)
+		options func(*Options)
+		want    string
+	}{
+		"unknown member": {nil, func(o *Options) { o.Member.Name = "prod" }, `has a member "prod"`},
+		"renamed member": {func(o *quorum.Objects) { o.Plane.Spec.Members = []v1alpha1.Member{{Name: "master-a"}} }, nil, `has a member "prod-0"`},
+		"foreign VM":     {func(o *quorum.Objects) { o.Machines[0].OwnerReferences = nil }, nil, "does not belong to prod"},
+		"only member":    {func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1] }, nil, "the only member"},
+		"paused":         {func(o *quorum.Objects) { o.Plane.Spec.Paused = true }, nil, "spec.paused"},
+		"invalid template": {
+			func(o *quorum.Objects) { o.Plane.Spec.Template = &runtime.RawExtension{Raw: []byte(`{"spec": 1}`)} }, nil, "cannot create the new VM",
+		},
+		"other member down": {func(o *quorum.Objects) { o.Instances[1].Status.Conditions = nil }, unconfirmed, "but member prod-1 of prod is"},
+		"still in etcd":     {nil, unconfirmed, "etcdctl member remove"},
+		"verdict on an older spec": {
+			func(o *quorum.Objects) { withTarget(o, `, "left": 1`); o.Plane.Generation = 2 }, unconfirmed, "etcdctl member remove",
+		},
+		"target sees it in etcd": {func(o *quorum.Objects) { withTarget(o, "") }, nil, "contradicts --left-etcd"},
+		"dead node": {
+			func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions = nil }, nil, "powered off, then run: kubectl taint node host-0 node.kubernetes.io/out-of-service",
+		},
+		"shared disk": {func(o *quorum.Objects) {
+			o.Machines[1].Spec.Template.Spec.Volumes = append(o.Machines[1].Spec.Template.Spec.Volumes, claimVolume("rescue", "prod-0-etcd"))
+		}, nil, "VM prod-1 also uses DataVolume prod-0-etcd"},
+		"other replacement":               {replacing(`{"v": 1, "member": "prod-1", "vm": "x"}`), nil, `member "prod-1" is being replaced`},
+		"newer record":                    {replacing(`{"v": 2, "member": "prod-0", "vm": "x"}`), nil, "newer version"},
+		"declined":                        {nil, func(o *Options) { o.Confirm = func(context.Context, string) error { return errors.New("declined") } }, "declined"},
+		"resumed without confirming etcd": {replacing(`{"v": 1, "member": "prod-0", "vm": "site-prod-0"}`), unconfirmed, "etcdctl member remove"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inCluster(t, tc.objects, func(t *testing.T, c *cluster) {
+				o := c.options()
+				if tc.options != nil {
+					tc.options(&o)
+				}
+				require.ErrorContains(t, c.run(o), tc.want)
+				require.Empty(t, c.writes)
+			})
+		})
+	}
+}
+
+func TestTheTargetCanConfirmThatTheMemberLeftEtcd(t *testing.T) {
+	inCluster(t, func(o *quorum.Objects) { withTarget(o, `, "left": 1, "problem": "not a voting member"`) }, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.LeftEtcd = false
+		require.ErrorContains(t, c.run(o), "--timeout exceeded", "the target never reports the new member")
+		require.Equal(t, wantDeletions, c.deletions())
+	})
+}
+
+func TestDeletesNothingOnceAnotherMemberFails(t *testing.T) {
+	for n := 1; n <= 2; n++ { // the record, and stopping the VM
+		inCluster(t, nil, func(t *testing.T, c *cluster) {
+			c.afterWrite = func() error {
+				if len(c.writes) == n {
+					require.NoError(t, c.Delete(t.Context(), &c.original.Instances[2]))
+				}
+				return nil
+			}
+			require.ErrorContains(t, c.run(c.options()), "--timeout exceeded")
+			require.Len(t, c.writes, n)
+			require.Contains(t, c.out.String(), "waiting: all other members must be healthy, but member prod-2")
+		})
+	}
+}
+
+func TestOnlyOneOfTwoConcurrentReplacementsBegins(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.Confirm = func(ctx context.Context, _ string) error {
+			return record{Version: recordVersion, Member: "prod-1", VM: "x"}.save(ctx, c, c.plane())
+		}
+		require.ErrorContains(t, c.run(o), `member "prod-1" is being replaced`)
+		require.Empty(t, c.writes)
+	})
+}
+
+func TestDeletesOnlyTheMembersOwnDisks(t *testing.T) {
+	inCluster(t, func(o *quorum.Objects) {
+		o.Plane.Spec.Template = &runtime.RawExtension{Raw: []byte(`{"spec": {"domain": {"devices": {"disks": [{"name": "tools"}]}},
+			"volumes": [{"name": "tools", "persistentVolumeClaim": {"claimName": "tools"}}]}}`)}
+		workload := claimVolume("workload", "workload")
+		workload.PersistentVolumeClaim.Hotpluggable = true
+		spec := &o.Machines[0].Spec.Template.Spec
+		spec.Volumes = []kubevirtv1.Volume{claimVolume("root", "restored"), claimVolume("tools", "tools"), claimVolume(markers.CdDisk, "image"), workload}
+		spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:00:00:99"
+	}, func(t *testing.T, c *cluster) {
+		for _, name := range []string{"restored", "tools", "image", "workload", "persistent-state-for-prod-0"} {
+			c.create(newClaim(name, nil))
+		}
+		require.NoError(t, c.run(c.options()), &c.out)
+		also := []string{"delete *v1.PersistentVolumeClaim restored", "delete *v1.PersistentVolumeClaim persistent-state-for-prod-0"}
+		require.ElementsMatch(t, slices.Concat(wantDeletions, also), c.deletions())
+		require.Regexp(t, `(?s)permanently destroys.*PersistentVolumeClaim restored.*identity changes from ".* 02:00:00:00:00:99"`, c.out.String())
+	})
+}
+
+func TestANodeOutOfServiceIsNoObstacle(t *testing.T) {
+	inCluster(t, func(o *quorum.Objects) {
+		o.Hosts["host-0"].Status.Conditions, o.Hosts["host-0"].Spec.Taints = nil, []corev1.Taint{{Key: corev1.TaintNodeOutOfService}}
+	}, func(t *testing.T, c *cluster) {
+		c.original.Instances[0].Status.NodeName = "host-1"
+		require.NoError(t, c.run(c.options()))
+		c.requireReplacedOnce()
+	})
+}
+
+func TestWithoutAnImageItWaitsForAnInstaller(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.Boot = nil
+		require.ErrorContains(t, c.run(o), "--timeout exceeded")
+		require.Contains(t, c.out.String(), "Metal3 should provision it now")
+
+		c.setRunStrategy(kubevirtv1.RunStrategyAlways)
+		require.ErrorContains(t, c.run(c.options()), "--timeout exceeded")
+		require.False(t, isHalted(c.vm()), "an image must not interrupt the other installer")
+		require.Zero(t, c.boots)
+	})
+}
+
+func TestAFailedBootIsRepeatedByTheNextRun(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.Boot = func(context.Context, string) error {
+			c.setRunStrategy(kubevirtv1.RunStrategyAlways)
+			return errors.New("image not found")
+		}
+		require.ErrorContains(t, c.run(o), "image not found")
+
+		vm := c.vm()
+		metav1.SetMetaDataAnnotation(&vm.ObjectMeta, markers.PowerOn, "{}") // as after Ctrl-C during the import
+		require.NoError(t, c.Update(t.Context(), vm))
+		require.NoError(t, c.run(c.options()))
+		require.NotContains(t, c.vm().Annotations, markers.PowerOn)
+		c.requireReplacedOnce()
+	})
+}
+
+func TestAnInstallerThatPowersOffIsNotBootedAgain(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.Boot = func(context.Context, string) error { c.boots++; return nil }
+		for range 2 {
+			require.ErrorContains(t, c.run(o), "--timeout exceeded")
+		}
+		require.Equal(t, 1, c.boots)
+	})
+}

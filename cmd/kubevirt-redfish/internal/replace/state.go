@@ -1,0 +1,137 @@
+package replace
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// state is one live read of a control plane.
+type state struct {
+	*quorum.Objects
+	group  *quorum.Group
+	member *quorum.Member
+	// volumes are all in the namespace.
+	volumes []client.Object
+	// stored is nil if no replacement is in progress.
+	stored *record
+}
+
+// findPlane returns the name of the control plane that declares the member.
+func findPlane(ctx context.Context, c client.Reader, member client.ObjectKey) (string, error) {
+	var list v1alpha1.VirtualizedControlPlaneList
+	if err := c.List(ctx, &list, client.InNamespace(member.Namespace)); err != nil {
+		return "", fmt.Errorf("failed to list control planes: %w", err)
+	}
+	planes := slices.DeleteFunc(list.Items, func(p v1alpha1.VirtualizedControlPlane) bool { return !quorum.Declared(&p, member.Name) })
+	switch len(planes) {
+	case 0:
+		return "", fmt.Errorf("no VirtualizedControlPlane in namespace %s has a member %q; give the name of a VM", member.Namespace, member.Name)
+	case 1:
+		return planes[0].Name, nil
+	default:
+		return "", fmt.Errorf("both %s and %s declare a member %s; correct spec.members", planes[0].Name, planes[1].Name, member.Name)
+	}
+}
+
+// read gets the members' health last, so that it is as recent as possible when something is deleted.
+func (r *replacement) read(ctx context.Context) (s *state, err error) {
+	s = &state{}
+	if s.volumes, err = listVolumes(ctx, r.client, r.Member.Namespace); err != nil {
+		return nil, err
+	}
+	if s.Objects, err = hosting.Read(ctx, r.client, client.ObjectKey{Namespace: r.Member.Namespace, Name: r.plane}); err != nil {
+		return nil, err
+	}
+	if s.Plane == nil || s.Plane.DeletionTimestamp != nil || !quorum.Declared(s.Plane, r.Member.Name) {
+		return nil, fmt.Errorf("%s is being deleted or no longer has this member", r.plane)
+	}
+	s.group = quorum.Observe(s.Objects, r.Now())
+	s.member = s.group.Member(r.Member.Name)
+	if s.member.VM != nil && !s.Controls(s.member) {
+		return nil, fmt.Errorf("the VM does not belong to %s; see its condition %s", r.plane, v1alpha1.Provisioned)
+	}
+	if s.stored, err = recordOf(s.Plane); err == nil && s.stored != nil && s.stored.Member != r.Member.Name {
+		err = fmt.Errorf("member %q is being replaced; run replace for it to finish that first, or abandon it: %s", s.stored.Member, abandonCommand(s.Plane))
+	}
+	return s, err
+}
+
+// oldVolumes returns the recorded volumes that still exist.
+func (s *state) oldVolumes(r record) []client.Object {
+	return slices.DeleteFunc(slices.Clone(s.volumes), func(v client.Object) bool { return !slices.Contains(r.Volumes, v.GetUID()) })
+}
+
+func (s *state) hasOldObjects(r record) bool {
+	return s.member.VM != nil && s.member.VM.UID == r.VM || len(s.oldVolumes(r)) > 0
+}
+
+// isRecreated reports whether the new VM exists and the status no longer describes the old disk.
+func (s *state) isRecreated(r record) bool {
+	return s.member.VM != nil && slices.ContainsFunc(s.Plane.Status.Members, func(m v1alpha1.MemberStatus) bool {
+		return m.Name == r.Member && m.BMCAddress != "" && (!m.Installed || m.RootVolume != "" && !slices.Contains(r.Volumes, m.RootVolume))
+	})
+}
+
+// isFinished reports whether the new VM has been marked as healthy, by this run or another.
+func (s *state) isFinished(r record) bool {
+	return !s.hasOldObjects(r) && s.member.VM != nil && s.member.VM.Annotations[markers.Replaced] != ""
+}
+
+// checkPossible returns an obstacle that only the user can remove.
+func (s *state) checkPossible() error {
+	switch node := s.deadNode(); {
+	case !s.group.Redundant():
+		return errors.New("it is the only member, so its disks hold the only copy of etcd; reinstall it or restore a backup instead")
+	case s.Plane.Spec.Paused:
+		return fmt.Errorf("%s has spec.paused set, so the controller would not create the new VM", s.Name)
+	case node != "":
+		return fmt.Errorf("its node %[1]s is not ready, so the VM cannot terminate; confirm that the node is powered off, then run: "+
+			"kubectl taint node %[1]s %[2]s=nodeshutdown:NoExecute", node, corev1.TaintNodeOutOfService)
+	default:
+		return nil
+	}
+}
+
+// deadNode returns the node on which a pod of the member is stuck, or "". Kubernetes deletes the pods of a node that is
+// out of service or deleted.
+func (s *state) deadNode() string {
+	for i := range s.Launchers {
+		owner, node := metav1.GetControllerOf(&s.Launchers[i]), s.Hosts[s.Launchers[i].Spec.NodeName]
+		if owner != nil && owner.Name == s.member.Name && node != nil && !s.Hosts.Ready(node.Name) && !quorum.Finished(&s.Launchers[i]) &&
+			!slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeOutOfService }) {
+			return node.Name
+		}
+	}
+	return ""
+}
+
+// risk returns why the member's data may still be needed, or "". The other members come first, because removing this
+// one from etcd is safe only while they are healthy.
+func (s *state) risk(leftEtcd bool) string {
+	other := s.group.First(func(m *quorum.Member) bool { return m != s.member && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving })
+	switch checked := s.group.Target != nil; {
+	case other != nil:
+		return "all other members must be healthy, but " + s.group.Describe(other, time.Time{})
+	case checked && quorum.VerdictOf(s.member.VM).Left == s.Plane.Generation:
+		return ""
+	case !leftEtcd:
+		return "it may still be an etcd member; in the target cluster, find its ID with `etcdctl member list` and run `etcdctl member remove ID`; " +
+			"then, unless health.target detects that (OpenShift only), add --left-etcd"
+	case checked && s.member.Healthy():
+		return "the target cluster reports it as healthy, which contradicts --left-etcd; remove it from etcd and wait for the next health check"
+	default:
+		return ""
+	}
+}

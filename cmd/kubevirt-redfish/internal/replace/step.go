@@ -1,0 +1,165 @@
+package replace
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// step reads the control plane and takes the next action, if there is one.
+func (r *replacement) step(ctx context.Context) error {
+	s, err := r.read(ctx)
+	if err != nil {
+		return err
+	}
+	switch {
+	case s.stored == nil && !r.saved:
+		err = r.record.save(ctx, r.client, s.Plane)
+		r.saved = err == nil
+		return err
+	case s.stored == nil && s.isFinished(r.record):
+		r.done = true
+		r.report("replaced and healthy")
+		return nil
+	case s.stored == nil || s.stored.VM != r.record.VM:
+		return errors.New("someone else has changed the annotation " + markers.Replacing)
+	}
+	r.record, r.saved = *s.stored, true
+	switch {
+	case s.hasOldObjects(r.record):
+		return r.deleteOld(ctx, s)
+	case !s.isRecreated(r.record):
+		r.report("waiting for the controller to create the new VM; see the conditions of " + r.plane)
+		return nil
+	case s.member.Healthy():
+		return r.finish(ctx, s)
+	default:
+		return r.install(ctx, s)
+	}
+}
+
+// deleteOld keeps the stopped VM until its disks are gone, because the controller recreates a missing VM at once.
+func (r *replacement) deleteOld(ctx context.Context, s *state) error {
+	if err := s.checkPossible(); err != nil {
+		return err
+	}
+	switch risk, volumes := s.risk(r.LeftEtcd), s.oldVolumes(r.record); {
+	case risk != "":
+		r.report("waiting: " + risk)
+		return nil
+	case !isStopped(s.member):
+		r.report("stopping the VM")
+		return r.halt(ctx, s.member.VM)
+	case len(volumes) > 0:
+		r.report("deleting the disks")
+		return r.delete(ctx, volumes...)
+	default:
+		r.report("deleting the VM")
+		return r.delete(ctx, s.member.VM)
+	}
+}
+
+// delete uses foreground deletion, so that an object is not recreated while its dependents remain.
+func (r *replacement) delete(ctx context.Context, objects ...client.Object) error {
+	for _, o := range objects {
+		if o.GetDeletionTimestamp() != nil {
+			continue
+		}
+		err := r.client.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())}, client.PropagationPolicy(metav1.DeletePropagationForeground))
+		if client.IgnoreNotFound(err) != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func isHalted(vm *kubevirtv1.VirtualMachine) bool {
+	strategy, _ := vm.RunStrategy()
+	return strategy == kubevirtv1.RunStrategyHalted
+}
+
+// isStopped reports whether the member has no VMI, and neither KubeVirt nor the BMC server is about to start one.
+func isStopped(m *quorum.Member) bool {
+	return m.VMI == nil && (m.VM == nil || isHalted(m.VM) && m.VM.Annotations[markers.PowerOn] == "")
+}
+
+// halt shuts the guest down and cancels a power-on that waits for an image.
+func (r *replacement) halt(ctx context.Context, vm *kubevirtv1.VirtualMachine) error {
+	if vm == nil || isHalted(vm) && vm.Annotations[markers.PowerOn] == "" {
+		return nil
+	}
+	return client.IgnoreNotFound(hosting.Change(ctx, r.client, vm, func(vm *kubevirtv1.VirtualMachine) {
+		vm.Spec.Running, vm.Spec.RunStrategy = nil, new(kubevirtv1.RunStrategyHalted) //nolint:staticcheck // an adopted VM may have it
+		delete(vm.Annotations, markers.PowerOn)
+	}))
+}
+
+// install boots the image only from a stopped VM, so that it never interrupts an installer.
+func (r *replacement) install(ctx context.Context, s *state) error {
+	m, stage := s.member, r.record.Stage
+	wantsBoot := r.Boot != nil && !m.Installed && stage != stageBooted
+	mayStop := isHalted(m.VM) || stage == stageDeleting && s.Plane.Spec.Start // spec.start has powered it on with blank disks
+	switch {
+	case wantsBoot && mayStop && !isStopped(m):
+		r.report("stopping the new VM to boot it from the image")
+		return r.halt(ctx, m.VM)
+	case stage == stageDeleting:
+		r.report("has a new VM and blank disks")
+		return r.advance(ctx, s, stageCreated)
+	case wantsBoot && isStopped(m):
+		return r.boot(ctx)
+	case wantsBoot:
+		r.report("is running, so the image will not be booted again")
+		return r.advance(ctx, s, stageBooted)
+	case r.Boot == nil && !m.Installed && stage == stageCreated && !r.invited:
+		r.invited = true
+		r.report("an installer such as Metal3 should provision it now; or use the boot command with --member")
+	}
+	r.report("waiting: " + s.group.Describe(m, time.Time{}))
+	return nil
+}
+
+// boot stops the VM after a failure, so that the next run boots it again.
+func (r *replacement) boot(ctx context.Context) error {
+	failure := r.Boot(ctx, r.plane)
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	for {
+		s, err := r.read(ctx)
+		switch {
+		case err != nil:
+		case failure != nil:
+			err = r.halt(ctx, s.member.VM)
+		case s.stored != nil:
+			err = r.advance(ctx, s, stageBooted)
+		}
+		if !apierrors.IsConflict(err) {
+			return errors.Join(failure, err)
+		}
+	}
+}
+
+func (r *replacement) advance(ctx context.Context, s *state, to stage) error {
+	next := *s.stored
+	next.Stage = to
+	return next.save(ctx, r.client, s.Plane)
+}
+
+// finish marks the new VM before it removes the record, so that one of the two always protects the new disks.
+func (r *replacement) finish(ctx context.Context, s *state) error {
+	if err := hosting.Annotate(ctx, r.client, s.member.VM, map[string]string{markers.Replaced: r.record.Since.Format(time.RFC3339)}); err != nil {
+		return err
+	}
+	return hosting.Change(ctx, r.client, s.Plane, func(plane *v1alpha1.VirtualizedControlPlane) { delete(plane.Annotations, markers.Replacing) })
+}

@@ -1,0 +1,107 @@
+package replace
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// stateLabel is KubeVirt's label on the claim with a VM's EFI variables and TPM state. Older versions of KubeVirt use it
+// as the prefix of that claim's name instead.
+const stateLabel = "persistent-state-for"
+
+// listVolumes returns the DataVolumes and then the claims. In the other order CDI could recreate a deleted claim.
+func listVolumes(ctx context.Context, c client.Reader, namespace string) (all []client.Object, err error) {
+	var dataVolumes cdiv1.DataVolumeList
+	var claims corev1.PersistentVolumeClaimList
+	if err := cmp.Or(c.List(ctx, &dataVolumes, client.InNamespace(namespace)), c.List(ctx, &claims, client.InNamespace(namespace))); err != nil {
+		return nil, fmt.Errorf("failed to list volumes: %w", err)
+	}
+	for i := range dataVolumes.Items {
+		all = append(all, &dataVolumes.Items[i])
+	}
+	for i := range claims.Items {
+		all = append(all, &claims.Items[i])
+	}
+	return all, nil
+}
+
+func describe(volume client.Object) string {
+	if _, ok := volume.(*cdiv1.DataVolume); ok {
+		return "DataVolume " + volume.GetName()
+	}
+	return "PersistentVolumeClaim " + volume.GetName()
+}
+
+// memberVolumes returns the volumes that hold the member's data. want is the VM that the controller will create.
+func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
+	name := s.member.Name
+	var recreated []string
+	for _, v := range vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, name)) {
+		recreated = append(recreated, v.Name)
+	}
+	// Nothing would recreate a claim that comes from spec.template.
+	own := slices.DeleteFunc(diskClaims(s.member.VM), func(claim string) bool { return usesClaim(want, claim) && !slices.Contains(recreated, claim) })
+	for _, v := range s.volumes { // the new VM would go back to a disk that a restore has swapped out
+		if v.GetLabels()[markers.Member] == name && slices.Contains(recreated, v.GetName()) {
+			own = append(own, v.GetName())
+		}
+	}
+	own = append(own, stateLabel+"-"+name)
+	return slices.DeleteFunc(slices.Clone(s.volumes), func(v client.Object) bool {
+		return !slices.Contains(own, v.GetName()) && v.GetLabels()[stateLabel] != name
+	})
+}
+
+// diskClaims omits media, and hotplugged volumes, which usually belong to workloads of the target cluster.
+func diskClaims(vm *kubevirtv1.VirtualMachine) (names []string) {
+	spec := &vm.Spec.Template.Spec
+	for _, v := range spec.Volumes {
+		medium := slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.Name == v.Name && d.CDRom != nil })
+		hotplugged := v.DataVolume != nil && v.DataVolume.Hotpluggable || v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.Hotpluggable
+		if name := claimName(v); name != "" && !medium && !hotplugged {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func usesClaim(vm *kubevirtv1.VirtualMachine, name string) bool {
+	return vm.Spec.Template != nil && slices.ContainsFunc(vm.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool { return claimName(v) == name })
+}
+
+func claimName(v kubevirtv1.Volume) string {
+	switch {
+	case v.DataVolume != nil:
+		return v.DataVolume.Name
+	case v.PersistentVolumeClaim != nil:
+		return v.PersistentVolumeClaim.ClaimName
+	default:
+		return ""
+	}
+}
+
+// checkUnshared fails if a VM other than member uses one of the volumes.
+func checkUnshared(ctx context.Context, c client.Reader, member client.ObjectKey, volumes []client.Object) error {
+	var vms kubevirtv1.VirtualMachineList
+	if err := c.List(ctx, &vms, client.InNamespace(member.Namespace)); err != nil {
+		return fmt.Errorf("failed to list VMs: %w", err)
+	}
+	for i := range vms.Items {
+		for _, v := range volumes {
+			if vm := &vms.Items[i]; vm.Name != member.Name && usesClaim(vm, v.GetName()) {
+				return fmt.Errorf("VM %s also uses %s; detach it from one of the VMs first", vm.Name, describe(v))
+			}
+		}
+	}
+	return nil
+}
