@@ -1,0 +1,80 @@
+package controlplane
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+)
+
+func TestReplaceMovesAMemberWithLocalDisksOffADeadNode(t *testing.T) {
+	e := newEnv(t)
+	b := e.startBMC()
+	p := e.createPlane("cp", `{cpu: 2, memory: 4Gi, health: {stabilization: 2s}, bmc: {url: '`+b.URL+`'},
+	  rootDisk: {size: 10Gi, storageClassName: lab-local}, dataDisks: [{name: etcd, size: 1Gi, storageClassName: lab-local}]}`, toleratesSpare)
+	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+	for i := range 3 {
+		m := p.waitPhase(i, v1alpha1.MemberOff)
+		b.mustRequest(m.Name, "GET", "")
+	}
+	image := []string{"-n", e.namespace, "--iso", e.iso(), "--insecure"}
+	e.run(0, append([]string{"boot", "cp"}, image...)...)
+	p.waitHealthy()
+	before, oldVM, oldClaims := p.object().Status.Members, e.vm("cp-0"), e.claimsOf("cp-0")
+	require.Len(t, oldClaims, 3, "root, etcd and EFI state")
+
+	dead := before[0].Host
+	e.patch(e.node(dead), "metadata: {annotations: {%s: 'true'}}", guest.KeyNodeDown)
+	p.waitPhase(0, v1alpha1.MemberLost)
+	replace := append([]string{"replace", "cp-0"}, image...)
+	_, advice, found := strings.Cut(e.run(1, replace...), "confirm that the node is powered off, then run: kubectl ")
+	require.True(t, found)
+	e.kubectl(strings.Fields(advice)...).succeeds()
+	t.Cleanup(func() { e.kubectl("taint", "node", dead, corev1.TaintNodeOutOfService+"-").succeeds() })
+	require.Contains(t, e.run(1, replace...), "etcdctl member remove")
+	replace = append(replace, "--left-etcd")
+	require.Contains(t, e.run(1, replace...), "not confirmed")
+	replace = append(replace, "--yes", "--timeout", waitTimeout.String())
+
+	for _, progress := range []string{"deleting the disks", "deleting the VM", "one-time CD boot set"} {
+		interrupted := e2e.Run(t, []string{"KUBECONFIG=" + e.kubeconfig}, replace...)
+		t.Cleanup(func() { t.Log(interrupted.Out, interrupted.Log) })
+		e.eventually(progress, func() bool { return strings.Contains(interrupted.Out.String(), progress) })
+		interrupted.Kill()
+	}
+	require.Contains(t, e.run(1, "replace", "cp-1", "-n", e.namespace, "--left-etcd", "--yes"), `member "cp-0" is being replaced`)
+	require.Contains(t, e.run(0, replace...), "replaced and healthy")
+	require.Contains(t, e.run(1, replace...), "already replaced")
+
+	p.waitHealthy()
+	after := p.object().Status.Members
+	require.NotEqual(t, dead, after[0].Host)
+	require.Equal(t, before[0].MACAddress, after[0].MACAddress)
+	require.Equal(t, oldVM.Spec.Template.Spec.Domain.Firmware.UUID, e.vm("cp-0").Spec.Template.Spec.Domain.Firmware.UUID)
+	require.Len(t, e.claimsOf("cp-0"), 3)
+	for _, uid := range e.claimsOf("cp-0") {
+		require.NotContains(t, oldClaims, uid)
+	}
+	for i := 1; i < 3; i++ {
+		require.Equal(t, before[i].Instance, after[i].Instance)
+	}
+	require.NotContains(t, p.object().Annotations, markers.Replacing)
+}
+
+// claimsOf returns the UIDs of the claims of a member's root disk, etcd disk and EFI state.
+func (e *env) claimsOf(member string) (uids []string) {
+	var claims corev1.PersistentVolumeClaimList
+	e.list(&claims)
+	for _, c := range claims.Items {
+		if c.Name == member+"-root" || c.Name == member+"-etcd" || c.Labels["persistent-state-for"] == member {
+			uids = append(uids, string(c.UID))
+		}
+	}
+	return uids
+}
