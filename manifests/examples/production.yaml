@@ -1,4 +1,6 @@
-# Local disks, a separate etcd disk, fixed MAC addresses, one member per rack and etcd health checks.
+# Local disks, a separate etcd disk, static addresses, reserved CPUs and one member per rack. It needs the
+# NetworkAttachmentDefinition "machines" (see networks/). After the installation, enable the etcd health checks:
+#   kubevirt-redfish connect prod-east --target-kubeconfig auth/kubeconfig
 apiVersion: kubevirt-redfish.io/v1alpha1
 kind: VirtualizedControlPlane
 metadata:
@@ -17,17 +19,26 @@ spec:
       macAddresses: ["02:00:5e:00:53:10", "02:00:5e:00:53:11", "02:00:5e:00:53:12"]
   placement:
     topologyKey: topology.kubernetes.io/zone
-  health:
-    target: {secretName: prod-east-reader} # once the cluster is installed; see target-reader.yaml
+  deletionProtection: true
   bmc:
     url: https://bmc.apps.hosting.example.com
     resetProtection: Refuse
   cluster:
     domain: prod-east.example.com
+    machineNetworks: [192.0.2.0/24] # also the workers' subnet; for separate subnets see docs/topology.md
     apiVIPs: [192.0.2.10]
-    ingressVIPs: [198.51.100.10]
+    ingressVIPs: [192.0.2.11]
+    staticAddresses:
+      gateways: [192.0.2.1]
+      nameservers: [192.0.2.2]
+      hosts:
+        - {name: prod-east-0, addresses: [192.0.2.20]}
+        - {name: prod-east-1, addresses: [192.0.2.21]}
+        - {name: prod-east-2, addresses: [192.0.2.22]}
   template:
     spec:
       domain:
+        resources:
+          requests: {cpu: "12"} # equal to spec.cpu, so that the cores are not overcommitted
         devices:
           disks: [{name: etcd, dedicatedIOThread: true}]

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
@@ -35,4 +36,26 @@ func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 		}
 	}
 	require.Contains(t, e.run(1, append(boot, "--insecure", "--restart")...), "cp-0: failed: already installed")
+}
+
+func TestSnippetsProtectAMemberThatRanWithoutBeingReportedAsInstalled(t *testing.T) {
+	e := newEnv(t)
+	const static = "cluster: {staticAddresses: {gateways: [192.0.2.1], nameservers: [192.0.2.2], hosts: [{name: cp-0, addresses: [192.0.2.20]}]}}"
+	_, err := e.tryCreate(e.manifest("cp", static))
+	require.ErrorContains(t, err, "staticAddresses requires machineNetworks")
+	p := e.createPlane("cp", static, "{replicas: 1, cpu: 2, memory: 4Gi, cluster: {machineNetworks: [192.0.2.0/24]}}", guestSpec(guest.KeyAgent, "false"))
+	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+	p.waitPhase(0, v1alpha1.MemberOff)
+	snippet := []string{"snippets", "baremetalhost", "cp", "-n", e.namespace}
+	fresh := e.run(0, snippet...)
+	require.NotContains(t, fresh, "externallyProvisioned")
+	require.Contains(t, fresh, `{ip: "192.0.2.20", prefix-length: 24}`)
+
+	e.patch(e.vm("cp-0"), "{spec: {runStrategy: Always}}")
+	p.waitPhase(0, v1alpha1.MemberInstalling)
+	e.patch(e.vm("cp-0"), "{spec: {runStrategy: Halted}}")
+	require.False(t, p.waitPhase(0, v1alpha1.MemberOff).Installed)
+	e.eventually("the VMI is gone", func() bool { return !e.vm("cp-0").Status.Created })
+	require.Contains(t, e.run(0, snippet...), "externallyProvisioned: true")
+	require.NotContains(t, e.run(0, append(snippet, "--reinstall")...), "externallyProvisioned")
 }

@@ -205,6 +205,79 @@ spec:
                     maxItems: 2
                     type: array
                     x-kubernetes-list-type: atomic
+                  staticAddresses:
+                    description: StaticAddresses replaces DHCP in the installer's
+                      configuration.
+                    properties:
+                      gateways:
+                        description: Gateways lists the default gateway of each subnet.
+                          A link-local address serves the IPv6 subnets that have no
+                          other.
+                        items:
+                          description: IP is an IPv4 or IPv6 address.
+                          maxLength: 45
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be an IP address
+                            rule: isIP(self)
+                        maxItems: 18
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      hosts:
+                        description: Hosts lists every member, and the worker VMs
+                          that do not use DHCP.
+                        items:
+                          description: HostAddresses are the static addresses of one
+                            VM.
+                          properties:
+                            addresses:
+                              description: Addresses has one address for each IP family.
+                                The prefix length comes from machineNetworks or workerNetworks.
+                              items:
+                                description: IP is an IPv4 or IPv6 address.
+                                maxLength: 45
+                                type: string
+                                x-kubernetes-validations:
+                                - message: must be an IP address
+                                  rule: isIP(self)
+                              maxItems: 2
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            name:
+                              description: Name of the VirtualMachine.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                          required:
+                          - addresses
+                          - name
+                          type: object
+                        maxItems: 256
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      nameservers:
+                        description: Nameservers are the DNS servers of all hosts.
+                        items:
+                          description: IP is an IPv4 or IPv6 address.
+                          maxLength: 45
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be an IP address
+                            rule: isIP(self)
+                        maxItems: 3
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - gateways
+                    - hosts
+                    - nameservers
+                    type: object
                   workerNetworks:
                     description: WorkerNetworks are the workers' subnets. They default
                       to machineNetworks.
@@ -218,6 +291,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+                x-kubernetes-validations:
+                - message: staticAddresses requires machineNetworks
+                  rule: '!has(self.staticAddresses) || has(self.machineNetworks)'
               cpu:
                 default: 8
                 description: CPU is the number of cores of each member.

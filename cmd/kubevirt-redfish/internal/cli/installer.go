@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/util/validation"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/installer"
@@ -24,6 +24,9 @@ import (
 type memberFlags struct {
 	kubeconfig, namespace, bmc string
 	members                    []string
+	// Only snippets selects workers.
+	workers            labels.Selector
+	username, password string
 }
 
 func (f *memberFlags) addTo(cmd *cobra.Command) {
@@ -46,12 +49,15 @@ func (f *memberFlags) read(ctx context.Context, cmd *cobra.Command, c Commands, 
 	if err != nil {
 		return nil, err
 	}
-	plane, err := installer.Read(ctx, cluster, installer.Selection{Namespace: cmp.Or(f.namespace, c.Namespace(f.kubeconfig)), Name: name, Members: f.members, BMC: bmc})
+	plane, err := installer.Read(ctx, cluster, installer.Selection{
+		Namespace: cmp.Or(f.namespace, c.Namespace(f.kubeconfig)), Name: name, Members: f.members, BMC: bmc,
+		Workers: f.workers, Username: f.username, Password: f.password,
+	})
 	if err != nil {
 		return nil, err
 	}
-	for _, m := range plane.Members {
-		if warning := auth.PasswordWarning(m.Password); warning != "" {
+	for _, m := range slices.Concat(plane.Members, plane.Workers) {
+		if warning := auth.PasswordWarning(m.Password); warning != "" && m.BMCSecretName != "" {
 			warn(cmd, "the password of "+m.Name+" in Secret "+m.BMCSecretName+" "+warning)
 		}
 	}
@@ -64,43 +70,6 @@ func parseHTTPURL(text string) *url.URL {
 		return u
 	}
 	return nil
-}
-
-func newSnippets(c Commands) *cobra.Command {
-	var selection memberFlags
-	var o installer.SnippetOptions
-	kinds := toStrings(installer.Kinds())
-	cmd := &cobra.Command{
-		Use:   "snippets " + strings.Join(kinds, "|") + " NAME",
-		Short: "Print installer configuration for a control plane's members",
-		Long:  "Prints the members of a VirtualizedControlPlane as installer YAML, including BMC passwords. Read-only.",
-		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) != 2 || !slices.Contains(kinds, args[0]) {
-				return fmt.Errorf("snippets requires one of %s, and the name of a control plane", strings.Join(kinds, ", "))
-			}
-			if o.TargetNamespace != "" && len(validation.IsDNS1123Label(o.TargetNamespace)) > 0 {
-				return fmt.Errorf("--target-namespace: %q must be up to 63 lowercase letters, digits and hyphens", o.TargetNamespace)
-			}
-			if o.InfraEnv != "" && len(validation.IsDNS1123Subdomain(o.InfraEnv)) > 0 {
-				return fmt.Errorf("--infraenv: %q must be the name of a Kubernetes object", o.InfraEnv)
-			}
-			return nil
-		},
-		RunE: func(cmd *cobra.Command, args []string) error {
-			plane, err := selection.read(cmd.Context(), cmd, c, args[1])
-			if err != nil {
-				return err
-			}
-			o.Kind = installer.Kind(args[0])
-			return plane.WriteSnippet(cmd.OutOrStdout(), o)
-		},
-	}
-	selection.addTo(cmd)
-	flags := cmd.Flags()
-	flags.StringVar(&o.TargetNamespace, "target-namespace", "", "`NAMESPACE` of the printed objects (default: the target cluster's name)")
-	flags.StringVar(&o.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for agent (default: the target cluster's name)")
-	flags.BoolVar(&o.Insecure, "insecure", false, "tell the installer not to verify the BMC's certificate")
-	return cmd
 }
 
 type bootFlags struct {

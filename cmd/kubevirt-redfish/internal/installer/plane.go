@@ -1,7 +1,6 @@
 package installer
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +9,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -22,19 +22,25 @@ import (
 // driverPrefix precedes the system URL in a Metal3 BMC address.
 const driverPrefix = "redfish-virtualmedia+"
 
-// Selection selects members of a VirtualizedControlPlane.
+// Selection selects members of a VirtualizedControlPlane, worker VMs in its namespace, or both.
 type Selection struct {
+	// Name is that of the control plane. It is empty to select only workers.
 	Namespace, Name string
-	// Members lists VM names. The default is all within spec.replicas.
+	// Members, if set, limits the selection to these VM names.
 	Members []string
 	// BMC, if set, replaces the scheme and host of the BMC addresses.
 	BMC *url.URL
+	// Workers, if set, selects other VMs by their labels.
+	Workers labels.Selector
+	// Username and Password are for workers without their own BMC credentials.
+	Username, Password string
 }
 
-// Plane is a control plane with the selected members.
+// Plane is a control plane with the selected members and workers. If only workers were selected, it has no replicas and
+// is named after their namespace.
 type Plane struct {
 	*v1alpha1.VirtualizedControlPlane
-	Members []*Member
+	Members, Workers []*Member
 }
 
 // Member holds a VM's current state and BMC credentials.
@@ -43,43 +49,74 @@ type Member struct {
 	Username, Password string
 
 	system *url.URL
-	spec   *kubevirtv1.VirtualMachineInstanceSpec
+	vm     *kubevirtv1.VirtualMachine
 }
 
-// Read gets the selected members, with one API request plus two per member.
+// Read gets the selected VMs, with one API request for the control plane, one for all workers and up to two per VM.
 func Read(ctx context.Context, c client.Reader, s Selection) (*Plane, error) {
 	p := &Plane{VirtualizedControlPlane: &v1alpha1.VirtualizedControlPlane{}}
-	if err := c.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: s.Name}, p.VirtualizedControlPlane); err != nil {
+	if s.Name == "" && s.Workers != nil {
+		p.Namespace, p.Name = s.Namespace, s.Namespace
+	} else if err := c.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: s.Name}, p.VirtualizedControlPlane); err != nil {
 		return nil, fmt.Errorf("namespace %s: %w", s.Namespace, err)
 	}
-	names, err := p.selectMembers(s.Members)
+	workers, err := p.listWorkers(ctx, c, s.Workers)
 	if err != nil {
 		return nil, err
 	}
+	members := p.memberNames()
+	if err := s.checkNames(members, workers); err != nil {
+		return nil, err
+	}
+	if err := p.readMembers(ctx, c, s, members); err != nil {
+		return nil, err
+	}
+	if err := p.readWorkers(ctx, c, s, workers); err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+func (p *Plane) memberNames() []string {
+	names := make([]string, p.Spec.Replicas)
+	for i := range names {
+		names[i] = vmpolicy.NameOf(p.VirtualizedControlPlane, i)
+	}
+	return names
+}
+
+func (s Selection) checkNames(members []string, workers []kubevirtv1.VirtualMachine) error {
+	known := slices.Clone(members)
+	for i := range workers {
+		known = append(known, workers[i].Name)
+	}
+	for _, name := range s.Members {
+		if !slices.Contains(known, name) {
+			return fmt.Errorf("unknown member %q; the members are %s", name, strings.Join(known, ", "))
+		}
+	}
+	return nil
+}
+
+func (s Selection) includes(name string) bool {
+	return len(s.Members) == 0 || slices.Contains(s.Members, name)
+}
+
+func (p *Plane) readMembers(ctx context.Context, c client.Reader, s Selection, names []string) error {
 	for _, name := range names {
+		if !s.includes(name) {
+			continue
+		}
 		m, err := p.memberFromStatus(name, s.BMC)
 		if err == nil {
 			err = m.read(ctx, c, s.Namespace)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("member %s: %w", name, err)
+			return fmt.Errorf("member %s: %w", name, err)
 		}
 		p.Members = append(p.Members, m)
 	}
-	return p, nil
-}
-
-func (p *Plane) selectMembers(names []string) ([]string, error) {
-	all := make([]string, p.Spec.Replicas)
-	for i := range all {
-		all[i] = vmpolicy.MemberName(p.Name, i)
-	}
-	for _, name := range names {
-		if !slices.Contains(all, name) {
-			return nil, fmt.Errorf("unknown member %q; the members are %s", name, strings.Join(all, ", "))
-		}
-	}
-	return slices.DeleteFunc(all, func(name string) bool { return len(names) > 0 && !slices.Contains(names, name) }), nil
+	return nil
 }
 
 func (p *Plane) memberFromStatus(name string, bmc *url.URL) (*Member, error) {
@@ -101,49 +138,32 @@ func (p *Plane) memberFromStatus(name string, bmc *url.URL) (*Member, error) {
 
 // read fills in m from its VM and Secret.
 func (m *Member) read(ctx context.Context, c client.Reader, namespace string) error {
-	var vm kubevirtv1.VirtualMachine
-	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.Name}, &vm); err != nil {
+	m.vm = &kubevirtv1.VirtualMachine{}
+	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.Name}, m.vm); err != nil {
 		return err
 	}
-	m.spec = &vm.Spec.Template.Spec
-	if nics := m.Interfaces(); len(nics) > 0 {
-		m.MACAddress = nics[0].MacAddress
-	}
-	var secret corev1.Secret
-	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.BMCSecretName}, &secret); err != nil {
+	if _, err := m.readSecret(ctx, c); err != nil {
 		return err
-	}
-	// Without the label, the spec's author could have any Secret sent to any server.
-	if secret.Labels[markers.Credentials] != "true" {
-		return fmt.Errorf("the Secret %s has no label %s=true", secret.Name, markers.Credentials)
-	}
-	m.Username, m.Password = string(secret.Data[corev1.BasicAuthUsernameKey]), string(secret.Data[corev1.BasicAuthPasswordKey])
-	if m.Username == "" || m.Password == "" {
-		return fmt.Errorf("the Secret %s lacks username or password", secret.Name)
 	}
 	if err := auth.CheckLogin(m.Username, m.Password); err != nil {
-		return fmt.Errorf("the Secret %s %w", secret.Name, err)
+		return fmt.Errorf("the Secret %s %w", m.BMCSecretName, err)
 	}
 	return nil
 }
 
-// Interfaces returns the interfaces with a fixed MAC address.
-func (m *Member) Interfaces() []kubevirtv1.Interface {
-	return slices.DeleteFunc(slices.Clone(m.spec.Domain.Devices.Interfaces), func(nic kubevirtv1.Interface) bool { return nic.MacAddress == "" })
-}
-
-// BootMode returns the firmware of the next start, which a Redfish client may have changed.
-func (m *Member) BootMode() vmpolicy.Firmware {
-	return cmp.Or(vmpolicy.BootMode(m.spec), vmpolicy.FirmwareBIOS)
-}
-
-// RootDeviceHint identifies the root disk by device name if that is predictable, else by serial number.
-func (m *Member) RootDeviceHint() map[string]string {
-	for i, d := range m.spec.Domain.Devices.Disks {
-		first := i == 0 && d.Disk != nil && d.Disk.Bus == kubevirtv1.DiskBusVirtio
-		if d.Name == vmpolicy.RootDisk && !first {
-			return map[string]string{"serialNumber": d.Serial}
-		}
+// readSecret sets the credentials and returns the type of their Secret.
+func (m *Member) readSecret(ctx context.Context, c client.Reader) (corev1.SecretType, error) {
+	var secret corev1.Secret
+	if err := c.Get(ctx, client.ObjectKey{Namespace: m.vm.Namespace, Name: m.BMCSecretName}, &secret); err != nil {
+		return "", err
 	}
-	return map[string]string{"deviceName": "/dev/vda"}
+	// Without the label, the spec's author could have any Secret sent to any server.
+	if secret.Labels[markers.Credentials] != "true" {
+		return "", fmt.Errorf("the Secret %s has no label %s=true", secret.Name, markers.Credentials)
+	}
+	m.Username, m.Password = string(secret.Data[corev1.BasicAuthUsernameKey]), string(secret.Data[corev1.BasicAuthPasswordKey])
+	if m.Username == "" || m.Password == "" {
+		return "", fmt.Errorf("the Secret %s lacks username or password", secret.Name)
+	}
+	return secret.Type, nil
 }

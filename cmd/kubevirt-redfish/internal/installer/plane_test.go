@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -21,9 +22,10 @@ type fixture struct {
 	plane   *v1alpha1.VirtualizedControlPlane
 	vms     []*kubevirtv1.VirtualMachine
 	secrets []*corev1.Secret
+	others  []client.Object
 }
 
-func newFixture(t *testing.T) *fixture {
+func newFixture(t *testing.T, changes ...func(*v1alpha1.VirtualizedControlPlane)) *fixture {
 	t.Helper()
 	d := &fixture{Selection: Selection{Namespace: "default", Name: "prod"}, plane: &v1alpha1.VirtualizedControlPlane{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "prod"},
@@ -34,6 +36,10 @@ func newFixture(t *testing.T) *fixture {
 			Cluster:  v1alpha1.Cluster{Domain: "east.example.com", APIVIPs: []v1alpha1.IP{"192.0.2.5", "2001:db8::5"}, IngressVIPs: []v1alpha1.IP{"192.0.2.6"}},
 		},
 	}}
+	for _, change := range changes {
+		change(d.plane)
+	}
+	d.Name = d.plane.Name
 	for i := range 3 {
 		vm, err := vmpolicy.Machine(d.plane, i, vmpolicy.Capabilities{RebootPolicy: true, EmptyTray: true})
 		require.NoError(t, err)
@@ -44,7 +50,7 @@ func newFixture(t *testing.T) *fixture {
 			Data:       map[string][]byte{"username": []byte(vm.Name), "password": []byte("example: #" + vm.Name)},
 		})
 		d.plane.Status.Members = append(d.plane.Status.Members, v1alpha1.MemberStatus{
-			Name: vm.Name, BMCSecretName: vm.Name + "-bmc", BMCAddress: driverPrefix + "https://bmc.example.com/redfish/v1/Systems/default." + vm.Name,
+			Name: vm.Name, Phase: v1alpha1.MemberOff, BMCSecretName: vm.Name + "-bmc", BMCAddress: driverPrefix + "https://bmc.example.com/redfish/v1/Systems/default." + vm.Name,
 		})
 	}
 	return d
@@ -52,7 +58,7 @@ func newFixture(t *testing.T) *fixture {
 
 func (d *fixture) read(t *testing.T) (*Plane, error) {
 	t.Helper()
-	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(d.plane)
+	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(d.plane).WithObjects(d.others...)
 	for i := range d.vms {
 		cluster.WithObjects(d.vms[i], d.secrets[i])
 	}

@@ -23,7 +23,7 @@ func (d *fixture) snippet(t *testing.T, o SnippetOptions) string {
 	require.NoError(t, err)
 	var out strings.Builder
 	require.NoError(t, p.WriteSnippet(&out, o))
-	for document := range strings.SplitSeq(out.String(), "---\n") {
+	for document := range strings.SplitSeq(out.String(), "\n---\n") {
 		require.NoError(t, yaml.UnmarshalStrict([]byte(document), &map[string]any{}), document)
 	}
 	return out.String()
@@ -51,12 +51,20 @@ func TestSnippetsReflectCurrentVMSpecs(t *testing.T) {
 }
 
 func TestSnippetsOfASingleInstalledMemberWithAllOptions(t *testing.T) {
-	d := newFixture(t)
-	d.plane.Spec.Replicas, d.plane.Spec.Architecture, d.plane.Spec.Cluster = 1, "arm64", v1alpha1.Cluster{}
+	d := newFixture(t, func(plane *v1alpha1.VirtualizedControlPlane) {
+		plane.Spec.Replicas, plane.Spec.Architecture, plane.Spec.Cluster = 1, "arm64", v1alpha1.Cluster{}
+	})
 	d.plane.Status.Members[0].Installed, d.plane.Status.Members[0].Addresses = true, []string{"192.0.2.10"}
 	d.BMC = &url.URL{Scheme: "https", Host: "[2001:db8::1]:8443"}
 	for _, kind := range []Kind{"abi", "ztp", "agent"} {
-		requireGolden(t, kind+"-single", d.snippet(t, SnippetOptions{Kind: kind, TargetNamespace: "hosts", InfraEnv: "pool", Insecure: true}))
+		requireGolden(t, kind+"-single", d.snippet(t, SnippetOptions{Kind: kind, TargetNamespace: "hosts", InfraEnv: "pool", Insecure: true, Reinstall: kind == "ztp"}))
+	}
+}
+
+func TestSnippetsOfADualStackClusterWithAnEtcdDiskAndAWorker(t *testing.T) {
+	d := dualStack(t)
+	for _, kind := range []Kind{"abi", "ztp", "capm3", "agent"} {
+		requireGolden(t, kind+"-static", d.snippet(t, SnippetOptions{Kind: kind}))
 	}
 }
 

@@ -1,12 +1,17 @@
-# install-config.yaml; add networking, compute, pullSecret and sshKey.
+# install-config.yaml; add pullSecret and sshKey.
 apiVersion: v1
 metadata:
   name: "prod"
 # Add baseDomain.
+# Add networking, or set spec.cluster.machineNetworks.
 controlPlane:
   name: master
   replicas: 1
   architecture: "arm64"
+compute:
+  - name: worker
+    replicas: 0 # raise it for each worker that you add to the hosts
+    architecture: "arm64"
 platform:
   none: {}
 ---
@@ -22,7 +27,4 @@ hosts:
     rootDeviceHints:
       deviceName: "/dev/vda"
     interfaces:
-      - name: "machines"
-        macAddress: "02:00:ea:8a:cb:77"
-      - name: "pods"
-        macAddress: "02:c0:87:89:61:fa"
+      - {name: enp1s0, macAddress: "02:00:ea:8a:cb:77"}

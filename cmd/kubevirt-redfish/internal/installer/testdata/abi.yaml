@@ -1,12 +1,17 @@
-# install-config.yaml; add networking, compute, pullSecret and sshKey.
+# install-config.yaml; add pullSecret and sshKey.
 apiVersion: v1
 metadata:
   name: "east"
 baseDomain: "example.com"
+# Add networking, or set spec.cluster.machineNetworks.
 controlPlane:
   name: master
   replicas: 3
   architecture: "amd64"
+compute:
+  - name: worker
+    replicas: 0 # raise it for each worker that you add to the hosts
+    architecture: "amd64"
 platform:
   baremetal:
     provisioningNetwork: Disabled

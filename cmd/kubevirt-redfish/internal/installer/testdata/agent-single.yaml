@@ -23,7 +23,7 @@ metadata:
     bmac.agent-install.openshift.io/hostname: "prod-0"
 spec:
   online: true
-  externallyProvisioned: true # already installed; prevents a restart and reprovisioning
+  externallyProvisioned: true # it may hold a cluster; prevents a restart and reprovisioning
   automatedCleaningMode: disabled
   architecture: aarch64
   bootMACAddress: "02:00:ea:8a:cb:77"

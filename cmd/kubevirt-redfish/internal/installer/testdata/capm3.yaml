@@ -1,5 +1,8 @@
 # In spec.template.spec of the control plane's Metal3MachineTemplate:
 #   hostSelector: {matchLabels: {vcp-cluster: "prod"}}
+# In spec of the KubeadmControlPlane, because there is no spare host (in v1beta1, rollout.strategy is rolloutStrategy):
+#   rollout:
+#     strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0}}
 ---
 apiVersion: v1
 kind: Secret

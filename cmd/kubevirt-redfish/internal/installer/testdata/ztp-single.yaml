@@ -1,4 +1,4 @@
-# Add clusterImageSetNameRef, pullSecretRef, sshPublicKey and the networks to spec.
+# Add clusterImageSetNameRef, pullSecretRef and sshPublicKey to spec.
 apiVersion: siteconfig.open-cluster-management.io/v1alpha1
 kind: ClusterInstance
 metadata:
@@ -7,6 +7,7 @@ metadata:
 spec:
   clusterName: "prod"
   # Add baseDomain.
+  # Add machineNetwork, or set spec.cluster.machineNetworks.
   cpuArchitecture: aarch64
   clusterType: SNO
   templateRefs:
@@ -14,14 +15,15 @@ spec:
   nodes:
     - hostName: "prod-0"
       role: master
+      cpuArchitecture: aarch64
       bmcAddress: "redfish-virtualmedia+https://[2001:db8::1]:8443/redfish/v1/Systems/default.prod-0"
       bmcCredentialsName:
         name: "prod-0-bmc-secret"
       bootMACAddress: "02:00:ea:8a:cb:77"
       bootMode: UEFI
-      automatedCleaningMode: disabled
       rootDeviceHints:
         deviceName: "/dev/vda"
+      automatedCleaningMode: disabled
       templateRefs:
         - {name: ai-node-templates-v1, namespace: open-cluster-management}
 ---

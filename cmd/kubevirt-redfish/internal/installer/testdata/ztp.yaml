@@ -1,4 +1,4 @@
-# Add clusterImageSetNameRef, pullSecretRef, sshPublicKey and the networks to spec.
+# Add clusterImageSetNameRef, pullSecretRef and sshPublicKey to spec.
 apiVersion: siteconfig.open-cluster-management.io/v1alpha1
 kind: ClusterInstance
 metadata:
@@ -7,6 +7,7 @@ metadata:
 spec:
   clusterName: "east"
   baseDomain: "example.com"
+  # Add machineNetwork, or set spec.cluster.machineNetworks.
   clusterType: HighlyAvailable
   platformType: BareMetal
   apiVIPs: ["192.0.2.5", "2001:db8::5"]
@@ -21,9 +22,9 @@ spec:
         name: "prod-0-bmc-secret"
       bootMACAddress: "02:00:ea:8a:cb:77"
       bootMode: UEFI
-      automatedCleaningMode: disabled
       rootDeviceHints:
         deviceName: "/dev/vda"
+      automatedCleaningMode: disabled
       templateRefs:
         - {name: ai-node-templates-v1, namespace: open-cluster-management}
     - hostName: "prod-1"
@@ -33,9 +34,9 @@ spec:
         name: "prod-1-bmc-secret"
       bootMACAddress: "02:49:24:b1:15:12"
       bootMode: UEFISecureBoot
-      automatedCleaningMode: disabled
       rootDeviceHints:
         deviceName: "/dev/vda"
+      automatedCleaningMode: disabled
       templateRefs:
         - {name: ai-node-templates-v1, namespace: open-cluster-management}
     - hostName: "prod-2"
@@ -45,9 +46,9 @@ spec:
         name: "prod-2-bmc-secret"
       bootMACAddress: "52:54:00:12:34:56"
       bootMode: legacy
-      automatedCleaningMode: disabled
       rootDeviceHints:
         serialNumber: "root"
+      automatedCleaningMode: disabled
       templateRefs:
         - {name: ai-node-templates-v1, namespace: open-cluster-management}
 ---
