@@ -35,16 +35,24 @@ const (
 	Placed = "Placed"
 	// Installing means members are running or awaiting an installer.
 	Installing = "Installing"
-	// Available means a quorum of members is healthy.
+	// Available means a quorum of members is healthy or migrating. It is unknown while the target cluster cannot be queried.
 	Available = "Available"
 	// Degraded means a member which should be healthy by now is not.
 	Degraded = "Degraded"
-	// Progressing means a change of the spec has not reached all members.
+	// Progressing means a change of the spec or a requested restart has not reached all members.
 	Progressing = "Progressing"
 	// Compliant means lint has no findings.
 	Compliant = "Compliant"
 	// EtcdVerified means the members' health includes the target cluster's view of etcd.
 	EtcdVerified = "EtcdVerified"
+)
+
+// Reasons of the Progressing condition while a rollout waits for a confirmation.
+const (
+	// ReasonConfirmationRequired means the spec changes the identity or disks of a member that may hold data.
+	ReasonConfirmationRequired = "ConfirmationRequired"
+	// ReasonAddressesLost means a member has none of its known addresses.
+	ReasonAddressesLost = "AddressesLost"
 )
 
 // MemberStatus is the state of one VM.
@@ -66,7 +74,7 @@ type MemberStatus struct {
 	Agentless bool `json:"agentless,omitempty"`
 	// RootVolume is the UID of the PersistentVolumeClaim that Installed refers to.
 	RootVolume types.UID `json:"rootVolume,omitempty"`
-	// Installed is true from its first healthy boot from disk until it boots an installer again.
+	// Installed is true from its first healthy boot from disk until it boots an installer again or gets a blank root disk.
 	Installed bool `json:"installed,omitempty"`
 	// InstallingSince is when installTimeout started.
 	InstallingSince *metav1.Time `json:"installingSince,omitempty"`
@@ -75,6 +83,9 @@ type MemberStatus struct {
 	// Addresses are the IP addresses of its interfaces.
 	// +listType=atomic
 	Addresses []string `json:"addresses,omitempty"`
+	// KnownAddresses are the addresses that it should keep across a restart. A rollout stops if it has none of them.
+	// +listType=atomic
+	KnownAddresses []string `json:"knownAddresses,omitempty"`
 	// MACAddress belongs to the first interface. Use it as the installer's bootMACAddress.
 	MACAddress string `json:"macAddress,omitempty"`
 	// BMCAddress is in Metal3 format: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME.

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -35,7 +34,9 @@ func isWarning(c metav1.Condition) bool {
 	case v1alpha1.Provisioned:
 		return c.Status == metav1.ConditionFalse && c.Reason != "Creating" && c.Reason != "AwaitingDisks"
 	default:
-		return slices.Contains([]string{"QuorumLost", "SharedHost", "NoFreeHost", "GuestAgentNotConnected", "Findings"}, c.Reason)
+		return slices.Contains([]string{
+			"QuorumLost", "SharedHost", "NoFreeHost", "GuestAgentNotConnected", "Findings", "EtcdNotVerified", v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost,
+		}, c.Reason)
 	}
 }
 
@@ -70,7 +71,7 @@ func (s *scope) placed() metav1.Condition {
 		if s.Hosts.Awaited(s.group, m) {
 			return condFalse(v1alpha1.Placed, "AwaitingHost", m.Name+" is waiting for a cordoned node, which is expected without a spare node")
 		}
-		return condFalse(v1alpha1.Placed, "NoFreeHost", "no node is available for "+m.Name+": "+m.SchedulerMessage())
+		return condFalse(v1alpha1.Placed, "NoFreeHost", "no node is available for "+m.Name+": "+m.SchedulerMessage()+placementAdvice(m))
 	}
 	if m := s.group.First(func(m *quorum.Member) bool { return len(s.group.On(m.Host)) > 1 }); m != nil {
 		return condFalse(v1alpha1.Placed, "SharedHost", "more than one member is on "+m.Host)
@@ -78,11 +79,16 @@ func (s *scope) placed() metav1.Condition {
 	var hosts []string
 	for _, m := range s.group.Members {
 		if m.Host == "" {
-			return condFalse(v1alpha1.Placed, "NotRunning", m.Name+" is not running")
+			return condFalse(v1alpha1.Placed, "NotRunning", strings.TrimSuffix(m.Name+" is not running: "+m.Problem, ": "))
 		}
 		hosts = append(hosts, m.Host)
 	}
 	return condTrue(v1alpha1.Placed, "Placed", strings.Join(hosts, ", "))
+}
+
+// placementAdvice returns what is known about an unschedulable member beyond the scheduler's message.
+func placementAdvice(m *quorum.Member) string {
+	return strings.TrimPrefix(m.Problem, "no node is available")
 }
 
 func (s *scope) installing() metav1.Condition {
@@ -114,12 +120,28 @@ func (s *scope) isAgentOverdue(m *quorum.Member) bool {
 }
 
 func (s *scope) available() metav1.Condition {
-	healthy := s.group.Count((*quorum.Member).Healthy)
-	message := fmt.Sprintf("%d of %d members are healthy", healthy, s.group.Size())
-	if healthy < s.group.Quorum() {
-		return condFalse(v1alpha1.Available, string(s.group.State()), message)
+	state := s.group.State()
+	c := condFalse(v1alpha1.Available, string(state), fmt.Sprintf("%d of %d members are healthy", s.group.Count((*quorum.Member).Healthy), s.group.Size()))
+	switch state {
+	case quorum.Healthy, quorum.Held:
+		c.Status = metav1.ConditionTrue
+	case quorum.Unknown:
+		c.Status, c.Message = metav1.ConditionUnknown, s.describeMembers(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberUnknown })
+	default:
 	}
-	return condTrue(v1alpha1.Available, string(s.group.State()), message)
+	return c
+}
+
+// etcdVerified has a reason of its own before the installation, when there is no target cluster to connect yet.
+func (s *scope) etcdVerified() metav1.Condition {
+	switch unverified := s.group.Unverified; {
+	case unverified == "":
+		return condTrue(v1alpha1.EtcdVerified, "EtcdVerified", "")
+	case s.group.Count(func(m *quorum.Member) bool { return m.Installed || m.Phase == v1alpha1.MemberStalled }) < s.group.Quorum():
+		return condFalse(v1alpha1.EtcdVerified, "AwaitingInstallation", unverified)
+	default:
+		return condFalse(v1alpha1.EtcdVerified, "EtcdNotVerified", unverified)
+	}
 }
 
 func isDegraded(m *quorum.Member) bool {
@@ -142,9 +164,8 @@ func (s *scope) isDrained(m *quorum.Member) bool {
 	if m.Phase == v1alpha1.MemberStopping && s.Hosts.Cordoned(m.Host) || s.Hosts.Awaited(s.group, m) {
 		return true
 	}
-	previous := meta.FindStatusCondition(s.Plane.Status.Conditions, v1alpha1.Degraded)
 	returning := m.Phase == v1alpha1.MemberStarting || m.Phase == v1alpha1.MemberPending && (m.Problem == "" || m.Unschedulable)
-	return returning && previous != nil && previous.Reason == "HostMaintenance" && s.group.Count(isDegraded) == 1
+	return returning && s.previousCondition(v1alpha1.Degraded).Reason == "HostMaintenance" && s.group.Count(isDegraded) == 1
 }
 
 // progressing stays true until the last member of a rollout has recovered.
@@ -155,12 +176,21 @@ func (s *scope) progressing(next step) metav1.Condition {
 	if next.reason != "" {
 		return condTrue(v1alpha1.Progressing, next.reason, next.message)
 	}
-	if previous := meta.FindStatusCondition(s.Plane.Status.Conditions, v1alpha1.Progressing); previous != nil && previous.Reason == "RollingOut" {
+	if s.isUnderWay() {
 		if down := s.describeMembers(func(m *quorum.Member) bool { return m.Installed && isDegraded(m) && m.Phase != v1alpha1.MemberOff }); down != "" {
-			return condTrue(v1alpha1.Progressing, previous.Reason, down)
+			return condTrue(v1alpha1.Progressing, rollingOut, down)
 		}
 	}
+	if s.Plane.Spec.Paused {
+		return condFalse(v1alpha1.Progressing, paused, pausedMessage+"no change is waiting")
+	}
 	return condFalse(v1alpha1.Progressing, "UpToDate", "")
+}
+
+// isUnderWay reports whether the previous reconcile left a rollout unfinished.
+func (s *scope) isUnderWay() bool {
+	previous := s.previousCondition(v1alpha1.Progressing)
+	return previous.Status == metav1.ConditionTrue && slices.Contains([]string{rollingOut, restartRequired, v1alpha1.ReasonAddressesLost, paused}, previous.Reason)
 }
 
 // compliant runs lint on this namespace only, so that findings cannot name other tenants' objects.

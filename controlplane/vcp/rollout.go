@@ -3,6 +3,7 @@ package vcp
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
@@ -17,6 +18,11 @@ type rollout struct {
 	budget budget
 	// members are declared or surplus.
 	members []candidate
+	paused  bool
+	// underWay is true if the last restarted member has yet to be checked.
+	underWay bool
+	// identityHold and addressHold are zero unless the rollout needs a confirmation.
+	identityHold, addressHold step
 }
 
 // candidate is a member and how it differs from the spec.
@@ -25,9 +31,15 @@ type candidate struct {
 	absent, deleting, surplus bool
 	// oldTemplate and oldVMI are true if the VM or the VMI has an outdated revision.
 	oldTemplate, oldVMI bool
-	// blocker is why a restart would not restore the member, or "".
+	// restart is true if the VMI is listed in [markers.Restart].
+	restart bool
+	// lostAddresses is true if it is healthy but has none of its known addresses.
+	lostAddresses bool
+	// blocker is why the rollout should not restart it although quorum may allow that, or "".
 	blocker string
 }
+
+func (c candidate) isOutdated() bool { return !c.deleting && (c.oldTemplate || c.oldVMI || c.restart) }
 
 type verb string
 
@@ -40,6 +52,15 @@ const (
 	discard verb = "Discard"
 	remove  verb = "Delete"
 )
+
+// Reasons of the Progressing condition that the next reconcile reads back.
+const (
+	rollingOut      = "RollingOut"
+	restartRequired = "RestartRequired"
+	paused          = "Paused"
+)
+
+const pausedMessage = "spec.paused is set; "
 
 // step is at most one write, with the reason and message for the Progressing condition. The zero step means done.
 type step struct {
@@ -54,6 +75,17 @@ func (r *rollout) next() step {
 	if want := desiredBudget(r.group); want != r.budget {
 		return step{verb: setBudget, budget: want, reason: "Budgeting", message: "updating the PodDisruptionBudget"}
 	}
+	next := r.nextChange()
+	switch {
+	case !r.paused || next == step{}:
+		return next
+	case next.verb != "":
+		next.message = "next step: " + strings.ToLower(string(next.verb)) + " " + next.member.Name
+	}
+	return step{reason: paused, message: pausedMessage + next.message}
+}
+
+func (r *rollout) nextChange() step {
 	for _, c := range r.members {
 		if c.absent {
 			return step{verb: create, member: c.Member, reason: "Creating", message: c.Name + " is being created"}
@@ -91,9 +123,13 @@ func (r *rollout) scaleDown() (waiting step) {
 // nextUpdate moves one member to the spec's revision. A running member's template is written only when it may restart,
 // because KubeVirt applies some changes immediately by live migration.
 func (r *rollout) nextUpdate() (waiting step) {
+	if r.identityHold != (step{}) || !r.underWay && !slices.ContainsFunc(r.members, candidate.isOutdated) {
+		return r.identityHold
+	}
 	for _, started := range []bool{true, false} {
 		for _, c := range r.members {
-			if c.deleting || !c.oldTemplate && !c.oldVMI || c.oldTemplate == started {
+			held := r.addressHold != step{} && !c.lostAddresses // a new template may bring the addresses back
+			if held || !c.isOutdated() || c.oldTemplate == started {
 				continue
 			}
 			s := r.updateStep(c)
@@ -103,11 +139,14 @@ func (r *rollout) nextUpdate() (waiting step) {
 			waiting = cmp.Or(waiting, s)
 		}
 	}
-	return waiting
+	return cmp.Or(waiting, r.addressHold)
 }
 
 func (r *rollout) updateStep(c candidate) step {
-	s := step{member: c.Member, reason: "RollingOut", message: c.Name + " is restarting with the new template"}
+	s := step{member: c.Member, reason: rollingOut, message: c.Name + " is restarting with the new template"}
+	if !c.oldVMI {
+		s.message = c.Name + " is restarting on request"
+	}
 	switch reason := r.updateBlocker(c); {
 	case reason != "":
 		s.message = c.Name + " is waiting: " + reason
@@ -115,8 +154,8 @@ func (r *rollout) updateStep(c candidate) step {
 		s.verb, s.message = update, c.Name+" is being updated"
 	case c.Phase == v1alpha1.MemberPending:
 		s.verb = discard
-	case !r.group.Redundant():
-		s.reason, s.message = "RestartRequired", c.Name+" cannot be spared: restart it when downtime is acceptable"
+	case r.needsDowntime():
+		s.reason, s.message = restartRequired, c.Name+" cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime"
 	case c.MayVote():
 		s.verb = evict
 	}
@@ -131,16 +170,20 @@ func (r *rollout) updateBlocker(c candidate) string {
 		}
 		return r.canaryBlocker(c)
 	}
-	if refusal := r.group.Refusal(c.Member); refusal != nil && refusal.Cause != nil {
-		return refusal.String()
+	blocker := r.group.Blocker(c.Member)
+	if r.needsDowntime() { // it gets the template, and the user restarts it
+		blocker = c.Hindrance
 	}
 	switch c.Phase {
-	case v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberStalled: // the change may be the fix
-		return cmp.Or(c.blocker, r.group.Obstacle, r.canaryBlocker(c))
+	case v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled: // the change may be the fix
+		return cmp.Or(blocker, c.blocker, r.canaryBlocker(c))
 	default:
-		return r.group.Describe(c.Member, time.Time{})
+		return cmp.Or(blocker, r.group.Describe(c.Member, time.Time{}))
 	}
 }
+
+// needsDowntime reports whether a restart would take the control plane down without permission.
+func (r *rollout) needsDowntime() bool { return !r.group.Redundant() && !r.group.AllowDowntime }
 
 // canaryBlocker withholds a template, even from a stopped member, while an updated member is not healthy.
 func (r *rollout) canaryBlocker(c candidate) string {

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -29,9 +30,9 @@ func (s *scope) updateStatus(ctx context.Context, next step, failure error) erro
 	if err != nil {
 		return err
 	}
-	status := s.buildStatus(s.provisioned(next, failure), s.placed(), s.installing(), s.available(), s.degraded(), s.progressing(next), compliant)
-	for i := range status.Members {
-		status.Members[i].RootVolume = roots[status.Members[i].Name]
+	status := s.buildStatus(s.provisioned(next, failure), s.placed(), s.installing(), s.available(), s.degraded(), s.progressing(next), compliant, s.etcdVerified())
+	for i, m := range s.group.Members {
+		status.Members[i].RootVolume, status.Members[i].KnownAddresses = roots[m.Name], s.knownAddresses(m, next)
 	}
 	if equality.Semantic.DeepEqual(status, s.Plane.Status) {
 		return nil
@@ -102,6 +103,11 @@ func (s *scope) previousStatus(name string) v1alpha1.MemberStatus {
 	return v1alpha1.MemberStatus{Phase: v1alpha1.MemberMissing}
 }
 
+// previousCondition returns the zero value if the status has no such condition.
+func (s *scope) previousCondition(kind string) metav1.Condition {
+	return ptr.Deref(meta.FindStatusCondition(s.Plane.Status.Conditions, kind), metav1.Condition{})
+}
+
 // apiTime truncates t to the API's precision. It returns nil for the zero time.
 func apiTime(t time.Time) *metav1.Time {
 	if t.IsZero() {
@@ -112,17 +118,26 @@ func apiTime(t time.Time) *metav1.Time {
 
 func (s *scope) recordTransitions(plane *v1alpha1.VirtualizedControlPlane) {
 	for _, c := range plane.Status.Conditions {
-		previous := meta.FindStatusCondition(s.Plane.Status.Conditions, c.Type)
-		if previous == nil && !isWarning(c) || previous != nil && previous.Status == c.Status && previous.Reason == c.Reason {
-			continue
+		if isTransition(s.previousCondition(c.Type), c) {
+			s.recordEvent(plane, eventType(isWarning(c)), c.Reason, strings.TrimSuffix(fmt.Sprintf("%s is %s: %s", c.Type, c.Status, c.Message), ": "))
 		}
-		s.recordEvent(plane, eventType(isWarning(c)), c.Reason, strings.TrimSuffix(fmt.Sprintf("%s is %s: %s", c.Type, c.Status, c.Message), ": "))
 	}
 	for _, m := range s.group.Members {
 		if s.previousStatus(m.Name).Phase != m.Phase {
-			warning := m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberStalled || m.Phase == v1alpha1.MemberLost
+			warning := slices.Contains([]v1alpha1.MemberPhase{v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled, v1alpha1.MemberLost}, m.Phase)
 			s.recordEvent(plane, eventType(warning), "Member"+string(m.Phase), s.group.Describe(m, time.Time{}))
 		}
+	}
+}
+
+func isTransition(previous, c metav1.Condition) bool {
+	switch {
+	case previous.Type == "":
+		return isWarning(c)
+	case c.Reason == v1alpha1.ReasonConfirmationRequired, c.Reason == v1alpha1.ReasonAddressesLost: // the message has the token
+		return previous.Message != c.Message
+	default:
+		return previous.Status != c.Status || previous.Reason != c.Reason
 	}
 }
 

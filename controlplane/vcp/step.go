@@ -14,7 +14,7 @@ import (
 )
 
 func (s *scope) newRollout() *rollout {
-	r := &rollout{group: s.group, budget: s.currentBudget()}
+	r := &rollout{group: s.group, budget: s.currentBudget(), paused: s.Plane.Spec.Paused, underWay: s.isUnderWay(), addressHold: s.addressHold()}
 	for _, m := range s.group.Members {
 		c := candidate{Member: m, surplus: s.Surplus(m), deleting: m.VM != nil && m.VM.DeletionTimestamp != nil}
 		switch want := s.desired[m.Name]; {
@@ -27,21 +27,26 @@ func (s *scope) newRollout() *rollout {
 			revision := vmpolicy.Revision(want)
 			c.oldTemplate = vmpolicy.Revision(m.VM) != revision
 			c.oldVMI = m.Instance != "" && m.VMI.Annotations[markers.Revision] != revision
+			c.restart, c.lostAddresses = vmpolicy.RestartRequested(s.Plane, m.Instance), s.hasLostAddresses(m)
 			c.blocker = s.restartBlocker(m)
 		}
 		r.members = append(r.members, c)
 	}
+	r.identityHold = s.identityHold(r.members)
 	return r
 }
 
+// restartBlocker leaves the turn to drains: the restart of a healthy member could make two of them wait for each other.
 func (s *scope) restartBlocker(m *quorum.Member) string {
-	switch {
+	switch drained := s.group.First(func(other *quorum.Member) bool { return s.Hosts.Cordoned(other.Host) }); {
 	case s.Hosts.Cordoned(m.Host):
 		return "its node is cordoned"
+	case drained != nil && m.Healthy():
+		return "the node of " + drained.Name + " is cordoned"
 	case m.Pod == nil:
 		return "its launcher pod was not found"
 	default:
-		return m.Hindrance
+		return ""
 	}
 }
 
@@ -73,6 +78,9 @@ func (s *scope) applyStep(ctx context.Context, next *step) (err error) {
 	case discard:
 		err = hosting.Delete(ctx, s.Client, next.member.VMI)
 	case evict:
+		if changed, err := s.applyDefaults(ctx, next.member); changed || err != nil {
+			return err // the change of the VM triggers the next reconcile
+		}
 		if err = s.evictMember(ctx, next.member); apierrors.IsTooManyRequests(err) {
 			next.message = next.member.Name + " is waiting: its eviction was denied"
 			s.requeueIn(retryAfter / 5)

@@ -1,24 +1,31 @@
 package vcp
 
 import (
+	"context"
 	"io"
 	"log/slog"
+	"maps"
 	"net/http"
 	"path"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
 	restfake "k8s.io/client-go/rest/fake"
+	clienttesting "k8s.io/client-go/testing"
 	"k8s.io/client-go/tools/events"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -55,8 +62,12 @@ func newSite(t *testing.T, edits ...func(*quorum.Objects)) *site {
 		objects = append(objects, fixture.Host(i), disk, newClaim(disk.Name, "first"))
 	}
 	scheme := hosting.Scheme()
-	s := &site{T: t, events: make(chan string, 1000), client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithStatusSubresource(o.Plane).Build()}
-	core := &restfake.RESTClient{GroupVersion: corev1.SchemeGroupVersion, NegotiatedSerializer: serializer.NewCodecFactory(scheme).WithoutConversion()}
+	codecs := serializer.NewCodecFactory(scheme)
+	tracker := clienttesting.NewObjectTracker(scheme, codecs.UniversalDecoder()) // the default one cannot track a VMI's unsigned fields
+	s := &site{T: t, events: make(chan string, 1000)}
+	s.client = fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(objects...).WithStatusSubresource(o.Plane).
+		WithInterceptorFuncs(interceptor.Funcs{Delete: s.interceptDelete}).Build()
+	core := &restfake.RESTClient{GroupVersion: corev1.SchemeGroupVersion, NegotiatedSerializer: codecs.WithoutConversion()}
 	core.Client = restfake.CreateHTTPClient(func(r *http.Request) (*http.Response, error) {
 		s.evicted = strings.TrimPrefix(path.Base(path.Dir(r.URL.Path)), "launcher-")
 		return &http.Response{StatusCode: http.StatusCreated, Body: io.NopCloser(strings.NewReader(""))}, nil
@@ -67,6 +78,15 @@ func newSite(t *testing.T, edits ...func(*quorum.Objects)) *site {
 	}
 	s.settle()
 	return s
+}
+
+// interceptDelete records the deletion of a pod, which replaces an eviction that only the PDB would deny.
+func (s *site) interceptDelete(ctx context.Context, c client.WithWatch, o client.Object, options ...client.DeleteOption) error {
+	if _, isPod := o.(*corev1.Pod); isPod {
+		s.evicted = strings.TrimPrefix(o.GetName(), "launcher-")
+		return nil
+	}
+	return c.Delete(ctx, o, options...)
 }
 
 func newClaim(name string, uid types.UID) *corev1.PersistentVolumeClaim {
@@ -115,4 +135,139 @@ func (s *site) requireCondition(kind string, status metav1.ConditionStatus, reas
 	require.NotNil(s, c, kind)
 	require.Equal(s, string(status)+" "+reason, string(c.Status)+" "+c.Reason, "%+v", conditions)
 	return c.Message
+}
+
+func (s *site) changeSpec(edit func(*v1alpha1.VirtualizedControlPlaneSpec)) {
+	s.Helper()
+	modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) {
+		edit(&p.Spec)
+		p.Generation++
+	})
+	s.settle()
+}
+
+func (s *site) annotate(key, value string) {
+	s.Helper()
+	modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) { metav1.SetMetaDataAnnotation(&p.ObjectMeta, key, value) })
+	s.settle()
+}
+
+// restart replaces a member's VMI with a healthy one that runs the VM's template and has the addresses.
+func (s *site) restart(member string, addresses ...string) {
+	s.Helper()
+	template, vmi := fetch[kubevirtv1.VirtualMachine](s, member).Spec.Template, fetch[kubevirtv1.VirtualMachineInstance](s, member)
+	require.NoError(s, s.client.Delete(s.Context(), vmi))
+	vmi.UID, vmi.ResourceVersion, vmi.Annotations, vmi.Spec = vmi.UID+"+", "", template.ObjectMeta.Annotations, template.Spec
+	vmi.Status.Interfaces = []kubevirtv1.VirtualMachineInstanceNetworkInterface{{Name: vmi.Spec.Networks[0].Name, IPs: addresses}}
+	require.NoError(s, s.client.Create(s.Context(), vmi))
+	modify(s, "launcher-"+member, func(pod *corev1.Pod) { pod.OwnerReferences[0].UID = vmi.UID })
+	s.settle()
+}
+
+// updated returns the members whose VM has the spec's template.
+func (s *site) updated() (names []string) {
+	s.Helper()
+	desired, err := desiredVMs(s.plane())
+	require.NoError(s, err)
+	for _, name := range slices.Sorted(maps.Keys(desired)) {
+		if vmpolicy.Revision(fetch[kubevirtv1.VirtualMachine](s, name)) == vmpolicy.Revision(desired[name]) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// warnings returns the Warning events since the last call, one per line.
+func (s *site) warnings() (text string) {
+	for len(s.events) > 0 {
+		if e := <-s.events; strings.HasPrefix(e, corev1.EventTypeWarning) {
+			text += e + "\n"
+		}
+	}
+	return text
+}
+
+func powerOff(s *site, member string) {
+	s.Helper()
+	modify(s, member, func(vm *kubevirtv1.VirtualMachine) { vm.Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) })
+	require.NoError(s, s.client.Delete(s.Context(), fetch[kubevirtv1.VirtualMachineInstance](s, member)))
+}
+
+func moreCPUs(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.CPU++ }
+
+func TestPausedControlPlaneOnlyKeepsItsPDB(t *testing.T) {
+	s := newSite(t)
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Paused = true })
+	require.Empty(t, s.evicted)
+	s.changeSpec(moreCPUs)
+	require.Empty(t, s.updated())
+	require.Equal(t, "spec.paused is set; next step: update prod-0", s.requireCondition(v1alpha1.Progressing, "True", "Paused"))
+
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Replicas = 5 })
+	require.Equal(t, "spec.paused is set; next step: create prod-3", s.requireCondition(v1alpha1.Progressing, "True", "Paused"))
+	require.Equal(t, 4, fetch[policyv1.PodDisruptionBudget](s, "prod").Spec.MinAvailable.IntValue())
+
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Replicas, spec.CPU = 3, 8 })
+	s.requireCondition(v1alpha1.Progressing, "False", "Paused")
+	s.annotate(markers.Restart, "cp1-prod-1-instance")
+	require.Empty(t, s.evicted)
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Paused = false })
+	require.Equal(t, "prod-1", s.evicted)
+}
+
+func TestRequestedRestartsAffectOnlyTheListedVMIs(t *testing.T) {
+	s := newSite(t)
+	s.annotate(markers.Restart, "cp1-prod-0-instance, cp1-prod-2-instance,,unknown")
+	for _, member := range []string{"prod-0", "prod-2"} {
+		require.Equal(t, member, s.evicted)
+		require.Equal(t, member+" is restarting on request", s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"))
+		require.NotEmpty(t, fetch[kubevirtv1.VirtualMachine](s, member).Spec.Template.Spec.Tolerations, "a restart brings the defaults")
+		s.restart(member)
+	}
+	require.Empty(t, s.evicted)
+	require.Empty(t, fetch[kubevirtv1.VirtualMachine](s, "prod-1").Spec.Template.Spec.Tolerations)
+	s.requireCondition(v1alpha1.Progressing, "False", "UpToDate")
+
+	powerOff(s, "prod-0")
+	s.annotate(markers.Restart, "cp1-prod-1-instance")
+	require.Empty(t, s.evicted)
+	require.Contains(t, s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"), "prod-1 is waiting: member prod-0 of prod is off")
+}
+
+func TestRolloutLeavesTheTurnToADrain(t *testing.T) {
+	s := newSite(t)
+	node := fixture.Host(2)
+	require.NoError(t, s.client.Patch(t.Context(), node, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"unschedulable": true}}`))))
+	s.changeSpec(moreCPUs)
+	require.Empty(t, s.updated())
+	require.Equal(t, "prod-0 is waiting: the node of prod-2 is cordoned", s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"))
+}
+
+func TestSingleMemberIsRestartedOnlyWithAllowDowntime(t *testing.T) {
+	s := newSite(t, func(o *quorum.Objects) {
+		o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1]
+	})
+	s.changeSpec(moreCPUs)
+	require.Empty(t, s.evicted)
+	s.requireCondition(v1alpha1.Progressing, "True", "RestartRequired")
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.AllowDowntime = true })
+	require.Equal(t, "prod-0", s.evicted)
+}
+
+func TestRolloutFinishesWithoutAGuestAgent(t *testing.T) {
+	s := newSite(t, withTarget, func(o *quorum.Objects) {
+		o.Plane.Status.Members, o.Plane.Spec.Health.InstallTimeout = nil, "15m"
+		for i := range o.Instances {
+			o.Instances[i].Status.Conditions, o.Launchers[i].Status.Conditions = nil, nil
+		}
+	})
+	s.report(quorum.Verdict{})
+	s.changeSpec(moreCPUs)
+	for _, member := range []string{"prod-0", "prod-1", "prod-2"} {
+		require.Equal(t, member, s.evicted)
+		s.restart(member)
+		require.Empty(t, s.evicted, "the target cluster has not reported the new VMI yet")
+		s.report(quorum.Verdict{})
+	}
+	s.requireCondition(v1alpha1.Progressing, "False", "UpToDate")
 }

@@ -1026,7 +1026,8 @@ spec:
                       type: string
                     installed:
                       description: Installed is true from its first healthy boot from
-                        disk until it boots an installer again.
+                        disk until it boots an installer again or gets a blank root
+                        disk.
                       type: boolean
                     installingSince:
                       description: InstallingSince is when installTimeout started.
@@ -1035,6 +1036,13 @@ spec:
                     instance:
                       description: Instance is the UID of its VirtualMachineInstance.
                       type: string
+                    knownAddresses:
+                      description: KnownAddresses are the addresses that it should
+                        keep across a restart. A rollout stops if it has none of them.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
                     lastDisruption:
                       description: LastDisruption is when it last stopped being healthy.
                       format: date-time

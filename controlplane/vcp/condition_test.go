@@ -1,0 +1,72 @@
+package vcp
+
+import (
+	"encoding/json"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+func withTarget(o *quorum.Objects) {
+	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "target", Interval: "10s"}
+}
+
+// report records the target cluster's verdict on the members' current VMIs.
+func (s *site) report(v quorum.Verdict) {
+	s.Helper()
+	for _, m := range s.plane().Status.Members {
+		v.Version, v.Instance = quorum.VerdictVersion, fetch[kubevirtv1.VirtualMachineInstance](s, m.Name).UID
+		text, err := json.Marshal(v)
+		require.NoError(s, err)
+		modify(s, m.Name, func(vm *kubevirtv1.VirtualMachine) { vm.Annotations[markers.TargetHealth] = string(text) })
+	}
+	s.settle()
+}
+
+func TestUnverifiedEtcdIsAWarningOnceInstalled(t *testing.T) {
+	s := newSite(t, func(o *quorum.Objects) { o.Plane.Status.Members, o.Plane.Spec.Health.Stabilization = nil, "40m" })
+	s.requireCondition(v1alpha1.EtcdVerified, "False", "AwaitingInstallation")
+	require.NotContains(t, s.warnings(), "EtcdVerified")
+	s.reconciler.Now = func() time.Time { return fixture.Started.Add(time.Hour) }
+	s.settle()
+	require.Contains(t, s.requireCondition(v1alpha1.EtcdVerified, "False", "EtcdNotVerified"), "connect")
+	require.Contains(t, s.warnings(), "EtcdNotVerified")
+}
+
+func TestAvailabilityIsUnknownWhileTheTargetCannotBeQueried(t *testing.T) {
+	s := newSite(t, withTarget)
+	s.report(quorum.Verdict{})
+	s.requireCondition(v1alpha1.EtcdVerified, "True", "EtcdVerified")
+	s.warnings()
+	s.report(quorum.Verdict{Unknown: true, Problem: "the token has expired"})
+	require.Contains(t, s.requireCondition(v1alpha1.Available, "Unknown", "Unknown"), "the token has expired")
+	require.Contains(t, s.warnings(), "MemberUnknown member prod-0")
+}
+
+func TestMigratingMembersAreAvailable(t *testing.T) {
+	s := newSite(t, func(o *quorum.Objects) {
+		for i := range o.Instances {
+			o.Instances[i].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{TargetNode: "host-3", StartTimestamp: new(metav1.NewTime(fixture.Started))}
+		}
+	})
+	require.Equal(t, "0 of 3 members are healthy", s.requireCondition(v1alpha1.Available, "True", "QuorumHeld"))
+}
+
+func TestConditionsSayWhyAMemberCannotStart(t *testing.T) {
+	s := newSite(t, func(o *quorum.Objects) {
+		o.Instances[1].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Pending, Conditions: []kubevirtv1.VirtualMachineInstanceCondition{
+			{Type: kubevirtv1.VirtualMachineInstanceSynchronized, Status: corev1.ConditionFalse, Message: "exceeded quota"},
+		}}
+	})
+	require.Equal(t, "prod-1 is not running: exceeded quota", s.requireCondition(v1alpha1.Placed, "False", "NotRunning"))
+	require.Contains(t, s.requireCondition(v1alpha1.Degraded, "True", "MemberPending"), "exceeded quota")
+}

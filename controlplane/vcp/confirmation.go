@@ -1,0 +1,138 @@
+package vcp
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"net/netip"
+	"slices"
+	"strings"
+
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// identityHold returns the step that waits while the spec changes the identity or disks of a member that may hold
+// data, or the zero step.
+func (s *scope) identityHold(members []candidate) step {
+	affected := map[string][]string{}
+	for _, c := range members {
+		if c.oldTemplate && s.mayHoldData(c.Member) {
+			for _, change := range vmpolicy.IdentityChanges(s.desired[c.Name], c.VM) {
+				affected[change] = append(affected[change], c.Name)
+			}
+		}
+	}
+	if len(affected) == 0 || strings.HasPrefix(s.Plane.Annotations[markers.Confirm], s.specToken()) {
+		return step{}
+	}
+	var details []string
+	for _, change := range slices.Sorted(maps.Keys(affected)) {
+		details = append(details, strings.Join(affected[change], ", ")+": "+change)
+	}
+	return s.hold(v1alpha1.ReasonConfirmationRequired, "the spec changes the identity or disks of members that may hold data", s.specToken(), details)
+}
+
+// mayHoldData does not rely on Installed alone: a guest may work without ever being healthy, and a recreated control
+// plane has lost its status.
+func (s *scope) mayHoldData(m *quorum.Member) bool {
+	switch created := &s.Plane.CreationTimestamp; {
+	case m.Installed, m.Phase == v1alpha1.MemberStalled:
+		return true
+	case m.Installer:
+		return false
+	case m.MayVote(), m.VM.Status.ObservedGeneration > 0, m.VM.CreationTimestamp.Before(created): // KubeVirt sets the generation at the first start
+		return true
+	default:
+		return slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool {
+			return v.Labels[markers.Member] == m.Name && v.CreationTimestamp.Before(created)
+		})
+	}
+}
+
+// addressHold returns the step that waits while a member has lost its addresses, or the zero step. Its token extends
+// the spec's, because it replaces that one in the annotation.
+func (s *scope) addressHold() step {
+	var details, instances []string
+	for _, m := range s.group.Members {
+		if s.hasLostAddresses(m) {
+			had, has := strings.Join(s.previousStatus(m.Name).KnownAddresses, ", "), "none"
+			if addresses := stableAddresses(m); len(addresses) > 0 {
+				has = strings.Join(addresses, ", ")
+			}
+			details, instances = append(details, m.Name+" had "+had+" and now has "+has), append(instances, string(m.Instance))
+		}
+	}
+	if len(details) == 0 {
+		return step{}
+	}
+	token := s.specToken() + "-" + shortHash(instances)
+	if s.Plane.Annotations[markers.Confirm] == token {
+		return step{}
+	}
+	return s.hold(v1alpha1.ReasonAddressesLost, "a member has lost its addresses, so its etcd may be unreachable", token, details)
+}
+
+// hasLostAddresses reports whether a healthy member has none of its known addresses. One is enough, since VIPs move.
+func (s *scope) hasLostAddresses(m *quorum.Member) bool {
+	known := s.previousStatus(m.Name).KnownAddresses
+	return m.Healthy() && len(known) > 0 && !slices.ContainsFunc(stableAddresses(m), func(a string) bool { return slices.Contains(known, a) })
+}
+
+// knownAddresses follows a healthy member's addresses, except for an unconfirmed loss during a rollout.
+func (s *scope) knownAddresses(m *quorum.Member, next step) []string {
+	busy := next.reason != "" || s.invalid != nil
+	switch {
+	case !m.Installed:
+		return nil
+	case !m.Healthy(), busy && s.hasLostAddresses(m) && s.addressHold() != step{}:
+		return s.previousStatus(m.Name).KnownAddresses
+	default:
+		return stableAddresses(m)
+	}
+}
+
+// stableAddresses returns the addresses that should survive a restart: not those of the pod network, and not
+// link-local ones, which a guest has on any network.
+func stableAddresses(m *quorum.Member) (all []string) {
+	for _, nic := range m.VMI.Status.Interfaces {
+		if !slices.ContainsFunc(m.VMI.Spec.Networks, func(n kubevirtv1.Network) bool { return n.Name == nic.Name && n.Multus != nil && !n.Multus.Default }) {
+			continue
+		}
+		for _, text := range nic.IPs[:min(len(nic.IPs), maxAddresses)] {
+			if ip, err := netip.ParseAddr(text); err == nil && ip.IsGlobalUnicast() {
+				all = append(all, ip.WithZone("").String())
+			}
+		}
+	}
+	slices.Sort(all)
+	return all
+}
+
+// hold puts the command before the details, because Events are truncated. Unpausing changes the token, so a paused
+// control plane shows none.
+func (s *scope) hold(reason, problem, token string, details []string) step {
+	if !s.Plane.Spec.Paused {
+		problem += fmt.Sprintf("; correct the spec, or confirm with\nkubectl annotate vcp -n %s %s --overwrite %s=%s", s.Plane.Namespace, s.Plane.Name, markers.Confirm, token)
+	}
+	return step{reason: reason, message: problem + "\n" + strings.Join(details, "\n")}
+}
+
+// specToken identifies the desired templates. It includes the generation, so that a confirmation left in the annotation
+// does not apply when the spec returns to the same templates later.
+func (s *scope) specToken() string {
+	parts := []string{string(s.Plane.UID), fmt.Sprint(s.Plane.Generation)}
+	for _, name := range slices.Sorted(maps.Keys(s.desired)) {
+		parts = append(parts, vmpolicy.Revision(s.desired[name]))
+	}
+	return shortHash(parts)
+}
+
+func shortHash(parts []string) string {
+	return fmt.Sprintf("%.5x", sha256.Sum256([]byte(strings.Join(parts, " "))))
+}
