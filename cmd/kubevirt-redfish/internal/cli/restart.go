@@ -1,5 +1,42 @@
 package cli
 
-import "github.com/spf13/cobra"
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
 
-func newRestart(Commands) *cobra.Command { return &cobra.Command{Use: "restart", Hidden: true} }
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/maintain"
+)
+
+func newRestart(c Commands) *cobra.Command {
+	var o maintain.RestartOptions
+	cmd := &cobra.Command{
+		Use:   "restart NAME",
+		Short: "Restart a control plane's members one at a time",
+		Long: "Asks the controller to restart the running members of a VirtualizedControlPlane, each while all others are healthy,\n" +
+			"and shows the progress. The restart continues if this command ends.",
+		Args: func(cmd *cobra.Command, args []string) error {
+			switch {
+			case len(args) != 1 || args[0] == "":
+				return errors.New("restart requires the name of a control plane")
+			case cmd.Flags().Changed("member") && len(o.Members) == 0:
+				return errors.New("--member is empty; omit it to select all members")
+			case o.Timeout < 0:
+				return errors.New("--timeout must not be negative")
+			default:
+				return nil
+			}
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVarP(&o.Plane.Namespace, "namespace", "n", "", "`NAMESPACE` of the control plane (default: from the kubeconfig context)")
+	flags.StringSliceVar(&o.Members, "member", nil, "`NAMES` of the member VMs (default: all)")
+	flags.DurationVar(&o.Timeout, "timeout", time.Hour, "how long to wait until the members are healthy again; 0 returns at once")
+	return connector(c.Connect).command(cmd, func(ctx context.Context, console maintain.Console, args []string) error {
+		o.Plane.Namespace, o.Plane.Name = cmp.Or(o.Plane.Namespace, c.Namespace(cmd.Flag("kubeconfig").Value.String())), args[0]
+		return console.Restart(ctx, o)
+	})
+}
