@@ -1,4 +1,4 @@
-# Apply in the TARGET cluster. Put the token from the Secret below in the kubeconfig for health.target.secretName.
+# Read-only access for health checks. `kubevirt-redfish connect` applies this in the TARGET cluster.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: quorum-reader, namespace: kube-system}

@@ -1,5 +1,61 @@
 package cli
 
-import "github.com/spf13/cobra"
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"time"
 
-func newConnect(Commands) *cobra.Command { return &cobra.Command{Use: "connect", Hidden: true} }
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/connect"
+)
+
+type connectFlags struct {
+	connect.Options
+	kubeconfig, targetKubeconfig string
+}
+
+func newConnect(c Commands) *cobra.Command {
+	var f connectFlags
+	cmd := &cobra.Command{
+		Use:   "connect NAME --target-kubeconfig FILE",
+		Short: "Make drains and rollouts check a control plane's etcd",
+		Long: "Creates a read-only ServiceAccount in the target cluster, stores its kubeconfig in a Secret in the hosting cluster,\n" +
+			"sets spec.health.target and waits for the controller's first check. The credentials in FILE are not stored.",
+		Args: f.validate,
+		RunE: func(cmd *cobra.Command, _ []string) (err error) {
+			if f.Target, err = connect.LoadAdmin(f.targetKubeconfig); err != nil {
+				return usageError{fmt.Errorf("--target-kubeconfig: %w", err)}
+			}
+			if f.Hosting, err = c.Connect(f.kubeconfig); err != nil {
+				return err
+			}
+			f.Plane.Namespace, f.Out = cmp.Or(f.Plane.Namespace, c.Namespace(f.kubeconfig)), cmd.OutOrStdout()
+			return connect.Run(cmd.Context(), f.Options)
+		},
+	}
+	flags := cmd.Flags()
+	addKubeconfigFlag(flags, &f.kubeconfig)
+	flags.StringVarP(&f.Plane.Namespace, "namespace", "n", "", "`NAMESPACE` of the control plane (default: from the kubeconfig context)")
+	flags.StringVar(&f.targetKubeconfig, "target-kubeconfig", "", "kubeconfig `FILE` of an administrator of the target cluster")
+	flags.StringVar(&f.Server, "target-server", "", "`URL` at which the controller reaches the target's API server (default: from the target kubeconfig)")
+	flags.DurationVar(&f.Timeout, "timeout", time.Minute, "how long to wait for the target cluster, and then for the controller")
+	return cmd
+}
+
+func (f *connectFlags) validate(_ *cobra.Command, args []string) error {
+	switch {
+	case len(args) != 1 || args[0] == "" || len(validation.IsValidLabelValue(args[0])) > 0:
+		return errors.New("connect requires the name of one control plane")
+	case f.targetKubeconfig == "":
+		return errors.New("--target-kubeconfig is required")
+	case f.Server != "" && !connect.IsServerURL(f.Server):
+		return errors.New("--target-server must be an https URL without credentials or a query")
+	case f.Timeout <= 0:
+		return errors.New("--timeout must be positive")
+	}
+	f.Plane.Name = args[0]
+	return nil
+}

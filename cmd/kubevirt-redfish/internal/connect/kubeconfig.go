@@ -1,0 +1,82 @@
+package connect
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+)
+
+const maxKubeconfigBytes = 4 << 20
+
+// LoadAdmin reads the current context of a kubeconfig file. Its errors never quote credentials.
+func LoadAdmin(path string) (*Admin, error) {
+	config, err := loadKubeconfig(path)
+	if err != nil {
+		return nil, err
+	}
+	if !IsServerURL(config.Host) {
+		return nil, errors.New("its server must be an https URL without credentials or a query")
+	}
+	if len(config.CAData) == 0 && config.CAFile != "" {
+		if config.CAData, err = inputfile.ReadPEM(config.CAFile); err != nil {
+			return nil, err
+		}
+	}
+	config.QPS, config.WarningHandler = -1, rest.NoWarnings{}
+	return &Admin{config}, nil
+}
+
+func loadKubeconfig(path string) (*rest.Config, error) {
+	content, err := inputfile.ReadFile(path, maxKubeconfigBytes)
+	if err != nil {
+		return nil, err
+	}
+	file, err := clientcmd.Load(content)
+	if err != nil || file.Contexts[file.CurrentContext] == nil {
+		return nil, fmt.Errorf("%s is not a kubeconfig with a current context", path)
+	}
+	for _, cluster := range file.Clusters {
+		cluster.LocationOfOrigin = path
+	}
+	for _, user := range file.AuthInfos {
+		user.LocationOfOrigin = path
+	}
+	if err := clientcmd.ResolveLocalPaths(file); err != nil {
+		return nil, err
+	}
+	config, err := clientcmd.NewNonInteractiveClientConfig(*file, "", &clientcmd.ConfigOverrides{}, nil).ClientConfig()
+	if err != nil && strings.Contains(err.Error(), "proxy-url") { // client-go quotes it, with its password
+		return nil, errors.New("its proxy-url is invalid")
+	}
+	return config, err
+}
+
+// IsServerURL reports whether the controller accepts text as the address of an API server.
+func IsServerURL(text string) bool {
+	u, err := url.Parse(text)
+	return err == nil && strings.HasPrefix(text, "https://") && u.Hostname() != "" && u.User == nil && !strings.ContainsAny(text, "?#")
+}
+
+// encodeKubeconfig returns the reader's kubeconfig for the controller. At another address, the API server must still
+// present the certificate that was verified here.
+func encodeKubeconfig(reader *rest.Config, server string) ([]byte, error) {
+	cluster := &clientcmdapi.Cluster{Server: cmp.Or(server, reader.Host), CertificateAuthorityData: reader.CAData, TLSServerName: reader.ServerName}
+	if verified, err := url.Parse(reader.Host); err == nil && cluster.Server != reader.Host {
+		cluster.TLSServerName = cmp.Or(reader.ServerName, verified.Hostname())
+	}
+	const name = "target"
+	return clientcmd.Write(clientcmdapi.Config{
+		CurrentContext: name,
+		Contexts:       map[string]*clientcmdapi.Context{name: {Cluster: name, AuthInfo: name}},
+		Clusters:       map[string]*clientcmdapi.Cluster{name: cluster},
+		AuthInfos:      map[string]*clientcmdapi.AuthInfo{name: {Token: reader.BearerToken}},
+	})
+}

@@ -1,0 +1,41 @@
+package target
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+)
+
+// Verify runs the queries of one poll with a client that supplies the credentials. It fails if one fails, or if the
+// control plane nodes at server are not the group's members. Members may lack a node, as during a scale-up.
+func Verify(ctx context.Context, server string, client *http.Client, group *quorum.Group) error {
+	state, err := (&cluster{url: strings.TrimSuffix(server, "/"), client: client}).readState(ctx)
+	if cause := errors.Unwrap(err); cause != nil {
+		return fmt.Errorf("%w: %w", err, cause)
+	}
+	if err != nil {
+		return err
+	}
+	if len(state.nodes.Items) == 0 {
+		return errors.New("wrong cluster: it has no control plane nodes")
+	}
+	for i := range state.nodes.Items {
+		node := &state.nodes.Items[i]
+		if !slices.ContainsFunc(machinesOf(group), func(m machine) bool { return state.findNode(m) == node && !isOtherMachine(node, m) }) {
+			return fmt.Errorf("wrong cluster: its control plane node %.80q is not a member of %s", node.Metadata.Name, group)
+		}
+	}
+	return nil
+}
+
+// isOtherMachine tells apart clusters whose nodes have the same names. Without SMBIOS, as on s390x, a node reports its
+// machine ID instead, which has no hyphens.
+func isOtherMachine(node *item, m machine) bool {
+	uuid := node.Status.NodeInfo.SystemUUID
+	return m.uuid != "" && strings.Contains(uuid, "-") && !strings.EqualFold(uuid, m.uuid)
+}

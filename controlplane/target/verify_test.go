@@ -1,0 +1,38 @@
+package target
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+func TestVerifyRejectsOtherClusters(t *testing.T) {
+	group := quorum.Observe(fixture.ControlPlane("cp"), fixture.Started)
+	node := func(name, uuid string) string {
+		return "\n- {metadata: {name: " + name + "}, status: {nodeInfo: {systemUUID: '" + uuid + "'}}}"
+	}
+	for name, c := range map[string]struct{ nodes, want string }{
+		"same names":              {node("prod-0", "") + node("prod-1.example.com", ""), ""},
+		"same UUID":               {node("master-0", strings.ToUpper(machineOf(group.Members[0]).uuid)), ""},
+		"machine ID as UUID":      {node("prod-0", "0123456789abcdef0123456789abcdef"), ""},
+		"same name, another UUID": {node("prod-0", "01234567-89ab-cdef-0123-456789abcdef"), `node "prod-0" is not a member of cp/prod`},
+		"another node":            {node("prod-0", "") + node("master-1", ""), `node "master-1" is not a member`},
+		"hosted control plane":    {"", "no control plane nodes"},
+	} {
+		config, err := clientcmd.RESTConfigFromKubeConfig(serve(t, new(openShift.with("nodes", "items:"+c.nodes))))
+		require.NoError(t, err)
+		client, err := rest.HTTPClientFor(config)
+		require.NoError(t, err)
+		if err = Verify(t.Context(), config.Host, client, group); c.want == "" {
+			require.NoError(t, err, name)
+		} else {
+			require.ErrorContains(t, err, c.want, name)
+		}
+	}
+}
