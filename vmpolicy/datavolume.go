@@ -2,6 +2,7 @@ package vmpolicy
 
 import (
 	"cmp"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,13 +18,20 @@ const RootDisk = "root"
 // DefaultAccessMode rules out live migration, which stalls etcd and needs a spare node.
 const DefaultAccessMode = corev1.ReadWriteOnce
 
-// DataVolumes returns a member's blank disks, root first. They have no owner, so that garbage collection can never
-// delete etcd's data.
+// DataVolumes returns a member's blank disks: root, spec.dataDisks, and then the other disks of an adopted member. They
+// have no owner, so that garbage collection can never delete etcd's data.
 func DataVolumes(plane *v1alpha1.VirtualizedControlPlane, index int) (all []*cdiv1.DataVolume) {
 	member := NameOf(plane, index)
+	var volumes []v1alpha1.MemberVolume
 	for _, d := range disksOf(&plane.Spec) {
+		volumes = append(volumes, v1alpha1.MemberVolume{ClaimName: VolumeName(member, d.Name), Disk: d.Disk})
+	}
+	if adopted := memberAt(plane, index).Volumes; len(adopted) > 0 {
+		volumes = slices.Concat(adopted[:1], volumes[1:], adopted[1:])
+	}
+	for _, d := range volumes {
 		volume := &cdiv1.DataVolume{
-			ObjectMeta: metav1.ObjectMeta{Namespace: plane.Namespace, Name: VolumeName(member, d.Name), Labels: Labels(plane.Name)},
+			ObjectMeta: metav1.ObjectMeta{Namespace: plane.Namespace, Name: d.ClaimName, Labels: Labels(plane.Name)},
 			Spec:       cdiv1.DataVolumeSpec{Source: &cdiv1.DataVolumeSource{Blank: &cdiv1.DataVolumeBlankImage{}}, Storage: storageOf(d.Disk)},
 		}
 		volume.Labels[markers.Member] = member

@@ -32,6 +32,8 @@ type applied struct {
 	Machine object `json:"machine"`
 	// Firmware is not enforced: Redfish clients may change it.
 	Firmware Firmware `json:"firmware"`
+	// Original is true if Machine is the template that an adopted VM came with.
+	Original bool `json:"original,omitempty"`
 }
 
 const appliedVersion = 1
@@ -47,7 +49,7 @@ func recordApplied(vm *kubevirtv1.VirtualMachine) {
 		metav1.SetMetaDataAnnotation(&template.ObjectMeta, markers.Revision, "r"+hex.EncodeToString(sum[:6]))
 	}
 	machine := object{"metadata": object{"labels": vm.Labels}, "spec": object{"template": managed}}
-	metav1.SetMetaDataAnnotation(&vm.ObjectMeta, markers.Applied, toJSON(applied{appliedVersion, machine, firmware}))
+	metav1.SetMetaDataAnnotation(&vm.ObjectMeta, markers.Applied, toJSON(applied{appliedVersion, machine, firmware, false}))
 }
 
 // stripBMCFields clears the fields that the BMC server owns after creation.
@@ -179,7 +181,7 @@ func (p *patch) prune(path string, last, have any) {
 func (p *patch) mergeList(path string, last, want, have []object) {
 	for i, item := range slices.Backward(have) {
 		switch child, wanted := path+"/"+strconv.Itoa(i), findItem(want, item); {
-		case wanted["dataVolume"] != nil && (findItem(last, item) == nil || reflect.DeepEqual(wanted, findItem(last, item))):
+		case isClaim(wanted) && (findItem(last, item) == nil || reflect.DeepEqual(wanted, findItem(last, item))):
 			// A restore or storage migration may have replaced the volume. The original then holds stale etcd data.
 		case wanted != nil:
 			p.mergeObject(child, findItem(last, item), wanted, item)
@@ -192,6 +194,10 @@ func (p *patch) mergeList(path string, last, want, have []object) {
 			p.add(path+"/-", item)
 		}
 	}
+}
+
+func isClaim(volume object) bool {
+	return volume["dataVolume"] != nil || volume["persistentVolumeClaim"] != nil
 }
 
 // findItem matches by name, or by equality for unnamed items such as tolerations. It returns nil if none matches.

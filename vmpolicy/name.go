@@ -14,12 +14,26 @@ import (
 // MemberName returns the default VM name for a zero-based index.
 func MemberName(plane string, index int) string { return plane + "-" + strconv.Itoa(index) }
 
-// NameOf returns the VM name for a zero-based index: the one in spec.members, or else the default.
+// NameOf returns the VM name for a zero-based index: the one in spec.members, or else the default. Default names
+// that spec.members has taken are skipped.
 func NameOf(plane *v1alpha1.VirtualizedControlPlane, index int) string {
 	if index < len(plane.Spec.Members) {
 		return plane.Spec.Members[index].Name
 	}
+	for n := len(plane.Spec.Members); n <= index && len(plane.Spec.Members) > 0; n++ {
+		if slices.ContainsFunc(plane.Spec.Members, func(m v1alpha1.Member) bool { return m.Name == MemberName(plane.Name, n) }) {
+			index++
+		}
+	}
 	return MemberName(plane.Name, index)
+}
+
+// memberAt returns the entry of spec.members, or the zero value.
+func memberAt(plane *v1alpha1.VirtualizedControlPlane, index int) v1alpha1.Member {
+	if index < len(plane.Spec.Members) {
+		return plane.Spec.Members[index]
+	}
+	return v1alpha1.Member{}
 }
 
 // IndexOf returns the index of the named member, which may be beyond spec.replicas, or -1 if no member has that name.

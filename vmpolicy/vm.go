@@ -33,12 +33,15 @@ func Owner(plane *v1alpha1.VirtualizedControlPlane) metav1.OwnerReference {
 }
 
 // Machine builds a member's VM from a defaulted control plane, sharing no memory with it. The UUID, serial number and
-// MAC addresses derive from names, so installers and DHCP recognize a recreated member. It fails only on an invalid
-// spec.template.
+// MAC addresses derive from names or come from spec.members, so installers and DHCP recognize a recreated member. It
+// fails only on an invalid template.
 func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabilities) (*kubevirtv1.VirtualMachine, error) {
-	b := builder{plane: plane, spec: plane.Spec.DeepCopy(), index: index, name: NameOf(plane, index), caps: caps}
-	template, err := applyOverlay(b.template(), plane.Spec.Template)
+	b := builder{plane: plane, spec: plane.Spec.DeepCopy(), index: index, name: NameOf(plane, index), member: memberAt(plane, index), caps: caps}
+	template, err := b.addMemberTemplate(b.template())
 	if err != nil {
+		return nil, fmt.Errorf("spec.members[%d].template: %w", index, err)
+	}
+	if template, err = applyOverlay(template, plane.Spec.Template); err != nil {
 		return nil, fmt.Errorf("spec.template: %w", err)
 	}
 	strategy := kubevirtv1.RunStrategyHalted
@@ -60,10 +63,11 @@ func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabiliti
 type builder struct {
 	plane *v1alpha1.VirtualizedControlPlane
 	// spec is a copy, so the result may alias it.
-	spec  *v1alpha1.VirtualizedControlPlaneSpec
-	index int
-	name  string
-	caps  Capabilities
+	spec   *v1alpha1.VirtualizedControlPlaneSpec
+	index  int
+	name   string
+	member v1alpha1.Member
+	caps   Capabilities
 }
 
 func (b builder) template() *kubevirtv1.VirtualMachineInstanceTemplateSpec {
@@ -114,6 +118,9 @@ func (b builder) setFirmware(domain *kubevirtv1.DomainSpec) {
 	}
 	id := uuid.NewSHA1(uuid.NameSpaceURL, []byte(b.identity())).String()
 	domain.Firmware = &kubevirtv1.Firmware{UUID: types.UID(id), Serial: id, Bootloader: firmware.bootloader()}
+	if b.isAdopted() {
+		domain.Firmware.Serial = ""
+	}
 	if efi := domain.Firmware.Bootloader.EFI; efi != nil && b.caps.PersistentEFI {
 		efi.Persistent = new(true)
 	}
@@ -125,7 +132,11 @@ func (b builder) setFirmware(domain *kubevirtv1.DomainSpec) {
 // addDisks boots from the root disk, then the CD. Interfaces get a boot order when a Redfish client requests Pxe.
 func (b builder) addDisks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 	devices := &spec.Domain.Devices
-	for _, d := range disksOf(b.spec) {
+	disks := disksOf(b.spec)
+	if b.isAdopted() {
+		disks = b.spec.DataDisks
+	}
+	for _, d := range disks {
 		devices.Disks = append(devices.Disks, kubevirtv1.Disk{
 			Name: d.Name, Serial: d.Name, DiskDevice: kubevirtv1.DiskDevice{Disk: &kubevirtv1.DiskTarget{Bus: kubevirtv1.DiskBusVirtio}},
 		})
@@ -133,7 +144,9 @@ func (b builder) addDisks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 			Name: d.Name, VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: VolumeName(b.name, d.Name)}},
 		})
 	}
-	devices.Disks[0].BootOrder = new(uint(1))
+	if !b.isAdopted() {
+		devices.Disks[0].BootOrder = new(uint(1))
+	}
 	if b.caps.EmptyTray {
 		bus := kubevirtv1.DiskBusSCSI
 		if b.spec.Architecture == "amd64" {

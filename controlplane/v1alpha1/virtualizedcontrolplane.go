@@ -47,6 +47,7 @@ type VirtualizedControlPlaneList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.bmc.secretNames) || size(self.bmc.secretNames) == 1 || size(self.bmc.secretNames) >= self.replicas",message="bmc.secretNames needs one Secret for all members, or one for each"
 // +kubebuilder:validation:XValidation:rule="self.architecture != 'arm64' || self.firmware == 'UEFI'",message="arm64 requires firmware UEFI"
 // +kubebuilder:validation:XValidation:rule="self.architecture != 's390x' || self.firmware == 'BIOS'",message="s390x requires firmware BIOS"
+// +kubebuilder:validation:XValidation:rule="has(self.members) ? has(oldSelf.members) && self.members == oldSelf.members : !has(oldSelf.members)",message="members cannot be changed"
 type VirtualizedControlPlaneSpec struct {
 	// Replicas is the number of members. On scale-down a VM is deleted only after it has left etcd, as detected by
 	// health.target or confirmed by the VM annotation kubevirt-redfish.io/left-etcd=true.
@@ -54,8 +55,10 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	Replicas int32 `json:"replicas,omitempty"`
-	// Members names the first members, instead of NAME-0, NAME-1 and so on.
+	// Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
+	// how to recreate an adopted VM. It is immutable.
 	// +listType=atomic
+	// +kubebuilder:validation:XValidation:rule="self.all(m, self.exists_one(other, other.name == m.name))",message="names must be unique"
 	// +kubebuilder:validation:MaxItems=5
 	Members []Member `json:"members,omitempty"`
 	// CPU is the number of cores of each member.
@@ -147,6 +150,25 @@ type Member struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
+	// Volumes lists the claims of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
+	// created blank.
+	// +listType=map
+	// +listMapKey=claimName
+	// +kubebuilder:validation:MaxItems=16
+	Volumes []MemberVolume `json:"volumes,omitempty"`
+	// Template is a strategic merge patch for this VM, applied before spec.template. For an adopted VM it holds the UUID,
+	// MAC addresses, disks and other settings that no field expresses.
+	// +kubebuilder:pruning:PreserveUnknownFields
+	Template *runtime.RawExtension `json:"template,omitempty"`
+}
+
+// MemberVolume is the storage behind a disk in a member's template.
+type MemberVolume struct {
+	// ClaimName names the PersistentVolumeClaim, and its DataVolume if it has one.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	ClaimName string `json:"claimName"`
+	Disk      `json:",inline"`
 }
 
 // Size is a number of bytes with a unit, such as 16Gi.

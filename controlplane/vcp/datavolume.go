@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -29,7 +30,8 @@ func (s *scope) readVolumes(ctx context.Context) error {
 // ensureVolumes creates a member's missing DataVolumes. It rejects a foreign one, which an installer would wipe.
 func (s *scope) ensureVolumes(ctx context.Context, member string) error {
 	for _, want := range vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, member)) {
-		if slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool { return v.Name == want.Name }) || isReplaced(s.group.Member(member), want) {
+		if slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool { return v.Name == want.Name }) || s.isReplaced(s.group.Member(member), want) ||
+			s.isAdoptedClaim(ctx, member, want) {
 			continue
 		}
 		var existing cdiv1.DataVolume
@@ -48,10 +50,32 @@ func (s *scope) ensureVolumes(ctx context.Context, member string) error {
 }
 
 // isReplaced reports whether the member's disk now uses a different volume.
-func isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
-	return m.VM != nil && slices.ContainsFunc(m.VM.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool {
+func (s *scope) isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
+	if m == nil || m.VM == nil {
+		return false
+	}
+	if s.isAdoptedVolume(m.Name, want) {
+		return !slices.Contains(vmpolicy.DiskClaims(m.VM), want.Name)
+	}
+	return slices.ContainsFunc(m.VM.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool {
 		return vmpolicy.VolumeName(m.Name, v.Name) == want.Name && (v.DataVolume == nil || v.DataVolume.Name != want.Name)
 	})
+}
+
+func (s *scope) isAdoptedVolume(member string, want *cdiv1.DataVolume) bool {
+	return slices.ContainsFunc(s.Plane.Spec.Members, func(m v1alpha1.Member) bool {
+		return m.Name == member && slices.ContainsFunc(m.Volumes, func(v v1alpha1.MemberVolume) bool { return v.ClaimName == want.Name })
+	})
+}
+
+// isAdoptedClaim reports whether an adopted member's disk is a claim that needs no DataVolume. After a failed read,
+// createVolume reads the claim again.
+func (s *scope) isAdoptedClaim(ctx context.Context, member string, want *cdiv1.DataVolume) bool {
+	var claim corev1.PersistentVolumeClaim
+	if !s.isAdoptedVolume(member, want) || s.Client.Get(ctx, client.ObjectKeyFromObject(want), &claim, client.UnsafeDisableDeepCopy) != nil {
+		return false
+	}
+	return claim.DeletionTimestamp == nil && !slices.ContainsFunc(claim.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Kind == "DataVolume" })
 }
 
 func (s *scope) createVolume(ctx context.Context, want *cdiv1.DataVolume) error {

@@ -109,20 +109,6 @@ func (s *scope) takeControl(vm *kubevirtv1.VirtualMachine) {
 	vm.OwnerReferences = append([]metav1.OwnerReference{vmpolicy.Owner(s.Plane)}, others...)
 }
 
-// adoptionError explains why nothing is created while an unmanaged control plane has the same name, or returns nil.
-func (s *scope) adoptionError() error {
-	names := vmpolicy.Unadopted(s.Plane, s.Machines)
-	if len(names) == 0 {
-		return nil
-	}
-	advice := "use another name, or delete this object and run"
-	if len(s.Plane.Spec.Members) > 0 {
-		advice = "to adopt them, run"
-	}
-	return provisionError{"AwaitingAdoption", fmt.Sprintf("VMs that are not members have the label %s=%s, so nothing is created; %s: kubevirt-redfish adopt -n %s %[2]s %[5]s",
-		markers.Cluster, s.Plane.Name, advice, s.Plane.Namespace, strings.Join(names, " "))}
-}
-
 // updateVM writes the spec's template and the defaults to a member that is stopped or may restart.
 func (s *scope) updateVM(ctx context.Context, m *quorum.Member) error {
 	want, err := s.prepareVM(ctx, m.Name)
@@ -137,12 +123,18 @@ func (s *scope) updateVM(ctx context.Context, m *quorum.Member) error {
 	return err
 }
 
-// applyDefaults writes the defaults that a member's VM lacks. Call it only just before restarting the member.
+// applyDefaults writes the defaults that a member's VM lacks, and the spec's template if it was adopted without it.
+// Call it only just before restarting the member.
 func (s *scope) applyDefaults(ctx context.Context, m *quorum.Member) (changed bool, err error) {
-	if s.desired[m.Name] == nil || !s.Controls(m) {
+	want := s.desired[m.Name]
+	if want == nil || !s.Controls(m) {
 		return false, nil
 	}
-	return s.patchWithDefaults(ctx, m.VM, nil)
+	var drift []vmpolicy.Operation
+	if vmpolicy.HasOriginalTemplate(m.VM) && vmpolicy.Revision(m.VM) == vmpolicy.Revision(want) {
+		drift = vmpolicy.Drift(want, m.VM)
+	}
+	return s.patchWithDefaults(ctx, m.VM, drift)
 }
 
 // patchWithDefaults applies drift and then the defaults, which depend on its result.
@@ -184,8 +176,9 @@ func (s *scope) patchVM(ctx context.Context, vm *kubevirtv1.VirtualMachine, patc
 	return patched, err
 }
 
-// reconcileVMs reverts drift and sets the annotations that the BMC server reads.
-func (s *scope) reconcileVMs(ctx context.Context) (err error) {
+// reconcileVMs adopts VMs, reverts drift and sets the annotations that the BMC server reads.
+func (s *scope) reconcileVMs(ctx context.Context) error {
+	err := s.adoptVMs(ctx)
 	for _, m := range s.group.Members {
 		if s.Controls(m) && m.VM.DeletionTimestamp == nil {
 			err = cmp.Or(err, s.revertDrift(ctx, m.VM), hosting.Annotate(ctx, s.Client, m.VM, s.bmcAnnotations(m)))
@@ -200,7 +193,11 @@ func (s *scope) revertDrift(ctx context.Context, vm *kubevirtv1.VirtualMachine) 
 	if s.Plane.Spec.Paused || want == nil || s.synced[vm.Name] == vm.ResourceVersion || vmpolicy.Revision(want) != vmpolicy.Revision(vm) {
 		return nil
 	}
-	vm, err := s.patchVM(ctx, vm, vmpolicy.Drift(want, vm))
+	drift := vmpolicy.Drift(want, vm)
+	if len(drift) > 0 && vmpolicy.HasOriginalTemplate(vm) { // its template waits for a restart
+		drift = slices.DeleteFunc(drift, func(o vmpolicy.Operation) bool { return !strings.HasPrefix(o.Path, "/metadata/labels/") })
+	}
+	vm, err := s.patchVM(ctx, vm, drift)
 	if err == nil {
 		s.synced[vm.Name] = vm.ResourceVersion
 	}

@@ -139,3 +139,44 @@ func TestNothingIsCreatedBesideAnUnmanagedControlPlane(t *testing.T) {
 	require.Empty(t, c.dataVolumes())
 	require.NoError(t, newVMCluster(t, func(*quorum.Objects) {}, clone()).scope().adoptionError(), "a stray clone stops nothing")
 }
+
+// unmanaged turns the fixture's members into VMs that consent to their adoption.
+func unmanaged(o *quorum.Objects) {
+	for i := range o.Machines {
+		vm := &o.Machines[i]
+		o.Plane.Spec.Members = append(o.Plane.Spec.Members, v1alpha1.Member{Name: vm.Name})
+		vm.OwnerReferences, vm.Labels, vm.Annotations = nil, map[string]string{markers.Cluster: "prod"}, map[string]string{markers.Adopt: string(o.Plane.UID)}
+		vm.Spec.Template.Spec.EvictionStrategy = nil
+	}
+}
+
+func TestAdoptionTakesAllVMsOrNone(t *testing.T) {
+	for name, edit := range map[string]func(*quorum.Objects){
+		"no consent":                 func(o *quorum.Objects) { o.Machines[2].Annotations = nil },
+		"consent for another object": func(o *quorum.Objects) { o.Machines[2].Annotations[markers.Adopt] = "earlier" },
+		"a rollout would restart it": func(o *quorum.Objects) { o.Instances[2].Annotations = nil },
+		"its MAC would change": func(o *quorum.Objects) {
+			o.Machines[2].Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:5e:00:53:01"
+		},
+		"not recorded as installed": func(o *quorum.Objects) { o.Plane.Status.Members = nil },
+		"paused":                    func(o *quorum.Objects) { o.Plane.Spec.Paused = true },
+	} {
+		c := newVMCluster(t, func(o *quorum.Objects) { unmanaged(o); edit(o) })
+		_ = c.scope().reconcileVMs(t.Context())
+		require.ErrorContains(t, c.scope().adoptionError(), "to adopt them, run", name)
+	}
+}
+
+func TestAdoptedTemplateChangesOnlyBeforeARestart(t *testing.T) {
+	c := newVMCluster(t, unmanaged)
+	before := c.vm("prod-0").Spec
+	for range 2 {
+		require.NoError(t, c.scope().reconcileVMs(t.Context()))
+	}
+	s := c.scope()
+	require.Equal(t, 3, s.group.Count(s.Controls))
+	require.Equal(t, before, c.vm("prod-0").Spec)
+	_, err := s.applyDefaults(t.Context(), s.group.Member("prod-0"))
+	require.NoError(t, err)
+	require.Equal(t, kubevirtv1.EvictionStrategyNone, *c.vm("prod-0").Spec.Template.Spec.EvictionStrategy)
+}

@@ -440,8 +440,9 @@ spec:
                 - 1Gi
                 type: string
               members:
-                description: Members names the first members, instead of NAME-0, NAME-1
-                  and so on.
+                description: |-
+                  Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
+                  how to recreate an adopted VM. It is immutable.
                 items:
                   description: Member is one VM.
                   properties:
@@ -450,12 +451,73 @@ spec:
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
+                    template:
+                      description: |-
+                        Template is a strategic merge patch for this VM, applied before spec.template. For an adopted VM it holds the UUID,
+                        MAC addresses, disks and other settings that no field expresses.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    volumes:
+                      description: |-
+                        Volumes lists the claims of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
+                        created blank.
+                      items:
+                        description: MemberVolume is the storage behind a disk in
+                          a member's template.
+                        properties:
+                          accessMode:
+                            description: AccessMode defaults to ReadWriteOnce, which
+                              rules out live migration.
+                            enum:
+                            - ReadWriteOnce
+                            - ReadWriteOncePod
+                            - ReadWriteMany
+                            type: string
+                          claimName:
+                            description: ClaimName names the PersistentVolumeClaim,
+                              and its DataVolume if it has one.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          size:
+                            default: 120Gi
+                            description: Size is a number of bytes with a unit, such
+                              as 16Gi.
+                            maxLength: 12
+                            pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
+                            type: string
+                            x-kubernetes-validations:
+                            - message: must end in M, Mi, G, Gi, T or Ti, for example
+                                16Gi
+                              rule: self.matches('[MGT]i?$')
+                          storageClassName:
+                            description: StorageClassName defaults to the cluster's
+                              default class.
+                            maxLength: 253
+                            type: string
+                          volumeMode:
+                            description: VolumeMode defaults from the class's StorageProfile.
+                            enum:
+                            - Block
+                            - Filesystem
+                            type: string
+                        required:
+                        - claimName
+                        type: object
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - claimName
+                      x-kubernetes-list-type: map
                   required:
                   - name
                   type: object
                 maxItems: 5
                 type: array
                 x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: names must be unique
+                  rule: self.all(m, self.exists_one(other, other.name == m.name))
               memory:
                 default: 16Gi
                 description: Memory is the guest memory of each member, such as 16Gi.
@@ -922,6 +984,9 @@ spec:
               rule: self.architecture != 'arm64' || self.firmware == 'UEFI'
             - message: s390x requires firmware BIOS
               rule: self.architecture != 's390x' || self.firmware == 'BIOS'
+            - message: members cannot be changed
+              rule: 'has(self.members) ? has(oldSelf.members) && self.members == oldSelf.members
+                : !has(oldSelf.members)'
           status:
             description: VirtualizedControlPlaneStatus is the last observed state.
             properties:

@@ -1,5 +1,76 @@
 package cli
 
-import "github.com/spf13/cobra"
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
 
-func newAdopt(Commands) *cobra.Command { return &cobra.Command{Use: "adopt", Hidden: true} }
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/adopt"
+)
+
+type adoptFlags struct {
+	adopt.Options
+	kubeconfig, selector string
+	dryRun               bool
+	timeout              time.Duration
+}
+
+func newAdopt(c Commands) *cobra.Command {
+	var f adoptFlags
+	cmd := &cobra.Command{
+		Use:   "adopt NAME VM...",
+		Short: "Make existing VMs the members of a control plane, without a restart",
+		Long: "Creates the VirtualizedControlPlane NAME from existing VMs, which keep their names, MAC addresses, UUIDs and disks.\n" +
+			"Replaces their PodDisruptionBudget. If it is interrupted, run it again.",
+		Args: func(_ *cobra.Command, args []string) error { return f.parse(args) },
+		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd, c) },
+	}
+	flags := cmd.Flags()
+	addKubeconfigFlag(flags, &f.kubeconfig)
+	flags.StringVarP(&f.Plane.Namespace, "namespace", "n", "", "`NAMESPACE` of the VMs (default: from the kubeconfig context)")
+	flags.StringVarP(&f.selector, "selector", "l", "", "label `SELECTOR` of the VMs, instead of names")
+	flags.BoolVar(&f.dryRun, "dry-run", false, "only check the VMs and print the manifest")
+	flags.DurationVar(&f.timeout, "timeout", 2*time.Minute, "how long to wait for the controller")
+	return cmd
+}
+
+func (f *adoptFlags) parse(args []string) (err error) {
+	selector := strings.TrimSpace(f.selector) // a blank selector would match all VMs
+	if len(args) == 0 || (len(args) > 1) == (selector != "") {
+		return errors.New("adopt requires the name of the control plane, and either VM names or --selector")
+	}
+	f.Plane.Name, f.Names = args[0], args[1:]
+	switch {
+	case len(validation.IsDNS1123Label(f.Plane.Name)) > 0:
+		return fmt.Errorf("the name %q must consist of lowercase letters, digits and hyphens", f.Plane.Name)
+	case f.timeout <= 0:
+		return errors.New("--timeout must be positive")
+	case selector != "":
+		if f.Selector, err = labels.Parse(selector); err != nil {
+			return fmt.Errorf("--selector: %w", err)
+		}
+	}
+	return nil
+}
+
+func (f *adoptFlags) run(cmd *cobra.Command, c Commands) error {
+	cluster, err := c.Connect(f.kubeconfig)
+	if err != nil {
+		return err
+	}
+	f.Plane.Namespace = cmp.Or(f.Plane.Namespace, c.Namespace(f.kubeconfig))
+	f.Out, f.Warn = cmd.OutOrStdout(), func(text string) { warn(cmd, text) }
+	ctx, cancel := context.WithTimeoutCause(cmd.Context(), f.timeout, errors.New("--timeout exceeded"))
+	defer cancel()
+	if f.dryRun {
+		return adopt.WriteManifest(ctx, cluster, f.Options)
+	}
+	return adopt.Run(ctx, cluster, f.Options)
+}

@@ -1,0 +1,64 @@
+package controlplane
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// requireUndisturbed requires that all three launcher pods exist and none is terminating.
+func (p plane) requireUndisturbed() {
+	p.Helper()
+	var pods corev1.PodList
+	p.list(&pods, client.MatchingLabels{markers.Cluster: p.name}, client.MatchingFields{"status.phase": "Running"})
+	require.Len(p, pods.Items, 3)
+	for i := range pods.Items {
+		require.Nil(p, pods.Items[i].DeletionTimestamp, pods.Items[i].Name)
+	}
+}
+
+func TestMembersAreNotPreempted(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp")
+	class := e.create("{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: %s}, value: 1000}", e.namespace)
+	t.Cleanup(func() { e.remove(class) })
+	memory := e.node(p.host(0)).Status.Allocatable.Memory().Value() - 2<<30 // fits only without the member
+	pod := e.create(`{apiVersion: v1, kind: Pod, metadata: {name: large}, spec: {priorityClassName: %s, nodeSelector: {kubernetes.io/hostname: %s},
+	  containers: [{name: a, image: a, resources: {requests: {memory: "%d"}}}]}}`, e.namespace, p.host(0), memory)
+	defer e.remove(pod)
+	e.eventually("the scheduler has tried", func() bool { return len(get[corev1.Pod](e, "large").Status.Conditions) > 0 })
+	require.Empty(t, get[corev1.Pod](e, "large").Status.NominatedNodeName)
+	require.Empty(t, get[corev1.Pod](e, "large").Spec.NodeName)
+	p.requireUndisturbed()
+}
+
+func TestMemberStaysOnAnUnreachableNodeUntilItIsOutOfService(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp", toleratesSpare)
+	before := p.waitPhase(0, v1alpha1.MemberHealthy)
+	e.create(`{apiVersion: v1, kind: Pod, metadata: {name: ordinary}, spec: {nodeName: %s, tolerations: [{key: e2e-spare, operator: Exists}], containers: [{name: a, image: a}]}}`, before.Host)
+	e.patch(e.node(before.Host), "metadata: {annotations: {%s: 'true'}}", guest.KeyNodeDown)
+	e.eventually("a pod with the default tolerations is evicted", func() bool { return get[corev1.Pod](e, "ordinary").DeletionTimestamp != nil })
+	e.consistentlyFor(2*time.Second, "the members stay", func() bool { p.requireUndisturbed(); return true })
+
+	e.kubectl("taint", "node", before.Host, corev1.TaintNodeOutOfService+"=nodeshutdown:NoExecute").succeeds()
+	defer func() {
+		e.patch(e.node(before.Host), "metadata: {annotations: {%s: null}}", guest.KeyNodeDown)
+		e.kubectl("taint", "node", before.Host, corev1.TaintNodeOutOfService+"-").succeeds()
+		e.eventually("the node is back", func() bool {
+			return !slices.ContainsFunc(e.node(before.Host).Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeUnreachable })
+		})
+	}()
+	e.eventually("the member is healthy on another node", func() bool {
+		m := p.object().Status.Members[0]
+		return m.Phase == v1alpha1.MemberHealthy && m.Host != before.Host
+	})
+}
