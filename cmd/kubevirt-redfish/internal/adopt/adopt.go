@@ -1,7 +1,6 @@
 package adopt
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -85,7 +84,7 @@ func (s *state) step(ctx context.Context) (done bool, err error) {
 			return false, err
 		}
 	}
-	if err := cmp.Or(s.checkPlane(), s.checkSpec()); err != nil {
+	if err := s.checkPlane(); err != nil {
 		return false, err
 	}
 	switch err := s.prepare(ctx); {
@@ -128,7 +127,7 @@ func (s *state) checkPlane() error {
 	case s.plane.Spec.Paused:
 		return errors.New("the VirtualizedControlPlane has spec.paused set")
 	default:
-		return nil
+		return s.checkSpec()
 	}
 }
 

@@ -211,7 +211,7 @@ func TestUnsuitableVMsAreRefusedBeforeAnyWrite(t *testing.T) {
 			s.addPDB("all", nil)
 			s.others = append(s.others, &corev1.Pod{ObjectMeta: s.meta("web")})
 		},
-		"does not list these VMs": func(s *site) { existing(s) },
+		"does not list these VMs": func(s *site) { existing(s, v1alpha1.Member{Name: "other"}, v1alpha1.Member{Name: "prod-3"}) },
 		"the spec does not describe it": func(s *site) {
 			existing(s, v1alpha1.Member{Name: "prod-1"}, v1alpha1.Member{Name: "prod-2"}, v1alpha1.Member{Name: "prod-3"})
 		},
