@@ -30,9 +30,9 @@ type disk struct {
 
 // disks returns the members' distinct disks, a root disk first. Those of adopted members can differ from the spec's.
 func (f *Facts) disks() (disks []disk) {
-	for index, vm := range f.members {
+	for index := range f.members {
 		for i, volume := range vmpolicy.DataVolumes(f.plane, index) {
-			name := strings.TrimPrefix(volume.Name, vmpolicy.VolumeName(vm.Name, ""))
+			name := strings.TrimPrefix(volume.Name, vmpolicy.VolumeName(vmpolicy.NameOf(f.plane, index), ""))
 			if i == 0 {
 				name = vmpolicy.RootDisk
 			}
