@@ -50,17 +50,21 @@ func inRange(address, entry string) bool {
 
 // checkPools finds addresses that MetalLB could give to a Service of the hosting cluster.
 func (f *Facts) checkPools() (r Report) {
-	vips := slices.Compact(vipsOf(f.plane))
-	if vips == nil {
+	if addressesOf(f.plane) == nil {
 		return nil
 	}
 	if r = f.reportUnread(kindPools, kindServices); r != nil {
 		return r
 	}
 	for _, pool := range f.cluster.pools {
-		for _, vip := range vips {
+		for _, vip := range slices.Compact(vipsOf(f.plane)) {
 			if pool.contains(vip) && !f.isServed(vip) {
 				r = append(r, pool.conflict(vip, f.isUserManaged())...)
+			}
+		}
+		for _, address := range staticAddressesOf(f.plane) {
+			if pool.contains(address) {
+				r = append(r, pool.conflict(address, false)...)
 			}
 		}
 	}

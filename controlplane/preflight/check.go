@@ -30,6 +30,7 @@ var checks = []struct {
 	{"mac-address", (*Facts).checkMACs, []kind{kindAllVMs, kindVMIs}},
 	{"vip", (*Facts).checkVIPs, nil},
 	{"subnet", (*Facts).checkSubnets, nil},
+	{"static-address", (*Facts).checkStaticAddresses, nil},
 	{"address-pool", (*Facts).checkPools, nil},
 	{"dns", (*Facts).checkDNS, nil},
 	{"live-migration", (*Facts).checkMigration, []kind{kindKubeVirts, kindPVCs}},

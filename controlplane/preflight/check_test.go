@@ -14,8 +14,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
+// static gives the members static addresses, of which address is the last one's.
+func static(address, moreHosts string) objects {
+	return objects{planeKey: `spec: {cluster: {workerNetworks: [192.0.2.0/24, 198.51.100.0/24], staticAddresses: {gateways: [192.0.2.254], hosts: [
+  {name: prod-0, addresses: [192.0.2.20]}, {name: prod-1, addresses: [192.0.2.21]}, {name: prod-2, addresses: [` + address + "]}, " + moreHosts + "]}}}"}
+}
+
 func TestValidClusterPassesEveryCheck(t *testing.T) {
-	report := reportOf(t, clusterWith(t, nil))
+	report := reportOf(t, clusterWith(t, static("192.0.2.22", "")))
 	require.Equal(t, "Passed", report.Verdict(), report)
 	require.Len(t, slices.CompactFunc(report, func(a, b Result) bool { return a.Check == b.Check }), len(checks))
 }
@@ -85,6 +91,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"no class":     {spec("dataDisks: [{name: etcd, storageClassName: nvme}]"), Failed, "nvme"},
 			"no profile":   {objects{"StorageProfile /fast": gone}, Warning, "does not list"},
 			"default mode": {nil, Passed, "ReadWriteOnce"},
+			"adopted disk": {spec("members: [{name: master, volumes: [{claimName: os, size: 9Gi}, {claimName: logs, size: 1Gi, storageClassName: nvme}]}]"), Failed, "Disk logs"},
 			"wrong unit":   {spec("rootDisk: {size: 120Mi}"), Warning, "120Mi is too small"},
 			"other modes":  {spec("rootDisk: {accessMode: ReadWriteOncePod}"), Warning, "modes"},
 		},
@@ -155,7 +162,18 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"dual stack":                   {cluster("apiVIPs: [192.0.2.1, '2001:DB8::1'], machineNetworks: [192.0.2.9/24, '2001:db8::/64']"), Passed, ""},
 			"missing family":               {cluster("apiVIPs: [192.0.2.1, '2001:db8::1']"), Failed, "2001:db8::1"},
 		},
+		"static-address": {
+			"missing":         {cluster("staticAddresses: {hosts: [{name: prod-0, addresses: [192.0.2.20]}]}"), Failed, "prod-1 has no"},
+			"worker":          {static("192.0.2.22", "{name: worker, addresses: [198.51.100.7]}"), Passed, ""},
+			"workers' subnet": {static("198.51.100.7", ""), Failed, "prod-2 is not in its subnet"},
+			"twice":           {static("192.0.2.21", ""), Failed, "another host's"},
+			"VIP":             {static("192.0.2.1", ""), Failed, "VIP"},
+			"gateway":         {static("192.0.2.254", ""), Failed, "gateway"},
+			"node":            {static("192.0.2.22", "").and(objects{"Node /a": "status: {addresses: [{address: 192.0.2.22}]}"}), Failed, "a node"},
+			"other plane":     {static("192.0.2.22", "").and(objects{"VirtualizedControlPlane foreign/foreign": "spec: {cluster: {staticAddresses: {hosts: [{name: a, addresses: [192.0.2.22]}]}}}"}), Failed, "192.0.2.22"},
+		},
 		"address-pool": {
+			"static address":            {static("192.0.2.22", "").and(pool("192.0.2.22/32")), Failed, "192.0.2.22"},
 			"CIDR":                      {pool("192.0.2.2/32"), Failed, "192.0.2.2"},
 			"start of a range":          {pool("198.51.100.0/24, 192.0.2.2-192.0.2.9"), Failed, "192.0.2.2"},
 			"end of a range":            {pool("192.0.1.200 - 192.0.2.1"), Failed, "192.0.2.1"},

@@ -98,13 +98,13 @@ func (r *reconciler) readFacts(ctx context.Context, plane *v1alpha1.VirtualizedC
 		return nil, err
 	}
 	f := newFacts(c, plane)
-	if vipsOf(plane) != nil {
+	if addressesOf(plane) != nil {
 		var planes v1alpha1.VirtualizedControlPlaneList
 		if err := r.cached.List(ctx, &planes, client.UnsafeDisableDeepCopy); err != nil {
 			return nil, err
 		}
 		for i := range planes.Items {
-			f.addOtherVIPs(&planes.Items[i])
+			f.addOtherPlane(&planes.Items[i])
 		}
 	}
 	return f, f.readNamespace(ctx, r.live, r.resolve)

@@ -34,9 +34,9 @@ type Facts struct {
 	priorityClass *schedulingv1.PriorityClass
 	// attachments is keyed by network name.
 	attachments map[string]attachment
-	// otherVIPs maps a canonical VIP to the other control planes that declare it.
-	otherVIPs map[string][]string
-	records   []record
+	// otherPlanes maps a canonical IP address to the other control planes that declare it.
+	otherPlanes map[string][]string
+	records     []record
 }
 
 // Read collects the facts for a defaulted control plane, which need not exist. Lists are paged, so reader must not be a
@@ -48,7 +48,7 @@ func Read(ctx context.Context, reader client.Reader, resolve Resolver, plane *v1
 	}
 	f := newFacts(c, plane)
 	l := &lister{reader: reader, unread: f.unread}
-	forEach(ctx, l, listOf(kindPlanes, &v1alpha1.VirtualizedControlPlaneList{}), f.addOtherVIPs)
+	forEach(ctx, l, listOf(kindPlanes, &v1alpha1.VirtualizedControlPlaneList{}), f.addOtherPlane)
 	if l.err != nil {
 		return nil, l.err
 	}
@@ -56,7 +56,7 @@ func Read(ctx context.Context, reader client.Reader, resolve Resolver, plane *v1
 }
 
 func newFacts(c *cluster, plane *v1alpha1.VirtualizedControlPlane) *Facts {
-	f := &Facts{cluster: c, plane: plane, unread: map[kind]string{}, attachments: map[string]attachment{}, otherVIPs: map[string][]string{}}
+	f := &Facts{cluster: c, plane: plane, unread: map[kind]string{}, attachments: map[string]attachment{}, otherPlanes: map[string][]string{}}
 	f.members = make([]*kubevirtv1.VirtualMachine, plane.Spec.Replicas)
 	for i := 0; i < len(f.members) && f.invalid == nil; i++ {
 		f.members[i], f.invalid = vmpolicy.Machine(plane, i, f.capabilities())

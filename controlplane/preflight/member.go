@@ -32,7 +32,10 @@ func (f *Facts) checkUnadopted() Report {
 func (f *Facts) checkIdentity() (r Report) {
 	for _, want := range f.members {
 		have := f.existingVM(want.Name)
-		if have == nil || !slices.ContainsFunc(f.plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == want.Name && m.Installed }) {
+		holdsData := func(m v1alpha1.MemberStatus) bool {
+			return m.Name == want.Name && (m.Installed || m.InstallingSince != nil)
+		}
+		if have == nil || vmpolicy.Revision(have) == vmpolicy.Revision(want) || !slices.ContainsFunc(f.plane.Status.Members, holdsData) {
 			continue
 		}
 		if changes := vmpolicy.IdentityChanges(want, have); len(changes) > 0 {

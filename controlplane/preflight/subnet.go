@@ -24,10 +24,7 @@ func (f *Facts) checkSubnets() (r Report) {
 			r = append(r, Failed.Because("API VIP %s is not in the members' subnet %v.", vip, c.MachineNetworks).WithFix(fix))
 		}
 	}
-	workers := c.WorkerNetworks
-	if len(workers) == 0 {
-		workers = c.MachineNetworks
-	}
+	workers := f.workerNetworks()
 	for _, vip := range c.IngressVIPs {
 		if !inSubnets(string(vip), workers) {
 			r = append(r, Failed.Because("Ingress VIP %s is not in the workers' subnet %v.", vip, workers).WithFix(fix))
@@ -37,6 +34,13 @@ func (f *Facts) checkSubnets() (r Report) {
 		}
 	}
 	return r.orPassed("The API VIPs are in the members' subnet, and the ingress VIPs in the workers'.")
+}
+
+func (f *Facts) workerNetworks() []v1alpha1.CIDR {
+	if networks := f.plane.Spec.Cluster.WorkerNetworks; len(networks) > 0 {
+		return networks
+	}
+	return f.plane.Spec.Cluster.MachineNetworks
 }
 
 func inSubnets(address string, subnets []v1alpha1.CIDR) bool {

@@ -8,17 +8,26 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-func vipsOf(plane *v1alpha1.VirtualizedControlPlane) (vips []string) {
-	for _, ip := range slices.Concat(plane.Spec.Cluster.APIVIPs, plane.Spec.Cluster.IngressVIPs) {
-		vips = append(vips, canonical(string(ip)))
+func canonicalIPs(ips []v1alpha1.IP) (addresses []string) {
+	for _, ip := range ips {
+		addresses = append(addresses, canonical(string(ip)))
 	}
-	return vips
+	return addresses
 }
 
-func (f *Facts) addOtherVIPs(other *v1alpha1.VirtualizedControlPlane) {
+func vipsOf(plane *v1alpha1.VirtualizedControlPlane) []string {
+	return canonicalIPs(slices.Concat(plane.Spec.Cluster.APIVIPs, plane.Spec.Cluster.IngressVIPs))
+}
+
+// addressesOf returns the VIPs and static addresses, or nil.
+func addressesOf(plane *v1alpha1.VirtualizedControlPlane) []string {
+	return append(vipsOf(plane), staticAddressesOf(plane)...)
+}
+
+func (f *Facts) addOtherPlane(other *v1alpha1.VirtualizedControlPlane) {
 	if key := client.ObjectKeyFromObject(other); key != client.ObjectKeyFromObject(f.plane) {
-		for _, vip := range vipsOf(other) {
-			f.otherVIPs[vip] = append(f.otherVIPs[vip], "VirtualizedControlPlane "+key.String())
+		for _, address := range addressesOf(other) {
+			f.otherPlanes[address] = append(f.otherPlanes[address], "VirtualizedControlPlane "+key.String())
 		}
 	}
 }
@@ -63,7 +72,7 @@ func (f *Facts) checkVIP(vip string) Report {
 			elsewhere = append(elsewhere, o)
 		}
 	}
-	switch names := append(conflicts.names(), f.otherVIPs[vip]...); {
+	switch names := append(conflicts.names(), f.otherPlanes[vip]...); {
 	case len(names) > 0:
 		return Report{Failed.Because("%s belongs to a node, a Service or another control plane.", vip).WithFix(fixAddress).withDetail(joinTruncated(names))}
 	case len(elsewhere) > 0:
