@@ -29,12 +29,18 @@ func (r *Reconciler) applyDecision(ctx context.Context, s *state, d decision, le
 		err = hosting.Change(ctx, r.Client, s.Hosts[d.host], func(n *corev1.Node) {
 			n.Spec.Unschedulable = true
 			metav1.SetMetaDataAnnotation(&n.ObjectMeta, markers.CordonedBy, s.Name)
+			excludeFromRemediation(n, s.Name)
 		})
 	case uncordon:
 		err = hosting.Change(ctx, r.Client, s.Hosts[d.host], func(n *corev1.Node) {
 			n.Spec.Unschedulable = false
 			delete(n.Annotations, markers.CordonedBy)
+			restoreRemediation(n, s.Name)
 		})
+	case preventRemediation:
+		err = hosting.Change(ctx, r.Client, s.Hosts[d.host], func(n *corev1.Node) { excludeFromRemediation(n, s.Name) })
+	case allowRemediation:
+		err = hosting.Change(ctx, r.Client, s.Hosts[d.host], func(n *corev1.Node) { restoreRemediation(n, s.Name) })
 	case shutDown:
 		err = hosting.Delete(ctx, r.Client, d.member.VMI)
 	case evict:

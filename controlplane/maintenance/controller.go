@@ -1,6 +1,7 @@
 package maintenance
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"maps"
@@ -15,9 +16,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -64,7 +67,9 @@ const (
 // AddTo registers the reconciler. It runs on the leader only.
 func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	r.backoffs = map[types.UID]backoff{}
-	b := builder.ControllerManagedBy(mgr).For(&v1alpha1.HostMaintenance{}).WithEventFilter(hosting.NoHeartbeats)
+	retries := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](pollInterval/4, pollInterval) // a member may be down
+	b := builder.ControllerManagedBy(mgr).WithOptions(controller.Options{RateLimiter: retries}).
+		For(&v1alpha1.HostMaintenance{}).WithEventFilter(hosting.NoHeartbeats)
 	for _, kind := range hosting.Kinds() {
 		b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.affectedMaintenances))
 	}
@@ -84,14 +89,13 @@ func (r *Reconciler) affectedMaintenances(ctx context.Context, o client.Object) 
 	return requests
 }
 
-// Reconcile implements [reconcile.Reconciler]. It retries at a fixed interval because a member may be down.
+// Reconcile implements [reconcile.Reconciler].
 func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	delay, err := r.reconcileStep(ctx, request.Name)
 	if apierrors.IsConflict(err) {
 		delay = 10 * time.Millisecond
 	} else if err != nil {
-		r.Logger.Warn("failed to reconcile HostMaintenance", "maintenance", request.Name, "err", err)
-		delay = pollInterval
+		return reconcile.Result{}, err
 	}
 	return reconcile.Result{RequeueAfter: delay}, nil
 }
@@ -106,7 +110,9 @@ func (r *Reconciler) reconcileStep(ctx context.Context, name string) (time.Durat
 		if s.DeletionTimestamp != nil {
 			return 0, nil
 		}
-		return 0, hosting.SetFinalizer(ctx, r.Client, s.HostMaintenance, true)
+		if !s.Status.Phase.Ended() {
+			return 0, hosting.SetFinalizer(ctx, r.Client, s.HostMaintenance, true)
+		}
 	}
 	var lease *coordinationv1.Lease
 	var reads errgroup.Group
@@ -115,10 +121,10 @@ func (r *Reconciler) reconcileStep(ctx context.Context, name string) (time.Durat
 	if err := reads.Wait(); err != nil {
 		return 0, err
 	}
-	d := s.decide()
+	d := cmp.Or(s.decideRemediation(), s.decide())
 	err := r.applyDecision(ctx, s, d, lease)
 	if err != nil && d.verb != "" && d.verb != record && !apierrors.IsConflict(err) {
-		_ = r.updateStatus(ctx, s, decision{reason: string(d.verb) + " failed: " + err.Error()}) // the caller logs err
+		_ = r.updateStatus(ctx, s, decision{reason: string(d.verb) + " failed: " + err.Error()}) // err is returned
 	}
 	// Most pods exit soon after eviction, so poll quickly at first.
 	return min(s.requeueDelay(d), 20*time.Millisecond+s.now.Sub(r.lastEviction).Abs()/2), err

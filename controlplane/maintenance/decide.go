@@ -44,6 +44,9 @@ const (
 	// shutDown deletes the VMI of a single member, whose PDB never allows an eviction.
 	shutDown        verb = "ShutDown"
 	removeFinalizer verb = "LetGo"
+	// preventRemediation and allowRemediation set and remove [RemediationLabel] without touching the cordon.
+	preventRemediation verb = "PreventRemediation"
+	allowRemediation   verb = "AllowRemediation"
 )
 
 // decision is at most one write, with the reason for writing or waiting.
@@ -118,8 +121,16 @@ func (s *state) abort() decision {
 	case s.Status.Phase != v1alpha1.MaintenanceAborted && s.Status.Phase != v1alpha1.MaintenanceSucceeded:
 		return s.record(v1alpha1.MaintenanceAborted, "aborted; its cordons are removed")
 	default:
-		return decision{reason: s.Status.Message}
+		return s.retire()
 	}
+}
+
+// retire releases the Lease and then the finalizer, so that deleting an ended maintenance needs no controller.
+func (s *state) retire() decision {
+	if s.leaseHolder != s.Name && slices.Contains(s.Finalizers, markers.Finalizer) {
+		return decision{verb: removeFinalizer}
+	}
+	return s.waitWithoutLease(s.Status.Message)
 }
 
 // cleanUp handles an ended maintenance. While a failed node is cordoned it keeps the Lease, blocking all others.
@@ -133,7 +144,7 @@ func (s *state) cleanUp() decision {
 			return s.removeCordon(h.Name)
 		}
 	}
-	return s.waitWithoutLease(s.Status.Message)
+	return s.retire()
 }
 
 // waitWithoutLease releases the Lease because this maintenance may be waiting for another.

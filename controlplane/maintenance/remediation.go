@@ -1,0 +1,64 @@
+package maintenance
+
+import (
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+const (
+	// RemediationLabel keeps the medik8s operators from power-cycling a node. NodeHealthCheck ignores cordons.
+	RemediationLabel = "remediation.medik8s.io/exclude-from-remediation"
+	// ExcludedBy is the annotation on a node that names the HostMaintenance that set [RemediationLabel].
+	ExcludedBy = markers.Prefix + "remediation-excluded-by"
+)
+
+// excludeFromRemediation sets the label, unless someone else has. It takes over one that an earlier maintenance left.
+func excludeFromRemediation(n *corev1.Node, maintenance string) {
+	if !isExcludedExternally(n) {
+		metav1.SetMetaDataLabel(&n.ObjectMeta, RemediationLabel, "true")
+		metav1.SetMetaDataAnnotation(&n.ObjectMeta, ExcludedBy, maintenance)
+	}
+}
+
+func isExcludedExternally(n *corev1.Node) bool {
+	return metav1.HasLabel(n.ObjectMeta, RemediationLabel) && n.Annotations[ExcludedBy] == ""
+}
+
+// restoreRemediation removes the label if this maintenance set it.
+func restoreRemediation(n *corev1.Node, maintenance string) {
+	if n.Annotations[ExcludedBy] == maintenance {
+		delete(n.Labels, RemediationLabel)
+		delete(n.Annotations, ExcludedBy)
+	}
+}
+
+// decideRemediation sets and removes the label on a node that someone else cordoned. On other nodes it changes with our
+// cordon. It returns the zero decision if there is nothing to do.
+func (s *state) decideRemediation() decision {
+	active := s.activeHost()
+	for _, h := range s.Status.Hosts {
+		node := s.Hosts[h.Name]
+		if node == nil || s.ownsCordon(h.Name) {
+			continue
+		}
+		switch ours := node.Annotations[ExcludedBy] == s.Name; {
+		case ours && h.Name != active:
+			return decision{verb: allowRemediation, host: h.Name, reason: h.Name + " can be remediated again"}
+		case !ours && h.Name == active && h.Step == v1alpha1.HostDraining && s.leaseHolder == s.Name && node.Spec.Unschedulable && !isExcludedExternally(node):
+			return decision{verb: preventRemediation, host: h.Name, reason: h.Name + " is excluded from remediation"}
+		}
+	}
+	return decision{}
+}
+
+// activeHost returns the node that this maintenance is working on, or "".
+func (s *state) activeHost() string {
+	h := Current(s.HostMaintenance)
+	if h == nil || h.Step == v1alpha1.HostQueued || s.Status.Phase.Ended() || s.Spec.Abort || s.DeletionTimestamp != nil {
+		return ""
+	}
+	return h.Name
+}
