@@ -23,6 +23,9 @@ import (
 
 const noStatusMessage = "waiting for the controller"
 
+// abortTimeout is how long the controller may take to respond to an abort. It allows for a change of leader.
+const abortTimeout = 30 * time.Second
+
 // Maintain creates m if it selects nodes. With follow, it waits for m and fails unless m succeeds.
 func (c Console) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, follow bool) error {
 	if len(m.Spec.Hosts) > 0 || m.Spec.HostSelector != nil {
@@ -36,6 +39,9 @@ func (c Console) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, foll
 		return nil
 	}
 	status, err := c.follow(ctx, m.Name, func(m *v1alpha1.HostMaintenance) bool { return m.Status.Phase.Ended() })
+	if ctx.Err() != nil {
+		return fmt.Errorf("HostMaintenance %s continues; to stop it: kubevirt-redfish abort %[1]s", m.Name)
+	}
 	if err == nil && status.Phase != v1alpha1.MaintenanceSucceeded {
 		return fmt.Errorf("HostMaintenance %s: %s", m.Name, status.Message)
 	}
@@ -84,9 +90,6 @@ func (c Console) follow(ctx context.Context, name string, isDone func(*v1alpha1.
 		}
 		return isDone(&m), nil
 	})
-	if ctx.Err() != nil {
-		err = fmt.Errorf("HostMaintenance %s continues; to stop it: kubevirt-redfish abort %[1]s", name)
-	}
 	return status, err
 }
 
@@ -125,10 +128,37 @@ func (c Console) Abort(ctx context.Context, name string) (err error) {
 		return err
 	}
 	c.printf("HostMaintenance %s: abort requested", m.Name)
-	_, err = c.follow(ctx, m.Name, func(m *v1alpha1.HostMaintenance) bool {
-		return m.Status.Phase == v1alpha1.MaintenanceAborted || m.Status.Phase == v1alpha1.MaintenanceSucceeded
+	deadline := c.Now().Add(abortTimeout)
+	status, err := c.follow(ctx, m.Name, func(current *v1alpha1.HostMaintenance) bool {
+		return isAbortDone(current.Status) || current.Status.ObservedGeneration < m.Generation && c.Now().After(deadline)
 	})
-	return err
+	switch {
+	case ctx.Err() != nil:
+		return fmt.Errorf("the abort of HostMaintenance %s is recorded, and the controller will complete it", m.Name)
+	case err == nil && !isAbortDone(status):
+		return c.unansweredAbort(ctx, m.Name)
+	default:
+		return err
+	}
+}
+
+func isAbortDone(status v1alpha1.HostMaintenanceStatus) bool {
+	return status.Phase == v1alpha1.MaintenanceAborted || status.Phase == v1alpha1.MaintenanceSucceeded
+}
+
+// unansweredAbort returns an error that says how to undo the maintenance without a controller.
+func (c Console) unansweredAbort(ctx context.Context, name string) error {
+	text := fmt.Sprintf("the abort of HostMaintenance %s is recorded, but no controller responded within %s; it completes when one runs", name, abortTimeout)
+	nodes, err := hosting.Hosts(ctx, c.Client)
+	for _, node := range nodes {
+		if node.Annotations[markers.CordonedBy] == name {
+			text += "\nto uncordon the node now: kubectl uncordon " + node.Name
+		}
+		if node.Annotations[maintenance.ExcludedBy] == name {
+			text += "\nto allow its remediation now: kubectl label node " + node.Name + " " + maintenance.RemediationLabel + "-"
+		}
+	}
+	return errors.Join(errors.New(text), err)
 }
 
 func (c Console) findOnlyActive(ctx context.Context) (string, error) {
