@@ -74,6 +74,7 @@ func TestKustomizationsListEveryManifest(t *testing.T) {
 		metav1.TypeMeta `json:",inline"`
 		Resources       []string            `json:"resources"`
 		Images          []map[string]string `json:"images"`
+		Patches         []map[string]any    `json:"patches"`
 	}
 	root := read[kustomization](t, "kustomization.yaml")
 	require.Equal(t, "server", root.Resources[0])

@@ -42,6 +42,7 @@ func AddTo(ctx context.Context, mgr manager.Manager, o Options) error {
 		guard:       guardFor(mgr, o),
 		certificate: &certificate{reader: mgr.GetAPIReader(), client: mgr.GetClient(), namespace: o.Namespace, now: o.Now},
 	}
+	s.handler = &deletionGuard{cache: mgr.GetCache(), live: mgr.GetAPIReader(), logger: o.Logger, next: s.guard}
 	ready := func(*http.Request) error { _, err := s.certificate.current(nil); return err }
 	return errors.Join(o.Metrics.Register(s.guard.evictions), mgr.Add(s), mgr.AddMetricsServerExtraHandler("/readyz", healthCheck(ready)))
 }
@@ -59,13 +60,14 @@ type server struct {
 	Options
 	guard       *guard
 	certificate *certificate
+	handler     admission.Handler
 }
 
 // requestTimeout is the API server's maximum webhook timeout.
 const requestTimeout = 30 * time.Second
 
-// maxReviewBytes limits unauthenticated input. It fits an Eviction by a user with many groups.
-const maxReviewBytes = 64 << 10
+// maxReviewBytes limits unauthenticated input. It fits a CRD with its last-applied-configuration annotation.
+const maxReviewBytes = 512 << 10
 
 // NeedLeaderElection implements [manager.LeaderElectionRunnable].
 func (*server) NeedLeaderElection() bool { return false }
@@ -85,7 +87,7 @@ func (s *server) Start(ctx context.Context) error {
 		Name: "guard", ShutdownTimeout: new(5 * time.Second),
 		Listener: tls.NewListener(listener, &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: s.certificate.current}),
 		Server: &http.Server{
-			Handler: http.MaxBytesHandler(&admission.Webhook{Handler: s.guard}, maxReviewBytes), MaxHeaderBytes: 16 << 10,
+			Handler: http.MaxBytesHandler(&admission.Webhook{Handler: s.handler}, maxReviewBytes), MaxHeaderBytes: 16 << 10,
 			ReadTimeout: requestTimeout, WriteTimeout: requestTimeout,
 			IdleTimeout: 5 * time.Minute, // let the API server close first: a lost request allows the eviction
 			ErrorLog:    slog.NewLogLogger(s.Logger.Handler(), slog.LevelDebug),

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/client-go/util/workqueue"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -46,6 +47,8 @@ type Reconciler struct {
 
 	// caches maps a client.ObjectKey to its *planeCache.
 	caches sync.Map
+	// propagation maps the UID of a terminating control plane to the garbage collector's finalizer that it had.
+	propagation sync.Map
 }
 
 // planeCache saves work and API calls between reconciles. It is safe to lose.
@@ -65,7 +68,8 @@ type planeCache struct {
 
 const (
 	workers = 4
-	// retryAfter applies to failures whose fix no watch reports, such as a quota or a Secret.
+	// retryAfter applies to failures whose fix no watch reports, such as a quota or a Secret. It also caps the
+	// backoff after errors.
 	retryAfter = 10 * time.Second
 )
 
@@ -82,8 +86,9 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	shrunk := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return len(e.ObjectNew.(*corev1.Secret).Data) < len(e.ObjectOld.(*corev1.Secret).Data)
 	}}
-	return builder.ControllerManagedBy(mgr).WithOptions(controller.Options{MaxConcurrentReconciles: workers}).
-		For(&v1alpha1.VirtualizedControlPlane{}).
+	retries := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Second, retryAfter)
+	return builder.ControllerManagedBy(mgr).WithOptions(controller.Options{MaxConcurrentReconciles: workers, RateLimiter: retries}).
+		For(&v1alpha1.VirtualizedControlPlane{}, builder.WithPredicates(r.notePropagation())).
 		Watches(&kubevirtv1.VirtualMachine{}, hosting.EnqueueGroup).
 		Watches(&kubevirtv1.VirtualMachineInstance{}, hosting.EnqueueGroup).
 		Watches(&corev1.Pod{}, hosting.EnqueueGroup).
@@ -112,6 +117,8 @@ type scope struct {
 	now     time.Time
 	group   *quorum.Group
 	volumes []cdiv1.DataVolume
+	// generatedSecrets holds those that this reconcile has read or created.
+	generatedSecrets []*corev1.Secret
 	// requeue is 0 to wait for an event.
 	requeue time.Duration
 }
@@ -131,8 +138,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if err := s.reconcile(ctx); isConflict(err) {
 		s.requeueIn(time.Second)
 	} else if err != nil {
-		r.Logger.Warn("failed to reconcile VirtualizedControlPlane", "namespace", request.Namespace, "controlPlane", request.Name, "err", err)
-		s.requeueIn(retryAfter)
+		return reconcile.Result{}, err
 	}
 	return reconcile.Result{RequeueAfter: s.requeue}, nil
 }
@@ -163,21 +169,26 @@ func (s *scope) reconcile(ctx context.Context) error {
 		s.requeueIn(until.Sub(s.now))
 	}
 	next := s.newRollout().next()
-	failure := cmp.Or(s.invalid, s.applyStep(ctx, &next), s.reconcileVMs(ctx), s.reconcileVolumes(ctx), s.reconcileCredentials(ctx))
+	failure := s.invalid
+	if next.verb == create { // a VM gets the class only if it exists
+		failure = cmp.Or(failure, s.ensurePriorityClass(ctx))
+	}
+	failure = cmp.Or(failure, s.applyStep(ctx, &next), s.reconcileVMs(ctx), s.reconcileVolumes(ctx), s.reconcileCredentials(ctx), s.reconcileOwners(ctx))
 	if isConflict(failure) {
 		return failure
 	}
-	if failure != nil {
+	if _, needsUser := errors.AsType[provisionError](failure); needsUser { // reported in the status, not as an error
 		s.requeueIn(retryAfter)
+		return s.updateStatus(ctx, next, failure)
 	}
-	return s.updateStatus(ctx, next, s.debounceError(failure))
+	return cmp.Or(s.updateStatus(ctx, next, s.debounceError(failure)), failure)
 }
 
 // debounceError repeats an API error for a while. The API server's wording varies between attempts, and every status
 // write triggers another attempt.
 func (s *scope) debounceError(failure error) error {
-	if _, known := errors.AsType[provisionError](failure); failure == nil || known {
-		return failure
+	if failure == nil {
+		return nil
 	}
 	if !s.now.Before(s.lastErrUntil) {
 		s.lastErr, s.lastErrUntil = failure, s.now.Add(retryAfter)

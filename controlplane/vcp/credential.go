@@ -37,6 +37,13 @@ type logins struct {
 	until time.Time
 }
 
+// storedCredentials is an entry of [markers.CredentialsSecret].
+type storedCredentials struct {
+	markers.BMCCredentials
+	// ControlPlane is set if the member's name does not reveal it.
+	ControlPlane string `json:"controlPlane,omitempty"`
+}
+
 // rereadAfter makes an old password stop working within 30 s.
 const rereadAfter = 20 * time.Second
 
@@ -108,16 +115,25 @@ func (s *scope) readLogins(ctx context.Context, stored map[string][]byte) {
 	s.logins = l
 }
 
-// revocations returns a nil entry for each stored member of this control plane, at any index.
+// revocations returns a nil entry for each stored member of this control plane, at any index and of any name. It
+// does not decode the entries, because every control plane scans all of them.
 func (s *scope) revocations(stored map[string][]byte) map[string][]byte {
 	entries := map[string][]byte{}
-	prefix := fmt.Appendf(nil, `{"v":%d,"namespace":%q,"name":"%s-`, markers.CredentialsVersion, s.Namespace, s.Name)
+	prefix := fmt.Appendf(nil, `{"v":%d,"namespace":%q,"name":"`, markers.CredentialsVersion, s.Namespace)
 	for uid, entry := range stored {
-		if rest, found := bytes.CutPrefix(entry, prefix); found && bytes.IndexByte(rest, '"') == 1 {
+		if rest, found := bytes.CutPrefix(entry, prefix); found && string(controlPlaneOf(rest)) == s.Name {
 			entries[uid] = nil
 		}
 	}
 	return entries
+}
+
+// controlPlaneOf returns the control plane of an entry that has been cut off before the member's name.
+func controlPlaneOf(entry []byte) []byte {
+	if _, name, found := bytes.Cut(entry, []byte(`,"controlPlane":"`)); found {
+		return bytes.TrimSuffix(name, []byte(`"}`))
+	}
+	return entry[:max(0, bytes.IndexByte(entry, '"')-len("-0"))]
 }
 
 // hashEntry reuses the known hash while the password is unchanged: hashing is slow, and a new hash ends sessions.
@@ -136,8 +152,11 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 	var previous markers.BMCCredentials
 	_ = json.Unmarshal(known, &previous) // a malformed entry is regenerated
 	source := sha256.Sum256([]byte(string(secret.UID) + secret.ResourceVersion))
-	current := markers.BMCCredentials{
+	current := storedCredentials{BMCCredentials: markers.BMCCredentials{
 		Version: markers.CredentialsVersion, Namespace: s.Plane.Namespace, Name: member, Username: user, Hash: previous.Hash, Source: source[:6],
+	}}
+	if member != vmpolicy.MemberName(s.Plane.Name, vmpolicy.IndexOf(s.Plane, member)) {
+		current.ControlPlane = s.Plane.Name
 	}
 	changed := !bytes.Equal(previous.Source, current.Source)
 	if warning := auth.PasswordWarning(string(password)); warning != "" && changed {
@@ -157,6 +176,9 @@ func unusableSecret(secret, reason string) error {
 	return provisionError{"CredentialsUnusable", "Secret " + secret + " " + reason}
 }
 
+// secretSuffix follows the member's name in the name of a generated Secret.
+const secretSuffix = "-bmc"
+
 // secretName returns a member's Secret name, and whether the spec provides it.
 func (s *scope) secretName(member string) (name string, given bool) {
 	switch names := s.Plane.Spec.BMC.SecretNames; {
@@ -165,7 +187,7 @@ func (s *scope) secretName(member string) (name string, given bool) {
 	case vmpolicy.IndexOf(s.Plane, member) < len(names):
 		return names[vmpolicy.IndexOf(s.Plane, member)], true
 	default:
-		return member + "-bmc", false
+		return member + secretSuffix, false
 	}
 }
 
@@ -175,28 +197,47 @@ func (s *scope) ensureSecret(ctx context.Context, member string) (*corev1.Secret
 		return nil, provisionError{"CrossNamespaceReference", "bmc.secretNames contains " + name + ": use the name of a Secret in this namespace, without a prefix"}
 	}
 	secret := &corev1.Secret{}
-	switch err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Plane.Namespace, Name: name}, secret); {
+	err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Plane.Namespace, Name: name}, secret)
+	switch {
 	case apierrors.IsNotFound(err) && given:
 		return nil, unusableSecret(name, "not found")
 	case apierrors.IsNotFound(err):
 		secret = s.generateSecret(member, name)
-		return secret, s.Client.Create(ctx, secret)
+		err = s.Client.Create(ctx, secret)
 	case err == nil && !given && !s.isManaged(secret):
 		return nil, nameTaken("Secret", name)
-	default:
-		return secret, err
 	}
+	if err == nil && s.isManaged(secret) && (!given || metav1.IsControlledBy(secret, s.Plane)) {
+		s.generatedSecrets = append(s.generatedSecrets, secret)
+	}
+	return secret, err
+}
+
+// readGeneratedSecrets also returns those of members that were scaled away.
+func (s *scope) readGeneratedSecrets(ctx context.Context) (all []client.Object, err error) {
+	for i := range vmpolicy.MaxMembers {
+		secret := &corev1.Secret{}
+		err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: vmpolicy.NameOf(s.Plane, i) + secretSuffix}, secret)
+		if client.IgnoreNotFound(err) != nil {
+			return nil, err
+		}
+		if s.isManaged(secret) {
+			all = append(all, secret)
+		}
+	}
+	return all, nil
 }
 
 // generateSecret picks a unique username, so that the BMC server compares only one hash per login.
 func (s *scope) generateSecret(member, name string) *corev1.Secret {
 	labels := vmpolicy.Labels(s.Plane.Name)
 	labels[markers.Credentials] = "true"
+	user := fmt.Sprintf("%.57s-%.5s", member, strings.ToLower(rand.Text())) // at most 63 characters
 	return &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: s.Plane.Namespace, Name: name, Labels: labels, OwnerReferences: []metav1.OwnerReference{vmpolicy.Owner(s.Plane)}},
 		Type:       corev1.SecretTypeBasicAuth, Immutable: new(true),
 		Data: map[string][]byte{
-			corev1.BasicAuthUsernameKey: []byte(member + "-" + strings.ToLower(rand.Text()[:5])), corev1.BasicAuthPasswordKey: []byte(rand.Text()),
+			corev1.BasicAuthUsernameKey: []byte(user), corev1.BasicAuthPasswordKey: []byte(rand.Text()),
 		},
 	}
 }

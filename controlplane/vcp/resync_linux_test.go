@@ -41,14 +41,17 @@ type fleet struct {
 	objects  []client.Object
 	requests []reconcile.Request
 	calls    int
+	// owners holds the owner references of each namespace's Secrets.
+	owners map[string][]metav1.OwnerReference
 }
 
 func newFleet(t testing.TB, planes int) *fleet {
 	t.Helper()
 	f := &fleet{Reconciler: &Reconciler{ServerNamespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler), Now: func() time.Time { return fixture.Started.Add(time.Hour) }}}
-	f.Live = interceptor.NewClient(nil, interceptor.Funcs{Get: func(_ context.Context, _ client.WithWatch, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+	f.Live = interceptor.NewClient(nil, interceptor.Funcs{Get: func(_ context.Context, _ client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 		f.calls++
 		o.SetLabels(map[string]string{markers.Cluster: "prod", markers.ManagedBy: markers.Product, markers.Credentials: "true"})
+		o.SetOwnerReferences(f.owners[key.Namespace])
 		o.(*corev1.Secret).Data = map[string][]byte{"username": []byte("root"), "password": []byte("password")}
 		return nil
 	}})
@@ -71,9 +74,10 @@ func (f *fleet) populate(t testing.TB, planes int) {
 	for n := range 30 {
 		f.objects = append(f.objects, fixture.Host(n))
 	}
+	f.owners = map[string][]metav1.OwnerReference{}
 	for n := range planes {
 		o := fixture.ControlPlane(fmt.Sprint("cp", n))
-		o.Plane.Finalizers = []string{markers.Finalizer}
+		o.Plane.Finalizers, f.owners[o.Namespace] = []string{markers.Finalizer}, fixture.Owners(o.Plane)
 		f.objects, f.requests = append(f.objects, fixture.Namespaced(o)...), append(f.requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o.Plane)})
 		for i, vm := range o.Machines {
 			var err error

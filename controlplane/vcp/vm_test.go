@@ -121,7 +121,6 @@ func TestMemberOfAnEarlierControlPlaneIsReclaimed(t *testing.T) {
 	namespace := metav1.OwnerReference{APIVersion: "v1", Kind: "Namespace", Name: "cp1", UID: "namespace"}
 	c := newVMCluster(t, func(o *quorum.Objects) {
 		o.Plane.UID = "reinstalled"
-		o.Machines[0].OwnerReferences = append(o.Machines[0].OwnerReferences, namespace)
 		o.Machines[1].OwnerReferences[0].Kind = "VirtualMachinePool"
 	})
 	require.NoError(t, c.scope().createVM(t.Context(), "prod-0"))

@@ -6,6 +6,7 @@ resources:
   - crd/kubevirt-redfish.io_hostmaintenances.yaml
   - crd/kubevirt-redfish.io_virtualizedcontrolplanes.yaml
   - controller/rbac.yaml
+  - controller/secret-policy.yaml
   - controller/preflight.yaml
   - controller/priorityclass.yaml
   - controller/deployment.yaml
@@ -13,6 +14,18 @@ resources:
   - controller/service.yaml
   - controller/webhook.yaml
   - controller/networkpolicy.yaml
+patches:
+  # Deleting a CRD deletes its objects, so deployment tools must leave it.
+  - target: {kind: CustomResourceDefinition}
+    patch: |
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata:
+        name: all
+        annotations:
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
+          helm.sh/resource-policy: keep
+          kustomize.toolkit.fluxcd.io/prune: disabled
 images:
   # Your registry.
   - {name: kubevirt-redfish, newName: registry.example.com/kubevirt-redfish, newTag: latest}

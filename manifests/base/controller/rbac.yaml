@@ -38,6 +38,18 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create]
+  # Generated BMC Secrets. secret-policy.yaml denies these verbs on all others.
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [patch, delete]
+  # The namespace is the second owner of a control plane's objects, which outlive the deletion of the CRD.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
+  - apiGroups: [apiextensions.k8s.io]
+    resources: [customresourcedefinitions]
+    resourceNames: [virtualizedcontrolplanes.kubevirt-redfish.io]
+    verbs: [get]
   # Capability detection and lint.
   - apiGroups: [kubevirt.io]
     resources: [kubevirts]

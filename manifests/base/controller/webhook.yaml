@@ -1,4 +1,4 @@
-# The eviction guard. The controller writes caBundle. It fails open, leaving only the PDBs.
+# The guard of evictions and deletions. The controller writes caBundle. It fails open, leaving the PDBs and finalizers.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -10,8 +10,15 @@ webhooks:
       service: {namespace: kubevirt-redfish, name: kubevirt-redfish-guard}
     rules:
       - {apiGroups: [""], apiVersions: [v1], resources: [pods/eviction], operations: [CREATE]}
-    matchConditions: # an Eviction does not carry its pod's labels
-      - {name: launcher, expression: "request.name.startsWith('virt-launcher-')"}
+      - {apiGroups: [kubevirt-redfish.io], apiVersions: [v1alpha1], resources: [virtualizedcontrolplanes], operations: [DELETE]}
+      - {apiGroups: [apiextensions.k8s.io], apiVersions: [v1], resources: [customresourcedefinitions], operations: [DELETE]}
+    matchConditions:
+      - name: launcher # an Eviction does not carry its pod's labels
+        expression: request.resource.resource != 'pods' || request.name.startsWith('virt-launcher-')
+      - name: protected
+        expression: request.resource.resource != 'virtualizedcontrolplanes' || oldObject.?spec.?deletionProtection.orValue(false)
+      - name: own-crd
+        expression: request.resource.resource != 'customresourcedefinitions' || oldObject.metadata.name.endsWith('.kubevirt-redfish.io')
     failurePolicy: Ignore
     timeoutSeconds: 10
     sideEffects: NoneOnDryRun

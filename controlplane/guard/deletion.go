@@ -1,0 +1,104 @@
+package guard
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+
+	admissionv1 "k8s.io/api/admission/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// deletionGuard refuses to delete a protected control plane, and a CRD that is in use. It passes other requests to next.
+// If the webhook is unreachable, the control plane's finalizer still keeps the members.
+type deletionGuard struct {
+	cache, live client.Reader
+	logger      *slog.Logger
+	next        admission.Handler
+}
+
+// deleted holds what the guard reads of the object. The request has no name if a whole collection is deleted.
+type deleted struct {
+	Metadata metav1.ObjectMeta `json:"metadata"`
+	Spec     struct {
+		DeletionProtection bool `json:"deletionProtection"`
+	} `json:"spec"`
+}
+
+// Handle implements [admission.Handler].
+func (g *deletionGuard) Handle(ctx context.Context, request admission.Request) admission.Response {
+	if request.Operation != admissionv1.Delete {
+		return g.next.Handle(ctx, request)
+	}
+	reason, err := g.refusal(ctx, request)
+	if err != nil {
+		g.logger.Error("failed to evaluate deletion", "resource", request.Resource.Resource, "namespace", request.Namespace, "name", request.Name, "err", err)
+		return admission.Denied("failed to check whether the deletion is safe; try again")
+	}
+	if reason != "" {
+		return admission.Denied(reason)
+	}
+	return admission.Allowed("")
+}
+
+func (g *deletionGuard) refusal(ctx context.Context, request admission.Request) (string, error) {
+	var o deleted
+	if err := json.Unmarshal(request.OldObject.Raw, &o); err != nil {
+		return "", fmt.Errorf("failed to decode object: %w", err)
+	}
+	isCRD := request.Resource.Resource == "customresourcedefinitions"
+	switch {
+	case o.Metadata.DeletionTimestamp != nil: // too late to refuse
+		return "", nil
+	case o.Spec.DeletionProtection:
+		return g.protectedRefusal(ctx, o.Metadata.Namespace)
+	case isCRD && o.Metadata.Name == "virtualizedcontrolplanes."+v1alpha1.GroupVersion.Group:
+		return g.planesRefusal(ctx)
+	case isCRD && o.Metadata.Name == "hostmaintenances."+v1alpha1.GroupVersion.Group:
+		return g.maintenancesRefusal(ctx)
+	default:
+		return "", nil
+	}
+}
+
+// protectedRefusal lets a terminating namespace finish: its VMs are deleted either way.
+func (g *deletionGuard) protectedRefusal(ctx context.Context, namespace string) (string, error) {
+	var n corev1.Namespace
+	if err := g.live.Get(ctx, client.ObjectKey{Name: namespace}, &n); err != nil || n.DeletionTimestamp != nil {
+		return "", err
+	}
+	return "spec.deletionProtection is set; set it to false first", nil
+}
+
+// reinstallHint is needed because kubectl delete -k goes on to delete the controller after a refusal.
+const reinstallHint = " while the controller runs (apply the manifests again if it is gone)"
+
+func (g *deletionGuard) planesRefusal(ctx context.Context) (string, error) {
+	var all v1alpha1.VirtualizedControlPlaneList
+	if err := g.cache.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil || len(all.Items) == 0 {
+		return "", err
+	}
+	return fmt.Sprintf("the CRD is kept because VirtualizedControlPlanes exist (%d); to remove them and keep their VMs, run "+
+		"`kubectl delete vcp --all --all-namespaces --cascade=orphan`"+reinstallHint, len(all.Items)), nil
+}
+
+func (g *deletionGuard) maintenancesRefusal(ctx context.Context) (string, error) {
+	var all v1alpha1.HostMaintenanceList
+	err := g.cache.List(ctx, &all, client.UnsafeDisableDeepCopy)
+	unfinished := slices.DeleteFunc(all.Items, func(m v1alpha1.HostMaintenance) bool {
+		return m.Status.Phase.Ended() && !slices.Contains(m.Finalizers, markers.Finalizer)
+	})
+	if err != nil || len(unfinished) == 0 {
+		return "", err
+	}
+	return fmt.Sprintf("the CRD is kept because HostMaintenances are unfinished (%d); to abort them and uncordon their nodes, run "+
+		"`kubectl delete hm --all`"+reinstallHint, len(unfinished)), nil
+}

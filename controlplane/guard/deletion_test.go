@@ -1,0 +1,65 @@
+package guard
+
+import (
+	"context"
+	"log/slog"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	admissionv1 "k8s.io/api/admission/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+func TestDeletionIsRefusedWhileProtectedOrInUse(t *testing.T) {
+	const (
+		planes, crds   = "virtualizedcontrolplanes", "customresourcedefinitions"
+		protected      = `{"metadata": {"namespace": "cp1"}, "spec": {"deletionProtection": true}}`
+		planeCRD       = `{"metadata": {"name": "virtualizedcontrolplanes.kubevirt-redfish.io"}}`
+		maintenanceCRD = `{"metadata": {"name": "hostmaintenances.kubevirt-redfish.io"}}`
+	)
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}}
+	terminating := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1", DeletionTimestamp: new(metav1.Now()), Finalizers: []string{"a"}}}
+	maintenance := func(phase v1alpha1.MaintenancePhase, finalizers ...string) client.Object {
+		return &v1alpha1.HostMaintenance{ObjectMeta: metav1.ObjectMeta{Name: "m", Finalizers: finalizers}, Status: v1alpha1.HostMaintenanceStatus{Phase: phase}}
+	}
+	for name, c := range map[string]struct {
+		resource, object string
+		existing         client.Object
+		refusal          string
+	}{
+		"protected":             {planes, protected, namespace, "deletionProtection is set"},
+		"unprotected":           {planes, `{"metadata": {"namespace": "cp1"}}`, namespace, ""},
+		"terminating namespace": {planes, protected, terminating, ""},
+		"unreadable namespace":  {planes, protected, fixture.Host(0), "try again"},
+		"malformed":             {planes, "{", namespace, "try again"},
+		"CRD in use":            {crds, planeCRD, fixture.ControlPlane("cp1").Plane, "--cascade=orphan"},
+		"unused CRD":            {crds, planeCRD, maintenance(v1alpha1.MaintenanceRunning), ""},
+		"running maintenance":   {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceRunning), "kubectl delete hm"},
+		"failed, with a cordon": {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceFailed, markers.Finalizer), "kubectl delete hm"},
+		"finished maintenance":  {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceSucceeded), ""},
+	} {
+		cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(c.existing.DeepCopyObject().(client.Object)).Build()
+		g := &deletionGuard{cache: cluster, live: cluster, logger: slog.New(slog.DiscardHandler)}
+		var r admission.Request
+		r.Operation, r.Resource.Resource, r.OldObject.Raw = admissionv1.Delete, c.resource, []byte(c.object)
+		response := g.Handle(t.Context(), r)
+		require.Equal(t, c.refusal == "", response.Allowed, name)
+		require.Contains(t, response.Result.Message, c.refusal, name)
+	}
+}
+
+func TestEvictionsArePassedOn(t *testing.T) {
+	g := &deletionGuard{next: admission.HandlerFunc(func(context.Context, admission.Request) admission.Response { return admission.Denied("quorum") })}
+	var r admission.Request
+	r.Operation = admissionv1.Create
+	require.Equal(t, "quorum", g.Handle(t.Context(), r).Result.Message)
+}

@@ -1,0 +1,194 @@
+package vcp
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/tools/events"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// ownedPlane is a control plane in a fake cluster. Its dependents start with no owner but the control plane.
+type ownedPlane struct {
+	*Reconciler
+	t              *testing.T
+	cluster        client.WithWatch
+	plane          *v1alpha1.VirtualizedControlPlane
+	crd, namespace client.Object
+	// dependents are a VM, the PDB and a generated Secret. disk is a DataVolume.
+	dependents []client.Object
+	disk       client.Object
+}
+
+func newOwnedPlane(t *testing.T, edit func(*v1alpha1.VirtualizedControlPlaneSpec)) *ownedPlane {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Finalizers, o.Plane.Spec.DeletionPolicy, o.Budgets[0].Labels = []string{markers.Finalizer}, v1alpha1.DeleteDisks, vmpolicy.Labels(o.Name)
+	o.Machines[0].OwnerReferences, o.Budgets[0].OwnerReferences = fixture.Owners(o.Plane)[:1], fixture.Owners(o.Plane)[:1]
+	edit(&o.Plane.Spec)
+	crd := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}}
+	crd.SetName("virtualizedcontrolplanes.kubevirt-redfish.io")
+	crd.SetFinalizers([]string{"customresourcecleanup.apiextensions.k8s.io"})
+	secret := (&scope{Objects: o}).generateSecret("prod-0", "prod-0-bmc")
+	p := &ownedPlane{
+		t: t, plane: o.Plane, crd: crd, namespace: &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1", UID: "namespace"}},
+		dependents: []client.Object{&kubevirtv1.VirtualMachine{ObjectMeta: o.Machines[0].ObjectMeta}, &policyv1.PodDisruptionBudget{ObjectMeta: o.Budgets[0].ObjectMeta}, secret},
+		disk:       vmpolicy.DataVolumes(o.Plane, 0)[0],
+	}
+	p.cluster = fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithStatusSubresource(o.Plane).WithObjects(fixture.Namespaced(o)...).
+		WithObjects(fixture.Host(0), fixture.Host(1), fixture.Host(2), crd, secret, p.disk).Build()
+	p.Reconciler = &Reconciler{
+		Client: p.cluster, Live: p.cluster, ServerNamespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler),
+		Now: func() time.Time { return fixture.Started.Add(time.Hour) },
+	}
+	return p
+}
+
+func (p *ownedPlane) reconcile() error {
+	_, err := p.Reconcile(p.t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.plane)})
+	return err
+}
+
+// exists also refreshes o.
+func (p *ownedPlane) exists(o client.Object) bool {
+	err := p.cluster.Get(p.t.Context(), client.ObjectKeyFromObject(o), o)
+	require.NoError(p.t, client.IgnoreNotFound(err))
+	return !apierrors.IsNotFound(err)
+}
+
+func (p *ownedPlane) requireOwners(want ...string) {
+	p.t.Helper()
+	for _, o := range p.dependents {
+		require.True(p.t, p.exists(o), o.GetName())
+		var uids []string
+		for _, owner := range o.GetOwnerReferences() {
+			uids = append(uids, string(owner.UID))
+		}
+		require.ElementsMatch(p.t, want, uids, o.GetName())
+	}
+}
+
+// collectGarbage does what the garbage collector does to objects with a second owner, after the watch has reported its
+// finalizer.
+func (p *ownedPlane) collectGarbage(finalizer string) {
+	seen := p.plane.DeepCopy()
+	seen.DeletionTimestamp, seen.Finalizers = &metav1.Time{}, []string{markers.Finalizer, finalizer}
+	p.notePropagation().Update(event.UpdateEvent{ObjectOld: p.plane, ObjectNew: seen})
+	for _, o := range p.dependents {
+		require.True(p.t, p.exists(o))
+		o.SetOwnerReferences(nil)
+		require.NoError(p.t, p.cluster.Update(p.t.Context(), o))
+	}
+}
+
+func TestOnlyADeliberateDeletionDeletesDependents(t *testing.T) {
+	type spec = v1alpha1.VirtualizedControlPlaneSpec
+	for name, c := range map[string]struct {
+		protected, paused, crdDeleted bool
+		finalizer                     string
+		kept                          bool
+	}{
+		"background":            {},
+		"foreground":            {finalizer: metav1.FinalizerDeleteDependents},
+		"orphan":                {finalizer: metav1.FinalizerOrphanDependents, kept: true},
+		"missed event":          {finalizer: "none", kept: true},
+		"CRD is deleted":        {crdDeleted: true, kept: true},
+		"protected":             {protected: true, kept: true},
+		"protected, foreground": {protected: true, finalizer: metav1.FinalizerDeleteDependents, kept: true},
+		"paused":                {paused: true, kept: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newOwnedPlane(t, func(s *spec) { s.DeletionProtection, s.Paused = c.protected, c.paused })
+			require.NoError(t, p.cluster.Delete(t.Context(), p.plane))
+			if c.crdDeleted {
+				require.NoError(t, p.cluster.Delete(t.Context(), p.crd))
+			}
+			if c.finalizer != "" {
+				p.collectGarbage(c.finalizer)
+			}
+			require.NoError(t, errors.Join(p.reconcile(), p.reconcile()))
+			require.False(t, p.exists(p.plane))
+			for _, o := range append(p.dependents, p.disk) {
+				require.Equal(t, c.kept, p.exists(o), o.GetName())
+			}
+			if c.kept {
+				p.requireOwners()
+			}
+		})
+	}
+}
+
+func TestNothingIsDeletedIfTheCRDCannotBeRead(t *testing.T) {
+	p := newOwnedPlane(t, func(*v1alpha1.VirtualizedControlPlaneSpec) {})
+	p.Live = interceptor.NewClient(p.cluster, interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+		if key.Name == p.crd.GetName() {
+			return errors.New("forbidden")
+		}
+		return c.Get(ctx, key, o)
+	}})
+	require.NoError(t, p.cluster.Delete(t.Context(), p.plane))
+	require.ErrorContains(t, p.reconcile(), "forbidden")
+	p.requireOwners("cp1")
+}
+
+func TestNamespaceBecomesSecondOwnerWithoutBlockingTheRest(t *testing.T) {
+	p := newOwnedPlane(t, func(s *v1alpha1.VirtualizedControlPlaneSpec) { s.Paused = true })
+	require.NoError(t, p.cluster.Delete(t.Context(), p.namespace))
+	require.ErrorContains(t, p.reconcile(), "failed to read namespace")
+	require.True(t, p.exists(p.plane))
+	require.True(t, meta.IsStatusConditionTrue(p.plane.Status.Conditions, v1alpha1.Available))
+
+	p.namespace.SetResourceVersion("")
+	require.NoError(t, p.cluster.Create(t.Context(), p.namespace))
+	require.NoError(t, p.reconcile())
+	p.requireOwners("cp1", "namespace")
+}
+
+func TestSecretOfAPreviousControlPlaneIsTakenOver(t *testing.T) {
+	p := newOwnedPlane(t, func(*v1alpha1.VirtualizedControlPlaneSpec) {})
+	secret := p.dependents[2].(*corev1.Secret)
+	password := string(secret.Data[corev1.BasicAuthPasswordKey])
+	secret.OwnerReferences[0].UID = "previous"
+	require.NoError(t, p.cluster.Update(t.Context(), secret))
+	require.NoError(t, p.reconcile())
+	p.requireOwners("cp1", "namespace")
+	require.Equal(t, password, string(secret.Data[corev1.BasicAuthPasswordKey]))
+}
+
+func TestCredentialsOfNamedMembersAreRevokedByTheirOwnControlPlaneOnly(t *testing.T) {
+	p := newOwnedPlane(t, func(*v1alpha1.VirtualizedControlPlaneSpec) {})
+	o := fixture.ControlPlane("cp1")
+	long := strings.Repeat("m", 63)
+	o.Plane.Spec.Members = []v1alpha1.Member{{Name: "master-0"}, {Name: long}}
+	s, stored := &scope{Reconciler: p.Reconciler, Objects: o}, map[string][]byte{}
+	for _, member := range []string{"master-0", long, "prod-2"} {
+		var err error
+		stored[member], err = s.hashEntry(t.Context(), member, nil)
+		require.NoError(t, err)
+	}
+	o.Plane = nil // as after a forced deletion
+	require.Len(t, s.revocations(stored), 3)
+	o.Name = "master"
+	require.Empty(t, s.revocations(stored))
+}

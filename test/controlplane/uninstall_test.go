@@ -1,0 +1,208 @@
+package controlplane
+
+import (
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+)
+
+const (
+	releasedCommit = "8442723"
+	baseManifests  = "../../manifests/base"
+	planeCRD       = "crd/virtualizedcontrolplanes.kubevirt-redfish.io"
+	asController   = "--as=system:serviceaccount:kubevirt-redfish:kubevirt-redfish-controller"
+)
+
+// buildRelease extracts the released commit from the git history and builds its binary. It returns the directory.
+func buildRelease(t *testing.T) string {
+	dir := t.TempDir()
+	for _, args := range [][]string{
+		{"git", "-C", "../..", "archive", "--output", filepath.Join(dir, "source.tar"), releasedCommit},
+		{"tar", "-C", dir, "-xf", filepath.Join(dir, "source.tar")},
+		{"go", "build", "-C", dir, "-buildvcs=false", "-ldflags=-s -w", "-o", "released", "./cmd/kubevirt-redfish"},
+	} {
+		output, err := exec.CommandContext(t.Context(), args[0], args[1:]...).CombinedOutput()
+		require.NoError(t, err, "%s: %s", args, output)
+	}
+	return dir
+}
+
+func (e *env) startReleasedController(dir string) (stop func()) {
+	command := exec.Command(filepath.Join(dir, "released"), "controller", "--kubeconfig", e.proxy.kubeconfig,
+		"--listen", e.guard, "--metrics-listen", e2e.FreeAddress(e.TB), "--leader-elect=false")
+	require.NoError(e, command.Start())
+	stop = sync.OnceFunc(func() { _ = command.Process.Kill(); _ = command.Wait() })
+	e.Cleanup(stop)
+	return stop
+}
+
+// install applies a kustomization and prepares the API proxy and the webhook for a new controller process.
+func (e *env) install(kustomization string) {
+	e.Helper()
+	e.kubectl("delete", "validatingwebhookconfiguration", "kubevirt-redfish-guard", "--ignore-not-found").succeeds() // it was rerouted
+	e.kubectl("apply", "-k", kustomization, "--namespace", markers.Product).succeeds()
+	e.kubectl("wait", "--for=condition=Established", "--timeout=3m", "crd", "--all").succeeds()
+	e.proxy = e.newProxy(markers.Product, "kubevirt-redfish-controller")
+	e.routeWebhook(e.guard)
+	owned := e.file(`{apiVersion: v1, kind: Secret, metadata: {name: owned, ownerReferences: [
+  {apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, name: cp, uid: any, blockOwnerDeletion: true}]}}`)
+	e.eventually("the API server has discovered the CRD for owner references", func() bool {
+		return e.kubectl("create", "-f", owned, "--dry-run=server", asController).wait() == nil
+	})
+}
+
+// uninstall runs kubectl delete -k while the controller runs, as in a cluster, and returns its output and error.
+func (e *env) uninstall(args ...string) (string, error) {
+	e.Helper()
+	k := e.kubectl(append([]string{"delete", "-k", baseManifests, "--namespace", markers.Product}, args...)...)
+	err := k.wait()
+	e.controller.Kill()
+	e.proxy.Close()
+	e.proxy.forbidden = e2e.Log{} // it lost its permissions before it stopped
+	e.eventually("the namespace is deleted", func() bool { return get[corev1.Namespace](e, markers.Product).Name == "" })
+	return k.output.String(), err
+}
+
+// dependents returns the PDB, the VMs and the generated Secrets.
+func (p plane) dependents() []client.Object {
+	all := []client.Object{p.pdb()}
+	for _, name := range []string{"cp-0", "cp-1", "cp-2"} {
+		all = append(all, p.vm(name), get[corev1.Secret](p.env, name+"-bmc"))
+	}
+	return all
+}
+
+// identities returns the UIDs of the dependents, VMIs and disks, none of which may be missing or terminating.
+func (p plane) identities() (uids []string) {
+	p.Helper()
+	all := p.dependents()
+	for _, name := range []string{"cp-0", "cp-1", "cp-2"} {
+		all = append(all, p.vmi(name), get[cdiv1.DataVolume](p.env, name+"-root"))
+	}
+	for _, o := range all {
+		require.NotEmpty(p, o.GetUID(), "a %T was deleted", o)
+		require.Nil(p, o.GetDeletionTimestamp(), "%T %s is being deleted", o, o.GetName())
+		uids = append(uids, string(o.GetUID()))
+	}
+	return uids
+}
+
+// waitOwners waits until every dependent has owners of exactly these kinds, in alphabetical order.
+func (p plane) waitOwners(want ...string) {
+	p.Helper()
+	p.eventually("the owners are "+strings.Join(want, " and "), func() bool {
+		p.identities()
+		return !slices.ContainsFunc(p.dependents(), func(o client.Object) bool {
+			var kinds []string
+			for _, owner := range o.GetOwnerReferences() {
+				kinds = append(kinds, owner.Kind)
+			}
+			slices.Sort(kinds)
+			return !slices.Equal(kinds, want)
+		})
+	})
+}
+
+func (p plane) waitManaged() {
+	p.Helper()
+	p.waitOwners("Namespace", "VirtualizedControlPlane")
+	p.eventually("the passwords are published", func() bool {
+		return p.kubectl("get", "secret", "-n", markers.Product, markers.CredentialsSecret).wait() == nil && p.countHashes() == 3
+	})
+	p.waitHealthy()
+}
+
+func TestMembersSurviveUpgradeUninstallAndReinstall(t *testing.T) {
+	e2e.LabKubeconfig(t)
+	released := buildRelease(t)
+	e := newEnv(t)
+	t.Cleanup(func() { installOnce = sync.Once{} }) // a failure may leave the product uninstalled
+	e.controller.Kill()
+	e.kubectl("delete", "clusterrolebinding", "lab-finalizers", "--ignore-not-found").succeeds() // the manifests' permissions must suffice
+	e.install(filepath.Join(released, "manifests/base"))
+	stop := e.startReleasedController(released)
+	p := e.createHealthyPlane("cp", "deletionPolicy: Delete")
+	p.waitOwners("VirtualizedControlPlane")
+	identities, vm := p.identities(), e.vm("cp-0")
+
+	t.Log("upgrade")
+	stop()
+	e.install(baseManifests)
+	e.startController()
+	p.waitManaged()
+	require.Equal(t, vm.Spec, e.vm("cp-0").Spec)
+	require.Equal(t, vm.Labels, e.vm("cp-0").Labels)
+	require.Contains(t, e.kubectl("get", planeCRD, "-o", "jsonpath={.metadata.annotations}").succeeds(), `"helm.sh/resource-policy":"keep"`)
+
+	t.Log("uninstall: the webhook keeps the CRD")
+	output, err := e.uninstall()
+	require.Error(t, err)
+	require.Contains(t, output, "the CRD is kept because VirtualizedControlPlanes exist (1)")
+	require.Nil(t, p.object().DeletionTimestamp)
+	require.NoError(t, e.evict("cp-0", metav1.DryRunAll), "the PDB must still work")
+	e.kubectl("get", "priorityclass", markers.MemberPriorityClass).succeeds()
+	e.install(baseManifests)
+	e.startController()
+	p.waitManaged()
+
+	t.Log("delete the CRD while the webhook is down, then start the controller")
+	e.controller.Kill()
+	e.kubectl("delete", planeCRD, "--wait=false").succeeds()
+	e.eventually("the control plane is terminating", func() bool { return p.object().DeletionTimestamp != nil })
+	e.startController()
+	p.waitOwners("Namespace")
+	e.kubectl("wait", "--for=delete", "--timeout=3m", planeCRD).succeeds()
+	_, err = e.uninstall("--ignore-not-found")
+	require.NoError(t, err)
+
+	t.Log("reinstall and create the control plane again")
+	e.install(baseManifests)
+	e.startController()
+	e.createPlane("cp", installedSpec, "deletionPolicy: Delete").waitManaged()
+
+	t.Log("remove the finalizer")
+	e.controller.Kill()
+	e.remove(p.object())
+	e.patch(p.object(), "metadata: {finalizers: null}")
+	p.waitOwners("Namespace")
+	require.Equal(t, identities, p.identities())
+}
+
+func TestDeletionProtection(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp", "{deletionProtection: true, deletionPolicy: Delete}")
+	p.waitManaged()
+	identities := p.identities()
+	require.ErrorContains(t, e.client.Delete(e.ctx(), p.object()), "spec.deletionProtection is set")
+	require.ErrorContains(t, e.client.DeleteAllOf(e.ctx(), p.object(), client.InNamespace(e.namespace)), "spec.deletionProtection is set")
+
+	e.controller.Kill() // the webhook fails open
+	e.remove(p.object())
+	e.startController()
+	e.eventually("the control plane is deleted", func() bool { return p.object().Name == "" })
+	p.waitOwners("Namespace")
+	require.Equal(t, identities, p.identities())
+}
+
+func TestControllerCannotChangeOtherSecrets(t *testing.T) {
+	e := newEnv(t)
+	e.create("{apiVersion: v1, kind: Secret, metadata: {name: database}}")
+	for _, change := range [][]string{{"delete", "secret", "database"}, {"label", "secret", "database", markers.Cluster + "=cp", markers.ManagedBy + "=" + markers.Product}} {
+		e.eventually("the policy denies "+change[0], func() bool { // a new policy takes a moment to apply
+			k := e.kubectl(append(change, "--dry-run=server", asController)...)
+			return k.wait() != nil && strings.Contains(k.output.String(), "the controller changes only the Secrets that it generated")
+		})
+	}
+}
