@@ -48,6 +48,21 @@ func TestProtectionRejectsStoppingASecondMember(t *testing.T) {
 	require.NoError(t, b.tryReset(t, "prod-1", redfish.ResetForceOff))
 }
 
+func TestProtectionCoversHealthyMembersWithoutAnAgent(t *testing.T) {
+	s, plane := startCluster(t), newControlPlane("cp1")
+	plane.Spec.Start, plane.Spec.Readiness.InitialDelaySeconds = true, 3600
+	b, _ := s.startReplicaWith(t, loopbackMedia)
+	for i := range 2 {
+		name := s.createMember(t, plane, i).Name
+		b.waitFor(t, name, func(m *model.Machine) bool { return m.IsActive() && m.VMI.Phase == model.PhaseRunning })
+		require.False(t, b.systemNamed(t, name).IsReady())
+		s.annotateVM(t, name, markers.ResetProtection, "Refuse")
+		s.annotateVM(t, name, markers.HealthyVMI, b.systemNamed(t, name).VMI.UID)
+	}
+	require.NoError(t, b.tryReset(t, "prod-0", redfish.ResetForceOff))
+	require.ErrorIs(t, b.tryReset(t, "prod-1", redfish.ResetForceOff), redfish.ErrConflict)
+}
+
 func TestWarnModeAllowsResetsAndCountsOnlyReadyMembers(t *testing.T) {
 	_, b := startProtectedMembers(t, "Warn")
 	require.NoError(t, b.tryReset(t, "prod-0", redfish.ResetForceOff))

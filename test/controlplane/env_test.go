@@ -116,7 +116,7 @@ func (e *env) cleanUp() {
 	require.NoError(e, e.client.DeleteAllOf(e.ctx(), &kubevirtv1.VirtualMachine{}, client.InNamespace(e.namespace)))
 	require.NoError(e, e.client.Delete(e.ctx(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: e.namespace}}))
 	for _, name := range append([]string{spare}, hosts...) {
-		e.patch(e.node(name), "{spec: {unschedulable: null}, metadata: {annotations: {%s: null, %s: null}}}", markers.CordonedBy, guest.KeyNodeDown)
+		e.patch(e.node(name), "{spec: {unschedulable: null}, metadata: {annotations: {%s: null, %s: null, %s: null}}}", markers.CordonedBy, markers.Override, guest.KeyNodeDown)
 	}
 	e.eventually("the VMs are deleted", func() bool {
 		var vms kubevirtv1.VirtualMachineList

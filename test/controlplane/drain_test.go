@@ -1,0 +1,117 @@
+package controlplane
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+)
+
+func (p plane) memberOn(host string) string {
+	p.Helper()
+	for _, m := range p.object().Status.Members {
+		if m.Host == host {
+			return m.Name
+		}
+	}
+	require.FailNow(p, p.name+" has no member on "+host)
+	return ""
+}
+
+func TestDrainsTakeTurnsAcrossControlPlanes(t *testing.T) {
+	e := newEnv(t)
+	west := e.createPlane("west", installedSpec)
+	east := e.createHealthyPlane("east")
+	west.waitHealthy()
+	east.watchDisruptions()
+	west.watchDisruptions()
+	a, b := hosts[0], hosts[1]
+	e.kubectl("cordon", a, b).succeeds()
+	require.NoError(t, e.evict(east.memberOn(a)))
+	require.ErrorContains(t, e.evict(west.memberOn(b)), "the drain of "+b+" waits for its turn")
+
+	second := e.drain(b)
+	e.drain(a).succeeds()
+	e.kubectl("uncordon", a).succeeds()
+	second.succeeds()
+}
+
+func TestDeadlockAfterAFaultNamesTheNodeToUncordon(t *testing.T) {
+	e := newEnv(t)
+	west := e.createPlane("west", installedSpec)
+	east := e.createHealthyPlane("east")
+	west.waitHealthy()
+	a, b := hosts[0], hosts[1]
+	waiting, crashing := west.memberOn(a), west.memberOn(b)
+	e.kubectl("cordon", a, b).succeeds()
+	require.NoError(t, e.evict(east.memberOn(a)))
+	e.remove(e.vmi(crashing))
+	advice := "the drains of " + a + " and " + b + " wait for each other; uncordon " + a
+	e.waitDenied(waiting, advice)
+	require.Contains(t, e.run(0, "status"), advice)
+}
+
+func TestPDBHoldsForGuestsWithoutAgentWhileTheControllerIsDown(t *testing.T) {
+	e := newEnv(t)
+	p := e.createPlane("cp", installedSpec, guestSpec(guest.KeyAgent, "false"), "health: {installTimeout: 2s}")
+	for i := range 3 {
+		p.waitPhase(i, v1alpha1.MemberStalled)
+	}
+	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
+	e.controller.Kill()
+	for _, member := range []string{"cp-0", "cp-1", "cp-2"} {
+		require.ErrorContains(t, e.evict(member), deniedByPDB)
+	}
+}
+
+func TestOverrideLetsADrainPassGuardAndPDB(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp")
+	host, name := p.host(0), e.namespace+"/cp"
+	e.patch(e.vm("cp-2"), "spec: {runStrategy: Halted}")
+	e.waitDenied("cp-0", "member cp-2 of cp is off")
+	require.Contains(t, e.run(1, "override", host, "--control-plane", "cp", "--reason", "typo"), "NAMESPACE/NAME")
+
+	require.Contains(t, e.run(0, "override", host, "--control-plane", name, "--reason", "kernel update"), "cp-0 can now be evicted although member cp-2 of cp is off")
+	e.waitEvictable("cp-0")
+	e.waitDenied("cp-1", "member cp-2 of cp is off")
+	require.Contains(t, e.run(0, "drain", "--check", host), "are not protected: override by ")
+	e.drain(host).succeeds()
+	e.eventually("the PDB is restored", func() bool { return p.pdb().Spec.MinAvailable.IntVal == 2 })
+	e.eventually("the eviction is on record", func() bool {
+		var events corev1.EventList
+		e.list(&events, client.MatchingFields{"reason": "EvictionOverridden"})
+		return len(events.Items) > 0 && strings.Contains(events.Items[0].Message, "kernel update; evicted by ")
+	})
+	e.run(0, "override", host, "--remove")
+	require.NotContains(t, e.run(0, "status"), "override")
+
+	e.kubectl("uncordon", host).succeeds()
+	host = p.waitPhase(0, v1alpha1.MemberHealthy).Host
+	e.run(0, "override", host, "--control-plane", name, "--reason", "firmware update")
+	e.maintain("hosts: [%s], "+noHold, host).waitEnded(v1alpha1.MaintenanceSucceeded)
+}
+
+func TestSingleMemberWithAllowDowntimeDoesNotBlockDrains(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp", "{replicas: 1, allowDowntime: true}")
+	require.Contains(t, e.run(0, "drain", "--check", p.host(0)), "etcd is not verified")
+	e.controller.Kill()
+	e.drain(p.host(0)).succeeds()
+}
+
+func TestStatusReportsAnUnreachableGuard(t *testing.T) {
+	e := newEnv(t)
+	e.createHealthyPlane("cp")
+	maintainer := e.asMaintainer()
+	require.Regexp(t, `3/3 +cp +yes`, maintainer.run(0, "status"))
+	e.routeWebhook(e2e.FreeAddress(t))
+	e.eventually("status warns", func() bool { return strings.Contains(maintainer.run(0, "status"), "does not reach the eviction guard") })
+	require.Regexp(t, `3/3 +cp +no`, maintainer.run(0, "status"))
+}
