@@ -7,7 +7,9 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -50,7 +52,8 @@ func TestProtectionRejectsStoppingASecondMember(t *testing.T) {
 
 func TestProtectionCoversHealthyMembersWithoutAnAgent(t *testing.T) {
 	s, plane := startCluster(t), newControlPlane("cp1")
-	plane.Spec.Start, plane.Spec.Readiness.InitialDelaySeconds = true, 3600
+	plane.Spec.Start = true
+	plane.Spec.Template = &runtime.RawExtension{Raw: []byte(`{"metadata": {"annotations": {"` + guest.KeyAgent + `": "false"}}}`)}
 	b, _ := s.startReplicaWith(t, loopbackMedia)
 	for i := range 2 {
 		name := s.createMember(t, plane, i).Name
