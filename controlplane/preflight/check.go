@@ -44,7 +44,7 @@ var checks = []struct {
 // Check runs all checks. It does no I/O.
 func (f *Facts) Check() (report Report) {
 	if f.invalid != nil {
-		report.Add("template", Failed.Because("Cannot build the VMs: %v.", f.invalid).WithFix("correct spec.template; the other checks were skipped"))
+		report.Add("template", Failed.Because("Cannot build the VMs: %v.", f.invalid).WithFix("correct the template; the other checks were skipped"))
 		return report
 	}
 	for _, c := range checks {

@@ -91,7 +91,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"no class":     {spec("dataDisks: [{name: etcd, storageClassName: nvme}]"), Failed, "nvme"},
 			"no profile":   {objects{"StorageProfile /fast": gone}, Warning, "does not list"},
 			"default mode": {nil, Passed, "ReadWriteOnce"},
-			"adopted disk": {spec("members: [{name: master, volumes: [{claimName: os, size: 9Gi}, {claimName: logs, size: 1Gi, storageClassName: nvme}]}]"), Failed, "Disk logs"},
+			"adopted disk": {spec("members: [{name: master, volumes: [{claimName: os, size: 9Gi}, {claimName: logs, size: 1Gi, storageClassName: nvme}], template: {spec: {domain: {devices: {disks: [{name: os}, {name: logs}]}}, volumes: [{name: os, dataVolume: {name: os}}, {name: logs, dataVolume: {name: logs}}]}}}]"), Failed, "Disk logs"},
 			"wrong unit":   {spec("rootDisk: {size: 120Mi}"), Warning, "120Mi is too small"},
 			"other modes":  {spec("rootDisk: {accessMode: ReadWriteOncePod}"), Warning, "modes"},
 		},
@@ -258,6 +258,8 @@ func TestChangesToInstalledMembersAreNamed(t *testing.T) {
 	require.Regexp(t, "Failed .*master.*disk etcd is removed; network machines is removed", check(rename, "true"))
 	require.Len(t, check(rename, "false").With(Passed), 1)
 	require.Len(t, check("cpu: 4, dataDisks: [{name: etcd}, {name: logs}]", "true").With(Passed), 1)
+	vm.Status.ObservedGeneration = 1
+	require.Len(t, check(rename, "false").With(Failed), 1, "it has run")
 }
 
 func TestMetalLBMayBeAbsentOrBroken(t *testing.T) {

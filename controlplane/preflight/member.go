@@ -28,18 +28,22 @@ func (f *Facts) checkUnadopted() Report {
 		WithFix(fmt.Sprintf("use another name, or run: kubevirt-redfish adopt -n %s %s %s", f.plane.Namespace, f.plane.Name, strings.Join(names, " ")))}
 }
 
+// mayHoldData also counts a VM that has ever started, which is when KubeVirt sets its observed generation: a recreated
+// control plane has lost its status.
+func (f *Facts) mayHoldData(vm *kubevirtv1.VirtualMachine) bool {
+	return vm.Status.ObservedGeneration > 0 ||
+		slices.ContainsFunc(f.plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == vm.Name && m.Installed })
+}
+
 // checkIdentity names the changes that can cut an installed member off from its cluster or its data.
 func (f *Facts) checkIdentity() (r Report) {
 	for _, want := range f.members {
 		have := f.existingVM(want.Name)
-		holdsData := func(m v1alpha1.MemberStatus) bool {
-			return m.Name == want.Name && (m.Installed || m.InstallingSince != nil)
-		}
-		if have == nil || vmpolicy.Revision(have) == vmpolicy.Revision(want) || !slices.ContainsFunc(f.plane.Status.Members, holdsData) {
+		if have == nil || vmpolicy.Revision(have) == vmpolicy.Revision(want) || !f.mayHoldData(have) {
 			continue
 		}
 		if changes := vmpolicy.IdentityChanges(want, have); len(changes) > 0 {
-			r = append(r, Failed.Because("This spec changes the installed member %s: %s.", want.Name, joinTruncated(changes)).
+			r = append(r, Failed.Because("This spec changes %s, which may be installed: %s.", want.Name, joinTruncated(changes)).
 				WithFix("undo the change or, if you mean it, apply it and confirm it as the Progressing condition describes"))
 		}
 	}
