@@ -148,17 +148,17 @@ func isAbortDone(status v1alpha1.HostMaintenanceStatus) bool {
 
 // unansweredAbort returns an error that says how to undo the maintenance without a controller.
 func (c Console) unansweredAbort(ctx context.Context, name string) error {
-	text := fmt.Sprintf("the abort of HostMaintenance %s is recorded, but no controller responded within %s; it completes when one runs", name, abortTimeout)
+	lines := []string{fmt.Sprintf("the abort of HostMaintenance %s is recorded, but no controller responded within %s; it completes when one runs", name, abortTimeout)}
 	nodes, err := hosting.Hosts(ctx, c.Client)
 	for _, node := range nodes {
 		if node.Annotations[markers.CordonedBy] == name {
-			text += "\nto uncordon the node now: kubectl uncordon " + node.Name
+			lines = append(lines, "to uncordon the node now: kubectl uncordon "+node.Name)
 		}
 		if node.Annotations[maintenance.ExcludedBy] == name {
-			text += "\nto allow its remediation now: kubectl label node " + node.Name + " " + maintenance.RemediationLabel + "-"
+			lines = append(lines, "to allow its remediation now: kubectl label node "+node.Name+" "+maintenance.RemediationLabel+"-")
 		}
 	}
-	return errors.Join(errors.New(text), err)
+	return errors.Join(errors.New(strings.Join(lines, "\n")), err)
 }
 
 func (c Console) findOnlyActive(ctx context.Context) (string, error) {
