@@ -246,7 +246,8 @@ func (s *state) describeAwaited(d v1alpha1.DisplacedMember) string {
 }
 
 func newDisplaced(g *quorum.Group, m *quorum.Member) v1alpha1.DisplacedMember {
-	sick := m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberStalled
+	sick := m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberStalled ||
+		g.Redundant() && (g.Overridden(m) || g.Count((*quorum.Member).MayVote) < g.Quorum())
 	return v1alpha1.DisplacedMember{Namespace: g.Namespace, ControlPlane: g.Name, Name: m.Name, Instance: m.Instance, Sick: sick}
 }
 

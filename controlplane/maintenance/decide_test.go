@@ -159,3 +159,20 @@ func TestTenantsCannotStallMaintenance(t *testing.T) {
 func TestHeldNodeIsDrainedAgainIfMemberArrives(t *testing.T) {
 	require.Equal(t, "a member of cp1/prod started on host-0; draining it again", stateAt(v1alpha1.HostHolding).decide().reason)
 }
+
+func TestDrainIsNotCancelledForAQuorumThatWasGivenUp(t *testing.T) {
+	for name, giveUp := range map[string]func(*state, *quorum.Group){
+		"override":      func(_ *state, g *quorum.Group) { g.Members[0].Override = &quorum.Override{} },
+		"allowDowntime": func(s *state, g *quorum.Group) { s.Spec.AllowDowntime, g.Members[2].Phase = true, v1alpha1.MemberOff },
+	} {
+		s := stateAt(v1alpha1.HostDraining)
+		g := s.Groups[0]
+		g.Members[1].Phase = v1alpha1.MemberOff
+		giveUp(s, g)
+		require.Empty(t, s.Check([]string{"host-0"}, s.Spec.AllowDowntime), name)
+		s.Status.Hosts[0].Members[0] = newDisplaced(g, g.Members[0])
+		require.Contains(t, []verb{evict, shutDown}, s.decide().verb, name)
+		s.pods, g.Members[0].Phase, g.Members[0].Host = nil, v1alpha1.MemberPending, ""
+		require.Contains(t, s.decide().reason, "drained and held", name)
+	}
+}

@@ -210,6 +210,7 @@ type DisplacedMember struct {
 	Name         string `json:"name"`
 	// Instance is the UID of the VMI to evict.
 	Instance types.UID `json:"instance,omitempty"`
-	// Sick is true if the member was already unhealthy or stalled. Its recovery is not awaited.
+	// Sick is true if the member was already unhealthy or stalled, or is evicted without regard to quorum. Its recovery
+	// is not awaited.
 	Sick bool `json:"sick,omitempty"`
 }

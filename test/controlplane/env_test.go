@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	drains "github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -116,7 +117,8 @@ func (e *env) cleanUp() {
 	require.NoError(e, e.client.DeleteAllOf(e.ctx(), &kubevirtv1.VirtualMachine{}, client.InNamespace(e.namespace)))
 	require.NoError(e, e.client.Delete(e.ctx(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: e.namespace}}))
 	for _, name := range append([]string{spare}, hosts...) {
-		e.patch(e.node(name), "{spec: {unschedulable: null}, metadata: {annotations: {%s: null, %s: null, %s: null}}}", markers.CordonedBy, markers.Override, guest.KeyNodeDown)
+		e.patch(e.node(name), "{spec: {unschedulable: null}, metadata: {labels: {%s: null}, annotations: {%s: null, %s: null, %s: null, %s: null}}}",
+			drains.RemediationLabel, drains.ExcludedBy, markers.CordonedBy, markers.Override, guest.KeyNodeDown)
 	}
 	e.eventually("the VMs are deleted", func() bool {
 		var vms kubevirtv1.VirtualMachineList

@@ -72,13 +72,17 @@ func (e *env) newProxy(namespace, account string) *apiProxy {
 	return p
 }
 
-var bookkeepingLease = regexp.MustCompile(`/leases/kubevirt-redfish-(controller|evictions|target-health)$`)
+var (
+	bookkeepingLease = regexp.MustCompile(`/leases/kubevirt-redfish-(controller|evictions|target-health)$`)
+	// OwnerReferencesPermissionEnforcement takes up to 30 s to discover a new CRD.
+	transientDenial = regexp.MustCompile(`being terminated|cannot find RESTMapping`)
+)
 
 func (p *apiProxy) onResponse(response *http.Response) error {
 	r := response.Request
 	switch {
 	case response.StatusCode == http.StatusForbidden:
-		if body, _ := io.ReadAll(response.Body); !strings.Contains(string(body), "being terminated") {
+		if body, _ := io.ReadAll(response.Body); !transientDenial.Match(body) {
 			_, _ = fmt.Fprintln(&p.forbidden, r.Method, r.URL.Path, string(body))
 		}
 		return errors.New("forbidden")

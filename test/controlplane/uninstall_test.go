@@ -130,7 +130,6 @@ func TestMembersSurviveUpgradeUninstallAndReinstall(t *testing.T) {
 	e := newEnv(t)
 	t.Cleanup(func() { installOnce = sync.Once{} }) // a failure may leave the product uninstalled
 	e.controller.Kill()
-	e.kubectl("delete", "clusterrolebinding", "lab-finalizers", "--ignore-not-found").succeeds() // the manifests' permissions must suffice
 	e.install(filepath.Join(released, "manifests/base"))
 	stop := e.startReleasedController(released)
 	p := e.createHealthyPlane("cp", "deletionPolicy: Delete")

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/kube"
 )
 
 // startKubernetes starts etcd and the Kubernetes control plane, and waits for the API server.
@@ -21,28 +19,10 @@ func (l *lab) startKubernetes(ctx context.Context) error {
 	if err := l.waitFor(ctx, "kube-apiserver", func(ctx context.Context) error { return l.get(ctx, "/readyz") }); err != nil {
 		return err
 	}
-	if err := l.apply(ctx, finalizerGrant()...); err != nil {
-		return err
-	}
 	if err := l.start("kube-controller-manager", append([]string{l.bin.program("controlplane"), "kube-controller-manager"}, l.controllerManagerFlags()...)...); err != nil {
 		return err
 	}
 	return l.start("kube-scheduler", append([]string{l.bin.program("controlplane"), "kube-scheduler"}, l.schedulerFlags()...)...)
-}
-
-// finalizerGrant lets the product's controller set blockOwnerDeletion on any owner. Without it,
-// OwnerReferencesPermissionEnforcement denies that for up to 30 s after the owner's CRD is installed. A test of that
-// permission deletes the binding.
-func finalizerGrant() []kube.Object {
-	const name, group = "lab-finalizers", "rbac.authorization.k8s.io"
-	return []kube.Object{{
-		"apiVersion": group + "/v1", "kind": "ClusterRole", "metadata": map[string]any{"name": name},
-		"rules": []any{map[string]any{"apiGroups": []string{"*"}, "resources": []string{"*/finalizers"}, "verbs": []string{"update"}}},
-	}, {
-		"apiVersion": group + "/v1", "kind": "ClusterRoleBinding", "metadata": map[string]any{"name": name},
-		"roleRef":  map[string]any{"apiGroup": group, "kind": "ClusterRole", "name": name},
-		"subjects": []any{map[string]any{"kind": "ServiceAccount", "namespace": "kubevirt-redfish", "name": "kubevirt-redfish-controller"}},
-	}}
 }
 
 // get requests a path and discards the response body.

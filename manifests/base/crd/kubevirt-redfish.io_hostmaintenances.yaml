@@ -248,8 +248,9 @@ spec:
                           namespace:
                             type: string
                           sick:
-                            description: Sick is true if the member was already unhealthy
-                              or stalled. Its recovery is not awaited.
+                            description: |-
+                              Sick is true if the member was already unhealthy or stalled, or is evicted without regard to quorum. Its recovery
+                              is not awaited.
                             type: boolean
                         required:
                         - controlPlane
@@ -311,8 +312,9 @@ spec:
                     namespace:
                       type: string
                     sick:
-                      description: Sick is true if the member was already unhealthy
-                        or stalled. Its recovery is not awaited.
+                      description: |-
+                        Sick is true if the member was already unhealthy or stalled, or is evicted without regard to quorum. Its recovery
+                        is not awaited.
                       type: boolean
                   required:
                   - controlPlane
