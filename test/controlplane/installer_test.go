@@ -43,7 +43,7 @@ func TestSnippetsProtectAMemberThatRanWithoutBeingReportedAsInstalled(t *testing
 	const static = "cluster: {staticAddresses: {gateways: [192.0.2.1], nameservers: [192.0.2.2], hosts: [{name: cp-0, addresses: [192.0.2.20]}]}}"
 	_, err := e.tryCreate(e.manifest("cp", static))
 	require.ErrorContains(t, err, "staticAddresses requires machineNetworks")
-	p := e.createPlane("cp", static, "{replicas: 1, cpu: 2, memory: 4Gi, cluster: {machineNetworks: [192.0.2.0/24]}}", guestSpec(guest.KeyAgent, "false"))
+	p := e.createPlane("cp", static, "{replicas: 1, cpu: 2, memory: 4Gi, terminationGracePeriodSeconds: 1, cluster: {machineNetworks: [192.0.2.0/24]}}", guestSpec(guest.KeyAgent, "false"))
 	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
 	p.waitPhase(0, v1alpha1.MemberOff)
 	snippet := []string{"snippets", "baremetalhost", "cp", "-n", e.namespace}
