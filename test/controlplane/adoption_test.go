@@ -2,6 +2,7 @@ package controlplane
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -10,12 +11,12 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
-	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
 
 var masters = []string{"master-0", "master-1", "master-2"}
@@ -93,6 +94,9 @@ func TestControlPlaneNamedLikeUnmanagedVMsCreatesNothingUntilTheyConsent(t *test
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	require.Equal(t, []string{"hand"}, e.pdbNames())
 	require.Equal(t, before, e.instancesOfMasters())
+	e.run(0, "restart", "hand", "-n", e.namespace, "--member", "master-1", "--timeout", waitTimeout.String())
+	require.NotNil(t, e.vmi("master-1").Spec.ReadinessProbe)
+	require.Equal(t, markers.MemberPriorityClass, e.vmi("master-1").Spec.PriorityClassName)
 	for _, members := range []string{"null", "[{name: a}, {name: b}, {name: c}]"} {
 		require.ErrorContains(t, e.client.Patch(e.ctx(), p.object(), client.RawPatch(types.MergePatchType, e.json("spec: {members: "+members+"}"))), "cannot be changed")
 	}
@@ -121,23 +125,23 @@ func TestAdoptedMembersKeepTheirIdentityAndDisks(t *testing.T) {
 	require.Equal(t, "5Gi None "+markers.MemberPriorityClass, fmt.Sprint(spec.Domain.Memory.Guest, " ", *spec.EvictionStrategy, " ", spec.PriorityClassName))
 	require.Equal(t, hardware, e.hardware("master-0"))
 
-	recreate := func() {
-		old := e.vm("master-0")
-		e.remove(old)
-		e.eventually("the VM is recreated", func() bool { vm := e.vm("master-0"); return vm.UID != "" && vm.UID != old.UID })
+	startNewVM := func(old types.UID) {
+		e.eventually("the VM is recreated", func() bool { return !slices.Contains([]types.UID{"", old}, e.vm("master-0").UID) })
 		e.patch(e.vm("master-0"), "spec: {runStrategy: %s}", kubevirtv1.RunStrategyAlways)
 		e.eventually("it is up", func() bool { return !upSince(e.vmi("master-0")).IsZero() })
 		require.Equal(t, hardware, e.hardware("master-0"))
+		p.waitHealthy()
 	}
 	p.waitHealthy()
-	recreate()
+	old := e.vm("master-0")
+	e.remove(old)
+	startNewVM(old.UID)
 	require.Equal(t, claims, e.claimUIDs("master-0"))
 
-	p.waitHealthy()
-	e.patch(e.vm("master-0"), "spec: {runStrategy: %s}", kubevirtv1.RunStrategyHalted)
-	e.remove(get[cdiv1.DataVolume](e, "master-0-os"))
-	e.remove(get[corev1.PersistentVolumeClaim](e, "master-0-wal"))
-	recreate()
+	old = e.vm("master-0")
+	replace := e2e.Run(t, []string{"KUBECONFIG=" + e.kubeconfig}, "replace", "master-0", "-n", e.namespace, "--left-etcd", "--yes", "--timeout", waitTimeout.String())
+	startNewVM(old.UID)
+	require.Zero(t, replace.Exit(t))
 	for i, claim := range e.claimUIDs("master-0") {
 		require.NotContains(t, []types.UID{"", claims[i]}, claim)
 	}
