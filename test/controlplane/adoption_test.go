@@ -34,7 +34,7 @@ func (e *env) createMasters(label, pdb string) {
 		    affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {%[2]s}}, topologyKey: kubernetes.io/hostname}]}},
 		    domain: {cpu: {cores: 2}, resources: {requests: {memory: 4Gi}}, devices: {interfaces: [{name: nic, bridge: {}}],
 		      disks: [{name: os, disk: {bus: virtio}}, {name: config, disk: {bus: virtio}}, {name: wal, disk: {bus: virtio}}]}},
-		    networks: [{name: nic, multus: {networkName: machines}}],
+		    networks: [{name: nic, pod: {}}],
 		    volumes: [{name: os, dataVolume: {name: %[1]s-os}}, {name: config, cloudInitNoCloud: {userData: "hostname: %[1]s"}},
 		      {name: wal, persistentVolumeClaim: {claimName: %[1]s-wal}}]}}}}`, name, label, markers.Stabilization, guest.KeyContentOf)
 	}
