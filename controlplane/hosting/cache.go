@@ -50,6 +50,7 @@ func Kinds() []client.Object {
 	return []client.Object{
 		&v1alpha1.VirtualizedControlPlane{}, &kubevirtv1.VirtualMachine{}, &kubevirtv1.VirtualMachineInstance{},
 		&corev1.Pod{}, &policyv1.PodDisruptionBudget{}, &corev1.Node{}, &coordinationv1.Lease{},
+		&corev1.PersistentVolumeClaim{}, &corev1.PersistentVolume{},
 	}
 }
 

@@ -27,18 +27,7 @@ func newLease(namespace string, renewed time.Time, stale ...client.ObjectKey) *c
 	return lease
 }
 
-// forbidding denies reads of the kinds that match.
-func forbidding(c client.WithWatch, matches func(any) bool) client.Reader {
-	forbidden := apierrors.NewForbidden(schema.GroupResource{}, "", nil)
-	return interceptor.NewClient(c, interceptor.Funcs{
-		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
-			if matches(list) {
-				return forbidden
-			}
-			return c.List(ctx, list, options...)
-		},
-	})
-}
+var errForbidden = apierrors.NewForbidden(schema.GroupResource{}, "", nil)
 
 func TestOtherLeasesCannotExtendVerdicts(t *testing.T) {
 	now := time.Now().Truncate(time.Second)
@@ -60,8 +49,15 @@ func TestOtherLeasesCannotExtendVerdicts(t *testing.T) {
 }
 
 func TestForbiddenLeaseMeansNoExpiry(t *testing.T) {
-	c := fake.NewClientBuilder().WithScheme(Scheme()).WithObjects(newLease("ours", time.Now())).Build()
-	objects, err := Read(t.Context(), forbidding(c, func(o any) bool { _, is := o.(*coordinationv1.LeaseList); return is }), prod)
+	c := fake.NewClientBuilder().WithScheme(Scheme()).WithObjects(newLease("ours", time.Now())).WithInterceptorFuncs(interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			if _, leases := list.(*coordinationv1.LeaseList); leases {
+				return errForbidden
+			}
+			return c.List(ctx, list, options...)
+		},
+	}).Build()
+	objects, err := Read(t.Context(), c, prod)
 	require.NoError(t, err)
 	require.Zero(t, objects.VerdictsExpire)
 }

@@ -43,6 +43,9 @@ func Read(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.O
 		return nil, err
 	}
 	o.Namespace, o.Name, o.VerdictsExpire = key.Namespace, key.Name, leases.expiry(key)
+	if err := readPinnedClaims(ctx, r, o); err != nil {
+		return nil, err
+	}
 	var plane v1alpha1.VirtualizedControlPlane
 	if err = r.Get(ctx, key, &plane, client.UnsafeDisableDeepCopy); err == nil {
 		o.Plane = &plane
@@ -70,8 +73,8 @@ func listObjects(ctx context.Context, r client.Reader, namespace string, selecto
 	return &quorum.Objects{Machines: vms.Items, Instances: vmis.Items, Launchers: pods.Items, Budgets: pdbs.Items, Hosts: hosts}, nil
 }
 
-// Groups returns all control planes, sorted by namespace and name, and all nodes. It lists each kind once. Without the
-// CRDs it returns only unmanaged control planes.
+// Groups returns all control planes, sorted by namespace and name, and all nodes. It lists each kind once, and gets
+// the claims and volumes of VMs with an ISO. Without the CRDs it returns only unmanaged control planes.
 func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Group, quorum.Hosts, error) {
 	all, err := listObjects(ctx, r, "", client.HasLabels{markers.Cluster})
 	if err != nil {
@@ -88,6 +91,9 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	var groups []*quorum.Group
 	for key, o := range splitByPlane(all, planes.Items) {
 		o.VerdictsExpire = leases.expiry(key)
+		if err := readPinnedClaims(ctx, r, o); err != nil {
+			return nil, nil, err
+		}
 		if g := quorum.Observe(o, now); len(g.Members) > 0 {
 			groups = append(groups, g)
 		}
