@@ -220,9 +220,18 @@ func (s *scope) inventory(ctx context.Context) (*vmpolicy.Inventory, error) {
 	var nodes corev1.NodeList
 	err := cmp.Or(s.Client.List(ctx, &kubeVirts, shared), s.Client.List(ctx, &nodes, shared))
 	in := &vmpolicy.Inventory{Machines: s.Machines, Instances: s.Instances, Budgets: s.Budgets, KubeVirts: kubeVirts.Items, Nodes: nodes.Items}
-	in.Claims, in.Volumes = make([]corev1.PersistentVolumeClaim, len(s.volumes)), make([]corev1.PersistentVolume, len(s.volumes))
+	var claims []string
 	for i := range s.volumes {
-		err = cmp.Or(err, client.IgnoreNotFound(s.Client.Get(ctx, client.ObjectKeyFromObject(&s.volumes[i]), &in.Claims[i], shared)))
+		claims = append(claims, s.volumes[i].Name)
+	}
+	for i := range s.Instances {
+		if name := vmpolicy.StateClaim(&s.Instances[i]); name != "" {
+			claims = append(claims, name)
+		}
+	}
+	in.Claims, in.Volumes = make([]corev1.PersistentVolumeClaim, len(claims)), make([]corev1.PersistentVolume, len(claims))
+	for i, claim := range claims {
+		err = cmp.Or(err, client.IgnoreNotFound(s.Client.Get(ctx, client.ObjectKey{Namespace: s.Plane.Namespace, Name: claim}, &in.Claims[i], shared)))
 		if name := in.Claims[i].Spec.VolumeName; name != "" {
 			err = cmp.Or(err, client.IgnoreNotFound(s.Client.Get(ctx, client.ObjectKey{Name: name}, &in.Volumes[i], shared)))
 		}

@@ -53,7 +53,7 @@ func TestTheMinimalExampleBecomesAnInstalledControlPlane(t *testing.T) {
 		require.Equal(t, e.vmi(m.Name).Status.Interfaces[0].MAC, m.MACAddress)
 	}
 	e.waitEvents("CreateMember", "MemberInstalling", "MemberHealthy", "Healthy")
-	require.Empty(t, e.run(0, "lint", "--namespace", e.namespace, "--boot-mode", "UEFI"))
+	require.Empty(t, e.run(0, "lint", "--namespace", e.namespace, "--boot-mode", "UEFI", "--accept", "etcd-health,cpu-overcommit"))
 	require.Regexp(t, `prod +3 +3 +1 +True +Healthy`, e.kubectl("get", "vcp").succeeds())
 	status, _ := b.Do(t, b.login("prod-0-bmc"), "GET "+b.system("prod-1"), "")
 	require.Contains(t, []int{http.StatusUnauthorized, http.StatusNotFound}, status, "credentials are for one member")

@@ -118,7 +118,9 @@ func TestMetal3CannotEraseAMemberThatMayHoldACluster(t *testing.T) {
 			d := newFixture(t)
 			change(d)
 			for _, kind := range []Kind{"ipi", "ztp"} {
-				require.ErrorContains(t, d.refusal(t, SnippetOptions{Kind: kind}), "overwrite the disks of prod-1;")
+				var warnings string
+				d.snippet(t, SnippetOptions{Kind: kind, Warn: func(text string) { warnings += text }})
+				require.Contains(t, warnings, "overwrite the disks of prod-1,")
 			}
 			for _, kind := range []Kind{"baremetalhost", "capm3", "agent"} {
 				d.Members = []string{"prod-1"}

@@ -97,15 +97,12 @@ func (s *snippet) addHost(m *Member) error {
 	return err
 }
 
-// check refuses what the installer would reject, and what would erase a cluster.
+// check refuses what the installer would reject.
 func (s *snippet) check() error {
-	used := s.usedHosts()
 	switch {
 	case s.For("abi", "ipi") && len(s.Members) > 0 && !s.NewCluster():
 		return fmt.Errorf("%s installs a new cluster and needs all %d members; to add a member to a running cluster, use the kind baremetalhost",
 			s.SnippetOptions.Kind, s.Spec.Replicas)
-	case s.For("ipi", "ztp") && used != "":
-		return fmt.Errorf("the installer would overwrite the disks of %s; they have run and may hold a cluster: use --reinstall, or select others with --member", used)
 	case s.For("abi", "ipi") && slices.ContainsFunc(s.Hosts[len(s.Members):], func(h *host) bool { return h.Architecture != s.WorkerArchitecture() }):
 		return errors.New("the workers have different architectures; select those of one")
 	}

@@ -57,7 +57,7 @@ func TestSnippetsOfASingleInstalledMemberWithAllOptions(t *testing.T) {
 	d.plane.Status.Members[0].Installed, d.plane.Status.Members[0].Addresses = true, []string{"192.0.2.10"}
 	d.BMC = &url.URL{Scheme: "https", Host: "[2001:db8::1]:8443"}
 	for _, kind := range []Kind{"abi", "ztp", "agent"} {
-		requireGolden(t, kind+"-single", d.snippet(t, SnippetOptions{Kind: kind, TargetNamespace: "hosts", InfraEnv: "pool", Insecure: true, Reinstall: kind == "ztp"}))
+		requireGolden(t, kind+"-single", d.snippet(t, SnippetOptions{Kind: kind, TargetNamespace: "hosts", InfraEnv: "pool", Insecure: true}))
 	}
 }
 

@@ -25,10 +25,14 @@ func (s *snippet) warnings() []string {
 }
 
 func (s *snippet) usedWarning() string {
-	if used := s.usedHosts(); used != "" && !s.For("abi") {
+	switch used := s.usedHosts(); {
+	case used == "" || s.For("abi"):
+		return ""
+	case s.For("ipi", "ztp"):
+		return "the installer will overwrite the disks of " + used + ", which have run and may hold a cluster; select others with --member"
+	default:
 		return "printed as externallyProvisioned, because they have run and may hold a cluster: " + used + "; use --reinstall to let Metal3 overwrite them"
 	}
-	return ""
 }
 
 func (s *snippet) etcdWarning() string {
