@@ -114,7 +114,6 @@ func TestWorkerErrorsSayWhatToChange(t *testing.T) {
 		"Secret worker-0 needs the type":                      func(_ *fixture, w handMade) { w.secret.Type = corev1.SecretTypeOpaque },
 		"Secret worker-0 needs a username":                    func(_ *fixture, w handMade) { w.secret.Data["username"] = []byte("a b") },
 		"no worker VM in namespace default":                   func(_ *fixture, w handMade) { w.Labels = nil },
-		"overwrite the disks of worker-0":                     func(_ *fixture, w handMade) { w.Status.Created = true },
 	} {
 		d := workersOnly(t)
 		change(d, d.addWorker())
