@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -96,6 +97,7 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		Watches(&policyv1.PodDisruptionBudget{}, sameNamespace).
 		Watches(&corev1.Node{}, all, builder.WithPredicates(hosting.NoHeartbeats)).
 		Watches(&kubevirtv1.KubeVirt{}, all, spec).
+		Watches(&coordinationv1.Lease{}, all, builder.WithPredicates(hosting.FreshnessChanged)).
 		Watches(&corev1.Secret{}, all, builder.WithPredicates(shrunk)).
 		Complete(r)
 }
@@ -117,6 +119,8 @@ type scope struct {
 	now     time.Time
 	group   *quorum.Group
 	volumes []cdiv1.DataVolume
+	// roots holds the UID of each member's root claim.
+	roots map[string]types.UID
 	// generatedSecrets holds those that this reconcile has read or created.
 	generatedSecrets []*corev1.Secret
 	// requeue is 0 to wait for an event.
@@ -164,6 +168,9 @@ func (s *scope) reconcile(ctx context.Context) error {
 	}
 	if !slices.Contains(s.Plane.Finalizers, markers.Finalizer) {
 		return hosting.SetFinalizer(ctx, s.Client, s.Plane, true)
+	}
+	if err := s.observeRootVolumes(ctx); err != nil {
+		return err
 	}
 	if until := s.group.Until(); !until.IsZero() {
 		s.requeueIn(until.Sub(s.now))

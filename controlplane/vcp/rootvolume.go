@@ -15,20 +15,20 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// observeRootVolumes returns the UID of each member's root claim. If a claim has been replaced by a blank one, it
+// observeRootVolumes sets s.roots. If a claim has been replaced by a blank one, it
 // observes the group again without that member's status, which describes the old disk.
-func (s *scope) observeRootVolumes(ctx context.Context) (map[string]types.UID, error) {
-	roots := make(map[string]types.UID, len(s.group.Members))
+func (s *scope) observeRootVolumes(ctx context.Context) error {
+	s.roots = make(map[string]types.UID, len(s.group.Members))
 	var blank []string
 	for _, m := range s.group.Members {
 		previous := s.previousStatus(m.Name).RootVolume
 		key := client.ObjectKey{Namespace: s.Plane.Namespace, Name: vmpolicy.RootClaim(cmp.Or(m.VM, s.desired[m.Name]))}
 		var claim corev1.PersistentVolumeClaim
 		if err := s.Client.Get(ctx, key, &claim, client.UnsafeDisableDeepCopy); client.IgnoreNotFound(err) != nil {
-			return nil, err
+			return err
 		}
-		roots[m.Name] = cmp.Or(claim.UID, previous) // the claim is missing for a while during a restore
-		if previous != "" && roots[m.Name] != previous && s.startsBlank(m.Name, key.Name) {
+		s.roots[m.Name] = cmp.Or(claim.UID, previous) // the claim is missing for a while during a restore
+		if previous != "" && s.roots[m.Name] != previous && s.startsBlank(m.Name, key.Name) {
 			blank = append(blank, m.Name)
 		}
 	}
@@ -39,7 +39,7 @@ func (s *scope) observeRootVolumes(ctx context.Context) (map[string]types.UID, e
 		status.Members = slices.DeleteFunc(status.Members, func(m v1alpha1.MemberStatus) bool { return slices.Contains(blank, m.Name) })
 		s.group = quorum.Observe(&objects, s.now)
 	}
-	return roots, nil
+	return nil
 }
 
 // startsBlank reports whether a new root claim is empty. A restore uses another name, or marks the DataVolume as

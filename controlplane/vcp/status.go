@@ -22,17 +22,13 @@ import (
 
 // updateStatus writes a changed status, then emits an Event for each transition.
 func (s *scope) updateStatus(ctx context.Context, next step, failure error) error {
-	roots, err := s.observeRootVolumes(ctx)
-	if err != nil {
-		return err
-	}
 	compliant, err := s.compliant(ctx)
 	if err != nil {
 		return err
 	}
 	status := s.buildStatus(s.provisioned(next, failure), s.placed(), s.installing(), s.available(), s.degraded(), s.progressing(next), compliant, s.etcdVerified())
 	for i, m := range s.group.Members {
-		status.Members[i].RootVolume, status.Members[i].KnownAddresses = roots[m.Name], s.knownAddresses(m, next)
+		status.Members[i].RootVolume, status.Members[i].KnownAddresses = s.roots[m.Name], s.knownAddresses(m, next)
 	}
 	if equality.Semantic.DeepEqual(status, s.Plane.Status) {
 		return nil

@@ -50,24 +50,8 @@ func (s *scope) restartBlocker(m *quorum.Member) string {
 	}
 }
 
-// reviseStep decides again if a write is due and a member turns out to have a new root disk.
-func (s *scope) reviseStep(ctx context.Context, next *step) error {
-	if next.verb == "" {
-		return nil
-	}
-	group := s.group
-	_, err := s.observeRootVolumes(ctx)
-	if s.group != group {
-		*next = s.newRollout().next()
-	}
-	return err
-}
-
 // applyStep performs the step's write. A denied eviction is not an error; it changes the step's message.
 func (s *scope) applyStep(ctx context.Context, next *step) (err error) {
-	if err := s.reviseStep(ctx, next); err != nil {
-		return err
-	}
 	switch next.verb {
 	case setBudget:
 		return s.applyPDB(ctx, next.budget)
