@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/jsonpath"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -87,7 +88,12 @@ func TestEachFieldHasItsEffect(t *testing.T) {
 			}
 		})
 	}
-	require.NotRegexp(t, "PATCH .*/virtualmachines/", lab.proxy.writes.String(), "KubeVirt's defaulting must not cause drift")
+	var vms kubevirtv1.VirtualMachineList
+	lab.list(&vms)
+	require.NotEmpty(t, vms.Items)
+	for i := range vms.Items {
+		require.EqualValues(t, 1, vms.Items[i].Generation, "KubeVirt's defaulting must not cause drift")
+	}
 	for _, part := range []any{v1alpha1.VirtualizedControlPlaneSpec{}, v1alpha1.Disk{}, v1alpha1.Network{}, v1alpha1.Placement{}, v1alpha1.Readiness{}, v1alpha1.BMC{}} {
 		for field := range reflect.TypeOf(part).Fields() {
 			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
