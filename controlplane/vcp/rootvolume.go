@@ -50,5 +50,6 @@ func (s *scope) startsBlank(member, claim string) bool {
 			return v.Spec.Source != nil && v.Spec.Source.Blank != nil && v.Annotations[cdiv1.AnnPrePopulated] == ""
 		}
 	}
-	return claim == vmpolicy.VolumeName(member, vmpolicy.RootDisk) // the cache may not have the DataVolume yet
+	index := vmpolicy.IndexOf(s.Plane, member) // the cache may not have the DataVolume yet
+	return index >= 0 && slices.ContainsFunc(vmpolicy.DataVolumes(s.Plane, index), func(v *cdiv1.DataVolume) bool { return v.Name == claim })
 }

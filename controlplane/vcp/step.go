@@ -52,6 +52,11 @@ func (s *scope) restartBlocker(m *quorum.Member) string {
 
 // applyStep performs the step's write. A denied eviction is not an error; it changes the step's message.
 func (s *scope) applyStep(ctx context.Context, next *step) (err error) {
+	if next.verb == evict || next.verb == discard {
+		if changed, err := s.applyDefaults(ctx, next.member); changed || err != nil {
+			return err // the change of the VM triggers the next reconcile
+		}
+	}
 	switch next.verb {
 	case setBudget:
 		return s.applyPDB(ctx, next.budget)
@@ -62,9 +67,6 @@ func (s *scope) applyStep(ctx context.Context, next *step) (err error) {
 	case discard:
 		err = hosting.Delete(ctx, s.Client, next.member.VMI)
 	case evict:
-		if changed, err := s.applyDefaults(ctx, next.member); changed || err != nil {
-			return err // the change of the VM triggers the next reconcile
-		}
 		if err = s.evictMember(ctx, next.member); apierrors.IsTooManyRequests(err) {
 			next.message = next.member.Name + " is waiting: its eviction was denied"
 			s.requeueIn(retryAfter / 5)
