@@ -58,7 +58,7 @@ type cluster struct {
 func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 	o := fixture.ControlPlane(namespace)
 	o.Plane.Spec.Start, o.Plane.Spec.DataDisks = false, []v1alpha1.DataDisk{{Name: "etcd", Disk: v1alpha1.Disk{Size: "8Gi"}}}
-	o.Machines[0].Spec.Template.Spec.Volumes = append(o.Machines[0].Spec.Template.Spec.Volumes, claimVolume("etcd", member+"-etcd"))
+	attach(&o.Machines[0], claimVolume("etcd", member+"-etcd"))
 	if edit != nil {
 		edit(o)
 	}
@@ -75,6 +75,13 @@ func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 		c.create(newClaim("state-of-"+o.Machines[i].Name, map[string]string{stateLabel: o.Machines[i].Name}))
 	}
 	return c
+}
+
+func attach(vm *kubevirtv1.VirtualMachine, volumes ...kubevirtv1.Volume) {
+	spec := &vm.Spec.Template.Spec
+	for _, v := range volumes {
+		spec.Volumes, spec.Domain.Devices.Disks = append(spec.Volumes, v), append(spec.Domain.Devices.Disks, kubevirtv1.Disk{Name: v.Name})
+	}
 }
 
 func claimVolume(disk, claim string) kubevirtv1.Volume {

@@ -118,9 +118,9 @@ func TestRefusesWithoutWriting(t *testing.T) {
 		"dead node": {
 			func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions = nil }, nil, "powered off, then run: kubectl taint node host-0 node.kubernetes.io/out-of-service",
 		},
-		"shared disk": {func(o *quorum.Objects) {
-			o.Machines[1].Spec.Template.Spec.Volumes = append(o.Machines[1].Spec.Template.Spec.Volumes, claimVolume("rescue", "prod-0-etcd"))
-		}, nil, "VM prod-1 also uses DataVolume prod-0-etcd"},
+		"shared disk": {
+			func(o *quorum.Objects) { attach(&o.Machines[1], claimVolume("rescue", "prod-0-etcd")) }, nil, "VM prod-1 also uses DataVolume prod-0-etcd",
+		},
 		"other replacement":               {replacing(`{"v": 1, "member": "prod-1", "vm": "x"}`), nil, `member "prod-1" is being replaced`},
 		"newer record":                    {replacing(`{"v": 2, "member": "prod-0", "vm": "x"}`), nil, "newer version"},
 		"declined":                        {nil, func(o *Options) { o.Confirm = func(context.Context, string) error { return errors.New("declined") } }, "declined"},
@@ -182,7 +182,8 @@ func TestDeletesOnlyTheMembersOwnDisks(t *testing.T) {
 		workload := claimVolume("workload", "workload")
 		workload.PersistentVolumeClaim.Hotpluggable = true
 		spec := &o.Machines[0].Spec.Template.Spec
-		spec.Volumes = []kubevirtv1.Volume{claimVolume("root", "restored"), claimVolume("tools", "tools"), claimVolume(markers.CdDisk, "image"), workload}
+		spec.Volumes = []kubevirtv1.Volume{claimVolume("root", "restored"), claimVolume(markers.CdDisk, "image")}
+		attach(&o.Machines[0], claimVolume("tools", "tools"), workload)
 		spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:00:00:99"
 	}, func(t *testing.T, c *cluster) {
 		for _, name := range []string{"restored", "tools", "image", "workload", "persistent-state-for-prod-0"} {
@@ -245,5 +246,20 @@ func TestAnInstallerThatPowersOffIsNotBootedAgain(t *testing.T) {
 			require.ErrorContains(t, c.run(o), "--timeout exceeded")
 		}
 		require.Equal(t, 1, c.boots)
+	})
+}
+
+func TestDeletesAnAdoptedClaimThatARestoreSwappedOut(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		plane := c.plane()
+		plane.Spec.Members = []v1alpha1.Member{{
+			Name: member, Volumes: []v1alpha1.MemberVolume{{ClaimName: "original", Disk: v1alpha1.Disk{Size: "1Gi"}}},
+			Template: &runtime.RawExtension{Raw: []byte(`{"spec": {"domain": {"devices": {"disks": [{"name": "os"}]}},
+				"volumes": [{"name": "os", "persistentVolumeClaim": {"claimName": "original"}}]}}`)},
+		}}
+		require.NoError(t, c.Update(t.Context(), plane))
+		c.create(newClaim("original", nil))
+		require.NoError(t, c.run(c.options()), &c.out)
+		require.ElementsMatch(t, append([]string{"delete *v1.PersistentVolumeClaim original"}, wantDeletions...), c.deletions())
 	})
 }

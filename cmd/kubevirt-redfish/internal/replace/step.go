@@ -99,7 +99,7 @@ func (r *replacement) halt(ctx context.Context, vm *kubevirtv1.VirtualMachine) e
 		return nil
 	}
 	return client.IgnoreNotFound(hosting.Change(ctx, r.client, vm, func(vm *kubevirtv1.VirtualMachine) {
-		vm.Spec.Running, vm.Spec.RunStrategy = nil, new(kubevirtv1.RunStrategyHalted) //nolint:staticcheck // an adopted VM may have it
+		vm.Spec.Running, vm.Spec.RunStrategy = nil, new(kubevirtv1.RunStrategyHalted) // an adopted VM may use spec.running
 		delete(vm.Annotations, markers.PowerOn)
 	}))
 }
@@ -121,12 +121,18 @@ func (r *replacement) install(ctx context.Context, s *state) error {
 	case wantsBoot:
 		r.report("is running, so the image will not be booted again")
 		return r.advance(ctx, s, stageBooted)
-	case r.Boot == nil && !m.Installed && stage == stageCreated && !r.invited:
-		r.invited = true
-		r.report("an installer such as Metal3 should provision it now; or use the boot command with --member")
+	default:
+		r.reportWait(s)
+		return nil
 	}
-	r.report("waiting: " + s.group.Describe(m, time.Time{}))
-	return nil
+}
+
+func (r *replacement) reportWait(s *state) {
+	if r.Boot == nil && !s.member.Installed && r.record.Stage == stageCreated && !r.invited {
+		r.invited = true
+		r.report("an installer such as Metal3 should provision it now; or run the command again with --iso")
+	}
+	r.report("waiting: " + s.group.Describe(s.member, time.Time{}))
 }
 
 // boot stops the VM after a failure, so that the next run boots it again.

@@ -11,6 +11,7 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -44,16 +45,21 @@ func describe(volume client.Object) string {
 
 // memberVolumes returns the volumes that hold the member's data. want is the VM that the controller will create.
 func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
-	name := s.member.Name
+	name, index := s.member.Name, vmpolicy.IndexOf(s.Plane, s.member.Name)
 	var recreated []string
-	for _, v := range vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, name)) {
+	for _, v := range vmpolicy.DataVolumes(s.Plane, index) {
 		recreated = append(recreated, v.Name)
 	}
 	// Nothing would recreate a claim that comes from spec.template.
-	own := slices.DeleteFunc(diskClaims(s.member.VM), func(claim string) bool { return usesClaim(want, claim) && !slices.Contains(recreated, claim) })
+	own := slices.DeleteFunc(vmpolicy.DiskClaims(s.member.VM), func(claim string) bool { return usesClaim(want, claim) && !slices.Contains(recreated, claim) })
 	for _, v := range s.volumes { // the new VM would go back to a disk that a restore has swapped out
 		if v.GetLabels()[markers.Member] == name && slices.Contains(recreated, v.GetName()) {
 			own = append(own, v.GetName())
+		}
+	}
+	if index < len(s.Plane.Spec.Members) { // likewise, but an adopted claim has no label
+		for _, v := range s.Plane.Spec.Members[index].Volumes {
+			own = append(own, v.ClaimName)
 		}
 	}
 	own = append(own, stateLabel+"-"+name)
@@ -62,32 +68,8 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 	})
 }
 
-// diskClaims omits media, and hotplugged volumes, which usually belong to workloads of the target cluster.
-func diskClaims(vm *kubevirtv1.VirtualMachine) (names []string) {
-	spec := &vm.Spec.Template.Spec
-	for _, v := range spec.Volumes {
-		medium := slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.Name == v.Name && d.CDRom != nil })
-		hotplugged := v.DataVolume != nil && v.DataVolume.Hotpluggable || v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.Hotpluggable
-		if name := claimName(v); name != "" && !medium && !hotplugged {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
 func usesClaim(vm *kubevirtv1.VirtualMachine, name string) bool {
-	return vm.Spec.Template != nil && slices.ContainsFunc(vm.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool { return claimName(v) == name })
-}
-
-func claimName(v kubevirtv1.Volume) string {
-	switch {
-	case v.DataVolume != nil:
-		return v.DataVolume.Name
-	case v.PersistentVolumeClaim != nil:
-		return v.PersistentVolumeClaim.ClaimName
-	default:
-		return ""
-	}
+	return vm.Spec.Template != nil && slices.ContainsFunc(vm.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool { return quorum.ClaimName(v) == name })
 }
 
 // checkUnshared fails if a VM other than member uses one of the volumes.
