@@ -67,6 +67,26 @@ func TestReplaceMovesAMemberWithLocalDisksOffADeadNode(t *testing.T) {
 	require.NotContains(t, p.object().Annotations, markers.Replacing)
 }
 
+func TestReplaceKeepsTheIdentityOfAnAdoptedMember(t *testing.T) {
+	e := newEnv(t)
+	e.createMasters("role: master", "masters")
+	hardware, claims := e.hardware("master-0"), e.claimUIDs("master-0")
+	e.run(0, append([]string{"adopt", "cp", "-n", e.namespace}, masters...)...)
+	plane{e, "cp"}.waitHealthy()
+
+	replace := e2e.Run(t, []string{"KUBECONFIG=" + e.kubeconfig}, "replace", "master-0", "-n", e.namespace, "--left-etcd", "--yes")
+	t.Cleanup(func() { t.Log(replace.Out, replace.Log) })
+	e.eventually("it waits for an installer", func() bool { return strings.Contains(replace.Out.String(), "should provision it now") })
+	require.False(t, plane{e, "cp"}.object().Status.Members[0].Installed)
+	e.patch(e.vm("master-0"), "spec: {runStrategy: Always}")
+	require.Zero(t, replace.Exit(t))
+	require.NotContains(t, replace.Log.String(), "identity changes")
+	require.Equal(t, hardware, e.hardware("master-0"))
+	for _, claim := range e.claimUIDs("master-0") {
+		require.NotContains(t, claims, claim)
+	}
+}
+
 // claimsOf returns the UIDs of the claims of a member's root disk, etcd disk and EFI state.
 func (e *env) claimsOf(member string) (uids []string) {
 	var claims corev1.PersistentVolumeClaimList
