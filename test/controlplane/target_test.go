@@ -115,6 +115,7 @@ func TestGoodVerdictExpiresWhileVMsCannotBeWritten(t *testing.T) {
 
 	report(openShiftState{etcdDown: true})
 	e.waitDenied("cp-1", "health check is too old")
+	p.waitPhase(1, v1alpha1.MemberUnknown)
 	require.Contains(t, e.run(3, "drain", "--check", p.host(1)), "health check is too old")
 
 	e.remove(webhook)
