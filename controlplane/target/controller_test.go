@@ -127,7 +127,8 @@ func TestUpdateInTargetIsReportedWithoutAffectingHealth(t *testing.T) {
 
 func TestUnchangedVerdictIsNotWritten(t *testing.T) {
 	s := newSite(t)
-	require.Equal(t, s.verdicts(), s.verdicts())
+	first := s.verdicts()
+	require.Equal(t, first, s.verdicts())
 	require.Equal(t, 3, s.patches)
 }
 

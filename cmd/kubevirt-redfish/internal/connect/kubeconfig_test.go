@@ -71,6 +71,8 @@ func TestOtherAddressMustPresentTheSameCertificate(t *testing.T) {
 		require.NoError(t, err)
 		stored, err := clientcmd.RESTConfigFromKubeConfig(text)
 		require.NoError(t, err)
-		require.Equal(t, append(want, "reader", "CA"), []string{stored.Host, stored.ServerName, stored.BearerToken, string(stored.CAData)})
+		require.Equal(t, want, []string{stored.Host, stored.ServerName})
+		require.Equal(t, "reader", stored.BearerToken)
+		require.Equal(t, reader.CAData, stored.CAData)
 	}
 }
