@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 )
 
@@ -17,25 +18,67 @@ var (
 
 // etcdMajorityRuns checks that two members serve reads from their own data, which they also do during an election.
 func etcdMajorityRuns(ctx context.Context) error {
-	return etcdBroadcast(ctx, 2, "range", object{"key": []byte("key"), "serializable": true})
+	return etcdBroadcast(ctx, 2, "kv/range", object{"key": []byte("key"), "serializable": true})
 }
 
 // etcdPut tries twice, because a write that is forwarded to a leader that has just stopped is lost.
 func etcdPut(ctx context.Context, key string) error {
 	put := object{"key": []byte(key)}
-	if etcdBroadcast(ctx, 1, "put", put) == nil {
+	if etcdBroadcast(ctx, 1, "kv/put", put) == nil {
 		return nil
 	}
-	return etcdBroadcast(ctx, 1, "put", put)
+	return etcdBroadcast(ctx, 1, "kv/put", put)
 }
 
-// etcdCount is the number of all keys.
-func etcdCount(ctx context.Context, ip string) (int, error) {
-	var response struct {
-		Count int `json:"count,string"`
+// etcdKeys returns all keys in a member's own store, once that has caught up with the leader.
+func etcdKeys(ctx context.Context, ip string) (keys []string, err error) {
+	var response struct{ KVs []struct{ Key []byte } }
+	err = etcdCall(ctx, ip, "kv/range", object{"key": []byte{0}, "range_end": []byte{0}, "keys_only": true}, &response)
+	for _, kv := range response.KVs {
+		keys = append(keys, string(kv.Key))
 	}
-	err := etcdCall(ctx, ip, "range", object{"key": []byte{0}, "range_end": []byte{0}, "count_only": true}, &response)
-	return response.Count, err
+	return keys, err
+}
+
+type etcdMember struct {
+	// Name is empty until a new member has started.
+	ID, Name string
+	PeerURLs []string
+}
+
+// etcdMemberAt asks the next member about the one with that index. It returns the zero value if there is none.
+func etcdMemberAt(ctx context.Context, index int) (etcdMember, error) {
+	var response struct{ Members []etcdMember }
+	err := etcdCall(ctx, etcdNeighbour(index), "cluster/member/list", object{"linearizable": true}, &response)
+	for _, m := range response.Members {
+		if slices.Contains(m.PeerURLs, etcdPeerURL(index)) {
+			return m, err
+		}
+	}
+	return etcdMember{}, err
+}
+
+func etcdNeighbour(index int) string { return etcdIPs[(index+1)%len(etcdIPs)] }
+func etcdPeerURL(index int) string   { return "http://" + etcdIPs[index] + ":2380" }
+
+// etcdRemoveAndAdd removes a member and adds a new one at its address. It retries, because etcd refuses such changes
+// during an election and for a few seconds after a peer has connected.
+func etcdRemoveAndAdd(ctx context.Context, index int) error {
+	for ; ; time.Sleep(time.Second) {
+		m, err := etcdMemberAt(ctx, index)
+		switch {
+		case err != nil:
+		case m.ID == "":
+			err = etcdCall(ctx, etcdNeighbour(index), "cluster/member/add", object{"peerURLs": []string{etcdPeerURL(index)}}, new(object))
+		case m.Name != "":
+			err = etcdCall(ctx, etcdNeighbour(index), "cluster/member/remove", object{"ID": m.ID}, new(object))
+		default:
+			return nil
+		}
+		if ctx.Err() != nil {
+			return errors.Join(ctx.Err(), err)
+		}
+	}
 }
 
 // etcdBroadcast sends a request to all members and returns as soon as enough of them have succeeded.
@@ -60,7 +103,7 @@ func etcdCall(ctx context.Context, ip, method string, body object, result any) e
 	if err != nil {
 		return err
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+ip+":2379/v3/kv/"+method, bytes.NewReader(payload))
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+ip+":2379/v3/"+method, bytes.NewReader(payload))
 	if err != nil {
 		return err
 	}
