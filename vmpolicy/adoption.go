@@ -35,7 +35,7 @@ func AdoptedTemplate(vm *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachineIn
 func isRemovable(spec *kubevirtv1.VirtualMachineInstanceSpec, name string) bool {
 	v := volumeOf(spec, name)
 	isCD := slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.Name == name && d.CDRom != nil })
-	return v.Name == "" || strings.HasPrefix(name, markers.Product) || isCD && pvcName(v) != "" || v.MemoryDump != nil ||
+	return v.Name == "" || strings.HasPrefix(name, markers.Product) || isCD && ClaimName(v) != "" || v.MemoryDump != nil ||
 		v.DataVolume != nil && v.DataVolume.Hotpluggable || v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.Hotpluggable
 }
 
@@ -54,7 +54,7 @@ func DiskClaims(vm *kubevirtv1.VirtualMachine) (names []string) {
 		return cmp.Compare(ptr.Deref(a.BootOrder, math.MaxUint), ptr.Deref(b.BootOrder, math.MaxUint))
 	}
 	for _, d := range slices.SortedStableFunc(slices.Values(spec.Domain.Devices.Disks), byBootOrder) {
-		if name := pvcName(volumeOf(spec, d.Name)); name != "" && !isRemovable(spec, d.Name) {
+		if name := ClaimName(volumeOf(spec, d.Name)); name != "" && !isRemovable(spec, d.Name) {
 			names = append(names, name)
 		}
 	}
@@ -94,7 +94,7 @@ func (b builder) addMemberTemplate(base *kubevirtv1.VirtualMachineInstanceTempla
 	})
 	restoreOrder(own, disks, func(d kubevirtv1.Disk) string { return d.Name })
 	for n, volume := range b.member.Volumes {
-		i := slices.IndexFunc(own, func(d kubevirtv1.Disk) bool { return pvcName(volumeOf(&t.Spec, d.Name)) == volume.ClaimName })
+		i := slices.IndexFunc(own, func(d kubevirtv1.Disk) bool { return ClaimName(volumeOf(&t.Spec, d.Name)) == volume.ClaimName })
 		if i < 0 {
 			return nil, fmt.Errorf("no disk uses the claim %s, or its disk has the name of one in spec.dataDisks", volume.ClaimName)
 		}

@@ -83,7 +83,7 @@ func matchesAll(requirements []corev1.NodeSelectorRequirement, set labels.Set) b
 func (a *audit) pinnedDisks(m *member) map[string][]string {
 	pins := map[string][]string{}
 	for _, v := range m.template.Spec.Volumes {
-		if node := a.disks.nodes[pvcKey{m.vm.Namespace, pvcName(v)}]; node != "" {
+		if node := a.disks.nodes[pvcKey{m.vm.Namespace, ClaimName(v)}]; node != "" {
 			pins[node] = append(pins[node], v.Name)
 		}
 	}
@@ -118,8 +118,8 @@ func persistsState(d *kubevirtv1.DomainSpec) bool {
 	return d.Devices.TPM != nil && ptr.Deref(d.Devices.TPM.Persistent, false)
 }
 
-// pvcName returns a volume's PVC name, or "". A DataVolume and its PVC share a name.
-func pvcName(v kubevirtv1.Volume) string {
+// ClaimName returns a volume's PVC name, or "". A DataVolume and its PVC share a name.
+func ClaimName(v kubevirtv1.Volume) string {
 	switch {
 	case v.DataVolume != nil:
 		return v.DataVolume.Name

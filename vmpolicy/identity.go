@@ -87,12 +87,8 @@ func attachmentName(vm *kubevirtv1.VirtualMachine, network string) string {
 // diskClaim returns the name of the PersistentVolumeClaim behind a disk, or "" if it has none or is a CD-ROM.
 func diskClaim(spec *kubevirtv1.VirtualMachineInstanceSpec, disk kubevirtv1.Disk) string {
 	for _, v := range spec.Volumes {
-		switch {
-		case v.Name != disk.Name || disk.CDRom != nil:
-		case v.DataVolume != nil:
-			return v.DataVolume.Name
-		case v.PersistentVolumeClaim != nil:
-			return v.PersistentVolumeClaim.ClaimName
+		if v.Name == disk.Name && disk.CDRom == nil {
+			return ClaimName(v)
 		}
 	}
 	return ""

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // readPinnedClaims sets o.PinnedClaims. It reads nothing unless a VM has a claim in a CD-ROM drive.
@@ -25,7 +26,7 @@ func readPinnedClaims(ctx context.Context, r client.Reader, o *quorum.Objects) e
 			o.PinnedClaims = map[string]bool{}
 		}
 		for _, volume := range template.Spec.Volumes {
-			name := quorum.ClaimName(volume)
+			name := vmpolicy.ClaimName(volume)
 			if pinned, err := isPinned(ctx, r, client.ObjectKey{Namespace: o.Namespace, Name: name}); err != nil {
 				return fmt.Errorf("failed to read the volume of claim %s: %w", name, err)
 			} else if pinned {
@@ -38,7 +39,7 @@ func readPinnedClaims(ctx context.Context, r client.Reader, o *quorum.Objects) e
 
 func hasClaimInDrive(spec *kubevirtv1.VirtualMachineInstanceSpec) bool {
 	return slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool {
-		return d.CDRom != nil && slices.ContainsFunc(spec.Volumes, func(v kubevirtv1.Volume) bool { return v.Name == d.Name && quorum.ClaimName(v) != "" })
+		return d.CDRom != nil && slices.ContainsFunc(spec.Volumes, func(v kubevirtv1.Volume) bool { return v.Name == d.Name && vmpolicy.ClaimName(v) != "" })
 	})
 }
 

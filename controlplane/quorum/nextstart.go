@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 const pinnedISO = "its ISO is on node-local storage and ties it to one node; eject the ISO"
@@ -41,7 +43,7 @@ func (o *Objects) isPinnedByISO(m *Member) (pinned bool) {
 		return false
 	}
 	for _, v := range next.Volumes {
-		if !o.PinnedClaims[ClaimName(v)] {
+		if !o.PinnedClaims[vmpolicy.ClaimName(v)] {
 			continue
 		}
 		if !slices.ContainsFunc(next.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.Name == v.Name && d.CDRom != nil }) {
@@ -50,18 +52,6 @@ func (o *Objects) isPinnedByISO(m *Member) (pinned bool) {
 		pinned = true
 	}
 	return pinned
-}
-
-// ClaimName returns the name of a volume's PersistentVolumeClaim, or "" if it has none.
-func ClaimName(v kubevirtv1.Volume) string {
-	switch {
-	case v.DataVolume != nil:
-		return v.DataVolume.Name
-	case v.PersistentVolumeClaim != nil:
-		return v.PersistentVolumeClaim.ClaimName
-	default:
-		return ""
-	}
 }
 
 // bootsInstaller reports whether the network or a loaded CD-ROM precedes every disk in the boot order. A permanent

@@ -31,7 +31,7 @@ type Objects struct {
 	Budgets []policyv1.PodDisruptionBudget
 	Hosts   Hosts
 	// PinnedClaims holds the names of the claims that are bound to a volume with node affinity. It is needed only for the
-	// volumes in the template of a VM that has a medium in a CD-ROM drive. See [ClaimName].
+	// volumes in the template of a VM that has a medium in a CD-ROM drive. See [vmpolicy.ClaimName].
 	PinnedClaims map[string]bool
 	// VerdictsExpire is when the members' verdicts become too old to rely on. The zero time means never.
 	VerdictsExpire time.Time

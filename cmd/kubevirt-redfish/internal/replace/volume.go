@@ -69,7 +69,7 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 }
 
 func usesClaim(vm *kubevirtv1.VirtualMachine, name string) bool {
-	return vm.Spec.Template != nil && slices.ContainsFunc(vm.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool { return quorum.ClaimName(v) == name })
+	return vm.Spec.Template != nil && slices.ContainsFunc(vm.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool { return vmpolicy.ClaimName(v) == name })
 }
 
 // checkUnshared fails if a VM other than member uses one of the volumes.
