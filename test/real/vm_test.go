@@ -84,7 +84,8 @@ func (v *vm) awaitAgent(role string) {
 	await(v.t, "the guest agent", func() string { return v.vmi().Status.GuestOSInfo.PrettyName }, func(name string) bool { return name == "lab "+role })
 }
 
-var guestLine = regexp.MustCompile(`GUEST ([^\r\n]+)[\r\n]`)
+// A kernel message, which starts with a time in brackets, can come before the end of the line.
+var guestLine = regexp.MustCompile(`GUEST ([^\r\n[]+)[\r\n[]`)
 
 // guestLog is what the guests of all VMIs have reported on the serial console, oldest first: see test/lab/real/guest/init.
 func (v *vm) guestLog() []string {
