@@ -81,7 +81,7 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, holder+" is working on "+name)
 		case c.Hosts[name].Annotations[markers.CordonedBy] != "":
 		case !c.Hosts.Ready(name):
-			all = append(all, name+" is not ready; "+quorum.FreeMembers(name))
+			all = append(all, name+" is not ready; "+c.Hosts.FreeMembers(name))
 		case c.Hosts.Cordoned(name):
 			all = append(all, name+" was cordoned externally and stays cordoned")
 		}

@@ -76,6 +76,9 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if c := currentCondition(plane); plane.DeletionTimestamp != nil || c != nil && c.Status == metav1.ConditionTrue {
 		return next, nil
 	}
+	if isBeingAdopted(plane) { // its own VMs would count as someone else's
+		return next, nil
+	}
 	facts, err := r.readFacts(ctx, plane)
 	if err != nil {
 		return next, err
@@ -92,8 +95,14 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	return next, nil
 }
 
+func isBeingAdopted(plane *v1alpha1.VirtualizedControlPlane) bool {
+	provisioned := meta.FindStatusCondition(plane.Status.Conditions, v1alpha1.Provisioned)
+	return len(plane.Spec.Members) > 0 && (provisioned == nil || provisioned.Reason == "AwaitingAdoption")
+}
+
 func (r *reconciler) readFacts(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (*Facts, error) {
-	c, err := r.clusterSnapshot(ctx)
+	justAdopted := len(plane.Spec.Members) > 0 && meta.FindStatusCondition(plane.Status.Conditions, v1alpha1.PreflightPassed) == nil
+	c, err := r.clusterSnapshot(ctx, justAdopted)
 	if err != nil {
 		return nil, err
 	}
@@ -110,10 +119,10 @@ func (r *reconciler) readFacts(ctx context.Context, plane *v1alpha1.VirtualizedC
 	return f, f.readNamespace(ctx, r.live, r.resolve)
 }
 
-func (r *reconciler) clusterSnapshot(ctx context.Context) (*cluster, error) {
+func (r *reconciler) clusterSnapshot(ctx context.Context, refresh bool) (*cluster, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if !r.now().Before(r.expires) {
+	if refresh || !r.now().Before(r.expires) {
 		r.cluster, r.err = readCluster(ctx, r.live)
 		r.expires = r.now().Add(snapshotTTL)
 	}

@@ -77,3 +77,18 @@ func TestConcurrentlyWrittenConditionsArePreserved(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, planeOf(t, c).Status.Conditions, 2)
 }
+
+func TestCheckWaitsForAnAdoption(t *testing.T) {
+	c := clusterWith(t, nil)
+	plane := planeOf(t, c)
+	plane.Spec.Members = []v1alpha1.Member{{Name: "master-0"}}
+	require.NoError(t, c.Update(t.Context(), plane))
+	r := &reconciler{cached: c, live: c, recorder: &events.FakeRecorder{}, resolve: resolve, now: time.Now, expires: time.Now().Add(time.Hour), err: context.Canceled}
+	for _, reason := range []string{"AwaitingAdoption", "Provisioned"} {
+		plane.Status.Conditions = []metav1.Condition{{Type: v1alpha1.Provisioned, Reason: reason}}
+		require.NoError(t, c.Status().Update(t.Context(), plane))
+		_, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: prod})
+		require.NoError(t, err, "a snapshot from before the adoption must not be used")
+		require.Equal(t, reason == "Provisioned", currentCondition(planeOf(t, c)) != nil)
+	}
+}

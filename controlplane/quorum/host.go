@@ -19,8 +19,16 @@ func (h Hosts) Ready(name string) bool {
 	})
 }
 
+// OutOfService reports whether the node has the taint that lets Kubernetes delete its pods.
+func (h Hosts) OutOfService(name string) bool {
+	return h[name] != nil && slices.ContainsFunc(h[name].Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeOutOfService })
+}
+
 // FreeMembers says how to let the members of a dead node start elsewhere.
-func FreeMembers(host string) string {
+func (h Hosts) FreeMembers(host string) string {
+	if h.OutOfService(host) {
+		return "it is marked out of service, so its members start elsewhere if they can"
+	}
 	return "if it does not recover, power it off and then run `kubectl taint node " + host + " " + corev1.TaintNodeOutOfService + "=nodeshutdown:NoExecute`"
 }
 

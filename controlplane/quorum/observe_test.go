@@ -82,7 +82,7 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		"halted and ended":                   {"off", []edit{halted, ended}},
 		"ended":                              {"pending", []edit{ended}},
 		"no VM":                              {"missing", []edit{ended, func(o *quorum.Objects) { o.Machines = o.Machines[1:] }}},
-		"node not ready":                     {"lost: its node host-0 is not ready; " + quorum.FreeMembers("host-0"), []edit{func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions[0].Status = "Unknown" }}},
+		"node not ready":                     {"lost: its node host-0 is not ready; " + quorum.Hosts{}.FreeMembers("host-0"), []edit{func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions[0].Status = "Unknown" }}},
 		"a good verdict":                     {"healthy (for 4m0s)", []edit{verdict("cp1-prod-0-instance", "")}},
 		"verdict for a previous VMI":         {"starting (for 5m0s): waiting for the first target cluster health check", []edit{verdict("earlier", "")}},
 		"verdict with control codes":         {"starting (for 5m0s): a [2J b", []edit{verdict("cp1-prod-0-instance", `a\u001b[2J\nb`)}},

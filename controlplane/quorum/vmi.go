@@ -21,7 +21,7 @@ func (o *Objects) observeMember(m *Member) {
 	launchers := o.findLaunchers(m)
 	switch migration := m.VMI.Status.MigrationState; {
 	case m.Host != "" && !o.Hosts.Ready(m.Host):
-		m.Phase, m.Problem = v1alpha1.MemberLost, "its node "+m.Host+" is not ready; "+FreeMembers(m.Host)
+		m.Phase, m.Problem = v1alpha1.MemberLost, "its node "+m.Host+" is not ready; "+o.Hosts.FreeMembers(m.Host)
 	case isStopping(m):
 		m.Phase = v1alpha1.MemberStopping
 	case m.VMI.Status.Phase != kubevirtv1.Running:

@@ -60,7 +60,7 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 			return err
 		}
 		done, err := s.step(ctx)
-		if err != nil && !apierrors.IsConflict(err) {
+		if err != nil && !apierrors.IsConflict(err) && ctx.Err() == nil {
 			return err
 		}
 		if done {

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/installer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/replace"
 )
 
@@ -83,7 +84,17 @@ func (f *replaceFlags) run(cmd *cobra.Command, c Commands, member string) error 
 			if err != nil {
 				return err
 			}
-			return plane.Boot(ctx, o.Out, f.BootOptions)
+			if err = plane.Boot(ctx, o.Out, f.BootOptions); errors.Is(err, installer.ErrChecksFailed) { // its text would deny the deletion
+				return errors.New("failed to boot the new VM")
+			}
+			return err
+		}
+		o.CheckBoot = func(ctx context.Context, name string) error {
+			plane, err := f.read(ctx, cmd, c, name)
+			if err != nil {
+				return err
+			}
+			return plane.CheckBoot(ctx, f.BootOptions)
 		}
 	}
 	return replace.Run(cmd.Context(), cluster, o)

@@ -40,8 +40,13 @@ func loadKubeconfig(path string) (*rest.Config, error) {
 		return nil, err
 	}
 	file, err := clientcmd.Load(content)
-	if err != nil || file.Contexts[file.CurrentContext] == nil {
-		return nil, fmt.Errorf("%s is not a kubeconfig with a current context", path)
+	switch {
+	case err != nil: // its text can quote credentials
+		return nil, fmt.Errorf("%s is not a valid kubeconfig; `kubectl config view --kubeconfig FILE` shows why", path)
+	case file.Contexts[file.CurrentContext] == nil:
+		return nil, fmt.Errorf("%s has no current context", path)
+	case file.Clusters[file.Contexts[file.CurrentContext].Cluster] == nil:
+		return nil, fmt.Errorf("%s does not define the cluster of its current context", path)
 	}
 	for _, cluster := range file.Clusters {
 		cluster.LocationOfOrigin = path

@@ -76,3 +76,14 @@ func TestOtherAddressMustPresentTheSameCertificate(t *testing.T) {
 		require.Equal(t, reader.CAData, stored.CAData)
 	}
 }
+
+func TestKubeconfigErrorsNameTheCause(t *testing.T) {
+	for content, want := range map[string]string{
+		"users:\n\t- name: u": "is not a valid kubeconfig",
+		"users: []":           "has no current context",
+		"{current-context: c, contexts: [{name: c, context: {cluster: typo}}]}": "does not define the cluster",
+	} {
+		_, err := load(t, map[string]string{"kubeconfig": content})
+		require.ErrorContains(t, err, want)
+	}
+}

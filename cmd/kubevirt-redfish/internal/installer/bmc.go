@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"strings"
 	"time"
@@ -108,6 +109,18 @@ func decodeResponse(response *http.Response) (res resource, err error) {
 	default:
 		return res, nil
 	}
+}
+
+// readSystem names the flags that can fix a failure to connect.
+func (b bmc) readSystem(ctx context.Context) (resource, error) {
+	system, err := b.send(ctx, http.MethodGet, b.system.Path, nil)
+	switch {
+	case errors.As(err, new(*tls.CertificateVerificationError)):
+		err = fmt.Errorf("%w (see --ca-file and --insecure)", err)
+	case errors.As(err, new(*net.OpError)):
+		err = fmt.Errorf("%w (see --bmc-url)", err)
+	}
+	return system, err
 }
 
 // insertMedia inserts the image into the CD drive, ejecting any other.

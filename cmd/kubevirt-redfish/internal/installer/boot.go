@@ -8,13 +8,13 @@ import (
 	"fmt"
 	"io"
 	"log"
-	"net"
 	"net/http"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -30,6 +30,30 @@ type BootOptions struct {
 	Interval time.Duration
 }
 
+// ErrChecksFailed is returned by [Plane.Boot] before its first change.
+var ErrChecksFailed = errors.New("nothing was changed; checks failed")
+
+// imageProbeTimeout is short because only the hosting cluster has to reach the image.
+const imageProbeTimeout = 5 * time.Second
+
+// CheckBoot fails if a member's BMC cannot be used with these options, or the image certainly does not exist.
+func (p *Plane) CheckBoot(ctx context.Context, o BootOptions) error {
+	client := newClient(o.TLS)
+	defer client.CloseIdleConnections()
+	for _, m := range p.Members {
+		if _, err := (bmc{m, client}).readSystem(ctx); err != nil {
+			return fmt.Errorf("BMC: %w", err)
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, imageProbeTimeout)
+	defer cancel()
+	_, err := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}}).Probe(ctx, imagesource.Source{URL: o.ISO})
+	if errors.As(err, new(*imagesource.Unusable)) {
+		return fmt.Errorf("--iso: %w", err)
+	}
+	return nil
+}
+
 // Boot boots the members from the image once and prints progress until they run. It changes nothing unless all members
 // pass their checks; after that, one failure does not stop the others.
 func (p *Plane) Boot(ctx context.Context, out io.Writer, o BootOptions) error {
@@ -40,7 +64,7 @@ func (p *Plane) Boot(ctx context.Context, out io.Writer, o BootOptions) error {
 		boots[i] = &memberBoot{bmc: bmc{m, client}, BootOptions: o, progress: progress}
 	}
 	if failed := runAll(boots, func(b *memberBoot) error { return b.check(ctx) }); failed != "" {
-		return errors.New("nothing was changed; checks failed for " + failed)
+		return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
 	}
 	if failed := runAll(boots, func(b *memberBoot) error { return b.run(ctx) }); failed != "" {
 		return errors.New("failed to boot " + failed)
@@ -82,12 +106,8 @@ func (b *memberBoot) report(text string) {
 
 // check chooses the reset type. A stopped VM gets On, which is harmless if it starts in the meantime.
 func (b *memberBoot) check(ctx context.Context) error {
-	system, err := b.send(ctx, http.MethodGet, b.system.Path, nil)
+	system, err := b.readSystem(ctx)
 	switch {
-	case errors.As(err, new(*tls.CertificateVerificationError)):
-		return fmt.Errorf("%w (see --ca-file and --insecure)", err)
-	case errors.As(err, new(*net.OpError)):
-		return fmt.Errorf("%w (see --bmc-url)", err)
 	case err != nil:
 		return err
 	case b.Installed && !b.Reinstall:

@@ -209,3 +209,13 @@ func TestInterruptedBootContinues(t *testing.T) {
 	require.Contains(t, s.boot(ctx, t), "the BMC will still start the VM")
 	s.waitForCDBoot(t, 0)
 }
+
+func TestCheckBootFindsAnUntrustedBMCAndAMissingImage(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	plane, err := s.read(t)
+	require.NoError(t, err)
+	require.NoError(t, plane.CheckBoot(t.Context(), s.BootOptions))
+	require.ErrorContains(t, plane.CheckBoot(t.Context(), BootOptions{ISO: s.ISO}), "--ca-file")
+	require.ErrorContains(t, plane.CheckBoot(t.Context(), BootOptions{ISO: s.images + "/missing.iso", TLS: s.TLS}), "404")
+	require.Zero(t, s.writes.Load())
+}

@@ -92,6 +92,9 @@ func (r *restart) request(ctx context.Context) (err error) {
 	if r.requested, err = r.selectMembers(); err != nil {
 		return err
 	}
+	if r.resume() {
+		return nil
+	}
 	var uids []string
 	for name, uid := range r.current {
 		if r.requested[name] != "" || vmpolicy.RestartRequested(r.plane, uid) {
@@ -102,6 +105,17 @@ func (r *restart) request(ctx context.Context) (err error) {
 	return hosting.Change(ctx, r.Client, r.plane, func(p *v1alpha1.VirtualizedControlPlane) {
 		metav1.SetMetaDataAnnotation(&p.ObjectMeta, markers.Restart, strings.Join(uids, ","))
 	})
+}
+
+// resume reduces a repeated request for all members to those that the earlier one has not restarted yet.
+func (r *restart) resume() bool {
+	pending := maps.Clone(r.current)
+	maps.DeleteFunc(pending, func(_ string, uid types.UID) bool { return !vmpolicy.RestartRequested(r.plane, uid) })
+	if len(r.Members) > 0 || len(pending) == 0 || strings.Count(r.plane.Annotations[markers.Restart], ",")+1 < int(r.plane.Spec.Replicas) {
+		return false
+	}
+	r.requested = pending
+	return true
 }
 
 func (r *restart) selectMembers() (map[string]types.UID, error) {

@@ -104,3 +104,17 @@ func TestRestartEndsWhenTheMemberIsBackOrTheRequestIsGone(t *testing.T) {
 		})
 	}
 }
+
+func TestRepeatedRestartDoesNotRestartMembersTwice(t *testing.T) {
+	for earlier, want := range map[string]string{
+		"gone,cp1-prod-1-instance,cp1-prod-2-instance": "restart of prod-1, prod-2 requested",
+		"cp1-prod-1-instance":                          "restart of prod-0, prod-1, prod-2 requested",
+		"gone,finished,done":                           "restart of prod-0, prod-1, prod-2 requested",
+	} {
+		o := fixture.ControlPlane("cp1")
+		o.Plane.Annotations = map[string]string{markers.Restart: earlier}
+		c, out := newRestartConsole(o)
+		require.NoError(t, c.Restart(t.Context(), RestartOptions{Plane: restartedPlane}))
+		require.Contains(t, out.String(), want)
+	}
+}

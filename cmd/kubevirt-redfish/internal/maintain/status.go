@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -72,6 +73,21 @@ func (c Console) Status(ctx context.Context) error {
 	}
 	c.printTable("MAINTENANCE\tPHASE\tDONE\tMESSAGE", rows)
 	c.printLines("warning: ", cluster.Warnings(nodes))
+	return c.printHeldChanges(ctx)
+}
+
+// printHeldChanges names the control planes whose rollout waits for their owner.
+func (c Console) printHeldChanges(ctx context.Context) error {
+	var planes v1alpha1.VirtualizedControlPlaneList
+	if err := c.Client.List(ctx, &planes); err != nil && !meta.IsNoMatchError(err) {
+		return err
+	}
+	held := []string{v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost, "Paused", "RestartRequired", "AwaitingEtcdRemoval", "InvalidSpec"}
+	for _, p := range planes.Items {
+		if progressing := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing); progressing != nil && slices.Contains(held, progressing.Reason) {
+			c.printf("warning: %[1]s/%[2]s: changes are on hold (%[3]s); see `kubectl describe vcp -n %[1]s %[2]s`", p.Namespace, p.Name, progressing.Reason)
+		}
+	}
 	return nil
 }
 

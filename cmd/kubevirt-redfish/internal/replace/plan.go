@@ -41,6 +41,11 @@ func (r *replacement) plan(ctx context.Context) error {
 	if risk := s.risk(r.LeftEtcd); risk != "" {
 		return errors.New(risk)
 	}
+	if r.CheckBoot != nil && !r.saved {
+		if err := r.CheckBoot(ctx, r.plane); err != nil {
+			return err
+		}
+	}
 	return r.Confirm(ctx, r.warning(s, want))
 }
 

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Options configures [Run]. Only Boot and the booleans are optional.
+// Options configures [Run]. Only Boot, CheckBoot and the booleans are optional.
 type Options struct {
 	// Member names the VM.
 	Member client.ObjectKey
@@ -25,6 +25,8 @@ type Options struct {
 	Confirm func(ctx context.Context, warning string) error
 	// Boot starts the member of that control plane from an image. Nil leaves the installation to someone else.
 	Boot func(ctx context.Context, plane string) error
+	// CheckBoot runs before a new replacement deletes anything, and fails if Boot would.
+	CheckBoot func(ctx context.Context, plane string) error
 	// Timeout starts after the confirmation.
 	Timeout time.Duration
 	// Out receives the progress.

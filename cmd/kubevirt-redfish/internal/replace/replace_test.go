@@ -263,3 +263,12 @@ func TestDeletesAnAdoptedClaimThatARestoreSwappedOut(t *testing.T) {
 		require.ElementsMatch(t, append([]string{"delete *v1.PersistentVolumeClaim original"}, wantDeletions...), c.deletions())
 	})
 }
+
+func TestNothingIsDeletedIfTheBootWouldFail(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.CheckBoot = func(context.Context, string) error { return errKilled }
+		require.ErrorIs(t, c.run(o), errKilled)
+		require.Empty(t, c.writes)
+	})
+}

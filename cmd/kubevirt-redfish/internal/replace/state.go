@@ -109,8 +109,7 @@ func (s *state) checkPossible() error {
 func (s *state) deadNode() string {
 	for i := range s.Launchers {
 		owner, node := metav1.GetControllerOf(&s.Launchers[i]), s.Hosts[s.Launchers[i].Spec.NodeName]
-		if owner != nil && owner.Name == s.member.Name && node != nil && !s.Hosts.Ready(node.Name) && !quorum.Finished(&s.Launchers[i]) &&
-			!slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeOutOfService }) {
+		if owner != nil && owner.Name == s.member.Name && node != nil && !s.Hosts.Ready(node.Name) && !quorum.Finished(&s.Launchers[i]) && !s.Hosts.OutOfService(node.Name) {
 			return node.Name
 		}
 	}
