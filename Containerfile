@@ -2,8 +2,7 @@
 FROM docker.io/library/golang:1.26 AS build
 ARG VERSION=unknown
 WORKDIR /src
-COPY go.mod go.sum ./
-COPY kubevirt/guest/go.mod kubevirt/guest/go.sum kubevirt/guest/
+COPY go.mod go.sum go.work ./
 RUN go mod download
 COPY . .
 RUN CGO_ENABLED=0 GOFLAGS=-trimpath make build VERSION=${VERSION}

@@ -1,12 +1,14 @@
 # Development tasks. `make help` lists them.
 GO      ?= go
-TOOLS    = $(GO) tool -modfile=tools/go.mod
+# The path of a tool that tools/go.mod pins. It is built on first use.
+tool     = "$$($(GO) tool -C tools -n $(1))"
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 LDFLAGS  = -s -w -X github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/cli.version=$(VERSION)
-GUEST    = github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest
+HELM    ?= "$$($(GO) tool -C tools/helm -n helm)"
 LAB      = $(GO) run -C test/lab ./cmd/lab
 LAB_DIR ?= $(HOME)/.cache/kubevirt-redfish/lab-state
-GENERATE = $(TOOLS) controller-gen object crd paths=./controlplane/v1alpha1
+GENERATE = $(call tool,controller-gen) object crd paths=./controlplane/v1alpha1
+MODULES  = . test/lab test/clients/bmclib
 GOFILES  = $$(git ls-files --cached --others --exclude-standard '*.go')
 FUZZTIME ?= 20s
 SEED    ?= 1
@@ -16,7 +18,7 @@ TESTFLAGS = -count=1 -vet=off -timeout 60m
 # GOGC trades memory for CPU time, in the linker as in the tests.
 TEST     = GOGC=400 $(GO) test $(TESTFLAGS)
 # The slowest packages come first, so that the others are linked while they wait.
-ALL      = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat ./... $(GUEST)
+ALL      = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat ./...
 PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./cmd/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 
 .DEFAULT_GOAL = help
@@ -108,15 +110,15 @@ race-product: ## like race, but only production packages, without exhaustive tab
 
 .PHONY: lint
 lint: ## lint all modules except the lab's programs
-	$(TOOLS) golangci-lint run ./...
-	cd kubevirt/guest && $(GO) tool -modfile=../../tools/go.mod golangci-lint run ./...
-	cd test/lab && $(GO) tool -modfile=../../tools/go.mod golangci-lint run ./...
-	cd test/clients/bmclib && $(GO) tool -modfile=../../../tools/go.mod golangci-lint run ./...
-	cd tools && $(GO) tool golangci-lint run ./...
+	lint=$(call tool,golangci-lint) && for module in $(MODULES) tools; do (cd $$module && "$$lint" run ./...) || exit 1; done
 
 .PHONY: fmt
 fmt: ## format all code
 	@gofmt -l -w $(GOFILES)
+
+.PHONY: tidy
+tidy: ## tidy go.mod and go.sum; use this instead of go mod tidy
+	tools/tidy.sh .
 
 .PHONY: generate
 generate: ## regenerate CRDs, deep copy functions, golden responses and the configuration reference
@@ -127,7 +129,8 @@ generate: ## regenerate CRDs, deep copy functions, golden responses and the conf
 .PHONY: verify
 verify: verify-api ## check API compatibility, formatting, module files and generated code
 	@test -z "$$(gofmt -l $(GOFILES))" || { gofmt -l $(GOFILES); exit 1; }
-	@for module in . kubevirt/guest test/lab test/clients/bmclib; do (cd $$module && $(GO) mod tidy -diff) || exit 1; done
+	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && tools/tidy.sh $$tmp && diff $$tmp/go.mod go.mod && diff $$tmp/go.sum go.sum
+	@for module in $(filter-out .,$(MODULES)); do $(GO) -C $$module mod tidy -diff || exit 1; done
 	$(GO) mod verify
 	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && $(GENERATE) output:crd:dir=$$tmp/crd output:object:dir=$$tmp && \
 		diff -r $$tmp/crd manifests/base/crd && diff $$tmp/zz_generated.deepcopy.go controlplane/v1alpha1
@@ -135,7 +138,7 @@ verify: verify-api ## check API compatibility, formatting, module files and gene
 .PHONY: verify-api
 verify-api: ## check that the exported Go API is compatible with the release
 	$(GO) test -C tools $(TESTFLAGS) ./apicheck
-	$(GO) run -C tools ./apicheck ../test/compat/testdata/api.txt .. ../kubevirt/guest ../test/lab
+	$(GO) run -C tools ./apicheck ../test/compat/testdata/api.txt .. ../test/lab
 
 .PHONY: fuzz
 fuzz: ## run each fuzz target for FUZZTIME

@@ -7,8 +7,8 @@
 // Firmware behaviour was measured with SeaBIOS and OVMF. UEFI NVRAM is not modelled, so there are no boot entries and
 // no BootNext, and an installed disk boots through its fallback loader. Secure Boot accepts everything.
 //
-// The package imports only the standard library. It is a separate module so that it builds with any version of the
-// Kubernetes and KubeVirt API types.
+// The package imports only the standard library, because the lab compiles it with other versions of the Kubernetes and
+// KubeVirt modules.
 //
 // Read first: the annotations in keys.go, Machine.Boot, Guest.
 package guest

@@ -175,7 +175,8 @@ func listBuilds(cache string) ([]fs.FileInfo, error) {
 	return out, nil
 }
 
-// guestModel is the path of the guest module, relative to the programs module.
+// guestModel is the target of the symbolic link programs/guest. Through that link the programs share the package
+// without requiring the main module, which has newer Kubernetes modules.
 const guestModel = "../../../kubevirt/guest"
 
 // hashInputs hashes everything that a build depends on: the modules' files, the flags and the compiler.
@@ -198,7 +199,7 @@ func hashInputs(ctx context.Context, source string) (string, error) {
 
 func hashSources(sum io.Writer, dir string) error {
 	return filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
-		if err != nil || e.IsDir() || strings.HasSuffix(path, "_test.go") {
+		if err != nil || !e.Type().IsRegular() || strings.HasSuffix(path, "_test.go") || e.Name() == "go.work.sum" {
 			return err
 		}
 		raw, err := os.ReadFile(path)

@@ -19,7 +19,7 @@ import (
 	v1 "kubevirt.io/api/core/v1"
 	kubevirt "kubevirt.io/client-go/kubevirt"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/reconcile"
 )
 

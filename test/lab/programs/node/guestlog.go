@@ -9,7 +9,7 @@ import (
 	"k8s.io/client-go/util/retry"
 	v1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/guest"
 )
 
 // appendGuestLog writes events to the guest log ConfigMap. It drops them if the namespace is terminating.

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/image/math/fixed"
 	v1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/guest"
 )
 
 // The size of the screen in pixels, and of the margin around its text.

@@ -5,7 +5,7 @@ import (
 
 	v1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/guest"
 )
 
 const defaultGracePeriod = 30 * time.Second // KubeVirt's default

@@ -18,7 +18,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/cache"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/reconcile"
 )
 
