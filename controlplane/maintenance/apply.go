@@ -96,6 +96,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, s *state, d decision) err
 		warnings := s.Warnings(remaining)
 		m.Status.Warnings = warnings[:min(len(warnings), maxWarnings)]
 	}
+	setConditions(m, s.now)
 	if equality.Semantic.DeepEqual(m.Status, s.Status) {
 		return nil
 	}

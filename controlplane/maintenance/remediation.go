@@ -38,7 +38,10 @@ func restoreRemediation(n *corev1.Node, maintenance string) {
 // decideRemediation sets and removes the label on a node that someone else cordoned. On other nodes it changes with our
 // cordon. It returns the zero decision if there is nothing to do.
 func (s *state) decideRemediation() decision {
-	active := s.activeHost()
+	var active string
+	if h := activeHost(s.HostMaintenance); h != nil {
+		active = h.Name
+	}
 	for _, h := range s.Status.Hosts {
 		node := s.Hosts[h.Name]
 		if node == nil || s.ownsCordon(h.Name) {
@@ -54,11 +57,11 @@ func (s *state) decideRemediation() decision {
 	return decision{}
 }
 
-// activeHost returns the node that this maintenance is working on, or "".
-func (s *state) activeHost() string {
-	h := Current(s.HostMaintenance)
-	if h == nil || h.Step == v1alpha1.HostQueued || s.Status.Phase.Ended() || s.Spec.Abort || s.DeletionTimestamp != nil {
-		return ""
+// activeHost returns the node that m is working on, or nil.
+func activeHost(m *v1alpha1.HostMaintenance) *v1alpha1.HostStatus {
+	h := Current(m)
+	if h == nil || h.Step == v1alpha1.HostQueued || m.Status.Phase.Ended() || m.Spec.Abort || m.DeletionTimestamp != nil {
+		return nil
 	}
-	return h.Name
+	return h
 }

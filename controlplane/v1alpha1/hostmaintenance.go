@@ -153,7 +153,21 @@ type HostMaintenanceStatus struct {
 	// Rebalanced lists the members chosen for a final restart.
 	// +listType=atomic
 	Rebalanced []DisplacedMember `json:"rebalanced,omitempty"`
+	// Conditions are Held, Complete and Failed.
+	// +listType=map
+	// +listMapKey=type
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
+
+// The conditions of a HostMaintenance.
+const (
+	// ConditionHeld means a node is drained and held. The message names it.
+	ConditionHeld = "Held"
+	// ConditionComplete means all nodes are done.
+	ConditionComplete = "Complete"
+	// ConditionFailed means the maintenance has failed or was aborted. The reason says which.
+	ConditionFailed = "Failed"
+)
 
 // MaintenancePhase is Running, Paused, Succeeded, Failed or Aborted.
 type MaintenancePhase string

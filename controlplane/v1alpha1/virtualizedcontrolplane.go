@@ -22,6 +22,7 @@ import (
 // +kubebuilder:printcolumn:name=Preflight,type=string,JSONPath=`.status.conditions[?(@.type=="PreflightPassed")].reason`
 // +kubebuilder:printcolumn:name=Hosts,type=string,JSONPath=`.status.conditions[?(@.type=="Placed")].message`,priority=1
 // +kubebuilder:printcolumn:name=Age,type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name=Progressing,type=string,JSONPath=`.status.conditions[?(@.type=="Progressing")].reason`
 type VirtualizedControlPlane struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
