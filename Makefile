@@ -41,7 +41,7 @@ test: ## run the fast tests: unit, simulator, conformance, compatibility (see do
 	$(TEST) -short -p 4 $(ALL)
 
 .PHONY: test-full
-test-full: test-long race test-clients test-lab ## run test-long, race, test-clients and test-lab; do this before a release
+test-full: test-long race test-clients test-lab test-dist ## run test-long, race, test-clients, test-lab and test-dist; do this before a release
 
 .PHONY: test-long
 test-long: ## run all tests that need no lab, at full size
@@ -159,3 +159,24 @@ bench-lab: ## measure the time that the controller adds to a maintenance, on the
 .PHONY: image
 image: ## build the container image (needs a container engine)
 	docker build -f Containerfile --build-arg VERSION=$(VERSION) -t kubevirt-redfish:$(VERSION) .
+
+# Releases. See docs/contributing.md.
+MODULES  += tools/dist
+PLATFORMS = linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
+dist-tool = "$$($(GO) tool -C tools/dist -n $(1))"
+$(if $(filter push,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: make push IMAGE=registry.example.com/kubevirt-redfish)))
+
+.PHONY: dist
+dist: ## write archives, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS and IMAGE
+	$(call dist-tool,dist) -version '$(VERSION)' -platforms '$(PLATFORMS)' -image '$(IMAGE)' -ldflags '$(LDFLAGS)' -go $(GO) -helm $(HELM)
+
+.PHONY: push
+push: PLATFORMS = linux/amd64 linux/arm64
+push: dist ## run dist for Linux and push the image as IMAGE:VERSION (needs no container engine)
+	tmp=$$(mktemp -d) && trap 'rm -r "$$tmp"' EXIT && tar -xf 'dist/kubevirt-redfish_$(VERSION)_oci.tar' -C "$$tmp" && \
+		$(call dist-tool,crane) push "$$tmp" '$(IMAGE):$(VERSION)'
+
+.PHONY: test-dist
+test-dist: ## test make dist, make push, go install and imports from another module
+	$(GO) test -C tools/dist $(TESTFLAGS) .
+	$(TEST) ./test/dist -dist

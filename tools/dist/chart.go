@@ -1,0 +1,64 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+	"golang.org/x/mod/semver"
+)
+
+const chartDir = "manifests/chart"
+
+func (r release) chartFile() string { return product + "-" + chartVersion(r.version) + ".tgz" }
+
+// chartVersion returns the semantic version that Helm requires. Any other version becomes a prerelease of 0.0.0.
+func chartVersion(version string) string {
+	if tag := "v" + strings.TrimPrefix(version, "v"); semver.Canonical(tag) == tag {
+		return tag[1:]
+	}
+	// The prefix keeps a commit hash such as 0123456 from being a number with a leading zero, which is invalid.
+	return "0.0.0-dev-" + strings.NewReplacer(".", "-", "_", "-").Replace(version)
+}
+
+func (r release) packageChart(ctx context.Context) ([]byte, error) {
+	dir := filepath.Join(r.tempDir, "chart")
+	if err := os.CopyFS(dir, os.DirFS(chartDir)); err != nil {
+		return nil, err
+	}
+	if r.repository != "" {
+		if err := setRepository(filepath.Join(dir, "values.yaml"), r.repository); err != nil {
+			return nil, err
+		}
+	}
+	env := []string{fmt.Sprint("SOURCE_DATE_EPOCH=", r.time.Unix())}
+	if err := execute(ctx, env, r.helmCommand, "package", dir,
+		"--version", chartVersion(r.version), "--app-version", r.version, "--destination", r.tempDir); err != nil {
+		return nil, err
+	}
+	return os.ReadFile(filepath.Join(r.tempDir, r.chartFile()))
+}
+
+// setRepository sets image.repository in a values file. It replaces only that line, because `helm show values` prints
+// the file with its comments and blank lines.
+func setRepository(path, repository string) error {
+	text, err := os.ReadFile(path) //nolint:gosec // in our temporary directory
+	if err != nil {
+		return err
+	}
+	var values struct{ Image struct{ Repository yaml.Node } }
+	if err := yaml.Unmarshal(text, &values); err != nil {
+		return fmt.Errorf("values.yaml: %w", err)
+	}
+	node, lines := values.Image.Repository, strings.Split(string(text), "\n")
+	if node.IsZero() {
+		return errors.New("values.yaml has no image.repository")
+	}
+	lines[node.Line-1] = fmt.Sprintf("%s%q %s", lines[node.Line-1][:node.Column-1], repository, node.LineComment)
+	lines[node.Line-1] = strings.TrimRight(lines[node.Line-1], " ")
+	return os.WriteFile(path, []byte(strings.Join(lines, "\n")), 0o600)
+}

@@ -1,0 +1,82 @@
+// Command dist builds the files of a release: archives, an OCI image, the Helm chart and their checksums.
+// `make dist` runs it in the repository's root. The same commit, Go version and flags give the same bytes.
+package main
+
+import (
+	"context"
+	"crypto/sha256"
+	"flag"
+	"fmt"
+	"log"
+	"maps"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"slices"
+	"syscall"
+)
+
+const (
+	product   = "kubevirt-redfish"
+	outputDir = "dist"
+)
+
+func main() {
+	log.SetFlags(0)
+	var r release
+	flag.StringVar(&r.version, "version", "", "version of the program, and tag of the image")
+	flag.StringVar(&r.platforms, "platforms", "", "OS/ARCH pairs, separated by spaces")
+	flag.StringVar(&r.repository, "image", "", "the chart's default image repository (optional)")
+	flag.StringVar(&r.ldflags, "ldflags", "", "flags for the Go linker")
+	flag.StringVar(&r.goCommand, "go", "go", "the go command")
+	flag.StringVar(&r.helmCommand, "helm", "helm", "the helm command")
+	flag.Parse()
+	if err := run(r); err != nil {
+		log.Fatal("dist: ", err)
+	}
+}
+
+func run(r release) (err error) {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	if err := r.validate(); err != nil {
+		return err
+	}
+	r.revision, r.time = headCommit(ctx)
+	if r.tempDir, err = os.MkdirTemp("", product+"-dist"); err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(r.tempDir) }()
+	files, err := r.build(ctx)
+	if err != nil {
+		return err
+	}
+	files["SHA256SUMS"] = checksums(files)
+	return replaceOutput(files)
+}
+
+// checksums returns the input of `sha256sum --check`.
+func checksums(files map[string][]byte) (text []byte) {
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		text = fmt.Appendf(text, "%x  %s\n", sha256.Sum256(files[name]), name)
+	}
+	return text
+}
+
+// replaceOutput also removes the files of earlier builds, so that a wildcard matches only this release.
+func replaceOutput(files map[string][]byte) error {
+	if err := os.RemoveAll(outputDir); err != nil {
+		return err
+	}
+	if err := os.Mkdir(outputDir, 0o755); err != nil { //nolint:gosec // releases are public
+		return err
+	}
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		path := filepath.Join(outputDir, name)
+		if err := os.WriteFile(path, files[name], 0o644); err != nil { //nolint:gosec // releases are public
+			return err
+		}
+		log.Print("wrote ", path)
+	}
+	return nil
+}

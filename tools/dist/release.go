@@ -1,0 +1,110 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"log"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+)
+
+// release holds the inputs of a build.
+type release struct {
+	version, platforms, repository  string
+	ldflags, goCommand, helmCommand string
+
+	revision string    // empty outside a Git repository
+	time     time.Time // of every file in an archive
+	tempDir  string
+}
+
+// binary is the program for one platform.
+type binary struct {
+	platform v1.Platform
+	content  []byte
+}
+
+var (
+	// A version becomes the value of a Kubernetes label. Every such value is also an image tag.
+	versionPattern   = regexp.MustCompile(`^[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$`)
+	platformsPattern = regexp.MustCompile(`^\s*(\w+/\w+(\s+|$))+$`)
+)
+
+func (r release) validate() error {
+	if !versionPattern.MatchString(r.version) {
+		return fmt.Errorf("VERSION %q is invalid: use up to 63 letters, digits, '.', '_' and '-', with a letter or digit at each end", r.version)
+	}
+	if !platformsPattern.MatchString(r.platforms) {
+		return fmt.Errorf("PLATFORMS %q is invalid: use a list such as 'linux/amd64 linux/arm64'", r.platforms)
+	}
+	// Strict validation requires the registry, so that a push never goes to a default one.
+	if _, err := name.NewRepository(r.repository, name.StrictValidation); r.repository != "" && err != nil {
+		return fmt.Errorf("IMAGE %q is invalid: use a registry and a repository without a tag, such as registry.example.com/%s", r.repository, product)
+	}
+	return nil
+}
+
+// headCommit returns the hash and time of HEAD. Outside a Git repository it returns no hash and the Unix epoch.
+func headCommit(ctx context.Context) (hash string, committed time.Time) {
+	var seconds int64
+	if out, err := exec.CommandContext(ctx, "git", "log", "-1", "--no-show-signature", "--format=%H %ct").Output(); err == nil {
+		_, _ = fmt.Sscan(string(out), &hash, &seconds)
+	}
+	return hash, time.Unix(seconds, 0).UTC()
+}
+
+// build returns the content of the release's files by name.
+func (r release) build(ctx context.Context) (map[string][]byte, error) {
+	chart, err := r.packageChart(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("package the chart: %w", err)
+	}
+	files := map[string][]byte{r.chartFile(): chart}
+	var linux []binary
+	for _, platform := range slices.Compact(slices.Sorted(strings.FieldsSeq(r.platforms))) {
+		b, err := r.compile(ctx, platform)
+		if err != nil {
+			return nil, fmt.Errorf("compile for %s: %w", platform, err)
+		}
+		archive := fmt.Sprintf("%s_%s_%s_%s.tar.gz", product, r.version, b.platform.OS, b.platform.Architecture)
+		if files[archive], err = tarGzip(r.time, file{product, 0o755, b.content}); err != nil {
+			return nil, fmt.Errorf("create %s: %w", archive, err)
+		}
+		if b.platform.OS == "linux" {
+			linux = append(linux, b)
+		}
+	}
+	if len(linux) > 0 {
+		if files[fmt.Sprintf("%s_%s_oci.tar", product, r.version)], err = r.imageArchive(linux); err != nil {
+			return nil, fmt.Errorf("build the image: %w", err)
+		}
+	}
+	return files, nil
+}
+
+func (r release) compile(ctx context.Context, platform string) (b binary, err error) {
+	log.Print("compiling for ", platform)
+	b.platform.OS, b.platform.Architecture, _ = strings.Cut(platform, "/")
+	path := filepath.Join(r.tempDir, product)
+	env := []string{"CGO_ENABLED=0", "GOOS=" + b.platform.OS, "GOARCH=" + b.platform.Architecture, "GOAMD64=v1", "GOARM64=v8.0"}
+	if err := execute(ctx, env, r.goCommand, "build", "-trimpath", "-buildvcs=auto", "-ldflags", r.ldflags, "-o", path, "./cmd/"+product); err != nil {
+		return b, err
+	}
+	b.content, err = os.ReadFile(path) //nolint:gosec // in our temporary directory
+	return b, err
+}
+
+// execute runs a command with additional environment variables, and shows only its standard error.
+func execute(ctx context.Context, env []string, program string, args ...string) error {
+	command := exec.CommandContext(ctx, program, args...) //nolint:gosec // the Makefile names the program
+	command.Env, command.Stderr = append(command.Environ(), env...), os.Stderr
+	return command.Run()
+}
