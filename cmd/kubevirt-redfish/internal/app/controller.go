@@ -17,23 +17,22 @@ import (
 
 // Controller runs the controllers and the eviction webhook until ctx is done.
 func (a App) Controller(ctx context.Context, o cli.ControllerOptions) error {
-	cluster, inCluster, err := clusterConfig(o.Kubeconfig)
-	if err != nil {
-		return fmt.Errorf("%w (use --kubeconfig)", err)
-	}
-	cluster.UserAgent = a.userAgent()
-	if inCluster {
-		o.Namespace = cmp.Or(o.Namespace, podNamespace())
-	}
-	o.Namespace = cmp.Or(o.Namespace, markers.Product)
 	logging, warnings := config.LoggingFrom(a.Env)
 	logger, flush := newLogger(a.Err, logging)
 	defer flush()
 	(&server{logger: logger}).logWarnings(warnings)
+	cluster, err := a.loadCluster(o.Cluster, func(text string) { logger.Warn(text) })
+	if err != nil {
+		return fmt.Errorf("%w (use --kubeconfig)", err)
+	}
+	if cluster.InPod {
+		o.Namespace = cmp.Or(o.Namespace, podNamespace())
+	}
+	o.Namespace = cmp.Or(o.Namespace, markers.Product)
 	libraries := logr.FromSlogHandler(errorHandler{logger.Handler(), ctx.Done()})
 	klog.SetLoggerWithOptions(libraries, klog.ContextualLogger(true))
 	ctrllog.SetLogger(libraries)
 	o.Logger = logger
-	logger.Info("controlling", "namespace", o.Namespace, "address", o.GuardListen, "metrics", o.MetricsListen, "version", a.Version)
-	return controlplane.Run(ctx, cluster, o.Options)
+	logger.Info("controlling", "cluster", cluster.String(), "namespace", o.Namespace, "address", o.GuardListen, "metrics", o.MetricsListen, "version", a.Version)
+	return controlplane.Run(ctx, cluster.Config, o.Options)
 }

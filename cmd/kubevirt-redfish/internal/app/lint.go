@@ -9,26 +9,18 @@ import (
 )
 
 // Lint checks control plane VMs. It returns [cli.Findings] if there are findings or, with o.Strict, warnings.
-func (a App) Lint(ctx context.Context, o cli.LintOptions) error {
-	config, _, err := clusterConfig(o.Kubeconfig)
-	if err != nil {
-		return fmt.Errorf("%w (use --kubeconfig)", err)
-	}
-	config.UserAgent = a.userAgent()
-	report, err := lint.Run(ctx, config, o.Namespace, o.Audit)
+func (a App) Lint(ctx context.Context, c *cli.Connection, o cli.LintOptions) error {
+	report, err := lint.Run(ctx, c.Config, o.Namespace, o.Audit)
 	if err != nil {
 		return err
 	}
-	write := report.WriteText
-	if o.JSON {
-		write = report.WriteJSON
-	} else {
+	if o.Output == cli.Text {
 		for _, text := range report.Unchecked {
 			_, _ = fmt.Fprintf(a.Err, "kubevirt-redfish: %s\n", text)
 		}
 		_ = report.WriteWarnings(a.Err)
 	}
-	if err := write(a.Out); err != nil {
+	if err := o.Output.Write(a.Out, report, report.WriteText); err != nil {
 		return fmt.Errorf("failed to write report: %w", err)
 	}
 	n := len(report.Findings)

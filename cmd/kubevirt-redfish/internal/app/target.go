@@ -15,9 +15,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
@@ -61,43 +61,21 @@ func (s *server) newTarget(ctx context.Context) (*target, error) {
 		return s.newSimulatedTarget(ctx)
 	}
 	t := &target{proxyEnv: importerProxyEnv(s.Env), close: func() {}}
-	config, inCluster, err := clusterConfig(s.options.Kubeconfig)
-	switch {
-	case err != nil && s.options.Kubeconfig == "":
+	cluster, err := s.loadCluster(s.options.Cluster, func(text string) { s.logger.Warn(text) })
+	if errors.Is(err, kubeconfig.ErrNotFound) {
 		return nil, fmt.Errorf("%w (use --kubeconfig, or --simulate to try without one)", err)
-	case err != nil:
+	} else if err != nil {
 		return nil, err
 	}
-	t.config = config
-	if t.namespace = s.options.Namespace; inCluster {
+	s.logger.Info("using cluster", "cluster", cluster.String())
+	t.config = cluster.Config
+	if t.namespace = s.options.Namespace; cluster.InPod {
 		t.pod.Namespace = podNamespace()
 		t.pod.Name, _ = os.Hostname() // without it there is no default importer image
 		t.namespace = cmp.Or(t.namespace, t.pod.Namespace)
 	}
-	t.config.UserAgent = s.userAgent()
 	t.uuid = serviceUUID(ctx, t.config)
 	return t, nil
-}
-
-// clusterConfig loads kubeconfig if set, else the in-cluster configuration, else the default kubeconfig.
-func clusterConfig(kubeconfig string) (config *rest.Config, inCluster bool, err error) {
-	if kubeconfig == "" {
-		if config, err := rest.InClusterConfig(); err == nil {
-			return config, true, nil
-		}
-	}
-	rules := clientcmd.NewDefaultClientConfigLoadingRules()
-	rules.ExplicitPath = kubeconfig
-	config, err = clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, nil).ClientConfig()
-	switch {
-	case err != nil && kubeconfig != "":
-		return nil, false, fmt.Errorf("kubeconfig %s: %w", kubeconfig, err)
-	case clientcmd.IsEmptyConfig(err):
-		return nil, false, errors.New("no cluster to connect to: not running in a pod, and no kubeconfig found")
-	case err != nil:
-		return nil, false, fmt.Errorf("no cluster to connect to: %w", err)
-	}
-	return config, false, nil
 }
 
 func (a App) userAgent() string { return "kubevirt-redfish/" + a.Version }

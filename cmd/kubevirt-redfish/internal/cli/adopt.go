@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,9 +16,9 @@ import (
 
 type adoptFlags struct {
 	adopt.Options
-	kubeconfig, selector string
-	dryRun               bool
-	timeout              time.Duration
+	selector string
+	dryRun   bool
+	timeout  time.Duration
 }
 
 func newAdopt(c Commands) *cobra.Command {
@@ -30,15 +29,21 @@ func newAdopt(c Commands) *cobra.Command {
 		Long: "Creates the VirtualizedControlPlane NAME from existing VMs, which keep their names, MAC addresses, UUIDs and disks.\n" +
 			"Replaces their PodDisruptionBudget. If it is interrupted, run it again.",
 		Args: func(_ *cobra.Command, args []string) error { return f.parse(args) },
-		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd, c) },
 	}
 	flags := cmd.Flags()
-	addKubeconfigFlag(flags, &f.kubeconfig)
-	flags.StringVarP(&f.Plane.Namespace, "namespace", "n", "", "`NAMESPACE` of the VMs (default: from the kubeconfig context)")
+	addNamespaceFlag(cmd, "`NAMESPACE` of the VMs (default: from the kubeconfig context)")
 	flags.StringVarP(&f.selector, "selector", "l", "", "label `SELECTOR` of the VMs, instead of names")
 	flags.BoolVar(&f.dryRun, "dry-run", false, "only check the VMs and print the manifest")
 	flags.DurationVar(&f.timeout, "timeout", 2*time.Minute, "how long to wait for the controller")
-	return cmd
+	return c.withCluster(cmd, clusterCommand{changes: func() bool { return !f.dryRun }, run: func(ctx context.Context, c *Connection, _ []string) error {
+		f.Plane.Namespace, f.Out, f.Warn = c.Namespace, cmd.OutOrStdout(), func(text string) { warn(cmd, text) }
+		ctx, cancel := context.WithTimeoutCause(ctx, f.timeout, errTimeout)
+		defer cancel()
+		if f.dryRun {
+			return adopt.WriteManifest(ctx, c.Client, f.Options)
+		}
+		return adopt.Run(ctx, c.Client, f.Options)
+	}})
 }
 
 func (f *adoptFlags) parse(args []string) (err error) {
@@ -58,19 +63,4 @@ func (f *adoptFlags) parse(args []string) (err error) {
 		}
 	}
 	return nil
-}
-
-func (f *adoptFlags) run(cmd *cobra.Command, c Commands) error {
-	cluster, err := c.Connect(f.kubeconfig)
-	if err != nil {
-		return err
-	}
-	f.Plane.Namespace = cmp.Or(f.Plane.Namespace, c.Namespace(f.kubeconfig))
-	f.Out, f.Warn = cmd.OutOrStdout(), func(text string) { warn(cmd, text) }
-	ctx, cancel := context.WithTimeoutCause(cmd.Context(), f.timeout, errors.New("--timeout exceeded"))
-	defer cancel()
-	if f.dryRun {
-		return adopt.WriteManifest(ctx, cluster, f.Options)
-	}
-	return adopt.Run(ctx, cluster, f.Options)
 }

@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"time"
@@ -14,7 +14,7 @@ import (
 
 type connectFlags struct {
 	connect.Options
-	kubeconfig, targetKubeconfig string
+	targetKubeconfig string
 }
 
 func newConnect(c Commands) *cobra.Command {
@@ -25,27 +25,19 @@ func newConnect(c Commands) *cobra.Command {
 		Long: "Creates a read-only ServiceAccount in the target cluster, stores its kubeconfig in a Secret in the hosting cluster,\n" +
 			"sets spec.health.target and waits for the controller's first check. The credentials in FILE are not stored.",
 		Args: f.validate,
-		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			if f.Target, err = connect.LoadAdmin(f.targetKubeconfig); err != nil {
-				return usageError{fmt.Errorf("--target-kubeconfig: %w", err)}
-			}
-			if f.Hosting, err = c.Connect(f.kubeconfig); err != nil {
-				return err
-			}
-			f.Plane.Namespace, f.Out = cmp.Or(f.Plane.Namespace, c.Namespace(f.kubeconfig)), cmd.OutOrStdout()
-			return connect.Run(cmd.Context(), f.Options)
-		},
 	}
 	flags := cmd.Flags()
-	addKubeconfigFlag(flags, &f.kubeconfig)
-	flags.StringVarP(&f.Plane.Namespace, "namespace", "n", "", "`NAMESPACE` of the control plane (default: from the kubeconfig context)")
+	addNamespaceFlag(cmd, planeNamespaceUsage)
 	flags.StringVar(&f.targetKubeconfig, "target-kubeconfig", "", "kubeconfig `FILE` of an administrator of the target cluster")
 	flags.StringVar(&f.Server, "target-server", "", "`URL` at which the controller reaches the target's API server (default: from the target kubeconfig)")
 	flags.DurationVar(&f.Timeout, "timeout", time.Minute, "how long to wait for the target cluster, and then for the controller")
-	return cmd
+	return c.withCluster(cmd, clusterCommand{changes: always, run: func(ctx context.Context, c *Connection, _ []string) error {
+		f.Hosting, f.Plane.Namespace, f.Out = c.Client, c.Namespace, cmd.OutOrStdout()
+		return connect.Run(ctx, f.Options)
+	}})
 }
 
-func (f *connectFlags) validate(_ *cobra.Command, args []string) error {
+func (f *connectFlags) validate(_ *cobra.Command, args []string) (err error) {
 	switch {
 	case len(args) != 1 || args[0] == "" || len(validation.IsValidLabelValue(args[0])) > 0:
 		return errors.New("connect requires the name of one control plane")
@@ -57,5 +49,8 @@ func (f *connectFlags) validate(_ *cobra.Command, args []string) error {
 		return errors.New("--timeout must be positive")
 	}
 	f.Plane.Name = args[0]
+	if f.Target, err = connect.LoadAdmin(f.targetKubeconfig); err != nil {
+		return fmt.Errorf("--target-kubeconfig: %w", err)
+	}
 	return nil
 }

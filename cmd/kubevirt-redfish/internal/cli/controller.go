@@ -9,13 +9,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane"
 )
 
 // ControllerOptions holds the controller flags. The caller sets Logger and defaults Namespace.
 type ControllerOptions struct {
 	controlplane.Options
-	Kubeconfig string
+	Cluster kubeconfig.Flags
 }
 
 func newController(run func(context.Context, ControllerOptions) error) *cobra.Command {
@@ -38,7 +39,7 @@ func newController(run func(context.Context, ControllerOptions) error) *cobra.Co
 		},
 	}
 	flags := cmd.Flags()
-	addKubeconfigFlag(flags, &o.Kubeconfig)
+	addKubeconfigFlags(cmd, &o.Cluster)
 	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the controller and the BMC server (default: the pod's, else kubevirt-redfish)")
 	flags.StringVar(&o.BMCURL, "bmc-url", "", "`URL` at which installers reach the BMC server (default: its Service)")
 	flags.StringVar(&o.GuardListen, "listen", ":9443", "`ADDRESS` of the eviction webhook, host:port")

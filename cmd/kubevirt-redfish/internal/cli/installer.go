@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -22,8 +21,8 @@ import (
 
 // memberFlags selects members of a control plane.
 type memberFlags struct {
-	kubeconfig, namespace, bmc string
-	members                    []string
+	bmc     string
+	members []string
 	// Only snippets selects workers.
 	workers            labels.Selector
 	username, password string
@@ -31,26 +30,24 @@ type memberFlags struct {
 
 func (f *memberFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	addKubeconfigFlag(flags, &f.kubeconfig)
-	flags.StringVarP(&f.namespace, "namespace", "n", "", "`NAMESPACE` of the control plane (default: from the kubeconfig context)")
+	addNamespaceFlag(cmd, planeNamespaceUsage)
 	flags.StringSliceVar(&f.members, "member", nil, "`NAMES` of the member VMs (default: all)")
 	flags.StringVar(&f.bmc, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status)")
 }
 
-func (f *memberFlags) read(ctx context.Context, cmd *cobra.Command, c Commands, name string) (*installer.Plane, error) {
+func (f *memberFlags) validate(cmd *cobra.Command) error {
 	if cmd.Flags().Changed("member") && len(f.members) == 0 {
-		return nil, usageError{errors.New("--member is empty; omit it to select all members")}
+		return errors.New("--member is empty; omit it to select all members")
 	}
-	bmc := parseHTTPURL(f.bmc)
-	if f.bmc != "" && (bmc == nil || strings.Trim(bmc.Path, "/") != "") {
-		return nil, usageError{errors.New("--bmc-url must be an http or https URL without a path")}
+	if bmc := parseHTTPURL(f.bmc); f.bmc != "" && (bmc == nil || strings.Trim(bmc.Path, "/") != "") {
+		return errors.New("--bmc-url must be an http or https URL without a path")
 	}
-	cluster, err := c.Connect(f.kubeconfig)
-	if err != nil {
-		return nil, err
-	}
-	plane, err := installer.Read(ctx, cluster, installer.Selection{
-		Namespace: cmp.Or(f.namespace, c.Namespace(f.kubeconfig)), Name: name, Members: f.members, BMC: bmc,
+	return nil
+}
+
+func (f *memberFlags) read(ctx context.Context, cmd *cobra.Command, c *Connection, name string) (*installer.Plane, error) {
+	plane, err := installer.Read(ctx, c.Client, installer.Selection{
+		Namespace: c.Namespace, Name: name, Members: f.members, BMC: parseHTTPURL(f.bmc),
 		Workers: f.workers, Username: f.username, Password: f.password,
 	})
 	if err != nil {
@@ -88,15 +85,6 @@ func newBoot(c Commands) *cobra.Command {
 		Long: "Uses Redfish to insert the image, set a one-time CD boot and power on each member of a VirtualizedControlPlane, then waits until all run.\n" +
 			"Changes nothing if a member is on (see --restart) or installed (see --reinstall).",
 		Args: f.validate,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			ctx, cancel := context.WithTimeoutCause(cmd.Context(), f.timeout, errors.New("--timeout exceeded"))
-			defer cancel()
-			plane, err := f.read(ctx, cmd, c, args[0])
-			if err != nil {
-				return err
-			}
-			return plane.Boot(ctx, cmd.OutOrStdout(), f.BootOptions)
-		},
 	}
 	f.addTo(cmd)
 	flags := cmd.Flags()
@@ -106,10 +94,21 @@ func newBoot(c Commands) *cobra.Command {
 	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC's certificate (default: system CAs)")
 	flags.BoolVar(&f.insecure, "insecure", false, "do not verify the BMC's certificate")
 	flags.DurationVar(&f.timeout, "timeout", 30*time.Minute, "how long to wait for all members to start")
-	return cmd
+	return c.withCluster(cmd, clusterCommand{changes: always, run: func(ctx context.Context, c *Connection, args []string) error {
+		ctx, cancel := context.WithTimeoutCause(ctx, f.timeout, errTimeout)
+		defer cancel()
+		plane, err := f.read(ctx, cmd, c, args[0])
+		if err != nil {
+			return err
+		}
+		return plane.Boot(ctx, cmd.OutOrStdout(), f.BootOptions)
+	}})
 }
 
-func (f *bootFlags) validate(_ *cobra.Command, args []string) (err error) {
+func (f *bootFlags) validate(cmd *cobra.Command, args []string) (err error) {
+	if err := f.memberFlags.validate(cmd); err != nil {
+		return err
+	}
 	switch {
 	case len(args) != 1:
 		return errors.New("boot requires the name of one control plane")

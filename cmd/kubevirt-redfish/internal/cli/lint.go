@@ -14,13 +14,13 @@ import (
 
 // LintOptions holds the lint flags.
 type LintOptions struct {
-	Kubeconfig string
 	// Namespace is empty for all namespaces.
 	Namespace string
 	// Audit selects the VMs and rules.
-	Audit vmpolicy.Options
+	Audit  vmpolicy.Options
+	Output Format
 	// Strict also counts warnings as findings.
-	JSON, Strict bool
+	Strict bool
 }
 
 // Findings is the number of findings of lint or preflight, as an error.
@@ -33,9 +33,9 @@ func (f Findings) Error() string {
 	return fmt.Sprintf("%d findings", int(f))
 }
 
-func newLint(run func(context.Context, LintOptions) error) *cobra.Command {
+func newLint(c Commands) *cobra.Command {
 	var o LintOptions
-	var selector, output, bootMode string
+	var selector, bootMode string
 	var accepted []string
 	cmd := &cobra.Command{
 		Use:   "lint",
@@ -47,14 +47,10 @@ func newLint(run func(context.Context, LintOptions) error) *cobra.Command {
 			"Warnings go to standard error, and count as findings only with --strict.\n\n" +
 			"Rules: " + strings.Join(toStrings(vmpolicy.Rules()), ", "),
 		Args: noArguments,
-		RunE: func(cmd *cobra.Command, _ []string) (err error) {
+		PreRunE: func(*cobra.Command, []string) (err error) {
 			if o.Audit.Selector, err = labels.Parse(selector); err != nil {
 				return usageError{fmt.Errorf("--selector: %w", err)}
 			}
-			if output != "text" && output != "json" {
-				return usageError{fmt.Errorf("--output: %q must be text or json", output)}
-			}
-			o.JSON = output == "json"
 			if bootMode != "" {
 				mode, err := parseEnum("boot-mode", vmpolicy.Firmwares(), bootMode)
 				if err != nil {
@@ -69,18 +65,20 @@ func newLint(run func(context.Context, LintOptions) error) *cobra.Command {
 				}
 				o.Audit.Accepted = append(o.Audit.Accepted, rule)
 			}
-			return run(cmd.Context(), o)
+			return nil
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the VMs (default: all)")
+	scope := addScopeFlags(cmd)
 	flags.StringVarP(&selector, "selector", "l", "", "label `SELECTOR` of the member VMs")
-	addKubeconfigFlag(flags, &o.Kubeconfig)
 	flags.StringVar(&bootMode, "boot-mode", "", "boot `MODE` configured in the installer: UEFI, UEFISecureBoot or legacy (default: from each VM)")
 	flags.StringSliceVar(&accepted, "accept", nil, "`RULES` to ignore, such as pinned-disk")
 	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings")
-	flags.StringVarP(&output, "output", "o", "text", "`FORMAT` of the report: text or json")
-	return cmd
+	addOutputFlag(cmd, &o.Output)
+	return c.withCluster(cmd, clusterCommand{run: func(ctx context.Context, connection *Connection, _ []string) error {
+		o.Namespace = scope(connection)
+		return c.Lint(ctx, connection, o)
+	}})
 }
 
 func parseEnum[T ~string](flag string, values []T, text string) (T, error) {

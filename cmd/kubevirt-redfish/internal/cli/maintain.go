@@ -9,48 +9,43 @@ import (
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/maintain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-type connector func(kubeconfig string) (client.WithWatch, error)
-
-// command adds --kubeconfig to cmd and calls run with a client for that cluster.
-func (connect connector) command(cmd *cobra.Command, run func(context.Context, maintain.Console, []string) error) *cobra.Command {
-	var kubeconfig string
-	addKubeconfigFlag(cmd.Flags(), &kubeconfig)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		c, err := connect(kubeconfig)
-		if err != nil {
-			return err
-		}
-		return run(cmd.Context(), maintain.Console{Client: c, Out: cmd.OutOrStdout(), Now: time.Now}, args)
-	}
-	return cmd
+// console returns what the maintenance commands run on.
+func console(cmd *cobra.Command, c *Connection) maintain.Console {
+	return maintain.Console{Client: c.Client, Out: cmd.OutOrStdout(), Now: time.Now}
 }
 
-func maintenanceCommands(connect connector) []*cobra.Command {
-	status := connect.command(&cobra.Command{
+// withConsole is [Commands.withCluster] for a command that needs only a console.
+func (c Commands) withConsole(cmd *cobra.Command, changes func() bool, run func(context.Context, maintain.Console, []string) error) *cobra.Command {
+	return c.withCluster(cmd, clusterCommand{changes: changes, run: func(ctx context.Context, c *Connection, args []string) error {
+		return run(ctx, console(cmd, c), args)
+	}})
+}
+
+func maintenanceCommands(c Commands) []*cobra.Command {
+	status := c.withConsole(&cobra.Command{
 		Use: "status", Short: "Show control planes, members, nodes and active maintenance", Args: noArguments,
-	}, func(ctx context.Context, c maintain.Console, _ []string) error { return c.Status(ctx) })
-	release := connect.command(&cobra.Command{
+	}, nil, func(ctx context.Context, c maintain.Console, _ []string) error { return c.Status(ctx) })
+	release := c.withConsole(&cobra.Command{
 		Use: "release [NODE]", Short: "Release a drained node so that maintenance continues", Args: cobra.MaximumNArgs(1),
-	}, func(ctx context.Context, c maintain.Console, args []string) error {
+	}, always, func(ctx context.Context, c maintain.Console, args []string) error {
 		return c.Release(ctx, strings.Join(args, ""))
 	})
-	abort := connect.command(&cobra.Command{
+	abort := c.withConsole(&cobra.Command{
 		Use: "abort [NAME]", Short: "Abort a maintenance and uncordon its node", Args: cobra.MaximumNArgs(1),
-	}, func(ctx context.Context, c maintain.Console, args []string) error {
+	}, always, func(ctx context.Context, c maintain.Console, args []string) error {
 		return c.Abort(ctx, strings.Join(args, ""))
 	})
-	return []*cobra.Command{status, newDrain(connect), newMaintain(connect), release, abort, newOverride(connect)}
+	return []*cobra.Command{status, newDrain(c), newMaintain(c), release, abort, newOverride(c)}
 }
 
-func newDrain(connect connector) *cobra.Command {
+func newDrain(c Commands) *cobra.Command {
 	var check bool
-	cmd := connect.command(&cobra.Command{
+	cmd := c.withConsole(&cobra.Command{
 		Use:   "drain --check NODE...",
 		Short: "Check whether nodes can be drained now",
 		Long: "Lists the control plane members on the nodes and checks whether all the nodes can be drained now. Read-only.\n" +
@@ -61,16 +56,16 @@ func newDrain(connect connector) *cobra.Command {
 			}
 			return nil
 		},
-	}, func(ctx context.Context, c maintain.Console, args []string) error { return c.Check(ctx, args) })
+	}, nil, func(ctx context.Context, c maintain.Console, args []string) error { return c.Check(ctx, args) })
 	cmd.Flags().BoolVar(&check, "check", false, "only check (required)")
 	return cmd
 }
 
-func newMaintain(connect connector) *cobra.Command {
+func newMaintain(c Commands) *cobra.Command {
 	var m v1alpha1.HostMaintenance
 	var selector, hold string
 	var follow bool
-	cmd := connect.command(&cobra.Command{
+	cmd := c.withConsole(&cobra.Command{
 		Use:   "maintain NODE...",
 		Short: "Drain nodes one at a time without losing control plane quorum",
 		Long: "Creates a HostMaintenance. For each node, the controller waits until the control planes can spare it,\n" +
@@ -89,7 +84,7 @@ func newMaintain(connect connector) *cobra.Command {
 			m.Spec.Hold, err = parseHold(hold)
 			return err
 		},
-	}, func(ctx context.Context, c maintain.Console, _ []string) error { return c.Maintain(ctx, &m, follow) })
+	}, always, func(ctx context.Context, c maintain.Console, _ []string) error { return c.Maintain(ctx, &m, follow) })
 	flags := cmd.Flags()
 	flags.StringVarP(&selector, "selector", "l", "", "label `SELECTOR` of the nodes, instead of names")
 	flags.StringVar(&hold, "hold", "release", "what a drained node waits for: `release` (the command), reboot, or a duration such as 10m")

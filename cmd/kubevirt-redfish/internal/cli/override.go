@@ -12,11 +12,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
-func newOverride(connect connector) *cobra.Command {
+func newOverride(c Commands) *cobra.Command {
 	var o quorum.Override
 	var duration time.Duration
 	var remove bool
-	cmd := connect.command(&cobra.Command{
+	cmd := c.withConsole(&cobra.Command{
 		Use:   "override NODE --control-plane NAMESPACE/NAME --reason TEXT",
 		Short: "Let a drain evict a control plane's members from a node, even if that breaks quorum",
 		Long: "Lets any drain evict the members of these control planes from the node, whatever their state. The target clusters can lose quorum.\n" +
@@ -35,7 +35,7 @@ func newOverride(connect connector) *cobra.Command {
 				return nil
 			}
 		},
-	}, func(ctx context.Context, c maintain.Console, args []string) error {
+	}, always, func(ctx context.Context, c maintain.Console, args []string) error {
 		if remove {
 			return c.RemoveOverride(ctx, args[0])
 		}

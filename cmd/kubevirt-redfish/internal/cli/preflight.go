@@ -20,21 +20,20 @@ import (
 // PreflightOptions holds the preflight flags and the files they name.
 type PreflightOptions struct {
 	probe.Options
-	Kubeconfig string
 	// Manifest is the control plane. Its namespace defaults to the kubeconfig's.
 	Manifest *unstructured.Unstructured
+	Output   Format
 	// Strict also counts warnings and skipped checks as findings.
-	JSON, Strict bool
+	Strict bool
 }
 
-func newPreflight(run func(context.Context, PreflightOptions) error) *cobra.Command {
+func newPreflight(c Commands) *cobra.Command {
 	var o PreflightOptions
-	var file, namespace, caFile, output string
+	var file, caFile string
 	maxSize := resource.QuantityValue{Quantity: resource.MustParse("100Gi")}
 	cmd := &cobra.Command{
 		Use: "preflight -f FILE", Short: "Check the hosting cluster's prerequisites for a control plane", Args: noArguments,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			_, err := parseEnum("output", []string{"text", "json"}, output)
+		PreRunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if o.Latency.Parallel < 0 || o.Latency.Timeout <= 0 {
 				err = errors.New("--latency-parallel and --latency-timeout must be positive")
 			}
@@ -45,20 +44,19 @@ func newPreflight(run func(context.Context, PreflightOptions) error) *cobra.Comm
 				o.Roots, err = readCAFile(caFile)
 			}
 			if err == nil {
-				o.Manifest, err = readManifest(file, cmd.InOrStdin(), namespace)
+				o.Manifest, err = readManifest(file, cmd.InOrStdin(), cmd.Flag("namespace").Value.String())
 			}
 			if err != nil {
 				return usageError{err}
 			}
-			o.JSON, o.ISOMaxSize = output == "json", maxSize.Value()
-			return run(cmd.Context(), o)
+			o.ISOMaxSize = maxSize.Value()
+			return nil
 		},
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&file, "filename", "f", "", "`FILE` with one VirtualizedControlPlane; - is standard input")
-	flags.StringVarP(&namespace, "namespace", "n", "", "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
-	addKubeconfigFlag(flags, &o.Kubeconfig)
-	flags.StringVarP(&output, "output", "o", "text", "`FORMAT` of the report: text or json")
+	addNamespaceFlag(cmd, "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
+	addOutputFlag(cmd, &o.Output)
 	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings and skipped checks")
 	flags.StringVar(&caFile, "ca-file", "", "PEM `FILE` of additional CAs for the BMC and the image server")
 	flags.StringVar(&o.ISO, "iso", "", "`URL` of the installer's image")
@@ -67,7 +65,12 @@ func newPreflight(run func(context.Context, PreflightOptions) error) *cobra.Comm
 	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of nodes to measure at once (default: spec.replicas)")
 	flags.IntVar(&o.Latency.Clusters, "latency-clusters", 1, "measure under the load of this `NUMBER` of clusters, with one writer and volume for each on every node")
 	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
-	return cmd
+	return c.withCluster(cmd, clusterCommand{
+		changes: func() bool { return o.Latency.Image != "" },
+		run: func(ctx context.Context, connection *Connection, _ []string) error {
+			return c.Preflight(ctx, connection, o)
+		},
+	})
 }
 
 func readManifest(path string, in io.Reader, namespace string) (*unstructured.Unstructured, error) {

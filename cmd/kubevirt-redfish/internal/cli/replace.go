@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -29,11 +28,9 @@ func newReplace(c Commands) *cobra.Command {
 			"blank disks. The command then boots it from --iso, or lets an installer such as Metal3 provision it, and waits until it is healthy.\n\n" +
 			"All other members must be healthy, and this one must have been removed from etcd. After an interruption, run the command again.",
 		Args: f.validate,
-		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, c, args[0]) },
 	}
 	flags := cmd.Flags()
-	addKubeconfigFlag(flags, &f.kubeconfig)
-	flags.StringVarP(&f.namespace, "namespace", "n", "", "`NAMESPACE` of the control plane (default: from the kubeconfig context)")
+	addNamespaceFlag(cmd, planeNamespaceUsage)
 	flags.BoolVar(&f.yes, "yes", false, "delete the disks without asking")
 	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "confirm that you have removed the member from etcd")
 	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before")
@@ -42,18 +39,18 @@ func newReplace(c Commands) *cobra.Command {
 	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC's certificate (default: system CAs)")
 	flags.BoolVar(&f.insecure, "insecure", false, "do not verify the BMC's certificate")
 	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "how long to wait for the new member to be healthy")
-	return cmd
+	return c.withCluster(cmd, clusterCommand{changes: always, run: func(ctx context.Context, c *Connection, args []string) error {
+		return f.run(ctx, cmd, c, args[0])
+	}})
 }
 
 // validate also checks the flags that are used only after the disks are gone.
 func (f *replaceFlags) validate(cmd *cobra.Command, args []string) error {
-	switch bmc := parseHTTPURL(f.bmc); {
+	switch {
 	case len(args) != 1:
 		return errors.New("replace requires the name of one member's VM")
 	case f.timeout <= 0:
 		return errors.New("--timeout must be positive")
-	case f.bmc != "" && (bmc == nil || strings.Trim(bmc.Path, "/") != ""):
-		return errors.New("--bmc-url must be an http or https URL without a path")
 	case cmd.Flags().Changed("iso") || f.bmc != "" || f.caFile != "" || f.insecure:
 		return f.bootFlags.validate(cmd, args)
 	default:
@@ -61,13 +58,9 @@ func (f *replaceFlags) validate(cmd *cobra.Command, args []string) error {
 	}
 }
 
-func (f *replaceFlags) run(cmd *cobra.Command, c Commands, member string) error {
-	cluster, err := c.Connect(f.kubeconfig)
-	if err != nil {
-		return err
-	}
+func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *Connection, member string) error {
 	o := replace.Options{
-		Member:   client.ObjectKey{Namespace: cmp.Or(f.namespace, c.Namespace(f.kubeconfig)), Name: member},
+		Member:   client.ObjectKey{Namespace: c.Namespace, Name: member},
 		LeftEtcd: f.leftEtcd, Again: f.again, Timeout: f.timeout, Out: cmd.OutOrStdout(), Now: time.Now,
 		Confirm: func(ctx context.Context, warning string) error {
 			cmd.PrintErrln(warning)
@@ -97,7 +90,7 @@ func (f *replaceFlags) run(cmd *cobra.Command, c Commands, member string) error 
 			return plane.CheckBoot(ctx, f.BootOptions)
 		}
 	}
-	return replace.Run(cmd.Context(), cluster, o)
+	return replace.Run(ctx, c.Client, o)
 }
 
 // askForName reads in the background, because Ctrl-C cancels ctx but does not end a read.

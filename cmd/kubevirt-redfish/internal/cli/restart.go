@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -32,11 +31,11 @@ func newRestart(c Commands) *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&o.Plane.Namespace, "namespace", "n", "", "`NAMESPACE` of the control plane (default: from the kubeconfig context)")
+	addNamespaceFlag(cmd, planeNamespaceUsage)
 	flags.StringSliceVar(&o.Members, "member", nil, "`NAMES` of the member VMs (default: all)")
 	flags.DurationVar(&o.Timeout, "timeout", time.Hour, "how long to wait until the members are healthy again; 0 returns at once")
-	return connector(c.Connect).command(cmd, func(ctx context.Context, console maintain.Console, args []string) error {
-		o.Plane.Namespace, o.Plane.Name = cmp.Or(o.Plane.Namespace, c.Namespace(cmd.Flag("kubeconfig").Value.String())), args[0]
-		return console.Restart(ctx, o)
-	})
+	return c.withCluster(cmd, clusterCommand{changes: always, run: func(ctx context.Context, c *Connection, args []string) error {
+		o.Plane.Namespace, o.Plane.Name = c.Namespace, args[0]
+		return console(cmd, c).Restart(ctx, o)
+	}})
 }

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/maintain"
 )
 
@@ -31,16 +31,15 @@ const (
 // Commands holds the command implementations. Controller, Serve and Simulate run until ctx is done.
 type Commands struct {
 	Controller func(context.Context, ControllerOptions) error
-	Connect    func(kubeconfig string) (client.WithWatch, error)
-	// Namespace returns the default for --namespace.
-	Namespace func(kubeconfig string) string
+	// Connect makes no request. Requests end with the deadline of ctx.
+	Connect func(context.Context, kubeconfig.Flags) (*Connection, error)
 
 	Serve    func(context.Context, ServeOptions) error
 	Simulate func(context.Context, SimulateOptions) error
 	Import   func(context.Context, ImportOptions) error
 	// Lint and Preflight return [Findings] if a check fails.
-	Lint      func(context.Context, LintOptions) error
-	Preflight func(context.Context, PreflightOptions) error
+	Lint      func(context.Context, *Connection, LintOptions) error
+	Preflight func(context.Context, *Connection, PreflightOptions) error
 }
 
 // Streams holds the standard streams.
@@ -92,13 +91,13 @@ func newRoot(s Streams, c Commands) *cobra.Command {
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.SetVersionTemplate(program + " {{.Version}}\n")
-	root.AddCommand(append(maintenanceCommands(c.Connect), newController(c.Controller))...)
+	root.AddCommand(append(maintenanceCommands(c), newController(c.Controller))...)
 	root.AddCommand(newSnippets(c), newBoot(c), newConnect(c), newRestart(c), newReplace(c), newAdopt(c))
-	root.AddCommand(newPreflight(c.Preflight), newFsyncProbe())
+	root.AddCommand(newPreflight(c), newDoctor(c), newFsyncProbe())
 	root.SetIn(s.In)
 	root.SetOut(s.Out)
 	root.SetErr(s.Err)
-	root.AddCommand(newServe(c.Serve), newSimulate(c.Simulate), newImport(c.Import), newLint(c.Lint), newConfig(), newHashPassword(), newVersion())
+	root.AddCommand(newServe(c.Serve), newSimulate(c.Simulate), newImport(c.Import), newLint(c), newConfig(), newHashPassword(), newVersion())
 	return root
 }
 

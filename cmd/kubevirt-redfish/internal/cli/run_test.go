@@ -20,6 +20,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -39,7 +40,8 @@ func run(t *testing.T, stdin string, fail error, args ...string) runResult {
 		Serve:    func(_ context.Context, options ServeOptions) error { o.serve = &options; return fail },
 		Simulate: func(_ context.Context, options SimulateOptions) error { o.simulate = &options; return fail },
 		Import:   func(_ context.Context, options ImportOptions) error { o.imported = &options; return fail },
-		Lint:     func(_ context.Context, options LintOptions) error { o.lint = &options; return fail },
+		Connect:  connectTo(nil),
+		Lint:     func(_ context.Context, _ *Connection, options LintOptions) error { o.lint = &options; return fail },
 	})
 	o.out, o.err = out.String(), errOut.String()
 	return o
@@ -55,8 +57,8 @@ func TestFlagsReachTheCommands(t *testing.T) {
 		"serve":                     {[]string{"serve"}, &ServeOptions{}, nil},
 		"flags without the command": {[]string{"--config", "a", "--listen=:1"}, &ServeOptions{Config: "a", Listen: ":1"}, nil},
 		"old style":                 {[]string{"-config", "/app/config/config.yaml"}, &ServeOptions{Config: "/app/config/config.yaml"}, nil},
-		"old style with =":          {[]string{"-config=a", "-kubeconfig=b"}, &ServeOptions{Config: "a", Kubeconfig: "b"}, nil},
-		"old style after serve":     {[]string{"serve", "-kubeconfig", "b"}, &ServeOptions{Kubeconfig: "b"}, nil},
+		"old style with =":          {[]string{"-config=a", "-kubeconfig=b"}, &ServeOptions{Config: "a", Cluster: kubeconfig.Flags{Path: "b"}}, nil},
+		"old style after serve":     {[]string{"serve", "-kubeconfig", "b"}, &ServeOptions{Cluster: kubeconfig.Flags{Path: "b"}}, nil},
 		"all serve flags": {
 			[]string{"serve", "--config=a", "--listen=:1", "--metrics-listen=:2", "--simulate=f.yaml", "--admin-password-file=p", "--kubeconfig-out=k"},
 			&ServeOptions{Config: "a", Listen: ":1", MetricsListen: ":2", Simulate: true, Fleet: "f.yaml", AdminPasswordFile: "p",
@@ -115,7 +117,7 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 		"invalid gate value":       {[]string{"simulate", "--gates=A=perhaps"}, "--gates: A=perhaps must be true or false"},
 		"fault without --simulate": {[]string{"--fault=drop"}, "--fault requires --simulate"},
 		"invalid lint selector":    {[]string{"lint", "--selector=a=b=c"}, "--selector: found '=', expected: ',' or 'end of string'"},
-		"invalid lint format":      {[]string{"lint", "-o", "yaml"}, `--output: "yaml" must be text or json`},
+		"invalid lint format":      {[]string{"lint", "-o", "wide"}, `invalid argument "wide" for "-o, --output" flag: must be text, json or yaml (see kubevirt-redfish lint --help)`},
 		"invalid boot mode":        {[]string{"lint", "--boot-mode=BIOS"}, `--boot-mode: "BIOS" must be one of UEFI, UEFISecureBoot, legacy`},
 		"create-config":            {[]string{"-create-config", "x"}, "--create-config is not supported; start from the documented example and validate it with: kubevirt-redfish config check FILE"},
 		"config alone":             {[]string{"config"}, "missing subcommand: use config check FILE"},
@@ -137,10 +139,10 @@ func TestLintFlags(t *testing.T) {
 		args []string
 		want LintOptions
 	}{
-		"none": {[]string{"lint"}, LintOptions{Audit: vmpolicy.Options{Selector: everything}}},
+		"none": {[]string{"lint"}, LintOptions{Output: Text, Audit: vmpolicy.Options{Selector: everything}}},
 		"all": {
 			[]string{"lint", "-n", "cp1", "-l", "a=b", "--kubeconfig=k", "--boot-mode=UEFI", "--accept=pinned-disk,members", "--accept=firmware", "-o", "json"},
-			LintOptions{Kubeconfig: "k", Namespace: "cp1", JSON: true, Audit: vmpolicy.Options{
+			LintOptions{Namespace: "cp1", Output: JSON, Audit: vmpolicy.Options{
 				Selector: labels.SelectorFromSet(labels.Set{"a": "b"}), Firmware: vmpolicy.FirmwareUEFI,
 				Accepted: []vmpolicy.Rule{vmpolicy.RulePinnedDisk, vmpolicy.RuleMembers, vmpolicy.RuleFirmware},
 			}},

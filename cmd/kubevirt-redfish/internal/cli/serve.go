@@ -6,14 +6,16 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/kubeconfig"
 )
 
 // ServeOptions holds the serve flags. Unset flags are empty.
 type ServeOptions struct {
 	// ClusterOptions applies only with Simulate.
 	ClusterOptions
-	Config     string
-	Kubeconfig string
+	Config  string
+	Cluster kubeconfig.Flags
 	// Namespace overrides the pod's namespace.
 	Namespace string
 	// Listen and MetricsListen override the configuration (host:port).
@@ -46,8 +48,10 @@ func newServe(run func(context.Context, ServeOptions) error) *cobra.Command {
 				return usageError{errors.New("--admin-password-file requires --simulate; define users in the configuration file")}
 			case o.Namespace != "" && o.Simulate:
 				return usageError{errors.New("--simulate and --namespace are mutually exclusive")}
-			case o.Kubeconfig != "" && o.Simulate:
+			case o.Cluster.Path != "" && o.Simulate:
 				return usageError{errors.New("--simulate and --kubeconfig are mutually exclusive")}
+			case (o.Cluster.Context != "" || o.Cluster.User != "" || o.Cluster.Groups != nil) && o.Simulate:
+				return usageError{errors.New("--simulate takes no --context, --as or --as-group")}
 			}
 			if err := complete(); err != nil {
 				return err
@@ -63,8 +67,8 @@ func newServe(run func(context.Context, ServeOptions) error) *cobra.Command {
 	flags := cmd.Flags()
 	complete = addClusterFlags(flags, &o.ClusterOptions)
 	flags.StringVar(&o.Config, "config", "", "configuration `FILE` (default: $CONFIG_PATH, config.yaml, config/config.yaml, /etc/kubevirt-redfish/config.yaml)")
-	addKubeconfigFlag(flags, &o.Kubeconfig)
-	flags.StringVar(&o.Namespace, "namespace", "", "`NAMESPACE` that stores sessions, accounts, the certificate and BMC credentials (default: the pod's, else none)")
+	addKubeconfigFlags(cmd, &o.Cluster)
+	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` that stores sessions, accounts, the certificate and BMC credentials (default: the pod's, else none)")
 	flags.StringVar(&o.Listen, "listen", "", "`ADDRESS` of the Redfish service, host:port (overrides the configuration)")
 	flags.StringVar(&o.MetricsListen, "metrics-listen", "", "`ADDRESS` of metrics and health, host:port (overrides the configuration)")
 	flags.StringVar(&o.Fleet, "simulate", "", "serve simulated VMs from `FILE`, or a sample of three")

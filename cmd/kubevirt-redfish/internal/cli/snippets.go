@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"context"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
@@ -35,18 +37,10 @@ func newSnippets(c Commands) *cobra.Command {
 			if err := f.parseSelection(cmd, args); err != nil {
 				return err
 			}
-			if err := f.validate(); err != nil {
+			if err := cmp.Or(f.memberFlags.validate(cmd), f.validate()); err != nil {
 				return err
 			}
 			return f.readFiles(cmd)
-		},
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			plane, err := f.read(cmd.Context(), cmd, c, f.name)
-			if err != nil {
-				return err
-			}
-			f.Warn = func(text string) { warn(cmd, text) }
-			return plane.WriteSnippet(cmd.OutOrStdout(), f.SnippetOptions)
 		},
 	}
 	f.addTo(cmd)
@@ -59,7 +53,14 @@ func newSnippets(c Commands) *cobra.Command {
 	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs with which the installer verifies the BMC's certificate")
 	flags.BoolVar(&f.Insecure, "insecure", false, "tell the installer not to verify the BMC's certificate")
 	flags.BoolVar(&f.Reinstall, "reinstall", false, "let the installer overwrite the disks of VMs that have already run")
-	return cmd
+	return c.withCluster(cmd, clusterCommand{run: func(ctx context.Context, c *Connection, _ []string) error {
+		plane, err := f.read(ctx, cmd, c, f.name)
+		if err != nil {
+			return err
+		}
+		f.Warn = func(text string) { warn(cmd, text) }
+		return plane.WriteSnippet(cmd.OutOrStdout(), f.SnippetOptions)
+	}})
 }
 
 func (f *snippetFlags) parseSelection(cmd *cobra.Command, args []string) (err error) {
