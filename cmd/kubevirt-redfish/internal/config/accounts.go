@@ -28,7 +28,7 @@ func (c *Config) AuthChassis() []auth.Chassis {
 	return chassis
 }
 
-// Accounts returns the configured users. It fails only if c is invalid.
+// Accounts returns the configured users. It fails only if c is invalid or a password file is unusable.
 func (c *Config) Accounts() ([]auth.Account, error) {
 	accounts := make([]auth.Account, len(c.Authentication.Users))
 	for i := range c.Authentication.Users {
@@ -93,6 +93,8 @@ func (p Password) verifier() (auth.Password, error) {
 	switch {
 	case p.Hash != "":
 		return auth.HashedPassword(p.Hash)
+	case p.File != "":
+		return passwordFromFile(p.File)
 	case p.Plain == "":
 		return auth.Password{}, errors.New("the password is empty; quote one that starts with #, ! or &")
 	case auth.IsHash(p.Plain):

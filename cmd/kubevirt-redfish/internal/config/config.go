@@ -24,8 +24,9 @@ type Config struct {
 	Events             Events             `yaml:"events"`
 	Metrics            Metrics            `yaml:"metrics"`
 
-	// fileHash lets [Watch] detect changes since loading.
-	fileHash [sha256.Size]byte
+	// fileHash and passwordFilesHash let [Watch] detect changes since loading.
+	fileHash          [sha256.Size]byte
+	passwordFilesHash string
 }
 
 // Server is the Redfish endpoint.
@@ -252,9 +253,11 @@ func (d *Duration) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// Password is a YAML string or a mapping with the key hash. It is redacted when printed.
+// Password is a YAML string or a mapping with the key hash or file. It is redacted when printed.
 type Password struct {
-	Hash  string `yaml:"hash"`
+	Hash string `yaml:"hash"`
+	// File is read by [Config.Accounts], so that a configuration can be checked where the file is not mounted.
+	File  string `yaml:"file"`
 	Plain string
 }
 

@@ -83,9 +83,9 @@ func (d *decoder) decodeByKind(v reflect.Value, n *yaml.Node, path string) {
 // messages quote nothing: YAML may have taken part of the password for a tag, an anchor or a key.
 func (d *decoder) checkPassword(n *yaml.Node, path string) bool {
 	switch {
-	case n.Kind == yaml.MappingNode && len(n.Content) == 2 && n.Content[0].Value == "hash":
+	case n.Kind == yaml.MappingNode && len(n.Content) == 2 && (n.Content[0].Value == "hash" || n.Content[0].Value == "file"):
 	case n.Kind != yaml.ScalarNode:
-		d.addProblem(n, path, "must be text or {hash: ...}; quote a password that starts with { or [")
+		d.addProblem(n, path, "must be text, {hash: ...} or {file: ...}; quote a password that starts with { or [")
 		return false
 	case n.Style&yaml.TaggedStyle != 0 && n.Tag != "!!str":
 		d.warnings.add(path, "starts with a YAML tag (!), which is not part of the password; quote the password")

@@ -50,6 +50,9 @@ func FindFile(flag string, lookup LookupEnv) (string, error) {
 func Load(s Source) (*Config, Problems, error) {
 	content, err := inputfile.ReadFile(s.Path, limits.Bytes)
 	c := s.newChange(content, err)
+	if c.Err == nil {
+		c.Config.passwordFilesHash = c.Config.hashPasswordFiles()
+	}
 	return c.Config, c.Warnings, c.Err
 }
 

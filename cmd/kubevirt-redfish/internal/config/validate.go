@@ -141,8 +141,10 @@ func (c *Config) validateUsers(p *Problems) {
 }
 
 func (u *User) validate(p *Problems, path string) {
-	if _, err := u.Password.verifier(); err != nil {
-		p.add(path+".password", "%s", err)
+	if u.Password.File == "" {
+		if _, err := u.Password.verifier(); err != nil {
+			p.add(path+".password", "%s", err)
+		}
 	}
 	if len(u.Chassis) == 0 {
 		p.add(path+".chassis", `at least one is required; "*" grants all`)

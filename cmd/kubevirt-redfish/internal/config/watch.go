@@ -19,14 +19,15 @@ type Change struct {
 	Err      error
 }
 
-// Watch calls report serially for each change to the file since current was loaded, until ctx is done.
+// Watch calls report serially for each change to the file or its password files since current was loaded, until ctx
+// is done.
 //
 // It polls because notifications differ between editors, the kubelet's ..data symlink swap and network file systems.
 // Content must be read twice in a row, so that a partly written file is ignored.
 func Watch(ctx context.Context, s Source, current *Config, report func(Change)) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
-	reported := fileState{sum: current.fileHash}
+	reported := fileState{sum: current.fileHash, passwords: current.passwordFilesHash}
 	previous := reported
 	for {
 		select {
@@ -39,19 +40,26 @@ func Watch(ctx context.Context, s Source, current *Config, report func(Change)) 
 		}
 		content, err := inputfile.ReadFile(s.Path, limits.Bytes)
 		state := newFileState(content, err)
+		state.passwords = current.hashPasswordFiles()
 		stable := state == previous
 		previous = state
 		if !stable || state == reported {
 			continue
 		}
+		change := s.newChange(content, err)
+		if change.Err == nil {
+			current = change.Config // it may name other password files
+			state.passwords = current.hashPasswordFiles()
+		}
 		reported = state
-		report(s.newChange(content, err))
+		report(change)
 	}
 }
 
 type fileState struct {
-	sum   [sha256.Size]byte
-	error string
+	sum       [sha256.Size]byte
+	passwords string
+	error     string
 }
 
 func newFileState(content []byte, err error) fileState {

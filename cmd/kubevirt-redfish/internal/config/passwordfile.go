@@ -1,0 +1,49 @@
+package config
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"os"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+)
+
+// passwordFromFile rejects a hash, like a plain password in the configuration.
+func passwordFromFile(path string) (auth.Password, error) {
+	text, err := readPasswordFile(path)
+	switch {
+	case err != nil:
+		return auth.Password{}, fmt.Errorf("failed to read password file: %w", err)
+	case text == "":
+		return auth.Password{}, fmt.Errorf("password file %s is empty", path)
+	case auth.IsHash(text):
+		return auth.Password{}, fmt.Errorf("password file %s holds a hash instead of a password", path)
+	}
+	return auth.PlainPassword(text)
+}
+
+// readPasswordFile refuses pipes and devices, which cannot be read repeatedly.
+func readPasswordFile(path string) (string, error) {
+	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
+		return "", fmt.Errorf("%s is not a regular file", path)
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return "", err
+	}
+	defer file.Close()
+	return inputfile.Secret(file)
+}
+
+// hashPasswordFiles changes when a password file does.
+func (c *Config) hashPasswordFiles() string {
+	var hashes []byte
+	for _, user := range c.Authentication.Users {
+		if user.Password.File != "" {
+			text, err := readPasswordFile(user.Password.File)
+			hashes = fmt.Appendf(hashes, "%x %v\n", sha256.Sum256([]byte(text)), err)
+		}
+	}
+	return string(hashes)
+}
