@@ -121,13 +121,14 @@ tidy: ## tidy go.mod and go.sum; use this instead of go mod tidy
 	tools/tidy.sh .
 
 .PHONY: generate
-generate: ## regenerate CRDs, deep copy functions, golden responses and the configuration reference
+generate: ## regenerate CRDs, manifests, deep copy functions, golden responses and the configuration reference
 	$(GENERATE) output:crd:dir=manifests/base/crd
+	$(MAKE) manifests
 	$(GO) test ./redfish -count=1 -run '^TestGoldenResponses$$' -update
 	$(GO) test ./test/docs -count=1 -update
 
 .PHONY: verify
-verify: verify-api ## check API compatibility, formatting, module files and generated code
+verify: verify-api verify-manifests ## check API compatibility, formatting, module files and generated code
 	@test -z "$$(gofmt -l $(GOFILES))" || { gofmt -l $(GOFILES); exit 1; }
 	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && tools/tidy.sh $$tmp && diff $$tmp/go.mod go.mod && diff $$tmp/go.sum go.sum
 	@for module in $(filter-out .,$(MODULES)); do $(GO) -C $$module mod tidy -diff || exit 1; done
@@ -139,6 +140,19 @@ verify: verify-api ## check API compatibility, formatting, module files and gene
 verify-api: ## check that the exported Go API is compatible with the release
 	$(GO) test -C tools $(TESTFLAGS) ./apicheck
 	$(GO) run -C tools ./apicheck ../test/compat/testdata/api.txt .. ../test/lab
+
+.PHONY: manifests
+manifests: ## render the kustomize manifests from the Helm chart, and copy the CRDs into it
+	manifests/generate.sh $(HELM) manifests
+
+.PHONY: verify-manifests
+verify-manifests: ## check that the kustomize manifests agree with the Helm chart
+	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && cp -r manifests $$tmp && manifests/generate.sh $(HELM) $$tmp/manifests && \
+		diff -r $$tmp/manifests manifests
+
+.PHONY: test-chart
+test-chart: ## test the Helm chart and the kustomize overlays, without a cluster
+	HELM=$(HELM) $(TEST) ./test/chart
 
 .PHONY: fuzz
 fuzz: ## run each fuzz target for FUZZTIME

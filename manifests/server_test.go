@@ -89,8 +89,9 @@ func TestKustomizationsListEveryManifest(t *testing.T) {
 	require.NoError(t, err)
 	require.ElementsMatch(t, all, listed)
 	for _, name := range []string{"server/deployment.yaml", "controller/deployment.yaml"} {
-		require.Equal(t, read[appsv1.Deployment](t, name).Spec.Template.Spec.Containers[0].Image, root.Images[0]["name"])
+		require.Equal(t, read[appsv1.Deployment](t, name).Spec.Template.Spec.Containers[0].Image, root.Images[0]["name"]+":latest")
 	}
+	require.Equal(t, root.Images[0]["name"], root.Images[0]["newName"], "an overlay could not match the name")
 }
 
 // The lab has no Service networking, so no lab test covers this.

@@ -6,6 +6,7 @@ resources:
   - crd/kubevirt-redfish.io_hostmaintenances.yaml
   - crd/kubevirt-redfish.io_virtualizedcontrolplanes.yaml
   - controller/rbac.yaml
+  - controller/user-roles.yaml
   - controller/secret-policy.yaml
   - controller/preflight.yaml
   - controller/priorityclass.yaml
@@ -27,5 +28,5 @@ patches:
           helm.sh/resource-policy: keep
           kustomize.toolkit.fluxcd.io/prune: disabled
 images:
-  # Your registry.
-  - {name: kubevirt-redfish, newName: registry.example.com/kubevirt-redfish, newTag: latest}
+  # Set your image in an overlay, with an entry like this one. If you change newName here, an overlay must match that name.
+  - {name: kubevirt-redfish, newName: kubevirt-redfish, newTag: latest}

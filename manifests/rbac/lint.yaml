@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Permissions for whoever runs `kubevirt-redfish lint`. The server does not need them.
 # kubectl create clusterrolebinding NAME --clusterrole kubevirt-redfish-lint --serviceaccount NAMESPACE:ACCOUNT
 # With a RoleBinding instead, lint skips checks that need cluster-scoped objects.

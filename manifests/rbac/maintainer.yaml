@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Permissions for `kubevirt-redfish status`, `drain --check`, `maintain`, `release` and `abort`:
 # kubectl create clusterrolebinding NAME --clusterrole kubevirt-redfish-maintainer --group GROUP
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7,7 +8,7 @@ metadata:
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 rules:
   - {apiGroups: [kubevirt-redfish.io], resources: [hostmaintenances], verbs: [get, list, watch, create, patch, delete]}
-  - {apiGroups: [kubevirt-redfish.io], resources: [virtualizedcontrolplanes], verbs: [list]}
+  - {apiGroups: [kubevirt-redfish.io], resources: [virtualizedcontrolplanes], verbs: [get, list, watch]}
   - {apiGroups: [kubevirt.io], resources: [virtualmachines, virtualmachineinstances], verbs: [list]}
   - {apiGroups: [""], resources: [nodes, pods], verbs: [list]}
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list]}

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Lets the server authenticate and authorize clients through the API server (authentication.kubernetes). It does not allow
 # impersonation.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Both replicas serve the eviction guard. The leader also runs the controllers.
 apiVersion: apps/v1
 kind: Deployment
@@ -24,8 +25,10 @@ spec:
             matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
       containers:
         - name: controller
-          image: kubevirt-redfish
+          image: kubevirt-redfish:latest
           args: [controller] # add --bmc-url=https://HOST for installers outside the cluster
+          env:
+            - {name: SSL_CERT_DIR, value: /app/trusted-ca}
           ports:
             - {name: guard, containerPort: 9443}
             - {name: metrics, containerPort: 8080}
@@ -37,6 +40,14 @@ spec:
           lifecycle: # keep serving until the endpoint is removed: the webhook fails open
             preStop: {sleep: {seconds: 5}}
           resources:
-            requests: {cpu: 50m, memory: 128Mi}
-            limits: {memory: 1Gi}
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 50m
+              memory: 128Mi
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          volumeMounts:
+            - {name: trusted-ca, mountPath: /app/trusted-ca, readOnly: true}
+      volumes:
+        - name: trusted-ca
+          configMap: {name: kubevirt-redfish-trusted-ca}

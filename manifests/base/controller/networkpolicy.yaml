@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Only API servers should reach the guard: add their addresses as "from" in the first rule. Metrics are limited to pods.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Permissions for the PreflightPassed condition, in addition to rbac.yaml.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Keeps the eviction guard from being preempted. The members' class, kubevirt-redfish-control-plane, is created by the
 # controller instead, so that they can still restart after an uninstallation.
 apiVersion: scheduling.k8s.io/v1

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # RBAC cannot select by label, so this policy limits the controller to changing and deleting its own Secrets.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # The guard of evictions and deletions. The controller writes caBundle. It fails open, leaving the PDBs and finalizers.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration

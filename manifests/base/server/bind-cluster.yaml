@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Grants access to VMs in all namespaces, instead of one binding per namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

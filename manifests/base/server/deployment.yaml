@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Each replica serves all VMs. The configuration is key config.yaml of the Secret kubevirt-redfish-secret, and is reloaded
 # when it changes.
 apiVersion: apps/v1
@@ -24,7 +25,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
       containers:
         - name: kubevirt-redfish
-          image: kubevirt-redfish # built from the Containerfile; set the registry with kustomize
+          image: kubevirt-redfish:latest
           env:
             - {name: CONFIG_PATH, value: /app/config/config.yaml}
             - {name: SSL_CERT_DIR, value: /app/trusted-ca}
@@ -37,9 +38,14 @@ spec:
             httpGet: {path: /readyz, port: metrics}
           livenessProbe:
             httpGet: {path: /healthz, port: metrics}
+          lifecycle: # keep serving until the endpoint is removed
+            preStop: {sleep: {seconds: 5}}
           resources: # 5,000 VMs need about 110 MiB
-            requests: {cpu: 100m, memory: 128Mi}
-            limits: {memory: 512Mi}
+            limits:
+              memory: 512Mi
+            requests:
+              cpu: 100m
+              memory: 128Mi
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:
             - {name: config, mountPath: /app/config, readOnly: true}

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # The server's cluster-scoped permissions.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # CDI before 1.66 cannot import over HTTPS without verification. The service then runs an importer pod in the VM's namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

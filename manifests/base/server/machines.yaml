@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # The server's permissions on VMs. Bind the role per namespace (bind-namespace.yaml) or cluster-wide (bind-cluster.yaml).
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -12,10 +13,10 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [list, watch]
-  # Log entries of each system.
+  # Log entries of each system, and an Event for each change.
   - apiGroups: [""]
     resources: [events]
-    verbs: [list, watch]
+    verbs: [list, watch, create]
   # Virtual media volumes, with credentials and CA bundles for their sources. Only shared volumes are patched.
   - apiGroups: [cdi.kubevirt.io]
     resources: [datavolumes]

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Redfish is open to any client. Metrics are limited to pods.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # The server's permissions in its own namespace. It stores its TLS key pair, sessions, accounts and subscriptions, and reads
 # the password hashes that the controller writes. RBAC cannot restrict create by name.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # Keeps one replica available during drains.
 apiVersion: policy/v1
 kind: PodDisruptionBudget

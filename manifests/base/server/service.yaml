@@ -1,3 +1,4 @@
+# Generated from manifests/chart by make generate.
 # External clients also need a passthrough Route, a LoadBalancer or a NodePort.
 apiVersion: v1
 kind: Service

@@ -1,5 +1,6 @@
-# CA certificates that the server trusts besides its image's, for image sources and proxies. OpenShift fills this ConfigMap
-# with the cluster's bundle; elsewhere add PEM files to it. The server reads them when it starts.
+# Generated from manifests/chart by make generate.
+# CA certificates to trust besides the image's, for image sources, proxies and target clusters. OpenShift fills this ConfigMap
+# with the cluster's bundle; elsewhere add PEM files to it. The server and the controller read them when they start.
 apiVersion: v1
 kind: ConfigMap
 metadata:

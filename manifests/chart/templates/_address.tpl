@@ -1,0 +1,35 @@
+{{/* The server's own scheme. A Route or an Ingress serves https in either case. */}}
+{{- define "kubevirt-redfish.scheme" -}}
+{{- eq ((((.Values.config).server).tls).enabled | toString | lower) "false" | ternary "http" "https" }}
+{{- end }}
+
+{{/* The server's URL for clients outside the cluster, or nothing if it is unknown. */}}
+{{- define "kubevirt-redfish.externalURL" -}}
+{{- with .Values.expose }}
+  {{- $host := contains ":" .host | ternary (printf "[%s]" .host) .host }}
+  {{- if has .type (list "Route" "Ingress") }}
+    {{- printf "https://%s" $host }}
+  {{- else if and .host (ne .type "None") }}
+    {{- printf "%s://%s:%d" (include "kubevirt-redfish.scheme" $) $host (eq .type "NodePort" | ternary .nodePort 8443 | int) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "kubevirt-redfish.serviceURL" -}}
+{{- include "kubevirt-redfish.scheme" . }}://kubevirt-redfish.{{ .Release.Namespace }}.svc:8443
+{{- end }}
+
+{{/* The controller's --bmc-url, or nothing if its default is right. */}}
+{{- define "kubevirt-redfish.bmcURL" -}}
+{{- $plain := eq (include "kubevirt-redfish.scheme" .) "http" | ternary (include "kubevirt-redfish.serviceURL" .) "" }}
+{{- .Values.controller.bmcURL | default (include "kubevirt-redfish.externalURL" .) | default $plain }}
+{{- end }}
+
+{{/* The Secret with the key pair to mount, or nothing if the server generates one. */}}
+{{- define "kubevirt-redfish.tlsSecret" -}}
+{{- if .Values.tls.certManager.issuerRef }}kubevirt-redfish-certificate{{ else }}{{ .Values.tls.existingSecret | default "" }}{{ end }}
+{{- end }}
+
+{{- define "kubevirt-redfish.isIP" -}}
+{{- if regexMatch "^[0-9]+(\\.[0-9]+){3}$|:" . }}true{{ end }}
+{{- end }}

@@ -1,0 +1,55 @@
+{{/* Parts that the pods of the server and the controller share. */}}
+
+{{- define "kubevirt-redfish.image" -}}
+{{- with .Values.image }}
+  {{- $repository := required "set image.repository to the repository to which you pushed the image" .repository }}
+  {{- $suffix := empty .digest | ternary (printf ":%s" (.tag | default $.Chart.AppVersion)) (printf "@%s" .digest) -}}
+image: {{ print $repository $suffix | toYaml }}
+  {{- with .pullPolicy }}
+imagePullPolicy: {{ . }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The argument is a list of the root context and the values of the server or the controller. */}}
+{{- define "kubevirt-redfish.podSettings" -}}
+securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+{{- with (first .).Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ toYaml . }}
+  {{- end }}
+{{- end }}
+{{- with (last .).nodeSelector }}
+nodeSelector: {{ toJson . }}
+{{- end }}
+{{- with (last .).tolerations }}
+tolerations: {{ toJson . }}
+{{- end }}
+{{- end }}
+
+{{- define "kubevirt-redfish.env" -}}
+- {name: SSL_CERT_DIR, value: /app/trusted-ca}
+{{- with .Values.logLevel }}
+- {name: LOG_LEVEL, value: {{ . }}}
+{{- end }}
+{{- end }}
+
+{{- define "kubevirt-redfish.hasProxy" -}}
+{{- if or .Values.proxy.httpProxy .Values.proxy.httpsProxy }}true{{ end }}
+{{- end }}
+
+{{/* The kubelet expands $(KUBERNETES_SERVICE_HOST) to the API server's address. */}}
+{{- define "kubevirt-redfish.proxyEnv" -}}
+{{- range list "HTTP_PROXY" "HTTPS_PROXY" -}}
+- name: {{ . }}
+  valueFrom: {secretKeyRef: {name: kubevirt-redfish-proxy, key: {{ . }}}}
+{{ end -}}
+- name: NO_PROXY
+  value: {{ concat (list "$(KUBERNETES_SERVICE_HOST)" ".svc" ".cluster.local") (.Values.proxy.noProxy | default list) | join "," | toJson }}
+{{- end }}
+
+{{- define "kubevirt-redfish.trustedCAVolume" -}}
+- name: trusted-ca
+  configMap: {name: {{ .Values.trustedCA.existingConfigMap | default "kubevirt-redfish-trusted-ca" | toYaml }}}
+{{- end }}

@@ -1,0 +1,61 @@
+{{- if .Values.controller.enabled }}
+{{- $proxy := and .Values.proxy.controller (include "kubevirt-redfish.hasProxy" .) }}
+# Both replicas serve the eviction guard. The leader also runs the controllers.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: kubevirt-redfish-controller
+  namespace: {{ toYaml .Release.Namespace }}
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+spec:
+  replicas: {{ int .Values.controller.replicas }}
+  selector:
+    matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+      {{- if or $proxy .Values.trustedCA.bundle }}
+      annotations: # restarts the pods when a setting changes that they do not reload
+        checksum/startup: {{ list (and $proxy .Values.proxy) .Values.trustedCA | toJson | sha256sum | quote }}
+      {{- end }}
+    spec:
+      serviceAccountName: kubevirt-redfish-controller
+      priorityClassName: kubevirt-redfish-controller
+      {{- include "kubevirt-redfish.podSettings" (list . .Values.controller) | nindent 6 }}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+      containers:
+        - name: controller
+          {{- include "kubevirt-redfish.image" . | nindent 10 }}
+          {{- with include "kubevirt-redfish.bmcURL" . }}
+          args: [controller, {{ print "--bmc-url=" . | quote }}]
+          {{- else }}
+          args: [controller] # add --bmc-url=https://HOST for installers outside the cluster
+          {{- end }}
+          env:
+            {{- include "kubevirt-redfish.env" . | nindent 12 }}
+            {{- if $proxy }}
+            {{- include "kubevirt-redfish.proxyEnv" . | nindent 12 }}
+            {{- end }}
+          ports:
+            - {name: guard, containerPort: 9443}
+            - {name: metrics, containerPort: 8080}
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics}
+            periodSeconds: 2
+          livenessProbe:
+            httpGet: {path: /healthz, port: metrics}
+          lifecycle: # keep serving until the endpoint is removed: the webhook fails open
+            preStop: {sleep: {seconds: 5}}
+          resources:
+            {{- .Values.controller.resources | default dict | toYaml | nindent 12 }}
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          volumeMounts:
+            - {name: trusted-ca, mountPath: /app/trusted-ca, readOnly: true}
+      volumes:
+        {{- include "kubevirt-redfish.trustedCAVolume" . | nindent 8 }}
+{{- end }}

@@ -1,0 +1,12 @@
+{{- if .Values.controller.enabled }}
+apiVersion: v1
+kind: Service
+metadata:
+  name: kubevirt-redfish-guard
+  namespace: {{ toYaml .Release.Namespace }}
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+spec:
+  selector: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+  ports:
+    - {name: guard, port: 443, targetPort: guard}
+{{- end }}

@@ -1,0 +1,27 @@
+{{- if .Values.controller.enabled }}
+# The guard of evictions and deletions. The controller writes caBundle. It fails open, leaving the PDBs and finalizers.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: kubevirt-redfish-guard
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+webhooks:
+  - name: guard.kubevirt-redfish.io
+    clientConfig:
+      service: {namespace: {{ toYaml .Release.Namespace }}, name: kubevirt-redfish-guard}
+    rules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [pods/eviction], operations: [CREATE]}
+      - {apiGroups: [kubevirt-redfish.io], apiVersions: [v1alpha1], resources: [virtualizedcontrolplanes], operations: [DELETE]}
+      - {apiGroups: [apiextensions.k8s.io], apiVersions: [v1], resources: [customresourcedefinitions], operations: [DELETE]}
+    matchConditions:
+      - name: launcher # an Eviction does not carry its pod's labels
+        expression: request.resource.resource != 'pods' || request.name.startsWith('virt-launcher-')
+      - name: protected
+        expression: request.resource.resource != 'virtualizedcontrolplanes' || oldObject.?spec.?deletionProtection.orValue(false)
+      - name: own-crd
+        expression: request.resource.resource != 'customresourcedefinitions' || oldObject.metadata.name.endsWith('.kubevirt-redfish.io')
+    failurePolicy: Ignore
+    timeoutSeconds: 10
+    sideEffects: NoneOnDryRun
+    admissionReviewVersions: [v1]
+{{- end }}

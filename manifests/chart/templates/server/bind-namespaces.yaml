@@ -1,0 +1,18 @@
+{{- if not .Values.rbac.clusterWide }}
+{{- $namespaces := .Values.namespaces | default list }}
+{{- range (.Values.config).chassis }}{{ $namespaces = append $namespaces (toString .namespace) }}{{ end }}
+{{- range $namespace := uniq $namespaces }}
+{{- range $name, $role := dict "kubevirt-redfish" "kubevirt-redfish-role" "kubevirt-redfish-importer" "kubevirt-redfish-importer" }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $name }}
+  namespace: {{ toYaml $namespace }}
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $role }}}
+subjects:
+  - {kind: ServiceAccount, name: kubevirt-redfish, namespace: {{ toYaml $.Release.Namespace }}}
+{{- end }}
+{{- end }}
+{{- end }}

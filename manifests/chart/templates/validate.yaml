@@ -1,0 +1,50 @@
+{{- /* Combinations of values that values.schema.json cannot refuse with a useful message. This file renders nothing. */}}
+{{- $expose := .Values.expose }}
+{{- $tls := .Values.tls }}
+{{- $users := ((.Values.config).authentication).users | default list }}
+
+{{- if and (has $expose.type (list "Route" "Ingress")) (or (not $expose.host) (include "kubevirt-redfish.isIP" $expose.host)) }}
+  {{- fail (printf "expose.type %s needs a DNS name in expose.host" $expose.type) }}
+{{- end }}
+
+{{- if and $tls.existingSecret $tls.certManager.issuerRef }}
+  {{- fail "set only one of tls.existingSecret and tls.certManager.issuerRef" }}
+{{- end }}
+{{- if and (eq (include "kubevirt-redfish.scheme" .) "http") (or $tls.clientCA (and (include "kubevirt-redfish.tlsSecret" .) (ne $expose.type "Ingress"))) }}
+  {{- fail "the tls values have no effect, because config.server.tls.enabled is false" }}
+{{- end }}
+{{- if and $tls.clientCA (eq $expose.type "Ingress") }}
+  {{- fail "tls.clientCA does not work with an Ingress, which terminates TLS; use a Route, a LoadBalancer or a NodePort" }}
+{{- end }}
+{{- if and .Values.trustedCA.bundle .Values.trustedCA.existingConfigMap }}
+  {{- fail "set only one of trustedCA.bundle and trustedCA.existingConfigMap" }}
+{{- end }}
+
+{{- if or (ne (((.Values.config).server).port | default 8443 | toString) "8443") (ne (((.Values.config).metrics).listen | default ":8080") ":8080") }}
+  {{- fail "config.server.port and config.metrics.listen cannot change: the Service and the probes use 8443 and 8080" }}
+{{- end }}
+{{- if .Values.existingConfigSecret }}
+  {{- if or .Values.config .Values.admin.existingSecret }}
+    {{- fail "existingConfigSecret holds the whole configuration, so config and admin.existingSecret have no effect" }}
+  {{- end }}
+{{- else if .Values.admin.enabled }}
+  {{- range $users }}
+    {{- if eq (toString .username) "admin" }}
+      {{- fail "config.authentication.users has a user admin: rename it, or set admin.enabled to false" }}
+    {{- end }}
+  {{- end }}
+{{- else if not $users }}
+  {{- fail "admin.enabled is false, so config.authentication.users needs a user" }}
+{{- end }}
+
+{{- /* Helm would overwrite or delete the only copy of a configuration. */}}
+{{- with lookup "v1" "Secret" .Release.Namespace "kubevirt-redfish-secret" }}
+  {{- $annotations := .metadata.annotations | default dict }}
+  {{- $owned := hasKey $annotations "meta.helm.sh/release-name" }}
+  {{- if and (not $owned) (not $.Values.existingConfigSecret) }}
+    {{- fail "the Secret kubevirt-redfish-secret exists: set existingConfigSecret=kubevirt-redfish-secret to use it, or delete it" }}
+  {{- end }}
+  {{- if and $owned (eq ($.Values.existingConfigSecret | default "") .metadata.name) }}
+    {{- fail "Helm would delete the Secret kubevirt-redfish-secret, which it created: give existingConfigSecret another name" }}
+  {{- end }}
+{{- end }}

@@ -1,0 +1,116 @@
+image:
+  # Required: the repository to which you pushed the image.
+  repository: ""
+  # If empty, the chart's appVersion.
+  tag: ""
+  # sha256:..., used instead of the tag.
+  digest: ""
+  # Always, IfNotPresent or Never. If empty, the default of Kubernetes.
+  pullPolicy: ""
+  # Names of image pull Secrets in the release's namespace.
+  pullSecrets: []
+
+# Each namespace becomes a chassis of the same name, with the VMs that have the label redfish-enabled=true.
+namespaces: []
+
+admin:
+  # Add the user admin, who administers all chassis and the server.
+  enabled: true
+  # A Secret with the key password. If empty, a password is generated. Set it if you use helm template or Argo CD,
+  # which would generate a new one each time.
+  existingSecret: ""
+
+# Merged into config.yaml. Its chassis, users and server.tls.hosts are added to the chart's. A chassis replaces the
+# generated one of the same name.
+config: {}
+
+# A Secret with the key config.yaml, used instead of the configuration and the user that the chart generates.
+existingConfigSecret: ""
+
+expose:
+  # None, Route, Ingress, LoadBalancer or NodePort.
+  type: None
+  # The DNS name or IP address that clients use. It goes into the certificate and the controller's BMC URL.
+  # Required for Route and Ingress.
+  host: ""
+  # Annotations of the Route, the Ingress, or else the Service.
+  annotations: {}
+  # For Ingress. If empty, the cluster's default class.
+  ingressClassName: ""
+  # For NodePort.
+  nodePort: 30443
+  # For LoadBalancer and NodePort: Cluster or Local. Local preserves client addresses for logs and lockouts.
+  externalTrafficPolicy: Cluster
+  # For LoadBalancer: the CIDRs of allowed clients. If empty, all.
+  loadBalancerSourceRanges: []
+
+# Without existingSecret or certManager, the server generates a self-signed certificate.
+tls:
+  # A Secret of type kubernetes.io/tls.
+  existingSecret: ""
+  certManager:
+    # The name, kind and group of a cert-manager issuer, such as {name: my-ca, kind: ClusterIssuer}.
+    issuerRef: {}
+  # PEM certificates. If set, clients must present a certificate from one of these CAs.
+  clientCA: ""
+
+# The server's proxy for image sources and event receivers.
+proxy:
+  # URL of the proxy for http.
+  httpProxy: ""
+  # URL of the proxy for https.
+  httpsProxy: ""
+  # Hosts, domains and CIDRs to reach directly, besides the API server and Services.
+  noProxy: []
+  # Let the controller use the proxy too, for its health checks of target clusters.
+  controller: false
+
+# CAs to trust besides the public ones. If neither is set, OpenShift provides its cluster-wide bundle.
+trustedCA:
+  # PEM certificates.
+  bundle: ""
+  # A ConfigMap of PEM files.
+  existingConfigMap: ""
+
+rbac:
+  # Let the server manage VMs in all namespaces. If false, only in namespaces and in those of config.chassis.
+  clusterWide: true
+  # Let the roles view, edit and admin read or manage VirtualizedControlPlanes.
+  aggregate: true
+  # Let the server review Kubernetes tokens. config.authentication.kubernetes.enabled implies it.
+  tokenReviews: false
+  # Namespaces in which the server may get Secrets, for per-VM credentials.
+  vmCredentialNamespaces: []
+
+# debug, info, warn or error. If empty, info.
+logLevel: ""
+
+server:
+  # With one replica there is no PodDisruptionBudget.
+  replicas: 2
+  # 5,000 VMs need about 110 MiB.
+  resources:
+    requests: {cpu: 100m, memory: 128Mi}
+    limits: {memory: 512Mi}
+  # As in a pod.
+  nodeSelector: {}
+  # As in a pod.
+  tolerations: []
+
+controller:
+  # Install the controller and the CRDs, for control planes and node maintenance.
+  enabled: true
+  # Where installers reach the server, as https://HOST[:PORT]. If empty, it follows from expose.
+  bmcURL: ""
+  # The API servers' CIDRs. If set, the NetworkPolicy lets only them reach the eviction guard.
+  apiServerCIDRs: []
+  # With one replica there is no PodDisruptionBudget, and the eviction guard is down while its pod moves.
+  replicas: 2
+  # As in a container.
+  resources:
+    requests: {cpu: 50m, memory: 128Mi}
+    limits: {memory: 1Gi}
+  # As in a pod.
+  nodeSelector: {}
+  # As in a pod.
+  tolerations: []

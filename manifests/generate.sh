@@ -1,0 +1,23 @@
+#!/bin/sh
+# generate.sh HELM DIR: renders the chart into the kustomize directories of DIR, which is this directory or a copy of it.
+set -eu
+helm=$1
+cd "$2"
+rendered=$(mktemp -d)
+trap 'rm -r "$rendered"' EXIT
+
+rm -rf chart/files/crd
+cp -r base/crd chart/files/crd
+"$helm" template kubevirt-redfish chart --namespace kubevirt-redfish --kube-version 1.30.0 --values kustomize-values.yaml \
+	--output-dir "$rendered" >/dev/null
+
+header='# Generated from manifests/chart by make generate.'
+for pair in server:base/server controller:base/controller rbac:rbac monitoring:overlays/monitoring; do
+	from=$rendered/kubevirt-redfish/templates/${pair%:*} to=${pair#*:}
+	[ -d "$from" ] || continue
+	mkdir -p "$to"
+	grep -lsxF "$header" "$to"/*.yaml | xargs rm -f
+	for file in "$from"/*.yaml; do
+		{ echo "$header" && sed -e 1d -e '/^# Source: /d' -e '/^$/d' "$file"; } >"$to/${file##*/}"
+	done
+done

@@ -1,0 +1,4 @@
+# The values with which generate.sh renders the chart into base, rbac and overlays/monitoring.
+image: {repository: kubevirt-redfish, tag: latest}
+existingConfigSecret: kubevirt-redfish-secret
+rbac: {tokenReviews: true}
