@@ -42,6 +42,9 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.conditions[?(@.type=="Progressing")].reason
+      name: Progressing
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
