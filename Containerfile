@@ -1,4 +1,5 @@
 # The build needs network access only for Go modules. The image holds the binary and CA certificates.
+# `make dist` builds the same layout without a container engine: keep tools/dist/image.go in step.
 FROM docker.io/library/golang:1.26 AS build
 ARG VERSION=unknown
 WORKDIR /src

@@ -1,0 +1,62 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  # The steps of .ci/run. That script refuses to run without DMTF's schemas, which a fork may not have.
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    defaults:
+      run:
+        working-directory: source
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          path: source
+          persist-credentials: false
+      - name: Check out the Redfish schemas
+        if: vars.REDFISH_SCHEMA_REPOSITORY != ''
+        uses: actions/checkout@v6
+        with:
+          repository: ${{ vars.REDFISH_SCHEMA_REPOSITORY }}
+          path: redfish-schemas
+          persist-credentials: false
+      - name: Set REDFISH_SCHEMA_DIR
+        run: |
+          if [ -d "$GITHUB_WORKSPACE/redfish-schemas" ]; then
+            echo "REDFISH_SCHEMA_DIR=$GITHUB_WORKSPACE/redfish-schemas" >>"$GITHUB_ENV"
+          else
+            echo "::warning::REDFISH_SCHEMA_REPOSITORY is not set: responses are not checked against DMTF's schemas"
+          fi
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          cache-dependency-path: source/**/go.sum
+      - run: make verify
+      - run: make test
+      - run: make lint
+      - run: make race-product
+      - run: .ci/lab
+
+  dist:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          cache-dependency-path: |
+            go.sum
+            tools/*/go.sum
+      - run: make test-dist
