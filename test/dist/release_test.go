@@ -1,0 +1,127 @@
+package dist
+
+import (
+	"crypto/sha256"
+	"debug/elf"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	prefix    = "kubevirt-redfish_" + version + "_"
+	chartFile = "kubevirt-redfish-0.99.0.tgz"
+)
+
+var machines = map[string]elf.Machine{"amd64": elf.EM_X86_64, "arm64": elf.EM_AARCH64}
+
+func TestRelease(t *testing.T) {
+	url := taggedRepository(t)
+	crane := shell{dir: root}.run(t, "go", "tool", "-C", "tools/dist", "-n", "crane")
+	port := startUntil(t, shell{}.command(t, crane, "registry", "serve", "--address", "127.0.0.1:0"), `serving on port (\d+)\n`)[1]
+	repository := "127.0.0.1:" + port + "/team/kubevirt-redfish"
+
+	checkout := clone(t, url)
+	checkout.run(t, "make", "dist", "PLATFORMS=linux/amd64 linux/arm64", "IMAGE="+repository)
+	dist := filepath.Join(checkout.dir, "dist")
+	image := imageLayout(extract(t, filepath.Join(dist, prefix+"oci.tar")))
+
+	t.Run("checksums cover every file", func(t *testing.T) {
+		requireChecksums(t, dist, chartFile, prefix+"linux_amd64.tar.gz", prefix+"linux_arm64.tar.gz", prefix+"oci.tar")
+	})
+	for arch := range machines {
+		t.Run("archive for "+arch, func(t *testing.T) {
+			requireLinuxProgram(t, filepath.Join(extract(t, filepath.Join(dist, prefix+"linux_"+arch+".tar.gz")), "kubevirt-redfish"), arch)
+		})
+		t.Run("image for "+arch, func(t *testing.T) {
+			config, rootDir := image.unpack(t, arch)
+			requireContainerfileLayout(t, config, rootDir)
+			require.Equal(t, version, config.Labels["org.opencontainers.image.version"])
+			require.Equal(t, checkout.run(t, "git", "rev-parse", "HEAD"), config.Labels["org.opencontainers.image.revision"])
+			requireLinuxProgram(t, filepath.Join(rootDir, config.Entrypoint[0]), arch)
+		})
+	}
+	t.Run("the chart uses the image", func(t *testing.T) {
+		require.Equal(t, []string{repository + ":" + version}, chartImages(t, filepath.Join(dist, chartFile)))
+	})
+	t.Run("another clone pushes the same bytes", func(t *testing.T) {
+		other := clone(t, url)
+		other.run(t, "sh", "-c", `umask 077 && TZ=Asia/Tokyo make push IMAGE="$0"`, repository)
+		require.Equal(t, string(readFile(t, dist, "SHA256SUMS")), string(readFile(t, other.dir, "dist/SHA256SUMS")))
+		require.Equal(t, image.index(t).Digest, other.run(t, crane, "digest", repository+":"+version))
+		other.run(t, crane, "validate", "--remote", repository+":"+version)
+	})
+	t.Run("a failed build keeps the previous files", func(t *testing.T) {
+		require.Error(t, checkout.command(t, "make", "dist", "PLATFORMS=linux/none").Run())
+		require.FileExists(t, filepath.Join(dist, chartFile))
+	})
+	t.Run("a version that is not a tag replaces them", func(t *testing.T) {
+		const chart = "kubevirt-redfish-0.0.0-dev-1234e56.tgz" // YAML would read this commit hash as a number
+		checkout.run(t, "make", "dist", "PLATFORMS=linux/amd64", "VERSION=1234e56", "IMAGE="+repository)
+		requireChecksums(t, dist, chart, "kubevirt-redfish_1234e56_linux_amd64.tar.gz", "kubevirt-redfish_1234e56_oci.tar")
+		require.Equal(t, []string{repository + ":1234e56"}, chartImages(t, filepath.Join(dist, chart)))
+	})
+}
+
+// clone returns a shell in a new clone. It has no registry credentials, and ignores the arguments of the outer make.
+func clone(t *testing.T, url string) shell {
+	t.Helper()
+	s := shell{t.TempDir(), []string{"MAKEFLAGS=", "VERSION=" + version, "DOCKER_CONFIG=" + t.TempDir()}}
+	s.run(t, "git", "clone", url, ".")
+	return s
+}
+
+// extract unpacks tar archives, in order, into a new directory.
+func extract(t *testing.T, archives ...string) string {
+	t.Helper()
+	s := shell{dir: t.TempDir()}
+	for _, archive := range archives {
+		s.run(t, "tar", "-xpf", archive)
+	}
+	return s.dir
+}
+
+// requireChecksums checks that dir has only the named files and their checksums.
+func requireChecksums(t *testing.T, dir string, names ...string) {
+	t.Helper()
+	var want strings.Builder
+	for _, name := range names {
+		fmt.Fprintf(&want, "%x  %s\n", sha256.Sum256(readFile(t, dir, name)), name)
+	}
+	require.Equal(t, want.String(), string(readFile(t, dir, "SHA256SUMS")))
+	entries, err := os.ReadDir(dir)
+	require.NoError(t, err)
+	require.Len(t, entries, len(names)+1)
+}
+
+// requireLinuxProgram checks that the program is statically linked for arch, and runs it if this machine can.
+func requireLinuxProgram(t *testing.T, program, arch string) {
+	t.Helper()
+	file, err := elf.Open(program)
+	require.NoError(t, err)
+	defer func() { _ = file.Close() }()
+	require.Equal(t, machines[arch], file.Machine)
+	require.Nil(t, file.Section(".interp"), "the image has no dynamic linker")
+	if runtime.GOOS == "linux" && runtime.GOARCH == arch {
+		requireWorkingProgram(t, program)
+	}
+}
+
+// chartImages renders a packaged chart with its default values and returns the distinct images of its containers.
+func chartImages(t *testing.T, chart string) (images []string) {
+	t.Helper()
+	helm := shell{dir: root}.run(t, "go", "tool", "-C", "tools/helm", "-n", "helm")
+	objects := shell{dir: t.TempDir()}.run(t, helm, "template", "kubevirt-redfish", chart, "--namespace", "kubevirt-redfish")
+	for _, match := range regexp.MustCompile(`(?m)^[ -]+image: "?([^"\s]+)`).FindAllStringSubmatch(objects, -1) {
+		images = append(images, match[1])
+	}
+	slices.Sort(images)
+	return slices.Compact(images)
+}
