@@ -92,6 +92,7 @@ func TestEveryKeyInQuotes(t *testing.T) {
 				Username: "viewer", Chassis: []string{"*"}, Role: auth.ReadOnly,
 				Password: Password{Hash: "$2b$10$Z7r6zQMa3c0d8n5SJYvZAe6b2eL3gX0y8Qw1hTnYl4mKpJr9uVfWO"},
 			},
+			{Username: "mounted", Password: Password{File: "/admin/password"}, Chassis: []string{"*"}},
 		}},
 		KubeVirt: KubeVirt{APIVersion: "v1", Timeout: 45, AllowInsecureTLS: true},
 		CDI: CDI{UploadProxy: UploadProxy{
@@ -106,7 +107,7 @@ func TestEveryKeyInQuotes(t *testing.T) {
 		},
 		Events:   Events{Destinations: Sources{Schemes: []string{"https"}, Hosts: []string{"events.example.test"}, Networks: []string{"10.3.0.0/16"}}},
 		Metrics:  Metrics{Listen: ":9090", Pprof: "[::1]:6060"},
-		fileHash: c.fileHash,
+		fileHash: c.fileHash, passwordFilesHash: c.passwordFilesHash,
 	}, c)
 
 	content, err := os.ReadFile("testdata/quoted.yaml")

@@ -34,6 +34,7 @@ authentication:
       password: {hash: "$2b$10$Z7r6zQMa3c0d8n5SJYvZAe6b2eL3gX0y8Qw1hTnYl4mKpJr9uVfWO"}
       chassis: ["*"]
       role: "ReadOnly"
+    - {username: "mounted", password: {file: "/admin/password"}, chassis: ["*"]}
   kubernetes:
     enabled: "True"
     audiences: ["kubevirt-redfish"]
