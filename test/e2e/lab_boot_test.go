@@ -14,19 +14,26 @@ import (
 // serveTestVM creates a VM with an installer CD and starts a server for it.
 func (s *Space) serveTestVM(t *testing.T, name string, m vmSpec) *testVM {
 	t.Helper()
+	b := s.createTestVM(t, name, m)
+	b.Product = s.Serve(t)
+	b.waitCapabilities(t)
+	return b
+}
+
+// createTestVM creates a VM with a blank disk and an installer CD, but no server.
+func (s *Space) createTestVM(t *testing.T, name string, m vmSpec) *testVM {
+	t.Helper()
 	if change := m.mutate; change != nil {
 		m.mutate = func(vm *virtv1.VirtualMachine) { withInstaller(vm); change(vm) }
 	} else {
 		m.mutate = withInstaller
 	}
 	s.createVM(t, name, m)
-	p := s.Serve(t)
 	eventually(t, "KubeVirt assigns a UUID", func() bool {
 		f := s.vm(name).Spec.Template.Spec.Domain.Firmware
 		return f != nil && f.UUID != ""
 	})
-	b := &testVM{Product: p, namespace: s.Name, name: name, virt: s.virt, kube: s.kube}
-	b.waitCapabilities(t)
+	b := &testVM{namespace: s.Name, name: name, virt: s.virt, kube: s.kube}
 	b.original = *b.vm(t).Spec.Template
 	return b
 }

@@ -65,19 +65,27 @@ type Space struct {
 // NewSpace creates a namespace for the test. It skips the test if there is no lab.
 func NewSpace(t *testing.T, role ClusterRole) *Space {
 	t.Helper()
+	s := newEmptySpace(t)
+	s.role = role
+	s.install(t)
+	s.Account = s.login(t)
+	s.waitPermissions(t, watchVMsAccess(s.Name), createSecretsAccess(s.Name))
+	return s
+}
+
+// newEmptySpace is like [NewSpace], but without a service account for the server.
+func newEmptySpace(t *testing.T) *Space {
+	t.Helper()
 	LabKubeconfig(t)
 	namespaces := lab.kube.CoreV1().Namespaces()
 	created, err := namespaces.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "e2e-"}}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	s := &Space{Lab: lab, Name: created.Name, role: role}
+	s := &Space{Lab: lab, Name: created.Name}
 	t.Cleanup(func() {
 		if !s.temporary {
 			require.NoError(t, namespaces.Delete(context.WithoutCancel(t.Context()), s.Name, metav1.DeleteOptions{}))
 		}
 	})
-	s.install(t)
-	s.Account = s.login(t)
-	s.waitPermissions(t, watchVMsAccess(s.Name), createSecretsAccess(s.Name))
 	s.vms = s.watch(t, "virtualmachines", &virtv1.VirtualMachine{})
 	s.vmis = s.watch(t, "virtualmachineinstances", &virtv1.VirtualMachineInstance{})
 	return s

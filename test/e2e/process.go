@@ -40,11 +40,17 @@ func Run(t testing.TB, env []string, args ...string) *Process {
 	t.Helper()
 	path, err := buildBinary()
 	require.NoError(t, err)
-	p := &Process{Log: &Log{}, Out: &Log{}, exited: make(chan struct{})}
-	p.command = exec.CommandContext(context.WithoutCancel(t.Context()), path, args...)
-	p.command.Args[0] = "kubevirt-redfish"
-	p.command.Dir = t.TempDir()
-	p.command.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + p.command.Dir}, env...)
+	command := exec.CommandContext(context.WithoutCancel(t.Context()), path, args...)
+	command.Args[0] = "kubevirt-redfish"
+	command.Dir = t.TempDir()
+	command.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + command.Dir}, env...)
+	return startProcess(t, command, args)
+}
+
+// startProcess starts a command that runs the binary with args.
+func startProcess(t testing.TB, command *exec.Cmd, args []string) *Process {
+	t.Helper()
+	p := &Process{Log: &Log{}, Out: &Log{}, command: command, exited: make(chan struct{})}
 	p.command.Stdout, p.command.Stderr = p.Out, p.Log
 	require.NoError(t, p.command.Start())
 	go func() { defer close(p.exited); _ = p.command.Wait() }()

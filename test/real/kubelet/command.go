@@ -5,7 +5,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"os/exec"
 	"path"
@@ -14,7 +13,6 @@ import (
 	"syscall"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 )
 
@@ -69,44 +67,6 @@ func mountMode(readOnly bool) string {
 func (c *container) environment(ctx context.Context) ([]string, error) {
 	p := c.pod
 	env := []string{"PATH=/usr/sbin:/usr/bin", "HOSTNAME=" + cmp.Or(p.Spec.Hostname, p.Name), "KUBERNETES_SERVICE_HOST=10.96.0.1", "KUBERNETES_SERVICE_PORT=443"}
-	for _, from := range c.spec.EnvFrom {
-		if from.ConfigMapRef == nil {
-			return nil, errors.New("the lab supports envFrom only with ConfigMaps")
-		}
-		configMap, err := p.node.api.ConfigMaps(p.Namespace).Get(ctx, from.ConfigMapRef.Name, metav1.GetOptions{})
-		if err := unlessOptional(err, from.ConfigMapRef.Optional); err != nil {
-			return nil, err
-		}
-		for name, value := range configMap.Data {
-			env = append(env, from.Prefix+name+"="+value)
-		}
-	}
-	for _, e := range c.spec.Env {
-		switch from := e.ValueFrom; {
-		case from == nil:
-		case from.FieldRef != nil:
-			e.Value = p.field(from.FieldRef.FieldPath)
-		case from.SecretKeyRef != nil:
-			secret, err := p.node.api.Secrets(p.Namespace).Get(ctx, from.SecretKeyRef.Name, metav1.GetOptions{})
-			if err := unlessOptional(err, from.SecretKeyRef.Optional); err != nil {
-				return nil, err
-			}
-			e.Value = string(secret.Data[from.SecretKeyRef.Key])
-		default:
-			return nil, fmt.Errorf("variable %s: the lab does not support its source", e.Name)
-		}
-		env = append(env, e.Name+"="+e.Value)
-	}
-	return env, nil
-}
-
-// field is a value of the downward API.
-func (p *pod) field(fieldPath string) string {
-	name, key, _ := strings.Cut(strings.TrimSuffix(fieldPath, "']"), "['")
-	return map[string]string{
-		"metadata.name": p.Name, "metadata.namespace": p.Namespace, "metadata.uid": string(p.UID),
-		"metadata.labels": p.Labels[key], "metadata.annotations": p.Annotations[key],
-		"spec.nodeName": p.Spec.NodeName, "spec.serviceAccountName": p.Spec.ServiceAccountName,
-		"status.podIP": p.ip, "status.hostIP": p.node.ip(),
-	}[name]
+	declared, err := p.resolver().Environment(ctx, &c.spec)
+	return append(env, declared...), err
 }

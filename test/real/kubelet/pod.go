@@ -14,6 +14,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/podspec"
 )
 
 // pod is owned by the goroutine that calls run.
@@ -44,6 +46,10 @@ func newPod(n *node, object *corev1.Pod, ip string) *pod {
 func (p *pod) isHandler() bool   { return p.Labels["kubevirt.io"] == "virt-handler" }
 func (p *pod) terminating() bool { return p.removed || p.DeletionTimestamp != nil }
 func (p *pod) dir() string       { return "/var/lib/kubelet/pods/" + string(p.UID) }
+
+func (p *pod) resolver() podspec.Resolver {
+	return podspec.Resolver{API: p.node.api, Pod: p.Pod, PodIP: p.ip, HostIP: p.node.ip()}
+}
 
 // logFile is named so that the logs of a namespace sort by the start of their pods.
 func (p *pod) logFile(extension string) string {

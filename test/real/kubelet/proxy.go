@@ -13,6 +13,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/podspec"
 )
 
 // proxy forwards TCP connections to Services. All cluster IPs are local addresses in the lab's network namespace.
@@ -88,7 +90,7 @@ func (p *proxy) endpoint(target servicePort) string {
 		selected := pod.Namespace == target.service.Namespace && labels.SelectorFromSet(spec.Selector).Matches(labels.Set(pod.Labels))
 		running := pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil
 		if selected && running && (spec.PublishNotReadyAddresses || hasCondition(pod, corev1.PodReady)) {
-			endpoints = append(endpoints, address(pod.Status.PodIP, pod.Spec.Containers[0], target.port.TargetPort))
+			endpoints = append(endpoints, podspec.Address(pod.Status.PodIP, &pod.Spec.Containers[0], target.port.TargetPort))
 		}
 	}
 	if len(endpoints) == 0 {

@@ -1,0 +1,173 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/podspec"
+)
+
+// entryPoint is the image's, as in the Containerfile.
+const entryPoint = "/app/kubevirt-redfish"
+
+// enterContainer takes a host name, a root directory and a command. It runs in its own user, mount and UTS namespaces.
+// The host's libraries are there because the test binary may be linked dynamically.
+const enterContainer = `
+hostname "$1"
+for dir in /dev /proc /lib /lib64; do
+  if [ -d $dir ]; then mkdir "$2$dir"; mount --rbind $dir "$2$dir"; fi
+done
+root=$2
+shift 2
+exec unshare --root "$root" --wd /app "$@"`
+
+// localPod runs a pod's container as a local process, which the lab's kubelet does not. The process has the pod's
+// arguments, environment, volumes, host name and service account token. Its pod IP is a loopback address.
+type localPod struct {
+	*Process
+	podspec.Resolver
+	container *corev1.Container
+}
+
+// runDeployment waits for a Deployment's rollout, runs one of its pods and waits until the pod's probes succeed.
+func runDeployment(t *testing.T, namespace, name string) *localPod {
+	t.Helper()
+	pod := rolledOutPod(t, namespace, name)
+	require.Len(t, pod.Spec.Containers, 1)
+	require.Empty(t, pod.Spec.InitContainers)
+	ip := fmt.Sprintf("127.%d.%d.%d", 1+rand.IntN(254), rand.IntN(256), 1+rand.IntN(254))
+	p := &localPod{Resolver: podspec.Resolver{API: lab.kube.CoreV1(), Pod: pod, PodIP: ip}, container: &pod.Spec.Containers[0]}
+	p.start(t)
+	eventually(t, name+" is ready", func() bool {
+		select {
+		case <-p.exited:
+			require.Fail(t, name+" exited")
+		default:
+		}
+		return p.probe(t, p.container.ReadinessProbe) == nil
+	})
+	p.requireProbes(t)
+	return p
+}
+
+func (p *localPod) probe(t *testing.T, probe *corev1.Probe) error {
+	return podspec.ProbeHTTP(t.Context(), p.PodIP, p.container, probe.HTTPGet)
+}
+
+func (p *localPod) requireProbes(t *testing.T) {
+	t.Helper()
+	require.NoError(t, p.probe(t, p.container.ReadinessProbe), "readiness")
+	require.NoError(t, p.probe(t, p.container.LivenessProbe), "liveness")
+}
+
+func rolledOutPod(t *testing.T, namespace, name string) *corev1.Pod {
+	t.Helper()
+	kubectl(t, "rollout", "status", "-n", namespace, "deployment/"+name, "--timeout", waitTimeout.String())
+	deployment, err := lab.kube.AppsV1().Deployments(namespace).Get(t.Context(), name, metav1.GetOptions{})
+	require.NoError(t, err)
+	pods, err := lab.kube.CoreV1().Pods(namespace).List(t.Context(), metav1.ListOptions{LabelSelector: metav1.FormatLabelSelector(deployment.Spec.Selector)})
+	require.NoError(t, err)
+	i := slices.IndexFunc(pods.Items, func(p corev1.Pod) bool { return p.DeletionTimestamp == nil })
+	require.GreaterOrEqual(t, i, 0, "%s has no pod", name)
+	return &pods.Items[i]
+}
+
+func (p *localPod) start(t *testing.T) {
+	t.Helper()
+	api, err := url.Parse(lab.admin.Host)
+	require.NoError(t, err)
+	env, err := p.Environment(t.Context(), p.container)
+	require.NoError(t, err)
+	env = append(env, "PATH="+os.Getenv("PATH"), "KUBERNETES_SERVICE_HOST="+api.Hostname(), "KUBERNETES_SERVICE_PORT="+api.Port())
+	args := slices.Concat(p.container.Command, p.container.Args)
+	if len(p.container.Command) == 0 {
+		args = slices.Insert(args, 0, entryPoint)
+	}
+	// Pods share the host's network, so each must listen only on its own address.
+	if slices.Contains(args, "controller") {
+		args = append(args, "--listen="+p.PodIP+":9443", "--metrics-listen="+p.PodIP+":8080")
+	} else {
+		env = append(env, "KUBEVIRT_REDFISH_SERVER_HOST="+p.PodIP, "KUBEVIRT_REDFISH_METRICS_LISTEN="+p.PodIP+":8080")
+	}
+	unshare := []string{"--map-root-user", "--mount", "--uts", "sh", "-ec", enterContainer, "sh", p.Pod.Name, p.writeRoot(t)}
+	command := exec.CommandContext(context.WithoutCancel(t.Context()), "unshare", append(unshare, args...)...)
+	command.Env = env
+	p.Process = startProcess(t, command, args)
+}
+
+// writeRoot returns a directory with the program and the contents of the mounted volumes.
+func (p *localPod) writeRoot(t *testing.T) string {
+	t.Helper()
+	root := t.TempDir()
+	binary, err := buildBinary()
+	require.NoError(t, err)
+	runProgram(t, "install", "-D", binary, filepath.Join(root, entryPoint))
+	for _, mount := range p.container.VolumeMounts {
+		require.Empty(t, mount.SubPath)
+		i := slices.IndexFunc(p.Pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
+		files, err := p.VolumeFiles(t.Context(), &p.Pod.Spec.Volumes[i])
+		require.NoError(t, err)
+		require.NoError(t, files.Write(filepath.Join(root, mount.MountPath)))
+	}
+	return root
+}
+
+// behind returns the address to which a Service in the pod's namespace forwards its first port.
+func (p *localPod) behind(t *testing.T, name string) string {
+	t.Helper()
+	service, err := p.API.Services(p.Pod.Namespace).Get(t.Context(), name, metav1.GetOptions{})
+	require.NoError(t, err)
+	require.True(t, labels.SelectorFromSet(service.Spec.Selector).Matches(labels.Set(p.Pod.Labels)), "%s does not select %s", name, p.Pod.Name)
+	return podspec.Address(p.PodIP, p.container, service.Spec.Ports[0].TargetPort)
+}
+
+// redfish returns a client for the pod, as its Service reaches it.
+func (p *localPod) redfish(t *testing.T, scheme string, transport http.RoundTripper) *Product {
+	t.Helper()
+	return &Product{URL: scheme + "://" + p.behind(t, "kubevirt-redfish"), Log: p.Log, http: &http.Client{Transport: transport}}
+}
+
+// yieldShippedRole removes the ClusterRole that other tests share until this test ends, because an installation has one
+// with the same name. The test must not be parallel.
+func yieldShippedRole(t *testing.T) {
+	t.Helper()
+	LabKubeconfig(t)
+	kubectl(t, "delete", "clusterrole", string(ShippedRole))
+	t.Cleanup(func() { require.NoError(t, lab.apply(context.WithoutCancel(t.Context()), readManifest("machines"))) })
+}
+
+// kubectl runs as the administrator and returns the standard output.
+func kubectl(t *testing.T, args ...string) string {
+	t.Helper()
+	programs, err := LabPrograms()
+	require.NoError(t, err)
+	common := []string{"kubectl", "--kubeconfig", lab.kubeconfig, "--cache-dir", filepath.Join(filepath.Dir(lab.kubeconfig), "kubectl")}
+	return runProgram(t, filepath.Join(programs, "controlplane"), append(common, args...)...)
+}
+
+// runProgram returns the standard output of a program that has to succeed. It also works during cleanup.
+func runProgram(t *testing.T, program string, args ...string) string {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(t.Context()), 2*waitTimeout)
+	defer cancel()
+	var stderr strings.Builder
+	command := exec.CommandContext(ctx, program, args...)
+	command.Stderr = &stderr
+	out, err := command.Output()
+	require.NoError(t, err, "%s\n%s%s", command, out, &stderr)
+	return strings.TrimSpace(string(out))
+}
