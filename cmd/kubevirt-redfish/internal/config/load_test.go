@@ -352,6 +352,11 @@ func FuzzLoad(f *testing.F) {
 			return
 		}
 		require.NoError(t, c.validate().asError())
+		for i, user := range c.Authentication.Users {
+			if user.Password.File != "" { // a fuzzed path must not be read
+				c.Authentication.Users[i].Password = Password{Plain: "from a file"}
+			}
+		}
 		accounts, err := c.Accounts()
 		require.NoError(t, err)
 		_, err = auth.NewDirectory(accounts...)
