@@ -84,6 +84,6 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 		drains.AddTo(mgr),
 		preflight.AddTo(mgr, recorder),
 		target.AddWithLease(mgr, target.Options{Namespace: o.Namespace, Now: time.Now, Logger: o.Logger}),
-		metrics.Registry.Register(collector(func(out chan<- prometheus.Metric) { collect(ctx, mgr.GetCache(), out) })),
+		metrics.Registry.Register(collector(func(out chan<- prometheus.Metric) { collect(ctx, mgr.GetCache(), time.Now(), out) })),
 	)
 }

@@ -8,45 +8,105 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// The metrics port is unauthenticated, so metrics carry no object names.
-var (
-	planesMetric       = prometheus.NewDesc("kubevirt_redfish_control_planes", "Control planes by state.", []string{"state"}, nil)
-	maintenancesMetric = prometheus.NewDesc("kubevirt_redfish_host_maintenances", "HostMaintenances by phase.", []string{"phase"}, nil)
+// Scrape configurations attach the labels namespace and node to a target, so the metrics use other names.
+const (
+	namespaceLabel = "control_plane_namespace"
+	planeLabel     = "control_plane"
 )
+
+var (
+	planesMetric  = newDesc("control_planes", "Control planes by state.", "state")
+	stateMetric   = newDesc("control_plane_state", "1 for the state that the control plane is in, else 0.", namespaceLabel, planeLabel, "state")
+	guardedMetric = newDesc("control_plane_guarded", "1 if the eviction guard protects the control plane, else 0.", namespaceLabel, planeLabel)
+	desiredMetric = newDesc("control_plane_desired_members", "Members that the control plane should have.", namespaceLabel, planeLabel)
+	healthyMetric = newDesc("control_plane_healthy_members", "Members in phase Healthy.", namespaceLabel, planeLabel)
+	quorumMetric  = newDesc("control_plane_quorum_members", "Members that etcd needs for quorum.", namespaceLabel, planeLabel)
+	failedMetric  = newDesc("control_plane_failed_members", "Members that are down, except for an installation, a start or a drain.", namespaceLabel, planeLabel)
+
+	maintenancesMetric = newDesc("host_maintenances", "HostMaintenances by phase.", "phase")
+	phaseMetric        = newDesc("host_maintenance_phase", "Always 1, labeled with the phase of the HostMaintenance.", "maintenance", "phase")
+	stepMetric         = newDesc("host_maintenance_step_age_seconds", "Time that the node under maintenance has spent in its step.", "maintenance", "host", "step")
+)
+
+func newDesc(name, help string, labels ...string) *prometheus.Desc {
+	return prometheus.NewDesc("kubevirt_redfish_"+name, help, labels, nil)
+}
 
 type collector func(chan<- prometheus.Metric)
 
 func (collector) Describe(out chan<- *prometheus.Desc) {
-	out <- planesMetric
-	out <- maintenancesMetric
+	for _, metric := range []*prometheus.Desc{
+		planesMetric, stateMetric, guardedMetric, desiredMetric, healthyMetric, quorumMetric, failedMetric, maintenancesMetric, phaseMetric, stepMetric,
+	} {
+		out <- metric
+	}
 }
 
 func (c collector) Collect(out chan<- prometheus.Metric) { c(out) }
 
-// collect reports nothing until the cache has synced.
-func collect(ctx context.Context, cache client.Reader, out chan<- prometheus.Metric) {
+// collect reads the cache on each scrape, so every replica reports the same values and a series ends with its object.
+// It reports nothing until the cache has synced.
+func collect(ctx context.Context, cache client.Reader, now time.Time, out gauges) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	var maintenances v1alpha1.HostMaintenanceList
-	groups, _, err := hosting.Groups(ctx, cache, time.Now())
-	if err != nil || cache.List(ctx, &maintenances) != nil {
+	groups, hosts, err := hosting.Groups(ctx, cache, now)
+	if err != nil || cache.List(ctx, &maintenances, client.UnsafeDisableDeepCopy) != nil {
 		return
 	}
-	states := map[string]float64{string(quorum.Healthy): 0, string(quorum.Held): 0, string(quorum.Lost): 0, string(quorum.NotInstalled): 0, string(quorum.Unknown): 0}
+	collectPlanes(groups, hosts, out)
+	collectMaintenances(maintenances.Items, now, out)
+}
+
+func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {
+	totals := map[quorum.State]int{quorum.Healthy: 0, quorum.Held: 0, quorum.Lost: 0, quorum.NotInstalled: 0, quorum.Unknown: 0}
 	for _, g := range groups {
-		states[string(g.State())]++
+		current := g.State()
+		totals[current]++
+		for state := range totals {
+			out.set(stateMetric, oneIf(state == current), g.Namespace, g.Name, string(state))
+		}
+		out.set(guardedMetric, oneIf(g.Guarded), g.Namespace, g.Name)
+		out.set(desiredMetric, g.Size(), g.Namespace, g.Name)
+		out.set(healthyMetric, g.Count((*quorum.Member).Healthy), g.Namespace, g.Name)
+		out.set(quorumMetric, g.Quorum(), g.Namespace, g.Name)
+		out.set(failedMetric, hosts.Failed(g), g.Namespace, g.Name)
 	}
-	phases := map[string]float64{string(v1alpha1.MaintenanceRunning): 0, string(v1alpha1.MaintenanceFailed): 0}
-	for _, m := range maintenances.Items {
-		phases[string(m.Status.Phase)]++
+	for state, n := range totals {
+		out.set(planesMetric, n, string(state))
 	}
-	for metric, counts := range map[*prometheus.Desc]map[string]float64{planesMetric: states, maintenancesMetric: phases} {
-		for label, n := range counts {
-			out <- prometheus.MustNewConstMetric(metric, prometheus.GaugeValue, n, label)
+}
+
+func collectMaintenances(all []v1alpha1.HostMaintenance, now time.Time, out gauges) {
+	totals := map[v1alpha1.MaintenancePhase]int{v1alpha1.MaintenanceRunning: 0, v1alpha1.MaintenanceFailed: 0}
+	for i := range all {
+		m, phase := &all[i], all[i].Status.Phase
+		totals[phase]++
+		out.set(phaseMetric, 1, m.Name, string(phase))
+		if host := maintenance.Current(m); host != nil && host.Since != nil && !phase.Ended() {
+			out.set(stepMetric, int(max(0, now.Sub(host.Since.Time).Seconds())), m.Name, host.Name, string(host.Step))
 		}
 	}
+	for phase, n := range totals {
+		out.set(maintenancesMetric, n, string(phase))
+	}
+}
+
+// gauges receives the samples of one scrape.
+type gauges chan<- prometheus.Metric
+
+func (out gauges) set(metric *prometheus.Desc, value int, labels ...string) {
+	out <- prometheus.MustNewConstMetric(metric, prometheus.GaugeValue, float64(value), labels...)
+}
+
+func oneIf(condition bool) int {
+	if condition {
+		return 1
+	}
+	return 0
 }

@@ -91,6 +91,7 @@ func New(opts Options) (*Backend, error) {
 		return nil, err
 	}
 	b.assemble(clients)
+	opts.Metrics.MustRegister(taskCollector{b})
 	b.SetMedia(opts.Media)
 	if opts.Credentials != nil {
 		opts.Credentials.attach(b)

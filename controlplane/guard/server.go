@@ -43,6 +43,9 @@ func AddTo(ctx context.Context, mgr manager.Manager, o Options) error {
 		certificate: &certificate{reader: mgr.GetAPIReader(), client: mgr.GetClient(), namespace: o.Namespace, now: o.Now},
 	}
 	s.handler = &deletionGuard{cache: mgr.GetCache(), live: mgr.GetAPIReader(), logger: o.Logger, next: s.guard}
+	for _, outcome := range []string{"allowed", "refused", "overridden"} {
+		s.guard.evictions.WithLabelValues(outcome) // start at 0, so that the first eviction is an increase
+	}
 	ready := func(*http.Request) error { _, err := s.certificate.current(nil); return err }
 	return errors.Join(o.Metrics.Register(s.guard.evictions), mgr.Add(s), mgr.AddMetricsServerExtraHandler("/readyz", healthCheck(ready)))
 }

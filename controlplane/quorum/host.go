@@ -7,6 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
 // Hosts holds the hosting cluster's nodes by name. They are read-only.
@@ -56,6 +58,19 @@ func (h Hosts) Awaited(g *Group, m *Member) bool {
 		}
 	}
 	return false
+}
+
+// Failed counts the members of g that are down for no ordinary reason, such as an installation, a start or a drain.
+// Drains take one member at a time, so they explain only one. A member in an unknown state is not counted.
+func (h Hosts) Failed(g *Group) int {
+	isDrained := func(m *Member) bool {
+		return m.Phase == v1alpha1.MemberStopping && h.Cordoned(m.Host) || h.Awaited(g, m)
+	}
+	failed := g.Count((*Member).isDown)
+	if g.First(func(m *Member) bool { return m.isDown() && isDrained(m) }) != nil {
+		failed--
+	}
+	return failed
 }
 
 func canSchedule(node *corev1.Node, pod *corev1.Pod) bool {

@@ -131,6 +131,16 @@ func (m *Member) MayVote() bool {
 	}
 }
 
+// isDown reports whether an installed member is known not to work and is not starting, or an installation has timed out.
+func (m *Member) isDown() bool {
+	switch m.Phase {
+	case v1alpha1.MemberHealthy, v1alpha1.MemberStarting, v1alpha1.MemberMigrating, v1alpha1.MemberUnknown, v1alpha1.MemberLeaving:
+		return false
+	default:
+		return m.Installed || m.Phase == v1alpha1.MemberStalled
+	}
+}
+
 func later(a, b time.Time) time.Time {
 	if a.After(b) {
 		return a

@@ -80,6 +80,13 @@ func TestAccountsFollowTheConfigurationFile(t *testing.T) {
 	require.NoError(t, os.Rename(filepath.Join(mount, "..tmp"), filepath.Join(mount, "..data")))
 	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "failed to reload configuration") }, waitTimeout, 50*time.Millisecond)
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems", "operator1", "password-B"))
+	reloadFailedIs := func(value string) bool {
+		_, text := e.get(t, e.Metrics+"/metrics", "", "")
+		return strings.Contains(text, "\nkubevirt_redfish_config_reload_failed "+value)
+	}
+	require.True(t, reloadFailedIs("1"))
+	publish("..fourth", "password-B")
+	poll.Until(t, func() bool { return reloadFailedIs("0") }, waitTimeout, 100*time.Millisecond)
 	require.NotContains(t, p.Log.String(), "password-", "no credential is logged")
 	require.Equal(t, 0, p.Terminate(t))
 }

@@ -157,7 +157,7 @@ func (inf *Informer) watchedExcept(namespaces []string) map[string]*namespaceWat
 	return others
 }
 
-// purge removes a namespace's objects and watch failures.
+// purge removes a namespace's objects, denied permissions and watch failures.
 func (inf *Informer) purge(namespace string) {
 	s := inf.Store
 	for _, k := range s.Keys(namespace, nil) {
@@ -179,6 +179,7 @@ func (inf *Informer) purge(namespace string) {
 	s.SetVolumesSynced(namespace, false)
 	s.SetPodsSynced(namespace, false)
 	s.SetSynced(namespace, false)
+	inf.Permissions.Forget(namespace)
 	inf.mu.Lock()
 	defer inf.mu.Unlock()
 	delete(inf.watched, namespace)

@@ -95,6 +95,16 @@ func (p *Permissions) RecordAllowed(permission Permission, namespace string) {
 	p.gauge.DeleteLabelValues(string(permission), namespace)
 }
 
+// Forget clears the denials of a namespace that is no longer served.
+func (p *Permissions) Forget(namespace string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for permission, denials := range p.denials {
+		delete(denials, namespace)
+		p.gauge.DeleteLabelValues(string(permission), namespace)
+	}
+}
+
 // RecordDenied stores a denial. Only the first denial of each permission is logged.
 func (p *Permissions) RecordDenied(permission Permission, namespace string) {
 	p.mu.Lock()

@@ -16,6 +16,11 @@ func Tasks(m *model.Machine, now time.Time) []redfish.Task {
 	if t := startTask(m, now); t != nil {
 		list = append(list, *t)
 	}
+	return append(list, ImportTasks(m, now)...)
+}
+
+// ImportTasks returns the tasks for a machine's virtual media. At most one per device is running or has failed.
+func ImportTasks(m *model.Machine, now time.Time) (list []redfish.Task) {
 	for _, device := range model.MediaDevices {
 		for _, t := range []*redfish.Task{mediaTask(m, device, now), deferredTask(m, device, now)} {
 			if t != nil {

@@ -158,6 +158,18 @@ func (s *Store) FindAll(principal auth.Principal, convention Convention, match f
 	return found
 }
 
+// Exposed returns the matching machines that any chassis exposes, in no particular order.
+func (s *Store) Exposed(match func(*model.Machine) bool) (found []*model.Machine) {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	for _, m := range s.machines {
+		if len(m.Chassis) > 0 && match(m) {
+			found = append(found, m)
+		}
+	}
+	return found
+}
+
 // CurrentExposure returns the exposure, which is immutable.
 func (s *Store) CurrentExposure() *auth.Exposure {
 	s.mu.RLock()

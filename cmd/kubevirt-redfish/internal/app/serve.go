@@ -44,6 +44,7 @@ type server struct {
 	auth          *authStack
 	events        *events
 	reloads       *prometheus.CounterVec
+	reloadFailed  prometheus.Gauge
 	password      secretFile // the simulation's admin password, for the banner
 	bannerPrinted bool
 	restart       chan struct{}        // signaled by Manager.Reset
@@ -89,7 +90,10 @@ func (s *server) run(ctx context.Context, t *target) (restarting bool, err error
 	s.reloads = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "kubevirt_redfish_config_reloads_total", Help: "Reloads of the configuration file, by result.",
 	}, []string{"result"})
-	s.registry.MustRegister(s.reloads, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}), buildInfo(s.Version))
+	s.reloadFailed = prometheus.NewGauge(prometheus.GaugeOpts{
+		Name: "kubevirt_redfish_config_reload_failed", Help: "1 if the last reload of the configuration file failed, else 0.",
+	})
+	s.registry.MustRegister(s.reloads, s.reloadFailed, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}), buildInfo(s.Version))
 	background, stop := context.WithCancel(context.WithoutCancel(ctx))
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -214,10 +218,12 @@ func (s *server) reload(change config.Change) {
 	}
 	if err != nil {
 		s.reloads.WithLabelValues("refused").Inc()
+		s.reloadFailed.Set(1)
 		s.logger.Error("failed to reload configuration; keeping the previous one", "err", err)
 		return
 	}
 	s.reloads.WithLabelValues("used").Inc()
+	s.reloadFailed.Set(0)
 	s.backend.Expose(change.Config.Exposure())
 	s.backend.SetMedia(s.media(change.Config))
 	s.events.sender.SetPolicy(s.events.policy(change.Config))

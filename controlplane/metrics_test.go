@@ -1,0 +1,101 @@
+package controlplane
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+var noon = time.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)
+
+// scrape returns the samples by name, without the common prefix, and label values.
+func scrape(t *testing.T, cache client.Reader) map[string]float64 {
+	t.Helper()
+	registry := prometheus.NewPedanticRegistry()
+	registry.MustRegister(collector(func(out chan<- prometheus.Metric) { collect(t.Context(), cache, noon, out) }))
+	families, err := registry.Gather()
+	require.NoError(t, err)
+	samples := map[string]float64{}
+	for _, family := range families {
+		for _, metric := range family.GetMetric() {
+			name := strings.TrimPrefix(family.GetName(), "kubevirt_redfish_")
+			for _, label := range metric.GetLabel() {
+				name += " " + label.GetValue()
+			}
+			samples[name] = metric.GetGauge().GetValue()
+		}
+	}
+	return samples
+}
+
+// requireSeries requires that objects add or change exactly the wanted samples, until they are deleted.
+func requireSeries(t *testing.T, want map[string]float64, objects ...client.Object) {
+	t.Helper()
+	cache := fake.NewClientBuilder().WithScheme(hosting.Scheme()).Build()
+	empty := scrape(t, cache)
+	for _, o := range objects {
+		require.NoError(t, cache.Create(t.Context(), o))
+	}
+	got := scrape(t, cache)
+	for name, value := range empty {
+		if got[name] == value {
+			delete(got, name)
+		}
+	}
+	require.Equal(t, want, got)
+	for _, o := range objects {
+		require.NoError(t, cache.Delete(t.Context(), o))
+	}
+	require.Equal(t, empty, scrape(t, cache))
+}
+
+func TestMetricsNameEachControlPlane(t *testing.T) {
+	managed := &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "prod"}}
+	managed.Spec.Replicas = 5
+	unmanaged := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "cp2", Name: "vm", Labels: map[string]string{markers.Cluster: "prod"}}}
+	requireSeries(t, map[string]float64{
+		"control_planes NotInstalled": 1, "control_planes QuorumLost": 1,
+
+		"control_plane_state prod cp1 NotInstalled": 1, "control_plane_state prod cp1 Healthy": 0, "control_plane_state prod cp1 Unknown": 0,
+		"control_plane_state prod cp1 QuorumHeld": 0, "control_plane_state prod cp1 QuorumLost": 0,
+		"control_plane_desired_members prod cp1": 5, "control_plane_healthy_members prod cp1": 0, "control_plane_quorum_members prod cp1": 3,
+		"control_plane_failed_members prod cp1": 0, "control_plane_guarded prod cp1": 1,
+
+		"control_plane_state prod cp2 NotInstalled": 0, "control_plane_state prod cp2 Healthy": 0, "control_plane_state prod cp2 Unknown": 0,
+		"control_plane_state prod cp2 QuorumHeld": 0, "control_plane_state prod cp2 QuorumLost": 1,
+		"control_plane_desired_members prod cp2": 1, "control_plane_healthy_members prod cp2": 0, "control_plane_quorum_members prod cp2": 1,
+		"control_plane_failed_members prod cp2": 1, "control_plane_guarded prod cp2": 0,
+	}, managed, unmanaged)
+}
+
+func TestMetricsNameTheNodeUnderMaintenance(t *testing.T) {
+	newMaintenance := func(name string, phase v1alpha1.MaintenancePhase, steps ...v1alpha1.HostStep) client.Object {
+		m := &v1alpha1.HostMaintenance{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: v1alpha1.HostMaintenanceStatus{Phase: phase}}
+		for i, step := range steps {
+			m.Status.Hosts = append(m.Status.Hosts, v1alpha1.HostStatus{Name: string(rune('a' + i)), Step: step})
+			if step != v1alpha1.HostQueued {
+				m.Status.Hosts[i].Since = &metav1.MicroTime{Time: noon.Add(-time.Hour)}
+			}
+		}
+		return m
+	}
+	requireSeries(t, map[string]float64{
+		"host_maintenances Running": 2, "host_maintenances Aborted": 1,
+		"host_maintenance_phase firmware Running": 1, "host_maintenance_phase next Running": 1, "host_maintenance_phase old Aborted": 1,
+		"host_maintenance_step_age_seconds b firmware Holding": 3600,
+	},
+		newMaintenance("firmware", v1alpha1.MaintenanceRunning, v1alpha1.HostDone, v1alpha1.HostHolding, v1alpha1.HostQueued),
+		newMaintenance("next", v1alpha1.MaintenanceRunning, v1alpha1.HostQueued),
+		newMaintenance("old", v1alpha1.MaintenanceAborted, v1alpha1.HostHolding))
+}
