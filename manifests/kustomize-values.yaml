@@ -2,3 +2,4 @@
 image: {repository: kubevirt-redfish, tag: latest}
 existingConfigSecret: kubevirt-redfish-secret
 rbac: {tokenReviews: true}
+monitoring: {enabled: true}

@@ -114,3 +114,22 @@ controller:
   nodeSelector: {}
   # As in a pod.
   tolerations: []
+
+monitoring:
+  # Create Services for the metrics ports, and the objects below.
+  enabled: false
+  # Labels of the ServiceMonitors and PrometheusRules, if your Prometheus selects them by label.
+  labels: {}
+  serviceMonitor:
+    # Needs the Prometheus Operator.
+    enabled: true
+    # Time between scrapes.
+    interval: 30s
+  prometheusRule:
+    # The alerts. Needs the Prometheus Operator; without it, load the rules in files/monitoring.
+    enabled: true
+  dashboard:
+    # A ConfigMap with the Grafana dashboard.
+    enabled: true
+    # The labels that Grafana's sidecar looks for.
+    labels: {grafana_dashboard: "1"}

@@ -1,0 +1,124 @@
+# Prometheus alerting rules for the controller; load them only if it is installed. They expect the job name
+# kubevirt-redfish-controller-metrics. Every replica reports the same values, which max merges.
+#
+# Only guarded control planes raise alerts, because unmanaged VMs that await their installer look like failed members.
+groups:
+  - name: kubevirt-redfish-controller
+    rules:
+      - alert: KubeVirtRedfishControllerDown
+        expr: absent(up{job="kubevirt-redfish-controller-metrics"} == 1)
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: The control plane controller is down.
+          description: >-
+            Prometheus cannot scrape any replica of the controller. No other alert about control planes can fire, and only
+            PodDisruptionBudgets may protect them.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishcontrollerdown
+
+      - alert: KubeVirtRedfishGuardUnreachable
+        expr: max by (namespace) (kubevirt_redfish_guard_reachable) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Evictions bypass the eviction guard.
+          description: >-
+            The API server does not reach the webhook, so a drain can evict a member before the previous one has rejoined
+            etcd.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishguardunreachable
+
+      # A planned restart of a single-member control plane loses quorum too, but has no failed member.
+      - alert: KubeVirtRedfishQuorumLost
+        expr: |-
+          max by (namespace, control_plane_namespace, control_plane) (
+            kubevirt_redfish_control_plane_state{state="QuorumLost"} == 1
+            and ignoring (state) kubevirt_redfish_control_plane_failed_members > 0
+            and ignoring (state) kubevirt_redfish_control_plane_guarded == 1
+          )
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: A control plane has lost quorum.
+          description: >-
+            Control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} has too few healthy members for
+            etcd.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishquorumlost
+
+      - alert: KubeVirtRedfishMemberFailed
+        expr: |-
+          max by (namespace, control_plane_namespace, control_plane) (
+            kubevirt_redfish_control_plane_failed_members > 0
+            and kubevirt_redfish_control_plane_guarded == 1
+          )
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A member of a control plane is down.
+          description: >-
+            Control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} has {{ $value }} failed
+            member(s), which blocks the drains of its nodes.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishmemberfailed
+
+      - alert: KubeVirtRedfishControlPlaneDegraded
+        expr: |-
+          max by (namespace, control_plane_namespace, control_plane) (
+            kubevirt_redfish_control_plane_state{state=~"QuorumHeld|QuorumLost"} == 1
+            and ignoring (state) kubevirt_redfish_control_plane_guarded == 1
+          )
+        for: 24h
+        labels: {severity: warning}
+        annotations:
+          summary: A control plane has lacked a member for a day.
+          description: >-
+            Control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} has not had all its members
+            healthy for 24 hours.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishcontrolplanedegraded
+
+      - alert: KubeVirtRedfishTargetClusterUnreachable
+        expr: |-
+          max by (namespace, control_plane_namespace, control_plane) (
+            kubevirt_redfish_control_plane_state{state="Unknown"} == 1
+            and ignoring (state) kubevirt_redfish_control_plane_guarded == 1
+          )
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The controller cannot query a target cluster.
+          description: >-
+            The health of control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} is unknown, which
+            blocks the drains of its nodes. The target cluster may be down.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishtargetclusterunreachable
+
+      - alert: KubeVirtRedfishMaintenanceBlocked
+        expr: |-
+          max by (namespace, maintenance, host, step) (
+            kubevirt_redfish_host_maintenance_step_age_seconds{step=~"Checking|Draining|Returning"}
+          ) > 45 * 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A node maintenance makes no progress.
+          description: >-
+            HostMaintenance {{ $labels.maintenance }} has had node {{ $labels.host }} in step {{ $labels.step }} for
+            {{ $value | humanizeDuration }}.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishmaintenanceblocked
+
+      - alert: KubeVirtRedfishNodeHeldTooLong
+        expr: max by (namespace, maintenance, host) (kubevirt_redfish_host_maintenance_step_age_seconds{step="Holding"}) > 12 * 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A drained node has not been released.
+          description: >-
+            HostMaintenance {{ $labels.maintenance }} has held node {{ $labels.host }} for {{ $value | humanizeDuration }}.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishnodeheldtoolong
+
+      - alert: KubeVirtRedfishMaintenanceFailed
+        expr: max by (namespace, maintenance) (kubevirt_redfish_host_maintenance_phase{phase="Failed"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A node maintenance has failed.
+          description: >-
+            HostMaintenance {{ $labels.maintenance }} has failed, and may have left a node cordoned.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishmaintenancefailed

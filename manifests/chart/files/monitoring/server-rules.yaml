@@ -1,0 +1,94 @@
+# Prometheus alerting rules for the server. They expect the job name kubevirt-redfish-metrics.
+# Aggregations keep the namespace label, which Alertmanager routes by.
+groups:
+  - name: kubevirt-redfish-server
+    rules:
+      - alert: KubeVirtRedfishServerDown
+        expr: absent(up{job="kubevirt-redfish-metrics"} == 1)
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: The Redfish server is down.
+          description: >-
+            Prometheus cannot scrape any replica of the server. Installers and fencing agents may be unable to control VMs.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishserverdown
+
+      - alert: KubeVirtRedfishAPIServerUnreachable
+        expr: kubevirt_redfish_api_up == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The Redfish server cannot reach the Kubernetes API server.
+          description: >-
+            Replica {{ $labels.instance }} serves reads from its cache and rejects changes.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishapiserverunreachable
+
+      # Status 501 means that an operation is not supported.
+      - alert: KubeVirtRedfishRequestsFailing
+        expr: |-
+          sum by (namespace) (rate(kubevirt_redfish_http_requests_total{status=~"5..", status!="501"}[5m]))
+            / sum by (namespace) (rate(kubevirt_redfish_http_requests_total[5m])) > 0.05
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Redfish requests fail with server errors.
+          description: >-
+            {{ $value | humanizePercentage }} of the requests fail.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishrequestsfailing
+
+      # Other permissions are optional. Unless the scrape honors labels, the metric's namespace becomes exported_namespace.
+      - alert: KubeVirtRedfishPermissionMissing
+        expr: |-
+          max by (namespace, exported_namespace) (
+            kubevirt_redfish_missing_rights{right=~"list and watch virtualmachines|list and watch virtualmachineinstances"}
+          ) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The Redfish server may not read VMs.
+          description: >-
+            The server has no RBAC permission to list and watch VMs or VMIs in namespace
+            {{ or $labels.exported_namespace $labels.namespace }}, so it cannot serve them.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishpermissionmissing
+
+      - alert: KubeVirtRedfishConfigReloadFailed
+        expr: max by (namespace) (kubevirt_redfish_config_reload_failed) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The Redfish server's configuration is invalid.
+          description: >-
+            Running replicas keep the previous configuration, but a restarted one will not start.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishconfigreloadfailed
+
+      - alert: KubeVirtRedfishCertificateExpiring
+        expr: min by (namespace) (kubevirt_redfish_certificate_expiry_timestamp_seconds) - time() < 7 * 24 * 3600
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The Redfish server's certificate is about to expire.
+          description: >-
+            The TLS certificate expires in less than 7 days, or has expired.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishcertificateexpiring
+
+      # The delay lets a client retry.
+      - alert: KubeVirtRedfishImportFailed
+        expr: max by (namespace) (kubevirt_redfish_imports{state="failed"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A virtual media import has failed.
+          description: >-
+            The latest import has failed on {{ $value }} virtual media device(s).
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishimportfailed
+
+      # By default, a power-on fails after waiting 30 minutes for an import or a shutdown.
+      - alert: KubeVirtRedfishStartStuck
+        expr: max by (namespace) (kubevirt_redfish_oldest_pending_start_age_seconds) > 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A VM does not start.
+          description: >-
+            An accepted power-on has been waiting for {{ $value | humanizeDuration }}.
+          runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishstartstuck

@@ -1,0 +1,3 @@
+{{- if .Values.monitoring.enabled }}
+{{ include "kubevirt-redfish.monitoring" (dict "root" . "component" "server" "name" "kubevirt-redfish") }}
+{{- end }}

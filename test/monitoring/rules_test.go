@@ -1,0 +1,94 @@
+package monitoring
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
+)
+
+const filesDir = "../../manifests/chart/files/monitoring/"
+
+// components each have a file of rules, and a file of cases in testdata.
+var components = []string{"server", "controller"}
+
+type rule struct {
+	Alert, Expr         string
+	Labels, Annotations map[string]string
+}
+
+func readFile(t *testing.T, path string) string {
+	t.Helper()
+	content, err := os.ReadFile(path)
+	require.NoError(t, err)
+	return string(content)
+}
+
+func readRules(t *testing.T, component string) (rules []rule) {
+	t.Helper()
+	var file struct{ Groups []struct{ Rules []rule } }
+	require.NoError(t, yaml.Unmarshal([]byte(readFile(t, filesDir+component+"-rules.yaml")), &file))
+	for _, group := range file.Groups {
+		rules = append(rules, group.Rules...)
+	}
+	require.NotEmpty(t, rules)
+	return rules
+}
+
+// findAll returns the first group of each match.
+func findAll(pattern, text string) (found []string) {
+	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1) {
+		found = append(found, match[1])
+	}
+	return found
+}
+
+func promtool(t *testing.T, args ...string) {
+	t.Helper()
+	path := os.Getenv("PROMTOOL")
+	if path == "" {
+		t.Skip("PROMTOOL is not set; run make test-alerts")
+	}
+	output, err := exec.CommandContext(t.Context(), path, args...).CombinedOutput()
+	require.NoError(t, err, "%s", output)
+}
+
+func TestAlertsFireOnlyOnTheirFaults(t *testing.T) {
+	for _, component := range components {
+		t.Run(component, func(t *testing.T) {
+			t.Parallel()
+			promtool(t, "check", "rules", "--lint-fatal", filesDir+component+"-rules.yaml")
+			promtool(t, "test", "rules", filepath.Join("testdata", component+".yaml"))
+		})
+	}
+}
+
+func TestEveryAlertHasACaseWithTheLabelsThatItDescribes(t *testing.T) {
+	for _, component := range components {
+		cases := readFile(t, filepath.Join("testdata", component+".yaml"))
+		for _, r := range readRules(t, component) {
+			expected := findAll(`(?m)^ +- \{value: 1, labels: '\{alertname="`+r.Alert+`"(.*)`, cases)
+			require.NotEmpty(t, expected, "no case expects %s", r.Alert)
+			require.Subset(t, findAll(`(\w+)=`, strings.Join(expected, "")), findAll(`\$labels\.(\w+)`, r.Annotations["description"]), r.Alert)
+		}
+	}
+}
+
+func TestEveryAlertIsDescribedAndHasItsOwnRunbook(t *testing.T) {
+	const page = "docs/troubleshooting.md"
+	var alerts []string
+	for _, r := range slices.Concat(readRules(t, "server"), readRules(t, "controller")) {
+		alerts = append(alerts, r.Alert)
+		require.Contains(t, []string{"warning", "critical"}, r.Labels["severity"], r.Alert)
+		require.NotEmpty(t, r.Annotations["summary"], r.Alert)
+		require.NotEmpty(t, r.Annotations["description"], r.Alert)
+		require.Equal(t, "https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/"+page+"#"+strings.ToLower(r.Alert), r.Annotations["runbook_url"])
+	}
+	require.ElementsMatch(t, alerts, findAll(`(?m)^#+ (KubeVirtRedfish\w+)$`, readFile(t, "../../"+page)), "headings of "+page)
+}
