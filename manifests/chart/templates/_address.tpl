@@ -1,6 +1,6 @@
 {{/* The server's own scheme. A Route or an Ingress serves https in either case. */}}
 {{- define "kubevirt-redfish.scheme" -}}
-{{- eq ((((.Values.config).server).tls).enabled | toString | lower) "false" | ternary "http" "https" }}
+{{- regexMatch "^(?i:false|no|off|[nf0])$" (toString (((.Values.config).server).tls).enabled) | ternary "http" "https" }}
 {{- end }}
 
 {{/* The server's URL for clients outside the cluster, or nothing if it is unknown. */}}

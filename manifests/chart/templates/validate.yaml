@@ -37,6 +37,17 @@
   {{- fail "admin.enabled is false, so config.authentication.users needs a user" }}
 {{- end }}
 
+{{- /* The server would refuse the file and keep serving the previous one. */}}
+{{- $known := list "*" }}
+{{- range include "kubevirt-redfish.chassis" . | fromJsonArray }}{{ $known = append $known .name }}{{ end }}
+{{- range $user := $users }}
+  {{- range .chassis }}
+    {{- if not (has . $known) }}
+      {{- fail (printf "config.authentication.users grants %s the unknown chassis %q" $user.username .) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{- /* Helm would overwrite or delete the only copy of a configuration. */}}
 {{- with lookup "v1" "Secret" .Release.Namespace "kubevirt-redfish-secret" }}
   {{- $annotations := .metadata.annotations | default dict }}

@@ -1,4 +1,4 @@
-{{- if or .Values.rbac.tokenReviews (eq ((((.Values.config).authentication).kubernetes).enabled | toString | lower) "true") }}
+{{- if or .Values.rbac.tokenReviews (regexMatch "^(?i:true|yes|on|[yt1])$" (toString (((.Values.config).authentication).kubernetes).enabled)) }}
 # Lets the server authenticate and authorize clients through the API server (authentication.kubernetes). It does not allow
 # impersonation.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,0 +1,53 @@
+package chart
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/cli-runtime/pkg/resource"
+)
+
+func TestAnOverlaySetsTheImage(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(filepath.Join(dir, "manifests"), os.DirFS(manifestsDir)))
+	overlays, err := filepath.Glob(filepath.Join(dir, "manifests/overlays/*"))
+	require.NoError(t, err)
+	require.NotEmpty(t, overlays)
+	for _, base := range append(overlays, filepath.Join(dir, "manifests/base")) {
+		text := "{resources: [." + strings.TrimPrefix(base, dir) + "], images: [{name: kubevirt-redfish, newName: registry.example.com/bmc, newTag: v1}]}"
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "kustomization.yaml"), []byte(text), 0o600))
+		all := kustomize(t, dir)
+		requireValidTypes(t, all)
+		for _, deployment := range []string{server, controller} {
+			require.Equal(t, "registry.example.com/bmc:v1", all.get(t, deployment+" "+container+".image"), base)
+		}
+	}
+}
+
+// make verify compares the generated files. This also covers the kustomizations, the CRDs and the Route.
+func TestChartAgreesWithTheOpenShiftOverlay(t *testing.T) {
+	overlay := kustomize(t, manifestsDir+"/overlays/openshift")
+	delete(overlay, "Namespace/kubevirt-redfish")
+	chart := render(t, "{existingConfigSecret: kubevirt-redfish-secret, expose: {type: Route, host: redfish.example.com}}",
+		"--namespace=kubevirt-redfish", "--set=image.repository=kubevirt-redfish,image.tag=latest")
+	for key, o := range overlay {
+		require.Equal(t, chart[key], o, key)
+		delete(chart, key)
+	}
+	for key := range chart {
+		require.Regexp(t, "/kubevirt-redfish-(maintainer|lint|doctor)$", key, "only the roles in manifests/rbac are missing from the base")
+	}
+}
+
+func TestChartAgreesWithThePerNamespaceManifests(t *testing.T) {
+	chart := render(t, "{namespaces: [a], rbac: {clusterWide: false, vmCredentialNamespaces: [a]}}", "--namespace=kubevirt-redfish")
+	for _, name := range []string{"bind-namespace", "importer", "bmc-credentials"} {
+		for key, o := range collect(t, resource.NewLocalBuilder().Unstructured().Path(false, manifestsDir+"/rbac/"+name+".yaml")) {
+			o["metadata"].(map[string]any)["namespace"] = "a"
+			require.Equal(t, chart[key+"@a"], o, key)
+		}
+	}
+}

@@ -1,0 +1,50 @@
+package controlplane
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// bind gives a new service account a ClusterRole in the test's namespace, and returns kubectl's flag to act as it.
+func (e *env) bind(role string) string {
+	e.create("{apiVersion: v1, kind: ServiceAccount, metadata: {name: %s}}", role)
+	e.kubectl("create", "rolebinding", role, "--clusterrole="+role, "--serviceaccount="+e.namespace+":"+role).succeeds()
+	return "--as=system:serviceaccount:" + e.namespace + ":" + role
+}
+
+func TestRolesGrantOnlyWhatTheirUsersNeed(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp")
+	can := func(as string, args ...string) bool {
+		return e.kubectl(append([]string{"auth", "can-i", as}, args...)...).wait() == nil
+	}
+
+	t.Log("view and admin")
+	viewer, admin := e.bind("view"), e.bind("admin")
+	e.eventually("the roles are aggregated", func() bool { return can(viewer, "watch", "vcp") && can(admin, "create", "vcp") })
+	require.False(t, can(viewer, "patch", "vcp"))
+	require.False(t, can(admin, "patch", "vcp", "--subresource=status"))
+	require.NotContains(t, e.kubectl("get", "clusterrole", "admin", "-o", "json").succeeds(), "hostmaintenances")
+	tenant := *e
+	tenant.kubeconfig = e.newProxy(e.namespace, "admin").kubeconfig
+	tenant.run(0, "snippets", "abi", "cp", "-n", e.namespace)
+	p.patchSpec("paused: true") // so that the requested restarts do not happen
+	tenant.run(0, "restart", "cp", "-n", e.namespace, "--member", "cp-0", "--timeout", "0")
+	e.createMasters(markers.Cluster+": hand", "hand")
+	tenant.run(0, "adopt", "hand", "-n", e.namespace, "--selector", markers.Cluster+"=hand")
+
+	t.Log("maintainer")
+	e.asMaintainer().run(0, "restart", "cp", "-n", e.namespace, "--member", "cp-1", "--timeout", "0")
+	for _, patch := range []string{
+		"spec: {cpu: 1}", "metadata: {labels: {a: b}}", "metadata: {annotations: {a: b}}", "metadata: {finalizers: [example.com/a]}",
+	} {
+		change := []string{"patch", "vcp", "cp", "--dry-run=server", "--type=merge", "--patch", string(e.json(patch))}
+		e.kubectl(append(change, admin)...).succeeds()
+		k := e.kubectl(append(change, "--as=system:serviceaccount:"+e.namespace+":maintainer")...)
+		require.Error(t, k.wait(), patch)
+		require.Contains(t, k.output.String(), "a maintainer may only request a restart")
+	}
+}
