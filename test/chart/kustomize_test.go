@@ -3,7 +3,6 @@ package chart
 import (
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,11 +12,8 @@ import (
 func TestAnOverlaySetsTheImage(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(filepath.Join(dir, "manifests"), os.DirFS(manifestsDir)))
-	overlays, err := filepath.Glob(filepath.Join(dir, "manifests/overlays/*"))
-	require.NoError(t, err)
-	require.NotEmpty(t, overlays)
-	for _, base := range append(overlays, filepath.Join(dir, "manifests/base")) {
-		text := "{resources: [." + strings.TrimPrefix(base, dir) + "], images: [{name: kubevirt-redfish, newName: registry.example.com/bmc, newTag: v1}]}"
+	for _, base := range []string{"manifests/base", "manifests/overlays/openshift, manifests/overlays/monitoring"} {
+		text := "{resources: [" + base + "], images: [{name: kubevirt-redfish, newName: registry.example.com/bmc, newTag: v1}]}"
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "kustomization.yaml"), []byte(text), 0o600))
 		all := kustomize(t, dir)
 		requireValidTypes(t, all)

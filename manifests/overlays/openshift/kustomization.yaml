@@ -2,7 +2,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
-  - ../../base # or ../monitoring, which includes it
+  - ../../base
   - route.yaml
 patches:
   - target: {kind: Deployment, name: kubevirt-redfish-controller}
