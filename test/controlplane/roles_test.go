@@ -28,13 +28,14 @@ func TestRolesGrantOnlyWhatTheirUsersNeed(t *testing.T) {
 	require.False(t, can(viewer, "patch", "vcp"))
 	require.False(t, can(admin, "patch", "vcp", "--subresource=status"))
 	require.NotContains(t, e.kubectl("get", "clusterrole", "admin", "-o", "json").succeeds(), "hostmaintenances")
-	tenant := *e
-	tenant.kubeconfig = e.newProxy(e.namespace, "admin").kubeconfig
-	tenant.run(0, "snippets", "abi", "cp", "-n", e.namespace)
+	e.run(0, "snippets", "abi", "cp", "-n", e.namespace, admin)
 	p.patchSpec("paused: true") // so that the requested restarts do not happen
-	tenant.run(0, "restart", "cp", "-n", e.namespace, "--member", "cp-0", "--timeout", "0")
+	e.run(0, "restart", "cp", "-n", e.namespace, "--member", "cp-0", "--timeout", "0", admin)
+	// The lab lacks the roles that CDI aggregates to admin.
+	e.kubectl("create", "role", "cdi", "--resource=datavolumes", "--verb=get,list,patch").succeeds()
+	e.kubectl("create", "rolebinding", "cdi", "--role=cdi", "--serviceaccount="+e.namespace+":admin").succeeds()
 	e.createMasters(markers.Cluster+": hand", "hand")
-	tenant.run(0, "adopt", "hand", "-n", e.namespace, "--selector", markers.Cluster+"=hand")
+	e.run(0, "adopt", "hand", "-n", e.namespace, "--selector", markers.Cluster+"=hand", admin)
 
 	t.Log("maintainer")
 	e.asMaintainer().run(0, "restart", "cp", "-n", e.namespace, "--member", "cp-1", "--timeout", "0")
