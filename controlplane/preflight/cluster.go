@@ -56,7 +56,8 @@ func (all addressOwners) names() (names []string) {
 	return names
 }
 
-func readCluster(ctx context.Context, reader client.Reader) (*cluster, error) {
+// readPlatform reads only KubeVirt, CDI and the storage classes. The lister holds the error.
+func readPlatform(ctx context.Context, reader client.Reader) (*cluster, *lister) {
 	c := &cluster{
 		unread: map[kind]string{}, requested: map[string]map[client.ObjectKey]amounts{}, profiles: map[string][]cdiv1.ClaimPropertySet{},
 		volumeAffinity: map[string]*corev1.VolumeNodeAffinity{}, owners: map[string]addressOwners{},
@@ -67,6 +68,11 @@ func readCluster(ctx context.Context, reader client.Reader) (*cluster, error) {
 	forEach(ctx, l, listOf(kindCDIConfigs, &cdiv1.CDIConfigList{}), func(o *cdiv1.CDIConfig) { c.cdiConfig = *o })
 	forEach(ctx, l, listOf(kindClasses, &storagev1.StorageClassList{}), appendTo(&c.classes))
 	forEach(ctx, l, listOf(kindProfiles, &cdiv1.StorageProfileList{}), func(o *cdiv1.StorageProfile) { c.profiles[o.Name] = o.Status.ClaimPropertySets })
+	return c, l
+}
+
+func readCluster(ctx context.Context, reader client.Reader) (*cluster, error) {
+	c, l := readPlatform(ctx, reader)
 	forEach(ctx, l, listOf(kindPVs, &corev1.PersistentVolumeList{}), func(o *corev1.PersistentVolume) { c.volumeAffinity[o.Spec.StorageClassName] = o.Spec.NodeAffinity })
 	forEach(ctx, l, listOf(kindNodes, &corev1.NodeList{}), c.addNode)
 	forEach(ctx, l, listOf(kindAllPods, &corev1.PodList{}), c.addPod)

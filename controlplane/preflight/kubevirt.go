@@ -22,7 +22,7 @@ func (f *Facts) checkKubeVirt() (r Report) {
 			WithFix("use KubeVirt 1.8 or later with the feature gate RebootPolicy"))
 	}
 	if !capabilities.EmptyTray {
-		r = append(r, Warning.Because("%s cannot hotplug CD-ROM media, so a running member sees new media only after a restart.", name).
+		r = append(r, Warning.Because("%s cannot hotplug CD-ROM media, so a running VM sees new media only after a restart.", name).
 			WithFix("use KubeVirt 1.6 or later with the feature gate DeclarativeHotplugVolumes, and without HotplugVolumes"))
 	}
 	if d := k.Spec.Configuration.DeveloperConfiguration; d != nil && d.UseEmulation {

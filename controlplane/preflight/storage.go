@@ -94,7 +94,7 @@ func (f *Facts) resolveDisk(spec v1alpha1.DataDisk) disk {
 	}
 	for _, set := range f.cluster.profiles[d.StorageClassName] {
 		volume := ptr.Deref(set.VolumeMode, corev1.PersistentVolumeFilesystem)
-		if slices.Contains(set.AccessModes, d.AccessMode) && cmp.Or(d.VolumeMode, volume) == volume {
+		if (d.AccessMode == "" || slices.Contains(set.AccessModes, d.AccessMode)) && cmp.Or(d.VolumeMode, volume) == volume {
 			d.VolumeMode, d.offered = volume, true
 			return d
 		}

@@ -2,14 +2,46 @@ package cli
 
 import (
 	"context"
-	"errors"
+	"io"
+	"time"
 
 	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/doctor"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 )
 
 func newDoctor(c Commands) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "doctor",
+		Short: "Check an installation and print a fix for each problem",
+		Long: "Checks the workloads, configuration, RBAC, KubeVirt, CDI, storage, certificate, eviction guard and HTTPS imports of an\n" +
+			"installation. Read-only; needs the RBAC permissions in manifests/rbac/doctor.yaml.\n\n" +
+			"Exit codes: 0 no check failed, 1 error, 2 usage error, 3 findings.",
+		Example: "  " + program + " doctor\n  " + program + " doctor -n redfish --strict -o json",
+		Args:    noArguments,
+	}
 	var output Format
-	cmd := &cobra.Command{Use: "doctor", Short: "Check an installation and print a fix for each problem", Args: noArguments}
 	addOutputFlag(cmd, &output)
-	return c.withCluster(cmd, clusterCommand{run: func(context.Context, *Connection, []string) error { return errors.ErrUnsupported }})
+	namespace := addNamespaceFlag(cmd, "`NAMESPACE` of the installation (default: that of Deployment "+program+", else "+program+")")
+	strict := cmd.Flags().Bool("strict", false, "also exit with 3 for warnings and skipped checks")
+	return c.withCluster(cmd, clusterCommand{run: func(ctx context.Context, connection *Connection, _ []string) error {
+		report, err := doctor.Run(ctx, connection.Client, *namespace, time.Now())
+		if err != nil {
+			return err
+		}
+		return output.WriteReport(cmd.OutOrStdout(), report, *strict)
+	}})
+}
+
+// WriteReport writes a report. It returns [Findings] if a check has failed or, with strict, has not passed.
+func (f Format) WriteReport(w io.Writer, report preflight.Report, strict bool) error {
+	findings := len(report.With(preflight.Failed))
+	if strict {
+		findings += len(report.With(preflight.Warning, preflight.NotChecked))
+	}
+	if err := f.Write(w, report, report.WriteText); err != nil || findings == 0 {
+		return err
+	}
+	return Findings(findings)
 }

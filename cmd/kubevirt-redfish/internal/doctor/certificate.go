@@ -1,0 +1,182 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// tlsSecret holds the server's key pair unless the configuration names files.
+const tlsSecret = "kubevirt-redfish-tls" //nolint:gosec // a name, not a secret
+
+// certificate is a certificate that clients see.
+type certificate struct {
+	*x509.Certificate
+	store store
+}
+
+// hostName is a name or address that a certificate must cover.
+type hostName struct {
+	host, usedBy string
+	ifMissing    preflight.Status
+}
+
+func (in *installation) checkCertificate(ctx context.Context) (r report) {
+	if err := cmp.Or(in.exposureErr, in.controllerErr); err != nil { // some names are unknown
+		r = in.notChecked(err)
+	}
+	if in.config.Server.TLS.Enabled {
+		r = append(r, in.checkServerCertificate(ctx)...)
+	}
+	for _, e := range in.exposure.entries {
+		if e.tlsSecret == "" || in.sharesCertificate(e) {
+			continue
+		}
+		if data, err := in.readStore(ctx, secret(e.tlsSecret)); err != nil {
+			r = append(r, in.notChecked(err)...)
+		} else {
+			r = append(r, in.checkKeyPair(secret(e.tlsSecret), data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey], []hostName{{e.host, e.String(), failed}})...)
+		}
+	}
+	return r
+}
+
+func (in *installation) checkServerCertificate(ctx context.Context) report {
+	if settings := &in.config.Server.TLS; settings.CertFile != "" {
+		chain, chainErr := in.readFile(ctx, settings.CertFile)
+		key, keyErr := in.readFile(ctx, settings.KeyFile)
+		switch err := cmp.Or(chainErr, keyErr); {
+		case errors.Is(err, errNotMounted):
+			return report{notMounted("server.tls.cert_file or key_file")}
+		case err != nil:
+			return in.notChecked(err)
+		}
+		return in.checkKeyPair(chain.store, chain.content, key.content, in.serverNames())
+	}
+	data, err := in.readStore(ctx, secret(tlsSecret))
+	if err != nil {
+		return in.notChecked(err)
+	}
+	if len(data) == 0 {
+		return report{warning.Because("Secret %s does not exist: the server has not started, or it generates a new certificate at each start.", tlsSecret).
+			WithFix("resolve the results of server and server-rbac, or store your own certificate as in docs/tls.md")}
+	}
+	return in.checkKeyPair(secret(tlsSecret), data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey], in.serverNames())
+}
+
+// serverNames returns the names under which clients see the server's own certificate.
+func (in *installation) serverNames() (names []hostName) {
+	add := func(host, usedBy string, ifMissing preflight.Status) {
+		if host != "" && !slices.ContainsFunc(names, func(n hostName) bool { return n.host == host }) {
+			names = append(names, hostName{host, usedBy, ifMissing})
+		}
+	}
+	for _, host := range in.config.Server.TLS.Hosts {
+		add(host, "server.tls.hosts", failed)
+	}
+	if in.controller != nil && in.exposureErr == nil {
+		if u := in.bmcURL(); u != nil && u.Scheme == "https" && !in.exposure.proxies(u.Hostname()) {
+			add(u.Hostname(), "the controller's --bmc-url", failed)
+		}
+	}
+	named := slices.ContainsFunc(names, in.exposure.mayNameLoadBalancer)
+	for _, e := range in.exposure.entries {
+		if e.termination == passthrough || in.sharesCertificate(e) {
+			add(e.host, e.String(), failed)
+		} else if e.termination == direct && !named {
+			add(e.host, e.String(), warning)
+		}
+	}
+	return names
+}
+
+// sharesCertificate reports whether an Ingress presents the certificate from the server's Secret, as the chart's does.
+func (in *installation) sharesCertificate(e entry) bool {
+	settings := &in.config.Server.TLS
+	if settings.CertFile == "" {
+		return settings.Enabled && e.tlsSecret == tlsSecret
+	}
+	return settings.Enabled && slices.ContainsFunc(in.server.filesAt(settings.CertFile), func(f file) bool { return f.store == secret(e.tlsSecret) })
+}
+
+// proxies reports whether a Route or Ingress presents its own certificate for host.
+func (x *exposure) proxies(host string) bool {
+	return slices.ContainsFunc(x.entries, func(e entry) bool { return e.host == host && !e.showsServerCertificate() })
+}
+
+// mayNameLoadBalancer is true for an external DNS name that no Route or Ingress has. Clients then do not use the address.
+func (x *exposure) mayNameLoadBalancer(n hostName) bool {
+	_, err := netip.ParseAddr(n.host)
+	return err != nil && !isInCluster(n.host) && !slices.ContainsFunc(x.entries, func(e entry) bool { return e.host == n.host })
+}
+
+func (in *installation) checkKeyPair(s store, chain, key []byte, names []hostName) report {
+	pair, err := tls.X509KeyPair(chain, key)
+	if err != nil { // its text can quote the input
+		return report{failed.Because("%s does not hold a certificate with its private key.", s).WithFix("store both in it as PEM; see docs/tls.md")}
+	}
+	c := certificate{pair.Leaf, s}
+	r := in.checkValidity(c)
+	for _, n := range names {
+		if c.VerifyHostname(n.host) != nil {
+			r = append(r, n.ifMissing.Because("The certificate in %s does not cover %s (%s).", s, n.host, n.usedBy).WithFix(in.nameFix(c, n.host)))
+		}
+	}
+	return orPassed(r, "The certificate in %s is valid until %s for %s.", s, c.NotAfter.Format(time.DateOnly), strings.Join(c.names(), ", "))
+}
+
+func (in *installation) checkValidity(c certificate) report {
+	fix := "store a renewed certificate in " + c.store.String()
+	if c.isGenerated() {
+		fix = in.regenerate()
+	}
+	// An issuer of short-lived certificates renews them with a third of their lifetime left.
+	notice := min(30*24*time.Hour, c.NotAfter.Sub(c.NotBefore)/4)
+	switch {
+	case in.now.Before(c.NotBefore):
+		return report{failed.Because("The certificate in %s is not valid before %s.", c.store, c.NotBefore.Format(time.RFC3339)).WithFix("check the clocks, or " + fix)}
+	case in.now.After(c.NotAfter):
+		return report{failed.Because("The certificate in %s expired on %s.", c.store, c.NotAfter.Format(time.DateOnly)).WithFix(fix)}
+	case in.now.Add(notice).After(c.NotAfter):
+		return report{warning.Because("The certificate in %s expires on %s.", c.store, c.NotAfter.Format(time.DateOnly)).WithFix(fix)}
+	}
+	return nil
+}
+
+func (in *installation) nameFix(c certificate, host string) string {
+	switch {
+	case !c.isGenerated() || in.config.Server.TLS.CertFile != "":
+		return fmt.Sprintf("have a certificate issued that also covers %s, and store it in %s", host, c.store)
+	case slices.Contains(in.config.Server.TLS.Hosts, host):
+		return "restart the server, then " + in.regenerate()
+	}
+	return fmt.Sprintf("add %s to server.tls.hosts, restart the server, then %s", host, in.regenerate())
+}
+
+func (in *installation) regenerate() string {
+	return fmt.Sprintf("have a new certificate generated, which clients must trust anew: kubectl delete secret %s -n %s", tlsSecret, in.namespace)
+}
+
+func (c certificate) isGenerated() bool {
+	return c.store == secret(tlsSecret) && slices.Equal(c.Issuer.Organization, []string{markers.Product})
+}
+
+func (c certificate) names() []string {
+	names := slices.Clone(c.DNSNames)
+	for _, address := range c.IPAddresses {
+		names = append(names, address.String())
+	}
+	return names
+}

@@ -1,0 +1,134 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+	"unicode"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+)
+
+type (
+	report = preflight.Report
+	result = preflight.Result
+)
+
+const (
+	passed  = preflight.Passed
+	warning = preflight.Warning
+	failed  = preflight.Failed
+)
+
+// Run checks the installation in namespace, or finds it if namespace is empty. A denied request makes its check
+// [preflight.NotChecked]. Any other failed request is an error.
+func Run(ctx context.Context, c client.Client, namespace string, now time.Time) (preflight.Report, error) {
+	in, err := readInstallation(ctx, c, namespace, now)
+	if err != nil {
+		return nil, err
+	}
+	var all report
+	for _, check := range in.checks() {
+		if check.missingInput != nil {
+			all.Add(check.name, in.notChecked(check.missingInput)...)
+		} else {
+			all.Add(check.name, check.run(ctx)...)
+		}
+		if in.err != nil {
+			return nil, fmt.Errorf("failed to check %s: %w", check.name, in.err)
+		}
+	}
+	for i := range all {
+		all[i].Reason, all[i].Fix, all[i].Detail = printable(all[i].Reason), printable(all[i].Fix), printable(all[i].Detail)
+	}
+	return all, nil
+}
+
+type check struct {
+	name preflight.Check
+	// run returns nothing if the check does not apply to the installation.
+	run func(context.Context) report
+	// missingInput, if set, is why the check cannot run.
+	missingInput error
+}
+
+func (in *installation) checks() []check {
+	return []check{
+		{"server", in.checkServer, nil},
+		{"controller", in.checkController, in.controllerErr},
+		{"crds", in.checkCRDs, in.controllerErr},
+		{"configuration", in.checkConfiguration, in.serverErr},
+		{"chassis", in.checkChassis, in.configErr},
+		{"server-rbac", in.checkServerRBAC, in.configErr},
+		{"controller-rbac", in.checkControllerRBAC, in.controllerErr},
+		{"kubevirt", func(context.Context) report { return in.platform.CheckKubeVirt() }, nil},
+		{"cdi", func(context.Context) report { return in.platform.CheckCDI() }, nil},
+		{"storage", in.checkStorage, in.configErr},
+		{"exposure", in.checkExposure, cmp.Or(in.configErr, in.exposureErr)},
+		{"bmc-url", in.checkBMCURL, cmp.Or(in.configErr, in.exposureErr, in.controllerErr)},
+		{"certificate", in.checkCertificate, in.configErr},
+		{"guard", in.checkGuard, in.controllerErr},
+		{"ca-bundles", in.checkCABundles, in.configErr},
+		{"unverified-https", in.checkUnverifiedImports, in.configErr},
+	}
+}
+
+// blockedBy is the error of an input that is missing because the named check did not pass.
+type blockedBy preflight.Check
+
+func (b blockedBy) Error() string { return "it depends on the check " + string(b) }
+
+// notChecked reports why a check has no input. It records an error that is neither a denial nor a [blockedBy].
+func (in *installation) notChecked(err error) report {
+	if check, ok := errors.AsType[blockedBy](err); ok {
+		return report{preflight.NotChecked.Because("It depends on the check %s.", string(check)).WithFix("resolve that result, and run doctor again")}
+	}
+	if !apierrors.IsForbidden(err) {
+		in.err = err
+	}
+	return report{preflight.NotChecked.Because("Permission denied: %v.", err).WithFix("run doctor with the permissions in docs/doctor.md")}
+}
+
+// orPassed returns r, or a passed result if r is empty.
+func orPassed(r report, format string, args ...any) report {
+	if len(r) > 0 {
+		return r
+	}
+	return report{passed.Because(format, args...)}
+}
+
+// findNamespace returns the namespace of the cluster's only server, or the default if it sees none.
+func findNamespace(ctx context.Context, c client.Reader) (string, error) {
+	var servers appsv1.DeploymentList
+	if err := c.List(ctx, &servers, client.MatchingFields{"metadata.name": serverName}); err != nil && !apierrors.IsForbidden(err) {
+		return "", fmt.Errorf("failed to find the installation: %w", err)
+	}
+	var namespaces []string
+	for i := range servers.Items {
+		namespaces = append(namespaces, servers.Items[i].Namespace)
+	}
+	if len(namespaces) > 1 {
+		return "", fmt.Errorf("there are installations in the namespaces %s; choose one with --namespace", strings.Join(namespaces, ", "))
+	}
+	return append(namespaces, defaultNamespace)[0], nil
+}
+
+func isAbsent(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }
+
+// printable keeps text from the cluster on one line and free of terminal escapes.
+func printable(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsPrint(r) {
+			return r
+		}
+		return ' '
+	}, text)
+}

@@ -1,0 +1,107 @@
+package doctor
+
+import (
+	"context"
+	"crypto/x509"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/validation"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+func (in *installation) checkStorage(context.Context) report {
+	scopes, r := in.scopes()
+	settings := &in.config.DataVolume
+	if len(scopes) == 0 {
+		scopes = []scope{{storageClass: settings.StorageClass}}
+	}
+	for _, class := range distinct(scopes, func(s scope) string { return s.storageClass }) {
+		r = append(r, in.platform.CheckMediaStorage(class, corev1.PersistentVolumeAccessMode(settings.AccessMode), corev1.PersistentVolumeMode(settings.VolumeMode)))
+	}
+	return distinct(r, func(r result) result { return r })
+}
+
+func (in *installation) checkCABundles(ctx context.Context) report {
+	scopes, r := in.scopes()
+	bundles := distinct(scopes, func(s scope) client.ObjectKey { return client.ObjectKey{Namespace: s.namespace, Name: s.caBundle} })
+	bundles = slices.DeleteFunc(bundles, func(key client.ObjectKey) bool { return key.Name == "" })
+	if len(bundles) == 0 && in.config.DataVolume.CertConfigMap == "" {
+		return nil
+	}
+	for _, key := range bundles {
+		r = append(r, in.checkCABundle(ctx, key)...)
+	}
+	return orPassed(r, "Each datavolume.cert_config_map exists and holds a certificate.")
+}
+
+func (in *installation) checkCABundle(ctx context.Context, key client.ObjectKey) report {
+	if len(validation.IsDNS1123Subdomain(key.Name)) > 0 {
+		return report{failed.Because("%q is not the name of a ConfigMap.", key.Name).WithFix("correct datavolume.cert_config_map")}
+	}
+	var bundle corev1.ConfigMap
+	create := fmt.Sprintf("with the image server's CA in ca.crt, run: kubectl create configmap %s -n %s --from-file=ca.crt", key.Name, key.Namespace)
+	switch err := in.client.Get(ctx, key, &bundle); {
+	case isAbsent(err):
+		return report{failed.Because("ConfigMap %s does not exist, so HTTPS imports in that namespace fail.", key).WithFix(create)}
+	case err != nil:
+		return in.notChecked(err)
+	case !x509.NewCertPool().AppendCertsFromPEM([]byte(strings.Join(slices.Collect(maps.Values(bundle.Data)), "\n"))):
+		return report{failed.Because("ConfigMap %s holds no PEM certificate.", key).WithFix(create + " --dry-run=client -o yaml | kubectl replace -f -")}
+	}
+	return nil
+}
+
+// checkUnverifiedImports fails only if the configuration skips verification. Otherwise only some requests do.
+func (in *installation) checkUnverifiedImports(ctx context.Context) report {
+	switch crd, err := in.readCRD(ctx, "datavolumes.cdi.kubevirt.io"); {
+	case isAbsent(err):
+		return in.notChecked(blockedBy("cdi"))
+	case err != nil:
+		return in.notChecked(err)
+	case canSkipVerification(crd):
+		return report{passed.Because("CDI can import over HTTPS without verification.")}
+	}
+	status, affected := warning, "requests with VerifyCertificate: false need"
+	if in.config.DataVolume.AllowInsecureTLS {
+		status, affected = failed, "datavolume.allow_insecure_tls needs"
+	}
+	grants, incomplete := in.importerGrants()
+	r := in.checkGrants(ctx, grants...)
+	for i := range r {
+		if r[i].Status == failed {
+			r[i].Status, r[i].Reason = status, fmt.Sprintf("With CDI before 1.66, %s the built-in importer. %s", affected, r[i].Reason)
+		}
+	}
+	return orPassed(slices.Concat(r, in.checkImporterImage(), incomplete), "CDI is older than 1.66, and the built-in importer has its permissions.")
+}
+
+// canSkipVerification goes by the schema, as the server does: distributions give CDI their own version numbers.
+func canSkipVerification(dataVolumes *unstructured.Unstructured) bool {
+	return strings.Contains(string(versionsOf(dataVolumes)), `"insecureSkipVerify":`)
+}
+
+func (in *installation) importerGrants() (grants []grant, incomplete report) {
+	namespaces, incomplete := in.vmNamespaces()
+	core := func(p permission) bool { return p.group == "" } // it also runs without OpenShift's SCC
+	for _, namespace := range namespaces {
+		grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-importer", namespace: namespace, required: always, only: core})
+	}
+	if in.config.DataVolume.ImporterImage == "" {
+		ownImage := func(p permission) bool { return p.resource == "pods" }
+		grants = append(grants, grant{to: in.server, kind: role, role: "kubevirt-redfish-own", namespace: in.namespace, required: always, only: ownImage})
+	}
+	return grants, incomplete
+}
+
+func (in *installation) checkImporterImage() report {
+	if settings := &in.config.DataVolume; !settings.AllowInsecureTLS || settings.ImporterImage != "" || len(in.server.pod().ImagePullSecrets) == 0 {
+		return nil
+	}
+	return report{warning.Because("The built-in importer runs the image %s in the VMs' namespaces, without the server's pull secrets.", in.server.container().Image).
+		WithFix("set datavolume.importer_image to an image that the default ServiceAccount of those namespaces can pull")}
+}

@@ -1,0 +1,158 @@
+package doctor
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/component-helpers/auth/rbac/validation"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// grant is a role of the embedded manifests that a workload needs in a namespace, or cluster-wide.
+type grant struct {
+	to         *workload
+	kind, role string
+	namespace  string
+	// required selects the permissions without which the workload cannot do its job. The others get a warning.
+	required func(permission) bool
+	// only, if set, selects the permissions to check.
+	only func(permission) bool
+}
+
+const clusterRole, role = "ClusterRole", "Role"
+
+func always(permission) bool { return true }
+func never(permission) bool  { return false }
+
+// requiredOnVMs is true if power, boot settings or virtual media do not work at all without p.
+func requiredOnVMs(p permission) bool {
+	return p.resource == "virtualmachines" || p.resource == "virtualmachineinstances" || p.resource == "datavolumes" && p.verb != "patch" && p.verb != "delete"
+}
+
+func (in *installation) checkServerRBAC(ctx context.Context) report {
+	membersLogIn := func(p permission) bool { return in.controller != nil && p.name == markers.CredentialsSecret }
+	grants := []grant{
+		{to: in.server, kind: role, role: "kubevirt-redfish-own", namespace: in.namespace, required: membersLogIn},
+		{to: in.server, kind: clusterRole, role: "kubevirt-redfish-identity", required: never},
+	}
+	if in.config.Authentication.Kubernetes.Enabled {
+		grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-reviews", required: always})
+	}
+	namespaces, incomplete := in.vmNamespaces()
+	for _, namespace := range namespaces {
+		grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-role", namespace: namespace, required: requiredOnVMs})
+	}
+	return orPassed(append(in.checkGrants(ctx, grants...), incomplete...), "ServiceAccount %s has its permissions.", in.server.serviceAccount())
+}
+
+func (in *installation) checkControllerRBAC(ctx context.Context) report {
+	if in.controller == nil {
+		return nil
+	}
+	notEvents := func(p permission) bool { return p.resource != "events" }
+	return orPassed(in.checkGrants(ctx,
+		grant{to: in.controller, kind: clusterRole, role: controllerName, required: notEvents},
+		grant{to: in.controller, kind: role, role: controllerName, namespace: in.namespace, required: notEvents},
+		grant{to: in.controller, kind: clusterRole, role: "kubevirt-redfish-preflight", required: never},
+	), "ServiceAccount %s has its permissions.", in.controller.serviceAccount())
+}
+
+// checkGrants returns a result for each grant that is incomplete.
+func (in *installation) checkGrants(ctx context.Context, grants ...grant) (r report) {
+	for _, g := range grants {
+		var want rbacv1.Role
+		file, err := in.manifests.decode(g.kind, g.role, &want)
+		if err != nil {
+			return in.notChecked(err)
+		}
+		needed := slices.DeleteFunc(permissionsOf(want.Rules...), func(p permission) bool { return g.only != nil && !g.only(p) })
+		denied, err := in.denied(ctx, g.to.serviceAccount(), g.namespace, needed)
+		if err != nil {
+			return append(r, in.notChecked(err)...)
+		}
+		if len(denied) > 0 {
+			r = append(r, g.report(denied).WithFix(in.grantFix(ctx, g, rulesWith(want.Rules, denied), file)))
+		}
+	}
+	return r
+}
+
+func (g grant) report(denied []permission) result {
+	lack := fmt.Sprintf("ServiceAccount %s lacks permissions of %s %s %s: %s.", g.to.serviceAccount(), g.kind, g.role, g.where(), describe(denied))
+	if slices.ContainsFunc(denied, g.required) {
+		return failed.Because("%s", lack)
+	}
+	return warning.Because("%s It works with fallbacks or fewer features; see docs/rbac.md.", lack)
+}
+
+func (g grant) where() string {
+	if g.namespace == "" {
+		return "cluster-wide"
+	}
+	return "in namespace " + g.namespace
+}
+
+// rulesWith returns the rules that grant any of the permissions.
+func rulesWith(rules []rbacv1.PolicyRule, permissions []permission) []rbacv1.PolicyRule {
+	return slices.DeleteFunc(slices.Clone(rules), func(rule rbacv1.PolicyRule) bool {
+		return !slices.ContainsFunc(permissionsOf(rule), func(p permission) bool { return slices.Contains(permissions, p) })
+	})
+}
+
+// grantFix binds the cluster's role if that has the rules, and else adds them. It never replaces a role, because the
+// legacy one has the same name and further rules that are still in use.
+func (in *installation) grantFix(ctx context.Context, g grant, rules []rbacv1.PolicyRule, file string) string {
+	live, err := in.readRules(ctx, g)
+	if err != nil { // the finding stands without them
+		return fmt.Sprintf("create %s %s as in %s, and bind it %s to ServiceAccount %s/%s", g.kind, g.role, file, g.where(), in.namespace, g.to.serviceAccount())
+	}
+	var patch []any
+	for _, rule := range rules {
+		if covered, _ := validation.Covers(live, []rbacv1.PolicyRule{rule}); !covered {
+			patch = append(patch, addition("/rules/-", rule))
+		}
+	}
+	switch {
+	case patch == nil:
+		return g.bindCommand()
+	case g.kind == role:
+		return patchCommand("role "+g.role+" -n "+g.namespace, patch...)
+	}
+	return patchCommand("clusterrole "+g.role, patch...)
+}
+
+func (in *installation) readRules(ctx context.Context, g grant) ([]rbacv1.PolicyRule, error) {
+	if g.kind == role {
+		var live rbacv1.Role
+		err := in.get(ctx, g.role, &live)
+		return live.Rules, err
+	}
+	var live rbacv1.ClusterRole
+	err := in.client.Get(ctx, client.ObjectKey{Name: g.role}, &live)
+	return live.Rules, err
+}
+
+// bindCommand uses a name that no manifest has, so it conflicts with neither a wrong binding nor a later helm upgrade.
+func (g grant) bindCommand() string {
+	binding := fmt.Sprintf("rolebinding %s-manual -n %s", g.role, g.namespace)
+	if g.namespace == "" {
+		binding = fmt.Sprintf("clusterrolebinding %s-manual", g.role)
+	}
+	return fmt.Sprintf("kubectl create %s --%s=%s --serviceaccount=%s:%s", binding, strings.ToLower(g.kind), g.role, g.to.Namespace, g.to.serviceAccount())
+}
+
+func addition(path string, value any) any {
+	return map[string]any{"op": "add", "path": path, "value": value}
+}
+
+// patchCommand returns a shell command that applies a JSON patch.
+func patchCommand(object string, operations ...any) string {
+	patch, _ := json.Marshal(operations) // they hold only API types and strings
+	return fmt.Sprintf("kubectl patch %s --type=json -p '%s'", object, strings.ReplaceAll(string(patch), "'", `\u0027`))
+}

@@ -1,0 +1,114 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// workload is the Deployment of the server or the controller.
+type workload struct {
+	appsv1.Deployment
+	// index is the position of our container among any sidecars.
+	index int
+}
+
+// readWorkload returns nil if the Deployment does not exist.
+func (in *installation) readWorkload(ctx context.Context, name string) (*workload, error) {
+	w := &workload{}
+	if err := in.get(ctx, name, &w.Deployment); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	w.index = max(0, slices.IndexFunc(w.pod().Containers, func(c corev1.Container) bool { return c.Name == serverName || c.Name == "controller" }))
+	return w, nil
+}
+
+func (w *workload) pod() *corev1.PodSpec         { return &w.Spec.Template.Spec }
+func (w *workload) container() *corev1.Container { return &w.pod().Containers[w.index] }
+func (w *workload) serviceAccount() string       { return cmp.Or(w.pod().ServiceAccountName, "default") }
+
+// flag returns the last value of a flag, which may have one dash, or "".
+func (w *workload) flag(name string) (value string) {
+	args := slices.Concat(w.container().Command, w.container().Args)
+	for i, arg := range args {
+		switch key, text, inline := strings.Cut(arg, "="); {
+		case key != "--"+name && key != "-"+name:
+		case inline:
+			value = text
+		case i+1 < len(args):
+			value = args[i+1]
+		}
+	}
+	return value
+}
+
+func (in *installation) checkServer(ctx context.Context) report {
+	switch {
+	case errors.Is(in.serverErr, blockedBy("server")):
+		return report{failed.Because("Deployment %s/%s does not exist.", in.namespace, serverName).
+			WithFix("name the installation's namespace with --namespace, or install it as in docs/installation.md")}
+	case in.serverErr != nil:
+		return in.notChecked(in.serverErr)
+	}
+	return in.checkReplicas(ctx, in.server)
+}
+
+func (in *installation) checkController(ctx context.Context) report {
+	switch {
+	case in.controller != nil:
+		return in.checkReplicas(ctx, in.controller)
+	case in.planesErr != nil:
+		return in.notChecked(in.planesErr)
+	case len(in.planes) > 0:
+		return report{failed.Because("Deployment %s/%s does not exist, so VirtualizedControlPlanes such as %s/%s are neither managed nor guarded.",
+			in.namespace, controllerName, in.planes[0].Namespace, in.planes[0].Name).
+			WithFix("set the chart's controller.enabled to true, or apply manifests/base")}
+	}
+	return report{passed.Because("It is not installed, and there is no VirtualizedControlPlane that needs it.")}
+}
+
+func (in *installation) checkReplicas(ctx context.Context, w *workload) report {
+	desired, status := ptr.Deref(w.Spec.Replicas, 1), &w.Status
+	state := fmt.Sprintf("Deployment %s/%s has %d of %d replicas available", w.Namespace, w.Name, min(status.AvailableReplicas, desired), desired)
+	var r result
+	switch {
+	case desired == 0:
+		return report{failed.Because("Deployment %s/%s is scaled to zero.", w.Namespace, w.Name).
+			WithFix(fmt.Sprintf("kubectl scale deployment %s -n %s --replicas=2", w.Name, w.Namespace))}
+	case status.AvailableReplicas == 0:
+		r = failed.Because("%s.", state)
+	case status.AvailableReplicas < desired:
+		r = warning.Because("%s.", state)
+	case status.UpdatedReplicas < status.Replicas || status.ObservedGeneration < w.Generation:
+		r = warning.Because("%s, but its rollout has not finished.", state)
+	default:
+		return report{passed.Because("%s.", state)}
+	}
+	r.Detail, r.Fix = in.diagnose(ctx, w)
+	return report{r}
+}
+
+// diagnose looks for the reason why replicas are missing.
+func (in *installation) diagnose(ctx context.Context, w *workload) (seen, fix string) {
+	var pods corev1.PodList
+	_ = in.client.List(ctx, &pods, client.InNamespace(w.Namespace), client.MatchingLabels(w.Spec.Selector.MatchLabels)) // the finding stands without them
+	for _, pod := range pods.Items {
+		for _, c := range pod.Status.ContainerStatuses {
+			switch reason := ptr.Deref(c.State.Waiting, corev1.ContainerStateWaiting{}).Reason; reason {
+			case "ErrImagePull", "ImagePullBackOff", "InvalidImageName":
+				return "pod " + pod.Name + ": " + reason, fmt.Sprintf("push the image %s, or correct its name or pull secret", c.Image)
+			case "CrashLoopBackOff":
+				return "pod " + pod.Name + ": " + reason, fmt.Sprintf("correct the error in: kubectl logs %s -n %s -c %s --previous", pod.Name, pod.Namespace, c.Name)
+			}
+		}
+	}
+	return "", fmt.Sprintf("wait for the rollout, or correct the cause in: kubectl events -n %s --types=Warning", w.Namespace)
+}
