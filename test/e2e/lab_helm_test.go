@@ -1,0 +1,273 @@
+package e2e
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"net/http"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	authorizationv1 "k8s.io/api/authorization/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+)
+
+const (
+	chartDir         = "../../manifests/chart"
+	releaseName      = "bmc"
+	releaseNamespace = "bmc-system"
+	releaseHost      = "bmc.example.test"
+	// namespaceAdmin and namespaceViewer have the roles admin and view in the control plane's namespace.
+	namespaceAdmin, namespaceViewer = "namespace-admin", "namespace-viewer"
+
+	installedPlane = `
+apiVersion: kubevirt-redfish.io/v1alpha1
+kind: VirtualizedControlPlane
+metadata: {name: cp}
+spec:
+  start: true
+  cpu: 2
+  memory: 4Gi
+  deletionPolicy: Delete
+  health: {stabilization: 1s}
+  template: {metadata: {annotations: {` + guest.KeyContentOf + `root: os}}}
+`
+)
+
+// Each step starts from the one before. The VMs are an installer's, in its own namespace, and a control plane's members.
+func TestLabHelmInstallUpgradeAndUninstallKeepVMsRunning(t *testing.T) {
+	yieldShippedRole(t)
+	r := newRelease(t)
+
+	t.Log("install")
+	r.install(t)
+	r.vm = r.machines.createTestVM(t, "master-0", enabledVM())
+	r.runPods(t)
+	first := r.credentials(t)
+	r.login(t, first)
+	r.requireServerConfined(t)
+	r.createPlaneAsNamespaceAdmin(t)
+
+	t.Log("installer flow")
+	runAgentInstall(t, newFlowClient(t, r.vm, r.machines.hasRebootPolicy(t, r.vm.name)))
+	r.vm.reset(t, "On")
+	r.vm.waitRunning(t)
+	r.requirePlaneManaged(t, "2s")
+	running, caBundle := r.runningVMIs(t), guardCABundle(t)
+	require.NotEmpty(t, caBundle)
+
+	t.Log("upgrade")
+	r.helm(t, "upgrade", releaseName, chartDir, "--reuse-values", "--set", "image.tag=next")
+	require.Equal(t, caBundle, guardCABundle(t), "without it, evictions bypass the guard")
+	r.stopPods(t)
+	r.runPods(t)
+	require.Equal(t, "registry.example.com/kubevirt-redfish:next", r.server.container.Image)
+	require.Equal(t, first, r.credentials(t))
+	r.login(t, first)
+	r.requirePlaneManaged(t, "3s")
+	require.Equal(t, running, r.runningVMIs(t))
+
+	t.Log("uninstall")
+	r.helm(t, "uninstall", releaseName)
+	r.stopPods(t)
+	require.Empty(t, kubectl(t, "get", "deployments,services,serviceaccounts,roles,rolebindings,clusterrolebindings,validatingwebhookconfigurations",
+		"-A", "-l", "app.kubernetes.io/managed-by=Helm", "-o", "name"))
+	require.Empty(t, r.planeField(t, ".metadata.deletionTimestamp"))
+	require.Equal(t, running, r.runningVMIs(t))
+
+	t.Log("reinstall")
+	r.install(t)
+	r.runPods(t)
+	r.login(t, credentials{r.credentials(t).password, first.certificate})
+	r.requirePlaneManaged(t, "4s")
+	require.Equal(t, running, r.runningVMIs(t))
+	r.vm.reset(t, "ForceOff")
+	r.machines.waitStopped(t, r.vm.name)
+}
+
+// release is an installation of the chart with permissions in two namespaces.
+type release struct {
+	machines, site     *Space
+	vm                 *testVM
+	server, controller *localPod
+}
+
+func newRelease(t *testing.T) *release {
+	t.Helper()
+	r := &release{machines: newEmptySpace(t), site: newEmptySpace(t)}
+	t.Cleanup(func() {
+		r.helm(t, "uninstall", releaseName, "--ignore-not-found")
+		kubectl(t, "delete", "namespace", releaseNamespace, "--ignore-not-found", "--wait=false")
+		kubectl(t, "delete", "-f", chartDir+"/files/crd", "--ignore-not-found", "--timeout", waitTimeout.String())
+		kubectl(t, "delete", "priorityclass", markers.MemberPriorityClass, "--ignore-not-found")
+		kubectl(t, "delete", "vm", "--all", "-n", r.site.Name)
+	})
+	return r
+}
+
+func (r *release) helm(t *testing.T, args ...string) {
+	t.Helper()
+	path, err := helm.Path()
+	require.NoError(t, err)
+	runProgram(t, path, append(args, "--kubeconfig", lab.kubeconfig, "--namespace", releaseNamespace)...)
+}
+
+func (r *release) install(t *testing.T) {
+	t.Helper()
+	r.helm(t, "install", releaseName, chartDir, "--create-namespace",
+		"--set", "image.repository=registry.example.com/kubevirt-redfish,expose.type=NodePort,expose.host="+releaseHost,
+		"--set", "rbac.clusterWide=false,namespaces={"+r.machines.Name+","+r.site.Name+"}",
+		"--set", "config.datavolume.sources.networks={127.0.0.1/32}") // the lab's CDI downloads only from loopback
+}
+
+func (r *release) runPods(t *testing.T) {
+	t.Helper()
+	r.server = runDeployment(t, releaseNamespace, "kubevirt-redfish")
+	r.controller = runDeployment(t, releaseNamespace, "kubevirt-redfish-controller")
+}
+
+func (r *release) stopPods(t *testing.T) {
+	t.Helper()
+	r.server.Terminate(t)
+	r.controller.Terminate(t)
+	// The controller has lost its token and cannot release its Lease. This saves waiting for the expiry.
+	require.NoError(t, lab.kube.CoordinationV1().Leases(releaseNamespace).Delete(t.Context(), "kubevirt-redfish-controller", metav1.DeleteOptions{}))
+}
+
+// credentials are what a client needs from the release's Secrets.
+type credentials struct{ password, certificate string }
+
+func (r *release) credentials(t *testing.T) credentials {
+	t.Helper()
+	return credentials{readSecret(t, releaseNamespace, "kubevirt-redfish-admin")["password"], readSecret(t, releaseNamespace, "kubevirt-redfish-tls")["tls.crt"]}
+}
+
+func readSecret(t *testing.T, namespace, name string) map[string]string {
+	t.Helper()
+	secret, err := lab.kube.CoreV1().Secrets(namespace).Get(t.Context(), name, metav1.GetOptions{})
+	require.NoError(t, err)
+	data := map[string]string{}
+	for key, value := range secret.Data {
+		data[key] = string(value)
+	}
+	return data
+}
+
+// login connects r.vm to the current server pod. The client trusts only the certificate, for the exposed host name.
+func (r *release) login(t *testing.T, c credentials) {
+	t.Helper()
+	r.vm.Product = r.client(t, string(Admin), c)
+	r.vm.waitVisible(t)
+}
+
+func (r *release) client(t *testing.T, user string, c credentials) *Product {
+	t.Helper()
+	roots := x509.NewCertPool()
+	require.True(t, roots.AppendCertsFromPEM([]byte(c.certificate)))
+	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, ServerName: releaseHost}}
+	return r.server.redfish(t, "https", loginTransport{user, c.password, transport})
+}
+
+// loginTransport replaces the credentials of each request.
+type loginTransport struct {
+	user, password string
+	next           http.RoundTripper
+}
+
+func (b loginTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	r.SetBasicAuth(b.user, b.password)
+	return b.next.RoundTrip(r)
+}
+
+func allowed(t *testing.T, user string, access authorizationv1.ResourceAttributes) bool {
+	t.Helper()
+	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{User: user, ResourceAttributes: &access}}
+	review, err := lab.kube.AuthorizationV1().SubjectAccessReviews().Create(t.Context(), review, metav1.CreateOptions{})
+	require.NoError(t, err)
+	return review.Status.Allowed
+}
+
+func (r *release) requireServerConfined(t *testing.T) {
+	t.Helper()
+	const server = "system:serviceaccount:" + releaseNamespace + ":kubevirt-redfish"
+	require.True(t, allowed(t, server, watchVMsAccess(r.machines.Name)))
+	require.False(t, allowed(t, server, watchVMsAccess("default")))
+	require.False(t, allowed(t, server, createSecretsAccess("default")))
+}
+
+// createPlaneAsNamespaceAdmin also checks the limits of the aggregated roles.
+func (r *release) createPlaneAsNamespaceAdmin(t *testing.T) {
+	t.Helper()
+	access := func(verb, resource string) authorizationv1.ResourceAttributes {
+		resource, subresource, _ := strings.Cut(resource, "/")
+		return authorizationv1.ResourceAttributes{Namespace: r.site.Name, Verb: verb, Group: "kubevirt-redfish.io", Resource: resource, Subresource: subresource}
+	}
+	for user, role := range map[string]string{namespaceAdmin: "admin", namespaceViewer: "view"} {
+		kubectl(t, "create", "rolebinding", user, "-n", r.site.Name, "--clusterrole", role, "--user", user)
+		eventually(t, user+" may list control planes", func() bool { return allowed(t, user, access("list", "virtualizedcontrolplanes")) })
+	}
+	require.False(t, allowed(t, namespaceViewer, access("create", "virtualizedcontrolplanes")))
+	require.False(t, allowed(t, namespaceAdmin, access("patch", "virtualizedcontrolplanes/status")))
+	// Asking in the namespace tests the role itself, which might also be bound cluster-wide.
+	require.False(t, allowed(t, namespaceAdmin, access("create", "hostmaintenances")))
+
+	manifest := filepath.Join(t.TempDir(), "plane.yaml")
+	writeFile(t, manifest, installedPlane)
+	r.asNamespaceAdmin(t, "create", "-f", manifest)
+	t.Cleanup(func() { // the controller has stopped by then
+		kubectl(t, "patch", "vcp/cp", "-n", r.site.Name, "--type=merge", "-p", "metadata: {finalizers: null}")
+	})
+}
+
+func (r *release) asNamespaceAdmin(t *testing.T, args ...string) string {
+	t.Helper()
+	return kubectl(t, append(args, "-n", r.site.Name, "--as", namespaceAdmin)...)
+}
+
+func (r *release) planeField(t *testing.T, path string) string {
+	t.Helper()
+	return kubectl(t, "get", "vcp/cp", "-n", r.site.Name, "-o", "jsonpath={"+path+"}")
+}
+
+// requirePlaneManaged requires the controller to reconcile a new stabilization time, and a member's BMC credentials to work.
+func (r *release) requirePlaneManaged(t *testing.T, stabilization string) {
+	t.Helper()
+	generation := r.asNamespaceAdmin(t, "patch", "vcp/cp", "--type=merge", "-p", "spec: {health: {stabilization: "+stabilization+"}}", "-o", "jsonpath={.metadata.generation}")
+	r.asNamespaceAdmin(t, "wait", "vcp/cp", "--timeout", waitTimeout.String(), "--for", "jsonpath={.status.observedGeneration}="+generation)
+	r.asNamespaceAdmin(t, "wait", "vcp/cp", "--timeout", waitTimeout.String(), "--for", "jsonpath={.status.healthyMembers}=3")
+	system := "/redfish/v1/Systems/" + r.site.Name + ".cp-0"
+	require.Contains(t, r.planeField(t, ".status.members[0]"), "https://"+releaseHost+":30443"+system)
+	login := readSecret(t, r.site.Name, "cp-0-bmc")
+	member := r.client(t, login["username"], credentials{login["password"], r.credentials(t).certificate})
+	require.Equal(t, "On", member.Get(t, Admin, system)["PowerState"])
+}
+
+// runningVMIs returns the UIDs by name. It reads from the API server, because a cache could hide a deletion.
+func (r *release) runningVMIs(t *testing.T) map[string]types.UID {
+	t.Helper()
+	uids := map[string]types.UID{}
+	for _, s := range []*Space{r.machines, r.site} {
+		vmis, err := s.virt.KubevirtV1().VirtualMachineInstances(s.Name).List(t.Context(), metav1.ListOptions{})
+		require.NoError(t, err)
+		for _, vmi := range vmis.Items {
+			require.True(t, vmi.IsRunning() && vmi.DeletionTimestamp == nil, vmi.Name)
+			uids[vmi.Name] = vmi.UID
+		}
+	}
+	require.Len(t, uids, 4)
+	return uids
+}
+
+func guardCABundle(t *testing.T) []byte {
+	t.Helper()
+	config, err := lab.kube.AdmissionregistrationV1().ValidatingWebhookConfigurations().Get(t.Context(), "kubevirt-redfish-guard", metav1.GetOptions{})
+	require.NoError(t, err)
+	return config.Webhooks[0].ClientConfig.CABundle
+}
