@@ -31,6 +31,8 @@ const (
 	// bridgeIP is where pods reach the tests.
 	bridgeIP = "10.244.0.1"
 	password = "lab-password"
+	// deployScript applies manifests/base with a configuration file.
+	deployScript = "../lab/real/deploy.sh"
 )
 
 // gates is KubeVirt's list of disabled feature gates.
@@ -52,14 +54,39 @@ authentication:
 
 // cluster is the lab, with the product deployed for one top-level test.
 type cluster struct {
-	virt kubevirtclient.Interface
-	bmc  string // URL of the product's Service
+	virt     kubevirtclient.Interface
+	bmc      string // URL of the product's Service
+	password string // of the user admin
 	// Each namespace is a chassis. Only caNamespace has the certificate of httpsISO in its CA bundle.
 	namespace, quotaNamespace, caNamespace string
 	httpISO, httpsISO                      string
 }
 
 func newCluster(t *testing.T, disabled gates) *cluster {
+	t.Helper()
+	c := prepareCluster(t, disabled)
+	run(t, deployScript, tempFile(t, fmt.Sprintf(productConfig, c.namespace, c.quotaNamespace, c.caNamespace, password)))
+	c.bmc, c.password = serviceURL(t, "https", "kubevirt-redfish"), password
+	return c
+}
+
+// newClusterWithoutProduct removes manifests/base until the test ends, so that the test can install the product itself.
+func newClusterWithoutProduct(t *testing.T) *cluster {
+	t.Helper()
+	c := prepareCluster(t, gatesOn)
+	await(t, "the deletion of earlier tests' control planes", func() string { return kubectl(t, "get", "vcp", "-A", "-o", "name") }, func(names string) bool { return names == "" })
+	t.Cleanup(func() { run(t, deployScript, "../lab/real/config.yaml") })
+	kubectl(t, "delete", "-k", "../../manifests/base", "--timeout", timeout.String())
+	return c
+}
+
+func serviceURL(t *testing.T, scheme, namespace string) string {
+	t.Helper()
+	return kubectl(t, "-n", namespace, "get", "service/kubevirt-redfish", "-o", "jsonpath="+scheme+"://{.spec.clusterIP}:8443")
+}
+
+// prepareCluster sets up everything but the product.
+func prepareCluster(t *testing.T, disabled gates) *cluster {
 	t.Helper()
 	if labState == "" {
 		t.Skip("needs the real lab: make test-real")
@@ -72,8 +99,6 @@ func newCluster(t *testing.T, disabled gates) *cluster {
 	kubectl(t, "-n", c.caNamespace, "create", "configmap", "ca", "--from-literal", "ca.crt="+c.serveISOs(t))
 	kubectl(t, "-n", "kubevirt", "patch", "kubevirt/kubevirt", "--type=merge", "-p",
 		fmt.Sprintf("spec: {configuration: {developerConfiguration: {disabledFeatureGates: %s}}}", disabled))
-	run(t, "../lab/real/deploy.sh", tempFile(t, fmt.Sprintf(productConfig, c.namespace, c.quotaNamespace, c.caNamespace, password)))
-	c.bmc = kubectl(t, "-n", "kubevirt-redfish", "get", "service/kubevirt-redfish", "-o", "jsonpath=https://{.spec.clusterIP}:8443")
 	return c
 }
 

@@ -10,6 +10,8 @@ import (
 	"os/signal"
 	"syscall"
 	"testing"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
 )
 
 // insideVariable names the lab's state directory in the second run of the test binary, the one inside the lab's network.
@@ -56,7 +58,11 @@ func runInside(state string) error {
 	if err != nil {
 		return err
 	}
-	return lab("exec", state, append([]string{"env", "--chdir", dir, insideVariable + "=" + state}, os.Args...)...)
+	helmPath, err := helm.Path() // the lab's network cannot download modules
+	if err != nil {
+		return err
+	}
+	return lab("exec", state, append([]string{"env", "--chdir", dir, insideVariable + "=" + state, "HELM=" + helmPath}, os.Args...)...)
 }
 
 func lab(command, state string, args ...string) error {

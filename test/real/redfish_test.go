@@ -47,7 +47,7 @@ func (v *vm) request(method, path string, body object) (int, string) {
 	}
 	request, err := http.NewRequest(method, v.cluster.bmc+path, &payload)
 	require.NoError(v.t, err)
-	request.SetBasicAuth("admin", password)
+	request.SetBasicAuth("admin", v.cluster.password)
 	request.Header.Set("Content-Type", "application/json")
 	response, err := bmcClient.Do(request)
 	require.NoError(v.t, err)
