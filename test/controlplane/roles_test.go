@@ -32,7 +32,7 @@ func TestRolesGrantOnlyWhatTheirUsersNeed(t *testing.T) {
 	p.patchSpec("paused: true") // so that the requested restarts do not happen
 	e.run(0, "restart", "cp", "-n", e.namespace, "--member", "cp-0", "--timeout", "0", admin)
 	// The lab lacks the roles that CDI aggregates to admin.
-	e.kubectl("create", "role", "cdi", "--resource=datavolumes", "--verb=get,list,patch").succeeds()
+	e.kubectl("create", "role", "cdi", "--resource=datavolumes", "--verb=get,list,patch,delete").succeeds()
 	e.kubectl("create", "rolebinding", "cdi", "--role=cdi", "--serviceaccount="+e.namespace+":admin").succeeds()
 	e.createMasters(markers.Cluster+": hand", "hand")
 	e.run(0, "adopt", "hand", "-n", e.namespace, "--selector", markers.Cluster+"=hand", admin)

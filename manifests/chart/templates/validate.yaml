@@ -48,14 +48,16 @@
   {{- end }}
 {{- end }}
 
-{{- /* Helm would overwrite or delete the only copy of a configuration. */}}
+{{- /* Helm would overwrite or delete the only copy of a configuration or a password. */}}
 {{- with lookup "v1" "Secret" .Release.Namespace "kubevirt-redfish-secret" }}
-  {{- $annotations := .metadata.annotations | default dict }}
-  {{- $owned := hasKey $annotations "meta.helm.sh/release-name" }}
-  {{- if and (not $owned) (not $.Values.existingConfigSecret) }}
+  {{- if not (or $.Values.existingConfigSecret (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .)) }}
     {{- fail "the Secret kubevirt-redfish-secret exists: set existingConfigSecret=kubevirt-redfish-secret to use it, or delete it" }}
   {{- end }}
-  {{- if and $owned (eq ($.Values.existingConfigSecret | default "") .metadata.name) }}
-    {{- fail "Helm would delete the Secret kubevirt-redfish-secret, which it created: give existingConfigSecret another name" }}
+{{- end }}
+{{- range $name := list "kubevirt-redfish-secret" "kubevirt-redfish-admin" }}
+  {{- if has $name (list $.Values.existingConfigSecret $.Values.admin.existingSecret) }}
+    {{- if lookup "v1" "Secret" $.Release.Namespace $name | dig "metadata" "annotations" "meta.helm.sh/release-name" "" | eq $.Release.Name }}
+      {{- fail (printf "Helm would delete the Secret %s, which this release created: copy it to another name, and use that" $name) }}
+    {{- end }}
   {{- end }}
 {{- end }}
