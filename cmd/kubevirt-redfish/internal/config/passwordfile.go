@@ -1,6 +1,7 @@
 package config
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"fmt"
 	"os"
@@ -28,12 +29,11 @@ func readPasswordFile(path string) (string, error) {
 	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
 		return "", fmt.Errorf("%s is not a regular file", path)
 	}
-	file, err := os.Open(path)
+	content, err := inputfile.ReadFile(path, inputfile.MaxSecretBytes)
 	if err != nil {
 		return "", err
 	}
-	defer file.Close()
-	return inputfile.Secret(file)
+	return inputfile.Secret(bytes.NewReader(content))
 }
 
 // hashPasswordFiles changes when a password file does.
