@@ -74,9 +74,10 @@ test-lab-controllers: ## test the controllers on the lab, under the race detecto
 test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool and bmclib (downloads them; needs Debian 12)
 	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root $(TEST) -parallel 10 ./test/clients
 
+# Naming the files avoids linking the programs, which the package's other tests scrape.
 .PHONY: test-alerts
 test-alerts: ## test the alerting rules and the dashboard's queries with promtool (downloads it on Debian 12)
-	promtool=$$(test/monitoring/promtool.sh) && PROMTOOL=$$promtool $(TEST) -run 'Alert|Parse' ./test/monitoring
+	promtool=$$(test/monitoring/promtool.sh) && PROMTOOL=$$promtool $(TEST) test/monitoring/rules_test.go test/monitoring/dashboard_test.go
 
 .PHONY: test-real
 test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)

@@ -99,7 +99,7 @@ func newBusyBackend(tb testing.TB, n int) (*Backend, *prometheus.Registry) {
 func TestNumberOfSeriesDoesNotDependOnVMs(t *testing.T) {
 	_, empty := newBusyBackend(t, 0)
 	b, busy := newBusyBackend(t, 10_000)
-	require.EqualValues(t, 10_000, taskGauges(t, b)["imports running"])
+	require.Equal(t, 10_000, int(taskGauges(t, b)["imports running"]))
 	require.Equal(t, testutil.CollectAndCount(empty), testutil.CollectAndCount(busy))
 }
 
