@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/informer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -62,6 +63,7 @@ type Backend struct {
 	Options
 	store       *store.Store
 	events      *store.EventLog
+	recorder    *recorder.Recorder
 	informer    *informer.Informer
 	permissions *kubeapi.Permissions
 	client      *apply.Client
@@ -126,18 +128,20 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 		Logger: b.Logger, Now: now, UpdateTimeout: b.UpdateTimeout, OnCapabilityLoss: b.reconciler.enqueueAll,
 	}
 	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, RequeueAfter: b.reconciler.queue.AddAfter}
+	b.recorder = recorder.New(clients.Kube.CoreV1(), b.permissions, b.Logger)
 	b.informer = informer.New(informer.Options{
 		Clients: clients, Store: b.store, Events: b.events, Permissions: b.permissions, Logger: b.Logger, Now: now, APIUp: b.metrics.apiUp,
 		ImporterEnabled: b.media.ImporterEnabled, OnNamespaceSynced: b.reconciler.enqueueNamespace, OnReady: b.reportReady,
 	})
 }
 
-// Run watches the cluster and reconciles VMs until ctx ends.
+// Run watches the cluster and reconciles VMs until ctx ends. It then flushes queued Kubernetes Events, for up to 3 s.
 func (b *Backend) Run(ctx context.Context) {
 	defer b.disconnect()
 	ctx = kubeapi.Background(ctx)
 	var wg sync.WaitGroup
 	wg.Go(func() { b.reconciler.run(ctx) })
+	wg.Go(func() { b.recorder.Run(ctx) })
 	wg.Go(func() { b.pollVersion(ctx) })
 	wg.Go(func() { b.reportAmbiguousNames(ctx) })
 	b.informer.Run(ctx)

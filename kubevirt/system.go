@@ -8,6 +8,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -37,6 +38,11 @@ func (s *system) Events() ([]redfish.PlatformEvent, error) {
 		return nil, redfish.ErrForbidden
 	}
 	return events, nil
+}
+
+// RecordChange implements [redfish.ChangeRecorder] with a Kubernetes Event on the VM.
+func (s *system) RecordChange(c redfish.ChangeRecord) {
+	s.backend.recorder.Record(recorder.Event{Namespace: s.Namespace, Name: s.Name, UID: s.VM.UID, Reason: string(c.Reason), Message: c.Message, At: c.At})
 }
 
 // Version implements [redfish.Machine].

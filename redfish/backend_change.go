@@ -48,7 +48,7 @@ func (c *Change) auditAttrs() []slog.Attr {
 		attrs = append(attrs, slog.String("target", string(*c.Target)))
 	}
 	if c.Next != nil {
-		attrs = append(attrs, slog.String("next", c.Next.ID))
+		attrs = append(attrs, slog.String("next", truncate(c.Next.ID, maxShownValue)))
 	}
 	if c.HTTPBootURI != nil {
 		attrs = append(attrs, slog.String("httpBootUri", serverOf(*c.HTTPBootURI)))

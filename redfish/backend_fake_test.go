@@ -35,6 +35,11 @@ type fakeMachine struct {
 	writeErr  error          // returned by Configure and the media calls
 	events    []redfish.PlatformEvent
 	eventsErr error
+	records   []redfish.ChangeRecord
+}
+
+func (m *fakeMachine) RecordChange(record redfish.ChangeRecord) {
+	m.records = append(m.records, record)
 }
 
 func (m *fakeMachine) ID() redfish.SystemID      { return m.System.ID }

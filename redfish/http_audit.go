@@ -2,6 +2,9 @@ package redfish
 
 import (
 	"log/slog"
+	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -12,7 +15,47 @@ func (req *request) auditAction() {
 	req.auditAttrs = append(req.auditAttrs, slog.String("action", req.r.Method+" "+req.route.path))
 }
 
-// logAudit records a write or a failed login in the process log and, if the caller may see the VM, in its audit log.
+// acceptedChange is what a request has done to its VM.
+type acceptedChange struct {
+	reason ChangeReason
+	text   string // completes a sentence that begins with the user
+}
+
+// auditChange notes that the backend has accepted a change. Only a request's first change counts.
+func (req *request) auditChange(reason ChangeReason, text string) {
+	if req.change == nil {
+		req.change = &acceptedChange{reason, text}
+	}
+}
+
+// maxShownUser fits the name of a service account.
+const maxShownUser = 256
+
+// recordChange passes the request's change, if any, to the platform.
+func (req *request) recordChange(at time.Time) {
+	if recorder, ok := req.target.(ChangeRecorder); ok && req.change != nil {
+		message := "User " + strconv.Quote(truncate(string(req.principal.User), maxShownUser)) + " " + req.change.text
+		recorder.RecordChange(ChangeRecord{Reason: req.change.reason, Message: truncate(message, maxShownPath), At: at})
+	}
+}
+
+// formatAttrs returns each attribute as key="value", after a space.
+func formatAttrs(attrs []slog.Attr) string {
+	var text strings.Builder
+	for _, attr := range attrs {
+		text.WriteString(" " + attr.Key + "=" + strconv.Quote(attr.Value.String()))
+	}
+	return text.String()
+}
+
+// describe returns the method, path and details of an audited request.
+func (req *request) describe() string {
+	details := slices.DeleteFunc(slices.Clone(req.auditAttrs), func(attr slog.Attr) bool { return attr.Key == "action" })
+	return req.r.Method + " " + truncate(req.r.URL.EscapedPath(), maxAuditedPath) + formatAttrs(details)
+}
+
+// logAudit records a write or a failed login in the process log and, if the caller may see the VM, in its audit log. An
+// accepted change is also recorded on the platform.
 func (req *request) logAudit(at time.Time, from string) {
 	id := SystemID(Addressed(req.r))
 	if req.target == nil && id != "" && req.principal.Role.Can(auth.Login) {
@@ -25,8 +68,9 @@ func (req *request) logAudit(at time.Time, from string) {
 	system, namespace := req.system, ""
 	if req.target != nil {
 		namespace = req.target.Describe().KubeVirt.Namespace
-		entry := auditEntry{at: at, attrs: req.auditAttrs, user: req.principal.User, owner: req.principal.Owner(), from: from, status: req.status}
+		entry := auditEntry{at: at, request: req.describe(), user: req.principal.User, owner: req.principal.Owner(), from: from, status: req.status}
 		req.service.audits.add(req.target.Identity(), entry)
+		req.recordChange(at)
 	} else if namespace = req.service.namespaceIn(id); namespace != "" {
 		system = id
 	}

@@ -1,6 +1,7 @@
 package redfish_test
 
 import (
+	"context"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -65,4 +67,82 @@ func TestChangeBeforeRequiredPasswordChangeIsAudited(t *testing.T) {
 	require.NotContains(t, log.String(), "msg=audit")
 	require.Equal(t, http.StatusForbidden, serve(s, post("", system+"legacy"+reset, resetOn)).Code)
 	require.Contains(t, log.String(), "system=legacy namespace=cp1 status=403")
+}
+
+func changeRecords(b *fakeBackend) (records []string) {
+	for _, m := range b.machines {
+		for _, r := range m.records {
+			records = append(records, string(r.Reason)+": "+r.Message)
+		}
+	}
+	return records
+}
+
+func TestAcceptedChangesAreRecordedWithoutSecrets(t *testing.T) {
+	const (
+		image    = `{"Image":"https://img.example.test/hunter2.iso?token=hunter2","UserName":"hunter2","Password":"hunter2"}`
+		inserted = `RedfishMediaInserted: User "operator" inserted an image from "https://img.example.test" into Cd`
+		ejected  = `RedfishMediaEjected: User "operator" ejected Cd`
+		set      = `RedfishSettingsChanged: User "operator" set `
+	)
+	for name, test := range map[string]struct {
+		request *http.Request
+		want    string
+	}{
+		"reset":           {post("operator", node0+reset, resetOn), `RedfishReset: User "operator" requested reset On`},
+		"insert":          {post("operator", emptyCD+insertMedia, image), inserted},
+		"insert by PATCH": {patch(emptyCD, image), inserted},
+		"eject":           {post("operator", emptyCD+ejectMedia, ""), ejected},
+		"eject by PATCH":  {patch(emptyCD, `{"Image":null}`), ejected},
+		"verification":    {patch(emptyCD, `{"VerifyCertificate":false}`), set + `verifyCertificate="false" on Cd`},
+		"boot override":   {patch(node0, `{"Boot":{"BootSourceOverrideEnabled":"Once","BootSourceOverrideTarget":"Cd"}}`), set + `override="Once" target="Cd"`},
+		"chassis":         {patch(chassis+"legacy", `{"AssetTag":"a \"b\""}`), set + `assetTag="a \"b\""`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newBackend()
+			response := serve(redfish.New(options(b)), test.request)
+			require.Equal(t, []string{test.want}, changeRecords(b), response.Body)
+		})
+	}
+}
+
+func TestOtherRequestsAreNotRecorded(t *testing.T) {
+	for name, test := range map[string]struct {
+		request *http.Request
+		status  int
+	}{
+		"read":              {get("operator", node0), 200},
+		"nothing to change": {patch(emptyCD, `{"WriteProtected":true}`), 200},
+		"manager reset":     {post("admin", manager+"legacy/Actions/Manager.Reset", ""), 204},
+		"invalid body":      {post("operator", node0+reset, "{"), 400},
+		"wrong password":    {post("stranger", node0+reset, resetOn), 401},
+		"missing privilege": {post("reader", system+"cp2.node-0"+reset, resetOn), 403},
+		"hidden VM":         {post("reader", node0+reset, resetOn), 404},
+		"failed reset":      {post("operator", node0+reset, resetOn), 503},
+		"failed boot":       {patch(node0, plainBoot), 503},
+		"failed insert":     {post("operator", emptyCD+insertMedia, `{"Image":"`+iso+`"}`), 503},
+		"failed eject":      {post("operator", emptyCD+ejectMedia, ""), 503},
+		"failed verify":     {patch(emptyCD, `{"VerifyCertificate":false}`), 503},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newBackend()
+			for _, m := range b.machines {
+				if test.status == http.StatusServiceUnavailable {
+					m.writeErr = redfish.ErrUnavailable
+					m.reset = func(context.Context, redfish.ResetType) (redfish.TaskID, error) { return "", redfish.ErrUnavailable }
+				}
+			}
+			require.Equal(t, test.status, serve(redfish.New(options(b)), test.request).Code)
+			require.Empty(t, changeRecords(b))
+		})
+	}
+}
+
+func TestRecordOfALongUserNameIsOneShortLine(t *testing.T) {
+	b, principal := newBackend(), callers["operator"]
+	principal.User = auth.UserName(strings.Repeat("a\n\x1b", 5000))
+	opts := options(b)
+	opts.Authenticator = fixedAuthenticator(principal)
+	serve(redfish.New(opts), post("", node0+reset, resetOn))
+	require.Regexp(t, `^RedfishReset: User "\PC{256,900}" requested reset On$`, changeRecords(b)[0])
 }

@@ -31,10 +31,11 @@ type request struct {
 	readsLive  bool // the next lookup of a VM reads it from the API server
 	status     int
 	bytes      int
-	system     SystemID    // the target VM's ID
-	target     Machine     // nil if the request targets no VM
-	auditAttrs []slog.Attr // non-nil if the request is audited
-	err        error       // why the request failed
+	system     SystemID        // the target VM's ID
+	target     Machine         // nil if the request targets no VM
+	auditAttrs []slog.Attr     // non-nil if the request is audited
+	change     *acceptedChange // nil unless the request has changed its VM
+	err        error           // why the request failed
 }
 
 // WriteHeader records the status.

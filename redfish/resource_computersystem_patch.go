@@ -89,6 +89,9 @@ func (req *request) configure(m Machine, change Change) error {
 	}
 	req.auditAttrs = append(req.auditAttrs, attrs...)
 	err := m.Configure(req.r.Context(), change)
+	if err == nil {
+		req.auditChange(ReasonSettingsChanged, "set"+formatAttrs(attrs))
+	}
 	switch _, named := errors.AsType[*Error](err); {
 	case named, !errors.Is(err, ErrInvalid):
 		return err

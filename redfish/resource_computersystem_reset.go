@@ -24,6 +24,9 @@ func resetSystem(req *request) error {
 	}
 	req.auditAttrs = append(req.auditAttrs, slog.String("reset", value))
 	task, err := m.Reset(req.r.Context(), ResetType(value))
+	if err == nil {
+		req.auditChange(ReasonReset, "requested reset "+value)
+	}
 	switch {
 	case errors.Is(err, ErrConflict):
 		return &Error{Status: http.StatusConflict, Message: MsgActionParameterValueConflict, Args: []string{"ResetType", value}, Err: err}

@@ -1,12 +1,10 @@
 package redfish
 
 import (
-	"log/slog"
 	"net/http"
 	"net/netip"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -21,18 +19,21 @@ type auditStore struct {
 	byMachine *lru.Cache[string, []auditEntry] // by Machine.Identity, oldest first
 }
 
-// maxAuditedMachines and maxAudits limit the store to about 8 MiB.
-const maxAuditedMachines = 1024
+// With maxAudits, these limit the store to about 8 MiB.
+const (
+	maxAuditedMachines = 1024
+	maxAuditedPath     = 256
+)
 
 // auditEntry records a write request, successful or not.
 type auditEntry struct {
-	id     int64
-	at     time.Time
-	attrs  []slog.Attr
-	user   auth.UserName
-	owner  auth.Owner
-	from   string
-	status int
+	id      int64
+	at      time.Time
+	request string // method, path and details
+	user    auth.UserName
+	owner   auth.Owner
+	from    string
+	status  int
 }
 
 func newAuditStore() *auditStore {
@@ -70,17 +71,11 @@ func (a *auditStore) list(machine string) []auditEntry {
 func (a *auditEntry) toLogEntry(entries string, m *System, viewer *auth.Principal) logEntry {
 	e := newLogEntry(entries, strconv.FormatInt(a.id, 36), "KubeVirt Redfish audit record", m.ID)
 	e.Created, e.OriginatorType = timestamp(a.at), "Client"
-	words := make([]string, len(a.attrs))
-	for i, attr := range a.attrs {
-		if words[i] = attr.Value.String(); attr.Key != "action" {
-			words[i] = attr.Key + "=" + strconv.Quote(words[i])
-		}
-	}
 	message := requestAccepted
 	if a.status >= http.StatusBadRequest {
 		message = requestFailed
 	}
-	e.Severity, e.MessageArgs = message.severity, []string{strings.Join(words, " "), strconv.Itoa(a.status), m.KubeVirt.Name, m.KubeVirt.Namespace}
+	e.Severity, e.MessageArgs = message.severity, []string{a.request, strconv.Itoa(a.status), m.KubeVirt.Name, m.KubeVirt.Namespace}
 	e.MessageID, e.Message = message.format(e.MessageArgs)
 	if ownerOrManager.allows(viewer, a.owner) {
 		e.Username, e.OriginAddress = optional(a.user), addressURL(a.from)

@@ -40,7 +40,7 @@ func TestAuditLogListsWrites(t *testing.T) {
 
 	entries := readLogEntries(t, s, "operator", manager+"cp1.node-0"+auditEntries)
 	require.Len(t, entries, 2, "excludes reads and other VMs")
-	action := "POST /redfish/v1/Systems/{SystemId}/Actions/ComputerSystem.Reset"
+	action := "POST /redfish/v1/Systems/cp1.node-0/Actions/ComputerSystem.Reset"
 	require.Equal(t, action+" returned 400 for VM node-0 in namespace cp1.", entries[0]["Message"])
 	require.Equal(t, "Warning", entries[0]["Severity"])
 	require.NotContains(t, entries[0], "Username", "another user's entry")

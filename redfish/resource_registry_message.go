@@ -23,7 +23,7 @@ type oemMessage struct {
 }
 
 var (
-	requestArgs = []string{"The method, URI pattern and details of the request.", "The HTTP status code.", "The name of the VM.", "The namespace of the VM."}
+	requestArgs = []string{"The method, URI and details of the request.", "The HTTP status code.", "The name of the VM.", "The namespace of the VM."}
 
 	requestAccepted = oemMessage{"RequestAccepted", HealthOK, "A request to change a VM was accepted.", requestText, requestArgs, "None."}
 	requestFailed   = oemMessage{

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -143,8 +144,7 @@ func insertMedia(req *request) error {
 	if err != nil {
 		return err
 	}
-	req.auditImage(medium.Image)
-	task, err := m.InsertMedia(req.r.Context(), device.ID, medium)
+	task, err := req.insert(m, device.ID, medium)
 	switch {
 	case errors.Is(err, ErrInvalid):
 		return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueError, Args: []string{"Image", insertAction}, Err: err}
@@ -157,11 +157,24 @@ func insertMedia(req *request) error {
 	return nil
 }
 
-// auditImage logs only the image's server. The rest of the URL may be secret.
-func (req *request) auditImage(image string) {
-	if u, err := url.Parse(image); err == nil {
-		req.auditAttrs = append(req.auditAttrs, slog.String("image", u.Scheme+"://"+truncate(u.Host, maxShownValue)))
+// insert inserts and audits a medium. Only the image's server is recorded: the rest of the URL may be secret.
+func (req *request) insert(m Machine, device MediaID, medium Medium) (TaskID, error) {
+	server := serverOf(medium.Image)
+	req.auditAttrs = append(req.auditAttrs, slog.String("image", server))
+	task, err := m.InsertMedia(req.r.Context(), device, medium)
+	if err == nil {
+		req.auditChange(ReasonMediaInserted, "inserted an image from "+strconv.Quote(server)+" into "+string(device))
 	}
+	return task, err
+}
+
+// eject ejects and audits a medium.
+func (req *request) eject(m Machine, device MediaID) error {
+	err := m.EjectMedia(req.r.Context(), device)
+	if err == nil {
+		req.auditChange(ReasonMediaEjected, "ejected "+string(device))
+	}
+	return err
 }
 
 // insertError reports an occupied device as ResourceInUse.
@@ -181,7 +194,7 @@ func ejectMedia(req *request) error {
 	if _, err := req.parseParameters(ejectAction, mediaParameters...); err != nil {
 		return err
 	}
-	if err := m.EjectMedia(req.r.Context(), device.ID); err != nil {
+	if err := req.eject(m, device.ID); err != nil {
 		return err
 	}
 	req.sendNoContent()

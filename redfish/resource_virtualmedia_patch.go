@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net/http"
 	"strings"
 )
@@ -54,15 +55,14 @@ func (p *mediaPatch) apply(req *request, m Machine) error {
 	}
 	switch {
 	case p.ejects():
-		if err := m.EjectMedia(req.r.Context(), p.current.ID); err != nil {
+		if err := req.eject(m, p.current.ID); err != nil {
 			return err
 		}
 		return p.applyVerify(req, m)
 	case p.image == nil && (p.current.Inserted || p.inserted == nil):
 		return p.applyVerify(req, m)
 	}
-	req.auditImage(p.desiredImage())
-	_, err := m.InsertMedia(req.r.Context(), p.current.ID, Medium{Image: p.desiredImage(), UserName: stringValue(p.user), Password: stringValue(p.password), Verify: p.verify})
+	_, err := req.insert(m, p.current.ID, Medium{Image: p.desiredImage(), UserName: stringValue(p.user), Password: stringValue(p.password), Verify: p.verify})
 	if errors.Is(err, ErrInvalid) {
 		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueError, Args: []string{"Image"}, Related: []string{"#/Image"}, Err: err}
 	}
@@ -130,7 +130,11 @@ func (p *mediaPatch) applyVerify(req *request, m Machine) error {
 	if p.verify == nil || !p.changesVerify() && !emptied {
 		return nil
 	}
-	return m.VerifyMedia(req.r.Context(), p.current.ID, *p.verify)
+	err := m.VerifyMedia(req.r.Context(), p.current.ID, *p.verify)
+	if err == nil {
+		req.auditChange(ReasonSettingsChanged, fmt.Sprintf(`set verifyCertificate="%t" on %s`, *p.verify, p.current.ID))
+	}
+	return err
 }
 
 func propertyConflict(property, other, detail string) error {

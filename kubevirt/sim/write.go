@@ -41,6 +41,9 @@ func (a *api) create(w http.ResponseWriter, q *request) error {
 	if err != nil {
 		return err
 	}
+	if q.typ == resource.Events && !q.dryRun() {
+		a.virt.TrackEvent(store.Key{Namespace: o.Meta.Namespace, Name: o.Meta.Name})
+	}
 	return a.writeObject(w, q, http.StatusCreated, o)
 }
 

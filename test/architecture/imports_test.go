@@ -82,6 +82,7 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		"store":       {"model"},
 		"kubeapi":     {},
 		"secretstore": {"kubeapi"},
+		"recorder":    {"kubeapi"},
 		"informer":    {"model", "store", "kubeapi"},
 		"apply":       {"model", "store", "kubeapi", "plan"},
 		"media":       {"model", "store", "kubeapi", "plan", "apply"},

@@ -19,7 +19,7 @@ import (
 )
 
 // BenchmarkCalls counts API requests by the server's own metric: none for a read, and for a change two reads and one
-// write, which a change to the current state omits.
+// write, which a change to the current state omits. Each change is followed by one POST, for its Event.
 func BenchmarkCalls(b *testing.B) {
 	const (
 		user       = "admin" // the default user of --simulate
@@ -30,12 +30,13 @@ func BenchmarkCalls(b *testing.B) {
 	p := startProduct(b, "--simulate", "--admin-password-file", secret)
 	p.waitReady(b)
 	p.waitIdle(b)
-	countRequests := func(do func()) int {
-		before := p.apiRequests(b)
+	countRequests := func(events int, do func()) int {
+		before, posts := p.apiRequests(b), p.apiRequestsWith(b, `method="POST"`)
 		do()
-		return p.apiRequests(b) - before
+		poll.Until(b, func() bool { return p.apiRequestsWith(b, `method="POST"`) >= posts+events }, time.Minute, time.Millisecond)
+		return p.apiRequests(b) - before - events
 	}
-	requireCount(b, "API calls of 100 reads", 0, countRequests(func() {
+	requireCount(b, "API calls of 100 reads", 0, countRequests(0, func() {
 		for range 100 {
 			status, _ := p.do(b, http.MethodGet, systemPath, user, "")
 			require.Equal(b, http.StatusOK, status)
@@ -45,7 +46,7 @@ func BenchmarkCalls(b *testing.B) {
 		resetType, wantState string
 		wantRequests         int
 	}{{"ForceOff", "Off", 2}, {"On", "On", 3}, {"On", "On", 2}, {"ForceRestart", "On", 3}, {"GracefulShutdown", "Off", 3}} {
-		requireCount(b, "API calls of "+reset.resetType, reset.wantRequests, countRequests(func() {
+		requireCount(b, "API calls of "+reset.resetType, reset.wantRequests, countRequests(1, func() {
 			status, body := p.do(b, http.MethodPost, systemPath+"/Actions/ComputerSystem.Reset", user, `{"ResetType":"`+reset.resetType+`"}`)
 			require.Equal(b, http.StatusNoContent, status, string(body))
 		}))
@@ -67,7 +68,7 @@ func BenchmarkCalls(b *testing.B) {
 		{"ejecting from an empty drive", http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.EjectMedia", `{}`, 2},
 	} {
 		p.waitIdle(b)
-		requireCount(b, "API calls of "+change.label, change.wantRequests, countRequests(func() {
+		requireCount(b, "API calls of "+change.label, change.wantRequests, countRequests(1, func() {
 			status, body := p.do(b, change.method, systemPath+change.path, user, change.body)
 			require.Less(b, status, http.StatusMultipleChoices, string(body))
 		}))
@@ -89,6 +90,12 @@ func (p *product) waitIdle(b *testing.B) {
 // apiRequests returns the number of requests sent to the API server so far.
 func (p *product) apiRequests(b *testing.B) int {
 	b.Helper()
+	return p.apiRequestsWith(b, "")
+}
+
+// apiRequestsWith counts only the requests whose metric has the label.
+func (p *product) apiRequestsWith(b *testing.B, label string) int {
+	b.Helper()
 	response, err := p.client.Get("http://" + p.metrics + "/metrics")
 	require.NoError(b, err)
 	defer func() { _ = response.Body.Close() }()
@@ -96,7 +103,7 @@ func (p *product) apiRequests(b *testing.B) int {
 	require.NoError(b, err)
 	var sum int
 	for lines := bufio.NewScanner(bytes.NewReader(text)); lines.Scan(); {
-		if strings.HasPrefix(lines.Text(), "kubevirt_redfish_api_requests_total{") {
+		if strings.HasPrefix(lines.Text(), "kubevirt_redfish_api_requests_total{") && strings.Contains(lines.Text(), label) {
 			fields := strings.Fields(lines.Text())
 			n, err := strconv.Atoi(fields[len(fields)-1])
 			require.NoError(b, err)

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"net/http"
+	"path"
 	"testing"
 	"time"
 
@@ -27,6 +28,11 @@ func (c callCounter) RoundTrip(r *http.Request) (*http.Response, error) {
 		}
 	}
 	return c.next.RoundTrip(r)
+}
+
+// isWrite reports whether an API request is a write, other than the Kubernetes Event that follows each Redfish change.
+func isWrite(r *http.Request) bool {
+	return r.Method != http.MethodGet && path.Base(r.URL.Path) != "events"
 }
 
 // Quiet gives background work a chance to run: it returns after 400 ms without an API call. That does not prove that

@@ -121,14 +121,14 @@ func (f *crashTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if f.run.crashed.Load() {
 		return nil, errCrashed
 	}
-	if r.Method != http.MethodGet && f.product.passCrashPoint(f.run) {
+	if isWrite(r) && f.product.passCrashPoint(f.run) {
 		return nil, errCrashed
 	}
 	response, err := f.next.RoundTrip(r)
 	if err != nil {
 		return nil, err
 	}
-	if r.Method != http.MethodGet && f.product.passCrashPoint(f.run) {
+	if isWrite(r) && f.product.passCrashPoint(f.run) {
 		_ = response.Body.Close()
 		return nil, errCrashed
 	}

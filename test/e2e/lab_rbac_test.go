@@ -53,7 +53,7 @@ func TestLabMissingPermissionsAreReportedOnce(t *testing.T) {
 	p := s.Serve(t)
 	s.useAllPermissions(t, p)
 	var lines []string
-	for _, permission := range []string{"get virtualmachines/expand-spec", "list and watch events", "update virtualmachines/restart", "update virtualmachines/start", "update virtualmachines/stop"} {
+	for _, permission := range []string{"create events", "get virtualmachines/expand-spec", "list and watch events", "update virtualmachines/restart", "update virtualmachines/start", "update virtualmachines/stop"} {
 		lines = append(lines, missingPermissionsMetric+`{namespace="`+s.Name+`",right="`+permission+`"} 1`)
 		var logged int
 		for _, record := range p.Log.Records(permissionDeniedMessage) {

@@ -93,5 +93,6 @@ func TestEventLogIsDisabledWithoutPermission(t *testing.T) {
 	require.Empty(t, logEntries(t, p, Admin, log))
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 	p.WaitPower(t, Admin, "cp1.node-1", "On")
-	require.Len(t, p.Log.Records(permissionDeniedMessage), 1)
+	p.Stop()
+	require.Len(t, p.Log.Records(permissionDeniedMessage), 2, "one each for watching and creating Events")
 }

@@ -32,14 +32,14 @@ type revertEnv struct {
 	reverts atomic.Int64
 }
 
-// writeCounter counts API writes, except dry runs.
+// writeCounter counts API writes, except dry runs and Events.
 type writeCounter struct {
 	next http.RoundTripper
 	n    *atomic.Int64
 }
 
 func (c writeCounter) RoundTrip(r *http.Request) (*http.Response, error) {
-	if r.Method != http.MethodGet && r.URL.Query().Get("dryRun") == "" {
+	if isWrite(r) && r.URL.Query().Get("dryRun") == "" {
 		c.n.Add(1)
 	}
 	return c.next.RoundTrip(r)

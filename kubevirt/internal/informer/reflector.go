@@ -63,12 +63,13 @@ func (inf *Informer) trackStaleness(path string) *staleness {
 	}}
 }
 
-// watchEvents watches the Events of VMs and VMIs. Readiness does not depend on them.
+// watchEvents watches the Events of VMs and VMIs. Readiness does not depend on them. It omits the server's own, which
+// name users to whoever can see the VM, and would displace KubeVirt's.
 func (inf *Informer) watchEvents(ctx context.Context, namespace string, wg *sync.WaitGroup) {
 	log, core := inf.Events, inf.Clients.Kube.CoreV1().RESTClient()
 	for _, kind := range []string{"VirtualMachine", "VirtualMachineInstance"} {
 		startReflector[model.WireEvent](ctx, inf, core, wg, "/api/v1/namespaces/"+namespace+"/events", &sink[*model.Event]{
-			fields: "involvedObject.kind=" + kind, maxBackoff: time.Minute, pageSlots: inf.eventPageSlots,
+			fields: "involvedObject.kind=" + kind + ",reportingComponent!=" + markers.Product, maxBackoff: time.Minute, pageSlots: inf.eventPageSlots,
 			set: log.Put, keys: func() []model.Key { return log.Keys(namespace, kind) },
 			onSynced: func() { log.SetReadable(namespace, true) }, onDenied: func() { log.SetReadable(namespace, false) },
 		})

@@ -24,6 +24,8 @@ const (
 	DeletePods Permission = "delete pods"
 	ExpandSpec Permission = "get virtualmachines/expand-spec"
 
+	CreateEvents Permission = "create events"
+
 	WatchDataVolumes  Permission = "list and watch datavolumes"
 	CreateDataVolumes Permission = "create datavolumes"
 	DeleteDataVolumes Permission = "delete datavolumes"

@@ -35,7 +35,7 @@ var (
 		Strategic: true, Go: reflect.TypeFor[corev1.ConfigMap](), Columns: []Column{age}}
 	Events = &Type{Version: "v1", Kind: "Event", Plural: "events", Singular: "event", ShortNames: []string{"ev"},
 		Strategic: true, Go: reflect.TypeFor[corev1.Event](),
-		Selectable: []string{"involvedObject.kind", "involvedObject.namespace", "involvedObject.name", "involvedObject.uid", "reason", "type"},
+		Selectable: []string{"involvedObject.kind", "involvedObject.namespace", "involvedObject.name", "involvedObject.uid", "reason", "reportingComponent", "type"},
 		Columns:    []Column{{"Type", "string", ".type"}, {"Reason", "string", ".reason"}, {"Object", "string", ".involvedObject.name"}, {"Message", "string", ".message"}}}
 	PersistentVolumeClaims = &Type{Version: "v1", Kind: "PersistentVolumeClaim", Plural: "persistentvolumeclaims", Singular: "persistentvolumeclaim",
 		ShortNames: []string{"pvc"}, Status: true, Strategic: true, Go: reflect.TypeFor[corev1.PersistentVolumeClaim](),

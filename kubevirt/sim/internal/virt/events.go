@@ -12,29 +12,34 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
-// maxEvents bounds the stored Events. A real cluster expires them after an hour instead.
+// maxEvents bounds the simulator's own Events, and separately those of clients. A real cluster expires them after an
+// hour instead.
 const maxEvents = 2000
 
+// events holds the keys of stored Events, oldest first.
 type events struct {
-	mu     sync.Mutex
-	serial uint64
-	keys   []store.Key
+	mu   sync.Mutex
+	keys []store.Key
 }
 
-// add returns the key for a new Event, and the key of an Event to evict, if any.
-func (e *events) add(namespace, name string) (store.Key, *store.Key) {
+// add tracks a new Event, and deletes the oldest beyond the limit.
+func (e *events) add(s *store.Store, key store.Key) {
+	if old, evict := e.push(key); evict {
+		_, _, _ = s.Delete(resource.Events, old, metav1.DeleteOptions{}) // it may already be gone
+	}
+}
+
+func (e *events) push(key store.Key) (old store.Key, evict bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.serial++
-	key := store.Key{Namespace: namespace, Name: fmt.Sprintf("%s.%016x", name, e.serial)}
-	e.keys = append(e.keys, key)
-	if len(e.keys) <= maxEvents {
-		return key, nil
+	if e.keys = append(e.keys, key); len(e.keys) > maxEvents {
+		old, e.keys, evict = e.keys[0], e.keys[1:], true
 	}
-	old := e.keys[0]
-	e.keys = e.keys[1:]
-	return key, &old
+	return old, evict
 }
+
+// TrackEvent makes an Event that a client has created expire.
+func (v *Virt) TrackEvent(key store.Key) { v.clientEvents.add(v.Store, key) }
 
 func kindOf(o metav1.Object) *resource.Type {
 	switch o.(type) {
@@ -49,10 +54,8 @@ func kindOf(o metav1.Object) *resource.Type {
 // recordEvent creates an Event on a best-effort basis.
 func (v *Virt) recordEvent(o metav1.Object, reason, message string) {
 	t := kindOf(o)
-	key, old := v.events.add(o.GetNamespace(), o.GetName())
-	if old != nil {
-		_, _, _ = v.Store.Delete(resource.Events, *old, metav1.DeleteOptions{}) // it may already be gone
-	}
+	key := store.Key{Namespace: o.GetNamespace(), Name: fmt.Sprintf("%s.%016x", o.GetName(), v.eventSerial.Add(1))}
+	v.events.add(v.Store, key)
 	now := v.now()
 	err := create(v.Store, resource.Events, &corev1.Event{
 		ObjectMeta:     metav1.ObjectMeta{Name: key.Name, Namespace: key.Namespace},

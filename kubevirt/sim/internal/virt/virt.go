@@ -58,6 +58,8 @@ type Virt struct {
 	imports        tasks
 	containers     tasks
 	events         events
+	clientEvents   events
+	eventSerial    atomic.Uint64
 	revisions      sync.Map // VM key to the name of its start revision
 	vmUsers        volumeUsers
 	podUsers       volumeUsers

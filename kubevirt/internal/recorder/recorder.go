@@ -1,0 +1,171 @@
+package recorder
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/validation"
+	"k8s.io/apimachinery/pkg/util/wait"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+const (
+	// queueSize holds the three changes with which installers boot each of 1,000 VMs at once.
+	queueSize      = 4096
+	workers        = 8
+	requestTimeout = 10 * time.Second
+	// flushTimeout bounds how long queued Events delay a shutdown.
+	flushTimeout = 3 * time.Second
+	// warningInterval limits the log entries about dropped Events.
+	warningInterval = time.Minute
+)
+
+// retries makes five attempts within about 15 s.
+var retries = wait.Backoff{Steps: 5, Duration: time.Second, Factor: 2}
+
+var errQueueFull = errors.New("the queue is full")
+
+// Event is an Event of type Normal about a VM.
+type Event struct {
+	Namespace, Name, UID string // of the VM
+	Reason, Message      string
+	At                   time.Time
+}
+
+// Recorder queues Events and creates them while Run runs.
+type Recorder struct {
+	client      corev1client.EventsGetter
+	permissions *kubeapi.Permissions
+	logger      *slog.Logger
+	queue       chan queued
+	serial      atomic.Int64
+
+	mu       sync.Mutex
+	dropped  int
+	warnedAt time.Time
+}
+
+type queued struct {
+	Event
+	serial int64
+}
+
+func New(client corev1client.EventsGetter, permissions *kubeapi.Permissions, logger *slog.Logger) *Recorder {
+	return &Recorder{client: client, permissions: permissions, logger: logger, queue: make(chan queued, queueSize)}
+}
+
+// Record never blocks. It drops the Event if the queue is full.
+func (r *Recorder) Record(e Event) {
+	select {
+	case r.queue <- queued{e, r.nextSerial(e.At)}:
+	default:
+		r.reportDropped(e, errQueueFull)
+	}
+}
+
+// nextSerial returns the time in nanoseconds, raised if necessary to be unique. Names end with it, so they sort by time.
+func (r *Recorder) nextSerial(at time.Time) int64 {
+	for {
+		last := r.serial.Load()
+		if next := max(at.UnixNano(), last+1); r.serial.CompareAndSwap(last, next) {
+			return next
+		}
+	}
+}
+
+// Run creates Events until ctx ends, and then those that are still queued, for at most flushTimeout.
+func (r *Recorder) Run(ctx context.Context) {
+	sending, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	var wg sync.WaitGroup
+	for range workers {
+		wg.Go(func() {
+			for q, ok := r.next(ctx); ok; q, ok = r.next(ctx) {
+				if err := r.create(sending, q); err != nil {
+					r.reportDropped(q.Event, err)
+				}
+			}
+		})
+	}
+	<-ctx.Done()
+	defer time.AfterFunc(flushTimeout, cancel).Stop()
+	wg.Wait()
+}
+
+// next waits for an Event. It returns false once ctx has ended and the queue is empty.
+func (r *Recorder) next(ctx context.Context) (queued, bool) {
+	select {
+	case q := <-r.queue:
+		return q, true
+	case <-ctx.Done():
+	}
+	select {
+	case q := <-r.queue:
+		return q, true
+	default:
+		return queued{}, false
+	}
+}
+
+// create retries transient failures. The Event's name is fixed, so a lost response causes no duplicate.
+func (r *Recorder) create(ctx context.Context, q queued) error {
+	if !r.permissions.ShouldTry(kubeapi.CreateEvents, q.Namespace) {
+		return nil
+	}
+	err := ctx.Err()
+	_ = wait.ExponentialBackoffWithContext(ctx, retries, func(ctx context.Context) (bool, error) { // err says more
+		ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+		defer cancel()
+		_, err = r.client.Events(q.Namespace).Create(ctx, q.object(), metav1.CreateOptions{})
+		return !isTransient(err), nil
+	})
+	if r.permissions.Observe(kubeapi.CreateEvents, q.Namespace, err) || apierrors.IsAlreadyExists(err) {
+		return nil
+	}
+	return err
+}
+
+func isTransient(err error) bool {
+	if status, ok := errors.AsType[*apierrors.StatusError](err); ok {
+		return status.ErrStatus.Code >= http.StatusInternalServerError || apierrors.IsTooManyRequests(err)
+	}
+	return err != nil
+}
+
+func (q queued) object() *corev1.Event {
+	suffix := fmt.Sprintf(".%x", q.serial)
+	prefix := strings.TrimRight(q.Name[:min(len(q.Name), validation.DNS1123SubdomainMaxLength-len(suffix))], ".-")
+	apiVersion, kind := kubevirtv1.VirtualMachineGroupVersionKind.ToAPIVersionAndKind()
+	return &corev1.Event{
+		ObjectMeta:     metav1.ObjectMeta{Namespace: q.Namespace, Name: prefix + suffix},
+		InvolvedObject: corev1.ObjectReference{APIVersion: apiVersion, Kind: kind, Namespace: q.Namespace, Name: q.Name, UID: types.UID(q.UID)},
+		Type:           corev1.EventTypeNormal, Reason: q.Reason, Message: q.Message,
+		Count: 1, FirstTimestamp: metav1.NewTime(q.At), LastTimestamp: metav1.NewTime(q.At),
+		Source: corev1.EventSource{Component: markers.Product}, ReportingController: markers.Product,
+	}
+}
+
+func (r *Recorder) reportDropped(e Event, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.dropped++
+	if time.Since(r.warnedAt) >= warningInterval {
+		r.warnedAt = time.Now()
+		r.logger.Warn("dropped a Kubernetes Event", "namespace", e.Namespace, "vm", e.Name, "total", r.dropped, "err", err)
+	}
+}
