@@ -84,11 +84,15 @@ test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
 	LAB_REAL=1 $(TEST) -v ./test/real
 
 .PHONY: soak
-soak: soak-service soak-random fuzz ## run soak-service, soak-random and fuzz
+soak: soak-service soak-rollout soak-random fuzz ## run soak-service, soak-rollout, soak-random and fuzz
 
 .PHONY: soak-service
 soak-service: ## run two replicas through outages and kills: 15 minutes, 5,000 VMs, 50 clients, with SEED
-	$(TEST) -v ./test/soak -soak -seed $(SEED) $(ARGS)
+	$(TEST) -v ./test/soak -run TestSoak -soak -seed $(SEED) $(ARGS)
+
+.PHONY: soak-rollout
+soak-rollout: ## restart two replicas ten times under 200 requests/s, with the shipped and the legacy Deployment
+	$(TEST) -v ./test/soak -run TestRollingRestart -soak $(ARGS)
 
 .PHONY: soak-random
 soak-random: ## run the randomized concurrency tests at length, with SEED

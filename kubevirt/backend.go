@@ -154,7 +154,7 @@ func (b *Backend) Ready() bool { return b.informer.HasSynced() }
 // reportReady logs the size of each chassis and calls OnReady. An empty chassis usually has a wrong selector.
 func (b *Backend) reportReady() {
 	if b.Credentials != nil {
-		b.Credentials.publish() // at once, since requests are about to arrive
+		b.Credentials.onVMsSynced()
 	}
 	chassis, err := b.Chassis(auth.Principal{Grants: auth.NewGrants(auth.AllChassis)})
 	if err == nil { // otherwise the exposure has just changed

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"log/slog"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -44,6 +45,8 @@ type Credentials struct {
 	notify  func([]auth.MachineCredential)
 	// dirty is true if a Secret has changed since the last notify.
 	dirty bool
+	// vmsSynced is true once secrets covers all VMs, and synced once they have all been read and published.
+	vmsSynced, synced bool
 }
 
 var _ auth.MachineStore = (*Credentials)(nil)
@@ -211,6 +214,24 @@ func (c *Credentials) publish() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.publishLocked()
+}
+
+// onVMsSynced publishes at once, since requests are about to arrive.
+func (c *Credentials) onVMsSynced() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.publishLocked()
+	c.vmsSynced = true
+}
+
+// HasSynced reports whether the VMs have synced and each of their Secrets has been tried once. It then stays true.
+func (c *Credentials) HasSynced() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.synced && c.vmsSynced && !c.dirty {
+		c.synced = !slices.ContainsFunc(slices.Collect(maps.Values(c.secrets)), func(s *credentialSecret) bool { return s.readAt.Load() == 0 })
+	}
+	return c.synced
 }
 
 // flush publishes if any Secret has changed.

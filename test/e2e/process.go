@@ -72,6 +72,12 @@ func (p *Process) Kill() {
 	<-p.exited
 }
 
+// Signal sends a signal without waiting for the exit.
+func (p *Process) Signal(signal os.Signal) error { return p.command.Process.Signal(signal) }
+
+// InPod is the environment variable by which the server knows that it runs in a pod. It needs --kubeconfig as well.
+const InPod = "KUBERNETES_SERVICE_HOST=127.0.0.1"
+
 // Terminate sends SIGTERM and returns the exit code.
 func (p *Process) Terminate(t testing.TB) int {
 	t.Helper()

@@ -40,10 +40,10 @@ type Replica struct {
 	Metrics, Profiles string
 }
 
-// StartReplica starts a replica and waits until it is ready.
-func StartReplica(t testing.TB, cluster *rest.Config) *Replica {
+// ReplicaFlags writes a replica's files and returns the flags of the serve command that use them.
+func ReplicaFlags(t testing.TB, cluster *rest.Config) []string {
 	t.Helper()
-	dir, profiles := t.TempDir(), FreeAddress(t)
+	dir := t.TempDir()
 	config, kubeconfig := filepath.Join(dir, "config.yaml"), filepath.Join(dir, "kubeconfig")
 	require.NoError(t, os.WriteFile(config, []byte(replicaConfig), 0o600))
 	require.NoError(t, clientcmd.WriteToFile(clientcmdapi.Config{
@@ -52,8 +52,14 @@ func StartReplica(t testing.TB, cluster *rest.Config) *Replica {
 		Contexts:       map[string]*clientcmdapi.Context{"test": {Cluster: "test", AuthInfo: "test"}},
 		CurrentContext: "test",
 	}, kubeconfig))
-	process, endpoint := Serving(t, []string{"LOG_LEVEL=warn", "KUBEVIRT_REDFISH_METRICS_PPROF=" + profiles},
-		"--config", config, "--kubeconfig", kubeconfig, "--namespace", ReplicaNamespace)
+	return []string{"--config", config, "--kubeconfig", kubeconfig, "--namespace", ReplicaNamespace}
+}
+
+// StartReplica starts a replica and waits until it is ready.
+func StartReplica(t testing.TB, cluster *rest.Config) *Replica {
+	t.Helper()
+	profiles := FreeAddress(t)
+	process, endpoint := Serving(t, []string{"LOG_LEVEL=warn", "KUBEVIRT_REDFISH_METRICS_PPROF=" + profiles}, ReplicaFlags(t, cluster)...)
 	transport := &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, MaxIdleConnsPerHost: 100}
 	t.Cleanup(transport.CloseIdleConnections)
 	return &Replica{

@@ -25,6 +25,9 @@ func NewAccounts(client kubernetes.Interface, namespace string, logger *slog.Log
 // Run watches the Secret until ctx ends.
 func (a *Accounts) Run(ctx context.Context) { a.secret.Run(ctx) }
 
+// HasSynced reports whether the Secret has been listed once, or permission was denied.
+func (a *Accounts) HasSynced() bool { return a.secret.synced.Load() }
+
 // OnChange implements [auth.AccountStore].
 func (a *Accounts) OnChange(notify func(map[auth.UserName]auth.Account)) {
 	a.secret.OnChange(func(data map[string][]byte) { notify(decodeEntries(data, decodeAccount)) })

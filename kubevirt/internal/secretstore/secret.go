@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -38,6 +39,7 @@ type Secret struct {
 	writing         chan struct{} // held while this replica writes
 	// OnSynced is called when the first list has succeeded or was denied. Set it before Run.
 	OnSynced func()
+	synced   atomic.Bool
 
 	mu           sync.Mutex
 	current      *corev1.Secret // nil if the Secret does not exist
@@ -109,8 +111,13 @@ func (f secretSink) Replace(list []any, resourceVersion string) error {
 	if len(list) == 0 {
 		f.observeAbsence(resourceVersion)
 	}
-	f.OnSynced()
+	f.markSynced()
 	return nil
+}
+
+func (s *Secret) markSynced() {
+	s.synced.Store(true)
+	s.OnSynced()
 }
 
 // handleWatchError logs the first denial. Other errors are transient and not specific to this Secret.
@@ -119,7 +126,7 @@ func (s *Secret) handleWatchError(err error) {
 	defer s.mu.Unlock()
 	if apierrors.IsForbidden(err) && !s.denialLogged {
 		s.denialLogged = true
-		s.OnSynced()
+		s.markSynced()
 		s.logger.Warn("permission to watch Secret denied; updates from other replicas will be missed", "secret", s.name, "err", err)
 	}
 }

@@ -44,6 +44,9 @@ func NewSessions(client kubernetes.Interface, namespace string, logger *slog.Log
 // Run watches the Secret until ctx ends.
 func (s *Sessions) Run(ctx context.Context) { s.secret.Run(ctx) }
 
+// HasSynced reports whether the Secret has been listed once, or permission was denied.
+func (s *Sessions) HasSynced() bool { return s.secret.synced.Load() }
+
 // OnChange implements [auth.SessionStore].
 func (s *Sessions) OnChange(notify func(auth.SessionState)) {
 	s.notify = notify

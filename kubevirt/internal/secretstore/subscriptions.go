@@ -33,6 +33,9 @@ func NewSubscriptions(client kubernetes.Interface, namespace string, logger *slo
 // Run watches the Secret until ctx ends.
 func (s *Subscriptions) Run(ctx context.Context) { s.secret.Run(ctx) }
 
+// HasSynced reports whether the Secret has been listed once, or permission was denied.
+func (s *Subscriptions) HasSynced() bool { return s.secret.synced.Load() }
+
 // OnChange implements [redfish.SubscriptionStore].
 func (s *Subscriptions) OnChange(notify func(map[redfish.SubscriptionID]redfish.Subscription)) {
 	s.notify = notify

@@ -38,8 +38,6 @@ spec:
             httpGet: {path: /readyz, port: metrics}
           livenessProbe:
             httpGet: {path: /healthz, port: metrics}
-          lifecycle: # keep serving until the endpoint is removed
-            preStop: {sleep: {seconds: 5}}
           resources: # 5,000 VMs need about 110 MiB
             limits:
               memory: 512Mi

@@ -23,6 +23,7 @@ type authStack struct {
 	credentials   *kubevirt.Credentials
 	identities    *kubevirt.Identities // nil unless Kubernetes login is enabled
 	runners       []func(context.Context)
+	synced        []func() bool // each reports whether a store has been loaded
 }
 
 // newAuthStack stores sessions and created accounts in the server's namespace. Without one, sessions stay in memory and
@@ -42,11 +43,13 @@ func (s *server) newAuthStack(t *target) (*authStack, error) {
 		accounts := kubevirt.NewAccounts(client, t.namespace, s.logger)
 		options.Store, options.Lag, accountStore = sessions, kubevirt.SessionLag, accounts
 		a.runners = append(a.runners, sessions.Run, accounts.Run)
+		a.synced = append(a.synced, sessions.HasSynced, accounts.HasSynced)
 	}
 	a.sessions = auth.NewSessions(options)
 	a.runners = append(a.runners, a.sessions.Run)
 	a.credentials = kubevirt.NewCredentials(client, t.namespace, s.logger, s.embedded.Now)
 	a.runners = append(a.runners, a.credentials.Run)
+	a.synced = append(a.synced, a.credentials.HasSynced)
 	authOptions := auth.Options{Sessions: a.sessions, Machines: a.credentials, Addressed: redfish.Addressed, Now: s.embedded.Now}
 	if identities := s.config.Authentication.Kubernetes; identities.Enabled {
 		a.identities = kubevirt.NewIdentities(client, identities.Audiences, s.embedded.Now)

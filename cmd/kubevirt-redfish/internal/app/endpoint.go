@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// drainTimeout bounds graceful shutdown, within the kubelet's 30 s grace period.
-	drainTimeout = 20 * time.Second
+	// drainTimeout bounds the wait for running requests. It exceeds the service's request deadline.
+	drainTimeout = 15 * time.Second
 	// Limits for slow clients. writeTimeout must exceed the service's request deadline.
 	headerTimeout = 10 * time.Second
 	readTimeout   = 30 * time.Second
@@ -35,6 +35,7 @@ type endpoint struct {
 type endpoints struct {
 	redfish, metrics *endpoint
 	pprof            []*endpoint // zero or one
+	lifecycle        *lifecycle
 }
 
 func (eps *endpoints) all() []*endpoint {
@@ -53,8 +54,9 @@ func (s *server) openEndpoints(ctx context.Context, t *target, running *sync.Wai
 	}
 	port := listener.Addr().(*net.TCPAddr).Port
 	service := s.newService(t, port, certificates)
-	handler := withForwardedFor(service, s.config.Server.Proxies())
-	eps := &endpoints{redfish: &endpoint{listener, newHTTPServer(handler, s.logger)}}
+	eps := &endpoints{lifecycle: s.newLifecycle(t)}
+	handler := eps.lifecycle.closeWhenStopping(withForwardedFor(service, s.config.Server.Proxies()))
+	eps.redfish = &endpoint{listener, newHTTPServer(handler, s.logger)}
 	eps.redfish.server.RegisterOnShutdown(service.EndStreams)
 	running.Go(func() { service.Run(ctx) })
 	if certificates != nil {
@@ -63,7 +65,7 @@ func (s *server) openEndpoints(ctx context.Context, t *target, running *sync.Wai
 	if listener, err = listen(ctx, s.config.Metrics.Listen, metricsSetting); err != nil {
 		return nil, errors.Join(err, eps.redfish.listener.Close())
 	}
-	eps.metrics = &endpoint{listener, newHTTPServer(s.metricsHandler(), s.logger)}
+	eps.metrics = &endpoint{listener, newHTTPServer(s.metricsHandler(eps.lifecycle), s.logger)}
 	if s.config.Metrics.Pprof == "" {
 		return eps, nil
 	}
@@ -109,18 +111,11 @@ func newHTTPServer(handler http.Handler, logger *slog.Logger) *http.Server {
 }
 
 // metricsHandler also serves the health probes.
-func (s *server) metricsHandler() http.Handler {
+func (s *server) metricsHandler(l *lifecycle) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", promhttp.HandlerFor(s.registry, promhttp.HandlerOpts{}))
-	ok := func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("ok\n")) }
-	mux.HandleFunc("GET /healthz", ok)
-	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, r *http.Request) {
-		if !s.backend.Ready() {
-			http.Error(w, "VM cache not synced yet", http.StatusServiceUnavailable)
-			return
-		}
-		ok(w, r)
-	})
+	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("ok\n")) })
+	mux.HandleFunc("GET /readyz", l.serveReadiness)
 	return mux
 }
 
@@ -140,19 +135,29 @@ func (e *endpoint) run() error {
 
 // serve runs until ctx is done, a restart is requested or a listener fails, then drains in-flight requests.
 func (eps *endpoints) serve(ctx context.Context, restart <-chan struct{}, logger *slog.Logger) (restarting bool, err error) {
+	interrupted, stopNotifying := eps.lifecycle.notifyInterrupt(ctx)
+	defer stopNotifying()
+	starting, endDelay := context.WithCancel(ctx)
 	failed := make(chan error, len(eps.all()))
 	var running sync.WaitGroup
 	for _, e := range eps.all() {
-		running.Go(func() { failed <- e.run() })
+		running.Go(func() {
+			if e == eps.redfish {
+				eps.lifecycle.delayStart(starting)
+			}
+			failed <- e.run()
+		})
 	}
 	select {
 	case <-ctx.Done():
+		eps.lifecycle.delayStop(interrupted, logger)
 		logger.Info("shutting down; draining requests")
 	case <-restart:
 		restarting = true
 		logger.Info("restart requested; draining requests")
 	case err = <-failed:
 	}
+	endDelay()
 	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainTimeout)
 	defer cancel()
 	for _, e := range eps.all() {

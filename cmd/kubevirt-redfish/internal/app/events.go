@@ -22,6 +22,7 @@ type events struct {
 	lead          func(ctx context.Context, onChange func(leading bool)) // nil without other replicas
 	policy        func(*config.Config) imagesource.Policy                // allowed destinations
 	runners       []func(context.Context)
+	synced        []func() bool
 }
 
 // newEvents stores subscriptions in the server's namespace and elects one replica to deliver events. Without a
@@ -42,6 +43,7 @@ func (s *server) newEvents(t *target) (*events, error) {
 	}
 	store := kubevirt.NewSubscriptions(client, t.namespace, s.logger)
 	e.subscriptions, e.runners = store, append(e.runners, store.Run)
+	e.synced = append(e.synced, store.HasSynced)
 	e.lead = kubevirt.NewLeader(client, t.namespace, hostName(t)+"_"+rand.Text(), s.logger).Lead
 	return e, nil
 }
