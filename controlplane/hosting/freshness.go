@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -92,11 +93,11 @@ var FreshnessChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) boo
 	return old.Stale != e.ObjectNew.GetAnnotations()[staleAnnotation] || time.Since(old.Renewed) >= old.Duration
 }}
 
-// freshnessLeases holds every Lease with the right name. The cache has only the controller's. The CLI cannot tell that
-// one from a tenant's, so the earliest expiry counts.
+// freshnessLeases holds every Lease that may be the controller's. If there are several, the earliest expiry counts.
 type freshnessLeases []Freshness
 
-// readFreshness makes one list call. It finds no Lease if that is forbidden.
+// readFreshness makes one list call, and finds no Lease if that is forbidden. The cache has only the controller's
+// Lease. The CLI also finds tenants' Leases of that name, and then makes a second call to tell them apart.
 func readFreshness(ctx context.Context, r client.Reader) (all freshnessLeases, err error) {
 	var leases coordinationv1.LeaseList
 	// The cache ignores Raw. It would need an index for a field selector.
@@ -104,12 +105,27 @@ func readFreshness(ctx context.Context, r client.Reader) (all freshnessLeases, e
 	if err := r.List(ctx, &leases, named, client.UnsafeDisableDeepCopy); err != nil && !apierrors.IsForbidden(err) {
 		return nil, fmt.Errorf("failed to read Lease %s: %w", markers.TargetHealthLease, err)
 	}
-	for i := range leases.Items {
-		if leases.Items[i].Name == markers.TargetHealthLease {
-			all = append(all, FreshnessOf(&leases.Items[i]))
+	found := slices.DeleteFunc(leases.Items, func(l coordinationv1.Lease) bool { return l.Name != markers.TargetHealthLease })
+	if len(found) > 1 {
+		namespace := controllerNamespace(ctx, r)
+		if i := slices.IndexFunc(found, func(l coordinationv1.Lease) bool { return l.Namespace == namespace }); i >= 0 {
+			found = found[i : i+1]
 		}
 	}
+	for i := range found {
+		all = append(all, FreshnessOf(&found[i]))
+	}
 	return all, nil
+}
+
+// controllerNamespace reads it from the guard's webhook, which tenants cannot change. It returns "" if that fails.
+func controllerNamespace(ctx context.Context, r client.Reader) string {
+	var config admissionv1.ValidatingWebhookConfiguration
+	err := r.Get(ctx, client.ObjectKey{Name: markers.Product + "-guard"}, &config)
+	if err != nil || len(config.Webhooks) == 0 || config.Webhooks[0].ClientConfig.Service == nil {
+		return ""
+	}
+	return config.Webhooks[0].ClientConfig.Service.Namespace
 }
 
 // expiry returns the zero time if there is no Lease.

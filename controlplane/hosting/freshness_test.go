@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -29,10 +30,14 @@ func newLease(namespace string, renewed time.Time, stale ...client.ObjectKey) *c
 
 var errForbidden = apierrors.NewForbidden(schema.GroupResource{}, "", nil)
 
-func TestOtherLeasesCannotExtendVerdicts(t *testing.T) {
+func TestOtherLeasesDoNotAffectVerdicts(t *testing.T) {
 	now := time.Now().Truncate(time.Second)
 	other := newLease("ours", now.Add(-time.Hour))
 	other.Name = "other"
+	guard := &admissionv1.ValidatingWebhookConfiguration{
+		ObjectMeta: metav1.ObjectMeta{Name: "kubevirt-redfish-guard"},
+		Webhooks:   []admissionv1.ValidatingWebhook{{ClientConfig: admissionv1.WebhookClientConfig{Service: &admissionv1.ServiceReference{Namespace: "ours"}}}},
+	}
 	for name, c := range map[string]struct {
 		leases []client.Object
 		want   time.Time
@@ -40,6 +45,7 @@ func TestOtherLeasesCannotExtendVerdicts(t *testing.T) {
 		"no Lease":          {[]client.Object{other}, time.Time{}},
 		"current":           {[]client.Object{newLease("ours", now, client.ObjectKey{Namespace: "cp", Name: "prod2"}, client.ObjectKey{Namespace: "acp", Name: "prod"})}, now.Add(time.Minute)},
 		"a tenant's Leases": {[]client.Object{newLease("cp", now.Add(time.Hour)), newLease("ours", now), newLease("z", now.Add(time.Hour))}, now.Add(time.Minute)},
+		"a tenant's expiry": {[]client.Object{guard, newLease("cp", now.Add(-time.Hour)), newLease("ours", now), newLease("z", now, prod)}, now.Add(time.Minute)},
 		"stale":             {[]client.Object{newLease("cp", now), newLease("ours", now, prod)}, now.Add(-time.Minute)},
 	} {
 		objects, err := Read(t.Context(), fake.NewClientBuilder().WithScheme(Scheme()).WithObjects(c.leases...).Build(), prod)

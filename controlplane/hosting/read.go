@@ -58,6 +58,14 @@ func listObjects(ctx context.Context, r client.Reader, namespace string, selecto
 	if err != nil {
 		return nil, err
 	}
+	o, err := listNamespaced(ctx, r, namespace, selector)
+	if err == nil {
+		o.Hosts = hosts
+	}
+	return o, err
+}
+
+func listNamespaced(ctx context.Context, r client.Reader, namespace string, selector client.ListOption) (*quorum.Objects, error) {
 	var (
 		vms  kubevirtv1.VirtualMachineList
 		vmis kubevirtv1.VirtualMachineInstanceList
@@ -65,12 +73,21 @@ func listObjects(ctx context.Context, r client.Reader, namespace string, selecto
 		pdbs policyv1.PodDisruptionBudgetList
 	)
 	in, shared := client.InNamespace(namespace), client.UnsafeDisableDeepCopy
-	err = errors.Join(r.List(ctx, &vms, in, shared, selector), r.List(ctx, &vmis, in, shared, selector),
+	err := errors.Join(r.List(ctx, &vms, in, shared, selector), r.List(ctx, &vmis, in, shared, selector),
 		r.List(ctx, &pods, in, shared, selector), r.List(ctx, &pdbs, in, shared))
 	if err != nil {
 		return nil, fmt.Errorf("failed to read control planes: %w", err)
 	}
-	return &quorum.Objects{Machines: vms.Items, Instances: vmis.Items, Launchers: pods.Items, Budgets: pdbs.Items, Hosts: hosts}, nil
+	return &quorum.Objects{Machines: vms.Items, Instances: vmis.Items, Launchers: pods.Items, Budgets: pdbs.Items}, nil
+}
+
+// listPlanes finds none if the CRD is missing.
+func listPlanes(ctx context.Context, r client.Reader, namespace string) ([]v1alpha1.VirtualizedControlPlane, error) {
+	var planes v1alpha1.VirtualizedControlPlaneList
+	if err := r.List(ctx, &planes, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil && !meta.IsNoMatchError(err) {
+		return nil, fmt.Errorf("failed to read control planes: %w", err)
+	}
+	return planes.Items, nil
 }
 
 // Groups returns all control planes, sorted by namespace and name, and all nodes. It lists each kind once, and gets
@@ -80,16 +97,16 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	if err != nil {
 		return nil, nil, err
 	}
-	var planes v1alpha1.VirtualizedControlPlaneList
-	if err := r.List(ctx, &planes, client.UnsafeDisableDeepCopy); err != nil && !meta.IsNoMatchError(err) {
-		return nil, nil, fmt.Errorf("failed to read control planes: %w", err)
+	planes, err := listPlanes(ctx, r, "")
+	if err != nil {
+		return nil, nil, err
 	}
 	leases, err := readFreshness(ctx, r)
 	if err != nil {
 		return nil, nil, err
 	}
 	var groups []*quorum.Group
-	for key, o := range splitByPlane(all, planes.Items) {
+	for key, o := range splitByPlane(all, planes) {
 		o.VerdictsExpire = leases.expiry(key)
 		if err := readPinnedClaims(ctx, r, o); err != nil {
 			return nil, nil, err
@@ -98,10 +115,14 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 			groups = append(groups, g)
 		}
 	}
+	return sortGroups(groups), all.Hosts, nil
+}
+
+func sortGroups(groups []*quorum.Group) []*quorum.Group {
 	slices.SortFunc(groups, func(a, b *quorum.Group) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
-	return groups, all.Hosts, nil
+	return groups
 }
 
 func splitByPlane(all *quorum.Objects, planes []v1alpha1.VirtualizedControlPlane) map[client.ObjectKey]*quorum.Objects {

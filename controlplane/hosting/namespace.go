@@ -1,0 +1,63 @@
+package hosting
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// GroupsIn is [Groups] for a reader with access to one namespace only. For what depends on nodes and on the age of
+// verdicts it relies on the controller's last status. The result is for display, never for a decision to evict.
+func GroupsIn(ctx context.Context, r client.Reader, namespace string, now time.Time) (groups []*quorum.Group, err error) {
+	all, err := listNamespaced(ctx, r, namespace, client.HasLabels{markers.Cluster})
+	if err != nil {
+		return nil, err
+	}
+	planes, err := listPlanes(ctx, r, namespace)
+	if err != nil {
+		return nil, err
+	}
+	all.Hosts = quorum.Hosts{}
+	ready := &corev1.Node{Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}}}
+	for i := range all.Instances {
+		all.Hosts[all.Instances[i].Status.NodeName] = ready // Observe would report members without a node as lost
+	}
+	for _, o := range splitByPlane(all, planes) {
+		if g := quorum.Observe(o, now); len(g.Members) > 0 {
+			for _, m := range g.Members {
+				limitToRecorded(g, m, recordedStatus(o.Plane, m))
+			}
+			groups = append(groups, g)
+		}
+	}
+	return sortGroups(groups), nil
+}
+
+// recordedStatus returns what the controller last recorded about the member's current VMI, or nil.
+func recordedStatus(plane *v1alpha1.VirtualizedControlPlane, m *quorum.Member) *v1alpha1.MemberStatus {
+	if plane == nil || m.Instance == "" {
+		return nil
+	}
+	if i := slices.IndexFunc(plane.Status.Members, func(s v1alpha1.MemberStatus) bool { return s.Instance == m.Instance }); i >= 0 {
+		return &plane.Status.Members[i]
+	}
+	return nil
+}
+
+// limitToRecorded makes m no healthier than the controller, which sees more, last found it.
+func limitToRecorded(g *quorum.Group, m *quorum.Member, recorded *v1alpha1.MemberStatus) {
+	switch {
+	case recorded == nil && m.Healthy() && g.Unverified == "":
+		m.Phase, m.Since, m.Problem = v1alpha1.MemberUnknown, time.Time{}, "the age of the last target cluster health check is unknown"
+	case recorded == nil || recorded.Phase == m.Phase:
+	case m.Healthy() || recorded.Phase == v1alpha1.MemberLost:
+		m.Phase, m.Since, m.Problem = recorded.Phase, time.Time{}, recorded.Message
+	}
+}
