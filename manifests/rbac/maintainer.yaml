@@ -15,6 +15,8 @@ rules:
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [list]}
   - {apiGroups: [machineconfiguration.openshift.io], resources: [machineconfigpools], verbs: [list]}
+  # Which namespace has the controller's Leases.
+  - {apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], resourceNames: [kubevirt-redfish-guard], verbs: [get]}
   # Whether an ISO ties a member to its node.
   - {apiGroups: [""], resources: [persistentvolumeclaims, persistentvolumes], verbs: [get, list]}
   # A dry run that shows whether the API server reaches the eviction guard. No such pod exists.

@@ -19,6 +19,12 @@ func console(cmd *cobra.Command, c *Connection) maintain.Console {
 	return maintain.Console{Client: c.Client, Out: cmd.OutOrStdout(), Now: time.Now}
 }
 
+// toStderr keeps a console's messages out of the command's result.
+func toStderr(cmd *cobra.Command, c maintain.Console) maintain.Console {
+	c.Out = cmd.ErrOrStderr()
+	return c
+}
+
 // withConsole is [Commands.withCluster] for a command that needs only a console.
 func (c Commands) withConsole(cmd *cobra.Command, changes func() bool, run func(context.Context, maintain.Console, []string) error) *cobra.Command {
 	return c.withCluster(cmd, clusterCommand{changes: changes, run: func(ctx context.Context, c *Connection, args []string) error {
@@ -27,72 +33,121 @@ func (c Commands) withConsole(cmd *cobra.Command, changes func() bool, run func(
 }
 
 func maintenanceCommands(c Commands) []*cobra.Command {
-	status := c.withConsole(&cobra.Command{
-		Use: "status", Short: "Show control planes, members, nodes and active maintenance", Args: noArguments,
-	}, nil, func(ctx context.Context, c maintain.Console, _ []string) error { return c.Status(ctx) })
 	release := c.withConsole(&cobra.Command{
 		Use: "release [NODE]", Short: "Release a drained node so that maintenance continues", Args: cobra.MaximumNArgs(1),
+		Example: "  kubevirt-redfish release host-1",
 	}, always, func(ctx context.Context, c maintain.Console, args []string) error {
 		return c.Release(ctx, strings.Join(args, ""))
 	})
 	abort := c.withConsole(&cobra.Command{
 		Use: "abort [NAME]", Short: "Abort a maintenance and uncordon its node", Args: cobra.MaximumNArgs(1),
+		Example: "  kubevirt-redfish abort\n  kubevirt-redfish abort hm/kernel",
 	}, always, func(ctx context.Context, c maintain.Console, args []string) error {
 		return c.Abort(ctx, strings.Join(args, ""))
 	})
-	return []*cobra.Command{status, newDrain(c), newMaintain(c), release, abort, newOverride(c)}
+	return []*cobra.Command{
+		planeType.accept(newStatus(c)), nodeType.accept(newDrain(c)), nodeType.accept(newMaintain(c)),
+		nodeType.accept(release), maintenanceType.accept(abort), nodeType.accept(newOverride(c)),
+	}
 }
 
-func newDrain(c Commands) *cobra.Command {
-	var check bool
-	cmd := c.withConsole(&cobra.Command{
-		Use:   "drain --check NODE...",
-		Short: "Check whether nodes can be drained now",
-		Long: "Lists the control plane members on the nodes and checks whether all the nodes can be drained now. Read-only.\n" +
-			"Exit codes: 0 safe, 1 error, 2 usage error, 3 not safe.",
-		Args: func(_ *cobra.Command, args []string) error {
-			if !check || len(args) == 0 {
-				return errors.New("drain requires --check and node names; use maintain to drain them")
-			}
-			return nil
-		},
-	}, nil, func(ctx context.Context, c maintain.Console, args []string) error { return c.Check(ctx, args) })
-	cmd.Flags().BoolVar(&check, "check", false, "only check (required)")
-	return cmd
+// maintainOptions holds the flags of maintain. Those that need no parsing are set directly in object.
+type maintainOptions struct {
+	object                    v1alpha1.HostMaintenance
+	selector, hold, onFailure string
+	follow, dryRun            bool
+	format                    Format
 }
 
 func newMaintain(c Commands) *cobra.Command {
-	var m v1alpha1.HostMaintenance
-	var selector, hold string
-	var follow bool
-	cmd := c.withConsole(&cobra.Command{
+	var o maintainOptions
+	cmd := &cobra.Command{
 		Use:   "maintain NODE...",
 		Short: "Drain nodes one at a time without losing control plane quorum",
 		Long: "Creates a HostMaintenance. For each node, the controller waits until the control planes can spare it,\n" +
 			"cordons, drains and holds it, uncordons it, and waits until its members are healthy again.\n\n" +
 			"With --name and --follow but no nodes, follows an existing HostMaintenance.",
-		Args: func(_ *cobra.Command, args []string) (err error) {
-			m.Spec.Hosts, selector = args, strings.TrimSpace(selector) // a blank selector would match all nodes
-			if len(args) > 0 && selector != "" || len(args) == 0 && selector == "" && (m.Name == "" || !follow) {
-				return errors.New("maintain requires either node names or --selector")
-			}
-			if selector != "" {
-				if m.Spec.HostSelector, err = metav1.ParseToLabelSelector(selector); err != nil {
-					return fmt.Errorf("--selector: %w", err)
-				}
-			}
-			m.Spec.Hold, err = parseHold(hold)
+		Example: "  kubevirt-redfish maintain host-1 host-2 --follow\n  kubevirt-redfish maintain -l rack=a --hold reboot --on-failure skip --dry-run",
+		Args:    func(_ *cobra.Command, args []string) error { return o.complete(args) },
+	}
+	o.addFlags(cmd)
+	return c.withConsole(cmd, func() bool { return !o.dryRun && o.selectsNodes() }, func(ctx context.Context, c maintain.Console, _ []string) error {
+		if o.format == Text {
+			return o.run(ctx, c)
+		}
+		err := o.run(ctx, toStderr(cmd, c))
+		if err != nil && o.object.UID == "" { // one that exists is printed even if it has failed
 			return err
-		},
-	}, always, func(ctx context.Context, c maintain.Console, _ []string) error { return c.Maintain(ctx, &m, follow) })
-	flags := cmd.Flags()
-	flags.StringVarP(&selector, "selector", "l", "", "label `SELECTOR` of the nodes, instead of names")
-	flags.StringVar(&hold, "hold", "release", "what a drained node waits for: `release` (the command), reboot, or a duration such as 10m")
-	flags.BoolVarP(&follow, "follow", "f", false, "show progress; exit with 1 unless all nodes succeed")
-	flags.StringVar(&m.Name, "name", "", "`NAME` of the HostMaintenance (default: generated)")
-	flags.BoolVar(&m.Spec.AllowDowntime, "allow-downtime", false, "allow control planes with a single member, or without quorum, to go down with their node")
-	flags.BoolVar(&m.Spec.Rebalance, "rebalance", false, "at the end, restart members that share a node if another is free")
-	return cmd
+		}
+		o.object.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("HostMaintenance"))
+		o.object.ManagedFields = nil
+		return errors.Join(err, o.format.Write(c.Out, &o.object, nil))
+	})
+}
+
+func (o *maintainOptions) addFlags(cmd *cobra.Command) {
+	flags, spec := cmd.Flags(), &o.object.Spec
+	flags.StringVarP(&o.selector, "selector", "l", "", "label `SELECTOR` of the nodes, instead of names")
+	flags.StringVar(&o.hold, "hold", "release", "what a drained node waits for: `release` (the command), reboot, or a duration such as 10m")
+	flags.BoolVarP(&o.follow, "follow", "f", false, "show progress; exit with 1 unless all nodes succeed")
+	flags.BoolVar(&o.dryRun, "dry-run", false, "only validate, and list the nodes with their members and what blocks them now")
+	flags.StringVar(&o.object.Name, "name", "", "`NAME` of the HostMaintenance (default: generated)")
+	flags.BoolVar(&spec.AllowDowntime, "allow-downtime", false, "allow control planes with a single member, or without quorum, to go down with their node")
+	flags.BoolVar(&spec.Rebalance, "rebalance", false, "at the end, restart members that share a node if another is free")
+	flags.StringVar(&o.onFailure, "on-failure", "stop", "after a node fails: `stop`, or skip to do the remaining nodes")
+	flags.Var((*stepTimeout)(&spec.Timeouts.Check), "check-timeout", "`TIME` that a node may wait until it is safe to drain; 0 is no limit (default: 2h)")
+	flags.Var((*stepTimeout)(&spec.Timeouts.Drain), "drain-timeout", "`TIME` that a node's drain may take (default: 30m)")
+	flags.Var((*stepTimeout)(&spec.Timeouts.Hold), "hold-timeout", "`TIME` that a node may be held (default: no limit)")
+	flags.Var((*stepTimeout)(&spec.Timeouts.Return), "return-timeout", "`TIME` that a node and its members may take to recover (default: 1h)")
+	addOutputFlag(cmd, &o.format)
+}
+
+func (o *maintainOptions) selectsNodes() bool {
+	return len(o.object.Spec.Hosts) > 0 || o.selector != ""
+}
+
+// complete validates the flags and fills in the object.
+func (o *maintainOptions) complete(nodes []string) (err error) {
+	spec := &o.object.Spec
+	spec.Hosts, o.selector = nodes, strings.TrimSpace(o.selector) // a blank selector would match all nodes
+	spec.OnFailure = map[string]v1alpha1.FailurePolicy{"stop": v1alpha1.StopOnFailure, "skip": v1alpha1.SkipOnFailure}[strings.ToLower(o.onFailure)]
+	switch {
+	case len(nodes) > 0 && o.selector != "", !o.selectsNodes() && (o.object.Name == "" || !o.follow || o.dryRun):
+		return errors.New("maintain requires either node names or --selector")
+	case spec.OnFailure == "":
+		return fmt.Errorf("--on-failure: %q must be stop or skip", o.onFailure)
+	case o.selector != "":
+		if spec.HostSelector, err = metav1.ParseToLabelSelector(o.selector); err != nil {
+			return fmt.Errorf("--selector: %w", err)
+		}
+	}
+	if o.object.Name, err = maintenanceType.name(o.object.Name); err != nil {
+		return fmt.Errorf("--name: %w", err)
+	}
+	spec.Hold, err = parseHold(o.hold)
+	return err
+}
+
+func (o *maintainOptions) run(ctx context.Context, c maintain.Console) error {
+	if o.dryRun {
+		return c.DryRun(ctx, &o.object)
+	}
+	return c.Maintain(ctx, &o.object, o.follow)
+}
+
+// stepTimeout is a flag for a field of [v1alpha1.Timeouts]. If it is not set, the API server's default applies.
+type stepTimeout v1alpha1.Duration
+
+func (t *stepTimeout) String() string { return string(*t) }
+func (*stepTimeout) Type() string     { return "duration" }
+
+func (t *stepTimeout) Set(text string) error {
+	duration, err := time.ParseDuration(text)
+	if err != nil || duration != 0 && duration < time.Second {
+		return errors.New("must be 0, or a duration of at least 1s such as 10m")
+	}
+	*t = stepTimeout(duration.Round(time.Second).String())
+	return nil
 }
 
 func parseHold(text string) (v1alpha1.Hold, error) {

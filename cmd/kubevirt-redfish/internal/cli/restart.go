@@ -17,6 +17,7 @@ func newRestart(c Commands) *cobra.Command {
 		Short: "Restart a control plane's members one at a time",
 		Long: "Asks the controller to restart the running members of a VirtualizedControlPlane, each while all others are healthy,\n" +
 			"and shows the progress. The restart continues if this command ends.",
+		Example: "  kubevirt-redfish restart prod -n cp1\n  kubevirt-redfish restart vcp/prod --member prod-1",
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case len(args) != 1 || args[0] == "":
@@ -34,8 +35,8 @@ func newRestart(c Commands) *cobra.Command {
 	addNamespaceFlag(cmd, planeNamespaceUsage)
 	flags.StringSliceVar(&o.Members, "member", nil, "`NAMES` of the member VMs (default: all)")
 	flags.DurationVar(&o.Timeout, "timeout", time.Hour, "how long to wait until the members are healthy again; 0 returns at once")
-	return c.withCluster(cmd, clusterCommand{changes: always, run: func(ctx context.Context, c *Connection, args []string) error {
+	return planeType.accept(c.withCluster(cmd, clusterCommand{changes: always, run: func(ctx context.Context, c *Connection, args []string) error {
 		o.Plane.Namespace, o.Plane.Name = c.Namespace, args[0]
 		return console(cmd, c).Restart(ctx, o)
-	}})
+	}}))
 }

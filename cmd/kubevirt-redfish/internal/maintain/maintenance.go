@@ -10,7 +10,6 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -23,13 +22,17 @@ import (
 
 const noStatusMessage = "waiting for the controller"
 
-// abortTimeout is how long the controller may take to respond to an abort. It allows for a change of leader.
-const abortTimeout = 30 * time.Second
+// releaseTimeout is how long a release waits for the controller to act on it.
+const releaseTimeout = 3 * time.Second
 
-// Maintain creates m if it selects nodes. With follow, it waits for m and fails unless m succeeds.
+// Maintain creates m if it selects nodes. With follow, it waits for m, keeps it current and fails unless it succeeds.
 func (c Console) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, follow bool) error {
 	if len(m.Spec.Hosts) > 0 || m.Spec.HostSelector != nil {
-		if err := c.create(ctx, m); err != nil {
+		nodes, err := hosting.Hosts(ctx, c.Client)
+		if err == nil {
+			_, err = c.create(ctx, m, nodes)
+		}
+		if err != nil {
 			return err
 		}
 		c.printf("HostMaintenance %s created", m.Name)
@@ -38,47 +41,54 @@ func (c Console) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, foll
 		c.printf("to see its progress: kubevirt-redfish maintain --follow --name %s", m.Name)
 		return nil
 	}
-	status, err := c.follow(ctx, m.Name, func(m *v1alpha1.HostMaintenance) bool { return m.Status.Phase.Ended() })
-	if ctx.Err() != nil {
-		return fmt.Errorf("HostMaintenance %s continues; to stop it: kubevirt-redfish abort %[1]s", m.Name)
+	switch err := c.follow(ctx, m, func() bool { return m.Status.Phase.Ended() }); {
+	case err != nil && ctx.Err() != nil && m.ResourceVersion != "":
+		return fmt.Errorf("%s; HostMaintenance %s continues (%s); to stop it: kubevirt-redfish abort %[2]s", stoppedWaiting(ctx), m.Name, describeProgress(m.Status))
+	case err == nil && m.Status.Phase != v1alpha1.MaintenanceSucceeded:
+		return fmt.Errorf("HostMaintenance %s: %s", m.Name, m.Status.Message)
+	default:
+		return err
 	}
-	if err == nil && status.Phase != v1alpha1.MaintenanceSucceeded {
-		return fmt.Errorf("HostMaintenance %s: %s", m.Name, status.Message)
-	}
-	return err
 }
 
-func (c Console) create(ctx context.Context, m *v1alpha1.HostMaintenance) error {
-	nodes, err := hosting.Hosts(ctx, c.Client)
+// create returns the nodes that m selects.
+func (c Console) create(ctx context.Context, m *v1alpha1.HostMaintenance, nodes quorum.Hosts, options ...client.CreateOption) ([]string, error) {
+	selected, err := (&maintenance.Cluster{Hosts: nodes}).Selected(&m.Spec)
 	if err != nil {
-		return err
-	}
-	if _, err := (&maintenance.Cluster{Hosts: nodes}).Selected(&m.Spec); err != nil {
-		return err
+		return nil, err
 	}
 	if m.Name == "" {
 		m.GenerateName = "maintenance-"
 	}
-	return c.Client.Create(ctx, m)
+	return selected, c.Client.Create(ctx, m, options...)
 }
 
-// follow prints new messages and warnings until isDone. It polls instead of watching, to survive API servers that go
-// down with their nodes.
-func (c Console) follow(ctx context.Context, name string, isDone func(*v1alpha1.HostMaintenance) bool) (status v1alpha1.HostMaintenanceStatus, err error) {
+func describeProgress(status v1alpha1.HostMaintenanceStatus) string {
+	return strings.TrimSpace(status.Progress + " " + cmp.Or(status.Message, noStatusMessage))
+}
+
+// stoppedWaiting says why ctx is done.
+func stoppedWaiting(ctx context.Context) string {
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return "timed out"
+	}
+	return "interrupted"
+}
+
+// follow refreshes m and prints new messages and warnings until isDone. It polls instead of watching, to survive API
+// servers that go down with their nodes.
+func (c Console) follow(ctx context.Context, m *v1alpha1.HostMaintenance, isDone func() bool) error {
 	var last string
 	warned := map[string]bool{}
-	err = wait.PollUntilContextCancel(ctx, 500*time.Millisecond, true, func(ctx context.Context) (bool, error) {
-		var m v1alpha1.HostMaintenance
-		err := c.Client.Get(ctx, client.ObjectKey{Name: name}, &m)
-		status = m.Status
-		line := strings.TrimSpace(status.Progress + " " + cmp.Or(status.Message, noStatusMessage))
-		if err != nil {
-			if last == "" || ctx.Err() != nil || apierrors.IsNotFound(err) || apierrors.IsUnauthorized(err) {
-				return false, err
-			}
-			line = "API server unavailable; retrying"
+	return wait.PollUntilContextCancel(ctx, 500*time.Millisecond, true, func(ctx context.Context) (bool, error) {
+		line := "API server unavailable; retrying"
+		switch err := c.refresh(ctx, m); {
+		case err == nil:
+			line = describeProgress(m.Status)
+		case last == "" || ctx.Err() != nil || apierrors.IsNotFound(err) || apierrors.IsUnauthorized(err):
+			return false, err
 		}
-		for _, text := range status.Warnings {
+		for _, text := range m.Status.Warnings {
 			if !warned[text] && !m.Spec.Abort {
 				warned[text] = true
 				c.printf("warning: %s", text)
@@ -88,9 +98,20 @@ func (c Console) follow(ctx context.Context, name string, isDone func(*v1alpha1.
 			last = line
 			c.printf("%s %s", c.Now().Format(time.TimeOnly), line)
 		}
-		return isDone(&m), nil
+		return isDone(), nil
 	})
-	return status, err
+}
+
+// refresh leaves m unchanged if it fails.
+func (c Console) refresh(ctx context.Context, m *v1alpha1.HostMaintenance) error {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	var current v1alpha1.HostMaintenance
+	err := c.Client.Get(ctx, client.ObjectKeyFromObject(m), &current)
+	if err == nil {
+		*m = current
+	}
+	return err
 }
 
 // Release releases the held node. If host is set, it must name that node.
@@ -111,75 +132,22 @@ func (c Console) Release(ctx context.Context, host string) error {
 			return err
 		}
 		c.printf("node %s released", h.Name)
+		c.awaitRelease(ctx, &active[i], h.Name)
 		return nil
 	}
 	return errors.New("no node is held (see kubevirt-redfish status)")
 }
 
-// Abort aborts the named HostMaintenance, by default the only active one, and waits until its node is uncordoned.
-func (c Console) Abort(ctx context.Context, name string) (err error) {
-	m := &v1alpha1.HostMaintenance{}
-	if m.Name = name; name == "" {
-		if m.Name, err = c.findOnlyActive(ctx); err != nil {
-			return err
-		}
-	}
-	if err := c.Client.Patch(ctx, m, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"abort":true}}`))); err != nil {
-		return err
-	}
-	c.printf("HostMaintenance %s: abort requested", m.Name)
-	deadline := c.Now().Add(abortTimeout)
-	status, err := c.follow(ctx, m.Name, func(current *v1alpha1.HostMaintenance) bool {
-		return isAbortDone(current.Status) || current.Status.ObservedGeneration < m.Generation && c.Now().After(deadline)
+// awaitRelease waits for the hold to end. The annotation does not change the generation, so until then a script that
+// waits for the condition Held would take this hold for the next.
+func (c Console) awaitRelease(ctx context.Context, m *v1alpha1.HostMaintenance, host string) {
+	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, releaseTimeout, true, func(ctx context.Context) (bool, error) {
+		_ = c.refresh(ctx, m) // tried again
+		h := maintenance.Current(m)
+		return h == nil || h.Name != host || h.Step != v1alpha1.HostHolding || m.Status.Phase.Ended(), nil
 	})
-	switch {
-	case ctx.Err() != nil:
-		return fmt.Errorf("the abort of HostMaintenance %s is recorded, and the controller will complete it", m.Name)
-	case err == nil && !isAbortDone(status):
-		return c.unansweredAbort(ctx, m.Name)
-	default:
-		return err
-	}
-}
-
-func isAbortDone(status v1alpha1.HostMaintenanceStatus) bool {
-	return status.Phase == v1alpha1.MaintenanceAborted || status.Phase == v1alpha1.MaintenanceSucceeded
-}
-
-// unansweredAbort returns an error that says how to undo the maintenance without a controller.
-func (c Console) unansweredAbort(ctx context.Context, name string) error {
-	lines := []string{fmt.Sprintf("the abort of HostMaintenance %s is recorded, but no controller responded within %s; it completes when one runs", name, abortTimeout)}
-	nodes, err := hosting.Hosts(ctx, c.Client)
-	for _, node := range nodes {
-		if node.Annotations[markers.CordonedBy] == name {
-			lines = append(lines, "to uncordon the node now: kubectl uncordon "+node.Name)
-		}
-		if node.Annotations[maintenance.ExcludedBy] == name {
-			lines = append(lines, "to allow its remediation now: kubectl label node "+node.Name+" "+maintenance.RemediationLabel+"-")
-		}
-	}
-	return errors.Join(errors.New(strings.Join(lines, "\n")), err)
-}
-
-func (c Console) findOnlyActive(ctx context.Context) (string, error) {
-	nodes, err := hosting.Hosts(ctx, c.Client)
 	if err != nil {
-		return "", err
-	}
-	active, err := c.listActive(ctx, nodes)
-	var names []string
-	for _, m := range active {
-		names = append(names, m.Name)
-	}
-	switch {
-	case err != nil:
-		return "", err
-	case len(names) == 0:
-		return "", errors.New("no active HostMaintenance")
-	case len(names) > 1:
-		return "", fmt.Errorf("several HostMaintenances are active; name one of %s", strings.Join(names, ", "))
-	default:
-		return names[0], nil
+		c.printf("warning: the release is recorded, but no controller has responded yet, so %s is still held", host)
 	}
 }
 

@@ -5,15 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
-	"strings"
-	"text/tabwriter"
-	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/util/duration"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/guard"
@@ -24,71 +20,107 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Console runs the commands. Client needs the RBAC permissions in manifests/rbac/maintainer.yaml.
-type Console struct {
-	Client client.WithWatch
-	Out    io.Writer
-	Now    func() time.Time
+// Scope selects control planes. An empty field matches all.
+type Scope struct{ Namespace, Name string }
+
+func (s Scope) matches(namespace, name string) bool {
+	return cmp.Or(s.Namespace, namespace) == namespace && cmp.Or(s.Name, name) == name
 }
 
-// ErrUnsafe is returned by [Console.Check] if the nodes cannot be drained now.
-var ErrUnsafe = errors.New("not safe to drain now")
-
-// Check prints the members on the nodes and anything that blocks draining them together.
-func (c Console) Check(ctx context.Context, nodes []string) error {
-	cluster, err := c.readCluster(ctx, nodes)
-	if err != nil {
-		return err
-	}
-	c.printMembers(cluster, func(g *quorum.Group) bool {
-		return g.First(func(m *quorum.Member) bool { return slices.Contains(nodes, m.Host) }) != nil
-	})
-	c.probeGuard(ctx, cluster)
-	c.printLines("warning: ", cluster.Warnings(nodes))
-	if reasons := cluster.Check(nodes, false); len(reasons) > 0 {
-		c.printLines("blocked: ", reasons)
-		return ErrUnsafe
-	}
-	c.printf("%s can be drained now", strings.Join(nodes, ", "))
-	return nil
+func (s Scope) filter(groups []*quorum.Group) []*quorum.Group {
+	return slices.DeleteFunc(known(groups), func(g *quorum.Group) bool { return !s.matches(g.Namespace, g.Name) })
 }
 
-// Status prints control planes, members, nodes, active maintenance and warnings.
-func (c Console) Status(ctx context.Context) error {
+// Status reports on the control planes in scope, their nodes and active maintenance. Without permission to read the
+// whole cluster it reports what the namespace shows.
+func (c Console) Status(ctx context.Context, scope Scope) (*Report, error) {
+	r, err := c.clusterStatus(ctx, scope)
+	if apierrors.IsForbidden(err) {
+		r, err = c.namespaceStatus(ctx, scope)
+	}
+	switch {
+	case apierrors.IsForbidden(err) && scope.Namespace == "":
+		return nil, fmt.Errorf("permission denied for all namespaces; name yours with --namespace: %w", firstStatusError(err))
+	case err != nil:
+		return nil, firstStatusError(err)
+	case scope.Name != "" && len(r.ControlPlanes) == 0:
+		return nil, fmt.Errorf("control plane %q not found in %s", scope.Name, cmp.Or(scope.Namespace, "any namespace"))
+	}
+	held, err := c.describeHeldChanges(ctx, scope)
+	r.Warnings = append(known(r.Warnings), held...)
+	return r, err
+}
+
+// firstStatusError shortens the errors of several lists that failed for one cause.
+func firstStatusError(err error) error {
+	if status, ok := errors.AsType[*apierrors.StatusError](err); ok {
+		return status
+	}
+	return err
+}
+
+func (c Console) clusterStatus(ctx context.Context, scope Scope) (*Report, error) {
 	cluster, err := c.readCluster(ctx, nil)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	active, err := c.listActive(ctx, cluster.Hosts)
 	if err != nil && !meta.IsNoMatchError(err) {
-		return err
+		return nil, err
 	}
+	selected := *cluster
+	selected.Groups = scope.filter(cluster.Groups)
+	r := &Report{ControlPlanes: describePlanes(selected.Groups, c.probeGuard(ctx, &selected)), Nodes: []Node{}, Maintenances: []Maintenance{}}
 	nodes := slices.Sorted(maps.Keys(cluster.Hosts))
-	c.printPlanes(cluster, c.probeGuard(ctx, cluster))
-	c.printMembers(cluster, func(*quorum.Group) bool { return true })
-	c.printNodes(cluster, nodes)
-	var rows [][]string
-	for _, m := range active {
-		rows = append(rows, []string{m.Name, string(m.Status.Phase), m.Status.Progress, cmp.Or(m.Status.Message, noStatusMessage)})
+	for _, name := range nodes {
+		if scope == (Scope{}) || slices.ContainsFunc(selected.Groups, func(g *quorum.Group) bool { return len(g.On(name)) > 0 }) {
+			r.Nodes = append(r.Nodes, describeNode(cluster, name, false))
+		}
 	}
-	c.printTable("MAINTENANCE\tPHASE\tDONE\tMESSAGE", rows)
-	c.printLines("warning: ", cluster.Warnings(nodes))
-	return c.printHeldChanges(ctx)
+	for _, m := range active {
+		r.Maintenances = append(r.Maintenances, Maintenance{m.Name, m.Status.Phase, m.Status.Progress, cmp.Or(m.Status.Message, noStatusMessage)})
+	}
+	r.Warnings = selected.Warnings(nodes)
+	return r, nil
 }
 
-// printHeldChanges names the control planes whose rollout waits for their owner.
-func (c Console) printHeldChanges(ctx context.Context) error {
+const namespaceOnlyWarning = "without cluster-wide permissions, nodes, maintenance, the eviction guard and whether the controller runs are unknown; " +
+	"node failures and target cluster health are as the controller last recorded them"
+
+func (c Console) namespaceStatus(ctx context.Context, scope Scope) (*Report, error) {
+	groups, err := hosting.GroupsIn(ctx, c.Client, scope.Namespace, c.Now())
+	if err != nil {
+		return nil, err
+	}
+	groups = scope.filter(groups)
+	r := &Report{ControlPlanes: describePlanes(groups, nil), Warnings: []string{namespaceOnlyWarning}}
+	for i, g := range groups {
+		if p := &r.ControlPlanes[i]; *p.DisruptionAllowed {
+			p.DisruptionAllowed = nil // what is unknown may forbid it
+		}
+		for _, risk := range []string{g.Obstacle, g.Unverified} {
+			if risk != "" {
+				r.Warnings = append(r.Warnings, g.String()+": "+risk)
+			}
+		}
+	}
+	return r, nil
+}
+
+// describeHeldChanges names the control planes whose rollout waits for their owner.
+func (c Console) describeHeldChanges(ctx context.Context, scope Scope) (warnings []string, err error) {
 	var planes v1alpha1.VirtualizedControlPlaneList
-	if err := c.Client.List(ctx, &planes); err != nil && !meta.IsNoMatchError(err) {
-		return err
+	if err := c.Client.List(ctx, &planes, client.InNamespace(scope.Namespace)); err != nil && !meta.IsNoMatchError(err) {
+		return nil, err
 	}
 	held := []string{v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost, "Paused", "RestartRequired", "AwaitingEtcdRemoval", "InvalidSpec"}
 	for _, p := range planes.Items {
-		if progressing := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing); progressing != nil && slices.Contains(held, progressing.Reason) {
-			c.printf("warning: %[1]s/%[2]s: changes are on hold (%[3]s); see `kubectl describe vcp -n %[1]s %[2]s`", p.Namespace, p.Name, progressing.Reason)
+		progressing := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing)
+		if scope.matches(p.Namespace, p.Name) && progressing != nil && slices.Contains(held, progressing.Reason) {
+			warnings = append(warnings, fmt.Sprintf("%[1]s/%[2]s: changes are on hold (%[3]s); see `kubectl describe vcp -n %[1]s %[2]s`", p.Namespace, p.Name, progressing.Reason))
 		}
 	}
-	return nil
+	return warnings, nil
 }
 
 // readCluster fails if one of nodes does not exist.
@@ -110,95 +142,49 @@ func (c Console) readCluster(ctx context.Context, nodes []string) (cluster *main
 	return cluster, err
 }
 
-var yesNo = map[bool]string{true: "yes", false: "no"}
-
-// probeGuard returns whether evictions reach the guard: yes, no or unknown. It adds a warning unless they do.
-func (c Console) probeGuard(ctx context.Context, cluster *maintenance.Cluster) string {
+// probeGuard returns whether evictions reach the guard, or nil if that is unknown. It adds a warning unless they do.
+func (c Console) probeGuard(ctx context.Context, cluster *maintenance.Cluster) *bool {
 	if !slices.ContainsFunc(cluster.Groups, func(g *quorum.Group) bool { return g.Guarded }) {
-		return yesNo[false]
+		return new(false)
 	}
 	err := guard.Probe(ctx, c.Client)
 	if err != nil {
 		cluster.Others.Warnings = append(cluster.Others.Warnings, err.Error())
 	}
 	if err != nil && !errors.Is(err, guard.ErrUnreachable) {
-		return "unknown"
+		return nil
 	}
-	return yesNo[err == nil]
+	return new(err == nil)
 }
 
-func (c Console) printPlanes(cluster *maintenance.Cluster, guardReachable string) {
-	if len(cluster.Groups) == 0 {
-		c.printf("There is no VirtualizedControlPlane, and no VM with the label %s.\n", markers.Cluster)
-	}
-	var rows [][]string
-	for _, g := range cluster.Groups {
-		healthy := fmt.Sprintf("%d/%d", g.Count((*quorum.Member).Healthy), g.Size())
-		guarded := yesNo[false]
+func describePlanes(groups []*quorum.Group, guardReachable *bool) []ControlPlane {
+	planes := []ControlPlane{}
+	for _, g := range groups {
+		p := ControlPlane{
+			Namespace: g.Namespace, Name: g.Name, State: g.State(), HealthyMembers: g.Count((*quorum.Member).Healthy), Size: g.Size(),
+			PodDisruptionBudgets: known(g.Budgets), Guarded: new(false), DisruptionAllowed: new(g.DisruptionAllowed()),
+		}
 		if g.Guarded {
-			guarded = guardReachable
+			p.Guarded = guardReachable
 		}
-		rows = append(rows, []string{g.String(), string(g.State()), healthy, strings.Join(g.Budgets, ","), guarded, yesNo[g.DisruptionAllowed()]})
-	}
-	c.printTable("CONTROL PLANE\tSTATE\tHEALTHY\tBUDGET\tGUARDED\tDISRUPTION ALLOWED", rows)
-}
-
-func (c Console) printMembers(cluster *maintenance.Cluster, include func(*quorum.Group) bool) {
-	var rows [][]string
-	for _, g := range cluster.Groups {
 		for _, m := range g.Members {
-			var age string
-			if !m.Since.IsZero() {
-				age = duration.HumanDuration(c.Now().Sub(m.Since))
-			}
-			if include(g) {
-				rows = append(rows, []string{g.String(), m.Name, m.Host, string(m.Phase), age, m.Problem})
-			}
+			p.Members = append(p.Members, Member{Name: m.Name, Node: m.Host, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.Problem})
 		}
+		planes = append(planes, p)
 	}
-	c.printTable("CONTROL PLANE\tMEMBER\tHOST\tPHASE\tFOR\tPROBLEM", rows)
+	return planes
 }
 
-func (c Console) printNodes(cluster *maintenance.Cluster, names []string) {
-	var rows [][]string
-	for _, name := range names {
-		var members int
-		for _, g := range cluster.Groups {
-			members += len(g.On(name))
-		}
-		var cordonedBy string
-		if cluster.Hosts.Cordoned(name) {
-			cordonedBy = cmp.Or(cluster.Hosts[name].Annotations[markers.CordonedBy], "another client")
-		}
-		safe := "yes"
-		if reasons := cluster.Check([]string{name}, false); len(reasons) > 0 {
-			safe = "no: " + reasons[0]
-		}
-		rows = append(rows, []string{name, yesNo[cluster.Hosts.Ready(name)], cordonedBy, fmt.Sprint(members), safe})
+func describeNode(cluster *maintenance.Cluster, name string, allowDowntime bool) Node {
+	n := Node{Name: name, Ready: cluster.Hosts.Ready(name), Members: []string{}, Blockers: known(cluster.Check([]string{name}, allowDowntime))}
+	n.SafeToDrain = len(n.Blockers) == 0
+	if n.Cordoned = cluster.Hosts.Cordoned(name); n.Cordoned {
+		n.CordonedBy = cluster.Hosts[name].Annotations[markers.CordonedBy]
 	}
-	c.printTable("HOST\tREADY\tCORDONED BY\tMEMBERS\tSAFE TO DRAIN", rows)
+	for _, g := range cluster.Groups {
+		for _, m := range g.On(name) {
+			n.Members = append(n.Members, g.Namespace+"/"+m.Name)
+		}
+	}
+	return n
 }
-
-func (c Console) printTable(header string, rows [][]string) {
-	if len(rows) == 0 {
-		return
-	}
-	w := tabwriter.NewWriter(c.Out, 0, 0, 3, ' ', 0)
-	_, _ = fmt.Fprintln(w, header)
-	for _, row := range rows {
-		for i := range row {
-			row[i] = cmp.Or(row[i], "-")
-		}
-		_, _ = fmt.Fprintln(w, strings.Join(row, "\t"))
-	}
-	_ = w.Flush()
-	c.printf("")
-}
-
-func (c Console) printLines(prefix string, texts []string) {
-	for _, text := range texts {
-		c.printf("%s%s", prefix, text)
-	}
-}
-
-func (c Console) printf(format string, args ...any) { _, _ = fmt.Fprintf(c.Out, format+"\n", args...) }
