@@ -191,7 +191,8 @@ $(if $(filter push,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: mak
 
 .PHONY: dist
 dist: ## write archives, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS and IMAGE
-	$(call dist-tool,dist) -version '$(VERSION)' -platforms '$(PLATFORMS)' -image '$(IMAGE)' -ldflags '$(LDFLAGS)' -go $(GO) -helm $(HELM)
+	$(call dist-tool,github.com/kubevirt-redfish/kubevirt-redfish/tools/dist) \
+		-version '$(VERSION)' -platforms '$(PLATFORMS)' -image '$(IMAGE)' -ldflags '$(LDFLAGS)' -go $(GO) -helm $(HELM)
 
 .PHONY: push
 push: PLATFORMS = linux/amd64 linux/arm64
