@@ -50,7 +50,9 @@ func setRepository(path, repository string) error {
 	if err != nil {
 		return err
 	}
-	var values struct{ Image struct{ Repository yaml.Node } }
+	var values struct {
+		Image struct{ Repository yaml.Node }
+	}
 	if err := yaml.Unmarshal(text, &values); err != nil {
 		return fmt.Errorf("values.yaml: %w", err)
 	}
@@ -60,5 +62,5 @@ func setRepository(path, repository string) error {
 	}
 	lines[node.Line-1] = fmt.Sprintf("%s%q %s", lines[node.Line-1][:node.Column-1], repository, node.LineComment)
 	lines[node.Line-1] = strings.TrimRight(lines[node.Line-1], " ")
-	return os.WriteFile(path, []byte(strings.Join(lines, "\n")), 0o600)
+	return os.WriteFile(path, []byte(strings.Join(lines, "\n")), 0o600) //nolint:gosec // in our temporary directory
 }
