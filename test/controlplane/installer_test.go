@@ -2,6 +2,7 @@ package controlplane
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -36,6 +37,14 @@ func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 		}
 	}
 	require.Contains(t, e.run(1, append(boot, "--insecure", "--restart")...), "cp-0: failed: already installed")
+
+	flags := []string{"cp", "-n", e.namespace, "--insecure"}
+	require.Equal(t, 3, strings.Count(e.run(0, append([]string{"eject"}, flags...)...), ": ejected"))
+	before := e.vmi("cp-1").UID
+	e.run(0, append([]string{"power", "restart", "--member", "cp-1"}, flags...)...)
+	require.NotEqual(t, before, e.vmi("cp-1").UID)
+	e.run(0, append([]string{"power", "off", "--member", "cp-2"}, flags...)...)
+	require.Regexp(t, `cp-0 +On +-\ncp-1 +On +-\ncp-2 +Off +-\n`, e.run(0, append([]string{"power", "status"}, flags...)...))
 }
 
 func TestSnippetsProtectAMemberThatRanWithoutBeingReportedAsInstalled(t *testing.T) {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -40,12 +39,12 @@ func (a App) Connect(ctx context.Context, flags kubeconfig.Flags) (*cli.Connecti
 
 // loadCluster calls warn if the pod's service account wins over $KUBECONFIG.
 func (a App) loadCluster(flags kubeconfig.Flags, warn func(string)) (*kubeconfig.Cluster, error) {
-	cluster, err := flags.Load()
+	cluster, err := flags.Load(a.Env)
 	if err != nil {
 		return nil, err
 	}
-	if path, _ := a.Env(clientcmd.RecommendedConfigPathEnvVar); path != "" && cluster.InPod {
-		warn(kubeconfig.IgnoredWarning)
+	if cluster.Warning != "" {
+		warn(cluster.Warning)
 	}
 	cluster.Config.UserAgent = a.userAgent()
 	return cluster, nil

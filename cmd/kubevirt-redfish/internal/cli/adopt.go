@@ -28,7 +28,8 @@ func newAdopt(c Commands) *cobra.Command {
 		Short: "Make existing VMs the members of a control plane, without a restart",
 		Long: "Creates the VirtualizedControlPlane NAME from existing VMs, which keep their names, MAC addresses, UUIDs and disks.\n" +
 			"Replaces their PodDisruptionBudget. If it is interrupted, run it again.",
-		Args: func(_ *cobra.Command, args []string) error { return f.parse(args) },
+		Example: example("adopt prod master-0 master-1 master-2 -n cp1 --dry-run", "adopt prod -n cp1 -l role=master"),
+		Args:    func(_ *cobra.Command, args []string) error { return f.parse(args) },
 	}
 	flags := cmd.Flags()
 	addNamespaceFlag(cmd, "`NAMESPACE` of the VMs (default: from the kubeconfig context)")

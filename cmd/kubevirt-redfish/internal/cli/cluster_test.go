@@ -2,11 +2,21 @@ package cli
 
 import (
 	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
 
+	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/kubeconfig"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
 
 // connectTo returns a Connect function whose context "prod" has the namespace cp1.
@@ -15,4 +25,91 @@ func connectTo(c client.WithWatch) func(context.Context, kubeconfig.Flags) (*Con
 		cluster := kubeconfig.Cluster{Config: &rest.Config{Host: "https://api.example.test"}, Context: "prod", Namespace: "cp1"}
 		return &Connection{Cluster: cluster, Client: c}, nil
 	}
+}
+
+// runUntilRequest runs a command on a cluster whose reads and creations call request, and returns standard error.
+func runUntilRequest(t *testing.T, line string, request func(ctx context.Context, namespace, stderr string) error) string {
+	t.Helper()
+	var stderr strings.Builder
+	c := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithInterceptorFuncs(interceptor.Funcs{
+		Get: func(ctx context.Context, _ client.WithWatch, key client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
+			return request(ctx, key.Namespace, stderr.String())
+		},
+		List: func(ctx context.Context, _ client.WithWatch, _ client.ObjectList, options ...client.ListOption) error {
+			return request(ctx, new(client.ListOptions).ApplyOptions(options).Namespace, stderr.String())
+		},
+		Create: func(ctx context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
+			return request(ctx, o.GetNamespace(), stderr.String())
+		},
+	}).Build()
+	code := Run(t.Context(), strings.Fields(line), Streams{Out: &strings.Builder{}, Err: &stderr}, Commands{Connect: connectTo(c)})
+	require.Equal(t, ExitFailure, code, stderr.String())
+	return stderr.String()
+}
+
+func TestChangingCommandsNameTheClusterBeforeAnyRequest(t *testing.T) {
+	const named = "kubevirt-redfish: using cluster https://api.example.test (context \"prod\")\n"
+	for line, want := range map[string]string{
+		"boot p --iso http://images.example.test/a.iso": named, "power on p": named, "eject p": named, "restart p": named, "replace p-0": named,
+		"adopt p a b c": named, "maintain a": named, "release": named, "abort": named, "override a --remove": named,
+		"status": "", "drain --check a": "", "snippets abi p": "", "power status p": "", "adopt p a --dry-run": "",
+	} {
+		t.Run(line, func(t *testing.T) {
+			var before []string
+			runUntilRequest(t, line, func(_ context.Context, _, stderr string) error {
+				before = append(before, stderr)
+				return errors.New("refused")
+			})
+			require.Equal(t, []string{want}, slices.Compact(before))
+		})
+	}
+}
+
+func TestNamespaceComesFromFlagOrContext(t *testing.T) {
+	for line, want := range map[string]string{"eject p": "cp1", "eject p -n cp2": "cp2", "-n cp2 --context prod eject p": "cp2"} {
+		require.Contains(t, runUntilRequest(t, line, func(_ context.Context, namespace, _ string) error { return errors.New("in " + namespace) }), "in "+want)
+	}
+	for line, want := range map[string]string{"lint": "", "lint -A": "", "lint -n cp2": "cp2", "lint -n cp2 -A": "", "lint -A=false": "cp1"} {
+		require.Equal(t, want, run(t, "", nil, strings.Fields(line)...).lint.Namespace, line)
+	}
+}
+
+func TestTimeoutEndsARequest(t *testing.T) {
+	for _, line := range []string{"status", "drain --check a", "snippets abi p", "power on p"} {
+		require.Contains(t, runUntilRequest(t, line+" --timeout 1ms", func(ctx context.Context, _, _ string) error {
+			<-ctx.Done()
+			return ctx.Err()
+		}), "--timeout exceeded", line)
+	}
+}
+
+func TestInvalidFlagsFailBeforeConnecting(t *testing.T) {
+	for line, want := range map[string]string{
+		"power off p":                     "requires --member, or --all",
+		"power restart p --force":         "requires --member, or --all",
+		"power off p --member=":           "requires --member, or --all",
+		"power off p --all --member p-0":  "mutually exclusive",
+		"power on p --force":              "--force applies only to off and restart",
+		"power on p -o json":              "--output applies only to status",
+		"power p on":                      "power requires status, on, off or restart",
+		"eject":                           "eject requires the name of one control plane",
+		"eject p -n No_Good":              "a namespace has up to 63",
+		"status --timeout -1s":            "--timeout must not be negative",
+		"serve --simulate --context prod": "--simulate takes no --context",
+	} {
+		var stderr strings.Builder
+		require.Equal(t, ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, Commands{}), line)
+		require.Contains(t, stderr.String(), want, line)
+	}
+}
+
+func TestPreflightWarnsWhenItOverridesTheFilesNamespace(t *testing.T) {
+	o := run(t, "{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: p, namespace: a}}", nil, "preflight", "-f", "-", "-n", "b")
+	require.Equal(t, runResult{err: "kubevirt-redfish: warning: --namespace b overrides the namespace \"a\" in the file\n"}, o)
+}
+
+func TestContextsAreCompleted(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "config")
+	require.NoError(t, os.WriteFile(path, []byte("{apiVersion: v1, kind: Config, contexts: [{name: hosting, context: {}}]}"), 0o600))
+	require.Regexp(t, "^hosting\n", run(t, "", nil, "__complete", "status", "--kubeconfig", path, "--context", "").out)
 }

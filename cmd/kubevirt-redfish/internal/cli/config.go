@@ -22,7 +22,8 @@ func newConfig() *cobra.Command {
 		Use:   "check FILE",
 		Short: "Validate a configuration file",
 		Long: "Reports every error in a configuration file, including unknown keys. Warnings and hints do not change the exit " +
-			"code. Environment variables and flags are ignored.",
+			"code. Environment variables and flags are ignored. The FILE - is standard input.",
+		Example: example("config check config.yaml", "config check - < config.yaml"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return usageError{errors.New("config check requires one FILE")}
@@ -34,7 +35,11 @@ func newConfig() *cobra.Command {
 }
 
 func checkConfig(cmd *cobra.Command, path string) error {
-	c, warnings, err := config.Load(config.Source{Path: path, Strict: true})
+	source := config.Source{Path: path, Strict: true}
+	if path == "-" {
+		source.Reader = cmd.InOrStdin()
+	}
+	c, warnings, err := config.Load(source)
 	for _, warning := range warnings {
 		warn(cmd, path+": "+warning.String())
 	}

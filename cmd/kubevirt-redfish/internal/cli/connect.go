@@ -24,7 +24,8 @@ func newConnect(c Commands) *cobra.Command {
 		Short: "Make drains and rollouts check a control plane's etcd",
 		Long: "Creates a read-only ServiceAccount in the target cluster, stores its kubeconfig in a Secret in the hosting cluster,\n" +
 			"sets spec.health.target and waits for the controller's first check. The credentials in FILE are not stored.",
-		Args: f.validate,
+		Example: example("connect prod -n cp1 --target-kubeconfig auth/kubeconfig"),
+		Args:    f.validate,
 	}
 	flags := cmd.Flags()
 	addNamespaceFlag(cmd, planeNamespaceUsage)

@@ -22,9 +22,10 @@ type ControllerOptions struct {
 func newController(run func(context.Context, ControllerOptions) error) *cobra.Command {
 	var o ControllerOptions
 	cmd := &cobra.Command{
-		Use:   "controller",
-		Short: "Run the control plane and maintenance controllers and the eviction webhook",
-		Args:  noArguments,
+		Use:     "controller",
+		Short:   "Run the control plane and maintenance controllers and the eviction webhook",
+		Example: example("controller --context hosting --bmc-url https://redfish.example.com"),
+		Args:    noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o.BMCURL = strings.TrimSuffix(o.BMCURL, "/")
 			if u, err := url.Parse(o.BMCURL); o.BMCURL != "" && (err != nil || o.BMCURL != "https://"+u.Host && o.BMCURL != "http://"+u.Host) {

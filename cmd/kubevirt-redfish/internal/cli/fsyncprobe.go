@@ -18,6 +18,7 @@ func newFsyncProbe() *cobra.Command {
 	size := resource.QuantityValue{Quantity: resource.MustParse("22Mi")}
 	cmd := &cobra.Command{
 		Use: "fsync-probe", Short: "Measure whether the storage of a directory is fast enough for etcd", Args: noArguments,
+		Example: example("fsync-probe --dir /var/lib/etcd"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if o.Size = size.Value(); o.BlockSize < 1 || o.BlockSize > min(o.Size, 1<<20) || o.Duration <= 0 {
 				return usageError{errors.New("--block-size must be 1 byte to 1 MiB and at most --size; --duration must be positive")}

@@ -19,6 +19,7 @@ func newHashPassword() *cobra.Command {
 		Short: "Hash a password for the configuration file",
 		Long: "Reads a password from the first line of standard input, or prompts on a terminal, and prints its bcrypt hash " +
 			"for password: {hash: ...}. It takes no argument, because other users could see it.",
+		Example: example("hash-password", "hash-password < password.txt"),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return errors.New("the password is read from standard input, not from the arguments")

@@ -69,66 +69,57 @@ func parseHTTPURL(text string) *url.URL {
 	return nil
 }
 
-type bootFlags struct {
+// bmcFlags holds the flags of the commands that send Redfish requests to members.
+type bmcFlags struct {
 	memberFlags
-	installer.BootOptions
-	caFile   string
-	insecure bool
-	timeout  time.Duration
+	name, caFile string
+	insecure     bool
+	timeout      time.Duration
+	options      installer.BMCOptions
 }
 
-func newBoot(c Commands) *cobra.Command {
-	var f bootFlags
-	cmd := &cobra.Command{
-		Use:   "boot NAME --iso URL",
-		Short: "Boot the members of a control plane from an image, once",
-		Long: "Uses Redfish to insert the image, set a one-time CD boot and power on each member of a VirtualizedControlPlane, then waits until all run.\n" +
-			"Changes nothing if a member is on (see --restart) or installed (see --reinstall).",
-		Args: f.validate,
-	}
-	f.addTo(cmd)
+func (f *bmcFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
+	f.memberFlags.addTo(cmd)
 	flags := cmd.Flags()
-	flags.StringVar(&f.ISO, "iso", "", "`URL` of the image, reachable from the hosting cluster")
-	flags.BoolVar(&f.Restart, "restart", false, "force-restart running members, all at once")
-	flags.BoolVar(&f.Reinstall, "reinstall", false, "also boot installed members; the image may overwrite their disks")
 	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC's certificate (default: system CAs)")
 	flags.BoolVar(&f.insecure, "insecure", false, "do not verify the BMC's certificate")
-	flags.DurationVar(&f.timeout, "timeout", 30*time.Minute, "how long to wait for all members to start")
-	return c.withCluster(cmd, clusterCommand{changes: always, run: func(ctx context.Context, c *Connection, args []string) error {
-		ctx, cancel := context.WithTimeoutCause(ctx, f.timeout, errTimeout)
-		defer cancel()
-		plane, err := f.read(ctx, cmd, c, args[0])
-		if err != nil {
-			return err
-		}
-		return plane.Boot(ctx, cmd.OutOrStdout(), f.BootOptions)
+	flags.DurationVar(&f.timeout, "timeout", timeout, "how long to wait for all members")
+}
+
+// withPlane is [Commands.withCluster] for a command that works on the selected members.
+func (f *bmcFlags) withPlane(c Commands, cmd *cobra.Command, changes func() bool, run func(context.Context, *installer.Plane) error) *cobra.Command {
+	return c.withCluster(cmd, clusterCommand{changes: changes, run: func(ctx context.Context, c *Connection, _ []string) error {
+		return withTimeout(ctx, f.timeout, func(ctx context.Context) error {
+			plane, err := f.read(ctx, cmd, c, f.name)
+			if err != nil {
+				return err
+			}
+			return run(ctx, plane)
+		})
 	}})
 }
 
-func (f *bootFlags) validate(cmd *cobra.Command, args []string) (err error) {
+func (f *bmcFlags) validate(cmd *cobra.Command, args []string) (err error) {
 	if err := f.memberFlags.validate(cmd); err != nil {
 		return err
 	}
 	switch {
-	case len(args) != 1:
-		return errors.New("boot requires the name of one control plane")
-	case f.ISO == "":
-		return errors.New("--iso is required")
-	case parseHTTPURL(f.ISO) == nil:
-		return errors.New("--iso must be an http or https URL without credentials; serve a local file over HTTP so that the cluster can download it")
+	case len(args) != 1 || args[0] == "":
+		return errors.New(cmd.Name() + " requires the name of one control plane")
 	case f.timeout <= 0:
 		return errors.New("--timeout must be positive")
 	case f.insecure && f.caFile != "":
 		return errors.New("--ca-file and --insecure are mutually exclusive")
 	case f.insecure:
-		f.TLS = &tls.Config{InsecureSkipVerify: true} //nolint:gosec // --insecure
+		f.options.TLS = &tls.Config{InsecureSkipVerify: true} //nolint:gosec // --insecure
 	case f.caFile != "":
-		f.TLS, err = f.loadCAFile()
+		f.options.TLS, err = f.loadCAFile()
 	}
+	f.name = args[0]
 	return err
 }
 
-func (f *bootFlags) loadCAFile() (*tls.Config, error) {
+func (f *bmcFlags) loadCAFile() (*tls.Config, error) {
 	text, err := readCAFile(f.caFile)
 	if err != nil {
 		return nil, err

@@ -46,7 +46,8 @@ func newLint(c Commands) *cobra.Command {
 			"they are skipped unless --selector matches them. Exit codes: 0 no findings, 1 error, 2 usage error, 3 findings.\n" +
 			"Warnings go to standard error, and count as findings only with --strict.\n\n" +
 			"Rules: " + strings.Join(toStrings(vmpolicy.Rules()), ", "),
-		Args: noArguments,
+		Example: example("lint -A", "lint -n cp1 --boot-mode UEFI -o json"),
+		Args:    noArguments,
 		PreRunE: func(*cobra.Command, []string) (err error) {
 			if o.Audit.Selector, err = labels.Parse(selector); err != nil {
 				return usageError{fmt.Errorf("--selector: %w", err)}

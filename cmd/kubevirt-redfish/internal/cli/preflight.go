@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"time"
@@ -33,6 +32,7 @@ func newPreflight(c Commands) *cobra.Command {
 	maxSize := resource.QuantityValue{Quantity: resource.MustParse("100Gi")}
 	cmd := &cobra.Command{
 		Use: "preflight -f FILE", Short: "Check the hosting cluster's prerequisites for a control plane", Args: noArguments,
+		Example: example("preflight -f prod.yaml -n cp1", "preflight -f prod.yaml --iso http://images.example.com/agent.iso -o json"),
 		PreRunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if o.Latency.Parallel < 0 || o.Latency.Timeout <= 0 {
 				err = errors.New("--latency-parallel and --latency-timeout must be positive")
@@ -44,7 +44,7 @@ func newPreflight(c Commands) *cobra.Command {
 				o.Roots, err = readCAFile(caFile)
 			}
 			if err == nil {
-				o.Manifest, err = readManifest(file, cmd.InOrStdin(), cmd.Flag("namespace").Value.String())
+				o.Manifest, err = readManifest(file, cmd)
 			}
 			if err != nil {
 				return usageError{err}
@@ -73,10 +73,11 @@ func newPreflight(c Commands) *cobra.Command {
 	})
 }
 
-func readManifest(path string, in io.Reader, namespace string) (*unstructured.Unstructured, error) {
+func readManifest(path string, cmd *cobra.Command) (*unstructured.Unstructured, error) {
 	if path == "" {
 		return nil, errors.New("--filename: is required")
 	}
+	in := cmd.InOrStdin()
 	if path != "-" {
 		file, err := os.Open(filepath.Clean(path))
 		if err != nil {
@@ -89,6 +90,10 @@ func readManifest(path string, in io.Reader, namespace string) (*unstructured.Un
 	if err != nil {
 		return nil, fmt.Errorf("--filename: %w", err)
 	}
-	manifest.SetNamespace(cmp.Or(namespace, manifest.GetNamespace()))
+	own, flag := manifest.GetNamespace(), cmd.Flag("namespace").Value.String()
+	if own != "" && flag != "" && own != flag {
+		warn(cmd, fmt.Sprintf("--namespace %s overrides the namespace %q in the file", flag, own))
+	}
+	manifest.SetNamespace(cmp.Or(flag, own))
 	return manifest, nil
 }

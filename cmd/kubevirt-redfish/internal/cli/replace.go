@@ -27,7 +27,8 @@ func newReplace(c Commands) *cobra.Command {
 		Long: "Deletes the disks and the VM of one member of a VirtualizedControlPlane. Its data is lost. The controller creates it again with\n" +
 			"blank disks. The command then boots it from --iso, or lets an installer such as Metal3 provision it, and waits until it is healthy.\n\n" +
 			"All other members must be healthy, and this one must have been removed from etcd. After an interruption, run the command again.",
-		Args: f.validate,
+		Example: example("replace prod-1 -n cp1 --iso http://images.example.com/node.iso --ca-file bmc.crt"),
+		Args:    f.validate,
 	}
 	flags := cmd.Flags()
 	addNamespaceFlag(cmd, planeNamespaceUsage)

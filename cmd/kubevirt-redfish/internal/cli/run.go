@@ -76,7 +76,7 @@ func execute(ctx context.Context, args []string, s Streams, c Commands) error {
 		return usageError{fmt.Errorf("%w (see %s --help)", err, command.CommandPath())}
 	}
 	if meta.IsNoMatchError(err) {
-		return fmt.Errorf("a CRD is missing; install KubeVirt, CDI and manifests/base: %w", err)
+		return fmt.Errorf("a CRD is missing; install KubeVirt, CDI and kubevirt-redfish: %w", err)
 	}
 	return err
 }
@@ -85,19 +85,22 @@ func newRoot(s Streams, c Commands) *cobra.Command {
 	root := newServe(c.Serve)
 	root.Use = program
 	root.Short = "Redfish for KubeVirt virtual machines"
-	root.Long = "Serves KubeVirt VMs as Redfish systems. The default command is serve, with the flags below."
+	root.Long = "Serves KubeVirt VMs as Redfish systems, and manages control planes that run in them.\nWithout a command, it runs serve, with the flags below."
+	root.Example = example("serve --simulate", "doctor", "status --watch")
 	root.Version = CurrentBuild().String()
 	root.Args = rejectUnknownCommand
 	root.SilenceErrors, root.SilenceUsage = true, true
-	root.CompletionOptions.HiddenDefaultCmd = true
+	root.SuggestionsMinimumDistance = 2
 	root.SetVersionTemplate(program + " {{.Version}}\n")
-	root.AddCommand(append(maintenanceCommands(c), newController(c.Controller))...)
-	root.AddCommand(newSnippets(c), newBoot(c), newConnect(c), newRestart(c), newReplace(c), newAdopt(c))
-	root.AddCommand(newPreflight(c), newDoctor(c), newFsyncProbe())
 	root.SetIn(s.In)
 	root.SetOut(s.Out)
 	root.SetErr(s.Err)
-	root.AddCommand(newServe(c.Serve), newSimulate(c.Simulate), newImport(c.Import), newLint(c), newConfig(), newHashPassword(), newVersion())
+	addGroup(root, "Run", newServe(c.Serve), newController(c.Controller), newSimulate(c.Simulate))
+	addGroup(root, "Set up and check", newConfig(), newHashPassword(), newDoctor(c), newPreflight(c), newLint(c), newFsyncProbe())
+	addGroup(root, "Install a cluster", newSnippets(c), newBoot(c), newPower(c), newEject(c))
+	addGroup(root, "Manage control planes", newConnect(c), newRestart(c), newReplace(c), newAdopt(c))
+	addGroup(root, "Maintain nodes", maintenanceCommands(c)...)
+	root.AddCommand(newImport(c.Import), newVersion())
 	return root
 }
 

@@ -37,11 +37,12 @@ func run(t *testing.T, stdin string, fail error, args ...string) runResult {
 	var o runResult
 	var out, errOut bytes.Buffer
 	o.code = Run(t.Context(), args, Streams{In: strings.NewReader(stdin), Out: &out, Err: &errOut}, Commands{
-		Serve:    func(_ context.Context, options ServeOptions) error { o.serve = &options; return fail },
-		Simulate: func(_ context.Context, options SimulateOptions) error { o.simulate = &options; return fail },
-		Import:   func(_ context.Context, options ImportOptions) error { o.imported = &options; return fail },
-		Connect:  connectTo(nil),
-		Lint:     func(_ context.Context, _ *Connection, options LintOptions) error { o.lint = &options; return fail },
+		Serve:     func(_ context.Context, options ServeOptions) error { o.serve = &options; return fail },
+		Simulate:  func(_ context.Context, options SimulateOptions) error { o.simulate = &options; return fail },
+		Import:    func(_ context.Context, options ImportOptions) error { o.imported = &options; return fail },
+		Preflight: func(context.Context, *Connection, PreflightOptions) error { return fail },
+		Connect:   connectTo(nil),
+		Lint:      func(_ context.Context, _ *Connection, options LintOptions) error { o.lint = &options; return fail },
 	})
 	o.out, o.err = out.String(), errOut.String()
 	return o
@@ -105,6 +106,7 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 		"unknown old style":        {[]string{"-port", "1"}, "unknown shorthand flag: 'p' in -port (see kubevirt-redfish --help)"},
 		"unknown command":          {[]string{"fly"}, `unknown command "fly" (see kubevirt-redfish --help)`},
 		"misspelled command":       {[]string{"simulat"}, `unknown command "simulat"; did you mean simulate? (see kubevirt-redfish --help)`},
+		"transposed letters":       {[]string{"stauts"}, `unknown command "stauts"; did you mean status? (see kubevirt-redfish --help)`},
 		"fleet without =":          {[]string{"--simulate", "f.yaml"}, `unexpected argument "f.yaml"; use --simulate=FILE for a fleet file (see kubevirt-redfish --help)`},
 		"the same after serve":     {[]string{"serve", "--simulate", "f.yaml"}, `unexpected argument "f.yaml"; use --simulate=FILE for a fleet file (see kubevirt-redfish serve --help)`},
 		"argument":                 {[]string{"serve", "now"}, `unexpected argument "now" (see kubevirt-redfish serve --help)`},
@@ -176,7 +178,7 @@ func TestServeExitCodes(t *testing.T) {
 		"configuration": {missing, ExitUsage, "kubevirt-redfish: " + missing.Error() + "\n"},
 		"missing CRD": {
 			&meta.NoKindMatchError{}, ExitFailure,
-			"kubevirt-redfish: a CRD is missing; install KubeVirt, CDI and manifests/base: " + (&meta.NoKindMatchError{}).Error() + "\n",
+			"kubevirt-redfish: a CRD is missing; install KubeVirt, CDI and kubevirt-redfish: " + (&meta.NoKindMatchError{}).Error() + "\n",
 		},
 		"nothing":         {nil, ExitOK, ""},
 		"interrupted":     {context.Canceled, ExitFailure, "kubevirt-redfish: context canceled\n"},
@@ -200,6 +202,10 @@ func TestConfigCheck(t *testing.T) {
 	}
 	write("")
 	require.Equal(t, runResult{out: path + ": ok\n"}, run(t, "", nil, "config", "check", path))
+
+	content, err := os.ReadFile(path)
+	require.NoError(t, err)
+	require.Equal(t, runResult{out: "-: ok\n"}, run(t, string(content), nil, "config", "check", "-"))
 
 	write("servers: {}\nserver: {port: none}\n")
 	require.Equal(t, runResult{code: ExitUsage, err: "" +
@@ -294,7 +300,7 @@ func TestVersionAndHelp(t *testing.T) {
 	o := run(t, "", nil, "--help")
 	require.Equal(t, ExitOK, o.code)
 	require.Nil(t, o.serve)
-	for _, word := range []string{"serve", "simulate", "config", "hash-password", "lint", "version", "--simulate", "--admin-password-file"} {
+	for _, word := range []string{"serve", "simulate", "config", "hash-password", "lint", "version", "--simulate", "--admin-password-file", "completion", "Maintain nodes:"} {
 		require.Contains(t, o.out, word)
 	}
 }

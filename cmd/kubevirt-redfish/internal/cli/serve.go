@@ -35,9 +35,10 @@ func newServe(run func(context.Context, ServeOptions) error) *cobra.Command {
 	var o ServeOptions
 	var complete func() error
 	cmd := &cobra.Command{
-		Use:   "serve",
-		Short: "Serve virtual machines over Redfish (the default)",
-		Args:  noArguments,
+		Use:     "serve",
+		Short:   "Serve virtual machines over Redfish (the default)",
+		Example: example("serve --simulate", "serve --config config.yaml --context hosting -n kubevirt-redfish"),
+		Args:    noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o.Simulate = cmd.Flags().Changed("simulate")
 			if o.Fleet == sampleFleet {

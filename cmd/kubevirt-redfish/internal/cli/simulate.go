@@ -67,7 +67,8 @@ func newSimulate(run func(context.Context, SimulateOptions) error) *cobra.Comman
 		Short: "Run only the KubeVirt simulator, for kubectl and other clients",
 		Long: "Runs only the KubeVirt simulator, for kubectl and other clients.\n\n" +
 			"Inject API faults with --fault, or at runtime with POST (one fault per line), GET and DELETE on /faults;\n" + sim.FaultHelp,
-		Args: noArguments,
+		Example: example("simulate --vms 100 --kubeconfig-out kubeconfig"),
+		Args:    noArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			hasCount := cmd.Flags().Changed("vms")
 			switch {

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"net"
 	"os"
@@ -26,6 +27,8 @@ type Source struct {
 	Listen, MetricsListen string
 	// Strict makes every unknown key an error.
 	Strict bool
+	// Reader, if set, is read by [Load] instead of the file. Path then only names it in errors.
+	Reader io.Reader
 }
 
 // FindFile returns flag if set, else CONFIG_PATH, else the first default path that exists.
@@ -48,12 +51,18 @@ func FindFile(flag string, lookup LookupEnv) (string, error) {
 // Load reads the file, applies overrides and validates the result. It also returns warnings. The error names the file
 // and wraps [Problems].
 func Load(s Source) (*Config, Problems, error) {
-	content, err := inputfile.ReadFile(s.Path, limits.Bytes)
-	c := s.newChange(content, err)
+	c := s.newChange(s.read())
 	if c.Err == nil {
 		c.Config.passwordFilesHash = c.Config.hashPasswordFiles()
 	}
 	return c.Config, c.Warnings, c.Err
+}
+
+func (s Source) read() ([]byte, error) {
+	if s.Reader != nil {
+		return inputfile.Read(s.Reader, limits.Bytes)
+	}
+	return inputfile.ReadFile(s.Path, limits.Bytes)
 }
 
 // newChange parses the result of reading the file.

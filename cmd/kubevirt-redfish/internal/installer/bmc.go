@@ -34,11 +34,15 @@ type bmc struct {
 	client *http.Client
 }
 
-// resource holds the fields read from a system, task or error response.
+// resource holds the fields read from a system, CD drive, task or error response.
 type resource struct {
-	PowerState redfish.PowerState
-	Boot       struct{ BootSourceOverrideEnabled string }
-	Status     struct{ Conditions messages }
+	PowerState    redfish.PowerState
+	LastResetTime string
+	Boot          struct{ BootSourceOverrideEnabled string }
+	Status        struct{ Conditions messages }
+
+	Image    string
+	Inserted bool
 
 	// TaskMonitor is empty when there is nothing to wait for.
 	TaskMonitor     string
@@ -123,17 +127,36 @@ func (b bmc) readSystem(ctx context.Context) (resource, error) {
 	return system, err
 }
 
+func (b bmc) drivePath() string { return b.system.Path + "/VirtualMedia/Cd" }
+
+// readSystemAndImage returns an empty image unless one is inserted.
+func (b bmc) readSystemAndImage(ctx context.Context) (system resource, image string, err error) {
+	if system, err = b.readSystem(ctx); err != nil {
+		return system, "", err
+	}
+	drive, err := b.send(ctx, http.MethodGet, b.drivePath(), nil)
+	if err != nil || !drive.Inserted {
+		return system, "", err
+	}
+	return system, drive.Image, nil
+}
+
 // insertMedia inserts the image into the CD drive, ejecting any other.
 func (b bmc) insertMedia(ctx context.Context, image string) (resource, error) {
-	action := b.system.Path + "/VirtualMedia/Cd/Actions/VirtualMedia."
-	res, err := b.send(ctx, http.MethodPost, action+"InsertMedia", object{"Image": image})
+	action := b.drivePath() + "/Actions/VirtualMedia.InsertMedia"
+	res, err := b.send(ctx, http.MethodPost, action, object{"Image": image})
 	if r, _ := errors.AsType[statusError](err); r.status != http.StatusConflict {
 		return res, err
 	}
-	if _, err := b.send(ctx, http.MethodPost, action+"EjectMedia", object{}); err != nil {
+	if err := b.ejectMedia(ctx); err != nil {
 		return resource{}, err
 	}
-	return b.send(ctx, http.MethodPost, action+"InsertMedia", object{"Image": image})
+	return b.send(ctx, http.MethodPost, action, object{"Image": image})
+}
+
+func (b bmc) ejectMedia(ctx context.Context) error {
+	_, err := b.send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.EjectMedia", object{})
+	return err
 }
 
 func (b bmc) setBootOverride(ctx context.Context, enabled redfish.BootOverrideEnabled, target redfish.BootSource) error {

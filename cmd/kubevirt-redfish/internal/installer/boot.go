@@ -1,17 +1,10 @@
 package installer
 
 import (
-	"cmp"
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
-	"log"
-	"net/http"
-	"slices"
-	"strings"
-	"sync"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
@@ -24,14 +17,8 @@ type BootOptions struct {
 	ISO string
 	// Restart allows members that are not off, and Reinstall those that are installed.
 	Restart, Reinstall bool
-	// TLS configures the BMC connection; nil uses the system CAs.
-	TLS *tls.Config
-	// Interval is the delay before each poll. The default of 1 s lets all replicas see a change.
-	Interval time.Duration
+	BMCOptions
 }
-
-// ErrChecksFailed is returned by [Plane.Boot] before its first change.
-var ErrChecksFailed = errors.New("nothing was changed; checks failed")
 
 // imageProbeTimeout is short because only the hosting cluster has to reach the image.
 const imageProbeTimeout = 5 * time.Second
@@ -57,51 +44,13 @@ func (p *Plane) CheckBoot(ctx context.Context, o BootOptions) error {
 // Boot boots the members from the image once and prints progress until they run. It changes nothing unless all members
 // pass their checks; after that, one failure does not stop the others.
 func (p *Plane) Boot(ctx context.Context, out io.Writer, o BootOptions) error {
-	client, progress := newClient(o.TLS), log.New(out, "", 0)
-	defer client.CloseIdleConnections()
-	boots := make([]*memberBoot, len(p.Members))
-	for i, m := range p.Members {
-		boots[i] = &memberBoot{bmc: bmc{m, client}, BootOptions: o, progress: progress}
-	}
-	if failed := runAll(boots, func(b *memberBoot) error { return b.check(ctx) }); failed != "" {
-		return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
-	}
-	if failed := runAll(boots, func(b *memberBoot) error { return b.run(ctx) }); failed != "" {
-		return errors.New("failed to boot " + failed)
-	}
-	return nil
-}
-
-// runAll runs step concurrently and returns the failed members in the format of --member.
-func runAll(boots []*memberBoot, step func(*memberBoot) error) string {
-	var running sync.WaitGroup
-	failed := make([]string, len(boots))
-	for i, b := range boots {
-		running.Go(func() {
-			if err := step(b); err != nil {
-				failed[i] = b.Name
-				b.report("failed: " + err.Error())
-			}
-		})
-	}
-	running.Wait()
-	return strings.Join(slices.DeleteFunc(failed, func(name string) bool { return name == "" }), ",")
+	return p.apply(ctx, out, o.BMCOptions, "boot", func(t *tracker) operation { return &memberBoot{tracker: t, BootOptions: o} })
 }
 
 type memberBoot struct {
-	bmc
+	*tracker
 	BootOptions
 	resetType redfish.ResetType
-	progress  *log.Logger
-	lastLine  string
-}
-
-// report prints text unless it repeats the last line.
-func (b *memberBoot) report(text string) {
-	if text != b.lastLine {
-		b.lastLine = text
-		b.progress.Printf("%s: %s", b.Name, text)
-	}
 }
 
 // check chooses the reset type. A stopped VM gets On, which is harmless if it starts in the meantime.
@@ -184,21 +133,5 @@ func (b *memberBoot) waitForStart(ctx context.Context) error {
 			return nil
 		}
 		b.report(system.Status.Conditions.appendTo(string(system.PowerState)))
-	}
-}
-
-// poll gets path after the interval. It retries during an outage, because the BMC keeps its state.
-func (b *memberBoot) poll(ctx context.Context, path string) (resource, error) {
-	for {
-		select {
-		case <-ctx.Done():
-			return resource{}, ctx.Err()
-		case <-time.After(cmp.Or(b.Interval, time.Second)):
-		}
-		res, err := b.send(ctx, http.MethodGet, path, nil)
-		if err == nil || isPermanent(err) || ctx.Err() != nil {
-			return res, err
-		}
-		b.report("retrying: " + err.Error())
 	}
 }

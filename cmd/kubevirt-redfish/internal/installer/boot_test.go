@@ -75,7 +75,7 @@ func newTestEnv(t *testing.T, intercept func(*http.Request) int) *testEnv {
 	}))
 	t.Cleanup(images.Close)
 	s.images, s.BMC = images.URL, &url.URL{Scheme: "https", Host: server.Listener.Addr().String()}
-	s.BootOptions = BootOptions{ISO: images.URL + "/a.iso", TLS: server.Client().Transport.(*http.Transport).TLSClientConfig, Interval: 10 * time.Millisecond}
+	s.ISO, s.BMCOptions = images.URL+"/a.iso", BMCOptions{TLS: server.Client().Transport.(*http.Transport).TLSClientConfig, Interval: 10 * time.Millisecond}
 	return s
 }
 
@@ -117,16 +117,9 @@ func startService(t *testing.T, simulator *sim.Server) http.Handler {
 // boot returns the progress output, followed by the error.
 func (s *testEnv) boot(ctx context.Context, t *testing.T) string {
 	t.Helper()
-	p, err := s.read(t)
-	require.NoError(t, err)
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
-	defer cancel()
-	var out strings.Builder
-	if err := p.Boot(ctx, &out, s.BootOptions); err != nil {
-		out.WriteString("error: " + err.Error())
-	}
-	t.Log(out.String())
-	return out.String()
+	return s.output(ctx, t, func(ctx context.Context, p *Plane, out *strings.Builder) error {
+		return p.Boot(ctx, out, s.BootOptions)
+	})
 }
 
 // waitForCDBoot returns the UID of the member's VMI once it has booted the image.
@@ -216,6 +209,6 @@ func TestCheckBootFindsAnUntrustedBMCAndAMissingImage(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, plane.CheckBoot(t.Context(), s.BootOptions))
 	require.ErrorContains(t, plane.CheckBoot(t.Context(), BootOptions{ISO: s.ISO}), "--ca-file")
-	require.ErrorContains(t, plane.CheckBoot(t.Context(), BootOptions{ISO: s.images + "/missing.iso", TLS: s.TLS}), "404")
+	require.ErrorContains(t, plane.CheckBoot(t.Context(), BootOptions{ISO: s.images + "/missing.iso", BMCOptions: s.BMCOptions}), "404")
 	require.Zero(t, s.writes.Load())
 }

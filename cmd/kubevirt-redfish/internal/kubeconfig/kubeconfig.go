@@ -17,8 +17,7 @@ import (
 // ErrNotFound means that there is neither a kubeconfig nor a pod's service account.
 var ErrNotFound = errors.New("no cluster to connect to: not running in a pod, and no kubeconfig found")
 
-// IgnoredWarning is for a [Cluster] that is InPod although $KUBECONFIG is set.
-const IgnoredWarning = `$KUBECONFIG is ignored in a pod; to use it, pass --kubeconfig "$KUBECONFIG" or --context`
+var inClusterConfig = rest.InClusterConfig // tests replace it
 
 // Flags selects a cluster and an identity. All fields are optional.
 type Flags struct {
@@ -63,10 +62,12 @@ type Cluster struct {
 	Namespace string
 	// InPod reports that Config is the pod's service account.
 	InPod bool
+	// Warning is set if $KUBECONFIG was ignored.
+	Warning string
 }
 
 // Load uses the pod's service account unless Path or Context is set. Otherwise it reads the kubeconfig as kubectl does.
-func (f *Flags) Load() (*Cluster, error) {
+func (f *Flags) Load(env func(string) (string, bool)) (*Cluster, error) {
 	if f.User == "" && len(f.Groups) > 0 {
 		return nil, errors.New("--as-group requires --as")
 	}
@@ -74,8 +75,11 @@ func (f *Flags) Load() (*Cluster, error) {
 	namespace, _, _ := loader.Namespace() // a pod needs no valid kubeconfig
 	c := &Cluster{Namespace: cmp.Or(namespace, metav1.NamespaceDefault)}
 	var err error
-	if c.Config, err = rest.InClusterConfig(); err == nil && f.Path == "" && f.Context == "" {
+	if c.Config, err = inClusterConfig(); err == nil && f.Path == "" && f.Context == "" {
 		c.InPod, c.Config.Impersonate = true, rest.ImpersonationConfig{UserName: f.User, Groups: f.Groups}
+		if path, _ := env(clientcmd.RecommendedConfigPathEnvVar); path != "" {
+			c.Warning = `$KUBECONFIG is ignored in a pod; to use it, pass --kubeconfig "$KUBECONFIG" or --context`
+		}
 		return c, nil
 	}
 	switch err := c.read(loader, f.Context); {
