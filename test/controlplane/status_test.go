@@ -35,5 +35,4 @@ func TestMaintenanceCanBeScriptedAndATenantCanWatchIt(t *testing.T) {
 	maintainer.run(0, "release", "node/"+host)
 	e.kubectl("wait", "hm/kernel", "--for=condition=Complete", "--timeout=3m").succeeds()
 	require.Zero(t, watch.Terminate(t))
-	t.Log("\n", watch.Out, watch.Log)
 }
