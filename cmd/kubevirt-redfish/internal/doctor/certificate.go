@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/tls"
@@ -169,8 +170,9 @@ func (in *installation) regenerate() string {
 	return fmt.Sprintf("have a new certificate generated, which clients must trust anew: kubectl delete secret %s -n %s", tlsSecret, in.namespace)
 }
 
+// isGenerated is true only if deleting the Secret loses nothing that the server cannot generate again.
 func (c certificate) isGenerated() bool {
-	return c.store == secret(tlsSecret) && slices.Equal(c.Issuer.Organization, []string{markers.Product})
+	return c.store == secret(tlsSecret) && bytes.Equal(c.RawIssuer, c.RawSubject) && slices.Equal(c.Issuer.Organization, []string{markers.Product})
 }
 
 func (c certificate) names() []string {

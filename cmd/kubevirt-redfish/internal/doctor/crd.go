@@ -45,3 +45,22 @@ func versionsOf(crd *unstructured.Unstructured) []byte {
 	text, _ := json.Marshal(versions) // it was decoded from JSON
 	return text
 }
+
+// keepsField reports whether the API server stores a field of a version instead of pruning it.
+func keepsField(crd *unstructured.Unstructured, version string, path ...string) bool {
+	var node map[string]any
+	versions, _, _ := unstructured.NestedSlice(crd.Object, "spec", "versions")
+	for _, v := range versions {
+		if v, _ := v.(map[string]any); v["name"] == version {
+			node, _, _ = unstructured.NestedMap(v, "schema", "openAPIV3Schema")
+		}
+	}
+	for _, name := range path {
+		child, found, _ := unstructured.NestedMap(node, "properties", name)
+		if !found {
+			return node["x-kubernetes-preserve-unknown-fields"] == true
+		}
+		node = child
+	}
+	return true
+}

@@ -3,6 +3,7 @@ package doctor
 import (
 	"fmt"
 	"maps"
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 )
@@ -31,7 +33,7 @@ func (o objects) and(more objects) objects {
 var (
 	serverOnly   = objects{controllerKey: gone, webhookKey: gone, planeCRDKey: gone}
 	perNamespace = objects{vmBindingKey: gone, "RoleBinding site/vms": bindSite}
-	oldCDI       = objects{"CDI /cdi": "status: {observedVersion: v1.65.0}", cdiCRDKey: "spec: {versions: []}"}
+	oldCDI       = objects{"CDI /cdi": "status: {observedVersion: v1.65.0}", cdiCRDKey: skipsVerificationFor("imageio")}
 	noImporter   = oldCDI.and(objects{"ClusterRoleBinding /kubevirt-redfish-importer": gone})
 	givenFiles   = objects{tlsKey: gone, "Secret ~/given": keyPair("our CA", year, host), serverKey: serverWith(mountedConfig+`, env: [
   {name: KUBEVIRT_REDFISH_SERVER_TLS_CERT_FILE, value: /app/tls/tls.crt}, {name: KUBEVIRT_REDFISH_SERVER_TLS_KEY_FILE, value: tls/tls.key}]`, configVolumes)}
@@ -71,6 +73,8 @@ func TestSoundInstallationsPass(t *testing.T) {
 		"only control planes":       {configKey: configWith("chassis: null")},
 		"CA bundle":                 withCA.and(objects{"ConfigMap site/ca": fmt.Sprintf("data: {ca.crt: %q}", ca)}),
 		"own modes without profile": {"StorageProfile /fast": gone, configKey: configWith("datavolume: {access_mode: ReadWriteOnce}")},
+		"CDI without a schema":      noImporter.and(objects{cdiCRDKey: "spec: {versions: [{name: v1beta1, schema: {openAPIV3Schema: {x-kubernetes-preserve-unknown-fields: true}}}]}"}),
+		"new CDI, no importer":      noImporter.and(objects{cdiCRDKey: sound[cdiCRDKey]}),
 		"downstream CDI version":    {"CDI /cdi": "status: {observedVersion: 4.22.0}"},
 		"-config and a subPath": {configKey: gone, "ConfigMap ~/c": fmt.Sprintf("data: {k: %q}", configText("{}")), serverKey: serverWith(
 			"args: [-config, /etc/r.yaml], volumeMounts: [{name: c, mountPath: /etc/r.yaml, subPath: p}]", "{name: c, configMap: {name: c, items: [{key: k, path: p}]}}")},
@@ -83,6 +87,18 @@ func TestSoundInstallationsPass(t *testing.T) {
 		"server", "controller", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "kubevirt", "cdi", "storage", "exposure",
 		"bmc-url", "certificate", "guard", "unverified-https",
 	}, checksOf(newCluster().run(t)))
+}
+
+func TestLegacyInstallationOnlyWarnsOfPermissionsWithFallbacks(t *testing.T) {
+	var documented struct {
+		Rules []any `json:"rules"`
+	}
+	require.NoError(t, yaml.Unmarshal(must(os.ReadFile("../../../../test/e2e/testdata/documented-clusterrole.yaml")), &documented))
+	found := problems(newCluster(serverOnly, edgeRoute, noImporter, objects{
+		"ClusterRole /kubevirt-redfish-role": string(must(yaml.Marshal(documented))), "Role ~/kubevirt-redfish-own": gone, "ClusterRole /kubevirt-redfish-identity": gone,
+	}).run(t))
+	require.Equal(t, found, found.With(warning))
+	require.Equal(t, []preflight.Check{"server-rbac"}, checksOf(found))
 }
 
 // fault is a change that must cause one problem. says matches its reason and fix.

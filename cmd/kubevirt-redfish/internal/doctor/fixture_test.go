@@ -79,9 +79,15 @@ var sound = objects{
 	"VirtualMachine site/a": `metadata: {labels: {redfish-enabled: "true"}}`,
 	kubeVirtKey:             "status: {observedKubeVirtVersion: v1.9.0}",
 	"CDI /cdi":              "status: {observedVersion: v1.66.0}",
-	cdiCRDKey:               "spec: {versions: [{schema: {openAPIV3Schema: {properties: {insecureSkipVerify: {type: boolean}}}}}]}",
+	cdiCRDKey:               skipsVerificationFor("http"),
 	"StorageClass /fast":    `metadata: {annotations: {storageclass.kubernetes.io/is-default-class: "true"}}`,
 	"StorageProfile /fast":  "status: {claimPropertySets: [{accessModes: [ReadWriteOnce], volumeMode: Block}]}",
+}
+
+// skipsVerificationFor returns a DataVolume CRD in which one kind of source has the field insecureSkipVerify.
+func skipsVerificationFor(source string) string {
+	return `spec: {versions: [{name: v1beta1, schema: {openAPIV3Schema: {properties: {spec: {properties: {source: {properties: {` +
+		source + `: {properties: {insecureSkipVerify: {type: boolean}}}}}}}}}}}]}`
 }
 
 func must[T any](value T, err error) T {

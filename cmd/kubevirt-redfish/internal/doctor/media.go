@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -63,7 +62,7 @@ func (in *installation) checkUnverifiedImports(ctx context.Context) report {
 		return in.notChecked(blockedBy("cdi"))
 	case err != nil:
 		return in.notChecked(err)
-	case canSkipVerification(crd):
+	case keepsField(crd, "v1beta1", "spec", "source", "http", "insecureSkipVerify"): // distributions renumber CDI's versions
 		return report{passed.Because("CDI can import over HTTPS without verification.")}
 	}
 	status, affected := warning, "requests with VerifyCertificate: false need"
@@ -78,11 +77,6 @@ func (in *installation) checkUnverifiedImports(ctx context.Context) report {
 		}
 	}
 	return orPassed(slices.Concat(r, in.checkImporterImage(), incomplete), "CDI is older than 1.66, and the built-in importer has its permissions.")
-}
-
-// canSkipVerification goes by the schema, as the server does: distributions give CDI their own version numbers.
-func canSkipVerification(dataVolumes *unstructured.Unstructured) bool {
-	return strings.Contains(string(versionsOf(dataVolumes)), `"insecureSkipVerify":`)
 }
 
 func (in *installation) importerGrants() (grants []grant, incomplete report) {
