@@ -41,7 +41,7 @@ test: ## run the fast tests: unit, simulator, conformance, compatibility (see do
 	$(TEST) -short -p 4 $(ALL)
 
 .PHONY: test-full
-test-full: test-long race test-clients test-lab test-dist ## run test-long, race, test-clients, test-lab and test-dist; do this before a release
+test-full: test-long race test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak and test-real; do this before a release
 
 .PHONY: test-long
 test-long: ## run all tests that need no lab, at full size

@@ -42,6 +42,7 @@ jobs:
           cache-dependency-path: source/**/go.sum
       - run: make verify
       - run: make test
+      - run: make test-chart test-alerts
       - run: make lint
       - run: make race-product
       - run: .ci/lab
