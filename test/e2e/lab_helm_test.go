@@ -20,6 +20,7 @@ import (
 
 const (
 	chartDir         = "../../manifests/chart"
+	imageRepository  = "registry.example.com/kubevirt-redfish"
 	releaseName      = "bmc"
 	releaseNamespace = "bmc-system"
 	releaseHost      = "bmc.example.test"
@@ -63,18 +64,18 @@ func TestLabHelmInstallUpgradeAndUninstallKeepVMsRunning(t *testing.T) {
 	require.NotEmpty(t, caBundle)
 
 	t.Log("upgrade")
-	r.helm(t, "upgrade", releaseName, chartDir, "--reuse-values", "--set", "image.tag=next")
+	runHelm(t, releaseNamespace, "upgrade", releaseName, chartDir, "--reuse-values", "--set", "image.tag=next")
 	require.Equal(t, caBundle, guardCABundle(t), "without it, evictions bypass the guard")
 	r.stopPods(t)
 	r.runPods(t)
-	require.Equal(t, "registry.example.com/kubevirt-redfish:next", r.server.container.Image)
+	require.Equal(t, imageRepository+":next", r.server.container.Image)
 	require.Equal(t, first, r.credentials(t))
 	r.login(t, first)
 	r.requirePlaneManaged(t, "3s")
 	require.Equal(t, running, r.runningVMIs(t))
 
 	t.Log("uninstall")
-	r.helm(t, "uninstall", releaseName)
+	runHelm(t, releaseNamespace, "uninstall", releaseName)
 	r.stopPods(t)
 	require.Empty(t, kubectl(t, "get", "deployments,services,serviceaccounts,roles,rolebindings,clusterrolebindings,validatingwebhookconfigurations",
 		"-A", "-l", "app.kubernetes.io/managed-by=Helm", "-o", "name"))
@@ -102,7 +103,7 @@ func newRelease(t *testing.T) *release {
 	t.Helper()
 	r := &release{machines: newEmptySpace(t), site: newEmptySpace(t)}
 	t.Cleanup(func() {
-		r.helm(t, "uninstall", releaseName, "--ignore-not-found")
+		runHelm(t, releaseNamespace, "uninstall", releaseName, "--ignore-not-found")
 		kubectl(t, "delete", "namespace", releaseNamespace, "--ignore-not-found", "--wait=false")
 		kubectl(t, "delete", "-f", chartDir+"/files/crd", "--ignore-not-found", "--timeout", waitTimeout.String())
 		kubectl(t, "delete", "priorityclass", markers.MemberPriorityClass, "--ignore-not-found")
@@ -111,17 +112,17 @@ func newRelease(t *testing.T) *release {
 	return r
 }
 
-func (r *release) helm(t *testing.T, args ...string) {
+func runHelm(t *testing.T, namespace string, args ...string) {
 	t.Helper()
 	path, err := helm.Path()
 	require.NoError(t, err)
-	runProgram(t, path, append(args, "--kubeconfig", lab.kubeconfig, "--namespace", releaseNamespace)...)
+	runProgram(t, path, append(args, "--kubeconfig", lab.kubeconfig, "--namespace", namespace)...)
 }
 
 func (r *release) install(t *testing.T) {
 	t.Helper()
-	r.helm(t, "install", releaseName, chartDir, "--create-namespace",
-		"--set", "image.repository=registry.example.com/kubevirt-redfish,expose.type=NodePort,expose.host="+releaseHost,
+	runHelm(t, releaseNamespace, "install", releaseName, chartDir, "--create-namespace",
+		"--set", "image.repository="+imageRepository+",expose.type=NodePort,expose.host="+releaseHost,
 		"--set", "rbac.clusterWide=false,namespaces={"+r.machines.Name+","+r.site.Name+"}",
 		"--set", "config.datavolume.sources.networks={127.0.0.1/32}") // the lab's CDI downloads only from loopback
 }

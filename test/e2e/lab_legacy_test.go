@@ -23,8 +23,12 @@ func enabledVM() vmSpec {
 	}}
 }
 
-func TestLabLegacyInstallationNeedsOnlyTheImage(t *testing.T) {
-	const name = "kubevirt-redfish"
+// legacyName names the legacy installation's namespace, Deployment, container and Service.
+const legacyName = "kubevirt-redfish"
+
+// installLegacy creates the documented objects and replaces the image. It returns a VM that they expose, and their server.
+func installLegacy(t *testing.T) (*Space, *testVM, *localPod) {
+	t.Helper()
 	yieldShippedRole(t)
 	s := newEmptySpace(t)
 	manifest := filepath.Join(t.TempDir(), "legacy.yaml")
@@ -35,17 +39,45 @@ func TestLabLegacyInstallationNeedsOnlyTheImage(t *testing.T) {
 		"    datavolume:\n", "    datavolume:\n      sources: {networks: [127.0.0.1/32]}\n",
 	).Replace(documentedRole+"---\n"+documentedInstallation))
 	kubectl(t, "create", "-f", manifest)
-	t.Cleanup(func() { kubectl(t, "delete", "-f", manifest) })
-	kubectl(t, "set", "image", "-n", name, "deployment/"+name, name+"=registry.example.com/kubevirt-redfish:dev")
+	t.Cleanup(func() { kubectl(t, "delete", "-f", manifest, "--ignore-not-found") })
+	kubectl(t, "set", "image", "-n", legacyName, "deployment/"+legacyName, legacyName+"="+imageRepository+":dev")
 	b := s.createTestVM(t, "master-0", enabledVM())
+	return s, b, b.servePlainHTTP(t)
+}
 
-	server := runDeployment(t, name, name)
+func (b *testVM) servePlainHTTP(t *testing.T) *localPod {
+	t.Helper()
+	server := runDeployment(t, legacyName, legacyName)
 	b.Product = server.redfish(t, "http", &http.Transport{})
 	b.waitVisible(t)
-	runAgentInstall(t, newFlowClient(t, b, s.hasRebootPolicy(t, b.name)))
+	return server
+}
 
+func TestLabLegacyInstallationNeedsOnlyTheImage(t *testing.T) {
+	s, b, server := installLegacy(t)
+	runAgentInstall(t, newFlowClient(t, b, s.hasRebootPolicy(t, b.name)))
 	server.requireProbes(t)
 	require.Zero(t, server.Terminate(t))
+}
+
+// Follows docs/migration.md.
+func TestLabLegacyInstallationMovesToHelm(t *testing.T) {
+	s, b, server := installLegacy(t)
+	b.reset(t, "On")
+	uid := s.waitRunning(t, b.name).UID
+
+	values, config := filepath.Join(t.TempDir(), "values.yaml"), readSecret(t, legacyName, "kubevirt-redfish-secret")["config.yaml"]
+	writeFile(t, values, "admin: {enabled: false}\nconfig:\n  "+strings.ReplaceAll(config, "\n", "\n  "))
+	kubectl(t, "delete", "-n", legacyName, "deployment,service,serviceaccount", legacyName)
+	kubectl(t, "delete", "-n", legacyName, "secret/kubevirt-redfish-secret", "clusterrole/kubevirt-redfish-role", "clusterrolebinding/kubevirt-redfish-binding")
+	server.Terminate(t)
+	runHelm(t, legacyName, "install", releaseName, chartDir, "-f", values, "--set", "controller.enabled=false,image.repository="+imageRepository)
+	t.Cleanup(func() { runHelm(t, legacyName, "uninstall", releaseName) })
+
+	b.servePlainHTTP(t)
+	require.Equal(t, uid, s.vmiUID(b.name))
+	b.reset(t, "ForceOff")
+	s.waitStopped(t, b.name)
 }
 
 // waitVisible waits until a server that has just started serves the VM.
