@@ -3,6 +3,7 @@ package real
 import (
 	"net/http"
 	"os/exec"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -48,6 +49,7 @@ func TestGuestKeepsRunningThroughHelmUpgradeAndUninstall(t *testing.T) {
 	kubectl(t, "-n", c.namespace, "wait", "vcp/single", "--for", "jsonpath={.status.healthyMembers}=1", "--timeout", timeout.String())
 	uid, log := v.vmi().UID, v.bootLog()
 	v.requireGuarded()
+	requireDoctorPasses(t)
 
 	runHelm(t, "upgrade", "bmc", chartDir, "--reuse-values", "--set", "image.tag=next")
 	await(t, "the old pods to end", func() string { return releaseImages(t) }, func(images string) bool { return images == strings.Repeat(productImage+":next\n", 4) })
@@ -84,6 +86,15 @@ func releaseSecret(t *testing.T, name, key string) string {
 func releaseImages(t *testing.T) string {
 	t.Helper()
 	return kubectl(t, "-n", releaseNamespace, "get", "pods", "-o", `jsonpath={range .items[*]}{.spec.containers[0].image}{"\n"}{end}`)
+}
+
+// requireDoctorPasses allows only the warning about the lab's emulation.
+func requireDoctorPasses(t *testing.T) {
+	t.Helper()
+	report := run(t, "kubevirt-redfish", "doctor")
+	require.Equal(t, []string{"Warning     kubevirt:"}, regexp.MustCompile(`(?m)^(Failed|Warning|NotChecked) +\S+`).FindAllString(report, -1), report)
+	require.Contains(t, report, "A dry-run eviction reached the guard")
+	require.Contains(t, report, "the built-in importer has its permissions")
 }
 
 // requireGuarded requires the guard, rather than the PodDisruptionBudget, to deny a dry-run eviction.
