@@ -7,7 +7,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/cli"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/probe"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 )
 
 // Preflight checks a control plane and writes the report. It returns [cli.Findings] when a check has failed.
@@ -22,12 +21,5 @@ func (a App) Preflight(ctx context.Context, c *cli.Connection, o cli.PreflightOp
 	if err != nil {
 		return err
 	}
-	findings := len(report.With(preflight.Failed))
-	if o.Strict {
-		findings += len(report.With(preflight.Warning, preflight.NotChecked))
-	}
-	if err := o.Output.Write(a.Out, report, report.WriteText); err != nil || findings == 0 {
-		return err
-	}
-	return cli.Findings(findings)
+	return o.Output.WriteReport(a.Out, report, o.Strict)
 }

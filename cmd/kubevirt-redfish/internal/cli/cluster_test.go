@@ -93,6 +93,7 @@ func TestInvalidFlagsFailBeforeConnecting(t *testing.T) {
 		"power on p -o json":              "--output applies only to status",
 		"power p on":                      "power requires status, on, off or restart",
 		"eject":                           "eject requires the name of one control plane",
+		"replace vcp/p":                   "must be NAME or vm/NAME",
 		"eject p -n No_Good":              "a namespace has up to 63",
 		"status --timeout -1s":            "--timeout must not be negative",
 		"serve --simulate --context prod": "--simulate takes no --context",
@@ -112,4 +113,12 @@ func TestContextsAreCompleted(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "config")
 	require.NoError(t, os.WriteFile(path, []byte("{apiVersion: v1, kind: Config, contexts: [{name: hosting, context: {}}]}"), 0o600))
 	require.Regexp(t, "^hosting\n", run(t, "", nil, "__complete", "status", "--kubeconfig", path, "--context", "").out)
+}
+
+func TestArgumentsMayNameTheirType(t *testing.T) {
+	for _, line := range []string{"eject vcp/p", "power on vcp/p", "snippets abi virtualizedcontrolplane.kubevirt-redfish.io/p"} {
+		var stderr strings.Builder
+		Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, Commands{Connect: connectTo(fake.NewClientBuilder().WithScheme(hosting.Scheme()).Build())})
+		require.Contains(t, stderr.String(), `"p" not found`, line)
+	}
 }

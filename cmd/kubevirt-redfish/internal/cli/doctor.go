@@ -2,13 +2,11 @@ package cli
 
 import (
 	"context"
-	"io"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/doctor"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 )
 
 func newDoctor(c Commands) *cobra.Command {
@@ -18,7 +16,7 @@ func newDoctor(c Commands) *cobra.Command {
 		Long: "Checks the workloads, configuration, RBAC, KubeVirt, CDI, storage, certificate, eviction guard and HTTPS imports of an\n" +
 			"installation. Read-only; needs the RBAC permissions in manifests/rbac/doctor.yaml.\n\n" +
 			"Exit codes: 0 no check failed, 1 error, 2 usage error, 3 findings.",
-		Example: "  " + program + " doctor\n  " + program + " doctor -n redfish --strict -o json",
+		Example: example("doctor", "doctor -n redfish --strict -o json"),
 		Args:    noArguments,
 	}
 	var output Format
@@ -32,16 +30,4 @@ func newDoctor(c Commands) *cobra.Command {
 		}
 		return output.WriteReport(cmd.OutOrStdout(), report, *strict)
 	}})
-}
-
-// WriteReport writes a report. It returns [Findings] if a check has failed or, with strict, has not passed.
-func (f Format) WriteReport(w io.Writer, report preflight.Report, strict bool) error {
-	findings := len(report.With(preflight.Failed))
-	if strict {
-		findings += len(report.With(preflight.Warning, preflight.NotChecked))
-	}
-	if err := f.Write(w, report, report.WriteText); err != nil || findings == 0 {
-		return err
-	}
-	return Findings(findings)
 }

@@ -35,13 +35,13 @@ func (c Commands) withConsole(cmd *cobra.Command, changes func() bool, run func(
 func maintenanceCommands(c Commands) []*cobra.Command {
 	release := c.withConsole(&cobra.Command{
 		Use: "release [NODE]", Short: "Release a drained node so that maintenance continues", Args: cobra.MaximumNArgs(1),
-		Example: "  kubevirt-redfish release host-1",
+		Example: example("release host-1"),
 	}, always, func(ctx context.Context, c maintain.Console, args []string) error {
 		return c.Release(ctx, strings.Join(args, ""))
 	})
 	abort := c.withConsole(&cobra.Command{
 		Use: "abort [NAME]", Short: "Abort a maintenance and uncordon its node", Args: cobra.MaximumNArgs(1),
-		Example: "  kubevirt-redfish abort\n  kubevirt-redfish abort hm/kernel",
+		Example: example("abort", "abort hm/kernel"),
 	}, always, func(ctx context.Context, c maintain.Console, args []string) error {
 		return c.Abort(ctx, strings.Join(args, ""))
 	})
@@ -67,7 +67,7 @@ func newMaintain(c Commands) *cobra.Command {
 		Long: "Creates a HostMaintenance. For each node, the controller waits until the control planes can spare it,\n" +
 			"cordons, drains and holds it, uncordons it, and waits until its members are healthy again.\n\n" +
 			"With --name and --follow but no nodes, follows an existing HostMaintenance.",
-		Example: "  kubevirt-redfish maintain host-1 host-2 --follow\n  kubevirt-redfish maintain -l rack=a --hold reboot --on-failure skip --dry-run",
+		Example: example("maintain host-1 host-2 --follow", "maintain -l rack=a --hold reboot --on-failure skip --dry-run"),
 		Args:    func(_ *cobra.Command, args []string) error { return o.complete(args) },
 	}
 	o.addFlags(cmd)

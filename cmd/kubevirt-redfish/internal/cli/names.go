@@ -16,6 +16,7 @@ type resourceType []string
 var (
 	nodeType        = resourceType{"node", "nodes", "no"}
 	maintenanceType = resourceType{"hm", "hostmaintenance", "hostmaintenances"}
+	vmType          = resourceType{"vm", "vms", "virtualmachine", "virtualmachines", "virtualmachine.kubevirt.io"}
 	planeType       = resourceType{"vcp", "virtualizedcontrolplane", "virtualizedcontrolplanes"}
 )
 
@@ -32,13 +33,16 @@ func (r resourceType) name(arg string) (string, error) {
 	return name, nil
 }
 
-// accept lets the arguments of a complete cmd be TYPE/NAME. Its Args and RunE get the bare names.
-func (r resourceType) accept(cmd *cobra.Command) *cobra.Command {
+// accept lets all arguments of a complete cmd be TYPE/NAME. Its Args and RunE get the bare names.
+func (r resourceType) accept(cmd *cobra.Command) *cobra.Command { return r.acceptFrom(0, cmd) }
+
+// acceptFrom is accept for the arguments from index first on.
+func (r resourceType) acceptFrom(first int, cmd *cobra.Command) *cobra.Command {
 	withNames := func(next func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
 		return func(cmd *cobra.Command, args []string) (err error) {
 			names := slices.Clone(args)
-			for i, arg := range args {
-				if names[i], err = r.name(arg); err != nil {
+			for i := first; i < len(args); i++ {
+				if names[i], err = r.name(args[i]); err != nil {
 					return err
 				}
 			}

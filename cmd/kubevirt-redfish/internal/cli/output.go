@@ -9,6 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 )
 
 // Format is the value of --output.
@@ -68,4 +70,16 @@ func writeJSON(w io.Writer, value any) error {
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "  ")
 	return encoder.Encode(value)
+}
+
+// WriteReport writes a report. It returns [Findings] if a check has failed or, with strict, has not passed.
+func (f Format) WriteReport(w io.Writer, report preflight.Report, strict bool) error {
+	findings := len(report.With(preflight.Failed))
+	if strict {
+		findings += len(report.With(preflight.Warning, preflight.NotChecked))
+	}
+	if err := f.Write(w, report, report.WriteText); err != nil || findings == 0 {
+		return err
+	}
+	return Findings(findings)
 }

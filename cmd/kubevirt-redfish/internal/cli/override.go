@@ -21,7 +21,7 @@ func newOverride(c Commands) *cobra.Command {
 		Short: "Let a drain evict a control plane's members from a node, even if that breaks quorum",
 		Long: "Lets any drain evict the members of these control planes from the node, whatever their state. The target clusters can lose quorum.\n" +
 			"The override is an annotation on the node, and each eviction that needs it is logged and recorded as an Event.",
-		Example: "  kubevirt-redfish override host-1 --control-plane cp1/prod --reason 'kernel update' --for 2h\n  kubevirt-redfish override host-1 --remove",
+		Example: example("override host-1 --control-plane cp1/prod --reason 'kernel update' --for 2h", "override host-1 --remove"),
 		Args: func(_ *cobra.Command, args []string) error {
 			switch {
 			case len(args) != 1:

@@ -17,7 +17,7 @@ func newRestart(c Commands) *cobra.Command {
 		Short: "Restart a control plane's members one at a time",
 		Long: "Asks the controller to restart the running members of a VirtualizedControlPlane, each while all others are healthy,\n" +
 			"and shows the progress. The restart continues if this command ends.",
-		Example: "  kubevirt-redfish restart prod -n cp1\n  kubevirt-redfish restart vcp/prod --member prod-1",
+		Example: example("restart prod -n cp1", "restart vcp/prod --member prod-1"),
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case len(args) != 1 || args[0] == "":

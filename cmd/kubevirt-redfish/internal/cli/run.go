@@ -97,8 +97,9 @@ func newRoot(s Streams, c Commands) *cobra.Command {
 	root.SetErr(s.Err)
 	addGroup(root, "Run", newServe(c.Serve), newController(c.Controller), newSimulate(c.Simulate))
 	addGroup(root, "Set up and check", newConfig(), newHashPassword(), newDoctor(c), newPreflight(c), newLint(c), newFsyncProbe())
-	addGroup(root, "Install a cluster", newSnippets(c), newBoot(c), newPower(c), newEject(c))
-	addGroup(root, "Manage control planes", newConnect(c), newRestart(c), newReplace(c), newAdopt(c))
+	addGroup(root, "Install a cluster",
+		planeType.acceptFrom(1, newSnippets(c)), planeType.accept(newBoot(c)), planeType.acceptFrom(1, newPower(c)), planeType.accept(newEject(c)))
+	addGroup(root, "Manage control planes", planeType.accept(newConnect(c)), newRestart(c), vmType.accept(newReplace(c)), vmType.acceptFrom(1, newAdopt(c)))
 	addGroup(root, "Maintain nodes", maintenanceCommands(c)...)
 	root.AddCommand(newImport(c.Import), newVersion())
 	return root

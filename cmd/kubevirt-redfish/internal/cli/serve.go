@@ -44,15 +44,8 @@ func newServe(run func(context.Context, ServeOptions) error) *cobra.Command {
 			if o.Fleet == sampleFleet {
 				o.Fleet = ""
 			}
-			switch {
-			case o.AdminPasswordFile != "" && !o.Simulate:
-				return usageError{errors.New("--admin-password-file requires --simulate; define users in the configuration file")}
-			case o.Namespace != "" && o.Simulate:
-				return usageError{errors.New("--simulate and --namespace are mutually exclusive")}
-			case o.Cluster.Path != "" && o.Simulate:
-				return usageError{errors.New("--simulate and --kubeconfig are mutually exclusive")}
-			case (o.Cluster.Context != "" || o.Cluster.User != "" || o.Cluster.Groups != nil) && o.Simulate:
-				return usageError{errors.New("--simulate takes no --context, --as or --as-group")}
+			if err := o.validate(); err != nil {
+				return err
 			}
 			if err := complete(); err != nil {
 				return err
@@ -76,6 +69,20 @@ func newServe(run func(context.Context, ServeOptions) error) *cobra.Command {
 	flags.Lookup("simulate").NoOptDefVal = sampleFleet
 	flags.StringVar(&o.AdminPasswordFile, "admin-password-file", "", "`FILE` with the admin password, for --simulate without a configuration file (default: generated)")
 	return cmd
+}
+
+func (o *ServeOptions) validate() error {
+	switch {
+	case o.AdminPasswordFile != "" && !o.Simulate:
+		return usageError{errors.New("--admin-password-file requires --simulate; define users in the configuration file")}
+	case o.Namespace != "" && o.Simulate:
+		return usageError{errors.New("--simulate and --namespace are mutually exclusive")}
+	case o.Cluster.Path != "" && o.Simulate:
+		return usageError{errors.New("--simulate and --kubeconfig are mutually exclusive")}
+	case (o.Cluster.Context != "" || o.Cluster.User != "" || o.Cluster.Groups != nil) && o.Simulate:
+		return usageError{errors.New("--simulate takes no --context, --as or --as-group")}
+	}
+	return nil
 }
 
 func noArguments(cmd *cobra.Command, args []string) error {

@@ -20,7 +20,7 @@ func newStatus(c Commands) *cobra.Command {
 		Use: "status [NAME]", Short: "Show control planes, members, nodes and active maintenance", Args: cobra.MaximumNArgs(1),
 		Long: "Shows the control planes, or those named NAME, with their members and nodes, and any active maintenance.\n" +
 			"With --namespace, it also works without cluster-wide permissions, and says what is then unknown.",
-		Example: "  kubevirt-redfish status\n  kubevirt-redfish status prod -n cp1 --watch\n  kubevirt-redfish status -o json",
+		Example: example("status", "status prod -n cp1 --watch", "status -o json"),
 	}
 	namespace := addScopeFlags(cmd)
 	addOutputFlag(cmd, &format)
@@ -63,7 +63,7 @@ func newDrain(c Commands) *cobra.Command {
 		Short: "Check whether nodes can be drained now",
 		Long: "Lists the control plane members on the nodes and checks whether all the nodes can be drained now. Read-only.\n" +
 			"Exit codes: 0 safe, 1 error, 2 usage error, 3 not safe.",
-		Example: "  kubevirt-redfish drain --check host-1\n  kubevirt-redfish drain --check node/host-1 node/host-4 -o json",
+		Example: example("drain --check host-1", "drain --check node/host-1 node/host-4 -o json"),
 		Args: func(_ *cobra.Command, args []string) error {
 			if !check || len(args) == 0 {
 				return errors.New("drain requires --check and node names; use maintain to drain them")
