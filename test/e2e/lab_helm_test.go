@@ -24,6 +24,7 @@ const (
 	releaseName      = "bmc"
 	releaseNamespace = "bmc-system"
 	releaseHost      = "bmc.example.test"
+	guardName        = "kubevirt-redfish-guard"
 	// namespaceAdmin and namespaceViewer have the roles admin and view in the control plane's namespace.
 	namespaceAdmin, namespaceViewer = "namespace-admin", "namespace-viewer"
 
@@ -64,9 +65,10 @@ func TestLabHelmInstallUpgradeAndUninstallKeepVMsRunning(t *testing.T) {
 	require.NotEmpty(t, caBundle)
 
 	t.Log("upgrade")
+	r.stopPods(t)
+	routeGuard(t, `{"url": null, "service": {"namespace": "`+releaseNamespace+`", "name": "`+guardName+`"}}`) // as Helm left it
 	runHelm(t, releaseNamespace, "upgrade", releaseName, chartDir, "--reuse-values", "--set", "image.tag=next")
 	require.Equal(t, caBundle, guardCABundle(t), "without it, evictions bypass the guard")
-	r.stopPods(t)
 	r.runPods(t)
 	require.Equal(t, imageRepository+":next", r.server.container.Image)
 	require.Equal(t, first, r.credentials(t))
@@ -129,15 +131,26 @@ func (r *release) install(t *testing.T) {
 
 func (r *release) runPods(t *testing.T) {
 	t.Helper()
-	r.server = runDeployment(t, releaseNamespace, "kubevirt-redfish")
-	r.controller = runDeployment(t, releaseNamespace, "kubevirt-redfish-controller")
+	r.server = newLocalPod(t, releaseNamespace, "kubevirt-redfish").run(t)
+	r.controller = newLocalPod(t, releaseNamespace, "kubevirt-redfish-controller")
+	routeGuard(t, `{"service": null, "url": "https://`+r.controller.behind(t, guardName)+`"}`)
+	r.controller.run(t)
+}
+
+// routeGuard patches the webhook's clientConfig. While a controller runs, it must not name a Service: the controller
+// probes the guard, and the API server would dial a cluster IP on the host's network.
+func routeGuard(t *testing.T, clientConfig string) {
+	t.Helper()
+	patch := `{"webhooks": [{"name": "guard.kubevirt-redfish.io", "clientConfig": ` + clientConfig + `}]}`
+	_, err := lab.kube.AdmissionregistrationV1().ValidatingWebhookConfigurations().Patch(t.Context(), guardName, types.StrategicMergePatchType, []byte(patch), metav1.PatchOptions{})
+	require.NoError(t, err)
 }
 
 func (r *release) stopPods(t *testing.T) {
 	t.Helper()
 	r.server.Terminate(t)
 	r.controller.Terminate(t)
-	// The controller has lost its token and cannot release its Lease. This saves waiting for the expiry.
+	// After an uninstall the controller cannot release its Lease. This saves waiting for the expiry.
 	require.NoError(t, lab.kube.CoordinationV1().Leases(releaseNamespace).Delete(t.Context(), "kubevirt-redfish-controller", metav1.DeleteOptions{}))
 }
 
@@ -268,7 +281,7 @@ func (r *release) runningVMIs(t *testing.T) map[string]types.UID {
 
 func guardCABundle(t *testing.T) []byte {
 	t.Helper()
-	config, err := lab.kube.AdmissionregistrationV1().ValidatingWebhookConfigurations().Get(t.Context(), "kubevirt-redfish-guard", metav1.GetOptions{})
+	config, err := lab.kube.AdmissionregistrationV1().ValidatingWebhookConfigurations().Get(t.Context(), guardName, metav1.GetOptions{})
 	require.NoError(t, err)
 	return config.Webhooks[0].ClientConfig.CABundle
 }

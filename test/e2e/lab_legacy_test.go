@@ -47,7 +47,7 @@ func installLegacy(t *testing.T) (*Space, *testVM, *localPod) {
 
 func (b *testVM) servePlainHTTP(t *testing.T) *localPod {
 	t.Helper()
-	server := runDeployment(t, legacyName, legacyName)
+	server := newLocalPod(t, legacyName, legacyName).run(t)
 	b.Product = server.redfish(t, "http", &http.Transport{})
 	b.waitVisible(t)
 	return server

@@ -43,19 +43,24 @@ type localPod struct {
 	container *corev1.Container
 }
 
-// runDeployment waits for a Deployment's rollout, runs one of its pods and waits until the pod's probes succeed.
-func runDeployment(t *testing.T, namespace, name string) *localPod {
+// newLocalPod waits for a Deployment's rollout and returns one of its pods, which does not run yet.
+func newLocalPod(t *testing.T, namespace, deployment string) *localPod {
 	t.Helper()
-	pod := rolledOutPod(t, namespace, name)
+	pod := rolledOutPod(t, namespace, deployment)
 	require.Len(t, pod.Spec.Containers, 1)
 	require.Empty(t, pod.Spec.InitContainers)
 	ip := fmt.Sprintf("127.%d.%d.%d", 1+rand.IntN(254), rand.IntN(256), 1+rand.IntN(254))
-	p := &localPod{Resolver: podspec.Resolver{API: lab.kube.CoreV1(), Pod: pod, PodIP: ip}, container: &pod.Spec.Containers[0]}
+	return &localPod{Resolver: podspec.Resolver{API: lab.kube.CoreV1(), Pod: pod, PodIP: ip}, container: &pod.Spec.Containers[0]}
+}
+
+// run starts the container and waits until its probes succeed.
+func (p *localPod) run(t *testing.T) *localPod {
+	t.Helper()
 	p.start(t)
-	eventually(t, name+" is ready", func() bool {
+	eventually(t, p.Pod.Name+" is ready", func() bool {
 		select {
 		case <-p.exited:
-			require.Fail(t, name+" exited")
+			require.Fail(t, p.Pod.Name+" exited")
 		default:
 		}
 		return p.probe(t, p.container.ReadinessProbe) == nil
