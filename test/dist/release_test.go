@@ -73,7 +73,8 @@ func TestRelease(t *testing.T) {
 // clone returns a shell in a new clone. It has no registry credentials, and ignores the arguments of the outer make.
 func clone(t *testing.T, url string) shell {
 	t.Helper()
-	s := shell{t.TempDir(), []string{"MAKEFLAGS=", "VERSION=" + version, "DOCKER_CONFIG=" + t.TempDir()}}
+	// Stamping a build from Git would record the made-up version in the user's module cache.
+	s := shell{t.TempDir(), []string{"MAKEFLAGS=", "GOFLAGS=-buildvcs=false", "VERSION=" + version, "DOCKER_CONFIG=" + t.TempDir()}}
 	s.run(t, "git", "clone", url, ".")
 	return s
 }

@@ -95,7 +95,7 @@ func (r release) compile(ctx context.Context, platform string) (b binary, err er
 	b.platform.OS, b.platform.Architecture, _ = strings.Cut(platform, "/")
 	path := filepath.Join(r.tempDir, product)
 	env := []string{"CGO_ENABLED=0", "GOOS=" + b.platform.OS, "GOARCH=" + b.platform.Architecture, "GOAMD64=v1", "GOARM64=v8.0"}
-	if err := execute(ctx, env, r.goCommand, "build", "-trimpath", "-buildvcs=auto", "-ldflags", r.ldflags, "-o", path, "./cmd/"+product); err != nil {
+	if err := execute(ctx, env, r.goCommand, "build", "-trimpath", "-ldflags", r.ldflags, "-o", path, "./cmd/"+product); err != nil {
 		return b, err
 	}
 	b.content, err = os.ReadFile(path) //nolint:gosec // in our temporary directory
