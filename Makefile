@@ -17,6 +17,8 @@ SEED    ?= 1
 TESTFLAGS = -count=1 -vet=off -timeout 60m
 # GOGC trades memory for CPU time, in the linker as in the tests.
 TEST     = GOGC=400 $(GO) test $(TESTFLAGS)
+# bcrypt's cipher shares no memory between goroutines, and is ten times slower when instrumented.
+RACE     = -race -gcflags=golang.org/x/crypto/blowfish=-race=false
 # The slowest packages come first, so that the others are linked while they wait.
 ALL      = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat ./...
 PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./cmd/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
@@ -68,7 +70,7 @@ test-lab-flows: ## test the Redfish service on the lab, with feature gates on an
 
 .PHONY: test-lab-controllers
 test-lab-controllers: ## test the controllers on the lab, under the race detector
-	LAB=1 $(TEST) -race ./test/controlplane
+	LAB=1 $(TEST) $(RACE) ./test/controlplane
 
 .PHONY: test-clients
 test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool and bmclib (downloads them; needs Debian 12)
@@ -96,8 +98,8 @@ soak-rollout: ## restart two replicas ten times under 200 requests/s, with the s
 
 .PHONY: soak-random
 soak-random: ## run the randomized concurrency tests at length, with SEED
-	$(TEST) -race -run ^TestRandom ./kubevirt/sim/internal/store -seed $(SEED)
-	$(TEST) -race -run ^TestRandom ./kubevirt/sim -seed $(SEED) -random 60s
+	$(TEST) $(RACE) -run ^TestRandom ./kubevirt/sim/internal/store -seed $(SEED)
+	$(TEST) $(RACE) -run ^TestRandom ./kubevirt/sim -seed $(SEED) -random 60s
 	$(TEST) -run ^TestRandom ./test/e2e -seed $(SEED) -steps 50 -scenarios 100
 	$(TEST) -run ^TestRandom ./test/history -seed $(SEED) -rounds 60
 
@@ -111,11 +113,11 @@ lab-stop: ## stop that lab
 
 .PHONY: race
 race: ## run the fast tests under the race detector
-	$(TEST) -race -short -parallel 4 $(ALL)
+	$(TEST) $(RACE) -short -parallel 4 $(ALL)
 
 .PHONY: race-product
 race-product: ## like race, but only production packages, without exhaustive tables and schema validation
-	REDFISH_SCHEMA_DIR= $(TEST) -race -short -p 3 -skip '^TestEvery(Resource|Operation|Failure|Reset)' $(PRODUCT)
+	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^TestEvery(Resource|Operation|Failure|Reset)' $(PRODUCT)
 
 .PHONY: lint
 lint: ## lint all modules except the lab's programs

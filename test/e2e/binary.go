@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime/debug"
-	"slices"
 	"strconv"
 	"sync"
 )
@@ -31,8 +30,8 @@ var buildBinary = sync.OnceValues(func() (path string, err error) {
 		return "", fmt.Errorf("create a directory for the program: %w", err)
 	}
 	path = filepath.Join(binaryDir, "kubevirt-redfish")
-	build := exec.CommandContext(context.Background(), "go", "build", "-race="+strconv.FormatBool(raceEnabled()), "-ldflags=-s -w", "-o", path,
-		"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish")
+	build := exec.CommandContext(context.Background(), "go", "build", "-race="+strconv.FormatBool(raceEnabled()), "-gcflags="+buildSetting("-gcflags"),
+		"-ldflags=-s -w", "-o", path, "github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish")
 	if text, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("go build: %w: %s", err, text)
 	}
@@ -52,7 +51,16 @@ func unlinkBinary(path string) (_ string, err error) {
 	return descriptor, os.RemoveAll(binaryDir)
 }
 
-func raceEnabled() bool {
-	info, ok := debug.ReadBuildInfo()
-	return ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
+func raceEnabled() bool { return buildSetting("-race") == "true" }
+
+// buildSetting returns the value of a flag with which the test was built, or "".
+func buildSetting(flag string) string {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, setting := range info.Settings {
+			if setting.Key == flag {
+				return setting.Value
+			}
+		}
+	}
+	return ""
 }
