@@ -51,6 +51,11 @@ linters:
               desc: redfish and auth must not depend on Kubernetes
             - pkg: kubevirt.io
               desc: redfish and auth must not depend on Kubernetes
+        retry:
+          files: [$all, "!$test"]
+          deny:
+            - pkg: k8s.io/client-go/util/retry
+              desc: it hides context errors; use kubevirt/apiretry
         guest:
           files: ["**/kubevirt/guest/*.go", "!$test"]
           allow: [$gostd]

@@ -8,12 +8,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 )
 
 // Gate admits evictions. All fields are required.
@@ -42,11 +43,13 @@ func (g Gate) Check(ctx context.Context, plane client.ObjectKey, vmi types.UID) 
 	return g.decide(ctx, g.Client, plane, vmi, nil)
 }
 
+var lostRaceRetry = wait.Backoff{Steps: 5, Duration: 10 * time.Millisecond, Jitter: 0.1}
+
 // Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes six API calls, and
 // repeats them if another eviction is admitted meanwhile.
 func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID, dryRun bool) (d Decision, err error) {
 	isLostRace := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
-	err = retry.OnError(retry.DefaultRetry, isLostRace, func() error {
+	err = apiretry.OnError(lostRaceRetry, isLostRace, func() error {
 		// The Lease is read first: an admission that has expired by now shows in the objects read afterwards.
 		lease, admissions, err := g.readAdmissions(ctx)
 		if err != nil {

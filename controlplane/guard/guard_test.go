@@ -88,11 +88,13 @@ func TestReplicaThatLosesTheRaceDecidesAgain(t *testing.T) {
 }
 
 func TestEvictionIsDeniedIfItCannotBeRecorded(t *testing.T) {
-	c := newCluster(t, fixture.ControlPlane("cp1"))
-	c.WithWatch = interceptor.NewClient(c.WithWatch, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
-		return errors.New("etcd is full")
-	}})
-	require.Contains(t, c.review("cp1/prod-0", "{}"), "failed to evaluate the eviction")
+	for _, failure := range []error{errors.New("etcd is full"), context.DeadlineExceeded, context.Canceled} {
+		c := newCluster(t, fixture.ControlPlane("cp1"))
+		c.WithWatch = interceptor.NewClient(c.WithWatch, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+			return failure
+		}})
+		require.Contains(t, c.review("cp1/prod-0", "{}"), "failed to evaluate the eviction", failure)
+	}
 }
 
 func TestOneNodeHasTheTurnAcrossControlPlanes(t *testing.T) {

@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -24,6 +23,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 )
 
 const (
@@ -84,7 +84,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 		return next, err
 	}
 	condition := facts.Check().condition(plane.Generation)
-	switch err := retry.RetryOnConflict(retry.DefaultBackoff, func() error { return r.setCondition(ctx, plane, condition) }); {
+	switch err := apiretry.OnConflict(func() error { return r.setCondition(ctx, plane, condition) }); {
 	case apierrors.IsConflict(err):
 		next.RequeueAfter = time.Second
 	case err != nil:

@@ -20,8 +20,8 @@ import (
 	"k8s.io/client-go/kubernetes"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	clientcache "k8s.io/client-go/tools/cache"
-	"k8s.io/client-go/util/retry"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -197,12 +197,11 @@ func (s *Secret) Update(ctx context.Context, change func(data map[string][]byte)
 	case <-ctx.Done():
 		return fmt.Errorf("failed to update Secret %s: %w", s.name, ctx.Err())
 	}
-	var err error // OnError's own result hides context errors
-	_ = retry.OnError(conflictRetry, isStale, func() error {
+	var err error
+	return apiretry.OnError(conflictRetry, isStale, func() error {
 		err = s.tryUpdate(ctx, err != nil, change)
 		return err
 	})
-	return err
 }
 
 // tryUpdate writes once, based on the cached Secret or on a live read.

@@ -15,7 +15,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -24,6 +23,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -41,7 +41,7 @@ type RestartOptions struct {
 // the control plane's namespace.
 func (c Console) Restart(ctx context.Context, o RestartOptions) error {
 	r := &restart{Console: c, RestartOptions: o}
-	if err := retry.RetryOnConflict(retry.DefaultBackoff, func() error { return r.request(ctx) }); err != nil {
+	if err := apiretry.OnConflict(func() error { return r.request(ctx) }); err != nil {
 		return err
 	}
 	c.printf("restart of %s requested", strings.Join(slices.Sorted(maps.Keys(r.requested)), ", "))

@@ -10,10 +10,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/json"
-	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
@@ -50,7 +50,7 @@ func Admit(ctx context.Context, c client.Client, manifest *unstructured.Unstruct
 	}
 	const strict = client.FieldValidation(metav1.FieldValidationStrict)
 	o := manifest.DeepCopy()
-	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+	err := apiretry.OnConflict(func() error {
 		var existing v1alpha1.VirtualizedControlPlane
 		if err := c.Get(ctx, client.ObjectKeyFromObject(o), &existing); client.IgnoreNotFound(err) != nil {
 			return err
