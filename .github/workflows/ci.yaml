@@ -45,6 +45,8 @@ jobs:
       - run: make test-chart test-alerts
       - run: make lint
       - run: make race-product
+      - name: Allow the user namespaces that the lab tests create
+        run: sudo sysctl --ignore kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/lab
 
   dist:

@@ -40,12 +40,21 @@ func (l *lab) etcdFlags() []string {
 	}
 }
 
+// serviceRange keeps the API server's calls to a webhook's Service on this machine. Only the real lab has a network
+// namespace and routes cluster IPs.
+func (l *lab) serviceRange() string {
+	if l.isReal() {
+		return "10.96.0.0/16"
+	}
+	return "127.96.0.0/16"
+}
+
 func (l *lab) apiserverFlags() []string {
 	seconds := int(l.Toleration.Seconds())
 	return []string{
 		fmt.Sprintf("--etcd-servers=http://127.0.0.1:%d", l.ports.etcd),
 		"--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", fmt.Sprintf("--secure-port=%d", l.ports.api),
-		"--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.96.0.0/16",
+		"--endpoint-reconciler-type=none", "--service-cluster-ip-range=" + l.serviceRange(),
 		"--authorization-mode=RBAC", "--allow-privileged=true", "--profiling=false",
 		"--enable-admission-plugins=OwnerReferencesPermissionEnforcement", // as on OpenShift
 		fmt.Sprintf("--default-not-ready-toleration-seconds=%d", seconds), fmt.Sprintf("--default-unreachable-toleration-seconds=%d", seconds),
