@@ -187,7 +187,7 @@ func requireValidTypes(t *testing.T, all objects) {
 func TestBadValuesAreRefused(t *testing.T) {
 	for values, want := range map[string]string{
 		"image: {repository: ''}":                                                               "set image.repository",
-		"image: {repository: 'registry.example.com/bmc:v1'}":                                    "repository",
+		"image: {repository: 'registry.example.com/bmc:v1'}":                                    "put a tag in image.tag",
 		"image: {tag: 1.10}":                                                                    "tag",
 		"namespace: [a]":                                                                        "namespace",
 		"namespaces: [a, a]":                                                                    "namespaces",

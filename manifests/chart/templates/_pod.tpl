@@ -3,6 +3,9 @@
 {{- define "kubevirt-redfish.image" -}}
 {{- with .Values.image }}
   {{- $repository := required "set image.repository to the repository to which you pushed the image" .repository }}
+  {{- if not (regexMatch "^([A-Za-z0-9.-]+(:[0-9]+)?/)?[a-z0-9][a-z0-9._/-]*$" $repository) }}
+    {{- fail (printf "image.repository %q must be like registry.example.com/kubevirt-redfish; put a tag in image.tag, or a digest in image.digest" $repository) }}
+  {{- end }}
   {{- $suffix := empty .digest | ternary (printf ":%s" (.tag | default $.Chart.AppVersion)) (printf "@%s" .digest) -}}
 image: {{ print $repository $suffix | toYaml }}
   {{- with .pullPolicy }}

@@ -34,16 +34,16 @@ func newAdopt(c Commands) *cobra.Command {
 	flags := cmd.Flags()
 	addNamespaceFlag(cmd, "`NAMESPACE` of the VMs (default: from the kubeconfig context)")
 	flags.StringVarP(&f.selector, "selector", "l", "", "label `SELECTOR` of the VMs, instead of names")
-	flags.BoolVar(&f.dryRun, "dry-run", false, "only check the VMs and print the manifest")
+	addDryRunFlag(cmd, &f.dryRun, "only check the VMs and print the manifest")
 	flags.DurationVar(&f.timeout, "timeout", 2*time.Minute, "how long to wait for the controller")
 	return c.withCluster(cmd, clusterCommand{changes: func() bool { return !f.dryRun }, run: func(ctx context.Context, c *Connection, _ []string) error {
 		f.Plane.Namespace, f.Out, f.Warn = c.Namespace, cmd.OutOrStdout(), func(text string) { warn(cmd, text) }
-		ctx, cancel := context.WithTimeoutCause(ctx, f.timeout, errTimeout)
-		defer cancel()
-		if f.dryRun {
-			return adopt.WriteManifest(ctx, c.Client, f.Options)
-		}
-		return adopt.Run(ctx, c.Client, f.Options)
+		return withTimeout(ctx, f.timeout, func(ctx context.Context) error {
+			if f.dryRun {
+				return adopt.WriteManifest(ctx, c.Client, f.Options)
+			}
+			return adopt.Run(ctx, c.Client, f.Options)
+		})
 	}})
 }
 

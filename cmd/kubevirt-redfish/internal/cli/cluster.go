@@ -43,6 +43,10 @@ func (c Commands) withCluster(cmd *cobra.Command, command clusterCommand) *cobra
 		if timeout < 0 {
 			return usageError{errors.New("--timeout must not be negative")}
 		}
+		if selected.User == "" && len(selected.Groups) > 0 {
+			return usageError{errors.New("--as-group requires --as")}
+		}
+		selected.Timeout, _ = cmd.Flags().GetDuration("timeout") // the flag exists
 		return withTimeout(cmd.Context(), timeout, func(ctx context.Context) error {
 			connection, err := c.connect(ctx, cmd, selected)
 			if err != nil {

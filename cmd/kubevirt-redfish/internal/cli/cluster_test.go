@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -53,6 +55,7 @@ func TestChangingCommandsNameTheClusterBeforeAnyRequest(t *testing.T) {
 		"boot p --iso http://images.example.test/a.iso": named, "power on p": named, "eject p": named, "restart p": named, "replace p-0": named,
 		"adopt p a b c": named, "maintain a": named, "release": named, "abort": named, "override a --remove": named,
 		"status": "", "drain --check a": "", "snippets abi p": "", "power status p": "", "adopt p a --dry-run": "",
+		"maintain a --dry-run=server": "", "maintain a --dry-run=client": "", "maintain a --dry-run=none": named,
 	} {
 		t.Run(line, func(t *testing.T) {
 			var before []string
@@ -75,7 +78,7 @@ func TestNamespaceComesFromFlagOrContext(t *testing.T) {
 }
 
 func TestTimeoutEndsARequest(t *testing.T) {
-	for _, line := range []string{"status", "drain --check a", "snippets abi p", "power on p"} {
+	for _, line := range []string{"status", "drain --check a", "snippets abi p", "power on p", "adopt p a"} {
 		require.Contains(t, runUntilRequest(t, line+" --timeout 1ms", func(ctx context.Context, _, _ string) error {
 			<-ctx.Done()
 			return ctx.Err()
@@ -94,6 +97,8 @@ func TestInvalidFlagsFailBeforeConnecting(t *testing.T) {
 		"power p on":                      "power requires status, on, off or restart",
 		"eject":                           "eject requires the name of one control plane",
 		"replace vcp/p":                   "must be NAME or vm/NAME",
+		"status --as-group a":             "--as-group requires --as",
+		"maintain a --dry-run=perhaps":    "must be server, client or none",
 		"eject p -n No_Good":              "a namespace has up to 63",
 		"status --timeout -1s":            "--timeout must not be negative",
 		"serve --simulate --context prod": "--simulate takes no --context",
@@ -121,4 +126,14 @@ func TestArgumentsMayNameTheirType(t *testing.T) {
 		Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, Commands{Connect: connectTo(fake.NewClientBuilder().WithScheme(hosting.Scheme()).Build())})
 		require.Contains(t, stderr.String(), `"p" not found`, line)
 	}
+}
+
+func TestRestartReportsARequestThatTimedOut(t *testing.T) {
+	require.Contains(t, runUntilRequest(t, "restart p", func(context.Context, string, string) error { return context.DeadlineExceeded }), "deadline exceeded")
+}
+
+func TestDoctorFailsIfItMayNotReadTheInstallation(t *testing.T) {
+	require.Contains(t, runUntilRequest(t, "doctor", func(context.Context, string, string) error {
+		return apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no role"))
+	}), "no permission to read the installation")
 }

@@ -2,11 +2,13 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/doctor"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 )
 
 func newDoctor(c Commands) *cobra.Command {
@@ -28,6 +30,10 @@ func newDoctor(c Commands) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return output.WriteReport(cmd.OutOrStdout(), report, *strict)
+		err = output.WriteReport(cmd.OutOrStdout(), report, *strict)
+		if err == nil && report[0].Status == preflight.NotChecked { // most checks depend on the first, of the server's Deployment
+			return errors.New("no permission to read the installation")
+		}
+		return err
 	}})
 }

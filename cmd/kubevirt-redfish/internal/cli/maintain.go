@@ -90,7 +90,7 @@ func (o *maintainOptions) addFlags(cmd *cobra.Command) {
 	flags.StringVarP(&o.selector, "selector", "l", "", "label `SELECTOR` of the nodes, instead of names")
 	flags.StringVar(&o.hold, "hold", "release", "what a drained node waits for: `release` (the command), reboot, or a duration such as 10m")
 	flags.BoolVarP(&o.follow, "follow", "f", false, "show progress; exit with 1 unless all nodes succeed")
-	flags.BoolVar(&o.dryRun, "dry-run", false, "only validate, and list the nodes with their members and what blocks them now")
+	addDryRunFlag(cmd, &o.dryRun, "only validate, and list the nodes with their members and what blocks them now")
 	flags.StringVar(&o.object.Name, "name", "", "`NAME` of the HostMaintenance (default: generated)")
 	flags.BoolVar(&spec.AllowDowntime, "allow-downtime", false, "allow control planes with a single member, or without quorum, to go down with their node")
 	flags.BoolVar(&spec.Rebalance, "rebalance", false, "at the end, restart members that share a node if another is free")

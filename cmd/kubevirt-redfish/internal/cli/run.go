@@ -31,7 +31,7 @@ const (
 // Commands holds the command implementations. Controller, Serve and Simulate run until ctx is done.
 type Commands struct {
 	Controller func(context.Context, ControllerOptions) error
-	// Connect makes no request. Requests end with the deadline of ctx.
+	// Connect makes no request. The connection works until ctx is done.
 	Connect func(context.Context, kubeconfig.Flags) (*Connection, error)
 
 	Serve    func(context.Context, ServeOptions) error

@@ -78,6 +78,8 @@ func (s Source) newChange(content []byte, err error) Change {
 	}
 	if err != nil {
 		change.Err = fmt.Errorf("%s: %w", s.Path, err)
+	} else {
+		change.Config.warnOfPasswordFiles(&change.Warnings)
 	}
 	return change
 }

@@ -47,3 +47,15 @@ func (c *Config) hashPasswordFiles() string {
 	}
 	return string(hashes)
 }
+
+// warnOfPasswordFiles skips files that cannot be read. [Config.Accounts] reports those.
+func (c *Config) warnOfPasswordFiles(warnings *Problems) {
+	for i, user := range c.Authentication.Users {
+		if user.Password.File == "" {
+			continue
+		}
+		if text, err := readPasswordFile(user.Password.File); err == nil && auth.PasswordWarning(text) != "" {
+			warnings.add(fmt.Sprintf("authentication.users[%d].password", i), "the password in the file %s", auth.PasswordWarning(text))
+		}
+	}
+}

@@ -58,3 +58,12 @@ func TestPasswordFileIsReloaded(t *testing.T) {
 		}
 	})
 }
+
+func TestPasswordFileWithInvisibleCharactersGetsAWarning(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "password")
+	require.NoError(t, os.WriteFile(file, []byte("secret \n"), 0o600))
+	_, warnings, err := Load(Source{Path: writeConfig(t, configWithPasswordFile(file))})
+	require.NoError(t, err)
+	require.Len(t, warnings, 1)
+	require.Regexp(t, `^authentication.users\[0\].password.*starts or ends with white space`, warnings[0].String())
+}

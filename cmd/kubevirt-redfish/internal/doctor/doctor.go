@@ -89,7 +89,7 @@ func (b blockedBy) Error() string { return "it depends on the check " + string(b
 // notChecked reports why a check has no input. It records an error that is neither a denial nor a [blockedBy].
 func (in *installation) notChecked(err error) report {
 	if check, ok := errors.AsType[blockedBy](err); ok {
-		return report{preflight.NotChecked.Because("It depends on the check %s.", string(check)).WithFix("resolve that result, and run doctor again")}
+		return report{preflight.NotChecked.Because("It depends on the result of %q.", string(check)).WithFix("resolve that result, and run doctor again")}
 	}
 	if !apierrors.IsForbidden(err) {
 		in.err = err

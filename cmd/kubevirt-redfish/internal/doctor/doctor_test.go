@@ -253,7 +253,7 @@ func TestEachFaultChangesOnlyItsOwnCheck(t *testing.T) {
 				require.Regexp(t, f.says, found[0].Reason+" "+found[0].Fix)
 				for _, skipped := range r.With(preflight.NotChecked) {
 					require.Equal(t, failed, f.status)
-					require.Equal(t, "It depends on the check "+string(check)+".", skipped.Reason)
+					require.Equal(t, `It depends on the result of "`+string(check)+`".`, skipped.Reason)
 				}
 			})
 		}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"time"
 
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,6 +26,8 @@ type Flags struct {
 	// User and Groups are impersonated.
 	User   string
 	Groups []string
+	// Timeout is the command's --timeout, or 0. [Flags.AddTo] does not register it.
+	Timeout time.Duration
 }
 
 func (f *Flags) configFlags() *genericclioptions.ConfigFlags {
@@ -74,10 +77,11 @@ func (f *Flags) Load(env func(string) (string, bool)) (*Cluster, error) {
 	loader := f.configFlags().ToRawKubeConfigLoader()
 	namespace, _, _ := loader.Namespace() // a pod needs no valid kubeconfig
 	c := &Cluster{Namespace: cmp.Or(namespace, metav1.NamespaceDefault)}
+	path, _ := env(clientcmd.RecommendedConfigPathEnvVar)
 	var err error
 	if c.Config, err = inClusterConfig(); err == nil && f.Path == "" && f.Context == "" {
 		c.InPod, c.Config.Impersonate = true, rest.ImpersonationConfig{UserName: f.User, Groups: f.Groups}
-		if path, _ := env(clientcmd.RecommendedConfigPathEnvVar); path != "" {
+		if path != "" {
 			c.Warning = `$KUBECONFIG is ignored in a pod; to use it, pass --kubeconfig "$KUBECONFIG" or --context`
 		}
 		return c, nil
@@ -87,6 +91,8 @@ func (f *Flags) Load(env func(string) (string, bool)) (*Cluster, error) {
 		return c, nil
 	case f.Path != "":
 		return nil, fmt.Errorf("kubeconfig %s: %w", f.Path, err)
+	case path != "":
+		return nil, fmt.Errorf("no cluster to connect to: $KUBECONFIG is %s: %w", path, err)
 	case errors.Is(err, errEmpty) && f.Context == "":
 		return nil, ErrNotFound
 	default:

@@ -94,4 +94,6 @@ func TestNoClusterIsGuessed(t *testing.T) {
 	}
 	_, err := load(t, Flags{Context: "a"}, "", true)
 	require.ErrorContains(t, err, "missing or empty", "a context must not fall back to the pod's cluster")
+	_, err = load(t, Flags{}, absent, false)
+	require.ErrorContains(t, err, "$KUBECONFIG is "+absent)
 }

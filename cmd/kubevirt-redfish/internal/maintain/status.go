@@ -78,7 +78,11 @@ func (c Console) clusterStatus(ctx context.Context, scope Scope) (*Report, error
 		}
 	}
 	for _, m := range active {
-		r.Maintenances = append(r.Maintenances, Maintenance{m.Name, m.Status.Phase, m.Status.Progress, cmp.Or(m.Status.Message, noStatusMessage)})
+		message := cmp.Or(m.Status.Message, noStatusMessage)
+		if m.Spec.Abort {
+			message = "abort requested; " + message
+		}
+		r.Maintenances = append(r.Maintenances, Maintenance{m.Name, m.Status.Phase, m.Status.Progress, message})
 	}
 	r.Warnings = selected.Warnings(nodes)
 	return r, nil
