@@ -74,7 +74,7 @@ func TestDoctorFindsFaultsAndItsCommandsFixThem(t *testing.T) {
 		})
 	}
 	passes()
-	require.Regexp(t, "(?s)NotChecked +server: Permission denied.*NotChecked +guard", e.run(0, "doctor", "--as", "nobody"))
+	require.Regexp(t, "(?s)NotChecked +server: Permission denied.*NotChecked +guard", e.run(1, "doctor", "--as", "nobody"))
 
 	const remove = ` --type=json -p '[{"op": "remove", "path": "%s"}]'`
 	for _, fault := range []struct{ check, plant string }{
