@@ -1,18 +1,26 @@
-# The build needs network access only for Go modules. The image holds the binary and CA certificates.
+# The build needs network access only for Go modules and npm packages. The image holds the binary, CA certificates and
+# the licenses of the console libraries.
 # `make dist` builds the same layout without a container engine: keep tools/dist/image.go in step.
+FROM docker.io/library/node:24-slim AS libraries
+WORKDIR /src
+COPY tools/ui tools/ui
+RUN tools/ui/install.sh
+
 FROM docker.io/library/golang:1.26 AS build
 ARG VERSION=unknown
 WORKDIR /src
 COPY go.mod go.sum go.work ./
 RUN go mod download
 COPY . .
-RUN CGO_ENABLED=0 GOFLAGS=-trimpath make build VERSION=${VERSION}
+COPY --from=libraries /src/redfish/ui/lib redfish/ui/lib
+RUN CGO_ENABLED=0 GOFLAGS='-trimpath -tags=consolelibs' make build VERSION=${VERSION}
 
 FROM scratch
 # The documented deployment mounts its configuration here and starts the image without arguments.
 WORKDIR /app
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY --from=build /src/bin/kubevirt-redfish /app/kubevirt-redfish
+COPY --from=libraries /src/redfish/ui/lib/LICENSES.txt /app/console-licenses.txt
 USER 65532:65532
 EXPOSE 8443 8080
 ENTRYPOINT ["/app/kubevirt-redfish"]

@@ -37,6 +37,18 @@ build: ## build bin/kubevirt-redfish
 run: build ## build, then serve simulated VMs (stop with Ctrl-C)
 	bin/kubevirt-redfish serve --simulate $(ARGS)
 
+.PHONY: build-full
+build-full: console-libraries ## build bin/kubevirt-redfish-full, whose web UI has noVNC and xterm.js (needs npm)
+	$(GO) build -tags consolelibs -ldflags '$(LDFLAGS)' -o bin/kubevirt-redfish-full ./cmd/kubevirt-redfish
+
+.PHONY: run-full
+run-full: build-full ## like run, with noVNC and xterm.js (needs npm)
+	bin/kubevirt-redfish-full serve --simulate $(ARGS)
+
+.PHONY: console-libraries
+console-libraries: ## copy noVNC and xterm.js, as tools/ui pins them, to redfish/ui/lib (needs npm)
+	tools/ui/install.sh
+
 .PHONY: test
 test: ## run the fast tests: unit, simulator, conformance, compatibility (see docs/testing.md)
 	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
@@ -192,7 +204,7 @@ dist-tool = "$$($(GO) tool -C tools/dist -n $(1))"
 $(if $(filter push,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: make push IMAGE=registry.example.com/kubevirt-redfish)))
 
 .PHONY: dist
-dist: ## write archives, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS and IMAGE
+dist: console-libraries ## write archives, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS and IMAGE (needs npm)
 	$(call dist-tool,github.com/kubevirt-redfish/kubevirt-redfish/tools/dist) \
 		-version '$(VERSION)' -platforms '$(PLATFORMS)' -image '$(IMAGE)' -ldflags '$(LDFLAGS)' -go $(GO) -helm $(HELM)
 

@@ -2,6 +2,8 @@ module github.com/kubevirt-redfish/kubevirt-redfish/tools
 
 go 1.26.0
 
+ignore node_modules
+
 tool (
 	github.com/golangci/golangci-lint/v2/cmd/golangci-lint
 	sigs.k8s.io/controller-tools/cmd/controller-gen

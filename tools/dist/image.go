@@ -36,7 +36,7 @@ func (r release) imageArchive(binaries []binary) ([]byte, error) {
 
 // image returns the equivalent of the Containerfile's last stage.
 func (r release) image(b binary) (v1.Image, error) {
-	layer, err := rootLayer(r.time, b)
+	layer, err := r.rootLayer(b)
 	if err != nil {
 		return nil, err
 	}
@@ -70,9 +70,10 @@ func (r release) labels() map[string]string {
 	return labels
 }
 
-func rootLayer(modified time.Time, b binary) (v1.Layer, error) {
-	archive, err := tarGzip(modified,
+func (r release) rootLayer(b binary) (v1.Layer, error) {
+	archive, err := tarGzip(r.time,
 		file{"app/", 0o755, nil},
+		file{"app/" + licensesName, 0o644, r.licenses},
 		file{"app/" + product, 0o755, b.content},
 		file{"etc/", 0o755, nil},
 		file{"etc/ssl/", 0o755, nil},

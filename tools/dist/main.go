@@ -19,6 +19,9 @@ import (
 const (
 	product   = "kubevirt-redfish"
 	outputDir = "dist"
+	// `make console-libraries` writes licensesSource. Archives and images have it beside the program, as licensesName.
+	licensesSource = "redfish/ui/lib/LICENSES.txt"
+	licensesName   = "console-licenses.txt"
 )
 
 func main() {
@@ -41,6 +44,9 @@ func run(r release) (err error) {
 	defer stop()
 	if err := r.validate(); err != nil {
 		return err
+	}
+	if r.licenses, err = os.ReadFile(licensesSource); err != nil {
+		return fmt.Errorf("the console libraries are missing, run `make console-libraries`: %w", err)
 	}
 	r.revision, r.time = headCommit(ctx)
 	if r.tempDir, err = os.MkdirTemp("", product+"-dist"); err != nil {

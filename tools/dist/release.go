@@ -23,6 +23,7 @@ type release struct {
 
 	revision string    // empty outside a Git repository
 	time     time.Time // of every file in an archive
+	licenses []byte    // of the console libraries
 	tempDir  string
 }
 
@@ -75,7 +76,7 @@ func (r release) build(ctx context.Context) (map[string][]byte, error) {
 			return nil, fmt.Errorf("compile for %s: %w", platform, err)
 		}
 		archive := fmt.Sprintf("%s_%s_%s_%s.tar.gz", product, r.version, b.platform.OS, b.platform.Architecture)
-		if files[archive], err = tarGzip(r.time, file{product, 0o755, b.content}); err != nil {
+		if files[archive], err = tarGzip(r.time, file{product, 0o755, b.content}, file{licensesName, 0o644, r.licenses}); err != nil {
 			return nil, fmt.Errorf("create %s: %w", archive, err)
 		}
 		if b.platform.OS == "linux" {
@@ -95,7 +96,7 @@ func (r release) compile(ctx context.Context, platform string) (b binary, err er
 	b.platform.OS, b.platform.Architecture, _ = strings.Cut(platform, "/")
 	path := filepath.Join(r.tempDir, product)
 	env := []string{"CGO_ENABLED=0", "GOOS=" + b.platform.OS, "GOARCH=" + b.platform.Architecture, "GOAMD64=v1", "GOARM64=v8.0"}
-	if err := execute(ctx, env, r.goCommand, "build", "-trimpath", "-ldflags", r.ldflags, "-o", path, "./cmd/"+product); err != nil {
+	if err := execute(ctx, env, r.goCommand, "build", "-trimpath", "-tags", "consolelibs", "-ldflags", r.ldflags, "-o", path, "./cmd/"+product); err != nil {
 		return b, err
 	}
 	b.content, err = os.ReadFile(path) //nolint:gosec // in our temporary directory
