@@ -87,9 +87,6 @@ func (b Boot) From() string {
 // on a partitioned disk without boot code. Skipping a NIC takes pxeTimeout (0 selects the firmware's default). Skipping
 // other devices takes no time.
 func (m Machine) Boot(pxeTimeout time.Duration) Boot {
-	if pxeTimeout == 0 {
-		pxeTimeout = m.Firmware.networkTimeout()
-	}
 	var elapsed time.Duration
 	for _, d := range m.bootCandidates() {
 		switch {
@@ -98,10 +95,14 @@ func (m Machine) Boot(pxeTimeout time.Duration) Boot {
 		case d.Content.Kind == Labelled && d.Kind == Disk && m.Firmware != UEFI:
 			return Boot{Outcome: Hung, Device: d, After: elapsed}
 		case d.Kind == NIC:
-			elapsed += pxeTimeout
+			elapsed += m.pxeTimeout(pxeTimeout)
 		}
 	}
 	return Boot{Outcome: Nothing, After: elapsed}
+}
+
+func (m Machine) pxeTimeout(configured time.Duration) time.Duration {
+	return cmp.Or(configured, m.Firmware.networkTimeout())
 }
 
 func (m Machine) bootCandidates() []Device {

@@ -44,6 +44,7 @@ type Guest struct {
 	writtenDisks []string // disks written by any installer in this run
 	events       []Event
 	lastError    string
+	output       output
 }
 
 // Start powers on a VM.
@@ -54,11 +55,15 @@ func Start(m Machine, b Behaviour, now time.Time) *Guest {
 }
 
 func (g *Guest) beginBoot(now time.Time, reason string) {
+	if g.boots > 0 {
+		g.print(now, "Rebooting.\n\n")
+	}
 	g.boot = g.machine.Boot(g.behaviour.PXETimeout)
 	g.boots++
 	g.bootedAt, g.pausedFor, g.pressedAt = now, 0, time.Time{}
 	g.pendingReset, g.hanging, g.installDone, g.installed = "", false, false, ""
 	g.recordEvent(now, g.bootText(reason))
+	g.beginOutput()
 }
 
 // Attach updates the VM's devices for the next boot. Disks that this guest has installed keep their OS.
@@ -185,6 +190,7 @@ func (g *Guest) Do(now time.Time, action string) (bool, error) {
 	case "crash":
 		g.End(now, Crashed, "guest crashed")
 	case "hang":
+		g.printDue(now)
 		g.hanging = true
 	default:
 		return true, unknownActionError(action)
@@ -201,6 +207,7 @@ func unknownActionError(action string) error {
 // End terminates the guest as Off, Crashed or Killed. Only the first call has an effect.
 func (g *Guest) End(now time.Time, state State, reason string) {
 	if g.finalState == "" {
+		g.printEnd(now, state)
 		g.finalState = state
 		g.recordEvent(now, fmt.Sprintf("end=%s why=%q", state, reason))
 	}

@@ -85,6 +85,7 @@ func Restore(m Machine, b Behaviour, annotations map[string]string) (*Guest, boo
 	if g.installed = annotations[KeyInstalled]; g.installed != "" {
 		g.installDone, g.writtenDisks = true, []string{g.installed}
 	}
+	g.beginOutput()
 	return g, true
 }
 

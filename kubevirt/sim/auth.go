@@ -95,6 +95,13 @@ func (u *users) authorize(q *request) error {
 	if reviews[q.resource] != nil && strings.HasPrefix(q.resource, "self") {
 		return nil
 	}
+	if first, _, nested := strings.Cut(q.subresource, "/"); nested { // the API server checks vnc, then virt-api vnc/screenshot
+		outer := *q
+		outer.subresource = first
+		if err := u.authorize(&outer); err != nil {
+			return err
+		}
+	}
 	if q.isVersion() || u.isAllowed(attributes{q.user, q.verb, q.group, q.target(), q.namespace, q.name}) {
 		return nil
 	}

@@ -8,6 +8,9 @@ import (
 
 // serveSubresource forwards a request to the simulated virt-api. Actions have no response body.
 func (a *api) serveSubresource(w http.ResponseWriter, q *request) error {
+	if q.isConsole() {
+		return a.serveConsole(w, q)
+	}
 	body, err := readJSON(q)
 	if err != nil {
 		return err

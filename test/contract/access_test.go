@@ -24,8 +24,10 @@ type account struct {
 type rule struct{ group, resource, verb string }
 
 var (
-	reader  = account{"reader", []rule{{"kubevirt.io", "virtualmachines", "get"}, {"kubevirt.io", "virtualmachines", "list"}, {"kubevirt.io", "virtualmachines", "watch"}}}
-	starter = account{"starter", []rule{{"subresources.kubevirt.io", "virtualmachines/start", "update"}}}
+	reader       = account{"reader", []rule{{"kubevirt.io", "virtualmachines", "get"}, {"kubevirt.io", "virtualmachines", "list"}, {"kubevirt.io", "virtualmachines", "watch"}}}
+	starter      = account{"starter", []rule{{"subresources.kubevirt.io", "virtualmachines/start", "update"}}}
+	vncUser      = account{"vnc", []rule{{"subresources.kubevirt.io", "virtualmachineinstances/vnc", "get"}}}
+	photographer = account{"photographer", []rule{{"subresources.kubevirt.io", "virtualmachineinstances/vnc/screenshot", "get"}}}
 )
 
 // simAccountNamespace is constant because the simulator's users are configured at startup.
@@ -37,7 +39,7 @@ func (acct account) user(namespace string) string {
 
 func simulatedUsers() []sim.User {
 	var users []sim.User
-	for _, acct := range []account{reader, starter} {
+	for _, acct := range []account{reader, starter, vncUser, photographer} {
 		u := sim.User{Name: acct.user(simAccountNamespace), Token: acct.name}
 		for _, r := range acct.rules {
 			u.Rights = append(u.Rights, sim.Permission{Groups: []string{r.group}, Resources: []string{r.resource}, Verbs: []string{r.verb}, Namespaces: []string{simAccountNamespace}})
@@ -161,6 +163,7 @@ func TestAccess(t *testing.T) {
 			require.Equal(s, row.starter, row.send(s, clients[starter.name], starter))
 		})
 	}
+	s.row("a screenshot needs vnc and vnc/screenshot", checkScreenshotAccess)
 	s.row("401", func(s *testNS) { checkUnauthorized(s) })
 	s.row("SelfSubjectAccessReview", func(s *testNS) { checkSelfAccessReviews(s, clients[reader.name]) })
 	s.row("SubjectAccessReview", func(s *testNS) { checkSubjectAccessReviews(s, clients[reader.name]) })
@@ -190,6 +193,13 @@ func (row accessRow) send(s *testNS, c *client, acct account) string {
 	got, err := c.do(s.Context(), row.method, path, row.contentType, object{})
 	require.NoError(s, err)
 	return strings.NewReplacer(acct.user(s.name), "USER", s.name, "NAMESPACE").Replace(got.String())
+}
+
+func checkScreenshotAccess(s *testNS) {
+	screenshot := accessRow{method: "GET", path: "S/virtualmachineinstances/vm/vnc/screenshot"}
+	require.Equal(s, forbidden("virtualmachineinstances.subresources.kubevirt.io NAME", "get", "virtualmachineinstances/vnc", "subresources.kubevirt.io"),
+		screenshot.send(s, s.login(s, photographer), photographer))
+	require.Regexp(s, "^403 ", screenshot.send(s, s.login(s, vncUser), vncUser))
 }
 
 func checkUnauthorized(s *testNS) {

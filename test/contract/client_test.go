@@ -57,10 +57,14 @@ func (c *client) do(ctx context.Context, method, path, contentType string, body 
 	if err != nil {
 		return response{}, err
 	}
+	return readResponse(resp)
+}
+
+func readResponse(resp *http.Response) (response, error) {
 	defer func() { _ = resp.Body.Close() }()
 	raw, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return response{}, fmt.Errorf("%s %s: %w", method, path, err)
+		return response{}, fmt.Errorf("%s %s: %w", resp.Request.Method, resp.Request.URL.Path, err)
 	}
 	result := response{code: resp.StatusCode, warnings: resp.Header.Values("Warning"), raw: string(raw)}
 	_ = json.Unmarshal(raw, &result.body) // not every response is JSON

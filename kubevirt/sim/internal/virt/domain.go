@@ -8,6 +8,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest/console"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
@@ -27,6 +28,7 @@ type domain struct {
 	stoppingSince time.Time                              // when the deletion was first observed
 	template      *kubevirtv1.VirtualMachineInstanceSpec // the VM's template when the VMI was created
 	volumes       map[string]volumePhase                 // hotplugged volumes by name
+	terminal      console.Terminal
 }
 
 type volumePhase struct {
@@ -51,9 +53,7 @@ func (d *domains) with(key store.Key, uid types.UID, f func(*domain)) {
 	defer d.mu.Unlock()
 	dom := d.byUID[uid]
 	if dom == nil {
-		if old, ok := d.byKey[key]; ok {
-			delete(d.byUID, old)
-		}
+		d.removeLocked(key)
 		dom = &domain{}
 		d.byUID[uid], d.byKey[key] = dom, uid
 	}
@@ -63,6 +63,13 @@ func (d *domains) with(key store.Key, uid types.UID, f func(*domain)) {
 func (d *domains) remove(key store.Key) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	d.removeLocked(key)
+}
+
+func (d *domains) removeLocked(key store.Key) {
+	if dom := d.byUID[d.byKey[key]]; dom != nil {
+		dom.terminal.Close()
+	}
 	delete(d.byUID, d.byKey[key])
 	delete(d.byKey, key)
 }

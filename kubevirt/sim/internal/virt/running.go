@@ -99,6 +99,7 @@ func (v *Virt) syncGuest(vmi *vmiObject, pod *corev1.Pod) guestStatus {
 		g.RecordError(now, errors.Join(contentErr, behaviourErr, actionErr))
 		deadline, grace := dom.enforceShutdown(vmi, pod, now)
 		s.observe(g, vmi, now)
+		dom.updateTerminal(now)
 		if s.finalPhase == kubevirtv1.Failed && grace == 0 && g.State(now) == guest.Killed {
 			s.finalPhase = kubevirtv1.Succeeded // as virt-handler decides
 		}

@@ -51,7 +51,9 @@ func APIResources() []metav1.APIResource {
 		list = append(list, metav1.APIResource{Name: name, Namespaced: true, Kind: "VirtualMachine", Verbs: metav1.Verbs{"get", "update"}})
 	}
 	add(resource.VirtualMachines.Plural + "/expand-spec")
-	add(resource.VirtualMachineInstances.Plural + "/guestosinfo")
+	for _, name := range []string{"guestosinfo", Console, VNC, Screenshot} {
+		add(resource.VirtualMachineInstances.Plural + "/" + name)
+	}
 	for _, r := range rules {
 		if name := r.plural() + "/" + r.verb; !slices.ContainsFunc(list, func(a metav1.APIResource) bool { return a.Name == name }) {
 			add(name)
@@ -192,6 +194,7 @@ func (req *request) withGuest(f func(*domain)) {
 	req.virt.domains.with(req.key, req.vmi.UID, func(dom *domain) {
 		if dom.guest != nil {
 			f(dom)
+			dom.updateTerminal(req.virt.Clock.Now())
 		}
 	})
 	req.virt.enqueue(resource.VirtualMachineInstances, req.key)

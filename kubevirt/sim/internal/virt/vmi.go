@@ -185,6 +185,7 @@ func (v *Virt) requeueIfPending(vmi *vmiObject, d time.Duration) bool {
 
 // terminateVMI moves a VMI and its pod to a final phase. results are the guest's status annotations, if any.
 func (v *Virt) terminateVMI(vmi *vmiObject, phase kubevirtv1.VirtualMachineInstancePhase, results map[string]string) error {
+	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { dom.terminal.Close() })
 	if err := v.updateLauncher(vmi, func(p *corev1.Pod) { v.setPodEnded(p, phase) }); err != nil {
 		return err
 	}

@@ -18,6 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/retry"
 	v1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/guest/console"
 )
 
 type vmiHandler func(http.ResponseWriter, *http.Request, *v1.VirtualMachineInstance)
@@ -68,9 +70,9 @@ func (f *Fleet) routes() http.Handler {
 		"guestosinfo":    serveGuestInfo,
 		"userlist":       serveEmpty[v1.VirtualMachineInstanceGuestOSUserList],
 		"filesystemlist": serveEmpty[v1.VirtualMachineInstanceFileSystemList],
-		"console":        serveConsole,
-		"vnc":            f.serveVNC,
-		"vnc/screenshot": f.serveScreenshot,
+		"console":        f.serveTerminal((*console.Terminal).ServeSerial),
+		"vnc":            f.serveTerminal((*console.Terminal).ServeVNC),
+		"vnc/screenshot": f.serveTerminal((*console.Terminal).ServeScreenshot),
 	} {
 		mux.HandleFunc("/v1/namespaces/{namespace}/virtualmachineinstances/{name}/"+path, f.withVMI(h))
 	}
@@ -149,6 +151,17 @@ func (f *Fleet) serveReboot(reboot func(r *runningGuest, now time.Time)) vmiHand
 		})
 		f.vmiLoop.Add(vmi)
 		w.WriteHeader(http.StatusAccepted)
+	}
+}
+
+func (f *Fleet) serveTerminal(serve func(*console.Terminal, http.ResponseWriter, *http.Request)) vmiHandler {
+	return func(w http.ResponseWriter, r *http.Request, vmi *v1.VirtualMachineInstance) {
+		var terminal *console.Terminal
+		f.withGuest(vmi, func(g *runningGuest, _ time.Time) error {
+			terminal = &g.terminal
+			return nil
+		})
+		serve(terminal, w, r)
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 	v1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/guest/console"
 )
 
 // guests tracks the running guests. After a restart of fakenode, they are restored from VMI annotations.
@@ -28,15 +29,16 @@ type guests struct {
 // runningGuest is a guest with state that its VMI may not reflect yet.
 type runningGuest struct {
 	*guest.Guest
-	lastAction string   // the guest.KeyDo value already handled, which the VMI may still carry
-	recent     []string // latest log lines, for the screen
+	lastAction string // the guest.KeyDo value already handled, which the VMI may still carry
+	terminal   console.Terminal
 }
-
-const screenLogLines = 10
 
 func (g *guests) forget(uid types.UID) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	if r := g.byUID[uid]; r != nil {
+		r.terminal.Close()
+	}
 	delete(g.byUID, uid)
 }
 
@@ -57,6 +59,10 @@ func (f *Fleet) withGuest(vmi *v1.VirtualMachineInstance, act func(r *runningGue
 	r.Attach(m)
 	r.Behave(b)
 	r.RecordError(now, errors.Join(parseErr, act(r, now)))
+	r.terminal.Update(r.ReadConsole(now), r.Responsive(now))
+	if r.State(now).Final() {
+		r.terminal.Close()
+	}
 }
 
 func startOrRestore(vmi *v1.VirtualMachineInstance, m guest.Machine, b guest.Behaviour, now time.Time) *guest.Guest {
@@ -138,10 +144,6 @@ func (f *Fleet) applyGuestEvents(ctx context.Context, vmi *v1.VirtualMachineInst
 	}
 	f.withGuest(vmi, func(r *runningGuest, _ time.Time) error {
 		r.AckEvents(len(events))
-		for _, e := range events {
-			r.recent = append(r.recent, e.At.UTC().Format(time.TimeOnly)+" "+e.Text)
-		}
-		r.recent = slices.Clone(r.recent[max(0, len(r.recent)-screenLogLines):])
 		return nil
 	})
 	return nil

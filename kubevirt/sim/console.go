@@ -1,0 +1,37 @@
+package sim
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/resource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/virt"
+)
+
+func (q *request) isConsole() bool {
+	return q.http.Method == http.MethodGet && q.resource == resource.VirtualMachineInstances.Plural &&
+		slices.Contains([]string{virt.Console, virt.VNC, virt.Screenshot}, q.subresource)
+}
+
+// serveConsole serves a VMI's serial console, VNC display or screenshot.
+func (a *api) serveConsole(w http.ResponseWriter, q *request) error {
+	terminal, err := a.virt.Terminal(q.key(), q.subresource)
+	switch {
+	case err != nil && q.subresource == virt.Screenshot: // virt-api returns these errors as plain text
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+	case err != nil:
+		return err
+	case q.subresource == virt.Console:
+		terminal.ServeSerial(w, q.http)
+	case q.subresource == virt.Screenshot:
+		terminal.ServeScreenshot(w, q.http)
+	case terminal.RefusesVNC(q.http): // virt-api wraps the 503 of virt-handler
+		return apierrors.NewInternalError(errors.New("Active VNC connection. Request denied.")) //nolint:staticcheck // virt-handler's text
+	default:
+		terminal.ServeVNC(w, q.http)
+	}
+	return nil
+}
