@@ -1,0 +1,168 @@
+// The systems that the user sees, kept current for the list.
+import { hasStatus, request } from './api.js';
+import { refresher } from './live.js';
+import { readMedia, root, stableId, systemUri } from './redfish.js';
+import { powerText } from './widgets.js';
+
+/** @typedef {import('./redfish.js').Summary} Summary */
+/**
+ * @typedef {object} Row
+ * @property {Summary} system
+ * @property {string} group NAMESPACE/CONTROL-PLANE, or "".
+ * @property {string} text What a search looks at.
+ */
+
+const placement = ['Namespace', 'Name', 'Node', 'ControlPlane'].map((name) => `Oem/KubeVirt/${name}`);
+const properties = ['Id', 'PowerState', 'Status/Health', ...placement];
+/** The server expands no more than this in one response. */
+const maxExpanded = 20_000;
+/** Beyond this many changed systems, reading all is cheaper than reading each. */
+const maxSingleReads = 30;
+/** How often everything is read again. No event reports a change of the user's grants. */
+const reloadMs = { live: 60_000, down: 10_000, connecting: 10_000 };
+const retryMs = 5000;
+const { compare } = new Intl.Collator('en', { numeric: true });
+
+export class Fleet {
+  /** In the order shown; null until loaded. @type {Row[] | null} */
+  rows = null;
+  /** Why the last read failed. @type {unknown} */
+  error = null;
+  /** By system ID, for the rows shown; null if the read failed. @type {Map<string, import('./redfish.js').Medium[] | null>} */
+  media = new Map();
+  /** @type {Set<string>} */
+  #changed = new Set();
+  /** @type {Set<string>} */
+  #currentMedia = new Set();
+  /** @type {Row[]} */
+  #shown = [];
+  #reloadAt = 0;
+  #stream;
+  #onUpdate;
+  #refresh;
+  #refreshMedia;
+
+  /** @param {import('./live.js').EventStream} stream @param {() => void} onUpdate @param {AbortSignal} signal */
+  constructor(stream, onUpdate, signal) {
+    this.#stream = stream;
+    this.#onUpdate = () => signal.aborted || onUpdate();
+    this.#refresh = refresher(() => this.#load(), signal);
+    this.#refreshMedia = refresher(() => this.#loadMedia(), signal);
+    stream.settled.then(() => {
+      stream.addEventListener('state', () => this.reload(), { signal });
+      stream.onChange((change) => this.#invalidate(change), signal);
+      this.reload();
+    });
+  }
+
+  reload() {
+    this.#reloadAt = 0;
+    this.#refresh();
+  }
+
+  /** Names the rows whose media are needed. @param {Row[]} rows */
+  show(rows) {
+    this.#shown = rows;
+    if (rows.some(({ system }) => !this.#currentMedia.has(system.Id))) this.#refreshMedia();
+  }
+
+  /** @param {import('./live.js').Change} change */
+  #invalidate({ origin, messageId }) {
+    const [, id, part] = origin.match(/\/Systems\/([^/]+)(\/.*)?/) ?? [];
+    if (!id) return;
+    if (/\.Resource(Created|Removed)$/.test(messageId)) {
+      this.reload(); // a legacy ID may have moved to another VM
+    } else if (part) {
+      this.#currentMedia.delete(id);
+      this.show(this.#shown);
+    } else {
+      this.#changed.add(id);
+      this.#refresh();
+    }
+  }
+
+  async #load() {
+    const changed = [...this.#changed];
+    this.#changed.clear();
+    try {
+      if (performance.now() >= this.#reloadAt || changed.length > maxSingleReads) await this.#loadAll();
+      else await this.#loadSome(changed);
+      this.error = null;
+    } catch (error) {
+      this.error = error;
+      this.#reloadAt = 0;
+    }
+    this.#onUpdate();
+    return this.error ? retryMs : Math.max(this.#reloadAt - performance.now(), 0);
+  }
+
+  async #loadAll() {
+    this.#reloadAt = performance.now() + reloadMs[this.#stream.state];
+    const query = `$expand=.&$select=${properties.map((name) => `Members/${name}`)}&$top=${maxExpanded}`;
+    /** @type {Summary[]} */
+    let systems = [];
+    for (let skip = 0, count = 1; skip < count; skip += maxExpanded) {
+      const page = await request('GET', `${root}/Systems?${query}&$skip=${skip}`);
+      systems = systems.concat(page.Members);
+      count = page['Members@odata.count'];
+    }
+    this.#setRows(systems.filter((system) => system.Id).map(toRow)); // a bare link is a system that has just vanished
+    this.#currentMedia.clear();
+  }
+
+  /** @param {string[]} ids */
+  async #loadSome(ids) {
+    if (ids.length === 0) return;
+    const read = (/** @type {string} */ id) =>
+      request('GET', `${systemUri(id)}?$select=${properties}`).catch((error) => {
+        if (!hasStatus(error, 404)) throw error;
+      });
+    const systems = (await Promise.all(ids.map(read))).filter(Boolean);
+    const replaced = new Set([...ids, ...systems.map((system) => system.Id)]);
+    this.#setRows((this.rows ?? []).filter(({ system }) => !replaced.has(system.Id)).concat(systems.map(toRow)));
+  }
+
+  /** @param {Row[]} rows */
+  #setRows(rows) {
+    this.rows = rows.sort((a, b) =>
+      a.group === b.group ? compare(a.system.Id, b.system.Id) : +!a.group - +!b.group || compare(a.group, b.group),
+    );
+  }
+
+  async #loadMedia() {
+    const stale = this.#shown.map((row) => row.system).filter((system) => !this.#currentMedia.has(system.Id));
+    await Promise.all(
+      stale.map(async (system) => {
+        this.#currentMedia.add(system.Id); // before the read, so that an event during it takes the mark away
+        this.media.set(system.Id, await readMedia(stableId(system)).catch(() => null));
+      }),
+    );
+    this.#onUpdate();
+    return undefined;
+  }
+}
+
+/** @param {Summary} system @returns {Row} */
+function toRow(system) {
+  const { Namespace, ControlPlane, Node } = system.Oem.KubeVirt;
+  const group = ControlPlane ? `${Namespace}/${ControlPlane}` : '';
+  return { system, group, text: `${stableId(system)} ${group} ${Node ?? ''}`.toLowerCase() };
+}
+
+const stateWords = ['on', 'off', 'powering', 'paused', 'ok', 'warning', 'critical', 'unknown'];
+
+/**
+ * Returns the rows that match every word. A word that names a state matches only that state, so that "on" does not
+ * find "control".
+ * @param {Row[]} rows
+ * @param {string} query
+ */
+export function search(rows, query) {
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  /** @param {Row} row @param {string} word */
+  const matches = ({ system, text }, word) =>
+    stateWords.includes(word)
+      ? `${powerText(system.PowerState)} ${system.Status.Health ?? 'Unknown'}`.toLowerCase().split(' ').includes(word)
+      : text.includes(word);
+  return rows.filter((row) => words.every((word) => matches(row, word)));
+}

@@ -1,0 +1,102 @@
+// The login page, and the change of password that an account may require first.
+import { hasStatus, send, storeSession } from './api.js';
+import { el, render } from './dom.js';
+import { messagesOf, root } from './redfish.js';
+import { errorText, field, form, muted, notice } from './widgets.js';
+
+/** @typedef {import('./api.js').Session} Session */
+
+/** The server answers a lockout like a wrong password, so the page counts for itself. */
+const lockoutThreshold = 10;
+
+/** @param {HTMLElement} main @param {string} message Why the user is here, or "". @param {() => void} onLogin */
+export function showLogin(main, message, onLogin) {
+  const user = el('input', { required: true, autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false' });
+  const password = passwordInput('current-password');
+  const alert = el('div', { role: 'alert' }, message && notice('Warning', message));
+  /** @type {Map<string, number>} */
+  const failures = new Map();
+  async function submit() {
+    const name = user.value;
+    render(alert);
+    try {
+      const { session, accountToChange } = await createSession(name, password.value);
+      if (accountToChange) return showPasswordChange(main, session, accountToChange, onLogin);
+      storeSession(session);
+      onLogin();
+    } catch (error) {
+      if (hasStatus(error, 401)) failures.set(name, (failures.get(name) ?? 0) + 1);
+      render(alert, notice('Critical', loginErrorText(error, failures.get(name) ?? 0)));
+      password.focus();
+      password.select();
+    }
+  }
+  const button = el('button', { class: 'primary' }, 'Log in');
+  show(main, 'Log in', form(submit, alert, field('User name', user), field('Password', password), button));
+}
+
+/** @param {unknown} error @param {number} failures */
+function loginErrorText(error, failures) {
+  if (hasStatus(error, 0)) return 'The server cannot be reached. Check your connection and try again.';
+  if (hasStatus(error, 503)) return 'The server is temporarily unavailable. Try again in a few seconds.';
+  if (!hasStatus(error, 401)) return errorText(error);
+  return failures >= lockoutThreshold
+    ? 'Too many failed logins. The account is locked for a minute; wait, then try again.'
+    : 'The user name or password is wrong, or the account is locked or disabled.';
+}
+
+/** @param {string} user @param {string} password */
+async function createSession(user, password) {
+  const credentials = { UserName: user, Password: password };
+  const response = await send('POST', `${root}/SessionService/Sessions`, { body: credentials });
+  const body = await response.json();
+  const session = { token: response.headers.get('X-Auth-Token') ?? '', uri: body['@odata.id'], user: body.UserName };
+  const required = messagesOf(body).find((message) => message.MessageId.endsWith('.PasswordChangeRequired'));
+  return { session, accountToChange: required?.MessageArgs[0] };
+}
+
+/** @param {HTMLElement} main @param {Session} session @param {string} account Its URI. @param {() => void} onLogin */
+function showPasswordChange(main, { token, uri, user }, account, onLogin) {
+  const [password, repeated] = [passwordInput('new-password'), passwordInput('new-password')];
+  const alert = el('div', { role: 'alert' });
+  async function submit() {
+    if (password.value !== repeated.value) return render(alert, notice('Critical', 'The passwords differ.'));
+    try {
+      await send('PATCH', account, { token, body: { Password: password.value } });
+    } catch (error) {
+      if (hasStatus(error, 401)) return showLogin(main, 'Your session has expired. Log in again to continue.', onLogin);
+      return render(alert, notice('Critical', errorText(error)));
+    }
+    try {
+      storeSession((await createSession(user, password.value)).session); // the change has ended the first session
+      onLogin();
+    } catch {
+      showLogin(main, 'Your password has been changed. Log in with the new one.', onLogin);
+    }
+  }
+  function cancel() {
+    send('DELETE', uri, { token }).catch(() => {}); // otherwise it expires
+    showLogin(main, '', onLogin);
+  }
+  const content = [
+    muted(`The account ${user} needs a new password before it can be used.`),
+    alert,
+    field('New password', password),
+    field('Repeat the new password', repeated),
+    el('button', { class: 'primary' }, 'Change password'),
+    el('button', { type: 'button', onclick: cancel }, 'Cancel'),
+  ];
+  show(main, 'Change your password', form(submit, ...content));
+}
+
+/** @param {string} autocomplete */
+function passwordInput(autocomplete) {
+  return el('input', { type: 'password', required: true, autocomplete });
+}
+
+/** @param {HTMLElement} main @param {string} title @param {HTMLFormElement} content */
+function show(main, title, content) {
+  document.title = `${title} · KubeVirt Redfish`;
+  main.replaceChildren(el('div', { class: 'card login stack' }, el('h1', {}, title), content));
+  content.querySelector('input')?.focus();
+}

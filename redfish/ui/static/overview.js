@@ -1,0 +1,88 @@
+// The Overview tab: what the system is, what is wrong with it, and its BMC address.
+import { overrideText } from './boot.js';
+import { el, render } from './dom.js';
+import { stableId, systemUri } from './redfish.js';
+import * as ui from './widgets.js';
+
+/** @typedef {import('./machine.js').Snapshot} Snapshot */
+
+/** @type {import('./system.js').Tab} */
+export function overviewTab(panel) {
+  const summary = el('div');
+  const conditions = el('div', { class: 'stack' });
+  const address = el('code', { class: 'address' });
+  const right = el('div', { class: 'stack' }, addressCard(address), conditions);
+  panel.append(el('div', { class: 'columns' }, summary, right));
+  return (snapshot) => {
+    render(summary, summaryCard(snapshot));
+    render(conditions, conditionsCard(snapshot), snapshot.tasks.length > 0 && tasksCard(snapshot));
+    render(address, `redfish-virtualmedia+${location.origin}${systemUri(stableId(snapshot.system))}`);
+  };
+}
+
+/** @param {Snapshot} snapshot */
+function summaryCard({ system, media }) {
+  const vm = system.Oem.KubeVirt;
+  const cpus = system.ProcessorSummary.LogicalProcessorCount;
+  const memory = system.MemorySummary.TotalSystemMemoryGiB;
+  const values = {
+    'Virtual machine': `${vm.Namespace}/${vm.Name}`,
+    'Control plane': vm.ControlPlane,
+    Status: vm.PrintableStatus,
+    Node: vm.Node,
+    'Run strategy': vm.RunStrategy,
+    'Last reset': ui.time(system.LastResetTime),
+    'Host name': system.HostName,
+    'Guest OS': vm.GuestOS,
+    vCPUs: cpus,
+    Memory: memory && `${memory.toLocaleString()} GiB`,
+    'Boot override': overrideText(system.Boot),
+    Media: media.flatMap((medium) => (medium.Inserted ? [medium.ImageName] : [])).join(', '),
+    'Asset tag': system.AssetTag,
+  };
+  return ui.card('Summary', ui.facts(values));
+}
+
+/** @param {Snapshot} snapshot */
+function conditionsCard({ system, media }) {
+  const all = [system, ...media].flatMap(({ Status }) => Status.Conditions ?? []);
+  const notices = all.map(({ Severity, Message }) => ui.notice(Severity, Message));
+  const rows = system.Oem.KubeVirt.Conditions.map((c) => [c.Type, c.Status, c.Message ?? c.Reason]);
+  return ui.card(
+    'Conditions',
+    notices,
+    ui.table(['Type', 'Status', 'Reason'], rows, 'KubeVirt reports no conditions.'),
+  );
+}
+
+/** @param {Snapshot} snapshot */
+function tasksCard({ tasks }) {
+  const rows = tasks
+    .toSorted((a, b) => (b.StartTime ?? '').localeCompare(a.StartTime ?? ''))
+    .map((task) => [task.Name, ui.time(task.StartTime), taskText(task)]);
+  return ui.card('Recent tasks', ui.table(['Task', 'Started', 'State'], rows, ''));
+}
+
+/** @param {import('./redfish.js').Task} task */
+function taskText({ TaskState, Messages }) {
+  return TaskState === 'Exception' ? `Failed. ${Messages[0]?.Message}` : TaskState;
+}
+
+/** @param {HTMLElement} address */
+function addressCard(address) {
+  const hint = el('p', { class: 'muted', role: 'status' }, 'For Metal3 and the OpenShift installer.');
+  async function copy() {
+    try {
+      await navigator.clipboard.writeText(address.textContent ?? '');
+      render(hint, 'Copied.');
+    } catch {
+      getSelection()?.selectAllChildren(address); // there is no clipboard access without HTTPS or permission
+      render(hint, 'The address is selected. Copy it with your keyboard.');
+    }
+  }
+  const button = el('button', { type: 'button', onclick: copy }, 'Copy');
+  return ui.card(
+    'BMC address',
+    el('div', { class: 'stack tight' }, el('div', { class: 'toolbar' }, address, button), hint),
+  );
+}

@@ -1,0 +1,63 @@
+// The parts of the Redfish resources that the pages use, and their URIs.
+import { request } from './api.js';
+
+/** @typedef {'OK' | 'Warning' | 'Critical'} Health */
+/** @typedef {'On' | 'Off' | 'PoweringOn' | 'PoweringOff' | 'Paused'} PowerState */
+/** @typedef {{Health?: Health | null, Conditions?: {Message: string, Severity: Health}[]}} Status */
+/** @typedef {{Message: string, MessageId: string, MessageArgs: string[], MessageSeverity: Health}} Message */
+/** @typedef {{Type: string, Status: string, Reason: string | null, Message: string | null}} Condition */
+/** @typedef {{Namespace: string, Name: string, Node: string | null, ControlPlane: string | null}} Placement */
+/** @typedef {{Id: string, PowerState: PowerState | null, Status: Status, Oem: {KubeVirt: Placement}}} Summary */
+/**
+ * @typedef {Summary & {
+ *   UUID: string | null, SerialNumber: string | null, AssetTag: string | null, HostName: string | null,
+ *   BiosVersion: string | null, LastResetTime?: string,
+ *   ProcessorSummary: {Count: number | null, CoreCount: number | null, LogicalProcessorCount: number | null, Model: string | null},
+ *   MemorySummary: {TotalSystemMemoryGiB: number | null},
+ *   Boot: Record<string, any>,
+ *   Actions: {'#ComputerSystem.Reset': {'ResetType@Redfish.AllowableValues': string[]}},
+ *   Oem: {KubeVirt: {RunStrategy: string | null, PrintableStatus: string | null, GuestOS: string | null,
+ *     Instancetype: string | null, Conditions: Condition[]}}
+ * }} System
+ */
+/**
+ * @typedef {{Id: string, Name: string, Image: string | null, ImageName: string | null, Inserted: boolean,
+ *   VerifyCertificate: boolean, Status: Status}} Medium
+ */
+/**
+ * @typedef {{Id: string, Name: string, TaskState: string, TaskStatus: Health, StartTime?: string,
+ *   PercentComplete: number | null, Messages: Message[]}} Task
+ */
+
+export const root = '/redfish/v1';
+
+/** Returns NAMESPACE.NAME. Unlike a legacy ID, it never comes to mean another VM. @param {Summary} system */
+export function stableId({ Oem: { KubeVirt } }) {
+  return `${KubeVirt.Namespace}.${KubeVirt.Name}`;
+}
+
+/** @param {string} id */
+export function systemUri(id) {
+  return `${root}/Systems/${encodeURIComponent(id)}`;
+}
+
+/** Reads the members of a collection, without those that vanish meanwhile. @param {string} uri @returns {Promise<any[]>} */
+export async function readMembers(uri) {
+  const { Members } = await request('GET', `${uri}?$expand=.`);
+  return Members.filter((/** @type {{Id?: string}} */ member) => member.Id);
+}
+
+/** @param {string} id @returns {Promise<Medium[]>} */
+export function readMedia(id) {
+  return readMembers(`${systemUri(id)}/VirtualMedia`);
+}
+
+/** @param {Task} task */
+export function isRunning(task) {
+  return !['Completed', 'Cancelled', 'Exception'].includes(task.TaskState);
+}
+
+/** Returns the messages that accompany a successful response. @param {any} body @returns {Message[]} */
+export function messagesOf(body) {
+  return body?.['@Message.ExtendedInfo'] ?? [];
+}

@@ -1,0 +1,153 @@
+// Small pieces that the pages share.
+import { el } from './dom.js';
+
+/** @typedef {import('./dom.js').Child} Child */
+/** @typedef {import('./redfish.js').Health} Health */
+
+const powerStates = {
+  On: ['On', 'ok'],
+  Off: ['Off', ''],
+  PoweringOn: ['Powering on', 'busy'],
+  PoweringOff: ['Powering off', 'busy'],
+  Paused: ['Paused', 'warning'],
+};
+const healthTones = { OK: 'ok', Warning: 'warning', Critical: 'error' };
+
+/** @param {string} text @param {string} tone */
+export function state(text, tone) {
+  return el('span', { class: `state ${tone}` }, text);
+}
+
+/** @param {import('./redfish.js').PowerState | null} power */
+export function powerText(power) {
+  return power ? powerStates[power][0] : 'Unknown';
+}
+
+/** @param {import('./redfish.js').PowerState | null} power */
+export function powerState(power) {
+  return state(powerText(power), power ? powerStates[power][1] : '');
+}
+
+/** @param {Health | null | undefined} health */
+export function healthState(health) {
+  return state(health ?? 'Unknown', health ? healthTones[health] : '');
+}
+
+/** @param {Health} severity @param {...Child} content */
+export function notice(severity, ...content) {
+  return el('div', { class: `notice ${severity === 'OK' ? '' : healthTones[severity]}` }, content);
+}
+
+/** @param {unknown} error */
+export function errorText(error) {
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** Says that what is shown may be out of date. @param {unknown} error */
+export function staleNotice(error) {
+  return notice('Warning', `This page may be out of date. ${errorText(error)}`);
+}
+
+/** Fills the place of content that is loading, absent or unavailable. @param {string} title @param {...Child} content */
+export function placeholder(title, ...content) {
+  return el('div', { class: 'card placeholder stack tight', role: 'status' }, el('h2', {}, title), content);
+}
+
+/** @param {string} title @param {unknown} error @param {() => void} retry */
+export function failure(title, error, retry) {
+  const button = el('button', { type: 'button', 'data-key': 'retry', onclick: retry }, 'Try again');
+  return placeholder(title, muted(errorText(error)), button);
+}
+
+/** @param {string} text */
+export function muted(text) {
+  return el('p', { class: 'muted' }, text);
+}
+
+/** @param {Child} value */
+export function orDash(value) {
+  return value === 0 || value ? value : el('span', { class: 'muted none' }, '–');
+}
+
+/** @param {string | undefined} timestamp */
+export function time(timestamp) {
+  if (!timestamp) return null;
+  const text = new Date(timestamp).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
+  return el('time', { datetime: timestamp }, text);
+}
+
+/** @param {string} title @param {...(Child | Child[])} content */
+export function card(title, ...content) {
+  return el('section', { class: 'card stack', 'aria-label': title }, el('h2', {}, title), ...content);
+}
+
+/** @param {Record<string, Child>} values */
+export function facts(values) {
+  const items = Object.entries(values).flatMap(([name, value]) => [el('dt', {}, name), el('dd', {}, orDash(value))]);
+  return el('dl', { class: 'facts' }, items);
+}
+
+/** @param {string[]} columns @param {Child[][]} rows @param {string} emptyText */
+export function table(columns, rows, emptyText) {
+  if (rows.length === 0) return muted(emptyText);
+  const cells = (/** @type {Child[]} */ row) => row.map((value) => el('td', {}, orDash(value)));
+  const body = rows.map((row) => el('tr', {}, cells(row)));
+  return el('div', { class: 'scroll' }, el('table', {}, tableHead(columns), el('tbody', {}, body)));
+}
+
+/** @param {string[]} columns */
+export function tableHead(columns) {
+  const cells = columns.map((name) => el('th', { scope: 'col' }, name));
+  return el('thead', {}, el('tr', {}, cells));
+}
+
+/** @param {string} label @param {HTMLElement} control */
+export function field(label, control) {
+  return el('label', { class: 'field' }, label, control);
+}
+
+/** @param {string} label @param {HTMLInputElement} control */
+export function checkField(label, control) {
+  return el('label', { class: 'check' }, control, label);
+}
+
+/**
+ * Returns a form that ignores submissions while the previous one is running. Its button is not disabled meanwhile,
+ * because that would take the focus from it.
+ * @param {() => Promise<unknown>} submit
+ * @param {...Child} content
+ */
+export function form(submit, ...content) {
+  const element = el('form', { class: 'stack' }, content);
+  element.addEventListener('submit', (event) => {
+    event.preventDefault();
+    if (element.ariaBusy) return;
+    element.ariaBusy = 'true';
+    submit().finally(() => element.removeAttribute('aria-busy'));
+  });
+  return element;
+}
+
+/**
+ * Asks in a modal dialog, with the focus on Cancel. Resolves to false on Cancel, on Escape, and when signal aborts.
+ * @param {{title: string, action: string, danger?: boolean, signal: AbortSignal}} question
+ * @param {...Child} content
+ * @returns {Promise<boolean>}
+ */
+export function confirm({ title, action, danger, signal }, ...content) {
+  const dialog = el('dialog', { 'aria-label': title });
+  const cancel = el('button', { type: 'button', autofocus: true, onclick: () => dialog.close() }, 'Cancel');
+  const style = danger ? 'primary danger' : 'primary';
+  const accept = el('button', { type: 'button', class: style, onclick: () => dialog.close('yes') }, action);
+  const buttons = el('div', { class: 'toolbar end' }, cancel, accept);
+  dialog.append(el('div', { class: 'stack' }, el('h2', {}, title), content, buttons));
+  signal.addEventListener('abort', () => dialog.close());
+  document.body.append(dialog);
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.addEventListener('close', () => {
+      dialog.remove();
+      resolve(dialog.returnValue === 'yes');
+    });
+  });
+}
