@@ -55,7 +55,7 @@ test: ## run the fast tests: unit, simulator, conformance, compatibility (see do
 	$(TEST) -short -p 4 $(ALL)
 
 .PHONY: test-full
-test-full: test-long race test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak and test-real; do this before a release
+test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak and test-real; do this before a release
 
 .PHONY: test-long
 test-long: ## run all tests that need no lab, at full size
@@ -196,6 +196,8 @@ bench-lab: ## measure the time that the controller adds to a maintenance, on the
 .PHONY: image
 image: ## build the container image (needs a container engine)
 	docker build -f Containerfile --build-arg VERSION=$(VERSION) -t kubevirt-redfish:$(VERSION) .
+
+include ui.mk
 
 # Releases. See docs/contributing.md.
 MODULES  += tools/dist

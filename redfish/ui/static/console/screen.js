@@ -1,0 +1,51 @@
+// The viewers of the screen: noVNC, or screenshots in a build without it.
+import { el } from '../dom.js';
+import { importLibrary } from './loading.js';
+
+/** @typedef {import('./console.js').Viewer} Viewer */
+/** @typedef {{scaleViewport: boolean, background: string, focus(): void, sendCtrlAltDel(): void}} RFB */
+
+/** noVNC only reports the guest's clipboard and desktop name as events, and nothing here listens to them. */
+export async function loadVncViewer() {
+  /** @type {{default: new (target: HTMLElement, socket: WebSocket) => RFB}} */
+  const { default: RFB } = await importLibrary('novnc/core/rfb.js');
+  /** @param {HTMLElement} stage @returns {Viewer} */
+  return (stage) => {
+    /** Serves one socket, and removes its canvas when that closes. @type {RFB | undefined} */
+    let rfb;
+    return {
+      hint: 'Click the screen to use the keyboard and mouse. Press Ctrl+] to leave it.',
+      attach(socket) {
+        // The stage holds the focus between two canvases, so that keys reach the firmware after a reboot.
+        socket.addEventListener('close', () => stage.contains(document.activeElement) && stage.focus());
+        stage.replaceChildren();
+        rfb = new RFB(stage, socket);
+        rfb.scaleViewport = true;
+        rfb.background = 'none';
+        const attributes = { tabindex: '0', role: 'application', 'aria-label': 'Screen. Press Ctrl+] to leave.' };
+        for (const [name, value] of Object.entries(attributes))
+          stage.querySelector('canvas')?.setAttribute(name, value);
+        if (document.activeElement === stage) rfb.focus();
+      },
+      focus: () => rfb?.focus(),
+      sendCtrlAltDel: () => rfb?.sendCtrlAltDel(),
+    };
+  };
+}
+
+/** @param {HTMLElement} stage @returns {Viewer} */
+export function screenshotViewer(stage) {
+  const image = el('img', { alt: 'Screenshot of the system' });
+  return {
+    hint: 'View only: this build has no noVNC, so it shows a screenshot about every second. Release builds take keyboard and mouse input.',
+    attach(socket) {
+      socket.addEventListener('message', ({ data }) => {
+        URL.revokeObjectURL(image.src);
+        image.src = URL.createObjectURL(new Blob([data], { type: 'image/png' }));
+        if (!image.parentNode) stage.append(image);
+      });
+    },
+    focus() {},
+    destroy: () => URL.revokeObjectURL(image.src),
+  };
+}
