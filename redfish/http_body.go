@@ -98,3 +98,11 @@ func isJSON(contentType string) bool {
 	kind, _, err := mime.ParseMediaType(contentType)
 	return err == nil && kind == "application/json"
 }
+
+func mustToken(d *json.Decoder) json.Token {
+	t, err := d.Token()
+	if err != nil {
+		panic(fmt.Errorf("failed to parse validated JSON: %w", err))
+	}
+	return t
+}

@@ -83,14 +83,21 @@ func (z *compressed) fill(resp *response) {
 func (req *request) encodeBody(resp *response) []byte {
 	header := req.Header()
 	header["Content-Length"] = resp.length
-	if len(resp.body) < minCompressSize {
-		return resp.body
-	}
-	header["Vary"] = headerVary
-	if !accepts(req.r.Header["Accept-Encoding"], encodingGzip) {
+	if len(resp.body) < minCompressSize || !req.negotiateGzip() {
 		return resp.body
 	}
 	resp.zip.fill(resp)
-	header["Content-Encoding"], header["Content-Length"], header["Etag"] = encodingGzip, resp.zip.length, resp.zip.etag
+	header["Content-Length"], header["Etag"] = resp.zip.length, resp.zip.etag
 	return resp.zip.body
+}
+
+// negotiateGzip reports whether the body must be compressed, and sets the headers that say so.
+func (req *request) negotiateGzip() bool {
+	header := req.Header()
+	header["Vary"] = headerVary
+	if !accepts(req.r.Header["Accept-Encoding"], encodingGzip) {
+		return false
+	}
+	header["Content-Encoding"] = encodingGzip
+	return true
 }

@@ -3,8 +3,10 @@ package redfish
 import (
 	"bufio"
 	"bytes"
+	"compress/gzip"
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
 	"strings"
 )
@@ -33,11 +35,18 @@ func (req *request) serveQuery(resp *response) error {
 	header["Allow"] = req.route.allow
 	header["Link"] = resp.link
 	header["Content-Type"] = headerJSON
+	compress := q.expand != nil && resp.collection && len(body) >= minCompressedLinks && req.negotiateGzip()
 	req.WriteHeader(http.StatusOK)
 	if req.r.Method == http.MethodHead {
 		return nil
 	}
-	out := queryWriter{req: req, out: bufio.NewWriterSize(req, queryBufferSize), budget: maxExpanded}
+	var target io.Writer = req
+	if compress {
+		zip, _ := gzip.NewWriterLevel(req, gzip.BestSpeed) // the level is valid
+		defer func() { _ = zip.Close() }()
+		target = zip
+	}
+	out := queryWriter{req: req, out: bufio.NewWriterSize(target, queryBufferSize), budget: maxExpanded}
 	pos := position{selection: q.selection}
 	if q.expand != nil {
 		pos.levels = q.expand.levels
@@ -47,7 +56,11 @@ func (req *request) serveQuery(resp *response) error {
 	return nil
 }
 
-const queryBufferSize = 32 << 10
+const (
+	queryBufferSize = 32 << 10
+	// minCompressedLinks is the size of a collection of about 75 links, whose expansion is worth compressing.
+	minCompressedLinks = 4 << 10
+)
 
 // queryWriter streams a resource with $select and $expand applied, without caching the result.
 type queryWriter struct {
@@ -87,7 +100,7 @@ func (w *queryWriter) writeValue(v json.RawMessage, pos position) {
 
 func (w *queryWriter) writeObject(v json.RawMessage, pos position) {
 	separator := byte('{')
-	eachMember(v, func(name string, value json.RawMessage) {
+	eachMember(v, func(name string, value []byte) {
 		child, selected := pos.selection.lookup(name)
 		if !selected {
 			return
@@ -98,9 +111,7 @@ func (w *queryWriter) writeObject(v json.RawMessage, pos position) {
 		}
 		_ = w.out.WriteByte(separator)
 		separator = ','
-		quoted, _ := json.Marshal(name) // a string
-		_, _ = w.out.Write(quoted)
-		_ = w.out.WriteByte(':')
+		_, _ = w.out.WriteString(`"` + name + `":`)
 		w.writeValue(value, next)
 	})
 	if separator == '{' {
@@ -112,7 +123,7 @@ func (w *queryWriter) writeObject(v json.RawMessage, pos position) {
 func (w *queryWriter) writeArray(v json.RawMessage, pos position) {
 	_ = w.out.WriteByte('[')
 	first := true
-	eachElement(v, func(element json.RawMessage) {
+	eachElement(v, func(element []byte) {
 		if !first {
 			_ = w.out.WriteByte(',')
 		}
@@ -174,11 +185,13 @@ func (req *request) sendOnly(resp *response) {
 
 // parseMembers returns the links or embedded resources of a rendered collection.
 func parseMembers(body []byte) []json.RawMessage {
-	var rendered struct{ Members []json.RawMessage }
-	if err := json.Unmarshal(body, &rendered); err != nil {
-		panic(fmt.Errorf("failed to parse rendered collection: %w", err))
-	}
-	return rendered.Members
+	members := []json.RawMessage{}
+	eachMember(body, func(name string, value []byte) {
+		if name == "Members" {
+			eachElement(value, func(member []byte) { members = append(members, member) })
+		}
+	})
+	return members
 }
 
 func memberURI(member json.RawMessage) string {
@@ -192,37 +205,4 @@ func memberURI(member json.RawMessage) string {
 // isEmbedded tells a rendered resource, which starts with a [head], from links and other objects.
 func isEmbedded(v json.RawMessage) bool {
 	return bytes.HasPrefix(v, []byte(`{"@odata.id":`)) && bytes.Contains(v, []byte(`,"@odata.type":`))
-}
-
-// eachMember visits the members of a valid JSON object in order.
-func eachMember(object json.RawMessage, visit func(name string, value json.RawMessage)) {
-	d := json.NewDecoder(bytes.NewReader(object))
-	for _ = mustToken(d); d.More(); {
-		name, _ := mustToken(d).(string)
-		visit(name, mustValue(d))
-	}
-}
-
-// eachElement visits the elements of a valid JSON array.
-func eachElement(array json.RawMessage, visit func(json.RawMessage)) {
-	d := json.NewDecoder(bytes.NewReader(array))
-	for _ = mustToken(d); d.More(); {
-		visit(mustValue(d))
-	}
-}
-
-func mustToken(d *json.Decoder) json.Token {
-	t, err := d.Token()
-	if err != nil {
-		panic(fmt.Errorf("failed to parse validated JSON: %w", err))
-	}
-	return t
-}
-
-func mustValue(d *json.Decoder) json.RawMessage {
-	var v json.RawMessage
-	if err := d.Decode(&v); err != nil {
-		panic(fmt.Errorf("failed to parse validated JSON: %w", err))
-	}
-	return v
 }

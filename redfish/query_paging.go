@@ -65,7 +65,7 @@ func (p collectionPage) render(body []byte) []byte {
 		out = append(append(append(out, quoted...), ':'), text...)
 	}
 	var uri string
-	eachMember(body, func(name string, value json.RawMessage) {
+	eachMember(body, func(name string, value []byte) {
 		switch name {
 		case "Members@odata.count":
 			add(name, p.total)
@@ -78,7 +78,7 @@ func (p collectionPage) render(body []byte) []byte {
 			if name == "@odata.id" {
 				_ = json.Unmarshal(value, &uri) // our own string
 			}
-			add(name, value)
+			add(name, json.RawMessage(value))
 		}
 	})
 	return append(out, '}')
