@@ -9,6 +9,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -61,7 +62,43 @@ func (b *Backend) deadlineEvents(after, until time.Time) []redfish.VMEvent {
 
 func (b *Backend) transitionEvents(t store.Transition) []redfish.VMEvent {
 	now := b.Now()
-	return b.diffEvents(t, now, now)
+	if !t.IsSameVM() {
+		return b.membershipEvents(t, now)
+	}
+	list := b.diffEvents(t, now, now)
+	if !slices.Equal(t.Before.Chassis, t.After.Chassis) {
+		list = append(b.membershipEvents(t, now), list...)
+	}
+	return list
+}
+
+// membershipEvents reports a VM to the clients whose Systems collection it has left or entered.
+func (b *Backend) membershipEvents(t store.Transition, now time.Time) []redfish.VMEvent {
+	var list []redfish.VMEvent
+	if t.Before.HasVM() && len(t.Before.Chassis) > 0 {
+		list = append(list, redfish.VMEvent{At: now, Removed: true, Seen: func(principal auth.Principal) (redfish.SystemID, bool) {
+			before, after := t.Visibility(principal)
+			return b.formerID(principal, t.Before.Key), before && (!after || !t.IsSameVM())
+		}})
+	}
+	if t.After.HasVM() && len(t.After.Chassis) > 0 {
+		resolve := b.systemIDResolver(t.After)
+		list = append(list, redfish.VMEvent{At: now, Created: true, Seen: func(principal auth.Principal) (redfish.SystemID, bool) {
+			if before, after := t.Visibility(principal); !after || before && t.IsSameVM() {
+				return "", false
+			}
+			return resolve(principal)
+		}})
+	}
+	return list
+}
+
+// formerID returns the ID of a removed VM. It is never a bare name that now means another VM.
+func (b *Backend) formerID(principal auth.Principal, k model.Key) redfish.SystemID {
+	if f := b.store.Find(principal, k.Name, b.Convention); b.Convention == Legacy && (f.Machine == nil || f.Key == k) {
+		return redfish.SystemID(k.Name)
+	}
+	return redfish.SystemID(k.EnhancedID())
 }
 
 // diffEvents compares what a client would read before and after a transition.
@@ -85,6 +122,9 @@ func (b *Backend) diffEvents(t store.Transition, then, now time.Time) []redfish.
 	if bootChanged(t) {
 		add(redfish.VMEvent{Boot: true})
 	}
+	if hasMoved(t) {
+		add(redfish.VMEvent{Moved: true})
+	}
 	for _, device := range model.MediaDevices {
 		old, current := render.VirtualMedia(t.Before, device, false, then), render.VirtualMedia(t.After, device, false, now)
 		if old.Status.Health != current.Status.Health {
@@ -107,6 +147,14 @@ func (b *Backend) systemIDResolver(m *model.Machine) func(auth.Principal) (redfi
 		}
 		return f.SystemID, true
 	}
+}
+
+// hasMoved reports whether the VM has joined or left a control plane, or its VMI has migrated. The node of a new VMI
+// comes with a power event.
+func hasMoved(t store.Transition) bool {
+	old, current := t.Before.VMI, t.After.VMI
+	migrated := old != nil && current != nil && old.UID == current.UID && old.Node != "" && old.Node != current.Node
+	return migrated || t.Before.VM.Labels[markers.Cluster] != t.After.VM.Labels[markers.Cluster]
 }
 
 // bootChanged reports whether the override, boot order or firmware has changed.

@@ -11,10 +11,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
-// VMEvent is a change of a VM. One of Power, Health, Boot, Media and Task is set; Health may accompany Media.
+// VMEvent is a change of a VM. One of the fields after Seen is set; Health may accompany Media.
 type VMEvent struct {
 	At time.Time
-	// Seen returns the VM's current ID for a caller, or false if it is hidden or gone.
+	// Seen returns the VM's current ID for a caller, or false if the event is not for that caller.
 	Seen func(principal auth.Principal) (SystemID, bool)
 	// Power and Health are the new values. Health is the device's if Media is set.
 	Power  PowerState
@@ -25,6 +25,10 @@ type VMEvent struct {
 	Media MediaID
 	// Task started or ended.
 	Task *Task
+	// Created and Removed mean that the VM has entered or left the caller's Systems collection.
+	Created, Removed bool
+	// Moved means that the VM is on another node or in another control plane.
+	Moved bool
 }
 
 // EventType is deprecated in Redfish, but clients still filter by it.
@@ -123,6 +127,12 @@ func (o *VMEvent) record(id SystemID) eventRecord {
 	case o.Health != "":
 		r.Type, r.MessageID, r.Args, r.Health = eventAlert, resourceEvents+"ResourceStatusChanged"+string(o.Health), []string{uri, string(o.Health)}, o.Health
 		r.Message = fmt.Sprintf("The health of %s is now %s.", cmp.Or(string(o.Media), string(id)), o.Health)
+	case o.Created:
+		r.Type, r.MessageID, r.Message = eventOther, resourceEvents+"ResourceCreated", "System "+string(id)+" has been added."
+	case o.Removed:
+		r.Type, r.MessageID, r.Message, r.Resolution = eventOther, resourceEvents+"ResourceRemoved", "System "+string(id)+" has been removed.", "None."
+	case o.Moved:
+		r.MessageID, r.Message = resourceEvents+"ResourceChanged", "The node or control plane of "+string(id)+" has changed."
 	default:
 		r.MessageID, r.Message = resourceEvents+"ResourceChanged", "The boot configuration of "+string(id)+" has changed."
 		if o.Media != "" {

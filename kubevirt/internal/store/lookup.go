@@ -96,8 +96,12 @@ func (s *Store) inChassis(principal auth.Principal, i int, name string) *model.M
 
 // isVisible reports whether the VM is exposed and granted to the principal, by chassis or individually.
 func (s *Store) isVisible(principal auth.Principal, m *model.Machine) bool {
+	return isVisibleIn(s.exposure, principal, m)
+}
+
+func isVisibleIn(exposure *auth.Exposure, principal auth.Principal, m *model.Machine) bool {
 	for _, i := range m.Chassis {
-		if principal.Grants.Has(s.exposure.Chassis()[i].Name) {
+		if principal.Grants.Has(exposure.Chassis()[i].Name) {
 			return true
 		}
 	}

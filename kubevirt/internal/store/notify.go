@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
@@ -48,8 +49,20 @@ func (s *Store) removeWaiter(k model.Key, changed chan struct{}) {
 	}
 }
 
-// Transition is a machine before and after a change.
-type Transition struct{ Before, After *model.Machine }
+// Transition is a machine before and after a change. Before is nil for a new machine, and either may lack a VM.
+type Transition struct {
+	Before, After *model.Machine
+	// exposure is what the machines' chassis indexes refer to.
+	exposure *auth.Exposure
+}
+
+// IsSameVM reports whether one VM exists before and after.
+func (t Transition) IsSameVM() bool { return t.After.HasVM() && t.Before.IsVM(t.After.VM.UID) }
+
+// Visibility reports whether the principal could see the VM before and after.
+func (t Transition) Visibility(principal auth.Principal) (before, after bool) {
+	return t.Before.HasVM() && isVisibleIn(t.exposure, principal, t.Before), t.After.HasVM() && isVisibleIn(t.exposure, principal, t.After)
+}
 
 // WithDeadlineBetween returns the synced machines whose status may have changed between two times without a watch
 // event.
@@ -77,11 +90,11 @@ func (s *Store) Subscribe(transitions chan<- Transition) {
 
 // publishTransition never blocks: it drops the transition if the channel is full. The caller holds the lock.
 func (s *Store) publishTransition(before, after *model.Machine) {
-	if s.transitions == nil || !before.HasVM() || after.VM == nil || before.VM.UID != after.VM.UID || !s.synced[after.Namespace] {
+	if s.transitions == nil || !before.HasVM() && !after.HasVM() || !s.synced[after.Namespace] {
 		return
 	}
 	select {
-	case s.transitions <- Transition{before, after}:
+	case s.transitions <- Transition{before, after, s.exposure}:
 	default:
 	}
 }
