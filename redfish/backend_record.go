@@ -26,4 +26,5 @@ const (
 	ReasonSettingsChanged ChangeReason = "RedfishSettingsChanged"
 	ReasonMediaInserted   ChangeReason = "RedfishMediaInserted"
 	ReasonMediaEjected    ChangeReason = "RedfishMediaEjected"
+	ReasonConsoleOpened   ChangeReason = "RedfishConsoleOpened"
 )

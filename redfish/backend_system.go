@@ -110,6 +110,7 @@ type KubeVirt struct {
 	Instancetype    string
 	Preference      string
 	Conditions      []PlatformCondition
+	ControlPlane    string // unique only within the namespace
 }
 
 // PlatformCondition is a VM or VMI condition.

@@ -41,6 +41,7 @@ const (
 
 // Run delivers events to subscriptions until ctx ends. Streams do not need it.
 func (s *Service) Run(ctx context.Context) {
+	defer s.consoles.close()
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	var election candidacy

@@ -26,11 +26,10 @@ type hub struct {
 // subscriber is a subscription and its event queue.
 type subscriber struct {
 	Subscription
-	queue chan *queuedEvent
-	done  chan struct{}
-	stop  func() // closes done
-	// tenant is a stream's quota key; see [auth.Grants.Places].
-	tenant string
+	queue  chan *queuedEvent
+	done   chan struct{}
+	stop   func() // closes done
+	holder holder // of a stream
 	// hasWorker is never set for streams, whose handlers deliver.
 	hasWorker bool
 	// failure is nil if the last delivery succeeded.
@@ -38,7 +37,7 @@ type subscriber struct {
 }
 
 const (
-	// Stream limits per replica. In addition, a tenant may open a stream only while it holds fewer than remain free.
+	// Stream limits per replica.
 	maxStreamsPerUser = 10
 	maxStreams        = 100
 	// queueLength is per subscriber. On overflow a stream is closed and a push subscription drops its oldest event.
@@ -67,8 +66,13 @@ func (h *hub) addStream(s *subscriber) error {
 	if h.closed {
 		return unavailableError(errShuttingDown)
 	}
-	own, tenant, all := h.countStreams(s)
-	if own >= maxStreamsPerUser || tenant >= maxStreams-all {
+	var used usage
+	for _, other := range h.subscribers {
+		if other.isStream() {
+			used.count(s.holder, other.holder)
+		}
+	}
+	if !(quota{total: maxStreams, perUser: maxStreamsPerUser}).hasRoom(used) {
 		return &Error{
 			Status: http.StatusServiceUnavailable, Message: MsgEventSubscriptionLimit, RetryAfter: retrySeconds,
 			Detail: "Too many event streams are open for this user or tenant.",
@@ -77,23 +81,6 @@ func (h *hub) addStream(s *subscriber) error {
 	h.subscribers[s.ID] = s
 	h.updateRecipients()
 	return nil
-}
-
-// countStreams counts the streams of s's owner, of its tenant and in total. The caller holds mu.
-func (h *hub) countStreams(s *subscriber) (own, tenant, all int) {
-	for _, other := range h.subscribers {
-		if !other.isStream() {
-			continue
-		}
-		all++
-		if other.tenant == s.tenant {
-			tenant++
-		}
-		if other.owner() == s.owner() {
-			own++
-		}
-	}
-	return own, tenant, all
 }
 
 func (h *hub) remove(id SubscriptionID) {

@@ -33,7 +33,7 @@ func serveSSE(req *request) error {
 	s := stream{req, newSubscriber(Subscription{
 		ID: SubscriptionID("sse-" + req.service.NewRequestID()), User: req.principal.User, Streamed: req.principal.Owner(), Destination: streamScheme + req.r.RemoteAddr,
 	}), http.NewResponseController(req.ResponseWriter)}
-	s.tenant = req.principal.Grants.Places()
+	s.holder = holderOf(&req.principal)
 	if req.r.Method == http.MethodHead {
 		s.sendHeaders()
 		return nil

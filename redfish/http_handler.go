@@ -80,6 +80,11 @@ func (rt *route) rejectMethod(req *request) error {
 // serveWrite authorizes a write and runs it with a deadline. A client disconnect does not cancel it.
 func (rt *route) serveWrite(req *request, rule accessRule, handle handler) error {
 	req.auditAction()
+	if rule != public && req.principal.Session == "" { // a browser never adds a session token by itself
+		if err := req.checkOrigin(); err != nil {
+			return err
+		}
+	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(req.r.Context()), writeTimeout)
 	defer cancel()
 	req.r = req.r.WithContext(ctx)

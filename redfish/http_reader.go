@@ -44,7 +44,9 @@ func (req *request) machineContent(id SystemID, build builder) (content, error) 
 	if id != m.ID() {
 		key += "\x00" + string(m.ID()) // an alias: the canonical ID in the body may differ between callers
 	}
-	return content{key: key, version: m.Version(), build: func() (resource, error) {
+	version := m.Version()
+	version.Service += req.service.consoles.switches.Load()
+	return content{key: key, version: version, build: func() (resource, error) {
 		return build(req.service, m.Describe(), req.vars)
 	}}, nil
 }

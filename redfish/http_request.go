@@ -62,6 +62,7 @@ func (req *request) serve() error {
 		return &Error{Status: http.StatusPreconditionFailed, Message: MsgHeaderInvalid, Args: []string{"OData-Version"}}
 	}
 	req.normalizePath()
+	req.adoptProtocolToken()
 	if req.r.URL.RawQuery != "" {
 		req.query, req.queryErr = parseQuery(req.r.URL.RawQuery)
 	}
@@ -125,7 +126,7 @@ func (req *request) sendError(err error) {
 	header := req.Header()
 	switch apiErr.Status {
 	case http.StatusUnauthorized:
-		header["Www-Authenticate"] = headerBasic
+		header["Www-Authenticate"] = req.challenge()
 	case http.StatusMethodNotAllowed:
 		header["Allow"] = req.route.allow
 	}

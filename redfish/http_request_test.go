@@ -224,6 +224,9 @@ func TestRequestMetrics(t *testing.T) {
 		"kubevirt_redfish_http_requests_total other /redfish 501":                                                   2,
 		"kubevirt_redfish_panics_total":                                                                             1,
 		"kubevirt_redfish_http_requests_running":                                                                    0,
+		"kubevirt_redfish_console_connections GraphicalConsole":                                                     0,
+		"kubevirt_redfish_console_connections Screenshot":                                                           0,
+		"kubevirt_redfish_console_connections SerialConsole":                                                        0,
 		"kubevirt_redfish_events_dropped_total":                                                                     0,
 
 		"kubevirt_redfish_http_request_duration_seconds GET /redfish/v1/Systems/{SystemId}":                               3,

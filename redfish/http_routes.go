@@ -4,7 +4,7 @@ import "slices"
 
 // routes returns the route table. The router tries it in order, so polled URIs come first.
 func routes() []route {
-	table := slices.Concat(systemRoutes(), managerRoutes(), serviceRoutes(), accessRoutes(), logRoutes(), certificateRoutes(), eventRoutes(), registryRoutes())
+	table := slices.Concat(systemRoutes(), managerRoutes(), serviceRoutes(), accessRoutes(), logRoutes(), certificateRoutes(), eventRoutes(), consoleRoutes(), registryRoutes())
 	for i := range table {
 		table[i].rules = rulesFor(table[i].schema)
 		table[i].allow = table[i].allowHeader()
@@ -178,6 +178,15 @@ func eventRoutes() []route {
 		{path: subscriptionsURI + "/{EventDestinationId}", schema: schemaEventDestination, get: subscriptionByID, patch: patchSubscription, remove: deleteSubscription, owner: subscriptionOwner,
 			store: func(s *Service) any { return s.Subscriptions }},
 	}
+}
+
+// consoleRoutes are WebSockets. Their handler also requires ConfigureComponents.
+func consoleRoutes() []route {
+	var table []route
+	for _, kind := range consoleKinds {
+		table = append(table, route{path: systemsURI + "/{SystemId}" + consolesPath + string(kind), schema: schemaComputerSystem, raw: serveConsole(kind)})
+	}
+	return table
 }
 
 func registryRoutes() []route {

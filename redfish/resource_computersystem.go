@@ -5,6 +5,7 @@ import "time"
 type computerSystem struct {
 	head
 	identification
+	consoleProperties
 	SystemType       string            `json:"SystemType"`
 	UUID             *string           `json:"UUID"`
 	Manufacturer     *string           `json:"Manufacturer"`
@@ -84,12 +85,12 @@ type memorySummary struct {
 	TotalGiB *float64 `json:"TotalSystemMemoryGiB"`
 }
 
-func computerSystemResource(_ *Service, m *System, _ map[string]string) (resource, error) {
+func computerSystemResource(s *Service, m *System, _ map[string]string) (resource, error) {
 	uri := systemURI(m.ID)
 	return computerSystem{
 		head:       newHead(uri, schemaComputerSystem, string(m.ID)),
-		SystemType: "Virtual",
-		UUID:       optional(m.UUID), Manufacturer: optional(m.Manufacturer), Model: optional(m.Model), SKU: optional(m.SKU),
+		SystemType: "Virtual", consoleProperties: s.newConsoleProperties(m.ID),
+		UUID: optional(m.UUID), Manufacturer: optional(m.Manufacturer), Model: optional(m.Model), SKU: optional(m.SKU),
 		SerialNumber: optional(m.SerialNumber), identification: newIdentification(m), HostName: optional(m.HostName),
 		BiosVersion: optional(m.Firmware.Version), PowerState: m.Power, LastResetTime: optional(timestamp(m.LastReset)),
 		Status: newStatusBody(uri, m.Status), Boot: newBootBody(uri, m),
@@ -103,7 +104,7 @@ func computerSystemResource(_ *Service, m *System, _ map[string]string) (resourc
 			ManagedBy: []link{{managerURI(m.ID)}},
 		},
 		Actions: map[string]action{"#" + resetAction: {Target: uri + "/Actions/" + resetAction, Info: uri + resetInfo, ResetTypes: m.Resets}},
-		Oem:     oemBody{newKubeVirtBody(&m.KubeVirt)},
+		Oem:     oemBody{s.newKubeVirtBody(m)},
 	}, nil
 }
 

@@ -20,6 +20,9 @@ type kubeVirtBody struct {
 	Instancetype    *string                 `json:"Instancetype"`
 	Preference      *string                 `json:"Preference"`
 	Conditions      []platformConditionBody `json:"Conditions"`
+	ControlPlane    *string                 `json:"ControlPlane"`
+	ConsoleURI      string                  `json:"GraphicalConsoleURI,omitempty"`
+	ScreenshotURI   string                  `json:"ScreenshotURI,omitempty"`
 }
 
 type platformConditionBody struct {
@@ -29,7 +32,8 @@ type platformConditionBody struct {
 	Message *string `json:"Message"`
 }
 
-func newKubeVirtBody(k *KubeVirt) kubeVirtBody {
+func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
+	k := &m.KubeVirt
 	conditions := make([]platformConditionBody, len(k.Conditions))
 	for i, c := range k.Conditions {
 		conditions[i] = platformConditionBody{Type: c.Type, Status: c.Status, Reason: optional(c.Reason), Message: optional(c.Message)}
@@ -39,5 +43,6 @@ func newKubeVirtBody(k *KubeVirt) kubeVirtBody {
 		PrintableStatus: optional(k.PrintableStatus), Node: optional(k.Node), InstanceUID: optional(k.InstanceUID),
 		Phase: optional(k.Phase), GuestAgent: k.GuestAgent, GuestOS: optional(k.GuestOS), RestartRequired: k.RestartRequired,
 		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions,
+		ControlPlane: optional(k.ControlPlane), ConsoleURI: s.consoleURI(m.ID, GraphicalConsole), ScreenshotURI: s.consoleURI(m.ID, ScreenshotConsole),
 	}
 }

@@ -11,15 +11,21 @@ type session struct {
 	Created  string        `json:"CreatedTime"`
 	From     *string       `json:"ClientOriginIPAddress"`
 	Type     string        `json:"SessionType"`
+	Roles    []auth.Role   `json:"Roles,omitempty"`
 }
 
 func sessionURI(id auth.SessionID) string { return sessionsURI + "/" + string(id) }
 
-func sessionResource(s *auth.Session) session {
-	return session{
+// sessionResource shows the role only in the caller's own sessions.
+func (req *request) sessionResource(s *auth.Session) session {
+	body := session{
 		head: newHead(sessionURI(s.ID), schemaSession, "Session of "+string(s.User)), UserName: s.User,
 		Created: timestamp(s.Created), From: optional(s.From), Type: "Redfish",
 	}
+	if req.ownerOf(s) == req.principal.Owner() {
+		body.Roles = []auth.Role{req.principal.Role}
+	}
+	return body
 }
 
 // sessionCollection lists the sessions that the caller may read.
@@ -40,7 +46,7 @@ func sessionByID(req *request) (content, error) {
 	if !ok {
 		return content{}, ErrNotFound
 	}
-	return content{build: func() (resource, error) { return sessionResource(&found), nil }}, nil
+	return content{build: func() (resource, error) { return req.sessionResource(&found), nil }}, nil
 }
 
 func (req *request) session() (auth.Session, bool) {
@@ -78,7 +84,7 @@ func createSession(req *request) error {
 		info = append(info, newMessage(MsgPasswordChangeRequired, []string{accountURI(req.principal.User)}))
 	}
 	req.Header()["X-Auth-Token"] = []string{opened.Token}
-	return req.sendCreated(sessionURI(opened.Session.ID), sessionResource(&opened.Session), info)
+	return req.sendCreated(sessionURI(opened.Session.ID), req.sessionResource(&opened.Session), info)
 }
 
 // deleteSession logs out.

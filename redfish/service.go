@@ -51,6 +51,8 @@ type Options struct {
 	Lead func(ctx context.Context, notify func(leading bool))
 	// RetryInterval is the initial delivery backoff; default 10 s.
 	RetryInterval time.Duration
+	// Consoles configures console access. [Service.SetConsoles] replaces it.
+	Consoles ConsoleOptions
 	// Now is the clock; default time.Now.
 	Now func() time.Time
 	// NewRequestID generates IDs for requests without one; default 16 random hex digits.
@@ -72,6 +74,7 @@ type Service struct {
 	metrics   *metrics
 	audits    *auditStore
 	hub       *hub
+	consoles  *consoleRegistry
 }
 
 // New returns a Service.
@@ -92,13 +95,19 @@ func New(opts Options) *Service {
 		opts.NewRequestID = newRequestID
 	}
 	m := newMetrics(opts.Metrics)
-	s := &Service{Options: opts, router: newRouter(routes()), responses: newResponseCache(), metrics: m, audits: newAuditStore(), hub: newHub(&opts, m.eventsDropped)}
+	s := &Service{
+		Options: opts, router: newRouter(routes()), responses: newResponseCache(), metrics: m, audits: newAuditStore(),
+		hub: newHub(&opts, m.eventsDropped), consoles: newConsoleRegistry(&opts),
+	}
 	opts.Subscriptions.OnChange(s.hub.syncSubscriptions)
 	return s
 }
 
-// EndStreams closes the event streams, which would block a graceful shutdown, and rejects new ones.
-func (s *Service) EndStreams() { s.hub.close() }
+// EndStreams closes the event streams, which would block a graceful shutdown, and the consoles. It rejects new ones.
+func (s *Service) EndStreams() {
+	s.hub.close()
+	s.consoles.close()
+}
 
 // ServeHTTP assigns a request ID, serves the request, recovers from panics and logs the result.
 func (s *Service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -122,5 +131,6 @@ var (
 	headerJSON         = []string{"application/json"}
 	headerXML          = []string{"application/xml"}
 	headerVary         = []string{"Accept-Encoding"}
+	headerSession      = []string{`X-Auth-Token realm="KubeVirt Redfish"`}
 	headerBasic        = []string{`Basic realm="KubeVirt Redfish", charset="UTF-8"`}
 )

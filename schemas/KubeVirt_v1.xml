@@ -22,6 +22,9 @@
         <Property Name="RestartRequired" Type="Edm.Boolean" Nullable="false"/>
         <Property Name="Instancetype" Type="Edm.String"/>
         <Property Name="Preference" Type="Edm.String"/>
+        <Property Name="ControlPlane" Type="Edm.String"/>
+        <Property Name="GraphicalConsoleURI" Type="Edm.String" Nullable="false"/>
+        <Property Name="ScreenshotURI" Type="Edm.String" Nullable="false"/>
         <Property Name="Conditions" Type="Collection(KubeVirt.v1_0_0.Condition)" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="Condition">

@@ -67,6 +67,8 @@ type Config struct {
 	Namespace string
 	// Audiences, if not nil, enables login with Kubernetes tokens.
 	Audiences []string
+	// Consoles is off by default.
+	Consoles redfish.ConsoleOptions
 	// Now is the clock for authentication; default time.Now.
 	Now func() time.Time
 }
@@ -83,7 +85,7 @@ func Start(t testing.TB, c Config) *Product {
 		Cluster: cluster, Namespace: c.Namespace, Accounts: c.Users, Now: c.Now, ConfigDir: t.TempDir(),
 		Logger:      slog.New(slog.NewJSONHandler(p.Log, nil)),
 		EditBackend: c.editBackend,
-		EditService: func(o *redfish.Options) { p.attach(o); close(listening) },
+		EditService: func(o *redfish.Options) { o.Consoles = c.Consoles; p.attach(o); close(listening) },
 	}
 	ctx, cancel := context.WithCancel(context.WithoutCancel(t.Context()))
 	t.Cleanup(cancel)

@@ -25,7 +25,7 @@ func NewClients(config *rest.Config) (*Clients, error) {
 	if err != nil {
 		return nil, fmt.Errorf("failed to create the Kubernetes client: %w", err)
 	}
-	return &Clients{virt, kube, virt.KubevirtV1().RESTClient()}, nil
+	return &Clients{Virt: virt, Kube: kube, Raw: virt.KubevirtV1().RESTClient(), config: config}, nil
 }
 
 // Clients holds the clients for one API server.
@@ -34,6 +34,8 @@ type Clients struct {
 	Kube kubernetes.Interface
 	// Raw sends JSON requests to absolute paths.
 	Raw rest.Interface
+	// config is for WebSockets, which cannot use the pool.
+	config *rest.Config
 }
 
 // Send makes a request with a JSON body and decodes the response into result. Either may be nil.

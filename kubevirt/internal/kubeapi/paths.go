@@ -17,3 +17,7 @@ func PodPath(namespace string) string { return "/api/v1/namespaces/" + namespace
 func VMIPath(namespace string) string {
 	return "/apis/kubevirt.io/v1/namespaces/" + namespace + "/virtualmachineinstances"
 }
+
+func VMISubresourcePath(namespace, name, subresource string) string {
+	return "/apis/subresources.kubevirt.io/v1/namespaces/" + namespace + "/virtualmachineinstances/" + name + "/" + subresource
+}

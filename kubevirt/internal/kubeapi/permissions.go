@@ -24,6 +24,10 @@ const (
 	DeletePods Permission = "delete pods"
 	ExpandSpec Permission = "get virtualmachines/expand-spec"
 
+	OpenSerialConsole Permission = "get virtualmachineinstances/console"
+	OpenVNC           Permission = "get virtualmachineinstances/vnc"
+	TakeScreenshots   Permission = "get virtualmachineinstances/vnc and vnc/screenshot"
+
 	CreateEvents Permission = "create events"
 
 	WatchDataVolumes  Permission = "list and watch datavolumes"

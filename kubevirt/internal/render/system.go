@@ -8,6 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -184,6 +185,7 @@ func platformOf(m *model.Machine) redfish.KubeVirt {
 	p := redfish.KubeVirt{
 		Namespace: m.Namespace, Name: m.Name, RunStrategy: string(m.VM.RunStrategy), PrintableStatus: m.VM.PrintableStatus,
 		RestartRequired: m.VM.Conditions.IsTrue("RestartRequired"), Instancetype: m.VM.Instancetype, Preference: m.VM.Preference,
+		ControlPlane: m.VM.Labels[markers.Cluster],
 	}
 	for _, packed := range m.VM.Conditions {
 		c := packed.Unpack()

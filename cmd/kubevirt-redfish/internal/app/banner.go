@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
 const bannerTimeout = 5 * time.Second
@@ -21,7 +23,7 @@ func (s *server) printBanner(ctx context.Context, e *endpoint, t *target) {
 	}
 	url := scheme + "://" + e.address()
 	var b strings.Builder
-	fmt.Fprintf(&b, "\nSimulated KubeVirt, served as Redfish at %s/redfish/v1/\n\n", url)
+	fmt.Fprintf(&b, "\nSimulated KubeVirt, served as Redfish at %s/redfish/v1/\nWeb UI: %s\n\n", url, url+ui.Path)
 	if s.source != nil {
 		b.WriteString("Users and chassis are configured in " + s.source.Path + ".\n")
 	} else {

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
 const (
@@ -54,8 +56,9 @@ func (s *server) openEndpoints(ctx context.Context, t *target, running *sync.Wai
 	}
 	port := listener.Addr().(*net.TCPAddr).Port
 	service := s.newService(t, port, certificates)
+	s.service = service
 	eps := &endpoints{lifecycle: s.newLifecycle(t)}
-	handler := eps.lifecycle.closeWhenStopping(withForwardedFor(service, s.config.Server.Proxies()))
+	handler := eps.lifecycle.closeWhenStopping(withForwardedFor(ui.Handler(service), s.config.Server.Proxies()))
 	eps.redfish = &endpoint{listener, newHTTPServer(handler, s.logger)}
 	eps.redfish.server.RegisterOnShutdown(service.EndStreams)
 	running.Go(func() { service.Run(ctx) })

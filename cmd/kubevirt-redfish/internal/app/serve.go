@@ -40,6 +40,7 @@ type server struct {
 	config        *config.Config
 	source        *config.Source // nil without a configuration file
 	backend       *kubevirt.Backend
+	service       *redfish.Service
 	media         func(*config.Config) kubevirt.MediaOptions
 	auth          *authStack
 	events        *events
@@ -190,7 +191,7 @@ func (s *server) newService(t *target, port int, certificates *tlscert.Certifica
 		Backend: s.backend, Authenticator: s.auth.authenticator, Sessions: s.auth.sessions, Accounts: s.auth.accounts, Certificates: certificates,
 		Subscriptions: s.events.subscriptions, Sender: s.events.sender, Lead: s.events.lead,
 		Logger: s.logger, Metrics: s.registry, UUID: t.uuid, Version: s.Version, PlatformVersion: s.backend.KubeVirtVersion, Restart: s.requestRestart,
-		Host: redfish.Host{Name: hostName(t), Addresses: hostCIDRs(), Port: port},
+		Host: redfish.Host{Name: hostName(t), Addresses: hostCIDRs(), Port: port}, Consoles: redfish.ConsoleOptions(s.config.Console),
 	}
 	if s.embedded.EditService != nil {
 		s.embedded.EditService(&options)
@@ -226,6 +227,7 @@ func (s *server) reload(change config.Change) {
 	s.reloadFailed.Set(0)
 	s.backend.Expose(change.Config.Exposure())
 	s.backend.SetMedia(s.media(change.Config))
+	s.service.SetConsoles(redfish.ConsoleOptions(change.Config.Console))
 	s.events.sender.SetPolicy(s.events.policy(change.Config))
 	s.logger.Info("configuration reloaded", "file", s.source.Path)
 	if keys := keysNeedingRestart(s.config, change.Config); len(keys) > 0 {

@@ -22,6 +22,7 @@ type Config struct {
 	CDI                CDI                `yaml:"cdi"`
 	DataVolume         DataVolume         `yaml:"datavolume"`
 	Events             Events             `yaml:"events"`
+	Console            Console            `yaml:"console"`
 	Metrics            Metrics            `yaml:"metrics"`
 
 	// fileHash and passwordFilesHash let [Watch] detect changes since loading.
@@ -194,6 +195,13 @@ type Sources struct {
 	none bool
 }
 
+// Console configures access to the VMs' consoles. The limits are per replica.
+type Console struct {
+	Enabled               bool `yaml:"enabled"`
+	MaxConnections        int  `yaml:"max_connections"`
+	MaxConnectionsPerUser int  `yaml:"max_connections_per_user"`
+}
+
 // Metrics configures the metrics and health endpoint.
 type Metrics struct {
 	// Listen is host:port.
@@ -215,6 +223,7 @@ func Default() *Config {
 			MinSize:            "1Gi",
 			MaxSize:            "100Gi",
 		},
+		Console: Console{MaxConnections: 100, MaxConnectionsPerUser: 10},
 		Metrics: Metrics{Listen: ":8080"},
 	}
 }

@@ -31,8 +31,18 @@ func (c *Config) validate() Problems {
 	c.KubeVirt.validate(&p)
 	c.DataVolume.validate(&p)
 	c.Events.Destinations.validate(&p, "events.destinations")
+	c.Console.validate(&p)
 	c.Metrics.validate(&p)
 	return p
+}
+
+func (c *Console) validate(p *Problems) {
+	if c.MaxConnections < 1 {
+		p.add("console.max_connections", "must be at least 1, not %d", c.MaxConnections)
+	}
+	if c.MaxConnectionsPerUser < 1 {
+		p.add("console.max_connections_per_user", "must be at least 1, not %d", c.MaxConnectionsPerUser)
+	}
 }
 
 func (m *Metrics) validate(p *Problems) {

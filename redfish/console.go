@@ -1,0 +1,102 @@
+package redfish
+
+import (
+	"context"
+	"errors"
+	"net/http"
+
+	"github.com/gorilla/websocket"
+)
+
+// serveConsole upgrades a request to a console's WebSocket (DSP0266, section "WebSocket inbound access"). The request
+// ends there and a [relay] continues. A browser cannot read a failed handshake, so a plain GET makes the same checks.
+func serveConsole(kind ConsoleKind) handler {
+	return func(req *request) error {
+		upgrade := req.r.Method == http.MethodGet && websocket.IsWebSocketUpgrade(req.r)
+		if upgrade {
+			req.auditAction()
+		}
+		m, err := req.authorizeConsole(kind)
+		if err != nil {
+			return err
+		}
+		r := newRelay(req, kind, m)
+		if upgrade {
+			return r.start(req)
+		}
+		if err := req.service.consoles.checkLimits(r); err != nil {
+			return err
+		}
+		req.Header().Set("Upgrade", "websocket")
+		return &Error{Status: http.StatusUpgradeRequired, Message: MsgGeneralError, Detail: "Open this URI as a WebSocket."}
+	}
+}
+
+// consoleMachine is a VM that has consoles.
+type consoleMachine interface {
+	Machine
+	ConsoleProvider
+}
+
+var errConsolesOff = &Error{
+	Status: http.StatusNotImplemented, Message: MsgGeneralError,
+	Detail: "Consoles are turned off. An administrator can turn them on with console.enabled.",
+}
+
+// authorizeConsole returns the VM {SystemId} if the caller may use its console now.
+func (req *request) authorizeConsole(kind ConsoleKind) (consoleMachine, error) {
+	found, err := req.machine()
+	if err != nil {
+		return nil, err
+	}
+	m, ok := found.(consoleMachine)
+	switch {
+	case !ok || !req.service.consoles.isEnabled():
+		return nil, errConsolesOff
+	case !needComponents.allows(&req.principal, ""):
+		return nil, needComponents.forbiddenError(&req.principal)
+	}
+	return m, m.AuthorizeConsole(req.r.Context(), kind)
+}
+
+// start completes the handshake and runs the relay in the background.
+func (r *relay) start(req *request) error {
+	if err := req.checkOrigin(); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancelCause(context.WithoutCancel(req.r.Context()))
+	r.cancel, r.req.r = cancel, req.r.WithContext(ctx)
+	consoles := req.service.consoles
+	if err := consoles.add(r); err != nil {
+		cancel(err)
+		return err
+	}
+	var err error
+	if r.client, err = req.upgrade(); err != nil {
+		cancel(err)
+		consoles.remove(r)
+		return err
+	}
+	consoles.takeOver(r)
+	req.auditChange(ReasonConsoleOpened, "opened the "+string(r.kind))
+	go func() {
+		defer consoles.remove(r)
+		r.run(ctx)
+	}()
+	return nil
+}
+
+func (req *request) upgrade() (*websocket.Conn, error) {
+	upgrader := websocket.Upgrader{
+		HandshakeTimeout: sseTimeout,
+		Subprotocols:     []string{"binary"},
+		CheckOrigin:      func(*http.Request) bool { return true }, // see checkOrigin
+		Error:            func(http.ResponseWriter, *http.Request, int, error) {},
+	}
+	conn, err := upgrader.Upgrade(req.ResponseWriter, req.r, http.Header{"X-Request-Id": req.id[:]})
+	if invalid, ok := errors.AsType[websocket.HandshakeError](err); ok {
+		return nil, &Error{Status: http.StatusBadRequest, Message: MsgGeneralError, Detail: "The handshake is invalid: " + invalid.Error() + "."}
+	}
+	req.status = http.StatusSwitchingProtocols // after any other error, the connection can take no response
+	return conn, err
+}

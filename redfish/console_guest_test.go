@@ -1,0 +1,130 @@
+package redfish_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gorilla/websocket"
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// requireRelayed sends a message each way.
+func requireRelayed(t *testing.T, client *consoleClient, guest *fakeConsole) {
+	t.Helper()
+	client.send(t, "in\xff")
+	require.Equal(t, "in\xff", next(t, guest.input))
+	guest.output <- "out\xff"
+	require.Equal(t, "out\xff", next(t, client.output))
+}
+
+func TestSerialConsoleFollowsTheSystem(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		env.change(func(s *guestState) { s.vmi = "" })
+		client := env.connect(serialURI, asUser("operator"))
+		client.send(t, "typed while off")
+		time.Sleep(time.Hour)
+		env.change(func(s *guestState) { s.vmi = "first" })
+		first := next(t, env.opened)
+		requireRelayed(t, client, first)
+
+		first.close() // QEMU exits before the VMI shows it
+		time.Sleep(5 * time.Second)
+		env.change(func(s *guestState) { s.vmi = "second" })
+		second := next(t, env.opened)
+		requireRelayed(t, client, second)
+
+		env.change(func(s *guestState) { s.node = "b" })
+		requireRelayed(t, client, next(t, env.opened))
+		next(t, second.done)
+		require.Empty(t, client.closed)
+	})
+}
+
+func TestGraphicalConsoleAsksToReconnectAfterAReboot(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		client := env.connect(graphicalURI, asUser("operator"))
+		requireRelayed(t, client, next(t, env.opened))
+		env.change(func(s *guestState) { s.vmi = "second" })
+		require.Equal(t, websocket.CloseServiceRestart, next(t, client.closed).Code)
+		require.Empty(t, env.opened)
+	})
+}
+
+func TestInputWaitsWhileTheConsoleIsOpening(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		env.change(func(s *guestState) { s.openErr = redfish.ErrUnavailable })
+		env.connect(serialURI, asUser("operator")).send(t, "early")
+		time.Sleep(3 * time.Second)
+		env.change(func(s *guestState) { s.openErr = nil })
+		require.Equal(t, "early", next(t, next(t, env.opened).input))
+	})
+}
+
+func TestFailureToOpenIsExplained(t *testing.T) {
+	long := strings.Repeat("é", 100)
+	for name, tc := range map[string]struct {
+		err  error
+		want websocket.CloseError
+	}{
+		"unavailable": {redfish.ErrUnavailable, websocket.CloseError{Code: websocket.CloseTryAgainLater, Text: "The console is temporarily unavailable."}},
+		"no RBAC":     {&redfish.Refusal{Kind: redfish.ErrForbidden, Reason: "No permission."}, websocket.CloseError{Code: websocket.CloseInternalServerErr, Text: "No permission."}},
+		"long reason": {&redfish.Refusal{Kind: redfish.ErrInvalid, Reason: long}, websocket.CloseError{Code: websocket.CloseInternalServerErr, Text: long[:122]}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withConsoles(t, func(t *testing.T, env *consoleEnv) {
+				env.change(func(s *guestState) { s.openErr = tc.err })
+				require.Equal(t, &tc.want, next(t, env.connect(serialURI, asUser("operator")).closed))
+			})
+		})
+	}
+}
+
+func TestLostConsoleIsNotTakenBack(t *testing.T) {
+	for want, refreshErr := range map[int]error{4409: nil, websocket.CloseTryAgainLater: redfish.ErrUnavailable} {
+		withConsoles(t, func(t *testing.T, env *consoleEnv) {
+			env.change(func(s *guestState) { s.refreshErr = refreshErr })
+			client := env.connect(serialURI, asUser("operator"))
+			next(t, env.opened).close()
+			require.Equal(t, want, next(t, client.closed).Code)
+			require.Empty(t, env.opened)
+		})
+	}
+}
+
+func TestScreenshotsAreSharedAndResume(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		uri := consoleOf("cp1.node-0", redfish.ScreenshotConsole)
+		first := env.connect(uri, asUser("operator"))
+		failing := next(t, env.opened)
+		second := env.connect(uri, asUser("admin"))
+		requireRelayed(t, second, next(t, env.opened))
+		failing.close()
+		requireRelayed(t, first, next(t, env.opened))
+	})
+}
+
+func TestUnresponsiveClientIsDisconnected(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		env.handshake(serialURI, asUser("operator"))
+		next(t, next(t, env.opened).done)
+	})
+}
+
+func TestClientThatDoesNotReadStillLosesAccess(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		env.handshake(serialURI, asUser("operator"))
+		guest := next(t, env.opened)
+		guest.output <- "blocks the relay's write"
+		time.Sleep(time.Second)
+		revoked := time.Now()
+		turnOff(env)
+		env.change(func(s *guestState) { s.vmi = "second" })
+		next(t, guest.done)
+		env.service.EndStreams()
+		require.Less(t, time.Since(revoked), 5*time.Second)
+		require.Empty(t, env.opened)
+	})
+}

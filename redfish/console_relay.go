@@ -1,0 +1,112 @@
+package redfish
+
+import (
+	"context"
+	"log/slog"
+	"net"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+)
+
+const (
+	// consoleTimeout ends a connection whose client neither reads nor responds to pings.
+	consoleTimeout = 30 * time.Second
+	// maxConsoleInput limits one message from a client, such as pasted text.
+	maxConsoleInput = 1 << 20
+)
+
+// relay connects a client's WebSocket to the console of whichever VMI is running.
+type relay struct {
+	// req is a copy of the handshake request that only run's goroutine uses.
+	req      request
+	kind     ConsoleKind
+	identity string // of the VM
+	holder   holder
+	client   *websocket.Conn
+	input    chan []byte
+	cancel   context.CancelCauseFunc
+}
+
+func newRelay(req *request, kind ConsoleKind, m Machine) *relay {
+	r := &relay{req: *req, kind: kind, identity: m.Identity(), holder: holderOf(&req.principal), input: make(chan []byte)}
+	r.req.ResponseWriter, r.req.auditAttrs = nil, slices.Clone(req.auditAttrs)
+	return r
+}
+
+// run relays until the first cause to close, and reports it to the client and the audit log.
+func (r *relay) run(ctx context.Context) {
+	var wg sync.WaitGroup
+	clientDone := make(chan struct{})
+	wg.Go(func() { defer close(clientDone); r.readClient(ctx) })
+	wg.Go(func() { r.pingClient(ctx) })
+	r.cancel(r.follow(ctx))
+	closure := asClosure(context.Cause(ctx))
+	_ = r.client.WriteControl(websocket.CloseMessage, closure.frame(), time.Now().Add(time.Second)) // the client may be gone
+	select {
+	case <-clientDone: // closing with unread input would reset the connection, and could discard the reason
+	case <-time.After(time.Second):
+	}
+	_ = r.client.Close()
+	wg.Wait()
+	r.req.auditAttrs, r.req.err = append(r.req.auditAttrs, slog.String("closed", closure.reason)), closure.err
+	r.req.status = http.StatusSwitchingProtocols
+	from, _, _ := net.SplitHostPort(r.req.r.RemoteAddr)
+	r.req.logAudit(r.req.service.Now(), from)
+}
+
+// readClient passes input on, and discards it once the relay is closing.
+func (r *relay) readClient(ctx context.Context) {
+	extend := func(string) error { return r.client.SetReadDeadline(time.Now().Add(consoleTimeout)) }
+	r.client.SetReadLimit(maxConsoleInput)
+	r.client.SetPongHandler(extend)
+	for extend("") == nil {
+		_, message, err := r.client.ReadMessage()
+		if err != nil {
+			break
+		}
+		select {
+		case r.input <- message:
+		case <-ctx.Done():
+		}
+	}
+	r.cancel(closeClientGone)
+}
+
+func (r *relay) pingClient(ctx context.Context) {
+	ticker := time.NewTicker(heartbeatInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+			if r.client.WriteControl(websocket.PingMessage, nil, time.Now().Add(consoleTimeout)) != nil {
+				r.cancel(closeClientGone)
+			}
+		}
+	}
+}
+
+// check authenticates and authorizes the client again. Like any request, it keeps the session alive.
+func (r *relay) check() (consoleMachine, error) {
+	principal, err := r.req.service.Authenticator.Authenticate(r.req.r)
+	if err != nil {
+		return nil, err
+	}
+	if principal.MustChangePassword {
+		return nil, auth.ErrUnauthenticated
+	}
+	current := r.req // the audit record keeps the VM that was opened
+	current.principal = principal
+	m, err := current.authorizeConsole(r.kind)
+	if err == nil && m.Identity() != r.identity {
+		return nil, ErrNotFound // another VM has taken the name
+	}
+	return m, err
+}
