@@ -55,7 +55,7 @@ func (s *system) OpenConsole(ctx context.Context, kind redfish.ConsoleKind) (red
 		s.backend.permissions.RecordDenied(console.permission, s.Namespace)
 		reason := "The service has no RBAC permission to " + string(console.permission) + "."
 		return nil, &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: reason, Err: err}
-	case apierrors.IsBadRequest(err) && strings.Contains(err.Error(), "are present"):
+	case strings.Contains(err.Error(), "are present"): // 400, but 500 for a screenshot
 		return nil, &redfish.Refusal{Kind: redfish.ErrInvalid, Reason: "The VM has no " + console.device + ".", Err: err}
 	default:
 		return nil, kubeapi.Unavailable("KubeVirt did not open the console.", err)

@@ -91,6 +91,25 @@ func TestLargeCollectionsAreCompressed(t *testing.T) {
 	}
 }
 
+func TestLargeExpansionsAreCompressed(t *testing.T) {
+	s := redfish.New(options(newLargeBackend()))
+	for query, want := range map[string]string{"?$expand=.&$select=Members/Id": "gzip", "?$expand=.&$top=3": ""} {
+		plain := serve(s, get("admin", systems+query))
+		require.Empty(t, plain.Header().Get("Content-Encoding"))
+		got := serve(s, withHeader(get("admin", systems+query), "Accept-Encoding", "gzip"))
+		require.Equal(t, want, got.Header().Get("Content-Encoding"))
+		var body io.Reader = got.Body
+		if want != "" {
+			var err error
+			body, err = gzip.NewReader(body)
+			require.NoError(t, err)
+		}
+		text, err := io.ReadAll(body)
+		require.NoError(t, err)
+		require.Equal(t, plain.Body.String(), string(text))
+	}
+}
+
 func TestCompressedResponseHasWeakETag(t *testing.T) {
 	s := redfish.New(options(newLargeBackend()))
 	etag := serve(s, withHeader(get("admin", systems), "Accept-Encoding", "gzip")).Header().Get("Etag")

@@ -63,7 +63,7 @@ func TestForbiddenDependencies(t *testing.T) {
 
 func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 	for path, allowed := range map[string][]string{
-		"auth/tlscert": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
+		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
 		"kubevirt/importer": {"kubevirt/imagesource"},
 	} {
 		for _, dep := range lookUp(t, path).Deps {

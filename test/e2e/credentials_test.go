@@ -32,6 +32,7 @@ type tenantEnv struct {
 	cluster       *sim.Server
 	secrets       corev1client.SecretInterface // in the VMs' namespace
 	serverSecrets corev1client.SecretInterface
+	kube          kubernetes.Interface
 	virt          kubevirtclient.Interface
 	config        Config
 	clockOffset   atomic.Int64
@@ -50,7 +51,7 @@ func newTenantEnv(t *testing.T, permissions ...sim.Permission) *tenantEnv {
 	require.NoError(t, err)
 	_, err = client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: serverNamespace}}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	env := &tenantEnv{t: t, cluster: cluster, secrets: client.CoreV1().Secrets("cp1"), serverSecrets: client.CoreV1().Secrets(serverNamespace)}
+	env := &tenantEnv{t: t, cluster: cluster, kube: client, secrets: client.CoreV1().Secrets("cp1"), serverSecrets: client.CoreV1().Secrets(serverNamespace)}
 	env.virt, err = kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	env.config = Config{

@@ -13,6 +13,9 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -110,6 +113,35 @@ func TestStreamsOmitHiddenVMs(t *testing.T) {
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Operator, "cp1.node-1", "On").Status)
 	for _, before := range awaitEvent(t, operator, "ResourcePoweredOn", "cp1.node-1") {
 		require.Contains(t, before.Origin, "cp1.node-1")
+	}
+}
+
+func TestStreamsReportSystemsThatEnterOrLeaveTheCollection(t *testing.T) {
+	t.Parallel()
+	p, cluster := Odd(t, func(c *Config) {
+		c.Chassis = append(c.Chassis, auth.Chassis{Name: "lent", Namespace: "cp1", Labels: map[string]string{"lent": "yes"}})
+		c.Users = append(c.Users, User(t, "borrower", auth.ReadOnly, "lent"))
+	})
+	client, err := kubevirtclient.NewForConfig(cluster.RESTConfig())
+	require.NoError(t, err)
+	vms := client.KubevirtV1().VirtualMachines("cp1")
+	label := func(labels string) {
+		_, err := vms.Patch(t.Context(), "node-2", types.MergePatchType, []byte(`{"metadata":{"labels":`+labels+`}}`), metav1.PatchOptions{})
+		require.NoError(t, err)
+	}
+	borrower, admin, operator := openStream(t, p, BasicHeader("borrower")), openStream(t, p, BasicHeader(Admin)), openStream(t, p, BasicHeader(Operator))
+	label(`{"lent":"yes"}`)
+	require.Empty(t, awaitEvent(t, borrower, "ResourceCreated", "cp1.node-2"))
+	label(`{"lent":null}`)
+	require.Empty(t, awaitEvent(t, borrower, "ResourceRemoved", "cp1.node-2"))
+	label(`{"vcp-cluster":"other"}`)
+	require.Empty(t, awaitEvent(t, admin, "ResourceChanged", "cp1.node-2"), "the administrator has seen the VM all along")
+	require.Equal(t, "other", p.Get(t, Admin, "/redfish/v1/Systems/node-2")["Oem"].(map[string]any)["KubeVirt"].(map[string]any)["ControlPlane"])
+	require.NoError(t, vms.Delete(t.Context(), "node-2", metav1.DeleteOptions{}))
+	awaitEvent(t, admin, "ResourceRemoved", "cp1.node-2")
+	require.NoError(t, vms.Delete(t.Context(), "node-1", metav1.DeleteOptions{}))
+	for _, before := range awaitEvent(t, operator, "ResourceRemoved", "cp1.node-1") {
+		require.Contains(t, before.Origin, "node-1")
 	}
 }
 
