@@ -44,6 +44,9 @@ jobs:
       - run: make test
       - run: make test-chart test-alerts
       - run: make lint
+      - run: make lint-ui test-ui
+        env:
+          CHROMIUM: /usr/bin/google-chrome
       - run: make race-product
       - name: Allow the user namespaces that the lab tests create
         run: sudo sysctl --ignore kernel.apparmor_restrict_unprivileged_userns=0
