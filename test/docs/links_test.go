@@ -41,6 +41,7 @@ func TestNamedPathsExist(t *testing.T) {
 	ignored := []string{
 		"kubevirt/redfish-controller", // a GitHub repository
 		"cmd/supervise",               // relative to the directory of a go -C
+		"redfish/ui/lib",              // generated
 	}
 	for name, text := range readPages(t) {
 		for _, word := range findAll("[\\s`=](?:\\./)?(\\.?\\w+/[\\w./*-]*[\\w*])", text) {
@@ -56,7 +57,7 @@ func TestNamedPathsExist(t *testing.T) {
 }
 
 func TestNamedMakeTargetsExist(t *testing.T) {
-	targets := findAll(`(?m)^([a-z-]+):`, readFile(t, "Makefile"))
+	targets := findAll(`(?m)^([a-z-]+):`, readFile(t, "Makefile")+readFile(t, "ui.mk"))
 	for name, text := range readPages(t) {
 		// Only code is searched, because "make" is also a verb.
 		code := slices.Concat(codeBlocks(text, "sh"), findAll("`([^`\n]+)`", text), findAll(`(?m)^ {4}(.+)`, text))
