@@ -107,5 +107,5 @@ func TestBindingsReferenceExistingObjects(t *testing.T) {
 		require.Len(t, o.Subjects, 1)
 		require.True(t, exists("ServiceAccount", o.Subjects[0].Namespace, o.Subjects[0].Name), "%s binds a missing service account", o.Metadata.Name)
 	}
-	require.Equal(t, 11, bound)
+	require.Equal(t, 12, bound)
 }

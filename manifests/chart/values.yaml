@@ -27,6 +27,11 @@ config: {}
 # A Secret with the key config.yaml, used instead of the configuration and the user that the chart generates.
 existingConfigSecret: ""
 
+console:
+  # Let Operators and Administrators open the screen and serial console of their VMs. Sets console.enabled in the
+  # configuration, and binds the role kubevirt-redfish-console wherever the server may manage VMs.
+  enabled: false
+
 expose:
   # None, Route, Ingress, LoadBalancer or NodePort.
   type: None

@@ -9,13 +9,18 @@ import (
 	"k8s.io/cli-runtime/pkg/resource"
 )
 
-func TestAnOverlaySetsTheImage(t *testing.T) {
+// kustomizeOverlay builds a kustomization that is beside a copy of the directory manifests.
+func kustomizeOverlay(t *testing.T, kustomization string) objects {
+	t.Helper()
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(filepath.Join(dir, "manifests"), os.DirFS(manifestsDir)))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "kustomization.yaml"), []byte(kustomization), 0o600))
+	return kustomize(t, dir)
+}
+
+func TestAnOverlaySetsTheImage(t *testing.T) {
 	for _, base := range []string{"manifests/base", "manifests/overlays/openshift, manifests/overlays/monitoring"} {
-		text := "{resources: [" + base + "], images: [{name: kubevirt-redfish, newName: registry.example.com/bmc, newTag: v1}]}"
-		require.NoError(t, os.WriteFile(filepath.Join(dir, "kustomization.yaml"), []byte(text), 0o600))
-		all := kustomize(t, dir)
+		all := kustomizeOverlay(t, "{resources: ["+base+"], images: [{name: kubevirt-redfish, newName: registry.example.com/bmc, newTag: v1}]}")
 		requireValidTypes(t, all)
 		for _, deployment := range []string{server, controller} {
 			require.Equal(t, "registry.example.com/bmc:v1", all.get(t, deployment+" "+container+".image"), base)
@@ -25,10 +30,13 @@ func TestAnOverlaySetsTheImage(t *testing.T) {
 
 // make verify compares the generated files. This also covers the kustomizations, the CRDs and the Route.
 func TestChartAgreesWithTheOpenShiftOverlay(t *testing.T) {
-	overlay := kustomize(t, manifestsDir+"/overlays/openshift")
+	requireChartAgrees(t, kustomize(t, manifestsDir+"/overlays/openshift"), "{existingConfigSecret: kubevirt-redfish-secret, expose: {type: Route, host: redfish.example.com}}")
+}
+
+func requireChartAgrees(t *testing.T, overlay objects, values string) {
+	t.Helper()
 	delete(overlay, "Namespace/kubevirt-redfish")
-	chart := render(t, "{existingConfigSecret: kubevirt-redfish-secret, expose: {type: Route, host: redfish.example.com}}",
-		"--namespace=kubevirt-redfish", "--set=image.repository=kubevirt-redfish,image.tag=latest")
+	chart := render(t, values, "--namespace=kubevirt-redfish", "--set=image.repository=kubevirt-redfish,image.tag=latest")
 	for key, o := range overlay {
 		require.Equal(t, chart[key], o, key)
 		delete(chart, key)
@@ -39,8 +47,8 @@ func TestChartAgreesWithTheOpenShiftOverlay(t *testing.T) {
 }
 
 func TestChartAgreesWithThePerNamespaceManifests(t *testing.T) {
-	chart := render(t, "{namespaces: [a], rbac: {clusterWide: false, vmCredentialNamespaces: [a]}}", "--namespace=kubevirt-redfish")
-	for _, name := range []string{"bind-namespace", "importer", "bmc-credentials"} {
+	chart := render(t, "{namespaces: [a], console: {enabled: true}, rbac: {clusterWide: false, vmCredentialNamespaces: [a]}}", "--namespace=kubevirt-redfish")
+	for _, name := range []string{"bind-namespace", "importer", "console", "bmc-credentials"} {
 		for key, o := range collect(t, resource.NewLocalBuilder().Unstructured().Path(false, manifestsDir+"/rbac/"+name+".yaml")) {
 			o["metadata"].(map[string]any)["namespace"] = "a"
 			require.Equal(t, chart[key+"@a"], o, key)

@@ -121,6 +121,9 @@ expose: {host: bmc.example.com}`, map[string]string{
 		"RoleBinding/kubevirt-redfish@a .roleRef.name": "kubevirt-redfish-role", "RoleBinding/kubevirt-redfish-importer@b .subjects[0].namespace": "bmc",
 		"Role/kubevirt-redfish-bmc-credentials@a .rules[*].verbs": `["get"]`, "Role/kubevirt-redfish-bmc-credentials@b": "absent",
 	}},
+	"consoles": {"{console: {enabled: true}, config: {console: {max_connections: 5}}}", map[string]string{
+		configFile + " .console": `{"enabled":true,"max_connections":5}`, env(server, "KUBEVIRT_REDFISH_CONSOLE_ENABLED"): "",
+	}},
 	"server alone, with one replica": {"{controller: {enabled: false}, server: {replicas: 1}}", map[string]string{
 		controller: "absent", "PodDisruptionBudget/kubevirt-redfish": "absent", "PodDisruptionBudget/kubevirt-redfish-controller": "absent",
 		"ValidatingWebhookConfiguration/kubevirt-redfish-guard": "absent", "CustomResourceDefinition/hostmaintenances.kubevirt-redfish.io": "absent",
@@ -210,6 +213,8 @@ func TestBadValuesAreRefused(t *testing.T) {
 		"config: {authentication: {users: [{username: u, password: 0123, chassis: ['*']}]}}":    "password",
 		"config: {authentication: {users: [{username: admin, password: x, chassis: ['*']}]}}":   "has a user admin",
 		"config: {authentication: {users: [{username: u, password: x, chassis: [elsewhere]}]}}": `unknown chassis "elsewhere"`,
+		"config: {console: {enabled: true}}":                                                    "set console.enabled instead",
+		"console: {enabled: 'false'}":                                                           "enabled",
 		"admin: {enabled: false}":                                                               "needs a user",
 		"{existingConfigSecret: a, config: {system_id_convention: legacy}}":                     "have no effect",
 	} {
@@ -231,6 +236,7 @@ func TestPodsRestartOnlyForSettingsThatTheyDoNotReload(t *testing.T) {
 	before := render(t, "").get(t, template)
 	for values, restarts := range map[string]bool{
 		"namespaces: [a]": false,
+		"{console: {enabled: true}, config: {console: {max_connections: 5}}}":             false,
 		"config: {authentication: {users: [{username: u, password: x, chassis: ['*']}]}}": false,
 		"config: {datavolume: {storage_class: a}, events: {destinations: {hosts: [a]}}}":  false,
 		"expose: {host: bmc.example.com}":                                                 true,

@@ -7,6 +7,7 @@ resources:
   - serviceaccount.yaml
   - machines.yaml
   - importer-role.yaml
+  - console-role.yaml
   - bind-cluster.yaml
   - own.yaml
   - identity.yaml

@@ -6,6 +6,9 @@
 {{- with include "kubevirt-redfish.hosts" . | fromJsonArray }}
   {{- $_ := set $derived "server" (dict "tls" (dict "hosts" .)) }}
 {{- end }}
+{{- if (.Values.console).enabled }}
+  {{- $_ := set $derived "console" (dict "enabled" true) }}
+{{- end }}
 {{- $_ := set $derived "system_id_convention" ($config.system_id_convention | default "enhanced") }}
 {{- mergeOverwrite $config $derived | toYaml }}
 {{- end }}
@@ -41,7 +44,7 @@
 {{- define "kubevirt-redfish.startupConfig" -}}
 {{- $config := include "kubevirt-redfish.config" . | fromYaml }}
 {{- $datavolume := pick ($config.datavolume | default dict) "vm_update_timeout" "importer_image" }}
-{{- list (omit $config "chassis" "events" "authentication" "datavolume") (omit $config.authentication "users") $datavolume | toJson }}
+{{- list (omit $config "chassis" "console" "events" "authentication" "datavolume") (omit $config.authentication "users") $datavolume | toJson }}
 {{- end }}
 
 {{/* The Secret with the admin's password, or nothing if the chart adds no such user. */}}

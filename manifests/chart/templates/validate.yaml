@@ -23,6 +23,9 @@
 {{- if or (ne (((.Values.config).server).port | default 8443 | toString) "8443") (ne (((.Values.config).metrics).listen | default ":8080") ":8080") }}
   {{- fail "config.server.port and config.metrics.listen cannot change: the Service and the probes use 8443 and 8080" }}
 {{- end }}
+{{- if hasKey ((.Values.config).console | default dict) "enabled" }}
+  {{- fail "set console.enabled instead of config.console.enabled: it also grants the permissions for consoles" }}
+{{- end }}
 {{- if .Values.existingConfigSecret }}
   {{- if or .Values.config .Values.admin.existingSecret }}
     {{- fail "existingConfigSecret holds the whole configuration, so config and admin.existingSecret have no effect" }}

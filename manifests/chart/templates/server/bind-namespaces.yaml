@@ -1,8 +1,10 @@
 {{- if not .Values.rbac.clusterWide }}
 {{- $namespaces := .Values.namespaces | default list }}
 {{- range (.Values.config).chassis }}{{ $namespaces = append $namespaces (toString .namespace) }}{{ end }}
+{{- $roles := dict "kubevirt-redfish" "kubevirt-redfish-role" "kubevirt-redfish-importer" "kubevirt-redfish-importer" }}
+{{- if (.Values.console).enabled }}{{ $_ := set $roles "kubevirt-redfish-console" "kubevirt-redfish-console" }}{{ end }}
 {{- range $namespace := uniq $namespaces }}
-{{- range $name, $role := dict "kubevirt-redfish" "kubevirt-redfish-role" "kubevirt-redfish-importer" "kubevirt-redfish-importer" }}
+{{- range $name, $role := $roles }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -46,6 +46,9 @@ spec:
             {{- if $proxy }}
             {{- include "kubevirt-redfish.proxyEnv" . | nindent 12 }}
             {{- end }}
+            {{- if and (.Values.console).enabled .Values.existingConfigSecret }}
+            - {name: KUBEVIRT_REDFISH_CONSOLE_ENABLED, value: "true"}
+            {{- end }}
           envFrom: # HTTP_PROXY, HTTPS_PROXY and NO_PROXY
             - configMapRef: {name: kubevirt-redfish-proxy, optional: true}
           ports:
