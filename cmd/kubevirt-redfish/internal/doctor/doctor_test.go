@@ -5,6 +5,7 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -42,7 +43,9 @@ var (
 		configKey: configWith("authentication: {users: [{username: admin, password: {file: /app/tls/password}, chassis: [site]}]}"),
 		serverKey: serverWith(mountedConfig, configVolumes), "Secret ~/given": data("password", []byte(password)),
 	}
-	withCA = objects{configKey: configWith("datavolume: {cert_config_map: ca}")}
+	withCA       = objects{configKey: configWith("datavolume: {cert_config_map: ca}")}
+	consolesOn   = objects{configKey: configWith("console: {enabled: true}")}
+	withConsoles = consolesOn.and(objects{"RoleBinding site/console": strings.Replace(bindSite, "-role", "-console", 1)})
 )
 
 func ingressWith(secret string) objects {
@@ -61,6 +64,7 @@ func TestSoundInstallationsPass(t *testing.T) {
 		"base":                      {},
 		"server only":               serverOnly,
 		"per-namespace RBAC":        perNamespace,
+		"consoles":                  withConsoles,
 		"built-in importer":         oldCDI.and(objects{configKey: configWith("datavolume: {allow_insecure_tls: true}")}),
 		"mounted key pair":          givenFiles,
 		"password file":             passwordFile,
@@ -165,6 +169,11 @@ var faults = map[preflight.Check]map[string]fault{
 		"member credentials": {objects{"RoleBinding ~/kubevirt-redfish-own": gone}, failed, "--role=kubevirt-redfish-own"},
 		"no own role":        {serverOnly.and(objects{"Role ~/kubevirt-redfish-own": gone}), warning, "manifests/base/server/own.yaml"},
 		"token reviews":      {objects{configKey: configWith("authentication: {kubernetes: {enabled: true}}")}, failed, "tokenreviews.*manifests/rbac/reviews.yaml"},
+		"consoles": {consolesOn, failed, "in namespace site: get virtualmachineinstances.subresources.kubevirt.io/console;.*" +
+			"kubectl create rolebinding kubevirt-redfish-console-manual -n site --clusterrole=kubevirt-redfish-console"},
+		"consoles by variable": {objects{"ConfigMap ~/kubevirt-redfish-proxy": `data: {KUBEVIRT_REDFISH_CONSOLE_ENABLED: "true"}`}, failed, "kubevirt-redfish-console"},
+		"no screenshots": {withConsoles.and(objects{"ClusterRole /kubevirt-redfish-console": `rules: [{apiGroups: [subresources.kubevirt.io], verbs: [get],
+  resources: [virtualmachineinstances/console, virtualmachineinstances/vnc]}]`}), failed, "site: get virtualmachineinstances.subresources.kubevirt.io/vnc/screenshot.*kubectl patch clusterrole"},
 	},
 	"controller-rbac": {
 		"no binding": {objects{"ClusterRoleBinding /kubevirt-redfish-controller": gone}, failed, "cluster-wide.*kubectl create clusterrolebinding"},

@@ -47,6 +47,9 @@ func (in *installation) checkServerRBAC(ctx context.Context) report {
 	namespaces, incomplete := in.vmNamespaces()
 	for _, namespace := range namespaces {
 		grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-role", namespace: namespace, required: requiredOnVMs})
+		if in.config.Console.Enabled {
+			grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-console", namespace: namespace, required: always})
+		}
 	}
 	return orPassed(append(in.checkGrants(ctx, grants...), incomplete...), "ServiceAccount %s has its permissions.", in.server.serviceAccount())
 }
