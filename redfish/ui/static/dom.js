@@ -54,7 +54,10 @@ function patchChildren(parent, wanted) {
 /** @param {Node} old @param {Node} wanted */
 function patch(old, wanted) {
   if (old.isEqualNode(wanted)) return old;
-  if (!(old instanceof Element && wanted instanceof Element)) return wanted;
+  if (!(old instanceof Element && wanted instanceof Element)) {
+    old.nodeValue = wanted.nodeValue;
+    return old;
+  }
   for (const name of old.getAttributeNames()) if (!wanted.hasAttribute(name)) old.removeAttribute(name);
   for (const { name, value } of wanted.attributes) old.setAttribute(name, value);
   patchChildren(old, [...wanted.childNodes]);

@@ -10,7 +10,7 @@ export const inventoryTab = loadedTab('the inventory', async (id, system) => {
   const [storage, nics, secureBoot, manager] = await Promise.all([
     request('GET', `${uri}/Storage?$expand=.($levels=2)`),
     readMembers(`${uri}/EthernetInterfaces`),
-    request('GET', `${uri}/SecureBoot`),
+    system.SecureBoot && request('GET', `${uri}/SecureBoot`), // absent with BIOS
     request('GET', `${root}/Managers/${id}`),
   ]);
   const { Count, CoreCount, LogicalProcessorCount, Model } = system.ProcessorSummary;
@@ -26,7 +26,7 @@ export const inventoryTab = loadedTab('the inventory', async (id, system) => {
   const firmware = facts({
     Type: system.Boot.BootSourceOverrideMode === 'Legacy' ? 'BIOS' : system.Boot.BootSourceOverrideMode,
     Version: system.BiosVersion,
-    'Secure Boot': secureBoot.SecureBootEnable ? 'Enabled' : 'Disabled',
+    'Secure Boot': secureBoot && (secureBoot.SecureBootEnable ? 'Enabled' : 'Disabled'),
     'Serial number': system.SerialNumber,
     UUID: system.UUID,
     'BMC version': manager.FirmwareVersion,

@@ -11,7 +11,7 @@ import { request } from './api.js';
 /**
  * @typedef {Summary & {
  *   UUID: string | null, SerialNumber: string | null, AssetTag: string | null, HostName: string | null,
- *   BiosVersion: string | null, LastResetTime?: string,
+ *   BiosVersion: string | null, LastResetTime?: string, SecureBoot?: object,
  *   ProcessorSummary: {Count: number | null, CoreCount: number | null, LogicalProcessorCount: number | null, Model: string | null},
  *   MemorySummary: {TotalSystemMemoryGiB: number | null},
  *   Boot: Record<string, any>,
