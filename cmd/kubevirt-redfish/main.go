@@ -21,7 +21,7 @@ func run() int {
 		Env: os.LookupEnv, //nolint:forbidigo // this is main
 	}
 	return cli.Run(ctx, os.Args[1:], cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, cli.Commands{
-		Controller: a.Controller, Connect: a.Connect,
+		Env: a.Env, Controller: a.Controller, Connect: a.Connect,
 		Serve: a.Serve, Simulate: a.Simulate, Import: a.Import, Lint: a.Lint, Preflight: a.Preflight,
 	})
 }

@@ -3,11 +3,8 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io"
-	"os"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
@@ -27,7 +24,7 @@ func newHashPassword() *cobra.Command {
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			password, err := readPassword(cmd.InOrStdin(), cmd.ErrOrStderr())
+			password, err := readPassword(cmd)
 			if err != nil {
 				return fmt.Errorf("failed to read password: %w", err)
 			}
@@ -45,20 +42,16 @@ func newHashPassword() *cobra.Command {
 }
 
 // readPassword prompts twice without echo on a terminal, and otherwise reads the first line.
-func readPassword(in io.Reader, prompt io.Writer) (string, error) {
-	file, ok := in.(*os.File)
-	if !ok || !term.IsTerminal(int(file.Fd())) {
-		return inputfile.SecretLine(in)
+func readPassword(cmd *cobra.Command) (_ string, err error) {
+	fd, ok := terminalOf(cmd.InOrStdin())
+	if !ok {
+		return inputfile.SecretLine(cmd.InOrStdin())
 	}
 	var typed [2]string
 	for i, question := range []string{"Password: ", "Again: "} {
-		_, _ = io.WriteString(prompt, question)
-		text, err := term.ReadPassword(int(file.Fd()))
-		_, _ = io.WriteString(prompt, "\n")
-		if err != nil {
+		if typed[i], err = promptPassword(cmd.Context(), fd, cmd.ErrOrStderr(), question); err != nil {
 			return "", err
 		}
-		typed[i] = string(text)
 	}
 	if typed[0] != typed[1] {
 		return "", errors.New("passwords do not match")

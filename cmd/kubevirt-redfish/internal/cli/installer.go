@@ -72,18 +72,16 @@ func parseHTTPURL(text string) *url.URL {
 // bmcFlags holds the flags of the commands that send Redfish requests to members.
 type bmcFlags struct {
 	memberFlags
-	name, caFile string
-	insecure     bool
-	timeout      time.Duration
-	options      installer.BMCOptions
+	trustFlags
+	name    string
+	timeout time.Duration
+	options installer.BMCOptions
 }
 
 func (f *bmcFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
 	f.memberFlags.addTo(cmd)
-	flags := cmd.Flags()
-	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC's certificate (default: system CAs)")
-	flags.BoolVar(&f.insecure, "insecure", false, "do not verify the BMC's certificate")
-	flags.DurationVar(&f.timeout, "timeout", timeout, "how long to wait for all members")
+	f.trustFlags.addTo(cmd)
+	cmd.Flags().DurationVar(&f.timeout, "timeout", timeout, "how long to wait for all members")
 }
 
 // withPlane is [Commands.withCluster] for a command that works on the selected members.
@@ -108,18 +106,31 @@ func (f *bmcFlags) validate(cmd *cobra.Command, args []string) (err error) {
 		return errors.New(cmd.Name() + " requires the name of one control plane")
 	case f.timeout <= 0:
 		return errors.New("--timeout must be positive")
-	case f.insecure && f.caFile != "":
-		return errors.New("--ca-file and --insecure are mutually exclusive")
-	case f.insecure:
-		f.options.TLS = &tls.Config{InsecureSkipVerify: true} //nolint:gosec // --insecure
-	case f.caFile != "":
-		f.options.TLS, err = f.loadCAFile()
 	}
 	f.name = args[0]
+	f.options.TLS, err = f.tlsConfig()
 	return err
 }
 
-func (f *bmcFlags) loadCAFile() (*tls.Config, error) {
+// trustFlags selects how the BMC's certificate is verified.
+type trustFlags struct {
+	caFile   string
+	insecure bool
+}
+
+func (f *trustFlags) addTo(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC's certificate (default: system CAs)")
+	flags.BoolVar(&f.insecure, "insecure", false, "do not verify the BMC's certificate")
+}
+
+func (f *trustFlags) tlsConfig() (*tls.Config, error) {
+	switch {
+	case f.insecure && f.caFile != "":
+		return nil, errors.New("--ca-file and --insecure are mutually exclusive")
+	case f.caFile == "":
+		return &tls.Config{InsecureSkipVerify: f.insecure, MinVersion: tls.VersionTLS12}, nil //nolint:gosec // --insecure
+	}
 	text, err := readCAFile(f.caFile)
 	if err != nil {
 		return nil, err

@@ -14,8 +14,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// console returns what the maintenance commands run on.
-func console(cmd *cobra.Command, c *Connection) maintain.Console {
+// maintainConsole returns what the maintenance commands run on.
+func maintainConsole(cmd *cobra.Command, c *Connection) maintain.Console {
 	return maintain.Console{Client: c.Client, Out: cmd.OutOrStdout(), Now: time.Now}
 }
 
@@ -28,7 +28,7 @@ func toStderr(cmd *cobra.Command, c maintain.Console) maintain.Console {
 // withConsole is [Commands.withCluster] for a command that needs only a console.
 func (c Commands) withConsole(cmd *cobra.Command, changes func() bool, run func(context.Context, maintain.Console, []string) error) *cobra.Command {
 	return c.withCluster(cmd, clusterCommand{changes: changes, run: func(ctx context.Context, c *Connection, args []string) error {
-		return run(ctx, console(cmd, c), args)
+		return run(ctx, maintainConsole(cmd, c), args)
 	}})
 }
 

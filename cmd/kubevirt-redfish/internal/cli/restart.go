@@ -37,6 +37,6 @@ func newRestart(c Commands) *cobra.Command {
 	flags.DurationVar(&o.Timeout, "timeout", time.Hour, "how long to wait until the members are healthy again; 0 returns at once")
 	return planeType.accept(c.withCluster(cmd, clusterCommand{changes: always, run: func(ctx context.Context, c *Connection, args []string) error {
 		o.Plane.Namespace, o.Plane.Name = c.Namespace, args[0]
-		return console(cmd, c).Restart(ctx, o)
+		return maintainConsole(cmd, c).Restart(ctx, o)
 	}}))
 }

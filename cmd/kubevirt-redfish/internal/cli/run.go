@@ -30,6 +30,9 @@ const (
 
 // Commands holds the command implementations. Controller, Serve and Simulate run until ctx is done.
 type Commands struct {
+	// Env reads the environment.
+	Env config.LookupEnv
+
 	Controller func(context.Context, ControllerOptions) error
 	// Connect makes no request. The connection works until ctx is done.
 	Connect func(context.Context, kubeconfig.Flags) (*Connection, error)
@@ -98,7 +101,8 @@ func newRoot(s Streams, c Commands) *cobra.Command {
 	addGroup(root, "Run", newServe(c.Serve), newController(c.Controller), newSimulate(c.Simulate))
 	addGroup(root, "Set up and check", newConfig(), newHashPassword(), newDoctor(c), newPreflight(c), newLint(c), newFsyncProbe())
 	addGroup(root, "Install a cluster",
-		planeType.acceptFrom(1, newSnippets(c)), planeType.accept(newBoot(c)), planeType.acceptFrom(1, newPower(c)), planeType.accept(newEject(c)))
+		planeType.acceptFrom(1, newSnippets(c)), planeType.accept(newBoot(c)), planeType.acceptFrom(1, newPower(c)), planeType.accept(newEject(c)),
+		newConsole(c.Env))
 	addGroup(root, "Manage control planes", planeType.accept(newConnect(c)), newRestart(c), vmType.accept(newReplace(c)), vmType.acceptFrom(1, newAdopt(c)))
 	addGroup(root, "Maintain nodes", maintenanceCommands(c)...)
 	root.AddCommand(newImport(c.Import), newVersion())

@@ -118,13 +118,17 @@ func (f *snippetFlags) readFiles(cmd *cobra.Command) (err error) {
 	return err
 }
 
-func readPasswordFile(path string) (string, error) {
+func readSecretFile(path string) (string, error) {
 	file, err := os.Open(path) //nolint:gosec // the user chooses the path
 	if err != nil {
 		return "", err
 	}
 	defer func() { _ = file.Close() }()
-	password, err := inputfile.Secret(file)
+	return inputfile.Secret(file)
+}
+
+func readPasswordFile(path string) (string, error) {
+	password, err := readSecretFile(path)
 	if err == nil {
 		_, err = auth.PlainPassword(password)
 	}

@@ -26,7 +26,7 @@ func newStatus(c Commands) *cobra.Command {
 	addOutputFlag(cmd, &format)
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "print the status again whenever it changes")
 	return c.withCluster(cmd, clusterCommand{run: func(ctx context.Context, c *Connection, args []string) error {
-		scope, out := maintain.Scope{Namespace: namespace(c), Name: strings.Join(args, "")}, console(cmd, c)
+		scope, out := maintain.Scope{Namespace: namespace(c), Name: strings.Join(args, "")}, maintainConsole(cmd, c)
 		show := func(r *maintain.Report) error {
 			if watch {
 				printSeparator(cmd.OutOrStdout(), format)
