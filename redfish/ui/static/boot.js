@@ -23,13 +23,13 @@ export function overrideText({ BootSourceOverrideEnabled: enabled, BootSourceOve
 export function bootTab(panel, machine, signal) {
   const [iso, override] = [isoForm(machine, signal), overrideForm(machine)];
   const devices = el('div', { class: 'stack', tabindex: -1 });
-  const left = el(
-    'div',
+  const forms = [ui.card('Boot from ISO', iso.form), ui.card('Boot override', override.form)];
+  const fieldset = el(
+    'fieldset',
     { class: 'stack' },
-    ui.card('Boot from ISO', iso.form),
-    ui.card('Boot override', override.form),
+    el('div', { class: 'columns' }, forms),
+    ui.card('Virtual media', devices),
   );
-  const fieldset = el('fieldset', {}, el('div', { class: 'columns' }, left, ui.card('Virtual media', devices)));
   panel.append(fieldset);
   return (snapshot) => {
     fieldset.disabled = !snapshot.canOperate;

@@ -14,8 +14,8 @@ import { powerText } from './widgets.js';
 
 const placement = ['Namespace', 'Name', 'Node', 'ControlPlane'].map((name) => `Oem/KubeVirt/${name}`);
 const properties = ['Id', 'PowerState', 'Status/Health', ...placement];
-/** The server expands no more than this in one response. */
-const maxExpanded = 20_000;
+/** The first page tells the count. The others are read in parallel, so that the server uses several cores. */
+const pageSize = { first: 500, other: 2500 };
 /** Beyond this many changed systems, reading all is cheaper than reading each. */
 const maxSingleReads = 30;
 /** How often everything is read again. No event reports a change of the user's grants. */
@@ -98,15 +98,14 @@ export class Fleet {
 
   async #loadAll() {
     this.#reloadAt = performance.now() + reloadMs[this.#stream.state];
-    const query = `$expand=.&$select=${properties.map((name) => `Members/${name}`)}&$top=${maxExpanded}`;
-    /** @type {Summary[]} */
-    let systems = [];
-    for (let skip = 0, count = 1; skip < count; skip += maxExpanded) {
-      const page = await request('GET', `${root}/Systems?${query}&$skip=${skip}`);
-      systems = systems.concat(page.Members);
-      count = page['Members@odata.count'];
+    const first = await readPage(0, pageSize.first);
+    const others = [];
+    for (let skip = pageSize.first; skip < first.count; skip += pageSize.other) {
+      others.push(readPage(skip, pageSize.other));
     }
-    this.#setRows(systems.filter((system) => system.Id).map(toRow)); // a bare link is a system that has just vanished
+    // Pages shift if a system comes or goes between them. Its event causes another reload; until then, avoid duplicates.
+    const rows = [first, ...(await Promise.all(others))].flatMap((page) => page.rows);
+    this.#setRows([...new Map(rows.map((row) => [row.system.Id, row])).values()]);
     this.#currentMedia.clear();
   }
 
@@ -140,6 +139,14 @@ export class Fleet {
     this.#onUpdate();
     return undefined;
   }
+}
+
+/** @param {number} skip @param {number} top @returns {Promise<{count: number, rows: Row[]}>} */
+async function readPage(skip, top) {
+  const select = properties.map((name) => `Members/${name}`);
+  const page = await request('GET', `${root}/Systems?$expand=.&$select=${select}&$skip=${skip}&$top=${top}`);
+  const systems = page.Members.filter((/** @type {Summary} */ system) => system.Id); // a bare link has just vanished
+  return { count: page['Members@odata.count'], rows: systems.map(toRow) };
 }
 
 /** @param {Summary} system @returns {Row} */

@@ -25,6 +25,7 @@ export function showList(main, stream, signal) {
   /** @param {number} to */
   function go(to) {
     page = to;
+    saveRoute(input.value, page);
     update();
     scrollTo(0, 0);
   }
@@ -39,7 +40,6 @@ export function showList(main, stream, signal) {
     page = Math.min(page, pages);
     const shown = found.slice((page - 1) * pageSize, page * pageSize);
     fleet.show(shown);
-    saveRoute(input.value, page);
     render(count, found.length < rows.length && `${found.length.toLocaleString()} of `, systemCount(rows.length));
     render(alert, Boolean(error) && ui.staleNotice(error));
     if (found.length === 0) return render(content, emptyState(rows.length, input.value));
@@ -51,12 +51,13 @@ export function showList(main, stream, signal) {
   const title = el('div', { class: 'toolbar wide' }, el('h1', {}, 'Systems'), count);
   const heading = el('div', { class: 'toolbar spread' }, title, input);
   main.replaceChildren(el('div', { class: 'stack' }, heading, alert, content));
+  saveRoute(input.value, page);
   update();
 }
 
 /** Returns the search field, which the key "/" focuses. @param {string} value @param {AbortSignal} signal */
 function searchInput(value, signal) {
-  const placeholder = 'Search by name, control plane, node, power or health';
+  const placeholder = 'Search name, control plane, node or state';
   const input = el('input', { type: 'search', class: 'search', 'aria-label': 'Search systems', placeholder, value });
   /** @param {KeyboardEvent} event */
   function focusOnSlash(event) {
@@ -74,9 +75,7 @@ function saveRoute(query, page) {
   if (query) parameters.set('q', query);
   if (page > 1) parameters.set('page', String(page));
   listRoute = parameters.size > 0 ? `#/?${parameters}` : '#/';
-  // The fragment changes before hashchange ends this page, and an update in between must not undo that.
-  const isLeaving = location.hash.startsWith('#/systems/');
-  if (!isLeaving && location.hash !== listRoute) history.replaceState(null, '', listRoute);
+  history.replaceState(null, '', listRoute);
 }
 
 /** @param {number} n */

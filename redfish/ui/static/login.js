@@ -79,7 +79,7 @@ function showPasswordChange(main, { token, uri, user }, account, onLogin) {
     showLogin(main, '', onLogin);
   }
   const content = [
-    muted(`The account ${user} needs a new password before it can be used.`),
+    muted(`The account “${user}” needs a new password before it can be used.`),
     alert,
     field('New password', password),
     field('Repeat the new password', repeated),

@@ -8,7 +8,7 @@ import * as ui from './widgets.js';
 
 /** @type {import('./system.js').Tab} */
 export function overviewTab(panel) {
-  const summary = el('div');
+  const summary = el('div', { class: 'stack' });
   const conditions = el('div', { class: 'stack' });
   const address = el('code', { class: 'address' });
   const right = el('div', { class: 'stack' }, addressCard(address), conditions);

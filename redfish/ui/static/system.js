@@ -36,7 +36,7 @@ const tabs = [
 export function showSystem(main, id, stream, signal) {
   const heading = el('div', { tabindex: -1 });
   const activity = el('div', { class: 'stack tight' });
-  const reports = el('div', { class: 'stack tight', role: 'alert', tabindex: -1 });
+  const reports = el('div', { class: 'stack tight reports', role: 'alert', tabindex: -1 });
   const nav = el('nav', { class: 'tabs', 'aria-label': 'System' });
   const panel = el('div');
   const machine = new Machine(id, stream, update, signal);
@@ -72,6 +72,7 @@ export function showSystem(main, id, stream, signal) {
     const link = (/** @type {typeof selected} */ tab) =>
       el('a', { href: `#/systems/${id}/${tab.path}`, 'aria-current': tab === selected && 'page' }, tab.label);
     render(nav, tabs.map(link));
+    machine.reports = machine.reports.filter(({ severity }) => severity !== 'OK'); // makes room for the tab
     update();
   }
 
