@@ -18,9 +18,11 @@ import { setTimeout } from 'node:timers/promises';
 
 /** The password of every user. */
 export const password = 'correct horse';
+/** Its hash at bcrypt's lowest cost, which keeps logins fast. */
+const hash = '$2a$04$JgLE6/6oTyVPSueYz0ZHvuhW4xTomlNHPHmedIj4Gt.nX7OzV/jlK';
 
 /** @param {string} username @param {string} role @param {string[]} chassis */
-export const user = (username, role, ...chassis) => ({ username, password, role, chassis });
+export const user = (username, role, ...chassis) => ({ username, password: { hash }, role, chassis });
 
 const defaultConfig = {
   system_id_convention: 'enhanced',

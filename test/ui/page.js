@@ -1,0 +1,43 @@
+// Finds things on a page as a user does: by role and by text.
+
+/** @typedef {import('playwright-core').Page} Page */
+
+/** @param {Page | import('playwright-core').Locator} scope @param {string} name */
+export const button = (scope, name) => scope.getByRole('button', { name, exact: true });
+
+/** @param {Page} page @param {string} name */
+export const heading = (page, name) => page.getByRole('heading', { name, exact: true });
+
+/** @param {Page} page @param {string} name */
+export const link = (page, name) => page.getByRole('link', { name, exact: true });
+
+/** @param {Page} page @param {string} name */
+export const card = (page, name) => page.getByRole('region', { name, exact: true });
+
+/** @param {Page} page @param {string | RegExp} text */
+export const alert = (page, text) => page.getByRole('alert').filter({ hasText: text });
+
+/** The list's row of a system. @param {Page} page @param {string} id */
+export const row = (page, id) => page.getByRole('row').filter({ has: link(page, id) });
+
+/** The system page's power state, if it is the given one. @param {Page} page @param {string} state */
+export const power = (page, state) => page.getByRole('status', { name: 'State' }).getByText(state, { exact: true });
+
+/** Presses a button, and then the dialog's. @param {Page} page @param {string} name */
+export async function confirm(page, name, confirmation = name) {
+  await button(page, name).click();
+  await button(page.getByRole('dialog'), confirmation).click();
+}
+
+/** The name of the focused element. @param {Page} page */
+export function focused(page) {
+  return page.evaluate(() => {
+    const element = /** @type {HTMLInputElement} */ (document.activeElement);
+    return element.ariaLabel ?? (element.labels?.[0]?.firstChild ?? element).textContent;
+  });
+}
+
+/** Answers like a server that cannot serve. @param {import('playwright-core').Route} route */
+export function unavailable(route, message = 'The service is temporarily unavailable.') {
+  return route.fulfill({ status: 503, json: { error: { message } } });
+}
