@@ -95,17 +95,16 @@ func (u *users) authorize(q *request) error {
 	if reviews[q.resource] != nil && strings.HasPrefix(q.resource, "self") {
 		return nil
 	}
-	if first, _, nested := strings.Cut(q.subresource, "/"); nested { // the API server checks vnc, then virt-api vnc/screenshot
-		outer := *q
-		outer.subresource = first
-		if err := u.authorize(&outer); err != nil {
-			return err
-		}
-	}
-	if q.isVersion() || u.isAllowed(attributes{q.user, q.verb, q.group, q.target(), q.namespace, q.name}) {
+	outer := *q
+	outer.subresource, _, _ = strings.Cut(q.subresource, "/") // only virt-api checks the rest, see serveConsole
+	if q.isVersion() || u.isAllowed(outer.attributes()) {
 		return nil
 	}
-	return forbidden(q)
+	return forbidden(&outer)
+}
+
+func (q *request) attributes() attributes {
+	return attributes{q.user, q.verb, q.group, q.target(), q.namespace, q.name}
 }
 
 // forbidden returns the API server's error for an RBAC denial.

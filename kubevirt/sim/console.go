@@ -18,6 +18,10 @@ func (q *request) isConsole() bool {
 
 // serveConsole serves a VMI's serial console, VNC display or screenshot.
 func (a *api) serveConsole(w http.ResponseWriter, q *request) error {
+	if !a.users.isAllowed(q.attributes()) { // virt-api's own check covers vnc/screenshot, and denies with an empty 401
+		w.WriteHeader(http.StatusUnauthorized)
+		return nil
+	}
 	terminal, err := a.virt.Terminal(q.key(), q.subresource)
 	switch {
 	case err != nil && q.subresource == virt.Screenshot: // virt-api returns these errors as plain text

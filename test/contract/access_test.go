@@ -199,7 +199,7 @@ func checkScreenshotAccess(s *testNS) {
 	screenshot := accessRow{method: "GET", path: "S/virtualmachineinstances/vm/vnc/screenshot"}
 	require.Equal(s, forbidden("virtualmachineinstances.subresources.kubevirt.io NAME", "get", "virtualmachineinstances/vnc", "subresources.kubevirt.io"),
 		screenshot.send(s, s.login(s, photographer), photographer))
-	require.Regexp(s, "^403 ", screenshot.send(s, s.login(s, vncUser), vncUser))
+	require.Equal(s, "401 ", screenshot.send(s, s.login(s, vncUser), vncUser), "virt-api denies with 401")
 }
 
 func checkUnauthorized(s *testNS) {
