@@ -100,11 +100,17 @@ func requireContainerfileLayout(t *testing.T, config imageConfig, rootDir string
 	}
 	require.Equal(t, ports, config.ExposedPorts)
 
+	for _, copied := range regexp.MustCompile(`(?m)^COPY .* (\S+)$`).FindAllStringSubmatch(lastStage, -1) {
+		_, err := os.Stat(filepath.Join(rootDir, copied[1]))
+		require.NoError(t, err)
+	}
+
 	const certificates = "etc/ssl/certs/ca-certificates.crt"
 	require.Greater(t, strings.Count(string(readFile(t, rootDir, certificates)), "-----BEGIN CERTIFICATE-----"), 50)
 	// Any user can read and run the files, because OpenShift assigns its own user ID.
 	for name, mode := range map[string]fs.FileMode{
 		"app": 0o755, "app/kubevirt-redfish": 0o755, "etc": 0o755, "etc/ssl": 0o755, "etc/ssl/certs": 0o755, certificates: 0o644,
+		"app/console-licenses.txt": 0o644,
 	} {
 		info, err := os.Stat(filepath.Join(rootDir, name))
 		require.NoError(t, err)

@@ -25,7 +25,7 @@ func TestModuleWorksOutsideTheCheckout(t *testing.T) {
 	t.Run("go install", func(t *testing.T) {
 		bin := t.TempDir()
 		shell{bin, append(env, "GOBIN="+bin)}.run(t, "go", "install", module+"/cmd/kubevirt-redfish@"+version)
-		requireWorkingProgram(t, filepath.Join(bin, "kubevirt-redfish"))
+		requireWorkingProgram(t, filepath.Join(bin, "kubevirt-redfish"), "")
 	})
 	for _, name := range []string{"controlplane/v1alpha1", "redfish", "auth", "kubevirt/guest", "kubevirt/sim"} {
 		t.Run("import "+name, func(t *testing.T) { requireImportBuilds(t, newModule(t, env), name) })

@@ -36,6 +36,9 @@ func TestRelease(t *testing.T) {
 	t.Run("checksums cover every file", func(t *testing.T) {
 		requireChecksums(t, dist, chartFile, prefix+"linux_amd64.tar.gz", prefix+"linux_arm64.tar.gz", prefix+"oci.tar")
 	})
+	t.Run("the build leaves the checkout clean", func(t *testing.T) {
+		require.Empty(t, checkout.run(t, "git", "status", "--porcelain"))
+	})
 	for arch := range machines {
 		t.Run("archive for "+arch, func(t *testing.T) {
 			requireLinuxProgram(t, filepath.Join(extract(t, filepath.Join(dist, prefix+"linux_"+arch+".tar.gz")), "kubevirt-redfish"), arch)
@@ -61,6 +64,11 @@ func TestRelease(t *testing.T) {
 	t.Run("a failed build keeps the previous files", func(t *testing.T) {
 		require.Error(t, checkout.command(t, "make", "dist", "PLATFORMS=linux/none").Run())
 		require.FileExists(t, filepath.Join(dist, chartFile))
+	})
+	t.Run("a build without npm fails and says why", func(t *testing.T) {
+		out, err := checkout.command(t, "make", "dist", "NPM=absent-npm").CombinedOutput()
+		require.Error(t, err)
+		require.Contains(t, string(out), "install Node.js and npm")
 	})
 	t.Run("a version that is not a tag replaces them", func(t *testing.T) {
 		const chart = "kubevirt-redfish-0.0.0-dev-1234e56.tgz" // YAML would read this commit hash as a number
@@ -102,7 +110,8 @@ func requireChecksums(t *testing.T, dir string, names ...string) {
 	require.Len(t, entries, len(names)+1)
 }
 
-// requireLinuxProgram checks that the program is statically linked for arch, and runs it if this machine can.
+// requireLinuxProgram checks that the program is statically linked for arch and has the licenses of the console
+// libraries beside it, and runs it if this machine can.
 func requireLinuxProgram(t *testing.T, program, arch string) {
 	t.Helper()
 	file, err := elf.Open(program)
@@ -110,8 +119,12 @@ func requireLinuxProgram(t *testing.T, program, arch string) {
 	defer func() { _ = file.Close() }()
 	require.Equal(t, machines[arch], file.Machine)
 	require.Nil(t, file.Section(".interp"), "the image has no dynamic linker")
+	licenses := string(readFile(t, filepath.Dir(program), "console-licenses.txt"))
+	for _, text := range []string{"Mozilla Public License Version 2.0", "The xterm.js authors", "Vitaly Puzrin", "Jef Poskanzer"} {
+		require.Contains(t, licenses, text)
+	}
 	if runtime.GOOS == "linux" && runtime.GOARCH == arch {
-		requireWorkingProgram(t, program)
+		requireWorkingProgram(t, program, licenses)
 	}
 }
 

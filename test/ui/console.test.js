@@ -1,0 +1,158 @@
+// The consoles of both builds, through the service to the simulator's guests.
+import assert from 'node:assert/strict';
+import { before, describe, test } from 'node:test';
+import {
+  builds,
+  expectSerial,
+  expectStatus,
+  openConsole,
+  screenLines,
+  serialInput,
+  serialText,
+} from './console-page.js';
+import { eventually, startServer, virtualMachine } from './harness.js';
+
+/** @typedef {import('./harness.js').Page} Page */
+/** @typedef {import('./harness.js').Server} Server */
+
+const fleet = [
+  ...['cp1.serial', 'cp1.shared', 'cp2.other'].map((id) => virtualMachine(id, { running: true })),
+  virtualMachine('cp1.screen'),
+];
+
+/** @param {Server} server @param {string} id @param {string} ResetType */
+const reset = (server, id, ResetType) =>
+  server.redfish('POST', `/redfish/v1/Systems/${id}/Actions/ComputerSystem.Reset`, { ResetType });
+
+/** @param {Page} page @param {string} name */
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+/** @param {Page} page @param {string} name */
+const expectFocusOn = (page, name) => button(page, name).and(page.locator(':focus')).waitFor();
+
+/** Collects a page's WebSockets. */
+function watchSockets() {
+  /** @type {import('playwright-core').WebSocket[]} */
+  const sockets = [];
+  return { sockets, prepare: async (/** @type {Page} */ page) => page.on('websocket', (s) => sockets.push(s)) };
+}
+
+describe('consoles', { concurrency: true }, () => {
+  for (const { name, full, binary } of builds) {
+    describe(name, { concurrency: false }, () => {
+      /** @type {Server} */
+      let server;
+      before(async () => {
+        server = await startServer({ binary, fleet });
+      });
+
+      test('the serial console shows the boot log, takes input, and keeps both through a reboot', async (t) => {
+        const page = await openConsole(t, server, 'cp1.serial/serial');
+        await expectSerial(page, /BIOS firmware.*guest login:/s);
+        await expectStatus(page, /^Connected/);
+        assert.equal(await page.locator('.xterm').count(), full ? 1 : 0);
+        await button(page, 'Full screen').focus();
+        await page.keyboard.press('Tab');
+        await page.keyboard.type('<b>root</b>');
+        await expectSerial(page, /guest login: <b>root<\/b>/);
+        assert.equal(await page.locator('.console b').count(), 0);
+
+        await page.setViewportSize({ width: 1280, height: 1200 }); // for the rows of two boots
+        await reset(server, 'cp1.serial', 'ForceRestart');
+        await expectSerial(page, /<b>root<\/b>.*BIOS firmware.*guest login:/s);
+        await page.keyboard.type('again');
+        await expectSerial(page, /guest login: again/);
+        await page.keyboard.press('Control+]');
+        await expectFocusOn(page, 'Full screen');
+      });
+
+      test('the screen waits for power, and comes back after a reboot', async (t) => {
+        const page = await openConsole(t, server, 'cp1.screen/screen');
+        await expectStatus(page, /^System is off/);
+        assert.equal(await screenLines(page), 0);
+        const serial = await openConsole(t, server, 'cp1.screen/serial');
+        await expectStatus(serial, /^System is off/);
+        await reset(server, 'cp1.screen', 'On');
+        await expectSerial(serial, /guest login:/);
+        await expectStatus(page, /^Connected/);
+        const bootLog = (await serialText(serial)).split('\n').filter((line) => line.trim()).length;
+        const expectLines = (/** @type {number} */ n) =>
+          eventually(async () => assert.equal(await screenLines(page), n));
+        await expectLines(bootLog);
+        assert.equal(await page.getByText('View only').count(), full ? 0 : 1);
+
+        // Enter repeats the prompt, which tells this VMI's screen from the next one's.
+        await (full ? page.getByRole('application') : serialInput(serial)).press('Enter');
+        await expectLines(bootLog + 1);
+        await reset(server, 'cp1.screen', 'ForceRestart');
+        await expectLines(bootLog);
+        await expectStatus(page, /^Connected/);
+        if (!full) return;
+        await page.keyboard.type('still focused');
+        await expectSerial(serial, /guest login: still focused/);
+        await page.keyboard.press('Control+]');
+        await expectFocusOn(page, 'Full screen');
+      });
+
+      test('a second client takes over until the first reconnects, and a logout closes the console', async (t) => {
+        const { sockets, prepare } = watchSockets();
+        const first = await openConsole(t, server, 'cp1.shared/serial', { prepare });
+        await expectSerial(first, /guest login:/);
+        const second = await openConsole(t, server, 'cp1.shared/serial', { user: 'admin' });
+        await expectStatus(first, /^Taken over/);
+        await expectSerial(second, /guest login:/);
+        await serialInput(second).pressSequentially('second');
+        await expectSerial(second, /guest login: second/);
+        assert.doesNotMatch(await serialText(first), /second/);
+        assert.equal(sockets.length, 1);
+
+        await button(first, 'Reconnect').click();
+        await expectStatus(second, /^Taken over/);
+        await expectStatus(first, /^Connected/);
+        await first.keyboard.type('first');
+        await expectSerial(first, /first/);
+
+        await button(first, 'Log out').click();
+        await first.getByLabel('User name').waitFor();
+        await eventually(async () => assert.ok(sockets.every((socket) => socket.isClosed())));
+        assert.equal(await first.locator('.console').count(), 0);
+      });
+
+      test("ReadOnly is refused, and another tenant's consoles are not found", async (t) => {
+        const page = await openConsole(t, server, 'cp1.shared/serial', { user: 'viewer' });
+        await expectStatus(page, /^Not allowed/);
+        assert.ok(await serialInput(page).isHidden());
+        await page.getByRole('link', { name: 'Screen' }).click();
+        await page.locator('.console[data-kind=screen]').waitFor();
+        await expectStatus(page, /^Not allowed/);
+
+        const tenant = await openConsole(t, server, 'cp1.shared/serial', { user: 'tenant' });
+        await tenant.getByText('System not found').waitFor();
+        for (const kind of ['SerialConsole', 'GraphicalConsole', 'Screenshot']) {
+          assert.deepEqual(await probe(tenant, 'cp2.other', kind), { socket: 'open', status: 426 }, kind);
+          assert.deepEqual(await probe(tenant, 'cp1.shared', kind), { socket: 'close', status: 404 }, kind);
+        }
+      });
+
+      test('turning consoles off closes an open one, and the page says how to turn them on', async (t) => {
+        const page = await openConsole(t, server, 'cp1.shared/screen');
+        await eventually(async () => assert.ok(await screenLines(page)));
+        server.configure({ console: { enabled: false } });
+        await expectStatus(page, /turned off|Consoles are off/);
+        await page.reload();
+        await expectStatus(page, /^Consoles are off.*console\.enabled/);
+      });
+    });
+  }
+});
+
+/** Opens a console from the page, as a WebSocket and with a plain GET. @param {Page} page @param {string} id @param {string} kind */
+function probe(page, id, kind) {
+  return page.evaluate(async (uri) => {
+    const { token } = JSON.parse(sessionStorage.getItem('kubevirt-redfish.session') ?? '');
+    const socket = new WebSocket(`wss://${location.host}${uri}`, ['binary', `x-auth-token.${token}`]);
+    const { type } = await new Promise((resolve) => Object.assign(socket, { onopen: resolve, onclose: resolve }));
+    socket.close();
+    return { socket: type, status: (await fetch(uri, { headers: { 'X-Auth-Token': token } })).status };
+  }, `/redfish/v1/Systems/${id}/Oem/KubeVirt/${kind}`);
+}
