@@ -40,7 +40,7 @@ export function expectSerial(page, pattern) {
   return eventually(async () => assert.match(await serialText(page), pattern));
 }
 
-/** Counts the lines of text on the screen, as bands of rows that have a bright pixel. @param {Page} page */
+/** Counts the screen's lines of text that have a bright pixel. The simulator's lines are 16 pixels high. @param {Page} page */
 export function screenLines(page) {
   return page.locator('.console-stage').evaluate((stage) => {
     const picture = /** @type {HTMLImageElement | null} */ (stage.querySelector('canvas, img'));
@@ -48,9 +48,7 @@ export function screenLines(page) {
     const context = width && height && new OffscreenCanvas(width, height).getContext('2d');
     if (!picture?.checkVisibility({ visibilityProperty: true }) || !context) return 0;
     context.drawImage(picture, 0, 0);
-    const isLit = (/** @type {number} */ y) =>
-      context.getImageData(0, y, width, 1).data.some((value, index) => index % 4 === 1 && value > 128);
-    const lit = Array.from({ length: height }, (_, y) => isLit(y));
-    return lit.filter((row, y) => row && !lit[y - 1]).length;
+    const lines = Array.from({ length: height / 16 }, (_, line) => context.getImageData(0, line * 16, width, 16).data);
+    return lines.filter((pixels) => pixels.some((value, index) => index % 4 === 1 && value > 128)).length;
   });
 }

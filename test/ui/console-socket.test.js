@@ -48,7 +48,7 @@ describe('a scripted serial console', { concurrency: true }, () => {
         const title = await page.title();
         await page.evaluate(() => navigator.clipboard.writeText('mine'));
         print('\x1b]8;;https://example.com/\x07link\x1b]8;;\x07\r\n\x1b]0;title\x07\x1b]52;c;Z3Vlc3Q=\x07');
-        print('<img src=x> \x1b[38;2;255;128;0mgrüß €\x1b[0m end');
+        print('<img src=x> grüß € \x1b[38;2;255;128;0mend');
         await expectSerial(page, /^link\n<img src=x> grüß € end\s*$/);
         const { x, y } = (await page.locator('.console-stage').boundingBox()) ?? assert.fail();
         await page.mouse.move(x + 20, y + 16);
@@ -59,7 +59,7 @@ describe('a scripted serial console', { concurrency: true }, () => {
         if (full) {
           const color = await page
             .locator('.xterm-rows')
-            .getByText('grüß')
+            .getByText('end')
             .evaluate((e) => getComputedStyle(e).color);
           assert.equal(color, 'rgb(255, 128, 0)');
         }
@@ -104,6 +104,16 @@ describe('a scripted serial console', { concurrency: true }, () => {
           await eventually(async () => assert.equal(sockets.length, index + 2));
           await expectStatus(page, /^Connected/);
         }
+      });
+
+      test('a handshake that a proxy refuses is explained and retried', async (t) => {
+        let blocked = true;
+        const prepare = (/** @type {Page} */ page) =>
+          page.routeWebSocket(/SerialConsole/, (socket) => blocked && socket.close({ code: 1006 }));
+        const page = await openConsole(t, server, 'cp1.node-0/serial', { prepare });
+        await expectStatus(page, /^Reconnecting.*proxy/);
+        blocked = false;
+        await expectStatus(page, /^Connected/);
       });
 
       test('a network error is not taken for a build without the libraries', async (t) => {

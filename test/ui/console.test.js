@@ -30,11 +30,20 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 /** @param {Page} page @param {string} name */
 const expectFocusOn = (page, name) => button(page, name).and(page.locator(':focus')).waitFor();
 
-/** Collects a page's WebSockets. */
+/** Collects a page's WebSockets, and the messages that it sends. */
 function watchSockets() {
   /** @type {import('playwright-core').WebSocket[]} */
   const sockets = [];
-  return { sockets, prepare: async (/** @type {Page} */ page) => page.on('websocket', (s) => sockets.push(s)) };
+  /** @type {Buffer[]} */
+  const sent = [];
+  const prepare = async (/** @type {Page} */ page) =>
+    page.on('websocket', (socket) => sockets.push(socket.on('framesent', (f) => sent.push(Buffer.from(f.payload)))));
+  return { sockets, sent, prepare };
+}
+
+/** Returns RFB's KeyEvent messages as "+KEYSYM" for a press and "-KEYSYM" for a release. @param {Buffer[]} messages */
+function keyEvents(messages) {
+  return messages.filter((m) => m.length === 8 && m[0] === 4).map((m) => (m[1] ? '+' : '-') + m.toString('hex', 6));
 }
 
 describe('consoles', { concurrency: true }, () => {
@@ -67,7 +76,8 @@ describe('consoles', { concurrency: true }, () => {
       });
 
       test('the screen waits for power, and comes back after a reboot', async (t) => {
-        const page = await openConsole(t, server, 'cp1.screen/screen');
+        const { sent, prepare } = watchSockets();
+        const page = await openConsole(t, server, 'cp1.screen/screen', { prepare });
         await expectStatus(page, /^System is off/);
         assert.equal(await screenLines(page), 0);
         const serial = await openConsole(t, server, 'cp1.screen/serial');
@@ -92,6 +102,12 @@ describe('consoles', { concurrency: true }, () => {
         await expectSerial(serial, /guest login: still focused/);
         await page.keyboard.press('Control+]');
         await expectFocusOn(page, 'Full screen');
+        await button(page, 'Send Ctrl-Alt-Del').click();
+        const [ctrl, alt, del] = ['ffe3', 'ffe9', 'ffff'];
+        const keys = `+${ctrl} -${ctrl} +${ctrl} +${alt} +${del} -${del} -${alt} -${ctrl}`;
+        await eventually(async () => assert.equal(keyEvents(sent).slice(-8).join(' '), keys));
+        await button(page, 'Full screen').click();
+        await page.locator('.console:fullscreen').getByRole('button', { name: 'Exit full screen' }).waitFor();
       });
 
       test('a second client takes over until the first reconnects, and a logout closes the console', async (t) => {

@@ -83,7 +83,7 @@ class ConsoleView {
 
   /** @param {System} system */
   update(system) {
-    const wasEnabled = isEnabled(this.#system);
+    const wasEnabled = this.#status.state !== 'disabled';
     this.#system = system;
     if (isEnabled(system) === wasEnabled) this.#render();
     else this.start();

@@ -1,9 +1,9 @@
 // xterm.js creates style elements and style attributes, which the Content Security Policy blocks. The policy allows
-// the CSSOM, so this file gives xterm.js elements that use it instead. Of the guest's output, only numbers for colors
-// reach these styles.
+// the CSSOM, so this file redirects both there. Of the guest's output, only numbers for colors reach these styles.
+// The option documentOverride cannot do this: xterm.js 6.0.0 ignores it for the rows and for the scroll bar.
 
 /**
- * Opens terminal in parent, and returns a function that removes its stylesheets.
+ * Opens terminal in parent, and returns a function that undoes the changes to the page. One terminal can be open.
  * @param {import('@xterm/xterm').Terminal} terminal @param {HTMLElement} parent
  */
 export function openWithoutInlineStyles(terminal, parent) {
@@ -12,27 +12,22 @@ export function openWithoutInlineStyles(terminal, parent) {
   const createNative = document.createElement.bind(document);
   /** @param {string} tag */
   function createElement(tag) {
-    if (tag !== 'style') return Object.assign(createNative(tag), { setAttribute });
+    if (tag !== 'style') return createNative(tag);
     const sheet = new CSSStyleSheet();
     sheets.push(sheet);
     document.adoptedStyleSheets.push(sheet);
     return Object.defineProperty(createNative('template'), 'textContent', { set: (css) => sheet.replaceSync(css) });
   }
-  terminal.options.documentOverride = new Proxy(document, {
-    get(target, name) {
-      const value = Reflect.get(target, name);
-      if (name === 'createElement') return createElement;
-      return typeof value === 'function' ? value.bind(target) : value;
-    },
-  });
-  // xterm.js 6.0.0 ignores documentOverride for the scroll bar's style element, which open creates.
+  // All style elements are created during open. Spans get a style attribute whenever they have an RGB color.
   Object.assign(document, { createElement });
+  Object.assign(HTMLSpanElement.prototype, { setAttribute });
   try {
     terminal.open(parent);
   } finally {
     Reflect.deleteProperty(document, 'createElement');
   }
   return () => {
+    Reflect.deleteProperty(HTMLSpanElement.prototype, 'setAttribute');
     document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => !sheets.includes(sheet));
   };
 }

@@ -34,7 +34,7 @@ export async function loadXtermViewer() {
     const resizing = new ResizeObserver(() => host.offsetWidth && fit.fit());
     resizing.observe(host);
     return {
-      hint: 'Click the console to type, and press Enter for a prompt. Press Ctrl+] to leave it.',
+      hint: 'Click the console to type, and press Enter for a prompt. Ctrl+Shift+V pastes (⌘V on a Mac). Press Ctrl+] to leave.',
       attach: (socket) => port.attach(socket),
       focus: () => terminal.focus(),
       destroy() {
