@@ -21,7 +21,8 @@ export function loadedTab(what, build) {
         if (system) content = await build(stableId(system), system);
         render(panel, copy());
       } catch (error) {
-        render(panel, content ? [staleNotice(error), ...copy()] : failure(`Cannot load ${what}`, error, refresh));
+        const warning = !machine.error && staleNotice(error); // otherwise the page has one
+        render(panel, content ? [warning, ...copy()] : failure(`Cannot load ${what}`, error, refresh));
       }
       return undefined;
     }
