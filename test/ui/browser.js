@@ -7,6 +7,14 @@ import { password } from './server.js';
 /** Only a failing test waits this long. */
 export const timeoutMs = 60_000;
 
+/** This list replaces Playwright's own. */
+const disabledFeatures = [
+  // These use the network.
+  'MediaRouter,OptimizationHints,NetworkTimeServiceQuerying,PreconnectToSearch,AimEnabled',
+  // These delay input after a navigation, or start processes that cost a third of a test's CPU time.
+  'PaintHolding,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,SpareRendererForSitePerProcess',
+];
+
 export function launchBrowser() {
   const executablePath =
     process.env.CHROMIUM ||
@@ -16,7 +24,7 @@ export function launchBrowser() {
       .find(existsSync);
   if (!executablePath) throw new Error('Chromium was not found: install it, or set CHROMIUM to its path');
   const args = ['--disable-gpu', '--disable-quic', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
-  return chromium.launch({ executablePath, args });
+  return chromium.launch({ executablePath, args: [...args, `--disable-features=${disabledFeatures}`] });
 }
 
 /** Returns a new profile, which accepts the server's generated certificate. @param {import('playwright-core').Browser} browser */

@@ -44,14 +44,19 @@ const cell = (page, id, name) => row(page, id).getByRole('cell', { name, exact: 
 /** The titles of groups and rows. @param {Page} page */
 const titles = (page) => page.locator('tbody th').allTextContents();
 
+/** Makes the page's timers of these lengths never fire. @param {Page} page @param {number} min @param {number} max */
+const dropTimers = (page, min, max) =>
+  page.addInitScript(
+    ([min, max]) => {
+      const original = window.setTimeout;
+      const setTimeout = (/** @type {() => void} */ run, ms = 0) => (ms >= min && ms <= max ? 0 : original(run, ms));
+      Object.assign(window, { setTimeout });
+    },
+    [min, max],
+  );
+
 /** Keeps the slow check from making up for a lost event. @param {Page} page */
-const withoutSlowCheck = (page) =>
-  page.addInitScript(() => {
-    const original = window.setTimeout;
-    Object.assign(window, {
-      setTimeout: (/** @type {() => void} */ run, ms = 0) => (ms > 8000 ? 0 : original(run, ms)),
-    });
-  });
+const withoutSlowCheck = (page) => dropTimers(page, 8000, 60_000);
 
 test('systems are grouped by control plane and paged, and a search covers every page', async (t) => {
   const page = await openPage(t, server, { user: 'admin' });
@@ -162,8 +167,11 @@ test('the list says that it is loading, has failed or is empty, and notices a ne
   const failure = new EventTarget();
   const failing = once(failure, 'fail');
   /** @param {Page} page */
-  const prepare = (page) =>
-    Promise.all([page.clock.install(), page.route(listUrl, (route) => failing.then(() => unavailable(route)))]);
+  async function prepare(page) {
+    await page.clock.install();
+    await dropTimers(page, 20_000, 20_000); // or the stream would seem dead after a jump in time, and cause a reload
+    await page.route(listUrl, (route) => failing.then(() => unavailable(route)));
+  }
   const page = await openPage(t, server, { user: 'late', prepare });
   await heading(page, 'Loading…').waitFor();
   failure.dispatchEvent(new Event('fail'));
@@ -174,10 +182,9 @@ test('the list says that it is loading, has failed or is empty, and notices a ne
   await heading(page, 'No systems').waitFor();
 
   server.configure(config('cp1'));
-  await eventually(async () => {
-    await page.clock.fastForward(60_000);
-    assert.ok(await link(page, 'cp1.bastion').isVisible());
-  });
+  await eventually(async () => assert.match(server.log(), /configuration reloaded/));
+  await page.clock.fastForward(60_000);
+  await link(page, 'cp1.bastion').waitFor();
 
   await page.route(listUrl, (route) => route.abort());
   await page.clock.fastForward(60_000);

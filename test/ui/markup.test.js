@@ -5,7 +5,7 @@ import { serveImages } from './images.js';
 import { alert, button, card, confirm, link, row, unavailable } from './page.js';
 
 const markup = '<img src=x onerror=alert(1)><i>&lt;';
-const server = await startServer({ fleet: [virtualMachine('cp1.vm')] });
+const server = await startServer({ fleet: [virtualMachine('cp1.vm')], config: { system_id_convention: 'legacy' } });
 const system = '/redfish/v1/Systems/cp1.vm';
 
 /** Waits until scope shows the markup as text, and checks that it made no element. @param {import('playwright-core').Locator} scope */
@@ -68,6 +68,6 @@ test('markup in names and messages stays text', async (t) => {
   await button(page, 'Boot').click();
   await assertText(card(page, 'Virtual media'));
   await page.goto(`${server.url}/ui/#/`);
-  await assertText(row(page, 'cp1.vm'));
+  await assertText(row(page, 'vm'));
   await page.unrouteAll({ behavior: 'wait' });
 });

@@ -84,7 +84,7 @@ test('booting a running system from an ISO replaces its medium and restarts it',
   assert.equal((await server.redfish('GET', cd)).ImageName, 'new.iso');
 });
 
-test('a refused image and a failed import are shown with their reasons', async (t) => {
+test('a refused image and a failed import are shown with their reasons, and the URL can be corrected', async (t) => {
   const images = await serveImages(t);
   const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.failure/boot' });
   await bootFrom(page, `${images.url}/missing.iso`);
@@ -96,6 +96,13 @@ test('a refused image and a failed import are shown with their reasons', async (
   await alert(page, /Insert Cd failed.*absent-ca/).waitFor();
   await page.reload();
   await card(page, 'Virtual media').getByText('absent-ca').waitFor();
+
+  await bootFrom(page, `${images.url}/slow.iso`);
+  await alert(page, 'Boot from ISO: accepted').waitFor();
+  await power(page, 'Powering on').waitFor();
+  await card(page, 'Virtual media').getByText('slow.iso').waitFor();
+  await bootFrom(page, `${images.url}/agent.iso`);
+  await bootedFromCd('failure');
 });
 
 test('the choice not to verify a certificate reaches the server', async (t) => {
@@ -110,7 +117,7 @@ test('the choice not to verify a certificate reaches the server', async (t) => {
   }
 });
 
-test('a live update changes neither the focus nor what the user has entered', async (t) => {
+test('a live update keeps the focus and the entries of a form, and saving shows warnings', async (t) => {
   const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.form/boot' });
   await page.getByLabel('Device').selectOption('Pxe');
   await page.getByLabel('Image URL').fill('https://images.exa');
@@ -120,7 +127,13 @@ test('a live update changes neither the focus nor what the user has entered', as
   assert.equal(await focused(page), 'Image URL');
   assert.equal(await page.getByLabel('Image URL').inputValue(), 'https://images.exa');
 
+  await page.route(`**${uri('cp1.form')}`, async (route) => {
+    if (route.request().method() !== 'PATCH') return route.continue();
+    const postData = { ...route.request().postDataJSON(), SystemType: 'Physical' }; // is skipped with a warning
+    await route.continue({ postData });
+  });
   await button(page, 'Save').click();
+  await alert(page, /SystemType/).waitFor();
   await page.getByText('Current override: Network (PXE), once').waitFor();
 });
 
