@@ -99,12 +99,12 @@ func (g *Guest) printDue(now time.Time) {
 		if !reached(l.at, now) {
 			return
 		}
-		o.print(l.text)
+		o.add(l.text)
 		o.printed++
 	}
 	if !o.shuttingDown && reached(g.shutdownAt(), now) {
 		o.shuttingDown = true
-		o.print("Power button pressed. Shutting down...\n")
+		o.add("Power button pressed. Shutting down...\n")
 	}
 }
 
@@ -112,17 +112,17 @@ func (g *Guest) printDue(now time.Time) {
 func (g *Guest) printEnd(now time.Time, state State) {
 	g.printDue(now)
 	if text, ok := map[State]string{Off: "Power down.\n", Crashed: "Kernel panic.\n"}[state]; ok {
-		g.output.print(text)
+		g.output.add(text)
 	}
 }
 
-// print prints text after all messages that are due.
-func (g *Guest) print(now time.Time, text string) {
+// printNow prints text after all messages that are due.
+func (g *Guest) printNow(now time.Time, text string) {
 	g.printDue(now)
-	g.output.print(text)
+	g.output.add(text)
 }
 
-func (o *output) print(text string) {
+func (o *output) add(text string) {
 	if o.midLine {
 		text = "\n" + text
 	}

@@ -51,14 +51,14 @@ func (g *Guest) install(now time.Time) bool {
 	i := g.machine.installTarget(installer.Disk)
 	if i < 0 {
 		g.recordEvent(now, fmt.Sprintf("installer found no disk %q", installer.Disk))
-		g.print(now, "Installation failed: no target disk.\n")
+		g.printNow(now, "Installation failed: no target disk.\n")
 		return true
 	}
 	disk := &g.machine.Devices[i]
 	disk.Content = Of(OS)
 	g.writtenDisks = append(g.writtenDisks, disk.Name)
 	g.events = append(g.events, Event{At: now, Text: "installed=" + disk.Name + " from=" + g.boot.Device.Name, Disk: disk.Name, From: g.boot.Device.Name})
-	g.print(now, "Installed to disk "+disk.Name+".\n")
+	g.printNow(now, "Installed to disk "+disk.Name+".\n")
 	switch installer.Then {
 	case ThenPowerOff:
 		g.End(now, Off, "installer powered off")

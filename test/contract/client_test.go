@@ -53,7 +53,7 @@ func (r response) String() string {
 
 // do sends a request. A string body is sent verbatim, and any other non-nil body as JSON.
 func (c *client) do(ctx context.Context, method, path, contentType string, body any) (response, error) {
-	resp, err := c.send(ctx, method, path, contentType, body)
+	resp, err := c.send(ctx, method, path, contentType, body) //nolint:bodyclose // readResponse closes it
 	if err != nil {
 		return response{}, err
 	}

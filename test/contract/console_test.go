@@ -37,7 +37,7 @@ func (s *testNS) dialConsole(name, subresource string) (consoleClient, response)
 		header.Set("Authorization", "Bearer "+s.admin.BearerToken)
 	}
 	dialer := websocket.Dialer{TLSClientConfig: tlsConfig, Subprotocols: []string{consoleProtocol}}
-	conn, resp, err := dialer.DialContext(s.Context(), "wss"+strings.TrimPrefix(s.host, "https")+s.subresourcePath(vmis, name, subresource), header)
+	conn, resp, err := dialer.DialContext(s.Context(), "wss"+strings.TrimPrefix(s.host, "https")+s.subresourcePath(vmis, name, subresource), header) //nolint:bodyclose // readResponse closes it
 	require.NotNil(s, resp, err)
 	result, err := readResponse(resp)
 	require.NoError(s, err)

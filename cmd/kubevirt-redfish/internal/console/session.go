@@ -66,7 +66,7 @@ func Attach(ctx context.Context, c Client, o Options) error {
 		}
 	}
 	if ctx.Err() != nil {
-		return nil //nolint:nilerr // detaching is the normal end
+		return nil // detaching is the normal end
 	}
 	return err
 }
@@ -153,7 +153,7 @@ func (s *session) relay(ctx context.Context, conn *websocket.Conn) error {
 	case <-ctx.Done():
 	}
 	select { // either direction may be blocked for good
-	case <-ended:
+	case <-ended: //nolint:errcheck // the reply to the close frame
 	case <-time.After(closeTimeout):
 	}
 	return ctx.Err()
