@@ -22,7 +22,8 @@ export async function loadXtermViewer() {
   return (stage) => {
     const { fontFamily, color: foreground, backgroundColor: background } = getComputedStyle(stage);
     const theme = { foreground, background };
-    const options = { fontFamily, fontSize: 14, theme, minimumContrastRatio: 3 };
+    // With a line height of 1, rows clip the underscores of some fonts.
+    const options = { fontFamily, fontSize: 14, lineHeight: 1.15, theme, minimumContrastRatio: 3 };
     const terminal = new Terminal({ ...options, scrollback: 10_000, scrollOnEraseInDisplay: true });
     const port = new SerialPort(guestWriter(terminal));
     terminal.onData((text) => port.send(text));
