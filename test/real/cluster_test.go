@@ -50,6 +50,7 @@ chassis:
   - {name: ca, namespace: %s, datavolume: {cert_config_map: ca}}
 authentication:
   users: [{username: admin, password: %s, chassis: ["*"]}]
+console: {enabled: true} # without the role, until a test binds it
 `
 
 // cluster is the lab, with the product deployed for one top-level test.

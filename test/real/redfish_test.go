@@ -27,6 +27,10 @@ type resource struct {
 		Health     string
 		Conditions messages
 	}
+	SerialConsole struct{ WebSocket struct{ ConsoleURI string } }
+	Oem           struct {
+		KubeVirt struct{ GraphicalConsoleURI, ScreenshotURI string }
+	}
 }
 
 type messages []struct{ Message string }

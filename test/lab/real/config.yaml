@@ -4,3 +4,4 @@ chassis:
 authentication:
   users:
     - {username: admin, password: lab-password, chassis: ["*"]}
+console: {enabled: true}
