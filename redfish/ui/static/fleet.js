@@ -1,7 +1,7 @@
 // The systems that the user sees, kept current for the list.
-import { hasStatus, request } from './api.js';
+import { request } from './api.js';
 import { refresher } from './live.js';
-import { readMedia, root, stableId, systemUri } from './redfish.js';
+import { readEach, readMedia, root, stableId, systemUri } from './redfish.js';
 import { powerText } from './widgets.js';
 
 /** @typedef {import('./redfish.js').Summary} Summary */
@@ -112,11 +112,7 @@ export class Fleet {
   /** @param {string[]} ids */
   async #loadSome(ids) {
     if (ids.length === 0) return;
-    const read = (/** @type {string} */ id) =>
-      request('GET', `${systemUri(id)}?$select=${properties}`).catch((error) => {
-        if (!hasStatus(error, 404)) throw error;
-      });
-    const systems = (await Promise.all(ids.map(read))).filter(Boolean);
+    const systems = await readEach(ids.map((id) => `${systemUri(id)}?$select=${properties}`));
     const replaced = new Set([...ids, ...systems.map((system) => system.Id)]);
     this.#setRows((this.rows ?? []).filter(({ system }) => !replaced.has(system.Id)).concat(systems.map(toRow)));
   }

@@ -1,7 +1,7 @@
 // One system with its media and tasks, kept current for the system page.
 import { ApiError, currentSession, hasStatus, request } from './api.js';
 import { refresher } from './live.js';
-import { isRunning, messagesOf, readMedia, root, stableId, systemUri } from './redfish.js';
+import { isRunning, messagesOf, readEach, readMedia, root, stableId, systemUri } from './redfish.js';
 import { errorText } from './widgets.js';
 
 /** @typedef {import('./redfish.js').Task} Task */
@@ -84,11 +84,7 @@ export class Machine {
     const { Members } = await request('GET', tasksUri);
     /** @type {string[]} */
     const uris = Members.map((/** @type {any} */ link) => link['@odata.id']);
-    const read = (/** @type {string} */ uri) =>
-      request('GET', uri).catch((error) => {
-        if (!hasStatus(error, 404)) throw error;
-      });
-    return (await Promise.all(uris.filter((uri) => this.#isOwnTask(uri)).map(read))).filter(Boolean);
+    return readEach(uris.filter((uri) => this.#isOwnTask(uri)));
   }
 
   /** @param {Task[]} tasks */

@@ -1,5 +1,5 @@
 // The parts of the Redfish resources that the pages use, and their URIs.
-import { request } from './api.js';
+import { hasStatus, request } from './api.js';
 
 /** @typedef {'OK' | 'Warning' | 'Critical'} Health */
 /** @typedef {'On' | 'Off' | 'PoweringOn' | 'PoweringOff' | 'Paused'} PowerState */
@@ -45,6 +45,12 @@ export function systemUri(id) {
 export async function readMembers(uri) {
   const { Members } = await request('GET', `${uri}?$expand=.`);
   return Members.filter((/** @type {{Id?: string}} */ member) => member.Id);
+}
+
+/** Reads resources in parallel, and leaves out those that are gone. @param {string[]} uris @returns {Promise<any[]>} */
+export async function readEach(uris) {
+  const skipIfGone = (/** @type {unknown} */ error) => (hasStatus(error, 404) ? null : Promise.reject(error));
+  return (await Promise.all(uris.map((uri) => request('GET', uri).catch(skipIfGone)))).filter(Boolean);
 }
 
 /** @param {string} id @returns {Promise<Medium[]>} */
