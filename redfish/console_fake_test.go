@@ -2,6 +2,7 @@ package redfish_test
 
 import (
 	"context"
+	"errors"
 	"io"
 	"log/slog"
 	"net"
@@ -177,23 +178,29 @@ func (env *consoleEnv) handshake(uri string, header http.Header) (*websocket.Con
 	return conn, response.StatusCode, string(body)
 }
 
+// closeFrame has no code if the connection broke.
+type closeFrame websocket.CloseError
+
 // consoleClient reads a WebSocket in the background.
 type consoleClient struct {
 	*websocket.Conn
 	output chan string
-	closed chan *websocket.CloseError
+	closed chan closeFrame
 }
 
 func (env *consoleEnv) connect(uri string, header http.Header) *consoleClient {
 	env.t.Helper()
 	conn, status, body := env.handshake(uri, header)
 	require.Equal(env.t, http.StatusSwitchingProtocols, status, body)
-	c := &consoleClient{conn, make(chan string, 100), make(chan *websocket.CloseError, 1)}
+	c := &consoleClient{conn, make(chan string, 100), make(chan closeFrame, 1)}
 	go func() {
 		for {
 			_, message, err := conn.ReadMessage()
 			if err != nil {
-				closure, _ := err.(*websocket.CloseError) //nolint:errorlint // never wrapped
+				closure := closeFrame{Text: err.Error()}
+				if sent, ok := errors.AsType[*websocket.CloseError](err); ok {
+					closure = closeFrame(*sent)
+				}
 				c.closed <- closure
 				return
 			}

@@ -67,16 +67,16 @@ func TestFailureToOpenIsExplained(t *testing.T) {
 	long := strings.Repeat("é", 100)
 	for name, tc := range map[string]struct {
 		err  error
-		want websocket.CloseError
+		want closeFrame
 	}{
-		"unavailable": {redfish.ErrUnavailable, websocket.CloseError{Code: websocket.CloseTryAgainLater, Text: "The console is temporarily unavailable."}},
-		"no RBAC":     {&redfish.Refusal{Kind: redfish.ErrForbidden, Reason: "No permission."}, websocket.CloseError{Code: websocket.CloseInternalServerErr, Text: "No permission."}},
-		"long reason": {&redfish.Refusal{Kind: redfish.ErrInvalid, Reason: long}, websocket.CloseError{Code: websocket.CloseInternalServerErr, Text: long[:122]}},
+		"unavailable": {redfish.ErrUnavailable, closeFrame{Code: websocket.CloseTryAgainLater, Text: "The console is temporarily unavailable."}},
+		"no RBAC":     {&redfish.Refusal{Kind: redfish.ErrForbidden, Reason: "No permission."}, closeFrame{Code: websocket.CloseInternalServerErr, Text: "No permission."}},
+		"long reason": {&redfish.Refusal{Kind: redfish.ErrInvalid, Reason: long}, closeFrame{Code: websocket.CloseInternalServerErr, Text: long[:122]}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withConsoles(t, func(t *testing.T, env *consoleEnv) {
 				env.change(func(s *guestState) { s.openErr = tc.err })
-				require.Equal(t, &tc.want, next(t, env.connect(serialURI, asUser("operator")).closed))
+				require.Equal(t, tc.want, next(t, env.connect(serialURI, asUser("operator")).closed))
 			})
 		})
 	}

@@ -210,7 +210,7 @@ func TestConsolesAreLimited(t *testing.T) {
 		require.Equal(t, http.StatusServiceUnavailable, serve(env.service, get("operator", consoleOf("cp1.node-0", redfish.ScreenshotConsole))).Code)
 
 		env.connect(serialURI, asUser("operator")) // a takeover needs no free slot
-		require.Equal(t, &websocket.CloseError{Code: 4409, Text: "Another client has taken over the console."}, next(t, first.closed))
+		require.Equal(t, closeFrame{Code: 4409, Text: "Another client has taken over the console."}, next(t, first.closed))
 		require.Empty(t, screen.closed)
 
 		env.service.SetConsoles(redfish.ConsoleOptions{Enabled: true, MaxConnections: 4})

@@ -10,7 +10,7 @@ import (
 
 // tokenProtocol prefixes a session token in the list of WebSocket subprotocols, the only header of a handshake that a
 // browser lets a script set. The service never selects it, so the token is not sent back.
-const tokenProtocol = "x-auth-token."
+const tokenProtocol = "x-auth-token." //nolint:gosec // a prefix, not a credential
 
 // adoptProtocolToken treats a token among the subprotocols like one in X-Auth-Token.
 func (req *request) adoptProtocolToken() {
