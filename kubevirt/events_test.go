@@ -94,7 +94,7 @@ func TestHealthChangeAtADeadlineProducesOneEvent(t *testing.T) {
 	})
 }
 
-// The initial state, a recreated VM and an unsynced namespace produce no events, and none follow stop.
+// A new or recreated VM is reported without its state. An unsynced namespace produces no events, and none follow stop.
 func TestOnlyTransitionsProduceEvents(t *testing.T) {
 	b := newOfflineBackend()
 	events := make(chan redfish.VMEvent, 10)
@@ -108,16 +108,25 @@ func TestOnlyTransitionsProduceEvents(t *testing.T) {
 		b.store.SetVM(m.Key, &vm)
 	}
 	deliverVM(off, "vm-1")
+	require.True(t, (<-events).Created)
 	deliverVM(on, "vm-1")
 	require.Equal(t, redfish.PowerPoweringOn, (<-events).Power)
 	b.store.SetVMI(on.Key, on.VMI)
 	require.Equal(t, redfish.PowerOn, (<-events).Power)
+	migrated := *on.VMI
+	migrated.Node, migrated.ResourceVersion = "host-2", version
+	b.store.SetVMI(on.Key, &migrated)
+	require.True(t, (<-events).Moved)
 	b.store.SetSynced("cp1", false)
 	deliverVM(off, "vm-1")
 	b.store.SetSynced("cp1", true)
 	deliverVM(on, "vm-2")
 	b.store.SetVM(on.Key, nil)
 	deliverVM(on, "vm-3")
+	for range 2 {
+		require.True(t, (<-events).Removed)
+		require.True(t, (<-events).Created)
+	}
 	b.store.SetVMI(on.Key, nil)
 	require.Equal(t, redfish.PowerPoweringOn, (<-events).Power)
 	stop()
