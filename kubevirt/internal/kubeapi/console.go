@@ -84,9 +84,9 @@ type screenshots struct {
 	cancel        func()
 }
 
-// Receive skips images that have not changed.
+// Receive skips images that have not changed, and the empty response that KubeVirt gives when libvirt takes none.
 func (s *screenshots) Receive() (image []byte, err error) {
-	for bytes.Equal(s.current, s.sent) {
+	for len(s.current) == 0 || bytes.Equal(s.current, s.sent) {
 		if s.current, err = s.next(); err != nil {
 			return nil, err
 		}
