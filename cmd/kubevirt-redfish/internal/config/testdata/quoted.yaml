@@ -76,3 +76,7 @@ events:
 metrics:
   listen: ":9090"
   pprof: "[::1]:6060"
+console:
+  enabled: "true"
+  max_connections: "20"
+  max_connections_per_user: "2"
