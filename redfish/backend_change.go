@@ -118,6 +118,8 @@ type Medium struct {
 	UserName, Password string
 	// Verify enables TLS verification of the image server. Nil uses the device's or the configured default.
 	Verify *bool
+	// Replace takes the place of another medium instead of failing with ErrConflict. If Image is refused, that one stays.
+	Replace bool
 }
 
 // VirtualMedia is the state of a virtual media device.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"reflect"
+	"strings"
 	"sync"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -69,7 +70,7 @@ func (m *fakeMachine) Configure(_ context.Context, change redfish.Change) error 
 }
 
 func (m *fakeMachine) InsertMedia(_ context.Context, device redfish.MediaID, medium redfish.Medium) (redfish.TaskID, error) {
-	m.media = append(m.media, fmt.Sprintf("insert %s %+v", device, medium))
+	m.media = append(m.media, strings.Replace(fmt.Sprintf("insert %s %+v", device, medium), " Replace:false", "", 1))
 	return m.task, m.writeErr
 }
 

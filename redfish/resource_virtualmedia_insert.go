@@ -1,6 +1,7 @@
 package redfish
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 )
@@ -30,6 +31,9 @@ func parseMedium(p parameters, device MediaID) (Medium, error) {
 			return Medium{}, err
 		}
 	}
+	if medium.Replace, err = parseReplace(p); err != nil {
+		return Medium{}, err
+	}
 	if name := o.unsupported(device); name != "" {
 		return Medium{}, p.notSupported(name, valueHint(name, ""))
 	}
@@ -40,6 +44,19 @@ func parseMedium(p parameters, device MediaID) (Medium, error) {
 		return Medium{}, p.missing("UserName", passwordNeedsUser)
 	}
 	return medium, nil
+}
+
+// parseReplace returns Oem.KubeVirt.Replace. Whatever else Oem holds is meant for other vendors.
+func parseReplace(p parameters) (bool, error) {
+	var oem struct{ KubeVirt json.RawMessage }
+	if json.Unmarshal(p.values["Oem"], &oem) != nil || oem.KubeVirt == nil {
+		return false, nil //nolint:nilerr // not our extension
+	}
+	var own struct{ Replace bool }
+	if json.Unmarshal(oem.KubeVirt, &own) != nil {
+		return false, p.typeError("Oem", "Oem/KubeVirt/Replace must be true or false.")
+	}
+	return own.Replace, nil
 }
 
 const passwordNeedsUser = "A Password needs a UserName."

@@ -49,6 +49,8 @@ func TestInsertMediaToleratesClientVariations(t *testing.T) {
 		"everything":      {`{"Image":"https://img.example.test/a","Inserted":true,"WriteProtected":true,"TransferProtocolType":"HTTPS","TransferMethod":"Stream"}`, plain("https://img.example.test/a")},
 		"null parameters": {`{"Image":"http://img.example.test/a","UserName":null,"Password":null,"TransferMethod":null}`, plain("http://img.example.test/a")},
 		"credentials":     {`{"Image":"http://img.example.test/a","UserName":"u","Password":"p"}`, "insert Cd {Image:http://img.example.test/a UserName:u Password:p Verify:<nil>}"},
+		"replace":         {`{"Image":"http://img.example.test/a","Oem":{"KubeVirt":{"Replace":true}}}`, "insert Cd {Image:http://img.example.test/a UserName: Password: Verify:<nil> Replace:true}"},
+		"another Oem":     {`{"Image":"http://img.example.test/a","Oem":["Replace"]}`, plain("http://img.example.test/a")},
 		"a long URL":      {`{"Image":"` + long + `"}`, plain(long)},
 		"IPv6 and a port": {`{"Image":"http://[2001:db8::10]:8080/a.iso"}`, plain("http://[2001:db8::10]:8080/a.iso")},
 		"escapes":         {`{"Image":"http://img.example.test/a%20b.iso?x=%2F&type=minimal-iso"}`, plain("http://img.example.test/a%20b.iso?x=%2F&type=minimal-iso")},

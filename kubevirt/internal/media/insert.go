@@ -94,13 +94,14 @@ func (r *Reconciler) CheckCanImport(namespace string) error {
 
 // earlyResult handles the cases that need no probe of the image URL.
 func (in *insertion) earlyResult(m *model.Machine, kind plan.InsertCase) (task redfish.TaskID, done bool, err error) {
-	switch kind {
-	case plan.InsertRunning:
-		if in.needsVerification(m) {
-			return "", true, plan.Conflict("The image is being imported without verification; eject it first.")
-		}
+	switch {
+	case kind == plan.InsertRunning && !in.needsVerification(m):
 		return m.TaskID(m.Medium(in.device).ID), true, nil
-	case plan.InsertConflict:
+	case in.Replace:
+		return "", false, nil
+	case kind == plan.InsertRunning:
+		return "", true, plan.Conflict("The image is being imported without verification; eject it first.")
+	case kind == plan.InsertConflict:
 		return "", true, plan.Conflict("Another medium is inserted; eject it first.")
 	default:
 		return "", false, nil
