@@ -54,7 +54,7 @@ func (req *request) authorizeConsole(kind ConsoleKind) (consoleMachine, error) {
 	case !ok || !req.service.consoles.isEnabled():
 		return nil, errConsolesOff
 	case !needComponents.allows(&req.principal, ""):
-		return nil, needComponents.forbiddenError(&req.principal)
+		return nil, &Error{Status: http.StatusForbidden, Message: MsgInsufficientPrivilege, Detail: "Consoles need the Operator role."}
 	}
 	return m, m.AuthorizeConsole(req.r.Context(), kind)
 }

@@ -9,6 +9,7 @@ import { alert, button, card, confirm, focused, heading, link, power } from './p
 const fleet = [
   ...['install', 'failure', 'form', 'keyboard', 'locked', 'unknown'].map((name) => virtualMachine(`cp1.${name}`)),
   virtualMachine('cp1.running', { running: true }),
+  virtualMachine('cp1.hung', { running: true, guest: { 'ignore-acpi': 'true' } }),
 ];
 const server = await startServer({ fleet, config: { datavolume: { cert_config_map: 'absent-ca' } } });
 
@@ -43,11 +44,12 @@ describe('the system page', { concurrency: 3 }, () => {
     await bootFrom(page, `${images.url}/slow.iso`);
     await power(page, 'Powering on').waitFor();
     await page.reload();
-    await page.getByText('Insert Cd · 50%').waitFor();
+    await page.getByText('Image import (Cd) · 50%').waitFor();
     assert.equal(await page.getByRole('progressbar').getAttribute('value'), '50');
     await page.getByText('The power-on waits until').waitFor();
     await page.getByText('Current override: CD, once').waitFor();
-    assert.deepEqual(await powerActions(page), ['Force off']);
+    await card(page, 'Virtual media').getByText('Importing', { exact: true }).waitFor();
+    assert.deepEqual(await powerActions(page), ['Force restart', 'Force off']);
 
     images.release();
     await power(page, 'On').waitFor();
@@ -86,6 +88,27 @@ describe('the system page', { concurrency: 3 }, () => {
     assert.equal((await server.redfish('GET', cd)).ImageName, 'new.iso');
   });
 
+  test('a guest that ignores a restart keeps running, with its console and its medium, after a mistyped URL', async (t) => {
+    const images = await serveImages(t);
+    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.hung/boot' });
+    await power(page, 'On').waitFor();
+    const instance = async () => (await server.redfish('GET', uri('cp1.hung'))).Oem.KubeVirt.InstanceUID;
+    const before = await instance();
+    await bootFrom(page, `${images.url}/slow.iso`);
+    await power(page, 'Powering on').waitFor();
+    await page.getByLabel('Image URL').fill(`${images.url.replace('//', '//reader:secret@')}/missing.iso`);
+    await button(page, 'Boot from ISO').click();
+    assert.doesNotMatch(await page.getByRole('dialog').innerText(), /secret/);
+    await button(page, 'Boot').click();
+    await alert(page, /Boot from ISO failed.*404/).waitFor();
+    assert.equal((await server.redfish('GET', `${uri('cp1.hung')}/VirtualMedia/Cd`)).ImageName, 'slow.iso');
+    assert.equal(await instance(), before);
+    await link(page, 'Serial').click();
+    await page.getByText('Connected', { exact: true }).waitFor();
+    await server.redfish('POST', `${uri('cp1.hung')}/Actions/ComputerSystem.Reset`, { ResetType: 'GracefulShutdown' });
+    await page.getByText('The guest is shutting down.').waitFor();
+  });
+
   test('a refused image and a failed import are shown with their reasons, and the URL can be corrected', async (t) => {
     const images = await serveImages(t);
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.failure/boot' });
@@ -95,7 +118,7 @@ describe('the system page', { concurrency: 3 }, () => {
     assert.deepEqual([PowerState, Boot.BootSourceOverrideEnabled], ['Off', 'Disabled']);
 
     await bootFrom(page, `${images.url.replace('http', 'https')}/agent.iso`); // needs the missing ConfigMap
-    await alert(page, /Insert Cd failed.*absent-ca/).waitFor();
+    await alert(page, /Image import \(Cd\) failed.*absent-ca/).waitFor();
     await page.reload();
     await card(page, 'Virtual media').getByText('absent-ca').waitFor();
 

@@ -95,7 +95,8 @@ function device({ Id, Name, Image, Inserted, Status }, machine, signal) {
       await machine.perform('Eject', () => ejectMedium(machine, Id));
     }
   }
-  const state = Inserted ? ui.state('Inserted', 'ok') : Image ? ui.state('Failed', 'error') : ui.state('Empty', '');
+  const inserted = Status.State === 'Starting' ? ui.state('Importing', 'busy') : ui.state('Inserted', 'ok');
+  const state = Inserted ? inserted : Image ? ui.state('Failed', 'error') : ui.state('Empty', '');
   const button = Image && el('button', { type: 'button', 'aria-label': `Eject ${Name}`, onclick: eject }, 'Eject');
   const name = el('div', { class: 'toolbar wide' }, el('strong', {}, Name), state);
   return el(

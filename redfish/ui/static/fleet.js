@@ -147,9 +147,9 @@ async function readPage(skip, top) {
 
 /** @param {Summary} system @returns {Row} */
 function toRow(system) {
-  const { Namespace, ControlPlane, Node } = system.Oem.KubeVirt;
+  const { Namespace, Name, ControlPlane, Node } = system.Oem.KubeVirt;
   const group = ControlPlane ? `${Namespace}/${ControlPlane}` : '';
-  return { system, group, text: `${stableId(system)} ${group} ${Node ?? ''}`.toLowerCase() };
+  return { system, group, text: `${stableId(system)} ${Namespace}/${Name} ${group} ${Node ?? ''}`.toLowerCase() };
 }
 
 const stateWords = ['on', 'off', 'powering', 'paused', 'ok', 'warning', 'critical', 'unknown'];

@@ -1,7 +1,6 @@
 // "Boot from ISO": insert the image, set a one-time override, and power on or restart.
-import { hasStatus } from './api.js';
 import { el } from './dom.js';
-import { stableId } from './redfish.js';
+import { hasGuest, stableId } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
@@ -17,17 +16,16 @@ export function ejectMedium(machine, device) {
 export function isoForm(machine, signal) {
   const placeholder = 'https://images.example.com/agent.iso';
   const url = el('input', { type: 'url', required: true, pattern: '[Hh][Tt][Tt][Pp][Ss]?://.+', placeholder });
-  url.title = 'An HTTP or HTTPS URL';
+  url.title = 'Start with http:// or https://. For a login, use https://USER:PASSWORD@HOST/PATH.';
   const verify = el('input', { type: 'checkbox' });
   async function submit() {
     const { snapshot } = machine;
     if (!snapshot) return;
-    const isHttps = /^https:/i.test(url.value);
-    const image = { Image: url.value, VerifyCertificate: isHttps ? verify.checked : undefined };
+    const image = parseImage(url.value, verify.checked);
     const force = el('input', { type: 'checkbox' });
     const steps = plan(machine, snapshot, image, force);
     const items = steps.map(({ text }) => el('li', {}, text));
-    const danger = isStarted(snapshot);
+    const danger = isRunning(snapshot);
     const question = { title: `Boot ${stableId(snapshot.system)} from this ISO?`, action: 'Boot', danger, signal };
     const choice = danger && ui.checkField('Do not wait for the guest to shut down', force);
     if (await ui.confirm(question, el('ol', {}, items), choice))
@@ -35,7 +33,7 @@ export function isoForm(machine, signal) {
   }
   const form = ui.form(
     submit,
-    ui.muted('The cluster imports the image, and the VM boots from it once.'),
+    ui.muted('The cluster imports the image, and the VM boots from it once. To watch, open Screen or Serial next.'),
     ui.field('Image URL', url),
     ui.checkField('Verify the certificate of an HTTPS server', verify),
     el('div', {}, el('button', { class: 'primary' }, 'Boot from ISO')),
@@ -52,8 +50,31 @@ export function isoForm(machine, signal) {
 /** @param {Snapshot} snapshot */
 const cdOf = ({ media }) => media.find((medium) => medium.Id === 'Cd');
 
-/** An unknown state counts as started: a restart also starts a VM that is off. @param {Snapshot} snapshot */
-const isStarted = ({ system }) => system.PowerState !== 'Off' && system.PowerState !== 'PoweringOn';
+/** An unknown state counts as running: a restart also starts a VM that is off. @param {Snapshot} snapshot */
+const isRunning = ({ system }) => hasGuest(system) || system.PowerState === null;
+
+/** A "%" that begins no escape is part of the text. @param {string} text */
+function decode(text) {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/** Returns the parameters of InsertMedia, which takes a login apart from the URL. @param {string} text @param {boolean} verify */
+function parseImage(text, verify) {
+  const url = new URL(text);
+  const [UserName, Password] = [url.username, url.password].map(decode);
+  url.username = url.password = '';
+  return {
+    Image: UserName || Password ? url.href : text,
+    UserName,
+    Password,
+    VerifyCertificate: url.protocol === 'https:' ? verify : undefined,
+    Oem: { KubeVirt: { Replace: true } }, // keeps the old image if the new one is refused
+  };
+}
 
 /**
  * @param {Machine} machine
@@ -64,26 +85,31 @@ const isStarted = ({ system }) => system.PowerState !== 'Off' && system.PowerSta
  */
 function plan(machine, snapshot, image, force) {
   const cd = cdOf(snapshot);
-  const insert = () => machine.write('POST', '/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia', image);
-  // Ejecting only after a conflict keeps the old image if the new one is refused for another reason.
-  const replace = () =>
-    insert().catch((error) =>
-      hasStatus(error, 409) ? ejectMedium(machine, 'Cd').then(insert) : Promise.reject(error),
-    );
+  const insertion = cd?.Inserted
+    ? `Replace ${cd.ImageName} in the virtual CD with ${image.Image}.`
+    : `Insert ${image.Image} into the virtual CD.`;
   const Boot = { BootSourceOverrideTarget: 'Cd', BootSourceOverrideEnabled: 'Once' };
-  const restart = () => machine.reset(force.checked ? 'ForceRestart' : 'GracefulRestart');
-  // A start that waits for an import would go ahead at the eject, without a CD.
-  const cancelStart = { text: 'Cancel the start that is in progress.', run: () => machine.reset('ForceOff') };
   return [
-    ...(snapshot.system.PowerState === 'PoweringOn' ? [cancelStart] : []),
-    cd?.Inserted
-      ? { text: `Replace ${cd.ImageName} in the virtual CD with ${image.Image}.`, run: replace }
-      : { text: `Insert ${image.Image} into the virtual CD.`, run: insert },
+    { text: insertion, run: () => machine.write('POST', '/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia', image) },
     { text: 'Set the boot override to CD, once.', run: () => machine.write('PATCH', '', { Boot }) },
-    isStarted(snapshot)
-      ? { text: 'Shut the guest down, and start again when the image is imported.', run: restart }
-      : { text: 'Power on when the image is imported.', run: () => machine.reset('On') },
+    startStep(machine, snapshot, force),
   ];
+}
+
+/** @param {Machine} machine @param {Snapshot} snapshot @param {HTMLInputElement} force @returns {Step} */
+function startStep(machine, snapshot, force) {
+  if (isRunning(snapshot)) {
+    const text = 'Shut the guest down, and start again when the image is imported.';
+    return { text, run: () => machine.reset(force.checked ? 'ForceRestart' : 'GracefulRestart') };
+  }
+  if (snapshot.system.PowerState === 'Off') {
+    return { text: 'Power on when the image is imported.', run: () => machine.reset('On') };
+  }
+  // A VMI that is being scheduled has neither the image nor the override.
+  return {
+    text: 'Abort the current start, and start again when the image is imported.',
+    run: () => machine.reset('ForceRestart'),
+  };
 }
 
 /** Stops at the first failure, and says what has been done by then. @param {Step[]} steps */

@@ -101,7 +101,8 @@ function systemTable(shown, found, fleet) {
   const bodies = [...new Set(shown.map((row) => row.group))].map((group) => {
     const rows = shown.filter((row) => row.group === group);
     const cells = rows.map(({ system }) => systemRow(system, fleet.media.get(system.Id)));
-    return el('tbody', { 'data-key': group }, groupRow(group, sizes.get(group) ?? 0), cells);
+    const isGrouped = fleet.rows?.[0].group !== ''; // systems without a control plane come last
+    return el('tbody', { 'data-key': group }, isGrouped && groupRow(group, sizes.get(group) ?? 0), cells);
   });
   const table = el('table', { class: 'systems', 'aria-label': 'Systems' }, ui.tableHead(columns), bodies);
   return el('div', { class: 'card flush', 'data-key': 'table' }, table);

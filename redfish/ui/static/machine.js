@@ -1,7 +1,7 @@
 // One system with its media and tasks, kept current for the system page.
 import { ApiError, currentSession, hasStatus, request } from './api.js';
 import { refresher } from './live.js';
-import { isRunning, messagesOf, readEach, readMedia, root, stableId, systemUri } from './redfish.js';
+import { isRunning, messagesOf, readEach, readMedia, root, stableId, systemUri, taskName } from './redfish.js';
 import { errorText } from './widgets.js';
 
 /** @typedef {import('./redfish.js').Task} Task */
@@ -92,7 +92,7 @@ export class Machine {
     for (const task of tasks) {
       if (isRunning(task)) this.#followed.add(task.Id);
       else if (this.#followed.delete(task.Id) && task.TaskState === 'Exception') {
-        this.reports.push({ severity: 'Critical', text: `${task.Name} failed. ${task.Messages[0]?.Message}` });
+        this.reports.push({ severity: 'Critical', text: `${taskName(task)} failed. ${task.Messages[0]?.Message}` });
       }
     }
   }

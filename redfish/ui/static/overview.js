@@ -1,7 +1,7 @@
 // The Overview tab: what the system is, what is wrong with it, and its BMC address.
 import { overrideText } from './boot.js';
 import { el, render } from './dom.js';
-import { stableId, systemUri } from './redfish.js';
+import { stableId, systemUri, taskName } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Snapshot} Snapshot */
@@ -59,7 +59,7 @@ function conditionsCard({ system, media }) {
 function tasksCard({ tasks }) {
   const rows = tasks
     .toSorted((a, b) => (b.StartTime ?? '').localeCompare(a.StartTime ?? ''))
-    .map((task) => [task.Name, ui.time(task.StartTime), taskText(task)]);
+    .map((task) => [taskName(task), ui.time(task.StartTime), taskText(task)]);
   return ui.card('Recent tasks', ui.table(['Task', 'Started', 'State'], rows, ''));
 }
 

@@ -23,7 +23,7 @@ const actions = [
   {
     type: 'ForceRestart',
     label: 'Force restart',
-    states: ['On', 'Paused'],
+    states: ['On', 'Paused', 'PoweringOn'],
     effect: 'The VM stops at once and starts again. Data that the guest has not saved is lost.',
   },
   {

@@ -3,7 +3,7 @@ import { hasStatus, request } from './api.js';
 
 /** @typedef {'OK' | 'Warning' | 'Critical'} Health */
 /** @typedef {'On' | 'Off' | 'PoweringOn' | 'PoweringOff' | 'Paused'} PowerState */
-/** @typedef {{Health?: Health | null, Conditions?: {Message: string, Severity: Health}[]}} Status */
+/** @typedef {{Health?: Health | null, State?: string, Conditions?: {Message: string, Severity: Health}[]}} Status */
 /** @typedef {{Message: string, MessageId: string, MessageArgs: string[], MessageSeverity: Health}} Message */
 /** @typedef {{Type: string, Status: string, Reason: string | null, Message: string | null}} Condition */
 /** @typedef {{Namespace: string, Name: string, Node: string | null, ControlPlane: string | null}} Placement */
@@ -17,7 +17,7 @@ import { hasStatus, request } from './api.js';
  *   Boot: Record<string, any>,
  *   Actions: {'#ComputerSystem.Reset': {'ResetType@Redfish.AllowableValues': string[]}},
  *   Oem: {KubeVirt: {RunStrategy: string | null, PrintableStatus: string | null, GuestOS: string | null,
- *     Instancetype: string | null, Conditions: Condition[]}}
+ *     Instancetype: string | null, Phase: string | null, Conditions: Condition[]}}
  * }} System
  */
 /**
@@ -34,6 +34,21 @@ export const root = '/redfish/v1';
 /** Returns NAMESPACE.NAME. Unlike a legacy ID, it never comes to mean another VM. @param {Summary} system */
 export function stableId({ Oem: { KubeVirt } }) {
   return `${KubeVirt.Namespace}.${KubeVirt.Name}`;
+}
+
+/**
+ * Reports whether a guest runs. It does while the system is "PoweringOn" if a restart is waiting for it to shut down.
+ * @param {{Oem?: {KubeVirt?: {Phase?: unknown}}}} system
+ */
+export function hasGuest(system) {
+  return system.Oem?.KubeVirt?.Phase === 'Running';
+}
+
+/** Names a task as the page names its action. @param {Task} task */
+export function taskName({ Name }) {
+  const [kind, subject] = Name.split(' ');
+  if (kind !== 'Reset') return `Image import (${subject})`;
+  return /Restart|PowerCycle/.test(subject) ? 'Restart' : 'Power on';
 }
 
 /** @param {string} id */

@@ -8,7 +8,7 @@ import { logsTab } from './logs.js';
 import { Machine } from './machine.js';
 import { overviewTab } from './overview.js';
 import { powerButtons } from './power.js';
-import { isRunning } from './redfish.js';
+import { isRunning, taskName } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Snapshot} Snapshot */
@@ -100,21 +100,24 @@ function title(snapshot, machine, signal) {
 }
 
 /** @param {Snapshot} snapshot */
-function activityNotices({ tasks, canOperate }) {
+function activityNotices({ system, tasks, canOperate }) {
   const readOnly = 'Your role is ReadOnly. Power, boot, media and the consoles need the Operator role.';
-  return [!canOperate && ui.notice('OK', readOnly), ...tasks.filter(isRunning).map(taskNotice)];
+  const running = tasks.filter(isRunning).sort((a, b) => taskName(a).localeCompare(taskName(b)));
+  // The conditions repeat what the tasks say.
+  const conditions = running.length > 0 ? [] : (system.Status.Conditions ?? []);
+  const notices = conditions.map(({ Severity, Message }) => ui.notice(Severity, Message));
+  return [!canOperate && ui.notice('OK', readOnly), ...notices, ...running.map(taskNotice)];
 }
 
 /** @param {import('./redfish.js').Task} task */
-function taskNotice({ Name, TaskStatus, PercentComplete, Messages }) {
-  const isImport = !Name.startsWith('Reset');
-  const label = el('strong', {}, Name, PercentComplete !== null && ` · ${PercentComplete}%`);
+function taskNotice(task) {
+  const { TaskStatus, PercentComplete, Messages } = task;
+  const name = taskName(task);
+  const label = el('strong', {}, name, PercentComplete !== null && ` · ${PercentComplete}%`);
   const text = el('p', { class: 'toolbar' }, label, el('span', {}, Messages[0]?.Message));
-  return ui.notice(
-    TaskStatus,
-    text,
-    isImport && el('progress', { max: 100, value: PercentComplete, 'aria-label': Name }),
-  );
+  const progress =
+    !task.Name.startsWith('Reset') && el('progress', { max: 100, value: PercentComplete, 'aria-label': name });
+  return ui.notice(TaskStatus, text, progress);
 }
 
 /** @param {Machine} machine */

@@ -180,18 +180,19 @@ func TestConsoleExplainsFailures(t *testing.T) {
 	p, _ := startServer(t)
 	off, _ := e2e.Odd(t)
 	admin, words := string(e2e.Admin), writeFile(t, []byte("two words"))
-	vars := strings.NewReplacer("SYSTEM", p.URL+systems+"cp1.node-0", "URL", p.URL, "OFF", off.URL, "ADMIN", admin, "WORDS", words, "EMPTY", writeFile(t, nil))
+	vars := strings.NewReplacer("SYSTEM", p.URL+systems+"cp1.node-0", "URL", p.URL, "PLAIN", strings.Replace(p.URL, "https", "http", 1), "OFF", off.URL, "ADMIN", admin, "WORDS", words, "EMPTY", writeFile(t, nil))
 	for args, want := range map[string]struct {
 		code int
 		text string
 	}{
 		"SYSTEM -u ADMIN": {cli.ExitFailure, "trust it with --ca-file, or skip the check with --insecure"},
 		"SYSTEM -u ADMIN --insecure --password-file WORDS": {cli.ExitFailure, "BMC returned 401 Unauthorized: Valid credentials are required.\n"},
-		"SYSTEM -u viewer --insecure":                      {cli.ExitFailure, "BMC returned 403 Forbidden: "},
+		"SYSTEM -u viewer --insecure":                      {cli.ExitFailure, "BMC returned 403 Forbidden: Consoles need the Operator role."},
+		"cp1.node-0 --url PLAIN -u ADMIN":                  {cli.ExitFailure, "if the server uses TLS, the address needs https"},
 		"cp1.none --url URL -u ADMIN --insecure":           {cli.ExitFailure, "BMC returned 404 Not Found: "},
 		"cp1.node-0 --url OFF -u ADMIN --insecure":         {cli.ExitFailure, "consoles are turned off"},
 		"":                                      {cli.ExitUsage, "console requires one system"},
-		"cp1.node-0 -u ADMIN":                   {cli.ExitUsage, "or an ID together with --url"},
+		"cp1.node-0 -u ADMIN":                   {cli.ExitUsage, "NAMESPACE.NAME together with --url"},
 		"SYSTEM":                                {cli.ExitUsage, "console requires --username or --token-file"},
 		"SYSTEM -u ADMIN:secret":                {cli.ExitUsage, "--username must not contain a colon"},
 		"SYSTEM -u ADMIN --password secret":     {cli.ExitUsage, "unknown flag: --password"},

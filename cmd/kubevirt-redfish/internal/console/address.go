@@ -24,7 +24,7 @@ func ParseSystem(system, service string) (*url.URL, error) {
 	case isAddress:
 		return parseAddress(system)
 	case service == "" || !isID(system):
-		return nil, errors.New("SYSTEM must be a BMC address such as https://HOST" + systemsPath + "ID, or an ID together with --url")
+		return nil, errors.New("SYSTEM must be a BMC address such as https://HOST" + systemsPath + "ID, or an ID such as NAMESPACE.NAME together with --url")
 	}
 	u, err := parseURL(service)
 	if err != nil || (u.Path != "" && u.Path != "/redfish/v1") {

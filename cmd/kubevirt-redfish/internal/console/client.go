@@ -97,7 +97,9 @@ func (c Client) readSystem(ctx context.Context) (system computerSystem, err erro
 		return system, fmt.Errorf("failed to connect to %s: %w", c.System.Host, err)
 	}
 	defer func() { _ = response.Body.Close() }()
-	if response.StatusCode != http.StatusOK {
+	if response.StatusCode == http.StatusBadRequest && c.System.Scheme == "http" {
+		return system, fmt.Errorf("%w (if the server uses TLS, the address needs https)", responseError(response))
+	} else if response.StatusCode != http.StatusOK {
 		return system, responseError(response)
 	}
 	if err := json.NewDecoder(io.LimitReader(response.Body, maxResponseBytes)).Decode(&system); err != nil {

@@ -1,5 +1,6 @@
 // The screen or the serial console of a system: a status line, controls, and a viewer that suits the build.
 import { el } from '../dom.js';
+import { hasGuest } from '../redfish.js';
 import { connect } from './connection.js';
 import { hasLibraries, loadStylesheet } from './loading.js';
 import { loadVncViewer, screenshotViewer } from './screen.js';
@@ -13,7 +14,7 @@ import { loadXtermViewer } from './xterm.js';
  * @typedef {object} System
  * @property {string | null} [PowerState]
  * @property {{WebSocket?: {ConsoleURI?: string}}} [SerialConsole]
- * @property {{KubeVirt?: {GraphicalConsoleURI?: string, ScreenshotURI?: string, [name: string]: unknown}}} [Oem]
+ * @property {{KubeVirt?: {GraphicalConsoleURI?: string, ScreenshotURI?: string, Phase?: string | null, [name: string]: unknown}}} [Oem]
  */
 /**
  * Draws a console into the stage element. It outlives its sockets.
@@ -123,7 +124,7 @@ class ConsoleView {
   }
 
   #render() {
-    const { state, detail = '' } = withPower(this.#status, this.#system.PowerState);
+    const { state, detail = '' } = withPower(this.#status, this.#system);
     const [label, tone] = states[state];
     const unavailable = state === 'denied' || state === 'disabled';
     this.root.dataset.state = state;
@@ -189,11 +190,12 @@ function isEnabled(system) {
 
 /**
  * A socket is open but silent while no VMI runs.
- * @param {Status} status @param {System['PowerState']} power
+ * @param {Status} status @param {System} system
  * @returns {{state: keyof typeof states, detail?: string}}
  */
-function withPower(status, power) {
-  if (status.state !== 'connected' || (power !== 'Off' && power !== 'PoweringOn')) return status;
+function withPower(status, system) {
+  const power = system.PowerState;
+  if (status.state !== 'connected' || hasGuest(system) || (power !== 'Off' && power !== 'PoweringOn')) return status;
   return { state: power === 'Off' ? 'waiting' : 'starting', detail: 'The console attaches as soon as it runs.' };
 }
 

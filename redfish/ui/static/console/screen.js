@@ -37,7 +37,7 @@ export async function loadVncViewer() {
 export function screenshotViewer(stage) {
   const image = el('img', { alt: 'Screenshot of the system' });
   return {
-    hint: 'View only: this build has no noVNC, so it shows a screenshot about every second. Release builds take keyboard and mouse input.',
+    hint: 'View only: this build has no noVNC, so it shows a screenshot about every second. Release builds and “make run-full” take keyboard and mouse input.',
     attach(socket) {
       socket.addEventListener('message', ({ data }) => {
         URL.revokeObjectURL(image.src);
