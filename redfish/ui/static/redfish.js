@@ -44,10 +44,15 @@ export function hasGuest(system) {
   return system.Oem?.KubeVirt?.Phase === 'Running';
 }
 
+/** A task is a pending start or an import. @param {Task} task */
+export function isStart(task) {
+  return task.Name.startsWith('Reset');
+}
+
 /** Names a task as the page names its action. @param {Task} task */
-export function taskName({ Name }) {
-  const [kind, subject] = Name.split(' ');
-  if (kind !== 'Reset') return `Image import (${subject})`;
+export function taskName(task) {
+  const [, subject] = task.Name.split(' ');
+  if (!isStart(task)) return `Image import (${subject})`;
   return /Restart|PowerCycle/.test(subject) ? 'Restart' : 'Power on';
 }
 

@@ -8,7 +8,7 @@ import { logsTab } from './logs.js';
 import { Machine } from './machine.js';
 import { overviewTab } from './overview.js';
 import { powerButtons } from './power.js';
-import { isRunning, taskName } from './redfish.js';
+import { isRunning, isStart, taskName } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Snapshot} Snapshot */
@@ -103,8 +103,8 @@ function title(snapshot, machine, signal) {
 function activityNotices({ system, tasks, canOperate }) {
   const readOnly = 'Your role is ReadOnly. Power, boot, media and the consoles need the Operator role.';
   const running = tasks.filter(isRunning).sort((a, b) => taskName(a).localeCompare(taskName(b)));
-  // The conditions repeat what the tasks say.
-  const conditions = running.length > 0 ? [] : (system.Status.Conditions ?? []);
+  // While a start is pending, the conditions repeat what its task says.
+  const conditions = running.some(isStart) ? [] : (system.Status.Conditions ?? []);
   const notices = conditions.map(({ Severity, Message }) => ui.notice(Severity, Message));
   return [!canOperate && ui.notice('OK', readOnly), ...notices, ...running.map(taskNotice)];
 }
@@ -115,8 +115,7 @@ function taskNotice(task) {
   const name = taskName(task);
   const label = el('strong', {}, name, PercentComplete !== null && ` · ${PercentComplete}%`);
   const text = el('p', { class: 'toolbar' }, label, el('span', {}, Messages[0]?.Message));
-  const progress =
-    !task.Name.startsWith('Reset') && el('progress', { max: 100, value: PercentComplete, 'aria-label': name });
+  const progress = !isStart(task) && el('progress', { max: 100, value: PercentComplete, 'aria-label': name });
   return ui.notice(TaskStatus, text, progress);
 }
 
