@@ -277,6 +277,7 @@ func TestRandomRequests(t *testing.T) {
 	var uncovered []string
 	for _, op := range g.operations {
 		rare := strings.HasSuffix(op.Path, "ReplaceCertificate") || // needs a CA: TestGenerateCSRAndReplaceCertificate
+			strings.Contains(op.Path, "/Oem/KubeVirt/") || // WebSockets: TestConsoleHandshakeIsAuthorized
 			strings.HasPrefix(op.Path, manager) && strings.Contains(op.Path, "{LogEntryId}")
 		if !done[op.Method+" "+op.Path] && !rare {
 			uncovered = append(uncovered, op.Method+" "+op.Path)
