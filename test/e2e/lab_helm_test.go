@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -149,7 +150,8 @@ func routeGuard(t *testing.T, clientConfig string) {
 func (r *release) stopPods(t *testing.T) {
 	t.Helper()
 	r.server.Terminate(t)
-	r.controller.Terminate(t)
+	_ = r.controller.Signal(syscall.SIGTERM) // after an uninstall it may have lost the election and exited
+	r.controller.Exit(t)
 	// After an uninstall the controller cannot release its Lease. This saves waiting for the expiry.
 	require.NoError(t, lab.kube.CoordinationV1().Leases(releaseNamespace).Delete(t.Context(), "kubevirt-redfish-controller", metav1.DeleteOptions{}))
 }
