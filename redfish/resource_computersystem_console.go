@@ -7,20 +7,20 @@ type consoleProperties struct {
 }
 
 type serialConsoleBody struct {
-	MaxSessions int           `json:"MaxConcurrentSessions"`
+	MaxSessions int           `json:"MaxConcurrentSessions,omitempty"`
 	WebSocket   webSocketBody `json:"WebSocket"`
 }
 
 type webSocketBody struct {
 	Enabled     bool   `json:"ServiceEnabled"`
-	Interactive bool   `json:"Interactive"`
+	Interactive bool   `json:"Interactive,omitempty"`
 	URI         string `json:"ConsoleURI,omitempty"`
 }
 
 type graphicalConsoleBody struct {
 	Enabled      bool     `json:"ServiceEnabled"`
-	MaxSessions  int      `json:"MaxConcurrentSessions"`
-	ConnectTypes []string `json:"ConnectTypesSupported"`
+	MaxSessions  int      `json:"MaxConcurrentSessions,omitempty"`
+	ConnectTypes []string `json:"ConnectTypesSupported,omitempty"`
 }
 
 // consolesPath follows a system's URI and precedes a [ConsoleKind].
@@ -34,10 +34,14 @@ func (s *Service) consoleURI(id SystemID, kind ConsoleKind) string {
 	return systemURI(id) + consolesPath + string(kind)
 }
 
+// newConsoleProperties has only ServiceEnabled while consoles are off.
 func (s *Service) newConsoleProperties(id SystemID) consoleProperties {
 	uri := s.consoleURI(id, SerialConsole)
+	if uri == "" {
+		return consoleProperties{}
+	}
 	return consoleProperties{
-		SerialConsole:    serialConsoleBody{MaxSessions: 1, WebSocket: webSocketBody{Enabled: uri != "", Interactive: true, URI: uri}},
-		GraphicalConsole: graphicalConsoleBody{Enabled: uri != "", MaxSessions: 1, ConnectTypes: []string{"KVMIP"}},
+		SerialConsole:    serialConsoleBody{MaxSessions: 1, WebSocket: webSocketBody{Enabled: true, Interactive: true, URI: uri}},
+		GraphicalConsole: graphicalConsoleBody{Enabled: true, MaxSessions: 1, ConnectTypes: []string{"KVMIP"}},
 	}
 }
