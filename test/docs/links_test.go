@@ -57,7 +57,7 @@ func TestNamedPathsExist(t *testing.T) {
 }
 
 func TestNamedMakeTargetsExist(t *testing.T) {
-	targets := findAll(`(?m)^([a-z-]+):`, readFile(t, "Makefile")+readFile(t, "ui.mk"))
+	targets := findAll(`(?m)^([a-z-]+):`, readFile(t, "Makefile"))
 	for name, text := range readPages(t) {
 		// Only code is searched, because "make" is also a verb.
 		code := slices.Concat(codeBlocks(text, "sh"), findAll("`([^`\n]+)`", text), findAll(`(?m)^ {4}(.+)`, text))
