@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
 // ErrNotFound means that there is neither a kubeconfig nor a pod's service account.
@@ -30,26 +30,27 @@ type Flags struct {
 	Timeout time.Duration
 }
 
-func (f *Flags) configFlags() *genericclioptions.ConfigFlags {
-	return &genericclioptions.ConfigFlags{KubeConfig: &f.Path, Context: &f.Context, Impersonate: &f.User, ImpersonateGroup: &f.Groups}
-}
-
 // AddTo registers --kubeconfig, --context, --as and --as-group.
 func (f *Flags) AddTo(flags *pflag.FlagSet) {
-	f.configFlags().AddFlags(flags)
-	for name, usage := range map[string]string{
-		"kubeconfig": "kubeconfig `FILE` (default: in-cluster, else $KUBECONFIG, ~/.kube/config)",
-		"context":    "`NAME` of the kubeconfig context (default: the current one)",
-		"as":         "`USER` to impersonate",
-		"as-group":   "`GROUP` to impersonate; repeatable",
-	} {
-		flags.Lookup(name).Usage = usage
-	}
+	flags.StringVar(&f.Path, "kubeconfig", "", "kubeconfig `FILE` (default: in-cluster, else $KUBECONFIG, ~/.kube/config)")
+	flags.StringVar(&f.Context, "context", "", "`NAME` of the kubeconfig context (default: the current one)")
+	flags.StringVar(&f.User, "as", "", "`USER` to impersonate")
+	flags.StringArrayVar(&f.Groups, "as-group", nil, "`GROUP` to impersonate; repeatable")
+}
+
+// loader reads the kubeconfig by kubectl's rules.
+func (f *Flags) loader() clientcmd.ClientConfig {
+	rules := clientcmd.NewDefaultClientConfigLoadingRules()
+	rules.ExplicitPath = f.Path
+	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{
+		CurrentContext: f.Context,
+		AuthInfo:       clientcmdapi.AuthInfo{Impersonate: f.User, ImpersonateGroups: f.Groups},
+	})
 }
 
 // Contexts returns the names of the kubeconfig's contexts, or none if it cannot be read.
 func (f *Flags) Contexts() (names []string) {
-	file, _ := f.configFlags().ToRawKubeConfigLoader().RawConfig()
+	file, _ := f.loader().RawConfig()
 	for name := range file.Contexts {
 		names = append(names, name)
 	}
@@ -74,7 +75,7 @@ func (f *Flags) Load(env func(string) (string, bool)) (*Cluster, error) {
 	if f.User == "" && len(f.Groups) > 0 {
 		return nil, errors.New("--as-group requires --as")
 	}
-	loader := f.configFlags().ToRawKubeConfigLoader()
+	loader := f.loader()
 	namespace, _, _ := loader.Namespace() // a pod needs no valid kubeconfig
 	c := &Cluster{Namespace: cmp.Or(namespace, metav1.NamespaceDefault)}
 	path, _ := env(clientcmd.RecommendedConfigPathEnvVar)
