@@ -3,7 +3,7 @@ GO      ?= go
 # The path of a tool that tools/go.mod pins. It is built on first use.
 tool     = "$$($(GO) tool -C tools -n $(1))"
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
-LDFLAGS  = -s -w -X github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/cli.version=$(VERSION)
+LDFLAGS  = -s -w -X github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd.version=$(VERSION)
 HELM    ?= "$$($(GO) tool -C tools/helm -n helm)"
 LAB      = $(GO) run -C test/lab ./cmd/lab
 LAB_DIR ?= $(HOME)/.cache/kubevirt-redfish/lab-state

@@ -7,8 +7,8 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/app"
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/internal/cli"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
 func main() { os.Exit(run()) }
@@ -16,12 +16,9 @@ func main() { os.Exit(run()) }
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	a := app.App{
-		Out: os.Stdout, Err: os.Stderr, Version: cli.CurrentBuild().Version,
-		Env: os.LookupEnv, //nolint:forbidigo // this is main
+	factory := cmdutil.Factory{
+		Version: cmd.CurrentBuild().Version,
+		Env:     os.LookupEnv, //nolint:forbidigo // this is main
 	}
-	return cli.Run(ctx, os.Args[1:], cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, cli.Commands{
-		Env: a.Env, Controller: a.Controller, Connect: a.Connect,
-		Serve: a.Serve, Simulate: a.Simulate, Import: a.Import, Lint: a.Lint, Preflight: a.Preflight,
-	})
+	return cmd.Run(ctx, os.Args[1:], cmd.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, factory)
 }

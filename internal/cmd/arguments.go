@@ -1,0 +1,29 @@
+package cmd
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+)
+
+// normalizeLegacyFlags rewrites the single-dash flags of older deployments, such as -config FILE.
+func normalizeLegacyFlags(args []string) ([]string, error) {
+	args = slices.Clone(args)
+	for i, arg := range args {
+		if arg == "--" {
+			break
+		}
+		name, _, _ := strings.Cut(arg, "=")
+		switch name {
+		case "-config", "-kubeconfig", "-version":
+			args[i] = "-" + arg
+		case "-create-config", "--create-config":
+			return nil, cmdutil.UsageError(errors.New(
+				"--create-config is not supported; start from the documented example and validate it with: " +
+					cmdutil.Program + " config check FILE"))
+		}
+	}
+	return args, nil
+}

@@ -1,0 +1,76 @@
+package cmdutil
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeconfig"
+)
+
+var errTimeout = errors.New("--timeout exceeded")
+
+// ClusterCommand gives a command kubectl's flags and a connection.
+type ClusterCommand struct {
+	// Changes reports whether this run may change the cluster, which is then named first. Nil means read-only.
+	Changes func() bool
+	Run     func(ctx context.Context, c *Connection, args []string) error
+}
+
+// Always is the Changes of a command that has no read-only mode.
+func Always() bool { return true }
+
+// WithCluster completes cmd. Call it after adding the command's own flags: it adds --timeout unless there is one.
+func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.Command {
+	var selected kubeconfig.Flags
+	var timeout time.Duration
+	AddKubeconfigFlags(cmd, &selected)
+	if cmd.Flags().Lookup("timeout") == nil {
+		cmd.Flags().DurationVar(&timeout, "timeout", 0, "give up after this `TIME`, such as 30s (default: no limit)")
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if timeout < 0 {
+			return UsageError(errors.New("--timeout must not be negative"))
+		}
+		if selected.User == "" && len(selected.Groups) > 0 {
+			return UsageError(errors.New("--as-group requires --as"))
+		}
+		selected.Timeout, _ = cmd.Flags().GetDuration("timeout") // the flag exists
+		return WithTimeout(cmd.Context(), timeout, func(ctx context.Context) error {
+			connection, err := f.connection(ctx, cmd, selected)
+			if err != nil {
+				return err
+			}
+			if command.Changes != nil && command.Changes() {
+				cmd.PrintErrf("%s: using cluster %s\n", Program, &connection.Cluster)
+			}
+			return command.Run(ctx, connection, args)
+		})
+	}
+	return cmd
+}
+
+// WithTimeout calls run with a deadline, unless timeout is 0.
+func WithTimeout(ctx context.Context, timeout time.Duration, run func(context.Context) error) error {
+	if timeout == 0 {
+		return run(ctx)
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, timeout, errTimeout)
+	defer cancel()
+	err := run(ctx)
+	if errors.Is(err, context.DeadlineExceeded) && errors.Is(context.Cause(ctx), errTimeout) && !errors.Is(err, errTimeout) {
+		return fmt.Errorf("%w: %w", errTimeout, err)
+	}
+	return err
+}
+
+// AddKubeconfigFlags adds the flags of selected, and completes context names.
+func AddKubeconfigFlags(cmd *cobra.Command, selected *kubeconfig.Flags) {
+	selected.AddTo(cmd.Flags())
+	_ = cmd.RegisterFlagCompletionFunc("context", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) { // the flag exists
+		return selected.Contexts(), cobra.ShellCompDirectiveNoFileComp
+	})
+}

@@ -1,0 +1,106 @@
+package cmdutil
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/go-logr/logr"
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+	"github.com/spf13/cobra"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeconfig"
+)
+
+// Factory gives commands what they need from outside the process.
+type Factory struct {
+	// Version is the program's version.
+	Version string
+	// Env reads the environment.
+	Env config.LookupEnv
+	// Connect replaces the kubeconfig in tests. It is nil in production.
+	Connect func(context.Context, kubeconfig.Flags) (*Connection, error)
+}
+
+// Connection is the cluster that a command works on. Namespace is --namespace if that is set.
+type Connection struct {
+	kubeconfig.Cluster
+	Client client.WithWatch
+}
+
+// connection makes no request. The result works until ctx is done.
+func (f Factory) connection(ctx context.Context, cmd *cobra.Command, flags kubeconfig.Flags) (*Connection, error) {
+	connection, err := f.connect(ctx, cmd, flags)
+	if err != nil {
+		return nil, err
+	}
+	if flag := cmd.Flag("namespace"); flag != nil {
+		connection.Namespace = cmp.Or(flag.Value.String(), connection.Namespace)
+	}
+	return connection, nil
+}
+
+// connect returns a client whose requests, including watches, time out after a minute at most.
+func (f Factory) connect(ctx context.Context, cmd *cobra.Command, flags kubeconfig.Flags) (*Connection, error) {
+	if f.Connect != nil {
+		return f.Connect(ctx, flags)
+	}
+	cluster, err := f.LoadCluster(flags, func(warning string) { Warn(cmd, warning) })
+	if errors.Is(err, kubeconfig.ErrNotFound) {
+		return nil, fmt.Errorf("%w (use --kubeconfig)", err)
+	} else if err != nil {
+		return nil, err
+	}
+	config := rest.CopyConfig(cluster.Config)
+	config.Timeout = time.Minute
+	config.QPS = -1
+	config.WarningHandler = rest.NoWarnings{}
+	if flags.Timeout > 0 { // a little longer, so that the command's own deadline usually explains the failure
+		config.Timeout = min(config.Timeout, flags.Timeout+time.Second)
+	}
+	ctrllog.SetLogger(logr.Discard())
+	c, err := newClient(ctx, config)
+	if err != nil {
+		return nil, fmt.Errorf("failed to connect to the cluster: %w", err)
+	}
+	return &Connection{Cluster: *cluster, Client: c}, nil
+}
+
+// newClient ends discovery requests with ctx. controller-runtime sends them without the caller's context.
+func newClient(ctx context.Context, config *rest.Config) (client.WithWatch, error) {
+	discovery := rest.CopyConfig(config)
+	discovery.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		return promhttp.RoundTripperFunc(func(r *http.Request) (*http.Response, error) { return next.RoundTrip(r.WithContext(ctx)) })
+	})
+	httpClient, err := rest.HTTPClientFor(discovery)
+	if err != nil {
+		return nil, err
+	}
+	mapper, err := apiutil.NewDynamicRESTMapper(discovery, httpClient)
+	if err != nil {
+		return nil, err
+	}
+	return client.NewWithWatch(config, client.Options{Scheme: hosting.Scheme(), Mapper: mapper})
+}
+
+// LoadCluster calls warn if the pod's service account wins over $KUBECONFIG.
+func (f Factory) LoadCluster(flags kubeconfig.Flags, warn func(string)) (*kubeconfig.Cluster, error) {
+	cluster, err := flags.Load(f.Env)
+	if err != nil {
+		return nil, err
+	}
+	if cluster.Warning != "" {
+		warn(cluster.Warning)
+	}
+	cluster.Config.UserAgent = Program + "/" + f.Version
+	return cluster, nil
+}

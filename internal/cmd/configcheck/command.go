@@ -1,0 +1,57 @@
+// Package configcheck implements the command config check.
+package configcheck
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+)
+
+// NewCommand returns the command config, with its subcommand check.
+func NewCommand() *cobra.Command {
+	group := &cobra.Command{
+		Use:   "config",
+		Short: "Work with the configuration file",
+		Args:  cmdutil.NoArguments,
+		RunE: func(*cobra.Command, []string) error {
+			return cmdutil.UsageError(errors.New("missing subcommand: use config check FILE"))
+		},
+	}
+	group.AddCommand(&cobra.Command{
+		Use:   "check FILE",
+		Short: "Validate a configuration file",
+		Long: "Reports every error in a configuration file, including unknown keys. Warnings and hints do not change the exit " +
+			"code. Environment variables and flags are ignored. The FILE - is standard input.",
+		Example: cmdutil.Example("config check config.yaml", "config check - < config.yaml"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return cmdutil.UsageError(errors.New("config check requires one FILE"))
+			}
+			return checkConfig(cmd, args[0])
+		},
+	})
+	return group
+}
+
+func checkConfig(cmd *cobra.Command, path string) error {
+	source := config.Source{Path: path, Strict: true}
+	if path == "-" {
+		source.Reader = cmd.InOrStdin()
+	}
+	c, warnings, err := config.Load(source)
+	for _, warning := range warnings {
+		cmdutil.Warn(cmd, path+": "+warning.String())
+	}
+	if err != nil {
+		return err
+	}
+	for _, hint := range c.Hints() {
+		cmd.PrintErrf("%s: hint: %s: %s\n", cmdutil.Program, path, hint)
+	}
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s: ok\n", path)
+	return err
+}

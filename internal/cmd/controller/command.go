@@ -1,0 +1,78 @@
+// Package controller implements the command controller, which runs package controlplane.
+package controller
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"net/url"
+	"strings"
+
+	"github.com/go-logr/logr"
+	"github.com/spf13/cobra"
+	"k8s.io/klog/v2"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeconfig"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/logging"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+type options struct {
+	controlplane.Options
+	cluster kubeconfig.Flags
+}
+
+// NewCommand returns the command controller.
+func NewCommand(factory cmdutil.Factory) *cobra.Command {
+	var o options
+	cmd := &cobra.Command{
+		Use:     "controller",
+		Short:   "Run the control plane and maintenance controllers and the eviction webhook",
+		Example: cmdutil.Example("controller --context hosting --bmc-url https://redfish.example.com"),
+		Args:    cmdutil.NoArguments,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			o.BMCURL = strings.TrimSuffix(o.BMCURL, "/")
+			if u, err := url.Parse(o.BMCURL); o.BMCURL != "" && (err != nil || o.BMCURL != "https://"+u.Host && o.BMCURL != "http://"+u.Host) {
+				return cmdutil.UsageError(fmt.Errorf("--bmc-url: %q must have the form https://HOST[:PORT]", o.BMCURL))
+			}
+			for _, address := range []string{o.GuardListen, o.MetricsListen} {
+				if _, _, err := net.SplitHostPort(address); err != nil {
+					return cmdutil.UsageError(fmt.Errorf("listen address %q must be host:port", address))
+				}
+			}
+			return o.run(cmd, factory)
+		},
+	}
+	flags := cmd.Flags()
+	cmdutil.AddKubeconfigFlags(cmd, &o.cluster)
+	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the controller and the BMC server (default: the pod's, else kubevirt-redfish)")
+	flags.StringVar(&o.BMCURL, "bmc-url", "", "`URL` at which installers reach the BMC server (default: its Service)")
+	flags.StringVar(&o.GuardListen, "listen", ":9443", "`ADDRESS` of the eviction webhook, host:port")
+	flags.StringVar(&o.MetricsListen, "metrics-listen", ":8080", "`ADDRESS` of metrics and health, host:port")
+	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "enable leader election; disable only with a single replica")
+	return cmd
+}
+
+// run runs the controllers and the eviction webhook until the command's context is done.
+func (o *options) run(cmd *cobra.Command, factory cmdutil.Factory) error {
+	ctx := cmd.Context()
+	logger, flush := logging.New(cmd.ErrOrStderr(), factory.Env)
+	defer flush()
+	cluster, err := factory.LoadCluster(o.cluster, func(warning string) { logger.Warn(warning) })
+	if err != nil {
+		return fmt.Errorf("%w (use --kubeconfig)", err)
+	}
+	if cluster.InPod {
+		o.Namespace = cmp.Or(o.Namespace, kubeconfig.PodNamespace())
+	}
+	o.Namespace = cmp.Or(o.Namespace, markers.Product)
+	libraries := logr.FromSlogHandler(logging.ErrorHandler(logger.Handler(), ctx.Done()))
+	klog.SetLoggerWithOptions(libraries, klog.ContextualLogger(true))
+	ctrllog.SetLogger(libraries)
+	o.Logger = logger
+	logger.Info("controlling", "cluster", cluster.String(), "namespace", o.Namespace, "address", o.GuardListen, "metrics", o.MetricsListen, "version", factory.Version)
+	return controlplane.Run(ctx, cluster.Config, o.Options)
+}

@@ -1,0 +1,347 @@
+package doctor
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+)
+
+const (
+	mountedConfig = "volumeMounts: [{name: c, mountPath: /app/config}, {name: t, mountPath: /app/tls}]"
+	configVolumes = "{name: c, secret: {secretName: kubevirt-redfish-secret}}, {name: t, secret: {secretName: given}}"
+	bindSite      = "{roleRef: {kind: ClusterRole, name: kubevirt-redfish-role}, subjects: [{kind: ServiceAccount, name: kubevirt-redfish, namespace: kubevirt-redfish}]}"
+	loadBalanced  = "{spec: {type: LoadBalancer}, status: {loadBalancer: {ingress: [{ip: 192.0.2.7}]}}}"
+	toServer      = "rules: [{host: " + host + ", http: {paths: [{backend: {service: {name: kubevirt-redfish}}}]}}]"
+)
+
+func (o objects) and(more objects) objects {
+	all := maps.Clone(o)
+	maps.Copy(all, more)
+	return all
+}
+
+var (
+	serverOnly   = objects{controllerKey: gone, webhookKey: gone, planeCRDKey: gone}
+	perNamespace = objects{vmBindingKey: gone, "RoleBinding site/vms": bindSite}
+	oldCDI       = objects{"CDI /cdi": "status: {observedVersion: v1.65.0}", cdiCRDKey: skipsVerificationFor("imageio")}
+	noImporter   = oldCDI.and(objects{"ClusterRoleBinding /kubevirt-redfish-importer": gone})
+	givenFiles   = objects{tlsKey: gone, "Secret ~/given": keyPair("our CA", year, host), serverKey: serverWith(mountedConfig+`, env: [
+  {name: KUBEVIRT_REDFISH_SERVER_TLS_CERT_FILE, value: /app/tls/tls.crt}, {name: KUBEVIRT_REDFISH_SERVER_TLS_KEY_FILE, value: tls/tls.key}]`, configVolumes)}
+	edgeRoute    = objects{tlsKey: gone, configKey: configWith("server: {tls: {enabled: false}}"), routeKey: "spec: {tls: {termination: edge}}"}
+	passwordFile = objects{
+		configKey: configWith("authentication: {users: [{username: admin, password: {file: /app/tls/password}, chassis: [site]}]}"),
+		serverKey: serverWith(mountedConfig, configVolumes), "Secret ~/given": data("password", []byte(password)),
+	}
+	withCA       = objects{configKey: configWith("datavolume: {cert_config_map: ca}")}
+	consolesOn   = objects{configKey: configWith("console: {enabled: true}")}
+	withConsoles = consolesOn.and(objects{"RoleBinding site/console": strings.Replace(bindSite, "-role", "-console", 1)})
+)
+
+func ingressWith(secret string) objects {
+	return objects{routeKey: gone, "Ingress ~/in": "spec: {tls: [{hosts: [" + host + "], secretName: " + secret + "}], " + toServer + "}"}
+}
+
+func problems(r report) report { return r.With(failed, warning, preflight.NotChecked) }
+
+func checksOf(r report) []preflight.Check {
+	return distinct(r, func(r result) preflight.Check { return r.Check })
+}
+
+func TestSoundInstallationsPass(t *testing.T) {
+	ca, _ := certificatePEM("our CA", year)
+	for name, changes := range map[string]objects{
+		"base":                      {},
+		"server only":               serverOnly,
+		"per-namespace RBAC":        perNamespace,
+		"consoles":                  withConsoles,
+		"built-in importer":         oldCDI.and(objects{configKey: configWith("datavolume: {allow_insecure_tls: true}")}),
+		"mounted key pair":          givenFiles,
+		"password file":             passwordFile,
+		"edge Route":                edgeRoute,
+		"Ingress":                   ingressWith("kubevirt-redfish-tls"),
+		"Ingress with its own key":  ingressWith("edge").and(objects{"Secret ~/edge": keyPair("our CA", year, host), tlsKey: keyPair("our CA", year, serviceHost)}),
+		"LoadBalancer with a name":  {routeKey: gone, serviceKey: loadBalanced},
+		"not exposed":               {routeKey: gone, controllerKey: controllerWith("--leader-elect")},
+		"another Service's Route":   {"Route ~/other": "spec: {host: other.example.com, to: {name: other}}"},
+		"only control planes":       {configKey: configWith("chassis: null")},
+		"CA bundle":                 withCA.and(objects{"ConfigMap site/ca": fmt.Sprintf("data: {ca.crt: %q}", ca)}),
+		"own modes without profile": {"StorageProfile /fast": gone, configKey: configWith("datavolume: {access_mode: ReadWriteOnce}")},
+		"CDI without a schema":      noImporter.and(objects{cdiCRDKey: "spec: {versions: [{name: v1beta1, schema: {openAPIV3Schema: {x-kubernetes-preserve-unknown-fields: true}}}]}"}),
+		"new CDI, no importer":      noImporter.and(objects{cdiCRDKey: sound[cdiCRDKey]}),
+		"downstream CDI version":    {"CDI /cdi": "status: {observedVersion: 4.22.0}"},
+		"-config and a subPath": {configKey: gone, "ConfigMap ~/c": fmt.Sprintf("data: {k: %q}", configText("{}")), serverKey: serverWith(
+			"args: [-config, /etc/r.yaml], volumeMounts: [{name: c, mountPath: /etc/r.yaml, subPath: p}]", "{name: c, configMap: {name: c, items: [{key: k, path: p}]}}")},
+		"projected volume": {serverKey: serverWith("volumeMounts: [{name: c, mountPath: /etc/kubevirt-redfish}]",
+			"{name: c, projected: {sources: [{configMap: {name: other}}, {secret: {name: kubevirt-redfish-secret}}]}}")},
+	} {
+		t.Run(name, func(t *testing.T) { require.Empty(t, problems(newCluster(changes).run(t))) })
+	}
+	require.Equal(t, []preflight.Check{
+		"server", "controller", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "kubevirt", "cdi", "storage", "exposure",
+		"bmc-url", "certificate", "guard", "unverified-https",
+	}, checksOf(newCluster().run(t)))
+}
+
+func TestLegacyInstallationOnlyWarnsOfPermissionsWithFallbacks(t *testing.T) {
+	var documented struct {
+		Rules []any `json:"rules"`
+	}
+	require.NoError(t, yaml.Unmarshal(must(os.ReadFile("../../../test/e2e/testdata/documented-clusterrole.yaml")), &documented))
+	found := problems(newCluster(serverOnly, edgeRoute, noImporter, objects{
+		"ClusterRole /kubevirt-redfish-role": string(must(yaml.Marshal(documented))), "Role ~/kubevirt-redfish-own": gone, "ClusterRole /kubevirt-redfish-identity": gone,
+	}).run(t))
+	require.Equal(t, found, found.With(warning))
+	require.Equal(t, []preflight.Check{"server-rbac"}, checksOf(found))
+}
+
+// fault is a change that must cause one problem. says matches its reason and fix.
+type fault struct {
+	changes objects
+	status  preflight.Status
+	says    string
+}
+
+func waitingPod(reason string) objects {
+	return objects{serverKey: "status: {availableReplicas: 0}", "Pod ~/p": `{metadata: {labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}},
+  status: {containerStatuses: [{name: c, image: "img:1", state: {waiting: {reason: ` + reason + `}}}]}}`}
+}
+
+func vmRoleWith(rules string) objects {
+	return objects{"ClusterRole /kubevirt-redfish-role": "rules: [{apiGroups: [kubevirt.io, ''], resources: ['*'], verbs: ['*']}, " + rules + "]"}
+}
+
+var faults = map[preflight.Check]map[string]fault{
+	"server": {
+		"absent":         {objects{serverKey: gone}, failed, "does not exist.*--namespace"},
+		"scaled to zero": {objects{serverKey: "spec: {replicas: 0}"}, failed, "kubectl scale deployment kubevirt-redfish -n kubevirt-redfish"},
+		"image":          {waitingPod("ImagePullBackOff"), failed, "0 of 2.*push the image img:1"},
+		"crash":          {waitingPod("CrashLoopBackOff"), failed, "kubectl logs p -n kubevirt-redfish -c c --previous"},
+		"one replica":    {objects{serverKey: "status: {availableReplicas: 1}"}, warning, "1 of 2"},
+		"stuck rollout":  {objects{serverKey: "status: {replicas: 3, updatedReplicas: 1}"}, warning, "rollout has not finished"},
+	},
+	"controller": {
+		"unavailable": {objects{controllerKey: "status: {availableReplicas: 0}"}, failed, "kubevirt-redfish-controller has 0 of 2"},
+		"absent":      {objects{controllerKey: gone, "VirtualizedControlPlane site/prod": "{}"}, failed, "site/prod.*controller.enabled"},
+	},
+	"crds": {
+		"absent":   {objects{planeCRDKey: gone}, failed, "kubectl apply .* manifests/base/crd/kubevirt-redfish.io_virtualizedcontrolplanes.yaml"},
+		"outdated": {objects{planeCRDKey: "spec: {versions: [{name: v1alpha1}]}"}, warning, "virtualizedcontrolplanes.*drops new fields"},
+		"deleted":  {objects{planeCRDKey: `metadata: {deletionTimestamp: "2029-01-01T00:00:00Z"}`}, failed, "being deleted"},
+	},
+	"configuration": {
+		"absent":               {objects{configKey: gone}, failed, "key config.yaml of Secret kubevirt-redfish-secret, does not exist"},
+		"invalid":              {objects{configKey: configWith("server: {port: 0}")}, failed, `server.port \(line 1\): must be`},
+		"unknown key":          {objects{configKey: configWith(`"a\eb": 1`)}, warning, "a b .*unknown key"},
+		"password as an alias": {objects{configKey: data("config.yaml", []byte("password: *"+password))}, failed, "YAML.*config check"},
+		"password as a key": {
+			objects{configKey: configWith("authentication: {users: [{username: a, password: a, " + password + ": 1, chassis: [site]}]}")}, failed, "authentication.*line 1",
+		},
+		"empty password file": {passwordFile.and(objects{"Secret ~/given": data("password", []byte("\n"))}), failed, "user admin.*key password of Secret given"},
+		"override": {objects{"Secret ~/env": data("port", []byte(password)), serverKey: serverWith(
+			mountedConfig+", env: [{name: KUBEVIRT_REDFISH_SERVER_PORT, valueFrom: {secretKeyRef: {name: env, key: port}}}]", configVolumes)}, failed, "KUBEVIRT_REDFISH_SERVER_PORT"},
+	},
+	"chassis": {
+		"no namespace": {objects{"Namespace /site": gone, "VirtualMachine site/a": gone}, failed, "kubectl create namespace site"},
+		"no label":     {objects{"VirtualMachine site/a": "metadata: {labels: null}"}, warning, "kubectl label vm NAME -n site redfish-enabled=true"},
+		"wrong name":   {objects{configKey: configWith("chassis: [{name: site, namespace: site, vm_selector: {names: [b]}}]")}, warning, "none of the 1 VMs.*vm_selector"},
+		"none":         {serverOnly.and(objects{configKey: configWith("chassis: null")}), warning, "exposes no VM"},
+	},
+	"server-rbac": {
+		"no binding": {objects{vmBindingKey: gone}, failed, "in namespace site: list, watch, patch virtualmachines.kubevirt.io;.*" +
+			"kubectl create rolebinding kubevirt-redfish-role-manual -n site --clusterrole=kubevirt-redfish-role --serviceaccount=kubevirt-redfish:kubevirt-redfish"},
+		"a control plane's namespace": {perNamespace.and(objects{"VirtualizedControlPlane other/prod": "{}"}), failed, "in namespace other"},
+		"with a fallback": {
+			vmRoleWith("{apiGroups: [cdi.kubevirt.io], resources: ['*'], verbs: ['*']}"), warning,
+			`update virtualmachines.subresources.kubevirt.io/start.*kubectl patch clusterrole kubevirt-redfish-role --type=json -p '\[.*"virtualmachines/start"`,
+		},
+		"no virtual media":   {vmRoleWith("{apiGroups: [subresources.kubevirt.io], resources: ['*'], verbs: ['*']}"), failed, "create, patch, delete datavolumes"},
+		"member credentials": {objects{"RoleBinding ~/kubevirt-redfish-own": gone}, failed, "--role=kubevirt-redfish-own"},
+		"no own role":        {serverOnly.and(objects{"Role ~/kubevirt-redfish-own": gone}), warning, "manifests/base/server/own.yaml"},
+		"token reviews":      {objects{configKey: configWith("authentication: {kubernetes: {enabled: true}}")}, failed, "tokenreviews.*manifests/rbac/reviews.yaml"},
+		"consoles": {consolesOn, failed, "in namespace site: get virtualmachineinstances.subresources.kubevirt.io/console;.*" +
+			"kubectl create rolebinding kubevirt-redfish-console-manual -n site --clusterrole=kubevirt-redfish-console"},
+		"consoles by variable": {objects{"ConfigMap ~/kubevirt-redfish-proxy": `data: {KUBEVIRT_REDFISH_CONSOLE_ENABLED: "true"}`}, failed, "kubevirt-redfish-console"},
+		"no screenshots": {withConsoles.and(objects{"ClusterRole /kubevirt-redfish-console": `rules: [{apiGroups: [subresources.kubevirt.io], verbs: [get],
+  resources: [virtualmachineinstances/console, virtualmachineinstances/vnc]}]`}), failed, "site: get virtualmachineinstances.subresources.kubevirt.io/vnc/screenshot.*kubectl patch clusterrole"},
+	},
+	"controller-rbac": {
+		"no binding": {objects{"ClusterRoleBinding /kubevirt-redfish-controller": gone}, failed, "cluster-wide.*kubectl create clusterrolebinding"},
+		"empty role": {objects{"Role ~/kubevirt-redfish-controller": "rules: [{apiGroups: [''], resources: ['*'], verbs: ['*']}]"}, failed, "leases.*kubectl patch role .* -n kubevirt-redfish"},
+		"preflight":  {objects{"ClusterRoleBinding /kubevirt-redfish-preflight": gone}, warning, "resourcequotas"},
+	},
+	"kubevirt": {
+		"absent":   {objects{kubeVirtKey: gone}, failed, "not deployed"},
+		"gate off": {objects{kubeVirtKey: "spec: {configuration: {developerConfiguration: {disabledFeatureGates: [RebootPolicy]}}}"}, warning, "gate RebootPolicy"},
+		"unsupported": {objects{kubeVirtKey: `{status: {observedKubeVirtVersion: v1.6.2},
+  spec: {configuration: {developerConfiguration: {featureGates: [RebootPolicy, DeclarativeHotplugVolumes]}}}}`}, warning, "1.7 or later"},
+	},
+	"cdi": {
+		"absent":      {objects{"CDI /cdi": gone, cdiCRDKey: gone}, failed, "not deployed"},
+		"unsupported": {objects{"CDI /cdi": "status: {observedVersion: v1.63.1}"}, warning, "1.64 or later"},
+	},
+	"storage": {
+		"no default":      {objects{"StorageClass /fast": "metadata: {annotations: null}"}, failed, "no default.*one of: fast"},
+		"chassis's class": {objects{configKey: configWith("chassis: [{name: site, namespace: site, datavolume: {storage_class: slow}}]")}, failed, `"slow" does not exist`},
+		"override":        {objects{"ConfigMap ~/kubevirt-redfish-proxy": "data: {KUBEVIRT_REDFISH_DATAVOLUME_STORAGE_CLASS: slow}"}, failed, `"slow" does not exist`},
+		"empty profile":   {objects{"StorageProfile /fast": "status: null"}, failed, "datavolume.access_mode"},
+		"other modes":     {objects{configKey: configWith("datavolume: {access_mode: ReadWriteMany}")}, warning, "may never bind"},
+	},
+	"exposure": {
+		"no Service":         {objects{serviceKey: gone}, failed, "No Service"},
+		"edge to TLS":        {objects{routeKey: "spec: {tls: {termination: edge}}"}, failed, "plain HTTP.*passthrough"},
+		"passthrough to TCP": {objects{configKey: edgeRoute[configKey]}, failed, "sends TLS"},
+		"plain NodePort":     {edgeRoute.and(objects{serviceKey: "spec: {type: NodePort}"}), warning, "without TLS"},
+		"no address":         {objects{serviceKey: "spec: {type: LoadBalancer}"}, warning, "has no address"},
+	},
+	"bmc-url": {
+		"in-cluster": {objects{controllerKey: controllerWith("--leader-elect")}, warning, serviceHost + `.*kubectl patch deployment.*"--bmc-url=https://` + host + `"`},
+		"NodePort": {
+			objects{controllerKey: controllerWith("--leader-elect"), routeKey: gone, serviceKey: "spec: {type: NodePort, ports: [{nodePort: 30443}]}"}, warning, "https://HOST:30443",
+		},
+		"invalid": {objects{controllerKey: controllerWith("--bmc-url, 'https://a:" + password + "@b'")}, failed, "form"},
+		"scheme":  {edgeRoute.and(objects{controllerKey: controllerWith("--leader-elect"), routeKey: gone}), failed, "--bmc-url=http://" + serviceHost + ":8443"},
+	},
+	"certificate": {
+		"tls.hosts": {objects{configKey: configWith("server: {tls: {hosts: [new.example.com]}}")}, failed, `new.example.com \(server.tls.hosts\).*kubectl delete secret`},
+		"Route":     {objects{routeKey: "spec: {host: new.example.com}"}, failed, `\(Route kubevirt-redfish\).*add new.example.com to server.tls.hosts`},
+		"bmc-url":   {objects{controllerKey: controllerWith("--bmc-url, 'https://192.0.2.9:8443'")}, failed, "192.0.2.9 .the controller's --bmc-url"},
+		"address":   {objects{serviceKey: loadBalanced}, warning, "192.0.2.7 .LoadBalancer"},
+		"passthrough Ingress": {objects{tlsKey: keyPair("our CA", year, serviceHost), routeKey: gone}.and(serverOnly).and(objects{
+			"Ingress ~/in": `{metadata: {annotations: {nginx.ingress.kubernetes.io/ssl-passthrough: "true"}}, spec: {` + toServer + "}}",
+		}), failed, "Ingress in.*have a certificate issued"},
+		"shared with Ingress": {ingressWith("kubevirt-redfish-tls").and(objects{tlsKey: keyPair("our CA", year, serviceHost)}), failed, "Ingress in"},
+		"Ingress's own":       {ingressWith("edge").and(objects{"Secret ~/edge": keyPair("our CA", year, serviceHost)}), failed, "Secret edge does not cover"},
+		"expired":             {givenFiles.and(objects{"Secret ~/given": keyPair("our CA", -time.Hour, host)}), failed, "expired on 2029-12-31.*in Secret given"},
+		"expiring":            {objects{tlsKey: keyPair("our CA", 10*24*time.Hour, host)}, warning, "expires on 2030-01-11.*renewed"},
+		"not yet valid":       {objects{tlsKey: keyPair("our CA", 3*year, host)}, failed, "not valid before"},
+		"no key":              {objects{tlsKey: data("tls.key", []byte(password))}, failed, "private key"},
+		"not stored":          {objects{tlsKey: gone}, warning, "at each start"},
+	},
+	"guard": {
+		"absent":          {objects{webhookKey: gone}, failed, "does not exist.*webhook.yaml"},
+		"no caBundle":     {objects{webhookKey: webhookWith("")}, failed, "no caBundle"},
+		"wrong namespace": {objects{webhookKey: webhookWith(`{"op": "add", "path": "/clientConfig/service/namespace", "value": "old"}`)}, failed, "namespace old.*kubectl patch"},
+		"outdated": {
+			objects{webhookKey: webhookWith(`{"op": "add", "path": "/clientConfig/caBundle", "value": "Y2E="}, {"op": "remove", "path": "/rules/1"}`)},
+			failed, "no rule for virtualizedcontrolplanes",
+		},
+	},
+	"ca-bundles": {
+		"absent":   {withCA, failed, "kubectl create configmap ca -n site"},
+		"no PEM":   {withCA.and(objects{"ConfigMap site/ca": "data: {ca.crt: text}"}), failed, "no PEM.*kubectl replace"},
+		"bad name": {objects{configKey: configWith("datavolume: {cert_config_map: 'a; b'}")}, failed, `"a; b" is not the name`},
+	},
+	"unverified-https": {
+		"configured": {noImporter.and(objects{configKey: configWith("datavolume: {allow_insecure_tls: true}")}), failed, "allow_insecure_tls.*--clusterrole=kubevirt-redfish-importer"},
+		"on request": {noImporter, warning, "VerifyCertificate"},
+		"pull secret": {oldCDI.and(objects{
+			configKey: configWith("datavolume: {allow_insecure_tls: true}"), serverKey: "spec: {template: {spec: {imagePullSecrets: [{name: s}]}}}",
+		}), warning, "datavolume.importer_image"},
+	},
+}
+
+func TestEachFaultChangesOnlyItsOwnCheck(t *testing.T) {
+	for check, cases := range faults {
+		for name, f := range cases {
+			t.Run(string(check)+"/"+name, func(t *testing.T) {
+				r := newCluster(f.changes).run(t)
+				found := r.With(failed, warning)
+				require.Len(t, found, 1)
+				require.Equal(t, []any{check, f.status}, []any{found[0].Check, found[0].Status}, found)
+				require.Regexp(t, f.says, found[0].Reason+" "+found[0].Fix)
+				for _, skipped := range r.With(preflight.NotChecked) {
+					require.Equal(t, failed, f.status)
+					require.Equal(t, `It depends on the result of "`+string(check)+`".`, skipped.Reason)
+				}
+			})
+		}
+	}
+}
+
+func TestFileOutsideSecretsAndConfigMapsIsNotChecked(t *testing.T) {
+	for name, changes := range map[string]objects{
+		"configuration file": {serverKey: serverWith(mountedConfig, "{name: c, emptyDir: {}}")},
+		"password file":      {configKey: passwordFile[configKey]},
+		"cert_file":          {configKey: configWith("server: {tls: {cert_file: /a, key_file: /b}}")},
+	} {
+		found := problems(newCluster(changes).run(t))
+		require.Regexp(t, "NotChecked .*"+name+".* not in a mounted", fmt.Sprint(found[0]))
+	}
+}
+
+func TestUnreachableGuardFails(t *testing.T) {
+	c := newCluster()
+	c.fail["Eviction"] = apierrors.NewNotFound(schema.GroupResource{Resource: "pods"}, "probe")
+	found := problems(c.run(t))
+	require.Len(t, found, 1)
+	require.Regexp(t, "guard Failed .*did not reach.*NetworkPolicy", fmt.Sprint(found[0]))
+}
+
+// needs lists the checks that cannot pass without reading a kind.
+var needs = map[string][]preflight.Check{
+	"Deployment": {
+		"server", "controller", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "storage", "exposure", "bmc-url", "certificate",
+		"guard", "ca-bundles", "unverified-https",
+	},
+	"Secret":                  {"configuration", "chassis", "server-rbac", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "unverified-https"},
+	"SubjectAccessReview":     {"server-rbac", "controller-rbac"},
+	"VirtualizedControlPlane": {"server-rbac", "storage"},
+	"VirtualMachine":          {"chassis"},
+	"Route":                   {"exposure", "bmc-url", "certificate"},
+	"KubeVirt":                {"kubevirt"},
+	"CDI":                     {"cdi"},
+	"StorageProfile":          {"storage"},
+	"Eviction":                {"guard"},
+	webhookKind:               {"guard"},
+	crdKind:                   {"crds", "unverified-https"},
+}
+
+func TestDeniedRequestIsNotCheckedAndOtherFailuresAreErrors(t *testing.T) {
+	for kind, checks := range needs {
+		t.Run(kind, func(t *testing.T) {
+			c := newCluster()
+			c.fail[kind] = errForbidden
+			r := c.run(t)
+			require.Empty(t, r.With(failed, warning))
+			require.Equal(t, checks, checksOf(r.With(preflight.NotChecked)))
+
+			c.fail[kind] = apierrors.NewServiceUnavailable("outage")
+			_, err := Run(t.Context(), c.client(t), defaultNamespace, now)
+			require.ErrorContains(t, err, "outage")
+		})
+	}
+}
+
+func TestInstallationIsFoundUnlessThereAreSeveral(t *testing.T) {
+	other := objects{"Deployment other/kubevirt-redfish": "{" + available + ", spec: {template: {spec: {containers: [{name: c}]}}}}"}
+	require.Contains(t, newCluster(other, objects{serverKey: gone}).run(t)[0].Reason, "Deployment other/kubevirt-redfish has")
+
+	c := newCluster(other).client(t)
+	_, err := Run(t.Context(), c, "", now)
+	require.ErrorContains(t, err, "choose one with --namespace")
+	r, err := Run(t.Context(), c, defaultNamespace, now)
+	require.NoError(t, err)
+	require.Empty(t, problems(r))
+}
+
+func TestClusterWideBindingNeedsNoReviewPerNamespace(t *testing.T) {
+	c := newCluster()
+	c.run(t)
+	var namespaces []any
+	for _, namespace := range c.reviews.Range {
+		namespaces = append(namespaces, namespace)
+	}
+	require.NotEmpty(t, namespaces)
+	require.False(t, slices.Contains(namespaces, "site"))
+}

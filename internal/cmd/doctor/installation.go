@@ -1,0 +1,131 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// The chart, the manifests and the legacy installation all use these names.
+const (
+	defaultNamespace = markers.Product
+	serverName       = markers.Product
+	controllerName   = markers.Product + "-controller"
+)
+
+// installation holds what several checks need. Each input comes with the error that kept it from being read.
+type installation struct {
+	client    client.Client
+	namespace string
+	now       time.Time
+	manifests shipped
+	platform  *preflight.Platform
+
+	server    *workload
+	serverErr error
+	// controller is nil in a server-only installation.
+	controller    *workload
+	controllerErr error
+	config        *config.Config
+	configResults report
+	configErr     error
+	exposure      exposure
+	exposureErr   error
+	// planes are the VirtualizedControlPlanes. The server exposes their members even without a chassis.
+	planes    []metav1.PartialObjectMetadata
+	planesErr error
+
+	// reviews caches the answers of SubjectAccessReviews.
+	reviews map[access]bool
+	// err ends the run.
+	err error
+}
+
+func readInstallation(ctx context.Context, c client.Client, namespace string, now time.Time) (_ *installation, err error) {
+	if namespace == "" {
+		if namespace, err = findNamespace(ctx, c); err != nil {
+			return nil, err
+		}
+	}
+	in := &installation{client: c, namespace: namespace, now: now, reviews: map[access]bool{}}
+	if in.manifests, err = readShipped(); err != nil {
+		return nil, err
+	}
+	if in.platform, err = preflight.ReadPlatform(ctx, c); err != nil {
+		return nil, err
+	}
+	in.planes, in.planesErr = in.listMetadata(ctx, v1alpha1.GroupVersion.WithKind("VirtualizedControlPlaneList"), "")
+	in.controller, in.controllerErr = in.readWorkload(ctx, controllerName)
+	if in.server, in.serverErr = in.readWorkload(ctx, serverName); in.server == nil {
+		in.serverErr = cmp.Or[error](in.serverErr, blockedBy("server"))
+		in.configErr = in.serverErr
+		return in, nil
+	}
+	if in.config, in.configResults = in.readConfiguration(ctx); in.config == nil {
+		in.configErr = blockedBy("configuration")
+	}
+	in.exposure, in.exposureErr = in.readExposure(ctx)
+	return in, in.err
+}
+
+// get reads an object of the installation's namespace.
+func (in *installation) get(ctx context.Context, name string, into client.Object) error {
+	return in.client.Get(ctx, client.ObjectKey{Namespace: in.namespace, Name: name}, into)
+}
+
+// listMetadata returns no objects for a kind that the cluster lacks.
+func (in *installation) listMetadata(ctx context.Context, kind schema.GroupVersionKind, namespace string) ([]metav1.PartialObjectMetadata, error) {
+	var list metav1.PartialObjectMetadataList
+	list.SetGroupVersionKind(kind)
+	if err := in.client.List(ctx, &list, client.InNamespace(namespace)); err != nil && !isAbsent(err) {
+		return nil, err
+	}
+	return list.Items, nil
+}
+
+// scope is a namespace with exposed VMs, and the import settings of some of them.
+type scope struct{ namespace, storageClass, caBundle string }
+
+// scopes returns the distinct scopes of all chassis and control planes. The report says if the latter are unknown.
+func (in *installation) scopes() (scopes []scope, incomplete report) {
+	defaults := &in.config.DataVolume
+	for _, c := range in.config.Chassis {
+		scopes = append(scopes, scope{c.Namespace, cmp.Or(c.DataVolume.StorageClass, defaults.StorageClass), cmp.Or(c.DataVolume.CertConfigMap, defaults.CertConfigMap)})
+	}
+	for i := range in.planes {
+		plane := &in.planes[i]
+		if !slices.ContainsFunc(scopes, func(s scope) bool { return s.namespace == plane.Namespace }) {
+			scopes = append(scopes, scope{plane.Namespace, defaults.StorageClass, defaults.CertConfigMap})
+		}
+	}
+	if in.planesErr != nil && (in.controller != nil || in.controllerErr != nil) {
+		incomplete = in.notChecked(in.planesErr)
+	}
+	return distinct(scopes, func(s scope) scope { return s }), incomplete
+}
+
+// vmNamespaces returns the namespaces of [installation.scopes].
+func (in *installation) vmNamespaces() (namespaces []string, incomplete report) {
+	scopes, incomplete := in.scopes()
+	return distinct(scopes, func(s scope) string { return s.namespace }), incomplete
+}
+
+// distinct returns the keys of items without repetitions, in order.
+func distinct[T any, K comparable](items []T, key func(T) K) (keys []K) {
+	for _, item := range items {
+		if k := key(item); !slices.Contains(keys, k) {
+			keys = append(keys, k)
+		}
+	}
+	return keys
+}

@@ -1,0 +1,63 @@
+// Package hashpassword implements the command hash-password.
+package hashpassword
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+)
+
+// NewCommand returns the command hash-password.
+func NewCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "hash-password",
+		Short: "Hash a password for the configuration file",
+		Long: "Reads a password from the first line of standard input, or prompts on a terminal, and prints its bcrypt hash " +
+			"for password: {hash: ...}. It takes no argument, because other users could see it.",
+		Example: cmdutil.Example("hash-password", "hash-password < password.txt"),
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				return errors.New("the password is read from standard input, not from the arguments")
+			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			password, err := readPassword(cmd)
+			if err != nil {
+				return fmt.Errorf("failed to read password: %w", err)
+			}
+			if warning := auth.PasswordWarning(password); warning != "" {
+				cmdutil.Warn(cmd, "the password "+warning)
+			}
+			hash, err := auth.HashPassword(password)
+			if err != nil {
+				return err
+			}
+			_, err = fmt.Fprintln(cmd.OutOrStdout(), hash)
+			return err
+		},
+	}
+}
+
+// readPassword prompts twice without echo on a terminal, and otherwise reads the first line.
+func readPassword(cmd *cobra.Command) (_ string, err error) {
+	fd, ok := cmdutil.TerminalOf(cmd.InOrStdin())
+	if !ok {
+		return inputfile.SecretLine(cmd.InOrStdin())
+	}
+	var typed [2]string
+	for i, question := range []string{"Password: ", "Again: "} {
+		if typed[i], err = cmdutil.PromptPassword(cmd.Context(), fd, cmd.ErrOrStderr(), question); err != nil {
+			return "", err
+		}
+	}
+	if typed[0] != typed[1] {
+		return "", errors.New("passwords do not match")
+	}
+	return typed[0], nil
+}

@@ -1,0 +1,99 @@
+package maintain
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+)
+
+// NewDrainCommand returns the command drain.
+func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
+	var format cmdutil.Format
+	var check bool
+	cmd := &cobra.Command{
+		Use:   "drain --check NODE...",
+		Short: "Check whether nodes can be drained now",
+		Long: "Lists the control plane members on the nodes and checks whether all the nodes can be drained now. Read-only.\n" +
+			"Exit codes: 0 safe, 1 error, 2 usage error, 3 not safe.",
+		Example: cmdutil.Example("drain --check host-1", "drain --check node/host-1 node/host-4 -o json"),
+		Args: func(_ *cobra.Command, args []string) error {
+			if !check || len(args) == 0 {
+				return errors.New("drain requires --check and node names; use maintain to drain them")
+			}
+			return nil
+		},
+	}
+	cmd.Flags().BoolVar(&check, "check", false, "only check (required)")
+	cmdutil.AddOutputFlag(cmd, &format)
+	withRunner(factory, cmd, nil, func(ctx context.Context, c runner, args []string) error {
+		d, err := c.Check(ctx, args)
+		if err == nil {
+			err = format.Write(c.Out, d, func(io.Writer) error { c.PrintCheck(d); return nil })
+		}
+		if err == nil && !d.Safe {
+			return cmdutil.WithExitCode(cmdutil.ExitFindings, errors.New("not safe to drain now"))
+		}
+		return err
+	})
+	return cmdutil.NodeType.Accept(cmd)
+}
+
+// Check reports the control planes on the nodes and anything that blocks draining them together.
+func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) {
+	cluster, err := c.readCluster(ctx, nodes)
+	if err != nil {
+		return nil, err
+	}
+	affected := slices.DeleteFunc(known(cluster.Groups), func(g *quorum.Group) bool {
+		return g.First(func(m *quorum.Member) bool { return slices.Contains(nodes, m.Host) }) == nil
+	})
+	d := &DrainCheck{Nodes: nodes, ControlPlanes: describePlanes(affected, c.probeGuard(ctx, cluster)), Blockers: known(cluster.Check(nodes, false))}
+	d.Safe, d.Warnings = len(d.Blockers) == 0, known(cluster.Warnings(nodes))
+	return d, nil
+}
+
+// DryRun has the API server validate and default m without storing it. It prints the nodes in order, with their members
+// and what would block each now.
+func (c runner) DryRun(ctx context.Context, m *v1alpha1.HostMaintenance) error {
+	cluster, err := c.readCluster(ctx, nil)
+	if err != nil {
+		return err
+	}
+	nodes, err := c.create(ctx, m, cluster.Hosts, client.DryRunAll)
+	if err != nil {
+		return err
+	}
+	m.ObjectMeta = metav1.ObjectMeta{Name: m.Name} // the rest describes an object that does not exist
+	active, err := c.listActive(ctx, cluster.Hosts)
+	if err != nil {
+		return err
+	}
+	c.printOrder(cluster, nodes, m.Spec.AllowDowntime)
+	c.probeGuard(ctx, cluster)
+	for _, other := range active {
+		c.printf("warning: HostMaintenance %s is active, and only one node is under maintenance at a time: %s", other.Name, describeProgress(other.Status))
+	}
+	c.printLines("warning: ", cluster.Warnings(nodes))
+	c.printf("HostMaintenance %s is valid and was not created (dry run)", m.Name)
+	return nil
+}
+
+func (c runner) printOrder(cluster *maintenance.Cluster, nodes []string, allowDowntime bool) {
+	var rows [][]string
+	for _, name := range nodes {
+		n := describeNode(cluster, name, allowDowntime)
+		rows = append(rows, []string{name, strings.Join(n.Members, ","), strings.Join(n.Blockers, "; ")})
+	}
+	c.printTable("HOST\tMEMBERS\tBLOCKED BY", rows)
+}

@@ -1,0 +1,72 @@
+package maintain
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/wait"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// NewReleaseCommand returns the command release.
+func NewReleaseCommand(factory cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "release [NODE]",
+		Short:   "Release a drained node so that maintenance continues",
+		Example: cmdutil.Example("release host-1"),
+		Args:    cobra.MaximumNArgs(1),
+	}
+	withRunner(factory, cmd, cmdutil.Always, func(ctx context.Context, c runner, args []string) error {
+		return c.Release(ctx, strings.Join(args, ""))
+	})
+	return cmdutil.NodeType.Accept(cmd)
+}
+
+// releaseTimeout is how long a release waits for the controller to act on it.
+const releaseTimeout = 3 * time.Second
+
+// Release releases the held node. If host is set, it must name that node.
+func (c runner) Release(ctx context.Context, host string) error {
+	active, err := c.listActive(ctx, nil)
+	if err != nil {
+		return err
+	}
+	for i := range active {
+		h := maintenance.Current(&active[i])
+		if h == nil || h.Step != v1alpha1.HostHolding {
+			continue
+		}
+		if host != "" && host != h.Name {
+			return fmt.Errorf("the held node is %s, not %s", h.Name, host)
+		}
+		if err := hosting.Annotate(ctx, c.Client, &active[i], map[string]string{markers.Release: h.Name}); err != nil {
+			return err
+		}
+		c.printf("node %s released", h.Name)
+		c.awaitRelease(ctx, &active[i], h.Name)
+		return nil
+	}
+	return errors.New("no node is held (see kubevirt-redfish status)")
+}
+
+// awaitRelease waits for the hold to end. The annotation does not change the generation, so until then a script that
+// waits for the condition Held would take this hold for the next.
+func (c runner) awaitRelease(ctx context.Context, m *v1alpha1.HostMaintenance, host string) {
+	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, releaseTimeout, true, func(ctx context.Context) (bool, error) {
+		_ = c.refresh(ctx, m) // tried again
+		h := maintenance.Current(m)
+		return h == nil || h.Name != host || h.Step != v1alpha1.HostHolding || m.Status.Phase.Ended(), nil
+	})
+	if err != nil {
+		c.printf("warning: the release is recorded, but no controller has responded yet, so %s is still held", host)
+	}
+}

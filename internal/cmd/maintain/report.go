@@ -1,0 +1,155 @@
+package maintain
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// Report is the output of status. Scripts read it as JSON, so fields may only be added. Nil means unknown.
+type Report struct {
+	ControlPlanes []ControlPlane `json:"controlPlanes"`
+	Nodes         []Node         `json:"nodes"`
+	Maintenances  []Maintenance  `json:"maintenances"`
+	Warnings      []string       `json:"warnings"`
+}
+
+// DrainCheck is the output of drain --check, with the same rules as [Report].
+type DrainCheck struct {
+	Nodes         []string       `json:"nodes"`
+	Safe          bool           `json:"safe"`
+	Blockers      []string       `json:"blockers"`
+	ControlPlanes []ControlPlane `json:"controlPlanes"`
+	Warnings      []string       `json:"warnings"`
+}
+
+// ControlPlane is the state of a [quorum.Group].
+type ControlPlane struct {
+	Namespace            string       `json:"namespace"`
+	Name                 string       `json:"name"`
+	State                quorum.State `json:"state"`
+	HealthyMembers       int          `json:"healthyMembers"`
+	Size                 int          `json:"size"`
+	PodDisruptionBudgets []string     `json:"podDisruptionBudgets"`
+	Guarded              *bool        `json:"guarded"`
+	DisruptionAllowed    *bool        `json:"disruptionAllowed"`
+	Members              []Member     `json:"members"`
+}
+
+func (p ControlPlane) String() string { return p.Namespace + "/" + p.Name }
+
+// Member is the state of a [quorum.Member].
+type Member struct {
+	Name    string               `json:"name"`
+	Node    string               `json:"node,omitempty"`
+	Phase   v1alpha1.MemberPhase `json:"phase"`
+	Since   time.Time            `json:"since,omitzero"`
+	Problem string               `json:"problem,omitempty"`
+}
+
+// Node is a node of the hosting cluster.
+type Node struct {
+	Name     string `json:"name"`
+	Ready    bool   `json:"ready"`
+	Cordoned bool   `json:"cordoned"`
+	// CordonedBy is the HostMaintenance that cordoned it.
+	CordonedBy string `json:"cordonedBy,omitempty"`
+	// Members are NAMESPACE/NAME.
+	Members     []string `json:"members"`
+	SafeToDrain bool     `json:"safeToDrain"`
+	Blockers    []string `json:"blockers"`
+}
+
+// Maintenance is an active HostMaintenance.
+type Maintenance struct {
+	Name     string                    `json:"name"`
+	Phase    v1alpha1.MaintenancePhase `json:"phase,omitempty"`
+	Progress string                    `json:"progress,omitempty"`
+	Message  string                    `json:"message"`
+}
+
+// known makes an empty list encode as [], since null means unknown.
+func known[T any](list []T) []T { return append([]T{}, list...) }
+
+// PrintReport prints r as tables.
+func (c runner) PrintReport(r *Report) {
+	c.printPlanes(r.ControlPlanes)
+	c.printMembers(r.ControlPlanes)
+	c.printNodes(r.Nodes)
+	var rows [][]string
+	for _, m := range r.Maintenances {
+		rows = append(rows, []string{m.Name, string(m.Phase), m.Progress, m.Message})
+	}
+	c.printTable("MAINTENANCE\tPHASE\tDONE\tMESSAGE", rows)
+	c.printLines("warning: ", r.Warnings)
+}
+
+// PrintCheck prints the members, warnings and blockers of d.
+func (c runner) PrintCheck(d *DrainCheck) {
+	c.printMembers(d.ControlPlanes)
+	c.printLines("warning: ", d.Warnings)
+	c.printLines("blocked: ", d.Blockers)
+	if d.Safe {
+		c.printf("%s can be drained now", strings.Join(d.Nodes, ", "))
+	}
+}
+
+func yesNo(b *bool) string {
+	switch {
+	case b == nil:
+		return "unknown"
+	case *b:
+		return "yes"
+	default:
+		return "no"
+	}
+}
+
+func (c runner) printPlanes(planes []ControlPlane) {
+	if len(planes) == 0 {
+		c.printf("There is no VirtualizedControlPlane, and no VM with the label %s.\n", markers.Cluster)
+	}
+	var rows [][]string
+	for _, p := range planes {
+		healthy := fmt.Sprintf("%d/%d", p.HealthyMembers, p.Size)
+		rows = append(rows, []string{p.String(), string(p.State), healthy, strings.Join(p.PodDisruptionBudgets, ","), yesNo(p.Guarded), yesNo(p.DisruptionAllowed)})
+	}
+	c.printTable("CONTROL PLANE\tSTATE\tHEALTHY\tBUDGET\tGUARDED\tDISRUPTION ALLOWED", rows)
+}
+
+func (c runner) printMembers(planes []ControlPlane) {
+	var rows [][]string
+	for _, p := range planes {
+		for _, m := range p.Members {
+			var age string
+			if !m.Since.IsZero() {
+				age = duration.HumanDuration(c.Now().Sub(m.Since))
+			}
+			rows = append(rows, []string{p.String(), m.Name, m.Node, string(m.Phase), age, m.Problem})
+		}
+	}
+	c.printTable("CONTROL PLANE\tMEMBER\tHOST\tPHASE\tFOR\tPROBLEM", rows)
+}
+
+func (c runner) printNodes(nodes []Node) {
+	var rows [][]string
+	for _, n := range nodes {
+		var cordonedBy string
+		if n.Cordoned {
+			cordonedBy = cmp.Or(n.CordonedBy, "another client")
+		}
+		safe := "yes"
+		if !n.SafeToDrain {
+			safe = "no: " + n.Blockers[0]
+		}
+		rows = append(rows, []string{n.Name, yesNo(&n.Ready), cordonedBy, fmt.Sprint(len(n.Members)), safe})
+	}
+	c.printTable("HOST\tREADY\tCORDONED BY\tMEMBERS\tSAFE TO DRAIN", rows)
+}

@@ -1,0 +1,194 @@
+package maintain
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/guard"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// Scope selects control planes. An empty field matches all.
+type Scope struct{ Namespace, Name string }
+
+func (s Scope) matches(namespace, name string) bool {
+	return cmp.Or(s.Namespace, namespace) == namespace && cmp.Or(s.Name, name) == name
+}
+
+func (s Scope) filter(groups []*quorum.Group) []*quorum.Group {
+	return slices.DeleteFunc(known(groups), func(g *quorum.Group) bool { return !s.matches(g.Namespace, g.Name) })
+}
+
+// Status reports on the control planes in scope, their nodes and active maintenance. Without permission to read the
+// whole cluster it reports what the namespace shows.
+func (c runner) Status(ctx context.Context, scope Scope) (*Report, error) {
+	r, err := c.clusterStatus(ctx, scope)
+	if apierrors.IsForbidden(err) {
+		r, err = c.namespaceStatus(ctx, scope)
+	}
+	switch {
+	case apierrors.IsForbidden(err) && scope.Namespace == "":
+		return nil, fmt.Errorf("permission denied for all namespaces; name yours with --namespace: %w", firstStatusError(err))
+	case err != nil:
+		return nil, firstStatusError(err)
+	case scope.Name != "" && len(r.ControlPlanes) == 0:
+		return nil, fmt.Errorf("control plane %q not found in %s", scope.Name, cmp.Or(scope.Namespace, "any namespace"))
+	}
+	held, err := c.describeHeldChanges(ctx, scope)
+	r.Warnings = append(known(r.Warnings), held...)
+	return r, err
+}
+
+// firstStatusError shortens the errors of several lists that failed for one cause.
+func firstStatusError(err error) error {
+	if status, ok := errors.AsType[*apierrors.StatusError](err); ok {
+		return status
+	}
+	return err
+}
+
+func (c runner) clusterStatus(ctx context.Context, scope Scope) (*Report, error) {
+	cluster, err := c.readCluster(ctx, nil)
+	if err != nil {
+		return nil, err
+	}
+	active, err := c.listActive(ctx, cluster.Hosts)
+	if err != nil && !meta.IsNoMatchError(err) {
+		return nil, err
+	}
+	selected := *cluster
+	selected.Groups = scope.filter(cluster.Groups)
+	r := &Report{ControlPlanes: describePlanes(selected.Groups, c.probeGuard(ctx, &selected)), Nodes: []Node{}, Maintenances: []Maintenance{}}
+	nodes := slices.Sorted(maps.Keys(cluster.Hosts))
+	for _, name := range nodes {
+		if scope == (Scope{}) || slices.ContainsFunc(selected.Groups, func(g *quorum.Group) bool { return len(g.On(name)) > 0 }) {
+			r.Nodes = append(r.Nodes, describeNode(cluster, name, false))
+		}
+	}
+	for _, m := range active {
+		message := cmp.Or(m.Status.Message, noStatusMessage)
+		if m.Spec.Abort {
+			message = "abort requested; " + message
+		}
+		r.Maintenances = append(r.Maintenances, Maintenance{m.Name, m.Status.Phase, m.Status.Progress, message})
+	}
+	r.Warnings = selected.Warnings(nodes)
+	return r, nil
+}
+
+const namespaceOnlyWarning = "without cluster-wide permissions, nodes, maintenance, the eviction guard and whether the controller runs are unknown; " +
+	"node failures and target cluster health are as the controller last recorded them"
+
+func (c runner) namespaceStatus(ctx context.Context, scope Scope) (*Report, error) {
+	groups, err := hosting.GroupsIn(ctx, c.Client, scope.Namespace, c.Now())
+	if err != nil {
+		return nil, err
+	}
+	groups = scope.filter(groups)
+	r := &Report{ControlPlanes: describePlanes(groups, nil), Warnings: []string{namespaceOnlyWarning}}
+	for i, g := range groups {
+		if p := &r.ControlPlanes[i]; *p.DisruptionAllowed {
+			p.DisruptionAllowed = nil // what is unknown may forbid it
+		}
+		for _, risk := range []string{g.Obstacle, g.Unverified} {
+			if risk != "" {
+				r.Warnings = append(r.Warnings, g.String()+": "+risk)
+			}
+		}
+	}
+	return r, nil
+}
+
+// describeHeldChanges names the control planes whose rollout waits for their owner.
+func (c runner) describeHeldChanges(ctx context.Context, scope Scope) (warnings []string, err error) {
+	var planes v1alpha1.VirtualizedControlPlaneList
+	if err := c.Client.List(ctx, &planes, client.InNamespace(scope.Namespace)); err != nil && !meta.IsNoMatchError(err) {
+		return nil, err
+	}
+	held := []string{v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost, "Paused", "RestartRequired", "AwaitingEtcdRemoval", "InvalidSpec"}
+	for _, p := range planes.Items {
+		progressing := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing)
+		if scope.matches(p.Namespace, p.Name) && progressing != nil && slices.Contains(held, progressing.Reason) {
+			warnings = append(warnings, fmt.Sprintf("%[1]s/%[2]s: changes are on hold (%[3]s); see `kubectl describe vcp -n %[1]s %[2]s`", p.Namespace, p.Name, progressing.Reason))
+		}
+	}
+	return warnings, nil
+}
+
+// readCluster fails if one of nodes does not exist.
+func (c runner) readCluster(ctx context.Context, nodes []string) (cluster *maintenance.Cluster, err error) {
+	cluster = &maintenance.Cluster{}
+	if cluster.Groups, cluster.Hosts, err = hosting.Groups(ctx, c.Client, c.Now()); err != nil {
+		return nil, err
+	}
+	for _, name := range nodes {
+		if cluster.Hosts[name] == nil {
+			return nil, fmt.Errorf("node %q not found", name)
+		}
+	}
+	cluster.Others, err = maintenance.ReadOthers(ctx, c.Client, c.Now())
+	cluster.Others.Warnings = append(cluster.Others.Warnings, c.describeOverrides(cluster.Hosts)...)
+	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
+		cluster.Others.Warnings = append(cluster.Others.Warnings, "no controller holds the leader Lease; maintenance is stalled and only PDBs protect control planes")
+	}
+	return cluster, err
+}
+
+// probeGuard returns whether evictions reach the guard, or nil if that is unknown. It adds a warning unless they do.
+func (c runner) probeGuard(ctx context.Context, cluster *maintenance.Cluster) *bool {
+	if !slices.ContainsFunc(cluster.Groups, func(g *quorum.Group) bool { return g.Guarded }) {
+		return new(false)
+	}
+	err := guard.Probe(ctx, c.Client)
+	if err != nil {
+		cluster.Others.Warnings = append(cluster.Others.Warnings, err.Error())
+	}
+	if err != nil && !errors.Is(err, guard.ErrUnreachable) {
+		return nil
+	}
+	return new(err == nil)
+}
+
+func describePlanes(groups []*quorum.Group, guardReachable *bool) []ControlPlane {
+	planes := []ControlPlane{}
+	for _, g := range groups {
+		p := ControlPlane{
+			Namespace: g.Namespace, Name: g.Name, State: g.State(), HealthyMembers: g.Count((*quorum.Member).Healthy), Size: g.Size(),
+			PodDisruptionBudgets: known(g.Budgets), Guarded: new(false), DisruptionAllowed: new(g.DisruptionAllowed()),
+		}
+		if g.Guarded {
+			p.Guarded = guardReachable
+		}
+		for _, m := range g.Members {
+			p.Members = append(p.Members, Member{Name: m.Name, Node: m.Host, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.Problem})
+		}
+		planes = append(planes, p)
+	}
+	return planes
+}
+
+func describeNode(cluster *maintenance.Cluster, name string, allowDowntime bool) Node {
+	n := Node{Name: name, Ready: cluster.Hosts.Ready(name), Members: []string{}, Blockers: known(cluster.Check([]string{name}, allowDowntime))}
+	n.SafeToDrain = len(n.Blockers) == 0
+	if n.Cordoned = cluster.Hosts.Cordoned(name); n.Cordoned {
+		n.CordonedBy = cluster.Hosts[name].Annotations[markers.CordonedBy]
+	}
+	for _, g := range cluster.Groups {
+		for _, m := range g.On(name) {
+			n.Members = append(n.Members, g.Namespace+"/"+m.Name)
+		}
+	}
+	return n
+}

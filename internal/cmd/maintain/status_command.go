@@ -1,0 +1,57 @@
+package maintain
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+)
+
+// NewStatusCommand returns the command status.
+func NewStatusCommand(factory cmdutil.Factory) *cobra.Command {
+	var format cmdutil.Format
+	var watch bool
+	cmd := &cobra.Command{
+		Use: "status [NAME]", Short: "Show control planes, members, nodes and active maintenance", Args: cobra.MaximumNArgs(1),
+		Long: "Shows the control planes, or those named NAME, with their members and nodes, and any active maintenance.\n" +
+			"With --namespace, it also works without cluster-wide permissions, and says what is then unknown.",
+		Example: cmdutil.Example("status", "status prod -n cp1 --watch", "status -o json"),
+	}
+	namespace := cmdutil.AddScopeFlags(cmd)
+	cmdutil.AddOutputFlag(cmd, &format)
+	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "print the status again whenever it changes")
+	factory.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
+		scope, out := Scope{Namespace: namespace(c), Name: strings.Join(args, "")}, newRunner(cmd, c)
+		show := func(r *Report) error {
+			if watch {
+				printSeparator(cmd.OutOrStdout(), format)
+			}
+			return format.Write(cmd.OutOrStdout(), r, func(io.Writer) error { out.PrintReport(r); return nil })
+		}
+		if watch {
+			return toStderr(cmd, out).Watch(ctx, scope, show)
+		}
+		r, err := out.Status(ctx, scope)
+		if err != nil {
+			return err
+		}
+		return show(r)
+	}})
+	return cmdutil.ControlPlaneType.Accept(cmd)
+}
+
+// printSeparator starts one of a series of reports.
+func printSeparator(w io.Writer, format cmdutil.Format) {
+	switch format {
+	case cmdutil.Text:
+		_, _ = fmt.Fprintln(w, "---", time.Now().Format(time.TimeOnly))
+	case cmdutil.YAML:
+		_, _ = fmt.Fprintln(w, "---")
+	case cmdutil.JSON: // a stream of values needs none
+	}
+}

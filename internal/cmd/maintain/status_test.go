@@ -1,0 +1,148 @@
+package maintain
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+func create(t *testing.T, c runner, objects ...client.Object) {
+	t.Helper()
+	for _, o := range objects {
+		require.NoError(t, c.Client.Create(t.Context(), o))
+	}
+}
+
+// newStatusRunner has cp1/prod with a single member on host-0, and a spare node. Lists fail with the error of
+// failList. The guard does not answer.
+func newStatusRunner(t *testing.T, failList func(namespace string) error) runner {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1]
+	o.Budgets[0].Spec.MinAvailable.IntVal = 1
+	c, _ := newRestartRunner(o)
+	c.Now = func() time.Time { return fixture.Started.Add(time.Hour) }
+	create(t, c, fixture.Host(0), fixture.Host(1))
+	c.Client = interceptor.NewClient(c.Client, interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			if err := failList((&client.ListOptions{}).ApplyOptions(options).Namespace); err != nil {
+				return err
+			}
+			return c.List(ctx, list, options...)
+		},
+	})
+	return c
+}
+
+func never(string) error { return nil }
+
+func onlyCP1(namespace string) error {
+	if namespace == "cp1" {
+		return nil
+	}
+	return apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("denied"))
+}
+
+func TestStatusNamesHeldChangesAndGivesNoStaleAdvice(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Status.Conditions = []metav1.Condition{{Type: v1alpha1.Progressing, Reason: v1alpha1.ReasonConfirmationRequired}}
+	c, out := newRestartRunner(o)
+	dead := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "host-0"}, Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: corev1.TaintNodeOutOfService}}}}
+	create(t, c, dead, fixture.Host(1), fixture.Host(2))
+	r, err := c.Status(t.Context(), Scope{})
+	require.NoError(t, err)
+	c.PrintReport(r)
+	require.Contains(t, out.String(), "warning: cp1/prod: changes are on hold (ConfirmationRequired); see `kubectl describe vcp -n cp1 prod`")
+	require.Contains(t, out.String(), "host-0 is not ready; it is marked out of service")
+	require.NotContains(t, out.String(), "kubectl taint")
+}
+
+func TestJSONIsStable(t *testing.T) {
+	const (
+		planes = `"controlPlanes": [{"namespace": "cp1", "name": "prod", "state": "Healthy", "healthyMembers": 1, "size": 1,
+			"podDisruptionBudgets": ["prod"], "guarded": false, "disruptionAllowed": false,
+			"members": [{"name": "prod-0", "node": "host-0", "phase": "Healthy", "since": "2026-01-01T00:01:00Z"}]}]`
+		blockers = `"blockers": ["in namespace cp1, prod has no member to spare and would go down; set allowDowntime in its spec or in a HostMaintenance"]`
+	)
+	c := newStatusRunner(t, never)
+	create(t, c, &v1alpha1.HostMaintenance{
+		ObjectMeta: metav1.ObjectMeta{Name: "kernel"}, Status: v1alpha1.HostMaintenanceStatus{Phase: "Paused", Progress: "0/1", Message: "paused"},
+	})
+	r, err := c.Status(t.Context(), Scope{})
+	require.NoError(t, err)
+	d, err := c.Check(t.Context(), []string{"host-0"})
+	require.NoError(t, err)
+	r.Warnings, d.Warnings = r.Warnings[:0], d.Warnings[:0]
+	text, err := json.Marshal([]any{r, d})
+	require.NoError(t, err)
+	require.JSONEq(t, `[{`+planes+`, "nodes": [
+			{"name": "host-0", "ready": true, "cordoned": false, "members": ["cp1/prod-0"], "safeToDrain": false, `+blockers+`},
+			{"name": "host-1", "ready": true, "cordoned": false, "members": [], "safeToDrain": true, "blockers": []}],
+		"maintenances": [{"name": "kernel", "phase": "Paused", "progress": "0/1", "message": "paused"}], "warnings": []},
+		{"nodes": ["host-0"], "safe": false, `+blockers+`, `+planes+`, "warnings": []}]`, string(text))
+}
+
+func TestScopeHidesOtherControlPlanesButNotTheirBlockers(t *testing.T) {
+	c := newStatusRunner(t, never)
+	create(t, c, fixture.Host(2), fixture.Host(3))
+	create(t, c, fixture.Namespaced(fixture.ControlPlane("cp2"))...)
+	r, err := c.Status(t.Context(), Scope{Namespace: "cp2"})
+	require.NoError(t, err)
+	require.Len(t, r.ControlPlanes, 1)
+	require.Len(t, r.Nodes, 3)
+	require.Contains(t, r.Nodes[0].Blockers[0], "in namespace cp1")
+
+	_, err = c.Status(t.Context(), Scope{Name: "test"})
+	require.EqualError(t, err, `control plane "test" not found in any namespace`)
+}
+
+func TestTenantIsToldWhatIsUnknown(t *testing.T) {
+	c := newStatusRunner(t, onlyCP1)
+	_, err := c.Status(t.Context(), Scope{})
+	require.ErrorContains(t, err, "name yours with --namespace")
+
+	plane := readRestartedPlane(t, c)
+	plane.Spec.AllowDowntime = true
+	require.NoError(t, c.Client.Update(t.Context(), plane))
+	r, err := c.Status(t.Context(), Scope{Namespace: "cp1"})
+	require.NoError(t, err)
+	require.Equal(t, 1, r.ControlPlanes[0].HealthyMembers)
+	require.Nil(t, r.ControlPlanes[0].Guarded)
+	require.Nil(t, r.ControlPlanes[0].DisruptionAllowed)
+	require.Nil(t, r.Nodes)
+	require.Nil(t, r.Maintenances)
+	require.Equal(t, namespaceOnlyWarning, r.Warnings[0])
+}
+
+func TestWatchShowsChangesAndOutlastsAnOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		start, outage := time.Now(), errors.New("connection refused")
+		c := newStatusRunner(t, func(string) error {
+			if minute := int(time.Since(start).Minutes()); minute == 1 || minute == 3 {
+				return outage
+			}
+			return nil
+		})
+		time.AfterFunc(9*time.Second, func() { _ = c.Client.Create(t.Context(), fixture.Host(2)) })
+		ctx, cancel := context.WithTimeout(t.Context(), 200*time.Second)
+		defer cancel()
+		var shown []time.Duration
+		err := c.Watch(ctx, Scope{}, func(*Report) error { shown = append(shown, time.Since(start)); return nil })
+		require.Equal(t, []time.Duration{0, 10 * time.Second, 2 * time.Minute}, shown)
+		require.ErrorIs(t, err, outage, "it ended during the second outage")
+		require.ErrorIs(t, c.Watch(t.Context(), Scope{}, nil), outage, "a first read is not retried")
+	})
+}

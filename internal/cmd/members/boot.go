@@ -1,0 +1,137 @@
+package members
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// BootOptions configures [ControlPlane.Boot].
+type BootOptions struct {
+	// ISO is the image URL, reachable from the hosting cluster.
+	ISO string
+	// Restart allows members that are not off, and Reinstall those that are installed.
+	Restart, Reinstall bool
+	BMCOptions
+}
+
+// imageProbeTimeout is short because only the hosting cluster has to reach the image.
+const imageProbeTimeout = 5 * time.Second
+
+// CheckBoot fails if a member's BMC cannot be used with these options, or the image certainly does not exist.
+func (p *ControlPlane) CheckBoot(ctx context.Context, o BootOptions) error {
+	client := newClient(o.TLS)
+	defer client.CloseIdleConnections()
+	for _, m := range p.Members {
+		if _, err := (bmc{m, client}).readSystem(ctx); err != nil {
+			return fmt.Errorf("BMC: %w", err)
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, imageProbeTimeout)
+	defer cancel()
+	_, err := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}}).Probe(ctx, imagesource.Source{URL: o.ISO})
+	if errors.As(err, new(*imagesource.Unusable)) {
+		return fmt.Errorf("--iso: %w", err)
+	}
+	return nil
+}
+
+// Boot boots the members from the image once and prints progress until they run. It changes nothing unless all members
+// pass their checks; after that, one failure does not stop the others.
+func (p *ControlPlane) Boot(ctx context.Context, out io.Writer, o BootOptions) error {
+	return p.apply(ctx, out, o.BMCOptions, "boot", func(t *tracker) operation { return &memberBoot{tracker: t, BootOptions: o} })
+}
+
+type memberBoot struct {
+	*tracker
+	BootOptions
+	resetType redfish.ResetType
+}
+
+// check chooses the reset type. A stopped VM gets On, which is harmless if it starts in the meantime.
+func (b *memberBoot) check(ctx context.Context) error {
+	system, err := b.readSystem(ctx)
+	switch {
+	case err != nil:
+		return err
+	case b.Installed && !b.Reinstall:
+		return errors.New("already installed, and the image may overwrite its disk; use --reinstall, or select others with --member")
+	case system.PowerState == redfish.PowerOff:
+		b.resetType = redfish.ResetOn
+	case b.Restart:
+		b.resetType = redfish.ResetForceRestart
+	default:
+		return fmt.Errorf("power state is %s; use --restart, or select others with --member", system.PowerState)
+	}
+	return nil
+}
+
+// run resets before waiting for the import, because WaitForFirstConsumer storage imports only once the VM starts.
+func (b *memberBoot) run(ctx context.Context) error {
+	b.report("inserting the image")
+	inserted, err := b.insertMedia(ctx, b.ISO)
+	if err != nil {
+		return fmt.Errorf("failed to insert the image: %w", err)
+	}
+	if err := b.setBootOverride(ctx, "Once", "Cd"); err != nil {
+		return b.clearOverride(ctx, fmt.Errorf("failed to set the boot override: %w", err))
+	}
+	b.report("one-time CD boot set; sending reset " + string(b.resetType))
+	if _, err := b.reset(ctx, b.resetType); err != nil {
+		return b.clearOverride(ctx, fmt.Errorf("failed to send reset %s: %w", b.resetType, err))
+	}
+	if err = b.waitForImport(ctx, inserted.TaskMonitor); err == nil {
+		err = b.waitForStart(ctx)
+	}
+	switch {
+	case err == nil:
+		b.report("started with the image")
+		return nil
+	case ctx.Err() != nil:
+		return fmt.Errorf("%w; the BMC will still start the VM when it can", context.Cause(ctx))
+	default:
+		return b.clearOverride(ctx, err)
+	}
+}
+
+// clearOverride runs after a failure, so that a later restart does not boot the installer unexpectedly.
+func (b *memberBoot) clearOverride(ctx context.Context, failure error) error {
+	if err := b.setBootOverride(context.WithoutCancel(ctx), "Disabled", "None"); err != nil {
+		return fmt.Errorf("%w; failed to clear the boot override, so the next start may boot the image: %w", failure, err)
+	}
+	return failure
+}
+
+func (b *memberBoot) waitForImport(ctx context.Context, monitor string) error {
+	for monitor != "" {
+		task, err := b.poll(ctx, monitor)
+		if err != nil {
+			return fmt.Errorf("failed to import the image: %w", err)
+		}
+		if monitor = task.TaskMonitor; monitor != "" {
+			b.report(task.Messages.appendTo(fmt.Sprintf("importing, %d%%", task.PercentComplete/10*10)))
+		}
+	}
+	return nil
+}
+
+// waitForStart waits until a running VMI has consumed the override.
+func (b *memberBoot) waitForStart(ctx context.Context) error {
+	for {
+		system, err := b.poll(ctx, b.system.Path)
+		switch {
+		case err != nil:
+			return err
+		case system.PowerState == redfish.PowerOff:
+			return errors.New(system.Status.Conditions.appendTo("the VM is off"))
+		case system.PowerState == redfish.PowerOn && system.Boot.BootSourceOverrideEnabled == "Disabled":
+			return nil
+		}
+		b.report(system.Status.Conditions.appendTo(string(system.PowerState)))
+	}
+}

@@ -1,0 +1,56 @@
+package members
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+)
+
+type bootFlags struct {
+	bmcFlags
+	BootOptions
+}
+
+// NewBootCommand returns the command boot.
+func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
+	var f bootFlags
+	cmd := &cobra.Command{
+		Use:   "boot NAME --iso URL",
+		Short: "Boot the members of a control plane from an image, once",
+		Long: "Uses Redfish to insert the image, set a one-time CD boot and power on each member of a VirtualizedControlPlane, then waits until all run.\n" +
+			"Changes nothing if a member is on (see --restart) or installed (see --reinstall).",
+		Example: cmdutil.Example("boot prod -n cp1 --iso http://images.example.com/agent.iso --ca-file bmc.crt"),
+		Args:    f.validate,
+	}
+	f.addTo(cmd, 30*time.Minute)
+	flags := cmd.Flags()
+	flags.StringVar(&f.ISO, "iso", "", "`URL` of the image, reachable from the hosting cluster")
+	flags.BoolVar(&f.Restart, "restart", false, "force-restart running members, all at once")
+	flags.BoolVar(&f.Reinstall, "reinstall", false, "also boot installed members; the image may overwrite their disks")
+	f.withControlPlane(factory, cmd, cmdutil.Always, func(ctx context.Context, plane *ControlPlane) error {
+		return plane.Boot(ctx, cmd.OutOrStdout(), f.BootOptions)
+	})
+	return cmdutil.ControlPlaneType.Accept(cmd)
+}
+
+func (f *bootFlags) validate(cmd *cobra.Command, args []string) error {
+	if err := f.bmcFlags.validate(cmd, args); err != nil {
+		return err
+	}
+	return f.validateISO()
+}
+
+func (f *bootFlags) validateISO() error {
+	switch {
+	case f.ISO == "":
+		return errors.New("--iso is required")
+	case parseHTTPURL(f.ISO) == nil:
+		return errors.New("--iso must be an http or https URL without credentials; serve a local file over HTTP so that the cluster can download it")
+	}
+	f.BMCOptions = f.options
+	return nil
+}

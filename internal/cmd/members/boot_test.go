@@ -1,0 +1,214 @@
+package members
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/stretchr/testify/require"
+	"golang.org/x/crypto/bcrypt"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/kubernetes"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// testEnv is a simulated control plane behind a service that has no chassis.
+type testEnv struct {
+	*fixture
+	BootOptions
+	cluster client.Client
+	images  string
+	writes  atomic.Int64
+}
+
+// newTestEnv passes each request to intercept first. A nonzero status becomes the response.
+func newTestEnv(t *testing.T, intercept func(*http.Request) int) *testEnv {
+	t.Helper()
+	simulator, err := sim.Start(t.Context(), sim.Options{Delays: &sim.Delays{}})
+	require.NoError(t, err)
+	t.Cleanup(simulator.Close)
+	s, config := &testEnv{fixture: newFixture(t)}, simulator.RESTConfig()
+	config.ContentType, config.QPS = "application/json", -1
+	s.cluster, err = client.New(config, client.Options{Scheme: hosting.Scheme()})
+	require.NoError(t, err)
+	s.provision(t)
+	service := startService(t, simulator)
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodGet {
+			s.writes.Add(1)
+		}
+		if status := intercept(r); status != 0 {
+			w.WriteHeader(status)
+			return
+		}
+		service.ServeHTTP(w, r)
+	}))
+	t.Cleanup(server.Close)
+	images := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/missing.iso" || r.URL.Path == "/vanishing.iso" && r.Method == http.MethodGet && r.Header.Get("Range") == "" {
+			w.WriteHeader(http.StatusNotFound)
+			return
+		}
+		http.ServeContent(w, r, "", time.Time{}, strings.NewReader("GUEST-CONTENT live\n"+strings.Repeat(" ", 40<<10)))
+	}))
+	t.Cleanup(images.Close)
+	s.images, s.BMC = images.URL, &url.URL{Scheme: "https", Host: server.Listener.Addr().String()}
+	s.ISO, s.BMCOptions = images.URL+"/a.iso", BMCOptions{TLS: server.Client().Transport.(*http.Transport).TLSClientConfig, Interval: 10 * time.Millisecond}
+	return s
+}
+
+func passThrough(*http.Request) int { return 0 }
+
+func (s *testEnv) provision(t *testing.T) {
+	t.Helper()
+	hashes := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "kubevirt", Name: markers.CredentialsSecret}, Data: map[string][]byte{}}
+	for i, vm := range s.vms {
+		require.NoError(t, s.cluster.Create(t.Context(), vmpolicy.DataVolumes(s.plane, i)[0]))
+		require.NoError(t, s.cluster.Create(t.Context(), vm))
+		hash, err := bcrypt.GenerateFromPassword(s.secrets[i].Data["password"], bcrypt.MinCost)
+		require.NoError(t, err)
+		hashes.Data[string(vm.UID)], err = json.Marshal(markers.BMCCredentials{Version: 1, Namespace: vm.Namespace, Name: vm.Name, Username: vm.Name, Hash: string(hash)})
+		require.NoError(t, err)
+	}
+	require.NoError(t, s.cluster.Create(t.Context(), hashes))
+}
+
+func startService(t *testing.T, simulator *sim.Server) http.Handler {
+	t.Helper()
+	logger, metrics, ready, sessions := slog.New(slog.DiscardHandler), prometheus.NewRegistry(), make(chan struct{}), auth.NewSessions(auth.SessionOptions{Store: &auth.MemorySessions{}})
+	credentials := kubevirt.NewCredentials(kubernetes.NewForConfigOrDie(simulator.RESTConfig()), "kubevirt", logger, nil)
+	authenticator, err := auth.NewAuthenticator(auth.Options{Sessions: sessions, Machines: credentials, Addressed: redfish.Addressed})
+	require.NoError(t, err)
+	backend, err := kubevirt.New(kubevirt.Options{
+		Config: simulator.RESTConfig(), Exposure: auth.NewExposure(nil), Credentials: credentials, Logger: logger, Metrics: metrics, OnReady: func() { close(ready) },
+		Media: kubevirt.MediaOptions{Sources: imagesource.Options{Policy: imagesource.Policy{Loopback: true}}}, LookTimeout: time.Minute, ShowTimeout: time.Minute,
+	})
+	require.NoError(t, err)
+	var running sync.WaitGroup
+	running.Go(func() { backend.Run(t.Context()) })
+	running.Go(func() { credentials.Run(t.Context()) })
+	t.Cleanup(running.Wait)
+	<-ready
+	return redfish.New(redfish.Options{Backend: backend, Authenticator: authenticator, Sessions: sessions, Logger: logger, Metrics: metrics})
+}
+
+// boot returns the progress output, followed by the error.
+func (s *testEnv) boot(ctx context.Context, t *testing.T) string {
+	t.Helper()
+	return s.output(ctx, t, func(ctx context.Context, p *ControlPlane, out *strings.Builder) error {
+		return p.Boot(ctx, out, s.BootOptions)
+	})
+}
+
+// waitForCDBoot returns the UID of the member's VMI once it has booted the image.
+func (s *testEnv) waitForCDBoot(t *testing.T, index int) string {
+	t.Helper()
+	var vmi kubevirtv1.VirtualMachineInstance
+	poll.Until(t, func() bool {
+		return s.cluster.Get(t.Context(), client.ObjectKeyFromObject(s.vms[index]), &vmi) == nil && vmi.Annotations[guest.KeyBootedFrom] == markers.CdDisk
+	}, time.Minute, 10*time.Millisecond)
+	return string(vmi.UID)
+}
+
+func (s *testEnv) hasOverride(t *testing.T, index int) bool {
+	t.Helper()
+	var vm kubevirtv1.VirtualMachine
+	require.NoError(t, s.cluster.Get(t.Context(), client.ObjectKeyFromObject(s.vms[index]), &vm))
+	return vm.Spec.Template.Spec.Domain.RebootPolicy != nil
+}
+
+func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	require.Equal(t, 3, strings.Count(s.boot(t.Context(), t), "started with the image"))
+	first, second, writes := s.waitForCDBoot(t, 0), s.waitForCDBoot(t, 1), s.writes.Load()
+	s.plane.Status.Members[1].Installed, s.Reinstall = true, true
+	require.Contains(t, s.boot(t.Context(), t), "prod-1: failed: power state is On")
+	s.Restart, s.Reinstall = true, false
+	require.Regexp(t, "prod-1: failed: already installed.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t.Context(), t))
+	require.Equal(t, writes, s.writes.Load())
+	s.Members, s.Reinstall, s.ISO = []string{"prod-1"}, true, s.images+"/b.iso"
+	require.NotContains(t, s.boot(t.Context(), t), "error")
+	require.Equal(t, first, s.waitForCDBoot(t, 0))
+	require.NotEqual(t, second, s.waitForCDBoot(t, 1))
+}
+
+func TestFailuresAreReportedAndClearTheOverride(t *testing.T) {
+	for want, change := range map[string]func(*testEnv){
+		"certificate.*--ca-file":          func(s *testEnv) { s.TLS = nil },
+		"refused.*--bmc-url":              func(s *testEnv) { s.BMC.Host = "127.0.0.1:1" },
+		"401 Unauthorized":                func(s *testEnv) { s.secrets[0].Data["password"] = []byte("another one") },
+		"failed to insert the image.*404": func(s *testEnv) { s.ISO = s.images + "/missing.iso" },
+		// The import can fail before or after the reset.
+		"import (of )?the image.*404": func(s *testEnv) { s.ISO = s.images + "/vanishing.iso" },
+	} {
+		t.Run(want, func(t *testing.T) {
+			s := newTestEnv(t, passThrough)
+			s.Members = []string{"prod-0"}
+			change(s)
+			require.Regexp(t, "prod-0: failed: .*"+want, s.boot(t.Context(), t))
+			require.False(t, s.hasOverride(t, 0))
+		})
+	}
+}
+
+func TestOtherMembersBootDespiteRejectedResetAndOutage(t *testing.T) {
+	var polls atomic.Int64
+	s := newTestEnv(t, func(r *http.Request) int {
+		switch {
+		case strings.Contains(r.URL.Path, "prod-1/Actions"):
+			return http.StatusConflict
+		case strings.Contains(r.URL.Path, "Task") && polls.Add(1) < 3:
+			return http.StatusServiceUnavailable
+		}
+		return 0
+	})
+	require.Regexp(t, "(?s)retrying.*error: failed to boot prod-1$", s.boot(t.Context(), t))
+	require.False(t, s.hasOverride(t, 1))
+	s.waitForCDBoot(t, 2)
+}
+
+func TestInterruptedBootContinues(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	s := newTestEnv(t, func(r *http.Request) int {
+		if strings.Contains(r.URL.Path, "Task") {
+			interrupt()
+		}
+		return 0
+	})
+	s.Members = []string{"prod-0"}
+	require.Contains(t, s.boot(ctx, t), "the BMC will still start the VM")
+	s.waitForCDBoot(t, 0)
+}
+
+func TestCheckBootFindsAnUntrustedBMCAndAMissingImage(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	plane, err := s.read(t)
+	require.NoError(t, err)
+	require.NoError(t, plane.CheckBoot(t.Context(), s.BootOptions))
+	require.ErrorContains(t, plane.CheckBoot(t.Context(), BootOptions{ISO: s.ISO}), "--ca-file")
+	require.ErrorContains(t, plane.CheckBoot(t.Context(), BootOptions{ISO: s.images + "/missing.iso", BMCOptions: s.BMCOptions}), "404")
+	require.Zero(t, s.writes.Load())
+}

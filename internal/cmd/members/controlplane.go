@@ -1,0 +1,169 @@
+package members
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// driverPrefix precedes the system URL in a Metal3 BMC address.
+const driverPrefix = "redfish-virtualmedia+"
+
+// Selection selects members of a VirtualizedControlPlane, worker VMs in its namespace, or both.
+type Selection struct {
+	// Name is that of the control plane. It is empty to select only workers.
+	Namespace, Name string
+	// Members, if set, limits the selection to these VM names.
+	Members []string
+	// BMC, if set, replaces the scheme and host of the BMC addresses.
+	BMC *url.URL
+	// Workers, if set, selects other VMs by their labels.
+	Workers labels.Selector
+	// Username and Password are for workers without their own BMC credentials.
+	Username, Password string
+}
+
+// ControlPlane is a control plane with the selected members and workers. If only workers were selected, it has no replicas and
+// is named after their namespace.
+type ControlPlane struct {
+	*v1alpha1.VirtualizedControlPlane
+	Members, Workers []*Member
+}
+
+// Member holds a VM's current state and BMC credentials.
+type Member struct {
+	v1alpha1.MemberStatus
+	Username, Password string
+
+	system *url.URL
+	vm     *kubevirtv1.VirtualMachine
+}
+
+// Read gets the selected VMs, with one API request for the control plane, one for all workers and up to two per VM.
+func Read(ctx context.Context, c client.Reader, s Selection) (*ControlPlane, error) {
+	p := &ControlPlane{VirtualizedControlPlane: &v1alpha1.VirtualizedControlPlane{}}
+	if s.Name == "" && s.Workers != nil {
+		p.Namespace, p.Name = s.Namespace, s.Namespace
+	} else if err := c.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: s.Name}, p.VirtualizedControlPlane); err != nil {
+		return nil, fmt.Errorf("namespace %s: %w", s.Namespace, err)
+	}
+	workers, err := p.listWorkers(ctx, c, s.Workers)
+	if err != nil {
+		return nil, err
+	}
+	members := p.memberNames()
+	if err := s.checkNames(members, workers); err != nil {
+		return nil, err
+	}
+	if err := p.readMembers(ctx, c, s, members); err != nil {
+		return nil, err
+	}
+	if err := p.readWorkers(ctx, c, s, workers); err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+func (p *ControlPlane) memberNames() []string {
+	names := make([]string, p.Spec.Replicas)
+	for i := range names {
+		names[i] = vmpolicy.NameOf(p.VirtualizedControlPlane, i)
+	}
+	return names
+}
+
+func (s Selection) checkNames(members []string, workers []kubevirtv1.VirtualMachine) error {
+	known := slices.Clone(members)
+	for i := range workers {
+		known = append(known, workers[i].Name)
+	}
+	for _, name := range s.Members {
+		if !slices.Contains(known, name) {
+			return fmt.Errorf("unknown member %q; the members are %s", name, strings.Join(known, ", "))
+		}
+	}
+	return nil
+}
+
+func (s Selection) includes(name string) bool {
+	return len(s.Members) == 0 || slices.Contains(s.Members, name)
+}
+
+func (p *ControlPlane) readMembers(ctx context.Context, c client.Reader, s Selection, names []string) error {
+	for _, name := range names {
+		if !s.includes(name) {
+			continue
+		}
+		m, err := p.memberFromStatus(name, s.BMC)
+		if err == nil {
+			err = m.read(ctx, c, s.Namespace)
+		}
+		if err != nil {
+			return fmt.Errorf("member %s: %w", name, err)
+		}
+		p.Members = append(p.Members, m)
+	}
+	return nil
+}
+
+func (p *ControlPlane) memberFromStatus(name string, bmc *url.URL) (*Member, error) {
+	i := slices.IndexFunc(p.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == name && m.BMCAddress != "" })
+	if i < 0 {
+		return nil, errors.New("not created yet; see the condition " + v1alpha1.Provisioned)
+	}
+	system, err := url.Parse(strings.TrimPrefix(p.Status.Members[i].BMCAddress, driverPrefix))
+	if err != nil {
+		return nil, fmt.Errorf("bmcAddress: %w", err)
+	}
+	if bmc != nil {
+		system.Scheme, system.Host = bmc.Scheme, bmc.Host
+	}
+	m := &Member{MemberStatus: p.Status.Members[i], system: system}
+	m.BMCAddress = driverPrefix + system.String()
+	return m, nil
+}
+
+// read fills in m from its VM and Secret.
+func (m *Member) read(ctx context.Context, c client.Reader, namespace string) error {
+	m.vm = &kubevirtv1.VirtualMachine{}
+	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.Name}, m.vm); err != nil {
+		return err
+	}
+	if _, err := m.readSecret(ctx, c); err != nil {
+		return err
+	}
+	if err := auth.CheckLogin(m.Username, m.Password); err != nil {
+		return fmt.Errorf("the Secret %s %w", m.BMCSecretName, err)
+	}
+	return nil
+}
+
+// readSecret sets the credentials and returns the type of their Secret.
+func (m *Member) readSecret(ctx context.Context, c client.Reader) (corev1.SecretType, error) {
+	var secret corev1.Secret
+	if err := c.Get(ctx, client.ObjectKey{Namespace: m.vm.Namespace, Name: m.BMCSecretName}, &secret); err != nil {
+		return "", err
+	}
+	// Without the label, the spec's author could have any Secret sent to any server.
+	if secret.Labels[markers.Credentials] != "true" {
+		return "", fmt.Errorf("the Secret %s has no label %s=true", secret.Name, markers.Credentials)
+	}
+	m.Username, m.Password = string(secret.Data[corev1.BasicAuthUsernameKey]), string(secret.Data[corev1.BasicAuthPasswordKey])
+	if m.Username == "" || m.Password == "" {
+		return "", fmt.Errorf("the Secret %s lacks username or password", secret.Name)
+	}
+	return secret.Type, nil
+}

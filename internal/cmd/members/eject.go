@@ -1,0 +1,40 @@
+package members
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Eject ejects the members' images. Without force it changes nothing if a member may still be installing from its image.
+func (p *ControlPlane) Eject(ctx context.Context, out io.Writer, o BMCOptions, force bool) error {
+	return p.apply(ctx, out, o, "eject the image of", func(t *tracker) operation { return &memberEject{tracker: t, force: force} })
+}
+
+type memberEject struct {
+	*tracker
+	force, inserted bool
+}
+
+func (e *memberEject) check(ctx context.Context) error {
+	system, image, err := e.readSystemAndImage(ctx)
+	if e.inserted = image != ""; e.inserted && !e.force && !e.Installed && system.PowerState != redfish.PowerOff {
+		return errors.New("not installed yet, so the guest may still need the image; use --force, or select others with --member")
+	}
+	return err
+}
+
+// run also ejects from an empty drive, which clears a failed import.
+func (e *memberEject) run(ctx context.Context) error {
+	if err := e.ejectMedia(ctx); err != nil {
+		return err
+	}
+	if e.inserted {
+		e.report("ejected")
+	} else {
+		e.report("no image is inserted")
+	}
+	return nil
+}

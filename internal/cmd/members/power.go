@@ -1,0 +1,102 @@
+package members
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"text/tabwriter"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Power sends the members a reset and prints progress until they are on or off. It changes nothing unless all their BMCs
+// answer.
+func (p *ControlPlane) Power(ctx context.Context, out io.Writer, o BMCOptions, resetType redfish.ResetType) error {
+	return p.apply(ctx, out, o, "change the power state of", func(t *tracker) operation { return &memberReset{tracker: t, resetType: resetType} })
+}
+
+type memberReset struct {
+	*tracker
+	resetType redfish.ResetType
+	before    resource
+}
+
+func (r *memberReset) check(ctx context.Context) (err error) {
+	r.before, err = r.readSystem(ctx)
+	return err
+}
+
+func (r *memberReset) run(ctx context.Context) error {
+	r.report("sending reset " + string(r.resetType))
+	if _, err := r.reset(ctx, r.resetType); err != nil {
+		return err
+	}
+	err := r.wait(ctx)
+	if err != nil && ctx.Err() != nil {
+		return fmt.Errorf("%w; the BMC has accepted the reset and will complete it", context.Cause(ctx))
+	}
+	return err
+}
+
+func (r *memberReset) wait(ctx context.Context) error {
+	stopping := r.resetType == redfish.ResetForceOff || r.resetType == redfish.ResetGracefulShutdown
+	// A restarting system stays On until its guest has stopped.
+	oldGuest := r.resetType != redfish.ResetOn && r.before.PowerState == redfish.PowerOn
+	for {
+		system, err := r.poll(ctx, r.system.Path)
+		if err != nil {
+			return err
+		}
+		oldGuest = oldGuest && system.PowerState == redfish.PowerOn && system.LastResetTime == r.before.LastResetTime
+		switch off := system.PowerState == redfish.PowerOff; {
+		case stopping && off, !stopping && !oldGuest && system.PowerState == redfish.PowerOn:
+			r.report(string(system.PowerState))
+			return nil
+		case off:
+			return errors.New(system.Status.Conditions.appendTo("the VM is off"))
+		}
+		r.report(system.Status.Conditions.appendTo("waiting; " + system.power()))
+	}
+}
+
+// power is Unknown while the BMC has no connection to the cluster.
+func (r resource) power() string { return cmp.Or(string(r.PowerState), "Unknown") }
+
+// PowerReport is the output of the command power status.
+type PowerReport struct {
+	Members []MemberPower `json:"members"`
+}
+
+// MemberPower is a member's state as its BMC reports it.
+type MemberPower struct {
+	Name       string `json:"name"`
+	PowerState string `json:"powerState"`
+	// Image is the inserted ISO.
+	Image string `json:"image,omitempty"`
+}
+
+// ReadPower fails unless all members' BMCs answer.
+func (p *ControlPlane) ReadPower(ctx context.Context, o BMCOptions) (report PowerReport, err error) {
+	client := newClient(o.TLS)
+	defer client.CloseIdleConnections()
+	for _, m := range p.Members {
+		system, image, err := bmc{m, client}.readSystemAndImage(ctx)
+		if err != nil {
+			return PowerReport{}, fmt.Errorf("member %s: %w", m.Name, err)
+		}
+		report.Members = append(report.Members, MemberPower{Name: m.Name, PowerState: system.power(), Image: image})
+	}
+	return report, nil
+}
+
+// WriteText writes a table.
+func (r PowerReport) WriteText(w io.Writer) error {
+	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
+	_, _ = fmt.Fprintln(table, "MEMBER\tPOWER\tIMAGE")
+	for _, m := range r.Members {
+		_, _ = fmt.Fprintf(table, "%s\t%s\t%s\n", m.Name, m.PowerState, cmp.Or(m.Image, "-"))
+	}
+	return table.Flush()
+}

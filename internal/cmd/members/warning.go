@@ -1,0 +1,113 @@
+package members
+
+import (
+	"crypto/x509"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// warnings returns the reasons why the snippet may not install. It makes no connection, because the installer's view of
+// the network is not this command's.
+func (s *snippet) warnings() []string {
+	warnings := []string{s.usedWarning(), s.etcdWarning()}
+	if s.HasBMC() {
+		warnings = append(warnings, s.addressWarning(), s.certificateWarning())
+	}
+	if s.NewCluster() && s.For("abi", "ipi", "ztp") {
+		warnings = append(warnings, s.overlapWarning())
+		if s.Spec.Replicas > 1 {
+			warnings = append(warnings, s.vipWarning(), s.loadBalancerWarning())
+		}
+	}
+	return slices.DeleteFunc(warnings, func(warning string) bool { return warning == "" })
+}
+
+func (s *snippet) usedWarning() string {
+	switch used := s.usedHosts(); {
+	case used == "" || s.For("abi"):
+		return ""
+	case s.For("ipi", "ztp"):
+		return "the installer will overwrite the disks of " + used + ", which have run and may hold a cluster; select others with --member"
+	default:
+		return "printed as externallyProvisioned, because they have run and may hold a cluster: " + used + "; use --reinstall to let Metal3 overwrite them"
+	}
+}
+
+func (s *snippet) etcdWarning() string {
+	hasDisk := func(h *host) bool {
+		_, present := h.etcdDevice()
+		return present
+	}
+	if s.EtcdDevice() == "" && slices.ContainsFunc(s.Hosts[:len(s.Members)], hasDisk) {
+		return "etcd will use the root disk: the disk named etcd must be a virtio disk with the same serial on every member"
+	}
+	return ""
+}
+
+func (s *snippet) addressWarning() string {
+	name := s.Hosts[0].system.Hostname()
+	if strings.HasSuffix(name, ".svc") || strings.Contains(name, ".svc.cluster.") {
+		return "the BMC address " + name + " resolves only inside the hosting cluster; use --bmc-url, or set spec.bmc.url"
+	}
+	return ""
+}
+
+func (s *snippet) certificateWarning() string {
+	system, now := s.Hosts[0].system, time.Now()
+	current := slices.DeleteFunc(slices.Clone(s.CAs), func(c *x509.Certificate) bool { return now.Before(c.NotBefore) || now.After(c.NotAfter) })
+	// A certificate with names is the server's own, so it must match. Any other may have signed one that does.
+	mayVerify := func(c *x509.Certificate) bool {
+		return len(c.DNSNames)+len(c.IPAddresses) == 0 || c.VerifyHostname(system.Hostname()) == nil
+	}
+	switch {
+	case s.Insecure || system.Scheme != "https" || s.For("ztp") && len(s.CAs) == 0: // ZTP's default templates do not verify
+		return ""
+	case len(s.CAs) == 0:
+		return "the installer will reject the BMC's certificate unless it already trusts its CA, and the generated one is self-signed; use --ca-file or --insecure"
+	case len(current) == 0:
+		return "verification will fail: every certificate in --ca-file has expired or is not valid yet"
+	case !slices.ContainsFunc(current, mayVerify):
+		return "verification will fail: the certificate in --ca-file is not valid for " + system.Hostname() + "; see server.tls.hosts"
+	case !s.For("abi", "ipi"):
+		return "this kind has no field for the CA; give it to Ironic as the comment in the output says"
+	default:
+		return ""
+	}
+}
+
+func (s *snippet) overlapWarning() string {
+	for _, subnet := range s.Network.Subnets {
+		if f := familyOf(subnet.Addr()); subnet.Overlaps(f.Pods) || subnet.Overlaps(f.Services) {
+			return fmt.Sprintf("%s overlaps the printed clusterNetwork or serviceNetwork; change those", subnet)
+		}
+	}
+	return ""
+}
+
+// vipWarning applies to user-managed load balancers too: OpenShift's network operator wants every VIP in a machine network.
+func (s *snippet) vipWarning() string {
+	for _, vip := range s.Network.vips {
+		if _, found := subnetOf(s.Network.Subnets, vip); !found {
+			return fmt.Sprintf("the VIP %s is in no subnet of spec.cluster; machineNetwork must list its subnet", vip)
+		}
+	}
+	return ""
+}
+
+// loadBalancerWarning holds the limits of the assisted installer, which abi and ztp use.
+func (s *snippet) loadBalancerWarning() string {
+	switch n := s.Network; {
+	case s.For("ipi"):
+		return ""
+	case !s.UserManaged() && len(n.Subnets) > len(n.Families):
+		return "this installer needs all hosts and VIPs in one subnet unless spec.cluster.loadBalancer is UserManaged"
+	case s.UserManaged() && len(n.Families) > 1:
+		return "this installer may reject a user-managed load balancer in a dual-stack cluster"
+	case s.UserManaged() && s.For("ztp"):
+		return "ClusterInstance has no field for a user-managed load balancer; change the cluster template as the comment in the output says"
+	default:
+		return ""
+	}
+}

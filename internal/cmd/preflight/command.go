@@ -1,0 +1,116 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+)
+
+// preflightFlags holds the preflight flags and the files they name.
+type preflightFlags struct {
+	Options
+	// Manifest is the control plane. Its namespace defaults to the kubeconfig's.
+	Manifest *unstructured.Unstructured
+	Output   cmdutil.Format
+	// Strict also counts warnings and skipped checks as findings.
+	Strict bool
+}
+
+// NewCommand returns the command preflight.
+func NewCommand(factory cmdutil.Factory) *cobra.Command {
+	var o preflightFlags
+	var file, caFile string
+	maxSize := resource.QuantityValue{Quantity: resource.MustParse("100Gi")}
+	cmd := &cobra.Command{
+		Use: "preflight -f FILE", Short: "Check the hosting cluster's prerequisites for a control plane", Args: cmdutil.NoArguments,
+		Example: cmdutil.Example("preflight -f prod.yaml -n cp1", "preflight -f prod.yaml --iso http://images.example.com/agent.iso -o json"),
+		PreRunE: func(cmd *cobra.Command, _ []string) (err error) {
+			if o.Latency.Parallel < 0 || o.Latency.Timeout <= 0 {
+				err = errors.New("--latency-parallel and --latency-timeout must be positive")
+			}
+			if o.Latency.Clusters < 1 || o.Latency.Clusters > MaxClusters {
+				err = fmt.Errorf("--latency-clusters must be 1 to %d", MaxClusters)
+			}
+			if err == nil && caFile != "" {
+				o.Roots, err = cmdutil.ReadCAFile(caFile)
+			}
+			if err == nil {
+				o.Manifest, err = readManifest(file, cmd)
+			}
+			if err != nil {
+				return cmdutil.UsageError(err)
+			}
+			o.ISOMaxSize = maxSize.Value()
+			return nil
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVarP(&file, "filename", "f", "", "`FILE` with one VirtualizedControlPlane; - is standard input")
+	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
+	cmdutil.AddOutputFlag(cmd, &o.Output)
+	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings and skipped checks")
+	flags.StringVar(&caFile, "ca-file", "", "PEM `FILE` of additional CAs for the BMC and the image server")
+	flags.StringVar(&o.ISO, "iso", "", "`URL` of the installer's image")
+	flags.Var(&maxSize, "iso-max-size", "`SIZE` configured as datavolume.max_size in the BMC server")
+	flags.StringVar(&o.Latency.Image, "latency-image", "", "measure storage latency on each candidate node with Jobs that run this `IMAGE` of "+cmdutil.Program)
+	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of nodes to measure at once (default: spec.replicas)")
+	flags.IntVar(&o.Latency.Clusters, "latency-clusters", 1, "measure under the load of this `NUMBER` of clusters, with one writer and volume for each on every node")
+	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
+	return factory.WithCluster(cmd, cmdutil.ClusterCommand{
+		Changes: func() bool { return o.Latency.Image != "" },
+		Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
+			return o.run(ctx, cmd, connection)
+		},
+	})
+}
+
+// run returns [cmdutil.Findings] if a check has failed.
+func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
+	o.Manifest.SetNamespace(cmp.Or(o.Manifest.GetNamespace(), c.Namespace))
+	plane, err := Admit(ctx, c.Client, o.Manifest)
+	if err != nil {
+		return err
+	}
+	prober := Prober{Options: o.Options, Client: c.Client, Resolve: net.DefaultResolver.LookupHost, Dial: new(net.Dialer).DialContext}
+	report, err := prober.Run(ctx, plane)
+	if err != nil {
+		return err
+	}
+	return o.Output.WriteReport(cmd.OutOrStdout(), report, o.Strict)
+}
+
+func readManifest(path string, cmd *cobra.Command) (*unstructured.Unstructured, error) {
+	if path == "" {
+		return nil, errors.New("--filename: is required")
+	}
+	in := cmd.InOrStdin()
+	if path != "-" {
+		file, err := os.Open(filepath.Clean(path))
+		if err != nil {
+			return nil, fmt.Errorf("--filename: %w", err)
+		}
+		defer func() { _ = file.Close() }()
+		in = file
+	}
+	manifest, err := Parse(in)
+	if err != nil {
+		return nil, fmt.Errorf("--filename: %w", err)
+	}
+	own, flag := manifest.GetNamespace(), cmd.Flag("namespace").Value.String()
+	if own != "" && flag != "" && own != flag {
+		cmdutil.Warn(cmd, fmt.Sprintf("--namespace %s overrides the namespace %q in the file", flag, own))
+	}
+	manifest.SetNamespace(cmp.Or(flag, own))
+	return manifest, nil
+}

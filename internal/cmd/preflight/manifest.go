@@ -1,0 +1,70 @@
+package preflight
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+)
+
+// manifestLimits leaves room for a bundle with other objects, such as CRDs.
+var manifestLimits = inputfile.Limits{Bytes: 16 << 20, Nodes: 500_000}
+
+// Parse returns the only VirtualizedControlPlane in a YAML or JSON stream.
+func Parse(r io.Reader) (*unstructured.Unstructured, error) {
+	objects, err := inputfile.Objects(r, manifestLimits)
+	if err != nil {
+		return nil, err
+	}
+	var planes []*unstructured.Unstructured
+	for _, object := range objects {
+		o := &unstructured.Unstructured{}
+		if err := json.Unmarshal(object, &o.Object); err != nil {
+			return nil, err
+		}
+		if o.GetKind() == "VirtualizedControlPlane" {
+			planes = append(planes, o)
+		}
+	}
+	if len(planes) != 1 {
+		return nil, fmt.Errorf("expected one VirtualizedControlPlane, found %d", len(planes))
+	}
+	return planes[0], nil
+}
+
+// Admit defaults and strictly validates manifest in a server-side dry run. If the control plane exists, the dry run is
+// an update and the result includes its status.
+func Admit(ctx context.Context, c client.Client, manifest *unstructured.Unstructured) (*v1alpha1.VirtualizedControlPlane, error) {
+	if manifest.GetName() == "" {
+		return nil, errors.New(`metadata.name is missing or not a string; quote names such as "0123" or "yes"`)
+	}
+	const strict = client.FieldValidation(metav1.FieldValidationStrict)
+	o := manifest.DeepCopy()
+	err := apiretry.OnConflict(func() error {
+		var existing v1alpha1.VirtualizedControlPlane
+		if err := c.Get(ctx, client.ObjectKeyFromObject(o), &existing); client.IgnoreNotFound(err) != nil {
+			return err
+		}
+		o.SetUID(existing.UID)
+		o.SetResourceVersion(existing.ResourceVersion)
+		if existing.ResourceVersion == "" {
+			return c.Create(ctx, o, client.DryRunAll, strict)
+		}
+		return c.Update(ctx, o, client.DryRunAll, strict)
+	})
+	if err != nil {
+		return nil, fmt.Errorf("failed to validate VirtualizedControlPlane %s in a dry run: %w", manifest.GetName(), err)
+	}
+	plane := &v1alpha1.VirtualizedControlPlane{}
+	return plane, runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, plane)
+}

@@ -1,0 +1,52 @@
+package preflight
+
+import (
+	"context"
+	"net"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+const requestTimeout = 30 * time.Second
+
+// Options configures the optional checks.
+type Options struct {
+	// Roots holds additional CAs in PEM.
+	Roots []byte
+	// ISO is the optional installer image URL. ISOMaxSize is its limit in bytes; 0 is no limit.
+	ISO        string
+	ISOMaxSize int64
+	Latency    LatencyOptions
+}
+
+// Prober checks a control plane from the local machine.
+type Prober struct {
+	Options
+	Client  client.Client
+	Resolve preflight.Resolver
+	Dial    func(ctx context.Context, network, address string) (net.Conn, error)
+}
+
+// Run runs all checks on a control plane returned by [Admit].
+func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (preflight.Report, error) {
+	facts, err := preflight.Read(ctx, p.Client, p.Resolve, plane)
+	if err != nil {
+		return nil, err
+	}
+	var report preflight.Report
+	report.Add("vip-in-use", p.checkVIPs(ctx, plane)...)
+	report.Add("bmc", p.checkBMC(ctx, plane))
+	if p.ISO != "" {
+		result, size := p.checkISO(ctx)
+		report.Add("iso", result)
+		facts.ImageSize = size
+	}
+	if p.Latency.Image != "" {
+		report.Add("storage-latency", p.checkLatency(ctx, plane, facts)...)
+	}
+	return append(facts.Check(), report...), ctx.Err()
+}

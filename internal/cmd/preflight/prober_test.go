@@ -1,0 +1,116 @@
+package preflight
+
+import (
+	"context"
+	"encoding/pem"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"syscall"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if _, password, _ := r.BasicAuth(); r.URL.Path == "/moved" {
+			http.Redirect(w, r, "/", http.StatusFound)
+		} else if password != "right" && r.URL.Path != "/redfish/v1/" {
+			w.WriteHeader(http.StatusUnauthorized)
+		}
+	}))
+	defer server.Close()
+	roots := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
+	for name, c := range map[string]struct {
+		address, password, label string
+		roots                    []byte
+		want                     string
+	}{
+		"valid":          {"redfish-virtualmedia+" + server.URL, "right", "true", roots, "Passed"},
+		"wrong password": {server.URL, "wrong", "true", roots, "Failed .*401"},
+		"other Secret":   {server.URL, "right", "", roots, "Failed .*label"},
+		"redirect":       {server.URL + "/moved", "right", "true", roots, "Failed .*302"},
+		"untrusted":      {"", "", "", nil, "Failed .*--ca-file"},
+		"no members":     {"", "", "", roots, "NotChecked"},
+		"no TLS":         {"http://127.0.0.1:1", "right", "true", roots, "Warning"},
+		"unreachable":    {"https://127.0.0.1:1", "right", "true", roots, "Failed .*unreachable"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := Prober{Options: Options{Roots: c.roots}, Client: fake.NewFakeClient(&corev1.Secret{
+				ObjectMeta: metav1.ObjectMeta{Name: "bmc", Labels: map[string]string{markers.Credentials: c.label}}, Data: map[string][]byte{"password": []byte(c.password)},
+			})}
+			var plane v1alpha1.VirtualizedControlPlane
+			plane.Spec.BMC.URL, plane.Status.Members = server.URL, []v1alpha1.MemberStatus{{BMCAddress: c.address, BMCSecretName: "bmc"}}
+			require.Regexp(t, c.want, p.checkBMC(t.Context(), &plane))
+		})
+	}
+}
+
+func TestVIPMustBeUnusedUntilMembersRun(t *testing.T) {
+	for want, err := range map[preflight.Status]error{
+		preflight.Failed: nil, preflight.Warning: syscall.ECONNREFUSED, preflight.Passed: context.DeadlineExceeded, preflight.NotChecked: syscall.ENETUNREACH,
+	} {
+		p := Prober{Dial: func(context.Context, string, string) (net.Conn, error) { return &net.TCPConn{}, err }}
+		var plane v1alpha1.VirtualizedControlPlane
+		plane.Spec.Cluster = v1alpha1.Cluster{APIVIPs: []v1alpha1.IP{"::1"}, IngressVIPs: []v1alpha1.IP{"127.0.0.1"}}
+		require.Len(t, p.checkVIPs(t.Context(), &plane).With(want), 2)
+		balanced := plane.DeepCopy()
+		balanced.Spec.Cluster.LoadBalancer = v1alpha1.UserManaged
+		require.Empty(t, p.checkVIPs(t.Context(), balanced))
+		plane.Status.Members = []v1alpha1.MemberStatus{{Host: "a"}}
+		require.Empty(t, p.checkVIPs(t.Context(), &plane))
+	}
+}
+
+func TestImageMustExistAndFit(t *testing.T) {
+	server := httptest.NewServer(http.FileServerFS(fstest.MapFS{"fits": {Data: make([]byte, 4096)}, "large": {Data: make([]byte, 4097)}}))
+	defer server.Close()
+	for name, want := range map[string]string{"fits": "Passed .*4096", "large": "Failed .*4097", "absent": "Failed .*Failed to fetch"} {
+		p := Prober{Options: Options{ISO: server.URL + "/" + name + "?token=secret", ISOMaxSize: 4096}}
+		result, _ := p.checkISO(t.Context())
+		require.Regexp(t, want, result)
+		require.NotContains(t, result.Reason, "secret")
+	}
+}
+
+func TestTheSlowestWriterDecides(t *testing.T) {
+	const fast, slow = `{"writes": 9, "p99Ms": 2}`, `{"writes": 9, "p99Ms": 25}`
+	for want, messages := range map[string][]string{
+		"Passed .*p99 2.000": {fast, fast}, "Failed .*p99 25.000": {fast, slow, fast}, "NotChecked .*OOMKilled": {fast, "OOMKilled"},
+	} {
+		require.Regexp(t, want, latencyResult(messages, nil))
+	}
+}
+
+func TestAJobIsDeletedWhenTheCommandIsInterrupted(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	c := fake.NewFakeClient()
+	p := Prober{Options: Options{Latency: LatencyOptions{Timeout: time.Hour}}, Client: interceptor.NewClient(c, interceptor.Funcs{
+		List: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) error {
+			interrupt()
+			return nil
+		},
+		Delete: func(ctx context.Context, c client.WithWatch, o client.Object, _ ...client.DeleteOption) error {
+			require.NoError(t, ctx.Err())
+			return c.Delete(ctx, o)
+		},
+	})}
+	require.Regexp(t, "NotChecked .*canceled", latencyResult(p.runJob(ctx, p.newJob(&v1alpha1.VirtualizedControlPlane{}, corev1.PodSpec{}))))
+	var jobs batchv1.JobList
+	require.NoError(t, c.List(t.Context(), &jobs))
+	require.Empty(t, jobs.Items)
+}

@@ -1,0 +1,105 @@
+package replace
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/members"
+)
+
+type replaceFlags struct {
+	installer            members.Installer
+	timeout              time.Duration
+	leftEtcd, again, yes bool
+}
+
+// NewCommand returns the command replace.
+func NewCommand(factory cmdutil.Factory) *cobra.Command {
+	var f replaceFlags
+	cmd := &cobra.Command{
+		Use:   "replace MEMBER",
+		Short: "Destroy a control plane member's VM and disks, and install it again",
+		Long: "Deletes the disks and the VM of one member of a VirtualizedControlPlane. Its data is lost. The controller creates it again with\n" +
+			"blank disks. The command then boots it from --iso, or lets an installer such as Metal3 provision it, and waits until it is healthy.\n\n" +
+			"All other members must be healthy, and this one must have been removed from etcd. After an interruption, run the command again.",
+		Example: cmdutil.Example("replace prod-1 -n cp1 --iso http://images.example.com/node.iso --ca-file bmc.crt"),
+		Args:    f.validate,
+	}
+	flags := cmd.Flags()
+	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
+	flags.BoolVar(&f.yes, "yes", false, "delete the disks without asking")
+	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "confirm that you have removed the member from etcd")
+	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before")
+	f.installer.AddFlags(cmd)
+	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "how long to wait for the new member to be healthy")
+	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: cmdutil.Always, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
+		return f.run(ctx, cmd, c, args[0])
+	}})
+	return cmdutil.VMType.Accept(cmd)
+}
+
+// validate also checks the flags that are used only after the disks are gone.
+func (f *replaceFlags) validate(cmd *cobra.Command, args []string) error {
+	switch {
+	case len(args) != 1:
+		return errors.New("replace requires the name of one member's VM")
+	case f.timeout <= 0:
+		return errors.New("--timeout must be positive")
+	default:
+		return f.installer.Validate(cmd)
+	}
+}
+
+func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, member string) error {
+	o := Options{
+		Member:   client.ObjectKey{Namespace: c.Namespace, Name: member},
+		LeftEtcd: f.leftEtcd, Again: f.again, Timeout: f.timeout, Out: cmd.OutOrStdout(), Now: time.Now,
+		Confirm: func(ctx context.Context, warning string) error {
+			cmd.PrintErrln(warning)
+			if f.yes {
+				return nil
+			}
+			return askForName(ctx, cmd, member)
+		},
+	}
+	if f.installer.HasImage() {
+		o.CheckBoot = func(ctx context.Context, plane string) error {
+			return f.installer.Check(ctx, cmd, c, members.MemberKey{ControlPlane: plane, Name: member})
+		}
+		o.Boot = func(ctx context.Context, plane string) error {
+			err := f.installer.Boot(ctx, cmd, c, members.MemberKey{ControlPlane: plane, Name: member})
+			if errors.Is(err, members.ErrChecksFailed) { // its text would deny the deletion
+				return errors.New("failed to boot the new VM")
+			}
+			return err
+		}
+	}
+	return Run(ctx, c.Client, o)
+}
+
+// askForName reads in the background, because Ctrl-C cancels ctx but does not end a read.
+func askForName(ctx context.Context, cmd *cobra.Command, name string) error {
+	cmd.PrintErrf("Type %s to continue: ", name)
+	answer := make(chan string, 1)
+	go func() {
+		lines := bufio.NewScanner(cmd.InOrStdin())
+		lines.Scan()
+		answer <- strings.TrimSpace(lines.Text())
+	}()
+	select {
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	case text := <-answer:
+		if text != name {
+			return errors.New("not confirmed; type the member's name, or use --yes")
+		}
+		return nil
+	}
+}

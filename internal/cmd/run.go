@@ -1,0 +1,134 @@
+package cmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/adopt"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/configcheck"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/connect"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/console"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/controller"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/doctor"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/hashpassword"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/lint"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/maintain"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/members"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/preflight"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/replace"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/serve"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// Streams holds the standard streams.
+type Streams struct {
+	In       io.Reader
+	Out, Err io.Writer
+}
+
+// Run executes args, which exclude the program name, and returns the exit code. It writes errors to s.Err, one per
+// line.
+func Run(ctx context.Context, args []string, s Streams, f cmdutil.Factory) int {
+	args, err := normalizeLegacyFlags(args)
+	if err == nil {
+		err = execute(ctx, args, s, f)
+	}
+	for _, line := range errorLines(err) {
+		_, _ = fmt.Fprintf(s.Err, "%s: %s\n", cmdutil.Program, line)
+	}
+	return cmdutil.ExitCode(err)
+}
+
+func execute(ctx context.Context, args []string, s Streams, f cmdutil.Factory) error {
+	root := newRoot(s, f)
+	root.SetArgs(append([]string{}, args...)) // nil would mean os.Args
+	// Cobra's usage errors are untyped, so treat any error before the command starts as one.
+	started := false
+	root.PersistentPreRun = func(*cobra.Command, []string) { started = true }
+	command, err := root.ExecuteContextC(ctx)
+	if err != nil && !started {
+		return cmdutil.UsageError(fmt.Errorf("%w (see %s --help)", err, command.CommandPath()))
+	}
+	if meta.IsNoMatchError(err) {
+		return fmt.Errorf("a CRD is missing; install KubeVirt, CDI and kubevirt-redfish: %w", err)
+	}
+	return err
+}
+
+func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
+	root := serve.NewCommand(f)
+	root.Use = cmdutil.Program
+	root.Short = "Redfish for KubeVirt virtual machines"
+	root.Long = "Serves KubeVirt VMs as Redfish systems, and manages control planes that run in them.\nWithout a command, it runs serve, with the flags below."
+	root.Example = cmdutil.Example("serve --simulate", "doctor", "status --watch")
+	root.Version = CurrentBuild().String()
+	root.Args = rejectUnknownCommand(root.Args)
+	root.SilenceErrors = true
+	root.SilenceUsage = true
+	root.SuggestionsMinimumDistance = 2
+	root.SetVersionTemplate(cmdutil.Program + " {{.Version}}\n")
+	root.SetIn(s.In)
+	root.SetOut(s.Out)
+	root.SetErr(s.Err)
+	addGroup(root, "Run", serve.NewCommand(f), controller.NewCommand(f), serve.NewSimulateCommand(f))
+	addGroup(root, "Set up and check",
+		configcheck.NewCommand(), hashpassword.NewCommand(), doctor.NewCommand(f),
+		preflight.NewCommand(f), lint.NewCommand(f), preflight.NewFsyncProbeCommand())
+	addGroup(root, "Install a cluster",
+		members.NewSnippetsCommand(f), members.NewBootCommand(f), members.NewPowerCommand(f), members.NewEjectCommand(f),
+		console.NewCommand(f))
+	addGroup(root, "Manage control planes",
+		connect.NewCommand(f), maintain.NewRestartCommand(f), replace.NewCommand(f), adopt.NewCommand(f))
+	addGroup(root, "Maintain nodes",
+		maintain.NewStatusCommand(f), maintain.NewDrainCommand(f), maintain.NewMaintainCommand(f),
+		maintain.NewReleaseCommand(f), maintain.NewAbortCommand(f), maintain.NewOverrideCommand(f))
+	root.AddCommand(serve.NewImportCommand(f), newVersion())
+	return root
+}
+
+// addGroup lists the commands under a heading of the root's help.
+func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
+	for _, command := range commands {
+		command.GroupID = title
+		root.AddCommand(command)
+	}
+}
+
+// rejectUnknownCommand takes an argument for the name of a command, unless serve has a better explanation.
+func rejectUnknownCommand(serveArgs cobra.PositionalArgs) cobra.PositionalArgs {
+	return func(root *cobra.Command, args []string) error {
+		if len(args) == 0 || root.Flags().Changed("simulate") {
+			return serveArgs(root, args)
+		}
+		for _, suggestion := range root.SuggestionsFor(args[0]) {
+			return fmt.Errorf("unknown command %q; did you mean %s?", args[0], suggestion)
+		}
+		return fmt.Errorf("unknown command %q", args[0])
+	}
+}
+
+// errorLines formats err as one line, or one line per configuration problem.
+func errorLines(err error) []string {
+	if err == nil {
+		return nil
+	}
+	if problems, ok := errors.AsType[config.Problems](err); ok {
+		if prefix, found := strings.CutSuffix(err.Error(), problems.Error()); found {
+			lines := make([]string, len(problems))
+			for i := range problems {
+				lines[i] = text.Printable(prefix + problems[i].String())
+			}
+			return lines
+		}
+	}
+	return []string{text.Printable(err.Error())}
+}

@@ -1,0 +1,79 @@
+package serve
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
+)
+
+const bannerTimeout = 5 * time.Second
+
+// printBanner prints the simulated systems and example commands.
+func (s *server) printBanner(ctx context.Context, e *endpoint, h *hostingCluster) {
+	ctx, cancel := context.WithTimeout(ctx, bannerTimeout)
+	defer cancel()
+	names, _ := listVMNames(ctx, h.config) // the banner is useful without them
+	scheme, insecure := "http", ""
+	if e.server.TLSConfig != nil {
+		scheme, insecure = "https", "k"
+	}
+	url := scheme + "://" + e.address()
+	var b strings.Builder
+	fmt.Fprintf(&b, "\nSimulated KubeVirt, served as Redfish at %s/redfish/v1/\nWeb UI: %s\n\n", url, url+ui.Path)
+	if s.source != nil {
+		b.WriteString("Users and chassis are configured in " + s.source.Path + ".\n")
+	} else {
+		writeSystems(&b, url, names)
+		password, user := s.bannerLogin()
+		fmt.Fprintf(&b, "\n  user      admin\n  password  %s\n", password)
+		if len(names) > 0 {
+			fmt.Fprintf(&b, "\nTry:\n\n  curl -s%s -u %s %s/redfish/v1/Systems/%s\n", insecure, user, url, names[0])
+			fmt.Fprintf(&b, "  curl -s%s -u %s -H 'Content-Type: application/json' -d '{\"ResetType\": \"On\"}' -w '%%{http_code}\\n' \\\n    %s/redfish/v1/Systems/%s/Actions/ComputerSystem.Reset\n",
+				insecure, user, url, names[len(names)-1])
+		}
+	}
+	if s.options.KubeconfigOut != "" {
+		fmt.Fprintf(&b, "\nThe simulated cluster:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", shellQuote(s.options.KubeconfigOut))
+	}
+	_, _ = fmt.Fprintln(s.Out, b.String())
+}
+
+// bannerLogin returns the password to show and the argument of curl -u. A password from a file is never shown.
+func (s *server) bannerLogin() (password, user string) {
+	path := s.options.AdminPasswordFile
+	if password = s.password.text; path != "" {
+		if !s.password.verbatim {
+			return "the text in " + path, "admin" // curl prompts for it
+		}
+		password = "$(cat '" + escapeQuotes(path) + "')"
+	}
+	return password, `"admin:` + password + `"`
+}
+
+var plainWord = regexp.MustCompile(`^[\w./-]+$`)
+
+// shellQuote returns text as one word of a POSIX shell.
+func shellQuote(text string) string {
+	if plainWord.MatchString(text) {
+		return text
+	}
+	return "'" + escapeQuotes(text) + "'"
+}
+
+func escapeQuotes(text string) string { return strings.ReplaceAll(text, "'", `'\''`) }
+
+func writeSystems(b *strings.Builder, url string, names []string) {
+	for i, name := range names {
+		if i == maxBannerSystems {
+			fmt.Fprintf(b, "  … %d systems in total\n", len(names))
+			break
+		}
+		fmt.Fprintf(b, "  %s/redfish/v1/Systems/%s\n", url, name)
+	}
+}
+
+const maxBannerSystems = 10

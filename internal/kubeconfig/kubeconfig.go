@@ -1,0 +1,146 @@
+// Package kubeconfig finds the cluster that a command works on, through kubectl's flags.
+package kubeconfig
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+)
+
+// ErrNotFound means that there is neither a kubeconfig nor a pod's service account.
+var ErrNotFound = errors.New("no cluster to connect to: not running in a pod, and no kubeconfig found")
+
+var inClusterConfig = rest.InClusterConfig // tests replace it
+
+// Flags selects a cluster and an identity. All fields are optional.
+type Flags struct {
+	Path, Context string
+	// User and Groups are impersonated.
+	User   string
+	Groups []string
+	// Timeout is the command's --timeout, or 0. [Flags.AddTo] does not register it.
+	Timeout time.Duration
+}
+
+// AddTo registers --kubeconfig, --context, --as and --as-group.
+func (f *Flags) AddTo(flags *pflag.FlagSet) {
+	flags.StringVar(&f.Path, "kubeconfig", "", "kubeconfig `FILE` (default: in-cluster, else $KUBECONFIG, ~/.kube/config)")
+	flags.StringVar(&f.Context, "context", "", "`NAME` of the kubeconfig context (default: the current one)")
+	flags.StringVar(&f.User, "as", "", "`USER` to impersonate")
+	flags.StringArrayVar(&f.Groups, "as-group", nil, "`GROUP` to impersonate; repeatable")
+}
+
+// loader reads the kubeconfig by kubectl's rules.
+func (f *Flags) loader() clientcmd.ClientConfig {
+	rules := clientcmd.NewDefaultClientConfigLoadingRules()
+	rules.ExplicitPath = f.Path
+	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{
+		CurrentContext: f.Context,
+		AuthInfo:       clientcmdapi.AuthInfo{Impersonate: f.User, ImpersonateGroups: f.Groups},
+	})
+}
+
+// Contexts returns the names of the kubeconfig's contexts, or none if it cannot be read.
+func (f *Flags) Contexts() (names []string) {
+	file, _ := f.loader().RawConfig()
+	for name := range file.Contexts {
+		names = append(names, name)
+	}
+	return names
+}
+
+// Cluster is the result of [Flags.Load].
+type Cluster struct {
+	Config *rest.Config
+	// Context is the name of the kubeconfig context. It is empty if InPod.
+	Context string
+	// Namespace is the one that kubectl would use by default.
+	Namespace string
+	// InPod reports that Config is the pod's service account.
+	InPod bool
+	// Warning is set if $KUBECONFIG was ignored.
+	Warning string
+}
+
+// Load uses the pod's service account unless Path or Context is set. Otherwise it reads the kubeconfig as kubectl does.
+func (f *Flags) Load(env func(string) (string, bool)) (*Cluster, error) {
+	if f.User == "" && len(f.Groups) > 0 {
+		return nil, errors.New("--as-group requires --as")
+	}
+	loader := f.loader()
+	namespace, _, _ := loader.Namespace() // a pod needs no valid kubeconfig
+	c := &Cluster{Namespace: cmp.Or(namespace, metav1.NamespaceDefault)}
+	path, _ := env(clientcmd.RecommendedConfigPathEnvVar)
+	var err error
+	if c.Config, err = inClusterConfig(); err == nil && f.Path == "" && f.Context == "" {
+		c.InPod, c.Config.Impersonate = true, rest.ImpersonationConfig{UserName: f.User, Groups: f.Groups}
+		if path != "" {
+			c.Warning = `$KUBECONFIG is ignored in a pod; to use it, pass --kubeconfig "$KUBECONFIG" or --context`
+		}
+		return c, nil
+	}
+	switch err := c.read(loader, f.Context); {
+	case err == nil:
+		return c, nil
+	case f.Path != "":
+		return nil, fmt.Errorf("kubeconfig %s: %w", f.Path, err)
+	case path != "":
+		return nil, fmt.Errorf("no cluster to connect to: $KUBECONFIG is %s: %w", path, err)
+	case errors.Is(err, errEmpty) && f.Context == "":
+		return nil, ErrNotFound
+	default:
+		return nil, fmt.Errorf("no cluster to connect to: %w", err)
+	}
+}
+
+var errEmpty = errors.New("the kubeconfig is missing or empty")
+
+// read requires a context with a server. Without one, the loader would fall back to localhost:8080 or the pod's cluster.
+func (c *Cluster) read(loader clientcmd.ClientConfig, context string) error {
+	file, err := loader.RawConfig()
+	if err != nil {
+		return err
+	}
+	c.Context = cmp.Or(context, file.CurrentContext)
+	switch selected := file.Contexts[c.Context]; {
+	case len(file.Contexts) == 0 && len(file.Clusters) == 0:
+		return errEmpty
+	case c.Context == "":
+		return errors.New("no current context is set; use --context")
+	case selected == nil:
+		return fmt.Errorf("context %q does not exist", c.Context)
+	case file.Clusters[selected.Cluster] == nil || file.Clusters[selected.Cluster].Server == "":
+		return fmt.Errorf("context %q has no server", c.Context)
+	}
+	c.Config, err = loader.ClientConfig()
+	return err
+}
+
+// String names the API server, without credentials, and how it was chosen.
+func (c *Cluster) String() string {
+	server := c.Config.Host
+	if u, err := url.Parse(server); err == nil && u.User != nil {
+		u.User = nil
+		server = u.String()
+	}
+	if c.InPod {
+		return server + " (the pod's service account)"
+	}
+	return fmt.Sprintf("%s (context %q)", server, c.Context)
+}
+
+// PodNamespace returns the namespace of this process, or "" outside a pod.
+func PodNamespace() string {
+	text, _ := os.ReadFile("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
+	return strings.TrimSpace(string(text))
+}
