@@ -3,7 +3,6 @@ package redfish
 import (
 	"fmt"
 	"log/slog"
-	"net/url"
 	"strings"
 )
 
@@ -74,15 +73,6 @@ func (c *Change) auditAttrs() []slog.Attr {
 	return attrs
 }
 
-// serverOf returns the scheme and host of a URL, or "". The rest may be secret.
-func serverOf(uri string) string {
-	u, err := url.Parse(uri)
-	if err != nil || !isImageURL(uri) {
-		return ""
-	}
-	return u.Scheme + "://" + truncate(u.Host, maxShownValue)
-}
-
 // conflictArgs returns the rejected property and the one it conflicts with.
 func (c *Change) conflictArgs() []string {
 	switch {
@@ -99,39 +89,4 @@ func (c *Change) conflictArgs() []string {
 	default:
 		return []string{"BootSourceOverrideTarget", "BootOptions"}
 	}
-}
-
-// MediaID is the Id of a virtual media device.
-type MediaID string
-
-// Every VM has these devices.
-const (
-	MediaCd  MediaID = "Cd"
-	MediaUSB MediaID = "USBStick"
-)
-
-// Medium is an image to insert.
-type Medium struct {
-	// Image is an http or https URL.
-	Image string
-	// UserName and Password are optional credentials for the image server. Password requires UserName.
-	UserName, Password string
-	// Verify enables TLS verification of the image server. Nil uses the device's or the configured default.
-	Verify *bool
-	// Replace takes the place of another medium instead of failing with ErrConflict. If Image is refused, that one stays.
-	Replace bool
-}
-
-// VirtualMedia is the state of a virtual media device.
-type VirtualMedia struct {
-	ID MediaID
-	// Image is the URL as the client gave it; empty for an empty device.
-	Image string
-	// Inserted is true as soon as an import has begun, and false once it has failed.
-	Inserted bool
-	// UserName is the login for the image server, if any.
-	UserName string
-	// Verify reports whether TLS is verified for this image or, in an empty device, the next.
-	Verify bool
-	Status Status
 }

@@ -152,11 +152,3 @@ func invalidValue(id MessageID, path, value, detail string) error {
 		Related: []string{"#/" + path}, Detail: detail, Err: ErrInvalid,
 	}
 }
-
-func joinValues[T ~string](values []T) string {
-	text := make([]string, len(values))
-	for i, v := range values {
-		text[i] = string(v)
-	}
-	return strings.Join(text, ", ")
-}

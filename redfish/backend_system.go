@@ -117,3 +117,17 @@ type KubeVirt struct {
 type PlatformCondition struct {
 	Type, Status, Reason, Message string
 }
+
+// PlatformEvent is a Kubernetes Event about a VM.
+type PlatformEvent struct {
+	// ID is the same on all replicas, and safe in a URI.
+	ID string
+	// Reason is one word, such as "Started". Message is free text.
+	Reason, Message string
+	// Component is the reporting component, if known.
+	Component string
+	Warning   bool
+	// First and Last are when it happened; Count is how often.
+	First, Last time.Time
+	Count       int
+}

@@ -109,28 +109,3 @@ func (p parameters) formatError(name, value string) error {
 func (p parameters) invalid(name, reason string) error {
 	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueError, Args: []string{name, p.action}, Detail: reason}
 }
-
-const redacted = "(not shown)"
-
-// displayValue prepares client input for an error message, redacting possible secrets.
-func displayValue(name, value string) string {
-	switch name {
-	case "Password", "Image", "CertificateString", "ChallengePassword", "HttpHeaders", "Destination":
-		return redacted
-	}
-	return truncate(value, maxShownValue)
-}
-
-const (
-	// Limits in bytes on echoed input. Every valid URI fits in maxShownPath.
-	maxShownValue = 64
-	maxShownPath  = 1024
-)
-
-// truncate keeps client input from flooding an error body or the log.
-func truncate(text string, maxLen int) string {
-	if len(text) <= maxLen {
-		return text
-	}
-	return strings.ToValidUTF8(text[:maxLen], "") + "…"
-}

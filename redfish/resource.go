@@ -1,6 +1,9 @@
 package redfish
 
-import "path"
+import (
+	"path"
+	"time"
+)
 
 // resource is the body of a GET response.
 type resource interface {
@@ -100,4 +103,12 @@ func optional[T comparable](v T) *T {
 		return nil
 	}
 	return &v
+}
+
+// timestamp formats t for Redfish. The zero time gives "".
+func timestamp(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return t.UTC().Format(time.RFC3339)
 }

@@ -38,14 +38,6 @@ func resetActionInfo(_ *Service, m *System, _ map[string]string) (resource, erro
 	}), nil
 }
 
-func toStrings[T ~string](values []T) []string {
-	texts := make([]string, len(values))
-	for i, value := range values {
-		texts[i] = string(value)
-	}
-	return texts
-}
-
 var insertParameters = []actionParameter{
 	{Name: "Image", Required: true, DataType: typeString},
 	{Name: "Inserted", DataType: typeBoolean},

@@ -1,7 +1,5 @@
 package redfish
 
-import "time"
-
 type computerSystem struct {
 	head
 	identification
@@ -167,12 +165,4 @@ func (req *request) machineCollection(uri string, typ schema, name string) (cont
 	return content{key: uri + "\x00" + req.principal.Grants.Key(), version: all.Version, build: func() (resource, error) {
 		return newCollection(uri, typ, name, linksTo(uri, all.IDs)), nil
 	}}, nil
-}
-
-// timestamp formats t for Redfish. The zero time gives "".
-func timestamp(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.UTC().Format(time.RFC3339)
 }

@@ -221,14 +221,6 @@ func (req *request) mediaDevice() (Machine, *VirtualMedia, error) {
 	return m, device, err
 }
 
-const maxImageURL = 4096 // bytes
-
-// isImageURL checks syntax only. It rejects credentials in the URL, which every reader of the device would see.
-func isImageURL(image string) bool {
-	u, err := url.Parse(image)
-	return err == nil && len(image) <= maxImageURL && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "" && u.User == nil && u.Fragment == ""
-}
-
 func stringValue(s *string) string {
 	if s == nil {
 		return ""
