@@ -3,6 +3,7 @@ package redfish
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
@@ -54,6 +55,28 @@ type TaskFinder interface {
 	Task(ctx context.Context, principal auth.Principal, id TaskID) (*Task, error)
 }
 
+// Version identifies a state. Different VMs never share a version, because one URI can name different VMs for different
+// callers.
+type Version struct {
+	// Object is a global change counter's value at the VM's last change. For a list, it counts the list's changes.
+	Object uint64
+	// Service counts changes that affect everything, such as an API server outage or a new exposure.
+	Service uint64
+}
+
+// Listing is an immutable list of VMs in canonical order.
+type Listing struct {
+	Version Version
+	IDs     []SystemID
+}
+
+// Chassis is a configured chassis and its VMs.
+type Chassis struct {
+	Name        auth.ChassisName
+	Description string
+	Machines    *Listing
+}
+
 // Machine is an immutable snapshot of a VM that the caller may see. Methods that change the VM first read its current
 // state from the API server, with two calls that their comments do not count.
 type Machine interface {
@@ -88,24 +111,67 @@ type Refresher interface {
 	Refresh(ctx context.Context) (Machine, error)
 }
 
-// Version identifies a state. Different VMs never share a version, because one URI can name different VMs for different
-// callers.
-type Version struct {
-	// Object is a global change counter's value at the VM's last change. For a list, it counts the list's changes.
-	Object uint64
-	// Service counts changes that affect everything, such as an API server outage or a new exposure.
-	Service uint64
+// ConsoleKind is a way to watch a guest. The values end the consoles' URIs.
+type ConsoleKind string
+
+// Kinds of consoles.
+const (
+	// SerialConsole carries the bytes of the first serial port.
+	SerialConsole ConsoleKind = "SerialConsole"
+	// GraphicalConsole carries the RFB protocol (RFC 6143).
+	GraphicalConsole ConsoleKind = "GraphicalConsole"
+	// ScreenshotConsole sends a PNG image whenever the screen changes, and ignores input.
+	ScreenshotConsole ConsoleKind = "Screenshot"
+)
+
+var consoleKinds = []ConsoleKind{SerialConsole, GraphicalConsole, ScreenshotConsole}
+
+// isExclusive reports whether a VMI serves one client at a time.
+func (k ConsoleKind) isExclusive() bool { return k != ScreenshotConsole }
+
+// ConsoleProvider is an optional interface of a [Machine] that has consoles.
+type ConsoleProvider interface {
+	// AuthorizeConsole returns ErrDenied if the platform denies the caller the console. It is called several times a
+	// second while a console is open, so it must cache its decisions.
+	AuthorizeConsole(ctx context.Context, kind ConsoleKind) error
+	// OpenConsole connects to the running guest with one API call. ctx limits only the connecting. Errors wrap
+	// ErrUnavailable if a retry may help, ErrInvalid if the VM has no such device, or ErrForbidden.
+	OpenConsole(ctx context.Context, kind ConsoleKind) (Console, error)
 }
 
-// Listing is an immutable list of VMs in canonical order.
-type Listing struct {
-	Version Version
-	IDs     []SystemID
+// Console is a connection to a guest's console. Each method may be called by one goroutine at a time.
+type Console interface {
+	// Receive blocks until there is output. Any error is final.
+	Receive() ([]byte, error)
+	// Send blocks until the platform has taken the input.
+	Send(input []byte) error
+	// Close interrupts Receive and Send.
+	Close() error
 }
 
-// Chassis is a configured chassis and its VMs.
-type Chassis struct {
-	Name        auth.ChassisName
-	Description string
-	Machines    *Listing
+// ChangeRecorder is an optional interface of a [Machine] that records changes on the platform. The records name their
+// users, so [Machine].Events must not return them.
+type ChangeRecorder interface {
+	// RecordChange is called once for each request whose change the Machine has accepted. It must not block.
+	RecordChange(record ChangeRecord)
 }
+
+// ChangeRecord describes an accepted change of a VM.
+type ChangeRecord struct {
+	Reason ChangeReason
+	// Message is one line of about 1 KiB at most that names the user and the change. It contains no secret.
+	Message string
+	At      time.Time
+}
+
+// ChangeReason is the kind of a change. The values are the reasons of Kubernetes Events and must not change.
+type ChangeReason string
+
+// Kinds of changes.
+const (
+	ReasonReset           ChangeReason = "RedfishReset"
+	ReasonSettingsChanged ChangeReason = "RedfishSettingsChanged"
+	ReasonMediaInserted   ChangeReason = "RedfishMediaInserted"
+	ReasonMediaEjected    ChangeReason = "RedfishMediaEjected"
+	ReasonConsoleOpened   ChangeReason = "RedfishConsoleOpened"
+)

@@ -2,6 +2,7 @@ package redfish
 
 import (
 	"cmp"
+	"encoding/json"
 	"time"
 )
 
@@ -29,6 +30,131 @@ type System struct {
 	Media        []VirtualMedia
 	Tasks        []Task
 	KubeVirt     KubeVirt
+}
+
+// PowerState is Resource.PowerState.
+type PowerState string
+
+// The values of Resource.PowerState.
+const (
+	PowerOn          PowerState = "On"
+	PowerOff         PowerState = "Off"
+	PowerPoweringOn  PowerState = "PoweringOn"
+	PowerPoweringOff PowerState = "PoweringOff"
+	PowerPaused      PowerState = "Paused"
+	// PowerUnknown is sent as null.
+	PowerUnknown PowerState = ""
+)
+
+// MarshalJSON implements [json.Marshaler].
+func (p PowerState) MarshalJSON() ([]byte, error) { return json.Marshal(optional(string(p))) }
+
+// ResetType is Resource.ResetType, the parameter of ComputerSystem.Reset.
+type ResetType string
+
+// Supported reset types.
+const (
+	ResetOn               ResetType = "On"
+	ResetForceOn          ResetType = "ForceOn"
+	ResetForceOff         ResetType = "ForceOff"
+	ResetGracefulShutdown ResetType = "GracefulShutdown"
+	ResetGracefulRestart  ResetType = "GracefulRestart"
+	ResetForceRestart     ResetType = "ForceRestart"
+	ResetPowerCycle       ResetType = "PowerCycle"
+	ResetPushPowerButton  ResetType = "PushPowerButton"
+	ResetPause            ResetType = "Pause"
+	ResetResume           ResetType = "Resume"
+)
+
+// State is Resource.Status.State.
+type State string
+
+// The reported states.
+const (
+	StateEnabled            State = "Enabled"
+	StateDisabled           State = "Disabled"
+	StateStarting           State = "Starting"
+	StateUnavailableOffline State = "UnavailableOffline"
+)
+
+// Health is Resource.Health; it is also the severity of a [Condition].
+type Health string
+
+// The values of Resource.Health.
+const (
+	HealthOK       Health = "OK"
+	HealthWarning  Health = "Warning"
+	HealthCritical Health = "Critical"
+)
+
+// Worst returns the more severe value.
+func (h Health) Worst(other Health) Health {
+	rank := map[Health]int{HealthOK: 0, HealthWarning: 1, HealthCritical: 2}
+	if rank[other] > rank[h] {
+		return other
+	}
+	return h
+}
+
+// Status is a VM's state and health, with conditions that explain problems.
+type Status struct {
+	State      State
+	Health     Health
+	Conditions []Condition
+}
+
+// Condition explains a Status. It becomes a member of Status.Conditions.
+type Condition struct {
+	Severity Health
+	// Message is shown to clients and must not contain secrets.
+	Message string
+	// Since is when the condition began; zero when that is unknown.
+	Since time.Time
+}
+
+// BootSource is ComputerSystem.BootSource.
+type BootSource string
+
+// Supported boot sources.
+const (
+	BootNone BootSource = "None"
+	BootPxe  BootSource = "Pxe"
+	BootCd   BootSource = "Cd"
+	BootHdd  BootSource = "Hdd"
+	// BootNext boots [Boot].Next, once.
+	BootNext BootSource = "UefiBootNext"
+	// BootHTTP boots the ISO image at [Boot].HTTPURI.
+	BootHTTP BootSource = "UefiHttp"
+)
+
+var bootSources = []BootSource{BootNone, BootCd, BootPxe, BootHdd, BootNext, BootHTTP}
+
+// BootOverrideEnabled is Boot.BootSourceOverrideEnabled.
+type BootOverrideEnabled string
+
+// The values of Boot.BootSourceOverrideEnabled.
+const (
+	BootDisabled   BootOverrideEnabled = "Disabled"
+	BootOnce       BootOverrideEnabled = "Once"
+	BootContinuous BootOverrideEnabled = "Continuous"
+)
+
+var overrides = []BootOverrideEnabled{BootDisabled, BootOnce, BootContinuous}
+
+// Boot is a VM's boot configuration. The override mode follows from [Firmware].
+type Boot struct {
+	Enabled BootOverrideEnabled
+	Target  BootSource
+	Next    BootDevice   // the device for BootNext, if any
+	HTTPURI string       // the image for BootHTTP, if any
+	Targets []BootSource // allowable
+	Devices []BootDevice // in boot order
+}
+
+// BootDevice is a boot candidate; it becomes a BootOption.
+type BootDevice struct {
+	ID     string // name of the disk or interface
+	Source BootSource
 }
 
 // Indicator is the state of the light that identifies a system.
@@ -131,3 +257,37 @@ type PlatformEvent struct {
 	First, Last time.Time
 	Count       int
 }
+
+// TaskID is "<namespace>.<name>.<suffix>", where the suffix is random and has no dots.
+type TaskID string
+
+// TaskState is Task.TaskState.
+type TaskState string
+
+// Values of Task.TaskState.
+const (
+	TaskRunning   TaskState = "Running"
+	TaskPending   TaskState = "Pending"
+	TaskCompleted TaskState = "Completed"
+	TaskCancelled TaskState = "Cancelled"
+	TaskException TaskState = "Exception"
+)
+
+// Task is an action running in the background. It is derived from cluster objects, so every replica sees it.
+type Task struct {
+	ID      TaskID
+	System  SystemID
+	Name    string // such as "Reset On"
+	State   TaskState
+	Started time.Time
+	Ended   time.Time // zero while it runs
+	Message string    // why it waits, or how it ended
+	Percent *int      // 0 to 100; nil if unknown
+	// Failed means that the task ended in an Exception.
+	Failed bool
+	// Hindered means that the task is stalled; Message says why.
+	Hindered bool
+}
+
+// Over reports whether the task has ended.
+func (t *Task) Over() bool { return !t.Ended.IsZero() }
