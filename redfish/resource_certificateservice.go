@@ -1,10 +1,15 @@
 package redfish
 
 import (
+	"crypto/sha256"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"log/slog"
 	"net/http"
+	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 )
@@ -33,6 +38,169 @@ func certificateServiceResource(*Service) resource {
 			"#" + replaceCertificateAction: {Target: actions + replaceCertificateAction, Info: certificateServiceURI + replaceCertificateInfo},
 		},
 	}
+}
+
+type certificate struct {
+	head
+	Description   string                `json:"Description"`
+	String        string                `json:"CertificateString"`
+	Type          string                `json:"CertificateType"`
+	UsageTypes    []string              `json:"CertificateUsageTypes"`
+	Subject       certificateIdentifier `json:"Subject"`
+	Issuer        certificateIdentifier `json:"Issuer"`
+	NotBefore     string                `json:"ValidNotBefore"`
+	NotAfter      string                `json:"ValidNotAfter"`
+	KeyUsage      []string              `json:"KeyUsage"`
+	SerialNumber  string                `json:"SerialNumber"`
+	Fingerprint   string                `json:"Fingerprint"`
+	HashAlgorithm string                `json:"FingerprintHashAlgorithm"`
+}
+
+type certificateIdentifier struct {
+	CommonName         string   `json:"CommonName,omitempty"`
+	Organization       string   `json:"Organization,omitempty"`
+	OrganizationalUnit string   `json:"OrganizationalUnit,omitempty"`
+	City               string   `json:"City,omitempty"`
+	State              string   `json:"State,omitempty"`
+	Country            string   `json:"Country,omitempty"`
+	DisplayString      string   `json:"DisplayString,omitempty"`
+	AlternativeNames   []string `json:"AlternativeNames,omitempty"`
+}
+
+// Values of CertificateType.
+const (
+	typePEM      = "PEM"
+	typePEMChain = "PEMchain"
+)
+
+// certificateID is the Id of the one certificate, which all managers share.
+const certificateID = "1"
+
+type certificateLocations struct {
+	head
+	Links certificateLinks `json:"Links"`
+}
+
+type certificateLinks struct {
+	Certificates []link `json:"Certificates"`
+	Count        int    `json:"Certificates@odata.count"`
+}
+
+func certificatesURI(id SystemID) string { return networkProtocolURI(id) + "/HTTPS/Certificates" }
+
+// withTLS hides a resource when TLS is off.
+func withTLS(read reader) reader {
+	return func(req *request) (content, error) {
+		if req.service.Certificates == nil {
+			return content{}, ErrNotFound
+		}
+		return read(req)
+	}
+}
+
+func certificateCollection(_ *Service, m *System, _ map[string]string) (resource, error) {
+	uri := certificatesURI(m.ID)
+	return newCollection(uri, schemaCertificateCollection, "HTTPS Certificates", linksTo(uri, []string{certificateID})), nil
+}
+
+// certificateByID is not cached, because the VM's version does not cover the certificate.
+func certificateByID(req *request) (content, error) {
+	m, err := req.machine()
+	if err != nil {
+		return content{}, err
+	}
+	if req.vars["CertificateId"] != certificateID {
+		return content{}, ErrNotFound
+	}
+	uri := certificatesURI(m.ID()) + "/" + certificateID
+	return content{build: func() (resource, error) { return certificateResource(uri, req.service.Certificates), nil }}, nil
+}
+
+func certificateResource(uri string, certs *tlscert.Certificates) certificate {
+	leaf, chain := certs.Current()
+	hash := sha256.Sum256(leaf.Raw)
+	body := certificate{
+		head:        newHead(uri, schemaCertificate, "HTTPS Certificate"),
+		Description: "Shared by all managers. Replace it through CertificateService.",
+		String:      string(chain), Type: typePEM, UsageTypes: []string{"Web"}, Subject: newIdentifier(&leaf.Subject), Issuer: newIdentifier(&leaf.Issuer),
+		NotBefore: timestamp(leaf.NotBefore), NotAfter: timestamp(leaf.NotAfter), KeyUsage: keyUsages(leaf),
+		SerialNumber: colonHex(leaf.SerialNumber.Bytes()), Fingerprint: colonHex(hash[:]), HashAlgorithm: "TPM_ALG_SHA256",
+	}
+	if certs.Given() {
+		body.Description = "Shared by all managers. To replace it, update the file that server.tls.cert_file names."
+	}
+	if strings.Count(body.String, "-----BEGIN") > 1 {
+		body.Type = typePEMChain
+	}
+	body.Subject.AlternativeNames = alternativeNames(leaf)
+	return body
+}
+
+func newIdentifier(name *pkix.Name) certificateIdentifier {
+	join := func(values []string) string { return strings.Join(values, ", ") }
+	return certificateIdentifier{
+		CommonName: name.CommonName, Organization: join(name.Organization), OrganizationalUnit: join(name.OrganizationalUnit),
+		City: join(name.Locality), State: join(name.Province), Country: join(name.Country), DisplayString: name.String(),
+	}
+}
+
+func alternativeNames(c *x509.Certificate) []string {
+	names := append([]string{}, c.DNSNames...)
+	for _, address := range c.IPAddresses {
+		names = append(names, address.String())
+	}
+	return names
+}
+
+// keyUsageNames is indexed by key usage bit.
+var keyUsageNames = []string{
+	"DigitalSignature", "NonRepudiation", "KeyEncipherment", "DataEncipherment", "KeyAgreement", "KeyCertSign", "CRLSigning", "EncipherOnly", "DecipherOnly",
+}
+
+var extendedUsageNames = map[x509.ExtKeyUsage]string{
+	x509.ExtKeyUsageServerAuth: "ServerAuthentication", x509.ExtKeyUsageClientAuth: "ClientAuthentication", x509.ExtKeyUsageCodeSigning: "CodeSigning",
+	x509.ExtKeyUsageEmailProtection: "EmailProtection", x509.ExtKeyUsageTimeStamping: "Timestamping", x509.ExtKeyUsageOCSPSigning: "OCSPSigning",
+}
+
+func keyUsages(c *x509.Certificate) []string {
+	usages := []string{}
+	for bit, name := range keyUsageNames {
+		if c.KeyUsage&(1<<bit) != 0 {
+			usages = append(usages, name)
+		}
+	}
+	for _, usage := range c.ExtKeyUsage {
+		if name, known := extendedUsageNames[usage]; known {
+			usages = append(usages, name)
+		}
+	}
+	return usages
+}
+
+func colonHex(bytes []byte) string {
+	texts := make([]string, len(bytes))
+	for i, b := range bytes {
+		texts[i] = strings.ToUpper(hex.EncodeToString([]byte{b}))
+	}
+	return strings.Join(texts, ":")
+}
+
+// certificateLocationList links to the certificate under each visible manager.
+func certificateLocationList(req *request) (content, error) {
+	certs, err := req.service.Backend.Machines(req.principal)
+	if err != nil {
+		return content{}, err
+	}
+	return content{key: certificateLocationsURI + "\x00" + req.principal.Grants.Key(), version: certs.Version, build: func() (resource, error) {
+		links := make([]link, len(certs.IDs))
+		for i, id := range certs.IDs {
+			links[i].ODataID = certificatesURI(id) + "/" + certificateID
+		}
+		return certificateLocations{
+			head:  newHead(certificateLocationsURI, schemaCertificateLocations, "Certificate Locations"),
+			Links: certificateLinks{Certificates: links, Count: len(links)},
+		}, nil
+	}}, nil
 }
 
 var replaceParameters = []actionParameter{

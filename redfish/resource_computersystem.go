@@ -1,5 +1,13 @@
 package redfish
 
+import (
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"maps"
+	"net/http"
+)
+
 type computerSystem struct {
 	head
 	identification
@@ -165,4 +173,227 @@ func (req *request) machineCollection(uri string, typ schema, name string) (cont
 	return content{key: uri + "\x00" + req.principal.Grants.Key(), version: all.Version, build: func() (resource, error) {
 		return newCollection(uri, typ, name, linksTo(uri, all.IDs)), nil
 	}}, nil
+}
+
+// oemBody is the Oem member of a ComputerSystem.
+type oemBody struct {
+	KubeVirt kubeVirtBody `json:"KubeVirt"`
+}
+
+type kubeVirtBody struct {
+	ODataType       string                  `json:"@odata.type"`
+	Namespace       string                  `json:"Namespace"`
+	Name            string                  `json:"Name"`
+	RunStrategy     *string                 `json:"RunStrategy"`
+	PrintableStatus *string                 `json:"PrintableStatus"`
+	Node            *string                 `json:"Node"`
+	InstanceUID     *string                 `json:"InstanceUID"`
+	Phase           *string                 `json:"Phase"`
+	GuestAgent      bool                    `json:"GuestAgentConnected"`
+	GuestOS         *string                 `json:"GuestOS"`
+	RestartRequired bool                    `json:"RestartRequired"`
+	Instancetype    *string                 `json:"Instancetype"`
+	Preference      *string                 `json:"Preference"`
+	Conditions      []platformConditionBody `json:"Conditions"`
+	ControlPlane    *string                 `json:"ControlPlane"`
+	ConsoleURI      string                  `json:"GraphicalConsoleURI,omitempty"`
+	ScreenshotURI   string                  `json:"ScreenshotURI,omitempty"`
+}
+
+type platformConditionBody struct {
+	Type    string  `json:"Type"`
+	Status  string  `json:"Status"`
+	Reason  *string `json:"Reason"`
+	Message *string `json:"Message"`
+}
+
+func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
+	k := &m.KubeVirt
+	conditions := make([]platformConditionBody, len(k.Conditions))
+	for i, c := range k.Conditions {
+		conditions[i] = platformConditionBody{Type: c.Type, Status: c.Status, Reason: optional(c.Reason), Message: optional(c.Message)}
+	}
+	return kubeVirtBody{
+		ODataType: oemType("ComputerSystem"), Namespace: k.Namespace, Name: k.Name, RunStrategy: optional(k.RunStrategy),
+		PrintableStatus: optional(k.PrintableStatus), Node: optional(k.Node), InstanceUID: optional(k.InstanceUID),
+		Phase: optional(k.Phase), GuestAgent: k.GuestAgent, GuestOS: optional(k.GuestOS), RestartRequired: k.RestartRequired,
+		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions,
+		ControlPlane: optional(k.ControlPlane), ConsoleURI: s.consoleURI(m.ID, GraphicalConsole), ScreenshotURI: s.consoleURI(m.ID, ScreenshotConsole),
+	}
+}
+
+// consoleProperties are the standard console properties of a ComputerSystem.
+type consoleProperties struct {
+	SerialConsole    serialConsoleBody    `json:"SerialConsole"`
+	GraphicalConsole graphicalConsoleBody `json:"GraphicalConsole"`
+}
+
+type serialConsoleBody struct {
+	MaxSessions int           `json:"MaxConcurrentSessions,omitempty"`
+	WebSocket   webSocketBody `json:"WebSocket"`
+}
+
+type webSocketBody struct {
+	Enabled     bool   `json:"ServiceEnabled"`
+	Interactive bool   `json:"Interactive,omitempty"`
+	URI         string `json:"ConsoleURI,omitempty"`
+}
+
+type graphicalConsoleBody struct {
+	Enabled      bool     `json:"ServiceEnabled"`
+	MaxSessions  int      `json:"MaxConcurrentSessions,omitempty"`
+	ConnectTypes []string `json:"ConnectTypesSupported,omitempty"`
+}
+
+// consolesPath follows a system's URI and precedes a [ConsoleKind].
+const consolesPath = "/Oem/KubeVirt/"
+
+// consoleURI returns "" while consoles are off.
+func (s *Service) consoleURI(id SystemID, kind ConsoleKind) string {
+	if !s.consoles.isEnabled() {
+		return ""
+	}
+	return systemURI(id) + consolesPath + string(kind)
+}
+
+// newConsoleProperties has only ServiceEnabled while consoles are off.
+func (s *Service) newConsoleProperties(id SystemID) consoleProperties {
+	uri := s.consoleURI(id, SerialConsole)
+	if uri == "" {
+		return consoleProperties{}
+	}
+	return consoleProperties{
+		SerialConsole:    serialConsoleBody{MaxSessions: 1, WebSocket: webSocketBody{Enabled: true, Interactive: true, URI: uri}},
+		GraphicalConsole: graphicalConsoleBody{Enabled: true, MaxSessions: 1, ConnectTypes: []string{"KVMIP"}},
+	}
+}
+
+// patchSystem changes the boot configuration, the asset tag and the indicator.
+func patchSystem(req *request) error {
+	m, err := req.machine()
+	if err != nil {
+		return err
+	}
+	var change Change
+	return req.servePatch(change.systemSetters(m.Describe()), func() error { return req.configure(m, change) })
+}
+
+// The writable properties of every ComputerSystem and of its Boot object.
+var (
+	systemWriteable = new(Change).systemSetters(nil).names("")
+	bootWriteable   = new(Change).systemSetters(nil).names("Boot")
+)
+
+// systemSetters check only what is wrong for any VM. The backend checks the rest with [Change.Resolve].
+func (c *Change) systemSetters(m *System) writable {
+	w := writable{
+		"Boot/BootSourceOverrideEnabled": unlessEmpty(enumSetter(&c.Enabled, overrides)),
+		"Boot/BootSourceOverrideTarget":  unlessEmpty(enumSetter(&c.Target, bootSources)),
+		"Boot/BootSourceOverrideMode":    unlessEmpty(bootModeSetter(&c.UEFI)),
+		"Boot/BootNext":                  bootNextSetter(&c.Next, m),
+		"Boot/HttpBootUri":               clearableSetter(&c.HTTPBootURI),
+		"Boot/BootOrder":                 orNull(bootOrderSetter(&c.Order, m)),
+	}
+	maps.Copy(w, c.identificationSetters())
+	return w
+}
+
+// identificationSetters set the properties by which people find a machine.
+func (c *Change) identificationSetters() writable {
+	return writable{
+		"AssetTag":                clearableSetter(&c.AssetTag),
+		"IndicatorLED":            unlessEmpty(valueSetter(&c.Indicator)),
+		"LocationIndicatorActive": unlessEmpty(valueSetter(&c.IndicatorActive)),
+	}
+}
+
+// unlessEmpty ignores what clients send for a property that they have not set.
+func unlessEmpty(set setter) setter {
+	return func(value json.RawMessage) MessageID {
+		if isEmpty(value) {
+			return ""
+		}
+		return set(value)
+	}
+}
+
+// clearableSetter accepts a string, and null for "".
+func clearableSetter(dst **string) setter {
+	return func(value json.RawMessage) MessageID {
+		var text string
+		if err := json.Unmarshal(value, &text); err != nil {
+			return MsgPropertyValueTypeError
+		}
+		*dst = &text
+		return ""
+	}
+}
+
+func bootModeSetter(dst **bool) setter {
+	var mode *string
+	set := enumSetter(&mode, bootModes)
+	return func(value json.RawMessage) MessageID {
+		if msg := set(value); msg != "" {
+			return msg
+		}
+		uefi := *mode == modeUEFI
+		*dst = &uefi
+		return ""
+	}
+}
+
+// configure applies and audits a change.
+func (req *request) configure(m Machine, change Change) error {
+	attrs := change.auditAttrs()
+	if attrs == nil {
+		return nil // nothing was requested
+	}
+	req.auditAttrs = append(req.auditAttrs, attrs...)
+	err := m.Configure(req.r.Context(), change)
+	if err == nil {
+		req.auditChange(ReasonSettingsChanged, "set"+formatAttrs(attrs))
+	}
+	switch _, named := errors.AsType[*Error](err); {
+	case named, !errors.Is(err, ErrInvalid):
+		return err
+	case errors.Is(err, ErrBootURI):
+		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueError, Args: []string{"HttpBootUri"}, Related: []string{"#/Boot/HttpBootUri"}, Err: err}
+	case errors.Is(err, ErrBootMode):
+		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueConflict, Args: []string{"BootSourceOverrideTarget", "BootSourceOverrideMode"}, Err: err}
+	default:
+		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueConflict, Args: change.conflictArgs(), Err: err}
+	}
+}
+
+const resetAction = "ComputerSystem.Reset"
+
+// resetSystem handles ComputerSystem.Reset. It responds 204, or 202 with a task if the action is pending.
+func resetSystem(req *request) error {
+	m, err := req.machine()
+	if err != nil {
+		return err
+	}
+	params, err := req.parseParameters(resetAction, "ResetType")
+	if err != nil {
+		return err
+	}
+	value, err := params.oneOf("ResetType", toStrings(m.Describe().Resets)...)
+	if err != nil {
+		return err
+	}
+	req.auditAttrs = append(req.auditAttrs, slog.String("reset", value))
+	task, err := m.Reset(req.r.Context(), ResetType(value))
+	if err == nil {
+		req.auditChange(ReasonReset, "requested reset "+value)
+	}
+	switch {
+	case errors.Is(err, ErrConflict):
+		return &Error{Status: http.StatusConflict, Message: MsgActionParameterValueConflict, Args: []string{"ResetType", value}, Err: err}
+	case err != nil:
+		return err
+	case task != "":
+		return req.sendAccepted(task)
+	}
+	req.sendNoContent()
+	return nil
 }

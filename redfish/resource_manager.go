@@ -1,6 +1,9 @@
 package redfish
 
 import (
+	"log/slog"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -70,4 +73,105 @@ func (s *Service) managerUUID(id SystemID) *string {
 		return nil
 	}
 	return optional(uuid.NewSHA1(space, []byte(id)).String())
+}
+
+const managerResetAction = "Manager.Reset"
+
+// managerResets are both graceful: all managers share one service, and other users' requests must finish.
+var managerResets = []ResetType{ResetGracefulRestart, ResetForceRestart}
+
+var managerResetParameters = []actionParameter{{Name: "ResetType", DataType: typeString, Allowed: toStrings(managerResets)}}
+
+func managerResetInfo(_ *Service, m *System, _ map[string]string) (resource, error) {
+	return newActionInfo(managerURI(m.ID)+resetInfo, "Parameters of Reset", managerResetParameters), nil
+}
+
+// resetManager handles Manager.Reset: it responds, then restarts this replica. Clients often omit the type or body.
+func resetManager(req *request) error {
+	if _, err := req.machine(); err != nil {
+		return err
+	}
+	p, err := req.parseParameters(managerResetAction, "ResetType")
+	if err != nil {
+		return err
+	}
+	resetType := ResetGracefulRestart
+	if err := p.optional("ResetType", &resetType); err != nil {
+		return err
+	}
+	if !slices.Contains(managerResets, resetType) {
+		return p.notInList("ResetType", toStrings(managerResets)...)
+	}
+	req.auditAttrs = append(req.auditAttrs, slog.String("reset", string(resetType)))
+	req.sendNoContent()
+	req.service.Restart()
+	return nil
+}
+
+// managerInterface is the Id of a manager's only interface, which shows the service's addresses.
+const managerInterface = "eth0"
+
+func managerInterfaceCollection(_ *Service, m *System, _ map[string]string) (resource, error) {
+	uri := managerURI(m.ID) + "/EthernetInterfaces"
+	return newCollection(uri, schemaEthernetInterfaceCollection, "Manager Ethernet Interfaces", linksTo(uri, []string{managerInterface})), nil
+}
+
+func managerInterfaceResource(s *Service, m *System, vars map[string]string) (resource, error) {
+	if vars["EthernetInterfaceId"] != managerInterface {
+		return nil, ErrNotFound
+	}
+	v4, v6 := addressBodies(s.Host.Addresses)
+	return ethernetInterface{
+		head:    newHead(managerURI(m.ID)+"/EthernetInterfaces/"+managerInterface, schemaEthernetInterface, "Manager Ethernet Interface"),
+		Enabled: true, LinkStatus: "LinkUp", HostName: optional(s.Host.shortName()), FQDN: optional(s.Host.fqdn()),
+		IPv4: v4, IPv6: v6, Status: statusOK,
+	}, nil
+}
+
+func (h Host) shortName() string {
+	name, _, _ := strings.Cut(h.Name, ".")
+	return name
+}
+
+// fqdn returns "" if the name has no domain.
+func (h Host) fqdn() string {
+	if !strings.Contains(h.Name, ".") {
+		return ""
+	}
+	return h.Name
+}
+
+type networkProtocol struct {
+	head
+	HostName *string      `json:"HostName"`
+	FQDN     *string      `json:"FQDN"`
+	HTTP     protocolBody `json:"HTTP"`
+	HTTPS    httpsBody    `json:"HTTPS"`
+	Status   statusBody   `json:"Status"`
+}
+
+type protocolBody struct {
+	Enabled bool `json:"ProtocolEnabled"`
+	Port    *int `json:"Port"`
+}
+
+type httpsBody struct {
+	protocolBody
+	Certificates *link `json:"Certificates,omitempty"`
+}
+
+func networkProtocolURI(id SystemID) string { return managerURI(id) + "/NetworkProtocol" }
+
+func networkProtocolResource(s *Service, m *System, _ map[string]string) (resource, error) {
+	body := networkProtocol{
+		head:     newHead(networkProtocolURI(m.ID), schemaManagerNetworkProtocol, "Manager Network Protocol"),
+		HostName: optional(s.Host.shortName()), FQDN: optional(s.Host.fqdn()), Status: statusOK,
+	}
+	served := protocolBody{Enabled: true, Port: optional(s.Host.Port)}
+	if s.Certificates != nil {
+		body.HTTPS = httpsBody{served, &link{certificatesURI(m.ID)}}
+	} else {
+		body.HTTP = served
+	}
+	return body, nil
 }

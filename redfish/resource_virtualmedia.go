@@ -1,7 +1,10 @@
 package redfish
 
 import (
+	"cmp"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
 	"net/url"
@@ -130,6 +133,16 @@ func transferProtocol(image string) string {
 	return protocolHTTP
 }
 
+// mediaDevice returns the VM and device in the URI.
+func (req *request) mediaDevice() (Machine, *VirtualMedia, error) {
+	m, err := req.machine()
+	if err != nil {
+		return nil, nil, err
+	}
+	device, err := m.Describe().findMedia(req.vars["VirtualMediaId"])
+	return m, device, err
+}
+
 // insertMedia handles InsertMedia. It responds 202 with the import task, or 204 if the medium is already inserted.
 func insertMedia(req *request) error {
 	m, device, err := req.mediaDevice()
@@ -168,21 +181,99 @@ func (req *request) insert(m Machine, device MediaID, medium Medium) (TaskID, er
 	return task, err
 }
 
-// eject ejects and audits a medium.
-func (req *request) eject(m Machine, device MediaID) error {
-	err := m.EjectMedia(req.r.Context(), device)
-	if err == nil {
-		req.auditChange(ReasonMediaEjected, "ejected "+string(device))
-	}
-	return err
-}
-
 // insertError reports an occupied device as ResourceInUse.
 func insertError(err error) error {
 	if errors.Is(err, ErrConflict) {
 		return &Error{Status: http.StatusConflict, Message: MsgResourceInUse, Err: err}
 	}
 	return err
+}
+
+// mediaParameters are accepted by both actions, because scripts reuse one body. The media type is implied by the device.
+var mediaParameters = append(parameterNames(insertParameters), "MediaType", "MediaTypes")
+
+// insertOptions are the parameters of InsertMedia that are only checked.
+type insertOptions struct {
+	inserted, protected bool
+	method, protocol    string
+}
+
+// parseMedium parses the parameters of InsertMedia.
+func parseMedium(p parameters, device MediaID) (Medium, error) {
+	image, err := p.required("Image")
+	if err != nil {
+		return Medium{}, err
+	}
+	var medium Medium
+	o := insertOptions{inserted: true, protected: true, method: transferStream}
+	for name, dst := range map[string]any{
+		"Inserted": &o.inserted, "WriteProtected": &o.protected, "UserName": &medium.UserName, "Password": &medium.Password,
+		"TransferProtocolType": &o.protocol, "TransferMethod": &o.method, "VerifyCertificate": &medium.Verify,
+	} {
+		if err := p.optional(name, dst); err != nil {
+			return Medium{}, err
+		}
+	}
+	if medium.Replace, err = parseReplace(p); err != nil {
+		return Medium{}, err
+	}
+	if name := o.unsupported(device); name != "" {
+		return Medium{}, p.notSupported(name, valueHint(name, ""))
+	}
+	switch medium.Image = withScheme(strings.TrimSpace(image), o.protocol); {
+	case !isImageURL(medium.Image):
+		return Medium{}, p.formatError("Image", image)
+	case medium.Password != "" && medium.UserName == "":
+		return Medium{}, p.missing("UserName", passwordNeedsUser)
+	}
+	return medium, nil
+}
+
+// parseReplace returns Oem.KubeVirt.Replace. Whatever else Oem holds is meant for other vendors.
+func parseReplace(p parameters) (bool, error) {
+	var oem struct{ KubeVirt json.RawMessage }
+	if json.Unmarshal(p.values["Oem"], &oem) != nil || oem.KubeVirt == nil {
+		return false, nil //nolint:nilerr // not our extension
+	}
+	var own struct{ Replace bool }
+	if json.Unmarshal(oem.KubeVirt, &own) != nil {
+		return false, p.typeError("Oem", "Oem/KubeVirt/Replace must be true or false.")
+	}
+	return own.Replace, nil
+}
+
+const passwordNeedsUser = "A Password needs a UserName."
+
+// unsupported returns the name of a parameter that cannot be honoured, or "".
+func (o insertOptions) unsupported(device MediaID) string {
+	switch {
+	case !o.inserted:
+		return "Inserted"
+	case !o.protected && device != MediaCd: // nobody expects to write to a CD
+		return "WriteProtected"
+	case !isOneOf(transferMethods)(o.method):
+		return "TransferMethod"
+	case o.protocol != "" && !isOneOf(transferProtocols)(o.protocol):
+		return "TransferProtocolType"
+	default:
+		return ""
+	}
+}
+
+// isOneOf ignores case, which is enough for a hint that changes nothing.
+func isOneOf(allowed []string) func(string) bool {
+	return func(value string) bool {
+		return slices.ContainsFunc(allowed, func(a string) bool { return strings.EqualFold(a, value) })
+	}
+}
+
+// withScheme completes "host/path" and "//host/path" with the protocol, if there is one.
+func withScheme(image, protocol string) string {
+	host, _, hasPath := strings.Cut(strings.TrimPrefix(image, "//"), "/")
+	if protocol == "" || !hasPath || strings.HasSuffix(host, ":") {
+		return image
+	}
+	return strings.ToLower(protocol) + "://" + strings.TrimPrefix(image, "//")
 }
 
 // ejectMedia handles EjectMedia, which needs no parameters and often has no body.
@@ -201,6 +292,15 @@ func ejectMedia(req *request) error {
 	return nil
 }
 
+// eject ejects and audits a medium.
+func (req *request) eject(m Machine, device MediaID) error {
+	err := m.EjectMedia(req.r.Context(), device)
+	if err == nil {
+		req.auditChange(ReasonMediaEjected, "ejected "+string(device))
+	}
+	return err
+}
+
 // patchVirtualMedia serves clients that insert and eject by setting Image or Inserted.
 func patchVirtualMedia(req *request) error {
 	m, device, err := req.mediaDevice()
@@ -211,14 +311,136 @@ func patchVirtualMedia(req *request) error {
 	return req.servePatch(p.writable(), func() error { return p.apply(req, m) })
 }
 
-// mediaDevice returns the VM and device in the URI.
-func (req *request) mediaDevice() (Machine, *VirtualMedia, error) {
-	m, err := req.machine()
-	if err != nil {
-		return nil, nil, err
+// mediaPatch is a PATCH of a virtual media device.
+type mediaPatch struct {
+	current   *VirtualMedia
+	image     *string // empty for null
+	inserted  *bool
+	user      *string
+	password  *string
+	verify    *bool
+	protected *bool
+}
+
+func (p *mediaPatch) writable() writable {
+	hint := func(allowed []string) setter {
+		return orNull(checkedSetter(new(*string), MsgPropertyValueNotInList, isOneOf(allowed)))
 	}
-	device, err := m.Describe().findMedia(req.vars["VirtualMediaId"])
-	return m, device, err
+	return writable{
+		"Image": p.setImage, "Inserted": valueSetter(&p.inserted), "UserName": nullableSetter(&p.user), "Password": nullableSetter(&p.password),
+		"VerifyCertificate": valueSetter(&p.verify), "WriteProtected": valueSetter(&p.protected),
+		"TransferMethod": hint(transferMethods), "TransferProtocolType": hint(transferProtocols),
+	}
+}
+
+// setImage accepts a URL, or null or "" to eject.
+func (p *mediaPatch) setImage(value json.RawMessage) MessageID {
+	var image string
+	if err := json.Unmarshal(value, &image); err != nil {
+		return MsgPropertyValueTypeError
+	}
+	trimmed := strings.TrimSpace(image)
+	if image != "" && !isImageURL(trimmed) {
+		return MsgPropertyValueFormat
+	}
+	p.image = &trimmed
+	return ""
+}
+
+// apply inserts or ejects, depending on the combination of properties.
+func (p *mediaPatch) apply(req *request, m Machine) error {
+	if p.repeatsLogin() {
+		p.image = nil
+	}
+	if err := cmp.Or(p.checkProtected(), p.validate()); err != nil {
+		return err
+	}
+	switch {
+	case p.ejects():
+		if err := req.eject(m, p.current.ID); err != nil {
+			return err
+		}
+		return p.applyVerify(req, m)
+	case p.image == nil && (p.current.Inserted || p.inserted == nil):
+		return p.applyVerify(req, m)
+	}
+	_, err := req.insert(m, p.current.ID, Medium{Image: p.desiredImage(), UserName: stringValue(p.user), Password: stringValue(p.password), Verify: p.verify})
+	if errors.Is(err, ErrInvalid) {
+		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueError, Args: []string{"Image"}, Related: []string{"#/Image"}, Err: err}
+	}
+	return insertError(err)
+}
+
+func (p *mediaPatch) desiredImage() string {
+	if p.image != nil {
+		return *p.image
+	}
+	return p.current.Image
+}
+
+func (p *mediaPatch) ejects() bool {
+	return p.inserted != nil && !*p.inserted || p.image != nil && *p.image == ""
+}
+
+// repeatsLogin reports whether the patch writes back an inserted image with its user name. Inserting it again would fail
+// for lack of the password, which reads as null.
+func (p *mediaPatch) repeatsLogin() bool {
+	return p.current.Inserted && p.desiredImage() == p.current.Image && stringValue(p.user) != "" && !p.changesLogin()
+}
+
+// checkProtected tolerates WriteProtected=false in an eject, and beside a CD's image.
+func (p *mediaPatch) checkProtected() error {
+	if valueOr(p.protected, true) || p.ejects() || p.image != nil && p.current.ID == MediaCd {
+		return nil
+	}
+	return propertyError(MsgPropertyValueNotInList, "WriteProtected", json.RawMessage("false"))
+}
+
+// validate rejects contradictory or incomplete combinations.
+func (p *mediaPatch) validate() error {
+	inserts := p.inserted != nil && *p.inserted
+	switch {
+	case stringValue(p.password) != "" && stringValue(p.user) == "":
+		return missingProperty("UserName", passwordNeedsUser)
+	case inserts && p.desiredImage() == "", p.dropsImage():
+		return propertyConflict("Inserted", "Image", "A device is Inserted exactly when it has an Image.")
+	case p.ejects() || p.image != nil || inserts && !p.current.Inserted:
+		return nil
+	case p.changesLogin():
+		return missingProperty("Image", "Credentials apply to one insertion.")
+	case p.current.Inserted && p.changesVerify():
+		return propertyConflict("VerifyCertificate", "Image", "The download has already started. Eject the medium first.")
+	default:
+		return nil
+	}
+}
+
+// dropsImage reports whether the patch sets a new image without inserting it, which a device cannot store.
+func (p *mediaPatch) dropsImage() bool {
+	return p.ejects() && p.desiredImage() != "" && p.desiredImage() != p.current.Image
+}
+
+func (p *mediaPatch) changesLogin() bool {
+	return stringValue(p.password) != "" || p.user != nil && *p.user != p.current.UserName
+}
+
+func (p *mediaPatch) changesVerify() bool { return p.verify != nil && *p.verify != p.current.Verify }
+
+// applyVerify sets the device's default for later insertions.
+func (p *mediaPatch) applyVerify(req *request, m Machine) error {
+	emptied := p.ejects() && p.current.Image != "" // current.Verify described the ejected image
+	if p.verify == nil || !p.changesVerify() && !emptied {
+		return nil
+	}
+	err := m.VerifyMedia(req.r.Context(), p.current.ID, *p.verify)
+	if err == nil {
+		req.auditChange(ReasonSettingsChanged, fmt.Sprintf(`set verifyCertificate="%t" on %s`, *p.verify, p.current.ID))
+	}
+	return err
+}
+
+func propertyConflict(property, other, detail string) error {
+	return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueConflict, Args: []string{property, other}, Related: []string{"#/" + property}, Detail: detail}
 }
 
 func stringValue(s *string) string {
