@@ -6,7 +6,15 @@
 //   - http: routing, privileges, request bodies, errors and caching; http_routes.go lists every URI
 //   - query: $expand, $filter, $select and paging
 //   - event: subscriptions, push delivery and SSE
-//   - resource: one file per Redfish resource
+//   - console: the WebSocket relay to a guest's consoles
+//   - resource: one file per family of Redfish resources; resource.go has what all response bodies share
+//
+// A resource file is named after the resource at the top of its family, so Drive and Volume are in resource_storage.go
+// and Role is in resource_accountservice.go. Three families have no such resource:
+//
+//   - resource_boot.go: BootOption, Bios and SecureBoot
+//   - resource_hardware.go: a system's Processor, Memory and EthernetInterface
+//   - resource_metadata.go: $metadata, the OData service document and JsonSchemaFile
 //
 // It may import the standard library, auth, auth/tlscert, schemas, and the router, cache, UUID and metrics libraries,
 // but no Kubernetes or KubeVirt package.
