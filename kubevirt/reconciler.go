@@ -16,8 +16,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// reconciler does the background work for VMs: imports, pending starts, restoring templates and adoption. Its state is
-// stored on the objects, so any replica can continue after a crash.
+// reconciler does the background work for VMs: imports, pending starts, restoring templates and migrating legacy
+// state. Its own state is stored on the objects, so any replica can continue after a crash.
 type reconciler struct {
 	backend *Backend
 	queue   workqueue.TypedRateLimitingInterface[model.Key]
@@ -141,7 +141,7 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 			b.expandSpec(ctx, m),
 		)
 	} else {
-		err = errors.Join(r.adoptWhenIdle(ctx, m), b.expandSpec(ctx, m))
+		err = errors.Join(r.migrateLegacyWhenIdle(ctx, m), b.expandSpec(ctx, m))
 	}
 	if err != nil {
 		r.requeue(r.queue, k, err)

@@ -24,7 +24,7 @@ func (s *system) Reset(ctx context.Context, resetType redfish.ResetType) (redfis
 	var task redfish.TaskID
 	if !m.IsVM(s.VM.UID) {
 		err = redfish.ErrNotFound
-	} else if m, err = s.backend.adoptNow(ctx, m, true); err == nil {
+	} else if m, err = s.backend.migrateLegacyNow(ctx, m, true); err == nil {
 		task, err = s.backend.performReset(ctx, m, resetType)
 	}
 	claim.release(ctx, err)

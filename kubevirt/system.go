@@ -67,7 +67,7 @@ func (s *system) beginChange(ctx context.Context) (*model.Machine, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.backend.adoptNow(ctx, m, false)
+	return s.backend.migrateLegacyNow(ctx, m, false)
 }
 
 // Refresh implements [redfish.Refresher].

@@ -25,9 +25,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// adoptionFixture is a replica with an adjustable clock, and clients that modify node-1 as the legacy implementation
+// legacyFixture is a replica with an adjustable clock, and clients that modify node-1 as the legacy implementation
 // would.
-type adoptionFixture struct {
+type legacyFixture struct {
 	*testCluster
 	b           *Backend
 	clockOffset atomic.Int64
@@ -35,9 +35,9 @@ type adoptionFixture struct {
 	kube        kubernetes.Interface
 }
 
-func newAdoptionFixture(t *testing.T) *adoptionFixture {
+func newLegacyFixture(t *testing.T) *legacyFixture {
 	t.Helper()
-	f := &adoptionFixture{testCluster: startCluster(t)}
+	f := &legacyFixture{testCluster: startCluster(t)}
 	f.b, _ = f.startReplicaWith(t, loopbackMedia, func(o *Options) {
 		o.Now = func() time.Time { return time.Now().Add(time.Duration(f.clockOffset.Load())) }
 	})
@@ -46,7 +46,7 @@ func newAdoptionFixture(t *testing.T) *adoptionFixture {
 }
 
 // patchAndReconcile patches node-1, waits until the cache has the change, and reconciles the VM.
-func (f *adoptionFixture) patchAndReconcile(t *testing.T, patch string) {
+func (f *legacyFixture) patchAndReconcile(t *testing.T, patch string) {
 	t.Helper()
 	vm, err := f.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "node-1", types.MergePatchType, []byte(patch), metav1.PatchOptions{})
 	require.NoError(t, err)
@@ -57,7 +57,7 @@ func (f *adoptionFixture) patchAndReconcile(t *testing.T, patch string) {
 }
 
 // advance moves the clock forward and makes an unrelated change to the VM.
-func (f *adoptionFixture) advance(t *testing.T, d time.Duration) {
+func (f *legacyFixture) advance(t *testing.T, d time.Duration) {
 	t.Helper()
 	f.clockOffset.Add(int64(d))
 	f.patchAndReconcile(t, fmt.Sprintf(`{"metadata":{"annotations":{"touched":"%d"}}}`, f.clockOffset.Load()))
@@ -65,10 +65,10 @@ func (f *adoptionFixture) advance(t *testing.T, d time.Duration) {
 
 const continuousHdd = `{"metadata":{"annotations":{"redfish.boot.source.override.enabled":"Continuous","redfish.boot.source.override.target":"Hdd"}}}`
 
-// Legacy markers are adopted in one patch after a minute without change. The minute restarts whenever a legacy server
+// Legacy markers are migrated in one patch after a minute without change. The minute restarts whenever a legacy server
 // writes them again.
-func TestLegacyStateIsAdoptedAfterAMinute(t *testing.T) {
-	f := newAdoptionFixture(t)
+func TestLegacyStateIsMigratedAfterAMinute(t *testing.T) {
+	f := newLegacyFixture(t)
 	for range 3 {
 		f.patchAndReconcile(t, continuousHdd)
 		f.advance(t, 30*time.Second) // leaves a margin for real time
@@ -79,17 +79,17 @@ func TestLegacyStateIsAdoptedAfterAMinute(t *testing.T) {
 		})
 		f.requireWrites(t, "PATCH virtualmachines")
 		f.advance(t, time.Minute)
-		require.Empty(t, f.takeWrites(), "adopted only once")
+		require.Empty(t, f.takeWrites(), "migrated only once")
 		f.patchAndReconcile(t, `{"metadata":{"annotations":{"`+markers.Boot+`":null}}}`)
 	}
 }
 
-func TestTwoReplicasAdoptOnce(t *testing.T) {
+func TestTwoReplicasMigrateLegacyStateOnce(t *testing.T) {
 	t.Parallel()
-	f := &adoptionFixture{testCluster: startCluster(t)}
-	adoptQuickly := func(o *Options) { o.TakeOverAfter = time.Millisecond }
-	f.b, _ = f.startReplicaWith(t, loopbackMedia, adoptQuickly)
-	other, _ := f.startReplicaWith(t, loopbackMedia, adoptQuickly)
+	f := &legacyFixture{testCluster: startCluster(t)}
+	migrateQuickly := func(o *Options) { o.TakeOverAfter = time.Millisecond }
+	f.b, _ = f.startReplicaWith(t, loopbackMedia, migrateQuickly)
+	other, _ := f.startReplicaWith(t, loopbackMedia, migrateQuickly)
 	f.virt = kubevirtclient.NewForConfigOrDie(f.RESTConfig())
 	f.patchAndReconcile(t, continuousHdd)
 	for _, b := range []*Backend{f.b, other} {
@@ -100,7 +100,7 @@ func TestTwoReplicasAdoptOnce(t *testing.T) {
 }
 
 // Any write request takes precedence over the legacy markers and removes them.
-func TestRequestsAdoptImmediately(t *testing.T) {
+func TestRequestsMigrateLegacyStateImmediately(t *testing.T) {
 	requests := map[string]func(m redfish.Machine) error{
 		"boot": func(m redfish.Machine) error {
 			return m.Configure(t.Context(), redfish.Change{Enabled: new(redfish.BootDisabled)})
@@ -115,7 +115,7 @@ func TestRequestsAdoptImmediately(t *testing.T) {
 	}
 	for name, request := range requests {
 		t.Run(name, func(t *testing.T) {
-			f := newAdoptionFixture(t)
+			f := newLegacyFixture(t)
 			f.patchAndReconcile(t, continuousHdd)
 			f.patchAndReconcile(t, `{"metadata":{"labels":{"`+markers.LegacyPower+`":"On"}}}`)
 			m, err := f.b.Machine(modeltest.Principal("cp1"), "cp1.node-1")
@@ -139,7 +139,7 @@ func TestRequestsAdoptImmediately(t *testing.T) {
 }
 
 // ejectLegacyPVC marks a legacy image as ejected and waits until the reconciler has handled its PVC.
-func (f *adoptionFixture) ejectLegacyPVC(t *testing.T, pvc string) {
+func (f *legacyFixture) ejectLegacyPVC(t *testing.T, pvc string) {
 	t.Helper()
 	ejected := fmt.Sprintf("%q", `{"v":1,"id":"a","insert":1,"state":"empty","since":"2026-01-01T00:00:00Z","earlier":"`+pvc+`"}`)
 	f.patchAndReconcile(t, `{"metadata":{"annotations":{"`+markers.MediaCd+`":`+ejected+`}}}`)
@@ -149,7 +149,7 @@ func (f *adoptionFixture) ejectLegacyPVC(t *testing.T, pvc string) {
 // Of the pods that mount the PVC, only those that the legacy implementation created for this VM are deleted.
 func TestLegacyPVCCleanupDeletesOnlyItsOwnPods(t *testing.T) {
 	const pvc = "node-1-bootiso-1700000000-123456"
-	f := newAdoptionFixture(t)
+	f := newLegacyFixture(t)
 	_, err := f.kube.CoreV1().PersistentVolumeClaims("cp1").Create(t.Context(), &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Name: pvc},
 		Spec: corev1.PersistentVolumeClaimSpec{
@@ -203,7 +203,7 @@ func TestEjectedLegacyPVCIsDeleted(t *testing.T) {
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
-			f := newAdoptionFixture(t)
+			f := newLegacyFixture(t)
 			pvcs := f.kube.CoreV1().PersistentVolumeClaims("cp1")
 			_, err := pvcs.Create(t.Context(), &corev1.PersistentVolumeClaim{
 				ObjectMeta: metav1.ObjectMeta{Name: tc.pvc, Labels: tc.labels},

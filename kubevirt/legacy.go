@@ -14,9 +14,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// adoptNow adopts the VM's legacy state without waiting, since a client is using this service, and returns the updated
-// machine. A reset replaces a legacy pending start.
-func (b *Backend) adoptNow(ctx context.Context, m *model.Machine, reset bool) (*model.Machine, error) {
+// migrateLegacyNow migrates the VM's legacy state without waiting, since a client is using this service, and returns
+// the updated machine. A reset replaces a legacy pending start.
+func (b *Backend) migrateLegacyNow(ctx context.Context, m *model.Machine, reset bool) (*model.Machine, error) {
 	uid := m.VM.UID
 	lastErr := plan.Conflict("The VM's legacy labels and annotations keep changing. Check that the legacy implementation is stopped.")
 	for range apply.MaxAttempts {
@@ -30,7 +30,7 @@ func (b *Backend) adoptNow(ctx context.Context, m *model.Machine, reset bool) (*
 		if reset {
 			legacy.PendingStart = nil
 		}
-		err := b.adopt(ctx, m, legacy)
+		err := b.migrateLegacyState(ctx, m, legacy)
 		if err == nil {
 			m = b.store.Get(m.Key)
 			continue
@@ -44,8 +44,8 @@ func (b *Backend) adoptNow(ctx context.Context, m *model.Machine, reset bool) (*
 	return nil, lastErr
 }
 
-// adoptWhenIdle adopts legacy state that has been unchanged for TakeOverAfter.
-func (r *reconciler) adoptWhenIdle(ctx context.Context, m *model.Machine) error {
+// migrateLegacyWhenIdle migrates legacy state that has been unchanged for TakeOverAfter.
+func (r *reconciler) migrateLegacyWhenIdle(ctx context.Context, m *model.Machine) error {
 	b := r.backend
 	if remaining := m.LegacySince.Add(b.TakeOverAfter).Sub(b.Now()); remaining > 0 {
 		r.queue.AddAfter(m.Key, remaining)
@@ -55,7 +55,7 @@ func (r *reconciler) adoptWhenIdle(ctx context.Context, m *model.Machine) error 
 	if !m.VM.Deleted.IsZero() || r.isBackingOff(write) {
 		return nil
 	}
-	err := b.adopt(ctx, m, m.LegacyState())
+	err := b.migrateLegacyState(ctx, m, m.LegacyState())
 	switch {
 	case err == nil:
 		b.client.Backoff.Record(write)
@@ -67,11 +67,12 @@ func (r *reconciler) adoptWhenIdle(ctx context.Context, m *model.Machine) error 
 	}
 }
 
-// adopt replaces the legacy markers with this service's annotations in one patch. Later reconciles update the spec.
-func (b *Backend) adopt(ctx context.Context, m *model.Machine, legacy model.LegacyState) error {
+// migrateLegacyState replaces the legacy markers with this service's annotations in one patch. Later reconciles update
+// the spec.
+func (b *Backend) migrateLegacyState(ctx context.Context, m *model.Machine, legacy model.LegacyState) error {
 	var patch plan.Patch
 	if legacy.Boot != nil {
-		legacy.Boot.AfterDisk = b.adoptsAfterDisk(ctx, m, legacy.Boot)
+		legacy.Boot.AfterDisk = b.legacyBootsAfterDisk(ctx, m, legacy.Boot)
 		patch.SetAnnotation(m, markers.Boot, legacy.Boot.String())
 	}
 	if legacy.CD != nil {
@@ -84,7 +85,7 @@ func (b *Backend) adopt(ctx context.Context, m *model.Machine, legacy model.Lega
 	if legacy.PendingStart != nil {
 		patch.SetAnnotation(m, markers.PowerOn, legacy.PendingStart.String())
 	}
-	// A running legacy implementation may have written the same markers again after an earlier adoption.
+	// A running legacy implementation may have written the same markers again after an earlier migration.
 	ops := slices.Concat(plan.TestResourceVersion(m), patch.Operations(m), plan.RemoveMarkersOps(m.VM.LegacyMarkers))
 	if err := b.client.SendPatch(ctx, m, "", ops); err != nil {
 		return err
@@ -97,9 +98,9 @@ func (b *Backend) adopt(ctx context.Context, m *model.Machine, legacy model.Lega
 	return nil
 }
 
-// adoptsAfterDisk reports whether a legacy override, which always puts the CD first, must move after the disk so that
-// the installer does not boot twice. It returns false if the capabilities are unknown.
-func (b *Backend) adoptsAfterDisk(ctx context.Context, m *model.Machine, boot *model.BootState) bool {
+// legacyBootsAfterDisk reports whether a legacy override, which always puts the CD first, must move after the disk so
+// that the installer does not boot twice. It returns false if the capabilities are unknown.
+func (b *Backend) legacyBootsAfterDisk(ctx context.Context, m *model.Machine, boot *model.BootState) bool {
 	efi, _ := m.Firmware()
 	if !m.ShouldBootAfterDisk(boot, model.Capabilities{}, efi) {
 		return false
