@@ -111,7 +111,16 @@ func (p parameters) csrTemplate() (*x509.CertificateRequest, error) {
 	for i, country := range r.Subject.Country {
 		r.Subject.Country[i] = strings.ToUpper(country)
 	}
-	return r, cmp.Or(p.parsePersonalParts(&r.Subject), p.parseAltNames(r), p.checkLeftToCA())
+	if err := p.parsePersonalParts(&r.Subject); err != nil {
+		return nil, err
+	}
+	if err := p.parseAltNames(r); err != nil {
+		return nil, err
+	}
+	if err := p.checkLeftToCA(); err != nil {
+		return nil, err
+	}
+	return r, nil
 }
 
 func (p parameters) parsePersonalParts(subject *pkix.Name) error {

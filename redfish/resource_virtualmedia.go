@@ -1,7 +1,6 @@
 package redfish
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -352,7 +351,10 @@ func (p *mediaPatch) apply(req *request, m Machine) error {
 	if p.repeatsLogin() {
 		p.image = nil
 	}
-	if err := cmp.Or(p.checkProtected(), p.validate()); err != nil {
+	if err := p.checkProtected(); err != nil {
+		return err
+	}
+	if err := p.validate(); err != nil {
 		return err
 	}
 	switch {

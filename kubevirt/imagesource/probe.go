@@ -2,7 +2,6 @@ package imagesource
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"crypto/tls"
@@ -191,7 +190,10 @@ func probe(ctx context.Context, client *http.Client, s Source) (Found, error) {
 	if err != nil {
 		return Found{}, err
 	}
-	if err := cmp.Or(response.checkAuth(s), checkStatus(response.status)); err != nil {
+	if err := response.checkAuth(s); err != nil {
+		return Found{}, err
+	}
+	if err := checkStatus(response.status); err != nil {
 		return Found{}, err
 	}
 	if isHTML(response.prefix) {
