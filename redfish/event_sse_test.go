@@ -26,7 +26,8 @@ import (
 const (
 	streams       = "/redfish/v1/EventService/SSE"
 	subscriptions = "/redfish/v1/EventService/Subscriptions"
-	testTimeout   = 30 * time.Second
+	// testTimeout is reached only by a failing test. The waits normally take milliseconds.
+	testTimeout = 2 * time.Minute
 )
 
 // streamEnv is a service behind a real HTTP server.
@@ -87,9 +88,20 @@ func (l *sseClient) readLine(t *testing.T) string {
 	return text
 }
 
+// heartbeat is the comment that the server sends every few seconds of real time, so a slow test can meet it between any
+// two events. A blank line follows it.
+const heartbeat = ": alive\n"
+
+// readEvent returns the next event and skips heartbeats.
 func (l *sseClient) readEvent(t *testing.T) (id string, event map[string]any) {
 	t.Helper()
-	id, data := l.readLine(t), l.readLine(t)
+	defer l.closeAfterTimeout().Stop()
+	id = l.readLine(t)
+	for id == heartbeat {
+		require.Equal(t, "\n", l.readLine(t), "a blank line ends a heartbeat")
+		id = l.readLine(t)
+	}
+	data := l.readLine(t)
 	require.True(t, strings.HasPrefix(id, "id: "), id)
 	require.True(t, strings.HasPrefix(data, "data: "), data)
 	require.Equal(t, "\n", l.readLine(t), "a blank line ends an event")
@@ -104,12 +116,18 @@ func onlyRecord(t *testing.T, event map[string]any) map[string]any {
 	return records[0].(map[string]any)
 }
 
+// closeAfterTimeout makes a read fail that heartbeats would otherwise keep going forever.
+func (l *sseClient) closeAfterTimeout() *time.Timer {
+	return time.AfterFunc(testTimeout, func() { _ = l.Body.Close() })
+}
+
+// requireEOF requires the stream to end without another event.
 func (l *sseClient) requireEOF(t *testing.T) {
 	t.Helper()
-	defer time.AfterFunc(testTimeout, func() { _ = l.Body.Close() }).Stop()
+	defer l.closeAfterTimeout().Stop()
 	rest, err := io.ReadAll(l.lines)
 	require.NoError(t, err)
-	require.Empty(t, string(rest))
+	require.Empty(t, strings.ReplaceAll(string(rest), heartbeat+"\n", ""))
 }
 
 func origin(record map[string]any) any {
