@@ -175,6 +175,9 @@ func (env *consoleEnv) handshake(uri string, header http.Header) (*websocket.Con
 		env.t.Cleanup(func() { _ = conn.Close() })
 	}
 	body, _ := io.ReadAll(response.Body)
+	// The server takes the console over only after it has responded. Without this wait, a connection could take it from
+	// one that the test opens later.
+	synctest.Wait()
 	return conn, response.StatusCode, string(body)
 }
 
