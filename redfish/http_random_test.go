@@ -16,12 +16,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -232,15 +232,23 @@ func heapAlloc() int64 {
 func TestRandomRequests(t *testing.T) {
 	tier.Full(t, "30,000 requests")
 	f := newBackend()
-	opts := options(f)
-	opts.Logger, opts.Sender, opts.RetryInterval = slog.New(slog.NewJSONHandler(leakDetector{t}, nil)), flakySender{}, 10*time.Millisecond
+	opts := options(f) // outside the bubble, because it shares key pairs and hashes between tests
+	// With a fake clock, the machine's speed does not decide when streams end and failing subscriptions are deleted.
+	// synctest also fails the test if a goroutine is left.
+	synctest.Test(t, func(t *testing.T) { sendRandomRequests(t, f, opts) })
+}
+
+func sendRandomRequests(t *testing.T, f *fakeBackend, opts redfish.Options) {
+	configureAuth(&opts)
+	opts.Logger = slog.New(slog.NewJSONHandler(leakDetector{t}, nil))
+	opts.Sender = flakySender{}
+	opts.RetryInterval = 10 * time.Millisecond
 	s := redfish.New(opts)
 	const seed, requests = 20260302, 30_000
 	g := &requestGenerator{Rand: rand.New(rand.NewPCG(seed, 0)), operations: redfish.Operations(), targets: targets(), created: map[string][]string{}}
 	slices.SortFunc(g.operations, func(a, b redfish.Operation) int {
 		return cmp.Compare(a.Path+" "+a.Method, b.Path+" "+b.Method)
 	})
-	goroutines := runtime.NumGoroutine()
 	ctx, stop := context.WithCancel(t.Context())
 	stopped := make(chan struct{})
 	go func() { s.Run(ctx); close(stopped) }()
@@ -258,8 +266,7 @@ func TestRandomRequests(t *testing.T) {
 		g.observe(resp.Header())
 		statuses[resp.Code]++
 		full := resp.Code == http.StatusServiceUnavailable && strings.Contains(resp.Body.String(), "EventSubscriptionLimitExceeded")
-		disconnected := resp.Code == http.StatusServiceUnavailable && r.Context().Err() != nil // during authentication
-		require.True(t, resp.Code < 500 || resp.Code == http.StatusNotImplemented || full || disconnected, "%s returned %d", label, resp.Code)
+		require.True(t, resp.Code < 500 || resp.Code == http.StatusNotImplemented || full, "%s returned %d", label, resp.Code)
 		require.NotContains(t, resp.Header(), "Set-Cookie", label)
 		done[op.Method+" "+op.Path] = done[op.Method+" "+op.Path] || resp.Code < 300 && r.Method == op.Method
 		for _, m := range f.machines {
@@ -273,7 +280,6 @@ func TestRandomRequests(t *testing.T) {
 	require.Less(t, heapAlloc(), half+8<<20, "memory")
 	stop()
 	<-stopped
-	poll.Until(t, func() bool { return runtime.NumGoroutine() <= goroutines+1 }, testTimeout, time.Millisecond, "goroutines leaked")
 	var uncovered []string
 	for _, op := range g.operations {
 		rare := strings.HasSuffix(op.Path, "ReplaceCertificate") || // needs a CA: TestGenerateCSRAndReplaceCertificate
