@@ -1,7 +1,6 @@
 package vmpolicy
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -58,8 +57,12 @@ func decodeTemplate(text []byte) (*kubevirtv1.VirtualMachineInstanceTemplateSpec
 		} `json:"metadata"`
 		Spec spec `json:"spec"`
 	}
-	if unknown, err := strictjson.UnmarshalStrict(text, &t); err != nil || len(unknown) > 0 {
-		return nil, cmp.Or(append(unknown, err)...)
+	unknown, err := strictjson.UnmarshalStrict(text, &t)
+	if err != nil {
+		return nil, err
+	}
+	if len(unknown) > 0 {
+		return nil, unknown[0]
 	}
 	return &kubevirtv1.VirtualMachineInstanceTemplateSpec{
 		ObjectMeta: metav1.ObjectMeta{Labels: t.Metadata.Labels, Annotations: t.Metadata.Annotations}, Spec: kubevirtv1.VirtualMachineInstanceSpec(t.Spec),
