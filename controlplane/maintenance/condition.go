@@ -13,6 +13,8 @@ import (
 
 // setConditions derives the conditions from the rest of m, so they never need a write of their own. The exception is
 // one write for an object of a release that had none.
+//
+// The reasons are the phase and the step, from which v1alpha1 derives its ReasonMaintenance and ReasonHost constants.
 func setConditions(m *v1alpha1.HostMaintenance, now time.Time) {
 	set := func(kind string, isTrue bool, reason string) {
 		c := metav1.Condition{
@@ -29,7 +31,7 @@ func setConditions(m *v1alpha1.HostMaintenance, now time.Time) {
 	if h := activeHost(m); h != nil {
 		step = string(h.Step)
 	}
-	set(v1alpha1.ConditionHeld, step == string(v1alpha1.HostHolding), step)
+	set(v1alpha1.ConditionHeld, step == v1alpha1.ReasonHostHolding, step)
 	set(v1alpha1.ConditionComplete, phase == v1alpha1.MaintenanceSucceeded, string(phase))
 	set(v1alpha1.ConditionFailed, phase.Ended() && phase != v1alpha1.MaintenanceSucceeded, string(phase))
 }

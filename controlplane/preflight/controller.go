@@ -97,7 +97,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 
 func isBeingAdopted(plane *v1alpha1.VirtualizedControlPlane) bool {
 	provisioned := meta.FindStatusCondition(plane.Status.Conditions, v1alpha1.Provisioned)
-	return len(plane.Spec.Members) > 0 && (provisioned == nil || provisioned.Reason == "AwaitingAdoption")
+	return len(plane.Spec.Members) > 0 && (provisioned == nil || provisioned.Reason == v1alpha1.ReasonAwaitingAdoption)
 }
 
 func (r *reconciler) readFacts(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (*Facts, error) {
@@ -145,7 +145,7 @@ func (r *reconciler) setCondition(ctx context.Context, checked *v1alpha1.Virtual
 	}
 	if previous := meta.FindStatusCondition(before.Status.Conditions, c.Type); previous == nil || previous.Reason != c.Reason {
 		e := corev1.Event{Type: corev1.EventTypeWarning, Reason: "Preflight" + c.Reason, Message: c.Message}
-		if c.Reason == string(Passed) {
+		if c.Reason == v1alpha1.ReasonPreflightPassed {
 			e.Type = corev1.EventTypeNormal
 		}
 		hosting.RecordEvent(r.recorder, after, e)
@@ -167,7 +167,7 @@ func (r Report) condition(generation int64) metav1.Condition {
 	if c.Message = strings.Join(lines, "\n"); len(c.Message) > maxMessageBytes {
 		c.Message = strings.ToValidUTF8(c.Message[:maxMessageBytes-len("…")], "") + "…"
 	}
-	if c.Reason == string(Failed) {
+	if c.Reason == v1alpha1.ReasonPreflightFailed {
 		c.Status = metav1.ConditionFalse
 	}
 	return c

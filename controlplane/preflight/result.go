@@ -7,6 +7,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
 // Check is the name of a check.
@@ -72,11 +74,11 @@ func (r Report) With(statuses ...Status) (matches Report) {
 func (r Report) Verdict() string {
 	switch {
 	case len(r.With(Failed)) > 0:
-		return string(Failed)
+		return v1alpha1.ReasonPreflightFailed
 	case len(r.With(Warning, NotChecked)) > 0:
-		return "PassedWithWarnings"
+		return v1alpha1.ReasonPreflightPassedWithWarnings
 	default:
-		return string(Passed)
+		return v1alpha1.ReasonPreflightPassed
 	}
 }
 

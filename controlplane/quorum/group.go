@@ -65,17 +65,17 @@ func (g *Group) Quorum() int { return g.Size()/2 + 1 }
 // Redundant reports whether quorum survives the loss of a member, which takes at least three.
 func (g *Group) Redundant() bool { return g.Size() > g.Quorum() }
 
-// State summarizes a control plane's health.
+// State summarizes a control plane's health. It is the reason of the Available condition.
 type State string
 
 // States: all members healthy, a quorum healthy, no quorum healthy, no quorum installed, and the target cluster
 // cannot be queried.
 const (
-	Healthy      State = "Healthy"
-	Held         State = "QuorumHeld"
-	Lost         State = "QuorumLost"
-	NotInstalled State = "NotInstalled"
-	Unknown      State = "Unknown"
+	Healthy      State = v1alpha1.ReasonHealthy
+	Held         State = v1alpha1.ReasonQuorumHeld
+	Lost         State = v1alpha1.ReasonQuorumLost
+	NotInstalled State = v1alpha1.ReasonNotInstalled
+	Unknown      State = v1alpha1.ReasonUnknown
 )
 
 // State returns the current state. A migrating member cannot be evicted, but it keeps running.

@@ -47,14 +47,6 @@ const (
 	EtcdVerified = "EtcdVerified"
 )
 
-// Reasons of the Progressing condition while a rollout waits for a confirmation.
-const (
-	// ReasonConfirmationRequired means the spec changes the identity or disks of a member that may hold data.
-	ReasonConfirmationRequired = "ConfirmationRequired"
-	// ReasonAddressesLost means a member has none of its known addresses.
-	ReasonAddressesLost = "AddressesLost"
-)
-
 // MemberStatus is the state of one VM.
 type MemberStatus struct {
 	// Name of the VM.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -26,7 +27,7 @@ func (s *scope) adoptionError() error {
 		advice = "to adopt them, run"
 	}
 	command := fmt.Sprintf("%s adopt -n %s %s %s", markers.Product, s.Plane.Namespace, s.Plane.Name, strings.Join(names, " "))
-	return provisionError{"AwaitingAdoption", fmt.Sprintf("nothing is created, because VMs that are not members have the label %s=%s; %s: %s",
+	return provisionError{v1alpha1.ReasonAwaitingAdoption, fmt.Sprintf("nothing is created, because VMs that are not members have the label %s=%s; %s: %s",
 		markers.Cluster, s.Plane.Name, advice, command)}
 }
 

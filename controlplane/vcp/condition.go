@@ -30,12 +30,13 @@ func condFalse(kind, reason, message string) metav1.Condition {
 func isWarning(c metav1.Condition) bool {
 	switch c.Type {
 	case v1alpha1.Degraded:
-		return c.Status == metav1.ConditionTrue && c.Reason != "HostMaintenance"
+		return c.Status == metav1.ConditionTrue && c.Reason != v1alpha1.ReasonHostMaintenance
 	case v1alpha1.Provisioned:
-		return c.Status == metav1.ConditionFalse && c.Reason != "Creating" && c.Reason != "AwaitingDisks"
+		return c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.ReasonCreating && c.Reason != v1alpha1.ReasonAwaitingDisks
 	default:
 		return slices.Contains([]string{
-			"QuorumLost", "SharedHost", "NoFreeHost", "GuestAgentNotConnected", "Findings", "EtcdNotVerified", v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost,
+			v1alpha1.ReasonQuorumLost, v1alpha1.ReasonSharedHost, v1alpha1.ReasonNoFreeHost, v1alpha1.ReasonGuestAgentNotConnected,
+			v1alpha1.ReasonFindings, v1alpha1.ReasonEtcdNotVerified, v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost,
 		}, c.Reason)
 	}
 }
@@ -53,37 +54,37 @@ func (s *scope) describeMembers(match func(*quorum.Member) bool) string {
 func (s *scope) provisioned(next step, failure error) metav1.Condition {
 	if failure != nil {
 		known, _ := errors.AsType[provisionError](failure)
-		return condFalse(v1alpha1.Provisioned, cmp.Or(known.reason, "RequestFailed"), failure.Error())
+		return condFalse(v1alpha1.Provisioned, cmp.Or(known.reason, v1alpha1.ReasonRequestFailed), failure.Error())
 	}
 	if s.group.First(func(m *quorum.Member) bool {
 		return s.desired[m.Name] != nil && (!s.Controls(m) || m.VM.DeletionTimestamp != nil)
 	}) != nil {
-		return condFalse(v1alpha1.Provisioned, "Creating", next.message)
+		return condFalse(v1alpha1.Provisioned, v1alpha1.ReasonCreating, next.message)
 	}
 	if volume := s.unusableVolume(); volume != "" {
-		return condFalse(v1alpha1.Provisioned, "AwaitingDisks", volume)
+		return condFalse(v1alpha1.Provisioned, v1alpha1.ReasonAwaitingDisks, volume)
 	}
-	return condTrue(v1alpha1.Provisioned, "Provisioned", "")
+	return condTrue(v1alpha1.Provisioned, v1alpha1.ReasonProvisioned, "")
 }
 
 func (s *scope) placed() metav1.Condition {
 	if m := s.group.First(func(m *quorum.Member) bool { return m.Unschedulable }); m != nil {
 		if s.Hosts.Awaited(s.group, m) {
-			return condFalse(v1alpha1.Placed, "AwaitingHost", m.Name+" is waiting for a cordoned node, which is expected without a spare node")
+			return condFalse(v1alpha1.Placed, v1alpha1.ReasonAwaitingHost, m.Name+" is waiting for a cordoned node, which is expected without a spare node")
 		}
-		return condFalse(v1alpha1.Placed, "NoFreeHost", "no node is available for "+m.Name+": "+m.SchedulerMessage()+placementAdvice(m))
+		return condFalse(v1alpha1.Placed, v1alpha1.ReasonNoFreeHost, "no node is available for "+m.Name+": "+m.SchedulerMessage()+placementAdvice(m))
 	}
 	if m := s.group.First(func(m *quorum.Member) bool { return len(s.group.On(m.Host)) > 1 }); m != nil {
-		return condFalse(v1alpha1.Placed, "SharedHost", "more than one member is on "+m.Host)
+		return condFalse(v1alpha1.Placed, v1alpha1.ReasonSharedHost, "more than one member is on "+m.Host)
 	}
 	var hosts []string
 	for _, m := range s.group.Members {
 		if m.Host == "" {
-			return condFalse(v1alpha1.Placed, "NotRunning", strings.TrimSuffix(m.Name+" is not running: "+m.Problem, ": "))
+			return condFalse(v1alpha1.Placed, v1alpha1.ReasonNotRunning, strings.TrimSuffix(m.Name+" is not running: "+m.Problem, ": "))
 		}
 		hosts = append(hosts, m.Host)
 	}
-	return condTrue(v1alpha1.Placed, "Placed", strings.Join(hosts, ", "))
+	return condTrue(v1alpha1.Placed, v1alpha1.ReasonPlaced, strings.Join(hosts, ", "))
 }
 
 // placementAdvice returns what is known about an unschedulable member beyond the scheduler's message.
@@ -93,18 +94,18 @@ func placementAdvice(m *quorum.Member) string {
 
 func (s *scope) installing() metav1.Condition {
 	if overdue := s.describeMembers(s.isAgentOverdue); overdue != "" {
-		return condTrue(v1alpha1.Installing, "GuestAgentNotConnected", overdue+"; check that the image runs qemu-guest-agent")
+		return condTrue(v1alpha1.Installing, v1alpha1.ReasonGuestAgentNotConnected, overdue+"; check that the image runs qemu-guest-agent")
 	}
 	if running := s.describeMembers(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberInstalling }); running != "" {
-		return condTrue(v1alpha1.Installing, "Installing", running)
+		return condTrue(v1alpha1.Installing, v1alpha1.ReasonInstalling, running)
 	}
 	if stalled := s.describeMembers(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberStalled }); stalled != "" {
-		return condFalse(v1alpha1.Installing, "InstallTimeout", stalled)
+		return condFalse(v1alpha1.Installing, v1alpha1.ReasonInstallTimeout, stalled)
 	}
 	if waiting := s.describeMembers(func(m *quorum.Member) bool { return !m.Installed && m.Phase != v1alpha1.MemberLeaving }); waiting != "" {
-		return condTrue(v1alpha1.Installing, "AwaitingInstaller", waiting)
+		return condTrue(v1alpha1.Installing, v1alpha1.ReasonAwaitingInstaller, waiting)
 	}
-	return condFalse(v1alpha1.Installing, "Installed", "")
+	return condFalse(v1alpha1.Installing, v1alpha1.ReasonInstalled, "")
 }
 
 // isAgentOverdue reports whether a new system has run from disk for startTimeout without a guest agent.
@@ -136,11 +137,11 @@ func (s *scope) available() metav1.Condition {
 func (s *scope) etcdVerified() metav1.Condition {
 	switch unverified := s.group.Unverified; {
 	case unverified == "":
-		return condTrue(v1alpha1.EtcdVerified, "EtcdVerified", "")
+		return condTrue(v1alpha1.EtcdVerified, v1alpha1.ReasonEtcdVerified, "")
 	case s.group.Count(func(m *quorum.Member) bool { return m.Installed || m.Phase == v1alpha1.MemberStalled }) < s.group.Quorum():
-		return condFalse(v1alpha1.EtcdVerified, "AwaitingInstallation", unverified)
+		return condFalse(v1alpha1.EtcdVerified, v1alpha1.ReasonAwaitingInstallation, unverified)
 	default:
-		return condFalse(v1alpha1.EtcdVerified, "EtcdNotVerified", unverified)
+		return condFalse(v1alpha1.EtcdVerified, v1alpha1.ReasonEtcdNotVerified, unverified)
 	}
 }
 
@@ -150,14 +151,18 @@ func isDegraded(m *quorum.Member) bool {
 
 func (s *scope) degraded() metav1.Condition {
 	if s.group.First(isDegraded) == nil {
-		return condFalse(v1alpha1.Degraded, "AsExpected", "")
+		return condFalse(v1alpha1.Degraded, v1alpha1.ReasonAsExpected, "")
 	}
-	reason := "HostMaintenance"
+	reason := v1alpha1.ReasonHostMaintenance
 	if m := s.group.First(func(m *quorum.Member) bool { return isDegraded(m) && !s.isDrained(m) }); m != nil {
-		reason = "Member" + string(m.Phase)
+		reason = memberReason(m.Phase)
 	}
 	return condTrue(v1alpha1.Degraded, reason, s.describeMembers(isDegraded)+"; evictions of healthy members are blocked")
 }
+
+// memberReason returns the reason of the Event for a member that enters the phase. For the phases of a degraded member,
+// it is also one of the Degraded condition's, such as [v1alpha1.ReasonMemberOff].
+func memberReason(phase v1alpha1.MemberPhase) string { return "Member" + string(phase) }
 
 // isDrained reports whether a member is down because of a drain, or is recovering from one.
 func (s *scope) isDrained(m *quorum.Member) bool {
@@ -165,38 +170,39 @@ func (s *scope) isDrained(m *quorum.Member) bool {
 		return true
 	}
 	returning := m.Phase == v1alpha1.MemberStarting || m.Phase == v1alpha1.MemberPending && (m.Problem == "" || m.Unschedulable)
-	return returning && s.previousCondition(v1alpha1.Degraded).Reason == "HostMaintenance" && s.group.Count(isDegraded) == 1
+	return returning && s.previousCondition(v1alpha1.Degraded).Reason == v1alpha1.ReasonHostMaintenance && s.group.Count(isDegraded) == 1
 }
 
 // progressing stays true until the last member of a rollout has recovered.
 func (s *scope) progressing(next step) metav1.Condition {
 	if s.invalid != nil {
-		return condFalse(v1alpha1.Progressing, "InvalidSpec", "members are unchanged; see the Provisioned condition")
+		return condFalse(v1alpha1.Progressing, v1alpha1.ReasonInvalidSpec, "members are unchanged; see the Provisioned condition")
 	}
 	if next.reason != "" {
 		return condTrue(v1alpha1.Progressing, next.reason, next.message)
 	}
 	if s.isUnderWay() {
 		if down := s.describeMembers(func(m *quorum.Member) bool { return m.Installed && isDegraded(m) && m.Phase != v1alpha1.MemberOff }); down != "" {
-			return condTrue(v1alpha1.Progressing, rollingOut, down)
+			return condTrue(v1alpha1.Progressing, v1alpha1.ReasonRollingOut, down)
 		}
 	}
 	if s.Plane.Spec.Paused {
-		return condFalse(v1alpha1.Progressing, paused, pausedMessage+"no change is waiting")
+		return condFalse(v1alpha1.Progressing, v1alpha1.ReasonPaused, pausedMessage+"no change is waiting")
 	}
-	return condFalse(v1alpha1.Progressing, "UpToDate", "")
+	return condFalse(v1alpha1.Progressing, v1alpha1.ReasonUpToDate, "")
 }
 
 // isUnderWay reports whether the previous reconcile left a rollout unfinished.
 func (s *scope) isUnderWay() bool {
 	previous := s.previousCondition(v1alpha1.Progressing)
-	return previous.Status == metav1.ConditionTrue && slices.Contains([]string{rollingOut, restartRequired, v1alpha1.ReasonAddressesLost, paused}, previous.Reason)
+	unfinished := []string{v1alpha1.ReasonRollingOut, v1alpha1.ReasonRestartRequired, v1alpha1.ReasonAddressesLost, v1alpha1.ReasonPaused}
+	return previous.Status == metav1.ConditionTrue && slices.Contains(unfinished, previous.Reason)
 }
 
 // compliant runs lint on this namespace only, so that findings cannot name other tenants' objects.
 func (s *scope) compliant(ctx context.Context) (metav1.Condition, error) {
 	if len(s.Machines) < len(s.group.Members) {
-		return metav1.Condition{Type: v1alpha1.Compliant, Status: metav1.ConditionUnknown, Reason: "MembersMissing"}, nil
+		return metav1.Condition{Type: v1alpha1.Compliant, Status: metav1.ConditionUnknown, Reason: v1alpha1.ReasonMembersMissing}, nil
 	}
 	inventory, err := s.inventory(ctx)
 	if err != nil {
@@ -209,9 +215,9 @@ func (s *scope) compliant(ctx context.Context) (metav1.Condition, error) {
 		}
 	}
 	if len(found) > 0 {
-		return condFalse(v1alpha1.Compliant, "Findings", strings.Join(found, "\n")), nil
+		return condFalse(v1alpha1.Compliant, v1alpha1.ReasonFindings, strings.Join(found, "\n")), nil
 	}
-	return condTrue(v1alpha1.Compliant, "NoFindings", ""), nil
+	return condTrue(v1alpha1.Compliant, v1alpha1.ReasonNoFindings, ""), nil
 }
 
 func (s *scope) inventory(ctx context.Context) (*vmpolicy.Inventory, error) {

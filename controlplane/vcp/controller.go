@@ -219,7 +219,7 @@ type provisionError struct{ reason, message string }
 func (e provisionError) Error() string { return e.message }
 
 func nameTaken(kind, name string) error {
-	return provisionError{"NameTaken", kind + " " + name + " already exists and does not belong to this control plane"}
+	return provisionError{v1alpha1.ReasonNameTaken, kind + " " + name + " already exists and does not belong to this control plane"}
 }
 
 // isManaged reports whether o was created for this control plane or a previous one of the same name.

@@ -22,6 +22,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -173,7 +174,7 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 }
 
 func unusableSecret(secret, reason string) error {
-	return provisionError{"CredentialsUnusable", "Secret " + secret + " " + reason}
+	return provisionError{v1alpha1.ReasonCredentialsUnusable, "Secret " + secret + " " + reason}
 }
 
 // secretSuffix follows the member's name in the name of a generated Secret.
@@ -194,7 +195,7 @@ func (s *scope) secretName(member string) (name string, given bool) {
 func (s *scope) ensureSecret(ctx context.Context, member string) (*corev1.Secret, error) {
 	name, given := s.secretName(member)
 	if strings.Contains(name, "/") {
-		return nil, provisionError{"CrossNamespaceReference", "bmc.secretNames contains " + name + ": use the name of a Secret in this namespace, without a prefix"}
+		return nil, provisionError{v1alpha1.ReasonCrossNamespaceReference, "bmc.secretNames contains " + name + ": use the name of a Secret in this namespace, without a prefix"}
 	}
 	secret := &corev1.Secret{}
 	err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Plane.Namespace, Name: name}, secret)

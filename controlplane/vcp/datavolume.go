@@ -81,7 +81,7 @@ func (s *scope) isAdoptedClaim(ctx context.Context, member string, want *cdiv1.D
 func (s *scope) createVolume(ctx context.Context, want *cdiv1.DataVolume) error {
 	switch err := s.Client.Get(ctx, client.ObjectKeyFromObject(want), &corev1.PersistentVolumeClaim{}); {
 	case err == nil:
-		return provisionError{"NameTaken", "PersistentVolumeClaim " + want.Name + " already exists without a DataVolume"}
+		return provisionError{v1alpha1.ReasonNameTaken, "PersistentVolumeClaim " + want.Name + " already exists without a DataVolume"}
 	case !apierrors.IsNotFound(err):
 		return err
 	}

@@ -53,13 +53,6 @@ const (
 	remove  verb = "Delete"
 )
 
-// Reasons of the Progressing condition that the next reconcile reads back.
-const (
-	rollingOut      = "RollingOut"
-	restartRequired = "RestartRequired"
-	paused          = "Paused"
-)
-
 const pausedMessage = "spec.paused is set; "
 
 // step is at most one write, with the reason and message for the Progressing condition. The zero step means done.
@@ -73,7 +66,7 @@ type step struct {
 // next returns the next step. The PDB comes first: it must count a member from before its creation until it is gone.
 func (r *rollout) next() step {
 	if want := desiredBudget(r.group); want != r.budget {
-		return step{verb: setBudget, budget: want, reason: "Budgeting", message: "updating the PodDisruptionBudget"}
+		return step{verb: setBudget, budget: want, reason: v1alpha1.ReasonBudgeting, message: "updating the PodDisruptionBudget"}
 	}
 	next := r.nextChange()
 	switch {
@@ -82,13 +75,13 @@ func (r *rollout) next() step {
 	case next.verb != "":
 		next.message = "next step: " + strings.ToLower(string(next.verb)) + " " + next.member.Name
 	}
-	return step{reason: paused, message: pausedMessage + next.message}
+	return step{reason: v1alpha1.ReasonPaused, message: pausedMessage + next.message}
 }
 
 func (r *rollout) nextChange() step {
 	for _, c := range r.members {
 		if c.absent {
-			return step{verb: create, member: c.Member, reason: "Creating", message: c.Name + " is being created"}
+			return step{verb: create, member: c.Member, reason: v1alpha1.ReasonCreatingMember, message: c.Name + " is being created"}
 		}
 	}
 	down, upgrade := r.scaleDown(), r.nextUpdate()
@@ -100,21 +93,20 @@ func (r *rollout) nextChange() step {
 
 // scaleDown deletes members that have left etcd, one at a time, while no installed member is down.
 func (r *rollout) scaleDown() (waiting step) {
-	const reason = "ScalingDown"
 	if i := slices.IndexFunc(r.members, func(c candidate) bool { return c.deleting }); i >= 0 {
-		return step{reason: "Deleting", message: r.members[i].Name + " is being deleted"}
+		return step{reason: v1alpha1.ReasonDeleting, message: r.members[i].Name + " is being deleted"}
 	}
 	down := r.group.First(func(m *quorum.Member) bool { return m.Installed && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving })
 	for _, c := range slices.Backward(r.members) {
 		switch {
 		case !c.surplus:
 		case c.Phase != v1alpha1.MemberLeaving:
-			waiting = cmp.Or(waiting, step{reason: "AwaitingEtcdRemoval", message: c.Name + " may still be an etcd member: remove it from etcd and, " +
+			waiting = cmp.Or(waiting, step{reason: v1alpha1.ReasonAwaitingEtcdRemoval, message: c.Name + " may still be an etcd member: remove it from etcd and, " +
 				"unless health.target detects that, annotate the VM with " + markers.LeftEtcd + "=true"})
 		case down != nil:
-			waiting = step{reason: reason, message: c.Name + " is not deleted while " + r.group.Describe(down, time.Time{})}
+			waiting = step{reason: v1alpha1.ReasonScalingDown, message: c.Name + " is not deleted while " + r.group.Describe(down, time.Time{})}
 		default:
-			return step{verb: remove, member: c.Member, reason: reason, message: c.Name + " has left etcd and is being deleted"}
+			return step{verb: remove, member: c.Member, reason: v1alpha1.ReasonScalingDown, message: c.Name + " has left etcd and is being deleted"}
 		}
 	}
 	return waiting
@@ -143,7 +135,7 @@ func (r *rollout) nextUpdate() (waiting step) {
 }
 
 func (r *rollout) updateStep(c candidate) step {
-	s := step{member: c.Member, reason: rollingOut, message: c.Name + " is restarting with the new template"}
+	s := step{member: c.Member, reason: v1alpha1.ReasonRollingOut, message: c.Name + " is restarting with the new template"}
 	if !c.oldVMI {
 		s.message = c.Name + " is restarting on request"
 	}
@@ -155,7 +147,8 @@ func (r *rollout) updateStep(c candidate) step {
 	case c.Phase == v1alpha1.MemberPending:
 		s.verb = discard
 	case r.needsDowntime():
-		s.reason, s.message = restartRequired, c.Name+" cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime"
+		s.reason = v1alpha1.ReasonRestartRequired
+		s.message = c.Name + " cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime"
 	case c.MayVote():
 		s.verb = evict
 	}

@@ -121,7 +121,7 @@ func (s *scope) recordTransitions(plane *v1alpha1.VirtualizedControlPlane) {
 	for _, m := range s.group.Members {
 		if s.previousStatus(m.Name).Phase != m.Phase {
 			warning := slices.Contains([]v1alpha1.MemberPhase{v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled, v1alpha1.MemberLost}, m.Phase)
-			s.recordEvent(plane, eventType(warning), "Member"+string(m.Phase), s.group.Describe(m, time.Time{}))
+			s.recordEvent(plane, eventType(warning), memberReason(m.Phase), s.group.Describe(m, time.Time{}))
 		}
 	}
 }

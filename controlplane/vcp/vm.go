@@ -34,11 +34,11 @@ func desiredVMs(plane *v1alpha1.VirtualizedControlPlane) (map[string]*kubevirtv1
 	for i := range int(plane.Spec.Replicas) {
 		vm, err := vmpolicy.Machine(plane, i, vmpolicy.Capabilities{})
 		if err != nil {
-			return nil, provisionError{"InvalidTemplate", err.Error()}
+			return nil, provisionError{v1alpha1.ReasonInvalidTemplate, err.Error()}
 		}
 		for _, mac := range macsOf(vm) {
 			if taken[mac] {
-				return nil, provisionError{"MACAddressTaken", "two interfaces have the MAC address " + mac}
+				return nil, provisionError{v1alpha1.ReasonMACAddressTaken, "two interfaces have the MAC address " + mac}
 			}
 			taken[mac] = true
 		}
@@ -117,7 +117,7 @@ func (s *scope) updateVM(ctx context.Context, m *quorum.Member) error {
 	}
 	drift := vmpolicy.Drift(want, m.VM)
 	if len(drift) == 0 {
-		return provisionError{"NewerVersion", "the VM was written by a newer controller version"}
+		return provisionError{v1alpha1.ReasonNewerVersion, "the VM was written by a newer controller version"}
 	}
 	_, err = s.patchWithDefaults(ctx, m.VM, drift)
 	return err
@@ -229,7 +229,7 @@ func (s *scope) checkMACs(ctx context.Context, want *kubevirtv1.VirtualMachine) 
 	}
 	for _, mac := range macsOf(want) {
 		if len(users[mac]) > 0 && !slices.Contains(users[mac], want.Name) {
-			return provisionError{"MACAddressTaken", slices.Min(users[mac]) + " already uses MAC address " + mac}
+			return provisionError{v1alpha1.ReasonMACAddressTaken, slices.Min(users[mac]) + " already uses MAC address " + mac}
 		}
 	}
 	return err

@@ -1,0 +1,208 @@
+package v1alpha1
+
+// Reasons of the [PreflightPassed] condition.
+const (
+	// ReasonPreflightPassed is set, with status True, when every check passed.
+	ReasonPreflightPassed = "Passed"
+	// ReasonPreflightPassedWithWarnings is set, with status True, when no check failed, but one has a warning or could
+	// not read its input.
+	ReasonPreflightPassedWithWarnings = "PassedWithWarnings"
+	// ReasonPreflightFailed is set, with status False, when a check failed. The checks are repeated until none fails.
+	ReasonPreflightFailed = "Failed"
+)
+
+// Reasons of the [Provisioned] condition. Its status is False for all but the first. Of several failures, it shows the
+// one that the controller met first.
+const (
+	// ReasonProvisioned is set when every member has its VM, no DataVolume blocks a start, and no request failed.
+	ReasonProvisioned = "Provisioned"
+	// ReasonCreating is set while a member of the spec has no VM that the control plane owns, or that VM is being deleted.
+	ReasonCreating = "Creating"
+	// ReasonAwaitingDisks is set while the VMs exist, but a member's DataVolume is neither ready nor waiting for its
+	// first consumer.
+	ReasonAwaitingDisks = "AwaitingDisks"
+	// ReasonAwaitingAdoption is set while nothing is created, because the VMs of an unmanaged control plane have this
+	// one's name in their vcp-cluster label.
+	ReasonAwaitingAdoption = "AwaitingAdoption"
+	// ReasonNameTaken is set when a VM, DataVolume, PVC, PDB or generated Secret cannot be created, because an object
+	// that does not belong to the control plane has its name.
+	ReasonNameTaken = "NameTaken"
+	// ReasonMACAddressTaken is set when two interfaces in the spec have the same MAC address, or a member to be created
+	// or updated would get that of another control-plane VM in the namespace.
+	ReasonMACAddressTaken = "MACAddressTaken"
+	// ReasonInvalidTemplate is set when the members' VMs cannot be built from the spec.
+	ReasonInvalidTemplate = "InvalidTemplate"
+	// ReasonCredentialsUnusable is set when a Secret in spec.bmc.secretNames is missing, or a member's Secret lacks the
+	// credentials label or a valid user name and password.
+	ReasonCredentialsUnusable = "CredentialsUnusable"
+	// ReasonCrossNamespaceReference is set when a name in spec.bmc.secretNames contains a slash, as in NAMESPACE/NAME.
+	ReasonCrossNamespaceReference = "CrossNamespaceReference"
+	// ReasonNewerVersion is set when a member needs an update, but a newer version of the controller wrote its VM.
+	ReasonNewerVersion = "NewerVersion"
+	// ReasonRequestFailed is set after any other failure, usually of an API request. The message has the error.
+	ReasonRequestFailed = "RequestFailed"
+)
+
+// Reasons of the [Placed] condition. Its status is False for all but the first.
+const (
+	// ReasonPlaced is set when every member has a node that it shares with no other member.
+	ReasonPlaced = "Placed"
+	// ReasonAwaitingHost is set while a member is unschedulable and a node without a member is cordoned, as in a drain
+	// without a spare node.
+	ReasonAwaitingHost = "AwaitingHost"
+	// ReasonNoFreeHost is set while a member is unschedulable and no cordoned node explains that.
+	ReasonNoFreeHost = "NoFreeHost"
+	// ReasonSharedHost is set while no member is unschedulable, but two are on the same node.
+	ReasonSharedHost = "SharedHost"
+	// ReasonNotRunning is set while a member has no node for any other reason, for example because it is off.
+	ReasonNotRunning = "NotRunning"
+)
+
+// Reasons of the [Installing] condition. The first that applies is set.
+const (
+	// ReasonGuestAgentNotConnected is set, with status True, when a member in phase Installing has run from its disk for
+	// startTimeout without a guest agent.
+	ReasonGuestAgentNotConnected = "GuestAgentNotConnected"
+	// ReasonInstalling is set, with status True, while a member is in phase Installing.
+	ReasonInstalling = "Installing"
+	// ReasonInstallTimeout is set, with status False, while a member is in phase Stalled.
+	ReasonInstallTimeout = "InstallTimeout"
+	// ReasonAwaitingInstaller is set, with status True, while a member is neither installed nor leaving, for example
+	// because it has never been powered on.
+	ReasonAwaitingInstaller = "AwaitingInstaller"
+	// ReasonInstalled is set, with status False, when every member that is not leaving is installed.
+	ReasonInstalled = "Installed"
+)
+
+// Reasons of the [Available] condition. The first that applies is set. Leaving members do not count. These are also the
+// states of a control plane in the metrics and in the output of the status command.
+const (
+	// ReasonHealthy is set, with status True, while all members are healthy.
+	ReasonHealthy = "Healthy"
+	// ReasonQuorumHeld is set, with status True, while a quorum of members is healthy, or installed and migrating.
+	ReasonQuorumHeld = "QuorumHeld"
+	// ReasonNotInstalled is set, with status False, while less than a quorum of members is installed.
+	ReasonNotInstalled = "NotInstalled"
+	// ReasonUnknown is set, with status Unknown, while quorum depends on members in phase Unknown, because the target
+	// cluster cannot be queried.
+	ReasonUnknown = "Unknown"
+	// ReasonQuorumLost is set, with status False, while a quorum of members is installed, but too few are healthy.
+	ReasonQuorumLost = "QuorumLost"
+)
+
+// Reasons of the [Degraded] condition. Its status is True for all but the first. A member is degraded if it is stalled,
+// or installed and neither healthy nor leaving. A reason that starts with Member ends with the [MemberPhase] of the
+// first degraded member that no drain explains.
+const (
+	// ReasonAsExpected is set while no member is degraded.
+	ReasonAsExpected = "AsExpected"
+	// ReasonHostMaintenance is set while every degraded member is stopping on a cordoned node or waiting for one, and
+	// while the only degraded member starts again after that. The drain need not come from a HostMaintenance.
+	ReasonHostMaintenance = "HostMaintenance"
+	// ReasonMemberMissing is set while an installed member has no VM.
+	ReasonMemberMissing = "MemberMissing"
+	// ReasonMemberOff is set while an installed member is powered off.
+	ReasonMemberOff = "MemberOff"
+	// ReasonMemberPending is set while an installed member is waiting to run.
+	ReasonMemberPending = "MemberPending"
+	// ReasonMemberStalled is set while a member has been installing for longer than installTimeout.
+	ReasonMemberStalled = "MemberStalled"
+	// ReasonMemberStarting is set while an installed member runs, but is not yet ready and stable.
+	ReasonMemberStarting = "MemberStarting"
+	// ReasonMemberUnhealthy is set while an installed member fails a check, after it was healthy or startTimeout passed.
+	ReasonMemberUnhealthy = "MemberUnhealthy"
+	// ReasonMemberUnknown is set while an installed member passes its own checks, but the target cluster cannot be queried.
+	ReasonMemberUnknown = "MemberUnknown"
+	// ReasonMemberMigrating is set while an installed member is being live-migrated.
+	ReasonMemberMigrating = "MemberMigrating"
+	// ReasonMemberStopping is set while an installed member shuts down on a node that is not cordoned.
+	ReasonMemberStopping = "MemberStopping"
+	// ReasonMemberLost is set while an installed member is on a node that is not ready.
+	ReasonMemberLost = "MemberLost"
+)
+
+// Reasons of the [Progressing] condition. Its status is True unless stated otherwise.
+const (
+	// ReasonUpToDate is set, with status False, when no change is waiting and spec.paused is not set.
+	ReasonUpToDate = "UpToDate"
+	// ReasonInvalidSpec is set, with status False, when the members' VMs cannot be built from the spec, or would share a
+	// MAC address. The Provisioned condition has the details.
+	ReasonInvalidSpec = "InvalidSpec"
+	// ReasonPaused is set while spec.paused is set. The status is True if that holds back a change, and otherwise False.
+	ReasonPaused = "Paused"
+	// ReasonBudgeting is set while the PDB is being created or updated, which precedes every other step.
+	ReasonBudgeting = "Budgeting"
+	// ReasonCreatingMember is set while the next step is to create a member's VM, or to take an existing one back.
+	ReasonCreatingMember = "Creating"
+	// ReasonRollingOut is set while a member is updated or restarted, or waits for that, for a changed spec or on
+	// request. It stays until the last member has recovered.
+	ReasonRollingOut = "RollingOut"
+	// ReasonRestartRequired is set when a member needs a restart that would take the control plane down, and
+	// spec.allowDowntime does not permit that.
+	ReasonRestartRequired = "RestartRequired"
+	// ReasonConfirmationRequired is set while a rollout waits for a confirmation, because the spec changes the identity
+	// or disks of a member that may hold data.
+	ReasonConfirmationRequired = "ConfirmationRequired"
+	// ReasonAddressesLost is set while a rollout waits for a confirmation, because a healthy member has none of its
+	// known addresses.
+	ReasonAddressesLost = "AddressesLost"
+	// ReasonAwaitingEtcdRemoval is set while a member beyond spec.replicas is not known to have left etcd.
+	ReasonAwaitingEtcdRemoval = "AwaitingEtcdRemoval"
+	// ReasonScalingDown is set when the deletion of a member that has left etcd is requested, and while that waits for
+	// another installed member to be healthy.
+	ReasonScalingDown = "ScalingDown"
+	// ReasonDeleting is set while a member's VM is terminating, whoever deleted it.
+	ReasonDeleting = "Deleting"
+)
+
+// Reasons of the [Compliant] condition.
+const (
+	// ReasonNoFindings is set, with status True, when lint finds nothing outside spec.acceptedRules.
+	ReasonNoFindings = "NoFindings"
+	// ReasonFindings is set, with status False, when lint finds something outside spec.acceptedRules.
+	ReasonFindings = "Findings"
+	// ReasonMembersMissing is set, with status Unknown, while lint does not run because a member has no VM.
+	ReasonMembersMissing = "MembersMissing"
+)
+
+// Reasons of the [EtcdVerified] condition. Its status is False for all but the first.
+const (
+	// ReasonEtcdVerified is set when spec.health.target is set and no check has found it to be not yet connected. It
+	// does not mean that etcd is healthy.
+	ReasonEtcdVerified = "EtcdVerified"
+	// ReasonAwaitingInstallation is set while no target cluster is connected, and less than a quorum of members is
+	// installed or stalled.
+	ReasonAwaitingInstallation = "AwaitingInstallation"
+	// ReasonEtcdNotVerified is set while no target cluster is connected, although a quorum of members is installed or
+	// stalled.
+	ReasonEtcdNotVerified = "EtcdNotVerified"
+)
+
+// Reasons of [ConditionComplete] and [ConditionFailed], which are the [MaintenancePhase]. [ConditionHeld] has the same
+// reason while no node is being worked on. The status is False unless stated otherwise.
+const (
+	// ReasonMaintenanceRunning is set while the maintenance has neither paused nor ended.
+	ReasonMaintenanceRunning = string(MaintenanceRunning)
+	// ReasonMaintenancePaused is set while spec.paused keeps the maintenance from starting its next node or restart.
+	ReasonMaintenancePaused = string(MaintenancePaused)
+	// ReasonMaintenanceSucceeded is set when all nodes are done and any rebalancing has ended. Complete is then True.
+	ReasonMaintenanceSucceeded = string(MaintenanceSucceeded)
+	// ReasonMaintenanceFailed is set when the maintenance has ended because its nodes could not be selected, a node
+	// failed, or rebalancing timed out. Failed is then True.
+	ReasonMaintenanceFailed = string(MaintenanceFailed)
+	// ReasonMaintenanceAborted is set once spec.abort has ended the maintenance and its cordons are removed. Failed is
+	// then True.
+	ReasonMaintenanceAborted = string(MaintenanceAborted)
+)
+
+// Reasons of [ConditionHeld] while a node is being worked on, which are that node's [HostStep].
+const (
+	// ReasonHostChecking is set, with status False, while the maintenance waits until the node is safe to drain.
+	ReasonHostChecking = string(HostChecking)
+	// ReasonHostDraining is set, with status False, while the node is cordoned and its pods are evicted.
+	ReasonHostDraining = string(HostDraining)
+	// ReasonHostHolding is set, with status True, while the node is drained and held.
+	ReasonHostHolding = string(HostHolding)
+	// ReasonHostReturning is set, with status False, while the node returns to service and its members recover.
+	ReasonHostReturning = string(HostReturning)
+)
