@@ -77,13 +77,23 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 		Namespace: o.Namespace,
 	}
 	guardOptions := guard.Options{Namespace: o.Namespace, Listen: o.GuardListen, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry}
-	return cmp.Or(
-		guard.AddTo(ctx, mgr, guardOptions),
-		guard.AddProbeTo(mgr, guardOptions),
-		planes.AddTo(mgr),
-		drains.AddTo(mgr),
-		preflight.AddTo(mgr, recorder),
-		target.AddWithLease(mgr, target.Options{Namespace: o.Namespace, Now: time.Now, Logger: o.Logger}),
-		metrics.Registry.Register(collector(func(out chan<- prometheus.Metric) { collect(ctx, mgr.GetCache(), time.Now(), out) })),
-	)
+	if err := guard.AddTo(ctx, mgr, guardOptions); err != nil {
+		return err
+	}
+	if err := guard.AddProbeTo(mgr, guardOptions); err != nil {
+		return err
+	}
+	if err := planes.AddTo(mgr); err != nil {
+		return err
+	}
+	if err := drains.AddTo(mgr); err != nil {
+		return err
+	}
+	if err := preflight.AddTo(mgr, recorder); err != nil {
+		return err
+	}
+	if err := target.AddWithLease(mgr, target.Options{Namespace: o.Namespace, Now: time.Now, Logger: o.Logger}); err != nil {
+		return err
+	}
+	return metrics.Registry.Register(collector(func(out chan<- prometheus.Metric) { collect(ctx, mgr.GetCache(), time.Now(), out) }))
 }

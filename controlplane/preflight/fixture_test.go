@@ -130,9 +130,12 @@ func reportOf(t *testing.T, c client.Reader) Report {
 	return facts.Check()
 }
 
-// afterList calls hook after each list. The hook may edit the result or fail the call.
+// afterList calls hook after each successful list. The hook may edit the result or fail the call.
 func afterList(c client.WithWatch, hook func(client.ObjectList, *client.ListOptions) error) client.WithWatch {
 	return interceptor.NewClient(c, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, o ...client.ListOption) error {
-		return cmp.Or(c.List(ctx, l, o...), hook(l, new(client.ListOptions).ApplyOptions(o)))
+		if err := c.List(ctx, l, o...); err != nil {
+			return err
+		}
+		return hook(l, new(client.ListOptions).ApplyOptions(o))
 	}})
 }

@@ -224,7 +224,12 @@ func (s *scope) inventory(ctx context.Context) (*vmpolicy.Inventory, error) {
 	shared := client.UnsafeDisableDeepCopy
 	var kubeVirts kubevirtv1.KubeVirtList
 	var nodes corev1.NodeList
-	err := cmp.Or(s.Client.List(ctx, &kubeVirts, shared), s.Client.List(ctx, &nodes, shared))
+	if err := s.Client.List(ctx, &kubeVirts, shared); err != nil {
+		return nil, err
+	}
+	if err := s.Client.List(ctx, &nodes, shared); err != nil {
+		return nil, err
+	}
 	in := &vmpolicy.Inventory{Machines: s.Machines, Instances: s.Instances, Budgets: s.Budgets, KubeVirts: kubeVirts.Items, Nodes: nodes.Items}
 	var claims []string
 	for i := range s.volumes {
@@ -237,10 +242,16 @@ func (s *scope) inventory(ctx context.Context) (*vmpolicy.Inventory, error) {
 	}
 	in.Claims, in.Volumes = make([]corev1.PersistentVolumeClaim, len(claims)), make([]corev1.PersistentVolume, len(claims))
 	for i, claim := range claims {
-		err = cmp.Or(err, client.IgnoreNotFound(s.Client.Get(ctx, client.ObjectKey{Namespace: s.Plane.Namespace, Name: claim}, &in.Claims[i], shared)))
-		if name := in.Claims[i].Spec.VolumeName; name != "" {
-			err = cmp.Or(err, client.IgnoreNotFound(s.Client.Get(ctx, client.ObjectKey{Name: name}, &in.Volumes[i], shared)))
+		if err := s.Client.Get(ctx, client.ObjectKey{Namespace: s.Plane.Namespace, Name: claim}, &in.Claims[i], shared); client.IgnoreNotFound(err) != nil {
+			return nil, err
+		}
+		name := in.Claims[i].Spec.VolumeName
+		if name == "" {
+			continue
+		}
+		if err := s.Client.Get(ctx, client.ObjectKey{Name: name}, &in.Volumes[i], shared); client.IgnoreNotFound(err) != nil {
+			return nil, err
 		}
 	}
-	return in, err
+	return in, nil
 }

@@ -12,7 +12,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
@@ -176,19 +175,38 @@ func (s *scope) reconcile(ctx context.Context) error {
 		s.requeueIn(until.Sub(s.now))
 	}
 	next := s.newRollout().next()
-	failure := s.invalid
-	if next.verb == create { // a VM gets the class only if it exists
-		failure = cmp.Or(failure, s.ensurePriorityClass(ctx))
+	err := s.applyChanges(ctx, &next)
+	return s.reportFailures(ctx, next, err)
+}
+
+// applyChanges runs every part and joins their errors. The parts are independent: a VM that cannot be created must not
+// delay the revocation of a password, for example. The order decides which failure the status shows.
+func (s *scope) applyChanges(ctx context.Context, next *step) error {
+	err := s.invalid
+	if next.verb == create { // a VM gets the class only if it exists, and is created without it otherwise
+		err = errors.Join(err, s.ensurePriorityClass(ctx))
 	}
-	failure = cmp.Or(failure, s.applyStep(ctx, &next), s.reconcileVMs(ctx), s.reconcileVolumes(ctx), s.reconcileCredentials(ctx), s.reconcileOwners(ctx))
-	if isConflict(failure) {
-		return failure
+	return errors.Join(err, s.applyStep(ctx, next), s.reconcileVMs(ctx), s.reconcileVolumes(ctx), s.reconcileCredentials(ctx), s.reconcileOwners(ctx))
+}
+
+// reportFailures updates the status, which shows only the first failure that is not a conflict, so that its message
+// matches its reason. It returns all failures except those that the user must fix.
+func (s *scope) reportFailures(ctx context.Context, next step, err error) error {
+	if isConflict(err) {
+		return err
 	}
-	if _, needsUser := errors.AsType[provisionError](failure); needsUser { // reported in the status, not as an error
+	failures := splitErrors(err)
+	var shown error
+	if i := slices.IndexFunc(failures, func(failure error) bool { return !isConflict(failure) }); i >= 0 {
+		shown = failures[i]
+	}
+	if needsUser(shown) {
 		s.requeueIn(retryAfter)
-		return s.updateStatus(ctx, next, failure)
+	} else {
+		shown = s.debounceError(shown)
 	}
-	return cmp.Or(s.updateStatus(ctx, next, s.debounceError(failure)), failure)
+	unexpected := errors.Join(slices.DeleteFunc(failures, needsUser)...)
+	return errors.Join(s.updateStatus(ctx, next, shown), unexpected)
 }
 
 // debounceError repeats an API error for a while. The API server's wording varies between attempts, and every status
@@ -206,20 +224,6 @@ func (s *scope) debounceError(failure error) error {
 func (s *scope) requeueIn(after time.Duration) {
 	after = max(after, time.Millisecond)
 	s.requeue = min(cmp.Or(s.requeue, after), after)
-}
-
-var errStale = errors.New("cached object is stale")
-
-// isConflict reports whether a write failed its precondition. The watch will deliver the new state.
-func isConflict(err error) bool { return errors.Is(err, errStale) || apierrors.IsConflict(err) }
-
-// provisionError has its own reason in the Provisioned condition.
-type provisionError struct{ reason, message string }
-
-func (e provisionError) Error() string { return e.message }
-
-func nameTaken(kind, name string) error {
-	return provisionError{v1alpha1.ReasonNameTaken, kind + " " + name + " already exists and does not belong to this control plane"}
 }
 
 // isManaged reports whether o was created for this control plane or a previous one of the same name.

@@ -2,7 +2,6 @@ package vcp
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -60,7 +59,8 @@ func (s *scope) reconcileCredentials(ctx context.Context) error {
 	if !s.logins.until.IsZero() {
 		s.requeueIn(s.logins.until.Sub(s.now))
 	}
-	return cmp.Or(s.storeHashes(ctx, stored, s.logins.entries), s.logins.failure)
+	// One member's unusable Secret must not delay the other passwords, or the revocation of its own.
+	return errors.Join(s.storeHashes(ctx, stored, s.logins.entries), s.logins.failure)
 }
 
 func (s *scope) revokeCredentials(ctx context.Context) error {
@@ -106,7 +106,8 @@ func (s *scope) readLogins(ctx context.Context, stored map[string][]byte) {
 		if _, definite := errors.AsType[provisionError](err); err != nil && !definite {
 			entry = known
 		}
-		l.entries[uid], l.failure = entry, cmp.Or(l.failure, err)
+		l.entries[uid] = entry
+		l.failure = errors.Join(l.failure, err)
 	}
 	if l.failure != nil {
 		l.until = s.now.Add(retryAfter)

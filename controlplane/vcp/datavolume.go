@@ -3,6 +3,7 @@ package vcp
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -88,17 +89,18 @@ func (s *scope) createVolume(ctx context.Context, want *cdiv1.DataVolume) error 
 	return s.Client.Create(ctx, want)
 }
 
-// reconcileVolumes recreates deleted DataVolumes and applies the deletion policy after a scale-down.
+// reconcileVolumes recreates deleted DataVolumes and applies the deletion policy after a scale-down. It continues
+// after a failure: the deletions concern other members, make their own checks, and may free the quota that was lacking.
 func (s *scope) reconcileVolumes(ctx context.Context) (err error) {
 	if s.Plane.Spec.Paused {
 		return nil
 	}
 	for _, m := range s.group.Members {
 		if s.desired[m.Name] != nil && s.Controls(m) {
-			err = cmp.Or(err, s.ensureVolumes(ctx, m.Name))
+			err = errors.Join(err, s.ensureVolumes(ctx, m.Name))
 		}
 	}
-	return cmp.Or(err, s.deleteVolumes(ctx, func(member string) bool { return !quorum.Declared(s.Plane, member) }))
+	return errors.Join(err, s.deleteVolumes(ctx, func(member string) bool { return !quorum.Declared(s.Plane, member) }))
 }
 
 // deleteVolumes applies the Delete policy to unwanted members once a live read shows that the VM is gone.

@@ -1,7 +1,6 @@
 package vcp
 
 import (
-	"cmp"
 	"context"
 	"reflect"
 
@@ -64,7 +63,10 @@ func (s *scope) applyPDB(ctx context.Context, want budget) error {
 	if want.evictUnready {
 		policy = policyv1.AlwaysAllow
 	}
-	if err := cmp.Or(s.adoptionError(), s.verifyGeneration(ctx)); err != nil {
+	if err := s.adoptionError(); err != nil {
+		return err
+	}
+	if err := s.verifyGeneration(ctx); err != nil {
 		return err
 	}
 	switch b := s.findPDB(); {

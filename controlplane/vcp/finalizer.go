@@ -1,8 +1,8 @@
 package vcp
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -44,7 +44,10 @@ func (s *scope) finalize(ctx context.Context) error {
 		return nil
 	}
 	reason, err := s.reasonToOrphan(ctx)
-	if err = cmp.Or(err, s.verifyGeneration(ctx)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := s.verifyGeneration(ctx); err != nil {
 		return err
 	}
 	switch vms := s.onlyDependents(s.memberVMs()); {
@@ -55,7 +58,8 @@ func (s *scope) finalize(ctx context.Context) error {
 	default:
 		err = s.deleteRest(ctx)
 	}
-	if err = cmp.Or(err, s.revokeCredentials(ctx)); err != nil {
+	// A cleanup that keeps failing must not keep the passwords of a deleted control plane valid.
+	if err := errors.Join(err, s.revokeCredentials(ctx)); err != nil {
 		return err
 	}
 	return hosting.SetFinalizer(ctx, s.Client, s.Plane, false)
@@ -97,11 +101,11 @@ func (s *scope) otherDependents(ctx context.Context) ([]client.Object, error) {
 }
 
 // orphan removes the owner references itself. The garbage collector cannot once the CRD is gone, and it would delete
-// objects that have no second owner yet.
+// objects that have no second owner yet. It continues after a failure, because each object that it releases is safe.
 func (s *scope) orphan(ctx context.Context, vms []client.Object, reason string) error {
 	others, err := s.otherDependents(ctx)
 	for _, o := range append(others, vms...) {
-		err = cmp.Or(err, s.setOwners(ctx, o, slices.DeleteFunc(slices.Clone(o.GetOwnerReferences()), s.namesPlane)))
+		err = errors.Join(err, s.setOwners(ctx, o, slices.DeleteFunc(slices.Clone(o.GetOwnerReferences()), s.namesPlane)))
 	}
 	if err == nil {
 		s.recordEvent(s.Plane, corev1.EventTypeNormal, "Orphaned", "The VMs, disks, PodDisruptionBudget and Secrets are kept: "+reason)
@@ -109,16 +113,24 @@ func (s *scope) orphan(ctx context.Context, vms []client.Object, reason string) 
 	return err
 }
 
-// deleteRest runs once the VMs are gone. Disks are deleted only if the policy is Delete.
+// deleteRest runs once the VMs are gone. Disks are deleted only if the policy is Delete. That cannot be undone, so it
+// comes last and waits for everything else to succeed: a conflict may mean that the cache is out of date.
 func (s *scope) deleteRest(ctx context.Context) error {
 	others, err := s.otherDependents(ctx)
-	return cmp.Or(err, s.deleteAll(ctx, others), s.deleteVolumes(ctx, func(string) bool { return true }))
+	if err != nil {
+		return err
+	}
+	if err := s.deleteAll(ctx, others); err != nil {
+		return err
+	}
+	return s.deleteVolumes(ctx, func(string) bool { return true })
 }
 
+// deleteAll continues after a failure, because each deletion has its own precondition.
 func (s *scope) deleteAll(ctx context.Context, all []client.Object) (err error) {
 	for _, o := range all {
 		if o.GetDeletionTimestamp() == nil {
-			err = cmp.Or(err, hosting.Delete(ctx, s.Client, o))
+			err = errors.Join(err, hosting.Delete(ctx, s.Client, o))
 		}
 	}
 	return err

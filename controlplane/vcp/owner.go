@@ -1,8 +1,8 @@
 package vcp
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -20,13 +20,14 @@ func (s *scope) reconcileOwners(ctx context.Context) (err error) {
 	for _, o := range slices.Concat(s.memberVMs(), s.ownPDB()) {
 		if metav1.IsControlledBy(o, s.Plane) {
 			if failure := s.ensureOwners(ctx, o); !isConflict(failure) { // the watch delivers the change
-				err = cmp.Or(err, failure)
+				err = errors.Join(err, failure)
 			}
 		}
 	}
 	for _, secret := range s.generatedSecrets {
 		if failure := s.ensureOwners(ctx, secret); failure != nil {
-			s.logins.until, err = s.now, cmp.Or(err, failure) // Secrets are not watched: read them again
+			s.logins.until = s.now // Secrets are not watched: read them again
+			err = errors.Join(err, failure)
 		}
 	}
 	return err

@@ -1,9 +1,9 @@
 package vcp
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net"
 	"slices"
@@ -51,7 +51,13 @@ func desiredVMs(plane *v1alpha1.VirtualizedControlPlane) (map[string]*kubevirtv1
 func (s *scope) prepareVM(ctx context.Context, name string) (*kubevirtv1.VirtualMachine, error) {
 	var kubeVirts kubevirtv1.KubeVirtList
 	var classes storagev1.StorageClassList
-	if err := cmp.Or(s.Client.List(ctx, &kubeVirts), s.Client.List(ctx, &classes), s.checkMACs(ctx, s.desired[name])); err != nil {
+	if err := s.Client.List(ctx, &kubeVirts); err != nil {
+		return nil, err
+	}
+	if err := s.Client.List(ctx, &classes); err != nil {
+		return nil, err
+	}
+	if err := s.checkMACs(ctx, s.desired[name]); err != nil {
 		return nil, err
 	}
 	if err := s.ensureVolumes(ctx, name); err != nil {
@@ -66,7 +72,10 @@ func (s *scope) prepareVM(ctx context.Context, name string) (*kubevirtv1.Virtual
 
 // createVM creates a VM, or reclaims an existing one.
 func (s *scope) createVM(ctx context.Context, name string) error {
-	if err := cmp.Or(s.adoptionError(), s.verifyGeneration(ctx)); err != nil {
+	if err := s.adoptionError(); err != nil {
+		return err
+	}
+	if err := s.verifyGeneration(ctx); err != nil {
 		return err
 	}
 	vm := &kubevirtv1.VirtualMachine{}
@@ -176,12 +185,13 @@ func (s *scope) patchVM(ctx context.Context, vm *kubevirtv1.VirtualMachine, patc
 	return patched, err
 }
 
-// reconcileVMs adopts VMs, reverts drift and sets the annotations that the BMC server reads.
+// reconcileVMs adopts VMs, reverts drift and sets the annotations that the BMC server reads. It continues after a
+// failure, because reset protection depends on those annotations.
 func (s *scope) reconcileVMs(ctx context.Context) error {
 	err := s.adoptVMs(ctx)
 	for _, m := range s.group.Members {
 		if s.Controls(m) && m.VM.DeletionTimestamp == nil {
-			err = cmp.Or(err, s.revertDrift(ctx, m.VM), hosting.Annotate(ctx, s.Client, m.VM, s.bmcAnnotations(m)))
+			err = errors.Join(err, s.revertDrift(ctx, m.VM), hosting.Annotate(ctx, s.Client, m.VM, s.bmcAnnotations(m)))
 		}
 	}
 	return err
