@@ -165,6 +165,9 @@ func (s *scope) degraded() metav1.Condition {
 func memberReason(phase v1alpha1.MemberPhase) string { return "Member" + string(phase) }
 
 // isDrained reports whether a member is down because of a drain, or is recovering from one.
+//
+// The first test is also that of [quorum.Hosts.Failed]: change both together. Only the condition needs the second, which
+// keeps its reason from changing while the member returns. The metric has no memory, and never counts a starting member.
 func (s *scope) isDrained(m *quorum.Member) bool {
 	if m.Phase == v1alpha1.MemberStopping && s.Hosts.Cordoned(m.Host) || s.Hosts.Awaited(s.group, m) {
 		return true
