@@ -11,10 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/selection"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
-)
 
-// stateLabel names the VM on KubeVirt's PVC for EFI variables and TPM state. It is also the prefix of the PVC's name.
-const stateLabel = "persistent-state-for"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
+)
 
 // diskIndex holds the PVCs that are known to be pinned.
 type diskIndex struct {
@@ -39,7 +38,7 @@ func indexDisks(inventory *Inventory) diskIndex {
 		c := &inventory.Claims[i]
 		if node := pinned[c.Spec.VolumeName]; node != "" {
 			index.nodes[pvcKey{c.Namespace, c.Name}] = node
-			if vm := c.Labels[stateLabel]; vm != "" {
+			if vm := c.Labels[persistentstate.Label]; vm != "" {
 				index.states[pvcKey{c.Namespace, vm}] = c.Name
 			}
 		}
@@ -93,7 +92,7 @@ func (a *audit) pinnedDisks(m *member) map[string][]string {
 // StateClaim returns the name of the PVC with a VMI's EFI variables and TPM state, or "". No volume of the spec names it.
 func StateClaim(vmi *kubevirtv1.VirtualMachineInstance) string {
 	for i := range vmi.Status.VolumeStatus {
-		if claim := vmi.Status.VolumeStatus[i].PersistentVolumeClaimInfo; claim != nil && strings.HasPrefix(claim.ClaimName, stateLabel+"-") {
+		if claim := vmi.Status.VolumeStatus[i].PersistentVolumeClaimInfo; claim != nil && strings.HasPrefix(claim.ClaimName, persistentstate.Label+"-") {
 			return claim.ClaimName
 		}
 	}

@@ -15,8 +15,8 @@ const (
 	countVMIs        corev1.ResourceName = "count/virtualmachineinstances.kubevirt.io"
 	countDataVolumes corev1.ResourceName = "count/datavolumes.cdi.kubevirt.io"
 
-	// Size of the PVC for a VM's EFI variables, and its label that names the VM.
-	stateSize, stateLabel = 10 * mebibyte, "persistent-state-for"
+	// stateSize is the size of the PVC for a VM's EFI variables.
+	stateSize = 10 * mebibyte
 )
 
 // sizingKinds determine the size of pods and PVCs.

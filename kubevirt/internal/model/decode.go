@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unique"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -95,7 +96,9 @@ func (w *WirePVC) Convert() (*PVC, error) {
 		size = quantityValue(w.Spec.Resources.Requests.Storage)
 	}
 	r := &PVC{Meta: id, Bytes: size, Bound: w.Status.Capacity.Storage != nil, ReadWriteMany: slices.Contains(w.Spec.AccessModes, "ReadWriteMany")}
-	r.StateOf, r.Class, r.Node = w.Metadata.Labels[stateLabel], intern(w.Spec.Class), intern(w.Metadata.VolumeAnnotations.Node)
+	r.StateOf = w.Metadata.Labels[persistentstate.Label]
+	r.Class = intern(w.Spec.Class)
+	r.Node = intern(w.Metadata.VolumeAnnotations.Node)
 	if w.Metadata.Labels[markers.ManagedBy] == markers.Product {
 		if volume := w.Metadata.volume(id); volume.OwnerUID != "" { // a DataVolume's PVC is not owned by the VM
 			volume.BuiltIn, volume.Bytes, volume.Block = true, size, w.Spec.VolumeMode == "Block"

@@ -1,9 +1,10 @@
 package model
 
-import "encoding/json"
+import (
+	"encoding/json"
 
-// stateLabel is KubeVirt's label on the PVC with a VM's persistent EFI variables and TPM state. Its value is the VM's name.
-const stateLabel = "persistent-state-for"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
+)
 
 // EFIStore is the value of the annotation [markers.EFIStore]. KubeVirt fills a persistent EFI variable store at the first
 // start, with or without Secure Boot keys. Later changes of secureBoot in the VM do not reach the guest.
@@ -69,7 +70,7 @@ func (m *Machine) FixedSecureBoot() *bool {
 
 func (m *Machine) SecureBootRemedy() string {
 	return "The VM's persistent EFI variables keep the Secure Boot state of their first start. To change it, power off and delete the PVC labelled " +
-		stateLabel + "=" + m.Name + "; this also deletes the boot entries and the TPM state."
+		persistentstate.Label + "=" + m.Name + "; this also deletes the boot entries and the TPM state."
 }
 
 // Firmware returns the firmware settings for the next start.
