@@ -29,8 +29,8 @@ import (
 
 var prod = client.ObjectKey{Namespace: "cp", Name: "prod"}
 
-// site is the control plane prod in a fake hosting cluster, with a mock OpenShift target and a manual clock.
-type site struct {
+// testEnv is the control plane prod in a fake hosting cluster, with a mock OpenShift target and a manual clock.
+type testEnv struct {
 	*testing.T
 	*reconciler
 	objects    *quorum.Objects
@@ -42,9 +42,9 @@ type site struct {
 	patchErr error
 }
 
-func newSite(t *testing.T, edits ...func(*quorum.Objects)) *site {
+func newTestEnv(t *testing.T, edits ...func(*quorum.Objects)) *testEnv {
 	t.Helper()
-	s := &site{T: t, objects: fixture.ControlPlane(prod.Namespace), time: fixture.Started.Add(time.Hour), target: withFirstNode("", "", "first")}
+	s := &testEnv{T: t, objects: fixture.ControlPlane(prod.Namespace), time: fixture.Started.Add(time.Hour), target: withFirstNode("", "", "first")}
 	s.kubeconfig = serve(t, &s.target)
 	s.objects.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader", Interval: "10s"}
 	for _, edit := range edits {
@@ -71,12 +71,12 @@ func withFirstNode(annotations, spec, bootID string) responses {
 	return openShift.with("nodes", "items:"+fmt.Sprintf(node, 0, annotations, spec, 1, bootID)+fmt.Sprintf(node, 1, "", "", 2, "b")+fmt.Sprintf(node, 2, "", "", 3, "c"))
 }
 
-func (s *site) secret() *corev1.Secret {
+func (s *testEnv) secret() *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: prod.Namespace, Name: "reader"}, Data: map[string][]byte{"kubeconfig": s.kubeconfig}}
 }
 
 // verdicts polls after one interval and returns what is stored.
-func (s *site) verdicts() (all []quorum.Verdict) {
+func (s *testEnv) verdicts() (all []quorum.Verdict) {
 	s.Helper()
 	s.time = s.time.Add(10 * time.Second)
 	_, err := s.Reconcile(s.Context(), reconcile.Request{NamespacedName: prod})
@@ -89,11 +89,11 @@ func (s *site) verdicts() (all []quorum.Verdict) {
 	return all
 }
 
-func (s *site) stopFirstMember() {
+func (s *testEnv) stopFirstMember() {
 	require.NoError(s, s.client.Delete(s.Context(), &s.objects.Instances[0]))
 }
 
-func (s *site) startFirstMember(uid types.UID) {
+func (s *testEnv) startFirstMember(uid types.UID) {
 	vmi := &s.objects.Instances[0]
 	vmi.UID, vmi.ResourceVersion, vmi.CreationTimestamp = uid, "", metav1.NewTime(s.time)
 	require.NoError(s, s.client.Create(s.Context(), vmi))
@@ -113,7 +113,7 @@ func TestUpdateInTargetIsReportedWithoutAffectingHealth(t *testing.T) {
 		"etcd revision": {withFirstNode("", "", "first").with("cluster", revision), []bool{true, true, true}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSite(t)
+			s := newTestEnv(t)
 			before := s.verdicts()
 			s.target = c.target
 			for i, v := range s.verdicts() {
@@ -126,19 +126,19 @@ func TestUpdateInTargetIsReportedWithoutAffectingHealth(t *testing.T) {
 }
 
 func TestUnchangedVerdictIsNotWritten(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	first := s.verdicts()
 	require.Equal(t, first, s.verdicts())
 	require.Equal(t, 3, s.patches)
 }
 
 func TestFailedQueryIsUnknown(t *testing.T) {
-	for problem, fail := range map[string]func(*site){
-		"target API server returned 404 for /readyz":     func(s *site) { s.target = nil },
-		"target kubeconfig Secret reader does not exist": func(s *site) { require.NoError(s, s.client.Delete(s.Context(), s.secret())) },
-		"invalid target kubeconfig Secret reader":        func(s *site) { s.kubeconfig = nil; require.NoError(s, s.client.Update(s.Context(), s.secret())) },
+	for problem, fail := range map[string]func(*testEnv){
+		"target API server returned 404 for /readyz":     func(s *testEnv) { s.target = nil },
+		"target kubeconfig Secret reader does not exist": func(s *testEnv) { require.NoError(s, s.client.Delete(s.Context(), s.secret())) },
+		"invalid target kubeconfig Secret reader":        func(s *testEnv) { s.kubeconfig = nil; require.NoError(s, s.client.Update(s.Context(), s.secret())) },
 	} {
-		s := newSite(t)
+		s := newTestEnv(t)
 		require.False(t, s.verdicts()[0].Unknown)
 		fail(s)
 		for range 2 {
@@ -151,7 +151,7 @@ func TestFailedQueryIsUnknown(t *testing.T) {
 }
 
 func TestMissingSecretIsNotConnectedUntilTargetHasAnswered(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	s.target = nil
 	require.True(t, s.verdicts()[0].Unknown)
 	require.NoError(t, s.client.Delete(t.Context(), s.secret()))
@@ -164,7 +164,7 @@ func TestMissingSecretIsNotConnectedUntilTargetHasAnswered(t *testing.T) {
 }
 
 func TestReleasedVerdictOfMissingSecretIsNotConnectedUnlessInstalled(t *testing.T) {
-	s := newSite(t, func(o *quorum.Objects) {
+	s := newTestEnv(t, func(o *quorum.Objects) {
 		o.Plane.Status.Members[0].Installed = false
 		for i := range o.Machines {
 			metav1.SetMetaDataAnnotation(&o.Machines[i].ObjectMeta, markers.TargetHealth, `{"v":1,"problem":"failed to read target kubeconfig Secret reader (NotFound)"}`)
@@ -177,13 +177,13 @@ func TestReleasedVerdictOfMissingSecretIsNotConnectedUnlessInstalled(t *testing.
 }
 
 func TestNewVMIIsNotHealthyWhileNodeReportsOldBootID(t *testing.T) {
-	for name, between := range map[string]func(*site){
-		"immediate restart": func(*site) {},
-		"time without VMI":  func(s *site) { s.verdicts() },
-		"target outage":     func(s *site) { s.target = nil; s.verdicts() },
+	for name, between := range map[string]func(*testEnv){
+		"immediate restart": func(*testEnv) {},
+		"time without VMI":  func(s *testEnv) { s.verdicts() },
+		"target outage":     func(s *testEnv) { s.target = nil; s.verdicts() },
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSite(t)
+			s := newTestEnv(t)
 			require.Empty(t, s.verdicts()[0].Problem)
 			s.stopFirstMember()
 			between(s)
@@ -200,7 +200,7 @@ func TestNewVMIIsNotHealthyWhileNodeReportsOldBootID(t *testing.T) {
 }
 
 func TestOldBootIDDoesNotBlockForEver(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	s.verdicts()
 	s.stopFirstMember()
 	s.startFirstMember("second")
@@ -210,7 +210,7 @@ func TestOldBootIDDoesNotBlockForEver(t *testing.T) {
 }
 
 func TestNodeWithoutBootIDIsNotHeldBack(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	s.target = withFirstNode("", "", "")
 	s.verdicts()
 	s.stopFirstMember()
@@ -219,7 +219,7 @@ func TestNodeWithoutBootIDIsNotHeldBack(t *testing.T) {
 }
 
 func TestDeclaredMemberIsSeenToLeaveEtcd(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	s.target = s.target.with("etcd-endpoints", "data: {b2: 192.0.2.2, c3: 192.0.2.3}")
 	verdicts := s.verdicts()
 	require.Equal(t, []int64{1, 0, 0}, []int64{verdicts[0].Left, verdicts[1].Left, verdicts[2].Left})

@@ -15,13 +15,13 @@ import (
 )
 
 // electLeader replaces the controller with one that remembers nothing.
-func (s *site) electLeader() *leaseWriter {
+func (s *testEnv) electLeader() *leaseWriter {
 	s.reconciler = newReconciler(s.client, s.live, Options{Now: s.now, Logger: s.logger})
 	return &leaseWriter{reconciler: s.reconciler, namespace: "ours"}
 }
 
 // isCurrent syncs the Lease and reports whether a reader would rely on prod's verdicts.
-func (s *site) isCurrent(w *leaseWriter) bool {
+func (s *testEnv) isCurrent(w *leaseWriter) bool {
 	s.Helper()
 	require.NoError(s, w.sync(s.Context()))
 	objects, err := hosting.Read(s.Context(), s.client, prod)
@@ -29,14 +29,14 @@ func (s *site) isCurrent(w *leaseWriter) bool {
 	return objects.VerdictsExpire.IsZero() || s.time.Before(objects.VerdictsExpire)
 }
 
-func (s *site) leases() []coordinationv1.Lease {
+func (s *testEnv) leases() []coordinationv1.Lease {
 	var leases coordinationv1.LeaseList
 	require.NoError(s, s.client.List(s.Context(), &leases))
 	return leases.Items
 }
 
 func TestVerdictExpiresAtOnceIfItCannotBeReplaced(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	w := s.electLeader()
 	s.verdicts()
 	s.patchErr = errors.New("webhook is down")
@@ -53,7 +53,7 @@ func TestVerdictExpiresAtOnceIfItCannotBeReplaced(t *testing.T) {
 }
 
 func TestVerdictExpiresIfPollIsOverdue(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	w := s.electLeader()
 	s.verdicts()
 	s.time = s.time.Add(69 * time.Second)
@@ -63,7 +63,7 @@ func TestVerdictExpiresIfPollIsOverdue(t *testing.T) {
 }
 
 func TestLeaderChangeKeepsVerdictsCurrent(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	w := s.electLeader()
 	s.verdicts()
 	require.True(t, s.isCurrent(w))
@@ -76,7 +76,7 @@ func TestLeaderChangeKeepsVerdictsCurrent(t *testing.T) {
 }
 
 func TestLeadersThatNeverPollDoNotExtendVerdicts(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	w := s.electLeader()
 	s.verdicts()
 	require.True(t, s.isCurrent(w))
@@ -87,7 +87,7 @@ func TestLeadersThatNeverPollDoNotExtendVerdicts(t *testing.T) {
 }
 
 func TestDeletedLeaseIsCreatedAgain(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	w := s.electLeader()
 	s.verdicts()
 	require.True(t, s.isCurrent(w))
@@ -99,7 +99,7 @@ func TestDeletedLeaseIsCreatedAgain(t *testing.T) {
 }
 
 func TestNoLeaseWithoutTargets(t *testing.T) {
-	s := newSite(t, func(o *quorum.Objects) { o.Plane.Spec.Health.Target = nil })
+	s := newTestEnv(t, func(o *quorum.Objects) { o.Plane.Spec.Health.Target = nil })
 	w := s.electLeader()
 	s.verdicts()
 	require.True(t, s.isCurrent(w))
@@ -107,7 +107,7 @@ func TestNoLeaseWithoutTargets(t *testing.T) {
 }
 
 func Test1000ControlPlanesCostThreeWritesAMinute(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	w := s.electLeader()
 	s.verdicts()
 	for n := range 1000 {

@@ -21,7 +21,7 @@ func withTarget(o *quorum.Objects) {
 }
 
 // report records the target cluster's verdict on the members' current VMIs.
-func (s *site) report(v quorum.Verdict) {
+func (s *testEnv) report(v quorum.Verdict) {
 	s.Helper()
 	for _, m := range s.plane().Status.Members {
 		v.Version, v.Instance = quorum.VerdictVersion, fetch[kubevirtv1.VirtualMachineInstance](s, m.Name).UID
@@ -33,7 +33,7 @@ func (s *site) report(v quorum.Verdict) {
 }
 
 func TestUnverifiedEtcdIsAWarningOnceInstalled(t *testing.T) {
-	s := newSite(t, func(o *quorum.Objects) { o.Plane.Status.Members, o.Plane.Spec.Health.Stabilization = nil, "40m" })
+	s := newTestEnv(t, func(o *quorum.Objects) { o.Plane.Status.Members, o.Plane.Spec.Health.Stabilization = nil, "40m" })
 	s.requireCondition(v1alpha1.EtcdVerified, "False", "AwaitingInstallation")
 	require.NotContains(t, s.warnings(), "EtcdVerified")
 	s.reconciler.Now = func() time.Time { return fixture.Started.Add(time.Hour) }
@@ -43,7 +43,7 @@ func TestUnverifiedEtcdIsAWarningOnceInstalled(t *testing.T) {
 }
 
 func TestAvailabilityIsUnknownWhileTheTargetCannotBeQueried(t *testing.T) {
-	s := newSite(t, withTarget)
+	s := newTestEnv(t, withTarget)
 	s.report(quorum.Verdict{})
 	s.requireCondition(v1alpha1.EtcdVerified, "True", "EtcdVerified")
 	s.warnings()
@@ -53,7 +53,7 @@ func TestAvailabilityIsUnknownWhileTheTargetCannotBeQueried(t *testing.T) {
 }
 
 func TestMigratingMembersAreAvailable(t *testing.T) {
-	s := newSite(t, func(o *quorum.Objects) {
+	s := newTestEnv(t, func(o *quorum.Objects) {
 		for i := range o.Instances {
 			o.Instances[i].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{TargetNode: "host-3", StartTimestamp: new(metav1.NewTime(fixture.Started))}
 		}
@@ -62,7 +62,7 @@ func TestMigratingMembersAreAvailable(t *testing.T) {
 }
 
 func TestConditionsSayWhyAMemberCannotStart(t *testing.T) {
-	s := newSite(t, func(o *quorum.Objects) {
+	s := newTestEnv(t, func(o *quorum.Objects) {
 		o.Instances[1].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Pending, Conditions: []kubevirtv1.VirtualMachineInstanceCondition{
 			{Type: kubevirtv1.VirtualMachineInstanceSynchronized, Status: corev1.ConditionFalse, Message: "exceeded quota"},
 		}}

@@ -18,7 +18,7 @@ import (
 var confirmCommand = regexp.MustCompile(`kubectl annotate vcp -n cp1 prod --overwrite kubevirt-redfish.io/confirm=(\S+)`)
 
 // requireHeld returns the token that the Progressing condition and a Warning event ask for.
-func (s *site) requireHeld(reason, detail string) string {
+func (s *testEnv) requireHeld(reason, detail string) string {
 	s.Helper()
 	require.Empty(s, s.evicted)
 	message := s.requireCondition(v1alpha1.Progressing, "True", reason)
@@ -31,7 +31,7 @@ func (s *site) requireHeld(reason, detail string) string {
 func renameNetwork(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Networks[0].Name = "vlan20" }
 
 func TestIdentityChangeWaitsForItsOwnConfirmation(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	s.changeSpec(renameNetwork)
 	require.Empty(t, s.updated())
 	first := s.requireHeld("ConfirmationRequired", "prod-0, prod-1, prod-2: network machines is removed")
@@ -60,7 +60,7 @@ func TestStoppedMembersNeedConfirmationOnlyIfTheyMayHoldData(t *testing.T) {
 		"control plane was renewed": {func(o *quorum.Objects) { o.Plane.CreationTimestamp = metav1.NewTime(fixture.Started.Add(time.Minute)) }, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSite(t, func(o *quorum.Objects) {
+			s := newTestEnv(t, func(o *quorum.Objects) {
 				o.Plane.Status.Members = nil
 				for i := range o.Machines {
 					o.Machines[i].Spec.RunStrategy, o.Instances[i].Status.Phase = new(kubevirtv1.RunStrategyHalted), kubevirtv1.Succeeded
@@ -85,7 +85,7 @@ func withAddresses(o *quorum.Objects) {
 }
 
 func TestRolloutStopsWhenAMemberReturnsWithoutItsAddresses(t *testing.T) {
-	s := newSite(t, withAddresses)
+	s := newTestEnv(t, withAddresses)
 	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
 		spec.Networks[0].NetworkAttachmentDefinition = "other"
 	})
@@ -105,7 +105,7 @@ func TestRolloutStopsWhenAMemberReturnsWithoutItsAddresses(t *testing.T) {
 }
 
 func TestCorrectedSpecGoesFirstToTheMemberThatLostItsAddresses(t *testing.T) {
-	s := newSite(t, withAddresses)
+	s := newTestEnv(t, withAddresses)
 	s.changeSpec(moreCPUs)
 	s.restart("prod-0", "192.0.2.10")
 	s.restart("prod-1")
@@ -117,12 +117,12 @@ func TestCorrectedSpecGoesFirstToTheMemberThatLostItsAddresses(t *testing.T) {
 }
 
 func TestAddressesMayChangeOutsideARolloutAndOnThePodNetwork(t *testing.T) {
-	s := newSite(t, withAddresses)
+	s := newTestEnv(t, withAddresses)
 	s.restart("prod-2", "198.51.100.7")
 	s.changeSpec(moreCPUs)
 	require.Equal(t, "prod-0", s.evicted)
 
-	s = newSite(t, withAddresses, func(o *quorum.Objects) {
+	s = newTestEnv(t, withAddresses, func(o *quorum.Objects) {
 		o.Instances[0].Spec.Networks[0].NetworkSource = kubevirtv1.NetworkSource{Pod: &kubevirtv1.PodNetwork{}}
 	})
 	s.changeSpec(moreCPUs)

@@ -12,29 +12,29 @@ import (
 )
 
 func TestInstalledBelongsToTheRootClaim(t *testing.T) {
-	recreateClaim := func(s *site) {
+	recreateClaim := func(s *testEnv) {
 		require.NoError(s, s.client.Delete(s.Context(), newClaim("prod-0-root", "first")))
 		s.settle()
 		require.NoError(s, s.client.Create(s.Context(), newClaim("prod-0-root", "second")))
 	}
 	for name, c := range map[string]struct {
-		change func(*site)
+		change func(*testEnv)
 		want   v1alpha1.MemberPhase
 	}{
 		"a new blank disk": {recreateClaim, v1alpha1.MemberInstalling},
-		"a restore in place": {func(s *site) {
+		"a restore in place": {func(s *testEnv) {
 			modify(s, "prod-0-root", func(v *cdiv1.DataVolume) {
 				v.Annotations = map[string]string{cdiv1.AnnPrePopulated: v.Name}
 			})
 			recreateClaim(s)
 		}, v1alpha1.MemberHealthy},
-		"a restore to another volume": {func(s *site) {
+		"a restore to another volume": {func(s *testEnv) {
 			require.NoError(s, s.client.Create(s.Context(), newClaim("restored", "second")))
 			modify(s, "prod-0", func(vm *kubevirtv1.VirtualMachine) { vm.Spec.Template.Spec.Volumes[0].DataVolume.Name = "restored" })
 		}, v1alpha1.MemberHealthy},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSite(t)
+			s := newTestEnv(t)
 			insertISO(s, "prod-0")
 			s.settle()
 			require.True(t, s.plane().Status.Members[0].Installed, "a status without rootVolume stays installed")
@@ -49,7 +49,7 @@ func TestInstalledBelongsToTheRootClaim(t *testing.T) {
 }
 
 // insertISO loads the drive that a blank disk falls through to.
-func insertISO(s *site, member string) {
+func insertISO(s *testEnv, member string) {
 	iso := kubevirtv1.Volume{Name: markers.CdDisk}
 	modify(s, member, func(vm *kubevirtv1.VirtualMachine) {
 		vm.Spec.Template.Spec.Volumes = append(vm.Spec.Template.Spec.Volumes, iso)

@@ -36,8 +36,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// site runs the reconciler on the fixture's control plane in a fake cluster.
-type site struct {
+// testEnv runs the reconciler on the fixture's control plane in a fake cluster.
+type testEnv struct {
 	*testing.T
 	reconciler *Reconciler
 	client     client.Client
@@ -46,7 +46,7 @@ type site struct {
 	evicted string
 }
 
-func newSite(t *testing.T, edits ...func(*quorum.Objects)) *site {
+func newTestEnv(t *testing.T, edits ...func(*quorum.Objects)) *testEnv {
 	t.Helper()
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Finalizers = []string{markers.Finalizer}
@@ -64,7 +64,7 @@ func newSite(t *testing.T, edits ...func(*quorum.Objects)) *site {
 	scheme := hosting.Scheme()
 	codecs := serializer.NewCodecFactory(scheme)
 	tracker := clienttesting.NewObjectTracker(scheme, codecs.UniversalDecoder()) // the default one cannot track a VMI's unsigned fields
-	s := &site{T: t, events: make(chan string, 1000)}
+	s := &testEnv{T: t, events: make(chan string, 1000)}
 	s.client = fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(objects...).WithStatusSubresource(o.Plane).
 		WithInterceptorFuncs(interceptor.Funcs{Delete: s.interceptDelete}).Build()
 	core := &restfake.RESTClient{GroupVersion: corev1.SchemeGroupVersion, NegotiatedSerializer: codecs.WithoutConversion()}
@@ -81,7 +81,7 @@ func newSite(t *testing.T, edits ...func(*quorum.Objects)) *site {
 }
 
 // interceptDelete records the deletion of a pod, which replaces an eviction that only the PDB would deny.
-func (s *site) interceptDelete(ctx context.Context, c client.WithWatch, o client.Object, options ...client.DeleteOption) error {
+func (s *testEnv) interceptDelete(ctx context.Context, c client.WithWatch, o client.Object, options ...client.DeleteOption) error {
 	if _, isPod := o.(*corev1.Pod); isPod {
 		s.evicted = strings.TrimPrefix(o.GetName(), "launcher-")
 		return nil
@@ -94,7 +94,7 @@ func newClaim(name string, uid types.UID) *corev1.PersistentVolumeClaim {
 }
 
 // settle reconciles until an eviction is requested, or often enough for every other step.
-func (s *site) settle() {
+func (s *testEnv) settle() {
 	s.Helper()
 	s.evicted = ""
 	for i := 0; i < 5 && s.evicted == ""; i++ {
@@ -106,7 +106,7 @@ func (s *site) settle() {
 func fetch[T any, P interface {
 	*T
 	client.Object
-}](s *site, name string) P {
+}](s *testEnv, name string) P {
 	s.Helper()
 	o := P(new(T))
 	require.NoError(s, s.client.Get(s.Context(), client.ObjectKey{Namespace: "cp1", Name: name}, o))
@@ -116,19 +116,19 @@ func fetch[T any, P interface {
 func modify[T any, P interface {
 	*T
 	client.Object
-}](s *site, name string, edit func(P)) {
+}](s *testEnv, name string, edit func(P)) {
 	s.Helper()
 	o := fetch[T, P](s, name)
 	edit(o)
 	require.NoError(s, s.client.Update(s.Context(), o))
 }
 
-func (s *site) plane() *v1alpha1.VirtualizedControlPlane {
+func (s *testEnv) plane() *v1alpha1.VirtualizedControlPlane {
 	return fetch[v1alpha1.VirtualizedControlPlane](s, "prod")
 }
 
 // requireCondition returns the condition's message.
-func (s *site) requireCondition(kind string, status metav1.ConditionStatus, reason string) string {
+func (s *testEnv) requireCondition(kind string, status metav1.ConditionStatus, reason string) string {
 	s.Helper()
 	conditions := s.plane().Status.Conditions
 	c := meta.FindStatusCondition(conditions, kind)
@@ -137,7 +137,7 @@ func (s *site) requireCondition(kind string, status metav1.ConditionStatus, reas
 	return c.Message
 }
 
-func (s *site) changeSpec(edit func(*v1alpha1.VirtualizedControlPlaneSpec)) {
+func (s *testEnv) changeSpec(edit func(*v1alpha1.VirtualizedControlPlaneSpec)) {
 	s.Helper()
 	modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) {
 		edit(&p.Spec)
@@ -146,14 +146,14 @@ func (s *site) changeSpec(edit func(*v1alpha1.VirtualizedControlPlaneSpec)) {
 	s.settle()
 }
 
-func (s *site) annotate(key, value string) {
+func (s *testEnv) annotate(key, value string) {
 	s.Helper()
 	modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) { metav1.SetMetaDataAnnotation(&p.ObjectMeta, key, value) })
 	s.settle()
 }
 
 // restart replaces a member's VMI with a healthy one that runs the VM's template and has the addresses.
-func (s *site) restart(member string, addresses ...string) {
+func (s *testEnv) restart(member string, addresses ...string) {
 	s.Helper()
 	template, vmi := fetch[kubevirtv1.VirtualMachine](s, member).Spec.Template, fetch[kubevirtv1.VirtualMachineInstance](s, member)
 	require.NoError(s, s.client.Delete(s.Context(), vmi))
@@ -165,7 +165,7 @@ func (s *site) restart(member string, addresses ...string) {
 }
 
 // updated returns the members whose VM has the spec's template.
-func (s *site) updated() (names []string) {
+func (s *testEnv) updated() (names []string) {
 	s.Helper()
 	desired, err := desiredVMs(s.plane())
 	require.NoError(s, err)
@@ -178,7 +178,7 @@ func (s *site) updated() (names []string) {
 }
 
 // warnings returns the Warning events since the last call, one per line.
-func (s *site) warnings() (text string) {
+func (s *testEnv) warnings() (text string) {
 	for len(s.events) > 0 {
 		if e := <-s.events; strings.HasPrefix(e, corev1.EventTypeWarning) {
 			text += e + "\n"
@@ -187,7 +187,7 @@ func (s *site) warnings() (text string) {
 	return text
 }
 
-func powerOff(s *site, member string) {
+func powerOff(s *testEnv, member string) {
 	s.Helper()
 	modify(s, member, func(vm *kubevirtv1.VirtualMachine) { vm.Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) })
 	require.NoError(s, s.client.Delete(s.Context(), fetch[kubevirtv1.VirtualMachineInstance](s, member)))
@@ -196,7 +196,7 @@ func powerOff(s *site, member string) {
 func moreCPUs(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.CPU++ }
 
 func TestPausedControlPlaneOnlyKeepsItsPDB(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Paused = true })
 	require.Empty(t, s.evicted)
 	s.changeSpec(moreCPUs)
@@ -216,7 +216,7 @@ func TestPausedControlPlaneOnlyKeepsItsPDB(t *testing.T) {
 }
 
 func TestRequestedRestartsAffectOnlyTheListedVMIs(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	s.annotate(markers.Restart, "cp1-prod-0-instance, cp1-prod-2-instance,,unknown")
 	for _, member := range []string{"prod-0", "prod-2"} {
 		require.Equal(t, member, s.evicted)
@@ -235,7 +235,7 @@ func TestRequestedRestartsAffectOnlyTheListedVMIs(t *testing.T) {
 }
 
 func TestRolloutLeavesTheTurnToADrain(t *testing.T) {
-	s := newSite(t)
+	s := newTestEnv(t)
 	node := fixture.Host(2)
 	require.NoError(t, s.client.Patch(t.Context(), node, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"unschedulable": true}}`))))
 	s.changeSpec(moreCPUs)
@@ -244,7 +244,7 @@ func TestRolloutLeavesTheTurnToADrain(t *testing.T) {
 }
 
 func TestSingleMemberIsRestartedOnlyWithAllowDowntime(t *testing.T) {
-	s := newSite(t, func(o *quorum.Objects) {
+	s := newTestEnv(t, func(o *quorum.Objects) {
 		o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1]
 	})
 	s.changeSpec(moreCPUs)
@@ -255,7 +255,7 @@ func TestSingleMemberIsRestartedOnlyWithAllowDowntime(t *testing.T) {
 }
 
 func TestRolloutFinishesWithoutAGuestAgent(t *testing.T) {
-	s := newSite(t, withTarget, func(o *quorum.Objects) {
+	s := newTestEnv(t, withTarget, func(o *quorum.Objects) {
 		o.Plane.Status.Members, o.Plane.Spec.Health.InstallTimeout = nil, "15m"
 		for i := range o.Instances {
 			o.Instances[i].Status.Conditions, o.Launchers[i].Status.Conditions = nil, nil
