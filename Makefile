@@ -21,7 +21,7 @@ TEST     = GOGC=400 $(GO) test $(TESTFLAGS)
 RACE     = -race -gcflags=golang.org/x/crypto/blowfish=-race=false
 # The slowest packages come first, so that the others are linked while they wait.
 ALL      = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat ./...
-PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./cmd/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
+PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./internal/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 
 .DEFAULT_GOAL = help
 

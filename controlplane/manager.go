@@ -22,6 +22,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/target"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/vcp"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -70,7 +71,7 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 	recorder := mgr.GetEventRecorder(markers.Prefix + markers.Controller)
 	planes := &vcp.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
-		ServerNamespace: o.Namespace, BMCURL: cmp.Or(o.BMCURL, "https://kubevirt-redfish."+o.Namespace+".svc:8443"),
+		ServerNamespace: o.Namespace, BMCURL: cmp.Or(o.BMCURL, string(bmc.DefaultService(o.Namespace))),
 	}
 	drains := &maintenance.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,

@@ -18,9 +18,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 const (
@@ -154,25 +154,16 @@ func (c *Credentials) readLogin(ctx context.Context, k model.Key) (login, error)
 	return parseLogin(&secret)
 }
 
-// parseLogin requires the Secret to opt in by type and label. Otherwise anyone who can annotate a VM could guess
-// passwords against any Secret in the namespace.
 func parseLogin(secret *corev1.Secret) (login, error) {
-	if secret.Type != markers.Credentials && secret.Type != corev1.SecretTypeBasicAuth {
-		return login{}, invalidSecretError(fmt.Sprintf("the Secret's type must be %s or %s", markers.Credentials, corev1.SecretTypeBasicAuth))
+	found, err := bmc.VMLogin(secret)
+	if err != nil {
+		return login{}, invalidSecretError("the Secret " + err.Error())
 	}
-	if secret.Labels[markers.Credentials] != "true" {
-		return login{}, invalidSecretError(fmt.Sprintf("the Secret needs the label %s=true", markers.Credentials))
-	}
-	user := string(secret.Data[corev1.BasicAuthUsernameKey])
-	if !auth.ValidName(user) {
-		return login{}, invalidSecretError("the username must be up to 63 letters, digits, underscores, hyphens and dots, without a line break")
-	}
-	text := string(secret.Data[corev1.BasicAuthPasswordKey])
-	password, err := auth.PlainPassword(text)
+	password, err := auth.PlainPassword(found.Password)
 	if err != nil {
 		return login{}, invalidSecretError(err.Error())
 	}
-	return login{auth.UserName(user), password, auth.PasswordWarning(text)}, nil
+	return login{auth.UserName(found.Username), password, auth.PasswordWarning(found.Password)}, nil
 }
 
 func (c *Credentials) markSuspected(keys []model.Key) {

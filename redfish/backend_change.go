@@ -9,6 +9,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // Kinds of ErrInvalid with which [Machine].Configure rejects the target [BootHTTP].
@@ -181,7 +183,7 @@ func notInList(path, value, detail string) error {
 
 func invalidValue(id MessageID, path, value, detail string) error {
 	return &Error{
-		Status: http.StatusBadRequest, Message: id, Args: []string{truncate(value, maxShownValue), propertyName(path)},
+		Status: http.StatusBadRequest, Message: id, Args: []string{text.Truncate(value, maxShownValue), propertyName(path)},
 		Related: []string{"#/" + path}, Detail: detail, Err: ErrInvalid,
 	}
 }
@@ -213,7 +215,7 @@ func (c *Change) auditAttrs() []slog.Attr {
 		attrs = append(attrs, slog.String("target", string(*c.Target)))
 	}
 	if c.Next != nil {
-		attrs = append(attrs, slog.String("next", truncate(c.Next.ID, maxShownValue)))
+		attrs = append(attrs, slog.String("next", text.Truncate(c.Next.ID, maxShownValue)))
 	}
 	if c.HTTPBootURI != nil {
 		attrs = append(attrs, slog.String("httpBootUri", serverOf(*c.HTTPBootURI)))
@@ -225,13 +227,13 @@ func (c *Change) auditAttrs() []slog.Attr {
 		attrs = append(attrs, slog.Bool("secureBoot", *c.SecureBoot))
 	}
 	if c.Order != nil {
-		attrs = append(attrs, slog.String("order", truncate(strings.Join(c.Order, " "), maxShownPath)))
+		attrs = append(attrs, slog.String("order", text.Truncate(strings.Join(c.Order, " "), maxShownPath)))
 	}
 	if c.AssetTag != nil {
-		attrs = append(attrs, slog.String("assetTag", truncate(*c.AssetTag, maxShownValue)))
+		attrs = append(attrs, slog.String("assetTag", text.Truncate(*c.AssetTag, maxShownValue)))
 	}
 	if c.Indicator != nil {
-		attrs = append(attrs, slog.String("indicator", truncate(string(*c.Indicator), maxShownValue)))
+		attrs = append(attrs, slog.String("indicator", text.Truncate(string(*c.Indicator), maxShownValue)))
 	}
 	if c.IndicatorActive != nil {
 		attrs = append(attrs, slog.Bool("indicatorActive", *c.IndicatorActive))

@@ -1,6 +1,10 @@
 package redfish
 
-import "net/url"
+import (
+	"net/url"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
 
 // MediaID is the Id of a virtual media device.
 type MediaID string
@@ -51,5 +55,5 @@ func serverOf(uri string) string {
 	if err != nil || !isImageURL(uri) {
 		return ""
 	}
-	return u.Scheme + "://" + truncate(u.Host, maxShownValue)
+	return u.Scheme + "://" + text.Truncate(u.Host, maxShownValue)
 }

@@ -3,9 +3,10 @@ package redfish
 import (
 	"errors"
 	"net/http"
-	"strings"
 
 	"github.com/gorilla/websocket"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // closure is why a console closes. Its code tells the client whether to reconnect; see docs/consoles.md.
@@ -32,7 +33,7 @@ func (c *closure) Error() string { return c.reason }
 // frame returns the payload of the close frame, which is limited to 125 bytes.
 func (c *closure) frame() []byte {
 	const maxReason = 123
-	return websocket.FormatCloseMessage(c.code, strings.ToValidUTF8(c.reason[:min(len(c.reason), maxReason)], ""))
+	return websocket.FormatCloseMessage(c.code, text.Prefix(c.reason, maxReason))
 }
 
 // asClosure maps an error by the response that it would cause in a handshake.

@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // parameters are the members of an action's request body.
@@ -45,7 +47,7 @@ func (p parameters) unknown(name string, known []string) error {
 	if i := slices.IndexFunc(known, func(k string) bool { return strings.EqualFold(k, name) }); i >= 0 {
 		detail = "Parameter names are case-sensitive: use " + known[i] + "."
 	}
-	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterUnknown, Args: []string{p.action, truncate(name, maxShownValue)}, Detail: detail}
+	return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterUnknown, Args: []string{p.action, text.Truncate(name, maxShownValue)}, Detail: detail}
 }
 
 // oneOf returns a mandatory parameter with one of the allowed values.

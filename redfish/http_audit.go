@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // auditAction marks a routed request as an attempted change.
@@ -34,8 +35,8 @@ const maxShownUser = 256
 // recordChange passes the request's change, if any, to the platform.
 func (req *request) recordChange(at time.Time) {
 	if recorder, ok := req.target.(ChangeRecorder); ok && req.change != nil {
-		message := "User " + strconv.Quote(truncate(string(req.principal.User), maxShownUser)) + " " + req.change.text
-		recorder.RecordChange(ChangeRecord{Reason: req.change.reason, Message: truncate(message, maxShownPath), At: at})
+		message := "User " + strconv.Quote(text.Truncate(string(req.principal.User), maxShownUser)) + " " + req.change.text
+		recorder.RecordChange(ChangeRecord{Reason: req.change.reason, Message: text.Truncate(message, maxShownPath), At: at})
 	}
 }
 
@@ -51,7 +52,7 @@ func formatAttrs(attrs []slog.Attr) string {
 // describe returns the method, path and details of an audited request.
 func (req *request) describe() string {
 	details := slices.DeleteFunc(slices.Clone(req.auditAttrs), func(attr slog.Attr) bool { return attr.Key == "action" })
-	return req.r.Method + " " + truncate(req.r.URL.EscapedPath(), maxAuditedPath) + formatAttrs(details)
+	return req.r.Method + " " + text.Truncate(req.r.URL.EscapedPath(), maxAuditedPath) + formatAttrs(details)
 }
 
 // logAudit records a write or a failed login in the process log and, if the caller may see the VM, in its audit log. An

@@ -9,6 +9,8 @@ import (
 	"mime"
 	"net/http"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 const (
@@ -78,7 +80,7 @@ func checkShape(d *json.Decoder, depth int) error {
 		if start == json.Delim('{') {
 			name, _ := mustToken(d).(string)
 			if seen[name] {
-				return &Error{Status: http.StatusBadRequest, Message: MsgPropertyDuplicate, Args: []string{truncate(name, maxShownValue)}}
+				return &Error{Status: http.StatusBadRequest, Message: MsgPropertyDuplicate, Args: []string{text.Truncate(name, maxShownValue)}}
 			}
 			seen[name] = true
 		}

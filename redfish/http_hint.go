@@ -8,14 +8,15 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // allowedValues lists the values of parameters and properties that have no @Redfish.AllowableValues annotation.
 var allowedValues = map[string][]string{
-	"AccountTypes": accountTypes, "BootMode": bootModes, "DeliveryRetryPolicy": toStrings(retryPolicies),
-	"EventFormatType": {formatEvent}, "EventType": toStrings(filterTypes), "EventTypes": toStrings(filterTypes),
-	"MessageSeverity": toStrings(severities), "Protocol": {protocolRedfish}, "RoleId": toStrings(auth.Roles),
-	"Severities": toStrings(severities), "SubscriptionType": {kindRedfishEvent},
+	"AccountTypes": accountTypes, "BootMode": bootModes, "DeliveryRetryPolicy": text.Strings(retryPolicies),
+	"EventFormatType": {formatEvent}, "EventType": text.Strings(filterTypes), "EventTypes": text.Strings(filterTypes),
+	"MessageSeverity": text.Strings(severities), "Protocol": {protocolRedfish}, "RoleId": text.Strings(auth.Roles),
+	"Severities": text.Strings(severities), "SubscriptionType": {kindRedfishEvent},
 	"TransferMethod": transferMethods, "TransferProtocolType": transferProtocols,
 }
 

@@ -8,6 +8,8 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // bodyParser runs the setters over a PATCH or POST body.
@@ -161,7 +163,7 @@ func isEmpty(value json.RawMessage) bool {
 // propertyError rejects a property. Pass a nil value if the message does not include it.
 func propertyError(id MessageID, path string, value json.RawMessage) *Error {
 	name := propertyName(path)
-	rejection := &Error{Status: http.StatusBadRequest, Message: id, Args: []string{name}, Related: []string{"#/" + truncate(path, maxShownPath)}}
+	rejection := &Error{Status: http.StatusBadRequest, Message: id, Args: []string{name}, Related: []string{"#/" + text.Truncate(path, maxShownPath)}}
 	if value != nil {
 		rejection.Args, rejection.Detail = []string{displayValue(name, unquote(value)), name}, valueHint(name, unquote(value))
 	}
@@ -173,7 +175,7 @@ func missingProperty(name, detail string) error {
 }
 
 func propertyName(path string) string {
-	return truncate(path[strings.LastIndexByte(path, '/')+1:], maxShownValue)
+	return text.Truncate(path[strings.LastIndexByte(path, '/')+1:], maxShownValue)
 }
 
 // unquote decodes a JSON string and returns other values verbatim.

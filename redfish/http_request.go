@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // request holds the state of one HTTP request. It wraps the ResponseWriter to capture the response for the log.
@@ -101,12 +102,12 @@ func (req *request) mustChangePassword() bool {
 func (req *request) notFoundError() error {
 	path := req.r.URL.Path
 	if at := strings.Index(path, "/Actions/"); at > 0 && req.r.Method == http.MethodPost {
-		return &Error{Status: http.StatusNotFound, Message: MsgActionNotSupported, Args: []string{truncate(path[at+len("/Actions/"):], maxShownValue)}}
+		return &Error{Status: http.StatusNotFound, Message: MsgActionNotSupported, Args: []string{text.Truncate(path[at+len("/Actions/"):], maxShownValue)}}
 	}
 	return ErrNotFound
 }
 
-func (req *request) displayPath() string { return truncate(req.r.URL.Path, maxShownPath) }
+func (req *request) displayPath() string { return text.Truncate(req.r.URL.Path, maxShownPath) }
 
 func (req *request) sendError(err error) {
 	req.err = err
@@ -116,7 +117,7 @@ func (req *request) sendError(err error) {
 	}
 	apiErr := asError(req.displayPath(), err)
 	if loginErr := (*auth.LoginError)(nil); errors.As(err, &loginErr) {
-		req.auditAttrs = append(req.auditAttrs, slog.String("login", truncate(string(loginErr.User), maxShownValue)))
+		req.auditAttrs = append(req.auditAttrs, slog.String("login", text.Truncate(string(loginErr.User), maxShownValue)))
 	}
 	// Disconnects, login floods and features that this deployment lacks are not server errors.
 	expected := errors.Is(err, context.Canceled) || errors.Is(err, auth.ErrBusy) || apiErr.Status == http.StatusNotImplemented
@@ -185,7 +186,7 @@ func (req *request) logRequest() {
 	from, _, _ := net.SplitHostPort(req.r.RemoteAddr)
 	access := slog.NewRecord(req.start.Add(elapsed), slog.LevelInfo, AccessRecord, 0) // avoids Logger's caller lookup
 	access.AddAttrs(
-		slog.String("request", req.id[0]), slog.String("method", truncate(req.r.Method, maxShownValue)), slog.String("path", req.displayPath()),
+		slog.String("request", req.id[0]), slog.String("method", text.Truncate(req.r.Method, maxShownValue)), slog.String("path", req.displayPath()),
 		slog.String("system", string(req.system)), slog.String("user", string(req.principal.User)), slog.String("from", from),
 		slog.Int("status", req.status), slog.Int("bytes", req.bytes), slog.Int64("micros", elapsed.Microseconds()))
 	if handler := log.Handler(); handler.Enabled(ctx, access.Level) {

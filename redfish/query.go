@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // query holds the parsed parameters of a GET (DSP0266, section "Query parameters").
@@ -68,7 +70,7 @@ func parseQuery(raw string) (*query, error) {
 		parse := parameterParsers[name]
 		switch {
 		case parse == nil && strings.HasPrefix(name, "$"):
-			return nil, &Error{Status: http.StatusNotImplemented, Message: MsgQueryParameterUnsupported, Args: []string{truncate(name, maxShownValue)}}
+			return nil, &Error{Status: http.StatusNotImplemented, Message: MsgQueryParameterUnsupported, Args: []string{text.Truncate(name, maxShownValue)}}
 		case parse == nil:
 			continue
 		case slices.Contains(seen, name):
@@ -116,7 +118,7 @@ func parseExpand(q *query, value string) error {
 	if q.expand.levels < 1 || q.expand.levels > maxLevels {
 		return &Error{
 			Status: http.StatusBadRequest, Message: MsgQueryParameterOutOfRange,
-			Args: []string{truncate(value, maxShownValue), "$expand", "1 to " + strconv.Itoa(maxLevels)},
+			Args: []string{text.Truncate(value, maxShownValue), "$expand", "1 to " + strconv.Itoa(maxLevels)},
 		}
 	}
 	return nil
@@ -125,7 +127,7 @@ func parseExpand(q *query, value string) error {
 func parseNumber(name, value string) (int, error) {
 	n, err := strconv.Atoi(value)
 	if err != nil {
-		return 0, &Error{Status: http.StatusBadRequest, Message: MsgQueryParameterValueType, Args: []string{truncate(value, maxShownValue), name}, Err: err}
+		return 0, &Error{Status: http.StatusBadRequest, Message: MsgQueryParameterValueType, Args: []string{text.Truncate(value, maxShownValue), name}, Err: err}
 	}
 	return n, checkFormat(n >= 0, name, value)
 }
@@ -143,7 +145,7 @@ func checkFormat(valid bool, name, value string) error {
 }
 
 func queryFormatError(name, value, detail string) error {
-	return &Error{Status: http.StatusBadRequest, Message: MsgQueryParameterValueFormat, Args: []string{truncate(value, maxShownValue), name}, Detail: detail}
+	return &Error{Status: http.StatusBadRequest, Message: MsgQueryParameterValueFormat, Args: []string{text.Truncate(value, maxShownValue), name}, Detail: detail}
 }
 
 func invalidCombination() error {

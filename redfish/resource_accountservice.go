@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 type accountService struct {
@@ -161,7 +162,7 @@ func (a *accountChange) checkChassis(req *request, granted auth.Grants) error {
 		if !slices.Contains(allowed, name) && !slices.Contains(granted.Names(), name) {
 			sent, _ := json.Marshal(*a.chassis) // strings always encode
 			rejection := propertyError(MsgPropertyValueNotInList, chassisProperty, sent)
-			rejection.Detail = allowedHint("Each chassis", toStrings(allowed))
+			rejection.Detail = allowedHint("Each chassis", text.Strings(allowed))
 			return rejection
 		}
 	}
@@ -281,7 +282,7 @@ func (req *request) changeAccount(found *auth.Account, a *accountChange) error {
 
 func deleteAccount(req *request) error {
 	name := accountName(req)
-	req.auditAttrs = append(req.auditAttrs, slog.String("account", truncate(string(name), maxShownValue)))
+	req.auditAttrs = append(req.auditAttrs, slog.String("account", text.Truncate(string(name), maxShownValue)))
 	if err := req.service.Accounts.Remove(req.r.Context(), name); err != nil {
 		return accountError(name, err)
 	}

@@ -1,5 +1,9 @@
 package redfish
 
+import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
 // actionInfo describes an action's parameters.
 type actionInfo struct {
 	head
@@ -34,7 +38,7 @@ const (
 
 func resetActionInfo(_ *Service, m *System, _ map[string]string) (resource, error) {
 	return newActionInfo(systemURI(m.ID)+resetInfo, "Parameters of Reset", []actionParameter{
-		{Name: "ResetType", Required: true, DataType: typeString, Allowed: toStrings(m.Resets)},
+		{Name: "ResetType", Required: true, DataType: typeString, Allowed: text.Strings(m.Resets)},
 	}), nil
 }
 

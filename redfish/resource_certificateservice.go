@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 type certificateService struct {
@@ -294,7 +295,7 @@ func replaceCertificate(req *request) error {
 		return certificateError(replaceCertificateAction, "CertificateUri", err)
 	}
 	leaf, _ := req.service.Certificates.Current()
-	req.auditAttrs = append(req.auditAttrs, slog.String("subject", truncate(leaf.Subject.String(), maxShownPath)), slog.Time("until", leaf.NotAfter))
+	req.auditAttrs = append(req.auditAttrs, slog.String("subject", text.Truncate(leaf.Subject.String(), maxShownPath)), slog.Time("until", leaf.NotAfter))
 	req.Header()["Location"] = []string{certificate.ODataID} // required by the action's schema
 	req.sendNoContent()
 	return nil

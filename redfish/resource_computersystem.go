@@ -6,6 +6,8 @@ import (
 	"log/slog"
 	"maps"
 	"net/http"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 type computerSystem struct {
@@ -377,7 +379,7 @@ func resetSystem(req *request) error {
 	if err != nil {
 		return err
 	}
-	value, err := params.oneOf("ResetType", toStrings(m.Describe().Resets)...)
+	value, err := params.oneOf("ResetType", text.Strings(m.Describe().Resets)...)
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 const (
@@ -83,9 +85,9 @@ var testEventParameters = []actionParameter{
 	{Name: "MessageId", Required: true, DataType: typeString},
 	{Name: "Message", DataType: typeString},
 	{Name: "MessageArgs", DataType: typeStrings},
-	{Name: "MessageSeverity", DataType: typeString, Allowed: toStrings(severities)},
+	{Name: "MessageSeverity", DataType: typeString, Allowed: text.Strings(severities)},
 	{Name: "Severity", DataType: typeString},
-	{Name: "EventType", DataType: typeString, Allowed: toStrings(filterTypes)},
+	{Name: "EventType", DataType: typeString, Allowed: text.Strings(filterTypes)},
 	{Name: "EventId", DataType: typeString},
 	{Name: "EventTimestamp", DataType: typeString},
 	{Name: "EventGroupId", DataType: typeNumber},

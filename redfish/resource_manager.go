@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/google/uuid"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 type manager struct {
@@ -80,7 +82,7 @@ const managerResetAction = "Manager.Reset"
 // managerResets are both graceful: all managers share one service, and other users' requests must finish.
 var managerResets = []ResetType{ResetGracefulRestart, ResetForceRestart}
 
-var managerResetParameters = []actionParameter{{Name: "ResetType", DataType: typeString, Allowed: toStrings(managerResets)}}
+var managerResetParameters = []actionParameter{{Name: "ResetType", DataType: typeString, Allowed: text.Strings(managerResets)}}
 
 func managerResetInfo(_ *Service, m *System, _ map[string]string) (resource, error) {
 	return newActionInfo(managerURI(m.ID)+resetInfo, "Parameters of Reset", managerResetParameters), nil
@@ -100,7 +102,7 @@ func resetManager(req *request) error {
 		return err
 	}
 	if !slices.Contains(managerResets, resetType) {
-		return p.notInList("ResetType", toStrings(managerResets)...)
+		return p.notInList("ResetType", text.Strings(managerResets)...)
 	}
 	req.auditAttrs = append(req.auditAttrs, slog.String("reset", string(resetType)))
 	req.sendNoContent()

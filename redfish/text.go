@@ -1,20 +1,16 @@
 package redfish
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
 
 const (
-	// Limits in bytes on echoed input. Every valid URI fits in maxShownPath.
+	// Limits in bytes that keep client input from flooding an error body or the log. Every valid URI fits in maxShownPath.
 	maxShownValue = 64
 	maxShownPath  = 1024
 )
-
-// truncate keeps client input from flooding an error body or the log.
-func truncate(text string, maxLen int) string {
-	if len(text) <= maxLen {
-		return text
-	}
-	return strings.ToValidUTF8(text[:maxLen], "") + "…"
-}
 
 const redacted = "(not shown)"
 
@@ -24,21 +20,7 @@ func displayValue(name, value string) string {
 	case "Password", "Image", "CertificateString", "ChallengePassword", "HttpHeaders", "Destination":
 		return redacted
 	}
-	return truncate(value, maxShownValue)
+	return text.Truncate(value, maxShownValue)
 }
 
-func toStrings[T ~string](values []T) []string {
-	texts := make([]string, len(values))
-	for i, value := range values {
-		texts[i] = string(value)
-	}
-	return texts
-}
-
-func joinValues[T ~string](values []T) string {
-	text := make([]string, len(values))
-	for i, v := range values {
-		text[i] = string(v)
-	}
-	return strings.Join(text, ", ")
-}
+func joinValues[T ~string](values []T) string { return strings.Join(text.Strings(values), ", ") }

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -198,10 +198,5 @@ func (s hostState) returnHost() decision {
 	return s.enterStep(v1alpha1.HostDone, name+" is done")
 }
 
-func joinTruncated(items []string, separator string) string {
-	const limit = 3
-	if len(items) > limit {
-		items = append(items[:limit:limit], fmt.Sprintf("and %d more", len(items)-limit))
-	}
-	return strings.Join(items, separator)
-}
+// joinTruncated keeps a status message short.
+func joinTruncated(items []string, separator string) string { return text.Join(items, separator, 3) }

@@ -2,6 +2,7 @@ package preflight
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,8 +17,13 @@ import (
 
 // static gives the members static addresses, of which address is the last one's.
 func static(address, moreHosts string) objects {
-	return objects{planeKey: `spec: {cluster: {workerNetworks: [192.0.2.0/24, 198.51.100.0/24], staticAddresses: {gateways: [192.0.2.254], hosts: [
+	return objects{planeKey: `spec: {cluster: {workerNetworks: [192.0.2.0/24, 198.51.100.0/24], staticAddresses: {gateways: [192.0.2.254, 198.51.100.254], hosts: [
   {name: prod-0, addresses: [192.0.2.20]}, {name: prod-1, addresses: [192.0.2.21]}, {name: prod-2, addresses: [` + address + "]}, " + moreHosts + "]}}}"}
+}
+
+// staticWith returns valid static addresses after one replacement in their YAML.
+func staticWith(old, replacement string) objects {
+	return objects{planeKey: strings.Replace(static("192.0.2.22", "")[planeKey], old, replacement, 1)}
 }
 
 func TestValidClusterPassesEveryCheck(t *testing.T) {
@@ -163,12 +169,15 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"missing family":               {cluster("apiVIPs: [192.0.2.1, '2001:db8::1']"), Failed, "2001:db8::1"},
 		},
 		"static-address": {
-			"missing":         {cluster("staticAddresses: {hosts: [{name: prod-0, addresses: [192.0.2.20]}]}"), Failed, "prod-1 has no"},
+			"missing":         {staticWith("prod-1", "worker"), Failed, "prod-1: spec.cluster.staticAddresses.hosts has no ipv4"},
 			"worker":          {static("192.0.2.22", "{name: worker, addresses: [198.51.100.7]}"), Passed, ""},
-			"workers' subnet": {static("198.51.100.7", ""), Failed, "prod-2 is not in its subnet"},
-			"twice":           {static("192.0.2.21", ""), Failed, "another host's"},
+			"workers' subnet": {static("198.51.100.7", ""), Failed, "prod-2: its address 198.51.100.7 is outside"},
+			"twice":           {static("192.0.2.21", ""), Failed, "another host"},
 			"VIP":             {static("192.0.2.1", ""), Failed, "VIP"},
 			"gateway":         {static("192.0.2.254", ""), Failed, "gateway"},
+			"no gateway":      {staticWith("192.0.2.254", "203.0.113.1"), Failed, "gateways has no address in its subnet"},
+			"no IPv6 address": {staticWith("workerNetworks", "machineNetworks: [192.0.2.0/24, '2001:db8::/64'], workerNetworks"), Failed, "no ipv6 address"},
+			"name server":     {staticWith("hosts:", "nameservers: [192.0.2.22], hosts:"), Failed, "name server"},
 			"node":            {static("192.0.2.22", "").and(objects{"Node /a": "status: {addresses: [{address: 192.0.2.22}]}"}), Failed, "a node"},
 			"other plane":     {static("192.0.2.22", "").and(objects{"VirtualizedControlPlane foreign/foreign": "spec: {cluster: {staticAddresses: {hosts: [{name: a, addresses: [192.0.2.22]}]}}}"}), Failed, "192.0.2.22"},
 		},

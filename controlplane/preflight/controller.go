@@ -23,6 +23,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 )
 
@@ -165,7 +166,7 @@ func (r Report) condition(generation int64) metav1.Condition {
 		}
 	}
 	if c.Message = strings.Join(lines, "\n"); len(c.Message) > maxMessageBytes {
-		c.Message = strings.ToValidUTF8(c.Message[:maxMessageBytes-len("…")], "") + "…"
+		c.Message = text.Truncate(c.Message, maxMessageBytes-len(text.Ellipsis))
 	}
 	if c.Reason == v1alpha1.ReasonPreflightFailed {
 		c.Status = metav1.ConditionFalse

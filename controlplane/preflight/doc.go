@@ -3,7 +3,7 @@
 //
 // It reads everything first, then runs pure checks, one file per topic. It contacts only the API server and DNS and
 // reads no Secrets: checks that connect to addresses from a spec belong in the CLI. It may import v1alpha1, hosting,
-// vmpolicy and internal/persistentstate.
+// vmpolicy and the shared packages under internal.
 //
 // Read first: [Read], [Facts.Check], [Result].
 package preflight

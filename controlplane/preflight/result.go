@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // Check is the name of a check.
@@ -114,10 +114,4 @@ func (r Report) orPassed(format string, args ...any) Report {
 	return Report{Passed.Because(format, args...)}
 }
 
-func joinTruncated(texts []string) string {
-	const limit = 6
-	if len(texts) > limit {
-		return fmt.Sprintf("%s; and %d more", strings.Join(texts[:limit], "; "), len(texts)-limit)
-	}
-	return strings.Join(texts, "; ")
-}
+func joinTruncated(items []string) string { return text.Join(items, "; ", 6) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -22,35 +23,38 @@ func (f *Facts) checkStaticAddresses() Report {
 	if static == nil {
 		return nil
 	}
+	plan, err := network.Parse(f.plane.Spec.Cluster)
+	if err != nil {
+		return Report{Failed.Because("spec.cluster has an invalid address: %v.", err).WithFix("correct it")}
+	}
 	r := f.reportUnread(kindNodes, kindServices, kindPlanes)
-	for _, vm := range f.members {
+	for _, vm := range f.members { // a worker without an entry uses DHCP, but a member needs one
 		if !slices.ContainsFunc(static.Hosts, func(h v1alpha1.HostAddresses) bool { return h.Name == vm.Name }) {
-			r = append(r, Failed.Because("%s has no static address.", vm.Name).WithFix("add it to spec.cluster.staticAddresses.hosts"))
+			r = append(r, f.checkHostAddresses(plan, vm.Name)...)
 		}
 	}
-	taken := slices.Concat(vipsOf(f.plane), canonicalIPs(static.Gateways))
 	for _, host := range static.Hosts {
-		for _, address := range canonicalIPs(host.Addresses) {
-			r = append(r, f.checkStaticAddress(host.Name, address, taken)...)
-			taken = append(taken, address)
-		}
+		r = append(r, f.checkHostAddresses(plan, host.Name)...)
 	}
-	return r.orPassed("The static addresses are in their subnets and not otherwise in use.")
+	return r.orPassed("The static addresses are in their subnets, have gateways, and are not otherwise in use.")
 }
 
-func (f *Facts) checkStaticAddress(host, address string, taken []string) Report {
-	subnets := f.workerNetworks()
+// checkHostAddresses adds to the rules of the spec itself what the hosting cluster knows about an address.
+func (f *Facts) checkHostAddresses(plan *network.Plan, host string) (r Report) {
+	role := network.Worker
 	if vmpolicy.IndexOf(f.plane, host) >= 0 {
-		subnets = f.plane.Spec.Cluster.MachineNetworks
+		role = network.Member
 	}
-	switch others := append(f.otherOwners(address).names(), f.otherPlanes[address]...); {
-	case !inSubnets(address, subnets):
-		return Report{Failed.Because("Address %s of %s is not in its subnet %v.", address, host, subnets).WithFix(fixAddress)}
-	case slices.Contains(taken, address):
-		return Report{Failed.Because("Address %s of %s is also a VIP, a gateway or another host's address.", address, host).WithFix(fixAddress)}
-	case len(others) > 0:
-		return Report{Failed.Because("Address %s of %s belongs to a node, a Service or another control plane.", address, host).WithFix(fixAddress).withDetail(joinTruncated(others))}
-	default:
-		return nil
+	addresses, err := plan.StaticAddresses(host, role)
+	if err != nil {
+		return Report{Failed.Because("VM %s: %v.", host, err).WithFix("correct spec.cluster.staticAddresses, or the networks in spec.cluster")}
 	}
+	for _, address := range addresses {
+		ip := canonical(address.IP.String())
+		if others := append(f.otherOwners(ip).names(), f.otherPlanes[ip]...); len(others) > 0 {
+			r = append(r, Failed.Because("Address %s of %s belongs to a node, a Service or another control plane.", ip, host).
+				WithFix(fixAddress).withDetail(joinTruncated(others)))
+		}
+	}
+	return r
 }

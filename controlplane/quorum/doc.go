@@ -1,7 +1,7 @@
 // Package quorum determines the health of control plane members and which of them may be taken down.
 //
 // The eviction guard, rollouts, host maintenance and the CLI all use this one rule. The package does no I/O and reads
-// no clock. It may import API types, vmpolicy and kubevirt/markers.
+// no clock. It may import API types, vmpolicy, kubevirt/markers and internal/text.
 //
 // Four names mean a reason not to take a member down. The first three are separate inputs, and the last is the decision:
 //

@@ -6,6 +6,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // currentVerdict returns what the target cluster says about the member's VMI, or nil if no target cluster is connected.
@@ -35,12 +37,12 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 	if verdict == nil {
 		return
 	}
-	m.Updating = sanitize(verdict.Updating)
+	m.Updating = text.Excerpt(verdict.Updating)
 	m.Failing = verdict.Problem != "" && !verdict.Unknown && verdict.Instance == m.Instance
 	switch {
 	case m.Problem != "":
 	case verdict.Problem != "":
-		m.Ready, m.Problem, m.Unknown = time.Time{}, sanitize(verdict.Problem), verdict.Unknown
+		m.Ready, m.Problem, m.Unknown = time.Time{}, text.Excerpt(verdict.Problem), verdict.Unknown
 	default:
 		m.Ready = later(m.Ready, verdict.Since)
 	}

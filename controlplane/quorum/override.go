@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -44,11 +45,11 @@ func (o *Override) of(g *Group) *Override {
 
 // String returns text such as "override by admin until 2026-01-01T01:00:00Z: firmware update".
 func (o *Override) String() string {
-	text := "override"
+	description := "override"
 	if o.User != "" {
-		text += " by " + sanitize(o.User)
+		description += " by " + text.Excerpt(o.User)
 	}
-	return text + " until " + o.Until.UTC().Format(time.RFC3339) + ": " + sanitize(o.Reason)
+	return description + " until " + o.Until.UTC().Format(time.RFC3339) + ": " + text.Excerpt(o.Reason)
 }
 
 // Overridden reports whether only an override lets the member go.

@@ -2,10 +2,7 @@ package quorum
 
 import (
 	"encoding/json"
-	"fmt"
-	"strings"
 	"time"
-	"unicode"
 
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -45,9 +42,4 @@ func VerdictOf(vm *kubevirtv1.VirtualMachine) Verdict {
 		return Verdict{}
 	}
 	return v
-}
-
-// sanitize makes tenant-controlled text safe for other objects' status and for terminals.
-func sanitize(text string) string {
-	return strings.Join(strings.FieldsFunc(fmt.Sprintf("%.300s", text), func(r rune) bool { return !unicode.IsPrint(r) }), " ")
 }

@@ -9,6 +9,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // observeMember leaves the phase empty if the guest runs normally.
@@ -42,7 +43,7 @@ func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 	}
 	for _, c := range vm.Status.Conditions {
 		if c.Type == kubevirtv1.VirtualMachineFailure {
-			problem = sanitize(c.Message)
+			problem = text.Excerpt(c.Message)
 		}
 	}
 	if vm.Status.StartFailure != nil {
@@ -89,7 +90,7 @@ func isStopping(m *Member) bool {
 func (o *Objects) setPending(m *Member) {
 	m.Phase, m.Since = v1alpha1.MemberPending, m.VMI.CreationTimestamp.Time
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceSynchronized); c.Status == corev1.ConditionFalse {
-		m.Problem = sanitize(c.Message)
+		m.Problem = text.Excerpt(c.Message)
 	}
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)); c.Reason == corev1.PodReasonUnschedulable {
 		m.Unschedulable, m.Problem = true, "no node is available"

@@ -22,6 +22,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -144,24 +145,22 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 	if err != nil {
 		return nil, err
 	}
-	user, password := string(secret.Data[corev1.BasicAuthUsernameKey]), secret.Data[corev1.BasicAuthPasswordKey]
-	if secret.Labels[markers.Credentials] != "true" {
-		return nil, unusableSecret(secret.Name, "has no label "+markers.Credentials+"=true")
-	}
-	if err := auth.CheckLogin(user, string(password)); err != nil {
+	login, err := bmc.MemberLogin(secret)
+	if err != nil {
 		return nil, unusableSecret(secret.Name, err.Error())
 	}
 	var previous markers.BMCCredentials
 	_ = json.Unmarshal(known, &previous) // a malformed entry is regenerated
 	source := sha256.Sum256([]byte(string(secret.UID) + secret.ResourceVersion))
 	current := storedCredentials{BMCCredentials: markers.BMCCredentials{
-		Version: markers.CredentialsVersion, Namespace: s.Plane.Namespace, Name: member, Username: user, Hash: previous.Hash, Source: source[:6],
+		Version: markers.CredentialsVersion, Namespace: s.Plane.Namespace, Name: member, Username: login.Username, Hash: previous.Hash, Source: source[:6],
 	}}
 	if member != vmpolicy.MemberName(s.Plane.Name, vmpolicy.IndexOf(s.Plane, member)) {
 		current.ControlPlane = s.Plane.Name
 	}
+	password := []byte(login.Password)
 	changed := !bytes.Equal(previous.Source, current.Source)
-	if warning := auth.PasswordWarning(string(password)); warning != "" && changed {
+	if warning := auth.PasswordWarning(login.Password); warning != "" && changed {
 		s.recordEvent(s.Plane, corev1.EventTypeWarning, "SuspiciousPassword", "The password in Secret "+secret.Name+" "+warning)
 	}
 	if changed && bcrypt.CompareHashAndPassword([]byte(previous.Hash), password) != nil {

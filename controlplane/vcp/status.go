@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 )
 
 // updateStatus writes a changed status, then emits an Event for each transition.
@@ -83,8 +84,8 @@ func (s *scope) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
 		if nics := m.VM.Spec.Template.Spec.Domain.Devices.Interfaces; len(nics) > 0 {
 			status.MACAddress = nics[0].MacAddress
 		}
-		url := strings.TrimSuffix(cmp.Or(s.Plane.Spec.BMC.URL, s.BMCURL), "/")
-		status.BMCAddress = "redfish-virtualmedia+" + url + "/redfish/v1/Systems/" + s.Plane.Namespace + "." + m.Name
+		service := bmc.Service(strings.TrimSuffix(cmp.Or(s.Plane.Spec.BMC.URL, s.BMCURL), "/")) // the CRD and the flag have validated it
+		status.BMCAddress = bmc.AddressOf(service, s.Plane.Namespace, m.Name).String()
 		status.BMCSecretName, _ = s.secretName(m.Name)
 	}
 	return status

@@ -47,7 +47,7 @@ func runUntilRequest(t *testing.T, line string, request func(ctx context.Context
 			return request(ctx, o.GetNamespace(), stderr.String())
 		},
 	}).Build()
-	code := Run(t.Context(), strings.Fields(line), Streams{Out: &strings.Builder{}, Err: &stderr}, cmdutil.Factory{Connect: connectTo(c)})
+	code := Run(t.Context(), strings.Fields(line), Streams{Out: &strings.Builder{}, Err: &stderr}, cmdutil.Factory{Env: noEnv, Connect: connectTo(c)})
 	require.Equal(t, cmdutil.ExitFailure, code, stderr.String())
 	return stderr.String()
 }
@@ -93,7 +93,7 @@ func lintedNamespace(t *testing.T, line string) string {
 		return &cmdutil.Connection{Cluster: kubeconfig.Cluster{Config: &rest.Config{Host: server.URL}, Namespace: "cp1"}}, nil
 	}
 	var stderr strings.Builder
-	require.Equal(t, cmdutil.ExitFailure, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Connect: connect}), stderr.String())
+	require.Equal(t, cmdutil.ExitFailure, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Env: noEnv, Connect: connect}), stderr.String())
 	_, scoped, _ := strings.Cut(<-paths, "/namespaces/")
 	return strings.TrimSuffix(scoped, "/virtualmachines")
 }
@@ -125,7 +125,7 @@ func TestInvalidFlagsFailBeforeConnecting(t *testing.T) {
 		"serve --simulate --context prod": "--simulate takes no --context",
 	} {
 		var stderr strings.Builder
-		require.Equal(t, cmdutil.ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{}), line)
+		require.Equal(t, cmdutil.ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Env: noEnv}), line)
 		require.Contains(t, stderr.String(), want, line)
 	}
 }
@@ -144,7 +144,7 @@ func TestContextsAreCompleted(t *testing.T) {
 func TestArgumentsMayNameTheirType(t *testing.T) {
 	for _, line := range []string{"eject vcp/p", "power on vcp/p", "snippets abi virtualizedcontrolplane.kubevirt-redfish.io/p"} {
 		var stderr strings.Builder
-		Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Connect: connectTo(fake.NewClientBuilder().WithScheme(hosting.Scheme()).Build())})
+		Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Env: noEnv, Connect: connectTo(fake.NewClientBuilder().WithScheme(hosting.Scheme()).Build())})
 		require.Contains(t, stderr.String(), `"p" not found`, line)
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 func TestEveryCommandHasAGroupAndExamplesWithItsFlags(t *testing.T) {
-	for _, c := range newRoot(Streams{}, cmdutil.Factory{}).Commands() {
+	for _, c := range newRoot(Streams{}, cmdutil.Factory{Env: noEnv}).Commands() {
 		if c.Hidden || c.Name() == "version" {
 			continue
 		}

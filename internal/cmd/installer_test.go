@@ -34,7 +34,7 @@ func TestSnippetsAndBootValidateArgumentsBeforeConnecting(t *testing.T) {
 		boot + "--ca-file doc.go":             "no PEM certificate",
 	} {
 		var stderr strings.Builder
-		require.Equal(t, cmdutil.ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{}), line)
+		require.Equal(t, cmdutil.ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Env: noEnv}), line)
 		require.Contains(t, stderr.String(), want)
 	}
 }

@@ -38,7 +38,7 @@ func TestMaintenanceCommandsKeepStandardOutputForTheirResult(t *testing.T) {
 		WithIndex(&coordinationv1.Lease{}, "metadata.name", func(client.Object) []string { return nil }).Build()
 	output := func(line string) string {
 		var out, errOut bytes.Buffer
-		require.Equal(t, cmdutil.ExitOK, Run(t.Context(), strings.Fields(line), Streams{Out: &out, Err: &errOut}, cmdutil.Factory{Connect: connectTo(cluster)}), &errOut)
+		require.Equal(t, cmdutil.ExitOK, Run(t.Context(), strings.Fields(line), Streams{Out: &out, Err: &errOut}, cmdutil.Factory{Env: noEnv, Connect: connectTo(cluster)}), &errOut)
 		return out.String()
 	}
 	require.Regexp(t, `^HOST +MEMBERS +BLOCKED BY\nhost-1 .*\nhost-0 `, output("maintain host-1 host-0 --dry-run"))

@@ -22,7 +22,7 @@ func TestReplaceValidatesArgumentsBeforeConnecting(t *testing.T) {
 		replace + "--ca-file doc.go":   "no PEM certificate",
 	} {
 		var stderr strings.Builder
-		require.Equal(t, cmdutil.ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{}), line)
+		require.Equal(t, cmdutil.ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Env: noEnv}), line)
 		require.Contains(t, stderr.String(), want)
 	}
 }

@@ -66,7 +66,7 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 		"no nodes":                 {[]string{"maintain", "--follow"}, "maintain requires either node names or --selector (see kubevirt-redfish maintain --help)"},
 		"a blank selector":         {[]string{"maintain", "-l", " "}, "maintain requires either node names or --selector (see kubevirt-redfish maintain --help)"},
 		"invalid hold":             {[]string{"maintain", "a", "--hold=5"}, `--hold: "5" must be release, reboot, or a duration such as 10m (see kubevirt-redfish maintain --help)`},
-		"a BMC with a path":        {[]string{"controller", "--bmc-url=https://a/redfish"}, `--bmc-url: "https://a/redfish" must have the form https://HOST[:PORT]`},
+		"a BMC with a path":        {[]string{"controller", "--bmc-url=https://a/redfish"}, `--bmc-url must have the form https://HOST[:PORT]`},
 		"unknown flag at root":     {[]string{"--port=1"}, "unknown flag: --port (see kubevirt-redfish --help)"},
 		"unknown old style":        {[]string{"-port", "1"}, "unknown shorthand flag: 'p' in -port (see kubevirt-redfish --help)"},
 		"unknown command":          {[]string{"fly"}, `unknown command "fly" (see kubevirt-redfish --help)`},
@@ -263,7 +263,7 @@ func TestEveryCommandAndFlagIsDocumented(t *testing.T) {
 		return err
 	}))
 	isDocumented := func(pattern string) bool { return regexp.MustCompile(pattern).Match(manual) }
-	queue := []*cobra.Command{newRoot(Streams{}, cmdutil.Factory{})}
+	queue := []*cobra.Command{newRoot(Streams{}, cmdutil.Factory{Env: noEnv})}
 	var flags int
 	for ; len(queue) > 0; queue = queue[1:] {
 		c := queue[0]

@@ -35,7 +35,7 @@ func TestSnippetsPrintTheCertificatesOfACAFileButNeverItsKey(t *testing.T) {
 	require.NoError(t, yaml.UnmarshalStrict([]byte(`{metadata: {namespace: cp1, name: w, labels: {role: worker}}, spec: {template: {spec: {
 		domain: {devices: {interfaces: [{name: a, macAddress: "02:00:00:00:00:01"}], disks: [{name: a, disk: {bus: virtio}}]}},
 		volumes: [{name: a, dataVolume: {name: a}}]}}}}`), &vm))
-	commands := cmdutil.Factory{Connect: connectTo(fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(&vm).Build())}
+	commands := cmdutil.Factory{Env: noEnv, Connect: connectTo(fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(&vm).Build())}
 	var stdout, stderr strings.Builder
 	args := append(strings.Fields("snippets ipi -l role=worker --bmc-url https://bmc.bmc.svc --username installer"), "--password-file", passwordFile, "--ca-file", caFile)
 	require.Zero(t, Run(t.Context(), args, Streams{Out: &stdout, Err: &stderr}, commands), stderr.String())

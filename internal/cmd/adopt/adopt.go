@@ -8,13 +8,13 @@ import (
 	"slices"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
 // Options selects the VMs, by Names or by Selector.
@@ -54,26 +54,25 @@ func WriteManifest(ctx context.Context, c client.Client, o Options) error {
 
 // Run begins or resumes the adoption, and returns when it is complete or ctx ends. c must not read from a cache.
 func Run(ctx context.Context, c client.Client, o Options) error {
-	for {
+	last := &state{Options: o} // the last one that could be read
+	report := cmdutil.Progress(func(line string) { last.report("%s", line) })
+	err := cmdutil.Wait{Interval: interval, FailFast: true, Report: report}.Until(ctx, func(ctx context.Context) (bool, error) {
 		s, err := read(ctx, c, o)
 		if err != nil {
-			return err
+			return false, err
 		}
-		done, err := s.step(ctx)
-		if err != nil && !apierrors.IsConflict(err) && ctx.Err() == nil {
-			return err
-		}
-		if done {
-			s.warn()
-			s.report("adopted; to apply the spec's policy to the members, run: kubevirt-redfish restart -n %s %s", o.Plane.Namespace, o.Plane.Name)
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return fmt.Errorf("the adoption is not finished%s: %w; run the command again to resume", s.waitingFor(), context.Cause(ctx))
-		case <-time.After(interval):
-		}
+		last = s
+		return s.step(ctx)
+	})
+	if err != nil && ctx.Err() != nil {
+		return fmt.Errorf("the adoption is not finished%s: %w; run the command again to resume", last.waitingFor(), err)
 	}
+	if err != nil {
+		return err
+	}
+	last.warn()
+	last.report("adopted; to apply the spec's policy to the members, run: kubevirt-redfish restart -n %s %s", o.Plane.Namespace, o.Plane.Name)
+	return nil
 }
 
 // step takes the next action. Consent is given only after a pass that found nothing left to prepare.

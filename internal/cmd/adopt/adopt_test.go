@@ -16,6 +16,7 @@ import (
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -263,5 +264,22 @@ func TestAdoptionResumesAndKeepsThePDBUntilItIsReplaced(t *testing.T) {
 			require.Empty(t, m.vm.Spec.DataVolumeTemplates)
 			require.Empty(t, now.dataVolumes.Items[i].OwnerReferences)
 		}
+	})
+}
+
+func TestAdoptionOutlastsAnOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newTestEnv(t, custom)
+		lists := 0
+		c := interceptor.NewClient(s.client(), interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			if lists++; lists%10 == 1 && lists < 30 {
+				return apierrors.NewServiceUnavailable("restarting")
+			}
+			return c.List(ctx, list, options...)
+		}})
+		ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+		defer cancel()
+		require.ErrorContains(t, Run(ctx, c, s.Options), "is the controller running?")
+		require.Regexp(t, "(?s)prod: retrying: restarting\n.*created the VirtualizedControlPlane", s.Out)
 	})
 }

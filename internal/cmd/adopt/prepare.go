@@ -1,7 +1,6 @@
 package adopt
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -32,7 +31,10 @@ func (s *state) prepare(ctx context.Context) error {
 		if err := s.prepareVM(ctx, m, vmpolicy.Revision(want)); err != nil {
 			return err
 		}
-		if err := cmp.Or(s.prepareVMI(ctx, m, vmpolicy.Revision(want)), s.prepareVolumes(ctx, m)); err != nil {
+		if err := s.prepareVMI(ctx, m, vmpolicy.Revision(want)); err != nil {
+			return err
+		}
+		if err := s.prepareVolumes(ctx, m); err != nil {
 			return err
 		}
 	}
@@ -66,12 +68,19 @@ func (s *state) prepareVMI(ctx context.Context, m *member, revision string) erro
 		return nil
 	}
 	err := s.change(ctx, m.vmi, func(o client.Object) { s.mark(&o.(*kubevirtv1.VirtualMachineInstance).ObjectMeta, revision) })
+	if err != nil {
+		return err
+	}
 	for i := range s.pods.Items {
-		if pod := &s.pods.Items[i]; isLauncher(pod, m) {
-			err = cmp.Or(err, s.change(ctx, pod, func(o client.Object) { addLabels(o, map[string]string{markers.Cluster: s.Plane.Name}) }))
+		pod := &s.pods.Items[i]
+		if !isLauncher(pod, m) {
+			continue
+		}
+		if err := s.change(ctx, pod, func(o client.Object) { addLabels(o, map[string]string{markers.Cluster: s.Plane.Name}) }); err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 func isLauncher(pod *corev1.Pod, m *member) bool {
@@ -79,20 +88,27 @@ func isLauncher(pod *corev1.Pod, m *member) bool {
 }
 
 // prepareVolumes labels the DataVolumes, and takes them and their claims out of the VM's ownership.
-func (s *state) prepareVolumes(ctx context.Context, m *member) (err error) {
+func (s *state) prepareVolumes(ctx context.Context, m *member) error {
 	disown := func(o client.Object) {
 		o.SetOwnerReferences(slices.DeleteFunc(o.GetOwnerReferences(), func(r metav1.OwnerReference) bool { return r.UID == m.vm.UID }))
 	}
 	for _, name := range vmpolicy.DiskClaims(m.vm) {
-		err = cmp.Or(err, s.change(ctx, find(s.claims.Items, name), disown))
-		if volume := find(s.dataVolumes.Items, name); volume != nil {
-			err = cmp.Or(err, s.change(ctx, volume, func(o client.Object) {
-				disown(o)
-				addLabels(o, labels.Merge(vmpolicy.Labels(s.Plane.Name), labels.Set{markers.Member: m.vm.Name}))
-			}))
+		if err := s.change(ctx, find(s.claims.Items, name), disown); err != nil {
+			return err
+		}
+		volume := find(s.dataVolumes.Items, name)
+		if volume == nil {
+			continue
+		}
+		err := s.change(ctx, volume, func(o client.Object) {
+			disown(o)
+			addLabels(o, labels.Merge(vmpolicy.Labels(s.Plane.Name), labels.Set{markers.Member: m.vm.Name}))
+		})
+		if err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 // consent lets the controller take over the VMs, and a PDB that has the name of its own.

@@ -1,7 +1,6 @@
 package adopt
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -66,7 +65,10 @@ func read(ctx context.Context, c client.Client, o Options) (*state, error) {
 			return nil, fmt.Errorf("cannot adopt VM %s: %w", name, err)
 		}
 	}
-	return s, cmp.Or(s.checkGroup(), s.checkPDBs())
+	if err := s.checkGroup(); err != nil {
+		return nil, err
+	}
+	return s, s.checkPDBs()
 }
 
 func (s *state) selectedNames() []string {

@@ -1,42 +1,122 @@
 package cmdutil
 
 import (
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/net/http/httpproxy"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
-// TLSFlags selects how the BMC's certificate is verified.
+// BMCTransport returns how every command reaches a BMC: with these TLS settings, through the environment's proxy.
+func (f Factory) BMCTransport(config *tls.Config) bmc.Transport {
+	proxies := httpproxy.Config{
+		HTTPProxy:  f.proxyVariable("HTTP_PROXY"),
+		HTTPSProxy: f.proxyVariable("HTTPS_PROXY"),
+		NoProxy:    f.proxyVariable("NO_PROXY"),
+	}
+	proxyFor := proxies.ProxyFunc()
+	return bmc.Transport{TLS: config, Proxy: func(r *http.Request) (*url.URL, error) { return proxyFor(r.URL) }}
+}
+
+// proxyVariable prefers the upper-case name, as net/http does.
+func (f Factory) proxyVariable(name string) string {
+	upper, _ := f.Env(name)
+	lower, _ := f.Env(strings.ToLower(name))
+	return cmp.Or(upper, lower)
+}
+
+// TLSFlags selects how the BMC's certificate is verified, and which one the client presents.
 type TLSFlags struct {
 	caFile   string
 	insecure bool
+	client   ClientCertificateFlags
 }
 
+// AddTo registers --ca-file, --insecure, --client-cert and --client-key.
 func (f *TLSFlags) AddTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC's certificate (default: system CAs)")
 	flags.BoolVar(&f.insecure, "insecure", false, "do not verify the BMC's certificate")
+	f.client.AddTo(cmd)
 }
 
+// IsSet reports whether one of the flags was given.
+func (f *TLSFlags) IsSet() bool { return *f != TLSFlags{} }
+
+// Config reads the files that the flags name.
 func (f *TLSFlags) Config() (*tls.Config, error) {
-	switch {
-	case f.insecure && f.caFile != "":
+	if f.insecure && f.caFile != "" {
 		return nil, errors.New("--ca-file and --insecure are mutually exclusive")
-	case f.caFile == "":
-		return &tls.Config{InsecureSkipVerify: f.insecure, MinVersion: tls.VersionTLS12}, nil //nolint:gosec // --insecure
 	}
-	text, err := ReadCAFile(f.caFile)
+	certificates, err := f.client.Load()
 	if err != nil {
 		return nil, err
 	}
-	roots := x509.NewCertPool()
-	roots.AppendCertsFromPEM(text)
-	return &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}, nil
+	config := &tls.Config{Certificates: certificates, InsecureSkipVerify: f.insecure, MinVersion: tls.VersionTLS12} //nolint:gosec // --insecure
+	if f.caFile == "" {
+		return config, nil
+	}
+	roots, err := ReadCAFile(f.caFile)
+	if err != nil {
+		return nil, err
+	}
+	config.RootCAs = x509.NewCertPool()
+	config.RootCAs.AppendCertsFromPEM(roots)
+	return config, nil
+}
+
+// ExplainTLSError adds the flags of [TLSFlags] that can fix a failed handshake. It returns other errors as they are.
+func ExplainTLSError(err error) error {
+	if bmc.IsUntrusted(err) {
+		return fmt.Errorf("%w (the server's certificate is self-signed by default: trust it with --ca-file, or skip the check with --insecure)", err)
+	}
+	if bmc.IsHandshakeRefused(err) {
+		return fmt.Errorf("%w (if the server requires a client certificate, see --client-cert and --client-key)", err)
+	}
+	return err
+}
+
+// ClientCertificateFlags names the key pair for a BMC with server.tls.client_ca_file.
+type ClientCertificateFlags struct{ certFile, keyFile string }
+
+// AddTo registers --client-cert and --client-key.
+func (f *ClientCertificateFlags) AddTo(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.StringVar(&f.certFile, "client-cert", "", "PEM `FILE` with a client certificate, if the server requires one")
+	flags.StringVar(&f.keyFile, "client-key", "", "PEM `FILE` with the client certificate's key")
+}
+
+// Load returns no certificate if the flags are not set.
+func (f *ClientCertificateFlags) Load() ([]tls.Certificate, error) {
+	if (f.certFile == "") != (f.keyFile == "") {
+		return nil, errors.New("--client-cert and --client-key must be set together")
+	}
+	if f.certFile == "" {
+		return nil, nil
+	}
+	certificate, err := inputfile.ReadPEM(f.certFile)
+	if err != nil {
+		return nil, fmt.Errorf("--client-cert: %w", err)
+	}
+	key, err := inputfile.ReadPEM(f.keyFile)
+	if err != nil {
+		return nil, fmt.Errorf("--client-key: %w", err)
+	}
+	pair, err := tls.X509KeyPair(certificate, key)
+	if err != nil {
+		return nil, fmt.Errorf("--client-cert and --client-key: %w", err)
+	}
+	return []tls.Certificate{pair}, nil
 }
 
 // ReadCAFile returns PEM with at least one certificate.
@@ -50,6 +130,3 @@ func ReadCAFile(path string) ([]byte, error) {
 	}
 	return text, nil
 }
-
-// IsSet reports whether one of the flags was given.
-func (f *TLSFlags) IsSet() bool { return *f != TLSFlags{} }

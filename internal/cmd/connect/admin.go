@@ -10,12 +10,12 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/target"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
@@ -61,11 +61,14 @@ func (a *Admin) createReader(ctx context.Context, group *quorum.Group) (*rest.Co
 		return nil, err
 	}
 	var reader *rest.Config
-	err = retry(ctx, func() (err error) {
+	waiting, cancel := context.WithTimeoutCause(ctx, propagationTimeout, fmt.Errorf("gave up after %s", propagationTimeout))
+	defer cancel()
+	// Until the token and the binding are in effect, any error may pass. The attempts get ctx, so that a slow one finishes.
+	err = cmdutil.Wait{Interval: pollInterval}.Retry(waiting, func(context.Context) (err error) {
 		if reader, err = a.readerConfig(ctx, c); err != nil {
-			return err
+			return cmdutil.Transient(err)
 		}
-		return verify(ctx, reader, group)
+		return cmdutil.Transient(verify(ctx, reader, group))
 	})
 	if err != nil {
 		return nil, fmt.Errorf("the ServiceAccount %s cannot run the checks: %w", readerKey, err)
@@ -112,13 +115,4 @@ func (a *Admin) readerConfig(ctx context.Context, c client.Reader) (*rest.Config
 		reader.CAData = secret.Data[corev1.ServiceAccountRootCAKey]
 	}
 	return reader, nil
-}
-
-// retry returns the last error if try has not succeeded within propagationTimeout.
-func retry(ctx context.Context, try func() error) (err error) {
-	_ = wait.PollUntilContextTimeout(ctx, pollInterval, propagationTimeout, true, func(context.Context) (bool, error) {
-		err = try()
-		return err == nil, nil
-	})
-	return err
 }

@@ -4,12 +4,13 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"strings"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -36,13 +37,13 @@ func Run(ctx context.Context, o Options) error {
 	o.printf("Waiting for the controller's next check.\n")
 	waiting, cancel := context.WithTimeout(ctx, o.Timeout)
 	defer cancel()
-	members, err := p.waitForVerdicts(waiting)
+	members, err := p.waitForVerdicts(waiting, cmdutil.Progress(func(line string) { o.printf("%s\n", line) }))
 	if err != nil {
 		return err
 	}
 	for _, m := range members {
 		if m.Unknown {
-			return fmt.Errorf("the controller reports: %s; %s; if it needs another address, pass --target-server", printable(m.Problem), p.restore(ctx))
+			return fmt.Errorf("the controller reports: %s; %s; if it needs another address, pass --target-server", text.Excerpt(m.Problem), p.restore(ctx))
 		}
 	}
 	o.report(p, members)
@@ -84,7 +85,7 @@ type member struct {
 func (o *Options) report(p *controlPlane, members []member) {
 	for _, m := range members {
 		if m.Problem != "" {
-			o.printf("%s: %s\n", m.name, printable(m.Problem))
+			o.printf("%s: %s\n", m.name, text.Excerpt(m.Problem))
 		}
 	}
 	o.printf("%s is connected: drains and rollouts now wait for its etcd.\n", o.Plane)
@@ -99,6 +100,3 @@ func (o *Options) report(p *controlPlane, members []member) {
 }
 
 func (o *Options) printf(format string, args ...any) { _, _ = fmt.Fprintf(o.Out, format, args...) }
-
-// printable escapes text from an annotation, which anyone who can edit the VM can set.
-func printable(text string) string { return strings.Trim(fmt.Sprintf("%.300q", text), `"`) }

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation"
-	"k8s.io/apimachinery/pkg/util/wait"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -23,6 +22,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/target"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -162,8 +162,8 @@ func (p *controlPlane) restore(ctx context.Context) string {
 }
 
 // waitForVerdicts waits until the controller has checked every member with the Secret as it is now.
-func (p *controlPlane) waitForVerdicts(ctx context.Context) (members []member, err error) {
-	err = wait.PollUntilContextCancel(ctx, pollInterval, true, func(ctx context.Context) (bool, error) {
+func (p *controlPlane) waitForVerdicts(ctx context.Context, report func(line string)) (members []member, err error) {
+	err = cmdutil.Wait{Interval: pollInterval, Report: report}.Until(ctx, func(ctx context.Context) (bool, error) {
 		group, err := p.readGroup(ctx)
 		if err != nil {
 			return false, err
@@ -183,5 +183,8 @@ func (p *controlPlane) waitForVerdicts(ctx context.Context) (members []member, e
 	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return nil, errors.New("the settings are stored, but the controller has not checked the target cluster within --timeout; see `kubevirt-redfish status`")
 	}
-	return members, err
+	if err != nil {
+		return nil, fmt.Errorf("the settings are stored, but the controller's check is unknown: %w; see `kubevirt-redfish status`", err)
+	}
+	return members, nil
 }

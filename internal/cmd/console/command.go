@@ -2,8 +2,6 @@ package console
 
 import (
 	"context"
-	"crypto/tls"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
@@ -13,9 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
 const passwordVariable = "KUBEVIRT_REDFISH_PASSWORD" //nolint:gosec // the name of a variable
@@ -24,18 +21,20 @@ const passwordVariable = "KUBEVIRT_REDFISH_PASSWORD" //nolint:gosec // the name 
 const resetAttributes = "\x1b[0m\x1b[?25h"
 
 type consoleFlags struct {
-	cmdutil.TLSFlags
-	env                                    config.LookupEnv
-	url, username, passwordFile, tokenFile string
-	certFile, keyFile                      string
+	factory                      cmdutil.Factory
+	tls                          cmdutil.TLSFlags
+	url, passwordFile, tokenFile string
 
-	client   Client
-	password string // empty if it must be asked for
+	address   bmc.Address
+	transport bmc.Transport
+	// login has no password if it must be asked for.
+	login bmc.Login
+	token string
 }
 
 // NewCommand returns the command console.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
-	f := consoleFlags{env: factory.Env}
+	f := consoleFlags{factory: factory}
 	cmd := &cobra.Command{
 		Use:   "console SYSTEM",
 		Short: "Attach to a system's serial console",
@@ -49,12 +48,10 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&f.url, "url", "", "`URL` of the Redfish service, https://HOST:PORT, if SYSTEM is an ID")
-	flags.StringVarP(&f.username, "username", "u", "", "`NAME` of the BMC user")
+	flags.StringVarP(&f.login.Username, "username", "u", "", "`NAME` of the BMC user")
 	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the user's password")
 	flags.StringVar(&f.tokenFile, "token-file", "", "`FILE` with a Kubernetes token, instead of --username")
-	flags.StringVar(&f.certFile, "client-cert", "", "PEM `FILE` with a client certificate, if the server requires one")
-	flags.StringVar(&f.keyFile, "client-key", "", "PEM `FILE` with the client certificate's key")
-	f.TLSFlags.AddTo(cmd)
+	f.tls.AddTo(cmd)
 	return cmd
 }
 
@@ -62,21 +59,20 @@ func (f *consoleFlags) validate(cmd *cobra.Command, args []string) (err error) {
 	if len(args) != 1 {
 		return errors.New("console requires one system")
 	}
-	if f.client.System, err = ParseSystem(args[0], f.url); err != nil {
+	if f.address, err = parseSystem(args[0], f.url); err != nil {
 		return err
 	}
-	if f.client.TLS, err = f.Config(); err != nil {
+	config, err := f.tls.Config()
+	if err != nil {
 		return err
 	}
-	if err := f.loadClientCertificate(); err != nil {
-		return err
-	}
+	f.transport = f.factory.BMCTransport(config)
 	switch {
-	case f.username != "" && f.tokenFile != "":
+	case f.login.Username != "" && f.tokenFile != "":
 		return errors.New("--username and --token-file are mutually exclusive")
-	case strings.Contains(f.username, ":"):
+	case strings.Contains(f.login.Username, ":"):
 		return errors.New("--username must not contain a colon or a password")
-	case f.username != "":
+	case f.login.Username != "":
 		return f.loadPassword(cmd.InOrStdin())
 	case f.passwordFile != "":
 		return errors.New("--password-file requires --username")
@@ -86,38 +82,33 @@ func (f *consoleFlags) validate(cmd *cobra.Command, args []string) (err error) {
 	return errors.New("console requires --username or --token-file")
 }
 
-func (f *consoleFlags) loadClientCertificate() error {
-	if (f.certFile == "") != (f.keyFile == "") {
-		return errors.New("--client-cert and --client-key must be set together")
+// parseSystem takes either a BMC address, or a system's ID and the value of --url.
+func parseSystem(system, service string) (bmc.Address, error) {
+	isAddress := strings.Contains(system, "://")
+	switch {
+	case isAddress && service != "":
+		return bmc.Address{}, errors.New("a BMC address and --url are mutually exclusive")
+	case isAddress:
+		return bmc.ParseAddress(system)
+	case service == "" || !bmc.IsSystemID(system):
+		return bmc.Address{}, errors.New("SYSTEM must be a BMC address such as https://HOST/redfish/v1/Systems/ID, or an ID such as NAMESPACE.NAME together with --url")
 	}
-	if f.certFile == "" {
-		return nil
-	}
-	certificate, err := inputfile.ReadPEM(f.certFile)
+	parsed, err := bmc.ParseService(service)
 	if err != nil {
-		return fmt.Errorf("--client-cert: %w", err)
+		return bmc.Address{}, fmt.Errorf("--url %w", err)
 	}
-	key, err := inputfile.ReadPEM(f.keyFile)
-	if err != nil {
-		return fmt.Errorf("--client-key: %w", err)
-	}
-	pair, err := tls.X509KeyPair(certificate, key)
-	if err != nil {
-		return fmt.Errorf("--client-cert and --client-key: %w", err)
-	}
-	f.client.TLS.Certificates = []tls.Certificate{pair}
-	return nil
+	return bmc.Address{Service: parsed, SystemID: system}, nil
 }
 
 func (f *consoleFlags) loadPassword(in io.Reader) (err error) {
 	if f.passwordFile != "" {
-		if f.password, err = cmdutil.ReadPasswordFile(f.passwordFile); err != nil {
+		if f.login.Password, err = cmdutil.ReadPasswordFile(f.passwordFile); err != nil {
 			return fmt.Errorf("--password-file: %w", err)
 		}
 		return nil
 	}
-	f.password, _ = f.env(passwordVariable)
-	if _, canPrompt := cmdutil.TerminalOf(in); f.password == "" && !canPrompt {
+	f.login.Password, _ = f.factory.Env(passwordVariable)
+	if _, canPrompt := cmdutil.TerminalOf(in); f.login.Password == "" && !canPrompt {
 		return errors.New("without a terminal, the password must be in --password-file or $" + passwordVariable)
 	}
 	return nil
@@ -133,34 +124,36 @@ func (f *consoleFlags) loadToken() error {
 	if token = strings.TrimSpace(token); !bearerToken.MatchString(token) {
 		return fmt.Errorf("--token-file: %s must contain one token and nothing else", f.tokenFile)
 	}
-	f.client.Authorization = "Bearer " + token
+	f.token = token
 	return nil
 }
 
 func (f *consoleFlags) run(cmd *cobra.Command) (err error) {
 	fd, interactive := cmdutil.TerminalOf(cmd.InOrStdin())
-	if f.username != "" && f.password == "" {
-		if f.password, err = cmdutil.PromptPassword(cmd.Context(), fd, cmd.ErrOrStderr(), "Password: "); err != nil {
+	if f.login.Username != "" && f.login.Password == "" {
+		if f.login.Password, err = cmdutil.PromptPassword(cmd.Context(), fd, cmd.ErrOrStderr(), "Password: "); err != nil {
 			return fmt.Errorf("failed to read password: %w", err)
 		}
 	}
-	if f.username != "" {
-		f.client.Authorization = "Basic " + base64.StdEncoding.EncodeToString([]byte(f.username+":"+f.password))
-	}
+	client := bmc.NewClient(f.address.Service, f.authorization(), f.transport)
 	screen := &consoleScreen{out: cmd.OutOrStdout(), err: cmd.ErrOrStderr()}
 	attach := func(ctx context.Context) error {
 		defer screen.finish()
-		return Attach(ctx, f.client, Options{In: cmd.InOrStdin(), Out: screen, Notify: screen.notify, Interactive: interactive})
+		return Attach(ctx, client, f.address, Options{In: cmd.InOrStdin(), Out: screen, Notify: screen.notify, Interactive: interactive})
 	}
 	if interactive {
 		err = cmdutil.WithRawMode(cmd.Context(), fd, attach)
 	} else {
 		err = attach(cmd.Context())
 	}
-	if errors.As(err, new(*tls.CertificateVerificationError)) {
-		return fmt.Errorf("%w (the server's certificate is self-signed by default: trust it with --ca-file, or skip the check with --insecure)", err)
+	return cmdutil.ExplainTLSError(err)
+}
+
+func (f *consoleFlags) authorization() string {
+	if f.token != "" {
+		return "Bearer " + f.token
 	}
-	return err
+	return f.login.Authorization()
 }
 
 // consoleScreen keeps notices apart from the guest's output when both go to a terminal.

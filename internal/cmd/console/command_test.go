@@ -1,7 +1,6 @@
 package console
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -19,9 +18,9 @@ func TestSystemIsAnAddressOrAnID(t *testing.T) {
 		{"cp1.node-0", "https://bmc:8443/redfish/v1/"}: "https://" + system,
 		{"a?b", "https://[::1]/"}:                      "https://[::1]/redfish/v1/Systems/a%3Fb",
 	} {
-		u, err := ParseSystem(args[0], args[1])
+		address, err := parseSystem(args[0], args[1])
 		require.NoError(t, err, args)
-		require.Equal(t, want, u.String())
+		require.Equal(t, want, address.Service.URL(address.Path()).String())
 	}
 	for args, want := range map[[2]string]string{
 		{"cp1.node-0"}:                         "SYSTEM must be",
@@ -38,19 +37,8 @@ func TestSystemIsAnAddressOrAnID(t *testing.T) {
 		{"https://admin:secret/x@" + system}:   "not a valid URL",
 		{"https://:8443/redfish/v1/Systems/a"}: "not a valid URL",
 	} {
-		_, err := ParseSystem(args[0], args[1])
+		_, err := parseSystem(args[0], args[1])
 		require.ErrorContains(t, err, want, args)
 		require.NotContains(t, err.Error(), "secret")
 	}
-}
-
-func FuzzParseSystem(f *testing.F) {
-	f.Add("redfish+https://bmc/redfish/v1/Systems/a", "")
-	f.Add("a", "http://bmc")
-	f.Fuzz(func(t *testing.T, system, service string) {
-		if u, err := ParseSystem(system, service); err == nil {
-			require.Contains(t, []string{"http", "https"}, u.Scheme)
-			require.True(t, isID(strings.TrimPrefix(u.Path, systemsPath)), u.Path)
-		}
-	})
 }

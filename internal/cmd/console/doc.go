@@ -1,6 +1,6 @@
-// Package console attaches a terminal to a system's serial console through the Redfish service.
+// Package console implements the command console, which attaches a terminal to a system's serial console.
 //
-// It is an ordinary Redfish client: it needs no cluster access and imports nothing from this project.
+// It is an ordinary Redfish client and needs no cluster access.
 //
-// Read first: [ParseSystem], [Client], [Attach].
+// Read first: [NewCommand], [Attach].
 package console

@@ -7,11 +7,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"path"
 	"slices"
 	"time"
 
 	"github.com/gorilla/websocket"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 const (
@@ -37,18 +40,19 @@ type Options struct {
 
 type session struct {
 	Options
-	client Client
-	input  chan []byte
-	detach func()
+	client  *bmc.Client
+	address bmc.Address
+	input   chan []byte
+	detach  func()
 }
 
 // Attach copies between the streams and the console, and reconnects when the server's close code allows it. It returns
 // nil when the user detaches or ctx ends; the end of o.In does not detach. A Read of o.In may outlast the call.
-func Attach(ctx context.Context, c Client, o Options) error {
+func Attach(ctx context.Context, c *bmc.Client, address bmc.Address, o Options) error {
 	o.SilenceLimit, o.RetryDelay = cmp.Or(o.SilenceLimit, 20*time.Second), cmp.Or(o.RetryDelay, 500*time.Millisecond)
 	ctx, detach := context.WithCancel(ctx)
 	defer detach()
-	s := &session{Options: o, client: c, input: make(chan []byte), detach: detach}
+	s := &session{Options: o, client: c, address: address, input: make(chan []byte), detach: detach}
 	go s.readInput(ctx)
 	conn, err := s.connect(ctx, 0)
 	for delay := o.RetryDelay; err == nil; {
@@ -57,10 +61,10 @@ func Attach(ctx context.Context, c Client, o Options) error {
 		if time.Since(started) > o.SilenceLimit {
 			delay = o.RetryDelay
 		}
-		for reported := ""; err != nil && !isPermanent(err) && ctx.Err() == nil; delay = min(2*delay, 32*o.RetryDelay) {
+		for reported := ""; err != nil && cmdutil.IsTransient(err) && ctx.Err() == nil; delay = min(2*delay, 32*o.RetryDelay) {
 			if err.Error() != reported {
 				reported = err.Error()
-				s.Notify("reconnecting: " + plainText(reported))
+				s.Notify("reconnecting: " + text.Printable(reported))
 			}
 			conn, err = s.connect(ctx, delay)
 		}
@@ -102,12 +106,12 @@ func (s *session) connect(ctx context.Context, delay time.Duration) (*websocket.
 	case <-time.After(delay):
 	case <-ctx.Done():
 	}
-	conn, off, err := s.client.connect(ctx)
+	conn, off, err := s.open(ctx)
 	stopDiscarding()
 	if err != nil {
 		return nil, err
 	}
-	notice := "connected to " + path.Base(s.client.System.Path)
+	notice := "connected to " + s.address.SystemID
 	if s.Interactive {
 		notice += "; press Ctrl-] to detach"
 	}
@@ -181,7 +185,7 @@ func (s *session) copyOutput(conn *websocket.Conn) error {
 		extendDeadline()
 		return pong(data)
 	})
-	conn.SetReadLimit(maxResponseBytes)
+	conn.SetReadLimit(bmc.MaxResponseBytes)
 	for {
 		extendDeadline()
 		_, output, err := conn.ReadMessage()
@@ -189,7 +193,7 @@ func (s *session) copyOutput(conn *websocket.Conn) error {
 			return closeError(err)
 		}
 		if _, err := s.Out.Write(output); err != nil {
-			return permanent("failed to write the output: %w", err)
+			return fmt.Errorf("failed to write the output: %w", err)
 		}
 	}
 }
@@ -201,11 +205,11 @@ var transientCodes = []int{websocket.CloseNormalClosure, websocket.CloseGoingAwa
 func closeError(err error) error {
 	closed, ok := errors.AsType[*websocket.CloseError](err)
 	if !ok || closed.Code == websocket.CloseAbnormalClosure {
-		return errors.New("the connection was lost")
+		return cmdutil.Transient(errors.New("the connection was lost"))
 	}
-	err = fmt.Errorf("the BMC closed the console: %s", cmp.Or(plainText(closed.Text), fmt.Sprint("code ", closed.Code)))
+	err = fmt.Errorf("the BMC closed the console: %s", cmp.Or(text.Printable(closed.Text), fmt.Sprint("code ", closed.Code)))
 	if slices.Contains(transientCodes, closed.Code) {
-		return err
+		return cmdutil.Transient(err)
 	}
-	return permanentError{err}
+	return err
 }

@@ -13,6 +13,8 @@ import (
 
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 )
 
 func systemWith(uri string) http.HandlerFunc {
@@ -46,14 +48,13 @@ func attach(t *testing.T, o Options, system http.HandlerFunc, handshakes ...http
 	t.Helper()
 	var count atomic.Int64
 	mux := http.NewServeMux()
-	mux.Handle(systemsPath, system)
+	mux.Handle("/redfish/v1/Systems/vm", system)
 	mux.HandleFunc("/console", func(w http.ResponseWriter, r *http.Request) {
 		handshakes[min(int(count.Add(1)), len(handshakes))-1](w, r)
 	})
 	server := httptest.NewServer(mux)
 	defer server.Close()
-	u, err := ParseSystem("vm", server.URL)
-	require.NoError(t, err)
+	address := bmc.Address{Service: bmc.Service(server.URL), SystemID: "vm"}
 	var lines []string
 	notify := o.Notify
 	o.Notify = func(text string) {
@@ -66,7 +67,7 @@ func attach(t *testing.T, o Options, system http.HandlerFunc, handshakes ...http
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	err = Attach(ctx, Client{System: u, Authorization: "Bearer token"}, o)
+	err := Attach(ctx, bmc.NewClient(address.Service, "Bearer token", bmc.Transport{}), address, o)
 	require.NoError(t, ctx.Err())
 	return append(lines, fmt.Sprint(err))
 }

@@ -5,8 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"net"
-	"net/url"
-	"strings"
 
 	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
@@ -14,6 +12,7 @@ import (
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/logging"
@@ -34,9 +33,12 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Example: cmdutil.Example("controller --context hosting --bmc-url https://redfish.example.com"),
 		Args:    cmdutil.NoArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			o.BMCURL = strings.TrimSuffix(o.BMCURL, "/")
-			if u, err := url.Parse(o.BMCURL); o.BMCURL != "" && (err != nil || o.BMCURL != "https://"+u.Host && o.BMCURL != "http://"+u.Host) {
-				return cmdutil.UsageError(fmt.Errorf("--bmc-url: %q must have the form https://HOST[:PORT]", o.BMCURL))
+			if o.BMCURL != "" {
+				service, err := bmc.ParseService(o.BMCURL)
+				if err != nil {
+					return cmdutil.UsageError(fmt.Errorf("--bmc-url %w", err))
+				}
+				o.BMCURL = string(service)
 			}
 			for _, address := range []string{o.GuardListen, o.MetricsListen} {
 				if _, _, err := net.SplitHostPort(address); err != nil {

@@ -2,13 +2,14 @@ package doctor
 
 import (
 	"context"
-	"fmt"
 	"strings"
 
 	"golang.org/x/sync/errgroup"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/component-helpers/auth/rbac/validation"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // permission is one verb on one resource, which may be written as resource/subresource.
@@ -41,10 +42,7 @@ func describe(permissions []permission) string {
 		}
 		parts = append(parts, strings.Join(verbs, ", ")+" "+target)
 	}
-	if limit := 8; len(parts) > limit {
-		parts = append(parts[:limit], fmt.Sprintf("and %d more", len(parts)-limit))
-	}
-	return strings.Join(parts, "; ")
+	return text.Join(parts, "; ", 8)
 }
 
 // access is a permission of a ServiceAccount in a namespace, or in all of them.

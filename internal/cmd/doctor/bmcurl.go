@@ -1,35 +1,30 @@
 package doctor
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"net/url"
-	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 )
 
-// bmcURL returns the address that the controller gives to installers, or nil if it is invalid.
-func (in *installation) bmcURL() *url.URL {
-	text := strings.TrimSuffix(cmp.Or(in.controller.flag("bmc-url"), "https://"+serverName+"."+in.namespace+".svc:8443"), "/")
-	if u, err := url.Parse(text); err == nil && (text == "https://"+u.Host || text == "http://"+u.Host) {
-		return u
+// bmcURL returns the server that the controller gives to installers. It fails if the controller would.
+func (in *installation) bmcURL() (bmc.Service, error) {
+	if flag := in.controller.flag("bmc-url"); flag != "" {
+		return bmc.ParseService(flag)
 	}
-	return nil
-}
-
-func isInCluster(host string) bool {
-	return strings.HasSuffix(host, ".svc") || strings.Contains(host, ".svc.cluster.")
+	return bmc.DefaultService(in.namespace), nil
 }
 
 func (in *installation) checkBMCURL(context.Context) report {
 	if in.controller == nil {
 		return nil
 	}
-	u, serverTLS := in.bmcURL(), in.config.Server.TLS.Enabled
+	u, err := in.bmcURL()
+	serverTLS := in.config.Server.TLS.Enabled
 	switch {
-	case u == nil:
+	case err != nil:
 		return report{failed.Because("The controller's --bmc-url does not have the form https://HOST[:PORT].").WithFix("correct it in Deployment " + controllerName)}
-	case !isInCluster(u.Hostname()):
+	case !bmc.IsInCluster(u.Hostname()):
 	case len(in.exposure.entries) > 0:
 		e := in.exposure.entries[0]
 		r := warning.Because("Installers get the BMC address %s, which resolves only inside the cluster, although %s exposes the server.", u, e)
@@ -37,8 +32,8 @@ func (in *installation) checkBMCURL(context.Context) report {
 			return report{r.WithFix("with the server's external name or address as HOST, run: " + in.setBMCURL(e.url(serverTLS)))}
 		}
 		return report{r.WithFix(in.setBMCURL(e.url(serverTLS)))}
-	case serverTLS != (u.Scheme == "https"):
-		right := entry{host: u.Hostname(), port: u.Port(), termination: direct}.url(serverTLS)
+	case serverTLS != u.UsesTLS():
+		right := entry{host: u.Hostname(), port: u.URL("").Port(), termination: direct}.url(serverTLS)
 		return report{failed.Because("Installers get the BMC address %s, but server.tls.enabled is %t.", u, serverTLS).WithFix(in.setBMCURL(right))}
 	}
 	return report{passed.Because("Installers get the BMC address %s.", u)}

@@ -16,6 +16,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -88,7 +89,7 @@ func (in *installation) serverNames() (names []hostName) {
 		add(host, "server.tls.hosts", failed)
 	}
 	if in.controller != nil && in.exposureErr == nil {
-		if u := in.bmcURL(); u != nil && u.Scheme == "https" && !in.exposure.proxies(u.Hostname()) {
+		if u, err := in.bmcURL(); err == nil && u.UsesTLS() && !in.exposure.proxies(u.Hostname()) {
 			add(u.Hostname(), "the controller's --bmc-url", failed)
 		}
 	}
@@ -120,7 +121,7 @@ func (x *exposure) proxies(host string) bool {
 // mayNameLoadBalancer is true for an external DNS name that no Route or Ingress has. Clients then do not use the address.
 func (x *exposure) mayNameLoadBalancer(n hostName) bool {
 	_, err := netip.ParseAddr(n.host)
-	return err != nil && !isInCluster(n.host) && !slices.ContainsFunc(x.entries, func(e entry) bool { return e.host == n.host })
+	return err != nil && !bmc.IsInCluster(n.host) && !slices.ContainsFunc(x.entries, func(e entry) bool { return e.host == n.host })
 }
 
 func (in *installation) checkKeyPair(s store, chain, key []byte, names []hostName) report {

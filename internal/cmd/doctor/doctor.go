@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"strings"
 	"time"
-	"unicode"
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -15,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 type (
@@ -47,7 +47,9 @@ func Run(ctx context.Context, c client.Client, namespace string, now time.Time) 
 		}
 	}
 	for i := range all {
-		all[i].Reason, all[i].Fix, all[i].Detail = printable(all[i].Reason), printable(all[i].Fix), printable(all[i].Detail)
+		all[i].Reason = text.Printable(all[i].Reason)
+		all[i].Fix = text.Printable(all[i].Fix)
+		all[i].Detail = text.Printable(all[i].Detail)
 	}
 	return all, nil
 }
@@ -122,13 +124,3 @@ func findNamespace(ctx context.Context, c client.Reader) (string, error) {
 }
 
 func isAbsent(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }
-
-// printable keeps text from the cluster on one line and free of terminal escapes.
-func printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsPrint(r) {
-			return r
-		}
-		return ' '
-	}, text)
-}

@@ -248,7 +248,10 @@ func (c *cluster) client(t *testing.T) client.Client {
 				o.(*unstructured.Unstructured).Object = crd.Object
 				return failure(o)
 			}
-			return cmp.Or(failure(o), inner.Get(ctx, key, o))
+			if err := failure(o); err != nil {
+				return err
+			}
+			return inner.Get(ctx, key, o)
 		},
 		List: func(ctx context.Context, inner client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 			if err := failure(list); err != nil {

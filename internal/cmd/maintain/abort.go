@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -66,7 +67,7 @@ func (c runner) awaitAbort(ctx context.Context, m *v1alpha1.HostMaintenance) err
 	err := c.follow(ctx, m, func() bool {
 		return isDone() || c.Now().After(deadline) && (!isAnswered() || maintenance.Leaderless(ctx, c.Client, c.Now()))
 	})
-	if isDone() || err != nil && ctx.Err() == nil {
+	if isDone() || apierrors.IsNotFound(err) {
 		return err
 	}
 	recorded := "the abort of HostMaintenance " + m.Name + " is recorded"
@@ -77,9 +78,9 @@ func (c runner) awaitAbort(ctx context.Context, m *v1alpha1.HostMaintenance) err
 	case err == nil:
 		return errors.New(recorded + ", but no controller seems to be running; it completes when one does")
 	case isAnswered():
-		return fmt.Errorf("%s; %s, and the controller will complete it: %s", stoppedWaiting(ctx), recorded, m.Status.Message)
+		return fmt.Errorf("%w; %s, and the controller will complete it: %s", stoppedWaiting(ctx, err), recorded, m.Status.Message)
 	default:
-		return fmt.Errorf("%s; %s, but no controller has responded yet", stoppedWaiting(ctx), recorded)
+		return fmt.Errorf("%w; %s, but no controller has responded yet", stoppedWaiting(ctx, err), recorded)
 	}
 }
 

@@ -3,5 +3,5 @@
 // It computes control plane state from cluster objects with the controllers' own rules, so the output is correct even
 // when no controller runs. It imports the controlplane packages.
 //
-// Read first: runner, [Report].
+// Read first: [NewStatusCommand], runner, [Report].
 package maintain

@@ -10,13 +10,13 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -38,9 +38,10 @@ func (c runner) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, follo
 		c.printf("to see its progress: kubevirt-redfish maintain --follow --name %s", m.Name)
 		return nil
 	}
-	switch err := c.follow(ctx, m, func() bool { return m.Status.Phase.Ended() }); {
-	case err != nil && ctx.Err() != nil && m.ResourceVersion != "":
-		return fmt.Errorf("%s; HostMaintenance %s continues (%s); to stop it: kubevirt-redfish abort %[2]s", stoppedWaiting(ctx), m.Name, describeProgress(m.Status))
+	err := c.follow(ctx, m, func() bool { return m.Status.Phase.Ended() })
+	switch {
+	case err != nil && m.ResourceVersion != "" && !apierrors.IsNotFound(err):
+		return fmt.Errorf("%w; HostMaintenance %s continues (%s); to stop it: kubevirt-redfish abort %[2]s", stoppedWaiting(ctx, err), m.Name, describeProgress(m.Status))
 	case err == nil && m.Status.Phase != v1alpha1.MaintenanceSucceeded:
 		return fmt.Errorf("HostMaintenance %s: %s", m.Name, m.Status.Message)
 	default:
@@ -64,37 +65,33 @@ func describeProgress(status v1alpha1.HostMaintenanceStatus) string {
 	return strings.TrimSpace(status.Progress + " " + cmp.Or(status.Message, noStatusMessage))
 }
 
-// stoppedWaiting says why ctx is done.
-func stoppedWaiting(ctx context.Context) string {
+// stoppedWaiting says why a wait has ended with err.
+func stoppedWaiting(ctx context.Context, err error) error {
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return "timed out"
+		return errors.New("timed out")
 	}
-	return "interrupted"
+	if ctx.Err() != nil {
+		return errors.New("interrupted")
+	}
+	return err
 }
 
-// follow refreshes m and prints new messages and warnings until isDone. It polls instead of watching, to survive API
-// servers that go down with their nodes.
+// follow refreshes m and prints new messages and warnings until isDone.
 func (c runner) follow(ctx context.Context, m *v1alpha1.HostMaintenance, isDone func() bool) error {
-	var last string
+	report := c.newProgress()
 	warned := map[string]bool{}
-	return wait.PollUntilContextCancel(ctx, 500*time.Millisecond, true, func(ctx context.Context) (bool, error) {
-		line := "API server unavailable; retrying"
-		switch err := c.refresh(ctx, m); {
-		case err == nil:
-			line = describeProgress(m.Status)
-		case last == "" || ctx.Err() != nil || apierrors.IsNotFound(err) || apierrors.IsUnauthorized(err):
+	firstContact := m.ResourceVersion == ""
+	return cmdutil.Wait{Interval: 500 * time.Millisecond, FailFast: firstContact, Report: report}.Until(ctx, func(ctx context.Context) (bool, error) {
+		if err := c.refresh(ctx, m); err != nil {
 			return false, err
 		}
-		for _, text := range m.Status.Warnings {
-			if !warned[text] && !m.Spec.Abort {
-				warned[text] = true
-				c.printf("warning: %s", text)
+		for _, warning := range m.Status.Warnings {
+			if !warned[warning] && !m.Spec.Abort {
+				warned[warning] = true
+				c.printLines("warning: ", []string{warning})
 			}
 		}
-		if line != last {
-			last = line
-			c.printf("%s %s", c.Now().Format(time.TimeOnly), line)
-		}
+		report(describeProgress(m.Status))
 		return isDone(), nil
 	})
 }

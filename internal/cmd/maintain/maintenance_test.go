@@ -2,6 +2,7 @@ package maintain
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -10,8 +11,12 @@ import (
 	"github.com/stretchr/testify/require"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -90,5 +95,58 @@ func TestReleaseReturnsOnceTheHoldHasEndedOrWarns(t *testing.T) {
 		require.NoError(t, c.Release(t.Context(), ""))
 		require.GreaterOrEqual(t, time.Since(start), time.Second)
 		require.Equal(t, "node host-0 released\n", out.String())
+	})
+}
+
+func TestWaitingEndsOnADenialAndOutlastsAnOutage(t *testing.T) {
+	for name, run := range map[string]func(context.Context, runner) error{
+		"follow": func(ctx context.Context, c runner) error {
+			return c.Maintain(ctx, &v1alpha1.HostMaintenance{ObjectMeta: metav1.ObjectMeta{Name: "kernel"}}, true)
+		},
+		"abort": func(ctx context.Context, c runner) error { return c.Abort(ctx, "kernel") },
+		"restart": func(ctx context.Context, c runner) error {
+			return c.Restart(ctx, RestartOptions{Plane: restartedPlane, Timeout: time.Hour})
+		},
+		"watch": func(ctx context.Context, c runner) error {
+			return c.Watch(ctx, Scope{}, func(*Report) error { return nil })
+		},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			c, out := newRestartRunner(fixture.ControlPlane("cp1"))
+			create(t, c, &v1alpha1.HostMaintenance{ObjectMeta: metav1.ObjectMeta{Name: "kernel"}})
+			start := time.Now()
+			c.Client = withFailingReads(c.Client, func() error {
+				if time.Since(start) > 10*time.Second {
+					return apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("the role is gone"))
+				}
+				if time.Since(start) > time.Second {
+					return apierrors.NewServiceUnavailable("restarting")
+				}
+				return nil
+			})
+			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+			defer cancel()
+			require.ErrorContains(t, run(ctx, c), "the role is gone", name)
+			require.NoError(t, ctx.Err(), name)
+			require.Equal(t, 1, strings.Count(out.String(), "restarting"), "%s: %s", name, out)
+		})
+	}
+}
+
+// withFailingReads returns a client whose reads fail while failure returns an error.
+func withFailingReads(c client.WithWatch, failure func() error) client.WithWatch {
+	return interceptor.NewClient(c, interceptor.Funcs{
+		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+			if err := failure(); err != nil {
+				return err
+			}
+			return c.Get(ctx, key, o, options...)
+		},
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			if err := failure(); err != nil {
+				return err
+			}
+			return c.List(ctx, list, options...)
+		},
 	})
 }

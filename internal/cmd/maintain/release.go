@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -61,12 +61,18 @@ func (c runner) Release(ctx context.Context, host string) error {
 // awaitRelease waits for the hold to end. The annotation does not change the generation, so until then a script that
 // waits for the condition Held would take this hold for the next.
 func (c runner) awaitRelease(ctx context.Context, m *v1alpha1.HostMaintenance, host string) {
-	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, releaseTimeout, true, func(ctx context.Context) (bool, error) {
-		_ = c.refresh(ctx, m) // tried again
+	ctx, cancel := context.WithTimeout(ctx, releaseTimeout)
+	defer cancel()
+	err := cmdutil.Wait{Interval: 100 * time.Millisecond}.Until(ctx, func(ctx context.Context) (bool, error) {
+		if err := c.refresh(ctx, m); err != nil {
+			return false, err
+		}
 		h := maintenance.Current(m)
 		return h == nil || h.Name != host || h.Step != v1alpha1.HostHolding || m.Status.Phase.Ended(), nil
 	})
-	if err != nil {
+	if err != nil && ctx.Err() != nil {
 		c.printf("warning: the release is recorded, but no controller has responded yet, so %s is still held", host)
+	} else if err != nil {
+		c.printf("warning: the release is recorded, but %s may still be held: %s", host, text.Printable(err.Error()))
 	}
 }

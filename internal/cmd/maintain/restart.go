@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -23,6 +22,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -140,29 +140,29 @@ func (r *restart) selectMembers() (map[string]types.UID, error) {
 	}
 }
 
-// wait prints each change of the progress. It outlasts an outage of the API server.
+var errRestartCancelled = errors.New("the restart was cancelled: the annotation " + markers.Restart + " has changed")
+
+// wait prints each change of the progress.
 func (r *restart) wait(ctx context.Context) error {
-	var last string
-	err := wait.PollUntilContextTimeout(ctx, time.Second, r.Timeout, true, func(ctx context.Context) (done bool, err error) {
-		line := "API server unavailable; retrying"
-		switch err = r.read(ctx); {
-		case err == nil && r.isCancelled():
-			return false, errors.New("the restart was cancelled: the annotation " + markers.Restart + " has changed")
-		case err == nil:
-			line, done = r.progress()
-		case apierrors.IsNotFound(err), apierrors.IsUnauthorized(err), apierrors.IsForbidden(err), ctx.Err() != nil:
+	ctx, cancel := context.WithTimeout(ctx, r.Timeout)
+	defer cancel()
+	report := r.newProgress()
+	err := cmdutil.Wait{Interval: time.Second, Report: report}.Until(ctx, func(ctx context.Context) (bool, error) {
+		if err := r.read(ctx); err != nil {
 			return false, err
 		}
-		if line != last {
-			last = line
-			r.printf("%s %s", r.Now().Format(time.TimeOnly), line)
+		if r.isCancelled() {
+			return false, errRestartCancelled
 		}
+		line, done := r.progress()
+		report(line)
 		return done, nil
 	})
-	if wait.Interrupted(err) {
-		return fmt.Errorf("stopped waiting, but the restart continues; to cancel it: kubectl annotate vcp -n %s %s %s-", r.Plane.Namespace, r.Plane.Name, markers.Restart)
+	if err == nil || errors.Is(err, errRestartCancelled) || apierrors.IsNotFound(err) {
+		return err
 	}
-	return err
+	return fmt.Errorf("%w; stopped waiting, but the restart continues; to cancel it: kubectl annotate vcp -n %s %s %s-",
+		stoppedWaiting(ctx, err), r.Plane.Namespace, r.Plane.Name, markers.Restart)
 }
 
 func (r *restart) isCancelled() bool {

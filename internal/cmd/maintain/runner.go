@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // runner runs the commands. Client needs the RBAC permissions in manifests/rbac/maintainer.yaml.
@@ -30,7 +31,7 @@ func (c runner) printTable(header string, rows [][]string) {
 	_, _ = fmt.Fprintln(w, header)
 	for _, row := range rows {
 		for i := range row {
-			row[i] = cmp.Or(row[i], "-")
+			row[i] = cmp.Or(text.Printable(row[i]), "-")
 		}
 		_, _ = fmt.Fprintln(w, strings.Join(row, "\t"))
 	}
@@ -38,10 +39,15 @@ func (c runner) printTable(header string, rows [][]string) {
 	c.printf("")
 }
 
-func (c runner) printLines(prefix string, texts []string) {
-	for _, text := range texts {
-		c.printf("%s%s", prefix, text)
+func (c runner) printLines(prefix string, lines []string) {
+	for _, line := range lines {
+		c.printf("%s%s", prefix, text.Printable(line))
 	}
+}
+
+// newProgress returns a function that prints each change of a line with the time.
+func (c runner) newProgress() (report func(line string)) {
+	return cmdutil.Progress(func(line string) { c.printf("%s %s", c.Now().Format(time.TimeOnly), line) })
 }
 
 func (c runner) printf(format string, args ...any) { _, _ = fmt.Fprintf(c.Out, format+"\n", args...) }

@@ -31,6 +31,8 @@ func (s Scope) filter(groups []*quorum.Group) []*quorum.Group {
 	return slices.DeleteFunc(known(groups), func(g *quorum.Group) bool { return !s.matches(g.Namespace, g.Name) })
 }
 
+var errNotFound = errors.New("not found")
+
 // Status reports on the control planes in scope, their nodes and active maintenance. Without permission to read the
 // whole cluster it reports what the namespace shows.
 func (c runner) Status(ctx context.Context, scope Scope) (*Report, error) {
@@ -44,7 +46,7 @@ func (c runner) Status(ctx context.Context, scope Scope) (*Report, error) {
 	case err != nil:
 		return nil, firstStatusError(err)
 	case scope.Name != "" && len(r.ControlPlanes) == 0:
-		return nil, fmt.Errorf("control plane %q not found in %s", scope.Name, cmp.Or(scope.Namespace, "any namespace"))
+		return nil, fmt.Errorf("control plane %q %w in %s", scope.Name, errNotFound, cmp.Or(scope.Namespace, "any namespace"))
 	}
 	held, err := c.describeHeldChanges(ctx, scope)
 	r.Warnings = append(known(r.Warnings), held...)
@@ -117,7 +119,10 @@ func (c runner) describeHeldChanges(ctx context.Context, scope Scope) (warnings 
 	if err := c.Client.List(ctx, &planes, client.InNamespace(scope.Namespace)); err != nil && !meta.IsNoMatchError(err) {
 		return nil, err
 	}
-	held := []string{v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost, "Paused", "RestartRequired", "AwaitingEtcdRemoval", "InvalidSpec"}
+	held := []string{
+		v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost, v1alpha1.ReasonPaused,
+		v1alpha1.ReasonRestartRequired, v1alpha1.ReasonAwaitingEtcdRemoval, v1alpha1.ReasonInvalidSpec,
+	}
 	for _, p := range planes.Items {
 		progressing := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing)
 		if scope.matches(p.Namespace, p.Name) && progressing != nil && slices.Contains(held, progressing.Reason) {

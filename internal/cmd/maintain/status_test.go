@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"net/url"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -129,7 +131,8 @@ func TestTenantIsToldWhatIsUnknown(t *testing.T) {
 
 func TestWatchShowsChangesAndOutlastsAnOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		start, outage := time.Now(), errors.New("connection refused")
+		start := time.Now()
+		outage := &url.Error{Op: "Get", Err: syscall.ECONNREFUSED}
 		c := newStatusRunner(t, func(string) error {
 			if minute := int(time.Since(start).Minutes()); minute == 1 || minute == 3 {
 				return outage

@@ -2,11 +2,11 @@ package maintain
 
 import (
 	"context"
-	"fmt"
+	"errors"
 	"reflect"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
 const (
@@ -15,33 +15,48 @@ const (
 	readTimeout = 30 * time.Second
 )
 
-// Watch calls show with the status, and again whenever that changes, until ctx is done. Once it has shown one, it only
-// warns of errors, and fails if it ends during one. It polls, since the status also changes with time alone.
+// Watch calls show with the status, and again whenever that changes, until ctx is done. It fails if it ends during an
+// outage. It polls, since the status also changes with time alone.
 func (c runner) Watch(ctx context.Context, scope Scope, show func(*Report) error) error {
-	var last *Report
-	var outage error
-	for {
-		r, err := c.statusWithTimeout(ctx, scope)
-		switch started := last != nil || outage != nil; {
-		case err != nil && (!started || apierrors.IsUnauthorized(err)):
-			return err
-		case started && ctx.Err() != nil: // r may be incomplete
-			return outage
-		case err != nil && outage == nil:
-			last, outage = nil, fmt.Errorf("the status is unknown: %w", err)
-			c.printf("%s warning: %s; retrying", c.Now().Format(time.TimeOnly), outage)
-		case err == nil && !reflect.DeepEqual(r, last):
-			last, outage = r, nil
-			if err := show(r); err != nil {
-				return err
-			}
-		}
-		select {
-		case <-time.After(watchInterval):
-		case <-ctx.Done():
-			return outage
-		}
+	w := &statusWatch{runner: c, scope: scope, show: show, report: c.newProgress()}
+	warn := func(line string) { w.report("warning: the status is unknown; " + line) }
+	err := cmdutil.Wait{Interval: watchInterval, FailFast: true, Report: warn}.Until(ctx, w.step)
+	if ctx.Err() != nil && w.last != nil {
+		return nil // stopping it is the normal end
 	}
+	return err
+}
+
+// statusWatch is one run of status --watch.
+type statusWatch struct {
+	runner
+	scope  Scope
+	show   func(*Report) error
+	report func(line string)
+	// last is the status that was shown last, or nil during an outage. started stays true after the first.
+	last    *Report
+	started bool
+}
+
+func (w *statusWatch) step(ctx context.Context) (done bool, err error) {
+	r, err := w.statusWithTimeout(ctx, w.scope)
+	if w.started && ctx.Err() != nil {
+		return false, ctx.Err() // r may be incomplete
+	}
+	if err != nil {
+		w.last = nil
+		if w.started && errors.Is(err, errNotFound) {
+			return false, cmdutil.Transient(err) // it may be created again
+		}
+		return false, err
+	}
+	if reflect.DeepEqual(r, w.last) {
+		return false, nil
+	}
+	w.last = r
+	w.started = true
+	w.report = w.newProgress() // so that the next outage is reported even if it has the same cause
+	return false, w.show(r)
 }
 
 func (c runner) statusWithTimeout(ctx context.Context, scope Scope) (*Report, error) {

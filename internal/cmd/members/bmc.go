@@ -1,40 +1,29 @@
 package members
 
 import (
-	"bytes"
 	"context"
-	"crypto/tls"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
 	"strings"
-	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-const (
-	requestTimeout   = time.Minute
-	maxResponseBytes = 1 << 20
-)
-
-func newClient(config *tls.Config) *http.Client {
-	return &http.Client{
-		Transport: &http.Transport{TLSClientConfig: config, Proxy: http.ProxyFromEnvironment}, Timeout: requestTimeout,
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }, // a redirect would turn a POST into a GET
-	}
-}
-
-// bmc is a Redfish client with one member's credentials.
-type bmc struct {
+// memberBMC sends one member's Redfish requests, each once.
+type memberBMC struct {
 	*Member
-	client *http.Client
+	client *bmc.Client
 }
 
-// resource holds the fields read from a system, CD drive, task or error response.
+func newMemberBMC(m *Member, transport bmc.Transport) memberBMC {
+	return memberBMC{Member: m, client: bmc.NewClient(m.address.Service, m.Authorization(), transport)}
+}
+
+// resource holds the fields read from a system, CD drive or task.
 type resource struct {
 	PowerState    redfish.PowerState
 	LastResetTime string
@@ -48,8 +37,6 @@ type resource struct {
 	TaskMonitor     string
 	PercentComplete int
 	Messages        messages
-
-	Error struct{ Message string }
 }
 
 type messages []struct{ Message string }
@@ -62,108 +49,78 @@ func (m messages) appendTo(text string) string {
 	return strings.Join(parts, ": ")
 }
 
-type statusError struct {
-	status  int
-	message string
-}
-
-func (r statusError) Error() string {
-	return strings.TrimSuffix(fmt.Sprintf("BMC returned %d %s: %s", r.status, http.StatusText(r.status), r.message), ": ")
-}
-
-// isPermanent reports whether the BMC rejected the request, so that retrying is pointless.
-func isPermanent(err error) bool {
-	r, ok := errors.AsType[statusError](err)
-	return ok && r.status < http.StatusInternalServerError && r.status != http.StatusTooManyRequests
-}
-
 type object map[string]any
 
-// send sends one request, always to the member's BMC host.
-func (b bmc) send(ctx context.Context, method, path string, body object) (resource, error) {
-	var text bytes.Buffer
-	if body != nil {
-		if err := json.NewEncoder(&text).Encode(body); err != nil {
-			return resource{}, err
-		}
-	}
-	target := *b.system
-	target.Path = path
-	request, err := http.NewRequestWithContext(ctx, method, target.String(), &text)
-	if err != nil {
-		return resource{}, err
-	}
-	request.SetBasicAuth(b.Username, b.Password)
-	request.Header.Set("Content-Type", "application/json")
-	response, err := b.client.Do(request)
-	if err != nil {
-		return resource{}, err
-	}
-	defer func() { _ = response.Body.Close() }()
-	return decodeResponse(response)
-}
-
-func decodeResponse(response *http.Response) (res resource, err error) {
-	err = json.NewDecoder(io.LimitReader(response.Body, maxResponseBytes)).Decode(&res)
-	switch {
-	case response.StatusCode >= http.StatusMultipleChoices:
-		return res, statusError{response.StatusCode, res.Error.Message}
-	case err != nil && response.StatusCode != http.StatusNoContent:
-		return res, fmt.Errorf("invalid Redfish response: %w", err)
-	default:
-		return res, nil
-	}
+func (b memberBMC) get(ctx context.Context, path string) (res resource, err error) {
+	err = b.client.Get(ctx, path, &res)
+	return res, err
 }
 
 // readSystem names the flags that can fix a failure to connect.
-func (b bmc) readSystem(ctx context.Context) (resource, error) {
-	system, err := b.send(ctx, http.MethodGet, b.system.Path, nil)
-	switch {
-	case errors.As(err, new(*tls.CertificateVerificationError)):
-		err = fmt.Errorf("%w (see --ca-file and --insecure)", err)
-	case errors.As(err, new(*net.OpError)):
-		err = fmt.Errorf("%w (see --bmc-url)", err)
+func (b memberBMC) readSystem(ctx context.Context) (resource, error) {
+	system, err := b.get(ctx, b.address.Path())
+	if errors.As(err, new(*net.OpError)) && !bmc.IsHandshakeRefused(err) {
+		return system, fmt.Errorf("%w (see --bmc-url)", err)
 	}
-	return system, err
+	return system, cmdutil.ExplainTLSError(err)
 }
 
-func (b bmc) drivePath() string { return b.system.Path + "/VirtualMedia/Cd" }
+func (b memberBMC) drivePath() string { return b.address.Path() + "/VirtualMedia/Cd" }
 
 // readSystemAndImage returns an empty image unless one is inserted.
-func (b bmc) readSystemAndImage(ctx context.Context) (system resource, image string, err error) {
+func (b memberBMC) readSystemAndImage(ctx context.Context) (system resource, image string, err error) {
 	if system, err = b.readSystem(ctx); err != nil {
 		return system, "", err
 	}
-	drive, err := b.send(ctx, http.MethodGet, b.drivePath(), nil)
+	drive, err := b.get(ctx, b.drivePath())
 	if err != nil || !drive.Inserted {
 		return system, "", err
 	}
 	return system, drive.Image, nil
 }
 
-// insertMedia inserts the image into the CD drive, ejecting any other.
-func (b bmc) insertMedia(ctx context.Context, image string) (resource, error) {
-	action := b.drivePath() + "/Actions/VirtualMedia.InsertMedia"
-	res, err := b.send(ctx, http.MethodPost, action, object{"Image": image})
-	if r, _ := errors.AsType[statusError](err); r.status != http.StatusConflict {
-		return res, err
+// insertMedia puts the image in the place of any other, which stays if the server refuses the new one. monitor is the
+// path of the import's task monitor, or empty if there is nothing to import.
+func (b memberBMC) insertMedia(ctx context.Context, image string) (monitor string, err error) {
+	monitor, err = b.postInsertMedia(ctx, object{"Image": image, "Oem": object{"KubeVirt": object{"Replace": true}}})
+	if refusal, ok := errors.AsType[*bmc.StatusError](err); ok && refusal.MessageKey == "ActionParameterUnknown" {
+		monitor, err = b.postInsertMedia(ctx, object{"Image": image}) // the first release rejects Oem
+	}
+	if !isDriveOccupied(err) {
+		return monitor, err
+	}
+	// A server without Replace looks at the image only once the drive is empty.
+	if err := checkImage(ctx, image); err != nil {
+		return "", err
 	}
 	if err := b.ejectMedia(ctx); err != nil {
-		return resource{}, err
+		return "", err
 	}
-	return b.send(ctx, http.MethodPost, action, object{"Image": image})
+	return b.postInsertMedia(ctx, object{"Image": image})
 }
 
-func (b bmc) ejectMedia(ctx context.Context) error {
-	_, err := b.send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.EjectMedia", object{})
-	return err
+// isDriveOccupied goes by the wording of the servers that lack Replace. Conflicts that an ejection would not solve have
+// the same status and MessageId.
+func isDriveOccupied(err error) bool {
+	refusal, ok := errors.AsType[*bmc.StatusError](err)
+	return ok && refusal.Status == http.StatusConflict && strings.Contains(refusal.Message, "eject it first")
 }
 
-func (b bmc) setBootOverride(ctx context.Context, enabled redfish.BootOverrideEnabled, target redfish.BootSource) error {
-	_, err := b.send(ctx, http.MethodPatch, b.system.Path, object{"Boot": object{"BootSourceOverrideEnabled": enabled, "BootSourceOverrideTarget": target}})
-	return err
+func (b memberBMC) postInsertMedia(ctx context.Context, parameters object) (monitor string, err error) {
+	var task resource
+	err = b.client.Send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.InsertMedia", parameters, &task)
+	return task.TaskMonitor, err
 }
 
-func (b bmc) reset(ctx context.Context, resetType redfish.ResetType) (resource, error) {
-	return b.send(ctx, http.MethodPost, b.system.Path+"/Actions/ComputerSystem.Reset", object{"ResetType": resetType})
+func (b memberBMC) ejectMedia(ctx context.Context) error {
+	return b.client.Send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.EjectMedia", object{}, nil)
+}
+
+func (b memberBMC) setBootOverride(ctx context.Context, enabled redfish.BootOverrideEnabled, target redfish.BootSource) error {
+	boot := object{"BootSourceOverrideEnabled": enabled, "BootSourceOverrideTarget": target}
+	return b.client.Send(ctx, http.MethodPatch, b.address.Path(), object{"Boot": boot}, nil)
+}
+
+func (b memberBMC) reset(ctx context.Context, resetType redfish.ResetType) error {
+	return b.client.Send(ctx, http.MethodPost, b.address.Path()+"/Actions/ComputerSystem.Reset", object{"ResetType": resetType}, nil)
 }

@@ -20,23 +20,30 @@ type BootOptions struct {
 	BMCOptions
 }
 
-// imageProbeTimeout is short because only the hosting cluster has to reach the image.
-const imageProbeTimeout = 5 * time.Second
+// imageProbeTimeout is short because only the hosting cluster has to reach the image. Tests raise it.
+var imageProbeTimeout = 5 * time.Second
+
+// clearTimeout limits how long a failed or interrupted boot tries to clear its override.
+const clearTimeout = 30 * time.Second
 
 // CheckBoot fails if a member's BMC cannot be used with these options, or the image certainly does not exist.
 func (p *ControlPlane) CheckBoot(ctx context.Context, o BootOptions) error {
-	client := newClient(o.TLS)
-	defer client.CloseIdleConnections()
-	for _, m := range p.Members {
-		if _, err := (bmc{m, client}).readSystem(ctx); err != nil {
-			return fmt.Errorf("BMC: %w", err)
-		}
+	if _, err := p.ReadPower(ctx, o.BMCOptions); err != nil {
+		return err
 	}
+	if err := checkImage(ctx, o.ISO); err != nil {
+		return fmt.Errorf("--iso: %w", err)
+	}
+	return nil
+}
+
+// checkImage fails only if the image is certainly unusable.
+func checkImage(ctx context.Context, image string) error {
 	ctx, cancel := context.WithTimeout(ctx, imageProbeTimeout)
 	defer cancel()
-	_, err := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}}).Probe(ctx, imagesource.Source{URL: o.ISO})
+	_, err := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}}).Probe(ctx, imagesource.Source{URL: image})
 	if errors.As(err, new(*imagesource.Unusable)) {
-		return fmt.Errorf("--iso: %w", err)
+		return err
 	}
 	return nil
 }
@@ -74,18 +81,22 @@ func (b *memberBoot) check(ctx context.Context) error {
 // run resets before waiting for the import, because WaitForFirstConsumer storage imports only once the VM starts.
 func (b *memberBoot) run(ctx context.Context) error {
 	b.report("inserting the image")
-	inserted, err := b.insertMedia(ctx, b.ISO)
+	var monitor string
+	err := b.retry(ctx, func(ctx context.Context) (err error) {
+		monitor, err = b.insertMedia(ctx, b.ISO)
+		return err
+	})
 	if err != nil {
 		return fmt.Errorf("failed to insert the image: %w", err)
 	}
-	if err := b.setBootOverride(ctx, "Once", "Cd"); err != nil {
+	if err := b.override(ctx, "Once", "Cd"); err != nil {
 		return b.clearOverride(ctx, fmt.Errorf("failed to set the boot override: %w", err))
 	}
 	b.report("one-time CD boot set; sending reset " + string(b.resetType))
-	if _, err := b.reset(ctx, b.resetType); err != nil {
+	if err := b.sendReset(ctx, b.resetType); err != nil {
 		return b.clearOverride(ctx, fmt.Errorf("failed to send reset %s: %w", b.resetType, err))
 	}
-	if err = b.waitForImport(ctx, inserted.TaskMonitor); err == nil {
+	if err = b.waitForImport(ctx, monitor); err == nil {
 		err = b.waitForStart(ctx)
 	}
 	switch {
@@ -99,39 +110,48 @@ func (b *memberBoot) run(ctx context.Context) error {
 	}
 }
 
+func (b *memberBoot) override(ctx context.Context, enabled redfish.BootOverrideEnabled, target redfish.BootSource) error {
+	return b.retry(ctx, func(ctx context.Context) error { return b.setBootOverride(ctx, enabled, target) })
+}
+
 // clearOverride runs after a failure, so that a later restart does not boot the installer unexpectedly.
 func (b *memberBoot) clearOverride(ctx context.Context, failure error) error {
-	if err := b.setBootOverride(context.WithoutCancel(ctx), "Disabled", "None"); err != nil {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), clearTimeout)
+	defer cancel()
+	if err := b.override(ctx, "Disabled", "None"); err != nil {
 		return fmt.Errorf("%w; failed to clear the boot override, so the next start may boot the image: %w", failure, err)
 	}
 	return failure
 }
 
+// waitForImport relies on the monitor responding with the task only while that runs.
 func (b *memberBoot) waitForImport(ctx context.Context, monitor string) error {
-	for monitor != "" {
-		task, err := b.poll(ctx, monitor)
-		if err != nil {
-			return fmt.Errorf("failed to import the image: %w", err)
+	if monitor == "" {
+		return nil
+	}
+	err := b.poll(ctx, monitor, func(task resource) (bool, error) {
+		if task.TaskMonitor == "" {
+			return true, nil
 		}
-		if monitor = task.TaskMonitor; monitor != "" {
-			b.report(task.Messages.appendTo(fmt.Sprintf("importing, %d%%", task.PercentComplete/10*10)))
-		}
+		b.report(task.Messages.appendTo(fmt.Sprintf("importing, %d%%", task.PercentComplete/10*10)))
+		return false, nil
+	})
+	if err != nil {
+		return fmt.Errorf("failed to import the image: %w", err)
 	}
 	return nil
 }
 
 // waitForStart waits until a running VMI has consumed the override.
 func (b *memberBoot) waitForStart(ctx context.Context) error {
-	for {
-		system, err := b.poll(ctx, b.system.Path)
-		switch {
-		case err != nil:
-			return err
-		case system.PowerState == redfish.PowerOff:
-			return errors.New(system.Status.Conditions.appendTo("the VM is off"))
-		case system.PowerState == redfish.PowerOn && system.Boot.BootSourceOverrideEnabled == "Disabled":
-			return nil
+	return b.poll(ctx, b.address.Path(), func(system resource) (bool, error) {
+		if system.PowerState == redfish.PowerOff {
+			return false, errors.New(system.Status.Conditions.appendTo("the VM is off"))
 		}
-		b.report(system.Status.Conditions.appendTo(string(system.PowerState)))
-	}
+		if system.PowerState == redfish.PowerOn && system.Boot.BootSourceOverrideEnabled == "Disabled" {
+			return true, nil
+		}
+		b.report(system.Status.Conditions.appendTo(system.power()))
+		return false, nil
+	})
 }

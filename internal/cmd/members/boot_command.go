@@ -3,6 +3,7 @@ package members
 import (
 	"context"
 	"errors"
+	"net/url"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -17,7 +18,7 @@ type bootFlags struct {
 
 // NewBootCommand returns the command boot.
 func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
-	var f bootFlags
+	f := bootFlags{bmcFlags: bmcFlags{factory: factory}}
 	cmd := &cobra.Command{
 		Use:   "boot NAME --iso URL",
 		Short: "Boot the members of a control plane from an image, once",
@@ -31,7 +32,7 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.StringVar(&f.ISO, "iso", "", "`URL` of the image, reachable from the hosting cluster")
 	flags.BoolVar(&f.Restart, "restart", false, "force-restart running members, all at once")
 	flags.BoolVar(&f.Reinstall, "reinstall", false, "also boot installed members; the image may overwrite their disks")
-	f.withControlPlane(factory, cmd, cmdutil.Always, func(ctx context.Context, plane *ControlPlane) error {
+	f.withControlPlane(cmd, cmdutil.Always, func(ctx context.Context, plane *ControlPlane) error {
 		return plane.Boot(ctx, cmd.OutOrStdout(), f.BootOptions)
 	})
 	return cmdutil.ControlPlaneType.Accept(cmd)
@@ -48,9 +49,15 @@ func (f *bootFlags) validateISO() error {
 	switch {
 	case f.ISO == "":
 		return errors.New("--iso is required")
-	case parseHTTPURL(f.ISO) == nil:
+	case !isHTTPURL(f.ISO):
 		return errors.New("--iso must be an http or https URL without credentials; serve a local file over HTTP so that the cluster can download it")
 	}
 	f.BMCOptions = f.options
 	return nil
+}
+
+// isHTTPURL rejects a URL with credentials.
+func isHTTPURL(text string) bool {
+	u, err := url.Parse(text)
+	return err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != "" && u.User == nil
 }

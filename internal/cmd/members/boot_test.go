@@ -1,12 +1,13 @@
 package members
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
-	"net/url"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -24,6 +25,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
@@ -34,6 +36,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
+func init() { imageProbeTimeout = time.Minute } // a busy machine must not turn a 404 into "unknown"
+
 // testEnv is a simulated control plane behind a service that has no chassis.
 type testEnv struct {
 	*fixture
@@ -41,6 +45,8 @@ type testEnv struct {
 	cluster client.Client
 	images  string
 	writes  atomic.Int64
+	// firstRelease makes the server reject Oem in an action, as the first release did.
+	firstRelease atomic.Bool
 }
 
 // newTestEnv passes each request to intercept first. A nonzero status becomes the response.
@@ -63,6 +69,9 @@ func newTestEnv(t *testing.T, intercept func(*http.Request) int) *testEnv {
 			w.WriteHeader(status)
 			return
 		}
+		if s.firstRelease.Load() && rejectOem(w, r) {
+			return
+		}
 		service.ServeHTTP(w, r)
 	}))
 	t.Cleanup(server.Close)
@@ -74,9 +83,19 @@ func newTestEnv(t *testing.T, intercept func(*http.Request) int) *testEnv {
 		http.ServeContent(w, r, "", time.Time{}, strings.NewReader("GUEST-CONTENT live\n"+strings.Repeat(" ", 40<<10)))
 	}))
 	t.Cleanup(images.Close)
-	s.images, s.BMC = images.URL, &url.URL{Scheme: "https", Host: server.Listener.Addr().String()}
-	s.ISO, s.BMCOptions = images.URL+"/a.iso", BMCOptions{TLS: server.Client().Transport.(*http.Transport).TLSClientConfig, Interval: 10 * time.Millisecond}
+	s.images, s.BMC = images.URL, bmc.Service(server.URL)
+	s.ISO, s.BMCOptions = images.URL+"/a.iso", BMCOptions{Transport: bmc.Transport{TLS: server.Client().Transport.(*http.Transport).TLSClientConfig}, Interval: 10 * time.Millisecond}
 	return s
+}
+
+func rejectOem(w http.ResponseWriter, r *http.Request) (rejected bool) {
+	body, _ := io.ReadAll(r.Body)
+	r.Body = io.NopCloser(bytes.NewReader(body))
+	if !bytes.Contains(body, []byte(`"Oem"`)) {
+		return false
+	}
+	http.Error(w, `{"error": {"code": "Base.1.21.ActionParameterUnknown"}}`, http.StatusBadRequest)
+	return true
 }
 
 func passThrough(*http.Request) int { return 0 }
@@ -157,7 +176,7 @@ func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
 func TestFailuresAreReportedAndClearTheOverride(t *testing.T) {
 	for want, change := range map[string]func(*testEnv){
 		"certificate.*--ca-file":          func(s *testEnv) { s.TLS = nil },
-		"refused.*--bmc-url":              func(s *testEnv) { s.BMC.Host = "127.0.0.1:1" },
+		"refused.*--bmc-url":              func(s *testEnv) { s.BMC = "https://127.0.0.1:1" },
 		"401 Unauthorized":                func(s *testEnv) { s.secrets[0].Data["password"] = []byte("another one") },
 		"failed to insert the image.*404": func(s *testEnv) { s.ISO = s.images + "/missing.iso" },
 		// The import can fail before or after the reset.
@@ -211,4 +230,91 @@ func TestCheckBootFindsAnUntrustedBMCAndAMissingImage(t *testing.T) {
 	require.ErrorContains(t, plane.CheckBoot(t.Context(), BootOptions{ISO: s.ISO}), "--ca-file")
 	require.ErrorContains(t, plane.CheckBoot(t.Context(), BootOptions{ISO: s.images + "/missing.iso", BMCOptions: s.BMCOptions}), "404")
 	require.Zero(t, s.writes.Load())
+}
+
+func TestAWrongURLLeavesTheImageOfARunningInstaller(t *testing.T) {
+	for name, firstRelease := range map[string]bool{"this release": false, "a server without Replace": true} {
+		t.Run(name, func(t *testing.T) {
+			s := newTestEnv(t, passThrough)
+			s.firstRelease.Store(firstRelease)
+			s.Members = []string{"prod-0"}
+			require.NotContains(t, s.boot(t.Context(), t), "error")
+			running := s.waitForCDBoot(t, 0)
+
+			s.Restart = true
+			s.ISO = s.images + "/missing.iso"
+			require.Regexp(t, "failed to insert the image.*404", s.boot(t.Context(), t))
+			require.Contains(t, s.powerStatus(t), s.images+"/a.iso")
+			require.Equal(t, running, s.waitForCDBoot(t, 0))
+
+			s.ISO = s.images + "/b.iso"
+			require.NotContains(t, s.boot(t.Context(), t), "error")
+			require.Contains(t, s.powerStatus(t), s.ISO)
+		})
+	}
+}
+
+func TestAConflictWithAnotherCauseEjectsNothing(t *testing.T) {
+	var ejections atomic.Int64
+	s := newTestEnv(t, func(r *http.Request) int {
+		if strings.HasSuffix(r.URL.Path, "EjectMedia") {
+			ejections.Add(1)
+		}
+		if strings.HasSuffix(r.URL.Path, "InsertMedia") {
+			return http.StatusConflict
+		}
+		return 0
+	})
+	require.Contains(t, s.boot(t.Context(), t), "failed to insert the image: BMC returned 409")
+	require.Zero(t, ejections.Load())
+}
+
+func TestEveryRequestThatIsSafeToRepeatOutlastsAnOutage(t *testing.T) {
+	var seen sync.Map
+	s := newTestEnv(t, func(r *http.Request) int {
+		if _, repeated := seen.LoadOrStore(r.Method+r.URL.Path, true); !repeated {
+			return http.StatusServiceUnavailable
+		}
+		return 0
+	})
+	s.Members = []string{"prod-0"}
+	require.Regexp(t, "(?s)retrying: BMC returned 503.*started with the image\n$", s.boot(t.Context(), t))
+	s.waitForCDBoot(t, 0)
+	seen.Clear()
+	require.Regexp(t, "prod-0: ejected\n$", s.eject(t, true))
+	seen.Clear()
+	require.Regexp(t, "prod-0: Off\n$", s.power(t, redfish.ResetForceOff))
+}
+
+// A restart that was answered with 503 may have happened. A second one would find the override spent and boot the disk.
+func TestARestartIsNeverRepeated(t *testing.T) {
+	var failing atomic.Bool
+	var resets atomic.Int64
+	s := newTestEnv(t, func(r *http.Request) int {
+		if failing.Load() && strings.HasSuffix(r.URL.Path, "ComputerSystem.Reset") {
+			resets.Add(1)
+			return http.StatusServiceUnavailable
+		}
+		return 0
+	})
+	s.Members = []string{"prod-0"}
+	require.NotContains(t, s.power(t, redfish.ResetOn), "error")
+	failing.Store(true)
+	s.Restart = true
+	require.Contains(t, s.boot(t.Context(), t), "failed to send reset ForceRestart: BMC returned 503")
+	require.False(t, s.hasOverride(t, 0))
+	require.Contains(t, s.power(t, redfish.ResetGracefulRestart), "failed: BMC returned 503")
+	require.EqualValues(t, 2, resets.Load())
+}
+
+func TestNotImplementedEndsTheWait(t *testing.T) {
+	var polls atomic.Int64
+	s := newTestEnv(t, func(r *http.Request) int {
+		if strings.Contains(r.URL.Path, "Task") && polls.Add(1) == 1 {
+			return http.StatusNotImplemented
+		}
+		return 0
+	})
+	s.Members = []string{"prod-0"}
+	require.Contains(t, s.boot(t.Context(), t), "failed to import the image: BMC returned 501")
 }

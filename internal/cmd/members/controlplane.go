@@ -1,10 +1,10 @@
 package members
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -13,14 +13,10 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
-
-// driverPrefix precedes the system URL in a Metal3 BMC address.
-const driverPrefix = "redfish-virtualmedia+"
 
 // Selection selects members of a VirtualizedControlPlane, worker VMs in its namespace, or both.
 type Selection struct {
@@ -28,12 +24,12 @@ type Selection struct {
 	Namespace, Name string
 	// Members, if set, limits the selection to these VM names.
 	Members []string
-	// BMC, if set, replaces the scheme and host of the BMC addresses.
-	BMC *url.URL
+	// BMC, if set, replaces the server in the BMC addresses.
+	BMC bmc.Service
 	// Workers, if set, selects other VMs by their labels.
 	Workers labels.Selector
-	// Username and Password are for workers without their own BMC credentials.
-	Username, Password string
+	// Login is for workers without their own BMC credentials.
+	bmc.Login
 }
 
 // ControlPlane is a control plane with the selected members and workers. If only workers were selected, it has no replicas and
@@ -46,10 +42,11 @@ type ControlPlane struct {
 // Member holds a VM's current state and BMC credentials.
 type Member struct {
 	v1alpha1.MemberStatus
-	Username, Password string
+	bmc.Login
 
-	system *url.URL
-	vm     *kubevirtv1.VirtualMachine
+	// address is zero if it is unknown. Otherwise BMCAddress is its text.
+	address bmc.Address
+	vm      *kubevirtv1.VirtualMachine
 }
 
 // Read gets the selected VMs, with one API request for the control plane, one for all workers and up to two per VM.
@@ -119,20 +116,18 @@ func (p *ControlPlane) readMembers(ctx context.Context, c client.Reader, s Selec
 	return nil
 }
 
-func (p *ControlPlane) memberFromStatus(name string, bmc *url.URL) (*Member, error) {
+func (p *ControlPlane) memberFromStatus(name string, service bmc.Service) (*Member, error) {
 	i := slices.IndexFunc(p.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == name && m.BMCAddress != "" })
 	if i < 0 {
 		return nil, errors.New("not created yet; see the condition " + v1alpha1.Provisioned)
 	}
-	system, err := url.Parse(strings.TrimPrefix(p.Status.Members[i].BMCAddress, driverPrefix))
+	address, err := bmc.ParseAddress(p.Status.Members[i].BMCAddress)
 	if err != nil {
 		return nil, fmt.Errorf("bmcAddress: %w", err)
 	}
-	if bmc != nil {
-		system.Scheme, system.Host = bmc.Scheme, bmc.Host
-	}
-	m := &Member{MemberStatus: p.Status.Members[i], system: system}
-	m.BMCAddress = driverPrefix + system.String()
+	address.Service = cmp.Or(service, address.Service)
+	m := &Member{MemberStatus: p.Status.Members[i], address: address}
+	m.BMCAddress = address.String()
 	return m, nil
 }
 
@@ -142,28 +137,17 @@ func (m *Member) read(ctx context.Context, c client.Reader, namespace string) er
 	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.Name}, m.vm); err != nil {
 		return err
 	}
-	if _, err := m.readSecret(ctx, c); err != nil {
-		return err
-	}
-	if err := auth.CheckLogin(m.Username, m.Password); err != nil {
-		return fmt.Errorf("the Secret %s %w", m.BMCSecretName, err)
-	}
-	return nil
+	return m.readLogin(ctx, c, bmc.MemberLogin)
 }
 
-// readSecret sets the credentials and returns the type of their Secret.
-func (m *Member) readSecret(ctx context.Context, c client.Reader) (corev1.SecretType, error) {
+// readLogin sets the credentials from the VM's Secret, if the rule accepts that.
+func (m *Member) readLogin(ctx context.Context, c client.Reader, rule func(*corev1.Secret) (bmc.Login, error)) (err error) {
 	var secret corev1.Secret
 	if err := c.Get(ctx, client.ObjectKey{Namespace: m.vm.Namespace, Name: m.BMCSecretName}, &secret); err != nil {
-		return "", err
+		return err
 	}
-	// Without the label, the spec's author could have any Secret sent to any server.
-	if secret.Labels[markers.Credentials] != "true" {
-		return "", fmt.Errorf("the Secret %s has no label %s=true", secret.Name, markers.Credentials)
+	if m.Login, err = rule(&secret); err != nil {
+		return fmt.Errorf("the Secret %s %w", secret.Name, err)
 	}
-	m.Username, m.Password = string(secret.Data[corev1.BasicAuthUsernameKey]), string(secret.Data[corev1.BasicAuthPasswordKey])
-	if m.Username == "" || m.Password == "" {
-		return "", fmt.Errorf("the Secret %s lacks username or password", secret.Name)
-	}
-	return secret.Type, nil
+	return nil
 }

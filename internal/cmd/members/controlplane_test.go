@@ -50,7 +50,7 @@ func newFixture(t *testing.T, changes ...func(*v1alpha1.VirtualizedControlPlane)
 			Data:       map[string][]byte{"username": []byte(vm.Name), "password": []byte("example: #" + vm.Name)},
 		})
 		d.plane.Status.Members = append(d.plane.Status.Members, v1alpha1.MemberStatus{
-			Name: vm.Name, Phase: v1alpha1.MemberOff, BMCSecretName: vm.Name + "-bmc", BMCAddress: driverPrefix + "https://bmc.example.com/redfish/v1/Systems/default." + vm.Name,
+			Name: vm.Name, Phase: v1alpha1.MemberOff, BMCSecretName: vm.Name + "-bmc", BMCAddress: "redfish-virtualmedia+https://bmc.example.com/redfish/v1/Systems/default." + vm.Name,
 		})
 	}
 	return d

@@ -1,7 +1,7 @@
-// Package installer prints installer configuration for the members of a VirtualizedControlPlane and for worker VMs, and
-// controls the members' power and virtual media. It only reads the cluster; all changes go through Redfish.
+// Package members implements the commands snippets, boot, power and eject, which share how they select the members of
+// a VirtualizedControlPlane and find their BMCs. It only reads the cluster; all changes go through Redfish.
 //
-// It may import the API types, auth, imagesource, vmpolicy and the enums of package redfish.
+// Of package redfish it uses only the enums.
 //
 // Read first: [ControlPlane], [SnippetOptions], [BootOptions].
 package members

@@ -28,7 +28,7 @@ func (e *memberEject) check(ctx context.Context) error {
 
 // run also ejects from an empty drive, which clears a failed import.
 func (e *memberEject) run(ctx context.Context) error {
-	if err := e.ejectMedia(ctx); err != nil {
+	if err := e.retry(ctx, e.ejectMedia); err != nil {
 		return err
 	}
 	if e.inserted {

@@ -11,7 +11,7 @@ import (
 
 // NewEjectCommand returns the command eject.
 func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
-	var f bmcFlags
+	f := bmcFlags{factory: factory}
 	var force bool
 	cmd := &cobra.Command{
 		Use:     "eject NAME",
@@ -22,7 +22,7 @@ func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
 	}
 	f.addTo(cmd, 10*time.Minute)
 	cmd.Flags().BoolVar(&force, "force", false, "also eject from running members that are not installed yet")
-	f.withControlPlane(factory, cmd, cmdutil.Always, func(ctx context.Context, plane *ControlPlane) error {
+	f.withControlPlane(cmd, cmdutil.Always, func(ctx context.Context, plane *ControlPlane) error {
 		return plane.Eject(ctx, cmd.OutOrStdout(), f.options, force)
 	})
 	return cmdutil.ControlPlaneType.Accept(cmd)

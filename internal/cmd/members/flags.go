@@ -3,21 +3,23 @@ package members
 import (
 	"context"
 	"errors"
-	"net/url"
+	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
 // memberFlags selects members of a control plane.
 type memberFlags struct {
-	bmc     string
+	bmcURL string
+	// service is the parsed bmcURL.
+	service bmc.Service
 	members []string
 	// Only snippets selects workers.
 	workers            labels.Selector
@@ -31,23 +33,26 @@ func (f *memberFlags) addTo(cmd *cobra.Command) {
 }
 
 func (f *memberFlags) addBMCURLFlag(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.bmc, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status)")
+	cmd.Flags().StringVar(&f.bmcURL, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status)")
 }
 
-func (f *memberFlags) validate(cmd *cobra.Command) error {
+func (f *memberFlags) validate(cmd *cobra.Command) (err error) {
 	if cmd.Flags().Changed("member") && len(f.members) == 0 {
 		return errors.New("--member is empty; omit it to select all members")
 	}
-	if bmc := parseHTTPURL(f.bmc); f.bmc != "" && (bmc == nil || strings.Trim(bmc.Path, "/") != "") {
-		return errors.New("--bmc-url must be an http or https URL without a path")
+	if f.bmcURL == "" {
+		return nil
+	}
+	if f.service, err = bmc.ParseService(f.bmcURL); err != nil {
+		return fmt.Errorf("--bmc-url %w", err)
 	}
 	return nil
 }
 
 func (f *memberFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, name string) (*ControlPlane, error) {
 	plane, err := Read(ctx, c.Client, Selection{
-		Namespace: c.Namespace, Name: name, Members: f.members, BMC: parseHTTPURL(f.bmc),
-		Workers: f.workers, Username: f.username, Password: f.password,
+		Namespace: c.Namespace, Name: name, Members: f.members, BMC: f.service,
+		Workers: f.workers, Login: bmc.Login{Username: f.username, Password: f.password},
 	})
 	if err != nil {
 		return nil, err
@@ -60,17 +65,10 @@ func (f *memberFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	return plane, nil
 }
 
-// parseHTTPURL returns nil unless text is an http or https URL without credentials.
-func parseHTTPURL(text string) *url.URL {
-	if u, err := url.Parse(text); err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != "" && u.User == nil {
-		return u
-	}
-	return nil
-}
-
 // bmcFlags holds the flags of the commands that send Redfish requests to members.
 type bmcFlags struct {
 	memberFlags
+	factory cmdutil.Factory
 	tls     cmdutil.TLSFlags
 	name    string
 	timeout time.Duration
@@ -84,8 +82,8 @@ func (f *bmcFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
 }
 
 // withControlPlane is [cmdutil.Factory.WithCluster] for a command that works on the selected members.
-func (f *bmcFlags) withControlPlane(factory cmdutil.Factory, cmd *cobra.Command, changes func() bool, run func(context.Context, *ControlPlane) error) {
-	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+func (f *bmcFlags) withControlPlane(cmd *cobra.Command, changes func() bool, run func(context.Context, *ControlPlane) error) {
+	f.factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) error {
 			plane, err := f.read(ctx, cmd, c, f.name)
 			if err != nil {
@@ -108,10 +106,14 @@ func (f *bmcFlags) validate(cmd *cobra.Command, args []string) error {
 }
 
 // completeOptions validates the flags that say how to reach the BMC.
-func (f *bmcFlags) completeOptions(cmd *cobra.Command) (err error) {
+func (f *bmcFlags) completeOptions(cmd *cobra.Command) error {
 	if err := f.memberFlags.validate(cmd); err != nil {
 		return err
 	}
-	f.options.TLS, err = f.tls.Config()
-	return err
+	config, err := f.tls.Config()
+	if err != nil {
+		return err
+	}
+	f.options.Transport = f.factory.BMCTransport(config)
+	return nil
 }

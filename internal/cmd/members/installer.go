@@ -11,17 +11,20 @@ import (
 // Installer is the command boot for one member, as a step of another command.
 type Installer struct{ flags bootFlags }
 
-// AddFlags adds --iso and the flags that say how to reach the BMC.
-func (i *Installer) AddFlags(cmd *cobra.Command) {
+// NewInstaller adds --iso and the flags that say how to reach the BMC to cmd.
+func NewInstaller(factory cmdutil.Factory, cmd *cobra.Command) *Installer {
+	i := &Installer{}
+	i.flags.factory = factory
 	cmd.Flags().StringVar(&i.flags.ISO, "iso", "", "`URL` of the image to boot, reachable from the hosting cluster")
 	i.flags.addBMCURLFlag(cmd)
 	i.flags.tls.AddTo(cmd)
+	return i
 }
 
 // Validate checks the flags. They are optional as a whole, but each needs --iso.
 func (i *Installer) Validate(cmd *cobra.Command) error {
 	f := &i.flags
-	if !cmd.Flags().Changed("iso") && f.bmc == "" && !f.tls.IsSet() {
+	if !cmd.Flags().Changed("iso") && f.bmcURL == "" && !f.tls.IsSet() {
 		return nil
 	}
 	if err := f.completeOptions(cmd); err != nil {

@@ -3,22 +3,23 @@ package members
 import (
 	"cmp"
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
 	"log"
-	"net/http"
 	"slices"
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // BMCOptions configures the connection to the members' BMC.
 type BMCOptions struct {
-	// TLS is nil for the system CAs.
-	TLS *tls.Config
+	bmc.Transport
 	// Interval is the delay before each poll. The default of 1 s lets all replicas see a change.
 	Interval time.Duration
 }
@@ -35,14 +36,19 @@ type operation interface {
 // apply runs an operation on all members in parallel. It changes nothing unless all pass their checks; after that, one
 // failure does not stop the others. verb completes "failed to".
 func (p *ControlPlane) apply(ctx context.Context, out io.Writer, o BMCOptions, verb string, create func(*tracker) operation) error {
-	client, progress := newClient(o.TLS), log.New(out, "", 0)
-	defer client.CloseIdleConnections()
-	trackers, operations := make([]*tracker, len(p.Members)), make([]operation, len(p.Members))
+	lines := log.New(out, "", 0) // it serializes the members' writes
+	trackers := make([]*tracker, len(p.Members))
+	operations := make([]operation, len(p.Members))
 	for i, m := range p.Members {
-		trackers[i] = &tracker{bmc: bmc{m, client}, interval: cmp.Or(o.Interval, time.Second), progress: progress}
+		trackers[i] = &tracker{
+			memberBMC: newMemberBMC(m, o.Transport),
+			interval:  cmp.Or(o.Interval, time.Second),
+			report:    cmdutil.Progress(func(line string) { lines.Printf("%s: %s", m.Name, line) }),
+		}
+		defer trackers[i].client.CloseIdleConnections()
 		operations[i] = create(trackers[i])
 	}
-	if failed := runAll(trackers, func(i int) error { return operations[i].check(ctx) }); failed != "" {
+	if failed := runAll(trackers, func(i int) error { return trackers[i].runCheck(ctx, operations[i]) }); failed != "" {
 		return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
 	}
 	if failed := runAll(trackers, func(i int) error { return operations[i].run(ctx) }); failed != "" {
@@ -67,34 +73,39 @@ func runAll(trackers []*tracker, step func(index int) error) string {
 	return strings.Join(slices.DeleteFunc(failed, func(name string) bool { return name == "" }), ",")
 }
 
-// tracker polls one member's BMC and prints its progress.
+// tracker repeats one member's requests during an outage, which the BMC's state outlasts, and prints its progress.
 type tracker struct {
-	bmc
+	memberBMC
 	interval time.Duration
-	progress *log.Logger
-	lastLine string
+	report   func(line string)
 }
 
-// report prints text unless it repeats the last line.
-func (t *tracker) report(text string) {
-	if text != t.lastLine {
-		t.lastLine = text
-		t.progress.Printf("%s: %s", t.Name, text)
-	}
+// runCheck is the first contact with the BMC.
+func (t *tracker) runCheck(ctx context.Context, o operation) error {
+	return cmdutil.Wait{Interval: t.interval, FailFast: true, Report: t.report}.Retry(ctx, o.check)
 }
 
-// poll gets path after the interval. It retries during an outage, because the BMC keeps its state.
-func (t *tracker) poll(ctx context.Context, path string) (resource, error) {
-	for {
-		select {
-		case <-ctx.Done():
-			return resource{}, ctx.Err()
-		case <-time.After(t.interval):
-		}
-		res, err := t.send(ctx, http.MethodGet, path, nil)
-		if err == nil || isPermanent(err) || ctx.Err() != nil {
-			return res, err
-		}
-		t.report("retrying: " + err.Error())
+// retry is for a request that is safe to repeat.
+func (t *tracker) retry(ctx context.Context, request func(context.Context) error) error {
+	return cmdutil.Wait{Interval: t.interval, Report: t.report}.Retry(ctx, request)
+}
+
+// sendReset repeats only the resets that ask for a state. A restart that seemed to fail may have happened, and a second
+// one would interrupt the new guest and find a one-time boot override spent.
+func (t *tracker) sendReset(ctx context.Context, resetType redfish.ResetType) error {
+	if resetType == redfish.ResetForceRestart || resetType == redfish.ResetGracefulRestart {
+		return t.reset(ctx, resetType)
 	}
+	return t.retry(ctx, func(ctx context.Context) error { return t.reset(ctx, resetType) })
+}
+
+// poll reads path after each interval until judge is done with it or fails.
+func (t *tracker) poll(ctx context.Context, path string, judge func(resource) (done bool, err error)) error {
+	return cmdutil.Wait{Interval: t.interval, DelayFirst: true, Report: t.report}.Until(ctx, func(ctx context.Context) (bool, error) {
+		res, err := t.get(ctx, path)
+		if err != nil {
+			return false, err
+		}
+		return judge(res)
+	})
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"text/tabwriter"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -30,7 +31,7 @@ func (r *memberReset) check(ctx context.Context) (err error) {
 
 func (r *memberReset) run(ctx context.Context) error {
 	r.report("sending reset " + string(r.resetType))
-	if _, err := r.reset(ctx, r.resetType); err != nil {
+	if err := r.sendReset(ctx, r.resetType); err != nil {
 		return err
 	}
 	err := r.wait(ctx)
@@ -44,21 +45,20 @@ func (r *memberReset) wait(ctx context.Context) error {
 	stopping := r.resetType == redfish.ResetForceOff || r.resetType == redfish.ResetGracefulShutdown
 	// A restarting system stays On until its guest has stopped.
 	oldGuest := r.resetType != redfish.ResetOn && r.before.PowerState == redfish.PowerOn
-	for {
-		system, err := r.poll(ctx, r.system.Path)
-		if err != nil {
-			return err
-		}
-		oldGuest = oldGuest && system.PowerState == redfish.PowerOn && system.LastResetTime == r.before.LastResetTime
-		switch off := system.PowerState == redfish.PowerOff; {
-		case stopping && off, !stopping && !oldGuest && system.PowerState == redfish.PowerOn:
+	return r.poll(ctx, r.address.Path(), func(system resource) (bool, error) {
+		on := system.PowerState == redfish.PowerOn
+		off := system.PowerState == redfish.PowerOff
+		oldGuest = oldGuest && on && system.LastResetTime == r.before.LastResetTime
+		if stopping && off || !stopping && on && !oldGuest {
 			r.report(string(system.PowerState))
-			return nil
-		case off:
-			return errors.New(system.Status.Conditions.appendTo("the VM is off"))
+			return true, nil
+		}
+		if off {
+			return false, errors.New(system.Status.Conditions.appendTo("the VM is off"))
 		}
 		r.report(system.Status.Conditions.appendTo("waiting; " + system.power()))
-	}
+		return false, nil
+	})
 }
 
 // power is Unknown while the BMC has no connection to the cluster.
@@ -79,10 +79,10 @@ type MemberPower struct {
 
 // ReadPower fails unless all members' BMCs answer.
 func (p *ControlPlane) ReadPower(ctx context.Context, o BMCOptions) (report PowerReport, err error) {
-	client := newClient(o.TLS)
-	defer client.CloseIdleConnections()
 	for _, m := range p.Members {
-		system, image, err := bmc{m, client}.readSystemAndImage(ctx)
+		b := newMemberBMC(m, o.Transport)
+		system, image, err := b.readSystemAndImage(ctx)
+		b.client.CloseIdleConnections()
 		if err != nil {
 			return PowerReport{}, fmt.Errorf("member %s: %w", m.Name, err)
 		}
@@ -96,7 +96,7 @@ func (r PowerReport) WriteText(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
 	_, _ = fmt.Fprintln(table, "MEMBER\tPOWER\tIMAGE")
 	for _, m := range r.Members {
-		_, _ = fmt.Fprintf(table, "%s\t%s\t%s\n", m.Name, m.PowerState, cmp.Or(m.Image, "-"))
+		_, _ = fmt.Fprintf(table, "%s\t%s\t%s\n", m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(m.Image), "-"))
 	}
 	return table.Flush()
 }

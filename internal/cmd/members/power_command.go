@@ -27,7 +27,7 @@ type powerFlags struct {
 
 // NewPowerCommand returns the command power.
 func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
-	var f powerFlags
+	f := powerFlags{bmcFlags: bmcFlags{factory: factory}}
 	cmd := &cobra.Command{
 		Use:   "power status|on|off|restart NAME",
 		Short: "Show or change the power state of a control plane's members",
@@ -40,7 +40,7 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd.Flags().BoolVar(&f.all, "all", false, "confirm off or restart of all members, which takes the target cluster down")
 	cmd.Flags().BoolVar(&f.force, "force", false, "do not wait for the guest to shut down")
 	cmdutil.AddOutputFlag(cmd, &f.output)
-	f.withControlPlane(factory, cmd, func() bool { return f.action != "status" }, func(ctx context.Context, plane *ControlPlane) error {
+	f.withControlPlane(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, plane *ControlPlane) error {
 		types, changes := resetTypes[f.action]
 		switch {
 		case changes && f.force:

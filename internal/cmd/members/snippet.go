@@ -13,6 +13,7 @@ import (
 	"text/template"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -45,7 +46,7 @@ type snippet struct {
 	*ControlPlane
 	SnippetOptions
 	ClusterName, BaseDomain string
-	Network                 *network
+	Network                 *network.Plan
 	// Hosts lists the members, then the workers.
 	Hosts []*host
 }
@@ -55,7 +56,7 @@ func (p *ControlPlane) WriteSnippet(out io.Writer, o SnippetOptions) (err error)
 	name, base, _ := strings.Cut(cmp.Or(p.Spec.Cluster.Domain, p.Name), ".")
 	o.TargetNamespace, o.InfraEnv = cmp.Or(o.TargetNamespace, name), cmp.Or(o.InfraEnv, name)
 	s := &snippet{ControlPlane: p, SnippetOptions: o, ClusterName: name, BaseDomain: base}
-	if s.Network, err = parseNetwork(p.Spec.Cluster); err != nil {
+	if s.Network, err = network.Parse(p.Spec.Cluster); err != nil {
 		return fmt.Errorf("spec.cluster: %w", err)
 	}
 	for _, m := range slices.Concat(p.Members, p.Workers) {
@@ -92,7 +93,7 @@ func (s *snippet) addHost(m *Member) error {
 		return fmt.Errorf("it has no annotation %s; add one, or use --username and --password-file", markers.Credentials)
 	}
 	h.Used = h.Used && !s.Reinstall
-	h.Static, err = s.Network.staticConfigOf(h)
+	h.Static, err = s.staticConfigOf(h)
 	s.Hosts = append(s.Hosts, h)
 	return err
 }

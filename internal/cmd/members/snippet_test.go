@@ -2,7 +2,6 @@ package members
 
 import (
 	"flag"
-	"net/url"
 	"os"
 	"strings"
 	"testing"
@@ -55,7 +54,7 @@ func TestSnippetsOfASingleInstalledMemberWithAllOptions(t *testing.T) {
 		plane.Spec.Replicas, plane.Spec.Architecture, plane.Spec.Cluster = 1, "arm64", v1alpha1.Cluster{}
 	})
 	d.plane.Status.Members[0].Installed, d.plane.Status.Members[0].Addresses = true, []string{"192.0.2.10"}
-	d.BMC = &url.URL{Scheme: "https", Host: "[2001:db8::1]:8443"}
+	d.BMC = "https://[2001:db8::1]:8443"
 	for _, kind := range []Kind{"abi", "ztp", "agent"} {
 		requireGolden(t, kind+"-single", d.snippet(t, SnippetOptions{Kind: kind, TargetNamespace: "hosts", InfraEnv: "pool", Insecure: true}))
 	}

@@ -4,8 +4,10 @@ import (
 	"crypto/x509"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
 )
 
 // warnings returns the reasons why the snippet may not install. It makes no connection, because the installer's view of
@@ -47,29 +49,29 @@ func (s *snippet) etcdWarning() string {
 }
 
 func (s *snippet) addressWarning() string {
-	name := s.Hosts[0].system.Hostname()
-	if strings.HasSuffix(name, ".svc") || strings.Contains(name, ".svc.cluster.") {
-		return "the BMC address " + name + " resolves only inside the hosting cluster; use --bmc-url, or set spec.bmc.url"
+	if service := s.Hosts[0].address.Service; bmc.IsInCluster(service.Hostname()) {
+		return "the BMC address " + service.Hostname() + " resolves only inside the hosting cluster; use --bmc-url, or set spec.bmc.url"
 	}
 	return ""
 }
 
 func (s *snippet) certificateWarning() string {
-	system, now := s.Hosts[0].system, time.Now()
+	service := s.Hosts[0].address.Service
+	now := time.Now()
 	current := slices.DeleteFunc(slices.Clone(s.CAs), func(c *x509.Certificate) bool { return now.Before(c.NotBefore) || now.After(c.NotAfter) })
 	// A certificate with names is the server's own, so it must match. Any other may have signed one that does.
 	mayVerify := func(c *x509.Certificate) bool {
-		return len(c.DNSNames)+len(c.IPAddresses) == 0 || c.VerifyHostname(system.Hostname()) == nil
+		return len(c.DNSNames)+len(c.IPAddresses) == 0 || c.VerifyHostname(service.Hostname()) == nil
 	}
 	switch {
-	case s.Insecure || system.Scheme != "https" || s.For("ztp") && len(s.CAs) == 0: // ZTP's default templates do not verify
+	case s.Insecure || !service.UsesTLS() || s.For("ztp") && len(s.CAs) == 0: // ZTP's default templates do not verify
 		return ""
 	case len(s.CAs) == 0:
 		return "the installer will reject the BMC's certificate unless it already trusts its CA, and the generated one is self-signed; use --ca-file or --insecure"
 	case len(current) == 0:
 		return "verification will fail: every certificate in --ca-file has expired or is not valid yet"
 	case !slices.ContainsFunc(current, mayVerify):
-		return "verification will fail: the certificate in --ca-file is not valid for " + system.Hostname() + "; see server.tls.hosts"
+		return "verification will fail: the certificate in --ca-file is not valid for " + service.Hostname() + "; see server.tls.hosts"
 	case !s.For("abi", "ipi"):
 		return "this kind has no field for the CA; give it to Ironic as the comment in the output says"
 	default:
@@ -79,7 +81,7 @@ func (s *snippet) certificateWarning() string {
 
 func (s *snippet) overlapWarning() string {
 	for _, subnet := range s.Network.Subnets {
-		if f := familyOf(subnet.Addr()); subnet.Overlaps(f.Pods) || subnet.Overlaps(f.Services) {
+		if f := families[network.FamilyOf(subnet.Addr())]; subnet.Overlaps(f.Pods) || subnet.Overlaps(f.Services) {
 			return fmt.Sprintf("%s overlaps the printed clusterNetwork or serviceNetwork; change those", subnet)
 		}
 	}
@@ -88,8 +90,8 @@ func (s *snippet) overlapWarning() string {
 
 // vipWarning applies to user-managed load balancers too: OpenShift's network operator wants every VIP in a machine network.
 func (s *snippet) vipWarning() string {
-	for _, vip := range s.Network.vips {
-		if _, found := subnetOf(s.Network.Subnets, vip); !found {
+	for _, vip := range s.Network.VIPs {
+		if !s.Network.Contains(vip) {
 			return fmt.Sprintf("the VIP %s is in no subnet of spec.cluster; machineNetwork must list its subnet", vip)
 		}
 	}

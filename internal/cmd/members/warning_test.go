@@ -2,7 +2,6 @@ package members
 
 import (
 	"crypto/x509"
-	"net/url"
 	"testing"
 	"time"
 
@@ -23,7 +22,7 @@ func TestWarningsNameWhatWouldNotInstall(t *testing.T) {
 		want   string
 	}{
 		"production example":  {"abi", func(*setup) {}, ""},
-		"Service":             {"ipi", func(s *setup) { s.BMC = &url.URL{Scheme: "https", Host: "bmc.bmc.svc:8443"} }, "only inside the hosting cluster"},
+		"Service":             {"ipi", func(s *setup) { s.BMC = "https://bmc.bmc.svc:8443" }, "only inside the hosting cluster"},
 		"no CA":               {"ipi", func(s *setup) { s.CAs = nil }, "use --ca-file or --insecure"},
 		"insecure":            {"ipi", func(s *setup) { s.CAs, s.Insecure = nil, true }, ""},
 		"ZTP does not verify": {"ztp", func(s *setup) { s.CAs = nil }, ""},

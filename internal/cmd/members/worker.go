@@ -4,15 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net/url"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -45,42 +43,28 @@ func (p *ControlPlane) readWorkers(ctx context.Context, c client.Reader, s Selec
 		if !s.includes(vm.Name) {
 			continue
 		}
-		m := &Member{Username: s.Username, Password: s.Password, vm: vm}
+		m := &Member{Login: s.Login, vm: vm}
 		m.Name, m.BMCSecretName = vm.Name, vm.Annotations[markers.Credentials]
-		if service != nil {
-			m.system = &url.URL{Scheme: service.Scheme, Host: service.Host, Path: "/redfish/v1/Systems/" + vm.Namespace + "." + vm.Name}
-			m.BMCAddress = driverPrefix + m.system.String()
+		if service != "" {
+			m.address = bmc.AddressOf(service, vm.Namespace, vm.Name)
+			m.BMCAddress = m.address.String()
 		}
-		if err := m.readOwnCredentials(ctx, c); err != nil {
-			return fmt.Errorf("VM %s: %w", vm.Name, err)
+		if m.BMCSecretName != "" {
+			if err := m.readLogin(ctx, c, bmc.VMLogin); err != nil {
+				return fmt.Errorf("VM %s: %w", vm.Name, err)
+			}
 		}
 		p.Workers = append(p.Workers, m)
 	}
 	return nil
 }
 
-// service returns a URL on the members' BMC server, or nil.
-func (p *ControlPlane) service() *url.URL {
+// service returns the members' BMC server, or "".
+func (p *ControlPlane) service() bmc.Service {
 	for _, status := range p.Status.Members {
-		if m, err := p.memberFromStatus(status.Name, nil); err == nil {
-			return m.system
+		if address, err := bmc.ParseAddress(status.BMCAddress); err == nil {
+			return address.Service
 		}
 	}
-	return nil
-}
-
-// readOwnCredentials reads the Secret that a worker's annotation names, and rejects what the server would.
-func (m *Member) readOwnCredentials(ctx context.Context, c client.Reader) error {
-	if m.BMCSecretName == "" {
-		return nil
-	}
-	switch secretType, err := m.readSecret(ctx, c); {
-	case err != nil:
-		return err
-	case secretType != markers.Credentials && secretType != corev1.SecretTypeBasicAuth:
-		return fmt.Errorf("the Secret %s needs the type %s or %s", m.BMCSecretName, markers.Credentials, corev1.SecretTypeBasicAuth)
-	case !auth.ValidName(m.Username):
-		return fmt.Errorf("the Secret %s needs a username of up to 63 letters, digits, underscores, hyphens and dots", m.BMCSecretName)
-	}
-	return nil
+	return ""
 }

@@ -2,7 +2,6 @@ package members
 
 import (
 	"fmt"
-	"net/url"
 	"strings"
 	"testing"
 
@@ -56,7 +55,7 @@ func (d *fixture) addWorker() handMade {
 func workersOnly(t *testing.T) *fixture {
 	t.Helper()
 	d := newFixture(t)
-	d.Name, d.BMC = "", &url.URL{Scheme: "https", Host: "bmc.example.com"}
+	d.Name, d.BMC = "", "https://bmc.example.com"
 	for _, vm := range d.vms {
 		vm.Labels["redfish-enabled"] = "true"
 	}
@@ -87,7 +86,7 @@ func TestAnyNumberOfWorkersJoinsANewCluster(t *testing.T) {
 
 func TestAddingNodesNeedsNoBMC(t *testing.T) {
 	d := workersOnly(t)
-	d.BMC, d.addWorker().Annotations = nil, nil
+	d.BMC, d.addWorker().Annotations = "", nil
 	require.Contains(t, field(t, d.snippet(t, SnippetOptions{Kind: "abi"}), "hosts"), "hostname: worker-0")
 
 	d = dualStack(t)
@@ -107,7 +106,7 @@ func TestWorkerErrorsSayWhatToChange(t *testing.T) {
 		"depends on its preference":                           func(_ *fixture, w handMade) { w.Spec.Preference = &kubevirtv1.PreferenceMatcher{Name: "rhel"} },
 		"it has no spec.template":                             func(_ *fixture, w handMade) { w.Spec.Template = nil },
 		"different architectures":                             func(d *fixture, _ handMade) { d.addWorker().Spec.Template.Spec.Architecture = "arm64" },
-		"use --bmc-url":                                       func(d *fixture, _ handMade) { d.BMC = nil },
+		"use --bmc-url":                                       func(d *fixture, _ handMade) { d.BMC = "" },
 		"use --username and --password-file":                  func(_ *fixture, w handMade) { w.Annotations = nil },
 		`"absent" not found`:                                  func(_ *fixture, w handMade) { w.Annotations[markers.Credentials] = "absent" },
 		"Secret worker-0 has no label":                        func(_ *fixture, w handMade) { w.secret.Labels = nil },

@@ -1,28 +1,33 @@
 package preflight
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
-	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
+const fixBMCURL = "set spec.bmc.url to where installers reach the BMC server"
+
 // checkBMC stops at the first failure, because wrong passwords trigger a lockout.
 func (p *Prober) checkBMC(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) preflight.Result {
-	if base := plane.Spec.BMC.URL; base != "" {
-		if r := p.checkURL(ctx, strings.TrimSuffix(base, "/")+"/redfish/v1/", nil); r.Status != preflight.Passed {
+	if plane.Spec.BMC.URL != "" {
+		service, err := bmc.ParseService(plane.Spec.BMC.URL)
+		if err != nil {
+			return preflight.Failed.Because("spec.bmc.url %v.", err).WithFix(fixBMCURL)
+		}
+		if r := p.checkPath(ctx, service, bmc.ServiceRoot, ""); r.Status != preflight.Passed {
 			return r
 		}
 	}
@@ -39,50 +44,59 @@ func (p *Prober) checkBMC(ctx context.Context, plane *v1alpha1.VirtualizedContro
 }
 
 func (p *Prober) checkLogin(ctx context.Context, namespace string, m v1alpha1.MemberStatus) preflight.Result {
-	secret := &corev1.Secret{}
-	if err := p.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.BMCSecretName}, secret); client.IgnoreNotFound(err) != nil {
+	address, err := bmc.ParseAddress(m.BMCAddress)
+	if err != nil {
+		return preflight.Failed.Because("Member %s: %v.", m.Name, err).WithFix(fixBMCURL)
+	}
+	var secret corev1.Secret
+	err = p.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.BMCSecretName}, &secret)
+	if apierrors.IsNotFound(err) {
+		return preflight.Failed.Because("There is no Secret %s.", m.BMCSecretName).WithFix("create it with the label " + markers.Credentials + "=true")
+	}
+	if err != nil {
 		return preflight.NotChecked.Because("Failed to read the credentials of %s: %v.", m.Name, err).WithFix("grant RBAC permission to get that Secret")
 	}
-	// Without the label, the author of a spec could have any Secret of the namespace sent anywhere.
-	if secret.Labels[markers.Credentials] != "true" {
-		return preflight.Failed.Because("There is no Secret %s with the label %s=true.", m.BMCSecretName, markers.Credentials).WithFix("create or label it")
+	login, err := bmc.MemberLogin(&secret)
+	if err != nil {
+		return preflight.Failed.Because("The Secret %s %v.", m.BMCSecretName, err).WithFix("correct that Secret")
 	}
-	return p.checkURL(ctx, strings.TrimPrefix(m.BMCAddress, "redfish-virtualmedia+"), secret)
+	return p.checkPath(ctx, address.Service, address.Path(), login.Authorization())
 }
 
-// checkURL sends one GET. It sends credentials only over verified TLS and follows no redirects.
-func (p *Prober) checkURL(ctx context.Context, address string, secret *corev1.Secret) preflight.Result {
+// checkPath sends one GET, and only over verified TLS.
+func (p *Prober) checkPath(ctx context.Context, service bmc.Service, path, authorization string) preflight.Result {
+	if !service.UsesTLS() {
+		return preflight.Warning.Because("%s is not an https URL, so credentials were not sent.", service).WithFix("use https in spec.bmc.url")
+	}
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
-	if err != nil || request.URL.Scheme != "https" {
-		return preflight.Warning.Because("%s is not an https URL, so credentials were not sent.", address).WithFix("use https in spec.bmc.url")
+	c := bmc.NewClient(service, authorization, p.BMC)
+	defer c.CloseIdleConnections()
+	err := c.Get(ctx, path, nil)
+	switch {
+	case err == nil:
+		return preflight.Result{Status: preflight.Passed}
+	case errors.As(err, new(*bmc.StatusError)):
+		return preflight.Failed.Because("%s: %s.", service.URL(path), strings.TrimSuffix(err.Error(), ".")).
+			WithFix("check the member's Secret, and that the address points to this cluster's BMC server")
+	case bmc.IsUntrusted(err):
+		return preflight.Failed.Because("%v.", err).WithFix("serve a certificate for that name, and pass its CA to the installer and --ca-file")
+	case bmc.IsHandshakeRefused(err):
+		return preflight.Failed.Because("%v.", err).WithFix("if the server requires a client certificate, pass one to the installer, --client-cert and --client-key")
+	case bmc.IsInCluster(service.Hostname()):
+		return preflight.NotChecked.Because("%s is only reachable inside the hosting cluster.", service).WithFix(fixBMCURL)
+	default:
+		return preflight.Failed.Because("The BMC is unreachable: %v.", err).WithFix(fixBMCURL)
 	}
-	if secret != nil {
-		request.SetBasicAuth(string(secret.Data[corev1.BasicAuthUsernameKey]), string(secret.Data[corev1.BasicAuthPasswordKey]))
-	}
-	roots, _ := x509.SystemCertPool()
-	roots = cmp.Or(roots, x509.NewCertPool())
-	roots.AppendCertsFromPEM(p.Roots)
-	transport := &http.Transport{DialContext: p.Dial, DisableKeepAlives: true, TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}}
-	response, err := transport.RoundTrip(request)
-	if err != nil {
-		return connectionFailure(request.URL, err)
-	}
-	_ = response.Body.Close()
-	if response.StatusCode != http.StatusOK {
-		return preflight.Failed.Because("%s returned %s.", address, response.Status).WithFix("check the member's Secret, and that the address points to this cluster's BMC server")
-	}
-	return preflight.Result{Status: preflight.Passed}
 }
 
-func connectionFailure(address *url.URL, err error) preflight.Result {
-	const fix = "set spec.bmc.url to where installers reach the BMC server"
-	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
-		return preflight.Failed.Because("%s: %v.", address.Host, err).WithFix("serve a certificate for that name, and pass its CA to the installer and --ca-file")
+// bmcTLSConfig trusts the PEM certificates in roots beside the system's CAs, because --ca-file may be meant for the
+// image server alone.
+func bmcTLSConfig(roots []byte, certificates []tls.Certificate) *tls.Config {
+	pool, err := x509.SystemCertPool()
+	if err != nil {
+		pool = x509.NewCertPool()
 	}
-	if strings.HasSuffix(address.Hostname(), ".svc") {
-		return preflight.NotChecked.Because("%s is only reachable inside the hosting cluster.", address.Host).WithFix(fix)
-	}
-	return preflight.Failed.Because("%s is unreachable: %v.", address.Host, err).WithFix(fix)
+	pool.AppendCertsFromPEM(roots)
+	return &tls.Config{RootCAs: pool, Certificates: certificates, MinVersion: tls.VersionTLS12}
 }

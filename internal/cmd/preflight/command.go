@@ -25,44 +25,34 @@ type preflightFlags struct {
 	Output   cmdutil.Format
 	// Strict also counts warnings and skipped checks as findings.
 	Strict bool
+
+	file, caFile      string
+	maxSize           resource.QuantityValue
+	clientCertificate cmdutil.ClientCertificateFlags
 }
 
 // NewCommand returns the command preflight.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
-	var o preflightFlags
-	var file, caFile string
-	maxSize := resource.QuantityValue{Quantity: resource.MustParse("100Gi")}
+	o := preflightFlags{maxSize: resource.QuantityValue{Quantity: resource.MustParse("100Gi")}}
 	cmd := &cobra.Command{
 		Use: "preflight -f FILE", Short: "Check the hosting cluster's prerequisites for a control plane", Args: cmdutil.NoArguments,
 		Example: cmdutil.Example("preflight -f prod.yaml -n cp1", "preflight -f prod.yaml --iso http://images.example.com/agent.iso -o json"),
-		PreRunE: func(cmd *cobra.Command, _ []string) (err error) {
-			if o.Latency.Parallel < 0 || o.Latency.Timeout <= 0 {
-				err = errors.New("--latency-parallel and --latency-timeout must be positive")
-			}
-			if o.Latency.Clusters < 1 || o.Latency.Clusters > MaxClusters {
-				err = fmt.Errorf("--latency-clusters must be 1 to %d", MaxClusters)
-			}
-			if err == nil && caFile != "" {
-				o.Roots, err = cmdutil.ReadCAFile(caFile)
-			}
-			if err == nil {
-				o.Manifest, err = readManifest(file, cmd)
-			}
-			if err != nil {
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			if err := o.complete(cmd, factory); err != nil {
 				return cmdutil.UsageError(err)
 			}
-			o.ISOMaxSize = maxSize.Value()
 			return nil
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&file, "filename", "f", "", "`FILE` with one VirtualizedControlPlane; - is standard input")
+	flags.StringVarP(&o.file, "filename", "f", "", "`FILE` with one VirtualizedControlPlane; - is standard input")
 	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
 	cmdutil.AddOutputFlag(cmd, &o.Output)
 	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings and skipped checks")
-	flags.StringVar(&caFile, "ca-file", "", "PEM `FILE` of additional CAs for the BMC and the image server")
+	flags.StringVar(&o.caFile, "ca-file", "", "PEM `FILE` of additional CAs for the BMC and the image server")
+	o.clientCertificate.AddTo(cmd)
 	flags.StringVar(&o.ISO, "iso", "", "`URL` of the installer's image")
-	flags.Var(&maxSize, "iso-max-size", "`SIZE` configured as datavolume.max_size in the BMC server")
+	flags.Var(&o.maxSize, "iso-max-size", "`SIZE` configured as datavolume.max_size in the BMC server")
 	flags.StringVar(&o.Latency.Image, "latency-image", "", "measure storage latency on each candidate node with Jobs that run this `IMAGE` of "+cmdutil.Program)
 	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of nodes to measure at once (default: spec.replicas)")
 	flags.IntVar(&o.Latency.Clusters, "latency-clusters", 1, "measure under the load of this `NUMBER` of clusters, with one writer and volume for each on every node")
@@ -73,6 +63,29 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 			return o.run(ctx, cmd, connection)
 		},
 	})
+}
+
+// complete validates the flags and reads the files that they name.
+func (o *preflightFlags) complete(cmd *cobra.Command, factory cmdutil.Factory) error {
+	if o.Latency.Clusters < 1 || o.Latency.Clusters > MaxClusters {
+		return fmt.Errorf("--latency-clusters must be 1 to %d", MaxClusters)
+	}
+	if o.Latency.Parallel < 0 || o.Latency.Timeout <= 0 {
+		return errors.New("--latency-parallel and --latency-timeout must be positive")
+	}
+	certificates, err := o.clientCertificate.Load()
+	if err != nil {
+		return err
+	}
+	if o.caFile != "" {
+		if o.Roots, err = cmdutil.ReadCAFile(o.caFile); err != nil {
+			return err
+		}
+	}
+	o.BMC = factory.BMCTransport(bmcTLSConfig(o.Roots, certificates))
+	o.ISOMaxSize = o.maxSize.Value()
+	o.Manifest, err = readManifest(o.file, cmd)
+	return err
 }
 
 // run returns [cmdutil.Findings] if a check has failed.

@@ -1,7 +1,6 @@
 package preflight
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -53,9 +52,14 @@ func Fsync(ctx context.Context, o FsyncOptions, now func() time.Time) (_ Latency
 	var samples []time.Duration
 	block := []byte(rand.String(int(o.BlockSize))) // storage may skip zeros
 	for start := now(); ; {
-		_, err := file.Write(block)
+		if err := ctx.Err(); err != nil {
+			return Latency{}, err
+		}
+		if _, err := file.Write(block); err != nil {
+			return Latency{}, err
+		}
 		before := now()
-		if err := cmp.Or(err, fdatasync(file), ctx.Err()); err != nil {
+		if err := fdatasync(file); err != nil {
 			return Latency{}, err
 		}
 		after := now()

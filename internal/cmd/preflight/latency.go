@@ -17,11 +17,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/rand"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -114,7 +114,9 @@ func (p *Prober) runJob(ctx context.Context, job *batchv1.Job) (messages []strin
 	if err := p.Client.Create(ctx, job); err != nil {
 		return nil, err
 	}
-	err = wait.PollUntilContextTimeout(ctx, time.Second, p.Latency.Timeout, true, func(ctx context.Context) (bool, error) {
+	waiting, cancel := context.WithTimeout(ctx, p.Latency.Timeout)
+	defer cancel()
+	err = cmdutil.Wait{Interval: time.Second}.Until(waiting, func(ctx context.Context) (bool, error) {
 		var pods corev1.PodList
 		err := p.Client.List(ctx, &pods, client.InNamespace(job.Namespace), client.MatchingLabels{batchv1.JobNameLabel: job.Name})
 		for i := range pods.Items {

@@ -9,13 +9,15 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 )
 
 const requestTimeout = 30 * time.Second
 
 // Options configures the optional checks.
 type Options struct {
-	// Roots holds additional CAs in PEM.
+	BMC bmc.Transport
+	// Roots holds additional CAs for the image server in PEM.
 	Roots []byte
 	// ISO is the optional installer image URL. ISOMaxSize is its limit in bytes; 0 is no limit.
 	ISO        string

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"syscall"
 	"testing"
 	"testing/fstest"
@@ -21,36 +22,39 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if _, password, _ := r.BasicAuth(); r.URL.Path == "/moved" {
+		if _, password, _ := r.BasicAuth(); strings.HasSuffix(r.URL.Path, "/moved") {
 			http.Redirect(w, r, "/", http.StatusFound)
-		} else if password != "right" && r.URL.Path != "/redfish/v1/" {
+		} else if password != "right one" && r.URL.Path != "/redfish/v1/" {
 			w.WriteHeader(http.StatusUnauthorized)
 		}
 	}))
 	defer server.Close()
 	roots := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
+	const systems = "/redfish/v1/Systems/"
+	system := server.URL + systems + "a"
 	for name, c := range map[string]struct {
 		address, password, label string
 		roots                    []byte
 		want                     string
 	}{
-		"valid":          {"redfish-virtualmedia+" + server.URL, "right", "true", roots, "Passed"},
-		"wrong password": {server.URL, "wrong", "true", roots, "Failed .*401"},
-		"other Secret":   {server.URL, "right", "", roots, "Failed .*label"},
-		"redirect":       {server.URL + "/moved", "right", "true", roots, "Failed .*302"},
+		"valid":          {"redfish-virtualmedia+" + system, "right one", "true", roots, "Passed"},
+		"wrong password": {system, "wrong one", "true", roots, "Failed .*401"},
+		"other Secret":   {system, "right one", "", roots, "Failed .*label"},
+		"redirect":       {server.URL + systems + "moved", "right one", "true", roots, "Failed .*302"},
 		"untrusted":      {"", "", "", nil, "Failed .*--ca-file"},
 		"no members":     {"", "", "", roots, "NotChecked"},
-		"no TLS":         {"http://127.0.0.1:1", "right", "true", roots, "Warning"},
-		"unreachable":    {"https://127.0.0.1:1", "right", "true", roots, "Failed .*unreachable"},
+		"no TLS":         {"http://127.0.0.1:1" + systems + "a", "right one", "true", roots, "Warning"},
+		"unreachable":    {"https://127.0.0.1:1" + systems + "a", "right one", "true", roots, "Failed .*unreachable"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := Prober{Options: Options{Roots: c.roots}, Client: fake.NewFakeClient(&corev1.Secret{
-				ObjectMeta: metav1.ObjectMeta{Name: "bmc", Labels: map[string]string{markers.Credentials: c.label}}, Data: map[string][]byte{"password": []byte(c.password)},
+			p := Prober{Options: Options{BMC: bmc.Transport{TLS: bmcTLSConfig(c.roots, nil)}}, Client: fake.NewFakeClient(&corev1.Secret{
+				ObjectMeta: metav1.ObjectMeta{Name: "bmc", Labels: map[string]string{markers.Credentials: c.label}}, Data: map[string][]byte{"username": []byte("admin"), "password": []byte(c.password)},
 			})}
 			var plane v1alpha1.VirtualizedControlPlane
 			plane.Spec.BMC.URL, plane.Status.Members = server.URL, []v1alpha1.MemberStatus{{BMCAddress: c.address, BMCSecretName: "bmc"}}
@@ -113,4 +117,18 @@ func TestAJobIsDeletedWhenTheCommandIsInterrupted(t *testing.T) {
 	var jobs batchv1.JobList
 	require.NoError(t, c.List(t.Context(), &jobs))
 	require.Empty(t, jobs.Items)
+}
+
+func TestAServiceNameThatCannotBeReachedIsNotAFailure(t *testing.T) {
+	for host, want := range map[string]preflight.Status{
+		"bmc.bmc.svc": preflight.NotChecked, "bmc.bmc.svc.cluster.local": preflight.NotChecked, "bmc.example.test": preflight.Failed,
+	} {
+		var p Prober
+		p.BMC.Dial = func(context.Context, string, string) (net.Conn, error) {
+			return nil, &net.DNSError{Err: "no such host"}
+		}
+		var plane v1alpha1.VirtualizedControlPlane
+		plane.Spec.BMC.URL = "https://" + host + ":8443"
+		require.Equal(t, want, p.checkBMC(t.Context(), &plane).Status, host)
+	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
 	"slices"
 	"strings"
 	"testing"
@@ -72,7 +73,7 @@ func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 	}
 	for i := range o.Machines {
 		c.createVolumes(i)
-		c.create(newClaim("state-of-"+o.Machines[i].Name, map[string]string{stateLabel: o.Machines[i].Name}))
+		c.create(newClaim("state-of-"+o.Machines[i].Name, map[string]string{persistentstate.Label: o.Machines[i].Name}))
 	}
 	return c
 }

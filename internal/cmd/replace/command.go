@@ -15,7 +15,7 @@ import (
 )
 
 type replaceFlags struct {
-	installer            members.Installer
+	installer            *members.Installer
 	timeout              time.Duration
 	leftEtcd, again, yes bool
 }
@@ -37,7 +37,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.BoolVar(&f.yes, "yes", false, "delete the disks without asking")
 	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "confirm that you have removed the member from etcd")
 	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before")
-	f.installer.AddFlags(cmd)
+	f.installer = members.NewInstaller(factory, cmd)
 	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "how long to wait for the new member to be healthy")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: cmdutil.Always, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		return f.run(ctx, cmd, c, args[0])

@@ -1,7 +1,6 @@
 package replace
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -35,7 +34,10 @@ func (r *replacement) plan(ctx context.Context) error {
 	if !s.hasOldObjects(r.record) {
 		return nil
 	}
-	if err := cmp.Or(s.checkPossible(), checkUnshared(ctx, r.client, r.Member, s.oldVolumes(r.record))); err != nil {
+	if err := s.checkPossible(); err != nil {
+		return err
+	}
+	if err := checkUnshared(ctx, r.client, r.Member, s.oldVolumes(r.record)); err != nil {
 		return err
 	}
 	if risk := s.risk(r.LeftEtcd); risk != "" {

@@ -1,16 +1,15 @@
 package replace
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"net/url"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
 // Options configures [Run]. Only Boot, CheckBoot and the booleans are optional.
@@ -45,7 +44,7 @@ type replacement struct {
 	record record
 	// saved is true once the record has been on the control plane, and invited once the user was told to install.
 	saved, invited, done bool
-	lastLine             string
+	report               func(line string)
 }
 
 // Run begins or resumes the replacement and returns once the new member is healthy. c must not read from a cache.
@@ -55,45 +54,18 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		return err
 	}
 	r := &replacement{Options: o, client: c, plane: plane}
+	r.report = cmdutil.Progress(func(line string) { _, _ = fmt.Fprintf(o.Out, "%s: %s\n", o.Member.Name, line) })
 	if err := r.plan(ctx); err != nil {
 		return fmt.Errorf("cannot replace %s: %w", o.Member.Name, err)
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, o.Timeout, errors.New("--timeout exceeded"))
 	defer cancel()
-	if err := r.poll(ctx); err != nil {
+	err = cmdutil.Wait{Interval: interval, Report: r.report}.Until(ctx, func(ctx context.Context) (bool, error) {
+		err := r.step(ctx)
+		return r.done, err
+	})
+	if err != nil {
 		return fmt.Errorf("the replacement of %s is not finished: %w; run the command again to resume", o.Member.Name, err)
 	}
 	return nil
-}
-
-func (r *replacement) poll(ctx context.Context) error {
-	for {
-		switch err := r.step(ctx); {
-		case r.done:
-			return nil
-		case err == nil, apierrors.IsConflict(err):
-		case ctx.Err() != nil, !isTransient(err):
-			return cmp.Or(context.Cause(ctx), err)
-		default:
-			r.report("retrying: " + err.Error())
-		}
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-time.After(interval):
-		}
-	}
-}
-
-func isTransient(err error) bool {
-	return errors.As(err, new(*url.Error)) || apierrors.IsInternalError(err) || apierrors.IsServiceUnavailable(err) ||
-		apierrors.IsTooManyRequests(err) || apierrors.IsTimeout(err) || apierrors.IsServerTimeout(err)
-}
-
-// report prints text unless it repeats the last line.
-func (r *replacement) report(text string) {
-	if text != r.lastLine {
-		r.lastLine = text
-		_, _ = fmt.Fprintf(r.Out, "%s: %s\n", r.Member.Name, text)
-	}
 }

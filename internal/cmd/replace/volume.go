@@ -1,7 +1,6 @@
 package replace
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -11,20 +10,19 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
-
-// stateLabel is KubeVirt's label on the claim with a VM's EFI variables and TPM state. Older versions of KubeVirt use it
-// as the prefix of that claim's name instead.
-const stateLabel = "persistent-state-for"
 
 // listVolumes returns the DataVolumes and then the claims. In the other order CDI could recreate a deleted claim.
 func listVolumes(ctx context.Context, c client.Reader, namespace string) (all []client.Object, err error) {
 	var dataVolumes cdiv1.DataVolumeList
 	var claims corev1.PersistentVolumeClaimList
-	if err := cmp.Or(c.List(ctx, &dataVolumes, client.InNamespace(namespace)), c.List(ctx, &claims, client.InNamespace(namespace))); err != nil {
-		return nil, fmt.Errorf("failed to list volumes: %w", err)
+	for _, list := range []client.ObjectList{&dataVolumes, &claims} {
+		if err := c.List(ctx, list, client.InNamespace(namespace)); err != nil {
+			return nil, fmt.Errorf("failed to list volumes: %w", err)
+		}
 	}
 	for i := range dataVolumes.Items {
 		all = append(all, &dataVolumes.Items[i])
@@ -61,9 +59,9 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 			own = append(own, v.ClaimName)
 		}
 	}
-	own = append(own, stateLabel+"-"+name)
+	own = append(own, persistentstate.Label+"-"+name) // older versions of KubeVirt do not label it
 	return slices.DeleteFunc(slices.Clone(s.volumes), func(v client.Object) bool {
-		return !slices.Contains(own, v.GetName()) && v.GetLabels()[stateLabel] != name
+		return !slices.Contains(own, v.GetName()) && v.GetLabels()[persistentstate.Label] != name
 	})
 }
 

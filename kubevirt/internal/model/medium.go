@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -145,12 +146,8 @@ func (m *Medium) AsFailed(reason string, now time.Time) *Medium {
 	return &next
 }
 
-func TruncateMessage(reason string) string {
-	if len(reason) > MaxMessageLength {
-		return strings.ToValidUTF8(reason[:MaxMessageLength], "") + "…"
-	}
-	return reason
-}
+// TruncateMessage keeps the annotation bounded.
+func TruncateMessage(reason string) string { return text.Truncate(reason, MaxMessageLength) }
 
 // AsEjected returns an empty medium that retains the task's outcome and the sequence number.
 func (m *Medium) AsEjected(now time.Time) *Medium {

@@ -1,0 +1,132 @@
+package bmc
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptrace"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/gorilla/websocket"
+)
+
+const (
+	requestTimeout = time.Minute
+	// MaxResponseBytes limits a response body or a WebSocket message.
+	MaxResponseBytes = 1 << 20
+)
+
+// Transport says how to reach a server. The zero value connects directly and trusts the system's CAs.
+type Transport struct {
+	// TLS holds the CAs and the client certificate.
+	TLS   *tls.Config
+	Proxy func(*http.Request) (*url.URL, error)
+	Dial  func(ctx context.Context, network, address string) (net.Conn, error)
+}
+
+// Client sends Redfish requests to one server. It follows no redirect: its credentials must reach no other host, and a
+// redirect would turn a POST into a GET.
+//
+// Its errors are a [*StatusError] if the server refused, and a [*url.Error] if there was no valid response.
+type Client struct {
+	service       Service
+	authorization string
+	transport     *http.Transport
+}
+
+// NewClient makes no request. authorization is the value of that header, or empty.
+func NewClient(service Service, authorization string, t Transport) *Client {
+	transport := &http.Transport{TLSClientConfig: t.TLS, Proxy: t.Proxy, DialContext: t.Dial}
+	return &Client{service: service, authorization: authorization, transport: transport}
+}
+
+// CloseIdleConnections ends the connections that the client keeps so that its requests reach the same replica.
+func (c *Client) CloseIdleConnections() { c.transport.CloseIdleConnections() }
+
+// Get is [Client.Send] for a GET.
+func (c *Client) Get(ctx context.Context, path string, into any) error {
+	return c.Send(ctx, http.MethodGet, path, nil, into)
+}
+
+// Send sends one request with body as JSON, and decodes a response that has a body. Both body and into may be nil.
+func (c *Client) Send(ctx context.Context, method, path string, body, into any) error {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	request, err := c.newRequest(ctx, method, path, body)
+	if err != nil {
+		return err
+	}
+	response, err := c.transport.RoundTrip(request)
+	if err != nil {
+		return &url.Error{Op: method, URL: request.URL.String(), Err: err}
+	}
+	defer func() { _ = response.Body.Close() }()
+	if response.StatusCode >= http.StatusMultipleChoices {
+		return c.statusError(response)
+	}
+	content, err := io.ReadAll(io.LimitReader(response.Body, MaxResponseBytes))
+	if err == nil && into != nil && response.StatusCode != http.StatusNoContent {
+		err = json.Unmarshal(content, into)
+	}
+	if err != nil {
+		return &url.Error{Op: method, URL: request.URL.String(), Err: fmt.Errorf("invalid Redfish response: %w", err)}
+	}
+	return nil
+}
+
+func (c *Client) newRequest(ctx context.Context, method, path string, body any) (*http.Request, error) {
+	var content bytes.Buffer
+	header := c.header()
+	if body != nil {
+		if err := json.NewEncoder(&content).Encode(body); err != nil {
+			return nil, err
+		}
+		header.Set("Content-Type", "application/json")
+	}
+	request, err := http.NewRequestWithContext(ctx, method, c.service.URL(path).String(), &content)
+	if err != nil {
+		return nil, err
+	}
+	request.Header = header
+	return request, nil
+}
+
+func (c *Client) header() http.Header {
+	if c.authorization == "" {
+		return http.Header{}
+	}
+	return http.Header{"Authorization": {c.authorization}}
+}
+
+// DialWebSocket opens uri, which the resource at path has given. It refuses a URI on another host.
+func (c *Client) DialWebSocket(ctx context.Context, path, uri string) (*websocket.Conn, error) {
+	base := c.service.URL(path)
+	target, err := base.Parse(uri)
+	if err != nil || !strings.EqualFold(target.Host, base.Host) {
+		return nil, fmt.Errorf("refusing the BMC's ConsoleURI %q, which is not on %s", uri, base.Host)
+	}
+	target.Scheme = strings.Replace(base.Scheme, "http", "ws", 1)
+
+	stop := func() bool { return false }
+	defer func() { stop() }()
+	trace := &httptrace.ClientTrace{GotConn: func(info httptrace.GotConnInfo) { // the dialer ignores cancellation after this
+		stop = context.AfterFunc(ctx, func() { _ = info.Conn.Close() })
+	}}
+	dialer := websocket.Dialer{TLSClientConfig: c.transport.TLSClientConfig, Proxy: c.transport.Proxy, NetDialContext: c.transport.DialContext}
+	conn, response, err := dialer.DialContext(httptrace.WithClientTrace(ctx, trace), target.String(), c.header()) //nolint:bodyclose // the body is in memory
+	if errors.Is(err, websocket.ErrBadHandshake) {
+		return nil, c.statusError(response)
+	}
+	if err != nil {
+		return nil, &url.Error{Op: http.MethodGet, URL: target.String(), Err: err}
+	}
+	return conn, nil
+}

@@ -1,0 +1,59 @@
+package bmc
+
+import (
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// StatusError is a response that is no success.
+type StatusError struct {
+	Status int
+	// MessageKey is the last part of the Redfish MessageId, such as ResourceInUse. Message is safe for a terminal. Both
+	// are empty if the body was no Redfish error, as from a proxy.
+	MessageKey, Message string
+}
+
+func (e *StatusError) Error() string {
+	status := fmt.Sprintf("BMC returned %d %s", e.Status, http.StatusText(e.Status))
+	if e.Message == "" {
+		return status
+	}
+	return status + ": " + e.Message
+}
+
+func (c *Client) statusError(response *http.Response) error {
+	var body struct {
+		Error struct{ Code, Message string }
+	}
+	_ = json.NewDecoder(io.LimitReader(response.Body, MaxResponseBytes)).Decode(&body) // a proxy may respond with HTML
+	code := body.Error.Code
+	err := &StatusError{
+		Status:     response.StatusCode,
+		MessageKey: code[strings.LastIndexByte(code, '.')+1:],
+		Message:    text.Printable(body.Error.Message),
+	}
+	if err.Status == http.StatusBadRequest && code == "" && !c.service.UsesTLS() {
+		return fmt.Errorf("%w (if the server uses TLS, the address needs https)", err)
+	}
+	return err
+}
+
+// IsUntrusted reports whether the client has rejected the server's certificate.
+func IsUntrusted(err error) bool {
+	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
+	return untrusted
+}
+
+// IsHandshakeRefused reports whether the server has sent a TLS alert. It usually wants a client certificate, or another.
+func IsHandshakeRefused(err error) bool {
+	failure, ok := errors.AsType[*net.OpError](err)
+	return ok && failure.Op == "remote error" // crypto/tls does not export the type of alerts
+}

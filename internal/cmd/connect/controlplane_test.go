@@ -1,0 +1,48 @@
+package connect
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"testing/synctest"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+// waitWithFailure waits for verdicts that exist, through a client whose first list fails.
+func waitWithFailure(t *testing.T, failure error) ([]member, error) {
+	o := fixture.ControlPlane("cp1")
+	failures := 1
+	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(&o.Machines[0]).WithInterceptorFuncs(interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			if failures--; failures == 0 {
+				return failure
+			}
+			return c.List(ctx, list, options...)
+		},
+	}).Build()
+	p := &controlPlane{client: cluster, key: client.ObjectKeyFromObject(o.Plane), vcp: o.Plane, secret: &corev1.Secret{}}
+	return p.waitForVerdicts(t.Context(), nil)
+}
+
+func TestWaitingForTheControllerOutlastsAnOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		members, err := waitWithFailure(t, apierrors.NewServiceUnavailable("restarting"))
+		require.NoError(t, err)
+		require.Len(t, members, 1)
+	})
+}
+
+func TestAFailedWaitSaysThatTheSettingsStay(t *testing.T) {
+	_, err := waitWithFailure(t, apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("the role is gone")))
+	require.Regexp(t, "the settings are stored.*the role is gone", err)
+}
