@@ -17,6 +17,9 @@ import (
 const (
 	module  = "github.com/kubevirt-redfish/kubevirt-redfish/"
 	backend = "kubevirt/internal/"
+	// commands is the root command. Each package below it, except cmdutil, implements commands.
+	commands = "internal/cmd"
+	cmdutil  = commands + "/cmdutil"
 )
 
 var (
@@ -25,6 +28,7 @@ var (
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "store", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
+		"internal/network", "internal/persistentstate", "internal/text",
 	}
 )
 
@@ -34,17 +38,23 @@ func TestForbiddenDependencies(t *testing.T) {
 		"the protocol is independent of the platform": {[]string{"redfish", "auth"}, append([]string{"kubevirt"}, kubernetes...)},
 		"auth is independent of the protocol":         {[]string{"auth"}, []string{"redfish"}},
 		"the simulator shares no code with the product": {[]string{"kubevirt/sim"}, []string{
-			"redfish", "auth", "kubevirt/internal", "kubevirt/markers", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/notify", "cmd", "test",
+			"redfish", "auth", "kubevirt/internal", "kubevirt/markers", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/notify", "cmd", "internal", "test",
 		}},
 		"leaf packages do not use Kubernetes": {[]string{"kubevirt/guest", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/inputfile", "kubevirt/markers"}, kubernetes},
 		"pure packages have no API client":    {withoutIO, apiClients},
-		"vmpolicy does not use the server":    {[]string{"vmpolicy"}, []string{"kubevirt/sim", "redfish", "auth", "cmd"}},
-		"controllers do not use the server":   {[]string{"controlplane"}, []string{"redfish", "kubevirt/sim", "test", "cmd"}},
+		"vmpolicy does not use the server":    {[]string{"vmpolicy"}, []string{"kubevirt/sim", "redfish", "auth", "cmd", commands}},
+		"controllers do not use the server":   {[]string{"controlplane"}, []string{"redfish", "kubevirt/sim", "test", "cmd", commands}},
 		"the server uses neither controllers nor simulator": {
-			[]string{"kubevirt", "redfish", "auth"}, []string{"controlplane", "vmpolicy", "kubevirt/sim", "test", "cmd"},
+			[]string{"kubevirt", "redfish", "auth"}, []string{"controlplane", "vmpolicy", "kubevirt/sim", "test", "cmd", commands},
 		},
 		"the binary has no test code": {
 			[]string{"cmd/kubevirt-redfish"}, []string{"test", backend + "modeltest", backend + "apitest", "cmd/kubevirt-redfish/apptest"},
+		},
+		"kubectl's libraries would make the binary a third larger": {
+			[]string{"cmd/kubevirt-redfish"}, []string{"k8s.io/cli-runtime", "k8s.io/kubectl", "sigs.k8s.io/kustomize"},
+		},
+		"the rules that server and controllers share use neither": {
+			[]string{"internal/bmc", "internal/network"}, []string{"redfish", "kubevirt/internal", "controlplane/hosting", "controlplane/quorum"},
 		},
 		"conformance checks use only HTTP": {[]string{"test/conformance"}, []string{"redfish", "kubevirt", "auth"}},
 	}
@@ -53,7 +63,7 @@ func TestForbiddenDependencies(t *testing.T) {
 			for _, path := range rule.packages {
 				for _, dep := range lookUp(t, path).Deps {
 					for _, forbidden := range rule.forbidden {
-						require.False(t, strings.HasPrefix(dep+"/", forbidden+"/"), "%s depends on %s", path, dep)
+						require.False(t, isUnder(dep, forbidden), "%s depends on %s", path, dep)
 					}
 				}
 			}
@@ -64,7 +74,8 @@ func TestForbiddenDependencies(t *testing.T) {
 func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 	for path, allowed := range map[string][]string{
 		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
-		"kubevirt/importer": {"kubevirt/imagesource"},
+		"kubevirt/importer": {"kubevirt/imagesource"}, "internal/persistentstate": {}, "internal/text": {},
+		"internal/network": {"controlplane/v1alpha1"},
 	} {
 		for _, dep := range lookUp(t, path).Deps {
 			if _, inProject := packages(t)[dep]; inProject {
@@ -95,6 +106,50 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		require.Subset(t, allowed[name], backendNames(lookUp(t, backend+name).Imports), "imports of %s", name)
 	}
 }
+
+func TestCommandsDoNotImportEachOther(t *testing.T) {
+	exceptions := map[string][]string{commands + "/replace": {commands + "/members"}} // replace boots the new member
+	var count int
+	for path, p := range packages(t) {
+		if !isCommand(path) {
+			continue
+		}
+		count++
+		for _, dep := range p.Deps {
+			if isCommand(dep) || dep == commands {
+				require.Contains(t, exceptions[path], dep, "%s depends on %s; move what they share to cmdutil or a package beside cmd", path, dep)
+			}
+		}
+	}
+	require.Greater(t, count, 10)
+}
+
+func TestNoSharedPackageImportsACommand(t *testing.T) {
+	for path, p := range packages(t) {
+		if isCommand(path) || path == commands || isUnder(path, "cmd") || isUnder(path, "test") {
+			continue
+		}
+		for _, dep := range p.Deps {
+			require.False(t, isUnder(dep, commands), "%s depends on %s", path, dep)
+		}
+	}
+}
+
+func TestCmdHoldsOnlyTheEntryPoints(t *testing.T) {
+	var files []string
+	for path, p := range packages(t) {
+		for _, file := range p.GoFiles {
+			if isUnder(path, "cmd") {
+				files = append(files, path+"/"+file)
+			}
+		}
+	}
+	require.ElementsMatch(t, []string{"cmd/kubevirt-redfish/main.go", "cmd/kubevirt-redfish/apptest/apptest.go"}, files, "a command belongs under "+commands)
+}
+
+func isCommand(path string) bool { return strings.HasPrefix(path, commands+"/") && path != cmdutil }
+
+func isUnder(path, parent string) bool { return strings.HasPrefix(path+"/", parent+"/") }
 
 func TestBackendRootStaysSmall(t *testing.T) {
 	require.LessOrEqual(t, len(lookUp(t, "kubevirt").GoFiles), 24, "move code to a package under %s", backend)
@@ -132,6 +187,10 @@ var listPackages = sync.OnceValues(func() (map[string]goPackage, error) {
 		var p goPackage
 		err = decoder.Decode(&p)
 		all[p.ImportPath] = p
+	}
+	for path, p := range all { // the standard library has a directory internal too
+		p.Deps = slices.DeleteFunc(p.Deps, func(dep string) bool { return isUnder(dep, "internal") && all[dep].ImportPath == "" })
+		all[path] = p
 	}
 	return all, err
 })
