@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/cli-runtime/pkg/resource"
 )
 
 // kustomizeOverlay builds a kustomization that is beside a copy of the directory manifests.
@@ -49,7 +48,9 @@ func requireChartAgrees(t *testing.T, overlay objects, values string) {
 func TestChartAgreesWithThePerNamespaceManifests(t *testing.T) {
 	chart := render(t, "{namespaces: [a], console: {enabled: true}, rbac: {clusterWide: false, vmCredentialNamespaces: [a]}}", "--namespace=kubevirt-redfish")
 	for _, name := range []string{"bind-namespace", "importer", "console", "bmc-credentials"} {
-		for key, o := range collect(t, resource.NewLocalBuilder().Unstructured().Path(false, manifestsDir+"/rbac/"+name+".yaml")) {
+		manifest, err := os.ReadFile(manifestsDir + "/rbac/" + name + ".yaml")
+		require.NoError(t, err)
+		for key, o := range collect(t, manifest) {
 			o["metadata"].(map[string]any)["namespace"] = "a"
 			require.Equal(t, chart[key+"@a"], o, key)
 		}

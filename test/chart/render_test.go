@@ -10,9 +10,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/cli-runtime/pkg/resource"
 	"k8s.io/client-go/util/jsonpath"
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
 const (
@@ -58,7 +61,7 @@ func render(t *testing.T, values string, args ...string) objects {
 		_, err := yaml.YAMLToJSONStrict([]byte(document))
 		require.NoError(t, err, "duplicate key")
 	}
-	all := collect(t, resource.NewLocalBuilder().Unstructured().Stream(strings.NewReader(out), "helm template"))
+	all := collect(t, []byte(out))
 	if text := all.configText(t); text != nil {
 		var config map[string]any
 		require.NoError(t, yaml.Unmarshal(text, &config))
@@ -69,25 +72,30 @@ func render(t *testing.T, values string, args ...string) objects {
 
 func kustomize(t *testing.T, dir string) objects {
 	t.Helper()
-	return collect(t, resource.NewLocalBuilder().Unstructured().FilenameParam(false, &resource.FilenameOptions{Kustomize: dir}))
+	built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), dir)
+	require.NoError(t, err)
+	manifest, err := built.AsYaml()
+	require.NoError(t, err)
+	return collect(t, manifest)
 }
 
-func collect(t *testing.T, builder *resource.Builder) objects {
+func collect(t *testing.T, manifest []byte) objects {
 	t.Helper()
-	infos, err := builder.Do().Infos()
+	documents, err := inputfile.Objects(bytes.NewReader(manifest), inputfile.Limits{Bytes: 16 << 20, Nodes: 500_000})
 	require.NoError(t, err)
 	var home string
-	for _, info := range infos {
-		if info.Object.GetObjectKind().GroupVersionKind().Kind == "ServiceAccount" {
-			home = info.Namespace
+	list := make([]unstructured.Unstructured, len(documents))
+	for i, document := range documents {
+		require.NoError(t, list[i].UnmarshalJSON(document))
+		if list[i].GetKind() == "ServiceAccount" {
+			home = list[i].GetNamespace()
 		}
 	}
 	all := objects{}
-	for _, info := range infos {
-		o := info.Object.(*unstructured.Unstructured)
+	for _, o := range list {
 		key := o.GetKind() + "/" + o.GetName()
-		if info.Namespace != "" && info.Namespace != home {
-			key += "@" + info.Namespace
+		if o.GetNamespace() != "" && o.GetNamespace() != home {
+			key += "@" + o.GetNamespace()
 		}
 		require.NotContains(t, all, key)
 		all[key] = o.Object
