@@ -16,5 +16,8 @@
 //   - scenarios.yaml records how that server responded after a restart on these objects, and what it left in the cluster.
 //   - metrics-*.txt list the name, type and label names of each metric that the two processes then served.
 //
+// help.txt is the exception: it holds the --help of every command of commit 380585e, to catch accidental changes. Added
+// flags and commands pass. To accept a rewording, run go test ./test/compat -run TestHelpIsUnchanged -update-help.
+//
 // All passwords, tokens and private keys in the fixtures were generated for them and protect nothing.
 package compat
