@@ -1,10 +1,12 @@
-// Command apicheck fails if the exported Go API is incompatible with that of a release.
+// Command apicheck fails if the exported Go API is incompatible with that of any release.
 //
-//	apicheck BASELINE MODULE_DIR...
+//	apicheck BASELINE_PATTERN MODULE_DIR...
 //	apicheck -write BASELINE MODULE_DIR...
 //
-// The baseline is a Go file of declarations, so the check needs no git history. -write creates one from the source of a
-// release and never overwrites a file.
+// A baseline is a Go file of one release's declarations, so the check needs no git history. The pattern is a glob that
+// matches one for each release. -write creates one from the source of a release and never overwrites a file.
+//
+// Commands and packages below any directory named internal are not part of the API.
 //
 // apidiff does the comparison, but it rejects a type that moved to another package and left an alias behind. Both APIs
 // are therefore flattened into one package first, where such a move is a rename that apidiff follows. See flatten.
@@ -19,8 +21,10 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"io/fs"
 	"log"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"golang.org/x/exp/apidiff"
@@ -31,9 +35,9 @@ func main() {
 	write := flag.Bool("write", false, "create the baseline instead of checking against it")
 	flag.Parse()
 	if flag.NArg() < 2 {
-		log.Fatal("usage: apicheck [-write] BASELINE MODULE_DIR...")
+		log.Fatal("usage: apicheck BASELINE_PATTERN MODULE_DIR...\n       apicheck -write BASELINE MODULE_DIR...")
 	}
-	run := checkBaseline
+	run := checkBaselines
 	if *write {
 		run = writeBaseline
 	}
@@ -55,18 +59,34 @@ func writeBaseline(ctx context.Context, baseline string, moduleDirs []string) er
 	return errors.Join(err, file.Close())
 }
 
-func checkBaseline(ctx context.Context, baseline string, moduleDirs []string) error {
+// checkBaselines compares the modules with each file that matches pattern, and reports the breaks of all.
+func checkBaselines(ctx context.Context, pattern string, moduleDirs []string) error {
+	baselines, err := filepath.Glob(pattern)
+	if err != nil {
+		return fmt.Errorf("invalid pattern %s: %w", pattern, err)
+	}
+	if len(baselines) == 0 {
+		return fmt.Errorf("no baseline matches %s: %w", pattern, fs.ErrNotExist)
+	}
 	source, importer, err := loadAPI(ctx, moduleDirs)
 	if err != nil {
 		return err
 	}
-	released, err := typeCheck(baseline, nil, importer)
-	if err != nil {
-		return fmt.Errorf("failed to load the baseline: %w", err)
-	}
 	current, err := typeCheck("current", source, importer)
 	if err != nil {
 		return fmt.Errorf("failed to load the current API: %w", err)
+	}
+	var failures []error
+	for _, baseline := range baselines {
+		failures = append(failures, compare(baseline, current, importer))
+	}
+	return errors.Join(failures...)
+}
+
+func compare(baseline string, current *types.Package, importer types.Importer) error {
+	released, err := typeCheck(baseline, nil, importer)
+	if err != nil {
+		return fmt.Errorf("failed to load the baseline: %w", err)
 	}
 	var breaks []string
 	for _, change := range apidiff.Changes(released, current).Changes {

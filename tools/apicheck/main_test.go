@@ -43,7 +43,7 @@ func writeModule(t *testing.T, public, internal string) []string {
 func TestMovedTypesAreComparedThroughTheirAliases(t *testing.T) {
 	baseline := filepath.Join(t.TempDir(), "api.txt")
 	released := writeModule(t, releasedSource, "")
-	require.ErrorIs(t, checkBaseline(t.Context(), baseline, released), fs.ErrNotExist)
+	require.ErrorIs(t, checkBaselines(t.Context(), baseline, released), fs.ErrNotExist)
 	require.NoError(t, writeBaseline(t.Context(), baseline, released))
 	require.ErrorIs(t, writeBaseline(t.Context(), baseline, released), fs.ErrExist)
 
@@ -60,7 +60,7 @@ func TestMovedTypesAreComparedThroughTheirAliases(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			moved := writeModule(t, aliasSource, strings.Replace(releasedSource, tc.from, tc.to, 1))
-			err := checkBaseline(t.Context(), baseline, moved)
+			err := checkBaselines(t.Context(), baseline, moved)
 			if tc.wantError == "" {
 				require.NoError(t, err)
 			} else {
@@ -68,4 +68,27 @@ func TestMovedTypesAreComparedThroughTheirAliases(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestEveryBaselineIsChecked(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, writeBaseline(t.Context(), filepath.Join(dir, "first.txt"), writeModule(t, "\nconst A = 1", "")))
+	both := writeModule(t, "\nconst A, B = 1, 2", "")
+	require.NoError(t, writeBaseline(t.Context(), filepath.Join(dir, "second.txt"), both))
+	pattern := filepath.Join(dir, "*.txt")
+	require.NoError(t, checkBaselines(t.Context(), pattern, both))
+
+	err := checkBaselines(t.Context(), pattern, writeModule(t, "\nconst A = 1", ""))
+	require.ErrorContains(t, err, "second.txt")
+	require.NotContains(t, err.Error(), "first.txt")
+
+	err = checkBaselines(t.Context(), pattern, writeModule(t, "\nconst B = 2", ""))
+	require.ErrorContains(t, err, "first.txt")
+	require.ErrorContains(t, err, "second.txt")
+}
+
+func TestRootInternalPackagesAreIgnored(t *testing.T) {
+	baseline := filepath.Join(t.TempDir(), "api.txt")
+	require.NoError(t, writeBaseline(t.Context(), baseline, writeModule(t, releasedSource, "\nfunc Open() {}")))
+	require.NoError(t, checkBaselines(t.Context(), baseline, writeModule(t, releasedSource, "")))
 }
