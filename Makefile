@@ -160,9 +160,9 @@ verify: verify-api verify-manifests ## check API compatibility, formatting, modu
 		diff -r $$tmp/crd manifests/base/crd && diff $$tmp/zz_generated.deepcopy.go controlplane/v1alpha1
 
 .PHONY: verify-api
-verify-api: ## check that the exported Go API is compatible with the release
+verify-api: ## check that the exported Go API is compatible with every release
 	$(GO) test -C tools $(TESTFLAGS) ./apicheck
-	$(GO) run -C tools ./apicheck ../test/compat/testdata/api.txt .. ../test/lab
+	$(GO) run -C tools ./apicheck '../test/compat/testdata/*/api.txt' .. ../test/lab
 
 .PHONY: manifests
 manifests: ## render the kustomize manifests from the Helm chart, and copy the CRDs into it

@@ -2,7 +2,6 @@ package compat
 
 import (
 	"net/http"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -19,12 +18,13 @@ var sampleValues = map[string]string{
 	"string": "text", "stringSlice": "a,b", "stringArray": `a "b`, "stringToString": "a=true,b=false",
 }
 
-func TestReleasedCommandsAndFlagsAreAccepted(t *testing.T) {
-	t.Parallel()
+func TestReleasedCommandsAndFlagsAreAccepted(t *testing.T) { forEachRelease(t, checkFlags) }
+
+func checkFlags(t *testing.T, r release) {
 	type flag struct{ Name, Shorthand, Type, Default, Implied string }
 	// Only the parts that pflag generates: shorthand, name, the value implied by a bare flag, and the default.
 	helpLine := regexp.MustCompile(`(?m)^  (?:-(\w),|   ) --([\w-]+)(?: \S+\[="(.*?)"\])? .*?(?:\(default "?([^ "]*)"?\))?$`)
-	for command, flags := range decode[map[string][]flag](t, readFixture(t, "flags.yaml")) {
+	for command, flags := range decode[map[string][]flag](t, r.read(t, "flags.yaml")) {
 		t.Run(command, func(t *testing.T) {
 			args := append(strings.Fields(command)[1:], "--help")
 			for _, f := range flags {
@@ -50,21 +50,19 @@ func TestReleasedCommandsAndFlagsAreAccepted(t *testing.T) {
 	}
 }
 
-func TestReleasedConfigKeysAreAccepted(t *testing.T) {
-	t.Parallel()
-	path, err := filepath.Abs("testdata/config.yaml")
-	require.NoError(t, err)
-	process := e2e.Run(t, nil, "config", "check", path) // fails on unknown keys
+func TestReleasedConfigKeysAreAccepted(t *testing.T) { forEachRelease(t, checkConfigKeys) }
+
+func checkConfigKeys(t *testing.T, r release) {
+	process := e2e.Run(t, nil, "config", "check", r.path(t, "config.yaml")) // fails on unknown keys
 	require.Zero(t, process.Exit(t), process.Out)
 }
 
 // The server ignores a value that looks like a Service address and logs the variable's name, which proves that it was read.
-func TestReleasedEnvironmentVariablesAreRead(t *testing.T) {
-	t.Parallel()
-	path, err := filepath.Abs("testdata/server.yaml")
-	require.NoError(t, err)
-	env := []string{"CONFIG_PATH=" + path}
-	names := strings.Fields(readFixture(t, "environment.txt"))
+func TestReleasedEnvironmentVariablesAreRead(t *testing.T) { forEachRelease(t, checkEnvironment) }
+
+func checkEnvironment(t *testing.T, r release) {
+	env := []string{"CONFIG_PATH=" + r.path(t, "server.yaml")}
+	names := strings.Fields(r.read(t, "environment.txt"))
 	for _, name := range names {
 		env = append(env, name+"=tcp://ignored")
 	}

@@ -57,10 +57,10 @@ var (
 	metricLabel  = regexp.MustCompile(`(\w+)="`)
 )
 
-// requireMetrics waits until baseURL serves every metric of the fixture, with the same type and label names.
+// requireMetrics waits until baseURL serves every metric that the text of a fixture lists, with the same type and label names.
 func requireMetrics(t *testing.T, baseURL, fixture string) {
 	t.Helper()
-	missing := strings.Split(strings.TrimSpace(readFixture(t, fixture)), "\n")
+	missing := strings.Split(strings.TrimSpace(fixture), "\n")
 	requireEventually(t, []string{}, func() any {
 		for _, family := range metricFamily.FindAllStringSubmatch(send(t, http.MethodGet, baseURL+"/metrics", nil, nil).body, -1) {
 			words := []string{family[1]}

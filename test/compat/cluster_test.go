@@ -4,13 +4,13 @@ import (
 	"bufio"
 	"cmp"
 	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -26,13 +26,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// cluster is a simulator that holds objects.yaml, behind a proxy. The simulator assigns new UIDs to VMs, but volume
-// names are hashes of the captured ones, so the proxy translates between the two.
+// cluster is a simulator that holds objects.yaml, behind a proxy. The simulator assigns new UIDs to VMs and to what
+// it recreates, but volume names and stored records depend on the captured ones, so the proxy translates between the two.
 type cluster struct {
 	url, kubeconfig string
 	mux             *http.ServeMux // of the proxy
 	objects         []*unstructured.Unstructured
 	faults          *sim.Faults
+	release         release
 	age             time.Duration // since the capture
 
 	// webURL replaces the captured address of images and event subscribers. Downloads block until finishDownload.
@@ -41,9 +42,9 @@ type cluster struct {
 	eventHeaders   chan http.Header
 }
 
-func restoreCluster(t *testing.T) *cluster {
+func restoreCluster(t *testing.T, r release) *cluster {
 	t.Helper()
-	c := &cluster{mux: http.NewServeMux(), age: time.Duration(time.Now().Unix()-capturedAt) * time.Second}
+	c := &cluster{mux: http.NewServeMux(), release: r, age: r.age(t)}
 	c.startWebServer(t)
 	c.objects = decode[[]*unstructured.Unstructured](t, c.readFixture(t, "objects.yaml"))
 	simulator, err := sim.Start(t.Context(), sim.Options{Fleet: newFleet(t, c.objects), CDI: "1.65"})
@@ -63,7 +64,7 @@ func restoreCluster(t *testing.T) *cluster {
 // readFixture returns a fixture as if it had just been captured on this cluster.
 func (c *cluster) readFixture(t *testing.T, name string) string {
 	t.Helper()
-	return strings.ReplaceAll(shiftTimes(t, readFixture(t, name), c.age), "http://127.0.0.1:18001", c.webURL)
+	return strings.ReplaceAll(shiftTimes(t, c.release.read(t, name), c.age), "http://127.0.0.1:18001", c.webURL)
 }
 
 func newFleet(t *testing.T, objects []*unstructured.Unstructured) sim.Fleet {
@@ -133,17 +134,34 @@ func (c *cluster) startWebServer(t *testing.T) {
 	c.webURL = server.URL
 }
 
+// capturedUIDs returns, by path, the UIDs of the objects to which the simulator gives new ones.
+func (c *cluster) capturedUIDs(t *testing.T) map[string]string {
+	t.Helper()
+	uids := decode[map[string]string](t, c.release.read(t, "uids.yaml"))
+	for _, vm := range objectsOfKind(c.objects, "VirtualMachine") {
+		uids[objectPath(vm)] = string(vm.GetUID())
+	}
+	return uids
+}
+
+func objectsOfKind(objects []*unstructured.Unstructured, kinds ...string) []*unstructured.Unstructured {
+	return slices.DeleteFunc(slices.Clone(objects), func(object *unstructured.Unstructured) bool {
+		return !slices.Contains(kinds, object.GetKind())
+	})
+}
+
 func (c *cluster) startProxy(t *testing.T, simulator *sim.Server) {
 	t.Helper()
 	token := http.Header{"Authorization": {"Bearer " + simulator.RESTConfig().BearerToken}}
 	var toSimulator, toCaptured []string
-	for _, object := range c.objects {
-		if object.GetKind() == "VirtualMachine" {
-			vm := decode[unstructured.Unstructured](t, send(t, http.MethodGet, simulator.URL()+objectPath(object), token, nil).body)
-			// Only whole JSON values: inside annotations and as keys of Secrets, the captured UIDs are stored.
-			captured, assigned := fmt.Sprintf(":%q", object.GetUID()), fmt.Sprintf(":%q", vm.GetUID())
-			toSimulator, toCaptured = append(toSimulator, captured, assigned), append(toCaptured, assigned, captured)
-		}
+	for path, uid := range c.capturedUIDs(t) {
+		live := decode[unstructured.Unstructured](t, send(t, http.MethodGet, simulator.URL()+path, token, nil).body)
+		require.NotEmpty(t, live.GetUID(), "the simulator has not recreated %s", path)
+		// Only whole JSON values: inside annotations and as keys of Secrets, the captured UIDs are stored.
+		captured := fmt.Sprintf(":%q", uid)
+		assigned := fmt.Sprintf(":%q", live.GetUID())
+		toSimulator = append(toSimulator, captured, assigned)
+		toCaptured = append(toCaptured, assigned, captured)
 	}
 	client, err := rest.HTTPClientFor(simulator.RESTConfig())
 	require.NoError(t, err)
@@ -173,6 +191,11 @@ func (p *replacingProxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	request.Header = http.Header{"Accept": r.Header["Accept"], "Content-Type": r.Header["Content-Type"]}
+	if strings.Contains(r.Header.Get("Content-Type"), "apply-patch") {
+		// The simulator has no server-side apply. A merge patch does the same to a PDB that exists.
+		request.Header.Set("Content-Type", mergePatch.Get("Content-Type"))
+		request.URL.RawQuery = ""
+	}
 	response, err := p.client.Do(request)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadGateway)
@@ -187,40 +210,4 @@ func (p *replacingProxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		line, err = reader.ReadString('\n')
 		_, _ = p.responses.WriteString(w, line)
 	}
-}
-
-// stubObjects serves objects of kinds that the simulator lacks, one per kind. Writes succeed and change nothing.
-func (c *cluster) stubObjects(t *testing.T, objects ...*unstructured.Unstructured) {
-	t.Helper()
-	groups := decode[metav1.APIGroupList](t, send(t, http.MethodGet, c.url+"/apis", nil, nil).body)
-	resources := map[string][]metav1.APIResource{}
-	for _, object := range objects {
-		version, kind := object.GetAPIVersion(), object.GroupVersionKind()
-		if resources[version] == nil {
-			groups.Groups = append(groups.Groups, metav1.APIGroup{Name: kind.Group, Versions: []metav1.GroupVersionForDiscovery{{GroupVersion: version, Version: kind.Version}}})
-		}
-		resources[version] = append(resources[version], metav1.APIResource{Name: resourceName(object), Kind: kind.Kind, Namespaced: object.GetNamespace() != ""})
-		c.stubPath(objectPath(object), object)
-		c.stubPath(objectPath(object)+"/status", object)
-		c.stubPath("/apis/"+version+"/"+resourceName(object), map[string]any{"apiVersion": version, "kind": kind.Kind + "List", "items": []any{object}})
-	}
-	for version, list := range resources {
-		c.stubPath("/apis/"+version, metav1.APIResourceList{GroupVersion: version, APIResources: list})
-	}
-	c.stubPath("/apis", groups)
-}
-
-func (c *cluster) stubPath(path string, body any) {
-	c.mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set("Content-Type", "application/json")
-		switch query := r.URL.Query(); {
-		case query.Has("sendInitialEvents"):
-			w.WriteHeader(http.StatusBadRequest) // the client falls back to a list
-		case query.Has("watch"):
-			w.(http.Flusher).Flush()
-			<-r.Context().Done()
-		default:
-			_ = json.NewEncoder(w).Encode(body)
-		}
-	})
 }

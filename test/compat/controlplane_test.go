@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -23,12 +24,14 @@ import (
 
 const crdVersion = "kubevirt-redfish.io/v1alpha1"
 
-func TestReleasedCRDFieldsAreUnchanged(t *testing.T) {
+func TestReleasedCRDFieldsAreUnchanged(t *testing.T) { forEachRelease(t, checkCRDFields) }
+
+func checkCRDFields(t *testing.T, r release) {
 	type crd struct {
 		Spec   any
 		Fields map[string]map[string]any
 	}
-	for file, released := range decode[map[string]crd](t, readFixture(t, "crds.yaml")) {
+	for file, released := range decode[map[string]crd](t, r.read(t, "crds.yaml")) {
 		data, err := os.ReadFile(filepath.Join("../../manifests/base/crd", file))
 		require.NoError(t, err)
 		spec := decode[map[string]any](t, string(data))["spec"].(map[string]any)
@@ -93,15 +96,30 @@ func roundTrip[T any](t *testing.T, object *unstructured.Unstructured) *T {
 
 // A changed revision hash would restart every member of every control plane after an upgrade.
 func TestReleasedCustomResourcesDecodeAndNeedNoRollout(t *testing.T) {
-	objects := decode[[]*unstructured.Unstructured](t, readFixture(t, "objects.yaml"))
-	roundTrip[v1alpha1.HostMaintenance](t, findObject(t, objects, "HostMaintenance", "firmware-update"))
-	plane := roundTrip[v1alpha1.VirtualizedControlPlane](t, findObject(t, objects, "VirtualizedControlPlane", "prod"))
+	forEachRelease(t, checkCustomResources)
+}
+
+func checkCustomResources(t *testing.T, r release) {
+	objects := decode[[]*unstructured.Unstructured](t, r.read(t, "objects.yaml"))
+	for _, object := range objectsOfKind(objects, "HostMaintenance") {
+		roundTrip[v1alpha1.HostMaintenance](t, object)
+	}
+	for _, object := range objectsOfKind(objects, "VirtualizedControlPlane") {
+		requireNoRollout(t, roundTrip[v1alpha1.VirtualizedControlPlane](t, object), objects)
+	}
+}
+
+func requireNoRollout(t *testing.T, plane *v1alpha1.VirtualizedControlPlane, objects []*unstructured.Unstructured) {
+	t.Helper()
 	for i := range int(plane.Spec.Replicas) {
 		desired, err := vmpolicy.Machine(plane, i, vmpolicy.Abilities{}) //nolint:staticcheck // the released name
 		require.NoError(t, err)
 		stored := roundTrip[kubevirtv1.VirtualMachine](t, findObject(t, objects, "VirtualMachine", desired.Name))
 		require.NotEmpty(t, vmpolicy.Revision(stored))
-		require.Equal(t, vmpolicy.Revision(stored), vmpolicy.Revision(desired))
+		require.Equal(t, vmpolicy.Revision(stored), vmpolicy.Revision(desired), desired.Name)
+		if len(plane.Spec.Members) > 0 {
+			continue // an adopted VM keeps its own template and disks until its next restart
+		}
 		require.Empty(t, vmpolicy.Drift(desired, stored))
 		for _, volume := range vmpolicy.DataVolumes(plane, i) {
 			require.Equal(t, findObject(t, objects, "DataVolume", volume.Name).GetLabels(), volume.Labels)
@@ -112,40 +130,61 @@ func TestReleasedCustomResourcesDecodeAndNeedNoRollout(t *testing.T) {
 const webhookConfig = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
-metadata: {name: kubevirt-redfish-guard, resourceVersion: "1"}
+metadata: {name: kubevirt-redfish-guard}
 webhooks: [{clientConfig: {url: "https://localhost"}}]`
 
 func TestControllerResumesFromReleasedObjects(t *testing.T) {
-	t.Parallel()
-	c := restoreCluster(t)
-	c.stubObjects(t,
-		findObject(t, c.objects, "VirtualizedControlPlane", "prod"),
-		findObject(t, c.objects, "HostMaintenance", "firmware-update"),
-		decode[*unstructured.Unstructured](t, webhookConfig))
-	snapshot := func() map[string]any {
-		state := map[string]any{}
-		for _, stored := range c.objects {
-			if stored.GetNamespace() == "cp" || stored.GetKind() == "Node" {
-				live := decode[unstructured.Unstructured](t, send(t, http.MethodGet, c.url+objectPath(stored), nil, nil).body)
-				state[objectPath(stored)] = []any{live.GetUID(), live.GetLabels(), live.GetAnnotations(), live.Object["spec"], live.Object["data"]}
-			}
-		}
-		return state
-	}
-	before := snapshot()
+	forEachRelease(t, checkControllerResumes)
+}
+
+func checkControllerResumes(t *testing.T, r release) {
+	c := restoreCluster(t, r)
+	customResources := objectsOfKind(c.objects, "VirtualizedControlPlane", "HostMaintenance")
+	c.serveObjects(t, append(customResources, decode[*unstructured.Unstructured](t, webhookConfig))...)
+	// The control plane in namespace cp is at rest. Those in other namespaces have work left, which the scenarios follow.
+	atRest := slices.DeleteFunc(slices.Clone(c.objects), func(object *unstructured.Unstructured) bool {
+		return object.GetNamespace() != "cp"
+	})
+	nodes := objectsOfKind(c.objects, "Node")
+	membersBefore := c.snapshot(t, atRest)
+	nodesBefore := c.snapshot(t, nodes)
 
 	guardURL, metricsURL := startController(t, c)
-	reconciled := regexp.MustCompile(`reconcile_time_seconds_count\{controller="(virtualizedcontrolplane|hostmaintenance)"\} [1-9]`)
-	poll.Until(t, func() bool {
-		return len(reconciled.FindAllString(send(t, http.MethodGet, metricsURL+"/metrics", nil, nil).body, -1)) == 2
-	}, timeout, pollInterval, "the controllers did not reconcile")
-	require.Equal(t, before, snapshot(), "members, disks, BMC passwords and the cordon must survive an upgrade")
+	waitForReconciles(t, c, metricsURL)
+	require.Equal(t, nodesBefore, c.snapshot(t, nodes), "the cordon must survive an upgrade")
 
 	// The guard's metric appears with the first eviction.
 	pods := decode[corev1.PodList](t, send(t, http.MethodGet, c.url+"/api/v1/namespaces/cp/pods", nil, nil).body)
 	review := map[string]any{"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": map[string]any{"namespace": "cp", "name": pods.Items[0].Name}}
 	require.Equal(t, http.StatusOK, send(t, http.MethodPost, guardURL, nil, review).status)
-	requireMetrics(t, metricsURL, "metrics-controller.txt")
+	t.Run("metrics", func(t *testing.T) { requireMetrics(t, metricsURL, r.read(t, "metrics-controller.txt")) })
+
+	// The scenarios come after the metrics, because they may end the maintenance that some metrics describe.
+	runScenarios(t, c, e2e.Endpoint{}, "controller-scenarios.yaml")
+	require.Equal(t, membersBefore, c.snapshot(t, atRest), "members, disks and BMC passwords must survive an upgrade")
+}
+
+// snapshot returns the parts of the objects' live versions that the product writes, by path.
+func (c *cluster) snapshot(t *testing.T, objects []*unstructured.Unstructured) map[string]any {
+	t.Helper()
+	state := map[string]any{}
+	for _, stored := range objects {
+		live := decode[unstructured.Unstructured](t, send(t, http.MethodGet, c.url+objectPath(stored), nil, nil).body)
+		state[objectPath(stored)] = []any{live.GetUID(), live.GetLabels(), live.GetAnnotations(), live.Object["spec"], live.Object["data"]}
+	}
+	return state
+}
+
+// waitForReconciles waits until each controller has run once for each of its objects.
+func waitForReconciles(t *testing.T, c *cluster, metricsURL string) {
+	t.Helper()
+	for _, kind := range []string{"VirtualizedControlPlane", "HostMaintenance"} {
+		sample := regexp.MustCompile(`reconcile_time_seconds_count\{controller="` + strings.ToLower(kind) + `"\} (\d+)`)
+		poll.Until(t, func() bool {
+			match := sample.FindStringSubmatch(send(t, http.MethodGet, metricsURL+"/metrics", nil, nil).body)
+			return match != nil && decode[int](t, match[1]) >= len(objectsOfKind(c.objects, kind))
+		}, timeout, pollInterval, "the %s controller did not reconcile", kind)
+	}
 }
 
 // startController waits until the controller is ready, and tries other ports if another process took one first.

@@ -1,23 +1,33 @@
-// Package compat checks that everything released at commit 8442723 still works: flags, config keys, environment
-// variables, routes, metrics, CRD fields and stored objects. The tests use only the binary, HTTP and released Go API, and
-// compare no prose. Start with stored_test.go.
+// Package compat checks that everything released still works: flags, config keys, environment variables, routes,
+// metrics, CRD fields and stored objects. The tests use only the binary, HTTP and released Go API. Start with
+// stored_test.go.
 //
-// The files in testdata describe the release. Never regenerate or edit them: if a test fails, fix the code. Additions
-// to the product pass without a change here. A later release gets fixtures of its own.
+// Each directory in testdata describes the release at that commit, and every test runs on each. Never regenerate or edit
+// its files: if a test fails, fix the code. Additions to the product pass without a change here. For a new release, add a
+// directory with all of these files, made from a clean checkout of it, and run the tests with its binary in E2E_BINARY:
 //
-//   - api.txt is the output of tools/apicheck -write. make verify-api checks it. It omits test/lab/programs, whose
-//     replace directives keep other modules from importing it.
-//   - flags.yaml and routes.txt are dumps of the release's command tree and route table.
-//   - config.yaml and environment.txt have every key of its config schema, and crds.yaml every field of its CRDs,
+//   - api.txt is the output of tools/apicheck -write on the root and test/lab. make verify-api checks it. It omits
+//     test/lab/programs, whose replace directives keep other modules from importing it.
+//   - flags.yaml and routes.txt are dumps of the command tree and the route table, by a test added with go test -overlay.
+//   - config.yaml and environment.txt have every key of the config schema, and crds.yaml every field of the CRDs,
 //     without descriptions and CEL rules.
-//   - objects.yaml is the cluster after the released binary ran as server (with server.yaml) and as controller against
-//     the released simulator, extended to store the CRDs. The PDB was created for the controller, because the simulator
-//     has no server-side apply. VMIs, pods and other state that KubeVirt and CDI recreate are omitted.
+//   - chart.yaml sets every value of the chart, and says what the release renders from it. test/chart checks it.
+//   - objects.yaml is the cluster at the time in captured.txt, after the binary ran as server (with server.yaml), as
+//     controller and as the commands that store something, some of them killed halfway. The cluster was the release's
+//     simulator, extended with the CRDs and their defaults, and with the PDBs created for the controller in place of
+//     server-side apply. The address of the image server and subscriber is written as http://127.0.0.1:18001.
+//     VMIs, pods and PVCs that KubeVirt and CDI recreate are omitted; uids.yaml has the UIDs that records refer to.
+//     The tests expect the healthy control plane cp/prod with resetProtection Refuse, a maintenance that holds a node,
+//     a task, a session, and a subscriber with the header X-Subscriber: released, to which the scenarios send an event.
 //   - scenarios.yaml records how that server responded after a restart on these objects, and what it left in the cluster.
+//     controller-scenarios.yaml says how the controller and the commands continue from them. See step for the format.
 //   - metrics-*.txt list the name, type and label names of each metric that the two processes then served.
 //
-// help.txt is the exception: it holds the --help of every command of commit 380585e, to catch accidental changes. Added
-// flags and commands pass. To accept a rewording, run go test ./test/compat -run TestHelpIsUnchanged -update-help.
+// Reset claims and eviction admissions expire within a minute. A slow machine would miss them, so no scenario reads them.
+//
+// Only testdata/help.txt has prose, and it may change. It holds the --help of every command of commit 380585e, to catch
+// accidental changes; added flags and commands pass. To accept a rewording, or to record a command after adding its
+// heading, run go test ./test/compat -run TestHelpIsUnchanged -update-help.
 //
 // All passwords, tokens and private keys in the fixtures were generated for them and protect nothing.
 package compat

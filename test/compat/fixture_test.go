@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -21,11 +22,8 @@ func TestMain(m *testing.M) {
 	os.Exit(e2e.RunWithLab(m)) // removes the built binary
 }
 
-// capturedAt is when objects.yaml was dumped, in Unix seconds.
-const capturedAt = 1798203679
-
 const (
-	timeout      = 30 * time.Second
+	timeout      = 2 * time.Minute
 	pollInterval = 50 * time.Millisecond
 )
 
@@ -34,9 +32,44 @@ var (
 	sessionTime = regexp.MustCompile(`"(created|used)":\d+`)
 )
 
-func readFixture(t *testing.T, name string) string {
+// release is the name of a directory in testdata: the commit that the fixtures in it describe.
+type release string
+
+// forEachRelease runs check as a parallel subtest for each release.
+func forEachRelease(t *testing.T, check func(*testing.T, release)) {
 	t.Helper()
-	data, err := os.ReadFile(filepath.Join("testdata", name))
+	t.Parallel()
+	entries, err := os.ReadDir("testdata")
+	require.NoError(t, err)
+	entries = slices.DeleteFunc(entries, func(entry os.DirEntry) bool { return !entry.IsDir() })
+	require.NotEmpty(t, entries)
+	for _, entry := range entries {
+		t.Run(entry.Name(), func(t *testing.T) {
+			t.Parallel()
+			check(t, release(entry.Name()))
+		})
+	}
+}
+
+// path returns the absolute path of a fixture, because the program runs in another directory.
+func (r release) path(t *testing.T, name string) string {
+	t.Helper()
+	path, err := filepath.Abs(filepath.Join("testdata", string(r), name))
+	require.NoError(t, err)
+	return path
+}
+
+// age returns the time since the release's objects were captured, in whole seconds.
+func (r release) age(t *testing.T) time.Duration {
+	t.Helper()
+	captured, err := time.Parse(time.RFC3339, strings.TrimSpace(r.read(t, "captured.txt")))
+	require.NoError(t, err)
+	return time.Since(captured).Truncate(time.Second)
+}
+
+func (r release) read(t *testing.T, name string) string {
+	t.Helper()
+	data, err := os.ReadFile(r.path(t, name))
 	require.NoError(t, err)
 	require.NotEmpty(t, data)
 	return string(data)

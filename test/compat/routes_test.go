@@ -12,10 +12,10 @@ import (
 )
 
 // requireRoutes sends PUT, which no route supports, to each released route and checks the methods in the Allow header.
-func requireRoutes(t *testing.T, server e2e.Endpoint) {
+func requireRoutes(t *testing.T, server e2e.Endpoint, r release) {
 	t.Helper()
 	ids := strings.NewReplacer("{SystemId}", "cp.prod-0", "{ChassisId}", "vms", "{StorageId}", "virtio", "{DriveId}", "root", "TaskMonitors/{TaskId}", "TaskMonitors/1")
-	for line := range strings.Lines(readFixture(t, "routes.txt")) {
+	for line := range strings.Lines(r.read(t, "routes.txt")) {
 		route, methods, _ := strings.Cut(line, " ")
 		path := resolveMembers(t, server, ids.Replace(route))
 		response := send(t, http.MethodPut, server.URL+path, admin, nil)

@@ -1,0 +1,147 @@
+package compat
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+)
+
+// step is one entry of a scenario. It has one of Request, Object, Command and FinishDownload.
+type step struct {
+	Request        string // method and path below /redfish/v1
+	Object         string // path of a Kubernetes object to read, or to merge Body into
+	Command        string // arguments of the program; it runs until the scenario ends
+	FinishDownload bool
+
+	Login, Token string // admin by default
+	Body         any
+	Env          []string
+
+	Status   int
+	Contains any    // the response may have more members; for an Object, see indexObject
+	Spec     any    // must match exactly
+	Lacks    string // text that the response must not have, such as a label's key
+	Prints   string // a stored value that the command must show, never prose
+}
+
+// runScenarios runs the scenarios of a fixture concurrently, and returns when all have ended.
+func runScenarios(t *testing.T, c *cluster, server e2e.Endpoint, fixture string) {
+	t.Helper()
+	var scenarios sync.WaitGroup
+	for name, steps := range decode[map[string][]step](t, c.readFixture(t, fixture)) {
+		scenarios.Go(func() {
+			t.Run(name, func(t *testing.T) {
+				for _, s := range steps {
+					s.run(t, c, server)
+				}
+			})
+		})
+	}
+	scenarios.Wait()
+}
+
+func (s step) run(t *testing.T, c *cluster, server e2e.Endpoint) {
+	t.Helper()
+	switch {
+	case s.FinishDownload:
+		c.finishDownload()
+	case s.Command != "":
+		s.runCommand(t, c, server)
+	case s.Object != "" && s.Body != nil:
+		s.write(t, http.MethodPatch, c.url+s.Object, mergePatch)
+	case s.Object != "":
+		s.read(t, c.url+s.Object, nil)
+	default:
+		s.runRequest(t, server)
+	}
+}
+
+// runCommand starts the program on the cluster. $SERVER in its arguments stands for the URL of the Redfish service.
+func (s step) runCommand(t *testing.T, c *cluster, server e2e.Endpoint) {
+	t.Helper()
+	args := strings.Fields(strings.ReplaceAll(s.Command, "$SERVER", server.URL))
+	process := e2e.Run(t, append([]string{"KUBECONFIG=" + c.kubeconfig}, s.Env...), args...)
+	poll.Until(t, func() bool {
+		return strings.Contains(process.Out.String()+process.Log.String(), s.Prints)
+	}, timeout, pollInterval, "%s does not print %s", s.Command, s.Prints)
+}
+
+func (s step) runRequest(t *testing.T, server e2e.Endpoint) {
+	t.Helper()
+	method, path, _ := strings.Cut(s.Request, " ")
+	url := server.URL + "/redfish/v1" + path
+	header := admin
+	if s.Login != "" {
+		header = basicAuth(s.Login)
+	}
+	if s.Token != "" {
+		header = http.Header{"X-Auth-Token": {s.Token}}
+	}
+	if method == http.MethodGet {
+		s.read(t, url, header)
+		return
+	}
+	s.write(t, method, url, header)
+}
+
+func (s step) write(t *testing.T, method, url string, header http.Header) {
+	t.Helper()
+	response := send(t, method, url, header, s.Body)
+	require.Equal(t, s.Status, response.status, "%s %s: %s", method, url, response.body)
+}
+
+// read repeats a GET until the response matches.
+func (s step) read(t *testing.T, url string, header http.Header) {
+	t.Helper()
+	requireEventually(t, s, func() any {
+		response := send(t, http.MethodGet, url, header, nil)
+		require.NotZero(t, response.status, response.body)
+		body := decode[map[string]any](t, response.body)
+		if s.Object != "" {
+			indexObject(body)
+		}
+		got := s
+		got.Status = response.status
+		if s.Contains != nil {
+			got.Contains = pruneTo(s.Contains, body)
+		}
+		if s.Lacks != "" && strings.Contains(response.body, s.Lacks) {
+			got.Lacks = "" // shows in the difference
+		}
+		if s.Spec != nil {
+			got.Spec = body["spec"]
+		}
+		return got
+	}, url)
+}
+
+// indexObject decodes the annotations that hold JSON objects and keys the conditions by type, so that a step can name
+// a part of either.
+func indexObject(object map[string]any) {
+	field, _, _ := unstructured.NestedFieldNoCopy(object, "metadata", "annotations")
+	annotations, _ := field.(map[string]any)
+	for key, value := range annotations {
+		var record map[string]any
+		if json.Unmarshal([]byte(value.(string)), &record) == nil {
+			annotations[key] = record
+		}
+	}
+	status, _ := object["status"].(map[string]any)
+	conditions, found := status["conditions"].([]any)
+	if !found {
+		return
+	}
+	byType := map[string]any{}
+	for _, condition := range conditions {
+		byType[condition.(map[string]any)["type"].(string)] = condition
+	}
+	status["conditions"] = byType
+}

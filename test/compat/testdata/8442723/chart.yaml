@@ -1,0 +1,2 @@
+# This release has no chart.
+{}

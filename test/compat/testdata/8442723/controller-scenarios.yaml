@@ -1,0 +1,2 @@
+# Its control plane and its maintenance are at rest.
+{}
