@@ -19,17 +19,16 @@ import (
 )
 
 const (
-	releasedCommit = "8442723"
-	baseManifests  = "../../manifests/base"
-	planeCRD       = "crd/virtualizedcontrolplanes.kubevirt-redfish.io"
-	asController   = "--as=system:serviceaccount:kubevirt-redfish:kubevirt-redfish-controller"
+	baseManifests = "../../manifests/base"
+	planeCRD      = "crd/virtualizedcontrolplanes.kubevirt-redfish.io"
+	asController  = "--as=system:serviceaccount:kubevirt-redfish:kubevirt-redfish-controller"
 )
 
-// buildRelease extracts the released commit from the git history and builds its binary. It returns the directory.
-func buildRelease(t *testing.T) string {
+// buildRelease extracts a released commit from the git history and builds its binary. It returns the directory.
+func buildRelease(t *testing.T, commit string) string {
 	dir := t.TempDir()
 	for _, args := range [][]string{
-		{"git", "-C", "../..", "archive", "--output", filepath.Join(dir, "source.tar"), releasedCommit},
+		{"git", "-C", "../..", "archive", "--output", filepath.Join(dir, "source.tar"), commit},
 		{"tar", "-C", dir, "-xf", filepath.Join(dir, "source.tar")},
 		{"go", "build", "-C", dir, "-buildvcs=false", "-ldflags=-s -w", "-o", "released", "./cmd/kubevirt-redfish"},
 	} {
@@ -126,14 +125,20 @@ func (p plane) waitManaged() {
 
 func TestMembersSurviveUpgradeUninstallAndReinstall(t *testing.T) {
 	e2e.LabKubeconfig(t)
-	released := buildRelease(t)
+	t.Run("8442723", func(t *testing.T) { upgradeUninstallAndReinstall(t, "8442723", "VirtualizedControlPlane") })
+	t.Run("380585e", func(t *testing.T) { upgradeUninstallAndReinstall(t, "380585e", "Namespace", "VirtualizedControlPlane") })
+}
+
+// upgradeUninstallAndReinstall starts from a release that gives the members' objects owners of these kinds.
+func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string) {
+	released := buildRelease(t, commit)
 	e := newEnv(t)
 	t.Cleanup(func() { installOnce = sync.Once{} }) // a failure may leave the product uninstalled
 	e.controller.Kill()
 	e.install(filepath.Join(released, "manifests/base"))
 	stop := e.startReleasedController(released)
 	p := e.createHealthyPlane("cp", "deletionPolicy: Delete")
-	p.waitOwners("VirtualizedControlPlane")
+	p.waitOwners(owners...)
 	identities, vm := p.identities(), e.vm("cp-0")
 
 	t.Log("upgrade")
