@@ -70,7 +70,12 @@ type resource struct {
 	entry  *Entry // nil when the manifest does not know the type
 	links  []link
 	crawl  *crawl
+	// referrers are all resources that link here.
+	referrers []*resource
 }
+
+// theStart is the origin of the resource at which a crawl begins.
+const theStart = "the start"
 
 // path returns the URI without its query.
 func (r *resource) path() string {
@@ -87,8 +92,8 @@ type crawl struct {
 	found   map[string]*resource
 }
 
-// Crawl reads each resource reachable from start once and applies every rule. Violations go into the report; an error
-// means that the crawl could not finish.
+// Crawl reads each resource reachable from start and applies every rule. Violations go into the report; an error means
+// that the crawl could not finish. Resources may change or be removed meanwhile: that is no violation.
 func Crawl(ctx context.Context, client Client, start string, opts Options) (*Report, error) {
 	if opts.Schemas == nil {
 		return nil, errors.New("crawl: no schemas")
@@ -112,27 +117,43 @@ func Crawl(ctx context.Context, client Client, start string, opts Options) (*Rep
 
 // collect reads everything that is linked, before any rule can disturb the service.
 func (c *crawl) collect(ctx context.Context, start string, limit int) error {
-	c.found[canonical(start)] = &resource{uri: canonical(start), from: "the start", crawl: c}
+	c.found[canonical(start)] = &resource{uri: canonical(start), from: theStart, crawl: c}
 	for queue := slices.Collect(maps.Values(c.found)); len(queue) > 0; queue = queue[1:] {
 		r := queue[0]
+		wasMissing := r.resp != nil
+		if wasMissing && !r.isStillLinked(ctx) {
+			delete(c.found, r.uri) // a resource that is read later and links to it adds it again
+			continue
+		}
 		if err := c.read(ctx, r); err != nil {
 			return err
 		}
-		for _, l := range r.links {
-			uri := canonical(l.uri)
-			if known := c.found[uri]; known != nil {
-				known.member = known.member || l.member
-				continue
-			}
-			next := &resource{uri: uri, from: r.uri, member: l.member, crawl: c}
-			c.found[uri] = next
-			queue = append(queue, next)
+		if r.isMissing() && !wasMissing {
+			queue = append(queue, r) // it may have been removed since its link was read
 		}
+		queue = append(queue, c.follow(r)...)
 		if len(c.found) > limit {
 			return fmt.Errorf("more than %d resources", limit)
 		}
 	}
 	return nil
+}
+
+// follow records r's links and returns the resources that are new.
+func (c *crawl) follow(r *resource) []*resource {
+	var added []*resource
+	for _, l := range r.links {
+		uri := canonical(l.uri)
+		target := c.found[uri]
+		if target == nil {
+			target = &resource{uri: uri, from: r.uri, crawl: c}
+			c.found[uri] = target
+			added = append(added, target)
+		}
+		target.member = target.member || l.member
+		target.referrers = append(target.referrers, r)
+	}
+	return added
 }
 
 func (c *crawl) read(ctx context.Context, r *resource) error {

@@ -2,7 +2,9 @@ package conformance_test
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -89,7 +91,21 @@ func (s *testEnv) crawl(t *testing.T) map[string]e2e.Response {
 		all[uri] = s.get(t, uri)
 		queue = append(queue, linksIn(all[uri].Body)...)
 	}
+	maps.DeleteFunc(all, func(uri string, got e2e.Response) bool {
+		return got.Status == http.StatusNotFound && !s.isStillLinked(t, all, uri)
+	})
 	return all
+}
+
+// isStillLinked tells a dangling link from a resource that was removed during the crawl, along with its links.
+func (s *testEnv) isStillLinked(t *testing.T, crawled map[string]e2e.Response, uri string) bool {
+	t.Helper()
+	for referrer, got := range crawled {
+		if slices.Contains(linksIn(got.Body), uri) && slices.Contains(linksIn(s.get(t, referrer).Body), uri) {
+			return true
+		}
+	}
+	return false
 }
 
 // linksIn returns all @odata.id and @Redfish.ActionInfo values.

@@ -88,10 +88,10 @@ func allowedMethods(a *response) []string {
 }
 
 func probeHEAD(ctx context.Context, r *resource) []string {
-	got, err := r.crawl.client.do(ctx, request{method: http.MethodHead, uri: r.uri})
-	if err != nil {
-		return violation("%v", err)
-	}
+	return probe{always(request{method: http.MethodHead, uri: r.uri}), checkHEAD}.run(ctx, r)
+}
+
+func checkHEAD(r *resource, got *response) []string {
 	if got.status != 200 {
 		return violation("HEAD returned %d", got.status)
 	}
@@ -108,15 +108,18 @@ func probeHEAD(ctx context.Context, r *resource) []string {
 }
 
 func probeNotModified(ctx context.Context, r *resource) []string {
-	tag := r.resp.header.Get("ETag")
-	if tag == "" {
+	if r.resp.header.Get("ETag") == "" {
 		return nil
 	}
-	got, err := r.crawl.client.do(ctx, request{method: http.MethodGet, uri: r.uri, ifNoneMatch: tag})
-	if err != nil {
-		return violation("%v", err)
-	}
-	if got.status != http.StatusNotModified || len(got.body) > 0 || got.header.Get("ETag") != tag {
+	return probe{conditionalGET, checkNotModified}.run(ctx, r)
+}
+
+func conditionalGET(r *resource) request {
+	return request{method: http.MethodGet, uri: r.uri, ifNoneMatch: r.resp.header.Get("ETag")}
+}
+
+func checkNotModified(r *resource, got *response) []string {
+	if got.status != http.StatusNotModified || len(got.body) > 0 || got.header.Get("ETag") != r.resp.header.Get("ETag") {
 		return violation("If-None-Match with the ETag: %d, %d bytes, ETag %s", got.status, len(got.body), got.header.Get("ETag"))
 	}
 	return nil
@@ -128,16 +131,15 @@ func probeTrailingSlash(ctx context.Context, r *resource) []string {
 	if r.uri == root {
 		other = strings.TrimRight(root, "/")
 	}
-	got, err := r.crawl.client.do(ctx, request{method: http.MethodGet, uri: other})
-	if err != nil {
-		return violation("%v", err)
+	check := func(current *resource, got *response) []string {
+		if got.status != 200 {
+			return violation("GET %s returned %d", other, got.status)
+		}
+		body, err := decode(got.body)
+		if err != nil || body["@odata.id"] != current.body["@odata.id"] || got.header.Get("ETag") != current.resp.header.Get("ETag") {
+			return violation("GET %s returned something else", other)
+		}
+		return nil
 	}
-	if got.status != 200 {
-		return violation("GET %s returned %d", other, got.status)
-	}
-	body, err := decode(got.body)
-	if err != nil || body["@odata.id"] != r.body["@odata.id"] || got.header.Get("ETag") != r.resp.header.Get("ETag") {
-		return violation("GET %s returned something else", other)
-	}
-	return nil
+	return probe{always(request{method: http.MethodGet, uri: other}), check}.run(ctx, r)
 }

@@ -38,10 +38,11 @@ func probeWrongMethod(ctx context.Context, r *resource) []string {
 
 // expectError sends req and checks the status and Redfish error body.
 func (r *resource) expectError(ctx context.Context, req request, want int) []string {
-	got, err := r.crawl.client.do(ctx, req)
-	if err != nil {
-		return violation("%v", err)
-	}
+	check := func(_ *resource, got *response) []string { return r.checkError(req, got, want) }
+	return probe{always(req), check}.run(ctx, r)
+}
+
+func (r *resource) checkError(req request, got *response, want int) []string {
 	name := req.method + " " + req.uri
 	if got.status != want {
 		return violation("%s returned %d, not %d", name, got.status, want)

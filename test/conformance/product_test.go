@@ -73,6 +73,23 @@ func useService(t *testing.T, p *e2e.Product) {
 	}, testTimeout, 20*time.Millisecond)
 }
 
+type roundTripperFunc func(*http.Request) (*http.Response, error)
+
+func (f roundTripperFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+// stopBeforeHEAD returns a client for the crawl that makes one VM change between its GET and its HEAD, as any VM may.
+func stopBeforeHEAD(t *testing.T, p *e2e.Product) *http.Client {
+	const id = "cp2.crashing"
+	stopped := false
+	return &http.Client{Transport: roundTripperFunc(func(r *http.Request) (*http.Response, error) {
+		if r.Method == http.MethodHead && r.URL.Path == systemsURI+"/"+id && !stopped {
+			stopped = true
+			require.Equal(t, http.StatusNoContent, p.Reset(t, e2e.Admin, id, "ForceOff").Status)
+		}
+		return p.Client().Transport.RoundTrip(r)
+	})}
+}
+
 // requireKinds guards against a crawl that missed the results of useService.
 func requireKinds(t *testing.T, report *conformance.Report, user auth.UserName) {
 	t.Helper()
@@ -122,7 +139,7 @@ func TestProductConforms(t *testing.T) {
 				c.setup(t, p, cluster)
 			}
 			credentials := base64.StdEncoding.EncodeToString([]byte(string(c.user) + ":" + e2e.Password))
-			client := conformance.Client{Base: p.URL, HTTP: p.Client(), Header: http.Header{"Authorization": {"Basic " + credentials}}}
+			client := conformance.Client{Base: p.URL, HTTP: stopBeforeHEAD(t, p), Header: http.Header{"Authorization": {"Basic " + credentials}}}
 			report, err := conformance.Crawl(t.Context(), client, "/redfish/v1/", conformance.Options{Schemas: schemas})
 			require.NoError(t, err)
 			require.Greater(t, len(report.Types), c.minResources)

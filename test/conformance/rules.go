@@ -43,7 +43,7 @@ var (
 		"etag":          checkETag,
 		"allow":         checkAllow,
 	}
-	// probeRules send requests of their own. They are not applied to further pages of a collection.
+	// probeRules send requests of their own, through [probe.run]. They are not applied to further pages of a collection.
 	probeRules = map[Rule]func(context.Context, *resource) []string{
 		// headerrules.go
 		"head":           probeHEAD,
