@@ -182,7 +182,7 @@ func (c *flowClient) applyLegacyState(t *testing.T, e legacyState) {
 }
 
 func adoptOverride(t *testing.T, c *flowClient) {
-	c.applyLegacyState(t, legacyState{content: "installer after=1s then=reboot", once: true})
+	c.applyLegacyState(t, legacyState{content: waitingInstaller, once: true})
 	eventually(t, "the server sees the legacy state", func() bool { return c.Get(t, Admin, cdURI(c.id()))["Inserted"] == true })
 	c.requireState(t, "Once Cd", true)
 	c.waitAdopted(t)
@@ -190,6 +190,7 @@ func adoptOverride(t *testing.T, c *flowClient) {
 	require.Equal(t, http.StatusNoContent, c.insert(t, c.id(), c.image()).Status, "the image is already inserted")
 	require.Equal(t, http.StatusConflict, c.insert(t, c.id(), c.image()+"2").Status)
 	c.reset(t, "On")
+	c.finishInstall(t, "reboot")
 	c.waitBootHistory(t, "new:cdrom0 "+c.rebootPrefix()+"root")
 	c.waitOverrideConsumed(t)
 	c.requireState(t, "Disabled None", true)
@@ -201,7 +202,7 @@ func adoptOverride(t *testing.T, c *flowClient) {
 }
 
 func adoptRunningImport(t *testing.T, c *flowClient) {
-	c.publish("installer after=1s then=reboot")
+	c.publish(waitingInstaller)
 	release := c.block()
 	c.applyLegacyState(t, legacyState{once: true, power: "On"})
 	eventually(t, "the server sees the legacy state", func() bool { return c.Power(t, Admin, c.id()) == "PoweringOn" })
@@ -217,6 +218,7 @@ func adoptRunningImport(t *testing.T, c *flowClient) {
 	})
 	eventually(t, "the legacy PVC is deleted", func() bool { return len(c.mediaPVCs(t)) == 1 })
 	release()
+	c.finishInstall(t, "reboot")
 	c.waitBoots(t, "on:cd", "reboot:root")
 	c.waitOverrideConsumed(t)
 	c.waitRunning(t)

@@ -58,6 +58,7 @@ func runInstallOnce(t *testing.T, b *testVM, hasRebootPolicy bool) {
 	t.Helper()
 	b.setOverride(t, "Once", "Cd")
 	b.reset(t, "On")
+	b.finishInstall(t, "reboot")
 	if hasRebootPolicy {
 		b.waitBootHistory(t, "new:iso new:root")
 	} else {
@@ -235,6 +236,7 @@ func TestOverrideSurvivesARevertedTemplate(t *testing.T) {
 	require.Equal(t, "root:1 iso:0 default:0", b.bootOrders(t), "the server must not reapply the override yet")
 	require.Contains(t, b.overrideState(t), "Once Cd")
 	b.reset(t, "On")
+	b.finishInstall(t, "reboot")
 	b.waitBootHistory(t, "new:iso new:root")
 	b.waitTemplateRestored(t)
 }
@@ -280,11 +282,12 @@ func TestInsertedMediumBootsFirstOnce(t *testing.T) {
 		second := uint(2)
 		vm.Spec.Template.Spec.Domain.Devices.Interfaces[0].BootOrder = &second
 	}})
-	b.insertImage(t, "installer then=reboot")
+	b.insertImage(t, waitingInstaller)
 	require.Equal(t, "root:1 iso:0 kubevirt-redfish-cd:3 default:2", b.bootOrders(t), "the user's numbers stay")
 	b.setOverride(t, "Once", "Cd")
 	require.Equal(t, "root:3 iso:2 kubevirt-redfish-cd:1 default:4 Terminate", b.bootOrders(t))
 	b.reset(t, "On")
+	b.finishInstall(t, "reboot")
 	b.waitBootHistory(t, "new:kubevirt-redfish-cd new:root")
 	eventually(t, "the user's order is back: "+b.bootOrders(t), func() bool {
 		return b.bootOrders(t) == "root:1 iso:0 kubevirt-redfish-cd:3 default:2"
@@ -299,9 +302,10 @@ func TestInsertedMediumDoesNotPrecedeTheDisk(t *testing.T) {
 	t.Parallel()
 	bare := func(vm *virtv1.VirtualMachine) { vm.Spec.Template.Spec.Domain.Devices.Disks[0].BootOrder = nil }
 	b, _ := serveTestVM(t, sim.Options{}, vmSpec{mutate: bare})
-	b.insertImage(t, "installer then=reboot")
+	b.insertImage(t, waitingInstaller)
 	require.Equal(t, "root:1 iso:0 kubevirt-redfish-cd:2 default:0", b.bootOrders(t))
 	b.reset(t, "On")
+	b.finishInstall(t, "reboot")
 	b.waitBootHistory(t, "new:kubevirt-redfish-cd same:root") // the disk was blank
 	for _, want := range []string{"new:kubevirt-redfish-cd same:root new:root", "new:kubevirt-redfish-cd same:root new:root new:root"} {
 		b.WaitPower(t, Admin, b.id(), "On")
@@ -315,7 +319,7 @@ func TestServerRestartsVMsThatKubeVirtDoesNot(t *testing.T) {
 	t.Parallel()
 	for _, strategy := range []virtv1.VirtualMachineRunStrategy{virtv1.RunStrategyManual, virtv1.RunStrategyRerunOnFailure} {
 		t.Run(string(strategy), func(t *testing.T) {
-			b, _ := serveTestVM(t, sim.Options{}, vmSpec{strategy: strategy, annotations: map[string]string{guest.KeyContentOf + "iso": "installer after=1s then=reboot"}})
+			b, _ := serveTestVM(t, sim.Options{}, vmSpec{strategy: strategy})
 			if strategy == virtv1.RunStrategyRerunOnFailure {
 				b.WaitPower(t, Admin, b.id(), "On")
 				b.reset(t, "ForceOff")
@@ -324,6 +328,7 @@ func TestServerRestartsVMsThatKubeVirtDoesNot(t *testing.T) {
 			b.setOverride(t, "Once", "Cd")
 			require.Equal(t, "root:2 iso:1 default:0 Terminate", b.bootOrders(t))
 			b.reset(t, "On")
+			b.finishInstall(t, "reboot")
 			eventually(t, "it boots the CD, then the disk", func() bool { return strings.HasSuffix(b.bootHistory(t), "new:iso new:root") })
 			b.waitTemplateRestored(t)
 			require.Equal(t, strategy, *b.vm(t).Spec.RunStrategy)

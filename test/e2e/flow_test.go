@@ -75,8 +75,9 @@ func simulatedClient(t *testing.T, m vmSpec, gates map[string]bool, class string
 
 // runAgentInstall acts as the Agent-based Installer: three back-to-back requests during a slow import.
 func runAgentInstall(t *testing.T, c *flowClient) {
-	c.publish("installer after=1s then=reboot")
+	c.publish(waitingInstaller)
 	c.insertAndBoot(t, "On")
+	c.finishInstall(t, "reboot")
 	c.waitBoots(t, "on:cd", "reboot:root")
 	c.waitOverrideConsumed(t)
 	require.Equal(t, "null", c.conditions(t))
@@ -92,21 +93,23 @@ func runAgentInstall(t *testing.T, c *flowClient) {
 // runAgentReinstall restarts an installed VM into the installer. Without RebootPolicy, it loops with a warning until
 // the client restarts it.
 func runAgentReinstall(t *testing.T, c *flowClient) {
-	c.publish("installer after=1s then=reboot")
+	c.publish(waitingInstaller)
 	c.insertAndBoot(t, "On")
+	c.finishInstall(t, "reboot")
 	c.waitBoots(t, "on:cd", "reboot:root")
 	c.waitOverrideConsumed(t)
 	c.waitRunning(t)
 	c.eject(t, c.id())
-	c.publish("installer after=1s then=reboot")
+	c.publish(waitingInstaller)
 	c.insertAndBoot(t, "ForceRestart")
+	c.finishInstall(t, "reboot")
 	if c.hasRebootPolicy {
 		c.waitBoots(t, "on:cd", "reboot:root", "on:cd", "reboot:root")
 		c.waitOverrideConsumed(t)
 	} else {
-		c.waitBootsPrefix(t, "on:cd", "reboot:root", "on:cd", "warm:cd")
+		c.waitBoots(t, "on:cd", "reboot:root", "on:cd", "warm:cd")
 		c.waitOverrideConsumed(t)
-		require.Contains(t, c.conditions(t), "boots from Cd again")
+		eventually(t, "a condition warns about the loop", func() bool { return strings.Contains(c.conditions(t), "boots from Cd again") })
 		c.reset(t, "ForceRestart")
 		eventually(t, "a power cycle ends it", func() bool { return strings.HasSuffix(c.bootHistory(t), " new:root") })
 	}
@@ -126,11 +129,12 @@ func runIronicDeploy(t *testing.T, c *flowClient) {
 	boots := []string{"on:cd"}
 	c.waitBoots(t, boots...)
 	c.waitRunning(t)
-	c.publish("installer after=1s then=poweroff")
+	c.publish(waitingInstaller)
 	for range 2 {
 		c.bootRamdisk(t, "Once")
 		boots = append(boots, "on:cd")
 		c.waitBoots(t, boots...)
+		c.finishInstall(t, "shutdown")
 		c.WaitPower(t, Admin, c.id(), "Off")
 		require.Contains(t, c.overrideState(t), "Disabled", "otherwise the next Once is not sent")
 		c.eject(t, c.id())
@@ -170,6 +174,7 @@ func runLiveISO(t *testing.T, c *flowClient) {
 func runPXEInstall(t *testing.T, c *flowClient) {
 	c.bootFrom(t, "Pxe", "Once")
 	c.reset(t, "On")
+	c.finishInstall(t, "reboot")
 	c.waitBoots(t, "on:default", "reboot:root")
 	c.waitOverrideConsumed(t)
 	c.waitTemplateRestored(t)
@@ -193,6 +198,7 @@ func runBootNextInstall(t *testing.T, c *flowClient) {
 	patch(map[string]any{"BootNext": option, "BootSourceOverrideTarget": "UefiBootNext", "BootSourceOverrideEnabled": "Once"})
 	patch(boot())
 	c.reset(t, "On")
+	c.finishInstall(t, "reboot")
 	c.waitBoots(t, "on:default", "reboot:root")
 	c.waitOverrideConsumed(t)
 	require.Nil(t, boot()["BootNext"])
@@ -227,7 +233,7 @@ func runRebuiltISO(t *testing.T, c *flowClient) {
 
 // runShellScript acts as a curl script, which builds paths from the system ID and ejects unconditionally.
 func runShellScript(t *testing.T, c *flowClient) {
-	c.publish("installer after=1s then=reboot")
+	c.publish(waitingInstaller)
 	media := "/redfish/v1/Managers/" + c.id() + "/VirtualMedia"
 	var device string
 	for _, m := range c.Get(t, Admin, media)["Members"].([]any) {
@@ -244,6 +250,7 @@ func runShellScript(t *testing.T, c *flowClient) {
 	require.Equal(t, http.StatusAccepted, a.Status, a.Text)
 	c.setOverride(t, "Once", "Cd")
 	c.reset(t, "ForceRestart")
+	c.finishInstall(t, "reboot")
 	c.waitBoots(t, "on:cd", "reboot:root")
 	c.waitOverrideConsumed(t)
 	c.cleanUp(t)
@@ -280,7 +287,7 @@ func vmWithOS() vmSpec {
 
 func pxeVM() vmSpec {
 	m := uefiVM()
-	m.annotations = map[string]string{guest.KeyContentOf + "default": "installer after=1s then=reboot"}
+	m.annotations = map[string]string{guest.KeyContentOf + "default": waitingInstaller}
 	return m
 }
 

@@ -92,13 +92,6 @@ func (c *flowClient) waitBoots(t *testing.T, parts ...string) {
 	c.waitBootHistory(t, c.expandBoots(parts))
 }
 
-// waitBootsPrefix is like waitBoots but allows further boots.
-func (c *flowClient) waitBootsPrefix(t *testing.T, parts ...string) {
-	t.Helper()
-	want := c.expandBoots(parts)
-	eventually(t, want+" begins "+c.bootHistory(t), func() bool { return strings.HasPrefix(c.bootHistory(t), want) })
-}
-
 func (c *flowClient) expandBoots(parts []string) string {
 	full := strings.ReplaceAll(strings.Join(parts, " "), ":cd", ":kubevirt-redfish-cd")
 	return strings.NewReplacer("on:", "new:", "reboot:", c.rebootPrefix(), "warm:", "same:").Replace(full)
@@ -113,10 +106,32 @@ func (c *flowClient) rebootPrefix() string {
 }
 
 // waitOverrideConsumed checks both the system and the VM template.
-func (c *flowClient) waitOverrideConsumed(t *testing.T) {
+func (b *testVM) waitOverrideConsumed(t *testing.T) {
 	t.Helper()
-	eventually(t, "the override is consumed: "+c.overrideState(t), func() bool { return strings.HasPrefix(c.overrideState(t), "Disabled None") })
-	eventually(t, "the reboot policy is removed: "+c.bootOrders(t), func() bool { return c.vm(t).Spec.Template.Spec.Domain.RebootPolicy == nil })
+	eventually(t, "the override is consumed: "+b.overrideState(t), func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") })
+	eventually(t, "the reboot policy is removed: "+b.bootOrders(t), func() bool { return b.vm(t).Spec.Template.Spec.Domain.RebootPolicy == nil })
+}
+
+// waitInstalled waits until a [waitingInstaller] has written the disk, and the server and KubeVirt have handled its start.
+// A real installation takes minutes, so they always have.
+func (b *testVM) waitInstalled(t *testing.T) {
+	t.Helper()
+	eventually(t, "the disk is written", func() bool { return b.vmiAnnotation(t, guest.KeyInstalled) == "root" })
+	b.waitOverrideConsumed(t)
+	b.waitNoStateChanges(t)
+}
+
+// finishInstall makes a [waitingInstaller] reboot or shut down once it is done.
+func (b *testVM) finishInstall(t *testing.T, action string) {
+	t.Helper()
+	b.waitInstalled(t)
+	b.triggerGuest(t, action)
+}
+
+// waitNoStateChanges waits until KubeVirt has removed the last start or stop request from the VM.
+func (b *testVM) waitNoStateChanges(t *testing.T) {
+	t.Helper()
+	eventually(t, "no request is pending", func() bool { return len(b.vm(t).Status.StateChangeRequests) == 0 })
 }
 
 // waitRunning waits until the system reflects the current VMI, not a previous one.
@@ -134,17 +149,17 @@ func (b *testVM) waitRunning(t *testing.T) {
 	})
 }
 
-func (c *flowClient) triggerGuest(t *testing.T, action string) {
+func (b *testVM) triggerGuest(t *testing.T, action string) {
 	t.Helper()
 	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, guest.KeyDo, action)
-	_, err := c.virt.KubevirtV1().VirtualMachineInstances(c.namespace).Patch(t.Context(), c.name, types.MergePatchType, patch, metav1.PatchOptions{})
+	_, err := b.virt.KubevirtV1().VirtualMachineInstances(b.namespace).Patch(t.Context(), b.name, types.MergePatchType, patch, metav1.PatchOptions{})
 	require.NoError(t, err)
 }
 
 // vmiAnnotation returns "" if there is no VMI.
-func (c *flowClient) vmiAnnotation(t *testing.T, key string) string {
+func (b *testVM) vmiAnnotation(t *testing.T, key string) string {
 	t.Helper()
-	vmi, err := c.virt.KubevirtV1().VirtualMachineInstances(c.namespace).Get(t.Context(), c.name, metav1.GetOptions{})
+	vmi, err := b.virt.KubevirtV1().VirtualMachineInstances(b.namespace).Get(t.Context(), b.name, metav1.GetOptions{})
 	if err != nil {
 		return ""
 	}

@@ -25,9 +25,6 @@ const (
 	staysOff       installResult = "off"
 )
 
-// waitingInstaller writes the disk and waits. The test makes it reboot or power off, so no result depends on a timer.
-const waitingInstaller = "installer after=0s then=stay"
-
 // platformFlow is an installation made of the steps of TestFlows. play returns what the guest did; want only tells
 // it what to wait for.
 type platformFlow struct {
@@ -169,8 +166,7 @@ func (c *flowClient) nextBoot(t *testing.T, start func()) string {
 func (c *flowClient) installFrom(t *testing.T, device string, start func()) {
 	t.Helper()
 	require.Equal(t, device, c.nextBoot(t, start))
-	eventually(t, "the disk is written", func() bool { return c.vmiAnnotation(t, guest.KeyInstalled) == "root" })
-	c.waitOverrideConsumed(t)
+	c.waitInstalled(t)
 }
 
 // rebootInstaller also checks that the System warns beforehand if, and only if, the installer boots again.
@@ -189,7 +185,7 @@ func (c *flowClient) rebootInstaller(t *testing.T, want installResult) installRe
 // more time before it counts as off, so that a slow host cannot fail the test.
 func (c *flowClient) endInstaller(t *testing.T, action string, want installResult) installResult {
 	t.Helper()
-	limit := 30 * time.Second
+	limit := waitTimeout / 2
 	if want == staysOff {
 		limit = 500 * time.Millisecond
 	}

@@ -122,8 +122,8 @@ var revertScenarios = map[string]func(t *testing.T, r *revertEnv){
 	"an override is reverted before a pending start": func(t *testing.T, r *revertEnv) {
 		b := r.useTestVM(t)
 		b.reset(t, "On")
+		b.waitBootHistory(t, "new:none")
 		b.WaitPower(t, Admin, b.id(), "On")
-		b.Quiet(t)
 		b.reset(t, "GracefulShutdown")
 		b.setOverride(t, "Once", "Cd")
 		a := b.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/"+b.id()+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
@@ -133,6 +133,8 @@ var revertScenarios = map[string]func(t *testing.T, r *revertEnv){
 			vm.Spec.Template = b.original.DeepCopy()
 			return changed
 		})
+		eventually(t, "the override is reverted", func() bool { return r.reverts.Load() > 0 })
+		b.triggerGuest(t, "shutdown")
 	},
 	"another replica lags behind": func(t *testing.T, r *revertEnv) {
 		late := make(chan struct{})
@@ -162,7 +164,7 @@ func (r *revertEnv) insertImage(t *testing.T) {
 // useTestVM switches r to a new VM with a bootable CD and its own server.
 func (r *revertEnv) useTestVM(t *testing.T) *testVM {
 	t.Helper()
-	b, cluster := newTestVM(t, sim.Options{}, vmSpec{grace: 5, annotations: map[string]string{guest.KeyContentOf + "iso": "live", guest.KeyIgnoreACPI: "true"}})
+	b, cluster := newTestVM(t, sim.Options{}, vmSpec{grace: 3600, annotations: map[string]string{guest.KeyContentOf + "iso": "live", guest.KeyIgnoreACPI: "true"}})
 	c := Config{Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}}
 	r.countWrites(&c)
 	b.Product = Start(t, c)
@@ -232,11 +234,11 @@ func (u revertingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return a, err
 }
 
-// waitVMI waits up to 30 s for a VMI. It is safe to call from any goroutine.
+// waitVMI waits for a VMI. It is safe to call from any goroutine.
 func (b *testVM) waitVMI() {
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(30 * time.Second); time.Now().Before(deadline); <-tick.C {
+	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); <-tick.C {
 		vmi, err := b.virt.KubevirtV1().VirtualMachineInstances(b.namespace).Get(context.Background(), b.name, metav1.GetOptions{})
 		if err == nil && vmi.DeletionTimestamp == nil {
 			return
@@ -248,18 +250,19 @@ func (b *testVM) waitVMI() {
 // before KubeVirt creates the VMI would still win.
 func TestPendingStartAppliesTheOverrideAtomically(t *testing.T) {
 	t.Parallel()
-	b, cluster := newTestVM(t, sim.Options{}, vmSpec{grace: 5, annotations: map[string]string{guest.KeyContentOf + "iso": "live", guest.KeyIgnoreACPI: "true"}})
+	b, cluster := newTestVM(t, sim.Options{}, vmSpec{grace: 3600, annotations: map[string]string{guest.KeyContentOf + "iso": "live", guest.KeyIgnoreACPI: "true"}})
 	u := revertingTransport{undo: &atomic.Pointer[func()]{}}
 	b.Product = Start(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 		Wrap: func(next http.RoundTripper) http.RoundTripper { u.next = next; return u },
 	})
 	b.reset(t, "On")
+	b.waitBootHistory(t, "new:none")
 	b.WaitPower(t, Admin, b.id(), "On")
-	b.Quiet(t)
 	b.reset(t, "GracefulShutdown")
 	b.setOverride(t, "Once", "Cd")
 	var reverts atomic.Int64
+	revert := b.revertPatch(t) // an update would conflict with changes of the status
 	undo := func() {
 		vms := b.virt.KubevirtV1().VirtualMachines(b.namespace)
 		vm, err := vms.Get(context.Background(), b.name, metav1.GetOptions{})
@@ -268,17 +271,14 @@ func TestPendingStartAppliesTheOverrideAtomically(t *testing.T) {
 		}
 		if *vm.Spec.RunStrategy != virtv1.RunStrategyHalted {
 			b.waitVMI()
-			if vm, err = vms.Get(context.Background(), b.name, metav1.GetOptions{}); err != nil {
-				return
-			}
 		}
-		vm.Spec.Template = b.original.DeepCopy()
-		if _, err = vms.Update(context.Background(), vm, metav1.UpdateOptions{}); err == nil {
+		if _, err = vms.Patch(context.Background(), b.name, types.JSONPatchType, revert, metav1.PatchOptions{}); err == nil {
 			reverts.Add(1)
 		}
 	}
 	u.undo.Store(&undo)
 	b.reset(t, "On")
+	b.triggerGuest(t, "shutdown")
 	b.waitBootHistory(t, "new:none new:iso")
 	require.Positive(t, reverts.Load(), "nothing was reverted")
 }

@@ -28,7 +28,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-// withInstaller adds a blank root disk and a CD whose installer reboots when done.
+// waitingInstaller writes the disk and waits. The test makes it reboot or power off, so no result depends on a timer.
+const waitingInstaller = "installer after=0s then=stay"
+
+// withInstaller adds a blank root disk and a CD with a [waitingInstaller].
 func withInstaller(vm *virtv1.VirtualMachine) {
 	root, spec := vm.Name+"-root", &vm.Spec.Template.Spec
 	vm.Spec.DataVolumeTemplates = []virtv1.DataVolumeTemplateSpec{{
@@ -48,7 +51,7 @@ func withInstaller(vm *virtv1.VirtualMachine) {
 		{Name: "root", VolumeSource: virtv1.VolumeSource{DataVolume: &virtv1.DataVolumeSource{Name: root}}},
 		{Name: "iso", VolumeSource: virtv1.VolumeSource{ContainerDisk: &virtv1.ContainerDiskSource{Image: "lab.invalid/installer:1"}}},
 	}
-	annotations := map[string]string{guest.KeyContentOf + "iso": "installer then=reboot"}
+	annotations := map[string]string{guest.KeyContentOf + "iso": waitingInstaller}
 	maps.Copy(annotations, vm.Spec.Template.ObjectMeta.Annotations)
 	vm.Spec.Template.ObjectMeta.Annotations = annotations
 }
@@ -230,11 +233,15 @@ var bothGates = map[string]map[string]bool{
 // revertTemplate restores the original domain, as a GitOps tool would.
 func (b *testVM) revertTemplate(t *testing.T) {
 	t.Helper()
+	_, err := b.virt.KubevirtV1().VirtualMachines(b.namespace).Patch(t.Context(), b.name, types.JSONPatchType, b.revertPatch(t), metav1.PatchOptions{})
+	require.NoError(t, err)
+}
+
+func (b *testVM) revertPatch(t *testing.T) []byte {
+	t.Helper()
 	text, err := json.Marshal(b.original.Spec.Domain)
 	require.NoError(t, err)
-	patch := fmt.Appendf(nil, `[{"op":"replace","path":"/spec/template/spec/domain","value":%s}]`, text)
-	_, err = b.virt.KubevirtV1().VirtualMachines(b.namespace).Patch(t.Context(), b.name, types.JSONPatchType, patch, metav1.PatchOptions{})
-	require.NoError(t, err)
+	return fmt.Appendf(nil, `[{"op":"replace","path":"/spec/template/spec/domain","value":%s}]`, text)
 }
 
 func (b *testVM) waitRestartRequired(t *testing.T, want bool) {
