@@ -21,7 +21,7 @@ type callCounter struct {
 
 func (c callCounter) RoundTrip(r *http.Request) (*http.Response, error) {
 	c.product.allCalls.Add(1)
-	if r.Context().Value(http.ServerContextKey) != nil { // the context derives from that of a Redfish request
+	if isForRequest(r) {
 		c.product.Calls.Add(1)
 		if deadline, ok := r.Context().Deadline(); r.Method != http.MethodGet && (!ok || time.Until(deadline) > requestDeadline) {
 			c.t.Errorf("%s %s has no deadline within %s", r.Method, r.URL.Path, requestDeadline)
@@ -29,6 +29,9 @@ func (c callCounter) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	return c.next.RoundTrip(r)
 }
+
+// isForRequest reports whether an API request's context derives from that of a Redfish request.
+func isForRequest(r *http.Request) bool { return r.Context().Value(http.ServerContextKey) != nil }
 
 // isWrite reports whether an API request is a write, other than the Kubernetes Event that follows each Redfish change.
 func isWrite(r *http.Request) bool {

@@ -139,19 +139,17 @@ func TestLabPowerOnDuringShutdownCompletes(t *testing.T) {
 func TestLabAPIRequestCounts(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, ShippedRole)
+	var log callLog
+	s.Account.Wrap(log.wrap)
 	p := s.Serve(t)
 	id := s.createVM(t, "node-0", vmSpec{})
 	s.waitStatus(t, p, id, "Off Enabled OK")
-	calls := func(want int64, what string, do func()) {
-		t.Helper()
-		before := p.Calls.Load()
-		do()
-		require.Equal(t, want, p.Calls.Load()-before, what)
-	}
-	resets := func(want int64, resetTypes ...string) {
+	resets := func(want int, resetTypes ...string) {
 		t.Helper()
 		for _, resetType := range resetTypes {
-			calls(liveReads+want, resetType, func() { require.Equal(t, http.StatusNoContent, s.reset(t, p, id, resetType).Status) })
+			require.Equal(t, http.StatusNoContent, s.reset(t, p, id, resetType).Status)
+			calls := log.take()
+			require.Len(t, withoutLateRead(withoutRetries(calls)), liveReads+want, "%s: %v", resetType, calls)
 		}
 	}
 	eventually(t, "virt-controller has defaulted the spec", func() bool {
@@ -168,7 +166,8 @@ func TestLabAPIRequestCounts(t *testing.T) {
 		require.Equal(t, uid, s.vmiUID("node-0"))
 	}
 	unchanged("ForceOff", "GracefulShutdown")
-	calls(0, "reads", func() { require.Greater(t, readAll(t, p), 50) })
+	require.Greater(t, readAll(t, p), 50)
+	require.Empty(t, log.take())
 	resets(1, "On")
 	s.waitRunning(t, "node-0")
 	s.waitStatus(t, p, id, "On Enabled OK")

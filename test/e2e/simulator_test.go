@@ -14,16 +14,20 @@ import (
 )
 
 // startDefaultCluster starts a server and a simulator with the default fleet.
-func startDefaultCluster(t testing.TB) (*Product, *sim.Server) {
+func startDefaultCluster(t testing.TB, change ...func(*Config)) (*Product, *sim.Server) {
 	t.Helper()
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
-	return Start(t, Config{
+	c := Config{
 		Cluster: cluster.RESTConfig(),
 		Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 		Users:   []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
-	}), cluster
+	}
+	for _, f := range change {
+		f(&c)
+	}
+	return Start(t, c), cluster
 }
 
 func TestGofishReadsAndPowerCycles(t *testing.T) {
@@ -182,25 +186,23 @@ const liveReads = 2
 // A reset to the current state writes nothing.
 func TestResetTakesOneWriteAndGETTakesNoRequest(t *testing.T) {
 	t.Parallel()
-	p, _ := startDefaultCluster(t)
-	p.Quiet(t)
-	const id = "cp1.node-1"
-	calls := func(do func()) int64 {
-		before := p.Calls.Load()
-		do()
-		return p.Calls.Load() - before
-	}
-	require.Zero(t, calls(func() { require.Greater(t, readAll(t, p), 100) }))
-	resets := func(resetType string, want int64) {
+	var log callLog
+	p, cluster := startDefaultCluster(t, func(c *Config) { c.Wrap = log.wrap })
+	b := &testVM{Product: p, namespace: "cp1", name: "node-1", virt: virtClient(t, cluster)}
+	require.Greater(t, readAll(t, p), 100)
+	require.Empty(t, log.take())
+	resets := func(resetType string, want int) {
 		t.Helper()
-		require.Equal(t, liveReads+want, calls(func() { require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, id, resetType).Status) }), resetType)
+		b.waitNoStateChanges(t) // withdrawing a request would be another write
+		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, b.id(), resetType).Status)
+		require.Len(t, withoutLateRead(log.take()), liveReads+want, resetType)
 	}
 	resets("ForceOff", 0)
 	resets("On", 1)
-	p.WaitPower(t, Admin, id, "On")
+	p.WaitPower(t, Admin, b.id(), "On")
 	resets("On", 0)
 	resets("ForceRestart", 1)
-	p.WaitPower(t, Admin, id, "On")
+	p.WaitPower(t, Admin, b.id(), "On")
 	resets("GracefulShutdown", 1)
-	p.WaitPower(t, Admin, id, "Off")
+	p.WaitPower(t, Admin, b.id(), "Off")
 }
