@@ -59,7 +59,7 @@ func TestLintOnTheSimulator(t *testing.T) {
 	dir := t.TempDir()
 	fleet, kubeconfig := filepath.Join(dir, "fleet.yaml"), filepath.Join(dir, "kubeconfig")
 	writeFile(t, fleet, policyFleet(t))
-	simulator := Run(t, nil, "simulate", "--listen", "127.0.0.1:0", "--fleet", fleet, "--kubeconfig-out", kubeconfig)
+	simulator := Run(t, nil, "simulate", "--listen", FreeAddress(t), "--fleet", fleet, "--kubeconfig-out", kubeconfig)
 	poll.Until(t, func() bool { return strings.Contains(simulator.Out.String(), "serves at") }, waitTimeout, 10*time.Millisecond)
 
 	require.Equal(t, lintResult{}, runLint(t, kubeconfig, "-n", "prod"))
