@@ -142,8 +142,10 @@ func TestEveryVMCanBeInspected(t *testing.T) {
 	p.waitCd(t, "cp1.node-1", "Enabled")
 	for _, id := range memberIDs(t, p, Admin, "/redfish/v1/Systems") {
 		system := "/redfish/v1/Systems/" + id
-		body := p.Get(t, Admin, system)
-		require.Positive(t, body["MemorySummary"].(map[string]any)["TotalSystemMemoryGiB"], id)
+		eventually(t, id+" has memory", func() bool { // instance types are read in the background
+			size, _ := p.Get(t, Admin, system)["MemorySummary"].(map[string]any)["TotalSystemMemoryGiB"].(float64)
+			return size > 0
+		})
 		processors := memberIDs(t, p, Admin, system+"/Processors")
 		require.NotEmpty(t, processors, id)
 		first := p.Get(t, Admin, system+"/Processors/"+processors[0])

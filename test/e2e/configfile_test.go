@@ -3,7 +3,6 @@ package e2e
 import (
 	"net/http"
 	"net/url"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -24,27 +23,20 @@ func TestReloadNeverWidensAccessOrTakesAnOversizedFile(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "config.yaml")
 	writeFile(t, path, selecting("node-0")+"datavolume: {sources: {}}\n")
 	p, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
-	waitForLog := func(text string) {
-		poll.Until(t, func() bool { return strings.Contains(p.Log.String(), text) }, waitTimeout, 50*time.Millisecond)
-	}
-	replace := func(content string) {
-		writeFile(t, path+".new", content)
-		require.NoError(t, os.Rename(path+".new", path))
-	}
-	waitForLog("datavolume.sources (line 3): is empty")
+	waitForOutput(t, p.Log, "datavolume.sources (line 3): is empty")
 
 	for limit, content := range map[string]string{
 		"limit of 4 MiB": selecting("") + strings.Repeat("#", 4<<20),
 		"limit of 200000 YAML nodes": user + "chassis:\n- &c {name: cp1, namespace: a, vm_selector: {names: [" +
 			strings.Repeat("a,", 3000) + "]}}\n" + strings.Repeat("- *c\n", 3000),
 	} {
-		replace(content)
-		waitForLog(limit)
+		writeFile(t, path, content)
+		waitForOutput(t, p.Log, limit)
 		require.Equal(t, http.StatusOK, e.Status(t, vm, "a", "password-A"))
 	}
 
-	replace(selecting(""))
-	waitForLog("is empty, so the chassis has no VMs")
+	writeFile(t, path, selecting(""))
+	waitForOutput(t, p.Log, "is empty, so the chassis has no VMs")
 	poll.Until(t, func() bool { return e.Status(t, vm, "a", "password-A") == http.StatusNotFound }, waitTimeout, 50*time.Millisecond)
 	require.Equal(t, 0, p.Terminate(t))
 }

@@ -135,7 +135,9 @@ func TestStreamsReportSystemsThatEnterOrLeaveTheCollection(t *testing.T) {
 	label(`{"lent":null}`)
 	require.Empty(t, awaitEvent(t, borrower, "ResourceRemoved", "cp1.node-2"))
 	label(`{"vcp-cluster":"other"}`)
-	require.Empty(t, awaitEvent(t, admin, "ResourceChanged", "cp1.node-2"), "the administrator has seen the VM all along")
+	for _, before := range awaitEvent(t, admin, "ResourceChanged", "cp1.node-2") { // other VMs may still be settling
+		require.NotContains(t, before.Origin, "cp1.node-2", "the administrator has seen the VM all along")
+	}
 	require.Equal(t, "other", p.Get(t, Admin, "/redfish/v1/Systems/node-2")["Oem"].(map[string]any)["KubeVirt"].(map[string]any)["ControlPlane"])
 	require.NoError(t, vms.Delete(t.Context(), "node-2", metav1.DeleteOptions{}))
 	awaitEvent(t, admin, "ResourceRemoved", "cp1.node-2")
@@ -212,8 +214,9 @@ func (r *receiver) subscribe(t *testing.T, p *Product, user auth.UserName) (uri 
 func (r *receiver) waitForDelivery(t *testing.T, p *Product) {
 	t.Helper()
 	targets := []string{"Pxe", "Hdd"}
+	deadline := time.Now().Add(waitTimeout)
 	for i := 0; ; i++ {
-		require.Less(t, i, 600, "no event is delivered")
+		require.True(t, time.Now().Before(deadline), "no event is delivered")
 		body := map[string]any{"Boot": map[string]string{"BootSourceOverrideTarget": targets[i%2], "BootSourceOverrideEnabled": "Once"}}
 		require.Equal(t, http.StatusOK, p.Do(t, Admin, http.MethodPatch, "/redfish/v1/Systems/cp1.node-2", body).Status)
 		select {
@@ -286,9 +289,10 @@ func TestSubscriptionsAreDeletedWithTheirAccount(t *testing.T) {
 	unaffected.subscribe(t, p, Admin)
 	require.Equal(t, http.StatusNoContent, p.Do(t, Admin, http.MethodDelete, accountsURI+"/made", nil).Status)
 	require.Equal(t, http.StatusNotFound, p.Do(t, Admin, http.MethodGet, created.Header.Get("Location"), nil).Status)
+	// Events from before the deletion may still be on their way, but they are about another VM.
+	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
+	awaitEvent(t, unaffected.events, "ResourcePoweredOn", "cp1.node-1")
 	for len(r.events) > 0 {
-		<-r.events
+		require.NotContains(t, (<-r.events).Origin, "cp1.node-1")
 	}
-	unaffected.waitForDelivery(t, p)
-	require.Empty(t, r.events)
 }

@@ -37,7 +37,9 @@ func Chassis() []auth.Chassis {
 // Odd starts a server and a simulator with [OddFleet]. Operator sees only the chassis "single".
 func Odd(t testing.TB, change ...func(*Config)) (*Product, *sim.Server) {
 	t.Helper()
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: OddFleet(t)})
+	delays := sim.DefaultDelays()
+	delays.BackOff = time.Hour // cp2.crashing stays in CrashLoopBackOff
+	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: OddFleet(t), Delays: &delays})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
 	c := Config{Cluster: cluster.RESTConfig(), Chassis: Chassis(), Users: []auth.Account{
@@ -50,7 +52,7 @@ func Odd(t testing.TB, change ...func(*Config)) (*Product, *sim.Server) {
 	return Start(t, c), cluster
 }
 
-// SettleOdd drives the VMs of [OddFleet] into the states they are named for, which last several seconds.
+// SettleOdd drives the VMs of [OddFleet] into the states they are named for. With [Odd], they stay in them.
 func (p *Product) SettleOdd(t testing.TB) {
 	t.Helper()
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.crashing", "On").Status)

@@ -44,7 +44,7 @@ func TestReadinessWaitsForEachSecret(t *testing.T) {
 					if strings.Contains(r.URL.String(), secret) {
 						select {
 						case <-held:
-						case <-r.Context().Done():
+						case <-t.Context().Done(): // not the request's, whose timeout would end the hold
 						}
 					}
 					return next.RoundTrip(r)
@@ -68,14 +68,10 @@ func TestOnlySIGTERMInAPodDelaysTheShutdown(t *testing.T) {
 	_, kubeconfig := startOddCluster(t)
 	path := filepath.Join(t.TempDir(), "config.yaml")
 	writeFile(t, path, configYAML("password-A"))
-	requireStopsAtOnce := func(p *Process, signal os.Signal) {
-		begin := time.Now()
-		require.NoError(t, p.Signal(signal))
-		require.Zero(t, p.Exit(t))
-		require.Less(t, time.Since(begin), 7*time.Second, "the delay in a pod is 10 s")
-	}
+	const delaying = "terminating; serving until clients have moved to other replicas"
 	p, _ := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
-	requireStopsAtOnce(p, syscall.SIGTERM)
+	require.Zero(t, p.Terminate(t))
+	require.Empty(t, p.Log.Records(delaying))
 
 	p, e := Serving(t, []string{InPod}, "--config", path, "--kubeconfig", kubeconfig)
 	require.NoError(t, p.Signal(syscall.SIGTERM))
@@ -84,5 +80,19 @@ func TestOnlySIGTERMInAPodDelaysTheShutdown(t *testing.T) {
 		return status == http.StatusServiceUnavailable
 	})
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems", "operator1", "password-A"))
-	requireStopsAtOnce(p, os.Interrupt)
+	require.NoError(t, p.Signal(os.Interrupt))
+	require.Zero(t, p.Exit(t))
+	// A delay that runs out takes at least its full length. The log leaves out how long the exit takes.
+	delay := loggedAt(t, p.Log, "shutting down; draining requests").Sub(loggedAt(t, p.Log, delaying))
+	require.Less(t, delay, 10*time.Second, "the interrupt did not end the delay")
+}
+
+// loggedAt returns the time of the only log entry with the message.
+func loggedAt(t *testing.T, log *Log, message string) time.Time {
+	t.Helper()
+	records := log.Records(message)
+	require.Len(t, records, 1, message)
+	at, err := time.Parse(time.RFC3339Nano, records[0]["time"].(string))
+	require.NoError(t, err)
+	return at
 }

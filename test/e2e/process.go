@@ -135,7 +135,7 @@ func reserve(t testing.TB, address string) bool {
 }
 
 // insecureClient skips certificate verification, like most BMC clients.
-var insecureClient = &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{
+var insecureClient = &http.Client{Timeout: waitTimeout, Transport: &http.Transport{
 	TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, DisableKeepAlives: true,
 }}
 

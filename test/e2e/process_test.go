@@ -33,9 +33,17 @@ authentication:
 `, password)
 }
 
+// writeFile replaces the file in one step, so that a running server never reads it empty.
 func writeFile(t testing.TB, path, text string) {
 	t.Helper()
-	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
+	require.NoError(t, os.WriteFile(path+".new", []byte(text), 0o600))
+	require.NoError(t, os.Rename(path+".new", path))
+}
+
+// waitForOutput waits for text, which reaches the test some time after the program has written it.
+func waitForOutput(t testing.TB, output *Log, text string) {
+	t.Helper()
+	poll.Until(t, func() bool { return strings.Contains(output.String(), text) }, waitTimeout, 10*time.Millisecond, "no output has %q", text)
 }
 
 // startOddCluster simulates OddFleet and writes its kubeconfig.
@@ -84,7 +92,7 @@ func TestAccountsFollowTheConfigurationFile(t *testing.T) {
 		_, text := e.get(t, e.Metrics+"/metrics", "", "")
 		return strings.Contains(text, "\nkubevirt_redfish_config_reload_failed "+value)
 	}
-	require.True(t, reloadFailedIs("1"))
+	poll.Until(t, func() bool { return reloadFailedIs("1") }, waitTimeout, 100*time.Millisecond)
 	publish("..fourth", "password-B")
 	poll.Until(t, func() bool { return reloadFailedIs("0") }, waitTimeout, 100*time.Millisecond)
 	require.NotContains(t, p.Log.String(), "password-", "no credential is logged")
@@ -134,7 +142,7 @@ func TestUnknownKeysWarnAndFlagsWin(t *testing.T) {
 	}
 	p, e := Serving(t, env, "--config", path, "--kubeconfig", kubeconfig)
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems", "operator1", "password-A"))
-	require.Contains(t, p.Log.String(), "storage_class")
+	waitForOutput(t, p.Log, "storage_class")
 }
 
 // Liveness and the service root work throughout, and metrics report the outage.
@@ -157,11 +165,9 @@ func TestReadinessWaitsForSyncAndSurvivesAnAPIOutage(t *testing.T) {
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems/cp1.node-0", "operator1", "password-A"))
 
 	server.Faults().Add(sim.Rule{Drop: true})
-	for _, resource := range []string{"virtualmachines", "virtualmachineinstances", "persistentvolumeclaims"} {
-		server.Faults().DropWatches(resource)
-	}
 	var text string
 	eventually(t, "the server detects the outage", func() bool {
+		dropWatches(server)
 		_, text = e.get(t, e.Metrics+"/metrics", "", "")
 		return strings.Contains(text, "\nkubevirt_redfish_api_up 0\n")
 	})
@@ -291,7 +297,7 @@ func TestSimulationPrintsABanner(t *testing.T) {
 	p, e := Serving(t, nil, "--simulate", "--admin-password-file", file)
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems/cp1.node-0", "admin", "open sesame"))
 	for _, text := range []string{e.URL + "/redfish/v1/", "cp1.node-0", "cp1.node-1", "cp1.node-2", "admin", "curl"} {
-		require.Contains(t, p.Out.String(), text)
+		waitForOutput(t, p.Out, text)
 	}
 	require.Equal(t, 0, p.Terminate(t))
 }

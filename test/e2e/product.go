@@ -24,6 +24,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/apptest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/notify"
@@ -257,8 +258,7 @@ func (p *Product) Reset(t testing.TB, user auth.UserName, id, resetType string) 
 }
 
 const (
-	// waitTimeout is generous: most waits take a second or two on an idle host.
-	waitTimeout = 3 * time.Minute
+	waitTimeout = testwait.Timeout
 	// cacheWaitTimeout bounds a response's wait for the cache to reflect its write. It is long so that a wait that can
 	// never succeed hits requestDeadline and fails the test. Package kubevirt tests the defaults of both timeouts.
 	cacheWaitTimeout = time.Minute

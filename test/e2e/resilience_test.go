@@ -85,19 +85,27 @@ func TestMissingPermissionIs501WithoutRetryAfter(t *testing.T) {
 	}
 }
 
+// dropWatches ends the watches that are open. Call it until the server notices: they open after it has become ready, and
+// one that has just passed the fault rules is not open yet.
+func dropWatches(cluster *sim.Server) {
+	for _, resource := range []string{"virtualmachines", "virtualmachineinstances", "persistentvolumeclaims"} {
+		cluster.Faults().DropWatches(resource)
+	}
+}
+
 // Systems report a warning, the server stays ready, and the cache catches up afterwards.
 func TestReadsContinueDuringAnAPIOutage(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
 	remove := cluster.Faults().Add(sim.Rule{Drop: true})
-	for _, resource := range []string{"virtualmachines", "virtualmachineinstances", "persistentvolumeclaims"} {
-		cluster.Faults().DropWatches(resource)
-	}
 	health := func() any {
 		return p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-0")["Status"].(map[string]any)["Health"]
 	}
-	poll.Until(t, func() bool { return health() == "Warning" }, waitTimeout, 50*time.Millisecond)
+	eventually(t, "the systems warn", func() bool {
+		dropWatches(cluster)
+		return health() == "Warning"
+	})
 	require.True(t, p.Backend.Ready())
 	require.Len(t, memberIDs(t, p, Admin, "/redfish/v1/Systems"), 12)
 	eventually(t, "the outage is logged", func() bool {
@@ -127,13 +135,13 @@ func TestWatchFailuresOfRemovedNamespacesAreForgotten(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	remove := cluster.Faults().Add(sim.Rule{Drop: true})
-	for _, resource := range []string{"virtualmachines", "virtualmachineinstances", "persistentvolumeclaims"} {
-		cluster.Faults().DropWatches(resource)
-	}
 	health := func() any {
 		return p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-1")["Status"].(map[string]any)["Health"]
 	}
-	poll.Until(t, func() bool { return health() == "Warning" }, waitTimeout, 50*time.Millisecond)
+	eventually(t, "the systems warn", func() bool {
+		dropWatches(cluster)
+		return health() == "Warning"
+	})
 	p.Backend.Expose(auth.NewExposure(Chassis()[:1]))
 	poll.Until(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.typed-off", nil).Status == http.StatusNotFound

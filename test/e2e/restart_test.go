@@ -96,17 +96,18 @@ func TestTheSimulationSurvivesAManagerRestart(t *testing.T) {
 		return strings.Contains(text, `"PowerState":"On"`)
 	}, waitTimeout, 20*time.Millisecond)
 	require.Equal(t, 1, strings.Count(p.Out.String(), "Simulated KubeVirt"), "the banner is printed once")
-	settled := func() int {
-		var count int
-		poll.Until(t, func() bool { before := count; count = e.goroutines(t); return before == count }, waitTimeout, 500*time.Millisecond)
-		return count
-	}
-	before := settled()
+	e.waitReady(t)
+	var before int
+	poll.Until(t, func() bool {
+		previous := before
+		before = e.goroutines(t)
+		return before == previous
+	}, waitTimeout, 500*time.Millisecond)
 	for i := range 5 {
 		e.resetManager(t)
 		poll.Until(t, func() bool { return strings.Count(p.Log.String(), `"msg":"serving"`) == 3+i }, waitTimeout, 10*time.Millisecond)
 		e.waitReady(t)
 	}
-	require.LessOrEqual(t, settled(), before+5, "goroutines leaked")
+	eventually(t, "no goroutines are leaked", func() bool { return e.goroutines(t) <= before+5 })
 	require.Equal(t, 0, p.Terminate(t))
 }

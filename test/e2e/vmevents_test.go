@@ -56,8 +56,12 @@ func TestEachChangeCreatesAnEventWithItsUser(t *testing.T) {
 	p.eject(t, id)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Operator, id, "On").Status)
 	requireLogNamesNoUser(t, p, id)
+	recorded := func() []string {
+		return redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), virtClient(t, cluster), "cp1", "node-1")
+	}
+	eventually(t, "the Events are created", func() bool { return len(recorded()) >= len(want)+3 }) // a shutdown waits only briefly
 	p.Stop()
-	got := redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), virtClient(t, cluster), "cp1", "node-1")
+	got := recorded()
 	require.Len(t, got, len(want)+3)
 	require.Equal(t, want, got[:len(want)])
 	require.Regexp(t, `^RedfishMediaInserted: User "admin" inserted an image from "http://127.0.0.1:\d+" into Cd$`, got[len(want)])
