@@ -272,9 +272,10 @@ func TestChangesThatRequireRestart(t *testing.T) {
 			reconciled := func() bool { vm := p.currentVM(t); return vm.Status.DesiredGeneration == vm.Generation }
 			waitFor(t, reconciled)
 			require.Equal(t, tc.want, p.restartRequired(t))
-			changed := p.currentVM(t)
-			changed.Spec = original.Spec
-			_, err := p.virt.KubevirtV1().VirtualMachines("cp1").Update(t.Context(), changed, metav1.UpdateOptions{})
+			// An update would conflict with the status changes of a hotplug.
+			revert, err := json.Marshal([]map[string]any{{"op": "replace", "path": "/spec", "value": original.Spec}})
+			require.NoError(t, err)
+			_, err = p.virt.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), "m", types.JSONPatchType, revert, metav1.PatchOptions{})
 			require.NoError(t, err)
 			waitFor(t, reconciled)
 			require.Equal(t, tc.wantAfterRevert, p.restartRequired(t))

@@ -223,8 +223,10 @@ func TestNodeFailureLeavesVMIRunningAndNotReady(t *testing.T) {
 func TestDeletingVMDeletesVMIAndDisks(t *testing.T) {
 	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet()})
 	p := &vmFixture{cluster: c, name: "node-0"}
+	p.annotate(t, guest.KeyIgnoreACPI, "true") // the VM stays Terminating until the test has seen it
 	require.NoError(t, c.virt.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-0", metav1.DeleteOptions{}))
 	waitFor(t, func() bool { return p.status(t) == kubevirtv1.VirtualMachineStatusTerminating })
+	p.annotate(t, guest.KeyDo, "shutdown")
 	waitFor(t, func() bool {
 		_, err := c.virt.KubevirtV1().VirtualMachines("cp1").Get(t.Context(), "node-0", metav1.GetOptions{})
 		return apierrors.IsNotFound(err)

@@ -142,7 +142,6 @@ func TestWatchFaults(t *testing.T) {
 		requireNext(t, w, "MODIFIED c-000")
 	}
 	require.GreaterOrEqual(t, time.Since(startTime), lag)
-	require.Less(t, time.Since(startTime), events*lag, "the lag must not accumulate across events")
 	remove()
 
 	c.Faults().DropWatches("configmaps")

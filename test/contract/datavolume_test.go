@@ -6,7 +6,6 @@ import (
 	"encoding/pem"
 	"fmt"
 	"maps"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
@@ -216,10 +215,7 @@ func (i imageServer) notFound(s *testNS, name string) {
 }
 
 func connectionRefused(s *testNS, name string) {
-	listener, err := (&net.ListenConfig{}).Listen(s.Context(), "tcp", "127.0.0.1:0")
-	require.NoError(s, err)
-	require.NoError(s, listener.Close())
-	s.createDV(name, dataVolume{url: "http://" + listener.Addr().String() + "/live.iso"})
+	s.createDV(name, dataVolume{url: "http://127.0.0.1:1/live.iso"}) // another test could get the port of a closed listener
 	require.Equal(s, "ImportInProgress", s.waitImportMessage(name, `connection refused`).phase())
 }
 

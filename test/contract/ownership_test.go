@@ -191,7 +191,9 @@ func pvcInUse(s *testNS, name string) {
 }
 
 func deletedNamespace(s *testNS) {
-	s.createVM("vm", vmSpec{behaviour: map[string]string{guest.KeyShutdownDelay: "1s"}})
+	s.createVM("vm", vmSpec{})
+	// The namespace stays until the test removes this finalizer.
+	s.create(s.path(secrets, ""), object{"metadata": object{"name": "held", "finalizers": []any{testFinalizer}}})
 	s.waitRunning("vm")
 	s.createDV("data", dataVolume{})
 	s.waitDVPhase("data", "Succeeded")
@@ -200,6 +202,7 @@ func deletedNamespace(s *testNS) {
 	require.Equal(s, "200 Terminating", fmt.Sprintf("%d %s", resp.code, resp.body.phase()))
 	rejected := s.request(http.MethodPost, s.path(secrets, ""), object{"metadata": object{"name": "late"}})
 	require.Equal(s, `403 Forbidden: secrets "NAME" is forbidden: unable to create new content in namespace NAMESPACE because it is being terminated`, s.normalize(rejected, "late"))
+	s.merge(secrets, "held", object{"metadata": object{"finalizers": nil}})
 	s.waitDeleted("vm", vms, vmis)
 	s.waitDeleted("data", dataVolumes, pvcs)
 	w.collect("DELETED", func(e event) string { return e.Type })

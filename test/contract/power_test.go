@@ -312,7 +312,10 @@ func exitGuest(s *testNS, name, strategy, action, phase string) {
 			current := s.vmi(name)
 			return current.phase() + fmt.Sprintf(" %t", current.uid() != before && s.annotation(current, guest.KeyBoots) != "")
 		})
-		s.waitStatus(name, "Running")
+		s.eventually("the status is that of the next VMI", "Running true", func() string { // the cache may show the last one's
+			cached := s.vm(name)
+			return cached.text("status", "printableStatus") + fmt.Sprintf(" %t", cached.version() == s.get(vms, name).version())
+		})
 	case strategy == "RerunOnFailure":
 		s.waitNoVMI(name)
 		s.waitStopped(name)
