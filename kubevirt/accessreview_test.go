@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -50,7 +51,7 @@ func newTestIdentities(t *testing.T, reviews *reviewServer, s *store.Store, audi
 	t.Cleanup(server.Close)
 	client, err := kubernetes.NewForConfig(&rest.Config{Host: server.URL, ContentConfig: rest.ContentConfig{ContentType: "application/json"}, QPS: -1})
 	require.NoError(t, err)
-	i := NewIdentities(client, audiences, nil)
+	i := NewIdentities(client, audiences, func() time.Time { return modeltest.Noon }) // cached decisions never expire
 	i.store = s
 	return i
 }

@@ -3,7 +3,6 @@ package kubevirt
 import (
 	"context"
 	"io"
-	"log/slog"
 	"net/http"
 	"net/netip"
 	"strings"
@@ -11,12 +10,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
-	"k8s.io/client-go/rest"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -42,15 +37,7 @@ func stalledResolver(ctx context.Context, _ string) ([]netip.Addr, error) {
 // synctest.
 func (a stalledAPI) newSystem(t *testing.T) *system {
 	t.Helper()
-	b, err := New(Options{
-		Config: &rest.Config{Host: "http://api.invalid", Transport: confirmCache(a)}, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
-		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: MediaOptions{Sources: imagesource.Options{Resolve: stalledResolver}},
-	})
-	require.NoError(t, err)
-	t.Cleanup(func() { b.reconciler.run(t.Context()) }) // the context has ended by then: this shuts the queues down
-	m := modeltest.Machine(model.Halted, "ended")
-	b.store.SetVM(m.Key, m.VM)
-	return b.node0(t)
+	return newInMemoryBackend(t, a, modeltest.Machine(model.Halted, "ended")).node0(t)
 }
 
 func TestResetWithoutAResponseEndsAtTheDeadline(t *testing.T) {

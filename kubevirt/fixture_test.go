@@ -24,7 +24,9 @@ import (
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -79,7 +81,8 @@ func (s *testCluster) startReplicaWith(t *testing.T, options MediaOptions, chang
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return writeRecorder{next, s} })
 	opts := Options{
 		Config: config, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
-		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: options, LookTimeout: 10 * time.Second, // generous, for slow test machines
+		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: options,
+		LookTimeout: testwait.Timeout, ShowTimeout: testwait.Timeout, // deadline_test.go covers the defaults
 	}
 	for _, f := range change {
 		f(&opts)
@@ -91,9 +94,9 @@ func (s *testCluster) startReplicaWith(t *testing.T, options MediaOptions, chang
 	wg.Go(func() { b.Run(ctx) })
 	stop = func() { cancel(); wg.Wait() }
 	t.Cleanup(stop)
-	poll.Until(t, b.Ready, time.Minute, time.Millisecond)
+	poll.Until(t, b.Ready, testwait.Timeout, time.Millisecond)
 	if options.Importer.Image != "" { // requests that need the built-in importer fail until pods have synced
-		poll.Until(t, func() bool { return b.store.PodsSynced("cp1") || !b.permissions.ShouldTry(kubeapi.WatchPods, "cp1") }, time.Minute, time.Millisecond)
+		poll.Until(t, func() bool { return b.store.PodsSynced("cp1") || !b.permissions.ShouldTry(kubeapi.WatchPods, "cp1") }, testwait.Timeout, time.Millisecond)
 	}
 	return b, stop
 }
@@ -140,7 +143,7 @@ func (s *testCluster) takeWrites() []string {
 func (s *testCluster) requireWrites(t *testing.T, want ...string) {
 	t.Helper()
 	var got []string
-	poll.Until(t, func() bool { got = append(got, s.takeWrites()...); return len(got) >= len(want) }, time.Minute, time.Millisecond)
+	poll.Until(t, func() bool { got = append(got, s.takeWrites()...); return len(got) >= len(want) }, testwait.Timeout, time.Millisecond)
 	require.ElementsMatch(t, want, got, "concurrent writes can be recorded in any order")
 }
 
@@ -236,6 +239,20 @@ func newBackendWithTransport(t *testing.T, url string, m *model.Machine, wrap fu
 	return b
 }
 
+// newInMemoryBackend is like newUnstartedBackend, but uses no sockets, so it works under synctest. No host name resolves.
+func newInMemoryBackend(t *testing.T, api http.RoundTripper, m *model.Machine) *Backend {
+	t.Helper()
+	b, err := New(Options{
+		Config: &rest.Config{Host: "http://api.invalid", Transport: confirmCache(api)}, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
+		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: MediaOptions{Sources: imagesource.Options{Resolve: stalledResolver}},
+	})
+	require.NoError(t, err)
+	t.Cleanup(func() { b.reconciler.run(t.Context()) }) // the context has ended by then: this shuts the queues down
+	b.store.SetVM(m.Key, m.VM)
+	b.store.SetVMI(m.Key, m.VMI)
+	return b
+}
+
 // newRecordingBackend returns a backend with m in its store, and the patches that it sends.
 func newRecordingBackend(t *testing.T, m *model.Machine) (*Backend, *[]string) {
 	t.Helper()
@@ -264,7 +281,7 @@ func newStore(chassis []auth.Chassis, vms ...*model.VM) *store.Store {
 // waitForNode0 is waitFor for node-0.
 func (b *Backend) waitForNode0(t *testing.T, condition func(m *model.Machine) bool) *model.Machine {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
 	defer cancel()
 	reached := b.store.Await(ctx, modeltest.Node0, func(m *model.Machine) bool { return m != nil && m.VM != nil && condition(m) })
 	m := b.store.Get(modeltest.Node0)
@@ -327,7 +344,7 @@ func (b *Backend) systemNamed(t *testing.T, name string) *system {
 func (b *Backend) waitFor(t *testing.T, name string, condition func(m *model.Machine) bool) *model.Machine {
 	t.Helper()
 	k := model.Key{Namespace: "cp1", Name: name}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
 	defer cancel()
 	reached := b.store.Await(ctx, k, func(m *model.Machine) bool { return m != nil && m.VM != nil && condition(m) })
 	m := b.store.Get(k)
@@ -360,7 +377,7 @@ func (b *Backend) waitForCapabilities(t *testing.T) model.Capabilities {
 	t.Helper()
 	poll.Until(t, func() bool {
 		return testutil.ToFloat64(b.metrics.requests.WithLabelValues(http.MethodPatch, "200")) > 0 // the first dry run
-	}, time.Minute, time.Millisecond)
+	}, testwait.Timeout, time.Millisecond)
 	caps, err := b.client.Capabilities(t.Context(), b.store.Get(modeltest.Node0))
 	require.NoError(t, err)
 	return caps

@@ -14,6 +14,7 @@ import (
 	virtclient "kubevirt.io/client-go/kubevirt/typed/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -111,7 +112,7 @@ func TestMemberDisksAreNotTreatedAsMedia(t *testing.T) {
 	poll.Until(t, func() bool {
 		writes = append(writes, s.takeWrites()...)
 		return slices.Contains(writes, "DELETE datavolumes")
-	}, time.Minute, time.Millisecond)
+	}, testwait.Timeout, time.Millisecond)
 	stop()
 	require.Subset(t, []string{"PATCH virtualmachines", "POST datavolumes", "DELETE datavolumes"}, append(writes, s.takeWrites()...))
 	disks, err := containerizeddataimporter.NewForConfigOrDie(s.RESTConfig()).CdiV1beta1().DataVolumes("cp1").

@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -120,5 +121,5 @@ func TestMissingPermissionsEndWithTheirChassis(t *testing.T) {
 	}
 	require.Equal(t, 1, missing())
 	b.Expose(auth.NewExposure(nil))
-	poll.Until(t, func() bool { return missing() == 0 }, 10*time.Second, time.Millisecond)
+	poll.Until(t, func() bool { return missing() == 0 }, testwait.Timeout, time.Millisecond)
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -34,40 +35,41 @@ func TestRestartBetweenVMIsAppliesTheOverride(t *testing.T) {
 		"no next VMI":                 {nil, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			m := modeltest.Machine(model.Always, "never")
-			m.VM.Template = *diskAndNIC(2, 1)
-			armed := model.BootState{
-				Version: 1, Enabled: redfish.BootOnce, Target: redfish.BootPxe,
-				Disks: map[string]model.OrderChange{"d0": {Original: 1, Applied: 2}}, NICs: map[string]model.OrderChange{"d2": {Applied: 1}},
-			}
-			m.VM.HasAnnotations, m.VM.Annotations.Boot = true, armed.String()
-			next := func(uid string, hardware *model.Hardware) *model.VMI {
-				r := modeltest.VMI("Scheduling")
-				r.UID, r.ResourceVersion, r.Hardware = uid, m.VM.ResourceVersion+5, *hardware
-				return r
-			}
-			var b *Backend
-			server := apitest.NewServer(t, func(r *http.Request, _ string) (int, any) {
-				if r.Method == http.MethodPatch {
-					return http.StatusInternalServerError, apitest.StatusJSON(500, metav1.StatusReasonInternalError, "capability detection fails")
+			synctest.Test(t, func(t *testing.T) {
+				m := modeltest.Machine(model.Always, "never")
+				m.VM.Template = *diskAndNIC(2, 1)
+				armed := model.BootState{
+					Version: 1, Enabled: redfish.BootOnce, Target: redfish.BootPxe,
+					Disks: map[string]model.OrderChange{"d0": {Original: 1, Applied: 2}}, NICs: map[string]model.OrderChange{"d2": {Applied: 1}},
 				}
-				b.store.SetVMI(m.Key, next("vmi-2", diskAndNIC(2, 1)))
-				return http.StatusAccepted, nil
+				m.VM.HasAnnotations, m.VM.Annotations.Boot = true, armed.String()
+				next := func(uid string, hardware *model.Hardware) *model.VMI {
+					r := modeltest.VMI("Scheduling")
+					r.UID, r.ResourceVersion, r.Hardware = uid, m.VM.ResourceVersion+5, *hardware
+					return r
+				}
+				var b *Backend
+				server := apitest.NewInMemoryServer(func(r *http.Request, _ string) (int, any) {
+					if r.Method == http.MethodPatch {
+						return http.StatusInternalServerError, apitest.StatusJSON(500, metav1.StatusReasonInternalError, "capability detection fails")
+					}
+					b.store.SetVMI(m.Key, next("vmi-2", diskAndNIC(2, 1)))
+					return http.StatusAccepted, nil
+				})
+				b = newInMemoryBackend(t, server, m)
+				if tc.next != nil {
+					time.AfterFunc(50*time.Millisecond, func() { b.store.SetVMI(m.Key, next("vmi-1", tc.next)) }) // the watch lags
+				}
+				_, err := b.node0(t).Reset(t.Context(), redfish.ResetForceRestart)
+				require.NoError(t, err)
+				var got []string
+				for _, r := range server.Requests() {
+					if !strings.HasPrefix(r, "PATCH") {
+						got = append(got, r)
+					}
+				}
+				require.Equal(t, tc.want, got)
 			})
-			b = newUnstartedBackend(t, server.URL, m)
-			if tc.next != nil {
-				time.AfterFunc(50*time.Millisecond, func() { b.store.SetVMI(m.Key, next("vmi-1", tc.next)) }) // the watch lags
-			}
-			_, err := b.node0(t).Reset(t.Context(), redfish.ResetForceRestart)
-			require.NoError(t, err)
-			var got []string
-			for _, r := range server.Requests() {
-				if !strings.HasPrefix(r, "PATCH") {
-					got = append(got, r)
-				}
-			}
-			require.Equal(t, tc.want, got)
 		})
 	}
 }
@@ -99,36 +101,38 @@ func TestResetMakesOneWrite(t *testing.T) {
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
-			m := modeltest.Machine(tc.run, tc.state)
-			var b *Backend
-			server := apitest.NewServer(t, func(_ *http.Request, body string) (int, any) {
-				if tc.wantBody != "" {
-					require.JSONEq(t, tc.wantBody, body)
-				}
-				vm, vmi := *m.VM, m.VMI
-				vm.ResourceVersion += 100
-				if vmi != nil {
-					copied := *vmi
-					vmi = &copied
-				}
-				next := &model.Machine{VM: &vm, VMI: vmi}
-				tc.effect(next)
-				time.AfterFunc(20*time.Millisecond, func() { // the watches lag
-					b.store.SetVM(m.Key, next.VM)
-					b.store.SetVMI(m.Key, next.VMI)
+			synctest.Test(t, func(t *testing.T) {
+				m := modeltest.Machine(tc.run, tc.state)
+				var b *Backend
+				server := apitest.NewInMemoryServer(func(_ *http.Request, body string) (int, any) {
+					if tc.wantBody != "" {
+						require.JSONEq(t, tc.wantBody, body)
+					}
+					vm, vmi := *m.VM, m.VMI
+					vm.ResourceVersion += 100
+					if vmi != nil {
+						copied := *vmi
+						vmi = &copied
+					}
+					next := &model.Machine{VM: &vm, VMI: vmi}
+					tc.effect(next)
+					time.AfterFunc(20*time.Millisecond, func() { // the watches lag
+						b.store.SetVM(m.Key, next.VM)
+						b.store.SetVMI(m.Key, next.VMI)
+					})
+					return http.StatusAccepted, nil
 				})
-				return http.StatusAccepted, nil
+				b = newInMemoryBackend(t, server, m)
+				before := b.store.Get(m.Key)
+				task, err := b.node0(t).Reset(t.Context(), tc.resetType)
+				require.NoError(t, err)
+				require.Empty(t, task)
+				require.Equal(t, tc.want, server.Requests())
+				if tc.want != nil {
+					p := plan.Reset(before, tc.resetType, plan.ResetInput{Allowed: allPermissions})
+					require.True(t, p.IsVisible(b.store.Get(m.Key)), "reads reflect the reset when it returns")
+				}
 			})
-			b = newUnstartedBackend(t, server.URL, m)
-			before := b.store.Get(m.Key)
-			task, err := b.node0(t).Reset(t.Context(), tc.resetType)
-			require.NoError(t, err)
-			require.Empty(t, task)
-			require.Equal(t, tc.want, server.Requests())
-			if tc.want != nil {
-				p := plan.Reset(before, tc.resetType, plan.ResetInput{Allowed: allPermissions})
-				require.True(t, p.IsVisible(b.store.Get(m.Key)), "reads reflect the reset when it returns")
-			}
 		})
 	}
 }
@@ -275,10 +279,11 @@ func TestFailedResetReportsWhetherTheOutcomeIsKnown(t *testing.T) {
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
 			server := apitest.NewServer(t, func(*http.Request, string) (int, any) { return tc.respond() })
+			url := server.URL
 			if tc.respond == nil {
-				server.Close()
+				url = "http://127.0.0.1:1" // another test could get the port of a closed server
 			}
-			_, err := newUnstartedBackend(t, server.URL, modeltest.Machine(model.Halted, "ended")).node0(t).Reset(t.Context(), redfish.ResetOn)
+			_, err := newUnstartedBackend(t, url, modeltest.Machine(model.Halted, "ended")).node0(t).Reset(t.Context(), redfish.ResetOn)
 			require.ErrorIs(t, err, redfish.ErrUnavailable)
 			var rejection *redfish.Refusal
 			require.ErrorAs(t, err, &rejection)

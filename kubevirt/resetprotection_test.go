@@ -26,7 +26,7 @@ func startProtectedMembers(t *testing.T, mode string, change ...func(*Options)) 
 	for _, name := range []string{s.createMember(t, plane, 0).Name, s.createMember(t, plane, 1).Name, s.createMember(t, other, 0).Name} {
 		s.annotateVM(t, name, markers.ResetProtection, mode)
 	}
-	b, _ := s.startReplicaWith(t, loopbackMedia, append(change, func(o *Options) { o.ShowTimeout = time.Minute })...)
+	b, _ := s.startReplicaWith(t, loopbackMedia, change...)
 	b.waitFor(t, "prod-0", (*model.Machine).IsReady)
 	b.waitFor(t, "prod-1", (*model.Machine).IsReady)
 	return s, b
@@ -77,7 +77,7 @@ func TestWarnModeAllowsResetsAndCountsOnlyReadyMembers(t *testing.T) {
 func TestOnlyOneOfTwoConcurrentResetsSucceeds(t *testing.T) {
 	s, b := startProtectedMembers(t, "Refuse")
 	other, _ := s.startReplica(t)
-	removeFault := s.Faults().Add(sim.Rule{Resource: "virtualmachines/stop", Latency: time.Minute})
+	removeFault := s.Faults().Add(sim.Rule{Resource: "virtualmachines/stop", Latency: time.Hour})
 	results := make(chan error, 2)
 	for _, s := range []*system{b.systemNamed(t, "prod-0"), other.systemNamed(t, "prod-1")} {
 		go func() {

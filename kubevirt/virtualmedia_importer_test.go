@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -203,7 +204,7 @@ func TestOrphanedImporterIsDeleted(t *testing.T) {
 	orphan.ObjectMeta = metav1.ObjectMeta{Name: orphan.Name, Labels: orphan.Labels, OwnerReferences: orphan.OwnerReferences}
 	_, err = pods.Create(t.Context(), orphan, metav1.CreateOptions{})
 	require.NoError(t, err)
-	poll.Until(t, func() bool { return len(b.store.PodKeys("cp1")) == 1 }, time.Minute, 5*time.Millisecond)
+	poll.Until(t, func() bool { return len(b.store.PodKeys("cp1")) == 1 }, testwait.Timeout, 5*time.Millisecond)
 	b.reconciler.reconcile(t.Context(), clusterKey)
 	require.Len(t, b.store.PodKeys("cp1"), 1, "its PVC may not be cached yet")
 	clock.offset.Store(int64(model.OrphanAge))

@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -256,7 +257,7 @@ func TestImageCredentialsAreInASecretOwnedByTheVolume(t *testing.T) {
 	poll.Until(t, func() bool {
 		remaining, err := secrets.List(t.Context(), metav1.ListOptions{LabelSelector: "app.kubernetes.io/managed-by=kubevirt-redfish"})
 		return err == nil && len(remaining.Items) == 0
-	}, time.Minute, 10*time.Millisecond)
+	}, testwait.Timeout, 10*time.Millisecond)
 	require.NotContains(t, s.patchBodies(), "s3cret")
 }
 
@@ -311,11 +312,8 @@ func TestImportSurvivesAConnectionReset(t *testing.T) {
 	t.Parallel()
 	images, s := startImageServer(t), startCluster(t)
 	var downloads atomic.Int32
-	images.HandleFunc("/once.iso", func(w http.ResponseWriter, r *http.Request) {
+	images.handleDownload("/once.iso", func(w http.ResponseWriter, _ *http.Request) { // the probe must not take the reset
 		w.Header().Set("Content-Length", strconv.Itoa(len(isoContent)))
-		if r.Method == http.MethodHead {
-			return
-		}
 		if downloads.Add(1) == 1 {
 			_, _ = w.Write([]byte(isoContent[:len(isoContent)/2]))
 			panic(http.ErrAbortHandler)

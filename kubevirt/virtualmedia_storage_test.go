@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -59,7 +60,7 @@ func TestMediumOfAMigratableVMIsReadWriteMany(t *testing.T) {
 		status := `{"status":{"claimPropertySets":[{"accessModes":["ReadWriteMany"],"volumeMode":"Block"}]}}`
 		require.NoError(t, b.client.Raw.Patch(types.MergePatchType).AbsPath(profiles+"/ceph/status").Body([]byte(status)).Do(t.Context()).Error())
 		b.createObject(t, kubeapi.VMPath("cp1"), strings.Replace(blankVM, `"storage":{`, `"storage":{"storageClassName":"ceph",`, 1))
-		poll.Until(t, func() bool { return b.store.IsPVCBound(model.Key{Namespace: "cp1", Name: "new-root"}) }, time.Minute, time.Millisecond)
+		poll.Until(t, func() bool { return b.store.IsPVCBound(model.Key{Namespace: "cp1", Name: "new-root"}) }, testwait.Timeout, time.Millisecond)
 		b.waitFor(t, "new", isStopped)
 		b.insert(t, "new", images.URL+"/a.iso")
 		pvc := b.cdPVC(t, b.waitFor(t, "new", hasCDState(model.MediaReady)))

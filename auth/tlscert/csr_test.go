@@ -16,6 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -153,7 +154,7 @@ func TestStoreNotificationTriggersReload(t *testing.T) {
 	next := newPair(t)
 	store.set(&next, nil)
 	store.changed <- struct{}{}
-	poll.Until(t, func() bool { return servedLeaf(t, c).Equal(parseLeaf(t, next)) }, 60*time.Second, time.Millisecond)
+	poll.Until(t, func() bool { return servedLeaf(t, c).Equal(parseLeaf(t, next)) }, testwait.Timeout, time.Millisecond)
 	require.False(t, before.Equal(next))
 }
 

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 )
 
 var image = strings.Repeat("\x00", 4000) + "CD001"
@@ -25,7 +27,7 @@ func serveImage(w http.ResponseWriter, r *http.Request) {
 
 func probeWithTimeout(t *testing.T, p *Prober, s Source) (Found, error) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
 	defer cancel()
 	return p.Probe(ctx, s)
 }
@@ -83,9 +85,6 @@ func TestProbeClassifiesResponses(t *testing.T) {
 				return
 			}
 			serveImage(w, r)
-		}},
-		"gzip without its extension": {serve: func(w http.ResponseWriter, r *http.Request) {
-			http.ServeContent(w, r, "a.iso", time.Time{}, strings.NewReader("\x1f\x8b"+image))
 		}},
 		"connection closed": {serve: func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, wantTransient: true},
 		"web page": {wantPermanent: "web page", serve: func(w http.ResponseWriter, r *http.Request) {
@@ -242,6 +241,19 @@ func TestPolicyAppliesToSourceButNotProxy(t *testing.T) {
 	_, err = probeWithTimeout(t, p, Source{URL: proxy.URL})
 	require.Error(t, err)
 	require.Len(t, requested, 2)
+}
+
+func TestProbeDetectsCompressionWithoutAnExtension(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		http.ServeContent(w, r, "a.iso", time.Time{}, strings.NewReader("\x1f\x8b"+image))
+	}))
+	defer server.Close()
+	// The fake clock stands still while the probe waits on a socket, so sniffTimeout cannot expire.
+	synctest.Test(t, func(t *testing.T) {
+		found, err := NewProber(Options{Policy: Policy{Loopback: true}}).Probe(t.Context(), Source{URL: server.URL})
+		require.NoError(t, err)
+		require.Zero(t, found.Size, "the unpacked size is unknown")
+	})
 }
 
 func TestProbeHonorsDeadline(t *testing.T) {

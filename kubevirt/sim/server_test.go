@@ -14,12 +14,13 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"kubevirt.io/client-go/kubevirt"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
 const (
-	waitTimeout  = 2 * time.Minute // generous; most waits take under a second
+	waitTimeout  = testwait.Timeout
 	pollInterval = 5 * time.Millisecond
 )
 

@@ -18,6 +18,7 @@ import (
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -27,8 +28,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// testTimeout allows for a loaded machine. The waits normally take a second or two.
-const testTimeout = 3 * time.Minute
+const testTimeout = testwait.Timeout
 
 func setPendingStartAndOverride(t *testing.T, p *e2e.Product, _ *sim.Server) {
 	t.Helper()

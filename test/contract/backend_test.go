@@ -18,6 +18,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
@@ -138,7 +139,7 @@ func newSimulator(server *sim.Server) (*backend, error) {
 	b := &backend{
 		name: simulator, ephemeral: true, admin: server.RESTConfig(),
 		immediateClass: "standard", wffcClass: "local",
-		timeout: 2 * time.Minute, quietPeriod: 100 * time.Millisecond,
+		timeout: testwait.Timeout, quietPeriod: 100 * time.Millisecond,
 		expire:           func(k kind) { server.Faults().Expire(k.plural) },
 		accountNamespace: simAccountNamespace,
 		login: func(s *testNS, acct account) *client {
@@ -214,7 +215,7 @@ func connectLab(kubeconfig string, ephemeral bool) (*backend, error) {
 	b := &backend{
 		name: lab, ephemeral: ephemeral, admin: config,
 		immediateClass: "lab-rwo", wffcClass: "lab-local",
-		timeout: 3 * time.Minute, quietPeriod: time.Second,
+		timeout: testwait.Timeout, quietPeriod: time.Second,
 		expire:           func(kind) {},
 		accountNamespace: "contract-" + strings.ToLower(rand.Text()[:6]),
 		login:            (*testNS).createServiceAccount,

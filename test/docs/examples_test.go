@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -104,7 +105,7 @@ func startServer(t *testing.T, binary string) server {
 		}
 	})
 	readyURL := "http://" + s.awaitOutput(t, `"metrics":"(.+?)"`) + "/readyz"
-	poll.Until(t, func() bool { return s.command(t, "curl", "-sf", readyURL).Run() == nil }, time.Minute, 50*time.Millisecond)
+	poll.Until(t, func() bool { return s.command(t, "curl", "-sf", readyURL).Run() == nil }, testwait.Timeout, 50*time.Millisecond)
 	return s
 }
 
@@ -131,7 +132,7 @@ func (s server) awaitOutput(t *testing.T, pattern string) string {
 	poll.Until(t, func() bool {
 		groups = findAll(pattern, s.readOutput(t))
 		return len(groups) > 0
-	}, time.Minute, 50*time.Millisecond, "the server did not print %s", pattern)
+	}, testwait.Timeout, 50*time.Millisecond, "the server did not print %s", pattern)
 	return groups[0]
 }
 

@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
@@ -31,7 +32,7 @@ const (
 	writesPerRound = 5
 	// VMs have from 1 to maxClients clients. Fewer clients leave fewer valid orders; more cause more races.
 	maxClients    = 3
-	settleTimeout = 2 * time.Minute
+	settleTimeout = testwait.Timeout
 )
 
 // replicaUsers are the replicas' API users, by which faults select them.

@@ -24,6 +24,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -83,7 +84,7 @@ func scrape(t *testing.T, address, awaited string) string {
 		defer func() { _ = response.Body.Close() }()
 		text, err = io.ReadAll(response.Body)
 		return err == nil && strings.Contains(string(text), awaited)
-	}, time.Minute, 10*time.Millisecond, "%s is not exported", awaited)
+	}, testwait.Timeout, 10*time.Millisecond, "%s is not exported", awaited)
 	return string(text)
 }
 

@@ -12,6 +12,8 @@ import (
 
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 )
 
 func newTerminal(output string) *Terminal {
@@ -33,7 +35,7 @@ func dial(t *testing.T, serve http.HandlerFunc) client {
 	require.NoError(t, err)
 	require.NoError(t, resp.Body.Close())
 	t.Cleanup(func() { _ = conn.Close() })
-	require.NoError(t, conn.SetReadDeadline(time.Now().Add(2*time.Minute)))
+	require.NoError(t, conn.SetReadDeadline(time.Now().Add(testwait.Timeout)))
 	return client{&stream{conn: conn}, t}
 }
 

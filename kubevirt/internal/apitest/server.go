@@ -33,22 +33,40 @@ type Server struct {
 // nil.
 func NewServer(t *testing.T, respond func(r *http.Request, body string) (int, any)) *Server {
 	t.Helper()
-	s := &Server{respond: respond}
-	s.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		body, _ := io.ReadAll(r.Body)
-		path := r.URL.Path[strings.LastIndex(r.URL.Path, "/cp1/")+len("/cp1/"):]
-		s.mu.Lock()
-		s.requests = append(s.requests, r.Method+" "+path)
-		s.mu.Unlock()
-		code, response := s.respond(r, string(body))
-		w.Header().Set("Content-Type", "application/json")
-		w.WriteHeader(code)
-		if response != nil {
-			_, _ = io.WriteString(w, response.(string))
-		}
-	}))
+	s := NewInMemoryServer(respond)
+	s.Server = httptest.NewServer(s)
 	t.Cleanup(s.Close)
 	return s
+}
+
+// NewInMemoryServer returns a server without a listener, for tests under synctest. Clients use it as their transport.
+func NewInMemoryServer(respond func(r *http.Request, body string) (int, any)) *Server {
+	return &Server{respond: respond}
+}
+
+// RoundTrip implements [http.RoundTripper].
+func (s *Server) RoundTrip(r *http.Request) (*http.Response, error) {
+	w := httptest.NewRecorder()
+	s.ServeHTTP(w, r)
+	return w.Result(), nil
+}
+
+// ServeHTTP implements [http.Handler].
+func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	var body []byte
+	if r.Body != nil {
+		body, _ = io.ReadAll(r.Body)
+	}
+	path := r.URL.Path[strings.LastIndex(r.URL.Path, "/cp1/")+len("/cp1/"):]
+	s.mu.Lock()
+	s.requests = append(s.requests, r.Method+" "+path)
+	s.mu.Unlock()
+	code, response := s.respond(r, string(body))
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(code)
+	if response != nil {
+		_, _ = io.WriteString(w, response.(string))
+	}
 }
 
 // Requests returns the requests so far as "METHOD path", with paths relative to the namespace cp1.

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
@@ -85,7 +86,7 @@ func TestKeyPairChangesAreSignalled(t *testing.T) {
 		t.Helper()
 		select {
 		case <-secretStore.Changed():
-		case <-time.After(time.Minute):
+		case <-time.After(testwait.Timeout):
 			require.Fail(t, "no change was signalled")
 		}
 	}
