@@ -53,9 +53,12 @@ func requireRestarted(p *CrashingProduct, cluster *sim.Server, before *virtv1.Vi
 	client := virtClient(p.t, cluster)
 	p.waitPower("On")
 	require.NotEqual(p.t, uid, vmiUID(p.t, client, "cp1", "node-0"))
+	// A start request is recorded in a write of its own, which the VMI can overtake.
+	p.eventually("the start is recorded", func() bool {
+		return !strings.Contains(readVM(p.t, client, "cp1", "node-0").Annotations[markers.PowerOn], `"waiting"`)
+	})
 	vm := readVM(p.t, client, "cp1", "node-0")
 	require.Equal(p.t, before.Spec, vm.Spec)
-	require.NotContains(p.t, vm.Annotations[markers.PowerOn], `"waiting"`)
 	require.NotContains(p.t, vm.Annotations, markers.StoppedRunStrategy)
 }
 

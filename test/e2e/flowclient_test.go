@@ -118,6 +118,8 @@ func (b *testVM) waitInstalled(t *testing.T) {
 	t.Helper()
 	eventually(t, "the disk is written", func() bool { return b.vmiAnnotation(t, guest.KeyInstalled) == "root" })
 	b.waitOverrideConsumed(t)
+	// Until the server has recorded the start, it would start a guest that shuts down again.
+	eventually(t, "the start is recorded", func() bool { return !strings.Contains(b.vm(t).Annotations[markers.PowerOn], `"waiting"`) })
 	b.waitNoStateChanges(t)
 }
 
