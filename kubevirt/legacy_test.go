@@ -39,7 +39,8 @@ func newLegacyFixture(t *testing.T) *legacyFixture {
 	t.Helper()
 	f := &legacyFixture{testCluster: startCluster(t)}
 	f.b, _ = f.startReplicaWith(t, loopbackMedia, func(o *Options) {
-		o.Now = func() time.Time { return time.Now().Add(time.Duration(f.clockOffset.Load())) }
+		start := time.Now()
+		o.Now = func() time.Time { return start.Add(time.Duration(f.clockOffset.Load())) }
 	})
 	f.virt, f.kube = kubevirtclient.NewForConfigOrDie(f.RESTConfig()), kubernetes.NewForConfigOrDie(f.RESTConfig())
 	return f
@@ -71,7 +72,7 @@ func TestLegacyStateIsMigratedAfterAMinute(t *testing.T) {
 	f := newLegacyFixture(t)
 	for range 3 {
 		f.patchAndReconcile(t, continuousHdd)
-		f.advance(t, 30*time.Second) // leaves a margin for real time
+		f.advance(t, 30*time.Second)
 		require.Empty(t, f.takeWrites())
 		f.advance(t, 31*time.Second)
 		f.b.waitFor(t, "node-1", func(m *model.Machine) bool {

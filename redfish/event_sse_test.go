@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -26,8 +27,6 @@ import (
 const (
 	streams       = "/redfish/v1/EventService/SSE"
 	subscriptions = "/redfish/v1/EventService/Subscriptions"
-	// testTimeout is reached only by a failing test. The waits normally take milliseconds.
-	testTimeout = 2 * time.Minute
 )
 
 // streamEnv is a service behind a real HTTP server.
@@ -118,7 +117,7 @@ func onlyRecord(t *testing.T, event map[string]any) map[string]any {
 
 // closeAfterTimeout makes a read fail that heartbeats would otherwise keep going forever.
 func (l *sseClient) closeAfterTimeout() *time.Timer {
-	return time.AfterFunc(testTimeout, func() { _ = l.Body.Close() })
+	return time.AfterFunc(testwait.Timeout, func() { _ = l.Body.Close() })
 }
 
 // requireEOF requires the stream to end without another event.
@@ -159,7 +158,7 @@ func TestStreamSendsEventsOfVisibleVMs(t *testing.T) {
 	_ = operator.Body.Close()
 	poll.Until(t, func() bool {
 		return !s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
-	}, testTimeout, time.Millisecond, "the backend watch stops with the last stream")
+	}, testwait.Timeout, time.Millisecond, "the backend watch stops with the last stream")
 }
 
 // A stream is a subscription that only its owner and administrators of all chassis can read and delete.

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
 
@@ -23,7 +24,7 @@ func TestMain(m *testing.M) {
 }
 
 const (
-	timeout      = 2 * time.Minute
+	timeout      = testwait.Timeout
 	pollInterval = 50 * time.Millisecond
 )
 

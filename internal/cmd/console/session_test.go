@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 )
 
 func systemWith(uri string) http.HandlerFunc {
@@ -65,7 +66,7 @@ func attach(t *testing.T, o Options, system http.HandlerFunc, handshakes ...http
 	if o.In == nil {
 		o.In, o.RetryDelay = strings.NewReader(""), time.Millisecond
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
 	defer cancel()
 	err := Attach(ctx, bmc.NewClient(address.Service, "Bearer token", bmc.Transport{}), address, o)
 	require.NoError(t, ctx.Err())

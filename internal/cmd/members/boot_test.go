@@ -26,6 +26,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
@@ -36,7 +37,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-func init() { imageProbeTimeout = time.Minute } // a busy machine must not turn a 404 into "unknown"
+func init() { imageProbeTimeout = testwait.Timeout } // a busy machine must not turn a 404 into "unknown"
 
 // testEnv is a simulated control plane behind a service that has no chassis.
 type testEnv struct {
@@ -122,7 +123,7 @@ func startService(t *testing.T, simulator *sim.Server) http.Handler {
 	require.NoError(t, err)
 	backend, err := kubevirt.New(kubevirt.Options{
 		Config: simulator.RESTConfig(), Exposure: auth.NewExposure(nil), Credentials: credentials, Logger: logger, Metrics: metrics, OnReady: func() { close(ready) },
-		Media: kubevirt.MediaOptions{Sources: imagesource.Options{Policy: imagesource.Policy{Loopback: true}}}, LookTimeout: time.Minute, ShowTimeout: time.Minute,
+		Media: kubevirt.MediaOptions{Sources: imagesource.Options{Policy: imagesource.Policy{Loopback: true}}}, LookTimeout: testwait.Timeout, ShowTimeout: testwait.Timeout,
 	})
 	require.NoError(t, err)
 	var running sync.WaitGroup
@@ -147,7 +148,7 @@ func (s *testEnv) waitForCDBoot(t *testing.T, index int) string {
 	var vmi kubevirtv1.VirtualMachineInstance
 	poll.Until(t, func() bool {
 		return s.cluster.Get(t.Context(), client.ObjectKeyFromObject(s.vms[index]), &vmi) == nil && vmi.Annotations[guest.KeyBootedFrom] == markers.CdDisk
-	}, time.Minute, 10*time.Millisecond)
+	}, testwait.Timeout, 10*time.Millisecond)
 	return string(vmi.UID)
 }
 

@@ -13,6 +13,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -21,7 +22,7 @@ func (s *testEnv) output(ctx context.Context, t *testing.T, run func(context.Con
 	t.Helper()
 	p, err := s.read(t)
 	require.NoError(t, err)
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	ctx, cancel := context.WithTimeout(ctx, testwait.Timeout)
 	defer cancel()
 	var out strings.Builder
 	if err := run(ctx, p, &out); err != nil {

@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
@@ -66,7 +67,7 @@ func TestSimulatorRejectsInvalidOptions(t *testing.T) {
 		"an unknown fleet": {simulateOptions{Fleet: "/nowhere"}, "fleet: open /nowhere: no such file or directory"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), time.Minute) // in case it starts after all
+			ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout) // in case it starts after all
 			defer cancel()
 			var out bytes.Buffer
 			tc.options.Listen = "127.0.0.1:0"
