@@ -25,38 +25,56 @@ type Wait struct {
 	Interval time.Duration
 	// DelayFirst puts an interval before the first attempt too.
 	DelayFirst bool
-	// FailFast gives up if the first attempt gets no response. Set it for a command's first contact with a server,
-	// when a wrong address is more likely than an outage.
+	// FailFast gives up if the first attempt gets no response or is denied. Set it for a command's first contact with a
+	// server, when a wrong address or a missing permission is more likely than an outage.
 	FailFast bool
 	// Report, if set, gets a line for each failure that is retried. See [Progress].
 	Report func(line string)
 }
 
-// Until returns nil once step is done, and the error of step unless that [IsTransient]. When ctx ends it returns the
-// cause, together with the error of the last attempt if that had failed.
+// denialGrace is how long a wait retries a 403 from the API server. One that has just started denies requests until it
+// has loaded the RBAC roles.
+const denialGrace = 30 * time.Second
+
+// Until returns nil once step is done. It returns the error of step unless that [IsTransient], or is a denial by the API
+// server that has not lasted long. When ctx ends it returns the cause, together with the error of the last attempt if
+// that had failed.
 func (w Wait) Until(ctx context.Context, step func(context.Context) (done bool, err error)) error {
 	var failure error
+	var deniedSince time.Time
 	for first := true; ; first = false {
 		if (!first || w.DelayFirst) && !sleep(ctx, w.Interval) {
 			return stopped(ctx, failure)
 		}
 		done, err := step(ctx)
-		switch {
-		case err == nil && done:
+		if err == nil && done {
 			return nil
-		case ctx.Err() != nil: // err may only be a consequence
+		}
+		if ctx.Err() != nil { // err may only be a consequence
 			return stopped(ctx, failure)
-		case err == nil, apierrors.IsConflict(err): // conflicts are routine, and not worth a line
-			failure = nil
-		case !IsTransient(err), first && w.FailFast && statusOf(err) == 0:
+		}
+		if !apierrors.IsForbidden(failure) {
+			deniedSince = time.Now()
+		}
+		failure = nil
+		if err == nil || apierrors.IsConflict(err) { // conflicts are routine, and not worth a line
+			continue
+		}
+		if !isWorthRetrying(err, first && w.FailFast, deniedSince) {
 			return err
-		default:
-			failure = err
-			if w.Report != nil {
-				w.Report("retrying: " + err.Error())
-			}
+		}
+		failure = err
+		if w.Report != nil {
+			w.Report("retrying: " + err.Error())
 		}
 	}
+}
+
+func isWorthRetrying(err error, firstContact bool, deniedSince time.Time) bool {
+	if firstContact {
+		return IsTransient(err) && statusOf(err) != 0
+	}
+	return IsTransient(err) || apierrors.IsForbidden(err) && time.Since(deniedSince) < denialGrace
 }
 
 // Retry is [Wait.Until] for a request that is done when it succeeds. The request must be safe to repeat, because an

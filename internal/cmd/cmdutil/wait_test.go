@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"slices"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -63,6 +64,7 @@ func TestOnlyErrorsThatMayPassAreTransient(t *testing.T) {
 }
 
 func TestWaitRetriesOnlyTransientErrors(t *testing.T) {
+	const timeout = time.Minute + time.Second/2
 	for name, c := range map[string]struct {
 		wait Wait
 		// results are those of the attempts. The last one repeats, and nil is success.
@@ -71,15 +73,22 @@ func TestWaitRetriesOnlyTransientErrors(t *testing.T) {
 		lines   []string
 		elapsed time.Duration
 	}{
-		"at once":          {results: []error{nil}},
-		"delayed":          {wait: Wait{DelayFirst: true}, results: []error{nil}, elapsed: time.Second},
-		"outage":           {results: []error{errUnavailable, errUnavailable, nil}, lines: []string{"retrying: restarting"}, elapsed: 2 * time.Second},
-		"conflict":         {results: []error{errConflict, nil}, elapsed: time.Second},
-		"denial":           {results: []error{errDenied}, want: errDenied.Error()},
+		"at once":             {results: []error{nil}},
+		"delayed":             {wait: Wait{DelayFirst: true}, results: []error{nil}, elapsed: time.Second},
+		"outage":              {results: []error{errUnavailable, errUnavailable, nil}, lines: []string{"retrying: restarting"}, elapsed: 2 * time.Second},
+		"conflict":            {results: []error{errConflict, nil}, elapsed: time.Second},
+		"no permission":       {wait: Wait{FailFast: true}, results: []error{errDenied}, want: errDenied.Error()},
+		"denial by the BMC":   {results: []error{&bmc.StatusError{Status: http.StatusForbidden}}, want: "BMC returned 403 Forbidden"},
+		"starting API server": {results: []error{errDenied, nil}, lines: []string{"retrying: " + errDenied.Error()}, elapsed: time.Second},
+		"lost permission":     {results: []error{errDenied}, want: errDenied.Error(), lines: []string{"retrying: " + errDenied.Error()}, elapsed: 30 * time.Second},
+		"denials around an outage": {
+			results: slices.Concat([]error{errDenied}, slices.Repeat([]error{errUnavailable}, 40), []error{errDenied, nil}),
+			lines:   []string{"retrying: " + errDenied.Error(), "retrying: restarting", "retrying: " + errDenied.Error()}, elapsed: 42 * time.Second,
+		},
 		"wrong address":    {wait: Wait{FailFast: true}, results: []error{errRefused}, want: errRefused.Error()},
 		"starting server":  {wait: Wait{FailFast: true}, results: []error{errUnavailable, errRefused, nil}, lines: []string{"retrying: restarting", "retrying: " + errRefused.Error()}, elapsed: 2 * time.Second},
-		"endless outage":   {results: []error{errUnavailable}, want: "--timeout exceeded (last error: restarting)", lines: []string{"retrying: restarting"}, elapsed: 5500 * time.Millisecond},
-		"endless conflict": {results: []error{errConflict}, want: "--timeout exceeded", elapsed: 5500 * time.Millisecond},
+		"endless outage":   {results: []error{errUnavailable}, want: "--timeout exceeded (last error: restarting)", lines: []string{"retrying: restarting"}, elapsed: timeout},
+		"endless conflict": {results: []error{errConflict}, want: "--timeout exceeded", elapsed: timeout},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			start := time.Now()
@@ -87,7 +96,7 @@ func TestWaitRetriesOnlyTransientErrors(t *testing.T) {
 			c.wait.Interval = time.Second
 			c.wait.Report = Progress(func(line string) { lines = append(lines, line) })
 			attempts := 0
-			err := WithTimeout(t.Context(), 5500*time.Millisecond, func(ctx context.Context) error {
+			err := WithTimeout(t.Context(), timeout, func(ctx context.Context) error {
 				return c.wait.Retry(ctx, func(context.Context) error {
 					attempts++
 					return c.results[min(attempts, len(c.results))-1]

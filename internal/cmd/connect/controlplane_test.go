@@ -2,14 +2,12 @@ package connect
 
 import (
 	"context"
-	"errors"
 	"testing"
 	"testing/synctest"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -43,6 +41,6 @@ func TestWaitingForTheControllerOutlastsAnOutage(t *testing.T) {
 }
 
 func TestAFailedWaitSaysThatTheSettingsStay(t *testing.T) {
-	_, err := waitWithFailure(t, apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("the role is gone")))
-	require.Regexp(t, "the settings are stored.*the role is gone", err)
+	_, err := waitWithFailure(t, apierrors.NewUnauthorized("the token has expired"))
+	require.Regexp(t, "the settings are stored.*the token has expired", err)
 }

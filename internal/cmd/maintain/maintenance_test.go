@@ -124,7 +124,7 @@ func TestWaitingEndsOnADenialAndOutlastsAnOutage(t *testing.T) {
 				}
 				return nil
 			})
-			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+			ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 			defer cancel()
 			require.ErrorContains(t, run(ctx, c), "the role is gone", name)
 			require.NoError(t, ctx.Err(), name)

@@ -304,7 +304,7 @@ func TestARestartIsNeverRepeated(t *testing.T) {
 	s.Restart = true
 	require.Contains(t, s.boot(t.Context(), t), "failed to send reset ForceRestart: BMC returned 503")
 	require.False(t, s.hasOverride(t, 0))
-	require.Contains(t, s.power(t, redfish.ResetGracefulRestart), "failed: BMC returned 503")
+	require.Contains(t, s.power(t, redfish.ResetGracefulRestart), "failed: BMC returned 503 Service Unavailable; the restart may have happened")
 	require.EqualValues(t, 2, resets.Load())
 }
 

@@ -93,10 +93,14 @@ func (t *tracker) retry(ctx context.Context, request func(context.Context) error
 // sendReset repeats only the resets that ask for a state. A restart that seemed to fail may have happened, and a second
 // one would interrupt the new guest and find a one-time boot override spent.
 func (t *tracker) sendReset(ctx context.Context, resetType redfish.ResetType) error {
-	if resetType == redfish.ResetForceRestart || resetType == redfish.ResetGracefulRestart {
-		return t.reset(ctx, resetType)
+	if resetType != redfish.ResetForceRestart && resetType != redfish.ResetGracefulRestart {
+		return t.retry(ctx, func(ctx context.Context) error { return t.reset(ctx, resetType) })
 	}
-	return t.retry(ctx, func(ctx context.Context) error { return t.reset(ctx, resetType) })
+	err := t.reset(ctx, resetType)
+	if cmdutil.IsTransient(err) {
+		return fmt.Errorf("%w; the restart may have happened, so check %s power status", err, cmdutil.Program)
+	}
+	return err
 }
 
 // poll reads path after each interval until judge is done with it or fails.
