@@ -1,8 +1,7 @@
 // Package doctor checks an installation of the server and the controller, and finds a fix for each problem.
 //
 // It contacts only the API server and changes nothing: it reads objects, and creates SubjectAccessReviews and one
-// dry-run eviction. What an installation needs comes from the embedded manifests. It may import config, manifests and
-// the packages of controlplane.
+// dry-run eviction. What an installation needs comes from the embedded manifests.
 //
 // Read first: [Run], installation, workload.
 package doctor
