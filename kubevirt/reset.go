@@ -2,11 +2,9 @@ package kubevirt
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -32,36 +30,28 @@ func (s *system) Reset(ctx context.Context, resetType redfish.ResetType) (redfis
 }
 
 // performReset plans and executes a reset, and plans again after a conflict or a denial that has a fallback.
-func (b *Backend) performReset(ctx context.Context, initial *model.Machine, resetType redfish.ResetType) (redfish.TaskID, error) {
-	m, id := initial, b.NewID()
-	var lastErr error
-	for range apply.MaxAttempts {
+func (b *Backend) performReset(ctx context.Context, initial *model.Machine, resetType redfish.ResetType) (task redfish.TaskID, err error) {
+	id := b.NewID()
+	err = b.client.Retry(ctx, initial, func(m *model.Machine) (retry bool, err error) {
 		if m = b.catchUp(ctx, m, resetType); !m.IsVM(initial.VM.UID) {
-			return "", redfish.ErrNotFound
+			return false, redfish.ErrNotFound
 		}
 		if isRestartType(resetType) && hasRestarted(initial, m) {
-			return "", nil
+			return false, nil
 		}
 		p := plan.Reset(m, resetType, plan.ResetInput{
 			Allowed: b.client.PowerPermissions(m.Namespace), Now: b.Now(), TaskID: id, TemplatePatch: b.templatePatch(ctx, m),
 		})
 		if p.Rejection != "" {
-			return "", plan.Conflict(p.Rejection)
+			return false, plan.Conflict(p.Rejection)
 		}
-		retry, err := b.client.ExecuteCalls(ctx, m, p.Calls)
-		if err == nil {
-			return b.awaitPlan(ctx, m, p), nil
+		if retry, err := b.client.ExecuteCalls(ctx, m, p.Calls); err != nil {
+			return retry, err
 		}
-		if !retry {
-			return "", err
-		}
-		if lastErr = err; errors.Is(err, redfish.ErrForbidden) {
-			m = b.store.Get(m.Key) // the fallback needs no change of the VM
-		} else {
-			m = b.client.AwaitChange(ctx, m)
-		}
-	}
-	return "", lastErr
+		task = b.awaitPlan(ctx, m, p)
+		return false, nil
+	})
+	return task, err
 }
 
 // catchUp returns the machine after the imminent changes that the reset depends on.

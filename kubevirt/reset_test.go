@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -15,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -135,32 +133,6 @@ func TestResetMakesOneWrite(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestResetRetriesConflictsALimitedNumberOfTimes(t *testing.T) {
-	m := modeltest.Machine(model.Halted, "ended")
-	server := apitest.NewServer(t, func(*http.Request, string) (int, any) {
-		return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, "the object has been modified")
-	})
-	b := newUnstartedBackend(t, server.URL, m)
-	withUID := func(vm *model.VM) *model.VM { vm.UID, vm.RunStrategy = m.VM.UID, model.Halted; return vm }
-	stop := make(chan struct{})
-	var writer sync.WaitGroup
-	writer.Go(func() { // a competing writer
-		for i := m.VM.ResourceVersion; ; i++ {
-			select {
-			case <-stop:
-				return
-			case <-time.After(2 * time.Millisecond):
-				b.store.SetVM(m.Key, withUID(modeltest.VM("cp1", "node-0", i)))
-			}
-		}
-	})
-	_, err := b.node0(t).Reset(t.Context(), redfish.ResetOn)
-	close(stop)
-	writer.Wait()
-	require.ErrorIs(t, err, redfish.ErrConflict)
-	require.Len(t, server.Requests(), apply.MaxAttempts)
 }
 
 func TestResetSucceedsIfAnotherWriterStartedTheVM(t *testing.T) {

@@ -11,7 +11,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // Client writes to VMs and keeps the store consistent with the results.
@@ -28,27 +27,6 @@ type Client struct {
 	OnCapabilityLoss func()
 
 	detected capabilityCache
-}
-
-// Contended returns the error for a change whose every attempt has conflicted with another writer.
-func Contended(cause error) error {
-	return kubeapi.Unavailable("Other writers keep changing the VM. Retry the request.", cause)
-}
-
-// Retry runs attempt on m, and on newer versions of the same VM for as long as it asks for a retry.
-func (c *Client) Retry(ctx context.Context, m *model.Machine, attempt func(*model.Machine) (retry bool, err error)) (err error) {
-	uid := m.VM.UID
-	for range MaxAttempts {
-		if !m.IsVM(uid) {
-			return redfish.ErrNotFound
-		}
-		var retry bool
-		if retry, err = attempt(m); !retry {
-			return err
-		}
-		m = c.AwaitChange(ctx, m)
-	}
-	return err
 }
 
 // SendPatch sends a JSON patch for the VM and caches the response, so that reads show it at once.

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"slices"
 	"strconv"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -157,23 +156,4 @@ func (v *liveVM) UnmarshalJSON(data []byte) (err error) {
 	err = json.Unmarshal(data, &object)
 	v.claim = object.Annotations[markers.ResetClaim]
 	return err
-}
-
-const (
-	// MaxAttempts limits how often a change is planned again after a conflict.
-	MaxAttempts = 5
-	// conflictWait is how long a retry waits for KubeVirt to move on from a state in which it rejects a call.
-	conflictWait = 500 * time.Millisecond
-)
-
-// AwaitChange returns a newer version of m after a conflict, or nil if the VM is gone. It reads the VM live unless the
-// cache has a newer one. If nothing has changed, it waits briefly.
-func (c *Client) AwaitChange(ctx context.Context, m *model.Machine) *model.Machine {
-	if cached := c.Store.Get(m.Key); cached.HasVM() && cached.VM.ResourceVersion == m.VM.ResourceVersion {
-		_, _ = c.ReadLive(ctx, m) // the next attempt tests its preconditions and reports the failure
-	}
-	ctx, cancel := context.WithTimeout(ctx, conflictWait)
-	defer cancel()
-	c.Store.Await(ctx, m.Key, func(current *model.Machine) bool { return current == nil || current.Revision != m.Revision })
-	return c.Store.Get(m.Key)
 }

@@ -39,6 +39,11 @@ func (m *Machine) HasVM() bool { return m != nil && m.VM != nil }
 // IsVM reports whether the VM exists and has not been recreated with another UID. m may be nil.
 func (m *Machine) IsVM(uid string) bool { return m.HasVM() && m.VM.UID == uid }
 
+// HasVersionsOf reports whether both machines hold the same resourceVersions of the VM and the VMI. Both must have a VM.
+func (m *Machine) HasVersionsOf(other *Machine) bool {
+	return m.VM.ResourceVersion == other.VM.ResourceVersion && m.VMI.Version() == other.VMI.Version()
+}
+
 // Hardware returns what the guest sees, or would see after a start. It returns nil if that is not known yet.
 func (m *Machine) Hardware() *Hardware {
 	switch {

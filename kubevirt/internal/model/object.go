@@ -147,6 +147,14 @@ const (
 	PhaseFailed    = "Failed"
 )
 
+// Version returns the VMI's resourceVersion, or 0 if r is nil.
+func (r *VMI) Version() uint64 {
+	if r == nil {
+		return 0
+	}
+	return r.ResourceVersion
+}
+
 // IsFinal reports whether the VMI has finished.
 func (r *VMI) IsFinal() bool { return r.Phase == PhaseSucceeded || r.Phase == PhaseFailed }
 

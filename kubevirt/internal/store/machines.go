@@ -27,11 +27,7 @@ func (s *Store) SetVMFromResponse(vm *model.VM) {
 
 // SetVMI stores a VMI from the watch, unless a live read is newer.
 func (s *Store) SetVMI(k model.Key, vmi *model.VMI) {
-	var version uint64
-	if vmi != nil {
-		version = vmi.ResourceVersion
-	}
-	s.setVMIAt(k, vmi, version)
+	s.setVMIAt(k, vmi, vmi.Version())
 }
 
 // DeleteVMI removes a VMI that was deleted at a resourceVersion, unless a live read is newer.
@@ -61,7 +57,7 @@ func (s *Store) SetLive(vm *model.VM, vmi *model.VMI, version uint64) *model.Mac
 		return old
 	}
 	newVM, currentVMI := vm.ResourceVersion > old.VM.ResourceVersion, version >= old.VMIVersion
-	newVMI := currentVMI && versionOf(vmi) != versionOf(old.VMI)
+	newVMI := currentVMI && vmi.Version() != old.VMI.Version()
 	apply := s.amend // the usual case: the watches have delivered everything
 	if newVM || newVMI || old.VMLagsVMI() || old.VMI == nil && old.WillStart() {
 		apply = s.update
@@ -84,13 +80,6 @@ func (s *Store) SetLive(vm *model.VM, vmi *model.VMI, version uint64) *model.Mac
 		m.MarkConsistent()
 	})
 	return s.machines[vm.Key]
-}
-
-func versionOf(vmi *model.VMI) uint64 {
-	if vmi == nil {
-		return 0
-	}
-	return vmi.ResourceVersion
 }
 
 // ForgetVMResponses makes the next list of a namespace's VMs win over all responses so far. Its resourceVersions are
