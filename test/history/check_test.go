@@ -71,6 +71,9 @@ func describe(op porcupine.Operation) string {
 	if in.verb == read || in.verb == settle {
 		result = fmt.Sprintf("%+v %s", out.seen, out.booted)
 	}
+	if len(out.bootedEarlier) > 0 {
+		result += " after " + strings.Join(out.bootedEarlier, ", ")
+	}
 	return fmt.Sprintf("  %7.3f to %7.3f s  client %d  %s %s -> %s %v", time.Duration(op.Call).Seconds(), time.Duration(op.Return).Seconds(),
 		op.ClientId, in.verb, in.argument, result, cmp.Or(op.Metadata, any("")))
 }
@@ -136,6 +139,33 @@ func TestModelLetsAPowerOnIgnoreOnlyAnOverlappingInsert(t *testing.T) {
 	require.Error(t, check(off, history))
 	history[3].Call = history[1].Call
 	require.NoError(t, check(off, history))
+}
+
+// A restart can stop a guest that has just spent the one-time override, before any replica has stored that.
+func TestModelAcceptsADiskBootOnlyAfterAGuestHasSpentTheOverride(t *testing.T) {
+	powerOn, restarted := request(reset, "On", 204), request(reset, "ForceRestart", 204)
+	for name, tc := range map[string]struct {
+		override, finalOverride string
+		resets                  []porcupine.Operation
+		bootedEarlier           []string
+		isValid                 bool
+	}{
+		"the stopped guest booted the target": {"Once Pxe", noOverride, []porcupine.Operation{powerOn, restarted}, []string{"Pxe"}, true},
+		"the stopped guest booted its disk":   {"Once Pxe", noOverride, []porcupine.Operation{powerOn, restarted}, []string{"Hdd"}, false},
+		"the stopped guest never ran":         {"Once Pxe", noOverride, []porcupine.Operation{powerOn, restarted}, nil, false},
+		"no client stopped a guest":           {"Once Pxe", noOverride, []porcupine.Operation{powerOn}, []string{"Pxe"}, false},
+		"the override is continuous":          {"Continuous Pxe", "Continuous Pxe", []porcupine.Operation{powerOn, restarted}, []string{"Pxe"}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			final := porcupine.Operation{
+				Input:  input{verb: settle},
+				Output: output{seen: intent{on, tc.finalOverride, ""}, booted: "Hdd", bootedEarlier: tc.bootedEarlier},
+			}
+			history := append([]porcupine.Operation{request(boot, tc.override, 200)}, tc.resets...)
+			history = append(history, observed(read, intent{on, tc.override, ""}), final)
+			require.Equal(t, tc.isValid, check(off, inSequence(history)) == nil)
+		})
+	}
 }
 
 func TestModelAcceptsEitherOutcomeOfAFailedWrite(t *testing.T) {

@@ -143,7 +143,12 @@ func (s *subject) settle(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if out, ok := settled(vm, vmi); ok && vm.ResourceVersion == before.ResourceVersion {
+		out, ok := settled(vm, vmi)
+		ok = ok && vm.ResourceVersion == before.ResourceVersion
+		if ok && vmi != nil {
+			out.bootedEarlier, ok = s.guests.takeEarlierBoots(vmi)
+		}
+		if ok {
 			s.record(porcupine.Operation{Input: input{verb: settle}, Call: begin, Output: out})
 			return nil
 		}

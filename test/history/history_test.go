@@ -43,6 +43,7 @@ type environment struct {
 	cluster  *sim.Server
 	virt     kubevirtclient.Interface
 	replicas []*e2e.Replica
+	guests   *guestLog
 	images   string // base URL
 	started  time.Time
 }
@@ -100,6 +101,7 @@ func newEnvironment(t *testing.T, vms int) *environment {
 	for _, user := range replicaUsers {
 		e.replicas = append(e.replicas, e2e.StartReplica(t, cluster.RESTConfigFor(user.Name)))
 	}
+	e.guests = watchGuests(t, e.virt)
 	e.started = time.Now()
 	return e
 }

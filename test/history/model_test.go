@@ -36,6 +36,8 @@ type output struct {
 	task   string // of a response with status 202
 	seen   intent // by read and settle
 	booted string // by settle: the kind of the guest's first boot device
+	// bootedEarlier holds the same for the guests that came and went since a settle last found one running.
+	bootedEarlier []string
 	// overlapsInsert is set on a reset by markOverlaps.
 	overlapsInsert bool
 }
@@ -82,6 +84,9 @@ type state struct {
 	mayBeSpent bool
 	// mustBoot is the target that the starting guest must boot from, or empty if that depends on timing.
 	mustBoot string
+	// followsOnce is true if the guest before the starting one may have run with the one-time override. That guest has
+	// then spent it, even if it was stopped before the VM's annotation showed that.
+	followsOnce bool
 }
 
 func newModel(power string) porcupine.Model {
@@ -115,8 +120,8 @@ func (s state) step(in input, out output) []state {
 	case read:
 		return s.only(s.matches(out.seen))
 	case settle:
-		isRight := s.matches(out.seen) && (s.mustBoot == "" || s.mustBoot == out.booted)
-		s.starting, s.mustBoot = false, ""
+		isRight := s.matches(out.seen) && s.hasBootedTarget(out)
+		s.starting, s.mustBoot, s.followsOnce = false, "", false
 		return s.only(isRight)
 	case lookUp: // a cached read may still find a task that has been replaced
 		isGone := in.argument != s.mediaTask && in.argument != s.startTask
@@ -142,6 +147,10 @@ func (s state) only(condition bool) []state {
 
 func (s state) matches(seen intent) bool {
 	return (seen.power == "" || seen.power == s.power) && seen.override == s.override && seen.image == s.image
+}
+
+func (s state) hasBootedTarget(out output) bool {
+	return s.mustBoot == "" || s.mustBoot == out.booted || s.followsOnce && slices.Contains(out.bootedEarlier, s.mustBoot)
 }
 
 // write returns the state after a write, and whether the response is right.
@@ -180,6 +189,7 @@ func (s state) powerOn(out output) state {
 	if s.power == on {
 		return s
 	}
+	s.followsOnce = s.mayBeSpent
 	s.power, s.starting, s.mayBeSpent = on, true, s.isOnce()
 	hasImage := s.image != "" && !out.overlapsInsert
 	if _, target, _ := strings.Cut(s.override, " "); s.override != noOverride && (target != "Cd" || hasImage) {
