@@ -168,24 +168,31 @@ func (s *server) assemble(h *hostingCluster) error {
 	s.media = h.media
 	options := kubevirt.Options{
 		Config: h.config, Exposure: s.config.Exposure(), Convention: kubevirt.Convention(s.config.SystemIDConvention),
-		Media: s.media(s.config), Credentials: s.auth.credentials, Identities: s.auth.identities, Logger: s.logger, Metrics: s.registry, OnReady: s.raiseGCPercent,
+		Media: s.media(s.config), Credentials: s.auth.credentials, Identities: s.auth.identities, Logger: s.logger, Metrics: s.registry,
+		OnReady:        func() { s.setGCPercent(servingGCPercent) },
 		RequestTimeout: time.Duration(s.config.KubeVirt.Timeout) * time.Second, UpdateTimeout: time.Duration(s.config.DataVolume.VMUpdateTimeout),
 	}
 	if s.embedded.EditBackend != nil {
 		s.embedded.EditBackend(&options)
 	}
+	s.setGCPercent(syncingGCPercent)
 	if s.backend, err = kubevirt.New(options); err != nil {
 		return fmt.Errorf("failed to create backend: %w", err)
 	}
 	return nil
 }
 
-// servingGCPercent saves a tenth of a request's CPU. It applies only after the initial sync, when memory use peaks.
-const servingGCPercent = 200
+const (
+	// syncingGCPercent applies during the initial sync, when the garbage of decoding makes memory use peak.
+	syncingGCPercent = 65
+	// servingGCPercent applies afterwards, and saves a tenth of a request's CPU.
+	servingGCPercent = 200
+)
 
-func (s *server) raiseGCPercent() {
+// setGCPercent sets the GC target, unless GOGC is set.
+func (s *server) setGCPercent(percent int) {
 	if _, set := s.Env("GOGC"); !set {
-		debug.SetGCPercent(servingGCPercent)
+		debug.SetGCPercent(percent)
 	}
 }
 
