@@ -31,7 +31,7 @@ import (
 
 const (
 	namespace = "site"
-	member    = "prod-0"
+	replaced  = "prod-0"
 )
 
 var (
@@ -59,7 +59,7 @@ type cluster struct {
 func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 	o := fixture.ControlPlane(namespace)
 	o.Plane.Spec.Start, o.Plane.Spec.DataDisks = false, []v1alpha1.DataDisk{{Name: "etcd", Disk: v1alpha1.Disk{Size: "8Gi"}}}
-	attach(&o.Machines[0], claimVolume("etcd", member+"-etcd"))
+	attach(&o.Machines[0], claimVolume("etcd", replaced+"-etcd"))
 	if edit != nil {
 		edit(o)
 	}
@@ -115,7 +115,7 @@ func (c *cluster) plane() *v1alpha1.VirtualizedControlPlane {
 
 func (c *cluster) vm() *kubevirtv1.VirtualMachine {
 	var vm kubevirtv1.VirtualMachine
-	c.exists(member, &vm)
+	c.exists(replaced, &vm)
 	return &vm
 }
 
@@ -136,7 +136,7 @@ func (c *cluster) createVolumes(index int) {
 
 // advance takes one step, so that the command sees each intermediate state.
 func (c *cluster) advance() {
-	vm, running := c.vm(), c.exists(member, &kubevirtv1.VirtualMachineInstance{})
+	vm, running := c.vm(), c.exists(replaced, &kubevirtv1.VirtualMachineInstance{})
 	terminating := slices.DeleteFunc(c.volumes(), func(v client.Object) bool { return v.GetDeletionTimestamp() == nil })
 	switch {
 	case vm.UID == "":
@@ -184,7 +184,7 @@ func (c *cluster) setRunStrategy(strategy kubevirtv1.VirtualMachineRunStrategy) 
 // boot stands in for the BMC and an installer.
 func (c *cluster) boot(context.Context, string) error {
 	require.True(c.t, isHalted(c.vm()))
-	require.False(c.t, c.exists(member, &kubevirtv1.VirtualMachineInstance{}))
+	require.False(c.t, c.exists(replaced, &kubevirtv1.VirtualMachineInstance{}))
 	require.NotEqual(c.t, c.original.Machines[0].UID, c.vm().UID)
 	c.boots, c.installed = c.boots+1, true
 	c.setRunStrategy(kubevirtv1.RunStrategyAlways)
@@ -201,7 +201,7 @@ func (c *cluster) wrote(what string, err error) error {
 
 func (c *cluster) options() Options {
 	return Options{
-		Member: client.ObjectKey{Namespace: namespace, Name: member}, LeftEtcd: true, Boot: c.boot, Timeout: time.Minute, Out: &c.out,
+		Member: client.ObjectKey{Namespace: namespace, Name: replaced}, LeftEtcd: true, Boot: c.boot, Timeout: time.Minute, Out: &c.out,
 		Now:     func() time.Time { return fixture.Started.Add(30 * time.Minute) },
 		Confirm: func(_ context.Context, warning string) error { c.out.WriteString(warning + "\n"); return nil },
 	}

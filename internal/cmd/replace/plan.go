@@ -11,6 +11,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -51,15 +52,15 @@ func (r *replacement) plan(ctx context.Context) error {
 	return r.Confirm(ctx, r.warning(s, want))
 }
 
-func (r *replacement) newRecord(s *state, want *kubevirtv1.VirtualMachine) (record, error) {
+func (r *replacement) newRecord(s *state, want *kubevirtv1.VirtualMachine) (member.Replacement, error) {
 	vm := s.member.VM
 	if vm == nil {
-		return record{}, fmt.Errorf("it has no VM; see the condition %s of %s", v1alpha1.Provisioned, s.Name)
+		return member.Replacement{}, fmt.Errorf("it has no VM; see the condition %s of %s", v1alpha1.Provisioned, s.Name)
 	}
 	if at, found := vm.Annotations[markers.Replaced]; found && !r.Again {
-		return record{}, fmt.Errorf("it was already replaced at %q; to destroy its new disks too, add --again", at)
+		return member.Replacement{}, fmt.Errorf("it was already replaced at %q; to destroy its new disks too, add --again", at)
 	}
-	planned := record{Version: recordVersion, Member: vm.Name, Since: r.Now().UTC().Truncate(time.Second), Stage: stageDeleting, VM: vm.UID}
+	planned := member.Replacement{Version: member.ReplacementVersion, Member: vm.Name, Since: r.Now().UTC().Truncate(time.Second), Stage: member.StageDeleting, VM: vm.UID}
 	for _, v := range s.memberVolumes(want) {
 		planned.Volumes = append(planned.Volumes, v.GetUID())
 	}

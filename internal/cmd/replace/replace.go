@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 )
 
 // Options configures [Run]. Only Boot, CheckBoot and the booleans are optional.
@@ -41,7 +42,7 @@ type replacement struct {
 	Options
 	client client.Client
 	plane  string
-	record record
+	record member.Replacement
 	// saved is true once the record has been on the control plane, and invited once the user was told to install.
 	saved, invited, done bool
 	report               func(line string)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -168,7 +169,7 @@ func TestOnlyOneOfTwoConcurrentReplacementsBegins(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.options()
 		o.Confirm = func(ctx context.Context, _ string) error {
-			return record{Version: recordVersion, Member: "prod-1", VM: "x"}.save(ctx, c, c.plane())
+			return saveRecord(ctx, c, c.plane(), member.Replacement{Version: member.ReplacementVersion, Member: "prod-1", VM: "x"})
 		}
 		require.ErrorContains(t, c.run(o), `member "prod-1" is being replaced`)
 		require.Empty(t, c.writes)
@@ -253,7 +254,7 @@ func TestDeletesAnAdoptedClaimThatARestoreSwappedOut(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		plane := c.plane()
 		plane.Spec.Members = []v1alpha1.Member{{
-			Name: member, Volumes: []v1alpha1.MemberVolume{{ClaimName: "original", Disk: v1alpha1.Disk{Size: "1Gi"}}},
+			Name: replaced, Volumes: []v1alpha1.MemberVolume{{ClaimName: "original", Disk: v1alpha1.Disk{Size: "1Gi"}}},
 			Template: &runtime.RawExtension{Raw: []byte(`{"spec": {"domain": {"devices": {"disks": [{"name": "os"}]}},
 				"volumes": [{"name": "os", "persistentVolumeClaim": {"claimName": "original"}}]}}`)},
 		}}

@@ -14,6 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -25,7 +26,7 @@ type state struct {
 	// volumes are all in the namespace.
 	volumes []client.Object
 	// stored is nil if no replacement is in progress.
-	stored *record
+	stored *member.Replacement
 }
 
 // findPlane returns the name of the control plane that declares the member.
@@ -62,30 +63,30 @@ func (r *replacement) read(ctx context.Context) (s *state, err error) {
 	if s.member.VM != nil && !s.Controls(s.member) {
 		return nil, fmt.Errorf("the VM does not belong to %s; see its condition %s", r.plane, v1alpha1.Provisioned)
 	}
-	if s.stored, err = recordOf(s.Plane); err == nil && s.stored != nil && s.stored.Member != r.Member.Name {
-		err = fmt.Errorf("member %q is being replaced; run replace for it to finish that first, or abandon it: %s", s.stored.Member, abandonCommand(s.Plane))
+	if s.stored, err = member.ReplacementOf(s.Plane); err == nil && s.stored != nil && s.stored.Member != r.Member.Name {
+		err = fmt.Errorf("member %q is being replaced; run replace for it to finish that first, or abandon it: %s", s.stored.Member, member.AbandonCommand(s.Plane))
 	}
 	return s, err
 }
 
 // oldVolumes returns the recorded volumes that still exist.
-func (s *state) oldVolumes(r record) []client.Object {
+func (s *state) oldVolumes(r member.Replacement) []client.Object {
 	return slices.DeleteFunc(slices.Clone(s.volumes), func(v client.Object) bool { return !slices.Contains(r.Volumes, v.GetUID()) })
 }
 
-func (s *state) hasOldObjects(r record) bool {
+func (s *state) hasOldObjects(r member.Replacement) bool {
 	return s.member.VM != nil && s.member.VM.UID == r.VM || len(s.oldVolumes(r)) > 0
 }
 
 // isRecreated reports whether the new VM exists and the status no longer describes the old disk.
-func (s *state) isRecreated(r record) bool {
+func (s *state) isRecreated(r member.Replacement) bool {
 	return s.member.VM != nil && slices.ContainsFunc(s.Plane.Status.Members, func(m v1alpha1.MemberStatus) bool {
 		return m.Name == r.Member && m.BMCAddress != "" && (!m.Installed || m.RootVolume != "" && !slices.Contains(r.Volumes, m.RootVolume))
 	})
 }
 
 // isFinished reports whether the new VM has been marked as healthy, by this run or another.
-func (s *state) isFinished(r record) bool {
+func (s *state) isFinished(r member.Replacement) bool {
 	return !s.hasOldObjects(r) && s.member.VM != nil && s.member.VM.Annotations[markers.Replaced] != ""
 }
 

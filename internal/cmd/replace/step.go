@@ -13,6 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -24,7 +25,7 @@ func (r *replacement) step(ctx context.Context) error {
 	}
 	switch {
 	case s.stored == nil && !r.saved:
-		err = r.record.save(ctx, r.client, s.Plane)
+		err = saveRecord(ctx, r.client, s.Plane, r.record)
 		r.saved = err == nil
 		return err
 	case s.stored == nil && s.isFinished(r.record):
@@ -107,20 +108,20 @@ func (r *replacement) halt(ctx context.Context, vm *kubevirtv1.VirtualMachine) e
 // install boots the image only from a stopped VM, so that it never interrupts an installer.
 func (r *replacement) install(ctx context.Context, s *state) error {
 	m, stage := s.member, r.record.Stage
-	wantsBoot := r.Boot != nil && !m.Installed && stage != stageBooted
-	mayStop := isHalted(m.VM) || stage == stageDeleting && s.Plane.Spec.Start // spec.start has powered it on with blank disks
+	wantsBoot := r.Boot != nil && !m.Installed && stage != member.StageBooted
+	mayStop := isHalted(m.VM) || stage == member.StageDeleting && s.Plane.Spec.Start // spec.start has powered it on with blank disks
 	switch {
 	case wantsBoot && mayStop && !isStopped(m):
 		r.report("stopping the new VM to boot it from the image")
 		return r.halt(ctx, m.VM)
-	case stage == stageDeleting:
+	case stage == member.StageDeleting:
 		r.report("has a new VM and blank disks")
-		return r.advance(ctx, s, stageCreated)
+		return r.advance(ctx, s, member.StageCreated)
 	case wantsBoot && isStopped(m):
 		return r.boot(ctx)
 	case wantsBoot:
 		r.report("is running, so the image will not be booted again")
-		return r.advance(ctx, s, stageBooted)
+		return r.advance(ctx, s, member.StageBooted)
 	default:
 		r.reportWait(s)
 		return nil
@@ -128,7 +129,7 @@ func (r *replacement) install(ctx context.Context, s *state) error {
 }
 
 func (r *replacement) reportWait(s *state) {
-	if r.Boot == nil && !s.member.Installed && r.record.Stage == stageCreated && !r.invited {
+	if r.Boot == nil && !s.member.Installed && r.record.Stage == member.StageCreated && !r.invited {
 		r.invited = true
 		r.report("an installer such as Metal3 should provision it now; or run the command again with --iso")
 	}
@@ -148,7 +149,7 @@ func (r *replacement) boot(ctx context.Context) error {
 		case failure != nil:
 			err = r.halt(ctx, s.member.VM)
 		case s.stored != nil:
-			err = r.advance(ctx, s, stageBooted)
+			err = r.advance(ctx, s, member.StageBooted)
 		}
 		if !apierrors.IsConflict(err) {
 			return errors.Join(failure, err)
@@ -156,10 +157,10 @@ func (r *replacement) boot(ctx context.Context) error {
 	}
 }
 
-func (r *replacement) advance(ctx context.Context, s *state, to stage) error {
+func (r *replacement) advance(ctx context.Context, s *state, to member.Stage) error {
 	next := *s.stored
 	next.Stage = to
-	return next.save(ctx, r.client, s.Plane)
+	return saveRecord(ctx, r.client, s.Plane, next)
 }
 
 // finish marks the new VM before it removes the record, so that one of the two always protects the new disks.

@@ -1,0 +1,2 @@
+// Package member decides what the disks of a control plane member may hold.
+package member
