@@ -45,8 +45,8 @@ func (g Gate) Check(ctx context.Context, plane client.ObjectKey, vmi types.UID) 
 
 var lostRaceRetry = wait.Backoff{Steps: 5, Duration: 10 * time.Millisecond, Jitter: 0.1}
 
-// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes six API calls, and
-// repeats them if another eviction is admitted meanwhile.
+// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes six API calls and
+// one per disk, and repeats them if another eviction is admitted meanwhile.
 func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID, dryRun bool) (d Decision, err error) {
 	isLostRace := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
 	err = apiretry.OnError(lostRaceRetry, isLostRace, func() error {

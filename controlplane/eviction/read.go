@@ -9,20 +9,23 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
-// liveMembers reads VMs, VMIs, pods and single nodes from the API server and everything else from the cache.
+// liveMembers reads VMs, VMIs, pods, claims and single nodes from the API server and everything else from the cache.
 type liveMembers struct {
 	client.Reader
 	live client.Reader
 }
 
 func (r liveMembers) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-	if _, isNode := o.(*corev1.Node); isNode {
+	switch o.(type) {
+	case *corev1.Node, *corev1.PersistentVolumeClaim:
 		return r.live.Get(ctx, key, o, options...)
+	default:
+		return r.Reader.Get(ctx, key, o, options...)
 	}
-	return r.Reader.Get(ctx, key, o, options...)
 }
 
 func (r liveMembers) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
@@ -42,8 +45,14 @@ func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, h
 	}
 	seen := map[client.ObjectKey]bool{own: true}
 	for i := range vmis.Items {
-		key := hosting.KeyOf(&vmis.Items[i])
-		if seen[key] || !hosts.Cordoned(vmis.Items[i].Status.NodeName) {
+		if !hosts.Cordoned(vmis.Items[i].Status.NodeName) {
+			continue
+		}
+		key, err := membership.PlaneOf(ctx, g.Client, &vmis.Items[i])
+		if err != nil {
+			return nil, err
+		}
+		if seen[key] || key.Name == "" {
 			continue
 		}
 		seen[key] = true

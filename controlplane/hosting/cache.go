@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"reflect"
+	"slices"
 	"strings"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -23,12 +24,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// CacheOptions restricts cached VMs, VMIs, pods and DataVolumes to those of control planes, and Secrets and Leases to
-// the password hashes and the target health Lease in namespace. Cached objects lack unused fields: patch them, never
-// update them.
+// CacheOptions restricts cached VMs and DataVolumes to those of control planes, pods to those of VMIs, and Secrets and
+// Leases to the password hashes and the target health Lease in namespace. All VMIs are cached, because a member's VMI
+// may lack the label. Cached objects lack unused fields: patch them, never update them.
 func CacheOptions(namespace string) cache.Options {
 	labelled, err := labels.Parse(markers.Cluster)
 	utilruntime.Must(err)
@@ -36,12 +38,11 @@ func CacheOptions(namespace string) cache.Options {
 		return cache.ByObject{Namespaces: map[string]cache.Config{namespace: {}}, Field: fields.OneTermEqualSelector("metadata.name", name)}
 	}
 	return cache.Options{DefaultTransform: stripUnusedFields, ByObject: map[client.Object]cache.ByObject{
-		&kubevirtv1.VirtualMachine{}:         {Label: labelled},
-		&kubevirtv1.VirtualMachineInstance{}: {Label: labelled},
-		&corev1.Pod{}:                        {Label: labelled},
-		&cdiv1.DataVolume{}:                  {Label: labelled},
-		&corev1.Secret{}:                     named(markers.CredentialsSecret),
-		&coordinationv1.Lease{}:              named(markers.TargetHealthLease),
+		&kubevirtv1.VirtualMachine{}: {Label: labelled},
+		&corev1.Pod{}:                {Label: labels.SelectorFromSet(launcherLabels)},
+		&cdiv1.DataVolume{}:          {Label: labelled},
+		&corev1.Secret{}:             named(markers.CredentialsSecret),
+		&coordinationv1.Lease{}:      named(markers.TargetHealthLease),
 	}}
 }
 
@@ -63,6 +64,10 @@ func stripUnusedFields(object any) (any, error) {
 		o.Annotations = nil
 		o.Spec = corev1.PodSpec{NodeName: o.Spec.NodeName, NodeSelector: o.Spec.NodeSelector, Affinity: o.Spec.Affinity, Tolerations: o.Spec.Tolerations}
 		o.Status = corev1.PodStatus{Phase: o.Status.Phase, Conditions: o.Status.Conditions}
+	case *kubevirtv1.VirtualMachineInstance:
+		for i := range o.Spec.Volumes { // user data can be large, and may be secret
+			o.Spec.Volumes[i].CloudInitNoCloud, o.Spec.Volumes[i].CloudInitConfigDrive = nil, nil
+		}
 	case *corev1.Node:
 		maps.DeleteFunc(o.Annotations, func(key, _ string) bool { return strings.HasPrefix(key, "kubevirt.io/") }) // heartbeat
 		o.Status = corev1.NodeStatus{Conditions: o.Status.Conditions, NodeInfo: corev1.NodeSystemInfo{BootID: o.Status.NodeInfo.BootID}}
@@ -70,7 +75,8 @@ func stripUnusedFields(object any) (any, error) {
 			o.Status.Conditions[i].LastHeartbeatTime = metav1.Time{}
 		}
 	case *corev1.PersistentVolumeClaim:
-		o.Annotations, o.Labels = nil, nil
+		maps.DeleteFunc(o.Annotations, func(key, _ string) bool { return !slices.Contains(member.ClaimAnnotations, key) })
+		maps.DeleteFunc(o.Labels, func(key, _ string) bool { return key != markers.Cluster })
 		o.Spec, o.Status = corev1.PersistentVolumeClaimSpec{VolumeName: o.Spec.VolumeName}, corev1.PersistentVolumeClaimStatus{}
 	case *corev1.PersistentVolume:
 		o.Annotations, o.Spec = nil, corev1.PersistentVolumeSpec{NodeAffinity: o.Spec.NodeAffinity}

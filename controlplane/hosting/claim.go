@@ -15,6 +15,56 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
+// readClaims gets the claims of one control plane's disks.
+func readClaims(ctx context.Context, r client.Reader, o *quorum.Objects) error {
+	claims := map[string]*corev1.PersistentVolumeClaim{}
+	for _, name := range o.ClaimNames() {
+		if !isName(name) {
+			continue
+		}
+		var claim corev1.PersistentVolumeClaim
+		switch err := r.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: name}, &claim, client.UnsafeDisableDeepCopy); {
+		case err == nil:
+			claims[name] = &claim
+		case apierrors.IsForbidden(err):
+			o.ClaimsDenied = true
+			return nil
+		case !apierrors.IsNotFound(err):
+			return fmt.Errorf("failed to read claim %s: %w", name, err)
+		}
+	}
+	o.Claims = claims
+	return nil
+}
+
+// listClaims is readClaims for many control planes, with one call.
+func listClaims(ctx context.Context, r client.Reader, namespace string, planes map[client.ObjectKey]*quorum.Objects) error {
+	var list corev1.PersistentVolumeClaimList
+	err := r.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)
+	if apierrors.IsForbidden(err) {
+		for _, o := range planes {
+			o.ClaimsDenied = true
+		}
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("failed to list claims: %w", err)
+	}
+	byNamespace := map[string]map[string]*corev1.PersistentVolumeClaim{}
+	for key, o := range planes {
+		if byNamespace[key.Namespace] == nil {
+			byNamespace[key.Namespace] = map[string]*corev1.PersistentVolumeClaim{}
+		}
+		o.Claims = byNamespace[key.Namespace]
+	}
+	for i := range list.Items {
+		if claims := byNamespace[list.Items[i].Namespace]; claims != nil {
+			claims[list.Items[i].Name] = &list.Items[i]
+		}
+	}
+	return nil
+}
+
 // readPinnedClaims sets o.PinnedClaims. It reads nothing unless a VM has a claim in a CD-ROM drive.
 func readPinnedClaims(ctx context.Context, r client.Reader, o *quorum.Objects) error {
 	for i := range o.Machines {

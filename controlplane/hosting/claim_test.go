@@ -24,7 +24,7 @@ func boundClaim(name string, affinity *corev1.VolumeNodeAffinity) []client.Objec
 	}
 }
 
-func TestClaimsAreReadOnlyForVMsWithAnISO(t *testing.T) {
+func TestVolumesAreReadOnlyForVMsWithAnISO(t *testing.T) {
 	local := &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{}}
 	for name, c := range map[string]struct {
 		iso    string
@@ -33,24 +33,28 @@ func TestClaimsAreReadOnlyForVMsWithAnISO(t *testing.T) {
 		gets   int
 	}{
 		"empty drive":  {},
-		"local ISO":    {iso: "local", pinned: []string{"local", "prod-0-root"}, gets: 4},
-		"shared ISO":   {iso: "shared", pinned: []string{"prod-0-root"}, gets: 4},
-		"no claim yet": {iso: "absent", pinned: []string{"prod-0-root"}, gets: 3},
-		"invalid name": {iso: "a/b", pinned: []string{"prod-0-root"}, gets: 2},
-		"forbidden":    {iso: "local", err: errForbidden, gets: 2},
+		"local ISO":    {iso: "local", pinned: []string{"local", "prod-0-root"}, gets: 2},
+		"shared ISO":   {iso: "shared", pinned: []string{"prod-0-root"}, gets: 2},
+		"no claim yet": {iso: "absent", pinned: []string{"prod-0-root"}, gets: 1},
+		"invalid name": {iso: "a/b", pinned: []string{"prod-0-root"}, gets: 1},
+		"forbidden":    {iso: "local", err: errForbidden},
 	} {
 		o, gets := fixture.ControlPlane(prod.Namespace), 0
 		if spec := &o.Machines[0].Spec.Template.Spec; c.iso != "" {
 			spec.Domain.Devices.Disks = append(spec.Domain.Devices.Disks, kubevirtv1.Disk{Name: "iso", DiskDevice: kubevirtv1.DiskDevice{CDRom: &kubevirtv1.CDRomTarget{}}})
 			spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: "iso", VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: c.iso}}})
 		}
+		o.Claims = nil
 		reader := fake.NewClientBuilder().WithScheme(Scheme()).WithObjects(fixture.Namespaced(o)...).
 			WithObjects(slices.Concat(boundClaim("local", local), boundClaim("shared", nil), boundClaim("prod-0-root", local), boundClaim("prod-1-root", local))...).
 			WithInterceptorFuncs(interceptor.Funcs{Get: func(ctx context.Context, live client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 				if key == prod {
 					return live.Get(ctx, key, o)
 				}
-				if gets++; c.err != nil {
+				if _, isVolume := o.(*corev1.PersistentVolume); isVolume {
+					gets++
+				}
+				if c.err != nil {
 					return c.err
 				}
 				return live.Get(ctx, key, o)

@@ -20,16 +20,16 @@ func GroupsIn(ctx context.Context, r client.Reader, namespace string, now time.T
 	if err != nil {
 		return nil, err
 	}
-	planes, err := listPlanes(ctx, r, namespace)
+	all.Hosts = quorum.Hosts{}
+	byKey, err := readEachPlane(ctx, r, all)
 	if err != nil {
 		return nil, err
 	}
-	all.Hosts = quorum.Hosts{}
 	ready := &corev1.Node{Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}}}
 	for i := range all.Instances {
 		all.Hosts[all.Instances[i].Status.NodeName] = ready // Observe would report members without a node as lost
 	}
-	for _, o := range splitByPlane(all, planes) {
+	for _, o := range byKey {
 		if g := quorum.Observe(o, now); len(g.Members) > 0 {
 			for _, m := range g.Members {
 				limitToRecorded(g, m, recordedStatus(o.Plane, m))

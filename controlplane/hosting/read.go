@@ -10,7 +10,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -43,14 +45,22 @@ func Read(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.O
 		return nil, err
 	}
 	o.Namespace, o.Name, o.VerdictsExpire = key.Namespace, key.Name, leases.expiry(key)
-	if err := readPinnedClaims(ctx, r, o); err != nil {
+	planes := make([]v1alpha1.VirtualizedControlPlane, 1)
+	switch err := r.Get(ctx, key, &planes[0], client.UnsafeDisableDeepCopy); {
+	case apierrors.IsNotFound(err):
+		planes = nil
+	case err != nil:
+		return nil, err
+	default:
+		o.Plane = &planes[0]
+	}
+	if err := addUnlabelled(ctx, r, o, planes); err != nil {
 		return nil, err
 	}
-	var plane v1alpha1.VirtualizedControlPlane
-	if err = r.Get(ctx, key, &plane, client.UnsafeDisableDeepCopy); err == nil {
-		o.Plane = &plane
+	if err := readClaims(ctx, r, o); err != nil {
+		return nil, err
 	}
-	return o, client.IgnoreNotFound(err)
+	return o, readPinnedClaims(ctx, r, o)
 }
 
 func listObjects(ctx context.Context, r client.Reader, namespace string, selector client.ListOption) (*quorum.Objects, error) {
@@ -78,7 +88,7 @@ func listNamespaced(ctx context.Context, r client.Reader, namespace string, sele
 	if err != nil {
 		return nil, fmt.Errorf("failed to read control planes: %w", err)
 	}
-	return &quorum.Objects{Machines: vms.Items, Instances: vmis.Items, Launchers: pods.Items, Budgets: pdbs.Items}, nil
+	return &quorum.Objects{Namespace: namespace, Machines: vms.Items, Instances: vmis.Items, Launchers: pods.Items, Budgets: pdbs.Items}, nil
 }
 
 // listPlanes finds none if the CRD is missing.
@@ -90,14 +100,15 @@ func listPlanes(ctx context.Context, r client.Reader, namespace string) ([]v1alp
 	return planes.Items, nil
 }
 
-// Groups returns all control planes, sorted by namespace and name, and all nodes. It lists each kind once, and gets
-// the claims and volumes of VMs with an ISO. Without the CRDs it returns only unmanaged control planes.
+// Groups returns all control planes, sorted by namespace and name, and all nodes. It lists each kind once, VMIs and
+// pods twice if one lacks the label, and gets the claims and volumes of VMs with an ISO.
+// Without the CRDs it returns only unmanaged control planes.
 func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Group, quorum.Hosts, error) {
 	all, err := listObjects(ctx, r, "", client.HasLabels{markers.Cluster})
 	if err != nil {
 		return nil, nil, err
 	}
-	planes, err := listPlanes(ctx, r, "")
+	byKey, err := readEachPlane(ctx, r, all)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -106,7 +117,7 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 		return nil, nil, err
 	}
 	var groups []*quorum.Group
-	for key, o := range splitByPlane(all, planes) {
+	for key, o := range byKey {
 		o.VerdictsExpire = leases.expiry(key)
 		if err := readPinnedClaims(ctx, r, o); err != nil {
 			return nil, nil, err
@@ -125,6 +136,20 @@ func sortGroups(groups []*quorum.Group) []*quorum.Group {
 	return groups
 }
 
+// readEachPlane completes the labelled objects of a namespace or the cluster, and splits them by control plane.
+func readEachPlane(ctx context.Context, r client.Reader, all *quorum.Objects) (map[client.ObjectKey]*quorum.Objects, error) {
+	planes, err := listPlanes(ctx, r, all.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	if err := addUnlabelled(ctx, r, all, planes); err != nil {
+		return nil, err
+	}
+	byKey := splitByPlane(all, planes)
+	return byKey, listClaims(ctx, r, all.Namespace, byKey)
+}
+
+// splitByPlane assigns a VMI to the control plane of its VM, and a pod to that of its VMI.
 func splitByPlane(all *quorum.Objects, planes []v1alpha1.VirtualizedControlPlane) map[client.ObjectKey]*quorum.Objects {
 	pdbs := map[string][]policyv1.PodDisruptionBudget{}
 	for _, b := range all.Budgets {
@@ -140,17 +165,22 @@ func splitByPlane(all *quorum.Objects, planes []v1alpha1.VirtualizedControlPlane
 	for i := range planes {
 		entry(client.ObjectKeyFromObject(&planes[i])).Plane = &planes[i]
 	}
+	members := membersOf(all.Machines, planes)
 	for i := range all.Machines {
 		o := entry(KeyOf(&all.Machines[i]))
 		o.Machines = append(o.Machines, all.Machines[i])
 	}
+	ofVMI := map[types.UID]client.ObjectKey{}
 	for i := range all.Instances {
-		o := entry(KeyOf(&all.Instances[i]))
-		o.Instances = append(o.Instances, all.Instances[i])
+		vmi := &all.Instances[i]
+		ofVMI[vmi.UID] = cmp.Or(members.planeOf(vmi), KeyOf(vmi))
+		o := entry(ofVMI[vmi.UID])
+		o.Instances = append(o.Instances, *vmi)
 	}
 	for i := range all.Launchers {
-		o := entry(KeyOf(&all.Launchers[i]))
-		o.Launchers = append(o.Launchers, all.Launchers[i])
+		pod := &all.Launchers[i]
+		o := entry(cmp.Or(ofVMI[controllerUID(pod)], KeyOf(pod)))
+		o.Launchers = append(o.Launchers, *pod)
 	}
 	return byKey
 }

@@ -96,19 +96,28 @@ func (s *state) removePod(pod *corev1.Pod) decision {
 		return decision{reason: name + " terminates with its VM"}
 	case s.blocked[pod.UID] != "":
 		return decision{reason: name + " is waiting: " + s.blocked[pod.UID]}
-	case rankOf(pod) != rankMember:
-		return decision{verb: evict, pod: pod, reason: name + " is evicted"}
 	}
-	vmiUID := metav1.GetControllerOfNoCopy(pod).UID
-	for _, g := range s.Groups {
-		if m := g.First(func(m *quorum.Member) bool { return m.Instance == vmiUID }); m != nil {
-			return s.takeDown(g, m, pod)
-		}
+	if g, m := s.memberOf(pod); m != nil {
+		return s.takeDown(g, m, pod)
 	}
-	if s.now.Sub(pod.CreationTimestamp.Time) < time.Minute {
+	if rankOf(pod) == rankMember && s.now.Sub(pod.CreationTimestamp.Time) < time.Minute {
 		return decision{reason: name + " belongs to no known VMI yet"}
 	}
 	return decision{verb: evict, pod: pod, reason: name + " is evicted"} // its VMI has ended or is not a member
+}
+
+// memberOf returns the member that runs in the pod, or nil. The pod need not have its control plane's label.
+func (s *state) memberOf(pod *corev1.Pod) (*quorum.Group, *quorum.Member) {
+	owner := metav1.GetControllerOfNoCopy(pod)
+	if owner == nil || owner.Kind != "VirtualMachineInstance" {
+		return nil, nil
+	}
+	for _, g := range s.Groups {
+		if m := g.First(func(m *quorum.Member) bool { return m.Instance == owner.UID }); m != nil {
+			return g, m
+		}
+	}
+	return nil, nil
 }
 
 func (s *state) takeDown(g *quorum.Group, m *quorum.Member, pod *corev1.Pod) decision {

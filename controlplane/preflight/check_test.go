@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -259,9 +260,12 @@ func TestChangesToInstalledMembersAreNamed(t *testing.T) {
 	before := planeOf(t, clusterWith(t, objects{planeKey: "spec: {members: [{name: master}], dataDisks: [{name: etcd}]}"}))
 	vm, err := vmpolicy.Machine(before, 0, vmpolicy.Capabilities{})
 	require.NoError(t, err)
+	var retained []client.Object
 	check := func(spec, installed string) Report {
 		c := clusterWith(t, objects{planeKey: "{spec: {members: [{name: master}], " + spec + "}, status: {members: [{name: master, installed: " + installed + "}]}}"})
-		require.NoError(t, c.Create(t.Context(), vm.DeepCopy()))
+		for _, o := range append(retained, vm.DeepCopy()) {
+			require.NoError(t, c.Create(t.Context(), o))
+		}
 		return resultsOf(reportOf(t, c), "identity")
 	}
 	require.Regexp(t, "Failed .*master.*disk etcd is removed; network machines is removed", check(rename, "true"))
@@ -269,6 +273,9 @@ func TestChangesToInstalledMembersAreNamed(t *testing.T) {
 	require.Len(t, check("cpu: 4, dataDisks: [{name: etcd}, {name: logs}]", "true").With(Passed), 1)
 	vm.Status.ObservedGeneration = 1
 	require.Len(t, check(rename, "false").With(Failed), 1, "it has run")
+	vm.Status.ObservedGeneration = 0
+	retained = []client.Object{&corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: vm.Namespace, Name: "master-root"}}}
+	require.Len(t, check(rename, "false").With(Failed), 1, "its disk was retained")
 }
 
 func TestMetalLBMayBeAbsentOrBroken(t *testing.T) {

@@ -4,10 +4,13 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -28,11 +31,16 @@ func (f *Facts) checkUnadopted() Report {
 		WithFix(fmt.Sprintf("use another name, or run: kubevirt-redfish adopt -n %s %s %s", f.plane.Namespace, f.plane.Name, strings.Join(names, " ")))}
 }
 
-// mayHoldData also counts a VM that has ever started, which is when KubeVirt sets its observed generation: a recreated
-// control plane has lost its status.
+// mayHoldData is also true if the claims could not be read.
 func (f *Facts) mayHoldData(vm *kubevirtv1.VirtualMachine) bool {
-	return vm.Status.ObservedGeneration > 0 ||
-		slices.ContainsFunc(f.plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == vm.Name && m.Installed })
+	o := &member.Objects{Name: vm.Name, Plane: f.plane, VM: vm}
+	if f.unread[kindPVCs] == "" {
+		o.Claims = map[string]*corev1.PersistentVolumeClaim{}
+		for i := range f.pvcs {
+			o.Claims[f.pvcs[i].Name] = &f.pvcs[i]
+		}
+	}
+	return member.Assess(o, time.Time{}).Data != v1alpha1.DataBlank // no disk becomes blank with time
 }
 
 // checkIdentity names the changes that can cut an installed member off from its cluster or its data.

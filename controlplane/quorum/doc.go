@@ -1,15 +1,16 @@
 // Package quorum determines the health of control plane members and which of them may be taken down.
 //
 // The eviction guard, rollouts, host maintenance and the CLI all use this one rule. The package does no I/O and reads
-// no clock. It may import API types, vmpolicy, kubevirt/markers and internal/text.
+// no clock. It may import API types, vmpolicy, kubevirt/markers, internal/member and internal/text.
 //
 // Four names mean a reason not to take a member down. The first three are separate inputs, and the last is the decision:
 //
 //   - A [Refusal] is the quorum rule alone: another member is not healthy or is about to go down, this one is installing
 //     or migrating, or the control plane has no member to spare. It is the only one that is not a text, so that callers
 //     can see which member to wait for. It ignores AllowDowntime.
-//   - [Member.Hindrance] concerns one member, whatever the health of the others: it would not come back from a restart,
-//     because of its run strategy, its boot order or an ISO on node-local storage. Someone must change the VM.
+//   - [Member.Hindrance] concerns one member, whatever the health of the others: it is not known to come back from a
+//     restart with its data, because of its disks, its run strategy, its boot order or an ISO on node-local storage.
+//     Someone must change the VM or its disks.
 //   - [Group.Obstacle] concerns the whole control plane: its PDBs would deny every eviction, because several select its
 //     members or one can never be met. Someone must change the PDBs.
 //   - [Group.Blocker] returns the first of these three that applies, as text. AllowDowntime can waive the refusal, and

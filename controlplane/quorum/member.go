@@ -9,6 +9,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 )
 
 // Member is one VM of a control plane: its observed state and the phase derived from it.
@@ -36,6 +37,8 @@ type Member struct {
 	Installer bool
 	// Disc is true if a blank disk would fall through to a CD and no target health check can rule that out.
 	Disc bool
+	// Evidence says what its disks may hold, and whether they are the ones that it ran on. [Observe] sets it.
+	Evidence *member.Evidence
 	// Hindrance is why a restart would not restore the member, or "".
 	Hindrance string
 	// Failing is true if the target cluster reports a problem with this VMI, and Unknown if the only problem is that the
@@ -78,8 +81,8 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 	case m.Installer:
 		m.Installed, m.Problem = false, "booted from CD or network"
 		m.setInstallPhase(t, now)
-	case m.mayRunDisc(t, now):
-		m.Problem = cmp.Or(m.Problem, "may be running from the inserted ISO; eject it after installation")
+	case m.mayRunDisc(t):
+		m.Problem = cmp.Or(m.Problem, "may be running from the inserted ISO; after the installation, run `kubevirt-redfish connect` or eject the ISO")
 		m.setInstallPhase(t, now)
 	case ready && !now.Before(stable):
 		m.Phase, m.Since, m.Installed, m.InstallingSince = v1alpha1.MemberHealthy, stable, true, time.Time{}
@@ -100,10 +103,21 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 	}
 }
 
-// mayRunDisc reports whether this is an installation's first VMI, where a live ISO with a guest agent looks like the
-// installed system.
-func (m *Member) mayRunDisc(t Timing, now time.Time) bool {
-	return m.Disc && !m.Installed && cmp.Or(m.InstallingSince, m.Started).Equal(m.Started) && now.Before(m.Started.Add(t.Install))
+// mayRunDisc reports whether a live ISO with a guest agent may be posing as the installed system. An installer's reboot
+// rules that out, but a restart after the timeout does not: that may be the eviction of a stalled member.
+func (m *Member) mayRunDisc(t Timing) bool {
+	since := cmp.Or(m.InstallingSince, m.Started)
+	rebooted := m.Started.After(since) && m.Started.Before(since.Add(t.Install))
+	return m.Disc && !m.Installed && !rebooted
+}
+
+// checkDisks keeps a member that runs without its data from counting towards quorum. Its guest agent cannot tell.
+func (m *Member) checkDisks() {
+	for i := range m.Evidence.Disks {
+		if d := &m.Evidence.Disks[i]; d.Fault == member.Replaced {
+			m.Ready, m.Problem, m.Unknown = time.Time{}, "its "+d.String(), false
+		}
+	}
 }
 
 // setInstallPhase gives each new VMI time to start, even after the install timeout. A guest without an agent may be a

@@ -6,22 +6,31 @@ import (
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 const pinnedISO = "its ISO is on node-local storage and ties it to one node; eject the ISO"
 
 // nextSpec returns what the member's next VMI will be made from, or nil.
-func nextSpec(m *Member) *kubevirtv1.VirtualMachineInstanceSpec {
-	if m.VM == nil || m.VM.Spec.Template == nil {
-		return nil
-	}
-	return &m.VM.Spec.Template.Spec
-}
+func nextSpec(m *Member) *kubevirtv1.VirtualMachineInstanceSpec { return member.TemplateOf(m.VM) }
 
-// hindrance returns why a restart would not restore a running member, or "".
+// hindrance returns why a restart is not known to restore a running member, or "".
 func (o *Objects) hindrance(g *Group, m *Member) string {
-	if m.Started.IsZero() || m.Installer || nextSpec(m) == nil {
+	if !m.MayVote() {
+		return ""
+	}
+	if nextSpec(m) == nil {
+		return "no VM with the label " + markers.Cluster + "=" + g.Name + " would start it again; label its VM, or " + o.overrideAdvice(m)
+	}
+	if o.ClaimsDenied {
+		return "its disks cannot be checked; grant the permission to get and list persistentvolumeclaims"
+	}
+	if problem := o.diskProblem(m); problem != "" {
+		return problem + "; " + o.diskRemedies(m)
+	}
+	if m.Started.IsZero() || m.Installer {
 		return ""
 	}
 	switch strategy, _ := m.VM.RunStrategy(); {
@@ -34,6 +43,43 @@ func (o *Objects) hindrance(g *Group, m *Member) string {
 	default:
 		return ""
 	}
+}
+
+// diskProblem returns why the member's next start would lack data that it has now, or "".
+func (o *Objects) diskProblem(m *Member) string {
+	if o.Claims == nil {
+		return ""
+	}
+	if d := m.Evidence.Faulty(); d != nil {
+		return "its " + d.String()
+	}
+	next := member.DisksOf(nextSpec(m))
+	for _, d := range next {
+		if claim := o.Claims[d.ClaimName]; claim == nil || claim.DeletionTimestamp != nil {
+			return "its next start needs PersistentVolumeClaim " + d.ClaimName + ", which is missing or being deleted"
+		}
+	}
+	if o.Controls(m) && vmpolicy.Revision(m.VM) != m.VMI.Annotations[markers.Revision] {
+		return "" // a rollout removes a disk only after a confirmation
+	}
+	for _, d := range m.Evidence.Disks {
+		if !slices.ContainsFunc(next, func(kept member.Disk) bool { return kept.ClaimName == d.ClaimName }) {
+			return "its VM no longer has the PersistentVolumeClaim " + d.ClaimName
+		}
+	}
+	return ""
+}
+
+func (o *Objects) diskRemedies(m *Member) string {
+	remedies := "restore the disk, "
+	if o.Controls(m) {
+		remedies += "give it up with `kubevirt-redfish replace -n " + o.Namespace + " " + m.Name + "`, "
+	}
+	return remedies + "or " + o.overrideAdvice(m)
+}
+
+func (o *Objects) overrideAdvice(m *Member) string {
+	return "free the node with `kubevirt-redfish override " + m.Host + " --control-plane " + o.Namespace + "/" + o.Name + " --reason TEXT`"
 }
 
 // isPinnedByISO reports whether a medium, and no disk, ties the member to a node.

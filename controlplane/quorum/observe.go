@@ -15,6 +15,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -30,6 +31,10 @@ type Objects struct {
 	// Budgets holds every PDB in the namespace.
 	Budgets []policyv1.PodDisruptionBudget
 	Hosts   Hosts
+	// Claims holds, by name, the existing claims of the members' disks. If it is nil, the disks are not checked.
+	Claims map[string]*corev1.PersistentVolumeClaim
+	// ClaimsDenied is true if the reader may not read claims, so that no member is known to come back with its data.
+	ClaimsDenied bool
 	// PinnedClaims holds the names of the claims that are bound to a volume with node affinity. It is needed only for the
 	// volumes in the template of a VM that has a medium in a CD-ROM drive. See [vmpolicy.ClaimName].
 	PinnedClaims map[string]bool
@@ -51,11 +56,14 @@ func Observe(o *Objects, now time.Time) *Group {
 	o.collectMembers(g)
 	for _, m := range g.Members {
 		o.observeMember(m)
+		m.Evidence = member.Assess(o.memberObjects(m), now)
 		o.restoreStatus(m)
 		if m.Phase == "" {
 			m.checkHealth(o.currentVerdict(g, m, now), timing, now)
+			m.checkDisks()
 		}
 		m.UpdatePhase(timing, now)
+		m.Evidence.SetInstalled(m.Installed)
 		if o.hasLeftEtcd(m) {
 			m.Phase, m.Problem = v1alpha1.MemberLeaving, ""
 		}
@@ -96,20 +104,20 @@ func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 
 // collectMembers adds a member for each declared name, VM and VMI.
 func (o *Objects) collectMembers(g *Group) {
-	member := func(name string) *Member {
+	named := func(name string) *Member {
 		if g.Member(name) == nil {
 			g.Members = append(g.Members, &Member{Name: name})
 		}
 		return g.Member(name)
 	}
 	for i := 0; o.Plane != nil && i < int(o.Plane.Spec.Replicas); i++ {
-		member(vmpolicy.NameOf(o.Plane, i))
+		named(vmpolicy.NameOf(o.Plane, i))
 	}
 	for i := range o.Machines {
-		member(o.Machines[i].Name).VM = &o.Machines[i]
+		named(o.Machines[i].Name).VM = &o.Machines[i]
 	}
 	for i := range o.Instances {
-		member(o.Instances[i].Name).VMI = &o.Instances[i]
+		named(o.Instances[i].Name).VMI = &o.Instances[i]
 	}
 	g.Members = slices.DeleteFunc(g.Members, func(m *Member) bool { // like the PDB, count a foreign VM with the label only while it runs
 		return o.Plane != nil && m.VMI == nil && !Declared(o.Plane, m.Name) && !o.Controls(m)
@@ -117,22 +125,28 @@ func (o *Objects) collectMembers(g *Group) {
 	slices.SortFunc(g.Members, func(a, b *Member) int { return cmp.Compare(a.Name, b.Name) })
 }
 
+// ClaimNames returns the names that Claims must cover. The other fields must be set.
+func (o *Objects) ClaimNames() (names []string) {
+	var g Group
+	o.collectMembers(&g)
+	for _, m := range g.Members {
+		names = append(names, o.memberObjects(m).ClaimNames()...)
+	}
+	return names
+}
+
+func (o *Objects) memberObjects(m *Member) *member.Objects {
+	return &member.Objects{Name: m.Name, Plane: o.Plane, VM: m.VM, VMI: m.VMI, Claims: o.Claims}
+}
+
 // restoreStatus loads persisted state. Unmanaged VMs count as installed, which protects them best.
 func (o *Objects) restoreStatus(m *Member) {
-	if o.Plane == nil {
-		m.Installed = true
-		return
-	}
-	for _, previous := range o.Plane.Status.Members {
-		if previous.Name != m.Name {
-			continue
-		}
-		m.Installed, m.Agentless = previous.Installed, previous.Agentless
-		m.WasHealthy = previous.Instance == m.Instance &&
-			(previous.Phase == v1alpha1.MemberHealthy || previous.Phase == v1alpha1.MemberUnhealthy || previous.Phase == v1alpha1.MemberUnknown)
-		if previous.InstallingSince != nil {
-			m.InstallingSince = previous.InstallingSince.Time
-		}
+	previous := &m.Evidence.Previous
+	m.Installed, m.Agentless = m.Evidence.Installed || o.Plane == nil, previous.Agentless
+	m.WasHealthy = previous.Instance == m.Instance &&
+		(previous.Phase == v1alpha1.MemberHealthy || previous.Phase == v1alpha1.MemberUnhealthy || previous.Phase == v1alpha1.MemberUnknown)
+	if previous.InstallingSince != nil {
+		m.InstallingSince = previous.InstallingSince.Time
 	}
 }
 
@@ -153,6 +167,9 @@ func Declared(plane *v1alpha1.VirtualizedControlPlane, name string) bool {
 func (o *Objects) hasLeftEtcd(m *Member) bool {
 	if !o.Surplus(m) {
 		return false
+	}
+	if m.Evidence.Data == v1alpha1.DataBlank && m.Phase == v1alpha1.MemberOff { // it has never been an etcd member
+		return true
 	}
 	generation := VerdictOf(m.VM).Left
 	return m.VM.Annotations[markers.LeftEtcd] == "true" || generation != 0 && generation == o.Plane.Generation

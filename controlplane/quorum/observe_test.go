@@ -18,6 +18,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
+const afterInstallation = "after the installation, run `kubevirt-redfish connect` or eject the ISO"
+
 type edit = func(*quorum.Objects)
 
 func TestObserveDerivesMemberPhase(t *testing.T) {
@@ -62,11 +64,14 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		"install timeout":            {"stalled (for 1m0s): guest agent not connected", []edit{fresh, noAgent, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
 		"an empty tray first":        {"healthy (for 4m0s)", []edit{cdFirst}},
 		"a live ISO with an agent":   {"installing (for 5m0s): booted from CD or network", []edit{cdFirst, disc}},
-		"ISO behind a blank disk":    {"installing (for 5m0s): may be running from the inserted ISO; eject it after installation", []edit{fresh, disc}},
-		"ISO after install timeout":  {"healthy (for 4m0s)", []edit{fresh, disc, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
+		"ISO behind a blank disk":    {"installing (for 5m0s): may be running from the inserted ISO; " + afterInstallation, []edit{fresh, disc}},
+		"ISO after install timeout":  {"stalled (for 1m0s): may be running from the inserted ISO; " + afterInstallation, []edit{fresh, disc, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
 		"ISO with a healthy verdict": {"healthy (for 4m0s)", []edit{fresh, disc, verdict("cp1-prod-0-instance", "")}},
 		"ISO booted by a previous VMI": {"healthy (for 4m0s)", []edit{disc, func(o *quorum.Objects) {
 			o.Plane.Status.Members[0] = v1alpha1.MemberStatus{Name: "prod-0", InstallingSince: &metav1.Time{Time: fixture.Started.Add(-time.Minute)}}
+		}}},
+		"ISO of a stalled member that was restarted": {"installing (for 2h5m0s): may be running from the inserted ISO; " + afterInstallation, []edit{disc, func(o *quorum.Objects) {
+			o.Plane.Status.Members[0] = v1alpha1.MemberStatus{Name: "prod-0", InstallingSince: &metav1.Time{Time: fixture.Started.Add(-2 * time.Hour)}}
 		}}},
 		"the network first": {"installing (for 5m0s): booted from CD or network", []edit{cdFirst, func(o *quorum.Objects) { o.Instances[0].Spec.Domain.Devices.Interfaces[0].BootOrder = new(uint(1)) }}},
 		"two pods":          {"migrating", []edit{func(o *quorum.Objects) { o.Launchers = append(o.Launchers, o.Launchers[0]) }}},

@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -90,7 +91,9 @@ func (g *Group) DisruptionAllowed() bool {
 // ready pods, so it never lets guests without an agent go. It is not relaxed for them, because it must hold while the
 // controller is down. Instead the pod is deleted when [Group.Blocker] allows it.
 func (g *Group) BudgetBlocks(m *Member) bool {
-	ready := g.Count(func(other *Member) bool { return other != m && readiness(other.Pod).Status == corev1.ConditionTrue })
+	ready := g.Count(func(other *Member) bool { // the PDB does not see a pod that has lost its label
+		return other != m && readiness(other.Pod).Status == corev1.ConditionTrue && other.Pod.Labels[markers.Cluster] == g.Name
+	})
 	return g.Managed && ready < vmpolicy.MinAvailable(len(g.Members))
 }
 

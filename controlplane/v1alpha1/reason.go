@@ -19,7 +19,7 @@ const (
 	// ReasonCreating is set while a member of the spec has no VM that the control plane owns, or that VM is being deleted.
 	ReasonCreating = "Creating"
 	// ReasonAwaitingDisks is set while the VMs exist, but a member's DataVolume is neither ready nor waiting for its
-	// first consumer.
+	// first consumer, or a member has lost a disk.
 	ReasonAwaitingDisks = "AwaitingDisks"
 	// ReasonAwaitingAdoption is set while nothing is created, because the VMs of an unmanaged control plane have this
 	// one's name in their vcp-cluster label.
@@ -67,6 +67,9 @@ const (
 	ReasonInstalling = "Installing"
 	// ReasonInstallTimeout is set, with status False, while a member is in phase Stalled.
 	ReasonInstallTimeout = "InstallTimeout"
+	// ReasonDisksMayHoldData is set, with status False, while a member that is not known to be installed has used disks,
+	// for example after a restore. An installer would overwrite them.
+	ReasonDisksMayHoldData = "DisksMayHoldData"
 	// ReasonAwaitingInstaller is set, with status True, while a member is neither installed nor leaving, for example
 	// because it has never been powered on.
 	ReasonAwaitingInstaller = "AwaitingInstaller"
@@ -94,8 +97,11 @@ const (
 // or installed and neither healthy nor leaving. A reason that starts with Member ends with the [MemberPhase] of the
 // first degraded member that no drain explains.
 const (
-	// ReasonAsExpected is set while no member is degraded.
+	// ReasonAsExpected is set while no member is degraded or has lost a disk.
 	ReasonAsExpected = "AsExpected"
+	// ReasonDiskLost is set while a claim of a used member is terminating, missing or not the one that it ran on. It
+	// outranks the other reasons.
+	ReasonDiskLost = "DiskLost"
 	// ReasonHostMaintenance is set while every degraded member is stopping on a cordoned node or waiting for one, and
 	// while the only degraded member starts again after that. The drain need not come from a HostMaintenance.
 	ReasonHostMaintenance = "HostMaintenance"
@@ -141,7 +147,7 @@ const (
 	// spec.allowDowntime does not permit that.
 	ReasonRestartRequired = "RestartRequired"
 	// ReasonConfirmationRequired is set while a rollout waits for a confirmation, because the spec changes the identity
-	// or disks of a member that may hold data.
+	// or disks of a member that may hold data, or because such a member would get a new VM or another disk.
 	ReasonConfirmationRequired = "ConfirmationRequired"
 	// ReasonAddressesLost is set while a rollout waits for a confirmation, because a healthy member has none of its
 	// known addresses.

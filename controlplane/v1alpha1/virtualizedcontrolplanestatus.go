@@ -64,6 +64,14 @@ type MemberStatus struct {
 	GuestAgent bool `json:"guestAgent,omitempty"`
 	// Agentless is true if the guest has never run a guest agent, so that its health rests on the target cluster alone.
 	Agentless bool `json:"agentless,omitempty"`
+	// VM is the UID and Revision the template revision of its VirtualMachine. They outlast the VM's deletion.
+	VM       types.UID `json:"vm,omitempty"`
+	Revision string    `json:"revision,omitempty"`
+	// Data is what its disks may hold.
+	Data MemberData `json:"data,omitempty"`
+	// Disks are the claims that it must come back with.
+	// +listType=atomic
+	Disks []MemberDisk `json:"disks,omitempty"`
 	// RootVolume is the UID of the PersistentVolumeClaim that Installed refers to.
 	RootVolume types.UID `json:"rootVolume,omitempty"`
 	// Installed is true from its first healthy boot from disk until it boots an installer again or gets a blank root disk.
@@ -85,6 +93,28 @@ type MemberStatus struct {
 	// BMCSecretName names the Secret in this namespace with its BMC credentials.
 	BMCSecretName string `json:"bmcSecretName,omitempty"`
 }
+
+// MemberDisk identifies the PersistentVolumeClaim of one disk.
+type MemberDisk struct {
+	// Name of the disk in the VM.
+	Name      string `json:"name"`
+	ClaimName string `json:"claimName"`
+	// UID of the claim. It is empty if the claim was already missing when the member was first observed.
+	UID types.UID `json:"uid,omitempty"`
+}
+
+// MemberData is Blank, FirstInstallation or Used.
+type MemberData string
+
+// MemberData values.
+const (
+	// DataBlank means that the controller created the disks and no guest has run on them.
+	DataBlank MemberData = "Blank"
+	// DataFirstInstallation means that the disks were blank less than installTimeout ago, and are not yet installed.
+	DataFirstInstallation MemberData = "FirstInstallation"
+	// DataUsed means that the disks may hold data. It includes every case that is not known to be one of the others.
+	DataUsed MemberData = "Used"
+)
 
 // MemberPhase is Missing, Off, Pending, Installing, Stalled, Starting, Healthy, Unhealthy, Unknown, Migrating, Stopping,
 // Lost or Leaving.

@@ -61,6 +61,9 @@ func (s *scope) provisioned(next step, failure error) metav1.Condition {
 	}) != nil {
 		return condFalse(v1alpha1.Provisioned, v1alpha1.ReasonCreating, next.message)
 	}
+	if lost := s.describeDiskFaults(); lost != "" {
+		return condFalse(v1alpha1.Provisioned, v1alpha1.ReasonAwaitingDisks, lost)
+	}
 	if volume := s.unusableVolume(); volume != "" {
 		return condFalse(v1alpha1.Provisioned, v1alpha1.ReasonAwaitingDisks, volume)
 	}
@@ -102,7 +105,11 @@ func (s *scope) installing() metav1.Condition {
 	if stalled := s.describeMembers(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberStalled }); stalled != "" {
 		return condFalse(v1alpha1.Installing, v1alpha1.ReasonInstallTimeout, stalled)
 	}
-	if waiting := s.describeMembers(func(m *quorum.Member) bool { return !m.Installed && m.Phase != v1alpha1.MemberLeaving }); waiting != "" {
+	isWaiting := func(m *quorum.Member) bool { return !m.Installed && m.Phase != v1alpha1.MemberLeaving }
+	if used := s.describeMembers(func(m *quorum.Member) bool { return isWaiting(m) && m.Evidence.Data == v1alpha1.DataUsed }); used != "" {
+		return condFalse(v1alpha1.Installing, v1alpha1.ReasonDisksMayHoldData, used+"; an installer would overwrite disks that may hold data")
+	}
+	if waiting := s.describeMembers(isWaiting); waiting != "" {
 		return condTrue(v1alpha1.Installing, v1alpha1.ReasonAwaitingInstaller, waiting)
 	}
 	return condFalse(v1alpha1.Installing, v1alpha1.ReasonInstalled, "")
@@ -149,7 +156,21 @@ func isDegraded(m *quorum.Member) bool {
 	return m.Phase == v1alpha1.MemberStalled || m.Installed && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving
 }
 
+// describeDiskFaults names the disks that members have lost or are about to lose, other than by a replacement.
+func (s *scope) describeDiskFaults() string {
+	var all []string
+	for _, m := range s.group.Members {
+		if d := m.Evidence.Faulty(); d != nil && !m.Evidence.Replacing && s.desired[m.Name] != nil {
+			all = append(all, m.Name+": "+d.String())
+		}
+	}
+	return strings.Join(all, "; ")
+}
+
 func (s *scope) degraded() metav1.Condition {
+	if lost := s.describeDiskFaults(); lost != "" {
+		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonDiskLost, lost+"; such a member is not restarted until its disk is restored or it is replaced")
+	}
 	if s.group.First(isDegraded) == nil {
 		return condFalse(v1alpha1.Degraded, v1alpha1.ReasonAsExpected, "")
 	}

@@ -1,7 +1,9 @@
 package vcp
 
 import (
+	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"net/netip"
@@ -9,10 +11,11 @@ import (
 	"strings"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
-	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -22,7 +25,7 @@ import (
 func (s *scope) identityHold(members []candidate) step {
 	affected := map[string][]string{}
 	for _, c := range members {
-		if c.oldTemplate && s.mayHoldData(c.Member) {
+		if c.oldTemplate && c.Evidence.Data != v1alpha1.DataBlank {
 			for _, change := range vmpolicy.IdentityChanges(s.desired[c.Name], c.VM) {
 				affected[change] = append(affected[change], c.Name)
 			}
@@ -35,24 +38,46 @@ func (s *scope) identityHold(members []candidate) step {
 	for _, change := range slices.Sorted(maps.Keys(affected)) {
 		details = append(details, strings.Join(affected[change], ", ")+": "+change)
 	}
-	return s.hold(v1alpha1.ReasonConfirmationRequired, "the spec changes the identity or disks of members that may hold data", s.specToken(), details)
+	return s.hold(v1alpha1.ReasonConfirmationRequired, "the spec changes the identity or disks of members that may hold data; correct the spec", s.specToken(), details)
 }
 
-// mayHoldData does not rely on Installed alone: a guest may work without ever being healthy, and a recreated control
-// plane has lost its status.
-func (s *scope) mayHoldData(m *quorum.Member) bool {
-	switch created := &s.Plane.CreationTimestamp; {
-	case m.Installed, m.Phase == v1alpha1.MemberStalled:
-		return true
-	case m.Installer:
-		return false
-	case m.MayVote(), m.VM.Status.ObservedGeneration > 0, m.VM.CreationTimestamp.Before(created): // KubeVirt sets the generation at the first start
-		return true
-	default:
-		return slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool {
-			return v.Labels[markers.Member] == m.Name && v.CreationTimestamp.Before(created)
-		})
+// diskHold returns the step that waits while a member that may hold data would get a new VM or other disks, or the zero
+// step.
+func (s *scope) diskHold() step {
+	var tokens, details []string
+	for _, m := range s.group.Members {
+		if m.Evidence.Token == "" || s.desired[m.Name] == nil {
+			continue
+		}
+		tokens = append(tokens, m.Evidence.Token)
+		for _, consequence := range m.Evidence.Consequences() {
+			details = append(details, m.Name+" "+consequence)
+		}
 	}
+	if len(tokens) == 0 {
+		return step{}
+	}
+	return s.hold(v1alpha1.ReasonConfirmationRequired, "members that may hold data lack their VMs or disks; restore those",
+		strings.Join(tokens, member.TokenSeparator), details)
+}
+
+// isHeld reports whether a member's VM may not be created without a confirmation.
+func isHeld(m *quorum.Member) bool { return m.VM == nil && m.Evidence.Token != "" }
+
+// reclaimHeldVMs looks for VMs that only seem absent because they lost their label. Taking them back needs no consent.
+func (s *scope) reclaimHeldVMs(ctx context.Context) (err error) {
+	for _, m := range s.group.Members {
+		if !isHeld(m) || s.desired[m.Name] == nil || s.Plane.Spec.Paused {
+			continue
+		}
+		var vm kubevirtv1.VirtualMachine
+		failure := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: m.Name}, &vm)
+		if failure == nil {
+			failure = s.reclaimVM(ctx, &vm)
+		}
+		err = errors.Join(err, client.IgnoreNotFound(failure))
+	}
+	return err
 }
 
 // addressHold returns the step that waits while a member has lost its addresses, or the zero step. Its token extends
@@ -75,7 +100,7 @@ func (s *scope) addressHold() step {
 	if s.Plane.Annotations[markers.Confirm] == token {
 		return step{}
 	}
-	return s.hold(v1alpha1.ReasonAddressesLost, "a member has lost its addresses, so its etcd may be unreachable", token, details)
+	return s.hold(v1alpha1.ReasonAddressesLost, "a member has lost its addresses, so its etcd may be unreachable; correct the spec", token, details)
 }
 
 // hasLostAddresses reports whether a healthy member has none of its known addresses. One is enough, since VIPs move.
@@ -114,11 +139,11 @@ func stableAddresses(m *quorum.Member) (all []string) {
 	return all
 }
 
-// hold puts the command before the details, because Events are truncated. Unpausing changes the token, so a paused
-// control plane shows none.
+// hold takes a problem that ends with its remedy. It puts the command before the details, because Events are
+// truncated. Unpausing changes the token, so a paused control plane shows none.
 func (s *scope) hold(reason, problem, token string, details []string) step {
 	if !s.Plane.Spec.Paused {
-		problem += fmt.Sprintf("; correct the spec, or confirm with\nkubectl annotate vcp -n %s %s --overwrite %s=%s", s.Plane.Namespace, s.Plane.Name, markers.Confirm, token)
+		problem += fmt.Sprintf(", or confirm with\nkubectl annotate vcp -n %s %s --overwrite %s=%s", s.Plane.Namespace, s.Plane.Name, markers.Confirm, token)
 	}
 	return step{reason: reason, message: problem + "\n" + strings.Join(details, "\n")}
 }

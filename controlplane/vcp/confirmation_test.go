@@ -54,17 +54,18 @@ func TestStoppedMembersNeedConfirmationOnlyIfTheyMayHoldData(t *testing.T) {
 	}{
 		"never started": {func(*quorum.Objects) {}, false},
 		"installed": {func(o *quorum.Objects) {
-			o.Plane.Status.Members = []v1alpha1.MemberStatus{{Name: "prod-1", Installed: true}}
+			o.Plane.Status.Members[1].Installed = true
 		}, true},
 		"has run":                   {func(o *quorum.Objects) { o.Machines[1].Status.ObservedGeneration = 1 }, true},
 		"control plane was renewed": {func(o *quorum.Objects) { o.Plane.CreationTimestamp = metav1.NewTime(fixture.Started.Add(time.Minute)) }, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestEnv(t, func(o *quorum.Objects) {
-				o.Plane.Status.Members = nil
+				o.Plane.Status.Members = []v1alpha1.MemberStatus{{Name: "prod-0"}, {Name: "prod-1"}, {Name: "prod-2"}} // of a release without records
 				for i := range o.Machines {
-					o.Machines[i].Spec.RunStrategy, o.Instances[i].Status.Phase = new(kubevirtv1.RunStrategyHalted), kubevirtv1.Succeeded
+					o.Machines[i].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
 				}
+				o.Instances, o.Launchers = nil, nil
 				c.edit(o)
 			})
 			s.changeSpec(renameNetwork)

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -90,8 +91,9 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	return builder.ControllerManagedBy(mgr).WithOptions(controller.Options{MaxConcurrentReconciles: workers, RateLimiter: retries}).
 		For(&v1alpha1.VirtualizedControlPlane{}, builder.WithPredicates(r.notePropagation())).
 		Watches(&kubevirtv1.VirtualMachine{}, hosting.EnqueueGroup).
-		Watches(&kubevirtv1.VirtualMachineInstance{}, hosting.EnqueueGroup).
-		Watches(&corev1.Pod{}, hosting.EnqueueGroup).
+		Watches(&kubevirtv1.VirtualMachineInstance{}, handler.EnqueueRequestsFromMapFunc(r.requestsOfOwner)).
+		Watches(&corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(r.requestsOfOwner)).
+		Watches(&corev1.PersistentVolumeClaim{}, handler.EnqueueRequestsFromMapFunc(r.requestsOfClaim)).
 		Watches(&cdiv1.DataVolume{}, hosting.EnqueueGroup).
 		Watches(&policyv1.PodDisruptionBudget{}, sameNamespace).
 		Watches(&corev1.Node{}, all, builder.WithPredicates(hosting.NoHeartbeats)).
@@ -99,6 +101,22 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		Watches(&coordinationv1.Lease{}, all, builder.WithPredicates(hosting.FreshnessChanged)).
 		Watches(&corev1.Secret{}, all, builder.WithPredicates(shrunk)).
 		Complete(r)
+}
+
+func (r *Reconciler) requestsOfOwner(ctx context.Context, o client.Object) []reconcile.Request {
+	plane, _ := membership.PlaneOf(ctx, r.Client, o) // fails only at shutdown
+	if plane.Name == "" {
+		return nil
+	}
+	return []reconcile.Request{{NamespacedName: plane}}
+}
+
+// requestsOfClaim returns all control planes in the namespace for a claim without the label, such as an adopted one.
+func (r *Reconciler) requestsOfClaim(ctx context.Context, claim client.Object) []reconcile.Request {
+	if plane := hosting.KeyOf(claim); plane.Name != "" {
+		return []reconcile.Request{{NamespacedName: plane}}
+	}
+	return r.requestsIn(ctx, claim.GetNamespace())
 }
 
 func (r *Reconciler) requestsIn(ctx context.Context, namespace string) (requests []reconcile.Request) {
@@ -118,8 +136,6 @@ type scope struct {
 	now     time.Time
 	group   *quorum.Group
 	volumes []cdiv1.DataVolume
-	// roots holds the UID of each member's root claim.
-	roots map[string]types.UID
 	// generatedSecrets holds those that this reconcile has read or created.
 	generatedSecrets []*corev1.Secret
 	// requeue is 0 to wait for an event.
@@ -168,9 +184,6 @@ func (s *scope) reconcile(ctx context.Context) error {
 	if !slices.Contains(s.Plane.Finalizers, markers.Finalizer) {
 		return hosting.SetFinalizer(ctx, s.Client, s.Plane, true)
 	}
-	if err := s.observeRootVolumes(ctx); err != nil {
-		return err
-	}
 	if until := s.group.Until(); !until.IsZero() {
 		s.requeueIn(until.Sub(s.now))
 	}
@@ -182,11 +195,12 @@ func (s *scope) reconcile(ctx context.Context) error {
 // applyChanges runs every part and joins their errors. The parts are independent: a VM that cannot be created must not
 // delay the revocation of a password, for example. The order decides which failure the status shows.
 func (s *scope) applyChanges(ctx context.Context, next *step) error {
-	err := s.invalid
-	if next.verb == create { // a VM gets the class only if it exists, and is created without it otherwise
+	err := errors.Join(s.invalid, s.recordDisks(ctx)) // before a step deletes a VM, which is evidence about its disks
+	if next.verb == create {                          // a VM gets the class only if it exists, and is created without it otherwise
 		err = errors.Join(err, s.ensurePriorityClass(ctx))
 	}
-	return errors.Join(err, s.applyStep(ctx, next), s.reconcileVMs(ctx), s.reconcileVolumes(ctx), s.reconcileCredentials(ctx), s.reconcileOwners(ctx))
+	return errors.Join(err, s.applyStep(ctx, next), s.reclaimHeldVMs(ctx), s.reconcileVMs(ctx), s.reconcileVolumes(ctx),
+		s.reconcileCredentials(ctx), s.reconcileOwners(ctx), s.recordUsedMembers(ctx))
 }
 
 // reportFailures updates the status, which shows only the first failure that is not a conflict, so that its message

@@ -16,6 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -28,11 +29,18 @@ func (s *scope) readVolumes(ctx context.Context) error {
 	return err
 }
 
-// ensureVolumes creates a member's missing DataVolumes. It rejects a foreign one, which an installer would wipe.
-func (s *scope) ensureVolumes(ctx context.Context, member string) error {
-	for _, want := range vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, member)) {
-		if slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool { return v.Name == want.Name }) || s.isReplaced(s.group.Member(member), want) ||
-			s.isAdoptedClaim(ctx, member, want) {
+// ensureVolumes creates a member's missing DataVolumes, unless that would hide the loss of its data. It rejects a foreign
+// one, which an installer would wipe.
+func (s *scope) ensureVolumes(ctx context.Context, name string) error {
+	m := s.group.Member(name)
+	if m.VM == nil {
+		if err := s.awaitDeletedVolumes(m); err != nil {
+			return err
+		}
+	}
+	for _, want := range vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, name)) {
+		if slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool { return v.Name == want.Name }) || s.isReplaced(m, want) ||
+			s.isAdoptedClaim(ctx, name, want) || !m.Evidence.MayCreate(want.Name) {
 			continue
 		}
 		var existing cdiv1.DataVolume
@@ -45,6 +53,16 @@ func (s *scope) ensureVolumes(ctx context.Context, member string) error {
 			return err
 		case !s.isManaged(&existing):
 			return nameTaken("DataVolume", want.Name)
+		}
+	}
+	return nil
+}
+
+// awaitDeletedVolumes keeps a new VM from starting on a claim that is being deleted.
+func (s *scope) awaitDeletedVolumes(m *quorum.Member) error {
+	for i := range m.Evidence.Disks {
+		if d := &m.Evidence.Disks[i]; d.IsTerminating() {
+			return provisionError{v1alpha1.ReasonCreating, "PersistentVolumeClaim " + d.ClaimName + " is being deleted"}
 		}
 	}
 	return nil
@@ -63,33 +81,37 @@ func (s *scope) isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
 	})
 }
 
-func (s *scope) isAdoptedVolume(member string, want *cdiv1.DataVolume) bool {
+func (s *scope) isAdoptedVolume(name string, want *cdiv1.DataVolume) bool {
 	return slices.ContainsFunc(s.Plane.Spec.Members, func(m v1alpha1.Member) bool {
-		return m.Name == member && slices.ContainsFunc(m.Volumes, func(v v1alpha1.MemberVolume) bool { return v.ClaimName == want.Name })
+		return m.Name == name && slices.ContainsFunc(m.Volumes, func(v v1alpha1.MemberVolume) bool { return v.ClaimName == want.Name })
 	})
 }
 
 // isAdoptedClaim reports whether an adopted member's disk is a claim that needs no DataVolume. After a failed read,
 // createVolume reads the claim again.
-func (s *scope) isAdoptedClaim(ctx context.Context, member string, want *cdiv1.DataVolume) bool {
+func (s *scope) isAdoptedClaim(ctx context.Context, name string, want *cdiv1.DataVolume) bool {
 	var claim corev1.PersistentVolumeClaim
-	if !s.isAdoptedVolume(member, want) || s.Client.Get(ctx, client.ObjectKeyFromObject(want), &claim, client.UnsafeDisableDeepCopy) != nil {
+	if !s.isAdoptedVolume(name, want) || s.Client.Get(ctx, client.ObjectKeyFromObject(want), &claim, client.UnsafeDisableDeepCopy) != nil {
 		return false
 	}
 	return claim.DeletionTimestamp == nil && !slices.ContainsFunc(claim.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Kind == "DataVolume" })
 }
 
 func (s *scope) createVolume(ctx context.Context, want *cdiv1.DataVolume) error {
-	switch err := s.Client.Get(ctx, client.ObjectKeyFromObject(want), &corev1.PersistentVolumeClaim{}); {
+	var claim corev1.PersistentVolumeClaim
+	switch err := s.Live.Get(ctx, client.ObjectKeyFromObject(want), &claim); {
+	case err == nil && claim.DeletionTimestamp != nil:
+		return provisionError{v1alpha1.ReasonAwaitingDisks, "PersistentVolumeClaim " + want.Name + " is being deleted"}
 	case err == nil:
 		return provisionError{v1alpha1.ReasonNameTaken, "PersistentVolumeClaim " + want.Name + " already exists without a DataVolume"}
 	case !apierrors.IsNotFound(err):
 		return err
 	}
+	metav1.SetMetaDataAnnotation(&want.ObjectMeta, member.RecordAnnotation, member.BlankRecord(s.Plane.UID))
 	return s.Client.Create(ctx, want)
 }
 
-// reconcileVolumes recreates deleted DataVolumes and applies the deletion policy after a scale-down. It continues
+// reconcileVolumes creates missing DataVolumes and applies the deletion policy after a scale-down. It continues
 // after a failure: the deletions concern other members, make their own checks, and may free the quota that was lacking.
 func (s *scope) reconcileVolumes(ctx context.Context) (err error) {
 	if s.Plane.Spec.Paused {
@@ -100,17 +122,20 @@ func (s *scope) reconcileVolumes(ctx context.Context) (err error) {
 			err = errors.Join(err, s.ensureVolumes(ctx, m.Name))
 		}
 	}
-	return errors.Join(err, s.deleteVolumes(ctx, func(member string) bool { return !quorum.Declared(s.Plane, member) }))
+	return errors.Join(err, s.deleteVolumes(ctx, func(name string) bool { return !quorum.Declared(s.Plane, name) }))
 }
 
 // deleteVolumes applies the Delete policy to unwanted members once a live read shows that the VM is gone.
-func (s *scope) deleteVolumes(ctx context.Context, unwanted func(member string) bool) error {
+func (s *scope) deleteVolumes(ctx context.Context, unwanted func(name string) bool) error {
 	if s.Plane.Spec.DeletionPolicy != v1alpha1.DeleteDisks {
 		return nil
 	}
 	for i := range s.volumes {
 		v := &s.volumes[i]
 		name := v.Labels[markers.Member]
+		if v.Spec.Source == nil || v.Spec.Source.Blank == nil { // a clone copies the labels, but is not ours
+			continue
+		}
 		if m := s.group.Member(name); v.DeletionTimestamp != nil || !unwanted(name) || m != nil && m.VM != nil {
 			continue
 		}

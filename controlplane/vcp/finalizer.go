@@ -54,6 +54,7 @@ func (s *scope) finalize(ctx context.Context) error {
 	case reason != "":
 		err = s.orphan(ctx, vms, reason)
 	case len(vms) > 0:
+		s.releaseBlankDisks(ctx)
 		return s.deleteAll(ctx, vms) // the watch reports when they are gone
 	default:
 		err = s.deleteRest(ctx)

@@ -29,6 +29,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -78,6 +79,7 @@ func (f *fleet) populate(t testing.TB, planes int) {
 	for n := range planes {
 		o := fixture.ControlPlane(fmt.Sprint("cp", n))
 		o.Plane.Finalizers, f.owners[o.Namespace] = []string{markers.Finalizer}, fixture.Owners(o.Plane)
+		o.Plane.Annotations = map[string]string{member.UsedAnnotation: "prod-0,prod-1,prod-2"}
 		f.objects, f.requests = append(f.objects, fixture.Namespaced(o)...), append(f.requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o.Plane)})
 		for i, vm := range o.Machines {
 			var err error
@@ -86,7 +88,10 @@ func (f *fleet) populate(t testing.TB, planes int) {
 			hashes.Data[string(vm.UID)] = entry
 			disk, volume := vmpolicy.DataVolumes(o.Plane, i)[0], &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: string(vm.UID)}}
 			disk.Status.Phase = cdiv1.Succeeded
-			f.objects = append(f.objects, disk, volume, &corev1.PersistentVolumeClaim{ObjectMeta: disk.ObjectMeta, Spec: corev1.PersistentVolumeClaimSpec{VolumeName: volume.Name}})
+			claim := o.Claims[disk.Name]
+			claim.Spec.VolumeName = volume.Name
+			claim.Annotations = map[string]string{member.RecordAnnotation: `{"v":1,"state":"Installed"}`}
+			f.objects = append(f.objects, disk, volume)
 		}
 	}
 }

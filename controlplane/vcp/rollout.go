@@ -21,8 +21,8 @@ type rollout struct {
 	paused  bool
 	// underWay is true if the last restarted member has yet to be checked.
 	underWay bool
-	// identityHold and addressHold are zero unless the rollout needs a confirmation.
-	identityHold, addressHold step
+	// The holds are zero unless the rollout needs a confirmation.
+	diskHold, identityHold, addressHold step
 }
 
 // candidate is a member and how it differs from the spec.
@@ -85,10 +85,14 @@ func (r *rollout) nextChange() step {
 		}
 	}
 	down, upgrade := r.scaleDown(), r.nextUpdate()
-	if down.verb == "" && upgrade.verb != "" {
+	switch {
+	case down.verb != "":
+		return down
+	case upgrade.verb != "":
 		return upgrade
+	default:
+		return cmp.Or(r.diskHold, down, upgrade)
 	}
-	return cmp.Or(down, upgrade)
 }
 
 // scaleDown deletes members that have left etcd, one at a time, while no installed member is down.
@@ -142,6 +146,9 @@ func (r *rollout) updateStep(c candidate) step {
 	switch reason := r.updateBlocker(c); {
 	case reason != "":
 		s.message = c.Name + " is waiting: " + reason
+		if c.oldTemplate && c.Installed && r.group.Count((*quorum.Member).Healthy) == 0 {
+			s.message += "; if the target cluster is down and needs this change, stop all members, which applies it, and start them again"
+		}
 	case c.oldTemplate:
 		s.verb, s.message = update, c.Name+" is being updated"
 	case c.Phase == v1alpha1.MemberPending:

@@ -29,7 +29,8 @@ func (s *scope) updateStatus(ctx context.Context, next step, failure error) erro
 	}
 	status := s.buildStatus(s.provisioned(next, failure), s.placed(), s.installing(), s.available(), s.degraded(), s.progressing(next), compliant, s.etcdVerified())
 	for i, m := range s.group.Members {
-		status.Members[i].RootVolume, status.Members[i].KnownAddresses = s.roots[m.Name], s.knownAddresses(m, next)
+		m.Evidence.Remember(&status.Members[i], m.VM)
+		status.Members[i].KnownAddresses = s.knownAddresses(m, next)
 	}
 	if equality.Semantic.DeepEqual(status, s.Plane.Status) {
 		return nil

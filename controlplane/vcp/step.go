@@ -15,6 +15,7 @@ import (
 
 func (s *scope) newRollout() *rollout {
 	r := &rollout{group: s.group, budget: s.currentBudget(), paused: s.Plane.Spec.Paused, underWay: s.isUnderWay(), addressHold: s.addressHold()}
+	r.diskHold = s.diskHold()
 	for _, m := range s.group.Members {
 		c := candidate{Member: m, surplus: s.Surplus(m), deleting: m.VM != nil && m.VM.DeletionTimestamp != nil}
 		switch want := s.desired[m.Name]; {
@@ -22,7 +23,7 @@ func (s *scope) newRollout() *rollout {
 			continue
 		case c.surplus, c.deleting:
 		case !s.Controls(m):
-			c.absent = true
+			c.absent = !isHeld(m)
 		default:
 			revision := vmpolicy.Revision(want)
 			c.oldTemplate = vmpolicy.Revision(m.VM) != revision

@@ -19,6 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/uuid"
 	restfake "k8s.io/client-go/rest/fake"
 	clienttesting "k8s.io/client-go/testing"
 	"k8s.io/client-go/tools/events"
@@ -59,14 +60,22 @@ func newTestEnv(t *testing.T, edits ...func(*quorum.Objects)) *testEnv {
 	objects := fixture.Namespaced(o)
 	for i := range o.Machines {
 		disk := vmpolicy.DataVolumes(o.Plane, i)[0]
-		objects = append(objects, fixture.Host(i), disk, newClaim(disk.Name, "first"))
+		objects = append(objects, fixture.Host(i), disk)
 	}
+	s := newEmptyTestEnv(t, objects...)
+	s.settle()
+	return s
+}
+
+// newEmptyTestEnv has only these objects, and has not reconciled yet.
+func newEmptyTestEnv(t *testing.T, objects ...client.Object) *testEnv {
+	t.Helper()
 	scheme := hosting.Scheme()
 	codecs := serializer.NewCodecFactory(scheme)
 	tracker := clienttesting.NewObjectTracker(scheme, codecs.UniversalDecoder()) // the default one cannot track a VMI's unsigned fields
 	s := &testEnv{T: t, events: make(chan string, 1000)}
-	s.client = fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(objects...).WithStatusSubresource(o.Plane).
-		WithInterceptorFuncs(interceptor.Funcs{Delete: s.interceptDelete}).Build()
+	s.client = fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(objects...).WithStatusSubresource(&v1alpha1.VirtualizedControlPlane{}).
+		WithInterceptorFuncs(interceptor.Funcs{Create: createWithUID, Delete: s.interceptDelete}).Build()
 	core := &restfake.RESTClient{GroupVersion: corev1.SchemeGroupVersion, NegotiatedSerializer: codecs.WithoutConversion()}
 	core.Client = restfake.CreateHTTPClient(func(r *http.Request) (*http.Response, error) {
 		s.evicted = strings.TrimPrefix(path.Base(path.Dir(r.URL.Path)), "launcher-")
@@ -76,8 +85,15 @@ func newTestEnv(t *testing.T, edits ...func(*quorum.Objects)) *testEnv {
 		Client: s.client, Live: s.client, Core: core, ServerNamespace: "ours", Recorder: &events.FakeRecorder{Events: s.events},
 		Logger: slog.New(slog.DiscardHandler), Now: func() time.Time { return fixture.Started.Add(30 * time.Minute) },
 	}
-	s.settle()
 	return s
+}
+
+// createWithUID gives a new object a UID, as an API server does.
+func createWithUID(ctx context.Context, c client.WithWatch, o client.Object, options ...client.CreateOption) error {
+	if o.GetUID() == "" {
+		o.SetUID(uuid.NewUUID())
+	}
+	return c.Create(ctx, o, options...)
 }
 
 // interceptDelete records the deletion of a pod, which replaces an eviction that only the PDB would deny.

@@ -70,7 +70,7 @@ func memberPriorityClass() client.Object {
 }
 
 func TestDefaultsReachAMemberOnlyAtCreationUpdateOrRestart(t *testing.T) {
-	c := newVMCluster(t, func(*quorum.Objects) {}, memberPriorityClass())
+	c := newVMCluster(t, withoutDisks, memberPriorityClass())
 	before := c.vm("prod-0").Spec
 	require.NoError(t, c.scope().reconcileVMs(t.Context()))
 	require.Equal(t, before, c.vm("prod-0").Spec, "an upgrade changes no VM")
@@ -107,6 +107,7 @@ func TestMissingPriorityClassIsNotUsed(t *testing.T) {
 func TestPausedControlPlaneKeepsDriftAndCreatesNoDisks(t *testing.T) {
 	for paused, want := range map[bool]struct{ cores, disks int }{true: {1, 0}, false: {8, 3}} {
 		c := newVMCluster(t, func(o *quorum.Objects) {
+			withoutDisks(o)
 			o.Plane.Spec.Paused, o.Plane.Spec.BMC.ResetProtection, o.Machines[0].Spec.Template.Spec.Domain.CPU.Cores = paused, "Refuse", 1
 		})
 		require.NoError(t, c.scope().reconcileVMs(t.Context()))

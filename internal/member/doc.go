@@ -1,2 +1,13 @@
-// Package member decides what the disks of a control plane member may hold.
+// Package member decides what the disks of a control plane member may hold, and whether it still has them.
+//
+// [Assess] is the one rule for that. The eviction guard, rollouts, the creation of VMs and disks, preflight, the status,
+// boot and snippets all use it. Whatever it cannot prove to be blank may hold data. It draws on three sources:
+//
+//   - A [Record] on each PersistentVolumeClaim, which survives the loss of the control plane and the VM.
+//   - The member's status, which remembers its claims after they have been deleted.
+//   - The annotation [UsedAnnotation] on the control plane, which survives a backup, unlike the status.
+//
+// The package does no I/O and reads no clock. It may import API types, vmpolicy and kubevirt/markers.
+//
+// Read first: [Assess], [Evidence], [Record].
 package member

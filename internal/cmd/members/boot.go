@@ -7,6 +7,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -15,7 +16,7 @@ import (
 type BootOptions struct {
 	// ISO is the image URL, reachable from the hosting cluster.
 	ISO string
-	// Restart allows members that are not off, and Reinstall those that are installed.
+	// Restart allows members that are not off, and Reinstall those whose disks may hold data.
 	Restart, Reinstall bool
 	BMCOptions
 }
@@ -66,8 +67,8 @@ func (b *memberBoot) check(ctx context.Context) error {
 	switch {
 	case err != nil:
 		return err
-	case b.Installed && !b.Reinstall:
-		return errors.New("already installed, and the image may overwrite its disk; use --reinstall, or select others with --member")
+	case b.Data == v1alpha1.DataUsed && !b.Reinstall:
+		return errors.New(b.describeData() + "; use --reinstall, or select others with --member")
 	case system.PowerState == redfish.PowerOff:
 		b.resetType = redfish.ResetOn
 	case b.Restart:

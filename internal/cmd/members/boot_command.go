@@ -23,7 +23,7 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "boot NAME --iso URL",
 		Short: "Boot the members of a control plane from an image, once",
 		Long: "Uses Redfish to insert the image, set a one-time CD boot and power on each member of a VirtualizedControlPlane, then waits until all run.\n" +
-			"Changes nothing if a member is on (see --restart) or installed (see --reinstall).",
+			"Changes nothing if a member is on (see --restart) or its disks may hold data (see --reinstall).",
 		Example: cmdutil.Example("boot prod -n cp1 --iso http://images.example.com/agent.iso --ca-file bmc.crt"),
 		Args:    f.validate,
 	}
@@ -31,7 +31,7 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringVar(&f.ISO, "iso", "", "`URL` of the image, reachable from the hosting cluster")
 	flags.BoolVar(&f.Restart, "restart", false, "force-restart running members, all at once")
-	flags.BoolVar(&f.Reinstall, "reinstall", false, "also boot installed members; the image may overwrite their disks")
+	flags.BoolVar(&f.Reinstall, "reinstall", false, "also boot members whose disks may hold data; the image may overwrite them")
 	f.withControlPlane(cmd, cmdutil.Always, func(ctx context.Context, plane *ControlPlane) error {
 		return plane.Boot(ctx, cmd.OutOrStdout(), f.BootOptions)
 	})

@@ -174,6 +174,18 @@ func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
 	require.NotEqual(t, second, s.waitForCDBoot(t, 1))
 }
 
+func TestBootOverwritesDisksThatMayHoldDataOnlyWithReinstall(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	s.addRootClaim(0, "")                       // retained from a release without records
+	s.addRootClaim(1, `{"v":1,"state":"Used"}`) // restored
+	out := s.boot(t.Context(), t)
+	require.Contains(t, out, "prod-0: failed: its disks may hold data")
+	require.Contains(t, out, "prod-1: failed: its disks may hold data")
+	require.Zero(t, s.writes.Load())
+	s.Reinstall = true
+	require.Equal(t, 3, strings.Count(s.boot(t.Context(), t), "started with the image"))
+}
+
 func TestFailuresAreReportedAndClearTheOverride(t *testing.T) {
 	for want, change := range map[string]func(*testEnv){
 		"certificate.*--ca-file":          func(s *testEnv) { s.TLS = nil },

@@ -47,9 +47,12 @@ type Member struct {
 	// address is zero if it is unknown. Otherwise BMCAddress is its text.
 	address bmc.Address
 	vm      *kubevirtv1.VirtualMachine
+	// claimsDenied is true if Data is Used only for lack of a permission.
+	claimsDenied bool
 }
 
-// Read gets the selected VMs, with one API request for the control plane, one for all workers and up to two per VM.
+// Read gets the selected VMs, with one API request for the control plane, one for all workers, up to two per VM and
+// one per disk.
 func Read(ctx context.Context, c client.Reader, s Selection) (*ControlPlane, error) {
 	p := &ControlPlane{VirtualizedControlPlane: &v1alpha1.VirtualizedControlPlane{}}
 	if s.Name == "" && s.Workers != nil {
@@ -106,7 +109,7 @@ func (p *ControlPlane) readMembers(ctx context.Context, c client.Reader, s Selec
 		}
 		m, err := p.memberFromStatus(name, s.BMC)
 		if err == nil {
-			err = m.read(ctx, c, s.Namespace)
+			err = m.read(ctx, c, p.VirtualizedControlPlane)
 		}
 		if err != nil {
 			return fmt.Errorf("member %s: %w", name, err)
@@ -131,10 +134,13 @@ func (p *ControlPlane) memberFromStatus(name string, service bmc.Service) (*Memb
 	return m, nil
 }
 
-// read fills in m from its VM and Secret.
-func (m *Member) read(ctx context.Context, c client.Reader, namespace string) error {
+// read fills in m from its VM, claims and Secret.
+func (m *Member) read(ctx context.Context, c client.Reader, plane *v1alpha1.VirtualizedControlPlane) error {
 	m.vm = &kubevirtv1.VirtualMachine{}
-	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.Name}, m.vm); err != nil {
+	if err := c.Get(ctx, client.ObjectKey{Namespace: plane.Namespace, Name: m.Name}, m.vm); err != nil {
+		return err
+	}
+	if err := m.readDisks(ctx, c, plane); err != nil {
 		return err
 	}
 	return m.readLogin(ctx, c, bmc.MemberLogin)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -54,6 +55,13 @@ func newFixture(t *testing.T, changes ...func(*v1alpha1.VirtualizedControlPlane)
 		})
 	}
 	return d
+}
+
+// addRootClaim gives a member a claim with this record.
+func (d *fixture) addRootClaim(index int, record string) {
+	d.others = append(d.others, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{
+		Namespace: "default", Name: vmpolicy.RootClaim(d.vms[index]), UID: "claim", Annotations: map[string]string{member.RecordAnnotation: record},
+	}})
 }
 
 func (d *fixture) read(t *testing.T) (*ControlPlane, error) {

@@ -21,7 +21,8 @@ type memberEject struct {
 func (e *memberEject) check(ctx context.Context) error {
 	system, image, err := e.readSystemAndImage(ctx)
 	if e.inserted = image != ""; e.inserted && !e.force && !e.Installed && system.PowerState != redfish.PowerOff {
-		return errors.New("not installed yet, so the guest may still need the image; use --force, or select others with --member")
+		return errors.New("not installed yet, so the guest may still need the image; if the installation has ended, run `kubevirt-redfish connect` " +
+			"or use --force; or select others with --member")
 	}
 	return err
 }

@@ -49,20 +49,13 @@ func newHost(m *Member, r role) (h *host, err error) {
 	if firmware := spec.Domain.Firmware; m.vm.Spec.Preference != nil && (firmware == nil || firmware.Bootloader == nil) {
 		return nil, errors.New("its boot mode depends on its preference; set spec.template.spec.domain.firmware.bootloader")
 	}
-	h = &host{Member: m, Role: r, Architecture: cmp.Or(spec.Architecture, "amd64"), Used: m.hasRun(), spec: spec}
+	h = &host{Member: m, Role: r, Architecture: cmp.Or(spec.Architecture, "amd64"), Used: m.Data != v1alpha1.DataBlank, spec: spec}
 	h.BootMode = cmp.Or(vmpolicy.BootMode(spec), vmpolicy.FirmwareBIOS)
 	if h.BootMAC, err = h.bootMAC(); err != nil {
 		return nil, err
 	}
 	h.RootDeviceHint, err = h.rootDeviceHint()
 	return h, err
-}
-
-// hasRun reports whether the VM was ever started. Installed is not enough: a guest without an agent may run a cluster
-// and never be reported as installed. KubeVirt sets observedGeneration from the first VMI and keeps it.
-func (m *Member) hasRun() bool {
-	return m.Installed || m.vm.Status.Created || m.vm.Status.ObservedGeneration > 0 ||
-		m.Phase != "" && m.Phase != v1alpha1.MemberOff && m.Phase != v1alpha1.MemberMissing
 }
 
 // bootMAC returns the address of a member's first interface, or of a worker's first that is not behind NAT.

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
@@ -108,11 +109,14 @@ func TestSomeMembersAreNeverPrintedAsANewCluster(t *testing.T) {
 
 func TestMetal3CannotEraseAMemberThatMayHoldACluster(t *testing.T) {
 	for name, change := range map[string]func(*fixture){
-		"stalled":            func(d *fixture) { d.plane.Status.Members[1].Phase = v1alpha1.MemberStalled },
-		"before the timeout": func(d *fixture) { d.plane.Status.Members[1].Phase = v1alpha1.MemberInstalling },
-		"installed":          func(d *fixture) { d.plane.Status.Members[1].Installed = true },
-		"powered off again":  func(d *fixture) { d.vms[1].Status.ObservedGeneration = 2 },
-		"outdated status":    func(d *fixture) { d.vms[1].Status.Created = true },
+		"retained": func(d *fixture) { d.addRootClaim(1, `{"v":1,"state":"Used"}`) },
+		"first installation": func(d *fixture) {
+			d.vms[1].UID, d.plane.Spec.Health.InstallTimeout = "vm", "1h"
+			d.addRootClaim(1, `{"v":1,"state":"Installing","for":"vm","since":"`+time.Now().Format(time.RFC3339)+`"}`)
+		},
+		"installed":         func(d *fixture) { d.plane.Status.Members[1].Installed = true },
+		"powered off again": func(d *fixture) { d.vms[1].Status.ObservedGeneration = 2 },
+		"outdated status":   func(d *fixture) { d.vms[1].Status.Created = true },
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newFixture(t)

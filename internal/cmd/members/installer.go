@@ -15,6 +15,7 @@ type Installer struct{ flags bootFlags }
 func NewInstaller(factory cmdutil.Factory, cmd *cobra.Command) *Installer {
 	i := &Installer{}
 	i.flags.factory = factory
+	i.flags.Reinstall = true
 	cmd.Flags().StringVar(&i.flags.ISO, "iso", "", "`URL` of the image to boot, reachable from the hosting cluster")
 	i.flags.addBMCURLFlag(cmd)
 	i.flags.tls.AddTo(cmd)
@@ -45,7 +46,8 @@ func (i *Installer) Check(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 	return plane.CheckBoot(ctx, i.flags.BootOptions)
 }
 
-// Boot boots the member from the image once, and prints its progress.
+// Boot boots the member from the image once, and prints its progress. The caller must have the user's consent to
+// overwrite its disks.
 func (i *Installer) Boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, m MemberKey) error {
 	plane, err := i.read(ctx, cmd, c, m)
 	if err != nil {

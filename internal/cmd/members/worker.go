@@ -54,6 +54,9 @@ func (p *ControlPlane) readWorkers(ctx context.Context, c client.Reader, s Selec
 				return fmt.Errorf("VM %s: %w", vm.Name, err)
 			}
 		}
+		if err := m.readDisks(ctx, c, nil); err != nil {
+			return fmt.Errorf("VM %s: %w", vm.Name, err)
+		}
 		p.Workers = append(p.Workers, m)
 	}
 	return nil

@@ -60,6 +60,7 @@ func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 	o := fixture.ControlPlane(namespace)
 	o.Plane.Spec.Start, o.Plane.Spec.DataDisks = false, []v1alpha1.DataDisk{{Name: "etcd", Disk: v1alpha1.Disk{Size: "8Gi"}}}
 	attach(&o.Machines[0], claimVolume("etcd", replaced+"-etcd"))
+	o.Claims = nil // createVolumes adds them
 	if edit != nil {
 		edit(o)
 	}

@@ -1086,6 +1086,30 @@ spec:
                       description: BMCSecretName names the Secret in this namespace
                         with its BMC credentials.
                       type: string
+                    data:
+                      description: Data is what its disks may hold.
+                      type: string
+                    disks:
+                      description: Disks are the claims that it must come back with.
+                      items:
+                        description: MemberDisk identifies the PersistentVolumeClaim
+                          of one disk.
+                        properties:
+                          claimName:
+                            type: string
+                          name:
+                            description: Name of the disk in the VM.
+                            type: string
+                          uid:
+                            description: UID of the claim. It is empty if the claim
+                              was already missing when the member was first observed.
+                            type: string
+                        required:
+                        - claimName
+                        - name
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
                     guestAgent:
                       description: GuestAgent is true while the guest agent is connected.
                       type: boolean
@@ -1134,9 +1158,15 @@ spec:
                       description: ReadySince is when it began to pass all checks.
                       format: date-time
                       type: string
+                    revision:
+                      type: string
                     rootVolume:
                       description: RootVolume is the UID of the PersistentVolumeClaim
                         that Installed refers to.
+                      type: string
+                    vm:
+                      description: VM is the UID and Revision the template revision
+                        of its VirtualMachine. They outlast the VM's deletion.
                       type: string
                   required:
                   - name

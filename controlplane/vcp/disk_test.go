@@ -1,0 +1,261 @@
+package vcp
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+// withoutDisks makes the control plane new: nothing is installed, and its claims have yet to be created.
+func withoutDisks(o *quorum.Objects) { o.Claims, o.Plane.Status.Members = nil, nil }
+
+func exists[T any, P interface {
+	*T
+	client.Object
+}](s *testEnv, name string) bool {
+	s.Helper()
+	err := s.client.Get(s.Context(), client.ObjectKey{Namespace: "cp1", Name: name}, P(new(T)))
+	require.NoError(s, client.IgnoreNotFound(err))
+	return !apierrors.IsNotFound(err)
+}
+
+func (s *testEnv) deleteAll(objects ...client.Object) {
+	s.Helper()
+	for _, o := range objects {
+		require.NoError(s, s.client.Delete(s.Context(), o))
+	}
+}
+
+func (s *testEnv) deleteDisk(name string) {
+	s.Helper()
+	s.deleteAll(fetch[cdiv1.DataVolume](s, name), fetch[corev1.PersistentVolumeClaim](s, name))
+}
+
+func (s *testEnv) deleteVM(name string) {
+	s.Helper()
+	s.deleteAll(fetch[kubevirtv1.VirtualMachine](s, name), fetch[kubevirtv1.VirtualMachineInstance](s, name))
+}
+
+func (s *testEnv) createClaim(name string, uid types.UID, annotations map[string]string) {
+	s.Helper()
+	claim := newClaim(name, uid)
+	claim.Annotations = annotations
+	require.NoError(s, s.client.Create(s.Context(), claim))
+	s.settle()
+}
+
+func TestDisksAndTheControlPlaneRecordTheInstallation(t *testing.T) {
+	s := newTestEnv(t)
+	require.JSONEq(t, `{"v":1,"state":"Installed"}`, fetch[corev1.PersistentVolumeClaim](s, "prod-0-root").Annotations[member.RecordAnnotation])
+	require.Equal(t, "prod-0,prod-1,prod-2", s.plane().Annotations[member.UsedAnnotation])
+	require.Equal(t, []v1alpha1.MemberDisk{{Name: "root", ClaimName: "prod-0-root", UID: "cp1-prod-0-root"}}, s.plane().Status.Members[0].Disks)
+}
+
+func TestTerminatingClaimDegradesTheControlPlaneAndStopsARollout(t *testing.T) {
+	s := newTestEnv(t, func(o *quorum.Objects) {
+		for _, claim := range o.Claims {
+			claim.Finalizers = []string{"kubernetes.io/pvc-protection"}
+		}
+	})
+	for _, name := range []string{"prod-0-root", "prod-1-root", "prod-2-root"} {
+		s.deleteDisk(name)
+	}
+	s.changeSpec(moreCPUs)
+	require.Empty(t, s.evicted)
+	require.Zero(t, s.plane().Status.DisruptionsAllowed)
+	require.Contains(t, s.requireCondition(v1alpha1.Degraded, "True", "DiskLost"), "prod-0: PersistentVolumeClaim prod-0-root is being deleted")
+	s.requireCondition(v1alpha1.Provisioned, "False", "AwaitingDisks")
+	require.False(t, exists[cdiv1.DataVolume](s, "prod-0-root"))
+}
+
+func TestUsedMemberGetsABlankDiskOnlyAfterAConfirmationThatIsThenSpent(t *testing.T) {
+	s := newTestEnv(t)
+	powerOff(s, "prod-0")
+	s.deleteDisk("prod-0-root")
+	s.settle()
+	token := s.requireHeld("ConfirmationRequired", "prod-0 gets a blank disk")
+	require.False(t, exists[cdiv1.DataVolume](s, "prod-0-root"))
+
+	s.annotate(markers.Confirm, token)
+	s.createClaim("prod-0-root", "second", fetch[cdiv1.DataVolume](s, "prod-0-root").Annotations)
+	status := s.plane().Status.Members[0]
+	require.False(t, status.Installed)
+	require.EqualValues(t, "second", status.RootVolume)
+	s.requireCondition(v1alpha1.Progressing, "False", "UpToDate")
+
+	modify(s, "prod-0", func(vm *kubevirtv1.VirtualMachine) { vm.Status.ObservedGeneration = 1 })
+	s.settle()
+	s.deleteDisk("prod-0-root")
+	s.settle()
+	require.NotEqual(t, token, s.requireHeld("ConfirmationRequired", "prod-0 gets a blank disk"))
+	require.False(t, exists[cdiv1.DataVolume](s, "prod-0-root"))
+}
+
+func TestMemberCountsTowardsQuorumOnlyOnItsOwnDisksOrTheirCopies(t *testing.T) {
+	for name, c := range map[string]struct {
+		annotations map[string]string
+		want        v1alpha1.MemberPhase
+	}{
+		"an unknown claim":            {nil, v1alpha1.MemberUnhealthy},
+		"recreated blank by CDI":      {map[string]string{member.RecordAnnotation: member.BlankRecord("cp1")}, v1alpha1.MemberUnhealthy},
+		"restored":                    {map[string]string{member.RecordAnnotation: `{"v":1,"state":"Installed"}`}, v1alpha1.MemberHealthy},
+		"restored from an old backup": {map[string]string{"restore.kubevirt.io/name": "restore"}, v1alpha1.MemberHealthy},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newTestEnv(t)
+			s.deleteAll(fetch[corev1.PersistentVolumeClaim](s, "prod-0-root"))
+			s.settle()
+			s.createClaim("prod-0-root", "second", c.annotations)
+			status := s.plane().Status
+			require.Equal(t, c.want, status.Members[0].Phase)
+			require.Equal(t, c.want == v1alpha1.MemberHealthy, status.DisruptionsAllowed == 1)
+			if c.want != v1alpha1.MemberHealthy {
+				s.annotate(markers.Confirm, s.requireHeld("ConfirmationRequired", "prod-0 keeps its disk"))
+			}
+			s.requireCondition(v1alpha1.Degraded, "False", "AsExpected")
+			require.EqualValues(t, "second", s.plane().Status.Members[0].RootVolume)
+		})
+	}
+}
+
+func TestDeletedVMIsRecreatedOnlyAsItWas(t *testing.T) {
+	s := newTestEnv(t)
+	s.deleteVM("prod-0")
+	s.settle()
+	require.True(t, exists[kubevirtv1.VirtualMachine](s, "prod-0"))
+
+	s.changeSpec(renameNetwork)
+	s.deleteVM("prod-1")
+	s.settle()
+	require.False(t, exists[kubevirtv1.VirtualMachine](s, "prod-1"))
+	s.requireHeld("ConfirmationRequired", "prod-1 gets a new VM")
+
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Networks[0].Name = "machines" })
+	require.True(t, exists[kubevirtv1.VirtualMachine](s, "prod-1"), "correcting the spec needs no confirmation")
+}
+
+func TestHeldMemberThatOnlyLostItsLabelIsTakenBack(t *testing.T) {
+	s := newTestEnv(t)
+	s.changeSpec(renameNetwork)
+	modify(s, "prod-1", func(vm *kubevirtv1.VirtualMachine) { delete(vm.Labels, markers.Cluster) })
+	s.settle()
+	require.Equal(t, "prod", fetch[kubevirtv1.VirtualMachine](s, "prod-1").Labels[markers.Cluster])
+}
+
+func TestRestoreWorksInEveryOrder(t *testing.T) {
+	saved := newTestEnv(t)
+	kinds := map[rune][]client.Object{'p': {saved.plane()}}
+	for _, name := range []string{"prod-0", "prod-1", "prod-2"} {
+		kinds['v'] = append(kinds['v'], fetch[kubevirtv1.VirtualMachine](saved, name))
+		kinds['d'] = append(kinds['d'], fetch[corev1.PersistentVolumeClaim](saved, name+"-root"), fetch[cdiv1.DataVolume](saved, name+"-root"))
+	}
+	for _, order := range strings.Fields("dpv dvp pdv pvd vdp vpd") { // disks, control plane and VMs; Velero's is the first
+		t.Run(order, func(t *testing.T) {
+			s := newRestoredNamespace(t)
+			for _, kind := range order {
+				for _, o := range kinds[kind] {
+					require.NoError(t, s.client.Create(t.Context(), restoredCopy(o)), "the controller was first")
+				}
+				s.settle()
+			}
+			s.requireCondition(v1alpha1.Installing, "False", "Installed")
+			s.requireCondition(v1alpha1.Progressing, "False", "UpToDate")
+			require.True(t, metav1.IsControlledBy(fetch[kubevirtv1.VirtualMachine](s, "prod-0"), s.plane()))
+		})
+	}
+}
+
+// newRestoredNamespace has a PDB that already fits a restored control plane, because the fake client cannot apply one.
+func newRestoredNamespace(t *testing.T, objects ...client.Object) *testEnv {
+	t.Helper()
+	o := fixture.ControlPlane("cp1")
+	o.Plane.UID += "-restored"
+	o.Budgets[0].OwnerReferences = fixture.Owners(o.Plane)
+	return newEmptyTestEnv(t, append(objects, &o.Budgets[0], &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}})...)
+}
+
+// restoredCopy has a new UID, and neither owners nor status.
+func restoredCopy(saved client.Object) client.Object {
+	o := saved.DeepCopyObject().(client.Object)
+	o.SetUID(o.GetUID() + "-restored")
+	o.SetResourceVersion("")
+	o.SetOwnerReferences(nil)
+	if plane, ok := o.(*v1alpha1.VirtualizedControlPlane); ok {
+		plane.Status = v1alpha1.VirtualizedControlPlaneStatus{}
+	}
+	return o
+}
+
+func TestRetainedDisksGetVMsOnlyAfterAConfirmationAndInviteNoInstaller(t *testing.T) {
+	saved := newTestEnv(t)
+	plane := restoredCopy(saved.plane())
+	plane.SetAnnotations(nil) // applied again from its manifest
+	s := newRestoredNamespace(t, plane)
+	for _, name := range []string{"prod-0-root", "prod-1-root", "prod-2-root"} {
+		require.NoError(t, s.client.Create(t.Context(), restoredCopy(fetch[cdiv1.DataVolume](saved, name))))
+		require.NoError(t, s.client.Create(t.Context(), newClaim(name, types.UID(name)))) // of a release without records
+	}
+	s.settle()
+	require.False(t, exists[kubevirtv1.VirtualMachine](s, "prod-0"))
+	s.requireCondition(v1alpha1.Installing, "False", "DisksMayHoldData")
+
+	s.annotate(markers.Confirm, s.requireHeld("ConfirmationRequired", "prod-2 gets a new VM"))
+	require.True(t, exists[kubevirtv1.VirtualMachine](s, "prod-2"))
+	s.requireCondition(v1alpha1.Installing, "False", "DisksMayHoldData")
+}
+
+func TestReplacementIsConsentOnceTheOldVMIsGone(t *testing.T) {
+	s := newTestEnv(t)
+	powerOff(s, "prod-0")
+	s.deleteDisk("prod-0-root")
+	s.annotate(markers.Replacing, `{"v":1,"member":"prod-0","stage":"Deleting","vm":"cp1-prod-0"}`)
+	require.False(t, exists[cdiv1.DataVolume](s, "prod-0-root"))
+	s.requireCondition(v1alpha1.Progressing, "False", "UpToDate")
+
+	s.deleteAll(fetch[kubevirtv1.VirtualMachine](s, "prod-0"))
+	s.settle()
+	s.createClaim("prod-0-root", "second", fetch[cdiv1.DataVolume](s, "prod-0-root").Annotations)
+	require.Equal(t, v1alpha1.DataBlank, s.plane().Status.Members[0].Data)
+	require.Equal(t, "prod-1,prod-2", s.plane().Annotations[member.UsedAnnotation])
+}
+
+func TestMembersThatNeverRanLeaveWithoutAnAnnotationAndTheirDisksStayBlank(t *testing.T) {
+	s := newTestEnv(t)
+	scale := func(replicas int32) {
+		s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Replicas, spec.Start = replicas, false })
+	}
+	scale(5)
+	s.createClaim("prod-4-root", "fourth", fetch[cdiv1.DataVolume](s, "prod-4-root").Annotations)
+	scale(3)
+	require.False(t, exists[kubevirtv1.VirtualMachine](s, "prod-3"))
+	require.False(t, exists[kubevirtv1.VirtualMachine](s, "prod-4"))
+	require.EqualValues(t, 1, s.plane().Status.DisruptionsAllowed)
+
+	scale(5)
+	require.True(t, exists[kubevirtv1.VirtualMachine](s, "prod-4"))
+	require.Equal(t, v1alpha1.DataBlank, s.plane().Status.Members[4].Data)
+}
+
+func TestRolloutSaysHowToChangeAControlPlaneThatIsDown(t *testing.T) {
+	s := newTestEnv(t, func(o *quorum.Objects) {
+		for i := range o.Instances {
+			o.Instances[i].Status.Conditions = nil
+		}
+	})
+	s.changeSpec(moreCPUs)
+	require.Contains(t, s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"), "stop all members")
+}

@@ -1,0 +1,48 @@
+package members
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+)
+
+// readDisks sets Data from the VM and its claims, because the status is out of date while the controller is down. plane
+// is nil for a worker.
+func (m *Member) readDisks(ctx context.Context, c client.Reader, plane *v1alpha1.VirtualizedControlPlane) error {
+	o := &member.Objects{Name: m.Name, Plane: plane, VM: m.vm, Claims: map[string]*corev1.PersistentVolumeClaim{}}
+	for _, name := range o.ClaimNames() {
+		var claim corev1.PersistentVolumeClaim
+		err := c.Get(ctx, client.ObjectKey{Namespace: m.vm.Namespace, Name: name}, &claim)
+		if apierrors.IsForbidden(err) {
+			o.Claims, m.claimsDenied = nil, true
+			break
+		}
+		if client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("failed to read PersistentVolumeClaim %s: %w", name, err)
+		}
+		if err == nil {
+			o.Claims[name] = &claim
+		}
+	}
+	m.Data = member.Assess(o, time.Now()).Data
+	return nil
+}
+
+// describeData says why an image might overwrite something.
+func (m *Member) describeData() string {
+	switch {
+	case m.Installed:
+		return "already installed, and the image may overwrite its disk"
+	case m.claimsDenied:
+		return "the image may overwrite its disks, which cannot be checked without the permission to get persistentvolumeclaims"
+	default:
+		return "its disks may hold data, which the image may overwrite"
+	}
+}

@@ -1,0 +1,87 @@
+package member
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// TokenSeparator joins the tokens of several members in the annotation [markers.Confirm].
+const TokenSeparator = "."
+
+// applyConsent sets Token while a confirmation is outstanding. After one, it accepts the member's disks as they are,
+// but only once all exist: the token covers the set of lost disks, and must stay valid until then.
+func (a *assessment) applyConsent() {
+	if a.Plane == nil || a.Replacing {
+		return
+	}
+	a.NeedsVM = a.VM == nil && a.Data != v1alpha1.DataBlank && a.wouldChangeVM()
+	if !a.NeedsVM && !a.hasLostDisks() {
+		return
+	}
+	token := a.token()
+	if !a.replaced && !slices.Contains(strings.Split(a.Plane.Annotations[markers.Confirm], TokenSeparator), token) {
+		a.Token = token
+		return
+	}
+	if a.VM == nil || slices.ContainsFunc(a.Disks, func(d Disk) bool { return d.Claim == nil }) {
+		return
+	}
+	for i := range a.Disks {
+		if a.Disks[i].isLost() {
+			a.Disks[i].Fault = ""
+		}
+	}
+}
+
+// wouldChangeVM reports whether the VM that the controller would create may differ from the one that used the disks.
+func (a *assessment) wouldChangeVM() bool {
+	want := a.desiredVM()
+	return want != nil && vmpolicy.Revision(want) != a.Previous.Revision
+}
+
+// token covers the spec and the lost disks, so that a confirmation left in the annotation applies to nothing later.
+func (a *assessment) token() string {
+	subject := fmt.Sprintln(a.Plane.UID, a.Plane.Generation, a.Name)
+	for i := range a.Disks {
+		if d := &a.Disks[i]; d.isLost() {
+			subject += fmt.Sprintln(d.ClaimName, d.known.UID)
+		}
+	}
+	return fmt.Sprintf("%.5x", sha256.Sum256([]byte(subject)))
+}
+
+// MayCreate reports whether the controller may create a blank disk with this claim name.
+func (e *Evidence) MayCreate(claimName string) bool {
+	if e.Replacing { // the old VM must not take the new disks
+		return false
+	}
+	i := slices.IndexFunc(e.Disks, func(d Disk) bool { return d.ClaimName == claimName })
+	if i < 0 { // the spec adds this disk
+		return true
+	}
+	return e.Disks[i].Fault == "" || e.Disks[i].Fault == Missing && e.Token == ""
+}
+
+// Consequences describes what a confirmation with Token accepts.
+func (e *Evidence) Consequences() []string {
+	var all []string
+	if e.NeedsVM {
+		all = append(all, "gets a new VM from the spec, whose MAC addresses and disks may differ from the last one's")
+	}
+	for i := range e.Disks {
+		switch d := &e.Disks[i]; d.Fault {
+		case Missing:
+			all = append(all, "gets a blank disk, because "+d.String())
+		case Replaced:
+			all = append(all, "keeps its disk, although "+d.String())
+		case Terminating:
+		}
+	}
+	return all
+}

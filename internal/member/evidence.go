@@ -1,0 +1,262 @@
+package member
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// Objects holds the Kubernetes objects of one member. They are read-only.
+type Objects struct {
+	Name string
+	// Plane is nil for a VM that no VirtualizedControlPlane manages.
+	Plane *v1alpha1.VirtualizedControlPlane
+	// VM and VMI are nil if absent. A caller that reads no VMIs leaves VMI nil.
+	VM  *kubevirtv1.VirtualMachine
+	VMI *kubevirtv1.VirtualMachineInstance
+	// Claims holds, by name, at least those of [Objects.ClaimNames] that exist. It is nil if they are unknown.
+	Claims map[string]*corev1.PersistentVolumeClaim
+}
+
+// Evidence is what is known about a member's data.
+type Evidence struct {
+	Data v1alpha1.MemberData
+	// Until is when Data changes from FirstInstallation to Used, or the zero time.
+	Until time.Time
+	// Installed is true if the member has been healthy on its root disk.
+	Installed bool
+	// Disks are those that it runs on, or else those that it would start with. There are none if the claims are unknown.
+	Disks []Disk
+	// Previous is the member's last status, as far as it describes these disks.
+	Previous v1alpha1.MemberStatus
+	// Token is set while the user must confirm the member's lost disks or, if NeedsVM is true, the creation of its VM.
+	Token   string
+	NeedsVM bool
+	// Replacing is true while `replace` deletes the member's disks and has yet to delete its VM.
+	Replacing bool
+}
+
+// assessment is the state of one call of [Assess].
+type assessment struct {
+	*Objects
+	Evidence
+	now time.Time
+	// listed is true if [UsedAnnotation] names the member, and replaced if `replace` has deleted its VM.
+	listed, replaced bool
+}
+
+// Assess returns what the member's disks may hold at now, and whether they are the ones that it ran on.
+func Assess(o *Objects, now time.Time) *Evidence {
+	a := &assessment{Objects: o, now: now}
+	a.recall()
+	if o.Claims == nil {
+		a.Data, a.Installed = v1alpha1.DataUsed, a.Previous.Installed
+		return &a.Evidence
+	}
+	a.Disks = DisksOf(o.spec())
+	for i := range a.Disks {
+		a.observeDisk(&a.Disks[i])
+	}
+	a.setData()
+	a.findFaults()
+	a.applyConsent()
+	a.setInstalled()
+	return &a.Evidence
+}
+
+func (a *assessment) observeDisk(d *Disk) {
+	d.Claim = a.Claims[d.ClaimName]
+	d.record = recordOf(d.Claim)
+	if i := slices.IndexFunc(a.Previous.Disks, func(known v1alpha1.MemberDisk) bool { return known.Name == d.Name }); i >= 0 {
+		d.known = a.Previous.Disks[i]
+	}
+	// The leftovers of a deleted control plane say nothing about the member that follows it.
+	isLeftover := d.IsTerminating() && a.VM == nil && a.Previous.VM == ""
+	if d.Claim != nil && !isLeftover {
+		d.current = a.currentRecord(d)
+	}
+}
+
+// currentRecord brings a claim's record up to date with what the VM shows.
+func (a *assessment) currentRecord(d *Disk) Record {
+	r := d.record
+	if r == (Record{}) {
+		r = a.inferRecord(d.Claim)
+	}
+	vouching := []types.UID{d.Claim.UID}
+	if a.Plane != nil {
+		vouching = append(vouching, a.Plane.UID)
+	}
+	if a.VM != nil {
+		vouching = append(vouching, a.VM.UID)
+	}
+	if r.State != Blank && r.State != Installing || !slices.Contains(vouching, r.For) {
+		return Record{State: Used}
+	}
+	if a.VM != nil {
+		r.For = a.VM.UID
+	}
+	if r.State == Blank && a.hasRun() {
+		if a.VMI == nil {
+			return Record{State: Used} // nobody saw when that guest ran, or what it did
+		}
+		r.State, r.Since = Installing, a.VMI.CreationTimestamp.UTC()
+	}
+	if r.State == Installing && !a.now.Before(a.installDeadline(r)) {
+		return Record{State: Used}
+	}
+	return r
+}
+
+func (a *assessment) installDeadline(r Record) time.Time {
+	if a.Plane == nil {
+		return r.Since
+	}
+	return r.Since.Add(a.Plane.Spec.Health.InstallTimeout.Value())
+}
+
+// hasRun reports whether the VM was ever started. KubeVirt sets observedGeneration from the first VMI and keeps it.
+func (a *assessment) hasRun() bool {
+	return a.VMI != nil || a.VM != nil && (a.VM.Status.Created || a.VM.Status.ObservedGeneration > 0)
+}
+
+// setData takes the state of the most used disk.
+func (a *assessment) setData() {
+	a.Data = v1alpha1.DataBlank
+	for i := range a.Disks {
+		switch r := a.Disks[i].current; {
+		case r.State == Used:
+			a.Data = v1alpha1.DataUsed
+		case r.State == Installing && a.Data == v1alpha1.DataBlank:
+			a.Data, a.Until = v1alpha1.DataFirstInstallation, a.installDeadline(r)
+		}
+	}
+}
+
+func (a *assessment) findFaults() {
+	for i := range a.Disks {
+		a.Disks[i].Fault = a.faultOf(&a.Disks[i])
+	}
+	ranUnobserved := a.Data == v1alpha1.DataBlank && a.hasRun() && a.VMI == nil
+	if ranUnobserved || a.hasLostDisks() {
+		a.Data = v1alpha1.DataUsed
+	}
+}
+
+func (e *Evidence) hasLostDisks() bool {
+	return slices.ContainsFunc(e.Disks, func(d Disk) bool { return d.isLost() })
+}
+
+func (a *assessment) faultOf(d *Disk) Fault {
+	isKnown := d.known.Name != ""
+	used := a.Data != v1alpha1.DataBlank || a.hasRun() || a.wasUsed() || a.Previous.Data == v1alpha1.DataFirstInstallation
+	switch {
+	case !used:
+		return ""
+	case d.IsTerminating():
+		return Terminating
+	case d.Claim == nil && (isKnown || a.mayHaveLostUnknownDisks()):
+		return Missing
+	case d.Claim != nil && isKnown && d.Claim.UID != d.known.UID && !a.isCopy(d):
+		return Replaced
+	default:
+		return ""
+	}
+}
+
+// mayHaveLostUnknownDisks reports whether a missing claim that the status does not list may have existed. For a VM that
+// the controller has been watching it has not: it is about to be created.
+func (a *assessment) mayHaveLostUnknownDisks() bool {
+	switch {
+	case a.Plane == nil:
+		return true
+	case a.VM != nil && a.VM.UID == a.Previous.VM:
+		return false
+	default:
+		return a.Data == v1alpha1.DataUsed || a.wasUsed() || a.VM != nil && !a.isOwnVM()
+	}
+}
+
+// isCopy reports whether another claim has the data of the known one, after a restore or a storage migration.
+func (a *assessment) isCopy(d *Disk) bool {
+	if a.VM == nil && d.ClaimName != d.known.ClaimName {
+		return false // a new VM would go back to a claim that a restore has swapped out
+	}
+	migrated := a.VMI != nil && slices.ContainsFunc(a.VMI.Status.MigratedVolumes, func(v kubevirtv1.StorageMigratedVolumeInfo) bool {
+		return v.VolumeName == d.Name && v.SourcePVCInfo != nil && v.SourcePVCInfo.ClaimName == d.known.ClaimName
+	})
+	return d.record.isUsed() || d.record == Record{} && isRestored(d.Claim) || migrated
+}
+
+// setInstalled trusts the status for the root claim that it describes, and otherwise the claim's own record.
+func (a *assessment) setInstalled() {
+	a.Installed = a.Previous.Installed
+	if root := a.root(); root != nil && root.record != (Record{}) && root.current != (Record{}) && root.Claim.UID != a.Previous.RootVolume {
+		a.Installed = root.record.State == Installed
+		if !a.Installed && a.Previous.RootVolume != "" {
+			a.Previous.Agentless, a.Previous.InstallingSince, a.Previous.Phase = false, nil, ""
+		}
+	}
+	if a.Installed {
+		a.Data = v1alpha1.DataUsed
+	}
+}
+
+// root returns the root disk, or nil if its claim does not exist or has not been accepted.
+func (e *Evidence) root() *Disk {
+	for i := range e.Disks {
+		if d := &e.Disks[i]; d.isRoot && d.Claim != nil && !d.isLost() {
+			return d
+		}
+	}
+	return nil
+}
+
+// SetInstalled applies what the member's health has shown.
+func (e *Evidence) SetInstalled(installed bool) {
+	e.Installed = installed
+	if installed {
+		e.Data = v1alpha1.DataUsed
+	}
+}
+
+// Faulty returns the first disk with a fault, or nil.
+func (e *Evidence) Faulty() *Disk {
+	if i := slices.IndexFunc(e.Disks, func(d Disk) bool { return d.Fault != "" }); i >= 0 {
+		return &e.Disks[i]
+	}
+	return nil
+}
+
+// Remember writes to the member's next status what [Assess] needs from it. vm is nil if it is absent.
+func (e *Evidence) Remember(status *v1alpha1.MemberStatus, vm *kubevirtv1.VirtualMachine) {
+	status.Data, status.RootVolume = e.Data, e.Previous.RootVolume
+	if root := e.root(); root != nil {
+		status.RootVolume = root.Claim.UID
+	}
+	if vm == nil && e.Previous.VM != "" && e.Data != v1alpha1.DataBlank { // the next VM is compared with the deleted one
+		status.VM, status.Revision, status.Disks = e.Previous.VM, e.Previous.Revision, e.Previous.Disks
+		return
+	}
+	if vm != nil {
+		status.VM, status.Revision = vm.UID, vmpolicy.Revision(vm)
+	}
+	for i := range e.Disks {
+		d := &e.Disks[i]
+		seen := v1alpha1.MemberDisk{Name: d.Name, ClaimName: d.ClaimName}
+		switch {
+		case d.isLost():
+			status.Disks = append(status.Disks, cmp.Or(d.known, seen))
+		case d.current != Record{}:
+			seen.UID = d.Claim.UID
+			status.Disks = append(status.Disks, seen)
+		}
+	}
+}

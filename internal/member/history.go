@@ -1,0 +1,75 @@
+package member
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+// ClaimAnnotations lists the annotations of a claim that [Assess] reads.
+var ClaimAnnotations = append([]string{RecordAnnotation}, restoreAnnotations...)
+
+// restoreAnnotations are set by KubeVirt's restore controller, and by backup tools to tell CDI that a claim has its data.
+var restoreAnnotations = []string{"restore.kubevirt.io/name", "cdi.kubevirt.io/storage.populatedFor", cdiv1.AnnPrePopulated}
+
+func isRestored(claim *corev1.PersistentVolumeClaim) bool {
+	return slices.ContainsFunc(restoreAnnotations, func(key string) bool { return claim.Annotations[key] != "" })
+}
+
+// recall loads what the control plane remembers of the member. A replacement ends that history once the old VM is gone.
+func (a *assessment) recall() {
+	if a.Plane == nil {
+		return
+	}
+	if i := slices.IndexFunc(a.Plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == a.Name }); i >= 0 {
+		a.Previous = a.Plane.Status.Members[i]
+	}
+	a.listed = slices.Contains(strings.Split(a.Plane.Annotations[UsedAnnotation], ","), a.Name)
+	r, _ := ReplacementOf(a.Plane) // a malformed record is no consent
+	if r == nil || r.Member != a.Name {
+		return
+	}
+	a.Replacing = a.VM != nil && a.VM.UID == r.VM
+	if !a.Replacing && (a.Previous.VM == r.VM || a.Previous.VM == "" && r.Stage == StageDeleting) {
+		a.Previous, a.listed, a.replaced = v1alpha1.MemberStatus{}, false, true
+	}
+}
+
+// wasUsed reports whether the control plane remembers that the member may hold data.
+func (a *assessment) wasUsed() bool {
+	return a.listed || a.Previous.Installed || a.Previous.Data == v1alpha1.DataUsed || a.hasOldStatus() && a.hasRun()
+}
+
+// hasOldStatus reports whether the last status was written by a release that kept no records.
+func (a *assessment) hasOldStatus() bool { return a.Previous.Name != "" && a.Previous.Data == "" }
+
+// isOwnVM reports whether this control plane created the VM, as opposed to a previous one, a restore or the user.
+func (a *assessment) isOwnVM() bool {
+	return a.VM != nil && metav1.IsControlledBy(a.VM, a.Plane) && !a.VM.CreationTimestamp.Before(&a.Plane.CreationTimestamp)
+}
+
+// inferRecord judges a claim that has no record. It is blank only if nothing suggests otherwise, and it belongs to an
+// unmanaged VM or was created by a release that kept no records.
+func (a *assessment) inferRecord(claim *corev1.PersistentVolumeClaim) Record {
+	switch {
+	case a.VM == nil, isRestored(claim):
+		return Record{State: Used}
+	case a.Plane == nil:
+		return Record{State: Blank, For: a.VM.UID}
+	case !a.hasOldStatus(), !a.isOwnVM(), claim.CreationTimestamp.Before(&a.Plane.CreationTimestamp):
+		return Record{State: Used}
+	case a.Previous.Installed, a.Previous.LastDisruption != nil:
+		return Record{State: Used}
+	case a.Previous.InstallingSince != nil:
+		return Record{State: Installing, For: a.VM.UID, Since: a.Previous.InstallingSince.UTC()}
+	case a.hasRun():
+		return Record{State: Used}
+	default:
+		return Record{State: Blank, For: a.VM.UID}
+	}
+}

@@ -1,0 +1,99 @@
+package member
+
+import (
+	"encoding/json"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+const (
+	// RecordAnnotation holds a [Record] on a PersistentVolumeClaim. CDI copies the first one from the DataVolume.
+	RecordAnnotation = markers.Prefix + "disk"
+	// UsedAnnotation on a VirtualizedControlPlane lists, separated by commas, the members that have been used.
+	UsedAnnotation = markers.Prefix + "used-members"
+)
+
+// Record says what a disk holds.
+type Record struct {
+	Version int   `json:"v"`
+	State   State `json:"state"`
+	// For limits the states Blank and Installing to one object: the member's VM, because only that shows whether a guest
+	// has run while the controller was down. Before there is a VM it is the control plane, and after the deletion of one
+	// that never ran it is the claim. A restore changes all these UIDs, so a copy never counts as blank.
+	For types.UID `json:"for,omitempty"`
+	// Since is when the state Installing began.
+	Since time.Time `json:"since,omitzero"`
+}
+
+const recordVersion = 1
+
+// State is the life cycle of a disk. It never returns to Blank or Installing.
+type State string
+
+const (
+	// Blank means that the controller created the disk and no guest has run on it.
+	Blank State = "Blank"
+	// Installing means that the first guests run on a disk that was blank.
+	Installing State = "Installing"
+	// Used means that the disk may hold data.
+	Used State = "Used"
+	// Installed means that the member has been healthy on this root disk.
+	Installed State = "Installed"
+)
+
+// BlankRecord returns the annotation of a disk that the control plane is about to create.
+func BlankRecord(plane types.UID) string {
+	return Record{Version: recordVersion, State: Blank, For: plane}.String()
+}
+
+// recordOf returns the zero value if the claim has no valid record. One of a newer version reads as used.
+func recordOf(claim *corev1.PersistentVolumeClaim) Record {
+	if claim == nil {
+		return Record{}
+	}
+	var r Record
+	err := json.Unmarshal([]byte(claim.Annotations[RecordAnnotation]), &r) // sets the version despite a field of another type
+	switch {
+	case r.Version > recordVersion:
+		return Record{Version: r.Version, State: Used}
+	case err != nil, r.Version < recordVersion:
+		return Record{}
+	default:
+		return r
+	}
+}
+
+// String returns the value of the annotation.
+func (r Record) String() string {
+	text, _ := json.Marshal(r) // fails only for a year beyond 9999
+	return string(text)
+}
+
+// isUsed reports whether the record proves that the disk, or the one that it was copied from, has held data.
+func (r Record) isUsed() bool { return r.State == Used || r.State == Installed }
+
+// NextRecord returns the record that the controller should write to the disk's claim, or "" if there is nothing to
+// write. leaving is true if the VM is about to be deleted.
+func (e *Evidence) NextRecord(d *Disk, leaving bool) string {
+	if d.Claim == nil || d.Fault != "" || d.record.Version > recordVersion {
+		return ""
+	}
+	next := d.current
+	switch {
+	case e.Installed && d.isRoot:
+		next = Record{State: Installed}
+	case e.Installed, next.isUsed():
+		next = Record{State: Used}
+	case next.State == Blank && leaving:
+		next.For = d.Claim.UID
+	}
+	next.Version = recordVersion
+	if next == d.record {
+		return ""
+	}
+	return next.String()
+}
