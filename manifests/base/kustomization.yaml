@@ -8,6 +8,7 @@ resources:
   - controller/rbac.yaml
   - controller/user-roles.yaml
   - controller/secret-policy.yaml
+  - controller/claim-policy.yaml
   - controller/preflight.yaml
   - controller/priorityclass.yaml
   - controller/deployment.yaml

@@ -1,6 +1,7 @@
 package controlplane
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -48,4 +49,20 @@ func TestRolesGrantOnlyWhatTheirUsersNeed(t *testing.T) {
 		require.Error(t, k.wait(), patch)
 		require.Contains(t, k.output.String(), "a maintainer may only request a restart")
 	}
+}
+
+// waitPolicyDenies waits, because a new admission policy takes a moment to apply.
+func (e *env) waitPolicyDenies(message string, change ...string) {
+	e.Helper()
+	e.eventually("the policy denies "+strings.Join(change, " "), func() bool {
+		k := e.kubectl(append(change, "--dry-run=server", asController)...)
+		return k.wait() != nil && strings.Contains(k.output.String(), message)
+	})
+}
+
+func TestControllerChangesOnlyTheMetadataOfClaims(t *testing.T) {
+	e := newEnv(t)
+	e.create("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: absent, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}")
+	e.waitPolicyDenies("only the metadata of claims", "patch", "pvc", "data", "--patch", `{"spec": {"volumeName": "other"}}`)
+	e.kubectl("annotate", "pvc", "data", "a=b", asController).succeeds()
 }

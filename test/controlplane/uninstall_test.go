@@ -204,9 +204,6 @@ func TestControllerCannotChangeOtherSecrets(t *testing.T) {
 	e := newEnv(t)
 	e.create("{apiVersion: v1, kind: Secret, metadata: {name: database}}")
 	for _, change := range [][]string{{"delete", "secret", "database"}, {"label", "secret", "database", markers.Cluster + "=cp", markers.ManagedBy + "=" + markers.Product}} {
-		e.eventually("the policy denies "+change[0], func() bool { // a new policy takes a moment to apply
-			k := e.kubectl(append(change, "--dry-run=server", asController)...)
-			return k.wait() != nil && strings.Contains(k.output.String(), "the controller changes only the Secrets that it generated")
-		})
+		e.waitPolicyDenies("the controller changes only the Secrets that it generated", change...)
 	}
 }

@@ -62,8 +62,15 @@ rules:
     resources: [priorityclasses]
     verbs: [get, create] # the members' class
   - apiGroups: [""]
-    resources: [pods, persistentvolumeclaims, persistentvolumes]
+    resources: [persistentvolumes]
     verbs: [list, watch]
+  # The members' launcher pods and disks. claim-policy.yaml limits patch to metadata.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, list, watch]
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [get, list, watch, patch]
   # Drains, and detection of other operators' drains.
   - apiGroups: [""]
     resources: [nodes]
