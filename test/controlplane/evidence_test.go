@@ -1,0 +1,147 @@
+package controlplane
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+const withEtcdDisk = "dataDisks: [{name: etcd, size: 1Gi}]"
+
+var confirmCommand = regexp.MustCompile(`kubectl (annotate .*)`)
+
+// confirm runs the command that the Progressing condition asks for, once that mentions detail.
+func (p plane) confirm(detail string) {
+	p.Helper()
+	var message string
+	p.eventually("the condition mentions "+detail, func() bool {
+		message = p.waitCondition(v1alpha1.Progressing, "True", "ConfirmationRequired")
+		return strings.Contains(message, detail)
+	})
+	p.kubectl(strings.Fields(confirmCommand.FindStringSubmatch(message)[1])...).succeeds()
+}
+
+func (e *env) claim(name string) *corev1.PersistentVolumeClaim {
+	return get[corev1.PersistentVolumeClaim](e, name)
+}
+
+func TestDeletedDataVolumesBlockDrainsAndAreNotRecreatedBlank(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp", withEtcdDisk)
+	e.kubectl("delete", "datavolume", "cp-0-etcd", "cp-1-etcd", "cp-2-etcd").succeeds()
+	p.waitCondition(v1alpha1.Degraded, "True", "DiskLost")
+	e.eventually("no disruption is allowed", func() bool { return p.object().Status.DisruptionsAllowed == 0 })
+	require.ErrorContains(t, e.evict("cp-0"), "PersistentVolumeClaim cp-0-etcd is being deleted")
+	host := p.host(0)
+	require.Contains(t, e.run(3, "drain", "--check", host), "kubevirt-redfish override "+host)
+
+	e.run(0, "override", host, "--control-plane", e.namespace+"/cp", "--reason", "test")
+	e.kubectl("drain", host, "--ignore-daemonsets", "--delete-emptydir-data", "--force").succeeds()
+	e.kubectl("uncordon", host).succeeds()
+	p.waitCondition(v1alpha1.Progressing, "True", "ConfirmationRequired")
+	require.Empty(t, get[cdiv1.DataVolume](e, "cp-0-etcd").UID)
+
+	p.confirm("cp-0 gets a blank disk")
+	e.eventually("cp-0 is healthy on a new disk", func() bool {
+		m := p.object().Status.Members[0]
+		return m.Phase == v1alpha1.MemberHealthy && m.Disks[1].UID == e.claim("cp-0-etcd").UID
+	})
+}
+
+func TestRetainedDisksAreNotOverwritten(t *testing.T) {
+	e := newEnv(t)
+	b := e.startBMC()
+	spec := "{cpu: 2, memory: 4Gi, health: {stabilization: 2s}, bmc: {url: '" + b.URL + "'}}"
+	boot := []string{"boot", "cp", "-n", e.namespace, "--iso", e.iso(), "--insecure"}
+	var p plane
+	waitStopped := func() {
+		p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+		for i := range 3 {
+			b.mustRequest(p.waitPhase(i, v1alpha1.MemberOff).Name, "GET", "")
+		}
+	}
+	prune := func() { e.kubectl("delete", "vcp", "cp").succeeds() }
+
+	p = e.createPlane("cp", spec)
+	waitStopped()
+	prune()
+	p = e.createPlane("cp", spec) // disks that were never used need no consent
+	waitStopped()
+	e.run(0, boot...)
+	p.waitHealthy()
+
+	prune()
+	p = e.createPlane("cp", spec)
+	p.waitCondition(v1alpha1.Installing, "False", "Installed")
+	require.Empty(t, e.vm("cp-0").UID)
+	p.confirm("cp-2 gets a new VM")
+	waitStopped()
+	require.Contains(t, e.run(1, boot...), "use --reinstall")
+	require.Contains(t, e.run(0, "snippets", "baremetalhost", "cp", "-n", e.namespace), "externallyProvisioned: true")
+	e.run(0, "power", "on", "cp", "-n", e.namespace, "--insecure")
+	p.waitHealthy()
+}
+
+// Velero restores claims and Secrets first and then the other kinds by name, without UIDs, owners and status.
+func TestRestoreInVelerosOrderNeedsNoConfirmation(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp", withEtcdDisk)
+	e.eventually("the disks have their records", func() bool {
+		return strings.Contains(e.claim("cp-2-root").Annotations[markers.Prefix+"disk"], "Installed")
+	})
+	var disks, vms []client.Object
+	for _, name := range []string{"cp-0", "cp-1", "cp-2"} {
+		vms = append(vms, e.vm(name))
+		for _, disk := range []string{name + "-root", name + "-etcd"} {
+			claim, volume := e.claim(disk), get[cdiv1.DataVolume](e, disk)
+			claim.Spec.VolumeName = ""
+			delete(claim.Annotations, "pv.kubernetes.io/bind-completed")
+			metav1.SetMetaDataAnnotation(&claim.ObjectMeta, "cdi.kubevirt.io/storage.populatedFor", disk)
+			metav1.SetMetaDataAnnotation(&volume.ObjectMeta, cdiv1.AnnPrePopulated, disk)
+			disks = append(disks, claim, volume)
+		}
+	}
+	saved := p.object()
+	e.kubectl("delete", "vcp", "cp").succeeds()
+	e.kubectl("delete", "datavolumes,persistentvolumeclaims", "--all").succeeds()
+
+	restore := func(objects ...client.Object) {
+		for _, o := range objects {
+			o.SetUID("")
+			o.SetResourceVersion("")
+			o.SetOwnerReferences(nil)
+			require.NoError(t, e.client.Create(e.ctx(), o))
+		}
+	}
+	restore(append(disks, saved)...)
+	p.waitCondition(v1alpha1.Progressing, "True", "ConfirmationRequired")
+	restore(vms...)
+	p.waitHealthy()
+	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
+	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+}
+
+func TestRunningVMsAreGuardedAsSoonAsTheyHaveTheLabel(t *testing.T) {
+	e := newEnv(t)
+	e.createMasters("role: master", "masters")
+	e.kubectl("delete", "pdb", "masters").succeeds()
+	for _, name := range masters {
+		e.patch(e.vm(name), "metadata: {labels: {%s: hand}, annotations: {%s: 'true'}}", markers.Cluster, markers.Guard)
+	}
+	e.patch(e.vm("master-0"), "spec: {runStrategy: %s}", kubevirtv1.RunStrategyHalted)
+	e.eventually("the guard refuses", func() bool {
+		err := e.evict("master-1", "All")
+		return err != nil && strings.Contains(err.Error(), "member master-0 of hand is off")
+	})
+	require.Contains(t, e.run(3, "drain", "--check", e.vmi("master-1").Status.NodeName), "member master-0 of hand is off")
+}
