@@ -17,7 +17,7 @@ const TokenSeparator = "."
 // applyConsent sets Token while a confirmation is outstanding. After one, it accepts the member's disks as they are,
 // but only once all exist: the token covers the set of lost disks, and must stay valid until then.
 func (a *assessment) applyConsent() {
-	if a.Plane == nil || a.Replacing {
+	if a.Plane == nil || a.Replacing || a.replaced {
 		return
 	}
 	a.NeedsVM = a.VM == nil && a.Data != v1alpha1.DataBlank && a.wouldChangeVM()
@@ -25,7 +25,7 @@ func (a *assessment) applyConsent() {
 		return
 	}
 	token := a.token()
-	if !a.replaced && !slices.Contains(strings.Split(a.Plane.Annotations[markers.Confirm], TokenSeparator), token) {
+	if !slices.Contains(strings.Split(a.Plane.Annotations[markers.Confirm], TokenSeparator), token) {
 		a.Token = token
 		return
 	}

@@ -66,6 +66,10 @@ func Assess(o *Objects, now time.Time) *Evidence {
 	}
 	a.setData()
 	a.findFaults()
+	ranUnobserved := a.Data == v1alpha1.DataBlank && a.hasRun() && a.VMI == nil
+	if ranUnobserved || a.hasLostDisks() {
+		a.Data = v1alpha1.DataUsed
+	}
 	a.applyConsent()
 	a.setInstalled()
 	return &a.Evidence
@@ -140,61 +144,6 @@ func (a *assessment) setData() {
 	}
 }
 
-func (a *assessment) findFaults() {
-	for i := range a.Disks {
-		a.Disks[i].Fault = a.faultOf(&a.Disks[i])
-	}
-	ranUnobserved := a.Data == v1alpha1.DataBlank && a.hasRun() && a.VMI == nil
-	if ranUnobserved || a.hasLostDisks() {
-		a.Data = v1alpha1.DataUsed
-	}
-}
-
-func (e *Evidence) hasLostDisks() bool {
-	return slices.ContainsFunc(e.Disks, func(d Disk) bool { return d.isLost() })
-}
-
-func (a *assessment) faultOf(d *Disk) Fault {
-	isKnown := d.known.Name != ""
-	used := a.Data != v1alpha1.DataBlank || a.hasRun() || a.wasUsed() || a.Previous.Data == v1alpha1.DataFirstInstallation
-	switch {
-	case !used:
-		return ""
-	case d.IsTerminating():
-		return Terminating
-	case d.Claim == nil && (isKnown || a.mayHaveLostUnknownDisks()):
-		return Missing
-	case d.Claim != nil && isKnown && d.Claim.UID != d.known.UID && !a.isCopy(d):
-		return Replaced
-	default:
-		return ""
-	}
-}
-
-// mayHaveLostUnknownDisks reports whether a missing claim that the status does not list may have existed. For a VM that
-// the controller has been watching it has not: it is about to be created.
-func (a *assessment) mayHaveLostUnknownDisks() bool {
-	switch {
-	case a.Plane == nil:
-		return true
-	case a.VM != nil && a.VM.UID == a.Previous.VM:
-		return false
-	default:
-		return a.Data == v1alpha1.DataUsed || a.wasUsed() || a.VM != nil && !a.isOwnVM()
-	}
-}
-
-// isCopy reports whether another claim has the data of the known one, after a restore or a storage migration.
-func (a *assessment) isCopy(d *Disk) bool {
-	if a.VM == nil && d.ClaimName != d.known.ClaimName {
-		return false // a new VM would go back to a claim that a restore has swapped out
-	}
-	migrated := a.VMI != nil && slices.ContainsFunc(a.VMI.Status.MigratedVolumes, func(v kubevirtv1.StorageMigratedVolumeInfo) bool {
-		return v.VolumeName == d.Name && v.SourcePVCInfo != nil && v.SourcePVCInfo.ClaimName == d.known.ClaimName
-	})
-	return d.record.isUsed() || d.record == Record{} && isRestored(d.Claim) || migrated
-}
-
 // setInstalled trusts the status for the root claim that it describes, and otherwise the claim's own record.
 func (a *assessment) setInstalled() {
 	a.Installed = a.Previous.Installed
@@ -225,14 +174,6 @@ func (e *Evidence) SetInstalled(installed bool) {
 	if installed {
 		e.Data = v1alpha1.DataUsed
 	}
-}
-
-// Faulty returns the first disk with a fault, or nil.
-func (e *Evidence) Faulty() *Disk {
-	if i := slices.IndexFunc(e.Disks, func(d Disk) bool { return d.Fault != "" }); i >= 0 {
-		return &e.Disks[i]
-	}
-	return nil
 }
 
 // Remember writes to the member's next status what [Assess] needs from it. vm is nil if it is absent.

@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 type edit = func(*member.Objects)
@@ -125,4 +126,34 @@ func FuzzRecordNeverMakesARestoredDiskBlank(f *testing.F) {
 		o.Plane.UID, o.VM.UID, o.Claims[root].UID = uuid.NewUUID(), uuid.NewUUID(), uuid.NewUUID()
 		require.Equal(t, v1alpha1.DataUsed, member.Assess(o, now).Data)
 	})
+}
+
+func TestLosingTheStatusDoesNotHideAReplacedDisk(t *testing.T) {
+	withEtcdDisk := func(annotations map[string]string) edit {
+		return func(o *member.Objects) {
+			o.Plane.Spec.DataDisks = []v1alpha1.DataDisk{{Name: "etcd", Disk: v1alpha1.Disk{Size: "1Gi"}}}
+			vm, err := vmpolicy.Machine(o.Plane, 0, vmpolicy.Capabilities{})
+			require.NoError(t, err)
+			o.VM.Spec = vm.Spec
+			o.Claims["prod-0-etcd"] = &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{UID: "etcd", Annotations: annotations}}
+		}
+	}
+	for name, c := range map[string]struct {
+		edits []edit
+		want  member.Fault
+	}{
+		"its own disk":                   {[]edit{withEtcdDisk(map[string]string{member.RecordAnnotation: used})}, ""},
+		"a disk without a record":        {[]edit{withEtcdDisk(nil)}, member.Replaced},
+		"a blank disk":                   {[]edit{withEtcdDisk(map[string]string{member.RecordAnnotation: member.BlankRecord("earlier")})}, member.Replaced},
+		"a backup of a replaced disk":    {[]edit{withEtcdDisk(map[string]string{"cdi.kubevirt.io/storage.populatedFor": "prod-0-etcd"})}, member.Replaced},
+		"an upgrade that is not through": {[]edit{withEtcdDisk(nil), oldStatus(v1alpha1.MemberStatus{Installed: true})}, ""},
+	} {
+		o := stoppedMember(installed, c.edits...)
+		for range 2 { // the second time with the status from the first
+			e := member.Assess(o, now)
+			require.Equal(t, c.want, e.Disks[1].Fault, name)
+			o.Plane.Status.Members = []v1alpha1.MemberStatus{{Name: o.Name}}
+			e.Remember(&o.Plane.Status.Members[0], o.VM)
+		}
+	}
 }
