@@ -40,7 +40,7 @@ func (s *scope) ensureVolumes(ctx context.Context, name string) error {
 	}
 	for _, want := range vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, name)) {
 		if slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool { return v.Name == want.Name }) || s.isReplaced(m, want) ||
-			s.isAdoptedClaim(ctx, name, want) || !m.Evidence.MayCreate(want.Name) {
+			s.isAdoptedClaim(ctx, name, want) || !m.Evidence.NeedsCreation(want.Name) {
 			continue
 		}
 		var existing cdiv1.DataVolume
@@ -118,7 +118,7 @@ func (s *scope) reconcileVolumes(ctx context.Context) (err error) {
 		return nil
 	}
 	for _, m := range s.group.Members {
-		if s.desired[m.Name] != nil && s.Controls(m) {
+		if s.desired[m.Name] != nil && (s.Controls(m) || isHeld(m)) { // a foreign disk is reported before the user confirms it
 			err = errors.Join(err, s.ensureVolumes(ctx, m.Name))
 		}
 	}

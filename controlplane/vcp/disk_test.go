@@ -259,3 +259,22 @@ func TestRolloutSaysHowToChangeAControlPlaneThatIsDown(t *testing.T) {
 	s.changeSpec(moreCPUs)
 	require.Contains(t, s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"), "stop all members")
 }
+
+func TestRecordedClaimNeedsNoLabelledDataVolume(t *testing.T) {
+	s := newTestEnv(t)
+	modify(s, "prod-0-root", func(v *cdiv1.DataVolume) { delete(v.Labels, markers.ManagedBy) })
+	s.deleteAll(fetch[cdiv1.DataVolume](s, "prod-1-root")) // with --cascade=orphan
+	for _, name := range []string{"prod-0", "prod-1"} {
+		s.deleteVM(name)
+		s.settle()
+		require.True(t, exists[kubevirtv1.VirtualMachine](s, name))
+	}
+}
+
+func TestForeignClaimIsReportedBeforeAnyConfirmation(t *testing.T) {
+	s := newTestEnv(t)
+	s.createClaim("prod-3-root", "foreign", nil)
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Replicas = 5 })
+	require.Contains(t, s.requireCondition(v1alpha1.Provisioned, "False", "NameTaken"), "prod-3-root")
+	require.False(t, exists[kubevirtv1.VirtualMachine](s, "prod-3"))
+}

@@ -56,8 +56,9 @@ func (a *assessment) token() string {
 	return fmt.Sprintf("%.5x", sha256.Sum256([]byte(subject)))
 }
 
-// MayCreate reports whether the controller may create a blank disk with this claim name.
-func (e *Evidence) MayCreate(claimName string) bool {
+// NeedsCreation reports whether the controller should create a blank disk with this claim name, unless that name is
+// taken. It is false for a disk whose claim has a record, and for a lost one without a confirmation.
+func (e *Evidence) NeedsCreation(claimName string) bool {
 	if e.Replacing { // the old VM must not take the new disks
 		return false
 	}
@@ -65,7 +66,8 @@ func (e *Evidence) MayCreate(claimName string) bool {
 	if i < 0 { // the spec adds this disk
 		return true
 	}
-	return e.Disks[i].Fault == "" || e.Disks[i].Fault == Missing && e.Token == ""
+	d := &e.Disks[i]
+	return d.Fault == "" && d.record == Record{} || d.Fault == Missing && e.Token == ""
 }
 
 // Consequences describes what a confirmation with Token accepts.
