@@ -26,9 +26,10 @@ type budget struct {
 	evictUnready bool
 }
 
-// desiredBudget keeps all but one member, unless downtime is allowed or an administrator's override needs a member to go.
+// desiredBudget keeps all but one member, unless a single member may go down. An override does not relax it, because the
+// PDB covers the members on other nodes too. The guard deletes an overridden member's pod instead.
 func desiredBudget(g *quorum.Group) budget {
-	if g.AllowDowntime && len(g.Members) == 1 || g.First(g.Overridden) != nil {
+	if g.AllowDowntime && len(g.Members) == 1 {
 		return budget{0, true}
 	}
 	return budget{minAvailable: vmpolicy.MinAvailable(len(g.Members))}

@@ -79,11 +79,10 @@ func TestOverrideLetsADrainPassGuardAndPDB(t *testing.T) {
 	require.Contains(t, e.run(1, "override", host, "--control-plane", "cp", "--reason", "typo"), "NAMESPACE/NAME")
 
 	require.Contains(t, e.run(0, "override", host, "--control-plane", name, "--reason", "kernel update"), "cp-0 can now be evicted although member cp-2 of cp is off")
-	e.waitEvictable("cp-0")
+	e.waitDenied("cp-0", deniedByPDB) // the guard bypasses the PDB only during a drain
 	e.waitDenied("cp-1", "member cp-2 of cp is off")
 	require.Contains(t, e.run(0, "drain", "--check", host), "are not protected: override by ")
 	e.drain(host).succeeds()
-	e.eventually("the PDB is restored", func() bool { return p.pdb().Spec.MinAvailable.IntVal == 2 })
 	e.eventually("the eviction is on record", func() bool {
 		var events corev1.EventList
 		e.list(&events, client.MatchingFields{"reason": "EvictionOverridden"})
@@ -96,6 +95,20 @@ func TestOverrideLetsADrainPassGuardAndPDB(t *testing.T) {
 	host = p.waitPhase(0, v1alpha1.MemberHealthy).Host
 	e.run(0, "override", host, "--control-plane", name, "--reason", "firmware update")
 	e.maintain("hosts: [%s], "+noHold, host).waitEnded(v1alpha1.MaintenanceSucceeded)
+}
+
+func TestOverrideLeavesThePDBToTheOtherMembers(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp")
+	e.patch(e.vm("cp-2"), "spec: {runStrategy: Halted}")
+	p.waitPhase(2, v1alpha1.MemberOff)
+	e.run(0, "override", p.host(0), "--control-plane", e.namespace+"/cp", "--reason", "kernel update")
+	p.patchSpec("health: {stabilization: 1s}") // its status proves a reconcile after the override
+	p.waitCondition(v1alpha1.Available, "True", "QuorumHeld")
+
+	e.controller.Kill()
+	require.EqualValues(t, 2, p.pdb().Spec.MinAvailable.IntVal)
+	e.waitDenied("cp-1", deniedByPDB)
 }
 
 func TestSingleMemberWithAllowDowntimeDoesNotBlockDrains(t *testing.T) {
