@@ -23,6 +23,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/vcp"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -40,11 +41,10 @@ type Options struct {
 }
 
 // Run runs the controllers until ctx ends. Call it once per process. It fails if a CRD is missing, a port is in use or
-// this replica loses leadership.
+// this replica loses leadership. It starts nothing until it has the permissions of its shipped roles.
 func Run(ctx context.Context, cluster *rest.Config, o Options) error {
 	cluster = rest.CopyConfig(cluster)
 	cluster.QPS, cluster.Burst = 100, 200
-	healthz := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
 	mgr, err := manager.New(cluster, manager.Options{
 		Scheme: hosting.Scheme(), Cache: hosting.CacheOptions(o.Namespace),
 		Metrics:        metricsserver.Options{BindAddress: o.MetricsListen, ExtraHandlers: map[string]http.Handler{"/healthz": healthz}},
@@ -55,6 +55,10 @@ func Run(ctx context.Context, cluster *rest.Config, o Options) error {
 		err = addControllers(ctx, mgr, o)
 	}
 	if err != nil {
+		return err
+	}
+	checker := &permission.Checker{Client: mgr.GetClient(), Namespace: o.Namespace, Logger: o.Logger}
+	if err := awaitPermissions(ctx, checker, o.MetricsListen); err != nil || ctx.Err() != nil {
 		return err
 	}
 	return mgr.Start(ctx)

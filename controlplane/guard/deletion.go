@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"slices"
 
+	"github.com/prometheus/client_golang/prometheus"
 	admissionv1 "k8s.io/api/admission/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,6 +23,7 @@ import (
 type deletionGuard struct {
 	cache, live client.Reader
 	logger      *slog.Logger
+	failures    prometheus.Counter
 	next        admission.Handler
 }
 
@@ -40,6 +42,7 @@ func (g *deletionGuard) Handle(ctx context.Context, request admission.Request) a
 	}
 	reason, err := g.refusal(ctx, request)
 	if err != nil {
+		g.failures.Inc()
 		g.logger.Error("failed to evaluate deletion", "resource", request.Resource.Resource, "namespace", request.Namespace, "name", request.Name, "err", err)
 		return admission.Denied("failed to check whether the deletion is safe; try again")
 	}

@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"testing"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admission/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -48,7 +49,7 @@ func TestDeletionIsRefusedWhileProtectedOrInUse(t *testing.T) {
 		"finished maintenance":  {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceSucceeded), ""},
 	} {
 		cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(c.existing.DeepCopyObject().(client.Object)).Build()
-		g := &deletionGuard{cache: cluster, live: cluster, logger: slog.New(slog.DiscardHandler)}
+		g := &deletionGuard{cache: cluster, live: cluster, logger: slog.New(slog.DiscardHandler), failures: prometheus.NewCounter(prometheus.CounterOpts{})}
 		var r admission.Request
 		r.Operation, r.Resource.Resource, r.OldObject.Raw = admissionv1.Delete, c.resource, []byte(c.object)
 		response := g.Handle(t.Context(), r)

@@ -29,6 +29,7 @@ type guard struct {
 	logger    *slog.Logger
 	recorder  events.EventRecorder
 	evictions *prometheus.CounterVec
+	failures  prometheus.Counter
 	// admitting holds a token during an admission, so that one replica's requests do not conflict on the Lease.
 	admitting chan struct{}
 }
@@ -44,6 +45,9 @@ func newGuard(cached client.Client, live client.Reader, recorder events.EventRec
 		evictions: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "kubevirt_redfish_guard_evictions_total", Help: "Evictions of running members, by the guard's decision.",
 		}, []string{"outcome"}),
+		failures: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "kubevirt_redfish_guard_failures_total", Help: "Evictions and deletions that the guard failed to evaluate, including dry runs.",
+		}),
 	}
 }
 
@@ -60,6 +64,7 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 	defer cancel()
 	d, err := g.decide(ctx, client.ObjectKey{Namespace: request.Namespace, Name: request.Name}, dryRun)
 	if err != nil {
+		g.failures.Inc()
 		g.logger.Error("failed to evaluate eviction", "namespace", request.Namespace, "pod", request.Name, "err", err)
 		d.Blocker = "failed to evaluate the eviction; see the log of the kubevirt-redfish controller"
 	}

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 )
 
 // Options configures the guard. All fields are required.
@@ -41,21 +42,16 @@ func AddTo(ctx context.Context, mgr manager.Manager, o Options) error {
 		Options:     o,
 		guard:       guardFor(mgr, o),
 		certificate: &certificate{reader: mgr.GetAPIReader(), client: mgr.GetClient(), namespace: o.Namespace, now: o.Now},
+		permissions: &permission.Checker{Client: mgr.GetClient(), Namespace: o.Namespace, Logger: o.Logger},
 	}
-	s.handler = &deletionGuard{cache: mgr.GetCache(), live: mgr.GetAPIReader(), logger: o.Logger, next: s.guard}
+	s.handler = &deletionGuard{cache: mgr.GetCache(), live: mgr.GetAPIReader(), logger: o.Logger, failures: s.guard.failures, next: s.guard}
 	for _, outcome := range []string{"allowed", "refused", "overridden"} {
 		s.guard.evictions.WithLabelValues(outcome) // start at 0, so that the first eviction is an increase
 	}
-	ready := func(*http.Request) error { _, err := s.certificate.current(nil); return err }
-	return errors.Join(o.Metrics.Register(s.guard.evictions), mgr.Add(s), mgr.AddMetricsServerExtraHandler("/readyz", healthCheck(ready)))
-}
-
-type healthCheck func(*http.Request) error
-
-func (c healthCheck) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if err := c(r); err != nil {
-		http.Error(w, err.Error(), http.StatusServiceUnavailable)
-	}
+	return errors.Join(
+		o.Metrics.Register(s.guard.evictions), o.Metrics.Register(s.guard.failures), o.Metrics.Register(missingPermissionsMetric(s.permissions)),
+		mgr.Add(s), mgr.AddMetricsServerExtraHandler("/readyz", http.HandlerFunc(s.serveReadiness)),
+	)
 }
 
 // server replaces the manager's webhook server, which would serve before the cache has synced.
@@ -63,6 +59,7 @@ type server struct {
 	Options
 	guard       *guard
 	certificate *certificate
+	permissions *permission.Checker
 	handler     admission.Handler
 }
 
@@ -86,6 +83,7 @@ func (s *server) Start(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	wg.Go(func() { s.certificate.run(ctx, s.Logger) })
+	wg.Go(func() { s.watchPermissions(ctx) })
 	serving := manager.Server{
 		Name: "guard", ShutdownTimeout: new(5 * time.Second),
 		Listener: tls.NewListener(listener, &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: s.certificate.current}),

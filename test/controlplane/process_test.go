@@ -88,6 +88,8 @@ func (p *apiProxy) onResponse(response *http.Response) error {
 		return errors.New("forbidden")
 	case r.Method == http.MethodGet, response.StatusCode >= 300, strings.Contains(r.URL.Path, "/events"), bookkeepingLease.MatchString(r.URL.Path):
 		return nil
+	case strings.HasSuffix(r.URL.Path, "/selfsubjectaccessreviews"), r.URL.Query().Has("dryRun"): // nothing is stored
+		return nil
 	}
 	_, _ = fmt.Fprintln(&p.writes, r.Method, r.URL.Path)
 	if p.failAfterWrite.Load() && !strings.Contains(r.URL.Path, "/virtualizedcontrolplanes/") {
@@ -115,17 +117,40 @@ func (e *env) startController() { e.controller = e.startReplica(e.guard, "--lead
 // startReplica starts a controller and waits until it is ready or has triggered failAfterWrite.
 func (e *env) startReplica(guard string, args ...string) *e2e.Process {
 	e.Helper()
+	r := e.launchReplica(guard, args...)
+	e.eventually("the controller is ready", func() bool {
+		status, _ := r.get("/readyz")
+		return status == http.StatusOK || e.proxy.down.Load()
+	})
+	return r.Process
+}
+
+// replica is a controller process and the address of its metrics and health checks.
+type replica struct {
+	*e2e.Process
+	metrics string
+}
+
+func (e *env) launchReplica(guard string, args ...string) replica {
+	e.Helper()
 	metrics := guard
 	for metrics == guard {
 		metrics = e2e.FreeAddress(e.TB)
 	}
 	p := e2e.Run(e.TB, nil, append([]string{"controller", "--kubeconfig", e.proxy.kubeconfig, "--listen", guard, "--metrics-listen", metrics}, args...)...)
 	e.Cleanup(func() { require.NotContains(e, p.Log.String(), "panic") })
-	e.eventually("the controller is ready", func() bool {
-		response, err := http.Get("http://" + metrics + "/readyz")
-		return err == nil && response.Body.Close() == nil && response.StatusCode == http.StatusOK || e.proxy.down.Load()
-	})
-	return p
+	return replica{p, metrics}
+}
+
+// get returns the status 0 if the replica does not answer.
+func (r replica) get(path string) (status int, body string) {
+	response, err := http.Get("http://" + r.metrics + path)
+	if err != nil {
+		return 0, ""
+	}
+	defer func() { _ = response.Body.Close() }()
+	text, _ := io.ReadAll(response.Body) // callers look for what they expect
+	return response.StatusCode, string(text)
 }
 
 // killAtEachWrite restarts the controller after each of its writes until done, and returns the number of kills.

@@ -2,52 +2,16 @@ package doctor
 
 import (
 	"context"
-	"strings"
 
 	"golang.org/x/sync/errgroup"
 	authorizationv1 "k8s.io/api/authorization/v1"
-	rbacv1 "k8s.io/api/rbac/v1"
-	"k8s.io/component-helpers/auth/rbac/validation"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 )
-
-// permission is one verb on one resource, which may be written as resource/subresource.
-type permission struct{ verb, group, resource, name string }
-
-func permissionsOf(rules ...rbacv1.PolicyRule) (all []permission) {
-	for _, rule := range rules {
-		for _, single := range validation.BreakdownRule(rule) {
-			all = append(all, permission{single.Verbs[0], single.APIGroups[0], single.Resources[0], strings.Join(single.ResourceNames, "")})
-		}
-	}
-	return all
-}
-
-// target is the permission without its verb.
-func (p permission) target() string {
-	resource, subresource, _ := strings.Cut(p.resource, "/")
-	return strings.TrimSpace(strings.TrimSuffix(strings.TrimSuffix(resource+"."+p.group, ".")+"/"+subresource, "/") + " " + p.name)
-}
-
-// describe lists permissions as "list, watch pods; get secrets".
-func describe(permissions []permission) string {
-	var parts []string
-	for _, target := range distinct(permissions, permission.target) {
-		var verbs []string
-		for _, p := range permissions {
-			if p.target() == target {
-				verbs = append(verbs, p.verb)
-			}
-		}
-		parts = append(parts, strings.Join(verbs, ", ")+" "+target)
-	}
-	return text.Join(parts, "; ", 8)
-}
 
 // access is a permission of a ServiceAccount in a namespace, or in all of them.
 type access struct {
-	permission
+	permission.Permission
 	account, namespace string
 }
 
@@ -55,7 +19,7 @@ const parallelReviews = 8
 
 // denied returns the permissions that a ServiceAccount lacks in a namespace. It asks for all namespaces first, so that
 // a cluster-wide binding costs the same for any number of them.
-func (in *installation) denied(ctx context.Context, account, namespace string, permissions []permission) (denied []permission, err error) {
+func (in *installation) denied(ctx context.Context, account, namespace string, permissions []permission.Permission) (denied []permission.Permission, err error) {
 	if namespace != "" {
 		if permissions, err = in.denied(ctx, account, "", permissions); err != nil {
 			return nil, err
@@ -82,13 +46,10 @@ func (in *installation) denied(ctx context.Context, account, namespace string, p
 }
 
 func (in *installation) review(ctx context.Context, a access) (bool, error) {
-	resource, subresource, _ := strings.Cut(a.resource, "/")
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
-		User:   "system:serviceaccount:" + in.namespace + ":" + a.account,
-		Groups: []string{"system:serviceaccounts", "system:serviceaccounts:" + in.namespace, "system:authenticated"},
-		ResourceAttributes: &authorizationv1.ResourceAttributes{
-			Namespace: a.namespace, Verb: a.verb, Group: a.group, Resource: resource, Subresource: subresource, Name: a.name,
-		},
+		User:               "system:serviceaccount:" + in.namespace + ":" + a.account,
+		Groups:             []string{"system:serviceaccounts", "system:serviceaccounts:" + in.namespace, "system:authenticated"},
+		ResourceAttributes: a.In(a.namespace),
 	}}
 	err := in.client.Create(ctx, review)
 	return review.Status.Allowed, err

@@ -11,6 +11,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 )
 
 func (in *installation) checkStorage(context.Context) report {
@@ -81,12 +83,12 @@ func (in *installation) checkUnverifiedImports(ctx context.Context) report {
 
 func (in *installation) importerGrants() (grants []grant, incomplete report) {
 	namespaces, incomplete := in.vmNamespaces()
-	core := func(p permission) bool { return p.group == "" } // it also runs without OpenShift's SCC
+	core := func(p permission.Permission) bool { return p.Group == "" } // it also runs without OpenShift's SCC
 	for _, namespace := range namespaces {
 		grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-importer", namespace: namespace, required: always, only: core})
 	}
 	if in.config.DataVolume.ImporterImage == "" {
-		ownImage := func(p permission) bool { return p.resource == "pods" }
+		ownImage := func(p permission.Permission) bool { return p.Resource == "pods" }
 		grants = append(grants, grant{to: in.server, kind: role, role: "kubevirt-redfish-own", namespace: in.namespace, required: always, only: ownImage})
 	}
 	return grants, incomplete

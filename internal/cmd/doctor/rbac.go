@@ -11,6 +11,7 @@ import (
 	"k8s.io/component-helpers/auth/rbac/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -20,23 +21,23 @@ type grant struct {
 	kind, role string
 	namespace  string
 	// required selects the permissions without which the workload cannot do its job. The others get a warning.
-	required func(permission) bool
+	required func(permission.Permission) bool
 	// only, if set, selects the permissions to check.
-	only func(permission) bool
+	only func(permission.Permission) bool
 }
 
 const clusterRole, role = "ClusterRole", "Role"
 
-func always(permission) bool { return true }
-func never(permission) bool  { return false }
+func always(permission.Permission) bool { return true }
+func never(permission.Permission) bool  { return false }
 
 // requiredOnVMs is true if power, boot settings or virtual media do not work at all without p.
-func requiredOnVMs(p permission) bool {
-	return p.resource == "virtualmachines" || p.resource == "virtualmachineinstances" || p.resource == "datavolumes" && p.verb != "patch" && p.verb != "delete"
+func requiredOnVMs(p permission.Permission) bool {
+	return p.Resource == "virtualmachines" || p.Resource == "virtualmachineinstances" || p.Resource == "datavolumes" && p.Verb != "patch" && p.Verb != "delete"
 }
 
 func (in *installation) checkServerRBAC(ctx context.Context) report {
-	membersLogIn := func(p permission) bool { return in.controller != nil && p.name == markers.CredentialsSecret }
+	membersLogIn := func(p permission.Permission) bool { return in.controller != nil && p.Name == markers.CredentialsSecret }
 	grants := []grant{
 		{to: in.server, kind: role, role: "kubevirt-redfish-own", namespace: in.namespace, required: membersLogIn},
 		{to: in.server, kind: clusterRole, role: "kubevirt-redfish-identity", required: never},
@@ -58,10 +59,9 @@ func (in *installation) checkControllerRBAC(ctx context.Context) report {
 	if in.controller == nil {
 		return nil
 	}
-	notEvents := func(p permission) bool { return p.resource != "events" }
 	return orPassed(in.checkGrants(ctx,
-		grant{to: in.controller, kind: clusterRole, role: controllerName, required: notEvents},
-		grant{to: in.controller, kind: role, role: controllerName, namespace: in.namespace, required: notEvents},
+		grant{to: in.controller, kind: clusterRole, role: controllerName, required: permission.RequiredByController},
+		grant{to: in.controller, kind: role, role: controllerName, namespace: in.namespace, required: permission.RequiredByController},
 		grant{to: in.controller, kind: clusterRole, role: "kubevirt-redfish-preflight", required: never},
 	), "ServiceAccount %s has its permissions.", in.controller.serviceAccount())
 }
@@ -74,7 +74,7 @@ func (in *installation) checkGrants(ctx context.Context, grants ...grant) (r rep
 		if err != nil {
 			return in.notChecked(err)
 		}
-		needed := slices.DeleteFunc(permissionsOf(want.Rules...), func(p permission) bool { return g.only != nil && !g.only(p) })
+		needed := slices.DeleteFunc(permission.Of(want.Rules...), func(p permission.Permission) bool { return g.only != nil && !g.only(p) })
 		denied, err := in.denied(ctx, g.to.serviceAccount(), g.namespace, needed)
 		if err != nil {
 			return append(r, in.notChecked(err)...)
@@ -86,8 +86,8 @@ func (in *installation) checkGrants(ctx context.Context, grants ...grant) (r rep
 	return r
 }
 
-func (g grant) report(denied []permission) result {
-	lack := fmt.Sprintf("ServiceAccount %s lacks permissions of %s %s %s: %s.", g.to.serviceAccount(), g.kind, g.role, g.where(), describe(denied))
+func (g grant) report(denied []permission.Permission) result {
+	lack := fmt.Sprintf("ServiceAccount %s lacks permissions of %s %s %s: %s.", g.to.serviceAccount(), g.kind, g.role, g.where(), permission.Describe(denied))
 	if slices.ContainsFunc(denied, g.required) {
 		return failed.Because("%s", lack)
 	}
@@ -102,9 +102,9 @@ func (g grant) where() string {
 }
 
 // rulesWith returns the rules that grant any of the permissions.
-func rulesWith(rules []rbacv1.PolicyRule, permissions []permission) []rbacv1.PolicyRule {
+func rulesWith(rules []rbacv1.PolicyRule, permissions []permission.Permission) []rbacv1.PolicyRule {
 	return slices.DeleteFunc(slices.Clone(rules), func(rule rbacv1.PolicyRule) bool {
-		return !slices.ContainsFunc(permissionsOf(rule), func(p permission) bool { return slices.Contains(permissions, p) })
+		return !slices.ContainsFunc(permission.Of(rule), func(p permission.Permission) bool { return slices.Contains(permissions, p) })
 	})
 }
 

@@ -1,0 +1,67 @@
+package permission
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	authorizationv1 "k8s.io/api/authorization/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// authorizer answers access reviews. It allows everything except the resource that it denies.
+type authorizer struct {
+	client.Writer
+	denies string
+	outage error
+}
+
+func (a *authorizer) Create(_ context.Context, o client.Object, _ ...client.CreateOption) error {
+	review := o.(*authorizationv1.SelfSubjectAccessReview)
+	review.Status.Allowed = a.outage == nil && review.Spec.ResourceAttributes.Resource != a.denies
+	return a.outage
+}
+
+func newChecker(a *authorizer) *Checker {
+	return &Checker{Client: a, Namespace: "ours", Logger: slog.New(slog.DiscardHandler)}
+}
+
+func TestControllerNeedsItsShippedRoles(t *testing.T) {
+	needs, err := controllerNeeds("ours")
+	require.NoError(t, err)
+	require.Subset(t, needs, []need{
+		{Permission{"create", "", "pods/eviction", ""}, ""},
+		{Permission{"patch", "", "persistentvolumeclaims", ""}, ""},
+		{Permission{"update", "coordination.k8s.io", "leases", "kubevirt-redfish-evictions"}, "ours"},
+		{Permission{"list", "coordination.k8s.io", "leases", "kubevirt-redfish-target-health"}, "ours"},
+	})
+}
+
+func TestOnlyRequiredPermissionsAreMissed(t *testing.T) {
+	for resource, want := range map[string]string{
+		"nodes":              "the controller lacks permissions: get, list, watch, patch nodes; apply the manifests or the chart of its release",
+		"events":             "",
+		"machineconfigpools": "",
+	} {
+		c := newChecker(&authorizer{denies: resource})
+		require.NoError(t, c.Check(t.Context()))
+		require.Equal(t, want, c.Problem(), resource)
+	}
+}
+
+func TestOutageKeepsTheLastResult(t *testing.T) {
+	a := &authorizer{}
+	c := newChecker(a)
+	for _, denied := range []string{"", "nodes", ""} {
+		a.denies, a.outage = denied, nil
+		require.NoError(t, c.Check(t.Context()))
+		before := c.Missing()
+		require.Equal(t, denied == "", len(before) == 0)
+
+		a.outage = errors.New("connection refused")
+		require.Error(t, c.Check(t.Context()))
+		require.Equal(t, before, c.Missing())
+	}
+}
