@@ -106,7 +106,11 @@ func (g *guard) admit(ctx context.Context, pod *corev1.Pod, dryRun bool) (evicti
 	case <-ctx.Done():
 		return eviction.Decision{}, fmt.Errorf("too many concurrent evictions: %w", ctx.Err())
 	}
-	d, err := g.gate.Admit(ctx, hosting.KeyOf(pod), metav1.GetControllerOfNoCopy(pod).UID, dryRun)
+	gate := g.gate
+	if dryRun { // the write to the Lease is tried too, so that a dry run fails when an eviction would
+		gate.Client = client.NewDryRunClient(gate.Client)
+	}
+	d, err := gate.Admit(ctx, hosting.KeyOf(pod), metav1.GetControllerOfNoCopy(pod).UID, false)
 	if err != nil || dryRun || d.Member == nil || d.Blocker != "" || !d.Cordoned {
 		return d, err
 	}

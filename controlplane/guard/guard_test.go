@@ -94,6 +94,7 @@ func TestEvictionIsDeniedIfItCannotBeRecorded(t *testing.T) {
 			return failure
 		}})
 		require.Contains(t, c.review("cp1/prod-0", "{}"), "failed to evaluate the eviction", failure)
+		require.Contains(t, c.review("cp1/prod-0", dryRun), "failed to evaluate the eviction", failure)
 	}
 }
 

@@ -124,6 +124,7 @@ func TestStatusReportsAnUnreachableGuard(t *testing.T) {
 	e.createHealthyPlane("cp")
 	maintainer := e.asMaintainer()
 	require.Regexp(t, `3/3 +cp +yes`, maintainer.run(0, "status"))
+	require.Contains(t, maintainer.run(0, "drain", "--check", hosts[0]), "no dry-run eviction was requested")
 	e.routeWebhook(e2e.FreeAddress(t))
 	e.eventually("status warns", func() bool { return strings.Contains(maintainer.run(0, "status"), "does not reach the eviction guard") })
 	require.Regexp(t, `3/3 +cp +no`, maintainer.run(0, "status"))

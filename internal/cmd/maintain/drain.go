@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
@@ -49,7 +50,8 @@ func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 	return cmdutil.NodeType.Accept(cmd)
 }
 
-// Check reports the control planes on the nodes and anything that blocks draining them together.
+// Check reports the control planes on the nodes and anything that blocks draining them together. It asks the API
+// server too, with dry-run evictions.
 func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) {
 	cluster, err := c.readCluster(ctx, nodes)
 	if err != nil {
@@ -58,9 +60,19 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 	affected := slices.DeleteFunc(known(cluster.Groups), func(g *quorum.Group) bool {
 		return g.First(func(m *quorum.Member) bool { return slices.Contains(nodes, m.Host) }) == nil
 	})
-	d := &DrainCheck{Nodes: nodes, ControlPlanes: describePlanes(affected, c.probeGuard(ctx, cluster)), Blockers: known(cluster.Check(nodes, false))}
-	d.Safe, d.Warnings = len(d.Blockers) == 0, known(cluster.Warnings(nodes))
-	return d, nil
+	guardReachable := c.probeGuard(ctx, cluster)
+	blockers := cluster.Check(nodes, false)
+	trial := &evictionTrial{client: c.Client, guardReachable: ptr.Deref(guardReachable, false)}
+	if len(blockers) == 0 { // otherwise the guard would only repeat them
+		if err := trial.run(ctx, affected, nodes); err != nil {
+			return nil, err
+		}
+		blockers = trial.blockers
+	}
+	return &DrainCheck{
+		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(blockers), ControlPlanes: describePlanes(affected, guardReachable),
+		Warnings: known(append(cluster.Warnings(nodes), trial.warnings()...)),
+	}, nil
 }
 
 // DryRun has the API server validate and default m without storing it. It prints the nodes in order, with their members
