@@ -18,8 +18,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// deletionGuard refuses to delete a protected control plane, and a CRD that is in use. It passes other requests to next.
-// If the webhook is unreachable, the control plane's finalizer still keeps the members.
+// deletionGuard refuses to delete a protected control plane, its namespace, and a CRD that is in use. It passes other
+// requests to next. If the webhook is unreachable, the control plane's finalizer still keeps the members, unless their
+// namespace is deleted.
 type deletionGuard struct {
 	cache, live client.Reader
 	logger      *slog.Logger
@@ -40,6 +41,8 @@ func (g *deletionGuard) Handle(ctx context.Context, request admission.Request) a
 	if request.Operation != admissionv1.Delete {
 		return g.next.Handle(ctx, request)
 	}
+	ctx, cancel := context.WithTimeout(ctx, decisionTimeout)
+	defer cancel()
 	reason, err := g.refusal(ctx, request)
 	if err != nil {
 		g.failures.Inc()
@@ -63,6 +66,8 @@ func (g *deletionGuard) refusal(ctx context.Context, request admission.Request) 
 		return "", nil
 	case o.Spec.DeletionProtection:
 		return g.protectedRefusal(ctx, o.Metadata.Namespace)
+	case request.Resource.Resource == "namespaces":
+		return g.namespaceRefusal(ctx, o.Metadata.Name)
 	case isCRD && o.Metadata.Name == "virtualizedcontrolplanes."+v1alpha1.GroupVersion.Group:
 		return g.planesRefusal(ctx)
 	case isCRD && o.Metadata.Name == "hostmaintenances."+v1alpha1.GroupVersion.Group:
@@ -79,6 +84,24 @@ func (g *deletionGuard) protectedRefusal(ctx context.Context, namespace string) 
 		return "", err
 	}
 	return "spec.deletionProtection is set; set it to false first", nil
+}
+
+// namespaceRefusal asks the cache first, so that a failing API call blocks only namespaces that have a control plane.
+// It then reads live, because the deletion may directly follow a change of the protection.
+func (g *deletionGuard) namespaceRefusal(ctx context.Context, namespace string) (string, error) {
+	var cached, live v1alpha1.VirtualizedControlPlaneList
+	if err := g.cache.List(ctx, &cached, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil || len(cached.Items) == 0 {
+		return "", err
+	}
+	if err := g.live.List(ctx, &live, client.InNamespace(namespace)); err != nil {
+		return "", err
+	}
+	for _, plane := range live.Items {
+		if plane.Spec.DeletionProtection {
+			return "VirtualizedControlPlane " + plane.Name + " has spec.deletionProtection set, and would be deleted with its disks; set it to false first", nil
+		}
+	}
+	return "", nil
 }
 
 // reinstallHint is needed because kubectl delete -k goes on to delete the controller after a refusal.

@@ -26,7 +26,10 @@ func TestDeletionIsRefusedWhileProtectedOrInUse(t *testing.T) {
 		protected      = `{"metadata": {"namespace": "cp1"}, "spec": {"deletionProtection": true}}`
 		planeCRD       = `{"metadata": {"name": "virtualizedcontrolplanes.kubevirt-redfish.io"}}`
 		maintenanceCRD = `{"metadata": {"name": "hostmaintenances.kubevirt-redfish.io"}}`
+		site           = `{"metadata": {"name": "cp1"}, "spec": {"finalizers": ["kubernetes"]}}`
 	)
+	protectedPlane := fixture.ControlPlane("cp1").Plane
+	protectedPlane.Spec.DeletionProtection = true
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}}
 	terminating := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1", DeletionTimestamp: new(metav1.Now()), Finalizers: []string{"a"}}}
 	maintenance := func(phase v1alpha1.MaintenancePhase, finalizers ...string) client.Object {
@@ -37,16 +40,19 @@ func TestDeletionIsRefusedWhileProtectedOrInUse(t *testing.T) {
 		existing         client.Object
 		refusal          string
 	}{
-		"protected":             {planes, protected, namespace, "deletionProtection is set"},
-		"unprotected":           {planes, `{"metadata": {"namespace": "cp1"}}`, namespace, ""},
-		"terminating namespace": {planes, protected, terminating, ""},
-		"unreadable namespace":  {planes, protected, fixture.Host(0), "try again"},
-		"malformed":             {planes, "{", namespace, "try again"},
-		"CRD in use":            {crds, planeCRD, fixture.ControlPlane("cp1").Plane, "--cascade=orphan"},
-		"unused CRD":            {crds, planeCRD, maintenance(v1alpha1.MaintenanceRunning), ""},
-		"running maintenance":   {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceRunning), "kubectl delete hm"},
-		"failed, with a cordon": {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceFailed, markers.Finalizer), "kubectl delete hm"},
-		"finished maintenance":  {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceSucceeded), ""},
+		"protected":              {planes, protected, namespace, "deletionProtection is set"},
+		"unprotected":            {planes, `{"metadata": {"namespace": "cp1"}}`, namespace, ""},
+		"terminating namespace":  {planes, protected, terminating, ""},
+		"unreadable namespace":   {planes, protected, fixture.Host(0), "try again"},
+		"malformed":              {planes, "{", namespace, "try again"},
+		"namespace, protected":   {"namespaces", site, protectedPlane, "VirtualizedControlPlane prod has spec.deletionProtection"},
+		"namespace, unprotected": {"namespaces", site, fixture.ControlPlane("cp1").Plane, ""},
+		"another namespace":      {"namespaces", `{"metadata": {"name": "cp2"}}`, protectedPlane, ""},
+		"CRD in use":             {crds, planeCRD, fixture.ControlPlane("cp1").Plane, "--cascade=orphan"},
+		"unused CRD":             {crds, planeCRD, maintenance(v1alpha1.MaintenanceRunning), ""},
+		"running maintenance":    {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceRunning), "kubectl delete hm"},
+		"failed, with a cordon":  {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceFailed, markers.Finalizer), "kubectl delete hm"},
+		"finished maintenance":   {crds, maintenanceCRD, maintenance(v1alpha1.MaintenanceSucceeded), ""},
 	} {
 		cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(c.existing.DeepCopyObject().(client.Object)).Build()
 		g := &deletionGuard{cache: cluster, live: cluster, logger: slog.New(slog.DiscardHandler), failures: prometheus.NewCounter(prometheus.CounterOpts{})}
@@ -63,4 +69,11 @@ func TestEvictionsArePassedOn(t *testing.T) {
 	var r admission.Request
 	r.Operation = admissionv1.Create
 	require.Equal(t, "quorum", g.Handle(t.Context(), r).Result.Message)
+}
+
+func TestNamespaceWithoutControlPlanesIsDeletedWithoutAnAPICall(t *testing.T) {
+	g := &deletionGuard{cache: fake.NewClientBuilder().WithScheme(hosting.Scheme()).Build()}
+	var r admission.Request
+	r.Operation, r.Resource.Resource, r.OldObject.Raw = admissionv1.Delete, "namespaces", []byte(`{"metadata": {"name": "other"}}`)
+	require.True(t, g.Handle(t.Context(), r).Allowed)
 }

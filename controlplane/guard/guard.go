@@ -51,7 +51,7 @@ func newGuard(cached client.Client, live client.Reader, recorder events.EventRec
 	}
 }
 
-// decisionTimeout is below the webhook's timeout, after which the API server would allow the eviction.
+// decisionTimeout is below the webhook's timeout, after which the API server would allow the request.
 const decisionTimeout = 5 * time.Second
 
 // Handle responds 429, which drains print and retry, if the member cannot be spared. A denial usually makes no API call.

@@ -200,6 +200,15 @@ func TestDeletionProtection(t *testing.T) {
 	require.Equal(t, identities, p.identities())
 }
 
+func TestDeletionProtectionCoversTheNamespace(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp", "deletionProtection: true")
+	namespace := get[corev1.Namespace](e, e.namespace)
+	require.ErrorContains(t, e.client.Delete(e.ctx(), namespace), "VirtualizedControlPlane cp has spec.deletionProtection set")
+	p.patchSpec("deletionProtection: false")
+	require.NoError(t, e.client.Delete(e.ctx(), namespace, client.DryRunAll))
+}
+
 func TestControllerCannotChangeOtherSecrets(t *testing.T) {
 	e := newEnv(t)
 	e.create("{apiVersion: v1, kind: Secret, metadata: {name: database}}")

@@ -12,6 +12,7 @@ webhooks:
     rules:
       - {apiGroups: [""], apiVersions: [v1], resources: [pods/eviction], operations: [CREATE]}
       - {apiGroups: [kubevirt-redfish.io], apiVersions: [v1alpha1], resources: [virtualizedcontrolplanes], operations: [DELETE]}
+      - {apiGroups: [""], apiVersions: [v1], resources: [namespaces], operations: [DELETE]}
       - {apiGroups: [apiextensions.k8s.io], apiVersions: [v1], resources: [customresourcedefinitions], operations: [DELETE]}
     matchConditions:
       - name: launcher # an Eviction does not carry its pod's labels
