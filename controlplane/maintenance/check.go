@@ -1,6 +1,7 @@
 package maintenance
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -30,7 +31,7 @@ func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
 		}
 	}
 	for _, g := range c.Groups {
-		if reason := groupBlocker(g, hosts, allowDowntime); reason != "" {
+		if reason := cmp.Or(groupBlocker(g, hosts, allowDowntime), overriddenBlocker(g, hosts)); reason != "" {
 			reasons = append(reasons, "in namespace "+g.Namespace+", "+reason)
 		}
 	}
@@ -62,11 +63,26 @@ func memberBlocker(g *quorum.Group, m *quorum.Member, allowDowntime bool) string
 		g = new(*g)
 		g.AllowDowntime = true
 	}
-	reason := quorum.Drains{}.Blocker(g, m)
-	if reason == "" && m.MayVote() && m.Pod != nil && toleratesCordon(m.Pod) {
-		return "member " + m.Name + " of " + g.Name + " tolerates a cordon and would be rescheduled to the same node"
+	return cmp.Or(quorum.Drains{}.Blocker(g, m), tolerationBlocker(g, m))
+}
+
+// overriddenBlocker returns what blocks a member on the nodes in spite of its override, or "".
+func overriddenBlocker(g *quorum.Group, hosts []string) (reason string) {
+	for _, m := range g.Members {
+		if m.Override != nil && slices.Contains(hosts, m.Host) {
+			reason = cmp.Or(reason, tolerationBlocker(g, m))
+		}
 	}
 	return reason
+}
+
+// tolerationBlocker returns a reason if evicting the member would not get it off its node.
+func tolerationBlocker(g *quorum.Group, m *quorum.Member) string {
+	if !m.MayVote() || m.Pod == nil || !toleratesCordon(m.Pod) {
+		return ""
+	}
+	return "member " + m.Name + " of " + g.Name + " tolerates a cordon and would be rescheduled to the same node; " +
+		"remove that toleration and restart it, or power it off"
 }
 
 // Warnings returns what could make maintenance of these nodes slow or risky.

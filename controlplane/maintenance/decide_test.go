@@ -176,3 +176,10 @@ func TestDrainIsNotCancelledForAQuorumThatWasGivenUp(t *testing.T) {
 		require.Contains(t, s.decide().reason, "drained and held", name)
 	}
 }
+
+func TestOverriddenMemberThatToleratesACordonIsRefusedBeforeTheCordon(t *testing.T) {
+	s := stateAt(v1alpha1.HostChecking)
+	m := s.Groups[0].Members[0]
+	m.Override, m.Pod.Spec.Tolerations = &quorum.Override{}, []corev1.Toleration{{Operator: "Exists"}}
+	require.Regexp(t, "cannot be drained yet: .* tolerates a cordon .* power it off", s.decide().reason)
+}
