@@ -78,7 +78,7 @@ func overriddenBlocker(g *quorum.Group, hosts []string) (reason string) {
 
 // tolerationBlocker returns a reason if evicting the member would not get it off its node.
 func tolerationBlocker(g *quorum.Group, m *quorum.Member) string {
-	if !m.MayVote() || m.Pod == nil || !toleratesCordon(m.Pod) {
+	if !m.MayVote() || m.Pod == nil || !toleratesCordon(m.Pod) || hasDeadlockMark(m.Pod) {
 		return ""
 	}
 	return "member " + m.Name + " of " + g.Name + " tolerates a cordon and would be rescheduled to the same node; " +

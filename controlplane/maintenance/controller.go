@@ -3,6 +3,7 @@ package maintenance
 import (
 	"cmp"
 	"context"
+	"errors"
 	"log/slog"
 	"maps"
 	"slices"
@@ -64,7 +65,7 @@ const (
 	evictionBackoff = 5 * time.Second
 )
 
-// AddTo registers the reconciler. It runs on the leader only.
+// AddTo registers the reconciler, and the loop that ends deadlocks between drains. Both run on the leader only.
 func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	r.backoffs = map[types.UID]backoff{}
 	retries := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](pollInterval/4, pollInterval) // a member may be down
@@ -73,7 +74,7 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	for _, kind := range hosting.Kinds() {
 		b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.affectedMaintenances))
 	}
-	return b.Complete(r)
+	return errors.Join(b.Complete(r), mgr.Add(&deadlockResolver{client: r.Client, recorder: r.Recorder, logger: r.Logger, now: r.Now}))
 }
 
 // affectedMaintenances returns those that are working on a node, and the one that cordoned o.

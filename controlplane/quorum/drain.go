@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // Drains decides evictions across control planes. Groups must include those with a member on a cordoned node.
@@ -48,12 +50,13 @@ func (d Drains) waitsOf(host string) (all []*Refusal) {
 	return all
 }
 
-// Deadlock lists cordoned nodes of which each can be drained only after the next has been uncordoned.
+// Deadlock lists cordoned nodes of which each can be drained only after the next has been uncordoned. A node with
+// the taint of a NodeMaintenance counts as cordoned.
 type Deadlock []string
 
 // Deadlock returns a cycle of drains, or nil. Evictions create none, but a member that fails on a cordoned node can.
 func (d Drains) Deadlock() Deadlock {
-	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Hosts)), func(host string) bool { return !d.Hosts.Cordoned(host) })
+	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Hosts)), func(host string) bool { return !nodedrain.Closed(d.Hosts[host]) })
 	awaited := map[string][]string{}
 	for _, host := range hosts {
 		for _, r := range d.waitsOf(host) {
@@ -87,7 +90,8 @@ func findCycle(nodes []string, edges map[string][]string) []string {
 	}
 }
 
-// String says how to end the deadlock.
+// String says how to end the deadlock if the controller cannot.
 func (d Deadlock) String() string {
-	return "the drains of " + strings.Join(d, " and ") + " wait for each other; uncordon " + d[0] + " until its members are running"
+	return "the drains of " + strings.Join(d, " and ") + " wait for each other; uncordon " + d[0] +
+		" and end any NodeMaintenance of it until its members are running, unless the controller resolves this within a minute"
 }

@@ -9,6 +9,7 @@ resources:
   - controller/user-roles.yaml
   - controller/secret-policy.yaml
   - controller/claim-policy.yaml
+  - controller/pod-policy.yaml
   - controller/preflight.yaml
   - controller/priorityclass.yaml
   - controller/deployment.yaml

@@ -2,6 +2,7 @@ package controlplane
 
 import (
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -42,19 +43,65 @@ func TestDrainsTakeTurnsAcrossControlPlanes(t *testing.T) {
 	second.succeeds()
 }
 
-func TestDeadlockAfterAFaultNamesTheNodeToUncordon(t *testing.T) {
+// causeDeadlock leaves one member of each of two control planes waiting for a cordoned node. It returns their names.
+func (e *env) causeDeadlock(east, west plane) (evicted, crashed string) {
+	e.Helper()
+	evicted, crashed = east.memberOn(hosts[0]), west.memberOn(hosts[1])
+	waiting := west.memberOn(hosts[0])
+	e.kubectl("cordon", hosts[0], hosts[1]).succeeds()
+	require.NoError(e, e.evict(evicted))
+	e.remove(e.vmi(crashed))
+	e.waitDenied(waiting, "member "+crashed+" of west is ")
+	return evicted, crashed
+}
+
+// taintLikeNodeMaintenance returns a function that removes the taint.
+func (e *env) taintLikeNodeMaintenance(host string) (untaint func()) {
+	e.kubectl("taint", "node", host, "medik8s.io/drain:NoSchedule").succeeds()
+	untaint = sync.OnceFunc(func() { e.kubectl("taint", "node", host, "medik8s.io/drain:NoSchedule-").succeeds() })
+	e.Cleanup(untaint)
+	return untaint
+}
+
+func TestControllerEndsADeadlockOfDrains(t *testing.T) {
 	e := newEnv(t)
 	west := e.createPlane("west", installedSpec)
 	east := e.createHealthyPlane("east")
 	west.waitHealthy()
+	east.watchDisruptions()
+	west.watchDisruptions()
 	a, b := hosts[0], hosts[1]
-	waiting, crashing := west.memberOn(a), west.memberOn(b)
-	e.kubectl("cordon", a, b).succeeds()
-	require.NoError(t, e.evict(east.memberOn(a)))
-	e.remove(e.vmi(crashing))
-	advice := "the drains of " + a + " and " + b + " wait for each other; uncordon " + a
+	e.taintLikeNodeMaintenance(a)
+	untaintB := e.taintLikeNodeMaintenance(b)
+	evicted, _ := e.causeDeadlock(east, west)
+
+	first, second := e.drain(b), e.drain(a)
+	first.succeeds()
+	require.Equal(t, a, e.vmi(evicted).Status.NodeName)
+	var events corev1.EventList
+	e.list(&events, client.MatchingFields{"reason": "DrainDeadlock", "type": "Warning"})
+	require.Len(t, events.Items, 1)
+	untaintB()
+	e.kubectl("uncordon", b).succeeds()
+	second.succeeds()
+
+	t.Log("the member that ended the deadlock can be drained")
+	e.drain(a).succeeds()
+	east.waitCondition(v1alpha1.Placed, "False", "AwaitingHost") // its next pod has no tolerations
+}
+
+func TestDeadlockNamesTheNodeToUncordonIfAMemberCouldStartOnADrainedNode(t *testing.T) {
+	e := newEnv(t)
+	e.kubectl("cordon", spare).succeeds()
+	west := e.createPlane("west", installedSpec, toleratesSpare)
+	east := e.createHealthyPlane("east", toleratesSpare)
+	west.waitHealthy()
+	waiting := west.memberOn(hosts[0])
+	evicted, crashed := e.causeDeadlock(east, west)
+	advice := "the drains of " + hosts[0] + " and " + hosts[1] + " wait for each other; uncordon " + hosts[0]
 	e.waitDenied(waiting, advice)
 	require.Contains(t, e.run(0, "status"), advice)
+	e.consistently("no member starts", func() bool { return e.vmi(evicted).Status.NodeName+e.vmi(crashed).Status.NodeName == "" })
 }
 
 func TestPDBHoldsForGuestsWithoutAgentWhileTheControllerIsDown(t *testing.T) {

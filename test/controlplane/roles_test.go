@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -65,4 +66,17 @@ func TestControllerChangesOnlyTheMetadataOfClaims(t *testing.T) {
 	e.create("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: absent, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}")
 	e.waitPolicyDenies("only the metadata of claims", "patch", "pvc", "data", "--patch", `{"spec": {"volumeName": "other"}}`)
 	e.kubectl("annotate", "pvc", "data", "a=b", asController).succeeds()
+}
+
+func TestControllerChangesOnlyTheTolerationsOfPendingLaunchers(t *testing.T) {
+	const denial, toleration = "only the tolerations of launcher pods", `[{"op": "add", "path": "/spec/tolerations/-", "value": {"key": "a", "operator": "Exists"}}]`
+	e := newEnv(t)
+	e.eventually("pods can be created", func() bool { return get[corev1.ServiceAccount](e, "default").Name != "" })
+	for _, name := range []string{"virt-launcher-a", "other"} {
+		e.create("{apiVersion: v1, kind: Pod, metadata: {name: %s}, spec: {nodeSelector: {absent: label}, containers: [{name: a, image: a}]}}", name)
+	}
+	e.waitPolicyDenies(denial, "patch", "pod", "other", "--type=json", "--patch", toleration)
+	e.waitPolicyDenies(denial, "set", "image", "pod/virt-launcher-a", "a=b")
+	e.waitPolicyDenies(denial, "label", "pod", "virt-launcher-a", "a=b")
+	e.kubectl("patch", "pod", "virt-launcher-a", "--type=json", "--patch", toleration, asController).succeeds()
 }

@@ -1,0 +1,105 @@
+package maintenance
+
+import (
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/tools/events"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+var nodeMaintenanceTaint = corev1.Taint{Key: "medik8s.io/drain", Effect: corev1.TaintEffectNoSchedule}
+
+func makeUnschedulable(o *quorum.Objects, member int) {
+	o.Instances[member].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling, Conditions: []kubevirtv1.VirtualMachineInstanceCondition{
+		{Type: kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled), Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable},
+	}}
+	o.Launchers[member].Spec.NodeName = ""
+	o.Launchers[member].Status = corev1.PodStatus{Phase: corev1.PodPending}
+}
+
+// newDeadlock has host-0 and host-1 cordoned. The first member of east waits for host-0, and the second of west for host-1.
+func newDeadlock(edit func(quorum.Hosts)) (*deadlockResolver, *events.FakeRecorder) {
+	east, west := fixture.ControlPlane("east"), fixture.ControlPlane("west")
+	makeUnschedulable(east, 0)
+	makeUnschedulable(west, 1)
+	east.Hosts["host-0"].Spec.Unschedulable = true
+	east.Hosts["host-1"].Spec.Unschedulable = true
+	edit(east.Hosts)
+	builder := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(east)...).WithObjects(fixture.Namespaced(west)...)
+	for _, node := range east.Hosts {
+		builder.WithObjects(node)
+	}
+	recorder := events.NewFakeRecorder(9)
+	now := func() time.Time { return fixture.Started.Add(time.Hour) }
+	return &deadlockResolver{client: builder.Build(), recorder: recorder, logger: slog.New(slog.DiscardHandler), now: now}, recorder
+}
+
+// resolveOnce runs one round and returns the pods that tolerate a cordon afterwards.
+func resolveOnce(t *testing.T, r *deadlockResolver) (placed []string) {
+	require.NoError(t, r.resolve(t.Context()))
+	var pods corev1.PodList
+	require.NoError(t, r.client.List(t.Context(), &pods))
+	for i := range pods.Items {
+		if pod := &pods.Items[i]; toleratesCordon(pod) {
+			require.Subset(t, pod.Spec.Tolerations, nodedrain.Tolerations())
+			placed = append(placed, client.ObjectKeyFromObject(pod).String())
+		}
+	}
+	return placed
+}
+
+func TestDeadlockLetsOnePendingMemberStartOnABlockedNode(t *testing.T) {
+	for name, c := range map[string]struct {
+		edit   func(quorum.Hosts)
+		placed []string
+	}{
+		"cordons":   {func(quorum.Hosts) {}, []string{"east/launcher-prod-0"}},
+		"one drain": {func(h quorum.Hosts) { h["host-1"].Spec.Unschedulable = false }, nil},
+		"a NodeMaintenance whose node was uncordoned": {
+			func(h quorum.Hosts) { h["host-0"].Spec = corev1.NodeSpec{Taints: []corev1.Taint{nodeMaintenanceTaint}} }, []string{"east/launcher-prod-0"},
+		},
+		"another taint keeps the first member off": {
+			func(h quorum.Hosts) {
+				h["host-0"].Spec.Taints = []corev1.Taint{{Key: "broken", Effect: corev1.TaintEffectNoSchedule}}
+			}, []string{"west/launcher-prod-1"},
+		},
+		"a drained node could get the member": {func(h quorum.Hosts) {
+			h["host-3"] = fixture.Host(3)
+			h["host-3"].Spec.Unschedulable = true
+		}, nil},
+	} {
+		r, recorder := newDeadlock(c.edit)
+		require.Empty(t, resolveOnce(t, r), "%s: the scheduler gets one round", name)
+		require.Equal(t, c.placed, resolveOnce(t, r), name)
+		require.Equal(t, c.placed, resolveOnce(t, r), "%s: the next member waits for its own round", name)
+		require.Len(t, recorder.Events, len(c.placed), name)
+	}
+}
+
+func TestDeadlockMovesOnIfTheFirstMemberStaysPending(t *testing.T) {
+	r, recorder := newDeadlock(func(quorum.Hosts) {})
+	for range 5 {
+		resolveOnce(t, r)
+	}
+	require.Len(t, resolveOnce(t, r), 2)
+	require.Len(t, recorder.Events, 2)
+	require.Contains(t, <-recorder.Events, "Warning DrainDeadlock the drains of host-0 and host-1 wait for each other, so prod-0 may start")
+}
+
+func TestMemberThatEndedADeadlockCanBeDrained(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Launchers[0].Spec.Tolerations = append(nodedrain.Tolerations(), deadlockMark)
+	c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+	require.Empty(t, c.Check([]string{"host-0"}, false))
+}
