@@ -38,7 +38,7 @@ type deleted struct {
 
 // Handle implements [admission.Handler].
 func (g *deletionGuard) Handle(ctx context.Context, request admission.Request) admission.Response {
-	if request.Operation != admissionv1.Delete {
+	if request.Operation != admissionv1.Delete || request.Resource.Resource == "pods" {
 		return g.next.Handle(ctx, request)
 	}
 	ctx, cancel := context.WithTimeout(ctx, decisionTimeout)

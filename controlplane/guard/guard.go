@@ -9,11 +9,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
-	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
@@ -21,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -54,33 +52,37 @@ func newGuard(cached client.Client, live client.Reader, recorder events.EventRec
 // decisionTimeout is below the webhook's timeout, after which the API server would allow the request.
 const decisionTimeout = 5 * time.Second
 
-// Handle responds 429, which drains print and retry, if the member cannot be spared. A denial usually makes no API call.
+// Handle responds 429, which drains print and retry, if the member cannot be spared. A denied eviction usually makes no
+// API call.
 func (g *guard) Handle(ctx context.Context, request admission.Request) admission.Response {
-	dryRun := isDryRun(request)
-	if dryRun && request.Name == probePod {
+	r := removalOf(request)
+	if r.dryRun && r.pod.Name == probePod {
 		return deny(probeReply)
 	}
 	ctx, cancel := context.WithTimeout(ctx, decisionTimeout)
 	defer cancel()
-	d, err := g.decide(ctx, client.ObjectKey{Namespace: request.Namespace, Name: request.Name}, dryRun)
+	d, err := g.decide(ctx, r)
 	if err != nil {
-		g.failures.Inc()
-		g.logger.Error("failed to evaluate eviction", "namespace", request.Namespace, "pod", request.Name, "err", err)
+		g.recordFailure(r, err)
 		d.Blocker = "failed to evaluate the eviction; see the log of the kubevirt-redfish controller"
 	}
-	if d.Member != nil && !dryRun {
+	if d.Member != nil && !r.dryRun {
 		g.record(d, request.UserInfo.Username)
 	}
-	if d.Blocker != "" {
+	switch {
+	case d.Blocker == "":
+		return admission.Allowed("")
+	case r.isDeletion:
+		return deny("on a cordoned node, deleting a member's pod counts as an eviction: " + d.Blocker + "; try again, or see `kubevirt-redfish override`")
+	default:
 		return deny(d.Blocker)
 	}
-	return admission.Allowed("")
 }
 
-// decide returns the zero decision for a pod that runs no guarded member.
-func (g *guard) decide(ctx context.Context, key client.ObjectKey, dryRun bool) (eviction.Decision, error) {
+// decide returns the zero decision for a pod that runs no guarded member, and for a deletion outside a drain.
+func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error) {
 	var pod corev1.Pod
-	if err := g.gate.Client.Get(ctx, key, &pod); err != nil {
+	if err := g.gate.Client.Get(ctx, r.pod, &pod); err != nil {
 		return eviction.Decision{}, client.IgnoreNotFound(err)
 	}
 	vmi := metav1.GetControllerOfNoCopy(&pod)
@@ -90,16 +92,45 @@ func (g *guard) decide(ctx context.Context, key client.ObjectKey, dryRun bool) (
 	switch d, err := g.gate.Check(ctx, hosting.KeyOf(&pod), vmi.UID); {
 	case err != nil || d.Member == nil || !d.Group.Guarded && d.Member.Override == nil:
 		return eviction.Decision{}, err
-	case d.Blocker != "":
+	case r.isDeletion && !g.isDraining(ctx, d):
+		return eviction.Decision{}, nil
+	case d.Blocker != "" && !r.isDeletion: // a deletion is not retried, and may directly follow a power-off that the cache lacks
 		return d, nil
 	default:
-		return g.admit(ctx, &pod, dryRun)
+		return g.confirm(ctx, r, d, &pod)
 	}
 }
 
-// admit confirms a decision on live objects. During a drain it also deletes a pod that only its PDB would keep; the API
+// isDraining reports whether the member's node is cordoned and ready. The pods of a lost node must stay deletable. It
+// reads the node live, because a drain deletes pods directly after its cordon, and falls back to the cache.
+func (g *guard) isDraining(ctx context.Context, cached eviction.Decision) bool {
+	host := cached.Member.Host
+	var node corev1.Node
+	if err := g.gate.Live.Get(ctx, client.ObjectKey{Name: host}, &node); client.IgnoreNotFound(err) != nil {
+		return cached.Cordoned && cached.Member.Phase != v1alpha1.MemberLost
+	}
+	hosts := quorum.Hosts{host: &node}
+	return hosts.Cordoned(host) && hosts.Ready(host)
+}
+
+// confirm repeats a decision on live objects. During a drain it also deletes a pod that only its PDB would keep; the API
 // server then accepts the eviction. Without a cordon it deletes nothing, because callers are not authenticated.
-func (g *guard) admit(ctx context.Context, pod *corev1.Pod, dryRun bool) (eviction.Decision, error) {
+func (g *guard) confirm(ctx context.Context, r removal, cached eviction.Decision, pod *corev1.Pod) (eviction.Decision, error) {
+	d, err := g.admit(ctx, cached, r.dryRun)
+	if err != nil && cached.Member.Override != nil { // an administrator must be able to get a node back from a failing guard
+		g.recordFailure(r, err)
+		d, err = cached, nil
+	}
+	if err != nil || r.dryRun || r.isDeletion || d.Member == nil || d.Blocker != "" || !d.Cordoned {
+		return d, err
+	}
+	if d.Member.Override != nil || d.Group.BudgetBlocks(d.Member) {
+		err = g.gate.DeletePod(ctx, pod)
+	}
+	return d, err
+}
+
+func (g *guard) admit(ctx context.Context, cached eviction.Decision, dryRun bool) (eviction.Decision, error) {
 	select {
 	case g.admitting <- struct{}{}:
 		defer func() { <-g.admitting }()
@@ -110,14 +141,12 @@ func (g *guard) admit(ctx context.Context, pod *corev1.Pod, dryRun bool) (evicti
 	if dryRun { // the write to the Lease is tried too, so that a dry run fails when an eviction would
 		gate.Client = client.NewDryRunClient(gate.Client)
 	}
-	d, err := gate.Admit(ctx, hosting.KeyOf(pod), metav1.GetControllerOfNoCopy(pod).UID, false)
-	if err != nil || dryRun || d.Member == nil || d.Blocker != "" || !d.Cordoned {
-		return d, err
-	}
-	if d.Member.Override != nil || d.Group.BudgetBlocks(d.Member) {
-		err = g.gate.DeletePod(ctx, pod)
-	}
-	return d, err
+	return gate.Admit(ctx, client.ObjectKey{Namespace: cached.Group.Namespace, Name: cached.Group.Name}, cached.Member.Instance, false)
+}
+
+func (g *guard) recordFailure(r removal, err error) {
+	g.failures.Inc()
+	g.logger.Error("failed to evaluate eviction", "namespace", r.pod.Namespace, "pod", r.pod.Name, "err", err)
 }
 
 func (g *guard) record(d eviction.Decision, user string) {
@@ -130,13 +159,6 @@ func (g *guard) record(d eviction.Decision, user string) {
 	}
 	g.evictions.WithLabelValues(outcome).Inc()
 	g.logger.Info("eviction", "namespace", d.Group.Namespace, "member", d.Member.Name, "user", user, "outcome", outcome, "reason", reason)
-}
-
-// isDryRun also checks the Eviction body, the only place that kubectl drain --dry-run=server marks.
-func isDryRun(request admission.Request) bool {
-	var eviction policyv1.Eviction
-	_ = json.Unmarshal(request.Object.Raw, &eviction) // a malformed body counts as a real eviction
-	return ptr.Deref(request.DryRun, false) || eviction.DeleteOptions != nil && len(eviction.DeleteOptions.DryRun) > 0
 }
 
 // deny omits Retry-After: client-go would retry ten times silently before the drain printed the reason.

@@ -58,8 +58,9 @@ func (in *installation) checkWebhook(ctx context.Context) report {
 		return report{failed.Because("The webhook has no caBundle, which a running controller writes within 20 s.").
 			WithFix(fmt.Sprintf("stop other tools from resetting it, or correct the error in: kubectl logs deployment/%s -n %s", controllerName, in.namespace))}
 	case len(unguarded) > 0:
+		patch := []any{addition("/webhooks/0/rules", want.Webhooks[0].Rules), addition("/webhooks/0/matchConditions", want.Webhooks[0].MatchConditions)}
 		return report{failed.Because("The webhook has no rule for %s.", strings.Join(unguarded, ", ")).
-			WithFix(patchCommand(strings.ToLower(webhookKind)+" "+guardName, addition("/webhooks/0/rules", want.Webhooks[0].Rules)))}
+			WithFix(patchCommand(strings.ToLower(webhookKind)+" "+guardName, patch...))}
 	}
 	return nil
 }

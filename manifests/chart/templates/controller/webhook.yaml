@@ -12,11 +12,20 @@ webhooks:
     rules:
       - {apiGroups: [""], apiVersions: [v1], resources: [pods/eviction], operations: [CREATE]}
       - {apiGroups: [kubevirt-redfish.io], apiVersions: [v1alpha1], resources: [virtualizedcontrolplanes], operations: [DELETE]}
-      - {apiGroups: [""], apiVersions: [v1], resources: [namespaces], operations: [DELETE]}
+      - {apiGroups: [""], apiVersions: [v1], resources: [namespaces, pods], operations: [DELETE]}
       - {apiGroups: [apiextensions.k8s.io], apiVersions: [v1], resources: [customresourcedefinitions], operations: [DELETE]}
     matchConditions:
       - name: launcher # an Eviction does not carry its pod's labels
-        expression: request.resource.resource != 'pods' || request.name.startsWith('virt-launcher-')
+        expression: request.kind.kind != 'Eviction' || request.name.startsWith('virt-launcher-')
+      - name: running-launcher
+        expression: >-
+          request.kind.kind != 'Pod' || oldObject.metadata.name.startsWith('virt-launcher-') &&
+          !has(oldObject.metadata.deletionTimestamp) && oldObject.status.phase == 'Running'
+      - name: not-infrastructure # Kubernetes, KubeVirt, fencing and the controller never wait for this webhook to delete a pod
+        expression: >-
+          request.kind.kind != 'Pod' || !(
+          ['system:node:', 'system:kube-', 'system:serviceaccount:kube-system:'].exists(prefix, request.userInfo.username.startsWith(prefix)) ||
+          request.userInfo.username.matches('^system:serviceaccount:[^:]+:(kubevirt-controller|kubevirt-redfish|kubevirt-redfish-controller)$'))
       - name: protected
         expression: request.resource.resource != 'virtualizedcontrolplanes' || oldObject.?spec.?deletionProtection.orValue(false)
       - name: own-crd

@@ -1,0 +1,94 @@
+package guard
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	admissionv1 "k8s.io/api/admission/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+// reviewDeletion returns why a replica with that cache denies the deletion of the pod of cp1/prod-0, or "".
+func (c *testCluster) reviewDeletion(cache client.Client) string {
+	var r admission.Request
+	r.Operation, r.Resource.Resource, r.Namespace = admissionv1.Delete, "pods", "cp1"
+	r.OldObject.Raw = []byte(`{"metadata": {"name": "launcher-prod-0"}}`)
+	g := newGuard(cache, c, c.recorder, Options{Namespace: "ours", Now: func() time.Time { return c.now }, Logger: slog.New(slog.DiscardHandler)})
+	return (&deletionGuard{next: g}).Handle(c.t.Context(), r).Result.Message
+}
+
+// degradedDrain has prod-2 unhealthy and the node of prod-0 cordoned.
+func degradedDrain(edit func(*quorum.Objects)) *quorum.Objects {
+	o := fixture.ControlPlane("cp1")
+	o.Instances[2].Status.Conditions = nil
+	o.Hosts["host-0"].Spec.Unschedulable = true
+	edit(o)
+	return o
+}
+
+func unchanged(*quorum.Objects) {}
+
+func overrideHost0(o *quorum.Objects) {
+	o.Hosts["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2027-01-01T00:00:00Z"}`}
+}
+
+func TestPodDeletionIsGuardedOnlyDuringADrain(t *testing.T) {
+	c := newCluster(t, degradedDrain(unchanged))
+	require.Regexp(t, "^on a cordoned node, .* eviction: member prod-2 of prod is unhealthy", c.reviewDeletion(c))
+
+	for name, edit := range map[string]func(*quorum.Objects){
+		"not cordoned": func(o *quorum.Objects) { o.Hosts["host-0"].Spec.Unschedulable = false },
+		"lost node":    func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions = nil },
+		"deleted node": func(o *quorum.Objects) { delete(o.Hosts, "host-0") },
+		"powered off":  func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
+		"deleted VMI": func(o *quorum.Objects) {
+			o.Instances[0].DeletionTimestamp, o.Instances[0].Finalizers = new(metav1.Now()), []string{"a"}
+		},
+	} {
+		current := newCluster(t, degradedDrain(edit))
+		require.Empty(t, current.reviewDeletion(current), name)
+		require.Empty(t, current.reviewDeletion(c), "%s, but not yet in the cache", name)
+	}
+}
+
+func TestOverrideAllowsAPodDeletion(t *testing.T) {
+	c := newCluster(t, degradedDrain(overrideHost0))
+	require.Empty(t, c.reviewDeletion(c))
+	require.True(t, c.hasPod("prod-0"), "a deletion by the guard would come back to the guard")
+}
+
+func TestPodDeletionSeesACordonThatTheCacheLacks(t *testing.T) {
+	cache := newCluster(t, degradedDrain(func(o *quorum.Objects) { o.Hosts["host-0"].Spec = corev1.NodeSpec{} }))
+	require.Contains(t, newCluster(t, degradedDrain(unchanged)).reviewDeletion(cache), "prod-2 of prod is unhealthy")
+}
+
+func TestAllowedPodDeletionBlocksAConcurrentEviction(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Hosts["host-0"].Spec.Unschedulable = true
+	c := newCluster(t, o)
+	require.Empty(t, c.reviewDeletion(c))
+	require.Equal(t, "member prod-0 of prod is being evicted", c.review("cp1/prod-1", "{}"))
+}
+
+func TestOverrideWorksWhileTheGuardCannotRecordEvictions(t *testing.T) {
+	c := newCluster(t, degradedDrain(overrideHost0))
+	c.WithWatch = interceptor.NewClient(c.WithWatch, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+		return errors.New("forbidden")
+	}})
+	require.Empty(t, c.reviewDeletion(c))
+	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.False(t, c.hasPod("prod-0"))
+}
