@@ -9,6 +9,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,6 +18,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -82,14 +84,22 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 // decide returns the zero decision for a pod that runs no guarded member, and for a deletion outside a drain.
 func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error) {
 	var pod corev1.Pod
-	if err := g.gate.Client.Get(ctx, r.pod, &pod); err != nil {
+	err := g.gate.Client.Get(ctx, r.pod, &pod)
+	if apierrors.IsNotFound(err) { // the cache lacks a pod that has lost KubeVirt's label
+		err = g.gate.Live.Get(ctx, r.pod, &pod)
+	}
+	if err != nil {
 		return eviction.Decision{}, client.IgnoreNotFound(err)
 	}
 	vmi := metav1.GetControllerOfNoCopy(&pod)
 	if vmi == nil || pod.Spec.NodeName == "" || pod.DeletionTimestamp != nil || quorum.Finished(&pod) {
 		return eviction.Decision{}, nil
 	}
-	switch d, err := g.gate.Check(ctx, hosting.KeyOf(&pod), vmi.UID); {
+	plane, err := membership.PlaneOf(ctx, g.gate.Client, &pod)
+	if err != nil || plane.Name == "" {
+		return eviction.Decision{}, err
+	}
+	switch d, err := g.gate.Check(ctx, plane, vmi.UID); {
 	case err != nil || d.Member == nil || !d.Group.Guarded && d.Member.Override == nil:
 		return eviction.Decision{}, err
 	case r.isDeletion && !g.isDraining(ctx, d):

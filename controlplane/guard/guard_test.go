@@ -181,3 +181,15 @@ func TestEveryReplicaIsTrustedThroughARenewal(t *testing.T) {
 	require.NotEqual(t, first, second)
 	require.Equal(t, second, syncAndVerify(b))
 }
+
+func TestMembershipComesFromTheVM(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	for i := range o.Machines {
+		o.Machines[i].Status.Created = true
+		o.Instances[i].Labels = nil
+		delete(o.Launchers[i].Labels, markers.Cluster)
+	}
+	c := newCluster(t, o)
+	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.Equal(t, "member prod-0 of prod is being evicted", c.review("cp1/prod-1", "{}"))
+}

@@ -80,7 +80,11 @@ func (s hostState) groupOnHost() *quorum.Group {
 
 // isRescheduled reports whether a non-member pod arrived despite the cordon. Evicting it would loop.
 func (s hostState) isRescheduled(pod *corev1.Pod) bool {
-	return rankOf(pod) != rankMember && toleratesCordon(pod) && s.host.Since != nil && pod.CreationTimestamp.Unix() >= s.host.Since.Unix()
+	if rankOf(pod) == rankMember || !toleratesCordon(pod) || s.host.Since == nil || pod.CreationTimestamp.Unix() < s.host.Since.Unix() {
+		return false
+	}
+	_, m := s.memberOf(pod)
+	return m == nil
 }
 
 func toleratesCordon(pod *corev1.Pod) bool {

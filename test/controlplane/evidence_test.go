@@ -1,7 +1,6 @@
 package controlplane
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 
@@ -18,17 +17,13 @@ import (
 
 const withEtcdDisk = "dataDisks: [{name: etcd, size: 1Gi}]"
 
-var confirmCommand = regexp.MustCompile(`kubectl (annotate .*)`)
-
-// confirm runs the command that the Progressing condition asks for, once that mentions detail.
-func (p plane) confirm(detail string) {
+// confirmDisks runs the command that the Progressing condition asks for, once that mentions detail.
+func (p plane) confirmDisks(detail string) {
 	p.Helper()
-	var message string
 	p.eventually("the condition mentions "+detail, func() bool {
-		message = p.waitCondition(v1alpha1.Progressing, "True", "ConfirmationRequired")
-		return strings.Contains(message, detail)
+		return strings.Contains(p.waitCondition(v1alpha1.Progressing, "True", v1alpha1.ReasonConfirmationRequired), detail)
 	})
-	p.kubectl(strings.Fields(confirmCommand.FindStringSubmatch(message)[1])...).succeeds()
+	p.confirm(v1alpha1.ReasonConfirmationRequired)
 }
 
 func (e *env) claim(name string) *corev1.PersistentVolumeClaim {
@@ -51,7 +46,7 @@ func TestDeletedDataVolumesBlockDrainsAndAreNotRecreatedBlank(t *testing.T) {
 	p.waitCondition(v1alpha1.Progressing, "True", "ConfirmationRequired")
 	require.Empty(t, get[cdiv1.DataVolume](e, "cp-0-etcd").UID)
 
-	p.confirm("cp-0 gets a blank disk")
+	p.confirmDisks("cp-0 gets a blank disk")
 	e.eventually("cp-0 is healthy on a new disk", func() bool {
 		m := p.object().Status.Members[0]
 		return m.Phase == v1alpha1.MemberHealthy && m.Disks[1].UID == e.claim("cp-0-etcd").UID
@@ -84,7 +79,7 @@ func TestRetainedDisksAreNotOverwritten(t *testing.T) {
 	p = e.createPlane("cp", spec)
 	p.waitCondition(v1alpha1.Installing, "False", "Installed")
 	require.Empty(t, e.vm("cp-0").UID)
-	p.confirm("cp-2 gets a new VM")
+	p.confirmDisks("cp-2 gets a new VM")
 	waitStopped()
 	require.Contains(t, e.run(1, boot...), "use --reinstall")
 	require.Contains(t, e.run(0, "snippets", "baremetalhost", "cp", "-n", e.namespace), "externallyProvisioned: true")

@@ -72,7 +72,7 @@ func (r *restart) read(ctx context.Context) error {
 	if err := r.Client.Get(ctx, r.Plane, &plane); err != nil {
 		return fmt.Errorf("namespace %s: %w", r.Plane.Namespace, err)
 	}
-	if err := r.Client.List(ctx, &vmis, client.InNamespace(plane.Namespace), client.MatchingLabels{markers.Cluster: plane.Name}); err != nil {
+	if err := r.Client.List(ctx, &vmis, client.InNamespace(plane.Namespace)); err != nil {
 		return err
 	}
 	r.plane, r.current = &plane, map[string]types.UID{}
