@@ -16,25 +16,37 @@ func (p *controlPlane) checkEtcdHealth() []problem {
 	unprobed := p.namesWhere(func(s *kubevirtv1.VirtualMachineInstanceSpec) bool {
 		return s.ReadinessProbe == nil || s.ReadinessProbe.Exec == nil
 	})
-	if unprobed == nil || p.isConnected() {
+	const reason = "etcd is not verified: a member counts as healthy while its etcd is down, so a drain can break quorum."
+	switch {
+	case unprobed == nil:
+		return nil
+	case !p.isConnected():
+		return []problem{{RuleEtcdHealth, reason,
+			"once the cluster is installed, run: kubevirt-redfish connect " + p.name + " -n " + p.namespace + " --target-kubeconfig FILE"}}
+	case slices.ContainsFunc(p.members, func(m *member) bool { return m.verdict().NodesOnly }):
+		return []problem{{RuleEtcdHealth, reason, "the target cluster shows only its nodes, so check etcd with an exec readiness probe, or accept this rule"}}
+	default:
 		return nil
 	}
-	return []problem{{RuleEtcdHealth, "etcd is not verified: a member counts as healthy while its etcd is down, so a drain can break quorum.",
-		"once the cluster is installed, run: kubevirt-redfish connect " + p.name + " -n " + p.namespace + " --target-kubeconfig FILE"}}
 }
+
+// verdict is the part of a quorum.Verdict that the rules need.
+type verdict struct {
+	NotConnected bool `json:"notConnected"`
+	NodesOnly    bool `json:"nodesOnly"`
+}
+
+// verdict returns the zero value if the VM has none.
+func (m *member) verdict() verdict { return decode[verdict](m.vm.Annotations[markers.TargetHealth]) }
 
 // isConnected reports whether the members are checked in their target cluster. For health.target the controller
 // annotates each VM with a quorum.Verdict.
 func (p *controlPlane) isConnected() (connected bool) {
 	for _, m := range p.members {
-		var verdict struct {
-			NotConnected bool `json:"notConnected"`
-		}
-		err := json.Unmarshal([]byte(m.vm.Annotations[markers.TargetHealth]), &verdict)
-		if verdict.NotConnected {
+		if m.verdict().NotConnected {
 			return false
 		}
-		connected = connected || err == nil || !isManaged(m.vm) && m.vm.Annotations[markers.TargetSecret] != ""
+		connected = connected || json.Valid([]byte(m.vm.Annotations[markers.TargetHealth])) || !isManaged(m.vm) && m.vm.Annotations[markers.TargetSecret] != ""
 	}
 	return connected
 }

@@ -41,6 +41,7 @@ var advice = map[string]struct {
 	"one exec probe":             {combine(noTarget, spec(execProbe, "control-plane-1")), etcdHealth},
 	"health.target":              {combine(noTarget, managed, verdict(quorum.Verdict{})), nil},
 	"target Secret is absent":    {verdict(quorum.Verdict{NotConnected: true}), etcdHealth},
+	"target shows only nodes":    {verdict(quorum.Verdict{NodesOnly: true}), etcdHealth},
 	"annotation on a managed VM": {managed, etcdHealth},
 
 	"no priority class":            {template(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.PriorityClassName = "" }), priorityClass},

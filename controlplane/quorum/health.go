@@ -73,8 +73,22 @@ func (m *Member) checkGuest(agentless bool) (since time.Time, problem string) {
 
 // unverified returns why the members' health says nothing about etcd, or "".
 func (g *Group) unverified() string {
-	if g.Target != nil && g.First(func(m *Member) bool { return VerdictOf(m.VM).NotConnected }) == nil {
+	switch {
+	case g.Target == nil || g.hasVerdict(func(v Verdict) bool { return v.NotConnected }):
+		return "etcd is not verified; once the cluster is installed, run `kubevirt-redfish connect`"
+	case g.hasVerdict(func(v Verdict) bool { return v.NodesOnly }):
+		return "etcd is not verified: the target cluster has no etcd operator or etcd pods, so only its API server and nodes are checked"
+	case !g.hasVerdict(func(v Verdict) bool { return !v.Unknown }):
+		return "etcd is not verified: the target cluster has not answered the last check"
+	default:
 		return ""
 	}
-	return "etcd is not verified; once the cluster is installed, run `kubevirt-redfish connect`"
+}
+
+// hasVerdict reports whether a member has a stored verdict that matches.
+func (g *Group) hasVerdict(match func(Verdict) bool) bool {
+	return slices.ContainsFunc(g.Members, func(m *Member) bool {
+		verdict := VerdictOf(m.VM)
+		return verdict.Version != 0 && match(verdict)
+	})
 }

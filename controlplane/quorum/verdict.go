@@ -22,6 +22,8 @@ type Verdict struct {
 	Unknown bool `json:"unknown,omitempty"`
 	// NotConnected is true if the kubeconfig Secret has never existed, as before an installation. Problem says so.
 	NotConnected bool `json:"notConnected,omitempty"`
+	// NodesOnly is true if the target cluster answered but showed nothing of etcd, as Talos and k3s do.
+	NodesOnly bool `json:"nodesOnly,omitempty"`
 	// Updating is why the target cluster may be about to take this member down itself, or "".
 	Updating string `json:"updating,omitempty"`
 	// BootID is the boot ID of the member's node in the target cluster.

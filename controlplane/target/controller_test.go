@@ -224,3 +224,15 @@ func TestDeclaredMemberIsSeenToLeaveEtcd(t *testing.T) {
 	verdicts := s.verdicts()
 	require.Equal(t, []int64{1, 0, 0}, []int64{verdicts[0].Left, verdicts[1].Left, verdicts[2].Left})
 }
+
+func TestVerdictSaysIfEtcdWasNotSeen(t *testing.T) {
+	s := newTestEnv(t)
+	require.False(t, s.verdicts()[0].NodesOnly)
+	s.target = s.target.with("cluster", "").with("pods", "items: [{spec: {nodeName: prod-0}, status: {"+ready+"}}]")
+	before := s.verdicts()[0]
+	require.False(t, before.NodesOnly)
+
+	s.target = s.target.with("pods", "{}")
+	before.NodesOnly = true
+	require.Equal(t, before, s.verdicts()[0], "nothing else changes, or the stabilization period would start again")
+}

@@ -166,6 +166,9 @@ func (s *snapshot) verdict(m machine) string {
 	}
 }
 
+// showsEtcd reports whether the verdicts rest on etcd's operator or pods.
+func (s *snapshot) showsEtcd() bool { return s.etcd.Metadata.Name != "" || len(s.pods.Items) > 0 }
+
 // updating returns why the target cluster may be about to take the member down, or "". An etcd revision restarts one
 // member after another, so it applies to all.
 func (s *snapshot) updating(m machine) string {

@@ -77,6 +77,7 @@ func (p *poll) recordFor(m *quorum.Member) record {
 // describe fills in what the target cluster says about a member.
 func (p *poll) describe(m machine, v *quorum.Verdict) {
 	v.Problem, v.Updating, v.BootID = p.state.verdict(m), p.state.updating(m), p.state.bootID(m)
+	v.NodesOnly = !p.state.showsEtcd()
 	if p.state.hasLeftEtcd(m, p.machines) {
 		v.Left = p.generation
 	}

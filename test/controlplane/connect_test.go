@@ -3,6 +3,7 @@ package controlplane
 import (
 	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -14,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
@@ -61,6 +63,10 @@ func TestConnectStoresOnlyReadOnlyAccess(t *testing.T) {
 	output := e.connect(0, "cp")
 	require.Contains(t, output, "health: {target: {secretName: cp-target}}")
 	require.Empty(t, quorum.VerdictOf(e.vm("node-1")).Problem)
+	require.NotContains(t, output, "wait for its etcd", "the lab's etcd does not run in pods")
+	e.eventually("the condition says what is checked", func() bool {
+		return strings.Contains(p.waitCondition(v1alpha1.EtcdVerified, "False", "EtcdNotVerified"), "only its API server and nodes are checked")
+	})
 	p.patchSpec("health: {target: {interval: 1s}}")
 	p.waitHealthy()
 	secret := get[corev1.Secret](e, "cp-target")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -88,7 +89,12 @@ func (o *Options) report(p *controlPlane, members []member) {
 			o.printf("%s: %s\n", m.name, text.Excerpt(m.Problem))
 		}
 	}
-	o.printf("%s is connected: drains and rollouts now wait for its etcd.\n", o.Plane)
+	if slices.ContainsFunc(members, func(m member) bool { return m.NodesOnly }) {
+		o.printf("%s is connected: drains and rollouts now wait for its API server and nodes.\n", o.Plane)
+		o.printf("etcd is not verified, because the target cluster has no etcd operator or etcd pods.\n")
+	} else {
+		o.printf("%s is connected: drains and rollouts now wait for its etcd.\n", o.Plane)
+	}
 	if p.group.Target != nil {
 		return
 	}
