@@ -14,7 +14,6 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -26,8 +25,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// workers is high so that unresponsive targets do not delay the others.
-const workers = 16
+// maxHostingCalls keeps a burst of polls from filling the queue of the rate limiter that all controllers share.
+const maxHostingCalls = 16
 
 // Options configures [AddWithLease]. All fields are required.
 type Options struct {
@@ -55,23 +54,32 @@ type reconciler struct {
 	now       func() time.Time
 	logger    *slog.Logger
 	deadlines deadlines
+	// hostingCalls is held for a call to the hosting cluster, and never while a target cluster is queried.
+	hostingCalls semaphore
 }
 
 func newReconciler(cached client.Client, live client.Reader, o Options) *reconciler {
-	return &reconciler{client: cached, live: live, now: o.Now, logger: o.Logger, deadlines: deadlines{all: map[client.ObjectKey]deadline{}}}
+	return &reconciler{
+		client: cached, live: live, now: o.Now, logger: o.Logger,
+		deadlines: deadlines{all: map[client.ObjectKey]deadline{}}, hostingCalls: make(semaphore, maxHostingCalls),
+	}
 }
 
 func (r *reconciler) addTo(mgr manager.Manager) error {
 	secretChanged := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return e.ObjectOld.GetAnnotations()[markers.TargetSecret] != e.ObjectNew.GetAnnotations()[markers.TargetSecret]
 	}}
-	return builder.ControllerManagedBy(mgr).Named("target").WithOptions(controller.Options{MaxConcurrentReconciles: workers}).
+	polls := newScheduler(r, r.logger)
+	if err := mgr.Add(polls); err != nil {
+		return err
+	}
+	return builder.ControllerManagedBy(mgr).Named("target").
 		For(&v1alpha1.VirtualizedControlPlane{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&kubevirtv1.VirtualMachine{}, hosting.EnqueueGroup, builder.WithPredicates(predicate.Or(secretChanged, predicate.LabelChangedPredicate{}))).
-		Complete(r)
+		Complete(polls)
 }
 
-// Reconcile implements [reconcile.Reconciler].
+// Reconcile implements [reconcile.Reconciler]. It polls one control plane, and only the scheduler calls it.
 func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	objects, err := hosting.Read(ctx, r.client, request.NamespacedName)
 	if err != nil {
@@ -81,7 +89,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if group.Target == nil {
 		r.deadlines.forget(request.NamespacedName)
 		for i := range objects.Machines {
-			err = errors.Join(err, hosting.Annotate(ctx, r.client, &objects.Machines[i], map[string]string{markers.TargetHealth: ""}))
+			err = errors.Join(err, r.annotate(ctx, &objects.Machines[i], ""))
 		}
 		return reconcile.Result{}, err
 	}
@@ -123,6 +131,8 @@ func (r *reconciler) readSecret(ctx context.Context, group *quorum.Group, into *
 	if strings.Contains(name, "/") {
 		return errors.New("the target kubeconfig Secret must be in the same namespace")
 	}
+	r.hostingCalls.acquire()
+	defer r.hostingCalls.release()
 	switch err := r.live.Get(ctx, client.ObjectKey{Namespace: group.Namespace, Name: name}, into); {
 	case apierrors.IsNotFound(err):
 		return &queryError{text: "target kubeconfig Secret " + name + " does not exist", cause: errNoSecret}
@@ -152,12 +162,19 @@ func (r *reconciler) storeVerdict(ctx context.Context, m *quorum.Member, p *poll
 	}
 	text, err := json.Marshal(next)
 	if err == nil {
-		err = hosting.Annotate(ctx, r.client, m.VM, map[string]string{markers.TargetHealth: string(text)})
+		err = r.annotate(ctx, m.VM, string(text))
 	}
 	if err == nil {
 		r.logger.Info("target health changed", "namespace", m.VM.Namespace, "member", m.Name, "problem", next.Problem, "updating", next.Updating, "err", errors.Unwrap(p.err))
 	}
 	return err
+}
+
+// annotate stores an encoded record, or removes it if text is empty.
+func (r *reconciler) annotate(ctx context.Context, vm *kubevirtv1.VirtualMachine, text string) error {
+	r.hostingCalls.acquire()
+	defer r.hostingCalls.release()
+	return hosting.Annotate(ctx, r.client, vm, map[string]string{markers.TargetHealth: text})
 }
 
 func machinesOf(group *quorum.Group) []machine {

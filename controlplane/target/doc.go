@@ -3,5 +3,5 @@
 //
 // It may import quorum and hosting.
 //
-// Read first: [AddWithLease], cluster.readState, poll.recordFor, leaseWriter.
+// Read first: [AddWithLease], scheduler, cluster.readState, poll.recordFor, leaseWriter.
 package target

@@ -20,7 +20,7 @@ const (
 	renewInterval = 20 * time.Second
 	// syncInterval is how soon a change of the stale control planes is written.
 	syncInterval = time.Second
-	// maxPollDelay is how late a poll may be, as when many targets time out.
+	// maxPollDelay is how late a poll may be, as when many targets of its namespace time out.
 	maxPollDelay = time.Minute
 )
 
