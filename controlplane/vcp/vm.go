@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"slices"
+	"strconv"
 	"strings"
 
 	schedulingv1 "k8s.io/api/scheduling/v1"
@@ -191,27 +192,56 @@ func (s *scope) reconcileVMs(ctx context.Context) error {
 	err := s.adoptVMs(ctx)
 	for _, m := range s.group.Members {
 		if s.Controls(m) && m.VM.DeletionTimestamp == nil {
-			err = errors.Join(err, s.revertDrift(ctx, m.VM), hosting.Annotate(ctx, s.Client, m.VM, s.bmcAnnotations(m)))
+			err = errors.Join(err, s.syncVM(ctx, m), hosting.Annotate(ctx, s.Client, m.VM, s.bmcAnnotations(m)))
 		}
 	}
 	return err
 }
 
-// revertDrift treats any response as synced, so that it never fights a mutating webhook.
-func (s *scope) revertDrift(ctx context.Context, vm *kubevirtv1.VirtualMachine) error {
-	want := s.desired[vm.Name]
-	if s.Plane.Spec.Paused || want == nil || s.synced[vm.Name] == vm.ResourceVersion || vmpolicy.Revision(want) != vmpolicy.Revision(vm) {
+// syncVM reverts drift, and gives a member that is between two runs the defaults for the next. It treats any response
+// as synced, so that it never fights a mutating webhook and makes no call until the VM changes or stops.
+func (s *scope) syncVM(ctx context.Context, m *quorum.Member) error {
+	stopped := m.Instance == "" || m.Phase == v1alpha1.MemberStopping
+	state := func(vm *kubevirtv1.VirtualMachine) string {
+		return vm.ResourceVersion + "/" + strconv.FormatBool(stopped)
+	}
+	if s.Plane.Spec.Paused || s.desired[m.Name] == nil || s.synced[m.Name] == state(m.VM) {
 		return nil
+	}
+	vm, err := s.revertDrift(ctx, m.VM)
+	if err == nil && stopped {
+		vm, err = s.writeMissingDefaults(ctx, vm)
+	}
+	if err == nil {
+		s.synced[m.Name] = state(vm)
+	}
+	return err
+}
+
+// revertDrift returns the corrected VM. It leaves one of another revision to the rollout.
+func (s *scope) revertDrift(ctx context.Context, vm *kubevirtv1.VirtualMachine) (*kubevirtv1.VirtualMachine, error) {
+	want := s.desired[vm.Name]
+	if vmpolicy.Revision(want) != vmpolicy.Revision(vm) {
+		return vm, nil
 	}
 	drift := vmpolicy.Drift(want, vm)
 	if len(drift) > 0 && vmpolicy.HasOriginalTemplate(vm) { // its template waits for a restart
 		drift = slices.DeleteFunc(drift, func(o vmpolicy.Operation) bool { return !strings.HasPrefix(o.Path, "/metadata/labels/") })
 	}
-	vm, err := s.patchVM(ctx, vm, drift)
-	if err == nil {
-		s.synced[vm.Name] = vm.ResourceVersion
+	return s.patchVM(ctx, vm, drift)
+}
+
+// writeMissingDefaults returns the patched VM. It makes no call if the VM has all defaults.
+func (s *scope) writeMissingDefaults(ctx context.Context, vm *kubevirtv1.VirtualMachine) (*kubevirtv1.VirtualMachine, error) {
+	want := s.desired[vm.Name]
+	if all := (vmpolicy.Defaults{PriorityClass: true}); len(all.Patch(want, vm)) == 0 {
+		return vm, nil
 	}
-	return err
+	defaults, err := s.readDefaults(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return s.patchVM(ctx, vm, defaults.Patch(want, vm))
 }
 
 // macsOf returns a VM's MAC addresses, except those behind masquerade.

@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // vmCluster is a fake cluster with the fixture's control plane.
@@ -69,7 +70,7 @@ func memberPriorityClass() client.Object {
 	return &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: markers.MemberPriorityClass}}
 }
 
-func TestDefaultsReachAMemberOnlyAtCreationUpdateOrRestart(t *testing.T) {
+func TestDefaultsReachAMemberAtCreationUpdateOrRestart(t *testing.T) {
 	c := newVMCluster(t, withoutDisks, memberPriorityClass())
 	before := c.vm("prod-0").Spec
 	require.NoError(t, c.scope().reconcileVMs(t.Context()))
@@ -179,4 +180,52 @@ func TestAdoptedTemplateChangesOnlyBeforeARestart(t *testing.T) {
 	_, err := s.applyDefaults(t.Context(), s.group.Member("prod-0"))
 	require.NoError(t, err)
 	require.Equal(t, kubevirtv1.EvictionStrategyNone, *c.vm("prod-0").Spec.Template.Spec.EvictionStrategy)
+}
+
+func TestDefaultsReachAMemberBetweenTwoRuns(t *testing.T) {
+	terminatePod := func(o *quorum.Objects) {
+		o.Launchers[0].DeletionTimestamp, o.Launchers[0].Finalizers = new(metav1.Now()), []string{"example.test/hold"}
+	}
+	for name, tc := range map[string]struct {
+		edit    func(*quorum.Objects)
+		written bool
+	}{
+		"evicted": {terminatePod, true},
+		"crashed": {func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Failed }, true},
+		"off": {func(o *quorum.Objects) {
+			o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
+			o.Instances[0].Status.Phase = kubevirtv1.Succeeded
+		}, true},
+		"already starting": {func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Scheduling }, false},
+		"paused":           {func(o *quorum.Objects) { terminatePod(o); o.Plane.Spec.Paused = true }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newVMCluster(t, tc.edit, memberPriorityClass())
+			before := c.vm("prod-0")
+			require.NoError(t, c.scope().reconcileVMs(t.Context()))
+			after := c.vm("prod-0")
+			require.Equal(t, tc.written, after.Spec.Template.Spec.PriorityClassName == markers.MemberPriorityClass)
+			require.Equal(t, tc.written, len(after.Spec.Template.Spec.Tolerations) == 2)
+			require.Equal(t, vmpolicy.Revision(before), vmpolicy.Revision(after))
+			require.Empty(t, c.vm("prod-1").Spec.Template.Spec.Tolerations)
+		})
+	}
+}
+
+func TestStoppedMemberCostsNoCallsOnceItHasTheDefaults(t *testing.T) {
+	for _, classes := range [][]client.Object{nil, {memberPriorityClass()}} {
+		c := newVMCluster(t, func(*quorum.Objects) {}, classes...)
+		first := c.scope()
+		require.NoError(t, first.reconcileVMs(t.Context()))
+		require.NoError(t, c.client.Delete(t.Context(), &first.Instances[0]))
+		stopped := c.scope()
+		stopped.planeCache = first.planeCache
+		require.NoError(t, stopped.reconcileVMs(t.Context()))
+		require.Len(t, c.vm("prod-0").Spec.Template.Spec.Tolerations, 2, "the VM itself had not changed")
+
+		idle := c.scope()
+		idle.planeCache = first.planeCache
+		idle.Client, idle.Live = nil, nil // any call panics
+		require.NoError(t, idle.reconcileVMs(t.Context()))
+	}
 }
