@@ -5,10 +5,15 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
+
+// preferNoEviction is the pod annotation that opts out of the descheduler, whose eviction would restart a member only to
+// balance load. KubeVirt copies it from the template to the pod, also while the VM runs.
+const preferNoEviction = "descheduler.alpha.kubernetes.io/prefer-no-eviction"
 
 // Defaults are the settings that a member gets unless the user chose others. They are outside the revision and the
 // managed fields, so a release can add one without restarting a member. Write them only to a VM that is new, stopped or
@@ -18,7 +23,7 @@ type Defaults struct {
 	PriorityClass bool
 }
 
-// Set writes the defaults to spec. want is the member's spec from [Machine].
+// Set writes the defaults to spec. want is the member's spec from [Machine], which sets the descheduler opt-out itself.
 func (d Defaults) Set(spec, want *kubevirtv1.VirtualMachineInstanceSpec) {
 	if want.PriorityClassName == "" && (spec.PriorityClassName == "" || spec.PriorityClassName == markers.MemberPriorityClass) {
 		spec.PriorityClassName = ""
@@ -43,7 +48,16 @@ func (d Defaults) Patch(want, have *kubevirtv1.VirtualMachine) []Operation {
 	if !reflect.DeepEqual(after.Tolerations, before.Tolerations) {
 		p.add("/spec/template/spec/tolerations", after.Tolerations)
 	}
+	if template := have.Spec.Template.ObjectMeta.DeepCopy(); !optsOutOfDescheduler(template) {
+		metav1.SetMetaDataAnnotation(template, preferNoEviction, "true")
+		p.add("/spec/template/metadata", template)
+	}
 	return p.guarded(have)
+}
+
+// optsOutOfDescheduler ignores the annotation's value, as the descheduler does.
+func optsOutOfDescheduler(template *metav1.ObjectMeta) bool {
+	return metav1.HasAnnotation(*template, preferNoEviction)
 }
 
 // tolerateForever keeps a member on a node with the taint. Its guest may still be running there, and it cannot move

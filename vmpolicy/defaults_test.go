@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/utils/ptr"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -42,4 +43,22 @@ func TestDefaultsYieldToTheSpecAndCauseNoDrift(t *testing.T) {
 func TestDisabledReadinessRemovesTheProbe(t *testing.T) {
 	want := buildVM(t, "{readiness: {disabled: true}, template: {spec: {hostname: a}}}")
 	require.Nil(t, correctDrift(t, want, buildVM(t, "{}")).Spec.Template.Spec.ReadinessProbe)
+}
+
+func TestMembersOptOutOfTheDeschedulerWithoutANewRevision(t *testing.T) {
+	const key = "descheduler.alpha.kubernetes.io/prefer-no-eviction"
+	want := buildVM(t, "{}")
+	require.Equal(t, "true", want.Spec.Template.ObjectMeta.Annotations[key])
+	require.Equal(t, "own", buildVM(t, "template: {metadata: {annotations: {"+key+": own}}}").Spec.Template.ObjectMeta.Annotations[key])
+
+	released, bare := want.DeepCopy(), want.DeepCopy()
+	delete(released.Spec.Template.ObjectMeta.Annotations, key)
+	require.Empty(t, vmpolicy.Drift(want, released))
+	bare.Spec.Template.ObjectMeta.Annotations = nil
+	for _, have := range []*kubevirtv1.VirtualMachine{released, bare} {
+		patched, err := applyPatch(t, have, vmpolicy.Defaults{}.Patch(want, have))
+		require.NoError(t, err)
+		require.Equal(t, "true", patched.Spec.Template.ObjectMeta.Annotations[key])
+		require.Equal(t, vmpolicy.Revision(have), vmpolicy.Revision(patched))
+	}
 }

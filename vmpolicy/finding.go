@@ -33,6 +33,7 @@ const (
 	RuleEtcdHealth    Rule = "etcd-health"
 	RulePriorityClass Rule = "priority-class"
 	RuleCPUOvercommit Rule = "cpu-overcommit"
+	RuleDescheduler   Rule = "descheduler"
 )
 
 // Rules returns all rule names.
@@ -40,7 +41,7 @@ func Rules() []Rule {
 	return []Rule{
 		RuleMembers, RuleDisruptionBudget, RuleSharedHost, RuleSharedDiskHost, RuleLiveMigration, RuleEvictionStrategy, RuleRunStrategy,
 		RuleTemplateLabels, RuleReadinessProbe, RuleAntiAffinity, RuleFirmware, RuleMACAddress, RulePinnedDisk, RuleTerminationPeriod,
-		RuleEtcdHealth, RulePriorityClass, RuleCPUOvercommit,
+		RuleEtcdHealth, RulePriorityClass, RuleCPUOvercommit, RuleDescheduler,
 	}
 }
 

@@ -56,6 +56,9 @@ func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabiliti
 		Spec: kubevirtv1.VirtualMachineSpec{RunStrategy: &strategy, Template: template},
 	}
 	recordApplied(vm)
+	if !optsOutOfDescheduler(&template.ObjectMeta) { // one of the Defaults, so it must stay out of the revision
+		metav1.SetMetaDataAnnotation(&template.ObjectMeta, preferNoEviction, "true")
+	}
 	return vm, nil
 }
 

@@ -18,7 +18,7 @@ func Warnings(inventory *Inventory, options Options) (warnings []Finding) {
 		if len(p.members) > MaxMembers {
 			continue
 		}
-		for _, problem := range slices.Concat(a.checkOpenedPDB(p), p.checkEtcdHealth(), p.checkPriority(), p.checkCPURequests()) {
+		for _, problem := range slices.Concat(a.checkOpenedPDB(p), p.checkEtcdHealth(), p.checkPriority(), p.checkCPURequests(), p.checkDescheduler()) {
 			if !slices.Contains(options.Accepted, problem.rule) {
 				warnings = append(warnings, problem.finding(KindControlPlane, p.namespace, p.name))
 			}
@@ -51,6 +51,17 @@ func (p *controlPlane) checkPriority() []problem {
 	return []problem{{RulePriorityClass,
 		fmt.Sprintf("No priority class protects %s: pods with a higher priority can preempt several members at once, despite the PDB.", joinNames(exposed)),
 		fix}}
+}
+
+// checkDescheduler reads only the templates, because the annotation reaches a running pod without a restart.
+func (p *controlPlane) checkDescheduler() []problem {
+	exposed := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return optsOutOfDescheduler(&m.template.ObjectMeta) })
+	if len(exposed) == 0 {
+		return nil
+	}
+	return []problem{{RuleDescheduler,
+		fmt.Sprintf("A descheduler may evict %s to balance load, which restarts a member.", joinNames(names(exposed))),
+		"add " + preferNoEviction + `: "true" to spec.template.metadata.annotations of each VM; it needs no restart`}}
 }
 
 // checkCPURequests wants a full CPU per vCPU. By default KubeVirt requests a tenth.

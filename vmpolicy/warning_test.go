@@ -47,6 +47,8 @@ var advice = map[string]struct {
 	"no priority class":            {template(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.PriorityClassName = "" }), priorityClass},
 	"no priority class on the VMI": {func(in *vmpolicy.Inventory) { in.Instances[1].Spec.PriorityClassName = "" }, priorityClass},
 
+	"no descheduler opt-out": {func(in *vmpolicy.Inventory) { in.Machines[1].Spec.Template.ObjectMeta.Annotations = nil }, []vmpolicy.Rule{vmpolicy.RuleDescheduler}},
+
 	"no CPU request": {spec(noRequests), cpuOvercommit},
 	"more vCPUs":     {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Domain.CPU.Threads = 2 }), cpuOvercommit},
 	"dedicated CPUs": {combine(spec(noRequests), spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Domain.CPU.DedicatedCPUPlacement = true })), nil},

@@ -141,7 +141,7 @@ type VirtualizedControlPlaneSpec struct {
 	AllowDowntime bool `json:"allowDowntime,omitempty"`
 	// AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that the Compliant condition ignores.
 	// +listType=set
-	// +kubebuilder:validation:items:Enum=members;disruption-budget;shared-host;shared-disk-host;live-migration;eviction-strategy;run-strategy;template-labels;readiness-probe;anti-affinity;firmware;mac-address;pinned-disk;termination-grace-period;priority-class;cpu-overcommit;etcd-health
+	// +kubebuilder:validation:items:Enum=members;disruption-budget;shared-host;shared-disk-host;live-migration;eviction-strategy;run-strategy;template-labels;readiness-probe;anti-affinity;firmware;mac-address;pinned-disk;termination-grace-period;priority-class;cpu-overcommit;etcd-health;descheduler
 	AcceptedRules []string `json:"acceptedRules,omitempty"`
 }
 

@@ -67,7 +67,7 @@ func TestLintOnTheSimulator(t *testing.T) {
 
 	newer := runLint(t, kubeconfig, "-n", "ocp50")
 	require.Equal(t, 3, newer.code)
-	require.Regexp(t, `^(warning: ControlPlane ocp50/ocp50: .*\n    fix: .*\n){3}kubevirt-redfish: 9 findings\n$`, newer.err)
+	require.Regexp(t, `^(warning: ControlPlane ocp50/ocp50: .*\n    fix: .*\n){4}kubevirt-redfish: 9 findings\n$`, newer.err)
 	require.Equal(t, 18, strings.Count(newer.out, "\n"))
 	require.Contains(t, newer.out, "VirtualMachine ocp50/control-plane-0: firmware: It sets no firmware, ")
 	require.Contains(t, newer.out, "\n    fix: set spec.template.spec.domain.firmware.bootloader to ")
@@ -76,8 +76,8 @@ func TestLintOnTheSimulator(t *testing.T) {
 	warned := runLint(t, kubeconfig, "-n", "ocp50", accept)
 	require.Equal(t, []any{0, ""}, []any{warned.code, warned.out})
 	require.Contains(t, warned.err, "etcd-health: etcd is not verified")
-	require.Equal(t, lintResult{3, "", warned.err + "kubevirt-redfish: 3 findings\n"}, runLint(t, kubeconfig, "-n", "ocp50", accept, "--strict"))
-	require.Equal(t, lintResult{}, runLint(t, kubeconfig, "-n", "ocp50", accept+",etcd-health,priority-class,cpu-overcommit", "--strict"))
+	require.Equal(t, lintResult{3, "", warned.err + "kubevirt-redfish: 4 findings\n"}, runLint(t, kubeconfig, "-n", "ocp50", accept, "--strict"))
+	require.Equal(t, lintResult{}, runLint(t, kubeconfig, "-n", "ocp50", accept+",etcd-health,priority-class,cpu-overcommit,descheduler", "--strict"))
 
 	everywhere := runLint(t, kubeconfig, "--output", "json")
 	require.Equal(t, 3, everywhere.code)
@@ -88,7 +88,7 @@ func TestLintOnTheSimulator(t *testing.T) {
 	require.NoError(t, json.Unmarshal([]byte(everywhere.out), &report))
 	require.Equal(t, []int{3, 9}, []int{report.ControlPlanes, report.Machines})
 	require.Len(t, report.Findings, 9+19)
-	require.Len(t, report.Warnings, 3+3)
+	require.Len(t, report.Warnings, 4+4)
 
 	require.Equal(t, lintResult{1, "", "kubevirt-redfish: no VirtualMachine found in namespace nowhere\n"}, runLint(t, kubeconfig, "-n", "nowhere"))
 	require.Equal(t, lintResult{1, "", "kubevirt-redfish: no VirtualMachine matches a=b in any namespace\n"}, runLint(t, kubeconfig, "--selector=a=b"))

@@ -16,6 +16,7 @@ spec:
   template:
     metadata:
       labels: {redfish-enabled: "true", vcp-cluster: prod}
+      annotations: {descheduler.alpha.kubernetes.io/prefer-no-eviction: "true"}
     spec:
       evictionStrategy: None
       priorityClassName: kubevirt-redfish-control-plane

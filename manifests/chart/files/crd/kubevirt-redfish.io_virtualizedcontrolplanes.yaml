@@ -96,6 +96,7 @@ spec:
                   - priority-class
                   - cpu-overcommit
                   - etcd-health
+                  - descheduler
                   type: string
                 type: array
                 x-kubernetes-list-type: set
