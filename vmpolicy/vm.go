@@ -44,6 +44,9 @@ func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabiliti
 	if template, err = applyOverlay(template, plane.Spec.Template); err != nil {
 		return nil, fmt.Errorf("spec.template: %w", err)
 	}
+	if err := checkMemoryLimit(&template.Spec.Domain); err != nil {
+		return nil, fmt.Errorf("%s: %w", b.name, err)
+	}
 	strategy := kubevirtv1.RunStrategyHalted
 	if plane.Spec.Start {
 		strategy = kubevirtv1.RunStrategyAlways
@@ -60,6 +63,17 @@ func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabiliti
 		metav1.SetMetaDataAnnotation(&template.ObjectMeta, preferNoEviction, "true")
 	}
 	return vm, nil
+}
+
+// checkMemoryLimit rejects a limit at which the guest would be killed once it uses its memory. KubeVirt accepts one
+// under its LiveUpdate strategy. Less than a mebibyte may be missing, because adoption rounds spec.memory up.
+func checkMemoryLimit(domain *kubevirtv1.DomainSpec) error {
+	const mebibyte = 1 << 20
+	limit := domain.Resources.Limits.Memory()
+	if limit.IsZero() || domain.Memory == nil || domain.Memory.Guest == nil || domain.Memory.Guest.Value()-limit.Value() < mebibyte {
+		return nil
+	}
+	return fmt.Errorf("its memory limit of %s is below the guest's %s; raise spec.template.spec.domain.resources.limits.memory, or lower spec.memory", limit, domain.Memory.Guest)
 }
 
 // builder builds one member's template.

@@ -209,3 +209,27 @@ func TestCapabilitiesFollowVersionGatesAndStorage(t *testing.T) {
 		require.Equal(t, c.want, vmpolicy.CapabilitiesOf(&k, classes), c)
 	}
 }
+
+func TestMemoryLimitMustCoverTheGuest(t *testing.T) {
+	for _, c := range []struct {
+		memory, limit string
+		valid         bool
+	}{
+		{"4Gi", "2Gi", false},
+		{"4Gi", "4095Mi", false},
+		{"4Gi", "4Gi", true},
+		{"3815Mi", "4G", true}, // adopt rounds spec.memory up
+	} {
+		template := "{spec: {domain: {resources: {limits: {memory: " + c.limit + "}}}}}"
+		for _, field := range []string{"template: " + template, "members: [{name: a, template: " + template + "}]"} {
+			_, err := vmpolicy.Machine(newPlane(t, "{memory: "+c.memory+", "+field+"}"), 0, allCapabilities)
+			if c.valid {
+				require.NoError(t, err, field)
+			} else {
+				require.ErrorContains(t, err, "memory limit", field)
+			}
+		}
+	}
+	buildVM(t, `{memory: 4Gi, members: [{name: a, template: {spec: {domain: {resources: {limits: {memory: 2Gi}}}}}}],
+	  template: {spec: {domain: {resources: {limits: {memory: null}}}}}}`)
+}

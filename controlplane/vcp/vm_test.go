@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
@@ -228,4 +229,13 @@ func TestStoppedMemberCostsNoCallsOnceItHasTheDefaults(t *testing.T) {
 		idle.Client, idle.Live = nil, nil // any call panics
 		require.NoError(t, idle.reconcileVMs(t.Context()))
 	}
+}
+
+func TestMemoryAboveTheLimitRestartsNoMemberAndBlocksNoDrain(t *testing.T) {
+	s := newVMCluster(t, func(o *quorum.Objects) {
+		o.Plane.Spec.Template = &runtime.RawExtension{Raw: []byte(`{"spec": {"domain": {"resources": {"limits": {"memory": "2Gi"}}}}}`)}
+	}).scope()
+	require.ErrorContains(t, s.invalid, "memory limit")
+	require.Zero(t, s.newRollout().nextChange())
+	require.True(t, s.group.DisruptionAllowed())
 }

@@ -16,6 +16,7 @@ import (
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -282,4 +283,38 @@ func TestAdoptionOutlastsAnOutage(t *testing.T) {
 		require.ErrorContains(t, Run(ctx, c, s.Options), "is the controller running?")
 		require.Regexp(t, "(?s)prod: retrying: restarting\n.*created the VirtualizedControlPlane", s.Out)
 	})
+}
+
+func TestResourcesThatRepeatTheSizeFollowTheSpec(t *testing.T) {
+	for name, c := range map[string]struct {
+		before, after string
+		dedicated     bool
+	}{
+		"memory":         {before: "{requests: {memory: 20Gi}, limits: {memory: 20Gi}}", after: "{}"},
+		"only a limit":   {before: "{limits: {memory: 20Gi}}", after: "{}"},
+		"larger limits":  {before: "{requests: {memory: 20Gi}, limits: {cpu: 9, memory: 40Gi}}", after: "{requests: {memory: 20Gi}, limits: {cpu: 9, memory: 40Gi}}"},
+		"shared CPUs":    {before: "{requests: {memory: 20Gi}, limits: {cpu: 8}}", after: "{requests: {cpu: 8}}"},
+		"dedicated CPUs": {before: "{requests: {cpu: 8, memory: 20Gi}, limits: {cpu: 8}}", after: "{}", dedicated: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var before, after kubevirtv1.ResourceRequirements
+			require.NoError(t, yaml.UnmarshalStrict([]byte(c.before), &before))
+			require.NoError(t, yaml.UnmarshalStrict([]byte(c.after), &after))
+			s := newTestEnv(t, custom)
+			for _, vm := range s.vms {
+				vm.Spec.Template.Spec.Domain.Resources = before
+				vm.Spec.Template.Spec.Domain.CPU.DedicatedCPUPlacement = c.dedicated
+			}
+			plane := s.manifest(t)
+			plane.Spec.Memory = "32Gi"
+			want, err := vmpolicy.Machine(plane, 0, vmpolicy.Capabilities{})
+			require.NoError(t, err)
+			pinned, err := pinIdentity(s.vms[0], s.vmis[0])
+			require.NoError(t, err)
+			adopted, err := vmpolicy.Adopt(want, pinned)
+			require.NoError(t, err)
+			got := applyDrift(t, want, adopted).Spec.Template.Spec.Domain.Resources
+			require.True(t, equality.Semantic.DeepEqual(after, got), "%v", got)
+		})
+	}
 }

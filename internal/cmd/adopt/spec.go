@@ -95,12 +95,17 @@ func hardwareOf(vm *vmiSpec) v1alpha1.VirtualizedControlPlaneSpec {
 	if cpu.Sockets+cpu.Cores+cpu.Threads == 0 { // KubeVirt then counts the resources
 		spec.CPU = uint32(min(cmp.Or(resources.Limits.Cpu().Value(), resources.Requests.Cpu().Value(), 1), 1<<16)) //nolint:gosec // bounded
 	}
-	guest := ptr.Deref(memory.Guest, resource.Quantity{})
-	spec.Memory = sizeOf(cmp.Or(guest.Value(), resources.Requests.Memory().Value(), resources.Limits.Memory().Value()), 1<<20)
+	spec.Memory = sizeOf(guestMemory(vm), 1<<20)
 	if mode := vmpolicy.BootMode(vm); mode == vmpolicy.FirmwareUEFI || mode == vmpolicy.FirmwareSecureBoot {
 		spec.Firmware = v1alpha1.Firmware(mode)
 	}
 	return spec
+}
+
+// guestMemory returns the bytes that KubeVirt gives the guest.
+func guestMemory(vm *vmiSpec) int64 {
+	guest := ptr.Deref(ptr.Deref(vm.Domain.Memory, kubevirtv1.Memory{}).Guest, resource.Quantity{})
+	return cmp.Or(guest.Value(), vm.Domain.Resources.Requests.Memory().Value(), vm.Domain.Resources.Limits.Memory().Value())
 }
 
 // sizeOf rounds bytes up to a multiple of unit.

@@ -3,6 +3,7 @@ package adopt
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -38,9 +39,32 @@ func dropReplaced(own, generated *vmiSpec) {
 	if generated.ReadinessProbe != nil {
 		own.ReadinessProbe = nil
 	}
-	resources := &own.Domain.Resources
-	if resources.Limits.Memory().IsZero() && (own.Domain.Memory == nil || own.Domain.Memory.Guest == nil || own.Domain.Memory.Guest.Equal(*resources.Requests.Memory())) {
-		delete(resources.Requests, corev1.ResourceMemory) // it then follows spec.memory
+	dropMemorySize(&own.Domain.Resources, guestMemory(own))
+	dropCPUCount(&own.Domain.Resources, generated.Domain.CPU)
+}
+
+// dropMemorySize removes a limit and a request that only repeat the guest's size, so that they follow spec.memory.
+func dropMemorySize(resources *kubevirtv1.ResourceRequirements, size int64) {
+	if resources.Limits.Memory().Value() == size {
+		delete(resources.Limits, corev1.ResourceMemory)
+	}
+	// Without a request, KubeVirt would request the limit.
+	if resources.Limits.Memory().IsZero() && resources.Requests.Memory().Value() == size {
+		delete(resources.Requests, corev1.ResourceMemory)
+	}
+}
+
+// dropCPUCount removes a limit that only repeats the number of vCPUs. Shared CPUs keep their request, without which
+// KubeVirt would reserve only a tenth of them for etcd.
+func dropCPUCount(resources *kubevirtv1.ResourceRequirements, cpu *kubevirtv1.CPU) {
+	if limit := resources.Limits.Cpu(); limit.CmpInt64(int64(cpu.Cores)) == 0 {
+		delete(resources.Limits, corev1.ResourceCPU)
+		requests := corev1.ResourceList{corev1.ResourceCPU: *limit} // the limit was also the default request
+		maps.Copy(requests, resources.Requests)
+		resources.Requests = requests
+	}
+	if cpu.DedicatedCPUPlacement {
+		delete(resources.Requests, corev1.ResourceCPU)
 	}
 }
 
