@@ -318,3 +318,14 @@ func TestResourcesThatRepeatTheSizeFollowTheSpec(t *testing.T) {
 		})
 	}
 }
+
+func TestWarnsOfAMemberThatWouldStayOffAfterADrain(t *testing.T) {
+	s := newTestEnv(t, custom)
+	s.vms[1].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
+	s.vms[2].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
+	var warnings string
+	s.Warn = func(text string) { warnings += text + "\n" }
+	s.manifest(t)
+	require.Regexp(t, "prod-2 .*RerunOnFailure.*set spec.runStrategy to Always", warnings)
+	require.NotRegexp(t, "prod-[13] .*strategy", warnings)
+}

@@ -236,11 +236,21 @@ func (s *state) warn() {
 		s.Warn("no guest runs a guest agent, so no member is healthy until you run: kubevirt-redfish connect " + s.Plane.Name)
 	}
 	for _, m := range s.members {
+		s.warnOfRunStrategy(m.vm)
 		kept := vmpolicy.AdoptedTemplate(m.vm).Spec.Volumes
 		for _, v := range m.vm.Spec.Template.Spec.Volumes {
 			if !slices.ContainsFunc(kept, func(k kubevirtv1.Volume) bool { return k.Name == v.Name }) {
 				s.Warn(fmt.Sprintf("volume %s of %s is a medium or hotplugged: it stays attached, but a recreated VM will not have it", v.Name, m.vm.Name))
 			}
+		}
+	}
+}
+
+// warnOfRunStrategy reports the lint finding that blocks drains, because adoption never changes the run strategy.
+func (s *state) warnOfRunStrategy(vm *kubevirtv1.VirtualMachine) {
+	for _, f := range vmpolicy.Audit(&vmpolicy.Inventory{Machines: []kubevirtv1.VirtualMachine{*vm}}, vmpolicy.Options{}).Findings {
+		if f.Rule == vmpolicy.RuleRunStrategy {
+			s.Warn(fmt.Sprintf("evictions and restarts of %s will be refused. %s Fix: %s", vm.Name, f.Reason, f.Fix))
 		}
 	}
 }
