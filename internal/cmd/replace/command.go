@@ -28,7 +28,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Short: "Destroy a control plane member's VM and disks, and install it again",
 		Long: "Deletes the disks and the VM of one member of a VirtualizedControlPlane. Its data is lost. The controller creates it again with\n" +
 			"blank disks. The command then boots it from --iso, or lets an installer such as Metal3 provision it, and waits until it is healthy.\n\n" +
-			"All other members must be healthy, and this one must have been removed from etcd. After an interruption, run the command again.",
+			"The other members must hold quorum, and this one must have been removed from etcd. After an interruption, run the command again.",
 		Example: cmdutil.Example("replace prod-1 -n cp1 --iso http://images.example.com/node.iso --ca-file bmc.crt"),
 		Args:    f.validate,
 	}

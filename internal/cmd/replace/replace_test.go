@@ -160,7 +160,7 @@ func TestDeletesNothingOnceAnotherMemberFails(t *testing.T) {
 			}
 			require.ErrorContains(t, c.run(c.options()), "--timeout exceeded")
 			require.Len(t, c.writes, n)
-			require.Contains(t, c.out.String(), "waiting: all other members must be healthy, but member prod-2")
+			require.Contains(t, c.out.String(), "waiting: 2 other members must be healthy, but member prod-2")
 		})
 	}
 }
@@ -272,4 +272,19 @@ func TestNothingIsDeletedIfTheBootWouldFail(t *testing.T) {
 		require.ErrorIs(t, c.run(o), errKilled)
 		require.Empty(t, c.writes)
 	})
+}
+
+func TestNeedsAHealthyQuorumOfTheOthers(t *testing.T) {
+	for healthy, safe := range map[int]bool{2: false, 3: true, 4: true} {
+		group := &quorum.Group{Name: "prod", Members: []*quorum.Member{{Name: replaced, Phase: v1alpha1.MemberHealthy}}}
+		for n := range 4 {
+			other := &quorum.Member{Name: fmt.Sprint("other-", n), Phase: v1alpha1.MemberOff}
+			if n < healthy {
+				other.Phase = v1alpha1.MemberHealthy
+			}
+			group.Members = append(group.Members, other)
+		}
+		risk := (&state{group: group, member: group.Members[0]}).risk(true)
+		require.Equal(t, safe, risk == "", "%d of 4 others are healthy: %s", healthy, risk)
+	}
 }

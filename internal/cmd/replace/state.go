@@ -118,12 +118,13 @@ func (s *state) deadNode() string {
 }
 
 // risk returns why the member's data may still be needed, or "". The other members come first, because removing this
-// one from etcd is safe only while they are healthy.
+// one from etcd is safe only while they hold quorum without it.
 func (s *state) risk(leftEtcd bool) string {
-	other := s.group.First(func(m *quorum.Member) bool { return m != s.member && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving })
+	healthy := s.group.Count(func(m *quorum.Member) bool { return m != s.member && m.Healthy() })
+	down := s.group.First(func(m *quorum.Member) bool { return m != s.member && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving })
 	switch checked := s.group.Target != nil; {
-	case other != nil:
-		return "all other members must be healthy, but " + s.group.Describe(other, time.Time{})
+	case down != nil && healthy < s.group.Quorum():
+		return fmt.Sprintf("%d other members must be healthy, but %s", s.group.Quorum(), s.group.Describe(down, time.Time{}))
 	case checked && quorum.VerdictOf(s.member.VM).Left == s.Plane.Generation:
 		return ""
 	case !leftEtcd:
