@@ -186,8 +186,8 @@ func (s *scope) patchVM(ctx context.Context, vm *kubevirtv1.VirtualMachine, patc
 	return patched, err
 }
 
-// reconcileVMs adopts VMs, reverts drift and sets the annotations that the BMC server reads. It continues after a
-// failure, because reset protection depends on those annotations.
+// reconcileVMs adopts VMs, reverts drift, sets the annotations that the BMC server reads and ends a replacement. It
+// continues after a failure, because reset protection depends on those annotations.
 func (s *scope) reconcileVMs(ctx context.Context) error {
 	err := s.adoptVMs(ctx)
 	for _, m := range s.group.Members {
@@ -195,7 +195,7 @@ func (s *scope) reconcileVMs(ctx context.Context) error {
 			err = errors.Join(err, s.syncVM(ctx, m), hosting.Annotate(ctx, s.Client, m.VM, s.bmcAnnotations(m)))
 		}
 	}
-	return err
+	return errors.Join(err, s.finishReplacement(ctx))
 }
 
 // syncVM reverts drift, and gives a member that is between two runs the defaults for the next. It treats any response

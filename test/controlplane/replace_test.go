@@ -42,14 +42,14 @@ func TestReplaceMovesAMemberWithLocalDisksOffADeadNode(t *testing.T) {
 	require.Contains(t, e.run(1, replace...), "not confirmed")
 	replace = append(replace, "--yes", "--timeout", waitTimeout.String())
 
-	for _, progress := range []string{"deleting the disks", "deleting the VM", "one-time CD boot set"} {
-		interrupted := e2e.Run(t, []string{"KUBECONFIG=" + e.kubeconfig}, replace...)
-		t.Cleanup(func() { t.Log(interrupted.Out, interrupted.Log) })
-		e.eventually(progress, func() bool { return strings.Contains(interrupted.Out.String(), progress) })
-		interrupted.Kill()
-	}
+	e.interruptAt("deleting the disks", replace...)
+	e.interruptAt("deleting the VM", replace...)
+	require.Contains(t, e.run(0, "status"), "member cp-0 is being replaced")
 	require.Contains(t, e.run(1, "replace", "cp-1", "-n", e.namespace, "--left-etcd", "--yes"), `member "cp-0" is being replaced`)
-	require.Contains(t, e.run(0, replace...), "replaced and healthy")
+	e.interruptAt("one-time CD boot set", replace...)
+	resumed := e2e.Run(t, []string{"KUBECONFIG=" + e.kubeconfig}, replace...)
+	resumed.Exit(t)
+	require.Regexp(t, "replaced and healthy|already replaced", resumed.Out.String()+resumed.Log.String(), "the controller may end it first")
 	require.Contains(t, e.run(1, replace...), "already replaced")
 
 	p.waitHealthy()
@@ -85,6 +85,32 @@ func TestReplaceKeepsTheIdentityOfAnAdoptedMember(t *testing.T) {
 	for _, claim := range e.claimUIDs("master-0") {
 		require.NotContains(t, claims, claim)
 	}
+}
+
+func TestReplaceAgainAfterAnInstallationThatOutlastedTheCommand(t *testing.T) {
+	e := newEnv(t)
+	e.createMasters("role: master", "masters")
+	e.run(0, append([]string{"adopt", "cp", "-n", e.namespace}, masters...)...)
+	p := plane{e, "cp"}
+	p.waitHealthy()
+
+	replace := []string{"replace", "master-0", "-n", e.namespace, "--left-etcd", "--yes"}
+	e.interruptAt("should provision it now", replace...)
+	e.patch(e.vm("master-0"), "spec: {runStrategy: Always}")
+	e.eventually("the controller ends the replacement", func() bool { return p.object().Annotations[markers.Replacing] == "" })
+	require.Contains(t, e.run(1, replace...), "already replaced")
+
+	first := e.vm("master-0").UID
+	e.interruptAt("should provision it now", append(replace, "--again")...)
+	require.NotEqual(t, first, e.vm("master-0").UID)
+}
+
+// interruptAt kills a command once it has printed the progress.
+func (e *env) interruptAt(progress string, args ...string) {
+	interrupted := e2e.Run(e.TB, []string{"KUBECONFIG=" + e.kubeconfig}, args...)
+	e.Cleanup(func() { e.Log(interrupted.Out, interrupted.Log) })
+	e.eventually(progress, func() bool { return strings.Contains(interrupted.Out.String(), progress) })
+	interrupted.Kill()
 }
 
 // claimsOf returns the UIDs of the claims of a member's root disk, etcd disk and EFI state.

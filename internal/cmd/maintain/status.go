@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -17,6 +18,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -48,8 +51,8 @@ func (c runner) Status(ctx context.Context, scope Scope) (*Report, error) {
 	case scope.Name != "" && len(r.ControlPlanes) == 0:
 		return nil, fmt.Errorf("control plane %q %w in %s", scope.Name, errNotFound, cmp.Or(scope.Namespace, "any namespace"))
 	}
-	held, err := c.describeHeldChanges(ctx, scope)
-	r.Warnings = append(known(r.Warnings), held...)
+	unfinished, err := c.describeUnfinishedChanges(ctx, scope)
+	r.Warnings = append(known(r.Warnings), unfinished...)
 	return r, err
 }
 
@@ -113,23 +116,46 @@ func (c runner) namespaceStatus(ctx context.Context, scope Scope) (*Report, erro
 	return r, nil
 }
 
-// describeHeldChanges names the control planes whose rollout waits for their owner.
-func (c runner) describeHeldChanges(ctx context.Context, scope Scope) (warnings []string, err error) {
+// describeUnfinishedChanges names the rollouts that wait for their owner, and the replacements in progress.
+func (c runner) describeUnfinishedChanges(ctx context.Context, scope Scope) (warnings []string, err error) {
 	var planes v1alpha1.VirtualizedControlPlaneList
 	if err := c.Client.List(ctx, &planes, client.InNamespace(scope.Namespace)); err != nil && !meta.IsNoMatchError(err) {
 		return nil, err
 	}
+	for _, p := range planes.Items {
+		for _, warning := range []string{describeHold(&p), describeReplacement(&p)} {
+			if warning != "" && scope.matches(p.Namespace, p.Name) {
+				warnings = append(warnings, p.Namespace+"/"+p.Name+": "+warning)
+			}
+		}
+	}
+	return warnings, nil
+}
+
+// describeHold returns "" unless the rollout waits for the control plane's owner.
+func describeHold(p *v1alpha1.VirtualizedControlPlane) string {
 	held := []string{
 		v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost, v1alpha1.ReasonPaused,
 		v1alpha1.ReasonRestartRequired, v1alpha1.ReasonAwaitingEtcdRemoval, v1alpha1.ReasonInvalidSpec,
 	}
-	for _, p := range planes.Items {
-		progressing := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing)
-		if scope.matches(p.Namespace, p.Name) && progressing != nil && slices.Contains(held, progressing.Reason) {
-			warnings = append(warnings, fmt.Sprintf("%[1]s/%[2]s: changes are on hold (%[3]s); see `kubectl describe vcp -n %[1]s %[2]s`", p.Namespace, p.Name, progressing.Reason))
-		}
+	progressing := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing)
+	if progressing == nil || !slices.Contains(held, progressing.Reason) {
+		return ""
 	}
-	return warnings, nil
+	return fmt.Sprintf("changes are on hold (%s); see `kubectl describe vcp -n %s %s`", progressing.Reason, p.Namespace, p.Name)
+}
+
+// describeReplacement returns "" unless a replacement is in progress. It shortens the record's texts, which a tenant wrote.
+func describeReplacement(p *v1alpha1.VirtualizedControlPlane) string {
+	switch record, err := member.ReplacementOf(p); {
+	case err != nil:
+		return err.Error()
+	case record == nil:
+		return ""
+	default:
+		return fmt.Sprintf("member %s is being replaced since %s (stage %s); if `kubevirt-redfish replace` is not running, run it again to resume",
+			text.Excerpt(record.Member), record.Since.Format(time.RFC3339), text.Excerpt(string(record.Stage)))
+	}
 }
 
 // readCluster fails if one of nodes does not exist.

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
@@ -70,6 +71,21 @@ func TestStatusNamesHeldChangesAndGivesNoStaleAdvice(t *testing.T) {
 	require.Contains(t, out.String(), "warning: cp1/prod: changes are on hold (ConfirmationRequired); see `kubectl describe vcp -n cp1 prod`")
 	require.Contains(t, out.String(), "host-0 is not ready; it is marked out of service")
 	require.NotContains(t, out.String(), "kubectl taint")
+}
+
+func TestStatusShowsAnUnfinishedReplacement(t *testing.T) {
+	for record, want := range map[string]string{
+		`{"v": 1, "member": "prod-0", "since": "2026-01-01T00:00:00Z", "stage": "Booted", "vm": "old"}`: "cp1/prod: member prod-0 is being replaced since 2026-01-01T00:00:00Z (stage Booted)",
+		`{"v": 2}`: "cp1/prod: the annotation kubevirt-redfish.io/replacing is malformed",
+	} {
+		o := fixture.ControlPlane("cp1")
+		o.Plane.Annotations = map[string]string{markers.Replacing: record}
+		c, out := newRestartRunner(o)
+		r, err := c.Status(t.Context(), Scope{})
+		require.NoError(t, err)
+		c.PrintReport(r)
+		require.Contains(t, out.String(), "warning: "+want)
+	}
 }
 
 func TestJSONIsStable(t *testing.T) {

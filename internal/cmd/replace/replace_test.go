@@ -14,10 +14,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -287,4 +290,22 @@ func TestNeedsAHealthyQuorumOfTheOthers(t *testing.T) {
 		risk := (&state{group: group, member: group.Members[0]}).risk(true)
 		require.Equal(t, safe, risk == "", "%d of 4 others are healthy: %s", healthy, risk)
 	}
+}
+
+func TestAReplacementThatEndsDuringAReadIsNotRepeated(t *testing.T) {
+	inCluster(t, func(o *quorum.Objects) {
+		o.Plane.Annotations = map[string]string{markers.Replacing: `{"v": 1, "member": "prod-0", "stage": "Booted", "vm": "old"}`}
+	}, func(t *testing.T, c *cluster) {
+		api := c.WithWatch
+		c.WithWatch = interceptor.NewClient(api, interceptor.Funcs{
+			List: func(ctx context.Context, _ client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+				if _, afterVMs := list.(*corev1.PodList); afterVMs {
+					require.NoError(t, replacementrecord.Finish(ctx, api, c.plane(), c.vm()))
+				}
+				return api.List(ctx, list, options...)
+			},
+		})
+		require.ErrorContains(t, c.run(c.options()), "already replaced")
+		require.Empty(t, c.writes)
+	})
 }

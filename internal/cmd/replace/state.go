@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -58,6 +59,9 @@ func (r *replacement) read(ctx context.Context) (s *state, err error) {
 	if s.Plane == nil || s.Plane.DeletionTimestamp != nil || !quorum.Declared(s.Plane, r.Member.Name) {
 		return nil, fmt.Errorf("%s is being deleted or no longer has this member", r.plane)
 	}
+	if err := r.rereadVM(ctx, s.Machines); err != nil {
+		return nil, err
+	}
 	s.group = quorum.Observe(s.Objects, r.Now())
 	s.member = s.group.Member(r.Member.Name)
 	if s.member.VM != nil && !s.Controls(s.member) {
@@ -67,6 +71,21 @@ func (r *replacement) read(ctx context.Context) (s *state, err error) {
 		err = fmt.Errorf("member %q is being replaced; run replace for it to finish that first, or abandon it: %s", s.stored.Member, member.AbandonCommand(s.Plane))
 	}
 	return s, err
+}
+
+// rereadVM reads the member's VM after the control plane. The controller may end the replacement between two reads, and
+// a VM from before that has no mark to protect its new disks.
+func (r *replacement) rereadVM(ctx context.Context, vms []kubevirtv1.VirtualMachine) error {
+	i := slices.IndexFunc(vms, func(vm kubevirtv1.VirtualMachine) bool { return vm.Name == r.Member.Name })
+	if i < 0 {
+		return nil
+	}
+	var vm kubevirtv1.VirtualMachine
+	if err := r.client.Get(ctx, r.Member, &vm); err != nil {
+		return client.IgnoreNotFound(err) // the next read finds it gone
+	}
+	vms[i] = vm
+	return nil
 }
 
 // oldVolumes returns the recorded volumes that still exist.

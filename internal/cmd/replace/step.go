@@ -12,8 +12,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -43,7 +43,7 @@ func (r *replacement) step(ctx context.Context) error {
 		r.report("waiting for the controller to create the new VM; see the conditions of " + r.plane)
 		return nil
 	case s.member.Healthy():
-		return r.finish(ctx, s)
+		return replacementrecord.Finish(ctx, r.client, s.Plane, s.member.VM)
 	default:
 		return r.install(ctx, s)
 	}
@@ -161,12 +161,4 @@ func (r *replacement) advance(ctx context.Context, s *state, to member.Stage) er
 	next := *s.stored
 	next.Stage = to
 	return saveRecord(ctx, r.client, s.Plane, next)
-}
-
-// finish marks the new VM before it removes the record, so that one of the two always protects the new disks.
-func (r *replacement) finish(ctx context.Context, s *state) error {
-	if err := hosting.Annotate(ctx, r.client, s.member.VM, map[string]string{markers.Replaced: r.record.Since.Format(time.RFC3339)}); err != nil {
-		return err
-	}
-	return hosting.Change(ctx, r.client, s.Plane, func(plane *v1alpha1.VirtualizedControlPlane) { delete(plane.Annotations, markers.Replacing) })
 }

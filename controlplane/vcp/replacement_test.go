@@ -1,0 +1,40 @@
+package vcp
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+func TestReplacementEndsOnceTheNewMemberIsHealthy(t *testing.T) {
+	const since = "2026-01-01T00:00:00Z"
+	const record = `{"v": 1, "member": "prod-0", "since": "` + since + `", "stage": "Created", "vm": "old-vm", "volumes": ["old-claim"]}`
+	for name, tc := range map[string]struct {
+		edit  func(*quorum.Objects)
+		claim types.UID
+		ends  bool
+	}{
+		"healthy":             {func(*quorum.Objects) {}, "new-claim", true},
+		"not healthy":         {func(o *quorum.Objects) { o.Instances[0].Status.Conditions = nil }, "new-claim", false},
+		"still the old VM":    {func(o *quorum.Objects) { o.Machines[0].UID = "old-vm" }, "new-claim", false},
+		"still the old disks": {func(*quorum.Objects) {}, "old-claim", false},
+		"newer format":        {func(o *quorum.Objects) { o.Plane.Annotations[markers.Replacing] = `{"v": 2}` }, "new-claim", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "prod-0-etcd", UID: tc.claim}}
+			c := newVMCluster(t, func(o *quorum.Objects) {
+				o.Plane.Annotations = map[string]string{markers.Replacing: record}
+				tc.edit(o)
+			}, claim)
+			require.NoError(t, c.scope().reconcileVMs(t.Context()))
+			require.Equal(t, tc.ends, c.scope().Plane.Annotations[markers.Replacing] == "")
+			require.Equal(t, tc.ends, c.vm("prod-0").Annotations[markers.Replaced] == since)
+		})
+	}
+}

@@ -1,0 +1,29 @@
+// Package replacement ends a [member.Replacement]. Both the command replace and the controller do that, because either
+// may be absent when the new member becomes healthy. It is apart from package member, which makes no API calls.
+package replacement
+
+import (
+	"context"
+	"time"
+
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// Finish marks the new VM before it removes the record, so that one of the two always protects the new disks. It fails
+// with a conflict if plane has changed.
+func Finish(ctx context.Context, c client.Client, plane *v1alpha1.VirtualizedControlPlane, vm *kubevirtv1.VirtualMachine) error {
+	record, err := member.ReplacementOf(plane)
+	if record == nil {
+		return err
+	}
+	if err := hosting.Annotate(ctx, c, vm, map[string]string{markers.Replaced: record.Since.Format(time.RFC3339)}); err != nil {
+		return err
+	}
+	return hosting.Change(ctx, c, plane, func(plane *v1alpha1.VirtualizedControlPlane) { delete(plane.Annotations, markers.Replacing) })
+}
