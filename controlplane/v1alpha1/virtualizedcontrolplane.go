@@ -48,7 +48,7 @@ type VirtualizedControlPlaneList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.bmc.secretNames) || size(self.bmc.secretNames) == 1 || size(self.bmc.secretNames) >= self.replicas",message="bmc.secretNames needs one Secret for all members, or one for each"
 // +kubebuilder:validation:XValidation:rule="self.architecture != 'arm64' || self.firmware == 'UEFI'",message="arm64 requires firmware UEFI"
 // +kubebuilder:validation:XValidation:rule="self.architecture != 's390x' || self.firmware == 'BIOS'",message="s390x requires firmware BIOS"
-// +kubebuilder:validation:XValidation:rule="has(self.members) ? has(oldSelf.members) && self.members == oldSelf.members : !has(oldSelf.members)",message="members cannot be changed"
+// +kubebuilder:validation:XValidation:rule="has(self.members) == has(oldSelf.members)",message="members cannot be changed"
 type VirtualizedControlPlaneSpec struct {
 	// Replicas is the number of members. On scale-down a VM is deleted only after it has left etcd, as detected by
 	// health.target or confirmed by the VM annotation kubevirt-redfish.io/left-etcd=true.
@@ -57,9 +57,12 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	Replicas int32 `json:"replicas,omitempty"`
 	// Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
-	// how to recreate an adopted VM. It is immutable.
+	// how to recreate an adopted VM. It is immutable, except for the storage class and modes of its volumes.
 	// +listType=atomic
 	// +kubebuilder:validation:XValidation:rule="self.all(m, self.exists_one(other, other.name == m.name))",message="names must be unique"
+	// +kubebuilder:validation:XValidation:rule="self.map(m, m.name) == oldSelf.map(m, m.name)",message="names cannot be changed"
+	// +kubebuilder:validation:XValidation:rule="self.map(m, has(m.template) ? [m.template] : []) == oldSelf.map(m, has(m.template) ? [m.template] : [])",message="templates cannot be changed; use spec.template"
+	// +kubebuilder:validation:XValidation:rule="self.map(m, has(m.volumes) ? m.volumes.map(v, [v.claimName, v.size]) : []) == oldSelf.map(m, has(m.volumes) ? m.volumes.map(v, [v.claimName, v.size]) : [])",message="the claims and sizes of volumes cannot be changed"
 	// +kubebuilder:validation:MaxItems=5
 	Members []Member `json:"members,omitempty"`
 	// CPU is the number of cores of each member.
@@ -85,7 +88,7 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:default=UEFI
 	Firmware Firmware `json:"firmware,omitempty"`
 	// RootDisk is the blank disk that the installer writes, /dev/vda.
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed; to grow the disk, expand the members' PVCs"
+	// +kubebuilder:validation:XValidation:rule="!has(self.size) || self.size == oldSelf.size",message="size cannot be changed; to grow the disk, expand the members' PVCs"
 	// +kubebuilder:default={}
 	// +optional
 	RootDisk Disk `json:"rootDisk,omitzero"`
@@ -208,7 +211,8 @@ const (
 	DeleteDisks DeletionPolicy = "Delete"
 )
 
-// Disk is a blank DataVolume for each member.
+// Disk is a blank DataVolume for each member. A change of its storage class or modes applies only to disks that are
+// created later, as by `kubevirt-redfish replace`.
 type Disk struct {
 	// +kubebuilder:default="120Gi"
 	Size Size `json:"size,omitempty"`
@@ -225,7 +229,7 @@ type Disk struct {
 
 // DataDisk is an additional disk.
 //
-// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="cannot be changed; to grow the disk, expand the members' PVCs"
+// +kubebuilder:validation:XValidation:rule="self.size == oldSelf.size",message="size cannot be changed; to grow the disk, expand the members' PVCs"
 type DataDisk struct {
 	// Name is also the disk's serial number.
 	// +kubebuilder:validation:MaxLength=20

@@ -152,3 +152,39 @@ func TestCRDsAcceptExamplesAndRejectInvalidSpecs(t *testing.T) {
 		require.ErrorContains(t, e.client.Patch(e.ctx(), o, client.RawPatch(types.MergePatchType, e.json("spec: {"+change+"}"))), "cannot be changed")
 	}
 }
+
+func TestOnlyTheClassAndModesOfADiskCanChange(t *testing.T) {
+	e := newEnv(t)
+	const members = "members: [{name: a, template: {spec: {hostname: a}}, volumes: [{claimName: os, size: 1Gi, storageClassName: old}, {claimName: wal}]}, {name: b}]"
+	adopted := e.createPlane("adopted", "paused: true", members)
+	for _, c := range []struct {
+		from, to string
+		allowed  bool
+	}{
+		{"old", "new, volumeMode: Block", true},
+		{"1Gi", "2Gi", false},
+		{"claimName: os", "claimName: other", false},
+		{", {claimName: wal}", "", false},
+		{"hostname: a", "hostname: b", false},
+		{"{name: b}", "{name: b, template: {spec: {hostname: b}}}", false},
+		{"{name: b}", "{name: c}", false},
+		{members, "members: null", false},
+	} {
+		patch := client.RawPatch(types.MergePatchType, e.json("spec: {"+strings.Replace(members, c.from, c.to, 1)+"}"))
+		if err := e.client.Patch(e.ctx(), adopted.object(), patch, client.DryRunAll); c.allowed {
+			require.NoError(t, err, c.to)
+		} else {
+			require.ErrorContains(t, err, "cannot be changed", c.to)
+		}
+	}
+
+	p := e.createPlane("cp", "{replicas: 1, dataDisks: [{name: etcd}]}")
+	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+	p.patchSpec("{replicas: 3, rootDisk: {storageClassName: lab-rwx}, dataDisks: [{name: etcd, storageClassName: lab-rwx}]}")
+	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+	for _, disk := range []string{"root", "etcd"} {
+		require.Nil(t, get[cdiv1.DataVolume](e, "cp-0-"+disk).Spec.Storage.StorageClassName)
+		require.Equal(t, new("lab-rwx"), get[cdiv1.DataVolume](e, "cp-2-"+disk).Spec.Storage.StorageClassName)
+	}
+	require.EqualValues(t, 1, e.vm("cp-0").Generation)
+}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
@@ -72,6 +73,7 @@ func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 	for _, node := range o.Hosts {
 		c.create(node)
 	}
+	c.create(&storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}}})
 	for i := range o.Machines {
 		c.createVolumes(i)
 		c.create(newClaim("state-of-"+o.Machines[i].Name, map[string]string{persistentstate.Label: o.Machines[i].Name}))

@@ -35,7 +35,16 @@ func (r *replacement) plan(ctx context.Context) error {
 	if !s.hasOldObjects(r.record) {
 		return nil
 	}
+	return r.checkAndConfirm(ctx, s, want)
+}
+
+// checkAndConfirm asks the user only once nothing else stands in the way.
+func (r *replacement) checkAndConfirm(ctx context.Context, s *state, want *kubevirtv1.VirtualMachine) error {
 	if err := s.checkPossible(); err != nil {
+		return err
+	}
+	note, err := checkStorageClasses(ctx, r.client, vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, r.Member.Name)))
+	if err != nil {
 		return err
 	}
 	if err := checkUnshared(ctx, r.client, r.Member, s.oldVolumes(r.record)); err != nil {
@@ -49,7 +58,7 @@ func (r *replacement) plan(ctx context.Context) error {
 			return err
 		}
 	}
-	return r.Confirm(ctx, r.warning(s, want))
+	return r.Confirm(ctx, strings.TrimSpace(r.warning(s, want)+"\n"+note))
 }
 
 func (r *replacement) newRecord(s *state, want *kubevirtv1.VirtualMachine) (member.Replacement, error) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -121,6 +122,9 @@ func TestRefusesWithoutWriting(t *testing.T) {
 		"target sees it in etcd": {func(o *quorum.Objects) { withTarget(o, "") }, nil, "contradicts --left-etcd"},
 		"dead node": {
 			func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions = nil }, nil, "powered off, then run: kubectl taint node host-0 node.kubernetes.io/out-of-service",
+		},
+		"removed storage class": {
+			func(o *quorum.Objects) { o.Plane.Spec.DataDisks[0].StorageClassName = "gone" }, nil, "storage class gone of the new disk prod-0-etcd does not exist",
 		},
 		"shared disk": {
 			func(o *quorum.Objects) { attach(&o.Machines[1], claimVolume("rescue", "prod-0-etcd")) }, nil, "VM prod-1 also uses DataVolume prod-0-etcd",
@@ -307,5 +311,20 @@ func TestAReplacementThatEndsDuringAReadIsNotRepeated(t *testing.T) {
 		})
 		require.ErrorContains(t, c.run(c.options()), "already replaced")
 		require.Empty(t, c.writes)
+	})
+}
+
+func TestWarnsIfItMayNotListStorageClasses(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		c.WithWatch = interceptor.NewClient(c.WithWatch, interceptor.Funcs{
+			List: func(ctx context.Context, api client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+				if _, classes := list.(*storagev1.StorageClassList); classes {
+					return apierrors.NewForbidden(storagev1.Resource("storageclasses"), "", errors.New("denied"))
+				}
+				return api.List(ctx, list, options...)
+			},
+		})
+		require.NoError(t, c.run(c.options()))
+		require.Contains(t, c.out.String(), "storage classes of the new disks were not checked")
 	})
 }

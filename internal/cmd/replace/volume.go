@@ -1,11 +1,15 @@
 package replace
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -83,4 +87,25 @@ func checkUnshared(ctx context.Context, c client.Reader, member client.ObjectKey
 		}
 	}
 	return nil
+}
+
+// checkStorageClasses fails if one of the disks could not be created. Listing the classes is a cluster-wide permission
+// that the command has never required, so without it the result is a note for the confirmation.
+func checkStorageClasses(ctx context.Context, c client.Reader, disks []*cdiv1.DataVolume) (note string, err error) {
+	var classes storagev1.StorageClassList
+	err = c.List(ctx, &classes)
+	if apierrors.IsForbidden(err) {
+		return "The storage classes of the new disks were not checked: permission to list them is denied.", nil
+	}
+	if err != nil {
+		return "", fmt.Errorf("failed to list storage classes: %w", err)
+	}
+	for _, disk := range disks {
+		name := ptr.Deref(disk.Spec.Storage.StorageClassName, "")
+		if vmpolicy.StorageClass(classes.Items, name) == nil {
+			return "", fmt.Errorf("the storage class %s of the new disk %s does not exist; create it, or change the disk's storageClassName in the control plane's spec",
+				cmp.Or(name, "(default)"), disk.Name)
+		}
+	}
+	return "", nil
 }

@@ -355,9 +355,9 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: cannot be changed; to grow the disk, expand the members'
-                      PVCs
-                    rule: self == oldSelf
+                  - message: size cannot be changed; to grow the disk, expand the
+                      members' PVCs
+                    rule: self.size == oldSelf.size
                 maxItems: 8
                 type: array
                 x-kubernetes-list-map-keys:
@@ -446,7 +446,7 @@ spec:
               members:
                 description: |-
                   Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
-                  how to recreate an adopted VM. It is immutable.
+                  how to recreate an adopted VM. It is immutable, except for the storage class and modes of its volumes.
                 items:
                   description: Member is one VM.
                   properties:
@@ -522,6 +522,15 @@ spec:
                 x-kubernetes-validations:
                 - message: names must be unique
                   rule: self.all(m, self.exists_one(other, other.name == m.name))
+                - message: names cannot be changed
+                  rule: self.map(m, m.name) == oldSelf.map(m, m.name)
+                - message: templates cannot be changed; use spec.template
+                  rule: 'self.map(m, has(m.template) ? [m.template] : []) == oldSelf.map(m,
+                    has(m.template) ? [m.template] : [])'
+                - message: the claims and sizes of volumes cannot be changed
+                  rule: 'self.map(m, has(m.volumes) ? m.volumes.map(v, [v.claimName,
+                    v.size]) : []) == oldSelf.map(m, has(m.volumes) ? m.volumes.map(v,
+                    [v.claimName, v.size]) : [])'
               memory:
                 default: 16Gi
                 description: Memory is the guest memory of each member, such as 16Gi.
@@ -952,9 +961,9 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: cannot be changed; to grow the disk, expand the members'
+                - message: size cannot be changed; to grow the disk, expand the members'
                     PVCs
-                  rule: self == oldSelf
+                  rule: '!has(self.size) || self.size == oldSelf.size'
               start:
                 description: Start creates members powered on. By default they wait
                   for a Redfish client, as installers expect.
@@ -989,8 +998,7 @@ spec:
             - message: s390x requires firmware BIOS
               rule: self.architecture != 's390x' || self.firmware == 'BIOS'
             - message: members cannot be changed
-              rule: 'has(self.members) ? has(oldSelf.members) && self.members == oldSelf.members
-                : !has(oldSelf.members)'
+              rule: has(self.members) == has(oldSelf.members)
           status:
             description: VirtualizedControlPlaneStatus is the last observed state.
             properties:
