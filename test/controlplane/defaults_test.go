@@ -2,6 +2,7 @@ package controlplane
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -60,5 +61,35 @@ func TestMemberStaysOnAnUnreachableNodeUntilItIsOutOfService(t *testing.T) {
 	e.eventually("the member is healthy on another node", func() bool {
 		m := p.object().Status.Members[0]
 		return m.Phase == v1alpha1.MemberHealthy && m.Host != before.Host
+	})
+}
+
+// The class and the quota are those of docs/topology.md.
+func TestPreemptingClassGivesAMemberItsRoomBack(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp")
+	class := e.create("{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: %s}, value: 1000000000, preemptionPolicy: PreemptLowerPriority}", e.namespace)
+	t.Cleanup(func() { e.remove(class) })
+	host := p.host(0)
+	memory := e.node(host).Status.Allocatable.Memory().Value() - 2<<30 // fits only without the member
+	pod := e.create(`{apiVersion: v1, kind: Pod, metadata: {name: large}, spec: {nodeSelector: {kubernetes.io/hostname: %s},
+	  containers: [{name: a, image: a, resources: {requests: {memory: "%d"}}}]}}`, host, memory)
+	defer e.remove(pod)
+	e.patch(e.vm("cp-0"), "spec: {runStrategy: Halted}")
+	e.eventually("the pod has the room", func() bool { return get[corev1.Pod](e, "large").Spec.NodeName != "" })
+	e.patch(e.vm("cp-0"), "spec: {runStrategy: Always}")
+	p.waitCondition(v1alpha1.Placed, "False", "NoFreeHost")
+
+	p.patchSpec("priorityClassName: " + e.namespace)
+	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
+	p.waitHealthy()
+	require.Equal(t, host, p.host(0))
+	require.Empty(t, get[corev1.Pod](e, "large").Name)
+
+	e.create(`{apiVersion: v1, kind: ResourceQuota, metadata: {name: no-preemption}, spec: {hard: {pods: "0"},
+	  scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: In, values: [%s]}]}}}`, e.namespace)
+	e.eventually("the quota refuses the class", func() bool {
+		_, err := e.tryCreate("{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {priorityClassName: "+e.namespace+", containers: [{name: a, image: a}]}}", client.DryRunAll)
+		return err != nil && strings.Contains(err.Error(), "exceeded quota: no-preemption")
 	})
 }
