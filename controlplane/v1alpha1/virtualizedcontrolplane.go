@@ -338,7 +338,7 @@ type Health struct {
 	// +kubebuilder:default="10m"
 	StartTimeout Duration `json:"startTimeout,omitempty"`
 	// InstallTimeout is how long an installing member may block a drain.
-	// +kubebuilder:default="1h"
+	// +kubebuilder:default="3h"
 	InstallTimeout Duration `json:"installTimeout,omitempty"`
 	// Target also checks the target cluster's API server and each member's etcd.
 	Target *Target `json:"target,omitempty"`

@@ -24,6 +24,9 @@ import (
 
 const crdVersion = "kubevirt-redfish.io/v1alpha1"
 
+// changedDefaults are deliberate. They affect only new objects, because the API server stores a default with the object.
+var changedDefaults = map[string]any{"v1alpha1.spec.health.installTimeout": "3h"}
+
 func TestReleasedCRDFieldsAreUnchanged(t *testing.T) { forEachRelease(t, checkCRDFields) }
 
 func checkCRDFields(t *testing.T, r release) {
@@ -48,6 +51,9 @@ func checkCRDFields(t *testing.T, r release) {
 			if want["enum"] != nil && got["enum"] != nil { // new values are compatible
 				require.Subset(t, got["enum"], want["enum"], "%s: %s", file, path)
 				got["enum"] = want["enum"]
+			}
+			if value, changed := changedDefaults[path]; changed {
+				want["default"] = value
 			}
 			require.Equal(t, want, got, "%s: %s", file, path)
 		}

@@ -23,6 +23,7 @@ var effects = map[string][]struct{ spec, path, want string }{
 	"defaults": {
 		{"{}", "{.vm.spec.runStrategy} {.spec.evictionStrategy} {.spec.terminationGracePeriodSeconds} {.spec.architecture}", "Halted None 300 amd64"},
 		{"{}", "{.spec.domain.cpu.cores} {.spec.domain.memory.guest} {.root.spec.storage.resources.requests.storage}", "8 16Gi 120Gi"},
+		{"{}", "{.vcp.spec.health.installTimeout}", "3h"},
 		{"{}", "{.spec.domain.firmware.bootloader.efi}", `{"persistent":true,"secureBoot":false}`},
 		{"{}", "{.spec.domain.devices.disks[*].bootOrder} {.spec.domain.devices.disks[1].cdrom.bus}", "1 2 sata"},
 		{"{}", "{.root.spec.storage.accessModes[0]} {.spec.tolerations[*].key}", "ReadWriteOnce node.kubernetes.io/not-ready node.kubernetes.io/unreachable"},

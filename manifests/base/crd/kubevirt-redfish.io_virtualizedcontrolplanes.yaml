@@ -395,7 +395,7 @@ spec:
                   may be disrupted.
                 properties:
                   installTimeout:
-                    default: 1h
+                    default: 3h
                     description: InstallTimeout is how long an installing member may
                       block a drain.
                     maxLength: 24
