@@ -54,7 +54,7 @@ func recordedStatus(plane *v1alpha1.VirtualizedControlPlane, m *quorum.Member) *
 // limitToRecorded makes m no healthier than the controller, which sees more, last found it.
 func limitToRecorded(g *quorum.Group, m *quorum.Member, recorded *v1alpha1.MemberStatus) {
 	switch {
-	case recorded == nil && m.Healthy() && g.Unverified == "":
+	case recorded == nil && m.Healthy() && g.Target != nil && !quorum.VerdictOf(m.VM).NotConnected:
 		m.Phase, m.Since, m.Problem = v1alpha1.MemberUnknown, time.Time{}, "the age of the last target cluster health check is unknown"
 	case recorded == nil || recorded.Phase == m.Phase:
 	case m.Healthy() || recorded.Phase == v1alpha1.MemberLost:

@@ -113,9 +113,13 @@ func (m *Member) mayRunDisc(t Timing) bool {
 
 // checkDisks keeps a member that runs without its data from counting towards quorum. Its guest agent cannot tell.
 func (m *Member) checkDisks() {
+	remedy := "restore the disk, replace the member, or confirm the disk as the Progressing condition describes"
+	if m.Evidence.Replacing {
+		remedy = "run `kubevirt-redfish replace` again to finish its replacement"
+	}
 	for i := range m.Evidence.Disks {
 		if d := &m.Evidence.Disks[i]; d.Fault == member.Replaced {
-			m.Ready, m.Problem, m.Unknown = time.Time{}, "its "+d.String(), false
+			m.Ready, m.Problem, m.Unknown = time.Time{}, "its "+d.String()+"; "+remedy, false
 		}
 	}
 }

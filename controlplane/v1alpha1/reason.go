@@ -173,14 +173,14 @@ const (
 
 // Reasons of the [EtcdVerified] condition. Its status is False for all but the first.
 const (
-	// ReasonEtcdVerified is set when spec.health.target is set and no check has found it to be not yet connected. It
-	// does not mean that etcd is healthy.
+	// ReasonEtcdVerified is set when the last check of the target cluster saw etcd's operator or pods. It does not mean
+	// that etcd is healthy.
 	ReasonEtcdVerified = "EtcdVerified"
 	// ReasonAwaitingInstallation is set while no target cluster is connected, and less than a quorum of members is
 	// installed or stalled.
 	ReasonAwaitingInstallation = "AwaitingInstallation"
-	// ReasonEtcdNotVerified is set while no target cluster is connected, although a quorum of members is installed or
-	// stalled.
+	// ReasonEtcdNotVerified is set while no target cluster is connected, it does not answer or it shows only its nodes,
+	// although a quorum of members is installed or stalled.
 	ReasonEtcdNotVerified = "EtcdNotVerified"
 )
 

@@ -92,7 +92,8 @@ func (s *scope) placed() metav1.Condition {
 
 // placementAdvice returns what is known about an unschedulable member beyond the scheduler's message.
 func placementAdvice(m *quorum.Member) string {
-	return strings.TrimPrefix(m.Problem, "no node is available")
+	return strings.TrimPrefix(m.Problem, "no node is available") +
+		"; if other pods have taken its room, free some, or set spec.priorityClassName to a class that preempts"
 }
 
 func (s *scope) installing() metav1.Condition {

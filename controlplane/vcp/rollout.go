@@ -95,12 +95,17 @@ func (r *rollout) nextChange() step {
 	}
 }
 
-// scaleDown deletes members that have left etcd, one at a time, while no installed member is down.
+// scaleDown deletes members that have left etcd, one at a time, while no installed member is down. One that
+// only lacks a node is no reason to wait while the others hold quorum: the member to delete may have taken that node.
 func (r *rollout) scaleDown() (waiting step) {
 	if i := slices.IndexFunc(r.members, func(c candidate) bool { return c.deleting }); i >= 0 {
 		return step{reason: v1alpha1.ReasonDeleting, message: r.members[i].Name + " is being deleted"}
 	}
-	down := r.group.First(func(m *quorum.Member) bool { return m.Installed && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving })
+	hasQuorum := r.group.Count((*quorum.Member).Healthy) >= r.group.Quorum()
+	down := r.group.First(func(m *quorum.Member) bool {
+		awaitsNode := m.Unschedulable && hasQuorum
+		return m.Installed && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving && !awaitsNode
+	})
 	for _, c := range slices.Backward(r.members) {
 		switch {
 		case !c.surplus:

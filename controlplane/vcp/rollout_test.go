@@ -179,3 +179,13 @@ func TestRolloutWaitsForBlockedMembers(t *testing.T) {
 		require.Empty(t, next.verb, want)
 	}
 }
+
+func TestMemberThatLeftEtcdMakesRoomForAnUnschedulableOne(t *testing.T) {
+	pending := &quorum.Member{Name: "c", Phase: v1alpha1.MemberPending, Installed: true, Unschedulable: true}
+	leaving := &quorum.Member{Name: "d", Phase: v1alpha1.MemberLeaving, Installed: true}
+	g := &quorum.Group{Members: []*quorum.Member{{Name: "a", Phase: v1alpha1.MemberHealthy}, {Name: "b", Phase: v1alpha1.MemberHealthy}, pending, leaving}}
+	r := &rollout{group: g, members: []candidate{{Member: leaving, surplus: true}}}
+	require.Equal(t, remove, r.scaleDown().verb)
+	g.Members[1].Phase = v1alpha1.MemberUnhealthy
+	require.Empty(t, r.scaleDown().verb)
+}

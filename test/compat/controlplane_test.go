@@ -2,6 +2,7 @@ package compat
 
 import (
 	"encoding/json"
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -176,7 +177,11 @@ func (c *cluster) snapshot(t *testing.T, objects []*unstructured.Unstructured) m
 	state := map[string]any{}
 	for _, stored := range objects {
 		live := decode[unstructured.Unstructured](t, send(t, http.MethodGet, c.url+objectPath(stored), nil, nil).body)
-		state[objectPath(stored)] = []any{live.GetUID(), live.GetLabels(), live.GetAnnotations(), live.Object["spec"], live.Object["data"]}
+		annotations := map[string]string{}
+		maps.Copy(annotations, live.GetAnnotations())
+		delete(annotations, "kubevirt-redfish.io/disk") // an upgrade adds these two records
+		delete(annotations, "kubevirt-redfish.io/used-members")
+		state[objectPath(stored)] = []any{live.GetUID(), live.GetLabels(), annotations, live.Object["spec"], live.Object["data"]}
 	}
 	return state
 }
