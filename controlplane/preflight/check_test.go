@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -274,7 +275,8 @@ func TestChangesToInstalledMembersAreNamed(t *testing.T) {
 	vm.Status.ObservedGeneration = 1
 	require.Len(t, check(rename, "false").With(Failed), 1, "it has run")
 	vm.Status.ObservedGeneration = 0
-	retained = []client.Object{&corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: vm.Namespace, Name: "master-root"}}}
+	used := map[string]string{member.RecordAnnotation: `{"v":1,"state":"Used"}`}
+	retained = []client.Object{&corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: vm.Namespace, Name: "master-root", Annotations: used}}}
 	require.Len(t, check(rename, "false").With(Failed), 1, "its disk was retained")
 }
 
