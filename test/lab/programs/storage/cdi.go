@@ -27,7 +27,12 @@ var (
 	profiles    = schema.GroupVersionResource{Group: "cdi.kubevirt.io", Version: "v1beta1", Resource: "storageprofiles"}
 )
 
-const bindImmediate = "cdi.kubevirt.io/storage.bind.immediate.requested"
+const (
+	bindImmediate = "cdi.kubevirt.io/storage.bind.immediate.requested"
+	// A backup tool sets prePopulated on a DataVolume and populatedFor on its PVC.
+	prePopulated = "cdi.kubevirt.io/storage.prePopulated"
+	populatedFor = "cdi.kubevirt.io/storage.populatedFor"
+)
 
 // CDI simulates the Containerized Data Importer. It creates and populates the PVC of each DataVolume.
 //
@@ -35,6 +40,7 @@ const bindImmediate = "cdi.kubevirt.io/storage.bind.immediate.requested"
 //     secretExtraHeaders, insecureSkipVerify and checksum are supported. PVC annotations record the result.
 //   - source.blank succeeds immediately, and source.pvc copies the guest annotations.
 //   - Other sources stay in ImportScheduled.
+//   - A restored DataVolume waits for its restored PVC, adopts it and imports nothing.
 //
 // The phases are WaitForFirstConsumer (if applicable), ImportScheduled, ImportInProgress and Succeeded. A failed
 // download increments status.restartCount, sets Running=False with reason Error, and is retried forever. Only a
@@ -148,6 +154,8 @@ func (c *CDI) waitForBinding(ctx context.Context, dv *unstructured.Unstructured,
 func (c *CDI) populate(ctx context.Context, dv *unstructured.Unstructured, pvc *corev1.PersistentVolumeClaim) error {
 	kind, src := source(dv)
 	switch {
+	case pvc.Annotations[populatedFor] == dv.GetName():
+		return c.completeImport(ctx, dv, pvc, map[string]string{})
 	case dv.GetAnnotations()[guest.KeyImportHold] == "true":
 	case kind == "http":
 		c.imports.start(ctx, dv.GetUID(), func(ctx context.Context) { c.importHTTP(ctx, dv, pvc, src) })

@@ -29,7 +29,13 @@ func (c *CDI) ensurePVC(ctx context.Context, dv *unstructured.Unstructured) (*co
 		if metav1.IsControlledBy(pvc, dv) {
 			return pvc, nil
 		}
+		if pvc.Annotations[populatedFor] == dv.GetName() && metav1.GetControllerOf(pvc) == nil {
+			return nil, c.adoptPVC(ctx, dv, pvc)
+		}
 		return nil, c.reportUnbound(ctx, dv, "Unknown", "ErrResourceExists", fmt.Sprintf("Resource %q already exists and is not managed by DataVolume", pvc.Name))
+	}
+	if dv.GetAnnotations()[prePopulated] != "" {
+		return nil, c.reportUnbound(ctx, dv, "Unknown", "NotFound", "No PVC found")
 	}
 	spec, err := c.pvcSpec(ctx, dv)
 	if errors.Is(err, errNoAccessMode) {
@@ -46,6 +52,14 @@ func (c *CDI) ensurePVC(ctx context.Context, dv *unstructured.Unstructured) (*co
 		return nil, nil
 	}
 	return nil, err
+}
+
+// adoptPVC makes a restored DataVolume the owner of its restored PVC.
+func (c *CDI) adoptPVC(ctx context.Context, dv *unstructured.Unstructured, pvc *corev1.PersistentVolumeClaim) error {
+	pvc = pvc.DeepCopy()
+	pvc.OwnerReferences = append(pvc.OwnerReferences, *metav1.NewControllerRef(dv, dv.GroupVersionKind()))
+	_, err := c.kube.CoreV1().PersistentVolumeClaims(pvc.Namespace).Update(ctx, pvc, metav1.UpdateOptions{})
+	return err
 }
 
 func (c *CDI) reportUnbound(ctx context.Context, dv *unstructured.Unstructured, value, reason, message string) error {
