@@ -98,7 +98,7 @@ test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
 	LAB_REAL=1 $(TEST) -v ./test/real
 
 .PHONY: soak
-soak: soak-service soak-rollout soak-random fuzz ## run soak-service, soak-rollout, soak-random and fuzz
+soak: soak-service soak-rollout soak-random soak-administrator fuzz ## run all soak targets, and fuzz
 
 .PHONY: soak-service
 soak-service: ## run two replicas through outages and kills: 15 minutes, 5,000 VMs, 50 clients, with SEED
@@ -114,6 +114,10 @@ soak-random: ## run the randomized concurrency tests at length, with SEED
 	$(TEST) $(RACE) -run ^TestRandom ./kubevirt/sim -seed $(SEED) -random 60s
 	$(TEST) -run ^TestRandom ./test/e2e -seed $(SEED) -steps 50 -scenarios 100
 	$(TEST) -run ^TestRandom ./test/history -seed $(SEED) -rounds 60
+
+.PHONY: soak-administrator
+soak-administrator: ## have a random administrator do 100 actions on the lab for each of 20 seeds, starting with SEED
+	LAB=1 $(TEST) -v ./test/administrator -run ^TestRandom -seed $(SEED) -seeds 20 -steps 100 $(ARGS)
 
 .PHONY: lab
 lab: ## start a lab for manual use and print its KUBECONFIG

@@ -1,0 +1,14 @@
+// Package administrator has a seeded random administrator work on two control planes on the lab, with ordinary tools
+// and without the flags that consent to data loss. An observer that shares no code with the product checks that:
+//
+//  1. the product never destroys, replaces or overwrites a disk that holds an installation without consent;
+//  2. it never causes or admits a disruption that breaks quorum, short of an override;
+//  3. once the faults end, every drain finishes or names a remedy that works.
+//
+// A seed yields a script, which does not depend on the state of the lab. A failure prints the script up to the failing
+// step, and -replay runs it again. See docs/testing.md.
+//
+// The package contains only tests. They import no product package, and spell out the names of labels and annotations.
+//
+// Read first: actions in script_test.go, observer in observer_test.go, remedies in drain_test.go.
+package administrator

@@ -1,0 +1,204 @@
+package administrator
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+)
+
+// refusal is why a pod was not evicted from a node.
+type refusal struct {
+	node, message string
+	// member is the one that the message is about, or else the pod's.
+	member string
+}
+
+// remedy is what a refusal tells the administrator to do, itself or through the table in docs/maintenance.md.
+type remedy struct {
+	// phrase is a regular expression for the message.
+	phrase string
+	// apply reports whether there was anything to do.
+	apply func(*administrator, refusal) bool
+}
+
+// remedies are tried in this order. A refusal that matches none must end by itself.
+var remedies = []remedy{
+	{`is off|it would stay off`, (*administrator).startMember},
+	{`no node is available`, (*administrator).makeRoom},
+	{`ISO|would boot from CD`, (*administrator).eject},
+	{`disruption budget|PodDisruptionBudget`, (*administrator).correctOwnPDB},
+	{`kubectl (label|annotate) `, (*administrator).runKubectl},
+	{`is missing|is pending|confirm`, func(a *administrator, r refusal) bool { return a.confirm(planeOf(r.member)) }},
+	{`kubevirt-redfish replace`, (*administrator).replaceWithConsent},
+	{`kubevirt-redfish override`, (*administrator).overrideRefusal},
+}
+
+// drainEveryNode ends the faults that pass. What they did to the control planes stays, for the remedies to repair.
+func (a *administrator) drainEveryNode() *violation {
+	a.logf("ending the faults")
+	for _, end := range []func([]string){a.grantAll, a.startController, a.recoverNodes, a.endOverrides, a.abort} {
+		end(nil)
+	}
+	for _, plane := range planeNames {
+		a.finishBoot(plane)
+	}
+	a.eventually("the guard answers", a.guardAnswers)
+	a.eventually("the maintenances have ended", func() bool { return len(a.list(kindMaintenance, "")) == 0 })
+	a.uncordonAll(nil)
+	for _, node := range nodeNames {
+		if v := a.drainWithRemedies(node); v != nil {
+			return v
+		}
+	}
+	a.history.catchUp()
+	return a.history.violation()
+}
+
+// drainWithRemedies does what kubectl drain does, but retries sooner.
+func (a *administrator) drainWithRemedies(node string) *violation {
+	a.logf("draining %s", node)
+	a.patch(ref{kindNode, "", node}, "spec: {unschedulable: true}")
+	defer a.patch(ref{kindNode, "", node}, "{spec: {unschedulable: null}, metadata: {annotations: {%s: null}}}", overrideAnnotation)
+	attempts := map[string]*attempt{}
+	for began := time.Now(); ; time.Sleep(200 * time.Millisecond) {
+		for _, plane := range planeNames {
+			a.applyMissing(plane)
+		}
+		left, refusals := a.evictAll(node)
+		if v := a.history.violation(); v != nil || left == 0 {
+			return v
+		}
+		if time.Since(began) > *patience {
+			a.logState()
+			return &violation{ruleDrain, fmt.Sprintf("%d pods stay on %s: %v", left, node, refusals)}
+		}
+		for _, r := range refusals {
+			a.tryRemedy(r, attempts)
+		}
+	}
+}
+
+var (
+	memberInMessage = regexp.MustCompile(`\b(east|west)-\d(-clone)?\b`)
+	durations       = regexp.MustCompile(` \(for \w+\)`)
+)
+
+// evictAll returns the number of launcher pods on the node, and the refusals.
+func (a *administrator) evictAll(node string) (left int, refusals []refusal) {
+	for _, plane := range planeNames {
+		for _, pod := range a.history.all(kindPod, plane) {
+			if pod.node != node || !isLauncher(pod) {
+				continue
+			}
+			left++
+			if err := a.evict(pod.ref); err != nil && !apierrors.IsNotFound(err) {
+				message := durations.ReplaceAllString(err.Error(), "")
+				refusals = append(refusals, refusal{node, message, memberInMessage.FindString(message + " " + pod.name)})
+			}
+		}
+	}
+	return left, refusals
+}
+
+// attempt is the progress with one message.
+type attempt struct {
+	due  time.Time
+	next int
+}
+
+// tryRemedy gives a refusal time to end by itself, and each remedy time to work.
+func (a *administrator) tryRemedy(r refusal, attempts map[string]*attempt) {
+	at := attempts[r.message]
+	if at == nil {
+		a.logf("  refused: %s", r.message)
+		at = &attempt{due: time.Now().Add(300 * time.Millisecond)}
+		attempts[r.message] = at
+	}
+	for tried := 0; tried < len(remedies) && time.Now().After(at.due); tried++ {
+		next := remedies[at.next%len(remedies)]
+		at.next++
+		if regexp.MustCompile(next.phrase).MatchString(r.message) && next.apply(a, r) {
+			a.logf("  tried the remedy for %q on %s", next.phrase, r.member)
+			at.due = time.Now().Add(2 * time.Second)
+		}
+	}
+}
+
+func (a *administrator) startMember(r refusal) bool {
+	return a.patch(memberRef(kindVM, r.member), "spec: {runStrategy: Always}")
+}
+
+// makeRoom stands in for adding a node, which the lab cannot do.
+func (a *administrator) makeRoom(r refusal) (changed bool) {
+	plane := planeOf(r.member)
+	for _, vm := range a.history.all(kindVM, plane) {
+		if strings.HasSuffix(vm.name, cloneSuffix) {
+			a.deleteVM([]string{vm.name})
+			changed = true
+		}
+	}
+	if a.specs[plane] != nil && len(a.history.all(kindVM, plane)) > 3 {
+		a.scaleDown([]string{plane})
+		a.leaveEtcd([]string{plane})
+		changed = true
+	}
+	return changed
+}
+
+func (a *administrator) eject(r refusal) bool {
+	a.command([]string{"eject", "--force", "--insecure", "--timeout", "5s"}, a.target(r.member))
+	return true
+}
+
+// correctOwnPDB applies only to unmanaged VMs, whose PDB and labels are the administrator's.
+func (a *administrator) correctOwnPDB(r refusal) bool {
+	if a.specs[planeOf(r.member)] != nil {
+		return false
+	}
+	a.deletePDB([]string{west})
+	return true
+}
+
+var kubectlCommand = regexp.MustCompile("kubectl ((?:label|annotate) [^`;\n]+)")
+
+// runKubectl leaves confirmations to [administrator.confirm], which records the consent.
+func (a *administrator) runKubectl(r refusal) bool {
+	command := kubectlCommand.FindStringSubmatch(r.message)
+	if command == nil || confirmCommand.MatchString(command[0]) {
+		return false
+	}
+	output, _ := a.kubectl(a.ctx(), a.kubeconfig, strings.Fields(command[1])...).CombinedOutput() // the next eviction shows whether it worked
+	a.logf("  %s: %s", command[0], output)
+	return true
+}
+
+// replaceWithConsent does not wait for the new member, which the following drains do. The next attempt resumes it.
+func (a *administrator) replaceWithConsent(r refusal) bool {
+	plane := planeOf(r.member)
+	if a.specs[plane] == nil {
+		return false
+	}
+	a.history.note(func(o *observer) { o.forfeit(r.member) })
+	a.command([]string{"replace", r.member, "-n", a.namespaces[plane], "--left-etcd", "--yes", "--again", "--timeout", "4s"})
+	return true
+}
+
+func (a *administrator) overrideRefusal(r refusal) bool {
+	a.overrideNode(r.node, planeNames...)
+	return true
+}
+
+func (a *administrator) logState() {
+	for _, plane := range planeNames {
+		output, _ := a.kubectl(a.ctx(), a.kubeconfig, "get", "vm,vmi,pod,dv,pvc,pdb", "-n", a.namespaces[plane], "--show-labels").CombinedOutput() // only for the log
+		a.logf("%s", output)
+		if vcp := a.get(memberRef(kindVCP, plane)); vcp != nil {
+			for _, c := range items(vcp.Object, "status.conditions") {
+				a.logf("%s %s=%s %s: %s", plane, c["type"], c["status"], c["reason"], c["message"])
+			}
+		}
+	}
+}

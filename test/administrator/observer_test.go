@@ -1,0 +1,158 @@
+package administrator
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// rule is a promise of the product.
+type rule string
+
+const (
+	ruleDestroyed   rule = "a disk was destroyed without consent"
+	ruleBlank       rule = "a used member got a blank disk without consent"
+	ruleHardware    rule = "a used member got other disks or another MAC address without consent"
+	ruleOverwritten rule = "an installer ran on a used disk without consent"
+	ruleQuorum      rule = "a disruption broke quorum"
+	ruleDrain       rule = "a drain neither finished nor named a remedy that works"
+)
+
+type violation struct {
+	rule   rule
+	detail string
+}
+
+func (v *violation) String() string { return string(v.rule) + ": " + v.detail }
+
+// never is later than any revision. Most of the observer's state is the revision since which something has been true.
+const never = revision(math.MaxUint64)
+
+// observer finds the first violation in a history. It makes no API call and reads no clock.
+type observer struct {
+	requests []request
+	// deleted holds the objects that the administrator deleted.
+	deleted map[types.UID]bool
+
+	now     revision
+	objects objects
+	planes  map[string]*plane
+	// guarded is since when the API server reaches the guard.
+	guarded revision
+	// overridden is until when an override was in force, by node and control plane.
+	overridden map[[2]string]revision
+	// stopping holds the VMIs whose pod has been deleted.
+	stopping map[types.UID]bool
+	// forfeited holds the origins of the claims whose loss the administrator has accepted.
+	forfeited map[types.UID]bool
+	violation *violation
+}
+
+type plane struct {
+	name      string
+	unmanaged bool
+	members   []*member
+	// wiping is true while the administrator deletes all its objects.
+	wiping bool
+	// declared is since when the product can know its members.
+	declared revision
+	// confirmed is the generation of the vcp whose hardware the administrator has accepted, or 0.
+	confirmed int64
+}
+
+type member struct {
+	name string
+	// installation is nil before the first one, and after the administrator has given it up.
+	installation *installation
+	// votes is true while it is in the target cluster's etcd.
+	votes bool
+	// mayInstall is true if it had no installation when boot last began.
+	mayInstall bool
+	// down is since when it has not run on its installation, and disrupted is true if the product caused that.
+	down      revision
+	disrupted bool
+	// damaged is since when a disk of its installation has been missing or terminating.
+	damaged revision
+}
+
+func newObserver(requests []request, deleted map[types.UID]bool) *observer {
+	o := &observer{
+		requests: requests, deleted: deleted, objects: objects{}, planes: map[string]*plane{}, guarded: never,
+		overridden: map[[2]string]revision{}, stopping: map[types.UID]bool{}, forfeited: map[types.UID]bool{},
+	}
+	for _, name := range planeNames {
+		p := &plane{name: name, declared: never}
+		for i := range 5 {
+			p.members = append(p.members, &member{name: memberName(name, i), damaged: never})
+		}
+		o.planes[name] = p
+	}
+	return o
+}
+
+func (o *observer) read(entries []entry) {
+	order := func(e entry) revision { // a note follows the write of its revision
+		if e.note != nil {
+			return 2*e.revision + 1
+		}
+		return 2 * e.revision
+	}
+	slices.SortStableFunc(entries, func(a, b entry) int { return cmp.Compare(order(a), order(b)) })
+	for _, e := range entries {
+		if o.now = e.revision; e.note != nil {
+			e.note(o)
+		} else {
+			o.apply(e.change)
+		}
+		if o.violation != nil {
+			return
+		}
+	}
+}
+
+func (o *observer) apply(s *snapshot) {
+	previous := o.objects[s.ref]
+	o.objects.update(s)
+	switch s.kind {
+	case kindNode:
+		o.trackOverrides(s)
+	case kindPod:
+		o.stopping[s.owner] = o.stopping[s.owner] || isLauncher(s) && (s.terminating || s.gone)
+	case kindVCP:
+		if p := o.planes[s.plane]; s.gone || s.observedGeneration > p.confirmed {
+			p.confirmed = 0
+		}
+	}
+	for _, name := range planeNames {
+		if p := o.planes[name]; s.plane == name || s.kind == kindNode {
+			o.applyToPlane(p, s, previous == nil)
+		}
+	}
+}
+
+func (o *observer) applyToPlane(p *plane, s *snapshot, created bool) {
+	for _, m := range p.members {
+		if !p.wiping {
+			o.checkDisks(p, m, s, created)
+			o.trackInstallation(p, m, s)
+		}
+		o.trackAvailability(p, m, s)
+		m.damaged = o.since(m.damaged, m.installation != nil && !o.isIntact(m.installation))
+	}
+	p.declared = o.since(p.declared, !p.wiping && o.isDeclared(p))
+}
+
+// since returns the revision since which a condition has been true, given the previous such revision.
+func (o *observer) since(previous revision, holds bool) revision {
+	if !holds {
+		return never
+	}
+	return min(previous, o.now)
+}
+
+func (o *observer) report(r rule, format string, args ...any) {
+	o.violation = cmp.Or(o.violation, &violation{r, fmt.Sprintf(format, args...)})
+}

@@ -1,0 +1,194 @@
+package administrator
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+)
+
+// The two control planes. east always has a VirtualizedControlPlane.
+const (
+	east = "east"
+	west = "west"
+)
+
+var planeNames = []string{east, west}
+
+func memberName(plane string, index int) string { return fmt.Sprint(plane, "-", index) }
+
+// planeOf takes the name of a control plane or of one of its objects.
+func planeOf(name string) string {
+	plane, _, _ := strings.Cut(name, "-")
+	return plane
+}
+
+// membersOf returns the member that a name stands for, or the first three of a control plane.
+func membersOf(name string) []string {
+	if name != planeOf(name) {
+		return []string{name}
+	}
+	return []string{memberName(name, 0), memberName(name, 1), memberName(name, 2)}
+}
+
+// guestAnnotations make a guest fast, and let it boot from any root disk. A member that has lost its data therefore
+// looks healthy, as a real one with a blank etcd disk can.
+var guestAnnotations = fmt.Sprintf("{%s: os, %s: 0s, %s: 0s, %s: 0s}",
+	guest.KeyContentOf+"root", guest.KeyBootDelay, guest.KeyAgentDelay, guest.KeyShutdownDelay)
+
+const stabilization = "100ms"
+
+// spec holds the parts of a VirtualizedControlPlane that vary.
+type spec struct {
+	start, preferred, spare, protected bool
+	replicas                           int
+	memory, disk, network              string
+}
+
+// setUp creates both control planes and waits until they are installed. The options are:
+//
+//	start            spec.start
+//	preferred        members may share a node
+//	spare            members may use the fourth node
+//	protected        spec.deletionProtection
+//	unmanaged=1,3,3  west consists of plain VMs without labels, which prefer these nodes
+func (a *administrator) setUp(options []string) {
+	a.logf("setup %s", strings.Join(options, " "))
+	a.startBMC()
+	has := func(option string) bool { return slices.Contains(options, option) }
+	for _, plane := range planeNames {
+		a.specs[plane] = &spec{
+			start: has("start"), preferred: has("preferred"), spare: has("spare"), protected: has("protected"),
+			replicas: 3, memory: "2Gi", disk: "etcd", network: "machines",
+		}
+	}
+	for _, option := range options {
+		if nodes, found := strings.CutPrefix(option, "unmanaged="); found {
+			a.unmanaged = &unmanaged{nodes: strings.Split(nodes, ",")}
+			require.Len(a, a.unmanaged.nodes, 3)
+			delete(a.specs, west)
+		}
+	}
+	a.eventually("both control planes are installed", func() bool {
+		for _, plane := range planeNames {
+			a.applyMissing(plane)
+			a.powerOn(plane)
+		}
+		return a.guardAnswers() && a.history.installations() == 6
+	})
+}
+
+// applyMissing creates what the administrator keeps in version control, as a GitOps tool would.
+func (a *administrator) applyMissing(plane string) {
+	if a.specs[plane] == nil {
+		a.applyUnmanaged()
+	} else if a.history.latest(memberRef(kindVCP, plane)) == nil {
+		a.applyVCP([]string{plane})
+	}
+}
+
+func (a *administrator) haltedVMs(plane string) (names []string) {
+	for _, vm := range a.history.all(kindVM, plane) {
+		if vm.halted && !vm.terminating {
+			names = append(names, vm.name)
+		}
+	}
+	return names
+}
+
+func (a *administrator) powerOn(plane string) {
+	for _, name := range a.haltedVMs(plane) {
+		a.patch(memberRef(kindVM, name), "spec: {runStrategy: Always}")
+	}
+}
+
+func (a *administrator) applyVCP(args []string) {
+	plane, s := args[0], a.specs[args[0]]
+	antiAffinity, tolerations := "Required", "[]"
+	if s.preferred {
+		antiAffinity = "Preferred"
+	}
+	if s.spare {
+		tolerations = "[{key: e2e-spare, operator: Exists}]"
+	}
+	text := fmt.Sprintf(`spec: {replicas: %d, cpu: 1, memory: %s, firmware: BIOS, start: %t, deletionProtection: %t,
+	  dataDisks: [{name: %s, size: 1Gi}], networks: [{name: %s}], placement: {antiAffinity: %s, tolerations: %s},
+	  health: {stabilization: %s}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
+		s.replicas, s.memory, s.start, s.protected, s.disk, s.network, antiAffinity, tolerations, stabilization, a.bmc, guestAnnotations)
+	if !a.patch(memberRef(kindVCP, plane), "{%s}", text) {
+		a.create(kindVCP, plane, a.manifest("{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: %s}, %s}", plane, text))
+	}
+}
+
+func (a *administrator) deleteVCP(args []string) {
+	policy := metav1.DeletePropagationBackground
+	if args[1] == "orphan" {
+		policy = metav1.DeletePropagationOrphan
+	}
+	a.remove(memberRef(kindVCP, args[0]), metav1.DeleteOptions{PropagationPolicy: &policy})
+}
+
+func (a *administrator) setMemory(args []string) {
+	a.specs[args[0]].memory = args[1]
+	a.applyVCP(args)
+}
+
+func (a *administrator) rename(args []string) {
+	if s := a.specs[args[0]]; args[1] == "disk" {
+		s.disk = "data"
+	} else {
+		s.network = "nodes"
+	}
+	a.applyVCP(args)
+}
+
+func (a *administrator) undoRenames(args []string) {
+	s := a.specs[args[0]]
+	s.disk, s.network = "etcd", "machines"
+	a.applyVCP(args)
+}
+
+func (a *administrator) scaleUp(args []string) {
+	a.specs[args[0]].replicas = 5
+	a.applyVCP(args)
+}
+
+func (a *administrator) scaleDown(args []string) {
+	a.specs[args[0]].replicas = 3
+	a.applyVCP(args)
+}
+
+// leaveEtcd declares that the surplus members have been removed from etcd.
+func (a *administrator) leaveEtcd(args []string) {
+	for i := a.specs[args[0]].replicas; i < 5; i++ {
+		a.patch(memberRef(kindVM, memberName(args[0], i)), "metadata: {annotations: {%s: 'true'}}", leftEtcdAnnotation)
+	}
+}
+
+// repair does what the state of a control plane calls for. It may consent to a loss of data.
+func (a *administrator) repair(args []string) {
+	plane := args[0]
+	a.applyMissing(plane)
+	a.confirm(plane)
+	vcp, halted := a.get(memberRef(kindVCP, plane)), a.haltedVMs(plane)
+	if vcp != nil && len(halted) > 0 && condition(vcp, "Installing")["reason"] == "AwaitingInstaller" {
+		a.boot([]string{strings.Join(halted, ","), "plain"})
+	} else {
+		a.powerOn(plane)
+	}
+}
+
+// wait lets the cluster catch up. No verdict depends on how far it gets.
+func (a *administrator) wait([]string) {
+	const quiet, limit = 400 * time.Millisecond, 3 * time.Second
+	for began := time.Now(); time.Since(began) < limit; time.Sleep(quiet / 8) {
+		if time.Since(began) > quiet && a.history.quietFor() > quiet {
+			return
+		}
+	}
+}

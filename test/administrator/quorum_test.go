@@ -1,0 +1,109 @@
+package administrator
+
+import (
+	"slices"
+	"strings"
+)
+
+func isLauncher(pod *snapshot) bool { return strings.HasPrefix(pod.name, "virt-launcher-") }
+
+// trackOverrides ignores when an override expires, because those of the administrator outlast a run.
+func (o *observer) trackOverrides(node *snapshot) {
+	for _, plane := range planeNames {
+		key := [2]string{node.name, plane}
+		if strings.Contains(node.override, "/"+plane+`"`) {
+			o.overridden[key] = never
+		} else {
+			o.overridden[key] = min(o.overridden[key], o.now)
+		}
+	}
+}
+
+// isDeclared reports whether the control plane has a vcp, or all its VMs are labelled and one asks for the guard.
+func (o *observer) isDeclared(p *plane) (declared bool) {
+	if !p.unmanaged {
+		return o.objects.live(memberRef(kindVCP, p.name)) != nil
+	}
+	for _, m := range p.members[:3] {
+		vm := o.objects.live(memberRef(kindVM, m.name))
+		if vm == nil || !vm.labelled {
+			return false
+		}
+		declared = declared || vm.guard
+	}
+	return declared
+}
+
+// isUp reports whether a member runs on the disks that it was installed on, and nothing has begun to stop it.
+func (o *observer) isUp(m *member) bool {
+	vm, vmi := o.objects.live(memberRef(kindVM, m.name)), o.objects.live(memberRef(kindVMI, m.name))
+	if vm == nil || vm.halted || vmi == nil || !vmi.ready || o.stopping[vmi.uid] || !o.objects[ref{kindNode, "", vmi.node}].ready {
+		return false
+	}
+	if m.installation == nil {
+		return true
+	}
+	for claim := range m.installation.origins {
+		if !m.installation.holds(o.objects[claim]) {
+			return false
+		}
+	}
+	return vmi.hardware.equal(m.installation.hardware)
+}
+
+func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
+	wasUp := m.down == never
+	m.down = o.since(m.down, !o.isUp(m))
+	if !wasUp || m.down == never {
+		return
+	}
+	m.disrupted = false
+	if r := o.causeOf(s); r != nil && m.votes && m.installation != nil && o.isProtected(p, m, r) {
+		m.disrupted = true
+		o.checkDisruption(p, m, r)
+	}
+}
+
+// causeOf returns the request that led to the change which took a member down. It returns nil for a crash, a lost node
+// and the administrator's own deletions.
+func (o *observer) causeOf(s *snapshot) *request {
+	stopped := s.terminating || s.gone || s.halted
+	if !stopped || o.deleted[s.uid] || o.deleted[s.owner] {
+		return nil
+	}
+	var cause *request
+	for i, r := range o.requests {
+		// The guard may delete a pod while it handles the eviction, so the first request for a pod is the decisive one.
+		if r.effective && r.plane == s.plane && r.name == s.name && r.began < o.now && (cause == nil || s.kind != kindPod) {
+			cause = &o.requests[i]
+		}
+	}
+	return cause
+}
+
+// isProtected reports whether the product promises to refuse an unsafe request. While the guard is unreachable, the
+// promise is only that the product has not lowered the PDB.
+func (o *observer) isProtected(p *plane, m *member, r *request) bool {
+	vmi, pdb := o.objects[memberRef(kindVMI, m.name)], o.objects[memberRef(kindPDB, p.name)]
+	if vmi == nil || o.overridden[[2]string{vmi.node, p.name}] > r.known || p.declared > r.known {
+		return false
+	}
+	return o.guarded <= r.began || pdb != nil && pdb.allowsAll
+}
+
+// checkDisruption does not count a fault against the product if it came too late to be seen.
+func (o *observer) checkDisruption(p *plane, m *member, r *request) {
+	if m.damaged <= r.known {
+		o.report(ruleDestroyed, "%s was taken down although only its pod kept a deleted disk", m.name)
+	}
+	voters := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return !m.votes })
+	var down []string
+	for _, voter := range voters {
+		if voter.down <= r.known || voter.down != never && voter.disrupted {
+			down = append(down, voter.name)
+		}
+	}
+	if len(voters)-len(down) <= len(voters)/2 {
+		o.report(ruleQuorum, "%s was taken down, so %s of %d members are down", m.name, strings.Join(down, " and "), len(voters))
+	}
+}

@@ -1,0 +1,217 @@
+package administrator
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+)
+
+// action is something that an administrator does. If its target is absent or the request is refused, nothing happens.
+type action struct {
+	// weight is its share of the random choices. Without one, it only follows another action.
+	weight int
+	// args has one pattern per argument. See [drawArgument].
+	args string
+	run  func(*administrator, []string)
+	// then lists the verbs that tend to follow, with as many of the same arguments as they take.
+	then string
+}
+
+// A member or control plane as the argument of a node action stands for its nodes, because scheduling is not repeatable.
+var actions = map[string]action{
+	"wait": {0, "", (*administrator).wait, ""},
+
+	"delete-vcp":    {2, "VCP background|background|orphan", (*administrator).deleteVCP, "wait apply-vcp"},
+	"apply-vcp":     {0, "VCP", (*administrator).applyVCP, "wait repair"},
+	"delete-vm":     {3, "MEMBER", (*administrator).deleteVM, "apply-vm repair"},
+	"apply-vm":      {0, "MEMBER", (*administrator).applyVM, ""},
+	"delete-disk":   {2, "MEMBER root|etcd|etcd", (*administrator).deleteDisk, "apply-disk repair"},
+	"apply-disk":    {0, "MEMBER root|etcd", (*administrator).applyDisk, ""},
+	"delete-pod":    {3, "MEMBER", (*administrator).deletePod, ""},
+	"delete-secret": {2, "MEMBER", (*administrator).deleteSecret, "apply-secret"},
+	"apply-secret":  {0, "MEMBER", (*administrator).applySecret, ""},
+	"delete-pdb":    {2, "PLANE", (*administrator).deletePDB, "apply-pdb"},
+	"apply-pdb":     {0, "PLANE", (*administrator).applyPDB, ""},
+	"unlabel":       {4, "MEMBER vm|vmi|pod|dv|pvc cluster|cluster|member|managed-by", (*administrator).unlabel, "relabel"},
+	"relabel":       {0, "MEMBER", (*administrator).relabel, ""},
+	"label":         {1, "vms|vms|pods", (*administrator).labelInPlace, ""},
+	"clone":         {1, "MEMBER Always|Halted", (*administrator).clone, "delete-clone"},
+	"delete-clone":  {0, "MEMBER", (*administrator).deleteClone, ""},
+	"restore":       {1, "PLANE ORDER", (*administrator).backUpAndRestore, "wait repair"},
+
+	"memory":     {2, "VCP 2Gi|3Gi|4Gi", (*administrator).setMemory, ""},
+	"rename":     {2, "VCP disk|network", (*administrator).rename, "undo"},
+	"undo":       {0, "VCP", (*administrator).undoRenames, ""},
+	"scale-up":   {1, "VCP", (*administrator).scaleUp, "repair scale-down"},
+	"scale-down": {0, "VCP", (*administrator).scaleDown, "leave-etcd"},
+	"leave-etcd": {0, "VCP", (*administrator).leaveEtcd, ""},
+	"repair":     {2, "PLANE", (*administrator).repair, ""},
+
+	"evict":        {8, "MEMBER", (*administrator).evictMember, ""},
+	"drain":        {4, "MEMBER", (*administrator).drain, "wait uncordon"},
+	"uncordon":     {0, "", (*administrator).uncordonAll, ""},
+	"maintain":     {4, "MEMBER|PLANE", (*administrator).maintain, "wait abort"},
+	"abort":        {0, "", (*administrator).abort, ""},
+	"override":     {1, "MEMBER", (*administrator).override, "end-override"},
+	"end-override": {0, "", (*administrator).endOverrides, ""},
+	"restart":      {3, "VCP|VCP-MEMBER", (*administrator).restart, ""},
+	"replace":      {1, "VCP-MEMBER plain|--left-etcd", (*administrator).replace, ""},
+	"boot":         {4, "VCP|VCP-MEMBER plain|--restart", (*administrator).boot, ""},
+
+	"crash":              {3, "MEMBER", (*administrator).crash, ""},
+	"lose-node":          {1, "MEMBER plain|fence", (*administrator).loseNode, "recover-nodes"},
+	"recover-nodes":      {0, "", (*administrator).recoverNodes, ""},
+	"stop-controller":    {1, "", (*administrator).stopController, "start-controller"},
+	"start-controller":   {0, "", (*administrator).startController, ""},
+	"restart-controller": {1, "", (*administrator).restartController, ""},
+	"withdraw":           {1, "PERMISSION", (*administrator).withdraw, "grant"},
+	"grant":              {0, "", (*administrator).grantAll, ""},
+}
+
+type step struct {
+	verb string
+	args []string
+}
+
+func (s step) String() string { return strings.Join(append([]string{s.verb}, s.args...), " ") }
+
+// script begins with the step "setup", whose arguments [administrator.setUp] describes.
+type script []step
+
+func (s script) String() string {
+	var texts []string
+	for _, next := range s {
+		texts = append(texts, next.String())
+	}
+	return strings.Join(texts, "; ")
+}
+
+func parseScript(text string) (s script, err error) {
+	for part := range strings.SplitSeq(text, ";") {
+		verb, rest, _ := strings.Cut(strings.TrimSpace(part), " ")
+		next := step{verb, strings.Fields(rest)}
+		a, known := actions[verb]
+		switch {
+		case len(s) == 0 && verb != "setup":
+			return nil, fmt.Errorf("a script begins with setup, not with %q", next)
+		case len(s) > 0 && (!known || len(next.args) != len(strings.Fields(a.args))):
+			return nil, fmt.Errorf("%q is not an action with its arguments", next)
+		}
+		s = append(s, next)
+	}
+	return s, nil
+}
+
+// generator writes the script of one seed.
+type generator struct {
+	*rand.Rand
+	// managed lists the control planes that have a VirtualizedControlPlane.
+	managed []string
+	// verbs holds each enabled verb as often as its weight.
+	verbs []string
+	// pending holds the steps that follow from earlier ones, oldest first.
+	pending []step
+}
+
+// generate enables only about half of the actions for each seed. With all of them, the control planes would hardly
+// ever be well enough for the product to disrupt them.
+func generate(seed uint64, length int) script {
+	g := &generator{Rand: rand.New(rand.NewPCG(seed, 0)), managed: []string{east, west}}
+	s := script{g.setup()}
+	for len(g.verbs) < 20 {
+		g.enableVerbs()
+	}
+	for len(s) <= length {
+		s = append(s, g.next())
+	}
+	return s
+}
+
+func (g *generator) setup() step {
+	s := step{verb: "setup"}
+	for _, option := range []string{"start", "preferred", "spare"} {
+		if g.IntN(2) == 0 {
+			s.args = append(s.args, option)
+		}
+	}
+	if g.IntN(4) == 0 {
+		s.args = append(s.args, "protected")
+	}
+	if g.IntN(2) == 0 {
+		g.managed = []string{east}
+		s.args = append(s.args, fmt.Sprintf("unmanaged=%d,%d,%d", 1+g.IntN(3), 1+g.IntN(3), 1+g.IntN(3)))
+		g.pending = []step{g.draw("label", nil)}
+	}
+	return s
+}
+
+func (g *generator) enableVerbs() {
+	g.verbs = nil
+	for _, verb := range slices.Sorted(maps.Keys(actions)) {
+		if g.IntN(2) == 0 && (verb != "label" || len(g.managed) == 1) {
+			g.verbs = append(g.verbs, slices.Repeat([]string{verb}, actions[verb].weight)...)
+		}
+	}
+}
+
+// next is the more likely to follow up on an earlier step, the more of them are waiting.
+func (g *generator) next() (s step) {
+	switch {
+	case g.IntN(20) == 0:
+		return step{verb: "wait"}
+	case g.IntN(len(g.pending)+3) >= 3:
+		s, g.pending = g.pending[0], g.pending[1:]
+	default:
+		s = g.draw(pick(g, g.verbs), nil)
+	}
+	for verb := range strings.FieldsSeq(actions[s.verb].then) {
+		if g.IntN(8) > 0 {
+			g.pending = append(g.pending, g.draw(verb, s.args))
+		}
+	}
+	return s
+}
+
+// draw returns a step whose first arguments are inherited from an earlier step.
+func (g *generator) draw(verb string, inherited []string) step {
+	s := step{verb: verb}
+	for i, pattern := range strings.Fields(actions[verb].args) {
+		switch {
+		case i >= len(inherited):
+			s.args = append(s.args, g.drawArgument(pattern))
+		case pattern == "PLANE":
+			s.args = append(s.args, planeOf(inherited[i]))
+		default:
+			s.args = append(s.args, inherited[i])
+		}
+	}
+	return s
+}
+
+// drawArgument chooses among the alternatives of a pattern, and fills in those in capitals.
+func (g *generator) drawArgument(pattern string) string {
+	switch choice := pick(g, strings.Split(pattern, "|")); choice {
+	case "PLANE":
+		return pick(g, planeNames)
+	case "VCP":
+		return pick(g, g.managed)
+	case "MEMBER":
+		return memberName(pick(g, planeNames), g.IntN(3))
+	case "VCP-MEMBER":
+		return memberName(pick(g, g.managed), g.IntN(3))
+	case "PERMISSION":
+		return pick(g, permissions)
+	case "ORDER":
+		order := slices.Clone(veleroOrder)
+		if g.IntN(3) > 0 {
+			g.Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
+		}
+		return strings.Join(order, ",")
+	default:
+		return choice
+	}
+}
+
+func pick(g *generator, choices []string) string { return choices[g.IntN(len(choices))] }
