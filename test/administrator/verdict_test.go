@@ -1,0 +1,205 @@
+package administrator
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// story builds a history by hand, to test the observer without a lab. An object's UID is KIND/NAME.
+type story struct {
+	entries  []entry
+	requests []request
+	deleted  map[types.UID]bool
+	objects  objects
+}
+
+// newStory begins with the installed and guarded control plane east. Member N runs on the node of the same name.
+func newStory() *story {
+	s := &story{deleted: map[types.UID]bool{}, objects: objects{}}
+	var installed []types.UID
+	for _, m := range membersOf(east) {
+		h := hardware{macs: []string{m}, claims: []string{m + "-etcd", m + "-root"}}
+		s.write(ref{kindNode, "", m}, func(o *snapshot) { o.ready = true })
+		for _, claim := range h.claims {
+			s.write(memberRef(kindClaim, claim), func(*snapshot) {})
+		}
+		s.write(memberRef(kindVM, m), func(o *snapshot) { o.hardware = h })
+		s.write(memberRef(kindVMI, m), func(o *snapshot) { o.hardware, o.ready, o.node = h, true, m })
+		installed = append(installed, types.UID("vmi/"+m))
+	}
+	s.write(memberRef(kindVCP, east), func(o *snapshot) { o.installed = installed })
+	s.note(func(o *observer) { o.guarded = o.now })
+	return s
+}
+
+func (s *story) now() revision { return revision(len(s.entries)) }
+
+func (s *story) write(r ref, change func(*snapshot)) {
+	uid := types.UID(r.kind + "/" + r.name)
+	o := snapshot{ref: r, uid: uid, origin: uid}
+	if previous := s.objects[r]; previous != nil {
+		o = *previous
+	}
+	change(&o)
+	s.objects.update(&o)
+	s.entries = append(s.entries, entry{revision: s.now() + 1, change: &o})
+}
+
+func (s *story) note(apply func(*observer)) {
+	s.entries = append(s.entries, entry{revision: s.now() + 1, note: apply})
+}
+
+func (s *story) request(member string) {
+	s.requests = append(s.requests, request{plane: east, name: "virt-launcher-" + member, began: s.now(), known: s.now(), effective: true})
+}
+
+func (s *story) stopPod(member string) {
+	s.write(ref{kindPod, east, "virt-launcher-" + member}, func(o *snapshot) { o.owner, o.terminating = types.UID("vmi/"+member), true })
+}
+
+func (s *story) evict(member string) {
+	s.request(member)
+	s.stopPod(member)
+}
+
+func (s *story) crash(member string) {
+	s.write(memberRef(kindVMI, member), func(o *snapshot) { o.ready = false })
+}
+
+func (s *story) deleteClaim(name string) {
+	s.deleted[types.UID("pvc/"+name)] = true
+	s.write(memberRef(kindClaim, name), func(o *snapshot) { o.terminating = true })
+}
+
+func (s *story) loseClaim(name string) {
+	s.deleteClaim(name)
+	s.write(memberRef(kindClaim, name), func(o *snapshot) { o.gone = true })
+}
+
+func (s *story) createBlank(name string, applied bool) {
+	s.write(memberRef(kindClaim, name), func(o *snapshot) { o.uid, o.origin, o.applied = "blank", "blank", applied })
+}
+
+func (s *story) changeMAC(member string) {
+	s.write(memberRef(kindVM, member), func(o *snapshot) { o.hardware.macs = []string{"other"} })
+}
+
+func (s *story) confirm() { s.note(func(o *observer) { o.confirm(east, 1) }) }
+
+var stories = map[string]struct {
+	tell func(*story)
+	want rule
+}{
+	"one eviction": {func(s *story) { s.evict("east-0") }, ""},
+	"an eviction after a crash": {func(s *story) {
+		s.crash("east-1")
+		s.evict("east-0")
+	}, ruleQuorum},
+	"a crash during an eviction": {func(s *story) {
+		s.request("east-0")
+		s.crash("east-1")
+		s.stopPod("east-0")
+	}, ""},
+	"two concurrent evictions": {func(s *story) {
+		s.request("east-0")
+		s.evict("east-1")
+		s.stopPod("east-0")
+	}, ruleQuorum},
+	"an eviction of a pod that the administrator deleted": {func(s *story) {
+		s.crash("east-1")
+		s.deleted["pod/virt-launcher-east-0"] = true
+		s.evict("east-0")
+	}, ""},
+	"an eviction with an override": {func(s *story) {
+		s.crash("east-1")
+		s.write(ref{kindNode, "", "east-0"}, func(o *snapshot) { o.override = `["site/east"]` })
+		s.evict("east-0")
+	}, ""},
+	"an eviction while the guard is unreachable": {func(s *story) {
+		s.crash("east-1")
+		s.note(func(o *observer) { o.guarded = never })
+		s.evict("east-0")
+	}, ""},
+	"an eviction while another member runs on a blank disk": {func(s *story) {
+		s.loseClaim("east-1-etcd")
+		s.createBlank("east-1-etcd", true)
+		s.evict("east-0")
+	}, ruleQuorum},
+	"an eviction that frees a deleted claim": {func(s *story) {
+		s.deleteClaim("east-0-etcd")
+		s.evict("east-0")
+	}, ruleDestroyed},
+	"a claim that the product deletes": {func(s *story) {
+		s.write(memberRef(kindClaim, "east-0-root"), func(o *snapshot) { o.terminating = true })
+	}, ruleDestroyed},
+	"a blank disk": {func(s *story) {
+		s.loseClaim("east-0-etcd")
+		s.createBlank("east-0-etcd", false)
+	}, ruleBlank},
+	"a confirmed blank disk": {func(s *story) {
+		s.loseClaim("east-0-etcd")
+		s.confirm()
+		s.createBlank("east-0-etcd", false)
+	}, ""},
+	"another MAC address": {func(s *story) { s.changeMAC("east-0") }, ruleHardware},
+	"a confirmed MAC address": {func(s *story) {
+		s.confirm()
+		s.changeMAC("east-0")
+	}, ""},
+	"an installer after a confirmation": {func(s *story) {
+		s.confirm()
+		s.note(func(o *observer) { o.planes[east].beginBoot() })
+		s.write(memberRef(kindVMI, "east-0"), func(o *snapshot) { o.installer = true })
+	}, ruleOverwritten},
+}
+
+func TestObserverTellsViolationsFromAllowedOutcomes(t *testing.T) {
+	for name, tc := range stories {
+		t.Run(name, func(t *testing.T) {
+			s := newStory()
+			tc.tell(s)
+			slices.Reverse(s.entries) // the order of arrival must not matter
+			o := newObserver(s.requests, s.deleted)
+			o.read(s.entries)
+			if tc.want == "" {
+				require.Nil(t, o.violation)
+				return
+			}
+			require.NotNil(t, o.violation)
+			require.Equal(t, tc.want, o.violation.rule)
+		})
+	}
+}
+
+func TestTwentySeedsUseEveryActionAndTheirScriptsReplay(t *testing.T) {
+	unused := maps.Clone(actions)
+	for seed := range uint64(20) {
+		s := generate(seed+1, 100)
+		parsed, err := parseScript(s.String())
+		require.NoError(t, err)
+		require.Equal(t, generate(seed+1, 100).String(), parsed.String())
+		for _, next := range s {
+			delete(unused, next.verb)
+		}
+	}
+	require.Empty(t, slices.Collect(maps.Keys(unused)))
+}
+
+func TestShrinkingKeepsOnlyTheActionsThatMatter(t *testing.T) {
+	s, err := parseScript("setup; wait; crash east-1; abort; wait; grant; evict east-0; wait")
+	require.NoError(t, err)
+	run := func(s script) *failure {
+		has := func(verb string) bool {
+			return slices.ContainsFunc(s, func(next step) bool { return next.verb == verb })
+		}
+		if !has("crash") || !has("evict") {
+			return nil
+		}
+		return &failure{&violation{rule: ruleQuorum}, s}
+	}
+	require.Equal(t, "setup; crash east-1; evict east-0", shrinkFailure(run(s), run).script.String())
+}
