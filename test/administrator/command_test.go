@@ -80,7 +80,7 @@ func (a *administrator) finishBoot(plane string) {
 	}
 }
 
-var confirmCommand = regexp.MustCompile(`kubectl annotate vcp -n \S+ \S+ --overwrite (kubevirt-redfish\.io/confirm)=([-\w]+)`)
+var confirmCommand = regexp.MustCompile(`kubectl annotate vcp -n \S+ \S+ --overwrite (kubevirt-redfish\.io/confirm)=([-.\w]+)`)
 
 // confirm gives the confirmation that the status asks for, which is consent. It reports whether there was a new one.
 func (a *administrator) confirm(plane string) bool {
