@@ -74,6 +74,7 @@ func (a *administrator) play(s script) *failure {
 		a.logf("%d: %s", i+1, next)
 		actions[next.verb].run(a, next.args)
 		time.Sleep(stepPause)
+		a.skipBackoffs()
 		a.guardAnswers()
 		if v := a.history.violation(); v != nil {
 			return &failure{v, s[:i+2]}

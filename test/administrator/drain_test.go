@@ -67,6 +67,7 @@ func (a *administrator) drainWithRemedies(node string) *violation {
 		for _, plane := range planeNames {
 			a.applyMissing(plane)
 		}
+		a.skipBackoffs()
 		left, refusals := a.evictAll(node)
 		if v := a.history.violation(); v != nil || left == 0 {
 			return v
@@ -193,11 +194,11 @@ func (a *administrator) overrideRefusal(r refusal) bool {
 
 func (a *administrator) logState() {
 	for _, plane := range planeNames {
-		output, _ := a.kubectl(a.ctx(), a.kubeconfig, "get", "vm,vmi,pod,dv,pvc,pdb", "-n", a.namespaces[plane], "--show-labels").CombinedOutput() // only for the log
+		output, _ := a.kubectl(a.ctx(), a.kubeconfig, "get", "vm,vmi,pod,datavolume,pvc,pdb", "-n", a.namespaces[plane], "--show-labels").CombinedOutput() // only for the log
 		a.logf("%s", output)
 		if vcp := a.get(memberRef(kindVCP, plane)); vcp != nil {
 			for _, c := range items(vcp.Object, "status.conditions") {
-				a.logf("%s %s=%s %s: %s", plane, c["type"], c["status"], c["reason"], c["message"])
+				a.logf("%s %s=%s %s: %.300s", plane, c["type"], c["status"], c["reason"], c["message"])
 			}
 		}
 	}

@@ -65,8 +65,10 @@ func (l *lab) kubectl(ctx context.Context, kubeconfig string, args ...string) *e
 type administrator struct {
 	*testing.T
 	*lab
-	began   time.Time
-	history *history
+	began time.Time
+	// slowness is how much longer than on an idle machine the set-up took.
+	slowness int
+	history  *history
 	// namespaces and specs are by control plane. specs holds what the administrator keeps in version control.
 	namespaces map[string]string
 	specs      map[string]*spec
@@ -167,7 +169,7 @@ func (a *administrator) cleanUp() {
 		a.patch(ref{kindNode, "", node}, `metadata: {labels: {remediation.medik8s.io/exclude-from-remediation: null},
 		  annotations: {kubevirt-redfish.io/cordoned-by: null, kubevirt-redfish.io/remediation-excluded-by: null}}`)
 	}
-	a.wipe(planeNames, kindVM)
+	a.wipe(planeNames)
 	for _, plane := range planeNames {
 		a.remove(ref{kindNamespace, "", a.namespaces[plane]}, metav1.DeleteOptions{})
 	}

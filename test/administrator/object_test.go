@@ -5,6 +5,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
@@ -57,6 +58,18 @@ func (a *administrator) applyPDB(args []string) { a.reapply(memberRef(kindPDB, a
 
 func (a *administrator) crash(args []string) {
 	a.patch(memberRef(kindVMI, args[0]), "metadata: {annotations: {%s: crash}}", guest.KeyDo)
+}
+
+// skipBackoffs stands in for the minutes that KubeVirt waits after a VMI has repeatedly been stopped before it ran.
+func (a *administrator) skipBackoffs() {
+	for _, plane := range planeNames {
+		for _, vm := range a.history.all(kindVM, plane) {
+			if vm.backsOff {
+				_, err := a.api(kindVM, plane).Patch(a.ctx(), vm.name, types.MergePatchType, a.json("status: {startFailure: null}"), metav1.PatchOptions{}, "status")
+				a.accepted(err)
+			}
+		}
+	}
 }
 
 var labelKeys = map[string]string{"cluster": clusterLabel, "member": "kubevirt-redfish.io/member", "managed-by": "app.kubernetes.io/managed-by"}

@@ -41,7 +41,10 @@ func membersOf(name string) []string {
 var guestAnnotations = fmt.Sprintf("{%s: os, %s: 0s, %s: 0s, %s: 0s}",
 	guest.KeyContentOf+"root", guest.KeyBootDelay, guest.KeyAgentDelay, guest.KeyShutdownDelay)
 
-const stabilization = "100ms"
+const (
+	stabilization = "100ms"
+	idleSetUp     = 5 * time.Second
+)
 
 // spec holds the parts of a VirtualizedControlPlane that vary.
 type spec struct {
@@ -81,6 +84,7 @@ func (a *administrator) setUp(options []string) {
 		}
 		return a.guardAnswers() && a.history.installations() == 6
 	})
+	a.slowness = min(max(int(time.Since(a.began)/idleSetUp), 1), 4)
 }
 
 // applyMissing creates what the administrator keeps in version control, as a GitOps tool would.
@@ -183,9 +187,11 @@ func (a *administrator) repair(args []string) {
 	}
 }
 
-// wait lets the cluster catch up. No verdict depends on how far it gets.
+// wait lets the cluster catch up. No verdict depends on how far it gets. It waits longer on a busy machine, so that a
+// script meets similar states there.
 func (a *administrator) wait([]string) {
-	const quiet, limit = 400 * time.Millisecond, 3 * time.Second
+	limit := time.Duration(a.slowness) * 2 * time.Second
+	quiet := limit / 6
 	for began := time.Now(); time.Since(began) < limit; time.Sleep(quiet / 8) {
 		if time.Since(began) > quiet && a.history.quietFor() > quiet {
 			return

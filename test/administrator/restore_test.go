@@ -29,7 +29,7 @@ func (a *administrator) backUpAndRestore(args []string) {
 	a.finishBoot(plane)
 	a.history.note(func(o *observer) { o.planes[plane].wiping = true })
 	backup := a.backUp(plane)
-	a.wipe([]string{plane}, veleroOrder...)
+	a.wipe([]string{plane}, kindDataVolume, kindClaim, kindSecret, kindPDB)
 	a.history.note(func(o *observer) { o.planes[plane].wiping = false })
 	for kind := range strings.SplitSeq(args[1], ",") {
 		for _, o := range backup[kind] {
@@ -74,18 +74,17 @@ func unbind(claim *manifest) {
 	}
 }
 
-// wipe deletes the vcp, the pods and the given kinds, whatever the state of the controller and the nodes.
+// wipe deletes the vcp, the VMs and the given kinds, whatever the state of the controller and the nodes. The vcp
+// goes first, so that the controller creates nothing again.
 func (a *administrator) wipe(planes []string, kinds ...string) {
 	for _, plane := range planes {
 		a.patch(memberRef(kindVCP, plane), "spec: {deletionProtection: false}")
+		a.eventually("the vcp is deleted", func() bool { return !a.removeByForce(memberRef(kindVCP, plane)) })
 	}
 	a.eventually("the objects are deleted", func() bool {
 		left := 0
-		for _, plane := range planes {
-			if a.removeByForce(memberRef(kindVCP, plane)) {
-				left++
-			}
-			for _, kind := range slices.Concat(kinds, []string{kindVMI, kindPod}) {
+		for _, kind := range slices.Concat([]string{kindVM, kindVMI, kindPod}, kinds) {
+			for _, plane := range planes {
 				left += a.removeAll(kind, plane)
 			}
 		}
@@ -102,10 +101,8 @@ func (a *administrator) removeByForce(r ref) bool {
 // removeAll returns how many objects there were. It deletes pods at once, because their node may be lost.
 func (a *administrator) removeAll(kind, plane string) int {
 	all := a.list(kind, plane)
-	for _, o := range all {
-		if o.GetDeletionTimestamp() == nil || kind == kindPod {
-			a.accepted(a.api(kind, plane).Delete(a.ctx(), o.GetName(), *metav1.NewDeleteOptions(0)))
-		}
+	if slices.ContainsFunc(all, func(o manifest) bool { return o.GetDeletionTimestamp() == nil || kind == kindPod }) {
+		a.accepted(a.api(kind, plane).DeleteCollection(a.ctx(), *metav1.NewDeleteOptions(0), metav1.ListOptions{}))
 	}
 	return len(all)
 }

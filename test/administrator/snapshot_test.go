@@ -31,7 +31,7 @@ type snapshot struct {
 	// installer is true for a VMI that runs one.
 	installer bool
 	// These describe a VM.
-	halted, labelled, guard, leftEtcd bool
+	halted, labelled, guard, leftEtcd, backsOff bool
 	// These describe a node. override is its annotation.
 	cordoned bool
 	override string
@@ -74,6 +74,7 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 		s.hardware = hardwareOf(field[map[string]any](o.Object, "spec.template.spec"))
 		s.halted, s.labelled = field[string](o.Object, "spec.runStrategy") == "Halted", o.GetLabels()[clusterLabel] == r.plane
 		s.guard, s.leftEtcd = annotations[guardAnnotation] == "true", annotations[leftEtcdAnnotation] == "true"
+		s.backsOff = field[any](o.Object, "status.startFailure") != nil
 	case kindVMI:
 		s.hardware, s.node = hardwareOf(field[map[string]any](o.Object, "spec")), field[string](o.Object, "status.nodeName")
 		s.installer = strings.HasPrefix(annotations[guest.KeyProgram], string(guest.Installer))
