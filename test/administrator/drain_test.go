@@ -3,6 +3,7 @@ package administrator
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -87,13 +88,14 @@ var (
 	durations       = regexp.MustCompile(` \(for \w+\)`)
 )
 
+func (a *administrator) launchersOn(node, plane string) []*snapshot {
+	return slices.DeleteFunc(a.history.all(kindPod, plane), func(pod *snapshot) bool { return pod.node != node || !isLauncher(pod) })
+}
+
 // evictAll returns the number of launcher pods on the node, and the refusals.
 func (a *administrator) evictAll(node string) (left int, refusals []refusal) {
 	for _, plane := range planeNames {
-		for _, pod := range a.history.all(kindPod, plane) {
-			if pod.node != node || !isLauncher(pod) {
-				continue
-			}
+		for _, pod := range a.launchersOn(node, plane) {
 			left++
 			if err := a.evict(pod.ref); err != nil && !apierrors.IsNotFound(err) {
 				message := durations.ReplaceAllString(err.Error(), "")
@@ -187,8 +189,10 @@ func (a *administrator) replaceWithConsent(r refusal) bool {
 	return true
 }
 
+// overrideRefusal names every control plane on the node, because a second command would replace the first.
 func (a *administrator) overrideRefusal(r refusal) bool {
-	a.overrideNode(r.node, planeNames...)
+	planes := slices.DeleteFunc(slices.Clone(planeNames), func(plane string) bool { return len(a.launchersOn(r.node, plane)) == 0 })
+	a.overrideNode(r.node, planes...)
 	return true
 }
 
