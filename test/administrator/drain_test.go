@@ -31,7 +31,7 @@ var remedies = []remedy{
 	{`no node is available`, (*administrator).makeRoom},
 	{`ISO|would boot from CD`, (*administrator).eject},
 	{`disruption budget|PodDisruptionBudget`, (*administrator).correctOwnPDB},
-	{`kubectl (label|annotate) `, (*administrator).runKubectl},
+	{`kubectl (label|annotate) |is missing`, (*administrator).runKubectl},
 	{`is missing|is pending|confirm`, func(a *administrator, r refusal) bool { return a.confirm(planeOf(r.member)) }},
 	{`kubevirt-redfish replace`, (*administrator).replaceWithConsent},
 	{`kubevirt-redfish override`, (*administrator).overrideRefusal},
@@ -167,9 +167,14 @@ func (a *administrator) correctOwnPDB(r refusal) bool {
 
 var kubectlCommand = regexp.MustCompile("kubectl ((?:label|annotate) [^`;\n]+)")
 
-// runKubectl leaves confirmations to [administrator.confirm], which records the consent.
+// runKubectl runs a command in the refusal or the Provisioned condition. It leaves confirmations to
+// [administrator.confirm], which records the consent.
 func (a *administrator) runKubectl(r refusal) bool {
-	command := kubectlCommand.FindStringSubmatch(r.message)
+	text := r.message
+	if vcp := a.get(memberRef(kindVCP, planeOf(r.member))); vcp != nil {
+		text += "\n" + field[string](condition(vcp, "Provisioned"), "message")
+	}
+	command := kubectlCommand.FindStringSubmatch(text)
 	if command == nil || confirmCommand.MatchString(command[0]) {
 		return false
 	}
