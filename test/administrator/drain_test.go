@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -32,7 +33,7 @@ var remedies = []remedy{
 	{`ISO|would boot from CD`, (*administrator).eject},
 	{`disruption budget|PodDisruptionBudget`, (*administrator).correctOwnPDB},
 	{`kubectl (label|annotate) |is missing`, (*administrator).runKubectl},
-	{`is missing|is pending|confirm`, func(a *administrator, r refusal) bool { return a.confirm(planeOf(r.member)) }},
+	{`is missing|is pending|not the one|confirm`, func(a *administrator, r refusal) bool { return a.confirm(planeOf(r.member)) }},
 	{`kubevirt-redfish replace`, (*administrator).replaceWithConsent},
 	{`kubevirt-redfish override`, (*administrator).overrideRefusal},
 }
@@ -183,14 +184,23 @@ func (a *administrator) runKubectl(r refusal) bool {
 	return true
 }
 
-// replaceWithConsent does not wait for the new member, which the following drains do. The next attempt resumes it.
+// replaceWithConsent waits until the old VM is gone. The command then waits for the new one in the background.
 func (a *administrator) replaceWithConsent(r refusal) bool {
-	plane := planeOf(r.member)
-	if a.specs[plane] == nil {
+	plane, old := planeOf(r.member), a.history.latest(memberRef(kindVM, r.member))
+	if a.specs[plane] == nil || old == nil {
 		return false
 	}
 	a.history.note(func(o *observer) { o.forfeit(r.member) })
-	a.command([]string{"replace", r.member, "-n", a.namespaces[plane], "--left-etcd", "--yes", "--again", "--timeout", "4s"})
+	p := a.start("replace", r.member, "-n", a.namespaces[plane], "--left-etcd", "--yes", "--again", "--timeout", (*patience / 2).String())
+	a.eventually("replace deletes the VM or ends", func() bool {
+		a.skipBackoffs()
+		if exited := p.Signal(syscall.Signal(0)) != nil; exited {
+			a.finish(p)
+			return true
+		}
+		vm := a.history.latest(old.ref)
+		return vm == nil || vm.uid != old.uid
+	})
 	return true
 }
 
