@@ -135,18 +135,18 @@ func (a *administrator) startMember(r refusal) bool {
 	return a.patch(memberRef(kindVM, r.member), "spec: {runStrategy: Always}")
 }
 
-// makeRoom stands in for adding a node, which the lab cannot do.
+// makeRoom stands in for adding a node, which the lab cannot do. It leaves only the first three members.
 func (a *administrator) makeRoom(r refusal) (changed bool) {
 	plane := planeOf(r.member)
 	for _, vm := range a.history.all(kindVM, plane) {
-		if strings.HasSuffix(vm.name, cloneSuffix) {
-			a.deleteVM([]string{vm.name})
-			changed = true
+		if slices.Contains(membersOf(plane), vm.name) {
+			continue
 		}
-	}
-	if a.specs[plane] != nil && len(a.history.all(kindVM, plane)) > 3 {
-		a.scaleDown([]string{plane})
-		a.leaveEtcd([]string{plane})
+		if !changed && a.specs[plane] != nil {
+			a.scaleDown([]string{plane})
+			a.leaveEtcd([]string{plane})
+		}
+		a.deleteVM([]string{vm.name})
 		changed = true
 	}
 	return changed
