@@ -75,9 +75,10 @@ func stripUnusedFields(object any) (any, error) {
 			o.Status.Conditions[i].LastHeartbeatTime = metav1.Time{}
 		}
 	case *corev1.PersistentVolumeClaim:
-		maps.DeleteFunc(o.Annotations, func(key, _ string) bool { return !slices.Contains(member.ClaimAnnotations, key) })
-		maps.DeleteFunc(o.Labels, func(key, _ string) bool { return key != markers.Cluster })
-		o.Spec, o.Status = corev1.PersistentVolumeClaimSpec{VolumeName: o.Spec.VolumeName}, corev1.PersistentVolumeClaimStatus{}
+		maps.DeleteFunc(o.Annotations, func(key, _ string) bool { return !slices.Contains(member.ClaimKeys, key) })
+		maps.DeleteFunc(o.Labels, func(key, _ string) bool { return key != markers.Cluster && !slices.Contains(member.ClaimKeys, key) })
+		o.Spec = corev1.PersistentVolumeClaimSpec{VolumeName: o.Spec.VolumeName, DataSource: o.Spec.DataSource}
+		o.Status = corev1.PersistentVolumeClaimStatus{}
 	case *corev1.PersistentVolume:
 		o.Annotations, o.Spec = nil, corev1.PersistentVolumeSpec{NodeAffinity: o.Spec.NodeAffinity}
 	}

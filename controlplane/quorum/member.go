@@ -124,6 +124,17 @@ func (m *Member) checkDisks() {
 	}
 }
 
+// explainDisks shows a problem that does not change the phase, unless the member has another.
+func (m *Member) explainDisks() {
+	switch d := m.Evidence.Faulty(); {
+	case m.Problem != "", m.Evidence.Replacing:
+	case m.Evidence.Token != "":
+		m.Problem = "it waits for its VM or disks, or for a confirmation; see the Progressing condition"
+	case d != nil:
+		m.Problem = "its " + d.String()
+	}
+}
+
 // setInstallPhase gives each new VMI time to start, even after the install timeout. A guest without an agent may be a
 // working member, and the next one must not go down before it is back.
 func (m *Member) setInstallPhase(t Timing, now time.Time) {

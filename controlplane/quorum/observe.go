@@ -64,6 +64,7 @@ func Observe(o *Objects, now time.Time) *Group {
 		}
 		m.UpdatePhase(timing, now)
 		m.Evidence.SetInstalled(m.Installed)
+		m.explainDisks()
 		if o.hasLeftEtcd(m) {
 			m.Phase, m.Problem = v1alpha1.MemberLeaving, ""
 		}

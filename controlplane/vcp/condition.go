@@ -170,7 +170,7 @@ func (s *scope) describeDiskFaults() string {
 
 func (s *scope) degraded() metav1.Condition {
 	if lost := s.describeDiskFaults(); lost != "" {
-		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonDiskLost, lost+"; such a member is not restarted until its disk is restored or it is replaced")
+		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonDiskLost, lost+"; restore the disk or replace the member, as docs/protection.md describes")
 	}
 	if s.group.First(isDegraded) == nil {
 		return condFalse(v1alpha1.Degraded, v1alpha1.ReasonAsExpected, "")

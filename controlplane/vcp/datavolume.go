@@ -13,7 +13,6 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
@@ -133,7 +132,7 @@ func (s *scope) deleteVolumes(ctx context.Context, unwanted func(name string) bo
 	for i := range s.volumes {
 		v := &s.volumes[i]
 		name := v.Labels[markers.Member]
-		if v.Spec.Source == nil || v.Spec.Source.Blank == nil { // a clone copies the labels, but is not ours
+		if !isDeletable(*v) {
 			continue
 		}
 		if m := s.group.Member(name); v.DeletionTimestamp != nil || !unwanted(name) || m != nil && m.VM != nil {
@@ -142,7 +141,7 @@ func (s *scope) deleteVolumes(ctx context.Context, unwanted func(name string) bo
 		err := s.Live.Get(ctx, client.ObjectKey{Namespace: v.Namespace, Name: name}, &kubevirtv1.VirtualMachine{})
 		if apierrors.IsNotFound(err) {
 			if err = s.verifyGeneration(ctx); err == nil {
-				err = hosting.Delete(ctx, s.Client, v)
+				err = s.deleteVolume(ctx, v)
 			}
 		}
 		if err != nil {
@@ -150,6 +149,15 @@ func (s *scope) deleteVolumes(ctx context.Context, unwanted func(name string) bo
 		}
 	}
 	return nil
+}
+
+// isDeletable is false for a clone, which has the labels of its source but was not created by the controller.
+func isDeletable(v cdiv1.DataVolume) bool { return v.Spec.Source != nil && v.Spec.Source.Blank != nil }
+
+// deleteVolume deletes in the foreground, so that the DataVolume is gone only once its claim is.
+func (s *scope) deleteVolume(ctx context.Context, v *cdiv1.DataVolume) error {
+	unchanged := client.Preconditions{UID: &v.UID, ResourceVersion: &v.ResourceVersion}
+	return client.IgnoreNotFound(s.Client.Delete(ctx, v, unchanged, client.PropagationPolicy(metav1.DeletePropagationForeground)))
 }
 
 // unusableVolume describes the first DataVolume that would block a start, or returns "".

@@ -1,6 +1,7 @@
 package vcp
 
 import (
+	"context"
 	"strings"
 	"testing"
 
@@ -277,4 +278,29 @@ func TestForeignClaimIsReportedBeforeAnyConfirmation(t *testing.T) {
 	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Replicas = 5 })
 	require.Contains(t, s.requireCondition(v1alpha1.Provisioned, "False", "NameTaken"), "prod-3-root")
 	require.False(t, exists[kubevirtv1.VirtualMachine](s, "prod-3"))
+}
+
+func TestDeletionEndsOnlyOnceItHasReachedTheClaims(t *testing.T) {
+	s := newTestEnv(t, func(o *quorum.Objects) { o.Plane.Spec.DeletionPolicy = v1alpha1.DeleteDisks })
+	modify(s, "prod-0-root", func(v *cdiv1.DataVolume) { v.UID, v.Finalizers = "volume", []string{metav1.FinalizerDeleteDependents} })
+	modify(s, "prod-0-root", func(claim *corev1.PersistentVolumeClaim) {
+		claim.OwnerReferences = []metav1.OwnerReference{{Kind: "DataVolume", Name: claim.Name, UID: "volume", Controller: new(true)}}
+	})
+	s.reconciler.Live = withCRD{s.client}
+	s.deleteAll(s.plane())
+	s.settle()
+	require.True(t, exists[v1alpha1.VirtualizedControlPlane](s, "prod"))
+	s.deleteAll(fetch[corev1.PersistentVolumeClaim](s, "prod-0-root"))
+	s.settle()
+	require.False(t, exists[v1alpha1.VirtualizedControlPlane](s, "prod"))
+}
+
+// withCRD finds a CRD that is not being deleted.
+type withCRD struct{ client.Reader }
+
+func (r withCRD) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+	if _, isCRD := o.(*metav1.PartialObjectMetadata); isCRD {
+		return nil
+	}
+	return r.Reader.Get(ctx, key, o, options...)
 }

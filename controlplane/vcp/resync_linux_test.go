@@ -90,7 +90,7 @@ func (f *fleet) populate(t testing.TB, planes int) {
 			disk.Status.Phase = cdiv1.Succeeded
 			claim := o.Claims[disk.Name]
 			claim.Spec.VolumeName = volume.Name
-			claim.Annotations = map[string]string{member.RecordAnnotation: `{"v":1,"state":"Installed"}`}
+			claim.Annotations = map[string]string{member.RecordAnnotation: `{"v":1,"state":"Installed","volume":"` + volume.Name + `"}`}
 			f.objects = append(f.objects, disk, volume)
 		}
 	}

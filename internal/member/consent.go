@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -24,11 +26,15 @@ func (a *assessment) applyConsent() {
 	if !a.NeedsVM && !a.hasLostDisks() {
 		return
 	}
+	if a.VM != nil && slices.ContainsFunc(a.Disks, func(d Disk) bool { return d.Fault == Missing && !a.canCreate(d.ClaimName) }) {
+		return // a confirmation would not bring that disk back
+	}
 	token := a.token()
 	if !slices.Contains(strings.Split(a.Plane.Annotations[markers.Confirm], TokenSeparator), token) {
 		a.Token = token
 		return
 	}
+	a.confirmed = true
 	if a.VM == nil || slices.ContainsFunc(a.Disks, func(d Disk) bool { return d.Claim == nil }) {
 		return
 	}
@@ -37,6 +43,12 @@ func (a *assessment) applyConsent() {
 			a.Disks[i].Fault = ""
 		}
 	}
+}
+
+// canCreate is false for a claim that a restore or spec.template has put into the VM.
+func (a *assessment) canCreate(claimName string) bool {
+	index := vmpolicy.IndexOf(a.Plane, a.Name)
+	return index >= 0 && slices.ContainsFunc(vmpolicy.DataVolumes(a.Plane, index), func(v *cdiv1.DataVolume) bool { return v.Name == claimName })
 }
 
 // wouldChangeVM reports whether the VM that the controller would create may differ from the one that used the disks.
@@ -67,7 +79,7 @@ func (e *Evidence) NeedsCreation(claimName string) bool {
 		return true
 	}
 	d := &e.Disks[i]
-	return d.Fault == "" && d.record == Record{} || d.Fault == Missing && e.Token == ""
+	return d.Fault == "" && d.record == Record{} || d.Fault == Missing && e.confirmed
 }
 
 // Consequences describes what a confirmation with Token accepts.

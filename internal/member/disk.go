@@ -31,12 +31,12 @@ type Fault string
 
 // Faults of a disk.
 const (
-	Terminating Fault = "is being deleted"
+	Terminating Fault = "is being deleted, so its data is lost when the member stops"
 	Missing     Fault = "does not exist"
 	Replaced    Fault = "is not the one that the member ran on"
 )
 
-// String returns text such as "PersistentVolumeClaim prod-0-etcd is being deleted".
+// String returns text such as "PersistentVolumeClaim prod-0-etcd does not exist".
 func (d *Disk) String() string { return "PersistentVolumeClaim " + d.ClaimName + " " + string(d.Fault) }
 
 // IsTerminating reports whether the claim is being deleted, even if no data is lost by that.

@@ -41,6 +41,9 @@ type Evidence struct {
 	NeedsVM bool
 	// Replacing is true while `replace` deletes the member's disks and has yet to delete its VM.
 	Replacing bool
+
+	// confirmed is true if the user has accepted the lost disks.
+	confirmed bool
 }
 
 // assessment is the state of one call of [Assess].

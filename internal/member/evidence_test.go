@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/uuid"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -156,4 +157,32 @@ func TestLosingTheStatusDoesNotHideAReplacedDisk(t *testing.T) {
 			e.Remember(&o.Plane.Status.Members[0], o.VM)
 		}
 	}
+}
+
+func TestCopiedRecordProvesNothingWithoutTheData(t *testing.T) {
+	for name, c := range map[string]struct {
+		spec corev1.PersistentVolumeClaimSpec
+		want member.Fault
+	}{
+		"the retained volume": {corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}, ""},
+		"a snapshot":          {corev1.PersistentVolumeClaimSpec{VolumeName: "new", DataSource: &corev1.TypedLocalObjectReference{Kind: "VolumeSnapshot"}}, ""},
+		"an empty volume":     {corev1.PersistentVolumeClaimSpec{VolumeName: "new"}, member.Replaced},
+	} {
+		o := stoppedMember(`{"v":1,"state":"Installed","volume":"pv"}`, ranOn("earlier"))
+		o.Claims[root].Spec = c.spec
+		require.Equal(t, c.want, member.Assess(o, now).Disks[0].Fault, name)
+	}
+}
+
+func ranOn(claim types.UID) edit {
+	return oldStatus(v1alpha1.MemberStatus{Data: v1alpha1.DataUsed, Disks: []v1alpha1.MemberDisk{{Name: "root", ClaimName: root, UID: claim}}})
+}
+
+func TestNoConfirmationIsOfferedForADiskThatTheControllerCannotCreate(t *testing.T) {
+	o := stoppedMember(installed, ranOn("earlier"))
+	o.VM.Spec.Template.Spec.Volumes[0].DataVolume.Name = "restored"
+	e := member.Assess(o, now)
+	require.Equal(t, member.Missing, e.Disks[0].Fault)
+	require.Empty(t, e.Token)
+	require.False(t, e.NeedsCreation("restored"))
 }

@@ -11,14 +11,21 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// ClaimAnnotations lists the annotations of a claim that [Assess] reads.
-var ClaimAnnotations = append([]string{RecordAnnotation}, restoreAnnotations...)
+// ClaimKeys lists the annotations and labels of a claim that [Assess] reads.
+var ClaimKeys = append([]string{RecordAnnotation, veleroLabel}, restoreAnnotations...)
+
+const veleroLabel = "velero.io/restore-name"
 
 // restoreAnnotations are set by KubeVirt's restore controller, and by backup tools to tell CDI that a claim has its data.
 var restoreAnnotations = []string{"restore.kubevirt.io/name", "cdi.kubevirt.io/storage.populatedFor", cdiv1.AnnPrePopulated}
 
+// isRestored reports whether something has filled the claim with existing data.
 func isRestored(claim *corev1.PersistentVolumeClaim) bool {
-	return slices.ContainsFunc(restoreAnnotations, func(key string) bool { return claim.Annotations[key] != "" })
+	source := claim.Spec.DataSource
+	if source != nil && slices.Contains([]string{"VolumeSnapshot", "PersistentVolumeClaim", "VolumeCloneSource"}, source.Kind) {
+		return true
+	}
+	return claim.Labels[veleroLabel] != "" || slices.ContainsFunc(restoreAnnotations, func(key string) bool { return claim.Annotations[key] != "" })
 }
 
 // recall loads what the control plane remembers of the member. A replacement ends that history once the old VM is gone.

@@ -27,6 +27,8 @@ type Record struct {
 	For types.UID `json:"for,omitempty"`
 	// Since is when the state Installing began.
 	Since time.Time `json:"since,omitzero"`
+	// Volume is the PersistentVolume that the states Used and Installed describe.
+	Volume string `json:"volume,omitempty"`
 }
 
 const recordVersion = 1
@@ -62,6 +64,8 @@ func recordOf(claim *corev1.PersistentVolumeClaim) Record {
 		return Record{Version: r.Version, State: Used}
 	case err != nil, r.Version < recordVersion:
 		return Record{}
+	case r.Volume != "" && r.Volume != claim.Spec.VolumeName && !isRestored(claim): // only its manifest was copied
+		return Record{}
 	default:
 		return r
 	}
@@ -85,9 +89,9 @@ func (e *Evidence) NextRecord(d *Disk, leaving bool) string {
 	next := d.current
 	switch {
 	case e.Installed && d.isRoot:
-		next = Record{State: Installed}
+		next = Record{State: Installed, Volume: d.Claim.Spec.VolumeName}
 	case e.Installed, next.isUsed():
-		next = Record{State: Used}
+		next = Record{State: Used, Volume: d.Claim.Spec.VolumeName}
 	case next.State == Blank && leaving:
 		next.For = d.Claim.UID
 	}

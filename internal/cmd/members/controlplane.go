@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -49,6 +50,8 @@ type Member struct {
 	vm      *kubevirtv1.VirtualMachine
 	// claimsDenied is true if Data is Used only for lack of a permission.
 	claimsDenied bool
+	// doomed is a disk that only the running guest keeps from being deleted, or nil.
+	doomed *member.Disk
 }
 
 // Read gets the selected VMs, with one API request for the control plane, one for all workers, up to two per VM and

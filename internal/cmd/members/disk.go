@@ -3,6 +3,7 @@ package members
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -31,7 +32,11 @@ func (m *Member) readDisks(ctx context.Context, c client.Reader, plane *v1alpha1
 			o.Claims[name] = &claim
 		}
 	}
-	m.Data = member.Assess(o, time.Now()).Data
+	evidence := member.Assess(o, time.Now())
+	m.Data = evidence.Data
+	if i := slices.IndexFunc(evidence.Disks, func(d member.Disk) bool { return d.Fault == member.Terminating }); i >= 0 {
+		m.doomed = &evidence.Disks[i]
+	}
 	return nil
 }
 

@@ -25,6 +25,9 @@ type memberReset struct {
 }
 
 func (r *memberReset) check(ctx context.Context) (err error) {
+	if r.doomed != nil && r.resetType != redfish.ResetOn {
+		return errors.New("its " + r.doomed.String() + "; see docs/protection.md for how to keep the data, and then use virtctl stop")
+	}
 	r.before, err = r.readSystem(ctx)
 	return err
 }

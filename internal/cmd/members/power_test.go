@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -53,6 +54,17 @@ func (s *testEnv) powerStatus(t *testing.T) string {
 		require.NoError(t, err)
 		return report.WriteText(out)
 	})
+}
+
+func TestPowerDoesNotStopAMemberThatWouldLoseADisk(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	s.addRootClaim(1, `{"v":1,"state":"Installed"}`)
+	s.others[0].SetFinalizers([]string{"kubernetes.io/pvc-protection"})
+	s.others[0].SetDeletionTimestamp(new(metav1.Now()))
+	for _, resetType := range []redfish.ResetType{redfish.ResetForceOff, redfish.ResetGracefulRestart} {
+		require.Contains(t, s.power(t, resetType), "prod-1: failed: its PersistentVolumeClaim prod-1-root is being deleted")
+	}
+	require.Zero(t, s.writes.Load())
 }
 
 func TestPowerReturnsOnceTheStateIsReached(t *testing.T) {
