@@ -83,23 +83,15 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 
 // decide returns the zero decision for a pod that runs no guarded member, and for a deletion outside a drain.
 func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error) {
-	var pod corev1.Pod
-	err := g.gate.Client.Get(ctx, r.pod, &pod)
-	if apierrors.IsNotFound(err) { // the cache lacks a pod that has lost KubeVirt's label
-		err = g.gate.Live.Get(ctx, r.pod, &pod)
+	pod, err := g.runningPod(ctx, r.pod)
+	if pod == nil {
+		return eviction.Decision{}, err
 	}
-	if err != nil {
-		return eviction.Decision{}, client.IgnoreNotFound(err)
-	}
-	vmi := metav1.GetControllerOfNoCopy(&pod)
-	if vmi == nil || pod.Spec.NodeName == "" || pod.DeletionTimestamp != nil || quorum.Finished(&pod) {
-		return eviction.Decision{}, nil
-	}
-	plane, err := membership.PlaneOf(ctx, g.gate.Client, &pod)
+	plane, err := membership.PlaneOf(ctx, g.gate.Client, pod)
 	if err != nil || plane.Name == "" {
 		return eviction.Decision{}, err
 	}
-	switch d, err := g.gate.Check(ctx, plane, vmi.UID); {
+	switch d, err := g.gate.Check(ctx, plane, metav1.GetControllerOfNoCopy(pod).UID); {
 	case err != nil || d.Member == nil || !d.Group.Guarded && d.Member.Override == nil:
 		return eviction.Decision{}, err
 	case r.isDeletion && !g.isDraining(ctx, d):
@@ -107,8 +99,24 @@ func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error
 	case d.Blocker != "" && !r.isDeletion: // a deletion is not retried, and may directly follow a power-off that the cache lacks
 		return d, nil
 	default:
-		return g.confirm(ctx, r, d, &pod)
+		return g.confirm(ctx, r, d, pod)
 	}
+}
+
+// runningPod returns nil unless the pod has a controller, is on a node and has not begun to end.
+func (g *guard) runningPod(ctx context.Context, key client.ObjectKey) (*corev1.Pod, error) {
+	pod := &corev1.Pod{}
+	err := g.gate.Client.Get(ctx, key, pod)
+	if apierrors.IsNotFound(err) { // the cache lacks a pod that has lost KubeVirt's label
+		err = g.gate.Live.Get(ctx, key, pod)
+	}
+	if err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	if metav1.GetControllerOfNoCopy(pod) == nil || pod.Spec.NodeName == "" || pod.DeletionTimestamp != nil || quorum.Finished(pod) {
+		return nil, nil
+	}
+	return pod, nil
 }
 
 // isDraining reports whether the member's node is cordoned and ready. The pods of a lost node must stay deletable. It

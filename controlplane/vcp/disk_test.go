@@ -164,7 +164,7 @@ func TestRestoreWorksInEveryOrder(t *testing.T) {
 		kinds['v'] = append(kinds['v'], fetch[kubevirtv1.VirtualMachine](saved, name))
 		kinds['d'] = append(kinds['d'], fetch[corev1.PersistentVolumeClaim](saved, name+"-root"), fetch[cdiv1.DataVolume](saved, name+"-root"))
 	}
-	for _, order := range strings.Fields("dpv dvp pdv pvd vdp vpd") { // disks, control plane and VMs; Velero's is the first
+	for order := range strings.FieldsSeq("dpv dvp pdv pvd vdp vpd") { // disks, control plane and VMs; Velero's is the first
 		t.Run(order, func(t *testing.T) {
 			s := newRestoredNamespace(t)
 			for _, kind := range order {

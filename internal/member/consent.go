@@ -16,8 +16,7 @@ import (
 // TokenSeparator joins the tokens of several members in the annotation [markers.Confirm].
 const TokenSeparator = "."
 
-// applyConsent sets Token while a confirmation is outstanding. After one, it accepts the member's disks as they are,
-// but only once all exist: the token covers the set of lost disks, and must stay valid until then.
+// applyConsent sets Token while a confirmation is outstanding.
 func (a *assessment) applyConsent() {
 	if a.Plane == nil || a.Replacing || a.replaced {
 		return
@@ -35,6 +34,12 @@ func (a *assessment) applyConsent() {
 		return
 	}
 	a.confirmed = true
+	a.acceptDisks()
+}
+
+// acceptDisks takes the member's disks as they are, but only once all exist: the token covers the set of lost disks, and
+// must stay valid until then.
+func (a *assessment) acceptDisks() {
 	if a.VM == nil || slices.ContainsFunc(a.Disks, func(d Disk) bool { return d.Claim == nil }) {
 		return
 	}
@@ -59,13 +64,13 @@ func (a *assessment) wouldChangeVM() bool {
 
 // token covers the spec and the lost disks, so that a confirmation left in the annotation applies to nothing later.
 func (a *assessment) token() string {
-	subject := fmt.Sprintln(a.Plane.UID, a.Plane.Generation, a.Name)
+	subject := fmt.Appendln(nil, a.Plane.UID, a.Plane.Generation, a.Name)
 	for i := range a.Disks {
 		if d := &a.Disks[i]; d.isLost() {
-			subject += fmt.Sprintln(d.ClaimName, d.known.UID)
+			subject = fmt.Appendln(subject, d.ClaimName, d.known.UID)
 		}
 	}
-	return fmt.Sprintf("%.5x", sha256.Sum256([]byte(subject)))
+	return fmt.Sprintf("%.5x", sha256.Sum256(subject))
 }
 
 // NeedsCreation reports whether the controller should create a blank disk with this claim name, unless that name is
