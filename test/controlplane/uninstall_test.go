@@ -14,6 +14,7 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
@@ -148,6 +149,11 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 	p.waitManaged()
 	require.Equal(t, vm.Spec, e.vm("cp-0").Spec)
 	require.Equal(t, vm.Labels, e.vm("cp-0").Labels)
+	e.eventually("the disks are recorded", func() bool {
+		return strings.Contains(e.claim("cp-2-root").Annotations[markers.Prefix+"disk"], "Installed")
+	})
+	e.eventually("the guard allows a drain", func() bool { return e.evict("cp-0", metav1.DryRunAll) == nil })
+	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	require.Contains(t, e.kubectl("get", planeCRD, "-o", "jsonpath={.metadata.annotations}").succeeds(), `"helm.sh/resource-policy":"keep"`)
 
 	t.Log("uninstall: the webhook keeps the CRD")
