@@ -86,7 +86,7 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		"halted":                             {"stopping", []edit{halted}},
 		"halted and ended":                   {"off", []edit{halted, ended}},
 		"ended":                              {"pending", []edit{ended}},
-		"no VM":                              {"missing", []edit{ended, func(o *quorum.Objects) { o.Machines = o.Machines[1:] }}},
+		"no VM":                              {"missing: it waits for its VM or disks, or for a confirmation; see the Progressing condition", []edit{ended, func(o *quorum.Objects) { o.Machines = o.Machines[1:] }}},
 		"node not ready":                     {"lost: its node host-0 is not ready; " + quorum.Hosts{}.FreeMembers("host-0"), []edit{func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions[0].Status = "Unknown" }}},
 		"a good verdict":                     {"healthy (for 4m0s)", []edit{verdict("cp1-prod-0-instance", "")}},
 		"verdict for a previous VMI":         {"starting (for 5m0s): waiting for the first target cluster health check", []edit{verdict("earlier", "")}},
