@@ -50,18 +50,31 @@ func (c *container) succeeded() bool {
 	return c.status.State.Terminated != nil && c.status.State.Terminated.ExitCode == 0
 }
 
+func (c *container) isSidecar() bool { return c.spec.RestartPolicy != nil }
+
+// mustStop keeps a sidecar running until the other containers have finished, so that it logs a guest's last lines.
+func (c *container) mustStop() bool {
+	if c.isSidecar() {
+		return allFinished(c.pod.containers)
+	}
+	return c.pod.terminating()
+}
+
 // finished reports whether the container has stopped for good.
 func (c *container) finished() bool {
 	policy := c.pod.Spec.RestartPolicy
+	if c.isSidecar() {
+		policy = corev1.RestartPolicyAlways
+	}
 	return c.process == nil &&
-		(c.pod.terminating() || policy == corev1.RestartPolicyNever && c.starts > 0 || policy == corev1.RestartPolicyOnFailure && c.succeeded())
+		(c.mustStop() || policy == corev1.RestartPolicyNever && c.starts > 0 || policy == corev1.RestartPolicyOnFailure && c.succeeded())
 }
 
 func (c *container) sync(ctx context.Context) error {
 	switch last := c.status.State.Terminated; {
 	case c.process != nil && c.process.exited.Load():
 		c.recordExit()
-	case c.process != nil && c.pod.terminating():
+	case c.process != nil && c.mustStop():
 		c.stop()
 	case c.process != nil:
 		c.status.Ready = c.process.ready.Load()
@@ -83,12 +96,12 @@ func (c *container) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	out, err := openLog(c.pod.logFile(".log"))
+	c.status.RestartCount = c.starts
+	out, err := c.openLog()
 	if err != nil {
 		return err
 	}
 	defer func() { _ = out.Close() }()
-	c.status.RestartCount = c.starts
 	p := &process{Cmd: c.command(ctx)}
 	p.Env, p.Stdout, p.Stderr = env, out, out
 	if err := p.Start(); err != nil {
@@ -110,7 +123,7 @@ func (c *container) stop() {
 	if p.signaled.IsZero() {
 		p.signaled = time.Now()
 		_ = p.Process.Signal(syscall.SIGTERM)
-	} else if time.Since(p.signaled) > minimumGrace && (c.pod.removed || time.Now().After(c.pod.DeletionTimestamp.Time)) {
+	} else if time.Since(p.signaled) > minimumGrace && (c.isSidecar() || c.pod.removed || time.Now().After(c.pod.DeletionTimestamp.Time)) {
 		_ = p.Process.Kill()
 	}
 }
@@ -126,7 +139,7 @@ func (c *container) recordExit() {
 		reason = "Error"
 	}
 	if code != 0 && len(message) == 0 && c.spec.TerminationMessagePolicy == corev1.TerminationMessageFallbackToLogsOnError {
-		message, _ = os.ReadFile(c.pod.logFile(".log"))
+		message, _ = os.ReadFile(c.plainLog())
 		message = message[max(0, len(message)-2048):]
 	}
 	c.process, c.status.Ready = nil, false

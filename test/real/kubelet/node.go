@@ -35,8 +35,9 @@ func (n *node) ip() string   { return fmt.Sprintf("127.0.1.%d", n.number) }
 // heartbeat reports the node as ready, and registers it if need be.
 func (n *node) heartbeat(ctx context.Context) error {
 	_, err := n.api.Nodes().PatchStatus(ctx, n.name(), fmt.Appendf(nil,
-		`{"status": {"capacity": %s, "allocatable": %[1]s, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": %q}]}}`,
-		capacity, time.Now().Format(time.RFC3339)))
+		`{"status": {"capacity": %s, "allocatable": %[1]s, "conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": %q}],
+		"addresses": [{"type": "InternalIP", "address": %q}]}}`,
+		capacity, time.Now().Format(time.RFC3339), n.ip()))
 	if !apierrors.IsNotFound(err) {
 		return err
 	}

@@ -6,8 +6,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -26,8 +24,8 @@ type pod struct {
 	started     metav1.Time
 	volumes     map[string]string // directories by volume name; nil until all are ready
 	containers  []*container
+	sidecars    []*container // the restartable init containers
 	reported    corev1.PodStatus
-	serialSize  int
 	removed     bool // from the API server
 }
 
@@ -38,6 +36,11 @@ func newPod(n *node, object *corev1.Pod, ip string) *pod {
 	}
 	for _, spec := range object.Spec.Containers {
 		p.containers = append(p.containers, newContainer(p, spec))
+	}
+	for _, spec := range object.Spec.InitContainers {
+		if spec.RestartPolicy != nil {
+			p.sidecars = append(p.sidecars, newContainer(p, spec))
+		}
 	}
 	return p
 }
@@ -56,8 +59,10 @@ func (p *pod) logFile(extension string) string {
 	return "/state/logs/pods/" + p.Namespace + p.started.UTC().Format("_20060102T150405_") + p.Name + extension
 }
 
-func (p *pod) finished() bool {
-	return !slices.ContainsFunc(p.containers, func(c *container) bool { return !c.finished() })
+func (p *pod) finished() bool { return allFinished(p.containers) && allFinished(p.sidecars) }
+
+func allFinished(containers []*container) bool {
+	return !slices.ContainsFunc(containers, func(c *container) bool { return !c.finished() })
 }
 
 func (p *pod) run(ctx context.Context) {
@@ -89,10 +94,9 @@ func (p *pod) sync(ctx context.Context) error {
 		p.removed = true
 	}
 	var errs []error
-	for _, c := range p.containers {
+	for _, c := range slices.Concat(p.sidecars, p.containers) {
 		errs = append(errs, c.sync(ctx))
 	}
-	errs = append(errs, p.saveSerialLog())
 	if !p.removed {
 		errs = append(errs, p.reportStatus(ctx), p.confirmDeletion(ctx))
 	}
@@ -108,31 +112,4 @@ func (p *pod) confirmDeletion(ctx context.Context) error {
 		return nil
 	}
 	return err
-}
-
-// saveSerialLog appends the news of a guest's serial console to the logs, in place of KubeVirt's guest-console-log sidecar.
-func (p *pod) saveSerialLog() error {
-	private, ok := p.volumes["private"]
-	if !ok {
-		return nil
-	}
-	files, err := filepath.Glob(private + "/*/virt-serial0-log")
-	if len(files) == 0 {
-		return err
-	}
-	text, err := os.ReadFile(files[0])
-	if len(text) <= p.serialSize {
-		return err
-	}
-	out, err := openLog(p.logFile(".serial"))
-	if err != nil {
-		return err
-	}
-	n, err := out.Write(text[p.serialSize:])
-	p.serialSize += n
-	return errors.Join(err, out.Close())
-}
-
-func openLog(name string) (*os.File, error) {
-	return os.OpenFile(name, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
 }

@@ -36,17 +36,25 @@ func (p *pod) status() corev1.PodStatus {
 		s.ContainerStatuses = append(s.ContainerStatuses, c.status)
 		ready = ready && c.status.Ready
 	}
-	for _, c := range p.Spec.InitContainers { // only reported, never run
-		state := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "Completed"}}
-		if c.RestartPolicy != nil && !p.finished() {
-			state = corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
-		}
-		s.InitContainerStatuses = append(s.InitContainerStatuses,
-			corev1.ContainerStatus{Name: c.Name, Image: c.Image, Ready: true, Started: new(state.Running != nil), State: state})
+	for _, spec := range p.Spec.InitContainers {
+		s.InitContainerStatuses = append(s.InitContainerStatuses, p.initStatus(spec))
 	}
 	gated := slices.ContainsFunc(p.Spec.ReadinessGates, func(g corev1.PodReadinessGate) bool { return !hasCondition(p.Pod, g.ConditionType) })
 	s.Conditions = []corev1.PodCondition{p.condition(corev1.ContainersReady, ready), p.condition(corev1.PodReady, ready && !gated)}
 	return s
+}
+
+// initStatus reports an init container that is not a sidecar as completed, although it never runs.
+func (p *pod) initStatus(spec corev1.Container) corev1.ContainerStatus {
+	for _, c := range p.sidecars {
+		if c.spec.Name == spec.Name {
+			status := c.status
+			status.Started = new(status.State.Running != nil)
+			return status
+		}
+	}
+	state := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "Completed"}}
+	return corev1.ContainerStatus{Name: spec.Name, Image: spec.Image, Ready: true, Started: new(false), State: state}
 }
 
 func (p *pod) phase() corev1.PodPhase {
