@@ -103,9 +103,11 @@ func (v *vm) guestLog() []string {
 	return lines
 }
 
-// bootLog is guestLog without the changes of discs.
+// bootLog is guestLog without the changes of discs and the system's generation.
 func (v *vm) bootLog() []string {
-	return slices.DeleteFunc(v.guestLog(), func(line string) bool { return strings.HasPrefix(line, "disc ") })
+	return slices.DeleteFunc(v.guestLog(), func(line string) bool {
+		return strings.HasPrefix(line, "disc ") || strings.HasPrefix(line, "generation ")
+	})
 }
 
 // awaitGuest waits until line is the last that the guest has reported.

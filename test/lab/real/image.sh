@@ -22,11 +22,14 @@ cached() {
 digest() { cat "$@" | sha256sum | cut -c-16; }
 make_isos() {
   cp -r guest "$1"
+  cp -r "$signed" "$1/signed"
   unshare --mount --net sh -c 'mount --bind "$1" "$2/mnt" && chroot "$2" bash /mnt/iso.sh' - "$1" "$debian"
 }
 debian=$cache/debian-$(digest debian.sh)
-isos=$cache/isos-$(digest debian.sh guest/*)
+signed=$cache/signed-$(digest debian.sh signed.sh)
+isos=$cache/isos-$(digest debian.sh signed.sh guest/*)
 cached "$debian" ./debian.sh
+cached "$signed" ./signed.sh "$debian"
 cached "$isos" make_isos
 ./compile.sh "$cache/programs"
 

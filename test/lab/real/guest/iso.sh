@@ -1,6 +1,8 @@
 #!/bin/bash
-# Runs in the Debian image, with a copy of this directory at /mnt. It builds system.iso, a hybrid disk image, and installer.iso, which
-# copies system.iso to the first disk. Both boot with BIOS and UEFI.
+# Runs in the Debian image, with a copy of this directory at /mnt. It builds these images, for BIOS, UEFI and Secure Boot:
+#   system.iso     a hybrid disk image
+#   installer.iso  copies system.iso to the first disk
+#   fallback.iso   the same installer behind shim's fallback, which adds a boot entry and then resets a VM that has a TPM
 set -eu
 cd /mnt
 packages=/opt/guest
@@ -18,19 +20,40 @@ ldd /usr/sbin/qemu-ga | grep -o '/[^ ]*' | xargs cp -L --parents -t initrd
 install init initrd
 (cd initrd; find . | cpio --quiet -o -H newc) > initrd.img
 
-# make_iso ROLE PAYLOAD
+# make_esp NAME FILE=SOURCE...: an EFI system partition with shim, which starts the GRUB beside it, and those files.
+make_esp() {
+  local file
+  echo "search --label ${1^^} --set root; configfile /boot/grub/grub.cfg" > search.cfg
+  for file in EFI/BOOT/BOOTX64.EFI=signed/shimx64.efi.signed EFI/debian/grub.cfg=search.cfg "${@:2}"; do
+    install -D "${file#*=}" "esp/${file%=*}"
+  done
+  mkdir -p "$1/EFI/debian"
+  mv search.cfg "$1/EFI/debian/grub.cfg" # on a CD, GRUB looks here
+  mformat -C -T 16384 -h 2 -s 32 -i "$1/efi.img" ::
+  mcopy -s -i "$1/efi.img" esp/* ::
+  rm -r esp
+}
+
+# make_iso NAME ROLE PAYLOAD, after make_esp NAME
 make_iso() {
   mkdir -p "$1/boot/grub"
   cp $packages/boot/vmlinuz-* "$1/vmlinuz"
-  cp initrd.img "$2" "$1"
-  cat > "$1/boot/grub/grub.cfg" <<END
-linux /vmlinuz console=ttyS0 quiet mitigations=off no_timer_check cryptomgr.notests role=$1
-initrd /initrd.img
-boot
-END
-  grub-mkrescue --fonts= --themes= --locales= -o "$1.iso" "$1" -quiet -volid "${1^^}"
+  cp initrd.img "$3" "$1"
+  { echo "role=$2"; cat grub.cfg; } > "$1/boot/grub/grub.cfg"
+  grub-mkrescue -d /usr/lib/grub/i386-pc --fonts= --themes= --locales= -o "$1.iso" "$1" -quiet -volid "${1^^}" \
+    --efi-boot efi.img -efi-boot-part --efi-boot-image
+  rm -r "$1"
 }
-make_iso system $packages/usr/bin/etcd
-sleep 1 # GRUB identifies its medium by the second in which it was made
-make_iso installer system.iso
-rm -r initrd initrd.img system installer
+
+grub=EFI/BOOT/grubx64.efi=signed/grubx64.efi.signed
+grub-editenv grubenv create
+make_esp system $grub grubenv=grubenv
+make_iso system system $packages/usr/bin/etcd
+make_esp installer $grub
+make_iso installer installer system.iso
+
+printf 'shimx64.efi,Lab installer,,\n' | iconv -t UCS-2LE > boot.csv
+make_esp fallback EFI/BOOT/fbx64.efi=signed/fbx64.efi.signed EFI/debian/BOOTX64.CSV=boot.csv \
+  EFI/debian/shimx64.efi=signed/shimx64.efi.signed EFI/debian/grubx64.efi=signed/grubx64.efi.signed
+make_iso fallback installer system.iso
+rm -r initrd initrd.img signed grubenv boot.csv
