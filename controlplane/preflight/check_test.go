@@ -155,6 +155,8 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"own service":              {objects{"Service site/api": "spec: {externalIPs: [192.0.2.1], selector: {" + member + "}}"}, Passed, ""},
 			"other plane":              {objects{"VirtualizedControlPlane foreign/foreign": "spec: {cluster: {apiVIPs: [192.0.2.2]}}"}, Failed, "192.0.2.2"},
 			"twice":                    {spec("cluster: {apiVIPs: [192.0.2.2]}"), Warning, "twice"},
+			"order of families":        {cluster("machineNetworks: ['2001:db8::/64', 192.0.2.0/24]"), Warning, "apiVIPs must begin with an ipv6 address"},
+			"more API VIPs":            {cluster("apiVIPs: [192.0.2.1, '2001:db8::1']"), Warning, "as many apiVIPs as ingressVIPs"},
 			"one load balancer":        {cluster("apiVIPs: [192.0.2.2], loadBalancer: UserManaged"), Passed, ""},
 			"user's Service":           {objects{planeKey: userManaged, "Service site/api": served}, Passed, ""},
 			"user's Service elsewhere": {objects{planeKey: userManaged, "Service foreign/foreign": served}, Warning, "another namespace"},

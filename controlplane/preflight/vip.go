@@ -6,6 +6,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
 )
 
 func canonicalIPs(ips []v1alpha1.IP) (addresses []string) {
@@ -54,9 +55,12 @@ func (f *Facts) checkVIPs() Report {
 	for i, vip := range vips {
 		if !slices.Contains(vips[:i], vip) {
 			r = append(r, f.checkVIP(vip)...)
-		} else if !f.isUserManaged() {
-			r = append(r, Warning.Because("%s is listed twice, which requires your own load balancer.", vip).
-				WithFix(fixAddress+", or set its loadBalancer to UserManaged"))
+		}
+	}
+	// These are warnings because the control plane may be meant for another installer.
+	if plan, err := network.Parse(f.plane.Spec.Cluster); err == nil {
+		for _, problem := range plan.VIPProblems() {
+			r = append(r, Warning.Because("For OpenShift, %s.", problem.Cause).WithFix(problem.Fix))
 		}
 	}
 	return r.orPassed("No node, unrelated Service or other control plane uses the VIPs.")

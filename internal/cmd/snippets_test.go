@@ -33,7 +33,7 @@ func TestSnippetsPrintTheCertificatesOfACAFileButNeverItsKey(t *testing.T) {
 
 	var vm kubevirtv1.VirtualMachine
 	require.NoError(t, yaml.UnmarshalStrict([]byte(`{metadata: {namespace: cp1, name: w, labels: {role: worker}}, spec: {template: {spec: {
-		domain: {devices: {interfaces: [{name: a, macAddress: "02:00:00:00:00:01"}], disks: [{name: a, disk: {bus: virtio}}]}},
+		domain: {cpu: {cores: 2}, memory: {guest: 8Gi}, devices: {interfaces: [{name: a, macAddress: "02:00:00:00:00:01"}], disks: [{name: a, disk: {bus: virtio}}]}},
 		volumes: [{name: a, dataVolume: {name: a}}]}}}}`), &vm))
 	commands := cmdutil.Factory{Env: noEnv, Connect: connectTo(fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(&vm).Build())}
 	var stdout, stderr strings.Builder

@@ -1,5 +1,5 @@
-// Package network reads the addresses in a control plane's spec.cluster, and holds the one rule for whether a static
-// address can work. Preflight reports what snippets would refuse.
+// Package network reads the addresses in a control plane's spec.cluster, and holds the rules for whether a static
+// address or a choice of VIPs can work. Preflight reports what snippets would refuse or warn about.
 //
 // It imports only the API types.
 package network
@@ -47,8 +47,10 @@ type Plan struct {
 	Families          []Family
 	VIPs, Nameservers []netip.Addr
 
-	subnetsOf map[Role][]netip.Prefix
-	gateways  []netip.Addr
+	apiVIPs, ingressVIPs []netip.Addr
+	userManaged          bool
+	subnetsOf            map[Role][]netip.Prefix
+	gateways             []netip.Addr
 	// static is nil if all hosts use DHCP.
 	static map[string][]netip.Addr
 }
@@ -62,9 +64,12 @@ func Parse(c v1alpha1.Cluster) (*Plan, error) {
 		workers = members
 	}
 	plan := &Plan{
-		VIPs:      p.addresses(slices.Concat(c.APIVIPs, c.IngressVIPs)),
-		subnetsOf: map[Role][]netip.Prefix{Member: members, Worker: workers},
+		apiVIPs:     p.addresses(c.APIVIPs),
+		ingressVIPs: p.addresses(c.IngressVIPs),
+		userManaged: c.LoadBalancer == v1alpha1.UserManaged,
+		subnetsOf:   map[Role][]netip.Prefix{Member: members, Worker: workers},
 	}
+	plan.VIPs = slices.Concat(plan.apiVIPs, plan.ingressVIPs)
 	if len(members) > 0 {
 		for _, subnet := range slices.Concat(members, workers) {
 			plan.Subnets = appendOnce(plan.Subnets, subnet)

@@ -28,7 +28,7 @@ var (
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "store", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
-		"internal/member", "internal/network", "internal/nodedrain", "internal/persistentstate", "internal/text",
+		"internal/member", "internal/network", "internal/nodedrain", "internal/persistentstate", "internal/text", "internal/vmsize",
 	}
 )
 

@@ -13,6 +13,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/vmsize"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -86,26 +87,17 @@ func summary(h v1alpha1.VirtualizedControlPlaneSpec) string {
 }
 
 func hardwareOf(vm *vmiSpec) v1alpha1.VirtualizedControlPlaneSpec {
-	cpu, memory, resources := ptr.Deref(vm.Domain.CPU, kubevirtv1.CPU{}), ptr.Deref(vm.Domain.Memory, kubevirtv1.Memory{}), vm.Domain.Resources
+	cpu, memory := ptr.Deref(vm.Domain.CPU, kubevirtv1.CPU{}), ptr.Deref(vm.Domain.Memory, kubevirtv1.Memory{})
 	spec := v1alpha1.VirtualizedControlPlaneSpec{
-		CPU: max(cpu.Sockets, 1) * max(cpu.Cores, 1) * max(cpu.Threads, 1), DedicatedCPUs: cpu.DedicatedCPUPlacement,
+		CPU: vmsize.CPUs(&vm.Domain), DedicatedCPUs: cpu.DedicatedCPUPlacement,
 		Hugepages: ptr.Deref(memory.Hugepages, kubevirtv1.Hugepages{}).PageSize, Architecture: cmp.Or(vm.Architecture, "amd64"),
 		Firmware: v1alpha1.FirmwareBIOS, Networks: networksOf(vm),
 	}
-	if cpu.Sockets+cpu.Cores+cpu.Threads == 0 { // KubeVirt then counts the resources
-		spec.CPU = uint32(min(cmp.Or(resources.Limits.Cpu().Value(), resources.Requests.Cpu().Value(), 1), 1<<16)) //nolint:gosec // bounded
-	}
-	spec.Memory = sizeOf(guestMemory(vm), 1<<20)
+	spec.Memory = sizeOf(vmsize.Memory(&vm.Domain), 1<<20)
 	if mode := vmpolicy.BootMode(vm); mode == vmpolicy.FirmwareUEFI || mode == vmpolicy.FirmwareSecureBoot {
 		spec.Firmware = v1alpha1.Firmware(mode)
 	}
 	return spec
-}
-
-// guestMemory returns the bytes that KubeVirt gives the guest.
-func guestMemory(vm *vmiSpec) int64 {
-	guest := ptr.Deref(ptr.Deref(vm.Domain.Memory, kubevirtv1.Memory{}).Guest, resource.Quantity{})
-	return cmp.Or(guest.Value(), vm.Domain.Resources.Requests.Memory().Value(), vm.Domain.Resources.Limits.Memory().Value())
 }
 
 // sizeOf rounds bytes up to a multiple of unit.

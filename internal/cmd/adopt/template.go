@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/vmsize"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -39,7 +40,7 @@ func dropReplaced(own, generated *vmiSpec) {
 	if generated.ReadinessProbe != nil {
 		own.ReadinessProbe = nil
 	}
-	dropMemorySize(&own.Domain.Resources, guestMemory(own))
+	dropMemorySize(&own.Domain.Resources, vmsize.Memory(&own.Domain))
 	dropCPUCount(&own.Domain.Resources, generated.Domain.CPU)
 }
 

@@ -48,6 +48,8 @@ type Member struct {
 	// address is zero if it is unknown. Otherwise BMCAddress is its text.
 	address bmc.Address
 	vm      *kubevirtv1.VirtualMachine
+	// claims holds those of the VM's disks that could be read, by name.
+	claims map[string]*corev1.PersistentVolumeClaim
 	// claimsDenied is true if Data is Used only for lack of a permission.
 	claimsDenied bool
 	// doomed is a disk that only the running guest keeps from being deleted, or nil.

@@ -32,6 +32,7 @@ func (m *Member) readDisks(ctx context.Context, c client.Reader, plane *v1alpha1
 			o.Claims[name] = &claim
 		}
 	}
+	m.claims = o.Claims
 	evidence := member.Assess(o, time.Now())
 	m.Data = evidence.Data
 	if i := slices.IndexFunc(evidence.Disks, func(d member.Disk) bool { return d.Fault == member.Terminating }); i >= 0 {

@@ -8,6 +8,7 @@ import (
 	"net"
 	"slices"
 
+	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -73,6 +74,20 @@ func (h *host) bootMAC() (string, error) {
 		return "", fmt.Errorf("its interface %q has no fixed MAC address; set macAddress in spec.template.spec.domain.devices.interfaces", nic.Name)
 	}
 	return mac.String(), nil
+}
+
+// efiProblem is for workers only. Members have persistent variables wherever the cluster can store them, and preflight
+// says when it cannot.
+func (h *host) efiProblem() string {
+	if h.Role != worker || h.BootMode == vmpolicy.FirmwareBIOS {
+		return ""
+	}
+	bootloader := ptr.Deref(ptr.Deref(h.spec.Domain.Firmware, kubevirtv1.Firmware{}).Bootloader, kubevirtv1.Bootloader{})
+	if bootloader.EFI != nil && ptr.Deref(bootloader.EFI.Persistent, false) {
+		return ""
+	}
+	return "EFI boot entries are lost at each power-off, so an image without the fallback loader in EFI/BOOT will not boot; " +
+		"set spec.template.spec.domain.firmware.bootloader.efi.persistent"
 }
 
 // rootDeviceHint identifies the root disk by device name if that is predictable, else by serial number.

@@ -102,7 +102,8 @@ func (s *snippet) addHost(m *Member) error {
 func (s *snippet) check() error {
 	switch {
 	case s.For("abi", "ipi") && len(s.Members) > 0 && !s.NewCluster():
-		return fmt.Errorf("%s installs a new cluster and needs all %d members; to add a member to a running cluster, use the kind baremetalhost",
+		return fmt.Errorf("%s installs a new cluster and needs all %d members; to add a member to a running cluster, "+
+			"use the kind baremetalhost with --target-namespace openshift-machine-api, and create a Machine for it",
 			s.SnippetOptions.Kind, s.Spec.Replicas)
 	case s.For("abi", "ipi") && slices.ContainsFunc(s.Hosts[len(s.Members):], func(h *host) bool { return h.Architecture != s.WorkerArchitecture() }):
 		return errors.New("the workers have different architectures; select those of one")

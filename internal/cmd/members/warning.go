@@ -2,28 +2,43 @@ package members
 
 import (
 	"crypto/x509"
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // warnings returns the reasons why the snippet may not install. It makes no connection, because the installer's view of
 // the network is not this command's.
 func (s *snippet) warnings() []string {
-	warnings := []string{s.usedWarning(), s.etcdWarning()}
+	warnings := []string{s.usedWarning(), s.etcdWarning(), s.namespaceWarning()}
 	if s.HasBMC() {
 		warnings = append(warnings, s.addressWarning(), s.certificateWarning())
 	}
 	if s.NewCluster() && s.For("abi", "ipi", "ztp") {
-		warnings = append(warnings, s.overlapWarning())
-		if s.Spec.Replicas > 1 {
-			warnings = append(warnings, s.vipWarning(), s.loadBalancerWarning())
+		warnings = append(warnings, s.clusterWarnings()...)
+	}
+	if s.For("abi", "ipi", "ztp", "agent") {
+		warnings = append(warnings, s.hostWarnings(s.sizeProblem)...)
+	}
+	warnings = append(warnings, s.hostWarnings((*host).efiProblem)...)
+	return slices.DeleteFunc(warnings, func(warning string) bool { return warning == "" })
+}
+
+// hostWarnings returns one warning for all hosts that have the same problem.
+func (s *snippet) hostWarnings(problemOf func(*host) string) (warnings []string) {
+	names := map[string][]string{}
+	for _, h := range s.Hosts {
+		if problem := problemOf(h); problem != "" {
+			names[problem] = append(names[problem], h.Name)
 		}
 	}
-	return slices.DeleteFunc(warnings, func(warning string) bool { return warning == "" })
+	for problem, hosts := range names {
+		warnings = append(warnings, text.Join(hosts, ", ", 10)+": "+problem)
+	}
+	slices.Sort(warnings)
+	return warnings
 }
 
 func (s *snippet) usedWarning() string {
@@ -74,41 +89,6 @@ func (s *snippet) certificateWarning() string {
 		return "verification will fail: the certificate in --ca-file is not valid for " + service.Hostname() + "; see server.tls.hosts"
 	case !s.For("abi", "ipi"):
 		return "this kind has no field for the CA; give it to Ironic as the comment in the output says"
-	default:
-		return ""
-	}
-}
-
-func (s *snippet) overlapWarning() string {
-	for _, subnet := range s.Network.Subnets {
-		if f := families[network.FamilyOf(subnet.Addr())]; subnet.Overlaps(f.Pods) || subnet.Overlaps(f.Services) {
-			return fmt.Sprintf("%s overlaps the printed clusterNetwork or serviceNetwork; change those", subnet)
-		}
-	}
-	return ""
-}
-
-// vipWarning applies to user-managed load balancers too: OpenShift's network operator wants every VIP in a machine network.
-func (s *snippet) vipWarning() string {
-	for _, vip := range s.Network.VIPs {
-		if !s.Network.Contains(vip) {
-			return fmt.Sprintf("the VIP %s is in no subnet of spec.cluster; machineNetwork must list its subnet", vip)
-		}
-	}
-	return ""
-}
-
-// loadBalancerWarning holds the limits of the assisted installer, which abi and ztp use.
-func (s *snippet) loadBalancerWarning() string {
-	switch n := s.Network; {
-	case s.For("ipi"):
-		return ""
-	case !s.UserManaged() && len(n.Subnets) > len(n.Families):
-		return "this installer needs all hosts and VIPs in one subnet unless spec.cluster.loadBalancer is UserManaged"
-	case s.UserManaged() && len(n.Families) > 1:
-		return "this installer may reject a user-managed load balancer in a dual-stack cluster"
-	case s.UserManaged() && s.For("ztp"):
-		return "ClusterInstance has no field for a user-managed load balancer; change the cluster template as the comment in the output says"
 	default:
 		return ""
 	}

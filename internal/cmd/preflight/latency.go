@@ -52,13 +52,19 @@ func (p *Prober) checkLatency(ctx context.Context, plane *v1alpha1.VirtualizedCo
 		return report
 	}
 	for _, result := range p.measureClass(ctx, plane, facts, facts.RootClass()) {
-		if result.Status == preflight.Failed {
-			result = preflight.Warning.Because("%s etcd runs on this root disk unless the guest mounts the etcd disk.", result.Reason).
-				WithFix("install with the manifest from kubevirt-redfish snippets that mounts the etcd disk, or use a faster class for rootDisk")
-		}
-		report = append(report, result)
+		report = append(report, rootDiskResult(result))
 	}
 	return report
+}
+
+// rootDiskResult is for a root disk beside an etcd disk. A slow one is only a warning, because the etcd disk makes up for
+// it with installers that do not measure it.
+func rootDiskResult(result preflight.Result) preflight.Result {
+	if result.Status != preflight.Failed {
+		return result
+	}
+	return preflight.Warning.Because("%s The Agent-based Installer and ZTP refuse such a root disk, even with an etcd disk.", result.Reason).
+		WithFix("use a faster class for rootDisk; with other installers it is enough to mount the etcd disk as kubevirt-redfish snippets shows")
 }
 
 // measureClass runs one Job on each candidate node.

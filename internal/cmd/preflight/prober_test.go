@@ -99,6 +99,14 @@ func TestTheSlowestWriterDecides(t *testing.T) {
 	}
 }
 
+func TestAnEtcdDiskDoesNotExcuseASlowInstallationDisk(t *testing.T) {
+	slow := rootDiskResult(latencyResult([]string{`{"writes": 9, "p99Ms": 25}`}, nil))
+	require.Equal(t, preflight.Warning, slow.Status)
+	require.Contains(t, slow.Reason, "Agent-based Installer and ZTP refuse")
+	require.Regexp(t, "^use a faster class for rootDisk", slow.Fix)
+	require.Equal(t, preflight.Passed, rootDiskResult(latencyResult([]string{`{"writes": 9, "p99Ms": 2}`}, nil)).Status)
+}
+
 func TestAJobIsDeletedWhenTheCommandIsInterrupted(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()

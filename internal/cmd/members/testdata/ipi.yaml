@@ -1,4 +1,5 @@
 # install-config.yaml; add pullSecret and sshKey.
+# The installer serves its ISO with a certificate that it generates, so the BMC server needs datavolume.allow_insecure_tls.
 apiVersion: v1
 metadata:
   name: "east"
