@@ -62,7 +62,7 @@ test-long: ## run all tests that need no lab, at full size
 	$(TEST) $(ALL)
 
 .PHONY: test-lab
-test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-controllers ## run all tests on the lab, a real Kubernetes and KubeVirt control plane
+test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-guides test-lab-controllers ## run all tests on the lab, a real Kubernetes and KubeVirt control plane
 
 .PHONY: test-lab-self
 test-lab-self: ## test the lab itself
@@ -79,6 +79,12 @@ test-lab-contract: ## run the contract tests on the lab, and kubectl against the
 test-lab-flows: ## test the Redfish service on the lab, with feature gates on and off
 	LAB=1 $(TEST) -run ^TestLab ./test/e2e
 	LAB=1 LAB_GATES=off $(TEST) -run '^TestLab(Flows|BootsAnImage|ChangesDiscs)' ./test/e2e
+
+.PHONY: test-lab-guides
+test-lab-guides: ## run the commands of the installer guides on the lab, with feature gates off
+	$(LAB) build
+	$(GO) list -deps -test ./test/e2e ./cmd/kubevirt-redfish >/dev/null # downloads the modules while there is a network
+	HELM=$(HELM) LAB=1 LAB_GATES=off test/e2e/isolate.sh env $(TEST) -run ^TestLabGuides ./test/e2e
 
 .PHONY: test-lab-controllers
 test-lab-controllers: ## test the controllers on the lab, under the race detector

@@ -114,13 +114,14 @@ func (p *localPod) start(t *testing.T) {
 	p.Process = startProcess(t, command, args)
 }
 
-// writeRoot returns a directory with the program and the contents of the mounted volumes.
+// writeRoot returns a directory with the program, the hosts file and the contents of the mounted volumes.
 func (p *localPod) writeRoot(t *testing.T) string {
 	t.Helper()
 	root := t.TempDir()
 	binary, err := buildBinary()
 	require.NoError(t, err)
 	runProgram(t, "install", "-D", binary, filepath.Join(root, entryPoint))
+	runProgram(t, "install", "-D", "/etc/hosts", filepath.Join(root, "etc/hosts"))
 	for _, mount := range p.container.VolumeMounts {
 		require.Empty(t, mount.SubPath)
 		i := slices.IndexFunc(p.Pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })

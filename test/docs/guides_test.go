@@ -1,0 +1,35 @@
+package docs
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// make test-lab-guides runs the commands. This keeps the outline without a lab.
+func TestGuidesLeadFromTheChartToAConnectedAndEjectedCluster(t *testing.T) {
+	for _, page := range []string{"agent.md", "ipi.md", "ztp.md"} {
+		t.Run(page, func(t *testing.T) {
+			steps := readSection(t, "docs/installers/"+page, "Install")
+			for i, number := range findAll(`(?m)^(\d+)\. `, steps) {
+				require.Equal(t, strconv.Itoa(i+1), number, "steps refer to each other by number")
+			}
+			commands := findAll(`(?m)^ *(?:helm|kubevirt-redfish) (install|preflight|snippets|connect|eject) `, strings.Join(codeBlocks(steps, "sh"), ""))
+			require.Equal(t, []string{"install", "preflight", "snippets", "connect", "eject"}, commands)
+		})
+	}
+}
+
+// Nothing of ours fails without these steps, so only the manual can tell users about them.
+func TestProceduresNameWhatMetal3NeedsOrUndoes(t *testing.T) {
+	for name, c := range map[string]struct{ page, section, want string }{
+		"a stopped member is started again":  {"docs/recovery.md", "Replace a member", "`online: false`"},
+		"a rotated password is copied":       {"docs/control-planes.md", "Credentials", "apply the output of `snippets` again"},
+		"subscriptions need another login":   {"docs/installers/metal3.md", "Credentials", "`BMCEventSubscription`"},
+		"an added host is used by a Machine": {"docs/installers/openshift.md", "Add or replace a member", "kind: Machine\n"},
+	} {
+		t.Run(name, func(t *testing.T) { require.Contains(t, readSection(t, c.page, c.section), c.want) })
+	}
+}

@@ -1,0 +1,265 @@
+package e2e
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"fmt"
+	"io"
+	"log"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// standIn does what another program's command would do to the members and to the reader's files.
+func (r *reader) standIn(t *testing.T, command string) {
+	t.Helper()
+	switch command {
+	case "openshift-install agent create image --dir prod":
+		r.createAgentImage(t)
+	case "openshift-install agent wait-for install-complete --dir prod":
+		for _, name := range guideMembers {
+			r.asAdmin(t, name).finishInstall(t, "reboot")
+		}
+		r.startTarget(t, "prod/auth/kubeconfig")
+	case "openshift-install create manifests --dir prod":
+		require.Equal(t, []string{"install-config.yaml"}, r.saveSnippets(t))
+	case "openshift-install create cluster --dir prod":
+		r.createCluster(t)
+		r.startTarget(t, "prod/auth/kubeconfig")
+	case "oc apply -f prod.yaml":
+		r.applyClusterInstance(t)
+	case "oc extract secret/prod-admin-kubeconfig -n prod --keys=kubeconfig --to=.":
+		r.startTarget(t, "kubeconfig")
+	case "oc adm node-image create":
+		require.Contains(t, r.read(t, "nodes-config.yaml"), `hostname: "node-1"`)
+	case "oc apply -f host.yaml":
+		require.Regexp(t, `kind: BareMetalHost\nmetadata:\n  name: "prod-0"\n  namespace: "openshift-machine-api"`, r.read(t, "host.yaml"))
+	case "oc apply -f hosts.yaml":
+		require.Contains(t, r.read(t, "hosts.yaml"), `infraenvs.agent-install.openshift.io: "workers"`)
+	default:
+		require.Regexp(t, `^(oc (create|get|patch|scale|wait)|hcp) `, command, "the test has no stand-in for this command")
+	}
+}
+
+func (r *reader) read(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(r.dir, name))
+	require.NoError(t, err)
+	return string(text)
+}
+
+func (r *reader) write(t *testing.T, name, text string) {
+	t.Helper()
+	path := filepath.Join(r.dir, name)
+	require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))
+	writeFile(t, path, text)
+}
+
+// saveSnippets saves each document in the installation directory, under the name in its first comment.
+func (r *reader) saveSnippets(t *testing.T) (names []string) {
+	t.Helper()
+	for document := range strings.SplitSeq(r.read(t, "snippets.yaml"), "\n---\n") {
+		name := regexp.MustCompile(`^# (\S+\.yaml)`).FindStringSubmatch(document)
+		require.NotNil(t, name, document)
+		r.write(t, "prod/"+name[1], document+"\n")
+		names = append(names, name[1])
+	}
+	return names
+}
+
+// bmcAccess is what an Ironic knows about a host.
+type bmcAccess struct {
+	Address, Username, Password string
+	// ca is empty if it does not verify the server.
+	ca string
+}
+
+// connect waits until the BMC accepts the login.
+func (a bmcAccess) connect(t *testing.T) *testVM {
+	t.Helper()
+	name, found := strings.CutPrefix(a.Address, guideBMCAddress(""))
+	require.True(t, found, a.Address)
+	config := &tls.Config{RootCAs: x509.NewCertPool(), InsecureSkipVerify: a.ca == ""}
+	config.RootCAs.AppendCertsFromPEM([]byte(a.ca))
+	client := &http.Client{Transport: loginTransport{a.Username, a.Password, &http.Transport{TLSClientConfig: config}}}
+	vm := &testVM{Product: &Product{URL: "https://" + guideHost, http: client}, namespace: guideNamespace, name: name, virt: lab.virt, kube: lab.kube}
+	vm.waitVisible(t)
+	return vm
+}
+
+func guideBMCAddress(name string) string {
+	return "redfish-virtualmedia+https://" + guideHost + "/redfish/v1/Systems/" + guideNamespace + "." + name
+}
+
+func (r *reader) asAdmin(t *testing.T, name string) *testVM {
+	t.Helper()
+	password := readSecret(t, markers.Product, "kubevirt-redfish-admin")["password"]
+	return bmcAccess{guideBMCAddress(name), "admin", password, r.read(t, "bmc.crt")}.connect(t)
+}
+
+// register connects to a member, and gives its ISO a guest agent, as RHCOS has. The administrator waits for the server
+// to load the member's credentials, because failed logins with those would lock them out.
+func (r *reader) register(t *testing.T, a bmcAccess) *testVM {
+	t.Helper()
+	r.asAdmin(t, strings.TrimPrefix(a.Address, guideBMCAddress("")))
+	vm := a.connect(t)
+	kubectl(t, "patch", "vm", vm.name, "-n", guideNamespace, "--type=merge", "-p", "spec: {template: {metadata: {annotations: {"+guest.KeyAgent+": always}}}}")
+	return vm
+}
+
+// installConfigHosts returns the BMCs in install-config.yaml, and its CA.
+func (r *reader) installConfigHosts(t *testing.T) (hosts []bmcAccess, ca string) {
+	t.Helper()
+	var config struct {
+		Platform struct {
+			Baremetal struct {
+				BMCVerifyCA string
+				Hosts       []struct{ BMC bmcAccess }
+			}
+		}
+	}
+	require.NoError(t, yaml.Unmarshal([]byte(r.read(t, "prod/install-config.yaml")), &config))
+	for _, host := range config.Platform.Baremetal.Hosts {
+		hosts = append(hosts, host.BMC)
+	}
+	require.Len(t, hosts, len(guideMembers))
+	return hosts, config.Platform.Baremetal.BMCVerifyCA
+}
+
+// newInstallerServer serves an installer that writes the disk and then waits. It is not started yet.
+func newInstallerServer(t *testing.T) *httptest.Server {
+	t.Helper()
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = io.WriteString(w, "GUEST-CONTENT installer after=1s then=stay\n")
+	}))
+	server.Config.ErrorLog = log.New(io.Discard, "", 0)
+	t.Cleanup(server.Close)
+	return server
+}
+
+// createAgentImage also registers the hosts as the new cluster's Ironic will, which gets only the manifests.
+func (r *reader) createAgentImage(t *testing.T) {
+	t.Helper()
+	require.Equal(t, []string{"install-config.yaml", "agent-config.yaml", "openshift/bmc-verify-ca.yaml"}, r.saveSnippets(t))
+	var manifest corev1.ConfigMap
+	require.NoError(t, yaml.UnmarshalStrict([]byte(r.read(t, "prod/openshift/bmc-verify-ca.yaml")), &manifest))
+	hosts, _ := r.installConfigHosts(t)
+	for _, host := range hosts {
+		host.ca = manifest.Data["verify_ca.crt"]
+		require.NotEmpty(t, host.ca)
+		r.register(t, host)
+	}
+	images := newInstallerServer(t)
+	require.NoError(t, images.Listener.Close())
+	images.Listener = listen(t, "127.0.0.1:80")
+	images.Start()
+}
+
+// bootWithIronic starts the hosts from an ISO on a self-signed server.
+func (r *reader) bootWithIronic(t *testing.T, hosts []bmcAccess) (vms []*testVM) {
+	t.Helper()
+	ironic := newInstallerServer(t)
+	ironic.StartTLS()
+	for _, host := range hosts {
+		vm := r.register(t, host)
+		response := vm.insert(t, vm.id(), ironic.URL+"/redfish/boot.iso")
+		require.Less(t, response.Status, http.StatusMultipleChoices, response.Text)
+		vm.setOverride(t, "Once", "Cd")
+		vm.reset(t, "On")
+		vms = append(vms, vm)
+	}
+	return vms
+}
+
+// createCluster ends each deployment as Ironic does with an agent that cannot power off.
+func (r *reader) createCluster(t *testing.T) {
+	t.Helper()
+	hosts, ca := r.installConfigHosts(t)
+	require.NotEmpty(t, ca)
+	for i := range hosts {
+		hosts[i].ca = ca
+	}
+	for _, vm := range r.bootWithIronic(t, hosts) {
+		vm.waitInstalled(t)
+		vm.setOverride(t, "Continuous", "Hdd")
+		vm.reset(t, "ForceOff")
+		vm.WaitPower(t, Admin, vm.id(), "Off")
+		vm.reset(t, "On")
+	}
+}
+
+// applyClusterInstance finds the Secrets where the hub's default templates do. The discovery ISO reboots by itself.
+func (r *reader) applyClusterInstance(t *testing.T) {
+	t.Helper()
+	documents := strings.Split(r.read(t, "prod.yaml"), "\n---\n")
+	secrets := map[types.NamespacedName]map[string]string{}
+	for _, document := range documents[1:] {
+		var secret corev1.Secret
+		require.NoError(t, yaml.UnmarshalStrict([]byte(document), &secret))
+		secrets[types.NamespacedName{Namespace: secret.Namespace, Name: secret.Name}] = secret.StringData
+	}
+	var instance struct {
+		Spec struct {
+			ClusterName string
+			Nodes       []struct {
+				BMCAddress         string
+				BMCCredentialsName struct{ Name string }
+			}
+		}
+	}
+	require.NoError(t, yaml.Unmarshal([]byte(documents[0]), &instance))
+	var hosts []bmcAccess
+	for _, node := range instance.Spec.Nodes {
+		login := secrets[types.NamespacedName{Namespace: instance.Spec.ClusterName, Name: node.BMCCredentialsName.Name}]
+		hosts = append(hosts, bmcAccess{Address: node.BMCAddress, Username: login["username"], Password: login["password"]})
+	}
+	for _, vm := range r.bootWithIronic(t, hosts) {
+		vm.finishInstall(t, "reboot")
+	}
+}
+
+// startTarget makes the lab the target cluster too. Each member joins it as a node once it runs from its disk.
+func (r *reader) startTarget(t *testing.T, kubeconfig string) {
+	t.Helper()
+	var kubelets sync.WaitGroup
+	t.Cleanup(kubelets.Wait)
+	for _, name := range guideMembers {
+		member := r.asAdmin(t, name)
+		eventually(t, name+" boots from its disk", func() bool { return strings.HasSuffix(member.bootHistory(t), ":root") })
+		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"node-role.kubernetes.io/control-plane": ""}}}
+		node.Status.NodeInfo.SystemUUID = member.system(t)["UUID"].(string)
+		_, err := lab.kube.CoreV1().Nodes().Create(t.Context(), node, metav1.CreateOptions{})
+		require.NoError(t, err)
+		kubelets.Go(func() { keepReady(t.Context(), name) })
+	}
+	r.write(t, kubeconfig, kubectl(t, "config", "view", "--flatten"))
+}
+
+// keepReady sends a node's heartbeats. The next one makes up for one that fails.
+func keepReady(ctx context.Context, node string) {
+	for ctx.Err() == nil {
+		patch := fmt.Appendf(nil, `{"status": {"conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": %q}]}}`, time.Now().UTC().Format(time.RFC3339))
+		_, _ = lab.kube.CoreV1().Nodes().PatchStatus(ctx, node, patch)
+		select {
+		case <-ctx.Done():
+		case <-time.After(5 * time.Second):
+		}
+	}
+}

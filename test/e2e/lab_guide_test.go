@@ -1,0 +1,220 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+)
+
+const (
+	// isolatedVariable is set by isolate.sh.
+	isolatedVariable = "LAB_ISOLATED"
+	// guideNamespace and guideHost are those of the guides.
+	guideNamespace, guideHost = "cp1", "redfish.example.com"
+)
+
+var guideMembers = []string{"prod-0", "prod-1", "prod-2"}
+
+// Each guide starts from a cluster without the product. Our commands run in a shell as they are printed, and the test
+// stands in for the other programs.
+func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
+	if os.Getenv(isolatedVariable) == "" {
+		t.Skip("needs its own network namespace: make test-lab-guides")
+	}
+	yieldShippedRole(t)
+	kubectl(t, "apply", "-f", "testdata/guide-crds.yaml")
+	kubectl(t, "wait", "--for=condition=Established", "--timeout", waitTimeout.String(), "-f", "testdata/guide-crds.yaml")
+
+	for page, further := range map[string][]string{"agent.md": nil, "ipi.md": {"openshift.md"}, "ztp.md": {"hosted.md", "metal3.md"}} {
+		t.Run(page, func(t *testing.T) {
+			r := newReader(t)
+			_, steps, _ := strings.Cut(readGuide(t, page), "\n## Install\n")
+			steps, rest, _ := strings.Cut(steps, "\n## ")
+			require.NotContains(t, r.follow(t, steps), "kubevirt-redfish: warning")
+			r.requireInstalled(t)
+
+			r.createWorker(t)
+			r.follow(t, rest)
+			for _, page := range further {
+				r.follow(t, readGuide(t, page))
+			}
+		})
+	}
+}
+
+func readGuide(t *testing.T, page string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("../../docs/installers", page))
+	require.NoError(t, err)
+	return string(text)
+}
+
+// codeBlocks returns the contents of the fenced blocks in a language.
+func codeBlocks(text, language string) (blocks []string) {
+	for _, match := range regexp.MustCompile("(?ms)^ *```"+language+"\n(.*?)^ *```$").FindAllStringSubmatch(text, -1) {
+		blocks = append(blocks, match[1])
+	}
+	return blocks
+}
+
+// reader follows a guide in a directory that has the checkout's manifests.
+type reader struct {
+	dir string
+	env []string
+}
+
+func newReader(t *testing.T) *reader {
+	t.Helper()
+	bin := t.TempDir()
+	r := &reader{dir: t.TempDir()}
+	r.env = []string{"PATH=" + bin + ":" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "KUBECONFIG=" + lab.kubeconfig}
+	manifests, err := filepath.Abs("../../manifests")
+	require.NoError(t, err)
+	require.NoError(t, os.Symlink(manifests, filepath.Join(r.dir, "manifests")))
+
+	product, err := buildBinary()
+	require.NoError(t, err)
+	programs, err := LabPrograms()
+	require.NoError(t, err)
+	helmPath, err := helm.Path()
+	require.NoError(t, err)
+	for name, command := range map[string]string{
+		"kubevirt-redfish": fmt.Sprintf(`%q "$@"`, product),
+		"kubectl":          fmt.Sprintf(`%q kubectl "$@"`, filepath.Join(programs, "controlplane")),
+		// The only change to a command: the lab's CDI downloads from loopback alone, which the server refuses by default.
+		"helm": fmt.Sprintf(`%q "$@" --set 'config.datavolume.sources.networks={127.0.0.1/32}'`, helmPath),
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\nexec "+command+"\n"), 0o700))
+	}
+	t.Cleanup(func() { removeInstallation(t) })
+	return r
+}
+
+// removeInstallation runs after the server and the controller have stopped.
+func removeInstallation(t *testing.T) {
+	t.Helper()
+	if t.Failed() {
+		t.Log(kubectl(t, "get", "vcp,vm", "-A", "-o", `jsonpath={range .items[*]}{.metadata.name} {.metadata.annotations} {.status}{"\n"}{end}`))
+	}
+	runHelm(t, markers.Product, "uninstall", markers.Product, "--ignore-not-found")
+	for name := range strings.FieldsSeq(kubectl(t, "get", "vcp", "-n", guideNamespace, "-o", "name")) {
+		kubectl(t, "patch", name, "-n", guideNamespace, "--type=merge", "-p", "metadata: {finalizers: null}")
+	}
+	kubectl(t, "delete", "namespace", guideNamespace, markers.Product, "--ignore-not-found")
+	kubectl(t, "delete", "-f", chartDir+"/files/crd", "-f", "../../manifests/examples/target-reader.yaml", "--ignore-not-found")
+	kubectl(t, append([]string{"delete", "nodes", "--ignore-not-found"}, guideMembers...)...)
+}
+
+// follow runs every shell command in text, and returns the standard error of ours.
+func (r *reader) follow(t *testing.T, text string) (stderr string) {
+	t.Helper()
+	script := strings.ReplaceAll(strings.Join(codeBlocks(text, "sh"), ""), "\\\n", "")
+	for line := range strings.Lines(script) {
+		words := strings.Fields(line)
+		command := strings.Join(words, " ")
+		t.Log(command)
+		if !slices.Contains([]string{"helm", "kubectl", "kubevirt-redfish"}, words[0]) {
+			r.standIn(t, command)
+			continue
+		}
+		stderr += r.run(t, line)
+		if strings.HasPrefix(command, "helm install ") {
+			startInstallation(t)
+		}
+	}
+	return stderr
+}
+
+// run requires a shell command to succeed, and returns its standard error.
+func (r *reader) run(t *testing.T, line string) string {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), 5*waitTimeout) // members need a minute to stabilize
+	defer cancel()
+	var stdout, stderr strings.Builder
+	command := exec.CommandContext(ctx, "bash", "-euo", "pipefail", "-c", line)
+	command.Dir, command.Env = r.dir, r.env
+	command.Stdout, command.Stderr = &stdout, &stderr
+	err := command.Run()
+	require.NoError(t, err, "%s%s%s", line, &stdout, &stderr)
+	return stderr.String()
+}
+
+// startInstallation does the work of the kubelet and of OpenShift's router.
+func startInstallation(t *testing.T) {
+	t.Helper()
+	server := newLocalPod(t, markers.Product, "kubevirt-redfish").run(t)
+	controller := newLocalPod(t, markers.Product, "kubevirt-redfish-controller")
+	routeGuard(t, `{"service": null, "url": "https://`+controller.behind(t, guardName)+`"}`)
+	controller.run(t)
+
+	route := kubectl(t, "get", "routes", "-n", markers.Product, "-o", "jsonpath={.items[0].spec['host', 'tls.termination', 'to.name']}")
+	require.Equal(t, guideHost+" passthrough kubevirt-redfish", route)
+	backend := server.behind(t, "kubevirt-redfish")
+	router := listen(t, "127.0.0.1:443")
+	go func() {
+		for {
+			client, err := router.Accept()
+			if err != nil {
+				return
+			}
+			go forward(t.Context(), client, backend)
+		}
+	}()
+}
+
+func listen(t *testing.T, address string) net.Listener {
+	t.Helper()
+	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", address)
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = listener.Close() })
+	return listener
+}
+
+// forward returns when either side has closed its connection.
+func forward(ctx context.Context, client net.Conn, address string) {
+	defer func() { _ = client.Close() }()
+	server, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+	if err != nil {
+		return
+	}
+	go func() {
+		_, _ = io.Copy(server, client)
+		_ = server.Close()
+	}()
+	_, _ = io.Copy(client, server)
+}
+
+// requireInstalled requires healthy members that ran the installer once, a connected target cluster, and empty drives.
+func (r *reader) requireInstalled(t *testing.T) {
+	t.Helper()
+	kubectl(t, "wait", "vcp/prod", "-n", guideNamespace, "--timeout", waitTimeout.String(), "--for", "jsonpath={.status.healthyMembers}=3")
+	require.Equal(t, "prod-target", kubectl(t, "get", "vcp/prod", "-n", guideNamespace, "-o", "jsonpath={.spec.health.target.secretName}"))
+	for _, name := range guideMembers {
+		member := r.asAdmin(t, name)
+		require.Regexp(t, `^new:kubevirt-redfish-cd \w+:root$`, member.bootHistory(t), name)
+		require.Equal(t, false, member.Get(t, Admin, cdURI(member.id()))["Inserted"], name)
+	}
+}
+
+// createWorker applies the VM that the guides link to, with the credentials that they ask for.
+func (r *reader) createWorker(t *testing.T) {
+	t.Helper()
+	writeFile(t, filepath.Join(r.dir, "worker.yaml"), codeBlocks(readGuide(t, "metal3.md"), "yaml")[0])
+	r.run(t, "kubectl apply -f worker.yaml")
+	credentials := codeBlocks(readGuide(t, "../vm-credentials.md"), "sh")[0]
+	r.run(t, "BMC_PASSWORD='correct horse'\n"+strings.ReplaceAll(credentials, "node-0", "node-1"))
+	require.Empty(t, r.run(t, "kubevirt-redfish snippets agent -n cp1 -l role=worker --bmc-url https://"+guideHost+" --insecure"))
+}
