@@ -2,7 +2,6 @@ package kubevirt
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -35,11 +34,7 @@ func (b *Backend) recordEFIStore(ctx context.Context, m *model.Machine) error {
 	if stored == nil || m.RecordedEFIStore().Version > model.EFIStoreVersion {
 		return nil
 	}
-	value, err := json.Marshal(stored)
-	if err != nil {
-		return fmt.Errorf("failed to encode annotation %s: %w", markers.EFIStore, err)
-	}
-	return b.recordObservation(ctx, m, markers.EFIStore, string(value))
+	return b.recordObservation(ctx, m, markers.EFIStore, stored.String())
 }
 
 // recordObservation writes an annotation that no request asked for. VMs that are not exposed are left alone.

@@ -180,6 +180,8 @@ type Firmware struct {
 	SecureBoot bool   // enabled in the VM spec; requires UEFI
 	SecureNow  bool   // enabled in the running VMI
 	Version    string // shown as BiosVersion
+	// StaysSecure is true if a client has cleared SecureBoot, but the firmware cannot follow and keeps enforcing it.
+	StaysSecure bool
 }
 
 // Processors is the CPU topology. Unknown counts are zero.

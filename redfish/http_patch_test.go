@@ -137,6 +137,19 @@ func patchFailures() map[string]failureCase {
 	}
 }
 
+func TestResponseSaysThatSecureBootStaysEnabled(t *testing.T) {
+	f := newBackend()
+	f.machines[0].Firmware = redfish.Firmware{UEFI: true, SecureNow: true, StaysSecure: true}
+	s := redfish.New(options(f))
+	resp := serve(s, patch(node0+"/SecureBoot", `{"SecureBootEnable":false}`))
+	require.Equal(t, http.StatusOK, resp.Code, resp.Body.String())
+	for _, part := range []string{`"SecureBootEnable":false`, `"SecureBootCurrentBoot":"Enabled"`, `"SecureBootMode":"UserMode"`, "keeps Secure Boot enabled"} {
+		require.Contains(t, resp.Body.String(), part)
+	}
+	written := serve(s, patch(node0+"/SecureBoot", resp.Body.String()))
+	require.Equal(t, http.StatusOK, written.Code, "a client may write back what it has read: %s", written.Body)
+}
+
 func TestPatchAcceptsIfMatchForms(t *testing.T) {
 	s := redfish.New(options(newBackend()))
 	etag := serve(s, get("operator", node0)).Header().Get("ETag")

@@ -216,13 +216,14 @@ func (c *Change) biosSetters() writable {
 
 type secureBoot struct {
 	head
-	Enable      bool     `json:"SecureBootEnable"`
-	CurrentBoot string   `json:"SecureBootCurrentBoot"`
-	Mode        string   `json:"SecureBootMode"`
-	Writeable   []string `json:"@Redfish.WriteableProperties"`
+	Enable      bool      `json:"SecureBootEnable"`
+	EnableInfo  []Message `json:"SecureBootEnable@Message.ExtendedInfo,omitempty"`
+	CurrentBoot string    `json:"SecureBootCurrentBoot"`
+	Mode        string    `json:"SecureBootMode"`
+	Writeable   []string  `json:"@Redfish.WriteableProperties"`
 }
 
-// secureBootResource exists only with UEFI. Keys are enrolled exactly when the VM spec enables Secure Boot.
+// secureBootResource exists only with UEFI. Keys are enrolled exactly when the next guest gets Secure Boot.
 func secureBootResource(_ *Service, m *System, _ map[string]string) (resource, error) {
 	if !m.Firmware.UEFI {
 		return nil, ErrNotFound
@@ -232,13 +233,25 @@ func secureBootResource(_ *Service, m *System, _ map[string]string) (resource, e
 		Enable: m.Firmware.SecureBoot, CurrentBoot: "Disabled", Mode: "SetupMode",
 		Writeable: new(Change).secureBootSetters().names(""),
 	}
-	if m.Firmware.SecureBoot {
+	if m.Firmware.SecureBoot || m.Firmware.StaysSecure {
 		body.Mode = "UserMode"
+	}
+	if m.Firmware.StaysSecure {
+		body.EnableInfo = []Message{staysSecureMessage()}
 	}
 	if m.Firmware.SecureNow {
 		body.CurrentBoot = "Enabled"
 	}
 	return body, nil
+}
+
+// staysSecureMessage is part of the resource, so that the response to the PATCH has it.
+func staysSecureMessage() Message {
+	m := newMessage(MsgGeneralError, nil)
+	m.Message = "The setting is stored, but the firmware keeps Secure Boot enabled, also at the next start."
+	m.Resolution = "See the conditions in the Status of the System."
+	m.Severity, m.MessageSeverity = HealthWarning, HealthWarning
+	return m
 }
 
 // patchSecureBoot changes secure boot for the next start.

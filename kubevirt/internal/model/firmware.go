@@ -14,9 +14,18 @@ type EFIStore struct {
 	SecureBoot bool   `json:"secureBoot"`
 	// Assumed says that SecureBoot comes from a later VMI than the one that created the store.
 	Assumed bool `json:"assumed,omitempty"`
+	// DisableRequested says that a client has cleared SecureBootEnable, which the store ignores. If the store was not
+	// known at that time, PVC is empty.
+	DisableRequested bool `json:"disableRequested,omitempty"`
 }
 
 const EFIStoreVersion = 1
+
+// String returns the annotation's value.
+func (s EFIStore) String() string { return annotationValue(&s) }
+
+// isUnboundRequest reports whether the request to disable Secure Boot applies to whichever store the VM has.
+func (s EFIStore) isUnboundRequest() bool { return s.DisableRequested && s.PVC == "" }
 
 // RecordedEFIStore parses the annotation. It returns the zero value if that is absent or malformed.
 func (m *Machine) RecordedEFIStore() EFIStore {
@@ -37,7 +46,10 @@ func (m *Machine) CurrentEFIStore() *EFIStore {
 	switch {
 	case current.Version == EFIStoreVersion && (current.PVC == m.StatePVC.UID || migrated):
 	case running:
-		current = EFIStore{Version: EFIStoreVersion, SecureBoot: m.VMI.Hardware.SecureBoot, Assumed: m.StatePVC.Created.Before(m.VMI.Created)}
+		current = EFIStore{
+			Version: EFIStoreVersion, SecureBoot: m.VMI.Hardware.SecureBoot, Assumed: m.StatePVC.Created.Before(m.VMI.Created),
+			DisableRequested: current.isUnboundRequest(),
+		}
 	default:
 		return nil
 	}
@@ -66,6 +78,17 @@ func (m *Machine) FixedSecureBoot() *bool {
 	default:
 		return nil
 	}
+}
+
+// StaysSecure reports whether a client has disabled Secure Boot although the store keeps it enabled.
+func (m *Machine) StaysSecure() bool {
+	if fixed := m.FixedSecureBoot(); fixed == nil || !*fixed || !m.FirmwareSource().EFI {
+		return false
+	}
+	if stored := m.CurrentEFIStore(); stored != nil {
+		return stored.DisableRequested
+	}
+	return m.RecordedEFIStore().isUnboundRequest()
 }
 
 func (m *Machine) SecureBootRemedy() string {

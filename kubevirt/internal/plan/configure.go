@@ -20,6 +20,7 @@ func Configure(m *model.Machine, change redfish.Change, caps model.Capabilities)
 	}
 	patch.Spec = append(patch.Spec, assetTagOps(&m.VM.Template, change.AssetTag)...)
 	patch.setIndicator(m, change.Indicator)
+	patch.setSecureBootRequest(m, change.SecureBoot)
 	return patch, nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -19,7 +20,7 @@ func configureFirmware(m *model.Machine, change redfish.Change) ([]Operation, er
 	efi, secure := requestedFirmware(old, fixed, change)
 	architecture := cmp.Or(m.VM.Template.Architecture, model.ArchitectureAMD64)
 	switch {
-	case efi && change.SecureBoot != nil && fixed != nil && secure != *fixed:
+	case efi && change.SecureBoot != nil && fixed != nil && *change.SecureBoot && !*fixed:
 		return nil, Conflict(m.SecureBootRemedy())
 	case efi == old.EFI && secure == old.SecureBoot:
 		return nil, nil
@@ -37,7 +38,25 @@ func configureFirmware(m *model.Machine, change redfish.Change) ([]Operation, er
 	return ops, nil
 }
 
+// setSecureBootRequest records or withdraws a request to disable a Secure Boot that the store keeps enabled. Ironic
+// sends one at each teardown. It fails the teardown on an error, and newer releases reboot the guest and wait if
+// SecureBootEnable does not read back.
+func (p *Patch) setSecureBootRequest(m *model.Machine, enable *bool) {
+	if enable == nil {
+		return
+	}
+	record, fixed := m.RecordedEFIStore(), m.FixedSecureBoot()
+	requested := !*enable && m.FirmwareSource().EFI && fixed != nil && *fixed
+	if record.Version > model.EFIStoreVersion || !requested && !record.DisableRequested {
+		return
+	}
+	next := cmp.Or(m.CurrentEFIStore(), &model.EFIStore{Version: model.EFIStoreVersion, SecureBoot: true, Assumed: true})
+	next.DisableRequested = requested
+	p.SetAnnotation(m, markers.EFIStore, next.String())
+}
+
 // requestedFirmware applies the change to the spec's firmware. A return to UEFI gets the fixed Secure Boot state, if any.
+// If that is enabled, the spec keeps it, so that KubeVirt goes on choosing the firmware that suits the store.
 func requestedFirmware(old *model.Hardware, fixed *bool, change redfish.Change) (efi, secure bool) {
 	efi, secure = old.EFI, old.SecureBoot
 	if change.UEFI != nil && *change.UEFI != efi {
@@ -45,7 +64,7 @@ func requestedFirmware(old *model.Hardware, fixed *bool, change redfish.Change) 
 		secure = efi && fixed != nil && *fixed
 	}
 	if change.SecureBoot != nil {
-		secure = *change.SecureBoot
+		secure = *change.SecureBoot || efi && secure && fixed != nil && *fixed
 	}
 	return efi, secure
 }

@@ -9,6 +9,9 @@ import (
 
 func secureBootConditions(m *model.Machine) []redfish.Condition {
 	switch h, stored := m.FirmwareSource(), m.CurrentEFIStore(); {
+	case m.StaysSecure():
+		message := "SecureBootEnable is false, but Secure Boot stays enabled. " + m.SecureBootRemedy() + " Then set SecureBootEnable again."
+		return []redfish.Condition{newCondition(redfish.HealthWarning, message, time.Time{})}
 	case stored == nil, !h.Present.Persistent:
 		return nil
 	case stored.SecureBoot != h.SecureBoot:
@@ -19,4 +22,25 @@ func secureBootConditions(m *model.Machine) []redfish.Condition {
 	default:
 		return nil
 	}
+}
+
+// bootEntryConditions warn about an installation whose EFI boot entries will not outlast its VMI. That does not depend
+// on rebootPolicy, since every power cycle creates a new VMI.
+func bootEntryConditions(m *model.Machine) []redfish.Condition {
+	b := m.Override()
+	next := b.IsArmed() && !b.TargetsDisk() && losesBootEntries(m.FirmwareSource())
+	current := m.IsActive() && mayRunInstaller(m.VMI) && losesBootEntries(&m.VMI.Hardware)
+	if !next && !current {
+		return nil
+	}
+	return []redfish.Condition{newCondition(redfish.HealthWarning, "The EFI boot entries that an installer creates are lost with the VMI, "+
+		"so the disk boots only if it has the fallback loader in EFI/BOOT. Set efi.persistent in the VirtualMachine.", time.Time{})}
+}
+
+func losesBootEntries(h *model.Hardware) bool { return h.EFI && !h.Present.Persistent }
+
+// mayRunInstaller includes a virtual CD behind the disk, which the firmware reaches while the disk is blank.
+func mayRunInstaller(vmi *model.VMI) bool {
+	order := vmi.Hardware.BootSequence()
+	return len(order) > 0 && order[0].Source != redfish.BootHdd || vmi.GuestPVC(redfish.MediaCd) != ""
 }

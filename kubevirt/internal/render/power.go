@@ -33,6 +33,7 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	}
 	add(bootConditions(m)...)
 	add(secureBootConditions(m)...)
+	add(bootEntryConditions(m)...)
 	return power, status
 }
 

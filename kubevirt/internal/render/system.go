@@ -89,6 +89,8 @@ func firmwareUUID(m *model.Machine, hw *model.Hardware) string {
 func firmwareOf(m *model.Machine, hw *model.Hardware) redfish.Firmware {
 	f := redfish.Firmware{Version: "SeaBIOS"}
 	f.UEFI, f.SecureBoot = m.Firmware()
+	f.StaysSecure = m.StaysSecure()
+	f.SecureBoot = f.SecureBoot && !f.StaysSecure
 	if hw.EFI {
 		f.Version = "edk2"
 	}
