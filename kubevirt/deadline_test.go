@@ -67,6 +67,6 @@ func TestInsertWaitsLessThanASecondForTheImageSource(t *testing.T) {
 		start := time.Now()
 		_, err := s.InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: "http://images.invalid/a.iso"})
 		require.NoError(t, err)
-		require.Equal(t, 800*time.Millisecond, time.Since(start))
+		require.Equal(t, 960*time.Millisecond, time.Since(start), "the probe and the dry run have timed out")
 	})
 }

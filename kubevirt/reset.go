@@ -31,6 +31,11 @@ func (s *system) Reset(ctx context.Context, resetType redfish.ResetType) (redfis
 
 // performReset plans and executes a reset, and plans again after a conflict or a denial that has a fallback.
 func (b *Backend) performReset(ctx context.Context, initial *model.Machine, resetType redfish.ResetType) (task redfish.TaskID, err error) {
+	if plan.StartsVM(initial, resetType, b.client.PowerPermissions(initial.Namespace)) {
+		if initial, err = b.media.RetryImports(ctx, initial); err != nil {
+			return "", err
+		}
+	}
 	id := b.NewID()
 	err = b.client.Retry(ctx, initial, func(m *model.Machine) (retry bool, err error) {
 		if m = b.catchUp(ctx, m, resetType); !m.IsVM(initial.VM.UID) {

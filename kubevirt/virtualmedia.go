@@ -34,9 +34,7 @@ func (s *system) VerifyMedia(ctx context.Context, device redfish.MediaID, verify
 		if medium == nil {
 			medium = &model.Medium{Version: model.MediumVersion, VM: s.VM.UID, ID: b.NewID(), State: model.MediaEmpty, Since: b.Now().UTC()}
 		}
-		next := *medium
-		next.Verify = &verify
-		return &next
+		return medium.WithVerifySetting(verify)
 	})
 }
 

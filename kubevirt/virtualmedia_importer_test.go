@@ -282,9 +282,8 @@ func TestDeniedImporterNamesTheRequiredPermissions(t *testing.T) {
 			})
 			s.user = "system:serviceaccount:a:b"
 			b, _ := s.startReplicaWith(t, importerMedia())
-			b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
-			m := b.waitFor(t, "node-1", hasCDState(model.MediaFailed))
-			require.Contains(t, m.Medium(redfish.MediaCd).Message, "create and delete on persistentvolumeclaims; list, watch, create and delete on pods")
+			_, err := b.node0(t).InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso", Verify: new(false)})
+			require.ErrorContains(t, err, "create and delete on persistentvolumeclaims; list, watch, create and delete on pods")
 		})
 	}
 }
@@ -333,8 +332,9 @@ func TestImporterRunsTheImageOfTheServerPod(t *testing.T) {
 	images.blockDownload("/slow.iso")
 	options.Unverified, options.Importer.ServerPod = true, types.NamespacedName{Namespace: "default", Name: "server"}
 	b, _ := startClusterWith(t, oldCDIOptions()).startReplicaWith(t, options)
-	b.insert(t, "node-1", images.URL+"/slow.iso")
-	require.Contains(t, b.waitFor(t, "node-1", hasCDState(model.MediaFailed)).Medium(redfish.MediaCd).Message, "datavolume.importer_image")
+	poll.Until(t, func() bool { return b.store.PodsSynced("cp1") }, testwait.Timeout, time.Millisecond)
+	_, err := b.node0(t).InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/slow.iso"})
+	require.ErrorContains(t, err, "datavolume.importer_image")
 
 	b.createObject(t, kubeapi.PodPath("default"), `{"apiVersion":"v1","kind":"Pod","metadata":{"name":"server"},"spec":{"restartPolicy":"Never",
 "containers":[{"name":"proxy","image":"proxy:v1"},{"name":"kubevirt-redfish","image":"server:v7"}]}}`)

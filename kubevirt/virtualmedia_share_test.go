@@ -348,17 +348,17 @@ func TestSharingNeedsPermissionToPatchDataVolumes(t *testing.T) {
 	b.waitForNoVolumes(t)
 }
 
-// After a denial the volume is created within the request, before it is known which VM starts the shared import.
-func TestInsertAfterADeniedCreateIsNotShared(t *testing.T) {
+// Joining creates nothing, so no dry run may refuse it.
+func TestImportIsJoinedWhileCreateIsDenied(t *testing.T) {
 	t.Parallel()
 	images, s := startImageServer(t), startCluster(t)
 	b, _ := s.startReplicaWith(t, sharedMedia())
 	b.insert(t, "node-0", images.URL+"/a.iso")
 	b.waitFor(t, "node-0", hasCDState(model.MediaReady))
-	b.permissions.RecordDenied(kubeapi.CreateDataVolumes, "cp1")
+	s.Faults().Add(sim.Rule{Verb: "create", Resource: "datavolumes", Deny: true})
 	b.insert(t, "node-1", images.URL+"/a.iso")
 	b.waitFor(t, "node-1", hasCDState(model.MediaReady))
-	b.waitForUserCounts(t, 1, 1)
+	b.waitForUserCounts(t, 2)
 	b.eject(t, "node-0")
 	b.eject(t, "node-1")
 	b.waitForNoVolumes(t)

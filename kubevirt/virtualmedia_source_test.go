@@ -261,6 +261,7 @@ func TestImageCredentialsAreInASecretOwnedByTheVolume(t *testing.T) {
 	require.NotContains(t, s.patchBodies(), "s3cret")
 }
 
+// If the dry run has not shown it, the reconciler finds out.
 func TestUnverifiedSourcesNeedANewCDI(t *testing.T) {
 	t.Parallel()
 	for release, state := range map[string]model.MediaState{"1.66": model.MediaReady, "1.65": model.MediaFailed} {
@@ -268,8 +269,9 @@ func TestUnverifiedSourcesNeedANewCDI(t *testing.T) {
 			s := startClusterWith(t, sim.Options{Delays: noDelays(), CDI: release})
 			images := startTLSImageServer(t)
 			b, _ := s.startReplicaWith(t, loopbackMedia)
-			_, err := b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso", Verify: new(false)})
-			require.NoError(t, err)
+			removeFault := s.Faults().Add(sim.Rule{Verb: "create", Resource: "datavolumes", Status: http.StatusInternalServerError})
+			b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
+			removeFault()
 			m := b.waitFor(t, "node-1", hasCDState(state))
 			require.False(t, b.virtualMedia(t, "node-1", redfish.MediaCd).Verify)
 			if state == model.MediaFailed {
@@ -304,8 +306,8 @@ func TestVerifySettingPersistsPerDevice(t *testing.T) {
 	b.waitForNoVolumes(t)
 	s.takeWrites()
 	verify(true)
-	b.insert(t, "node-1", images.URL+"/a.iso")
-	require.False(t, b.systemNamed(t, "node-1").Medium(redfish.MediaCd).Unverified)
+	_, err = b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
+	require.ErrorContains(t, err, "not signed by a trusted CA")
 }
 
 func TestImportSurvivesAConnectionReset(t *testing.T) {
@@ -371,7 +373,8 @@ func TestEnablingVerificationReimportsTheImage(t *testing.T) {
 	images := startTLSImageServer(t)
 	release := images.blockDownload("/slow.iso")
 	medium := redfish.Medium{Image: images.URL + "/slow.iso", Verify: new(true)}
-	b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+	bundle := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: images.Certificate().Raw})
+	b, _ := startCluster(t).startReplicaWith(t, loopbackMedia, withCABundle(string(bundle)))
 	b.insertUnverified(t, redfish.MediaCd, medium)
 	_, err := b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, medium)
 	require.ErrorIs(t, err, redfish.ErrConflict, "the first import is still running")
@@ -413,9 +416,9 @@ func TestMissingCABundleFailsOnlyHTTPSImports(t *testing.T) {
 	options.CertConfigMap = "absent"
 	b, _ := startCluster(t).startReplicaWith(t, options)
 	b.insert(t, "node-1", startImageServer(t).URL+"/a.iso")
-	b.insert(t, "node-2", startTLSImageServer(t).URL+"/a.iso")
 	b.waitFor(t, "node-1", hasCDState(model.MediaReady))
-	require.Contains(t, b.waitFor(t, "node-2", hasCDState(model.MediaFailed)).Medium(redfish.MediaCd).Message, "ConfigMap absent")
+	_, err := b.node0(t).InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: startTLSImageServer(t).URL + "/a.iso"})
+	require.ErrorContains(t, err, "ConfigMap absent")
 }
 
 func TestMaxSizeAppliesToCompressedImages(t *testing.T) {

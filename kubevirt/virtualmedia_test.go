@@ -280,15 +280,12 @@ func TestMediumInANewerFormatIsNotModified(t *testing.T) {
 	require.Empty(t, *patches)
 }
 
-// The first insert fails in its task. Later ones fail in the request, until the permission is granted.
-func TestInsertFailsFastAfterCreateWasDenied(t *testing.T) {
+func TestInsertFailsWhileCreateIsDenied(t *testing.T) {
 	t.Parallel()
 	images := startImageServer(t)
 	s := startCluster(t)
 	allow := s.Faults().Add(sim.Rule{Verb: "create", Resource: "datavolumes", Deny: true})
 	b, _ := s.startReplicaWith(t, loopbackMedia)
-	b.insert(t, "node-1", images.URL+"/a.iso")
-	b.waitFor(t, "node-1", hasCDState(model.MediaFailed))
 	_, err := b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
 	require.ErrorIs(t, err, redfish.ErrForbidden)
 	require.ErrorContains(t, err, "The service has no RBAC permission to create datavolumes in the VM's namespace")

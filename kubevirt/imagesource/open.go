@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -115,10 +116,13 @@ func (i *Image) Close() error {
 	return err
 }
 
-// scrubError returns an [Unusable] unchanged and applies [Scrub] to any other error.
+// scrubError returns an [Unusable] or a certificate error, which have no URL, and applies [Scrub] to any other error.
 func scrubError(err error) error {
 	if permanent := (*Unusable)(nil); errors.As(err, &permanent) {
 		return permanent
+	}
+	if rejected, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
+		return rejected
 	}
 	return errors.New(Scrub(err.Error()))
 }

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
-	"crypto/tls"
-	"crypto/x509"
 	"encoding/hex"
 	"errors"
 	"io"
@@ -16,7 +14,6 @@ import (
 	"path"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 )
 
@@ -82,7 +79,8 @@ func (f Found) Fingerprint() string {
 const maxRedirects = 10
 
 // Probe inspects the source until ctx ends. An [Unusable] is permanent. Any other error means only that the probe failed
-// from this process.
+// from this process. It is a [crypto/tls.CertificateVerificationError] if the source was reached without a proxy and its
+// certificate failed verification.
 func (p *Prober) Probe(ctx context.Context, s Source) (Found, error) {
 	u, err := p.Policy.parse(s.URL)
 	if err != nil {
@@ -118,56 +116,6 @@ func (p *Prober) checkResolved(ctx context.Context, host string) error {
 		}
 	}
 	return nil
-}
-
-// newClient returns an HTTP client that enforces the policy.
-func (p *Prober) newClient(s Source) (client *http.Client, closeIdle func()) {
-	tlsConfig := &tls.Config{InsecureSkipVerify: s.Unverified} //nolint:gosec // what the client or the configuration asks for
-	if len(s.Roots) > 0 {
-		if tlsConfig.RootCAs, _ = x509.SystemCertPool(); tlsConfig.RootCAs == nil {
-			tlsConfig.RootCAs = x509.NewCertPool()
-		}
-		tlsConfig.RootCAs.AppendCertsFromPEM(s.Roots)
-	}
-	direct := &http.Transport{TLSClientConfig: tlsConfig, DialContext: p.Policy.Dial, DisableCompression: true, DisableKeepAlives: true}
-	proxied := &http.Transport{TLSClientConfig: tlsConfig, Proxy: p.Proxy, DisableCompression: true, DisableKeepAlives: true}
-	client = &http.Client{
-		Transport: roundTripper(func(r *http.Request) (*http.Response, error) {
-			if p.Proxy != nil {
-				if proxy, err := p.Proxy(r); proxy != nil || err != nil {
-					return proxied.RoundTrip(r)
-				}
-			}
-			return direct.RoundTrip(r)
-		}),
-		CheckRedirect: func(r *http.Request, via []*http.Request) error {
-			if len(via) >= maxRedirects {
-				return unusable("The source redirects too often.")
-			}
-			if _, err := p.Policy.parse(r.URL.String()); err != nil {
-				return err
-			}
-			return p.checkResolved(r.Context(), r.URL.Hostname())
-		},
-	}
-	return client, func() { direct.CloseIdleConnections(); proxied.CloseIdleConnections() }
-}
-
-// Dial checks the address that it actually connects to, which defeats DNS rebinding. Use it for transports without a
-// proxy.
-func (p *Policy) Dial(ctx context.Context, network, target string) (net.Conn, error) {
-	host, _, err := net.SplitHostPort(target)
-	if err != nil {
-		return nil, err
-	}
-	dialer := net.Dialer{Control: func(_, address string, _ syscall.RawConn) error {
-		remote, err := netip.ParseAddrPort(address)
-		if err != nil {
-			return err
-		}
-		return p.checkAddress(host, remote.Addr())
-	}}
-	return dialer.DialContext(ctx, network, target)
 }
 
 // probe sends HEAD and falls back to a ranged GET, because servers may reject HEAD, omit the length or return an error
@@ -309,10 +257,6 @@ func isCompressed(urlPath string) bool {
 		return false
 	}
 }
-
-type roundTripper func(*http.Request) (*http.Response, error)
-
-func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
 // Deprecated: Use [Prober.Probe].
 func (p *Prober) Look(ctx context.Context, s Source) (Found, error) { return p.Probe(ctx, s) }

@@ -2,6 +2,7 @@ package imagesource
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/pem"
 	"errors"
 	"net"
@@ -164,6 +165,22 @@ func TestCredentialsAndCertificates(t *testing.T) {
 			require.Equal(t, tc.size, found.Size)
 		})
 	}
+}
+
+// A proxy may present a certificate of its own, which says nothing about the source's.
+func TestCertificateErrorIsTypedOnlyWithoutAProxy(t *testing.T) {
+	server := httptest.NewTLSServer(http.HandlerFunc(serveImage))
+	defer server.Close()
+	source := Source{URL: server.URL + "/a.iso?token=s3cret"}
+	_, err := probeWithTimeout(t, NewProber(Options{Policy: Policy{Loopback: true}}), source)
+	require.ErrorAs(t, err, new(*tls.CertificateVerificationError))
+	require.NotErrorAs(t, err, new(*Unusable), "the caller may not have the importer's CAs")
+	require.NotContains(t, err.Error(), "s3cret")
+
+	proxy := func(*http.Request) (*url.URL, error) { return url.Parse(server.URL) }
+	_, err = probeWithTimeout(t, NewProber(Options{Policy: Policy{Loopback: true}, Proxy: proxy}), source)
+	require.ErrorContains(t, err, "x509")
+	require.NotErrorAs(t, err, new(*tls.CertificateVerificationError))
 }
 
 // A 401 is permanent only if that server received the credentials.

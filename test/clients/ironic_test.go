@@ -1,10 +1,16 @@
 package clients
 
 import (
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // One Ironic serves all subtests, because it is slow to start.
@@ -17,6 +23,10 @@ func TestIronic(t *testing.T) {
 	t.Run("inspection", i.testInspection)
 	t.Run("live ISO", i.testLiveISO)
 	t.Run("boot mode and secure boot", i.testFirmware)
+	t.Run("secure boot with persistent variables", i.testPersistentSecureBoot)
+	t.Run("secure boot that the variables lack", i.testUnavailableSecureBoot)
+	t.Run("self-signed image server", i.testSelfSignedImage)
+	t.Run("failed import", i.testFailedImport)
 	t.Run("indicator", i.testIndicator)
 	t.Run("BIOS registry", i.testBIOSRegistry)
 	t.Run("guest ignores ACPI", i.testIgnoredACPI)
@@ -99,6 +109,90 @@ func (i *ironic) testFirmware(t *testing.T) {
 	n.change(t, "power", "power on")
 	n.waitBoots(t, "root", "root")
 	require.False(t, n.vmi(t).IsBootloaderEFI())
+}
+
+func persistentEFI(secureBoot bool) vmOption {
+	return func(vm *virtv1.VirtualMachine) {
+		domain := &vm.Spec.Template.Spec.Domain
+		domain.Firmware.Bootloader.EFI = &virtv1.EFI{SecureBoot: &secureBoot, Persistent: new(true)}
+		domain.Features = &virtv1.Features{SMM: &virtv1.FeatureState{}}
+	}
+}
+
+// Ironic disables Secure Boot at each teardown, which the variables of the first start do not follow.
+func (i *ironic) testPersistentSecureBoot(t *testing.T) {
+	n := i.enroll(t, newMachine(t, persistentEFI(true)))
+	n.provision(t, "provide", "available")
+	deploy := func(boots ...string) {
+		n.set(t, "/instance_info", object{"boot_iso": serveISO(t, "live"), "capabilities": object{"secure_boot": "true"}})
+		n.provision(t, "active", "active")
+		n.waitBoots(t, boots...)
+		require.True(t, hasSecureBoot(n.vmi(t).Spec))
+		require.Equal(t, true, n.get(t, systemPath+"/SecureBoot").at("SecureBootEnable"))
+	}
+	deploy("cd")
+	n.provision(t, "deleted", "available")
+	n.requireOff(t)
+	require.Equal(t, false, n.get(t, systemPath+"/SecureBoot").at("SecureBootEnable"), "newer releases wait for this value")
+
+	n.change(t, "power", "power on")
+	n.waitBoots(t, "cd", "root")
+	poll.Until(t, func() bool { return n.get(t, systemPath).at("PowerState") == "On" }, waitTimeout, pollInterval)
+	require.Equal(t, "Enabled", n.get(t, systemPath+"/SecureBoot").at("SecureBootCurrentBoot"))
+	deploy("cd", "root", "cd")
+}
+
+func (i *ironic) testUnavailableSecureBoot(t *testing.T) {
+	n := i.enroll(t, newMachine(t, persistentEFI(false), running))
+	n.call(t, "PUT /states/secure_boot", object{"target": true})
+	require.Contains(t, n.waitIdle(t).at("last_error"), "persistent EFI variables")
+	require.Equal(t, false, n.get(t, systemPath+"/SecureBoot").at("SecureBootEnable"))
+}
+
+// Ironic reads no task, so only a refused request can tell it why the image will not boot.
+func (i *ironic) testSelfSignedImage(t *testing.T) {
+	n := i.enroll(t, newMachine(t))
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	server.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, slog.LevelError)
+	server.StartTLS()
+	t.Cleanup(server.Close)
+	n.provision(t, "provide", "available")
+	n.set(t, "/instance_info", object{"boot_iso": server.URL + "/boot.iso"})
+	n.call(t, "PUT /states/provision", object{"target": "active"})
+	poll.Until(t, func() bool { return n.waitIdle(t).at("provision_state") != "deploying" }, waitTimeout, pollInterval)
+	state := n.waitIdle(t)
+	require.Equal(t, "deploy failed", state.at("provision_state"))
+	require.Contains(t, state.at("last_error"), "datavolume.allow_insecure_tls")
+	require.Empty(t, n.boots(t))
+}
+
+// Ironic does not insert the image again, but it repeats the power-on of a node that should be on.
+func (i *ironic) testFailedImport(t *testing.T) {
+	n := i.enroll(t, newMachine(t))
+	var repaired atomic.Bool
+	image, deployed := serveISO(t, "live"), make(chan struct{})
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		isProbe := r.Method == http.MethodHead || r.Header.Get("Range") != ""
+		if !isProbe && !repaired.Load() {
+			select { // Ironic must first see that the system powers on
+			case <-deployed:
+			case <-r.Context().Done():
+			}
+			http.NotFound(w, r)
+			return
+		}
+		http.Redirect(w, r, image, http.StatusFound)
+	}))
+	t.Cleanup(server.Close)
+	n.provision(t, "provide", "available")
+	n.set(t, "/instance_info", object{"boot_iso": server.URL + "/boot.iso"})
+	n.provision(t, "active", "active")
+	close(deployed)
+	n.waitOff(t)
+	require.Empty(t, n.boots(t))
+	repaired.Store(true)
+	n.change(t, "power", "power on")
+	n.waitBoots(t, "cd")
 }
 
 func (i *ironic) testIndicator(t *testing.T) {

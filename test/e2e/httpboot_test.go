@@ -228,7 +228,9 @@ func TestFailedHTTPBootImportKeepsTheVMOff(t *testing.T) {
 	b := startHTTPBootVM(t, nil)
 	b.setBoot(t, httpBoot("Once", b.images.URL+"/vanishing.iso"))
 	b.waitCd(t, httpBootID, "Disabled")
-	require.Equal(t, http.StatusConflict, b.Reset(t, Admin, httpBootID, "On").Status)
+	require.Equal(t, http.StatusAccepted, b.Reset(t, Admin, httpBootID, "On").Status, "the probe passes, so the import is retried")
+	b.waitCd(t, httpBootID, "Disabled")
+	require.Equal(t, "Off", b.Power(t, Admin, httpBootID))
 	b.setBoot(t, bootSettings{"HttpBootUri": b.images.URL + "/a.iso"})
 	b.startFrom(t, markers.CdDisk)
 }

@@ -116,7 +116,9 @@ func TestLabStartDoesNotHangOnMissingMedia(t *testing.T) {
 		b.reset(t, "On")
 		p.waitCd(t, id, "Disabled")
 		require.Contains(t, s.waitStatus(t, p, id, "Off Enabled Warning"), "404")
-		require.Equal(t, http.StatusConflict, p.Reset(t, Admin, id, "On").Status)
+		require.Equal(t, http.StatusAccepted, p.Reset(t, Admin, id, "On").Status, "the probe passes, so the import is retried")
+		p.waitCd(t, id, "Disabled")
+		require.Contains(t, s.waitStatus(t, p, id, "Off Enabled Warning"), "404")
 
 		require.Equal(t, http.StatusAccepted, p.insert(t, id, web.URL+"/slow/agent.iso").Status)
 		p.waitCd(t, id, "Enabled")

@@ -92,10 +92,9 @@ func testLibvirtError(t *testing.T, c *cluster) {
 func testUntrustedCertificate(t *testing.T, c *cluster) {
 	v := c.newVM(t, vmOptions{})
 	v.call(http.MethodPatch, "VirtualMedia/Cd", object{"VerifyCertificate": true})
-	task := await(t, "the end of the task", v.insert(object{"Image": c.httpsISO}), taskEnded)
-	require.Equal(t, "Exception", task.TaskState)
-	require.True(t, task.Messages.mention("x509"), "%+v", task.Messages)
-	await(t, "the cause in Status", v.cd, unhealthyBecause("x509"))
+	status, body := v.request(http.MethodPost, "VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", object{"Image": c.httpsISO})
+	require.Equal(t, http.StatusBadRequest, status, body)
+	require.Contains(t, body, "not signed by a trusted CA")
 }
 
 func unhealthyBecause(cause string) func(resource) bool {

@@ -59,8 +59,11 @@ func Send(ctx context.Context, request *rest.Request, body, result any) error {
 }
 
 // CreateCore creates an object of the core API group and decodes the response into result.
-func (c *Clients) CreateCore(ctx context.Context, path string, object, result any) error {
+func (c *Clients) CreateCore(ctx context.Context, path string, object, result any, dryRun ...string) error {
 	request := c.Kube.CoreV1().RESTClient().Post().AbsPath(path)
+	for _, value := range dryRun {
+		request.Param("dryRun", value)
+	}
 	return Send(ctx, request.SetHeader("Content-Type", "application/json").SetHeader("Accept", "application/json"), object, result)
 }
 

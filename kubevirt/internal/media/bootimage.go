@@ -51,10 +51,13 @@ func (in *insertion) planBootImage(ctx context.Context, step plan.BootImageStep)
 	case hasImage(volume, found, step.Rearmed):
 		return in.m.Medium(in.device), nil
 	case failure != "":
-		return in.bootImage(imagesource.Found{}).AsFailed(failure, in.r.Now()), nil
-	default:
-		return in.bootImage(found), nil
+		in.describe(imagesource.Found{})
+		return in.bootImage().AsFailed(failure, in.r.Now()), nil
 	}
+	if err := in.prepare(ctx, found); err != nil {
+		return nil, err
+	}
+	return in.bootImage(), nil
 }
 
 // checkBootImage returns an error unless the image is an ISO that can be imported into the CD.
@@ -80,8 +83,7 @@ func hasImage(v *model.Volume, found imagesource.Found, rearmed bool) bool {
 	return v != nil && !imageChanged(v, found.Fingerprint())
 }
 
-func (in *insertion) bootImage(found imagesource.Found) *model.Medium {
-	in.prepare(found)
+func (in *insertion) bootImage() *model.Medium {
 	next := in.numbered(in.m)
 	next.HTTPBoot = true
 	return &next
@@ -137,7 +139,9 @@ const (
 
 // lacksISOSignature returns false if the image cannot be read in time, since the importer may still reach it.
 func (in *insertion) lacksISOSignature(ctx context.Context) bool {
-	image, err := in.settings.prober.Open(ctx, in.source(ctx))
+	source := in.source()
+	source.Roots, _ = in.r.trustedRoots(ctx, in.m.Namespace, in.settings) // without them, the image cannot be read
+	image, err := in.settings.prober.Open(ctx, source)
 	if err != nil {
 		return errors.As(err, new(*imagesource.Unusable))
 	}

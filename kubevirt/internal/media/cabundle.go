@@ -18,19 +18,22 @@ func (r *Reconciler) getCABundle(ctx context.Context, namespace, name string) (*
 	return bundle, err
 }
 
-// trustedRoots returns the certificates that are trusted besides the system's, or none if they cannot be read.
-func (r *Reconciler) trustedRoots(ctx context.Context, namespace string, s *Settings) (pem []byte) {
+// trustedRoots returns the certificates that the importer trusts besides the system's.
+func (r *Reconciler) trustedRoots(ctx context.Context, namespace string, s *Settings) (pem []byte, err error) {
 	if s.CertConfigMap == "" {
-		return nil
+		return nil, nil
 	}
 	bundle, err := r.getCABundle(ctx, namespace, s.CertConfigMap)
 	if err != nil {
-		return nil
+		return nil, err
 	}
 	for _, text := range bundle.Data {
 		pem = append(append(pem, text...), '\n')
 	}
-	return pem
+	for _, data := range bundle.BinaryData {
+		pem = append(append(pem, data...), '\n')
+	}
+	return pem, nil
 }
 
 // checkCABundle keeps CDI's importer from waiting for a ConfigMap that does not exist. An HTTP source does without it.

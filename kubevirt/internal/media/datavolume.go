@@ -38,8 +38,8 @@ func (r *Reconciler) createVolume(ctx context.Context, m *model.Machine, device 
 		return nil, errImportLimit
 	}
 	defer release()
-	desired := s.dataVolume(m, device, medium, size)
-	if err := errors.Join(r.checkCABundle(ctx, m.Namespace, desired.Spec.Source.HTTP), r.keepMigratable(ctx, m, desired.Spec.Storage)); err != nil {
+	desired, err := r.desiredVolume(ctx, m, device, medium, size)
+	if err != nil {
 		return nil, err
 	}
 	if desired.Spec.Source.HTTP.InsecureSkipVerify != nil && s.Importer.enabled() {
@@ -47,7 +47,7 @@ func (r *Reconciler) createVolume(ctx context.Context, m *model.Machine, device 
 		if err != nil {
 			return nil, err
 		}
-		if !dryRun.Spec.Source.HTTP.Unverified {
+		if isVerificationForced(desired, dryRun) {
 			return r.createPVC(ctx, desired)
 		}
 	}
@@ -60,10 +60,24 @@ func (r *Reconciler) createVolume(ctx context.Context, m *model.Machine, device 
 		return nil, err
 	}
 	r.Store.SetVolume(v.Key, v)
-	if http := desired.Spec.Source.HTTP; http.InsecureSkipVerify != nil && !created.Spec.Source.HTTP.Unverified {
+	if isVerificationForced(desired, created) {
 		return nil, errUnverified // the volume is deleted once the medium has failed
 	}
 	return v, nil
+}
+
+// desiredVolume returns a medium's DataVolume, adapted to the cluster.
+func (r *Reconciler) desiredVolume(ctx context.Context, m *model.Machine, device redfish.MediaID, medium *model.Medium, size int64) (*cdiv1beta1.DataVolume, error) {
+	desired := r.settingsFor(m).dataVolume(m, device, medium, size)
+	if err := r.checkCABundle(ctx, m.Namespace, desired.Spec.Source.HTTP); err != nil {
+		return nil, err
+	}
+	return desired, r.keepMigratable(ctx, m, desired.Spec.Storage)
+}
+
+// isVerificationForced reports whether the CRD of an old CDI has pruned the field that skips TLS verification.
+func isVerificationForced(desired *cdiv1beta1.DataVolume, admitted *model.WireDataVolume) bool {
+	return desired.Spec.Source.HTTP.InsecureSkipVerify != nil && !admitted.Spec.Source.HTTP.Unverified
 }
 
 // postDataVolume returns the created object, without the fields that the CRD has pruned.

@@ -27,6 +27,16 @@ var (
 
 // createPVC creates the built-in importer's PVC in place of a DataVolume.
 func (r *Reconciler) createPVC(ctx context.Context, dv *cdiv1beta1.DataVolume) (*model.Volume, error) {
+	pvc, err := r.postPVC(ctx, dv)
+	if err != nil {
+		return nil, err
+	}
+	r.Store.SetPVC(pvc.Key, pvc)
+	return pvc.MediaVolume, nil
+}
+
+// postPVC returns the created PVC.
+func (r *Reconciler) postPVC(ctx context.Context, dv *cdiv1beta1.DataVolume, dryRun ...string) (*model.PVC, error) {
 	switch {
 	case r.Permissions.IsDenied(kubeapi.WatchPods, dv.Namespace), r.Permissions.IsDenied(kubeapi.WatchPVCs, dv.Namespace):
 		return nil, errImporterDenied
@@ -37,7 +47,7 @@ func (r *Reconciler) createPVC(ctx context.Context, dv *cdiv1beta1.DataVolume) (
 		return nil, err
 	}
 	var created model.WirePVC
-	err := r.CreateCore(ctx, kubeapi.PVCPath(dv.Namespace), pvcFor(dv), &created)
+	err := r.CreateCore(ctx, kubeapi.PVCPath(dv.Namespace), pvcFor(dv), &created, dryRun...)
 	if r.Permissions.Observe(kubeapi.CreatePVCs, dv.Namespace, err) {
 		return nil, errImporterDenied
 	}
@@ -51,8 +61,7 @@ func (r *Reconciler) createPVC(ctx context.Context, dv *cdiv1beta1.DataVolume) (
 	if pvc.MediaVolume == nil {
 		return nil, errors.New("the PVC was created without its owner reference or labels")
 	}
-	r.Store.SetPVC(pvc.Key, pvc)
-	return pvc.MediaVolume, nil
+	return pvc, nil
 }
 
 // filesystemOverheadDivisor adds a tenth to a Filesystem PVC. For DataVolumes, CDI adds the overhead.
@@ -111,30 +120,36 @@ func (r *Reconciler) startImporter(ctx context.Context, m *model.Machine, device
 	return r.createImporter(ctx, pod)
 }
 
-// createImporter creates the pod. If OpenShift does not allow its user, it leaves the choice of the user to OpenShift.
 func (r *Reconciler) createImporter(ctx context.Context, pod *corev1.Pod) error {
-	var created model.WirePod
-	err := r.CreateCore(ctx, kubeapi.PodPath(pod.Namespace), pod, &created)
-	if c := pod.Spec.SecurityContext; apierrors.IsForbidden(err) && strings.Contains(err.Error(), "security context constraint") {
-		c.RunAsUser, c.RunAsGroup, c.FSGroup = nil, nil, nil
-		err = r.CreateCore(ctx, kubeapi.PodPath(pod.Namespace), pod, &created)
-	}
-	switch {
-	case apierrors.IsAlreadyExists(err):
+	created, err := r.postImporter(ctx, pod)
+	if apierrors.IsAlreadyExists(err) {
 		return nil // created by another replica, or still terminating
-	case r.Permissions.Observe(kubeapi.CreatePods, pod.Namespace, err):
-		return errImporterDenied
-	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		return setupError("The cluster rejected the importer pod: " + kubeapi.StatusMessage(err))
-	case err != nil:
-		return fmt.Errorf("failed to create the importer pod: %w", err)
 	}
-	cached, err := created.Convert()
 	if err != nil {
 		return err
 	}
-	r.Store.SetPod(cached.Key, cached)
+	r.Store.SetPod(created.Key, created)
 	return nil
+}
+
+// postImporter returns the created pod. If OpenShift does not allow its user, it leaves the choice of the user to OpenShift.
+func (r *Reconciler) postImporter(ctx context.Context, pod *corev1.Pod, dryRun ...string) (*model.Pod, error) {
+	var created model.WirePod
+	err := r.CreateCore(ctx, kubeapi.PodPath(pod.Namespace), pod, &created, dryRun...)
+	if c := pod.Spec.SecurityContext; apierrors.IsForbidden(err) && strings.Contains(err.Error(), "security context constraint") {
+		c.RunAsUser, c.RunAsGroup, c.FSGroup = nil, nil, nil
+		err = r.CreateCore(ctx, kubeapi.PodPath(pod.Namespace), pod, &created, dryRun...)
+	}
+	switch {
+	case r.Permissions.Observe(kubeapi.CreatePods, pod.Namespace, err):
+		return nil, errImporterDenied
+	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
+		return nil, setupError("The cluster rejected the importer pod: " + kubeapi.StatusMessage(err))
+	case err != nil:
+		return nil, fmt.Errorf("failed to create the importer pod: %w", err)
+	default:
+		return created.Convert()
+	}
 }
 
 func (r *Reconciler) deleteImporter(ctx context.Context, pod *model.Pod) error {

@@ -3,6 +3,7 @@ package media
 import (
 	"context"
 	"errors"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
@@ -13,7 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// insertion holds the state of one InsertMedia request.
+// insertion holds the state of one request that inserts an image.
 type insertion struct {
 	r      *Reconciler
 	m      *model.Machine // as it was when the request began
@@ -21,6 +22,10 @@ type insertion struct {
 	redfish.Medium
 	settings *Settings
 	next     model.Medium // the medium to write, without ID and sequence number
+	// distrusted is true in the retry of an import whose importer has rejected the source's certificate.
+	distrusted bool
+	// probeDeadline is when the probe has or would have timed out.
+	probeDeadline time.Time
 }
 
 // Insert validates an image and stores it as the device's medium. It returns the import's task, or "" if the image is
@@ -47,7 +52,9 @@ func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfis
 	if kind == plan.InsertUnchanged && !imageChanged(volume, found.Fingerprint()) && !in.needsVerification(m) {
 		return "", nil
 	}
-	in.prepare(found)
+	if err := in.prepare(ctx, found); err != nil {
+		return "", err
+	}
 	return in.write(ctx, kind)
 }
 
@@ -108,29 +115,21 @@ func (in *insertion) earlyResult(m *model.Machine, kind plan.InsertCase) (task r
 	}
 }
 
-// probe asks the image server for size and fingerprint. An unreachable server is no error: the importer may reach it.
+// probe asks the image server for size and fingerprint. It returns an error only if the import is certain to fail.
 func (in *insertion) probe(ctx context.Context) (imagesource.Found, error) {
 	ctx, cancel := context.WithTimeout(ctx, in.r.ProbeTimeout)
 	defer cancel()
-	found, err := in.settings.prober.Probe(ctx, in.source(ctx))
-	if unusable := (*imagesource.Unusable)(nil); errors.As(err, &unusable) {
-		return found, plan.Invalid(unusable.Reason)
-	}
-	if in.settings.isTooLarge(max(found.Size, found.PackedSize)) {
-		return found, plan.Invalid(tooLargeReason)
+	in.probeDeadline, _ = ctx.Deadline()
+	found, reason := sourceProbe{r: in.r, namespace: in.m.Namespace, settings: in.settings, source: in.source(), distrusted: in.distrusted}.run(ctx)
+	if reason != "" {
+		return found, plan.Invalid(reason)
 	}
 	return found, nil
 }
 
-func (in *insertion) source(ctx context.Context) imagesource.Source {
-	return imagesource.Source{
-		URL: in.Image, UserName: in.UserName, Password: in.Password, Unverified: in.skipsVerification(), Roots: in.r.trustedRoots(ctx, in.m.Namespace, in.settings),
-	}
+func (in *insertion) source() imagesource.Source {
+	return imagesource.Source{URL: in.Image, UserName: in.UserName, Password: in.Password, Unverified: in.skipsVerification()}
 }
-
-const tooLargeReason = "The image is larger than the configured limit (datavolume.max_size)."
-
-func (s *Settings) isTooLarge(size int64) bool { return s.MaxSize > 0 && size > s.MaxSize }
 
 // skipsVerification applies the request, the device's setting and the configuration, in that order.
 func (in *insertion) skipsVerification() bool {
@@ -150,10 +149,16 @@ func imageChanged(v *model.Volume, fingerprint string) bool {
 	return v != nil && v.Fingerprint != "" && fingerprint != "" && v.Fingerprint != fingerprint
 }
 
-func (in *insertion) prepare(found imagesource.Found) {
+// prepare describes the medium to write, and returns an error if the cluster will refuse its import.
+func (in *insertion) prepare(ctx context.Context, found imagesource.Found) error {
+	in.describe(found)
+	return in.checkCluster(ctx, found)
+}
+
+func (in *insertion) describe(found imagesource.Found) {
 	in.next = model.Medium{
 		Version: model.MediumVersion, VM: in.m.VM.UID, State: model.MediaImporting, Image: in.Image, UserName: in.UserName, Unverified: in.skipsVerification(),
-		Size: found.Size, Fingerprint: found.Fingerprint(), Since: in.r.Now().UTC(),
+		Size: found.Size, Fingerprint: found.Fingerprint(), Since: in.r.Now().UTC(), Inherited: in.Verify == nil && model.IsHTTPS(in.Image),
 	}
 	if found.Identified() && in.next.IsShareable() {
 		if in.next.Shared = plan.ChooseSharedName(in.next, in.r.shareStates(in.m.Namespace, in.settings)); in.next.Shared > 0 {
@@ -196,30 +201,24 @@ func (in *insertion) write(ctx context.Context, kind plan.InsertCase) (task redf
 	return task, err
 }
 
-// createVolumeEarly creates the volume during the request in two cases. Credentials go into a Secret that the volume
-// owns. And after an RBAC denial, the client should learn at once whether that persists.
+// createVolumeEarly creates the volume during the request if there are credentials, which go into a Secret that the
+// volume owns.
 func (in *insertion) createVolumeEarly(ctx context.Context, m *model.Machine, next *model.Medium) (retry bool, err error) {
-	if in.UserName == "" && !in.r.Permissions.IsDenied(kubeapi.CreateDataVolumes, m.Namespace) {
+	if in.UserName == "" {
 		return false, nil
 	}
 	*next = *next.AsExclusive() // the shared volume may exist already
 	created, err := in.r.createVolume(ctx, m, in.device, next, next.Size)
-	if err == nil && in.UserName != "" {
+	if err == nil {
 		if err = in.r.createSecret(ctx, created, in.UserName, in.Password); err != nil {
 			_ = in.r.releaseVolume(ctx, m, created) // it would count against the import limit until it is collected
 		}
 	}
-	switch {
-	case err == nil:
-		return false, nil
-	case errors.As(err, new(setupError)):
-		return false, plan.Conflict(err.Error())
+	switch refusal := refusalOf(err); {
+	case err == nil, refusal != nil:
+		return false, refusal
 	case errors.Is(err, errImportLimit):
 		return false, kubeapi.Unavailable("The namespace has reached its limit of concurrent imports. Retry later.", nil)
-	case kubeapi.IsRBACDenied(err):
-		return false, kubeapi.Denied(err)
-	case apierrors.IsForbidden(err), apierrors.IsInvalid(err):
-		return false, kubeapi.Rejected("The cluster rejected the volume for the image", err)
 	default:
 		retry = apierrors.IsAlreadyExists(err) || kubeapi.IsConflict(err)
 		return retry, kubeapi.Unavailable("The image was not inserted: the Kubernetes API server did not create its volume.", err)

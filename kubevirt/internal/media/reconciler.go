@@ -24,7 +24,7 @@ type Reconciler struct {
 	*apply.Client
 	// NewID returns the random part of a task ID.
 	NewID func() string
-	// ProbeTimeout limits the probe of an image URL during Insert.
+	// ProbeTimeout limits the probe of an image URL during a request.
 	ProbeTimeout time.Duration
 	// RequeueAfter schedules another reconcile of a VM.
 	RequeueAfter func(model.Key, time.Duration)
@@ -181,12 +181,11 @@ func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, devic
 	s, medium := r.settingsFor(m), m.Medium(device)
 	probeCtx, cancel := context.WithTimeout(ctx, backgroundProbeTimeout)
 	defer cancel()
-	found, err := s.prober.Probe(probeCtx, imagesource.Source{URL: medium.Image, Unverified: medium.Unverified, Roots: r.trustedRoots(probeCtx, m.Namespace, s)})
-	switch unusable := (*imagesource.Unusable)(nil); {
-	case errors.As(err, &unusable):
-		return r.failImport(ctx, m, device, unusable.Reason)
-	case s.isTooLarge(found.PackedSize):
-		return r.failImport(ctx, m, device, tooLargeReason)
+	source := imagesource.Source{URL: medium.Image, Unverified: medium.Unverified}
+	found, reason := sourceProbe{r: r, namespace: m.Namespace, settings: s, source: source}.run(probeCtx)
+	switch {
+	case reason != "":
+		return r.failImport(ctx, m, device, reason)
 	case ctx.Err() != nil:
 		return nil // shutting down; another replica continues
 	}

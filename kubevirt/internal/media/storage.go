@@ -70,14 +70,20 @@ func (r *Reconciler) applyProfile(ctx context.Context, storage *cdiv1beta1.Stora
 	return false, nil
 }
 
+const storageClassesPath = "/apis/storage.k8s.io/v1/storageclasses"
+
 // defaultStorageClass returns the class that CDI chooses, or nil if that is unknown.
 func (r *Reconciler) defaultStorageClass(ctx context.Context) (*string, error) {
 	var classes storagev1.StorageClassList
-	err := r.GetOptional(ctx, "/apis/storage.k8s.io/v1/storageclasses", &classes)
+	err := r.GetOptional(ctx, storageClassesPath, &classes)
+	return defaultClassOf(classes.Items), err
+}
+
+func defaultClassOf(classes []storagev1.StorageClass) *string {
 	for _, annotation := range []string{"storageclass.kubevirt.io/is-default-virt-class", "storageclass.kubernetes.io/is-default-class"} {
-		if i := slices.IndexFunc(classes.Items, func(c storagev1.StorageClass) bool { return c.Annotations[annotation] == "true" }); i >= 0 {
-			return &classes.Items[i].Name, nil
+		if i := slices.IndexFunc(classes, func(c storagev1.StorageClass) bool { return c.Annotations[annotation] == "true" }); i >= 0 {
+			return &classes[i].Name
 		}
 	}
-	return nil, err
+	return nil
 }

@@ -30,6 +30,9 @@ type Medium struct {
 	// UserName is for the image server. The password is in a Secret that the volume owns.
 	UserName   string `json:"user,omitempty"`
 	Unverified bool   `json:"unverified,omitempty"` // skip TLS verification
+	// Inherited is true if Unverified is only the default of the device or the configuration, which a retry reads again.
+	// Without it a retry keeps Unverified, so a release that drops the field cannot undo a client's demand to verify.
+	Inherited bool `json:"inherited,omitempty"`
 	// HTTPBoot is true if the service inserted the image for the boot target UefiHttp. It then also ejects it.
 	HTTPBoot bool `json:"httpBoot,omitempty"`
 	// Verify is the device's VerifyCertificate setting, the default for insertions. If nil, the configuration decides.
@@ -128,6 +131,27 @@ func (m *Medium) ShouldVerify(configured bool) bool {
 		return *verify
 	}
 	return configured
+}
+
+// RequestedVerify returns the VerifyCertificate that a retry of the insertion must use, or nil for the current default.
+func (m *Medium) RequestedVerify() *bool {
+	if m.Inherited || !IsHTTPS(m.Image) {
+		return nil
+	}
+	return new(!m.Unverified)
+}
+
+// WithVerifySetting returns a copy with the device's setting. For a failed import, that replaces the request's.
+func (m *Medium) WithVerifySetting(verify bool) *Medium {
+	next := *m
+	next.Verify = &verify
+	next.Inherited = m.Inherited || m.Is(MediaFailed)
+	return &next
+}
+
+// WasDistrusted reports whether the import has failed because the importer rejected the source's certificate.
+func (m *Medium) WasDistrusted() bool {
+	return m.Is(MediaFailed) && certificateErrors.MatchString(m.Message)
 }
 
 const MaxMessageLength = 512

@@ -174,6 +174,9 @@ type WireDataVolume struct {
 				Unverified bool `json:"insecureSkipVerify"`
 			} `json:"http"`
 		} `json:"source"`
+		Storage struct {
+			Class string `json:"storageClassName"`
+		} `json:"storage"`
 	} `json:"spec"`
 	Status struct {
 		Phase      string          `json:"phase"`

@@ -32,7 +32,7 @@ func Reset(m *model.Machine, resetType redfish.ResetType, in ResetInput) Plan {
 		return Plan{Rejection: "The VM is waiting to receive a migration."}
 	}
 	p := r.plan()
-	if bootMediumFailed(m) && (p.Pending || slices.ContainsFunc(p.Calls, Call.StartsVMI)) {
+	if bootMediumFailed(m) && p.startsVM() {
 		return Plan{Rejection: "The VM is set to boot from its CD: insert an image again, eject it, or disable the boot override. " +
 			model.ImportFailedPrefix + m.Medium(redfish.MediaCd).Message}
 	}

@@ -18,6 +18,11 @@ rules:
   - apiGroups: [cdi.kubevirt.io]
     resources: [storageprofiles]
     verbs: [get]
+  # Whether CDI's importers have CAs that the server cannot see.
+  - apiGroups: [cdi.kubevirt.io]
+    resources: [cdiconfigs]
+    resourceNames: [config]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

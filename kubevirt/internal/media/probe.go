@@ -1,0 +1,83 @@
+package media
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/utils/ptr"
+	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+)
+
+// sourceProbe asks an image server what the importer would ask.
+type sourceProbe struct {
+	r         *Reconciler
+	namespace string
+	settings  *Settings
+	source    imagesource.Source // without Roots
+	// distrusted is true if an importer has already rejected the source's certificate.
+	distrusted bool
+}
+
+const tooLargeReason = "The image is larger than the configured limit (datavolume.max_size)."
+
+func (s *Settings) isTooLarge(size int64) bool { return s.MaxSize > 0 && size > s.MaxSize }
+
+// run returns what is known of the image, and why its import is certain to fail, or "". An unreachable server is no
+// reason: the importer may reach it.
+func (p sourceProbe) run(ctx context.Context) (found imagesource.Found, reason string) {
+	var bundleErr error
+	p.source.Roots, bundleErr = p.r.trustedRoots(ctx, p.namespace, p.settings)
+	found, err := p.settings.prober.Probe(ctx, p.source)
+	if unusable, ok := errors.AsType[*imagesource.Unusable](err); ok {
+		return found, unusable.Reason
+	}
+	if rejected, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
+		hasSameCAs := func() bool { return bundleErr == nil && (p.distrusted || !p.r.mayHaveProxyCAs(ctx)) }
+		return found, certificateReason(rejected, hasSameCAs)
+	}
+	if p.settings.isTooLarge(max(found.Size, found.PackedSize)) {
+		return found, tooLargeReason
+	}
+	return found, ""
+}
+
+const skipVerificationRemedy = "To import without verification, set datavolume.allow_insecure_tls in the service's configuration, " +
+	"or VerifyCertificate to false, which takes precedence."
+
+// certificateReason returns why the importer will reject the certificate too, or "" if it may not. The importer is also
+// written in Go, so it applies the same rules. No CA makes up for a wrong name or an expiry.
+func certificateReason(rejected *tls.CertificateVerificationError, importerHasSameCAs func() bool) string {
+	leaf, now := rejected.UnverifiedCertificates[0], time.Now() // the clock that crypto/tls has used
+	name, misnamed := errors.AsType[x509.HostnameError](rejected.Err)
+	switch {
+	case misnamed:
+		return "The source's certificate is not valid for " + name.Host + ". Use a name that it has, or replace it. " + skipVerificationRemedy
+	case now.After(leaf.NotAfter):
+		return "The source's certificate expired at " + leaf.NotAfter.UTC().Format(time.RFC3339) + ". Renew it. " + skipVerificationRemedy
+	case now.Before(leaf.NotBefore): // it may be valid by the time of the import
+		return ""
+	case importerHasSameCAs():
+		return "The source's certificate is not signed by a trusted CA. " +
+			"To trust its CA, put that into a ConfigMap in the VM's namespace and name it in datavolume.cert_config_map. " + skipVerificationRemedy
+	default:
+		return ""
+	}
+}
+
+// mayHaveProxyCAs reports whether CDI may give its importers a cluster-wide CA bundle. That is in CDI's namespace, where
+// the service cannot read it. On OpenShift, CDI takes it from the cluster's proxy configuration.
+func (r *Reconciler) mayHaveProxyCAs(ctx context.Context) bool {
+	var config cdiv1beta1.CDIConfig
+	if err := kubeapi.Send(ctx, r.Raw.Get().AbsPath("/apis/cdi.kubevirt.io/v1beta1/cdiconfigs/config"), nil, &config); err != nil {
+		return !apierrors.IsNotFound(err)
+	}
+	proxy := config.Status.ImportProxy
+	return proxy != nil && ptr.Deref(proxy.TrustedCAProxy, "") != ""
+}
