@@ -79,10 +79,18 @@ func (b *testVM) overrideState(t testing.TB) string {
 	return fmt.Sprint(boot["BootSourceOverrideEnabled"], " ", boot["BootSourceOverrideTarget"], " ", boot["BootSourceOverrideMode"])
 }
 
-// conditions returns Status.Conditions as JSON.
+// conditions returns Status.Conditions as JSON. It leaves out the warning about EFI boot entries, which every UEFI VM of
+// these tests gets with an installer.
 func (b *testVM) conditions(t testing.TB) string {
 	t.Helper()
-	text, err := json.Marshal(b.system(t)["Status"].(map[string]any)["Conditions"])
+	all, _ := b.system(t)["Status"].(map[string]any)["Conditions"].([]any)
+	var kept []any
+	for _, condition := range all {
+		if !strings.Contains(condition.(map[string]any)["Message"].(string), "EFI boot entries") {
+			kept = append(kept, condition)
+		}
+	}
+	text, err := json.Marshal(kept)
 	require.NoError(t, err)
 	return string(text)
 }
