@@ -50,6 +50,8 @@ type Machine struct {
 	Devices []Device
 	// TerminateOnReboot makes any reset power off the VM.
 	TerminateOnReboot bool
+	// BIOSSerial makes BIOS write to the serial port, as UEFI always does.
+	BIOSSerial bool
 }
 
 // Outcome is the result of a boot attempt.

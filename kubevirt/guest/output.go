@@ -20,6 +20,10 @@ type output struct {
 	shuttingDown bool   // the shutdown of the current boot has been announced
 	midLine      bool   // the last text was a prompt
 	unread       string
+
+	serial   []line // the firmware's serial output of the current boot
+	logged   int    // serial lines of the current boot
+	unlogged string
 }
 
 // ReadConsole returns the text that the guest has printed since the last call. Lines end with "\n", a prompt does not.
@@ -59,6 +63,7 @@ func (g *Guest) beginOutput() {
 		last.text = "No bootable device.\n"
 	}
 	g.output.firmware, g.output.printed, g.output.shuttingDown = append(lines, last), 0, false
+	g.output.serial, g.output.logged = g.firmwareLog(), 0
 }
 
 func bootingFrom(d Device) string {
@@ -95,6 +100,7 @@ func (g *Guest) printDue(now time.Time) {
 		return
 	}
 	o, now := &g.output, g.guestTime(now)
+	g.logDue(now)
 	for _, l := range slices.Concat(o.firmware, g.programLines())[o.printed:] {
 		if !reached(l.at, now) {
 			return

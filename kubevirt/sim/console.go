@@ -39,3 +39,17 @@ func (a *api) serveConsole(w http.ResponseWriter, q *request) error {
 	}
 	return nil
 }
+
+func (q *request) isPodLog() bool {
+	return q.verb == "get" && q.typ == resource.Pods && q.subresource == "log"
+}
+
+// servePodLog serves the log of a guest's serial console.
+func (a *api) servePodLog(w http.ResponseWriter, q *request) error {
+	log, err := a.virt.ConsoleLog(q.key(), q.query.Get("container"))
+	if err != nil {
+		return err
+	}
+	log.Serve(w, q.http, a.virt.Clock.Now())
+	return nil
+}

@@ -63,6 +63,8 @@ func (a *api) dispatch(w http.ResponseWriter, q *request) error {
 	switch {
 	case q.group == virt.SubresourceGroup:
 		return a.serveSubresource(w, q)
+	case q.isPodLog():
+		return a.servePodLog(w, q)
 	case reviews[q.resource] != nil && q.verb == "create":
 		return a.serveReview(w, q)
 	case q.typ == nil && isCRDGroup(q.group):

@@ -52,4 +52,5 @@ func (v *Virt) Terminal(key store.Key, subresource string) (*console.Terminal, e
 
 func (dom *domain) updateTerminal(now time.Time) {
 	dom.terminal.Update(dom.guest.ReadConsole(now), dom.guest.Responsive(now))
+	dom.log.Append(now, dom.guest.ReadSerialLog(now))
 }

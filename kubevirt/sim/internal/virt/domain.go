@@ -29,6 +29,7 @@ type domain struct {
 	template      *kubevirtv1.VirtualMachineInstanceSpec // the VM's template when the VMI was created
 	volumes       map[string]volumePhase                 // hotplugged volumes by name
 	terminal      console.Terminal
+	log           console.Log
 }
 
 type volumePhase struct {
@@ -69,6 +70,7 @@ func (d *domains) remove(key store.Key) {
 func (d *domains) removeLocked(key store.Key) {
 	if dom := d.byUID[d.byKey[key]]; dom != nil {
 		dom.terminal.Close()
+		dom.log.Close()
 	}
 	delete(d.byUID, d.byKey[key])
 	delete(d.byKey, key)

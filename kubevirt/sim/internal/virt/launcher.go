@@ -27,7 +27,7 @@ type typesUID = types.UID
 // podGracePadding is added to a VMI's grace period to get its launcher pod's, in seconds.
 const podGracePadding = 30
 
-func newLauncher(vmi *vmiObject) *corev1.Pod {
+func (v *Virt) newLauncher(vmi *vmiObject) *corev1.Pod {
 	grace := int64(defaultGrace + podGracePadding)
 	if g := vmi.Spec.TerminationGracePeriodSeconds; g != nil {
 		grace = *g + podGracePadding
@@ -47,6 +47,7 @@ func newLauncher(vmi *vmiObject) *corev1.Pod {
 			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(vmi, kubevirtv1.VirtualMachineInstanceGroupVersionKind)},
 		},
 		Spec: corev1.PodSpec{
+			InitContainers:                v.consoleLogSidecars(vmi),
 			Containers:                    []corev1.Container{{Name: "compute", Image: "quay.io/kubevirt/virt-launcher:v1.9.0"}},
 			NodeSelector:                  vmi.Spec.NodeSelector,
 			TerminationGracePeriodSeconds: &grace,

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
@@ -28,6 +29,9 @@ func (v *Virt) guestMachine(vmi *vmiObject) (guest.Machine, error) {
 	m := guest.Machine{Firmware: guest.BIOS, TerminateOnReboot: d.RebootPolicy != nil && *d.RebootPolicy == kubevirtv1.RebootPolicyTerminate}
 	if d.Firmware != nil && d.Firmware.Bootloader != nil && d.Firmware.Bootloader.EFI != nil {
 		m.Firmware = guest.UEFI
+	}
+	if d.Firmware != nil && d.Firmware.Bootloader != nil && d.Firmware.Bootloader.BIOS != nil {
+		m.BIOSSerial = ptr.Deref(d.Firmware.Bootloader.BIOS.UseSerial, false)
 	}
 	var errs []error
 	add := func(name string, kind guest.DeviceKind, order *uint, volume guest.Volume, pvcContent string) {

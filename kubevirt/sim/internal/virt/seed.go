@@ -164,7 +164,7 @@ func (v *Virt) newRunningVMI(vm *vmObject) (*vmiObject, *corev1.Pod, error) {
 		v.domains.remove(keyOf(vmi))
 		return nil, nil, nil
 	}
-	pod := newLauncher(vmi)
+	pod := v.newLauncher(vmi)
 	v.setPodRunning(pod, node)
 	v.setScheduling(vmi, pod)
 	v.setScheduled(vmi, node)

@@ -87,7 +87,7 @@ func (v *Virt) createLauncher(vmi *vmiObject) error {
 	if err := v.syncPersistentState(vmi); err != nil {
 		return err
 	}
-	pod := newLauncher(vmi)
+	pod := v.newLauncher(vmi)
 	if err := create(v.Store, resource.Pods, pod); err != nil {
 		return err
 	}

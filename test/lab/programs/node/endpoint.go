@@ -34,14 +34,19 @@ func (f *Fleet) listen(ctx context.Context, address string) (func(context.Contex
 	if err != nil {
 		return nil, err
 	}
-	server := &http.Server{Handler: f.routes(), ReadHeaderTimeout: 10 * time.Second}
+	return serveTLS(raw, tlsConfig, f.routes()), nil
+}
+
+// serveTLS returns a function that serves until its context is done.
+func serveTLS(raw net.Listener, tlsConfig *tls.Config, handler http.Handler) func(context.Context) {
+	server := &http.Server{Handler: handler, ReadHeaderTimeout: 10 * time.Second}
 	return func(ctx context.Context) {
 		stop := context.AfterFunc(ctx, func() { _ = server.Close() })
 		defer stop()
 		if err := server.Serve(tls.NewListener(raw, tlsConfig)); !errors.Is(err, http.ErrServerClosed) {
-			slog.Error("virt-handler endpoint failed", "address", address, "err", err)
+			slog.Error("node endpoint failed", "address", raw.Addr(), "err", err)
 		}
-	}, nil
+	}
 }
 
 func (f *Fleet) endpointTLS() (*tls.Config, error) {

@@ -58,6 +58,8 @@ type Fleet struct {
 	vmiLoop  *reconcile.Loop
 	timers   timers
 	guests   guests
+
+	kubeletPorts map[string]int // by node
 }
 
 const (
@@ -67,7 +69,7 @@ const (
 
 // New returns a Fleet and registers its informers with factory, which the caller must start before Run.
 func New(config *rest.Config, kube kubernetes.Interface, factory informers.SharedInformerFactory, o Options) (*Fleet, error) {
-	f := &Fleet{Options: o, kube: kube, handlers: map[string]kubevirt.Interface{}, address: map[string]string{}}
+	f := &Fleet{Options: o, kube: kube, handlers: map[string]kubevirt.Interface{}, address: map[string]string{}, kubeletPorts: map[string]int{}}
 	for i := 1; i <= o.Nodes; i++ {
 		name := fmt.Sprintf("node-%d", i)
 		client, err := asVirtHandler(config, name)
@@ -131,6 +133,14 @@ func (f *Fleet) Run(ctx context.Context) error {
 	wg.Go(func() { f.vmiCache.Run(ctx.Done()) })
 	if !cache.WaitForCacheSync(ctx.Done(), f.synced...) {
 		return ctx.Err()
+	}
+	for name, address := range f.address {
+		port, kubelet, err := f.listenAsKubelet(ctx, address)
+		if err != nil {
+			return fmt.Errorf("kubelet of %s: %w", name, err)
+		}
+		f.kubeletPorts[name] = port
+		wg.Go(func() { kubelet(ctx) })
 	}
 	for name, address := range f.address {
 		if err := f.registerNode(ctx, name, address); err != nil {

@@ -31,6 +31,7 @@ type runningGuest struct {
 	*guest.Guest
 	lastAction string // the guest.KeyDo value already handled, which the VMI may still carry
 	terminal   console.Terminal
+	log        console.Log
 }
 
 func (g *guests) forget(uid types.UID) {
@@ -38,6 +39,7 @@ func (g *guests) forget(uid types.UID) {
 	defer g.mu.Unlock()
 	if r := g.byUID[uid]; r != nil {
 		r.terminal.Close()
+		r.log.Close()
 	}
 	delete(g.byUID, uid)
 }
@@ -60,8 +62,10 @@ func (f *Fleet) withGuest(vmi *v1.VirtualMachineInstance, act func(r *runningGue
 	r.Behave(b)
 	r.RecordError(now, errors.Join(parseErr, act(r, now)))
 	r.terminal.Update(r.ReadConsole(now), r.Responsive(now))
+	r.log.Append(now, r.ReadSerialLog(now))
 	if r.State(now).Final() {
 		r.terminal.Close()
+		r.log.Close()
 	}
 }
 

@@ -20,6 +20,10 @@ func guestMachine(vmi *v1.VirtualMachineInstance, lookupPVC pvcLookup) (guest.Ma
 	if d.Firmware != nil && d.Firmware.Bootloader != nil && d.Firmware.Bootloader.EFI != nil {
 		m.Firmware = guest.UEFI
 	}
+	if d.Firmware != nil && d.Firmware.Bootloader != nil && d.Firmware.Bootloader.BIOS != nil {
+		serial := d.Firmware.Bootloader.BIOS.UseSerial
+		m.BIOSSerial = serial != nil && *serial
+	}
 	var errs []error
 	add := func(device guest.Device, order *uint, volume guest.Volume, pvcContent string) {
 		content, err := guest.Holds(device.Kind, volume, vmi.Annotations[guest.KeyContentOf+device.Name], pvcContent)

@@ -53,6 +53,7 @@ func (f *Fleet) writeNode(ctx context.Context, name, address string) error {
 		}
 		node.Status.Allocatable = node.Status.Capacity
 		node.Status.Addresses = []corev1.NodeAddress{{Type: corev1.NodeInternalIP, Address: address}, {Type: corev1.NodeHostName, Address: name}}
+		node.Status.DaemonEndpoints.KubeletEndpoint.Port = int32(f.kubeletPorts[name])
 		node.Status.NodeInfo = corev1.NodeSystemInfo{
 			KubeletVersion: "v1.34.4-lab", OperatingSystem: "linux", Architecture: "amd64", OSImage: "lab", ContainerRuntimeVersion: "fake://0",
 		}
