@@ -11,7 +11,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -53,7 +52,11 @@ func (b *Backend) planChange(ctx context.Context, m *model.Machine, change redfi
 			return plan.Patch{}, rejection
 		}
 	}
-	return plan.ConfigureWithCD(m, change, cd, caps)
+	patch, err := plan.ConfigureWithCD(m, change, cd, caps)
+	if err != nil {
+		return plan.Patch{}, err
+	}
+	return plan.WithHold(m, change, patch, b.Now()), nil
 }
 
 // templatePatch reapplies what another writer, such as a GitOps tool, has reverted. It is applied only before a start,
@@ -163,31 +166,6 @@ func (b *Backend) restoreTemplate(ctx context.Context, m *model.Machine) error {
 		b.client.CorrectCapabilities(err)
 		return err
 	}
-}
-
-// reconcileRestart replaces a due restart with a pending start in one patch, or removes an obsolete restart. It decides
-// on a live read, because the VMI watch may not yet have delivered the VMI that another replica named.
-func (b *Backend) reconcileRestart(ctx context.Context, m *model.Machine) error {
-	write := apply.Write{Key: m.Key, Kind: "restart", Input: m.VM.Annotations.Boot}
-	if !m.IsRestartDecided() || b.reconciler.isBackingOff(write) {
-		return nil
-	}
-	b.client.Backoff.Record(write) // also on failure, since the live read may queue the VM again
-	m, err := b.client.ReadLive(ctx, m)
-	if err != nil {
-		return err
-	}
-	if !m.IsRestartDecided() {
-		return nil
-	}
-	patch := plan.RemoveRestart(m)
-	if m.IsRestartDue() {
-		patch.SetAnnotation(m, markers.PowerOn, model.NewPendingStart(m, b.NewID(), redfish.ResetOn, b.Now()).String())
-	}
-	if err := b.client.PatchVM(ctx, m, patch); err != nil {
-		return fmt.Errorf("failed to update the restart after a one-time boot: %w", err)
-	}
-	return nil
 }
 
 // losesAlways reports whether the override relies on run strategy Always while an admission webhook, such as

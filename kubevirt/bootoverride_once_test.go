@@ -11,7 +11,6 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
@@ -142,33 +141,6 @@ func TestRebootDoesNotPowerOffOnHarvester(t *testing.T) {
 		b.triggerGuestAction(t, "reboot")
 		b.requireBootFromDiskAfter(t, installer)
 	}
-}
-
-func TestDiskIsBlankUntilAGuestCouldWriteToIt(t *testing.T) {
-	t.Parallel()
-	images, s := startImageServer(t), startClusterWith(t, sim.Options{KubeVirt: "1.8", Delays: noDelays()})
-	b, stop := s.startReplicaWith(t, loopbackMedia)
-	b.createObject(t, kubeapi.VMPath("cp1"), blankVM)
-	b.waitFor(t, "new", isStopped)
-	powerCycle := func() {
-		b.resetVM(t, "new", redfish.ResetOn)
-		b.waitFor(t, "new", func(m *model.Machine) bool { return hasRun(m) && m.VM.HasVMI })
-		b.resetVM(t, "new", redfish.ResetForceOff)
-		b.waitFor(t, "new", func(m *model.Machine) bool { return isStopped(m) && !m.VM.HasVMI })
-	}
-	firstDevice := func() redfish.BootSource {
-		b.insert(t, "new", images.URL+"/a.iso")
-		require.NoError(t, b.systemNamed(t, "new").Configure(t.Context(), modeltest.BootOverride(redfish.BootOnce, redfish.BootCd)))
-		return b.waitFor(t, "new", hasCDState(model.MediaReady)).VM.Template.BootSequence()[0].Source
-	}
-	powerCycle()
-	powerCycle()
-	b.waitFor(t, "new", func(m *model.Machine) bool { return m.Override().Unused == m.VM.ObservedGeneration })
-	stop()
-	b, _ = s.startReplicaWith(t, loopbackMedia)
-	require.Equal(t, redfish.BootHdd, firstDevice(), "there was nothing to boot")
-	powerCycle()
-	require.Equal(t, redfish.BootCd, firstDevice(), "the CD has booted")
 }
 
 func TestDiskFirstAnnotationAppliesToAnArmedOverride(t *testing.T) {

@@ -35,6 +35,7 @@ func TestCapabilitiesByReleaseAndFeatureGate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := startClusterWith(t, sim.Options{KubeVirt: tc.release, Gates: tc.gates, Delays: noDelays()})
 			b, _ := s.startReplica(t)
+			tc.want.ConsoleLog, tc.want.ReadLogs = true, true
 			require.Equal(t, tc.want, b.waitForCapabilities(t))
 			require.Empty(t, s.takeWrites())
 		})
@@ -113,5 +114,5 @@ func TestGatedFieldsAreRemovedWhenTheGateIsDisabled(t *testing.T) {
 func TestHotplugVolumesGateRulesOutEmptyDrives(t *testing.T) {
 	t.Parallel()
 	b, _ := startClusterWith(t, sim.Options{Delays: noDelays(), Gates: map[string]bool{"HotplugVolumes": true}}).startReplica(t)
-	require.Equal(t, model.Capabilities{RebootPolicy: true}, b.waitForCapabilities(t))
+	require.Equal(t, model.Capabilities{RebootPolicy: true, ConsoleLog: true, ReadLogs: true}, b.waitForCapabilities(t))
 }

@@ -168,7 +168,7 @@ type writeRecorder struct {
 }
 
 func (p writeRecorder) RoundTrip(r *http.Request) (*http.Response, error) {
-	if r.Method != http.MethodGet {
+	if r.Method != http.MethodGet && !strings.HasSuffix(r.URL.Path, "reviews") {
 		p.cluster.inFlight.RLock()
 		defer p.cluster.inFlight.RUnlock()
 	}
@@ -178,7 +178,7 @@ func (p writeRecorder) RoundTrip(r *http.Request) (*http.Response, error) {
 		r.Body = io.NopCloser(bytes.NewReader(body))
 	}
 	response, err := p.next.RoundTrip(r)
-	if err == nil && r.Method != http.MethodGet && r.URL.Query().Get("dryRun") == "" && response.StatusCode < http.StatusMultipleChoices {
+	if err == nil && r.Method != http.MethodGet && !strings.HasSuffix(r.URL.Path, "reviews") && r.URL.Query().Get("dryRun") == "" && response.StatusCode < http.StatusMultipleChoices {
 		p.cluster.mu.Lock()
 		p.cluster.writes = append(p.cluster.writes, r.Method+" "+r.URL.Path)
 		if body != nil {

@@ -11,22 +11,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
-
-// recordDiskUse stores on the VM whether its disk is still blank, if a one-time boot would depend on that.
-func (b *Backend) recordDiskUse(ctx context.Context, m *model.Machine) error {
-	next := *m.Override()
-	if next.Unused = m.DesiredUnused(); next.Unused == m.UnusedAt() || m.IsOverrideConsumed() || m.Boot.IsNewerFormat() {
-		return nil
-	}
-	caps, err := b.client.Capabilities(ctx, m)
-	efi, _ := m.Firmware()
-	if err != nil || next.Unused != 0 && !m.ShouldBootAfterDisk(&model.BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}, caps, efi) {
-		return err
-	}
-	return b.recordObservation(ctx, m, markers.Boot, next.String())
-}
 
 // recordEFIStore stores the Secure Boot state of a new EFI variable store on the VM.
 func (b *Backend) recordEFIStore(ctx context.Context, m *model.Machine) error {

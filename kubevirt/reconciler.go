@@ -23,6 +23,8 @@ type reconciler struct {
 	queue   workqueue.TypedRateLimitingInterface[model.Key]
 	// probeQueue holds VMs whose image URL must be probed, which can be slow.
 	probeQueue workqueue.TypedRateLimitingInterface[model.Key]
+	// logQueue holds VMs whose serial console log must be followed, for as long as it is.
+	logQueue workqueue.TypedRateLimitingInterface[model.Key]
 }
 
 const (
@@ -36,7 +38,7 @@ func newReconciler(b *Backend) *reconciler {
 	queue := func() workqueue.TypedRateLimitingInterface[model.Key] {
 		return workqueue.NewTypedRateLimitingQueue(workqueue.NewTypedItemExponentialFailureRateLimiter[model.Key](minRetryDelay, maxRetryDelay))
 	}
-	return &reconciler{backend: b, queue: queue(), probeQueue: queue()}
+	return &reconciler{backend: b, queue: queue(), probeQueue: queue(), logQueue: queue()}
 }
 
 // clusterKey queues periodic cluster-wide work. A key without a name queues work for a namespace.
@@ -53,7 +55,7 @@ func (r *reconciler) onMachineChange(k model.Key, m *model.Machine) {
 
 func needsReconcile(m *model.Machine) bool {
 	return m.PendingStart.IsWaiting() || m.HasBootOrMedia() || m.NeedsExpansion() || m.HasStaleStrategy() ||
-		!m.LegacySince.IsZero() || m.StatePVC != nil || m.DesiredUnused() != 0
+		!m.LegacySince.IsZero() || m.StatePVC != nil || m.VM.Annotations.InstallerBoot != "" || m.VM.Annotations.Hold != ""
 }
 
 // enqueueNamespace queues the VMs of a namespace that has synced.
@@ -79,7 +81,11 @@ const (
 
 // run processes the queues until ctx ends.
 func (r *reconciler) run(ctx context.Context) {
-	stop := context.AfterFunc(ctx, func() { r.queue.ShutDown(); r.probeQueue.ShutDown() })
+	stop := context.AfterFunc(ctx, func() {
+		r.queue.ShutDown()
+		r.probeQueue.ShutDown()
+		r.logQueue.ShutDown()
+	})
 	defer stop()
 	r.queue.AddAfter(clusterKey, apply.CapabilitiesTTL)
 	r.queue.Add(pruneKey)
@@ -89,6 +95,12 @@ func (r *reconciler) run(ctx context.Context) {
 	}
 	for range probeWorkers {
 		wg.Go(func() { processQueue(ctx, r.probeQueue, r.probeImage) })
+	}
+	for k, shutDown := r.logQueue.Get(); !shutDown; k, shutDown = r.logQueue.Get() {
+		wg.Go(func() {
+			defer r.logQueue.Done(k)
+			r.backend.followBootLog(ctx, k)
+		})
 	}
 	wg.Wait()
 }
@@ -119,12 +131,16 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 		return
 	case k.Name == "":
 		r.prefetchCapabilities(ctx, k)
+		r.reviewLogAccess(ctx, k)
 		return
 	}
 	m := r.backend.store.Get(k)
 	if !m.HasVM() || !r.backend.store.IsSynced(k.Namespace) {
 		r.queue.Forget(k) // enqueueNamespace adds it again after the sync
 		return
+	}
+	if m.ShouldFollowLog() {
+		r.logQueue.Add(k)
 	}
 	b := r.backend
 	var err error
@@ -135,8 +151,7 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 			b.reconcilePendingStart(ctx, m),
 			b.dropStaleStrategy(ctx, m),
 			b.reconcileOverride(ctx, m),
-			b.reconcileRestart(ctx, m),
-			b.recordDiskUse(ctx, m),
+			b.reconcileInstallerEnd(ctx, m),
 			b.recordEFIStore(ctx, m),
 			b.expandSpec(ctx, m),
 		)
@@ -167,6 +182,24 @@ func (r *reconciler) prefetchCapabilities(ctx context.Context, k model.Key) {
 			}
 			return
 		}
+	}
+}
+
+// reviewLogAccess keeps the permission to read logs known in a namespace, where boot overrides depend on it.
+func (r *reconciler) reviewLogAccess(ctx context.Context, k model.Key) {
+	b := r.backend
+	caps := b.client.KnownCapabilities(k.Namespace)
+	if !b.store.IsSynced(k.Namespace) || caps != nil && caps.RebootPolicy && caps.ReadLogs {
+		return
+	}
+	err := b.client.ReviewLogAccess(ctx, k.Namespace)
+	if err != nil {
+		b.Logger.Debug("the permission to read pod logs is not known", "namespace", k.Namespace, "err", err)
+	}
+	if err != nil || b.permissions.IsDenied(kubeapi.ReadConsoleLogs, k.Namespace) {
+		r.queue.AddAfter(k, kubeapi.DenialRetry)
+	} else {
+		r.queue.AddAfter(k, apply.CapabilitiesTTL)
 	}
 }
 

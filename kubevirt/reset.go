@@ -44,9 +44,7 @@ func (b *Backend) performReset(ctx context.Context, initial *model.Machine, rese
 		if isRestartType(resetType) && hasRestarted(initial, m) {
 			return false, nil
 		}
-		p := plan.Reset(m, resetType, plan.ResetInput{
-			Allowed: b.client.PowerPermissions(m.Namespace), Now: b.Now(), TaskID: id, TemplatePatch: b.templatePatch(ctx, m),
-		})
+		p := plan.Reset(m, resetType, b.resetInput(ctx, m, id))
 		if p.Rejection != "" {
 			return false, plan.Conflict(p.Rejection)
 		}
@@ -57,6 +55,10 @@ func (b *Backend) performReset(ctx context.Context, initial *model.Machine, rese
 		return false, nil
 	})
 	return task, err
+}
+
+func (b *Backend) resetInput(ctx context.Context, m *model.Machine, taskID string) plan.ResetInput {
+	return plan.ResetInput{Allowed: b.client.PowerPermissions(m.Namespace), Now: b.Now(), TaskID: taskID, TemplatePatch: b.templatePatch(ctx, m)}
 }
 
 // catchUp returns the machine after the imminent changes that the reset depends on.

@@ -53,8 +53,9 @@ func (s *system) Describe() *redfish.System {
 	b := s.backend
 	return render.System(s.Machine, render.Input{
 		ID: s.SystemID, Now: s.now, UnreachableSince: s.StaleSince, Unverified: b.media.Settings().Unverified,
-		ForceDenied: b.permissions.IsDenied(kubeapi.StopVMs, s.Namespace) && b.permissions.IsDenied(kubeapi.DeletePods, s.Namespace),
-		PVCSize:     b.store.PVCSize,
+		ForceDenied:  b.permissions.IsDenied(kubeapi.StopVMs, s.Namespace) && b.permissions.IsDenied(kubeapi.DeletePods, s.Namespace),
+		PVCSize:      b.store.PVCSize,
+		Capabilities: b.client.KnownCapabilities(s.Namespace),
 	})
 }
 

@@ -239,6 +239,8 @@ type KubeVirt struct {
 	Preference      string
 	Conditions      []PlatformCondition
 	ControlPlane    string // unique only within the namespace
+	// RebootRepeatsInstaller is true if a one-time boot from the CD, if set now, would outlast the guest's reboots.
+	RebootRepeatsInstaller bool
 }
 
 // PlatformCondition is a VM or VMI condition.

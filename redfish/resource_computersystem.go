@@ -194,6 +194,7 @@ type kubeVirtBody struct {
 	GuestAgent      bool                    `json:"GuestAgentConnected"`
 	GuestOS         *string                 `json:"GuestOS"`
 	RestartRequired bool                    `json:"RestartRequired"`
+	RebootRepeats   bool                    `json:"RebootRepeatsInstaller,omitempty"`
 	Instancetype    *string                 `json:"Instancetype"`
 	Preference      *string                 `json:"Preference"`
 	Conditions      []platformConditionBody `json:"Conditions"`
@@ -219,7 +220,7 @@ func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
 		ODataType: oemType("ComputerSystem"), Namespace: k.Namespace, Name: k.Name, RunStrategy: optional(k.RunStrategy),
 		PrintableStatus: optional(k.PrintableStatus), Node: optional(k.Node), InstanceUID: optional(k.InstanceUID),
 		Phase: optional(k.Phase), GuestAgent: k.GuestAgent, GuestOS: optional(k.GuestOS), RestartRequired: k.RestartRequired,
-		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions,
+		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions, RebootRepeats: k.RebootRepeatsInstaller,
 		ControlPlane: optional(k.ControlPlane), ConsoleURI: s.consoleURI(m.ID, GraphicalConsole), ScreenshotURI: s.consoleURI(m.ID, ScreenshotConsole),
 	}
 }

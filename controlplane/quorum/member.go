@@ -9,6 +9,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 )
 
@@ -33,9 +34,10 @@ type Member struct {
 	Agentless bool
 	// Unschedulable is true while no node fits.
 	Unschedulable bool
-	// Installer is true if the VMI tries CD or network before its disk.
+	// Installer is true if the VMI tries CD or network before its disk, and is not known to have booted the disk.
 	Installer bool
-	// Disc is true if a blank disk would fall through to a CD and no target health check can rule that out.
+	// Disc is true if a blank disk would fall through to a CD and neither the firmware's output nor a target health check
+	// rules that out.
 	Disc bool
 	// Evidence says what its disks may hold, and whether they are the ones that it ran on. [Observe] sets it.
 	Evidence *member.Evidence
@@ -108,7 +110,20 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 func (m *Member) mayRunDisc(t Timing) bool {
 	since := cmp.Or(m.InstallingSince, m.Started)
 	rebooted := m.Started.After(since) && m.Started.Before(since.Add(t.Install))
-	return m.Disc && !m.Installed && !rebooted
+	startedForInstaller := m.installerBoot().VMI != "" // as for a second attempt, which is no reboot either
+	return m.Disc && !m.Installed && (!rebooted || startedForInstaller)
+}
+
+// installerBoot returns what the server has recorded about the active VMI, or the zero value.
+func (m *Member) installerBoot() installerboot.Record {
+	if m.VM == nil {
+		return installerboot.Record{}
+	}
+	record := installerboot.Parse(m.VM.Annotations[installerboot.Annotation])
+	if !record.Describes(string(m.Instance)) {
+		return installerboot.Record{}
+	}
+	return record
 }
 
 // checkDisks keeps a member that runs without its data from counting towards quorum. Its guest agent cannot tell.

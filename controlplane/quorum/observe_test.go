@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -33,6 +34,14 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 	disc := func(o *quorum.Objects) {
 		o.Instances[0].Spec.Volumes = append(o.Instances[0].Spec.Volumes, kubevirtv1.Volume{Name: markers.CdDisk})
 		o.Machines[0].Spec.Template.Spec.Volumes = o.Instances[0].Spec.Volumes
+	}
+	recorded := func(vmiUID string, disk bool) edit {
+		return func(o *quorum.Objects) {
+			o.Machines[0].Annotations[installerboot.Annotation] = fmt.Sprintf(`{"v":1,"vmi":%q,"disk":%t}`, vmiUID, disk)
+		}
+	}
+	startedBefore := func(o *quorum.Objects) {
+		o.Plane.Status.Members[0] = v1alpha1.MemberStatus{Name: "prod-0", InstallingSince: &metav1.Time{Time: fixture.Started.Add(-time.Minute)}}
 	}
 	verdict := func(vmiUID, problem string, flags ...string) edit {
 		return func(o *quorum.Objects) {
@@ -60,16 +69,18 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		"paused": {"starting (for 5m0s): the VM is paused", []edit{func(o *quorum.Objects) {
 			o.Instances[0].Status.Conditions = append(o.Instances[0].Status.Conditions, kubevirtv1.VirtualMachineInstanceCondition{Type: "Paused", Status: "True"})
 		}}},
-		"never healthy":              {"installing (for 5m0s): guest agent not connected", []edit{fresh, noAgent}},
-		"install timeout":            {"stalled (for 1m0s): guest agent not connected", []edit{fresh, noAgent, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
-		"an empty tray first":        {"healthy (for 4m0s)", []edit{cdFirst}},
-		"a live ISO with an agent":   {"installing (for 5m0s): booted from CD or network", []edit{cdFirst, disc}},
-		"ISO behind a blank disk":    {"installing (for 5m0s): may be running from the inserted ISO; " + afterInstallation, []edit{fresh, disc}},
-		"ISO after install timeout":  {"stalled (for 1m0s): may be running from the inserted ISO; " + afterInstallation, []edit{fresh, disc, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
-		"ISO with a healthy verdict": {"healthy (for 4m0s)", []edit{fresh, disc, verdict("cp1-prod-0-instance", "")}},
-		"ISO booted by a previous VMI": {"healthy (for 4m0s)", []edit{disc, func(o *quorum.Objects) {
-			o.Plane.Status.Members[0] = v1alpha1.MemberStatus{Name: "prod-0", InstallingSince: &metav1.Time{Time: fixture.Started.Add(-time.Minute)}}
-		}}},
+		"never healthy":                        {"installing (for 5m0s): guest agent not connected", []edit{fresh, noAgent}},
+		"install timeout":                      {"stalled (for 1m0s): guest agent not connected", []edit{fresh, noAgent, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
+		"an empty tray first":                  {"healthy (for 4m0s)", []edit{cdFirst}},
+		"a live ISO with an agent":             {"installing (for 5m0s): booted from CD or network", []edit{cdFirst, disc}},
+		"ISO behind a blank disk":              {"installing (for 5m0s): may be running from the inserted ISO; " + afterInstallation, []edit{fresh, disc}},
+		"ISO after install timeout":            {"stalled (for 1m0s): may be running from the inserted ISO; " + afterInstallation, []edit{fresh, disc, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
+		"ISO with a healthy verdict":           {"healthy (for 4m0s)", []edit{fresh, disc, verdict("cp1-prod-0-instance", "")}},
+		"ISO booted by a previous VMI":         {"healthy (for 4m0s)", []edit{disc, startedBefore}},
+		"ISO of a second attempt":              {"installing (for 6m0s): may be running from the inserted ISO; " + afterInstallation, []edit{disc, startedBefore, recorded("cp1-prod-0-instance", false)}},
+		"ISO, but the disk has booted":         {"healthy (for 4m0s)", []edit{fresh, disc, recorded("cp1-prod-0-instance", true)}},
+		"ISO first, but the disk has booted":   {"healthy (for 4m0s)", []edit{fresh, cdFirst, disc, recorded("cp1-prod-0-instance", true)}},
+		"ISO, and another VMI booted the disk": {"installing (for 5m0s): may be running from the inserted ISO; " + afterInstallation, []edit{fresh, disc, recorded("earlier", true)}},
 		"ISO of a stalled member that was restarted": {"installing (for 2h5m0s): may be running from the inserted ISO; " + afterInstallation, []edit{disc, func(o *quorum.Objects) {
 			o.Plane.Status.Members[0] = v1alpha1.MemberStatus{Name: "prod-0", InstallingSince: &metav1.Time{Time: fixture.Started.Add(-2 * time.Hour)}}
 		}}},

@@ -30,7 +30,8 @@ func (o *Objects) observeMember(m *Member) {
 	case launchers > 1 || migration != nil && !migration.Completed && !migration.Failed:
 		m.Phase = v1alpha1.MemberMigrating
 	default:
-		m.Started, m.Installer = startTime(m.VMI), bootsInstaller(&m.VMI.Spec)
+		m.Started = startTime(m.VMI)
+		m.Installer = bootsInstaller(&m.VMI.Spec) && !m.installerBoot().Disk
 	}
 }
 

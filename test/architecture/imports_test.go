@@ -27,8 +27,8 @@ var (
 	apiClients = []string{"k8s.io/client-go", "kubevirt.io/client-go", "sigs.k8s.io/controller-runtime"}
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
-		backend + "model", backend + "plan", backend + "render", backend + "store", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
-		"internal/member", "internal/network", "internal/nodedrain", "internal/persistentstate", "internal/text", "internal/vmsize",
+		backend + "model", backend + "plan", backend + "render", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
+		"internal/installerboot", "internal/member", "internal/network", "internal/nodedrain", "internal/persistentstate", "internal/text", "internal/vmsize",
 	}
 )
 
@@ -92,6 +92,7 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		"render":      {"model"},
 		"store":       {"model"},
 		"kubeapi":     {},
+		"bootlog":     {},
 		"secretstore": {"kubeapi"},
 		"recorder":    {"kubeapi"},
 		"informer":    {"model", "store", "kubeapi"},

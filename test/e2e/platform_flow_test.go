@@ -22,7 +22,9 @@ type installResult string
 const (
 	bootsDisk      installResult = "disk"
 	bootsInstaller installResult = "**installer**"
-	staysOff       installResult = "off"
+	// bootsDiskAfterRestart is a reboot into the installer, which the server ends.
+	bootsDiskAfterRestart installResult = "disk ¹"
+	staysOff              installResult = "off"
 )
 
 // platformFlow is an installation made of the steps of TestFlows. play returns what the guest did; want only tells
@@ -36,24 +38,17 @@ type platformFlow struct {
 var platformFlows = []platformFlow{
 	{"ISO", playISO, wantAfterReboot},
 	{"PXE", playPXE, wantAfterReboot},
-	{"Ironic", playIronic, wantAfterPowerOff},
+	{"Ironic", playIronic, func(platformCase) installResult { return staysOff }},
 }
 
-// wantAfterReboot is the disk if the reboot may end the VMI, or if the disk can be first in the boot order.
+// wantAfterReboot takes a restart unless the reboot may end the VMI, or the disk can be first in the boot order.
 func wantAfterReboot(pc platformCase) installResult {
 	hasRebootPolicy := pc.platform.options.Gates["RebootPolicy"] && pc.strategy.annotated == ""
-	if !hasRebootPolicy && (pc.history == historyLiveISO || pc.history == historyOS) {
-		return bootsInstaller
-	}
-	return bootsDisk
-}
-
-// wantAfterPowerOff is off, except under the run strategy Always.
-func wantAfterPowerOff(pc platformCase) installResult {
-	if pc.strategy.spec == virtv1.RunStrategyHalted && pc.strategy.annotated == "" && !pc.platform.options.Harvester {
+	neverStarted := pc.history == historyNew && pc.strategy.spec != virtv1.RunStrategyRerunOnFailure
+	if hasRebootPolicy || neverStarted || pc.history == historyDiskFirst {
 		return bootsDisk
 	}
-	return staysOff
+	return bootsDiskAfterRestart
 }
 
 // play creates the VM and installs it. Whatever the result, a power cycle must lead to the disk.
@@ -169,16 +164,17 @@ func (c *flowClient) installFrom(t *testing.T, device string, start func()) {
 	c.waitInstalled(t)
 }
 
-// rebootInstaller also checks that the System warns beforehand if, and only if, the installer boots again.
+// rebootInstaller also checks that the System does not warn of a loop.
 func (c *flowClient) rebootInstaller(t *testing.T, want installResult) installResult {
 	t.Helper()
-	if want == bootsInstaller { // the Warning follows the patch that restores the boot order
-		eventually(t, "the System warns", func() bool { return strings.Contains(c.conditions(t), " again") })
+	require.NotContains(t, c.conditions(t), `"Warning"`)
+	if got := c.endInstaller(t, "reboot", want); got != bootsInstaller {
+		return got
 	}
-	conditions := c.conditions(t)
-	got := c.endInstaller(t, "reboot", want)
-	require.Equal(t, got == bootsInstaller, strings.Contains(conditions, `"Warning"`), "result %s, conditions %s", got, conditions)
-	return got
+	// The server must end that second run at once.
+	eventually(t, "the disk boots in a new VMI", func() bool { return strings.HasSuffix(c.bootHistory(t), " new:root") })
+	c.waitRunning(t)
+	return bootsDiskAfterRestart
 }
 
 // endInstaller makes the guest reboot or shut down and observes what follows. A VM that is expected to boot gets
@@ -201,6 +197,7 @@ func (c *flowClient) endInstaller(t *testing.T, action string, want installResul
 	if !booted {
 		return staysOff
 	}
+	device, _, _ = strings.Cut(device, " ") // the server may have restarted the VM already
 	c.waitRunning(t)
 	if device == "root" {
 		return bootsDisk

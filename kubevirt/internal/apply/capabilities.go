@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -27,6 +28,8 @@ type capabilityCache struct {
 	expires  time.Time // zero before the first detection
 	lastErr  error
 	failedAt time.Time
+	// known is a copy of current for readers that must not wait for a detection. It is nil before the first.
+	known atomic.Pointer[model.Capabilities]
 }
 
 const (
@@ -41,6 +44,28 @@ const (
 // Capabilities returns the cached capabilities, or detects them with three dry runs on m or another VM. If detection
 // fails, the previous result remains valid.
 func (c *Client) Capabilities(ctx context.Context, m *model.Machine) (model.Capabilities, error) {
+	caps, err := c.clusterCapabilities(ctx, m)
+	if err != nil {
+		return model.Capabilities{}, err
+	}
+	return c.inNamespace(caps, m.Namespace), nil
+}
+
+// KnownCapabilities returns the result of the last detection, or nil before the first. It never blocks.
+func (c *Client) KnownCapabilities(namespace string) *model.Capabilities {
+	caps := c.detected.known.Load()
+	if caps == nil {
+		return nil
+	}
+	return new(c.inNamespace(*caps, namespace))
+}
+
+func (c *Client) inNamespace(caps model.Capabilities, namespace string) model.Capabilities {
+	caps.ReadLogs = !c.Permissions.IsDenied(kubeapi.ReadConsoleLogs, namespace)
+	return caps
+}
+
+func (c *Client) clusterCapabilities(ctx context.Context, m *model.Machine) (model.Capabilities, error) {
 	cache, started := &c.detected, c.Now()
 	cache.mu.Lock()
 	defer cache.mu.Unlock()
@@ -63,7 +88,7 @@ func (c *Client) Capabilities(ctx context.Context, m *model.Machine) (model.Capa
 		}
 		return model.Capabilities{}, err
 	case caps != cache.current || cache.expires.IsZero():
-		c.Logger.Info("detected KubeVirt capabilities", "rebootPolicy", caps.RebootPolicy, "emptyTray", caps.EmptyTray)
+		c.Logger.Info("detected KubeVirt capabilities", "rebootPolicy", caps.RebootPolicy, "emptyTray", caps.EmptyTray, "consoleLog", caps.ConsoleLog)
 	}
 	cache.expires, cache.lastErr = now.Add(CapabilitiesTTL), nil
 	c.setCapabilities(caps)
@@ -74,6 +99,9 @@ func (c *Client) Capabilities(ctx context.Context, m *model.Machine) (model.Capa
 func (c *Client) setCapabilities(caps model.Capabilities) {
 	old := c.detected.current
 	c.detected.current = caps
+	if known := c.detected.known.Swap(&caps); known == nil || *known != caps {
+		c.Store.Invalidate()
+	}
 	if old.RebootPolicy && !caps.RebootPolicy || old.EmptyTray && !caps.EmptyTray {
 		c.OnCapabilityLoss()
 	}
@@ -126,7 +154,10 @@ func (c *Client) CorrectCapabilities(err error) bool {
 	}
 	cache.mu.Lock()
 	defer cache.mu.Unlock()
-	c.setCapabilities(model.Capabilities{RebootPolicy: cache.current.RebootPolicy && !missing.RebootPolicy, EmptyTray: cache.current.EmptyTray && !missing.EmptyTray})
+	caps := cache.current
+	caps.RebootPolicy = caps.RebootPolicy && !missing.RebootPolicy
+	caps.EmptyTray = caps.EmptyTray && !missing.EmptyTray
+	c.setCapabilities(caps)
 	return true
 }
 
@@ -183,19 +214,23 @@ func (c *Client) probe(ctx context.Context, m *model.Machine) (model.Capabilitie
 	}
 	// An older KubeVirt silently prunes the field.
 	supported := err == nil && policy.Spec.Template.Spec.Domain.RebootPolicy == model.RebootPolicyTerminate
-	legacy, err := c.hasLegacyHotplug(ctx)
-	return model.Capabilities{RebootPolicy: supported, EmptyTray: trayErr == nil && !legacy}, err
+	return c.limitByConfiguration(ctx, model.Capabilities{RebootPolicy: supported, EmptyTray: trayErr == nil, ConsoleLog: true})
 }
 
-// hasLegacyHotplug reports whether the HotplugVolumes gate is on. KubeVirt then admits empty CD-ROM drives but changes no
-// disc, which a dry run cannot show. KubeVirt lets every authenticated user list its KubeVirt object.
-func (c *Client) hasLegacyHotplug(ctx context.Context) (bool, error) {
+// limitByConfiguration applies what a dry run cannot show. KubeVirt lets every authenticated user list its KubeVirt object.
+func (c *Client) limitByConfiguration(ctx context.Context, caps model.Capabilities) (model.Capabilities, error) {
 	var list virtv1.KubeVirtList
 	err := c.GetOptional(ctx, "/apis/kubevirt.io/v1/kubevirts", &list)
-	return slices.ContainsFunc(list.Items, func(k virtv1.KubeVirt) bool {
-		developer := k.Spec.Configuration.DeveloperConfiguration
-		return developer != nil && slices.Contains(developer.FeatureGates, "HotplugVolumes")
-	}), err
+	for i := range list.Items {
+		config := &list.Items[i].Spec.Configuration
+		if developer := config.DeveloperConfiguration; developer != nil && slices.Contains(developer.FeatureGates, "HotplugVolumes") {
+			caps.EmptyTray = false // KubeVirt admits empty CD-ROM drives, but changes no disc
+		}
+		if options := config.VirtualMachineOptions; options != nil && options.DisableSerialConsoleLog != nil {
+			caps.ConsoleLog = false
+		}
+	}
+	return caps, err
 }
 
 // DryRun returns the VM as it would be after the operations.

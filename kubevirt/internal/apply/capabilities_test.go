@@ -35,7 +35,7 @@ func TestConflictDuringADryRunIsNotAMissingCapability(t *testing.T) {
 		c := newTestClient(t, server.URL, modeltest.Machine(model.Always, "running"))
 		caps, err := c.Capabilities(t.Context(), c.Store.Get(modeltest.Node0))
 		require.NoError(t, err)
-		require.Equal(t, allCapabilities, caps, "conflict at dry run %d", conflictAt)
+		require.Equal(t, withLogs(allCapabilities), caps, "conflict at dry run %d", conflictAt)
 	}
 }
 
@@ -86,7 +86,7 @@ func TestOnlyFeatureGateRejectionsRuleOutACapability(t *testing.T) {
 			c.Store.SetVM(other.Key, &other)
 			caps, err := c.Capabilities(t.Context(), c.Store.Get(modeltest.Node0))
 			require.NoError(t, err)
-			require.Equal(t, tc.want, caps)
+			require.Equal(t, withLogs(tc.want), caps)
 			require.Equal(t, tc.conclusive, others == 0)
 		})
 	}
@@ -116,4 +116,10 @@ func TestCapabilitiesSurviveInconclusiveDetection(t *testing.T) {
 	}}
 	require.True(t, c.CorrectCapabilities(gate))
 	require.Equal(t, model.Capabilities{RebootPolicy: true}, caps())
+}
+
+// withLogs adds what every cluster offers unless it is configured otherwise.
+func withLogs(caps model.Capabilities) model.Capabilities {
+	caps.ConsoleLog, caps.ReadLogs = true, true
+	return caps
 }

@@ -32,7 +32,7 @@ func (inf *Informer) watchMachines(ctx context.Context, namespace string, wg *sy
 	startReflector[model.WireVMI](ctx, inf, virt, wg, vmis, &sink[*model.VMI]{
 		set: s.SetVMI, deleteAt: s.DeleteVMI, keys: func() []model.Key { return s.Keys(namespace, hasVMI) },
 		staleness: inf.trackStaleness(vmis), onList: func() { s.ForgetVMIResponses(namespace) },
-		onSynced: func() { s.ResetDiskUse(namespace); inf.markSynced(namespace, vmis, true) },
+		onSynced: func() { inf.markSynced(namespace, vmis, true) },
 		onDenied: func() { inf.markSynced(namespace, vmis, false) },
 	})
 	startReflector[model.WirePVC](ctx, inf, core, wg, pvcs, &sink[*model.PVC]{

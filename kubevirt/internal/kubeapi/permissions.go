@@ -24,6 +24,8 @@ const (
 	DeletePods Permission = "delete pods"
 	ExpandSpec Permission = "get virtualmachines/expand-spec"
 
+	ReadConsoleLogs Permission = "list pods, get pods/log"
+
 	OpenSerialConsole Permission = "get virtualmachineinstances/console"
 	OpenVNC           Permission = "get virtualmachineinstances/vnc"
 	TakeScreenshots   Permission = "get virtualmachineinstances/vnc and vnc/screenshot"

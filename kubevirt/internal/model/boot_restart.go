@@ -39,7 +39,6 @@ func (m *Machine) consumedOverride() *BootState {
 	if m.VMI != nil {
 		uid, booted = m.VMI.UID, &m.VMI.Hardware
 	}
-	next.Unused = 0
 	if m.Boot.BootsInstallerOnce() && booted.RebootPolicy == RebootPolicyTerminate && !m.isRestartObsolete(uid) {
 		next.Restart = uid
 	}
@@ -88,5 +87,5 @@ const (
 
 // RunsAlways reports whether the run strategy is Always, or will be after a start.
 func (m *Machine) RunsAlways() bool {
-	return m.VM.RunStrategy == Always || m.VM.RunStrategy == Halted && m.StartStrategy() == Always
+	return m.OwnStrategy() == Always || m.VM.RunStrategy == Halted && m.StartStrategy() == Always
 }

@@ -30,9 +30,6 @@ type BootState struct {
 	AfterDisk bool `json:"yields,omitempty"`
 	// DiskFirst records that the VM had [markers.BootDiskFirst] when AfterDisk was decided.
 	DiskFirst bool `json:"diskFirst,omitempty"`
-	// Unused is the observedGeneration of a VM that was started with nothing to boot. Its disk counts as blank until
-	// that changes.
-	Unused int64 `json:"unused,omitempty"`
 	// Restart is the UID of the VMI that consumed a one-time override, if the service starts the VM again when that VMI
 	// ends without a stop request.
 	Restart string `json:"restart,omitempty"`
@@ -43,9 +40,19 @@ type BootState struct {
 	NICs  map[string]OrderChange `json:"nics,omitempty"`
 	// OriginalPolicy is the user's rebootPolicy, possibly empty, while Terminate replaces it.
 	OriginalPolicy *string `json:"policy,omitempty"`
+	// Serial names the field that was added to make BIOS write to the serial console.
+	Serial SerialField `json:"serial,omitempty"`
 	// Persistent records that the EFI variables were persistent before a client switched to BIOS.
 	Persistent bool `json:"persistent,omitempty"`
 }
+
+// SerialField is the outermost field that was added to a template for bios.useSerial.
+type SerialField string
+
+const (
+	AddedBootloader SerialField = "bootloader"
+	AddedUseSerial  SerialField = "useSerial"
+)
 
 // BootDeviceRef is the stored form of a [redfish.BootDevice].
 type BootDeviceRef struct {
@@ -105,7 +112,7 @@ func (b *BootState) IsNewerFormat() bool { return b != nil && b.Version > BootSt
 // String returns the annotation's value, or "" if there is nothing to store.
 func (b *BootState) String() string {
 	if b.Enabled == redfish.BootDisabled && b.Target == redfish.BootNone && b.Next.ID == "" && b.HTTPURI == "" &&
-		len(b.Disks) == 0 && len(b.NICs) == 0 && b.OriginalPolicy == nil && b.CDPosition == nil && !b.Persistent && b.Unused == 0 && b.Restart == "" {
+		len(b.Disks) == 0 && len(b.NICs) == 0 && b.OriginalPolicy == nil && b.CDPosition == nil && !b.Persistent && b.Serial == "" && b.Restart == "" {
 		return ""
 	}
 	return annotationValue(b)

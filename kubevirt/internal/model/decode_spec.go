@@ -22,6 +22,8 @@ func (w *wireSpec) hardware() Hardware {
 		h.Asset, h.SKU = intern(d.Chassis.Asset), intern(d.Chassis.SKU)
 	}
 	h.EFI, h.SecureBoot = w.firmware()
+	h.BIOSSerial = h.Present.UseSerial && *d.Firmware.Bootloader.BIOS.UseSerial
+	h.consoleLog = d.consoleLog()
 	if h.CPUModel == "" && w.Architecture == architectureARM64 {
 		h.CPUModel = "host-passthrough"
 	}
@@ -48,6 +50,18 @@ func (w *wireSpec) firmware() (efi, secureBoot bool) {
 	return true, !arm
 }
 
+func (d *wireDomain) consoleLog() consoleLog {
+	attached, logged := d.Devices.SerialConsole, d.Devices.LogConsole
+	switch {
+	case attached != nil && !*attached, logged != nil && !*logged:
+		return consoleLogOff
+	case logged != nil:
+		return consoleLogOn
+	default:
+		return consoleLogDefault
+	}
+}
+
 func (w *wireSpec) specFields() SpecFields {
 	d := &w.Domain
 	present := SpecFields{Firmware: d.Firmware != nil, Features: d.Features != nil, Disks: d.Devices.Disks != nil, Volumes: w.Volumes != nil}
@@ -57,6 +71,7 @@ func (w *wireSpec) specFields() SpecFields {
 		b := d.Firmware.Bootloader
 		present.bootloader, present.EFI = b.BIOS != nil || b.EFI != nil, b.EFI != nil
 		present.Persistent = present.EFI && b.EFI.Persistent
+		present.UseSerial = b.BIOS != nil && b.BIOS.UseSerial != nil
 	}
 	if present.Features && d.Features.SMM != nil {
 		present.SMM = true

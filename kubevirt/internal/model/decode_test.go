@@ -65,8 +65,8 @@ func TestVMIIsDecoded(t *testing.T) {
 		},
 		Hardware: Hardware{
 			UUID: "5d307ca9-b3ef-428c-8861-06e72d69f223", Serial: "SN-0042", Architecture: "amd64",
-			CPUModel: "host-model", Topology: Topology{1, 8, 1}, Memory: 16 * gib, GracePeriod: 0,
-			Present: SpecFields{Firmware: true, bootloader: true, Disks: true, Volumes: true, VolumeCount: 1},
+			CPUModel: "host-model", Topology: Topology{1, 8, 1}, Memory: 16 * gib, GracePeriod: 0, BIOSSerial: true,
+			Present: SpecFields{Firmware: true, bootloader: true, UseSerial: true, Disks: true, Volumes: true, VolumeCount: 1},
 			Disks:   []Disk{{Name: "root", Bus: "virtio", VolumeKind: "dataVolume", PVC: "node-0-root"}},
 			NICs:    []NIC{{Name: "machine", MAC: "02:00:00:c1:00:00"}},
 		},

@@ -13,6 +13,8 @@ type Hardware struct {
 	Memory       int64 // bytes
 	EFI          bool
 	SecureBoot   bool
+	BIOSSerial   bool // bios.useSerial
+	consoleLog   consoleLog
 	Present      SpecFields
 	RebootPolicy string // empty when unset
 	GracePeriod  int64  // terminationGracePeriodSeconds, -1 when unset
@@ -28,7 +30,7 @@ type Hardware struct {
 // SpecFields records which optional fields a spec has, so that a JSON patch adds only the missing parents.
 type SpecFields struct {
 	Firmware, bootloader, EFI, Persistent bool
-	Features, SMM, Chassis                bool
+	Features, SMM, Chassis, UseSerial     bool
 	// SMMOff is true if SMM is explicitly disabled.
 	SMMOff         bool
 	Disks, Volumes bool
@@ -91,12 +93,16 @@ type NIC struct {
 	BootOrder int64
 }
 
-// Capabilities lists the optional features that the cluster's KubeVirt has.
+// Capabilities lists the optional features that the cluster offers.
 type Capabilities struct {
 	// RebootPolicy allows ending a VMI when its guest reboots.
 	RebootPolicy bool
 	// EmptyTray allows an empty CD-ROM drive, and changing the medium of a running VMI.
 	EmptyTray bool
+	// ConsoleLog is true if serial consoles are logged unless a VM says otherwise.
+	ConsoleLog bool
+	// ReadLogs is true if the service may read those logs in the VM's namespace.
+	ReadLogs bool
 }
 
 // UserPVCs returns the PVCs of all disks except virtual media.

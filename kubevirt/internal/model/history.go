@@ -31,7 +31,10 @@ type history struct {
 	nodeLost bool
 	// Stopped is true if the last VMI was stopped or deleted, as opposed to ending by itself.
 	Stopped bool
-	DiskUse DiskUse
+	// PoweredOffUID is the last VMI for which a stop was requested, unless a start was requested too or since.
+	PoweredOffUID string
+	// UnreadableLog is the VMI whose serial console log this replica has last failed to read.
+	UnreadableLog string
 }
 
 // vmiOrigin identifies a VMI. If the VMI was first seen Pending and newer than the cached VM, vmVersion is that VM's
@@ -49,7 +52,7 @@ func (m *Machine) VMLagsVMI() bool {
 
 // SetVM replaces the VM and parses its annotations.
 func (m *Machine) SetVM(vm *VM) {
-	same, unusedAt := vm != nil && m.IsVM(vm.UID), m.UnusedAt()
+	same := vm != nil && m.IsVM(vm.UID)
 	starting := same && m.VMI == nil && m.WillStart()
 	m.bootObserved = m.bootObserved && same && m.VM.Annotations.Boot == vm.Annotations.Boot
 	m.VM, m.PendingStart, m.Boot, m.Media = vm, nil, nil, nil
@@ -57,9 +60,6 @@ func (m *Machine) SetVM(vm *VM) {
 	if vm != nil {
 		m.PendingStart, m.Boot = vm.pendingStart(), ParseBootState(vm.Annotations.Boot)
 		m.Media = ParseMedia(vm)
-	}
-	if !same || m.DiskUse == DiskUnused && m.UnusedAt() < unusedAt { // another replica has seen a guest run
-		m.DiskUse = DiskUseUnknown
 	}
 }
 
@@ -76,16 +76,9 @@ func (m *Machine) MarkConsistent() {
 	m.vmiExpected = m.vmiExpected && m.VMIVersion < m.VM.ResourceVersion
 }
 
-// SkipHistory records that a VMI may have come and gone unobserved.
-func (m *Machine) SkipHistory() {
-	if m.DiskUse == DiskUnused {
-		m.DiskUse = DiskUseUnknown
-	}
-}
-
 // TrackHistory records facts that later versions of the VM and VMI no longer show.
 func (m *Machine) TrackHistory() {
-	m.trackDiskUse()
+	m.trackPowerOff()
 	m.trackStartError()
 	m.trackLostNode()
 	if m.VMI == nil {
@@ -117,6 +110,16 @@ func (m *Machine) trackStop() {
 		m.StoppingUID = "" // the request was withdrawn, or this newer VMI would be terminating
 	}
 	m.Stopped = m.Stopped || m.StoppingUID == m.VMI.UID || m.IsActive() && !m.VMI.Deleted.IsZero()
+}
+
+// trackPowerOff reads the VM alone, whose watch may deliver a request after the VMI is gone.
+func (m *Machine) trackPowerOff() {
+	if m.VM == nil {
+		return
+	}
+	for _, r := range m.VM.Requests {
+		m.PoweredOffUID = r.UID // a start request has none, and follows the stop of a restart
+	}
 }
 
 // trackStartError remembers virt-handler's last error, which it removes from the VMI between retries.

@@ -101,7 +101,8 @@ const NewerFormatReason = "A newer version of the service manages the VM's devic
 
 // CapabilitiesInUse returns capabilities that leave the template's drives and rebootPolicy unchanged.
 func (m *Machine) CapabilitiesInUse() Capabilities {
-	caps := Capabilities{RebootPolicy: m.OwnsTerminate()}
+	logged := m.Override().Serial != ""
+	caps := Capabilities{RebootPolicy: m.OwnsTerminate(), ConsoleLog: logged, ReadLogs: logged}
 	for _, s := range m.VM.Template.Drives {
 		caps.EmptyTray = caps.EmptyTray || s.Hotpluggable || s.PVC == ""
 	}

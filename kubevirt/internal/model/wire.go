@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -39,6 +40,8 @@ type Annotations struct {
 	PowerOn            string      `json:"kubevirt-redfish.io/power-on"`
 	Boot               string      `json:"kubevirt-redfish.io/boot"`
 	EFIStore           string      `json:"kubevirt-redfish.io/efi-store"`
+	InstallerBoot      string      `json:"kubevirt-redfish.io/installer-boot"`
+	Hold               string      `json:"kubevirt-redfish.io/hold-off"`
 	MediaCd            string      `json:"kubevirt-redfish.io/media-cd"`
 	MediaUSB           string      `json:"kubevirt-redfish.io/media-usb"`
 	Credentials        string      `json:"kubevirt-redfish.io/bmc-credentials"`
@@ -172,12 +175,16 @@ type wireDomain struct {
 			MAC       string `json:"macAddress"`
 			BootOrder int64  `json:"bootOrder"`
 		} `json:"interfaces"`
+		SerialConsole *bool `json:"autoattachSerialConsole"`
+		LogConsole    *bool `json:"logSerialConsole"`
 	} `json:"devices"`
 }
 
 type wireBootloader struct {
-	BIOS *struct{} `json:"bios"`
-	EFI  *struct {
+	BIOS *struct {
+		UseSerial *bool `json:"useSerial"`
+	} `json:"bios"`
+	EFI *struct {
 		SecureBoot *bool `json:"secureBoot"`
 		Persistent bool  `json:"persistent"`
 	} `json:"efi"`
@@ -316,6 +323,10 @@ func (a *Annotations) Value(name string) string {
 		return a.Boot
 	case markers.EFIStore:
 		return a.EFIStore
+	case installerboot.Annotation:
+		return a.InstallerBoot
+	case HoldAnnotation:
+		return a.Hold
 	case markers.Indicator:
 		return a.Indicator
 	case markers.MediaCd:

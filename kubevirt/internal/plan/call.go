@@ -77,6 +77,8 @@ func (c Call) Operations(m *model.Machine) []Operation {
 func StrategyOps(m *model.Machine, to model.RunStrategy) []Operation {
 	test := testRunStrategy(m)
 	switch {
+	case m.IsHeld() && m.Hold().SpecRunning && (to == model.Always || to == model.Halted):
+		return []Operation{test, {Op: "remove", Path: "/spec/runStrategy"}, {Op: "add", Path: "/spec/running", Value: to == model.Always}}
 	case !m.VM.UsesSpecRunning:
 		return []Operation{test, {Op: "replace", Path: "/spec/runStrategy", Value: to}}
 	case to == model.Always, to == model.Halted:

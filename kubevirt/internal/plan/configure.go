@@ -39,6 +39,7 @@ func bootPatch(m *model.Machine, change redfish.Change, caps model.Capabilities)
 	}
 	if efi, _ := m.Firmware(); change.UEFI != nil && *change.UEFI != efi {
 		boot.Persistent, boot.Restart = efi && m.FirmwareSource().Present.Persistent, ""
+		m = m.WithBootloader(*change.UEFI)
 		if m.VMI == nil && boot.IsArmed() { // an existing VMI may already use the override
 			boot.AfterDisk = m.ShouldBootAfterDisk(boot, caps, *change.UEFI)
 		}

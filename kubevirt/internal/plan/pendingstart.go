@@ -50,12 +50,8 @@ func bootMediumFailed(m *model.Machine) bool {
 // VM was to boot from the medium. The call tests the resourceVersion, so a concurrent reset or insertion wins.
 func AbortStart(m *model.Machine, id string, now time.Time) Call {
 	c := Call{Verb: SetStrategy, RunStrategy: model.Halted, PendingStart: model.NewPendingStart(m, id, redfish.ResetOn, now), Patch: Patch{Spec: TestResourceVersion(m)}}
-	if m.VM.RunStrategy != model.Always {
+	if m.OwnStrategy() != model.Always {
 		c.SavedStrategy = m.VM.RunStrategy
-	}
-	if boot := *m.Override(); boot.AfterDisk && boot.IsAppliedTo(&m.VMI.Hardware) {
-		boot.Unused = m.VM.ObservedGeneration
-		c.Patch.SetAnnotation(m, markers.Boot, boot.String())
 	}
 	if bootMediumFailed(m) {
 		c.PendingStart = c.PendingStart.WithOutcome(model.StartFailed, model.ImportFailedPrefix+m.Medium(redfish.MediaCd).Message, now)

@@ -189,7 +189,7 @@ func (r resetPlanner) powerOff(force bool) Plan {
 		mayStart = r.needsHalt()
 		m = m.WithoutRequests()
 	}
-	if mayStart || !m.WillBeOff() || force && r.canForce() {
+	if mayStart || m.IsHeld() || !m.WillBeOff() || force && r.canForce() {
 		calls = append(calls, r.stopCalls(force)...)
 	}
 	if calls == nil {
@@ -202,7 +202,7 @@ func (r resetPlanner) powerOff(force bool) Plan {
 // (pkg/virt-api/rest/lifecycle.go: getChangeRequestJson).
 func (r resetPlanner) stopReplacesRequests(force bool) bool {
 	m := r.m
-	if !r.Allowed.Stop || !m.IsActive() || len(m.AwaitedDrives()) > 0 {
+	if !r.Allowed.Stop || m.IsHeld() || !m.IsActive() || len(m.AwaitedDrives()) > 0 {
 		return false
 	}
 	return m.VM.RunStrategy == model.Manual || m.VM.RunStrategy == model.RerunOnFailure || m.VM.RunStrategy == model.Halted && force && m.HasGracePeriod()
@@ -220,6 +220,8 @@ func (r resetPlanner) stopCalls(force bool) []Call {
 	switch {
 	case !r.Allowed.Stop, m.VM.RunStrategy == model.Once:
 		return r.haltCalls(force) // the subresource would not save the run strategy Once
+	case m.IsHeld():
+		return r.haltCalls(force) // after the subresource, the end of the hold would start the VM
 	case m.VM.RunStrategy == model.Always && m.HasStaleStrategy():
 		return r.haltCalls(force) // the subresource would leave the stale saved run strategy
 	case len(m.AwaitedDrives()) > 0 && m.VM.RunStrategy != model.Halted:
@@ -234,7 +236,7 @@ func (r resetPlanner) stopCalls(force bool) []Call {
 // haltCalls sets the run strategy to Halted and saves the user's.
 func (r resetPlanner) haltCalls(force bool) []Call {
 	var calls []Call
-	switch r.m.VM.RunStrategy {
+	switch r.m.OwnStrategy() {
 	case model.Halted:
 	case model.Always:
 		calls = append(calls, Call{Verb: SetStrategy, RunStrategy: model.Halted})

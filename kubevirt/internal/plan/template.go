@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -34,11 +35,15 @@ func Template(m *model.Machine, boot *model.BootState, drives []model.DesiredDri
 	p.updateAfterDisk()
 	p.devices.AssignOrders(&p.boot)
 	p.planBootOrders()
-	p.planRebootPolicy()
+	policy := p.planRebootPolicy()
+	p.planSerialOutput(policy)
 	p.planVolumes()
 	p.planDisks()
 	patch := Patch{Spec: slices.Concat(p.set, p.removed, p.added)}
 	patch.SetAnnotation(m, markers.Boot, p.boot.String())
+	if m.IsOverrideConsumed() && m.IsInstallerVMI() { // the boot annotation no longer shows that
+		patch.SetAnnotation(m, installerboot.Annotation, model.InstallerBootValue(m.InstallerBoot()))
+	}
 	return patch
 }
 
@@ -88,12 +93,13 @@ func (p *templatePlanner) currentDrive(device redfish.MediaID) model.Drive {
 
 // updateAfterDisk applies what has changed about the disk since the override was armed.
 func (p *templatePlanner) updateAfterDisk() {
-	switch m, boot := p.m, &p.boot; {
-	case boot.IsArmed() && (m.VM.DiskFirst || boot.DiskFirst):
+	m, boot := p.m, &p.boot
+	annotated := boot.IsArmed() && (m.VM.DiskFirst || boot.DiskFirst)
+	// A guest has run without the target and may have written to the disk.
+	outdated := boot.AfterDisk && m.HasStarted() && !boot.IsAppliedTo(p.h) && (m.VMI == nil || !boot.IsAppliedTo(&m.VMI.Hardware))
+	if annotated || outdated {
 		efi, _ := m.Firmware()
 		boot.AfterDisk, boot.DiskFirst = m.ShouldBootAfterDisk(boot, p.caps, efi), m.VM.DiskFirst
-	case boot.AfterDisk && m.IsDiskUsed() && !boot.IsAppliedTo(p.h) && (m.VMI == nil || !boot.IsAppliedTo(&m.VMI.Hardware)):
-		boot.AfterDisk = false // a guest has run without the target and may have written to the disk
 	}
 }
 
@@ -134,30 +140,6 @@ func (p *templatePlanner) setOrder(path string, d *model.BootDevice) {
 // media drives.
 func (p *templatePlanner) mustListImplicitDisks() bool {
 	return len(p.drives) > 0 || slices.ContainsFunc(p.devices, func(d *model.BootDevice) bool { return d.Implicit && d.DesiredOrder > 0 })
-}
-
-// planRebootPolicy sets or restores rebootPolicy. With Terminate, a guest reboot creates a VMI from the template of
-// that moment.
-func (p *templatePlanner) planRebootPolicy() {
-	current, original := p.h.RebootPolicy, p.h.RebootPolicy
-	if p.boot.OriginalPolicy != nil && current == model.RebootPolicyTerminate {
-		original = *p.boot.OriginalPolicy
-	}
-	p.boot.OriginalPolicy = nil
-	desired := original
-	if p.hasTargetDevice() && p.m.WantsTerminate(&p.boot, p.caps) {
-		desired = model.RebootPolicyTerminate
-		if desired != original {
-			p.boot.OriginalPolicy = &original
-		}
-	}
-	switch {
-	case current == desired:
-	case desired == "":
-		p.set = append(p.set, Operation{Op: "remove", Path: PolicyPath})
-	default:
-		p.set = append(p.set, Operation{Op: "add", Path: PolicyPath, Value: desired})
-	}
 }
 
 func (p *templatePlanner) hasTargetDevice() bool { return len(p.devices.SelectedBy(&p.boot)) > 0 }

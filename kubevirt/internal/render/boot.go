@@ -10,9 +10,13 @@ import (
 )
 
 // bootConditions warn where a guest's reboot differs from that of a physical server. They do not affect Health.
-func bootConditions(m *model.Machine) []redfish.Condition {
+func bootConditions(m *model.Machine, known *model.Capabilities) []redfish.Condition {
+	caps := m.CapabilitiesInUse()
+	if known != nil {
+		caps = *known
+	}
 	var list []redfish.Condition
-	for _, message := range append([]string{bootImageWarning(m), rebootWarning(m)}, lossWarnings(m)...) {
+	for _, message := range append([]string{bootImageWarning(m), rebootWarning(m, caps)}, lossWarnings(m, caps)...) {
 		if message != "" {
 			list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
 		}
@@ -34,20 +38,49 @@ func bootImageWarning(m *model.Machine) string {
 	}
 }
 
-func rebootWarning(m *model.Machine) string {
+func rebootWarning(m *model.Machine, caps model.Capabilities) string {
 	b, running := m.Override(), m.IsActive() && m.VMI.HasRun()
+	stale := running && (rebootsFromStaleDevice(m) || m.IsOverrideConsumed() && m.Boot.IsAppliedTo(&m.VMI.Hardware) && outlastsReboot(m, m.Boot))
 	switch {
-	case running && (rebootsFromStaleDevice(m) || m.IsOverrideConsumed() && m.Boot.IsAppliedTo(&m.VMI.Hardware) && outlastsReboot(m, m.Boot)):
+	case stale && hasRepeatedInstaller(m):
+		return "The guest has booted from " + string(m.VMI.Hardware.BootSequence()[0].Source) + " again, and was left running because an installer may be at work. " +
+			"If the installation had finished before, reset the system through Redfish."
+	case stale && !m.IsLogFollowed(caps):
 		return "The guest was started with a one-time boot override. A reboot from inside the guest boots from " +
 			string(m.VMI.Hardware.BootSequence()[0].Source) + " again. To end the override, reset the system through Redfish, or power it off and on."
 	case running && !m.IsStopping() && m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate && !m.RunsAlways() && b.Restart == "":
 		return "A reboot from inside the guest will leave the VM off: the VMI has rebootPolicy Terminate and the run strategy is " + string(m.VM.RunStrategy) + "."
-	case outlastsReboot(m, b):
-		return "The boot override holds for the next start, including all reboots from inside the guest, because rebootPolicy cannot be used. " +
+	case outlastsReboot(m, b) && !m.CanLogBoots(caps):
+		return "The boot override holds for the next start, including all reboots from inside the guest, because neither rebootPolicy nor the serial console log can be used. " +
 			"If the disk is not bootable, annotate the VM with " + markers.BootDiskFirst + "=true."
 	default:
 		return ""
 	}
+}
+
+// hasRepeatedInstaller reports whether the log has shown a second boot from the CD or the network, which still runs.
+func hasRepeatedInstaller(m *model.Machine) bool {
+	record := m.InstallerBoot()
+	return record.Describes(m.VMI.UID) && !record.Repeated.IsZero() && !record.Disk && !m.IsStopping()
+}
+
+// replacedAtReboot returns the hardware of the installer's VMI if its reboot leads to a new VMI, or else nil.
+func replacedAtReboot(m *model.Machine, caps model.Capabilities) *model.Hardware {
+	template := &m.VM.Template
+	if b := m.Override(); b.IsArmed() && !b.TargetsDisk() {
+		if template.RebootPolicy == model.RebootPolicyTerminate || outlastsReboot(m, b) && m.CanLogBoots(caps) {
+			return template
+		}
+		return nil
+	}
+	if !m.IsActive() {
+		return nil
+	}
+	terminates := m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate && template.RebootPolicy != model.RebootPolicyTerminate
+	if terminates || m.IsLogFollowed(caps) && m.MustRestartAtReboot() {
+		return &m.VMI.Hardware // it has consumed an override
+	}
+	return nil
 }
 
 // outlastsReboot reports whether a one-time override will still be in effect after a guest's reboot.
@@ -56,15 +89,9 @@ func outlastsReboot(m *model.Machine, b *model.BootState) bool {
 }
 
 // lossWarnings name what an installer loses when its reboot replaces the VMI.
-func lossWarnings(m *model.Machine) []string {
-	h := &m.VM.Template
-	if b := m.Override(); !b.IsArmed() || b.TargetsDisk() {
-		if !m.IsActive() || m.VMI.Hardware.RebootPolicy == h.RebootPolicy {
-			return nil
-		}
-		h = &m.VMI.Hardware // it has consumed an override
-	}
-	if h.RebootPolicy != model.RebootPolicyTerminate {
+func lossWarnings(m *model.Machine, caps model.Capabilities) []string {
+	h := replacedAtReboot(m, caps)
+	if h == nil {
 		return nil
 	}
 	var list []string

@@ -31,7 +31,7 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	if failed := failedMedium(m); failed != nil && m.IsActive() {
 		add(newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
 	}
-	add(bootConditions(m)...)
+	add(bootConditions(m, in.Capabilities)...)
 	add(secureBootConditions(m)...)
 	add(bootEntryConditions(m)...)
 	return power, status
@@ -68,6 +68,11 @@ func stoppedStatus(m *model.Machine) redfish.Status {
 		return degradedStatus(redfish.HealthWarning, "The pending start failed: "+m.PendingStart.Message, m.PendingStart.Ended)
 	case m.VMI == nil && failed != nil:
 		return degradedStatus(redfish.HealthWarning, "The last import of an image failed: "+failed.Message, failed.Ended)
+	case m.IsHeld():
+		status := healthy
+		message := "The installer has ended. The VM starts from its disk within " + model.MaxHoldOff.String() + ", unless it is powered on or off before."
+		status.Conditions = []redfish.Condition{newCondition(redfish.HealthOK, message, time.Time{})}
+		return status
 	default:
 		return healthy
 	}

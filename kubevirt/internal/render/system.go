@@ -23,6 +23,8 @@ type Input struct {
 	// Unverified is the configured default for TLS verification of image servers.
 	Unverified bool
 	PVCSize    func(model.Key) int64
+	// Capabilities is nil until they have been detected.
+	Capabilities *model.Capabilities
 }
 
 // System describes a machine as a Redfish system.
@@ -41,6 +43,7 @@ func System(m *model.Machine, in Input) *redfish.System {
 		Interfaces: interfacesOf(m, hw), Disks: disksOf(m, hw, in),
 		KubeVirt: platformOf(m),
 	}
+	s.KubeVirt.RebootRepeatsInstaller = in.Capabilities != nil && m.RebootRepeatsInstaller(*in.Capabilities)
 	if s.SerialNumber == "" {
 		s.SerialNumber = s.UUID
 	}

@@ -39,9 +39,6 @@ func (s *Store) setVMIAt(k model.Key, vmi *model.VMI, version uint64) {
 	switch old := s.machines[k]; {
 	case old == nil && vmi == nil:
 	case old != nil && old.VMIFromResponse && version != 0 && version < old.VMIVersion:
-		if vmi != nil && (old.VMI == nil || old.VMI.UID != vmi.UID) {
-			s.amend(k, (*model.Machine).SkipHistory)
-		}
 	default:
 		s.update(k, func(m *model.Machine) { m.SetVMI(vmi); m.VMIVersion, m.VMIFromResponse = version, false })
 	}
@@ -70,9 +67,6 @@ func (s *Store) SetLive(vm *model.VM, vmi *model.VMI, version uint64) *model.Mac
 			m.VMIVersion, m.VMIFromResponse = version, true
 		}
 		if newVM {
-			if m.VMI == nil && vm.ObservedGeneration != m.VM.ObservedGeneration {
-				m.SkipHistory()
-			}
 			m.SetVM(vm)
 			m.VMFromResponse = true
 		}
@@ -110,11 +104,11 @@ func (s *Store) SetExpanded(vm *model.VM, h *model.Hardware) {
 	}
 }
 
-// ResetDiskUse falls back to what the VM objects say. A watch that had to list again may have missed a whole VMI.
-func (s *Store) ResetDiskUse(namespace string) {
-	for _, k := range s.Keys(namespace, func(m *model.Machine) bool { return m.DiskUse == model.DiskUnused }) {
-		s.mu.Lock()
-		s.update(k, (*model.Machine).SkipHistory)
-		s.mu.Unlock()
+// SetUnreadableLog records the UID of a VMI whose serial console log cannot be read, or "" once it can.
+func (s *Store) SetUnreadableLog(k model.Key, uid string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if m := s.machines[k]; m != nil && m.UnreadableLog != uid {
+		s.update(k, func(m *model.Machine) { m.UnreadableLog = uid })
 	}
 }

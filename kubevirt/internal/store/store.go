@@ -162,3 +162,10 @@ func keysIn[V any](objects map[model.Key]V, namespace string, match func(V) bool
 	}
 	return keys
 }
+
+// Invalidate changes the version of every system, after a change that their descriptions depend on.
+func (s *Store) Invalidate() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.epoch++
+}

@@ -36,6 +36,13 @@ rules:
   - apiGroups: [subresources.kubevirt.io]
     resources: [virtualmachineinstances/pause, virtualmachineinstances/unpause]
     verbs: [update]
+  # The firmware's output in a launcher pod's log shows an installer's reboot where KubeVirt has no rebootPolicy.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [pods/log]
+    verbs: [get]
   # Resolves the instance type of a stopped VM.
   - apiGroups: [subresources.kubevirt.io]
     resources: [virtualmachines/expand-spec]

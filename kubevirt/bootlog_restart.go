@@ -1,0 +1,129 @@
+package kubevirt
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// maxRestartDelay is how long after the firmware's announcement a restart is still harmless. Installers need longer to
+// load and to reach the disk.
+const maxRestartDelay = 10 * time.Second
+
+// handleBoot records a boot on the VM, and restarts the VM if the boot repeats a finished installer.
+func (f *logFollower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
+	if boot.Source == "" {
+		return nil
+	}
+	// The restart ends the following, and may take further calls.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), maxRestartDelay)
+	defer cancel()
+	m := f.store.Get(f.key)
+	if !f.isWanted(m) || recordOf(m, boot) == m.InstallerBoot() {
+		return nil
+	}
+	return f.client.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+		if m, err = f.client.ReadLive(ctx, m); err != nil || !f.isWanted(m) {
+			return false, err
+		}
+		err = f.recordAndRestart(ctx, m, boot)
+		return err != nil && kubeapi.IsConflict(err), err
+	})
+}
+
+// recordOf returns the record of the VMI after a boot.
+func recordOf(m *model.Machine, boot bootlog.Boot) installerboot.Record {
+	record := m.InstallerBoot()
+	record.Disk = boot.Source == redfish.BootHdd
+	if boot.IsInstaller() && boot.AfterAttempt && boot.At.After(record.Repeated) {
+		record.Repeated = boot.At
+	}
+	return record
+}
+
+// recordAndRestart restarts only after it has written the record. The patch tests the old record, so one replica wins.
+func (f *logFollower) recordAndRestart(ctx context.Context, m *model.Machine, boot bootlog.Boot) (err error) {
+	record := recordOf(m, boot)
+	isNew := !record.Repeated.Equal(m.InstallerBoot().Repeated)
+	restart := isNew && boot.AfterInstaller && m.MustRestartAtReboot()
+	if restart {
+		if restart, err = f.hasJustStarted(ctx, m, boot); err != nil {
+			return err
+		}
+	}
+	var patch plan.Patch
+	patch.SetAnnotation(m, installerboot.Annotation, model.InstallerBootValue(record))
+	if err := f.client.PatchVM(ctx, m, patch); err != nil {
+		return fmt.Errorf("failed to record a boot: %w", err)
+	}
+	if !restart {
+		return nil
+	}
+	if err := f.restart(ctx); err != nil {
+		f.Logger.Warn("failed to restart the VM after its installer's reboot", "system", m.EnhancedID(), "namespace", m.Namespace, "err", err)
+	}
+	return nil
+}
+
+// hasJustStarted reports whether the boot is still the current one and at most maxRestartDelay old. It asks the kubelet
+// for the lines of that time, so neither a delayed stream nor the difference between two clocks matters.
+func (f *logFollower) hasJustStarted(ctx context.Context, m *model.Machine, boot bootlog.Boot) (bool, error) {
+	log, err := f.client.OpenConsoleLog(ctx, m, corev1.PodLogOptions{SinceSeconds: new(int64(maxRestartDelay / time.Second))})
+	if err != nil {
+		return false, err
+	}
+	defer func() { _ = log.Close() }()
+	var recent bootlog.History
+	if err := bootlog.Scan(log, recent.Add); err != nil {
+		return false, fmt.Errorf("failed to read the serial console log: %w", err)
+	}
+	return recent.Current().At.Equal(boot.At), nil
+}
+
+// restart is a ForceRestart of this VMI alone. Unlike a client's, it never starts a VM that somebody has stopped.
+func (f *logFollower) restart(ctx context.Context) error {
+	var begun, restarted bool
+	m := f.store.Get(f.key)
+	if !f.isWanted(m) {
+		return nil
+	}
+	err := f.client.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+		if !begun && !f.isWanted(m) {
+			return false, nil
+		}
+		p := plan.Reset(m, redfish.ResetForceRestart, f.resetInput(ctx, m, f.NewID()))
+		if p.Rejection != "" {
+			return false, errors.New(p.Rejection)
+		}
+		first := min(len(p.Calls), 1)
+		if retry, err := f.client.ExecuteCalls(ctx, m, p.Calls[:first]); err != nil {
+			return retry, err
+		}
+		begun = true // the VM may be halted now, so the rest must follow
+		if m = f.store.Get(f.key); !m.HasVM() {
+			return false, redfish.ErrNotFound
+		}
+		retry, err = f.client.ExecuteCalls(ctx, m, p.Calls[first:])
+		restarted = err == nil
+		return retry, err
+	})
+	if restarted {
+		f.Logger.Info("restarted the VM after its installer's reboot", "system", m.EnhancedID(), "namespace", m.Namespace)
+		f.recorder.Record(recorder.Event{
+			Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: f.Now(), Reason: "RedfishInstallerRebooted",
+			Message: "Restarted the VM to end its one-time boot override, because the guest's reboot started the installer again.",
+		})
+	}
+	return err
+}

@@ -1,0 +1,271 @@
+package kubevirt
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
+	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+)
+
+const toBIOS = `{"spec":{"template":{"spec":{"domain":{"firmware":{"bootloader":null}}}}}}`
+
+func startOldCluster(t *testing.T) *testCluster {
+	t.Helper()
+	return startClusterWith(t, sim.Options{KubeVirt: "1.7", Delays: noDelays()})
+}
+
+var bootEvent = regexp.MustCompile(`boot=\d+ from=(\S+)`)
+
+// boots returns the devices that the guests of node-0 have booted, oldest first.
+func (b *Backend) boots(t *testing.T) string {
+	t.Helper()
+	log, err := b.client.Kube.CoreV1().ConfigMaps("cp1").Get(t.Context(), guest.Log("node-0"), metav1.GetOptions{})
+	require.NoError(t, err)
+	var devices []string
+	for _, match := range bootEvent.FindAllStringSubmatch(log.Data[guest.LogField], -1) {
+		devices = append(devices, strings.TrimPrefix(match[1], "kubevirt-redfish-"))
+	}
+	return strings.Join(devices, " ")
+}
+
+func (b *Backend) waitForBoots(t *testing.T, suffix string) {
+	t.Helper()
+	poll.Until(t, func() bool { return strings.HasSuffix(b.boots(t), suffix) }, testwait.Timeout, 5*time.Millisecond, "boots end with "+suffix)
+}
+
+func (b *Backend) conditions(t *testing.T) string {
+	t.Helper()
+	return fmt.Sprint(b.node0(t).Describe().Status.Conditions)
+}
+
+func (b *Backend) waitForCondition(t *testing.T, text string) {
+	t.Helper()
+	poll.Until(t, func() bool { return strings.Contains(b.conditions(t), text) }, testwait.Timeout, 5*time.Millisecond, text)
+}
+
+func (b *Backend) liveVM(t *testing.T) *virtv1.VirtualMachine {
+	t.Helper()
+	vm, err := b.client.Virt.KubevirtV1().VirtualMachines("cp1").Get(t.Context(), "node-0", metav1.GetOptions{})
+	require.NoError(t, err)
+	return vm
+}
+
+func TestRebootEndsOnDiskWithoutRebootPolicy(t *testing.T) {
+	t.Parallel()
+	for name, patch := range map[string]string{
+		"UEFI":           `{}`,
+		"BIOS":           toBIOS,
+		"explicit BIOS":  `{"spec":{"template":{"spec":{"domain":{"firmware":{"bootloader":{"efi":null,"bios":{}}}}}}}}`,
+		"Manual":         `{"spec":{"runStrategy":"Manual"}}`,
+		"RerunOnFailure": `{"spec":{"runStrategy":"RerunOnFailure"}}`,
+		"Once":           `{"spec":{"runStrategy":"Once"}}`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := startOldCluster(t)
+			b, _ := s.startReplicaWith(t, loopbackMedia)
+			s.startReplicaWith(t, loopbackMedia)
+			b.patchVM(t, patch)
+			firmware := b.liveVM(t).Spec.Template.Spec.Domain.Firmware
+			installer := b.bootFromCD(t, redfish.BootOnce)
+			require.NotContains(t, b.conditions(t), "again")
+			require.Equal(t, firmware, b.liveVM(t).Spec.Template.Spec.Domain.Firmware)
+
+			s.takeWrites()
+			b.triggerGuestAction(t, "reboot")
+			b.requireBootFromDiskAfter(t, installer)
+			b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.Annotations.InstallerBoot == "" })
+			b.waitForBoots(t, "cd cd root")
+			require.LessOrEqual(t, strings.Count(fmt.Sprint(s.takeWrites()), "restart"), 1, "one of the two replicas restarts the VM")
+		})
+	}
+}
+
+func TestRebootEndsOnDiskWithoutPermissionToRestart(t *testing.T) {
+	t.Parallel()
+	s := startOldCluster(t)
+	b, _ := s.startReplicaWith(t, loopbackMedia)
+	installer := b.bootFromCD(t, redfish.BootOnce)
+	s.Faults().Add(sim.Rule{Group: "subresources.kubevirt.io", Deny: true})
+	b.triggerGuestAction(t, "reboot")
+	b.requireBootFromDiskAfter(t, installer)
+}
+
+// nodeClock is the real time plus an offset.
+type nodeClock struct {
+	clock.RealClock
+	offset atomic.Int64
+}
+
+func (c *nodeClock) Now() time.Time { return time.Now().Add(time.Duration(c.offset.Load())) }
+
+func TestNewReplicaContinuesWhateverTheNodesClock(t *testing.T) {
+	t.Parallel()
+	node := new(nodeClock)
+	node.offset.Store(int64(-5 * time.Minute))
+	s := startClusterWith(t, sim.Options{KubeVirt: "1.7", Delays: noDelays(), Clock: node})
+	b, stop := s.startReplicaWith(t, loopbackMedia)
+	installer := b.bootFromCD(t, redfish.BootOnce)
+	stop()
+	b, _ = s.startReplicaWith(t, loopbackMedia)
+	b.triggerGuestAction(t, "reboot")
+	b.requireBootFromDiskAfter(t, installer)
+}
+
+func TestRebootThatIsFoundLateInterruptsNothing(t *testing.T) {
+	t.Parallel()
+	node := new(nodeClock)
+	s := startClusterWith(t, sim.Options{KubeVirt: "1.7", Delays: noDelays(), Clock: node})
+	b, stop := s.startReplicaWith(t, loopbackMedia)
+	installer := b.bootFromCD(t, redfish.BootOnce)
+	stop()
+	b.triggerGuestAction(t, "reboot")
+	b.waitForBoots(t, "cd cd")
+	node.offset.Store(int64(maxRestartDelay + time.Second))
+
+	b, _ = s.startReplicaWith(t, loopbackMedia)
+	b.waitForCondition(t, "was left running")
+	b.triggerGuestAction(t, "reboot")
+	b.requireBootFromDiskAfter(t, installer)
+	b.waitForBoots(t, "cd cd cd root")
+}
+
+func TestResetBeforeTheInstallerDoesNotSkipIt(t *testing.T) {
+	t.Parallel()
+	b, _ := startOldCluster(t).startReplicaWith(t, loopbackMedia)
+	b.reset(t, redfish.ResetForceOff)
+	b.waitForNode0(t, isStopped)
+	b.patchVM(t, fmt.Sprintf(`{"spec":{"template":{"metadata":{"annotations":{%q:"1h",%q:null}}}}}`, guest.KeyBootDelay, guest.KeyShutdownDelay))
+	b.insert(t, "node-0", startImageServer(t).URL+"/a.iso")
+	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
+	b.reset(t, redfish.ResetOn)
+	installer := b.waitForNode0(t, (*model.Machine).ShouldFollowLog)
+	b.triggerGuestAction(t, "reboot")
+	b.waitForCondition(t, "was left running")
+
+	loaded := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"0s",%q:"reboot"}}}`, guest.KeyBootDelay, guest.KeyDo)
+	vmi, err := b.client.Virt.KubevirtV1().VirtualMachineInstances("cp1").Patch(t.Context(), "node-0", types.MergePatchType, loaded, metav1.PatchOptions{})
+	require.NoError(t, err)
+	require.EqualValues(t, installer.VMI.UID, vmi.UID)
+	b.waitForBoots(t, "cd cd cd root")
+}
+
+func TestContinuousOverrideIsNotEndedByTheLog(t *testing.T) {
+	t.Parallel()
+	b, _ := startOldCluster(t).startReplicaWith(t, loopbackMedia)
+	installer := b.bootFromCD(t, redfish.BootOnce)
+	b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootCd))
+	for _, want := range []string{"cd cd", "cd cd cd"} {
+		before := b.store.Get(modeltest.Node0).InstallerBoot()
+		b.triggerGuestAction(t, "reboot")
+		m := b.waitForNode0(t, func(m *model.Machine) bool { return m.InstallerBoot() != before })
+		require.Equal(t, installer.VMI.UID, m.InstallerBoot().VMI)
+		b.waitForBoots(t, want)
+	}
+}
+
+func TestSystemWarnsWhereTheLogCannotBeUsed(t *testing.T) {
+	t.Parallel()
+	patchDomain := func(t *testing.T, s *testCluster, domain string) {
+		b, stop := s.startReplica(t)
+		defer stop()
+		b.patchVM(t, `{"spec":{"template":{"spec":{"domain":`+domain+`}}}}`)
+	}
+	for name, prepare := range map[string]func(*testing.T, *testCluster){
+		"no permission":  func(_ *testing.T, s *testCluster) { s.Faults().Add(sim.Rule{Resource: "pods/log", Deny: true}) },
+		"log is off":     func(t *testing.T, s *testCluster) { patchDomain(t, s, `{"devices":{"logSerialConsole":false}}`) },
+		"no serial port": func(t *testing.T, s *testCluster) { patchDomain(t, s, `{"devices":{"autoattachSerialConsole":false}}`) },
+		"silent BIOS": func(t *testing.T, s *testCluster) {
+			patchDomain(t, s, `{"firmware":{"bootloader":{"efi":null,"bios":{"useSerial":false}}}}`)
+		},
+		"cluster logs no consoles": func(t *testing.T, s *testCluster) {
+			b, stop := s.startReplica(t)
+			defer stop()
+			patch := []byte(`{"spec":{"configuration":{"virtualMachineOptions":{"disableSerialConsoleLog":{}}}}}`)
+			_, err := b.client.Virt.KubevirtV1().KubeVirts("kubevirt").Patch(t.Context(), "kubevirt", types.MergePatchType, patch, metav1.PatchOptions{})
+			require.NoError(t, err)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := startOldCluster(t)
+			prepare(t, s)
+			b, _ := s.startReplicaWith(t, loopbackMedia)
+			poll.Until(t, func() bool { return b.node0(t).Describe().KubeVirt.RebootRepeatsInstaller }, testwait.Timeout, time.Millisecond)
+			b.bootFromCD(t, redfish.BootOnce)
+			require.Contains(t, b.conditions(t), "boots from Cd again")
+		})
+	}
+}
+
+func TestSystemWarnsWhileTheLogIsUnreadable(t *testing.T) {
+	t.Parallel()
+	s := startOldCluster(t)
+	repair := s.Faults().Add(sim.Rule{Resource: "pods/log", Status: 500})
+	b, _ := s.startReplicaWith(t, loopbackMedia)
+	installer := b.bootFromCD(t, redfish.BootOnce)
+	b.waitForCondition(t, "boots from Cd again")
+	repair()
+	b.waitForNode0(t, func(m *model.Machine) bool { return m.UnreadableLog == "" })
+	require.NotContains(t, b.conditions(t), "again")
+	b.triggerGuestAction(t, "reboot")
+	b.requireBootFromDiskAfter(t, installer)
+}
+
+func TestBootModeAndOverrideCanChangeTogether(t *testing.T) {
+	t.Parallel()
+	b, _ := startOldCluster(t).startReplica(t)
+	for _, efi := range []bool{false, true, false} {
+		change := modeltest.BootOverride(redfish.BootOnce, redfish.BootPxe)
+		change.UEFI = &efi
+		b.configure(t, change)
+		want := &virtv1.Bootloader{BIOS: &virtv1.BIOS{UseSerial: new(true)}}
+		if efi {
+			want = &virtv1.Bootloader{EFI: &virtv1.EFI{SecureBoot: new(false)}}
+		}
+		require.Equal(t, want, b.liveVM(t).Spec.Template.Spec.Domain.Firmware.Bootloader)
+	}
+	b.configure(t, modeltest.BootOverride(redfish.BootDisabled, redfish.BootNone))
+	require.Equal(t, &virtv1.Bootloader{BIOS: &virtv1.BIOS{}}, b.liveVM(t).Spec.Template.Spec.Domain.Firmware.Bootloader)
+}
+
+// A disk that is declared blank can be retained, restored or written by other means.
+func TestCDComesFirstOnceTheVMHasRun(t *testing.T) {
+	t.Parallel()
+	for _, hasLog := range []bool{true, false} {
+		s := startOldCluster(t)
+		if !hasLog {
+			s.Faults().Add(sim.Rule{Resource: "pods/log", Deny: true})
+		}
+		b, _ := s.startReplicaWith(t, loopbackMedia)
+		system := fmt.Sprintf(`"template":{"metadata":{"annotations":{%q:"os",%q:"false"}},`, guest.KeyContentOf+"root", guest.KeyAgent)
+		b.createObject(t, kubeapi.VMPath("cp1"), strings.Replace(blankVM, `"template":{`, system, 1))
+		b.waitFor(t, "new", isStopped)
+		b.resetVM(t, "new", redfish.ResetOn)
+		b.waitFor(t, "new", func(m *model.Machine) bool { return hasRun(m) && m.VM.HasVMI })
+		b.resetVM(t, "new", redfish.ResetForceOff)
+		b.waitFor(t, "new", func(m *model.Machine) bool { return isStopped(m) && !m.VM.HasVMI })
+
+		b.insert(t, "new", startImageServer(t).URL+"/a.iso")
+		require.NoError(t, b.systemNamed(t, "new").Configure(t.Context(), modeltest.BootOverride(redfish.BootOnce, redfish.BootCd)))
+		b.resetVM(t, "new", redfish.ResetOn)
+		require.Equal(t, redfish.BootCd, b.waitFor(t, "new", hasRun).VMI.Hardware.BootSequence()[0].Source, "with the log: %t", hasLog)
+	}
+}

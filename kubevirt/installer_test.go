@@ -1,0 +1,126 @@
+package kubevirt
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// deploy does what Ironic does before its agent powers off.
+func (b *Backend) deploy(t *testing.T) *model.Machine {
+	t.Helper()
+	agent := b.bootFromCD(t, redfish.BootOnce)
+	b.eject(t, "node-0")
+	b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
+	return agent
+}
+
+func (b *Backend) powerOffFromInside(t *testing.T) {
+	t.Helper()
+	b.triggerGuestAction(t, "shutdown")
+	b.waitForNode0(t, func(m *model.Machine) bool { return m.VMI == nil && m.IsHeld() && !m.Hold().Off.IsZero() })
+	require.Equal(t, redfish.PowerOff, b.node0(t).Describe().Power)
+}
+
+func (b *Backend) waitForEndOfHold(t *testing.T, strategy model.RunStrategy) *model.Machine {
+	t.Helper()
+	m := b.waitForNode0(t, func(m *model.Machine) bool {
+		return m.VM.Annotations.Hold == "" && len(m.VM.Requests) == 0 && (hasRun(m) && !m.IsStopping() || isStopped(m))
+	})
+	require.Equal(t, strategy, m.VM.RunStrategy)
+	require.Empty(t, m.VM.Annotations.StoppedRunStrategy)
+	return m
+}
+
+func TestDeployedSystemBootsOnceUnderAlways(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct{ release, patch string }{
+		"rebootPolicy":    {"1.9", `{}`},
+		"no rebootPolicy": {"1.7", `{}`},
+		"spec.running":    {"1.7", `{"spec":{"runStrategy":null,"running":true}}`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b, _ := startClusterWith(t, sim.Options{KubeVirt: tc.release, Delays: noDelays()}).startReplicaWith(t, loopbackMedia)
+			b.patchVM(t, tc.patch)
+			before := b.liveVM(t).Spec
+			b.deploy(t)
+			b.powerOffFromInside(t)
+
+			b.reset(t, redfish.ResetOn)
+			b.waitForEndOfHold(t, model.Always)
+			b.waitForBoots(t, "cd root")
+			after := b.liveVM(t).Spec
+			require.Equal(t, before.RunStrategy, after.RunStrategy)
+			require.Equal(t, before.Running, after.Running)
+		})
+	}
+}
+
+func TestHoldEndsWithoutItsClient(t *testing.T) {
+	t.Parallel()
+	for _, ended := range []bool{true, false} {
+		s := startCluster(t)
+		b, stop := s.startReplicaWith(t, loopbackMedia)
+		agent := b.deploy(t)
+		if ended {
+			b.powerOffFromInside(t)
+		}
+		stop()
+
+		var later offsetClock
+		later.offset.Store(int64(time.Hour))
+		b, _ = s.startReplicaWith(t, loopbackMedia, later.install)
+		m := b.waitForEndOfHold(t, model.Always)
+		require.Equal(t, ended, m.VMI.UID != agent.VMI.UID, "a running installer is left alone, and a stopped VM starts")
+	}
+}
+
+func TestHeldVMBehavesAsUnderAlways(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		act  func(*testing.T, *Backend)
+		want model.RunStrategy
+	}{
+		"ForceOff":         {func(t *testing.T, b *Backend) { b.reset(t, redfish.ResetForceOff) }, model.Halted},
+		"GracefulShutdown": {func(t *testing.T, b *Backend) { b.reset(t, redfish.ResetGracefulShutdown) }, model.Halted},
+		"ForceRestart":     {func(t *testing.T, b *Backend) { b.reset(t, redfish.ResetForceRestart) }, model.Always},
+		"crash":            {func(t *testing.T, b *Backend) { b.triggerGuestAction(t, "crash") }, model.Always},
+		"ForceOff when off": {func(t *testing.T, b *Backend) {
+			b.powerOffFromInside(t)
+			b.reset(t, redfish.ResetForceOff)
+		}, model.Halted},
+		"virtctl stop": {func(t *testing.T, b *Backend) {
+			require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachines("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
+		}, model.Halted},
+		"VMI is deleted": {func(t *testing.T, b *Backend) {
+			require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachineInstances("cp1").Delete(t.Context(), "node-0", metav1.DeleteOptions{}))
+		}, model.Always},
+		"user's run strategy": {func(t *testing.T, b *Backend) { b.patchVM(t, `{"spec":{"runStrategy":"Manual"}}`) }, model.Manual},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+			b.deploy(t)
+			require.True(t, b.store.Get(modeltest.Node0).IsHeld())
+			tc.act(t, b)
+			m := b.waitForEndOfHold(t, tc.want)
+			require.Equal(t, tc.want != model.Halted, m.IsActive())
+		})
+	}
+}
+
+func TestSelectingTheDiskHoldsNoOtherGuest(t *testing.T) {
+	t.Parallel()
+	b, _ := startCluster(t).startReplica(t)
+	b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
+	require.Equal(t, virtv1.RunStrategyAlways, *b.liveVM(t).Spec.RunStrategy)
+}

@@ -1,0 +1,46 @@
+package bootlog
+
+import (
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// entry is a boot entry, as the firmware announces it.
+type entry struct {
+	text   string
+	source redfish.BootSource
+}
+
+// These lists hold parts of announcements. The first match wins.
+var (
+	seaBIOSEntries = []entry{
+		{"Booting from DVD/CD...", redfish.BootCd},
+		{"Booting from ROM...", redfish.BootPxe},
+		{"Booting from Hard Disk...", redfish.BootHdd},
+	}
+	// OVMF prints an entry's description and its device path.
+	ovmfEntries = []entry{
+		{"Fv(", ""}, // a program of the firmware
+		{"/USB(", ""},
+		{"DVD-ROM", redfish.BootCd},
+		{"CD-ROM", redfish.BootCd},
+		{"CDROM(", redfish.BootCd},
+		{"/MAC(", redfish.BootPxe},
+		{" from ", redfish.BootHdd},
+	}
+)
+
+// startedEntry reports whether the line announces the start of a boot entry.
+func startedEntry(line string) (entry, bool) {
+	known := seaBIOSEntries
+	if _, announced, ok := strings.Cut(line, "BdsDxe: starting "); ok {
+		known, line = ovmfEntries, announced
+	}
+	for _, e := range known {
+		if strings.Contains(line, e.text) {
+			return entry{line, e.source}, true
+		}
+	}
+	return entry{}, false
+}

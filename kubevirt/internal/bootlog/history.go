@@ -1,0 +1,109 @@
+package bootlog
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// MinSilentRun is how long a boot without kernel output must last to count as the run of an operating system. Many
+// systems write nothing to the serial port, and boot loaders that reset the machine do so within seconds.
+const MinSilentRun = time.Minute
+
+// Boot is the boot entry that the firmware has started last.
+type Boot struct {
+	// Source is Cd, Pxe or Hdd. It is empty while the firmware searches, or shows one of its own programs.
+	Source redfish.BootSource
+	At     time.Time
+	// Kernel is true once a kernel has written to the serial port.
+	Kernel bool
+	// AfterAttempt is true if an earlier boot was from a CD or the network.
+	AfterAttempt bool
+	// AfterInstaller is true if such a boot also ran an operating system, and nobody has chosen this boot in the
+	// firmware's menu.
+	AfterInstaller bool
+}
+
+// IsInstaller reports whether the boot is from a CD or the network.
+func (b Boot) IsInstaller() bool { return b.Source == redfish.BootCd || b.Source == redfish.BootPxe }
+
+// History follows the boots of one VMI. The zero value has seen none.
+type History struct {
+	current Boot
+	// runningSince is when the current boot started or, if later, when shim last had control.
+	runningSince time.Time
+	// attempted and installed describe the finished boots from a CD or the network.
+	attempted, installed bool
+	// restored is the boot entry that shim has created for a CD. It may name only a partition, like that of a disk.
+	restored entry
+}
+
+// Current returns the boot in progress.
+func (h *History) Current() Boot { return h.current }
+
+var (
+	// The firmware has control again.
+	resetMessages = []string{"SeaBIOS (version", "BdsDxe: loading", "BdsDxe: failed to load", "BdsDxe: No bootable"}
+	// The entry that the firmware has announced last does not boot.
+	failureMessages = []string{"Boot failed", "No more network devices", "No bootable device", "BdsDxe: failed to start"}
+	// Linux prints the last of these even with the parameter "quiet".
+	kernelMessages = []string{"Linux version", "EFI stub:", "Probing EDD", "reboot: Restarting system"}
+	// shim resets the machine after it has restored a boot entry or enrolled a key. The latter waits for a person.
+	shimMessages = []string{shimReset, "Shim UEFI key management", "MOK management", "must now be rebooted"}
+)
+
+const shimReset = "Reset System"
+
+// Add reads the next line. Screens without line breaks share a line with the message that follows them, so a line can
+// match several cases.
+func (h *History) Add(line Line) {
+	has := func(messages []string) bool {
+		return slices.ContainsFunc(messages, func(message string) bool { return strings.Contains(line.Text, message) })
+	}
+	if has(kernelMessages) {
+		h.current.Kernel = true
+	}
+	if has(shimMessages) {
+		h.runningSince = line.At
+	}
+	if strings.Contains(line.Text, shimReset) && h.current.Source == redfish.BootCd {
+		h.restored = entry{source: redfish.BootCd} // the next start tells its text
+	}
+	if has(failureMessages) && !h.current.Kernel {
+		h.current = Boot{}
+	}
+	if has(resetMessages) {
+		h.finish(line.At)
+	}
+	if started, ok := startedEntry(line.Text); ok {
+		h.start(h.sourceOf(started), line.At)
+	}
+}
+
+func (h *History) finish(at time.Time) {
+	if h.current.IsInstaller() {
+		h.attempted = true
+		h.installed = h.installed || h.current.Kernel || at.Sub(h.runningSince) >= MinSilentRun
+	}
+	h.current = Boot{}
+}
+
+func (h *History) sourceOf(started entry) redfish.BootSource {
+	if h.restored.source != "" && h.restored.text == "" {
+		h.restored.text = started.text
+	}
+	if started.text == h.restored.text {
+		return h.restored.source
+	}
+	return started.source
+}
+
+func (h *History) start(source redfish.BootSource, at time.Time) {
+	if source == "" {
+		h.installed = false // somebody is at the firmware's menu, and may choose the CD on purpose
+	}
+	h.current = Boot{Source: source, At: at, AfterAttempt: h.attempted, AfterInstaller: h.installed}
+	h.runningSince = at
+}

@@ -1,0 +1,129 @@
+package model
+
+import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Without rebootPolicy, a VMI keeps its boot order across the guest's reboots. The service then follows the log of the
+// serial console, and replaces the VMI when the firmware starts the installer again.
+
+// consoleLog is what a spec says about the log of its serial console.
+type consoleLog uint8
+
+const (
+	consoleLogDefault consoleLog = iota // the KubeVirt object decides
+	consoleLogOn
+	consoleLogOff
+)
+
+// isConsoleReadable reports whether the service can read what a guest with this spec writes to its serial console.
+func (h *Hardware) isConsoleReadable(caps Capabilities) bool {
+	return caps.ReadLogs && (h.consoleLog == consoleLogOn || h.consoleLog == consoleLogDefault && caps.ConsoleLog)
+}
+
+// AnnouncesBoots reports whether the firmware writes to the serial console.
+func (h *Hardware) AnnouncesBoots() bool { return h.EFI || h.BIOSSerial }
+
+// CanLogBoots reports whether the log would show the boots of the next VMI, if need be with bios.useSerial.
+func (m *Machine) CanLogBoots(caps Capabilities) bool {
+	template, firmware := &m.VM.Template, m.FirmwareSource()
+	switch {
+	case !template.isConsoleReadable(caps), template.Architecture == architectureS390X:
+		return false
+	case firmware.AnnouncesBoots():
+		return true
+	case firmware.Present.UseSerial: // the user has turned it off
+		return false
+	default: // an unknown preference may select UEFI, which a bootloader in the template would override
+		return template.Present.bootloader || m.VM.Preference == "" || firmware != template
+	}
+}
+
+// NeedsBootLog reports whether the service would follow the log of a VMI without rebootPolicy Terminate that consumes
+// the override. With the disk first, only the controller of a control plane needs to know about the reboot.
+func (m *Machine) NeedsBootLog(b *BootState) bool {
+	return b.IsArmed() && b.BootsInstallerOnce() && (!b.AfterDisk || m.isMember())
+}
+
+func (m *Machine) isMember() bool { return m.VM.Labels[markers.Cluster] != "" }
+
+// InstallerBoot returns the record of the last VMI that has consumed a one-time boot from a CD or the network, whether
+// or not it is stored yet.
+func (m *Machine) InstallerBoot() installerboot.Record {
+	stored := installerboot.Parse(m.VM.Annotations.InstallerBoot)
+	if stored.Version <= installerboot.Version && m.IsActive() && m.IsOverrideConsumed() && m.Boot.BootsInstallerOnce() {
+		return installerboot.Record{Version: installerboot.Version, VMI: m.VMI.UID}
+	}
+	return stored
+}
+
+// InstallerBootValue returns the value of [installerboot.Annotation].
+func InstallerBootValue(r installerboot.Record) string { return annotationValue(r) }
+
+// IsInstallerVMI reports whether the active VMI has consumed a one-time boot from a CD or the network.
+func (m *Machine) IsInstallerVMI() bool {
+	return m.HasVM() && m.IsActive() && m.InstallerBoot().Describes(m.VMI.UID)
+}
+
+// IsInstallerBootOver reports whether the stored record is about a VMI that has ended.
+func (m *Machine) IsInstallerBootOver() bool {
+	return m.InstallerBoot().VMI != "" && !m.IsInstallerVMI()
+}
+
+// ShouldFollowLog reports whether the log of the active VMI can still tell anything of use.
+func (m *Machine) ShouldFollowLog() bool {
+	return m.hasBootLog() && !m.IsStopping() && m.VM.Deleted.IsZero()
+}
+
+func (m *Machine) hasBootLog() bool {
+	if !m.IsInstallerVMI() {
+		return false
+	}
+	h := &m.VMI.Hardware
+	if h.RebootPolicy == RebootPolicyTerminate || h.consoleLog == consoleLogOff || !h.AnnouncesBoots() {
+		return false
+	}
+	return h.bootsInstallerFirst() || m.isMember() && !m.InstallerBoot().Disk
+}
+
+// IsLogFollowed reports whether the service will notice the guest's reboot.
+func (m *Machine) IsLogFollowed(caps Capabilities) bool {
+	return m.hasBootLog() && m.VMI.Hardware.isConsoleReadable(caps) && m.UnreadableLog != m.VMI.UID
+}
+
+func (h *Hardware) bootsInstallerFirst() bool {
+	order := h.BootSequence()
+	return len(order) > 0 && order[0].Source != redfish.BootHdd
+}
+
+// MustRestartAtReboot reports whether the active VMI would boot its installer again although a physical server would
+// not. A new one-time override needs a new VMI too, since only that consumes it.
+func (m *Machine) MustRestartAtReboot() bool {
+	if !m.VMI.Hardware.bootsInstallerFirst() {
+		return false
+	}
+	next := m.BootDevices().sequence(m.Override())
+	return len(next) == 0 || next[0].option() != m.VMI.Hardware.BootSequence()[0] || m.Override().Enabled == redfish.BootOnce
+}
+
+// RebootRepeatsInstaller reports whether a one-time boot from the CD, if set now, would outlast the guest's reboot.
+func (m *Machine) RebootRepeatsInstaller(caps Capabilities) bool {
+	once := &BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}
+	efi, _ := m.Firmware()
+	return !m.WantsTerminate(once, caps) && !m.CanLogBoots(caps) && !m.ShouldBootAfterDisk(once, caps, efi)
+}
+
+// WithBootloader returns the machine as it will be after the bootloader in its template has been replaced.
+func (m *Machine) WithBootloader(efi bool) *Machine {
+	vm, next := *m.VM, *m
+	h := &vm.Template
+	h.EFI, h.BIOSSerial = efi, false
+	h.Present.Firmware, h.Present.bootloader, h.Present.EFI, h.Present.UseSerial = true, true, efi, false
+	next.VM = &vm
+	return &next
+}
+
+// HasBootloader reports whether the spec selects BIOS or UEFI itself.
+func (h *Hardware) HasBootloader() bool { return h.Present.bootloader }

@@ -1,0 +1,56 @@
+package plan
+
+import (
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// WithHold adds a [model.Hold] to the patch for a change that selects the disk while an installer runs.
+func WithHold(m *model.Machine, change redfish.Change, patch Patch, now time.Time) Patch {
+	if change.Target == nil && change.Enabled == nil || !m.ShouldHold(requestedOverride(m.Override(), change)) {
+		return patch
+	}
+	patch.Spec = append(patch.Spec, StrategyOps(m, model.RerunOnFailure)...)
+	patch.SetAnnotation(m, model.HoldAnnotation, model.NewHold(m, now).String())
+	return patch
+}
+
+// NextHoldStep returns the patch that advances a hold. If that is empty, due is when to ask again, or zero to wait for a
+// change of the VM.
+func NextHoldStep(m *model.Machine, now time.Time) (patch Patch, due time.Time) {
+	hold := m.Hold()
+	switch {
+	case hold == nil:
+		return Patch{}, time.Time{}
+	case !m.IsHeld():
+		patch.SetAnnotation(m, model.HoldAnnotation, "")
+		return patch, time.Time{}
+	case m.PoweredOffUID == hold.VMI:
+		return endHold(m, model.Halted), time.Time{} // what the stop would have made of Always
+	case m.IsActive() && m.VMI.UID == hold.VMI && !m.IsStopping():
+		due = hold.Since.Add(model.MaxHoldRunning)
+	case m.IsActive(), m.WillStart():
+		return endHold(m, model.Always), time.Time{}
+	case m.PendingStart.IsWaiting(): // Always would not wait for the import
+		return Patch{}, time.Time{}
+	case hold.Off.IsZero():
+		hold.Off = now.UTC()
+		patch.SetAnnotation(m, model.HoldAnnotation, hold.String())
+		return patch, time.Time{}
+	default:
+		due = hold.Off.Add(model.MaxHoldOff)
+	}
+	if now.Before(due) {
+		return Patch{}, due
+	}
+	return endHold(m, model.Always), time.Time{}
+}
+
+// endHold tests the resourceVersion, because a start or stop request changes only the status.
+func endHold(m *model.Machine, to model.RunStrategy) Patch {
+	patch := Patch{Spec: append(TestResourceVersion(m), StrategyOps(m, to)...)}
+	patch.SetAnnotation(m, model.HoldAnnotation, "")
+	return patch
+}
