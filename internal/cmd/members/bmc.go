@@ -29,6 +29,12 @@ type resource struct {
 	LastResetTime string
 	Boot          struct{ BootSourceOverrideEnabled string }
 	Status        struct{ Conditions messages }
+	Oem           struct {
+		KubeVirt struct {
+			InstanceUID            string
+			RebootRepeatsInstaller bool
+		}
+	}
 
 	Image    string
 	Inserted bool

@@ -7,6 +7,8 @@ import (
 	"io"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -18,6 +20,9 @@ type BootOptions struct {
 	ISO string
 	// Restart allows members that are not off, and Reinstall those whose disks may hold data.
 	Restart, Reinstall bool
+	// DiskFirst puts the disk before the image for this boot. It annotates the VMs through Cluster.
+	DiskFirst bool
+	Cluster   client.Writer
 	BMCOptions
 }
 
@@ -59,6 +64,8 @@ type memberBoot struct {
 	*tracker
 	BootOptions
 	resetType redfish.ResetType
+	// loops is true if the installer's reboot will start the image again.
+	loops bool
 }
 
 // check chooses the reset type. A stopped VM gets On, which is harmless if it starts in the meantime.
@@ -76,11 +83,18 @@ func (b *memberBoot) check(ctx context.Context) error {
 	default:
 		return fmt.Errorf("power state is %s; use --restart, or select others with --member", system.PowerState)
 	}
-	return nil
+	return b.checkReboot(ctx, system)
 }
 
-// run resets before waiting for the import, because WaitForFirstConsumer storage imports only once the VM starts.
 func (b *memberBoot) run(ctx context.Context) error {
+	if b.mustAnnotate() {
+		return b.withDiskFirst(ctx, b.bootImage)
+	}
+	return b.bootImage(ctx)
+}
+
+// bootImage resets before waiting for the import, because WaitForFirstConsumer storage imports only once the VM starts.
+func (b *memberBoot) bootImage(ctx context.Context) error {
 	b.report("inserting the image")
 	var monitor string
 	err := b.retry(ctx, func(ctx context.Context) (err error) {
@@ -101,6 +115,9 @@ func (b *memberBoot) run(ctx context.Context) error {
 		err = b.waitForStart(ctx)
 	}
 	switch {
+	case err == nil && b.loops:
+		b.report("started with the image; restart it through Redfish when the installer has finished")
+		return nil
 	case err == nil:
 		b.report("started with the image")
 		return nil

@@ -32,7 +32,9 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.StringVar(&f.ISO, "iso", "", "`URL` of the image, reachable from the hosting cluster")
 	flags.BoolVar(&f.Restart, "restart", false, "force-restart running members, all at once")
 	flags.BoolVar(&f.Reinstall, "reinstall", false, "also boot members whose disks may hold data; the image may overwrite them")
+	flags.BoolVar(&f.DiskFirst, "disk-first", false, "without rebootPolicy, try the disk before the image; only for disks on which nothing boots")
 	f.withControlPlane(cmd, cmdutil.Always, func(ctx context.Context, plane *ControlPlane) error {
+		f.Cluster = f.cluster.Client
 		return plane.Boot(ctx, cmd.OutOrStdout(), f.BootOptions)
 	})
 	return cmdutil.ControlPlaneType.Accept(cmd)

@@ -53,8 +53,17 @@ type testEnv struct {
 // newTestEnv passes each request to intercept first. A nonzero status becomes the response.
 func newTestEnv(t *testing.T, intercept func(*http.Request) int) *testEnv {
 	t.Helper()
-	simulator, err := sim.Start(t.Context(), sim.Options{Delays: &sim.Delays{}})
+	return newTestEnvOn(t, "", intercept)
+}
+
+// newTestEnvOn takes a release of KubeVirt, and faults that apply from the start.
+func newTestEnvOn(t *testing.T, release string, intercept func(*http.Request) int, faults ...sim.Rule) *testEnv {
+	t.Helper()
+	simulator, err := sim.Start(t.Context(), sim.Options{KubeVirt: release, Gates: map[string]bool{"DeclarativeHotplugVolumes": true}, Delays: &sim.Delays{}})
 	require.NoError(t, err)
+	for _, fault := range faults {
+		simulator.Faults().Add(fault)
+	}
 	t.Cleanup(simulator.Close)
 	s, config := &testEnv{fixture: newFixture(t)}, simulator.RESTConfig()
 	config.ContentType, config.QPS = "application/json", -1

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -20,11 +21,18 @@ type memberEject struct {
 
 func (e *memberEject) check(ctx context.Context) error {
 	system, image, err := e.readSystemAndImage(ctx)
-	if e.inserted = image != ""; e.inserted && !e.force && !e.Installed && system.PowerState != redfish.PowerOff {
+	e.inserted = image != ""
+	if e.inserted && !e.force && e.mayNeedImage(system) {
 		return errors.New("not installed yet, so the guest may still need the image; if the installation has ended, run `kubevirt-redfish connect` " +
 			"or use --force; or select others with --member")
 	}
 	return err
+}
+
+func (e *memberEject) mayNeedImage(system resource) bool {
+	record := installerboot.Parse(e.vm.Annotations[installerboot.Annotation])
+	runsFromDisk := record.Describes(system.Oem.KubeVirt.InstanceUID) && record.Disk
+	return !e.Installed && !runsFromDisk && system.PowerState != redfish.PowerOff
 }
 
 // run also ejects from an empty drive, which clears a failed import.

@@ -73,6 +73,8 @@ type bmcFlags struct {
 	name    string
 	timeout time.Duration
 	options BMCOptions
+	// cluster is set while the command runs.
+	cluster *cmdutil.Connection
 }
 
 func (f *bmcFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
@@ -84,6 +86,7 @@ func (f *bmcFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
 // withControlPlane is [cmdutil.Factory.WithCluster] for a command that works on the selected members.
 func (f *bmcFlags) withControlPlane(cmd *cobra.Command, changes func() bool, run func(context.Context, *ControlPlane) error) {
 	f.factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+		f.cluster = c
 		return cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) error {
 			plane, err := f.read(ctx, cmd, c, f.name)
 			if err != nil {

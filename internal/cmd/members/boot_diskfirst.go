@@ -1,0 +1,59 @@
+package members
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+const loopWarning = "warning: the installer's reboot will start the image again, because the server can use neither rebootPolicy " +
+	"nor the serial console log (see `kubevirt-redfish doctor`); if nothing on the disk boots, use --disk-first"
+
+// checkReboot warns if the installer would run again, or else checks that the caller may prevent that.
+func (b *memberBoot) checkReboot(ctx context.Context, system resource) error {
+	if b.mustAnnotate() {
+		return b.annotateDiskFirst(ctx, `"true"`, client.DryRunAll)
+	}
+	b.loops = system.Oem.KubeVirt.RebootRepeatsInstaller
+	if b.loops {
+		b.report(loopWarning)
+	}
+	return nil
+}
+
+// mustAnnotate leaves an annotation of the user's alone.
+func (b *memberBoot) mustAnnotate() bool {
+	return b.DiskFirst && b.vm.Annotations[markers.BootDiskFirst] != "true"
+}
+
+// withDiskFirst keeps the annotation only as long as the override, because it would make a later boot skip its image.
+func (b *memberBoot) withDiskFirst(ctx context.Context, boot func(context.Context) error) error {
+	if err := b.annotateDiskFirst(ctx, `"true"`); err != nil {
+		return err
+	}
+	err := boot(ctx)
+	remedy := fmt.Sprintf("run: kubectl annotate vm %s -n %s %s-", b.vm.Name, b.vm.Namespace, markers.BootDiskFirst)
+	if err != nil && ctx.Err() != nil { // the override may still be armed
+		return fmt.Errorf("%w; once it has started, %s", err, remedy)
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), clearTimeout)
+	defer cancel()
+	if removal := b.retry(ctx, func(ctx context.Context) error { return b.annotateDiskFirst(ctx, "null") }); removal != nil {
+		return errors.Join(err, fmt.Errorf("%w; %s", removal, remedy))
+	}
+	return err
+}
+
+// annotateDiskFirst takes the value as JSON.
+func (b *memberBoot) annotateDiskFirst(ctx context.Context, value string, options ...client.PatchOption) error {
+	patch := fmt.Appendf(nil, `{"metadata":{"uid":%q,"annotations":{%q:%s}}}`, b.vm.UID, markers.BootDiskFirst, value)
+	if err := b.Cluster.Patch(ctx, b.vm.DeepCopy(), client.RawPatch(types.MergePatchType, patch), options...); err != nil {
+		return fmt.Errorf("failed to change the annotation %s: %w", markers.BootDiskFirst, err)
+	}
+	return nil
+}

@@ -1,0 +1,81 @@
+package members
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/types"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+)
+
+// secondAttempt boots one member of a KubeVirt without rebootPolicy, and sets the options to boot it again.
+func secondAttempt(t *testing.T, faults ...sim.Rule) *testEnv {
+	t.Helper()
+	s := newTestEnvOn(t, "1.7", passThrough, faults...)
+	s.Members = []string{"prod-0"}
+	require.NotContains(t, s.boot(t.Context(), t), "warning", "a blank disk goes first")
+	s.waitForCDBoot(t, 0)
+	s.Restart, s.ISO, s.Cluster = true, s.images+"/b.iso", s.cluster
+	return s
+}
+
+func (s *testEnv) firstMember(t *testing.T) (vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInstance) {
+	t.Helper()
+	vm, vmi = new(kubevirtv1.VirtualMachine), new(kubevirtv1.VirtualMachineInstance)
+	require.NoError(t, s.cluster.Get(t.Context(), client.ObjectKeyFromObject(s.vms[0]), vm))
+	require.NoError(t, s.cluster.Get(t.Context(), client.ObjectKeyFromObject(s.vms[0]), vmi))
+	return vm, vmi
+}
+
+var noLogs = sim.Rule{Resource: "pods/log", Deny: true}
+
+func TestBootWarnsFirstIfTheInstallerWouldLoop(t *testing.T) {
+	require.NotContains(t, secondAttempt(t).boot(t.Context(), t), "warning")
+	out := secondAttempt(t, noLogs).boot(t.Context(), t)
+	require.Regexp(t, "^prod-0: warning: .*--disk-first\nprod-0: inserting", out)
+	require.Contains(t, out, "restart it through Redfish when the installer has finished")
+}
+
+func TestDiskFirstAppliesToOneBoot(t *testing.T) {
+	s := secondAttempt(t, noLogs)
+	s.DiskFirst = true
+	out := s.boot(t.Context(), t)
+	require.NotContains(t, out, "warning")
+	require.Contains(t, out, "started with the image\n")
+	vm, vmi := s.firstMember(t)
+	require.NotContains(t, vm.Annotations, markers.BootDiskFirst)
+	require.Equal(t, new(uint(1)), vmi.Spec.Domain.Devices.Disks[0].BootOrder)
+}
+
+func TestEjectWaitsOnlyUntilTheFirmwareHasBootedTheDisk(t *testing.T) {
+	s := secondAttempt(t)
+	eject := func() string {
+		vm, _ := s.firstMember(t)
+		s.vms[0].Annotations = vm.Annotations
+		return s.output(t.Context(), t, func(ctx context.Context, p *ControlPlane, out *strings.Builder) error {
+			return p.Eject(ctx, out, s.BMCOptions, false)
+		})
+	}
+	require.Contains(t, eject(), "not installed yet")
+
+	_, vmi := s.firstMember(t)
+	installed := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"os",%q:"reboot"}}}`, guest.KeyContentOf+vmi.Spec.Domain.Devices.Disks[0].Name, guest.KeyDo)
+	require.NoError(t, s.cluster.Patch(t.Context(), vmi, client.RawPatch(types.MergePatchType, installed)))
+	poll.Until(t, func() bool {
+		vm, _ := s.firstMember(t)
+		return installerboot.Parse(vm.Annotations[installerboot.Annotation]).Disk
+	}, testwait.Timeout, 10*time.Millisecond)
+	require.Contains(t, eject(), "prod-0: ejected")
+}
