@@ -77,3 +77,13 @@ func TestMediaAnnotationIsNotTrusted(t *testing.T) {
 	require.Equal(t, model.VolumeName("vm-1", redfish.MediaCd, medium),
 		modeltest.WithCD(modeltest.MediaMachine("off"), medium).DesiredDrives(model.Capabilities{EmptyTray: true})[0].Volume)
 }
+
+// The releases do not record whether a client has asked for verification, so a retry must assume that it has.
+func TestRetryKeepsTheVerificationOfAReleasedRecord(t *testing.T) {
+	for _, version := range []string{"1", "2"} {
+		record := `{"v":` + version + `,"id":"c0ffee","insert":1,"state":"failed","image":"https://images.example.test/a.iso"`
+		require.Equal(t, new(true), model.ParseMedium(record+`}`).RequestedVerify())
+		require.Equal(t, new(false), model.ParseMedium(record+`,"unverified":true}`).RequestedVerify())
+		require.Nil(t, model.ParseMedium(record+`,"inherited":true}`).RequestedVerify())
+	}
+}

@@ -20,7 +20,7 @@ func configureFirmware(m *model.Machine, change redfish.Change) ([]Operation, er
 	efi, secure := requestedFirmware(old, fixed, change)
 	architecture := cmp.Or(m.VM.Template.Architecture, model.ArchitectureAMD64)
 	switch {
-	case efi && change.SecureBoot != nil && fixed != nil && *change.SecureBoot && !*fixed:
+	case efi && change.SecureBoot != nil && fixed != nil && secure != *fixed:
 		return nil, Conflict(m.SecureBootRemedy())
 	case efi == old.EFI && secure == old.SecureBoot:
 		return nil, nil
@@ -56,7 +56,7 @@ func (p *Patch) setSecureBootRequest(m *model.Machine, enable *bool) {
 }
 
 // requestedFirmware applies the change to the spec's firmware. A return to UEFI gets the fixed Secure Boot state, if any.
-// If that is enabled, the spec keeps it, so that KubeVirt goes on choosing the firmware that suits the store.
+// A spec that has it enabled like the store keeps it, so that KubeVirt goes on choosing the firmware that suits the store.
 func requestedFirmware(old *model.Hardware, fixed *bool, change redfish.Change) (efi, secure bool) {
 	efi, secure = old.EFI, old.SecureBoot
 	if change.UEFI != nil && *change.UEFI != efi {
