@@ -134,6 +134,9 @@ func (c *cluster) serveISOs(t *testing.T) string {
 	return string(certificate)
 }
 
+// iso is the HTTP URL of another image of test/lab/real/guest/iso.sh.
+func (c *cluster) iso(name string) string { return strings.Replace(c.httpISO, "installer", name, 1) }
+
 // run returns the standard output of a program that has to succeed.
 func run(t *testing.T, program string, args ...string) string {
 	t.Helper()

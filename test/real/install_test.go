@@ -10,8 +10,9 @@ import (
 
 // The firmwares, as the guest names them.
 const (
-	bios = "bios"
-	uefi = "uefi"
+	bios       = "bios"
+	uefi       = "uefi"
+	secureBoot = "secureboot"
 )
 
 type imageSource int
@@ -60,7 +61,8 @@ func testInstallations(t *testing.T, disabled gates, cases map[string]installati
 			v.awaitAgent("system")
 
 			require.Equal(t, want, v.bootLog())
-			require.Equal(t, disabled == gatesOff, v.vmi().UID == installer, "only rebootPolicy turns a reboot into a new VMI")
+			diskFirst := disabled == gatesOff && !tc.startedBefore
+			require.Equal(t, diskFirst, v.vmi().UID == installer, "the reboot needs a new VMI unless the blank disk came first")
 			system := v.system()
 			require.Equal(t, "On", system.PowerState)
 			require.Equal(t, "Disabled", system.Boot.BootSourceOverrideEnabled)

@@ -2,7 +2,6 @@ package real
 
 import (
 	"net/http"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -73,7 +72,7 @@ func testSwapAndPausedShutdown(t *testing.T, c *cluster) {
 	v.eject()
 	v.awaitGuest("disc none")
 	await(t, "the eject to be reported as done", v.cd, func(cd resource) bool { return len(cd.Status.Conditions) == 0 })
-	v.insert(object{"Image": strings.Replace(c.httpISO, "installer", "system", 1)})
+	v.insert(object{"Image": c.iso("system")})
 	v.awaitGuest("disc SYSTEM")
 
 	v.resetUntil("Pause", "Paused")

@@ -25,7 +25,7 @@ spec:
   runStrategy: %[2]s
   dataVolumeTemplates:
     - metadata: {name: %[1]s}
-      spec: {source: {blank: {}}, storage: {resources: {requests: {storage: 256Mi}}}}
+      spec: {source: {%[4]s}, storage: {resources: {requests: {storage: 256Mi}}}}
   template:
     spec:
       terminationGracePeriodSeconds: 120
@@ -34,16 +34,41 @@ spec:
         devices:
           disks: [{name: root, disk: {bus: virtio}}]
           interfaces: [{name: pod, masquerade: {}}]
+          tpm: %[5]s
         %[3]s
       networks: [{name: pod, pod: {}}]
       volumes: [{name: root, dataVolume: {name: %[1]s}}]
 `
 
-// vmOptions describe a VM with one blank disk.
+// vmOptions describe a VM with one disk.
 type vmOptions struct {
 	namespace   string                               // default: the cluster's plain one
 	runStrategy kubevirtv1.VirtualMachineRunStrategy // default: Halted
-	domain      string                               // one more line of YAML for the domain
+	domain      string                               // more YAML for the domain, indented to match
+	diskImage   string                               // URL; default: a blank disk
+	tpm         bool
+}
+
+func (o vmOptions) manifest(name string) string {
+	source, tpm := "blank: {}", "null"
+	if o.diskImage != "" {
+		source = fmt.Sprintf("http: {url: %q}", o.diskImage)
+	}
+	if o.tpm {
+		tpm = "{}"
+	}
+	return fmt.Sprintf(vmManifest, name, cmp.Or(o.runStrategy, kubevirtv1.RunStrategyHalted), o.domain, source, tpm)
+}
+
+// firmwareYAML is a value for vmOptions.domain. The words are options of the guest: see test/lab/real/guest.
+func firmwareYAML(firmware, words string) string {
+	switch firmware {
+	case uefi:
+		return fmt.Sprintf("firmware: {serial: %q, bootloader: {efi: {secureBoot: false}}}", words)
+	case secureBoot:
+		return fmt.Sprintf("firmware: {serial: %q, bootloader: {efi: {secureBoot: true}}}\n        features: {smm: {}}", words)
+	}
+	return fmt.Sprintf("firmware: {serial: %q}", words)
 }
 
 type vm struct {
@@ -55,7 +80,7 @@ type vm struct {
 func (c *cluster) newVM(t *testing.T, o vmOptions) *vm {
 	t.Helper()
 	v := &vm{t, c, cmp.Or(o.namespace, c.namespace), "vm-" + rand.String(5)}
-	create(t, v.namespace, fmt.Sprintf(vmManifest, v.name, cmp.Or(o.runStrategy, kubevirtv1.RunStrategyHalted), o.domain))
+	create(t, v.namespace, o.manifest(v.name))
 	t.Cleanup(func() {
 		if t.Failed() {
 			t.Logf("guest: %q\n%s", v.guestLog(), kubectl(t, "-n", v.namespace, "get", "vm,vmi", v.name, "--ignore-not-found", "-o", "yaml"))
@@ -87,17 +112,27 @@ func (v *vm) awaitAgent(role string) {
 // A kernel message, which starts with a time in brackets, can come before the end of the line.
 var guestLine = regexp.MustCompile(`GUEST ([^\r\n[]+)[\r\n[]`)
 
-// guestLog is what the guests of all VMIs have reported on the serial console, oldest first: see test/lab/real/guest/init.
-func (v *vm) guestLog() []string {
+// serialLogs returns the serial console of each VMI, oldest first.
+func (v *vm) serialLogs() []string {
 	v.t.Helper()
 	files, err := filepath.Glob(fmt.Sprintf("%s/logs/pods/%s_*_virt-launcher-%s-*.serial", labState, v.namespace, v.name))
 	require.NoError(v.t, err)
-	var lines []string
+	var logs []string
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		require.NoError(v.t, err)
-		for _, match := range guestLine.FindAllSubmatch(text, -1) {
-			lines = append(lines, string(match[1]))
+		logs = append(logs, string(text))
+	}
+	return logs
+}
+
+// guestLog is what the guests of all VMIs have reported on the serial console, oldest first: see test/lab/real/guest/init.
+func (v *vm) guestLog() []string {
+	v.t.Helper()
+	var lines []string
+	for _, text := range v.serialLogs() {
+		for _, match := range guestLine.FindAllStringSubmatch(text, -1) {
+			lines = append(lines, match[1])
 		}
 	}
 	return lines
