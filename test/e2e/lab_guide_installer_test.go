@@ -37,6 +37,7 @@ func (r *reader) standIn(t *testing.T, command string) {
 		for _, name := range guideMembers {
 			r.asAdmin(t, name).finishInstall(t, "reboot")
 		}
+		r.run(t, waitForInstallation) // the serial console log shows it, with the ISO inserted and no target connected
 		r.startTarget(t, "prod/auth/kubeconfig")
 	case "openshift-install create manifests --dir prod":
 		require.Equal(t, []string{"install-config.yaml"}, r.saveSnippets(t))

@@ -24,6 +24,7 @@ const (
 	isolatedVariable = "LAB_ISOLATED"
 	// guideNamespace and guideHost are those of the guides.
 	guideNamespace, guideHost = "cp1", "redfish.example.com"
+	waitForInstallation       = "kubectl wait vcp/prod -n cp1 --for=condition=Installing=false --timeout=10m"
 )
 
 var guideMembers = []string{"prod-0", "prod-1", "prod-2"}
@@ -48,6 +49,9 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 
 			r.createWorker(t)
 			r.follow(t, rest)
+			if strings.Contains(rest, "--reinstall --restart") {
+				r.finishReinstallation(t)
+			}
 			for _, page := range further {
 				r.follow(t, readGuide(t, page))
 			}
@@ -207,6 +211,18 @@ func (r *reader) requireInstalled(t *testing.T) {
 		require.Regexp(t, `^new:kubevirt-redfish-cd \w+:root$`, member.bootHistory(t), name)
 		require.Equal(t, false, member.Get(t, Admin, cdURI(member.id()))["Inserted"], name)
 	}
+}
+
+// finishReinstallation requires the installer's reboot to end on the used disk, and eject to work without connect.
+func (r *reader) finishReinstallation(t *testing.T) {
+	t.Helper()
+	for _, name := range guideMembers {
+		member := r.asAdmin(t, name)
+		member.finishInstall(t, "reboot")
+		eventually(t, name+" boots from its disk again", func() bool { return strings.HasSuffix(member.bootHistory(t), "-cd new:root") })
+	}
+	r.run(t, waitForInstallation)
+	r.run(t, "kubevirt-redfish eject prod -n cp1 --ca-file bmc.crt")
 }
 
 // createWorker applies the VM that the guides link to, with the credentials that they ask for.
