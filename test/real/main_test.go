@@ -62,6 +62,9 @@ func runInside(state string) error {
 	if err != nil {
 		return err
 	}
+	if err := buildIronic(state); err != nil {
+		return err
+	}
 	return lab("exec", state, append([]string{"env", "--chdir", dir, insideVariable + "=" + state, "HELM=" + helmPath}, os.Args...)...)
 }
 

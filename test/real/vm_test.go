@@ -129,13 +129,21 @@ func (v *vm) serialLogs() []string {
 // guestLog is what the guests of all VMIs have reported on the serial console, oldest first: see test/lab/real/guest/init.
 func (v *vm) guestLog() []string {
 	v.t.Helper()
-	var lines []string
+	return slices.Concat(v.guestLogs()...)
+}
+
+// guestLogs has an entry for each VMI, also if its guest has reported nothing.
+func (v *vm) guestLogs() [][]string {
+	v.t.Helper()
+	var logs [][]string
 	for _, text := range v.serialLogs() {
+		var lines []string
 		for _, match := range guestLine.FindAllStringSubmatch(text, -1) {
 			lines = append(lines, match[1])
 		}
+		logs = append(logs, lines)
 	}
-	return lines
+	return logs
 }
 
 // bootLog is guestLog without the changes of discs and the system's generation.

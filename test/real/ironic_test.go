@@ -1,0 +1,105 @@
+package real
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// The agent runs from memory, and Ironic finds its node by the MAC address.
+const ironicVMPatch = `
+spec:
+  template:
+    spec:
+      domain:
+        memory: {guest: 1Gi}
+        devices: {interfaces: [{name: pod, masquerade: {}, macAddress: "02:00:00:1c:00:01"}]}
+`
+
+func TestIronicDeploysWithGatesOn(t *testing.T)  { testIronic(t, gatesOn) }
+func TestIronicDeploysWithGatesOff(t *testing.T) { testIronic(t, gatesOff) }
+
+// Both VMs get the run strategy Always, under which KubeVirt starts a VM again after the agent has powered it off.
+func testIronic(t *testing.T, disabled gates) {
+	c := newCluster(t, disabled)
+	startIronic(t)
+	t.Run("member", func(t *testing.T) {
+		t.Parallel()
+		create(t, c.namespace, singleMemberManifest)
+		awaitControlPlane := func(condition string) {
+			kubectl(t, "-n", c.namespace, "wait", "vcp/single", "--for", condition, "--timeout", timeout.String())
+		}
+		awaitControlPlane("condition=Provisioned")
+		v := &vm{t, c, c.namespace, "single-0"}
+		t.Cleanup(func() {
+			if t.Failed() {
+				t.Logf("guest: %q\n%s", v.guestLog(), kubectl(t, "-n", v.namespace, "get", "vcp/single", "vm/"+v.name, "-o", "yaml"))
+			}
+			v.reset("ForceOff")
+		})
+		enroll(v).testLifecycle(func() { awaitControlPlane("jsonpath={.status.healthyMembers}=1") })
+	})
+	t.Run("plain VM", func(t *testing.T) {
+		t.Parallel()
+		v := c.newVM(t, vmOptions{domain: "firmware: {bootloader: {efi: {secureBoot: false}}}"})
+		kubectl(t, "-n", v.namespace, "patch", "vm", v.name, "--type=merge", "-p", ironicVMPatch)
+		enroll(v).testLifecycle(func() {})
+	})
+}
+
+// testLifecycle calls awaitHealthy whenever a deployed system runs.
+func (n ironicNode) testLifecycle(awaitHealthy func()) {
+	n.provision("manage", "manageable")
+	n.provision("inspect", "manageable")
+	n.requireInventory()
+	n.provision("provide", "available")
+	n.deploy()
+	awaitHealthy()
+
+	// This proves that the counter survives a power cycle, and so that the next deployment writes the disk again.
+	n.ask(http.MethodPut, "/states/power", object{"target": "rebooting"})
+	n.awaitGuest("boot system 2")
+
+	n.provision("undeploy", "available")
+	n.awaitGuest("disk empty")
+	log := n.bootLog()
+	require.Equal(n.t, []string{"boot agent", "disk partitioned", "disk empty"}, log[len(log)-3:], "the cleaning")
+
+	n.deploy()
+	awaitHealthy()
+}
+
+// requireInventory checks what only the agent can have reported.
+func (n ironicNode) requireInventory() {
+	var inspection struct {
+		Inventory struct {
+			Disks      []struct{ Name string }
+			Interfaces []struct {
+				MAC string `json:"mac_address"`
+			}
+		}
+	}
+	require.NoError(n.t, json.Unmarshal(n.ask(http.MethodGet, "/inventory", nil), &inspection))
+	require.Len(n.t, inspection.Inventory.Disks, 1)
+	require.Equal(n.t, "/dev/vda", inspection.Inventory.Disks[0].Name)
+	require.Len(n.t, inspection.Inventory.Interfaces, 1)
+	require.Equal(n.t, n.mac, inspection.Inventory.Interfaces[0].MAC)
+}
+
+// deploy requires that one VMI follows the agent's, and that the system boots once in it.
+// The counter alone would miss a VMI that is stopped while its firmware runs.
+func (n ironicNode) deploy() {
+	n.setImage()
+	n.provision("deploy", "active")
+	n.awaitAgent("system")
+	await(n.t, "the system's report", n.guestLog, func(log []string) bool { return strings.HasPrefix(log[len(log)-1], "boot system") })
+
+	logs := n.guestLogs()
+	require.Equal(n.t, []string{"boot system 1"}, logs[len(logs)-1], "all VMIs: %q", logs)
+	require.Contains(n.t, logs[len(logs)-2], "boot agent", "the system's first boot was cut short; all VMIs: %q", logs)
+	require.Equal(n.t, "power on", n.state().PowerState)
+	kubectl(n.t, "-n", n.namespace, "wait", "vm", n.name, "--for", "jsonpath={.spec.runStrategy}=Always", "--timeout", timeout.String())
+}
