@@ -185,11 +185,10 @@ func (r *reconciler) prefetchCapabilities(ctx context.Context, k model.Key) {
 	}
 }
 
-// reviewLogAccess keeps the permission to read logs known in a namespace, where boot overrides depend on it.
+// reviewLogAccess keeps the permission to read logs known for as long as the namespace is served.
 func (r *reconciler) reviewLogAccess(ctx context.Context, k model.Key) {
 	b := r.backend
-	caps := b.client.KnownCapabilities(k.Namespace)
-	if !b.store.IsSynced(k.Namespace) || caps != nil && caps.RebootPolicy && caps.ReadLogs {
+	if !b.store.IsSynced(k.Namespace) {
 		return
 	}
 	err := b.client.ReviewLogAccess(ctx, k.Namespace)

@@ -66,8 +66,10 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 	}{
 		"template": {"invalid": {spec("template: {spec: {domain: 1}}"), Failed, "spec.template"}},
 		"kubevirt": {
-			"absent":   {objects{kubeVirtKey: gone}, Failed, "not deployed"},
-			"old":      {objects{kubeVirtKey: "status: {observedKubeVirtVersion: v1.7.0}"}, Warning, "RebootPolicy"},
+			"absent": {objects{kubeVirtKey: gone}, Failed, "not deployed"},
+			"old":    {objects{kubeVirtKey: "status: {observedKubeVirtVersion: v1.7.0}"}, Warning, "CD-ROM"},
+			"no log": {objects{kubeVirtKey: "spec: {configuration: {virtualMachineOptions: {disableSerialConsoleLog: {}}, developerConfiguration: {disabledFeatureGates: [RebootPolicy]}}}"},
+				Warning, "runs again"},
 			"old gate": {objects{kubeVirtKey: "spec: {configuration: {developerConfiguration: {featureGates: [HotplugVolumes]}}}"}, Warning, "CD-ROM"},
 		},
 		"cdi": {

@@ -17,9 +17,10 @@ func (f *Facts) checkKubeVirt() (r Report) {
 		return Report{Failed.Because("KubeVirt is not deployed.").WithFix("install KubeVirt, or wait for its operator")}
 	}
 	name := "KubeVirt " + k.Status.ObservedKubeVirtVersion
-	if !capabilities.RebootPolicy {
-		r = append(r, Warning.Because("%s lacks RebootPolicy, so a one-time boot override persists across a guest reboot.", name).
-			WithFix("use KubeVirt 1.8 or later with the feature gate RebootPolicy"))
+	options := k.Spec.Configuration.VirtualMachineOptions
+	if !capabilities.RebootPolicy && options != nil && options.DisableSerialConsoleLog != nil {
+		r = append(r, Warning.Because("%s lacks RebootPolicy and logs no serial consoles, so an installer on a used disk runs again at its reboot.", name).
+			WithFix("remove disableSerialConsoleLog, set logSerialConsole in the members' template, or use KubeVirt 1.8 or later with the feature gate RebootPolicy"))
 	}
 	if !capabilities.EmptyTray {
 		r = append(r, Warning.Because("%s cannot hotplug CD-ROM media, so a running VM sees new media only after a restart.", name).
@@ -28,7 +29,7 @@ func (f *Facts) checkKubeVirt() (r Report) {
 	if d := k.Spec.Configuration.DeveloperConfiguration; d != nil && d.UseEmulation {
 		r = append(r, Warning.Because("%s emulates CPUs on nodes without KVM, which is too slow for etcd.", name).WithFix("turn useEmulation off"))
 	}
-	return r.orPassed("%s has RebootPolicy and DeclarativeHotplugVolumes.", name)
+	return r.orPassed("%s supports one-time boot overrides and CD-ROM hotplug.", name)
 }
 
 func (f *Facts) checkEFI() Report {

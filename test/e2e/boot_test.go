@@ -77,9 +77,12 @@ func runInstallOnce(t *testing.T, b *testVM, hasRebootPolicy bool) {
 }
 
 // A used disk may need reinstalling, so the CD stays first. A condition warns that only a power cycle ends the loop.
-func TestWithoutRebootPolicyAReinstallationIsEndedByAPowerCycle(t *testing.T) {
+func TestWithoutRebootPolicyOrLogAReinstallationIsEndedByAPowerCycle(t *testing.T) {
 	t.Parallel()
-	b, _ := serveTestVM(t, sim.Options{Gates: bothGates["gates off"]}, vmSpec{annotations: map[string]string{guest.KeyContentOf + "iso": "live"}})
+	b, _ := serveTestVM(t, sim.Options{Gates: bothGates["gates off"]}, vmSpec{
+		annotations: map[string]string{guest.KeyContentOf + "iso": "live"},
+		mutate:      func(vm *virtv1.VirtualMachine) { vm.Spec.Template.Spec.Domain.Devices.LogSerialConsole = new(false) },
+	})
 	b.setOverride(t, "Once", "Hdd")
 	b.reset(t, "On")
 	eventually(t, "the VM has run", func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") })

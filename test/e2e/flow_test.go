@@ -90,8 +90,8 @@ func runAgentInstall(t *testing.T, c *flowClient) {
 	c.cleanUp(t)
 }
 
-// runAgentReinstall restarts an installed VM into the installer. Without RebootPolicy, it loops with a warning until
-// the client restarts it.
+// runAgentReinstall restarts an installed VM into the installer. Without RebootPolicy and the permission to read
+// logs, it loops with a warning until the client restarts it.
 func runAgentReinstall(t *testing.T, c *flowClient) {
 	c.publish(waitingInstaller)
 	c.insertAndBoot(t, "On")
@@ -101,12 +101,16 @@ func runAgentReinstall(t *testing.T, c *flowClient) {
 	c.waitRunning(t)
 	c.eject(t, c.id())
 	c.publish(waitingInstaller)
+	loops := c.system(t)["Oem"].(map[string]any)["KubeVirt"].(map[string]any)["RebootRepeatsInstaller"] == true
 	c.insertAndBoot(t, "ForceRestart")
 	c.finishInstall(t, "reboot")
-	if c.hasRebootPolicy {
+	switch {
+	case c.hasRebootPolicy:
 		c.waitBoots(t, "on:cd", "reboot:root", "on:cd", "reboot:root")
 		c.waitOverrideConsumed(t)
-	} else {
+	case !loops:
+		c.waitBoots(t, "on:cd", "reboot:root", "on:cd", "warm:cd", "on:root")
+	default:
 		c.waitBoots(t, "on:cd", "reboot:root", "on:cd", "warm:cd")
 		c.waitOverrideConsumed(t)
 		eventually(t, "a condition warns about the loop", func() bool { return strings.Contains(c.conditions(t), "boots from Cd again") })

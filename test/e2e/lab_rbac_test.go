@@ -53,7 +53,7 @@ func TestLabMissingPermissionsAreReportedOnce(t *testing.T) {
 	p := s.Serve(t)
 	s.useAllPermissions(t, p)
 	var lines []string
-	for _, permission := range []string{"create events", "get virtualmachines/expand-spec", "list and watch events", "update virtualmachines/restart", "update virtualmachines/start", "update virtualmachines/stop"} {
+	for _, permission := range []string{"create events", "get virtualmachines/expand-spec", "list and watch events", "list pods, get pods/log", "update virtualmachines/restart", "update virtualmachines/start", "update virtualmachines/stop"} {
 		lines = append(lines, missingPermissionsMetric+`{namespace="`+s.Name+`",right="`+permission+`"} 1`)
 		var logged int
 		for _, record := range p.Log.Records(permissionDeniedMessage) {
@@ -111,7 +111,8 @@ func TestLabShippedRoleIsMinimal(t *testing.T) {
 		"deleting VMs":          {Verb: "delete", Group: "kubevirt.io", Resource: "virtualmachines", Namespace: s.Name},
 		"creating VMs":          {Verb: "create", Group: "kubevirt.io", Resource: "virtualmachines", Namespace: s.Name},
 		"patching VMIs":         {Verb: "patch", Group: "kubevirt.io", Resource: "virtualmachineinstances", Namespace: s.Name},
-		"pods":                  {Verb: "list", Resource: "pods", Namespace: s.Name},
+		"deleting pods":         {Verb: "delete", Resource: "pods", Namespace: s.Name},
+		"logs elsewhere":        {Verb: "get", Resource: "pods", Subresource: "log", Namespace: other.Name},
 		"running commands":      {Verb: "create", Resource: "pods", Subresource: "exec", Namespace: s.Name},
 		"other namespaces":      {Verb: "get", Resource: "namespaces", Namespace: "default", Name: "default"},
 		"the guest's console":   {Verb: "get", Group: "subresources.kubevirt.io", Resource: "virtualmachineinstances", Subresource: "vnc", Namespace: s.Name},
