@@ -53,7 +53,10 @@ func (m *Machine) isMember() bool { return m.VM.Labels[markers.Cluster] != "" }
 // or not it is stored yet.
 func (m *Machine) InstallerBoot() installerboot.Record {
 	stored := installerboot.Parse(m.VM.Annotations.InstallerBoot)
-	if stored.Version <= installerboot.Version && m.IsActive() && m.IsOverrideConsumed() && m.Boot.BootsInstallerOnce() {
+	if stored.Version > installerboot.Version || !m.IsActive() || stored.Describes(m.VMI.UID) {
+		return stored
+	}
+	if m.IsOverrideConsumed() && m.Boot.BootsInstallerOnce() {
 		return installerboot.Record{Version: installerboot.Version, VMI: m.VMI.UID}
 	}
 	return stored
@@ -78,7 +81,7 @@ func (m *Machine) ShouldFollowLog() bool {
 }
 
 func (m *Machine) hasBootLog() bool {
-	if !m.IsInstallerVMI() {
+	if !m.IsInstallerVMI() || !m.LegacySince.IsZero() { // the legacy implementation may still manage the VM
 		return false
 	}
 	h := &m.VMI.Hardware
