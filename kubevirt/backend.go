@@ -18,6 +18,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/informer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/reboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -68,6 +71,7 @@ type Backend struct {
 	permissions *kubeapi.Permissions
 	client      *apply.Client
 	media       *media.Reconciler
+	reboots     *reboot.Watcher
 	reconciler  *reconciler
 	metrics     *metrics
 	exposed     exposureState
@@ -129,6 +133,9 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 	}
 	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, RequeueAfter: b.reconciler.queue.AddAfter}
 	b.recorder = recorder.New(clients.Kube.CoreV1(), b.permissions, b.Logger)
+	b.reboots = &reboot.Watcher{Client: b.client, Recorder: b.recorder, ResetInput: func(ctx context.Context, m *model.Machine) plan.ResetInput {
+		return b.resetInput(ctx, m, b.NewID())
+	}}
 	b.informer = informer.New(informer.Options{
 		Clients: clients, Store: b.store, Events: b.events, Permissions: b.permissions, Logger: b.Logger, Now: now, APIUp: b.metrics.apiUp,
 		ImporterEnabled: b.media.ImporterEnabled, OnNamespaceSynced: b.reconciler.enqueueNamespace, OnReady: b.reportReady,

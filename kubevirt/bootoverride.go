@@ -77,7 +77,7 @@ func (b *Backend) templatePatch(ctx context.Context, m *model.Machine) plan.Patc
 	if m.IsBootImageUnused(m.Override()) {
 		return plan.EjectBootImage(m, caps, b.Now())
 	}
-	return plan.Template(m, nil, m.DesiredDrives(caps), caps)
+	return plan.TemplateForBoot(m, nil, caps)
 }
 
 // reconcileOverride restores the template after a consumed override, and updates an override that no longer suits the

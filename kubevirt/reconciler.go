@@ -99,7 +99,7 @@ func (r *reconciler) run(ctx context.Context) {
 	for k, shutDown := r.logQueue.Get(); !shutDown; k, shutDown = r.logQueue.Get() {
 		wg.Go(func() {
 			defer r.logQueue.Done(k)
-			r.backend.followBootLog(ctx, k)
+			r.backend.reboots.Follow(ctx, k)
 		})
 	}
 	wg.Wait()

@@ -98,6 +98,7 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		"informer":    {"model", "store", "kubeapi"},
 		"apply":       {"model", "store", "kubeapi", "plan"},
 		"media":       {"model", "store", "kubeapi", "plan", "apply"},
+		"reboot":      {"model", "kubeapi", "plan", "apply", "bootlog", "recorder"},
 		"modeltest":   {"model"},
 		"apitest":     {},
 	}

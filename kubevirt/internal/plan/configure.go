@@ -51,7 +51,7 @@ func bootPatch(m *model.Machine, change redfish.Change, caps model.Capabilities)
 	}
 	patch := Patch{Spec: firmware}
 	if AffectsBoot(change) { // even without a change: another writer may have reverted the template
-		devices := Template(m, boot, m.DesiredDrives(caps), caps)
+		devices := TemplateForBoot(m, boot, caps)
 		patch.Spec, patch.annotations = append(patch.Spec, devices.Spec...), devices.annotations
 	}
 	return patch, nil

@@ -17,13 +17,26 @@ import (
 // boot is the desired boot state, or nil for the current one. drives lists all desired drives. Empty trays and
 // hotplugging are used only if caps allows them.
 func Template(m *model.Machine, boot *model.BootState, drives []model.DesiredDrive, caps model.Capabilities) Patch {
+	p := templatePlanner{m: m, h: &m.VM.Template, caps: caps}
+	return p.plan(boot, drives)
+}
+
+// TemplateForBoot is [Template] for a request that sets the boot settings or starts the VM. Only such a request may
+// turn on the serial output of BIOS: nothing changes a VM's firmware in the background.
+func TemplateForBoot(m *model.Machine, boot *model.BootState, caps model.Capabilities) Patch {
+	p := templatePlanner{m: m, h: &m.VM.Template, caps: caps, mayAddSerial: true}
+	return p.plan(boot, m.DesiredDrives(caps))
+}
+
+func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDrive) Patch {
+	m, caps := p.m, p.caps
 	if m.Boot.IsNewerFormat() {
 		return Patch{}
 	}
 	if boot == nil {
 		boot = m.Override()
 	}
-	p := templatePlanner{m: m, h: &m.VM.Template, boot: *boot, caps: caps}
+	p.boot = *boot
 	p.drives = slices.DeleteFunc(slices.Clone(drives), func(d model.DesiredDrive) bool {
 		return d.Legacy || d.Volume == "" && (d.Device != redfish.MediaCd || !caps.EmptyTray)
 	})
@@ -35,8 +48,8 @@ func Template(m *model.Machine, boot *model.BootState, drives []model.DesiredDri
 	p.updateAfterDisk()
 	p.devices.AssignOrders(&p.boot)
 	p.planBootOrders()
-	policy := p.planRebootPolicy()
-	p.planSerialOutput(policy)
+	p.planRebootPolicy()
+	p.planSerialOutput()
 	p.planVolumes()
 	p.planDisks()
 	patch := Patch{Spec: slices.Concat(p.set, p.removed, p.added)}
@@ -50,11 +63,12 @@ func Template(m *model.Machine, boot *model.BootState, drives []model.DesiredDri
 // templatePlanner collects patch operations in an order that keeps list indexes valid: updates, then removals from last
 // to first, then appends.
 type templatePlanner struct {
-	m       *model.Machine
-	h       *model.Hardware
-	caps    model.Capabilities
-	drives  []model.DesiredDrive
-	devices model.BootDevices
+	m            *model.Machine
+	h            *model.Hardware
+	caps         model.Capabilities
+	drives       []model.DesiredDrive
+	devices      model.BootDevices
+	mayAddSerial bool
 	// obsoleteCD is the legacy implementation's drive, if it is to be removed.
 	obsoleteCD *model.Drive
 	// boot becomes the new annotation.

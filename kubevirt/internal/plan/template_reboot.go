@@ -2,9 +2,9 @@ package plan
 
 import "github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 
-// planRebootPolicy sets or restores rebootPolicy, and returns its new value. With Terminate, a guest reboot creates a VMI
-// from the template of that moment.
-func (p *templatePlanner) planRebootPolicy() (policy string) {
+// planRebootPolicy sets or restores rebootPolicy. With Terminate, a guest reboot creates a VMI from the template of
+// that moment.
+func (p *templatePlanner) planRebootPolicy() {
 	current, original := p.h.RebootPolicy, p.h.RebootPolicy
 	if p.boot.OriginalPolicy != nil && current == model.RebootPolicyTerminate {
 		original = *p.boot.OriginalPolicy
@@ -24,19 +24,20 @@ func (p *templatePlanner) planRebootPolicy() (policy string) {
 	default:
 		p.set = append(p.set, Operation{Op: "add", Path: PolicyPath, Value: desired})
 	}
-	return desired
 }
 
 const useSerialPath = bootloaderPath + "/bios/useSerial"
 
 // planSerialOutput makes BIOS announce its boots on the serial console while an override depends on that.
-func (p *templatePlanner) planSerialOutput(policy string) {
+func (p *templatePlanner) planSerialOutput() {
 	if !p.h.BIOSSerial { // the bootloader may have been replaced
 		p.boot.Serial = ""
 	}
-	needed := policy != model.RebootPolicyTerminate && p.hasTargetDevice() && p.m.NeedsBootLog(&p.boot) && p.m.CanLogBoots(p.caps)
+	usersTerminate := p.h.RebootPolicy == model.RebootPolicyTerminate && !p.m.OwnsTerminate()
+	terminates := usersTerminate || p.m.WantsTerminate(&p.boot, p.caps)
+	needed := !terminates && p.m.NeedsBootLog(&p.boot) && p.m.CanLogBoots(p.caps)
 	switch {
-	case needed && !p.m.FirmwareSource().AnnouncesBoots():
+	case needed && p.mayAddSerial && !p.m.FirmwareSource().AnnouncesBoots():
 		p.addUseSerial()
 	case !needed && p.boot.Serial != "":
 		p.removeUseSerial()

@@ -1,4 +1,4 @@
-package kubevirt
+package reboot
 
 import (
 	"context"
@@ -10,9 +10,12 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -24,9 +27,17 @@ const (
 	logRetryDelay = 2 * time.Second
 )
 
-// logFollower follows the serial console log of one VMI. Every replica does, so that none has to take over.
-type logFollower struct {
-	*Backend
+// Watcher follows serial console logs. Every replica has one, so that none has to take over.
+type Watcher struct {
+	*apply.Client
+	Recorder *recorder.Recorder
+	// ResetInput returns what a restart of the VM is planned with.
+	ResetInput func(context.Context, *model.Machine) plan.ResetInput
+}
+
+// follower follows the log of one VMI.
+type follower struct {
+	*Watcher
 	key model.Key
 	uid string
 	// history outlasts connections, because a log that was rotated or has migrated lacks the earlier boots.
@@ -34,19 +45,19 @@ type logFollower struct {
 	lastLine time.Time
 }
 
-// followBootLog returns when the VM's current VMI no longer needs it.
-func (b *Backend) followBootLog(ctx context.Context, k model.Key) {
-	m := b.store.Get(k)
+// Follow blocks for as long as the log of the VM's current VMI is of use, or until ctx ends.
+func (w *Watcher) Follow(ctx context.Context, k model.Key) {
+	m := w.Store.Get(k)
 	if !m.ShouldFollowLog() {
 		return
 	}
-	f := &logFollower{Backend: b, key: k, uid: m.VMI.UID}
+	f := &follower{Watcher: w, key: k, uid: m.VMI.UID}
 	followCtx, stop := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	wg.Go(func() {
 		defer stop()
-		b.store.Await(ctx, k, func(m *model.Machine) bool { return !f.isWanted(m) })
+		w.Store.Await(ctx, k, func(m *model.Machine) bool { return !f.isWanted(m) })
 	})
 	for followCtx.Err() == nil {
 		err := f.follow(followCtx)
@@ -57,19 +68,19 @@ func (b *Backend) followBootLog(ctx context.Context, k model.Key) {
 	}
 }
 
-func (f *logFollower) isWanted(m *model.Machine) bool {
+func (f *follower) isWanted(m *model.Machine) bool {
 	return m.ShouldFollowLog() && m.VMI.UID == f.uid
 }
 
 // reportFailure makes the System warn, and returns how long to wait before the next connection.
-func (f *logFollower) reportFailure(ctx context.Context, err error) (delay time.Duration) {
+func (f *follower) reportFailure(ctx context.Context, err error) (delay time.Duration) {
 	if err == nil || ctx.Err() != nil {
 		return logRetryDelay
 	}
-	if m := f.store.Get(f.key); m != nil && m.UnreadableLog != f.uid {
+	if m := f.Store.Get(f.key); m != nil && m.UnreadableLog != f.uid {
 		f.Logger.Warn("failed to follow the serial console log; a reboot may start the installer again",
 			"system", f.key.EnhancedID(), "namespace", f.key.Namespace, "err", err)
-		f.store.SetUnreadableLog(f.key, f.uid)
+		f.Store.SetUnreadableLog(f.key, f.uid)
 	}
 	if kubeapi.IsRBACDenied(err) || strings.Contains(err.Error(), "is not valid for pod") {
 		return kubeapi.DenialRetry
@@ -78,16 +89,16 @@ func (f *logFollower) reportFailure(ctx context.Context, err error) (delay time.
 }
 
 // follow reads the log until the connection ends.
-func (f *logFollower) follow(ctx context.Context) error {
-	m := f.store.Get(f.key)
+func (f *follower) follow(ctx context.Context) error {
+	m := f.Store.Get(f.key)
 	if !f.isWanted(m) {
 		return nil
 	}
-	log, err := f.client.OpenConsoleLog(ctx, m, corev1.PodLogOptions{Follow: true})
+	log, err := f.OpenConsoleLog(ctx, m, corev1.PodLogOptions{Follow: true})
 	if err != nil {
 		return err
 	}
-	f.store.SetUnreadableLog(f.key, "")
+	f.Store.SetUnreadableLog(f.key, "")
 	boots, current := make(chan bootlog.Boot), f.history.Current()
 	var readErr error
 	go func() {
@@ -95,8 +106,9 @@ func (f *logFollower) follow(ctx context.Context) error {
 		readErr = f.readBoots(log, boots)
 	}()
 	err = f.handleBoots(ctx, current, boots)
-	_ = log.Close()   // ends the reader
-	for range boots { //nolint:revive // waits for the reader
+	_ = log.Close() // ends the reader
+	for range boots {
+		// The reader owns the history until it closes the channel.
 	}
 	if err != nil {
 		return err
@@ -105,7 +117,7 @@ func (f *logFollower) follow(ctx context.Context) error {
 }
 
 // readBoots sends each change of the current boot. It skips the lines that an earlier connection has delivered.
-func (f *logFollower) readBoots(log io.Reader, boots chan<- bootlog.Boot) error {
+func (f *follower) readBoots(log io.Reader, boots chan<- bootlog.Boot) error {
 	delivered := f.lastLine
 	return bootlog.Scan(log, func(line bootlog.Line) {
 		if !line.At.After(delivered) {
@@ -121,7 +133,7 @@ func (f *logFollower) readBoots(log io.Reader, boots chan<- bootlog.Boot) error 
 }
 
 // handleBoots acts on each boot that lasts, until the channel is closed.
-func (f *logFollower) handleBoots(ctx context.Context, current bootlog.Boot, boots <-chan bootlog.Boot) error {
+func (f *follower) handleBoots(ctx context.Context, current bootlog.Boot, boots <-chan bootlog.Boot) error {
 	settled := time.NewTimer(settleTime(current))
 	defer settled.Stop()
 	for {

@@ -138,7 +138,7 @@ func TestRebootThatIsFoundLateInterruptsNothing(t *testing.T) {
 	stop()
 	b.triggerGuestAction(t, "reboot")
 	b.waitForBoots(t, "cd cd")
-	node.offset.Store(int64(maxRestartDelay + time.Second))
+	node.offset.Store(int64(11 * time.Second))
 
 	b, _ = s.startReplicaWith(t, loopbackMedia)
 	b.waitForCondition(t, "was left running")

@@ -1,4 +1,4 @@
-package kubevirt
+package reboot
 
 import (
 	"context"
@@ -22,19 +22,19 @@ import (
 const maxRestartDelay = 10 * time.Second
 
 // handleBoot records a boot on the VM, and restarts the VM if the boot repeats a finished installer.
-func (f *logFollower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
+func (f *follower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
 	if boot.Source == "" {
 		return nil
 	}
 	// The restart ends the following, and may take further calls.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), maxRestartDelay)
 	defer cancel()
-	m := f.store.Get(f.key)
+	m := f.Store.Get(f.key)
 	if !f.isWanted(m) || recordOf(m, boot) == m.InstallerBoot() {
 		return nil
 	}
-	return f.client.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
-		if m, err = f.client.ReadLive(ctx, m); err != nil || !f.isWanted(m) {
+	return f.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+		if m, err = f.ReadLive(ctx, m); err != nil || !f.isWanted(m) {
 			return false, err
 		}
 		err = f.recordAndRestart(ctx, m, boot)
@@ -53,7 +53,7 @@ func recordOf(m *model.Machine, boot bootlog.Boot) installerboot.Record {
 }
 
 // recordAndRestart restarts only after it has written the record. The patch tests the old record, so one replica wins.
-func (f *logFollower) recordAndRestart(ctx context.Context, m *model.Machine, boot bootlog.Boot) (err error) {
+func (f *follower) recordAndRestart(ctx context.Context, m *model.Machine, boot bootlog.Boot) (err error) {
 	record := recordOf(m, boot)
 	isNew := !record.Repeated.Equal(m.InstallerBoot().Repeated)
 	restart := isNew && boot.AfterInstaller && m.MustRestartAtReboot()
@@ -64,7 +64,7 @@ func (f *logFollower) recordAndRestart(ctx context.Context, m *model.Machine, bo
 	}
 	var patch plan.Patch
 	patch.SetAnnotation(m, installerboot.Annotation, model.InstallerBootValue(record))
-	if err := f.client.PatchVM(ctx, m, patch); err != nil {
+	if err := f.PatchVM(ctx, m, patch); err != nil {
 		return fmt.Errorf("failed to record a boot: %w", err)
 	}
 	if !restart {
@@ -78,8 +78,8 @@ func (f *logFollower) recordAndRestart(ctx context.Context, m *model.Machine, bo
 
 // hasJustStarted reports whether the boot is still the current one and at most maxRestartDelay old. It asks the kubelet
 // for the lines of that time, so neither a delayed stream nor the difference between two clocks matters.
-func (f *logFollower) hasJustStarted(ctx context.Context, m *model.Machine, boot bootlog.Boot) (bool, error) {
-	log, err := f.client.OpenConsoleLog(ctx, m, corev1.PodLogOptions{SinceSeconds: new(int64(maxRestartDelay / time.Second))})
+func (f *follower) hasJustStarted(ctx context.Context, m *model.Machine, boot bootlog.Boot) (bool, error) {
+	log, err := f.OpenConsoleLog(ctx, m, corev1.PodLogOptions{SinceSeconds: new(int64(maxRestartDelay / time.Second))})
 	if err != nil {
 		return false, err
 	}
@@ -92,35 +92,35 @@ func (f *logFollower) hasJustStarted(ctx context.Context, m *model.Machine, boot
 }
 
 // restart is a ForceRestart of this VMI alone. Unlike a client's, it never starts a VM that somebody has stopped.
-func (f *logFollower) restart(ctx context.Context) error {
+func (f *follower) restart(ctx context.Context) error {
 	var begun, restarted bool
-	m := f.store.Get(f.key)
+	m := f.Store.Get(f.key)
 	if !f.isWanted(m) {
 		return nil
 	}
-	err := f.client.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+	err := f.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
 		if !begun && !f.isWanted(m) {
 			return false, nil
 		}
-		p := plan.Reset(m, redfish.ResetForceRestart, f.resetInput(ctx, m, f.NewID()))
+		p := plan.Reset(m, redfish.ResetForceRestart, f.ResetInput(ctx, m))
 		if p.Rejection != "" {
 			return false, errors.New(p.Rejection)
 		}
 		first := min(len(p.Calls), 1)
-		if retry, err := f.client.ExecuteCalls(ctx, m, p.Calls[:first]); err != nil {
+		if retry, err := f.ExecuteCalls(ctx, m, p.Calls[:first]); err != nil {
 			return retry, err
 		}
 		begun = true // the VM may be halted now, so the rest must follow
-		if m = f.store.Get(f.key); !m.HasVM() {
+		if m = f.Store.Get(f.key); !m.HasVM() {
 			return false, redfish.ErrNotFound
 		}
-		retry, err = f.client.ExecuteCalls(ctx, m, p.Calls[first:])
+		retry, err = f.ExecuteCalls(ctx, m, p.Calls[first:])
 		restarted = err == nil
 		return retry, err
 	})
 	if restarted {
 		f.Logger.Info("restarted the VM after its installer's reboot", "system", m.EnhancedID(), "namespace", m.Namespace)
-		f.recorder.Record(recorder.Event{
+		f.Recorder.Record(recorder.Event{
 			Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: f.Now(), Reason: "RedfishInstallerRebooted",
 			Message: "Restarted the VM to end its one-time boot override, because the guest's reboot started the installer again.",
 		})
