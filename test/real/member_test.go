@@ -1,0 +1,54 @@
+package real
+
+import (
+	"fmt"
+	"os/exec"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+)
+
+// Its member never becomes ready, so only the firmware's log can show that it has left the ISO.
+const unreadyControlPlane = `
+apiVersion: kubevirt-redfish.io/v1alpha1
+kind: VirtualizedControlPlane
+metadata: {name: single}
+spec:
+  replicas: 1
+  cpu: 1
+  memory: 1Gi
+  rootDisk: {size: 1Gi}
+  networks: [{name: pod}]
+  readiness: {exec: [/bin/false]}
+  bmc: {url: %q}
+`
+
+func TestEjectWaitsUntilAMemberRunsFromItsDiskWithGatesOff(t *testing.T) {
+	c := newCluster(t, gatesOff)
+	create(t, c.namespace, fmt.Sprintf(unreadyControlPlane, c.bmc))
+	kubectl(t, "-n", c.namespace, "wait", "vcp/single", "--for=condition=Provisioned", "--timeout", timeout.String())
+	run(t, "kubevirt-redfish", "boot", "single", "-n", c.namespace, "--iso", c.httpISO, "--insecure", "--timeout", timeout.String())
+	v := &vm{t, c, c.namespace, "single-0"}
+	eject := []string{"eject", "single", "-n", c.namespace, "--insecure"}
+
+	await(t, "the first boot", v.installerBoot, func(r installerboot.Record) bool { return r.VMI != "" })
+	out, err := exec.Command("kubevirt-redfish", eject...).CombinedOutput()
+	require.Error(t, err)
+	require.Contains(t, string(out), "may still need the image")
+
+	record := await(t, "a boot from the disk", v.installerBoot, func(r installerboot.Record) bool { return r.Disk })
+	require.EqualValues(t, v.vmi().UID, record.VMI)
+	require.Contains(t, run(t, "kubevirt-redfish", eject...), "ejected")
+	v.requireNewSystem("boot installer uefi", "installed", "boot system uefi")
+	require.Len(t, v.serialLogs(), 1, "a blank disk comes first, so the reboot needs no new VMI")
+}
+
+func (v *vm) installerBoot() installerboot.Record {
+	v.t.Helper()
+	object, err := v.cluster.virt.KubevirtV1().VirtualMachines(v.namespace).Get(v.t.Context(), v.name, metav1.GetOptions{})
+	require.NoError(v.t, err)
+	return installerboot.Parse(object.Annotations[installerboot.Annotation])
+}
