@@ -56,6 +56,7 @@ func (l *lab) apiserverFlags() []string {
 		"--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", fmt.Sprintf("--secure-port=%d", l.ports.api),
 		"--endpoint-reconciler-type=none", "--service-cluster-ip-range=" + l.serviceRange(),
 		"--authorization-mode=RBAC", "--allow-privileged=true", "--profiling=false",
+		"--kubelet-preferred-address-types=InternalIP",                    // for pod logs: the names of the nodes do not resolve
 		"--enable-admission-plugins=OwnerReferencesPermissionEnforcement", // as on OpenShift
 		fmt.Sprintf("--default-not-ready-toleration-seconds=%d", seconds), fmt.Sprintf("--default-unreachable-toleration-seconds=%d", seconds),
 		"--client-ca-file=" + l.pki("ca.crt"), "--tls-cert-file=" + l.pki("apiserver.crt"), "--tls-private-key-file=" + l.pki("apiserver.key"),
