@@ -104,18 +104,18 @@ func TestCapabilitiesSurviveInconclusiveDetection(t *testing.T) {
 		require.NoError(t, err)
 		return found
 	}
-	require.Equal(t, allCapabilities, caps())
+	require.Equal(t, withLogs(allCapabilities), caps())
 	code, response, now = http.StatusUnprocessableEntity, admissionRejection("spec.x", "invalid value"), now.Add(time.Hour)
-	require.Equal(t, allCapabilities, caps())
+	require.Equal(t, withLogs(allCapabilities), caps())
 	code, response, now = http.StatusServiceUnavailable, apitest.StatusJSON(503, "", "down"), now.Add(time.Hour)
-	require.Equal(t, allCapabilities, caps())
+	require.Equal(t, withLogs(allCapabilities), caps())
 	unrelated := &apierrors.StatusError{ErrStatus: metav1.Status{Reason: metav1.StatusReasonInvalid, Message: `Unsupported value: "feature gate"`}}
 	require.False(t, c.CorrectCapabilities(unrelated))
 	gate := &apierrors.StatusError{ErrStatus: metav1.Status{
 		Reason: metav1.StatusReasonInvalid, Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Message: trayGateOff}}},
 	}}
 	require.True(t, c.CorrectCapabilities(gate))
-	require.Equal(t, model.Capabilities{RebootPolicy: true}, caps())
+	require.Equal(t, withLogs(model.Capabilities{RebootPolicy: true}), caps())
 }
 
 // withLogs adds what every cluster offers unless it is configured otherwise.

@@ -123,7 +123,8 @@ func TestConditionsReportTheFallback(t *testing.T) {
 		require.Equal(t, redfish.HealthOK, renderSystem(m, nil).Status.Health)
 		var texts []string
 		for _, c := range renderSystem(m, nil).Status.Conditions {
-			if !strings.Contains(c.Message, "shutting down") { // the fake VM is Halted while it boots
+			// The fake VM is Halted while it boots, and the loss of boot entries has its own test.
+			if !strings.Contains(c.Message, "shutting down") && !strings.Contains(c.Message, "EFI boot entries") {
 				texts = append(texts, c.Message)
 			}
 		}

@@ -38,9 +38,23 @@ func bootImageWarning(m *model.Machine) string {
 	}
 }
 
+// rebootWarning says what a guest's reboot does differently. A warning about the running VMI comes first.
 func rebootWarning(m *model.Machine, caps model.Capabilities) string {
-	b, running := m.Override(), m.IsActive() && m.VMI.HasRun()
-	stale := running && (rebootsFromStaleDevice(m) || m.IsOverrideConsumed() && m.Boot.IsAppliedTo(&m.VMI.Hardware) && outlastsReboot(m, m.Boot))
+	if warning := runningRebootWarning(m, caps); warning != "" {
+		return warning
+	}
+	if outlastsReboot(m, m.Override()) && !m.CanLogBoots(caps) {
+		return "The boot override holds for the next start, including all reboots from inside the guest, because neither rebootPolicy nor the serial console log can be used. " +
+			"If the disk is not bootable, annotate the VM with " + markers.BootDiskFirst + "=true."
+	}
+	return ""
+}
+
+func runningRebootWarning(m *model.Machine, caps model.Capabilities) string {
+	if !m.IsActive() || !m.VMI.HasRun() {
+		return ""
+	}
+	stale := rebootsFromStaleDevice(m) || m.IsOverrideConsumed() && m.Boot.IsAppliedTo(&m.VMI.Hardware) && outlastsReboot(m, m.Boot)
 	switch {
 	case stale && hasRepeatedInstaller(m):
 		return "The guest has booted from " + string(m.VMI.Hardware.BootSequence()[0].Source) + " again, and was left running because an installer may be at work. " +
@@ -48,11 +62,8 @@ func rebootWarning(m *model.Machine, caps model.Capabilities) string {
 	case stale && !m.IsLogFollowed(caps):
 		return "The guest was started with a one-time boot override. A reboot from inside the guest boots from " +
 			string(m.VMI.Hardware.BootSequence()[0].Source) + " again. To end the override, reset the system through Redfish, or power it off and on."
-	case running && !m.IsStopping() && m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate && !m.RunsAlways() && b.Restart == "":
+	case !m.IsStopping() && m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate && !m.RunsAlways() && m.Override().Restart == "":
 		return "A reboot from inside the guest will leave the VM off: the VMI has rebootPolicy Terminate and the run strategy is " + string(m.VM.RunStrategy) + "."
-	case outlastsReboot(m, b) && !m.CanLogBoots(caps):
-		return "The boot override holds for the next start, including all reboots from inside the guest, because neither rebootPolicy nor the serial console log can be used. " +
-			"If the disk is not bootable, annotate the VM with " + markers.BootDiskFirst + "=true."
 	default:
 		return ""
 	}
