@@ -101,7 +101,7 @@ test-alerts: ## test the alerting rules and the dashboard's queries with promtoo
 
 .PHONY: test-real
 test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
-	LAB_REAL=1 $(TEST) -v ./test/real
+	LAB_REAL=1 $(TEST) -timeout 150m -v ./test/real
 
 .PHONY: soak
 soak: soak-service soak-rollout soak-random soak-administrator fuzz ## run all soak targets, and fuzz

@@ -108,6 +108,16 @@ func TestRebootEndsOnDiskWithoutPermissionToRestart(t *testing.T) {
 	b.requireBootFromDiskAfter(t, installer)
 }
 
+func TestFailedRestartIsRepeated(t *testing.T) {
+	t.Parallel()
+	s := startOldCluster(t)
+	b, _ := s.startReplicaWith(t, loopbackMedia)
+	installer := b.bootFromCD(t, redfish.BootOnce)
+	s.Faults().Add(sim.Rule{Resource: "virtualmachines/restart", Status: 503, Times: 1})
+	b.triggerGuestAction(t, "reboot")
+	b.requireBootFromDiskAfter(t, installer)
+}
+
 // nodeClock is the real time plus an offset.
 type nodeClock struct {
 	clock.RealClock
@@ -268,4 +278,29 @@ func TestCDComesFirstOnceTheVMHasRun(t *testing.T) {
 		b.resetVM(t, "new", redfish.ResetOn)
 		require.Equal(t, redfish.BootCd, b.waitFor(t, "new", hasRun).VMI.Hardware.BootSequence()[0].Source, "with the log: %t", hasLog)
 	}
+}
+
+func TestSecondAttemptOfABIOSVMWithAPreferenceIsLogged(t *testing.T) {
+	t.Parallel()
+	b, _ := startOldCluster(t).startReplicaWith(t, loopbackMedia)
+	b.createObject(t, "/apis/instancetype.kubevirt.io/v1beta1/namespaces/cp1/virtualmachinepreferences",
+		`{"apiVersion":"instancetype.kubevirt.io/v1beta1","kind":"VirtualMachinePreference","metadata":{"name":"linux"},"spec":{}}`)
+	b.patchVM(t, toBIOS)
+	b.patchVM(t, `{"spec":{"preference":{"kind":"VirtualMachinePreference","name":"linux"},"template":{"metadata":{"annotations":null}}}}`)
+	b.reset(t, redfish.ResetForceOff)
+	b.waitForNode0(t, isStopped)
+	b.insert(t, "node-0", startImageServer(t).URL+"/a.iso")
+	b.waitForNode0(t, hasCDState(model.MediaReady))
+	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
+	b.waitForNode0(t, func(m *model.Machine) bool { return !m.NeedsExpansion() })
+	b.reset(t, redfish.ResetOn)
+	first := b.waitForNode0(t, func(m *model.Machine) bool { return hasRun(m) && m.IsInstallerVMI() && !m.IsOverrideConsumed() })
+	require.True(t, first.VMI.Hardware.BIOSSerial)
+
+	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
+	require.NotContains(t, b.conditions(t), "holds for the next start")
+	b.reset(t, redfish.ResetForceRestart)
+	second := b.waitForNode0(t, func(m *model.Machine) bool { return hasRun(m) && m.VMI.UID != first.VMI.UID })
+	require.Equal(t, redfish.BootCd, second.VMI.Hardware.BootSequence()[0].Source)
+	require.True(t, second.VMI.Hardware.BIOSSerial, "without useSerial the installer loops")
 }

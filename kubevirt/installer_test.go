@@ -1,6 +1,7 @@
 package kubevirt
 
 import (
+	"net/http"
 	"testing"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -123,4 +125,46 @@ func TestSelectingTheDiskHoldsNoOtherGuest(t *testing.T) {
 	b, _ := startCluster(t).startReplica(t)
 	b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
 	require.Equal(t, virtv1.RunStrategyAlways, *b.liveVM(t).Spec.RunStrategy)
+}
+
+// Harvester remembers the last run strategy other than Halted, and gives it to the VM at the next start.
+func TestStopDuringTheHoldKeepsAlwaysOnHarvester(t *testing.T) {
+	t.Parallel()
+	for name, stop := range map[string]func(*testing.T, *Backend){
+		"ForceOff": func(t *testing.T, b *Backend) { b.reset(t, redfish.ResetForceOff) },
+		"virtctl stop": func(t *testing.T, b *Backend) {
+			require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachines("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b, _ := startClusterWith(t, sim.Options{KubeVirt: "1.7", Delays: noDelays(), Harvester: true}).startReplicaWith(t, loopbackMedia)
+			b.patchVM(t, `{"metadata":{"annotations":{"harvesterhci.io/vmRunStrategy":"Always"}}}`)
+			require.Equal(t, model.Always, b.deploy(t).VM.RunStrategy)
+			stop(t, b)
+			b.waitForEndOfHold(t, model.Halted)
+			b.reset(t, redfish.ResetOn)
+			require.Equal(t, model.Always, b.waitForNode0(t, hasRun).VM.RunStrategy)
+		})
+	}
+}
+
+// A start during the import would spend the new override on the empty drive.
+func TestHoldLastsUntilAnImportHasFinished(t *testing.T) {
+	t.Parallel()
+	b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+	b.deploy(t)
+	b.powerOffFromInside(t)
+	images := startImageServer(t)
+	images.handleDownload("/slow.iso", func(_ http.ResponseWriter, r *http.Request) {
+		select {
+		case <-r.Context().Done():
+		case <-t.Context().Done():
+		}
+	})
+	b.insert(t, "node-0", images.URL+"/slow.iso")
+	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
+
+	patch, _ := plan.NextHoldStep(b.store.Get(modeltest.Node0), time.Now().Add(time.Hour))
+	require.True(t, patch.IsEmpty())
 }

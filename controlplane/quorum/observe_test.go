@@ -56,6 +56,10 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		want  string
 		edits []edit
 	}{
+		"held off after its installer": {"pending", []edit{ended, func(o *quorum.Objects) {
+			o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
+			o.Machines[0].Annotations["kubevirt-redfish.io/hold-off"] = `{"v":1,"vmi":"installer"}`
+		}}},
 		"all checks pass": {"healthy (for 4m0s)", nil},
 		"empty status":    {"healthy (for 4m0s)", []edit{fresh}},
 		"no agent yet":    {"starting (for 5m0s): guest agent not connected", []edit{noAgent}},

@@ -9,6 +9,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -39,7 +40,9 @@ func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 	if vm == nil || vm.DeletionTimestamp != nil {
 		return v1alpha1.MemberMissing, ""
 	}
-	if strategy, _ := vm.RunStrategy(); strategy != kubevirtv1.RunStrategyAlways && len(vm.Status.StateChangeRequests) == 0 {
+	strategy, _ := vm.RunStrategy()
+	held := strategy == kubevirtv1.RunStrategyRerunOnFailure && vm.Annotations[installerboot.HoldAnnotation] != ""
+	if strategy != kubevirtv1.RunStrategyAlways && !held && len(vm.Status.StateChangeRequests) == 0 {
 		return v1alpha1.MemberOff, ""
 	}
 	for _, c := range vm.Status.Conditions {

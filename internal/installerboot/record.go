@@ -12,6 +12,9 @@ import (
 // Annotation holds a [Record] for as long as its VMI is active.
 const Annotation = markers.Prefix + "installer-boot"
 
+// HoldAnnotation is set while the run strategy RerunOnFailure stands in for Always, which the server will restore.
+const HoldAnnotation = markers.Prefix + "hold-off"
+
 // Version is the format that this code writes.
 const Version = 1
 

@@ -6,13 +6,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// entry is a boot entry, as the firmware announces it.
+// entry is a part of the announcement of a boot entry.
 type entry struct {
 	text   string
 	source redfish.BootSource
 }
 
-// These lists hold parts of announcements. The first match wins.
+// The first match wins.
 var (
 	seaBIOSEntries = []entry{
 		{"Booting from DVD/CD...", redfish.BootCd},
@@ -26,21 +26,23 @@ var (
 		{"DVD-ROM", redfish.BootCd},
 		{"CD-ROM", redfish.BootCd},
 		{"CDROM(", redfish.BootCd},
+		// shim's fallback names only a partition. That of a CD's boot image starts at block 0, unlike a disk's.
+		{",MBR,0x00000000,0x0,", redfish.BootCd},
 		{"/MAC(", redfish.BootPxe},
 		{" from ", redfish.BootHdd},
 	}
 )
 
 // startedEntry reports whether the line announces the start of a boot entry.
-func startedEntry(line string) (entry, bool) {
+func startedEntry(line string) (redfish.BootSource, bool) {
 	known := seaBIOSEntries
 	if _, announced, ok := strings.Cut(line, "BdsDxe: starting "); ok {
 		known, line = ovmfEntries, announced
 	}
 	for _, e := range known {
 		if strings.Contains(line, e.text) {
-			return entry{line, e.source}, true
+			return e.source, true
 		}
 	}
-	return entry{}, false
+	return "", false
 }

@@ -36,8 +36,6 @@ type History struct {
 	runningSince time.Time
 	// attempted and installed describe the finished boots from a CD or the network.
 	attempted, installed bool
-	// restored is the boot entry that shim has created for a CD. It may name only a partition, like that of a disk.
-	restored entry
 }
 
 // Current returns the boot in progress.
@@ -51,10 +49,8 @@ var (
 	// Linux prints the last of these even with the parameter "quiet".
 	kernelMessages = []string{"Linux version", "EFI stub:", "Probing EDD", "reboot: Restarting system"}
 	// shim resets the machine after it has restored a boot entry or enrolled a key. The latter waits for a person.
-	shimMessages = []string{shimReset, "Shim UEFI key management", "MOK management", "must now be rebooted"}
+	shimMessages = []string{"Reset System", "Shim UEFI key management", "MOK management", "must now be rebooted"}
 )
-
-const shimReset = "Reset System"
 
 // Add reads the next line. Screens without line breaks share a line with the message that follows them, so a line can
 // match several cases.
@@ -68,17 +64,14 @@ func (h *History) Add(line Line) {
 	if has(shimMessages) {
 		h.runningSince = line.At
 	}
-	if strings.Contains(line.Text, shimReset) && h.current.Source == redfish.BootCd {
-		h.restored = entry{source: redfish.BootCd} // the next start tells its text
-	}
 	if has(failureMessages) && !h.current.Kernel {
 		h.current = Boot{}
 	}
 	if has(resetMessages) {
 		h.finish(line.At)
 	}
-	if started, ok := startedEntry(line.Text); ok {
-		h.start(h.sourceOf(started), line.At)
+	if source, ok := startedEntry(line.Text); ok {
+		h.start(source, line.At)
 	}
 }
 
@@ -88,16 +81,6 @@ func (h *History) finish(at time.Time) {
 		h.installed = h.installed || h.current.Kernel || at.Sub(h.runningSince) >= MinSilentRun
 	}
 	h.current = Boot{}
-}
-
-func (h *History) sourceOf(started entry) redfish.BootSource {
-	if h.restored.source != "" && h.restored.text == "" {
-		h.restored.text = started.text
-	}
-	if started.text == h.restored.text {
-		return h.restored.source
-	}
-	return started.source
 }
 
 func (h *History) start(source redfish.BootSource, at time.Time) {

@@ -74,6 +74,8 @@ func TestRebootOfAnInstallerIsToldFromOtherBoots(t *testing.T) {
 		"UEFI boot loader resets":     {[]string{ovmf(dvd), ovmf(dvd)}, unsure},
 		"shim restores an entry":      {[]string{ovmf(dvd), pause, fallback, ovmf(restored)}, unsure},
 		"reboot after shim's reset":   {[]string{ovmf(dvd), fallback, ovmf(restored), reboot, ovmf(restored)}, after(redfish.BootCd)},
+		"shim does not reset":         {[]string{ovmf(dvd), reboot, ovmf(restored)}, after(redfish.BootCd)},
+		"entry of an earlier VMI":     {[]string{ovmf(restored)}, first},
 		"disk after shim's reset":     {[]string{ovmf(dvd), fallback, ovmf(restored), reboot, ovmf(disk)}, after(redfish.BootHdd)},
 		"key is enrolled slowly":      {[]string{ovmf(dvd), pause, "Perform MOK management Reboot" + ovmf(dvd)}, unsure},
 		"key management is skipped":   {[]string{ovmf(dvd), "Shim UEFI key management", pause, ovmf(dvd)}, after(redfish.BootCd)},

@@ -4,11 +4,15 @@ import (
 	"encoding/json"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 )
 
 // HoldAnnotation holds a [Hold].
-const HoldAnnotation = markers.Prefix + "hold-off"
+const HoldAnnotation = installerboot.HoldAnnotation
+
+// HarvesterStrategyAnnotation is where Harvester keeps the last run strategy other than Halted. It gives that to the VM
+// at the next start.
+const HarvesterStrategyAnnotation = "harvesterhci.io/vmRunStrategy"
 
 // Hold records that the run strategy Always has been replaced with RerunOnFailure for the end of an installer.
 //

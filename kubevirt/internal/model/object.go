@@ -54,6 +54,7 @@ type VM struct {
 	HasAnnotations bool
 	AwaitsNode     bool // a node that it could run on is under maintenance
 	DiskFirst      bool // see markers.BootDiskFirst
+	HarvesterRerun bool // [HarvesterStrategyAnnotation] is RerunOnFailure
 	Protection     Protection
 	HealthyVMI     string // see markers.HealthyVMI
 	LegacyMarkers  LegacyMarkers

@@ -29,6 +29,7 @@ type wireAnnotations struct {
 	wireLegacyAnnotations
 	AwaitsNode      string `json:"kubevirt-redfish.io/awaits-host"`
 	DiskFirst       string `json:"kubevirt-redfish.io/boot-disk-first"`
+	Harvester       string `json:"harvesterhci.io/vmRunStrategy"`
 	HealthyVMI      string `json:"kubevirt-redfish.io/healthy-vmi"`
 	ResetProtection string `json:"kubevirt-redfish.io/reset-protection"`
 }

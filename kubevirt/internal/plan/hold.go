@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"slices"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -25,15 +26,14 @@ func NextHoldStep(m *model.Machine, now time.Time) (patch Patch, due time.Time) 
 	case hold == nil:
 		return Patch{}, time.Time{}
 	case !m.IsHeld():
-		patch.SetAnnotation(m, model.HoldAnnotation, "")
-		return patch, time.Time{}
+		return removeHold(m, m.VM.RunStrategy), time.Time{}
 	case m.PoweredOffUID == hold.VMI:
 		return endHold(m, model.Halted), time.Time{} // what the stop would have made of Always
 	case m.IsActive() && m.VMI.UID == hold.VMI && !m.IsStopping():
 		due = hold.Since.Add(model.MaxHoldRunning)
 	case m.IsActive(), m.WillStart():
 		return endHold(m, model.Always), time.Time{}
-	case m.PendingStart.IsWaiting(): // Always would not wait for the import
+	case m.PendingStart.IsWaiting(), m.IsImporting(): // Always would not wait for the import
 		return Patch{}, time.Time{}
 	case hold.Off.IsZero():
 		hold.Off = now.UTC()
@@ -50,7 +50,16 @@ func NextHoldStep(m *model.Machine, now time.Time) (patch Patch, due time.Time) 
 
 // endHold tests the resourceVersion, because a start or stop request changes only the status.
 func endHold(m *model.Machine, to model.RunStrategy) Patch {
-	patch := Patch{Spec: append(TestResourceVersion(m), StrategyOps(m, to)...)}
+	patch := removeHold(m, to)
+	patch.Spec = slices.Concat(TestResourceVersion(m), StrategyOps(m, to), patch.Spec)
+	return patch
+}
+
+// removeHold removes the traces of a hold from a VM that has or gets the run strategy.
+func removeHold(m *model.Machine, strategy model.RunStrategy) (patch Patch) {
 	patch.SetAnnotation(m, model.HoldAnnotation, "")
+	if strategy == model.Halted && m.VM.HarvesterRerun {
+		patch.Spec = annotationOps(model.HarvesterStrategyAnnotation, string(model.RerunOnFailure), string(model.Always))
+	}
 	return patch
 }

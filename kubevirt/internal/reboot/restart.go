@@ -21,6 +21,9 @@ import (
 // load and to reach the disk.
 const maxRestartDelay = 10 * time.Second
 
+// restartRetryDelay separates the attempts within maxRestartDelay.
+const restartRetryDelay = 500 * time.Millisecond
+
 // handleBoot records a boot on the VM, and restarts the VM if the boot repeats a finished installer.
 func (f *follower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
 	if boot.Source == "" {
@@ -70,7 +73,7 @@ func (f *follower) recordAndRestart(ctx context.Context, m *model.Machine, boot 
 	if !restart {
 		return nil
 	}
-	if err := f.restart(ctx); err != nil {
+	if err := f.restart(ctx, boot); err != nil {
 		f.Logger.Warn("failed to restart the VM after its installer's reboot", "system", m.EnhancedID(), "namespace", m.Namespace, "err", err)
 	}
 	return nil
@@ -91,39 +94,72 @@ func (f *follower) hasJustStarted(ctx context.Context, m *model.Machine, boot bo
 	return recent.Current().At.Equal(boot.At), nil
 }
 
-// restart is a ForceRestart of this VMI alone. Unlike a client's, it never starts a VM that somebody has stopped.
-func (f *follower) restart(ctx context.Context) error {
-	var begun, restarted bool
+// restart tries until the boot is too old or ctx ends, because no other replica will.
+func (f *follower) restart(ctx context.Context, boot bootlog.Boot) error {
+	r := restarter{follower: f}
+	err := r.attempt(ctx)
+	for err != nil {
+		select {
+		case <-ctx.Done():
+			return err
+		case <-time.After(restartRetryDelay):
+		}
+		if r.begun || f.mayStillRestart(ctx, boot) {
+			err = r.attempt(ctx)
+		}
+	}
+	return nil
+}
+
+func (f *follower) mayStillRestart(ctx context.Context, boot bootlog.Boot) bool {
 	m := f.Store.Get(f.key)
 	if !f.isWanted(m) {
+		return false
+	}
+	recent, err := f.hasJustStarted(ctx, m, boot)
+	return err == nil && recent
+}
+
+// restarter is a ForceRestart of one VMI. Unlike a client's, it never starts a VM that somebody has stopped.
+type restarter struct {
+	*follower
+	// begun is true after the first call. The VM may then be halted, so the rest must follow.
+	begun bool
+}
+
+func (r *restarter) attempt(ctx context.Context) error {
+	m := r.Store.Get(r.key)
+	if !m.HasVM() {
 		return nil
 	}
-	err := f.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
-		if !begun && !f.isWanted(m) {
+	return r.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+		if !r.begun && !r.isWanted(m) {
 			return false, nil
 		}
-		p := plan.Reset(m, redfish.ResetForceRestart, f.ResetInput(ctx, m))
+		p := plan.Reset(m, redfish.ResetForceRestart, r.ResetInput(ctx, m))
 		if p.Rejection != "" {
 			return false, errors.New(p.Rejection)
 		}
 		first := min(len(p.Calls), 1)
-		if retry, err := f.ExecuteCalls(ctx, m, p.Calls[:first]); err != nil {
+		if retry, err := r.ExecuteCalls(ctx, m, p.Calls[:first]); err != nil {
 			return retry, err
 		}
-		begun = true // the VM may be halted now, so the rest must follow
-		if m = f.Store.Get(f.key); !m.HasVM() {
-			return false, redfish.ErrNotFound
+		r.begun = true
+		if m = r.Store.Get(r.key); !m.HasVM() {
+			return false, nil
 		}
-		retry, err = f.ExecuteCalls(ctx, m, p.Calls[first:])
-		restarted = err == nil
-		return retry, err
+		if retry, err := r.ExecuteCalls(ctx, m, p.Calls[first:]); err != nil {
+			return retry, err
+		}
+		r.reportRestart(m)
+		return false, nil
 	})
-	if restarted {
-		f.Logger.Info("restarted the VM after its installer's reboot", "system", m.EnhancedID(), "namespace", m.Namespace)
-		f.Recorder.Record(recorder.Event{
-			Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: f.Now(), Reason: "RedfishInstallerRebooted",
-			Message: "Restarted the VM to end its one-time boot override, because the guest's reboot started the installer again.",
-		})
-	}
-	return err
+}
+
+func (f *follower) reportRestart(m *model.Machine) {
+	f.Logger.Info("restarted the VM after its installer's reboot", "system", m.EnhancedID(), "namespace", m.Namespace)
+	f.Recorder.Record(recorder.Event{
+		Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: f.Now(), Reason: "RedfishInstallerRebooted",
+		Message: "Restarted the VM to end its one-time boot override, because the guest's reboot started the installer again.",
+	})
 }

@@ -24,10 +24,12 @@ func (v *Virt) applyHarvester(vm *vmObject, old *kubevirtv1.VirtualMachineRunStr
 	if *old == halted && *vm.Spec.RunStrategy != halted {
 		vm.Spec.RunStrategy = new(cmp.Or(kubevirtv1.VirtualMachineRunStrategy(vm.Annotations[harvesterRunStrategy]), rerun))
 	}
-	for _, s := range (strategies{*old, *vm.Spec.RunStrategy}) {
-		if s != halted {
-			metav1.SetMetaDataAnnotation(&vm.ObjectMeta, harvesterRunStrategy, string(s))
-		}
+	last := *vm.Spec.RunStrategy
+	if last == halted && vm.Annotations[harvesterRunStrategy] == "" { // this is the VM's first update
+		last = *old
+	}
+	if last != halted {
+		metav1.SetMetaDataAnnotation(&vm.ObjectMeta, harvesterRunStrategy, string(last))
 	}
 }
 
