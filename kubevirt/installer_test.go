@@ -168,3 +168,16 @@ func TestHoldLastsUntilAnImportHasFinished(t *testing.T) {
 	patch, _ := plan.NextHoldStep(b.store.Get(modeltest.Node0), time.Now().Add(time.Hour))
 	require.True(t, patch.IsEmpty())
 }
+
+// The template then equals that of the running VMI, so KubeVirt reports its generation as observed.
+func TestOverrideThatIsSetAgainOutlastsTheRunningInstaller(t *testing.T) {
+	t.Parallel()
+	b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+	b.bootFromCD(t, redfish.BootOnce)
+	b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
+	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
+	b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.ObservedGeneration == m.VM.Generation })
+	b.powerOffFromInside(t)
+	m := b.waitForNode0(t, func(m *model.Machine) bool { return !m.VM.HasVMI })
+	require.Equal(t, redfish.BootOnce, m.Override().Enabled)
+}

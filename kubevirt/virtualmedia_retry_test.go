@@ -5,13 +5,16 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // failImport inserts a medium into node-1, whose import must fail.
@@ -144,4 +147,31 @@ func TestStartImportsADeletedVolumeAgain(t *testing.T) {
 	b.resetVM(t, "node-1", redfish.ResetOn)
 	require.EqualValues(t, 2, b.systemNamed(t, "node-1").Medium(redfish.MediaCd).Insertion)
 	b.waitFor(t, "node-1", runsWithCD)
+}
+
+func TestStartThatBeginsToWaitDuringTheProbeFailsWithIt(t *testing.T) {
+	t.Parallel()
+	images := startImageServer(t)
+	b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+	var requests atomic.Int32
+	waiting := make(chan struct{})
+	images.HandleFunc("/gone.iso", func(w http.ResponseWriter, r *http.Request) {
+		if requests.Add(1) <= 2 { // the HEAD and the GET during InsertMedia
+			w.WriteHeader(http.StatusServiceUnavailable)
+			return
+		}
+		select {
+		case <-waiting:
+			http.NotFound(w, r)
+		case <-r.Context().Done():
+		}
+	})
+	b.selectCD(t)
+	b.insert(t, "node-1", images.URL+"/gone.iso")
+	poll.Until(t, func() bool { return requests.Load() > 2 }, testwait.Timeout, time.Millisecond)
+	b.resetVM(t, "node-1", redfish.ResetOn)
+	close(waiting)
+
+	m := b.waitFor(t, "node-1", hasCDState(model.MediaFailed))
+	require.Equal(t, model.StartFailed, m.PendingStart.State)
 }

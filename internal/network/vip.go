@@ -53,6 +53,9 @@ func (p *Plan) addressProblems() (problems []VIPProblem) {
 		}
 	}
 	for _, vip := range p.VIPs {
+		if slices.Contains(p.gateways, vip) {
+			problems = append(problems, VIPProblem{Cause: fmt.Sprintf("%s is the address of a gateway", vip), Fix: fix})
+		}
 		if subnet, found := subnetOf(p.Subnets, vip); found && vip.Is4() && !subnet.Contains(vip.Next()) {
 			problems = append(problems, VIPProblem{Cause: fmt.Sprintf("%s is the broadcast address of %s", vip, subnet), Fix: fix, AssistedOnly: true})
 		}

@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -58,6 +59,9 @@ func (p *Policy) parse(raw string) (*url.URL, error) {
 	}
 	if u.Opaque != "" || u.Hostname() == "" {
 		return nil, unusable("The URL must include a host.")
+	}
+	if port, err := strconv.ParseUint(u.Port(), 10, 16); u.Port() != "" && (err != nil || port == 0) {
+		return nil, unusable("The URL's port must be between 1 and 65535.")
 	}
 	if u.User != nil {
 		return nil, unusable("Credentials are not allowed in the URL. Send them as separate properties.")

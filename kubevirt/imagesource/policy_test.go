@@ -39,6 +39,8 @@ func TestPolicyAllowsOnlyPermittedURLs(t *testing.T) {
 		"file":                             {open, "file:///etc/passwd", false},
 		"nfs":                              {open, "nfs://img.example.test/a.iso", false},
 		"opaque":                           {open, "http:img.example.test", false},
+		"port out of range":                {open, "http://images.example.com:99999/a.iso", false},
+		"port 0":                           {open, "http://images.example.com:0/a.iso", false},
 		"malformed":                        {open, "http://[::1", false},
 		"empty":                            {open, "", false},
 		"too long":                         {open, "http://img.example.test/" + strings.Repeat("t", 5000), false},

@@ -95,6 +95,9 @@ func (p *Prober) Probe(ctx context.Context, s Source) (Found, error) {
 	if isCompressed(u.Path) {
 		found = found.packed()
 	}
+	if errors.Is(err, http.ErrSchemeMismatch) {
+		return Found{}, unusable("The source does not use TLS on that port. Begin the URL with http: or use another port.")
+	}
 	if err != nil {
 		return Found{}, scrubError(err)
 	}

@@ -296,3 +296,11 @@ func TestProbeHonorsDeadline(t *testing.T) {
 		require.Equal(t, 200*time.Millisecond, time.Since(start))
 	})
 }
+
+func TestHTTPSOnAPlainPortIsUnusable(t *testing.T) {
+	server := httptest.NewServer(http.NotFoundHandler())
+	defer server.Close()
+	_, err := NewProber(Options{Policy: Policy{Loopback: true}}).Probe(t.Context(), Source{URL: "https://" + server.Listener.Addr().String() + "/a.iso"})
+	require.ErrorAs(t, err, new(*Unusable))
+	require.ErrorContains(t, err, "http:")
+}

@@ -229,7 +229,7 @@ func (c *reviewRecorder) count(kind string) int {
 func (c *reviewRecorder) wrap(next http.RoundTripper) http.RoundTripper {
 	return roundTripperFunc(func(r *http.Request) (*http.Response, error) {
 		for _, kind := range []string{"tokenreviews", "subjectaccessreviews"} {
-			if strings.HasSuffix(r.URL.Path, kind) {
+			if strings.HasSuffix(r.URL.Path, "/"+kind) { // not the reviews of the server's own permissions
 				text, err := io.ReadAll(r.Body)
 				if err != nil {
 					return nil, err

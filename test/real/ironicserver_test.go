@@ -49,7 +49,7 @@ func startIronic(t *testing.T) {
 	require.NoError(t, log.Close())
 	exited := make(chan error, 1)
 	go func() { exited <- cmd.Wait() }()
-	t.Cleanup(func() { <-exited })
+	t.Cleanup(func() { t.Logf("Ironic has exited: %v", <-exited) })
 
 	// The API listens before the conductor has registered its drivers.
 	await(t, "Ironic's conductor", func() string {

@@ -182,7 +182,8 @@ var faults = map[preflight.Check]map[string]fault{
 	},
 	"kubevirt": {
 		"absent":   {objects{kubeVirtKey: gone}, failed, "not deployed"},
-		"gate off": {objects{kubeVirtKey: "spec: {configuration: {developerConfiguration: {disabledFeatureGates: [RebootPolicy]}}}"}, warning, "gate RebootPolicy"},
+		"gate and log off": {objects{kubeVirtKey: `spec: {configuration: {virtualMachineOptions: {disableSerialConsoleLog: {}},
+  developerConfiguration: {disabledFeatureGates: [RebootPolicy]}}}`}, warning, "gate RebootPolicy"},
 		"unsupported": {objects{kubeVirtKey: `{status: {observedKubeVirtVersion: v1.6.2},
   spec: {configuration: {developerConfiguration: {featureGates: [RebootPolicy, DeclarativeHotplugVolumes]}}}}`}, warning, "1.7 or later"},
 	},

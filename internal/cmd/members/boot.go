@@ -116,7 +116,10 @@ func (b *memberBoot) bootImage(ctx context.Context) error {
 	}
 	switch {
 	case err == nil && b.loops:
-		b.report("started with the image; restart it through Redfish when the installer has finished")
+		b.report("started with the image; when the installer has finished, restart it with `kubevirt-redfish power restart --force`")
+		return nil
+	case err == nil && b.DiskFirst:
+		b.report("started; without rebootPolicy the disk comes first, and the image runs only if the disk does not boot")
 		return nil
 	case err == nil:
 		b.report("started with the image")

@@ -45,7 +45,7 @@ func TestBootWarnsFirstIfTheInstallerWouldLoop(t *testing.T) {
 	require.NotContains(t, secondAttempt(t).boot(t.Context(), t), "warning")
 	out := secondAttempt(t, noLogs).boot(t.Context(), t)
 	require.Regexp(t, "^prod-0: warning: .*--disk-first\nprod-0: inserting", out)
-	require.Contains(t, out, "restart it through Redfish when the installer has finished")
+	require.Contains(t, out, "when the installer has finished, restart it")
 }
 
 func TestDiskFirstAppliesToOneBoot(t *testing.T) {
@@ -53,7 +53,7 @@ func TestDiskFirstAppliesToOneBoot(t *testing.T) {
 	s.DiskFirst = true
 	out := s.boot(t.Context(), t)
 	require.NotContains(t, out, "warning")
-	require.Contains(t, out, "started with the image\n")
+	require.Contains(t, out, "the image runs only if the disk does not boot")
 	vm, vmi := s.firstMember(t)
 	require.NotContains(t, vm.Annotations, markers.BootDiskFirst)
 	require.Equal(t, new(uint(1)), vmi.Spec.Domain.Devices.Disks[0].BootOrder)

@@ -112,6 +112,7 @@ func TestSnippetsWarnAboutNetworksThatTheInstallerRefuses(t *testing.T) {
 		dual      = "machineNetworks: [192.0.2.0/24, '2001:db8::/64']"
 		api       = "apiVIPs: [192.0.2.5, '2001:db8::5']"
 		ingress   = "ingressVIPs: [192.0.2.6, '2001:db8::6']"
+		hosts     = "{name: prod-0, addresses: [192.0.2.20]}, {name: prod-1, addresses: [192.0.2.21]}, {name: prod-2, addresses: [192.0.2.22]}"
 		openShift = "abi ipi ztp"
 	)
 	refusals{
@@ -126,6 +127,7 @@ func TestSnippetsWarnAboutNetworksThatTheInstallerRefuses(t *testing.T) {
 		"one load balancer":        {cluster("ingressVIPs: [192.0.2.5], loadBalancer: UserManaged"), "ztp", "change the cluster template"},
 		"broadcast address":        {cluster("apiVIPs: [192.0.2.255]"), "abi ztp", "broadcast address"},
 		"a single member's VIPs":   {variant{spec: "{replicas: 1, cluster: {ingressVIPs: [192.0.2.5]}}"}, "ipi", "listed twice"},
+		"the gateway":              {cluster("staticAddresses: {gateways: [192.0.2.5], nameservers: [192.0.2.53], hosts: [" + hosts + "]}"), openShift, "address of a gateway"},
 		"16 addresses":             {variant: cluster("machineNetworks: [192.0.2.0/28]")},
 		"8 addresses":              {cluster("machineNetworks: [192.0.2.0/29]"), "abi ztp", "at least 16 addresses"},
 		"OVN's join subnet":        {cluster("machineNetworks: [100.64.3.0/24], apiVIPs: null, ingressVIPs: null"), openShift, "100.64.0.0/16"},

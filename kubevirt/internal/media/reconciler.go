@@ -183,14 +183,14 @@ func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, devic
 	defer cancel()
 	source := imagesource.Source{URL: medium.Image, Unverified: medium.Unverified}
 	found, reason := sourceProbe{r: r, namespace: m.Namespace, settings: s, source: source}.run(probeCtx)
+	m = r.Store.Get(m.Key) // a start may have begun to wait
 	switch {
-	case reason != "":
-		return r.failImport(ctx, m, device, reason)
 	case ctx.Err() != nil:
 		return nil // shutting down; another replica continues
-	}
-	if current := r.Store.Get(m.Key); current == nil || !current.Medium(device).Is(model.MediaImporting) || current.Medium(device).ID != medium.ID {
+	case m == nil || !m.Medium(device).Is(model.MediaImporting) || m.Medium(device).ID != medium.ID:
 		return nil // it was ejected meanwhile
+	case reason != "":
+		return r.failImport(ctx, m, device, reason)
 	}
 	probed := *medium.AsExclusive()
 	probed.Fingerprint = cmp.Or(found.Fingerprint(), medium.Fingerprint) // stored on the volume to detect a changed image
@@ -231,6 +231,8 @@ func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device re
 	waiting := m.PendingStart.IsWaiting() && m.PendingStart.Version <= model.PendingStartVersion
 	if waiting {
 		patch.SetAnnotation(m, markers.PowerOn, m.PendingStart.WithOutcome(model.StartFailed, model.ImportFailedPrefix+reason, now).String())
+	} else {
+		patch.Spec = append(patch.Spec, plan.TestPendingStart(m))
 	}
 	err = r.PatchVM(ctx, m, patch)
 	switch {

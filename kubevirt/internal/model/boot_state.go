@@ -24,7 +24,8 @@ type BootState struct {
 	VMI string `json:"instance,omitempty"`
 	// Since is the newest resourceVersion cached at that time. Older VMIs cannot consume the override.
 	Since uint64 `json:"since,omitempty"`
-	// Generation is the VM's generation before the override was set.
+	// Generation is the VM's generation before the override was set. It is 0 if the VMI of that time has booted the same
+	// target, because KubeVirt then reports a later generation as observed without a new VMI.
 	Generation int64 `json:"generation,omitempty"`
 	// AfterDisk puts the target after the blank disk in the boot order. It is the fallback without rebootPolicy.
 	AfterDisk bool `json:"yields,omitempty"`

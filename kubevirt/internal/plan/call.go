@@ -130,6 +130,11 @@ func testMedia(m *model.Machine) []Operation {
 	return ops
 }
 
+// TestPendingStart is the counterpart of testMedia, for the patch that fails an import.
+func TestPendingStart(m *model.Machine) Operation {
+	return testAnnotation(markers.PowerOn, m.VM.Annotations.PowerOn)
+}
+
 // requestsOp removes the state change requests or replaces them with a start.
 func requestsOp(m *model.Machine, call Call) Operation {
 	const path = "/status/stateChangeRequests"

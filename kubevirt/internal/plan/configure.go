@@ -86,11 +86,14 @@ func configureBoot(m *model.Machine, change redfish.Change, caps model.Capabilit
 	armed.Enabled, armed.Target, armed.HTTP, armed.Next = next.Enabled, next.Target, next.HTTP, next.Next
 	if armed.IsArmed() && armed.Enabled == redfish.BootOnce {
 		armed.Since, armed.Generation = max(m.VM.ResourceVersion, m.LatestVMIVersion, m.VMIVersion), m.VM.Generation
-		if m.VMI != nil {
-			armed.VMI = m.VMI.UID
-		}
 		efi, _ := m.Firmware()
 		armed.AfterDisk = m.ShouldBootAfterDisk(armed, caps, efi)
+		if m.VMI != nil {
+			armed.VMI = m.VMI.UID
+			if armed.IsAppliedTo(&m.VMI.Hardware) {
+				armed.Generation = 0
+			}
+		}
 	}
 	return armed, nil
 }
