@@ -14,6 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // deploy does what Ironic does before its agent powers off.
@@ -104,6 +105,7 @@ func TestHeldVMBehavesAsUnderAlways(t *testing.T) {
 			require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachines("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
 		}, model.Halted},
 		"VMI is deleted": {func(t *testing.T, b *Backend) {
+			tier.Full(t, "waits for the end of the hold")
 			require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachineInstances("cp1").Delete(t.Context(), "node-0", metav1.DeleteOptions{}))
 		}, model.Always},
 		"user's run strategy": {func(t *testing.T, b *Backend) { b.patchVM(t, `{"spec":{"runStrategy":"Manual"}}`) }, model.Manual},
