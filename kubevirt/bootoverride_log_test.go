@@ -304,3 +304,13 @@ func TestSecondAttemptOfABIOSVMWithAPreferenceIsLogged(t *testing.T) {
 	require.Equal(t, redfish.BootCd, second.VMI.Hardware.BootSequence()[0].Source)
 	require.True(t, second.VMI.Hardware.BIOSSerial, "without useSerial the installer loops")
 }
+
+// A System can warn about its reboot only once the capabilities are known.
+func TestFailedDetectionAtStartupIsRepeated(t *testing.T) {
+	t.Parallel()
+	s := startOldCluster(t)
+	s.Faults().Add(sim.Rule{Resource: "pods/log", Deny: true})
+	s.Faults().Add(sim.Rule{Verb: "patch", Resource: "virtualmachines", Status: 500, Times: 3})
+	b, _ := s.startReplica(t)
+	poll.Until(t, func() bool { return b.node0(t).Describe().KubeVirt.RebootRepeatsInstaller }, testwait.Timeout, time.Millisecond)
+}

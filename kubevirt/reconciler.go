@@ -173,16 +173,25 @@ func (r *reconciler) requeue(queue workqueue.TypedRateLimitingInterface[model.Ke
 	queue.AddRateLimited(k)
 }
 
-// prefetchCapabilities runs the detection before a request needs it. If it fails, that request reports the error.
+// prefetchCapabilities runs the detection before a request needs it, because the warnings about reboots depend on it.
+// If it fails, that request reports the error.
 func (r *reconciler) prefetchCapabilities(ctx context.Context, k model.Key) {
 	for _, vmKey := range r.backend.store.Keys(k.Namespace, func(m *model.Machine) bool { return m.VM != nil && m.VM.Deleted.IsZero() }) {
-		if m := r.backend.store.Get(vmKey); m.HasVM() {
-			if _, err := r.backend.client.Capabilities(ctx, m); err != nil {
-				r.backend.Logger.Debug("KubeVirt capabilities are not known yet", "namespace", k.Namespace, "err", err)
-			}
-			return
+		m := r.backend.store.Get(vmKey)
+		if !m.HasVM() {
+			continue
 		}
+		_, err := r.backend.client.Capabilities(ctx, m)
+		if err == nil {
+			break
+		}
+		r.backend.Logger.Debug("KubeVirt capabilities are not known yet", "namespace", k.Namespace, "err", err)
+		if !kubeapi.IsRBACDenied(err) {
+			r.queue.AddRateLimited(k)
+		}
+		return
 	}
+	r.queue.Forget(k)
 }
 
 // reviewLogAccess keeps the permission to read logs known for as long as the namespace is served.
