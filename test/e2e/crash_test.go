@@ -205,10 +205,18 @@ func deployWithIronic(p *CrashingProduct, cluster *sim.Server) {
 	p.reset("ForceOff")
 	p.waitPower("Off")
 	p.mediaAction("EjectMedia", nil)
-	p.mediaAction("InsertMedia", publishImage(p.t, "installer after=1s then=poweroff"))
+	p.mediaAction("InsertMedia", publishImage(p.t, waitingInstaller))
 	p.setOverride("Cd", "Once")
 	p.reset("On")
-	p.eventually("the installer is booted", func() bool { return len(bootDevices(guestLog(p, cluster, log))) > 0 })
+	// The guest powers off only now, because a retry of On would rightly start it again.
+	vmis := client.KubevirtV1().VirtualMachineInstances("cp1")
+	p.eventually("the disk is installed", func() bool {
+		vmi, err := vmis.Get(p.t.Context(), "node-0", metav1.GetOptions{})
+		return err == nil && vmi.Annotations[guest.KeyInstalled] != ""
+	})
+	shutdown := []byte(`{"metadata":{"annotations":{"` + guest.KeyDo + `":"shutdown"}}}`)
+	_, err = vmis.Patch(p.t.Context(), "node-0", types.MergePatchType, shutdown, metav1.PatchOptions{})
+	require.NoError(p.t, err)
 	p.waitPower("Off")
 	p.Becomes(crashSystemURI, func(body map[string]any) bool {
 		return body["Boot"].(map[string]any)["BootSourceOverrideEnabled"] == "Disabled"
