@@ -15,7 +15,7 @@ func TestRedfishReportsWhatTheGuestHas(t *testing.T) {
 		"blocked eject is a warning":                  testBlockedEject,
 		"live swap and shutdown while paused":         testSwapAndPausedShutdown,
 		"libvirt error is shown":                      testLibvirtError,
-		"untrusted certificate is refused":         testUntrustedCertificate,
+		"untrusted certificate is refused":            testUntrustedCertificate,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -181,7 +181,7 @@ var faults = map[preflight.Check]map[string]fault{
 		"preflight":  {objects{"ClusterRoleBinding /kubevirt-redfish-preflight": gone}, warning, "resourcequotas"},
 	},
 	"kubevirt": {
-		"absent":   {objects{kubeVirtKey: gone}, failed, "not deployed"},
+		"absent": {objects{kubeVirtKey: gone}, failed, "not deployed"},
 		"gate and log off": {objects{kubeVirtKey: `spec: {configuration: {virtualMachineOptions: {disableSerialConsoleLog: {}},
   developerConfiguration: {disabledFeatureGates: [RebootPolicy]}}}`}, warning, "gate RebootPolicy"},
 		"unsupported": {objects{kubeVirtKey: `{status: {observedKubeVirtVersion: v1.6.2},
