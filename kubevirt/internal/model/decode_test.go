@@ -52,7 +52,7 @@ func TestVMIsDecoded(t *testing.T) {
 			Condition{Kind: "RestartRequired", Status: "True"},
 		),
 		Requests:      []ChangeRequest{{"Stop", "vmi-1"}, {"Start", ""}},
-		StartFailures: 3, RetryAfter: mustParseTime(t, "2026-07-01T12:01:00Z"),
+		StartFailures: 3, RetryAfter: new(mustParseTime(t, "2026-07-01T12:01:00Z")),
 	}
 	require.Equal(t, want, mustDecode[WireVM, *VM](t, readTestdata(t, "vm-full.json")))
 }

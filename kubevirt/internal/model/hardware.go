@@ -10,12 +10,12 @@ type Hardware struct {
 	Architecture string
 	CPUModel     string
 	Topology     Topology
-	Memory       int64 // bytes
 	EFI          bool
 	SecureBoot   bool
 	BIOSSerial   bool // bios.useSerial
 	consoleLog   consoleLog
 	Present      SpecFields
+	Memory       int64  // bytes
 	RebootPolicy string // empty when unset
 	GracePeriod  int64  // terminationGracePeriodSeconds, -1 when unset
 	// Disks has the same indexes as the spec's list. Implicit disks follow.

@@ -48,32 +48,33 @@ func (m *Meta) GetObjectMeta() metav1.Object {
 // VM is a VirtualMachine.
 type VM struct {
 	Meta
-	Generation     int64
-	Labels         map[string]string
-	Annotations    Annotations
-	HasAnnotations bool
-	AwaitsNode     bool // a node that it could run on is under maintenance
-	DiskFirst      bool // see markers.BootDiskFirst
-	HarvesterRerun bool // [HarvesterStrategyAnnotation] is RerunOnFailure
-	Protection     Protection
-	HealthyVMI     string // see markers.HealthyVMI
-	LegacyMarkers  LegacyMarkers
+	Generation  int64
+	Labels      map[string]string
+	Annotations Annotations
+	// The one-byte fields share a word, which keeps a VM in a smaller size class of the heap.
+	HasAnnotations  bool
+	UsesSpecRunning bool // spec.running is set instead of spec.runStrategy
+	HasVMI          bool // status.created
+	everStarted     bool
+	AwaitsNode      bool // a node that it could run on is under maintenance
+	DiskFirst       bool // see markers.BootDiskFirst
+	HarvesterRerun  bool // [HarvesterStrategyAnnotation] is RerunOnFailure
+	Protection      Protection
+	HealthyVMI      string // see markers.HealthyVMI
+	LegacyMarkers   LegacyMarkers
 
 	RunStrategy        RunStrategy // spec.runStrategy, or the equivalent of spec.running
-	UsesSpecRunning    bool        // spec.running is set instead of spec.runStrategy
 	StatusStrategy     RunStrategy // status.runStrategy, which virt-controller has last acted on
 	Instancetype       string      // "Kind/name", or empty
 	Preference         string
 	Revisions          string // names of the ControllerRevisions of instancetype and preference
 	Template           Hardware
 	PrintableStatus    string
-	HasVMI             bool // status.created
-	everStarted        bool
 	ObservedGeneration int64 // the generation from which the last VMI was created
 	Conditions         Conditions
 	Requests           []ChangeRequest
 	StartFailures      int
-	RetryAfter         time.Time
+	RetryAfter         *time.Time // nil if KubeVirt reports none
 }
 
 // VMI is a VirtualMachineInstance.

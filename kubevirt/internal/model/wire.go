@@ -83,8 +83,8 @@ type WireVM struct {
 			UID    string `json:"uid"`
 		} `json:"stateChangeRequests"`
 		StartFailure *struct {
-			Count      int       `json:"consecutiveFailCount"`
-			RetryAfter time.Time `json:"retryAfterTimestamp"`
+			Count      int        `json:"consecutiveFailCount"`
+			RetryAfter *time.Time `json:"retryAfterTimestamp"`
 		} `json:"startFailure"`
 		InstancetypeRef *wireRef `json:"instancetypeRef"`
 		PreferenceRef   *wireRef `json:"preferenceRef"`

@@ -155,7 +155,7 @@ func retryingStatus(m *model.Machine, now time.Time) redfish.Status {
 	message := cmp.Or(importProblem(m, now), vmProblem(m.VM))
 	if n := m.VM.StartFailures; n > 0 {
 		message = "The start failed " + strconv.Itoa(n) + " times in a row"
-		if !m.VM.RetryAfter.IsZero() {
+		if m.VM.RetryAfter != nil {
 			message += "; the next attempt is not before " + m.VM.RetryAfter.UTC().Format(time.RFC3339)
 		}
 		message += "."

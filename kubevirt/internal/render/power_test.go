@@ -50,7 +50,7 @@ func TestPowerStateAndHealth(t *testing.T) {
 	nodeDown := func(m *model.Machine) { modeltest.WithVMICondition("Ready", "False", "", "")(m); m.TrackHistory() }
 	probeFails := modeltest.WithVMICondition("Ready", "False", "ContainersNotReady", "containers with unready status: [compute]")
 	createFails := withVMCondition("Failure", "True", "FailedCreate", "exceeded quota")
-	backOff := func(m *model.Machine) { m.VM.StartFailures, m.VM.RetryAfter = 3, modeltest.Noon.Add(time.Minute) }
+	backOff := func(m *model.Machine) { m.VM.StartFailures, m.VM.RetryAfter = 3, new(modeltest.Noon.Add(time.Minute)) }
 	tests := map[string]struct {
 		m       *model.Machine
 		power   redfish.PowerState
