@@ -7,14 +7,15 @@ const size = 1 << 20;
 const image = Buffer.from('GUEST-CONTENT live\n'.padEnd(size));
 
 /**
- * Serves the image at every path but /missing.iso. /slow.iso stops halfway until `release` is called.
+ * Serves the image at every path but /missing.iso. /gone.iso passes only the probes.
+ * /slow.iso stops halfway until `release` is called.
  * @param {import('node:test').TestContext} t
  */
 export async function serveImages(t) {
   const released = new AbortController();
   const server = createServer(async (request, response) => {
-    const isProbe = request.headers.range !== undefined;
-    if (request.url === '/missing.iso') {
+    const isProbe = request.method === 'HEAD' || request.headers.range !== undefined;
+    if (request.url === '/missing.iso' || (request.url === '/gone.iso' && !isProbe)) {
       response.writeHead(404).end();
       return;
     }

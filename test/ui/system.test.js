@@ -117,10 +117,12 @@ describe('the system page', { concurrency: 3 }, () => {
     const { PowerState, Boot } = await server.redfish('GET', uri('cp1.failure'));
     assert.deepEqual([PowerState, Boot.BootSourceOverrideEnabled], ['Off', 'Disabled']);
 
-    await bootFrom(page, `${images.url.replace('http', 'https')}/agent.iso`); // needs the missing ConfigMap
-    await alert(page, /Image import \(Cd\) failed.*absent-ca/).waitFor();
+    await bootFrom(page, `${images.url}/gone.iso`);
+    await alert(page, /Image import \(Cd\) failed.*404/).waitFor();
     await page.reload();
-    await card(page, 'Virtual media').getByText('absent-ca').waitFor();
+    await card(page, 'Virtual media')
+      .getByText(/\b404\b/)
+      .waitFor();
 
     await bootFrom(page, `${images.url}/slow.iso`);
     await alert(page, 'Boot from ISO: accepted').waitFor();
