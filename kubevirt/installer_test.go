@@ -122,6 +122,18 @@ func TestHeldVMBehavesAsUnderAlways(t *testing.T) {
 	}
 }
 
+// The end of the VMI causes a live read, which finds the VM after KubeVirt has removed the requests from it.
+func TestHoldFollowsRequestsThatOnlyALateWatchShows(t *testing.T) {
+	t.Parallel()
+	s := startCluster(t)
+	b, _ := s.startReplicaWith(t, loopbackMedia)
+	b.deploy(t)
+	s.Faults().Add(sim.Rule{Resource: "virtualmachineinstances", WatchLag: 500 * time.Millisecond})
+	s.Faults().Add(sim.Rule{Resource: "virtualmachines", WatchLag: 2 * time.Second})
+	require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachines("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
+	b.waitForEndOfHold(t, model.Halted)
+}
+
 func TestSelectingTheDiskHoldsNoOtherGuest(t *testing.T) {
 	t.Parallel()
 	b, _ := startCluster(t).startReplica(t)

@@ -78,7 +78,9 @@ func (m *Machine) MarkConsistent() {
 
 // TrackHistory records facts that later versions of the VM and VMI no longer show.
 func (m *Machine) TrackHistory() {
-	m.trackPowerOff()
+	if m.VM != nil {
+		m.TrackRequests(m.VM)
+	}
 	m.trackStartError()
 	m.trackLostNode()
 	if m.VMI == nil {
@@ -112,12 +114,10 @@ func (m *Machine) trackStop() {
 	m.Stopped = m.Stopped || m.StoppingUID == m.VMI.UID || m.IsActive() && !m.VMI.Deleted.IsZero()
 }
 
-// trackPowerOff reads the VM alone, whose watch may deliver a request after the VMI is gone.
-func (m *Machine) trackPowerOff() {
-	if m.VM == nil {
-		return
-	}
-	for _, r := range m.VM.Requests {
+// TrackRequests remembers the state change requests of a version of the VM. It ignores the VMI, which may be gone by
+// the time that the watch delivers a request.
+func (m *Machine) TrackRequests(vm *VM) {
+	for _, r := range vm.Requests {
 		m.PoweredOffUID = r.UID // a start request has none, and follows the stop of a restart
 	}
 }

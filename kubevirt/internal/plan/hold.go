@@ -27,7 +27,7 @@ func NextHoldStep(m *model.Machine, now time.Time) (patch Patch, due time.Time) 
 		return Patch{}, time.Time{}
 	case !m.IsHeld():
 		return removeHold(m, m.VM.RunStrategy), time.Time{}
-	case m.PoweredOffUID == hold.VMI:
+	case m.PoweredOffUID == hold.VMI && (m.VMI == nil || m.VMI.UID == hold.VMI):
 		return endHold(m, model.Halted), time.Time{} // what the stop would have made of Always
 	case m.IsActive() && m.VMI.UID == hold.VMI && !m.IsStopping():
 		due = hold.Since.Add(model.MaxHoldRunning)

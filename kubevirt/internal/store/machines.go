@@ -8,7 +8,11 @@ func (s *Store) SetVM(k model.Key, vm *model.VM) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if old := s.machines[k]; vm != nil && old != nil && old.VMFromResponse && old.VM.UID == vm.UID && vm.ResourceVersion < old.VM.ResourceVersion {
-		return // a write's response arrived before the watch
+		// A response has overtaken the watch. It no longer shows the requests that KubeVirt has handled meanwhile.
+		if len(vm.Requests) > 0 {
+			s.update(k, func(m *model.Machine) { m.TrackRequests(vm) })
+		}
+		return
 	}
 	s.update(k, func(m *model.Machine) { m.SetVM(vm); m.VMFromResponse = false })
 }
