@@ -3,6 +3,7 @@ package bmc
 import (
 	"errors"
 	"net/url"
+	"strconv"
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -104,6 +105,8 @@ func parseURL(text string) (service Service, path string, err error) {
 	switch {
 	case err != nil || u.Hostname() == "":
 		return "", "", errors.New("the BMC address is not a valid URL")
+	case u.Port() != "" && !isPort(u.Port()):
+		return "", "", errors.New("the port of the BMC address must be between 1 and 65535")
 	case u.User != nil:
 		return "", "", errors.New("the BMC address must not contain credentials")
 	case schemes[u.Scheme] == "":
@@ -111,4 +114,9 @@ func parseURL(text string) (service Service, path string, err error) {
 	}
 	server := url.URL{Scheme: schemes[u.Scheme], Host: u.Host}
 	return Service(server.String()), strings.TrimRight(u.Path, "/"), nil
+}
+
+func isPort(text string) bool {
+	port, err := strconv.ParseUint(text, 10, 16)
+	return err == nil && port != 0
 }

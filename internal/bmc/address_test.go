@@ -29,7 +29,9 @@ func TestAServiceHasNoPathAndNoCredentials(t *testing.T) {
 		require.NoError(t, err, valid)
 		require.Equal(t, Service("https://bmc:8443"), service)
 	}
-	for _, invalid := range []string{"", "bmc:8443", "https://", "https://:8443", "https://bmc/redfish", "https://admin:secret@bmc", "ipmi://bmc"} {
+	for _, invalid := range []string{
+		"", "bmc:8443", "https://", "https://:8443", "https://bmc:0", "https://bmc:65536", "https://bmc/redfish", "https://admin:secret@bmc", "ipmi://bmc",
+	} {
 		_, err := ParseService(invalid)
 		require.EqualError(t, err, "must have the form https://HOST[:PORT]", invalid)
 	}
