@@ -109,7 +109,7 @@ func (in *insertion) earlyResult(m *model.Machine, kind plan.InsertCase) (task r
 	case kind == plan.InsertRunning:
 		return "", true, plan.Conflict("The image is being imported without verification; eject it first.")
 	case kind == plan.InsertConflict:
-		return "", true, plan.Conflict("Another medium is inserted; eject it first.")
+		return "", true, plan.Conflict("Another medium is inserted; eject it first, or send InsertMedia with Oem.KubeVirt.Replace.")
 	default:
 		return "", false, nil
 	}
