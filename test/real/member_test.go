@@ -12,17 +12,7 @@ import (
 )
 
 // Its member never becomes ready, so only the firmware's log can show that it has left the ISO.
-const unreadyControlPlane = `
-apiVersion: kubevirt-redfish.io/v1alpha1
-kind: VirtualizedControlPlane
-metadata: {name: single}
-spec:
-  replicas: 1
-  cpu: 1
-  memory: 1Gi
-  rootDisk: {size: 1Gi}
-  networks: [{name: pod}]
-  readiness: {exec: [/bin/false]}
+const unreadyControlPlane = singleMemberManifest + `  readiness: {exec: [/bin/false]}
   bmc: {url: %q}
 `
 
