@@ -98,6 +98,19 @@ func TestRebootEndsOnDiskWithoutRebootPolicy(t *testing.T) {
 	}
 }
 
+// Another replica can record the installer's boot while this one's watch still shows a VMI without a launcher pod.
+func TestLogIsNotFollowedBeforeTheVMIHasRun(t *testing.T) {
+	t.Parallel()
+	b, _ := startOldCluster(t).startReplicaWith(t, loopbackMedia)
+	m := *b.bootFromCD(t, redfish.BootOnce)
+	require.True(t, m.ShouldFollowLog())
+
+	pending := *m.VMI
+	pending.Phase, pending.Node, pending.RunningSince = model.PhasePending, "", time.Time{}
+	m.VMI = &pending
+	require.False(t, m.ShouldFollowLog())
+}
+
 func TestRebootEndsOnDiskWithoutPermissionToRestart(t *testing.T) {
 	t.Parallel()
 	s := startOldCluster(t)

@@ -75,9 +75,10 @@ func (m *Machine) IsInstallerBootOver() bool {
 	return m.InstallerBoot().VMI != "" && !m.IsInstallerVMI()
 }
 
-// ShouldFollowLog reports whether the log of the active VMI can still tell anything of use.
+// ShouldFollowLog reports whether the active VMI has a log that can still tell anything of use. Another replica's record
+// can arrive before the watch shows that the VMI runs.
 func (m *Machine) ShouldFollowLog() bool {
-	return m.hasBootLog() && !m.IsStopping() && m.VM.Deleted.IsZero()
+	return m.hasBootLog() && m.VMI.HasRun() && !m.IsStopping() && m.VM.Deleted.IsZero()
 }
 
 func (m *Machine) hasBootLog() bool {
