@@ -158,7 +158,8 @@ func TestStopDuringTheHoldKeepsAlwaysOnHarvester(t *testing.T) {
 			stop(t, b)
 			b.waitForEndOfHold(t, model.Halted)
 			b.reset(t, redfish.ResetOn)
-			require.Equal(t, model.Always, b.waitForNode0(t, hasRun).VM.RunStrategy)
+			b.waitForNode0(t, hasRun)
+			require.Equal(t, virtv1.RunStrategyAlways, *b.liveVM(t).Spec.RunStrategy) // the cached VM can be older than the VMI
 		})
 	}
 }
