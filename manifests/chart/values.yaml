@@ -32,6 +32,13 @@ console:
   # configuration, and binds the role kubevirt-redfish-console wherever the server may manage VMs.
   enabled: false
 
+importer:
+  # Let the server run importer pods, for HTTPS without verification before CDI 1.66. If false, it cannot create or
+  # delete pods and PVCs.
+  enabled: true
+  # The image of those pods. If empty, config.datavolume.importer_image or else the server's.
+  image: ""
+
 expose:
   # None, Route, Ingress, LoadBalancer or NodePort.
   type: None
@@ -78,8 +85,9 @@ trustedCA:
   existingConfigMap: ""
 
 rbac:
-  # Let the server manage VMs in all namespaces. If false, only in namespaces and in those of config.chassis.
-  clusterWide: true
+  # Where the server may manage VMs. true: in all namespaces. false: in those that these values name. auto: also in
+  # those of control planes, or in all if the chart cannot know which are served. Helm's notes say what it chose.
+  clusterWide: auto
   # Let the roles view, edit and admin read or manage VirtualizedControlPlanes.
   aggregate: true
   # Let the server review Kubernetes tokens. config.authentication.kubernetes.enabled implies it.
@@ -107,6 +115,8 @@ server:
 controller:
   # Install the controller and the CRDs, for control planes and node maintenance.
   enabled: true
+  # The only namespaces whose control planes it manages and guards, and whose Secrets it may read. If empty, all.
+  namespaces: []
   # Where installers reach the server, as https://HOST[:PORT]. If empty, it follows from expose.
   bmcURL: ""
   # The API servers' CIDRs. If set, the NetworkPolicy lets only them reach the eviction guard.
