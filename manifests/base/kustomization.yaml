@@ -5,6 +5,7 @@ resources:
   - server
   - crd/kubevirt-redfish.io_hostmaintenances.yaml
   - crd/kubevirt-redfish.io_virtualizedcontrolplanes.yaml
+  - controller/serviceaccount.yaml
   - controller/rbac.yaml
   - controller/user-roles.yaml
   - controller/secret-policy.yaml

@@ -1,11 +1,4 @@
 {{- if .Values.controller.enabled }}
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: kubevirt-redfish-controller
-  namespace: {{ toYaml .Release.Namespace }}
-  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
