@@ -3,6 +3,7 @@ package controlplane
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"log/slog"
 	"net/http"
 	"time"
@@ -35,6 +36,8 @@ type Options struct {
 	BMCURL string
 	// GuardListen is the webhook's host:port. MetricsListen serves /metrics, /healthz and /readyz.
 	GuardListen, MetricsListen string
+	// GuardTLS, if set, restricts the webhook's TLS versions and cipher suites.
+	GuardTLS *tls.Config
 	// LeaderElection runs the controllers on one replica only. Every replica serves the guard.
 	LeaderElection bool
 	Logger         *slog.Logger
@@ -81,7 +84,7 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
 		Namespace: o.Namespace,
 	}
-	guardOptions := guard.Options{Namespace: o.Namespace, Listen: o.GuardListen, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry}
+	guardOptions := guard.Options{Namespace: o.Namespace, Listen: o.GuardListen, TLS: o.GuardTLS, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry}
 	if err := guard.AddTo(ctx, mgr, guardOptions); err != nil {
 		return err
 	}

@@ -19,12 +19,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 )
 
-// Options configures the guard. All fields are required.
+// Options configures the guard. All fields but TLS are required.
 type Options struct {
 	// Namespace holds the serving certificate's Secret.
 	Namespace string
 	// Listen is host:port.
-	Listen  string
+	Listen string
+	// TLS restricts versions and cipher suites. The guard adds its certificate to a copy.
+	TLS     *tls.Config
 	Now     func() time.Time
 	Logger  *slog.Logger
 	Metrics prometheus.Registerer
@@ -86,7 +88,7 @@ func (s *server) Start(ctx context.Context) error {
 	wg.Go(func() { s.watchPermissions(ctx) })
 	serving := manager.Server{
 		Name: "guard", ShutdownTimeout: new(5 * time.Second),
-		Listener: tls.NewListener(listener, &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: s.certificate.current}),
+		Listener: tls.NewListener(listener, s.tlsConfig()),
 		Server: &http.Server{
 			Handler: http.MaxBytesHandler(&admission.Webhook{Handler: s.handler}, maxReviewBytes), MaxHeaderBytes: 16 << 10,
 			ReadTimeout: requestTimeout, WriteTimeout: requestTimeout,
@@ -95,4 +97,13 @@ func (s *server) Start(ctx context.Context) error {
 		},
 	}
 	return serving.Start(ctx)
+}
+
+func (s *server) tlsConfig() *tls.Config {
+	config := &tls.Config{MinVersion: tls.VersionTLS12}
+	if s.TLS != nil {
+		config = s.TLS.Clone()
+	}
+	config.GetCertificate = s.certificate.current
+	return config
 }

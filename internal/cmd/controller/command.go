@@ -3,6 +3,8 @@ package controller
 
 import (
 	"cmp"
+	"crypto/tls"
+	"errors"
 	"fmt"
 	"net"
 
@@ -16,12 +18,15 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/logging"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/tlspolicy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 type options struct {
 	controlplane.Options
-	cluster kubeconfig.Flags
+	cluster         kubeconfig.Flags
+	tlsMinVersion   string
+	tlsCipherSuites []string
 }
 
 // NewCommand returns the command controller.
@@ -45,6 +50,9 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 					return cmdutil.UsageError(fmt.Errorf("listen address %q must be host:port", address))
 				}
 			}
+			if err := o.parseTLS(); err != nil {
+				return cmdutil.UsageError(err)
+			}
 			return o.run(cmd, factory)
 		},
 	}
@@ -55,7 +63,24 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.StringVar(&o.GuardListen, "listen", ":9443", "`ADDRESS` of the eviction webhook, host:port")
 	flags.StringVar(&o.MetricsListen, "metrics-listen", ":8080", "`ADDRESS` of metrics and health, host:port")
 	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "enable leader election; disable only with a single replica")
+	flags.StringVar(&o.tlsMinVersion, "tls-min-version", "1.2", "lowest TLS `VERSION` of the eviction webhook, 1.2 or 1.3")
+	flags.StringSliceVar(&o.tlsCipherSuites, "tls-cipher-suites", nil, "IANA `NAMES` of the webhook's TLS 1.2 cipher suites, comma-separated (default: Go's)")
 	return cmd
+}
+
+// parseTLS accepts suites that do not fit the webhook's RSA key. The chart passes the BMC server's list, and the API
+// server uses TLS 1.3 anyway.
+func (o *options) parseTLS() error {
+	policy, err := tlspolicy.Parse(o.tlsMinVersion, o.tlsCipherSuites)
+	if errors.Is(err, tlspolicy.ErrVersion) {
+		return fmt.Errorf("--tls-min-version %w", err)
+	}
+	if err != nil {
+		return fmt.Errorf("--tls-cipher-suites %w", err)
+	}
+	o.GuardTLS = &tls.Config{}
+	policy.Apply(o.GuardTLS)
+	return nil
 }
 
 // run runs the controllers and the eviction webhook until the command's context is done.
