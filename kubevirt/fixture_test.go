@@ -95,7 +95,7 @@ func (s *testCluster) startReplicaWith(t *testing.T, options MediaOptions, chang
 	stop = func() { cancel(); wg.Wait() }
 	t.Cleanup(stop)
 	poll.Until(t, b.Ready, testwait.Timeout, time.Millisecond)
-	if options.Importer.Image != "" { // requests that need the built-in importer fail until pods have synced
+	if options.Importer.Image != "" && !options.Importer.Disabled { // requests that need the built-in importer fail until pods have synced
 		poll.Until(t, func() bool { return b.store.PodsSynced("cp1") || !b.permissions.ShouldTry(kubeapi.WatchPods, "cp1") }, testwait.Timeout, time.Millisecond)
 	}
 	return b, stop

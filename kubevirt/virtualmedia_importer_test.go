@@ -343,3 +343,61 @@ func TestImporterRunsTheImageOfTheServerPod(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "server:v7", pod.Spec.Containers[0].Image)
 }
+
+// startClusterWithoutImporterRole returns an old cluster in which the user "restricted" may not write pods or PVCs.
+func startClusterWithoutImporterRole(t *testing.T) *testCluster {
+	t.Helper()
+	all := []string{"get", "list", "watch", "create", "update", "patch", "delete"}
+	options := oldCDIOptions()
+	options.Users = []sim.User{{Name: "restricted", Token: "t", Rights: []sim.Permission{
+		{Groups: []string{"kubevirt.io", "subresources.kubevirt.io", "cdi.kubevirt.io"}, Resources: []string{"*"}, Verbs: all},
+		{Groups: []string{""}, Resources: []string{"persistentvolumeclaims"}, Verbs: []string{"get", "list", "watch"}},
+	}}}
+	return startClusterWith(t, options)
+}
+
+func disabledImporterMedia() MediaOptions {
+	options := importerMedia()
+	options.Importer.Disabled = true
+	return options
+}
+
+func TestDisabledImporterNeedsNoPermissions(t *testing.T) {
+	t.Parallel()
+	images, plain, s := startTLSImageServer(t), startImageServer(t), startClusterWithoutImporterRole(t)
+	b, stop := s.startReplicaWith(t, importerMedia())
+	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"})
+	b.waitFor(t, "node-1", func(m *model.Machine) bool { return hasCDState(model.MediaReady)(m) && !hasImporterPod(m) })
+	stop()
+
+	s.user = "restricted"
+	b, _ = s.startReplicaWith(t, disabledImporterMedia())
+	_, err := b.node0(t).InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso", Verify: new(false)})
+	require.ErrorIs(t, err, redfish.ErrConflict)
+	require.ErrorContains(t, err, "the built-in importer is turned off (datavolume.builtin_importer)")
+	require.Equal(t, redfish.HealthOK, b.virtualMedia(t, "node-1", redfish.MediaCd).Status.Health, "the earlier import still works")
+
+	b.eject(t, "node-1")
+	b.insert(t, "node-1", plain.URL+"/a.iso")
+	b.waitFor(t, "node-1", hasCDState(model.MediaReady)) // although the old PVC cannot be deleted
+	for _, permission := range []kubeapi.Permission{kubeapi.WatchPods, kubeapi.CreatePods, kubeapi.DeletePods, kubeapi.CreatePVCs, kubeapi.DeletePVCs} {
+		require.False(t, b.permissions.IsDenied(permission, "cp1"), permission)
+	}
+}
+
+func TestDisabledImporterDoesNotResumeAnImport(t *testing.T) {
+	t.Parallel()
+	images, s := startTLSImageServer(t), startClusterWith(t, oldCDIOptions())
+	images.blockDownload("/slow.iso")
+	b, stop := s.startReplicaWith(t, importerMedia())
+	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/slow.iso"})
+	b.waitFor(t, "node-1", hasImporterPod)
+	stop()
+
+	s.takeWrites()
+	b, _ = s.startReplicaWith(t, disabledImporterMedia())
+	m := b.waitFor(t, "node-1", hasCDState(model.MediaFailed))
+	require.Contains(t, m.Medium(redfish.MediaCd).Message, "turned off")
+	require.NotContains(t, s.takeWrites(), "POST pods")
+	require.False(t, b.store.PodsSynced("cp1"))
+}

@@ -163,6 +163,8 @@ type DataVolume struct {
 	ISODownloadTimeout Duration `yaml:"iso_download_timeout"`
 	// HelperImage is accepted and has no effect.
 	HelperImage string `yaml:"helper_image"`
+	// BuiltInImporter allows the server to create pods and PVCs for the imports that need ImporterImage.
+	BuiltInImporter bool `yaml:"builtin_importer"`
 	// ImporterImage is this program's image. It imports unverified https sources, which CDI before 1.66 cannot. The
 	// default is the server pod's image.
 	ImporterImage string `yaml:"importer_image"`
@@ -226,6 +228,7 @@ func Default() *Config {
 			StorageSize:        "10Gi",
 			VMUpdateTimeout:    Duration(30 * time.Second),
 			ISODownloadTimeout: Duration(30 * time.Minute),
+			BuiltInImporter:    true,
 			MinSize:            "1Gi",
 			MaxSize:            "100Gi",
 		},

@@ -26,7 +26,8 @@ func (c *Config) Media() kubevirt.MediaOptions {
 		StorageClass: v.StorageClass, AccessMode: v.AccessMode, VolumeMode: v.VolumeMode,
 		DefaultSize: size.Value(), MaxSize: maxSize, Unverified: v.AllowInsecureTLS, CertConfigMap: v.CertConfigMap,
 		Timeout: time.Duration(v.ISODownloadTimeout), Limit: v.MaxImports, Share: v.ShareImports,
-		Importer: kubevirt.ImporterOptions{Image: v.ImporterImage}, MinSize: minSize.Value(), Network: v.ImporterNetwork, Chassis: chassis,
+		MinSize: minSize.Value(), Network: v.ImporterNetwork, Chassis: chassis,
+		Importer: kubevirt.ImporterOptions{Disabled: !v.BuiltInImporter, Image: v.ImporterImage},
 	}
 }
 

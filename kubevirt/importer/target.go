@@ -23,10 +23,35 @@ func Target(path string) (io.WriteCloser, error) {
 	if err != nil {
 		return nil, fmt.Errorf("target: %w", err)
 	}
-	return syncedFile{file}, nil
+	return &syncWriter{file: file}, nil
 }
 
-type syncedFile struct{ *os.File }
+// syncInterval bounds the dirty page cache, in bytes. It counts against the pod's memory limit, and the kernel cannot
+// reclaim it, so a source that is faster than the storage would get the importer OOM-killed.
+const syncInterval = 32 << 20
+
+// syncer is a file or block device.
+type syncer interface {
+	io.WriteCloser
+	Sync() error
+}
+
+// syncWriter syncs a file after every syncInterval bytes.
+type syncWriter struct {
+	file  syncer
+	dirty int
+}
+
+// Write implements io.Writer.
+func (w *syncWriter) Write(b []byte) (int, error) {
+	n, err := w.file.Write(b)
+	w.dirty += n
+	if err != nil || w.dirty < syncInterval {
+		return n, err
+	}
+	w.dirty = 0
+	return n, w.file.Sync()
+}
 
 // Close syncs the file and closes it.
-func (f syncedFile) Close() error { return errors.Join(f.Sync(), f.File.Close()) }
+func (w *syncWriter) Close() error { return errors.Join(w.file.Sync(), w.file.Close()) }

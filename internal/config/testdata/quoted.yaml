@@ -58,6 +58,7 @@ datavolume:
   cert_config_map: "ca-bundle"
   vm_update_timeout: "2m"
   iso_download_timeout: "1h30m"
+  builtin_importer: "false"
   helper_image: "registry.example.test/ubi-minimal:latest"
   importer_image: "registry.example.test/kubevirt-redfish:v1"
   access_mode: "ReadWriteMany"

@@ -1,6 +1,7 @@
 package media
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -61,7 +62,7 @@ func (r *Reconciler) createVolume(ctx context.Context, m *model.Machine, device 
 	}
 	r.Store.SetVolume(v.Key, v)
 	if isVerificationForced(desired, created) {
-		return nil, errUnverified // the volume is deleted once the medium has failed
+		return nil, cmp.Or(s.Importer.check(), error(errUnverified)) // the volume is deleted once the medium has failed
 	}
 	return v, nil
 }
@@ -166,6 +167,11 @@ func (r *Reconciler) releaseVolume(ctx context.Context, m *model.Machine, v *mod
 		r.Store.MarkVolumeDeleted(v, r.Now())
 	case apierrors.IsNotFound(err):
 		r.Store.MarkVolumeDeleted(v, time.Time{})
+	case v.BuiltIn && r.Settings().Importer.Disabled && (kubeapi.IsRBACDenied(err) || kubeapi.IsPermanent(err)):
+		// The permission went with the importer. The leftover must not hold up the VM's next import.
+		r.Logger.Warn("the built-in importer is turned off; delete its unused PVC by hand", "namespace", v.Namespace, "pvc", v.Name, "err", err)
+		r.Store.MarkVolumeDeleted(v, r.Now())
+		return nil
 	}
 	return err
 }

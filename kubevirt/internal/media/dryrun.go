@@ -67,7 +67,7 @@ func (in *insertion) dryRun(ctx context.Context, medium *model.Medium, found ima
 	case !isVerificationForced(desired, admitted):
 		return in.checkStorageClass(ctx, admitted.Spec.Storage.Class)
 	case !in.settings.Importer.enabled():
-		return errUnverified
+		return in.settings.Importer.check()
 	case found.PackedSize > 0:
 		return errPacked
 	default:

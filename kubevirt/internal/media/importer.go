@@ -22,6 +22,8 @@ import (
 var (
 	errImporterDenied = setupError("CDI before 1.66 cannot skip TLS verification, and the built-in importer is missing an RBAC permission. It needs: " +
 		"create and delete on persistentvolumeclaims; list, watch, create and delete on pods (manifests/rbac/importer.yaml)")
+	errImporterDisabled = setupError("CDI before 1.66 cannot skip TLS verification, and the built-in importer is turned off (datavolume.builtin_importer). " +
+		"Verify the certificate with a CA bundle (datavolume.cert_config_map), use http, upgrade CDI, or turn the importer on.")
 	errPodsNotSynced = errors.New("the importer pods of the namespace have not been listed yet")
 )
 
@@ -106,6 +108,9 @@ func (r *Reconciler) startImporter(ctx context.Context, m *model.Machine, device
 		return nil
 	}
 	s := r.settingsFor(m)
+	if err := s.Importer.check(); err != nil {
+		return err // it was turned off during the import
+	}
 	if err := r.resolveImage(ctx, &s.Importer); err != nil {
 		return err
 	}

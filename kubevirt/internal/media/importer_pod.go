@@ -73,10 +73,10 @@ func (s *Settings) importerPod(v *model.Volume, medium *model.Medium, where *pla
 	pod := &corev1.Pod{
 		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"},
 		ObjectMeta: metav1.ObjectMeta{
-			Name: v.Name, Namespace: v.Namespace, Annotations: s.networkAnnotations(),
+			Name: v.Name, Namespace: v.Namespace, Annotations: s.importerAnnotations(),
 			Labels: map[string]string{
 				markers.ManagedBy: markers.Product, markers.Component: markers.Importer, markers.Claim: v.UID, markers.ImportFor: v.OwnerUID,
-				"sidecar.istio.io/inject": "false", // a pod with a sidecar never completes
+				istioInject: "false",
 			},
 			OwnerReferences: []metav1.OwnerReference{{APIVersion: "kubevirt.io/v1", Kind: "VirtualMachine", Name: v.Owner.Name, UID: types.UID(v.OwnerUID)}},
 		},
@@ -93,6 +93,16 @@ func (s *Settings) importerPod(v *model.Volume, medium *model.Medium, where *pla
 		pod.Spec.Volumes = append(pod.Spec.Volumes, pvcVolume("near-"+strconv.Itoa(n), name))
 	}
 	return pod, nil
+}
+
+// istioInject is both a label and, for older versions of Istio and for OpenShift Service Mesh 2, an annotation.
+const istioInject = "sidecar.istio.io/inject"
+
+// importerAnnotations opt out of service meshes as CDI's importer does, because a pod with a sidecar never completes.
+func (s *Settings) importerAnnotations() map[string]string {
+	annotations := map[string]string{istioInject: "false", "linkerd.io/inject": "disabled"}
+	maps.Copy(annotations, s.networkAnnotations())
+	return annotations
 }
 
 func envVars(variables map[string]string) []corev1.EnvVar {

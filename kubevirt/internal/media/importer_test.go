@@ -63,6 +63,16 @@ func TestImporterPodIsRestricted(t *testing.T) {
 	require.Empty(t, pod.Spec.Containers[0].VolumeMounts)
 }
 
+func TestImporterPodOptsOutOfSidecars(t *testing.T) {
+	settings := Settings{Options: Options{Network: "images"}}
+	pod, err := settings.importerPod(modeltest.Volume("pvc-only"), modeltest.Medium("importing"), &placement{})
+	require.NoError(t, err)
+	require.Equal(t, "false", pod.Labels["sidecar.istio.io/inject"])
+	require.Equal(t, map[string]string{
+		"sidecar.istio.io/inject": "false", "linkerd.io/inject": "disabled", "k8s.v1.cni.cncf.io/networks": "images",
+	}, pod.Annotations)
+}
+
 func TestImporterFallsBackToTheUserThatOpenShiftAssigns(t *testing.T) {
 	server := apitest.NewServer(t, func(_ *http.Request, body string) (int, any) {
 		if strings.Contains(body, ":107") {

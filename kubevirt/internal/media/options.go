@@ -51,6 +51,8 @@ type ChassisOptions struct {
 // ImporterOptions configures the built-in importer. It runs as a pod in the VM's namespace and handles unverified
 // HTTPS, which CDI supports only from 1.66.
 type ImporterOptions struct {
+	// Disabled turns the importer off, so that the service needs no permission to create pods and PVCs.
+	Disabled bool
 	// Image is this program's container image. Without Image and ServerPod the importer is disabled.
 	Image string
 	// ServerPod is the pod that this program runs in. Its image is the default of Image.
@@ -59,7 +61,19 @@ type ImporterOptions struct {
 	Proxy map[string]string
 }
 
-func (o *ImporterOptions) enabled() bool { return o.Image != "" || o.ServerPod.Name != "" }
+func (o *ImporterOptions) enabled() bool { return o.check() == nil }
+
+// check returns why an import that needs the importer cannot run, or nil.
+func (o *ImporterOptions) check() error {
+	switch {
+	case o.Disabled:
+		return errImporterDisabled
+	case o.Image == "" && o.ServerPod.Name == "":
+		return errUnverified
+	default:
+		return nil
+	}
+}
 
 // Settings holds the options with their defaults applied.
 type Settings struct {
@@ -78,7 +92,7 @@ func (r *Reconciler) SetOptions(opts Options) {
 	opts.DefaultSize = cmp.Or(opts.DefaultSize, 10<<30)
 	opts.Timeout = cmp.Or(opts.Timeout, 30*time.Minute)
 	r.current.Store(&Settings{opts, imagesource.NewProber(opts.Sources)})
-	if opts.Unverified && !opts.Importer.enabled() {
+	if opts.Unverified && !opts.Importer.Disabled && !opts.Importer.enabled() {
 		r.Logger.Warn("unverified HTTPS imports will fail with CDI before 1.66; set datavolume.importer_image")
 	}
 }
