@@ -34,6 +34,8 @@ type Options struct {
 	Namespace string
 	// BMCURL is where installers reach the BMC server. It defaults to the in-cluster Service.
 	BMCURL string
+	// ServerRole is a ClusterRole to bind the BMC server to in each control plane's namespace. If empty, none is bound.
+	ServerRole string
 	// GuardListen is the webhook's host:port. MetricsListen serves /metrics, /healthz and /readyz.
 	GuardListen, MetricsListen string
 	// GuardTLS, if set, restricts the webhook's TLS versions and cipher suites.
@@ -78,7 +80,7 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 	recorder := mgr.GetEventRecorder(markers.Prefix + markers.Controller)
 	planes := &vcp.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
-		ServerNamespace: o.Namespace, BMCURL: cmp.Or(o.BMCURL, string(bmc.DefaultService(o.Namespace))),
+		ServerNamespace: o.Namespace, BMCURL: cmp.Or(o.BMCURL, string(bmc.DefaultService(o.Namespace))), ServerRole: o.ServerRole,
 	}
 	drains := &maintenance.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,

@@ -34,7 +34,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Reconciler reconciles VirtualizedControlPlanes. All exported fields are required.
+// Reconciler reconciles VirtualizedControlPlanes. All exported fields but ServerRole are required.
 type Reconciler struct {
 	// Client reads from a cache built with [hosting.CacheOptions]. Live bypasses it. Core sends evictions.
 	Client client.Client
@@ -45,7 +45,10 @@ type Reconciler struct {
 	Recorder                events.EventRecorder
 	Logger                  *slog.Logger
 	Now                     func() time.Time
+	// ServerRole is a ClusterRole to bind the BMC server to in each control plane's namespace. If empty, none is bound.
+	ServerRole string
 
+	cachedBinding bindingLookup
 	// caches maps a client.ObjectKey to its *planeCache.
 	caches sync.Map
 	// propagation maps the UID of a terminating control plane to the garbage collector's finalizer that it had.
@@ -88,7 +91,11 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		return len(e.ObjectNew.(*corev1.Secret).Data) < len(e.ObjectOld.(*corev1.Secret).Data)
 	}}
 	retries := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Second, retryAfter)
-	return builder.ControllerManagedBy(mgr).WithOptions(controller.Options{MaxConcurrentReconciles: workers, RateLimiter: retries}).
+	b := builder.ControllerManagedBy(mgr)
+	if err := r.watchServerBindings(mgr, b); err != nil {
+		return err
+	}
+	return b.WithOptions(controller.Options{MaxConcurrentReconciles: workers, RateLimiter: retries}).
 		For(&v1alpha1.VirtualizedControlPlane{}, builder.WithPredicates(r.notePropagation())).
 		Watches(&kubevirtv1.VirtualMachine{}, hosting.EnqueueGroup).
 		Watches(&kubevirtv1.VirtualMachineInstance{}, handler.EnqueueRequestsFromMapFunc(r.requestsOfOwner)).
@@ -150,7 +157,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 		return reconcile.Result{}, err
 	}
 	if objects.Plane == nil {
-		return reconcile.Result{}, (&scope{Reconciler: r, Objects: objects}).cleanUpDeleted(ctx)
+		deleted := &scope{Reconciler: r, Objects: objects}
+		return reconcile.Result{}, errors.Join(deleted.cleanUpDeleted(ctx), r.unbindServer(ctx, request.Namespace))
 	}
 	s := &scope{Reconciler: r, Objects: objects, planeCache: r.cacheFor(objects.Plane), now: r.Now()}
 	s.group = quorum.Observe(objects, s.now)
@@ -200,6 +208,7 @@ func (s *scope) applyChanges(ctx context.Context, next *step) error {
 		err = errors.Join(err, s.ensurePriorityClass(ctx))
 	}
 	return errors.Join(err, s.applyStep(ctx, next), s.reclaimHeldVMs(ctx), s.reconcileVMs(ctx), s.reconcileVolumes(ctx),
+		s.bindServer(ctx, s.Namespace), // before the credentials, at which the server starts to watch the namespace
 		s.reconcileCredentials(ctx), s.reconcileOwners(ctx), s.recordUsedMembers(ctx))
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/klog/v2"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -45,6 +46,9 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 				}
 				o.BMCURL = string(service)
 			}
+			if o.ServerRole != "" && len(validation.IsDNS1123Subdomain(o.ServerRole)) > 0 {
+				return cmdutil.UsageError(fmt.Errorf("--server-role %q must consist of lowercase letters, digits, dashes and dots", o.ServerRole))
+			}
 			for _, address := range []string{o.GuardListen, o.MetricsListen} {
 				if _, _, err := net.SplitHostPort(address); err != nil {
 					return cmdutil.UsageError(fmt.Errorf("listen address %q must be host:port", address))
@@ -60,6 +64,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmdutil.AddKubeconfigFlags(cmd, &o.cluster)
 	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the controller and the BMC server (default: the pod's, else kubevirt-redfish)")
 	flags.StringVar(&o.BMCURL, "bmc-url", "", "`URL` at which installers reach the BMC server (default: its Service)")
+	flags.StringVar(&o.ServerRole, "server-role", "", "ClusterRole `NAME` to bind the BMC server to in each control plane's namespace")
 	flags.StringVar(&o.GuardListen, "listen", ":9443", "`ADDRESS` of the eviction webhook, host:port")
 	flags.StringVar(&o.MetricsListen, "metrics-listen", ":8080", "`ADDRESS` of metrics and health, host:port")
 	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "enable leader election; disable only with a single replica")
