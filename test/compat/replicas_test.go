@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -28,7 +27,7 @@ import (
 func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
 	tier.Full(t, "builds each release from the Git history")
 	forEachRelease(t, func(t *testing.T, r release) {
-		program := r.build(t)
+		_, program := e2e.BuildRelease(t, string(r))
 		for name, first := range map[string]int{"the release begins": 0, "the new replica begins": 1} {
 			t.Run(name, func(t *testing.T) {
 				u := startRollingUpdate(t, program)
@@ -39,16 +38,6 @@ func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
 			})
 		}
 	})
-}
-
-// build returns the path of the release's program.
-func (r release) build(t *testing.T) string {
-	t.Helper()
-	dir := t.TempDir()
-	const script = `git -C ../.. archive "$1" | tar -xC "$2" && go build -C "$2" -ldflags=-s -o program ./cmd/kubevirt-redfish`
-	output, err := exec.CommandContext(t.Context(), "sh", "-c", script, "sh", string(r), dir).CombinedOutput()
-	require.NoError(t, err, "%s", output)
-	return filepath.Join(dir, "program")
 }
 
 // rollingUpdate is a simulated cluster with two replicas, which manage the VM cp1/node-0.

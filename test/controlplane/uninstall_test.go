@@ -25,22 +25,8 @@ const (
 	asController  = "--as=system:serviceaccount:kubevirt-redfish:kubevirt-redfish-controller"
 )
 
-// buildRelease extracts a released commit from the git history and builds its binary. It returns the directory.
-func buildRelease(t *testing.T, commit string) string {
-	dir := t.TempDir()
-	for _, args := range [][]string{
-		{"git", "-C", "../..", "archive", "--output", filepath.Join(dir, "source.tar"), commit},
-		{"tar", "-C", dir, "-xf", filepath.Join(dir, "source.tar")},
-		{"go", "build", "-C", dir, "-buildvcs=false", "-ldflags=-s -w", "-o", "released", "./cmd/kubevirt-redfish"},
-	} {
-		output, err := exec.CommandContext(t.Context(), args[0], args[1:]...).CombinedOutput()
-		require.NoError(t, err, "%s: %s", args, output)
-	}
-	return dir
-}
-
-func (e *env) startReleasedController(dir string) (stop func()) {
-	command := exec.Command(filepath.Join(dir, "released"), "controller", "--kubeconfig", e.proxy.kubeconfig,
+func (e *env) startReleasedController(program string) (stop func()) {
+	command := exec.Command(program, "controller", "--kubeconfig", e.proxy.kubeconfig,
 		"--listen", e.guard, "--metrics-listen", e2e.FreeAddress(e.TB), "--leader-elect=false")
 	require.NoError(e, command.Start())
 	stop = sync.OnceFunc(func() { _ = command.Process.Kill(); _ = command.Wait() })
@@ -132,12 +118,12 @@ func TestMembersSurviveUpgradeUninstallAndReinstall(t *testing.T) {
 
 // upgradeUninstallAndReinstall starts from a release that gives the members' objects owners of these kinds.
 func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string) {
-	released := buildRelease(t, commit)
+	source, program := e2e.BuildRelease(t, commit)
 	e := newEnv(t)
 	t.Cleanup(func() { installOnce = sync.Once{} }) // a failure may leave the product uninstalled
 	e.controller.Kill()
-	e.install(filepath.Join(released, "manifests/base"))
-	stop := e.startReleasedController(released)
+	e.install(filepath.Join(source, "manifests/base"))
+	stop := e.startReleasedController(program)
 	p := e.createHealthyPlane("cp", "deletionPolicy: Delete")
 	p.waitOwners(owners...)
 	identities, vm := p.identities(), e.vm("cp-0")
