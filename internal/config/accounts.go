@@ -32,7 +32,7 @@ func (c *Config) AuthChassis() []auth.Chassis {
 func (c *Config) Accounts() ([]auth.Account, error) {
 	accounts := make([]auth.Account, len(c.Authentication.Users))
 	for i := range c.Authentication.Users {
-		account, err := c.Authentication.Users[i].account()
+		account, err := c.account(&c.Authentication.Users[i])
 		if err != nil {
 			return nil, fmt.Errorf("authentication.users[%d]: %w", i, err)
 		}
@@ -67,8 +67,8 @@ func (c *Config) Hints() Problems {
 	return hints
 }
 
-func (u *User) account() (auth.Account, error) {
-	password, err := u.Password.verifier()
+func (c *Config) account(u *User) (auth.Account, error) {
+	password, err := c.passwordOf(u)
 	if err != nil {
 		return auth.Account{}, err
 	}
@@ -88,13 +88,18 @@ func (u *User) account() (auth.Account, error) {
 	}, nil
 }
 
-// verifier rejects a hash given as a plain password: anyone who read the file could log in with it.
+func (c *Config) passwordOf(u *User) (auth.Password, error) {
+	if u.Password.Hash == "" && u.Password.File != "" {
+		return c.passwordFromFile(u)
+	}
+	return u.Password.verifier()
+}
+
+// verifier is for a password in the configuration itself. It rejects a hash given as a plain password: anyone who read the file could log in with it.
 func (p Password) verifier() (auth.Password, error) {
 	switch {
 	case p.Hash != "":
 		return auth.HashedPassword(p.Hash)
-	case p.File != "":
-		return passwordFromFile(p.File)
 	case p.Plain == "":
 		return auth.Password{}, errors.New("the password is empty; quote one that starts with #, ! or &")
 	case auth.IsHash(p.Plain):

@@ -28,6 +28,8 @@ type Config struct {
 	// fileHash and passwordFilesHash let [Watch] detect changes since loading.
 	fileHash          [sha256.Size]byte
 	passwordFilesHash string
+	// adminPassword is [Source.AdminPassword].
+	adminPassword func() []byte
 }
 
 // Server is the Redfish endpoint.

@@ -29,6 +29,9 @@ type Source struct {
 	Strict bool
 	// Reader, if set, is read by [Load] instead of the file. Path then only names it in errors.
 	Reader io.Reader
+	// AdminPassword, if set, returns the content for the password file of [AdminUser] while that is missing or empty.
+	// The kubelet takes a minute or so to show a generated password in the mounted Secret.
+	AdminPassword func() []byte
 }
 
 // FindFile returns flag if set, else CONFIG_PATH, else the first default path that exists.
@@ -87,6 +90,7 @@ func (s Source) newChange(content []byte, err error) Change {
 func (s Source) parse(content []byte) (*Config, Problems, error) {
 	c := Default()
 	c.fileHash = sha256.Sum256(content)
+	c.adminPassword = s.AdminPassword
 	d := decoder{strict: s.Strict, lines: map[string]int{}}
 	if d.decodeDocument(c, content) {
 		s.override(c, &d)

@@ -3,16 +3,22 @@ package config
 import (
 	"bytes"
 	"crypto/sha256"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
+// AdminUser is the user that the chart adds.
+const AdminUser = "admin"
+
 // passwordFromFile rejects a hash, like a plain password in the configuration.
-func passwordFromFile(path string) (auth.Password, error) {
-	text, err := readPasswordFile(path)
+func (c *Config) passwordFromFile(u *User) (auth.Password, error) {
+	path := u.Password.File
+	text, err := c.readPassword(u)
 	switch {
 	case err != nil:
 		return auth.Password{}, fmt.Errorf("failed to read password file: %w", err)
@@ -22,6 +28,16 @@ func passwordFromFile(path string) (auth.Password, error) {
 		return auth.Password{}, fmt.Errorf("password file %s holds a hash instead of a password", path)
 	}
 	return auth.PlainPassword(text)
+}
+
+// readPassword returns the text of a user's password file, or [Source.AdminPassword] in its place.
+func (c *Config) readPassword(u *User) (string, error) {
+	text, err := readPasswordFile(u.Password.File)
+	unset := errors.Is(err, fs.ErrNotExist) || err == nil && text == ""
+	if unset && u.Username == AdminUser && c.adminPassword != nil {
+		return inputfile.Secret(bytes.NewReader(c.adminPassword()))
+	}
+	return text, err
 }
 
 // readPasswordFile refuses pipes and devices, which cannot be read repeatedly.
@@ -41,7 +57,7 @@ func (c *Config) hashPasswordFiles() string {
 	var hashes []byte
 	for _, user := range c.Authentication.Users {
 		if user.Password.File != "" {
-			text, err := readPasswordFile(user.Password.File)
+			text, err := c.readPassword(&user)
 			hashes = fmt.Appendf(hashes, "%x %v\n", sha256.Sum256([]byte(text)), err)
 		}
 	}
@@ -54,7 +70,7 @@ func (c *Config) warnOfPasswordFiles(warnings *Problems) {
 		if user.Password.File == "" {
 			continue
 		}
-		if text, err := readPasswordFile(user.Password.File); err == nil && auth.PasswordWarning(text) != "" {
+		if text, err := c.readPassword(&user); err == nil && auth.PasswordWarning(text) != "" {
 			warnings.add(fmt.Sprintf("authentication.users[%d].password", i), "the password in the file %s", auth.PasswordWarning(text))
 		}
 	}

@@ -67,3 +67,27 @@ func TestPasswordFileWithInvisibleCharactersGetsAWarning(t *testing.T) {
 	require.Len(t, warnings, 1)
 	require.Regexp(t, `^authentication.users\[0\].password.*starts or ends with white space`, warnings[0].String())
 }
+
+func TestGeneratedPasswordStandsInOnlyForTheAdminsUnsetFile(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "password")
+	var generated []byte
+	load := func(text string) *Config {
+		c, _, err := Load(Source{Path: writeConfig(t, text), AdminPassword: func() []byte { return generated }})
+		require.NoError(t, err)
+		return c
+	}
+	c := load(configWithPasswordFile(file))
+	_, err := c.Accounts()
+	require.ErrorContains(t, err, "is empty")
+
+	generated = []byte("generated")
+	requirePassword(t, c, "generated")
+	require.NotEqual(t, c.passwordFilesHash, c.hashPasswordFiles(), "a new password causes a reload")
+	_, err = load(strings.Replace(configWithPasswordFile(file), "username: admin", "username: other", 1)).Accounts()
+	require.ErrorContains(t, err, "failed to read")
+
+	require.NoError(t, os.WriteFile(file, nil, 0o600))
+	requirePassword(t, c, "generated")
+	require.NoError(t, os.WriteFile(file, []byte("mounted"), 0o600))
+	requirePassword(t, c, "mounted")
+}

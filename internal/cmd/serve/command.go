@@ -26,6 +26,8 @@ type serveOptions struct {
 	Fleet string
 	// AdminPasswordFile applies without a configuration file. If empty, a password is generated.
 	AdminPasswordFile string
+	// AdminPasswordSecret is the Secret behind the password file of the user admin.
+	AdminPasswordSecret string
 }
 
 // sampleFleet is the value of --simulate without a file.
@@ -75,6 +77,7 @@ func newServeCommand(run func(*cobra.Command, serveOptions) error) *cobra.Comman
 	flags.StringVar(&o.Fleet, "simulate", "", "serve simulated VMs from `FILE`, or a sample of three")
 	flags.Lookup("simulate").NoOptDefVal = sampleFleet
 	flags.StringVar(&o.AdminPasswordFile, "admin-password-file", "", "`FILE` with the admin password, for --simulate without a configuration file (default: generated)")
+	flags.StringVar(&o.AdminPasswordSecret, "admin-password-secret", "", "`NAME` of the Secret that is mounted as the password file of the user admin; if its key password is empty, one is generated")
 	return cmd
 }
 
@@ -82,6 +85,8 @@ func (o *serveOptions) validate() error {
 	switch {
 	case o.AdminPasswordFile != "" && !o.Simulate:
 		return cmdutil.UsageError(errors.New("--admin-password-file requires --simulate; define users in the configuration file"))
+	case o.AdminPasswordSecret != "" && o.Simulate:
+		return cmdutil.UsageError(errors.New("--simulate and --admin-password-secret are mutually exclusive"))
 	case o.Namespace != "" && o.Simulate:
 		return cmdutil.UsageError(errors.New("--simulate and --namespace are mutually exclusive"))
 	case o.Cluster.Path != "" && o.Simulate:

@@ -38,23 +38,24 @@ func newProcess(factory cmdutil.Factory, cmd *cobra.Command) process {
 // server holds the state of the serve command.
 type server struct {
 	process
-	options       serveOptions
-	embedded      Embedded
-	logger        *slog.Logger
-	registry      *prometheus.Registry
-	config        *config.Config
-	source        *config.Source // nil without a configuration file
-	backend       *kubevirt.Backend
-	service       *redfish.Service
-	media         func(*config.Config) kubevirt.MediaOptions
-	auth          *authStack
-	events        *events
-	reloads       *prometheus.CounterVec
-	reloadFailed  prometheus.Gauge
-	password      secretFile // the simulation's admin password, for the banner
-	bannerPrinted bool
-	restart       chan struct{}        // signaled by Manager.Reset
-	sessions      *auth.MemorySessions // used without a namespace
+	options        serveOptions
+	embedded       Embedded
+	logger         *slog.Logger
+	registry       *prometheus.Registry
+	config         *config.Config
+	source         *config.Source // nil without a configuration file
+	backend        *kubevirt.Backend
+	service        *redfish.Service
+	media          func(*config.Config) kubevirt.MediaOptions
+	auth           *authStack
+	events         *events
+	reloads        *prometheus.CounterVec
+	reloadFailed   prometheus.Gauge
+	password       secretFile    // the simulation's admin password, for the banner
+	storedPassword func() []byte // the admin's; nil without --admin-password-secret
+	bannerPrinted  bool
+	restart        chan struct{}        // signaled by Manager.Reset
+	sessions       *auth.MemorySessions // used without a namespace
 }
 
 func (p process) newServer(logger *slog.Logger) *server {
@@ -75,6 +76,11 @@ func (p process) serve(ctx context.Context, o serveOptions) error {
 		return err
 	}
 	defer cluster.close()
+	stopAdminPassword, err := s.startAdminPassword(ctx, cluster)
+	if err != nil {
+		return err
+	}
+	defer stopAdminPassword()
 	if err := s.configure(ctx, cluster); err != nil {
 		return err
 	}
@@ -132,7 +138,7 @@ func (s *server) reconfigure(ctx context.Context, h *hostingCluster) {
 
 // configure loads the configuration file, or the default for the simulator.
 func (s *server) configure(ctx context.Context, h *hostingCluster) error {
-	source := config.Source{Env: s.Env, Listen: s.options.Listen, MetricsListen: s.options.MetricsListen}
+	source := config.Source{Env: s.Env, Listen: s.options.Listen, MetricsListen: s.options.MetricsListen, AdminPassword: s.storedPassword}
 	if _, set := s.Env("CONFIG_PATH"); h.simulated && s.options.Config == "" && !set {
 		return s.configureSimulation(ctx, h, source)
 	}
