@@ -16,8 +16,7 @@ namespaces: []
 admin:
   # Add the user admin, who administers all chassis and the server.
   enabled: true
-  # A Secret with the key password. If empty, a password is generated. Set it if you use helm template or Argo CD,
-  # which would generate a new one each time.
+  # A Secret with the key password. If empty, the server generates a password in the Secret kubevirt-redfish-admin.
   existingSecret: ""
 
 # Merged into config.yaml. Its chassis, users and server.tls.hosts are added to the chart's. A chassis replaces the
@@ -49,6 +48,8 @@ expose:
   annotations: {}
   # For Ingress. If empty, the cluster's default class.
   ingressClassName: ""
+  # The Service's port, which clients use inside the cluster and with a LoadBalancer.
+  port: 8443
   # For NodePort.
   nodePort: 30443
   # For LoadBalancer and NodePort: Cluster or Local. Local preserves client addresses for logs and lockouts.
@@ -94,6 +95,13 @@ rbac:
   tokenReviews: false
   # Namespaces in which the server may get Secrets, for per-VM credentials.
   vmCredentialNamespaces: []
+  # Admission policies that only warn and audit, for a cluster whose mutating webhooks make one deny the real requests.
+  # See docs/security.md.
+  auditOnlyPolicies: []
+
+networkPolicy:
+  # Create the NetworkPolicies that limit connections to the server and the controller.
+  enabled: true
 
 # debug, info, warn or error. If empty, info.
 logLevel: ""
@@ -107,6 +115,16 @@ server:
     limits: {memory: 512Mi}
   # Annotations of the pods, such as k8s.v1.cni.cncf.io/networks for a management network.
   podAnnotations: {}
+  # Labels of the pods, besides app.kubernetes.io/name and app.kubernetes.io/component.
+  podLabels: {}
+  # Annotations of the ServiceAccount.
+  serviceAccountAnnotations: {}
+  # More environment variables, as env in a container.
+  extraEnv: []
+  # An existing PriorityClass. If empty, the chart creates kubevirt-redfish, which is high and preempts no pod.
+  priorityClassName: ""
+  # As in a pod.
+  affinity: {}
   # As in a pod.
   nodeSelector: {}
   # As in a pod.
@@ -115,7 +133,8 @@ server:
 controller:
   # Install the controller and the CRDs, for control planes and node maintenance.
   enabled: true
-  # The only namespaces whose control planes it manages and guards, and whose Secrets it may read. If empty, all.
+  # The only namespaces whose control planes it manages and whose Secrets it may read. They must exist. If empty, all.
+  # Control planes elsewhere are still guarded against drains.
   namespaces: []
   # Where installers reach the server, as https://HOST[:PORT]. If empty, it follows from expose.
   bmcURL: ""
@@ -129,6 +148,16 @@ controller:
     limits: {memory: 1Gi}
   # Annotations of the pods.
   podAnnotations: {}
+  # Labels of the pods, besides app.kubernetes.io/name and app.kubernetes.io/component.
+  podLabels: {}
+  # Annotations of the ServiceAccount.
+  serviceAccountAnnotations: {}
+  # More environment variables, as env in a container.
+  extraEnv: []
+  # An existing PriorityClass. If empty, the chart creates kubevirt-redfish-controller, which is high and preempts no pod.
+  priorityClassName: ""
+  # As in a pod.
+  affinity: {}
   # As in a pod.
   nodeSelector: {}
   # As in a pod.

@@ -27,13 +27,11 @@ func TestNothingAssumesTheNamespace(t *testing.T) {
 	require.Contains(t, all.get(t, "ValidatingAdmissionPolicy/kubevirt-redfish-importer .spec.matchConditions"), "system:serviceaccount:0123:kubevirt-redfish'")
 }
 
-func TestPasswordIsRandomAndAllElseIsReproducible(t *testing.T) {
-	const admin = "Secret/kubevirt-redfish-admin"
-	first, second := render(t, ""), render(t, "")
-	require.NotEqual(t, first.get(t, admin+" .data.password"), second.get(t, admin+" .data.password"))
-	delete(first, admin)
-	delete(second, admin)
-	require.Equal(t, first, second)
+func TestRenderingTwiceGivesTheSameObjects(t *testing.T) {
+	const values = "{namespaces: [a, b], console: {enabled: true}, monitoring: {enabled: true}, server: {podLabels: {a: b, c: d}}}"
+	first := render(t, values)
+	require.Equal(t, first, render(t, values))
+	require.JSONEq(t, `{"username":"YWRtaW4="}`, first.get(t, "Secret/kubevirt-redfish-admin .data"))
 }
 
 // valuesSchema is a part of values.schema.json. It does not follow references.

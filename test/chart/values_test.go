@@ -16,7 +16,9 @@ import (
 const (
 	bmcURL = controller + " " + container + ".args[1:]"
 	hosts  = configFile + " .server.tls.hosts[*]"
-	pem    = `"-----BEGIN CERTIFICATE-----\n{{ x }}: #\n"`
+	// adminRule selects the server's permissions on the Secret that the chart renders for the admin.
+	adminRule = `Role/kubevirt-redfish-own .rules[?(@.resourceNames[0]=="kubevirt-redfish-admin")].verbs`
+	pem       = `"-----BEGIN CERTIFICATE-----\n{{ x }}: #\n"`
 )
 
 func env(deployment, name string) string {
@@ -46,6 +48,10 @@ var renderings = map[string]struct {
 		"ValidatingWebhookConfiguration/kubevirt-redfish-guard .webhooks[0].clientConfig":                              `{"service":{"name":"kubevirt-redfish-guard","namespace":"bmc"}}`,
 		`CustomResourceDefinition/hostmaintenances.kubevirt-redfish.io .metadata.annotations.helm\.sh/resource-policy`: "keep",
 	}},
+	"generated password": {"", map[string]string{
+		server + " " + container + ".args": `["serve","--admin-password-secret=kubevirt-redfish-admin"]`, adminRule: `["get","list","watch","update"]`,
+	}},
+	"a user's Secret is never written": {"admin: {existingSecret: kubevirt-redfish-admin}", map[string]string{server + " " + container + ".args": "", adminRule: ""}},
 	"namespaces and config are merged": {`
 namespaces: [a, b]
 config:
@@ -125,6 +131,7 @@ expose: {host: bmc.example.com}`, map[string]string{
 		configFile + " .console": `{"enabled":true,"max_connections":5}`, env(server, "KUBEVIRT_REDFISH_CONSOLE_ENABLED"): "",
 	}},
 	"server alone, with one replica": {"{controller: {enabled: false}, server: {replicas: 1}}", map[string]string{
+		server + " " + pod + ".priorityClassName": "kubevirt-redfish", "PriorityClass/kubevirt-redfish .preemptionPolicy": "Never",
 		controller: "absent", "PodDisruptionBudget/kubevirt-redfish": "absent", "PodDisruptionBudget/kubevirt-redfish-controller": "absent",
 		"ValidatingWebhookConfiguration/kubevirt-redfish-guard": "absent", "CustomResourceDefinition/hostmaintenances.kubevirt-redfish.io": "absent",
 	}},
@@ -146,6 +153,51 @@ controller: {podAnnotations: {inject: "true"}}`, map[string]string{
 		server + ` .spec.template.metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks`: `[{"name": "bmc"}]`,
 		server + " .spec.template.metadata.annotations.inject":                          "false",
 		controller + " .spec.template.metadata.annotations.inject":                      "true",
+	}},
+	"what clusters require": {`
+networkPolicy: {enabled: false}
+server:
+  podLabels: {team: "007", example.com/tier: ""}
+  affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: infra, operator: Exists}]}]}}}
+  priorityClassName: "1e3"
+  extraEnv: [{name: GODEBUG, value: fips140=on}, {name: HTTPS_PROXY, valueFrom: {secretKeyRef: {name: s, key: k}}}]
+  serviceAccountAnnotations: {a: "true"}
+controller:
+  podLabels: {team: b}
+  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone}]}}
+  priorityClassName: system-cluster-critical
+  extraEnv: [{name: GOGC, value: "50"}]
+  serviceAccountAnnotations: {b: c}`, map[string]string{
+		server + " .spec.template.metadata.labels":  `{"app.kubernetes.io/component":"server","app.kubernetes.io/name":"kubevirt-redfish","example.com/tier":"","team":"007"}`,
+		server + " .spec.selector.matchLabels.team": "", controller + " .spec.template.metadata.labels.team": "b",
+		server + " " + pod + ".affinity..key": "infra", controller + " " + pod + ".affinity..topologyKey": "zone",
+		server + " " + pod + ".priorityClassName": "1e3", controller + " " + pod + ".priorityClassName": "system-cluster-critical",
+		"PriorityClass/kubevirt-redfish": "absent", "PriorityClass/kubevirt-redfish-controller": "absent",
+		env(server, "GODEBUG"): "fips140=on", env(server, "HTTPS_PROXY") + "From.secretKeyRef.name": "s", env(controller, "GOGC"): "50", env(controller, "GODEBUG"): "",
+		"ServiceAccount/kubevirt-redfish .metadata.annotations": `{"a":"true"}`, "ServiceAccount/kubevirt-redfish-controller .metadata.annotations": `{"b":"c"}`,
+		"NetworkPolicy/kubevirt-redfish": "absent", "NetworkPolicy/kubevirt-redfish-controller": "absent",
+	}},
+	"importer off": {"importer: {enabled: false}", map[string]string{env(server, "KUBEVIRT_REDFISH_DATAVOLUME_BUILTIN_IMPORTER"): "false"}},
+	"importer image": {"importer: {image: 'mirror.example.com/bmc:1'}", map[string]string{
+		env(server, "KUBEVIRT_REDFISH_DATAVOLUME_IMPORTER_IMAGE"): "mirror.example.com/bmc:1", env(server, "KUBEVIRT_REDFISH_DATAVOLUME_BUILTIN_IMPORTER"): "",
+	}},
+	"the controller binds the server": {"namespaces: [a]", map[string]string{bmcURL: "--server-role=kubevirt-redfish-members"}},
+	"limited controller":              {"{namespaces: [a], controller: {namespaces: [b, c]}}", map[string]string{bmcURL: "--namespaces=b,c"}},
+	"TLS version":                     {"config: {server: {tls: {min_version: 1.3}}}", map[string]string{bmcURL: "--tls-min-version=1.3"}},
+	"cipher suites": {"config: {server: {tls: {cipher_suites: [TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]}}}", map[string]string{
+		bmcURL: "--tls-cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+	}},
+	"Service port": {"expose: {port: 443}", map[string]string{
+		service + " .spec.ports[0]['port', 'targetPort']": "443 redfish", bmcURL: "--bmc-url=https://kubevirt-redfish.bmc.svc:443",
+		"NetworkPolicy/kubevirt-redfish .spec.ingress[0].ports[0].port": "8443", // the pod's
+	}},
+	"LoadBalancer port": {"expose: {type: LoadBalancer, host: bmc.example.com, port: 443}", map[string]string{bmcURL: "--bmc-url=https://bmc.example.com:443"}},
+	"values that --reuse-values leaves unset": {`
+{networkPolicy: null, importer: null, expose: {port: null},
+ server: {podLabels: null, affinity: null, priorityClassName: null, extraEnv: null, serviceAccountAnnotations: null},
+ controller: {podLabels: null, affinity: null, priorityClassName: null, extraEnv: null, serviceAccountAnnotations: null, namespaces: null}}`, map[string]string{
+		service + " .spec.ports[0].port": "8443", bmcURL: "", "NetworkPolicy/kubevirt-redfish .kind": "NetworkPolicy",
+		server + " " + pod + ".priorityClassName": "kubevirt-redfish", controller + " " + pod + ".priorityClassName": "kubevirt-redfish-controller",
 	}},
 	"names that look like numbers or booleans": {`
 namespaces: ["0123", "no", "1e3"]
@@ -223,6 +275,17 @@ func TestBadValuesAreRefused(t *testing.T) {
 		"config: {authentication: {users: [{username: u, password: x, chassis: [elsewhere]}]}}": `unknown chassis "elsewhere"`,
 		"config: {console: {enabled: true}}":                                                    "set console.enabled instead",
 		"console: {enabled: 'false'}":                                                           "enabled",
+		"config: {datavolume: {builtin_importer: false}}":                                       "set importer.enabled instead",
+		"expose: {port: 0}":                                                                     "port",
+		"server: {podLabels: {app.kubernetes.io/component: x}}":                                 "server.podLabels cannot set",
+		"controller: {podLabels: {app.kubernetes.io/name: x}}":                                  "controller.podLabels cannot set",
+		"server: {podLabels: {a: 'b c'}}":                                                       "podLabels",
+		"server: {affinity: {nodeAfinity: {}}}":                                                 "nodeAfinity",
+		"server: {extraEnv: [{name: GOGC, value: 50}]}":                                         "extraEnv",
+		"server: {extraEnv: [{name: CONFIG_PATH, value: a}]}":                                   "server.extraEnv sets CONFIG_PATH",
+		"controller: {extraEnv: [{name: A}, {name: A}]}":                                        "controller.extraEnv sets A",
+		"server: {extraEnv: [{name: KUBEVIRT_REDFISH_CONSOLE_ENABLED, value: 'true'}]}":         "use the value console.enabled",
+		"{networkPolicy: {enabled: false}, controller: {apiServerCIDRs: [192.0.2.0/24]}}":       "has no effect",
 		"admin: {enabled: false}":                                                               "needs a user",
 		"{existingConfigSecret: a, config: {system_id_convention: legacy}}":                     "have no effect",
 	} {

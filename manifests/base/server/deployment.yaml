@@ -16,6 +16,7 @@ spec:
       labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
     spec:
       serviceAccountName: kubevirt-redfish
+      priorityClassName: kubevirt-redfish
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       topologySpreadConstraints:
         - maxSkew: 1

@@ -12,6 +12,7 @@ resources:
   - own.yaml
   - identity.yaml
   - trusted-ca.yaml
+  - priorityclass.yaml
   - deployment.yaml
   - service.yaml
   - poddisruptionbudget.yaml

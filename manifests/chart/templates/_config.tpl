@@ -53,3 +53,8 @@
   {{- .Values.admin.existingSecret | default "kubevirt-redfish-admin" }}
 {{- end }}
 {{- end }}
+
+{{/* Whether the server generates the admin's password. It never writes admin.existingSecret. */}}
+{{- define "kubevirt-redfish.generatesPassword" -}}
+{{- if and (include "kubevirt-redfish.adminSecret" .) (not .Values.admin.existingSecret) }}true{{ end }}
+{{- end }}

@@ -26,9 +26,22 @@ imagePullSecrets:
 {{- with (last .).nodeSelector }}
 nodeSelector: {{ toJson . }}
 {{- end }}
+{{- with (last .).affinity }}
+affinity: {{ toJson . }}
+{{- end }}
 {{- with (last .).tolerations }}
 tolerations: {{ toJson . }}
 {{- end }}
+{{- end }}
+
+{{/* The argument is a list of the component's name and its podLabels. */}}
+{{- define "kubevirt-redfish.podLabels" -}}
+{app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: {{ first . }}
+{{- range $key, $value := last . }}, {{ toJson $key }}: {{ toJson $value }}{{ end }}}
+{{- end }}
+
+{{- define "kubevirt-redfish.hasNetworkPolicies" -}}
+{{- if ne (toString (.Values.networkPolicy).enabled) "false" }}true{{ end }}
 {{- end }}
 
 {{- define "kubevirt-redfish.env" -}}
@@ -36,6 +49,18 @@ tolerations: {{ toJson . }}
 {{- with .Values.logLevel }}
 - {name: LOG_LEVEL, value: {{ . }}}
 {{- end }}
+{{- end }}
+
+{{/* A JSON list of the controller's flags that differ from their defaults. */}}
+{{- define "kubevirt-redfish.controllerFlags" -}}
+{{- $flags := list }}
+{{- $tls := ((.Values.config).server).tls | default dict }}
+{{- with include "kubevirt-redfish.bmcURL" . }}{{ $flags = append $flags (print "--bmc-url=" .) }}{{ end }}
+{{- with $tls.min_version }}{{ $flags = append $flags (print "--tls-min-version=" (toString .)) }}{{ end }}
+{{- with $tls.cipher_suites }}{{ $flags = append $flags (print "--tls-cipher-suites=" (join "," .)) }}{{ end }}
+{{- if include "kubevirt-redfish.controllerBindsServer" . }}{{ $flags = append $flags "--server-role=kubevirt-redfish-members" }}{{ end }}
+{{- with .Values.controller.namespaces }}{{ $flags = append $flags (print "--namespaces=" (join "," .)) }}{{ end }}
+{{- toJson $flags }}
 {{- end }}
 
 {{- define "kubevirt-redfish.hasProxy" -}}

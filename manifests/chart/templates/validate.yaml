@@ -21,10 +21,13 @@
 {{- end }}
 
 {{- if or (ne (((.Values.config).server).port | default 8443 | toString) "8443") (ne (((.Values.config).metrics).listen | default ":8080") ":8080") }}
-  {{- fail "config.server.port and config.metrics.listen cannot change: the Service and the probes use 8443 and 8080" }}
+  {{- fail "config.server.port and config.metrics.listen cannot change: the pods use 8443 and 8080; expose.port sets the port of the Service" }}
 {{- end }}
 {{- if hasKey ((.Values.config).console | default dict) "enabled" }}
   {{- fail "set console.enabled instead of config.console.enabled: it also grants the permissions for consoles" }}
+{{- end }}
+{{- if hasKey ((.Values.config).datavolume | default dict) "builtin_importer" }}
+  {{- fail "set importer.enabled instead of config.datavolume.builtin_importer: it also decides the importer's permissions" }}
 {{- end }}
 {{- if .Values.existingConfigSecret }}
   {{- if or .Values.config .Values.admin.existingSecret }}
@@ -38,6 +41,43 @@
   {{- end }}
 {{- else if not $users }}
   {{- fail "admin.enabled is false, so config.authentication.users needs a user" }}
+{{- end }}
+
+{{- if and .Values.controller.apiServerCIDRs (not (include "kubevirt-redfish.hasNetworkPolicies" .)) }}
+  {{- fail "controller.apiServerCIDRs has no effect, because networkPolicy.enabled is false" }}
+{{- end }}
+
+{{- /* The chart derives other objects from these settings, so a variable must not override them. */}}
+{{- $valueOf := dict
+  "KUBEVIRT_REDFISH_CONSOLE_ENABLED" "console.enabled"
+  "KUBEVIRT_REDFISH_DATAVOLUME_BUILTIN_IMPORTER" "importer.enabled"
+  "KUBEVIRT_REDFISH_DATAVOLUME_IMPORTER_IMAGE" "importer.image"
+  "KUBEVIRT_REDFISH_METRICS_LISTEN" "config.metrics.listen"
+  "KUBEVIRT_REDFISH_SERVER_PORT" "expose.port"
+  "KUBEVIRT_REDFISH_SERVER_TLS_ENABLED" "config.server.tls.enabled" }}
+{{- range .Values.server.extraEnv }}
+  {{- if hasKey $valueOf .name }}
+    {{- fail (printf "server.extraEnv cannot set %s: use the value %s" .name (get $valueOf .name)) }}
+  {{- end }}
+{{- end }}
+{{- range $component := list "server" "controller" }}
+  {{- $values := get $.Values $component }}
+  {{- range $label := list "app.kubernetes.io/name" "app.kubernetes.io/component" }}
+    {{- if hasKey ($values.podLabels | default dict) $label }}
+      {{- fail (printf "%s.podLabels cannot set %s: the selectors use it" $component $label) }}
+    {{- end }}
+  {{- end }}
+  {{- /* Server-side apply refuses a repeated name, and a client-side patch may drop both entries. */}}
+  {{- $deployment := include (printf "%s/%s/deployment.yaml" $.Template.BasePath $component) $ | fromYaml }}
+  {{- range dig "spec" "template" "spec" "containers" list $deployment }}
+    {{- $names := list }}
+    {{- range .env }}
+      {{- if has .name $names }}
+        {{- fail (printf "%s.extraEnv sets %s, which the chart or another entry already sets" $component .name) }}
+      {{- end }}
+      {{- $names = append $names .name }}
+    {{- end }}
+  {{- end }}
 {{- end }}
 
 {{- /* The server would refuse the file and keep serving the previous one. */}}

@@ -13,7 +13,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
+      labels: {{ include "kubevirt-redfish.podLabels" (list "controller" .Values.controller.podLabels) }}
       {{- if or $proxy .Values.trustedCA.bundle .Values.controller.podAnnotations }}
       annotations: # restarts the pods when a setting changes that they do not reload
         checksum/startup: {{ list (and $proxy .Values.proxy) .Values.trustedCA | toJson | sha256sum | quote }}
@@ -23,7 +23,7 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: kubevirt-redfish-controller
-      priorityClassName: kubevirt-redfish-controller
+      priorityClassName: {{ .Values.controller.priorityClassName | default "kubevirt-redfish-controller" | toYaml }}
       {{- include "kubevirt-redfish.podSettings" (list . .Values.controller) | nindent 6 }}
       topologySpreadConstraints:
         - maxSkew: 1
@@ -34,8 +34,8 @@ spec:
       containers:
         - name: controller
           {{- include "kubevirt-redfish.image" . | nindent 10 }}
-          {{- with include "kubevirt-redfish.bmcURL" . }}
-          args: [controller, {{ print "--bmc-url=" . | quote }}]
+          {{- with include "kubevirt-redfish.controllerFlags" . | fromJsonArray }}
+          args: [controller{{ range . }}, {{ quote . }}{{ end }}]
           {{- else }}
           args: [controller] # add --bmc-url=https://HOST for installers outside the cluster
           {{- end }}
@@ -43,6 +43,9 @@ spec:
             {{- include "kubevirt-redfish.env" . | nindent 12 }}
             {{- if $proxy }}
             {{- include "kubevirt-redfish.proxyEnv" . | nindent 12 }}
+            {{- end }}
+            {{- range .Values.controller.extraEnv }}
+            - {{ toJson . }}
             {{- end }}
           ports:
             - {name: guard, containerPort: 9443}

@@ -1,4 +1,4 @@
-{{- if .Values.controller.enabled }}
+{{- if and .Values.controller.enabled (include "kubevirt-redfish.hasNetworkPolicies" .) }}
 # Only API servers should reach the guard: add their addresses as "from" in the first rule. Metrics are limited to pods.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -16,7 +16,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
+      labels: {{ include "kubevirt-redfish.podLabels" (list "server" .Values.server.podLabels) }}
       {{- if or (not .Values.existingConfigSecret) $proxy .Values.trustedCA.bundle .Values.server.podAnnotations }}
       annotations: # restarts the pods when a setting changes that they do not reload
         checksum/startup: {{ list (include "kubevirt-redfish.startupConfig" .) .Values.proxy .Values.trustedCA | toJson | sha256sum | quote }}
@@ -26,6 +26,7 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: kubevirt-redfish
+      priorityClassName: {{ .Values.server.priorityClassName | default "kubevirt-redfish" | toYaml }}
       {{- include "kubevirt-redfish.podSettings" (list . .Values.server) | nindent 6 }}
       topologySpreadConstraints:
         - maxSkew: 1
@@ -36,6 +37,9 @@ spec:
       containers:
         - name: kubevirt-redfish
           {{- include "kubevirt-redfish.image" . | nindent 10 }}
+          {{- if include "kubevirt-redfish.generatesPassword" . }}
+          args: [serve, --admin-password-secret={{ $adminSecret }}]
+          {{- end }}
           env:
             - {name: CONFIG_PATH, value: /app/config/config.yaml}
             {{- include "kubevirt-redfish.env" . | nindent 12 }}
@@ -51,6 +55,15 @@ spec:
             {{- end }}
             {{- if and (.Values.console).enabled .Values.existingConfigSecret }}
             - {name: KUBEVIRT_REDFISH_CONSOLE_ENABLED, value: "true"}
+            {{- end }}
+            {{- if not (include "kubevirt-redfish.hasImporter" .) }}
+            - {name: KUBEVIRT_REDFISH_DATAVOLUME_BUILTIN_IMPORTER, value: "false"}
+            {{- end }}
+            {{- with (.Values.importer).image }}
+            - {name: KUBEVIRT_REDFISH_DATAVOLUME_IMPORTER_IMAGE, value: {{ quote . }}}
+            {{- end }}
+            {{- range .Values.server.extraEnv }}
+            - {{ toJson . }}
             {{- end }}
           envFrom: # HTTP_PROXY, HTTPS_PROXY and NO_PROXY
             - configMapRef: {name: kubevirt-redfish-proxy, optional: true}

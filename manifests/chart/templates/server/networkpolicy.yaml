@@ -1,3 +1,4 @@
+{{- if include "kubevirt-redfish.hasNetworkPolicies" . }}
 # Redfish is open to any client. Metrics are limited to pods.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -13,3 +14,4 @@ spec:
     - ports: [{protocol: TCP, port: 8443}]
     - ports: [{protocol: TCP, port: 8080}]
       from: [{namespaceSelector: {}}]
+{{- end }}

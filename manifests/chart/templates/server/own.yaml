@@ -18,6 +18,13 @@ rules:
     resources: [secrets]
     resourceNames: [kubevirt-redfish-bmc-credentials]
     verbs: [list, watch]
+  {{- if include "kubevirt-redfish.generatesPassword" . }}
+  # Generates the admin's password.
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [kubevirt-redfish-admin]
+    verbs: [get, list, watch, update]
+  {{- end }}
   # Finds the server's own image, for importer pods.
   - apiGroups: [""]
     resources: [pods]

@@ -22,6 +22,6 @@ spec:
   # connections.
   sessionAffinity: ClientIP
   ports:
-    - {name: redfish, port: 8443, targetPort: redfish
+    - {name: redfish, port: {{ include "kubevirt-redfish.port" . }}, targetPort: redfish
       {{- if eq $expose.type "NodePort" }}, nodePort: {{ int $expose.nodePort }}{{ end }}
       {{- if eq $expose.type "Ingress" }}, appProtocol: {{ include "kubevirt-redfish.scheme" . }}{{ end }}}

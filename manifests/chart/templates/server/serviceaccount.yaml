@@ -4,3 +4,6 @@ metadata:
   name: kubevirt-redfish
   namespace: {{ toYaml .Release.Namespace }}
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+  {{- with .Values.server.serviceAccountAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
