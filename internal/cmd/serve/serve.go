@@ -263,6 +263,7 @@ func keysNeedingRestart(started, file *config.Config) []string {
 		{"metrics", started.Metrics != file.Metrics},
 		{"kubevirt", started.KubeVirt != file.KubeVirt},
 		{"datavolume.vm_update_timeout", started.DataVolume.VMUpdateTimeout != file.DataVolume.VMUpdateTimeout},
+		{"datavolume.builtin_importer", started.DataVolume.BuiltInImporter != file.DataVolume.BuiltInImporter},
 		{"datavolume.importer_image", started.DataVolume.ImporterImage == "" && file.DataVolume.ImporterImage != ""}, // pods are not watched
 	} {
 		if key.differs {
