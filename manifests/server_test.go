@@ -29,15 +29,15 @@ func read[T any](t *testing.T, name string) T {
 }
 
 func TestSelectorsAndAccountsMatchPods(t *testing.T) {
-	requireMatchingPods(t, "server/", "serviceaccount.yaml")
-	requireMatchingPods(t, "controller/", "rbac.yaml")
+	requireMatchingPods(t, "server/")
+	requireMatchingPods(t, "controller/")
 }
 
-func requireMatchingPods(t *testing.T, dir, accountFile string) {
+func requireMatchingPods(t *testing.T, dir string) {
 	t.Helper()
 	d := read[appsv1.Deployment](t, dir+"deployment.yaml")
 	pod := d.Spec.Template
-	account := read[corev1.ServiceAccount](t, dir+accountFile)
+	account := read[corev1.ServiceAccount](t, dir+"serviceaccount.yaml")
 	require.Equal(t, account.Name, pod.Spec.ServiceAccountName)
 	require.Equal(t, account.Namespace, d.Namespace)
 	require.Equal(t, account.Namespace, read[corev1.Namespace](t, "server/namespace.yaml").Name)
