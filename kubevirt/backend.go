@@ -66,6 +66,7 @@ type Backend struct {
 	Options
 	store       *store.Store
 	events      *store.EventLog
+	changes     *store.ChangeLog
 	recorder    *recorder.Recorder
 	informer    *informer.Informer
 	permissions *kubeapi.Permissions
@@ -83,7 +84,7 @@ type Backend struct {
 // New returns a backend. It makes no requests before Run.
 func New(opts Options) (*Backend, error) {
 	opts.setDefaults()
-	b := &Backend{Options: opts, store: store.New(opts.Exposure), events: store.NewEventLog(), metrics: newMetrics(opts.Metrics)}
+	b := &Backend{Options: opts, store: store.New(opts.Exposure), events: store.NewEventLog(), changes: store.NewChangeLog(), metrics: newMetrics(opts.Metrics)}
 	config := rest.CopyConfig(opts.Config)
 	if config.QPS == 0 {
 		config.QPS = -1 // one rate for all namespaces would let a burst in one delay a ForceOff in another
@@ -133,11 +134,12 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 	}
 	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, RequeueAfter: b.reconciler.queue.AddAfter}
 	b.recorder = recorder.New(clients.Kube.CoreV1(), b.permissions, b.Logger)
+	b.recorder.OnChange = b.changes.PutLocal
 	b.reboots = &reboot.Watcher{Client: b.client, Recorder: b.recorder, ResetInput: func(ctx context.Context, m *model.Machine) plan.ResetInput {
 		return b.resetInput(ctx, m, b.NewID())
 	}}
 	b.informer = informer.New(informer.Options{
-		Clients: clients, Store: b.store, Events: b.events, Permissions: b.permissions, Logger: b.Logger, Now: now, APIUp: b.metrics.apiUp,
+		Clients: clients, Store: b.store, Events: b.events, Changes: b.changes, Permissions: b.permissions, Logger: b.Logger, Now: now, APIUp: b.metrics.apiUp,
 		ImporterEnabled: b.media.ImporterEnabled, OnNamespaceSynced: b.reconciler.enqueueNamespace, OnReady: b.reportReady,
 	})
 }

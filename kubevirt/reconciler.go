@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/client-go/util/workqueue"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
@@ -169,7 +170,7 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 // requeue retries with backoff. That includes conflicts, because not every conflict is followed by a watch event.
 func (r *reconciler) requeue(queue workqueue.TypedRateLimitingInterface[model.Key], k model.Key, err error) {
 	if !kubeapi.IsConflict(err) {
-		r.backend.Logger.Warn("failed to reconcile VirtualMachine; retrying", "namespace", k.Namespace, "system", k.EnhancedID(), "err", err)
+		r.backend.Logger.Warn("failed to reconcile VirtualMachine; retrying", "namespace", k.Namespace, "system", k.EnhancedID(), "err", text.WithoutQueries(err.Error()))
 	}
 	queue.AddRateLimited(k)
 }

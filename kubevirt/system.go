@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
@@ -44,8 +45,20 @@ func (s *system) Events() ([]redfish.PlatformEvent, error) {
 }
 
 // RecordChange implements [redfish.ChangeRecorder] with a Kubernetes Event on the VM.
-func (s *system) RecordChange(c redfish.ChangeRecord) {
-	s.backend.recorder.Record(recorder.Event{Namespace: s.Namespace, Name: s.Name, UID: s.VM.UID, Reason: string(c.Reason), Message: c.Message, At: c.At})
+func (s *system) RecordChange(c redfish.ChangeRecord) { s.backend.recorder.Record(s.eventFor(c)) }
+
+// LogChange is RecordChange with an entry for the audit logs of all replicas.
+func (s *system) LogChange(c redfish.ChangeRecord, entry audit.Entry) {
+	event := s.eventFor(c)
+	event.Audit = &entry
+	s.backend.recorder.Record(event)
+}
+
+// Changes returns the entries that any replica has passed to LogChange.
+func (s *system) Changes() []audit.Entry { return s.backend.changes.ForMachine(s.Machine) }
+
+func (s *system) eventFor(c redfish.ChangeRecord) recorder.Event {
+	return recorder.Event{Namespace: s.Namespace, Name: s.Name, UID: s.VM.UID, Reason: string(c.Reason), Message: c.Message, At: c.At}
 }
 
 // Version implements [redfish.Machine].

@@ -17,6 +17,9 @@ func (s *system) InsertMedia(ctx context.Context, device redfish.MediaID, reques
 	return s.backend.media.Insert(ctx, m, device, request)
 }
 
+// AuthorizeMedia returns redfish.ErrDenied if RBAC denies a Kubernetes user InsertMedia.
+func (s *system) AuthorizeMedia(ctx context.Context) error { return s.authorize(ctx, updateVM) }
+
 // EjectMedia implements [redfish.Machine].
 func (s *system) EjectMedia(ctx context.Context, device redfish.MediaID) error {
 	return s.changeMedium(ctx, device, func(medium *model.Medium) *model.Medium {

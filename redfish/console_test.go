@@ -198,6 +198,25 @@ func TestConsolesAreAudited(t *testing.T) {
 	})
 }
 
+func TestConsolesChangesAndFailuresDoNotDisplaceEachOther(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		env.service.SetConsoles(redfish.ConsoleOptions{Enabled: true, MaxConnections: 100, MaxConnectionsPerUser: 100})
+		require.Equal(t, http.StatusNoContent, serve(env.service, post("operator", node0+reset, resetOn)).Code)
+		for range 40 {
+			env.connect(consoleOf("cp1.node-0", redfish.ScreenshotConsole), asUser("operator"))
+			next(t, env.opened)
+		}
+		env.service.EndStreams()
+		for range 40 {
+			serve(env.service, post("operator", node0+reset, "{"))
+		}
+		entries := serve(env.service, get("operator", manager+"cp1.node-0"+auditEntries)).Body.String()
+		require.Equal(t, 1, strings.Count(entries, "returned 204"))
+		require.Equal(t, 32, strings.Count(entries, "returned 101"))
+		require.Equal(t, 32, strings.Count(entries, "returned 400"))
+	})
+}
+
 func TestConsolesAreLimited(t *testing.T) {
 	withConsoles(t, func(t *testing.T, env *consoleEnv) {
 		env.service.SetConsoles(redfish.ConsoleOptions{Enabled: true, MaxConnections: 5, MaxConnectionsPerUser: 2})

@@ -3,7 +3,7 @@
 // Files are grouped by prefix:
 //
 //   - backend: the interface to the cluster and its data types
-//   - http: routing, privileges, request bodies, errors and caching; http_routes.go lists every URI
+//   - http: routing, privileges, request bodies, errors, caching and auditing; http_routes.go lists every URI
 //   - query: $expand, $filter, $select and paging
 //   - event: subscriptions, push delivery and SSE
 //   - console: the WebSocket relay to a guest's consoles
@@ -16,8 +16,8 @@
 //   - resource_hardware.go: a system's Processor, Memory and EthernetInterface
 //   - resource_metadata.go: $metadata, the OData service document and JsonSchemaFile
 //
-// It may import the standard library, auth, auth/tlscert, schemas, internal/text, and the router, cache, UUID and
-// metrics libraries, but no Kubernetes or KubeVirt package.
+// It may import the standard library, auth, auth/tlscert, schemas, internal/audit, internal/text, and the router,
+// cache, UUID and metrics libraries, but no Kubernetes or KubeVirt package.
 //
 // Read first: [Backend], [System], [Service].
 package redfish

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -29,15 +30,33 @@ func (req *request) auditChange(reason ChangeReason, text string) {
 	}
 }
 
-// maxShownUser fits the name of a service account.
-const maxShownUser = 256
+const (
+	// maxShownUser fits the name of a service account.
+	maxShownUser   = 256
+	maxAuditedPath = 256
+)
 
-// recordChange passes the request's change, if any, to the platform.
-func (req *request) recordChange(at time.Time) {
-	if recorder, ok := req.target.(ChangeRecorder); ok && req.change != nil {
-		message := "User " + strconv.Quote(text.Truncate(string(req.principal.User), maxShownUser)) + " " + req.change.text
-		recorder.RecordChange(ChangeRecord{Reason: req.change.reason, Message: text.Truncate(message, maxShownPath), At: at})
+// auditTarget adds the request to the audit log of its VM, and passes an accepted change to the platform.
+func (req *request) auditTarget(at time.Time, from string) {
+	entry := audit.Entry{
+		At: req.service.audits.uniqueTime(at), Request: req.describe(), Status: req.status,
+		User: string(req.principal.User), Owner: string(req.principal.Owner()), From: from,
+	}.Bounded()
+	kind := req.auditKind()
+	if shared, ok := req.target.(changeLog); ok && kind == auditedChange {
+		shared.LogChange(req.changeRecord(at), entry)
+		return
 	}
+	req.service.audits.add(kind, req.target, entry)
+	if recorder, ok := req.target.(ChangeRecorder); ok && req.change != nil {
+		recorder.RecordChange(req.changeRecord(at))
+	}
+}
+
+// changeRecord requires that the request has made a change.
+func (req *request) changeRecord(at time.Time) ChangeRecord {
+	message := "User " + strconv.Quote(text.Truncate(string(req.principal.User), maxShownUser)) + " " + req.change.text
+	return ChangeRecord{Reason: req.change.reason, Message: text.Truncate(message, maxShownPath), At: at}
 }
 
 // formatAttrs returns each attribute as key="value", after a space.
@@ -69,9 +88,7 @@ func (req *request) logAudit(at time.Time, from string) {
 	system, namespace := req.system, ""
 	if req.target != nil {
 		namespace = req.target.Describe().KubeVirt.Namespace
-		entry := auditEntry{at: at, request: req.describe(), user: req.principal.User, owner: req.principal.Owner(), from: from, status: req.status}
-		req.service.audits.add(req.target.Identity(), entry)
-		req.recordChange(at)
+		req.auditTarget(at, from)
 	} else if namespace = req.service.namespaceIn(id); namespace != "" {
 		system = id
 	}
@@ -81,7 +98,7 @@ func (req *request) logAudit(at time.Time, from string) {
 	}
 	attrs = append(attrs, req.auditAttrs...)
 	if req.err != nil {
-		attrs = append(attrs, slog.String("err", req.err.Error()))
+		attrs = append(attrs, slog.String("err", text.WithoutQueries(req.err.Error())))
 	}
 	req.service.Logger.LogAttrs(req.r.Context(), slog.LevelInfo, "audit", attrs...)
 }

@@ -18,6 +18,8 @@ type response struct {
 	link    []string
 	version Version
 	zip     compressed
+	// redacted, if set, is the response for callers who may not insert media. It has its own ETag.
+	redacted *response
 	// volatile responses are not cached.
 	volatile   bool
 	collection bool
@@ -71,6 +73,16 @@ func render(c content) (*response, error) {
 	if err != nil {
 		return nil, err
 	}
+	resp, err := renderResource(res, c.version)
+	if r, ok := res.(redactable); ok && err == nil {
+		if public := r.redact(); public != nil {
+			resp.redacted, err = renderResource(public, c.version)
+		}
+	}
+	return resp, err
+}
+
+func renderResource(res resource, version Version) (*response, error) {
 	body, err := json.Marshal(res)
 	if err != nil {
 		return nil, fmt.Errorf("failed to render resource: %w", err)
@@ -78,7 +90,7 @@ func render(c content) (*response, error) {
 	hash := sha256.Sum256(body)
 	resp := &response{
 		etag: []string{`"` + base64.RawURLEncoding.EncodeToString(hash[:12]) + `"`},
-		link: []string{res.describedBy()}, version: c.version,
+		link: []string{res.describedBy()}, version: version,
 	}
 	resp.body = body
 	_, resp.collection = res.(interface{ isCollection() })

@@ -144,7 +144,11 @@ func (rt *route) load(req *request) (*response, error) {
 	if err != nil {
 		return nil, err
 	}
-	return req.service.responses.get(source)
+	resp, err := req.service.responses.get(source)
+	if err != nil {
+		return nil, err
+	}
+	return req.redactFor(resp)
 }
 
 func (rt *route) serveRead(req *request) error {

@@ -123,7 +123,7 @@ func (req *request) sendError(err error) {
 	// Disconnects, login floods and features that this deployment lacks are not server errors.
 	expected := errors.Is(err, context.Canceled) || errors.Is(err, auth.ErrBusy) || apiErr.Status == http.StatusNotImplemented
 	if apiErr.Status >= http.StatusInternalServerError && apiErr.Err != nil && !expected {
-		req.service.Logger.Error("request failed", "request", req.id[0], "path", req.displayPath(), "user", req.principal.User, "err", err)
+		req.service.Logger.Error("request failed", "request", req.id[0], "path", req.displayPath(), "user", req.principal.User, "err", text.WithoutQueries(err.Error()))
 	}
 	header := req.Header()
 	switch apiErr.Status {

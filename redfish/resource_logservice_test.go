@@ -80,6 +80,28 @@ func TestAuditLogIsBoundedPerVM(t *testing.T) {
 	require.Len(t, readLogEntries(t, s, "admin", manager+"cp2.node-0"+auditEntries), 1)
 }
 
+func TestOtherRequestsCannotDisplaceAcceptedChanges(t *testing.T) {
+	const vm = system + "cp2.node-0"
+	for name, flood := range map[string]func() *http.Request{
+		"denied":  func() *http.Request { return post("reader", vm+reset, resetOn) },
+		"invalid": func() *http.Request { return post("admin", vm+reset, "{") },
+		"no change": func() *http.Request {
+			return request(http.MethodPatch, vm+"/VirtualMedia/Cd", "admin", `{"WriteProtected":true}`)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := redfish.New(options(newBackend()))
+			require.Equal(t, http.StatusNoContent, serve(s, post("admin", vm+reset, resetOn)).Code)
+			for range 100 {
+				serve(s, flood())
+			}
+			entries := readLogEntries(t, s, "admin", manager+"cp2.node-0"+auditEntries)
+			require.Len(t, entries, 33)
+			require.Contains(t, entries[32]["Message"], `reset="On" returned 204`)
+		})
+	}
+}
+
 func TestLogURIsAndPaging(t *testing.T) {
 	s := redfish.New(options(newBackend()))
 	for _, uri := range []string{

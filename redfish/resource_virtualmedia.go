@@ -306,6 +306,12 @@ func patchVirtualMedia(req *request) error {
 	if err != nil {
 		return err
 	}
+	if withoutSecrets(device.Image) != device.Image {
+		// The patch is compared with the whole URL, so its response would confirm a guess.
+		if err := req.authorizeMedia(); err != nil {
+			return err
+		}
+	}
 	p := mediaPatch{current: device}
 	return req.servePatch(p.writable(), func() error { return p.apply(req, m) })
 }

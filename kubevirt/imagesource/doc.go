@@ -5,7 +5,7 @@
 // same policy. An unreachable source is not a permanent failure, because the importer may reach hosts that the server
 // cannot. Errors never contain credentials or a URL's query.
 //
-// It imports only the standard library.
+// It imports only the standard library and internal/text.
 //
 // Read first: [Policy], [Prober], [Unusable].
 package imagesource

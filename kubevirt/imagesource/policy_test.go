@@ -101,13 +101,15 @@ func TestPolicyAllowsOnlyPermittedURLs(t *testing.T) {
 
 func TestScrubKeepsOnlySchemeAndHost(t *testing.T) {
 	tests := map[string]struct{ text, want string }{
-		"query":           {`Get "http://h.test/a.iso?token=s3": EOF`, `Get "http://h.test": EOF`},
-		"fragment":        {`http://h.test/a.iso#s3 failed`, `http://h.test failed`},
-		"credentials":     {`Head "https://me:s3@h.test/a": refused`, `Head "https://h.test": refused`},
-		"both, twice":     {`http://u:s3@a.test/?x=s3 and http://u:s3@b.test/?x=s3`, `http://a.test and http://b.test`},
-		"apostrophes":     {`Get "http://h.test/bob's.iso?a='&token=s3": EOF`, `Get "http://h.test": EOF`},
-		"key in the path": {`Get "https://h.test:6183/byapikey/s3/4.21/full.iso": EOF`, `Get "https://h.test:6183": EOF`},
-		"no URL":          {"what? no URL#1", "what? no URL#1"},
+		"query":              {`Get "http://h.test/a.iso?token=s3": EOF`, `Get "http://h.test": EOF`},
+		"fragment":           {`http://h.test/a.iso#s3 failed`, `http://h.test failed`},
+		"credentials":        {`Head "https://me:s3@h.test/a": refused`, `Head "https://h.test": refused`},
+		"both, twice":        {`http://u:s3@a.test/?x=s3 and http://u:s3@b.test/?x=s3`, `http://a.test and http://b.test`},
+		"apostrophes":        {`Get "http://h.test/bob's.iso?a='&token=s3": EOF`, `Get "http://h.test": EOF`},
+		"key in the path":    {`Get "https://h.test:6183/byapikey/s3/4.21/full.iso": EOF`, `Get "https://h.test:6183": EOF`},
+		"space in the query": {`Get "http://h.test/a.iso?name=a b&key=s3": EOF`, `Get "http://h.test": EOF`},
+		"relative redirect":  {`Get "/a.iso?key=s3": stopped after 10 redirects`, `Get "/a.iso": stopped after 10 redirects`},
+		"no URL":             {"what? no URL#1", "what? no URL#1"},
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) { require.Equal(t, tc.want, Scrub(tc.text)) })

@@ -1,6 +1,10 @@
 package imagesource
 
-import "regexp"
+import (
+	"regexp"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
 
 var (
 	userInfo     = regexp.MustCompile(`(://)[^/?#\s"]*@`)
@@ -9,6 +13,7 @@ var (
 
 // Scrub cuts all URLs in a text down to scheme and host, so that it may be shown and logged. Some image services put
 // their keys into the path.
-func Scrub(text string) string {
-	return pathAndQuery.ReplaceAllString(userInfo.ReplaceAllString(text, "$1"), "$1")
+func Scrub(message string) string {
+	message = userInfo.ReplaceAllString(text.WithoutQueries(message), "$1")
+	return pathAndQuery.ReplaceAllString(message, "$1")
 }

@@ -73,8 +73,8 @@ func TestForbiddenDependencies(t *testing.T) {
 
 func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 	for path, allowed := range map[string][]string{
-		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
-		"kubevirt/importer": {"kubevirt/imagesource"}, "internal/persistentstate": {}, "internal/text": {},
+		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {"internal/text"}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
+		"kubevirt/importer": {"kubevirt/imagesource", "internal/text"}, "internal/audit": {"internal/text"}, "internal/persistentstate": {}, "internal/text": {},
 		"internal/network": {"controlplane/v1alpha1"},
 	} {
 		for _, dep := range lookUp(t, path).Deps {
@@ -94,7 +94,7 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		"kubeapi":     {},
 		"bootlog":     {},
 		"secretstore": {"kubeapi"},
-		"recorder":    {"kubeapi"},
+		"recorder":    {"model", "kubeapi"},
 		"informer":    {"model", "store", "kubeapi"},
 		"apply":       {"model", "store", "kubeapi", "plan"},
 		"media":       {"model", "store", "kubeapi", "plan", "apply"},

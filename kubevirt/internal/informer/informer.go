@@ -18,6 +18,7 @@ type Options struct {
 	Clients     *kubeapi.Clients
 	Store       *store.Store
 	Events      *store.EventLog
+	Changes     *store.ChangeLog
 	Permissions *kubeapi.Permissions
 	Logger      *slog.Logger
 	Now         func() time.Time
@@ -173,6 +174,7 @@ func (inf *Informer) purge(namespace string) {
 	for _, k := range inf.Events.Keys(namespace, "") {
 		inf.Events.Put(k, nil)
 	}
+	inf.Changes.Forget(namespace)
 	for _, k := range s.PodKeys(namespace) {
 		s.SetPod(k, nil)
 	}

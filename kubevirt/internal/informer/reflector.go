@@ -63,16 +63,33 @@ func (inf *Informer) trackStaleness(path string) *staleness {
 	}}
 }
 
-// watchEvents watches the Events of VMs and VMIs. Readiness does not depend on them. It omits the server's own, which
-// name users to whoever can see the VM, and would displace KubeVirt's.
+// watchEvents watches the Events of VMs and VMIs. Readiness does not depend on them.
 func (inf *Informer) watchEvents(ctx context.Context, namespace string, wg *sync.WaitGroup) {
 	log, core := inf.Events, inf.Clients.Kube.CoreV1().RESTClient()
-	for _, kind := range []string{"VirtualMachine", "VirtualMachineInstance"} {
+	for kind, keys := range map[string]func() []model.Key{
+		"VirtualMachine": func() []model.Key {
+			return append(log.Keys(namespace, "VirtualMachine"), inf.Changes.WatchedKeys(namespace)...)
+		},
+		"VirtualMachineInstance": func() []model.Key { return log.Keys(namespace, "VirtualMachineInstance") },
+	} {
 		startReflector[model.WireEvent](ctx, inf, core, wg, "/api/v1/namespaces/"+namespace+"/events", &sink[*model.Event]{
-			fields: "involvedObject.kind=" + kind + ",reportingComponent!=" + markers.Product, maxBackoff: time.Minute, pageSlots: inf.eventPageSlots,
-			set: log.Put, keys: func() []model.Key { return log.Keys(namespace, kind) },
+			fields: "involvedObject.kind=" + kind, maxBackoff: time.Minute, pageSlots: inf.eventPageSlots, set: inf.setEvent, keys: keys,
 			onSynced: func() { log.SetReadable(namespace, true) }, onDenied: func() { log.SetReadable(namespace, false) },
 		})
+	}
+}
+
+// setEvent keeps the server's own Events out of the event log. They name users to whoever can see the VM, and would
+// displace KubeVirt's.
+func (inf *Informer) setEvent(k model.Key, event *model.Event) {
+	switch {
+	case event == nil:
+		inf.Events.Put(k, nil)
+		inf.Changes.Put(k, nil)
+	case event.Own:
+		inf.Changes.Put(k, event.Change)
+	default:
+		inf.Events.Put(k, event)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"unique"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -195,7 +196,7 @@ func (w *WireVM) revisions() string {
 func convertConditions(wire []wireCondition) Conditions {
 	list := make([]Condition, len(wire))
 	for i, c := range wire {
-		list[i] = Condition{c.Type, c.Status, c.Reason, c.Message, c.LastTransitionTime}
+		list[i] = Condition{c.Type, c.Status, c.Reason, text.WithoutQueries(c.Message), c.LastTransitionTime}
 	}
 	return PackConditions(list...)
 }

@@ -6,6 +6,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -15,6 +18,7 @@ type WireEvent struct {
 	Involved struct {
 		Kind string `json:"kind"`
 		Name string `json:"name"`
+		UID  string `json:"uid"`
 	} `json:"involvedObject"`
 	Reason  string    `json:"reason"`
 	Message string    `json:"message"`
@@ -36,14 +40,23 @@ type WireEvent struct {
 // Event is a Kubernetes Event about a VM or its VMI, which has the same name.
 type Event struct {
 	Meta
-	Kind        string // of the involved object
-	Involved    Key
-	Reason      string
-	message     string
-	component   string
-	warning     bool
+	Kind      string // of the involved object
+	Involved  Key
+	Reason    string
+	message   string
+	component string
+	warning   bool
+	// Own is true for the server's Events. Of these, only Change is kept, which is nil unless the Event has an audit entry.
+	Own         bool
+	Change      *AcceptedChange
 	First, Last time.Time
 	Count       int
+}
+
+// AcceptedChange is the audit entry of a request that has changed a VM.
+type AcceptedChange struct {
+	VMUID string
+	audit.Entry
 }
 
 func (r *Event) DeepCopyObject() runtime.Object { return r }
@@ -53,8 +66,12 @@ func (w *WireEvent) Convert() (*Event, error) {
 	if err != nil {
 		return nil, err
 	}
+	if w.Reporter == markers.Product {
+		return &Event{Meta: id, Own: true, Change: w.acceptedChange()}, nil
+	}
 	r := &Event{
-		Meta: id, Kind: intern(w.Involved.Kind), Involved: Key{id.Namespace, intern(w.Involved.Name)}, Reason: intern(w.Reason), message: intern(w.Message),
+		Meta: id, Kind: intern(w.Involved.Kind), Involved: Key{id.Namespace, intern(w.Involved.Name)}, Reason: intern(w.Reason),
+		message:   intern(text.WithoutQueries(w.Message)),
 		component: intern(cmp.Or(w.Source.Component, w.Reporter)), warning: w.Type == "Warning", Count: max(w.Count, 1),
 	}
 	r.First = firstNonZero(w.First, w.At, w.Metadata.CreationTimestamp)
@@ -63,6 +80,20 @@ func (w *WireEvent) Convert() (*Event, error) {
 		r.Count, r.Last = max(w.Series.Count, r.Count), firstNonZero(w.Series.Last, r.Last)
 	}
 	return r, nil
+}
+
+// maxUID is generous: a UID has 36 characters, but an Event can name anything.
+const maxUID = 64
+
+func (w *WireEvent) acceptedChange() *AcceptedChange {
+	if w.Involved.Kind != "VirtualMachine" || w.Metadata.Annotations == nil || len(w.Involved.UID) > maxUID {
+		return nil
+	}
+	entry, ok := audit.Parse(w.Metadata.Annotations.Audit)
+	if !ok {
+		return nil
+	}
+	return &AcceptedChange{VMUID: w.Involved.UID, Entry: entry}
 }
 
 func firstNonZero(times ...time.Time) time.Time {

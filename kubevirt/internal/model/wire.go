@@ -27,6 +27,7 @@ type wireMeta struct {
 type wireAnnotations struct {
 	Annotations
 	wireLegacyAnnotations
+	Audit           string `json:"kubevirt-redfish.io/audit"` // on an Event
 	AwaitsNode      string `json:"kubevirt-redfish.io/awaits-host"`
 	BootRecord      string `json:"kubevirt-redfish.io/boot-record"` // on a VMI
 	LastRestore     string `json:"restore.kubevirt.io/lastRestoreUID"`

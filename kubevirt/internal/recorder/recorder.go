@@ -20,13 +20,17 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 const (
 	// queueSize holds the three changes with which installers boot each of 1,000 VMs at once.
-	queueSize      = 4096
+	queueSize = 4096
+	// maxOthers is the length of the queue from which it takes only accepted changes, so that consoles cannot fill it.
+	maxOthers      = 1024
 	workers        = 8
 	requestTimeout = 10 * time.Second
 	// flushTimeout bounds how long queued Events delay a shutdown.
@@ -45,10 +49,15 @@ type Event struct {
 	Namespace, Name, UID string // of the VM
 	Reason, Message      string
 	At                   time.Time
+	// Audit is set for an accepted change.
+	Audit *audit.Entry
 }
 
 // Recorder queues Events and creates them while Run runs.
 type Recorder struct {
+	// OnChange, if set, receives each accepted change with the name of its Event, before that is queued.
+	OnChange func(event model.Key, change *model.AcceptedChange)
+
 	client      corev1client.EventsGetter
 	permissions *kubeapi.Permissions
 	logger      *slog.Logger
@@ -71,8 +80,16 @@ func New(client corev1client.EventsGetter, permissions *kubeapi.Permissions, log
 
 // Record never blocks. It drops the Event if the queue is full.
 func (r *Recorder) Record(e Event) {
+	q := queued{e, r.nextSerial(e.At)}
+	if e.Audit == nil && len(r.queue) >= maxOthers {
+		r.reportDropped(e, errQueueFull)
+		return
+	}
+	if e.Audit != nil && r.OnChange != nil {
+		r.OnChange(model.Key{Namespace: e.Namespace, Name: q.name()}, &model.AcceptedChange{VMUID: e.UID, Entry: *e.Audit})
+	}
 	select {
-	case r.queue <- queued{e, r.nextSerial(e.At)}:
+	case r.queue <- q:
 	default:
 		r.reportDropped(e, errQueueFull)
 	}
@@ -147,12 +164,20 @@ func isTransient(err error) bool {
 	return err != nil
 }
 
-func (q queued) object() *corev1.Event {
+func (q queued) name() string {
 	suffix := fmt.Sprintf(".%x", q.serial)
 	prefix := strings.TrimRight(q.Name[:min(len(q.Name), validation.DNS1123SubdomainMaxLength-len(suffix))], ".-")
+	return prefix + suffix
+}
+
+func (q queued) object() *corev1.Event {
+	var annotations map[string]string
+	if q.Audit != nil {
+		annotations = map[string]string{audit.Annotation: q.Audit.String()}
+	}
 	apiVersion, kind := kubevirtv1.VirtualMachineGroupVersionKind.ToAPIVersionAndKind()
 	return &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: q.Namespace, Name: prefix + suffix},
+		ObjectMeta:     metav1.ObjectMeta{Namespace: q.Namespace, Name: q.name(), Annotations: annotations},
 		InvolvedObject: corev1.ObjectReference{APIVersion: apiVersion, Kind: kind, Namespace: q.Namespace, Name: q.Name, UID: types.UID(q.UID)},
 		Type:           corev1.EventTypeNormal, Reason: q.Reason, Message: q.Message,
 		Count: 1, FirstTimestamp: metav1.NewTime(q.At), LastTimestamp: metav1.NewTime(q.At),

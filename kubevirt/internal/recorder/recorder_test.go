@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 )
 
@@ -59,7 +60,7 @@ func (f *fixture) Create(ctx context.Context, e *corev1.Event, _ metav1.CreateOp
 
 func (f *fixture) record(count int) {
 	for range count {
-		f.Record(Event{Namespace: "cp1", Name: "node-0", At: time.Now()})
+		f.Record(Event{Namespace: "cp1", Name: "node-0", At: time.Now(), Audit: &audit.Entry{}})
 	}
 }
 
@@ -86,6 +87,18 @@ func TestHangingAPIServerBlocksNeitherRecordNorShutdown(t *testing.T) {
 		require.Equal(t, 2*queueSize, f.dropped)
 		require.Equal(t, 1, strings.Count(f.log.String(), "\n"))
 		require.Contains(t, f.log.String(), "the queue is full")
+	})
+}
+
+func TestConsolesCannotCrowdOutChanges(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := start(t, func(context.Context, int) error { time.Sleep(time.Millisecond); return nil })
+		for range 2 * queueSize {
+			f.Record(Event{Namespace: "cp1", Name: "console", At: time.Now()})
+		}
+		f.record(3000)
+		f.stop()
+		require.Equal(t, 3000, strings.Count(strings.Join(f.names, " "), "node-0."))
 	})
 }
 

@@ -1,0 +1,43 @@
+package audit
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+const stored = `{"v":1,"at":"2026-01-02T03:04:05.000000006Z","request":"POST /a","status":204,"user":"u","owner":"u#1","from":"192.0.2.1"}`
+
+func TestStoredFormatIsStable(t *testing.T) {
+	want := Entry{At: time.Date(2026, 1, 2, 3, 4, 5, 6, time.UTC), Request: "POST /a", Status: 204, User: "u", Owner: "u#1", From: "192.0.2.1"}
+	require.JSONEq(t, stored, want.String())
+	got, ok := Parse(stored)
+	require.True(t, ok)
+	require.Equal(t, want, got)
+}
+
+func TestInvalidValuesAreIgnored(t *testing.T) {
+	for _, value := range []string{"", "null", "{", `{"v":1}`, strings.Replace(stored, `"v":1`, `"v":2`, 1)} {
+		_, ok := Parse(value)
+		require.False(t, ok, value)
+	}
+}
+
+// Every replica must show the same entry, whether it has written or read it.
+func FuzzParse(f *testing.F) {
+	f.Add(stored)
+	f.Add(strings.ReplaceAll(stored, `:"u`, `:"`+strings.Repeat("€", 5000)))
+	f.Add(strings.Replace(stored, "POST", strings.Repeat("€", 5000), 1))
+	f.Fuzz(func(t *testing.T, value string) {
+		e, ok := Parse(value)
+		if !ok {
+			return
+		}
+		require.LessOrEqual(t, len(e.Request+e.User+e.Owner+e.From), maxRequest+2*maxName+maxAddress)
+		again, ok := Parse(e.String())
+		require.True(t, ok)
+		require.Equal(t, e.String(), again.String())
+	})
+}

@@ -1,0 +1,84 @@
+package redfish
+
+import (
+	"context"
+	"errors"
+	"net/url"
+)
+
+// redactable is implemented by resources that have an image URL, whose query is often a credential. Only those who may
+// insert media see it; they compare the whole URL with their own.
+type redactable interface {
+	// redact returns the resource without the URL's secrets, or nil if it has none.
+	redact() resource
+}
+
+func (v virtualMedia) redact() resource {
+	image := stringValue(v.Image)
+	public := withoutSecrets(image)
+	if public == image {
+		return nil
+	}
+	v.Image, v.ImageName = &public, optional(imageName(public))
+	return v
+}
+
+func (s computerSystem) redact() resource {
+	image := stringValue(s.Boot.HTTPURI)
+	public := withoutSecrets(image)
+	if public == image {
+		return nil
+	}
+	s.Boot.HTTPURI = &public
+	return s
+}
+
+// withoutSecrets returns an image URL without its query, fragment and user. Requests can set only the first, but the
+// URL may also come from the legacy implementation or from an edit of the VM.
+func withoutSecrets(image string) string {
+	if image == "" {
+		return ""
+	}
+	u, err := url.Parse(image)
+	switch {
+	case err != nil:
+		return redacted
+	case u.RawQuery == "" && u.Fragment == "" && u.User == nil:
+		return image
+	}
+	u.RawQuery, u.Fragment, u.User = "", "", nil
+	return u.String()
+}
+
+// mediaAuthorizer is an optional interface of a [Machine] whose platform has a say in who may change it.
+type mediaAuthorizer interface {
+	// AuthorizeMedia returns ErrDenied if the caller may not insert media. It caches its decisions.
+	AuthorizeMedia(ctx context.Context) error
+}
+
+// authorizeMedia returns ErrDenied if the caller may not insert media into the request's VM.
+func (req *request) authorizeMedia() error {
+	if !needComponents.allows(&req.principal, "") {
+		return ErrDenied
+	}
+	if m, ok := req.target.(mediaAuthorizer); ok {
+		return m.AuthorizeMedia(req.r.Context())
+	}
+	return nil
+}
+
+// redactFor returns the form of a response that the caller may see. If that is unknown it fails, because a client that
+// misses its own URL would replace the medium.
+func (req *request) redactFor(resp *response) (*response, error) {
+	if resp.redacted == nil {
+		return resp, nil
+	}
+	err := req.authorizeMedia()
+	if errors.Is(err, ErrDenied) {
+		return resp.redacted, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return resp, nil
+}
