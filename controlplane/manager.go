@@ -32,6 +32,8 @@ import (
 type Options struct {
 	// Namespace is shared with the BMC server.
 	Namespace string
+	// Namespaces, if set, limits the control planes that are managed. Those elsewhere are still guarded.
+	Namespaces hosting.Namespaces
 	// BMCURL is where installers reach the BMC server. It defaults to the in-cluster Service.
 	BMCURL string
 	// ServerRole is a ClusterRole to bind the BMC server to in each control plane's namespace. If empty, none is bound.
@@ -62,7 +64,9 @@ func Run(ctx context.Context, cluster *rest.Config, o Options) error {
 	if err != nil {
 		return err
 	}
-	checker := &permission.Checker{Client: mgr.GetClient(), Namespace: o.Namespace, Logger: o.Logger}
+	checker := &permission.Checker{
+		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Namespace: o.Namespace, Namespaces: o.Namespaces.Names(), Logger: o.Logger,
+	}
 	if err := awaitPermissions(ctx, checker, o.MetricsListen); err != nil || ctx.Err() != nil {
 		return err
 	}
@@ -81,12 +85,15 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 	planes := &vcp.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
 		ServerNamespace: o.Namespace, BMCURL: cmp.Or(o.BMCURL, string(bmc.DefaultService(o.Namespace))), ServerRole: o.ServerRole,
+		Namespaces: o.Namespaces,
 	}
 	drains := &maintenance.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
 		Namespace: o.Namespace,
 	}
-	guardOptions := guard.Options{Namespace: o.Namespace, Listen: o.GuardListen, TLS: o.GuardTLS, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry}
+	guardOptions := guard.Options{
+		Namespace: o.Namespace, Namespaces: o.Namespaces, Listen: o.GuardListen, TLS: o.GuardTLS, Now: time.Now, Logger: o.Logger, Metrics: metrics.Registry,
+	}
 	if err := guard.AddTo(ctx, mgr, guardOptions); err != nil {
 		return err
 	}
@@ -99,10 +106,10 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 	if err := drains.AddTo(mgr); err != nil {
 		return err
 	}
-	if err := preflight.AddTo(mgr, recorder); err != nil {
+	if err := preflight.AddForNamespaces(mgr, recorder, o.Namespaces); err != nil {
 		return err
 	}
-	if err := target.AddWithLease(mgr, target.Options{Namespace: o.Namespace, Now: time.Now, Logger: o.Logger}); err != nil {
+	if err := target.AddWithLease(mgr, target.Options{Namespace: o.Namespace, Namespaces: o.Namespaces, Now: time.Now, Logger: o.Logger}); err != nil {
 		return err
 	}
 	return metrics.Registry.Register(collector(func(out chan<- prometheus.Metric) { collect(ctx, mgr.GetCache(), time.Now(), out) }))

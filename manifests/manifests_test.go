@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io/fs"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -61,7 +62,7 @@ func TestRBACIsLeastPrivilege(t *testing.T) {
 				if slices.Equal(rule.Verbs, []string{"create"}) {
 					continue
 				}
-				if o.Kind == "ClusterRole" && o.Metadata.Name == "kubevirt-redfish-controller" {
+				if o.Kind == "ClusterRole" && strings.HasPrefix(o.Metadata.Name, "kubevirt-redfish-controller") {
 					require.Subset(t, []string{"get", "create", "patch", "delete"}, rule.Verbs)
 					continue
 				}
@@ -107,5 +108,5 @@ func TestBindingsReferenceExistingObjects(t *testing.T) {
 		require.Len(t, o.Subjects, 1)
 		require.True(t, exists("ServiceAccount", o.Subjects[0].Namespace, o.Subjects[0].Name), "%s binds a missing service account", o.Metadata.Name)
 	}
-	require.Equal(t, 12, bound)
+	require.Equal(t, 13, bound)
 }

@@ -18,9 +18,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// deletionGuard refuses to delete a protected control plane, its namespace, and a CRD that is in use. It passes other
-// requests to next. If the webhook is unreachable, the control plane's finalizer still keeps the members, unless their
-// namespace is deleted.
+// deletionGuard refuses to delete a protected control plane, its namespace, and a CRD or RoleBinding that is in use. It
+// passes other requests to next. If the webhook is unreachable, the control plane's finalizer still keeps the members,
+// unless their namespace is deleted.
 type deletionGuard struct {
 	cache, live client.Reader
 	logger      *slog.Logger
@@ -68,6 +68,8 @@ func (g *deletionGuard) refusal(ctx context.Context, request admission.Request) 
 		return g.protectedRefusal(ctx, o.Metadata.Namespace)
 	case request.Resource.Resource == "namespaces":
 		return g.namespaceRefusal(ctx, o.Metadata.Name)
+	case request.Resource.Resource == "rolebindings":
+		return g.bindingRefusal(ctx, o.Metadata.Namespace)
 	case isCRD && o.Metadata.Name == "virtualizedcontrolplanes."+v1alpha1.GroupVersion.Group:
 		return g.planesRefusal(ctx)
 	case isCRD && o.Metadata.Name == "hostmaintenances."+v1alpha1.GroupVersion.Group:
@@ -102,6 +104,24 @@ func (g *deletionGuard) namespaceRefusal(ctx context.Context, namespace string) 
 		}
 	}
 	return "", nil
+}
+
+// bindingRefusal keeps the RoleBinding of a limited controller in a terminating namespace, until the controller has
+// removed its finalizers there. The namespace would otherwise never go away. Kubernetes retries the deletion.
+func (g *deletionGuard) bindingRefusal(ctx context.Context, namespace string) (string, error) {
+	var planes v1alpha1.VirtualizedControlPlaneList
+	if err := g.cache.List(ctx, &planes, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return "", err
+	}
+	i := slices.IndexFunc(planes.Items, func(p v1alpha1.VirtualizedControlPlane) bool { return slices.Contains(p.Finalizers, markers.Finalizer) })
+	if i < 0 {
+		return "", nil
+	}
+	var n corev1.Namespace
+	if err := g.live.Get(ctx, client.ObjectKey{Name: namespace}, &n); err != nil || n.DeletionTimestamp == nil {
+		return "", err
+	}
+	return "the controller needs this RoleBinding until it has finalized VirtualizedControlPlane " + planes.Items[i].Name, nil
 }
 
 // reinstallHint is needed because kubectl delete -k goes on to delete the controller after a refusal.

@@ -64,6 +64,27 @@ func TestDeletionIsRefusedWhileProtectedOrInUse(t *testing.T) {
 	}
 }
 
+func TestRoleBindingOutlastsTheFinalizersOfATerminatingNamespace(t *testing.T) {
+	for name, c := range map[string]struct {
+		deletion   *metav1.Time
+		finalizers []string
+		allowed    bool
+	}{
+		"terminating":               {new(metav1.Now()), []string{markers.Finalizer}, false},
+		"terminating and finalized": {new(metav1.Now()), []string{"example.com/other"}, true},
+		"taken off the list":        {nil, []string{markers.Finalizer}, true},
+	} {
+		plane := fixture.ControlPlane("cp1").Plane
+		plane.Finalizers = c.finalizers
+		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1", DeletionTimestamp: c.deletion, Finalizers: []string{"a"}}}
+		cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(plane, namespace).Build()
+		g := &deletionGuard{cache: cluster, live: cluster}
+		var r admission.Request
+		r.Operation, r.Resource.Resource, r.OldObject.Raw = admissionv1.Delete, "rolebindings", []byte(`{"metadata": {"namespace": "cp1"}}`)
+		require.Equal(t, c.allowed, g.Handle(t.Context(), r).Allowed, name)
+	}
+}
+
 func TestEvictionsArePassedOn(t *testing.T) {
 	g := &deletionGuard{next: admission.HandlerFunc(func(context.Context, admission.Request) admission.Response { return admission.Denied("quorum") })}
 	var r admission.Request

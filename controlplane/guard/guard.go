@@ -142,10 +142,15 @@ func (g *guard) confirm(ctx context.Context, r removal, cached eviction.Decision
 	if err != nil || r.dryRun || r.isDeletion || d.Member == nil || d.Blocker != "" || !d.Cordoned {
 		return d, err
 	}
-	if d.Member.Override != nil || d.Group.BudgetBlocks(d.Member) {
+	if bypassesPDB(d) {
 		err = g.gate.DeletePod(ctx, pod)
 	}
 	return d, err
+}
+
+// bypassesPDB is false where the controller may not delete pods. The PDB then has the last word.
+func bypassesPDB(d eviction.Decision) bool {
+	return !d.Group.OutOfScope && (d.Member.Override != nil || d.Group.BudgetBlocks(d.Member))
 }
 
 func (g *guard) admit(ctx context.Context, cached eviction.Decision, dryRun bool) (eviction.Decision, error) {

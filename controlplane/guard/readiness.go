@@ -41,6 +41,6 @@ func (s *server) watchPermissions(ctx context.Context) {
 
 func missingPermissionsMetric(checker *permission.Checker) prometheus.Collector {
 	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "kubevirt_redfish_controller_missing_permissions", Help: "Required permissions that the controller has lost since its start.",
-	}, func() float64 { return float64(len(checker.Missing())) })
+		Name: "kubevirt_redfish_controller_missing_permissions", Help: "Required permissions that the controller has lost since its start, or lacks in a listed namespace.",
+	}, func() float64 { return float64(checker.Count()) })
 }

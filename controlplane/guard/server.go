@@ -19,7 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 )
 
-// Options configures the guard. All fields but TLS are required.
+// Options configures the guard. All fields but TLS and Namespaces are required.
 type Options struct {
 	// Namespace holds the serving certificate's Secret.
 	Namespace string
@@ -30,6 +30,8 @@ type Options struct {
 	Now     func() time.Time
 	Logger  *slog.Logger
 	Metrics prometheus.Registerer
+	// Namespaces, if set, are those that the controller is limited to. It decides which permissions are checked.
+	Namespaces hosting.Namespaces
 }
 
 // AddTo serves the guard on every replica once the cache has synced. It becomes ready when its certificate is in the
@@ -44,7 +46,9 @@ func AddTo(ctx context.Context, mgr manager.Manager, o Options) error {
 		Options:     o,
 		guard:       guardFor(mgr, o),
 		certificate: &certificate{reader: mgr.GetAPIReader(), client: mgr.GetClient(), namespace: o.Namespace, now: o.Now},
-		permissions: &permission.Checker{Client: mgr.GetClient(), Namespace: o.Namespace, Logger: o.Logger},
+		permissions: &permission.Checker{
+			Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Namespace: o.Namespace, Namespaces: o.Namespaces.Names(), Logger: o.Logger,
+		},
 	}
 	s.handler = &deletionGuard{cache: mgr.GetCache(), live: mgr.GetAPIReader(), logger: o.Logger, failures: s.guard.failures, next: s.guard}
 	for _, outcome := range []string{"allowed", "refused", "overridden"} {

@@ -26,14 +26,21 @@ type Freshness struct {
 	Duration time.Duration
 	// Stale lists control planes as [StaleList] does.
 	Stale string
+	// Namespaces is where the leader checks targets and updates the status of control planes. The guard, drains and
+	// commands all learn the limit from here.
+	Namespaces Namespaces
 }
 
-// staleAnnotation holds [Freshness.Stale].
-const staleAnnotation = markers.Prefix + "stale"
+const (
+	// staleAnnotation holds [Freshness.Stale].
+	staleAnnotation = markers.Prefix + "stale"
+	// namespacesAnnotation holds [Freshness.Namespaces].
+	namespacesAnnotation = markers.Prefix + "namespaces"
+)
 
 // FreshnessOf decodes a Lease. One that was never renewed has expired.
 func FreshnessOf(lease *coordinationv1.Lease) Freshness {
-	f := Freshness{Renewed: time.Unix(0, 0), Stale: lease.Annotations[staleAnnotation]}
+	f := Freshness{Renewed: time.Unix(0, 0), Stale: lease.Annotations[staleAnnotation], Namespaces: Namespaces(lease.Annotations[namespacesAnnotation])}
 	if spec := &lease.Spec; spec.RenewTime != nil && spec.LeaseDurationSeconds != nil {
 		f.Renewed, f.Duration = spec.RenewTime.Time, time.Duration(*spec.LeaseDurationSeconds)*time.Second
 	}
@@ -44,6 +51,10 @@ func FreshnessOf(lease *coordinationv1.Lease) Freshness {
 func (f Freshness) StoreIn(lease *coordinationv1.Lease) {
 	lease.Spec.RenewTime, lease.Spec.LeaseDurationSeconds = new(metav1.NewMicroTime(f.Renewed)), new(int32(f.Duration.Seconds()))
 	metav1.SetMetaDataAnnotation(&lease.ObjectMeta, staleAnnotation, f.Stale)
+	delete(lease.Annotations, namespacesAnnotation)
+	if f.Namespaces != "" {
+		lease.Annotations[namespacesAnnotation] = string(f.Namespaces)
+	}
 }
 
 // Expiry returns when a control plane's verdicts expire. For a stale one that is in the past, even with clock skew.
@@ -90,7 +101,8 @@ func StaleList(planes []client.ObjectKey) (list string) {
 // FreshnessChanged passes the Lease updates that make verdicts stale or current, and drops plain renewals.
 var FreshnessChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	old := FreshnessOf(e.ObjectOld.(*coordinationv1.Lease))
-	return old.Stale != e.ObjectNew.GetAnnotations()[staleAnnotation] || time.Since(old.Renewed) >= old.Duration
+	current := FreshnessOf(e.ObjectNew.(*coordinationv1.Lease))
+	return old.Stale != current.Stale || old.Namespaces != current.Namespaces || time.Since(old.Renewed) >= old.Duration
 }}
 
 // freshnessLeases holds every Lease that may be the controller's. If there are several, the earliest expiry counts.
@@ -126,6 +138,11 @@ func controllerNamespace(ctx context.Context, r client.Reader) string {
 		return ""
 	}
 	return config.Webhooks[0].ClientConfig.Service.Namespace
+}
+
+// excludes reports whether the controller is limited to other namespaces.
+func (all freshnessLeases) excludes(namespace string) bool {
+	return slices.ContainsFunc(all, func(f Freshness) bool { return !f.Namespaces.Contains(namespace) })
 }
 
 // expiry returns the zero time if there is no Lease.

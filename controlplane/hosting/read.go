@@ -45,6 +45,7 @@ func Read(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.O
 		return nil, err
 	}
 	o.Namespace, o.Name, o.VerdictsExpire = key.Namespace, key.Name, leases.expiry(key)
+	o.OutOfScope = leases.excludes(key.Namespace)
 	planes := make([]v1alpha1.VirtualizedControlPlane, 1)
 	switch err := r.Get(ctx, key, &planes[0], client.UnsafeDisableDeepCopy); {
 	case apierrors.IsNotFound(err):
@@ -119,6 +120,7 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	var groups []*quorum.Group
 	for key, o := range byKey {
 		o.VerdictsExpire = leases.expiry(key)
+		o.OutOfScope = leases.excludes(key.Namespace)
 		if err := readPinnedClaims(ctx, r, o); err != nil {
 			return nil, nil, err
 		}

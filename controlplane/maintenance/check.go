@@ -59,11 +59,22 @@ func groupBlocker(g *quorum.Group, hosts []string, allowDowntime bool) (reason s
 // memberBlocker returns why a member cannot be drained now, or "". It leaves out the turn among drains, which
 // [Cluster.Check] covers by asking every control plane on the node, and the guard for each eviction.
 func memberBlocker(g *quorum.Group, m *quorum.Member, allowDowntime bool) string {
-	if allowDowntime {
-		g = new(*g)
-		g.AllowDowntime = true
+	waived := *g
+	waived.AllowDowntime = g.AllowDowntime || allowDowntime
+	return cmp.Or(quorum.Drains{}.Blocker(&waived, m), tolerationBlocker(g, m), shutDownBlocker(g, m))
+}
+
+// needsShutDown reports whether the guard would deny an eviction that a maintenance with allowDowntime permits.
+func needsShutDown(g *quorum.Group, m *quorum.Member) bool {
+	return m.Override == nil && g.Blocker(m) != ""
+}
+
+// shutDownBlocker returns a reason if the controller would have to delete a VMI where it may not.
+func shutDownBlocker(g *quorum.Group, m *quorum.Member) string {
+	if !g.OutOfScope || !needsShutDown(g, m) {
+		return ""
 	}
-	return cmp.Or(quorum.Drains{}.Blocker(g, m), tolerationBlocker(g, m))
+	return "member " + m.Name + " of " + g.Name + " cannot be shut down, because the controller is limited to other namespaces; power it off"
 }
 
 // overriddenBlocker returns what blocks a member on the nodes in spite of its override, or "".
@@ -102,7 +113,21 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, name+" was cordoned externally and stays cordoned")
 		}
 	}
-	return append(all, c.risksOn(hosts)...)
+	return slices.Concat(all, c.describeOutOfScope(), c.risksOn(hosts))
+}
+
+// describeOutOfScope also names control planes that have no member on any node, because nothing creates their VMs.
+func (c *Cluster) describeOutOfScope() []string {
+	var planes []string
+	for _, g := range c.Groups {
+		if g.Managed && g.OutOfScope {
+			planes = append(planes, g.String())
+		}
+	}
+	if len(planes) == 0 {
+		return nil
+	}
+	return []string{joinTruncated(planes, ", ") + ": guarded but not managed, because the controller is limited to other namespaces; see its --namespaces"}
 }
 
 // risksOn returns one line per risk, naming the affected control planes.

@@ -104,7 +104,7 @@ func memberToPlace(drains quorum.Drains, deadlock quorum.Deadlock) *quorum.Membe
 	inDeadlock := func(host string) bool { return slices.Contains(deadlock, host) }
 	mayGoDown := func(host string) bool { return !isDrainBlocked(drains, host) }
 	for _, g := range drains.Groups {
-		if !g.Guarded || g.First(func(m *quorum.Member) bool { return inDeadlock(m.Host) }) == nil {
+		if !g.Guarded || g.OutOfScope || g.First(func(m *quorum.Member) bool { return inDeadlock(m.Host) }) == nil {
 			continue
 		}
 		for _, m := range g.Members {

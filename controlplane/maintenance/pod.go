@@ -129,7 +129,7 @@ func (s *state) takeDown(g *quorum.Group, m *quorum.Member, pod *corev1.Pod) dec
 	if reason := cmp.Or(memberBlocker(g, m, s.Spec.AllowDowntime), s.blocked[pod.UID]); reason != "" {
 		return decision{reason: name + " is waiting: " + reason}
 	}
-	if m.Override == nil && g.Blocker(m) != "" { // only this maintenance allows the downtime, so the guard would deny it
+	if needsShutDown(g, m) {
 		return decision{verb: shutDown, member: m, reason: name + " is shut down, taking its control plane offline"}
 	}
 	return decision{verb: evict, pod: pod, member: m, reason: name + " is evicted"}

@@ -38,8 +38,14 @@ const (
 // AddTo registers the controller for the PreflightPassed condition. It checks each generation once, and periodically
 // while it fails. Its RBAC rules are in manifests/base/controller/preflight.yaml.
 func AddTo(mgr manager.Manager, recorder events.EventRecorder) error {
+	return AddForNamespaces(mgr, recorder, "")
+}
+
+// AddForNamespaces is [AddTo] for the control planes of some namespaces.
+func AddForNamespaces(mgr manager.Manager, recorder events.EventRecorder, namespaces hosting.Namespaces) error {
+	inScope := predicate.NewPredicateFuncs(func(o client.Object) bool { return namespaces.Contains(o.GetNamespace()) })
 	r := &reconciler{cached: mgr.GetClient(), live: mgr.GetAPIReader(), recorder: recorder, resolve: net.DefaultResolver.LookupHost, now: time.Now}
-	return builder.ControllerManagedBy(mgr).Named("preflight").
+	return builder.ControllerManagedBy(mgr).Named("preflight").WithEventFilter(inScope).
 		For(&v1alpha1.VirtualizedControlPlane{}, builder.WithPredicates(predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 			return currentCondition(e.ObjectNew.(*v1alpha1.VirtualizedControlPlane)) == nil
 		}})).

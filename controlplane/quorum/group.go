@@ -16,6 +16,8 @@ type Group struct {
 	Members []*Member
 	// Managed is true if it has a VirtualizedControlPlane, and Guarded if the eviction guard protects it.
 	Managed, Guarded bool
+	// OutOfScope is true if the controller is limited to other namespaces, so that it can evict members but not change them.
+	OutOfScope bool
 	// AllowDowntime lets a member go if the control plane is not redundant, or so many are off that it has no quorum.
 	AllowDowntime bool
 	// Target configures target cluster health checks. Nil disables them.

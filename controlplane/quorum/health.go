@@ -10,6 +10,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
+// outOfScope is the cause of what is unknown about a control plane with [Objects.OutOfScope].
+const outOfScope = "the controller is limited to other namespaces"
+
 // currentVerdict returns what the target cluster says about the member's VMI, or nil if no target cluster is connected.
 func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
 	if g.Target == nil {
@@ -18,6 +21,8 @@ func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
 	switch verdict := VerdictOf(m.VM); {
 	case verdict.NotConnected:
 		return nil
+	case o.OutOfScope:
+		return &Verdict{Instance: m.Instance, Unknown: true, Problem: "its target cluster is not checked: " + outOfScope}
 	case !o.VerdictsExpire.IsZero() && !now.Before(o.VerdictsExpire):
 		return &Verdict{Instance: m.Instance, Unknown: true, Problem: "the last target cluster health check is too old"}
 	case verdict.Instance != m.Instance:
@@ -74,6 +79,8 @@ func (m *Member) checkGuest(agentless bool) (since time.Time, problem string) {
 // unverified returns why the members' health says nothing about etcd, or "".
 func (g *Group) unverified() string {
 	switch {
+	case g.OutOfScope:
+		return "etcd is not verified: " + outOfScope
 	case g.Target == nil || g.hasVerdict(func(v Verdict) bool { return v.NotConnected }):
 		return "etcd is not verified; once the cluster is installed, run `kubevirt-redfish connect`"
 	case g.hasVerdict(func(v Verdict) bool { return v.NodesOnly }):

@@ -6,6 +6,7 @@ import (
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -29,6 +30,9 @@ func (o *Objects) hindrance(g *Group, m *Member) string {
 	}
 	if problem := o.diskProblem(m); problem != "" {
 		return problem + "; " + o.diskRemedies(m)
+	}
+	if o.OutOfScope && m.Phase == v1alpha1.MemberStalled { // the quorum rule protects it less than an installed member
+		return "its installation may have finished unrecorded, because " + outOfScope + "; add this one, or " + o.overrideAdvice(m)
 	}
 	if m.Started.IsZero() || m.Installer {
 		return ""

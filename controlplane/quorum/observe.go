@@ -40,6 +40,8 @@ type Objects struct {
 	PinnedClaims map[string]bool
 	// VerdictsExpire is when the members' verdicts become too old to rely on. The zero time means never.
 	VerdictsExpire time.Time
+	// OutOfScope is true if the controller is limited to other namespaces. Nothing then updates Plane's status or the verdicts.
+	OutOfScope bool
 }
 
 // Observe returns the control plane's state at now. Watches lag independently; a member whose objects disagree is not
@@ -49,7 +51,7 @@ func Observe(o *Objects, now time.Time) *Group {
 		o = new(*o)
 		o.Plane = nil
 	}
-	g := &Group{Namespace: o.Namespace, Name: o.Name}
+	g := &Group{Namespace: o.Namespace, Name: o.Name, OutOfScope: o.OutOfScope}
 	health := o.healthConfig(g)
 	g.Target = health.Target
 	timing := Timing{health.Stabilization.Value(), health.StartTimeout.Value(), health.InstallTimeout.Value()}

@@ -28,12 +28,14 @@ import (
 // maxHostingCalls keeps a burst of polls from filling the queue of the rate limiter that all controllers share.
 const maxHostingCalls = 16
 
-// Options configures [AddWithLease]. All fields are required.
+// Options configures [AddWithLease]. All fields but Namespaces are required.
 type Options struct {
 	// Namespace holds [markers.TargetHealthLease].
 	Namespace string
-	Now       func() time.Time
-	Logger    *slog.Logger
+	// Namespaces limits the control planes whose targets are polled. The Lease publishes it.
+	Namespaces hosting.Namespaces
+	Now        func() time.Time
+	Logger     *slog.Logger
 }
 
 // AddWithLease makes the leader poll each configured target at its interval. A poll reads the Secret once and writes
@@ -49,19 +51,20 @@ func AddTo(mgr manager.Manager, now func() time.Time, logger *slog.Logger) error
 }
 
 type reconciler struct {
-	client    client.Client
-	live      client.Reader
-	now       func() time.Time
-	logger    *slog.Logger
-	deadlines deadlines
+	client     client.Client
+	live       client.Reader
+	now        func() time.Time
+	logger     *slog.Logger
+	deadlines  deadlines
+	namespaces hosting.Namespaces
 	// hostingCalls is held for a call to the hosting cluster, and never while a target cluster is queried.
 	hostingCalls semaphore
 }
 
 func newReconciler(cached client.Client, live client.Reader, o Options) *reconciler {
 	return &reconciler{
-		client: cached, live: live, now: o.Now, logger: o.Logger,
-		deadlines: deadlines{all: map[client.ObjectKey]deadline{}}, hostingCalls: make(semaphore, maxHostingCalls),
+		client: cached, live: live, now: o.Now, logger: o.Logger, namespaces: o.Namespaces,
+		deadlines: deadlines{all: map[client.ObjectKey]deadline{}, renewIfEmpty: o.Namespaces != ""}, hostingCalls: make(semaphore, maxHostingCalls),
 	}
 }
 
@@ -88,10 +91,11 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	group := quorum.Observe(objects, r.now())
 	if group.Target == nil {
 		r.deadlines.forget(request.NamespacedName)
-		for i := range objects.Machines {
-			err = errors.Join(err, r.annotate(ctx, &objects.Machines[i], ""))
-		}
-		return reconcile.Result{}, err
+		return reconcile.Result{}, r.removeVerdicts(ctx, objects)
+	}
+	if !r.namespaces.Contains(request.Namespace) {
+		r.deadlines.set(request.NamespacedName, time.Time{}) // its verdicts stay stale until a later leader has polled it
+		return reconcile.Result{}, nil
 	}
 	p := r.poll(ctx, group)
 	if ctx.Err() != nil {
@@ -111,6 +115,17 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	}
 	r.deadlines.set(request.NamespacedName, staleAt)
 	return reconcile.Result{RequeueAfter: interval}, nil
+}
+
+// removeVerdicts leaves those that the controller may not remove. Without a target they are ignored.
+func (r *reconciler) removeVerdicts(ctx context.Context, objects *quorum.Objects) (err error) {
+	if !r.namespaces.Contains(objects.Namespace) {
+		return nil
+	}
+	for i := range objects.Machines {
+		err = errors.Join(err, r.annotate(ctx, &objects.Machines[i], ""))
+	}
+	return err
 }
 
 func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {

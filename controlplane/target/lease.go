@@ -28,6 +28,8 @@ const (
 type deadlines struct {
 	mu  sync.Mutex
 	all map[client.ObjectKey]deadline
+	// renewIfEmpty keeps the Lease in existence without any target, for the limit to namespaces that it publishes.
+	renewIfEmpty bool
 }
 
 type deadline struct {
@@ -68,7 +70,7 @@ func (d *deadlines) inherit(ctx context.Context, cache client.Reader, previous h
 func (d *deadlines) check(now time.Time) (stale []client.ObjectKey, renew bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	renew = len(d.all) > 0
+	renew = len(d.all) > 0 || d.renewIfEmpty
 	for plane, deadline := range d.all {
 		if !now.Before(deadline.time) {
 			stale = append(stale, plane)
@@ -79,7 +81,8 @@ func (d *deadlines) check(now time.Time) (stale []client.ObjectKey, renew bool) 
 	return stale, renew
 }
 
-// leaseWriter publishes the deadlines in [markers.TargetHealthLease]. It writes nothing while no target is configured.
+// leaseWriter publishes the deadlines in [markers.TargetHealthLease]. It writes nothing while no target is configured,
+// unless the controller is limited to some namespaces.
 type leaseWriter struct {
 	*reconciler
 	namespace string
@@ -117,6 +120,7 @@ func (w *leaseWriter) sync(ctx context.Context) error {
 	stale, renew := w.deadlines.check(now)
 	want := have
 	want.Stale = hosting.StaleList(stale)
+	want.Namespaces = w.namespaces
 	if renew && now.Sub(have.Renewed).Abs() >= renewInterval {
 		want.Renewed, want.Duration = now, leaseDuration
 	}

@@ -34,7 +34,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Reconciler reconciles VirtualizedControlPlanes. All exported fields but ServerRole are required.
+// Reconciler reconciles VirtualizedControlPlanes. All exported fields but ServerRole and Namespaces are required.
 type Reconciler struct {
 	// Client reads from a cache built with [hosting.CacheOptions]. Live bypasses it. Core sends evictions.
 	Client client.Client
@@ -47,6 +47,8 @@ type Reconciler struct {
 	Now                     func() time.Time
 	// ServerRole is a ClusterRole to bind the BMC server to in each control plane's namespace. If empty, none is bound.
 	ServerRole string
+	// Namespaces, if set, limits the control planes that it manages.
+	Namespaces hosting.Namespaces
 
 	cachedBinding bindingLookup
 	// caches maps a client.ObjectKey to its *planeCache.
@@ -68,6 +70,8 @@ type planeCache struct {
 	// lastErr is the API error to report until lastErrUntil.
 	lastErr      error
 	lastErrUntil time.Time
+	// nextOutOfScopeEvent is when to say again that the control plane is not managed.
+	nextOutOfScopeEvent time.Time
 }
 
 const (
@@ -183,6 +187,9 @@ func (r *Reconciler) cacheFor(plane *v1alpha1.VirtualizedControlPlane) *planeCac
 }
 
 func (s *scope) reconcile(ctx context.Context) error {
+	if !s.Namespaces.Contains(s.Namespace) {
+		return s.reconcileOutOfScope(ctx)
+	}
 	if err := s.readVolumes(ctx); err != nil {
 		return err
 	}

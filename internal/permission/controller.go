@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -19,6 +21,10 @@ import (
 )
 
 const controllerRoles = "base/controller/rbac.yaml"
+
+// ControllerNamespaceRole is the ClusterRole that a controller with --namespaces needs in each of them. Any other has
+// the same rules in its cluster-wide role.
+const ControllerNamespaceRole = "kubevirt-redfish-controller-namespace"
 
 // RequiredByController reports whether the controller cannot work without a permission of its two main roles. Events
 // and the detection of other operators' drains are optional.
@@ -33,26 +39,45 @@ type need struct {
 	namespace string
 }
 
-// controllerNeeds returns the required permissions of a controller that runs in the namespace.
-func controllerNeeds(namespace string) (needs []need, err error) {
+// roles holds the permissions of the controller's shipped roles.
+type roles struct {
+	// cluster includes perNamespace. own applies in the controller's namespace.
+	cluster, perNamespace, own []Permission
+}
+
+// shippedRoles panics if the embedded manifest is malformed, which any test of this package shows.
+var shippedRoles = sync.OnceValue(func() (all roles) {
 	file, err := manifests.Files.ReadFile(controllerRoles)
-	if err != nil {
-		return nil, err
-	}
+	utilruntime.Must(err)
 	for document := range bytes.SplitSeq(file, []byte("\n---\n")) {
 		var role rbacv1.Role // objects of other kinds have no rules
-		if err := yaml.Unmarshal(document, &role); err != nil {
-			return nil, fmt.Errorf("failed to read embedded manifest %s: %w", controllerRoles, err)
-		}
-		scope := ""
-		if role.Kind == "Role" {
-			scope = namespace
-		}
-		for _, p := range Of(role.Rules...) {
-			needs = append(needs, need{p, scope})
+		utilruntime.Must(yaml.Unmarshal(document, &role))
+		switch {
+		case role.Kind == "Role":
+			all.own = append(all.own, Of(role.Rules...)...)
+		case role.Name == ControllerNamespaceRole:
+			all.perNamespace = append(all.perNamespace, Of(role.Rules...)...)
+		default:
+			all.cluster = append(all.cluster, Of(role.Rules...)...)
 		}
 	}
-	return slices.DeleteFunc(needs, func(n need) bool { return !RequiredByController(n.Permission) }), nil
+	return all
+})
+
+// PerNamespace reports whether a controller with --namespaces needs the permission only in those.
+func PerNamespace(p Permission) bool { return slices.Contains(shippedRoles().perNamespace, p) }
+
+// needs returns the permissions without which the controller does not start.
+func (c *Checker) needs() (needs []need) {
+	for _, p := range shippedRoles().cluster {
+		if len(c.Namespaces) == 0 || !PerNamespace(p) {
+			needs = append(needs, need{p, ""})
+		}
+	}
+	for _, p := range shippedRoles().own {
+		needs = append(needs, need{p, c.Namespace})
+	}
+	return slices.DeleteFunc(needs, func(n need) bool { return !RequiredByController(n.Permission) })
 }
 
 // IsAllowed asks the API server whether the client's own user has the permission in the namespace.
@@ -64,31 +89,53 @@ func IsAllowed(ctx context.Context, c client.Writer, p Permission, namespace str
 	return review.Status.Allowed, nil
 }
 
-// Checker knows which required permissions the controller lacks. All exported fields are required.
+// Checker knows which required permissions the controller lacks. Exported fields are required unless noted.
 type Checker struct {
 	// Client acts as the controller, which runs in Namespace.
 	Client    client.Writer
 	Namespace string
 	Logger    *slog.Logger
+	// Namespaces, if set, are those that the controller is limited to. Live must then read them from the API server.
+	Namespaces []string
+	Live       client.Reader
 
-	missing atomic.Pointer[[]Permission]
+	last atomic.Pointer[result]
 }
 
-// Missing returns the result of the last check that succeeded.
-func (c *Checker) Missing() []Permission {
-	if missing := c.missing.Load(); missing != nil {
-		return *missing
+// result is the outcome of a check.
+type result struct {
+	missing []Permission
+	gaps    []gap
+}
+
+func (c *Checker) result() result {
+	if last := c.last.Load(); last != nil {
+		return *last
 	}
-	return nil
+	return result{}
+}
+
+// Missing returns the result of the last check that succeeded. It leaves out what is missing in one of c.Namespaces,
+// because one tenant's namespace must not keep the guard from starting.
+func (c *Checker) Missing() []Permission { return c.result().missing }
+
+// Count returns the number of missing permissions, including those in c.Namespaces.
+func (c *Checker) Count() int {
+	r := c.result()
+	count := len(r.missing)
+	for _, g := range r.gaps {
+		count += len(g.missing)
+	}
+	return count
 }
 
 // Problem names the missing permissions and the remedy, or is "".
 func (c *Checker) Problem() string {
-	missing := c.Missing()
-	if len(missing) == 0 {
-		return ""
+	r := c.result()
+	if len(r.missing) == 0 {
+		return describeGaps(r.gaps)
 	}
-	return "the controller lacks permissions: " + Describe(missing) + "; apply the manifests or the chart of its release"
+	return "the controller lacks permissions: " + Describe(r.missing) + "; apply the manifests or the chart of its release"
 }
 
 const (
@@ -96,29 +143,35 @@ const (
 	checkTimeout    = 30 * time.Second
 )
 
-// Check makes one API call for each permission, and logs a change. An error leaves the last result in place, so an
-// outage of the API server does not look like a missing permission.
+// Check makes one API call for each permission and up to two for each of c.Namespaces, and logs a change. An error leaves
+// the last result in place, so an outage of the API server does not look like a missing permission.
 func (c *Checker) Check(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
 	missing, err := c.review(ctx)
-	if err != nil || slices.Equal(missing, c.Missing()) {
+	if err != nil {
 		return err
 	}
-	c.missing.Store(&missing)
-	if len(missing) > 0 {
-		c.Logger.Error("permissions are missing", "err", c.Problem())
-	} else {
+	next := result{missing: missing}
+	if len(missing) == 0 { // finding gaps needs one of the cluster-wide permissions
+		if next.gaps, err = c.findGaps(ctx); err != nil {
+			return err
+		}
+	}
+	before := c.Problem()
+	c.last.Store(&next)
+	switch problem := c.Problem(); problem {
+	case before:
+	case "":
 		c.Logger.Info("permissions are complete")
+	default:
+		c.Logger.Error("permissions are missing", "err", problem)
 	}
 	return nil
 }
 
 func (c *Checker) review(ctx context.Context) (missing []Permission, err error) {
-	needs, err := controllerNeeds(c.Namespace)
-	if err != nil {
-		return nil, err
-	}
+	needs := c.needs()
 	allowed := make([]bool, len(needs))
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallelReviews)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,9 +17,17 @@ type authorizer struct {
 	client.Writer
 	denies string
 	outage error
+	// bound lists the namespaces in which a rules review finds all rules.
+	bound []string
 }
 
 func (a *authorizer) Create(_ context.Context, o client.Object, _ ...client.CreateOption) error {
+	if rules, ok := o.(*authorizationv1.SelfSubjectRulesReview); ok {
+		if all := []string{"*"}; slices.Contains(a.bound, rules.Spec.Namespace) {
+			rules.Status.ResourceRules = []authorizationv1.ResourceRule{{Verbs: all, APIGroups: all, Resources: all}}
+		}
+		return a.outage
+	}
 	review := o.(*authorizationv1.SelfSubjectAccessReview)
 	review.Status.Allowed = a.outage == nil && review.Spec.ResourceAttributes.Resource != a.denies
 	return a.outage
@@ -29,9 +38,7 @@ func newChecker(a *authorizer) *Checker {
 }
 
 func TestControllerNeedsItsShippedRoles(t *testing.T) {
-	needs, err := controllerNeeds("ours")
-	require.NoError(t, err)
-	require.Subset(t, needs, []need{
+	require.Subset(t, newChecker(nil).needs(), []need{
 		{Permission{"create", "", "pods/eviction", ""}, ""},
 		{Permission{"patch", "", "persistentvolumeclaims", ""}, ""},
 		{Permission{"update", "coordination.k8s.io", "leases", "kubevirt-redfish-evictions"}, "ours"},

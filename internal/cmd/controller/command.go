@@ -63,6 +63,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags := cmd.Flags()
 	cmdutil.AddKubeconfigFlags(cmd, &o.cluster)
 	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the controller and the BMC server (default: the pod's, else kubevirt-redfish)")
+	flags.Var(namespacesFlag{&o.Namespaces}, "namespaces", "manage only the control planes in these `NAMESPACES`, comma-separated (default: all)")
 	flags.StringVar(&o.BMCURL, "bmc-url", "", "`URL` at which installers reach the BMC server (default: its Service)")
 	flags.StringVar(&o.ServerRole, "server-role", "", "ClusterRole `NAME` to bind the BMC server to in each control plane's namespace")
 	flags.StringVar(&o.GuardListen, "listen", ":9443", "`ADDRESS` of the eviction webhook, host:port")
@@ -70,6 +71,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "enable leader election; disable only with a single replica")
 	flags.StringVar(&o.tlsMinVersion, "tls-min-version", "1.2", "lowest TLS `VERSION` of the eviction webhook, 1.2 or 1.3")
 	flags.StringSliceVar(&o.tlsCipherSuites, "tls-cipher-suites", nil, "IANA `NAMES` of the webhook's TLS 1.2 cipher suites, comma-separated (default: Go's)")
+	cmd.MarkFlagsMutuallyExclusive("namespaces", "server-role") // that watches RoleBindings in all namespaces
 	return cmd
 }
 
@@ -106,5 +108,8 @@ func (o *options) run(cmd *cobra.Command, factory cmdutil.Factory) error {
 	ctrllog.SetLogger(libraries)
 	o.Logger = logger
 	logger.Info("controlling", "cluster", cluster.String(), "namespace", o.Namespace, "address", o.GuardListen, "metrics", o.MetricsListen, "version", factory.Version)
+	if o.Namespaces != "" {
+		logger.Info("managing only the control planes of some namespaces", "namespaces", o.Namespaces.Names())
+	}
 	return controlplane.Run(ctx, cluster.Config, o.Options)
 }

@@ -36,6 +36,9 @@ func (c runner) Override(ctx context.Context, node string, o quorum.Override) er
 				consequences = append(consequences, m.Name+" can now be evicted although "+reason)
 			}
 		}
+		if cluster.Groups[i].OutOfScope {
+			consequences = append(consequences, "the controller may not delete the pods of "+name+"; if its PodDisruptionBudget denies the eviction, delete the member's pod yourself")
+		}
 	}
 	var review authenticationv1.SelfSubjectReview
 	if err := c.Client.Create(ctx, &review); err != nil {

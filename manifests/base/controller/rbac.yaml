@@ -5,37 +5,61 @@ metadata:
   name: kubevirt-redfish-controller
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 rules:
-  # The custom resources. patch sets the finalizer.
+  # Control planes. patch sets the finalizer.
   - apiGroups: [kubevirt-redfish.io]
-    resources: [virtualizedcontrolplanes, hostmaintenances]
-    verbs: [get, list, watch, patch]
+    resources: [virtualizedcontrolplanes, virtualizedcontrolplanes/status]
+    verbs: [patch]
   - apiGroups: [kubevirt-redfish.io]
-    resources: [virtualizedcontrolplanes/status, virtualizedcontrolplanes/finalizers, hostmaintenances/status]
+    resources: [virtualizedcontrolplanes/status, virtualizedcontrolplanes/finalizers]
     verbs: [update]
+  # Their objects. VMIs are deleted only for pending or single members.
+  - apiGroups: [kubevirt.io]
+    resources: [virtualmachines]
+    verbs: [create, patch, delete]
+  - apiGroups: [kubevirt.io]
+    resources: [virtualmachineinstances]
+    verbs: [delete]
+  - apiGroups: [cdi.kubevirt.io]
+    resources: [datavolumes]
+    verbs: [create, delete]
+  - apiGroups: [policy]
+    resources: [poddisruptionbudgets]
+    verbs: [create, patch, delete] # OpenShift requires delete to set an owner reference
+  # The members' disks. claim-policy.yaml limits patch to metadata.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [patch]
+  # BMC credentials and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [get, create, patch, delete]
+  # delete is for members that the quorum rule lets go although their PodDisruptionBudget does not, such as guests without
+  # an agent. patch adds tolerations to a pending member that two drains wait for. pod-policy.yaml denies other changes.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [delete, patch]
+  # The guard and drains must see every control plane, even if the controller is limited to some namespaces.
+  - apiGroups: [kubevirt-redfish.io]
+    resources: [virtualizedcontrolplanes]
+    verbs: [get, list, watch]
+  - apiGroups: [kubevirt.io]
+    resources: [virtualmachines]
+    verbs: [get, list, watch]
+  - apiGroups: [kubevirt.io]
+    resources: [virtualmachineinstances]
+    verbs: [list, watch]
+  - apiGroups: [cdi.kubevirt.io]
+    resources: [datavolumes]
+    verbs: [get, list, watch]
+  - apiGroups: [policy]
+    resources: [poddisruptionbudgets]
+    verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [pods, persistentvolumeclaims]
+    verbs: [get, list, watch]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, patch]
-  # A control plane's objects. VMIs are deleted only for pending or single members.
-  - apiGroups: [kubevirt.io]
-    resources: [virtualmachines]
-    verbs: [get, list, watch, create, patch, delete]
-  - apiGroups: [kubevirt.io]
-    resources: [virtualmachineinstances]
-    verbs: [list, watch, delete]
-  - apiGroups: [cdi.kubevirt.io]
-    resources: [datavolumes]
-    verbs: [get, list, watch, create, delete]
-  - apiGroups: [policy]
-    resources: [poddisruptionbudgets]
-    verbs: [list, watch, create, patch, delete] # OpenShift requires delete to set an owner reference
-  # BMC credentials and target kubeconfigs, read by name from the control plane's namespace.
-  - apiGroups: [""]
-    resources: [secrets]
-    verbs: [get, create]
-  # Generated BMC Secrets. secret-policy.yaml denies these verbs on all others.
-  - apiGroups: [""]
-    resources: [secrets]
-    verbs: [patch, delete]
   # The namespace is the second owner of a control plane's objects, which outlive the deletion of the CRD.
   - apiGroups: [""]
     resources: [namespaces]
@@ -57,28 +81,19 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [list, watch]
-  # The members' launcher pods and disks. claim-policy.yaml limits patch to metadata.
-  - apiGroups: [""]
-    resources: [pods]
-    verbs: [get, list, watch]
-  - apiGroups: [""]
-    resources: [persistentvolumeclaims]
+  # Drains, and detection of other operators' drains. A node has pods of any namespace.
+  - apiGroups: [kubevirt-redfish.io]
+    resources: [hostmaintenances]
     verbs: [get, list, watch, patch]
-  # Drains, and detection of other operators' drains.
+  - apiGroups: [kubevirt-redfish.io]
+    resources: [hostmaintenances/status]
+    verbs: [update]
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, list, watch, patch]
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
-  # Members that the quorum rule lets go although their PodDisruptionBudget does not, such as guests without an agent.
-  - apiGroups: [""]
-    resources: [pods]
-    verbs: [delete]
-  # Tolerations for a pending member that two drains wait for. pod-policy.yaml denies other changes.
-  - apiGroups: [""]
-    resources: [pods]
-    verbs: [patch]
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [list]
@@ -90,6 +105,47 @@ rules:
     resources: [validatingwebhookconfigurations]
     resourceNames: [kubevirt-redfish-guard]
     verbs: [get, patch]
+---
+# Bound in each namespace of a controller that is limited to some. Otherwise the role above has these rules.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: kubevirt-redfish-controller-namespace
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+rules:
+  # Control planes. patch sets the finalizer.
+  - apiGroups: [kubevirt-redfish.io]
+    resources: [virtualizedcontrolplanes, virtualizedcontrolplanes/status]
+    verbs: [patch]
+  - apiGroups: [kubevirt-redfish.io]
+    resources: [virtualizedcontrolplanes/status, virtualizedcontrolplanes/finalizers]
+    verbs: [update]
+  # Their objects. VMIs are deleted only for pending or single members.
+  - apiGroups: [kubevirt.io]
+    resources: [virtualmachines]
+    verbs: [create, patch, delete]
+  - apiGroups: [kubevirt.io]
+    resources: [virtualmachineinstances]
+    verbs: [delete]
+  - apiGroups: [cdi.kubevirt.io]
+    resources: [datavolumes]
+    verbs: [create, delete]
+  - apiGroups: [policy]
+    resources: [poddisruptionbudgets]
+    verbs: [create, patch, delete] # OpenShift requires delete to set an owner reference
+  # The members' disks. claim-policy.yaml limits patch to metadata.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [patch]
+  # BMC credentials and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [get, create, patch, delete]
+  # delete is for members that the quorum rule lets go although their PodDisruptionBudget does not, such as guests without
+  # an agent. patch adds tolerations to a pending member that two drains wait for. pod-policy.yaml denies other changes.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [delete, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -110,11 +166,11 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [kubevirt-redfish-bmc-credentials]
-    verbs: [list, watch, patch]
+    verbs: [get, list, watch, patch]
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [kubevirt-redfish-guard]
-    verbs: [update]
+    verbs: [get, update]
   # Leader election with its Events, and the Leases that serialize maintenance and evictions.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -129,6 +185,10 @@ rules:
     verbs: [get, list, watch, update]
   - apiGroups: [""]
     resources: [events]
+    verbs: [create]
+  # The two Secrets above. RBAC cannot limit create to names.
+  - apiGroups: [""]
+    resources: [secrets]
     verbs: [create]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -30,9 +30,6 @@ rules:
   - apiGroups: [kubevirt-redfish.io]
     resources: [virtualizedcontrolplanes]
     verbs: [list]
-  - apiGroups: [kubevirt-redfish.io]
-    resources: [virtualizedcontrolplanes/status]
-    verbs: [patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -5,37 +5,31 @@ metadata:
   name: kubevirt-redfish-controller
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 rules:
-  # The custom resources. patch sets the finalizer.
+  {{- if not .Values.controller.namespaces }}
+  {{- include "kubevirt-redfish.controllerNamespaceRules" . | nindent 2 }}
+  {{- end }}
+  # The guard and drains must see every control plane, even if the controller is limited to some namespaces.
   - apiGroups: [kubevirt-redfish.io]
-    resources: [virtualizedcontrolplanes, hostmaintenances]
-    verbs: [get, list, watch, patch]
-  - apiGroups: [kubevirt-redfish.io]
-    resources: [virtualizedcontrolplanes/status, virtualizedcontrolplanes/finalizers, hostmaintenances/status]
-    verbs: [update]
+    resources: [virtualizedcontrolplanes]
+    verbs: [get, list, watch]
+  - apiGroups: [kubevirt.io]
+    resources: [virtualmachines]
+    verbs: [get, list, watch]
+  - apiGroups: [kubevirt.io]
+    resources: [virtualmachineinstances]
+    verbs: [list, watch]
+  - apiGroups: [cdi.kubevirt.io]
+    resources: [datavolumes]
+    verbs: [get, list, watch]
+  - apiGroups: [policy]
+    resources: [poddisruptionbudgets]
+    verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [pods, persistentvolumeclaims]
+    verbs: [get, list, watch]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, patch]
-  # A control plane's objects. VMIs are deleted only for pending or single members.
-  - apiGroups: [kubevirt.io]
-    resources: [virtualmachines]
-    verbs: [get, list, watch, create, patch, delete]
-  - apiGroups: [kubevirt.io]
-    resources: [virtualmachineinstances]
-    verbs: [list, watch, delete]
-  - apiGroups: [cdi.kubevirt.io]
-    resources: [datavolumes]
-    verbs: [get, list, watch, create, delete]
-  - apiGroups: [policy]
-    resources: [poddisruptionbudgets]
-    verbs: [list, watch, create, patch, delete] # OpenShift requires delete to set an owner reference
-  # BMC credentials and target kubeconfigs, read by name from the control plane's namespace.
-  - apiGroups: [""]
-    resources: [secrets]
-    verbs: [get, create]
-  # Generated BMC Secrets. secret-policy.yaml denies these verbs on all others.
-  - apiGroups: [""]
-    resources: [secrets]
-    verbs: [patch, delete]
   # The namespace is the second owner of a control plane's objects, which outlive the deletion of the CRD.
   - apiGroups: [""]
     resources: [namespaces]
@@ -57,28 +51,19 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [list, watch]
-  # The members' launcher pods and disks. claim-policy.yaml limits patch to metadata.
-  - apiGroups: [""]
-    resources: [pods]
-    verbs: [get, list, watch]
-  - apiGroups: [""]
-    resources: [persistentvolumeclaims]
+  # Drains, and detection of other operators' drains. A node has pods of any namespace.
+  - apiGroups: [kubevirt-redfish.io]
+    resources: [hostmaintenances]
     verbs: [get, list, watch, patch]
-  # Drains, and detection of other operators' drains.
+  - apiGroups: [kubevirt-redfish.io]
+    resources: [hostmaintenances/status]
+    verbs: [update]
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, list, watch, patch]
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
-  # Members that the quorum rule lets go although their PodDisruptionBudget does not, such as guests without an agent.
-  - apiGroups: [""]
-    resources: [pods]
-    verbs: [delete]
-  # Tolerations for a pending member that two drains wait for. pod-policy.yaml denies other changes.
-  - apiGroups: [""]
-    resources: [pods]
-    verbs: [patch]
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [list]
@@ -100,6 +85,15 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kubevirt
 subjects:
   - {kind: ServiceAccount, name: kubevirt-redfish-controller, namespace: {{ toYaml .Release.Namespace }}}
 ---
+# Bound in each namespace of a controller that is limited to some. Otherwise the role above has these rules.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: kubevirt-redfish-controller-namespace
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+rules:
+  {{- include "kubevirt-redfish.controllerNamespaceRules" . | nindent 2 }}
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -110,11 +104,11 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [kubevirt-redfish-bmc-credentials]
-    verbs: [list, watch, patch]
+    verbs: [get, list, watch, patch]
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [kubevirt-redfish-guard]
-    verbs: [update]
+    verbs: [get, update]
   # Leader election with its Events, and the Leases that serialize maintenance and evictions.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -129,6 +123,10 @@ rules:
     verbs: [get, list, watch, update]
   - apiGroups: [""]
     resources: [events]
+    verbs: [create]
+  # The two Secrets above. RBAC cannot limit create to names.
+  - apiGroups: [""]
+    resources: [secrets]
     verbs: [create]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

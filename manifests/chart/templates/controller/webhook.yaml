@@ -14,6 +14,7 @@ webhooks:
       - {apiGroups: [kubevirt-redfish.io], apiVersions: [v1alpha1], resources: [virtualizedcontrolplanes], operations: [DELETE]}
       - {apiGroups: [""], apiVersions: [v1], resources: [namespaces, pods], operations: [DELETE]}
       - {apiGroups: [apiextensions.k8s.io], apiVersions: [v1], resources: [customresourcedefinitions], operations: [DELETE]}
+      - {apiGroups: [rbac.authorization.k8s.io], apiVersions: [v1], resources: [rolebindings], operations: [DELETE]}
     matchConditions:
       - name: launcher # an Eviction does not carry its pod's labels
         expression: request.kind.kind != 'Eviction' || request.name.startsWith('virt-launcher-')
@@ -30,6 +31,8 @@ webhooks:
         expression: request.resource.resource != 'virtualizedcontrolplanes' || oldObject.?spec.?deletionProtection.orValue(false)
       - name: own-crd
         expression: request.resource.resource != 'customresourcedefinitions' || oldObject.metadata.name.endsWith('.kubevirt-redfish.io')
+      - name: own-binding # a limited controller needs it to finalize the control planes of a deleted namespace
+        expression: request.resource.resource != 'rolebindings' || oldObject.metadata.name == 'kubevirt-redfish-controller-namespace'
     failurePolicy: Ignore
     timeoutSeconds: 10
     sideEffects: NoneOnDryRun

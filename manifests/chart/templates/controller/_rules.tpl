@@ -1,0 +1,36 @@
+{{/* What the controller may do only in the namespaces whose control planes it manages. */}}
+{{- define "kubevirt-redfish.controllerNamespaceRules" -}}
+# Control planes. patch sets the finalizer.
+- apiGroups: [kubevirt-redfish.io]
+  resources: [virtualizedcontrolplanes, virtualizedcontrolplanes/status]
+  verbs: [patch]
+- apiGroups: [kubevirt-redfish.io]
+  resources: [virtualizedcontrolplanes/status, virtualizedcontrolplanes/finalizers]
+  verbs: [update]
+# Their objects. VMIs are deleted only for pending or single members.
+- apiGroups: [kubevirt.io]
+  resources: [virtualmachines]
+  verbs: [create, patch, delete]
+- apiGroups: [kubevirt.io]
+  resources: [virtualmachineinstances]
+  verbs: [delete]
+- apiGroups: [cdi.kubevirt.io]
+  resources: [datavolumes]
+  verbs: [create, delete]
+- apiGroups: [policy]
+  resources: [poddisruptionbudgets]
+  verbs: [create, patch, delete] # OpenShift requires delete to set an owner reference
+# The members' disks. claim-policy.yaml limits patch to metadata.
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  verbs: [patch]
+# BMC credentials and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
+- apiGroups: [""]
+  resources: [secrets]
+  verbs: [get, create, patch, delete]
+# delete is for members that the quorum rule lets go although their PodDisruptionBudget does not, such as guests without
+# an agent. patch adds tolerations to a pending member that two drains wait for. pod-policy.yaml denies other changes.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [delete, patch]
+{{- end }}
