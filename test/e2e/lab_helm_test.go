@@ -51,6 +51,7 @@ func TestLabHelmInstallUpgradeAndUninstallKeepVMsRunning(t *testing.T) {
 	t.Log("install")
 	r.install(t)
 	r.vm = r.machines.createTestVM(t, "master-0", enabledVM())
+	require.NotContains(t, readSecret(t, releaseNamespace, "kubevirt-redfish-admin"), "password", "the server generates it")
 	r.runPods(t)
 	first := r.credentials(t)
 	r.login(t, first)
@@ -68,6 +69,8 @@ func TestLabHelmInstallUpgradeAndUninstallKeepVMsRunning(t *testing.T) {
 	t.Log("upgrade")
 	r.stopPods(t)
 	routeGuard(t, `{"url": null, "service": {"namespace": "`+releaseNamespace+`", "name": "`+guardName+`"}}`) // as Helm left it
+	runHelm(t, releaseNamespace, "upgrade", releaseName, chartDir, "--reuse-values")
+	runHelm(t, releaseNamespace, "rollback", releaseName, "1") // to a revision from before the password existed
 	runHelm(t, releaseNamespace, "upgrade", releaseName, chartDir, "--reuse-values", "--set", "image.tag=next")
 	require.Equal(t, caBundle, guardCABundle(t), "without it, evictions bypass the guard")
 	r.runPods(t)
