@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,8 +17,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 )
 
-// doctor runs the command with only the permissions of its shipped roles. It returns the results that did not pass.
+// doctor returns the problems other than the broad permissions of manifests/base.
 func (e *env) doctor() preflight.Report {
+	e.Helper()
+	return slices.DeleteFunc(e.allOfDoctor(), func(r preflight.Result) bool {
+		return r.Status == preflight.Warning && strings.Contains(r.Fix, "add the component manifests/components/")
+	})
+}
+
+// allOfDoctor runs the command with only the permissions of its shipped roles. It returns the results that did not pass.
+func (e *env) allOfDoctor() preflight.Report {
 	e.Helper()
 	p := e2e.Run(e.TB, nil, "doctor", "--kubeconfig", e.kubeconfig, "--as", "doctor", "--strict", "-o", "json")
 	status := p.Exit(e.TB)
@@ -74,12 +83,14 @@ func TestDoctorFindsFaultsAndItsCommandsFixThem(t *testing.T) {
 		})
 	}
 	passes()
+	require.Regexp(t, "kubectl delete --ignore-not-found clusterrolebinding kubevirt-redfish-binding", e.allOfDoctor()[0].Fix)
 	require.Regexp(t, "(?s)NotChecked +server: Permission denied.*NotChecked +guard", e.run(1, "doctor", "--as", "nobody"))
 
 	const remove = ` --type=json -p '[{"op": "remove", "path": "%s"}]'`
 	for _, fault := range []struct{ check, plant string }{
 		{"server-rbac", "kubectl patch clusterrole kubevirt-redfish-role" + fmt.Sprintf(remove, "/rules/0")},
 		{"server-rbac", "kubectl delete clusterrolebinding kubevirt-redfish-binding"},
+		{"server-scope", "kubectl create rolebinding stray -n default --clusterrole kubevirt-redfish-console --serviceaccount kubevirt-redfish:kubevirt-redfish"},
 		{"crds", "kubectl patch crd hostmaintenances.kubevirt-redfish.io" + fmt.Sprintf(remove, "/spec/versions/0/additionalPrinterColumns")},
 		{"guard", "kubectl patch validatingwebhookconfiguration kubevirt-redfish-guard" + fmt.Sprintf(remove, "/webhooks/0/rules/0")},
 		{"bmc-url", "kubectl create ingress doctor -n kubevirt-redfish --rule='redfish.example.com/*=kubevirt-redfish:redfish,tls=kubevirt-redfish-tls'"},

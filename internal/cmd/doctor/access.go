@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"context"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 	authorizationv1 "k8s.io/api/authorization/v1"
@@ -25,32 +26,53 @@ func (in *installation) denied(ctx context.Context, account, namespace string, p
 			return nil, err
 		}
 	}
-	allowed := make([]bool, len(permissions))
+	answers := make([]authorizationv1.SubjectAccessReviewStatus, len(permissions))
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallelReviews)
 	for i, p := range permissions {
 		var known bool
-		if allowed[i], known = in.reviews[access{p, account, namespace}]; !known {
-			group.Go(func() (err error) { allowed[i], err = in.review(ctx, access{p, account, namespace}); return err })
+		if answers[i], known = in.reviews[access{p, account, namespace}]; !known {
+			group.Go(func() (err error) { answers[i], err = in.review(ctx, access{p, account, namespace}); return err })
 		}
 	}
 	if err := group.Wait(); err != nil {
 		return nil, err
 	}
 	for i, p := range permissions {
-		if in.reviews[access{p, account, namespace}] = allowed[i]; !allowed[i] {
+		if in.reviews[access{p, account, namespace}] = answers[i]; !answers[i].Allowed {
 			denied = append(denied, p)
 		}
 	}
 	return denied, nil
 }
 
-func (in *installation) review(ctx context.Context, a access) (bool, error) {
-	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
-		User:               "system:serviceaccount:" + in.namespace + ":" + a.account,
-		Groups:             []string{"system:serviceaccounts", "system:serviceaccounts:" + in.namespace, "system:authenticated"},
-		ResourceAttributes: a.In(a.namespace),
-	}}
+// granted returns the permissions that a ServiceAccount has cluster-wide or, given a namespace, only there.
+func (in *installation) granted(ctx context.Context, account, namespace string, permissions []permission.Permission) (granted []access, err error) {
+	if namespace != "" {
+		if permissions, err = in.denied(ctx, account, "", permissions); err != nil {
+			return nil, err
+		}
+	}
+	denied, err := in.denied(ctx, account, namespace, permissions)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range permissions {
+		if !slices.Contains(denied, p) {
+			granted = append(granted, access{p, account, namespace})
+		}
+	}
+	return granted, nil
+}
+
+// identity returns a ServiceAccount as the API server authenticates it.
+func (in *installation) identity(account string) (user string, groups []string) {
+	return "system:serviceaccount:" + in.namespace + ":" + account, []string{"system:serviceaccounts", "system:serviceaccounts:" + in.namespace, "system:authenticated"}
+}
+
+func (in *installation) review(ctx context.Context, a access) (authorizationv1.SubjectAccessReviewStatus, error) {
+	user, groups := in.identity(a.account)
+	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{User: user, Groups: groups, ResourceAttributes: a.In(a.namespace)}}
 	err := in.client.Create(ctx, review)
-	return review.Status.Allowed, err
+	return review.Status, err
 }

@@ -3,6 +3,11 @@ package doctor
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 )
@@ -35,8 +40,29 @@ func (in *installation) checkBMCURL(context.Context) report {
 	case serverTLS != u.UsesTLS():
 		right := entry{host: u.Hostname(), port: u.URL("").Port(), termination: direct}.url(serverTLS)
 		return report{failed.Because("Installers get the BMC address %s, but server.tls.enabled is %t.", u, serverTLS).WithFix(in.setBMCURL(right))}
+	default:
+		if r := in.checkServicePort(u); len(r) > 0 {
+			return r
+		}
 	}
 	return report{passed.Because("Installers get the BMC address %s.", u)}
+}
+
+// checkServicePort compares an in-cluster address with the server's Service of that name.
+func (in *installation) checkServicePort(u bmc.Service) report {
+	port := u.URL("").Port()
+	if port == "" {
+		port = map[bool]string{true: "443", false: "80"}[u.UsesTLS()]
+	}
+	matches := func(p corev1.ServicePort) bool { return strconv.Itoa(int(p.Port)) == port }
+	for _, s := range in.exposure.services {
+		if !strings.HasPrefix(u.Hostname(), s.Name+"."+s.Namespace+".") || len(s.Spec.Ports) == 0 || slices.ContainsFunc(s.Spec.Ports, matches) {
+			continue
+		}
+		right := entry{host: u.Hostname(), port: strconv.Itoa(int(s.Spec.Ports[0].Port)), termination: direct}.url(u.UsesTLS())
+		return report{failed.Because("Installers get the BMC address %s, but Service %s has no port %s.", u, s.Name, port).WithFix(in.setBMCURL(right))}
+	}
+	return nil
 }
 
 // setBMCURL returns a command that appends the flag, which overrides an earlier one.

@@ -43,6 +43,15 @@ var (
 		configKey: configWith("authentication: {users: [{username: admin, password: {file: /app/tls/password}, chassis: [site]}]}"),
 		serverKey: serverWith(mountedConfig, configVolumes), "Secret ~/given": data("password", []byte(password)),
 	}
+	generating        = objects{serverKey: serverWith(mountedConfig+", args: [serve, --admin-password-secret=admin]", configVolumes)}
+	bindingController = objects{
+		controllerKey: controllerWith("--bmc-url=https://" + host + ", --server-role=" + membersRole),
+		"ClusterRole /binder": `rules: [{apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [create, list, watch, delete]},
+  {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [bind], resourceNames: [` + membersRole + `]}]`,
+		"ClusterRoleBinding /binder":       bindingTo(controllerName, "binder"),
+		policyKind + " /" + bindingsPolicy: "{}",
+		policyKind + "Binding /any-name":   "spec: {policyName: " + bindingsPolicy + ", validationActions: [Audit, Deny]}",
+	}
 	withCA       = objects{configKey: configWith("datavolume: {cert_config_map: ca}")}
 	consolesOn   = objects{configKey: configWith("console: {enabled: true}")}
 	withConsoles = consolesOn.and(objects{"RoleBinding site/console": strings.Replace(bindSite, "-role", "-console", 1)})
@@ -77,6 +86,12 @@ func TestSoundInstallationsPass(t *testing.T) {
 		"only control planes":       {configKey: configWith("chassis: null")},
 		"CA bundle":                 withCA.and(objects{"ConfigMap site/ca": fmt.Sprintf("data: {ca.crt: %q}", ca)}),
 		"own modes without profile": {"StorageProfile /fast": gone, configKey: configWith("datavolume: {access_mode: ReadWriteOnce}")},
+		"importer off":              noImporter.and(objects{configKey: configWith("datavolume: {builtin_importer: false}")}),
+		"another importer tag":      oldCDI.and(objects{configKey: configWith("datavolume: {importer_image: 'kubevirt-redfish:v2'}")}),
+		"generated password":        generating.and(objects{"RoleBinding ~/admin": bindingTo(serverName, "secrets"), "ClusterRole /secrets": allows("", "secrets", "'*'")}),
+		"limited controller":        narrow(),
+		"controller binds server":   bindingController,
+		"Service port":              {routeKey: gone, serviceKey: "spec: {ports: [{port: 443}]}", controllerKey: controllerWith("--bmc-url=https://" + serviceHost)},
 		"CDI without a schema":      noImporter.and(objects{cdiCRDKey: "spec: {versions: [{name: v1beta1, schema: {openAPIV3Schema: {x-kubernetes-preserve-unknown-fields: true}}}]}"}),
 		"new CDI, no importer":      noImporter.and(objects{cdiCRDKey: sound[cdiCRDKey]}),
 		"downstream CDI version":    {"CDI /cdi": "status: {observedVersion: 4.22.0}"},
@@ -88,9 +103,9 @@ func TestSoundInstallationsPass(t *testing.T) {
 		t.Run(name, func(t *testing.T) { require.Empty(t, problems(newCluster(changes).run(t))) })
 	}
 	require.Equal(t, []preflight.Check{
-		"server", "controller", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "kubevirt", "cdi", "storage", "exposure",
-		"bmc-url", "certificate", "guard", "unverified-https",
-	}, checksOf(newCluster().run(t)))
+		"server", "controller", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
+		"policies", "kubevirt", "cdi", "storage", "exposure", "bmc-url", "certificate", "guard", "unverified-https",
+	}, checksOf(newCluster().runAll(t)))
 }
 
 func TestLegacyInstallationOnlyWarnsOfPermissionsWithFallbacks(t *testing.T) {
@@ -133,6 +148,17 @@ var faults = map[preflight.Check]map[string]fault{
 	"controller": {
 		"unavailable": {objects{controllerKey: "status: {availableReplicas: 0}"}, failed, "kubevirt-redfish-controller has 0 of 2"},
 		"absent":      {objects{controllerKey: gone, "VirtualizedControlPlane site/prod": "{}"}, failed, "site/prod.*controller.enabled"},
+		"unmanaged":   {narrow().and(objects{"VirtualizedControlPlane other/prod": "{}"}), warning, "does not manage the control planes in namespace other"},
+	},
+	"policies": {
+		"absent":              {objects{policyKind + " /" + importerRole: gone}, warning, "do not exist.*: kubevirt-redfish-importer\\. with Helm"},
+		"unbound":             {objects{policyKind + "Binding /" + importerRole: gone}, warning, "no binding with the action Deny: kubevirt-redfish-importer\\."},
+		"audit only":          {objects{policyKind + "Binding /" + importerRole: "spec: {validationActions: [Warn, Audit]}"}, warning, "rbac.auditOnlyPolicies"},
+		"of an optional role": {objects{"ClusterRole /kubevirt-redfish-maintainer": "{}"}, warning, "do not exist.*: kubevirt-redfish-maintainer"},
+		"for bindings":        {bindingController.and(objects{policyKind + " /" + bindingsPolicy: gone}), warning, bindingsPolicy},
+		"another account": {objects{
+			serverKey: "spec: {template: {spec: {serviceAccountName: mine}}}", "ClusterRole /all": allows("'*'", "'*'", "'*'"), "ClusterRoleBinding /all": bindingTo("mine", "all"),
+		}, warning, "uses the ServiceAccount mine"},
 	},
 	"crds": {
 		"absent":   {objects{planeCRDKey: gone}, failed, "kubectl apply .* manifests/base/crd/kubevirt-redfish.io_virtualizedcontrolplanes.yaml"},
@@ -168,6 +194,7 @@ var faults = map[preflight.Check]map[string]fault{
 		"no virtual media":   {vmRoleWith("{apiGroups: [subresources.kubevirt.io], resources: ['*'], verbs: ['*']}"), failed, "create, patch, delete datavolumes"},
 		"member credentials": {objects{"RoleBinding ~/kubevirt-redfish-own": gone}, failed, "--role=kubevirt-redfish-own"},
 		"no own role":        {serverOnly.and(objects{"Role ~/kubevirt-redfish-own": gone}), warning, "manifests/base/server/own.yaml"},
+		"admin Secret":       {generating, warning, "get, list, watch, update secrets admin.*helm upgrade"},
 		"token reviews":      {objects{configKey: configWith("authentication: {kubernetes: {enabled: true}}")}, failed, "tokenreviews.*manifests/rbac/reviews.yaml"},
 		"consoles": {consolesOn, failed, "in namespace site: get virtualmachineinstances.subresources.kubevirt.io/console;.*" +
 			"kubectl create rolebinding kubevirt-redfish-console-manual -n site --clusterrole=kubevirt-redfish-console"},
@@ -176,9 +203,12 @@ var faults = map[preflight.Check]map[string]fault{
   resources: [virtualmachineinstances/console, virtualmachineinstances/vnc]}]`}), failed, "site: get virtualmachineinstances.subresources.kubevirt.io/vnc/screenshot.*kubectl patch clusterrole"},
 	},
 	"controller-rbac": {
-		"no binding": {objects{"ClusterRoleBinding /kubevirt-redfish-controller": gone}, failed, "cluster-wide.*kubectl create clusterrolebinding"},
-		"empty role": {objects{"Role ~/kubevirt-redfish-controller": "rules: [{apiGroups: [''], resources: ['*'], verbs: ['*']}]"}, failed, "leases.*kubectl patch role .* -n kubevirt-redfish"},
-		"preflight":  {objects{"ClusterRoleBinding /kubevirt-redfish-preflight": gone}, warning, "resourcequotas"},
+		"no binding":       {objects{"ClusterRoleBinding /kubevirt-redfish-controller": gone}, failed, "cluster-wide.*kubectl create clusterrolebinding"},
+		"empty role":       {objects{"Role ~/kubevirt-redfish-controller": "rules: [{apiGroups: [''], resources: ['*'], verbs: ['*']}]"}, failed, "leases.*kubectl patch role .* -n kubevirt-redfish"},
+		"listed namespace": {narrow().and(objects{"RoleBinding site/controller": gone}), failed, "in namespace site.*create rolebinding kubevirt-redfish-controller-namespace -n site"},
+		"absent namespace": {narrow().and(objects{controllerKey: controllerWith("--bmc-url=https://" + host + ", '--namespaces=site,typo'")}), warning, "Namespace typo"},
+		"server binding":   {bindingController.and(objects{"ClusterRoleBinding /binder": gone}), failed, "bind clusterroles.*helm upgrade"},
+		"preflight":        {objects{"ClusterRoleBinding /kubevirt-redfish-preflight": gone}, warning, "resourcequotas"},
 	},
 	"kubevirt": {
 		"absent": {objects{kubeVirtKey: gone}, failed, "not deployed"},
@@ -210,6 +240,7 @@ var faults = map[preflight.Check]map[string]fault{
 		"NodePort": {
 			objects{controllerKey: controllerWith("--leader-elect"), routeKey: gone, serviceKey: "spec: {type: NodePort, ports: [{nodePort: 30443}]}"}, warning, "https://HOST:30443",
 		},
+		"port":    {objects{controllerKey: controllerWith("--leader-elect"), routeKey: gone, serviceKey: "spec: {ports: [{port: 443}]}"}, failed, "no port 8443.*" + serviceHost + ":443"},
 		"invalid": {objects{controllerKey: controllerWith("--bmc-url, 'https://a:" + password + "@b'")}, failed, "form"},
 		"scheme":  {edgeRoute.and(objects{controllerKey: controllerWith("--leader-elect"), routeKey: gone}), failed, "--bmc-url=http://" + serviceHost + ":8443"},
 	},
@@ -243,7 +274,12 @@ var faults = map[preflight.Check]map[string]fault{
 		"no PEM": {withCA.and(objects{"ConfigMap site/ca": "data: {ca.crt: text}"}), failed, "no PEM.*kubectl replace"},
 	},
 	"unverified-https": {
-		"configured": {noImporter.and(objects{configKey: configWith("datavolume: {allow_insecure_tls: true}")}), failed, "allow_insecure_tls.*--clusterrole=kubevirt-redfish-importer"},
+		"configured":     {noImporter.and(objects{configKey: configWith("datavolume: {allow_insecure_tls: true}")}), failed, "allow_insecure_tls.*--clusterrole=kubevirt-redfish-importer"},
+		"importer off":   {oldCDI.and(objects{configKey: configWith("datavolume: {allow_insecure_tls: true, builtin_importer: false}")}), failed, "which is off"},
+		"importer_image": {oldCDI.and(objects{configKey: configWith("datavolume: {importer_image: 'mirror:5000/bmc:v1'}")}), warning, "denied.*importer.image=mirror:5000/bmc:v1"},
+		"server's image": {oldCDI.and(objects{
+			configKey: configWith("datavolume: {allow_insecure_tls: true}"), serverKey: serverWith(mountedConfig+", image: mirror/kubevirt-redfish", configVolumes),
+		}), failed, "they run mirror/kubevirt-redfish.*only the repository kubevirt-redfish"},
 		"on request": {noImporter, warning, "VerifyCertificate"},
 		"pull secret": {oldCDI.and(objects{
 			configKey: configWith("datavolume: {allow_insecure_tls: true}"), serverKey: "spec: {template: {spec: {imagePullSecrets: [{name: s}]}}}",
@@ -298,12 +334,14 @@ func TestUnreachableGuardFails(t *testing.T) {
 // needs lists the checks that cannot pass without reading a kind.
 var needs = map[string][]preflight.Check{
 	"Deployment": {
-		"server", "controller", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "storage", "exposure", "bmc-url", "certificate",
-		"guard", "ca-bundles", "unverified-https",
+		"server", "controller", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
+		"policies", "storage", "exposure", "bmc-url", "certificate", "guard", "ca-bundles", "unverified-https",
 	},
-	"Secret":                  {"configuration", "chassis", "server-rbac", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "unverified-https"},
-	"SubjectAccessReview":     {"server-rbac", "controller-rbac"},
-	"VirtualizedControlPlane": {"server-rbac", "storage"},
+	"Secret":                  {"configuration", "chassis", "server-rbac", "server-scope", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "unverified-https"},
+	"SubjectAccessReview":     {"server-rbac", "controller-rbac", "server-scope", "controller-scope"},
+	"RoleBinding":             {"server-scope", "controller-scope"},
+	policyKind:                {"policies"},
+	"VirtualizedControlPlane": {"server-rbac", "server-scope", "controller-scope", "storage"},
 	"VirtualMachine":          {"chassis"},
 	"Route":                   {"exposure", "bmc-url", "certificate"},
 	"KubeVirt":                {"kubevirt"},
@@ -311,15 +349,15 @@ var needs = map[string][]preflight.Check{
 	"StorageProfile":          {"storage"},
 	"Eviction":                {"guard"},
 	webhookKind:               {"guard"},
-	crdKind:                   {"crds", "unverified-https"},
+	crdKind:                   {"crds", "server-scope", "unverified-https"},
 }
 
 func TestDeniedRequestIsNotCheckedAndOtherFailuresAreErrors(t *testing.T) {
 	for kind, checks := range needs {
 		t.Run(kind, func(t *testing.T) {
-			c := newCluster()
+			c := newCluster(narrow())
 			c.fail[kind] = errForbidden
-			r := c.run(t)
+			r := c.runAll(t)
 			require.Empty(t, r.With(failed, warning))
 			require.Equal(t, checks, checksOf(r.With(preflight.NotChecked)))
 
@@ -334,7 +372,7 @@ func TestInstallationIsFoundUnlessThereAreSeveral(t *testing.T) {
 	other := objects{"Deployment other/kubevirt-redfish": "{" + available + ", spec: {template: {spec: {containers: [{name: c}]}}}}"}
 	require.Contains(t, newCluster(other, objects{serverKey: gone}).run(t)[0].Reason, "Deployment other/kubevirt-redfish has")
 
-	c := newCluster(other).client(t)
+	c := newCluster(narrow(), other).client(t)
 	_, err := Run(t.Context(), c, "", now)
 	require.ErrorContains(t, err, "choose one with --namespace")
 	r, err := Run(t.Context(), c, defaultNamespace, now)

@@ -154,6 +154,8 @@ func keyPair(issuer string, left time.Duration, names ...string) string {
 var apiVersions = map[string]string{
 	"Deployment": "apps/v1", "Route": "route.openshift.io/v1", "Ingress": "networking.k8s.io/v1", "StorageClass": "storage.k8s.io/v1",
 	"KubeVirt": "kubevirt.io/v1", "VirtualMachine": "kubevirt.io/v1", "CDI": "cdi.kubevirt.io/v1beta1", "StorageProfile": "cdi.kubevirt.io/v1beta1",
+	clusterRole: "rbac.authorization.k8s.io/v1", "ClusterRoleBinding": "rbac.authorization.k8s.io/v1",
+	policyKind: "admissionregistration.k8s.io/v1", policyKind + "Binding": "admissionregistration.k8s.io/v1",
 	"RoleBinding": "rbac.authorization.k8s.io/v1", crdKind: "apiextensions.k8s.io/v1", "VirtualizedControlPlane": v1alpha1.GroupVersion.String(),
 }
 
@@ -162,9 +164,15 @@ type cluster struct {
 	objects map[string]*unstructured.Unstructured
 	// fail has the error for all requests about a kind.
 	fail map[string]error
-	// rules maps "user namespace" to the rules of its bindings.
-	rules   map[string][]rbacv1.PolicyRule
+	// rules maps "subject namespace" to the rules of its bindings.
+	rules   map[string][]boundRules
 	reviews sync.Map
+}
+
+// boundRules come with the reason that the RBAC authorizer gives for them.
+type boundRules struct {
+	rules  []rbacv1.PolicyRule
+	reason string
 }
 
 // newCluster installs manifests/base and applies sound, then the changes.
@@ -198,7 +206,7 @@ func (c *cluster) apply(key, patch string) {
 }
 
 func (c *cluster) resolveBindings(t *testing.T) {
-	c.rules = map[string][]rbacv1.PolicyRule{}
+	c.rules = map[string][]boundRules{}
 	for key, o := range c.objects {
 		var binding rbacv1.RoleBinding
 		var granted rbacv1.Role
@@ -209,9 +217,14 @@ func (c *cluster) resolveBindings(t *testing.T) {
 		if o := c.objects[map[string]string{clusterRole: "ClusterRole /", role: "Role ~/"}[binding.RoleRef.Kind]+binding.RoleRef.Name]; o != nil {
 			require.NoError(t, runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &granted))
 		}
+		name := strings.TrimSuffix(binding.Name+"/"+binding.Namespace, "/")
+		reason := fmt.Sprintf("RBAC: allowed by %s %q of %s %q to somebody", binding.Kind, name, binding.RoleRef.Kind, binding.RoleRef.Name)
 		for _, s := range binding.Subjects {
-			subject := "system:serviceaccount:" + s.Namespace + ":" + s.Name + " " + binding.Namespace
-			c.rules[subject] = append(c.rules[subject], granted.Rules...)
+			subject := s.Name + " " + binding.Namespace
+			if s.Kind == rbacv1.ServiceAccountKind {
+				subject = "system:serviceaccount:" + s.Namespace + ":" + subject
+			}
+			c.rules[subject] = append(c.rules[subject], boundRules{granted.Rules, reason})
 		}
 	}
 }
@@ -220,7 +233,13 @@ func (c *cluster) review(r *authorizationv1.SubjectAccessReview) {
 	a := r.Spec.ResourceAttributes
 	c.reviews.Store(r, a.Namespace)
 	asked := rbacv1.PolicyRule{Verbs: []string{a.Verb}, APIGroups: []string{a.Group}, Resources: []string{strings.TrimSuffix(a.Resource+"/"+a.Subresource, "/")}, ResourceNames: strings.Fields(a.Name)}
-	r.Status.Allowed, _ = validation.Covers(slices.Concat(c.rules[r.Spec.User+" "], c.rules[r.Spec.User+" "+a.Namespace]), []rbacv1.PolicyRule{asked})
+	for _, subject := range append([]string{r.Spec.User}, r.Spec.Groups...) {
+		for _, bound := range slices.Concat(c.rules[subject+" "], c.rules[subject+" "+a.Namespace]) {
+			if covered, _ := validation.Covers(bound.rules, []rbacv1.PolicyRule{asked}); covered {
+				r.Status = authorizationv1.SubjectAccessReviewStatus{Allowed: true, Reason: bound.reason}
+			}
+		}
+	}
 }
 
 var (
@@ -278,8 +297,14 @@ func (readOnly) Patch(context.Context, client.Object, client.Patch, ...client.Pa
 	panic("patch")
 }
 
-// run requires what holds for every report: each problem has a fix, and nothing secret or unprintable is shown.
+// run leaves out the checks for broad permissions, which manifests/base has.
 func (c *cluster) run(t *testing.T) report {
+	t.Helper()
+	return slices.DeleteFunc(c.runAll(t), func(r result) bool { return strings.HasSuffix(string(r.Check), "-scope") })
+}
+
+// runAll requires what holds for every report: each problem has a fix, and nothing secret or unprintable is shown.
+func (c *cluster) runAll(t *testing.T) report {
 	t.Helper()
 	r, err := Run(t.Context(), c.client(t), "", now)
 	require.NoError(t, err)

@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
+	authorizationv1 "k8s.io/api/authorization/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -44,9 +47,12 @@ type installation struct {
 	// planes are the VirtualizedControlPlanes. The server exposes their members even without a chassis.
 	planes    []metav1.PartialObjectMetadata
 	planesErr error
+	// bindings are the RoleBindings of all namespaces.
+	bindings    []rbacv1.RoleBinding
+	bindingsErr error
 
 	// reviews caches the answers of SubjectAccessReviews.
-	reviews map[access]bool
+	reviews map[access]authorizationv1.SubjectAccessReviewStatus
 	// err ends the run.
 	err error
 }
@@ -57,7 +63,7 @@ func readInstallation(ctx context.Context, c client.Client, namespace string, no
 			return nil, err
 		}
 	}
-	in := &installation{client: c, namespace: namespace, now: now, reviews: map[access]bool{}}
+	in := &installation{client: c, namespace: namespace, now: now, reviews: map[access]authorizationv1.SubjectAccessReviewStatus{}}
 	if in.manifests, err = readShipped(); err != nil {
 		return nil, err
 	}
@@ -65,6 +71,9 @@ func readInstallation(ctx context.Context, c client.Client, namespace string, no
 		return nil, err
 	}
 	in.planes, in.planesErr = in.listMetadata(ctx, v1alpha1.GroupVersion.WithKind("VirtualizedControlPlaneList"), "")
+	var bindings rbacv1.RoleBindingList
+	in.bindingsErr = c.List(ctx, &bindings)
+	in.bindings = bindings.Items
 	in.controller, in.controllerErr = in.readWorkload(ctx, controllerName)
 	if in.server, in.serverErr = in.readWorkload(ctx, serverName); in.server == nil {
 		in.serverErr = cmp.Or[error](in.serverErr, blockedBy("server"))
@@ -93,6 +102,24 @@ func (in *installation) listMetadata(ctx context.Context, kind schema.GroupVersi
 	return list.Items, nil
 }
 
+func (in *installation) planeNamespaces() []string {
+	return distinct(in.planes, func(plane metav1.PartialObjectMetadata) string { return plane.Namespace })
+}
+
+// controllerNamespaces returns nothing if there is no controller, or if it is not limited.
+func (in *installation) controllerNamespaces() []string {
+	if in.controller == nil {
+		return nil
+	}
+	return strings.FieldsFunc(strings.Join(in.controller.flags("namespaces"), ","), func(r rune) bool { return r == ',' })
+}
+
+// isManaged is false if the controller is limited to other namespaces.
+func (in *installation) isManaged(namespace string) bool {
+	listed := in.controllerNamespaces()
+	return len(listed) == 0 || slices.Contains(listed, namespace)
+}
+
 // scope is a namespace with exposed VMs, and the import settings of some of them.
 type scope struct{ namespace, storageClass, caBundle string }
 
@@ -102,10 +129,9 @@ func (in *installation) scopes() (scopes []scope, incomplete report) {
 	for _, c := range in.config.Chassis {
 		scopes = append(scopes, scope{c.Namespace, cmp.Or(c.DataVolume.StorageClass, defaults.StorageClass), cmp.Or(c.DataVolume.CertConfigMap, defaults.CertConfigMap)})
 	}
-	for i := range in.planes {
-		plane := &in.planes[i]
-		if !slices.ContainsFunc(scopes, func(s scope) bool { return s.namespace == plane.Namespace }) {
-			scopes = append(scopes, scope{plane.Namespace, defaults.StorageClass, defaults.CertConfigMap})
+	for _, namespace := range in.planeNamespaces() {
+		if in.isManaged(namespace) && !slices.ContainsFunc(scopes, func(s scope) bool { return s.namespace == namespace }) {
+			scopes = append(scopes, scope{namespace, defaults.StorageClass, defaults.CertConfigMap})
 		}
 	}
 	if in.planesErr != nil && (in.controller != nil || in.controllerErr != nil) {

@@ -1,18 +1,22 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 func (in *installation) checkStorage(context.Context) report {
@@ -57,22 +61,38 @@ func (in *installation) checkCABundle(ctx context.Context, key client.ObjectKey)
 	return nil
 }
 
+// cdiSkipsVerification reads the CRD, because distributions renumber CDI's versions.
+func (in *installation) cdiSkipsVerification(ctx context.Context) (bool, error) {
+	crd, err := in.readCRD(ctx, "datavolumes.cdi.kubevirt.io")
+	return err == nil && keepsField(crd, "v1beta1", "spec", "source", "http", "insecureSkipVerify"), err
+}
+
 // checkUnverifiedImports fails only if the configuration skips verification. Otherwise only some requests do.
 func (in *installation) checkUnverifiedImports(ctx context.Context) report {
-	switch crd, err := in.readCRD(ctx, "datavolumes.cdi.kubevirt.io"); {
+	settings := &in.config.DataVolume
+	switch skips, err := in.cdiSkipsVerification(ctx); {
 	case isAbsent(err):
 		return in.notChecked(blockedBy("cdi"))
 	case err != nil:
 		return in.notChecked(err)
-	case keepsField(crd, "v1beta1", "spec", "source", "http", "insecureSkipVerify"): // distributions renumber CDI's versions
+	case skips:
 		return report{passed.Because("CDI can import over HTTPS without verification.")}
+	case settings.BuiltInImporter:
+		return in.checkImporter(ctx)
+	case settings.AllowInsecureTLS:
+		return report{failed.Because("With CDI before 1.66, datavolume.allow_insecure_tls needs the built-in importer, which is off.").
+			WithFix("verify the image servers with datavolume.cert_config_map instead, upgrade CDI, or turn the importer on")}
 	}
+	return report{passed.Because("CDI is older than 1.66 and the built-in importer is off, so HTTPS imports need a verified certificate.")}
+}
+
+func (in *installation) checkImporter(ctx context.Context) report {
 	status, affected := warning, "requests with VerifyCertificate: false need"
 	if in.config.DataVolume.AllowInsecureTLS {
 		status, affected = failed, "datavolume.allow_insecure_tls needs"
 	}
 	grants, incomplete := in.importerGrants()
-	r := in.checkGrants(ctx, grants...)
+	r := append(in.checkGrants(ctx, grants...), in.checkImporterRepository(ctx)...)
 	for i := range r {
 		if r[i].Status == failed {
 			r[i].Status, r[i].Reason = status, fmt.Sprintf("With CDI before 1.66, %s the built-in importer. %s", affected, r[i].Reason)
@@ -85,7 +105,7 @@ func (in *installation) importerGrants() (grants []grant, incomplete report) {
 	namespaces, incomplete := in.vmNamespaces()
 	core := func(p permission.Permission) bool { return p.Group == "" } // it also runs without OpenShift's SCC
 	for _, namespace := range namespaces {
-		grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-importer", namespace: namespace, required: always, only: core})
+		grants = append(grants, grant{to: in.server, kind: clusterRole, role: importerRole, namespace: namespace, required: always, only: core})
 	}
 	if in.config.DataVolume.ImporterImage == "" {
 		ownImage := func(p permission.Permission) bool { return p.Resource == "pods" }
@@ -100,4 +120,26 @@ func (in *installation) checkImporterImage() report {
 	}
 	return report{warning.Because("The built-in importer runs the image %s in the VMs' namespaces, without the server's pull secrets.", in.server.container().Image).
 		WithFix("set datavolume.importer_image to an image that the default ServiceAccount of those namespaces can pull")}
+}
+
+// importerImageKey annotates the importer's role with the image that the admission policy admits.
+const importerImageKey = markers.Prefix + "importer-image"
+
+// repositoryOf drops the tag and digest of an image, as that policy does.
+var repositoryOf = regexp.MustCompile(`^([^/]*/)*[^:@]*`).FindString
+
+func (in *installation) checkImporterRepository(ctx context.Context) report {
+	var live rbacv1.ClusterRole
+	if err := in.client.Get(ctx, client.ObjectKey{Name: importerRole}, &live); isAbsent(err) {
+		return nil
+	} else if err != nil {
+		return in.notChecked(err)
+	}
+	image := cmp.Or(in.config.DataVolume.ImporterImage, in.server.container().Image)
+	admitted, limited := live.Annotations[importerImageKey]
+	if !limited || repositoryOf(image) == repositoryOf(admitted) {
+		return nil
+	}
+	return report{failed.Because("Its pods would be denied: they run %s, but ClusterRole %s admits only the repository %s.", image, importerRole, repositoryOf(admitted)).
+		WithFix(fmt.Sprintf("with Helm, set importer.image=%s; with kustomize, patch the annotation %s of that role to this image", image, importerImageKey))}
 }

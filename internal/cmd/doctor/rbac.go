@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/component-helpers/auth/rbac/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -28,6 +29,18 @@ type grant struct {
 
 const clusterRole, role = "ClusterRole", "Role"
 
+// The server's roles.
+const (
+	vmRole          = "kubevirt-redfish-role"
+	importerRole    = "kubevirt-redfish-importer"
+	consoleRole     = "kubevirt-redfish-console"
+	reviewsRole     = "kubevirt-redfish-reviews"
+	credentialsRole = "kubevirt-redfish-bmc-credentials" //nolint:gosec // a name, not a secret
+	// membersRole combines the first three. The controller binds it if it has serverRoleFlag.
+	membersRole    = "kubevirt-redfish-members"
+	serverRoleFlag = "server-role"
+)
+
 func always(permission.Permission) bool { return true }
 func never(permission.Permission) bool  { return false }
 
@@ -43,27 +56,73 @@ func (in *installation) checkServerRBAC(ctx context.Context) report {
 		{to: in.server, kind: clusterRole, role: "kubevirt-redfish-identity", required: never},
 	}
 	if in.config.Authentication.Kubernetes.Enabled {
-		grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-reviews", required: always})
+		grants = append(grants, grant{to: in.server, kind: clusterRole, role: reviewsRole, required: always})
 	}
 	namespaces, incomplete := in.vmNamespaces()
 	for _, namespace := range namespaces {
-		grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-role", namespace: namespace, required: requiredOnVMs})
+		grants = append(grants, grant{to: in.server, kind: clusterRole, role: vmRole, namespace: namespace, required: requiredOnVMs})
 		if in.config.Console.Enabled {
-			grants = append(grants, grant{to: in.server, kind: clusterRole, role: "kubevirt-redfish-console", namespace: namespace, required: always})
+			grants = append(grants, grant{to: in.server, kind: clusterRole, role: consoleRole, namespace: namespace, required: always})
 		}
 	}
-	return orPassed(append(in.checkGrants(ctx, grants...), incomplete...), "ServiceAccount %s has its permissions.", in.server.serviceAccount())
+	r := slices.Concat(in.checkGrants(ctx, grants...), in.checkAdminSecretAccess(ctx), incomplete)
+	return orPassed(r, "ServiceAccount %s has its permissions.", in.server.serviceAccount())
+}
+
+// checkAdminSecretAccess covers a rule that only the chart has. A missing password fails the check configuration.
+func (in *installation) checkAdminSecretAccess(ctx context.Context) report {
+	name := in.server.flag("admin-password-secret")
+	if name == "" {
+		return nil
+	}
+	rule := rbacv1.PolicyRule{Verbs: []string{"get", "list", "watch", "update"}, APIGroups: []string{""}, Resources: []string{"secrets"}, ResourceNames: []string{name}}
+	return in.checkChartRules(ctx, grant{to: in.server, kind: role, role: "kubevirt-redfish-own", namespace: in.namespace, required: never}, permission.Of(rule))
+}
+
+// checkChartRules is for permissions that the embedded manifests lack.
+func (in *installation) checkChartRules(ctx context.Context, g grant, needed []permission.Permission) report {
+	denied, err := in.denied(ctx, g.to.serviceAccount(), g.namespace, needed)
+	if err != nil {
+		return in.notChecked(err)
+	}
+	if len(denied) == 0 {
+		return nil
+	}
+	return report{g.report(denied).WithFix("run helm upgrade, which restores that role and its binding")}
 }
 
 func (in *installation) checkControllerRBAC(ctx context.Context) report {
 	if in.controller == nil {
 		return nil
 	}
-	return orPassed(in.checkGrants(ctx,
-		grant{to: in.controller, kind: clusterRole, role: controllerName, required: permission.RequiredByController},
+	listed := in.controllerNamespaces()
+	allNamespaces := func(p permission.Permission) bool { return len(listed) == 0 || !permission.PerNamespace(p) }
+	r := in.checkGrants(ctx,
+		grant{to: in.controller, kind: clusterRole, role: controllerName, required: permission.RequiredByController, only: allNamespaces},
 		grant{to: in.controller, kind: role, role: controllerName, namespace: in.namespace, required: permission.RequiredByController},
 		grant{to: in.controller, kind: clusterRole, role: "kubevirt-redfish-preflight", required: never},
-	), "ServiceAccount %s has its permissions.", in.controller.serviceAccount())
+	)
+	for _, namespace := range listed {
+		r = append(r, in.checkControllerNamespace(ctx, namespace)...)
+	}
+	if name := in.controller.flag(serverRoleFlag); name != "" {
+		needed := slices.Concat(createBindings, permission.Of(
+			rbacv1.PolicyRule{Verbs: []string{"bind"}, APIGroups: []string{rbacv1.GroupName}, Resources: []string{"clusterroles"}, ResourceNames: []string{name}},
+			rbacv1.PolicyRule{Verbs: []string{"list", "watch", "delete"}, APIGroups: []string{rbacv1.GroupName}, Resources: []string{"rolebindings"}, ResourceNames: []string{name}},
+		))
+		r = append(r, in.checkChartRules(ctx, grant{to: in.controller, kind: clusterRole, role: "kubevirt-redfish-server-binding", required: always}, needed)...)
+	}
+	return orPassed(r, "ServiceAccount %s has its permissions.", in.controller.serviceAccount())
+}
+
+func (in *installation) checkControllerNamespace(ctx context.Context, namespace string) report {
+	switch err := in.client.Get(ctx, client.ObjectKey{Name: namespace}, &corev1.Namespace{}); {
+	case isAbsent(err):
+		return report{warning.Because("Namespace %s of the controller's --namespaces does not exist.", namespace).WithFix("create it, or remove it from that list")}
+	case err != nil:
+		return in.notChecked(err)
+	}
+	return in.checkGrants(ctx, grant{to: in.controller, kind: clusterRole, role: permission.ControllerNamespaceRole, namespace: namespace, required: permission.RequiredByController})
 }
 
 // checkGrants returns a result for each grant that is incomplete.
@@ -146,6 +205,8 @@ func (g grant) bindCommand() string {
 	binding := fmt.Sprintf("rolebinding %s-manual -n %s", g.role, g.namespace)
 	if g.namespace == "" {
 		binding = fmt.Sprintf("clusterrolebinding %s-manual", g.role)
+	} else if g.role == permission.ControllerNamespaceRole { // the webhook knows this binding by its name
+		binding = fmt.Sprintf("rolebinding %s -n %s", g.role, g.namespace)
 	}
 	return fmt.Sprintf("kubectl create %s --%s=%s --serviceaccount=%s:%s", binding, strings.ToLower(g.kind), g.role, g.to.Namespace, g.to.serviceAccount())
 }

@@ -35,19 +35,28 @@ func (w *workload) pod() *corev1.PodSpec         { return &w.Spec.Template.Spec 
 func (w *workload) container() *corev1.Container { return &w.pod().Containers[w.index] }
 func (w *workload) serviceAccount() string       { return cmp.Or(w.pod().ServiceAccountName, "default") }
 
-// flag returns the last value of a flag, which may have one dash, or "".
-func (w *workload) flag(name string) (value string) {
+// flag returns the last value of a flag, or "".
+func (w *workload) flag(name string) string {
+	values := w.flags(name)
+	if len(values) == 0 {
+		return ""
+	}
+	return values[len(values)-1]
+}
+
+// flags returns all values of a flag, which may have one dash.
+func (w *workload) flags(name string) (values []string) {
 	args := slices.Concat(w.container().Command, w.container().Args)
 	for i, arg := range args {
 		switch key, text, inline := strings.Cut(arg, "="); {
 		case key != "--"+name && key != "-"+name:
 		case inline:
-			value = text
+			values = append(values, text)
 		case i+1 < len(args):
-			value = args[i+1]
+			values = append(values, args[i+1])
 		}
 	}
-	return value
+	return values
 }
 
 func (in *installation) checkServer(ctx context.Context) report {
@@ -64,7 +73,7 @@ func (in *installation) checkServer(ctx context.Context) report {
 func (in *installation) checkController(ctx context.Context) report {
 	switch {
 	case in.controller != nil:
-		return in.checkReplicas(ctx, in.controller)
+		return append(in.checkReplicas(ctx, in.controller), in.checkUnmanagedPlanes()...)
 	case in.planesErr != nil:
 		return in.notChecked(in.planesErr)
 	case len(in.planes) > 0:
@@ -73,6 +82,15 @@ func (in *installation) checkController(ctx context.Context) report {
 			WithFix("set the chart's controller.enabled to true, or apply manifests/base")}
 	}
 	return report{passed.Because("It is not installed, and there is no VirtualizedControlPlane that needs it.")}
+}
+
+func (in *installation) checkUnmanagedPlanes() report {
+	unmanaged := slices.DeleteFunc(in.planeNamespaces(), in.isManaged)
+	if len(unmanaged) == 0 {
+		return nil
+	}
+	return report{warning.Because("The controller does not manage the control planes in %s.", describeNamespaces(unmanaged)).
+		WithFix("delete them, or add their namespaces to the chart's controller.namespaces, or to --namespaces with a binding as in docs/rbac.md")}
 }
 
 func (in *installation) checkReplicas(ctx context.Context, w *workload) report {

@@ -16,6 +16,9 @@ rules:
   - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list]}
   - {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
   - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [get]}
+  # Shows in which namespaces to look for permissions that are broader than needed.
+  - {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [list]}
+  - {apiGroups: [admissionregistration.k8s.io], resources: [validatingadmissionpolicies, validatingadmissionpolicybindings], verbs: [list]}
   - {apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], resourceNames: [kubevirt-redfish-guard], verbs: [get]}
   # A dry run that shows whether the API server reaches the eviction guard. No such pod exists.
   - {apiGroups: [""], resources: [pods/eviction], resourceNames: [virt-launcher-guard-probe], verbs: [create]}
