@@ -11,8 +11,6 @@ import (
 	"slices"
 	"sync"
 	"unicode/utf8"
-
-	"golang.org/x/crypto/bcrypt"
 )
 
 // Errors returned by [Accounts].
@@ -148,7 +146,11 @@ func (a *Accounts) Change(ctx context.Context, name UserName, edit func(*Account
 		if err != nil {
 			return err
 		}
+		wasEnabled := account.isEnabled()
 		edit(&account)
+		if wasEnabled && !account.isEnabled() {
+			account.SessionEpoch++
+		}
 		created[name] = account
 		return account.validate()
 	})
@@ -209,15 +211,16 @@ func CheckLogin(name, password string) error {
 }
 
 // NewPassword hashes a client-set password, queued like a login. It returns the errors of [Authenticator.Authenticate]
-// and bcrypt, or ErrSamePassword if text matches previous.
+// and bcrypt, or ErrSamePassword if text matches previous. That comparison counts as a guess at the account's password,
+// and an address that is locked out skips it.
 func (a *Accounts) NewPassword(r *http.Request, text string, previous Password) (Password, error) {
+	if err := a.checkDiffers(r, text, previous); err != nil {
+		return Password{}, err
+	}
 	if err := a.authenticator.queue.acquire(r.Context(), clientAddr(r)); err != nil {
 		return Password{}, fmt.Errorf("failed to hash password: %w", err)
 	}
 	defer a.authenticator.queue.release()
-	if previous.hash != "" && bcrypt.CompareHashAndPassword([]byte(previous.hash), []byte(text)) == nil {
-		return Password{}, ErrSamePassword
-	}
 	hash, err := HashPassword(text)
 	if err != nil {
 		return Password{}, err
@@ -225,9 +228,29 @@ func (a *Accounts) NewPassword(r *http.Request, text string, previous Password) 
 	return HashedPassword(hash)
 }
 
+// checkDiffers returns ErrSamePassword if text logs in to the account that has the password previous.
+func (a *Accounts) checkDiffers(r *http.Request, text string, previous Password) error {
+	accounts := a.List()
+	i := slices.IndexFunc(accounts, func(account Account) bool { return account.Password == previous })
+	if i < 0 || previous.hash == "" {
+		return nil
+	}
+	name := accounts[i].Name
+	header := basicHeader(string(name), text)
+	v, err := a.authenticator.verifyFresh(r.Context(), &credentials{key: a.authenticator.digester.sum(header), header: header, from: clientAddr(r)})
+	switch {
+	case errors.Is(err, ErrUnauthenticated):
+		return nil
+	case err == nil && v.account.Name == name:
+		return ErrSamePassword
+	default:
+		return err
+	}
+}
+
 // Locked reports whether any client address is locked out of the account.
 func (a *Accounts) Locked(account *Account) bool {
-	return a.authenticator.lockout.hasLocked(account, a.authenticator.now())
+	return a.authenticator.lockout.hasLocked(account.Name, a.authenticator.now())
 }
 
 // Unlock clears the account's lockouts.

@@ -5,11 +5,14 @@
 package auth
 
 import (
+	"context"
 	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/bcrypt"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/connection"
 )
 
 func BenchmarkAuthenticateVerified(b *testing.B) {
@@ -26,11 +29,15 @@ func BenchmarkAuthenticateVerified(b *testing.B) {
 
 func TestVerifiedRequestsDoNotAllocate(t *testing.T) {
 	a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-	r := request(t, "operator1", "pw-A")
-	_, err := a.Authenticate(r)
-	require.NoError(t, err)
-	allocations := testing.AllocsPerRun(1000, func() { _, _ = a.Authenticate(r) })
-	require.Zero(t, allocations)
+	for _, ctx := range []context.Context{t.Context(), connection.WithLogin(t.Context(), nil)} {
+		r := request(t, "operator1", "pw-A").WithContext(ctx)
+		_, err := a.Authenticate(r)
+		require.NoError(t, err)
+		a.lockout.mu.Lock() // nor do they need this
+		allocations := testing.AllocsPerRun(1000, func() { _, _ = a.Authenticate(r) })
+		a.lockout.mu.Unlock()
+		require.Zero(t, allocations)
+	}
 }
 
 func TestSessionRequestsDoNotAllocate(t *testing.T) {

@@ -154,7 +154,10 @@ func (noMachines) Suspect(string)                     {}
 
 // setMachines replaces the per-VM credentials. The store serializes calls to it.
 func (a *Authenticator) setMachines(credentials []MachineCredential) {
-	a.machines.Store(newMachineDirectory(credentials, a.machines.Load()))
+	next := newMachineDirectory(credentials, a.machines.Load())
+	if a.machines.Swap(next) != next {
+		a.sessions.revoke(next.revokes)
+	}
 }
 
 // isActive reports whether the user has an enabled account or a per-VM credential.
@@ -167,8 +170,17 @@ func (a *Authenticator) isActive(user UserName) bool {
 }
 
 // SetDirectory replaces the accounts. Removed users and changed passwords, roles and grants take effect with the next
-// request.
-func (a *Authenticator) SetDirectory(d *Directory) { a.directory.Store(d) }
+// request. Sessions that end this way do not return with the user or the password.
+func (a *Authenticator) SetDirectory(d *Directory) {
+	old := a.directory.Swap(d)
+	a.sessions.revoke(func(l *liveSession) bool { return old.revokes(d, l.User) })
+	for name, account := range d.accounts {
+		// A new password ends a lockout, unless that also protects the passwords of VMs.
+		if account.Password != old.accounts[name].Password && a.machines.Load().users[name] == nil {
+			a.lockout.clear(name)
+		}
+	}
+}
 
 // Authenticate returns the request's principal. It fails with [ErrUnauthenticated], [ErrBusy] or the error of the
 // request's context. An uncached password blocks for a queued bcrypt verification. A session token takes precedence

@@ -282,7 +282,8 @@ func TestFinishedVerificationIsNotRepeated(t *testing.T) {
 	_, err := a.Authenticate(r)
 	require.NoError(t, err)
 	// This request missed the cache just before the verification finished.
-	v, err := a.verifyShared(t.Context(), a.digester.sum(r.Header.Get("Authorization")), &credentials{name: "operator1", password: []byte("pw-A"), from: clientAddr(r)})
+	c := &credentials{key: a.digester.sum(r.Header.Get("Authorization")), name: "operator1", password: []byte("pw-A"), from: clientAddr(r)}
+	v, err := a.verifyShared(t.Context(), c, scope{all: true})
 	require.NoError(t, err)
 	require.Equal(t, UserName("operator1"), v.account.Name)
 	require.EqualValues(t, 1, compares.Load())

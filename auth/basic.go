@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"golang.org/x/crypto/bcrypt"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/connection"
 )
 
 // maxBasicHeader fits the longest name and password in base64.
@@ -30,6 +32,10 @@ func extractAuthorization(h http.Header, prefix string, maxLen int) (string, boo
 		return "", false
 	}
 	return values[0], strings.EqualFold(values[0][:len(prefix)], prefix)
+}
+
+func basicHeader(name, password string) string {
+	return basicPrefix + base64.StdEncoding.EncodeToString([]byte(name+":"+password))
 }
 
 // parseBasic decodes a Basic header. The password may contain colons.
@@ -62,6 +68,8 @@ type loginResult struct {
 	snapshot snapshot
 }
 
+func (v *loginResult) isAccepted() bool { return v.proof != nil || v.account.Name != "" }
+
 func (v *loginResult) principal() Principal {
 	if v.proof != nil {
 		return v.proof.principal
@@ -80,42 +88,73 @@ func (a *Authenticator) verifyBasic(r *http.Request, header string) (Principal, 
 // maxRenewals limits how often one request rereads a credential that keeps changing.
 const maxRenewals = 3
 
-// verify checks a Basic header, and repeats the check after refreshing stale per-VM credentials.
+// verify checks a Basic header, and notes the outcome on the request's connection.
 func (a *Authenticator) verify(r *http.Request, header string) (loginResult, error) {
-	key, machine := a.digester.sum(header), a.targetID(r)
+	c := credentials{key: a.digester.sum(header), header: header, machine: a.targetID(r), from: clientAddr(r)}
+	login := connection.LoginOf(r.Context())
+	c.proved = login.Present(c.key)
+	v, err := a.verifyFresh(r.Context(), &c)
+	if !c.proved {
+		login.Record(c.key, err == nil)
+	}
+	return v, err
+}
+
+// verifyFresh repeats the check after refreshing stale per-VM credentials.
+func (a *Authenticator) verifyFresh(ctx context.Context, c *credentials) (loginResult, error) {
 	for range maxRenewals {
-		v, err := a.verifyCached(r, key, header, machine)
+		v, err := a.verifyCached(ctx, c)
 		if err != nil || v.proof == nil {
 			return v, err
 		}
-		if renewed, err := v.proof.renew(r.Context()); err != nil || !renewed {
+		if renewed, err := v.proof.renew(ctx); err != nil || !renewed {
 			return v, err
 		}
 	}
 	return loginResult{}, ErrBusy
 }
 
-func (a *Authenticator) verifyCached(r *http.Request, key digest, header, machine string) (loginResult, error) {
-	v := loginResult{snapshot: a.snapshot()}
-	if account, ok := a.verified.find(v.snapshot.accounts, key, a.now()); ok {
-		v.account = account
-		return v, nil
+// verifyCached skips the lockout's mutex for a client that cannot be locked out.
+func (a *Authenticator) verifyCached(ctx context.Context, c *credentials) (loginResult, error) {
+	if c.proved || !a.lockout.table.mayHave(c.from) {
+		if v, todo := a.lookUp(c, scope{target: true, all: true}); todo == (scope{}) {
+			return v, nil
+		}
 	}
-	if v.proof = a.proofs.find(v.snapshot.machines, key, header, a.now()); v.proof != nil && v.proof.remaining(machine) == (scope{}) {
-		return v, nil
-	}
-	name, password, ok := parseBasic(header)
-	if !ok {
+	parsed := *c // keeps c on the stack
+	var ok bool
+	if parsed.name, parsed.password, ok = parseBasic(c.header); !ok {
 		return loginResult{}, ErrUnauthenticated
 	}
-	return a.verifyShared(r.Context(), key, &credentials{name, password, header, machine, clientAddr(r)})
+	parsed.wanted = scope{target: c.machine != "" && len(a.machines.Load().users) > 0, all: true}
+	return a.verifyLimited(ctx, &parsed)
+}
+
+// verifyLimited applies the lockout, which does not reveal whether the account or VM exists.
+func (a *Authenticator) verifyLimited(ctx context.Context, c *credentials) (v loginResult, err error) {
+	admitted, err := a.lockout.admit(ctx, c, a.now, func(allowed scope) bool {
+		var todo scope
+		v, todo = a.lookUp(c, allowed)
+		return todo == scope{} && v.isAccepted()
+	})
+	switch {
+	case err != nil:
+		return loginResult{}, err
+	case admitted.cached:
+		return v, nil
+	case admitted.running == nil:
+		return loginResult{}, &LoginError{User: c.name, Locked: true}
+	}
+	defer func() { a.lockout.finish(admitted, c, err == nil || errors.Is(err, ErrUnauthenticated), a.now()) }()
+	return a.verifyShared(ctx, c, admitted.allowed)
 }
 
 // verifyShared runs one verification for concurrent requests with the same credential, client address and target VM.
 // Each address keeps its own place in the queue.
-func (a *Authenticator) verifyShared(ctx context.Context, key digest, c *credentials) (loginResult, error) {
+func (a *Authenticator) verifyShared(ctx context.Context, c *credentials, allowed scope) (loginResult, error) {
+	flight := fmt.Sprintf("%x %s %v %s", c.key, c.from, allowed, c.machine)
 	for {
-		shared := a.flights.DoChan(string(key[:])+c.from.String()+c.machine, func() (any, error) { return a.login(ctx, key, c) })
+		shared := a.flights.DoChan(flight, func() (any, error) { return a.login(ctx, c, allowed) })
 		select {
 		case <-ctx.Done():
 			return loginResult{}, fmt.Errorf("failed to verify credentials: %w", ctx.Err())
@@ -135,74 +174,76 @@ func (a *Authenticator) verifyShared(ctx context.Context, key digest, c *credent
 	}
 }
 
+// credentials is one login attempt.
 type credentials struct {
+	key     digest // of header
+	header  string
+	machine string // the request's target VM, if any
+	from    netip.Addr
+	// proved means that the request's connection has logged in with this header before, so it is no guess.
+	proved bool
+
+	// These are set only after a cache miss.
 	name     UserName
 	password []byte
-	header   string
-	machine  string // the request's target VM, if any
-	from     netip.Addr
-}
-
-// attemptKey returns the lockout key for one VM or, with "", for the user name. Impossibly long names are truncated.
-func (c *credentials) attemptKey(machine string) attemptKey {
-	const maxLen, maxMachineLen = 64, 320
-	return attemptKey{c.name[:min(len(c.name), maxLen)], machine[:min(len(machine), maxMachineLen)], c.from}
+	wanted   scope // what would be compared without a lockout
 }
 
 // login queues and verifies. Only valid credentials are cached, so wrong ones can neither fill the cache nor become
 // cheaper. The error is ErrBusy or ctx's.
-func (a *Authenticator) login(ctx context.Context, key digest, c *credentials) (loginResult, error) {
-	if v, _, done := a.precheck(key, c); done {
+func (a *Authenticator) login(ctx context.Context, c *credentials, allowed scope) (loginResult, error) {
+	if v, todo := a.lookUp(c, allowed); todo == (scope{}) {
 		return v, nil
 	}
 	if err := a.queue.acquire(ctx, c.from); err != nil {
 		return loginResult{}, err
 	}
 	defer a.queue.release()
-	// The credential may have been cached or locked out during the wait.
-	v, todo, done := a.precheck(key, c)
+	// The credential may have been cached during the wait.
+	v, todo := a.lookUp(c, allowed)
 	switch {
-	case done:
-	case v.proof == nil && todo.all && a.verifyAccount(&v, key, c):
+	case todo == scope{}:
+	case v.proof == nil && todo.all && a.verifyAccount(&v, c):
 	default:
-		a.verifyMachineUser(&v, key, c, todo)
+		a.verifyMachineUser(&v, c, todo)
 	}
 	return v, nil
 }
 
-// precheck returns the result if the caches or a lockout decide it, and otherwise what is left to compare. A lockout
-// does not reveal whether the account or VM exists.
-func (a *Authenticator) precheck(key digest, c *credentials) (v loginResult, todo scope, done bool) {
-	now := a.now()
+// lookUp returns what the caches know, and what is left to compare. It uses only entries that a comparison within
+// allowed would confirm, because a hit tells the client as much as that.
+func (a *Authenticator) lookUp(c *credentials, allowed scope) (v loginResult, todo scope) {
 	v.snapshot = a.snapshot()
-	if account, ok := a.verified.find(v.snapshot.accounts, key, now); ok {
-		v.account = account
-		return v, todo, true
+	now := a.now()
+	if allowed.all {
+		if account, ok := a.verified.find(v.snapshot.accounts, c.key, now); ok {
+			v.account = account
+			return v, scope{}
+		}
 	}
-	todo = scope{target: c.machine != "" && len(v.snapshot.machines.users) > 0, all: true}
-	if v.proof = a.proofs.find(v.snapshot.machines, key, c.header, now); v.proof != nil {
-		todo = v.proof.remaining(c.machine)
+	if allowed == (scope{}) && !c.proved {
+		return v, allowed
 	}
-	todo.all = todo.all && !a.lockout.isLocked(c.attemptKey(""), v.snapshot.accounts.accounts[c.name].Password, now)
-	todo.target = todo.target && !a.lockout.isLockedAt(c, now)
-	if todo == (scope{}) && v.proof == nil {
-		v.err = &LoginError{User: c.name, Locked: true}
+	proof := a.proofs.find(v.snapshot.machines, c.key, c.header, now)
+	if proof == nil || !allowed.all && !c.proved && !proof.covers(c.machine) {
+		return v, allowed
 	}
-	return v, todo, todo == scope{}
+	v.proof = proof
+	todo = proof.remaining(c.machine)
+	return v, scope{target: todo.target && allowed.target, all: todo.all && allowed.all}
 }
 
-func (a *Authenticator) verifyAccount(v *loginResult, key digest, c *credentials) bool {
+func (a *Authenticator) verifyAccount(v *loginResult, c *credentials) bool {
 	account, ok := v.snapshot.accounts.login(c, max(v.snapshot.machines.cost, bcrypt.MinCost), a.compare)
 	if !ok {
 		return false
 	}
-	a.lockout.reset(c.attemptKey(""))
-	a.verified.add(key, account, a.now())
+	a.verified.add(c.key, account, a.now())
 	v.account = account
 	return true
 }
 
-func (a *Authenticator) verifyMachineUser(v *loginResult, key digest, c *credentials, todo scope) {
+func (a *Authenticator) verifyMachineUser(v *loginResult, c *credentials, todo scope) {
 	matched := v.snapshot.machines.match(c, todo, a.compare)
 	proof := v.proof
 	if proof == nil && matched != nil {
@@ -214,24 +255,20 @@ func (a *Authenticator) verifyMachineUser(v *loginResult, key digest, c *credent
 	} else {
 		v.err = &LoginError{User: c.name}
 	}
-	a.recordAttempt(v, c, todo)
+	a.recordFailures(v, c, todo)
 	if v.proof != nil {
-		a.proofs.add(key, v.proof, a.now())
+		a.proofs.add(c.key, v.proof, a.now())
 	}
 }
 
-// recordAttempt updates the lockout. Success on one VM does not reset the user name's failures on another.
-func (a *Authenticator) recordAttempt(v *loginResult, c *credentials, todo scope) {
-	if todo.all && v.proof == nil {
-		a.lockout.recordFailure(c.attemptKey(""), v.snapshot.accounts.accounts[c.name].Password, a.now())
+// recordFailures also counts a password that is right for another VM as a failure at the target.
+func (a *Authenticator) recordFailures(v *loginResult, c *credentials, compared scope) {
+	failed := scope{
+		all:    compared.all && v.proof == nil,
+		target: compared.target && (v.proof == nil || !v.proof.covers(c.machine)),
 	}
-	if !todo.target {
-		return
+	a.lockout.recordFailure(c, failed, a.now())
+	if failed.target {
+		a.store.Suspect(c.machine)
 	}
-	if v.proof != nil && v.proof.covers(c.machine) {
-		a.lockout.reset(c.attemptKey(c.machine))
-		return
-	}
-	a.lockout.recordFailureAt(c, a.now())
-	a.store.Suspect(c.machine)
 }

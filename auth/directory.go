@@ -19,6 +19,9 @@ type Account struct {
 	MustChangePassword bool
 	// Configured accounts come from the configuration and can only be changed there.
 	Configured bool
+	// SessionEpoch grows when the account is disabled. Sessions of an earlier epoch are invalid, including any that a
+	// lagging replica has opened since.
+	SessionEpoch uint32
 }
 
 func (a *Account) isEnabled() bool { return !a.Disabled }

@@ -2,11 +2,14 @@ package auth
 
 import (
 	"fmt"
+	"net/netip"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/bcrypt"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/connection"
 )
 
 const (
@@ -61,33 +64,65 @@ func TestLockoutCanEndEarly(t *testing.T) {
 	}
 }
 
-func TestLockoutSparesCachedCredentialsAndSessions(t *testing.T) {
-	a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-	opened := logIn(t, a)
-	r := request(t, "operator1", "pw-A")
-	require.NoError(t, loginFrom(t, a, r.RemoteAddr, "operator1", "pw-A"))
-	for i := range LockoutThreshold {
-		require.Error(t, loginFrom(t, a, r.RemoteAddr, "operator1", fmt.Sprint(i)))
+// onConnection returns a function that sends operator1's passwords over one connection.
+func onConnection(t *testing.T, a *Authenticator) func(password string) error {
+	ctx := connection.WithLogin(t.Context(), nil)
+	return func(password string) error {
+		_, err := a.Authenticate(request(t, "operator1", password).WithContext(ctx))
+		return err
 	}
-	require.True(t, isLocked(a))
-	require.NoError(t, loginFrom(t, a, r.RemoteAddr, "operator1", "pw-A"), "a cached credential still works from that address")
-	_, err := a.Authenticate(withToken(t, opened.Token))
-	require.NoError(t, err)
 }
 
-func TestSuccessfulLoginResetsFailures(t *testing.T) {
-	a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-	for i := range 3 * LockoutThreshold {
-		a.verified.entries.Purge()
-		require.Error(t, loginFrom(t, a, otherClient, "operator1", fmt.Sprint(i)))
-		require.NoError(t, loginFrom(t, a, otherClient, "operator1", "pw-A"))
+func TestLockoutSparesSessionsAndProvedConnections(t *testing.T) {
+	a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashOfA())))
+	opened, kept, proxied := logIn(t, a), onConnection(t, a), onConnection(t, a)
+	require.NoError(t, kept("pw-A"))
+	require.NoError(t, proxied("pw-A"))
+	for i := range LockoutThreshold {
+		require.Error(t, onConnection(t, a)(fmt.Sprint(i)))
 	}
+	require.True(t, isLocked(a))
+	requireSession(t, a, opened, true)
+	require.NoError(t, kept("pw-A"))
+	locked := &LoginError{User: "operator1", Locked: true}
+	require.Equal(t, locked, onConnection(t, a)("pw-A"), "a new connection")
+	require.Equal(t, locked, proxied("wrong"))
+	require.Equal(t, locked, proxied("pw-A"), "a connection that has carried a guess")
+	a.SetDirectory(directory(t))
+	require.Error(t, kept("pw-A"), "a proved connection still needs the account")
+}
+
+func TestProvedConnectionKeepsItsVM(t *testing.T) {
+	a, target := newGuessEnv(t), guessTarget{user: "member", machine: "cp1.member"}
+	ctx := connection.WithLogin(t.Context(), nil)
+	require.NoError(t, target.try(ctx, t, a, attacker, "pw-A"))
+	target.lock(t, a)
+	require.NoError(t, target.try(ctx, t, a, attacker, "pw-A"))
+}
+
+func TestAccountPasswordChangeDoesNotUnlockVMs(t *testing.T) {
+	a, target := newGuessEnv(t), guessTarget{user: "member"}
+	target.lock(t, a)
+	a.SetDirectory(directory(t, Account{Name: "member", Password: plain(t, "new"), Role: ReadOnly}))
+	require.Equal(t, &LoginError{User: "member", Locked: true}, target.try(t.Context(), t, a, attacker, "pw-A"))
 }
 
 func TestAttemptsAreBoundedInMemory(t *testing.T) {
-	l := newLockout()
-	for i := range 3 * maxAttempts {
-		l.recordFailure(attemptKey{name: UserName(fmt.Sprint(i))}, Password{}, time.Now())
+	l, now := newLockout(), time.Now()
+	for i := range 2 * maxAttempts {
+		from := netip.AddrFrom4([4]byte{10, 0, byte(i / 2560), byte(i / 10 % 256)}) //nolint:gosec // below 256
+		l.recordFailure(&credentials{name: UserName(fmt.Sprint(i)), from: from}, scope{all: true}, now)
 	}
-	require.Equal(t, maxAttempts, l.attempts.Len())
+	stored := 0
+	for _, r := range l.table.records.Values() {
+		stored += len(r.attempts)
+	}
+	require.Equal(t, stored, l.table.size)
+	require.LessOrEqual(t, stored, maxAttempts)
+	require.Equal(t, maxAddresses, l.table.records.Len())
+	l.table.sweep(now.Add(LockoutDuration))
+	require.Zero(t, l.table.size)
+	for i := range l.table.buckets {
+		require.Zero(t, l.table.buckets[i].Load(), "every address is back on the path without the mutex")
+	}
 }

@@ -238,7 +238,7 @@ func TestVMCredentialChangesApplyImmediately(t *testing.T) {
 	}
 }
 
-// A lockout prevents the new comparison but does not revoke existing access.
+// A lockout of the user name prevents the new comparison, but not access to the VM in the URI.
 func TestCachedCredentialIsComparedWithNewHashes(t *testing.T) {
 	cred := vmCredential("mine", "admin", hashed(t, "pw-A", bcrypt.MinCost))
 	for name, lock := range map[string]bool{"free": false, "locked out": true} {
@@ -253,7 +253,7 @@ func TestCachedCredentialIsComparedWithNewHashes(t *testing.T) {
 				}
 			}
 			a.store.report([]MachineCredential{cred, vmCredential("new", "admin", hashed(t, "pw-A", bcrypt.MinCost))})
-			visible, ok := a.visibleVMs(t, "admin", "pw-A", "")
+			visible, ok := a.visibleVMs(t, "admin", "pw-A", "cp1.mine")
 			require.True(t, ok)
 			if lock {
 				require.Equal(t, []string{"mine"}, visible)
@@ -327,7 +327,7 @@ func TestSessionTracksVMCredentials(t *testing.T) {
 		{"new VM with a known password", []MachineCredential{two, third, vmCredential("four", "admin", plain(t, "pw-A")), foreign}, []string{"four", "three", "two"}},
 		{"all are gone", []MachineCredential{foreign}, nil},
 		{"the user is gone", nil, nil},
-		{"one is back", []MachineCredential{two}, []string{"two"}},
+		{"one is back, but the session has ended", []MachineCredential{two}, nil},
 	}
 	for _, step := range steps {
 		a.store.report(step.after)

@@ -30,6 +30,8 @@ type Password struct {
 	digest [sha256.Size]byte
 	hash   string
 	cost   int
+	// epoch is set only by [Account.sessionPassword].
+	epoch uint32
 }
 
 // PlainPassword wraps a plaintext password of 1 to 1024 bytes.

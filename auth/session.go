@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
+	"encoding/binary"
 	"maps"
 	"slices"
 	"sync"
@@ -105,6 +106,8 @@ type liveSession struct {
 	verified atomic.Pointer[Password]
 	// lastProof caches a per-VM user's access.
 	lastProof atomic.Pointer[machineProof]
+	// revoked is set until the session has been deleted from the store.
+	revoked atomic.Bool
 }
 
 func newLiveSession(s Session) *liveSession {
@@ -126,6 +129,10 @@ func (l *liveSession) observeUse(used time.Time) {
 }
 
 func (l *liveSession) idle(now time.Time) time.Duration { return now.Sub(time.Unix(0, l.used.Load())) }
+
+func (l *liveSession) isOpen(now time.Time, timeout time.Duration) bool {
+	return l.idle(now) <= timeout && !l.revoked.Load()
+}
 
 func (l *liveSession) isVerified(password *Password) bool {
 	matched := l.verified.Load()
@@ -181,6 +188,9 @@ func computeProof(token string, password *Password) (proof Proof) {
 		mac.Write([]byte(password.hash))
 	} else {
 		mac.Write(password.digest[:])
+	}
+	if password.epoch > 0 { // sessions of earlier releases stay valid
+		mac.Write(binary.BigEndian.AppendUint32(nil, password.epoch))
 	}
 	mac.Sum(proof[:0])
 	return proof

@@ -9,6 +9,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -31,6 +32,8 @@ const (
 	orphanAge = time.Minute
 	// flushTimeout limits how long a hanging store can block logins.
 	flushTimeout = 10 * time.Second
+	// revocationRetry is the pause after a failure to delete revoked sessions.
+	revocationRetry = 10 * time.Second
 )
 
 // SessionOptions configures [Sessions]. The zero value suits a single replica.
@@ -40,7 +43,7 @@ type SessionOptions struct {
 	// Lag is how long to wait for an unknown token that another replica may have just issued; zero with a single
 	// replica.
 	Lag time.Duration
-	// OnError, if set, is called when storing last-use times fails. The write is retried later.
+	// OnError, if set, is called when storing last-use times or revocations fails. The write is retried later.
 	OnError func(error)
 	// Now is the clock; default time.Now.
 	Now func() time.Time
@@ -55,6 +58,8 @@ type Sessions struct {
 	waiter *tokenWaiter
 	// isActive reports whether the user can still log in.
 	isActive func(UserName) bool
+	// revoked tells Run that there are revoked sessions to delete.
+	revoked chan struct{}
 }
 
 // sessionIndex is one immutable set of sessions.
@@ -80,7 +85,7 @@ func NewSessions(o SessionOptions) *Sessions {
 	if o.Rand == nil {
 		o.Rand = rand.Reader
 	}
-	s := &Sessions{SessionOptions: o, waiter: newTokenWaiter(), isActive: func(UserName) bool { return true }}
+	s := &Sessions{SessionOptions: o, waiter: newTokenWaiter(), isActive: func(UserName) bool { return true }, revoked: make(chan struct{}, 1)}
 	s.index.Store(&sessionIndex{timeout: DefaultSessionTimeout, replaced: make(chan struct{})})
 	o.Store.OnChange(s.reindex)
 	return s
@@ -182,19 +187,34 @@ func (s *Sessions) Close(ctx context.Context, id SessionID) error {
 	return s.change(ctx, func(state *SessionState) { delete(state.Sessions, id) })
 }
 
-// CloseAll deletes a user's sessions with at most one store call.
+// CloseAll deletes a user's sessions with one store call, including those that this replica has not seen yet.
 func (s *Sessions) CloseAll(ctx context.Context, user UserName) error {
-	match := func(session *Session) bool { return session.User == user }
-	if !slices.ContainsFunc(s.List(), func(session Session) bool { return match(&session) }) {
-		return nil
-	}
 	return s.change(ctx, func(state *SessionState) {
-		for id, session := range state.Sessions {
-			if match(&session) {
-				delete(state.Sessions, id)
-			}
-		}
+		maps.DeleteFunc(state.Sessions, func(_ SessionID, session Session) bool { return session.User == user })
 	})
+}
+
+// revoke ends the matching sessions on this replica at once, and has Run delete them for all. It does not block.
+func (s *Sessions) revoke(match func(*liveSession) bool) {
+	for _, l := range s.index.Load().byID {
+		if !match(l) {
+			continue
+		}
+		l.revoked.Store(true)
+		select {
+		case s.revoked <- struct{}{}:
+		default: // a signal is already pending
+		}
+	}
+}
+
+func (s *Sessions) hasRevoked() bool {
+	for _, l := range s.index.Load().byID {
+		if l.revoked.Load() {
+			return true
+		}
+	}
+	return false
 }
 
 // List returns the open sessions, sorted by ID.
@@ -202,7 +222,7 @@ func (s *Sessions) List() []Session {
 	index, now := s.index.Load(), s.Now()
 	open := make([]Session, 0, len(index.byID))
 	for _, l := range index.byID {
-		if l.idle(now) <= index.timeout && s.isActive(l.User) {
+		if l.isOpen(now, index.timeout) && s.isActive(l.User) {
 			open = append(open, l.Session)
 		}
 	}
@@ -214,7 +234,7 @@ func (s *Sessions) List() []Session {
 func (s *Sessions) Find(id SessionID) (Session, bool) {
 	index := s.index.Load()
 	l := index.byID[id]
-	if l == nil || l.idle(s.Now()) > index.timeout || !s.isActive(l.User) {
+	if l == nil || !l.isOpen(s.Now(), index.timeout) || !s.isActive(l.User) {
 		return Session{}, false
 	}
 	return l.Session, true
@@ -226,7 +246,7 @@ func (s *Sessions) findByToken(ctx context.Context, token TokenHash) (l *liveSes
 	if l = index.byToken[token]; l == nil && s.Lag > 0 {
 		l, err = s.waiter.await(ctx, s, token)
 	}
-	if l == nil || l.idle(s.Now()) > index.timeout {
+	if l == nil || !l.isOpen(s.Now(), index.timeout) {
 		return nil, err
 	}
 	return l, nil
@@ -239,7 +259,7 @@ func (s *Sessions) change(ctx context.Context, edit func(*SessionState)) error {
 	return nil
 }
 
-// Run stores last-use times and deletes expired sessions until ctx is done.
+// Run stores last-use times and deletes expired and revoked sessions until ctx is done.
 func (s *Sessions) Run(ctx context.Context) {
 	index := s.index.Load()
 	timer := time.NewTimer(index.timeout / writesPerTimeout)
@@ -254,10 +274,15 @@ func (s *Sessions) Run(ctx context.Context) {
 				timer.Reset(current.timeout / writesPerTimeout)
 			}
 			index = current
+		case <-s.revoked:
+			timer.Reset(0)
 		case <-timer.C:
 			timer.Reset(index.timeout / writesPerTimeout)
 			if err := s.flush(ctx); err != nil && ctx.Err() == nil {
 				s.OnError(err)
+			}
+			if s.hasRevoked() {
+				timer.Reset(revocationRetry)
 			}
 		}
 	}
@@ -295,6 +320,9 @@ func (s *Sessions) flush(ctx context.Context) error {
 
 // isRemovable allows a grace period: another replica may have an unwritten use, or an account not yet seen here.
 func (s *Sessions) isRemovable(session *Session, now time.Time) bool {
+	if l := s.index.Load().byID[session.ID]; l != nil && l.revoked.Load() {
+		return true
+	}
 	timeout := s.Timeout()
 	return now.Sub(session.Used) > timeout+timeout/writesPerTimeout || now.Sub(session.Created) > orphanAge && !s.isActive(session.User)
 }

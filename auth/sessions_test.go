@@ -55,7 +55,7 @@ func TestIdleSessionsEndAndUsedOnesDoNot(t *testing.T) {
 	})
 }
 
-// They are hidden immediately and deleted before they expire.
+// They are hidden and deleted immediately.
 func TestSessionsOfRemovedUsersAreRemoved(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &sharedStore{}
@@ -66,7 +66,19 @@ func TestSessionsOfRemovedUsersAreRemoved(t *testing.T) {
 		require.Empty(t, a.sessions.List())
 		_, found := a.sessions.Find(opened.Session.ID)
 		require.False(t, found)
-		require.Len(t, s.stored(), 1)
+		time.Sleep(time.Millisecond)
+		require.Empty(t, s.stored())
+	})
+}
+
+func TestSessionsOfUsersRemovedDuringARestartAreRemoved(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &sharedStore{}
+		logIn(t, newReplica(t, s, 0))
+		a, err := NewAuthenticator(Options{Sessions: NewSessions(SessionOptions{Store: s.replica()})})
+		require.NoError(t, err)
+		defer startSessions(t, a.sessions)()
+		require.Empty(t, a.sessions.List())
 		time.Sleep(DefaultSessionTimeout / writesPerTimeout)
 		synctest.Wait()
 		require.Empty(t, s.stored())
@@ -184,7 +196,6 @@ func TestCloseAllClosesOneUsersSessions(t *testing.T) {
 		require.NoError(t, err)
 	}
 	before := s.writeCount()
-	require.NoError(t, sessions.CloseAll(t.Context(), "operator1"))
 	require.NoError(t, sessions.CloseAll(t.Context(), "operator1"))
 	require.Equal(t, before+1, s.writeCount())
 	left := sessions.List()

@@ -3,7 +3,6 @@ package auth
 import (
 	"context"
 	"crypto/sha256"
-	"encoding/base64"
 	"net/http"
 )
 
@@ -37,7 +36,8 @@ func (a *Authenticator) verifyToken(r *http.Request, token string) (Principal, e
 		return a.verifyMachineToken(r.Context(), l, name, token)
 	}
 	account, known := a.directory.Load().accounts[l.User]
-	if !known || !account.isEnabled() || !l.isVerified(&account.Password) && !l.verify(token, account.Password) {
+	password := account.sessionPassword()
+	if !known || !account.isEnabled() || !l.isVerified(&password) && !l.verify(token, password) {
 		return Principal{}, ErrUnauthenticated
 	}
 	l.used.Store(a.now().UnixNano())
@@ -79,7 +79,7 @@ type Opened struct {
 
 // LogIn verifies credentials like Basic authentication, with the same errors, and creates a session.
 func (a *Authenticator) LogIn(r *http.Request, name, password string) (Opened, error) {
-	header := basicPrefix + base64.StdEncoding.EncodeToString([]byte(name+":"+password))
+	header := basicHeader(name, password)
 	if len(header) > maxBasicHeader {
 		return Opened{}, &LoginError{User: UserName(name)}
 	}
@@ -92,7 +92,7 @@ func (a *Authenticator) LogIn(r *http.Request, name, password string) (Opened, e
 
 func (a *Authenticator) openSession(ctx context.Context, v *loginResult, from string) (Opened, error) {
 	principal := v.principal()
-	passwords := []Password{v.account.Password}
+	passwords := []Password{v.account.sessionPassword()}
 	if v.proof != nil {
 		passwords = v.proof.matched
 	}
@@ -100,6 +100,7 @@ func (a *Authenticator) openSession(ctx context.Context, v *loginResult, from st
 	if err != nil {
 		return Opened{}, err
 	}
+	a.revokeIfStale(session.ID, v)
 	principal.Session = session.ID
 	return Opened{Session: session, Token: token, Who: principal}, nil
 }

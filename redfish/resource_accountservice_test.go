@@ -104,6 +104,10 @@ func TestAccountChangeClosesSessions(t *testing.T) {
 			require.Contains(t, []int{200, 204}, serve(s, request(test.method, createdAccount, "admin", test.body)).Code)
 			require.Equal(t, http.StatusUnauthorized, serve(s, session.request(http.MethodGet, createdAccount, "")).Code)
 			require.Empty(t, opts.Sessions.List())
+			serve(s, post("admin", accounts, newAccount)) // 409 unless it was deleted
+			require.Equal(t, http.StatusOK, serve(s, patchAccount("admin", createdAccount, `{"Enabled":true}`)).Code)
+			require.Equal(t, http.StatusUnauthorized, serve(s, session.request(http.MethodGet, createdAccount, "")).Code, "it does not come back")
+			require.Empty(t, opts.Sessions.List())
 		})
 	}
 }

@@ -30,7 +30,7 @@ type authStack struct {
 // only configured accounts exist.
 func (s *server) newAuthStack(h *hostingCluster) (*authStack, error) {
 	options := auth.SessionOptions{Store: s.sessions, OnError: func(err error) {
-		s.logger.Warn("failed to store session last-use times; will retry", "err", err)
+		s.logger.Warn("failed to update stored sessions; will retry", "err", err)
 	}}
 	var accountStore auth.AccountStore
 	a := &authStack{}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/connection"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
@@ -60,6 +61,7 @@ func (s *server) openEndpoints(ctx context.Context, h *hostingCluster, running *
 	eps := &endpoints{lifecycle: s.newLifecycle(h)}
 	handler := eps.lifecycle.closeWhenStopping(withForwardedFor(ui.Handler(service), s.config.Server.Proxies()))
 	eps.redfish = &endpoint{listener, newHTTPServer(handler, s.logger)}
+	eps.redfish.server.ConnContext = connection.WithLogin
 	eps.redfish.server.RegisterOnShutdown(service.EndStreams)
 	running.Go(func() { service.Run(ctx) })
 	if certificates != nil {

@@ -61,6 +61,7 @@ type storedAccount struct {
 	Chassis            []auth.ChassisName `json:"chassis"`
 	Disabled           bool               `json:"disabled,omitempty"`
 	MustChangePassword bool               `json:"mustChangePassword,omitempty"`
+	SessionEpoch       uint32             `json:"sessionEpoch,omitempty"`
 }
 
 func decodeAccount(name auth.UserName, value []byte) (auth.Account, bool) {
@@ -71,13 +72,13 @@ func decodeAccount(name auth.UserName, value []byte) (auth.Account, bool) {
 	password, err := auth.HashedPassword(r.Hash)
 	return auth.Account{
 		Name: name, Password: password, Role: r.Role, Grants: auth.NewGrants(r.Chassis...),
-		Disabled: r.Disabled, MustChangePassword: r.MustChangePassword,
+		Disabled: r.Disabled, MustChangePassword: r.MustChangePassword, SessionEpoch: r.SessionEpoch,
 	}, err == nil
 }
 
 func toStoredAccount(a auth.Account) any {
 	return storedAccount{
 		Version: formatVersion, Hash: a.Password.Hash(), Role: a.Role, Chassis: a.Grants.Names(),
-		Disabled: a.Disabled, MustChangePassword: a.MustChangePassword,
+		Disabled: a.Disabled, MustChangePassword: a.MustChangePassword, SessionEpoch: a.SessionEpoch,
 	}
 }

@@ -36,7 +36,7 @@ func sampleAccounts(t *testing.T) map[auth.UserName]auth.Account {
 	require.NoError(t, err)
 	return map[auth.UserName]auth.Account{
 		"everything": {Name: "everything", Password: password, Role: auth.Administrator, Grants: auth.NewGrants(auth.AllChassis)},
-		"a.b_c-d":    {Name: "a.b_c-d", Password: password, Role: auth.ReadOnly, Grants: auth.NewGrants("cp1", "cp2"), Disabled: true, MustChangePassword: true},
+		"a.b_c-d":    {Name: "a.b_c-d", Password: password, Role: auth.ReadOnly, Grants: auth.NewGrants("cp1", "cp2"), Disabled: true, MustChangePassword: true, SessionEpoch: 3},
 	}
 }
 
