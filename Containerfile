@@ -8,6 +8,8 @@ RUN tools/ui/install.sh
 
 FROM docker.io/library/golang:1.26 AS build
 ARG VERSION=unknown
+# The version of Go's FIPS 140-3 module; see docs/tls.md.
+ARG GOFIPS140=off
 WORKDIR /src
 COPY go.mod go.sum go.work ./
 RUN go mod download

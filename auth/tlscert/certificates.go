@@ -32,6 +32,8 @@ type CertificateOptions struct {
 	Clients *ClientCAs
 	// ReadFile reads a PEM file for [FileCertificates]; default os.ReadFile.
 	ReadFile func(path string) ([]byte, error)
+	// Check, if set, can reject a serving certificate, at the start and whenever it is replaced.
+	Check func(leaf *x509.Certificate) error
 }
 
 // Certificates holds the serving certificate. Replacing it does not affect open connections.
@@ -41,6 +43,7 @@ type Certificates struct {
 	load      func(context.Context) (Pair, error)
 	generator *generator // nil for FileCertificates
 	clients   *ClientCAs
+	check     func(*x509.Certificate) error
 	now       func() time.Time
 
 	mu   sync.Mutex // serializes reloads
@@ -78,7 +81,10 @@ func newCertificates(o CertificateOptions) *Certificates {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	c := &Certificates{clients: o.Clients, now: o.Now}
+	if o.Check == nil {
+		o.Check = func(*x509.Certificate) error { return nil }
+	}
+	c := &Certificates{clients: o.Clients, check: o.Check, now: o.Now}
 	c.reload, c.onReload = c.refresh, o.OnReload
 	return c
 }
@@ -102,6 +108,9 @@ func (c *Certificates) setPair(pair Pair) (bool, error) {
 	certificate, err := tls.X509KeyPair(pair.Certificate, pair.Key)
 	if err != nil {
 		return false, fmt.Errorf("invalid TLS key pair: %w", err)
+	}
+	if err := c.check(certificate.Leaf); err != nil {
+		return false, err
 	}
 	c.current.Store(&certificate)
 	c.pair = pair

@@ -163,6 +163,9 @@ func (c *Certificates) validate(leaf *x509.Certificate) error {
 	case !server && len(usages)+len(leaf.UnknownExtKeyUsage) > 0:
 		return &CertificateError{Reason: "The certificate's extended key usage must include server authentication."}
 	}
+	if err := c.check(leaf); err != nil {
+		return &CertificateError{Reason: "The certificate does not fit the configuration: " + err.Error() + "."}
+	}
 	return nil
 }
 

@@ -113,6 +113,29 @@ func TestInvalidCertificatesAreRejected(t *testing.T) {
 	require.NoError(t, c.Replace(t.Context(), []byte("some text before\n"+good)), "rejections do not invalidate the CSR")
 }
 
+func TestCheckRejectsAReplacement(t *testing.T) {
+	store := &memoryStore{}
+	c, err := GeneratedCertificates(t.Context(), store, testNames, CertificateOptions{Check: func(leaf *x509.Certificate) error {
+		if leaf.Subject.CommonName != generatedBy {
+			return errors.New("unusable")
+		}
+		return nil
+	}})
+	require.NoError(t, err)
+	before := servedLeaf(t, c)
+	request, err := c.Request(t.Context(), &csrTemplate, KeyP256)
+	require.NoError(t, err)
+	chain := pki.NewAuthority(t).Sign(t, request, nil)
+	require.Equal(t, &CertificateError{Reason: "The certificate does not fit the configuration: unusable."}, c.Replace(t.Context(), chain))
+
+	unchecked, err := GeneratedCertificates(t.Context(), store, testNames, CertificateOptions{})
+	require.NoError(t, err)
+	require.NoError(t, unchecked.Replace(t.Context(), chain))
+	_, err = c.refresh(t.Context())
+	require.EqualError(t, err, "unusable")
+	require.Equal(t, before, servedLeaf(t, c))
+}
+
 func TestPendingKeysAreBounded(t *testing.T) {
 	ca, store := pki.NewAuthority(t), &memoryStore{}
 	c, err := GeneratedCertificates(t.Context(), store, testNames, CertificateOptions{})

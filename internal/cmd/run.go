@@ -2,6 +2,7 @@ package cmd
 
 import (
 	"context"
+	"crypto/fips140"
 	"errors"
 	"fmt"
 	"io"
@@ -48,6 +49,9 @@ func Run(ctx context.Context, args []string, s Streams, f cmdutil.Factory) int {
 }
 
 func execute(ctx context.Context, args []string, s Streams, f cmdutil.Factory) error {
+	if fips140.Enforced() { // Go would panic at the first use of SHA-1
+		return errors.New("GODEBUG=fips140=only is not supported, because UUIDs and WebSocket handshakes need SHA-1; use fips140=on")
+	}
 	root := newRoot(s, f)
 	root.SetArgs(append([]string{}, args...)) // nil would mean os.Args
 	// Cobra's usage errors are untyped, so treat any error before the command starts as one.

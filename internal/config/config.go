@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/tlspolicy"
 )
 
 // Config is the configuration file. Start from [Default]: the zero value is not valid.
@@ -58,6 +59,16 @@ type TLS struct {
 	ClientAuth   ClientAuth `yaml:"client_auth"`
 	// Hosts are further DNS names and IP addresses for the generated certificate, such as that of a Route.
 	Hosts []string `yaml:"hosts"`
+	// MinVersion is 1.2 or 1.3.
+	MinVersion string `yaml:"min_version"`
+	// CipherSuites are the IANA names of the TLS 1.2 suites; empty means Go's defaults.
+	CipherSuites []string `yaml:"cipher_suites"`
+}
+
+// Policy parses MinVersion and CipherSuites, which must have been validated.
+func (t *TLS) Policy() tlspolicy.Policy {
+	policy, _ := tlspolicy.Parse(t.MinVersion, t.CipherSuites)
+	return policy
 }
 
 // ClientAuth sets whether a client certificate is required when ClientCAFile is set.
@@ -223,7 +234,7 @@ type Metrics struct {
 // Default returns the default configuration.
 func Default() *Config {
 	return &Config{
-		Server:             Server{Host: "0.0.0.0", Port: 8443, TLS: TLS{Enabled: true, ClientAuth: ClientAuthRequired}},
+		Server:             Server{Host: "0.0.0.0", Port: 8443, TLS: TLS{Enabled: true, ClientAuth: ClientAuthRequired, MinVersion: "1.2"}},
 		SystemIDConvention: Legacy,
 		KubeVirt:           KubeVirt{APIVersion: "v1", Timeout: 30},
 		DataVolume: DataVolume{

@@ -76,7 +76,10 @@ func TestEveryKeyInQuotes(t *testing.T) {
 	require.Equal(t, &Config{
 		Server: Server{
 			Host: "::", Port: 9443, TrustedProxies: []string{"10.2.0.0/16"}, TestMode: true,
-			TLS: TLS{Enabled: true, CertFile: "/tls/tls.crt", KeyFile: "/tls/tls.key", ClientCAFile: "/tls/ca.crt", ClientAuth: ClientAuthOptional, Hosts: []string{"bmc.example.test", "192.0.2.7"}},
+			TLS: TLS{
+				Enabled: true, CertFile: "/tls/tls.crt", KeyFile: "/tls/tls.key", ClientCAFile: "/tls/ca.crt", ClientAuth: ClientAuthOptional, Hosts: []string{"bmc.example.test", "192.0.2.7"},
+				MinVersion: "1.2", CipherSuites: []string{"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"},
+			},
 		},
 		SystemIDConvention: Legacy,
 		Console:            Console{Enabled: true, MaxConnections: 20, MaxConnectionsPerUser: 2},
@@ -178,6 +181,8 @@ func TestProblemsNameKeyAndLine(t *testing.T) {
 		"certificate alone":      {minimal + "server: {tls: {cert_file: a}}\n", []string{"server.tls.key_file (line 10): is required with cert_file"}},
 		"key alone":              {minimal + "server:\n  tls:\n    key_file: a\n", []string{"server.tls.cert_file (line 11): is required with key_file"}},
 		"client mode":            {minimal + "server: {tls: {client_ca_file: a, client_auth: maybe}}\n", []string{`server.tls.client_auth (line 10): must be required or optional, not "maybe"`}},
+		"TLS version":            {minimal + "server: {tls: {min_version: 1.1}}\n", []string{`server.tls.min_version (line 10): must be 1.2 or 1.3, not "1.1"`}},
+		"cipher suite":           {minimal + "server: {tls: {cipher_suites: [TLS_RSA_WITH_RC4_128_SHA]}}\n", []string{"server.tls.cipher_suites (line 10): must not include TLS_RSA_WITH_RC4_128_SHA, which is insecure"}},
 		"client CA without TLS":  {minimal + "server: {tls: {enabled: false, client_ca_file: a}}\n", []string{"server.tls.client_ca_file (line 10): has no effect: server.tls.enabled is false"}},
 		"convention":             {minimal + "system_id_convention: new\n", []string{`system_id_convention (line 10): must be legacy or enhanced, not "new"`}},
 		"api version":            {minimal + "kubevirt: {api_version: v2}\n", []string{`kubevirt.api_version (line 10): must be v1, not "v2"`}},

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"errors"
 	"fmt"
 	"net/netip"
 	"regexp"
@@ -11,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/tlspolicy"
 )
 
 var (
@@ -90,6 +92,17 @@ func (t *TLS) validate(p *Problems) {
 	}
 	if t.ClientCAFile != "" && !t.Enabled {
 		p.add("server.tls.client_ca_file", "has no effect: server.tls.enabled is false")
+	}
+	t.validatePolicy(p)
+}
+
+// validatePolicy accepts the keys without TLS too, because the chart also passes them to the controller.
+func (t *TLS) validatePolicy(p *Problems) {
+	_, err := tlspolicy.Parse(t.MinVersion, t.CipherSuites)
+	if errors.Is(err, tlspolicy.ErrVersion) {
+		p.add("server.tls.min_version", "%s", err)
+	} else if err != nil {
+		p.add("server.tls.cipher_suites", "%s", err)
 	}
 }
 

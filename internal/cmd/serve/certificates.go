@@ -3,6 +3,7 @@ package serve
 import (
 	"cmp"
 	"context"
+	"crypto/x509"
 	"fmt"
 	"net"
 	"net/netip"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/tlspolicy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
@@ -43,6 +45,7 @@ func (s *server) startCertificates(ctx context.Context, h *hostingCluster, runni
 	}
 	options := tlscert.CertificateOptions{
 		ReadFile: inputfile.ReadPEM,
+		Check:    keyCheck(s.config.Server.TLS.Policy()),
 		OnReload: onReload("TLS certificate reloaded", "failed to reload TLS certificate; keeping the previous one"),
 	}
 	if file := s.config.Server.TLS.ClientCAFile; file != "" {
@@ -69,6 +72,16 @@ func (s *server) startCertificates(ctx context.Context, h *hostingCluster, runni
 		return float64(leaf.NotAfter.Unix())
 	}))
 	return certificates, nil
+}
+
+// keyCheck rejects a certificate that the configured cipher suites cannot use.
+func keyCheck(policy tlspolicy.Policy) func(*x509.Certificate) error {
+	return func(leaf *x509.Certificate) error {
+		if err := policy.CheckKey(leaf.PublicKeyAlgorithm); err != nil {
+			return fmt.Errorf("cipher_suites %w", err)
+		}
+		return nil
+	}
 }
 
 func (s *server) loadCertificates(ctx context.Context, h *hostingCluster, o tlscert.CertificateOptions, running *sync.WaitGroup) (*tlscert.Certificates, error) {

@@ -66,6 +66,7 @@ func (s *server) openEndpoints(ctx context.Context, h *hostingCluster, running *
 	running.Go(func() { service.Run(ctx) })
 	if certificates != nil {
 		eps.redfish.server.TLSConfig = certificates.TLSConfig()
+		s.config.Server.TLS.Policy().Apply(eps.redfish.server.TLSConfig)
 	}
 	if listener, err = listen(ctx, s.config.Metrics.Listen, metricsSetting); err != nil {
 		return nil, errors.Join(err, eps.redfish.listener.Close())

@@ -10,6 +10,8 @@ server:
     client_ca_file: "/tls/ca.crt"
     hosts: ["bmc.example.test", "192.0.2.7"]
     client_auth: "optional"
+    min_version: "1.2"
+    cipher_suites: ["TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"]
   trusted_proxies: ["10.2.0.0/16"]
   test_mode: "True"
 system_id_convention: "legacy"
