@@ -182,8 +182,11 @@ func (s *Service) terminate(ctx context.Context, id SubscriptionID, reason strin
 	s.Logger.Warn("deleting event subscription", "subscription", id, "reason", reason, "err", err)
 }
 
-// unsubscribe deletes a user's subscriptions with at most one API call.
+// unsubscribe deletes a user's subscriptions with one read, for those made through other replicas, and at most one write.
 func (s *Service) unsubscribe(ctx context.Context, user auth.UserName) error {
+	if err := auth.Refresh(ctx, s.Subscriptions); err != nil {
+		return err
+	}
 	if !slices.ContainsFunc(s.hub.list(), func(sub Subscription) bool { return sub.User == user && !sub.isStream() }) {
 		return nil
 	}

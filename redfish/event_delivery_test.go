@@ -278,6 +278,18 @@ func TestSubscriptionEndsWhenAccessIsRevoked(t *testing.T) {
 	}
 }
 
+func TestSubscriptionDoesNotReturnWithItsAccount(t *testing.T) {
+	s := newPushEnv(t, func(o *redfish.Options) { o.RetryInterval = time.Hour })
+	account := auth.Account{Name: "created", Password: passwordHash(), Role: auth.Administrator, Grants: auth.NewGrants(auth.AllChassis)}
+	require.NoError(t, s.opts.Accounts.Create(t.Context(), account))
+	resp := serve(s, logIn(t, s, "created").request(http.MethodPost, subscriptions, subscriptionBody("")))
+	require.Equal(t, http.StatusCreated, resp.Code, resp.Body)
+	for _, body := range []string{`{"Enabled":false}`, `{"Enabled":true}`} {
+		require.Equal(t, http.StatusOK, serve(s, patchAccount("admin", accounts+"/created", body)).Code)
+	}
+	require.Equal(t, http.StatusNotFound, serve(s, get("admin", resp.Header().Get("Location"))).Code)
+}
+
 // Test events are the exception: the replica that receives one delivers it.
 func TestOnlyTheLeaderDelivers(t *testing.T) {
 	lead := make(chan bool)

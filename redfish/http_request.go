@@ -185,6 +185,9 @@ func (req *request) logRequest() {
 	req.service.metrics.observe(req.route, req.r.Method, req.status, elapsed)
 	log, ctx := req.service.Logger, req.r.Context()
 	from, _, _ := net.SplitHostPort(req.r.RemoteAddr)
+	if req.isOverRefusalLimit(from) {
+		return
+	}
 	access := slog.NewRecord(req.start.Add(elapsed), slog.LevelInfo, AccessRecord, 0) // avoids Logger's caller lookup
 	access.AddAttrs(
 		slog.String("request", req.id[0]), slog.String("method", text.Truncate(req.r.Method, maxShownValue)), slog.String("path", req.displayPath()),

@@ -257,7 +257,8 @@ func patchAccount(req *request) error {
 	})
 }
 
-// changeAccount saves the change. Setting a password or disabling the account closes its sessions.
+// changeAccount saves the change. Setting a password or disabling the account closes its sessions. Disabling it also
+// deletes its subscriptions.
 func (req *request) changeAccount(found *auth.Account, a *accountChange) error {
 	name := found.Name
 	if a.locked != nil {
@@ -274,10 +275,18 @@ func (req *request) changeAccount(found *auth.Account, a *accountChange) error {
 	if err != nil {
 		return accountError(name, err)
 	}
-	if password == nil && (a.enabled == nil || *a.enabled) {
-		return nil
+	if a.enabled != nil && !*a.enabled {
+		return req.endAccess(name)
 	}
-	return req.service.Sessions.CloseAll(req.r.Context(), name)
+	if password != nil {
+		return req.service.Sessions.CloseAll(req.r.Context(), name)
+	}
+	return nil
+}
+
+// endAccess deletes what would otherwise come back with an account of that name.
+func (req *request) endAccess(name auth.UserName) error {
+	return errors.Join(req.service.Sessions.CloseAll(req.r.Context(), name), req.service.unsubscribe(req.r.Context(), name))
 }
 
 func deleteAccount(req *request) error {
@@ -286,7 +295,7 @@ func deleteAccount(req *request) error {
 	if err := req.service.Accounts.Remove(req.r.Context(), name); err != nil {
 		return accountError(name, err)
 	}
-	if err := errors.Join(req.service.Sessions.CloseAll(req.r.Context(), name), req.service.unsubscribe(req.r.Context(), name)); err != nil {
+	if err := req.endAccess(name); err != nil {
 		return err
 	}
 	req.sendNoContent()

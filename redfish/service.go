@@ -75,6 +75,7 @@ type Service struct {
 	audits    *auditStore
 	hub       *hub
 	consoles  *consoleRegistry
+	refusals  refusalLog
 }
 
 // New returns a Service.

@@ -1,0 +1,41 @@
+package redfish_test
+
+import (
+	"bytes"
+	"log/slog"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+func TestRefusedLoginsCannotFillTheLog(t *testing.T) {
+	var log bytes.Buffer
+	now, opts := testTime, options(newBackend())
+	opts.Logger, opts.Now = slog.New(slog.NewJSONHandler(&log, nil)), func() time.Time { return now }
+	s := redfish.New(opts)
+	count := func(text string) int { return strings.Count(log.String(), text) }
+	guess := func(user string) {
+		require.Equal(t, http.StatusUnauthorized, serve(s, basicRequest(user, "wrong", http.MethodGet, node0, "")).Code)
+	}
+	for range 300 {
+		guess("operator")
+	}
+	require.Equal(t, auth.LockoutThreshold+100, count(`"msg":"request"`))
+	require.Equal(t, 100, count("locked out"))
+	require.Equal(t, 1, count("too many unauthenticated requests"))
+
+	log.Reset()
+	require.Equal(t, http.StatusUnauthorized, serve(s, get("", node0)).Code)
+	require.Empty(t, log.String())
+	guess("reader")
+	require.Equal(t, 1, count("wrong credentials"), "a checked password is always logged")
+	now = now.Add(time.Minute)
+	require.Equal(t, http.StatusUnauthorized, serve(s, get("", node0)).Code)
+	require.Equal(t, 2, count(`"msg":"request"`))
+}
