@@ -24,7 +24,7 @@ func TestRefusedLoginsCannotFillTheLog(t *testing.T) {
 		require.Equal(t, http.StatusUnauthorized, serve(s, basicRequest(user, "wrong", http.MethodGet, node0, "")).Code)
 	}
 	for range 300 {
-		guess("operator")
+		guess("nobody1")
 	}
 	require.Equal(t, auth.LockoutThreshold+100, count(`"msg":"request"`))
 	require.Equal(t, 100, count("locked out"))
@@ -33,7 +33,7 @@ func TestRefusedLoginsCannotFillTheLog(t *testing.T) {
 	log.Reset()
 	require.Equal(t, http.StatusUnauthorized, serve(s, get("", node0)).Code)
 	require.Empty(t, log.String())
-	guess("reader")
+	guess("nobody2")
 	require.Equal(t, 1, count("wrong credentials"), "a checked password is always logged")
 	now = now.Add(time.Minute)
 	require.Equal(t, http.StatusUnauthorized, serve(s, get("", node0)).Code)
