@@ -6,13 +6,14 @@ import (
 	"context"
 	"crypto/sha256"
 	"net"
-	"sync/atomic"
+	"sync"
 )
 
 // Login is the state of one connection. A nil Login has proved nothing.
 type Login struct {
-	proved atomic.Pointer[[sha256.Size]byte]
-	failed atomic.Bool
+	mu     sync.Mutex
+	proved [sha256.Size]byte // zero for none
+	failed bool
 }
 
 type loginKey struct{}
@@ -34,21 +35,23 @@ func (l *Login) Present(digest [sha256.Size]byte) bool {
 	if l == nil {
 		return false
 	}
-	if proved := l.proved.Load(); proved != nil && *proved == digest {
-		return !l.failed.Load()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.proved != digest {
+		clear(l.proved[:])
+		return false
 	}
-	l.proved.Store(nil)
-	return false
+	return !l.failed
 }
 
 // Record notes the outcome for a credential that was not yet proved. After one failure the connection proves nothing
 // again, so it gives a stranger at most one uncounted guess.
 func (l *Login) Record(digest [sha256.Size]byte, accepted bool) {
-	switch {
-	case l == nil:
-	case !accepted:
-		l.failed.Store(true)
-	case !l.failed.Load():
-		l.proved.Store(new(digest))
+	if l == nil {
+		return
 	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.proved = digest
+	l.failed = l.failed || !accepted
 }
