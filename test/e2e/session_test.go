@@ -238,6 +238,31 @@ func TestLaggingReplicaChangesWhatAnotherHasJustCreated(t *testing.T) {
 	}
 }
 
+func TestLaggingReplicaDisablesAnAccountForGood(t *testing.T) {
+	t.Parallel()
+	products, c := startReplicas(t, 1)
+	c.Wrap = func(next http.RoundTripper) http.RoundTripper { return secretsUnwatched{next} }
+	a, lagging := products[0], Start(t, c)
+	create := func(header http.Header, path string, body map[string]any) http.Header {
+		created := a.Send(t, header, "POST "+path, body)
+		require.Equal(t, http.StatusCreated, created.Status, created.Text)
+		return created.Header
+	}
+	create(BasicHeader(Admin), accountsURI, map[string]any{"UserName": "made", "Password": Password, "RoleId": "Administrator"})
+	session := create(nil, sessionsURI, map[string]any{"UserName": "made", "Password": Password})
+	subscription := create(BasicHeader("made"), "/redfish/v1/EventService/Subscriptions", map[string]any{"Destination": "http://127.0.0.1:1/events", "Protocol": "Redfish"})
+	for _, enabled := range []bool{false, true} {
+		changed := lagging.Do(t, Admin, http.MethodPatch, accountsURI+"/made", map[string]any{"Enabled": enabled})
+		require.Equal(t, http.StatusOK, changed.Status, changed.Text)
+	}
+	poll.Until(t, func() bool {
+		return a.Do(t, Admin, http.MethodGet, session.Get("Location"), nil).Status == http.StatusNotFound &&
+			a.Do(t, Admin, http.MethodGet, subscription.Get("Location"), nil).Status == http.StatusNotFound &&
+			a.Do(t, "made", http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK
+	}, waitTimeout, 100*time.Millisecond)
+	require.Equal(t, http.StatusUnauthorized, a.Send(t, http.Header{"X-Auth-Token": session["X-Auth-Token"]}, "GET "+sessionsURI, nil).Status)
+}
+
 // secretsUnwatched blocks the watches of Secrets.
 type secretsUnwatched struct{ next http.RoundTripper }
 
