@@ -73,7 +73,7 @@ func (e *env) limitControllerRole() (listed *env) {
 
 func TestLimitedControllerManagesItsNamespacesAndStillGuardsTheOthers(t *testing.T) {
 	e := newEnv(t)
-	outside := e.createPlane("cp", installedSpec)
+	outside := e.createHealthyPlane("cp")
 	outside.waitManaged()
 	require.Zero(t, e.controller.Terminate(t))
 	listed := e.limitControllerRole()
