@@ -22,4 +22,9 @@ func TestLabShippedRoleCreatesEvents(t *testing.T) {
 	p.Stop()
 	require.Equal(t, want, redfishEvents(t, s.kube, s.virt, s.Name, "node-0"))
 	require.Empty(t, p.Log.Records(permissionDeniedMessage))
+
+	restarted := s.Serve(t)
+	eventually(t, "the audit log is restored from the Events", func() bool {
+		return len(logEntries(t, restarted, Admin, "/redfish/v1/Managers/"+id+"/LogServices/Audit")) == len(want)
+	})
 }

@@ -29,6 +29,8 @@ const (
 	maxFileGrowth      = 5
 	maxHeapGrowthKiB   = 3072
 	maxHeapGrowthRatio = 0.05
+	// The simulator's Events never expire, so the second half can fill half of the cache of 20,000 accepted changes.
+	maxAuditGrowthKiB = 10_000 * 480 >> 10
 )
 
 // TestSoak has two halves. The second repeats VMs of the first, so the replica has no new state to keep, and must end
@@ -69,7 +71,7 @@ func TestSoak(t *testing.T) {
 	require.Less(t, e.counts.get(failedFlows)*10, e.counts.get(completedFlows), "too many flows have failed")
 	require.LessOrEqual(t, end.goroutines, middle.goroutines+maxGoroutineGrowth, "goroutines leak")
 	require.LessOrEqual(t, end.files, middle.files+maxFileGrowth, "file descriptors leak")
-	require.LessOrEqual(t, end.heapKiB, middle.heapKiB+maxHeapGrowthKiB+int(maxHeapGrowthRatio*float64(middle.heapKiB)), "memory leaks")
+	require.LessOrEqual(t, end.heapKiB, middle.heapKiB+maxHeapGrowthKiB+maxAuditGrowthKiB+int(maxHeapGrowthRatio*float64(middle.heapKiB)), "memory leaks")
 }
 
 // runClients runs flows and faults for half the duration. The first wrong result ends the test, once the other flows
