@@ -44,7 +44,7 @@ func recordStream(t *testing.T, p *Product, header http.Header) (readUntil func(
 	require.NoError(t, err)
 	r.Header = header.Clone()
 	r.Header.Set("Accept", "text/event-stream")
-	response, err := (&http.Client{Transport: p.Client().Transport, Timeout: waitTimeout}).Do(r) //nolint:bodyclose // in the cleanup
+	response, err := (&http.Client{Transport: p.Client().Transport, Timeout: waitTimeout}).Do(r)
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = response.Body.Close() })
 	return func(last string) string {
