@@ -24,7 +24,6 @@ func TestNothingAssumesTheNamespace(t *testing.T) {
 		require.NoError(t, err)
 		require.NotRegexp(t, `(?i)namespace(":"|: | == ')kubevirt-redfish|serviceaccount:kubevirt-redfish|kubevirt-redfish\.kubevirt-redfish`, string(text), key)
 	}
-	require.Contains(t, all.get(t, "ValidatingAdmissionPolicy/kubevirt-redfish-importer .spec.matchConditions"), "system:serviceaccount:0123:kubevirt-redfish'")
 }
 
 func TestRenderingTwiceGivesTheSameObjects(t *testing.T) {

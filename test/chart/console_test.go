@@ -51,19 +51,25 @@ func TestChartAgreesWithTheConsoleComponent(t *testing.T) {
 	requireChartAgrees(t, overlay, "{existingConfigSecret: kubevirt-redfish-secret, console: {enabled: true}}")
 }
 
-func TestNotesPrintTheAddressOfTheUI(t *testing.T) {
-	// Only helm install prints the notes, and it needs a cluster. So they are rendered as the content of a ConfigMap.
+// renderNotes returns the notes, as a JSON string. Only helm install prints them, and it needs a cluster. So they are rendered as
+// the content of a ConfigMap.
+func renderNotes(t *testing.T, values string) string {
+	t.Helper()
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS(chartDir)))
 	const template = `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "notes"},
 "data": {"text": {{ include (print .Template.BasePath "/NOTES.txt") . | toJson }} } }`
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "templates/notes.yaml"), []byte(template), 0o600))
+	out, log, err := helm(t, values, "template", dir, setImage, "--kube-version=1.30.0", "--show-only=templates/notes.yaml")
+	require.NoError(t, err, log)
+	return out
+}
+
+func TestNotesPrintTheAddressOfTheUI(t *testing.T) {
 	for values, want := range map[string]string{
 		"": "https://localhost:8443/ui/, while that port-forward runs. To add the VMs' screens and serial consoles, set console.enabled=true.",
 		"{expose: {type: Route, host: bmc.example.com}, console: {enabled: true}}": `https://bmc.example.com/ui/.\n`,
 	} {
-		out, log, err := helm(t, values, "template", dir, setImage, "--kube-version=1.30.0", "--show-only=templates/notes.yaml")
-		require.NoError(t, err, log)
-		require.Contains(t, out, "The web UI is at "+want)
+		require.Contains(t, renderNotes(t, values), "The web UI is at "+want)
 	}
 }

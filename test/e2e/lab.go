@@ -150,7 +150,7 @@ func connect(ctx context.Context, kubeconfig string, temporary bool) (*Lab, erro
 	if err := l.reserveSpare(ctx); err != nil {
 		return nil, err
 	}
-	for _, text := range []string{readManifest("machines"), documentedRole} {
+	for _, text := range []string{readManifest("machines"), documentedRole, sharedPolicies()} {
 		if err := l.apply(ctx, text); err != nil {
 			return nil, err
 		}

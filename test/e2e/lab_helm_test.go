@@ -118,11 +118,11 @@ func newRelease(t *testing.T) *release {
 	return r
 }
 
-func runHelm(t *testing.T, namespace string, args ...string) {
+func runHelm(t *testing.T, namespace string, args ...string) string {
 	t.Helper()
 	path, err := helm.Path()
 	require.NoError(t, err)
-	runProgram(t, path, append(args, "--kubeconfig", lab.kubeconfig, "--namespace", namespace)...)
+	return runProgram(t, path, append(args, "--kubeconfig", lab.kubeconfig, "--namespace", namespace)...)
 }
 
 func (r *release) install(t *testing.T) {
@@ -135,8 +135,16 @@ func (r *release) install(t *testing.T) {
 
 func (r *release) runPods(t *testing.T) {
 	t.Helper()
-	r.server = newLocalPod(t, releaseNamespace, "kubevirt-redfish").run(t)
+	r.runPodsOf(t, "")
+}
+
+// runPodsOf runs the pods with another program than this source tree's, unless that is "".
+func (r *release) runPodsOf(t *testing.T, program string) {
+	t.Helper()
+	r.server = newLocalPod(t, releaseNamespace, "kubevirt-redfish")
 	r.controller = newLocalPod(t, releaseNamespace, "kubevirt-redfish-controller")
+	r.server.program, r.controller.program = program, program
+	r.server.run(t)
 	routeGuard(t, `{"service": null, "url": "https://`+r.controller.behind(t, guardName)+`"}`)
 	r.controller.run(t)
 }

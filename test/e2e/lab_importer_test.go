@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	virtv1 "kubevirt.io/api/core/v1"
 
@@ -36,7 +35,7 @@ func (c oldCDI) RoundTrip(r *http.Request) (*http.Response, error) {
 	return c.RoundTripper.RoundTrip(r)
 }
 
-// importerLab is a server that runs its own importer on node-local storage, under the shipped role and admission policy.
+// importerLab is a server that runs its own importer on node-local storage, under the shipped role and admission policies.
 type importerLab struct {
 	*Space
 	product *Product
@@ -46,9 +45,8 @@ type importerLab struct {
 func newImporterLab(t *testing.T) *importerLab {
 	t.Helper()
 	s := NewSpace(t, ShippedRole)
-	rename := strings.NewReplacer("kubevirt-redfish-importer", s.Name, "serviceaccount:kubevirt-redfish", "serviceaccount:"+s.Name)
 	binding := strings.Replace(s.withNamespace(readManifest("importer")), "metadata:\n", "metadata:\n  namespace: "+s.Name+"\n", 1)
-	require.NoError(t, s.apply(t.Context(), rename.Replace(readManifest("importer-role")+"---\n"+binding)))
+	require.NoError(t, s.apply(t.Context(), sharedNames.Replace(binding)))
 	s.waitPermissions(t, authorizationv1.ResourceAttributes{Namespace: s.Name, Verb: "watch", Resource: "pods"})
 	source := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(make([]byte, 1024)) }))
 	t.Cleanup(source.Close)
@@ -57,7 +55,7 @@ func newImporterLab(t *testing.T) *importerLab {
 	return &importerLab{Space: s, image: source.URL + "/a.iso", product: Start(t, Config{
 		Cluster: account, Chassis: []auth.Chassis{{Name: auth.ChassisName(s.Name), Namespace: s.Name}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
-		Media: kubevirt.MediaOptions{StorageClass: "lab-local", Unverified: true, Importer: kubevirt.ImporterOptions{Image: "lab.invalid/importer:1"}},
+		Media: kubevirt.MediaOptions{StorageClass: "lab-local", Unverified: true, Importer: kubevirt.ImporterOptions{Image: "kubevirt-redfish:another-tag"}},
 	})}
 }
 
@@ -129,36 +127,4 @@ func TestLabMediumDoesNotPinAVMToANode(t *testing.T) {
 	require.Equal(t, moved.Name, l.waitRunning(t, "cd").Spec.Volumes[1].DataVolume.Name, "a boot medium is imported again")
 	require.Len(t, l.waitRunning(t, "hdd").Spec.Volumes, 1, "any other medium is given up")
 	require.Contains(t, l.product.Do(t, Admin, http.MethodGet, cdURI(l.Name+".hdd"), nil).Text, "where the VM cannot run")
-}
-
-func TestLabServerCanCreateOnlyImporterPods(t *testing.T) {
-	t.Parallel()
-	l := newImporterLab(t)
-	l.createWithImage(t, "a", vmSpec{})
-	importer := l.finishImport(t, "a")
-	client, err := kubernetes.NewForConfig(l.Account)
-	require.NoError(t, err)
-	create := func(change func(*corev1.PodSpec)) error {
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "kubevirt-redfish-" + strings.Repeat("a", 24)}, Spec: *importer.Spec.DeepCopy()}
-		pod.Spec.Volumes[0].PersistentVolumeClaim.ClaimName = pod.Name
-		change(&pod.Spec)
-		_, err := client.CoreV1().Pods(l.Name).Create(t.Context(), pod, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
-		return err
-	}
-	secret := func(name string) []corev1.EnvVar {
-		selector := &corev1.SecretKeySelector{LocalObjectReference: corev1.LocalObjectReference{Name: name}, Key: "k"}
-		return []corev1.EnvVar{{Name: "A", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: selector}}}
-	}
-	eventually(t, "the policy is in force", func() bool { return create(func(s *corev1.PodSpec) { s.HostPID = true }) != nil })
-	require.NoError(t, create(func(s *corev1.PodSpec) { s.Containers[0].Env = secret(s.Volumes[0].PersistentVolumeClaim.ClaimName) }))
-	for name, change := range map[string]func(*corev1.PodSpec){
-		"token":          func(s *corev1.PodSpec) { s.AutomountServiceAccountToken = new(true) },
-		"host network":   func(s *corev1.PodSpec) { s.HostNetwork = true },
-		"escalation":     func(s *corev1.PodSpec) { s.Containers[0].SecurityContext = nil },
-		"another PVC":    func(s *corev1.PodSpec) { s.Volumes[0].PersistentVolumeClaim.ClaimName = "root" },
-		"another Secret": func(s *corev1.PodSpec) { s.Containers[0].Env = secret("admin") },
-		"init container": func(s *corev1.PodSpec) { s.InitContainers = []corev1.Container{{Name: "x", Image: "x"}} },
-	} {
-		require.ErrorContains(t, create(change), "ValidatingAdmissionPolicy", name)
-	}
 }

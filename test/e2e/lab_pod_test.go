@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
@@ -41,6 +42,8 @@ type localPod struct {
 	*Process
 	podspec.Resolver
 	container *corev1.Container
+	// program replaces the one that is built from this source tree.
+	program string
 }
 
 // newLocalPod waits for a Deployment's rollout and returns one of its pods, which does not run yet.
@@ -120,7 +123,7 @@ func (p *localPod) writeRoot(t *testing.T) string {
 	root := t.TempDir()
 	binary, err := buildBinary()
 	require.NoError(t, err)
-	runProgram(t, "install", "-D", binary, filepath.Join(root, entryPoint))
+	runProgram(t, "install", "-D", cmp.Or(p.program, binary), filepath.Join(root, entryPoint))
 	runProgram(t, "install", "-D", "/etc/hosts", filepath.Join(root, "etc/hosts"))
 	for _, mount := range p.container.VolumeMounts {
 		require.Empty(t, mount.SubPath)

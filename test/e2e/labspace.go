@@ -50,6 +50,24 @@ func readManifest(name string) string {
 	return string(text)
 }
 
+// policiesLabel marks the namespaces in which sharedPolicies apply.
+const policiesLabel = "e2e-policies"
+
+// sharedNames renames cluster-wide objects that tests share, so that other tests can install the product beside them.
+var sharedNames = strings.NewReplacer("name: kubevirt-redfish-", "name: e2e-", "policyName: kubevirt-redfish-", "policyName: e2e-")
+
+// sharedPolicies returns the server's admission policies, and the importer's role that is their parameter. Every server
+// with the shipped role runs under them.
+func sharedPolicies() string {
+	var documents []string
+	for _, name := range []string{"importer-role", "secret-policy", "volume-policy", "vm-policy", "pod-policy"} {
+		documents = append(documents, readManifest(name))
+	}
+	const actions = "  validationActions:"
+	selector := "  matchResources: {namespaceSelector: {matchLabels: {" + policiesLabel + ": enforced}}}\n"
+	return strings.ReplaceAll(sharedNames.Replace(strings.Join(documents, "---\n")), actions, selector+actions)
+}
+
 // Space is one test's namespace on the lab. It holds the VMs and the server's service account.
 type Space struct {
 	*Lab
@@ -96,6 +114,9 @@ func (s *Space) install(t *testing.T) {
 	t.Helper()
 	for _, text := range []string{s.withNamespace(readManifest("serviceaccount")), s.withNamespace(readManifest("own")), s.bindingIn(s.Name)} {
 		require.NoError(t, s.apply(t.Context(), text))
+	}
+	if s.role == ShippedRole {
+		require.NoError(t, s.apply(t.Context(), "{apiVersion: v1, kind: Namespace, metadata: {name: "+s.Name+", labels: {"+policiesLabel+": enforced}}}"))
 	}
 }
 

@@ -1,5 +1,5 @@
-# The BMC server, for VMs in all namespaces. To restrict it, drop bind-cluster.yaml and apply ../../rbac/bind-namespace.yaml
-# and importer.yaml in each namespace. Set the image as ../kustomization.yaml does.
+# The BMC server, for VMs in all namespaces. To restrict it, add ../../components/server-namespaces to your overlay.
+# Set the image as ../kustomization.yaml does.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -8,6 +8,10 @@ resources:
   - machines.yaml
   - importer-role.yaml
   - console-role.yaml
+  - secret-policy.yaml
+  - volume-policy.yaml
+  - vm-policy.yaml
+  - pod-policy.yaml
   - bind-cluster.yaml
   - own.yaml
   - identity.yaml
@@ -17,3 +21,5 @@ resources:
   - service.yaml
   - poddisruptionbudget.yaml
   - networkpolicy.yaml
+configurations:
+  - images.kustomizeconfig

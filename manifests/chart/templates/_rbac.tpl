@@ -6,17 +6,50 @@
 {{- uniq $names | toJson }}
 {{- end }}
 
+{{/* A JSON list of the named namespaces that cannot take a RoleBinding. It is empty if Helm has no cluster to ask. */}}
+{{- define "kubevirt-redfish.missingNamespaces" -}}
+{{- $missing := list }}
+{{- if and (eq (toString .Values.rbac.clusterWide) "auto") (lookup "v1" "Namespace" "" "kube-system") }}
+  {{- range without (include "kubevirt-redfish.namedNamespaces" . | fromJsonArray) .Release.Namespace }}
+    {{- if lookup "v1" "Namespace" "" . | dig "status" "phase" "" | ne "Active" }}{{ $missing = append $missing . }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- toJson $missing }}
+{{- end }}
+
 {{/* Why the server is bound in all namespaces, or nothing if it is not. */}}
 {{- define "kubevirt-redfish.clusterWideReason" -}}
 {{- $mode := toString .Values.rbac.clusterWide }}
+{{- $missing := include "kubevirt-redfish.missingNamespaces" . | fromJsonArray }}
 {{- if eq $mode "true" -}}
 rbac.clusterWide is true
 {{- else if eq $mode "false" }}
 {{- else if .Values.existingConfigSecret -}}
-the chart cannot read the chassis of existingConfigSecret
+the chart cannot read the chassis in existingConfigSecret
+{{- else if and .Release.IsUpgrade (not (lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "kubevirt-redfish-binding")) }}
+  {{- /* Deleting a namespace, or the last entry of a list, must not widen an installation. */}}
+{{- else if $missing -}}
+these namespaces do not exist yet: {{ join ", " $missing }}
 {{- else if not (include "kubevirt-redfish.namedNamespaces" . | fromJsonArray) -}}
 the values name no namespace
 {{- end }}
+{{- end }}
+
+{{/* A JSON list of the namespaces in which the chart binds the server. */}}
+{{- define "kubevirt-redfish.boundNamespaces" -}}
+{{- $names := include "kubevirt-redfish.namedNamespaces" . | fromJsonArray }}
+{{- range include "kubevirt-redfish.missingNamespaces" . | fromJsonArray }}{{ $names = without $names . }}{{ end }}
+{{- /* Helm removes a cluster-wide binding before the new controller runs. Members must stay served meanwhile. */}}
+{{- if and (include "kubevirt-redfish.controllerBindsServer" .) (.Capabilities.APIVersions.Has "kubevirt-redfish.io/v1alpha1/VirtualizedControlPlane") }}
+  {{- range (lookup "kubevirt-redfish.io/v1alpha1" "VirtualizedControlPlane" "" "").items }}
+    {{- $namespace := .metadata.namespace }}
+    {{- $bound := lookup "rbac.authorization.k8s.io/v1" "RoleBinding" $namespace "kubevirt-redfish-members" }}
+    {{- if and (not $bound) (lookup "v1" "Namespace" "" $namespace | dig "status" "phase" "" | eq "Active") }}
+      {{- $names = append $names $namespace }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- include "kubevirt-redfish.clusterWideReason" . | empty | ternary (uniq $names) list | toJson }}
 {{- end }}
 
 {{/* Whether the controller binds the server in the namespace of each control plane. The chart cannot know those. */}}
@@ -28,4 +61,8 @@ the values name no namespace
 {{/* Whether the server may run importer pods. With --reuse-values the value importer may be missing. */}}
 {{- define "kubevirt-redfish.hasImporter" -}}
 {{- if ne (toString (.Values.importer).enabled) "false" }}true{{ end }}
+{{- end }}
+
+{{- define "kubevirt-redfish.importerImage" -}}
+{{- (.Values.importer).image | default ((.Values.config).datavolume).importer_image | default (include "kubevirt-redfish.image" . | fromYaml).image }}
 {{- end }}

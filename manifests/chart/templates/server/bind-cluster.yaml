@@ -1,4 +1,4 @@
-{{- if .Values.rbac.clusterWide }}
+{{- if include "kubevirt-redfish.clusterWideReason" . }}
 # Grants access to VMs in all namespaces, instead of one binding per namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -8,6 +8,7 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kubevirt-redfish-role}
 subjects:
   - {kind: ServiceAccount, name: kubevirt-redfish, namespace: {{ toYaml .Release.Namespace }}}
+{{- if include "kubevirt-redfish.hasImporter" . }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -17,6 +18,7 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kubevirt-redfish-importer}
 subjects:
   - {kind: ServiceAccount, name: kubevirt-redfish, namespace: {{ toYaml .Release.Namespace }}}
+{{- end }}
 {{- if (.Values.console).enabled }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

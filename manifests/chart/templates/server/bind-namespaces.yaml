@@ -1,9 +1,7 @@
-{{- if not .Values.rbac.clusterWide }}
-{{- $namespaces := .Values.namespaces | default list }}
-{{- range (.Values.config).chassis }}{{ $namespaces = append $namespaces (toString .namespace) }}{{ end }}
-{{- $roles := dict "kubevirt-redfish" "kubevirt-redfish-role" "kubevirt-redfish-importer" "kubevirt-redfish-importer" }}
+{{- $roles := dict "kubevirt-redfish" "kubevirt-redfish-role" }}
+{{- if include "kubevirt-redfish.hasImporter" . }}{{ $_ := set $roles "kubevirt-redfish-importer" "kubevirt-redfish-importer" }}{{ end }}
 {{- if (.Values.console).enabled }}{{ $_ := set $roles "kubevirt-redfish-console" "kubevirt-redfish-console" }}{{ end }}
-{{- range $namespace := uniq $namespaces }}
+{{- range $namespace := include "kubevirt-redfish.boundNamespaces" . | fromJsonArray }}
 {{- range $name, $role := $roles }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -15,6 +13,5 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $role }}}
 subjects:
   - {kind: ServiceAccount, name: kubevirt-redfish, namespace: {{ toYaml $.Release.Namespace }}}
-{{- end }}
 {{- end }}
 {{- end }}

@@ -1,0 +1,128 @@
+# Generated from manifests/chart by make generate.
+# Limits the server to the fields of a VM that a BMC needs. With others it could attach any Secret, disk, network, host
+# device or service account token to a guest, or run a sidecar.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: kubevirt-redfish-vms
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: server
+      expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:kubevirt-redfish$')
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [kubevirt.io], apiVersions: ["*"], resources: [virtualmachines, virtualmachines/status], operations: [UPDATE]}
+  variables:
+    # The parts of the VM, before and after the change.
+    - name: parts
+      expression: |-
+        [dyn(oldObject), dyn(object)].map(vm, {
+          'metadata': vm.metadata,
+          'labels': vm.metadata.?labels.orValue({}),
+          'annotations': vm.metadata.?annotations.orValue({}),
+          'spec': vm.spec,
+          'template.metadata': vm.spec.template.?metadata.orValue({}),
+          'template.annotations': vm.spec.template.?metadata.?annotations.orValue({}),
+          'template.spec': vm.spec.template.spec,
+          'domain': vm.spec.template.spec.domain,
+          'chassis': vm.spec.template.spec.domain.?chassis.orValue({}),
+          'cpu': vm.spec.template.spec.domain.?cpu.orValue({}),
+          'devices': vm.spec.template.spec.domain.?devices.orValue({}),
+          'features': vm.spec.template.spec.domain.?features.orValue({}),
+          'firmware': vm.spec.template.spec.domain.?firmware.orValue({}),
+          'status': vm.?status.orValue({})
+        })
+    - {name: before, expression: "variables.parts[0]"}
+    - {name: after, expression: "variables.parts[1]"}
+    # What the server writes in each part. That includes the fields that hold other parts, and the lists that have a
+    # validation below. The names with redfish but without kubevirt-redfish.io are the legacy implementation's.
+    - name: written
+      expression: |-
+        {
+          'metadata': ['labels', 'annotations'],
+          'labels': ['redfish.boot.once', 'importing.redfish/cdrom0', 'power-after-import.redfish'],
+          'annotations':
+            ['boot', 'efi-store', 'hold-off', 'indicator-led', 'installer-boot', 'media-cd', 'media-usb', 'power-on', 'reset-claim',
+              'stopped-run-strategy'].map(name, 'kubevirt-redfish.io/' + name) +
+            ['source.override.enabled', 'source.override.target', 'source.override.mode', 'once.original-config', 'once.vmi-uid',
+              'once.original-reboot-policy'].map(name, 'redfish.boot.' + name) + ['virtual-media.redfish/cdrom0'],
+          'spec': ['runStrategy', 'running', 'template', 'dataVolumeTemplates'],
+          'template.metadata': ['annotations'],
+          'template.annotations': ['kubevirt-redfish.io/boot-record'],
+          'template.spec': ['domain', 'volumes'],
+          'domain': ['chassis', 'cpu', 'devices', 'features', 'firmware', 'rebootPolicy'],
+          'chassis': ['asset'],
+          'devices': ['disks', 'interfaces'],
+          'features': ['smm'],
+          'firmware': ['bootloader'],
+          'status': ['stateChangeRequests'],
+          'interface': ['bootOrder']
+        }
+    # What the API server and the webhooks of KubeVirt, kubemacpool and Harvester change during anybody's update.
+    - name: mutated
+      expression: |-
+        {
+          'metadata': ['generation', 'managedFields'],
+          'annotations': ['kubemacpool.io/transaction-timestamp'],
+          'template.metadata': ['creationTimestamp'],
+          'template.spec': ['affinity', 'architecture', 'terminationGracePeriodSeconds'],
+          'domain': ['machine'],
+          'cpu': ['cores', 'sockets', 'threads'],
+          'features': ['acpi'],
+          'interface': ['macAddress', 'binding', 'bridge', 'masquerade']
+        }
+    # For each part, the changed fields that are in neither table.
+    - name: denied
+      expression: |-
+        variables.after.map(part,
+          (variables.before[part].map(field, field) + variables.after[part].filter(field, !(field in variables.before[part]))).filter(field,
+            variables.before[part][?field] != variables.after[part][?field] &&
+            !(field in variables.written[?part].orValue([])) && !(field in variables.mutated[?part].orValue([]))
+          ).map(field, part + '.' + string(field)).join(', '))
+    - {name: drives, expression: "['kubevirt-redfish-cd', 'kubevirt-redfish-usb']"}
+    - {name: volumes, expression: "variables.parts.map(vm, vm['template.spec'].?volumes.orValue([]))"}
+    - {name: disks, expression: "variables.parts.map(vm, vm['devices'].?disks.orValue([]))"}
+    - {name: interfaces, expression: "variables.parts.map(vm, vm['devices'].?interfaces.orValue([]))"}
+    - name: templates
+      expression: |-
+        variables.parts.map(vm, vm['spec'].?dataVolumeTemplates.orValue([]).map(dv,
+          [dv.spec, dv.metadata.name, dv.metadata.?labels.orValue({}), dv.metadata.?annotations.orValue({})]))
+  validations:
+    - message: the server changes only the power, boot and media settings of a VM
+      messageExpression: |-
+        'the server changes only the power, boot and media settings of a VM, not ' + variables.denied.filter(names, names != '').join(', ')
+      expression: variables.denied.all(names, names == '')
+    # A restore or a clone leaves a volume of another name in a drive, which the server may rewrite as a dataVolume.
+    - message: the server attaches only the volumes of its media
+      expression: |-
+        variables.volumes[1].all(volume, volume in variables.volumes[0] ||
+          volume.name in variables.drives && volume.all(field, field in ['name', 'dataVolume']) && (
+            volume.dataVolume.name.matches('^kubevirt-redfish-[a-z2-7]{24}$') ||
+            variables.volumes[0].exists(old, old.name == volume.name &&
+              volume.dataVolume.name in [old.?dataVolume.?name.orValue(''), old.?persistentVolumeClaim.?claimName.orValue('')])))
+    - message: the server detaches only media
+      expression: variables.volumes[0].all(volume, volume in variables.volumes[1] || volume.name in variables.drives + ['cdrom0'])
+    # The server also lists a disk that KubeVirt would otherwise add by itself.
+    - message: the server changes only the boot order of a VM's disks
+      expression: |-
+        variables.disks[1].all(disk, disk.name in variables.drives ||
+          variables.disks[0].all(old, old.name != disk.name) && disk.all(field, field in ['name', 'bootOrder']) ||
+          variables.disks[0].exists(old, [old, disk].all(one, one.all(field, field == 'bootOrder' || old[?field] == disk[?field]))))
+    - message: the server changes only the boot order of a VM's interfaces
+      expression: |-
+        variables.interfaces[1].all(nic, variables.interfaces[0].exists(old, [old, nic].all(one, one.all(field,
+          old[?field] == nic[?field] || field in variables.written['interface'] || field in variables.mutated['interface']))))
+    # KubeVirt's webhook rewrites the rest of their metadata.
+    - message: the server does not change a VM's dataVolumeTemplates
+      expression: variables.templates[0] == variables.templates[1]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kubevirt-redfish-vms
+  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
+spec:
+  policyName: kubevirt-redfish-vms
+  validationActions: [Deny]

@@ -1,0 +1,76 @@
+# Permission to create any pod would give the server every Secret, service account and node. This limits it to unprivileged
+# importer pods that reach only their own PVC and Secret.
+{{ include "kubevirt-redfish.serverPolicy" "kubevirt-redfish-importer" }}
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE]}
+  variables:
+    - {name: c, expression: "object.spec.containers[0]"}
+  validations:
+    # The label subjects the pod to the next policy.
+    - message: an importer pod has the name of its PVC, the importer's label and one container
+      expression: |-
+        object.metadata.name.matches({{ include "kubevirt-redfish.mediaNames" . }}) &&
+        'kubevirt-redfish.io/claim' in object.metadata.?labels.orValue({}) &&
+        size(object.spec.containers) == 1 && !has(object.spec.initContainers)
+    - message: an importer pod runs only the import command
+      expression: |-
+        variables.c.args[0] == 'import' && dyn(variables.c).all(field, field in ['name', 'image', 'imagePullPolicy', 'args', 'env',
+          'resources', 'securityContext', 'terminationMessagePath', 'terminationMessagePolicy', 'volumeMounts', 'volumeDevices'])
+    - message: an importer pod has no privileges on its node
+      expression: |-
+        !object.spec.?hostNetwork.orValue(false) && !object.spec.?hostPID.orValue(false) && !object.spec.?hostIPC.orValue(false) &&
+        object.spec.securityContext.runAsNonRoot && variables.c.securityContext.?runAsNonRoot.orValue(true) &&
+        !variables.c.securityContext.allowPrivilegeEscalation && !has(variables.c.securityContext.capabilities.add)
+    - message: an importer pod has the default service account, and no priority class of Kubernetes, KubeVirt or a control plane
+      expression: |-
+        object.spec.?serviceAccountName.orValue('default') == 'default' &&
+        !object.spec.?priorityClassName.orValue('').matches('^(system|kubevirt|openshift)-')
+    # Its other volumes are only for the scheduler.
+    - message: an importer pod mounts only its own PVC
+      expression: |-
+        object.spec.volumes.all(v, has(v.persistentVolumeClaim) && (v.name != 'image' || v.persistentVolumeClaim.claimName == object.metadata.name)) &&
+        variables.c.?volumeMounts.orValue([]).all(m, m.name == 'image' && m.mountPath == '/disk') &&
+        variables.c.?volumeDevices.orValue([]).all(d, d.name == 'image' && d.devicePath == '/dev/import')
+    - message: an importer pod reads only its own Secret
+      expression: variables.c.?env.orValue([]).all(e, e.?valueFrom.?secretKeyRef.?name.orValue(object.metadata.name) == object.metadata.name)
+---
+{{ include "kubevirt-redfish.policyBinding" (list . "kubevirt-redfish-importer") }}
+---
+# The image is a parameter, which kustomize can change as it changes the Deployment's. Any tag will do, since old and new
+# servers run together during an upgrade. The API server caches ClusterRoles anyway, and a fault in reading the parameter
+# can affect only pods with the label.
+{{ include "kubevirt-redfish.serverPolicy" "kubevirt-redfish-importer-image" }}
+  paramKind: {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole}
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE]}
+    objectSelector:
+      matchExpressions: [{key: kubevirt-redfish.io/claim, operator: Exists}]
+  variables:
+    - name: repositories
+      expression: |-
+        [string(params.metadata.annotations['kubevirt-redfish.io/importer-image']), string(object.spec.containers[0].image)]
+          .map(image, image.find('^([^/]*/)*[^:@]*'))
+  validations:
+    - message: an importer pod runs only the importer's image
+      messageExpression: |-
+        'an importer pod runs only an image of ' + variables.repositories[0] + '; to change that, set the chart value importer.image'
+      expression: variables.repositories[0] == variables.repositories[1]
+---
+{{ include "kubevirt-redfish.policyBinding" (list . "kubevirt-redfish-importer-image") }}
+  paramRef: {name: kubevirt-redfish-importer, parameterNotFoundAction: Deny}
+---
+# ForceOff deletes a launcher pod if KubeVirt refuses to stop its VM.
+{{ include "kubevirt-redfish.serverPolicy" "kubevirt-redfish-pod-deletion" }}
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [DELETE]}
+  validations:
+    - message: the server deletes only importer pods and the launcher pods of VMs
+      expression: |-
+        oldObject.metadata.name.matches({{ include "kubevirt-redfish.mediaNames" . }}) ||
+        oldObject.metadata.name.startsWith('virt-launcher-') &&
+        oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'VirtualMachineInstance')
+---
+{{ include "kubevirt-redfish.policyBinding" (list . "kubevirt-redfish-pod-deletion") }}

@@ -1,0 +1,96 @@
+package e2e
+
+import (
+	"maps"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// The release is bound in all namespaces. Its values name only the installer's, but it also serves a control plane in another.
+func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) {
+	yieldShippedRole(t)
+	source, program := BuildRelease(t, "380585e")
+	r, other := newRelease(t), newEmptySpace(t)
+	values := []string{
+		"--set", "image.repository=" + imageRepository + ",expose.type=NodePort,expose.host=" + releaseHost,
+		"--set", "namespaces={" + r.machines.Name + "},config.datavolume.sources.networks={127.0.0.1/32}",
+	}
+	upgrade := func(args ...string) {
+		routeGuard(t, `{"url": null, "service": {"namespace": "`+releaseNamespace+`", "name": "`+guardName+`"}}`) // as Helm left it
+		runHelm(t, releaseNamespace, slices.Concat([]string{"upgrade", releaseName, chartDir}, values, args)...)
+	}
+
+	t.Log("install the release")
+	runHelm(t, releaseNamespace, append([]string{"install", releaseName, filepath.Join(source, "manifests/chart"), "--create-namespace"}, values...)...)
+	r.vm = r.machines.createTestVM(t, "master-0", enabledVM())
+	r.runPodsOf(t, program)
+	first := r.credentials(t)
+	r.login(t, first)
+	r.createPlaneAsNamespaceAdmin(t)
+	r.vm.reset(t, "On")
+	r.vm.waitRunning(t)
+	r.requirePlaneManaged(t, "2s")
+	running, session := r.runningVMIs(t), logIn(t, r.vm.Product, Admin, first.password)
+	c := newConfinement(t, releaseNamespace, r.machines, other)
+	require.Subset(t, c.admitted(t), []string{"a VM elsewhere", "a token Secret", "deleting a foreign PVC", "deleting a foreign pod", "another image", "a token for the guest"})
+
+	t.Log("upgrade")
+	r.stopPods(t)
+	upgrade("--set", "image.tag=next")
+	eventually(t, "the server is confined", func() bool { return len(c.admitted(t)) == 0 })
+	const server = "system:serviceaccount:" + releaseNamespace + ":kubevirt-redfish"
+	require.True(t, allowed(t, server, watchVMsAccess(r.site.Name)), "members stay served until the new controller runs")
+	r.runPods(t)
+	require.Equal(t, first, r.credentials(t))
+	r.login(t, first)
+	// A token outranks the client's Basic credentials.
+	require.Equal(t, http.StatusOK, session.status(t, r.vm.Product, "/redfish/v1/Systems/"+r.vm.id()))
+	r.requirePlaneManaged(t, "3s")
+
+	t.Log("the next upgrade leaves the control plane's namespace to the controller")
+	r.stopPods(t)
+	upgrade("--set", "image.tag=later")
+	require.Equal(t, "kubevirt-redfish-members",
+		kubectl(t, "get", "rolebindings", "-n", r.site.Name, "-o", `jsonpath={.items[?(@.subjects[0].name=="kubevirt-redfish")].metadata.name}`))
+	r.runPods(t)
+	require.Equal(t, first, r.credentials(t))
+	r.requirePlaneManaged(t, "4s")
+	require.Equal(t, running, r.runningVMIs(t))
+}
+
+// admitted returns the names of the deniedServerRequests that are not denied.
+func (c *confinement) admitted(t *testing.T) []string {
+	t.Helper()
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(deniedServerRequests)), func(name string) bool {
+		return c.send(t, c.server, deniedServerRequests[name].apiRequest) != nil
+	})
+}
+
+// With rbac.clusterWide at auto, the chart asks the cluster which namespaces exist.
+func TestLabAMissingNamespaceNeverWidensAnInstallation(t *testing.T) {
+	yieldShippedRole(t)
+	home, served := newEmptySpace(t).Name, newEmptySpace(t).Name
+	deploy := func(namespaces string) (notes string, clusterWide bool) {
+		notes = runHelm(t, home, "upgrade", "--install", releaseName, chartDir, "--set-json", "namespaces="+namespaces,
+			"--set", "image.repository="+imageRepository+",controller.enabled=false,server.replicas=0")
+		return notes, kubectl(t, "get", "clusterrolebinding/kubevirt-redfish-binding", "--ignore-not-found") != ""
+	}
+	t.Cleanup(func() { runHelm(t, home, "uninstall", releaseName) })
+	for _, step := range []struct {
+		namespaces, notes string
+		clusterWide       bool
+	}{
+		{`["` + served + `", "later"]`, "in ALL namespaces, because these namespaces do not exist yet: later.", true},
+		{`["` + served + `"]`, "in these namespaces: " + served + ".", false},
+		{`["` + served + `", "later"]`, "WARNING: these namespaces do not exist: later.", false},
+		{`[]`, "in these namespaces: none.", false},
+	} {
+		notes, clusterWide := deploy(step.namespaces)
+		require.Contains(t, notes, step.notes)
+		require.Equal(t, step.clusterWide, clusterWide, step.notes)
+	}
+}
