@@ -11,6 +11,8 @@ resources:
   - controller/secret-policy.yaml
   - controller/claim-policy.yaml
   - controller/pod-policy.yaml
+  - controller/vm-policy.yaml
+  - controller/cluster-policy.yaml
   - controller/preflight.yaml
   - controller/priorityclass.yaml
   - controller/deployment.yaml

@@ -1,6 +1,7 @@
 package controlplane
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -65,7 +66,7 @@ func (e *env) newProxy(namespace, account string) *apiProxy {
 	e.Cleanup(func() {
 		p.Close()
 		if forbidden := p.forbidden.String(); forbidden != "" {
-			e.Errorf("RBAC denied requests by %s:\n%s", account, forbidden)
+			e.Errorf("RBAC or a shipped policy denied requests by %s:\n%s", account, forbidden)
 		}
 	})
 	p.kubeconfig = e.file(fmt.Sprintf("{apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c}}], clusters: [{name: c, cluster: {server: %q}}]}", p.URL))
@@ -86,6 +87,13 @@ func (p *apiProxy) onResponse(response *http.Response) error {
 			_, _ = fmt.Fprintln(&p.forbidden, r.Method, r.URL.Path, string(body))
 		}
 		return errors.New("forbidden")
+	case response.StatusCode == http.StatusUnprocessableEntity:
+		body, err := io.ReadAll(response.Body)
+		if bytes.Contains(body, []byte("ValidatingAdmissionPolicy 'kubevirt-redfish")) {
+			_, _ = fmt.Fprintln(&p.forbidden, r.Method, r.URL.Path, string(body))
+		}
+		response.Body = io.NopCloser(bytes.NewReader(body))
+		return err
 	case r.Method == http.MethodGet, response.StatusCode >= 300, strings.Contains(r.URL.Path, "/events"), bookkeepingLease.MatchString(r.URL.Path):
 		return nil
 	case strings.HasSuffix(r.URL.Path, "/selfsubjectaccessreviews"), r.URL.Query().Has("dryRun"): // nothing is stored

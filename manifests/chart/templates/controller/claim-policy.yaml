@@ -1,28 +1,45 @@
 {{- if .Values.controller.enabled }}
-# RBAC cannot limit a patch to some fields, so this policy limits the controller to the metadata of claims.
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: kubevirt-redfish-controller-claims
-  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
-spec:
-  failurePolicy: Fail
+# The controller annotates the members' claims. An adopted claim has no label, so this policy can limit only the fields.
+{{ include "kubevirt-redfish.controllerPolicy" "kubevirt-redfish-controller-claims" }}
   matchConstraints:
     resourceRules:
       - {apiGroups: [""], apiVersions: [v1], resources: [persistentvolumeclaims], operations: [UPDATE]}
-  matchConditions:
-    - name: controller # change this if you rename the namespace or the service account
-      expression: request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:kubevirt-redfish-controller'
+  variables:
+    - {name: after, expression: "object.metadata.?annotations.orValue({})"}
+    - {name: before, expression: "oldObject.metadata.?annotations.orValue({})"}
   validations:
     - message: the controller changes only the metadata of claims
       expression: object.spec == oldObject.spec
+    # CDI overwrites a claim whose annotations ask for an import. Other domains are left to mutating webhooks.
+    - message: the controller changes no annotation of Kubernetes, KubeVirt or CDI on a claim
+      expression: >-
+        [variables.after, variables.before].all(annotations, annotations.all(key,
+        !key.matches('(kubernetes|k8s|kubevirt)[.]io/') || variables.after[?key] == variables.before[?key]))
 ---
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: kubevirt-redfish-controller-claims
-  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
-spec:
-  policyName: kubevirt-redfish-controller-claims
-  validationActions: [Deny]
+{{ include "kubevirt-redfish.policyBinding" (list . "kubevirt-redfish-controller-claims") }}
+---
+{{ include "kubevirt-redfish.controllerPolicy" "kubevirt-redfish-controller-datavolumes" }}
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [cdi.kubevirt.io], apiVersions: ["*"], resources: [datavolumes], operations: [CREATE, DELETE]}
+  variables:
+    {{- include "kubevirt-redfish.ownershipVariables" . | nindent 4 }}
+    - {name: spec, expression: "request.operation == 'CREATE' ? dyn(object).spec : dyn(oldObject).spec"}
+  validations:
+    - message: the controller creates and deletes only DataVolumes with the labels of a control plane
+      expression: variables.generated
+    - message: the controller creates and deletes only DataVolumes whose source is blank
+      expression: has(variables.spec.source) && variables.spec.source.map(kind, kind) == ['blank']
+    - message: the controller creates no DataVolume from an existing volume or snapshot, or for a service account
+      expression: >-
+        request.operation == 'DELETE' ||
+        !variables.spec.exists(field, field in ['sourceRef', 'pvc', 'serviceAccountName']) &&
+        !variables.spec.?storage.orValue({}).exists(field, field in ['dataSource', 'dataSourceRef', 'volumeName', 'selector'])
+    # CDI copies them to the claim. Some name a source, and some make it take over an existing claim or volume.
+    - message: the controller creates no DataVolume with an annotation that gives it data
+      expression: >-
+        request.operation == 'DELETE' || !variables.metadata.?annotations.orValue({}).exists(key,
+        key.matches('^k8s[.]io/Clone|^cdi[.]kubevirt[.]io/.*(?i:import|clone|upload|populate|adoption|static)'))
+---
+{{ include "kubevirt-redfish.policyBinding" (list . "kubevirt-redfish-controller-datavolumes") }}
 {{- end }}

@@ -1,32 +1,25 @@
 {{- if .Values.controller.enabled }}
-# RBAC cannot select by label, so this policy limits the controller to changing and deleting its own Secrets.
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: kubevirt-redfish-controller-secrets
-  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
-spec:
-  failurePolicy: Fail
+# RBAC cannot select by label or type, so this policy limits the controller to its own Secrets. Kubernetes would fill one
+# of the type service-account-token with any account's token.
+{{ include "kubevirt-redfish.controllerPolicy" "kubevirt-redfish-controller-secrets" }}
   matchConstraints:
     resourceRules:
-      - {apiGroups: [""], apiVersions: [v1], resources: [secrets], operations: [UPDATE, DELETE]}
-  matchConditions:
-    - name: controller # change this if you rename the namespace or the service account
-      expression: request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:kubevirt-redfish-controller'
+      - {apiGroups: [""], apiVersions: [v1], resources: [secrets], operations: [CREATE, UPDATE, DELETE]}
   variables:
-    - {name: labels, expression: "oldObject.metadata.?labels.orValue({})"}
+    {{- include "kubevirt-redfish.ownershipVariables" . | nindent 4 }}
+    - name: internal
+      expression: >-
+        request.namespace == request.userInfo.username.split(':')[2] &&
+        variables.metadata.name in ['kubevirt-redfish-guard', 'kubevirt-redfish-bmc-credentials']
   validations:
     - message: the controller changes only the Secrets that it generated
+      expression: request.operation == 'CREATE' || variables.internal || variables.generated
+    - message: the controller creates only its own two Secrets, and those of members, which are labelled and named MEMBER-bmc
+      expression: request.operation != 'CREATE' || variables.internal || variables.generated && object.metadata.name.endsWith('-bmc')
+    - message: the controller creates a member's Secret with the type basic-auth, and its own as Opaque or tls
       expression: >-
-        'vcp-cluster' in variables.labels && variables.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'kubevirt-redfish' ||
-        request.namespace == '{{ .Release.Namespace }}' && oldObject.metadata.name in ['kubevirt-redfish-guard', 'kubevirt-redfish-bmc-credentials']
+        request.operation != 'CREATE' ||
+        object.type in (variables.internal ? ['Opaque', 'kubernetes.io/tls'] : ['kubernetes.io/basic-auth'])
 ---
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: kubevirt-redfish-controller-secrets
-  labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
-spec:
-  policyName: kubevirt-redfish-controller-secrets
-  validationActions: [Deny]
+{{ include "kubevirt-redfish.policyBinding" (list . "kubevirt-redfish-controller-secrets") }}
 {{- end }}

@@ -28,7 +28,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kubevirt
 subjects:
   - {kind: ServiceAccount, name: kubevirt-redfish-controller, namespace: {{ toYaml .Release.Namespace }}}
 ---
-{{ include "kubevirt-redfish.controllerPolicy" "bindings" }}
+{{ include "kubevirt-redfish.controllerPolicy" "kubevirt-redfish-controller-bindings" }}
   matchConstraints:
     resourceRules:
       - {apiGroups: [rbac.authorization.k8s.io], apiVersions: [v1], resources: [rolebindings], operations: [CREATE, DELETE]}
@@ -48,4 +48,6 @@ subjects:
         s.kind == 'ServiceAccount' && s.name == 'kubevirt-redfish' && s.?namespace.orValue('') == variables.ownNamespace)
     - message: the controller does not bind the server in the namespaces of Kubernetes
       expression: request.operation == 'DELETE' || !(request.namespace in ['kube-system', 'kube-public', 'kube-node-lease'])
+---
+{{ include "kubevirt-redfish.policyBinding" (list . "kubevirt-redfish-controller-bindings") }}
 {{- end }}
