@@ -105,7 +105,7 @@ func TestKustomizeHasTheChartsChoices(t *testing.T) {
 	for components, values := range map[string]string{
 		"no-importer":       "importer: {enabled: false}",
 		"server-namespaces": "rbac: {clusterWide: false}",
-		"no-importer, console, server-namespaces": "importer: {enabled: false}, console: {enabled: true}, rbac: {clusterWide: false}",
+		"console, no-importer, server-namespaces": "importer: {enabled: false}, console: {enabled: true}, rbac: {clusterWide: false}",
 	} {
 		list := "manifests/components/" + strings.ReplaceAll(components, ", ", ", manifests/components/")
 		overlay := kustomizeOverlay(t, "{resources: [manifests/base], components: ["+list+"]}")
@@ -119,6 +119,10 @@ func TestAnOverlaySetsTheNamespace(t *testing.T) {
 	require.Contains(t, overlay, "Namespace/bmc")
 	delete(overlay, "Namespace/bmc")
 	for key, o := range overlay {
+		if strings.HasPrefix(key, "ValidatingAdmissionPolicy") {
+			// kustomize does not know that these kinds are cluster-scoped. The API server ignores their namespace.
+			delete(o["metadata"].(map[string]any), "namespace")
+		}
 		require.Equal(t, chart[key], o, key)
 	}
 }

@@ -176,7 +176,8 @@ func TestScalingDownWaitsUntilAMemberHasLeftEtcd(t *testing.T) {
 // countHashes returns the number of password hashes stored for the namespace.
 func (e *env) countHashes() (n int) {
 	var secret corev1.Secret
-	require.NoError(e, e.client.Get(e.ctx(), client.ObjectKey{Namespace: markers.Product, Name: markers.CredentialsSecret}, &secret))
+	key := client.ObjectKey{Namespace: markers.Product, Name: markers.CredentialsSecret}
+	require.NoError(e, client.IgnoreNotFound(e.client.Get(e.ctx(), key, &secret)))
 	for _, entry := range secret.Data {
 		n += strings.Count(string(entry), e.namespace)
 	}
