@@ -47,6 +47,9 @@ func (r *replacement) checkAndConfirm(ctx context.Context, s *state, want *kubev
 	if err != nil {
 		return err
 	}
+	if err := checkPrivileges(ctx, r.client, want); err != nil {
+		return err
+	}
 	if err := checkUnshared(ctx, r.client, r.Member, s.oldVolumes(r.record)); err != nil {
 		return err
 	}
