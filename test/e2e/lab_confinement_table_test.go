@@ -8,6 +8,7 @@ const (
 	claimSpec  = "{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}"
 
 	tenantVM     = "{apiVersion: kubevirt.io/v1, kind: VirtualMachine, metadata: {name: node-0}}"
+	largeVM      = "{apiVersion: kubevirt.io/v1, kind: VirtualMachine, metadata: {name: large}}"
 	tenantDisk   = "{apiVersion: cdi.kubevirt.io/v1beta1, kind: DataVolume, metadata: {name: node-0-root}}"
 	tenantSecret = "{apiVersion: v1, kind: Secret, metadata: {name: database}, stringData: {password: secret}}"
 	tenantClaim  = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: database}, spec: " + claimSpec + "}"
@@ -83,7 +84,10 @@ var allowedServerRequests = map[string]apiRequest{
 	"the run strategy":      addRequest(tenantVM, "/spec/runStrategy", "Always"),
 	"kubemacpool's changes": addRequest(tenantVM, "/metadata/annotations/kubemacpool.io~1transaction-timestamp", "now",
 		"~/domain/devices/interfaces/0/macAddress", "'02:00:00:00:00:01'"),
-	"Harvester's changes": addRequest(tenantVM, "~/affinity", "{}", "~/domain/cpu", "{cores: 1, sockets: 1, threads: 1}"),
+	"Harvester's changes":              addRequest(tenantVM, "~/affinity", "{}", "~/domain/cpu", "{cores: 1, sockets: 1, threads: 1}"),
+	"Harvester's changes beside a GPU": addRequest(largeVM, "~/domain/memory/guest", "128Mi", "~/domain/resources/requests", "{memory: 128Mi}"),
+	"a boot order among many disks":    addRequest(largeVM, "~/domain/devices/disks/200/bootOrder", "2"),
+	"a resize policy by default":       createRequest(importerPod, "args:", "resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}]\n      args:"),
 }
 
 const byRBAC = `is forbidden: User "`
@@ -156,6 +160,7 @@ var deniedServerRequests = map[string]struct {
 	"a Service's label":           {addRequest(tenantVM, "/spec/template/metadata/labels", "{app: database}"), "not template.metadata.labels"},
 	"a toleration":                {addRequest(tenantVM, "~/tolerations", "[{operator: Exists}]"), "not template.spec.tolerations"},
 	"a GPU":                       {addRequest(tenantVM, "~/domain/devices/gpus", "[{name: a, deviceName: example.com/gpu}]"), "not devices.gpus"},
+	"more memory":                 {addRequest(tenantVM, "~/domain/memory/guest", "128Mi"), "not domain.memory"},
 	"a kernel":                    {addRequest(tenantVM, "~/domain/firmware/kernelBoot", "{container: {image: x, kernelPath: /k}}"), "not firmware.kernelBoot"},
 	"an SSH key's Secret":         {addRequest(tenantVM, "~/accessCredentials", "[{sshPublicKey: {source: {secret: {secretName: database}}, propagationMethod: {qemuGuestAgent: {users: [a]}}}}]"), "not template.spec.accessCredentials"},
 	"joining a control plane":     {addRequest(tenantVM, "/metadata/labels", "{vcp-cluster: prod}"), "not labels.vcp-cluster"},

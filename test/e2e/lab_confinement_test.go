@@ -1,9 +1,11 @@
 package e2e
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -11,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
+	virtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 )
 
@@ -31,8 +34,22 @@ func TestLabHelmConfinesTheServer(t *testing.T) {
 		eventually(t, name+" is denied", func() bool { return c.send(t, c.server, r.apiRequest) != nil })
 		require.ErrorContains(t, c.send(t, c.server, r.apiRequest), r.denial, name)
 	}
+	served.createTestVM(t, "large", vmSpec{mutate: withGPUAndManyDisks})
 	for name, r := range allowedServerRequests {
-		require.NoError(t, c.send(t, c.server, r), name)
+		assert.NoError(t, c.send(t, c.server, r), name)
+	}
+}
+
+// withGPUAndManyDisks comes close to KubeVirt's limit of 256 disks, since a policy has a limit on its cost.
+func withGPUAndManyDisks(vm *virtv1.VirtualMachine) {
+	spec := &vm.Spec.Template.Spec
+	spec.Domain.Devices.GPUs = []virtv1.GPU{{Name: "gpu", DeviceName: "example.com/gpu"}}
+	for i := range 250 {
+		name := "data-" + strconv.Itoa(i)
+		device := virtv1.DiskDevice{Disk: &virtv1.DiskTarget{Bus: virtv1.DiskBusSCSI}}
+		spec.Domain.Devices.Disks = append(spec.Domain.Devices.Disks, virtv1.Disk{Name: name, DiskDevice: device})
+		source := virtv1.VolumeSource{DataVolume: &virtv1.DataVolumeSource{Name: name}}
+		spec.Volumes = append(spec.Volumes, virtv1.Volume{Name: name, VolumeSource: source})
 	}
 }
 

@@ -60,6 +60,8 @@ spec:
           'status': ['stateChangeRequests'],
           'interface': ['bootOrder']
         }
+    # Harvester recomputes the memory of such a VM.
+    - {name: passthrough, expression: "variables.before['devices'].exists(field, field in ['gpus', 'hostDevices'])"}
     # What the API server and the webhooks of KubeVirt, kubemacpool and Harvester change during anybody's update.
     - name: mutated
       expression: |-
@@ -68,8 +70,8 @@ spec:
           'annotations': ['kubemacpool.io/transaction-timestamp'],
           'template.metadata': ['creationTimestamp'],
           'template.spec': ['affinity', 'architecture', 'terminationGracePeriodSeconds'],
-          'domain': ['machine'],
-          'cpu': ['cores', 'sockets', 'threads'],
+          'domain': variables.passthrough ? ['machine', 'memory', 'resources'] : ['machine'],
+          'cpu': ['cores', 'maxSockets', 'sockets', 'threads'],
           'features': ['acpi'],
           'interface': ['macAddress', 'binding', 'bridge', 'masquerade']
         }
@@ -104,15 +106,17 @@ spec:
               volume.dataVolume.name in [old.?dataVolume.?name.orValue(''), old.?persistentVolumeClaim.?claimName.orValue('')])))
     - message: the server detaches only media
       expression: variables.volumes[0].all(volume, volume in variables.volumes[1] || volume.name in variables.drives + ['cdrom0'])
-    # The server also lists a disk that KubeVirt would otherwise add by itself.
+    # The server also lists a disk that KubeVirt would otherwise add by itself. Comparing names first keeps many disks within
+    # the cost limit.
     - message: the server changes only the boot order of a VM's disks
       expression: |-
         variables.disks[1].all(disk, disk.name in variables.drives ||
-          variables.disks[0].all(old, old.name != disk.name) && disk.all(field, field in ['name', 'bootOrder']) ||
-          variables.disks[0].exists(old, [old, disk].all(one, one.all(field, field == 'bootOrder' || old[?field] == disk[?field]))))
+          variables.disks[0].exists(old, old.name == disk.name &&
+            [old, disk].all(one, one.all(field, field == 'bootOrder' || old[?field] == disk[?field]))) ||
+          variables.disks[0].all(old, old.name != disk.name) && disk.all(field, field in ['name', 'bootOrder']))
     - message: the server changes only the boot order of a VM's interfaces
       expression: |-
-        variables.interfaces[1].all(nic, variables.interfaces[0].exists(old, [old, nic].all(one, one.all(field,
+        variables.interfaces[1].all(nic, variables.interfaces[0].exists(old, old.name == nic.name && [old, nic].all(one, one.all(field,
           old[?field] == nic[?field] || field in variables.written['interface'] || field in variables.mutated['interface']))))
     # KubeVirt's webhook rewrites the rest of their metadata.
     - message: the server does not change a VM's dataVolumeTemplates

@@ -16,7 +16,8 @@
     - message: an importer pod runs only the import command
       expression: |-
         variables.c.args[0] == 'import' && dyn(variables.c).all(field, field in ['name', 'image', 'imagePullPolicy', 'args', 'env',
-          'resources', 'securityContext', 'terminationMessagePath', 'terminationMessagePolicy', 'volumeMounts', 'volumeDevices'])
+          'resources', 'resizePolicy', 'securityContext', 'terminationMessagePath', 'terminationMessagePolicy', 'volumeMounts',
+          'volumeDevices'])
     - message: an importer pod has no privileges on its node
       expression: |-
         !object.spec.?hostNetwork.orValue(false) && !object.spec.?hostPID.orValue(false) && !object.spec.?hostIPC.orValue(false) &&
