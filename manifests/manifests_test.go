@@ -108,5 +108,5 @@ func TestBindingsReferenceExistingObjects(t *testing.T) {
 		require.Len(t, o.Subjects, 1)
 		require.True(t, exists("ServiceAccount", o.Subjects[0].Namespace, o.Subjects[0].Name), "%s binds a missing service account", o.Metadata.Name)
 	}
-	require.Equal(t, 13, bound)
+	require.Equal(t, 14, bound)
 }

@@ -75,6 +75,7 @@ func TestKustomizationsListEveryManifest(t *testing.T) {
 		Resources       []string            `json:"resources"`
 		Images          []map[string]string `json:"images"`
 		Patches         []map[string]any    `json:"patches"`
+		Configurations  []string            `json:"configurations"`
 	}
 	root := read[kustomization](t, "kustomization.yaml")
 	require.Equal(t, "server", root.Resources[0])

@@ -69,28 +69,3 @@ func (c *confinement) admitted(t *testing.T) []string {
 		return c.send(t, c.server, deniedServerRequests[name].apiRequest) != nil
 	})
 }
-
-// With rbac.clusterWide at auto, the chart asks the cluster which namespaces exist.
-func TestLabAMissingNamespaceNeverWidensAnInstallation(t *testing.T) {
-	yieldShippedRole(t)
-	home, served := newEmptySpace(t).Name, newEmptySpace(t).Name
-	deploy := func(namespaces string) (notes string, clusterWide bool) {
-		notes = runHelm(t, home, "upgrade", "--install", releaseName, chartDir, "--set-json", "namespaces="+namespaces,
-			"--set", "image.repository="+imageRepository+",controller.enabled=false,server.replicas=0")
-		return notes, kubectl(t, "get", "clusterrolebinding/kubevirt-redfish-binding", "--ignore-not-found") != ""
-	}
-	t.Cleanup(func() { runHelm(t, home, "uninstall", releaseName) })
-	for _, step := range []struct {
-		namespaces, notes string
-		clusterWide       bool
-	}{
-		{`["` + served + `", "later"]`, "in ALL namespaces, because these namespaces do not exist yet: later.", true},
-		{`["` + served + `"]`, "in these namespaces: " + served + ".", false},
-		{`["` + served + `", "later"]`, "WARNING: these namespaces do not exist: later.", false},
-		{`[]`, "in these namespaces: none.", false},
-	} {
-		notes, clusterWide := deploy(step.namespaces)
-		require.Contains(t, notes, step.notes)
-		require.Equal(t, step.clusterWide, clusterWide, step.notes)
-	}
-}

@@ -28,6 +28,8 @@ rbac.clusterWide is true
 the chart cannot read the chassis in existingConfigSecret
 {{- else if and .Release.IsUpgrade (not (lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "kubevirt-redfish-binding")) }}
   {{- /* Deleting a namespace, or the last entry of a list, must not widen an installation. */}}
+{{- else if and (not .Values.controller.enabled) (lookup "v1" "Secret" .Release.Namespace "kubevirt-redfish-bmc-credentials").data -}}
+the Secret kubevirt-redfish-bmc-credentials exposes VMs, and no controller binds the server for them
 {{- else if $missing -}}
 these namespaces do not exist yet: {{ join ", " $missing }}
 {{- else if not (include "kubevirt-redfish.namedNamespaces" . | fromJsonArray) -}}
