@@ -6,6 +6,7 @@ package audit
 
 import (
 	"encoding/json"
+	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
@@ -40,12 +41,15 @@ const (
 
 // Bounded returns the entry with its texts cut to size.
 func (e Entry) Bounded() Entry {
-	e.Request, e.User, e.From = text.Prefix(e.Request, maxRequest), text.Prefix(e.User, maxName), text.Prefix(e.From, maxAddress)
+	e.Request, e.User, e.From = cut(e.Request, maxRequest), cut(e.User, maxName), cut(e.From, maxAddress)
 	if len(e.Owner) > maxName {
 		e.Owner = "" // a prefix could be another user's name
 	}
 	return e
 }
+
+// cut copies the prefix, which would otherwise keep all of s in memory.
+func cut(s string, maxBytes int) string { return strings.Clone(text.Prefix(s, maxBytes)) }
 
 const version = 1
 

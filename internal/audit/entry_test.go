@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -40,4 +41,27 @@ func FuzzParse(f *testing.F) {
 		require.True(t, ok)
 		require.Equal(t, e.String(), again.String())
 	})
+}
+
+// An annotation may have 256 KiB, and the server keeps 20,000 entries.
+func TestParsedEntriesDoNotRetainWhatWasCut(t *testing.T) {
+	const count, size = 32, 64 << 10
+	long := strings.Repeat("x", size)
+	value := Entry{At: time.Unix(1, 0), Request: long, User: long, From: long}.String()
+	before := liveHeap()
+	entries := make([]Entry, count)
+	for i := range entries {
+		var ok bool
+		entries[i], ok = Parse(value)
+		require.True(t, ok)
+	}
+	require.Less(t, liveHeap(), before+count*size/4)
+	runtime.KeepAlive(entries)
+}
+
+func liveHeap() uint64 {
+	runtime.GC()
+	var stats runtime.MemStats
+	runtime.ReadMemStats(&stats)
+	return stats.HeapAlloc
 }
