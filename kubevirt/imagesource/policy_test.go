@@ -104,6 +104,7 @@ func TestScrubKeepsOnlySchemeAndHost(t *testing.T) {
 		"query":              {`Get "http://h.test/a.iso?token=s3": EOF`, `Get "http://h.test": EOF`},
 		"fragment":           {`http://h.test/a.iso#s3 failed`, `http://h.test failed`},
 		"credentials":        {`Head "https://me:s3@h.test/a": refused`, `Head "https://h.test": refused`},
+		"& in the password":  {`proxy http://me:s3&a=b@h.test/a failed`, `proxy http://h.test failed`},
 		"both, twice":        {`http://u:s3@a.test/?x=s3 and http://u:s3@b.test/?x=s3`, `http://a.test and http://b.test`},
 		"apostrophes":        {`Get "http://h.test/bob's.iso?a='&token=s3": EOF`, `Get "http://h.test": EOF`},
 		"key in the path":    {`Get "https://h.test:6183/byapikey/s3/4.21/full.iso": EOF`, `Get "https://h.test:6183": EOF`},

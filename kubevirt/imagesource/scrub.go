@@ -14,6 +14,7 @@ var (
 // Scrub cuts all URLs in a text down to scheme and host, so that it may be shown and logged. Some image services put
 // their keys into the path.
 func Scrub(message string) string {
-	message = userInfo.ReplaceAllString(text.WithoutQueries(message), "$1")
+	// The user goes first: a password may look like a query, and cutting that would leave its start without the @.
+	message = text.WithoutQueries(userInfo.ReplaceAllString(message, "$1"))
 	return pathAndQuery.ReplaceAllString(message, "$1")
 }
