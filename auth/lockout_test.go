@@ -110,7 +110,7 @@ func TestAccountPasswordChangeDoesNotUnlockVMs(t *testing.T) {
 func TestAttemptsAreBoundedInMemory(t *testing.T) {
 	l, now := newLockout(), time.Now()
 	for i := range 2 * maxAttempts {
-		from := netip.AddrFrom4([4]byte{10, 0, byte(i / 2560), byte(i / 10 % 256)}) //nolint:gosec // below 256
+		from := netip.AddrFrom4([4]byte{10, 0, byte(i / 2560), byte(i / 10 % 256)})
 		l.recordFailure(&credentials{name: UserName(fmt.Sprint(i)), from: from}, scope{all: true}, now)
 	}
 	stored := 0

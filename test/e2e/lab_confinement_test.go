@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,7 +35,7 @@ func TestLabHelmConfinesTheServer(t *testing.T) {
 	}
 	served.createTestVM(t, "large", vmSpec{mutate: withGPUAndManyDisks})
 	for name, r := range allowedServerRequests {
-		assert.NoError(t, c.send(t, c.server, r), name)
+		require.NoError(t, c.send(t, c.server, r), name)
 	}
 }
 

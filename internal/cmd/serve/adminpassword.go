@@ -111,7 +111,7 @@ func (p *adminPassword) ensure(ctx context.Context, secret *corev1.Secret) error
 	// An unreadable password is somebody's mistake, which the configuration's reload reports.
 	if text, err := inputfile.Secret(bytes.NewReader(secret.Data[corev1.BasicAuthPasswordKey])); text != "" || err != nil {
 		p.stored.Store(secret)
-		return nil //nolint:nilerr // see above
+		return nil
 	}
 	password, message := []byte(rand.Text()), "generated the admin password"
 	if p.wasRemovedFrom(secret) {

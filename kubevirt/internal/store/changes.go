@@ -31,7 +31,7 @@ type loggedChange struct {
 
 func (c *loggedChange) vm() vmIdentity { return vmIdentity{c.event.Namespace, c.VMUID} }
 
-// maxChanges limits the cache to about 10 MiB.
+// maxChanges limits the cache to about 10 MiB, or 40 MiB if every entry has the maximum size.
 const maxChanges = 20_000
 
 func NewChangeLog() *ChangeLog {
