@@ -102,7 +102,7 @@ func TestEveryReasonSaysWhenItIsSet(t *testing.T) {
 func TestControllersSpellNoReasonThemselves(t *testing.T) {
 	otherWords := []string{
 		"CustomResourceDefinition", "DataVolume", "Namespace", "PodDisruptionBudget", "Secret", "VirtualMachine", // kinds
-		"AdoptMember", "AdoptionFailed", "Member", "Orphaned", "Preflight", "SuspiciousPassword", // reasons of Events
+		"AdoptMember", "AdoptionFailed", "Member", "Orphaned", "OutOfScope", "Preflight", "SuspiciousPassword", // reasons of Events
 		"Off", // a reset protection
 	}
 	for path, file := range parseSources(t, token.NewFileSet(), "../*/*.go") {
