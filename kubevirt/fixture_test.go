@@ -47,6 +47,8 @@ type testCluster struct {
 	mu       sync.Mutex
 	patches  []string
 	writes   []string
+	// metadataKeys are the labels and annotations that were written on VMs.
+	metadataKeys []string
 }
 
 // startCluster starts a cluster whose controllers act immediately.
@@ -66,7 +68,9 @@ func startClusterWith(t *testing.T, opts sim.Options) *testCluster {
 	s, err := sim.Start(t.Context(), opts)
 	require.NoError(t, err)
 	t.Cleanup(s.Close)
-	return &testCluster{Server: s, user: sim.DefaultUser}
+	cluster := &testCluster{Server: s, user: sim.DefaultUser}
+	t.Cleanup(func() { cluster.requirePolicyNamesWrittenKeys(t) })
+	return cluster
 }
 
 // startReplica runs a backend and waits until it is ready. stop blocks until it has shut down.
@@ -183,6 +187,7 @@ func (p writeRecorder) RoundTrip(r *http.Request) (*http.Response, error) {
 		p.cluster.writes = append(p.cluster.writes, r.Method+" "+r.URL.Path)
 		if body != nil {
 			p.cluster.patches = append(p.cluster.patches, string(body))
+			p.cluster.metadataKeys = append(p.cluster.metadataKeys, writtenMetadataKeys(r, body)...)
 		}
 		p.cluster.mu.Unlock()
 	}

@@ -86,6 +86,7 @@ var allowedServerRequests = map[string]apiRequest{
 		"~/domain/devices/interfaces/0/macAddress", "'02:00:00:00:00:01'"),
 	"Harvester's changes":              addRequest(tenantVM, "~/affinity", "{}", "~/domain/cpu", "{cores: 1, sockets: 1, threads: 1}"),
 	"Harvester's changes beside a GPU": addRequest(largeVM, "~/domain/memory/guest", "128Mi", "~/domain/resources/requests", "{memory: 128Mi}"),
+	"Harvester's saved run strategy":   addRequest(tenantVM, "/metadata/annotations/harvesterhci.io~1vmRunStrategy", "Always"),
 	"a boot order among many disks":    addRequest(largeVM, "~/domain/devices/disks/200/bootOrder", "2"),
 	"a resize policy by default":       createRequest(importerPod, "args:", "resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}]\n      args:"),
 }

@@ -43,11 +43,14 @@ spec:
         {
           'metadata': ['labels', 'annotations'],
           'labels': ['redfish.boot.once', 'importing.redfish/cdrom0', 'power-after-import.redfish'],
-          'annotations':
-            ['boot', 'efi-store', 'hold-off', 'indicator-led', 'installer-boot', 'media-cd', 'media-usb', 'power-on', 'reset-claim',
-              'stopped-run-strategy'].map(name, 'kubevirt-redfish.io/' + name) +
-            ['source.override.enabled', 'source.override.target', 'source.override.mode', 'once.original-config', 'once.vmi-uid',
-              'once.original-reboot-policy'].map(name, 'redfish.boot.' + name) + ['virtual-media.redfish/cdrom0'],
+          'annotations': [
+            'kubevirt-redfish.io/boot', 'kubevirt-redfish.io/efi-store', 'kubevirt-redfish.io/hold-off',
+            'kubevirt-redfish.io/indicator-led', 'kubevirt-redfish.io/installer-boot', 'kubevirt-redfish.io/media-cd',
+            'kubevirt-redfish.io/media-usb', 'kubevirt-redfish.io/power-on', 'kubevirt-redfish.io/reset-claim',
+            'kubevirt-redfish.io/stopped-run-strategy', 'harvesterhci.io/vmRunStrategy',
+            'redfish.boot.source.override.enabled', 'redfish.boot.source.override.target', 'redfish.boot.source.override.mode',
+            'redfish.boot.once.original-config', 'redfish.boot.once.vmi-uid', 'redfish.boot.once.original-reboot-policy',
+            'virtual-media.redfish/cdrom0'],
           'spec': ['runStrategy', 'running', 'template', 'dataVolumeTemplates'],
           'template.metadata': ['annotations'],
           'template.annotations': ['kubevirt-redfish.io/boot-record'],
