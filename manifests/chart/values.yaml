@@ -103,7 +103,7 @@ networkPolicy:
   # Create the NetworkPolicies that limit connections to the server and the controller.
   enabled: true
 
-# debug, info, warn or error. If empty, info.
+# debug, info, warn or error. If empty, info. With warn or error, the log has no audit entries.
 logLevel: ""
 
 server:

@@ -60,7 +60,7 @@ func renderNotes(t *testing.T, values string) string {
 	const template = `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "notes"},
 "data": {"text": {{ include (print .Template.BasePath "/NOTES.txt") . | toJson }} } }`
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "templates/notes.yaml"), []byte(template), 0o600))
-	out, log, err := helm(t, values, "template", dir, setImage, "--kube-version=1.30.0", "--show-only=templates/notes.yaml")
+	out, log, err := helm(t, values, "template", dir, setImage, "--namespace=default", "--kube-version=1.30.0", "--show-only=templates/notes.yaml")
 	require.NoError(t, err, log)
 	return out
 }

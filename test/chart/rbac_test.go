@@ -101,6 +101,32 @@ func TestEveryPolicyDeniesUnlessItIsAuditOnly(t *testing.T) {
 	}
 }
 
+func TestEveryPolicyOfTheServiceAccountsCanBeAuditOnly(t *testing.T) {
+	var names []string
+	for key := range render(t, "namespaces: [a]") {
+		if name, isPolicy := strings.CutPrefix(key, "ValidatingAdmissionPolicy/"); isPolicy && name != "kubevirt-redfish-maintainer" {
+			names = append(names, name)
+		}
+	}
+	require.NotEmpty(t, names)
+	all := render(t, "{namespaces: [a], rbac: {auditOnlyPolicies: ["+strings.Join(names, ", ")+"]}}")
+	for _, name := range names {
+		require.Equal(t, "Warn Audit", all.get(t, "ValidatingAdmissionPolicyBinding/"+name+" .spec.validationActions[*]"), name)
+	}
+}
+
+func TestNotesWarnOfValuesThatWeakenProtection(t *testing.T) {
+	for values, want := range map[string]string{
+		"expose: {type: NodePort, host: a, loadBalancerSourceRanges: [192.0.2.0/24]}": "WARNING: expose.loadBalancerSourceRanges",
+		"controller: {namespaces: [a, default]}":                                      "WARNING: controller.namespaces has the release's namespace",
+		"logLevel: warn":                                                              "WARNING: with logLevel warn",
+	} {
+		require.Contains(t, renderNotes(t, values), want)
+	}
+	sound := "{expose: {type: LoadBalancer, host: a, loadBalancerSourceRanges: [192.0.2.0/24]}, controller: {namespaces: [a]}, logLevel: info}"
+	require.NotContains(t, renderNotes(t, sound), "WARNING")
+}
+
 func TestKustomizeHasTheChartsChoices(t *testing.T) {
 	for components, values := range map[string]string{
 		"no-importer":       "importer: {enabled: false}",

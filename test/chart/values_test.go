@@ -177,6 +177,9 @@ controller:
 		"ServiceAccount/kubevirt-redfish .metadata.annotations": `{"a":"true"}`, "ServiceAccount/kubevirt-redfish-controller .metadata.annotations": `{"b":"c"}`,
 		"NetworkPolicy/kubevirt-redfish": "absent", "NetworkPolicy/kubevirt-redfish-controller": "absent",
 	}},
+	"the chart's own priority classes stay when they are named": {"{server: {priorityClassName: kubevirt-redfish-controller}, controller: {priorityClassName: kubevirt-redfish}}", map[string]string{
+		"PriorityClass/kubevirt-redfish .kind": "PriorityClass", "PriorityClass/kubevirt-redfish-controller .kind": "PriorityClass",
+	}},
 	"importer off": {"importer: {enabled: false}", map[string]string{env(server, "KUBEVIRT_REDFISH_DATAVOLUME_BUILTIN_IMPORTER"): "false"}},
 	"importer image": {"importer: {image: 'mirror.example.com/bmc:1'}", map[string]string{
 		env(server, "KUBEVIRT_REDFISH_DATAVOLUME_IMPORTER_IMAGE"): "mirror.example.com/bmc:1", env(server, "KUBEVIRT_REDFISH_DATAVOLUME_BUILTIN_IMPORTER"): "",
@@ -286,8 +289,12 @@ func TestBadValuesAreRefused(t *testing.T) {
 		"controller: {extraEnv: [{name: A}, {name: A}]}":                                        "controller.extraEnv sets A",
 		"server: {extraEnv: [{name: KUBEVIRT_REDFISH_CONSOLE_ENABLED, value: 'true'}]}":         "use the value console.enabled",
 		"{networkPolicy: {enabled: false}, controller: {apiServerCIDRs: [192.0.2.0/24]}}":       "has no effect",
+		"server: {extraEnv: [{name: KUBEVIRT_REDFISH_SERVER_TLS_MIN_VERSION, value: '1.2'}]}":   "use the value config.server.tls.min_version",
+		"rbac: {auditOnlyPolicies: [kubevirt-redfish-volume]}":                                  "kubevirt-redfish-volumes",
 		"admin: {enabled: false}":                                                               "needs a user",
 		"{existingConfigSecret: a, config: {system_id_convention: legacy}}":                     "have no effect",
+
+		"config: {server: {tls: {min_version: 1.3, cipher_suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]}}}": "apply only to TLS 1.2",
 	} {
 		t.Run(values, func(t *testing.T) {
 			t.Parallel()

@@ -40,6 +40,15 @@ tolerations: {{ toJson . }}
 {{- range $key, $value := last . }}, {{ toJson $key }}: {{ toJson $value }}{{ end }}}
 {{- end }}
 
+{{/* A JSON object with the PriorityClass of each installed component. The chart creates those that have its own names. */}}
+{{- define "kubevirt-redfish.priorityClasses" -}}
+{{- $classes := dict "server" (.Values.server.priorityClassName | default "kubevirt-redfish") }}
+{{- if .Values.controller.enabled }}
+  {{- $_ := set $classes "controller" (.Values.controller.priorityClassName | default "kubevirt-redfish-controller") }}
+{{- end }}
+{{- toJson $classes }}
+{{- end }}
+
 {{- define "kubevirt-redfish.hasNetworkPolicies" -}}
 {{- if ne (toString (.Values.networkPolicy).enabled) "false" }}true{{ end }}
 {{- end }}

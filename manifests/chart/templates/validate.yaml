@@ -16,6 +16,11 @@
 {{- if and $tls.clientCA (eq $expose.type "Ingress") }}
   {{- fail "tls.clientCA does not work with an Ingress, which terminates TLS; use a Route, a LoadBalancer or a NodePort" }}
 {{- end }}
+{{- with ((.Values.config).server).tls }}
+  {{- if and .cipher_suites (eq (toString .min_version) "1.3") }}
+    {{- fail "config.server.tls.cipher_suites apply only to TLS 1.2: remove them, or lower min_version" }}
+  {{- end }}
+{{- end }}
 {{- if and .Values.trustedCA.bundle .Values.trustedCA.existingConfigMap }}
   {{- fail "set only one of trustedCA.bundle and trustedCA.existingConfigMap" }}
 {{- end }}
@@ -54,7 +59,8 @@
   "KUBEVIRT_REDFISH_DATAVOLUME_IMPORTER_IMAGE" "importer.image"
   "KUBEVIRT_REDFISH_METRICS_LISTEN" "config.metrics.listen"
   "KUBEVIRT_REDFISH_SERVER_PORT" "expose.port"
-  "KUBEVIRT_REDFISH_SERVER_TLS_ENABLED" "config.server.tls.enabled" }}
+  "KUBEVIRT_REDFISH_SERVER_TLS_ENABLED" "config.server.tls.enabled"
+  "KUBEVIRT_REDFISH_SERVER_TLS_MIN_VERSION" "config.server.tls.min_version" }}
 {{- range .Values.server.extraEnv }}
   {{- if hasKey $valueOf .name }}
     {{- fail (printf "server.extraEnv cannot set %s: use the value %s" .name (get $valueOf .name)) }}

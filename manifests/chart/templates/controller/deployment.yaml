@@ -23,7 +23,7 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: kubevirt-redfish-controller
-      priorityClassName: {{ .Values.controller.priorityClassName | default "kubevirt-redfish-controller" | toYaml }}
+      priorityClassName: {{ (include "kubevirt-redfish.priorityClasses" . | fromJson).controller | toYaml }}
       {{- include "kubevirt-redfish.podSettings" (list . .Values.controller) | nindent 6 }}
       topologySpreadConstraints:
         - maxSkew: 1

@@ -1,4 +1,4 @@
-{{- if and .Values.controller.enabled (not .Values.controller.priorityClassName) }}
+{{- if include "kubevirt-redfish.priorityClasses" . | fromJson | values | has "kubevirt-redfish-controller" }}
 # Keeps the eviction guard from being preempted. The members' class, kubevirt-redfish-control-plane, is created by the
 # controller instead, so that they can still restart after an uninstallation.
 apiVersion: scheduling.k8s.io/v1

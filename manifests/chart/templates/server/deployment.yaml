@@ -26,7 +26,7 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: kubevirt-redfish
-      priorityClassName: {{ .Values.server.priorityClassName | default "kubevirt-redfish" | toYaml }}
+      priorityClassName: {{ (include "kubevirt-redfish.priorityClasses" . | fromJson).server | toYaml }}
       {{- include "kubevirt-redfish.podSettings" (list . .Values.server) | nindent 6 }}
       topologySpreadConstraints:
         - maxSkew: 1

@@ -1,4 +1,4 @@
-{{- if not .Values.server.priorityClassName }}
+{{- if include "kubevirt-redfish.priorityClasses" . | fromJson | values | has "kubevirt-redfish" }}
 # Keeps the server, on which fencing depends, from being preempted. It preempts no pod, because that could stop a VM.
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
