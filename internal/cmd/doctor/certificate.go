@@ -65,7 +65,7 @@ func (in *installation) checkServerCertificate(ctx context.Context) report {
 		case err != nil:
 			return in.notChecked(err)
 		}
-		return in.checkKeyPair(chain.store, chain.content, key.content, in.serverNames())
+		return in.checkServerKeyPair(chain.store, chain.content, key.content)
 	}
 	data, err := in.readStore(ctx, secret(tlsSecret))
 	if err != nil {
@@ -75,7 +75,17 @@ func (in *installation) checkServerCertificate(ctx context.Context) report {
 		return report{warning.Because("Secret %s does not exist: the server has not started, or it generates a new certificate at each start.", tlsSecret).
 			WithFix("resolve the results of server and server-rbac, or store your own certificate as in docs/tls.md")}
 	}
-	return in.checkKeyPair(secret(tlsSecret), data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey], in.serverNames())
+	return in.checkServerKeyPair(secret(tlsSecret), data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey])
+}
+
+// checkServerKeyPair also requires a key that the configured cipher suites can use.
+func (in *installation) checkServerKeyPair(s store, chain, key []byte) report {
+	if pair, err := tls.X509KeyPair(chain, key); err == nil {
+		if err := in.config.Server.TLS.Policy().CheckKey(pair.Leaf.PublicKeyAlgorithm); err != nil {
+			return report{failed.Because("The server refuses the certificate in %s: server.tls.cipher_suites %s.", s, err).WithFix("add that suite, and restart the server")}
+		}
+	}
+	return in.checkKeyPair(s, chain, key, in.serverNames())
 }
 
 // serverNames returns the names under which clients see the server's own certificate.

@@ -205,7 +205,8 @@ var faults = map[preflight.Check]map[string]fault{
 	"controller-rbac": {
 		"no binding":       {objects{"ClusterRoleBinding /kubevirt-redfish-controller": gone}, failed, "cluster-wide.*kubectl create clusterrolebinding"},
 		"empty role":       {objects{"Role ~/kubevirt-redfish-controller": "rules: [{apiGroups: [''], resources: ['*'], verbs: ['*']}]"}, failed, "leases.*kubectl patch role .* -n kubevirt-redfish"},
-		"listed namespace": {narrow().and(objects{"RoleBinding site/controller": gone}), failed, "in namespace site.*create rolebinding kubevirt-redfish-controller-namespace -n site"},
+		"listed namespace": {narrow().and(objects{"RoleBinding site/controller": gone}), failed, "in namespace site.*create rolebinding kubevirt-redfish-controller-namespace -n site.*kubectl apply"},
+		"narrow role only": {narrow().and(objects{controllerKey: controllerWith("--bmc-url=https://" + host)}), failed, "has no --namespaces.*docs/control-planes.md$"},
 		"absent namespace": {narrow().and(objects{controllerKey: controllerWith("--bmc-url=https://" + host + ", '--namespaces=site,typo'")}), warning, "Namespace typo"},
 		"server binding":   {bindingController.and(objects{"ClusterRoleBinding /binder": gone}), failed, "bind clusterroles.*helm upgrade"},
 		"preflight":        {objects{"ClusterRoleBinding /kubevirt-redfish-preflight": gone}, warning, "resourcequotas"},
@@ -258,6 +259,7 @@ var faults = map[preflight.Check]map[string]fault{
 		"expiring":            {objects{tlsKey: keyPair("our CA", 10*24*time.Hour, host)}, warning, "expires on 2030-01-11.*renewed"},
 		"not yet valid":       {objects{tlsKey: keyPair("our CA", 3*year, host)}, failed, "not valid before"},
 		"no key":              {objects{tlsKey: data("tls.key", []byte(password))}, failed, "private key"},
+		"cipher suites":       {objects{configKey: configWith("server: {tls: {cipher_suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]}}")}, failed, "must include TLS_ECDHE_ECDSA"},
 		"not stored":          {objects{tlsKey: gone}, warning, "at each start"},
 	},
 	"guard": {

@@ -96,6 +96,10 @@ func (in *installation) checkControllerRBAC(ctx context.Context) report {
 		return nil
 	}
 	listed := in.controllerNamespaces()
+	if len(listed) == 0 && in.hasLimitedControllerRole(ctx) { // the usual fix would widen that role again
+		return report{failed.Because("ClusterRole %s is that of a controller that is limited to namespaces, but the Deployment has no --namespaces.", controllerName).
+			WithFix(limitController)}
+	}
 	allNamespaces := func(p permission.Permission) bool { return len(listed) == 0 || !permission.PerNamespace(p) }
 	r := in.checkGrants(ctx,
 		grant{to: in.controller, kind: clusterRole, role: controllerName, required: permission.RequiredByController, only: allNamespaces},
@@ -113,6 +117,17 @@ func (in *installation) checkControllerRBAC(ctx context.Context) report {
 		r = append(r, in.checkChartRules(ctx, grant{to: in.controller, kind: clusterRole, role: "kubevirt-redfish-server-binding", required: always}, needed)...)
 	}
 	return orPassed(r, "ServiceAccount %s has its permissions.", in.controller.serviceAccount())
+}
+
+// limitController has the steps that go with the component controller-namespaces.
+const limitController = "set --namespaces and apply manifests/rbac/controller-namespace.yaml in each of them, as in docs/control-planes.md"
+
+// hasLimitedControllerRole reports whether the controller may cordon nodes, but neither read Secrets nor change VMs in
+// all namespaces. It is false after a failed review, which checkGrants then reports.
+func (in *installation) hasLimitedControllerRole(ctx context.Context) bool {
+	perNamespace := slices.Concat(getSecrets, patchVMs)
+	denied, err := in.denied(ctx, in.controller.serviceAccount(), "", slices.Concat(may("patch", "", "nodes"), perNamespace))
+	return err == nil && slices.Equal(denied, perNamespace)
 }
 
 func (in *installation) checkControllerNamespace(ctx context.Context, namespace string) report {
@@ -202,13 +217,15 @@ func (in *installation) readRules(ctx context.Context, g grant) ([]rbacv1.Policy
 
 // bindCommand uses a name that no manifest has, so it conflicts with neither a wrong binding nor a later helm upgrade.
 func (g grant) bindCommand() string {
-	binding := fmt.Sprintf("rolebinding %s-manual -n %s", g.role, g.namespace)
-	if g.namespace == "" {
-		binding = fmt.Sprintf("clusterrolebinding %s-manual", g.role)
-	} else if g.role == permission.ControllerNamespaceRole { // the webhook knows this binding by its name
-		binding = fmt.Sprintf("rolebinding %s -n %s", g.role, g.namespace)
+	flags := fmt.Sprintf("--%s=%s --serviceaccount=%s:%s", strings.ToLower(g.kind), g.role, g.to.Namespace, g.to.serviceAccount())
+	switch {
+	case g.namespace == "":
+		return fmt.Sprintf("kubectl create clusterrolebinding %s-manual %s", g.role, flags)
+	case g.role == permission.ControllerNamespaceRole: // the webhook knows this binding by its name, so a wrong one is corrected
+		return fmt.Sprintf("kubectl create rolebinding %s -n %s %s --dry-run=client -o yaml | kubectl apply -f -", g.role, g.namespace, flags)
+	default:
+		return fmt.Sprintf("kubectl create rolebinding %s-manual -n %s %s", g.role, g.namespace, flags)
 	}
-	return fmt.Sprintf("kubectl create %s --%s=%s --serviceaccount=%s:%s", binding, strings.ToLower(g.kind), g.role, g.to.Namespace, g.to.serviceAccount())
 }
 
 func addition(path string, value any) any {

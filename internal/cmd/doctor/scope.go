@@ -172,7 +172,18 @@ func (in *installation) checkControllerScope(ctx context.Context) report {
 	if r := in.checkDangerous(ctx, in.controller, probes); len(r) > 0 {
 		return r
 	}
-	return orPassed(in.checkLimits(ctx, in.controller, in.controllerLimit()), "ServiceAccount %s is limited to its namespaces.", in.controller.serviceAccount())
+	r := in.checkLimits(ctx, in.controller, in.controllerLimit(), in.ownNamespaceLimit())
+	return orPassed(r, "ServiceAccount %s is limited to its namespaces.", in.controller.serviceAccount())
+}
+
+// ownNamespaceLimit applies to a limited controller that also manages the namespace of the installation.
+func (in *installation) ownNamespaceLimit() limit {
+	listed := slices.Contains(in.controllerNamespaces(), in.namespace)
+	return limit{
+		probes: getSecrets, because: "which holds the server's passwords and private key", roles: []string{permission.ControllerNamespaceRole},
+		applies: func(namespace string) bool { return listed && namespace == in.namespace },
+		helm:    "remove it from controller.namespaces once it has no control plane", kustomize: "likewise from --namespaces",
+	}
 }
 
 func (in *installation) controllerLimit() limit {
@@ -187,11 +198,11 @@ func (in *installation) controllerLimit() limit {
 	planes := in.planeNamespaces()
 	l := limit{probes: getSecrets, applies: clusterWide, because: "although control planes exist only in " + describeNamespaces(planes)}
 	l.helm = "set controller.namespaces={" + strings.Join(planes, ",") + "}"
-	l.kustomize = component + " for " + strings.Join(planes, ", ")
+	l.kustomize = component + ", " + limitController
 	if len(planes) == 0 {
 		l.because = "although there is no control plane"
 		l.helm = "list the namespaces of future ones in controller.namespaces, or set controller.enabled=false"
-		l.kustomize = component + ", or install only manifests/base/server"
+		l.kustomize += ", or install only manifests/base/server"
 	}
 	return l
 }

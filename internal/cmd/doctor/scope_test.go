@@ -114,6 +114,10 @@ var excesses = map[preflight.Check]map[string]fault{
 			controllerKey: controllerWith("--bmc-url=https://" + host), "VirtualizedControlPlane site/prod": "{}",
 			"ClusterRoleBinding /c": bindingTo(controllerName, permission.ControllerNamespaceRole),
 		}, warning, `get secrets cluster-wide, although control planes exist only in namespace site.*controller.namespaces=\{site\}`},
+		"its own namespace": {objects{
+			controllerKey: controllerWith("--bmc-url=https://" + host + ", --namespaces=site, --namespaces=kubevirt-redfish"), "Namespace /kubevirt-redfish": "{}",
+			"RoleBinding ~/c": bindingTo(controllerName, permission.ControllerNamespaceRole),
+		}, warning, "get secrets in namespace kubevirt-redfish, which holds the server's passwords"},
 		"limited but bound everywhere": {objects{"ClusterRoleBinding /c": bindingTo(controllerName, permission.ControllerNamespaceRole)}, warning, "cluster-wide, although it is limited to namespace site"},
 		"unlisted namespace":           {objects{"RoleBinding a/c": bindingTo(controllerName, permission.ControllerNamespaceRole)}, warning, "in namespace a,.*rolebinding c -n a$"},
 		"bindings without --server-role": {objects{"ClusterRole /b": allows(rbacv1.GroupName, "rolebindings", "create"), "ClusterRoleBinding /b": bindingTo(controllerName, "b")},
