@@ -188,6 +188,21 @@ func (a *accountChange) apply(account *auth.Account, password *auth.Password) {
 	}
 }
 
+// auditAttrs returns the new values that decide what the account may do.
+func (a *accountChange) auditAttrs() []slog.Attr {
+	var attrs []slog.Attr
+	if a.role != nil {
+		attrs = append(attrs, slog.String("role", string(*a.role)))
+	}
+	if a.enabled != nil {
+		attrs = append(attrs, slog.Bool("enabled", *a.enabled))
+	}
+	if a.chassis != nil {
+		attrs = append(attrs, slog.Any("chassis", auth.NewGrants(*a.chassis...).Names()))
+	}
+	return attrs
+}
+
 // hashPassword returns the new password, or nil if there is none. A required change must not reuse the old one.
 func (a *accountChange) hashPassword(req *request, account *auth.Account) (*auth.Password, error) {
 	if a.password == nil {
@@ -221,7 +236,8 @@ func createAccount(req *request) error {
 	if err := a.checkChassis(req, req.principal.Grants); err != nil {
 		return err
 	}
-	req.auditAttrs = append(req.auditAttrs, slog.String("account", string(*a.name)), slog.String("role", string(*a.role)))
+	req.auditAttrs = append(req.auditAttrs, slog.String("account", string(*a.name)))
+	req.auditAttrs = append(req.auditAttrs, a.auditAttrs()...)
 	account := auth.Account{Name: *a.name, Grants: req.principal.Grants}
 	password, err := a.hashPassword(req, &account)
 	if err != nil {
@@ -253,6 +269,7 @@ func patchAccount(req *request) error {
 		if err := a.checkChassis(req, found.Grants); err != nil {
 			return err
 		}
+		req.auditAttrs = append(req.auditAttrs, a.auditAttrs()...)
 		return req.changeAccount(&found, &a)
 	})
 }

@@ -291,3 +291,21 @@ func TestPasswordsAreNeverEchoedOrLogged(t *testing.T) {
 		require.NotContains(t, log.String(), secret)
 	}
 }
+
+func TestAuditEntryHasAnAccountsNewAccess(t *testing.T) {
+	var log strings.Builder
+	opts := options(newBackend())
+	opts.Logger = slog.New(slog.NewJSONHandler(&log, nil))
+	s := redfish.New(opts)
+	require.Equal(t, http.StatusCreated, serve(s, post("admin", accounts, newAccount)).Code)
+	require.Contains(t, log.String(), `"account":"rfpv1","role":"ReadOnly"`)
+	for body, want := range map[string]string{
+		`{"RoleId":"Administrator"}`:             `"role":"Administrator"`,
+		`{"Enabled":false}`:                      `"enabled":false`,
+		`{"Oem":{"KubeVirt":{"Chassis":["*"]}}}`: `"chassis":["*"]`,
+	} {
+		log.Reset()
+		require.Equal(t, http.StatusOK, serve(s, patchAccount("admin", createdAccount, body)).Code)
+		require.Contains(t, log.String(), want)
+	}
+}

@@ -97,7 +97,8 @@ func TestUnusableTLSSettingsStopTheStart(t *testing.T) {
 func TestServerWorksInFIPSMode(t *testing.T) {
 	t.Parallel()
 	const system = "cp1.node-1"
-	_, e := Serving(t, []string{"GODEBUG=fips140=on"}, simulatorFlags(t, "console: {enabled: true}")...)
+	p, e := Serving(t, []string{"GODEBUG=fips140=on"}, simulatorFlags(t, "console: {enabled: true}")...)
+	eventually(t, "the log shows the mode", func() bool { return strings.Contains(p.Log.String(), `"fips":true`) })
 	require.True(t, e.acceptsSuite(t, aes128))
 	require.False(t, e.acceptsSuite(t, chacha20))
 	require.False(t, e.acceptsSuite(t, tls.TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA))

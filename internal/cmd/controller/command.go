@@ -3,6 +3,7 @@ package controller
 
 import (
 	"cmp"
+	"crypto/fips140"
 	"crypto/tls"
 	"errors"
 	"fmt"
@@ -107,7 +108,8 @@ func (o *options) run(cmd *cobra.Command, factory cmdutil.Factory) error {
 	klog.SetLoggerWithOptions(libraries, klog.ContextualLogger(true))
 	ctrllog.SetLogger(libraries)
 	o.Logger = logger
-	logger.Info("controlling", "cluster", cluster.String(), "namespace", o.Namespace, "address", o.GuardListen, "metrics", o.MetricsListen, "version", factory.Version)
+	logger.Info("controlling", "cluster", cluster.String(), "namespace", o.Namespace, "address", o.GuardListen, "metrics", o.MetricsListen,
+		"version", factory.Version, "fips", fips140.Enabled())
 	if o.Namespaces != "" {
 		logger.Info("managing only the control planes of some namespaces", "namespaces", o.Namespaces.Names())
 	}

@@ -2,6 +2,7 @@ package serve
 
 import (
 	"context"
+	"crypto/fips140"
 	"fmt"
 	"io"
 	"log/slog"
@@ -125,7 +126,7 @@ func (s *server) run(ctx context.Context, h *hostingCluster) (restarting bool, e
 		s.bannerPrinted = true
 		s.printBanner(background, eps.redfish, h)
 	}
-	s.logger.Info("serving", "config", s.configPath(), "address", eps.redfish.address(), "metrics", eps.metrics.address(), "version", s.Version)
+	s.logger.Info("serving", "config", s.configPath(), "address", eps.redfish.address(), "metrics", eps.metrics.address(), "version", s.Version, "fips", fips140.Enabled())
 	return eps.serve(ctx, s.restart, s.logger)
 }
 
