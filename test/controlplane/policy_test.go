@@ -30,9 +30,12 @@ type denial struct {
 
 const byRBAC = "RBAC"
 
+// rbacDenial matches the authorizer's denial, and that of a binding that would escalate privileges.
+var rbacDenial = regexp.MustCompile(`User "system:serviceaccount:|is attempting to grant RBAC permissions`)
+
 func (d denial) matches(err error) bool {
 	if d.by == byRBAC {
-		return apierrors.IsForbidden(err) && strings.Contains(err.Error(), `User "system:serviceaccount:`)
+		return apierrors.IsForbidden(err) && rbacDenial.MatchString(err.Error())
 	}
 	policy, message, _ := strings.Cut(d.by, ": ")
 	pattern := "ValidatingAdmissionPolicy 'kubevirt-redfish-controller-" + policy + "' .* denied request: .*" + regexp.QuoteMeta(message)

@@ -71,7 +71,7 @@ func TestControllerBindsTheServerBesideControlPlanes(t *testing.T) {
 	paused, uid := e.createPlane("paused", "{replicas: 1, paused: true}"), binding().UID
 	e.remove(p.object(), client.PropagationPolicy(metav1.DeletePropagationForeground))
 	e.eventually("the first control plane is gone", func() bool { return p.object().Name == "" })
-	paused.waitCondition(v1alpha1.Progressing, "False", v1alpha1.ReasonPaused)
+	paused.waitCondition(v1alpha1.Progressing, "True", v1alpha1.ReasonPaused)
 	require.Equal(t, uid, binding().UID)
 	e.controller.Kill()
 	e.patch(paused.object(), "metadata: {finalizers: null}")

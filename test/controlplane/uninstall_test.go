@@ -42,7 +42,9 @@ func (e *env) install(kustomization string) {
 	e.kubectl("wait", "--for=condition=Established", "--timeout=3m", "crd", "--all").succeeds()
 	e.proxy = e.newProxy(markers.Product, "kubevirt-redfish-controller")
 	e.routeWebhook(e.guard)
-	owned := e.file(`{apiVersion: v1, kind: Secret, metadata: {name: owned, ownerReferences: [
+	// The admission policy lets the controller create only what looks like a member's Secret.
+	owned := e.file(`{apiVersion: v1, kind: Secret, type: kubernetes.io/basic-auth, stringData: {username: a}, metadata: {
+  name: owned-bmc, labels: {vcp-cluster: cp, app.kubernetes.io/managed-by: kubevirt-redfish}, ownerReferences: [
   {apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, name: cp, uid: any, blockOwnerDeletion: true}]}}`)
 	e.eventually("the API server has discovered the CRD for owner references", func() bool {
 		return e.kubectl("create", "-f", owned, "--dry-run=server", asController).wait() == nil
