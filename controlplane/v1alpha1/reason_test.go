@@ -101,7 +101,7 @@ func TestEveryReasonSaysWhenItIsSet(t *testing.T) {
 // Any capitalized word counts as a reason unless it is listed here, so it does not matter how it reaches a condition.
 func TestControllersSpellNoReasonThemselves(t *testing.T) {
 	otherWords := []string{
-		"CustomResourceDefinition", "DataVolume", "Namespace", "PodDisruptionBudget", "Secret", "VirtualMachine", // kinds
+		"ClusterRole", "CustomResourceDefinition", "DataVolume", "Namespace", "PodDisruptionBudget", "RoleBinding", "Secret", "VirtualMachine", // kinds
 		"AdoptMember", "AdoptionFailed", "Member", "Orphaned", "OutOfScope", "Preflight", "SuspiciousPassword", // reasons of Events
 		"Off", // a reset protection
 	}
