@@ -3,7 +3,6 @@ package auth
 import (
 	"context"
 	"errors"
-	"maps"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -73,28 +72,10 @@ func TestSessionsOfRemovedVMPasswordsEndForGood(t *testing.T) {
 	}
 }
 
-// singleAccountStore reports to one replica.
-type singleAccountStore struct {
-	accounts map[UserName]Account
-	report   func(map[UserName]Account)
-}
-
-func (s *singleAccountStore) OnChange(report func(map[UserName]Account)) {
-	s.report = report
-	report(s.accounts)
-}
-
-func (s *singleAccountStore) Change(_ context.Context, edit func(map[UserName]Account) error) error {
-	s.accounts = maps.Clone(s.accounts)
-	err := edit(s.accounts)
-	s.report(s.accounts)
-	return err
-}
-
 // The second replica opens a session while the account is disabled, and never sees that it was.
 func TestDisablingEndsSessionsOnALaggingReplica(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		sessions, store := &sharedStore{}, &singleAccountStore{accounts: map[UserName]Account{"operator1": operator(hashOfA())}}
+		sessions, store := &sharedStore{}, &fakeAccountStore{accounts: map[UserName]Account{"operator1": operator(hashOfA())}}
 		a, lagging := newReplica(t, sessions, 0), newReplica(t, sessions, 0)
 		accounts := NewAccounts(a, store, nil)
 		require.NoError(t, accounts.Change(t.Context(), "operator1", func(account *Account) { account.Disabled = true }))

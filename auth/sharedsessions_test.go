@@ -31,7 +31,7 @@ type sharedStore struct {
 	mu      sync.Mutex
 	lag     time.Duration
 	state   SessionState
-	reports []func(SessionState)
+	reports []func(version int, state SessionState) // these require mu
 	writes  int
 	err     error
 }
@@ -48,7 +48,14 @@ func (r *replica) OnChange(report func(SessionState)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.own = len(r.reports)
-	r.reports = append(r.reports, report)
+	// Like the real store, it never reports an older state after a newer one.
+	reported := r.writes
+	r.reports = append(r.reports, func(version int, state SessionState) {
+		if version > reported {
+			reported = version
+			report(state)
+		}
+	})
 	report(r.state)
 }
 
@@ -64,12 +71,17 @@ func (r *replica) Change(_ context.Context, edit func(*SessionState)) error {
 		session.Used = session.Used.Truncate(time.Second)
 		r.state.Sessions[id] = session
 	}
+	version, state := r.writes, r.state
 	for i, report := range r.reports {
-		if state := r.state; i == r.own {
-			report(state)
-		} else {
-			time.AfterFunc(r.lag, func() { report(state) })
+		if i == r.own {
+			report(version, state)
+			continue
 		}
+		time.AfterFunc(r.lag, func() {
+			r.mu.Lock()
+			defer r.mu.Unlock()
+			report(version, state)
+		})
 	}
 	return nil
 }

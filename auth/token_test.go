@@ -182,7 +182,7 @@ func (r *refreshingReplica) Refresh(context.Context) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.reads++; r.err == nil {
-		r.reports[r.own](r.state)
+		r.reports[r.own](r.writes, r.state)
 	}
 	return r.err
 }
