@@ -13,7 +13,13 @@ export const logsTab = loadedTab('the logs', async (id) => {
   ]);
   return [
     card('Event log', muted('Kubernetes Events of the VM, for as long as the cluster retains them.'), events),
-    card('Audit log', muted('Recent changes. Consoles and failed requests are listed only by the replica of the server that handled them.'), audit),
+    card(
+      'Audit log',
+      muted(
+        'Recent changes. Consoles and failed requests are listed only by the replica of the server that handled them.',
+      ),
+      audit,
+    ),
   ];
 });
 
