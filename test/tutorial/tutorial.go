@@ -1,0 +1,74 @@
+// Package tutorial runs the commands of a page in docs/tutorials, and compares their output with the page.
+//
+// A step is a fenced sh block. The text block that follows it is its standard output and standard error; without one,
+// the step must print nothing. There, a line "..." stands for any number of lines. Blank lines, the width of columns
+// and values that differ between runs, such as durations, are not compared.
+//
+// Read first: [Read], [Shell].
+package tutorial
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// Step is a block of commands and the output that the page shows for it.
+type Step struct {
+	Script, Output string
+}
+
+var fencedBlock = regexp.MustCompile("(?ms)^```(sh|text)\n(.*?)^```$")
+
+// Read returns the steps of the page at path.
+func Read(t *testing.T, path string) []Step {
+	t.Helper()
+	page, err := os.ReadFile(path)
+	require.NoError(t, err)
+	var steps []Step
+	for _, block := range fencedBlock.FindAllStringSubmatch(string(page), -1) {
+		if block[1] == "sh" {
+			steps = append(steps, Step{Script: block[2]})
+			continue
+		}
+		require.True(t, len(steps) > 0 && steps[len(steps)-1].Output == "", "%s shows output without a command:\n%s", path, block[2])
+		steps[len(steps)-1].Output = block[2]
+	}
+	require.NotEmpty(t, steps, "%s has no sh block", path)
+	return steps
+}
+
+// variable matches what differs between runs.
+var variable = regexp.MustCompile(strings.Join([]string{
+	`using cluster .*`,
+	`\b\d\d:\d\d:\d\d\b`,
+	`\b(\d+(\.\d+)?(ms|h|m|s))+\b`,
+	`\b\d+(\.\d+)? ?[KMG]iB\b`,
+	`\bvirt-launcher-[a-z0-9-]+`,
+}, "|"))
+
+// Matches reports whether output is what the page shows.
+func (s Step) Matches(output string) bool {
+	var pattern strings.Builder
+	for line := range strings.Lines(normalize(s.Output)) {
+		if line == "...\n" {
+			pattern.WriteString(`(.*\n)*`)
+		} else {
+			pattern.WriteString(regexp.QuoteMeta(line))
+		}
+	}
+	return regexp.MustCompile("^" + pattern.String() + "$").MatchString(normalize(output))
+}
+
+func normalize(output string) string {
+	var lines strings.Builder
+	for line := range strings.Lines(variable.ReplaceAllString(output, "*")) {
+		if words := strings.Fields(line); len(words) > 0 {
+			lines.WriteString(strings.Join(words, " ") + "\n")
+		}
+	}
+	return lines.String()
+}

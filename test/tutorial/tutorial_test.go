@@ -1,0 +1,42 @@
+package tutorial
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestOutputMatchesOnlyWhatThePageShows(t *testing.T) {
+	for name, c := range map[string]struct {
+		page, output string
+		want         bool
+	}{
+		"wider columns":       {"a b\n", "a    b\r\n\n", true},
+		"another duration":    {"Healthy 5s\n", "Healthy 1m2s\n", true},
+		"omitted lines":       {"a\n...\nd\n", "a\nb\nc\nd\n", true},
+		"nothing omitted":     {"a\n...\n", "a\n", true},
+		"another count":       {"3/3\n", "2/3\n", false},
+		"another line":        {"a\n", "a\nwarning\n", false},
+		"a missing line":      {"a\n...\nd\n", "a\nb\n", false},
+		"another order":       {"a\nb\n", "b\na\n", false},
+		"part of a line":      {"...\nsafe\n", "not safe\n", false},
+		"unexpected output":   {"", "a\n", false},
+		"text is not pattern": {"a.c\n", "abc\n", false},
+	} {
+		t.Run(name, func(t *testing.T) { require.Equal(t, c.want, Step{Output: c.page}.Matches(c.output)) })
+	}
+}
+
+func TestStepsShareFilesAndNeedNotEnd(t *testing.T) {
+	shell := Shell{Dir: t.TempDir()}
+	page := filepath.Join(shell.Dir, "page.md")
+	const text = "```sh\necho a > file\nsleep 3600 &\n```\n\n```sh\ncat file >&2; sleep 3600\n```\n\n```text\na\n```\n"
+	require.NoError(t, os.WriteFile(page, []byte(text), 0o600))
+	steps := Read(t, page)
+	require.Len(t, steps, 2)
+	require.Equal(t, "a\n", steps[1].Output)
+	shell.Run(t, steps[0])
+	shell.Watch(t, steps[1])
+}
