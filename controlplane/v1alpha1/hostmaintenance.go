@@ -188,6 +188,7 @@ func (p MaintenancePhase) Ended() bool {
 
 // HostStatus is the progress of one node.
 type HostStatus struct {
+	// Name of the node.
 	Name string   `json:"name"`
 	Step HostStep `json:"step"`
 	// Since is when the step began.
@@ -219,9 +220,12 @@ const (
 
 // DisplacedMember is a member of a control plane that a maintenance restarts.
 type DisplacedMember struct {
-	Namespace    string `json:"namespace"`
+	// Namespace of the VM.
+	Namespace string `json:"namespace"`
+	// ControlPlane is the name of its control plane.
 	ControlPlane string `json:"controlPlane"`
-	Name         string `json:"name"`
+	// Name of the VM.
+	Name string `json:"name"`
 	// Instance is the UID of the VMI to evict.
 	Instance types.UID `json:"instance,omitempty"`
 	// Sick is true if the member was already unhealthy or stalled, or is evicted without regard to quorum. Its recovery

@@ -15,6 +15,7 @@ type VirtualizedControlPlaneStatus struct {
 	// DisruptionsAllowed is 1 while a healthy member may be evicted, else 0.
 	// +optional
 	DisruptionsAllowed int32 `json:"disruptionsAllowed"`
+	// Members has the state of each member.
 	// +listType=map
 	// +listMapKey=name
 	Members []MemberStatus `json:"members,omitempty"`
@@ -64,9 +65,10 @@ type MemberStatus struct {
 	GuestAgent bool `json:"guestAgent,omitempty"`
 	// Agentless is true if the guest has never run a guest agent, so that its health rests on the target cluster alone.
 	Agentless bool `json:"agentless,omitempty"`
-	// VM is the UID and Revision the template revision of its VirtualMachine. They outlast the VM's deletion.
-	VM       types.UID `json:"vm,omitempty"`
-	Revision string    `json:"revision,omitempty"`
+	// VM is the UID of its VirtualMachine. It outlasts the VM's deletion.
+	VM types.UID `json:"vm,omitempty"`
+	// Revision is the template revision of that VirtualMachine.
+	Revision string `json:"revision,omitempty"`
 	// Data is what its disks may hold.
 	Data MemberData `json:"data,omitempty"`
 	// Disks are the claims that it must come back with.
@@ -97,7 +99,8 @@ type MemberStatus struct {
 // MemberDisk identifies the PersistentVolumeClaim of one disk.
 type MemberDisk struct {
 	// Name of the disk in the VM.
-	Name      string `json:"name"`
+	Name string `json:"name"`
+	// ClaimName names its PersistentVolumeClaim.
 	ClaimName string `json:"claimName"`
 	// UID of the claim. It is empty if the claim was already missing when the member was first observed.
 	UID types.UID `json:"uid,omitempty"`

@@ -299,13 +299,16 @@ spec:
                           that a maintenance restarts.
                         properties:
                           controlPlane:
+                            description: ControlPlane is the name of its control plane.
                             type: string
                           instance:
                             description: Instance is the UID of the VMI to evict.
                             type: string
                           name:
+                            description: Name of the VM.
                             type: string
                           namespace:
+                            description: Namespace of the VM.
                             type: string
                           sick:
                             description: |-
@@ -323,6 +326,7 @@ spec:
                       description: Message explains a failure.
                       type: string
                     name:
+                      description: Name of the node.
                       type: string
                     since:
                       description: Since is when the step began.
@@ -363,13 +367,16 @@ spec:
                     a maintenance restarts.
                   properties:
                     controlPlane:
+                      description: ControlPlane is the name of its control plane.
                       type: string
                     instance:
                       description: Instance is the UID of the VMI to evict.
                       type: string
                     name:
+                      description: Name of the VM.
                       type: string
                     namespace:
+                      description: Namespace of the VM.
                       type: string
                     sick:
                       description: |-

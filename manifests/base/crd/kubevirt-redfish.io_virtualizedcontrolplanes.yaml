@@ -1074,6 +1074,7 @@ spec:
                 format: int32
                 type: integer
               members:
+                description: Members has the state of each member.
                 items:
                   description: MemberStatus is the state of one VM.
                   properties:
@@ -1105,6 +1106,7 @@ spec:
                           of one disk.
                         properties:
                           claimName:
+                            description: ClaimName names its PersistentVolumeClaim.
                             type: string
                           name:
                             description: Name of the disk in the VM.
@@ -1168,14 +1170,15 @@ spec:
                       format: date-time
                       type: string
                     revision:
+                      description: Revision is the template revision of that VirtualMachine.
                       type: string
                     rootVolume:
                       description: RootVolume is the UID of the PersistentVolumeClaim
                         that Installed refers to.
                       type: string
                     vm:
-                      description: VM is the UID and Revision the template revision
-                        of its VirtualMachine. They outlast the VM's deletion.
+                      description: VM is the UID of its VirtualMachine. It outlasts
+                        the VM's deletion.
                       type: string
                   required:
                   - name
