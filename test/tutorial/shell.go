@@ -2,6 +2,7 @@ package tutorial
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,12 +16,13 @@ import (
 // stepTimeout only ends a step that hangs. An emulated guest on a busy machine takes minutes to install.
 const stepTimeout = 15 * time.Minute
 
-// Shell runs each step in a new bash, so steps share files but no variables. What a step starts in the background is
-// killed when the test ends.
+// Shell runs each step in a new bash. What a step starts in the background is killed when the test ends.
 type Shell struct {
 	Dir string
 	// Env is the whole environment. Nil means that of the test.
 	Env []string
+	// Variables, if set, is a file that carries exported variables from one step to the next.
+	Variables string
 }
 
 // Run requires a step to succeed. If its output differs from the page, the test fails but continues, so that one run
@@ -61,6 +63,13 @@ func (s Shell) Watch(t *testing.T, step Step) {
 	t.Log("\n" + step.Script + p.output(t))
 }
 
+func (s Shell) prologue() string {
+	if s.Variables == "" {
+		return ""
+	}
+	return fmt.Sprintf("touch %[1]q; source %[1]q; trap 'export -p > %[1]q' EXIT\n", s.Variables)
+}
+
 type process struct {
 	cmd        *exec.Cmd
 	outputPath string
@@ -72,7 +81,7 @@ func (s Shell) start(t *testing.T, step Step) *process {
 	ctx, cancel := context.WithTimeout(t.Context(), stepTimeout)
 	t.Cleanup(cancel)
 	p := &process{
-		cmd:        exec.CommandContext(ctx, "bash", "-euo", "pipefail", "-c", step.Script),
+		cmd:        exec.CommandContext(ctx, "bash", "-euo", "pipefail", "-c", s.prologue()+step.Script),
 		outputPath: filepath.Join(t.TempDir(), "output"),
 		exited:     make(chan struct{}),
 	}

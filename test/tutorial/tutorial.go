@@ -19,6 +19,8 @@ import (
 // Step is a block of commands and the output that the page shows for it.
 type Step struct {
 	Script, Output string
+	// Ignore, if set, matches further text that differs between runs.
+	Ignore *regexp.Regexp
 }
 
 var fencedBlock = regexp.MustCompile("(?ms)^```(sh|text)\n(.*?)^```$")
@@ -53,17 +55,20 @@ var variable = regexp.MustCompile(strings.Join([]string{
 // Matches reports whether output is what the page shows.
 func (s Step) Matches(output string) bool {
 	var pattern strings.Builder
-	for line := range strings.Lines(normalize(s.Output)) {
+	for line := range strings.Lines(s.normalize(s.Output)) {
 		if line == "...\n" {
 			pattern.WriteString(`(.*\n)*`)
 		} else {
 			pattern.WriteString(regexp.QuoteMeta(line))
 		}
 	}
-	return regexp.MustCompile("^" + pattern.String() + "$").MatchString(normalize(output))
+	return regexp.MustCompile("^" + pattern.String() + "$").MatchString(s.normalize(output))
 }
 
-func normalize(output string) string {
+func (s Step) normalize(output string) string {
+	if s.Ignore != nil {
+		output = s.Ignore.ReplaceAllString(output, "*")
+	}
 	var lines strings.Builder
 	for line := range strings.Lines(variable.ReplaceAllString(output, "*")) {
 		if words := strings.Fields(line); len(words) > 0 {

@@ -1,0 +1,51 @@
+package tutorial
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// The tutorial starts its own lab, on fixed ports. test/real runs the other tutorial.
+func TestLabTutorialCreatesAControlPlaneAndDrainsANode(t *testing.T) {
+	if os.Getenv("LAB_ISOLATED") == "" {
+		t.Skip("needs its own network namespace: make test-lab-guides")
+	}
+	state := t.TempDir()
+	shell := Shell{
+		Dir: "../..",
+		Env: append(os.Environ(),
+			"LAB_DIR="+state, "TMPDIR="+t.TempDir(), "KUBECACHEDIR="+t.TempDir(), "PATH="+kubectlDir(t)+":"+os.Getenv("PATH"),
+			"MAKEFLAGS=", "MAKELEVEL=", // the reader's make is not run by another
+		),
+		Variables: filepath.Join(t.TempDir(), "variables"),
+	}
+	t.Cleanup(func() {
+		output, err := exec.Command("make", "-C", shell.Dir, "lab-stop", "LAB_DIR="+state).CombinedOutput()
+		require.NoError(t, err, "%s", output)
+	})
+	for _, step := range Read(t, "../../docs/tutorials/control-plane.md") {
+		step.Ignore = regexp.MustCompile(`\b(prod|node)-\d\b`) // the scheduler chooses each member's node
+		code := 0
+		if strings.Contains(step.Script, "# exits with 3") {
+			code = 3
+		}
+		shell.RunWithExitCode(t, step, code)
+	}
+}
+
+// kubectlDir returns a directory with the lab's kubectl.
+func kubectlDir(t *testing.T) string {
+	programs, err := exec.Command("go", "run", "-C", "../lab", "./cmd/lab", "build").Output()
+	require.NoError(t, err)
+	dir := t.TempDir()
+	script := fmt.Sprintf("#!/bin/sh\nexec %q/controlplane kubectl \"$@\"\n", strings.TrimSpace(string(programs)))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "kubectl"), []byte(script), 0o700))
+	return dir
+}
