@@ -83,10 +83,11 @@ test-lab-flows: ## test the Redfish service on the lab, with feature gates on an
 	LAB=1 LAB_GATES=off $(TEST) -run '^TestLab(Flows|BootsAnImage|ChangesDiscs)' ./test/e2e
 
 .PHONY: test-lab-guides
-test-lab-guides: ## run the commands of the installer guides on the lab, with feature gates off
+test-lab-guides: ## run the commands of the installer guides and the control plane tutorial on the lab
 	$(LAB) build
 	$(GO) list -deps -test ./test/e2e ./cmd/kubevirt-redfish >/dev/null # downloads the modules while there is a network
 	HELM=$(HELM) LAB=1 LAB_GATES=off test/e2e/isolate.sh env $(TEST) -run ^TestLabGuides ./test/e2e
+	test/e2e/isolate.sh env $(TEST) -run ^TestLabTutorial ./test/tutorial
 
 .PHONY: test-lab-controllers
 test-lab-controllers: ## test the controllers on the lab, under the race detector
@@ -156,11 +157,11 @@ tidy: ## tidy go.mod and go.sum; use this instead of go mod tidy
 	tools/tidy.sh .
 
 .PHONY: generate
-generate: ## regenerate CRDs, manifests, deep copy functions, golden responses and the configuration reference
+generate: ## regenerate CRDs, manifests, deep copy functions, golden responses and the manual's references
 	$(GENERATE) output:crd:dir=manifests/base/crd
 	$(MAKE) manifests
 	$(GO) test ./redfish -count=1 -run '^TestGoldenResponses$$' -update
-	$(GO) test ./test/docs -count=1 -update
+	$(GO) test ./test/docs -count=1 -run ReferenceIsCurrent -update
 
 .PHONY: verify
 verify: verify-api verify-manifests ## check API compatibility, formatting, module files and generated code

@@ -13,8 +13,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -249,33 +247,4 @@ func TestVersionAndHelp(t *testing.T) {
 	for _, word := range []string{"serve", "simulate", "config", "hash-password", "lint", "version", "--simulate", "--admin-password-file", "completion", "Maintain nodes:"} {
 		require.Contains(t, o.out, word)
 	}
-}
-
-func TestEveryCommandAndFlagIsDocumented(t *testing.T) {
-	manual, err := os.ReadFile("../../README.md")
-	require.NoError(t, err)
-	require.NoError(t, filepath.WalkDir("../../docs", func(path string, _ os.DirEntry, err error) error {
-		if err != nil || filepath.Ext(path) != ".md" {
-			return err
-		}
-		page, err := os.ReadFile(path)
-		manual = append(manual, page...)
-		return err
-	}))
-	isDocumented := func(pattern string) bool { return regexp.MustCompile(pattern).Match(manual) }
-	queue := []*cobra.Command{newRoot(Streams{}, cmdutil.Factory{Env: noEnv})}
-	var flags int
-	for ; len(queue) > 0; queue = queue[1:] {
-		c := queue[0]
-		if c.Hidden {
-			continue
-		}
-		queue = append(queue, c.Commands()...)
-		require.True(t, isDocumented(c.CommandPath()+`\b`), "command %s is not documented", c.CommandPath())
-		c.Flags().VisitAll(func(f *pflag.Flag) {
-			flags++
-			require.True(t, isDocumented("--"+f.Name+"[^a-z-]"), "flag --%s of %s is not documented", f.Name, c.CommandPath())
-		})
-	}
-	require.Greater(t, flags, 20)
 }

@@ -27,11 +27,11 @@ func TestLinksResolve(t *testing.T) {
 	}
 }
 
-func TestReadmeListsEveryPage(t *testing.T) {
-	listed := relativeLinks(readSection(t, "README.md", "Documentation"))
+func TestContentsListEveryPage(t *testing.T) {
+	listed := relativeLinks(readFile(t, "docs/README.md"))
 	for name := range readPages(t) {
-		if strings.HasPrefix(name, "docs/") {
-			require.Contains(t, listed, name)
+		if page, found := strings.CutPrefix(name, "docs/"); found && page != "README.md" && !slices.Contains(listed, page) {
+			t.Errorf("docs/README.md does not list %s", page)
 		}
 	}
 }
@@ -40,6 +40,7 @@ func TestReadmeListsEveryPage(t *testing.T) {
 func TestNamedPathsExist(t *testing.T) {
 	ignored := []string{
 		"kubevirt/redfish-controller", // a GitHub repository
+		"auth/kubeconfig",             // in an installer's directory
 		"cmd/supervise",               // relative to the directory of a go -C
 		"redfish/ui/lib",              // generated
 	}

@@ -112,7 +112,8 @@ func guideBMCAddress(name string) string {
 func (r *reader) asAdmin(t *testing.T, name string) *testVM {
 	t.Helper()
 	password := readSecret(t, markers.Product, "kubevirt-redfish-admin")["password"]
-	return bmcAccess{guideBMCAddress(name), "admin", password, r.read(t, "bmc.crt")}.connect(t)
+	certificate := readSecret(t, markers.Product, "kubevirt-redfish-tls")["tls.crt"]
+	return bmcAccess{guideBMCAddress(name), "admin", password, certificate}.connect(t)
 }
 
 // register connects to a member, and gives its ISO a guest agent, as RHCOS has. The administrator waits for the server

@@ -29,8 +29,8 @@ const (
 
 var guideMembers = []string{"prod-0", "prod-1", "prod-2"}
 
-// Each guide starts from a cluster without the product. Our commands run in a shell as they are printed, and the test
-// stands in for the other programs.
+// Each guide starts from a cluster without the product. Our commands run in a shell as they are printed, except for
+// the source of images, and the test stands in for the other programs.
 func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 	if os.Getenv(isolatedVariable) == "" {
 		t.Skip("needs its own network namespace: make test-lab-guides")
@@ -98,7 +98,7 @@ func newReader(t *testing.T) *reader {
 	for name, command := range map[string]string{
 		"kubevirt-redfish": fmt.Sprintf(`%q "$@"`, product),
 		"kubectl":          fmt.Sprintf(`%q kubectl "$@"`, filepath.Join(programs, "controlplane")),
-		// The only change to a command: the lab's CDI downloads from loopback alone, which the server refuses by default.
+		// The lab's CDI downloads from loopback alone, which the server refuses by default.
 		"helm": fmt.Sprintf(`%q "$@" --set 'config.datavolume.sources.networks={127.0.0.1/32}'`, helmPath),
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\nexec "+command+"\n"), 0o700))
@@ -126,6 +126,8 @@ func removeInstallation(t *testing.T) {
 func (r *reader) follow(t *testing.T, text string) (stderr string) {
 	t.Helper()
 	script := strings.ReplaceAll(strings.Join(codeBlocks(text, "sh"), ""), "\\\n", "")
+	// The lab's CDI takes no uploads, so createAgentImage serves the ISO. test/real covers the upload.
+	script = strings.ReplaceAll(script, "--iso ./prod/", "--iso http://images.example.com/")
 	for line := range strings.Lines(script) {
 		words := strings.Fields(line)
 		command := strings.Join(words, " ")
@@ -222,7 +224,7 @@ func (r *reader) finishReinstallation(t *testing.T) {
 		eventually(t, name+" boots from its disk again", func() bool { return strings.HasSuffix(member.bootHistory(t), "-cd new:root") })
 	}
 	r.run(t, waitForInstallation)
-	r.run(t, "kubevirt-redfish eject prod -n cp1 --ca-file bmc.crt")
+	r.run(t, "kubevirt-redfish eject prod -n cp1")
 }
 
 // createWorker applies the VM that the guides link to, with the credentials that they ask for.

@@ -40,21 +40,39 @@ func (r platformResults) table(p *platform) string {
 		header = append(header, string(history))
 	}
 	rows := []string{strings.Join(header, " | "), "---" + strings.Repeat(" | ---", len(header)-1)}
+	var flows []*platformFlow // the first of each group with equal results
+	names := map[string][]string{}
 	for i := range platformFlows {
 		flow := &platformFlows[i]
-		for _, strategy := range vmStrategies {
-			cells := []string{flow.name, strategy.name}
-			for _, history := range vmHistories {
-				cell := r[platformCase{p, flow, strategy, history, "BIOS"}]
-				if efi := r[platformCase{p, flow, strategy, history, "UEFI"}]; efi != cell {
-					cell = "BIOS: " + cell + ", UEFI: " + efi
-				}
-				cells = append(cells, string(cell))
-			}
-			rows = append(rows, strings.Join(cells, " | "))
+		results := r.rows(p, flow, "")
+		if names[results] == nil {
+			flows = append(flows, flow)
 		}
+		names[results] = append(names[results], flow.name)
 	}
-	return "| " + strings.Join(rows, " |\n| ") + " |"
+	for _, flow := range flows {
+		rows = append(rows, r.rows(p, flow, strings.Join(names[r.rows(p, flow, "")], ", ")))
+	}
+	return "| " + strings.Join(rows, rowSeparator) + " |"
+}
+
+const rowSeparator = " |\n| "
+
+// rows returns a row for each run strategy, with name in the first column.
+func (r platformResults) rows(p *platform, flow *platformFlow, name string) string {
+	var rows []string
+	for _, strategy := range vmStrategies {
+		cells := []string{name, strategy.name}
+		for _, history := range vmHistories {
+			cell := r[platformCase{p, flow, strategy, history, "BIOS"}]
+			if efi := r[platformCase{p, flow, strategy, history, "UEFI"}]; efi != cell {
+				cell = "BIOS: " + cell + ", UEFI: " + efi
+			}
+			cells = append(cells, string(cell))
+		}
+		rows = append(rows, strings.Join(cells, " | "))
+	}
+	return strings.Join(rows, rowSeparator)
 }
 
 // checkCompatibilityPage compares the generated part of the page with tables, or replaces it with -update.
