@@ -10,11 +10,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
 )
 
 // bmcURL returns the server that the controller gives to installers. It fails if the controller would.
 func (in *installation) bmcURL() (bmc.Service, error) {
-	if flag := in.controller.flag("bmc-url"); flag != "" {
+	if flag := in.controller.Flag("bmc-url"); flag != "" {
 		return bmc.ParseService(flag)
 	}
 	return bmc.DefaultService(in.namespace), nil
@@ -30,15 +31,15 @@ func (in *installation) checkBMCURL(context.Context) report {
 	case err != nil:
 		return report{failed.Because("The controller's --bmc-url does not have the form https://HOST[:PORT].").WithFix("correct it in Deployment " + controllerName)}
 	case !bmc.IsInCluster(u.Hostname()):
-	case len(in.exposure.entries) > 0:
-		e := in.exposure.entries[0]
+	case len(in.exposure.Entries) > 0:
+		e := in.exposure.Entries[0]
 		r := warning.Because("Installers get the BMC address %s, which resolves only inside the cluster, although %s exposes the server.", u, e)
-		if e.host == "" {
-			return report{r.WithFix("with the server's external name or address as HOST, run: " + in.setBMCURL(e.url(serverTLS)))}
+		if e.Host == "" {
+			return report{r.WithFix("with the server's external name or address as HOST, run: " + in.setBMCURL(e.URL(serverTLS)))}
 		}
-		return report{r.WithFix(in.setBMCURL(e.url(serverTLS)))}
+		return report{r.WithFix(in.setBMCURL(e.URL(serverTLS)))}
 	case serverTLS != u.UsesTLS():
-		right := entry{host: u.Hostname(), port: u.URL("").Port(), termination: direct}.url(serverTLS)
+		right := install.Entry{Host: u.Hostname(), Port: u.URL("").Port(), Termination: install.Direct}.URL(serverTLS)
 		return report{failed.Because("Installers get the BMC address %s, but server.tls.enabled is %t.", u, serverTLS).WithFix(in.setBMCURL(right))}
 	default:
 		if r := in.checkServicePort(u); len(r) > 0 {
@@ -55,11 +56,11 @@ func (in *installation) checkServicePort(u bmc.Service) report {
 		port = map[bool]string{true: "443", false: "80"}[u.UsesTLS()]
 	}
 	matches := func(p corev1.ServicePort) bool { return strconv.Itoa(int(p.Port)) == port }
-	for _, s := range in.exposure.services {
+	for _, s := range in.exposure.Services {
 		if !strings.HasPrefix(u.Hostname(), s.Name+"."+s.Namespace+".") || len(s.Spec.Ports) == 0 || slices.ContainsFunc(s.Spec.Ports, matches) {
 			continue
 		}
-		right := entry{host: u.Hostname(), port: strconv.Itoa(int(s.Spec.Ports[0].Port)), termination: direct}.url(u.UsesTLS())
+		right := install.Entry{Host: u.Hostname(), Port: strconv.Itoa(int(s.Spec.Ports[0].Port)), Termination: install.Direct}.URL(u.UsesTLS())
 		return report{failed.Because("Installers get the BMC address %s, but Service %s has no port %s.", u, s.Name, port).WithFix(in.setBMCURL(right))}
 	}
 	return nil
@@ -67,6 +68,6 @@ func (in *installation) checkServicePort(u bmc.Service) report {
 
 // setBMCURL returns a command that appends the flag, which overrides an earlier one.
 func (in *installation) setBMCURL(address string) string {
-	args := fmt.Sprintf("/spec/template/spec/containers/%d/args/-", in.controller.index)
+	args := fmt.Sprintf("/spec/template/spec/containers/%d/args/-", in.controller.Index)
 	return patchCommand("deployment "+controllerName+" -n "+in.namespace, addition(args, "--bmc-url="+address))
 }

@@ -17,16 +17,14 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
-
-// tlsSecret holds the server's key pair unless the configuration names files.
-const tlsSecret = "kubevirt-redfish-tls" //nolint:gosec // a name, not a secret
 
 // certificate is a certificate that clients see.
 type certificate struct {
 	*x509.Certificate
-	store store
+	store install.Store
 }
 
 // hostName is a name or address that a certificate must cover.
@@ -42,14 +40,14 @@ func (in *installation) checkCertificate(ctx context.Context) (r report) {
 	if in.config.Server.TLS.Enabled {
 		r = append(r, in.checkServerCertificate(ctx)...)
 	}
-	for _, e := range in.exposure.entries {
-		if e.tlsSecret == "" || in.sharesCertificate(e) {
+	for _, e := range in.exposure.Entries {
+		if e.TLSSecret == "" || in.sharesCertificate(e) {
 			continue
 		}
-		if data, err := in.readStore(ctx, secret(e.tlsSecret)); err != nil {
+		if data, err := in.server.ReadStore(ctx, install.Secret(e.TLSSecret)); err != nil {
 			r = append(r, in.notChecked(err)...)
 		} else {
-			r = append(r, in.checkKeyPair(secret(e.tlsSecret), data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey], []hostName{{e.host, e.String(), failed}})...)
+			r = append(r, in.checkKeyPair(install.Secret(e.TLSSecret), data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey], []hostName{{e.Host, e.String(), failed}})...)
 		}
 	}
 	return r
@@ -57,29 +55,29 @@ func (in *installation) checkCertificate(ctx context.Context) (r report) {
 
 func (in *installation) checkServerCertificate(ctx context.Context) report {
 	if settings := &in.config.Server.TLS; settings.CertFile != "" {
-		chain, chainErr := in.readFile(ctx, settings.CertFile)
-		key, keyErr := in.readFile(ctx, settings.KeyFile)
+		chain, chainErr := in.server.ReadFile(ctx, settings.CertFile)
+		key, keyErr := in.server.ReadFile(ctx, settings.KeyFile)
 		switch err := cmp.Or(chainErr, keyErr); {
-		case errors.Is(err, errNotMounted):
+		case errors.Is(err, install.ErrNotMounted):
 			return report{notMounted("server.tls.cert_file or key_file")}
 		case err != nil:
 			return in.notChecked(err)
 		}
-		return in.checkServerKeyPair(chain.store, chain.content, key.content)
+		return in.checkServerKeyPair(chain.Store, chain.Content, key.Content)
 	}
-	data, err := in.readStore(ctx, secret(tlsSecret))
+	data, err := in.server.ReadStore(ctx, install.Secret(install.TLSSecret))
 	if err != nil {
 		return in.notChecked(err)
 	}
 	if len(data) == 0 {
-		return report{warning.Because("Secret %s does not exist: the server has not started, or it generates a new certificate at each start.", tlsSecret).
+		return report{warning.Because("Secret %s does not exist: the server has not started, or it generates a new certificate at each start.", install.TLSSecret).
 			WithFix("resolve the results of server and server-rbac, or store your own certificate as in docs/tls.md")}
 	}
-	return in.checkServerKeyPair(secret(tlsSecret), data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey])
+	return in.checkServerKeyPair(install.Secret(install.TLSSecret), data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey])
 }
 
 // checkServerKeyPair also requires a key that the configured cipher suites can use.
-func (in *installation) checkServerKeyPair(s store, chain, key []byte) report {
+func (in *installation) checkServerKeyPair(s install.Store, chain, key []byte) report {
 	if pair, err := tls.X509KeyPair(chain, key); err == nil {
 		if err := in.config.Server.TLS.Policy().CheckKey(pair.Leaf.PublicKeyAlgorithm); err != nil {
 			return report{failed.Because("The server refuses the certificate in %s: server.tls.cipher_suites %s.", s, err).WithFix("add that suite, and restart the server")}
@@ -99,42 +97,42 @@ func (in *installation) serverNames() (names []hostName) {
 		add(host, "server.tls.hosts", failed)
 	}
 	if in.controller != nil && in.exposureErr == nil {
-		if u, err := in.bmcURL(); err == nil && u.UsesTLS() && !in.exposure.proxies(u.Hostname()) {
+		if u, err := in.bmcURL(); err == nil && u.UsesTLS() && !in.isProxied(u.Hostname()) {
 			add(u.Hostname(), "the controller's --bmc-url", failed)
 		}
 	}
-	named := slices.ContainsFunc(names, in.exposure.mayNameLoadBalancer)
-	for _, e := range in.exposure.entries {
-		if e.termination == passthrough || in.sharesCertificate(e) {
-			add(e.host, e.String(), failed)
-		} else if e.termination == direct && !named {
-			add(e.host, e.String(), warning)
+	named := slices.ContainsFunc(names, in.mayNameLoadBalancer)
+	for _, e := range in.exposure.Entries {
+		if e.Termination == install.Passthrough || in.sharesCertificate(e) {
+			add(e.Host, e.String(), failed)
+		} else if e.Termination == install.Direct && !named {
+			add(e.Host, e.String(), warning)
 		}
 	}
 	return names
 }
 
 // sharesCertificate reports whether an Ingress presents the certificate from the server's Secret, as the chart's does.
-func (in *installation) sharesCertificate(e entry) bool {
+func (in *installation) sharesCertificate(e install.Entry) bool {
 	settings := &in.config.Server.TLS
 	if settings.CertFile == "" {
-		return settings.Enabled && e.tlsSecret == tlsSecret
+		return settings.Enabled && e.TLSSecret == install.TLSSecret
 	}
-	return settings.Enabled && slices.ContainsFunc(in.server.filesAt(settings.CertFile), func(f file) bool { return f.store == secret(e.tlsSecret) })
+	return settings.Enabled && slices.ContainsFunc(in.server.FilesAt(settings.CertFile), func(f install.File) bool { return f.Store == install.Secret(e.TLSSecret) })
 }
 
-// proxies reports whether a Route or Ingress presents its own certificate for host.
-func (x *exposure) proxies(host string) bool {
-	return slices.ContainsFunc(x.entries, func(e entry) bool { return e.host == host && !e.showsServerCertificate() })
+// isProxied reports whether a Route or Ingress presents its own certificate for host.
+func (in *installation) isProxied(host string) bool {
+	return slices.ContainsFunc(in.exposure.Entries, func(e install.Entry) bool { return e.Host == host && !e.ShowsServerCertificate() })
 }
 
 // mayNameLoadBalancer is true for an external DNS name that no Route or Ingress has. Clients then do not use the address.
-func (x *exposure) mayNameLoadBalancer(n hostName) bool {
+func (in *installation) mayNameLoadBalancer(n hostName) bool {
 	_, err := netip.ParseAddr(n.host)
-	return err != nil && !bmc.IsInCluster(n.host) && !slices.ContainsFunc(x.entries, func(e entry) bool { return e.host == n.host })
+	return err != nil && !bmc.IsInCluster(n.host) && !slices.ContainsFunc(in.exposure.Entries, func(e install.Entry) bool { return e.Host == n.host })
 }
 
-func (in *installation) checkKeyPair(s store, chain, key []byte, names []hostName) report {
+func (in *installation) checkKeyPair(s install.Store, chain, key []byte, names []hostName) report {
 	pair, err := tls.X509KeyPair(chain, key)
 	if err != nil { // its text can quote the input
 		return report{failed.Because("%s does not hold a certificate with its private key.", s).WithFix("store both in it as PEM; see docs/tls.md")}
@@ -178,12 +176,12 @@ func (in *installation) nameFix(c certificate, host string) string {
 }
 
 func (in *installation) regenerate() string {
-	return fmt.Sprintf("have a new certificate generated, which clients must trust anew: kubectl delete secret %s -n %s", tlsSecret, in.namespace)
+	return fmt.Sprintf("have a new certificate generated, which clients must trust anew: kubectl delete secret %s -n %s", install.TLSSecret, in.namespace)
 }
 
 // isGenerated is true only if deleting the Secret loses nothing that the server cannot generate again.
 func (c certificate) isGenerated() bool {
-	return c.store == secret(tlsSecret) && bytes.Equal(c.RawIssuer, c.RawSubject) && slices.Equal(c.Issuer.Organization, []string{markers.Product})
+	return c.store == install.Secret(install.TLSSecret) && bytes.Equal(c.RawIssuer, c.RawSubject) && slices.Equal(c.Issuer.Organization, []string{markers.Product})
 }
 
 func (c certificate) names() []string {

@@ -2,7 +2,6 @@ package doctor
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,50 +17,30 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
-const configPathVariable = "CONFIG_PATH"
-
 // readConfiguration loads the configuration as the server does. It is nil unless it is valid.
 func (in *installation) readConfiguration(ctx context.Context) (*config.Config, report) {
-	env, err := in.readEnvironment(ctx)
+	env, err := in.server.ReadEnvironment(ctx)
 	if err != nil {
 		return nil, in.notChecked(err)
 	}
-	switch f, err := in.findConfiguration(ctx, cmp.Or(in.server.flag("config"), env[configPathVariable])); {
-	case errors.Is(err, errNotMounted):
+	switch f, err := in.server.FindConfiguration(ctx, env); {
+	case errors.Is(err, install.ErrNotMounted):
 		return nil, report{notMounted("The configuration file")}
 	case err != nil:
 		return nil, in.notChecked(err)
-	case f.content == nil:
+	case f.Content == nil:
 		return nil, report{failed.Because("The configuration, %s, does not exist.", f).WithFix("create it as in docs/installation.md")}
 	default:
 		return in.parseConfiguration(ctx, f, env)
 	}
 }
 
-// findConfiguration reads the named file, or else the first default one that exists.
-func (in *installation) findConfiguration(ctx context.Context, name string) (file, error) {
-	if name != "" {
-		return in.readFile(ctx, name)
-	}
-	missing, missingErr := file{}, errNotMounted
-	for _, name := range config.DefaultPaths() {
-		switch f, err := in.readFile(ctx, name); {
-		case errors.Is(err, errNotMounted):
-		case err != nil || f.content != nil:
-			return f, err
-		default:
-			missing, missingErr = f, nil
-		}
-	}
-	return missing, missingErr
-}
-
-func (in *installation) parseConfiguration(ctx context.Context, f file, env map[string]string) (*config.Config, report) {
-	source := config.Source{Env: func(name string) (string, bool) { value, set := env[name]; return value, set }}
-	c, warnings, err := source.Parse(f.content)
+func (in *installation) parseConfiguration(ctx context.Context, f install.File, env map[string]string) (*config.Config, report) {
+	c, warnings, err := install.ConfigSource(env).Parse(f.Content)
 	problems, _ := errors.AsType[config.Problems](err)
 	var r report
 	for _, p := range problems {
@@ -81,9 +60,9 @@ func (in *installation) checkPasswordFiles(ctx context.Context, users []config.U
 		if user.Password.File == "" {
 			continue
 		}
-		f, err := in.readFile(ctx, user.Password.File)
-		switch text, _ := inputfile.Secret(bytes.NewReader(f.content)); { // empty if it is unusable
-		case errors.Is(err, errNotMounted):
+		f, err := in.server.ReadFile(ctx, user.Password.File)
+		switch text, _ := inputfile.Secret(bytes.NewReader(f.Content)); { // empty if it is unusable
+		case errors.Is(err, install.ErrNotMounted):
 			r = append(r, notMounted("The password file of user "+user.Username))
 		case err != nil:
 			r = append(r, in.notChecked(err)...)
@@ -95,8 +74,8 @@ func (in *installation) checkPasswordFiles(ctx context.Context, users []config.U
 }
 
 // describeProblem withholds the text of problems that can quote part of a password: syntax errors, and those of users.
-func (in *installation) describeProblem(status preflight.Status, p config.Problem, f file) result {
-	withheld := fmt.Sprintf("correct %s; for details, which can quote a password, run: %s | kubevirt-redfish config check -", f, f.printCommand(in.namespace))
+func (in *installation) describeProblem(status preflight.Status, p config.Problem, f install.File) result {
+	withheld := fmt.Sprintf("correct %s; for details, which can quote a password, run: %s | kubevirt-redfish config check -", f, f.PrintCommand(in.namespace))
 	switch {
 	case p.Path == "":
 		return status.Because("The configuration is not a single valid YAML mapping.").WithFix(withheld)
@@ -153,4 +132,9 @@ func selectorFix(c *auth.Chassis) string {
 		return "create its VMs, or correct its vm_selector"
 	}
 	return fmt.Sprintf("for each VM to expose, run: kubectl label vm NAME -n %s %s", c.Namespace, strings.ReplaceAll(selector.String(), ",", " "))
+}
+
+// notMounted is no failure, because another kind of volume or the image may have the file.
+func notMounted(what string) result {
+	return preflight.NotChecked.Because("%s is not in a mounted Secret or ConfigMap.", what).WithFix("correct its path, or mount it in Deployment " + serverName)
 }

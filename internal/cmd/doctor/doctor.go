@@ -5,10 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -108,22 +106,6 @@ func orPassed(r report, format string, args ...any) report {
 		return r
 	}
 	return report{passed.Because(format, args...)}
-}
-
-// findNamespace returns the namespace of the cluster's only server, or the default if it sees none.
-func findNamespace(ctx context.Context, c client.Reader) (string, error) {
-	var servers appsv1.DeploymentList
-	if err := c.List(ctx, &servers, client.MatchingFields{"metadata.name": serverName}); err != nil && !apierrors.IsForbidden(err) {
-		return "", fmt.Errorf("failed to find the installation: %w", err)
-	}
-	var namespaces []string
-	for i := range servers.Items {
-		namespaces = append(namespaces, servers.Items[i].Namespace)
-	}
-	if len(namespaces) > 1 {
-		return "", fmt.Errorf("there are installations in the namespaces %s; choose one with --namespace", strings.Join(namespaces, ", "))
-	}
-	return append(namespaces, defaultNamespace)[0], nil
 }
 
 func isAbsent(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }

@@ -9,6 +9,7 @@ import (
 
 	rbacv1 "k8s.io/api/rbac/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -32,14 +33,14 @@ func clusterWide(namespace string) bool { return namespace == "" }
 
 // checkLimits returns a warning for each limit that a workload exceeds. Bindings only show in which namespaces to ask.
 // The API server's reviews decide.
-func (in *installation) checkLimits(ctx context.Context, w *workload, limits ...limit) (r report) {
+func (in *installation) checkLimits(ctx context.Context, w *install.Workload, limits ...limit) (r report) {
 	for _, l := range limits {
 		var excess []access
 		for _, namespace := range append([]string{""}, in.boundNamespaces(w)...) {
 			if !l.applies(namespace) {
 				continue
 			}
-			granted, err := in.granted(ctx, w.serviceAccount(), namespace, l.probes)
+			granted, err := in.granted(ctx, w.ServiceAccount(), namespace, l.probes)
 			if err != nil {
 				return append(r, in.notChecked(err)...)
 			}
@@ -53,14 +54,14 @@ func (in *installation) checkLimits(ctx context.Context, w *workload, limits ...
 }
 
 // boundNamespaces returns the namespaces with a RoleBinding for the workload's ServiceAccount or one of its groups.
-func (in *installation) boundNamespaces(w *workload) (namespaces []string) {
-	user, groups := in.identity(w.serviceAccount())
+func (in *installation) boundNamespaces(w *install.Workload) (namespaces []string) {
+	user, groups := in.identity(w.ServiceAccount())
 	for i := range in.bindings {
 		b := &in.bindings[i]
 		matches := func(s rbacv1.Subject) bool {
 			switch s.Kind {
 			case rbacv1.ServiceAccountKind:
-				return s.Name == w.serviceAccount() && (s.Namespace == w.Namespace || s.Namespace == "" && b.Namespace == w.Namespace)
+				return s.Name == w.ServiceAccount() && (s.Namespace == w.Namespace || s.Namespace == "" && b.Namespace == w.Namespace)
 			case rbacv1.GroupKind:
 				return slices.Contains(groups, s.Name)
 			}

@@ -3,6 +3,8 @@ package doctor
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -16,13 +18,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // The chart, the manifests and the legacy installation all use these names.
 const (
 	defaultNamespace = markers.Product
-	serverName       = markers.Product
+	serverName       = install.ServerName
 	controllerName   = markers.Product + "-controller"
 )
 
@@ -34,15 +37,15 @@ type installation struct {
 	manifests shipped
 	platform  *preflight.Platform
 
-	server    *workload
+	server    *install.Workload
 	serverErr error
 	// controller is nil in a server-only installation.
-	controller    *workload
+	controller    *install.Workload
 	controllerErr error
 	config        *config.Config
 	configResults report
 	configErr     error
-	exposure      exposure
+	exposure      install.Exposure
 	exposureErr   error
 	// planes are the VirtualizedControlPlanes. The server exposes their members even without a chassis.
 	planes    []metav1.PartialObjectMetadata
@@ -59,9 +62,14 @@ type installation struct {
 
 func readInstallation(ctx context.Context, c client.Client, namespace string, now time.Time) (_ *installation, err error) {
 	if namespace == "" {
-		if namespace, err = findNamespace(ctx, c); err != nil {
+		location, err := install.Locate(ctx, c)
+		if errors.As(err, new(install.AmbiguousError)) {
+			return nil, fmt.Errorf("%w; choose one with --namespace", err)
+		}
+		if err != nil {
 			return nil, err
 		}
+		namespace = cmp.Or(location.Namespace, defaultNamespace)
 	}
 	in := &installation{client: c, namespace: namespace, now: now, reviews: map[access]authorizationv1.SubjectAccessReviewStatus{}}
 	if in.manifests, err = readShipped(); err != nil {
@@ -74,8 +82,8 @@ func readInstallation(ctx context.Context, c client.Client, namespace string, no
 	var bindings rbacv1.RoleBindingList
 	in.bindingsErr = c.List(ctx, &bindings)
 	in.bindings = bindings.Items
-	in.controller, in.controllerErr = in.readWorkload(ctx, controllerName)
-	if in.server, in.serverErr = in.readWorkload(ctx, serverName); in.server == nil {
+	in.controller, in.controllerErr = install.ReadWorkload(ctx, c, namespace, controllerName)
+	if in.server, in.serverErr = install.ReadWorkload(ctx, c, namespace, serverName); in.server == nil {
 		in.serverErr = cmp.Or[error](in.serverErr, blockedBy("server"))
 		in.configErr = in.serverErr
 		return in, nil
@@ -83,7 +91,7 @@ func readInstallation(ctx context.Context, c client.Client, namespace string, no
 	if in.config, in.configResults = in.readConfiguration(ctx); in.config == nil {
 		in.configErr = blockedBy("configuration")
 	}
-	in.exposure, in.exposureErr = in.readExposure(ctx)
+	in.exposure, in.exposureErr = in.server.ReadExposure(ctx)
 	return in, in.err
 }
 
@@ -111,7 +119,7 @@ func (in *installation) controllerNamespaces() []string {
 	if in.controller == nil {
 		return nil
 	}
-	return strings.FieldsFunc(strings.Join(in.controller.flags("namespaces"), ","), func(r rune) bool { return r == ',' })
+	return strings.FieldsFunc(strings.Join(in.controller.Flags("namespaces"), ","), func(r rune) bool { return r == ',' })
 }
 
 // isManaged is false if the controller is limited to other namespaces.

@@ -115,10 +115,10 @@ func (in *installation) importerGrants() (grants []grant, incomplete report) {
 }
 
 func (in *installation) checkImporterImage() report {
-	if settings := &in.config.DataVolume; !settings.AllowInsecureTLS || settings.ImporterImage != "" || len(in.server.pod().ImagePullSecrets) == 0 {
+	if settings := &in.config.DataVolume; !settings.AllowInsecureTLS || settings.ImporterImage != "" || len(in.server.Pod().ImagePullSecrets) == 0 {
 		return nil
 	}
-	return report{warning.Because("The built-in importer runs the image %s in the VMs' namespaces, without the server's pull secrets.", in.server.container().Image).
+	return report{warning.Because("The built-in importer runs the image %s in the VMs' namespaces, without the server's pull secrets.", in.server.Container().Image).
 		WithFix("set datavolume.importer_image to an image that the default ServiceAccount of those namespaces can pull")}
 }
 
@@ -135,7 +135,7 @@ func (in *installation) checkImporterRepository(ctx context.Context) report {
 	} else if err != nil {
 		return in.notChecked(err)
 	}
-	image := cmp.Or(in.config.DataVolume.ImporterImage, in.server.container().Image)
+	image := cmp.Or(in.config.DataVolume.ImporterImage, in.server.Container().Image)
 	admitted, limited := live.Annotations[importerImageKey]
 	if !limited || repositoryOf(image) == repositoryOf(admitted) {
 		return nil

@@ -9,6 +9,8 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
 )
 
 const (
@@ -66,7 +68,7 @@ func (in *installation) expectedPolicies(ctx context.Context) (names []string, e
 			names = append(names, m.GetName())
 		}
 	}
-	if in.controller != nil && in.controller.flag(serverRoleFlag) != "" {
+	if in.controller != nil && in.controller.Flag(serverRoleFlag) != "" {
 		names = append(names, bindingsPolicy)
 	}
 	return names, nil
@@ -86,9 +88,9 @@ func (in *installation) expects(ctx context.Context, policy manifest) (bool, err
 
 // checkAccountNames relies on each shipped ServiceAccount having the name of its Deployment.
 func (in *installation) checkAccountNames() (r report) {
-	for _, w := range []*workload{in.server, in.controller} {
-		if w != nil && w.serviceAccount() != w.Name {
-			r = append(r, warning.Because("Deployment %s uses the ServiceAccount %s, but the shipped policies apply only to one named %s.", w.Name, w.serviceAccount(), w.Name).
+	for _, w := range []*install.Workload{in.server, in.controller} {
+		if w != nil && w.ServiceAccount() != w.Name {
+			r = append(r, warning.Because("Deployment %s uses the ServiceAccount %s, but the shipped policies apply only to one named %s.", w.Name, w.ServiceAccount(), w.Name).
 				WithFix("use a ServiceAccount of that name"))
 		}
 	}

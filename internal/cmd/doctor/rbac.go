@@ -12,13 +12,14 @@ import (
 	"k8s.io/component-helpers/auth/rbac/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // grant is a role of the embedded manifests that a workload needs in a namespace, or cluster-wide.
 type grant struct {
-	to         *workload
+	to         *install.Workload
 	kind, role string
 	namespace  string
 	// required selects the permissions without which the workload cannot do its job. The others get a warning.
@@ -66,12 +67,12 @@ func (in *installation) checkServerRBAC(ctx context.Context) report {
 		}
 	}
 	r := slices.Concat(in.checkGrants(ctx, grants...), in.checkAdminSecretAccess(ctx), incomplete)
-	return orPassed(r, "ServiceAccount %s has its permissions.", in.server.serviceAccount())
+	return orPassed(r, "ServiceAccount %s has its permissions.", in.server.ServiceAccount())
 }
 
 // checkAdminSecretAccess covers a rule that only the chart has. A missing password fails the check configuration.
 func (in *installation) checkAdminSecretAccess(ctx context.Context) report {
-	name := in.server.flag("admin-password-secret")
+	name := in.server.Flag("admin-password-secret")
 	if name == "" {
 		return nil
 	}
@@ -81,7 +82,7 @@ func (in *installation) checkAdminSecretAccess(ctx context.Context) report {
 
 // checkChartRules is for permissions that the embedded manifests lack.
 func (in *installation) checkChartRules(ctx context.Context, g grant, needed []permission.Permission) report {
-	denied, err := in.denied(ctx, g.to.serviceAccount(), g.namespace, needed)
+	denied, err := in.denied(ctx, g.to.ServiceAccount(), g.namespace, needed)
 	if err != nil {
 		return in.notChecked(err)
 	}
@@ -109,14 +110,14 @@ func (in *installation) checkControllerRBAC(ctx context.Context) report {
 	for _, namespace := range listed {
 		r = append(r, in.checkControllerNamespace(ctx, namespace)...)
 	}
-	if name := in.controller.flag(serverRoleFlag); name != "" {
+	if name := in.controller.Flag(serverRoleFlag); name != "" {
 		needed := slices.Concat(createBindings, permission.Of(
 			rbacv1.PolicyRule{Verbs: []string{"bind"}, APIGroups: []string{rbacv1.GroupName}, Resources: []string{"clusterroles"}, ResourceNames: []string{name}},
 			rbacv1.PolicyRule{Verbs: []string{"list", "watch", "delete"}, APIGroups: []string{rbacv1.GroupName}, Resources: []string{"rolebindings"}, ResourceNames: []string{name}},
 		))
 		r = append(r, in.checkChartRules(ctx, grant{to: in.controller, kind: clusterRole, role: "kubevirt-redfish-server-binding", required: always}, needed)...)
 	}
-	return orPassed(r, "ServiceAccount %s has its permissions.", in.controller.serviceAccount())
+	return orPassed(r, "ServiceAccount %s has its permissions.", in.controller.ServiceAccount())
 }
 
 // limitController has the steps that go with the component controller-namespaces.
@@ -126,7 +127,7 @@ const limitController = "set --namespaces and apply manifests/rbac/controller-na
 // all namespaces. It is false after a failed review, which checkGrants then reports.
 func (in *installation) hasLimitedControllerRole(ctx context.Context) bool {
 	perNamespace := slices.Concat(getSecrets, patchVMs)
-	denied, err := in.denied(ctx, in.controller.serviceAccount(), "", slices.Concat(may("patch", "", "nodes"), perNamespace))
+	denied, err := in.denied(ctx, in.controller.ServiceAccount(), "", slices.Concat(may("patch", "", "nodes"), perNamespace))
 	return err == nil && slices.Equal(denied, perNamespace)
 }
 
@@ -149,7 +150,7 @@ func (in *installation) checkGrants(ctx context.Context, grants ...grant) (r rep
 			return in.notChecked(err)
 		}
 		needed := slices.DeleteFunc(permission.Of(want.Rules...), func(p permission.Permission) bool { return g.only != nil && !g.only(p) })
-		denied, err := in.denied(ctx, g.to.serviceAccount(), g.namespace, needed)
+		denied, err := in.denied(ctx, g.to.ServiceAccount(), g.namespace, needed)
 		if err != nil {
 			return append(r, in.notChecked(err)...)
 		}
@@ -161,7 +162,7 @@ func (in *installation) checkGrants(ctx context.Context, grants ...grant) (r rep
 }
 
 func (g grant) report(denied []permission.Permission) result {
-	lack := fmt.Sprintf("ServiceAccount %s lacks permissions of %s %s %s: %s.", g.to.serviceAccount(), g.kind, g.role, g.where(), permission.Describe(denied))
+	lack := fmt.Sprintf("ServiceAccount %s lacks permissions of %s %s %s: %s.", g.to.ServiceAccount(), g.kind, g.role, g.where(), permission.Describe(denied))
 	if slices.ContainsFunc(denied, g.required) {
 		return failed.Because("%s", lack)
 	}
@@ -187,7 +188,7 @@ func rulesWith(rules []rbacv1.PolicyRule, permissions []permission.Permission) [
 func (in *installation) grantFix(ctx context.Context, g grant, rules []rbacv1.PolicyRule, file string) string {
 	live, err := in.readRules(ctx, g)
 	if err != nil { // the finding stands without them
-		return fmt.Sprintf("create %s %s as in %s, and bind it %s to ServiceAccount %s/%s", g.kind, g.role, file, g.where(), in.namespace, g.to.serviceAccount())
+		return fmt.Sprintf("create %s %s as in %s, and bind it %s to ServiceAccount %s/%s", g.kind, g.role, file, g.where(), in.namespace, g.to.ServiceAccount())
 	}
 	var patch []any
 	for _, rule := range rules {
@@ -217,7 +218,7 @@ func (in *installation) readRules(ctx context.Context, g grant) ([]rbacv1.Policy
 
 // bindCommand uses a name that no manifest has, so it conflicts with neither a wrong binding nor a later helm upgrade.
 func (g grant) bindCommand() string {
-	flags := fmt.Sprintf("--%s=%s --serviceaccount=%s:%s", strings.ToLower(g.kind), g.role, g.to.Namespace, g.to.serviceAccount())
+	flags := fmt.Sprintf("--%s=%s --serviceaccount=%s:%s", strings.ToLower(g.kind), g.role, g.to.Namespace, g.to.ServiceAccount())
 	switch {
 	case g.namespace == "":
 		return fmt.Sprintf("kubectl create clusterrolebinding %s-manual %s", g.role, flags)

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -45,7 +46,7 @@ var (
 
 // checkDangerous reports permissions that no shipped role of the workload has. They hide which roles are bound, so a
 // caller reports nothing else until they are gone.
-func (in *installation) checkDangerous(ctx context.Context, w *workload, probes []permission.Permission) report {
+func (in *installation) checkDangerous(ctx context.Context, w *install.Workload, probes []permission.Permission) report {
 	l := limit{
 		probes: everything, applies: anywhere, because: "like an administrator",
 		helm: "upgrade the release, which restores its roles", kustomize: "apply this version's manifests; for the legacy role, follow docs/migration.md",
@@ -66,7 +67,7 @@ func (in *installation) checkServerScope(ctx context.Context) report {
 	if err != nil {
 		return in.notChecked(err)
 	}
-	return orPassed(in.checkLimits(ctx, in.server, limits...), "ServiceAccount %s has no role that it does not use.", in.server.serviceAccount())
+	return orPassed(in.checkLimits(ctx, in.server, limits...), "ServiceAccount %s has no role that it does not use.", in.server.ServiceAccount())
 }
 
 // serverLimits reports an optional role that is in use together with the VMs' role, and else on its own.
@@ -139,7 +140,7 @@ func (in *installation) namespaceLimits(probes []permission.Permission) []limit 
 func (in *installation) credentialsLimit(ctx context.Context) (limit, error) {
 	var needed []string
 	for _, namespace := range in.boundNamespaces(in.server) {
-		granted, err := in.granted(ctx, in.server.serviceAccount(), namespace, getSecrets)
+		granted, err := in.granted(ctx, in.server.ServiceAccount(), namespace, getSecrets)
 		if err != nil {
 			return limit{}, err
 		}
@@ -166,14 +167,14 @@ func (in *installation) checkControllerScope(ctx context.Context) report {
 		return nil
 	}
 	probes := dangerous
-	if in.controller.flag(serverRoleFlag) == "" {
+	if in.controller.Flag(serverRoleFlag) == "" {
 		probes = slices.Concat(probes, createBindings)
 	}
 	if r := in.checkDangerous(ctx, in.controller, probes); len(r) > 0 {
 		return r
 	}
 	r := in.checkLimits(ctx, in.controller, in.controllerLimit(), in.ownNamespaceLimit())
-	return orPassed(r, "ServiceAccount %s is limited to its namespaces.", in.controller.serviceAccount())
+	return orPassed(r, "ServiceAccount %s is limited to its namespaces.", in.controller.ServiceAccount())
 }
 
 // ownNamespaceLimit applies to a limited controller that also manages the namespace of the installation.

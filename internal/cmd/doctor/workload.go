@@ -1,63 +1,17 @@
 package doctor
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
 )
-
-// workload is the Deployment of the server or the controller.
-type workload struct {
-	appsv1.Deployment
-	// index is the position of our container among any sidecars.
-	index int
-}
-
-// readWorkload returns nil if the Deployment does not exist.
-func (in *installation) readWorkload(ctx context.Context, name string) (*workload, error) {
-	w := &workload{}
-	if err := in.get(ctx, name, &w.Deployment); err != nil {
-		return nil, client.IgnoreNotFound(err)
-	}
-	w.index = max(0, slices.IndexFunc(w.pod().Containers, func(c corev1.Container) bool { return c.Name == serverName || c.Name == "controller" }))
-	return w, nil
-}
-
-func (w *workload) pod() *corev1.PodSpec         { return &w.Spec.Template.Spec }
-func (w *workload) container() *corev1.Container { return &w.pod().Containers[w.index] }
-func (w *workload) serviceAccount() string       { return cmp.Or(w.pod().ServiceAccountName, "default") }
-
-// flag returns the last value of a flag, or "".
-func (w *workload) flag(name string) string {
-	values := w.flags(name)
-	if len(values) == 0 {
-		return ""
-	}
-	return values[len(values)-1]
-}
-
-// flags returns all values of a flag, which may have one dash.
-func (w *workload) flags(name string) (values []string) {
-	args := slices.Concat(w.container().Command, w.container().Args)
-	for i, arg := range args {
-		switch key, text, inline := strings.Cut(arg, "="); {
-		case key != "--"+name && key != "-"+name:
-		case inline:
-			values = append(values, text)
-		case i+1 < len(args):
-			values = append(values, args[i+1])
-		}
-	}
-	return values
-}
 
 func (in *installation) checkServer(ctx context.Context) report {
 	switch {
@@ -93,7 +47,7 @@ func (in *installation) checkUnmanagedPlanes() report {
 		WithFix("delete them, or add their namespaces to the chart's controller.namespaces, or to --namespaces with a binding as in docs/rbac.md")}
 }
 
-func (in *installation) checkReplicas(ctx context.Context, w *workload) report {
+func (in *installation) checkReplicas(ctx context.Context, w *install.Workload) report {
 	desired, status := ptr.Deref(w.Spec.Replicas, 1), &w.Status
 	state := fmt.Sprintf("Deployment %s/%s has %d of %d replicas available", w.Namespace, w.Name, min(status.AvailableReplicas, desired), desired)
 	var r result
@@ -115,7 +69,7 @@ func (in *installation) checkReplicas(ctx context.Context, w *workload) report {
 }
 
 // diagnose looks for the reason why replicas are missing.
-func (in *installation) diagnose(ctx context.Context, w *workload) (seen, fix string) {
+func (in *installation) diagnose(ctx context.Context, w *install.Workload) (seen, fix string) {
 	var pods corev1.PodList
 	_ = in.client.List(ctx, &pods, client.InNamespace(w.Namespace), client.MatchingLabels(w.Spec.Selector.MatchLabels)) // the finding stands without them
 	for _, pod := range pods.Items {
