@@ -17,7 +17,10 @@ var errTimeout = errors.New("--timeout exceeded")
 type ClusterCommand struct {
 	// Changes reports whether this run may change the cluster, which is then named first. Nil means read-only.
 	Changes func() bool
-	Run     func(ctx context.Context, c *Connection, args []string) error
+	// Namespace returns the namespace that must exist, or "" for none. Nil means the connection's, if the command has
+	// --namespace and runs without --all-namespaces.
+	Namespace func(*Connection) string
+	Run       func(ctx context.Context, c *Connection, args []string) error
 }
 
 // Always is the Changes of a command that has no read-only mode.
@@ -47,10 +50,23 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 			if command.Changes != nil && command.Changes() {
 				cmd.PrintErrf("%s: using cluster %s\n", Program, &connection.Cluster)
 			}
+			if err := connection.checkNamespace(ctx, command.requiredNamespace(cmd, connection)); err != nil {
+				return err
+			}
 			return command.Run(ctx, connection, args)
 		})
 	}
 	return cmd
+}
+
+func (c ClusterCommand) requiredNamespace(cmd *cobra.Command, connection *Connection) string {
+	if c.Namespace != nil {
+		return c.Namespace(connection)
+	}
+	if all, _ := cmd.Flags().GetBool("all-namespaces"); all || cmd.Flag("namespace") == nil {
+		return ""
+	}
+	return connection.Namespace
 }
 
 // WithTimeout calls run with a deadline, unless timeout is 0.

@@ -11,6 +11,7 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"github.com/spf13/cobra"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
@@ -35,6 +36,8 @@ type Factory struct {
 type Connection struct {
 	kubeconfig.Cluster
 	Client client.WithWatch
+	// namespaces needs no discovery, unlike Client. It is nil in a connection from [Factory].Connect.
+	namespaces corev1client.NamespaceInterface
 }
 
 // connection makes no request. The result works until ctx is done.
@@ -72,7 +75,11 @@ func (f Factory) connect(ctx context.Context, cmd *cobra.Command, flags kubeconf
 	if err != nil {
 		return nil, fmt.Errorf("failed to connect to the cluster: %w", err)
 	}
-	return &Connection{Cluster: *cluster, Client: c}, nil
+	core, err := corev1client.NewForConfig(config)
+	if err != nil {
+		return nil, fmt.Errorf("failed to connect to the cluster: %w", err)
+	}
+	return &Connection{Cluster: *cluster, Client: c, namespaces: core.Namespaces()}, nil
 }
 
 // newClient ends discovery requests with ctx. controller-runtime sends them without the caller's context.

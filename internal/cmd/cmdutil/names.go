@@ -2,6 +2,7 @@ package cmdutil
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -52,4 +53,14 @@ func (r ResourceType) AcceptFrom(first int, cmd *cobra.Command) *cobra.Command {
 	}
 	cmd.Args, cmd.RunE = withNames(cmd.Args), withNames(cmd.RunE)
 	return cmd
+}
+
+// WriteNames writes the format [Name], which kubectl and these commands accept as arguments.
+func (r ResourceType) WriteNames(w io.Writer, names ...string) error {
+	for _, name := range names {
+		if _, err := fmt.Fprintf(w, "%s/%s\n", r[0], name); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -1,9 +1,14 @@
 package cmdutil
 
 import (
+	"context"
 	"errors"
+	"fmt"
+	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
@@ -46,4 +51,22 @@ func AddScopeFlags(cmd *cobra.Command) (scope func(*Connection) string) {
 			return *namespace
 		}
 	}
+}
+
+// namespaceTimeout leaves a cluster that does not answer to the command's own requests, which report it.
+const namespaceTimeout = 2 * time.Second
+
+// checkNamespace fails only if the API server says that the namespace does not exist. Many users may not get
+// namespaces, and a 404 from a proxy says nothing about one.
+func (c *Connection) checkNamespace(ctx context.Context, name string) error {
+	if name == "" || c.namespaces == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, namespaceTimeout)
+	defer cancel()
+	_, err := c.namespaces.Get(ctx, name, metav1.GetOptions{})
+	if apierrors.IsNotFound(err) && !apierrors.IsUnexpectedServerError(err) {
+		return fmt.Errorf("namespace %q not found", name)
+	}
+	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/yaml"
@@ -22,34 +23,47 @@ const (
 	Text Format = "text"
 	JSON Format = "json"
 	YAML Format = "yaml"
+	// Wide is Text with more columns.
+	Wide Format = "wide"
+	// Name is one TYPE/NAME per line, and nothing else.
+	Name Format = "name"
 )
 
-var formats = []Format{Text, JSON, YAML}
+// formatFlag accepts the formats that its command has.
+type formatFlag struct {
+	value   *Format
+	allowed []Format
+}
 
-func (f *Format) String() string { return string(*f) }
+func (f formatFlag) String() string { return string(*f.value) }
+func (formatFlag) Type() string     { return "string" }
 
-// Type implements pflag.Value.
-func (*Format) Type() string { return "string" }
-
-// Set implements pflag.Value.
-func (f *Format) Set(text string) error {
-	if !slices.Contains(formats, Format(text)) {
-		return errors.New("must be text, json or yaml")
+func (f formatFlag) Set(text string) error {
+	if !slices.Contains(f.allowed, Format(text)) {
+		return errors.New("must be " + f.choices())
 	}
-	*f = Format(text)
+	*f.value = Format(text)
 	return nil
 }
 
-// AddOutputFlag adds -o, with the default [Text].
-func AddOutputFlag(cmd *cobra.Command, f *Format) {
-	*f = Text
-	cmd.Flags().VarP(f, "output", "o", "output `FORMAT`: text, json or yaml")
-	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(text.Strings(formats), cobra.ShellCompDirectiveNoFileComp)) // the flag exists
+func (f formatFlag) choices() string {
+	names := text.Strings(f.allowed)
+	last := len(names) - 1
+	return strings.Join(names[:last], ", ") + " or " + names[last]
 }
 
-// Write writes value as JSON or YAML, or calls writeText. A value with a WriteJSON method encodes itself.
+// AddOutputFlag adds -o, with the default [Text]. A command that lists objects passes [Wide] and [Name] as more.
+func AddOutputFlag(cmd *cobra.Command, f *Format, more ...Format) {
+	*f = Text
+	flag := formatFlag{value: f, allowed: slices.Concat([]Format{Text}, more, []Format{JSON, YAML})}
+	cmd.Flags().VarP(flag, "output", "o", "output `FORMAT`: "+flag.choices())
+	CompleteValues(cmd, "output", text.Strings(flag.allowed)...)
+}
+
+// Write writes value as JSON or YAML, or calls writeText for the other formats. A value with a WriteJSON method
+// encodes itself.
 func (f Format) Write(w io.Writer, value any, writeText func(io.Writer) error) error {
-	if f == Text {
+	if f != JSON && f != YAML {
 		return writeText(w)
 	}
 	var buffer bytes.Buffer

@@ -26,7 +26,8 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmdutil.AddOutputFlag(cmd, &output)
 	namespace := cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the installation (default: that of Deployment "+cmdutil.Program+", else "+cmdutil.Program+")")
 	strict := cmd.Flags().Bool("strict", false, "also exit with 3 for warnings and skipped checks")
-	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
+	named := func(*cmdutil.Connection) string { return *namespace }
+	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: named, Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
 		report, err := Run(ctx, connection.Client, *namespace, time.Now())
 		if err != nil {
 			return err

@@ -47,7 +47,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.StringSliceVar(&f.accepted, "accept", nil, "`RULES` to ignore, such as pinned-disk")
 	flags.BoolVar(&f.strict, "strict", false, "also exit with 3 for warnings")
 	cmdutil.AddOutputFlag(cmd, &f.output)
-	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
+	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: scope, Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
 		report, err := Run(ctx, connection.Config, scope(connection), f.audit)
 		if err != nil {
 			return err

@@ -25,7 +25,7 @@ func NewStatusCommand(factory cmdutil.Factory) *cobra.Command {
 	namespace := cmdutil.AddScopeFlags(cmd)
 	cmdutil.AddOutputFlag(cmd, &format)
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "print the status again whenever it changes")
-	factory.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
+	factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: namespace, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		scope, out := Scope{Namespace: namespace(c), Name: strings.Join(args, "")}, newRunner(cmd, c)
 		show := func(r *Report) error {
 			if watch {

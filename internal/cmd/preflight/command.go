@@ -58,7 +58,8 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.IntVar(&o.Latency.Clusters, "latency-clusters", 1, "measure under the load of this `NUMBER` of clusters, with one writer and volume for each on every node")
 	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{
-		Changes: func() bool { return o.Latency.Image != "" },
+		Changes:   func() bool { return o.Latency.Image != "" },
+		Namespace: func(*cmdutil.Connection) string { return "" }, // it may be created after the check
 		Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
 			return o.run(ctx, cmd, connection)
 		},
