@@ -125,6 +125,9 @@ func (b *Backend) diffEvents(t store.Transition, then, now time.Time) []redfish.
 	if hasMoved(t) {
 		add(redfish.VMEvent{Moved: true})
 	}
+	if memberChanged(t, then, now) {
+		add(redfish.VMEvent{Member: true})
+	}
 	for _, device := range model.MediaDevices {
 		old, current := render.VirtualMedia(t.Before, device, false, then), render.VirtualMedia(t.After, device, false, now)
 		if old.Status.Health != current.Status.Health {
@@ -147,6 +150,12 @@ func (b *Backend) systemIDResolver(m *model.Machine) func(auth.Principal) (redfi
 		}
 		return f.SystemID, true
 	}
+}
+
+// memberChanged leaves joining and leaving a control plane to hasMoved.
+func memberChanged(t store.Transition, then, now time.Time) bool {
+	plane := t.After.ControlPlane()
+	return plane != "" && plane == t.Before.ControlPlane() && *render.Member(t.Before, then) != *render.Member(t.After, now)
 }
 
 // hasMoved reports whether the VM has joined or left a control plane, or its VMI has migrated. The node of a new VMI

@@ -14,21 +14,27 @@ import (
 
 // Reset implements [redfish.Machine].
 func (s *system) Reset(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, error) {
+	task, _, err := s.ResetWithWarning(ctx, resetType)
+	return task, err
+}
+
+// ResetWithWarning is Reset, and also says if the VM's control plane could not spare it.
+func (s *system) ResetWithWarning(ctx context.Context, resetType redfish.ResetType) (task redfish.TaskID, warning string, err error) {
 	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
-		return "", err
+		return "", "", err
 	}
 	m, claim, err := s.beginReset(ctx, resetType)
 	if err != nil {
-		return "", err
+		return "", "", err
 	}
-	var task redfish.TaskID
+	warning = s.backend.disruptionWarning(ctx, m, resetType)
 	if !m.IsVM(s.VM.UID) {
 		err = redfish.ErrNotFound
 	} else if m, err = s.backend.migrateLegacyNow(ctx, m, true); err == nil {
 		task, err = s.backend.performReset(ctx, m, resetType)
 	}
 	claim.release(ctx, err)
-	return task, err
+	return task, warning, err
 }
 
 // performReset executes a reset. One that is refused leaves the VMI as it was.

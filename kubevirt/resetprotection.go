@@ -25,10 +25,14 @@ const (
 // claimTTL is how long a claim counts if its reset never shows.
 const claimTTL = time.Minute
 
+// isDisruptive reports whether the reset interrupts a running guest.
+func isDisruptive(resetType redfish.ResetType) bool {
+	return resetType != redfish.ResetOn && resetType != redfish.ResetForceOn && resetType != redfish.ResetResume
+}
+
 // isProtected reports whether reset protection applies: the reset interrupts a ready, annotated member.
 func isProtected(m *model.Machine, resetType redfish.ResetType) bool {
-	disruptive := resetType != redfish.ResetOn && resetType != redfish.ResetForceOn && resetType != redfish.ResetResume
-	return disruptive && m.IsReady() && m.VM.Protection != model.ProtectionOff && m.VM.Labels[markers.Cluster] != ""
+	return isDisruptive(resetType) && m.IsReady() && m.VM.Protection != model.ProtectionOff && m.VM.Labels[markers.Cluster] != ""
 }
 
 // beginReset returns the live machine if reset protection allows the reset. The caller passes the reset's result to the

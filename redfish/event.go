@@ -29,6 +29,8 @@ type VMEvent struct {
 	Created, Removed bool
 	// Moved means that the VM is on another node or in another control plane.
 	Moved bool
+	// Member means that the VM's [Member] has changed, perhaps because of another VM.
+	Member bool
 }
 
 // EventType is deprecated in Redfish, but clients still filter by it.
@@ -131,6 +133,8 @@ func (o *VMEvent) record(id SystemID) eventRecord {
 		r.Type, r.MessageID, r.Message = eventOther, resourceEvents+"ResourceCreated", "System "+string(id)+" has been added."
 	case o.Removed:
 		r.Type, r.MessageID, r.Message, r.Resolution = eventOther, resourceEvents+"ResourceRemoved", "System "+string(id)+" has been removed.", "None."
+	case o.Member:
+		r.MessageID, r.Message = resourceEvents+"ResourceChanged", "The state of "+string(id)+" in its control plane has changed."
 	case o.Moved:
 		r.MessageID, r.Message = resourceEvents+"ResourceChanged", "The node or control plane of "+string(id)+" has changed."
 	default:

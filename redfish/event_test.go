@@ -27,6 +27,7 @@ func TestEventsUseRegistryMessages(t *testing.T) {
 		"created":        {redfish.VMEvent{Created: true}, "ResourceEvent.1.4.ResourceCreated", node0},
 		"removed":        {redfish.VMEvent{Removed: true}, "ResourceEvent.1.4.ResourceRemoved", node0},
 		"moved":          {redfish.VMEvent{Moved: true}, "ResourceEvent.1.4.ResourceChanged", node0},
+		"member":         {redfish.VMEvent{Member: true}, "ResourceEvent.1.4.ResourceChanged", node0},
 		"boot":           {redfish.VMEvent{Boot: true}, "ResourceEvent.1.4.ResourceChanged", node0},
 		"medium":         {redfish.VMEvent{Media: redfish.MediaCd}, "ResourceEvent.1.4.ResourceChanged", node0 + "/VirtualMedia/Cd"},
 		"import failed":  {redfish.VMEvent{Media: redfish.MediaCd, Health: redfish.HealthCritical}, "ResourceEvent.1.4.ResourceStatusChangedCritical", node0 + "/VirtualMedia/Cd"},

@@ -56,6 +56,7 @@ const (
 	MsgPropertyValueOutOfRange       MessageID = "PropertyValueOutOfRange"
 	MsgResourceAlreadyExists         MessageID = "ResourceAlreadyExists"
 	MsgResourceCannotBeDeleted       MessageID = "ResourceCannotBeDeleted"
+	msgSuccess                       MessageID = "Success"
 )
 
 // baseRegistry is the version of the Base registry whose ids and argument counts are used.
@@ -71,6 +72,7 @@ type message struct {
 
 // messages holds the text of each ID. Keep the word "password" out of a 401: validators take it for a leak.
 var messages = map[MessageID]message{
+	msgSuccess:                       {0, HealthOK, "The request has succeeded.", "None."},
 	MsgGeneralError:                  {0, HealthCritical, "The request failed.", "Read the resource for its current state."},
 	MsgMalformedJSON:                 {0, HealthCritical, "The request body is not well-formed JSON.", "Correct the body and send it again."},
 	MsgUnrecognizedRequestBody:       {0, HealthWarning, "The request body must be a JSON object sent as application/json.", "Send a JSON object with Content-Type application/json."},

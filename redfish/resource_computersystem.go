@@ -199,6 +199,7 @@ type kubeVirtBody struct {
 	Preference      *string                 `json:"Preference"`
 	Conditions      []platformConditionBody `json:"Conditions"`
 	ControlPlane    *string                 `json:"ControlPlane"`
+	Member          *memberBody             `json:"Member,omitempty"`
 	ConsoleURI      string                  `json:"GraphicalConsoleURI,omitempty"`
 	ScreenshotURI   string                  `json:"ScreenshotURI,omitempty"`
 }
@@ -222,6 +223,7 @@ func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
 		Phase: optional(k.Phase), GuestAgent: k.GuestAgent, GuestOS: optional(k.GuestOS), RestartRequired: k.RestartRequired,
 		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions, RebootRepeats: k.RebootRepeatsInstaller,
 		ControlPlane: optional(k.ControlPlane), ConsoleURI: s.consoleURI(m.ID, GraphicalConsole), ScreenshotURI: s.consoleURI(m.ID, ScreenshotConsole),
+		Member: newMemberBody(k.Member),
 	}
 }
 
@@ -370,7 +372,7 @@ func (req *request) configure(m Machine, change Change) error {
 
 const resetAction = "ComputerSystem.Reset"
 
-// resetSystem handles ComputerSystem.Reset. It responds 204, or 202 with a task if the action is pending.
+// resetSystem handles ComputerSystem.Reset. It responds 204, 200 with a warning, or 202 with a task if the action is pending.
 func resetSystem(req *request) error {
 	m, err := req.machine()
 	if err != nil {
@@ -385,7 +387,7 @@ func resetSystem(req *request) error {
 		return err
 	}
 	req.auditAttrs = append(req.auditAttrs, slog.String("reset", value))
-	task, err := m.Reset(req.r.Context(), ResetType(value))
+	task, warning, err := resetWithWarning(req.r.Context(), m, ResetType(value))
 	if err == nil {
 		req.auditChange(ReasonReset, "requested reset "+value)
 	}
@@ -394,9 +396,6 @@ func resetSystem(req *request) error {
 		return &Error{Status: http.StatusConflict, Message: MsgActionParameterValueConflict, Args: []string{"ResetType", value}, Err: err}
 	case err != nil:
 		return err
-	case task != "":
-		return req.sendAccepted(task)
 	}
-	req.sendNoContent()
-	return nil
+	return req.sendActionResult(task, warning)
 }

@@ -83,13 +83,15 @@ func serveTaskMonitor(req *request) error {
 // taskRetryAfter is short, because a pending start often takes only seconds.
 const taskRetryAfter = "1"
 
-// sendAccepted responds 202 with the task in the body and its monitor in Location.
-func (req *request) sendAccepted(id TaskID) error {
+// sendAccepted responds 202 with the task in the body and its monitor in Location. warnings follow the task's message.
+func (req *request) sendAccepted(id TaskID, warnings ...Message) error {
 	found, err := req.task(id)
 	if err != nil { // the action was still accepted
 		found = &Task{ID: id, Name: "Task", State: TaskRunning}
 	}
-	resp, err := render(content{build: func() (resource, error) { return taskResource(found), nil }})
+	body := taskResource(found)
+	body.Messages = append(body.Messages, warnings...)
+	resp, err := render(content{build: func() (resource, error) { return body, nil }})
 	if err != nil {
 		return err
 	}

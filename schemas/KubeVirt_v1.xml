@@ -24,9 +24,20 @@
         <Property Name="Instancetype" Type="Edm.String"/>
         <Property Name="Preference" Type="Edm.String"/>
         <Property Name="ControlPlane" Type="Edm.String"/>
+        <Property Name="Member" Type="KubeVirt.v1_0_0.Member" Nullable="false"/>
         <Property Name="GraphicalConsoleURI" Type="Edm.String" Nullable="false"/>
         <Property Name="ScreenshotURI" Type="Edm.String" Nullable="false"/>
         <Property Name="Conditions" Type="Collection(KubeVirt.v1_0_0.Condition)" Nullable="false"/>
+      </ComplexType>
+      <ComplexType Name="Member">
+        <Property Name="Phase" Type="Edm.String" Nullable="false"/>
+        <Property Name="Healthy" Type="Edm.Boolean" Nullable="false"/>
+        <Property Name="Members" Type="Edm.Int64" Nullable="false"/>
+        <Property Name="HealthyMembers" Type="Edm.Int64" Nullable="false"/>
+        <Property Name="Quorum" Type="Edm.String" Nullable="false"/>
+        <Property Name="Maintenance" Type="Edm.String"/>
+        <Property Name="MayHoldData" Type="Edm.Boolean" Nullable="false"/>
+        <Property Name="DisruptionWarning" Type="Edm.String"/>
       </ComplexType>
       <ComplexType Name="Condition">
         <Property Name="Type" Type="Edm.String" Nullable="false"/>

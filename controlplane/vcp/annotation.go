@@ -1,8 +1,15 @@
 package vcp
 
 import (
+	"context"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -19,5 +26,69 @@ func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 	if m.Agentless && m.Healthy() {
 		annotations[markers.HealthyVMI] = string(m.Instance)
 	}
+	annotations[memberreport.Annotation] = s.memberReport(m).String()
 	return annotations
+}
+
+func (s *scope) memberReport(m *quorum.Member) memberreport.Report {
+	installed := s.group.Count(func(m *quorum.Member) bool { return m.Installed })
+	report := memberreport.Report{
+		VM: string(m.VM.UID), ControlPlane: s.Name, Established: installed >= s.group.Quorum(),
+		VMI: string(m.Instance), Phase: memberreport.Phase(m.Phase), Maintenance: s.describeMaintenance(m),
+		Unused: unusedDisks(m.Evidence),
+	}
+	for _, other := range s.group.Members {
+		if other.Phase != v1alpha1.MemberLeaving {
+			report.Members = append(report.Members, other.Name)
+		}
+	}
+	return report
+}
+
+// unusedDisks returns nil if the disks may hold data.
+func unusedDisks(e *member.Evidence) *memberreport.Unused {
+	if e.Data != v1alpha1.DataBlank && e.Data != v1alpha1.DataFirstInstallation {
+		return nil
+	}
+	unused := &memberreport.Unused{Claims: map[string]string{}, Until: e.Until.UTC()}
+	for _, d := range e.Disks {
+		unused.Claims[d.ClaimName] = ""
+		if d.Claim != nil {
+			unused.Claims[d.ClaimName] = string(d.Claim.UID)
+		}
+	}
+	return unused
+}
+
+// describeMaintenance returns a sentence about planned work that affects the member, or "". It names no other member,
+// because a BMC user may see only this one.
+func (s *scope) describeMaintenance(m *quorum.Member) string {
+	replacement, _ := member.ReplacementOf(s.Plane) // status warns of a malformed record
+	node := s.Hosts[m.Host]
+	switch {
+	case replacement != nil && replacement.Member == m.Name:
+		return "The member is being replaced."
+	case nodedrain.Closed(node) && node.Annotations[markers.CordonedBy] != "":
+		return "Node " + m.Host + " is under maintenance (HostMaintenance " + node.Annotations[markers.CordonedBy] + ")."
+	case nodedrain.Closed(node):
+		return "Node " + m.Host + " is cordoned."
+	case s.Hosts.Awaited(s.group, m):
+		return "The member waits for a node that is cordoned."
+	case m.Instance != "" && strings.Contains(s.Plane.Annotations[markers.Restart], string(m.Instance)):
+		return "A restart of the member has been requested."
+	case m.Updating != "":
+		return "The target cluster is updating and may restart the member."
+	default:
+		return ""
+	}
+}
+
+// withdrawReports lets the BMC server judge orphaned VMs by itself. A report that stays behind only makes a phase
+// unknown, so a failure must not hold up the deletion.
+func (s *scope) withdrawReports(ctx context.Context) {
+	for _, vm := range s.memberVMs() {
+		if err := hosting.Annotate(ctx, s.Client, vm, map[string]string{memberreport.Annotation: ""}); err != nil {
+			s.Logger.Warn("failed to remove the member's status annotation", "namespace", s.Namespace, "member", vm.GetName(), "err", err)
+		}
+	}
 }

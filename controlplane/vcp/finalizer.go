@@ -111,6 +111,7 @@ func (s *scope) orphan(ctx context.Context, vms []client.Object, reason string) 
 		err = errors.Join(err, s.setOwners(ctx, o, slices.DeleteFunc(slices.Clone(o.GetOwnerReferences()), s.namesPlane)))
 	}
 	if err == nil {
+		s.withdrawReports(ctx)
 		s.recordEvent(s.Plane, corev1.EventTypeNormal, "Orphaned", "The VMs, disks, PodDisruptionBudget and Secrets are kept: "+reason)
 	}
 	return err

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unique"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -96,6 +97,9 @@ func (w *WireVM) optionalFields() *OptionalFields {
 	}
 	if metadata := w.Spec.Template.Metadata; metadata != nil {
 		fields.BootRecord = metadata.Annotations[BootRecordAnnotation]
+	}
+	if annotations := w.Metadata.Annotations; annotations != nil {
+		fields.Member = memberreport.Parse(annotations.Member)
 	}
 	if fields == (OptionalFields{}) {
 		return nil

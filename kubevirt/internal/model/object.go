@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -90,6 +91,8 @@ type OptionalFields struct {
 	BootsKernel     bool   // firmware.kernelBoot names a kernel
 	TracksBlocks    bool   // changed block tracking is on
 	BootRecord      string // the template's [BootRecordAnnotation]
+	// Member may be out of date, or about another VM. Read it with [Machine.memberReport].
+	Member *memberreport.Report
 }
 
 func (r *VM) OptionalFields() OptionalFields {

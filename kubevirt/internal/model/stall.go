@@ -33,7 +33,7 @@ func (m *Machine) DeadlinesPassed(now time.Time) (n uint64) {
 		count(CriticalAfter, since)
 		count(StallAfter, m.VMI.Created)
 	}
-	count(0, m.terminationDeadline())
+	count(0, m.terminationDeadline(), m.installDeadline())
 	if m.Media == nil {
 		return n
 	}

@@ -34,6 +34,7 @@ type wireAnnotations struct {
 	DiskFirst       string `json:"kubevirt-redfish.io/boot-disk-first"`
 	Harvester       string `json:"harvesterhci.io/vmRunStrategy"`
 	HealthyVMI      string `json:"kubevirt-redfish.io/healthy-vmi"`
+	Member          string `json:"kubevirt-redfish.io/member-status"`
 	ResetProtection string `json:"kubevirt-redfish.io/reset-protection"`
 }
 

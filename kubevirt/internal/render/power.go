@@ -88,6 +88,7 @@ func isRunning(m *model.Machine) bool { return m.VMI != nil && m.VMI.Phase == mo
 func Unconfirmed(s *redfish.System) {
 	const message = "The Kubernetes API server did not confirm that the VM is off; it may have started since."
 	s.Power = redfish.PowerUnknown
+	markMemberUnknown(s)
 	s.Status.Health = s.Status.Health.Worst(redfish.HealthWarning)
 	s.Status.Conditions = append(s.Status.Conditions, newCondition(redfish.HealthWarning, message, time.Time{}))
 }

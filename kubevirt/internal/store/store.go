@@ -20,6 +20,8 @@ type Store struct {
 	synced    map[string]bool // namespaces whose VMs and VMIs have been listed
 	waiters   map[model.Key][]chan struct{}
 	revision  uint64
+	// controlPlanes holds the names of the VMs that have each control plane's label, whether exposed or not.
+	controlPlanes map[model.Key]map[string]struct{}
 	// epoch counts changes that affect many machines: of the exposure, PVC sizes and stale namespaces.
 	epoch uint64
 	// exposureVersion invalidates cached listings when the exposure changes.
@@ -38,6 +40,7 @@ func New(exposure *auth.Exposure) *Store {
 		machines: map[model.Key]*model.Machine{}, pvcs: map[model.Key]PVCState{}, volumes: newVolumeIndex(),
 		synced: map[string]bool{}, stale: map[string]map[string]time.Time{}, waiters: map[model.Key][]chan struct{}{},
 		statePVCs: map[model.Key]*model.Meta{}, OnChange: func(model.Key, *model.Machine) {}, Now: time.Now,
+		controlPlanes: map[model.Key]map[string]struct{}{},
 	}
 	s.Expose(exposure)
 	return s
@@ -69,6 +72,7 @@ func (s *Store) update(k model.Key, change func(*model.Machine)) {
 	}
 	s.assignChassis(&next, old)
 	next.ApplyLegacyState(old, s.Now)
+	s.updateQuorum(&next, old)
 	s.wakeWaiters(k)
 	s.OnChange(k, &next)
 	s.publishTransition(old, &next)

@@ -1,0 +1,137 @@
+package model
+
+import (
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// ControlPlane returns the name of the VM's control plane, or "". m may be nil.
+func (m *Machine) ControlPlane() string {
+	if !m.HasVM() {
+		return ""
+	}
+	return m.VM.Labels[markers.Cluster]
+}
+
+// memberReport returns the controller's report, or nil if there is none about this VM.
+func (m *Machine) memberReport() *memberreport.Report {
+	if !m.HasVM() || m.VM.Optional == nil || !m.VM.Optional.Member.Describes(m.VM.UID, m.ControlPlane()) {
+		return nil
+	}
+	return m.VM.Optional.Member
+}
+
+// currentReport is memberReport, but also nil if a VMI has come or gone since it was written.
+func (m *Machine) currentReport() *memberreport.Report {
+	var active string
+	if m.IsActive() {
+		active = m.VMI.UID
+	}
+	if r := m.memberReport(); r != nil && r.VMI == active {
+		return r
+	}
+	return nil
+}
+
+// MemberPhase returns what the VM and its VMI show. Only for a running guest does the controller know more.
+func (m *Machine) MemberPhase() memberreport.Phase {
+	report := m.currentReport()
+	switch {
+	case report != nil && (report.Phase == memberreport.Leaving || report.Phase == memberreport.Lost):
+		return report.Phase
+	case !m.IsActive():
+		return m.phaseWithoutVMI()
+	case m.nodeLost:
+		return memberreport.Lost
+	case m.IsStopping(), !m.VM.Deleted.IsZero(), !m.terminationDeadline().IsZero():
+		return memberreport.Stopping
+	case m.VMI.Phase != PhaseRunning:
+		return memberreport.Pending
+	case report == nil, report.Phase == memberreport.Pending:
+		return m.unreportedPhase()
+	default:
+		return m.confirmPhase(report.Phase)
+	}
+}
+
+func (m *Machine) phaseWithoutVMI() memberreport.Phase {
+	switch {
+	case !m.VM.Deleted.IsZero():
+		return memberreport.Missing
+	case m.WillStart(), m.PendingStart.IsWaiting():
+		return memberreport.Pending
+	default:
+		return memberreport.Off
+	}
+}
+
+// unreportedPhase is the phase of a running guest that the controller has not judged.
+func (m *Machine) unreportedPhase() memberreport.Phase {
+	boot := m.InstallerBoot()
+	switch {
+	case boot.Describes(m.VMI.UID) && !boot.Disk && m.VMI.Hardware.bootsInstallerFirst():
+		return memberreport.Installing
+	case m.IsReady() && m.VM.OptionalFields().Member != nil: // where there is a controller, readiness alone is not health
+		return memberreport.Unknown
+	case m.IsReady():
+		return memberreport.Healthy
+	case m.IsPaused(), m.ReadyUID == m.VMI.UID:
+		return memberreport.Unhealthy
+	default:
+		return memberreport.Starting
+	}
+}
+
+// confirmPhase keeps a phase that counts towards quorum only while the VMI agrees, since the controller may be down.
+func (m *Machine) confirmPhase(reported memberreport.Phase) memberreport.Phase {
+	responds := m.VMI.Conditions.IsTrue("AgentConnected") || m.VM.HealthyVMI == m.VMI.UID
+	if reported == memberreport.Healthy && (!m.IsReady() || !responds) {
+		return memberreport.Unhealthy
+	}
+	return reported
+}
+
+// Maintenance returns a sentence about planned work that affects the member, or "".
+func (m *Machine) Maintenance() string {
+	if r := m.currentReport(); r != nil {
+		return r.Maintenance
+	}
+	return ""
+}
+
+// UnusedDisks returns nil if the member's disks may hold data. Otherwise they hold none, provided that their claims
+// still have the UIDs in the result, which are not cached.
+func (m *Machine) UnusedDisks(now time.Time) *memberreport.Unused {
+	r := m.memberReport()
+	if r == nil || r.Unused == nil || m.IsRestoring() {
+		return nil
+	}
+	expired := !now.Before(r.Unused.Until)
+	if r.Unused.Until.IsZero() {
+		expired = m.HasStarted()
+	}
+	if expired || m.VM.Template.hasOtherDisk(r.Unused.Claims) || m.IsActive() && m.VMI.Hardware.hasOtherDisk(r.Unused.Claims) {
+		return nil
+	}
+	return r.Unused
+}
+
+// hasOtherDisk reports whether an installer could write to a claim that is not among these.
+func (h *Hardware) hasOtherDisk(claims map[string]string) bool {
+	for _, d := range h.Disks {
+		if _, listed := claims[d.PVC]; !listed && d.PVC != "" && !d.CDROM && !h.isMediaDrive(d.Name) {
+			return true
+		}
+	}
+	return false
+}
+
+// installDeadline returns when a member's first installation stops counting as one, or zero.
+func (m *Machine) installDeadline() time.Time {
+	if r := m.memberReport(); r != nil && r.Unused != nil {
+		return r.Unused.Until
+	}
+	return time.Time{}
+}

@@ -1,0 +1,102 @@
+package model
+
+import "github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+
+// MaxMembers is far above the size of any etcd cluster. A larger group is not counted, because each change of a member
+// costs work for all of them.
+const MaxMembers = 32
+
+// Quorum summarizes a control plane. The zero value means that nothing is known.
+type Quorum struct {
+	State QuorumState
+	// Members includes those whose VM is missing. Voting is Healthy plus those that keep working during a live migration.
+	Members, Healthy, Voting uint8
+}
+
+// QuorumState says whether enough members work.
+type QuorumState uint8
+
+const (
+	QuorumUnknown QuorumState = iota
+	QuorumHeld
+	QuorumLost
+	QuorumNotEstablished
+)
+
+// Needed returns how many members etcd needs.
+func (q Quorum) Needed() uint8 { return q.Members/2 + 1 }
+
+// IsVoting reports whether the member counts towards quorum now.
+func (m *Machine) IsVoting() bool {
+	phase := m.MemberPhase()
+	return phase == memberreport.Healthy || phase == memberreport.Migrating && m.IsReady() && m.memberReport().Established
+}
+
+// CountQuorum summarizes the VMs that have the label of one control plane.
+func CountQuorum(machines []*Machine) Quorum {
+	members := membersByName(machines)
+	if len(members) == 0 || len(members) > MaxMembers || len(machines) > MaxMembers {
+		return Quorum{}
+	}
+	var q Quorum
+	var unknown uint8
+	for _, m := range members {
+		q.Members++
+		switch {
+		case m == nil:
+		case m.MemberPhase() == memberreport.Healthy:
+			q.Healthy++
+			q.Voting++
+		case m.IsVoting():
+			q.Voting++
+		case m.MemberPhase() == memberreport.Unknown:
+			unknown++
+		}
+	}
+	switch {
+	case q.Voting >= q.Needed():
+		q.State = QuorumHeld
+	case q.Voting+unknown >= q.Needed():
+		q.State = QuorumUnknown
+	case isEstablished(machines, q.Needed()):
+		q.State = QuorumLost
+	default:
+		q.State = QuorumNotEstablished
+	}
+	return q
+}
+
+// membersByName has nil for a member whose VM is missing. Like the controller, it counts another VM with the label of a
+// managed control plane, such as a clone, only while that runs.
+func membersByName(machines []*Machine) map[string]*Machine {
+	members := map[string]*Machine{}
+	for _, m := range machines {
+		if r := m.memberReport(); r != nil {
+			for _, name := range r.Members {
+				members[name] = nil
+			}
+		}
+	}
+	managed := len(members) > 0
+	for _, m := range machines {
+		if _, listed := members[m.Name]; listed || !managed || m.IsActive() && m.MemberPhase() != memberreport.Leaving {
+			members[m.Name] = m
+		}
+	}
+	return members
+}
+
+// isEstablished reports whether a quorum has been installed. Without a report, any VM that has run may have been.
+func isEstablished(machines []*Machine, needed uint8) bool {
+	var started uint8
+	for _, m := range machines {
+		r := m.memberReport()
+		if r != nil && r.Established {
+			return true
+		}
+		if r == nil && m.HasStarted() {
+			started++
+		}
+	}
+	return started >= needed
+}

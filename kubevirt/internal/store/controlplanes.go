@@ -1,0 +1,58 @@
+package store
+
+import "github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+
+// updateQuorum sets the quorum of a changed machine, and replaces those of its present and former siblings whose quorum
+// has changed. Reads then need only the one machine. The caller holds the lock and has stored next.
+func (s *Store) updateQuorum(next, old *model.Machine) {
+	before := next.Sibling(old.ControlPlane())
+	after := next.Sibling(next.ControlPlane())
+	next.Quorum = model.Quorum{}
+	if before.Name != "" && before != after {
+		delete(s.controlPlanes[before], next.Name)
+		s.recount(before, next)
+	}
+	if after.Name == "" {
+		return
+	}
+	if s.controlPlanes[after] == nil {
+		s.controlPlanes[after] = map[string]struct{}{}
+	}
+	s.controlPlanes[after][next.Name] = struct{}{}
+	s.recount(after, next)
+}
+
+// recount modifies changed in place, because nobody has seen it yet.
+func (s *Store) recount(plane model.Key, changed *model.Machine) {
+	names := s.controlPlanes[plane]
+	if len(names) == 0 {
+		delete(s.controlPlanes, plane)
+		return
+	}
+	if len(names) > model.MaxMembers+1 { // their quorum became unknown with the first VM beyond the limit
+		return
+	}
+	machines := make([]*model.Machine, 0, len(names))
+	for name := range names {
+		machines = append(machines, s.machines[plane.Sibling(name)])
+	}
+	quorum := model.CountQuorum(machines)
+	for _, m := range machines {
+		if m == changed {
+			m.Quorum = quorum
+		} else if m.Quorum != quorum {
+			s.setQuorum(m, quorum)
+		}
+	}
+}
+
+// setQuorum does not call OnChange, because no background work depends on the quorum.
+func (s *Store) setQuorum(old *model.Machine, quorum model.Quorum) {
+	s.revision++
+	s.amend(old.Key, func(m *model.Machine) {
+		m.Quorum = quorum
+		m.Revision = s.revision
+	})
+	s.wakeWaiters(old.Key)
+	s.publishTransition(old, s.machines[old.Key])
+}

@@ -1,0 +1,60 @@
+package kubevirt
+
+import (
+	"context"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// quorumReadTimeout keeps a read that only informs from holding up the fencing of a member.
+const quorumReadTimeout = 2 * time.Second
+
+// disruptionWarning says why the control plane cannot spare the live machine m for this reset, or returns "". Call it
+// before the reset. It reads the other members live, and a failure of that is a warning too.
+func (b *Backend) disruptionWarning(ctx context.Context, m *model.Machine, resetType redfish.ResetType) string {
+	if !isDisruptive(resetType) || !render.CanDisrupt(m) {
+		return ""
+	}
+	ctx, cancel := context.WithTimeout(ctx, quorumReadTimeout)
+	defer cancel()
+	quorum, err := b.client.ReadQuorum(ctx, m)
+	if err != nil {
+		b.Logger.Warn("failed to read the members of a control plane", "system", m.EnhancedID(), "namespace", m.Namespace, "err", err)
+	}
+	return render.DisruptionWarning(m, quorum)
+}
+
+// mayHoldData reports whether the live machine m is a member whose disks may hold data. They do unless the controller
+// has found them unused and their claims, which it reads live, are still the same.
+func (b *Backend) mayHoldData(ctx context.Context, m *model.Machine) (bool, error) {
+	if m.ControlPlane() == "" {
+		return false, nil
+	}
+	unused := m.UnusedDisks(b.Now())
+	if unused == nil {
+		return true, nil
+	}
+	for name, reported := range unused.Claims {
+		uid, readable, err := b.client.ReadClaimUID(ctx, m.Sibling(name))
+		if !readable {
+			return true, err
+		}
+		if uid != reported && (reported != "" || !b.awaitUnusedClaim(ctx, m, name, uid)) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// awaitUnusedClaim gives the controller a moment to report a claim that CDI has only just created.
+func (b *Backend) awaitUnusedClaim(ctx context.Context, m *model.Machine, name, uid string) bool {
+	ctx, cancel := context.WithTimeout(ctx, b.ShowTimeout)
+	defer cancel()
+	return b.store.Await(ctx, m.Key, func(current *model.Machine) bool {
+		unused := current.UnusedDisks(b.Now())
+		return current.IsVM(m.VM.UID) && unused != nil && unused.Claims[name] == uid
+	})
+}

@@ -1,0 +1,80 @@
+package redfish
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"net/http"
+)
+
+// memberBody is Oem.KubeVirt.Member of a ComputerSystem.
+type memberBody struct {
+	Phase             string  `json:"Phase"`
+	Healthy           bool    `json:"Healthy"`
+	Members           int     `json:"Members"`
+	HealthyMembers    int     `json:"HealthyMembers"`
+	Quorum            Quorum  `json:"Quorum"`
+	Maintenance       *string `json:"Maintenance"`
+	MayHoldData       bool    `json:"MayHoldData"`
+	DisruptionWarning *string `json:"DisruptionWarning"`
+}
+
+func newMemberBody(m *Member) *memberBody {
+	if m == nil {
+		return nil
+	}
+	return &memberBody{
+		Phase: m.Phase, Healthy: m.Healthy, Members: m.Members, HealthyMembers: m.HealthyMembers, Quorum: m.Quorum,
+		Maintenance: optional(m.Maintenance), MayHoldData: m.MayHoldData, DisruptionWarning: optional(m.DisruptionWarning),
+	}
+}
+
+// warningResetter is an optional interface of a [Machine] that can be a member of a control plane.
+type warningResetter interface {
+	// ResetWithWarning takes the place of Reset. The warning is [Member].DisruptionWarning just before the reset, from
+	// live reads, or "" if the reset disrupts nothing.
+	ResetWithWarning(ctx context.Context, resetType ResetType) (task TaskID, warning string, err error)
+}
+
+func resetWithWarning(ctx context.Context, m Machine, resetType ResetType) (task TaskID, warning string, err error) {
+	if resetter, ok := m.(warningResetter); ok {
+		return resetter.ResetWithWarning(ctx, resetType)
+	}
+	task, err = m.Reset(ctx, resetType)
+	return task, "", err
+}
+
+// sendActionResult responds to an accepted action: 202 if it has a task, else 200 if it has a warning, else 204. The
+// body of the 200 has the format of an error with the code Success (DSP0266, section "POST (action)").
+func (req *request) sendActionResult(task TaskID, warning string) error {
+	var warnings []Message
+	if warning != "" {
+		req.auditAttrs = append(req.auditAttrs, slog.String("warning", warning))
+		warnings = append(warnings, disruptionMessage(warning))
+	}
+	if task != "" {
+		return req.sendAccepted(task, warnings...)
+	}
+	if warning == "" {
+		req.sendNoContent()
+		return nil
+	}
+	success := newMessage(msgSuccess, nil)
+	body, err := json.Marshal(errorBody{errorDetail{Code: success.MessageID, Message: success.Message, Info: warnings}})
+	if err != nil {
+		return fmt.Errorf("failed to render warning: %w", err)
+	}
+	req.send(http.StatusOK, headerJSON, body)
+	return nil
+}
+
+// disruptionMessage keeps the ID Success, so that a client that reads only IDs does not repeat the action.
+func disruptionMessage(warning string) Message {
+	m := newMessage(msgSuccess, nil)
+	m.Message = warning
+	m.MessageSeverity = HealthWarning
+	m.Severity = HealthWarning
+	m.Resolution = "Bring all members of the control plane back before you disrupt another."
+	return m
+}
