@@ -27,6 +27,9 @@ var virtualResources = map[schema.GroupVersion][]metav1.APIResource{
 		{Name: "tokenreviews", SingularName: "tokenreview", Kind: "TokenReview", Verbs: metav1.Verbs{"create"}},
 		{Name: "selfsubjectreviews", SingularName: "selfsubjectreview", Kind: "SelfSubjectReview", Verbs: metav1.Verbs{"create"}},
 	},
+	{Group: "upload.cdi.kubevirt.io", Version: "v1beta1"}: {
+		{Name: "uploadtokenrequests", SingularName: "uploadtokenrequest", Namespaced: true, Kind: "UploadTokenRequest", Verbs: metav1.Verbs{"create"}},
+	},
 	{Group: virt.SubresourceGroup, Version: "v1"}: virt.APIResources(),
 }
 

@@ -25,12 +25,17 @@ type api struct {
 	virt      *virt.Virt
 	schemas   schemas
 	users     *users
+	uploads   uploadTokens
 	faults    *Faults
 	wallClock clock.WithTicker
 	log       *slog.Logger
 }
 
 func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Path == uploadPath {
+		a.serveUpload(w, r)
+		return
+	}
 	if err := a.serve(w, r); err != nil {
 		a.writeError(w, err)
 	}

@@ -10,12 +10,13 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// reviews holds the handlers of the review resources, which are not stored.
+// reviews holds the handlers of reviews and token requests, which are not stored.
 var reviews = map[string]func(*api, *request, []byte) (any, error){
 	"selfsubjectaccessreviews": (*api).selfSubjectAccessReview,
 	"subjectaccessreviews":     (*api).subjectAccessReview,
 	"tokenreviews":             (*api).tokenReview,
 	"selfsubjectreviews":       (*api).selfSubjectReview,
+	"uploadtokenrequests":      (*api).uploadTokenRequest,
 }
 
 func (a *api) serveReview(w http.ResponseWriter, q *request) error {

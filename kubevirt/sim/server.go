@@ -116,6 +116,9 @@ func Start(ctx context.Context, o Options) (*Server, error) {
 	if err != nil {
 		return nil, fmt.Errorf("failed to listen for the simulated API: %w", err)
 	}
+	if err := v.PublishUploadProxy(dialAddress(listener.Addr()), o.CA); err != nil {
+		return nil, errors.Join(err, listener.Close())
+	}
 	ctx, cancel := context.WithCancel(ctx)
 	s := &Server{
 		api: &api{store: st, virt: v, schemas: releaseSchemas, faults: newFaults(st), wallClock: clock.RealClock{}, log: o.Logger,

@@ -71,12 +71,21 @@ func (i *Import) Run(ctx context.Context) (Image, error) {
 		return Image{}, ErrTooSmall
 	}
 	i.total.Store(resp.ContentLength)
-	sum, head := sha256.New(), &headWriter{}
-	if _, err := io.Copy(io.MultiWriter(sum, head, checksum), &throttledReader{i, ctx, resp.Body, i.Clock.Now()}); err != nil {
+	image, err := i.Receive(ctx, io.TeeReader(resp.Body, checksum))
+	if err != nil {
 		return Image{}, fmt.Errorf("Unable to transfer source data to scratch space: %w", err) //nolint:staticcheck // CDI's text
 	}
 	if got := hex.EncodeToString(checksum.Sum(nil)); want != "" && !strings.EqualFold(got, want) {
 		return Image{}, fmt.Errorf("%w: expected %s, got %s", ErrChecksum, want, got)
+	}
+	return image, nil
+}
+
+// Receive reads an image to its end, within the limit and the rate. It does not use Source.
+func (i *Import) Receive(ctx context.Context, body io.Reader) (Image, error) {
+	sum, head := sha256.New(), &headWriter{}
+	if _, err := io.Copy(io.MultiWriter(sum, head), &throttledReader{i, ctx, body, i.Clock.Now()}); err != nil {
+		return Image{}, err
 	}
 	return Image{Size: i.read.Load(), SHA256: hex.EncodeToString(sum.Sum(nil)), Head: head.bytes}, nil
 }
@@ -123,6 +132,9 @@ type throttledReader struct {
 }
 
 func (p *throttledReader) Read(b []byte) (int, error) {
+	if p.ctx.Err() != nil {
+		return 0, context.Cause(p.ctx)
+	}
 	if p.Rate > 0 {
 		b = b[:min(int64(len(b)), p.Rate/readsPerSecond+1)]
 		due := p.start.Add(time.Duration(float64(p.read.Load()) / float64(p.Rate) * float64(time.Second)))

@@ -104,13 +104,15 @@ var (
 		Columns: []Column{{"Phase", "string", ".status.phase"}, {"Progress", "string", ".status.progress"}, {"Restarts", "integer", ".status.restartCount"}, age}}
 	CDIs = &Type{Group: "cdi.kubevirt.io", Version: "v1beta1", Kind: "CDI", Plural: "cdis", Singular: "cdi",
 		ClusterScoped: true, Status: true, Go: reflect.TypeFor[cdiv1beta1.CDI](), Columns: []Column{age, {"Phase", "string", ".status.phase"}}}
+	CDIConfigs = &Type{Group: "cdi.kubevirt.io", Version: "v1beta1", Kind: "CDIConfig", Plural: "cdiconfigs", Singular: "cdiconfig",
+		ClusterScoped: true, Go: reflect.TypeFor[cdiv1beta1.CDIConfig](), Columns: []Column{age}} // no status subresource
 	StorageProfiles = &Type{Group: "cdi.kubevirt.io", Version: "v1beta1", Kind: "StorageProfile", Plural: "storageprofiles", Singular: "storageprofile",
 		ClusterScoped: true, Status: true, Go: reflect.TypeFor[cdiv1beta1.StorageProfile](), Columns: []Column{age}}
 )
 
 // All lists the stored kinds, owners before their dependents.
 var All = []*Type{
-	Namespaces, Nodes, Secrets, ConfigMaps, Events, Leases, StorageClasses, StorageProfiles, KubeVirts, CDIs, PodDisruptionBudgets,
+	Namespaces, Nodes, Secrets, ConfigMaps, Events, Leases, StorageClasses, StorageProfiles, KubeVirts, CDIs, CDIConfigs, PodDisruptionBudgets,
 	InstanceTypes, ClusterInstanceTypes, Preferences, ClusterPreferences,
 	Clones, Restores, Snapshots, SnapshotContents,
 	VirtualMachines, VirtualMachineInstances, ControllerRevisions, Pods, DataVolumes, PersistentVolumeClaims, PersistentVolumes,

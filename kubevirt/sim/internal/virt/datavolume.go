@@ -258,7 +258,8 @@ func (v *Virt) reconcileDataVolume(ctx context.Context, key store.Key) error {
 
 func (v *Virt) waitForBinding(dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVolumeClaim) error {
 	phase := scheduledPhase(dv)
-	if class := v.storageClass(pvc.Spec.StorageClassName); class != nil && waitsForConsumer(class) && pvc.Annotations[selectedNodeAnnotation] == "" {
+	// Without populators, CDI reports WaitForFirstConsumer until the PVC is bound, even if its node has been selected.
+	if class := v.storageClass(pvc.Spec.StorageClassName); class != nil && waitsForConsumer(class) {
 		if _, immediate := dv.Annotations[bindImmediate]; immediate {
 			return v.selectNode(keyOf(pvc), v.anyNode()) // the importer is the first consumer
 		}

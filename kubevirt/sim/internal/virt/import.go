@@ -92,10 +92,7 @@ func (v *Virt) populate(ctx context.Context, dv *cdiv1beta1.DataVolume, pvc *cor
 	case src != nil && src.PVC != nil:
 		v.clonePVC(ctx, dv)
 	case src != nil && src.Upload != nil:
-		v.reportDataVolumeStatus(dv, func(dv *cdiv1beta1.DataVolume) {
-			dv.Status.Phase = cdiv1beta1.UploadReady
-			v.setVolumeCondition(dv, cdiv1beta1.DataVolumeRunning, corev1.ConditionTrue, "Pod is running", "")
-		})
+		v.serveUploads(ctx, dv, pvc)
 	default:
 		v.reportDataVolumeStatus(dv, v.setImported)
 	}
@@ -295,11 +292,15 @@ func (v *Virt) prepareImport(dv *cdiv1beta1.DataVolume, pvc *corev1.PersistentVo
 			s.Headers = append(s.Headers, string(header))
 		}
 	}
+	return &importer.Import{Source: s, Limit: maxImportSize(pvc), Rate: importRate(dv), Clock: v.Clock}, nil
+}
+
+func importRate(dv *cdiv1beta1.DataVolume) int64 {
 	rate, err := strconv.ParseInt(dv.Annotations[guest.KeyImportRate], 10, 64)
 	if err != nil {
-		rate = 0
+		return 0
 	}
-	return &importer.Import{Source: s, Limit: maxImportSize(pvc), Rate: rate, Clock: v.Clock}, nil
+	return rate
 }
 
 func (v *Virt) secret(namespace, name string) (map[string][]byte, error) {

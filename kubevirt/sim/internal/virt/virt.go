@@ -56,6 +56,7 @@ type Virt struct {
 	queue          workqueue.TypedDelayingInterface[workItem]
 	domains        domains
 	imports        tasks
+	uploadServers  sync.Map // the key of a DataVolume that is UploadReady to its *uploadServer
 	containers     tasks
 	events         events
 	clientEvents   events
