@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootaction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/informer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
@@ -73,6 +74,7 @@ type Backend struct {
 	client      *apply.Client
 	media       *media.Reconciler
 	reboots     *reboot.Watcher
+	bootActions *bootaction.Runner
 	reconciler  *reconciler
 	metrics     *metrics
 	exposed     exposureState
@@ -135,6 +137,9 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, RequeueAfter: b.reconciler.queue.AddAfter}
 	b.recorder = recorder.New(clients.Kube.CoreV1(), b.permissions, b.Logger)
 	b.recorder.OnChange = b.changes.PutLocal
+	b.bootActions = &bootaction.Runner{
+		Client: b.client, Media: b.media, NewID: b.NewID, IsBackingOff: b.reconciler.isBackingOff, MayHoldData: b.mayHoldData, ClaimReset: b.claimReset,
+	}
 	b.reboots = &reboot.Watcher{Client: b.client, Recorder: b.recorder, ResetInput: func(ctx context.Context, m *model.Machine) plan.ResetInput {
 		return b.resetInput(ctx, m, b.NewID())
 	}}

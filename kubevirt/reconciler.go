@@ -148,6 +148,7 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 	if m.LegacySince.IsZero() {
 		err = errors.Join(
 			r.reconcileMedia(ctx, m),
+			b.bootActions.Reconcile(ctx, m),
 			b.media.CheckAttachedVolumes(ctx, m),
 			b.abortStuckStart(ctx, m),
 			b.reconcilePendingStart(ctx, m),
@@ -250,7 +251,7 @@ func (r *reconciler) probeImage(ctx context.Context, k model.Key) {
 		r.queue.Add(k)
 		return
 	}
-	if err := r.backend.media.ProbeAndImport(ctx, m, step.Device); err != nil {
+	if err := r.backend.media.ProbeAndImport(ctx, m, step); err != nil {
 		r.requeue(r.probeQueue, k, err)
 		return
 	}

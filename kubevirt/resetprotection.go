@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -63,6 +64,32 @@ func (s *system) beginReset(ctx context.Context, resetType redfish.ResetType) (m
 		}
 	}
 	return nil, nil, apply.Contended(err)
+}
+
+// checkReset returns an error if reset protection would refuse the reset of the live machine now. It claims nothing.
+func (s *system) checkReset(ctx context.Context, m *model.Machine, resetType redfish.ResetType) error {
+	if !isProtected(m, resetType) || m.VM.Protection != model.ProtectionRefuse {
+		return nil
+	}
+	m, members, err := s.readMembers(ctx, m.VM.Labels[markers.Cluster])
+	if err != nil {
+		return err
+	}
+	return s.checkSiblings(m, members, resetType)
+}
+
+// claimReset is beginReset for the reconciler. Whoever sees the VM can read a refusal in its task, so that names no
+// other VM.
+func (b *Backend) claimReset(ctx context.Context, m *model.Machine, resetType redfish.ResetType) (*model.Machine, func(context.Context, error), error) {
+	withoutGrants := &system{Snapshot: store.Snapshot{Machine: m}, backend: b, live: true}
+	current, claim, err := withoutGrants.beginReset(ctx, resetType)
+	if err != nil {
+		return nil, nil, err
+	}
+	if claim != nil && claim.on.Key == m.Key && claim.on.HasVersionsOf(m) && current.HasVM() && len(current.VM.Requests) == 0 {
+		m = m.WithVMVersion(current.VM.ResourceVersion) // the claim is on this VM, and must not count as a change
+	}
+	return m, claim.release, nil
 }
 
 // readMembers returns the live machine and the protected members of a control plane.

@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -54,6 +56,35 @@ func (s *system) taskOf(m *model.Machine, id redfish.TaskID) *redfish.Task {
 		}
 	}
 	return nil
+}
+
+// CancelTask ends and undoes the VM's KubeVirt.BootImage. Errors wrap ErrConflict if the task is another one or has
+// completed.
+func (s *system) CancelTask(ctx context.Context, id redfish.TaskID) error {
+	m, err := s.beginChange(ctx)
+	if err != nil {
+		return err
+	}
+	if err := s.backend.bootActions.Cancel(ctx, m, id); err != nil {
+		return err
+	}
+	return s.backend.awaitCancellation(ctx, m)
+}
+
+// awaitCancellation succeeds only once it is certain that no guest boots the image.
+func (b *Backend) awaitCancellation(ctx context.Context, m *model.Machine) error {
+	b.awaitEffect(ctx, m, func(m *model.Machine) bool { return !m.HasVM() || !m.BootAction().Is(model.ActionCancelling) })
+	m = b.store.Get(m.Key)
+	switch {
+	case !m.HasVM():
+		return redfish.ErrNotFound
+	case m.BootAction().Is(model.ActionDone):
+		return plan.Conflict("The guest has already booted the image.")
+	case m.BootAction().Is(model.ActionCancelling):
+		return kubeapi.Unavailable("The cancellation is recorded, but the VM has not been restored yet.", nil)
+	default:
+		return nil
+	}
 }
 
 var _ redfish.TaskFinder = (*Backend)(nil)

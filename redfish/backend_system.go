@@ -293,6 +293,8 @@ type Task struct {
 	Failed bool
 	// Hindered means that the task is stalled; Message says why.
 	Hindered bool
+	// UploadVolume is the DataVolume to which the client must upload its image, or "".
+	UploadVolume string
 }
 
 // Over reports whether the task has ended.

@@ -79,8 +79,9 @@ var privileges = slices.Concat([]accessRules{
 	{schema: schemaBios, get: needLogin, patch: needComponents},
 	{schema: schemaSecureBoot, get: needLogin, patch: needComponents},
 	{schema: schemaBootOption, get: needLogin, patch: needComponents},
+	{schema: schemaTask, get: needLogin, remove: needComponents}, // only on its monitor
 }, readOnly(
-	schemaActionInfo, schemaJSONSchemaFileCollection, schemaJSONSchemaFile, schemaRoleCollection, schemaRole, schemaPrivilegeRegistry, schemaTaskService, schemaTaskCollection, schemaTask,
+	schemaActionInfo, schemaJSONSchemaFileCollection, schemaJSONSchemaFile, schemaRoleCollection, schemaRole, schemaPrivilegeRegistry, schemaTaskService, schemaTaskCollection,
 	schemaComputerSystemCollection, schemaManagerCollection, schemaManagerNetworkProtocol, schemaChassisCollection,
 	schemaVirtualMediaCollection, schemaProcessorCollection, schemaProcessor, schemaMemoryCollection, schemaMemory,
 	schemaEthernetInterfaceCollection, schemaEthernetInterface, schemaStorageCollection, schemaStorage,

@@ -45,6 +45,8 @@ func systemRoutes() []route {
 		{path: system + mediaURI + insertInfo, schema: schemaActionInfo, get: fromMachine(insertActionInfo(systemURI))},
 		{path: system + mediaURI + "/Actions/" + insertAction, schema: schemaVirtualMedia, post: insertMedia},
 		{path: system + mediaURI + "/Actions/" + ejectAction, schema: schemaVirtualMedia, post: ejectMedia},
+		{path: system + bootImagePath, schema: schemaComputerSystem, post: bootImage},
+		{path: system + bootImageInfo, schema: schemaActionInfo, get: fromMachine(bootImageActionInfo)},
 		{path: system + "/Processors", schema: schemaProcessorCollection, get: fromMachine(processorCollection)},
 		{path: system + "/Processors/{ProcessorId}", schema: schemaProcessor, get: fromMachine(processorResource)},
 		{path: system + "/Memory", schema: schemaMemoryCollection, get: fromMachine(memoryCollection)},
@@ -111,7 +113,7 @@ func serviceRoutes() []route {
 		{path: taskServiceURI, schema: schemaTaskService, get: static(taskServiceResource)},
 		{path: tasksURI, schema: schemaTaskCollection, get: taskCollection},
 		{path: tasksURI + "/{TaskId}", schema: schemaTask, get: taskByID},
-		{path: taskMonitorsURI + "/{TaskId}", schema: schemaTask, raw: serveTaskMonitor},
+		{path: taskMonitorsURI + "/{TaskId}", schema: schemaTask, raw: serveTaskMonitor, remove: cancelTask},
 	}
 }
 

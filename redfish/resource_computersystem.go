@@ -14,33 +14,33 @@ type computerSystem struct {
 	head
 	identification
 	consoleProperties
-	SystemType       string            `json:"SystemType"`
-	UUID             *string           `json:"UUID"`
-	Manufacturer     *string           `json:"Manufacturer"`
-	Model            *string           `json:"Model"`
-	SKU              *string           `json:"SKU"`
-	SerialNumber     *string           `json:"SerialNumber"`
-	PartNumber       *string           `json:"PartNumber"`
-	HostName         *string           `json:"HostName"`
-	BiosVersion      *string           `json:"BiosVersion"`
-	PowerState       PowerState        `json:"PowerState"`
-	LastResetTime    *string           `json:"LastResetTime,omitempty"`
-	Status           statusBody        `json:"Status"`
-	Boot             bootBody          `json:"Boot"`
-	ProcessorSummary processorSummary  `json:"ProcessorSummary"`
-	MemorySummary    memorySummary     `json:"MemorySummary"`
-	Processors       link              `json:"Processors"`
-	Memory           link              `json:"Memory"`
-	Ethernet         link              `json:"EthernetInterfaces"`
-	Storage          link              `json:"Storage"`
-	SimpleStorage    link              `json:"SimpleStorage"`
-	Bios             link              `json:"Bios"`
-	SecureBoot       *link             `json:"SecureBoot,omitempty"`
-	VirtualMedia     link              `json:"VirtualMedia"`
-	LogServices      link              `json:"LogServices"`
-	Links            computerSysLinks  `json:"Links"`
-	Actions          map[string]action `json:"Actions"`
-	Oem              oemBody           `json:"Oem"`
+	SystemType       string           `json:"SystemType"`
+	UUID             *string          `json:"UUID"`
+	Manufacturer     *string          `json:"Manufacturer"`
+	Model            *string          `json:"Model"`
+	SKU              *string          `json:"SKU"`
+	SerialNumber     *string          `json:"SerialNumber"`
+	PartNumber       *string          `json:"PartNumber"`
+	HostName         *string          `json:"HostName"`
+	BiosVersion      *string          `json:"BiosVersion"`
+	PowerState       PowerState       `json:"PowerState"`
+	LastResetTime    *string          `json:"LastResetTime,omitempty"`
+	Status           statusBody       `json:"Status"`
+	Boot             bootBody         `json:"Boot"`
+	ProcessorSummary processorSummary `json:"ProcessorSummary"`
+	MemorySummary    memorySummary    `json:"MemorySummary"`
+	Processors       link             `json:"Processors"`
+	Memory           link             `json:"Memory"`
+	Ethernet         link             `json:"EthernetInterfaces"`
+	Storage          link             `json:"Storage"`
+	SimpleStorage    link             `json:"SimpleStorage"`
+	Bios             link             `json:"Bios"`
+	SecureBoot       *link            `json:"SecureBoot,omitempty"`
+	VirtualMedia     link             `json:"VirtualMedia"`
+	LogServices      link             `json:"LogServices"`
+	Links            computerSysLinks `json:"Links"`
+	Actions          systemActions    `json:"Actions"`
+	Oem              oemBody          `json:"Oem"`
 }
 
 // identification holds the writable properties that a ComputerSystem shares with its Chassis.
@@ -66,6 +66,20 @@ type action struct {
 	Target     string      `json:"target"`
 	Info       string      `json:"@Redfish.ActionInfo,omitempty"`
 	ResetTypes []ResetType `json:"ResetType@Redfish.AllowableValues,omitempty"`
+}
+
+type systemActions struct {
+	Reset action `json:"#ComputerSystem.Reset"`
+	Oem   struct {
+		BootImage action `json:"#KubeVirt.BootImage"`
+	} `json:"Oem"`
+}
+
+func newSystemActions(uri string, m *System) systemActions {
+	var actions systemActions
+	actions.Reset = action{Target: uri + "/Actions/" + resetAction, Info: uri + resetInfo, ResetTypes: m.Resets}
+	actions.Oem.BootImage = action{Target: uri + bootImagePath, Info: uri + bootImageInfo}
+	return actions
 }
 
 type bootBody struct {
@@ -111,7 +125,7 @@ func computerSystemResource(s *Service, m *System, _ map[string]string) (resourc
 			Chassis:   []link{{chassisURI + "/" + string(m.ID)}},
 			ManagedBy: []link{{managerURI(m.ID)}},
 		},
-		Actions: map[string]action{"#" + resetAction: {Target: uri + "/Actions/" + resetAction, Info: uri + resetInfo, ResetTypes: m.Resets}},
+		Actions: newSystemActions(uri, m),
 		Oem:     oemBody{s.newKubeVirtBody(m)},
 	}, nil
 }

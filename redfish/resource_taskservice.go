@@ -23,8 +23,25 @@ type taskBody struct {
 	Ended    *string   `json:"EndTime,omitempty"`
 	Monitor  string    `json:"TaskMonitor"`
 	Messages []Message `json:"Messages"`
+	Oem      *taskOem  `json:"Oem,omitempty"`
 
 	progress taskProgress
+}
+
+type taskOem struct {
+	KubeVirt uploadBody `json:"KubeVirt"`
+}
+
+type uploadBody struct {
+	ODataType string `json:"@odata.type"`
+	Volume    string `json:"UploadVolume"`
+}
+
+func (t *Task) oem() *taskOem {
+	if t.UploadVolume == "" {
+		return nil
+	}
+	return &taskOem{uploadBody{ODataType: oemType("Task"), Volume: t.UploadVolume}}
 }
 
 // taskProgress holds the volatile properties.
@@ -125,7 +142,7 @@ func taskResource(t *Task) taskBody {
 		head:  newHead(tasksURI+"/"+string(t.ID), schemaTask, t.Name),
 		State: t.State, Status: t.health(), Started: optional(timestamp(t.Started)), Ended: optional(timestamp(t.Ended)),
 		Monitor: taskMonitorsURI + "/" + string(t.ID), Messages: []Message{t.message()},
-		progress: taskProgress{t.percent()},
+		Oem: t.oem(), progress: taskProgress{t.percent()},
 	}
 }
 

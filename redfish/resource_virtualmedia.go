@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 )
 
 type virtualMedia struct {
@@ -107,7 +109,7 @@ func (d *VirtualMedia) resource(uri string) virtualMedia {
 	if d.Inserted {
 		body.ConnectedVia = "URI"
 	}
-	if d.Image != "" {
+	if d.Image != "" && !bootimage.IsUpload(d.Image) {
 		body.TransferProtocol, body.TransferMethod = optional(transferProtocol(d.Image)), optional(transferStream)
 	}
 	return body
@@ -115,6 +117,9 @@ func (d *VirtualMedia) resource(uri string) virtualMedia {
 
 // imageName returns the URL's last path segment, or else its host. Clients treat an empty name as an empty device.
 func imageName(image string) string {
+	if name := bootimage.UploadedName(image); name != "" {
+		return name
+	}
 	u, err := url.Parse(image)
 	if err != nil || image == "" {
 		return image

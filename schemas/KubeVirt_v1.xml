@@ -6,8 +6,24 @@
   <edmx:Reference Uri="http://redfish.dmtf.org/schemas/v1/Resource_v1.xml">
     <edmx:Include Namespace="Resource"/>
   </edmx:Reference>
+  <edmx:Reference Uri="http://redfish.dmtf.org/schemas/v1/ComputerSystem_v1.xml">
+    <edmx:Include Namespace="ComputerSystem.v1_0_0"/>
+  </edmx:Reference>
   <edmx:DataServices>
-    <Schema xmlns="http://docs.oasis-open.org/odata/ns/edm" Namespace="KubeVirt"/>
+    <Schema xmlns="http://docs.oasis-open.org/odata/ns/edm" Namespace="KubeVirt">
+      <Action Name="BootImage" IsBound="true">
+        <Parameter Name="ComputerSystem" Type="ComputerSystem.v1_0_0.OemActions"/>
+        <Parameter Name="Image" Type="Edm.String" Nullable="false"/>
+        <Parameter Name="UserName" Type="Edm.String"/>
+        <Parameter Name="Password" Type="Edm.String"/>
+        <Parameter Name="VerifyCertificate" Type="Edm.Boolean"/>
+        <Parameter Name="ResetType" Type="Resource.ResetType"/>
+        <Parameter Name="OverwriteData" Type="Edm.Boolean"/>
+        <Parameter Name="UploadSizeBytes" Type="Edm.Int64"/>
+        <Parameter Name="UploadId" Type="Edm.String"/>
+        <Parameter Name="DryRun" Type="Edm.Boolean"/>
+      </Action>
+    </Schema>
     <Schema xmlns="http://docs.oasis-open.org/odata/ns/edm" Namespace="KubeVirt.v1_0_0">
       <ComplexType Name="ComputerSystem" BaseType="Resource.OemObject">
         <Property Name="Namespace" Type="Edm.String" Nullable="false"/>
@@ -44,6 +60,9 @@
         <Property Name="Status" Type="Edm.String" Nullable="false"/>
         <Property Name="Reason" Type="Edm.String"/>
         <Property Name="Message" Type="Edm.String"/>
+      </ComplexType>
+      <ComplexType Name="Task" BaseType="Resource.OemObject">
+        <Property Name="UploadVolume" Type="Edm.String" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="ManagerAccount" BaseType="Resource.OemObject">
         <Property Name="Chassis" Type="Collection(Edm.String)" Nullable="false">

@@ -99,6 +99,7 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		"apply":       {"model", "store", "kubeapi", "plan"},
 		"media":       {"model", "store", "kubeapi", "plan", "apply"},
 		"reboot":      {"model", "kubeapi", "plan", "apply", "bootlog", "recorder"},
+		"bootaction":  {"model", "kubeapi", "plan", "apply", "media"},
 		"modeltest":   {"model"},
 		"apitest":     {},
 	}

@@ -43,7 +43,7 @@ func (r *Reconciler) createVolume(ctx context.Context, m *model.Machine, device 
 	if err != nil {
 		return nil, err
 	}
-	if desired.Spec.Source.HTTP.InsecureSkipVerify != nil && s.Importer.enabled() {
+	if skipsVerification(desired) && s.Importer.enabled() {
 		dryRun, err := r.postDataVolume(ctx, desired, metav1.DryRunAll)
 		if err != nil {
 			return nil, err
@@ -70,15 +70,24 @@ func (r *Reconciler) createVolume(ctx context.Context, m *model.Machine, device 
 // desiredVolume returns a medium's DataVolume, adapted to the cluster.
 func (r *Reconciler) desiredVolume(ctx context.Context, m *model.Machine, device redfish.MediaID, medium *model.Medium, size int64) (*cdiv1beta1.DataVolume, error) {
 	desired := r.settingsFor(m).dataVolume(m, device, medium, size)
-	if err := r.checkCABundle(ctx, m.Namespace, desired.Spec.Source.HTTP); err != nil {
+	if medium.IsUpload() {
+		desired.Spec.Source = &cdiv1beta1.DataVolumeSource{Upload: &cdiv1beta1.DataVolumeSourceUpload{}}
+	} else if err := r.checkCABundle(ctx, m.Namespace, desired.Spec.Source.HTTP); err != nil {
 		return nil, err
 	}
-	return desired, r.keepMigratable(ctx, m, desired.Spec.Storage)
+	if err := r.keepMigratable(ctx, m, desired.Spec.Storage); err != nil {
+		return nil, err
+	}
+	return desired, r.bindBesideGuest(ctx, m, desired)
 }
 
 // isVerificationForced reports whether the CRD of an old CDI has pruned the field that skips TLS verification.
 func isVerificationForced(desired *cdiv1beta1.DataVolume, admitted *model.WireDataVolume) bool {
-	return desired.Spec.Source.HTTP.InsecureSkipVerify != nil && !admitted.Spec.Source.HTTP.Unverified
+	return skipsVerification(desired) && !admitted.Spec.Source.HTTP.Unverified
+}
+
+func skipsVerification(dv *cdiv1beta1.DataVolume) bool {
+	return dv.Spec.Source.HTTP != nil && dv.Spec.Source.HTTP.InsecureSkipVerify != nil
 }
 
 // postDataVolume returns the created object, without the fields that the CRD has pruned.

@@ -31,7 +31,7 @@ func (in *insertion) checkCluster(ctx context.Context, found imagesource.Found) 
 	ctx, cancel := context.WithDeadline(ctx, in.probeDeadline.Add(in.r.ProbeTimeout/dryRunReserveDivisor))
 	defer cancel()
 	err := in.dryRun(ctx, &medium, found)
-	if err != nil && strings.Contains(err.Error(), "exceeded quota") && len(in.m.MediaVolumes()) > 0 {
+	if err != nil && strings.Contains(err.Error(), "exceeded quota") && len(in.m.MediaVolumes()) > 0 && !in.m.IsStaged() {
 		return nil // the previous medium's volume may be about to make room
 	}
 	return refusalOf(err)

@@ -32,7 +32,11 @@ func (r *Reconciler) importerPlacement(ctx context.Context, m *model.Machine, de
 	if err != nil {
 		return nil, fmt.Errorf("failed to read the VM's scheduling constraints: %w", err)
 	}
-	if name := model.MediaAnnotations[device]; len(list.Items) == 0 || list.Items[0].Annotations[name] != m.VM.Annotations.Value(name) {
+	name := model.MediaAnnotations[device]
+	if m.IsStaged() {
+		name = model.BootActionAnnotation
+	}
+	if len(list.Items) == 0 || list.Items[0].Annotations[name] != m.VM.Annotations.Value(name) {
 		return nil, nil
 	}
 	spec := &templateOf(&list.Items[0]).Spec

@@ -161,9 +161,14 @@ func (in *insertion) describe(found imagesource.Found) {
 		Size: found.Size, Fingerprint: found.Fingerprint(), Since: in.r.Now().UTC(), Inherited: in.Verify == nil && model.IsHTTPS(in.Image),
 	}
 	if found.Identified() && in.next.IsShareable() {
-		if in.next.Shared = plan.ChooseSharedName(in.next, in.r.shareStates(in.m.Namespace, in.settings)); in.next.Shared > 0 {
-			in.next.Version = model.SharedMediumVersion
-		}
+		in.chooseSharedName()
+	}
+}
+
+func (in *insertion) chooseSharedName() {
+	in.next.Shared = plan.ChooseSharedName(in.next, in.r.shareStates(in.m.Namespace, in.settings))
+	if in.next.Shared > 0 {
+		in.next.Version = model.SharedMediumVersion
 	}
 }
 

@@ -44,19 +44,28 @@ func (r *Reconciler) NextStep(ctx context.Context, m *model.Machine) (plan.Media
 	if !r.Store.VolumesSynced(m.Namespace) {
 		return plan.UnreadableStep(m, r.Now(), r.Settings().Timeout), nil
 	}
+	in, err := r.Input(ctx, m)
+	step := plan.NextMediaStep(m, in)
+	if err != nil && (step.Verb == plan.MediaAttach || step.Verb == plan.MediaSyncDrives) {
+		return plan.MediaStep{Verb: plan.MediaWait}, r.recordResult(m, err)
+	}
+	return step, nil
+}
+
+// Input returns what the VM's steps depend on. With an error, it has capabilities that leave the template unchanged.
+func (r *Reconciler) Input(ctx context.Context, m *model.Machine) (plan.MediaInput, error) {
 	caps, err := r.Capabilities(ctx, m)
 	if err != nil {
 		caps = m.CapabilitiesInUse()
 	}
 	s := r.settingsFor(m)
-	step := plan.NextMediaStep(m, plan.MediaInput{
+	if action := m.BootAction(); action.IsRunning() && action.Medium.IsUpload() {
+		s.Share = true // only the VMs of one client share an upload, so that needs no consent in the configuration
+	}
+	return plan.MediaInput{
 		Now: r.Now(), Timeout: s.Timeout, AtImportLimit: r.atImportLimit(m.Namespace, s), CheckURL: s.checkURL, Caps: caps, ShareState: r.shareStates(m.Namespace, s),
 		NodeOf: func(pvc string) string { return r.Store.NodeOf(m.Sibling(pvc)) },
-	})
-	if err != nil && (step.Verb == plan.MediaAttach || step.Verb == plan.MediaSyncDrives) {
-		return plan.MediaStep{Verb: plan.MediaWait}, r.recordResult(m, err)
-	}
-	return step, nil
+	}, err
 }
 
 // recordResult stores a step's failure for clients to see, or clears it, and returns err. A conflict is not a failure.
@@ -84,7 +93,7 @@ func (r *Reconciler) atImportLimit(namespace string, s *Settings) bool {
 // Execute runs a step. It takes effect once even if several replicas run it: a volume's name is unique to an insertion,
 // a deletion names the UID, and a patch has preconditions.
 func (r *Reconciler) Execute(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
-	return r.recordResult(m, r.executeStep(ctx, m, step))
+	return r.recordResult(m, r.executeStep(ctx, machineFor(m, step), step))
 }
 
 func (r *Reconciler) executeStep(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
@@ -104,7 +113,7 @@ func (r *Reconciler) executeStep(ctx context.Context, m *model.Machine, step pla
 	case plan.MediaStopImporter:
 		err = r.deleteImporter(ctx, step.Volume.Pod)
 	case plan.MediaAttach:
-		err = r.attachVolume(ctx, m, step)
+		err = r.SetMedium(ctx, m, step.Device, plan.AttachedMedium(m, step.Device, step.Hotpluggable, r.Now()))
 	case plan.MediaMove:
 		err = r.SetMedium(ctx, m, step.Device, r.movedMedium(m, step.Device))
 	case plan.MediaSyncDrives:
@@ -117,19 +126,6 @@ func (r *Reconciler) executeStep(ctx context.Context, m *model.Machine, step pla
 		err = r.cleanUpLegacyMedium(ctx, m, step.Device)
 	}
 	return r.handleResult(ctx, m, step, err)
-}
-
-// attachVolume adds the device's volume to the VM's template.
-func (r *Reconciler) attachVolume(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
-	next, v := m.Medium(step.Device).AsAttached(step.Hotpluggable, r.Now()), m.Volume(step.Device)
-	if v == nil || v.Share == nil {
-		next = next.AsExclusive()
-	}
-	if v != nil && v.WaitsForConsumer() && next.Deferred.IsZero() {
-		next.Deferred = next.Ended
-	}
-	next.Withheld = m.WithMedium(step.Device, next).IsWithheldFrom(step.Device)
-	return r.SetMedium(ctx, m, step.Device, next)
 }
 
 // requiredPermission returns the permission of a step that is postponed when it is denied, or "".
@@ -178,13 +174,14 @@ func (r *Reconciler) handleResult(ctx context.Context, m *model.Machine, step pl
 }
 
 // ProbeAndImport asks the image server for the size, which may be slow, and starts the import.
-func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, device redfish.MediaID) error {
-	s, medium := r.settingsFor(m), m.Medium(device)
+func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
+	device := step.Device
+	s, medium := r.settingsFor(m), machineFor(m, step).Medium(device)
 	probeCtx, cancel := context.WithTimeout(ctx, backgroundProbeTimeout)
 	defer cancel()
 	source := imagesource.Source{URL: medium.Image, Unverified: medium.Unverified}
 	found, reason := sourceProbe{r: r, namespace: m.Namespace, settings: s, source: source}.run(probeCtx)
-	m = r.Store.Get(m.Key) // a start may have begun to wait
+	m = machineFor(r.Store.Get(m.Key), step) // a start may have begun to wait
 	switch {
 	case ctx.Err() != nil:
 		return nil // shutting down; another replica continues
@@ -205,7 +202,7 @@ func (r *Reconciler) startImport(ctx context.Context, m *model.Machine, device r
 	_, err := r.createVolume(ctx, m, device, m.Medium(device), size)
 	switch {
 	case err == nil:
-		r.Backoff.Record(WriteOf(plan.MediaStep{Verb: plan.MediaCreate, Device: device}, m))
+		r.Backoff.Record(WriteOf(plan.MediaStep{Verb: plan.MediaCreate, Device: device, Staged: m.IsStaged()}, m))
 		r.Logger.Info("reconciled virtual media", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(device), "step", string(plan.MediaCreate))
 		return nil
 	case apierrors.IsAlreadyExists(err):
@@ -225,6 +222,9 @@ func (r *Reconciler) startImport(ctx context.Context, m *model.Machine, device r
 func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device redfish.MediaID, reason string) error {
 	now := r.Now()
 	reason = imagesource.Scrub(reason)
+	if m.IsStaged() {
+		return r.EndBootAction(ctx, m, model.ActionFailed, model.ImportFailedPrefix+reason)
+	}
 	patch, err := r.mediumPatch(ctx, m, device, m.Medium(device).AsFailed(reason, now))
 	if err != nil {
 		return err
@@ -273,8 +273,10 @@ func (r *Reconciler) movedMedium(m *model.Machine, device redfish.MediaID) *mode
 func WriteOf(step plan.MediaStep, m *model.Machine) apply.Write {
 	write := apply.Write{Key: m.Key, Kind: string(step.Verb)}
 	switch {
+	case step.Staged:
+		write.Input = m.VM.Annotations.BootAction
 	case step.Volume != nil && step.Volume.Share != nil: // a VM may join and leave it repeatedly
-		write.Input = step.Volume.Name + m.VM.Annotations.MediaCd + m.VM.Annotations.MediaUSB
+		write.Input = step.Volume.Name + m.VM.Annotations.MediaCd + m.VM.Annotations.MediaUSB + m.VM.Annotations.BootAction
 	case step.Volume != nil:
 		write.Input = step.Volume.Name
 	case step.Device == "":

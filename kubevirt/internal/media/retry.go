@@ -65,6 +65,9 @@ func (r *Reconciler) retryImport(ctx context.Context, m *model.Machine, device r
 
 // prepareRetry applies the checks of the request that inserted the medium.
 func (in *insertion) prepareRetry(ctx context.Context, old *model.Medium) error {
+	if old.IsUpload() {
+		return plan.Conflict("It was uploaded, so upload it again.")
+	}
 	if old.UserName != "" {
 		reason := "The password of its source was deleted with its volume, so insert it again."
 		if old.Message != "" {

@@ -44,6 +44,14 @@ func (m *Machine) HasVersionsOf(other *Machine) bool {
 	return m.VM.ResourceVersion == other.VM.ResourceVersion && m.VMI.Version() == other.VMI.Version()
 }
 
+// WithVMVersion returns a copy for a later resourceVersion of the VM that differs in no cached field.
+func (m *Machine) WithVMVersion(resourceVersion uint64) *Machine {
+	vm, next := *m.VM, *m
+	vm.ResourceVersion = resourceVersion
+	next.VM = &vm
+	return &next
+}
+
 // Hardware returns what the guest sees, or would see after a start. It returns nil if that is not known yet.
 func (m *Machine) Hardware() *Hardware {
 	switch {

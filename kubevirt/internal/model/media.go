@@ -10,6 +10,8 @@ import (
 // MediaSet holds the virtual media of a VM. It is immutable.
 type MediaSet struct {
 	CD, usb *Medium
+	action  *BootAction
+	staged  bool // see [Machine.Staged]
 	// Volumes are the media volumes owned by this VM or by a previous VM of the same name.
 	Volumes []*Volume
 }
@@ -23,8 +25,8 @@ func ParseMedia(vm *VM) *MediaSet {
 		}
 		return vm.copiedMedium(device, medium)
 	}
-	all := MediaSet{CD: parse(redfish.MediaCd), usb: parse(redfish.MediaUSB)}
-	if all.CD == nil && all.usb == nil {
+	all := MediaSet{CD: parse(redfish.MediaCd), usb: parse(redfish.MediaUSB), action: ParseBootAction(vm.Annotations.BootAction, vm.UID)}
+	if all.isEmpty() {
 		return nil
 	}
 	return &all
@@ -32,14 +34,19 @@ func ParseMedia(vm *VM) *MediaSet {
 
 // WithVolumes returns a copy with the volumes, or nil if the copy would be empty.
 func (s *MediaSet) WithVolumes(volumes []*Volume) *MediaSet {
-	next := MediaSet{Volumes: volumes}
+	var next MediaSet
 	if s != nil {
-		next.CD, next.usb = s.CD, s.usb
+		next = *s
 	}
-	if next.CD == nil && next.usb == nil && len(volumes) == 0 {
+	next.Volumes = volumes
+	if next.isEmpty() {
 		return nil
 	}
 	return &next
+}
+
+func (s *MediaSet) isEmpty() bool {
+	return s.CD == nil && s.usb == nil && s.action == nil && len(s.Volumes) == 0
 }
 
 // HasMedia reports whether the VM has a medium, a media volume or a virtual media drive.
@@ -111,12 +118,9 @@ func (m *Machine) IsImported(v *Volume) bool {
 	return medium.Is(MediaReady) && v.Name == VolumeName(m.VM.UID, v.Device, medium) || m.VMIUses(v.Name)
 }
 
-// NextInsertion returns a sequence number above all those in the device's annotation and volumes.
+// NextInsertion returns a sequence number above all those in the VM's annotations and the device's volumes.
 func (m *Machine) NextInsertion(device redfish.MediaID) int64 {
-	var last int64
-	if medium := m.Medium(device); medium != nil {
-		last = medium.Insertion
-	}
+	last := m.LastInsertion(device)
 	for _, v := range m.MediaVolumes() {
 		if v.Device == device && v.OwnerUID == m.VM.UID {
 			last = max(last, v.Insertion)

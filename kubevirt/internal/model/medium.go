@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -38,6 +39,7 @@ type Medium struct {
 	// Verify is the device's VerifyCertificate setting, the default for insertions. If nil, the configuration decides.
 	Verify *bool `json:"verify,omitempty"`
 	// Size in bytes and Fingerprint come from probing the URL. They are zero if the server did not respond in time.
+	// For an upload they are the size and the ID that the client has given.
 	Size        int64  `json:"size,omitempty"`
 	Fingerprint string `json:"source,omitempty"`
 	// Shared selects one of the names of the image's shared volume, starting at 1. 0 means an exclusive volume.
@@ -128,6 +130,9 @@ func (m *Medium) Is(state MediaState) bool {
 func (m *Medium) IsNewerFormat() bool {
 	return m != nil && m.Version > SharedMediumVersion
 }
+
+// IsUpload reports whether a client sends the image to its volume. Such an image cannot be imported again.
+func (m *Medium) IsUpload() bool { return bootimage.IsUpload(m.Image) }
 
 // VerifySetting returns Verify, or nil for a nil medium.
 func (m *Medium) VerifySetting() *bool {

@@ -76,6 +76,14 @@ func (m *Machine) WillBeOff() bool {
 	return !m.WillStart()
 }
 
+// IsOnOrStarting reports whether the VM runs or will run without further requests.
+func (m *Machine) IsOnOrStarting() bool {
+	return !m.WillBeOff() || m.PendingStart.IsWaiting() || m.IsRestartDue()
+}
+
+// HasRunningGuest reports whether a guest runs and has not been asked to stop.
+func (m *Machine) HasRunningGuest() bool { return m.IsActive() && m.VMI.HasRun() && !m.IsStopping() }
+
 // HasGracePeriod reports whether the VMI's grace period is longer than the one second of a forced restart.
 func (m *Machine) HasGracePeriod() bool {
 	grace := m.VMI.Hardware.GracePeriod

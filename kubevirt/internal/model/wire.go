@@ -44,6 +44,7 @@ type Annotations struct {
 	StoppedRunStrategy RunStrategy `json:"kubevirt-redfish.io/stopped-run-strategy"`
 	PowerOn            string      `json:"kubevirt-redfish.io/power-on"`
 	Boot               string      `json:"kubevirt-redfish.io/boot"`
+	BootAction         string      `json:"kubevirt-redfish.io/boot-action"`
 	EFIStore           string      `json:"kubevirt-redfish.io/efi-store"`
 	InstallerBoot      string      `json:"kubevirt-redfish.io/installer-boot"`
 	Hold               string      `json:"kubevirt-redfish.io/hold-off"`
@@ -346,6 +347,10 @@ func (a *Annotations) Value(name string) string {
 		return a.InstallerBoot
 	case HoldAnnotation:
 		return a.Hold
+	case BootActionAnnotation:
+		return a.BootAction
+	case markers.StoppedRunStrategy:
+		return string(a.StoppedRunStrategy)
 	case markers.Indicator:
 		return a.Indicator
 	case markers.MediaCd:

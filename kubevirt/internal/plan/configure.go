@@ -94,6 +94,11 @@ func configureBoot(m *model.Machine, change redfish.Change, caps model.Capabilit
 	if err := validateBootNext(m, next); err != nil {
 		return nil, err
 	}
+	return armOverride(m, next, caps), nil
+}
+
+// armOverride returns the boot state with an override that only a later VMI than the current one can consume.
+func armOverride(m *model.Machine, next *model.BootState, caps model.Capabilities) *model.BootState {
 	armed := next.WithoutOverride()
 	armed.Enabled, armed.Target, armed.HTTP, armed.Next = next.Enabled, next.Target, next.HTTP, next.Next
 	if armed.IsArmed() && armed.Enabled == redfish.BootOnce {
@@ -107,7 +112,7 @@ func configureBoot(m *model.Machine, change redfish.Change, caps model.Capabilit
 			}
 		}
 	}
-	return armed, nil
+	return armed
 }
 
 // requestedOverride returns a copy of old with the values that the change sets.

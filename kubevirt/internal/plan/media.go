@@ -39,6 +39,8 @@ const (
 type MediaStep struct {
 	Verb   MediaVerb
 	Device redfish.MediaID
+	// Staged is true for a step that applies to [model.Machine.Staged].
+	Staged bool
 	// Reason is for MediaFail.
 	Reason string
 	// Hotpluggable is for MediaAttach.
@@ -96,10 +98,8 @@ func NextMediaStep(m *model.Machine, in MediaInput) MediaStep {
 		}
 		next.RequeueAt = earliest(next.RequeueAt, requeueAt)
 	}
-	for _, device := range model.MediaDevices {
-		step := deviceStep(m, device, in)
+	for _, step := range importSteps(m, in) {
 		if step.Verb != MediaWait {
-			step.Device = device
 			return step
 		}
 		next.RequeueAt = earliest(next.RequeueAt, step.RequeueAt)
@@ -108,6 +108,27 @@ func NextMediaStep(m *model.Machine, in MediaInput) MediaStep {
 		next.Verb = MediaSyncDrives
 	}
 	return next
+}
+
+// importSteps returns the step of each device, and that of a staged medium until [NextBootActionStep] takes over.
+func importSteps(m *model.Machine, in MediaInput) []MediaStep {
+	var steps []MediaStep
+	for _, device := range model.MediaDevices {
+		step := deviceStep(m, device, in)
+		step.Device = device
+		steps = append(steps, step)
+	}
+	staged := m.Staged()
+	if staged == nil {
+		return steps
+	}
+	step := deviceStep(staged, redfish.MediaCd, in)
+	if step.Verb == MediaAttach {
+		return steps
+	}
+	step.Device = redfish.MediaCd
+	step.Staged = true
+	return append(steps, step)
 }
 
 func earliest(a, b time.Time) time.Time {
@@ -129,7 +150,7 @@ func deviceStep(m *model.Machine, device redfish.MediaID, in MediaInput) MediaSt
 	case !medium.Is(model.MediaImporting):
 		return MediaStep{Verb: MediaWait}
 	}
-	if reason := in.CheckURL(medium.Image); reason != "" { // the annotation is untrusted, and the policy may have changed
+	if reason := in.CheckURL(medium.Image); reason != "" && !medium.IsUpload() { // the annotation is untrusted, and the policy may have changed
 		return MediaStep{Verb: MediaFail, Reason: reason}
 	}
 	if v == nil {
@@ -146,6 +167,8 @@ func volumeStep(m *model.Machine, device redfish.MediaID, v *model.Volume, in Me
 	case v.Phase == model.VolumeSucceeded:
 		anyNode := (!m.IsActive() || m.IsStopping()) && in.NodeOf(v.Name) == ""
 		return attachStep(m, v, in, canHotplug(m, device, in.Caps) && (anyNode || m.HasTray(device)))
+	case v.WaitsForConsumer() && m.IsStaged() && m.HasRunningGuest(): // it is being bound on the guest's node
+		return timeoutStep(v, v.Created, in)
 	case v.WaitsForConsumer():
 		// A running VMI with a tray consumes the volume now. Otherwise the next start does.
 		return attachStep(m, v, in, canHotplug(m, device, in.Caps) && m.HasTray(device))

@@ -67,8 +67,8 @@ func AddOwnerOps(m *model.Machine, v *model.Volume) []Operation {
 }
 
 // ShouldImportAgain reports whether a medium that has lost its volume is replaced rather than marked as failed: the VM
-// is to boot from it, and its source needs no password.
+// is to boot from it, and it has a source that needs no password.
 func ShouldImportAgain(m *model.Machine, device redfish.MediaID) bool {
 	medium := m.Medium(device)
-	return device == redfish.MediaCd && m.Override().BootsVirtualCD() && medium.Image != "" && medium.UserName == ""
+	return device == redfish.MediaCd && m.Override().BootsVirtualCD() && medium.Image != "" && medium.UserName == "" && !medium.IsUpload()
 }

@@ -38,6 +38,9 @@ func isDriveInvalid(m *model.Machine, device redfish.MediaID, caps model.Capabil
 // isOrphaned reports whether the volume is unused. The cached VM may be older than the volume, which then has a higher
 // sequence number than the cached medium.
 func isOrphaned(m *model.Machine, v *model.Volume, now time.Time) (orphan bool, requeueAt time.Time) {
+	if m.IsKeptForBootAction(v.Name) {
+		return false, time.Time{}
+	}
 	if v.Share != nil {
 		return canLeaveShare(m, v, now)
 	}
@@ -45,10 +48,10 @@ func isOrphaned(m *model.Machine, v *model.Volume, now time.Time) (orphan bool, 
 	switch {
 	case v.OwnerUID != m.VM.UID, !v.Deleted.IsZero(), medium.IsNewerFormat(), m.VM.Template.UsesVolume(v.Name), m.VMIUses(v.Name):
 		return false, time.Time{}
-	case medium == nil, v.Insertion > medium.Insertion:
+	case v.Insertion > m.LastInsertion(v.Device):
 		old := v.Created.Add(model.OrphanAge)
 		return !now.Before(old), old
-	case v.Insertion < medium.Insertion, v.Name != model.VolumeName(m.VM.UID, v.Device, medium): // replaced, or lost to a concurrent insertion
+	case medium == nil, v.Name != model.VolumeName(m.VM.UID, v.Device, medium): // replaced, never applied, or lost to a concurrent insertion
 		return true, time.Time{}
 	default:
 		return medium.State == model.MediaFailed || medium.State == model.MediaEmpty || medium.State == model.MediaReady && medium.Shared > 0, time.Time{}

@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"time"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -45,4 +47,17 @@ func CheckMutable(m *model.Machine, device redfish.MediaID) error {
 	default:
 		return nil
 	}
+}
+
+// AttachedMedium returns the device's medium as it is once its volume is in the template.
+func AttachedMedium(m *model.Machine, device redfish.MediaID, hotpluggable bool, now time.Time) *model.Medium {
+	next, v := m.Medium(device).AsAttached(hotpluggable, now), m.Volume(device)
+	if v == nil || v.Share == nil {
+		next = next.AsExclusive()
+	}
+	if v != nil && v.WaitsForConsumer() && next.Deferred.IsZero() {
+		next.Deferred = next.Ended
+	}
+	next.Withheld = m.WithMedium(device, next).IsWithheldFrom(device)
+	return next
 }

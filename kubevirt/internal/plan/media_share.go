@@ -46,9 +46,9 @@ func isUserActive(m *model.Machine, u model.VolumeUser) (needed bool, until time
 	switch {
 	case medium.IsNewerFormat():
 		return true, time.Time{}
-	case medium == nil, u.Insertion > medium.Insertion:
+	case u.Insertion > m.LastInsertion(u.Device):
 		return false, u.Since.Add(model.OrphanAge)
-	case u.Insertion < medium.Insertion, u.ID != medium.ID:
+	case medium == nil, u.Insertion != medium.Insertion, u.ID != medium.ID:
 		return false, time.Time{}
 	default:
 		return medium.Is(model.MediaImporting) || medium.Is(model.MediaReady) && medium.Shared > 0, time.Time{}

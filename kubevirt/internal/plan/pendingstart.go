@@ -24,6 +24,9 @@ func (c Call) WithTemplatePatch(m *model.Machine, patch Patch) Call {
 // NextStartCall returns the next call for a pending start, or false while it must wait. A call that includes the
 // annotation also tests it.
 func NextStartCall(m *model.Machine, now time.Time) (Call, bool) {
+	if m.BootAction().Is(model.ActionCancelling) { // the template still boots the image
+		return Call{}, false
+	}
 	if m.NeedsManualRecovery() && !m.IsActive() {
 		return Call{Verb: Annotate, PendingStart: m.PendingStart.WithOutcome(model.StartFailed, model.ManualRecoveryReason, now)}, true
 	}

@@ -76,6 +76,8 @@ func Reset(m *model.Machine, resetType redfish.ResetType, in ResetInput) Plan {
 // postponement returns why none of the plan's calls may be made yet, or "".
 func (r resetPlanner) postponement(p Plan) string {
 	switch {
+	case r.m.BootAction().Is(model.ActionCancelling) && p.startsVM():
+		return "The boot of an image is being cancelled."
 	case r.m.IsMigratingVolumes() && p.startsVM():
 		return "A volume migration is in progress, and the VM could not start again without manual recovery."
 	case slices.ContainsFunc(p.Calls, func(c Call) bool { return c.mustWait(r.m) }):
@@ -103,16 +105,16 @@ func (r resetPlanner) plan() Plan {
 	case redfish.ResetOn, redfish.ResetForceOn:
 		return r.powerOn()
 	case redfish.ResetForceOff:
-		return r.powerOff(true)
+		return r.cancellingBootAction(r.powerOff(true))
 	case redfish.ResetGracefulShutdown:
-		return r.powerOff(false)
+		return r.cancellingBootAction(r.powerOff(false))
 	case redfish.ResetGracefulRestart:
 		return r.restart(false)
 	case redfish.ResetForceRestart, redfish.ResetPowerCycle:
 		return r.restart(true)
 	case redfish.ResetPushPowerButton:
 		if r.isOn() {
-			return r.powerOff(false)
+			return r.cancellingBootAction(r.powerOff(false))
 		}
 		return r.powerOn()
 	case redfish.ResetPause:

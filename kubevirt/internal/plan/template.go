@@ -59,6 +59,7 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 	if m.IsOverrideConsumed() && m.IsInstallerVMI() { // the boot annotation no longer shows that
 		patch.SetAnnotation(m, installerboot.Annotation, model.InstallerBootValue(m.InstallerBoot()))
 	}
+	patch.completeBootAction(m)
 	return patch
 }
 

@@ -16,11 +16,18 @@ func Tasks(m *model.Machine, now time.Time) []redfish.Task {
 	if t := startTask(m, now); t != nil {
 		list = append(list, *t)
 	}
+	if t := bootActionTask(m, now); t != nil && !m.BootAction().Applied.IsZero() {
+		list = append(list, *t)
+	}
 	return append(list, ImportTasks(m, now)...)
 }
 
-// ImportTasks returns the tasks for a machine's virtual media. At most one per device is running or has failed.
+// ImportTasks returns the tasks for a machine's virtual media. At most one per device is running or has failed. A boot
+// action counts as an import until it is applied.
 func ImportTasks(m *model.Machine, now time.Time) (list []redfish.Task) {
+	if t := bootActionTask(m, now); t != nil && m.BootAction().Applied.IsZero() {
+		list = append(list, *t)
+	}
 	for _, device := range model.MediaDevices {
 		for _, t := range []*redfish.Task{mediaTask(m, device, now), deferredTask(m, device, now)} {
 			if t != nil {
@@ -128,9 +135,14 @@ func unlessExpired(t *redfish.Task, now time.Time) *redfish.Task {
 func runningImport(m *model.Machine, t *redfish.Task, device redfish.MediaID, now time.Time) *redfish.Task {
 	v := m.Volume(device)
 	t.State, t.Percent = redfish.TaskRunning, v.Percent()
+	if v != nil && v.Deleted.IsZero() && v.Phase != model.VolumeSucceeded && m.Medium(device).IsUpload() {
+		t.UploadVolume = v.Name
+	}
 	switch reason, _ := m.DeviceProblem(device, now); {
 	case reason != "":
 		t.Message, t.Hindered = reason, true
+	case t.UploadVolume != "":
+		t.Message = "The volume waits for the upload to finish."
 	case v == nil:
 		t.Message = "The import of the image is about to begin."
 	default:

@@ -34,7 +34,7 @@
           'metadata': ['labels', 'annotations'],
           'labels': ['redfish.boot.once', 'importing.redfish/cdrom0', 'power-after-import.redfish'],
           'annotations': [
-            'kubevirt-redfish.io/boot', 'kubevirt-redfish.io/efi-store', 'kubevirt-redfish.io/hold-off',
+            'kubevirt-redfish.io/boot', 'kubevirt-redfish.io/boot-action', 'kubevirt-redfish.io/efi-store', 'kubevirt-redfish.io/hold-off',
             'kubevirt-redfish.io/indicator-led', 'kubevirt-redfish.io/installer-boot', 'kubevirt-redfish.io/media-cd',
             'kubevirt-redfish.io/media-usb', 'kubevirt-redfish.io/power-on', 'kubevirt-redfish.io/reset-claim',
             'kubevirt-redfish.io/stopped-run-strategy', 'harvesterhci.io/vmRunStrategy',

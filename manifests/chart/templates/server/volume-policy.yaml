@@ -11,13 +11,13 @@
   validations:
     - message: the server creates, changes and deletes only the volumes of its media
       expression: variables.volume.metadata.name.matches({{ include "kubevirt-redfish.mediaNames" . }})
-    - message: the server's DataVolumes are imported over HTTP, with no Secret but their own
+    - message: the server's DataVolumes are imported over HTTP or uploaded, with no Secret but their own
       expression: |-
         variables.created != 'datavolumes' ||
         variables.volume.spec.all(field, field in ['source', 'storage']) &&
-        variables.volume.spec.source.all(field, field == 'http') &&
-        variables.volume.spec.source.http.all(field, field in ['url', 'certConfigMap', 'insecureSkipVerify', 'secretRef']) &&
-        variables.volume.spec.source.http.?secretRef.orValue(object.metadata.name) == object.metadata.name
+        variables.volume.spec.source.all(field, field in ['http', 'upload']) &&
+        variables.volume.spec.source.?http.orValue({}).all(field, field in ['url', 'certConfigMap', 'insecureSkipVerify', 'secretRef']) &&
+        variables.volume.spec.source.?http.?secretRef.orValue(object.metadata.name) == object.metadata.name
     - message: the server's volumes are new, and have no data source
       expression: |-
         variables.created == '' ||
@@ -27,7 +27,7 @@
     - message: the server's volumes have only its own annotations
       expression: |-
         variables.created == '' || variables.annotations.all(key, key.startsWith('kubevirt-redfish.io/') ||
-          key in ['cdi.kubevirt.io/storage.deleteAfterCompletion', 'k8s.v1.cni.cncf.io/networks'])
+          key in ['cdi.kubevirt.io/storage.deleteAfterCompletion', 'k8s.v1.cni.cncf.io/networks', 'volume.kubernetes.io/selected-node'])
     - message: the server changes only the owners and users of a DataVolume
       expression: |-
         request.operation != 'UPDATE' || dyn(object).spec == dyn(oldObject).spec &&

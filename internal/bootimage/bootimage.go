@@ -1,0 +1,44 @@
+// Package bootimage holds what the protocol, the backend and the commands share about the action KubeVirt.BootImage.
+// docs/boot-image.md specifies the action. The package imports no other part of the project.
+package bootimage
+
+import (
+	"net/url"
+	"strings"
+)
+
+// Action is the name of the action.
+const Action = "KubeVirt.BootImage"
+
+// Options are the parameters that the action has besides an image and a reset type.
+type Options struct {
+	// OverwriteData is the consent to boot a control-plane member whose disks may hold data.
+	OverwriteData bool
+	// DryRun ends the request after its checks.
+	DryRun bool
+	// UploadSize is the size in bytes of an image that the client uploads.
+	UploadSize int64
+	// UploadID is the same for all VMs that are to share an upload. No response shows it, so no other client can join.
+	UploadID string
+}
+
+const uploadScheme = "upload:"
+
+// UploadImage returns the value of Image for a file that the client uploads.
+func UploadImage(fileName string) string { return uploadScheme + url.PathEscape(fileName) }
+
+// UploadedName is the inverse of UploadImage. It returns "" for any other image.
+func UploadedName(image string) string {
+	escaped, found := strings.CutPrefix(image, uploadScheme)
+	if !found || strings.ContainsAny(escaped, "/?#") {
+		return ""
+	}
+	name, err := url.PathUnescape(escaped)
+	if err != nil {
+		return ""
+	}
+	return name
+}
+
+// IsUpload reports whether the image stands for an uploaded file.
+func IsUpload(image string) bool { return UploadedName(image) != "" }

@@ -1,0 +1,121 @@
+package bootaction
+
+import (
+	"context"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// Request is one request of KubeVirt.BootImage.
+type Request struct {
+	bootimage.Options
+	Medium redfish.Medium
+	Reset  redfish.ResetType
+}
+
+// Begin checks a request against the live machine and stores it on the VM, from where Reconcile continues. It returns
+// the task, or "" for a dry run.
+func (r *Runner) Begin(ctx context.Context, m *model.Machine, request *Request) (task redfish.TaskID, err error) {
+	err = r.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+		action := m.BootAction()
+		if !request.repeats(action) {
+			action, retry, err = r.store(ctx, m, request)
+		}
+		if err == nil && !request.DryRun {
+			task = m.TaskID(action.ID)
+		}
+		return retry, err
+	})
+	return task, err
+}
+
+// repeats reports whether the action runs for an equal request, whose response may have been lost.
+func (request *Request) repeats(a *model.BootAction) bool {
+	if !a.IsRunning() || a.Is(model.ActionCancelling) {
+		return false
+	}
+	sameSource := a.Medium.Image == request.Medium.Image && a.Medium.UserName == request.Medium.UserName
+	sameUpload := request.UploadID == "" || request.UploadID == a.Medium.Fingerprint
+	sameVerification := request.Medium.Verify == nil || *request.Medium.Verify != a.Medium.Unverified
+	return sameSource && sameUpload && sameVerification && a.Reset == request.Reset && a.OverwriteData == request.OverwriteData
+}
+
+// store replaces an action that is still importing, since that has changed nothing.
+func (r *Runner) store(ctx context.Context, m *model.Machine, request *Request) (action *model.BootAction, retry bool, err error) {
+	image, err := r.check(ctx, m, request)
+	if err != nil {
+		return nil, false, err
+	}
+	action = model.NewBootAction(m, r.NewID(), image.Medium(m))
+	action.Reset = request.Reset
+	action.OverwriteData = request.OverwriteData
+	if err := r.dryRunApply(ctx, m, action); err != nil || request.DryRun {
+		retry, err = r.ClassifyError(m, plan.Call{}, err)
+		return action, retry, err
+	}
+	if retry, err := image.StoreCredentials(ctx, m, action.Medium); err != nil {
+		return nil, retry, err
+	}
+	retry, err = r.ClassifyError(m, plan.Call{}, r.PatchVM(ctx, m, plan.StoreBootAction(m, action)))
+	return action, retry, err
+}
+
+// check returns an error if the VM, its control plane or the image rule the action out.
+func (r *Runner) check(ctx context.Context, m *model.Machine, request *Request) (media.StagedImage, error) {
+	if m.BootAction().IsApplied() {
+		return media.StagedImage{}, plan.Conflict("The VM is already starting from another image. Wait for that task, or cancel it.")
+	}
+	if reason := plan.BootActionRejection(m, request.Reset); reason != "" {
+		return media.StagedImage{}, plan.Conflict(reason)
+	}
+	if reason := plan.BootActionPostponement(m); reason != "" {
+		return media.StagedImage{}, kubeapi.Postponed(reason, nil)
+	}
+	if err := r.checkData(ctx, m, request.OverwriteData); err != nil {
+		return media.StagedImage{}, err
+	}
+	return r.Media.CheckStaged(ctx, m, request.Medium, request.Options)
+}
+
+// checkData refuses to boot a member that may hold data without the client's consent.
+func (r *Runner) checkData(ctx context.Context, m *model.Machine, consent bool) error {
+	if consent {
+		return nil
+	}
+	used, err := r.MayHoldData(ctx, m)
+	if err != nil || !used {
+		return err
+	}
+	return plan.Conflict("The VM is a control-plane member whose disks may hold data, which the image may overwrite. To boot it anyway, set OverwriteData.")
+}
+
+// dryRunApply asks the cluster whether it would admit the change that follows the import.
+func (r *Runner) dryRunApply(ctx context.Context, m *model.Machine, action *model.BootAction) error {
+	caps, err := r.Capabilities(ctx, m)
+	if err != nil {
+		return err
+	}
+	patch := plan.ApplyBootAction(m, *action, *action.Medium.AsAttached(false, r.Now()), r.actionInput(caps))
+	_, err = r.DryRun(ctx, m, patch.Operations(m))
+	return err
+}
+
+// Cancel ends the live machine's action or, if that has been applied, has Reconcile undo it.
+func (r *Runner) Cancel(ctx context.Context, m *model.Machine, id redfish.TaskID) error {
+	return r.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+		action := m.BootAction()
+		if action == nil || m.TaskID(action.ID) != id {
+			return false, plan.Conflict("Only a task of " + bootimage.Action + " can be cancelled. EjectMedia ends an import, and ForceOff a power-on.")
+		}
+		if !action.IsRunning() {
+			return false, nil
+		}
+		patch := plan.StoreBootAction(m, action.AsCancelled("Cancelled by a client.", r.Now()))
+		return r.ClassifyError(m, plan.Call{}, r.PatchVM(ctx, m, patch))
+	})
+}
