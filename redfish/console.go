@@ -21,6 +21,9 @@ func serveConsole(kind ConsoleKind) handler {
 			return err
 		}
 		r := newRelay(req, kind, m)
+		if err := r.checkFree(req.r.Context()); err != nil {
+			return err
+		}
 		if upgrade {
 			return r.start(req)
 		}
@@ -78,7 +81,11 @@ func (r *relay) start(req *request) error {
 		return err
 	}
 	consoles.takeOver(r)
-	req.auditChange(ReasonConsoleOpened, "opened the "+string(r.kind))
+	if r.useLog != nil {
+		r.logUse(ReasonConsoleOpened, "opened")
+	} else {
+		req.auditChange(ReasonConsoleOpened, "opened the "+string(r.kind))
+	}
 	go func() {
 		defer consoles.remove(r)
 		r.run(ctx)

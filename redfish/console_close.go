@@ -14,6 +14,8 @@ type closure struct {
 	code   int
 	reason string
 	err    error // only logged
+	// clientDetail follows the reason, but not in the audit log, which users without access to the console can read.
+	clientDetail string
 }
 
 // codeTakenOver is in the range that RFC 6455 leaves to applications.
@@ -35,7 +37,7 @@ func (c *closure) Error() string { return c.reason }
 // frame returns the payload of the close frame, which is limited to 125 bytes.
 func (c *closure) frame() []byte {
 	const maxReason = 123
-	return websocket.FormatCloseMessage(c.code, text.Prefix(c.reason, maxReason))
+	return websocket.FormatCloseMessage(c.code, text.Prefix(c.reason+c.clientDetail, maxReason))
 }
 
 // asClosure maps an error by the response that it would cause in a handshake.

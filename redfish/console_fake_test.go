@@ -28,6 +28,7 @@ type guestState struct {
 	// Errors of Machine, AuthorizeConsole, OpenConsole and Refresh.
 	findErr, denied, openErr, refreshErr error
 	screenInUse                          bool
+	shared                               *sharedUses
 }
 
 // consoleEnv is a service with consoles on an in-memory network. It must be used in a synctest bubble.
@@ -104,7 +105,11 @@ func (env *consoleEnv) Machine(principal auth.Principal, id redfish.SystemID) (r
 	} else if env.state.findErr != nil {
 		return nil, env.state.findErr
 	}
-	return guestMachine{m, env.state, env.opened}, nil
+	guest := guestMachine{m, env.state, env.opened}
+	if env.state.shared != nil {
+		return sharingMachine{guest, env.state.shared}, nil
+	}
+	return guest, nil
 }
 
 // guestMachine is a snapshot that implements redfish.ConsoleProvider and redfish.Refresher.
@@ -139,6 +144,10 @@ func (m guestMachine) OpenConsole(context.Context, redfish.ConsoleKind) (redfish
 	c.close = sync.OnceFunc(func() { close(c.done) })
 	m.opened <- c
 	return c, nil
+}
+
+func (m guestMachine) SerialHistory(context.Context) ([]string, error) {
+	return []string{"one\x1b[6n", "two"}, nil
 }
 
 func (m guestMachine) OpenFreeScreen(ctx context.Context) (redfish.Console, error) {

@@ -62,7 +62,7 @@ func (r *relay) attach(ctx context.Context) (Console, instance, error) {
 	defer ticker.Stop()
 	var last instance
 	var attempts consoleAttempts
-	preserve := r.preserveSession
+	preserve := r.kind == GraphicalConsole && !r.use.TakesOver // KubeVirt also knows of clients such as virtctl
 	for {
 		m, err := r.check()
 		if err != nil {
@@ -205,6 +205,9 @@ func (r *relay) explainLoss(ctx context.Context, guest Console, at instance) err
 	}
 	if err != nil || !r.kind.isExclusive() || instanceOf(m) != at {
 		return err
+	}
+	if takenOver := r.successor(ctx); takenOver != nil {
+		return takenOver
 	}
 	if reporter, ok := guest.(interruptionReporter); !ok || !reporter.WasInterrupted(ctx) {
 		return closeLost

@@ -78,6 +78,9 @@ func (c *consoleRegistry) admit(r *relay) error {
 	}
 	var used usage
 	for other := range c.relays {
+		if r.replaces(other) && r.yieldsTo(other.use) {
+			return consoleInUseError(other.use)
+		}
 		if !r.replaces(other) {
 			used.count(r.holder, other.holder)
 		}
@@ -113,7 +116,7 @@ func (c *consoleRegistry) takeOver(r *relay) {
 	}
 	for other := range c.relays {
 		if r.replaces(other) {
-			other.cancel(closeTakenOver)
+			other.cancel(other.takenOverBy(r.use))
 			delete(c.relays, other)
 		}
 	}

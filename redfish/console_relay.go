@@ -12,6 +12,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 )
 
 const (
@@ -23,21 +24,31 @@ const (
 
 // relay connects a client's WebSocket to the console of whichever VMI is running.
 type relay struct {
-	// req is a copy of the handshake request that only run's goroutine uses.
+	// req is a copy of the handshake request that only run's goroutine uses, apart from its service.
 	req      request
 	kind     ConsoleKind
 	identity string // of the VM
 	holder   holder
 	// preserveSession is set by a client that reconnects by itself, so that it takes the screen from nobody.
 	preserveSession bool
-	client          *websocket.Conn
-	input           chan []byte
-	cancel          context.CancelCauseFunc
+	// onlyIfFree is set by a client that asks its user before it takes a console over.
+	onlyIfFree bool
+	use        audit.ConsoleUse
+	useLog     consoleUseLog // nil if the use is not shared
+	client     *websocket.Conn
+	input      chan []byte
+	cancel     context.CancelCauseFunc
 }
 
 func newRelay(req *request, kind ConsoleKind, m Machine) *relay {
 	r := &relay{req: *req, kind: kind, identity: m.Identity(), holder: holderOf(&req.principal), input: make(chan []byte)}
 	r.preserveSession = kind == GraphicalConsole && req.r.URL.Query().Get("preserveSession") == "true"
+	r.use = newConsoleUse(req, kind)
+	if kind.isExclusive() {
+		r.onlyIfFree = req.r.URL.Query().Get("takeOver") == "false"
+		r.use.TakesOver = !r.onlyIfFree && !r.preserveSession
+		r.useLog, _ = m.(consoleUseLog)
+	}
 	r.req.ResponseWriter, r.req.auditAttrs = nil, slices.Clone(req.auditAttrs)
 	return r
 }
@@ -48,7 +59,9 @@ func (r *relay) run(ctx context.Context) {
 	clientDone := make(chan struct{})
 	wg.Go(func() { defer close(clientDone); r.readClient(ctx) })
 	wg.Go(func() { r.pingClient(ctx) })
+	wg.Go(func() { r.renewUse(ctx) })
 	r.cancel(r.follow(ctx))
+	r.logUse(reasonConsoleClosed, "closed")
 	closure := asClosure(context.Cause(ctx))
 	_ = r.client.WriteControl(websocket.CloseMessage, closure.frame(), time.Now().Add(time.Second)) // the client may be gone
 	select {

@@ -217,6 +217,23 @@ func TestConsolesChangesAndFailuresDoNotDisplaceEachOther(t *testing.T) {
 	})
 }
 
+func TestSerialHistoryIsAuthorizedAndAuditedLikeTheConsole(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		status := func(user, system string) int {
+			return serve(env.service, get(user, consoleOf(system, redfish.SerialConsole)+"/History")).Code
+		}
+		require.Equal(t, "one\ntwo\n", serve(env.service, get("operator", serialURI+"/History")).Body.String())
+		require.Regexp(t, `msg=audit.*user=operator.*SerialConsole/History`, env.logged())
+		require.Equal(t, http.StatusUnauthorized, status("", "cp1.node-0"))
+		require.Equal(t, http.StatusForbidden, status("reader", "cp2.node-0"))
+		require.Equal(t, http.StatusNotFound, status("operator", "cp2.node-0"))
+		env.change(func(s *guestState) { s.denied = redfish.ErrDenied })
+		require.Equal(t, http.StatusForbidden, status("operator", "cp1.node-0"))
+		turnOff(env)
+		require.Equal(t, http.StatusNotImplemented, status("operator", "cp1.node-0"))
+	})
+}
+
 func TestConsolesAreLimited(t *testing.T) {
 	withConsoles(t, func(t *testing.T, env *consoleEnv) {
 		env.service.SetConsoles(redfish.ConsoleOptions{Enabled: true, MaxConnections: 5, MaxConnectionsPerUser: 2})

@@ -182,13 +182,14 @@ func eventRoutes() []route {
 	}
 }
 
-// consoleRoutes are WebSockets. Their handler also requires ConfigureComponents.
+// consoleRoutes are WebSockets, and the serial history. Their handlers also require ConfigureComponents.
 func consoleRoutes() []route {
 	var table []route
 	for _, kind := range consoleKinds {
 		table = append(table, route{path: systemsURI + "/{SystemId}" + consolesPath + string(kind), schema: schemaComputerSystem, raw: serveConsole(kind)})
 	}
-	return table
+	const history = systemsURI + "/{SystemId}" + consolesPath + "SerialConsole/History"
+	return append(table, route{path: history, schema: schemaComputerSystem, raw: serveSerialHistory, media: mediaText})
 }
 
 func registryRoutes() []route {

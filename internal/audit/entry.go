@@ -1,5 +1,5 @@
 // Package audit defines the entry of a VM's audit log, and its format on the Kubernetes Event through which replicas
-// share it.
+// share it. They share who has a console in the same way.
 //
 // It imports only the standard library and internal/text.
 package audit

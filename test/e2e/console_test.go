@@ -101,6 +101,28 @@ func TestConsolesFollowTheGuestThroughAReboot(t *testing.T) {
 	require.Contains(t, env.Log.String(), `"closed":"The service is restarting."`)
 }
 
+func TestReplicasKnowWhoHasAConsole(t *testing.T) {
+	t.Parallel()
+	env := newTenantEnv(t).enableConsoles()
+	other := Start(t, env.config)
+	waitForHandshake := func(want int) {
+		poll.Until(t, func() bool {
+			conn, status := dialConsole(t, other.URL, "cp1.node-1", redfish.SerialConsole+"?takeOver=false", BasicHeader(Operator))
+			require.True(t, conn == nil || status == want, "the console was taken over")
+			return status == want
+		}, waitTimeout, 10*time.Millisecond)
+	}
+	first := env.openConsole("cp1.node-1", redfish.SerialConsole, BasicHeader(Operator))
+	poll.Until(t, func() bool {
+		events, err := env.kube.CoreV1().Events("cp1").List(t.Context(), metav1.ListOptions{})
+		require.NoError(t, err)
+		return strings.Contains(events.String(), "opened the SerialConsole")
+	}, waitTimeout, 10*time.Millisecond)
+	waitForHandshake(http.StatusConflict)
+	require.NoError(t, first.Close())
+	waitForHandshake(http.StatusSwitchingProtocols)
+}
+
 func TestKubernetesUsersNeedTheConsoleSubresource(t *testing.T) {
 	t.Parallel()
 	const system = "cp1.node-0"

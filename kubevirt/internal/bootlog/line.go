@@ -40,6 +40,21 @@ func Scan(log io.Reader, handle func(Line)) error {
 	}
 }
 
+// Tail returns the text of a log's last lines, as many as fit both limits.
+func Tail(log io.Reader, maxLines, maxBytes int) ([]string, error) {
+	var lines []string
+	size := 0
+	err := Scan(log, func(line Line) {
+		lines = append(lines, line.Text)
+		size += len(line.Text)
+		for len(lines) > maxLines || size > maxBytes {
+			size -= len(lines[0])
+			lines = lines[1:]
+		}
+	})
+	return lines, err
+}
+
 // cutTimestamp returns the zero time for a line without one, such as an error message of the kubelet.
 func cutTimestamp(line string) (time.Time, string) {
 	stamp, text, _ := strings.Cut(line, " ")

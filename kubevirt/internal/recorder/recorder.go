@@ -51,6 +51,8 @@ type Event struct {
 	At                   time.Time
 	// Audit is set for an accepted change.
 	Audit *audit.Entry
+	// Console is set instead for a connection to a console.
+	Console *audit.ConsoleUse
 }
 
 // Recorder queues Events and creates them while Run runs.
@@ -174,6 +176,9 @@ func (q queued) object() *corev1.Event {
 	var annotations map[string]string
 	if q.Audit != nil {
 		annotations = map[string]string{audit.Annotation: q.Audit.String()}
+	}
+	if q.Console != nil {
+		annotations = map[string]string{audit.ConsoleAnnotation: q.Console.String()}
 	}
 	apiVersion, kind := kubevirtv1.VirtualMachineGroupVersionKind.ToAPIVersionAndKind()
 	return &corev1.Event{

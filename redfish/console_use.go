@@ -1,0 +1,123 @@
+package redfish
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// consoleUseLog is an optional interface of a [ConsoleProvider], through which replicas learn who has a console.
+type consoleUseLog interface {
+	// LogConsoleUse takes the place of [ChangeRecorder].RecordChange. It must not block.
+	LogConsoleUse(record ChangeRecord, use audit.ConsoleUse)
+	// ConsoleUses returns the records of all replicas, in any order. It usually makes one API call.
+	ConsoleUses(ctx context.Context) ([]audit.ConsoleUse, error)
+}
+
+const (
+	reasonConsoleInUse  ChangeReason = "RedfishConsoleInUse"
+	reasonConsoleClosed ChangeReason = "RedfishConsoleClosed"
+)
+
+// consoleUseTimeout is short, because a handshake waits for the answer.
+const consoleUseTimeout = 3 * time.Second
+
+func newConsoleUse(req *request, kind ConsoleKind) audit.ConsoleUse {
+	use := audit.ConsoleUse{
+		Console: string(kind),
+		User:    text.Truncate(string(req.principal.User), maxShownUser),
+		Since:   req.service.audits.uniqueTime(req.service.Now()),
+	}
+	if session := req.principal.Session; session != "" {
+		hash := sha256.Sum256([]byte(session))
+		use.Session = hex.EncodeToString(hash[:8])
+	}
+	return use
+}
+
+// logUse tells the other replicas about this connection. verb stands between the user and the console.
+func (r *relay) logUse(reason ChangeReason, verb string) {
+	if r.useLog == nil {
+		return
+	}
+	use := r.use
+	use.At = r.req.service.Now()
+	use.Closed = reason == reasonConsoleClosed
+	message := "User " + strconv.Quote(use.User) + " " + verb + " the " + use.Console
+	r.useLog.LogConsoleUse(ChangeRecord{Reason: reason, Message: message, At: use.At}, use)
+}
+
+func (r *relay) renewUse(ctx context.Context) {
+	ticker := time.NewTicker(audit.ConsoleRenewal)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+			r.logUse(reasonConsoleInUse, "still has")
+		}
+	}
+}
+
+// currentUse returns the connection that has the console on any replica. found is false if there is none.
+func (r *relay) currentUse(ctx context.Context) (use audit.ConsoleUse, found bool, err error) {
+	if r.useLog == nil {
+		return use, false, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, consoleUseTimeout)
+	defer cancel()
+	records, err := r.useLog.ConsoleUses(ctx)
+	use, found = audit.CurrentUse(records, r.use.Console, r.req.service.Now())
+	return use, found, err
+}
+
+// yieldsTo reports whether r leaves the console to another connection. One of its own session is a page that was
+// reloaded or has lost its network.
+func (r *relay) yieldsTo(other audit.ConsoleUse) bool {
+	return r.onlyIfFree && (other.Session == "" || other.Session != r.use.Session)
+}
+
+// checkFree refuses a client that wants only a free console, if some replica has recorded another connection.
+func (r *relay) checkFree(ctx context.Context) error {
+	if !r.onlyIfFree {
+		return nil
+	}
+	other, found, err := r.currentUse(ctx)
+	if err != nil {
+		return err
+	}
+	if found && r.yieldsTo(other) {
+		return consoleInUseError(other)
+	}
+	return nil
+}
+
+func consoleInUseError(use audit.ConsoleUse) error {
+	detail := "User " + strconv.Quote(use.User) + " has had this console since " + use.Since.UTC().Format("2 Jan 15:04 MST") + "."
+	return &Error{Status: http.StatusConflict, Message: MsgGeneralError, Detail: detail}
+}
+
+// takenOverBy names the new user, unless that is r's own.
+func (r *relay) takenOverBy(other audit.ConsoleUse) *closure {
+	if other.User == r.use.User {
+		return closeTakenOver
+	}
+	named := *closeTakenOver
+	named.clientDetail = " Its user is " + strconv.Quote(other.User) + "."
+	return &named
+}
+
+// successor returns the closure for a newer connection through another replica, or nil if none is known.
+func (r *relay) successor(ctx context.Context) *closure {
+	if other, found, err := r.currentUse(ctx); err == nil && found && other.Since.After(r.use.Since) {
+		return r.takenOverBy(other)
+	}
+	return nil
+}
