@@ -24,7 +24,8 @@ const (
 
 // Dialer returns a DialContext function that ignores its address and connects to a ready pod behind a port of the
 // Service. The user must be allowed to get the Service, list pods and create pods/portforward in the namespace.
-// Errors wrap those of the API server. If the pod refuses the connection, the first Read says so.
+// A denial has the API server's message, but not always its status. If the pod refuses the connection, the
+// first Read says so.
 func Dialer(config *rest.Config, namespace, service string, port int32) func(ctx context.Context, network, address string) (net.Conn, error) {
 	d := dialer{config: config, namespace: namespace, service: service, port: port}
 	return func(ctx context.Context, _, _ string) (net.Conn, error) {
