@@ -101,6 +101,7 @@ func TestDataVolume(t *testing.T) {
 		"right checksum":                             images.rightChecksum,
 		"waits for the first consumer":               images.firstConsumer,
 		"immediate binding on request":               images.immediateBinding,
+		"a selected node needs no consumer":          images.selectedNode,
 		"deleted while importing":                    images.deleteWhileImporting,
 		"deletion removes the PVC":                   images.deleteRemovesPVC,
 		"a VM waits for its import":                  images.vmWaitsForImport,
@@ -260,6 +261,16 @@ func (i imageServer) firstConsumer(s *testNS, name string) {
 func (i imageServer) immediateBinding(s *testNS, name string) {
 	s.createDV(name, dataVolume{url: i.url + "/live.iso", class: s.wffcClass, annotations: object{bindImmediate: "true"}})
 	s.waitDVPhase(name, "Succeeded")
+}
+
+func (i imageServer) selectedNode(s *testNS, name string) {
+	const annotation = "volume.kubernetes.io/selected-node"
+	s.createVM(name, vmSpec{})
+	s.waitRunning(name)
+	node := s.vmi(name).text("status", "nodeName")
+	s.createDV(name, dataVolume{url: i.url + "/live.iso", class: s.wffcClass, annotations: object{annotation: node}})
+	s.waitDVPhase(name, "Succeeded")
+	s.eventually("node of the PVC", node, func() string { return s.cached(pvcs, name).text("metadata", "annotations", annotation) })
 }
 
 func (i imageServer) deleteWhileImporting(s *testNS, name string) {

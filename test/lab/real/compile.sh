@@ -1,5 +1,5 @@
 #!/bin/bash
-# compile.sh DIR: builds the node programs of KubeVirt, podlogs and all of CDI into DIR/usr/bin. Go skips those that are up to date.
+# compile.sh DIR: builds the node programs of KubeVirt, kubeletapi and all of CDI into DIR/usr/bin. Go skips those that are up to date.
 set -euo pipefail
 out=$1
 cd "$(dirname "$0")"
@@ -14,5 +14,5 @@ echo "{\"Replace\": {\"$net/netgo_on.go\": \"\", \"$net/netgo_off.go\": \"$out/n
 overlay=(-overlay "$out/overlay.json")
 [[ $net != "$(go env GOMODCACHE)"/* ]] || overlay=() # Go allows no overlay of a downloaded toolchain
 
-CGO_ENABLED=1 CGO_CFLAGS=-O0 go build -C ../programs "${flags[@]}" "${overlay[@]}" -tags netgo,osusergo,libvirt_dlopen tool ./cmd/podlogs
+CGO_ENABLED=1 CGO_CFLAGS=-O0 go build -C ../programs "${flags[@]}" "${overlay[@]}" -tags netgo,osusergo,libvirt_dlopen tool ./cmd/kubeletapi
 CGO_ENABLED=0 go build -C cdi "${flags[@]}" -tags containers_image_openpgp tool ./cdigen

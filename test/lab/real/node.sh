@@ -48,5 +48,5 @@ pivot_root . old
 cd /
 export PATH=/usr/sbin:/usr/bin
 umount --lazy /old
-env -i "PATH=$PATH" podlogs -address "127.0.1.$2:10250" &
+env -i "PATH=$PATH" kubeletapi -address "127.0.1.$2:10250" &
 env -i "PATH=$PATH" kubelet -node "$2" -handler-port "$3" # no exec: this shell reaps orphans

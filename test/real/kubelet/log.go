@@ -21,7 +21,7 @@ func (c *container) plainLog() string {
 	return c.pod.logFile(".log")
 }
 
-// runtimeLog has the format of a container runtime. test/lab/programs/cmd/podlogs serves it.
+// runtimeLog has the format of a container runtime. test/lab/programs/cmd/kubeletapi serves it.
 func (c *container) runtimeLog() string {
 	return fmt.Sprintf("%s/logs/%s/%d.log", c.pod.dir(), c.spec.Name, c.status.RestartCount)
 }

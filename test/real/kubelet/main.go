@@ -1,7 +1,7 @@
 //go:build linux
 
 // Command kubelet runs the pods of one node of the real lab, in namespaces and without cgroups. test/lab/real/node.sh starts it, and
-// the scripts that it calls are in test/lab/real/files. Node 1 also provisions volumes and forwards Services.
+// the scripts that it calls are in test/lab/real/files. Node 1 also provisions volumes, and resolves and forwards Services.
 package main
 
 import (
@@ -45,7 +45,9 @@ func main() {
 	go repeat(ctx, syncPeriod, n.startPods)
 	if n.number == 1 {
 		go repeat(ctx, syncPeriod, newProvisioner(ctx, n.api).sync)
-		go repeat(ctx, syncPeriod, newProxy(ctx, n.api, n.pods).sync)
+		services := newProxy(ctx, n.api, n.pods)
+		go repeat(ctx, syncPeriod, services.sync)
+		go repeat(ctx, time.Second, services.serveDNS)
 	}
 	log.Fatal(acceptDevicePlugins(ctx))
 }

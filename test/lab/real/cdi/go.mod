@@ -226,4 +226,5 @@ tool (
 	kubevirt.io/containerized-data-importer/cmd/cdi-importer
 	kubevirt.io/containerized-data-importer/cmd/cdi-operator
 	kubevirt.io/containerized-data-importer/cmd/cdi-uploadproxy
+	kubevirt.io/containerized-data-importer/cmd/cdi-uploadserver
 )

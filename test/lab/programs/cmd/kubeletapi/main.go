@@ -1,5 +1,5 @@
-// Command podlogs serves the container logs of a real node to kube-apiserver, with the kubelet's own library. test/real/kubelet writes
-// the files. It is a separate program to keep that library out of the product's module.
+// Command kubeletapi serves the container logs and the port forwarding of a real node to kube-apiserver, with the kubelet's own
+// libraries. test/real/kubelet runs the pods. This is a separate program to keep those libraries out of the product's module.
 package main
 
 import (
@@ -30,14 +30,16 @@ func main() {
 		log.Fatal(err)
 	}
 	config.QPS = -1
-	http.Handle("GET /containerLogs/{namespace}/{pod}/{container}", server{typedcorev1.NewForConfigOrDie(config)})
+	s := server{typedcorev1.NewForConfigOrDie(config)}
+	http.HandleFunc("GET /containerLogs/{namespace}/{pod}/{container}", s.serveLog)
+	http.HandleFunc("/portForward/{namespace}/{pod}", s.servePortForward)
 	// The lab's kube-apiserver does not verify kubelets, so any certificate will do.
 	log.Fatal(http.ListenAndServeTLS(*address, "/state/pki/apiserver.crt", "/state/pki/apiserver.key", nil))
 }
 
 type server struct{ api typedcorev1.PodsGetter }
 
-func (s server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (s server) serveLog(w http.ResponseWriter, r *http.Request) {
 	var options corev1.PodLogOptions
 	query := r.URL.Query()
 	if err := conversion.Convert_url_Values_To_v1_PodLogOptions(&query, &options, nil); err != nil {
