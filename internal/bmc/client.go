@@ -56,11 +56,22 @@ func (c *Client) Get(ctx context.Context, path string, into any) error {
 	return c.Send(ctx, http.MethodGet, path, nil, into)
 }
 
+// GetExpanded reads a collection together with its members.
+func (c *Client) GetExpanded(ctx context.Context, path string, into any) error {
+	target := c.service.URL(path)
+	target.RawQuery = "$expand=."
+	return c.send(ctx, http.MethodGet, target, nil, into)
+}
+
 // Send sends one request with body as JSON, and decodes a response that has a body. Both body and into may be nil.
 func (c *Client) Send(ctx context.Context, method, path string, body, into any) error {
+	return c.send(ctx, method, c.service.URL(path), body, into)
+}
+
+func (c *Client) send(ctx context.Context, method string, target *url.URL, body, into any) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	request, err := c.newRequest(ctx, method, path, body)
+	request, err := c.newRequest(ctx, method, target, body)
 	if err != nil {
 		return err
 	}
@@ -82,7 +93,7 @@ func (c *Client) Send(ctx context.Context, method, path string, body, into any) 
 	return nil
 }
 
-func (c *Client) newRequest(ctx context.Context, method, path string, body any) (*http.Request, error) {
+func (c *Client) newRequest(ctx context.Context, method string, target *url.URL, body any) (*http.Request, error) {
 	var content bytes.Buffer
 	header := c.header()
 	if body != nil {
@@ -91,7 +102,7 @@ func (c *Client) newRequest(ctx context.Context, method, path string, body any) 
 		}
 		header.Set("Content-Type", "application/json")
 	}
-	request, err := http.NewRequestWithContext(ctx, method, c.service.URL(path).String(), &content)
+	request, err := http.NewRequestWithContext(ctx, method, target.String(), &content)
 	if err != nil {
 		return nil, err
 	}

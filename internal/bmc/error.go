@@ -46,6 +46,12 @@ func (c *Client) statusError(response *http.Response) error {
 	return err
 }
 
+// HasStatus reports whether the server has refused with this HTTP status.
+func HasStatus(err error, status int) bool {
+	refusal, ok := errors.AsType[*StatusError](err)
+	return ok && refusal.Status == status
+}
+
 // IsUntrusted reports whether the client has rejected the server's certificate.
 func IsUntrusted(err error) bool {
 	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)

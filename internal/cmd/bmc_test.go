@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"path"
 	"strings"
 	"testing"
 	"time"
@@ -31,15 +32,15 @@ import (
 var bmcCommands = map[string]string{
 	"power status prod": "prod-0   Off",
 	"eject prod":        "prod-0: no image is inserted",
-	"boot prod --iso http://images.example.test/a.iso": "prod-0: inserting the image",
-	"preflight -f -": "bmc: Each member's BMC has a trusted certificate",
+	"boot prod --iso http://images.example.test/a.iso": "prod-0: failed: the server lacks the action KubeVirt.BootImage; upgrade it",
+	"list":                   "prod-0   Off",
+	"console vm/prod-0":      "offers no serial console",
+	"console -l vcp-cluster": "offers no serial console",
+	"preflight -f -":         "bmc: Each member's BMC has a trusted certificate",
 }
 
-// mockBMC reports a system that is off, and refuses InsertMedia.
-func mockBMC(w http.ResponseWriter, r *http.Request) {
-	if strings.HasSuffix(r.URL.Path, "InsertMedia") {
-		w.WriteHeader(http.StatusBadRequest)
-	}
+// mockBMC reports a system that is off, and has no OEM action.
+func mockBMC(w http.ResponseWriter, _ *http.Request) {
 	_, _ = io.WriteString(w, `{"PowerState": "Off"}`)
 }
 
@@ -142,5 +143,26 @@ func TestNoBMCCommandPrintsTheServersTerminalEscapes(t *testing.T) {
 				require.Contains(t, out, "marker [2J", line)
 			}
 		}
+	}
+}
+
+func TestWarningsOfAcceptedActionsArePrinted(t *testing.T) {
+	const messages = `[{"Message": "Started.", "MessageSeverity": "OK"}, {"Message": "Quorum is lost.", "MessageSeverity": "Warning"}]`
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body := `{"PowerState": "Off", "Actions": {"Oem": {"#KubeVirt.BootImage": {}}}}`
+		switch path.Ext(r.URL.Path) {
+		case ".Reset":
+			body = `{"error": {"@Message.ExtendedInfo": ` + messages + `}}`
+		case ".BootImage":
+			body = `{"TaskMonitor": "/monitor", "Messages": ` + messages + `}`
+		}
+		_, _ = io.WriteString(w, body)
+	}))
+	defer server.Close()
+	for _, line := range []string{"power off vm/prod-0", "boot vm/prod-0 --reinstall --iso http://images.example.test/a.iso"} {
+		out := runOnMember(t, server.URL, nil, line+trustFlag(t, server))
+		require.Contains(t, out, "using server "+server.URL+" with each VM's own BMC Secret\n")
+		require.Contains(t, out, "prod-0: warning: Quorum is lost.\n")
+		require.NotContains(t, out, "warning: Started")
 	}
 }

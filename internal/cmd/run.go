@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/doctor"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/hashpassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/lint"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/list"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/maintain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/members"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/preflight"
@@ -88,13 +89,14 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 		preflight.NewCommand(f), lint.NewCommand(f), preflight.NewFsyncProbeCommand())
 	addGroup(root, "Install a cluster",
 		members.NewSnippetsCommand(f), members.NewBootCommand(f), members.NewPowerCommand(f), members.NewEjectCommand(f),
-		console.NewCommand(f))
+		console.NewCommand(f), list.NewCommand(f))
 	addGroup(root, "Manage control planes",
 		connect.NewCommand(f), maintain.NewRestartCommand(f), replace.NewCommand(f), adopt.NewCommand(f))
 	addGroup(root, "Maintain nodes",
 		maintain.NewStatusCommand(f), maintain.NewDrainCommand(f), maintain.NewMaintainCommand(f),
 		maintain.NewReleaseCommand(f), maintain.NewAbortCommand(f), maintain.NewOverrideCommand(f))
 	root.AddCommand(serve.NewImportCommand(f), newVersion())
+	f.AddCompletions(root)
 	return root
 }
 

@@ -73,3 +73,8 @@ func TestNotesPrintTheAddressOfTheUI(t *testing.T) {
 		require.Contains(t, renderNotes(t, values), "The web UI is at "+want)
 	}
 }
+
+func TestNotesLeadToBoot(t *testing.T) {
+	require.Regexp(t, `(?s)kubectl label vm -n site NAME.*kubevirt-redfish boot vm/NAME -n site --iso FILE\\n`, renderNotes(t, "namespaces: [site]"))
+	require.Contains(t, renderNotes(t, "existingConfigSecret: mine"), "boot vm/NAME -n NAMESPACE --iso FILE --username USER")
+}

@@ -46,7 +46,7 @@ func TestReplaceMovesAMemberWithLocalDisksOffADeadNode(t *testing.T) {
 	e.interruptAt("deleting the VM", replace...)
 	require.Contains(t, e.run(0, "status"), "member cp-0 is being replaced")
 	require.Contains(t, e.run(1, "replace", "cp-1", "-n", e.namespace, "--left-etcd", "--yes"), `member "cp-0" is being replaced`)
-	e.interruptAt("one-time CD boot set", replace...)
+	e.interruptAt("inserting the image", replace...)
 	resumed := e2e.Run(t, []string{"KUBECONFIG=" + e.kubeconfig}, replace...)
 	resumed.Exit(t)
 	require.Regexp(t, "replaced and healthy|already replaced", resumed.Out.String()+resumed.Log.String(), "the controller may end it first")

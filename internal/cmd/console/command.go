@@ -5,81 +5,87 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
-
-const passwordVariable = "KUBEVIRT_REDFISH_PASSWORD" //nolint:gosec // the name of a variable
 
 // resetAttributes undoes a guest's colours and hidden cursor.
 const resetAttributes = "\x1b[0m\x1b[?25h"
 
 type consoleFlags struct {
-	factory                      cmdutil.Factory
-	tls                          cmdutil.TLSFlags
-	url, passwordFile, tokenFile string
-
-	address   bmc.Address
-	transport bmc.Transport
-	// login has no password if it must be asked for.
-	login bmc.Login
-	token string
+	factory cmdutil.Factory
+	bmc     cmdutil.BMCFlags
+	// Either vms or address is set.
+	vms     bmcaccess.Selection
+	address bmc.Address
+	timeout time.Duration
 }
 
 // NewCommand returns the command console.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	f := consoleFlags{factory: factory}
 	cmd := &cobra.Command{
-		Use:   "console SYSTEM",
+		Use:   "console vm/NAME|SYSTEM",
 		Short: "Attach to a system's serial console",
-		Long: "Attaches the terminal to a serial console through the Redfish service. It needs no kubeconfig. Ctrl-] detaches.\n" +
-			"SYSTEM is a BMC address, or a system ID together with --url.\n" +
-			"The password comes from --password-file, $" + passwordVariable + " or a prompt.",
-		Example: cmdutil.Example("console cp1.node-0 --url https://bmc.example.com --username admin --ca-file bmc.crt",
+		Long: "Attaches the terminal to a serial console through the Redfish service. Ctrl-] detaches.\n" +
+			"For vm/NAME, or a --selector that matches one VM, the server, its certificate and a login are found through the kubeconfig.\n" +
+			"SYSTEM needs no kubeconfig. It is a BMC address, or a system ID together with --url.\n" +
+			"The password of --username comes from --password-file, $" + cmdutil.PasswordVariable + " or a prompt.",
+		Example: cmdutil.Example("console vm/node-0 -n cp1",
+			"console cp1.node-0 --url https://bmc.example.com --username admin --ca-file bmc.crt",
 			"console redfish-virtualmedia://bmc.example.com/redfish/v1/Systems/cp1.node-0 --token-file token"),
-		Args: f.validate,
-		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
+		Args:              f.validate,
+		ValidArgsFunction: cmdutil.OnlyFirst(factory.Complete(cmdutil.VMs.WithPrefix("vm/"))),
 	}
-	flags := cmd.Flags()
-	flags.StringVar(&f.url, "url", "", "`URL` of the Redfish service, https://HOST:PORT, if SYSTEM is an ID")
-	flags.StringVarP(&f.login.Username, "username", "u", "", "`NAME` of the BMC user")
-	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the user's password")
-	flags.StringVar(&f.tokenFile, "token-file", "", "`FILE` with a Kubernetes token, instead of --username")
-	f.tls.AddTo(cmd)
+	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the VM (default: from the kubeconfig context)")
+	cmdutil.AddSelectorFlag(cmd)
+	f.bmc.AddTo(cmd)
+	cmd.Flags().StringVar(&f.bmc.URL, "url", "", "`URL` of the Redfish service, https://HOST:PORT, if SYSTEM is an ID")
+	cmd.Flags().DurationVar(&f.timeout, "timeout", 0, "give up finding the VM and the server after this `TIME` (default: no limit)")
+	withCluster := factory.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+		return f.attachToVM(ctx, cmd, c)
+	}}).RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if f.vms.IsSet() {
+			return cmdutil.ExplainTLSError(withCluster(cmd, args))
+		}
+		return cmdutil.ExplainTLSError(f.attachToSystem(cmd.Context(), cmd))
+	}
 	return cmd
 }
 
 func (f *consoleFlags) validate(cmd *cobra.Command, args []string) (err error) {
-	if len(args) != 1 {
-		return errors.New("console requires one system")
-	}
-	if f.address, err = parseSystem(args[0], f.url); err != nil {
+	if f.vms, err = cmdutil.ParseVMs(cmd, args); err != nil {
 		return err
 	}
-	config, err := f.tls.Config()
-	if err != nil {
-		return err
-	}
-	f.transport = f.factory.BMCTransport(config)
 	switch {
-	case f.login.Username != "" && f.tokenFile != "":
-		return errors.New("--username and --token-file are mutually exclusive")
-	case strings.Contains(f.login.Username, ":"):
-		return errors.New("--username must not contain a colon or a password")
-	case f.login.Username != "":
-		return f.loadPassword(cmd.InOrStdin())
-	case f.passwordFile != "":
-		return errors.New("--password-file requires --username")
-	case f.tokenFile != "":
-		return f.loadToken()
+	case len(args) != 1 && f.vms.Labels == nil:
+		return errors.New("console requires one system, vm/NAME or --selector")
+	case f.timeout < 0:
+		return errors.New("--timeout must not be negative")
+	case f.vms.IsSet():
+		return f.bmc.Validate(f.factory, cmd)
 	}
-	return errors.New("console requires --username or --token-file")
+	if f.address, err = parseSystem(args[0], f.bmc.URL); err != nil {
+		return err
+	}
+	if cmd.Flags().Changed("namespace") { // ignoring it could attach to a VM of that name in another namespace
+		return errors.New("--namespace applies only to vm/NAME and --selector")
+	}
+	if err := f.bmc.Validate(f.factory, cmd); err != nil {
+		return err
+	}
+	if !f.bmc.Login.IsSet() {
+		return errors.New("console requires --username or --token-file")
+	}
+	return nil
 }
 
 // parseSystem takes either a BMC address, or a system's ID and the value of --url.
@@ -91,7 +97,7 @@ func parseSystem(system, service string) (bmc.Address, error) {
 	case isAddress:
 		return bmc.ParseAddress(system)
 	case service == "" || !bmc.IsSystemID(system):
-		return bmc.Address{}, errors.New("SYSTEM must be a BMC address such as https://HOST/redfish/v1/Systems/ID, or an ID such as NAMESPACE.NAME together with --url")
+		return bmc.Address{}, errors.New("SYSTEM must be a BMC address such as https://HOST/redfish/v1/Systems/ID, or an ID such as NAMESPACE.NAME together with --url; with a kubeconfig, write vm/NAME")
 	}
 	parsed, err := bmc.ParseService(service)
 	if err != nil {
@@ -100,60 +106,57 @@ func parseSystem(system, service string) (bmc.Address, error) {
 	return bmc.Address{Service: parsed, SystemID: system}, nil
 }
 
-func (f *consoleFlags) loadPassword(in io.Reader) (err error) {
-	if f.passwordFile != "" {
-		if f.login.Password, err = cmdutil.ReadPasswordFile(f.passwordFile); err != nil {
-			return fmt.Errorf("--password-file: %w", err)
-		}
-		return nil
-	}
-	f.login.Password, _ = f.factory.Env(passwordVariable)
-	if _, canPrompt := cmdutil.TerminalOf(in); f.login.Password == "" && !canPrompt {
-		return errors.New("without a terminal, the password must be in --password-file or $" + passwordVariable)
-	}
-	return nil
-}
-
-var bearerToken = regexp.MustCompile(`^[!-~]+$`)
-
-func (f *consoleFlags) loadToken() error {
-	token, err := cmdutil.ReadSecretFile(f.tokenFile)
+func (f *consoleFlags) attachToSystem(ctx context.Context, cmd *cobra.Command) error {
+	login, err := f.bmc.Login.Complete(ctx, cmd)
 	if err != nil {
-		return fmt.Errorf("--token-file: %w", err)
+		return err
 	}
-	if token = strings.TrimSpace(token); !bearerToken.MatchString(token) {
-		return fmt.Errorf("--token-file: %s must contain one token and nothing else", f.tokenFile)
-	}
-	f.token = token
-	return nil
+	return attachTerminal(ctx, cmd, bmc.NewClient(f.address.Service, login.Authorization, f.bmc.Transport), f.address)
 }
 
-func (f *consoleFlags) run(cmd *cobra.Command) (err error) {
-	fd, interactive := cmdutil.TerminalOf(cmd.InOrStdin())
-	if f.login.Username != "" && f.login.Password == "" {
-		if f.login.Password, err = cmdutil.PromptPassword(cmd.Context(), fd, cmd.ErrOrStderr(), "Password: "); err != nil {
-			return fmt.Errorf("failed to read password: %w", err)
-		}
+func (f *consoleFlags) attachToVM(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
+	var access *bmcaccess.Access
+	err := cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) (err error) {
+		access, err = f.findVM(ctx, cmd, c)
+		return err
+	})
+	if err != nil {
+		return err
 	}
-	client := bmc.NewClient(f.address.Service, f.authorization(), f.transport)
+	client := access.NewClient()
+	defer client.CloseIdleConnections()
+	if err := access.ReadSystem(ctx, client, &struct{}{}); err != nil {
+		return fmt.Errorf("system %s: %w", access.Address.SystemID, err)
+	}
+	return attachTerminal(ctx, cmd, client, access.Address)
+}
+
+func (f *consoleFlags) findVM(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (*bmcaccess.Access, error) {
+	targets, err := f.vms.Require(ctx, c.Client, c.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	if len(targets) > 1 {
+		return nil, fmt.Errorf("%d VMs match %s; choose one, such as vm/%s", len(targets), f.vms.Labels, targets[0].VM.Name)
+	}
+	finder, err := f.bmc.NewFinder(ctx, cmd, c)
+	if err != nil {
+		return nil, err
+	}
+	return finder.Find(ctx, targets[0])
+}
+
+func attachTerminal(ctx context.Context, cmd *cobra.Command, client *bmc.Client, address bmc.Address) error {
+	fd, interactive := cmdutil.TerminalOf(cmd.InOrStdin())
 	screen := &consoleScreen{out: cmd.OutOrStdout(), err: cmd.ErrOrStderr()}
 	attach := func(ctx context.Context) error {
 		defer screen.finish()
-		return Attach(ctx, client, f.address, Options{In: cmd.InOrStdin(), Out: screen, Notify: screen.notify, Interactive: interactive})
+		return Attach(ctx, client, address, Options{In: cmd.InOrStdin(), Out: screen, Notify: screen.notify, Interactive: interactive})
 	}
 	if interactive {
-		err = cmdutil.WithRawMode(cmd.Context(), fd, attach)
-	} else {
-		err = attach(cmd.Context())
+		return cmdutil.WithRawMode(ctx, fd, attach)
 	}
-	return cmdutil.ExplainTLSError(err)
-}
-
-func (f *consoleFlags) authorization() string {
-	if f.token != "" {
-		return "Bearer " + f.token
-	}
-	return f.login.Authorization()
+	return attach(ctx)
 }
 
 // consoleScreen keeps notices apart from the guest's output when both go to a terminal.

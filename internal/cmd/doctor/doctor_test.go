@@ -374,12 +374,14 @@ func TestInstallationIsFoundUnlessThereAreSeveral(t *testing.T) {
 	other := objects{"Deployment other/kubevirt-redfish": "{" + available + ", spec: {template: {spec: {containers: [{name: c}]}}}}"}
 	require.Contains(t, newCluster(other, objects{serverKey: gone}).run(t)[0].Reason, "Deployment other/kubevirt-redfish has")
 
-	c := newCluster(narrow(), other).client(t)
-	_, err := Run(t.Context(), c, "", now)
+	unbound := objects{"ClusterRoleBinding /kubevirt-redfish-identity": gone, vmBindingKey: gone}
+	_, err := Run(t.Context(), newCluster(other, unbound).client(t), "", now)
 	require.ErrorContains(t, err, "choose one with --namespace")
-	r, err := Run(t.Context(), c, defaultNamespace, now)
-	require.NoError(t, err)
-	require.Empty(t, problems(r))
+	for _, namespace := range []string{defaultNamespace, ""} { // the binding tells them apart
+		r, err := Run(t.Context(), newCluster(narrow(), other).client(t), namespace, now)
+		require.NoError(t, err)
+		require.Empty(t, problems(r))
+	}
 }
 
 func TestClusterWideBindingNeedsNoReviewPerNamespace(t *testing.T) {

@@ -13,28 +13,29 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// memberBMC sends one member's Redfish requests, each once.
-type memberBMC struct {
-	*Member
+// targetBMC sends one VM's Redfish requests, each once.
+type targetBMC struct {
+	*target
 	client *bmc.Client
 }
 
-func newMemberBMC(m *Member, transport bmc.Transport) memberBMC {
-	return memberBMC{Member: m, client: bmc.NewClient(m.address.Service, m.Authorization(), transport)}
-}
+func (t *target) connect() targetBMC { return targetBMC{target: t, client: t.access.NewClient()} }
 
-// resource holds the fields read from a system, CD drive or task.
+// resource holds the fields read from a system, CD drive, task or response.
 type resource struct {
 	PowerState    redfish.PowerState
 	LastResetTime string
-	Boot          struct{ BootSourceOverrideEnabled string }
+	Boot          struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
 	Status        struct{ Conditions messages }
 	Oem           struct {
 		KubeVirt struct {
 			InstanceUID            string
 			RebootRepeatsInstaller bool
+			// UploadVolume is set on a task that waits for a file.
+			UploadVolume string
 		}
 	}
+	Actions struct{ Oem map[string]any }
 
 	Image    string
 	Inserted bool
@@ -43,9 +44,14 @@ type resource struct {
 	TaskMonitor     string
 	PercentComplete int
 	Messages        messages
+
+	// Error holds the warnings of an action that has succeeded without a task.
+	Error struct {
+		Messages messages `json:"@Message.ExtendedInfo"`
+	}
 }
 
-type messages []struct{ Message string }
+type messages []struct{ Message, MessageSeverity string }
 
 func (m messages) appendTo(text string) string {
 	parts := []string{text}
@@ -57,24 +63,27 @@ func (m messages) appendTo(text string) string {
 
 type object map[string]any
 
-func (b memberBMC) get(ctx context.Context, path string) (res resource, err error) {
+func (b targetBMC) get(ctx context.Context, path string) (res resource, err error) {
 	err = b.client.Get(ctx, path, &res)
 	return res, err
 }
 
 // readSystem names the flags that can fix a failure to connect.
-func (b memberBMC) readSystem(ctx context.Context) (resource, error) {
-	system, err := b.get(ctx, b.address.Path())
+func (b targetBMC) readSystem(ctx context.Context) (resource, error) {
+	var system resource
+	err := b.access.ReadSystem(ctx, b.client, &system)
 	if errors.As(err, new(*net.OpError)) && !bmc.IsHandshakeRefused(err) {
 		return system, fmt.Errorf("%w (see --bmc-url)", err)
 	}
 	return system, cmdutil.ExplainTLSError(err)
 }
 
-func (b memberBMC) drivePath() string { return b.address.Path() + "/VirtualMedia/Cd" }
+func (b targetBMC) systemPath() string { return b.access.Address.Path() }
+
+func (b targetBMC) drivePath() string { return b.systemPath() + "/VirtualMedia/Cd" }
 
 // readSystemAndImage returns an empty image unless one is inserted.
-func (b memberBMC) readSystemAndImage(ctx context.Context) (system resource, image string, err error) {
+func (b targetBMC) readSystemAndImage(ctx context.Context) (system resource, image string, err error) {
 	if system, err = b.readSystem(ctx); err != nil {
 		return system, "", err
 	}
@@ -85,48 +94,11 @@ func (b memberBMC) readSystemAndImage(ctx context.Context) (system resource, ima
 	return system, drive.Image, nil
 }
 
-// insertMedia puts the image in the place of any other, which stays if the server refuses the new one. monitor is the
-// path of the import's task monitor, or empty if there is nothing to import.
-func (b memberBMC) insertMedia(ctx context.Context, image string) (monitor string, err error) {
-	monitor, err = b.postInsertMedia(ctx, object{"Image": image, "Oem": object{"KubeVirt": object{"Replace": true}}})
-	if refusal, ok := errors.AsType[*bmc.StatusError](err); ok && refusal.MessageKey == "ActionParameterUnknown" {
-		monitor, err = b.postInsertMedia(ctx, object{"Image": image}) // the first release rejects Oem
-	}
-	if !isDriveOccupied(err) {
-		return monitor, err
-	}
-	// A server without Replace looks at the image only once the drive is empty.
-	if err := checkImage(ctx, image); err != nil {
-		return "", err
-	}
-	if err := b.ejectMedia(ctx); err != nil {
-		return "", err
-	}
-	return b.postInsertMedia(ctx, object{"Image": image})
-}
-
-// isDriveOccupied goes by the wording of the servers that lack Replace. Conflicts that an ejection would not solve have
-// the same status and MessageId.
-func isDriveOccupied(err error) bool {
-	refusal, ok := errors.AsType[*bmc.StatusError](err)
-	return ok && refusal.Status == http.StatusConflict && strings.Contains(refusal.Message, "eject it first")
-}
-
-func (b memberBMC) postInsertMedia(ctx context.Context, parameters object) (monitor string, err error) {
-	var task resource
-	err = b.client.Send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.InsertMedia", parameters, &task)
-	return task.TaskMonitor, err
-}
-
-func (b memberBMC) ejectMedia(ctx context.Context) error {
+func (b targetBMC) ejectMedia(ctx context.Context) error {
 	return b.client.Send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.EjectMedia", object{}, nil)
 }
 
-func (b memberBMC) setBootOverride(ctx context.Context, enabled redfish.BootOverrideEnabled, target redfish.BootSource) error {
-	boot := object{"BootSourceOverrideEnabled": enabled, "BootSourceOverrideTarget": target}
-	return b.client.Send(ctx, http.MethodPatch, b.address.Path(), object{"Boot": boot}, nil)
-}
-
-func (b memberBMC) reset(ctx context.Context, resetType redfish.ResetType) error {
-	return b.client.Send(ctx, http.MethodPost, b.address.Path()+"/Actions/ComputerSystem.Reset", object{"ResetType": resetType}, nil)
+func (b targetBMC) reset(ctx context.Context, resetType redfish.ResetType) (response resource, err error) {
+	err = b.client.Send(ctx, http.MethodPost, b.systemPath()+"/Actions/ComputerSystem.Reset", object{"ResetType": resetType}, &response)
+	return response, err
 }

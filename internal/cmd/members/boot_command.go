@@ -1,9 +1,9 @@
 package members
 
 import (
+	"cmp"
 	"context"
-	"errors"
-	"net/url"
+	"io"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,54 +12,43 @@ import (
 )
 
 type bootFlags struct {
-	bmcFlags
-	BootOptions
+	targetFlags
+	image   imageFlags
+	options bootOptions
 }
 
 // NewBootCommand returns the command boot.
 func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
-	f := bootFlags{bmcFlags: bmcFlags{factory: factory}}
+	f := bootFlags{targetFlags: targetFlags{factory: factory}}
 	cmd := &cobra.Command{
-		Use:   "boot NAME --iso URL",
-		Short: "Boot the members of a control plane from an image, once",
-		Long: "Uses Redfish to insert the image, set a one-time CD boot and power on each member of a VirtualizedControlPlane, then waits until all run.\n" +
-			"Changes nothing if a member is on (see --restart) or its disks may hold data (see --reinstall).",
-		Example: cmdutil.Example("boot prod -n cp1 --iso http://images.example.com/agent.iso --ca-file bmc.crt"),
-		Args:    f.validate,
+		Use:   "boot NAME|vm/NAME... --iso URL|FILE",
+		Short: "Boot VMs or a control plane from an image, once",
+		Long: "Has the Redfish server import the image and start each VM from it once, then waits until all run.\n" +
+			"Changes nothing if a VM is on (see --restart) or its disks may hold data (see --reinstall).\n" +
+			"Ctrl-C cancels the boot. --timeout ends only the wait, unless a file is still being uploaded.\n\n" + selectionHelp,
+		Example: cmdutil.Example("boot vm/node-0 -n cp1 --iso ./agent.iso", "boot -l role=worker -n cp1 --iso ./agent.iso",
+			"boot prod -n cp1 --iso http://images.example.com/agent.iso"),
+		Args: func(cmd *cobra.Command, args []string) error {
+			return cmp.Or(f.validate(cmd, args), f.image.validate())
+		},
 	}
 	f.addTo(cmd, 30*time.Minute)
+	f.image.addTo(cmd)
 	flags := cmd.Flags()
-	flags.StringVar(&f.ISO, "iso", "", "`URL` of the image, reachable from the hosting cluster")
-	flags.BoolVar(&f.Restart, "restart", false, "force-restart running members, all at once")
-	flags.BoolVar(&f.Reinstall, "reinstall", false, "also boot members whose disks may hold data; the image may overwrite them")
-	flags.BoolVar(&f.DiskFirst, "disk-first", false, "without rebootPolicy, try the disk before the image; only for disks on which nothing boots")
-	f.withControlPlane(cmd, cmdutil.Always, func(ctx context.Context, plane *ControlPlane) error {
-		f.Cluster = f.cluster.Client
-		return plane.Boot(ctx, cmd.OutOrStdout(), f.BootOptions)
+	flags.BoolVar(&f.options.restart, "restart", false, "force-restart running VMs, all at once")
+	flags.BoolVar(&f.options.reinstall, "reinstall", false, "also boot VMs whose disks may hold data; the image may overwrite them")
+	flags.BoolVar(&f.options.diskFirst, "disk-first", false, "without rebootPolicy, try the disk before the image; only for disks on which nothing boots")
+	return f.withTargets(cmd, cmdutil.Always, func(ctx context.Context, c *cmdutil.Connection, vms targets) error {
+		return f.boot(ctx, cmd.OutOrStdout(), c, vms)
 	})
-	return cmdutil.ControlPlaneType.Accept(cmd)
 }
 
-func (f *bootFlags) validate(cmd *cobra.Command, args []string) error {
-	if err := f.bmcFlags.validate(cmd, args); err != nil {
+func (f *bootFlags) boot(ctx context.Context, out io.Writer, c *cmdutil.Connection, vms targets) (err error) {
+	o := f.options
+	o.cluster = c.Client
+	if o.image, err = f.image.open(ctx, c); err != nil {
 		return err
 	}
-	return f.validateISO()
-}
-
-func (f *bootFlags) validateISO() error {
-	switch {
-	case f.ISO == "":
-		return errors.New("--iso is required")
-	case !isHTTPURL(f.ISO):
-		return errors.New("--iso must be an http or https URL without credentials; serve a local file over HTTP so that the cluster can download it")
-	}
-	f.BMCOptions = f.options
-	return nil
-}
-
-// isHTTPURL rejects a URL with credentials.
-func isHTTPURL(text string) bool {
-	u, err := url.Parse(text)
-	return err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != "" && u.User == nil
+	defer o.image.close()
+	return vms.boot(ctx, out, o)
 }

@@ -15,7 +15,7 @@ const loopWarning = "warning: the installer's reboot will start the image again,
 	"nor the serial console log (see `kubevirt-redfish doctor`); if nothing on the disk boots, use --disk-first"
 
 // checkReboot warns if the installer would run again, or else checks that the caller may prevent that.
-func (b *memberBoot) checkReboot(ctx context.Context, system resource) error {
+func (b *bootOperation) checkReboot(ctx context.Context, system resource) error {
 	if b.mustAnnotate() {
 		return b.annotateDiskFirst(ctx, `"true"`, client.DryRunAll)
 	}
@@ -27,21 +27,21 @@ func (b *memberBoot) checkReboot(ctx context.Context, system resource) error {
 }
 
 // mustAnnotate leaves an annotation of the user's alone.
-func (b *memberBoot) mustAnnotate() bool {
-	return b.DiskFirst && b.vm.Annotations[markers.BootDiskFirst] != "true"
+func (b *bootOperation) mustAnnotate() bool {
+	return b.diskFirst && b.vm.Annotations[markers.BootDiskFirst] != "true"
 }
 
 // withDiskFirst keeps the annotation only as long as the override, because it would make a later boot skip its image.
-func (b *memberBoot) withDiskFirst(ctx context.Context, boot func(context.Context) error) error {
+func (b *bootOperation) withDiskFirst(ctx context.Context, boot func(context.Context) error) error {
 	if err := b.annotateDiskFirst(ctx, `"true"`); err != nil {
 		return err
 	}
 	err := boot(ctx)
 	remedy := fmt.Sprintf("run: kubectl annotate vm %s -n %s %s-", b.vm.Name, b.vm.Namespace, markers.BootDiskFirst)
-	if err != nil && ctx.Err() != nil { // the override may still be armed
+	if b.mayContinue {
 		return fmt.Errorf("%w; once it has started, %s", err, remedy)
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), clearTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 	defer cancel()
 	if removal := b.retry(ctx, func(ctx context.Context) error { return b.annotateDiskFirst(ctx, "null") }); removal != nil {
 		return errors.Join(err, fmt.Errorf("%w; %s", removal, remedy))
@@ -50,9 +50,9 @@ func (b *memberBoot) withDiskFirst(ctx context.Context, boot func(context.Contex
 }
 
 // annotateDiskFirst takes the value as JSON.
-func (b *memberBoot) annotateDiskFirst(ctx context.Context, value string, options ...client.PatchOption) error {
+func (b *bootOperation) annotateDiskFirst(ctx context.Context, value string, options ...client.PatchOption) error {
 	patch := fmt.Appendf(nil, `{"metadata":{"uid":%q,"annotations":{%q:%s}}}`, b.vm.UID, markers.BootDiskFirst, value)
-	if err := b.Cluster.Patch(ctx, b.vm.DeepCopy(), client.RawPatch(types.MergePatchType, patch), options...); err != nil {
+	if err := b.cluster.Patch(ctx, b.vm.DeepCopy(), client.RawPatch(types.MergePatchType, patch), options...); err != nil {
 		return fmt.Errorf("failed to change the annotation %s: %w", markers.BootDiskFirst, err)
 	}
 	return nil

@@ -1,9 +1,7 @@
 package members
 
 import (
-	"context"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -20,14 +18,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-// secondAttempt boots one member of a KubeVirt without rebootPolicy, and sets the options to boot it again.
+// secondAttempt boots one member of a KubeVirt without rebootPolicy, and selects another image.
 func secondAttempt(t *testing.T, faults ...sim.Rule) *testEnv {
 	t.Helper()
 	s := newTestEnvOn(t, "1.7", passThrough, faults...)
-	s.Members = []string{"prod-0"}
-	require.NotContains(t, s.boot(t.Context(), t), "warning", "a blank disk goes first")
+	require.NotContains(t, s.boot(t, "vm/prod-0"), loopWarning, "a blank disk goes first")
 	s.waitForCDBoot(t, 0)
-	s.Restart, s.ISO, s.Cluster = true, s.images+"/b.iso", s.cluster
+	s.iso = s.images + "/b.iso"
 	return s
 }
 
@@ -42,17 +39,16 @@ func (s *testEnv) firstMember(t *testing.T) (vm *kubevirtv1.VirtualMachine, vmi 
 var noLogs = sim.Rule{Resource: "pods/log", Deny: true}
 
 func TestBootWarnsFirstIfTheInstallerWouldLoop(t *testing.T) {
-	require.NotContains(t, secondAttempt(t).boot(t.Context(), t), "warning")
-	out := secondAttempt(t, noLogs).boot(t.Context(), t)
+	require.NotContains(t, secondAttempt(t).boot(t, "vm/prod-0 --restart"), loopWarning)
+	out := secondAttempt(t, noLogs).boot(t, "vm/prod-0 --restart")
 	require.Regexp(t, "^prod-0: warning: .*--disk-first\nprod-0: inserting", out)
 	require.Contains(t, out, "when the installer has finished, restart it")
 }
 
 func TestDiskFirstAppliesToOneBoot(t *testing.T) {
 	s := secondAttempt(t, noLogs)
-	s.DiskFirst = true
-	out := s.boot(t.Context(), t)
-	require.NotContains(t, out, "warning")
+	out := s.boot(t, "vm/prod-0 --restart --disk-first")
+	require.NotContains(t, out, loopWarning)
 	require.Contains(t, out, "the image runs only if the disk does not boot")
 	vm, vmi := s.firstMember(t)
 	require.NotContains(t, vm.Annotations, markers.BootDiskFirst)
@@ -64,9 +60,7 @@ func TestEjectWaitsOnlyUntilTheFirmwareHasBootedTheDisk(t *testing.T) {
 	eject := func() string {
 		vm, _ := s.firstMember(t)
 		s.vms[0].Annotations = vm.Annotations
-		return s.output(t.Context(), t, func(ctx context.Context, p *ControlPlane, out *strings.Builder) error {
-			return p.Eject(ctx, out, s.BMCOptions, false)
-		})
+		return s.run(t, "eject vm/prod-0")
 	}
 	require.Contains(t, eject(), "not installed yet")
 

@@ -50,8 +50,8 @@ type Member struct {
 	vm      *kubevirtv1.VirtualMachine
 	// claims holds those of the VM's disks that could be read, by name.
 	claims map[string]*corev1.PersistentVolumeClaim
-	// claimsDenied is true if Data is Used only for lack of a permission.
-	claimsDenied bool
+	// denied names a resource if Data is Used only because the caller may not get that.
+	denied string
 	// doomed is a disk that only the running guest keeps from being deleted, or nil.
 	doomed *member.Disk
 }
@@ -59,11 +59,9 @@ type Member struct {
 // Read gets the selected VMs, with one API request for the control plane, one for all workers, up to two per VM and
 // one per disk.
 func Read(ctx context.Context, c client.Reader, s Selection) (*ControlPlane, error) {
-	p := &ControlPlane{VirtualizedControlPlane: &v1alpha1.VirtualizedControlPlane{}}
-	if s.Name == "" && s.Workers != nil {
-		p.Namespace, p.Name = s.Namespace, s.Namespace
-	} else if err := c.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: s.Name}, p.VirtualizedControlPlane); err != nil {
-		return nil, fmt.Errorf("namespace %s: %w", s.Namespace, err)
+	p, err := readPlane(ctx, c, s)
+	if err != nil {
+		return nil, err
 	}
 	workers, err := p.listWorkers(ctx, c, s.Workers)
 	if err != nil {
@@ -78,6 +76,17 @@ func Read(ctx context.Context, c client.Reader, s Selection) (*ControlPlane, err
 	}
 	if err := p.readWorkers(ctx, c, s, workers); err != nil {
 		return nil, err
+	}
+	return p, nil
+}
+
+// readPlane reads no VM.
+func readPlane(ctx context.Context, c client.Reader, s Selection) (*ControlPlane, error) {
+	p := &ControlPlane{VirtualizedControlPlane: &v1alpha1.VirtualizedControlPlane{}}
+	if s.Name == "" && s.Workers != nil {
+		p.Namespace, p.Name = s.Namespace, s.Namespace
+	} else if err := c.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: s.Name}, p.VirtualizedControlPlane); err != nil {
+		return nil, fmt.Errorf("namespace %s: %w", s.Namespace, err)
 	}
 	return p, nil
 }
@@ -112,7 +121,7 @@ func (p *ControlPlane) readMembers(ctx context.Context, c client.Reader, s Selec
 		if !s.includes(name) {
 			continue
 		}
-		m, err := p.memberFromStatus(name, s.BMC)
+		m, err := p.readMember(ctx, c, name, s.BMC)
 		if err == nil {
 			err = m.read(ctx, c, p.VirtualizedControlPlane)
 		}
@@ -124,7 +133,8 @@ func (p *ControlPlane) readMembers(ctx context.Context, c client.Reader, s Selec
 	return nil
 }
 
-func (p *ControlPlane) memberFromStatus(name string, service bmc.Service) (*Member, error) {
+// readMember returns the status and the VM.
+func (p *ControlPlane) readMember(ctx context.Context, c client.Reader, name string, service bmc.Service) (*Member, error) {
 	i := slices.IndexFunc(p.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == name && m.BMCAddress != "" })
 	if i < 0 {
 		return nil, errors.New("not created yet; see the condition " + v1alpha1.Provisioned)
@@ -134,17 +144,13 @@ func (p *ControlPlane) memberFromStatus(name string, service bmc.Service) (*Memb
 		return nil, fmt.Errorf("bmcAddress: %w", err)
 	}
 	address.Service = cmp.Or(service, address.Service)
-	m := &Member{MemberStatus: p.Status.Members[i], address: address}
+	m := &Member{MemberStatus: p.Status.Members[i], address: address, vm: &kubevirtv1.VirtualMachine{}}
 	m.BMCAddress = address.String()
-	return m, nil
+	return m, c.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: name}, m.vm)
 }
 
-// read fills in m from its VM, claims and Secret.
+// read fills in m from its claims and Secret.
 func (m *Member) read(ctx context.Context, c client.Reader, plane *v1alpha1.VirtualizedControlPlane) error {
-	m.vm = &kubevirtv1.VirtualMachine{}
-	if err := c.Get(ctx, client.ObjectKey{Namespace: plane.Namespace, Name: m.Name}, m.vm); err != nil {
-		return err
-	}
 	if err := m.readDisks(ctx, c, plane); err != nil {
 		return err
 	}

@@ -66,11 +66,15 @@ func (d *fixture) addRootClaim(index int, record string) {
 
 func (d *fixture) read(t *testing.T) (*ControlPlane, error) {
 	t.Helper()
+	return Read(t.Context(), d.builder().Build(), d.Selection)
+}
+
+func (d *fixture) builder() *fake.ClientBuilder {
 	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(d.plane).WithObjects(d.others...)
 	for i := range d.vms {
 		cluster.WithObjects(d.vms[i], d.secrets[i])
 	}
-	return Read(t.Context(), cluster.Build(), d.Selection)
+	return cluster
 }
 
 func TestReadErrorsNameTheMissingObject(t *testing.T) {

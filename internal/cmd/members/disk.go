@@ -15,14 +15,14 @@ import (
 )
 
 // readDisks sets Data from the VM and its claims, because the status is out of date while the controller is down. plane
-// is nil for a worker.
+// is nil for a VM that is no member.
 func (m *Member) readDisks(ctx context.Context, c client.Reader, plane *v1alpha1.VirtualizedControlPlane) error {
 	o := &member.Objects{Name: m.Name, Plane: plane, VM: m.vm, Claims: map[string]*corev1.PersistentVolumeClaim{}}
 	for _, name := range o.ClaimNames() {
 		var claim corev1.PersistentVolumeClaim
 		err := c.Get(ctx, client.ObjectKey{Namespace: m.vm.Namespace, Name: name}, &claim)
 		if apierrors.IsForbidden(err) {
-			o.Claims, m.claimsDenied = nil, true
+			o.Claims, m.denied = nil, "persistentvolumeclaims"
 			break
 		}
 		if client.IgnoreNotFound(err) != nil {
@@ -46,8 +46,8 @@ func (m *Member) describeData() string {
 	switch {
 	case m.Installed:
 		return "already installed, and the image may overwrite its disk"
-	case m.claimsDenied:
-		return "the image may overwrite its disks, which cannot be checked without the permission to get persistentvolumeclaims"
+	case m.denied != "":
+		return "the image may overwrite its disks, which cannot be checked without the permission to get " + m.denied
 	default:
 		return "its disks may hold data, which the image may overwrite"
 	}

@@ -1,7 +1,8 @@
-// Package members implements the commands snippets, boot, power and eject, which share how they select the members of
-// a VirtualizedControlPlane and find their BMCs. It only reads the cluster; all changes go through Redfish.
+// Package members implements the commands snippets, boot, power and eject, which share how they read the members of a
+// VirtualizedControlPlane and other VMs, and judge their disks. Changes go through Redfish, except for an upload and the
+// annotation of --disk-first.
 //
-// Of package redfish it uses only the enums.
+// Of package redfish it uses only the enums. Package bmcaccess finds the server and the login.
 //
-// Read first: [ControlPlane], [SnippetOptions], [BootOptions].
+// Read first: [ControlPlane] and [SnippetOptions] for snippets; target and operation for the others.
 package members

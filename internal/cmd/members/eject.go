@@ -2,41 +2,49 @@ package members
 
 import (
 	"context"
-	"errors"
 	"io"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// Eject ejects the members' images. Without force it changes nothing if a member may still be installing from its image.
-func (p *ControlPlane) Eject(ctx context.Context, out io.Writer, o BMCOptions, force bool) error {
-	return p.apply(ctx, out, o, "eject the image of", func(t *tracker) operation { return &memberEject{tracker: t, force: force} })
+// eject ejects the VMs' images. Without force it changes nothing if a VM may still be installing from its image.
+func (vms targets) eject(ctx context.Context, out io.Writer, force bool) error {
+	return vms.apply(ctx, out, "eject the image of", func(t *tracker) operation { return &ejectOperation{tracker: t, force: force} })
 }
 
-type memberEject struct {
+type ejectOperation struct {
 	*tracker
 	force, inserted bool
 }
 
-func (e *memberEject) check(ctx context.Context) error {
+func (e *ejectOperation) check(ctx context.Context) error {
 	system, image, err := e.readSystemAndImage(ctx)
 	e.inserted = image != ""
-	if e.inserted && !e.force && e.mayNeedImage(system) {
-		return errors.New("not installed yet, so the guest may still need the image; if the installation has ended, run `kubevirt-redfish connect` " +
-			"or use --force; or select others with --member")
+	if !e.inserted || e.force || !e.mayNeedImage(system) {
+		return err
 	}
-	return err
+	if e.managed {
+		return e.refuse("not installed yet, so the guest may still need the image", "if the installation has ended, run `kubevirt-redfish connect` or use --force")
+	}
+	return e.refuse("the guest was started from the image and may still need it", "if the installation has ended, use --force")
 }
 
-func (e *memberEject) mayNeedImage(system resource) bool {
+func (e *ejectOperation) mayNeedImage(system resource) bool {
 	record := installerboot.Parse(e.vm.Annotations[installerboot.Annotation])
-	runsFromDisk := record.Describes(system.Oem.KubeVirt.InstanceUID) && record.Disk
-	return !e.Installed && !runsFromDisk && system.PowerState != redfish.PowerOff
+	bootedImage := record.Describes(system.Oem.KubeVirt.InstanceUID)
+	switch {
+	case e.Installed, bootedImage && record.Disk, system.PowerState == redfish.PowerOff:
+		return false
+	case e.managed:
+		return true
+	default: // nobody reports it as installed, so go by what this guest has booted or is about to
+		return bootedImage || system.Boot.BootSourceOverrideEnabled != "Disabled" && system.Boot.BootSourceOverrideTarget == "Cd"
+	}
 }
 
 // run also ejects from an empty drive, which clears a failed import.
-func (e *memberEject) run(ctx context.Context) error {
+func (e *ejectOperation) run(ctx context.Context) error {
 	if err := e.retry(ctx, e.ejectMedia); err != nil {
 		return err
 	}

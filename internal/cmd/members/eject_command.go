@@ -11,19 +11,18 @@ import (
 
 // NewEjectCommand returns the command eject.
 func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
-	f := bmcFlags{factory: factory}
+	f := targetFlags{factory: factory}
 	var force bool
 	cmd := &cobra.Command{
-		Use:     "eject NAME",
-		Short:   "Eject the image from a control plane's members",
-		Long:    "Uses Redfish to eject the image from the members of a VirtualizedControlPlane, which frees its volume.",
-		Example: cmdutil.Example("eject prod -n cp1 --ca-file bmc.crt"),
+		Use:     "eject NAME|vm/NAME...",
+		Short:   "Eject the image from VMs or a control plane",
+		Long:    "Uses Redfish to eject the image from each VM, which frees its volume.\n\n" + selectionHelp,
+		Example: cmdutil.Example("eject vm/node-0 -n cp1", "eject prod -n cp1"),
 		Args:    f.validate,
 	}
 	f.addTo(cmd, 10*time.Minute)
-	cmd.Flags().BoolVar(&force, "force", false, "also eject from running members that are not installed yet")
-	f.withControlPlane(cmd, cmdutil.Always, func(ctx context.Context, plane *ControlPlane) error {
-		return plane.Eject(ctx, cmd.OutOrStdout(), f.options, force)
+	cmd.Flags().BoolVar(&force, "force", false, "also eject from running VMs that are not installed yet")
+	return f.withTargets(cmd, cmdutil.Always, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
+		return vms.eject(ctx, cmd.OutOrStdout(), force)
 	})
-	return cmdutil.ControlPlaneType.Accept(cmd)
 }

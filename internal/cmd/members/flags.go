@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
@@ -15,30 +14,25 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
-// memberFlags selects members of a control plane.
+// memberFlags selects the members and workers of a snippet.
 type memberFlags struct {
 	bmcURL string
 	// service is the parsed bmcURL.
-	service bmc.Service
-	members []string
-	// Only snippets selects workers.
+	service            bmc.Service
+	members            []string
 	workers            labels.Selector
 	username, password string
 }
 
 func (f *memberFlags) addTo(cmd *cobra.Command) {
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
-	cmd.Flags().StringSliceVar(&f.members, "member", nil, "`NAMES` of the member VMs (default: all)")
-	f.addBMCURLFlag(cmd)
-}
-
-func (f *memberFlags) addBMCURLFlag(cmd *cobra.Command) {
+	addMemberFlag(cmd, &f.members)
 	cmd.Flags().StringVar(&f.bmcURL, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status)")
 }
 
 func (f *memberFlags) validate(cmd *cobra.Command) (err error) {
-	if cmd.Flags().Changed("member") && len(f.members) == 0 {
-		return errors.New("--member is empty; omit it to select all members")
+	if err := validateMemberFlag(cmd, f.members); err != nil {
+		return err
 	}
 	if f.bmcURL == "" {
 		return nil
@@ -65,58 +59,13 @@ func (f *memberFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	return plane, nil
 }
 
-// bmcFlags holds the flags of the commands that send Redfish requests to members.
-type bmcFlags struct {
-	memberFlags
-	factory cmdutil.Factory
-	tls     cmdutil.TLSFlags
-	name    string
-	timeout time.Duration
-	options BMCOptions
-	// cluster is set while the command runs.
-	cluster *cmdutil.Connection
+func addMemberFlag(cmd *cobra.Command, names *[]string) {
+	cmd.Flags().StringSliceVar(names, "member", nil, "`NAMES` of the member VMs (default: all)")
 }
 
-func (f *bmcFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
-	f.memberFlags.addTo(cmd)
-	f.tls.AddTo(cmd)
-	cmd.Flags().DurationVar(&f.timeout, "timeout", timeout, "how long to wait for all members")
-}
-
-// withControlPlane is [cmdutil.Factory.WithCluster] for a command that works on the selected members.
-func (f *bmcFlags) withControlPlane(cmd *cobra.Command, changes func() bool, run func(context.Context, *ControlPlane) error) {
-	f.factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
-		f.cluster = c
-		return cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) error {
-			plane, err := f.read(ctx, cmd, c, f.name)
-			if err != nil {
-				return err
-			}
-			return run(ctx, plane)
-		})
-	}})
-}
-
-func (f *bmcFlags) validate(cmd *cobra.Command, args []string) error {
-	switch {
-	case len(args) != 1 || args[0] == "":
-		return errors.New(cmd.Name() + " requires the name of one control plane")
-	case f.timeout <= 0:
-		return errors.New("--timeout must be positive")
+func validateMemberFlag(cmd *cobra.Command, names []string) error {
+	if cmd.Flags().Changed("member") && len(names) == 0 {
+		return errors.New("--member is empty; omit it to select all members")
 	}
-	f.name = args[0]
-	return f.completeOptions(cmd)
-}
-
-// completeOptions validates the flags that say how to reach the BMC.
-func (f *bmcFlags) completeOptions(cmd *cobra.Command) error {
-	if err := f.memberFlags.validate(cmd); err != nil {
-		return err
-	}
-	config, err := f.tls.Config()
-	if err != nil {
-		return err
-	}
-	f.options.Transport = f.factory.BMCTransport(config)
 	return nil
 }

@@ -1,11 +1,18 @@
 package members
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
 // Installer is the command boot for one member, as a step of another command.
@@ -15,51 +22,89 @@ type Installer struct{ flags bootFlags }
 func NewInstaller(factory cmdutil.Factory, cmd *cobra.Command) *Installer {
 	i := &Installer{}
 	i.flags.factory = factory
-	i.flags.Reinstall = true
-	cmd.Flags().StringVar(&i.flags.ISO, "iso", "", "`URL` of the image to boot, reachable from the hosting cluster")
-	i.flags.addBMCURLFlag(cmd)
-	i.flags.tls.AddTo(cmd)
+	i.flags.options.reinstall = true
+	i.flags.image.addTo(cmd)
+	i.flags.bmc.AddTo(cmd)
 	return i
 }
 
 // Validate checks the flags. They are optional as a whole, but each needs --iso.
 func (i *Installer) Validate(cmd *cobra.Command) error {
 	f := &i.flags
-	if !cmd.Flags().Changed("iso") && f.bmcURL == "" && !f.tls.IsSet() {
+	if !cmd.Flags().Changed("iso") && f.image == (imageFlags{}) && !f.bmc.IsSet() {
 		return nil
 	}
-	if err := f.completeOptions(cmd); err != nil {
-		return err
-	}
-	return f.validateISO()
+	return cmp.Or(f.bmc.Validate(f.factory, cmd), f.image.validate())
 }
 
 // HasImage reports whether --iso is set. Without it there is nothing to boot.
-func (i *Installer) HasImage() bool { return i.flags.ISO != "" }
+func (i *Installer) HasImage() bool { return i.flags.image.iso != "" }
 
 // Check changes nothing, and fails if Boot would.
 func (i *Installer) Check(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, m MemberKey) error {
-	plane, err := i.read(ctx, cmd, c, m)
+	vms, err := i.read(ctx, cmd, c, m)
 	if err != nil {
 		return err
 	}
-	return plane.CheckBoot(ctx, i.flags.BootOptions)
+	iso, err := i.flags.image.open(ctx, c)
+	if err != nil {
+		return err
+	}
+	defer iso.close()
+	return vms[0].checkSuccessor(ctx, iso)
+}
+
+// checkSuccessor fails if a new VM in the place of this one could not boot the image.
+func (t *target) checkSuccessor(ctx context.Context, iso *image) error {
+	b := t.connect()
+	defer b.client.CloseIdleConnections()
+	system, err := b.readSystem(ctx)
+	if err != nil {
+		return fmt.Errorf("member %s: %w", t.Name, err)
+	}
+	request, err := newBootRequest(system, iso)
+	if err != nil {
+		return err
+	}
+	// A conflict is about the state of the old VM, which may well be broken.
+	if err := b.dryRunBoot(ctx, request); err != nil && !bmc.HasStatus(err, http.StatusConflict) {
+		return fmt.Errorf("--iso: %w", err)
+	}
+	if iso.file != nil {
+		return nil
+	}
+	return checkURL(ctx, iso.uri)
+}
+
+// imageProbeTimeout is short because only the hosting cluster has to reach the image. Tests raise it.
+var imageProbeTimeout = 5 * time.Second
+
+// checkURL fails only if the image is certainly unusable. The server does not look at it after a conflict.
+func checkURL(ctx context.Context, uri string) error {
+	ctx, cancel := context.WithTimeout(ctx, imageProbeTimeout)
+	defer cancel()
+	_, err := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}}).Probe(ctx, imagesource.Source{URL: uri})
+	if errors.As(err, new(*imagesource.Unusable)) {
+		return fmt.Errorf("--iso: %w", err)
+	}
+	return nil
 }
 
 // Boot boots the member from the image once, and prints its progress. The caller must have the user's consent to
 // overwrite its disks.
 func (i *Installer) Boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, m MemberKey) error {
-	plane, err := i.read(ctx, cmd, c, m)
+	vms, err := i.read(ctx, cmd, c, m)
 	if err != nil {
 		return err
 	}
-	return plane.Boot(ctx, cmd.OutOrStdout(), i.flags.BootOptions)
+	return i.flags.boot(ctx, cmd.OutOrStdout(), c, vms)
 }
 
 // MemberKey names a member in the connection's namespace.
 type MemberKey struct{ ControlPlane, Name string }
 
-func (i *Installer) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, m MemberKey) (*ControlPlane, error) {
+func (i *Installer) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, m MemberKey) (targets, error) {
+	i.flags.plane = m.ControlPlane
 	i.flags.members = []string{m.Name}
-	return i.flags.read(ctx, cmd, c, m.ControlPlane)
+	return i.flags.read(ctx, cmd, c)
 }

@@ -1,7 +1,6 @@
 package members
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,41 +11,37 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// BMCOptions configures the connection to the members' BMC.
-type BMCOptions struct {
-	bmc.Transport
-	// Interval is the delay before each poll. The default of 1 s lets all replicas see a change.
-	Interval time.Duration
-}
+// pollInterval is the delay before each poll, which lets all replicas see a change. Tests lower it.
+var pollInterval = time.Second
 
-// ErrChecksFailed is returned before the first change to a member.
+// ErrChecksFailed is returned before the first change to a VM.
 var ErrChecksFailed = errors.New("nothing was changed; checks failed")
 
-// operation changes one member through Redfish. check changes nothing.
+// operation changes one VM through Redfish. check changes nothing.
 type operation interface {
 	check(context.Context) error
 	run(context.Context) error
 }
 
-// apply runs an operation on all members in parallel. It changes nothing unless all pass their checks; after that, one
+// apply runs an operation on all VMs in parallel. It changes nothing unless all pass their checks; after that, one
 // failure does not stop the others. verb completes "failed to".
-func (p *ControlPlane) apply(ctx context.Context, out io.Writer, o BMCOptions, verb string, create func(*tracker) operation) error {
-	lines := log.New(out, "", 0) // it serializes the members' writes
-	trackers := make([]*tracker, len(p.Members))
-	operations := make([]operation, len(p.Members))
-	for i, m := range p.Members {
-		trackers[i] = &tracker{
-			memberBMC: newMemberBMC(m, o.Transport),
-			interval:  cmp.Or(o.Interval, time.Second),
-			report:    cmdutil.Progress(func(line string) { lines.Printf("%s: %s", m.Name, line) }),
-		}
+func (vms targets) apply(ctx context.Context, out io.Writer, verb string, create func(*tracker) operation) error {
+	lines := log.New(out, "", 0) // it serializes the VMs' writes
+	trackers := make([]*tracker, len(vms))
+	operations := make([]operation, len(vms))
+	for i, t := range vms {
+		trackers[i] = &tracker{targetBMC: t.connect(), report: cmdutil.Progress(func(line string) { lines.Printf("%s: %s", t.Name, line) })}
 		defer trackers[i].client.CloseIdleConnections()
 		operations[i] = create(trackers[i])
+	}
+	if len(trackers) > 1 { // a wrong password, sent for every VM, would lock the account
+		if _, err := trackers[0].readSystem(ctx); vms[0].access.Login.IsSharedAndRejected(err) {
+			return fmt.Errorf("%w: %w", ErrChecksFailed, err)
+		}
 	}
 	if failed := runAll(trackers, func(i int) error { return trackers[i].runCheck(ctx, operations[i]) }); failed != "" {
 		return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
@@ -57,7 +52,7 @@ func (p *ControlPlane) apply(ctx context.Context, out io.Writer, o BMCOptions, v
 	return nil
 }
 
-// runAll runs step concurrently and returns the failed members in the format of --member.
+// runAll runs step concurrently and returns the failed VMs in the format of --member.
 func runAll(trackers []*tracker, step func(index int) error) string {
 	var running sync.WaitGroup
 	failed := make([]string, len(trackers))
@@ -73,39 +68,52 @@ func runAll(trackers []*tracker, step func(index int) error) string {
 	return strings.Join(slices.DeleteFunc(failed, func(name string) bool { return name == "" }), ",")
 }
 
-// tracker repeats one member's requests during an outage, which the BMC's state outlasts, and prints its progress.
+// tracker repeats one VM's requests during an outage, which the BMC's state outlasts, and prints its progress.
 type tracker struct {
-	memberBMC
-	interval time.Duration
-	report   func(line string)
+	targetBMC
+	report func(line string)
 }
 
 // runCheck is the first contact with the BMC.
 func (t *tracker) runCheck(ctx context.Context, o operation) error {
-	return cmdutil.Wait{Interval: t.interval, FailFast: true, Report: t.report}.Retry(ctx, o.check)
+	return cmdutil.Wait{Interval: pollInterval, FailFast: true, Report: t.report}.Retry(ctx, o.check)
 }
 
 // retry is for a request that is safe to repeat.
 func (t *tracker) retry(ctx context.Context, request func(context.Context) error) error {
-	return cmdutil.Wait{Interval: t.interval, Report: t.report}.Retry(ctx, request)
+	return cmdutil.Wait{Interval: pollInterval, Report: t.report}.Retry(ctx, request)
 }
 
 // sendReset repeats only the resets that ask for a state. A restart that seemed to fail may have happened, and a second
 // one would interrupt the new guest and find a one-time boot override spent.
 func (t *tracker) sendReset(ctx context.Context, resetType redfish.ResetType) error {
-	if resetType != redfish.ResetForceRestart && resetType != redfish.ResetGracefulRestart {
-		return t.retry(ctx, func(ctx context.Context) error { return t.reset(ctx, resetType) })
+	send := func(ctx context.Context) error {
+		response, err := t.reset(ctx, resetType)
+		t.reportWarnings(response)
+		return err
 	}
-	err := t.reset(ctx, resetType)
+	if resetType != redfish.ResetForceRestart && resetType != redfish.ResetGracefulRestart {
+		return t.retry(ctx, send)
+	}
+	err := send(ctx)
 	if cmdutil.IsTransient(err) {
 		return fmt.Errorf("%w; the restart may have happened, so check %s power status", err, cmdutil.Program)
 	}
 	return err
 }
 
+// reportWarnings prints those of an accepted action, such as a loss of quorum.
+func (t *tracker) reportWarnings(response resource) {
+	for _, m := range slices.Concat(response.Messages, response.Error.Messages) {
+		if m.MessageSeverity == "Warning" {
+			t.report("warning: " + m.Message)
+		}
+	}
+}
+
 // poll reads path after each interval until judge is done with it or fails.
 func (t *tracker) poll(ctx context.Context, path string, judge func(resource) (done bool, err error)) error {
-	return cmdutil.Wait{Interval: t.interval, DelayFirst: true, Report: t.report}.Until(ctx, func(ctx context.Context) (bool, error) {
+	return cmdutil.Wait{Interval: pollInterval, DelayFirst: true, Report: t.report}.Until(ctx, func(ctx context.Context) (bool, error) {
 		res, err := t.get(ctx, path)
 		if err != nil {
 			return false, err

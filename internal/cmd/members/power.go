@@ -10,23 +10,24 @@ import (
 	"text/tabwriter"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// Power sends the members a reset and prints progress until they are on or off. It changes nothing unless all their BMCs
+// power sends the VMs a reset and prints progress until they are on or off. It changes nothing unless all their BMCs
 // answer.
-func (p *ControlPlane) Power(ctx context.Context, out io.Writer, o BMCOptions, resetType redfish.ResetType) error {
-	return p.apply(ctx, out, o, "change the power state of", func(t *tracker) operation { return &memberReset{tracker: t, resetType: resetType} })
+func (vms targets) power(ctx context.Context, out io.Writer, resetType redfish.ResetType) error {
+	return vms.apply(ctx, out, "change the power state of", func(t *tracker) operation { return &resetOperation{tracker: t, resetType: resetType} })
 }
 
-type memberReset struct {
+type resetOperation struct {
 	*tracker
 	resetType redfish.ResetType
 	before    resource
 }
 
-func (r *memberReset) check(ctx context.Context) (err error) {
+func (r *resetOperation) check(ctx context.Context) (err error) {
 	if r.doomed != nil && r.resetType != redfish.ResetOn {
 		return errors.New("its " + r.doomed.String() + "; see docs/protection.md for how to keep the data, and then use virtctl stop")
 	}
@@ -34,7 +35,7 @@ func (r *memberReset) check(ctx context.Context) (err error) {
 	return err
 }
 
-func (r *memberReset) run(ctx context.Context) error {
+func (r *resetOperation) run(ctx context.Context) error {
 	r.report("sending reset " + string(r.resetType))
 	if err := r.sendReset(ctx, r.resetType); err != nil {
 		return err
@@ -46,12 +47,12 @@ func (r *memberReset) run(ctx context.Context) error {
 	return err
 }
 
-func (r *memberReset) wait(ctx context.Context) error {
+func (r *resetOperation) wait(ctx context.Context) error {
 	stopping := r.resetType == redfish.ResetForceOff || r.resetType == redfish.ResetGracefulShutdown
 	// A system stays On until its guest has stopped, also if a restart or a power-on waits for that.
 	replacesGuest := r.resetType != redfish.ResetOn || r.before.isShuttingDown()
 	oldGuest := replacesGuest && r.before.PowerState == redfish.PowerOn
-	return r.poll(ctx, r.address.Path(), func(system resource) (bool, error) {
+	return r.poll(ctx, r.systemPath(), func(system resource) (bool, error) {
 		on := system.PowerState == redfish.PowerOn
 		off := system.PowerState == redfish.PowerOff
 		oldGuest = oldGuest && on && system.LastResetTime == r.before.LastResetTime
@@ -67,11 +68,11 @@ func (r *memberReset) wait(ctx context.Context) error {
 	})
 }
 
-// power is Unknown while the BMC has no connection to the cluster.
 func (r resource) isShuttingDown() bool {
 	return strings.Contains(r.Status.Conditions.appendTo(""), bmc.ShuttingDown)
 }
 
+// power is Unknown while the BMC has no connection to the cluster.
 func (r resource) power() string { return cmp.Or(string(r.PowerState), "Unknown") }
 
 // PowerReport is the output of the command power status.
@@ -79,34 +80,46 @@ type PowerReport struct {
 	Members []MemberPower `json:"members"`
 }
 
-// MemberPower is a member's state as its BMC reports it.
+// MemberPower is a VM's state as its BMC reports it.
 type MemberPower struct {
 	Name       string `json:"name"`
 	PowerState string `json:"powerState"`
 	// Image is the inserted ISO.
-	Image string `json:"image,omitempty"`
+	Image      string `json:"image,omitempty"`
+	BMCAddress string `json:"bmcAddress"`
 }
 
-// ReadPower fails unless all members' BMCs answer.
-func (p *ControlPlane) ReadPower(ctx context.Context, o BMCOptions) (report PowerReport, err error) {
-	for _, m := range p.Members {
-		b := newMemberBMC(m, o.Transport)
+// readPower fails unless all VMs' BMCs answer.
+func (vms targets) readPower(ctx context.Context) (report PowerReport, err error) {
+	for _, m := range vms {
+		b := m.connect()
 		system, image, err := b.readSystemAndImage(ctx)
 		b.client.CloseIdleConnections()
 		if err != nil {
-			return PowerReport{}, fmt.Errorf("member %s: %w", m.Name, err)
+			return PowerReport{}, fmt.Errorf("VM %s: %w", m.Name, err)
 		}
-		report.Members = append(report.Members, MemberPower{Name: m.Name, PowerState: system.power(), Image: image})
+		report.Members = append(report.Members, MemberPower{Name: m.Name, PowerState: system.power(), Image: image, BMCAddress: m.access.Published})
 	}
 	return report, nil
 }
 
-// WriteText writes a table.
-func (r PowerReport) WriteText(w io.Writer) error {
+// writeText takes the title of the column with the names.
+func (r PowerReport) writeText(w io.Writer, format cmdutil.Format, title string) error {
+	if format == cmdutil.Name {
+		names := make([]string, len(r.Members))
+		for i, m := range r.Members {
+			names[i] = m.Name
+		}
+		return cmdutil.VMType.WriteNames(w, names...)
+	}
 	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
-	_, _ = fmt.Fprintln(table, "MEMBER\tPOWER\tIMAGE")
-	for _, m := range r.Members {
-		_, _ = fmt.Fprintf(table, "%s\t%s\t%s\n", m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(m.Image), "-"))
+	header := MemberPower{Name: title, PowerState: "POWER", Image: "IMAGE", BMCAddress: "BMC ADDRESS"}
+	for _, m := range append([]MemberPower{header}, r.Members...) {
+		cells := []string{m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(m.Image), "-")}
+		if format == cmdutil.Wide {
+			cells = append(cells, text.Printable(m.BMCAddress))
+		}
+		_, _ = fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}
 	return table.Flush()
 }

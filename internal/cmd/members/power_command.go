@@ -1,8 +1,12 @@
 package members
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"io"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -18,8 +22,10 @@ var resetTypes = map[string]struct{ graceful, forced redfish.ResetType }{
 	"restart": {redfish.ResetGracefulRestart, redfish.ResetForceRestart},
 }
 
+var powerActions = []string{"status", "on", "off", "restart"}
+
 type powerFlags struct {
-	bmcFlags
+	targetFlags
 	action     string
 	all, force bool
 	output     cmdutil.Format
@@ -27,50 +33,74 @@ type powerFlags struct {
 
 // NewPowerCommand returns the command power.
 func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
-	f := powerFlags{bmcFlags: bmcFlags{factory: factory}}
+	f := powerFlags{targetFlags: targetFlags{factory: factory}}
 	cmd := &cobra.Command{
-		Use:   "power status|on|off|restart NAME",
-		Short: "Show or change the power state of a control plane's members",
-		Long: "Uses Redfish to power the members of a VirtualizedControlPlane, all at once, and waits for the result.\n" +
-			"It does not protect quorum. To restart members one at a time, use " + cmdutil.Program + " restart.",
-		Example: cmdutil.Example("power status prod -n cp1", "power on prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
-		Args:    f.validate, ValidArgs: []string{"status", "on", "off", "restart"},
+		Use:   "power status|on|off|restart NAME|vm/NAME...",
+		Short: "Show or change the power state of VMs or a control plane",
+		Long: "Uses Redfish to power the VMs, all at once, and waits for the result.\n" +
+			"It prints the server's warnings but does not protect quorum. To restart members one at a time, use " + cmdutil.Program + " restart.\n\n" + selectionHelp,
+		Example: cmdutil.Example("power on vm/node-0 -n cp1", "power restart -l role=worker -n cp1 --all",
+			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
+		Args: f.validate,
 	}
 	f.addTo(cmd, 10*time.Minute)
-	cmd.Flags().BoolVar(&f.all, "all", false, "confirm off or restart of all members, which takes the target cluster down")
+	cmd.ValidArgsFunction = cmdutil.ByPosition(cmdutil.Words(powerActions...), cmd.ValidArgsFunction)
+	cmd.Flags().BoolVar(&f.all, "all", false, "confirm off or restart of all members, which takes the target cluster down, or of several VMs that match --selector")
 	cmd.Flags().BoolVar(&f.force, "force", false, "do not wait for the guest to shut down")
-	cmdutil.AddOutputFlag(cmd, &f.output)
-	f.withControlPlane(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, plane *ControlPlane) error {
-		types, changes := resetTypes[f.action]
-		switch {
-		case changes && f.force:
-			return plane.Power(ctx, cmd.OutOrStdout(), f.options, types.forced)
-		case changes:
-			return plane.Power(ctx, cmd.OutOrStdout(), f.options, types.graceful)
+	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
+	return f.withTargets(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
+		if f.action == "status" {
+			return f.writeStatus(ctx, cmd.OutOrStdout(), vms)
 		}
-		report, err := plane.ReadPower(ctx, f.options)
-		if err != nil {
-			return err
-		}
-		return f.output.Write(cmd.OutOrStdout(), report, report.WriteText)
+		return f.change(ctx, cmd.OutOrStdout(), vms)
 	})
-	return cmdutil.ControlPlaneType.AcceptFrom(1, cmd)
+}
+
+func (f *powerFlags) stops() bool { return f.action == "off" || f.action == "restart" }
+
+func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) error {
+	if f.stops() && f.vms.Labels != nil && len(vms) > 1 && !f.all {
+		return fmt.Errorf("%d VMs match %s; use --all to take them all down", len(vms), f.vms.Labels)
+	}
+	if f.force {
+		return vms.power(ctx, out, resetTypes[f.action].forced)
+	}
+	return vms.power(ctx, out, resetTypes[f.action].graceful)
+}
+
+func (f *powerFlags) writeStatus(ctx context.Context, out io.Writer, vms targets) error {
+	report, err := vms.readPower(ctx)
+	if err != nil {
+		return err
+	}
+	title := "MEMBER"
+	if f.vms.IsSet() {
+		title = "NAME"
+	}
+	return f.output.Write(out, report, func(w io.Writer) error { return report.writeText(w, f.output, title) })
 }
 
 func (f *powerFlags) validate(cmd *cobra.Command, args []string) error {
-	if len(args) != 2 || cobra.OnlyValidArgs(cmd, args[:1]) != nil {
-		return errors.New("power requires status, on, off or restart, and the name of one control plane")
+	if len(args) == 0 || !slices.Contains(powerActions, args[0]) {
+		return errors.New("power requires status, on, off or restart, and the name of one control plane, vm/NAME or --selector")
 	}
 	f.action = args[0]
-	switch stops := f.action == "off" || f.action == "restart"; {
+	if err := f.parseArguments(cmd, args[1:]); err != nil {
+		return err
+	}
+	return cmp.Or(f.validateAction(), f.validateFlags(cmd))
+}
+
+func (f *powerFlags) validateAction() error {
+	switch {
 	case f.all && len(f.members) > 0:
 		return errors.New("--all and --member are mutually exclusive")
-	case stops && !f.all && len(f.members) == 0:
+	case f.stops() && f.plane != "" && !f.all && len(f.members) == 0:
 		return errors.New("power " + f.action + " requires --member, or --all to take the whole control plane down")
-	case f.force && !stops:
+	case f.force && !f.stops():
 		return errors.New("--force applies only to off and restart")
 	case f.output != cmdutil.Text && f.action != "status":
 		return errors.New("--output applies only to status")
 	}
-	return f.bmcFlags.validate(cmd, args[1:])
+	return nil
 }

@@ -32,8 +32,9 @@ func NewSnippetsCommand(factory cmdutil.Factory) *cobra.Command {
 		Short: "Print installer configuration for a control plane's members and for worker VMs",
 		Long: "Prints the members of the VirtualizedControlPlane NAME, the worker VMs that match --selector, or both, as installer YAML, " +
 			"including BMC passwords. Read-only.",
-		Example:   cmdutil.Example("snippets abi prod -n cp1 --ca-file bmc.crt", "snippets agent -n workers -l role=worker --bmc-url https://redfish.example.com"),
-		ValidArgs: text.Strings(Kinds()),
+		Example: cmdutil.Example("snippets abi prod -n cp1 --ca-file bmc.crt", "snippets agent -n workers -l role=worker --bmc-url https://redfish.example.com"),
+		ValidArgsFunction: cmdutil.ByPosition(cmdutil.Words(text.Strings(Kinds())...),
+			factory.CompleteNames(cmdutil.ControlPlaneType, cmdutil.ControlPlanes), cobra.NoFileCompletions),
 		Args: func(cmd *cobra.Command, args []string) error {
 			if err := f.parseSelection(cmd, args); err != nil {
 				return err

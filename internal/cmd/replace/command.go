@@ -29,8 +29,9 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Long: "Deletes the disks and the VM of one member of a VirtualizedControlPlane. Its data is lost. The controller creates it again with\n" +
 			"blank disks. The command then boots it from --iso, or lets an installer such as Metal3 provision it, and waits until it is healthy.\n\n" +
 			"The other members must hold quorum, and this one must have been removed from etcd. After an interruption, run the command again.",
-		Example: cmdutil.Example("replace prod-1 -n cp1 --iso http://images.example.com/node.iso --ca-file bmc.crt"),
-		Args:    f.validate,
+		Example:           cmdutil.Example("replace prod-1 -n cp1 --iso ./node.iso"),
+		Args:              f.validate,
+		ValidArgsFunction: cmdutil.OnlyFirst(factory.CompleteNames(cmdutil.VMType, cmdutil.Members)),
 	}
 	flags := cmd.Flags()
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
@@ -38,7 +39,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "confirm that you have removed the member from etcd")
 	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before")
 	f.installer = members.NewInstaller(factory, cmd)
-	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "how long to wait for the new member to be healthy")
+	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "`TIME` to wait for the new member to be healthy")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: cmdutil.Always, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		return f.run(ctx, cmd, c, args[0])
 	}})

@@ -1,0 +1,99 @@
+package bmcaccess
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+)
+
+// ErrNotExposed means that the server does not show a VM to the login.
+var ErrNotExposed = errors.New("the server does not expose it")
+
+// Access is the way to one VM's BMC.
+type Access struct {
+	// Address works with [Access.NewClient]. Published is the BMC address for other clients.
+	Address   bmc.Address
+	Published string
+	Login     Login
+
+	transport bmc.Transport
+	target    Target
+	// server is nil if the installation is unknown.
+	server *server
+}
+
+// NewClient returns a client with connections of its own.
+func (a *Access) NewClient() *bmc.Client {
+	return bmc.NewClient(a.Address.Service, a.Login.Authorization, a.transport)
+}
+
+// ReadSystem decodes the VM's ComputerSystem. If the VM is not exposed, the error says how to change that.
+func (a *Access) ReadSystem(ctx context.Context, c *bmc.Client, into any) error {
+	var body json.RawMessage
+	if err := c.Get(ctx, a.Address.Path(), &body); err != nil {
+		return a.explain(err)
+	}
+	var system struct {
+		Oem struct{ KubeVirt client.ObjectKey }
+	}
+	if err := cmp.Or(json.Unmarshal(body, &system), json.Unmarshal(body, into)); err != nil {
+		return fmt.Errorf("invalid Redfish response: %w", err)
+	}
+	// The server also takes a bare name for an ID, and another VM may have the name NAMESPACE.NAME.
+	if vm := system.Oem.KubeVirt; vm.Name != "" && vm != client.ObjectKeyFromObject(a.target.VM) {
+		return a.notExposed()
+	}
+	return nil
+}
+
+func (a *Access) explain(err error) error {
+	refusal, ok := errors.AsType[*bmc.StatusError](err)
+	switch {
+	case !ok:
+		return err
+	case refusal.Status == http.StatusNotFound && refusal.MessageKey != "":
+		return a.notExposed()
+	case refusal.Status == http.StatusUnauthorized && a.Login.origin == own && a.target.Plane == nil:
+		return fmt.Errorf("%w (a VM's own Secret works only if the server may read it and exposes the VM; %s)", err, a.exposureHint())
+	default:
+		return err
+	}
+}
+
+func (a *Access) notExposed() error { return fmt.Errorf("%w; %s", ErrNotExposed, a.exposureHint()) }
+
+// exposureHint assumes the chart's label if the configuration is unknown.
+func (a *Access) exposureHint() string {
+	vm := a.target.VM
+	if a.target.Plane != nil {
+		return "the login must have access to it, and its control plane needs the condition " + v1alpha1.Provisioned
+	}
+	label := fmt.Sprintf("run: kubectl label vm %s -n %s ", vm.Name, vm.Namespace)
+	hint := fmt.Sprintf("list %s in the chart's value namespaces, and %sredfish-enabled=true", vm.Namespace, label)
+	if a.server == nil || a.server.config == nil {
+		return "check that the login has access to it, " + hint
+	}
+	for _, chassis := range slices.Backward(a.server.config.AuthChassis()) { // the first one has the last word
+		switch {
+		case chassis.Namespace != vm.Namespace:
+		case chassis.Selects(vm.Namespace, vm.Name, vm.Labels):
+			return fmt.Sprintf("chassis %s selects it, so check that the login has access to it, and run: kubevirt-redfish doctor", chassis.Name)
+		case chassis.Selects(vm.Namespace, vm.Name, chassis.Labels):
+			hint = label + strings.ReplaceAll(labels.Set(chassis.Labels).String(), ",", " ")
+		default:
+			hint = fmt.Sprintf("add it to the vm_selector of chassis %s in the server's configuration", chassis.Name)
+		}
+	}
+	return hint
+}

@@ -1,0 +1,91 @@
+package bmcaccess
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeconfig"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/portforward"
+)
+
+// Options holds what the user has given. Everything else is found.
+type Options struct {
+	// Service is the server's URL.
+	Service bmc.Service
+	// Namespace is that of the installation.
+	Namespace string
+	// Transport must have TLS settings. Their RootCAs or InsecureSkipVerify replace the installation's certificate.
+	Transport bmc.Transport
+	Login     Login
+	// PreferSharedLogin reads a VM's own Secret only if there is no login for all VMs.
+	PreferSharedLogin bool
+	// Report gets a line for each combination of server and login, and for what was passed over.
+	Report func(line string)
+}
+
+// Finder remembers what it has read. It is not safe for concurrent use.
+type Finder struct {
+	Options
+	reader  client.Reader
+	cluster kubeconfig.Cluster
+	// forward is replaced in tests.
+	forward func(config *rest.Config, namespace, service string, port int32) dialFunc
+
+	// server and serverErr are both nil until the installation is needed. The same goes for the shared login.
+	server    *server
+	serverErr error
+	shared    *Login
+	sharedErr error
+	routes    map[routeKey]route
+	reported  map[string]bool
+}
+
+type dialFunc = func(ctx context.Context, network, address string) (net.Conn, error)
+
+// NewFinder makes no request.
+func NewFinder(c client.Reader, cluster kubeconfig.Cluster, o Options) *Finder {
+	return &Finder{
+		Options: o, reader: c, cluster: cluster, forward: portforward.Dialer,
+		routes: map[routeKey]route{}, reported: map[string]bool{},
+	}
+}
+
+// Find returns the way to a VM's BMC. It sends no credentials, so it does not tell whether the VM is exposed.
+func (f *Finder) Find(ctx context.Context, t Target) (*Access, error) {
+	login, err := f.findLogin(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	key := routeKey{borrowed: login.origin == borrowed}
+	published := t.Status().BMCAddress
+	if published != "" && login.origin == own {
+		address, err := bmc.ParseAddress(published)
+		if err != nil {
+			return nil, fmt.Errorf("bmcAddress: %w", err)
+		}
+		key.member = address.Service
+	}
+	r, err := f.findRoute(ctx, key)
+	if err != nil {
+		return nil, err
+	}
+	f.report(fmt.Sprintf("using server %s with %s", r, login.Description))
+	return &Access{
+		Address:   bmc.AddressOf(r.service, t.VM.Namespace, t.VM.Name),
+		Published: cmp.Or(published, bmc.AddressOf(cmp.Or(r.published, r.service), t.VM.Namespace, t.VM.Name).String()),
+		Login:     login, transport: r.transport, target: t, server: f.server,
+	}, nil
+}
+
+func (f *Finder) report(line string) {
+	if !f.reported[line] {
+		f.reported[line] = true
+		f.Report(line)
+	}
+}

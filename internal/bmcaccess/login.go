@@ -1,0 +1,174 @@
+package bmcaccess
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// The chart's administrator. The path is the same for a generated password and for admin.existingSecret.
+const (
+	adminName = "admin"
+	adminFile = "/app/admin/password"
+)
+
+// ErrNoLogin means that the caller may read no credentials for a VM.
+var ErrNoLogin = errors.New("found no login")
+
+// Login is the value of the header Authorization, and a description without the secret.
+type Login struct {
+	Authorization, Description string
+
+	origin origin
+}
+
+// IsSharedAndRejected reports whether a request has failed for a reason that applies to every VM with this login.
+func (l Login) IsSharedAndRejected(err error) bool {
+	return bmc.HasStatus(err, http.StatusUnauthorized) && l.origin != own
+}
+
+// origin decides where a login may be sent.
+type origin int
+
+const (
+	// given is from the command line.
+	given origin = iota
+	// own is from the VM's Secret.
+	own
+	// borrowed is the admin's password or the kubeconfig's token: powerful, and not named by the user.
+	borrowed
+)
+
+// findLogin prefers the VM's own, which can do the least.
+func (f *Finder) findLogin(ctx context.Context, t Target) (Login, error) {
+	if f.Login.Authorization != "" {
+		return f.Login, nil
+	}
+	if f.PreferSharedLogin {
+		if login, err := f.sharedLogin(ctx); err == nil {
+			return *login, nil
+		}
+	}
+	login, ownErr := f.ownLogin(ctx, t)
+	if ownErr == nil {
+		return login, nil
+	}
+	shared, err := f.sharedLogin(ctx)
+	if err != nil {
+		return Login{}, fmt.Errorf("%w: %w, and %w; use --username or --token-file, or a Secret as in docs/vm-credentials.md", ErrNoLogin, ownErr, err)
+	}
+	return *shared, nil
+}
+
+func (f *Finder) ownLogin(ctx context.Context, t Target) (Login, error) {
+	name, rule := t.Status().BMCSecretName, bmc.MemberLogin
+	if name == "" {
+		name, rule = t.VM.Annotations[markers.Credentials], bmc.VMLogin
+	}
+	if name == "" {
+		return Login{}, errors.New("the VM has no BMC Secret")
+	}
+	var secret corev1.Secret
+	if err := f.reader.Get(ctx, client.ObjectKey{Namespace: t.VM.Namespace, Name: name}, &secret); err != nil {
+		return Login{}, err
+	}
+	login, err := rule(&secret)
+	if err != nil {
+		return Login{}, fmt.Errorf("the Secret %s %w", name, err)
+	}
+	if warning := auth.PasswordWarning(login.Password); warning != "" {
+		f.report("warning: the password of " + t.VM.Name + " in Secret " + name + " " + warning)
+	}
+	return Login{Authorization: login.Authorization(), Description: "each VM's own BMC Secret", origin: own}, nil
+}
+
+func (f *Finder) sharedLogin(ctx context.Context) (*Login, error) {
+	if f.shared == nil && f.sharedErr == nil {
+		f.shared, f.sharedErr = f.readSharedLogin(ctx)
+	}
+	return f.shared, f.sharedErr
+}
+
+func (f *Finder) readSharedLogin(ctx context.Context) (*Login, error) {
+	s, err := f.findServer(ctx)
+	if err != nil {
+		return nil, err
+	}
+	login, err := s.readAdmin(ctx)
+	if err == nil || !s.acceptsAPITokens() {
+		return login, err
+	}
+	if header := bearerOf(ctx, f.cluster.Config); header != "" {
+		return &Login{Authorization: header, Description: "your Kubernetes token", origin: borrowed}, nil
+	}
+	return nil, err
+}
+
+func (s *server) readAdmin(ctx context.Context) (*Login, error) {
+	file, err := s.ReadFile(ctx, adminFile)
+	if errors.Is(err, install.ErrNotMounted) {
+		return nil, errors.New("the installation has no admin Secret")
+	}
+	if err != nil {
+		return nil, err
+	}
+	password, err := inputfile.Secret(bytes.NewReader(file.Content))
+	if err != nil || password == "" {
+		return nil, fmt.Errorf("%s has no password (has the server started?)", file.Store)
+	}
+	return &Login{
+		Authorization: bmc.Login{Username: adminName, Password: password}.Authorization(),
+		Description:   fmt.Sprintf("the user %s from %s", adminName, file.Store),
+		origin:        borrowed,
+	}, nil
+}
+
+// acceptsAPITokens is false with audiences, whose purpose is to keep tokens for the API server away from the BMC.
+func (s *server) acceptsAPITokens() bool {
+	if s.config == nil {
+		return false
+	}
+	tokens := s.config.Authentication.Kubernetes
+	return tokens.Enabled && len(tokens.Audiences) == 0
+}
+
+// bearerOf returns the header that client-go would send, be it from a file or a plugin, or "" if that is no token. With
+// impersonation the token is somebody else's.
+func bearerOf(ctx context.Context, cluster *rest.Config) string {
+	if cluster.Impersonate.UserName != "" {
+		return ""
+	}
+	var recorder authorizationRecorder
+	wrapped, err := rest.HTTPWrappersForConfig(cluster, &recorder)
+	if err != nil {
+		return ""
+	}
+	request := &http.Request{URL: &url.URL{}, Header: http.Header{}}
+	_, _ = wrapped.RoundTrip(request.WithContext(ctx)) //nolint:bodyclose // the recorder always fails
+	if !strings.HasPrefix(recorder.header, "Bearer ") {
+		return ""
+	}
+	return recorder.header
+}
+
+// authorizationRecorder sends nothing.
+type authorizationRecorder struct{ header string }
+
+func (r *authorizationRecorder) RoundTrip(request *http.Request) (*http.Response, error) {
+	r.header = request.Header.Get("Authorization")
+	return nil, errors.ErrUnsupported
+}

@@ -1,0 +1,212 @@
+package bmcaccess
+
+import (
+	"context"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+)
+
+const (
+	// probeTimeout is how long an address behind a firewall delays the next one.
+	probeTimeout = 5 * time.Second
+	// forwardTimeout allows for the requests to the API server and the kubelet.
+	forwardTimeout = 30 * time.Second
+)
+
+// route is one way to the server.
+type route struct {
+	service   bmc.Service
+	transport bmc.Transport
+	forwarded bool
+	// published is the URL for other clients, if that may differ.
+	published bmc.Service
+}
+
+func (r route) String() string {
+	if r.forwarded {
+		return string(r.service) + " (port-forward)"
+	}
+	return string(r.service)
+}
+
+// routeKey holds all that makes the routes of two VMs differ.
+type routeKey struct {
+	// member is the URL in the control plane's status. It is set only for a member's own login.
+	member   bmc.Service
+	borrowed bool
+}
+
+func (f *Finder) findRoute(ctx context.Context, key routeKey) (route, error) {
+	if r, found := f.routes[key]; found {
+		return r, nil
+	}
+	r, err := f.chooseRoute(ctx, key)
+	if err == nil {
+		f.routes[key] = r
+	}
+	return r, err
+}
+
+func (f *Finder) chooseRoute(ctx context.Context, key routeKey) (route, error) {
+	if f.Service != "" && !key.borrowed && f.hasTrustFlag() { // nothing is left to find
+		return f.direct(f.Service), nil
+	}
+	_, err := f.findServer(ctx)
+	switch {
+	case f.Service != "" && key.borrowed:
+		return f.provenRoute(ctx)
+	case f.Service != "":
+		return f.direct(f.Service), nil
+	case key.member != "":
+		return f.memberRoute(ctx, key.member), nil
+	case err != nil:
+		return route{}, fmt.Errorf("found no server: %w; or give its URL with --bmc-url", err)
+	}
+	r, err := firstToAnswer(ctx, f.serverRoutes())
+	if err != nil {
+		return route{}, fmt.Errorf("cannot reach the server (see `kubevirt-redfish doctor`, or --bmc-url): %w", err)
+	}
+	return r, nil
+}
+
+// provenRoute keeps a borrowed login from a URL that is mistyped, or is that of another cluster's server.
+func (f *Finder) provenRoute(ctx context.Context) (route, error) {
+	for _, r := range f.serverRoutes() {
+		if r.service == f.Service && !r.forwarded {
+			return r, nil
+		}
+	}
+	if f.Service.UsesTLS() && f.server.certificate != nil {
+		if r := f.pinned(f.Service); !bmc.IsUntrusted(r.probe(ctx)) {
+			return r, nil
+		}
+	}
+	return route{}, fmt.Errorf("%s does not have the certificate of the server in namespace %s, so it needs --username or --token-file", f.Service, f.server.Namespace)
+}
+
+// memberRoute falls back on the control plane's address, which needs no permission outside the member's namespace.
+func (f *Finder) memberRoute(ctx context.Context, service bmc.Service) route {
+	named := f.direct(service)
+	unlikely := bmc.IsInCluster(service.Hostname()) && !f.cluster.InPod
+	if f.server == nil {
+		if unlikely {
+			f.report("cannot forward a port: " + f.serverErr.Error())
+		}
+		return named
+	}
+	if !unlikely && named.probe(ctx) == nil {
+		return named
+	}
+	r, err := firstToAnswer(ctx, f.serverRoutes())
+	if err != nil {
+		f.report("cannot use " + err.Error())
+		return named
+	}
+	return r
+}
+
+// serverRoutes returns the installation's, best first. Only the forward, which the API server encrypts, may lack TLS.
+func (f *Finder) serverRoutes() (routes []route) {
+	s := f.server
+	if f.cluster.InPod {
+		routes = append(routes, f.toPod(s.internalURL()))
+	}
+	for _, e := range s.externalEntries() {
+		if e.ShowsServerCertificate() {
+			routes = append(routes, f.toPod(s.urlOf(e)))
+		} else {
+			routes = append(routes, f.direct(s.urlOf(e)))
+		}
+	}
+	routes = slices.DeleteFunc(routes, func(r route) bool { return !r.service.UsesTLS() })
+
+	forward := f.toPod(s.internalURL())
+	forward.forwarded = true
+	forward.transport.Proxy = nil
+	forward.transport.Dial = f.forward(f.cluster.Config, s.Namespace, s.service, s.port)
+	forward.transport.TLS.ServerName = s.certifiedName(forward.service.Hostname())
+	routes = append(routes, forward)
+	for i := range routes {
+		routes[i].published = s.publishedURL()
+	}
+	return routes
+}
+
+func (f *Finder) hasTrustFlag() bool {
+	return f.Transport.TLS.RootCAs != nil || f.Transport.TLS.InsecureSkipVerify
+}
+
+// direct trusts what the flags say, or else the system's CAs and the installation's certificate.
+func (f *Finder) direct(service bmc.Service) route {
+	r := f.newRoute(service)
+	if f.hasTrustFlag() || f.server == nil || f.server.certificate == nil {
+		return r
+	}
+	roots, err := x509.SystemCertPool()
+	if err != nil {
+		roots = x509.NewCertPool()
+	}
+	roots.AddCert(f.server.certificate)
+	r.transport.TLS.RootCAs = roots
+	return r
+}
+
+// toPod is for a URL at which the server itself ends TLS.
+func (f *Finder) toPod(service bmc.Service) route {
+	if f.hasTrustFlag() || f.server.certificate == nil {
+		return f.newRoute(service)
+	}
+	return f.pinned(service)
+}
+
+// pinned trusts only the installation's certificate, whichever names it has.
+func (f *Finder) pinned(service bmc.Service) route {
+	r := f.newRoute(service)
+	settings := r.transport.TLS
+	settings.InsecureSkipVerify = false
+	settings.RootCAs = x509.NewCertPool()
+	settings.RootCAs.AddCert(f.server.certificate)
+	settings.ServerName = f.server.certifiedName(service.Hostname())
+	return r
+}
+
+func (f *Finder) newRoute(service bmc.Service) route {
+	r := route{service: service, transport: f.Transport}
+	r.transport.TLS = f.Transport.TLS.Clone()
+	return r
+}
+
+func firstToAnswer(ctx context.Context, routes []route) (route, error) {
+	var failures []error
+	for _, r := range routes {
+		err := r.probe(ctx)
+		if err == nil {
+			return r, nil
+		}
+		failures = append(failures, fmt.Errorf("%s: %w", r, err))
+	}
+	return route{}, errors.Join(failures...)
+}
+
+// probe reads the service root, without credentials.
+func (r route) probe(ctx context.Context) error {
+	timeout := probeTimeout
+	if r.forwarded {
+		timeout = forwardTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	c := bmc.NewClient(r.service, "", r.transport)
+	defer c.CloseIdleConnections()
+	err := c.Get(ctx, bmc.ServiceRoot, &struct{}{})
+	if failure, ok := errors.AsType[*url.Error](err); ok {
+		return failure.Err // the caller names the route
+	}
+	return err
+}

@@ -1,0 +1,149 @@
+package bmcaccess
+
+import (
+	"cmp"
+	"context"
+	"crypto/x509"
+	"encoding/pem"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
+)
+
+// server is what the caller may read of a trusted installation.
+type server struct {
+	*install.Workload
+	exposure install.Exposure
+	// service selects the server's pods, at port.
+	service string
+	port    int32
+	// config and certificate are nil if they cannot be read.
+	config      *config.Config
+	certificate *x509.Certificate
+}
+
+func (f *Finder) findServer(ctx context.Context) (*server, error) {
+	if f.server == nil && f.serverErr == nil {
+		f.server, f.serverErr = f.readServer(ctx)
+	}
+	return f.server, f.serverErr
+}
+
+func (f *Finder) readServer(ctx context.Context) (*server, error) {
+	namespace, err := f.findNamespace(ctx)
+	if err != nil {
+		return nil, err
+	}
+	workload, err := install.ReadWorkload(ctx, f.reader, namespace, install.ServerName)
+	if err != nil {
+		return nil, err
+	}
+	if workload == nil {
+		return nil, fmt.Errorf("there is no Deployment %s/%s (see --server-namespace)", namespace, install.ServerName)
+	}
+	s := &server{Workload: workload}
+	s.exposure, err = workload.ReadExposure(ctx) // a Service is enough
+	if !s.chooseService() {
+		return nil, cmp.Or(err, fmt.Errorf("no Service in namespace %s leads to the server", namespace))
+	}
+	s.config, _ = workload.ReadConfiguration(ctx) // without it, TLS is assumed and tokens are not
+	s.certificate = s.readCertificate(ctx)
+	return s, nil
+}
+
+func (f *Finder) findNamespace(ctx context.Context) (string, error) {
+	if f.Namespace != "" {
+		return f.Namespace, nil
+	}
+	location, err := install.Locate(ctx, f.reader)
+	if err != nil {
+		return "", fmt.Errorf("%w (see --server-namespace)", err)
+	}
+	if !location.Trusted {
+		return "", fmt.Errorf("no ClusterRoleBinding %s that you may read says where the server is (see --server-namespace)", install.IdentityBinding)
+	}
+	return location.Namespace, nil
+}
+
+// chooseService prefers the shipped Service, and skips the port of the metrics.
+func (s *server) chooseService() (found bool) {
+	for _, service := range s.exposure.Services {
+		i := slices.IndexFunc(service.Spec.Ports, func(p corev1.ServicePort) bool { return p.Name != "metrics" })
+		if i >= 0 && (s.service == "" || service.Name == install.ServerName) {
+			s.service = service.Name
+			s.port = service.Spec.Ports[i].Port
+		}
+	}
+	return s.service != ""
+}
+
+// readCertificate drops its errors, because the system's CAs or --ca-file may do. If not, the handshake says so.
+func (s *server) readCertificate(ctx context.Context) *x509.Certificate {
+	var chain []byte
+	if s.config != nil && s.config.Server.TLS.CertFile != "" {
+		file, _ := s.ReadFile(ctx, s.config.Server.TLS.CertFile)
+		chain = file.Content
+	} else {
+		data, _ := s.ReadStore(ctx, install.Secret(install.TLSSecret))
+		chain = data[corev1.TLSCertKey]
+	}
+	for block, more := pem.Decode(chain); block != nil; block, more = pem.Decode(more) {
+		if certificate, err := x509.ParseCertificate(block.Bytes); err == nil {
+			return certificate
+		}
+	}
+	return nil
+}
+
+func (s *server) usesTLS() bool { return s.config == nil || s.config.Server.TLS.Enabled }
+
+// internalURL resolves only in a pod.
+func (s *server) internalURL() bmc.Service {
+	entry := install.Entry{Host: s.service + "." + s.Namespace + ".svc", Port: strconv.Itoa(int(s.port)), Termination: install.Direct}
+	return s.urlOf(entry)
+}
+
+func (s *server) urlOf(e install.Entry) bmc.Service { return bmc.Service(e.URL(s.usesTLS())) }
+
+// externalEntries returns those whose host is known. The chart puts that of a NodePort first in server.tls.hosts.
+func (s *server) externalEntries() (entries []install.Entry) {
+	for _, e := range s.exposure.Entries {
+		if e.Host == "" && s.config != nil && len(s.config.Server.TLS.Hosts) > 0 {
+			e.Host = s.config.Server.TLS.Hosts[0]
+		}
+		if e.Host != "" {
+			entries = append(entries, e)
+		}
+	}
+	return entries
+}
+
+// publishedURL is the one to give to other clients.
+func (s *server) publishedURL() bmc.Service {
+	if entries := s.externalEntries(); len(entries) > 0 {
+		return s.urlOf(entries[0])
+	}
+	return s.internalURL()
+}
+
+// certifiedName returns host, or another name if the certificate lacks that, as one from a public CA lacks the Service's.
+func (s *server) certifiedName(host string) string {
+	c := s.certificate
+	switch {
+	case c == nil || c.VerifyHostname(host) == nil:
+		return host
+	case len(c.DNSNames) > 0:
+		return strings.Replace(c.DNSNames[0], "*", install.ServerName, 1)
+	case len(c.IPAddresses) > 0:
+		return c.IPAddresses[0].String()
+	default:
+		return host
+	}
+}

@@ -1,0 +1,114 @@
+package bmcaccess
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// Target is a VM that a command works on.
+type Target struct {
+	VM *kubevirtv1.VirtualMachine
+	// Plane is the control plane that manages the VM, or nil.
+	Plane *v1alpha1.VirtualizedControlPlane
+	// PlaneDenied is true if the VM may have a control plane that the caller cannot read.
+	PlaneDenied bool
+}
+
+// Status returns what the control plane says about the VM. For another VM it has only the name.
+func (t Target) Status() v1alpha1.MemberStatus {
+	if t.Plane != nil {
+		for _, status := range t.Plane.Status.Members {
+			if status.Name == t.VM.Name {
+				return status
+			}
+		}
+	}
+	return v1alpha1.MemberStatus{Name: t.VM.Name}
+}
+
+// Selection selects VMs by their names or by their labels.
+type Selection struct {
+	Names  []string
+	Labels labels.Selector
+}
+
+// IsSet is false for the zero value.
+func (s Selection) IsSet() bool { return len(s.Names) > 0 || s.Labels != nil }
+
+// Require is [Selection.Read] for a command that needs at least one VM.
+func (s Selection) Require(ctx context.Context, c client.Reader, namespace string) ([]Target, error) {
+	targets, err := s.Read(ctx, c, namespace)
+	if err == nil && len(targets) == 0 {
+		return nil, fmt.Errorf("no VM in namespace %s matches %s", namespace, s.Labels)
+	}
+	return targets, err
+}
+
+// Read returns each VM once, sorted. Without names, an empty namespace stands for all, and so do nil labels.
+func (s Selection) Read(ctx context.Context, c client.Reader, namespace string) ([]Target, error) {
+	vms, err := s.readVMs(ctx, c, namespace)
+	if err != nil {
+		return nil, err
+	}
+	targets := make([]Target, len(vms))
+	for i := range vms {
+		targets[i].VM = &vms[i]
+		if err := targets[i].readPlane(ctx, c); err != nil {
+			return nil, fmt.Errorf("failed to read the control plane of VM %s: %w", vms[i].Name, err)
+		}
+	}
+	return targets, nil
+}
+
+func (s Selection) readVMs(ctx context.Context, c client.Reader, namespace string) ([]kubevirtv1.VirtualMachine, error) {
+	if len(s.Names) == 0 {
+		var list kubevirtv1.VirtualMachineList
+		err := c.List(ctx, &list, &client.ListOptions{Namespace: namespace, LabelSelector: s.Labels})
+		slices.SortFunc(list.Items, func(a, b kubevirtv1.VirtualMachine) int {
+			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+		})
+		return list.Items, err
+	}
+	names := slices.Compact(slices.Sorted(slices.Values(s.Names)))
+	vms := make([]kubevirtv1.VirtualMachine, len(names))
+	for i, name := range names {
+		if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &vms[i]); err != nil {
+			return nil, fmt.Errorf("namespace %s: %w", namespace, err)
+		}
+	}
+	return vms, nil
+}
+
+// readPlane goes by the owner or else the label, because a member may have lost either.
+func (t *Target) readPlane(ctx context.Context, c client.Reader) error {
+	name := t.VM.Labels[markers.Cluster]
+	if owner := metav1.GetControllerOf(t.VM); owner != nil && owner.Kind == "VirtualizedControlPlane" {
+		name = owner.Name
+	}
+	if name == "" {
+		return nil
+	}
+	var plane v1alpha1.VirtualizedControlPlane
+	err := c.Get(ctx, client.ObjectKey{Namespace: t.VM.Namespace, Name: name}, &plane)
+	switch {
+	case err == nil:
+		t.Plane = &plane
+	case apierrors.IsForbidden(err):
+		t.PlaneDenied = true
+	case !apierrors.IsNotFound(err) && !meta.IsNoMatchError(err):
+		return err
+	}
+	return nil
+}

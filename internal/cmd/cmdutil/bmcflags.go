@@ -1,0 +1,67 @@
+package cmdutil
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmcaccess"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// BMCFlags overrides what a command would find out about the server through the kubeconfig.
+type BMCFlags struct {
+	// URL is --bmc-url.
+	URL       string
+	Login     LoginFlags
+	tls       TLSFlags
+	namespace namespaceFlag
+
+	// Transport is set by Validate.
+	Transport bmc.Transport
+	service   bmc.Service
+}
+
+// AddTo registers --bmc-url, --server-namespace, and the flags for TLS and the login.
+func (f *BMCFlags) AddTo(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.StringVar(&f.URL, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status or the installation)")
+	flags.Var(&f.namespace, "server-namespace", "`NAMESPACE` in which the server is installed (default: from its ClusterRoleBinding)")
+	f.tls.AddTo(cmd)
+	flags.Lookup("ca-file").Usage = "PEM `FILE` of CAs for the BMC's certificate (default: system CAs and the installation's certificate)"
+	f.Login.addTo(cmd)
+}
+
+// IsSet reports whether one of the flags was given.
+func (f *BMCFlags) IsSet() bool {
+	return f.URL != "" || f.namespace != "" || f.tls.IsSet() || f.Login.IsSet()
+}
+
+// Validate also reads the files that the flags name.
+func (f *BMCFlags) Validate(factory Factory, cmd *cobra.Command) (err error) {
+	if f.URL != "" {
+		if f.service, err = bmc.ParseService(f.URL); err != nil {
+			return fmt.Errorf("--bmc-url %w", err)
+		}
+	}
+	config, err := f.tls.Config()
+	if err != nil {
+		return err
+	}
+	f.Transport = factory.BMCTransport(config)
+	return f.Login.load(factory, cmd.InOrStdin())
+}
+
+// NewFinder may ask for a password. The finder names the server and the login on standard error.
+func (f *BMCFlags) NewFinder(ctx context.Context, cmd *cobra.Command, c *Connection) (*bmcaccess.Finder, error) {
+	login, err := f.Login.Complete(ctx, cmd)
+	if err != nil {
+		return nil, err
+	}
+	return bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{
+		Service: f.service, Namespace: string(f.namespace), Transport: f.Transport, Login: login,
+		Report: func(line string) { cmd.PrintErrf("%s: %s\n", Program, text.Printable(line)) },
+	}), nil
+}

@@ -1,0 +1,78 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmcaccess"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+type listFlags struct {
+	bmc    cmdutil.BMCFlags
+	vms    bmcaccess.Selection
+	output cmdutil.Format
+	scope  func(*cmdutil.Connection) string
+}
+
+// NewCommand returns the command list.
+func NewCommand(factory cmdutil.Factory) *cobra.Command {
+	var f listFlags
+	cmd := &cobra.Command{
+		Use:     "list",
+		Short:   "List the exposed VMs with power, media and BMC address",
+		Long:    "Lists the VMs that the Redfish server exposes, as it reports them. Finds the server and a login through the kubeconfig. Read-only.",
+		Example: cmdutil.Example("list", "list -n cp1 -l role=worker -o wide"),
+		Args: func(cmd *cobra.Command, args []string) (err error) {
+			if err := cmdutil.NoArguments(cmd, args); err != nil {
+				return err
+			}
+			if f.vms, err = cmdutil.ParseVMs(cmd, nil); err != nil {
+				return err
+			}
+			return f.bmc.Validate(factory, cmd)
+		},
+	}
+	f.scope = cmdutil.AddScopeFlags(cmd)
+	cmdutil.AddSelectorFlag(cmd)
+	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
+	f.bmc.AddTo(cmd)
+	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: f.scope, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+		return cmdutil.ExplainTLSError(f.run(ctx, cmd, c))
+	}})
+}
+
+func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
+	namespace := f.scope(c)
+	targets, err := f.vms.Read(ctx, c.Client, namespace)
+	if apierrors.IsForbidden(err) && namespace == "" {
+		return fmt.Errorf("%w (see --namespace)", err)
+	}
+	if err != nil {
+		return err
+	}
+	finder, err := f.bmc.NewFinder(ctx, cmd, c)
+	if err != nil {
+		return err
+	}
+	finder.PreferSharedLogin = true // each other login costs a Secret, a password hash and a connection
+	queries, err := ask(ctx, finder, targets)
+	if err != nil {
+		return err
+	}
+	r, failure := newReport(queries)
+	if len(r.VMs) == 0 && failure != nil {
+		return failure
+	}
+	if note := describeOmitted(queries, r); note != "" {
+		cmd.PrintErrf("%s: %s\n", cmdutil.Program, text.Printable(note))
+	}
+	err = f.output.Write(cmd.OutOrStdout(), r, func(w io.Writer) error { return r.writeText(w, f.output, namespace == "") })
+	return cmp.Or(err, failure)
+}

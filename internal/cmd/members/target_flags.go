@@ -1,0 +1,113 @@
+package members
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmcaccess"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+)
+
+// selectionHelp ends the description of each command with [targetFlags].
+const selectionHelp = "NAME stands for the members of a VirtualizedControlPlane; vm/NAME and --selector take any exposed VM.\n" +
+	"The server, its certificate and a login are found through the kubeconfig, unless flags give them."
+
+// targetFlags holds the flags of the commands that send Redfish requests to VMs.
+type targetFlags struct {
+	factory cmdutil.Factory
+	bmc     cmdutil.BMCFlags
+	timeout time.Duration
+	// Either plane is set, perhaps with members, or vms is.
+	plane   string
+	members []string
+	vms     bmcaccess.Selection
+}
+
+func (f *targetFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
+	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the control plane or the VMs (default: from the kubeconfig context)")
+	addMemberFlag(cmd, &f.members)
+	cmdutil.AddSelectorFlag(cmd)
+	f.bmc.AddTo(cmd)
+	cmd.Flags().DurationVar(&f.timeout, "timeout", timeout, "`TIME` to wait for all VMs")
+	cmd.ValidArgsFunction = f.factory.Complete(cmdutil.ControlPlanes, cmdutil.VMs.WithPrefix("vm/"))
+}
+
+func (f *targetFlags) validate(cmd *cobra.Command, args []string) error {
+	if err := f.parseArguments(cmd, args); err != nil {
+		return err
+	}
+	return f.validateFlags(cmd)
+}
+
+func (f *targetFlags) parseArguments(cmd *cobra.Command, args []string) (err error) {
+	if f.vms, err = cmdutil.ParseVMs(cmd, args); err != nil || f.vms.IsSet() {
+		return err
+	}
+	if len(args) != 1 || args[0] == "" {
+		return errors.New(cmd.Name() + " requires the name of one control plane, vm/NAME or --selector")
+	}
+	if f.plane, err = cmdutil.ControlPlaneType.Name(args[0]); err != nil {
+		return fmt.Errorf("%w, or vm/NAME", err)
+	}
+	return nil
+}
+
+func (f *targetFlags) validateFlags(cmd *cobra.Command) error {
+	switch {
+	case f.timeout <= 0:
+		return errors.New("--timeout must be positive")
+	case f.vms.IsSet() && cmd.Flags().Changed("member"):
+		return errors.New("--member applies only to a control plane")
+	}
+	return cmp.Or(validateMemberFlag(cmd, f.members), f.bmc.Validate(f.factory, cmd))
+}
+
+// withTargets is [cmdutil.Factory.WithCluster] for a command that works on the selected VMs.
+func (f *targetFlags) withTargets(cmd *cobra.Command, changes func() bool, run func(context.Context, *cmdutil.Connection, targets) error) *cobra.Command {
+	return f.factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+		return cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) error {
+			vms, err := f.read(ctx, cmd, c)
+			if err != nil {
+				return err
+			}
+			return run(ctx, c, vms)
+		})
+	}})
+}
+
+func (f *targetFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (targets, error) {
+	selected, err := f.selectVMs(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	finder, err := f.bmc.NewFinder(ctx, cmd, c)
+	if err != nil {
+		return nil, err
+	}
+	vms, err := readTargets(ctx, c.Client, finder, selected)
+	for _, t := range vms {
+		t.byPlane = f.plane != ""
+	}
+	return vms, err
+}
+
+func (f *targetFlags) selectVMs(ctx context.Context, c *cmdutil.Connection) ([]bmcaccess.Target, error) {
+	if f.vms.IsSet() {
+		return f.vms.Require(ctx, c.Client, c.Namespace)
+	}
+	selected, err := selectMembers(ctx, c.Client, Selection{Namespace: c.Namespace, Name: f.plane, Members: f.members})
+	isAbsent := apierrors.IsNotFound(err) || meta.IsNoMatchError(err)
+	if isAbsent && c.Client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: f.plane}, &kubevirtv1.VirtualMachine{}) == nil {
+		return nil, fmt.Errorf("%w; for the VM of that name, write vm/%s", err, f.plane)
+	}
+	return selected, err
+}
