@@ -328,3 +328,31 @@ func TestWarnsIfItMayNotListStorageClasses(t *testing.T) {
 		require.Contains(t, c.out.String(), "storage classes of the new disks were not checked")
 	})
 }
+
+// setBootAction stands in for the server, whose action outlasts a command that was killed.
+func (c *cluster) setBootAction(state string, strategy kubevirtv1.VirtualMachineRunStrategy) {
+	vm := c.vm()
+	metav1.SetMetaDataAnnotation(&vm.ObjectMeta, bootActionAnnotation, `{"v": 1, "state": "`+state+`"}`)
+	vm.Spec.RunStrategy = &strategy
+	require.NoError(c.t, c.Update(c.t.Context(), vm))
+}
+
+func TestTheBootOfAnEarlierRunIsNeitherStoppedNorTakenForDone(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.Boot = func(context.Context, string) error { return errKilled }
+		require.ErrorIs(t, c.run(o), errKilled)
+		c.setBootAction("importing", kubevirtv1.RunStrategyHalted)
+
+		o.Boot = func(context.Context, string) error {
+			c.setBootAction("starting", kubevirtv1.RunStrategyAlways)
+			return errors.New("power state is PoweringOn")
+		}
+		require.ErrorContains(t, c.run(o), "--timeout exceeded")
+		require.False(t, isHalted(c.vm()))
+
+		c.setBootAction("failed", kubevirtv1.RunStrategyHalted)
+		require.NoError(t, c.run(c.options()))
+		c.requireReplacedOnce()
+	})
+}

@@ -111,6 +111,9 @@ func (r *replacement) install(ctx context.Context, s *state) error {
 	wantsBoot := r.Boot != nil && !m.Installed && stage != member.StageBooted
 	mayStop := isHalted(m.VM) || stage == member.StageDeleting && s.Plane.Spec.Start // spec.start has powered it on with blank disks
 	switch {
+	case wantsBoot && isBooting(m.VM) && !isStopped(m):
+		r.report("waiting for the boot that an earlier run has requested; to cancel it, power the VM off")
+		return nil
 	case wantsBoot && mayStop && !isStopped(m):
 		r.report("stopping the new VM to boot it from the image")
 		return r.halt(ctx, m.VM)
@@ -118,7 +121,7 @@ func (r *replacement) install(ctx context.Context, s *state) error {
 		r.report("has a new VM and blank disks")
 		return r.advance(ctx, s, member.StageCreated)
 	case wantsBoot && isStopped(m):
-		return r.boot(ctx)
+		return r.boot(ctx, isBooting(m.VM))
 	case wantsBoot:
 		r.report("is running, so the image will not be booted again")
 		return r.advance(ctx, s, member.StageBooted)
@@ -137,7 +140,7 @@ func (r *replacement) reportWait(s *state) {
 }
 
 // boot stops the VM after a failure, so that the next run boots it again.
-func (r *replacement) boot(ctx context.Context) error {
+func (r *replacement) boot(ctx context.Context, wasBooting bool) error {
 	failure := r.Boot(ctx, r.plane)
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -146,6 +149,8 @@ func (r *replacement) boot(ctx context.Context) error {
 		s, err := r.read(ctx)
 		switch {
 		case err != nil:
+		case failure != nil && wasBooting && !isStopped(s.member): // the earlier request has started the VM meanwhile
+			return nil
 		case failure != nil:
 			err = r.halt(ctx, s.member.VM)
 		case s.stored != nil:
