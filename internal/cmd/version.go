@@ -2,6 +2,7 @@ package cmd
 
 import (
 	"fmt"
+	"io"
 	"runtime"
 	"runtime/debug"
 
@@ -38,14 +39,29 @@ func (b Build) String() string {
 	return fmt.Sprintf("%s (revision %s, %s %s/%s)", b.Version, b.Revision, b.Go, runtime.GOOS, runtime.GOARCH)
 }
 
+// versionOutput is what scripts read, so fields may only be added.
+type versionOutput struct {
+	Version  string `json:"version"`
+	Revision string `json:"revision"`
+	Go       string `json:"go"`
+	Platform string `json:"platform"`
+}
+
 func newVersion() *cobra.Command {
-	return &cobra.Command{
+	var format cmdutil.Format
+	cmd := &cobra.Command{
 		Use:   "version",
 		Short: "Print the version",
 		Args:  cmdutil.NoArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			_, err := fmt.Fprintln(cmd.OutOrStdout(), cmdutil.Program, CurrentBuild())
-			return err
+			b := CurrentBuild()
+			output := versionOutput{Version: b.Version, Revision: b.Revision, Go: b.Go, Platform: runtime.GOOS + "/" + runtime.GOARCH}
+			return format.Write(cmd.OutOrStdout(), output, func(w io.Writer) error {
+				_, err := fmt.Fprintln(w, cmdutil.Program, b)
+				return err
+			})
 		},
 	}
+	cmdutil.AddOutputFlag(cmd, &format)
+	return cmd
 }

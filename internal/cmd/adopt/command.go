@@ -36,7 +36,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the VMs (default: from the kubeconfig context)")
 	flags.StringVarP(&f.selector, "selector", "l", "", "label `SELECTOR` of the VMs, instead of names")
 	cmdutil.AddDryRunFlag(cmd, &f.dryRun, "only check the VMs and print the manifest")
-	flags.DurationVar(&f.timeout, "timeout", 2*time.Minute, "how long to wait for the controller")
+	flags.DurationVar(&f.timeout, "timeout", 2*time.Minute, "`TIME` to wait for the controller")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: func() bool { return !f.dryRun }, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		f.Plane.Namespace, f.Out, f.Warn = c.Namespace, cmd.OutOrStdout(), func(text string) { cmdutil.Warn(cmd, text) }
 		return cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) error {
@@ -46,6 +46,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 			return Run(ctx, c.Client, f.Options)
 		})
 	}})
+	cmd.ValidArgsFunction = cmdutil.ByPosition(cobra.NoFileCompletions, factory.CompleteNames(cmdutil.VMType, cmdutil.VMs))
 	return cmdutil.VMType.AcceptFrom(1, cmd)
 }
 

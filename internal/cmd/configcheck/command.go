@@ -26,7 +26,8 @@ func NewCommand() *cobra.Command {
 		Short: "Validate a configuration file",
 		Long: "Reports every error in a configuration file, including unknown keys. Warnings and hints do not change the exit " +
 			"code. Environment variables and flags are ignored. The FILE - is standard input.",
-		Example: cmdutil.Example("config check config.yaml", "config check - < config.yaml"),
+		Example:           cmdutil.Example("config check config.yaml", "config check - < config.yaml"),
+		ValidArgsFunction: cmdutil.OnlyFirst(cmdutil.Files),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return cmdutil.UsageError(errors.New("config check requires one FILE"))

@@ -39,7 +39,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Short:   "Run the control plane and maintenance controllers and the eviction webhook",
 		Example: cmdutil.Example("controller --context hosting --bmc-url https://redfish.example.com"),
 		Args:    cmdutil.NoArguments,
-		RunE: func(cmd *cobra.Command, _ []string) error {
+		PreRunE: func(*cobra.Command, []string) error {
 			if o.BMCURL != "" {
 				service, err := bmc.ParseService(o.BMCURL)
 				if err != nil {
@@ -58,8 +58,9 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 			if err := o.parseTLS(); err != nil {
 				return cmdutil.UsageError(err)
 			}
-			return o.run(cmd, factory)
+			return nil
 		},
+		RunE: func(cmd *cobra.Command, _ []string) error { return o.run(cmd, factory) },
 	}
 	flags := cmd.Flags()
 	cmdutil.AddKubeconfigFlags(cmd, &o.cluster)

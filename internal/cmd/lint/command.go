@@ -46,6 +46,8 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.StringVar(&f.bootMode, "boot-mode", "", "boot `MODE` configured in the installer: UEFI, UEFISecureBoot or legacy (default: from each VM)")
 	flags.StringSliceVar(&f.accepted, "accept", nil, "`RULES` to ignore, such as pinned-disk")
 	flags.BoolVar(&f.strict, "strict", false, "also exit with 3 for warnings")
+	cmdutil.CompleteValues(cmd, "boot-mode", text.Strings(vmpolicy.Firmwares())...)
+	cmdutil.CompleteValues(cmd, "accept", text.Strings(vmpolicy.Rules())...)
 	cmdutil.AddOutputFlag(cmd, &f.output)
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: scope, Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
 		report, err := Run(ctx, connection.Config, scope(connection), f.audit)

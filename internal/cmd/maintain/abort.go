@@ -39,6 +39,7 @@ func NewAbortCommand(factory cmdutil.Factory) *cobra.Command {
 	withRunner(factory, cmd, cmdutil.Always, func(ctx context.Context, c runner, args []string) error {
 		return c.Abort(ctx, strings.Join(args, ""))
 	})
+	cmd.ValidArgsFunction = cmdutil.OnlyFirst(factory.CompleteNames(cmdutil.MaintenanceType, cmdutil.Maintenances))
 	return cmdutil.MaintenanceType.Accept(cmd)
 }
 

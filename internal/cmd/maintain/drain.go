@@ -36,8 +36,9 @@ func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&check, "check", false, "only check (required)")
-	cmdutil.AddOutputFlag(cmd, &format)
+	cmdutil.AddOutputFlag(cmd, &format, cmdutil.Wide)
 	withRunner(factory, cmd, nil, func(ctx context.Context, c runner, args []string) error {
+		c.wide = format == cmdutil.Wide
 		d, err := c.Check(ctx, args)
 		if err == nil {
 			err = format.Write(c.Out, d, func(io.Writer) error { c.PrintCheck(d); return nil })
@@ -47,6 +48,7 @@ func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 		}
 		return err
 	})
+	cmd.ValidArgsFunction = factory.CompleteNames(cmdutil.NodeType, cmdutil.Nodes)
 	return cmdutil.NodeType.Accept(cmd)
 }
 
@@ -70,7 +72,7 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 		blockers = trial.blockers
 	}
 	return &DrainCheck{
-		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(blockers), ControlPlanes: describePlanes(affected, guardReachable),
+		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(blockers), ControlPlanes: c.describePlanes(affected, guardReachable),
 		Warnings: known(append(cluster.Warnings(nodes), trial.warnings()...)),
 	}, nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 	"time"
 
@@ -45,26 +46,31 @@ func NewMaintainCommand(factory cmdutil.Factory) *cobra.Command {
 		}
 		o.object.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("HostMaintenance"))
 		o.object.ManagedFields = nil
-		return errors.Join(err, o.format.Write(c.Out, &o.object, nil))
+		writeName := func(w io.Writer) error { return cmdutil.MaintenanceType.WriteNames(w, o.object.Name) }
+		return errors.Join(err, o.format.Write(c.Out, &o.object, writeName))
 	})
+	cmd.ValidArgsFunction = factory.CompleteNames(cmdutil.NodeType, cmdutil.Nodes)
+	factory.CompleteFlag(cmd, "name", cmdutil.Maintenances)
 	return cmdutil.NodeType.Accept(cmd)
 }
 
 func (o *maintainOptions) addFlags(cmd *cobra.Command) {
 	flags, spec := cmd.Flags(), &o.object.Spec
 	flags.StringVarP(&o.selector, "selector", "l", "", "label `SELECTOR` of the nodes, instead of names")
-	flags.StringVar(&o.hold, "hold", "release", "what a drained node waits for: `release` (the command), reboot, or a duration such as 10m")
+	flags.StringVar(&o.hold, "hold", "release", "hold a drained node `UNTIL` release (the command) or reboot, or for a duration such as 10m")
 	flags.BoolVarP(&o.follow, "follow", "f", false, "show progress; exit with 1 unless all nodes succeed")
 	cmdutil.AddDryRunFlag(cmd, &o.dryRun, "only validate, and list the nodes with their members and what blocks them now")
 	flags.StringVar(&o.object.Name, "name", "", "`NAME` of the HostMaintenance (default: generated)")
 	flags.BoolVar(&spec.AllowDowntime, "allow-downtime", false, "allow control planes with a single member, or without quorum, to go down with their node")
 	flags.BoolVar(&spec.Rebalance, "rebalance", false, "at the end, restart members that share a node if another is free")
-	flags.StringVar(&o.onFailure, "on-failure", "stop", "after a node fails: `stop`, or skip to do the remaining nodes")
+	flags.StringVar(&o.onFailure, "on-failure", "stop", "`ACTION` after a node fails: stop, or skip to do the remaining nodes")
 	flags.Var((*stepTimeout)(&spec.Timeouts.Check), "check-timeout", "`TIME` that a node may wait until it is safe to drain; 0 is no limit (default: 2h)")
 	flags.Var((*stepTimeout)(&spec.Timeouts.Drain), "drain-timeout", "`TIME` that a node's drain may take (default: 30m)")
 	flags.Var((*stepTimeout)(&spec.Timeouts.Hold), "hold-timeout", "`TIME` that a node may be held (default: no limit)")
 	flags.Var((*stepTimeout)(&spec.Timeouts.Return), "return-timeout", "`TIME` that a node and its members may take to recover (default: 1h)")
-	cmdutil.AddOutputFlag(cmd, &o.format)
+	cmdutil.AddOutputFlag(cmd, &o.format, cmdutil.Name)
+	cmdutil.CompleteValues(cmd, "hold", "release", "reboot")
+	cmdutil.CompleteValues(cmd, "on-failure", "stop", "skip")
 }
 
 func (o *maintainOptions) selectsNodes() bool {

@@ -47,7 +47,17 @@ func NewOverrideCommand(factory cmdutil.Factory) *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringSliceVar(&o.ControlPlanes, "control-plane", nil, "control planes that may be disrupted, each as `NAMESPACE/NAME`")
 	flags.StringVar(&o.Reason, "reason", "", "`TEXT` for the log and the Events")
-	flags.DurationVar(&duration, "for", time.Hour, "how long the override lasts")
+	flags.DurationVar(&duration, "for", time.Hour, "`TIME` that the override lasts")
 	flags.BoolVar(&remove, "remove", false, "end the node's override")
+	cmd.ValidArgsFunction = cmdutil.OnlyFirst(factory.CompleteNames(cmdutil.NodeType, cmdutil.Nodes))
+	factory.CompleteFlag(cmd, "control-plane", qualifiedControlPlanes)
 	return cmdutil.NodeType.Accept(cmd)
+}
+
+// qualifiedControlPlanes completes NAMESPACE/NAME.
+func qualifiedControlPlanes(ctx context.Context, c *cmdutil.Connection, _ []string) (names []string) {
+	for _, key := range c.ControlPlaneKeys(ctx, "") {
+		names = append(names, key.String())
+	}
+	return names
 }

@@ -28,6 +28,7 @@ func NewReleaseCommand(factory cmdutil.Factory) *cobra.Command {
 	withRunner(factory, cmd, cmdutil.Always, func(ctx context.Context, c runner, args []string) error {
 		return c.Release(ctx, strings.Join(args, ""))
 	})
+	cmd.ValidArgsFunction = cmdutil.OnlyFirst(factory.CompleteNames(cmdutil.NodeType, cmdutil.Nodes))
 	return cmdutil.NodeType.Accept(cmd)
 }
 

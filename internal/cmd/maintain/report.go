@@ -3,6 +3,7 @@ package maintain
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,6 +20,13 @@ type Report struct {
 	Nodes         []Node         `json:"nodes"`
 	Maintenances  []Maintenance  `json:"maintenances"`
 	Warnings      []string       `json:"warnings"`
+}
+
+func (r *Report) names() (names []string) {
+	for _, p := range r.ControlPlanes {
+		names = append(names, p.Name)
+	}
+	return names
 }
 
 // DrainCheck is the output of drain --check, with the same rules as [Report].
@@ -52,6 +60,8 @@ type Member struct {
 	Phase   v1alpha1.MemberPhase `json:"phase"`
 	Since   time.Time            `json:"since,omitzero"`
 	Problem string               `json:"problem,omitempty"`
+	// details are the cells that -o wide adds. They are nil otherwise, so that --watch ignores changes that it would not show.
+	details []string
 }
 
 // Node is a node of the hosting cluster.
@@ -132,10 +142,14 @@ func (c runner) printMembers(planes []ControlPlane) {
 			if !m.Since.IsZero() {
 				age = duration.HumanDuration(c.Now().Sub(m.Since))
 			}
-			rows = append(rows, []string{p.String(), m.Name, m.Node, string(m.Phase), age, m.Problem})
+			rows = append(rows, slices.Concat([]string{p.String(), m.Name, m.Node, string(m.Phase), age}, m.details, []string{m.Problem}))
 		}
 	}
-	c.printTable("CONTROL PLANE\tMEMBER\tHOST\tPHASE\tFOR\tPROBLEM", rows)
+	header := "CONTROL PLANE\tMEMBER\tHOST\tPHASE\tFOR"
+	if c.wide {
+		header += "\tDATA\tAGENT\tADDRESSES"
+	}
+	c.printTable(header+"\tPROBLEM", rows)
 }
 
 func (c runner) printNodes(nodes []Node) {
@@ -149,7 +163,11 @@ func (c runner) printNodes(nodes []Node) {
 		if !n.SafeToDrain {
 			safe = "no: " + n.Blockers[0]
 		}
-		rows = append(rows, []string{n.Name, yesNo(&n.Ready), cordonedBy, fmt.Sprint(len(n.Members)), safe})
+		members := fmt.Sprint(len(n.Members))
+		if c.wide {
+			members = strings.Join(n.Members, ",")
+		}
+		rows = append(rows, []string{n.Name, yesNo(&n.Ready), cordonedBy, members, safe})
 	}
 	c.printTable("HOST\tREADY\tCORDONED BY\tMEMBERS\tSAFE TO DRAIN", rows)
 }

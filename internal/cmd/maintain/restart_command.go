@@ -35,7 +35,8 @@ func NewRestartCommand(factory cmdutil.Factory) *cobra.Command {
 	flags := cmd.Flags()
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
 	flags.StringSliceVar(&o.Members, "member", nil, "`NAMES` of the member VMs (default: all)")
-	flags.DurationVar(&o.Timeout, "timeout", time.Hour, "how long to wait until the members are healthy again; 0 returns at once")
+	flags.DurationVar(&o.Timeout, "timeout", time.Hour, "`TIME` to wait until the members are healthy again; 0 returns at once")
+	cmd.ValidArgsFunction = cmdutil.OnlyFirst(factory.CompleteNames(cmdutil.ControlPlaneType, cmdutil.ControlPlanes))
 	return cmdutil.ControlPlaneType.Accept(factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: cmdutil.Always, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		o.Plane.Namespace, o.Plane.Name = c.Namespace, args[0]
 		return newRunner(cmd, c).Restart(ctx, o)

@@ -21,6 +21,8 @@ type runner struct {
 	Client client.WithWatch
 	Out    io.Writer
 	Now    func() time.Time
+	// wide adds the columns of -o wide.
+	wide bool
 }
 
 func (c runner) printTable(header string, rows [][]string) {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -75,7 +76,7 @@ func (c runner) clusterStatus(ctx context.Context, scope Scope) (*Report, error)
 	}
 	selected := *cluster
 	selected.Groups = scope.filter(cluster.Groups)
-	r := &Report{ControlPlanes: describePlanes(selected.Groups, c.probeGuard(ctx, &selected)), Nodes: []Node{}, Maintenances: []Maintenance{}}
+	r := &Report{ControlPlanes: c.describePlanes(selected.Groups, c.probeGuard(ctx, &selected)), Nodes: []Node{}, Maintenances: []Maintenance{}}
 	nodes := slices.Sorted(maps.Keys(cluster.Hosts))
 	for _, name := range nodes {
 		if scope == (Scope{}) || slices.ContainsFunc(selected.Groups, func(g *quorum.Group) bool { return len(g.On(name)) > 0 }) {
@@ -102,7 +103,7 @@ func (c runner) namespaceStatus(ctx context.Context, scope Scope) (*Report, erro
 		return nil, err
 	}
 	groups = scope.filter(groups)
-	r := &Report{ControlPlanes: describePlanes(groups, nil), Warnings: []string{namespaceOnlyWarning}}
+	r := &Report{ControlPlanes: c.describePlanes(groups, nil), Warnings: []string{namespaceOnlyWarning}}
 	for i, g := range groups {
 		if p := &r.ControlPlanes[i]; *p.DisruptionAllowed {
 			p.DisruptionAllowed = nil // what is unknown may forbid it
@@ -192,7 +193,7 @@ func (c runner) probeGuard(ctx context.Context, cluster *maintenance.Cluster) *b
 	return new(err == nil)
 }
 
-func describePlanes(groups []*quorum.Group, guardReachable *bool) []ControlPlane {
+func (c runner) describePlanes(groups []*quorum.Group, guardReachable *bool) []ControlPlane {
 	planes := []ControlPlane{}
 	for _, g := range groups {
 		p := ControlPlane{
@@ -203,11 +204,32 @@ func describePlanes(groups []*quorum.Group, guardReachable *bool) []ControlPlane
 			p.Guarded = guardReachable
 		}
 		for _, m := range g.Members {
-			p.Members = append(p.Members, Member{Name: m.Name, Node: m.Host, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.Problem})
+			p.Members = append(p.Members, c.describeMember(m))
 		}
 		planes = append(planes, p)
 	}
 	return planes
+}
+
+func (c runner) describeMember(m *quorum.Member) Member {
+	described := Member{Name: m.Name, Node: m.Host, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.Problem}
+	if c.wide {
+		described.details = []string{string(m.Evidence.Data), yesNo(&m.Agent), strings.Join(addressesOf(m), ",")}
+	}
+	return described
+}
+
+// addressesOf returns the first address of each of the VM's interfaces. Those without a name are internal to the guest.
+func addressesOf(m *quorum.Member) (addresses []string) {
+	if m.Instance == "" {
+		return nil
+	}
+	for _, nic := range m.VMI.Status.Interfaces {
+		if nic.Name != "" && nic.IP != "" {
+			addresses = append(addresses, text.Excerpt(nic.IP))
+		}
+	}
+	return addresses
 }
 
 func describeNode(cluster *maintenance.Cluster, name string, allowDowntime bool) Node {

@@ -23,13 +23,17 @@ func NewStatusCommand(factory cmdutil.Factory) *cobra.Command {
 		Example: cmdutil.Example("status", "status prod -n cp1 --watch", "status -o json"),
 	}
 	namespace := cmdutil.AddScopeFlags(cmd)
-	cmdutil.AddOutputFlag(cmd, &format)
+	cmdutil.AddOutputFlag(cmd, &format, cmdutil.Wide, cmdutil.Name)
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "print the status again whenever it changes")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: namespace, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		scope, out := Scope{Namespace: namespace(c), Name: strings.Join(args, "")}, newRunner(cmd, c)
+		out.wide = format == cmdutil.Wide
 		show := func(r *Report) error {
 			if watch {
 				printSeparator(cmd.OutOrStdout(), format)
+			}
+			if format == cmdutil.Name {
+				return cmdutil.ControlPlaneType.WriteNames(cmd.OutOrStdout(), r.names()...)
 			}
 			return format.Write(cmd.OutOrStdout(), r, func(io.Writer) error { out.PrintReport(r); return nil })
 		}
@@ -42,16 +46,27 @@ func NewStatusCommand(factory cmdutil.Factory) *cobra.Command {
 		}
 		return show(r)
 	}})
+	cmd.ValidArgsFunction = cmdutil.OnlyFirst(factory.CompleteNames(cmdutil.ControlPlaneType, controlPlanesIn(namespace)))
 	return cmdutil.ControlPlaneType.Accept(cmd)
 }
 
 // printSeparator starts one of a series of reports.
 func printSeparator(w io.Writer, format cmdutil.Format) {
 	switch format {
-	case cmdutil.Text:
+	case cmdutil.Text, cmdutil.Wide:
 		_, _ = fmt.Fprintln(w, "---", time.Now().Format(time.TimeOnly))
 	case cmdutil.YAML:
 		_, _ = fmt.Fprintln(w, "---")
-	case cmdutil.JSON: // a stream of values needs none
+	case cmdutil.JSON, cmdutil.Name: // a stream of values needs none
+	}
+}
+
+// controlPlanesIn completes the names that status would show.
+func controlPlanesIn(namespace func(*cmdutil.Connection) string) cmdutil.Source {
+	return func(ctx context.Context, c *cmdutil.Connection, _ []string) (names []string) {
+		for _, key := range c.ControlPlaneKeys(ctx, namespace(c)) {
+			names = append(names, key.Name)
+		}
+		return names
 	}
 }

@@ -59,7 +59,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{
 		Changes:   func() bool { return o.Latency.Image != "" },
-		Namespace: func(*cmdutil.Connection) string { return "" }, // it may be created after the check
+		Namespace: func(*cmdutil.Connection) string { return "" }, // the file may name another, which Admit's dry run covers
 		Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
 			return o.run(ctx, cmd, connection)
 		},

@@ -20,10 +20,13 @@ func NewFsyncProbeCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "fsync-probe", Short: "Measure whether the storage of a directory is fast enough for etcd", Args: cmdutil.NoArguments,
 		Example: cmdutil.Example("fsync-probe --dir /var/lib/etcd"),
-		RunE: func(cmd *cobra.Command, _ []string) error {
+		PreRunE: func(*cobra.Command, []string) error {
 			if o.Size = size.Value(); o.BlockSize < 1 || o.BlockSize > min(o.Size, 1<<20) || o.Duration <= 0 {
 				return cmdutil.UsageError(errors.New("--block-size must be 1 byte to 1 MiB and at most --size; --duration must be positive"))
 			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			latency, err := Fsync(cmd.Context(), o, time.Now)
 			if err != nil {
 				return err

@@ -48,7 +48,7 @@ func newServeCommand(run func(*cobra.Command, serveOptions) error) *cobra.Comman
 		Short:   "Serve virtual machines over Redfish (the default)",
 		Example: cmdutil.Example("serve --simulate", "serve --config config.yaml --context hosting -n kubevirt-redfish"),
 		Args:    rejectArguments,
-		RunE: func(cmd *cobra.Command, _ []string) error {
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			o.Simulate = cmd.Flags().Changed("simulate")
 			if o.Fleet == sampleFleet {
 				o.Fleet = ""
@@ -64,8 +64,9 @@ func newServeCommand(run func(*cobra.Command, serveOptions) error) *cobra.Comman
 					return cmdutil.UsageError(fmt.Errorf("--%s requires --simulate", name))
 				}
 			}
-			return run(cmd, o)
+			return nil
 		},
+		RunE: func(cmd *cobra.Command, _ []string) error { return run(cmd, o) },
 	}
 	flags := cmd.Flags()
 	complete = addSimulatorFlags(flags, &o.simulatorOptions)

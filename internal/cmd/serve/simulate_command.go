@@ -41,7 +41,7 @@ func addSimulatorFlags(flags *pflag.FlagSet, o *simulatorOptions) (complete func
 	var gates map[string]string
 	flags.StringVar(&o.KubeVirt, "kubevirt", "", "KubeVirt `RELEASE` to simulate: 1.9, 1.8 or 1.7 (default: 1.9)")
 	flags.StringVar(&o.CDI, "cdi", "", "CDI `RELEASE` to simulate: 1.66, 1.65 or 1.64 (default: 1.66)")
-	flags.StringToStringVar(&gates, "gates", nil, "simulated KubeVirt feature gates, such as RebootPolicy=false,DeclarativeHotplugVolumes=true")
+	flags.StringToStringVar(&gates, "gates", nil, "simulated KubeVirt feature `GATES`, such as RebootPolicy=false,DeclarativeHotplugVolumes=true")
 	flags.StringArrayVar(&o.Faults, "fault", nil, "`FAULT` to inject into the simulated API; repeatable (see kubevirt-redfish simulate --help)")
 	flags.StringVar(&o.KubeconfigOut, "kubeconfig-out", "", "`FILE` to write a kubeconfig of the simulated API to")
 	return func() error {
@@ -76,7 +76,7 @@ func newSimulateCommand(run func(*cobra.Command, simulateOptions) error) *cobra.
 			"Inject API faults with --fault, or at runtime with POST (one fault per line), GET and DELETE on /faults;\n" + sim.FaultHelp,
 		Example: cmdutil.Example("simulate --vms 100 --kubeconfig-out kubeconfig"),
 		Args:    cmdutil.NoArguments,
-		RunE: func(cmd *cobra.Command, _ []string) error {
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			hasCount := cmd.Flags().Changed("vms")
 			switch {
 			case hasCount && o.Fleet != "":
@@ -88,11 +88,9 @@ func newSimulateCommand(run func(*cobra.Command, simulateOptions) error) *cobra.
 			case o.TLSCA != "" && o.TLSCert == "":
 				return cmdutil.UsageError(errors.New("--tls-ca requires --tls-cert and --tls-key"))
 			}
-			if err := complete(); err != nil {
-				return err
-			}
-			return run(cmd, o)
+			return complete()
 		},
+		RunE: func(cmd *cobra.Command, _ []string) error { return run(cmd, o) },
 	}
 	flags := cmd.Flags()
 	complete = addSimulatorFlags(flags, &o.simulatorOptions)
