@@ -125,7 +125,7 @@ func (b *Backend) diffEvents(t store.Transition, then, now time.Time) []redfish.
 	if hasMoved(t) {
 		add(redfish.VMEvent{Moved: true})
 	}
-	if memberChanged(t, then, now) {
+	if t.Outage || memberChanged(t, then, now) {
 		add(redfish.VMEvent{Member: true})
 	}
 	for _, device := range model.MediaDevices {

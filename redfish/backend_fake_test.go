@@ -30,6 +30,7 @@ type fakeMachine struct {
 	version   redfish.Version
 	resets    []redfish.ResetType
 	reset     func(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, error) // nil succeeds
+	warning   string                                                                         // returned by ResetWithWarning
 	changes   []redfish.Change
 	media     []string       // media calls received
 	task      redfish.TaskID // returned by InsertMedia
@@ -56,6 +57,11 @@ func (m *fakeMachine) Reset(ctx context.Context, resetType redfish.ResetType) (r
 		return "", nil
 	}
 	return m.reset(ctx, resetType)
+}
+
+func (m *fakeMachine) ResetWithWarning(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, string, error) {
+	task, err := m.Reset(ctx, resetType)
+	return task, m.warning, err
 }
 
 func (m *fakeMachine) Configure(_ context.Context, change redfish.Change) error {

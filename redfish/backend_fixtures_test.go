@@ -114,6 +114,10 @@ func machinesByState() []*fakeMachine {
 			}}
 		}),
 		runningMachine("cp1", "lost").with(func(m *fakeMachine) {
+			m.KubeVirt.ControlPlane = "prod"
+			m.KubeVirt.Member = &redfish.Member{
+				Phase: "Lost", Members: 3, HealthyMembers: 2, Quorum: redfish.QuorumHeld, Maintenance: "Node host-1 is cordoned.", MayHoldData: true,
+			}
 			m.Status = redfish.Status{State: redfish.StateUnavailableOffline, Health: redfish.HealthCritical, Conditions: []redfish.Condition{{Severity: redfish.HealthCritical, Message: "The host does not answer."}}}
 		}),
 		runningMachine("cp1", "deleted").with(func(m *fakeMachine) { m.Power, m.Status.State = redfish.PowerPoweringOff, redfish.StateDisabled }),

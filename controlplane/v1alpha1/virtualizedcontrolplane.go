@@ -374,7 +374,8 @@ type BMC struct {
 	// +kubebuilder:default={"redfish-enabled": "true"}
 	Labels map[string]string `json:"labels,omitempty"`
 	// ResetProtection applies when a Redfish client powers off, restarts or pauses a ready member while another is
-	// down. Off allows it, Warn also logs a warning, and Refuse responds 409.
+	// down. Off allows it, Warn also logs a warning, and Refuse responds 409. If the reset is allowed, its response
+	// has a warning for the client.
 	// +kubebuilder:validation:Enum="Off";Warn;Refuse
 	// +kubebuilder:default=Warn
 	ResetProtection string `json:"resetProtection,omitempty"`

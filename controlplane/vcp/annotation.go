@@ -2,6 +2,7 @@ package vcp
 
 import (
 	"context"
+	"errors"
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -26,8 +27,18 @@ func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 	if m.Agentless && m.Healthy() {
 		annotations[markers.HealthyVMI] = string(m.Instance)
 	}
-	annotations[memberreport.Annotation] = s.memberReport(m).String()
 	return annotations
+}
+
+// reportMembers tells the BMC server about each member. Call it after the other writes to VMs, which would conflict
+// with it. It also runs while the control plane is paused.
+func (s *scope) reportMembers(ctx context.Context) (err error) {
+	for _, m := range s.group.Members {
+		if s.Controls(m) && m.VM.DeletionTimestamp == nil {
+			err = errors.Join(err, hosting.Annotate(ctx, s.Client, m.VM, map[string]string{memberreport.Annotation: s.memberReport(m).String()}))
+		}
+	}
+	return err
 }
 
 func (s *scope) memberReport(m *quorum.Member) memberreport.Report {

@@ -65,6 +65,7 @@ func (s *scope) finalize(ctx context.Context) error {
 	if err := errors.Join(err, s.revokeCredentials(ctx)); err != nil {
 		return err
 	}
+	s.withdrawReports(ctx)
 	return hosting.SetFinalizer(ctx, s.Client, s.Plane, false)
 }
 
@@ -111,7 +112,6 @@ func (s *scope) orphan(ctx context.Context, vms []client.Object, reason string) 
 		err = errors.Join(err, s.setOwners(ctx, o, slices.DeleteFunc(slices.Clone(o.GetOwnerReferences()), s.namesPlane)))
 	}
 	if err == nil {
-		s.withdrawReports(ctx)
 		s.recordEvent(s.Plane, corev1.EventTypeNormal, "Orphaned", "The VMs, disks, PodDisruptionBudget and Secrets are kept: "+reason)
 	}
 	return err

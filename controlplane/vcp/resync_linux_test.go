@@ -28,8 +28,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -92,6 +94,10 @@ func (f *fleet) populate(t testing.TB, planes int) {
 			claim.Spec.VolumeName = volume.Name
 			claim.Annotations = map[string]string{member.RecordAnnotation: `{"v":1,"state":"Installed","volume":"` + volume.Name + `"}`}
 			f.objects = append(f.objects, disk, volume)
+		}
+		s := &scope{Objects: o, group: quorum.Observe(o, f.Now())}
+		for _, m := range s.group.Members {
+			m.VM.Annotations[memberreport.Annotation] = s.memberReport(m).String()
 		}
 	}
 }

@@ -28,7 +28,8 @@ var (
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
-		"internal/installerboot", "internal/member", "internal/network", "internal/nodedrain", "internal/persistentstate", "internal/text", "internal/vmsize",
+		"internal/installerboot", "internal/member", "internal/memberreport",
+		"internal/network", "internal/nodedrain", "internal/persistentstate", "internal/text", "internal/vmsize",
 	}
 )
 

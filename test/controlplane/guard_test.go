@@ -229,7 +229,7 @@ func TestResetProtectionRejectsSecondReset(t *testing.T) {
 	require.Equal(t, http.StatusConflict, status)
 	p.patchSpec("bmc: {resetProtection: Warn}")
 	e.eventually("it is allowed", func() bool {
-		status, _ := b.request("cp-1", resetAction, `{"ResetType": "ForceOff"}`)
-		return status == http.StatusNoContent
+		status, body := b.request("cp-1", resetAction, `{"ResetType": "ForceOff"}`)
+		return status == http.StatusOK && strings.Contains(body, "no quorum without this member")
 	})
 }

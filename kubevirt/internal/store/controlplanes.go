@@ -54,5 +54,15 @@ func (s *Store) setQuorum(old *model.Machine, quorum model.Quorum) {
 		m.Revision = s.revision
 	})
 	s.wakeWaiters(old.Key)
-	s.publishTransition(old, s.machines[old.Key])
+	s.publishTransition(Transition{Before: old, After: s.machines[old.Key]})
+}
+
+// publishOutage announces that the quorums of a namespace have become unknown, or known again. The caller holds the lock.
+func (s *Store) publishOutage(namespace string) {
+	for _, plane := range keysIn(s.controlPlanes, namespace, nil) {
+		for name := range s.controlPlanes[plane] {
+			m := s.machines[plane.Sibling(name)]
+			s.publishTransition(Transition{Before: m, After: m, Outage: true})
+		}
+	}
 }

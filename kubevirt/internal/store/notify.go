@@ -52,6 +52,8 @@ func (s *Store) removeWaiter(k model.Key, changed chan struct{}) {
 // Transition is a machine before and after a change. Before is nil for a new machine, and either may lack a VM.
 type Transition struct {
 	Before, After *model.Machine
+	// Outage is true if a member of a control plane is unchanged, but an outage of its watches has begun or ended.
+	Outage bool
 	// exposure is what the machines' chassis indexes refer to.
 	exposure *auth.Exposure
 }
@@ -89,12 +91,13 @@ func (s *Store) Subscribe(transitions chan<- Transition) {
 }
 
 // publishTransition never blocks: it drops the transition if the channel is full. The caller holds the lock.
-func (s *Store) publishTransition(before, after *model.Machine) {
-	if s.transitions == nil || !before.HasVM() && !after.HasVM() || !s.synced[after.Namespace] {
+func (s *Store) publishTransition(t Transition) {
+	if s.transitions == nil || !t.Before.HasVM() && !t.After.HasVM() || !s.synced[t.After.Namespace] {
 		return
 	}
+	t.exposure = s.exposure
 	select {
-	case s.transitions <- Transition{before, after, s.exposure}:
+	case s.transitions <- t:
 	default:
 	}
 }

@@ -75,7 +75,7 @@ func (s *Store) update(k model.Key, change func(*model.Machine)) {
 	s.updateQuorum(&next, old)
 	s.wakeWaiters(k)
 	s.OnChange(k, &next)
-	s.publishTransition(old, &next)
+	s.publishTransition(Transition{Before: old, After: &next})
 }
 
 // amend replaces an existing machine with a copy that differs only in bookkeeping, and notifies nobody. The caller holds
@@ -124,7 +124,7 @@ func (s *Store) SyncedNamespaces() []string {
 func (s *Store) SetStale(namespace, resource string, since time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	resources := s.stale[namespace]
+	resources, wasStale := s.stale[namespace]
 	switch {
 	case resources[resource].Equal(since):
 		return
@@ -138,6 +138,9 @@ func (s *Store) SetStale(namespace, resource string, since time.Time) {
 		resources[resource] = since
 	}
 	s.epoch++
+	if _, isStale := s.stale[namespace]; isStale != wasStale {
+		s.publishOutage(namespace)
+	}
 }
 
 // staleSince returns since when a namespace's machines have not been updated, or zero. The caller holds the lock.

@@ -1,0 +1,91 @@
+package vcp
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+func TestReportIsWrittenOnceAndKeepsAMissingMember(t *testing.T) {
+	s := newTestEnv(t, func(o *quorum.Objects) { o.Plane.Spec.Paused = true })
+	vm := fetch[kubevirtv1.VirtualMachine](s, "prod-0")
+	require.Equal(t, &memberreport.Report{
+		Version: 1, VM: string(vm.UID), ControlPlane: "prod", Members: []string{"prod-0", "prod-1", "prod-2"}, Established: true,
+		VMI: "cp1-prod-0-instance", Phase: memberreport.Healthy,
+	}, memberreport.Parse(vm.Annotations[memberreport.Annotation]))
+	require.NotContains(t, vm.Spec.Template.ObjectMeta.Annotations, memberreport.Annotation)
+
+	s.deleteVM("prod-1")
+	s.settle()
+	require.Equal(t, v1alpha1.MemberMissing, s.plane().Status.Members[1].Phase)
+	require.Equal(t, vm.ResourceVersion, fetch[kubevirtv1.VirtualMachine](s, "prod-0").ResourceVersion)
+}
+
+// firstReport returns the report of prod-0 as the server reads it.
+func firstReport(o *quorum.Objects, now time.Time) *memberreport.Report {
+	s := &scope{Objects: o, group: quorum.Observe(o, now)}
+	return memberreport.Parse(s.memberReport(s.group.Members[0]).String())
+}
+
+func TestReportCallsDisksUnusedOnlyUntilTheInstallationEnds(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Status.Members = nil
+	o.Plane.Annotations = nil
+	o.Claims["prod-0-root"].Annotations = map[string]string{member.RecordAnnotation: member.BlankRecord(o.Plane.UID)}
+	o.Instances[0].CreationTimestamp.Time = fixture.Started
+	claims := map[string]string{"prod-0-root": "cp1-prod-0-root"}
+	deadline := fixture.Started.Add(o.Plane.Spec.Health.InstallTimeout.Value()).UTC()
+	require.Nil(t, firstReport(o, deadline.Add(-time.Second)).Unused, "it has become healthy")
+
+	o.Instances[0].Status.Conditions = nil
+	require.Equal(t, &memberreport.Unused{Claims: claims, Until: deadline}, firstReport(o, deadline.Add(-time.Second)).Unused)
+	require.Nil(t, firstReport(o, deadline).Unused)
+
+	o.Instances = nil
+	o.Machines[0].Status = kubevirtv1.VirtualMachineStatus{}
+	require.Equal(t, &memberreport.Unused{Claims: claims}, firstReport(o, deadline).Unused)
+
+	o.Claims = nil
+	require.Nil(t, firstReport(o, deadline).Unused, "the claims are unknown")
+}
+
+func TestReportDescribesMaintenance(t *testing.T) {
+	host := fixture.Host(0).Name
+	for want, change := range map[string]func(*quorum.Objects){
+		"":                               func(o *quorum.Objects) { o.Hosts[fixture.Host(1).Name].Spec.Unschedulable = true },
+		"Node " + host + " is cordoned.": func(o *quorum.Objects) { o.Hosts[host].Spec.Unschedulable = true },
+		"Node " + host + " is under maintenance (HostMaintenance kernel).": func(o *quorum.Objects) {
+			o.Hosts[host].Spec.Unschedulable = true
+			o.Hosts[host].Annotations = map[string]string{markers.CordonedBy: "kernel"}
+		},
+		"A restart of the member has been requested.": func(o *quorum.Objects) {
+			o.Plane.Annotations = map[string]string{markers.Restart: "cp1-prod-0-instance"}
+		},
+		"The member is being replaced.": func(o *quorum.Objects) {
+			o.Plane.Annotations = map[string]string{markers.Replacing: `{"v":1,"member":"prod-0","vm":"old"}`}
+		},
+	} {
+		o := fixture.ControlPlane("cp1")
+		change(o)
+		require.Equal(t, want, firstReport(o, fixture.Started.Add(time.Hour)).Maintenance)
+	}
+}
+
+func TestServerKnowsEveryPhase(t *testing.T) {
+	for _, phase := range []v1alpha1.MemberPhase{
+		v1alpha1.MemberMissing, v1alpha1.MemberOff, v1alpha1.MemberPending, v1alpha1.MemberInstalling, v1alpha1.MemberStalled,
+		v1alpha1.MemberStarting, v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberMigrating,
+		v1alpha1.MemberStopping, v1alpha1.MemberLost, v1alpha1.MemberLeaving,
+	} {
+		require.EqualValues(t, phase, memberreport.Parse(memberreport.Report{Phase: memberreport.Phase(phase)}.String()).Phase)
+	}
+}

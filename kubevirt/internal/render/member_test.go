@@ -1,0 +1,145 @@
+package render
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+func withConditions(conditions ...model.Condition) func(*model.Machine) {
+	return func(m *model.Machine) { m.VMI.Conditions = model.PackConditions(conditions...) }
+}
+
+// memberChanges turn a healthy member into another.
+var memberChanges = map[string]func(m *model.Machine){
+	"healthy":    func(*model.Machine) {},
+	"unmanaged":  func(m *model.Machine) { m.VM.Optional = nil },
+	"copied":     func(m *model.Machine) { m.VM.UID = "copy" },
+	"relabelled": func(m *model.Machine) { m.VM.Labels[markers.Cluster] = "other" },
+	"restarted":  func(m *model.Machine) { m.VMI.UID = "next" },
+	"halted":     func(m *model.Machine) { m.VM.RunStrategy = model.Halted },
+	"off":        func(m *model.Machine) { m.VM.RunStrategy, m.VMI = model.Halted, nil },
+	"used":       func(m *model.Machine) { *m = *m.AsStarted() },
+	"deleted":    func(m *model.Machine) { m.VM.Deleted = modeltest.Noon },
+	"scheduling": func(m *model.Machine) { m.VMI.Phase = "Scheduling" },
+	"paused":     modeltest.WithVMICondition("Paused", "True", "", ""),
+	"unready":    withConditions(model.Condition{Kind: "AgentConnected", Status: "True"}),
+	"silent":     withConditions(model.Condition{Kind: "Ready", Status: "True"}),
+	"lost":       withConditions(model.Condition{Kind: "Ready", Status: "False"}),
+	"evicted":    withConditions(model.Condition{Kind: "Ready", Status: "False", Reason: "PodTerminating"}),
+	"agentless":  func(m *model.Machine) { m.VM.HealthyVMI, m.VMI.Conditions = m.VMI.UID, nil },
+	"new":        func(m *model.Machine) { m.VM.Optional.Member.Established = false },
+	"blank": func(m *model.Machine) {
+		m.VM.Optional.Member.Unused = &memberreport.Unused{Claims: map[string]string{"root": "a"}}
+	},
+	"first":     func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon.Add(time.Second) },
+	"late":      func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon },
+	"swapped":   func(m *model.Machine) { m.VM.Template.Disks[0].PVC = "restored" },
+	"plugged":   func(m *model.Machine) { m.VMI.Hardware.Disks = []model.Disk{{Name: "data", PVC: "data"}} },
+	"restoring": func(m *model.Machine) { m.VM.Optional.Restore = "restore" },
+}
+
+// newMember applies changes that are joined by "+". One that is not in memberChanges is the reported phase.
+func newMember(changes string, members ...string) *model.Machine {
+	m := modeltest.Machine(model.Always, "running",
+		withConditions(model.Condition{Kind: "Ready", Status: "True"}, model.Condition{Kind: "AgentConnected", Status: "True"}))
+	report := &memberreport.Report{VM: m.VM.UID, ControlPlane: "prod", Members: members, Established: true, VMI: m.VMI.UID, Phase: memberreport.Healthy}
+	m.VM.Labels = map[string]string{markers.Cluster: "prod"}
+	m.VM.Optional = &model.OptionalFields{Member: report}
+	m.VM.Template.Disks = []model.Disk{{Name: "root", PVC: "root"}, {Name: "cd", PVC: "iso", CDROM: true}}
+	for name := range strings.SplitSeq(changes, "+") {
+		if change := memberChanges[name]; change != nil {
+			change(m)
+		} else {
+			report.Phase = memberreport.Phase(name)
+		}
+	}
+	m.TrackHistory()
+	return m
+}
+
+func TestMemberIsHealthyOnlyIfReportAndVMIAgree(t *testing.T) {
+	for changes, want := range map[string]string{
+		"healthy": "Healthy", "agentless": "Healthy", "Installing": "Installing", "Unhealthy": "Unhealthy", "Lost+halted": "Lost",
+		"copied": "Unknown", "relabelled": "Unknown", "restarted": "Unknown", "restarted+unready": "Starting",
+		"unready": "Unhealthy", "silent": "Unhealthy", "paused": "Unhealthy", "agentless+lost": "Lost", "agentless+evicted": "Stopping",
+		"halted": "Stopping", "off": "Off", "off+deleted": "Missing", "scheduling": "Pending",
+		"unmanaged": "Healthy", "unmanaged+unready": "Unhealthy", "unmanaged+restarted+unready": "Starting",
+	} {
+		got := Member(newMember(changes), modeltest.Noon)
+		require.Equal(t, want, got.Phase, changes)
+		require.Equal(t, want == "Healthy", got.Healthy, changes)
+	}
+}
+
+func TestMemberMayHoldDataUnlessTheReportStillApplies(t *testing.T) {
+	for changes, want := range map[string]bool{
+		"blank+off": false, "blank+first": false, "blank+first+restarted": false,
+		"off": true, "unmanaged+off": true, "blank": true, "blank+off+used": true, "blank+off+copied": true, "blank+off+swapped": true,
+		"blank+off+restoring": true, "blank+late": true, "blank+first+copied": true, "blank+first+plugged": true,
+	} {
+		require.Equal(t, want, Member(newMember(changes), modeltest.Noon).MayHoldData, changes)
+	}
+	m := newMember("blank+first")
+	require.NotEqual(t, m.DeadlinesPassed(modeltest.Noon), m.DeadlinesPassed(modeltest.Noon.Add(time.Second)), "the cached response must expire")
+}
+
+func TestQuorumAndWarningOfTheFirstMember(t *testing.T) {
+	const none, breaks = "^$", "has no quorum without this member"
+	for vms, c := range map[string]struct {
+		members, healthy int
+		quorum           redfish.Quorum
+		warning          string
+	}{
+		"healthy healthy healthy":             {3, 3, "Held", none},
+		"healthy healthy off":                 {3, 2, "Held", "it needs 2 of its 3 members, and 1 other is known"},
+		"healthy healthy":                     {3, 2, "Held", breaks},
+		"healthy healthy Migrating":           {3, 2, "Held", none},
+		"healthy healthy Migrating+unready":   {3, 2, "Held", breaks},
+		"unready healthy healthy":             {3, 2, "Held", none},
+		"unready healthy off":                 {3, 1, "Lost", breaks},
+		"off healthy off":                     {3, 1, "Lost", none},
+		"healthy restarted off":               {3, 1, "Unknown", breaks},
+		"copied copied copied":                {3, 0, "Unknown", breaks},
+		"healthy healthy healthy copied+off":  {3, 3, "Held", none},
+		"healthy healthy healthy Leaving":     {3, 3, "Held", none},
+		"healthy healthy healthy healthy off": {5, 4, "Held", "Another member is down"},
+		"healthy":                             {1, 1, "Held", "the only member"},
+		"new+Installing new+off new+off":      {3, 0, "NotEstablished", none},
+		"new+Stalled new+Stalled new+off":     {3, 0, "NotEstablished", breaks},
+		"unmanaged unmanaged":                 {2, 2, "Held", breaks},
+		"unmanaged unmanaged+off":             {2, 1, "NotEstablished", none},
+		"unmanaged unmanaged+off+used":        {2, 1, "Lost", breaks},
+	} {
+		t.Run(vms, func(t *testing.T) {
+			var machines []*model.Machine
+			for i, changes := range strings.Fields(vms) {
+				m := newMember(changes, []string{"0", "1", "2", "3", "4"}[:c.members]...)
+				m.Name = strconv.Itoa(i)
+				machines = append(machines, m)
+			}
+			machines[0].Quorum = model.CountQuorum(machines)
+			got := Member(machines[0], modeltest.Noon)
+			require.Equal(t, []any{c.members, c.healthy, c.quorum}, []any{got.Members, got.HealthyMembers, got.Quorum})
+			require.Regexp(t, c.warning, got.DisruptionWarning)
+		})
+	}
+}
+
+func TestOutageMakesAMemberUnknown(t *testing.T) {
+	m := newMember("blank+first")
+	m.Quorum = model.Quorum{State: model.QuorumHeld, Members: 3, Healthy: 3, Voting: 3}
+	in := Input{Now: modeltest.Noon, UnreachableSince: modeltest.Noon, PVCSize: func(model.Key) int64 { return 0 }}
+	want := &redfish.Member{Phase: "Unknown", Members: 3, Quorum: redfish.QuorumUnknown, MayHoldData: true, DisruptionWarning: unknownQuorumWarning}
+	require.Equal(t, want, System(m, in).KubeVirt.Member)
+	require.Nil(t, System(modeltest.Machine(model.Always, "running"), in).KubeVirt.Member)
+}
