@@ -121,7 +121,7 @@ func TestConsoleWaitsForPowerOnAndYieldsToAnotherClient(t *testing.T) {
 	second := startConsole(t, http.NoBody, "", address, "--insecure", "--token-file", writeFile(t, []byte("\ufeffa.b.c \r\n")))
 	second.out.waitFor(t, loginPrompt)
 	require.Equal(t, cmdutil.ExitFailure, first.exitCode())
-	require.Contains(t, first.err.String(), "Another client has taken over the console.\n")
+	require.Contains(t, first.err.String(), "Another client has taken over the console.")
 }
 
 func TestConsoleRestoresTheTerminal(t *testing.T) {

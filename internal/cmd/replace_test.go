@@ -12,14 +12,14 @@ import (
 func TestReplaceValidatesArgumentsBeforeConnecting(t *testing.T) {
 	const replace = "replace prod-0 --iso http://images.test/a.iso "
 	for line, want := range map[string]string{
-		"replace":                      "one member's VM",
-		"replace prod-0 prod-1":        "one member's VM",
-		"replace prod-0 --iso a.iso":   "serve a local file over HTTP",
-		"replace prod-0 --iso=":        "--iso is required",
-		"replace prod-0 --insecure":    "--iso is required",
-		"replace prod-0 --timeout 0":   "must be positive",
-		replace + "--bmc-url bmc.test": "--bmc-url",
-		replace + "--ca-file doc.go":   "no PEM certificate",
+		"replace":               "one member's VM",
+		"replace prod-0 prod-1": "one member's VM",
+		"replace prod-0 --iso ftp://images.test/a.iso": "the path of a file",
+		"replace prod-0 --iso=":                        "--iso is required",
+		"replace prod-0 --insecure":                    "--iso is required",
+		"replace prod-0 --timeout 0":                   "must be positive",
+		replace + "--bmc-url bmc.test":                 "--bmc-url",
+		replace + "--ca-file doc.go":                   "no PEM certificate",
 	} {
 		var stderr strings.Builder
 		require.Equal(t, cmdutil.ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Env: noEnv}), line)
