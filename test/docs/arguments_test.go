@@ -112,12 +112,10 @@ users: [{name: admin, user: {token: example}}]
 // enterReadersDirectory provides the files that the examples name, because validation reads them.
 func enterReadersDirectory(t *testing.T) {
 	certificate, _ := pki.SelfSigned(t, &x509.Certificate{})
-	image := strings.Repeat("\x00", 32<<10) + "\x01CD001" + strings.Repeat("\x00", 2042)
 	files := map[string][]string{
 		string(certificate): {"bmc.crt"},
 		"example":           {"token", "password"},
 		exampleKubeconfig:   {"kubeconfig", "auth/kubeconfig", "prod/auth/kubeconfig"},
-		image:               {"agent.iso", "installer.iso", "node.iso", "node.x86_64.iso", "prod/agent.x86_64.iso"},
 
 		readFile(t, "manifests/examples/minimal.yaml"): {"prod.yaml"},
 	}
