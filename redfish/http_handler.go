@@ -131,6 +131,8 @@ func (rt *route) checkExists(req *request) error {
 		_, err = rt.load(req)
 	} else if req.vars["SystemId"] != "" {
 		_, err = req.machine()
+	} else if id := req.vars["TaskId"]; id != "" {
+		_, err = req.task(TaskID(id))
 	}
 	return err
 }

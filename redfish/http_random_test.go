@@ -154,6 +154,7 @@ var validBodies = map[string][]string{
 	"SessionService":               {`{"SessionTimeout":60}`, `{"SessionTimeout":1e999}`},
 	"Manager.Reset":                {`{"ResetType":"GracefulRestart"}`},
 	"VirtualMedia.InsertMedia":     {`{"Image":"http://img.example.test/a.iso?token=` + secret + `"}`, `{"Image":"http://img.example.test/a.iso","UserName":"me","Password":"` + secret + `"}`},
+	"KubeVirt.BootImage":           {`{"Image":"http://img.example.test/a.iso?token=` + secret + `"}`, `{"Image":"upload:a.iso",` + uploadFields + `}`},
 	"VirtualMedia.EjectMedia":      {"", "{}"},
 	"Cd":                           {`{"Image":null,"Inserted":true}`, `{"Image":"http://img.example.test/a.iso?` + secret + `"}`},
 	"ComputerSystem.Reset":         {resetOn},

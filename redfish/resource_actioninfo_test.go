@@ -160,6 +160,10 @@ func TestEveryActionDescribesItsParameters(t *testing.T) {
 			Actions map[string]map[string]any
 		}
 		require.NoError(t, json.Unmarshal([]byte(body), &holder))
+		for name, action := range holder.Actions["Oem"] {
+			holder.Actions[name] = action.(map[string]any)
+		}
+		delete(holder.Actions, "Oem")
 		for name, action := range holder.Actions {
 			if name == "#VirtualMedia.EjectMedia" {
 				continue
