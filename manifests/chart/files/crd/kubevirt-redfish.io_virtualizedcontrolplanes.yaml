@@ -130,7 +130,8 @@ spec:
                     default: Warn
                     description: |-
                       ResetProtection applies when a Redfish client powers off, restarts or pauses a ready member while another is
-                      down. Off allows it, Warn also logs a warning, and Refuse responds 409.
+                      down. Off allows it, Warn also logs a warning, and Refuse responds 409. If the reset is allowed, its response
+                      has a warning for the client.
                     enum:
                     - "Off"
                     - Warn
