@@ -166,3 +166,11 @@ func TestWarningsOfAcceptedActionsArePrinted(t *testing.T) {
 		require.NotContains(t, out, "warning: Started")
 	}
 }
+
+func TestAPasswordFileWithTrailingSpacesGetsAWarning(t *testing.T) {
+	server := httptest.NewTLSServer(http.HandlerFunc(mockBMC))
+	defer server.Close()
+	line := "power status prod -u admin --bmc-url " + server.URL + trustFlag(t, server) + " --password-file "
+	require.Contains(t, runOnMember(t, server.URL, nil, line+writeFile(t, []byte("correct horse \n"))), "warning: the password in --password-file")
+	require.NotContains(t, runOnMember(t, server.URL, nil, line+writeFile(t, []byte("correct horse\r\n"))), "warning")
+}

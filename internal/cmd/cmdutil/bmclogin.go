@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmcaccess"
 )
@@ -48,6 +49,9 @@ func (f *LoginFlags) Complete(ctx context.Context, cmd *cobra.Command) (_ bmcacc
 		if f.login.Password, err = PromptPassword(ctx, fd, cmd.ErrOrStderr(), "Password: "); err != nil {
 			return bmcaccess.Login{}, fmt.Errorf("failed to read password: %w", err)
 		}
+	}
+	if warning := auth.PasswordWarning(f.login.Password); warning != "" && f.passwordFile != "" {
+		Warn(cmd, "the password in --password-file "+warning)
 	}
 	return bmcaccess.Login{Authorization: f.login.Authorization(), Description: "the user " + f.login.Username}, nil
 }
