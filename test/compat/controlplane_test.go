@@ -179,8 +179,9 @@ func (c *cluster) snapshot(t *testing.T, objects []*unstructured.Unstructured) m
 		live := decode[unstructured.Unstructured](t, send(t, http.MethodGet, c.url+objectPath(stored), nil, nil).body)
 		annotations := map[string]string{}
 		maps.Copy(annotations, live.GetAnnotations())
-		delete(annotations, "kubevirt-redfish.io/disk") // an upgrade adds these two records
+		delete(annotations, "kubevirt-redfish.io/disk") // an upgrade adds these records
 		delete(annotations, "kubevirt-redfish.io/used-members")
+		delete(annotations, "kubevirt-redfish.io/member-status")
 		state[objectPath(stored)] = []any{live.GetUID(), live.GetLabels(), annotations, live.Object["spec"], live.Object["data"]}
 	}
 	return state
