@@ -3,20 +3,24 @@ import assert from 'node:assert/strict';
 import { before, describe, test } from 'node:test';
 import { builds, expectSerial, expectStatus, openConsole, serialInput, serialText } from './console-page.js';
 import { eventually, startServer } from './harness.js';
+import { button, confirm } from './page.js';
 
 /** @typedef {import('./harness.js').Page} Page */
 
 /** Opens the serial console of a scripted guest. @param {import('node:test').TestContext} t @param {import('./harness.js').Server} server */
-async function openScripted(t, server) {
+async function openScripted(t, server, history = '') {
   /** @type {import('playwright-core').WebSocketRoute[]} */
   const sockets = [];
   /** @type {Buffer[]} */
   const received = [];
-  const prepare = (/** @type {Page} */ page) =>
-    page.routeWebSocket(/SerialConsole/, (socket) => {
+  /** @param {Page} page */
+  async function prepare(page) {
+    await page.route(/\/History$/, (route) => route.fulfill({ body: history }));
+    await page.routeWebSocket(/SerialConsole/, (socket) => {
       sockets.push(socket);
       socket.onMessage((message) => received.push(Buffer.from(message)));
     });
+  }
   const page = await openConsole(t, server, 'cp1.node-0/serial', { prepare });
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await expectStatus(page, /^Connected/);
@@ -89,6 +93,13 @@ describe('a scripted serial console', { concurrency: true }, () => {
 
       if (!full) return; // the builds share the rest
 
+      test('a query in the history is not answered, unlike a live one', async (t) => {
+        const { page, print, expectInput } = await openScripted(t, server, 'old\x1b[6n\x1b[c\x9b6n\n');
+        await expectSerial(page, /^old\[6n\[c6n\n--- End of the history/);
+        print('\x1b[5n');
+        await expectInput('\x1b[0n');
+      });
+
       test('the close code decides whether to reconnect, and the scrollback survives', async (t) => {
         const { page, print, socket, sockets } = await openScripted(t, server);
         const codes = [1012, 1001, 1008, 1013, 1011, 1006, 4409];
@@ -99,13 +110,13 @@ describe('a scripted serial console', { concurrency: true }, () => {
           await socket().close({ code, reason: `<i>${code}</i>` });
           if ([1008, 1011, 4409].includes(code)) {
             await expectStatus(page, new RegExp(`^${code === 4409 ? 'Taken over' : 'Disconnected'} <i>${code}</i>`));
-            await page.getByRole('button', { name: 'Reconnect' }).click();
+            await (code === 4409 ? confirm(page, 'Take over') : button(page, 'Reconnect').click());
           }
           await eventually(async () => assert.equal(sockets.length, index + 2));
           await expectStatus(page, /^Connected/);
         }
-        const automatic = sockets.map((socket) => socket.url().endsWith('?preserveSession=true'));
-        assert.deepEqual(automatic, [false, true, true, false, true, false, true, false]);
+        const takesOver = sockets.map((socket) => !socket.url().endsWith('?takeOver=false'));
+        assert.deepEqual(takesOver, [false, ...codes.map((code) => code === 4409)]);
       });
 
       test('a handshake that a proxy refuses is explained and retried', async (t) => {

@@ -11,21 +11,19 @@ import {
   serialText,
 } from './console-page.js';
 import { eventually, startServer, virtualMachine } from './harness.js';
+import { button, confirm } from './page.js';
 
 /** @typedef {import('./harness.js').Page} Page */
 /** @typedef {import('./harness.js').Server} Server */
 
 const fleet = [
-  ...['cp1.serial', 'cp1.shared', 'cp2.other'].map((id) => virtualMachine(id, { running: true })),
+  ...['cp1.serial', 'cp1.shared', 'cp1.keys', 'cp2.other'].map((id) => virtualMachine(id, { running: true })),
   virtualMachine('cp1.screen'),
 ];
 
 /** @param {Server} server @param {string} id @param {string} ResetType */
 const reset = (server, id, ResetType) =>
   server.redfish('POST', `/redfish/v1/Systems/${id}/Actions/ComputerSystem.Reset`, { ResetType });
-
-/** @param {Page} page @param {string} name */
-const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 /** @param {Page} page @param {string} name */
 const expectFocusOn = (page, name) => button(page, name).and(page.locator(':focus')).waitFor();
@@ -55,7 +53,7 @@ describe('consoles', { concurrency: true }, () => {
         server = await startServer({ binary, fleet });
       });
 
-      test('the serial console shows the boot log, takes input, and keeps both through a reboot', async (t) => {
+      test('the serial console shows the boot log, takes input, keeps both through a reboot, and has a history', async (t) => {
         const page = await openConsole(t, server, 'cp1.serial/serial');
         await expectSerial(page, /BIOS firmware.*guest login:/s);
         await expectStatus(page, /^Connected/);
@@ -73,6 +71,12 @@ describe('consoles', { concurrency: true }, () => {
         await expectSerial(page, /guest login: again/);
         await page.keyboard.press('Control+]');
         await expectFocusOn(page, 'Full screen');
+
+        await eventually(async () => {
+          await page.reload();
+          await expectSerial(page, /guest login:/);
+          assert.match(await serialText(page), /Linux version.*End of the history.*guest login:/s);
+        });
       });
 
       test('the screen waits for power, and comes back after a reboot', async (t) => {
@@ -110,27 +114,64 @@ describe('consoles', { concurrency: true }, () => {
         await page.locator('.console:fullscreen').getByRole('button', { name: 'Exit full screen' }).waitFor();
       });
 
-      test('a second client takes over until the first reconnects, and a logout closes the console', async (t) => {
+      if (full) {
+        test('the screen types pasted text and key combinations, and typing can be stopped', async (t) => {
+          const { sent, prepare } = watchSockets();
+          const page = await openConsole(t, server, 'cp1.keys/screen', { prepare });
+          const expectKeys = (/** @type {string} */ keys) =>
+            eventually(async () => assert.equal(keyEvents(sent).join(' '), keys));
+          /** @param {string} text */
+          async function type(text) {
+            await page.getByLabel('Text to type').fill(text);
+            await button(page, 'Type').click();
+          }
+          await button(page, 'Paste text').click();
+          await type('xü'); // is refused as a whole
+          await type('a{\n');
+          await expectKeys('+0061 -0061 +ffe1 +007b -007b -ffe1 +ff0d -ff0d');
+
+          sent.length = 0;
+          await button(page, 'Send keys').click();
+          await page.getByLabel('Key combination').selectOption('Ctrl-Alt-F2');
+          await button(page, 'Send').click();
+          await expectKeys('+ffe3 +ffe9 +ffbf -ffbf -ffe9 -ffe3');
+
+          await button(page, 'Paste text').click();
+          await type('x'.repeat(10_000));
+          await page.getByRole('button', { name: 'Stop typing' }).click();
+          await button(page, 'Paste text').waitFor();
+          assert.ok(keyEvents(sent).length < 20_000);
+        });
+      }
+
+      test('a second client is asked before it takes over, the first is told who did, and a logout closes the console', async (t) => {
         const { sockets, prepare } = watchSockets();
         const first = await openConsole(t, server, 'cp1.shared/serial', { prepare });
         await expectSerial(first, /guest login:/);
         const second = await openConsole(t, server, 'cp1.shared/serial', { user: 'admin' });
-        await expectStatus(first, /^Taken over/);
+        await expectStatus(second, /^In use User "operator"/);
+        await confirm(second, 'Take over', 'Cancel');
+        await serialInput(first).pressSequentially('still mine\n');
+        await expectSerial(first, /still mine/);
+        await confirm(second, 'Take over');
+        await expectStatus(first, /^Taken over.*"admin"/);
         await expectSerial(second, /guest login:/);
         await serialInput(second).pressSequentially('second');
         await expectSerial(second, /guest login: second/);
         assert.doesNotMatch(await serialText(first), /second/);
         assert.equal(sockets.length, 1);
 
-        await button(first, 'Reconnect').click();
+        await confirm(first, 'Take over');
         await expectStatus(second, /^Taken over/);
         await expectStatus(first, /^Connected/);
         await first.keyboard.type('first');
         await expectSerial(first, /first/);
 
+        await first.reload(); // a session is not asked about its own connection
+        await expectStatus(first, /^Connected/);
         await button(first, 'Log out').click();
         await first.getByLabel('User name').waitFor();
-        await eventually(async () => assert.ok(sockets.every((socket) => socket.isClosed())));
+        await eventually(async () => assert.ok(sockets.at(-1)?.isClosed()));
         assert.equal(await first.locator('.console').count(), 0);
       });
 

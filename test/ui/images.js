@@ -8,12 +8,16 @@ const image = Buffer.from('GUEST-CONTENT live\n'.padEnd(size));
 
 /**
  * Serves the image at every path but /missing.iso. /gone.iso passes only the probes.
- * /slow.iso stops halfway until `release` is called.
+ * /slow.iso stops halfway until `release` is called. /reset.iso resets the connection, as a wrong port does.
  * @param {import('node:test').TestContext} t
  */
 export async function serveImages(t) {
   const released = new AbortController();
   const server = createServer(async (request, response) => {
+    if (request.url === '/reset.iso') {
+      request.socket.resetAndDestroy();
+      return;
+    }
     const isProbe = request.method === 'HEAD' || request.headers.range !== undefined;
     if (request.url === '/missing.iso' || (request.url === '/gone.iso' && !isProbe)) {
       response.writeHead(404).end();

@@ -39,10 +39,11 @@ async function powerOn(id) {
 }
 
 /** @param {Page} page @param {string} id @param {string | RegExp} name */
-const cell = (page, id, name) => row(page, id).getByRole('cell', { name, exact: true });
+const cell = (page, id, name) =>
+  row(page, id).getByRole('cell', { name, exact: true }).and(page.locator(':not(.phase)'));
 
 /** The titles of groups and rows. @param {Page} page */
-const titles = (page) => page.locator('tbody th').allTextContents();
+const titles = (page) => page.locator('tbody :is(.group, th[scope=row])').allTextContents();
 
 /** Makes the page's timers of these lengths never fire. @param {Page} page @param {number} min @param {number} max */
 const dropTimers = (page, min, max) =>

@@ -45,6 +45,7 @@ test('each reason for a failed login has its message', async (t) => {
 test('an expired session leads to the login, and from there back to the same page', async (t) => {
   const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.node-1/inventory' });
   await button(page, 'Power on').click();
+  await page.getByRole('dialog').waitFor();
   await server.redfish('DELETE', (await sessionsOf('operator'))[0]);
   await alert(page, 'Your session has expired').waitFor();
   assert.doesNotMatch(await page.locator('body').innerText(), /node-1/, 'neither the page nor its dialog remains');
@@ -72,6 +73,29 @@ test('an account that must change its password does so before anything else', as
   await change('battery staple', 'battery staple');
   await page.getByText('3 systems').first().waitFor();
   assert.equal((await server.redfish('GET', '/redfish/v1/AccountService/Accounts/new')).PasswordChangeRequired, false);
+});
+
+test('users change their own password and stay logged in, unless it is in the configuration', async (t) => {
+  await server.redfish('POST', '/redfish/v1/AccountService/Accounts', {
+    UserName: 'own',
+    Password: password,
+    RoleId: 'ReadOnly',
+  });
+  const page = await openPage(t, server, { user: 'own', route: '#/systems/cp1.node-1' });
+  await button(page, 'Change password').click();
+  await page.getByLabel('New password', { exact: true }).fill('battery staple');
+  await page.getByLabel('Repeat the new password').fill('battery staple');
+  await button(page, 'Change password').click();
+  await heading(page, 'Password changed').waitFor();
+  await button(page, 'Back').click();
+  await heading(page, 'cp1.node-1').waitFor();
+  await button(page, 'Log out').click();
+  await logIn(page, 'own');
+  await alert(page, 'wrong').waitFor();
+
+  await logIn(page, 'admin');
+  await button(page, 'Change password').click();
+  await page.getByText('defined in the server’s configuration').waitFor();
 });
 
 test('the theme follows the system until the other one is chosen', async (t) => {

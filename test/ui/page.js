@@ -23,6 +23,9 @@ export const row = (page, id) => page.getByRole('row').filter({ has: link(page, 
 /** The system page's power state, if it is the given one. @param {Page} page @param {string} state */
 export const power = (page, state) => page.getByRole('status', { name: 'State' }).getByText(state, { exact: true });
 
+/** @param {Page} page */
+export const powerActions = (page) => page.getByRole('group', { name: 'Power' }).getByRole('button').allTextContents();
+
 /** Presses a button, and then the dialog's. @param {Page} page @param {string} name */
 export async function confirm(page, name, confirmation = name) {
   await button(page, name).click();

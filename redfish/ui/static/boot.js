@@ -1,13 +1,17 @@
-// The Boot tab: boot from an ISO, the boot override, and the virtual media devices.
+// The Boot tab: boot from an ISO, the boot override, the firmware, and the virtual media devices.
+import { confirm } from './dialog.js';
 import { el, render } from './dom.js';
-import { ejectMedium, isoForm } from './iso.js';
+import { firmwareSetting } from './firmware.js';
+import { isoForm } from './iso.js';
+import { mediaDevice } from './media.js';
+import { mayHoldData, overwriteConsent } from './member.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
 /** @typedef {import('./machine.js').Snapshot} Snapshot */
 
 /** @type {Record<string, string>} */
-const labels = { Cd: 'CD', Hdd: 'Disk', Pxe: 'Network (PXE)', UefiHttp: 'HTTP boot', Legacy: 'BIOS' };
+const labels = { Cd: 'CD', Hdd: 'Disk', Pxe: 'Network (PXE)', UefiHttp: 'HTTP boot' };
 /** These targets need a further property, so the form offers them only if they are set already. */
 const indirectTargets = ['UefiBootNext', 'UefiHttp'];
 
@@ -21,31 +25,48 @@ export function overrideText({ BootSourceOverrideEnabled: enabled, BootSourceOve
 
 /** @type {import('./system.js').Tab} */
 export function bootTab(panel, machine, signal) {
-  const [iso, override] = [isoForm(machine, signal), overrideForm(machine)];
+  const [iso, override] = [isoForm(machine, signal), overrideForm(machine, signal)];
   const devices = el('div', { class: 'stack', tabindex: -1 });
+  const firmware = el('div', { class: 'toolbar spread', tabindex: -1 });
   const forms = [ui.card('Boot from ISO', iso.form), ui.card('Boot override', override.form)];
   const fieldset = el(
     'fieldset',
     { class: 'stack' },
     el('div', { class: 'columns' }, forms),
     ui.card('Virtual media', devices),
+    ui.card('Firmware', firmware),
   );
   panel.append(fieldset);
   return (snapshot) => {
     fieldset.disabled = !snapshot.canOperate;
     iso.update(snapshot);
     override.update(snapshot);
-    const shown = snapshot.media.map((medium) => device(medium, machine, signal));
+    const shown = snapshot.media.map((medium) => mediaDevice(medium, machine, signal));
     render(devices, shown);
+    render(firmware, firmwareSetting(snapshot.system, machine, signal));
   };
 }
 
-/** @param {Machine} machine */
-function overrideForm(machine) {
+/**
+ * Asks before an override that could run an installer on a member with data.
+ * @param {Record<string, string>} boot @param {Machine} machine @param {AbortSignal} signal
+ */
+async function confirmOverride(boot, { snapshot }, signal) {
+  const text = overrideText(boot);
+  if (!snapshot) return false;
+  if (!text || boot.BootSourceOverrideTarget === 'Hdd' || !mayHoldData(snapshot.system)) return true;
+  return confirm(
+    { title: `Set the boot override to ${text}?`, action: 'Save', danger: true, signal },
+    ui.notice('Warning', 'The next start uses it, even one after a crash. An installer may then overwrite the disks.'),
+    overwriteConsent([snapshot.system]),
+  );
+}
+
+/** @param {Machine} machine @param {AbortSignal} signal */
+function overrideForm(machine, signal) {
   const selects = {
     BootSourceOverrideTarget: el('select'),
     BootSourceOverrideEnabled: el('select'),
-    BootSourceOverrideMode: el('select'),
   };
   const current = el('p', { class: 'muted' });
   /** What the user has chosen and not yet saved. Updates leave it alone. @type {Record<string, string>} */
@@ -61,8 +82,9 @@ function overrideForm(machine) {
   async function save() {
     const { BootSourceOverrideTarget: target, BootSourceOverrideEnabled: enabled } = selects;
     const saved = edits;
-    const Boot = { ...saved, BootSourceOverrideTarget: target.value, BootSourceOverrideEnabled: enabled.value };
-    const accepted = await machine.perform('Boot override', () => machine.write('PATCH', '', { Boot }));
+    const Boot = { BootSourceOverrideTarget: target.value, BootSourceOverrideEnabled: enabled.value };
+    if (!(await confirmOverride(Boot, machine, signal))) return;
+    const accepted = await machine.perform('Boot override', 'PATCH', machine.uri, { Boot });
     if (accepted && edits === saved) edits = {};
   }
   /** @param {Snapshot} snapshot */
@@ -71,7 +93,7 @@ function overrideForm(machine) {
     render(current, `Current override: ${overrideText(Boot) ?? 'none'}. Changes apply at the next start.`);
   }
   for (const [name, select] of Object.entries(selects)) select.onchange = () => edit(name, select.value);
-  const fields = Object.values(selects).map((select, i) => ui.field(['Device', 'Frequency', 'Firmware'][i], select));
+  const fields = Object.values(selects).map((select, i) => ui.field(['Device', 'Frequency'][i], select));
   const button = el('div', {}, el('button', {}, 'Save'));
   return { form: ui.form(save, current, el('div', { class: 'toolbar' }, fields), button), update };
 }
@@ -84,26 +106,4 @@ function showChoices(select, boot, name, value) {
   const options = offered.map((choice) => el('option', { value: choice, 'data-key': choice }, label(choice)));
   render(select, options);
   if (select.value !== value) select.value = value ?? '';
-}
-
-/** @param {import('./redfish.js').Medium} medium @param {Machine} machine @param {AbortSignal} signal */
-function device({ Id, Name, Image, Inserted, Status }, machine, signal) {
-  async function eject() {
-    const effect =
-      'The guest loses the image, and a running import is cancelled. A waiting power-on goes ahead without it.';
-    if (await ui.confirm({ title: `Eject the ${Name}?`, action: 'Eject', signal }, el('p', {}, effect))) {
-      await machine.perform('Eject', () => ejectMedium(machine, Id));
-    }
-  }
-  const inserted = Status.State === 'Starting' ? ui.state('Importing', 'busy') : ui.state('Inserted', 'ok');
-  const state = Inserted ? inserted : Image ? ui.state('Failed', 'error') : ui.state('Empty', '');
-  const button = Image && el('button', { type: 'button', 'aria-label': `Eject ${Name}`, onclick: eject }, 'Eject');
-  const name = el('div', { class: 'toolbar wide' }, el('strong', {}, Name), state);
-  return el(
-    'div',
-    { class: 'stack tight device', 'data-key': Id },
-    el('div', { class: 'toolbar spread' }, name, button),
-    Image && el('code', {}, Image),
-    (Status.Conditions ?? []).map(({ Severity, Message }) => ui.notice(Severity, Message)),
-  );
 }

@@ -1,7 +1,18 @@
 // The systems that the user sees, kept current for the list.
 import { request } from './api.js';
 import { refresher } from './live.js';
-import { readEach, readMedia, root, stableId, systemUri } from './redfish.js';
+import {
+  groupOf,
+  isBoot,
+  isRunning,
+  readEach,
+  readMedia,
+  readTasks,
+  root,
+  stableId,
+  systemOfTask,
+  systemUri,
+} from './redfish.js';
 import { powerText } from './widgets.js';
 
 /** @typedef {import('./redfish.js').Summary} Summary */
@@ -20,6 +31,8 @@ const pageSize = { first: 500, other: 2500 };
 const maxSingleReads = 30;
 /** How often everything is read again. No event reports a change of the user's grants. */
 const reloadMs = { live: 60_000, down: 10_000, connecting: 10_000 };
+/** No event reports the progress of a task. */
+const taskPollMs = 2000;
 const retryMs = 5000;
 const { compare } = new Intl.Collator('en', { numeric: true });
 
@@ -30,6 +43,12 @@ export class Fleet {
   error = null;
   /** By system ID, for the rows shown; null if the read failed. @type {Map<string, import('./redfish.js').Medium[] | null>} */
   media = new Map();
+  /** Likewise. Reading it for all systems would double the size of the list. @type {Map<string, import('./redfish.js').Member | null>} */
+  members = new Map();
+  /** The last "Boot from ISO" of the rows shown, by stable ID. @type {Map<string, import('./redfish.js').Task>} */
+  boots = new Map();
+  /** @type {Set<string>} */
+  #currentMembers = new Set();
   /** @type {Set<string>} */
   #changed = new Set();
   /** @type {Set<string>} */
@@ -41,6 +60,8 @@ export class Fleet {
   #onUpdate;
   #refresh;
   #refreshMedia;
+  #refreshMembers;
+  #refreshBoots;
 
   /** @param {import('./live.js').EventStream} stream @param {() => void} onUpdate @param {AbortSignal} signal */
   constructor(stream, onUpdate, signal) {
@@ -48,6 +69,8 @@ export class Fleet {
     this.#onUpdate = () => signal.aborted || onUpdate();
     this.#refresh = refresher(() => this.#load(), signal);
     this.#refreshMedia = refresher(() => this.#loadMedia(), signal);
+    this.#refreshMembers = refresher(() => this.#loadMembers(), signal);
+    this.#refreshBoots = refresher(() => this.#loadBoots(), signal);
     stream.settled.then(() => {
       stream.addEventListener('state', () => this.reload(), { signal });
       stream.onChange((change) => this.#invalidate(change), signal);
@@ -60,14 +83,17 @@ export class Fleet {
     this.#refresh();
   }
 
-  /** Names the rows whose media are needed. @param {Row[]} rows */
+  /** Names the rows whose media, member state and tasks are needed. @param {Row[]} rows */
   show(rows) {
+    if (rows.some((row) => !this.#shown.includes(row))) this.#refreshBoots();
     this.#shown = rows;
+    if (this.#staleMembers().length > 0) this.#refreshMembers();
     if (rows.some(({ system }) => !this.#currentMedia.has(system.Id))) this.#refreshMedia();
   }
 
   /** @param {import('./live.js').Change} change */
   #invalidate({ origin, messageId }) {
+    if (this.#shown.some(({ system }) => stableId(system) === systemOfTask(origin))) this.#refreshBoots();
     const [, id, part] = origin.match(/\/Systems\/([^/]+)(\/.*)?/) ?? [];
     if (!id) return;
     if (/\.Resource(Created|Removed)$/.test(messageId)) {
@@ -107,6 +133,7 @@ export class Fleet {
     const rows = [first, ...(await Promise.all(others))].flatMap((page) => page.rows);
     this.#setRows([...new Map(rows.map((row) => [row.system.Id, row])).values()]);
     this.#currentMedia.clear();
+    this.#currentMembers.clear();
   }
 
   /** @param {string[]} ids */
@@ -114,6 +141,7 @@ export class Fleet {
     if (ids.length === 0) return;
     const systems = await readEach(ids.map((id) => `${systemUri(id)}?$select=${properties}`));
     const replaced = new Set([...ids, ...systems.map((system) => system.Id)]);
+    for (const id of replaced) this.#currentMembers.delete(id);
     this.#setRows((this.rows ?? []).filter(({ system }) => !replaced.has(system.Id)).concat(systems.map(toRow)));
   }
 
@@ -122,6 +150,33 @@ export class Fleet {
     this.rows = rows.sort((a, b) =>
       a.group === b.group ? compare(a.system.Id, b.system.Id) : +!a.group - +!b.group || compare(a.group, b.group),
     );
+  }
+
+  #staleMembers() {
+    return this.#shown.filter(({ system, group }) => group && !this.#currentMembers.has(system.Id));
+  }
+
+  async #loadMembers() {
+    await Promise.all(
+      this.#staleMembers().map(async ({ system }) => {
+        this.#currentMembers.add(system.Id);
+        const body = await request('GET', `${systemUri(stableId(system))}?$select=Oem/KubeVirt/Member`).catch(
+          () => null,
+        );
+        this.members.set(system.Id, body?.Oem?.KubeVirt?.Member ?? null);
+      }),
+    );
+    this.#onUpdate();
+    return undefined;
+  }
+
+  async #loadBoots() {
+    const shown = new Set(this.#shown.map(({ system }) => stableId(system)));
+    const tasks = await readTasks((id) => shown.has(id)).catch(() => null);
+    if (!tasks) return retryMs;
+    this.boots = new Map(tasks.filter(isBoot).map((task) => [systemOfTask(task['@odata.id']), task]));
+    this.#onUpdate();
+    return [...this.boots.values()].some(isRunning) ? taskPollMs : undefined;
   }
 
   async #loadMedia() {
@@ -147,8 +202,8 @@ async function readPage(skip, top) {
 
 /** @param {Summary} system @returns {Row} */
 function toRow(system) {
-  const { Namespace, Name, ControlPlane, Node } = system.Oem.KubeVirt;
-  const group = ControlPlane ? `${Namespace}/${ControlPlane}` : '';
+  const { Namespace, Name, Node } = system.Oem.KubeVirt;
+  const group = groupOf(system);
   return { system, group, text: `${stableId(system)} ${Namespace}/${Name} ${group} ${Node ?? ''}`.toLowerCase() };
 }
 

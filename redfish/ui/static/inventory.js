@@ -48,10 +48,15 @@ function diskRows({ Id, Drives = [] }) {
 }
 
 /** @param {Record<string, any>} nic */
-function nicRow({ Id, MACAddress, LinkStatus, IPv4Addresses, IPv6Addresses }) {
-  const addresses = [...IPv4Addresses, ...IPv6Addresses].map(({ Address }) => Address).join(', ');
+export function addressesOf({ IPv4Addresses, IPv6Addresses }) {
+  return [...IPv4Addresses, ...IPv6Addresses].map(({ Address }) => Address).join(', ');
+}
+
+/** @param {Record<string, any>} nic */
+function nicRow(nic) {
+  const { Id, MACAddress, LinkStatus } = nic;
   const link = LinkStatus && (LinkStatus === 'LinkUp' ? state('Up', 'ok') : state('Down', ''));
-  return [Id, MACAddress && el('code', {}, MACAddress), link, addresses];
+  return [Id, MACAddress && el('code', {}, MACAddress), link, addressesOf(nic)];
 }
 
 /** @param {number | null} bytes */

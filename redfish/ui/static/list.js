@@ -1,13 +1,15 @@
 // The list of systems. Search and grouping cover all of them, but only one page of rows is in the document.
 import { el, render } from './dom.js';
 import { Fleet, search } from './fleet.js';
-import { stableId } from './redfish.js';
+import { phaseState, quorumState } from './member.js';
+import { isRunning, stableId } from './redfish.js';
+import { Selection, selectBox } from './selection.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./fleet.js').Row} Row */
 
 const pageSize = 50;
-const columns = ['System', 'Power', 'Health', 'Node', 'Media'];
+const columns = ['Power', 'Health', 'Phase', 'Node', 'Media'];
 
 /** The fragment of the list as it was last shown, with its search and page. */
 export let listRoute = '#/';
@@ -21,6 +23,7 @@ export function showList(main, stream, signal) {
   const alert = el('div', { role: 'alert' });
   const content = el('div', { class: 'stack', tabindex: -1 });
   const fleet = new Fleet(stream, update, signal);
+  const selection = new Selection(content, signal);
 
   /** @param {number} to */
   function go(to) {
@@ -40,17 +43,18 @@ export function showList(main, stream, signal) {
     page = Math.min(page, pages);
     const shown = found.slice((page - 1) * pageSize, page * pageSize);
     fleet.show(shown);
-    render(count, found.length < rows.length && `${found.length.toLocaleString()} of `, systemCount(rows.length));
+    render(count, found.length < rows.length && `${found.length.toLocaleString()} of `, ui.systemCount(rows.length));
     render(alert, Boolean(error) && ui.staleNotice(error));
-    if (found.length === 0) return render(content, emptyState(rows.length, input.value));
-    render(content, systemTable(shown, found, fleet), pages > 1 && pager(page, pages, (step) => go(page + step)));
+    if (found.length === 0) render(content, emptyState(rows.length, input.value));
+    else render(content, systemTable(shown, found, fleet), pages > 1 && pager(page, pages, (step) => go(page + step)));
+    selection.update(shown.map((row) => row.system));
   }
 
   input.addEventListener('input', () => go(1));
   document.title = 'Systems · KubeVirt Redfish';
   const title = el('div', { class: 'toolbar wide' }, el('h1', {}, 'Systems'), count);
   const heading = el('div', { class: 'toolbar spread' }, title, input);
-  main.replaceChildren(el('div', { class: 'stack' }, heading, alert, content));
+  main.replaceChildren(el('div', { class: 'stack' }, heading, alert, content, selection.root));
   saveRoute(input.value, page);
   update();
 }
@@ -62,6 +66,7 @@ function searchInput(value, signal) {
   /** @param {KeyboardEvent} event */
   function focusOnSlash(event) {
     if (event.key !== '/' || event.target === input || event.ctrlKey || event.metaKey) return;
+    if (document.querySelector('dialog')) return; // it may have a field for a URL
     event.preventDefault();
     input.focus();
   }
@@ -76,11 +81,6 @@ function saveRoute(query, page) {
   if (page > 1) parameters.set('page', String(page));
   listRoute = parameters.size > 0 ? `#/?${parameters}` : '#/';
   history.replaceState(null, '', listRoute);
-}
-
-/** @param {number} n */
-function systemCount(n) {
-  return `${n.toLocaleString()} ${n === 1 ? 'system' : 'systems'}`;
 }
 
 /** @param {number} total @param {string} query */
@@ -98,36 +98,86 @@ function systemTable(shown, found, fleet) {
   /** @type {Map<string, number>} */
   const sizes = new Map();
   for (const { group } of found) sizes.set(group, (sizes.get(group) ?? 0) + 1);
+  const isGrouped = fleet.rows?.[0].group !== ''; // systems without a control plane come last
   const bodies = [...new Set(shown.map((row) => row.group))].map((group) => {
     const rows = shown.filter((row) => row.group === group);
-    const cells = rows.map(({ system }) => systemRow(system, fleet.media.get(system.Id)));
-    const isGrouped = fleet.rows?.[0].group !== ''; // systems without a control plane come last
-    return el('tbody', { 'data-key': group }, isGrouped && groupRow(group, sizes.get(group) ?? 0), cells);
+    const cells = rows.map((row) => systemRow(row, fleet, isGrouped));
+    return el('tbody', { 'data-key': group }, isGrouped && groupRow(rows, sizes.get(group) ?? 0, fleet), cells);
   });
-  const table = el('table', { class: 'systems', 'aria-label': 'Systems' }, ui.tableHead(columns), bodies);
+  const names = columns.filter((name) => isGrouped || name !== 'Phase');
+  const head = ui.tableHead([[selectBox('Select all on this page', shown), 'System'], ...names]);
+  const table = el('table', { class: 'systems', 'aria-label': 'Systems' }, head, bodies);
   return el('div', { class: 'card flush', 'data-key': 'table' }, table);
 }
 
-/** @param {string} group @param {number} size */
-function groupRow(group, size) {
-  const [namespace, name] = group.split('/');
-  const detail = group ? `Control plane in ${namespace} · ${systemCount(size)}` : systemCount(size);
-  const title = [name ?? 'Other systems', ' ', el('span', { class: 'muted' }, detail)];
-  return el('tr', {}, el('th', { scope: 'rowgroup', colspan: columns.length }, title));
+/** @param {Row[]} rows Those of one group that are shown. @param {number} size @param {Fleet} fleet */
+function groupRow(rows, size, fleet) {
+  const [namespace, name = 'Other systems'] = rows[0].group.split('/');
+  const detail = namespace ? `Control plane in ${namespace} · ${ui.systemCount(size)}` : ui.systemCount(size);
+  const title = el(
+    'span',
+    { class: 'group' },
+    selectBox(`Select ${rows[0].group || name}`, rows),
+    name,
+    ' ',
+    el('span', { class: 'muted' }, detail),
+  );
+  const members = namespace ? rows.flatMap(({ system }) => fleet.members.get(system.Id) ?? []) : [];
+  const maintenance = rows.map(({ system }) => {
+    const text = fleet.members.get(system.Id)?.Maintenance;
+    return Boolean(namespace && text) && ui.notice('Warning', `${system.Id}: ${text}`);
+  });
+  const content = [
+    el('div', { class: 'toolbar wide' }, title, members.length > 0 && quorumState(members[0])),
+    ...maintenance,
+  ];
+  return el('tr', {}, el('th', { scope: 'rowgroup', colspan: 1 + columns.length }, content));
 }
 
-/** @param {import('./redfish.js').Summary} system @param {import('./redfish.js').Medium[] | null | undefined} media */
-function systemRow(system, media) {
-  const link = el('a', { href: `#/systems/${stableId(system)}` }, system.Id);
-  const states = [ui.powerState(system.PowerState), ui.healthState(system.Status.Health)];
-  const values = [...states, system.Oem.KubeVirt.Node, mediaText(media)];
-  const cells = values.map((value) => el('td', {}, ui.orDash(value)));
-  return el('tr', { 'data-key': stableId(system) }, el('th', { scope: 'row' }, link), cells);
+/** @param {Row} row @param {Fleet} fleet @param {boolean} withPhase */
+function systemRow(row, fleet, withPhase) {
+  const { system, group } = row;
+  const id = stableId(system);
+  const name = el(
+    'th',
+    { scope: 'row' },
+    selectBox(`Select ${id}`, [row]),
+    el('a', { href: `#/systems/${id}` }, system.Id),
+  );
+  const cell = (/** @type {import('./dom.js').Child} */ value) => el('td', {}, ui.orDash(value));
+  const member = fleet.members.get(system.Id);
+  const media = mediaText(fleet.media.get(system.Id));
+  const boot = bootState(fleet.boots.get(id));
+  return el(
+    'tr',
+    { 'data-key': id },
+    name,
+    cell(ui.powerState(system.PowerState)),
+    cell(ui.healthState(system.Status.Health)),
+    withPhase && el('td', { class: 'phase' }, ui.orDash(group && (member ? phaseState(member) : unread(member)))),
+    cell(system.Oem.KubeVirt.Node),
+    cell(boot ? el('div', {}, media && el('div', {}, media), boot) : media),
+  );
 }
 
-/** @param {import('./redfish.js').Medium[] | null | undefined} media Undefined while loading, null after a failure. */
+/** Neither the system nor its media show a boot that is importing or has failed. @param {import('./redfish.js').Task} [task] */
+function bootState(task) {
+  if (task?.TaskState === 'Exception') return ui.state('Boot from ISO failed', 'error');
+  if (!task || !isRunning(task)) return null;
+  return ui.state(
+    `Boot from ISO${task.PercentComplete === null ? '' : ` · ${task.PercentComplete}%`}`,
+    task.TaskStatus === 'OK' ? 'busy' : 'warning',
+  );
+}
+
+/** @param {null | undefined} value Undefined while loading, null after a failure. */
+function unread(value) {
+  return el('span', { class: 'muted' }, value === null ? 'Unknown' : '…');
+}
+
+/** @param {import('./redfish.js').Medium[] | null | undefined} media */
 function mediaText(media) {
-  if (!media) return el('span', { class: 'muted' }, media === null ? 'Unknown' : '…');
+  if (!media) return unread(media);
   const names = media.filter((m) => m.Image).map((m) => (m.Inserted ? m.ImageName : `${m.ImageName} (failed)`));
   return names.join(', ');
 }

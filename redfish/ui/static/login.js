@@ -1,5 +1,5 @@
-// The login page, and the change of password that an account may require first.
-import { hasStatus, send, storeSession } from './api.js';
+// The login page, and the page on which users change their own password.
+import { hasStatus, request, send, sessionToken, storeSession } from './api.js';
 import { el, render } from './dom.js';
 import { messagesOf, root } from './redfish.js';
 import { errorText, field, form, muted, notice } from './widgets.js';
@@ -21,7 +21,7 @@ export function showLogin(main, message, onLogin) {
     render(alert);
     try {
       const { session, accountToChange } = await createSession(name, password.value);
-      if (accountToChange) return showPasswordChange(main, session, accountToChange, onLogin);
+      if (accountToChange) return showRequiredChange(main, session, accountToChange, onLogin);
       storeSession(session);
       onLogin();
     } catch (error) {
@@ -56,7 +56,55 @@ async function createSession(user, password) {
 }
 
 /** @param {HTMLElement} main @param {Session} session @param {string} account Its URI. @param {() => void} onLogin */
-function showPasswordChange(main, { token, uri, user }, account, onLogin) {
+function showRequiredChange(main, session, account, onLogin) {
+  function cancel() {
+    send('DELETE', session.uri, { token: session.token }).catch(() => {}); // otherwise it expires
+    showLogin(main, '', onLogin);
+  }
+  const intro = `The account “${session.user}” needs a new password before it can be used.`;
+  showPasswordChange(main, session, { account, intro, cancel, onLogin });
+}
+
+/**
+ * Lets a user who is logged in change the password, or says why that is not possible.
+ * @param {HTMLElement} main @param {Session} session @param {() => void} back
+ */
+export async function showOwnPassword(main, session, back) {
+  const account = `${root}/AccountService/Accounts/${encodeURIComponent(session.user)}`;
+  const obstacle = await whyUnchangeable(account);
+  if (!sessionToken()) return; // the login page is shown already
+  /** @param {string} title @param {string} text */
+  const conclude = (title, text) =>
+    show(
+      main,
+      title,
+      form(async () => back(), el('p', {}, text), el('button', {}, 'Back')),
+    );
+  if (obstacle) return conclude('Change your password', obstacle);
+  const intro = `This ends all other sessions of “${session.user}”. Programs that use the account need the new password too.`;
+  const onChange = () => conclude('Password changed', 'You are logged in with your new password.');
+  showPasswordChange(main, session, { account, intro, cancel: back, onLogin: back, onChange });
+}
+
+/** Resolves to "" if the password can be changed. @param {string} account Its URI. */
+async function whyUnchangeable(account) {
+  try {
+    const writeable = (await request('GET', account))['@Redfish.WriteableProperties'];
+    return writeable.includes('Password')
+      ? ''
+      : 'This account is defined in the server’s configuration. An administrator can change its password there.';
+  } catch (error) {
+    return hasStatus(error, 404)
+      ? 'These credentials belong to a VM. Change them in its Kubernetes Secret.'
+      : errorText(error);
+  }
+}
+
+/**
+ * @param {HTMLElement} main @param {Session} session
+ * @param {{account: string, intro: string, cancel: () => void, onLogin: () => void, onChange?: () => void}} options
+ */
+function showPasswordChange(main, { token, user }, { account, intro, cancel, onLogin, onChange = onLogin }) {
   const [password, repeated] = [passwordInput('new-password'), passwordInput('new-password')];
   const alert = el('div', { role: 'alert' });
   async function submit() {
@@ -67,19 +115,16 @@ function showPasswordChange(main, { token, uri, user }, account, onLogin) {
       if (hasStatus(error, 401)) return showLogin(main, 'Your session has expired. Log in again to continue.', onLogin);
       return render(alert, notice('Critical', errorText(error)));
     }
+    storeSession(null); // the change has ended it
     try {
-      storeSession((await createSession(user, password.value)).session); // the change has ended the first session
-      onLogin();
+      storeSession((await createSession(user, password.value)).session);
+      onChange();
     } catch {
       showLogin(main, 'Your password has been changed. Log in with the new one.', onLogin);
     }
   }
-  function cancel() {
-    send('DELETE', uri, { token }).catch(() => {}); // otherwise it expires
-    showLogin(main, '', onLogin);
-  }
   const content = [
-    muted(`The account “${user}” needs a new password before it can be used.`),
+    muted(intro),
     alert,
     field('New password', password),
     field('Repeat the new password', repeated),
@@ -98,5 +143,5 @@ function passwordInput(autocomplete) {
 function show(main, title, content) {
   document.title = `${title} · KubeVirt Redfish`;
   main.replaceChildren(el('div', { class: 'card login stack' }, el('h1', {}, title), content));
-  content.querySelector('input')?.focus();
+  (content.querySelector('input') ?? content.querySelector('button'))?.focus();
 }

@@ -1,15 +1,17 @@
 // The Logs tab.
 import { hasStatus, request } from './api.js';
+import { requestText, resultText } from './audit.js';
+import { el } from './dom.js';
 import { loadedTab } from './loaded.js';
 import { root, systemUri } from './redfish.js';
-import { card, errorText, healthState, muted, notice, table, time } from './widgets.js';
+import { card, errorText, healthState, muted, notice, state, table, time } from './widgets.js';
 
 /** @typedef {Record<string, any>} Entry */
 
 export const logsTab = loadedTab('the logs', async (id) => {
   const [events, audit] = await Promise.all([
-    logTable(`${systemUri(id)}/LogServices/Events`, 'Reason', (entry) => entry.MessageId),
-    logTable(`${root}/Managers/${id}/LogServices/Audit`, 'User', (entry) => entry.Username),
+    logTable(`${systemUri(id)}/LogServices/Events`, ['Severity', 'Reason', 'Message'], eventCells),
+    logTable(`${root}/Managers/${id}/LogServices/Audit`, ['User', 'Action', 'Result'], auditCells),
   ]);
   return [
     card('Event log', muted('Kubernetes Events of the VM, for as long as the cluster retains them.'), events),
@@ -23,19 +25,28 @@ export const logsTab = loadedTab('the logs', async (id) => {
   ];
 });
 
-/** @param {string} service Its URI. @param {string} column @param {(entry: Entry) => string} cell */
-async function logTable(service, column, cell) {
+/** @param {Entry} entry */
+function eventCells({ Severity, MessageId, Message }) {
+  return [healthState(Severity), MessageId, Message];
+}
+
+/** @param {Entry} entry */
+function auditCells({ Username, Severity, Message, MessageArgs: [sent, status] }) {
+  const action = el('span', { title: Message }, requestText(sent));
+  return [Username, action, state(resultText(status), Severity === 'OK' ? 'ok' : 'warning')];
+}
+
+/** @param {string} service Its URI. @param {string[]} columns @param {(entry: Entry) => import('./dom.js').Child[]} cells */
+async function logTable(service, columns, cells) {
   try {
     /** @type {{Members: Entry[]}} */
     const { Members } = await request('GET', `${service}/Entries`);
     const when = (/** @type {Entry} */ entry) => entry.Modified ?? entry.Created;
     const rows = Members.toSorted((a, b) => when(b).localeCompare(when(a))).map((entry) => [
       time(when(entry)),
-      healthState(entry.Severity),
-      cell(entry),
-      entry.Message,
+      ...cells(entry),
     ]);
-    return table(['Time', 'Severity', column, 'Message'], rows, 'There are no entries.');
+    return table(['Time', ...columns], rows, 'There are no entries.');
   } catch (error) {
     if (![403, 404, 501].some((status) => hasStatus(error, status))) throw error;
     return notice('Warning', `This log is not available. ${errorText(error)}`); // the other one may be

@@ -1,7 +1,18 @@
 // One system with its media and tasks, kept current for the system page.
-import { ApiError, currentSession, hasStatus, request } from './api.js';
+import { confirmAction } from './action.js';
+import { ApiError, hasStatus, request } from './api.js';
 import { refresher } from './live.js';
-import { isRunning, messagesOf, readEach, readMedia, root, stableId, systemUri, taskName } from './redfish.js';
+import {
+  isRunning,
+  readCanOperate,
+  readMedia,
+  readTasks,
+  stableId,
+  systemOfTask,
+  systemUri,
+  taskName,
+  warningsOf,
+} from './redfish.js';
 import { errorText } from './widgets.js';
 
 /** @typedef {import('./redfish.js').Task} Task */
@@ -16,7 +27,6 @@ import { errorText } from './widgets.js';
 
 /** No event reports conditions, the progress of an import, or a change of role. */
 const pollMs = { idle: 5000, task: 1000 };
-const tasksUri = `${root}/TaskService/Tasks`;
 
 export class Machine {
   /** Null until loaded, and when the system is gone. @type {Snapshot | null} */
@@ -48,12 +58,11 @@ export class Machine {
   /** @param {string} uri */
   #concerns(uri) {
     const id = this.snapshot?.system.Id;
-    return !id || `${uri}/`.startsWith(`${systemUri(id)}/`) || this.#isOwnTask(uri);
+    return !id || `${uri}/`.startsWith(`${systemUri(id)}/`) || systemOfTask(uri) === this.#id;
   }
 
-  /** A task's ID is NAMESPACE.NAME.SUFFIX. @param {string} uri */
-  #isOwnTask(uri) {
-    return uri.slice(0, uri.lastIndexOf('.')) === `${tasksUri}/${this.#id}`;
+  get uri() {
+    return systemUri(this.#id);
   }
 
   async #load() {
@@ -74,17 +83,12 @@ export class Machine {
     if (!/^[a-z0-9][a-z0-9.-]*$/.test(this.#id)) throw new ApiError(404, 'This is not the name of a VM.');
     const system = await request('GET', systemUri(this.#id));
     this.#id = stableId(system);
-    const session = request('GET', currentSession()?.uri ?? root);
-    const [media, tasks, { Roles = [] }] = await Promise.all([readMedia(this.#id), this.#readTasks(), session]);
-    return { system, media, tasks, canOperate: Roles.includes('Operator') || Roles.includes('Administrator') };
-  }
-
-  /** @returns {Promise<Task[]>} */
-  async #readTasks() {
-    const { Members } = await request('GET', tasksUri);
-    /** @type {string[]} */
-    const uris = Members.map((/** @type {any} */ link) => link['@odata.id']);
-    return readEach(uris.filter((uri) => this.#isOwnTask(uri)));
+    const [media, tasks, canOperate] = await Promise.all([
+      readMedia(this.#id),
+      readTasks((id) => id === this.#id),
+      readCanOperate(),
+    ]);
+    return { system, media, tasks, canOperate };
   }
 
   /** @param {Task[]} tasks */
@@ -97,28 +101,30 @@ export class Machine {
     }
   }
 
-  /** Sends one request of an action. @param {string} method @param {string} path Under the system. @param {object} body */
-  async write(method, path, body) {
-    const response = await request(method, systemUri(this.#id) + path, body);
-    if (response?.TaskState) this.#followed.add(response.Id);
-    for (const { MessageSeverity, Message } of messagesOf(response)) {
-      if (MessageSeverity !== 'OK') this.reports.push({ severity: MessageSeverity, text: Message });
+  /** Performs an action if the user confirms it. @param {import('./action.js').Action} action @param {AbortSignal} signal */
+  async act(action, signal) {
+    try {
+      const [post] = await confirmAction(action, [this.#id], signal);
+      if (post) await this.perform(action.name, 'POST', post.uri, post.body);
+    } catch (error) {
+      this.reports = [{ severity: 'Critical', text: `${action.name} was not sent. ${errorText(error)}` }];
+      this.#onUpdate();
     }
   }
 
-  /** @param {string} type A ResetType. */
-  reset(type) {
-    return this.write('POST', '/Actions/ComputerSystem.Reset', { ResetType: type });
-  }
-
-  /** Runs an action of the user, reports its outcome, and resolves to its success. @param {string} name @param {() => Promise<unknown>} action */
-  async perform(name, action) {
+  /**
+   * Sends a request of the user, reports its outcome, and resolves to its success.
+   * @param {string} name @param {string} method @param {string} uri @param {object} [body]
+   */
+  async perform(name, method, uri, body) {
     /** @type {Report} */
     const report = { severity: 'OK', text: `${name}: sending…` };
     this.reports = [report];
     this.#onUpdate();
     try {
-      await action();
+      const response = await request(method, uri, body);
+      if (response?.TaskState) this.#followed.add(response.Id);
+      this.reports.push(...warningsOf(response));
       report.text = `${name}: accepted.`;
     } catch (error) {
       Object.assign(report, { severity: 'Critical', text: `${name} failed. ${errorText(error)}` });

@@ -4,7 +4,7 @@ import { currentSession, hasStatus, send, sessionEvents, storeSession } from './
 import { el, render } from './dom.js';
 import { showList } from './list.js';
 import { EventStream } from './live.js';
-import { showLogin } from './login.js';
+import { showLogin, showOwnPassword } from './login.js';
 import { showSystem } from './system.js';
 import { themeButton } from './theme.js';
 import { errorText, state } from './widgets.js';
@@ -27,7 +27,12 @@ function start(message = '') {
   }
   const stream = new EventStream(loggedIn.signal);
   stream.addEventListener('state', () => render(status, streamState(stream)));
-  render(account, el('span', {}, session.user), el('button', { type: 'button', onclick: logOut }, 'Log out'));
+  render(
+    account,
+    el('span', {}, session.user),
+    el('button', { type: 'button', onclick: changePassword }, 'Change password'),
+    el('button', { type: 'button', onclick: logOut }, 'Log out'),
+  );
   followRoute(stream, loggedIn.signal);
 }
 
@@ -56,6 +61,16 @@ function followRoute(stream, signal) {
   signal.addEventListener('abort', () => shown.abort());
   addEventListener('hashchange', route, { signal });
   route();
+}
+
+function changePassword() {
+  const session = currentSession();
+  if (!session) return;
+  loggedIn.abort(); // the change ends the session, which a page that refreshes itself would report as expired
+  loggedIn = new AbortController();
+  addEventListener('hashchange', () => start(), { signal: loggedIn.signal });
+  for (const part of [status, account, main]) part.replaceChildren();
+  showOwnPassword(main, session, () => start());
 }
 
 async function logOut() {

@@ -1,19 +1,31 @@
-// The Overview tab: what the system is, what is wrong with it, and its BMC address.
+// The Overview tab: what the system is, what is wrong with it, and its addresses.
 import { overrideText } from './boot.js';
 import { el, render } from './dom.js';
-import { stableId, systemUri, taskName } from './redfish.js';
+import { addressesOf } from './inventory.js';
+import { loadedTab } from './loaded.js';
+import { readMembers, stableId, systemUri, taskName } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Snapshot} Snapshot */
 
+const networkCard = loadedTab('the addresses', async (id) => {
+  const nics = await readMembers(`${systemUri(id)}/EthernetInterfaces`);
+  const code = (/** @type {string | null} */ text) => text && el('code', {}, text);
+  const rows = nics.map((nic) => [nic.Id, code(nic.MACAddress), code(addressesOf(nic))]);
+  return [ui.card('Network', ui.table(['Interface', 'MAC address', 'IP addresses'], rows, 'The VM has no NICs.'))];
+});
+
 /** @type {import('./system.js').Tab} */
-export function overviewTab(panel) {
+export function overviewTab(panel, machine, signal) {
+  const network = el('div', { class: 'stack' });
+  const updateNetwork = networkCard(network, machine, signal);
   const summary = el('div', { class: 'stack' });
   const conditions = el('div', { class: 'stack' });
   const address = el('code', { class: 'address' });
-  const right = el('div', { class: 'stack' }, addressCard(address), conditions);
+  const right = el('div', { class: 'stack' }, addressCard(address), network, conditions);
   panel.append(el('div', { class: 'columns' }, summary, right));
   return (snapshot) => {
+    updateNetwork(snapshot);
     render(summary, summaryCard(snapshot));
     render(conditions, conditionsCard(snapshot), snapshot.tasks.length > 0 && tasksCard(snapshot));
     render(address, `redfish-virtualmedia+${location.origin}${systemUri(stableId(snapshot.system))}`);

@@ -1,10 +1,9 @@
 // The power actions.
 import { el } from './dom.js';
-import { stableId } from './redfish.js';
-import { confirm } from './widgets.js';
+import { stableId, systemUri } from './redfish.js';
 
 /** Each ResetType that is offered, with the power states in which it makes sense. Null is an unknown state. */
-const actions = [
+export const resets = [
   { type: 'On', label: 'Power on', states: ['Off', null], effect: 'The VM starts with its current boot settings.' },
   { type: 'Resume', label: 'Resume', states: ['Paused'], effect: 'The guest continues where it was paused.' },
   { type: 'Pause', label: 'Pause', states: ['On'], effect: 'The guest is frozen until you resume it.' },
@@ -34,6 +33,22 @@ const actions = [
   },
 ];
 
+/** @param {(typeof resets)[number]} reset @returns {import('./action.js').Action} */
+export function resetAction({ type, label, effect }) {
+  return {
+    name: label,
+    disrupts: type !== 'On' && type !== 'Resume',
+    propose: (_, subject) => ({
+      question: { title: `${label} ${subject}?`, action: label, danger: type.startsWith('Force') },
+      content: [el('p', {}, effect)],
+      post: (system) => ({
+        uri: `${systemUri(stableId(system))}/Actions/ComputerSystem.Reset`,
+        body: { ResetType: type },
+      }),
+    }),
+  };
+}
+
 /**
  * @param {import('./machine.js').Snapshot} snapshot
  * @param {import('./machine.js').Machine} machine
@@ -41,14 +56,11 @@ const actions = [
  */
 export function powerButtons({ system, canOperate }, machine, signal) {
   const allowed = system.Actions['#ComputerSystem.Reset']['ResetType@Redfish.AllowableValues'];
-  const offered = actions.filter(({ type, states }) => allowed.includes(type) && states.includes(system.PowerState));
-  const buttons = offered.map(({ type, label, effect }) => {
-    const danger = type.startsWith('Force');
-    async function onclick() {
-      const question = { title: `${label} ${stableId(system)}?`, action: label, danger, signal };
-      if (await confirm(question, el('p', {}, effect))) await machine.perform(label, () => machine.reset(type));
-    }
-    const style = danger ? 'danger' : type === 'On' && 'primary';
+  const offered = resets.filter(({ type, states }) => allowed.includes(type) && states.includes(system.PowerState));
+  const buttons = offered.map((reset) => {
+    const { type, label } = reset;
+    const onclick = () => machine.act(resetAction(reset), signal);
+    const style = type.startsWith('Force') ? 'danger' : type === 'On' && 'primary';
     return el('button', { type: 'button', class: style, 'data-key': type, disabled: !canOperate, onclick }, label);
   });
   return el('div', { class: 'toolbar', role: 'group', 'aria-label': 'Power' }, buttons);

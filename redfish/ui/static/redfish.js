@@ -1,5 +1,5 @@
 // The parts of the Redfish resources that the pages use, and their URIs.
-import { hasStatus, request } from './api.js';
+import { currentSession, hasStatus, request } from './api.js';
 
 /** @typedef {'OK' | 'Warning' | 'Critical'} Health */
 /** @typedef {'On' | 'Off' | 'PoweringOn' | 'PoweringOff' | 'Paused'} PowerState */
@@ -9,6 +9,11 @@ import { hasStatus, request } from './api.js';
 /** @typedef {{Namespace: string, Name: string, Node: string | null, ControlPlane: string | null}} Placement */
 /** @typedef {{Id: string, PowerState: PowerState | null, Status: Status, Oem: {KubeVirt: Placement}}} Summary */
 /**
+ * @typedef {{Phase: string, Healthy: boolean, Members: number, HealthyMembers: number,
+ *   Quorum: 'Held' | 'Lost' | 'NotEstablished' | 'Unknown', Maintenance: string | null, MayHoldData: boolean,
+ *   DisruptionWarning: string | null}} Member
+ */
+/**
  * @typedef {Summary & {
  *   UUID: string | null, SerialNumber: string | null, AssetTag: string | null, HostName: string | null,
  *   BiosVersion: string | null, LastResetTime?: string, SecureBoot?: object,
@@ -17,7 +22,7 @@ import { hasStatus, request } from './api.js';
  *   Boot: Record<string, any>,
  *   Actions: {'#ComputerSystem.Reset': {'ResetType@Redfish.AllowableValues': string[]}},
  *   Oem: {KubeVirt: {RunStrategy: string | null, PrintableStatus: string | null, GuestOS: string | null,
- *     Instancetype: string | null, Phase: string | null, Conditions: Condition[]}}
+ *     Instancetype: string | null, Phase: string | null, Conditions: Condition[], Member?: Member}}
  * }} System
  */
 /**
@@ -25,8 +30,8 @@ import { hasStatus, request } from './api.js';
  *   VerifyCertificate: boolean, Status: Status}} Medium
  */
 /**
- * @typedef {{Id: string, Name: string, TaskState: string, TaskStatus: Health, StartTime?: string,
- *   PercentComplete: number | null, Messages: Message[]}} Task
+ * @typedef {{'@odata.id': string, Id: string, Name: string, TaskState: string, TaskStatus: Health, StartTime?: string,
+ *   PercentComplete: number | null, Messages: Message[], TaskMonitor: string}} Task
  */
 
 export const root = '/redfish/v1';
@@ -44,13 +49,24 @@ export function hasGuest(system) {
   return system.Oem?.KubeVirt?.Phase === 'Running';
 }
 
-/** A task is a pending start or an import. @param {Task} task */
+/** Returns NAMESPACE/CONTROL-PLANE, or "". @param {Summary} system */
+export function groupOf({ Oem: { KubeVirt } }) {
+  return KubeVirt.ControlPlane ? `${KubeVirt.Namespace}/${KubeVirt.ControlPlane}` : '';
+}
+
+/** @param {Task} task */
+export function isBoot(task) {
+  return task.Name === 'Boot image';
+}
+
+/** A task is a pending start, an import, or the boot of an image. @param {Task} task */
 export function isStart(task) {
   return task.Name.startsWith('Reset');
 }
 
 /** Names a task as the page names its action. @param {Task} task */
 export function taskName(task) {
+  if (isBoot(task)) return 'Boot from ISO';
   const [, subject] = task.Name.split(' ');
   if (!isStart(task)) return `Image import (${subject})`;
   return /Restart|PowerCycle/.test(subject) ? 'Restart' : 'Power on';
@@ -85,5 +101,31 @@ export function isRunning(task) {
 
 /** Returns the messages that accompany a successful response. @param {any} body @returns {Message[]} */
 export function messagesOf(body) {
-  return body?.['@Message.ExtendedInfo'] ?? [];
+  return (body?.error ?? body)?.['@Message.ExtendedInfo'] ?? [];
+}
+
+/** Returns the warnings in the response to a change, which may be a task. @param {any} body */
+export function warningsOf(body) {
+  return messagesOf(body)
+    .concat(body?.Messages ?? [])
+    .filter((message) => message.MessageSeverity !== 'OK')
+    .map((message) => ({ severity: message.MessageSeverity, text: message.Message }));
+}
+
+/** Reports whether the user's role allows actions. @returns {Promise<boolean>} */
+export async function readCanOperate() {
+  const { Roles = [] } = await request('GET', currentSession()?.uri ?? root);
+  return Roles.includes('Operator') || Roles.includes('Administrator');
+}
+
+/** Reads the tasks of some systems. @param {(stableId: string) => boolean} isWanted @returns {Promise<Task[]>} */
+export async function readTasks(isWanted) {
+  /** @type {{Members: {'@odata.id': string}[]}} */
+  const { Members } = await request('GET', `${root}/TaskService/Tasks`);
+  return readEach(Members.map((link) => link['@odata.id']).filter((uri) => isWanted(systemOfTask(uri))));
+}
+
+/** Returns a stable ID, or "" for another URI. A task's ID is NAMESPACE.NAME.SUFFIX. @param {string} uri */
+export function systemOfTask(uri) {
+  return uri.match(/\/Tasks\/(.+)\.[^.]+$/)?.[1] ?? '';
 }

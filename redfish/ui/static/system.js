@@ -6,9 +6,10 @@ import { inventoryTab } from './inventory.js';
 import { listRoute } from './list.js';
 import { logsTab } from './logs.js';
 import { Machine } from './machine.js';
+import { memberLine } from './member.js';
 import { overviewTab } from './overview.js';
 import { powerButtons } from './power.js';
-import { isRunning, isStart, taskName } from './redfish.js';
+import { isBoot, isRunning, isStart, taskName } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Snapshot} Snapshot */
@@ -34,8 +35,8 @@ const tabs = [
  * @param {AbortSignal} signal
  */
 export function showSystem(main, id, stream, signal) {
-  const heading = el('div', { tabindex: -1 });
-  const activity = el('div', { class: 'stack tight' });
+  const heading = el('div', { class: 'stack tight', tabindex: -1 });
+  const activity = el('div', { class: 'stack tight', tabindex: -1 });
   const reports = el('div', { class: 'stack tight reports', role: 'alert', tabindex: -1 });
   const nav = el('nav', { class: 'tabs', 'aria-label': 'System' });
   const panel = el('div');
@@ -58,9 +59,12 @@ export function showSystem(main, id, stream, signal) {
     const { snapshot, error } = machine;
     document.title = `${snapshot?.system.Id ?? 'System'} · KubeVirt Redfish`;
     nav.hidden = !snapshot;
-    render(heading, snapshot ? title(snapshot, machine, signal) : absentState(id, machine));
-    render(activity, snapshot && [Boolean(error) && ui.staleNotice(error), ...activityNotices(snapshot)]);
-    render(reports, snapshot && reportNotices(machine));
+    render(
+      heading,
+      snapshot ? [title(snapshot, machine, signal), memberLine(snapshot.system)] : absentState(id, machine),
+    );
+    render(activity, snapshot && [Boolean(error) && ui.staleNotice(error), ...activityNotices(snapshot, machine)]);
+    render(reports, snapshot && ui.reportNotices(machine.reports, () => machine.dismissReports()));
     if (!snapshot) return closeTab();
     opened ??= openTab();
     opened.update(snapshot);
@@ -99,30 +103,36 @@ function title(snapshot, machine, signal) {
   return el('div', { class: 'toolbar spread', 'data-key': 'title' }, name, powerButtons(snapshot, machine, signal));
 }
 
-/** @param {Snapshot} snapshot */
-function activityNotices({ system, tasks, canOperate }) {
+/** @param {Snapshot} snapshot @param {Machine} machine */
+function activityNotices({ system, tasks, canOperate }, machine) {
   const readOnly = 'Your role is ReadOnly. Power, boot, media and the consoles need the Operator role.';
   const running = tasks.filter(isRunning).sort((a, b) => taskName(a).localeCompare(taskName(b)));
   // While a start is pending, the conditions repeat what its task says.
   const conditions = running.some(isStart) ? [] : (system.Status.Conditions ?? []);
   const notices = conditions.map(({ Severity, Message }) => ui.notice(Severity, Message));
-  return [!canOperate && ui.notice('OK', readOnly), ...notices, ...running.map(taskNotice)];
+  const maintenance = system.Oem.KubeVirt.Member?.Maintenance;
+  return [
+    !canOperate && ui.notice('OK', readOnly),
+    maintenance && ui.notice('Warning', maintenance),
+    ...notices,
+    ...running.map((task) => taskNotice(task, canOperate && isBoot(task) && cancelButton(task, machine))),
+  ];
 }
 
-/** @param {import('./redfish.js').Task} task */
-function taskNotice(task) {
+/** @param {import('./redfish.js').Task} task @param {Machine} machine */
+function cancelButton({ Id, TaskMonitor }, machine) {
+  const onclick = () => machine.perform('Cancel boot', 'DELETE', TaskMonitor);
+  return el('button', { type: 'button', class: 'link', 'data-key': Id, onclick }, 'Cancel boot');
+}
+
+/** @param {import('./redfish.js').Task} task @param {import('./dom.js').Child} button */
+function taskNotice(task, button) {
   const { TaskStatus, PercentComplete, Messages } = task;
   const name = taskName(task);
   const label = el('strong', {}, name, PercentComplete !== null && ` · ${PercentComplete}%`);
   const text = el('p', { class: 'toolbar' }, label, el('span', {}, Messages[0]?.Message));
   const progress = !isStart(task) && el('progress', { max: 100, value: PercentComplete, 'aria-label': name });
-  return ui.notice(TaskStatus, text, progress);
-}
-
-/** @param {Machine} machine */
-function reportNotices(machine) {
-  const dismiss = el('button', { type: 'button', class: 'link', onclick: () => machine.dismissReports() }, 'Dismiss');
-  return machine.reports.map(({ severity, text }, index) => ui.notice(severity, index === 0 && dismiss, text));
+  return ui.notice(TaskStatus, button, text, progress);
 }
 
 /** @param {'screen' | 'serial'} kind @returns {Tab} */

@@ -95,7 +95,7 @@ export function table(columns, rows, emptyText) {
   return el('div', { class: 'scroll' }, el('table', {}, tableHead(columns), el('tbody', {}, body)));
 }
 
-/** @param {string[]} columns */
+/** @param {(Child | Child[])[]} columns */
 export function tableHead(columns) {
   const cells = columns.map((name) => el('th', { scope: 'col' }, name));
   return el('thead', {}, el('tr', {}, cells));
@@ -128,26 +128,13 @@ export function form(submit, ...content) {
   return element;
 }
 
-/**
- * Asks in a modal dialog, with the focus on Cancel. Resolves to false on Cancel, on Escape, and when signal aborts.
- * @param {{title: string, action: string, danger?: boolean, signal: AbortSignal}} question
- * @param {...Child} content
- * @returns {Promise<boolean>}
- */
-export function confirm({ title, action, danger, signal }, ...content) {
-  const dialog = el('dialog', { 'aria-label': title });
-  const cancel = el('button', { type: 'button', autofocus: true, onclick: () => dialog.close() }, 'Cancel');
-  const style = danger ? 'primary danger' : 'primary';
-  const accept = el('button', { type: 'button', class: style, onclick: () => dialog.close('yes') }, action);
-  const buttons = el('div', { class: 'toolbar end' }, cancel, accept);
-  dialog.append(el('div', { class: 'stack' }, el('h2', {}, title), content, buttons));
-  signal.addEventListener('abort', () => dialog.close());
-  document.body.append(dialog);
-  dialog.showModal();
-  return new Promise((resolve) => {
-    dialog.addEventListener('close', () => {
-      dialog.remove();
-      resolve(dialog.returnValue === 'yes');
-    });
-  });
+/** @param {number} n */
+export function systemCount(n) {
+  return `${n.toLocaleString()} ${n === 1 ? 'system' : 'systems'}`;
+}
+
+/** @param {import('./machine.js').Report[]} reports @param {() => void} dismiss */
+export function reportNotices(reports, dismiss) {
+  const button = el('button', { type: 'button', class: 'link', onclick: dismiss }, 'Dismiss');
+  return reports.map(({ severity, text }, index) => notice(severity, index === 0 && button, text));
 }

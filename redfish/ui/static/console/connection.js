@@ -3,32 +3,34 @@ import { ApiError, request, sessionToken } from '../api.js';
 
 /**
  * @typedef {object} Status
- * @property {'connecting' | 'connected' | 'reconnecting' | 'takenOver' | 'closed' | 'denied' | 'disabled'} state
+ * @property {'connecting' | 'connected' | 'reconnecting' | 'inUse' | 'takenOver' | 'closed' | 'denied' | 'disabled'} state
  * @property {string} [detail]
+ * @property {boolean} [mayBeInUse] The server is unavailable, possibly just for telling who has the console.
  */
 
 const closeCodes = { shutdown: 1001, network: 1006, vmiReplaced: 1012, clusterUnavailable: 1013, takenOver: 4409 };
 const [firstDelayMs, maxDelayMs] = [500, 15_000];
 /** A socket that has lasted this long resets the backoff. */
 const stableMs = 10_000;
+const onlyIfFree = '?takeOver=false';
 
 /**
  * Connects to uri until signal aborts, or until onStatus gets a state other than "connected" and "reconnecting".
  * @param {string} uri
- * @param {{signal: AbortSignal, onOpen: (socket: WebSocket) => void, onStatus: (status: Status) => void}} options
+ * @param {{takeOver: boolean, signal: AbortSignal, onOpen: (socket: WebSocket) => void, onStatus: (status: Status) => void}} options
  */
-export async function connect(uri, { signal, onOpen, onStatus }) {
-  let query = '';
+export async function connect(uri, { takeOver, signal, onOpen, onStatus }) {
+  let query = takeOver ? '' : onlyIfFree;
   for (let failures = 0; !signal.aborted; failures++) {
     let openedAt = 0;
     const event = await runSocket(uri + query, signal, (socket) => {
-      query = '?preserveSession=true'; // only the user's own attempt may take the screen from somebody
       openedAt = Date.now();
       onOpen(socket);
       onStatus({ state: 'connected' });
     });
     if (signal.aborted) return;
-    const status = openedAt ? explainClose(event) : await explainHandshake(uri);
+    query = onlyIfFree; // the user's consent covers one attempt
+    const status = openedAt ? explainClose(event) : await explainHandshake(uri + query);
     if (signal.aborted) return;
     onStatus(status);
     if (status.state !== 'reconnecting') return;
@@ -62,7 +64,8 @@ function runSocket(uri, signal, onOpen) {
 /** @param {CloseEvent} event @returns {Status} */
 function explainClose({ code, reason }) {
   const { takenOver, ...temporary } = closeCodes;
-  if (code === takenOver) return { state: 'takenOver', detail: reason };
+  if (code === takenOver)
+    return { state: reason === 'Another client has the console.' ? 'inUse' : 'takenOver', detail: reason };
   if (Object.values(temporary).includes(code)) {
     return { state: 'reconnecting', detail: reason || 'The connection was lost.' };
   }
@@ -83,6 +86,8 @@ async function explainHandshake(uri) {
   }
   const { status, message: detail } = error;
   if (status === 403) return { state: 'denied', detail };
+  if (status === 409) return { state: 'inUse', detail };
+  if (status === 503) return { state: 'reconnecting', detail, mayBeInUse: true };
   if (status === 501) return { state: 'disabled' };
   return { state: status === 0 || status === 429 || status >= 500 ? 'reconnecting' : 'closed', detail };
 }

@@ -1,7 +1,9 @@
 // The screen or the serial console of a system: a status line, controls, and a viewer that suits the build.
+import { confirm } from '../dialog.js';
 import { el } from '../dom.js';
 import { hasGuest } from '../redfish.js';
 import { connect } from './connection.js';
+import { readHistory } from './history.js';
 import { hasLibraries, loadStylesheet } from './loading.js';
 import { loadVncViewer, screenshotViewer } from './screen.js';
 import { textViewer } from './text.js';
@@ -22,7 +24,8 @@ import { loadXtermViewer } from './xterm.js';
  * @property {string} hint
  * @property {(socket: WebSocket) => void} attach Takes each new socket, once it is open.
  * @property {() => void} focus
- * @property {() => void} [sendCtrlAltDel]
+ * @property {HTMLElement} [controls]
+ * @property {(text: string) => void} [print] Only for the serial console.
  * @property {() => void} [destroy]
  */
 
@@ -33,6 +36,7 @@ const states = {
   waiting: ['System is off', ''],
   starting: ['System is starting', 'busy'],
   reconnecting: ['Reconnecting', 'warning'],
+  inUse: ['In use', 'warning'],
   takenOver: ['Taken over', 'warning'],
   closed: ['Disconnected', 'error'],
   denied: ['Not allowed', 'error'],
@@ -67,7 +71,7 @@ class ConsoleView {
   #stage = el('div', { class: 'console-stage', tabindex: -1 });
   #hint = el('p', { class: 'console-hint muted' });
   #reconnect = el('button', { class: 'primary', onclick: () => this.start().then(() => this.#focus()) }, 'Reconnect');
-  #ctrlAltDel = el('button', { onclick: () => this.#sendCtrlAltDel() }, 'Send Ctrl-Alt-Del');
+  #takeOver = el('button', { class: 'primary', onclick: () => this.#askToTakeOver() }, 'Take over');
   #fullScreen = el('button', { onclick: () => this.#toggleFullScreen() }, 'Full screen');
 
   /** @param {Kind} kind @param {System} system */
@@ -75,7 +79,7 @@ class ConsoleView {
     this.#kind = kind;
     this.#system = system;
     const status = el('p', { role: 'status' }, this.#label, ' ', this.#detail);
-    const controls = el('div', { class: 'toolbar' }, this.#reconnect, this.#ctrlAltDel, this.#fullScreen);
+    const controls = el('div', { class: 'toolbar' }, this.#reconnect, this.#takeOver, this.#fullScreen);
     const bar = el('div', { class: 'toolbar spread console-bar' }, status, controls);
     this.root = el('section', { class: 'card console', 'data-kind': kind }, bar, this.#stage, this.#hint);
     this.root.addEventListener('fullscreenchange', () => this.#render());
@@ -97,7 +101,7 @@ class ConsoleView {
   }
 
   /** Loads what is missing, and replaces the connection. */
-  async start() {
+  async start({ takeOver = false } = {}) {
     this.#attempt.abort();
     this.#attempt = new AbortController();
     const { signal } = this.#attempt;
@@ -108,8 +112,14 @@ class ConsoleView {
       if (!uri) return;
       const createViewer = await loadViewer(this.#kind, full);
       if (signal.aborted) return;
-      this.#viewer ??= createViewer(this.#stage);
-      connect(uri, { signal, onOpen: this.#viewer.attach, onStatus: (status) => this.#show(status) });
+      if (!this.#viewer) {
+        this.#viewer = createViewer(this.#stage);
+        if (this.#viewer.controls) this.#fullScreen.before(this.#viewer.controls);
+        const history = this.#viewer.print && hasGuest(this.#system) && (await readHistory(uri));
+        if (signal.aborted) return;
+        if (history) this.#viewer.print?.(history);
+      }
+      connect(uri, { takeOver, signal, onOpen: this.#viewer.attach, onStatus: (status) => this.#show(status) });
     } catch (error) {
       console.error(error);
       const detail = 'The console could not be loaded. If that happens again, reload the page.';
@@ -135,9 +145,10 @@ class ConsoleView {
     setText(this.#fullScreen, document.fullscreenElement ? 'Exit full screen' : 'Full screen');
     this.#stage.hidden = this.#hint.hidden = unavailable;
     this.#fullScreen.hidden = unavailable && !document.fullscreenElement;
-    this.#reconnect.hidden = state !== 'takenOver' && state !== 'closed';
-    this.#ctrlAltDel.hidden = unavailable || !this.#viewer?.sendCtrlAltDel;
-    this.#ctrlAltDel.disabled = state !== 'connected';
+    const isTaken = state === 'inUse' || state === 'takenOver';
+    this.#reconnect.hidden = state !== 'closed';
+    this.#takeOver.hidden = !isTaken && !this.#status.mayBeInUse;
+    if (this.#viewer?.controls) this.#viewer.controls.hidden = unavailable || isTaken;
   }
 
   #focus() {
@@ -145,9 +156,18 @@ class ConsoleView {
     this.#viewer?.focus();
   }
 
-  #sendCtrlAltDel() {
-    this.#viewer?.sendCtrlAltDel?.();
-    this.#focus(); // the firmware's menu keys come next
+  async #askToTakeOver() {
+    const question = {
+      title: 'Take over the console?',
+      action: 'Take over',
+      danger: true,
+      signal: this.#attempt.signal,
+    };
+    const effect =
+      'A console has one client at a time. Whoever has it now is disconnected, and may be told your user name.';
+    if (!(await confirm(question, el('p', {}, this.#status.detail), el('p', {}, effect)))) return;
+    await this.start({ takeOver: true });
+    this.#focus();
   }
 
   async #toggleFullScreen() {

@@ -1,9 +1,10 @@
 // The viewers of the screen: noVNC, or screenshots in a build without it.
 import { el } from '../dom.js';
+import { Keyboard } from './keyboard.js';
 import { importLibrary } from './loading.js';
 
 /** @typedef {import('./console.js').Viewer} Viewer */
-/** @typedef {{scaleViewport: boolean, background: string, focus(): void, sendCtrlAltDel(): void}} RFB */
+/** @typedef {EventTarget & {scaleViewport: boolean, background: string, focus(): void, sendKey(keysym: number, code: null, down: boolean): void}} RFB */
 
 /** noVNC only reports the guest's clipboard and desktop name as events, and nothing here listens to them. */
 export async function loadVncViewer() {
@@ -13,13 +14,16 @@ export async function loadVncViewer() {
   return (stage) => {
     /** Serves one socket, and removes its canvas when that closes. @type {RFB | undefined} */
     let rfb;
+    const controls = el('div');
     return {
+      controls,
       hint: 'Click the screen to use the keyboard and mouse. Press Ctrl+] to leave it.',
       attach(socket) {
         // The stage holds the focus between two canvases, so that keys reach the firmware after a reboot.
         socket.addEventListener('close', () => stage.contains(document.activeElement) && stage.focus());
         stage.replaceChildren();
         rfb = new RFB(stage, socket);
+        controls.replaceChildren(keyboardOf(rfb, socket).root);
         rfb.scaleViewport = true;
         rfb.background = 'none';
         const attributes = { tabindex: '0', role: 'application', 'aria-label': 'Screen. Press Ctrl+] to leave.' };
@@ -28,9 +32,22 @@ export async function loadVncViewer() {
         if (document.activeElement === stage) rfb.focus();
       },
       focus: () => rfb?.focus(),
-      sendCtrlAltDel: () => rfb?.sendCtrlAltDel(),
     };
   };
+}
+
+/** @param {RFB} rfb @param {WebSocket} socket */
+function keyboardOf(rfb, socket) {
+  const keyboard = new Keyboard(
+    socket,
+    (keysym, down) => rfb.sendKey(keysym, null, down),
+    () => rfb.focus(),
+  );
+  // noVNC drops keys until its handshake is done.
+  keyboard.root.disabled = true;
+  rfb.addEventListener('connect', () => keyboard.root.removeAttribute('disabled'));
+  socket.addEventListener('close', () => keyboard.root.setAttribute('disabled', ''));
+  return keyboard;
 }
 
 /** @param {HTMLElement} stage @returns {Viewer} */

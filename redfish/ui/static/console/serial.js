@@ -13,6 +13,11 @@ export class SerialPort {
     this.#onText = onText;
   }
 
+  /** Shows text that has not come from the socket. @param {string} text */
+  print(text) {
+    this.#onText(text);
+  }
+
   /** @param {WebSocket} socket */
   attach(socket) {
     const decoder = new TextDecoder(); // keeps a character that is split between messages

@@ -41,6 +41,7 @@ export function textViewer(stage) {
   return {
     hint: 'Plain text: this build has no xterm.js, so menus and editors are not drawn. Click the console to type. Press Ctrl+] to leave it.',
     attach: (socket) => port.attach(socket),
+    print: (text) => port.print(text),
     focus: () => area.focus(),
   };
 }

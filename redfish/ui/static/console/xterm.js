@@ -37,6 +37,7 @@ export async function loadXtermViewer() {
     return {
       hint: 'Click the console to type, and press Enter for a prompt. Ctrl+Shift+V pastes (⌘V on a Mac). Press Ctrl+] to leave.',
       attach: (socket) => port.attach(socket),
+      print: (text) => port.print(text),
       focus: () => terminal.focus(),
       destroy() {
         resizing.disconnect();

@@ -1,0 +1,84 @@
+// Puts audit entries into words. Their first two MessageArgs are `METHOD PATH key="value"…` and the status code.
+import { resets } from './power.js';
+
+/** @typedef {Record<string, string | undefined>} Details */
+
+/** @type {Record<string, string>} */
+const names = {
+  Cd: 'CD',
+  Hdd: 'disk',
+  Pxe: 'network (PXE)',
+  USBStick: 'USB stick',
+  SerialConsole: 'serial console',
+  GraphicalConsole: 'screen',
+  Screenshot: 'screen (view only)',
+  true: 'on',
+  false: 'off',
+};
+/** @type {Record<string, string>} */
+const settings = {
+  target: 'boot device',
+  override: 'boot override',
+  next: 'next boot option',
+  order: 'boot order',
+  httpBootUri: 'HTTP boot server',
+  secureBoot: 'Secure Boot',
+  assetTag: 'asset tag',
+  indicatorActive: 'indicator',
+};
+/** @type {Record<string, string>} */
+const failures = { 400: 'Invalid', 401: 'Denied', 403: 'Denied', 409: 'Refused', 412: 'Refused' };
+
+/** @param {string} value */
+const named = (value) => (Object.hasOwn(names, value) ? names[value] : value);
+/** @param {Details} details */
+const image = (details) =>
+  details.image?.startsWith('upload:')
+    ? 'an uploaded image'
+    : `an image${details.image ? ` from ${details.image}` : ''}`;
+
+/** The first pattern that matches "METHOD PATH" applies. @type {[RegExp, (details: Details, name: string) => string][]} */
+const phrases = [
+  [
+    /ComputerSystem\.Reset$/,
+    ({ reset }) => resets.find(({ type }) => type === reset)?.label ?? reset ?? 'Power action',
+  ],
+  [/Manager\.Reset$/, () => 'Reset the BMC'],
+  [
+    /BootImage$/,
+    (details) =>
+      `Boot ${image(details)}${details.overwriteData === 'true' ? ', overwriting data' : ''}${details.dryRun === 'true' ? ' (dry run)' : ''}`,
+  ],
+  [/^DELETE .*\/TaskMonitors\//, () => 'Cancel a task'],
+  [/(\w+)\/Actions\/VirtualMedia\.InsertMedia$/, (details, device) => `Insert ${image(details)} into the ${device}`],
+  [/(\w+)\/Actions\/VirtualMedia\.EjectMedia$/, (_, device) => `Eject the ${device}`],
+  [/SerialConsole\/History$/, () => 'Read the serial history'],
+  [/Oem\/KubeVirt\/(\w+)$/, ({ closed }, kind) => (closed ? `Close the ${kind}. ${closed}` : `Open the ${kind}`)],
+  [/^PATCH /, settingsText],
+];
+
+/** @param {Details} details */
+function settingsText({ properties, ...values }) {
+  const changes = Object.entries(values).map(([key, value = '']) => {
+    if (key === 'uefi') return `firmware to ${value === 'true' ? 'UEFI' : 'BIOS'}`;
+    return `${settings[key] ?? key} to ${key === 'assetTag' || !value ? `“${value}”` : named(value)}`;
+  });
+  return changes.length > 0 ? `Set ${changes.join(', ')}` : `Change ${properties || 'settings'}`;
+}
+
+/** Returns what was requested. A request that has no phrase is returned as it is. @param {string} request */
+export function requestText(request) {
+  const target = request.split(' ', 2).join(' ');
+  const pairs = [...request.matchAll(/ (\w+)="((?:[^"\\]|\\.)*)"/g)];
+  const details = Object.fromEntries(pairs.map(([, key, value]) => [key, value.replace(/\\(["\\])/g, '$1')]));
+  for (const [pattern, phrase] of phrases) {
+    const match = target.match(pattern);
+    if (match) return phrase(details, named(match[1]));
+  }
+  return request;
+}
+
+/** @param {string} status */
+export function resultText(status) {
+  return Number(status) < 400 ? 'Accepted' : `${failures[status] ?? 'Failed'} (${status})`;
+}

@@ -1,0 +1,129 @@
+// Types on the screen's keyboard: key combinations that the browser or its host would catch, and text.
+import { confirm } from '../dialog.js';
+import { el, render } from '../dom.js';
+import { field, muted } from '../widgets.js';
+
+/** @typedef {(keysym: number, down: boolean) => void} SendKey */
+
+// X11 keysyms. That of a printable ASCII character is its code.
+const [shift, ctrl, alt, tab, enter, f1] = [0xffe1, 0xffe3, 0xffe9, 0xff09, 0xff0d, 0xffbe];
+const functionKeys = Array.from({ length: 12 }, (_, i) => ({ name: `F${i + 1}`, keysym: f1 + i }));
+/** @type {Record<string, number[]>} */
+const combinations = {
+  ...Object.fromEntries(functionKeys.map(({ name, keysym }) => [`Ctrl-Alt-${name}`, [ctrl, alt, keysym]])),
+  'Ctrl-Alt-Backspace': [ctrl, alt, 0xff08],
+  'Ctrl-W': [ctrl, 0x77],
+  'Alt-Tab': [alt, tab],
+  'Alt-F4': [alt, f1 + 3],
+  Super: [0xffeb],
+  Escape: [0xff1b],
+  ...Object.fromEntries(functionKeys.map(({ name, keysym }) => [name, [keysym]])),
+};
+
+/** QEMU passes on one key event every 10 ms, and drops those that overflow its queue. */
+const eventMs = 12;
+const maxCharacters = 10_000;
+
+/** The buttons that type, for as long as one connection lasts. */
+export class Keyboard {
+  root = el('fieldset', { class: 'toolbar', tabindex: -1 });
+  /** @type {AbortController | undefined} */
+  #typing;
+  #closed = new AbortController();
+  #sendKey;
+  #focus;
+
+  /** @param {WebSocket} socket @param {SendKey} sendKey @param {() => void} focus Focuses the screen. */
+  constructor(socket, sendKey, focus) {
+    this.#sendKey = sendKey;
+    this.#focus = focus;
+    // After a reboot, the rest of a password would reach another prompt.
+    socket.addEventListener('close', () => this.#closed.abort());
+    this.#render();
+  }
+
+  #render(percent = 0) {
+    /** @param {string} key @param {() => unknown} onclick */
+    const button = (key, onclick, label = key) => el('button', { 'data-key': key, onclick }, label);
+    if (this.#typing)
+      return render(
+        this.root,
+        button('stop', () => this.#typing?.abort(), `Stop typing (${percent}%)`),
+      );
+    render(
+      this.root,
+      button('Paste text', () => this.#paste()),
+      button('Send keys', () => this.#chooseKeys()),
+      button('Send Ctrl-Alt-Del', () => this.#pressAndFocus([ctrl, alt, 0xffff])),
+    );
+  }
+
+  /** @param {number[]} keys */
+  #press(keys) {
+    for (const key of keys) this.#sendKey(key, true);
+    for (const key of keys.toReversed()) this.#sendKey(key, false);
+  }
+
+  /** @param {number[]} keys */
+  #pressAndFocus(keys) {
+    this.#press(keys);
+    this.#focus(); // a login or the firmware's menu keys come next
+  }
+
+  async #chooseKeys() {
+    const options = Object.keys(combinations).map((name) => el('option', {}, name));
+    const select = el('select', { autofocus: true }, options);
+    const question = { title: 'Send keys', action: 'Send', signal: this.#closed.signal };
+    if (await confirm(question, field('Key combination', select))) this.#pressAndFocus(combinations[select.value]);
+  }
+
+  async #paste() {
+    // A spell checker can send the text, which is often a secret, to a service.
+    const area = el('textarea', {
+      rows: 6,
+      required: true,
+      autofocus: true,
+      spellcheck: 'false',
+      autocomplete: 'off',
+      autocapitalize: 'off',
+    });
+    area.addEventListener('input', () => area.setCustomValidity(whyUntypable(area.value)));
+    const hint = muted(
+      'The text is typed key by key, so the guest needs a US keyboard layout. A line break presses Enter.',
+    );
+    const question = { title: 'Paste text', action: 'Type', signal: this.#closed.signal };
+    const confirmed = await confirm(question, hint, field('Text to type', area));
+    const text = area.value;
+    area.value = '';
+    if (confirmed) await this.#type(text);
+  }
+
+  /** @param {string} text */
+  async #type(text) {
+    this.#typing = new AbortController();
+    const signal = AbortSignal.any([this.#typing.signal, this.#closed.signal]);
+    for (let index = 0; index < text.length && !signal.aborted; index++) {
+      const keys = keysFor(text[index]);
+      this.#press(keys);
+      this.#render(Math.floor((100 * index) / text.length));
+      await new Promise((resolve) => setTimeout(resolve, 2 * keys.length * eventMs));
+    }
+    this.#typing = undefined;
+    this.#render();
+    if (this.root.contains(document.activeElement)) this.#focus();
+  }
+}
+
+/** Returns "" if all of the text can be typed. @param {string} text */
+function whyUntypable(text) {
+  if (text.length > maxCharacters) return `Use at most ${maxCharacters.toLocaleString()} characters.`;
+  const [other] = text.match(/[^ -~\n\t]/u) ?? [];
+  return other ? `A US keyboard has no key for “${other}”.` : '';
+}
+
+/** QEMU maps a keysym to its key, but does not press Shift for it. @param {string} char */
+function keysFor(char) {
+  if (char === '\n') return [enter];
+  if (char === '\t') return [tab];
+  return /[A-Z~!@#$%^&*()_+{}|:"<>?]/.test(char) ? [shift, char.charCodeAt(0)] : [char.charCodeAt(0)];
+}

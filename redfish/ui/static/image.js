@@ -1,0 +1,46 @@
+// The fields that name an image to import.
+import { el } from './dom.js';
+import { checkField, field } from './widgets.js';
+
+/** @typedef {{Image: string, UserName?: string, Password?: string, VerifyCertificate?: boolean}} Image */
+
+export function imageFields({ autofocus = false } = {}) {
+  const placeholder = 'https://images.example.com/agent.iso';
+  const url = el('input', {
+    type: 'url',
+    required: true,
+    pattern: '[Hh][Tt][Tt][Pp][Ss]?://.+',
+    placeholder,
+    autofocus,
+  });
+  url.title = 'Start with http:// or https://. For a login, use https://USER:PASSWORD@HOST/PATH.';
+  const verify = el('input', { type: 'checkbox', checked: true });
+  return {
+    fields: [field('Image URL', url), checkField('Verify the certificate of an HTTPS server', verify)],
+    read: () => parseImage(url.value, verify.checked),
+    /** Takes the default, which the user's choice overrides, from a device. @param {import('./redfish.js').Medium} [medium] */
+    setDevice(medium) {
+      // An inserted image's setting was a choice for that image only.
+      verify.defaultChecked = Boolean(medium?.Image) || medium?.VerifyCertificate !== false;
+    },
+  };
+}
+
+/** The server takes a login apart from the URL. @param {string} text @param {boolean} verify @returns {Image} */
+function parseImage(text, verify) {
+  const url = new URL(text);
+  const VerifyCertificate = url.protocol === 'https:' ? verify : undefined;
+  if (!url.username && !url.password) return { Image: text, VerifyCertificate };
+  const [UserName, Password] = [url.username, url.password].map(decode);
+  url.username = url.password = '';
+  return { Image: url.href, UserName, Password, VerifyCertificate };
+}
+
+/** A "%" that begins no escape is part of the text. @param {string} text */
+function decode(text) {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}

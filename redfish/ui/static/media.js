@@ -1,0 +1,81 @@
+// The virtual media devices: insert and eject, without a restart.
+import { confirm } from './dialog.js';
+import { el } from './dom.js';
+import { imageFields } from './image.js';
+import { overwriteConsent } from './member.js';
+import { stableId, systemUri } from './redfish.js';
+import * as ui from './widgets.js';
+
+/** @typedef {import('./machine.js').Machine} Machine */
+
+/** @param {import('./redfish.js').Medium} medium @param {Machine} machine @param {AbortSignal} signal */
+export function mediaDevice({ Id, Name, Image, Inserted, Status }, machine, signal) {
+  /** @param {string} text @param {string} label @param {() => unknown} onclick */
+  const button = (text, label, onclick) =>
+    el('button', { type: 'button', 'aria-label': label, 'data-key': text, onclick }, text);
+  const buttons = [
+    button('Insert', `Insert into ${Name}`, () => insert(Id, machine, signal)),
+    Image && button('Eject', `Eject ${Name}`, () => machine.act(ejectAction(Id, Name), signal)),
+  ];
+  const inserted = Status.State === 'Starting' ? ui.state('Importing', 'busy') : ui.state('Inserted', 'ok');
+  const state = Inserted ? inserted : Image ? ui.state('Failed', 'error') : ui.state('Empty', '');
+  const name = el('div', { class: 'toolbar wide' }, el('strong', {}, Name), state);
+  return el(
+    'div',
+    { class: 'stack tight device', 'data-key': Id },
+    el('div', { class: 'toolbar spread' }, name, el('div', { class: 'toolbar' }, buttons)),
+    Image && el('code', {}, Image),
+    (Status.Conditions ?? []).map(({ Severity, Message }) => ui.notice(Severity, Message)),
+  );
+}
+
+/** @param {string} device @param {Machine} machine @param {AbortSignal} signal */
+async function insert(device, machine, signal) {
+  const medium = machine.snapshot?.media.find(({ Id }) => Id === device);
+  if (!machine.snapshot || !medium) return;
+  const { BootSourceOverrideEnabled: enabled, BootSourceOverrideTarget: target } = machine.snapshot.system.Boot;
+  const isArmed = enabled !== 'Disabled' && target === device;
+  const image = imageFields({ autofocus: true });
+  image.setDevice(medium);
+  const content = [
+    el(
+      'p',
+      {},
+      'The VM is not restarted. If a running guest gets the image only at its next start, the device says so.',
+    ),
+    medium.Inserted && ui.notice('Warning', `This replaces ${medium.ImageName}.`),
+    isArmed &&
+      ui.notice(
+        'Warning',
+        'The boot override is set, so the next start boots this image. An installer may then overwrite the disks.',
+      ),
+    ...image.fields,
+    isArmed && overwriteConsent([machine.snapshot.system]),
+  ];
+  if (!(await confirm({ title: `Insert into the ${medium.Name}`, action: 'Insert', signal }, content))) return;
+  const body = { ...image.read(), Oem: { KubeVirt: { Replace: medium.Inserted } } }; // only what the dialog has announced
+  await machine.perform(
+    'Insert',
+    'POST',
+    `${machine.uri}/VirtualMedia/${device}/Actions/VirtualMedia.InsertMedia`,
+    body,
+  );
+}
+
+/** @param {string} device @param {string} name @returns {import('./action.js').Action} */
+export function ejectAction(device, name) {
+  const effect =
+    'The guest loses the image, and a running import is cancelled. A waiting power-on goes ahead without it.';
+  return {
+    name: 'Eject',
+    disrupts: false,
+    propose: (_, subject) => ({
+      question: { title: `Eject the ${name} of ${subject}?`, action: 'Eject' },
+      content: [el('p', {}, effect)],
+      post: (system) => ({
+        uri: `${systemUri(stableId(system))}/VirtualMedia/${device}/Actions/VirtualMedia.EjectMedia`,
+        body: {},
+      }),
+    }),
+  };
+}

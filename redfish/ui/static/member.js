@@ -1,0 +1,66 @@
+// Shows the state of a control plane and of its members.
+import { el } from './dom.js';
+import { groupOf, stableId } from './redfish.js';
+import * as ui from './widgets.js';
+
+/** @typedef {import('./redfish.js').Member} Member */
+
+/** Any other phase is a warning. @type {Record<string, string>} */
+const phaseTones = {
+  Healthy: 'ok',
+  Off: '',
+  Pending: 'busy',
+  Installing: 'busy',
+  Starting: 'busy',
+  Migrating: 'busy',
+  Stopping: 'busy',
+  Unhealthy: 'error',
+  Lost: 'error',
+};
+const quorumStates = {
+  Held: ['Quorum held', 'ok'],
+  Lost: ['Quorum lost', 'error'],
+  NotEstablished: ['No quorum yet', ''],
+  Unknown: ['Quorum unknown', 'warning'],
+};
+
+/** @param {Member} member */
+export function phaseState({ Phase }) {
+  return ui.state(Phase, phaseTones[Phase] ?? 'warning');
+}
+
+/** @param {Member} member */
+export function quorumState({ Quorum, HealthyMembers, Members }) {
+  const [text, tone] = quorumStates[Quorum];
+  const isDegraded = Quorum === 'Held' && HealthyMembers < Members;
+  return ui.state(`${text}, ${HealthyMembers} of ${Members} healthy`, isDegraded ? 'warning' : tone);
+}
+
+/** The line below the heading of a member's page. @param {import('./redfish.js').System} system */
+export function memberLine(system) {
+  const { Member, ControlPlane } = system.Oem.KubeVirt;
+  if (!Member) return null;
+  const link = el('a', { href: `#/?${new URLSearchParams({ q: groupOf(system) })}` }, ControlPlane);
+  return el(
+    'div',
+    { class: 'toolbar wide', role: 'status', 'aria-label': 'Control plane', 'data-key': 'member' },
+    el('span', {}, el('span', { class: 'muted' }, 'Member of '), link),
+    el('span', {}, el('span', { class: 'muted' }, 'Phase '), phaseState(Member)),
+    quorumState(Member),
+  );
+}
+
+/** @param {import('./redfish.js').System} system */
+export function mayHoldData(system) {
+  return Boolean(system.Oem.KubeVirt.Member?.MayHoldData);
+}
+
+/**
+ * Returns a box without whose tick a dialog cannot be confirmed, or false if no member may hold data.
+ * @param {import('./redfish.js').System[]} systems
+ */
+export function overwriteConsent(systems) {
+  const ids = systems.filter(mayHoldData).map(stableId);
+  const box = el('input', { type: 'checkbox', required: true });
+  return ids.length > 0 && ui.checkField(`Overwrite any control-plane data on ${ids.join(', ')}`, box);
+}

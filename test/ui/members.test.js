@@ -1,0 +1,180 @@
+// Control planes, and the ways in which a click could destroy one.
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
+import { eventually, openPage, startServer, virtualMachine } from './harness.js';
+import { serveImages } from './images.js';
+import { alert, button, confirm, heading, link, power, row, unavailable } from './page.js';
+
+/** @typedef {import('playwright-core').Page} Page */
+
+/** Returns the VMs NAME-0 to NAME-2, all running. @param {string} name */
+function controlPlane(name, protection = 'Warn') {
+  return [0, 1, 2].map((i) => {
+    const vm = virtualMachine(`cp1.${name}-${i}`, { controlPlane: name, running: true });
+    return { ...vm, metadata: { ...vm.metadata, annotations: { 'kubevirt-redfish.io/reset-protection': protection } } };
+  });
+}
+
+const fleet = [
+  ...controlPlane('refuse', 'Refuse'),
+  ...['warn', 'late', 'sum', 'data', 'drain'].flatMap((name) => controlPlane(name)),
+  virtualMachine('cp1.armed', { controlPlane: 'armed' }),
+  ...['a', 'b', 'c'].map((name) => virtualMachine(`cp1.batch-${name}`)),
+];
+const server = await startServer({ fleet });
+
+/** @param {string} name */
+const read = (name, path = '') => server.redfish('GET', `/redfish/v1/Systems/cp1.${name}${path}`);
+
+/** @param {string} plane @param {number} count */
+const healthy = (plane, count) =>
+  eventually(async () => assert.equal((await read(`${plane}-0`)).Oem.KubeVirt.Member.HealthyMembers, count));
+
+/** @param {string} plane */
+async function stopLastMember(plane) {
+  await healthy(plane, 3);
+  await server.redfish('POST', `/redfish/v1/Systems/cp1.${plane}-2/Actions/ComputerSystem.Reset`, {
+    ResetType: 'ForceOff',
+  });
+  await healthy(plane, 2);
+}
+
+/** @param {Page} page @param {string} name */
+const box = (page, name) => page.getByRole('checkbox', { name: `Select ${name}`, exact: true });
+
+describe('control planes', { concurrency: 2 }, () => {
+  test('a refused boot leaves neither an override nor an image for the next crash', async (t) => {
+    const images = await serveImages(t);
+    await stopLastMember('refuse');
+    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.refuse-0/boot' });
+    await page.getByLabel('Image URL').fill(`${images.url}/agent.iso`);
+    await button(page, 'Boot from ISO').click();
+    await page.getByRole('dialog').getByRole('checkbox').first().check();
+    await button(page, 'Boot').click();
+    await alert(page, /Boot from ISO failed.*Reset protection/).waitFor();
+    assert.equal((await read('refuse-0')).Boot.BootSourceOverrideEnabled, 'Disabled');
+    assert.equal((await read('refuse-0', '/VirtualMedia/Cd')).Inserted, false);
+  });
+
+  test('a member with data is booted only after a tick, with one request, and then counts as going down', async (t) => {
+    const images = await serveImages(t);
+    await healthy('data', 3);
+    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.data-0/boot' });
+    /** @type {unknown[]} */
+    const writes = [];
+    page.on('request', (request) => request.method() !== 'GET' && writes.push(request.postDataJSON()));
+    const Image = `${images.url}/slow.iso`;
+    await page.getByLabel('Image URL').fill(Image);
+    await confirm(page, 'Boot from ISO', 'Boot');
+    assert.ok(await page.getByRole('dialog').isVisible());
+    await page.getByLabel('Overwrite any control-plane data on cp1.data-0').check();
+    await button(page, 'Boot').click();
+    await alert(page, 'Boot from ISO: accepted').waitFor();
+    assert.deepEqual(writes, [{ Image, ResetType: 'GracefulRestart', OverwriteData: true }]);
+
+    await page.goto(`${server.url}/ui/#/systems/cp1.data-1/boot`);
+    await heading(page, 'cp1.data-1').waitFor();
+    await button(page, 'Restart').click();
+    assert.match(await page.getByRole('dialog').innerText(), /cp1.data-0 is about to restart.*breaks the quorum/s);
+  });
+
+  test('arming an installer by hand needs the same tick', async (t) => {
+    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.armed/boot' });
+    await page.getByLabel('Device').selectOption('Cd');
+    await confirm(page, 'Save');
+    assert.equal((await read('armed')).Boot.BootSourceOverrideEnabled, 'Disabled');
+    await page.getByLabel('Overwrite any').check();
+    await button(page.getByRole('dialog'), 'Save').click();
+    await page.getByText('Current override: CD, once').waitFor();
+    await button(page, 'Insert into Virtual CD').click();
+    assert.equal(await page.getByLabel('Overwrite any').and(page.locator(':invalid')).count(), 1);
+  });
+
+  test('forcing a second member off warns before and after, and both pages show the lost quorum', async (t) => {
+    await stopLastMember('warn');
+    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.warn-0' });
+    await button(page, 'Force off').click();
+    assert.match(await page.getByRole('dialog').innerText(), /no quorum without this member/);
+    await button(page.getByRole('dialog'), 'Force off').click();
+    await alert(page, /accepted.*quorum/).waitFor();
+    await page
+      .getByRole('status', { name: 'Control plane' })
+      .filter({ hasText: /Phase Off.*Quorum lost/ })
+      .waitFor();
+    await link(page, 'warn').click();
+    await page.getByRole('table').getByText('Quorum lost, 1 of 3 healthy').waitFor();
+    await row(page, 'cp1.warn-1').getByText('Healthy').waitFor();
+  });
+
+  test('a member that goes down while the dialog is open makes it ask again', async (t) => {
+    await healthy('late', 3);
+    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.late-0' });
+    const dialog = page.getByRole('dialog');
+    await button(page, 'Pause').click();
+    assert.doesNotMatch(await dialog.innerText(), /quorum/);
+    await stopLastMember('late');
+    await button(dialog, 'Pause').click();
+    await dialog.getByText(/no quorum/).waitFor();
+
+    await page.route('**/Systems/cp1.late-0', (route) => unavailable(route));
+    await button(dialog, 'Pause').click();
+    await alert(page, 'Pause was not sent').waitFor();
+    assert.equal((await read('late-0')).PowerState, 'On');
+  });
+
+  test('members that can each be spared get a warning together', async (t) => {
+    await healthy('sum', 3);
+    const page = await openPage(t, server, { user: 'operator', route: '#/?q=sum' });
+    await page.getByText('Quorum held, 3 of 3 healthy').waitFor();
+    await box(page, 'cp1/sum').check();
+    await box(page, 'cp1.sum-2').uncheck();
+    await button(page, 'Force off').click();
+    assert.match(await page.getByRole('dialog').innerText(), /breaks the quorum of cp1\/sum: 1 of 3/);
+    await button(page.getByRole('dialog'), 'Force off').click();
+    await alert(page, /accepted for 2 of 2 systems.*cp1.sum-1: .*quorum/).waitFor();
+    await page.getByText('Quorum lost, 1 of 3 healthy').waitFor();
+
+    await box(page, 'cp1/sum').check();
+    await page.getByRole('cell', { name: 'Off', exact: true }).nth(3).waitFor(); // power and phase of both
+    await button(page, 'Restart').click();
+    await page.getByRole('dialog', { name: 'Restart cp1.sum-2?' }).waitFor();
+  });
+
+  test('a maintenance is shown on both pages', async (t) => {
+    const text = 'Node <b>host-1</b> is being drained.';
+    const page = await openPage(t, server, { user: 'viewer', route: '#/?q=drain' });
+    await page.getByText('Quorum held, 3 of 3 healthy').waitFor();
+    // The simulator runs no controller, so the test writes its report.
+    const uri = '/apis/kubevirt.io/v1/namespaces/cp1/virtualmachines/drain-1';
+    const vm = (await server.kubernetes('GET', uri)).metadata.uid;
+    const vmi = (await read('drain-1')).Oem.KubeVirt.InstanceUID;
+    const report = JSON.stringify({ v: 1, vm, vmi, controlPlane: 'drain', phase: 'Healthy', maintenance: text });
+    await server.kubernetes('PATCH', uri, {
+      metadata: { annotations: { 'kubevirt-redfish.io/member-status': report } },
+    });
+    await page.getByText(text).waitFor();
+    await eventually(async () => assert.ok(await box(page, 'cp1.drain-1').isDisabled()));
+    await link(page, 'cp1.drain-1').click();
+    await power(page, 'On').waitFor();
+    await page.getByText(text).waitFor();
+  });
+
+  test('an action on several systems goes on after a failure, and spares those out of sight', async (t) => {
+    const images = await serveImages(t);
+    const page = await openPage(t, server, { user: 'operator' });
+    await box(page, 'all on this page').check();
+    await page.getByRole('searchbox').fill('batch');
+    await page.route(/batch-a.*BootImage$/, (route) => unavailable(route));
+    await button(page, 'Boot from ISO').click();
+    await page.keyboard.type(`${images.url}/slow.iso\n`);
+    await button(page.getByRole('dialog', { name: 'Boot 3 systems from this ISO?' }), 'Boot').click();
+    await alert(page, /accepted for 2 of 3 systems.*failed for cp1.batch-a/).waitFor();
+    await row(page, 'cp1.batch-c').getByText('Boot from ISO').waitFor();
+    images.release();
+    for (const id of ['cp1.batch-b', 'cp1.batch-c'])
+      await row(page, id).getByRole('cell', { name: 'slow.iso', exact: true }).waitFor();
+    await confirm(page, 'Eject CD', 'Eject');
+    await alert(page, 'Eject: accepted for 3 of 3').waitFor();
+    assert.equal((await read('batch-c', '/VirtualMedia/Cd')).Inserted, false);
+  });
+});
