@@ -90,7 +90,8 @@ func TestLintOnTheSimulator(t *testing.T) {
 	require.Len(t, report.Findings, 9+19)
 	require.Len(t, report.Warnings, 4+4)
 
-	require.Equal(t, lintResult{1, "", "kubevirt-redfish: no VirtualMachine found in namespace nowhere\n"}, runLint(t, kubeconfig, "-n", "nowhere"))
+	require.Equal(t, lintResult{1, "", "kubevirt-redfish: no VirtualMachine found in namespace default\n"}, runLint(t, kubeconfig, "-n", "default"))
+	require.Equal(t, lintResult{1, "", "kubevirt-redfish: namespace \"nowhere\" not found\n"}, runLint(t, kubeconfig, "-n", "nowhere"))
 	require.Equal(t, lintResult{1, "", "kubevirt-redfish: no VirtualMachine matches a=b in any namespace\n"}, runLint(t, kubeconfig, "--selector=a=b"))
 	simulator.Kill()
 	unreachable := runLint(t, kubeconfig)
