@@ -3,10 +3,16 @@ package kubevirt
 import (
 	"context"
 	"errors"
+	"io"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	virtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -94,5 +100,78 @@ func (s *system) consoleError(kind redfish.ConsoleKind, err error) error {
 		return &redfish.Refusal{Kind: redfish.ErrInvalid, Reason: "The VM has no " + console.device + ".", Err: err}
 	default:
 		return kubeapi.Unavailable("KubeVirt did not open the console.", err)
+	}
+}
+
+const (
+	maxHistoryLines = 1000
+	maxHistoryBytes = 256 << 10
+	// maxHistoryRead bounds the work for a guest that prints very long lines. The kubelet rotates a log at 10 MiB.
+	maxHistoryRead = 16 << 20
+)
+
+// SerialHistory returns the last lines of the running VMI's serial console log, or none if no VMI runs. The launcher
+// pod is found by the VMI's UID, so the log cannot be that of another VM with the same name.
+func (s *system) SerialHistory(ctx context.Context) ([]string, error) {
+	if s.Describe().KubeVirt.Phase != string(virtv1.Running) {
+		return nil, nil
+	}
+	log, err := s.backend.client.OpenConsoleLog(ctx, s.Machine, corev1.PodLogOptions{TailLines: new(int64(maxHistoryLines))})
+	if err != nil {
+		return nil, historyError(err)
+	}
+	defer func() { _ = log.Close() }()
+	lines, err := bootlog.Tail(io.LimitReader(log, maxHistoryRead), maxHistoryLines, maxHistoryBytes)
+	if err != nil {
+		return nil, historyError(err)
+	}
+	return lines, nil
+}
+
+func historyError(err error) error {
+	switch {
+	case kubeapi.IsRBACDenied(err):
+		reason := "The service has no RBAC permission to " + string(kubeapi.ReadConsoleLogs) + "."
+		return &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: reason, Err: err}
+	case strings.Contains(err.Error(), "is not valid for pod"):
+		return &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "KubeVirt does not log the serial console of this VM.", Err: err}
+	default:
+		return kubeapi.Unavailable("The serial console log could not be read.", err)
+	}
+}
+
+// maxConsoleUses is how many records are kept, and the size of a page of Events.
+const maxConsoleUses = 500
+
+// LogConsoleUse is RecordChange with a record for ConsoleUses.
+func (s *system) LogConsoleUse(c redfish.ChangeRecord, use audit.ConsoleUse) {
+	event := s.eventFor(c)
+	event.Console = &use
+	s.backend.recorder.Record(event)
+}
+
+// ConsoleUses returns the latest records that any replica has passed to LogConsoleUse, or none if the service may not
+// list Events. They are needed too rarely to be worth a cache.
+func (s *system) ConsoleUses(ctx context.Context) ([]audit.ConsoleUse, error) {
+	var uses []audit.ConsoleUse
+	options := metav1.ListOptions{FieldSelector: "involvedObject.uid=" + s.VM.UID, Limit: maxConsoleUses}
+	for {
+		page, err := s.backend.client.Kube.CoreV1().Events(s.Namespace).List(ctx, options)
+		if kubeapi.IsRBACDenied(err) {
+			return nil, nil
+		}
+		if err != nil {
+			return nil, kubeapi.Unavailable("The service cannot tell whether the console is in use.", err)
+		}
+		for i := range page.Items {
+			if use, ok := audit.ParseConsoleUse(page.Items[i].Annotations[audit.ConsoleAnnotation]); ok {
+				uses = append(uses, use)
+			}
+		}
+		uses = uses[max(len(uses)-maxConsoleUses, 0):] // the Events' names sort by time
+		if page.Continue == "" {
+			return uses, nil
+		}
+		options.Continue = page.Continue
 	}
 }

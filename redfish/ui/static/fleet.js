@@ -1,18 +1,7 @@
 // The systems that the user sees, kept current for the list.
 import { request } from './api.js';
 import { refresher } from './live.js';
-import {
-  groupOf,
-  isBoot,
-  isRunning,
-  readEach,
-  readMedia,
-  readTasks,
-  root,
-  stableId,
-  systemOfTask,
-  systemUri,
-} from './redfish.js';
+import { groupOf, isBoot, isRunning, readEach, readTasks, root, stableId, systemOfTask, systemUri } from './redfish.js';
 import { powerText } from './widgets.js';
 
 /** @typedef {import('./redfish.js').Summary} Summary */
@@ -25,6 +14,8 @@ import { powerText } from './widgets.js';
 
 const placement = ['Namespace', 'Name', 'Node', 'ControlPlane'].map((name) => `Oem/KubeVirt/${name}`);
 const properties = ['Id', 'PowerState', 'Status/Health', ...placement];
+/** What is read only for the rows shown, with one request each. */
+const detailsQuery = '?$expand=.($levels=2)&$select=VirtualMedia,Oem/KubeVirt/Member';
 /** The first page tells the count. The others are read in parallel, so that the server uses several cores. */
 const pageSize = { first: 500, other: 2500 };
 /** Beyond this many changed systems, reading all is cheaper than reading each. */
@@ -48,19 +39,16 @@ export class Fleet {
   /** The last "Boot from ISO" of the rows shown, by stable ID. @type {Map<string, import('./redfish.js').Task>} */
   boots = new Map();
   /** @type {Set<string>} */
-  #currentMembers = new Set();
-  /** @type {Set<string>} */
   #changed = new Set();
   /** @type {Set<string>} */
-  #currentMedia = new Set();
+  #currentDetails = new Set();
   /** @type {Row[]} */
   #shown = [];
   #reloadAt = 0;
   #stream;
   #onUpdate;
   #refresh;
-  #refreshMedia;
-  #refreshMembers;
+  #refreshDetails;
   #refreshBoots;
 
   /** @param {import('./live.js').EventStream} stream @param {() => void} onUpdate @param {AbortSignal} signal */
@@ -68,8 +56,7 @@ export class Fleet {
     this.#stream = stream;
     this.#onUpdate = () => signal.aborted || onUpdate();
     this.#refresh = refresher(() => this.#load(), signal);
-    this.#refreshMedia = refresher(() => this.#loadMedia(), signal);
-    this.#refreshMembers = refresher(() => this.#loadMembers(), signal);
+    this.#refreshDetails = refresher(() => this.#loadDetails(), signal);
     this.#refreshBoots = refresher(() => this.#loadBoots(), signal);
     stream.settled.then(() => {
       stream.addEventListener('state', () => this.reload(), { signal });
@@ -87,8 +74,7 @@ export class Fleet {
   show(rows) {
     if (rows.some((row) => !this.#shown.includes(row))) this.#refreshBoots();
     this.#shown = rows;
-    if (this.#staleMembers().length > 0) this.#refreshMembers();
-    if (rows.some(({ system }) => !this.#currentMedia.has(system.Id))) this.#refreshMedia();
+    if (rows.some(({ system }) => !this.#currentDetails.has(system.Id))) this.#refreshDetails();
   }
 
   /** @param {import('./live.js').Change} change */
@@ -99,7 +85,7 @@ export class Fleet {
     if (/\.Resource(Created|Removed)$/.test(messageId)) {
       this.reload(); // a legacy ID may have moved to another VM
     } else if (part) {
-      this.#currentMedia.delete(id);
+      this.#currentDetails.delete(id);
       this.show(this.#shown);
     } else {
       this.#changed.add(id);
@@ -132,8 +118,7 @@ export class Fleet {
     // Pages shift if a system comes or goes between them. Its event causes another reload; until then, avoid duplicates.
     const rows = [first, ...(await Promise.all(others))].flatMap((page) => page.rows);
     this.#setRows([...new Map(rows.map((row) => [row.system.Id, row])).values()]);
-    this.#currentMedia.clear();
-    this.#currentMembers.clear();
+    this.#currentDetails.clear();
   }
 
   /** @param {string[]} ids */
@@ -141,7 +126,7 @@ export class Fleet {
     if (ids.length === 0) return;
     const systems = await readEach(ids.map((id) => `${systemUri(id)}?$select=${properties}`));
     const replaced = new Set([...ids, ...systems.map((system) => system.Id)]);
-    for (const id of replaced) this.#currentMembers.delete(id);
+    for (const id of replaced) this.#currentDetails.delete(id);
     this.#setRows((this.rows ?? []).filter(({ system }) => !replaced.has(system.Id)).concat(systems.map(toRow)));
   }
 
@@ -152,25 +137,8 @@ export class Fleet {
     );
   }
 
-  #staleMembers() {
-    return this.#shown.filter(({ system, group }) => group && !this.#currentMembers.has(system.Id));
-  }
-
-  async #loadMembers() {
-    await Promise.all(
-      this.#staleMembers().map(async ({ system }) => {
-        this.#currentMembers.add(system.Id);
-        const body = await request('GET', `${systemUri(stableId(system))}?$select=Oem/KubeVirt/Member`).catch(
-          () => null,
-        );
-        this.members.set(system.Id, body?.Oem?.KubeVirt?.Member ?? null);
-      }),
-    );
-    this.#onUpdate();
-    return undefined;
-  }
-
   async #loadBoots() {
+    await afterPaint();
     const shown = new Set(this.#shown.map(({ system }) => stableId(system)));
     const tasks = await readTasks((id) => shown.has(id)).catch(() => null);
     if (!tasks) return retryMs;
@@ -179,17 +147,25 @@ export class Fleet {
     return [...this.boots.values()].some(isRunning) ? taskPollMs : undefined;
   }
 
-  async #loadMedia() {
-    const stale = this.#shown.map((row) => row.system).filter((system) => !this.#currentMedia.has(system.Id));
+  async #loadDetails() {
+    await afterPaint();
+    const stale = this.#shown.map((row) => row.system).filter((system) => !this.#currentDetails.has(system.Id));
     await Promise.all(
       stale.map(async (system) => {
-        this.#currentMedia.add(system.Id); // before the read, so that an event during it takes the mark away
-        this.media.set(system.Id, await readMedia(stableId(system)).catch(() => null));
+        this.#currentDetails.add(system.Id); // before the read, so that an event during it takes the mark away
+        const body = await request('GET', systemUri(stableId(system)) + detailsQuery).catch(() => null);
+        this.media.set(system.Id, body?.VirtualMedia.Members ?? null);
+        this.members.set(system.Id, body?.Oem?.KubeVirt?.Member ?? null);
       }),
     );
     this.#onUpdate();
     return undefined;
   }
+}
+
+/** Starting a request for each row would delay the rows themselves. */
+function afterPaint() {
+  return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }
 
 /** @param {number} skip @param {number} top @returns {Promise<{count: number, rows: Row[]}>} */
