@@ -15,7 +15,7 @@ func (b bmc) waitSystem(member, want string) {
 
 func TestBMCShowsWhatTheControllerKnowsUntilItIsStale(t *testing.T) {
 	e := newEnv(t)
-	blank := e.createPlane("new", "replicas: 1")
+	blank := e.createPlane("new", "{replicas: 1, terminationGracePeriodSeconds: 1}") // without an OS, it ignores a shutdown
 	p := e.createHealthyPlane("cp")
 	blank.waitPhase(0, v1alpha1.MemberOff)
 	b := e.startBMC()
