@@ -89,6 +89,7 @@ func TestOnlyEvidenceMakesADiskBlank(t *testing.T) {
 		"earlier release, restored":           {"", []edit{old, func(o *member.Objects) { o.Claims[root].Annotations["cdi.kubevirt.io/storage.populatedFor"] = root }}, v1alpha1.DataUsed, used},
 		"earlier release, retained":           {"", []edit{old, func(o *member.Objects) { o.Plane.CreationTimestamp.Time, o.VM.CreationTimestamp.Time = now, now }}, v1alpha1.DataUsed, used},
 		"worker that never ran":               {"", []edit{unmanaged}, v1alpha1.DataBlank, blank},
+		"new worker on an existing claim":     {"", []edit{unmanaged, func(o *member.Objects) { o.VM.CreationTimestamp.Time = now }}, v1alpha1.DataUsed, used},
 		"worker that has run":                 {"", []edit{unmanaged, hasRun}, v1alpha1.DataUsed, used},
 		"worker on the disk of a past member": {installed, []edit{unmanaged}, v1alpha1.DataUsed, ""},
 	} {

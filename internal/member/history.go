@@ -66,6 +66,8 @@ func (a *assessment) inferRecord(claim *corev1.PersistentVolumeClaim) Record {
 	switch {
 	case a.VM == nil, isRestored(claim):
 		return Record{State: Used}
+	case a.Plane == nil && claim.CreationTimestamp.Before(&a.VM.CreationTimestamp): // the VM was created around it
+		return Record{State: Used}
 	case a.Plane == nil:
 		return Record{State: Blank, For: a.VM.UID}
 	case !a.hasOldStatus(), !a.isOwnVM(), claim.CreationTimestamp.Before(&a.Plane.CreationTimestamp):
