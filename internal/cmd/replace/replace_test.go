@@ -20,6 +20,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -332,7 +333,11 @@ func TestWarnsIfItMayNotListStorageClasses(t *testing.T) {
 // setBootAction stands in for the server, whose action outlasts a command that was killed.
 func (c *cluster) setBootAction(state string, strategy kubevirtv1.VirtualMachineRunStrategy) {
 	vm := c.vm()
-	metav1.SetMetaDataAnnotation(&vm.ObjectMeta, bootActionAnnotation, `{"v": 1, "state": "`+state+`"}`)
+	action := `{"v": 1, "vm": "` + string(vm.UID) + `", "state": "` + state + `"`
+	if state != "importing" && state != "starting" {
+		action += `, "ended": "2026-03-01T12:00:00Z"`
+	}
+	metav1.SetMetaDataAnnotation(&vm.ObjectMeta, bootimage.Annotation, action+"}")
 	vm.Spec.RunStrategy = &strategy
 	require.NoError(c.t, c.Update(c.t.Context(), vm))
 }

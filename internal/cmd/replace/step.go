@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -166,4 +167,8 @@ func (r *replacement) advance(ctx context.Context, s *state, to member.Stage) er
 	next := *s.stored
 	next.Stage = to
 	return saveRecord(ctx, r.client, s.Plane, next)
+}
+
+func isBooting(vm *kubevirtv1.VirtualMachine) bool {
+	return bootimage.IsRunning(vm.Annotations[bootimage.Annotation], string(vm.UID))
 }

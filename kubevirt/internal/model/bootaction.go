@@ -4,12 +4,12 @@ import (
 	"encoding/json"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // BootActionAnnotation holds a [BootAction].
-const BootActionAnnotation = markers.Prefix + "boot-action"
+const BootActionAnnotation = bootimage.Annotation
 
 // BootAction is the progress or the outcome of the last KubeVirt.BootImage. It is immutable.
 //
