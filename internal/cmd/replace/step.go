@@ -110,12 +110,11 @@ func (r *replacement) halt(ctx context.Context, vm *kubevirtv1.VirtualMachine) e
 func (r *replacement) install(ctx context.Context, s *state) error {
 	m, stage := s.member, r.record.Stage
 	wantsBoot := r.Boot != nil && !m.Installed && stage != member.StageBooted
-	mayStop := isHalted(m.VM) || stage == member.StageDeleting && s.Plane.Spec.Start // spec.start has powered it on with blank disks
 	switch {
 	case wantsBoot && isBooting(m.VM) && !isStopped(m):
 		r.report("waiting for the boot that an earlier run has requested; to cancel it, power the VM off")
 		return nil
-	case wantsBoot && mayStop && !isStopped(m):
+	case wantsBoot && r.mayStop(s) && !isStopped(m):
 		r.report("stopping the new VM to boot it from the image")
 		return r.halt(ctx, m.VM)
 	case stage == member.StageDeleting:
@@ -167,6 +166,11 @@ func (r *replacement) advance(ctx context.Context, s *state, to member.Stage) er
 	next := *s.stored
 	next.Stage = to
 	return saveRecord(ctx, r.client, s.Plane, next)
+}
+
+// mayStop reports whether the new VM is stopping anyway, or only spec.start has powered it on, with blank disks.
+func (r *replacement) mayStop(s *state) bool {
+	return isHalted(s.member.VM) || r.record.Stage == member.StageDeleting && s.Plane.Spec.Start
 }
 
 func isBooting(vm *kubevirtv1.VirtualMachine) bool {

@@ -167,16 +167,22 @@ func volumeStep(m *model.Machine, device redfish.MediaID, v *model.Volume, in Me
 	case v.Phase == model.VolumeSucceeded:
 		anyNode := (!m.IsActive() || m.IsStopping()) && in.NodeOf(v.Name) == ""
 		return attachStep(m, v, in, canHotplug(m, device, in.Caps) && (anyNode || m.HasTray(device)))
-	case v.WaitsForConsumer() && m.IsStaged() && m.HasRunningGuest(): // it is being bound on the guest's node
-		return timeoutStep(v, v.Created, in)
 	case v.WaitsForConsumer():
-		// A running VMI with a tray consumes the volume now. Otherwise the next start does.
-		return attachStep(m, v, in, canHotplug(m, device, in.Caps) && m.HasTray(device))
+		return unboundStep(m, device, v, in)
 	case v.BuiltIn && v.Pod == nil && in.Now.Before(v.Created.Add(in.Timeout)):
 		return MediaStep{Verb: MediaStartImporter}
 	default:
 		return timeoutStep(v, v.Created, in)
 	}
+}
+
+// unboundStep handles a volume whose import waits for a consumer.
+func unboundStep(m *model.Machine, device redfish.MediaID, v *model.Volume, in MediaInput) MediaStep {
+	if m.IsStaged() && m.HasRunningGuest() { // it is being bound on the guest's node
+		return timeoutStep(v, v.Created, in)
+	}
+	// A running VMI with a tray consumes the volume now. Otherwise the next start does.
+	return attachStep(m, v, in, canHotplug(m, device, in.Caps) && m.HasTray(device))
 }
 
 // terminatingStep waits until a deleted volume is gone, so that it can be recreated.
