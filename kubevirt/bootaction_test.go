@@ -244,3 +244,12 @@ func TestUploadIsSharedOnlyByItsIDAndDeletedIfAbandoned(t *testing.T) {
 	b.waitForCleanup(t)
 	require.True(t, b.node0(t).HasRunningGuest())
 }
+
+func TestBootImageRepeatsAForcedStopThatFailed(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{})
+	f.powerOn(t)
+	f.cluster.blockShutdown(t)
+	f.cluster.Faults().Add(sim.Rule{Resource: "virtualmachines/stop", Status: http.StatusServiceUnavailable, Times: 1})
+	f.requireOutcome(t, f.boot(t, "/b.iso", redfish.ResetForceRestart), redfish.TaskCompleted, "")
+}

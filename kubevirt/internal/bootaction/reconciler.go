@@ -128,7 +128,8 @@ func (r *Runner) patchUnchangedVM(ctx context.Context, m *model.Machine, patch p
 	return r.PatchVM(ctx, m, patch)
 }
 
-// forceAndStart ends the state ActionStopping. If the power cannot be cut, the guest stops within its grace period.
+// forceAndStart ends the state ActionStopping. If the power cannot be cut, or the attempts keep failing, the guest
+// stops within its grace period.
 func (r *Runner) forceAndStart(ctx context.Context, m *model.Machine, in plan.ActionInput) error {
 	if !m.HasVM() || !m.BootAction().Is(model.ActionStopping) {
 		return nil
@@ -138,6 +139,9 @@ func (r *Runner) forceAndStart(ctx context.Context, m *model.Machine, in plan.Ac
 	err := r.Retry(forceCtx, m, func(m *model.Machine) (retry bool, err error) {
 		return r.ExecuteCalls(forceCtx, m, plan.ForceCalls(m, r.PowerPermissions(m.Namespace)))
 	})
+	if errors.Is(err, redfish.ErrUnavailable) && !model.IsStalled(m.BootAction().Applied, r.Now()) {
+		return err
+	}
 	if err != nil {
 		r.Logger.Warn("failed to skip the grace period of the previous guest", "system", m.EnhancedID(), "namespace", m.Namespace, "err", err)
 	}
