@@ -113,7 +113,7 @@ users: [{name: admin, user: {token: example}}]
 func enterReadersDirectory(t *testing.T) {
 	certificate, _ := pki.SelfSigned(t, &x509.Certificate{})
 	files := map[string][]string{
-		string(certificate): {"bmc.crt"},
+		string(certificate): {"bmc.crt", "ca.crt"},
 		"example":           {"token", "password"},
 		exampleKubeconfig:   {"kubeconfig", "auth/kubeconfig", "prod/auth/kubeconfig"},
 
