@@ -1,0 +1,173 @@
+package real
+
+import (
+	"bufio"
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
+)
+
+// The names in the tutorial. The release is in a namespace of its own name.
+const (
+	tutorialNamespace = "demo"
+	tutorialRelease   = "kubevirt-redfish"
+)
+
+var oneInstallation = []string{"boot installer bios", "installed", "boot system bios"}
+
+// Neither the server nor CDI has an external address, so the commands have nothing but the kubeconfig.
+func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
+	c := newClusterWithoutProduct(t)
+	helmPath, err := helm.Path()
+	require.NoError(t, err)
+	t.Cleanup(func() {
+		run(t, helmPath, "uninstall", tutorialRelease, "-n", tutorialRelease, "--ignore-not-found", "--wait")
+		kubectl(t, "delete", "namespace", tutorialNamespace, tutorialRelease, "--ignore-not-found", "--timeout", timeout.String())
+	})
+	runTutorial(t, helmPath)
+	installed := &vm{t, c, tutorialNamespace, "node-1"}
+	installed.awaitAgent("system")
+	require.Equal(t, oneInstallation, installed.bootLog())
+	require.Regexp(t, `(?m)^node-1 +On `, run(t, "kubevirt-redfish", "list", "-n", tutorialNamespace))
+
+	t.Run("an interrupted upload leaves a running VM as it was", func(t *testing.T) {
+		v := &vm{t, c, tutorialNamespace, installed.name}
+		v.requireInterruptedUploadLeavesNothing("--restart", "--reinstall")
+	})
+	kubectl(t, "-n", tutorialNamespace, "delete", "vm", installed.name, "--cascade=foreground", "--timeout", timeout.String())
+
+	t.Run("WaitForFirstConsumer", func(t *testing.T) {
+		old := strings.Fields(kubectl(t, "-n", tutorialRelease, "get", "pods", "-l", "app.kubernetes.io/component=server", "-o", "name"))
+		run(t, helmPath, "upgrade", tutorialRelease, chartDir, "-n", tutorialRelease, "--reuse-values", "--wait", "--set", "config.datavolume.storage_class=lab-local")
+		kubectl(t, "-n", tutorialRelease, "rollout", "restart", "deployment/kubevirt-redfish") // the lab does not refresh mounted Secrets
+		kubectl(t, append([]string{"-n", tutorialRelease, "wait", "--for=delete", "--timeout", timeout.String()}, old...)...)
+		t.Run("a VM is installed while off and again while running", func(t *testing.T) { testReinstallationOnLocalStorage(t, c) })
+		t.Run("an interrupted upload leaves a VM off", func(t *testing.T) { c.newLocalVM(t, "stopped").requireInterruptedUploadLeavesNothing() })
+	})
+}
+
+func runTutorial(t *testing.T, helmPath string) {
+	dir := t.TempDir()
+	manifests, err := filepath.Abs("../../manifests")
+	require.NoError(t, err)
+	for name, target := range map[string]string{"manifests": manifests, "installer.iso": installerISO(), "helm": helmPath} {
+		require.NoError(t, os.Symlink(target, filepath.Join(dir, name)))
+	}
+	// The names are fixed, so a lab that is reused may have the serial logs of an earlier run.
+	stale, err := filepath.Glob(filepath.Join(labState, "logs/pods", tutorialNamespace+"_*.serial"))
+	require.NoError(t, err)
+	for _, file := range stale {
+		require.NoError(t, os.Remove(file))
+	}
+	shell := tutorial.Shell{Dir: dir, Env: append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"))}
+	for _, step := range tutorial.Read(t, "../../docs/tutorials/install-a-vm.md") {
+		if strings.HasPrefix(step.Script, "kubevirt-redfish console") {
+			shell.Watch(t, step)
+		} else {
+			shell.Run(t, step)
+		}
+	}
+}
+
+// newLocalVM exposes a VM with a blank disk that is not bound yet. A guest can run only if the image's volume ends up
+// on the same node.
+func (c *cluster) newLocalVM(t *testing.T, name string) *vm {
+	t.Helper()
+	create(t, tutorialNamespace, strings.Replace(vmOptions{}.manifest(name), "storage: {", "storage: {storageClassName: lab-local, ", 1))
+	t.Cleanup(func() {
+		kubectl(t, "-n", tutorialNamespace, "delete", "vm", name, "--cascade=foreground", "--timeout", timeout.String())
+	})
+	kubectl(t, "-n", tutorialNamespace, "label", "vm", name, "redfish-enabled=true")
+	kubectl(t, "-n", tutorialNamespace, "wait", "pvc/"+name, "--for=create", "--timeout", timeout.String())
+	return &vm{t, c, tutorialNamespace, name}
+}
+
+func testReinstallationOnLocalStorage(t *testing.T, c *cluster) {
+	v := c.newLocalVM(t, "local")
+	v.bootLocalISO()
+	v.awaitAgent("system")
+	require.Equal(t, oneInstallation, v.bootLog())
+
+	v.bootLocalISO("--restart", "--reinstall")
+	want := slices.Repeat(oneInstallation, 2)
+	// The previous guest may notice the power button before its power is cut.
+	boots := func() []string {
+		return slices.DeleteFunc(v.bootLog(), func(line string) bool { return line == "shutdown" })
+	}
+	require.Equal(t, want, await(t, "the second installation", boots, func(log []string) bool { return len(log) >= len(want) }))
+	require.Contains(t, v.guestLog(), "generation 2")
+	require.Contains(t, run(t, "kubevirt-redfish", "list", "-n", v.namespace), "upload:installer.iso")
+	await(t, "only the disk and the second image to remain", func() string {
+		return kubectl(t, "-n", v.namespace, "get", "pvc", "-o", "jsonpath={.items[*].spec.storageClassName}")
+	}, func(classes string) bool { return classes == "lab-local lab-local" })
+}
+
+func (v *vm) bootCommand(path string, flags ...string) *exec.Cmd {
+	ctx, cancel := context.WithTimeout(v.t.Context(), timeout)
+	v.t.Cleanup(cancel)
+	return exec.CommandContext(ctx, "kubevirt-redfish", append([]string{"boot", "vm/" + v.name, "-n", v.namespace, "--iso", path}, flags...)...)
+}
+
+func (v *vm) bootLocalISO(flags ...string) {
+	v.t.Helper()
+	output, err := v.bootCommand(installerISO(), flags...).CombinedOutput()
+	v.t.Logf("%s", output)
+	require.NoError(v.t, err)
+}
+
+// requireInterruptedUploadLeavesNothing needs a VM without a medium that is alone in its namespace.
+func (v *vm) requireInterruptedUploadLeavesNothing(flags ...string) {
+	v.t.Helper()
+	objects := func() []string {
+		return strings.Fields(kubectl(v.t, "-n", v.namespace, "get", "dv,pvc,pods,vmi,services,secrets", "-o", "name"))
+	}
+	spec := func() string { return kubectl(v.t, "-n", v.namespace, "get", "vm", v.name, "-o", "jsonpath={.spec}") }
+	objectsBefore := objects()
+	specBefore := spec()
+	vmiBefore := v.vmi().UID
+	logBefore := v.bootLog()
+
+	output := v.interruptUpload(flags...)
+	require.Contains(v.t, output, "the boot was cancelled")
+	await(v.t, "the upload's objects to be deleted", objects, func(names []string) bool {
+		return !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(objectsBefore, name) })
+	})
+	require.JSONEq(v.t, specBefore, spec())
+	require.Equal(v.t, vmiBefore, v.vmi().UID)
+	require.Equal(v.t, logBefore, v.bootLog())
+}
+
+// interruptUpload presses Ctrl-C after a quarter of the file, and returns the command's output.
+func (v *vm) interruptUpload(flags ...string) string {
+	v.t.Helper()
+	large := iso.File(v.t, "large.iso", "")
+	require.NoError(v.t, os.Truncate(large, 1<<30))
+	cmd := v.bootCommand(large, flags...)
+	pipe, err := cmd.StdoutPipe()
+	require.NoError(v.t, err)
+	cmd.Stderr = cmd.Stdout
+	require.NoError(v.t, cmd.Start())
+	var output strings.Builder
+	interrupt := sync.OnceValue(func() error { return cmd.Process.Signal(os.Interrupt) })
+	for lines := bufio.NewScanner(pipe); lines.Scan(); {
+		output.WriteString(lines.Text() + "\n")
+		if strings.Contains(lines.Text(), "25% of") {
+			require.NoError(v.t, interrupt())
+		}
+	}
+	v.t.Log(output.String())
+	require.Error(v.t, cmd.Wait())
+	require.Contains(v.t, output.String(), "25% of")
+	return output.String()
+}
