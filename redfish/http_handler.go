@@ -131,7 +131,7 @@ func (rt *route) checkExists(req *request) error {
 		_, err = rt.load(req)
 	} else if req.vars["SystemId"] != "" {
 		_, err = req.machine()
-	} else if id := req.vars["TaskId"]; id != "" {
+	} else if id := req.vars["TaskId"]; id != "" && req.r.Method == http.MethodDelete {
 		_, err = req.task(TaskID(id))
 	}
 	return err
