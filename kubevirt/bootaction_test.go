@@ -16,11 +16,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 func TestBootImageRunsTheImageOnceAndKeepsTheRunStrategy(t *testing.T) {
 	t.Parallel()
-	for _, strategy := range []model.RunStrategy{model.Always, model.Manual, model.RerunOnFailure, model.Once} {
+	strategies := []model.RunStrategy{model.Always, model.Manual, model.RerunOnFailure, model.Once}
+	for _, strategy := range tier.Size(strategies[:2], strategies) {
 		for _, resetType := range []redfish.ResetType{redfish.ResetOn, redfish.ResetGracefulRestart, redfish.ResetForceRestart} {
 			t.Run(fmt.Sprint(strategy, " ", resetType), func(t *testing.T) {
 				t.Parallel()
@@ -246,6 +248,7 @@ func TestUploadIsSharedOnlyByItsIDAndDeletedIfAbandoned(t *testing.T) {
 }
 
 func TestBootImageRepeatsAForcedStopThatFailed(t *testing.T) {
+	tier.Full(t, "waits for plan.ForceTimeout")
 	t.Parallel()
 	f := startBootFixture(t, sim.Options{})
 	f.powerOn(t)

@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 var gatesOff = map[string]bool{"RebootPolicy": false, "DeclarativeHotplugVolumes": false}
@@ -45,12 +46,13 @@ var undoCauses = map[string]struct {
 
 func TestBootImageWhoseGuestDoesNotStartIsUndone(t *testing.T) {
 	t.Parallel()
+	vms := []struct {
+		strategy model.RunStrategy
+		on       bool
+		gates    map[string]bool
+	}{{model.Always, true, nil}, {model.Always, false, gatesOff}, {model.Manual, true, gatesOff}, {model.RerunOnFailure, false, nil}}
 	for reason, c := range undoCauses {
-		for _, vm := range []struct {
-			strategy model.RunStrategy
-			on       bool
-			gates    map[string]bool
-		}{{model.Always, true, nil}, {model.Always, false, gatesOff}, {model.Manual, true, gatesOff}, {model.RerunOnFailure, false, nil}} {
+		for _, vm := range tier.Size(vms[:1], vms) {
 			t.Run(fmt.Sprint(reason, ", ", vm.strategy, ", on: ", vm.on), func(t *testing.T) {
 				t.Parallel()
 				f := startBootFixture(t, sim.Options{Gates: vm.gates})

@@ -28,7 +28,7 @@ type bootImageScenario struct {
 
 var bootImageScenarios = map[string]bootImageScenario{
 	"restart":                       {resetType: "GracefulRestart"},
-	"failed import after the start": {resetType: "On", storageClass: "local", importFails: true},
+	"failed import after the start": {resetType: "On", storageClass: "local", importFails: true, fullTier: true},
 	"failed import":                 {resetType: "ForceRestart", importFails: true, fullTier: true},
 	"start":                         {resetType: "On", fullTier: true},
 	"forced restart with gates off": {resetType: "ForceRestart", storageClass: "local", gates: bothGates["gates off"], fullTier: true},
