@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -26,6 +27,15 @@ func isRestored(claim *corev1.PersistentVolumeClaim) bool {
 		return true
 	}
 	return claim.Labels[veleroLabel] != "" || slices.ContainsFunc(restoreAnnotations, func(key string) bool { return claim.Annotations[key] != "" })
+}
+
+// hadContent reports whether the VM was created around the claim, or has had an image imported into it.
+func hadContent(claim *corev1.PersistentVolumeClaim, vm *kubevirtv1.VirtualMachine) bool {
+	imported := slices.ContainsFunc(vm.Spec.DataVolumeTemplates, func(template kubevirtv1.DataVolumeTemplateSpec) bool {
+		source := template.Spec.Source
+		return template.Name == claim.Name && (source == nil || source.Blank == nil)
+	})
+	return imported || claim.CreationTimestamp.Before(&vm.CreationTimestamp)
 }
 
 // recall loads what the control plane remembers of the member. A replacement ends that history once the old VM is gone.
@@ -66,7 +76,7 @@ func (a *assessment) inferRecord(claim *corev1.PersistentVolumeClaim) Record {
 	switch {
 	case a.VM == nil, isRestored(claim):
 		return Record{State: Used}
-	case a.Plane == nil && claim.CreationTimestamp.Before(&a.VM.CreationTimestamp): // the VM was created around it
+	case a.Plane == nil && hadContent(claim, a.VM):
 		return Record{State: Used}
 	case a.Plane == nil:
 		return Record{State: Blank, For: a.VM.UID}

@@ -23,7 +23,7 @@ func ParseVMs(cmd *cobra.Command, args []string) (s bmcaccess.Selection, err err
 		}
 	}
 	if len(s.Names) > 0 && len(s.Names) < len(args) {
-		return s, errors.New("if one argument is vm/NAME, all must be")
+		return s, errors.New("if one argument is vm/NAME, all must be; anything else, such as an image, needs its flag")
 	}
 	selector := cmd.Flag("selector")
 	if !selector.Changed {

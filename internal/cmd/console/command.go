@@ -77,7 +77,7 @@ func (f *consoleFlags) validate(cmd *cobra.Command, args []string) (err error) {
 		return err
 	}
 	if cmd.Flags().Changed("namespace") { // ignoring it could attach to a VM of that name in another namespace
-		return errors.New("--namespace applies only to vm/NAME and --selector")
+		return errors.New("--namespace applies only to vm/NAME and --selector; for a VM, write vm/ before its name")
 	}
 	if err := f.bmc.Validate(f.factory, cmd); err != nil {
 		return err

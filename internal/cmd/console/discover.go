@@ -34,7 +34,7 @@ func (s *session) open(ctx context.Context) (conn *websocket.Conn, off bool, err
 		return nil, false, errors.New("the BMC offers no serial console over WebSocket")
 	}
 	if !console.ServiceEnabled {
-		return nil, false, errors.New("consoles are turned off; an administrator can turn them on with console.enabled")
+		return nil, false, errors.New("consoles are turned off; an administrator can turn them on with console.enabled, in the Helm values or the configuration")
 	}
 	conn, err = s.client.DialWebSocket(ctx, s.address.Path(), console.ConsoleURI)
 	return conn, system.PowerState == "Off", err

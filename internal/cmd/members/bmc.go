@@ -42,6 +42,7 @@ type resource struct {
 
 	// TaskMonitor is empty when there is nothing to wait for.
 	TaskMonitor     string
+	TaskStatus      redfish.Health
 	PercentComplete int
 	Messages        messages
 

@@ -120,6 +120,9 @@ func (b *bootOperation) waitForTask(ctx context.Context, monitor string) error {
 
 // describeTask rounds the percentage, so that an import prints ten lines at most.
 func describeTask(task resource) string {
+	if task.TaskStatus == redfish.HealthWarning {
+		return task.Messages.appendTo("waiting until the server's timeout (Ctrl-C cancels the boot)")
+	}
 	if percent := task.PercentComplete / 10 * 10; percent > 0 {
 		return task.Messages.appendTo(fmt.Sprintf("importing, %d%%", percent))
 	}
@@ -137,7 +140,7 @@ func (b *bootOperation) leaveTask(ctx context.Context, monitor string, failure e
 		return fmt.Errorf("%w; %s", failure, b.cancelTask(ctx, monitor))
 	default:
 		b.mayContinue = true
-		return fmt.Errorf("%w; the BMC will still start the VM when it can", failure)
+		return fmt.Errorf("%w; the BMC will still start the VM when it can, unless `power off` or the web UI cancels that", failure)
 	}
 }
 

@@ -107,7 +107,7 @@ func (f *targetFlags) selectVMs(ctx context.Context, c *cmdutil.Connection) ([]b
 	selected, err := selectMembers(ctx, c.Client, Selection{Namespace: c.Namespace, Name: f.plane, Members: f.members})
 	isAbsent := apierrors.IsNotFound(err) || meta.IsNoMatchError(err)
 	if isAbsent && c.Client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: f.plane}, &kubevirtv1.VirtualMachine{}) == nil {
-		return nil, fmt.Errorf("%w; for the VM of that name, write vm/%s", err, f.plane)
+		return nil, fmt.Errorf("%s is a VM, not a control plane; write vm/%[1]s", f.plane)
 	}
 	return selected, err
 }
