@@ -15,6 +15,8 @@ rules:
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [list]}
   - {apiGroups: [machineconfiguration.openshift.io], resources: [machineconfigpools], verbs: [list]}
+  # Whether --namespace is misspelt.
+  - {apiGroups: [""], resources: [namespaces], verbs: [get]}
   # Which namespace has the controller's Leases.
   - {apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], resourceNames: [kubevirt-redfish-guard], verbs: [get]}
   # Whether an ISO ties a member to its node.

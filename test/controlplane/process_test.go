@@ -83,7 +83,7 @@ func (p *apiProxy) onResponse(response *http.Response) error {
 	r := response.Request
 	switch {
 	case response.StatusCode == http.StatusForbidden:
-		if body, _ := io.ReadAll(response.Body); !transientDenial.Match(body) && !optionalDenial.Match(body) {
+		if body, _ := io.ReadAll(response.Body); !transientDenial.Match(body) {
 			_, _ = fmt.Fprintln(&p.forbidden, r.Method, r.URL.Path, string(body))
 		}
 		return errors.New("forbidden")
@@ -106,9 +106,6 @@ func (p *apiProxy) onResponse(response *http.Response) error {
 	}
 	return nil
 }
-
-// optionalDenial matches a command's check that its namespace exists, which it can do without.
-var optionalDenial = regexp.MustCompile(`:maintainer\\" cannot get resource \\"namespaces\\"`)
 
 func (e *env) file(content string) string {
 	path := filepath.Join(e.TempDir(), "file")
