@@ -142,7 +142,7 @@ func runningImport(m *model.Machine, t *redfish.Task, device redfish.MediaID, no
 	case reason != "":
 		t.Message, t.Hindered = reason, true
 	case t.UploadVolume != "":
-		t.Message = "The volume waits for the upload to finish."
+		t.Message = "The volume waits for the image to be uploaded."
 	case v == nil:
 		t.Message = "The import of the image is about to begin."
 	default:
