@@ -23,7 +23,7 @@ RACE     = -race -gcflags=golang.org/x/crypto/blowfish=-race=false
 ALL      = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat ./...
 PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./internal/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 # The production packages that start no goroutines. The race detector sees their code in the tests of its callers.
-SEQUENTIAL = /(adopt|bootlog|cmd|config|connect|hosting|kubeconfig|lint|maintain|member|model|plan|quorum|render|text|v1alpha1)$$
+SEQUENTIAL = /(adopt|bootlog|cmd|config|connect|hosting|kubeconfig|lint|maintain|member|model|plan|quorum|render|replace|text|v1alpha1)$$
 
 .DEFAULT_GOAL = help
 
@@ -142,7 +142,7 @@ race: ## run the fast tests under the race detector
 
 .PHONY: race-product
 race-product: ## like race, but only concurrent production packages, without exhaustive tables and schema validation
-	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^TestEvery(Resource|Operation|Failure|Reset)' $$($(GO) list $(PRODUCT) | grep -vE '$(SEQUENTIAL)')
+	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^Test(Every(Resource|Operation|Failure|Reset)|Snippets|Worker)' $$($(GO) list $(PRODUCT) | grep -vE '$(SEQUENTIAL)')
 
 .PHONY: lint
 lint: ## lint all modules except the lab's programs
