@@ -24,9 +24,20 @@ func (b *Backend) reconcilePendingStart(ctx context.Context, m *model.Machine) e
 	if !ok {
 		return b.expirePendingStart(ctx, m)
 	}
+	if m.IsActive() { // this VMI would count as the start, but the watch may not have delivered its end yet
+		live, err := b.client.ReadLive(ctx, m)
+		if err != nil || !live.HasVersionsOf(m) {
+			return err // the store queues a changed machine again
+		}
+	}
 	if call.StartsVMI() && m.HasBootOrMedia() {
 		call = call.WithTemplatePatch(m, b.templatePatch(ctx, m))
 	}
+	return b.sendStartCall(ctx, m, call)
+}
+
+// sendStartCall fails the pending start if the cluster refuses the call for good.
+func (b *Backend) sendStartCall(ctx context.Context, m *model.Machine, call plan.Call) error {
 	write := apply.Write{Key: m.Key, Kind: string(call.Verb), Input: m.VM.Annotations.PowerOn + string(call.RunStrategy)}
 	if b.reconciler.isBackingOff(write) {
 		return nil

@@ -135,7 +135,7 @@ func TestPendingStartPatchesHaveAPrecondition(t *testing.T) {
 					sent = body
 					return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, "no")
 				})
-				b := newUnstartedBackend(t, server.URL, nil)
+				b := newUnstartedBackend(t, server.URL, m)
 				require.True(t, kubeapi.IsConflict(b.reconcilePendingStart(t.Context(), m)), "a conflict is returned for a retry")
 				require.True(t, strings.Contains(sent, test) || strings.Contains(sent, version), "%s %s to %s: %s", run, state, to, sent)
 				if strings.Contains(sent, "done") && !strings.Contains(sent, "runStrategy") {

@@ -125,3 +125,25 @@ func TestProtectionSeesResetsOnOtherReplicas(t *testing.T) {
 	current.waitFor(t, "prod-0", (*model.Machine).IsReady)
 	require.NoError(t, lagging.tryReset(t, "prod-1", redfish.ResetForceOff))
 }
+
+// Another replica stores the start when an installer has rebooted. This one still has that installer in its cache.
+func TestPendingStartIsNotEndedByAGuestThatOnlyTheCacheHas(t *testing.T) {
+	t.Parallel()
+	s := startCluster(t)
+	current, stop := s.startReplica(t)
+	current.patchVM(t, `{"spec":{"runStrategy":"Manual"}}`)
+	installer := current.waitForNode0(t, isOn)
+	s.SetUsers(sim.User{Name: "lagging", Token: "lagging"})
+	deliver := s.Faults().Add(sim.Rule{User: "lagging", Resource: "virtualmachineinstances", WatchLag: time.Hour})
+	lagging, _ := s.startReplicaWith(t, loopbackMedia, func(o *Options) { o.Config = s.RESTConfigFor("lagging") })
+	current.triggerGuestAction(t, "shutdown")
+	current.waitForNode0(t, isOff)
+	stop()
+
+	s.annotateVM(t, "node-0", markers.PowerOn, model.NewPendingStart(installer, "a1", redfish.ResetOn, time.Now()).String())
+	lagging.waitForNode0(t, func(m *model.Machine) bool {
+		return !m.IsActive() || m.PendingStart != nil && !m.PendingStart.IsWaiting()
+	})
+	deliver()
+	lagging.waitForNode0(t, func(m *model.Machine) bool { return hasRun(m) && m.VMI.UID != installer.VMI.UID })
+}
