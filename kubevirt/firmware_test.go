@@ -19,7 +19,7 @@ func TestDisablingAFixedSecureBootIsAcceptedWithoutHidingTheGuestsState(t *testi
 		b.reset(t, redfish.ResetForceOff)
 		b.waitForNode0(t, isStopped)
 		b.reset(t, redfish.ResetOn)
-		b.waitForNode0(t, hasRun)
+		b.waitForNode0(t, isSettledOn) // the VM watch may be behind that of the VMI
 	}
 	b.patchVM(t, `{"spec":{"template":{"spec":{"domain":{"features":{"smm":{}},"firmware":{"bootloader":{"efi":{"persistent":true,"secureBoot":true}}}}}}}}`)
 	restart()
