@@ -81,7 +81,7 @@ func (r *Reconciler) addOwner(ctx context.Context, m *model.Machine, v *model.Vo
 func (r *Reconciler) dropVolume(ctx context.Context, m *model.Machine, device redfish.MediaID) error {
 	medium := m.Medium(device)
 	name := m.AttachedVolumeName(device, medium)
-	if m.VMIUses(name) {
+	if plan.MustKeepLostVolume(m, device, name) {
 		return nil
 	}
 	write := apply.Write{Key: m.Key, Kind: "drop volume", Input: name}

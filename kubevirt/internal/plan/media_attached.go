@@ -66,6 +66,15 @@ func AddOwnerOps(m *model.Machine, v *model.Volume) []Operation {
 	return []Operation{unchanged, testAbsent("/metadata/deletionTimestamp"), add}
 }
 
+// MustKeepLostVolume reports whether a lost volume stays in its drive for now. A running guest keeps its disc. A VMI that
+// is about to be created must get its boot volume: it then waits and can be replaced, instead of booting from its disk.
+func MustKeepLostVolume(m *model.Machine, device redfish.MediaID, volume string) bool {
+	if m.IsActive() {
+		return m.VMIUses(volume)
+	}
+	return m.WillStart() && device == redfish.MediaCd && m.Override().BootsVirtualCD()
+}
+
 // ShouldImportAgain reports whether a medium that has lost its volume is replaced rather than marked as failed: the VM
 // is to boot from it, and it has a source that needs no password.
 func ShouldImportAgain(m *model.Machine, device redfish.MediaID) bool {
