@@ -31,7 +31,12 @@ func (s *Space) useAllPermissions(t *testing.T, p *Product) {
 	for _, step := range []struct{ resetType, end string }{
 		{"On", "On"}, {"Pause", "Paused"}, {"Resume", "On"}, {"ForceRestart", "On"}, {"GracefulRestart", "On"}, {"GracefulShutdown", "Off"}, {"On", "On"}, {"ForceOff", "Off"},
 	} {
+		previous := s.vmiUID("node-0")
 		s.mustReset(t, p, id, step.resetType)
+		if strings.HasSuffix(step.resetType, "Restart") { // the previous guest also reads as On
+			eventually(t, "the VMI is replaced", func() bool { return s.vmiUID("node-0") != previous })
+			s.waitRunning(t, "node-0")
+		}
 		s.waitStatus(t, p, id, step.end+" Enabled OK")
 		s.waitSettled(t, "node-0")
 	}
