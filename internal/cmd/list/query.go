@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
@@ -78,10 +79,14 @@ func (r *reader) read(ctx context.Context, q *query) error {
 		r.access = q.access
 		r.client = q.access.NewClient()
 	}
+	type condition struct{ Message string }
 	var system struct {
 		PowerState string
-		Status     struct{ Health string }
-		Oem        struct {
+		Status     struct {
+			Health     string
+			Conditions []condition
+		}
+		Oem struct {
 			KubeVirt struct{ Node, ControlPlane string }
 		}
 	}
@@ -89,6 +94,7 @@ func (r *reader) read(ctx context.Context, q *query) error {
 		return err
 	}
 	q.PowerState = cmp.Or(system.PowerState, "Unknown")
+	q.BootPending = slices.Contains(system.Status.Conditions, condition{bmc.BootPending})
 	q.Health = system.Status.Health
 	q.Node = system.Oem.KubeVirt.Node
 	q.ControlPlane = system.Oem.KubeVirt.ControlPlane

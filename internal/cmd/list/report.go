@@ -22,6 +22,7 @@ type row struct {
 	Namespace    string   `json:"namespace"`
 	Name         string   `json:"name"`
 	PowerState   string   `json:"powerState"`
+	BootPending  bool     `json:"bootPending,omitempty"`
 	Media        []medium `json:"media,omitempty"`
 	BMCAddress   string   `json:"bmcAddress"`
 	Health       string   `json:"health,omitempty"`
@@ -76,7 +77,7 @@ func (r report) writeText(w io.Writer, format cmdutil.Format, withNamespace bool
 	const wideColumns = 3
 	for _, vm := range r.VMs {
 		names = append(names, vm.Name)
-		lines = append(lines, []string{vm.Namespace, vm.Name, vm.PowerState, vm.images(), vm.BMCAddress, vm.Health, vm.Node, vm.ControlPlane})
+		lines = append(lines, []string{vm.Namespace, vm.Name, vm.power(), vm.images(), vm.BMCAddress, vm.Health, vm.Node, vm.ControlPlane})
 	}
 	if format == cmdutil.Name || len(names) == 0 {
 		return cmdutil.VMType.WriteNames(w, names...)
@@ -95,6 +96,14 @@ func (r report) writeText(w io.Writer, format cmdutil.Format, withNamespace bool
 		_, _ = fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}
 	return table.Flush()
+}
+
+// power follows kubectl's style for nodes, as in Ready,SchedulingDisabled.
+func (r row) power() string {
+	if r.BootPending {
+		return r.PowerState + ",BootPending"
+	}
+	return r.PowerState
 }
 
 // images omits queries, which are long and may hold a signature.

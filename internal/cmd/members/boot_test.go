@@ -122,8 +122,10 @@ func TestTimeoutEndsOnlyTheWait(t *testing.T) {
 		return 0
 	})
 	require.Contains(t, s.runWith(timeout, t, "boot vm/prod-0 --iso "+s.images+"/slow.iso"), "the BMC will still start the VM")
+	require.Regexp(t, `prod-0 +Off,BootPending +- `, s.run(t, "list -n default"))
 	close(s.slow)
 	s.waitForCDBoot(t, 0)
+	poll.Until(t, func() bool { return !strings.Contains(s.run(t, "list -n default"), "BootPending") }, testwait.Timeout, pollInterval)
 }
 
 func TestReplaceChecksTheImageAndTheServerFirst(t *testing.T) {

@@ -35,6 +35,9 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	if failed := failedMedium(m); failed != nil && m.IsActive() {
 		add(newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
 	}
+	if action := m.BootAction(); action.Is(model.ActionImporting) {
+		add(newCondition(redfish.HealthOK, bmc.BootPending, action.Since))
+	}
 	add(bootConditions(m, in.Capabilities)...)
 	add(secureBootConditions(m)...)
 	add(bootEntryConditions(m)...)
