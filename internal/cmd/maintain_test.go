@@ -21,6 +21,8 @@ func TestMaintenanceCommandsRejectBadInput(t *testing.T) {
 	for line, want := range map[string]string{
 		"abort hm/":                            `"hm/" must be NAME or hm/NAME`,
 		"release pod/a":                        `"pod/a" must be NAME or node/NAME`,
+		"restart vm/a":                         `"vm/a" must be NAME or vcp/NAME; for a VM, see the commands power and list`,
+		"status vm/a":                          `"vm/a" must be NAME or vcp/NAME; for a VM, see the commands power and list`,
 		"status cp1/prod":                      `"cp1/prod" must be NAME or vcp/NAME`,
 		"maintain a --on-failure retry":        `"retry" must be stop or skip`,
 		"maintain a --drain-timeout 1ms":       "at least 1s", // it would be rounded to no limit

@@ -68,6 +68,7 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 		"unknown flag at root":     {[]string{"--port=1"}, "unknown flag: --port (see kubevirt-redfish --help)"},
 		"unknown old style":        {[]string{"-port", "1"}, "unknown shorthand flag: 'p' in -port (see kubevirt-redfish --help)"},
 		"unknown command":          {[]string{"fly"}, `unknown command "fly" (see kubevirt-redfish --help)`},
+		"virtctl's verb":           {[]string{"start", "vm/a"}, `unknown command "start"; did you mean power? (see kubevirt-redfish --help)`},
 		"misspelled command":       {[]string{"simulat"}, `unknown command "simulat"; did you mean simulate? (see kubevirt-redfish --help)`},
 		"transposed letters":       {[]string{"stauts"}, `unknown command "stauts"; did you mean status? (see kubevirt-redfish --help)`},
 		"fleet without =":          {[]string{"--simulate", "f.yaml"}, `unexpected argument "f.yaml"; use --simulate=FILE for a fleet file (see kubevirt-redfish --help)`},

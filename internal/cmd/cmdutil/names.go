@@ -29,6 +29,9 @@ func (r ResourceType) Name(arg string) (string, error) {
 		return arg, nil
 	}
 	prefix = strings.TrimSuffix(strings.ToLower(prefix), "."+v1alpha1.GroupVersion.Group)
+	if slices.Contains(VMType, prefix) && !slices.Contains(r, prefix) {
+		return "", fmt.Errorf("%q must be NAME or %s/NAME; for a VM, see the commands power and list", arg, r[0])
+	}
 	if !slices.Contains(r, prefix) || name == "" || strings.Contains(name, "/") {
 		return "", fmt.Errorf("%q must be NAME or %s/NAME", arg, r[0])
 	}

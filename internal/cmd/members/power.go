@@ -63,7 +63,7 @@ func (r *resetOperation) wait(ctx context.Context) error {
 		if off {
 			return false, errors.New(system.Status.Conditions.appendTo("the VM is off"))
 		}
-		r.report(system.Status.Conditions.appendTo("waiting; " + system.power()))
+		r.report(system.Status.Conditions.appendTo("waiting; the power state is " + system.power()))
 		return false, nil
 	})
 }

@@ -41,7 +41,8 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 			"It prints the server's warnings but does not protect quorum. To restart members one at a time, use " + cmdutil.Program + " restart.\n\n" + selectionHelp,
 		Example: cmdutil.Example("power on vm/node-0 -n cp1", "power restart -l role=worker -n cp1 --all",
 			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
-		Args: f.validate,
+		SuggestFor: []string{"start", "stop", "on", "off", "reboot", "reset"},
+		Args:       f.validate,
 	}
 	f.addTo(cmd, 10*time.Minute)
 	cmd.ValidArgsFunction = cmdutil.ByPosition(cmdutil.Words(powerActions...), cmd.ValidArgsFunction)

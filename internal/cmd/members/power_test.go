@@ -59,7 +59,7 @@ func TestRestartDoesNotTakeTheOldGuestForTheNewOne(t *testing.T) {
 	})
 	require.Regexp(t, "prod-0: On\n$", s.run(t, "power on vm/prod-0"))
 	ignore.Store(true)
-	require.Contains(t, s.runUntil(t.Context(), t, "power restart prod --member prod-0 --force", "waiting; On"), "the BMC has accepted the reset")
+	require.Contains(t, s.runUntil(t.Context(), t, "power restart prod --member prod-0 --force", "waiting; the power state is On"), "the BMC has accepted the reset")
 }
 
 func TestPowerChangesNothingUnlessAllMembersAnswer(t *testing.T) {
