@@ -50,6 +50,8 @@ type Reconciler struct {
 	// Namespaces, if set, limits the control planes that it manages.
 	Namespaces hosting.Namespaces
 
+	// hashCost is the bcrypt cost of BMC passwords. Only tests set it; zero is bcrypt's default.
+	hashCost      int
 	cachedBinding bindingLookup
 	// caches maps a client.ObjectKey to its *planeCache.
 	caches sync.Map

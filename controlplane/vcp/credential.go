@@ -164,7 +164,7 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 		s.recordEvent(s.Plane, corev1.EventTypeWarning, "SuspiciousPassword", "The password in Secret "+secret.Name+" "+warning)
 	}
 	if changed && bcrypt.CompareHashAndPassword([]byte(previous.Hash), password) != nil {
-		hash, err := bcrypt.GenerateFromPassword(password, bcrypt.DefaultCost)
+		hash, err := bcrypt.GenerateFromPassword(password, s.hashCost)
 		if err != nil {
 			return nil, fmt.Errorf("failed to hash password: %w", err)
 		}

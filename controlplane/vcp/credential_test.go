@@ -35,6 +35,9 @@ func TestPasswordWithALineBreakWorksAndGetsOneEvent(t *testing.T) {
 	var stored markers.BMCCredentials
 	require.NoError(t, json.Unmarshal(entry, &stored))
 	require.NoError(t, bcrypt.CompareHashAndPassword([]byte(stored.Hash), secret.Data["password"]))
+	cost, err := bcrypt.Cost([]byte(stored.Hash))
+	require.NoError(t, err)
+	require.Equal(t, bcrypt.DefaultCost, cost)
 	require.Len(t, recorder.Events, 1)
 	require.Contains(t, <-recorder.Events, "Warning SuspiciousPassword The password in Secret own contains a line break")
 }

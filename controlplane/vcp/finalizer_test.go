@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"golang.org/x/crypto/bcrypt"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -61,7 +62,8 @@ func newOwnedPlane(t *testing.T, edit func(*v1alpha1.VirtualizedControlPlaneSpec
 		WithObjects(fixture.Host(0), fixture.Host(1), fixture.Host(2), crd, secret, p.disk).Build()
 	p.Reconciler = &Reconciler{
 		Client: p.cluster, Live: p.cluster, ServerNamespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler),
-		Now: func() time.Time { return fixture.Started.Add(time.Hour) },
+		Now:      func() time.Time { return fixture.Started.Add(time.Hour) },
+		hashCost: bcrypt.MinCost,
 	}
 	return p
 }

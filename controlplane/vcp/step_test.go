@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"golang.org/x/crypto/bcrypt"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -84,6 +85,7 @@ func newEmptyTestEnv(t *testing.T, objects ...client.Object) *testEnv {
 	s.reconciler = &Reconciler{
 		Client: s.client, Live: s.client, Core: core, ServerNamespace: "ours", Recorder: &events.FakeRecorder{Events: s.events},
 		Logger: slog.New(slog.DiscardHandler), Now: func() time.Time { return fixture.Started.Add(30 * time.Minute) },
+		hashCost: bcrypt.MinCost,
 	}
 	return s
 }
