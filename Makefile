@@ -24,6 +24,7 @@ ALL      = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conforman
 PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./internal/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 # The production packages that start no goroutines. The race detector sees their code in the tests of its callers.
 SEQUENTIAL = /(adopt|bootlog|cmd|config|connect|hosting|kubeconfig|lint|maintain|member|model|plan|quorum|render|replace|text|v1alpha1)$$
+CONCURRENT = $$($(GO) list $(PRODUCT) | grep -vE '$(SEQUENTIAL)')
 
 .DEFAULT_GOAL = help
 
@@ -142,7 +143,11 @@ race: ## run the fast tests under the race detector
 
 .PHONY: race-product
 race-product: ## like race, but only concurrent production packages, without exhaustive tables and schema validation
-	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^Test(Every(Resource|Operation|Failure|Reset)|Snippets|Worker)' $$($(GO) list $(PRODUCT) | grep -vE '$(SEQUENTIAL)')
+	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^Test(Every(Resource|Operation|Failure|Reset)|Snippets|Worker)' $(CONCURRENT)
+
+.PHONY: race-compile
+race-compile: ## fill the build cache for race-product
+	GOGC=400 $(GO) list $(RACE) -export -test $(CONCURRENT) >/dev/null
 
 .PHONY: lint
 lint: ## lint all modules except the lab's programs
