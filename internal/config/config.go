@@ -149,7 +149,7 @@ type KubeVirt struct {
 	Burst            ignored `yaml:"burst"`
 }
 
-// CDI is accepted and has no effect: images are imported, never uploaded.
+// CDI is accepted and has no effect: the server does not use the upload proxy.
 type CDI struct {
 	UploadProxy UploadProxy `yaml:"upload_proxy"`
 }
