@@ -70,5 +70,8 @@ func Parse(value string) (Entry, bool) {
 	if json.Unmarshal([]byte(value), &parsed) != nil || parsed.Version != version || parsed.At.Unix() <= 0 {
 		return Entry{}, false
 	}
+	if _, err := parsed.At.MarshalJSON(); err != nil { // Go reads the zone +24:00, which is not valid RFC 3339
+		return Entry{}, false
+	}
 	return parsed.Bounded(), true
 }

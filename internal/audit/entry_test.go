@@ -28,6 +28,7 @@ func TestInvalidValuesAreIgnored(t *testing.T) {
 
 // Every replica must show the same entry, whether it has written or read it.
 func FuzzParse(f *testing.F) {
+	f.Add(`{"v":1,"at":"2026-01-01T00:00:00+24:00"}`)
 	f.Add(stored)
 	f.Add(strings.ReplaceAll(stored, `:"u`, `:"`+strings.Repeat("€", 5000)))
 	f.Add(strings.Replace(stored, "POST", strings.Repeat("€", 5000), 1))

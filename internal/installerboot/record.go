@@ -41,6 +41,9 @@ func Parse(text string) Record {
 	}
 	var r Record
 	err := json.Unmarshal([]byte(text), &r)
+	if err == nil {
+		_, err = r.Repeated.MarshalJSON() // Go reads the zone +24:00, but cannot write it back
+	}
 	switch {
 	case r.Version > Version:
 		return Record{Version: r.Version}

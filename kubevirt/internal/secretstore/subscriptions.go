@@ -81,6 +81,9 @@ type storedSubscription struct {
 func decodeSubscription(id redfish.SubscriptionID, value []byte) (redfish.Subscription, bool) {
 	var r storedSubscription
 	err := json.Unmarshal(value, &r)
+	if err == nil {
+		_, err = r.Created.MarshalJSON() // Go reads the zone +24:00, but would fail each later write of the Secret
+	}
 	r.ID = id
 	return r.Subscription, err == nil && r.Version == formatVersion
 }

@@ -33,6 +33,7 @@ func TestSubscriptionsRoundTrip(t *testing.T) {
 func FuzzSubscriptionEntry(f *testing.F) {
 	f.Add([]byte(`{"v":1,"user":"a","destination":"https://a.example.test/","filter":{"types":["Alert"]}}`))
 	f.Add([]byte(`{"v":1,"headers":{"A":null},"created":"x"}`))
+	f.Add([]byte(`{"v":1,"created":"2026-01-01T00:00:00+24:00"}`))
 	f.Fuzz(func(t *testing.T, value []byte) {
 		subscriptions := decodeSubscriptions(map[string][]byte{"id": value})
 		if len(subscriptions) == 0 {
