@@ -1,7 +1,9 @@
 package config
 
 import (
+	"math"
 	"net/netip"
+	"regexp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -14,8 +16,8 @@ import (
 // Media returns the import options. c must be valid.
 func (c *Config) Media() kubevirt.MediaOptions {
 	v := &c.DataVolume
-	size, _ := resource.ParseQuantity(v.StorageSize)
-	minSize, _ := resource.ParseQuantity(v.MinSize)
+	size, _ := parseSize(v.StorageSize)
+	minSize, _ := parseSize(v.MinSize)
 	maxSize, _ := v.maxSize()
 	chassis := map[auth.ChassisName]kubevirt.ChassisMediaOptions{}
 	for _, entry := range c.Chassis {
@@ -31,12 +33,27 @@ func (c *Config) Media() kubevirt.MediaOptions {
 	}
 }
 
+// hugeExponent matches a quantity that could take hours to parse or compare.
+var hugeExponent = regexp.MustCompile(`[eE][-+]?0*[1-9][0-9]{3}`)
+
+// parseSize caps the size at the largest int64. Beyond that, a quantity's Value overflows.
+func parseSize(text string) (resource.Quantity, error) {
+	if hugeExponent.MatchString(text) {
+		return resource.Quantity{}, resource.ErrSuffix
+	}
+	size, err := resource.ParseQuantity(text)
+	if size.CmpInt64(math.MaxInt64) > 0 {
+		size.Set(math.MaxInt64)
+	}
+	return size, err
+}
+
 // maxSize returns MaxSize in bytes; 0 is no limit.
 func (v *DataVolume) maxSize() (int64, error) {
 	if v.MaxSize == "" {
 		return 0, nil
 	}
-	size, err := resource.ParseQuantity(v.MaxSize)
+	size, err := parseSize(v.MaxSize)
 	if err == nil && size.Sign() < 0 {
 		err = resource.ErrFormatWrong
 	}
