@@ -21,7 +21,7 @@ func jsonAsYAML(text []byte) []byte {
 		text = bytes.Join(values, []byte("\n--- "))
 	}
 	isASCII := !bytes.ContainsFunc(text, func(r rune) bool { return r >= unicode.MaxASCII })
-	if isASCII && !bytes.Contains(text, []byte(`\ud`)) && !bytes.Contains(text, []byte(`\uD`)) {
+	if isASCII && !bytes.Contains(text, []byte(`\/`)) && !bytes.Contains(text, []byte(`\ud`)) && !bytes.Contains(text, []byte(`\uD`)) {
 		return text // the regular expression is slow for a large fleet
 	}
 	return jsonOnlyCharacter.ReplaceAllFunc(text, escapeForYAML)
@@ -47,9 +47,9 @@ func splitJSON(text []byte) [][]byte {
 	}
 }
 
-// jsonOnlyCharacter matches a surrogate pair, and the characters that YAML rejects or takes for a line break. It also
-// matches an escaped backslash, so that the second half of one never starts a pair.
-var jsonOnlyCharacter = regexp.MustCompile(`\\\\|\\u[dD][89abAB]..\\u[dD][c-fC-F]..|[\x7f-\x9f\x{2028}\x{2029}\x{fffe}\x{ffff}]`)
+// jsonOnlyCharacter matches an escaped slash, a surrogate pair, and the characters that YAML rejects or takes for a line
+// break. It also matches an escaped backslash, so that the second half of one never starts an escape.
+var jsonOnlyCharacter = regexp.MustCompile(`\\[\\/]|\\u[dD][89abAB]..\\u[dD][c-fC-F]..|[\x7f-\x9f\x{2028}\x{2029}\x{fffe}\x{ffff}]`)
 
 // escapeForYAML converts one character of a JSON string.
 func escapeForYAML(match []byte) []byte {
