@@ -185,6 +185,9 @@ func mergeStringData(t *resource.Type, d *store.Draft) error {
 			return apierrors.NewBadRequest(err.Error())
 		}
 	}
+	if data == nil { // it was null
+		data = map[string][]byte{}
+	}
 	for k, v := range text {
 		data[k] = []byte(v)
 	}
