@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { eventually, logIn, openPage, startServer, virtualMachine } from './harness.js';
 import { serveImages } from './images.js';
 import { alert, button, card, confirm, link, row, unavailable } from './page.js';
+import { Random } from './random.js';
 
 const markup = '<img src=x onerror=alert(1)><i>&lt;';
 const server = await startServer({ fleet: [virtualMachine('cp1.vm')], config: { system_id_convention: 'legacy' } });
@@ -70,4 +71,24 @@ test('markup in names and messages stays text', async (t) => {
   await page.goto(`${server.url}/ui/#/`);
   await assertText(row(page, 'vm'));
   await page.unrouteAll({ behavior: 'wait' });
+});
+
+test('a random route makes no element, and no request outside the systems', async (t) => {
+  const page = await openPage(t, server, { user: 'admin' });
+  /** @type {string[]} */
+  const requested = [];
+  page.on('request', (request) => requested.push(request.url()));
+  const random = new Random();
+  const pieces = [...'/?&#%-9', 'cp1.vm', '../Bait', '..\\Bait', '%2e%2e%2fBait', 'constructor', markup];
+  const starts = ['#', '#/systems/', '#/systems/cp1.vm/', '#/?q=', '#/?page='];
+  const routes = Array.from({ length: 30 }, () => random.pick(starts) + random.text(pieces, 3));
+  for (const route of routes) {
+    const shown = await page.evaluate(async (hash) => {
+      location.hash = hash;
+      await new Promise(requestAnimationFrame);
+      return document.querySelector('main')?.textContent && !document.querySelector('i, img[src=x]');
+    }, route);
+    assert.ok(shown, route);
+  }
+  assert.doesNotMatch(requested.join('\n'), /Bait/);
 });

@@ -89,7 +89,8 @@ function noResponse() {
 /** @param {Response} response */
 async function readError(response) {
   const error = (await response.json().catch(() => null))?.error; // a proxy's error page is not JSON
-  return new ApiError(response.status, error?.message ?? `The server responded with ${response.status}.`, error?.code);
+  const code = typeof error?.code === 'string' ? error.code : ''; // a proxy's code may be a number
+  return new ApiError(response.status, error?.message ?? `The server responded with ${response.status}.`, code);
 }
 
 /** @param {ApiError} error */

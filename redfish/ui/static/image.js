@@ -27,7 +27,7 @@ export function imageFields({ autofocus = false } = {}) {
 }
 
 /** The server takes a login apart from the URL. @param {string} text @param {boolean} verify @returns {Image} */
-function parseImage(text, verify) {
+export function parseImage(text, verify) {
   const url = new URL(text);
   const VerifyCertificate = url.protocol === 'https:' ? verify : undefined;
   if (!url.username && !url.password) return { Image: text, VerifyCertificate };

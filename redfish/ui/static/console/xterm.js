@@ -53,7 +53,7 @@ export async function loadXtermViewer() {
  * set the clipboard or the title either, because xterm.js leaves those to an addon and to a listener.
  * @param {Terminal} terminal
  */
-function guestWriter(terminal) {
+export function guestWriter(terminal) {
   terminal.parser.registerOscHandler(8, () => true);
   for (const prefix of [undefined, '?'])
     terminal.parser.registerCsiHandler({ prefix, final: 'J' }, ([mode]) => mode === 3);
