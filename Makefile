@@ -199,7 +199,7 @@ test-chart: ## test the Helm chart and the kustomize overlays, without a cluster
 fuzz: ## run each fuzz target for FUZZTIME
 	@for target in $$(grep -rlE '^func Fuzz' --include='*_test.go' . | xargs -n1 dirname | sort -u); do \
 		for f in $$(grep -rhoE '^func Fuzz[A-Za-z0-9_]+' $$target/*_test.go | awk '{print $$2}'); do \
-			echo "$$target $$f"; $(GO) test -C $$target -run '^$$' -fuzz "^$$f\$$" -fuzzminimizetime 20x -fuzztime $(FUZZTIME) || exit 1; \
+			echo "$$target $$f"; $(GO) test -C $$target -vet=off -run '^$$' -fuzz "^$$f\$$" -fuzzminimizetime 20x -fuzztime $(FUZZTIME) || exit 1; \
 		done; \
 	done
 
