@@ -241,6 +241,8 @@ type KubeVirt struct {
 	ControlPlane    string // unique only within the namespace
 	// RebootRepeatsInstaller is true if a one-time boot from the CD, if set now, would outlast the guest's reboots.
 	RebootRepeatsInstaller bool
+	// LosesBootEntries is true if the VM next starts with UEFI, and its EFI variables are not persistent.
+	LosesBootEntries bool
 	// Member is nil unless the VM is in a control plane.
 	Member *Member
 }

@@ -209,6 +209,7 @@ type kubeVirtBody struct {
 	GuestOS         *string                 `json:"GuestOS"`
 	RestartRequired bool                    `json:"RestartRequired"`
 	RebootRepeats   bool                    `json:"RebootRepeatsInstaller,omitempty"`
+	LosesEntries    bool                    `json:"LosesBootEntries,omitempty"`
 	Instancetype    *string                 `json:"Instancetype"`
 	Preference      *string                 `json:"Preference"`
 	Conditions      []platformConditionBody `json:"Conditions"`
@@ -237,7 +238,7 @@ func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
 		Phase: optional(k.Phase), GuestAgent: k.GuestAgent, GuestOS: optional(k.GuestOS), RestartRequired: k.RestartRequired,
 		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions, RebootRepeats: k.RebootRepeatsInstaller,
 		ControlPlane: optional(k.ControlPlane), ConsoleURI: s.consoleURI(m.ID, GraphicalConsole), ScreenshotURI: s.consoleURI(m.ID, ScreenshotConsole),
-		Member: newMemberBody(k.Member),
+		Member: newMemberBody(k.Member), LosesEntries: k.LosesBootEntries,
 	}
 }
 

@@ -37,6 +37,7 @@
         <Property Name="GuestOS" Type="Edm.String"/>
         <Property Name="RestartRequired" Type="Edm.Boolean" Nullable="false"/>
         <Property Name="RebootRepeatsInstaller" Type="Edm.Boolean" Nullable="false"/>
+        <Property Name="LosesBootEntries" Type="Edm.Boolean" Nullable="false"/>
         <Property Name="Instancetype" Type="Edm.String"/>
         <Property Name="Preference" Type="Edm.String"/>
         <Property Name="ControlPlane" Type="Edm.String"/>

@@ -31,6 +31,7 @@ type resource struct {
 		KubeVirt struct {
 			InstanceUID            string
 			RebootRepeatsInstaller bool
+			LosesBootEntries       bool
 			// UploadVolume is set on a task that waits for a file.
 			UploadVolume string
 		}

@@ -25,6 +25,10 @@ type bootOptions struct {
 // cleanupTimeout limits each request that goes on after an interruption.
 const cleanupTimeout = 30 * time.Second
 
+// bootEntryWarning is no refusal, because live images and many distributions need no boot entry.
+const bootEntryWarning = "warning: the VM does not keep EFI boot entries, so a system that installs no fallback loader in EFI/BOOT, such as Debian, " +
+	"will not boot; before you install one, set spec.template.spec.domain.firmware.bootloader.efi.persistent to true"
+
 // boot boots the VMs from the image once and prints progress until they run. It changes nothing unless all pass their
 // checks; after that, one failure does not stop the others.
 func (vms targets) boot(ctx context.Context, out io.Writer, o bootOptions) error {
@@ -64,6 +68,9 @@ func (b *bootOperation) check(ctx context.Context) error {
 	}
 	if err := b.dryRunBoot(ctx, b.request); err != nil {
 		return err
+	}
+	if system.Oem.KubeVirt.LosesBootEntries {
+		b.report(bootEntryWarning)
 	}
 	return b.checkReboot(ctx, system)
 }

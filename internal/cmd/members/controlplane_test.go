@@ -42,7 +42,7 @@ func newFixture(t *testing.T, changes ...func(*v1alpha1.VirtualizedControlPlane)
 	}
 	d.Name = d.plane.Name
 	for i := range 3 {
-		vm, err := vmpolicy.Machine(d.plane, i, vmpolicy.Capabilities{RebootPolicy: true, EmptyTray: true})
+		vm, err := vmpolicy.Machine(d.plane, i, vmpolicy.Capabilities{RebootPolicy: true, EmptyTray: true, PersistentEFI: true})
 		require.NoError(t, err)
 		vm.OwnerReferences = nil // the simulator has no control planes
 		d.vms = append(d.vms, vm)

@@ -46,6 +46,7 @@ func System(m *model.Machine, in Input) *redfish.System {
 		KubeVirt: platformOf(m),
 	}
 	s.KubeVirt.RebootRepeatsInstaller = in.Capabilities != nil && m.RebootRepeatsInstaller(*in.Capabilities)
+	s.KubeVirt.LosesBootEntries = losesBootEntries(m.FirmwareSource())
 	s.KubeVirt.Member = Member(m, in.Now)
 	if !in.UnreachableSince.IsZero() {
 		markMemberUnknown(s)

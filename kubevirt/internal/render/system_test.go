@@ -41,7 +41,7 @@ func TestStoppedVMIsRenderedFromItsTemplate(t *testing.T) {
 			{ID: "init", Bus: "virtio", Source: "cloudInit"},
 		},
 		Media:    []redfish.VirtualMedia{emptyDevice(redfish.MediaCd), emptyDevice(redfish.MediaUSB)},
-		KubeVirt: redfish.KubeVirt{Namespace: "cp1", Name: "node-0", RunStrategy: "Halted", PrintableStatus: "Stopped"},
+		KubeVirt: redfish.KubeVirt{Namespace: "cp1", Name: "node-0", RunStrategy: "Halted", PrintableStatus: "Stopped", LosesBootEntries: true},
 	}
 	require.Equal(t, want, s)
 }
@@ -80,7 +80,8 @@ func TestRunningVMIsRenderedFromItsVMI(t *testing.T) {
 		[]int64{s.Disks[0].CapacityBytes, s.Disks[1].CapacityBytes, s.Disks[2].CapacityBytes})
 	require.Equal(t, redfish.KubeVirt{
 		Namespace: "cp1", Name: "node-0", RunStrategy: "Always", RestartRequired: true, Node: "host-1", InstanceUID: "vmi-1", Phase: "Running",
-		GuestAgent: true, GuestOS: "Fedora Linux 44", Conditions: []redfish.PlatformCondition{{Type: "RestartRequired", Status: "True"}},
+		LosesBootEntries: true,
+		GuestAgent:       true, GuestOS: "Fedora Linux 44", Conditions: []redfish.PlatformCondition{{Type: "RestartRequired", Status: "True"}},
 	}, s.KubeVirt)
 }
 
