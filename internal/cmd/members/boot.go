@@ -27,7 +27,7 @@ const cleanupTimeout = 30 * time.Second
 
 // bootEntryWarning is no refusal, because live images and many distributions need no boot entry.
 const bootEntryWarning = "warning: the VM does not keep EFI boot entries, so a system that installs no fallback loader in EFI/BOOT, such as Debian, " +
-	"will not boot; before you install one, set spec.template.spec.domain.firmware.bootloader.efi.persistent to true"
+	"will not boot, and the image may run again; before you install one, set spec.template.spec.domain.firmware.bootloader.efi.persistent to true"
 
 // boot boots the VMs from the image once and prints progress until they run. It changes nothing unless all pass their
 // checks; after that, one failure does not stop the others.
