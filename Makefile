@@ -58,7 +58,7 @@ test: ## run the fast tests: unit, simulator, conformance, compatibility (see do
 	$(TEST) -short -p 4 $(ALL)
 
 .PHONY: test-full
-test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak and test-real; do this before a release
+test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak, test-real and test-distro; do this before a release
 
 .PHONY: test-long
 test-long: ## run all tests that need no lab, at full size
@@ -106,6 +106,10 @@ test-alerts: ## test the alerting rules and the dashboard's queries with promtoo
 .PHONY: test-real
 test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
 	LAB_REAL=1 $(TEST) -timeout 150m -v ./test/real
+
+.PHONY: test-distro
+test-distro: ## install Debian on a real guest with debian-installer (needs root)
+	LAB_REAL=1 LAB_DISTRO=1 $(TEST) -v -run ^TestDebian ./test/real
 
 .PHONY: soak
 soak: soak-service soak-rollout soak-random soak-administrator fuzz ## run all soak targets, and fuzz

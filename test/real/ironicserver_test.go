@@ -2,9 +2,7 @@ package real
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
-	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -24,15 +22,6 @@ const (
 	ironicAddress      = bridgeIP + ":6385"
 	ironicFilesAddress = bridgeIP + ":6180"
 )
-
-// buildIronic has to run outside the lab's network, because it downloads packages.
-func buildIronic(state string) error {
-	cmd := exec.CommandContext(context.Background(), ironicScripts+"build.sh", state)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w\n%s", cmd, err, out)
-	}
-	return nil
-}
 
 // startIronic runs Ironic until the test ends. Its log stays among the lab's logs, and has every Redfish request.
 func startIronic(t *testing.T) {
@@ -71,9 +60,15 @@ func serveIronicFiles(t *testing.T, dir string) {
 		host, _, _ := net.SplitHostPort(r.RemoteAddr)
 		_, _ = io.WriteString(w, host)
 	})
-	listener, err := net.Listen("tcp", ironicFilesAddress)
+	serveAt(t, ironicFilesAddress, mux)
+}
+
+// serveAt serves HTTP until the test ends, at an address that guests know in advance.
+func serveAt(t *testing.T, address string, handler http.Handler) {
+	t.Helper()
+	listener, err := net.Listen("tcp", address)
 	require.NoError(t, err)
-	server := &httptest.Server{Listener: listener, Config: &http.Server{Handler: mux}}
+	server := &httptest.Server{Listener: listener, Config: &http.Server{Handler: handler}}
 	server.Start()
 	t.Cleanup(server.Close)
 }

@@ -62,10 +62,23 @@ func runInside(state string) error {
 	if err != nil {
 		return err
 	}
-	if err := buildIronic(state); err != nil {
+	if err := buildImages(state); err != nil {
 		return err
 	}
 	return lab("exec", state, append([]string{"env", "--chdir", dir, insideVariable + "=" + state, "HELM=" + helmPath}, os.Args...)...)
+}
+
+// buildImages has to run outside the lab's network, because it downloads packages.
+func buildImages(state string) error {
+	scripts := ironicScripts
+	if distroSelected {
+		scripts = distroScripts
+	}
+	cmd := exec.CommandContext(context.Background(), scripts+"build.sh", state)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w\n%s", cmd, err, out)
+	}
+	return nil
 }
 
 func lab(command, state string, args ...string) error {

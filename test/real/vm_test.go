@@ -25,12 +25,12 @@ spec:
   runStrategy: %[2]s
   dataVolumeTemplates:
     - metadata: {name: %[1]s}
-      spec: {source: {%[4]s}, storage: {resources: {requests: {storage: 256Mi}}}}
+      spec: {source: {%[4]s}, storage: {resources: {requests: {storage: %[6]s}}}}
   template:
     spec:
       terminationGracePeriodSeconds: 120
       domain:
-        memory: {guest: 512Mi}
+        memory: {guest: %[7]s}
         devices:
           disks: [{name: root, disk: {bus: virtio}}]
           interfaces: [{name: pod, masquerade: {}}]
@@ -46,6 +46,8 @@ type vmOptions struct {
 	runStrategy kubevirtv1.VirtualMachineRunStrategy // default: Halted
 	domain      string                               // more YAML for the domain, indented to match
 	diskImage   string                               // URL; default: a blank disk
+	diskSize    string                               // default: 256Mi
+	memory      string                               // default: 512Mi
 	tpm         bool
 }
 
@@ -57,7 +59,8 @@ func (o vmOptions) manifest(name string) string {
 	if o.tpm {
 		tpm = "{}"
 	}
-	return fmt.Sprintf(vmManifest, name, cmp.Or(o.runStrategy, kubevirtv1.RunStrategyHalted), o.domain, source, tpm)
+	return fmt.Sprintf(vmManifest, name, cmp.Or(o.runStrategy, kubevirtv1.RunStrategyHalted), o.domain, source, tpm,
+		cmp.Or(o.diskSize, "256Mi"), cmp.Or(o.memory, "512Mi"))
 }
 
 // firmwareYAML is a value for vmOptions.domain. The words are options of the guest: see test/lab/real/guest.
