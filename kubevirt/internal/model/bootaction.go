@@ -1,7 +1,6 @@
 package model
 
 import (
-	"encoding/json"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
@@ -76,7 +75,7 @@ func ParseBootAction(text, vmUID string) *BootAction {
 		return nil
 	}
 	var a BootAction
-	err := json.Unmarshal([]byte(text), &a)
+	err := parseAnnotation(text, &a)
 	switch {
 	case a.VM != vmUID:
 		return nil

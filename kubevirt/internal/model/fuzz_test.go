@@ -16,7 +16,8 @@ import (
 // FuzzAnnotationsCanBeWrittenBack matters because anyone who can edit a VM can write them, and the server changes one
 // field of what it has read and stores the result.
 func FuzzAnnotationsCanBeWrittenBack(f *testing.F) {
-	for _, at := range []string{"2026-01-01T00:00:00Z", "9999-12-31T23:59:59-01:00"} {
+	// Go reads the last two zones, but does not write them.
+	for _, at := range []string{"2026-01-01T00:00:00Z", "9999-12-31T23:59:59-01:00", "2026-01-01T00:00:00+24:00", "2026-01-01T00:00:00-23:60"} {
 		record := fmt.Sprintf(`{"v":1,"vm":"vm-1","vmi":"i","id":"a","state":"importing","since":%[1]q,"repeated":%[1]q,"users":[{"since":%[1]q}]}`, at)
 		f.Add(record)
 		f.Add(`{"v":1,"vm":"vm-1","id":"a","ended":"2026-01-01T00:00:00Z","medium":` + record + `}`)

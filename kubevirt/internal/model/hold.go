@@ -1,7 +1,6 @@
 package model
 
 import (
-	"encoding/json"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
@@ -52,7 +51,7 @@ func (m *Machine) Hold() *Hold {
 		return nil
 	}
 	var h Hold
-	if json.Unmarshal([]byte(m.VM.Annotations.Hold), &h) != nil || h.Version != holdVersion || h.VMI == "" {
+	if parseAnnotation(m.VM.Annotations.Hold, &h) != nil || h.Version != holdVersion || h.VMI == "" {
 		return nil
 	}
 	return &h

@@ -3,7 +3,6 @@ package model
 import (
 	"crypto/sha256"
 	"encoding/base32"
-	"encoding/json"
 	"regexp"
 	"strconv"
 	"strings"
@@ -95,7 +94,7 @@ func ParseMedium(text string) *Medium {
 		return nil
 	}
 	var medium Medium
-	if json.Unmarshal([]byte(text), &medium) != nil || medium.Version < 1 || !validTaskID.MatchString(medium.ID) ||
+	if parseAnnotation(text, &medium) != nil || medium.Version < 1 || !validTaskID.MatchString(medium.ID) ||
 		medium.Insertion < 0 || medium.Insertion > maxInsertion || medium.Size < 0 {
 		return nil
 	}

@@ -1,7 +1,6 @@
 package model
 
 import (
-	"encoding/json"
 	"regexp"
 	"time"
 
@@ -48,7 +47,7 @@ func ParsePendingStart(text string) *PendingStart {
 		return nil
 	}
 	var p PendingStart
-	if json.Unmarshal([]byte(text), &p) != nil || p.Version < 1 || !validTaskID.MatchString(p.ID) {
+	if parseAnnotation(text, &p) != nil || p.Version < 1 || !validTaskID.MatchString(p.ID) {
 		return nil
 	}
 	return &p

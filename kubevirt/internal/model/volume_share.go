@@ -3,7 +3,6 @@ package model
 import (
 	"crypto/sha256"
 	"encoding/base32"
-	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,7 +61,7 @@ func (w *wireVolumeMeta) share(namespace string) *Share {
 		return nil
 	}
 	s := &Share{Annotation: w.VolumeAnnotations.Shared}
-	if json.Unmarshal([]byte(s.Annotation), &s.Sharing) != nil {
+	if parseAnnotation(s.Annotation, &s.Sharing) != nil {
 		s.Sharing = Sharing{}
 	}
 	for _, o := range w.Owners {

@@ -362,7 +362,18 @@ func (a *Annotations) Value(name string) string {
 	}
 }
 
-// annotationValue encodes a struct of strings, numbers and times, which cannot fail.
+// parseAnnotation decodes a record that has times, and rejects one that annotationValue could not encode again: Go reads
+// the zone +24:00, but does not write it.
+func parseAnnotation(text string, record any) error {
+	if err := json.Unmarshal([]byte(text), record); err != nil {
+		return err
+	}
+	_, err := json.Marshal(record)
+	return err
+}
+
+// annotationValue encodes a struct of strings, numbers and times. That cannot fail if the times come from the clock or
+// from parseAnnotation.
 func annotationValue(v any) string {
 	text, err := json.Marshal(v)
 	if err != nil {
