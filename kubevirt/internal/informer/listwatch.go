@@ -1,11 +1,9 @@
 package informer
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"strconv"
 	"strings"
 	"sync"
@@ -82,48 +80,28 @@ func (s *source[W, R, P]) list(ctx context.Context, opts metav1.ListOptions) (ru
 	} else if s.onList != nil { // without a resourceVersion, the list is at least as new as every response so far
 		s.onList()
 	}
-	var wirePage struct {
-		Metadata metav1.ListMeta `json:"metadata"`
-		Items    []W             `json:"items"`
-	}
-	if err := s.readPage(ctx, request, &wirePage); err != nil {
-		s.onResponse(err)
+	out, err := s.readPage(ctx, request)
+	s.onResponse(err)
+	if err != nil {
 		return nil, err
 	}
-	out := &page[R]{ListMeta: wirePage.Metadata, Items: make([]R, 0, len(wirePage.Items))}
-	for i := range wirePage.Items {
-		converted, err := P(&wirePage.Items[i]).Convert()
-		if err != nil {
-			return nil, err
-		}
-		out.Items = append(out.Items, converted)
-	}
-	s.onResponse(nil)
 	if out.Continue == "" {
 		s.staleness.closed()
 	}
 	return out, nil
 }
 
-// pageBuffers avoids what would be most of the garbage at startup.
-var pageBuffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
-
-func (s *source[W, R, P]) readPage(ctx context.Context, request *rest.Request, into any) error {
+func (s *source[W, R, P]) readPage(ctx context.Context, request *rest.Request) (*page[R], error) {
 	body, err := request.Stream(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer func() { _ = body.Close() }()
-	buffer := pageBuffers.Get().(*bytes.Buffer)
-	defer pageBuffers.Put(buffer)
-	buffer.Reset()
-	if _, err := buffer.ReadFrom(body); err != nil {
-		return fmt.Errorf("failed to read %s: %w", s.path, err)
+	decoded, err := decodePage[W, R, P](body)
+	if err != nil {
+		return nil, fmt.Errorf("failed to read %s: %w", s.path, err)
 	}
-	if err := json.Unmarshal(buffer.Bytes(), into); err != nil {
-		return fmt.Errorf("failed to decode %s: %w", s.path, err)
-	}
-	return nil
+	return decoded, nil
 }
 
 func (s *source[W, R, P]) request() *rest.Request {
@@ -151,39 +129,6 @@ func (s *source[W, R, P]) watch(ctx context.Context, opts metav1.ListOptions) (w
 	events := &eventDecoder[W, R, P]{stream: kubeapi.NotifyClose(stream, sync.OnceFunc(s.staleness.closed)), json: json.NewDecoder(stream)}
 	return watch.NewStreamWatcher(events, apierrors.NewClientErrorReporter(500, "watch", "ClientWatchDecoding")), nil
 }
-
-// eventDecoder reads the events of a watch.
-type eventDecoder[W any, R model.Object, P model.Wire[W, R]] struct {
-	stream io.ReadCloser
-	json   *json.Decoder
-}
-
-// Decode blocks until there is an event.
-func (d *eventDecoder[W, R, P]) Decode() (watch.EventType, runtime.Object, error) {
-	var frame struct {
-		Type   watch.EventType `json:"type"`
-		Object json.RawMessage `json:"object"`
-	}
-	if err := d.json.Decode(&frame); err != nil {
-		return "", nil, err
-	}
-	if frame.Type == watch.Error {
-		var status metav1.Status
-		if err := json.Unmarshal(frame.Object, &status); err != nil {
-			return "", nil, fmt.Errorf("failed to decode a watch error: %w", err)
-		}
-		return watch.Error, &status, nil
-	}
-	var object W
-	if err := json.Unmarshal(frame.Object, &object); err != nil {
-		return "", nil, fmt.Errorf("failed to decode a watch event: %w", err)
-	}
-	converted, err := P(&object).Convert()
-	return frame.Type, converted, err
-}
-
-// Close ends the watch.
-func (d *eventDecoder[W, R, P]) Close() { _ = d.stream.Close() }
 
 // resourceOf parses the path of a source.
 func resourceOf(path string) string { return path[strings.LastIndexByte(path, '/')+1:] }

@@ -21,6 +21,9 @@ const (
 	pingTimeout = 5 * time.Second
 )
 
+// receiveWindow is how many bytes of a response may wait for the decoder. The default would hold a whole page of VMs.
+const receiveWindow = 512 << 10
+
 // ManageConnections gives the clients for config connections of their own, which are closed within 9 seconds of going
 // silent, or by closeAll. It uses HTTP/2 pings, and TCP keep-alives for HTTP/1.1. A custom transport is left as it is.
 func ManageConnections(config *rest.Config) (closeAll func()) {
@@ -33,16 +36,16 @@ func ManageConnections(config *rest.Config) (closeAll func()) {
 	}
 	dialer := connrotation.NewDialer(config.Dial)
 	config.Dial = dialer.DialContext // also keeps client-go from sharing the transport with other clients
-	config.WrapTransport = transport.Wrappers(enablePings, config.WrapTransport)
+	config.WrapTransport = transport.Wrappers(configureHTTP2, config.WrapTransport)
 	return dialer.CloseAll
 }
 
-func enablePings(rt http.RoundTripper) http.RoundTripper {
+func configureHTTP2(rt http.RoundTripper) http.RoundTripper {
 	switch t := rt.(type) {
 	case *http.Transport:
-		t.HTTP2 = &http.HTTP2Config{SendPingTimeout: pingAfter, PingTimeout: pingTimeout}
+		t.HTTP2 = &http.HTTP2Config{SendPingTimeout: pingAfter, PingTimeout: pingTimeout, MaxReceiveBufferPerStream: receiveWindow}
 	case utilnet.RoundTripperWrapper:
-		enablePings(t.WrappedRoundTripper())
+		configureHTTP2(t.WrappedRoundTripper())
 	}
 	return rt
 }

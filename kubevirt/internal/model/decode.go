@@ -46,7 +46,8 @@ func (w *WireVM) Convert() (*VM, error) {
 			r.RunStrategy = Always
 		}
 	}
-	r.Instancetype, r.Preference = w.Spec.Instancetype.String(), w.Spec.Preference.String()
+	r.Instancetype = intern(w.Spec.Instancetype.String())
+	r.Preference = intern(w.Spec.Preference.String())
 	r.Revisions = w.revisions()
 	r.Optional = w.optionalFields()
 	r.Template.Present.Metadata = w.templateMetadata()

@@ -71,8 +71,8 @@ func (t Topology) IsSet() bool { return t.Sockets > 0 }
 // Disk is a disk, LUN or CD-ROM with its volume.
 type Disk struct {
 	Name, Bus, Serial string
-	CDROM             bool
 	BootOrder         int64
+	CDROM             bool
 	// implicit is true for a disk that KubeVirt adds for a volume without one.
 	implicit bool
 	// bare is true if the disk's entry has only a name and a boot order.
