@@ -24,9 +24,18 @@ func (m *Machine) ShouldBootAfterDisk(b *BootState, caps Capabilities, efi bool)
 		case d.VolumeKind == "emptyDisk": // each VMI gets a new one
 			return true
 		default:
-			return !m.HasStarted() && (d.content == contentBlank || d.content == contentUnknown && mayGuess)
+			return !m.HasStarted() && !m.inheritsDisks() && (d.content == contentBlank || d.content == contentUnknown && mayGuess)
 		}
 	})
+}
+
+// inheritsDisks reports whether a member has a report that does not vouch for its disks, as after it was recreated on
+// retained ones.
+func (m *Machine) inheritsDisks() bool {
+	if report := m.memberReport(); report != nil {
+		return report.Unused == nil
+	}
+	return m.VM.OptionalFields().Member != nil // about another VM, from which this one was copied
 }
 
 // DiskFirstChanged reports whether [markers.BootDiskFirst] was set or removed while the override is armed.

@@ -2,6 +2,7 @@ package model
 
 import (
 	"encoding/json"
+	"fmt"
 	"testing"
 	"time"
 
@@ -169,8 +170,22 @@ func TestEventTimesAreDecodedFromBothAPIs(t *testing.T) {
 	}
 }
 
-func TestDiskOfANewMemberIsBlank(t *testing.T) {
-	m := &Machine{VM: mustDecode[WireVM, *VM](t, `{"metadata":{"resourceVersion":"1","labels":{"app.kubernetes.io/managed-by":"kubevirt-redfish"}},
-"spec":{"template":{"spec":{"volumes":[{"name":"root","dataVolume":{"name":"prod-0-root"}}]}}}}`)}
-	require.True(t, m.ShouldBootAfterDisk(&BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}, Capabilities{}, false))
+func TestDiskOfANewMemberIsBlankUnlessTheControllerKnowsBetter(t *testing.T) {
+	const vm = `{"metadata":{"uid":"vm-1","resourceVersion":"1","annotations":{"kubevirt-redfish.io/member-status":%q},
+"labels":{"app.kubernetes.io/managed-by":"kubevirt-redfish","vcp-cluster":"prod"}},
+"spec":{"template":{"spec":{"volumes":[{"name":"root","dataVolume":{"name":"prod-0-root"}}]}}}}`
+	for name, tc := range map[string]struct {
+		report string
+		blank  bool
+	}{
+		"no report yet":  {"", true},
+		"new disks":      {`{"v":1,"vm":"vm-1","controlPlane":"prod","unused":{}}`, true},
+		"retained disks": {`{"v":1,"vm":"vm-1","controlPlane":"prod"}`, false},
+		"a copied VM":    {`{"v":1,"vm":"vm-0","controlPlane":"prod","unused":{}}`, false},
+	} {
+		m := &Machine{VM: mustDecode[WireVM, *VM](t, fmt.Sprintf(vm, tc.report))}
+		for _, efi := range []bool{false, true} {
+			require.Equal(t, tc.blank, m.ShouldBootAfterDisk(&BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}, Capabilities{}, efi), name)
+		}
+	}
 }
