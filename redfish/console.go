@@ -30,7 +30,9 @@ func serveConsole(kind ConsoleKind) handler {
 		if err := req.service.consoles.checkLimits(r); err != nil {
 			return err
 		}
-		req.Header().Set("Upgrade", "websocket")
+		if req.r.ProtoMajor == 1 { // HTTP/2 forbids the header
+			req.Header().Set("Upgrade", "websocket")
+		}
 		return &Error{Status: http.StatusUpgradeRequired, Message: MsgGeneralError, Detail: "Open this URI as a WebSocket."}
 	}
 }

@@ -269,3 +269,16 @@ func TestInvalidHandshakeLeavesTheOpenConsoleAlone(t *testing.T) {
 		require.Empty(t, client.closed)
 	})
 }
+
+// HTTP/2 forbids the header, and curl rejects a response that has it.
+func TestUpgradeHeaderIsSentOnlyOverHTTP1(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		for version, want := range map[int]string{1: "websocket", 2: ""} {
+			r := get("operator", consoleOf("cp1.node-0", redfish.SerialConsole))
+			r.ProtoMajor = version
+			response := serve(env.service, r)
+			require.Equal(t, http.StatusUpgradeRequired, response.Code)
+			require.Equal(t, want, response.Header().Get("Upgrade"))
+		}
+	})
+}
