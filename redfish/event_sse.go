@@ -22,6 +22,21 @@ type stream struct {
 	*request
 	*subscriber
 	control *http.ResponseController
+	scope   streamScope // at the last heartbeat
+}
+
+// streamScope changes when the systems that a caller sees may have changed without an event.
+type streamScope struct {
+	grants  string
+	service uint64 // see [Version]
+}
+
+func (s *Service) scopeOf(principal auth.Principal) streamScope {
+	scope := streamScope{grants: principal.Grants.Key()}
+	if listing, err := s.Backend.Machines(principal); err == nil { // otherwise the scope changes again with the recovery
+		scope.service = listing.Version.Service
+	}
+	return scope
 }
 
 // serveSSE streams the events of visible VMs until the client disconnects or loses access. Each event and heartbeat
@@ -32,7 +47,7 @@ func serveSSE(req *request) error {
 	}
 	s := stream{req, newSubscriber(Subscription{
 		ID: SubscriptionID("sse-" + req.service.NewRequestID()), User: req.principal.User, Streamed: req.principal.Owner(), Destination: streamScheme + req.r.RemoteAddr,
-	}), http.NewResponseController(req.ResponseWriter)}
+	}), http.NewResponseController(req.ResponseWriter), req.service.scopeOf(req.principal)}
 	s.holder = holderOf(&req.principal)
 	if req.r.Method == http.MethodHead {
 		s.sendHeaders()
@@ -83,13 +98,24 @@ func (s *stream) run() {
 // sendEvent sends ev if the caller may see it, or a heartbeat for nil.
 func (s *stream) sendEvent(principal auth.Principal, ev *queuedEvent) error {
 	if ev == nil {
-		return s.write(": alive\n\n")
+		return s.sendHeartbeat(s.service.scopeOf(principal))
 	}
 	record := ev.recordFor(principal)
 	if record == nil {
 		return nil
 	}
 	return s.write("id: " + ev.id + "\ndata: " + string(record.body("")) + "\n\n") // JSON has no line breaks
+}
+
+// sendHeartbeat also tells a client when to read the systems again, so that it need not poll. That is a comment rather
+// than an event, because nothing that this client sees need have changed.
+func (s *stream) sendHeartbeat(scope streamScope) error {
+	text := ": alive\n\n"
+	if scope != s.scope {
+		s.scope = scope
+		text += ": resync\n\n"
+	}
+	return s.write(text)
 }
 
 func (s *stream) write(text string) error {

@@ -91,12 +91,15 @@ func (l *sseClient) readLine(t *testing.T) string {
 // two events. A blank line follows it.
 const heartbeat = ": alive\n"
 
+// resync follows a heartbeat after a change that has no event.
+const resync = ": resync\n"
+
 // readEvent returns the next event and skips heartbeats.
 func (l *sseClient) readEvent(t *testing.T) (id string, event map[string]any) {
 	t.Helper()
 	defer l.closeAfterTimeout().Stop()
 	id = l.readLine(t)
-	for id == heartbeat {
+	for id == heartbeat || id == resync {
 		require.Equal(t, "\n", l.readLine(t), "a blank line ends a heartbeat")
 		id = l.readLine(t)
 	}
@@ -246,6 +249,25 @@ func TestIdleStreamEndsWhenAccessIsRevoked(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestStreamAsksForOneResyncAfterNewGrants(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		opts := options(newBackend())
+		require.NoError(t, opts.Accounts.Create(t.Context(), auth.Account{Name: "created", Password: passwordHash(), Role: auth.Operator, Grants: auth.NewGrants("cp1")}))
+		s := redfish.New(opts)
+		r := logIn(t, s, "created").request(http.MethodGet, streams, "")
+		r.Header.Set("Accept", "text/event-stream")
+		w := httptest.NewRecorder()
+		go s.ServeHTTP(w, r)
+
+		time.Sleep(6 * time.Second)
+		editAccount(func(a *auth.Account) { a.Grants = auth.NewGrants("cp2") })(t, opts, "")
+		time.Sleep(10 * time.Second)
+		s.EndStreams()
+		synctest.Wait()
+		require.Equal(t, strings.Join([]string{": open\n", heartbeat, heartbeat, resync, heartbeat, ""}, "\n"), w.Body.String())
+	})
 }
 
 func editAccount(edit func(*auth.Account)) func(*testing.T, redfish.Options, auth.SessionID) {

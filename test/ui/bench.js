@@ -1,11 +1,12 @@
-// Measures the list of 10,000 systems and the size of the first load, and fails beyond their limits.
+// Measures the list of 10,000 systems, its idle requests and the size of the first load, and fails beyond their limits.
 import { gzipSync } from 'node:zlib';
 import { launchBrowser, logIn, newContext } from './browser.js';
 import { runServer, virtualMachine } from './server.js';
 
 const systems = 10_000;
 const runs = 5;
-const limits = { usableMs: 1000, firstLoadBytes: 150_000 };
+const idleSeconds = 70;
+const limits = { usableMs: 750, firstLoadBytes: 150_000 };
 
 /** Nine in ten systems belong to a control plane of three. */
 const fleet = Array.from({ length: systems }, (_, i) => {
@@ -42,6 +43,15 @@ async function measure(page, url) {
   });
 }
 
+/** Counts the requests of the open list while nothing changes. @param {import('playwright-core').Page} page */
+async function countIdleRequests(page) {
+  await page.waitForTimeout(1000); // for the details of the row that the search has found
+  let requests = 0;
+  page.on('request', () => requests++);
+  await page.waitForTimeout(idleSeconds * 1000);
+  return requests;
+}
+
 const [server, browser] = await Promise.all([runServer({ fleet }), launchBrowser()]);
 try {
   const page = await (await newContext(browser)).newPage();
@@ -70,7 +80,10 @@ try {
     console.log(`${label}: median ${median(times)} ms, runs ${times.join(' ')}`);
   }
   console.log(`first load: ${bytes} bytes gzipped, in ${sizes.length} files`);
-  const isWithin = median(results.map(({ rows }) => rows)) <= limits.usableMs && bytes <= limits.firstLoadBytes;
+  const idleRequests = await countIdleRequests(page);
+  console.log(`requests in ${idleSeconds} s without a change: ${idleRequests}`);
+  const isFast = median(results.map(({ rows }) => rows)) <= limits.usableMs;
+  const isWithin = isFast && bytes <= limits.firstLoadBytes && idleRequests === 0;
   console.log(`${isWithin ? 'within' : 'BEYOND'} the limits: ${limits.usableMs} ms, ${limits.firstLoadBytes} bytes`);
   if (!isWithin) process.exitCode = 1;
 } finally {

@@ -164,13 +164,33 @@ test('without a stream, the list is still refreshed', async (t) => {
   await cell(page, 'cp2.polled', 'On').waitFor();
 });
 
+test('a live list sets no timer to read again until something changes', async (t) => {
+  /** @param {Page} page */
+  const prepare = (page) =>
+    page.addInitScript(() => {
+      const original = window.setTimeout;
+      const setTimeout = (/** @type {() => void} */ run, ms = 0) => {
+        if (ms > 20_000) document.body.dataset.reloads = 'later'; // longer than the stream's watchdog
+        return original(run, ms);
+      };
+      Object.assign(window, { setTimeout });
+    });
+  const quiet = await startServer({ fleet: [virtualMachine('cp1.idle')] });
+  const page = await openPage(t, quiet, { user: 'admin', prepare });
+  await page.getByText('Live', { exact: true }).waitFor();
+  await cell(page, 'cp1.idle', 'Off').waitFor();
+  assert.equal(await page.locator('body[data-reloads]').count(), 0);
+
+  await quiet.redfish('POST', '/redfish/v1/Systems/cp1.idle/Actions/ComputerSystem.Reset', { ResetType: 'On' });
+  await page.locator('body[data-reloads]').waitFor();
+});
+
 test('the list says that it is loading, has failed or is empty, and notices a new grant', async (t) => {
   const failure = new EventTarget();
   const failing = once(failure, 'fail');
   /** @param {Page} page */
   async function prepare(page) {
-    await page.clock.install();
-    await dropTimers(page, 20_000, 20_000); // or the stream would seem dead after a jump in time, and cause a reload
+    await withoutSlowCheck(page);
     await page.route(listUrl, (route) => failing.then(() => unavailable(route)));
   }
   const page = await openPage(t, server, { user: 'late', prepare });
@@ -183,12 +203,10 @@ test('the list says that it is loading, has failed or is empty, and notices a ne
   await heading(page, 'No systems').waitFor();
 
   server.configure(config('cp1'));
-  await eventually(async () => assert.match(server.log(), /configuration reloaded/));
-  await page.clock.fastForward(60_000);
   await link(page, 'cp1.bastion').waitFor();
 
   await page.route(listUrl, (route) => route.abort());
-  await page.clock.fastForward(60_000);
+  server.configure(config('cp2'));
   await alert(page, 'This page may be out of date').waitFor();
   assert.ok(await link(page, 'cp1.bastion').isVisible());
 });

@@ -74,7 +74,7 @@ func (s *Store) listVersionLocked(principal auth.Principal, in auth.ChassisName,
 	if convention == Legacy {
 		in = auth.AllChassis
 	}
-	v := redfish.Version{Service: s.exposureVersion}
+	v := redfish.Version{Service: s.unannounced}
 	for i := range s.relevantChassis(principal, in) {
 		v.Object += s.members[i].version
 	}
@@ -140,7 +140,7 @@ func (s *Store) Expose(exposure *auth.Exposure) {
 	s.exposure = exposure
 	s.members = make([]members, len(exposure.Chassis()))
 	s.epoch++
-	s.exposureVersion++
+	s.unannounced++
 	for k, old := range s.machines {
 		next := *old
 		next.Chassis = nil

@@ -99,5 +99,6 @@ func (s *Store) publishTransition(t Transition) {
 	select {
 	case s.transitions <- t:
 	default:
+		s.unannounced++
 	}
 }

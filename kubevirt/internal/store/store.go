@@ -24,8 +24,9 @@ type Store struct {
 	controlPlanes map[model.Key]map[string]struct{}
 	// epoch counts changes that affect many machines: of the exposure, PVC sizes and stale namespaces.
 	epoch uint64
-	// exposureVersion invalidates cached listings when the exposure changes.
-	exposureVersion uint64
+	// unannounced counts the changes of visibility or health that no transition reports. It is part of each listing's
+	// version.
+	unannounced uint64
 	// stale holds the namespaces whose VM or VMI watch is down: since when, by resource.
 	stale map[string]map[string]time.Time
 	// OnChange is called under the lock for each changed machine. It must not block or call the store.
@@ -94,11 +95,7 @@ func (s *Store) SetSynced(namespace string, synced bool) {
 		return
 	}
 	s.synced[namespace] = synced
-	for i, c := range s.exposure.Chassis() {
-		if c.Declared() && c.Namespace == namespace {
-			s.members[i].version++ // see listed
-		}
-	}
+	s.unannounced++
 }
 
 // IsSynced reports whether a namespace has been listed. Until then, a missing VMI does not mean that a VM is off.
@@ -139,6 +136,7 @@ func (s *Store) SetStale(namespace, resource string, since time.Time) {
 	}
 	s.epoch++
 	if _, isStale := s.stale[namespace]; isStale != wasStale {
+		s.unannounced++
 		s.publishOutage(namespace)
 	}
 }
@@ -175,4 +173,5 @@ func (s *Store) Invalidate() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.epoch++
+	s.unannounced++
 }

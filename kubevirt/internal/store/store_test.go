@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -109,4 +110,22 @@ func TestForeignVolumeIsNotCached(t *testing.T) {
 	s := newStore(nil)
 	s.SetVolume(foreign.Key, foreign)
 	require.Empty(t, s.VolumeKeys("cp1"))
+}
+
+func TestListingsShowWhatNoTransitionReports(t *testing.T) {
+	s := newStore([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, modeltest.VM("cp1", "a", 1))
+	s.SetSynced("cp1", true)
+	s.Subscribe(make(chan Transition, 1))
+	start := func() { s.SetVMI(model.Key{Namespace: "cp1", Name: "a"}, modeltest.VMI(model.PhaseRunning)) }
+	isShown := func(change func()) bool {
+		before := s.ListVersion(modeltest.Principal("cp1"), auth.AllChassis, Enhanced)
+		change()
+		return s.ListVersion(modeltest.Principal("cp1"), auth.AllChassis, Enhanced).Service != before.Service
+	}
+	require.False(t, isShown(start))
+	require.True(t, isShown(start), "the subscriber's channel is full")
+	require.True(t, isShown(func() { s.SetStale("cp1", "virtualmachines", modeltest.Noon) }))
+	require.True(t, isShown(func() { s.SetStale("cp1", "virtualmachines", time.Time{}) }))
+	require.True(t, isShown(func() { s.SetSynced("cp2", !s.IsSynced("cp2")) }))
+	require.True(t, isShown(s.Invalidate))
 }

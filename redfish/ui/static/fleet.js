@@ -20,8 +20,10 @@ const detailsQuery = '?$expand=.($levels=2)&$select=VirtualMedia,Oem/KubeVirt/Me
 const pageSize = { first: 500, other: 2500 };
 /** Beyond this many changed systems, reading all is cheaper than reading each. */
 const maxSingleReads = 30;
-/** How often everything is read again. No event reports a change of the user's grants. */
-const reloadMs = { live: 60_000, down: 10_000, connecting: 10_000 };
+/** How often everything is read while there are no events. */
+const pollMs = 10_000;
+/** How long after a change everything is read once more. What follows it, such as a VMI's deletion, may have no event. */
+const settleMs = 60_000;
 /** No event reports the progress of a task. */
 const taskPollMs = 2000;
 const retryMs = 5000;
@@ -99,17 +101,23 @@ export class Fleet {
     try {
       if (performance.now() >= this.#reloadAt || changed.length > maxSingleReads) await this.#loadAll();
       else await this.#loadSome(changed);
+      if (changed.length > 0) this.#reloadLater();
       this.error = null;
     } catch (error) {
       this.error = error;
       this.#reloadAt = 0;
     }
     this.#onUpdate();
-    return this.error ? retryMs : Math.max(this.#reloadAt - performance.now(), 0);
+    if (this.error) return retryMs;
+    return Number.isFinite(this.#reloadAt) ? Math.max(this.#reloadAt - performance.now(), 0) : undefined;
+  }
+
+  #reloadLater() {
+    this.#reloadAt = Math.min(this.#reloadAt, performance.now() + settleMs);
   }
 
   async #loadAll() {
-    this.#reloadAt = performance.now() + reloadMs[this.#stream.state];
+    this.#reloadAt = this.#stream.state === 'live' ? Infinity : performance.now() + pollMs;
     const first = await readPage(0, pageSize.first);
     const others = [];
     for (let skip = pageSize.first; skip < first.count; skip += pageSize.other) {
@@ -156,6 +164,9 @@ export class Fleet {
         const body = await request('GET', systemUri(stableId(system)) + detailsQuery).catch(() => null);
         this.media.set(system.Id, body?.VirtualMedia.Members ?? null);
         this.members.set(system.Id, body?.Oem?.KubeVirt?.Member ?? null);
+        if (body) return;
+        this.#reloadLater();
+        this.#refresh();
       }),
     );
     this.#onUpdate();

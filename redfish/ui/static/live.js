@@ -12,7 +12,8 @@ const minPauseMs = 100;
 
 /**
  * The session's stream of server-sent events. Dispatches `change` with a Change as its detail, and `state` when it
- * opens or fails. Missed events are not replayed, so readers must read everything again on `state`.
+ * opens or fails, or when the server says that something may have changed without an event.
+ * Missed events are not replayed, so readers must read everything again on `state`.
  */
 export class EventStream extends EventTarget {
   /** @type {'connecting' | 'live' | 'down'} */
@@ -68,6 +69,7 @@ export class EventStream extends EventTarget {
   /** @param {string} line */
   #receive(line) {
     if (line === ': alive') this.#backoffMs = 0; // not on opening: a burst can overflow one stream after another
+    if (line === ': resync') this.#setState('live');
     if (!line.startsWith('data:')) return;
     for (const event of JSON.parse(line.slice('data:'.length)).Events) {
       const detail = { origin: event.OriginOfCondition?.['@odata.id'] ?? '', messageId: event.MessageId };
