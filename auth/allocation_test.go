@@ -29,7 +29,7 @@ func BenchmarkAuthenticateVerified(b *testing.B) {
 
 func TestVerifiedRequestsDoNotAllocate(t *testing.T) {
 	a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-	for _, ctx := range []context.Context{t.Context(), connection.WithLogin(t.Context(), nil)} {
+	for _, ctx := range []context.Context{t.Context(), connection.WithLogin(t.Context())} {
 		r := request(t, "operator1", "pw-A").WithContext(ctx)
 		_, err := a.Authenticate(r)
 		require.NoError(t, err)

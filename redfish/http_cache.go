@@ -37,18 +37,23 @@ type content struct {
 type volatile interface{ volatileMembers() any }
 
 type responseCache struct {
-	entries *lru.Cache[string, *response]
+	entries  *lru.Cache[string, *response]
+	excerpts *lru.Cache[excerptKey, excerpt]
 }
 
-// responseCacheSize allows about 8 MiB at 4 KiB per body.
+// responseCacheSize allows about 11 MiB of systems.
 const responseCacheSize = 2048
 
 func newResponseCache() *responseCache {
-	cache, err := lru.New[string, *response](responseCacheSize)
+	return &responseCache{entries: newLRU[string, *response](responseCacheSize), excerpts: newLRU[excerptKey, excerpt](maxExpanded)}
+}
+
+func newLRU[K comparable, V any](size int) *lru.Cache[K, V] {
+	cache, err := lru.New[K, V](size)
 	if err != nil {
 		panic(err) // only for a size below one
 	}
-	return &responseCache{entries: cache}
+	return cache
 }
 
 // get returns the cached response if its version is current, or else renders it.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/connection"
 )
 
 // route is a URI pattern and its handlers.
@@ -146,7 +147,7 @@ func (rt *route) load(req *request) (*response, error) {
 	if err != nil {
 		return nil, err
 	}
-	resp, err := req.service.responses.get(source)
+	resp, err := req.service.responses.getSelected(source, req.excerpter)
 	if err != nil {
 		return nil, err
 	}
@@ -199,7 +200,7 @@ func (req *request) sendResponse(resp *response) {
 	body := req.encodeBody(resp)
 	req.WriteHeader(http.StatusOK)
 	if req.r.Method != http.MethodHead {
-		_, _ = req.Write(body) // fails only if the client is gone
+		req.bytes, _ = connection.WriteBody(req.ResponseWriter, req.r, body) // fails only if the client is gone
 	}
 }
 

@@ -27,7 +27,8 @@ type request struct {
 	routeMatch
 	query       *query // nil without query parameters
 	queryErr    error
-	id          [1]string // an array, to serve as a header value
+	excerpter   *excerpter // nil unless this is a subrequest that needs only some properties
+	id          [1]string  // an array, to serve as a header value
 	start       time.Time
 	readsLive   bool // the next lookup of a VM reads it from the API server
 	confirmsOff bool // the resource is the response to a GET, and not a part of an expansion or a filter

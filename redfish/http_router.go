@@ -28,10 +28,7 @@ const (
 )
 
 func newRouter(table []route) *router {
-	cache, err := lru.New[string, routeMatch](routeCacheSize)
-	if err != nil {
-		panic(err) // only for a size below one
-	}
+	cache := newLRU[string, routeMatch](routeCacheSize)
 	rr := &router{mux: mux.NewRouter().SkipClean(true), cache: cache, public: map[string]*route{}}
 	for i := range table {
 		rr.mux.Handle(table[i].path, &table[i])

@@ -46,13 +46,14 @@ func (req *request) serveQuery(resp *response) error {
 		defer func() { _ = zip.Close() }()
 		target = zip
 	}
-	out := queryWriter{req: req, out: bufio.NewWriterSize(target, queryBufferSize), budget: maxExpanded}
+	buffered := bufio.NewWriterSize(target, queryBufferSize)
+	out := queryWriter{req: req, out: buffered, budget: maxExpanded}
 	pos := position{selection: q.selection}
 	if q.expand != nil {
 		pos.levels = q.expand.levels
 	}
 	out.writeValue(body, pos)
-	_ = out.out.Flush() // fails only if the client is gone
+	_ = buffered.Flush() // fails only if the client is gone
 	return nil
 }
 
@@ -64,8 +65,12 @@ const (
 
 // queryWriter streams a resource with $select and $expand applied, without caching the result.
 type queryWriter struct {
-	req    *request
-	out    *bufio.Writer
+	req *request
+	out interface {
+		io.Writer
+		io.ByteWriter
+		io.StringWriter
+	}
 	budget int // resources that may still be expanded
 }
 
@@ -75,6 +80,8 @@ type position struct {
 	levels    int  // remaining $expand levels
 	inside    bool // a property of the resource, not the resource itself
 	links     bool // in Links
+	// excerpter is set for the elements of an array whose links are the last to be expanded.
+	excerpter *excerpter
 }
 
 // writeValue leaves write errors to the final Flush.
@@ -121,6 +128,9 @@ func (w *queryWriter) writeObject(v json.RawMessage, pos position) {
 }
 
 func (w *queryWriter) writeArray(v json.RawMessage, pos position) {
+	if pos.levels == 1 && pos.selection != nil {
+		pos.excerpter = newExcerpter(pos.selection)
+	}
 	_ = w.out.WriteByte('[')
 	first := true
 	eachElement(v, func(element []byte) {
@@ -146,7 +156,7 @@ func (w *queryWriter) expandLink(v json.RawMessage, pos position) *response {
 	if !hasPrefix || !hasSuffix || bytes.ContainsAny(uri, `"\`) {
 		return nil
 	}
-	_, resp := w.req.subrequest(string(uri))
+	_, resp := w.req.subrequest(string(uri), pos.excerpter)
 	if resp != nil {
 		w.budget--
 	}
@@ -155,12 +165,12 @@ func (w *queryWriter) expandLink(v json.RawMessage, pos position) *response {
 
 // subrequest reads another resource as the same caller. It returns nil if that is hidden or gone, or the client has
 // disconnected.
-func (req *request) subrequest(uri string) (*request, *response) {
+func (req *request) subrequest(uri string, only *excerpter) (*request, *response) {
 	uri = cleanPath(uri)
 	if req.r.Context().Err() != nil || !strings.HasPrefix(uri, rootURI+"/") || strings.Contains(uri, "#") {
 		return nil, nil
 	}
-	sub := &request{ResponseWriter: req.ResponseWriter, service: req.service, r: req.r, principal: req.principal}
+	sub := &request{ResponseWriter: req.ResponseWriter, service: req.service, r: req.r, principal: req.principal, excerpter: only}
 	sub.confirmsOff = req.query != nil && req.query.only // the sole member is sent as if it had been requested
 	sub.rewritePath(uri)
 	var known bool
@@ -177,7 +187,7 @@ func (req *request) subrequest(uri string) (*request, *response) {
 // sendOnly sends a collection's sole member, or else the collection.
 func (req *request) sendOnly(resp *response) {
 	if members := parseMembers(resp.body); len(members) == 1 {
-		if sub, member := req.subrequest(memberURI(members[0])); member != nil {
+		if sub, member := req.subrequest(memberURI(members[0]), nil); member != nil {
 			req.routeMatch, resp = sub.routeMatch, member
 		}
 	}

@@ -29,7 +29,7 @@ func (req *request) filterMembers(members []json.RawMessage) ([]json.RawMessage,
 	for _, member := range members {
 		whole := member
 		if !isEmbedded(member) {
-			_, resp := req.subrequest(memberURI(member))
+			_, resp := req.subrequest(memberURI(member), nil)
 			if resp == nil {
 				continue
 			}

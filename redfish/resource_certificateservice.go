@@ -264,7 +264,7 @@ func (req *request) resolveLink(p parameters, name string, typ schema) (link, er
 	if json.Unmarshal(raw, &uri) != nil {
 		return link{}, p.typeError(name, name+` must be a link, like {"@odata.id": "/redfish/v1/..."}.`)
 	}
-	sub, found := req.subrequest(string(uri))
+	sub, found := req.subrequest(string(uri), nil)
 	if found == nil || sub.route.schema != typ {
 		return link{}, p.invalid(name, name+" must link to a "+typ.kind()+" of this service.")
 	}

@@ -60,8 +60,8 @@ func (s *server) openEndpoints(ctx context.Context, h *hostingCluster, running *
 	s.service = service
 	eps := &endpoints{lifecycle: s.newLifecycle(h)}
 	handler := eps.lifecycle.closeWhenStopping(withForwardedFor(ui.Handler(service), s.config.Server.Proxies()))
-	eps.redfish = &endpoint{listener, newHTTPServer(handler, s.logger)}
-	eps.redfish.server.ConnContext = connection.WithLogin
+	eps.redfish = &endpoint{connection.Listener{TCPListener: listener.(*net.TCPListener)}, newHTTPServer(handler, s.logger)}
+	eps.redfish.server.ConnContext = connection.Context
 	eps.redfish.server.RegisterOnShutdown(service.EndStreams)
 	running.Go(func() { service.Run(ctx) })
 	if certificates != nil {

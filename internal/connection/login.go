@@ -1,15 +1,13 @@
-// Package connection remembers which credential a client connection has proved. Such a connection outlasts the lockout
-// of its address, which others may share. It imports only the standard library.
 package connection
 
 import (
 	"context"
 	"crypto/sha256"
-	"net"
 	"sync"
 )
 
-// Login is the state of one connection. A nil Login has proved nothing.
+// Login is the credential that a connection has proved. Such a connection outlasts the lockout of its address, which
+// others may share. A nil Login has proved nothing.
 type Login struct {
 	mu     sync.Mutex
 	proved [sha256.Size]byte // zero for none
@@ -18,8 +16,8 @@ type Login struct {
 
 type loginKey struct{}
 
-// WithLogin is an http.Server's ConnContext.
-func WithLogin(ctx context.Context, _ net.Conn) context.Context {
+// WithLogin returns the context of a new connection.
+func WithLogin(ctx context.Context) context.Context {
 	return context.WithValue(ctx, loginKey{}, &Login{})
 }
 
