@@ -37,7 +37,11 @@ func serveCluster(ctx context.Context, args []string, report func(any)) {
 			serveListOrWatch(ctx, w, r, objects[r.PathValue("namespace")])
 		})
 	}
-	for _, emptyPath := range []string{"/api/v1/namespaces/{namespace}/persistentvolumeclaims", "/apis/cdi.kubevirt.io/v1beta1/namespaces/{namespace}/datavolumes"} {
+	for _, emptyPath := range []string{
+		"/api/v1/namespaces/{namespace}/persistentvolumeclaims",
+		"/api/v1/namespaces/{namespace}/events",
+		"/apis/cdi.kubevirt.io/v1beta1/namespaces/{namespace}/datavolumes",
+	} {
 		router.HandleFunc("GET "+emptyPath, func(w http.ResponseWriter, r *http.Request) { serveListOrWatch(ctx, w, r, nil) })
 	}
 	server := httptest.NewUnstartedServer(router)

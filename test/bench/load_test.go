@@ -54,8 +54,8 @@ func encodeGetWith(path string, authorize func(*http.Request)) []byte {
 	return text.Bytes()
 }
 
-// run makes n requests and returns how long they took, and the size of one body.
-func (l *load) run(b *testing.B, request []byte, n int) (elapsed time.Duration, size int64) {
+// run sends the requests in turn, n in all, and returns how long they took, and the size of one body.
+func (l *load) run(b *testing.B, n int, requests ...[]byte) (elapsed time.Duration, size int64) {
 	b.Helper()
 	var remaining, body atomic.Int64
 	remaining.Store(int64(n))
@@ -64,8 +64,8 @@ func (l *load) run(b *testing.B, request []byte, n int) (elapsed time.Duration, 
 	startTime := time.Now()
 	for _, c := range l.connections {
 		workers.Go(func() {
-			for remaining.Add(-1) >= 0 {
-				n, err := c.roundTrip(request)
+			for i := remaining.Add(-1); i >= 0; i = remaining.Add(-1) {
+				n, err := c.roundTrip(requests[int(i)%len(requests)])
 				if err != nil {
 					errs <- err
 					return

@@ -24,12 +24,32 @@ import (
 )
 
 const (
+	// maxLoadedRSS is the limit in bytes with 1,000 VMs under load.
+	maxLoadedRSS = 70 << 20
 	// maxHeapPerVM is the limit in bytes for a VM and its VMI.
 	maxHeapPerVM = 5 << 10
 	// maxResponseCacheHeap is independent of the number of VMs: 2048 cached responses of about 4 KiB, plus headers and
 	// a margin.
 	maxResponseCacheHeap = 2048 * 6 << 10
 )
+
+// BenchmarkResident measures the peak RSS of the binary with 1,000 VMs, while clients read every system and the
+// collection as fast as they can.
+func BenchmarkResident(b *testing.B) {
+	m := fleet{count: 1000, namespaces: 4}
+	p := startProduct(b, "--config", writeConfig(b, m.allNamespaces(), newKeyPair(b)), "--kubeconfig", startCluster(b, m))
+	p.waitReady(b)
+	requests := [][]byte{encodeGet("/redfish/v1/Systems", userAll)}
+	for i := range m.count {
+		requests = append(requests, encodeGet(m.systemPath(i), userAll))
+	}
+	connect(b, p.address).run(b, 200*len(requests), requests...)
+
+	peak := p.memory(b, "VmHWM")
+	b.ReportMetric(0, "ns/op")
+	record("1,000 VMs under load: peak resident MiB, and the program's file within it", "%d and %d", peak>>20, p.memory(b, "RssFile")>>20)
+	checkRatio(b, "1,000 VMs under load: peak RSS / 70 MiB", float64(peak)/maxLoadedRSS, 1)
+}
 
 // BenchmarkHeap measures the live heap of the real cache and service with 5,000 VMs, after the initial sync and after
 // every system has been read.
@@ -64,7 +84,7 @@ func fillCache(ctx context.Context, args []string, report func(any)) {
 	report(liveHeap())
 	for range 2 {
 		for i := range m.count {
-			r := httptest.NewRequestWithContext(ctx, http.MethodGet, "/redfish/v1/Systems/"+m.namespace(i)+"."+m.name(i), nil)
+			r := httptest.NewRequestWithContext(ctx, http.MethodGet, m.systemPath(i), nil)
 			r.SetBasicAuth(userAll, password)
 			w := httptest.NewRecorder()
 			if service.ServeHTTP(w, r); w.Code != http.StatusOK {
@@ -108,6 +128,7 @@ func newService(kubeconfig string, namespaces []string) (*redfish.Service, *kube
 	return redfish.New(redfish.Options{
 		Backend: backend, Authenticator: authenticator, Sessions: sessions, Accounts: accounts, Logger: logger, Metrics: registry, UUID: "5f0c6d42-3b7e-4d29-9d7e-0f5a4a0a3f11", Version: "bench",
 		Host: redfish.Host{Name: "localhost", Port: 8443}, PlatformVersion: backend.KubeVirtVersion, Restart: func() {},
+		Consoles: redfish.ConsoleOptions{Enabled: true},
 	}), backend
 }
 
@@ -124,7 +145,7 @@ func BenchmarkAllocations(b *testing.B) {
 		"Basic auth": func(r *http.Request) { r.SetBasicAuth(userAll, password) },
 		"token":      func(r *http.Request) { r.Header.Set("X-Auth-Token", createSession(b, service)) },
 	} {
-		r := httptest.NewRequestWithContext(ctx, http.MethodGet, "/redfish/v1/Systems/"+m.namespace(0)+"."+m.name(0), nil)
+		r := httptest.NewRequestWithContext(ctx, http.MethodGet, m.systemPath(0), nil)
 		authorize(r)
 		w := &discard{header: http.Header{}}
 		allocations := testing.AllocsPerRun(1000, func() { service.ServeHTTP(w, r) })

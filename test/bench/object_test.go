@@ -91,6 +91,10 @@ type fleet struct{ count, namespaces int }
 func (m fleet) namespace(i int) string { return fmt.Sprintf("ns-%02d", i%m.namespaces) }
 func (m fleet) name(i int) string      { return fmt.Sprintf("node-%05d", i) }
 
+func (m fleet) systemPath(i int) string {
+	return "/redfish/v1/Systems/" + m.namespace(i) + "." + m.name(i)
+}
+
 // objects returns the encoded objects of a kind by namespace, sorted by name.
 func (m fleet) objects(k kind) map[string][][]byte {
 	all := map[string][][]byte{}

@@ -145,6 +145,7 @@ func writeConfig(b *testing.B, namespaces []string, pair keyPair) (path string) 
 	text, err := yaml.Marshal(map[string]any{
 		"server":               map[string]any{"host": "127.0.0.1", "tls": map[string]any{"enabled": true, "cert_file": pair.certificate, "key_file": pair.key}},
 		"system_id_convention": "enhanced",
+		"console":              map[string]any{"enabled": true},
 		"chassis":              chassis,
 		"authentication": map[string]any{"users": []map[string]any{
 			{"username": userAll, "password": password, "chassis": []string{"*"}},

@@ -17,6 +17,9 @@ const rounds = 61
 // collection cycle: until then it touches new pages, which a long-running server does not.
 const warmUpRounds, heapWarmUp = 5, 100_000
 
+// minSystemSize is in bytes. Real systems exceed the write buffer of net/http, which changes the cost of a response.
+const minSystemSize = 4 << 10
+
 // readCase is a request and its CPU limit relative to the baseline.
 type readCase struct {
 	label, path, user string
@@ -41,8 +44,8 @@ func BenchmarkReads(b *testing.B) {
 		p := startProduct(b, "--config", writeConfig(b, m.allNamespaces(), pair), "--kubeconfig", startCluster(b, m))
 		p.waitReady(b)
 		cases := map[string]readCase{
-			"system": {"GET of a system", "/redfish/v1/Systems/" + m.namespace(0) + "." + m.name(0), userAll, 2000, 1.4, ""},
-			"token":  {"GET of a system with a token", "/redfish/v1/Systems/" + m.namespace(0) + "." + m.name(0), userAll, 2000, 1.4, p.logIn(b)},
+			"system": {"GET of a system", m.systemPath(0), userAll, 2000, 1.4, ""},
+			"token":  {"GET of a system with a token", m.systemPath(0), userAll, 2000, 1.4, p.logIn(b)},
 			"all":    {"full collection", "/redfish/v1/Systems", userAll, 500000 / (500 + count), 1.5, ""},
 			"few":    {"1% of the collection", "/redfish/v1/Systems", userFew, 2000, 1.5, ""},
 		}
@@ -52,8 +55,9 @@ func BenchmarkReads(b *testing.B) {
 			require.Equal(b, http.StatusOK, status)
 			bodies["/"+c.user+c.path] = body
 		}
+		require.Greater(b, len(bodies["/"+userAll+cases["system"].path]), minSystemSize)
 		bare, address := startBare(b, pair, bodies)
-		connect(b, p.address).run(b, encodeGet(cases["system"].path, userAll), heapWarmUp)
+		connect(b, p.address).run(b, heapWarmUp, encodeGet(cases["system"].path, userAll))
 		cost := map[string]costs{}
 		for _, name := range []string{"system", "token", "all", "few"} {
 			b.Run(fmt.Sprintf("%s/machines=%d", name, count), func(b *testing.B) {
@@ -89,7 +93,7 @@ type round struct {
 func (s *server) measure(b *testing.B, requests int) round {
 	b.Helper()
 	before := s.process.cpu(b)
-	wall, size := s.load.run(b, s.request, requests)
+	wall, size := s.load.run(b, requests, s.request)
 	return round{s.process.cpu(b) - before, wall, size}
 }
 
