@@ -77,19 +77,19 @@ func (p *controlPlane) missingPDB() problem {
 		p.labelFix() + "create a PodDisruptionBudget with the spec " + toJSON(BudgetSpec(len(p.members), p.labels()))}
 }
 
-// isOpened reports whether the controller has lifted its own PDB, for spec.allowDowntime or an administrator's
-// override. It reverts such a change by anyone else.
+// isOpened reports whether the controller's own PDB is lifted, as it is for spec.allowDowntime. The controller
+// reverts such a change by anyone else.
 func (b pdb) isOpened() bool {
 	return isManaged(b) && b.Spec.MinAvailable != nil && *b.Spec.MinAvailable == intstr.FromInt32(0)
 }
 
-// checkOpenedPDB is advisory. A single member's PDB stays open for good, any other only during an override.
+// checkOpenedPDB is advisory. A single member's PDB stays open for good, and the controller restores any other.
 func (a *audit) checkOpenedPDB(p *controlPlane) []problem {
 	if len(p.members) == 1 || !slices.ContainsFunc(a.findPDBs(p), pdb.isOpened) {
 		return nil
 	}
-	return []problem{{RuleDisruptionBudget, "Its PodDisruptionBudget has minAvailable 0, as during an administrator's override: only the eviction guard protects quorum.",
-		"wait for the override to end; if there is none, check that the controller runs"}}
+	return []problem{{RuleDisruptionBudget, "Its PodDisruptionBudget has minAvailable 0: only the eviction guard protects quorum.",
+		"check that the controller runs and is up to date; it then restores the value"}}
 }
 
 func (b pdb) checkLimits(p *controlPlane) (problems []problem) {

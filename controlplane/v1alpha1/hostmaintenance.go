@@ -64,7 +64,7 @@ type HostMaintenanceSpec struct {
 	// OnFailure is whether to stop at a failed node or skip it. A node left cordoned always stops the maintenance.
 	// +kubebuilder:default=Stop
 	OnFailure FailurePolicy `json:"onFailure,omitempty"`
-	// AllowDowntime permits shutting down single-member control planes.
+	// AllowDowntime permits shutting down members of control planes that have a single member, or no quorum.
 	AllowDowntime bool `json:"allowDowntime,omitempty"`
 	// Rebalance finishes by restarting, one at a time, members that share a node while another node is free.
 	Rebalance bool `json:"rebalance,omitempty"`

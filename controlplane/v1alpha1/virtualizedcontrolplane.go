@@ -155,7 +155,7 @@ type Member struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
 	// Volumes lists the claims of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
-	// created blank.
+	// created blank only after a confirmation or a replacement.
 	// +listType=map
 	// +listMapKey=claimName
 	// +kubebuilder:validation:MaxItems=16
