@@ -61,8 +61,8 @@ spec:
                 description: Abort ends the maintenance and removes its cordon.
                 type: boolean
               allowDowntime:
-                description: AllowDowntime permits shutting down single-member control
-                  planes.
+                description: AllowDowntime permits shutting down members of control
+                  planes that have a single member, or no quorum.
                 type: boolean
               hold:
                 default:

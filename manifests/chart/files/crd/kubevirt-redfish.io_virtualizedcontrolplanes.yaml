@@ -465,7 +465,7 @@ spec:
                     volumes:
                       description: |-
                         Volumes lists the claims of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
-                        created blank.
+                        created blank only after a confirmation or a replacement.
                       items:
                         description: MemberVolume is the storage behind a disk in
                           a member's template.
