@@ -213,7 +213,14 @@ bench: ## measure CPU, memory and API requests against their limits
 
 .PHONY: bench-lab
 bench-lab: ## measure the time that the controller adds to a maintenance, on the lab
-	LAB=1 $(GO) test -run '^$$' -bench . -benchtime 1x ./test/controlplane
+	LAB=1 $(GO) test -run '^$$' -bench TimeAdded -benchtime 1x ./test/controlplane
+
+# One node is reserved for other tests. The long grace period outlasts the lab's restart with 3,000 VMs.
+.PHONY: bench-eviction
+bench-eviction: ## measure eviction decisions with 1,000 control planes on 30 nodes, on the lab
+	state=$$(mktemp -d) && trap '$(LAB) down --state $$state --clean' EXIT && \
+		kubeconfig=$$($(LAB) up --state $$state --nodes 31 --heartbeat 10s --node-grace 5m) && \
+		LAB_KUBECONFIG=$$kubeconfig $(GO) test -vet=off -run '^$$' -bench Eviction -benchtime 1x ./test/controlplane
 
 .PHONY: image
 image: ## build the container image (needs a container engine)

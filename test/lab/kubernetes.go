@@ -8,8 +8,12 @@ import (
 )
 
 // startKubernetes starts etcd and the Kubernetes control plane, and waits for the API server.
+func (l *lab) startEtcd() error {
+	return l.start("etcd", append([]string{l.bin.program("controlplane"), "etcd"}, l.etcdFlags()...)...)
+}
+
 func (l *lab) startKubernetes(ctx context.Context) error {
-	if err := l.start("etcd", append([]string{l.bin.program("controlplane"), "etcd"}, l.etcdFlags()...)...); err != nil {
+	if err := l.startEtcd(); err != nil {
 		return err
 	}
 	// kube-apiserver retries until etcd is up.

@@ -23,6 +23,7 @@ const usage = `usage: lab COMMAND [flags]
   apiserver  add a second kube-apiserver and print the path of its kubeconfig
   freeze     cut the second kube-apiserver off from etcd
   thaw       undo freeze
+  clone      restart a lab with copies of the namespaces copy-000-*
   deploy     rebuild the product and replace its pods in a real lab
   exec       run a command in the network of a real lab
 `
@@ -33,7 +34,7 @@ func main() {
 	slog.SetDefault(slog.New(slog.NewTextHandler(os.Stderr, nil)))
 	commands := map[string]func(context.Context, []string) error{
 		"build": build, "up": up, "status": status, "down": down, "deploy": deploy, "exec": execute,
-		"apiserver": apiserver, "freeze": freeze, "thaw": thaw,
+		"apiserver": apiserver, "freeze": freeze, "thaw": thaw, "clone": clone,
 	}
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprint(os.Stderr, usage)
