@@ -12,14 +12,7 @@ mkdir -p "$cache"
 exec 9> "$cache/lock"
 flock 9
 
-# cached DIR COMMAND...: runs COMMAND with a directory to fill, unless DIR exists.
-cached() {
-  [ ! -d "$1" ] || return 0
-  rm -rf --one-file-system "$1.tmp"
-  "${@:2}" "$1.tmp"
-  mv "$1.tmp" "$1"
-}
-digest() { cat "$@" | sha256sum | cut -c-16; }
+source ./cache.sh
 make_isos() {
   cp -r guest "$1"
   cp -r "$signed" "$1/signed"

@@ -2,26 +2,9 @@
 # packages.sh DIR: downloads Debian 12's installer into DIR/boot, what it installs into DIR/pool, and lab-partition's files into DIR/tools.
 set -euo pipefail
 out=$1 work=$1/apt
-mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
-[ -n "$mirror" ] || { echo "the real lab needs a Debian archive among the apt sources" >&2; exit 1; }
-
-# An apt of its own, for which nothing is installed, so that it downloads every dependency.
-mkdir -p "$work"/{lists/partial,archives/partial,empty} "$out"/{boot,pool,tools/opt}
-echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror bookworm main main/debian-installer" > "$work/sources.list"
-cat > "$work/apt.conf" <<END
-Dir::Etc::SourceList "$work/sources.list";
-Dir::Etc::SourceParts "$work/empty";
-Dir::State "$work";
-Dir::State::status "/dev/null";
-Dir::Cache "$work";
-APT::Sandbox::User "root";
-Acquire::Retries "3";
-Acquire::Languages "none";
-#clear APT::Update;
-#clear Acquire::IndexTargets::deb::DEP-11;
-END
+"$(dirname "$0")/../apt.sh" "$work" bookworm main main/debian-installer
 apt=(-qq -c "$work/apt.conf")
-apt-get "${apt[@]}" update --error-on=any
+mkdir -p "$out"/{boot,pool,tools/opt}
 cd "$work/archives"
 
 # unpack DIR PACKAGE...

@@ -7,19 +7,11 @@ cd "$(dirname "$0")"
 exec 9> "$cache/ironic.lock"
 flock 9
 
-digest() { cat "$@" | sha256sum | cut -c-16; }
-packages=$cache/ironic-packages-$(digest packages.sh)
-images=$cache/ironic-images-$(digest packages.sh images.sh guest/*)
-if [ ! -d "$packages" ]; then
-  rm -rf "$packages.tmp"
-  ./packages.sh "$packages.tmp"
-  mv "$packages.tmp" "$packages"
-fi
-if [ ! -d "$images" ]; then
-  rm -rf "$images.tmp"
-  unshare --mount --net ./images.sh "$packages" "$images.tmp"
-  mv "$images.tmp" "$images"
-fi
+source ../cache.sh
+packages=$cache/ironic-packages-$(digest ../apt.sh packages.sh)
+images=$cache/ironic-images-$(digest ../apt.sh packages.sh images.sh guest/*)
+cached "$packages" ./packages.sh
+cached "$images" unshare --mount --net ./images.sh "$packages"
 mkdir -p "$state/ironic"
 ln -sfn "$packages/conductor" "$state/ironic/root"
 ln -sfn "$images" "$state/ironic/images"

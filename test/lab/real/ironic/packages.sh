@@ -2,26 +2,8 @@
 # packages.sh DIR: unpacks Debian 13's packages into DIR/conductor, DIR/agent and DIR/kernel. No package script runs.
 set -euo pipefail
 out=$1 work=$1/apt
-mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
-[ -n "$mirror" ] || { echo "the real lab needs a Debian archive among the apt sources" >&2; exit 1; }
-
-# An apt of its own, for which nothing is installed, so that it downloads every dependency.
-mkdir -p "$work"/{lists/partial,archives/partial,empty}
-echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror trixie main" > "$work/sources.list"
-cat > "$work/apt.conf" <<END
-Dir::Etc::SourceList "$work/sources.list";
-Dir::Etc::SourceParts "$work/empty";
-Dir::State "$work";
-Dir::State::status "/dev/null";
-Dir::Cache "$work";
-APT::Sandbox::User "root";
-Acquire::Retries "3";
-Acquire::Languages "none";
-#clear APT::Update;
-#clear Acquire::IndexTargets::deb::DEP-11;
-END
+"$(dirname "$0")/../apt.sh" "$work" trixie main
 apt=(-qq -c "$work/apt.conf")
-apt-get "${apt[@]}" update --error-on=any
 cd "$work/archives"
 
 with_dependencies() { apt-get "${apt[@]}" install --download-only --no-install-recommends base-files "$@"; }
