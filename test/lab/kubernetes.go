@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// startKubernetes starts etcd and the Kubernetes control plane, and waits for the API server.
 func (l *lab) startEtcd() error {
 	return l.start("etcd", append([]string{l.bin.program("controlplane"), "etcd"}, l.etcdFlags()...)...)
 }
 
+// startKubernetes starts etcd and the Kubernetes control plane, and waits for the API server.
 func (l *lab) startKubernetes(ctx context.Context) error {
 	if err := l.startEtcd(); err != nil {
 		return err

@@ -149,12 +149,13 @@ func (l *lab) checkCRDsServed(ctx context.Context, crds []kube.Object) error {
 // checkNodesReady checks that all nodes and their virt-handler pods are ready.
 func (l *lab) checkNodesReady(ctx context.Context) error {
 	var daemonSet struct {
-		Status struct{ NumberReady int }
+		Status struct{ NumberReady, NumberMisscheduled int }
 	}
 	if _, err := l.api.Do(ctx, http.MethodGet, "/apis/apps/v1/namespaces/kubevirt/daemonsets/virt-handler", nil, &daemonSet); err != nil {
 		return err
 	}
-	if daemonSet.Status.NumberReady != l.Nodes {
+	// A resumed lab may have a node that was tainted meanwhile. Its pod still runs, but counts as misscheduled.
+	if daemonSet.Status.NumberReady+daemonSet.Status.NumberMisscheduled != l.Nodes {
 		return fmt.Errorf("%d of %d virt-handlers are ready", daemonSet.Status.NumberReady, l.Nodes)
 	}
 	var nodes struct{ Items []kube.Object }
