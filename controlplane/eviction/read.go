@@ -3,8 +3,12 @@ package eviction
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/selection"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -40,9 +44,10 @@ func (r liveMembers) List(ctx context.Context, list client.ObjectList, options .
 // othersOnCordonedNodes returns the cached control planes, except own, that have a VMI on a cordoned node.
 func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, hosts quorum.Hosts) (groups []*quorum.Group, err error) {
 	var vmis kubevirtv1.VirtualMachineInstanceList
-	if err := g.Client.List(ctx, &vmis, client.UnsafeDisableDeepCopy); err != nil {
+	if err := g.Client.List(ctx, &vmis, skipUncordoned(hosts), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("failed to list VMIs: %w", err)
 	}
+	var keys []client.ObjectKey
 	seen := map[client.ObjectKey]bool{own: true}
 	for i := range vmis.Items {
 		if !hosts.Cordoned(vmis.Items[i].Status.NodeName) {
@@ -56,11 +61,22 @@ func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, h
 			continue
 		}
 		seen[key] = true
-		objects, err := hosting.Read(ctx, g.Client, key)
-		if err != nil {
-			return nil, err
-		}
+		keys = append(keys, key)
+	}
+	all, err := hosting.ReadEach(ctx, g.Client, keys...)
+	for _, objects := range all {
 		groups = append(groups, quorum.Observe(objects, g.Now()))
 	}
-	return groups, nil
+	return groups, err
+}
+
+// skipUncordoned leaves out the VMIs that KubeVirt has labelled with an uncordoned node, because a list copies each
+// item. A VMI without the label is listed.
+func skipUncordoned(hosts quorum.Hosts) client.ListOption {
+	uncordoned := slices.DeleteFunc(slices.Collect(maps.Keys(hosts)), hosts.Cordoned)
+	elsewhere, err := labels.NewRequirement(kubevirtv1.NodeNameLabel, selection.NotIn, uncordoned)
+	if err != nil { // all nodes are cordoned, or a name is too long for a label
+		return client.MatchingLabelsSelector{Selector: labels.Everything()}
+	}
+	return client.MatchingLabelsSelector{Selector: labels.NewSelector().Add(*elsewhere)}
 }

@@ -14,6 +14,7 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/client-go/tools/events"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -99,12 +100,30 @@ func TestEvictionIsDeniedIfItCannotBeRecorded(t *testing.T) {
 }
 
 func TestOneNodeHasTheTurnAcrossControlPlanes(t *testing.T) {
-	east := fixture.ControlPlane("cp1")
-	east.Hosts["host-0"].Spec.Unschedulable, east.Hosts["host-1"].Spec.Unschedulable = true, true
-	c := newCluster(t, east, fixture.ControlPlane("cp2"))
-	require.Empty(t, c.review("cp1/prod-0", "{}"))
-	require.Equal(t, "the drain of host-1 waits for its turn: in namespace cp1, member prod-0 of prod is being evicted", c.review("cp2/prod-1", "{}"))
-	require.Empty(t, c.review("cp2/prod-0", "{}"))
+	for name, tc := range map[string]struct {
+		cordoned      []string
+		hasNodeLabels bool
+	}{
+		"two nodes":                   {[]string{"host-0", "host-1"}, true},
+		"all nodes":                   {[]string{"host-0", "host-1", "host-2"}, true},
+		"VMIs without the node label": {[]string{"host-0", "host-1"}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			east := fixture.ControlPlane("cp1")
+			for _, host := range tc.cordoned {
+				east.Hosts[host].Spec.Unschedulable = true
+			}
+			for i := range east.Instances {
+				if vmi := &east.Instances[i]; tc.hasNodeLabels {
+					vmi.Labels = labels.Merge(vmi.Labels, labels.Set{kubevirtv1.NodeNameLabel: vmi.Status.NodeName})
+				}
+			}
+			c := newCluster(t, east, fixture.ControlPlane("cp2"))
+			require.Empty(t, c.review("cp1/prod-0", "{}"))
+			require.Equal(t, "the drain of host-1 waits for its turn: in namespace cp1, member prod-0 of prod is being evicted", c.review("cp2/prod-1", "{}"))
+			require.Empty(t, c.review("cp2/prod-0", "{}"))
+		})
+	}
 }
 
 func TestGuardDeniesEvictionOfAMemberThatWouldReinstall(t *testing.T) {

@@ -36,16 +36,44 @@ func Hosts(ctx context.Context, r client.Reader) (quorum.Hosts, error) {
 
 // Read returns the objects of one control plane, or none if it does not exist. Cached objects are not copied.
 func Read(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.Objects, error) {
-	o, err := listObjects(ctx, r, key.Namespace, client.MatchingLabels{markers.Cluster: key.Name})
+	all, err := ReadEach(ctx, r, key)
 	if err != nil {
 		return nil, err
+	}
+	return all[0], nil
+}
+
+// ReadEach is [Read] for several control planes. It reads nodes and Leases once, and the results share their Hosts.
+func ReadEach(ctx context.Context, r client.Reader, keys ...client.ObjectKey) ([]*quorum.Objects, error) {
+	hosts, err := Hosts(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]*quorum.Objects, len(keys))
+	for i, key := range keys {
+		if all[i], err = readPlane(ctx, r, key); err != nil {
+			return nil, err
+		}
 	}
 	leases, err := readFreshness(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	o.Namespace, o.Name, o.VerdictsExpire = key.Namespace, key.Name, leases.expiry(key)
-	o.OutOfScope = leases.excludes(key.Namespace)
+	for i, key := range keys {
+		all[i].Hosts = hosts
+		all[i].VerdictsExpire = leases.expiry(key)
+		all[i].OutOfScope = leases.excludes(key.Namespace)
+	}
+	return all, nil
+}
+
+// readPlane reads the objects in the control plane's namespace, and their volumes.
+func readPlane(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.Objects, error) {
+	o, err := listNamespaced(ctx, r, key.Namespace, client.MatchingLabels{markers.Cluster: key.Name})
+	if err != nil {
+		return nil, err
+	}
+	o.Name = key.Name
 	planes := make([]v1alpha1.VirtualizedControlPlane, 1)
 	switch err := r.Get(ctx, key, &planes[0], client.UnsafeDisableDeepCopy); {
 	case apierrors.IsNotFound(err):
@@ -62,18 +90,6 @@ func Read(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.O
 		return nil, err
 	}
 	return o, readPinnedClaims(ctx, r, o)
-}
-
-func listObjects(ctx context.Context, r client.Reader, namespace string, selector client.ListOption) (*quorum.Objects, error) {
-	hosts, err := Hosts(ctx, r)
-	if err != nil {
-		return nil, err
-	}
-	o, err := listNamespaced(ctx, r, namespace, selector)
-	if err == nil {
-		o.Hosts = hosts
-	}
-	return o, err
 }
 
 func listNamespaced(ctx context.Context, r client.Reader, namespace string, selector client.ListOption) (*quorum.Objects, error) {
@@ -105,10 +121,15 @@ func listPlanes(ctx context.Context, r client.Reader, namespace string) ([]v1alp
 // pods twice if one lacks the label, and gets the claims and volumes of VMs with an ISO.
 // Without the CRDs it returns only unmanaged control planes.
 func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Group, quorum.Hosts, error) {
-	all, err := listObjects(ctx, r, "", client.HasLabels{markers.Cluster})
+	hosts, err := Hosts(ctx, r)
 	if err != nil {
 		return nil, nil, err
 	}
+	all, err := listNamespaced(ctx, r, "", client.HasLabels{markers.Cluster})
+	if err != nil {
+		return nil, nil, err
+	}
+	all.Hosts = hosts
 	byKey, err := readEachPlane(ctx, r, all)
 	if err != nil {
 		return nil, nil, err
