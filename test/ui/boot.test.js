@@ -7,7 +7,7 @@ import { alert, button, card, confirm, focused, link, power, powerActions } from
 /** @typedef {import('playwright-core').Page} Page */
 
 const fleet = [
-  ...['install', 'failure', 'form', 'firmware'].map((name) => virtualMachine(`cp1.${name}`)),
+  ...['install', 'failure', 'form', 'firmware', 'entries'].map((name) => virtualMachine(`cp1.${name}`)),
   ...['running', 'typo', 'insert'].map((name) => virtualMachine(`cp1.${name}`, { running: true })),
   virtualMachine('cp1.hung', { running: true, guest: { 'ignore-acpi': 'true' } }),
 ];
@@ -168,6 +168,21 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     assert.equal(await mode(), 'UEFI');
     await link(page, 'Logs').click();
     await page.getByText('Set firmware to UEFI').waitFor();
+  });
+
+  test('the dialog warns before an installation whose EFI boot entry would be lost', async (t) => {
+    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.entries/boot' });
+    const dialogText = async () => {
+      await page.getByLabel('Image URL').fill('https://images.example.com/debian.iso');
+      await button(page, 'Boot from ISO').click();
+      const text = await page.getByRole('dialog').innerText();
+      await button(page, 'Cancel').click();
+      return text;
+    };
+    assert.doesNotMatch(await dialogText(), /boot entries/);
+    await confirm(page, 'Switch to UEFI');
+    await button(page, 'Switch to BIOS').waitFor();
+    assert.match(await dialogText(), /EFI boot entries are not kept on cp1\.entries\./);
   });
 
   test('both devices take an image without a restart, and the overview has the addresses', async (t) => {

@@ -40,6 +40,7 @@ function propose(image, systems, subject) {
     el('p', {}, `The image is imported first. Only then does it go into the virtual CD, and ${start} from it once.`),
     types.includes('ForceRestart') && el('p', {}, 'A VM that is paused or still starting is restarted by force.'),
     ui.notice('Warning', 'If the image is an installer, the disks may be overwritten.'),
+    bootEntryWarning(systems),
     overwriteConsent(systems),
     types.includes('GracefulRestart') && ui.checkField('Do not wait for the guest to shut down', force),
   ];
@@ -59,6 +60,17 @@ function propose(image, systems, subject) {
       },
     }),
   };
+}
+
+/** @param {System[]} systems */
+function bootEntryWarning(systems) {
+  const ids = systems.filter((system) => system.Oem.KubeVirt.LosesBootEntries).map(stableId);
+  if (ids.length === 0) return false;
+  return ui.notice(
+    'Warning',
+    `EFI boot entries are not kept on ${ids.join(', ')}. A system that installs no fallback loader, such as Debian, ` +
+      'will not boot. Before you install one, set efi.persistent in the VM.',
+  );
 }
 
 /** "On" is refused if the VM has started since the user was asked. @param {System} system @param {boolean} force */

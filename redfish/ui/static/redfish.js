@@ -22,7 +22,8 @@ import { currentSession, hasStatus, request } from './api.js';
  *   Boot: Record<string, any>,
  *   Actions: {'#ComputerSystem.Reset': {'ResetType@Redfish.AllowableValues': string[]}},
  *   Oem: {KubeVirt: {RunStrategy: string | null, PrintableStatus: string | null, GuestOS: string | null,
- *     Instancetype: string | null, Phase: string | null, Conditions: Condition[], Member?: Member}}
+ *     Instancetype: string | null, Phase: string | null, Conditions: Condition[], Member?: Member,
+ *     LosesBootEntries?: boolean}}
  * }} System
  */
 /**
