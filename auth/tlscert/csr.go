@@ -130,7 +130,7 @@ func parseChain(chain []byte) ([]*x509.Certificate, error) {
 	rest := chain
 	for block, after := pem.Decode(rest); block != nil; block, after = pem.Decode(rest) {
 		if rest = after; block.Type != pemCertificate {
-			return nil, malformed("A PEM block is not a certificate. Do not upload a private key; use GenerateCSR.")
+			return nil, malformed("A PEM block is not a certificate. Do not upload a private key or a request: have your CA sign the request from GenerateCSR.")
 		}
 		parsed, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {
@@ -159,7 +159,7 @@ func (c *Certificates) validate(leaf *x509.Certificate) error {
 	case leaf.NotBefore.After(now.Add(clockSkew)):
 		return &CertificateError{Reason: "The certificate is not valid before " + leaf.NotBefore.UTC().Format(time.RFC3339) + "."}
 	case leaf.Version < minVersion:
-		return &CertificateError{Reason: "The certificate must be X.509 version 3."}
+		return &CertificateError{Reason: "The certificate must be X.509 version 3. Have your CA copy the request's extensions."}
 	case !server && len(usages)+len(leaf.UnknownExtKeyUsage) > 0:
 		return &CertificateError{Reason: "The certificate's extended key usage must include server authentication."}
 	}
