@@ -48,6 +48,24 @@ func BenchmarkStart(b *testing.B) {
 	}
 }
 
+// BenchmarkLargeStart measures startup with 10,000 VMs. Time depends on the hardware, so the limit is on its ratio to
+// the CPU time of decoding the objects.
+func BenchmarkLargeStart(b *testing.B) {
+	m := fleet{count: 10000, namespaces: 4}
+	cluster := startCluster(b, m)
+	config := writeConfig(b, m.allNamespaces(), newKeyPair(b))
+	var ratios, wall []float64
+	for range starts {
+		decoding := measureDecoding(b, m)
+		cost := startOnce(b, config, cluster)
+		ratios = append(ratios, float64(cost.wall)/float64(decoding))
+		wall = append(wall, cost.wall.Seconds())
+	}
+	b.ReportMetric(0, "ns/op")
+	record("startup with 10,000 VMs: s until ready", "%.2f", median(wall))
+	checkRatio(b, "startup with 10,000 VMs: time / decoding the objects once", median(ratios), 1.2)
+}
+
 type startupCost struct {
 	cpu, wall time.Duration
 	peak      int

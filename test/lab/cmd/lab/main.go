@@ -188,3 +188,22 @@ func down(_ context.Context, args []string) error {
 	slog.Info("stopped", "after", round(time.Since(start)))
 	return nil
 }
+
+// parseAndBuild parses the flags of a command that starts programs in an existing lab, and builds them. It returns their
+// directory and the lab's.
+func parseAndBuild(ctx context.Context, fs *flag.FlagSet, args []string) (programs, state string, err error) {
+	var b buildFlags
+	if err := b.add(fs); err != nil {
+		return "", "", err
+	}
+	fs.StringVar(&state, "state", "", "state directory of the lab (required)")
+	_ = fs.Parse(args)
+	if state == "" {
+		return "", "", errors.New("--state is required")
+	}
+	built, err := b.run(ctx)
+	if err != nil {
+		return "", "", err
+	}
+	return built.Dir, state, nil
+}

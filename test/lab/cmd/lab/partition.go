@@ -11,20 +11,11 @@ import (
 
 func apiserver(ctx context.Context, args []string) error {
 	fs := flag.NewFlagSet("apiserver", flag.ExitOnError)
-	var b buildFlags
-	if err := b.add(fs); err != nil {
-		return err
-	}
-	state := fs.String("state", "", "state directory of the lab (required)")
-	_ = fs.Parse(args)
-	if *state == "" {
-		return errors.New("--state is required")
-	}
-	built, err := b.run(ctx)
+	programs, state, err := parseAndBuild(ctx, fs, args)
 	if err != nil {
 		return err
 	}
-	kubeconfig, err := lab.StartSecondAPIServer(ctx, built.Dir, *state)
+	kubeconfig, err := lab.StartSecondAPIServer(ctx, programs, state)
 	if err == nil {
 		fmt.Println(kubeconfig)
 	}
