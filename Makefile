@@ -20,7 +20,12 @@ TEST     = GOGC=400 $(GO) test $(TESTFLAGS)
 # bcrypt's cipher shares no memory between goroutines, and is ten times slower when instrumented.
 RACE     = -race -gcflags=golang.org/x/crypto/blowfish=-race=false
 # The slowest packages come first, so that the others are linked while they wait.
-ALL      = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat ./...
+SLOWEST  = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat
+ALL      = $(SLOWEST) ./...
+# The packages left out have no test that runs with -short and without a lab, and each takes seconds to link.
+FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|controlplane|real|soak)$$')
+# The program that the tests start. Without it, each package builds its own.
+E2E_BINARY ?= $(CURDIR)/bin/kubevirt-redfish
 PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./internal/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 # The production packages that start no goroutines. The race detector sees their code in the tests of its callers.
 SEQUENTIAL = /(adopt|bootlog|cmd|config|connect|hosting|kubeconfig|lint|maintain|member|model|plan|quorum|render|replace|text|v1alpha1)$$
@@ -53,9 +58,9 @@ console-libraries: ## copy noVNC and xterm.js, as tools/ui pins them, to redfish
 	tools/ui/install.sh
 
 .PHONY: test
-test: ## run the fast tests: unit, simulator, conformance, compatibility (see docs/testing.md)
+test: build ## run the fast tests: unit, simulator, conformance, compatibility (see docs/testing.md)
 	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
-	$(TEST) -short -p 4 $(ALL)
+	E2E_BINARY='$(E2E_BINARY)' $(TEST) -short -p 4 $(FAST)
 
 .PHONY: test-full
 test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak, test-real and test-distro; do this before a release
@@ -143,7 +148,7 @@ lab-stop: ## stop that lab
 
 .PHONY: race
 race: ## run the fast tests under the race detector
-	$(TEST) $(RACE) -short -parallel 4 $(ALL)
+	$(TEST) $(RACE) -short -parallel 4 $(FAST)
 
 .PHONY: race-product
 race-product: ## like race, but only concurrent production packages, without exhaustive tables and schema validation
@@ -201,11 +206,7 @@ test-chart: ## test the Helm chart and the kustomize overlays, without a cluster
 
 .PHONY: fuzz
 fuzz: ## run each fuzz target for FUZZTIME
-	@for target in $$(grep -rlE '^func Fuzz' --include='*_test.go' . | xargs -n1 dirname | sort -u); do \
-		for f in $$(grep -rhoE '^func Fuzz[A-Za-z0-9_]+' $$target/*_test.go | awk '{print $$2}'); do \
-			echo "$$target $$f"; $(GO) test -C $$target -vet=off -run '^$$' -fuzz "^$$f\$$" -fuzzminimizetime 20x -fuzztime $(FUZZTIME) || exit 1; \
-		done; \
-	done
+	GO=$(GO) tools/fuzz.sh $(FUZZTIME)
 
 .PHONY: bench
 bench: ## measure CPU, memory and API requests against their limits
@@ -215,12 +216,12 @@ bench: ## measure CPU, memory and API requests against their limits
 bench-lab: ## measure the time that the controller adds to a maintenance, on the lab
 	LAB=1 $(GO) test -run '^$$' -bench TimeAdded -benchtime 1x ./test/controlplane
 
-# One node is reserved for other tests. The long grace period outlasts the lab's restart with 3,000 VMs.
+# One node is tainted. The heartbeat is virt-handler's, and the grace period outlasts the lab's restart with 3,000 VMs.
 .PHONY: bench-eviction
 bench-eviction: ## measure eviction decisions with 1,000 control planes on 30 nodes, on the lab
 	state=$$(mktemp -d) && trap '$(LAB) down --state $$state --clean' EXIT && \
-		kubeconfig=$$($(LAB) up --state $$state --nodes 31 --heartbeat 10s --node-grace 5m) && \
-		LAB_KUBECONFIG=$$kubeconfig $(GO) test -vet=off -run '^$$' -bench Eviction -benchtime 1x ./test/controlplane
+		kubeconfig=$$($(LAB) up --state $$state --nodes 31 --heartbeat 1m --node-grace 5m) && \
+		LAB_KUBECONFIG=$$kubeconfig $(GO) test -vet=off -run '^$$' -bench Eviction -benchtime 1x -v ./test/controlplane
 
 .PHONY: image
 image: ## build the container image (needs a container engine)

@@ -18,8 +18,11 @@ import (
 )
 
 func TestExamples(t *testing.T) {
-	binary := filepath.Join(t.TempDir(), "kubevirt-redfish")
-	run(t, exec.CommandContext(t.Context(), "go", "build", "-C", root, "-ldflags=-s -w", "-o", binary, "./cmd/kubevirt-redfish"))
+	binary := os.Getenv("E2E_BINARY")
+	if binary == "" {
+		binary = filepath.Join(t.TempDir(), "kubevirt-redfish")
+		run(t, exec.CommandContext(t.Context(), "go", "build", "-C", root, "-ldflags=-s -w", "-o", binary, "./cmd/kubevirt-redfish"))
+	}
 
 	t.Run("the quick start powers on a VM", func(t *testing.T) {
 		blocks := codeBlocks(readSection(t, "README.md", "Quick start"), "sh")

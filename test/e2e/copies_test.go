@@ -45,11 +45,12 @@ func newCopier(t *testing.T, b *testVM, cluster *rest.Config) *copier {
 	return c
 }
 
-// simulatedCopier starts a simulator with the VM, and a server. That is the program in E2E_BINARY, if it is set.
+// simulatedCopier starts a simulator with the VM, and a server. That is the program in E2E_BINARY, if it is set,
+// except with -short: `make test` always sets it, and a server in this process starts faster.
 func simulatedCopier(t *testing.T, opts sim.Options, m vmSpec) *copier {
 	t.Helper()
 	b, cluster := newTestVM(t, opts, m)
-	if os.Getenv(binaryVariable) != "" {
+	if os.Getenv(binaryVariable) != "" && !testing.Short() {
 		b.Product = serveBinary(t, cluster)
 		return newCopier(t, b, cluster.RESTConfig())
 	}

@@ -41,6 +41,11 @@ var startingDomains = map[string]string{
 	"preference-by-efi": plainDevices + ", firmware: {bootloader: {efi: {}}}, features: {smm: {}}",
 }
 
+// testedDomains has one for each source of the firmware in `make test`, and otherwise all.
+func testedDomains() []string {
+	return tier.Size([]string{"implicit-bios", "explicit-bios", "efi-persistent", "preference"}, slices.Sorted(maps.Keys(startingDomains)))
+}
+
 // reversible changes a setting and returns what changes it back.
 type reversible func(t *testing.T, v *reversalVM) (reverse func())
 
@@ -182,7 +187,8 @@ func reversalFleet(t *testing.T, gatesOn bool) sim.Fleet {
 	t.Helper()
 	documents := []string{`{apiVersion: instancetype.kubevirt.io/v1beta1, kind: VirtualMachineClusterPreference, metadata: {name: uefi},
 		spec: {firmware: {preferredEfi: {secureBoot: true, persistent: true}}}}`}
-	for start, domain := range startingDomains {
+	for _, start := range testedDomains() {
+		domain := startingDomains[start]
 		var preference string
 		if strings.HasPrefix(start, "preference") {
 			preference = "preference: {name: uefi},"
@@ -217,7 +223,7 @@ func TestAChangeAndItsReverseRestoreTheTemplate(t *testing.T) {
 				Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 			})
 			virt, image := virtClient(t, cluster), serveImages(t).URL+"/a.iso"
-			for _, start := range slices.Sorted(maps.Keys(startingDomains)) {
+			for _, start := range testedDomains() {
 				for setting, change := range writableSettings {
 					t.Run(start+"/"+setting, func(t *testing.T) {
 						requireReversible(t, &reversalVM{&testVM{Product: p, namespace: "cp1", name: start + "-" + setting, virt: virt}, image}, change)
