@@ -62,7 +62,7 @@ function propose(image, systems, subject) {
   };
 }
 
-/** @param {System[]} systems */
+/** @param {System[]} systems @returns {HTMLElement | false} */
 function bootEntryWarning(systems) {
   const ids = systems.filter((system) => system.Oem.KubeVirt.LosesBootEntries).map(stableId);
   if (ids.length === 0) return false;
