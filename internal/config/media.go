@@ -1,14 +1,13 @@
 package config
 
 import (
-	"math"
 	"net/netip"
-	"regexp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quantity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
@@ -16,8 +15,8 @@ import (
 // Media returns the import options. c must be valid.
 func (c *Config) Media() kubevirt.MediaOptions {
 	v := &c.DataVolume
-	size, _ := parseSize(v.StorageSize)
-	minSize, _ := parseSize(v.MinSize)
+	size, _ := quantity.Parse(v.StorageSize)
+	minSize, _ := quantity.Parse(v.MinSize)
 	maxSize, _ := v.maxSize()
 	chassis := map[auth.ChassisName]kubevirt.ChassisMediaOptions{}
 	for _, entry := range c.Chassis {
@@ -33,27 +32,12 @@ func (c *Config) Media() kubevirt.MediaOptions {
 	}
 }
 
-// hugeExponent matches a quantity that could take hours to parse or compare.
-var hugeExponent = regexp.MustCompile(`[eE][-+]?0*[1-9][0-9]{3}`)
-
-// parseSize caps the size at the largest int64. Beyond that, a quantity's Value overflows.
-func parseSize(text string) (resource.Quantity, error) {
-	if hugeExponent.MatchString(text) {
-		return resource.Quantity{}, resource.ErrSuffix
-	}
-	size, err := resource.ParseQuantity(text)
-	if size.CmpInt64(math.MaxInt64) > 0 {
-		size.Set(math.MaxInt64)
-	}
-	return size, err
-}
-
 // maxSize returns MaxSize in bytes; 0 is no limit.
 func (v *DataVolume) maxSize() (int64, error) {
 	if v.MaxSize == "" {
 		return 0, nil
 	}
-	size, err := parseSize(v.MaxSize)
+	size, err := quantity.Parse(v.MaxSize)
 	if err == nil && size.Sign() < 0 {
 		err = resource.ErrFormatWrong
 	}

@@ -29,7 +29,7 @@ var (
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
 		"internal/installerboot", "internal/member", "internal/memberreport",
-		"internal/network", "internal/nodedrain", "internal/persistentstate", "internal/text", "internal/vmsize",
+		"internal/network", "internal/nodedrain", "internal/persistentstate", "internal/quantity", "internal/text", "internal/vmsize",
 	}
 )
 

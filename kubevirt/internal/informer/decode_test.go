@@ -3,7 +3,6 @@ package informer
 import (
 	"encoding/json"
 	"os"
-	"regexp"
 	"strings"
 	"testing"
 	"testing/iotest"
@@ -13,9 +12,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
-// hugeExponent would keep apimachinery's parser of quantities busy for minutes.
-var hugeExponent = regexp.MustCompile(`[eE][-+]?[0-9]{4,}\s*"?\s*[,}]`)
-
 // Live reads use encoding/json, and replace what the lists have stored.
 func FuzzListsAgreeWithLiveReads(f *testing.F) {
 	for _, name := range []string{"vm-full", "vmi-running", "pvc"} {
@@ -24,9 +20,10 @@ func FuzzListsAgreeWithLiveReads(f *testing.F) {
 		f.Add(string(text))
 	}
 	f.Add(`null`)
+	f.Add(`{"metadata":{"resourceVersion":"1"},"status":{"capacity":{"storage":"1e-999999999"}}}`)
 	f.Add(`{"Metadata":{"name":"a","name":"\ud800","resourceVersion":"1","creationTimestamp":null},"spec":{"domain":{"features":{"smm":null}}}}`)
 	f.Fuzz(func(t *testing.T, text string) {
-		if !json.Valid([]byte(text)) || hugeExponent.MatchString(text) {
+		if !json.Valid([]byte(text)) {
 			return
 		}
 		requireAgreement[model.WireVM, *model.VM](t, text)

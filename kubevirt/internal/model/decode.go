@@ -116,7 +116,7 @@ func (w *WireVMI) Convert() (*VMI, error) {
 	s := &w.Status
 	r := &VMI{
 		Meta: id, Hardware: w.Spec.hardware(), Phase: intern(s.Phase), Node: intern(s.NodeName), Conditions: convertConditions(s.Conditions),
-		Topology: Topology{s.Topology.Sockets, s.Topology.Cores, s.Topology.Threads}, Memory: quantityValue(s.Memory.GuestCurrent), GuestOS: intern(s.GuestOS.PrettyName),
+		Topology: Topology{s.Topology.Sockets, s.Topology.Cores, s.Topology.Threads}, Memory: int64(s.Memory.GuestCurrent), GuestOS: intern(s.GuestOS.PrettyName),
 	}
 	if a := w.Metadata.Annotations; a != nil {
 		r.Hardware.installerOnce = ParseBootState(a.BootRecord).IsArmed()
@@ -132,7 +132,7 @@ func (w *WireVMI) Convert() (*VMI, error) {
 	for _, v := range s.Volumes {
 		state := VolumeStatus{Name: intern(v.Name), Bytes: v.Size, ready: v.Phase == "Ready"}
 		if v.Claim != nil {
-			state.Bytes = max(v.Size, quantityValue(v.Claim.Capacity.Storage), quantityValue(v.Claim.Requests.Storage))
+			state.Bytes = max(v.Size, int64(v.Claim.Capacity.Storage), int64(v.Claim.Requests.Storage))
 			state.pvc = VolumeNames.FindString(v.Claim.Name)
 		}
 		r.Volumes = append(r.Volumes, state)
@@ -145,11 +145,11 @@ func (w *WirePVC) Convert() (*PVC, error) {
 	if err != nil {
 		return nil, err
 	}
-	size := quantityValue(w.Status.Capacity.Storage)
+	size := int64(w.Status.Capacity.Storage)
 	if size == 0 {
-		size = quantityValue(w.Spec.Resources.Requests.Storage)
+		size = int64(w.Spec.Resources.Requests.Storage)
 	}
-	r := &PVC{Meta: id, Bytes: size, Bound: w.Status.Capacity.Storage != nil, ReadWriteMany: slices.Contains(w.Spec.AccessModes, "ReadWriteMany")}
+	r := &PVC{Meta: id, Bytes: size, Bound: w.Status.Capacity.Storage > 0, ReadWriteMany: slices.Contains(w.Spec.AccessModes, "ReadWriteMany")}
 	r.StateOf = w.Metadata.Labels[persistentstate.Label]
 	r.Class = intern(w.Spec.Class)
 	r.Node = intern(w.Metadata.VolumeAnnotations.Node)

@@ -1,10 +1,6 @@
 package model
 
-import (
-	"cmp"
-
-	"k8s.io/apimachinery/pkg/api/resource"
-)
+import "cmp"
 
 const (
 	ArchitectureAMD64 = "amd64"
@@ -151,8 +147,8 @@ func (d *wireDomain) topology() Topology {
 	if c.Sockets != 0 || c.Cores != 0 || c.Threads != 0 {
 		return Topology{max(c.Sockets, 1), max(c.Cores, 1), max(c.Threads, 1)}
 	}
-	for _, q := range []*resource.Quantity{d.Resources.Limits.CPU, d.Resources.Requests.CPU} {
-		if n := quantityValue(q); n > 0 {
+	for _, n := range []wireQuantity{d.Resources.Limits.CPU, d.Resources.Requests.CPU} {
+		if n > 0 {
 			return Topology{int32(min(n, 1<<16)), 1, 1}
 		}
 	}
@@ -161,16 +157,12 @@ func (d *wireDomain) topology() Topology {
 
 // memory returns the guest's memory in bytes, or 0 if the spec does not state it.
 func (d *wireDomain) memory() int64 {
-	for _, q := range []*resource.Quantity{d.Memory.Guest, d.Resources.Requests.Memory, d.Resources.Limits.Memory} {
-		if n := quantityValue(q); n > 0 {
-			return n
+	for _, n := range []wireQuantity{d.Memory.Guest, d.Resources.Requests.Memory, d.Resources.Limits.Memory} {
+		if n > 0 {
+			return int64(n)
 		}
 	}
-	page, err := resource.ParseQuantity(d.Memory.Hugepages.PageSize)
-	if err != nil {
-		return 0
-	}
-	return page.Value()
+	return quantityValue(d.Memory.Hugepages.PageSize)
 }
 
 func (w *wireDisk) disk(volumes map[string]*wireVolume, architecture string) Disk {
@@ -216,9 +208,9 @@ func (v *wireVolume) source() (kind, pvc string, bytes int64) {
 	case v.Ephemeral != nil && v.Ephemeral.PersistentVolumeClaim != nil:
 		return "ephemeral", v.Ephemeral.PersistentVolumeClaim.ClaimName, 0
 	case v.EmptyDisk != nil:
-		return "emptyDisk", "", quantityValue(v.EmptyDisk.Capacity)
+		return "emptyDisk", "", int64(v.EmptyDisk.Capacity)
 	case v.HostDisk != nil:
-		return "hostDisk", "", quantityValue(v.HostDisk.Capacity)
+		return "hostDisk", "", int64(v.HostDisk.Capacity)
 	case v.ContainerDisk != nil:
 		return "containerDisk", "", 0
 	case v.CloudInitNoCloud != nil, v.CloudInitConfig != nil:
@@ -234,7 +226,7 @@ func (v *wireVolume) source() (kind, pvc string, bytes int64) {
 func (h *Hardware) applyDataVolumeTemplates(templates []wireDataVolumeTemplate) {
 	for i := range templates {
 		t := &templates[i]
-		size := max(quantityValue(t.Spec.PVC.Resources.Requests.Storage), quantityValue(t.Spec.Storage.Resources.Requests.Storage))
+		size := max(int64(t.Spec.PVC.Resources.Requests.Storage), int64(t.Spec.Storage.Resources.Requests.Storage))
 		for j := range h.Disks {
 			if h.Disks[j].PVC != t.Metadata.Name {
 				continue
@@ -245,14 +237,6 @@ func (h *Hardware) applyDataVolumeTemplates(templates []wireDataVolumeTemplate) 
 			}
 		}
 	}
-}
-
-// quantityValue rounds up, and returns 0 for nil.
-func quantityValue(q *resource.Quantity) int64 {
-	if q == nil {
-		return 0
-	}
-	return q.Value()
 }
 
 // Hardware returns the hardware of the VM's template.

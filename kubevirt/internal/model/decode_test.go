@@ -3,6 +3,7 @@ package model
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 	"testing"
 	"time"
 
@@ -94,6 +95,29 @@ func TestPVCSizeIsItsCapacityOrRequest(t *testing.T) {
 	require.EqualValues(t, 128*gib, bound.Bytes)
 	pending := mustDecode[WirePVC, *PVC](t, `{"metadata":{"name":"a","resourceVersion":"1"},"spec":{"resources":{"requests":{"storage":"120Gi"}}}}`)
 	require.EqualValues(t, 120*gib, pending.Bytes, "an unbound PVC has its requested size")
+}
+
+// Anyone who can edit a VM chooses its quantities. Failing or hanging on one would stop the watch of the whole namespace.
+func TestNoQuantityPreventsDecoding(t *testing.T) {
+	tests := map[string]struct {
+		memory string
+		want   int64
+	}{
+		"number":                {`{"guest":1024}`, 1024},
+		"null":                  {`{"guest":null}`, 0},
+		"spaces":                {`{"guest":" 1Gi "}`, gib},
+		"above int64":           {`{"guest":"1e19"}`, math.MaxInt64},
+		"fractional exponent":   {`{"guest":"1e1.5"}`, 0}, // matches the CRD's pattern
+		"huge exponent":         {`{"guest":"1e-999999999"}`, 0},
+		"page size":             {`{"hugepages":{"pageSize":"1Gi"}}`, gib},
+		"huge exponent in page": {`{"hugepages":{"pageSize":"1e-999999999"}}`, 0},
+	}
+	for name, tc := range tests {
+		t.Run(name, func(t *testing.T) {
+			vmi := mustDecode[WireVMI, *VMI](t, `{"metadata":{"name":"a","resourceVersion":"1"},"spec":{"domain":{"memory":`+tc.memory+`}}}`)
+			require.Equal(t, tc.want, vmi.Hardware.Memory)
+		})
+	}
 }
 
 func TestRunStrategyFallsBackToSpecRunning(t *testing.T) {

@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/resource"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -137,7 +135,7 @@ type wirePVCSpec struct {
 }
 
 type wireStorage struct {
-	Storage *resource.Quantity `json:"storage"`
+	Storage wireQuantity `json:"storage"`
 }
 
 // wireSpec is a VirtualMachineInstanceSpec.
@@ -158,7 +156,7 @@ type wireDomain struct {
 		Model   string `json:"model"`
 	} `json:"cpu"`
 	Memory struct {
-		Guest     *resource.Quantity `json:"guest"`
+		Guest     wireQuantity `json:"guest"`
 		Hugepages struct {
 			PageSize string `json:"pageSize"` // not validated by the API server
 		} `json:"hugepages"`
@@ -209,8 +207,8 @@ type wireBootloader struct {
 }
 
 type wireResources struct {
-	CPU    *resource.Quantity `json:"cpu"`
-	Memory *resource.Quantity `json:"memory"`
+	CPU    wireQuantity `json:"cpu"`
+	Memory wireQuantity `json:"memory"`
 }
 
 type wireDisk struct {
@@ -250,7 +248,7 @@ type wirePVCSource struct {
 }
 
 type wireCapacity struct {
-	Capacity *resource.Quantity `json:"capacity"`
+	Capacity wireQuantity `json:"capacity"`
 }
 
 // wireVolume has at most one source. Sources whose fields are not needed are empty structs.
@@ -305,7 +303,7 @@ type WireVMI struct {
 			Threads int32 `json:"threads"`
 		} `json:"currentCPUTopology"`
 		Memory struct {
-			GuestCurrent *resource.Quantity `json:"guestCurrent"`
+			GuestCurrent wireQuantity `json:"guestCurrent"`
 		} `json:"memory"`
 		GuestOS struct {
 			PrettyName string `json:"prettyName"`
