@@ -2,6 +2,7 @@ package vcp
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"log/slog"
 	"reflect"
@@ -149,19 +150,32 @@ func (c fleetClient) Status() client.SubResourceWriter {
 // resync reconciles every control plane and returns the API calls and process CPU time used.
 func (f *fleet) resync(t testing.TB) (int, time.Duration) {
 	t.Helper()
-	cpu := func() time.Duration {
-		var usage syscall.Rusage
-		require.NoError(t, syscall.Getrusage(syscall.RUSAGE_SELF, &usage))
-		return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
-	}
-	before := cpu()
+	before := processCPU(t)
 	f.calls = 0
 	for _, request := range f.requests {
 		result, err := f.Reconcile(t.Context(), request)
 		require.NoError(t, err)
 		require.Zero(t, result)
 	}
-	return f.calls, cpu() - before
+	return f.calls, processCPU(t) - before
+}
+
+// encode is the baseline of a resync. It encodes each object once, and returns the process CPU time used.
+func (f *fleet) encode(t testing.TB) time.Duration {
+	t.Helper()
+	before := processCPU(t)
+	for _, o := range f.objects {
+		_, err := json.Marshal(o)
+		require.NoError(t, err)
+	}
+	return processCPU(t) - before
+}
+
+func processCPU(t testing.TB) time.Duration {
+	t.Helper()
+	var usage syscall.Rusage
+	require.NoError(t, syscall.Getrusage(syscall.RUSAGE_SELF, &usage))
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
 func TestResyncMakesNoCallsAndRestartNoWrites(t *testing.T) {
@@ -178,15 +192,26 @@ func TestResyncMakesNoCallsAndRestartNoWrites(t *testing.T) {
 	}
 }
 
+// BenchmarkResyncOf1000ControlPlanes compares a resync with encoding the objects that it reads.
 func BenchmarkResyncOf1000ControlPlanes(b *testing.B) {
+	const (
+		// rounds spreads the garbage collections, each of which costs as much as a good part of one round.
+		rounds   = 10
+		maxRatio = 3.5
+	)
 	f := newFleet(b, 1000)
 	_, first := f.resync(b)
-	for b.Loop() {
+	var total, baseline time.Duration
+	for range rounds {
 		calls, cpu := f.resync(b)
 		require.Zero(b, calls)
-		require.LessOrEqual(b, cpu, time.Second)
-		b.ReportMetric(float64(calls), "calls")
-		b.ReportMetric(cpu.Seconds(), "cpu-s")
+		total += cpu
+		baseline += f.encode(b)
 	}
+	ratio := float64(total) / float64(baseline)
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(ratio, "x-baseline")
+	b.ReportMetric(total.Seconds()/rounds, "cpu-s")
 	b.ReportMetric(first.Seconds(), "first-cpu-s")
+	require.LessOrEqual(b, ratio, maxRatio)
 }

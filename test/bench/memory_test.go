@@ -24,8 +24,8 @@ import (
 )
 
 const (
-	// maxLoadedRSS is the limit in bytes with 1,000 VMs under load.
-	maxLoadedRSS = 70 << 20
+	// maxLoadedRSS is the limit in bytes with 1,000 VMs under load. The program's own file takes about 50 MiB of it.
+	maxLoadedRSS = 125 << 20
 	// maxHeapPerVM is the limit in bytes for a VM and its VMI.
 	maxHeapPerVM = 5 << 10
 	// maxResponseCacheHeap is independent of the number of VMs: 2048 cached responses of about 4 KiB, plus headers and
@@ -48,7 +48,7 @@ func BenchmarkResident(b *testing.B) {
 	peak := p.memory(b, "VmHWM")
 	b.ReportMetric(0, "ns/op")
 	record("1,000 VMs under load: peak resident MiB, and the program's file within it", "%d and %d", peak>>20, p.memory(b, "RssFile")>>20)
-	checkRatio(b, "1,000 VMs under load: peak RSS / 70 MiB", float64(peak)/maxLoadedRSS, 1)
+	checkRatio(b, "1,000 VMs under load: peak RSS / 125 MiB", float64(peak)/maxLoadedRSS, 1)
 }
 
 // BenchmarkHeap measures the live heap of the real cache and service with 5,000 VMs, after the initial sync and after

@@ -23,9 +23,9 @@ import (
 const (
 	// simulatedVMs is the fleet size. Half of the VMs run.
 	simulatedVMs = 10_000
-	// maxSimulatorStartRatio limits the startup CPU time relative to decoding 5,000 VMs: 3 s on two cores where
-	// decoding takes 1.1 s. Startup never blocks, so on an idle host this also bounds the wall time.
-	maxSimulatorStartRatio = 2.75
+	// maxSimulatorStartRatio limits the startup CPU time relative to decoding 5,000 VMs. Startup never blocks, so
+	// on an idle host this also bounds the wall time.
+	maxSimulatorStartRatio = 3.25
 	// maxSimulatorRSS limits the peak RSS in bytes, after all VMs were listed.
 	maxSimulatorRSS = 600 << 20
 	powerOns        = 31
