@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -20,7 +21,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -81,7 +81,8 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 	}
 }
 
-// decide returns the zero decision for a pod that runs no guarded member, and for a deletion outside a drain.
+// decide returns the zero decision for a pod that belongs to no guarded member, and for a deletion outside a drain. A member
+// that the cache shows as not running may have started since, so that is confirmed too.
 func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error) {
 	pod, err := g.runningPod(ctx, r.pod)
 	if pod == nil {
@@ -91,10 +92,10 @@ func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error
 	if err != nil || plane.Name == "" {
 		return eviction.Decision{}, err
 	}
-	switch d, err := g.gate.Check(ctx, plane, metav1.GetControllerOfNoCopy(pod).UID); {
-	case err != nil || d.Member == nil || !d.Group.Guarded && d.Member.Override == nil:
+	switch d, err := g.gate.Check(ctx, plane, vmiOf(pod)); {
+	case err != nil || !d.Group.Guarded && !g.isOverridden(ctx, d.Group, pod):
 		return eviction.Decision{}, err
-	case r.isDeletion && !g.isDraining(ctx, d):
+	case r.isDeletion && !g.isDraining(ctx, pod.Spec.NodeName):
 		return eviction.Decision{}, nil
 	case d.Blocker != "" && !r.isDeletion: // a deletion is not retried, and may directly follow a power-off that the cache lacks
 		return d, nil
@@ -107,7 +108,8 @@ func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error
 func (g *guard) runningPod(ctx context.Context, key client.ObjectKey) (*corev1.Pod, error) {
 	pod := &corev1.Pod{}
 	err := g.gate.Client.Get(ctx, key, pod)
-	if apierrors.IsNotFound(err) { // the cache lacks a pod that has lost KubeVirt's label
+	// The cache lacks a pod that has lost KubeVirt's label, and may not show yet that a pod has been scheduled.
+	if apierrors.IsNotFound(err) || err == nil && pod.Spec.NodeName == "" {
 		err = g.gate.Live.Get(ctx, key, pod)
 	}
 	if err != nil {
@@ -119,23 +121,38 @@ func (g *guard) runningPod(ctx context.Context, key client.ObjectKey) (*corev1.P
 	return pod, nil
 }
 
-// isDraining reports whether the member's node is cordoned and ready. The pods of a lost node must stay deletable. It
-// reads the node live, because a drain deletes pods directly after its cordon, and falls back to the cache.
-func (g *guard) isDraining(ctx context.Context, cached eviction.Decision) bool {
-	host := cached.Member.Host
-	var node corev1.Node
-	if err := g.gate.Live.Get(ctx, client.ObjectKey{Name: host}, &node); client.IgnoreNotFound(err) != nil {
-		return cached.Cordoned && cached.Member.Phase != v1alpha1.MemberLost
+func vmiOf(pod *corev1.Pod) types.UID { return metav1.GetControllerOfNoCopy(pod).UID }
+
+// isOverridden reports whether the cache shows an override for the control plane on the pod's node.
+func (g *guard) isOverridden(ctx context.Context, group *quorum.Group, pod *corev1.Pod) bool {
+	return quorum.OverrideOf(g.cachedNode(ctx, pod.Spec.NodeName), g.gate.Now()).For(group) != nil
+}
+
+// cachedNode returns nil if the cache lacks the node.
+func (g *guard) cachedNode(ctx context.Context, name string) *corev1.Node {
+	node := &corev1.Node{}
+	if err := g.gate.Client.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
+		return nil
 	}
-	hosts := quorum.Hosts{host: &node}
+	return node
+}
+
+// isDraining reports whether the node is cordoned and ready. The pods of a lost node must stay deletable. It
+// reads the node live, because a drain deletes pods directly after its cordon, and falls back to the cache.
+func (g *guard) isDraining(ctx context.Context, host string) bool {
+	node := &corev1.Node{}
+	if err := g.gate.Live.Get(ctx, client.ObjectKey{Name: host}, node); client.IgnoreNotFound(err) != nil {
+		node = g.cachedNode(ctx, host)
+	}
+	hosts := quorum.Hosts{host: node}
 	return hosts.Cordoned(host) && hosts.Ready(host)
 }
 
 // confirm repeats a decision on live objects. During a drain it also deletes a pod that only its PDB would keep; the API
 // server then accepts the eviction. Without a cordon it deletes nothing, because callers are not authenticated.
 func (g *guard) confirm(ctx context.Context, r removal, cached eviction.Decision, pod *corev1.Pod) (eviction.Decision, error) {
-	d, err := g.admit(ctx, cached, r.dryRun)
-	if err != nil && cached.Member.Override != nil { // an administrator must be able to get a node back from a failing guard
+	d, err := g.admit(ctx, cached.Group, vmiOf(pod), r.dryRun)
+	if err != nil && g.isOverridden(ctx, cached.Group, pod) { // an administrator must be able to get a node back from a failing guard
 		g.recordFailure(r, err)
 		d, err = cached, nil
 	}
@@ -153,7 +170,7 @@ func bypassesPDB(d eviction.Decision) bool {
 	return !d.Group.OutOfScope && (d.Member.Override != nil || d.Group.BudgetBlocks(d.Member))
 }
 
-func (g *guard) admit(ctx context.Context, cached eviction.Decision, dryRun bool) (eviction.Decision, error) {
+func (g *guard) admit(ctx context.Context, group *quorum.Group, vmi types.UID, dryRun bool) (eviction.Decision, error) {
 	select {
 	case g.admitting <- struct{}{}:
 		defer func() { <-g.admitting }()
@@ -164,7 +181,7 @@ func (g *guard) admit(ctx context.Context, cached eviction.Decision, dryRun bool
 	if dryRun { // the write to the Lease is tried too, so that a dry run fails when an eviction would
 		gate.Client = client.NewDryRunClient(gate.Client)
 	}
-	return gate.Admit(ctx, client.ObjectKey{Namespace: cached.Group.Namespace, Name: cached.Group.Name}, cached.Member.Instance, false)
+	return gate.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, vmi, false)
 }
 
 func (g *guard) recordFailure(r removal, err error) {

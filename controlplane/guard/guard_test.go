@@ -49,10 +49,14 @@ func newCluster(t *testing.T, planes ...*quorum.Objects) *testCluster {
 
 // review returns the reason why a new replica denies the eviction of NAMESPACE/MEMBER, or "".
 func (c *testCluster) review(member, eviction string) string {
+	return c.reviewWithCache(c, member, eviction)
+}
+
+func (c *testCluster) reviewWithCache(cache client.Client, member, eviction string) string {
 	var r admission.Request
 	namespace, name, _ := strings.Cut(member, "/")
 	r.Namespace, r.Name, r.Object.Raw, r.UserInfo.Username = namespace, "launcher-"+name, []byte(eviction), "drainer"
-	g := newGuard(c, c, c.recorder, Options{Namespace: "ours", Now: func() time.Time { return c.now }, Logger: slog.New(slog.DiscardHandler)})
+	g := newGuard(cache, c, c.recorder, Options{Namespace: "ours", Now: func() time.Time { return c.now }, Logger: slog.New(slog.DiscardHandler)})
 	response := g.Handle(c.t.Context(), r)
 	if !response.Allowed {
 		require.EqualValues(c.t, http.StatusTooManyRequests, response.Result.Code)

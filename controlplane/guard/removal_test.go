@@ -92,3 +92,44 @@ func TestOverrideWorksWhileTheGuardCannotRecordEvictions(t *testing.T) {
 	require.Empty(t, c.review("cp1/prod-0", "{}"))
 	require.False(t, c.hasPod("prod-0"))
 }
+
+// notRunning holds the states in which prod-0 may always be evicted.
+var notRunning = map[string]func(*quorum.Objects){
+	"pod without a node": func(o *quorum.Objects) {
+		o.Launchers[0].Spec.NodeName = ""
+		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling}
+	},
+	"VMI without a node": func(o *quorum.Objects) {
+		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling}
+	},
+	"scheduled VMI": func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Scheduled },
+	"no VMI":        func(o *quorum.Objects) { o.Instances = o.Instances[1:] },
+	"halted VM":     func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
+}
+
+func TestMemberIsGuardedBeforeTheCacheShowsThatItRuns(t *testing.T) {
+	for name, edit := range notRunning {
+		t.Run(name, func(t *testing.T) {
+			earlier, current := newCluster(t, degradedDrain(edit)), newCluster(t, degradedDrain(unchanged))
+			require.Empty(t, earlier.review("cp1/prod-0", "{}"))
+			require.Empty(t, earlier.reviewDeletion(earlier))
+			require.Contains(t, current.reviewWithCache(earlier, "cp1/prod-0", "{}"), "prod-2 of prod is unhealthy")
+			require.Contains(t, current.reviewDeletion(earlier), "prod-2 of prod is unhealthy")
+		})
+	}
+}
+
+func TestMemberThatMayHaveStartedNeedsAnOverrideWhileReadsFail(t *testing.T) {
+	review := func(o *quorum.Objects) string {
+		notRunning["VMI without a node"](o)
+		cache, live := newCluster(t, o), newCluster(t, o)
+		live.WithWatch = interceptor.NewClient(live.WithWatch, interceptor.Funcs{
+			List: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) error {
+				return errors.New("forbidden")
+			},
+		})
+		return live.reviewWithCache(cache, "cp1/prod-0", "{}")
+	}
+	require.Contains(t, review(degradedDrain(unchanged)), "failed to evaluate the eviction")
+	require.Empty(t, review(degradedDrain(overrideHost0)))
+}

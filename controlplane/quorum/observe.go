@@ -73,7 +73,7 @@ func Observe(o *Objects, now time.Time) *Group {
 	}
 	for _, m := range g.Members {
 		m.Hindrance = o.hindrance(g, m)
-		if m.Override = OverrideOf(o.Hosts[m.Host], now).of(g); m.Override != nil {
+		if m.Override = OverrideOf(o.Hosts[m.Host], now).For(g); m.Override != nil {
 			m.Until = sooner(m.Until, m.Override.Until)
 		}
 	}

@@ -35,8 +35,8 @@ func OverrideOf(node *corev1.Node, now time.Time) *Override {
 	return &o
 }
 
-// of returns o if it applies to the control plane, or nil.
-func (o *Override) of(g *Group) *Override {
+// For returns o if it applies to the control plane, or nil.
+func (o *Override) For(g *Group) *Override {
 	if o == nil || !slices.Contains(o.ControlPlanes, g.String()) {
 		return nil
 	}
