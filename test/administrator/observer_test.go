@@ -74,6 +74,8 @@ type member struct {
 	// down is since when it has not run on its installation, and disrupted is true if the product caused that.
 	down      revision
 	disrupted bool
+	// up is since when it has run on its installation.
+	up revision
 	// damaged is since when a disk of its installation has been missing or terminating.
 	damaged revision
 }
@@ -86,7 +88,7 @@ func newObserver(requests []request, deleted map[types.UID]bool) *observer {
 	for _, name := range planeNames {
 		p := &plane{name: name, declared: never}
 		for i := range 5 {
-			p.members = append(p.members, &member{name: memberName(name, i), damaged: never})
+			p.members = append(p.members, &member{name: memberName(name, i), up: never, damaged: never})
 		}
 		o.planes[name] = p
 	}

@@ -52,13 +52,19 @@ func (o *observer) isUp(m *member) bool {
 }
 
 func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
-	wasUp := m.down == never
+	wasUp, upSince := m.down == never, m.up
 	m.down = o.since(m.down, !o.isUp(m))
+	m.up = o.since(m.up, m.down == never)
 	if !wasUp || m.down == never {
 		return
 	}
 	m.disrupted = false
-	if r := o.causeOf(s); r != nil && m.votes && m.installation != nil && o.isProtected(p, m, r) {
+	r := o.causeOf(s)
+	// A pending member may always be evicted, and can come up between the guard's decision and the deletion of its pod.
+	if r == nil || s.kind == kindPod && upSince > r.began {
+		return
+	}
+	if m.votes && m.installation != nil && o.isProtected(p, m, r) {
 		m.disrupted = true
 		o.checkDisruption(p, m, r)
 	}

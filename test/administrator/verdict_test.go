@@ -70,6 +70,10 @@ func (s *story) crash(member string) {
 	s.write(memberRef(kindVMI, member), func(o *snapshot) { o.ready = false })
 }
 
+func (s *story) recover(member string) {
+	s.write(memberRef(kindVMI, member), func(o *snapshot) { o.ready = true })
+}
+
 func (s *story) deleteClaim(name string) {
 	s.deleted[types.UID("pvc/"+name)] = true
 	s.write(memberRef(kindClaim, name), func(o *snapshot) { o.terminating = true })
@@ -104,6 +108,19 @@ var stories = map[string]struct {
 		s.crash("east-1")
 		s.stopPod("east-0")
 	}, ""},
+	"a member that comes up during its eviction": {func(s *story) {
+		s.crash("east-0")
+		s.crash("east-1")
+		s.request("east-0")
+		s.recover("east-0")
+		s.stopPod("east-0")
+	}, ""},
+	"a member that came up just before its eviction": {func(s *story) {
+		s.crash("east-0")
+		s.crash("east-1")
+		s.recover("east-0")
+		s.evict("east-0")
+	}, ruleQuorum},
 	"two concurrent evictions": {func(s *story) {
 		s.request("east-0")
 		s.evict("east-1")
