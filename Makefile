@@ -29,7 +29,9 @@ E2E_BINARY ?= $(CURDIR)/bin/kubevirt-redfish
 PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./internal/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 # The production packages that start no goroutines. The race detector sees their code in the tests of its callers.
 SEQUENTIAL = /(adopt|bootlog|cmd|config|connect|hosting|kubeconfig|lint|maintain|member|model|plan|quorum|render|replace|text|v1alpha1)$$
-CONCURRENT = $$($(GO) list $(PRODUCT) | grep -vE '$(SEQUENTIAL)')
+# These are too slow under the race detector for CI, which runs the controllers under it on the lab. `make race` has them.
+SLOW_RACE  = /(doctor|members|preflight|target|vcp)$$
+CONCURRENT = $$($(GO) list $(PRODUCT) | grep -vE -e '$(SEQUENTIAL)' -e '$(SLOW_RACE)')
 
 .DEFAULT_GOAL = help
 
@@ -151,8 +153,8 @@ race: ## run the fast tests under the race detector
 	$(TEST) $(RACE) -short -parallel 4 $(FAST)
 
 .PHONY: race-product
-race-product: ## like race, but only concurrent production packages, without exhaustive tables and schema validation
-	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^Test(Every(Resource|Operation|Failure|Reset)|Snippets|Worker)' $(CONCURRENT)
+race-product: ## like race, but only the main concurrent production packages, without exhaustive tables and schema validation
+	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^TestEvery(Resource|Operation|Failure|Reset)' $(CONCURRENT)
 
 .PHONY: race-compile
 race-compile: ## fill the build cache for race-product
