@@ -24,7 +24,7 @@ import (
 // hostingCluster is the cluster that is served.
 type hostingCluster struct {
 	config    *rest.Config
-	simulated bool
+	simulator *sim.Server // nil for a real cluster
 	// namespace stores the server's state. It may be empty outside a cluster.
 	namespace string
 	// pod is the server's pod; zero outside a cluster.
@@ -34,16 +34,18 @@ type hostingCluster struct {
 	close    func()
 }
 
+func (h *hostingCluster) simulated() bool { return h.simulator != nil }
+
 // inCluster reports whether this process has a namespace in the real cluster that it serves.
-func (h *hostingCluster) inCluster() bool { return h.namespace != "" && !h.simulated }
+func (h *hostingCluster) inCluster() bool { return h.namespace != "" && !h.simulated() }
 
 // media returns the import options. The simulator may import from loopback.
 func (h *hostingCluster) media(c *config.Config) kubevirt.MediaOptions {
 	opts := c.Media()
-	opts.Sources.Policy.Loopback = h.simulated
+	opts.Sources.Policy.Loopback = h.simulated()
 	opts.Sources.Proxy = http.ProxyFromEnvironment
 	opts.Importer.Proxy, opts.Importer.ServerPod = h.proxyEnv, h.pod
-	if h.simulated && opts.Importer.Image == "" {
+	if h.simulated() && opts.Importer.Image == "" {
 		opts.Importer.Image = simulatedImage
 	}
 	return opts
@@ -85,7 +87,7 @@ func (s *server) newSimulatedCluster(ctx context.Context) (*hostingCluster, erro
 		cluster.Close()
 		return nil, err
 	}
-	return &hostingCluster{config: config, simulated: true, namespace: simulatedNamespace, uuid: serviceUUID(ctx, config), close: cluster.Close}, nil
+	return &hostingCluster{config: config, simulator: cluster, namespace: simulatedNamespace, uuid: serviceUUID(ctx, config), close: cluster.Close}, nil
 }
 
 // readFleet returns the sample fleet if path is empty.

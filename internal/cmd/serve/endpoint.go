@@ -173,6 +173,13 @@ func (eps *endpoints) serve(ctx context.Context, restart <-chan struct{}, logger
 	return restarting, err
 }
 
+// closeListeners releases the ports of endpoints that have not served.
+func (eps *endpoints) closeListeners() {
+	for _, e := range eps.all() {
+		_ = e.listener.Close()
+	}
+}
+
 // shutdown drains requests until ctx expires, then closes their connections. A stalled client is not an error.
 func (e *endpoint) shutdown(ctx context.Context, logger *slog.Logger) error {
 	err := e.server.Shutdown(ctx)

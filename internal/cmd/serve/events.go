@@ -30,7 +30,7 @@ type events struct {
 func (s *server) newEvents(h *hostingCluster) (*events, error) {
 	e := &events{policy: func(c *config.Config) imagesource.Policy {
 		policy := c.EventPolicy()
-		policy.Loopback = h.simulated
+		policy.Loopback = h.simulated()
 		return policy
 	}}
 	e.sender = notify.New(e.policy(s.config), http.ProxyFromEnvironment)

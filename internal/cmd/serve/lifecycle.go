@@ -31,7 +31,7 @@ type lifecycle struct {
 func (s *server) newLifecycle(h *hostingCluster) *lifecycle {
 	host, _ := s.Env("KUBERNETES_SERVICE_HOST")
 	checks := slices.Concat(s.auth.synced, s.events.synced, []func() bool{s.backend.Ready})
-	return &lifecycle{inPod: host != "" && !h.simulated, synced: func() bool {
+	return &lifecycle{inPod: host != "" && !h.simulated(), synced: func() bool {
 		return !slices.ContainsFunc(checks, func(synced func() bool) bool { return !synced() })
 	}}
 }

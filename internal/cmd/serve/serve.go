@@ -116,13 +116,20 @@ func (s *server) run(ctx context.Context, h *hostingCluster) (restarting bool, e
 	if err != nil {
 		return false, err
 	}
+	announce := h.simulated() && !s.bannerPrinted
+	if announce {
+		if err := s.options.writeKubeconfig(h.simulator); err != nil {
+			eps.closeListeners()
+			return false, err
+		}
+	}
 	for _, run := range slices.Concat(s.auth.runners, s.events.runners, []func(context.Context){s.backend.Run}) {
 		running.Go(func() { run(background) })
 	}
 	if s.source != nil {
 		running.Go(func() { config.Watch(background, *s.source, s.config, s.reload) })
 	}
-	if h.simulated && !s.bannerPrinted {
+	if announce {
 		s.bannerPrinted = true
 		s.printBanner(background, eps.redfish, h)
 	}
@@ -140,7 +147,7 @@ func (s *server) reconfigure(ctx context.Context, h *hostingCluster) {
 // configure loads the configuration file, or the default for the simulator.
 func (s *server) configure(ctx context.Context, h *hostingCluster) error {
 	source := config.Source{Env: s.Env, Listen: s.options.Listen, MetricsListen: s.options.MetricsListen, AdminPassword: s.storedPassword}
-	if _, set := s.Env("CONFIG_PATH"); h.simulated && s.options.Config == "" && !set {
+	if _, set := s.Env("CONFIG_PATH"); h.simulated() && s.options.Config == "" && !set {
 		return s.configureSimulation(ctx, h, source)
 	}
 	path, err := config.FindFile(s.options.Config, s.Env)

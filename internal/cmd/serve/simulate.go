@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"os"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -47,6 +46,9 @@ func (p process) simulate(ctx context.Context, o simulateOptions) error {
 		return err
 	}
 	defer cluster.Close()
+	if err := o.writeKubeconfig(cluster); err != nil {
+		return err
+	}
 	_, _ = fmt.Fprintf(p.Out, "The simulated cluster serves at %s. ", cluster.URL())
 	if o.KubeconfigOut != "" {
 		_, _ = fmt.Fprintf(p.Out, "Try:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", shellQuote(o.KubeconfigOut))
@@ -76,31 +78,13 @@ func startCluster(ctx context.Context, options sim.Options, o simulatorOptions) 
 	if err != nil {
 		return nil, fmt.Errorf("simulator: %w", err)
 	}
-	if err := prepareCluster(cluster, o); err != nil {
-		cluster.Close()
-		return nil, err
-	}
-	return cluster, nil
-}
-
-// prepareCluster injects faults and writes the kubeconfig.
-func prepareCluster(cluster *sim.Server, o simulatorOptions) error {
 	for _, text := range o.Faults {
 		if err := cluster.Faults().Inject(text); err != nil {
-			return config.Problems{{Text: err.Error()}}
+			cluster.Close()
+			return nil, config.Problems{{Text: err.Error()}}
 		}
 	}
-	if o.KubeconfigOut == "" {
-		return nil
-	}
-	kubeconfig, err := cluster.Kubeconfig()
-	if err != nil {
-		return fmt.Errorf("simulator: %w", err)
-	}
-	if err := os.WriteFile(o.KubeconfigOut, kubeconfig, 0o600); err != nil {
-		return fmt.Errorf("failed to write kubeconfig: %w", err)
-	}
-	return nil
+	return cluster, nil
 }
 
 // loadCredentials reads the simulated API server's key pair and token.
