@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
+	"crypto/tls"
 	"encoding/hex"
 	"errors"
 	"io"
@@ -95,13 +96,24 @@ func (p *Prober) Probe(ctx context.Context, s Source) (Found, error) {
 	if isCompressed(u.Path) {
 		found = found.packed()
 	}
-	if errors.Is(err, http.ErrSchemeMismatch) {
+	if isWithoutTLS(err) {
 		return Found{}, unusable("The source does not use TLS on that port. Begin the URL with http: or use another port.")
 	}
 	if err != nil {
 		return Found{}, scrubError(err)
 	}
 	return found, nil
+}
+
+// isWithoutTLS reports whether the source answered the handshake in another protocol. net/http recognizes only an answer
+// that begins with a status line, and Python's http.server sends none.
+func isWithoutTLS(err error) bool {
+	if _, ok := errors.AsType[*net.OpError](err); ok {
+		return false // the answer came from the proxy
+	}
+	header, ok := errors.AsType[tls.RecordHeaderError](err)
+	isFirstRecord := ok && header.Conn != nil
+	return isFirstRecord || errors.Is(err, http.ErrSchemeMismatch)
 }
 
 // checkResolved applies the policy to the addresses of host.
@@ -143,6 +155,9 @@ func probe(ctx context.Context, client *http.Client, s Source) (Found, error) {
 	}
 	if err := response.checkAuth(s); err != nil {
 		return Found{}, err
+	}
+	if response.isEmpty() {
+		return Found{}, unusable("The source returned an empty image.")
 	}
 	if err := checkStatus(response.status); err != nil {
 		return Found{}, err
@@ -197,6 +212,14 @@ func (r probeResponse) found(size int64) Found {
 		return f.packed()
 	}
 	return f
+}
+
+// isEmpty reports whether the response to the ranged GET shows a file without content. Some servers reject the range.
+func (r probeResponse) isEmpty() bool {
+	if r.status == http.StatusRequestedRangeNotSatisfiable {
+		return r.header.Get("Content-Range") == "bytes */0"
+	}
+	return r.status == http.StatusOK && r.length == 0
 }
 
 func (r probeResponse) isText() bool { return strings.HasPrefix(r.header.Get("Content-Type"), "text/") }

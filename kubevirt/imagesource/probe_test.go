@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"encoding/pem"
 	"errors"
+	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -90,6 +91,15 @@ func TestProbeClassifiesResponses(t *testing.T) {
 		"connection closed": {serve: func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, wantTransient: true},
 		"web page": {wantPermanent: "web page", serve: func(w http.ResponseWriter, r *http.Request) {
 			http.ServeContent(w, r, "index.html", time.Time{}, strings.NewReader("\n<!DOCTYPE html><p>Please log in."+strings.Repeat(" ", 2048)))
+		}},
+		"empty file": {wantPermanent: "empty", serve: func(w http.ResponseWriter, r *http.Request) {
+			http.ServeContent(w, r, "a.iso", time.Time{}, strings.NewReader(""))
+		}},
+		"empty file, which has no first bytes": {wantPermanent: "empty", serve: func(w http.ResponseWriter, r *http.Request) {
+			if r.Header.Get("Range") != "" {
+				w.Header().Set("Content-Range", "bytes */0")
+				w.WriteHeader(http.StatusRequestedRangeNotSatisfiable)
+			}
 		}},
 		"image served as text/html": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", "text/html")
@@ -298,9 +308,41 @@ func TestProbeHonorsDeadline(t *testing.T) {
 }
 
 func TestHTTPSOnAPlainPortIsUnusable(t *testing.T) {
-	server := httptest.NewServer(http.NotFoundHandler())
-	defer server.Close()
-	_, err := NewProber(Options{Policy: Policy{Loopback: true}}).Probe(t.Context(), Source{URL: "https://" + server.Listener.Addr().String() + "/a.iso"})
-	require.ErrorAs(t, err, new(*Unusable))
-	require.ErrorContains(t, err, "http:")
+	for name, reply := range map[string]string{
+		"with a status line":        "HTTP/1.1 400 Bad Request\r\n\r\n",
+		"like Python's http.server": "<!DOCTYPE HTML>\n",
+	} {
+		t.Run(name, func(t *testing.T) {
+			address := serveReply(t, reply)
+			_, err := probeWithTimeout(t, NewProber(Options{Policy: Policy{Loopback: true}}), Source{URL: "https://" + address + "/a.iso"})
+			require.ErrorAs(t, err, new(*Unusable))
+			require.ErrorContains(t, err, "http:")
+
+			// The same mistake in the proxy's URL says nothing about the source.
+			options := Options{Policy: Policy{Loopback: true}, Proxy: http.ProxyURL(&url.URL{Scheme: "https", Host: address})}
+			_, err = probeWithTimeout(t, NewProber(options), Source{URL: "https://127.0.0.1:1/a.iso"})
+			require.ErrorContains(t, err, "TLS handshake")
+			require.NotErrorAs(t, err, new(*Unusable))
+		})
+	}
+}
+
+// serveReply sends reply on every connection, and returns the address.
+func serveReply(t *testing.T, reply string) string {
+	t.Helper()
+	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = listener.Close() })
+	go func() {
+		for {
+			conn, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			_, _ = io.WriteString(conn, reply)
+			_, _ = io.Copy(io.Discard, conn) // closing with unread data would reset the connection
+			_ = conn.Close()
+		}
+	}()
+	return listener.Addr().String()
 }
