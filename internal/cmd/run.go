@@ -115,8 +115,8 @@ func rejectUnknownCommand(serveArgs cobra.PositionalArgs) cobra.PositionalArgs {
 		if len(args) == 0 || root.Flags().Changed("simulate") {
 			return serveArgs(root, args)
 		}
-		for _, suggestion := range root.SuggestionsFor(args[0]) {
-			return fmt.Errorf("unknown command %q; did you mean %s?", args[0], suggestion)
+		if suggestions := root.SuggestionsFor(args[0]); len(suggestions) > 0 {
+			return fmt.Errorf("unknown command %q; did you mean %s?", args[0], strings.Join(suggestions, " or "))
 		}
 		return fmt.Errorf("unknown command %q", args[0])
 	}

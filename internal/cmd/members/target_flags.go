@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -105,9 +106,22 @@ func (f *targetFlags) selectVMs(ctx context.Context, c *cmdutil.Connection) ([]b
 		return f.vms.Require(ctx, c.Client, c.Namespace)
 	}
 	selected, err := selectMembers(ctx, c.Client, Selection{Namespace: c.Namespace, Name: f.plane, Members: f.members})
-	isAbsent := apierrors.IsNotFound(err) || meta.IsNoMatchError(err)
-	if isAbsent && c.Client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: f.plane}, &kubevirtv1.VirtualMachine{}) == nil {
-		return nil, fmt.Errorf("%s is a VM, not a control plane; write vm/%[1]s", f.plane)
+	if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
+		return nil, cmp.Or(suggestVM(ctx, c, f.plane), err)
 	}
 	return selected, err
+}
+
+// suggestVM returns an error with the right argument if name is a VM's name or system ID, and nil otherwise.
+func suggestVM(ctx context.Context, c *cmdutil.Connection, name string) error {
+	exists := func(namespace, name string) bool {
+		return c.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &kubevirtv1.VirtualMachine{}) == nil
+	}
+	if exists(c.Namespace, name) {
+		return fmt.Errorf("%s is a VM, not a control plane; write vm/%[1]s", name)
+	}
+	if namespace, vm, ok := strings.Cut(name, "."); ok && exists(namespace, vm) {
+		return fmt.Errorf("%s is a system ID, not a control plane; write vm/%s -n %s", name, vm, namespace)
+	}
+	return nil
 }

@@ -54,6 +54,7 @@ func TestAPlainVMIsInstalledFromAFileWithoutFlags(t *testing.T) {
 	s.addPlainVM(t, "plain", exposed)
 	s.iso = liveFile(t)
 	require.Contains(t, s.boot(t, "plain"), "not a control plane; write vm/plain")
+	require.Contains(t, s.boot(t, "default.plain"), "not a control plane; write vm/plain -n default")
 	require.Regexp(t, "(?s)uploading agent.iso: 100%.*plain: started with the image\n$", s.boot(t, "vm/plain"))
 	require.Regexp(t, `^NAME +POWER +MEDIA +BMC ADDRESS\nplain +On +upload:agent.iso +redfish-virtualmedia\+https://127.0.0.1:\d+/redfish/v1/Systems/default.plain\n$`,
 		s.run(t, "list -n default -l redfish-enabled"))
