@@ -18,3 +18,10 @@ func (c *Client) IsPVCGone(ctx context.Context, k model.Key) (bool, error) {
 	}
 	return len(pvcs.Items) == 0 || !pvcs.Items[0].Metadata.DeletionTimestamp.IsZero(), nil
 }
+
+// PodExists reads a pod from the API server.
+func (c *Client) PodExists(ctx context.Context, k model.Key) (bool, error) {
+	var pods struct{ Items []struct{} }
+	err := c.list(ctx, kubeapi.PodPath(k.Namespace), byName(k.Name), &pods)
+	return len(pods.Items) > 0, err
+}

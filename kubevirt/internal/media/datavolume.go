@@ -99,7 +99,7 @@ func (r *Reconciler) postDataVolume(ctx context.Context, desired *cdiv1beta1.Dat
 	var created model.WireDataVolume
 	err := kubeapi.Send(ctx, request, desired, &created)
 	r.Permissions.Observe(kubeapi.CreateDataVolumes, desired.Namespace, err)
-	return &created, err
+	return &created, detectDuplicate(ctx, err, desired, r.volumeExists)
 }
 
 // dataVolume returns a medium's DataVolume, which the VM owns.

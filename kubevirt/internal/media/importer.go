@@ -54,7 +54,7 @@ func (r *Reconciler) postPVC(ctx context.Context, dv *cdiv1beta1.DataVolume, dry
 		return nil, errImporterDenied
 	}
 	if err != nil {
-		return nil, err
+		return nil, detectDuplicate(ctx, err, dv, r.volumeExists)
 	}
 	pvc, err := created.Convert()
 	if err != nil {
@@ -145,6 +145,7 @@ func (r *Reconciler) postImporter(ctx context.Context, pod *corev1.Pod, dryRun .
 		c.RunAsUser, c.RunAsGroup, c.FSGroup = nil, nil, nil
 		err = r.CreateCore(ctx, kubeapi.PodPath(pod.Namespace), pod, &created, dryRun...)
 	}
+	err = detectDuplicate(ctx, err, pod, r.PodExists)
 	switch {
 	case r.Permissions.Observe(kubeapi.CreatePods, pod.Namespace, err):
 		return nil, errImporterDenied
