@@ -74,7 +74,8 @@ func TestOverrideStaysConsumedAfterItsVMIIsDeleted(t *testing.T) {
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootPxe))
 	removeFault := s.Faults().Add(sim.Rule{Verb: "patch", Group: "kubevirt.io", Resource: "virtualmachines", Status: http.StatusServiceUnavailable})
 	b.reset(t, redfish.ResetForceRestart)
-	b.waitForNode0(t, (*model.Machine).IsOverrideConsumed)
+	// A stop that has to withdraw the restart's requests begins with a dry run of a patch, which the fault would fail.
+	b.waitForNode0(t, func(m *model.Machine) bool { return m.IsOverrideConsumed() && len(m.VM.Requests) == 0 })
 	b.reset(t, redfish.ResetForceOff)
 	require.Equal(t, redfish.BootDisabled, render.Boot(b.waitForNode0(t, func(m *model.Machine) bool { return m.VMI == nil })).Enabled)
 	removeFault()
