@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -29,19 +28,17 @@ import (
 // would.
 type legacyFixture struct {
 	*testCluster
-	b           *Backend
-	clockOffset atomic.Int64
-	virt        kubevirtclient.Interface
-	kube        kubernetes.Interface
+	b *Backend
+	// clock must keep running: a worker can record its write after the test has advanced it, which starts a backoff.
+	clock offsetClock
+	virt  kubevirtclient.Interface
+	kube  kubernetes.Interface
 }
 
 func newLegacyFixture(t *testing.T) *legacyFixture {
 	t.Helper()
 	f := &legacyFixture{testCluster: startCluster(t)}
-	f.b, _ = f.startReplicaWith(t, loopbackMedia, func(o *Options) {
-		start := time.Now()
-		o.Now = func() time.Time { return start.Add(time.Duration(f.clockOffset.Load())) }
-	})
+	f.b, _ = f.startReplicaWith(t, loopbackMedia, f.clock.install)
 	f.virt, f.kube = kubevirtclient.NewForConfigOrDie(f.RESTConfig()), kubernetes.NewForConfigOrDie(f.RESTConfig())
 	return f
 }
@@ -60,8 +57,8 @@ func (f *legacyFixture) patchAndReconcile(t *testing.T, patch string) {
 // advance moves the clock forward and makes an unrelated change to the VM.
 func (f *legacyFixture) advance(t *testing.T, d time.Duration) {
 	t.Helper()
-	f.clockOffset.Add(int64(d))
-	f.patchAndReconcile(t, fmt.Sprintf(`{"metadata":{"annotations":{"touched":"%d"}}}`, f.clockOffset.Load()))
+	f.clock.offset.Add(int64(d))
+	f.patchAndReconcile(t, fmt.Sprintf(`{"metadata":{"annotations":{"touched":"%d"}}}`, f.clock.offset.Load()))
 }
 
 const continuousHdd = `{"metadata":{"annotations":{"redfish.boot.source.override.enabled":"Continuous","redfish.boot.source.override.target":"Hdd"}}}`
