@@ -4,11 +4,14 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -79,6 +82,33 @@ func TestBootImageWhoseGuestDoesNotStartIsUndone(t *testing.T) {
 				require.Equal(t, before, f.settings(t))
 			})
 		}
+	}
+}
+
+// A VMI that is stopped before it runs ends as Failed. A live read, or a replica that has just started, sees only that.
+func TestBootImageIsCancelledByAStopThatTheReplicaDidNotSee(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{})
+	f.powerOn(t)
+	f.preventScheduling(t)
+	f.boot(t, "/b.iso", redfish.ResetForceRestart)
+	starting := f.waitForNode0(t, func(m *model.Machine) bool { return awaitsImageGuest(m) && len(m.VM.Requests) == 0 })
+	for name, tc := range map[string]struct {
+		strategy model.RunStrategy
+		deleted  time.Time
+		want     model.ActionState
+	}{
+		"halted":           {model.Halted, modeltest.Noon, model.ActionCancelled},
+		"halted, VMI kept": {model.Halted, time.Time{}, model.ActionCancelled},
+		"stop request":     {model.Manual, modeltest.Noon, model.ActionCancelled},
+		"failed by itself": {model.Manual, time.Time{}, model.ActionFailed},
+	} {
+		m, vm, vmi := *starting, *starting.VM, *starting.VMI
+		vm.RunStrategy, vmi.Phase, vmi.Deleted = tc.strategy, model.PhaseFailed, tc.deleted
+		m.VM, m.VMI = &vm, &vmi
+		step := plan.NextBootActionStep(&m, plan.MediaInput{Now: f.Now(), Timeout: time.Hour})
+		assert.Equal(t, tc.want, step.Outcome, name)
+		assert.Equal(t, tc.want == model.ActionCancelled, step.StayOff, name)
 	}
 }
 

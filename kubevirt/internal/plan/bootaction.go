@@ -144,6 +144,15 @@ func hasActionsCD(m *model.Machine) bool {
 	return cd != nil && cd.Image == m.BootAction().Medium.Image // an image that moves to another node gets a new ID
 }
 
+// hasFailedByItself tells a failure from a stop, which also leaves a VMI Failed if its guest has not run. The objects
+// must show the difference, because this replica may not have seen the stop.
+func hasFailedByItself(m *model.Machine) bool {
+	if m.VMI == nil || m.VMI.Phase != model.PhaseFailed {
+		return false
+	}
+	return !m.Stopped && m.VMI.Deleted.IsZero() && m.VM.RunStrategy != model.Halted
+}
+
 // startingStep undoes an applied action once no guest is going to boot its image.
 func startingStep(m *model.Machine, in MediaInput) ActionStep {
 	cd, start := m.Medium(redfish.MediaCd), m.PendingStart
@@ -165,7 +174,7 @@ func startingStep(m *model.Machine, in MediaInput) ActionStep {
 		return failure("The VM did not start: " + start.Message)
 	case m.HasRunningGuest():
 		return failure("The VM runs without the image. Another tool may have reverted its spec.")
-	case m.WillBeOff() && m.VMI != nil && m.VMI.Phase == model.PhaseFailed && !m.Stopped:
+	case m.WillBeOff() && hasFailedByItself(m):
 		return failure("The VMI failed before its guest ran.")
 	case m.WillBeOff():
 		return ActionStep{Verb: ActionUndo, Outcome: model.ActionCancelled, Reason: "The VM was stopped before its guest ran.", StayOff: true}
