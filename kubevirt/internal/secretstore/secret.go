@@ -189,7 +189,7 @@ func isNamespaceMissing(err error) bool {
 }
 
 // Update applies change to the data. It makes one request, plus two for each conflict with another replica, and returns
-// after notify has run. It returns errDenied if RBAC denies the write, and wraps an error of change.
+// after notify has run. It returns errDenied if RBAC denies the write, and wraps an error that change returns for a live read.
 func (s *Secret) Update(ctx context.Context, change func(data map[string][]byte) error) error {
 	select {
 	case s.writing <- struct{}{}:
@@ -214,7 +214,11 @@ func (s *Secret) tryUpdate(ctx context.Context, live bool, change func(data map[
 			return s.writeError(err)
 		}
 	}
-	if secret, err = s.withChange(secret, change); err != nil {
+	secret, err = s.withChange(secret, change)
+	switch {
+	case err != nil && !live: // the cache may lack what another replica has just written
+		return s.tryUpdate(ctx, true, change)
+	case err != nil:
 		return err
 	}
 	if secret, err = s.save(ctx, secret); err != nil {

@@ -2,6 +2,7 @@ package secretstore
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"net/http"
 	"testing"
@@ -23,6 +24,25 @@ func TestUpdateThatTimesOutFails(t *testing.T) {
 	client := kubernetes.NewForConfigOrDie(&rest.Config{Host: "http://api.invalid", Transport: timeout})
 	err := NewSecret(client, "cp1", "a", slog.New(slog.DiscardHandler)).Update(t.Context(), func(map[string][]byte) error { return nil })
 	require.ErrorIs(t, err, redfish.ErrUnavailable)
+}
+
+// An example is a certificate for the request that another replica has just generated.
+func TestChangeIsNotRejectedBecauseTheWatchLags(t *testing.T) {
+	cluster, _ := apitest.StartCluster(t)
+	client, _ := apitest.NewCountingClient(t, cluster)
+	logger := slog.New(slog.DiscardHandler)
+	current, lagging := NewSecret(client, "cp1", "a", logger), NewSecret(client, "cp1", "a", logger)
+	errMissing := errors.New("the key is missing")
+	remove := func(data map[string][]byte) error {
+		if data["key"] == nil {
+			return errMissing
+		}
+		delete(data, "key")
+		return nil
+	}
+	require.NoError(t, current.Update(t.Context(), func(data map[string][]byte) error { data["key"] = []byte("value"); return nil }))
+	require.NoError(t, lagging.Update(t.Context(), remove))
+	require.ErrorIs(t, current.Update(t.Context(), remove), errMissing)
 }
 
 func TestMissingNamespaceIsReportedWithoutRetries(t *testing.T) {
