@@ -42,9 +42,7 @@ func (b *Backend) bootFromCD(t *testing.T, enabled redfish.BootOverrideEnabled) 
 
 func (b *Backend) requireBootFromDiskAfter(t *testing.T, installer *model.Machine) {
 	t.Helper()
-	m := b.waitForNode0(t, func(m *model.Machine) bool {
-		return hasRun(m) && m.VMI.UID != installer.VMI.UID && !m.PendingStart.IsWaiting() && len(m.VM.Requests) == 0
-	})
+	m := b.waitForNextGuest(t, installer.VMI.UID)
 	require.Equal(t, redfish.BootHdd, m.VMI.Hardware.BootSequence()[0].Source)
 	require.Equal(t, installer.VM.RunStrategy, m.VM.RunStrategy)
 }

@@ -125,7 +125,7 @@ func TestStartFailsIfTheOverrideCannotBeApplied(t *testing.T) {
 	b, stop := s.startReplica(t)
 	b.waitForCapabilities(t)
 	b.reset(t, redfish.ResetForceOff)
-	b.waitForNode0(t, isOff)
+	b.waitForNode0(t, isStopped)
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootPxe))
 	stop()
 	s.patchExternally(t, "VM", `[{"op":"remove","path":"/spec/template/spec/domain/devices/interfaces/0/bootOrder"}]`)

@@ -93,6 +93,9 @@ func (s *testCluster) startReplicaWith(t *testing.T, options MediaOptions, chang
 	}
 	b, err := New(opts)
 	require.NoError(t, err)
+	// Tests use a stopped replica's clients to act during its outage. A request can fail on a connection that has just been closed.
+	t.Cleanup(b.disconnect)
+	b.disconnect = func() {}
 	ctx, cancel := context.WithCancel(t.Context())
 	var wg sync.WaitGroup
 	wg.Go(func() { b.Run(ctx) })
@@ -292,6 +295,15 @@ func (b *Backend) waitForNode0(t *testing.T, condition func(m *model.Machine) bo
 	m := b.store.Get(modeltest.Node0)
 	require.True(t, reached, "timed out with machine %+v, VM %+v, VMI %+v", m, m.VM, m.VMI)
 	return m
+}
+
+// waitForNextGuest waits until node-0 runs a VMI other than the previous one, and its start has been recorded.
+func (b *Backend) waitForNextGuest(t *testing.T, previous string) *model.Machine {
+	t.Helper()
+	m := b.waitForNode0(t, func(m *model.Machine) bool { return hasRun(m) && m.VMI.UID != previous })
+	_, err := b.client.ReadLive(t.Context(), m) // the cached VM can be older than the VMI
+	require.NoError(t, err)
+	return b.waitForNode0(t, isSettledOn)
 }
 
 func (b *Backend) reset(t *testing.T, resetType redfish.ResetType) redfish.TaskID {

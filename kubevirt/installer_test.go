@@ -23,6 +23,8 @@ func (b *Backend) deploy(t *testing.T) *model.Machine {
 	agent := b.bootFromCD(t, redfish.BootOnce)
 	b.eject(t, "node-0")
 	b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
+	// KubeVirt restarts a guest that ends before it has seen the change to RerunOnFailure.
+	b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.StatusStrategy == m.VM.RunStrategy })
 	return agent
 }
 

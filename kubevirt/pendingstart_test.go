@@ -37,9 +37,9 @@ func TestTwoReplicasPerformAPendingStartOnce(t *testing.T) {
 	require.Equal(t, redfish.PowerOn, one.node0(t).Describe().Power)
 	finishShutdown()
 	two.waitForNode0(t, func(m *model.Machine) bool { return m.PendingStart != nil && m.PendingStart.State == model.StartDone })
-	restarted := two.waitForNode0(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID != first })
+	restarted := two.waitForNextGuest(t, first)
 	require.Equal(t, model.Always, restarted.VM.RunStrategy)
-	one.waitForNode0(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID == restarted.VMI.UID })
+	require.Equal(t, restarted.VMI.UID, one.waitForNextGuest(t, first).VMI.UID)
 	require.Equal(t, redfish.TaskCompleted, one.taskState(t, task))
 	require.Equal(t, 1, s.countStarts())
 }
@@ -71,8 +71,7 @@ func TestPendingStartSurvivesAServerRestart(t *testing.T) {
 	stop()
 	finishShutdown()
 	b, _ = s.startReplica(t)
-	restarted := b.waitForNode0(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID != first })
-	require.False(t, restarted.PendingStart.IsWaiting())
+	b.waitForNextGuest(t, first)
 	require.Equal(t, redfish.TaskCompleted, b.taskState(t, task))
 }
 
@@ -242,7 +241,7 @@ func TestRestartDuringAnImportStopsNowAndStartsWithTheMedium(t *testing.T) {
 			b.waitForNode0(t, func(m *model.Machine) bool { return m.VMI == nil })
 			require.Equal(t, redfish.PowerPoweringOn, b.node0(t).Describe().Power)
 			release()
-			m := b.waitForNode0(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID != first })
+			m := b.waitForNextGuest(t, first)
 			require.True(t, m.Medium(redfish.MediaCd).Is(model.MediaReady))
 			require.Equal(t, model.Always, m.VM.RunStrategy)
 		})

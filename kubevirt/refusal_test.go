@@ -146,8 +146,7 @@ func TestForcedResetWorksIfTheVMICannotBePatched(t *testing.T) {
 		t.Parallel()
 		b, old := startWithStaleTray(t, startCluster(t))
 		b.reset(t, redfish.ResetForceRestart)
-		m := b.waitForNode0(t, func(m *model.Machine) bool { return isOn(m) && m.VMI.UID != old })
-		require.Equal(t, model.Always, m.VM.RunStrategy)
+		require.Equal(t, model.Always, b.waitForNextGuest(t, old).VM.RunStrategy)
 	})
 	t.Run("ForceOff without the permission to delete pods", func(t *testing.T) {
 		t.Parallel()

@@ -201,6 +201,7 @@ func TestOrphanedImporterIsDeleted(t *testing.T) {
 	require.NoError(t, err)
 	b.eject(t, "node-1")
 	b.waitForCleanup(t)
+	poll.Until(t, func() bool { return len(b.store.PodKeys("cp1")) == 0 }, testwait.Timeout, 5*time.Millisecond)
 	orphan.ObjectMeta = metav1.ObjectMeta{Name: orphan.Name, Labels: orphan.Labels, OwnerReferences: orphan.OwnerReferences}
 	_, err = pods.Create(t.Context(), orphan, metav1.CreateOptions{})
 	require.NoError(t, err)

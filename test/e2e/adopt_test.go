@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/http"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -194,7 +195,7 @@ func adoptOverride(t *testing.T, c *flowClient) {
 	c.waitBootHistory(t, "new:cdrom0 "+c.rebootPrefix()+"root")
 	c.waitOverrideConsumed(t)
 	c.requireState(t, "Disabled None", true)
-	require.Contains(t, c.bootOrders(t), "root:1 cdrom0:0")
+	eventually(t, "the CD has no boot order", func() bool { return strings.Contains(c.bootOrders(t), "root:1 cdrom0:0") })
 	c.waitRunning(t)
 	c.cleanUp(t)
 	c.requireState(t, "Disabled None", false)

@@ -39,6 +39,7 @@ func TestRunningGuestIsNotOffBehindALaggingWatch(t *testing.T) {
 			current, cluster := startDefaultCluster(t)
 			cluster.Faults().Add(sim.Rule{User: "lagging", WatchLag: time.Minute})
 			lagging := serveAs(t, cluster, "lagging")
+			lagging.waitCapabilities(t) // after a conflict, the detection would read the starting VM into the cache
 			off := lagging.Do(t, Admin, http.MethodGet, path, nil)
 			expired := time.After(confirmationAge)
 			require.Equal(t, "Off", off.Body["PowerState"], off.Text)

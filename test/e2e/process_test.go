@@ -261,7 +261,7 @@ func TestNothingAcceptedIsLostWhenTheProcessIsKilled(t *testing.T) {
 	require.NoError(t, client.KubevirtV1().VirtualMachines("cp2").Stop(t.Context(), "stubborn", &virtv1.StopOptions{GracePeriod: &grace}))
 	poll.Until(t, func() bool {
 		_, text := e.get(t, e.URL+"/redfish/v1/Systems/cp2.stubborn", "operator1", "password-A")
-		return strings.Contains(text, `"PowerState":"On"`)
+		return strings.Contains(text, `"PowerState":"On"`) && !strings.Contains(text, "The power-on waits") // the old guest is On too
 	}, waitTimeout, 20*time.Millisecond)
 	require.NotEqual(t, before, vmiUID(t, client, "cp2", "stubborn"))
 }

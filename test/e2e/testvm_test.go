@@ -200,10 +200,10 @@ func serveTestVM(t *testing.T, opts sim.Options, m vmSpec) (b *testVM, restart f
 }
 
 // waitCapabilities waits for the server's startup API requests to finish.
-func (b *testVM) waitCapabilities(t *testing.T) {
+func (p *Product) waitCapabilities(t *testing.T) {
 	t.Helper()
-	eventually(t, "KubeVirt capabilities are detected", func() bool { return strings.Contains(b.Log.String(), "detected KubeVirt capabilities") })
-	b.Quiet(t)
+	eventually(t, "KubeVirt capabilities are detected", func() bool { return strings.Contains(p.Log.String(), "detected KubeVirt capabilities") })
+	p.Quiet(t)
 }
 
 // newTestVM starts a simulator with the VM, but no server.
