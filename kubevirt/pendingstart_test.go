@@ -176,7 +176,7 @@ func TestStartIsPendingDuringAnImport(t *testing.T) {
 		b.waitFor(t, "node-1", hasVolume)
 		require.False(t, b.store.Get(model.Key{Namespace: "cp1", Name: "node-1"}).IsActive())
 		release()
-		m := b.waitFor(t, "node-1", isRunning)
+		m := b.waitFor(t, "node-1", isSettledOn)
 		require.True(t, m.Medium(redfish.MediaCd).Is(model.MediaReady))
 		require.Equal(t, redfish.TaskCompleted, b.taskState(t, task))
 	})

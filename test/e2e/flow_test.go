@@ -80,7 +80,7 @@ func runAgentInstall(t *testing.T, c *flowClient) {
 	c.finishInstall(t, "reboot")
 	c.waitBoots(t, "on:cd", "reboot:root")
 	c.waitOverrideConsumed(t)
-	require.Equal(t, "null", c.conditions(t))
+	eventually(t, "no condition is left", func() bool { return c.conditions(t) == "null" })
 	c.waitRunning(t)
 	c.reset(t, "ForceRestart")
 	c.waitBoots(t, "on:cd", "reboot:root", "on:root")

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -29,6 +30,7 @@ var liveImage = "GUEST-CONTENT live\n" + strings.Repeat("\x00", 64<<10)
 type imageServer struct {
 	*httptest.Server
 	released chan struct{}
+	notFound atomic.Int32 // how many requests got 404
 }
 
 func serveImages(t testing.TB) *imageServer {
@@ -43,6 +45,7 @@ func serveImages(t testing.TB) *imageServer {
 			}
 		}
 		if strings.HasPrefix(r.URL.Path, "/missing") || r.Method == http.MethodGet && r.URL.Path == "/vanishing.iso" {
+			s.notFound.Add(1)
 			http.NotFound(w, r)
 			return
 		}
