@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -107,8 +106,8 @@ func TestBootImageIsCancelledByAStopThatTheReplicaDidNotSee(t *testing.T) {
 		vm.RunStrategy, vmi.Phase, vmi.Deleted = tc.strategy, model.PhaseFailed, tc.deleted
 		m.VM, m.VMI = &vm, &vmi
 		step := plan.NextBootActionStep(&m, plan.MediaInput{Now: f.Now(), Timeout: time.Hour})
-		assert.Equal(t, tc.want, step.Outcome, name)
-		assert.Equal(t, tc.want == model.ActionCancelled, step.StayOff, name)
+		require.Equal(t, tc.want, step.Outcome, name)
+		require.Equal(t, tc.want == model.ActionCancelled, step.StayOff, name)
 	}
 }
 
