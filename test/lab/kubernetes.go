@@ -74,11 +74,17 @@ func (l *lab) apiserverFlags() []string {
 }
 
 func (l *lab) controllerManagerFlags() []string {
-	return append(kubeconfigFlags(l.pki("controller-manager.kubeconfig")),
+	flags := append(kubeconfigFlags(l.pki("controller-manager.kubeconfig")),
 		"--bind-address=127.0.0.1", fmt.Sprintf("--secure-port=%d", l.controllerManager), "--leader-elect=false", "--profiling=false",
 		"--use-service-account-credentials=true", "--service-account-private-key-file="+l.pki("sa.key"), "--root-ca-file="+l.pki("ca.crt"),
 		"--controllers="+strings.Join([]string{"*", "-nodeipam", "-route", "-cloud-node-lifecycle"}, ","),
 		"--node-monitor-grace-period="+l.NodeGrace.String(), "--node-monitor-period=2s")
+	if l.isReal() {
+		// CDI 1.65.0 rewrites a pending PVC without pause. At the default of 20 requests a second, each update that would
+		// bind the PVC waits for so long that it conflicts.
+		flags = append(flags, "--kube-api-qps=1000", "--kube-api-burst=1000")
+	}
+	return flags
 }
 
 func (l *lab) schedulerFlags() []string {
