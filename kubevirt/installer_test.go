@@ -23,7 +23,7 @@ func (b *Backend) deploy(t *testing.T) *model.Machine {
 	agent := b.bootFromCD(t, redfish.BootOnce)
 	b.eject(t, "node-0")
 	b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
-	// KubeVirt restarts a guest that ends before it has seen the change to RerunOnFailure.
+	// KubeVirt restarts a guest that ends before it has seen the change to Manual.
 	b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.StatusStrategy == m.VM.RunStrategy })
 	return agent
 }
@@ -31,7 +31,7 @@ func (b *Backend) deploy(t *testing.T) *model.Machine {
 func (b *Backend) powerOffFromInside(t *testing.T) {
 	t.Helper()
 	b.triggerGuestAction(t, "shutdown")
-	b.waitForNode0(t, func(m *model.Machine) bool { return m.VMI == nil && m.IsHeld() && !m.Hold().Off.IsZero() })
+	b.waitForNode0(t, func(m *model.Machine) bool { return !m.IsActive() && m.IsHeld() && !m.Hold().Off.IsZero() })
 	require.Equal(t, redfish.PowerOff, b.node0(t).Describe().Power)
 }
 
@@ -70,6 +70,21 @@ func TestDeployedSystemBootsOnceUnderAlways(t *testing.T) {
 	}
 }
 
+// virt-handler reports a clean power-off as Failed if its update of the VMI's status conflicts.
+func TestDeployedSystemBootsOnceAfterAFailedVMI(t *testing.T) {
+	t.Parallel()
+	b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+	agent := b.deploy(t)
+	b.triggerGuestAction(t, "crash")
+	m := b.waitForNode0(t, func(m *model.Machine) bool { return !m.IsHeld() || !m.Hold().Off.IsZero() })
+	require.True(t, m.IsHeld(), "KubeVirt has replaced VMI %s", agent.VMI.UID)
+	require.Equal(t, redfish.PowerOff, b.node0(t).Describe().Power)
+
+	b.reset(t, redfish.ResetOn)
+	b.waitForEndOfHold(t, model.Always)
+	b.waitForBoots(t, "cd root")
+}
+
 func TestHoldEndsWithoutItsClient(t *testing.T) {
 	t.Parallel()
 	for _, ended := range []bool{true, false} {
@@ -98,7 +113,10 @@ func TestHeldVMBehavesAsUnderAlways(t *testing.T) {
 		"ForceOff":         {func(t *testing.T, b *Backend) { b.reset(t, redfish.ResetForceOff) }, model.Halted},
 		"GracefulShutdown": {func(t *testing.T, b *Backend) { b.reset(t, redfish.ResetGracefulShutdown) }, model.Halted},
 		"ForceRestart":     {func(t *testing.T, b *Backend) { b.reset(t, redfish.ResetForceRestart) }, model.Always},
-		"crash":            {func(t *testing.T, b *Backend) { b.triggerGuestAction(t, "crash") }, model.Always},
+		"crash": {func(t *testing.T, b *Backend) {
+			tier.Full(t, "waits for the end of the hold")
+			b.triggerGuestAction(t, "crash")
+		}, model.Always},
 		"ForceOff when off": {func(t *testing.T, b *Backend) {
 			b.powerOffFromInside(t)
 			b.reset(t, redfish.ResetForceOff)
@@ -110,7 +128,7 @@ func TestHeldVMBehavesAsUnderAlways(t *testing.T) {
 			tier.Full(t, "waits for the end of the hold")
 			require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachineInstances("cp1").Delete(t.Context(), "node-0", metav1.DeleteOptions{}))
 		}, model.Always},
-		"user's run strategy": {func(t *testing.T, b *Backend) { b.patchVM(t, `{"spec":{"runStrategy":"Manual"}}`) }, model.Manual},
+		"user's run strategy": {func(t *testing.T, b *Backend) { b.patchVM(t, `{"spec":{"runStrategy":"RerunOnFailure"}}`) }, model.RerunOnFailure},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -186,6 +204,24 @@ func TestHoldLastsUntilAnImportHasFinished(t *testing.T) {
 	require.True(t, patch.IsEmpty())
 }
 
+func TestHeldVMBootsTheNextImage(t *testing.T) {
+	t.Parallel()
+	for _, release := range []string{"1.9", "1.7"} {
+		t.Run(release, func(t *testing.T) {
+			t.Parallel()
+			b, _ := startClusterWith(t, sim.Options{KubeVirt: release, Delays: noDelays()}).startReplicaWith(t, loopbackMedia)
+			b.deploy(t)
+			b.powerOffFromInside(t)
+
+			b.insert(t, "node-0", startImageServer(t).URL+"/b.iso")
+			b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
+			b.reset(t, redfish.ResetOn)
+			b.waitForEndOfHold(t, model.Always)
+			b.waitForBoots(t, "cd cd")
+		})
+	}
+}
+
 // The template then equals that of the running VMI, so KubeVirt reports its generation as observed.
 func TestOverrideThatIsSetAgainOutlastsTheRunningInstaller(t *testing.T) {
 	t.Parallel()
@@ -195,6 +231,7 @@ func TestOverrideThatIsSetAgainOutlastsTheRunningInstaller(t *testing.T) {
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
 	b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.ObservedGeneration == m.VM.Generation })
 	b.powerOffFromInside(t)
-	m := b.waitForNode0(t, func(m *model.Machine) bool { return !m.VM.HasVMI })
-	require.Equal(t, redfish.BootOnce, m.Override().Enabled)
+	require.Equal(t, redfish.BootOnce, b.store.Get(modeltest.Node0).Override().Enabled)
+	b.reset(t, redfish.ResetOn)
+	b.waitForBoots(t, "cd cd")
 }

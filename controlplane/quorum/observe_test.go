@@ -57,7 +57,7 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		edits []edit
 	}{
 		"held off after its installer": {"pending", []edit{ended, func(o *quorum.Objects) {
-			o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
+			o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyManual)
 			o.Machines[0].Annotations["kubevirt-redfish.io/hold-off"] = `{"v":1,"vmi":"installer"}`
 		}}},
 		"all checks pass": {"healthy (for 4m0s)", nil},

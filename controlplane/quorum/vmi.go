@@ -41,7 +41,7 @@ func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 		return v1alpha1.MemberMissing, ""
 	}
 	strategy, _ := vm.RunStrategy()
-	held := strategy == kubevirtv1.RunStrategyRerunOnFailure && vm.Annotations[installerboot.HoldAnnotation] != ""
+	held := strategy == kubevirtv1.RunStrategyManual && vm.Annotations[installerboot.HoldAnnotation] != ""
 	if strategy != kubevirtv1.RunStrategyAlways && !held && len(vm.Status.StateChangeRequests) == 0 {
 		return v1alpha1.MemberOff, ""
 	}

@@ -12,7 +12,7 @@ import (
 // Annotation holds a [Record] for as long as its VMI is active.
 const Annotation = markers.Prefix + "installer-boot"
 
-// HoldAnnotation is set while the run strategy RerunOnFailure stands in for Always, which the server will restore.
+// HoldAnnotation is set while the run strategy Manual stands in for Always, which the server will restore.
 const HoldAnnotation = markers.Prefix + "hold-off"
 
 // TemplateAnnotation, on a VM's template, holds what undoes the server's changes of the boot settings. It belongs to the

@@ -36,7 +36,7 @@ func (w *WireVM) Convert() (*VM, error) {
 		r.Annotations, r.HasAnnotations = a.Annotations, true
 		r.AwaitsNode, r.Protection = a.AwaitsNode == "true", protections[a.ResetProtection]
 		r.DiskFirst, r.HealthyVMI = a.DiskFirst == "true", a.HealthyVMI
-		r.HarvesterRerun = RunStrategy(a.Harvester) == RerunOnFailure
+		r.HarvesterManual = RunStrategy(a.Harvester) == Manual
 	}
 	r.LegacyMarkers = w.Metadata.legacyMarkers()
 	if w.Spec.RunStrategy == "" {

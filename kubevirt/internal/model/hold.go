@@ -13,10 +13,11 @@ const HoldAnnotation = installerboot.HoldAnnotation
 // at the next start.
 const HarvesterStrategyAnnotation = "harvesterhci.io/vmRunStrategy"
 
-// Hold records that the run strategy Always has been replaced with RerunOnFailure for the end of an installer.
+// Hold records that the run strategy Always has been replaced with Manual for the end of an installer.
 //
 // Ironic selects the disk, has its agent power off, waits for Off and powers on. Under Always it never sees Off, so it
-// cuts the power while the new system boots for the first time.
+// cuts the power while the new system boots for the first time. RerunOnFailure would do the same now and then:
+// virt-handler reports a clean power-off as Failed if its update of the VMI's status conflicts.
 type Hold struct {
 	// Version is the format version. A value with a newer one is never modified.
 	Version int       `json:"v"`
@@ -57,8 +58,8 @@ func (m *Machine) Hold() *Hold {
 	return &h
 }
 
-// IsHeld reports whether RerunOnFailure stands in for Always. Any change of the run strategy ends that.
-func (m *Machine) IsHeld() bool { return m.VM.RunStrategy == RerunOnFailure && m.Hold() != nil }
+// IsHeld reports whether Manual stands in for Always. Any change of the run strategy ends that.
+func (m *Machine) IsHeld() bool { return m.VM.RunStrategy == Manual && m.Hold() != nil }
 
 // OwnStrategy returns the run strategy that the VM would have without a hold.
 func (m *Machine) OwnStrategy() RunStrategy {

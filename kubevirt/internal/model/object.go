@@ -59,7 +59,7 @@ type VM struct {
 	everStarted     bool
 	AwaitsNode      bool // a node that it could run on is under maintenance
 	DiskFirst       bool // see markers.BootDiskFirst
-	HarvesterRerun  bool // [HarvesterStrategyAnnotation] is RerunOnFailure
+	HarvesterManual bool // [HarvesterStrategyAnnotation] is Manual
 	Protection      Protection
 	HealthyVMI      string // see markers.HealthyVMI
 	LegacyMarkers   LegacyMarkers

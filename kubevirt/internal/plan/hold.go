@@ -13,7 +13,7 @@ func WithHold(m *model.Machine, change redfish.Change, patch Patch, now time.Tim
 	if change.Target == nil && change.Enabled == nil || !m.ShouldHold(requestedOverride(m.Override(), change)) {
 		return patch
 	}
-	patch.Spec = append(patch.Spec, StrategyOps(m, model.RerunOnFailure)...)
+	patch.Spec = append(patch.Spec, StrategyOps(m, model.Manual)...)
 	patch.SetAnnotation(m, model.HoldAnnotation, model.NewHold(m, now).String())
 	return patch
 }
@@ -58,8 +58,8 @@ func endHold(m *model.Machine, to model.RunStrategy) Patch {
 // removeHold removes the traces of a hold from a VM that has or gets the run strategy.
 func removeHold(m *model.Machine, strategy model.RunStrategy) (patch Patch) {
 	patch.SetAnnotation(m, model.HoldAnnotation, "")
-	if strategy == model.Halted && m.VM.HarvesterRerun {
-		patch.Spec = annotationOps(model.HarvesterStrategyAnnotation, string(model.RerunOnFailure), string(model.Always))
+	if strategy == model.Halted && m.VM.HarvesterManual {
+		patch.Spec = annotationOps(model.HarvesterStrategyAnnotation, string(model.Manual), string(model.Always))
 	}
 	return patch
 }

@@ -7,15 +7,26 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // A live read can show the next VMI before the watch has delivered the request that started it.
 func TestStopOfTheInstallerDoesNotHaltALaterVMI(t *testing.T) {
-	m := modeltest.Machine(model.RerunOnFailure, "running")
+	m := modeltest.Machine(model.Manual, "running")
 	m.VM.Annotations.Hold = model.NewHold(m, modeltest.Noon).String()
 	m.PoweredOffUID = m.VMI.UID
 	m.VMI.UID = "later"
 
 	patch, _ := NextHoldStep(m, modeltest.Noon)
 	require.Equal(t, endHold(m, model.Always), patch)
+}
+
+// After the deletion of the pod alone, the end of the hold would start the VM.
+func TestForceOffOfAHeldVMWaitsForASnapshot(t *testing.T) {
+	m := modeltest.Machine(model.Manual, "running", duringSnapshot)
+	m.VM.Annotations.Hold = model.NewHold(m, modeltest.Noon).String()
+
+	p := Reset(m, redfish.ResetForceOff, ResetInput{Allowed: allPermissions, Now: modeltest.Noon})
+	require.Empty(t, p.Calls)
+	require.NotEmpty(t, p.Postponement)
 }

@@ -108,7 +108,7 @@ func (r resetPlanner) stopCallsWithoutHalt(force bool) []Call {
 // killAloneCalls deletes the pod of a VMI that then fails and is not replaced. It returns nil for any other VMI.
 func (r resetPlanner) killAloneCalls(force bool) []Call {
 	m := r.m
-	staysOff := m.VM.RunStrategy == model.Manual || m.VM.RunStrategy == model.Once && m.VMI != nil && m.VMI.Deleted.IsZero()
+	staysOff := m.OwnStrategy() == model.Manual || m.VM.RunStrategy == model.Once && m.VMI != nil && m.VMI.Deleted.IsZero()
 	if !staysOff || !r.canKill(force) {
 		return nil
 	}
