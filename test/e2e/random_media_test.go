@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
@@ -111,7 +112,10 @@ func (a *mediaScenario) rebootGuest() {
 	a.history = append(a.history, "reboot")
 	reboot := []byte(`{"metadata":{"annotations":{"` + guest.KeyDo + `":"reboot"}}}`)
 	_, err := a.virt.KubevirtV1().VirtualMachineInstances("cp1").Patch(a.t.Context(), "node-0", types.MergePatchType, reboot, metav1.PatchOptions{})
-	require.NoError(a.t, err)
+	// A system is On until its guest has stopped, so the VMI can be gone by now.
+	if !apierrors.IsNotFound(err) {
+		require.NoError(a.t, err)
+	}
 }
 
 func (a *mediaScenario) hasOverride() bool {
