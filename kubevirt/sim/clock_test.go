@@ -70,3 +70,21 @@ func TestAllDelaysUseInjectedClock(t *testing.T) {
 	waitFor(t, func() bool { return p.vmi(t) == nil })
 	require.GreaterOrEqual(t, clock.Since(inserted), time.Hour-time.Minute, "the grace period")
 }
+
+// steppingClock advances by a second whenever it is read, so that no two timestamps are equal.
+type steppingClock struct{ *testingclock.FakeClock }
+
+func (c steppingClock) Now() time.Time {
+	c.Step(time.Second)
+	return c.FakeClock.Now()
+}
+
+// The server takes a disk that is older than its VM for a used one, and then does not put it first in the boot order.
+func TestFleetDisksAreNotOlderThanTheirVM(t *testing.T) {
+	clock := steppingClock{testingclock.NewFakeClock(time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC))}
+	c := startCluster(t, sim.Options{Fleet: sim.DefaultFleet(), Clock: clock})
+	vm := c.vm(t, "node-0")
+	pvc, err := c.kube.CoreV1().PersistentVolumeClaims("cp1").Get(t.Context(), vm.Spec.DataVolumeTemplates[0].Name, metav1.GetOptions{})
+	require.NoError(t, err)
+	require.LessOrEqual(t, vm.CreationTimestamp.Time, pvc.CreationTimestamp.Time)
+}

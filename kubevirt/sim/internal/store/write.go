@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"reflect"
 	"strconv"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -26,6 +27,8 @@ type Options struct {
 	DryRun bool
 	// AllowMissingOwner skips garbage collection of a new object whose owner will be created next.
 	AllowMissingOwner bool
+	// CreatedAt backdates a new object, unless it is zero.
+	CreatedAt time.Time
 }
 
 // Create stores a new object and honours generateName. It keeps a preset UID, so objects that refer to each other need
@@ -38,6 +41,9 @@ func (s *Store) Create(t *resource.Type, d *Draft, opts Options) (*Object, error
 		d.Meta.UID = uuid.NewUUID()
 	}
 	d.Meta.CreationTimestamp = s.now()
+	if !opts.CreatedAt.IsZero() {
+		d.Meta.CreationTimestamp = metav1.NewTime(opts.CreatedAt).Rfc3339Copy()
+	}
 	d.Meta.DeletionTimestamp, d.Meta.DeletionGracePeriodSeconds = nil, nil
 	d.Meta.Generation = 1
 	s.mu.Lock()

@@ -131,7 +131,8 @@ func (v *Virt) SeedVM(vm *vmObject) error {
 	}
 	v.setVMStatus(vm, vmi, strategy, nil)
 	v.vmUsers.add(keyOf(vm), pvcNames(vm.Spec.Template.Spec.Volumes))
-	if err := create(v.Store, resource.VirtualMachines, vm); err != nil {
+	// The disks were stored first, but on a cluster they are older than their VM only if it was recreated around them.
+	if err := createWith(v.Store, resource.VirtualMachines, vm, store.Options{CreatedAt: v.seedStart}); err != nil {
 		return err
 	}
 	if vmi == nil {

@@ -68,6 +68,7 @@ type Virt struct {
 	deleteBlockers volumeUsers // VMIs that may block the deletion of a PVC
 	gateCache      atomic.Pointer[gateSnapshot]
 	seedRevision   uint64 // changes up to this revision need no reconcile
+	seedStart      time.Time
 }
 
 type workItem struct {
@@ -80,6 +81,7 @@ func New(o Options) *Virt {
 	return &Virt{
 		Options:      o,
 		seedRevision: o.Store.Revision(),
+		seedStart:    o.Clock.Now(),
 		queue:        workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[workItem]{Clock: o.Clock}),
 		domains:      domains{byUID: map[types.UID]*domain{}, byKey: map[store.Key]types.UID{}},
 		imports:      tasks{running: map[store.Key]task{}}, containers: tasks{running: map[store.Key]task{}},
