@@ -168,6 +168,29 @@ func TestModelAcceptsADiskBootOnlyAfterAGuestHasSpentTheOverride(t *testing.T) {
 	}
 }
 
+// The server restarts a VMI that waits for an ejected image only after the eject has returned. Until then, a power-on
+// can still get the task that the restart replaces.
+func TestModelLetsAnEjectReplaceTheTaskOfOnlyTheCurrentStart(t *testing.T) {
+	running := observed(settle, intent{on, noOverride, ""})
+	for name, tc := range map[string]struct {
+		afterEject []porcupine.Operation
+		isValid    bool
+	}{
+		"the VM is still starting": {nil, true},
+		"the VM was powered off":   {[]porcupine.Operation{request(reset, "ForceOff", 204)}, false},
+		"the guest has run":        {[]porcupine.Operation{running}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			history := slices.Concat(
+				[]porcupine.Operation{request(insert, "a", 202, "t1"), request(reset, "On", 202, "t2"), request(eject, "", 204)},
+				tc.afterEject,
+				[]porcupine.Operation{request(reset, "On", 202, "t2"), request(lookUp, "t2", 404)},
+			)
+			require.Equal(t, tc.isValid, check(off, inSequence(history)) == nil)
+		})
+	}
+}
+
 func TestModelAcceptsEitherOutcomeOfAFailedWrite(t *testing.T) {
 	for _, image := range []string{"a", ""} {
 		require.NoError(t, check(off, inSequence([]porcupine.Operation{request(insert, "a", 503), observed(read, intent{off, noOverride, image})})))

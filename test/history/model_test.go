@@ -80,6 +80,9 @@ type state struct {
 	mediaTask, startTask string
 	// starting is true from a power-on until the guest is seen to run or the VM is powered off.
 	starting bool
+	// mayStartAgain is true if the starting VMI may wait for an ejected image. The server then starts the VM again at
+	// some later time, under a new task.
+	mayStartAgain bool
 	// mayBeSpent is true if a guest may have started with the one-time override, which then ends by itself.
 	mayBeSpent bool
 	// mustBoot is the target that the starting guest must boot from, or empty if that depends on timing.
@@ -121,7 +124,7 @@ func (s state) step(in input, out output) []state {
 		return s.only(s.matches(out.seen))
 	case settle:
 		isRight := s.matches(out.seen) && s.hasBootedTarget(out)
-		s.starting, s.mustBoot, s.followsOnce = false, "", false
+		s.starting, s.mayStartAgain, s.mustBoot, s.followsOnce = false, false, "", false
 		return s.only(isRight)
 	case lookUp: // a cached read may still find a task that has been replaced
 		isGone := in.argument != s.mediaTask && in.argument != s.startTask
@@ -178,12 +181,12 @@ func (s state) write(in input, out output) (state, bool) {
 func (s state) isOnce() bool { return strings.HasPrefix(s.override, "Once ") }
 
 func (s state) powerOff() state {
-	s.power, s.starting, s.mustBoot = off, false, ""
+	s.power, s.starting, s.mayStartAgain, s.mustBoot = off, false, false, ""
 	return s
 }
 
 func (s state) powerOn(out output) state {
-	if out.status != http.StatusNoContent {
+	if out.status != http.StatusNoContent && !s.mayStartAgain {
 		s.startTask = out.task
 	}
 	if s.power == on {
@@ -199,8 +202,8 @@ func (s state) powerOn(out output) state {
 }
 
 func (s state) eject() state {
-	if s.starting && s.image != "" { // a VMI that waits for the image is started again, under a new task
-		s.startTask = ""
+	if s.starting && s.image != "" {
+		s.startTask, s.mayStartAgain = "", true
 	}
 	if s.image = ""; s.mustBoot == "Cd" {
 		s.mustBoot = ""
