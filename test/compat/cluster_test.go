@@ -36,8 +36,8 @@ type cluster struct {
 	release         release
 	age             time.Duration // since the capture
 
-	// webURL replaces the captured address of images and event subscribers. Downloads block until finishDownload.
-	webURL         string
+	// webAddress replaces the captured address of images and event subscribers. Downloads block until finishDownload.
+	webAddress     string
 	finishDownload func()
 	eventHeaders   chan http.Header
 }
@@ -53,6 +53,9 @@ func restoreCluster(t *testing.T, r release) *cluster {
 	c.faults = simulator.Faults()
 	c.startProxy(t, simulator)
 	for _, object := range c.objects {
+		if object.GetKind() == vmiKind {
+			c.restoreVMAround(t, object)
+		}
 		if isOwnedByVM(object) {
 			patch := map[string]any{"metadata": map[string]any{"ownerReferences": object.GetOwnerReferences()}}
 			require.Equal(t, http.StatusOK, send(t, http.MethodPatch, c.url+objectPath(object), mergePatch, patch).status)
@@ -64,20 +67,23 @@ func restoreCluster(t *testing.T, r release) *cluster {
 // readFixture returns a fixture as if it had just been captured on this cluster.
 func (c *cluster) readFixture(t *testing.T, name string) string {
 	t.Helper()
-	return strings.ReplaceAll(shiftTimes(t, c.release.read(t, name), c.age), "http://127.0.0.1:18001", c.webURL)
+	return strings.ReplaceAll(shiftTimes(t, c.release.read(t, name), c.age), "127.0.0.1:18001", c.webAddress)
 }
 
 func newFleet(t *testing.T, objects []*unstructured.Unstructured) sim.Fleet {
 	t.Helper()
 	var seeds []runtime.Object
-	for i := range 400 { // raises the resourceVersion above those stored in boot overrides
+	for i := range 700 { // raises the resourceVersion above those stored in boot overrides
 		seeds = append(seeds, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("filler-", i)}})
 	}
 	for _, object := range objects {
-		if object.GetAPIVersion() == crdVersion {
+		if object.GetAPIVersion() == crdVersion || object.GetKind() == vmiKind {
 			continue
 		}
 		object = object.DeepCopy()
+		if vmi := vmiOf(object, objects); vmi != nil {
+			object.Object["spec"] = specThatRuns(vmi)
+		}
 		if isOwnedByVM(object) {
 			object.SetOwnerReferences(nil) // it would be garbage-collected before the VM exists
 		}
@@ -131,15 +137,15 @@ func (c *cluster) startWebServer(t *testing.T) {
 		}
 	}))
 	t.Cleanup(server.Close)
-	c.webURL = server.URL
+	c.webAddress = server.Listener.Addr().String()
 }
 
 // capturedUIDs returns, by path, the UIDs of the objects to which the simulator gives new ones.
 func (c *cluster) capturedUIDs(t *testing.T) map[string]string {
 	t.Helper()
 	uids := decode[map[string]string](t, c.release.read(t, "uids.yaml"))
-	for _, vm := range objectsOfKind(c.objects, "VirtualMachine") {
-		uids[objectPath(vm)] = string(vm.GetUID())
+	for _, object := range objectsOfKind(c.objects, "VirtualMachine", vmiKind) {
+		uids[objectPath(object)] = string(object.GetUID())
 	}
 	return uids
 }
@@ -162,21 +168,32 @@ func (c *cluster) startProxy(t *testing.T, simulator *sim.Server) {
 		assigned := fmt.Sprintf(":%q", live.GetUID())
 		toSimulator = append(toSimulator, captured, assigned)
 		toCaptured = append(toCaptured, assigned, captured)
+		// The selector by which the server finds the pod with a VMI's serial console log.
+		const createdBy = "created-by%3D"
+		toSimulator = append(toSimulator, createdBy+uid, createdBy+string(live.GetUID()))
 	}
 	client, err := rest.HTTPClientFor(simulator.RESTConfig())
 	require.NoError(t, err)
 	c.mux.Handle("/", &replacingProxy{simulator.URL(), client, strings.NewReplacer(toSimulator...), strings.NewReplacer(toCaptured...)})
 	server := httptest.NewServer(c.mux)
 	t.Cleanup(server.Close)
-	c.url, c.kubeconfig = server.URL, filepath.Join(t.TempDir(), "kubeconfig")
+	c.url = server.URL
+	c.kubeconfig = writeKubeconfig(t, c.url)
+}
+
+// writeKubeconfig returns the path of a kubeconfig for a proxy, which needs no credentials.
+func writeKubeconfig(t *testing.T, url string) string {
+	t.Helper()
 	const kubeconfig = `
 current-context: test
 contexts: [{name: test, context: {cluster: test}}]
 clusters: [{name: test, cluster: {server: %q}}]`
-	require.NoError(t, os.WriteFile(c.kubeconfig, fmt.Appendf(nil, kubeconfig, c.url), 0o600))
+	path := filepath.Join(t.TempDir(), "kubeconfig")
+	require.NoError(t, os.WriteFile(path, fmt.Appendf(nil, kubeconfig, url), 0o600))
+	return path
 }
 
-// replacingProxy replaces text in request and response bodies. It forwards responses line by line, for watches.
+// replacingProxy replaces text in requests and in response bodies. It forwards responses line by line, for watches.
 type replacingProxy struct {
 	target              string
 	client              *http.Client
@@ -185,7 +202,8 @@ type replacingProxy struct {
 
 func (p *replacingProxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, readErr := io.ReadAll(r.Body)
-	request, err := http.NewRequestWithContext(r.Context(), r.Method, p.target+r.RequestURI, strings.NewReader(p.requests.Replace(string(body))))
+	url := p.target + p.requests.Replace(r.RequestURI)
+	request, err := http.NewRequestWithContext(r.Context(), r.Method, url, strings.NewReader(p.requests.Replace(string(body))))
 	if err := cmp.Or(readErr, err); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return

@@ -25,7 +25,7 @@ type step struct {
 	Body         any
 	Env          []string
 
-	Status   int
+	Status   int    // a write may omit it, if the timing decides between 200, 202 and 204
 	Contains any    // the response may have more members; for an Object, see indexObject
 	Spec     any    // must match exactly
 	Lacks    string // text that the response must not have, such as a label's key
@@ -95,7 +95,11 @@ func (s step) runRequest(t *testing.T, server e2e.Endpoint) {
 func (s step) write(t *testing.T, method, url string, header http.Header) {
 	t.Helper()
 	response := send(t, method, url, header, s.Body)
-	require.Equal(t, s.Status, response.status, "%s %s: %s", method, url, response.body)
+	expected := []int{s.Status}
+	if s.Status == 0 {
+		expected = []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}
+	}
+	require.Contains(t, expected, response.status, "%s %s: %s", method, url, response.body)
 }
 
 // read repeats a GET until the response matches.
@@ -123,7 +127,7 @@ func (s step) read(t *testing.T, url string, header http.Header) {
 	}, url)
 }
 
-// specWithoutBootRecord omits an addition to the template that the releases did not write, and that they ignore.
+// specWithoutBootRecord omits an addition to the template that the first two releases did not write, and that they ignore.
 func specWithoutBootRecord(object map[string]any) any {
 	path := []string{"spec", "template", "metadata", "annotations"}
 	unstructured.RemoveNestedField(object, append(path, "kubevirt-redfish.io/boot-record")...)
