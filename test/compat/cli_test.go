@@ -15,7 +15,7 @@ import (
 // parsing its sample.
 var sampleValues = map[string]string{
 	"bool": "false", "int": "3", "int64": "5000000000", "duration": "1m30s", "quantity": "3Gi",
-	"string": "text", "stringSlice": "a,b", "stringArray": `a "b`, "stringToString": "a=true,b=false",
+	"string": "text", "strings": "a,b", "stringSlice": "a,b", "stringArray": `a "b`, "stringToString": "a=true,b=false",
 }
 
 func TestReleasedCommandsAndFlagsAreAccepted(t *testing.T) { forEachRelease(t, checkFlags) }

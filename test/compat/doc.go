@@ -15,17 +15,20 @@
 //   - objects.yaml is the cluster at the time in captured.txt, after the binary ran as server (with server.yaml), as
 //     controller and as the commands that store something, some of them killed halfway. The cluster was the release's
 //     simulator, extended with the CRDs and their defaults, and with the PDBs created for the controller in place of
-//     server-side apply. The address of the image server and subscriber is written as http://127.0.0.1:18001.
-//     VMIs, pods and PVCs that KubeVirt and CDI recreate are omitted; uids.yaml has the UIDs that records refer to.
+//     server-side apply. The address of the image server and subscriber is written as 127.0.0.1:18001.
+//     To stop one VM's work halfway, a proxy refused the server's further writes to that VM. VMIs, pods and PVCs that
+//     follow from the other objects are omitted; uids.yaml has the UIDs that records refer to. So are Events that no
+//     scenario reads, and a Lease that a killed server still holds, which would delay the next server's events.
 //     The tests expect the healthy control plane cp/prod with resetProtection Refuse, a maintenance that holds a node,
 //     a task, a session, and a subscriber with the header X-Subscriber: released, to which the scenarios send an event.
 //   - scenarios.yaml records how that server responded after a restart on these objects, and what it left in the cluster.
 //     controller-scenarios.yaml says how the controller and the commands continue from them. See step for the format.
 //   - metrics-*.txt list the name, type and label names of each metric that the two processes then served.
 //
-// Reset claims and eviction admissions expire within a minute. A slow machine would miss them, so no scenario reads them.
+// Reset claims and eviction admissions expire within a minute. A slow machine would miss them, so no scenario expects them
+// to be in force. The toleration drain-deadlock is missing, because it is on a launcher pod, which the simulator recreates.
 //
-// Only testdata/help.txt has prose, and it may change. It holds the --help of every command of commit 380585e, to catch
+// Only testdata/help.txt has prose, and it may change. It holds the --help of every command of commit 52769e8, to catch
 // accidental changes; added flags and commands pass. To accept a rewording, or to record a command after adding its
 // heading, run go test ./test/compat -run TestHelpIsUnchanged -update-help.
 //

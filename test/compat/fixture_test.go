@@ -76,6 +76,12 @@ func (r release) read(t *testing.T, name string) string {
 	return string(data)
 }
 
+// stores reports whether the release writes the annotation with that name, which is without its prefix.
+func (r release) stores(t *testing.T, annotation string) bool {
+	t.Helper()
+	return strings.Contains(r.read(t, "objects.yaml"), "kubevirt-redfish.io/"+annotation+":")
+}
+
 func decode[T any](t *testing.T, text string) (value T) {
 	t.Helper()
 	require.NoError(t, yaml.UnmarshalStrict([]byte(text), &value))

@@ -1,12 +1,14 @@
 package compat
 
 import (
+	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -21,6 +23,8 @@ func checkServerResumes(t *testing.T, r release) {
 	require.NoError(t, os.WriteFile(config, []byte(r.read(t, "server.yaml")), 0o600))
 	_, server := e2e.Serving(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc")
 
+	// The server remembers a verified password. Otherwise each scenario's first request would hash it, all at once.
+	step{Request: "GET /Systems", Status: http.StatusOK}.run(t, c, server)
 	runScenarios(t, c, server, "scenarios.yaml")
 
 	t.Run("subscriber receives the pending start", func(t *testing.T) {
@@ -37,4 +41,24 @@ func checkServerResumes(t *testing.T, r release) {
 
 	t.Run("routes", func(t *testing.T) { requireRoutes(t, server, r) })
 	t.Run("metrics", func(t *testing.T) { requireMetrics(t, server.Metrics, r.read(t, "metrics-server.txt")) })
+	if r.stores(t, "password-source") {
+		t.Run("generated admin password", func(t *testing.T) { requireGeneratedPassword(t, c) })
+	}
+}
+
+// requireGeneratedPassword starts a server as the chart does, at a moment when the mounted password file is still empty.
+func requireGeneratedPassword(t *testing.T, c *cluster) {
+	t.Helper()
+	const secret = "kubevirt-redfish-admin"
+	password, _, err := unstructured.NestedString(findObject(t, c.objects, "Secret", secret).Object, "stringData", "password")
+	require.NoError(t, err)
+	const text = `
+chassis: [{name: bmc, namespace: bmc}]
+authentication: {users: [{username: admin, password: {file: %q}, chassis: ["*"]}]}`
+	config := filepath.Join(t.TempDir(), "config.yaml")
+	passwordFile := filepath.Join(t.TempDir(), "password")
+	require.NoError(t, os.WriteFile(passwordFile, nil, 0o600))
+	require.NoError(t, os.WriteFile(config, fmt.Appendf(nil, text, passwordFile), 0o600))
+	_, server := e2e.Serving(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc", "--admin-password-secret", secret)
+	require.Equal(t, http.StatusOK, server.Status(t, "/Systems", "admin", password))
 }
