@@ -15,14 +15,7 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 	yieldShippedRole(t)
 	source, program := BuildRelease(t, "380585e")
 	r, other := newRelease(t), newEmptySpace(t)
-	values := []string{
-		"--set", "image.repository=" + imageRepository + ",expose.type=NodePort,expose.host=" + releaseHost,
-		"--set", "namespaces={" + r.machines.Name + "},config.datavolume.sources.networks={127.0.0.1/32}",
-	}
-	upgrade := func(args ...string) {
-		routeGuard(t, `{"url": null, "service": {"namespace": "`+releaseNamespace+`", "name": "`+guardName+`"}}`) // as Helm left it
-		runHelm(t, releaseNamespace, slices.Concat([]string{"upgrade", releaseName, chartDir}, values, args)...)
-	}
+	values := r.upgradeValues()
 
 	t.Log("install the release")
 	runHelm(t, releaseNamespace, append([]string{"install", releaseName, filepath.Join(source, "manifests/chart"), "--create-namespace"}, values...)...)
@@ -40,7 +33,7 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 
 	t.Log("upgrade")
 	r.stopPods(t)
-	upgrade("--set", "image.tag=next")
+	r.upgradeToThisChart(t, "--set", "image.tag=next")
 	eventually(t, "the server is confined", func() bool { return len(c.admitted(t)) == 0 })
 	const server = "system:serviceaccount:" + releaseNamespace + ":kubevirt-redfish"
 	require.True(t, allowed(t, server, watchVMsAccess(r.site.Name)), "members stay served until the new controller runs")
@@ -53,13 +46,58 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 
 	t.Log("the next upgrade leaves the control plane's namespace to the controller")
 	r.stopPods(t)
-	upgrade("--set", "image.tag=later")
+	r.upgradeToThisChart(t, "--set", "image.tag=later")
 	require.Equal(t, "kubevirt-redfish-members",
 		kubectl(t, "get", "rolebindings", "-n", r.site.Name, "-o", `jsonpath={.items[?(@.subjects[0].name=="kubevirt-redfish")].metadata.name}`))
 	r.runPods(t)
 	require.Equal(t, first, r.credentials(t))
 	r.requirePlaneManaged(t, "4s")
 	require.Equal(t, running, r.runningVMIs(t))
+}
+
+// This release confines the server already, and its server has generated the admin password.
+func TestLabUpgradeFromAConfinedReleaseKeepsItsClients(t *testing.T) {
+	yieldShippedRole(t)
+	source, program := BuildRelease(t, "52769e8")
+	r := newRelease(t)
+	values := r.upgradeValues()
+
+	t.Log("install the release")
+	runHelm(t, releaseNamespace, append([]string{"install", releaseName, filepath.Join(source, "manifests/chart"), "--create-namespace"}, values...)...)
+	r.vm = r.machines.createTestVM(t, "master-0", enabledVM())
+	r.runPodsOf(t, program)
+	first := r.credentials(t)
+	r.login(t, first)
+	r.createPlaneAsNamespaceAdmin(t)
+	r.vm.reset(t, "On")
+	r.vm.waitRunning(t)
+	r.requirePlaneManaged(t, "2s")
+	running := r.runningVMIs(t)
+	session := logIn(t, r.vm.Product, Admin, first.password)
+
+	t.Log("upgrade")
+	r.stopPods(t)
+	r.upgradeToThisChart(t, "--set", "image.tag=next")
+	r.runPods(t)
+	require.Equal(t, first, r.credentials(t))
+	r.login(t, first)
+	require.Equal(t, http.StatusOK, session.status(t, r.vm.Product, "/redfish/v1/Systems/"+r.vm.id()))
+	r.requirePlaneManaged(t, "3s")
+	require.Equal(t, running, r.runningVMIs(t))
+}
+
+// upgradeValues are the arguments for Helm that every release with a chart accepts.
+func (r *release) upgradeValues() []string {
+	return []string{
+		"--set", "image.repository=" + imageRepository + ",expose.type=NodePort,expose.host=" + releaseHost,
+		"--set", "namespaces={" + r.machines.Name + "},config.datavolume.sources.networks={127.0.0.1/32}",
+	}
+}
+
+func (r *release) upgradeToThisChart(t *testing.T, args ...string) {
+	t.Helper()
+	routeGuard(t, `{"url": null, "service": {"namespace": "`+releaseNamespace+`", "name": "`+guardName+`"}}`) // as Helm left it
+	runHelm(t, releaseNamespace, slices.Concat([]string{"upgrade", releaseName, chartDir}, r.upgradeValues(), args)...)
 }
 
 // admitted returns the names of the deniedServerRequests that are not denied.
