@@ -24,6 +24,7 @@ import (
 )
 
 // During a rolling update, a released replica and a new one take turns with the requests, and both do background work.
+// Either may be killed, and the other then finishes what it has begun.
 func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
 	tier.Full(t, "builds each release from the Git history")
 	forEachRelease(t, func(t *testing.T, r release) {
@@ -36,6 +37,10 @@ func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
 				u.installFromNetwork()
 				u.requireNoTraces()
 			})
+		}
+		if r.stores(t, "boot-action") { // earlier releases have neither that action nor holds
+			t.Run("the release is killed", func(t *testing.T) { checkHandovers(t, releasedServer(program), newServer) })
+			t.Run("the new replica is killed", func(t *testing.T) { checkHandovers(t, newServer, releasedServer(program)) })
 		}
 	})
 }
