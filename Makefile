@@ -59,6 +59,11 @@ run-full: build-full ## like run, with noVNC and xterm.js (needs npm)
 console-libraries: ## copy noVNC and xterm.js, as tools/ui pins them, to redfish/ui/lib (needs npm)
 	tools/ui/install.sh
 
+# These tests start no subprocess, so their results can be cached. test/architecture keeps that true.
+.PHONY: check
+check: ## run the fast tests outside test/ that your edits affect; use this while you work
+	GOGC=400 $(GO) test -vet=off -short -p 4 $$($(GO) list -e ./... | grep -v '/kubevirt-redfish/test/')
+
 .PHONY: test
 test: build ## run the fast tests: unit, simulator, conformance, compatibility (see docs/testing.md)
 	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
