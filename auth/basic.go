@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/crypto/bcrypt"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/connection"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/loginproof"
 )
 
 // maxBasicHeader fits the longest name and password in base64.
@@ -91,7 +91,7 @@ const maxRenewals = 3
 // verify checks a Basic header, and notes the outcome on the request's connection.
 func (a *Authenticator) verify(r *http.Request, header string) (loginResult, error) {
 	c := credentials{key: a.digester.sum(header), header: header, machine: a.targetID(r), from: clientAddr(r)}
-	login := connection.LoginOf(r.Context())
+	login := loginproof.LoginOf(r.Context())
 	c.proved = login.Present(c.key)
 	v, err := a.verifyFresh(r.Context(), &c)
 	if !c.proved {

@@ -74,8 +74,8 @@ func (b *Backend) templatePatch(ctx context.Context, m *model.Machine) plan.Patc
 	if b.losesAlways(ctx, m, caps) {
 		caps.RebootPolicy = false
 	}
-	if m.IsBootImageUnused(m.Override()) {
-		return plan.EjectBootImage(m, caps, b.Now())
+	if m.IsHTTPBootImageUnused(m.Override()) {
+		return plan.EjectHTTPBootImage(m, caps, b.Now())
 	}
 	return plan.TemplateForBoot(m, nil, caps)
 }
@@ -83,8 +83,8 @@ func (b *Backend) templatePatch(ctx context.Context, m *model.Machine) plan.Patc
 // reconcileOverride restores the template after a consumed override or in a restored spec, and updates an override that
 // no longer suits the VM.
 func (b *Backend) reconcileOverride(ctx context.Context, m *model.Machine) error {
-	if canEjectBootImage(m) {
-		return b.ejectBootImage(ctx, m) // its patch restores the template too
+	if canEjectHTTPBootImage(m) {
+		return b.ejectHTTPBootImage(ctx, m) // its patch restores the template too
 	}
 	if !m.VM.Deleted.IsZero() || m.IsRestoring() {
 		return nil
@@ -100,17 +100,17 @@ func isTemplateOutdated(m *model.Machine) bool {
 	return m.IsOverrideConsumed() || m.DiskFirstChanged() || m.IsBootRecordOutdated()
 }
 
-// canEjectBootImage leaves a VM that is about to start to templatePatch, which cannot take the image from a new guest.
-func canEjectBootImage(m *model.Machine) bool {
-	if !m.HasVM() || !m.VM.Deleted.IsZero() || !m.IsBootImageUnused(m.Override()) {
+// canEjectHTTPBootImage leaves a VM that is about to start to templatePatch, which cannot take the image from a new guest.
+func canEjectHTTPBootImage(m *model.Machine) bool {
+	if !m.HasVM() || !m.VM.Deleted.IsZero() || !m.IsHTTPBootImageUnused(m.Override()) {
 		return false
 	}
 	return !m.Medium(redfish.MediaCd).Is(model.MediaReady) || !m.WillStart()
 }
 
-// ejectBootImage ejects the image of a UefiHttp override that has ended, since clients never do. It decides on a live
+// ejectHTTPBootImage ejects the image of a UefiHttp override that has ended, since clients never do. It decides on a live
 // read, because the VMI watch may not yet have delivered the guest that runs from the image.
-func (b *Backend) ejectBootImage(ctx context.Context, m *model.Machine) error {
+func (b *Backend) ejectHTTPBootImage(ctx context.Context, m *model.Machine) error {
 	write := apply.Write{Key: m.Key, Kind: "eject", Input: m.VM.Annotations.MediaCd}
 	if b.reconciler.isBackingOff(write) {
 		return nil
@@ -120,14 +120,14 @@ func (b *Backend) ejectBootImage(ctx context.Context, m *model.Machine) error {
 	if err != nil {
 		return err
 	}
-	if !canEjectBootImage(m) {
+	if !canEjectHTTPBootImage(m) {
 		return nil
 	}
 	caps, err := b.client.Capabilities(ctx, m)
 	if err != nil {
 		caps = m.CapabilitiesInUse()
 	}
-	patch := plan.EjectBootImage(m, caps, b.Now())
+	patch := plan.EjectHTTPBootImage(m, caps, b.Now())
 	patch.Spec = append(plan.TestResourceVersion(m), patch.Spec...) // a start request changes only the status
 	if err := b.client.PatchVM(ctx, m, patch); err != nil {
 		return fmt.Errorf("failed to eject the image of HttpBootUri: %w", err)

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -45,7 +45,7 @@ func (b *Backend) planInstallerEnd(m *model.Machine) plan.Patch {
 		}
 	}
 	if m.IsInstallerBootOver() {
-		patch.SetAnnotation(m, installerboot.Annotation, "")
+		patch.SetAnnotation(m, record.InstallationAnnotation, "")
 	}
 	return patch
 }

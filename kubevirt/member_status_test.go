@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -22,7 +22,7 @@ import (
 )
 
 // reportOf returns what the controller says about a member with blank disks.
-func (b *Backend) reportOf(t *testing.T, name string) memberreport.Report {
+func (b *Backend) reportOf(t *testing.T, name string) record.MemberReport {
 	t.Helper()
 	m := b.waitFor(t, name, (*model.Machine).HasVM)
 	claims := map[string]string{}
@@ -32,13 +32,13 @@ func (b *Backend) reportOf(t *testing.T, name string) memberreport.Report {
 			return claims[claim] != ""
 		}, testwait.Timeout, 5*time.Millisecond)
 	}
-	return memberreport.Report{VM: m.VM.UID, ControlPlane: m.ControlPlane(), Phase: memberreport.Off, Unused: &memberreport.Unused{Claims: claims}}
+	return record.MemberReport{VM: m.VM.UID, ControlPlane: m.ControlPlane(), Phase: record.MemberOff, Unused: &record.UnusedDisks{Claims: claims}}
 }
 
 // setReport returns the machine with the report.
-func (s *testCluster) setReport(t *testing.T, b *Backend, name string, report memberreport.Report) *model.Machine {
+func (s *testCluster) setReport(t *testing.T, b *Backend, name string, report record.MemberReport) *model.Machine {
 	t.Helper()
-	patch := fmt.Appendf(nil, `{"metadata": {"annotations": {%q: %q}}}`, memberreport.Annotation, report)
+	patch := fmt.Appendf(nil, `{"metadata": {"annotations": {%q: %q}}}`, record.MemberAnnotation, report)
 	_, err := s.vmClient("cp1").Patch(t.Context(), name, types.MergePatchType, patch, metav1.PatchOptions{})
 	require.NoError(t, err)
 	m, err := b.systemNamed(t, name).readLive(t.Context())

@@ -132,7 +132,7 @@ func TestTwoReplicasRetryAnImportOnce(t *testing.T) {
 	require.Equal(t, [2]error{}, errs)
 	medium := first.waitFor(t, "node-1", runsWithCD).Medium(redfish.MediaCd)
 	require.EqualValues(t, 2, medium.Insertion)
-	require.True(t, medium.IsBootImage(), "the service still ejects it")
+	require.True(t, medium.IsHTTPBootImage(), "the service still ejects it")
 }
 
 // KubeVirt would wait for the volume without end.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/connection"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/coalesce"
 )
 
 // route is a URI pattern and its handlers.
@@ -200,7 +200,7 @@ func (req *request) sendResponse(resp *response) {
 	body := req.encodeBody(resp)
 	req.WriteHeader(http.StatusOK)
 	if req.r.Method != http.MethodHead {
-		req.bytes, _ = connection.WriteBody(req.ResponseWriter, req.r, body) // fails only if the client is gone
+		req.bytes, _ = coalesce.WriteBody(req.ResponseWriter, req.r, body) // fails only if the client is gone
 	}
 }
 

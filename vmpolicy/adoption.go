@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -21,7 +21,7 @@ import (
 func AdoptedTemplate(vm *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachineInstanceTemplateSpec {
 	t := vm.Spec.Template.DeepCopy()
 	t.ObjectMeta = metav1.ObjectMeta{Labels: t.ObjectMeta.Labels, Annotations: t.ObjectMeta.Annotations}
-	delete(t.ObjectMeta.Annotations, installerboot.TemplateAnnotation)
+	delete(t.ObjectMeta.Annotations, record.BootRecordAnnotation)
 	spec, original := &t.Spec, &vm.Spec.Template.Spec
 	spec.Domain.Firmware = cmp.Or(spec.Domain.Firmware, &kubevirtv1.Firmware{})
 	stripBMCFields(&spec.Domain)

@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // diskIndex holds the PVCs that are known to be pinned.
@@ -38,7 +38,7 @@ func indexDisks(inventory *Inventory) diskIndex {
 		c := &inventory.Claims[i]
 		if node := pinned[c.Spec.VolumeName]; node != "" {
 			index.nodes[pvcKey{c.Namespace, c.Name}] = node
-			if vm := c.Labels[persistentstate.Label]; vm != "" {
+			if vm := c.Labels[record.PersistentStateLabel]; vm != "" {
 				index.states[pvcKey{c.Namespace, vm}] = c.Name
 			}
 		}
@@ -92,7 +92,7 @@ func (a *audit) pinnedDisks(m *member) map[string][]string {
 // StateClaim returns the name of the PVC with a VMI's EFI variables and TPM state, or "". No volume of the spec names it.
 func StateClaim(vmi *kubevirtv1.VirtualMachineInstance) string {
 	for i := range vmi.Status.VolumeStatus {
-		if claim := vmi.Status.VolumeStatus[i].PersistentVolumeClaimInfo; claim != nil && strings.HasPrefix(claim.ClaimName, persistentstate.Label+"-") {
+		if claim := vmi.Status.VolumeStatus[i].PersistentVolumeClaimInfo; claim != nil && strings.HasPrefix(claim.ClaimName, record.PersistentStateLabel+"-") {
 			return claim.ClaimName
 		}
 	}

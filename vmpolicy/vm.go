@@ -14,7 +14,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -45,7 +45,7 @@ func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabiliti
 	if template, err = applyOverlay(template, plane.Spec.Template); err != nil {
 		return nil, fmt.Errorf("spec.template: %w", err)
 	}
-	delete(template.ObjectMeta.Annotations, installerboot.TemplateAnnotation) // an overlay may have been copied from a VM
+	delete(template.ObjectMeta.Annotations, record.BootRecordAnnotation) // an overlay may have been copied from a VM
 	if err := checkMemoryLimit(&template.Spec.Domain); err != nil {
 		return nil, fmt.Errorf("%s: %w", b.name, err)
 	}

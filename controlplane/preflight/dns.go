@@ -17,21 +17,21 @@ type Resolver func(ctx context.Context, name string) ([]string, error)
 
 const lookupTimeout = 5 * time.Second
 
-// record is a DNS name that the target cluster needs, and its lookup result.
-type record struct {
+// dnsRecord is a DNS name that the target cluster needs, and its lookup result.
+type dnsRecord struct {
 	name  string
 	want  []v1alpha1.IP
 	found []string
 	err   error
 }
 
-func resolveRecords(ctx context.Context, resolve Resolver, c v1alpha1.Cluster) []record {
+func resolveRecords(ctx context.Context, resolve Resolver, c v1alpha1.Cluster) []dnsRecord {
 	if c.Domain == "" {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
-	records := []record{{name: "api." + c.Domain, want: c.APIVIPs}, {name: "api-int." + c.Domain, want: c.APIVIPs}, {name: "*.apps." + c.Domain, want: c.IngressVIPs}}
+	records := []dnsRecord{{name: "api." + c.Domain, want: c.APIVIPs}, {name: "api-int." + c.Domain, want: c.APIVIPs}, {name: "*.apps." + c.Domain, want: c.IngressVIPs}}
 	var lookups sync.WaitGroup
 	for i := range records {
 		r := &records[i]
@@ -50,7 +50,7 @@ func (f *Facts) checkDNS() (r Report) {
 }
 
 // check puts resolved addresses in Detail only: a crafted domain could reveal another tenant's Service IP.
-func (r record) check() Result {
+func (r dnsRecord) check() Result {
 	const fix = "point the name to its VIPs in DNS, or correct spec.cluster"
 	unexpected := func(found string) bool {
 		return !slices.ContainsFunc(r.want, func(ip v1alpha1.IP) bool { return canonical(string(ip)) == canonical(found) })

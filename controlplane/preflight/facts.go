@@ -36,7 +36,7 @@ type Facts struct {
 	attachments map[string]attachment
 	// otherPlanes maps a canonical IP address to the other control planes that declare it.
 	otherPlanes map[string][]string
-	records     []record
+	records     []dnsRecord
 }
 
 // Read collects the facts for a defaulted control plane, which need not exist. Lists are paged, so reader must not be a

@@ -14,7 +14,7 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -77,7 +77,7 @@ func (f *Facts) efiState() disk {
 	}
 	d.class = vmpolicy.StorageClass(f.cluster.classes, f.cluster.kubeVirt.Spec.Configuration.VMStateStorageClass)
 	for _, vm := range f.members {
-		if !slices.ContainsFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Labels[persistentstate.Label] == vm.Name }) {
+		if !slices.ContainsFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Labels[record.PersistentStateLabel] == vm.Name }) {
 			d.missing++
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // Member is one VM of a control plane: its observed state and the phase derived from it.
@@ -115,15 +115,15 @@ func (m *Member) mayRunDisc(t Timing) bool {
 }
 
 // installerBoot returns what the server has recorded about the active VMI, or the zero value.
-func (m *Member) installerBoot() installerboot.Record {
+func (m *Member) installerBoot() record.Installation {
 	if m.VM == nil {
-		return installerboot.Record{}
+		return record.Installation{}
 	}
-	record := installerboot.Parse(m.VM.Annotations[installerboot.Annotation])
-	if !record.Describes(string(m.Instance)) {
-		return installerboot.Record{}
+	installation := record.ParseInstallation(m.VM.Annotations[record.InstallationAnnotation])
+	if !installation.Describes(string(m.Instance)) {
+		return record.Installation{}
 	}
-	return record
+	return installation
 }
 
 // checkDisks keeps a member that runs without its data from counting towards quorum. Its guest agent cannot tell.

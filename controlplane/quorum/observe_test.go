@@ -14,7 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -37,7 +37,7 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 	}
 	recorded := func(vmiUID string, disk bool) edit {
 		return func(o *quorum.Objects) {
-			o.Machines[0].Annotations[installerboot.Annotation] = fmt.Sprintf(`{"v":1,"vmi":%q,"disk":%t}`, vmiUID, disk)
+			o.Machines[0].Annotations[record.InstallationAnnotation] = fmt.Sprintf(`{"v":1,"vmi":%q,"disk":%t}`, vmiUID, disk)
 		}
 	}
 	startedBefore := func(o *quorum.Objects) {

@@ -9,7 +9,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -41,7 +41,7 @@ func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 		return v1alpha1.MemberMissing, ""
 	}
 	strategy, _ := vm.RunStrategy()
-	held := strategy == kubevirtv1.RunStrategyManual && vm.Annotations[installerboot.HoldAnnotation] != ""
+	held := strategy == kubevirtv1.RunStrategyManual && vm.Annotations[record.HoldAnnotation] != ""
 	if strategy != kubevirtv1.RunStrategyAlways && !held && len(vm.Status.StateChangeRequests) == 0 {
 		return v1alpha1.MemberOff, ""
 	}

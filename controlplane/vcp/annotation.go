@@ -9,8 +9,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -35,17 +35,17 @@ func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 func (s *scope) reportMembers(ctx context.Context) (err error) {
 	for _, m := range s.group.Members {
 		if s.Controls(m) && m.VM.DeletionTimestamp == nil {
-			err = errors.Join(err, hosting.Annotate(ctx, s.Client, m.VM, map[string]string{memberreport.Annotation: s.memberReport(m).String()}))
+			err = errors.Join(err, hosting.Annotate(ctx, s.Client, m.VM, map[string]string{record.MemberAnnotation: s.memberReport(m).String()}))
 		}
 	}
 	return err
 }
 
-func (s *scope) memberReport(m *quorum.Member) memberreport.Report {
+func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 	installed := s.group.Count(func(m *quorum.Member) bool { return m.Installed })
-	report := memberreport.Report{
+	report := record.MemberReport{
 		VM: string(m.VM.UID), ControlPlane: s.Name, Established: installed >= s.group.Quorum(),
-		VMI: string(m.Instance), Phase: memberreport.Phase(m.Phase), Maintenance: s.describeMaintenance(m),
+		VMI: string(m.Instance), Phase: record.MemberPhase(m.Phase), Maintenance: s.describeMaintenance(m),
 		Unused: unusedDisks(m.Evidence),
 	}
 	for _, other := range s.group.Members {
@@ -57,11 +57,11 @@ func (s *scope) memberReport(m *quorum.Member) memberreport.Report {
 }
 
 // unusedDisks returns nil if the disks may hold data.
-func unusedDisks(e *member.Evidence) *memberreport.Unused {
+func unusedDisks(e *member.Evidence) *record.UnusedDisks {
 	if e.Data != v1alpha1.DataBlank && e.Data != v1alpha1.DataFirstInstallation {
 		return nil
 	}
-	unused := &memberreport.Unused{Claims: map[string]string{}, Until: e.Until.UTC()}
+	unused := &record.UnusedDisks{Claims: map[string]string{}, Until: e.Until.UTC()}
 	for _, d := range e.Disks {
 		unused.Claims[d.ClaimName] = ""
 		if d.Claim != nil {
@@ -98,7 +98,7 @@ func (s *scope) describeMaintenance(m *quorum.Member) string {
 // unknown, so a failure must not hold up the deletion.
 func (s *scope) withdrawReports(ctx context.Context) {
 	for _, vm := range s.memberVMs() {
-		if err := hosting.Annotate(ctx, s.Client, vm, map[string]string{memberreport.Annotation: ""}); err != nil {
+		if err := hosting.Annotate(ctx, s.Client, vm, map[string]string{record.MemberAnnotation: ""}); err != nil {
 			s.Logger.Warn("failed to remove the member's status annotation", "namespace", s.Namespace, "member", vm.GetName(), "err", err)
 		}
 	}

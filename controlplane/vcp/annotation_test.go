@@ -10,7 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -18,11 +18,11 @@ import (
 func TestReportIsWrittenOnceAndKeepsAMissingMember(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) { o.Plane.Spec.Paused = true })
 	vm := fetch[kubevirtv1.VirtualMachine](s, "prod-0")
-	require.Equal(t, &memberreport.Report{
+	require.Equal(t, &record.MemberReport{
 		Version: 1, VM: string(vm.UID), ControlPlane: "prod", Members: []string{"prod-0", "prod-1", "prod-2"}, Established: true,
-		VMI: "cp1-prod-0-instance", Phase: memberreport.Healthy,
-	}, memberreport.Parse(vm.Annotations[memberreport.Annotation]))
-	require.NotContains(t, vm.Spec.Template.ObjectMeta.Annotations, memberreport.Annotation)
+		VMI: "cp1-prod-0-instance", Phase: record.MemberHealthy,
+	}, record.ParseMemberReport(vm.Annotations[record.MemberAnnotation]))
+	require.NotContains(t, vm.Spec.Template.ObjectMeta.Annotations, record.MemberAnnotation)
 
 	s.deleteVM("prod-1")
 	s.settle()
@@ -31,9 +31,9 @@ func TestReportIsWrittenOnceAndKeepsAMissingMember(t *testing.T) {
 }
 
 // firstReport returns the report of prod-0 as the server reads it.
-func firstReport(o *quorum.Objects, now time.Time) *memberreport.Report {
+func firstReport(o *quorum.Objects, now time.Time) *record.MemberReport {
 	s := &scope{Objects: o, group: quorum.Observe(o, now)}
-	return memberreport.Parse(s.memberReport(s.group.Members[0]).String())
+	return record.ParseMemberReport(s.memberReport(s.group.Members[0]).String())
 }
 
 func TestReportCallsDisksUnusedOnlyUntilTheInstallationEnds(t *testing.T) {
@@ -47,12 +47,12 @@ func TestReportCallsDisksUnusedOnlyUntilTheInstallationEnds(t *testing.T) {
 	require.Nil(t, firstReport(o, deadline.Add(-time.Second)).Unused, "it has become healthy")
 
 	o.Instances[0].Status.Conditions = nil
-	require.Equal(t, &memberreport.Unused{Claims: claims, Until: deadline}, firstReport(o, deadline.Add(-time.Second)).Unused)
+	require.Equal(t, &record.UnusedDisks{Claims: claims, Until: deadline}, firstReport(o, deadline.Add(-time.Second)).Unused)
 	require.Nil(t, firstReport(o, deadline).Unused)
 
 	o.Instances = nil
 	o.Machines[0].Status = kubevirtv1.VirtualMachineStatus{}
-	require.Equal(t, &memberreport.Unused{Claims: claims}, firstReport(o, deadline).Unused)
+	require.Equal(t, &record.UnusedDisks{Claims: claims}, firstReport(o, deadline).Unused)
 
 	o.Claims = nil
 	require.Nil(t, firstReport(o, deadline).Unused, "the claims are unknown")
@@ -86,6 +86,6 @@ func TestServerKnowsEveryPhase(t *testing.T) {
 		v1alpha1.MemberStarting, v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberMigrating,
 		v1alpha1.MemberStopping, v1alpha1.MemberLost, v1alpha1.MemberLeaving,
 	} {
-		require.EqualValues(t, phase, memberreport.Parse(memberreport.Report{Phase: memberreport.Phase(phase)}.String()).Phase)
+		require.EqualValues(t, phase, record.ParseMemberReport(record.MemberReport{Phase: record.MemberPhase(phase)}.String()).Phase)
 	}
 }

@@ -26,7 +26,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -123,7 +123,7 @@ func TestOnlyADeliberateDeletionDeletesDependents(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newOwnedPlane(t, func(s *spec) { s.DeletionProtection, s.Paused = c.protected, c.paused })
-			require.NoError(t, hosting.Annotate(t.Context(), p.cluster, p.dependents[0], map[string]string{memberreport.Annotation: "{}"}))
+			require.NoError(t, hosting.Annotate(t.Context(), p.cluster, p.dependents[0], map[string]string{record.MemberAnnotation: "{}"}))
 			require.NoError(t, p.cluster.Delete(t.Context(), p.plane))
 			if c.crdDeleted {
 				require.NoError(t, p.cluster.Delete(t.Context(), p.crd))
@@ -137,7 +137,7 @@ func TestOnlyADeliberateDeletionDeletesDependents(t *testing.T) {
 				require.Equal(t, c.kept, p.exists(o), o.GetName())
 			}
 			if c.kept {
-				require.NotContains(t, p.dependents[0].GetAnnotations(), memberreport.Annotation, "nothing would keep it current")
+				require.NotContains(t, p.dependents[0].GetAnnotations(), record.MemberAnnotation, "nothing would keep it current")
 				p.requireOwners()
 			}
 		})

@@ -32,7 +32,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -98,7 +98,7 @@ func (f *fleet) populate(t testing.TB, planes int) {
 		}
 		s := &scope{Objects: o, group: quorum.Observe(o, f.Now())}
 		for _, m := range s.group.Members {
-			m.VM.Annotations[memberreport.Annotation] = s.memberReport(m).String()
+			m.VM.Annotations[record.MemberAnnotation] = s.memberReport(m).String()
 		}
 	}
 }

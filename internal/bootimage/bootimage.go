@@ -3,26 +3,12 @@
 package bootimage
 
 import (
-	"encoding/json"
 	"net/url"
 	"strings"
-	"time"
 )
 
 // Action is the name of the action.
 const Action = "KubeVirt.BootImage"
-
-// Annotation is where the server keeps the progress of the action on a VM.
-const Annotation = "kubevirt-redfish.io/boot-action"
-
-// IsRunning reports whether the value of Annotation shows an action that may yet start or stop the VM with this UID.
-func IsRunning(annotation, vmUID string) bool {
-	var action struct {
-		VM    string
-		Ended time.Time
-	}
-	return json.Unmarshal([]byte(annotation), &action) == nil && action.VM == vmUID && action.Ended.IsZero()
-}
 
 // Options are the parameters that the action has besides an image and a reset type.
 type Options struct {

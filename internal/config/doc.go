@@ -16,7 +16,7 @@
 // A key that is present but empty never widens access without a warning; see empty.go. A value that cannot name
 // anything, or is a placeholder, gets a warning; see syntax.go.
 //
-// It imports auth, inputfile and the options of kubevirt, and reads the environment only through [LookupEnv].
+// It imports auth, inputfile and imagesource, and reads the environment only through [LookupEnv].
 //
 // Read first: [Config], [Source], [Problems].
 package config

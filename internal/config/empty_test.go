@@ -90,7 +90,7 @@ func TestEmptyAllowlists(t *testing.T) {
 	} {
 		t.Run(list, func(t *testing.T) {
 			c, warnings := loadValid(t, minimal+"datavolume: {sources: "+list+"}\n")
-			policy := c.Media().Sources.Policy
+			policy := c.ImagePolicy()
 			require.Equal(t, test.allowed, policy.Check("https://a.example.test/") == nil)
 			requireWarning(t, test.warning, warnings)
 
@@ -104,7 +104,7 @@ func TestEmptyAllowlists(t *testing.T) {
 
 func TestRefusedServersNameTheirKey(t *testing.T) {
 	c, _ := loadValid(t, minimal)
-	images, events := c.Media().Sources.Policy, c.EventPolicy()
+	images, events := c.ImagePolicy(), c.EventPolicy()
 	require.ErrorContains(t, images.Check("http://127.0.0.1/"), "add the address to datavolume.sources.networks")
 	require.ErrorContains(t, images.Check("http://localhost/"), "use its IP address and add that to datavolume.sources.networks")
 	require.ErrorContains(t, events.Check("http://127.0.0.1/"), "add the address to events.destinations.networks")

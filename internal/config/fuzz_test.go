@@ -18,9 +18,9 @@ func FuzzEnvironment(f *testing.F) {
 		} {
 			env := func(name string) (string, bool) { return value, name == environmentPrefix+key }
 			if c, _, err := (Source{Env: env}).parse([]byte(minimal)); err == nil {
-				media := c.Media()
-				require.Positive(t, min(media.DefaultSize, media.MinSize, int64(media.Timeout)), key)
-				require.GreaterOrEqual(t, media.MaxSize, int64(0))
+				sizes := c.DataVolume.Sizes()
+				require.Positive(t, min(sizes.Default, sizes.Min, int64(c.DataVolume.ISODownloadTimeout)), key)
+				require.GreaterOrEqual(t, sizes.Max, int64(0))
 			}
 		}
 		if _, port, err := splitListen(value); err == nil {

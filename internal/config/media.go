@@ -2,35 +2,23 @@ package config
 
 import (
 	"net/netip"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quantity"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
-// Media returns the import options. c must be valid.
-func (c *Config) Media() kubevirt.MediaOptions {
-	v := &c.DataVolume
+// Sizes returns StorageSize, MinSize and MaxSize in bytes. v must be valid.
+func (v *DataVolume) Sizes() VolumeSizes {
 	size, _ := quantity.Parse(v.StorageSize)
 	minSize, _ := quantity.Parse(v.MinSize)
 	maxSize, _ := v.maxSize()
-	chassis := map[auth.ChassisName]kubevirt.ChassisMediaOptions{}
-	for _, entry := range c.Chassis {
-		chassis[auth.ChassisName(entry.Name)] = kubevirt.ChassisMediaOptions(entry.DataVolume)
-	}
-	return kubevirt.MediaOptions{
-		Sources:      imagesource.Options{Policy: v.Sources.policy("datavolume.sources")},
-		StorageClass: v.StorageClass, AccessMode: v.AccessMode, VolumeMode: v.VolumeMode,
-		DefaultSize: size.Value(), MaxSize: maxSize, Unverified: v.AllowInsecureTLS, CertConfigMap: v.CertConfigMap,
-		Timeout: time.Duration(v.ISODownloadTimeout), Limit: v.MaxImports, Share: v.ShareImports,
-		MinSize: minSize.Value(), Network: v.ImporterNetwork, Chassis: chassis,
-		Importer: kubevirt.ImporterOptions{Disabled: !v.BuiltInImporter, Image: v.ImporterImage},
-	}
+	return VolumeSizes{Default: size.Value(), Min: minSize.Value(), Max: maxSize}
 }
+
+// VolumeSizes holds the sizes of an image's volume in bytes. A Max of 0 is no limit.
+type VolumeSizes struct{ Default, Min, Max int64 }
 
 // maxSize returns MaxSize in bytes; 0 is no limit.
 func (v *DataVolume) maxSize() (int64, error) {
@@ -42,6 +30,11 @@ func (v *DataVolume) maxSize() (int64, error) {
 		err = resource.ErrFormatWrong
 	}
 	return size.Value(), err
+}
+
+// ImagePolicy returns the allowed image sources. c must be valid.
+func (c *Config) ImagePolicy() imagesource.Policy {
+	return c.DataVolume.Sources.policy("datavolume.sources")
 }
 
 // EventPolicy returns the allowed event destinations. c must be valid.

@@ -81,7 +81,7 @@ func TestWorkingValuesGetNoWarning(t *testing.T) {
 
 func TestHostWithAPortAllowsNothing(t *testing.T) {
 	c, _ := loadValid(t, withSource("images.example.test:8080"))
-	policy := c.Media().Sources.Policy
+	policy := c.ImagePolicy()
 	require.Error(t, policy.Check("http://images.example.test:8080/a.iso"))
 	require.Error(t, policy.Check("http://other.example.test/a.iso"))
 }

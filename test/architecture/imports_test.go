@@ -17,7 +17,7 @@ import (
 const (
 	module  = "github.com/kubevirt-redfish/kubevirt-redfish/"
 	backend = "kubevirt/internal/"
-	// commands is the root command. Each package below it, except cmdutil, implements commands.
+	// commands is the root command. Each package below it, except cmdutil and its packages, implements commands.
 	commands = "internal/cmd"
 	cmdutil  = commands + "/cmdutil"
 )
@@ -28,8 +28,8 @@ var (
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
-		"internal/installerboot", "internal/member", "internal/memberreport",
-		"internal/network", "internal/nodedrain", "internal/persistentstate", "internal/quantity", "internal/text", "internal/vmsize",
+		"internal/member", "internal/record",
+		"internal/network", "internal/nodedrain", "internal/quantity", "internal/text", cmdutil + "/vmsize",
 	}
 )
 
@@ -57,7 +57,8 @@ func TestForbiddenDependencies(t *testing.T) {
 		"the rules that server and controllers share use neither": {
 			[]string{"internal/bmc", "internal/network"}, []string{"redfish", "kubevirt/internal", "controlplane/hosting", "controlplane/quorum"},
 		},
-		"conformance checks use only HTTP": {[]string{"test/conformance"}, []string{"redfish", "kubevirt", "auth"}},
+		"reading the configuration needs no backend": {[]string{"internal/config"}, []string{"kubevirt/internal"}},
+		"conformance checks use only HTTP":           {[]string{"test/conformance"}, []string{"redfish", "kubevirt", "auth"}},
 	}
 	for name, rule := range rules {
 		t.Run(name, func(t *testing.T) {
@@ -75,7 +76,7 @@ func TestForbiddenDependencies(t *testing.T) {
 func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 	for path, allowed := range map[string][]string{
 		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {"internal/text"}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
-		"kubevirt/importer": {"kubevirt/imagesource", "internal/text"}, "internal/audit": {"internal/text"}, "internal/persistentstate": {}, "internal/text": {},
+		"kubevirt/importer": {"kubevirt/imagesource", "internal/text"}, "internal/audit": {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/text"}, "internal/text": {},
 		"internal/network": {"controlplane/v1alpha1"},
 	} {
 		for _, dep := range lookUp(t, path).Deps {
@@ -130,7 +131,7 @@ func TestCommandsDoNotImportEachOther(t *testing.T) {
 
 func TestNoSharedPackageImportsACommand(t *testing.T) {
 	for path, p := range packages(t) {
-		if isCommand(path) || path == commands || isUnder(path, "cmd") || isUnder(path, "test") {
+		if isUnder(path, commands) || isUnder(path, "cmd") || isUnder(path, "test") {
 			continue
 		}
 		for _, dep := range p.Deps {
@@ -151,7 +152,9 @@ func TestCmdHoldsOnlyTheEntryPoints(t *testing.T) {
 	require.ElementsMatch(t, []string{"cmd/kubevirt-redfish/main.go", "cmd/kubevirt-redfish/apptest/apptest.go"}, files, "a command belongs under "+commands)
 }
 
-func isCommand(path string) bool { return strings.HasPrefix(path, commands+"/") && path != cmdutil }
+func isCommand(path string) bool {
+	return strings.HasPrefix(path, commands+"/") && !isUnder(path, cmdutil)
+}
 
 func isUnder(path, parent string) bool { return strings.HasPrefix(path+"/", parent+"/") }
 

@@ -14,7 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeconfig"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 )
 
 func TestCommandReferenceIsCurrent(t *testing.T) {

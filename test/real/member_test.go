@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // Its member never becomes ready, so only the firmware's log can show that it has left the ISO.
@@ -24,21 +24,21 @@ func TestEjectWaitsUntilAMemberRunsFromItsDiskWithGatesOff(t *testing.T) {
 	v := &vm{t, c, c.namespace, "single-0"}
 	eject := []string{"eject", "single", "-n", c.namespace, "--insecure"}
 
-	await(t, "the first boot", v.installerBoot, func(r installerboot.Record) bool { return r.VMI != "" })
+	await(t, "the first boot", v.installerBoot, func(r record.Installation) bool { return r.VMI != "" })
 	out, err := exec.Command("kubevirt-redfish", eject...).CombinedOutput()
 	require.Error(t, err)
 	require.Contains(t, string(out), "may still need the image")
 
-	record := await(t, "a boot from the disk", v.installerBoot, func(r installerboot.Record) bool { return r.Disk })
-	require.EqualValues(t, v.vmi().UID, record.VMI)
+	installation := await(t, "a boot from the disk", v.installerBoot, func(r record.Installation) bool { return r.Disk })
+	require.EqualValues(t, v.vmi().UID, installation.VMI)
 	require.Contains(t, run(t, "kubevirt-redfish", eject...), "ejected")
 	v.requireNewSystem("boot installer uefi", "installed", "boot system uefi")
 	require.Len(t, v.serialLogs(), 1, "a blank disk comes first, so the reboot needs no new VMI")
 }
 
-func (v *vm) installerBoot() installerboot.Record {
+func (v *vm) installerBoot() record.Installation {
 	v.t.Helper()
 	object, err := v.cluster.virt.KubevirtV1().VirtualMachines(v.namespace).Get(v.t.Context(), v.name, metav1.GetOptions{})
 	require.NoError(v.t, err)
-	return installerboot.Parse(object.Annotations[installerboot.Annotation])
+	return record.ParseInstallation(object.Annotations[record.InstallationAnnotation])
 }

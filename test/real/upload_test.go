@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/upload"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/upload"
 )
 
 const pinnedUploadManifest = `

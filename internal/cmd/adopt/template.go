@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/vmsize"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/vmsize"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 

@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
 )
 
 // bmcURL returns the server that the controller gives to installers. It fails if the controller would.

@@ -3,7 +3,7 @@ package doctor
 import (
 	"context"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/install"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
 )
 
 func (in *installation) checkExposure(context.Context) (r report) {

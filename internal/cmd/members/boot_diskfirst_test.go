@@ -10,7 +10,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -69,7 +69,7 @@ func TestEjectWaitsOnlyUntilTheFirmwareHasBootedTheDisk(t *testing.T) {
 	require.NoError(t, s.cluster.Patch(t.Context(), vmi, client.RawPatch(types.MergePatchType, installed)))
 	poll.Until(t, func() bool {
 		vm, _ := s.firstMember(t)
-		return installerboot.Parse(vm.Annotations[installerboot.Annotation]).Disk
+		return record.ParseInstallation(vm.Annotations[record.InstallationAnnotation]).Disk
 	}, testwait.Timeout, 10*time.Millisecond)
 	require.Contains(t, eject(), "prod-0: ejected")
 }

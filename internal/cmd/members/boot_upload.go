@@ -5,7 +5,7 @@ import (
 	"io"
 	"sync"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/upload"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/upload"
 )
 
 // uploads sends a file once to each volume that the VMs' tasks name. It is safe for concurrent use.

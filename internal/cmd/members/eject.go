@@ -4,7 +4,7 @@ import (
 	"context"
 	"io"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -31,10 +31,10 @@ func (e *ejectOperation) check(ctx context.Context) error {
 }
 
 func (e *ejectOperation) mayNeedImage(system resource) bool {
-	record := installerboot.Parse(e.vm.Annotations[installerboot.Annotation])
-	bootedImage := record.Describes(system.Oem.KubeVirt.InstanceUID)
+	installation := record.ParseInstallation(e.vm.Annotations[record.InstallationAnnotation])
+	bootedImage := installation.Describes(system.Oem.KubeVirt.InstanceUID)
 	switch {
-	case e.Installed, bootedImage && record.Disk, system.PowerState == redfish.PowerOff:
+	case e.Installed, bootedImage && installation.Disk, system.PowerState == redfish.PowerOff:
 		return false
 	case e.managed:
 		return true

@@ -9,7 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/vmsize"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/vmsize"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"slices"
 	"strings"
 	"testing"
@@ -76,7 +76,7 @@ func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 	c.create(&storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}}})
 	for i := range o.Machines {
 		c.createVolumes(i)
-		c.create(newClaim("state-of-"+o.Machines[i].Name, map[string]string{persistentstate.Label: o.Machines[i].Name}))
+		c.create(newClaim("state-of-"+o.Machines[i].Name, map[string]string{record.PersistentStateLabel: o.Machines[i].Name}))
 	}
 	return c
 }

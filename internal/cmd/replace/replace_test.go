@@ -20,8 +20,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -337,7 +337,7 @@ func (c *cluster) setBootAction(state string, strategy kubevirtv1.VirtualMachine
 	if state != "importing" && state != "starting" {
 		action += `, "ended": "2026-03-01T12:00:00Z"`
 	}
-	metav1.SetMetaDataAnnotation(&vm.ObjectMeta, bootimage.Annotation, action+"}")
+	metav1.SetMetaDataAnnotation(&vm.ObjectMeta, record.BootActionAnnotation, action+"}")
 	vm.Spec.RunStrategy = &strategy
 	require.NoError(c.t, c.Update(c.t.Context(), vm))
 }

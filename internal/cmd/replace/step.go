@@ -12,8 +12,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -174,5 +174,5 @@ func (r *replacement) mayStop(s *state) bool {
 }
 
 func isBooting(vm *kubevirtv1.VirtualMachine) bool {
-	return bootimage.IsRunning(vm.Annotations[bootimage.Annotation], string(vm.UID))
+	return record.IsBootActionRunning(vm.Annotations[record.BootActionAnnotation], string(vm.UID))
 }

@@ -14,7 +14,7 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -63,9 +63,9 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 			own = append(own, v.ClaimName)
 		}
 	}
-	own = append(own, persistentstate.Label+"-"+name) // older versions of KubeVirt do not label it
+	own = append(own, record.PersistentStateLabel+"-"+name) // older versions of KubeVirt do not label it
 	return slices.DeleteFunc(slices.Clone(s.volumes), func(v client.Object) bool {
-		return !slices.Contains(own, v.GetName()) && v.GetLabels()[persistentstate.Label] != name
+		return !slices.Contains(own, v.GetName()) && v.GetLabels()[record.PersistentStateLabel] != name
 	})
 }
 

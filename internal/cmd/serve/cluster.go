@@ -15,8 +15,8 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
@@ -41,7 +41,7 @@ func (h *hostingCluster) inCluster() bool { return h.namespace != "" && !h.simul
 
 // media returns the import options. The simulator may import from loopback.
 func (h *hostingCluster) media(c *config.Config) kubevirt.MediaOptions {
-	opts := c.Media()
+	opts := mediaOptions(c)
 	opts.Sources.Policy.Loopback = h.simulated()
 	opts.Sources.Proxy = http.ProxyFromEnvironment
 	opts.Importer.Proxy, opts.Importer.ServerPod = h.proxyEnv, h.pod

@@ -13,7 +13,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/connection"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/coalesce"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/loginproof"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
@@ -60,8 +61,10 @@ func (s *server) openEndpoints(ctx context.Context, h *hostingCluster, running *
 	s.service = service
 	eps := &endpoints{lifecycle: s.newLifecycle(h)}
 	handler := eps.lifecycle.closeWhenStopping(withForwardedFor(ui.Handler(service), s.config.Server.Proxies()))
-	eps.redfish = &endpoint{connection.Listener{TCPListener: listener.(*net.TCPListener)}, newHTTPServer(handler, s.logger)}
-	eps.redfish.server.ConnContext = connection.Context
+	eps.redfish = &endpoint{coalesce.Listener{TCPListener: listener.(*net.TCPListener)}, newHTTPServer(handler, s.logger)}
+	eps.redfish.server.ConnContext = func(ctx context.Context, conn net.Conn) context.Context {
+		return coalesce.Context(loginproof.WithLogin(ctx), conn)
+	}
 	eps.redfish.server.RegisterOnShutdown(service.EndStreams)
 	running.Go(func() { service.Run(ctx) })
 	if certificates != nil {

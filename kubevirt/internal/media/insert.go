@@ -61,7 +61,7 @@ func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfis
 // classify returns the case of the request and the device's volume.
 func (in *insertion) classify(ctx context.Context) (plan.InsertCase, *model.Volume, error) {
 	kind, medium := plan.ClassifyInsert(in.m, in.device, in.Image), in.m.Medium(in.device)
-	if kind != plan.InsertImport || medium.IsBootImage() {
+	if kind != plan.InsertImport || medium.IsHTTPBootImage() {
 		return kind, in.m.Volume(in.device), nil
 	}
 	volume, err := in.attachedVolume(ctx)

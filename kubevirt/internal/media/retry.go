@@ -77,7 +77,7 @@ func (in *insertion) prepareRetry(ctx context.Context, old *model.Medium) error 
 	}
 	check := in.checkImage
 	if old.HTTPBoot {
-		check = in.checkBootImage
+		check = in.checkHTTPBootImage
 	}
 	found, err := check(ctx)
 	if err != nil {
@@ -86,7 +86,7 @@ func (in *insertion) prepareRetry(ctx context.Context, old *model.Medium) error 
 	return in.prepare(ctx, found)
 }
 
-// checkImage is checkBootImage for a medium that a client has inserted. The probe applies the allow-list.
+// checkImage is checkHTTPBootImage for a medium that a client has inserted. The probe applies the allow-list.
 func (in *insertion) checkImage(ctx context.Context) (imagesource.Found, error) {
 	if reason := in.m.AttachBlocker(); reason != "" {
 		return imagesource.Found{}, plan.Conflict(reason)

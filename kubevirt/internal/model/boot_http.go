@@ -32,12 +32,12 @@ func (b *BootState) BootsVirtualCD() bool {
 // IsInserted reports whether the device is occupied. m may be nil.
 func (m *Medium) IsInserted() bool { return m.Is(MediaImporting) || m.Is(MediaReady) }
 
-// IsBootImage reports whether the service has put the image of HttpBootUri into the device. m may be nil.
-func (m *Medium) IsBootImage() bool { return !m.Is(MediaEmpty) && m.HTTPBoot && !m.IsNewerFormat() }
+// IsHTTPBootImage reports whether the service has put the image of HttpBootUri into the device. m may be nil.
+func (m *Medium) IsHTTPBootImage() bool { return !m.Is(MediaEmpty) && m.HTTPBoot && !m.IsNewerFormat() }
 
-// IsBootImageUnused reports whether the image of HttpBootUri can be ejected under the boot state b. A running guest
+// IsHTTPBootImageUnused reports whether the image of HttpBootUri can be ejected under the boot state b. A running guest
 // keeps it, as it would keep an image that its firmware had loaded into memory.
-func (m *Machine) IsBootImageUnused(b *BootState) bool {
+func (m *Machine) IsHTTPBootImageUnused(b *BootState) bool {
 	cd := m.Medium(redfish.MediaCd)
-	return cd.IsBootImage() && !b.IsNewerFormat() && !b.BootsVirtualCD() && (!cd.Is(MediaReady) || !m.IsActive())
+	return cd.IsHTTPBootImage() && !b.IsNewerFormat() && !b.BootsVirtualCD() && (!cd.Is(MediaReady) || !m.IsActive())
 }

@@ -1,7 +1,7 @@
 package model
 
 import (
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -51,20 +51,20 @@ func (m *Machine) isMember() bool { return m.VM.Labels[markers.Cluster] != "" }
 
 // InstallerBoot returns the record of the last VMI that has consumed a one-time boot from a CD or the network, whether
 // or not it is stored yet.
-func (m *Machine) InstallerBoot() installerboot.Record {
-	stored := installerboot.Parse(m.VM.Annotations.InstallerBoot)
-	if stored.Version > installerboot.Version || !m.IsActive() || stored.Describes(m.VMI.UID) {
+func (m *Machine) InstallerBoot() record.Installation {
+	stored := record.ParseInstallation(m.VM.Annotations.InstallerBoot)
+	if stored.Version > record.InstallationVersion || !m.IsActive() || stored.Describes(m.VMI.UID) {
 		return stored
 	}
 	// A VMI that was created from a restored spec has the override, although the VM's annotation does not.
 	if m.IsOverrideConsumed() && m.Boot.BootsInstallerOnce() || m.VMI.Hardware.installerOnce && m.VMI.HasRun() {
-		return installerboot.Record{Version: installerboot.Version, VMI: m.VMI.UID}
+		return record.Installation{Version: record.InstallationVersion, VMI: m.VMI.UID}
 	}
 	return stored
 }
 
-// InstallerBootValue returns the value of [installerboot.Annotation].
-func InstallerBootValue(r installerboot.Record) string { return annotationValue(r) }
+// InstallerBootValue returns the value of [record.InstallationAnnotation].
+func InstallerBootValue(r record.Installation) string { return annotationValue(r) }
 
 // IsInstallerVMI reports whether the active VMI has consumed a one-time boot from a CD or the network.
 func (m *Machine) IsInstallerVMI() bool {

@@ -3,7 +3,7 @@ package model
 import (
 	"maps"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -12,7 +12,7 @@ import (
 // KubeVirt also copies it to each VMI, so it must never hold a URL.
 //
 // The VM's boot annotation repeats the record, because earlier releases read only that.
-const BootRecordAnnotation = installerboot.TemplateAnnotation
+const BootRecordAnnotation = record.BootRecordAnnotation
 
 // Record returns the value of [BootRecordAnnotation] for a template whose devices get their desired orders, or "".
 func (b *BootState) Record(devices BootDevices) string {

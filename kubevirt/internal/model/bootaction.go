@@ -3,12 +3,12 @@ package model
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // BootActionAnnotation holds a [BootAction].
-const BootActionAnnotation = bootimage.Annotation
+const BootActionAnnotation = record.BootActionAnnotation
 
 // BootAction is the progress or the outcome of the last KubeVirt.BootImage. It is immutable.
 //

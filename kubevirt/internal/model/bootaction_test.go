@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
@@ -23,9 +23,9 @@ func TestOnlyAValidBootActionOfTheSameVMRuns(t *testing.T) {
 	require.Nil(t, model.ParseBootAction(storedBootAction, "a clone"))
 
 	// The commands read the annotation too.
-	require.True(t, bootimage.IsRunning(storedBootAction, "vm-1"))
-	require.False(t, bootimage.IsRunning(storedBootAction, "a clone"))
-	require.False(t, bootimage.IsRunning(action.WithOutcome(model.ActionDone, "", action.Applied).String(), "vm-1"))
+	require.True(t, record.IsBootActionRunning(storedBootAction, "vm-1"))
+	require.False(t, record.IsBootActionRunning(storedBootAction, "a clone"))
+	require.False(t, record.IsBootActionRunning(action.WithOutcome(model.ActionDone, "", action.Applied).String(), "vm-1"))
 
 	newer := model.ParseBootAction(`{"v":2,"vm":"vm-1","state":"starting","medium":[]}`, "vm-1")
 	require.True(t, newer.IsNewerFormat())

@@ -7,8 +7,7 @@ import (
 	"strings"
 	"unique"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -100,7 +99,7 @@ func (w *WireVM) optionalFields() *OptionalFields {
 		fields.BootRecord = metadata.Annotations[BootRecordAnnotation]
 	}
 	if annotations := w.Metadata.Annotations; annotations != nil {
-		fields.Member = memberreport.Parse(annotations.Member)
+		fields.Member = record.ParseMemberReport(annotations.Member)
 	}
 	if fields == (OptionalFields{}) {
 		return nil
@@ -150,7 +149,7 @@ func (w *WirePVC) Convert() (*PVC, error) {
 		size = int64(w.Spec.Resources.Requests.Storage)
 	}
 	r := &PVC{Meta: id, Bytes: size, Bound: w.Status.Capacity.Storage > 0, ReadWriteMany: slices.Contains(w.Spec.AccessModes, "ReadWriteMany")}
-	r.StateOf = w.Metadata.Labels[persistentstate.Label]
+	r.StateOf = w.Metadata.Labels[record.PersistentStateLabel]
 	r.Class = intern(w.Spec.Class)
 	r.Node = intern(w.Metadata.VolumeAnnotations.Node)
 	if volume := w.Metadata.volume(id); volume.OwnerUID != "" { // a DataVolume's PVC is not owned by the VM

@@ -3,7 +3,7 @@ package model
 import (
 	"encoding/json"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/persistentstate"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // EFIStore is the value of the annotation [markers.EFIStore]. KubeVirt fills a persistent EFI variable store at the first
@@ -93,7 +93,7 @@ func (m *Machine) StaysSecure() bool {
 
 func (m *Machine) SecureBootRemedy() string {
 	return "The VM's persistent EFI variables keep the Secure Boot state of their first start. To change it, power off and delete the PVC labelled " +
-		persistentstate.Label + "=" + m.Name + "; this also deletes the boot entries and the TPM state."
+		record.PersistentStateLabel + "=" + m.Name + "; this also deletes the boot entries and the TPM state."
 }
 
 // Firmware returns the firmware settings for the next start.

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -36,8 +36,8 @@ func FuzzAnnotationsCanBeWrittenBack(f *testing.F) {
 			}
 			return nil
 		})
-		written := model.InstallerBootValue(installerboot.Parse(text))
-		require.Equal(t, written, model.InstallerBootValue(installerboot.Parse(written)))
+		written := model.InstallerBootValue(record.ParseInstallation(text))
+		require.Equal(t, written, model.InstallerBootValue(record.ParseInstallation(written)))
 	})
 }
 

@@ -3,11 +3,11 @@ package model
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // HoldAnnotation holds a [Hold].
-const HoldAnnotation = installerboot.HoldAnnotation
+const HoldAnnotation = record.HoldAnnotation
 
 // HarvesterStrategyAnnotation is where Harvester keeps the last run strategy other than Halted. It gives that to the VM
 // at the next start.

@@ -3,7 +3,7 @@ package model
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -16,7 +16,7 @@ func (m *Machine) ControlPlane() string {
 }
 
 // memberReport returns the controller's report, or nil if there is none about this VM.
-func (m *Machine) memberReport() *memberreport.Report {
+func (m *Machine) memberReport() *record.MemberReport {
 	if !m.HasVM() || m.VM.Optional == nil || !m.VM.Optional.Member.Describes(m.VM.UID, m.ControlPlane()) {
 		return nil
 	}
@@ -24,7 +24,7 @@ func (m *Machine) memberReport() *memberreport.Report {
 }
 
 // currentReport is memberReport, but also nil if a VMI has come or gone since it was written.
-func (m *Machine) currentReport() *memberreport.Report {
+func (m *Machine) currentReport() *record.MemberReport {
 	var active string
 	if m.IsActive() {
 		active = m.VMI.UID
@@ -36,59 +36,59 @@ func (m *Machine) currentReport() *memberreport.Report {
 }
 
 // MemberPhase returns what the VM and its VMI show. Only for a running guest does the controller know more.
-func (m *Machine) MemberPhase() memberreport.Phase {
+func (m *Machine) MemberPhase() record.MemberPhase {
 	report := m.currentReport()
 	switch {
-	case report != nil && (report.Phase == memberreport.Leaving || report.Phase == memberreport.Lost):
+	case report != nil && (report.Phase == record.MemberLeaving || report.Phase == record.MemberLost):
 		return report.Phase
 	case !m.IsActive():
 		return m.phaseWithoutVMI()
 	case m.nodeLost:
-		return memberreport.Lost
+		return record.MemberLost
 	case m.IsStopping(), !m.VM.Deleted.IsZero(), !m.terminationDeadline().IsZero():
-		return memberreport.Stopping
+		return record.MemberStopping
 	case m.VMI.Phase != PhaseRunning:
-		return memberreport.Pending
-	case report == nil, report.Phase == memberreport.Pending:
+		return record.MemberPending
+	case report == nil, report.Phase == record.MemberPending:
 		return m.unreportedPhase()
 	default:
 		return m.confirmPhase(report.Phase)
 	}
 }
 
-func (m *Machine) phaseWithoutVMI() memberreport.Phase {
+func (m *Machine) phaseWithoutVMI() record.MemberPhase {
 	switch {
 	case !m.VM.Deleted.IsZero():
-		return memberreport.Missing
+		return record.MemberMissing
 	case m.WillStart(), m.PendingStart.IsWaiting():
-		return memberreport.Pending
+		return record.MemberPending
 	default:
-		return memberreport.Off
+		return record.MemberOff
 	}
 }
 
 // unreportedPhase is the phase of a running guest that the controller has not judged.
-func (m *Machine) unreportedPhase() memberreport.Phase {
+func (m *Machine) unreportedPhase() record.MemberPhase {
 	boot := m.InstallerBoot()
 	switch {
 	case boot.Describes(m.VMI.UID) && !boot.Disk && m.VMI.Hardware.bootsInstallerFirst():
-		return memberreport.Installing
+		return record.MemberInstalling
 	case m.IsReady() && m.VM.OptionalFields().Member != nil: // where there is a controller, readiness alone is not health
-		return memberreport.Unknown
+		return record.MemberUnknown
 	case m.IsReady():
-		return memberreport.Healthy
+		return record.MemberHealthy
 	case m.IsPaused(), m.ReadyUID == m.VMI.UID:
-		return memberreport.Unhealthy
+		return record.MemberUnhealthy
 	default:
-		return memberreport.Starting
+		return record.MemberStarting
 	}
 }
 
 // confirmPhase keeps a phase that counts towards quorum only while the VMI agrees, since the controller may be down.
-func (m *Machine) confirmPhase(reported memberreport.Phase) memberreport.Phase {
+func (m *Machine) confirmPhase(reported record.MemberPhase) record.MemberPhase {
 	responds := m.VMI.Conditions.IsTrue("AgentConnected") || m.VM.HealthyVMI == m.VMI.UID
-	if reported == memberreport.Healthy && (!m.IsReady() || !responds) {
-		return memberreport.Unhealthy
+	if reported == record.MemberHealthy && (!m.IsReady() || !responds) {
+		return record.MemberUnhealthy
 	}
 	return reported
 }
@@ -103,7 +103,7 @@ func (m *Machine) Maintenance() string {
 
 // UnusedDisks returns nil if the member's disks may hold data. Otherwise they hold none, provided that their claims
 // still have the UIDs in the result, which are not cached.
-func (m *Machine) UnusedDisks(now time.Time) *memberreport.Unused {
+func (m *Machine) UnusedDisks(now time.Time) *record.UnusedDisks {
 	r := m.memberReport()
 	if r == nil || r.Unused == nil || m.IsRestoring() {
 		return nil

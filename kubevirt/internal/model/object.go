@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -92,7 +92,7 @@ type OptionalFields struct {
 	TracksBlocks    bool   // changed block tracking is on
 	BootRecord      string // the template's [BootRecordAnnotation]
 	// Member may be out of date, or about another VM. Read it with [Machine.memberReport].
-	Member *memberreport.Report
+	Member *record.MemberReport
 }
 
 func (r *VM) OptionalFields() OptionalFields {

@@ -1,6 +1,6 @@
 package model
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+import "github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 
 // MaxMembers is far above the size of any etcd cluster. A larger group is not counted, because each change of a member
 // costs work for all of them.
@@ -29,7 +29,7 @@ func (q Quorum) Needed() uint8 { return q.Members/2 + 1 }
 // IsVoting reports whether the member counts towards quorum now.
 func (m *Machine) IsVoting() bool {
 	phase := m.MemberPhase()
-	return phase == memberreport.Healthy || phase == memberreport.Migrating && m.IsReady() && m.memberReport().Established
+	return phase == record.MemberHealthy || phase == record.MemberMigrating && m.IsReady() && m.memberReport().Established
 }
 
 // CountQuorum summarizes the VMs that have the label of one control plane.
@@ -44,12 +44,12 @@ func CountQuorum(machines []*Machine) Quorum {
 		q.Members++
 		switch {
 		case m == nil:
-		case m.MemberPhase() == memberreport.Healthy:
+		case m.MemberPhase() == record.MemberHealthy:
 			q.Healthy++
 			q.Voting++
 		case m.IsVoting():
 			q.Voting++
-		case m.MemberPhase() == memberreport.Unknown:
+		case m.MemberPhase() == record.MemberUnknown:
 			unknown++
 		}
 	}
@@ -79,7 +79,7 @@ func membersByName(machines []*Machine) map[string]*Machine {
 	}
 	managed := len(members) > 0
 	for _, m := range machines {
-		if _, listed := members[m.Name]; listed || !managed || m.IsActive() && m.MemberPhase() != memberreport.Leaving {
+		if _, listed := members[m.Name]; listed || !managed || m.IsActive() && m.MemberPhase() != record.MemberLeaving {
 			members[m.Name] = m
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -341,7 +341,7 @@ func (a *Annotations) Value(name string) string {
 		return a.Boot
 	case markers.EFIStore:
 		return a.EFIStore
-	case installerboot.Annotation:
+	case record.InstallationAnnotation:
 		return a.InstallerBoot
 	case HoldAnnotation:
 		return a.Hold

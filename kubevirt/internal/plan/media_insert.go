@@ -26,7 +26,7 @@ func ClassifyInsert(m *model.Machine, device redfish.MediaID, image string) Inse
 		return InsertConflict
 	case medium.IsCopied(): // nothing tells whether the image has changed since
 		return InsertImport
-	case medium.IsBootImage(): // the client's own medium is not ejected when the override ends
+	case medium.IsHTTPBootImage(): // the client's own medium is not ejected when the override ends
 		return InsertImport
 	case medium.Is(model.MediaImporting):
 		return InsertRunning

@@ -43,6 +43,6 @@ func ImportRetries(m *model.Machine) []ImportRetry {
 // lacksVolume reports whether the next VMI would wait for a volume that is not in the cache.
 func lacksVolume(m *model.Machine, device redfish.MediaID) bool {
 	medium := m.Medium(device)
-	ejectedByStart := device == redfish.MediaCd && m.IsBootImageUnused(m.Override())
+	ejectedByStart := device == redfish.MediaCd && m.IsHTTPBootImageUnused(m.Override())
 	return medium.Is(model.MediaReady) && !medium.IsAdopted() && !m.HasVolume(device) && !ejectedByStart
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -57,7 +57,7 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 	patch := Patch{Spec: slices.Concat(p.set, p.removed, p.added)}
 	patch.SetAnnotation(m, markers.Boot, p.boot.String())
 	if m.IsOverrideConsumed() && m.IsInstallerVMI() { // the boot annotation no longer shows that
-		patch.SetAnnotation(m, installerboot.Annotation, model.InstallerBootValue(m.InstallerBoot()))
+		patch.SetAnnotation(m, record.InstallationAnnotation, model.InstallerBootValue(m.InstallerBoot()))
 	}
 	patch.completeBootAction(m)
 	return patch

@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/installerboot"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -46,19 +46,19 @@ func (f *follower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
 }
 
 // recordOf returns the record of the VMI after a boot.
-func recordOf(m *model.Machine, boot bootlog.Boot) installerboot.Record {
-	record := m.InstallerBoot()
-	record.Disk = boot.Source == redfish.BootHdd
-	if boot.IsInstaller() && boot.AfterAttempt && boot.At.After(record.Repeated) {
-		record.Repeated = boot.At
+func recordOf(m *model.Machine, boot bootlog.Boot) record.Installation {
+	installation := m.InstallerBoot()
+	installation.Disk = boot.Source == redfish.BootHdd
+	if boot.IsInstaller() && boot.AfterAttempt && boot.At.After(installation.Repeated) {
+		installation.Repeated = boot.At
 	}
-	return record
+	return installation
 }
 
 // recordAndRestart restarts only after it has written the record. The patch tests the old record, so one replica wins.
 func (f *follower) recordAndRestart(ctx context.Context, m *model.Machine, boot bootlog.Boot) (err error) {
-	record := recordOf(m, boot)
-	isNew := !record.Repeated.Equal(m.InstallerBoot().Repeated)
+	installation := recordOf(m, boot)
+	isNew := !installation.Repeated.Equal(m.InstallerBoot().Repeated)
 	restart := isNew && boot.AfterInstaller && m.MustRestartAtReboot()
 	if restart {
 		if restart, err = f.hasJustStarted(ctx, m, boot); err != nil {
@@ -66,7 +66,7 @@ func (f *follower) recordAndRestart(ctx context.Context, m *model.Machine, boot 
 		}
 	}
 	var patch plan.Patch
-	patch.SetAnnotation(m, installerboot.Annotation, model.InstallerBootValue(record))
+	patch.SetAnnotation(m, record.InstallationAnnotation, model.InstallerBootValue(installation))
 	if err := f.PatchVM(ctx, m, patch); err != nil {
 		return fmt.Errorf("failed to record a boot: %w", err)
 	}

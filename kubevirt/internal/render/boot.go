@@ -16,7 +16,7 @@ func bootConditions(m *model.Machine, known *model.Capabilities) []redfish.Condi
 		caps = *known
 	}
 	var list []redfish.Condition
-	for _, message := range append([]string{bootImageWarning(m), targetWarning(m), rebootWarning(m, caps)}, lossWarnings(m, caps)...) {
+	for _, message := range append([]string{httpBootWarning(m), targetWarning(m), rebootWarning(m, caps)}, lossWarnings(m, caps)...) {
 		if message != "" {
 			list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
 		}
@@ -24,8 +24,8 @@ func bootConditions(m *model.Machine, known *model.Capabilities) []redfish.Condi
 	return list
 }
 
-// bootImageWarning says why UefiHttp will not boot the image of HttpBootUri. A failed import has its own condition.
-func bootImageWarning(m *model.Machine) string {
+// httpBootWarning says why UefiHttp will not boot the image of HttpBootUri. A failed import has its own condition.
+func httpBootWarning(m *model.Machine) string {
 	switch b, cd := m.Override(), m.Medium(redfish.MediaCd); {
 	case !b.BootsHTTP():
 		return ""

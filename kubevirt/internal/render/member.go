@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -24,7 +24,7 @@ func Member(m *model.Machine, now time.Time) *redfish.Member {
 	}
 	phase := m.MemberPhase()
 	return &redfish.Member{
-		Phase: string(phase), Healthy: phase == memberreport.Healthy,
+		Phase: string(phase), Healthy: phase == record.MemberHealthy,
 		Members: int(m.Quorum.Members), HealthyMembers: int(m.Quorum.Healthy), Quorum: quorumStates[m.Quorum.State],
 		Maintenance: m.Maintenance(), MayHoldData: m.UnusedDisks(now) == nil, DisruptionWarning: DisruptionWarning(m, m.Quorum),
 	}
@@ -34,7 +34,7 @@ func Member(m *model.Machine, now time.Time) *redfish.Member {
 func markMemberUnknown(s *redfish.System) {
 	if last := s.KubeVirt.Member; last != nil {
 		s.KubeVirt.Member = &redfish.Member{
-			Phase: string(memberreport.Unknown), Members: last.Members, Quorum: redfish.QuorumUnknown,
+			Phase: string(record.MemberUnknown), Members: last.Members, Quorum: redfish.QuorumUnknown,
 			Maintenance: last.Maintenance, MayHoldData: true, DisruptionWarning: unknownQuorumWarning,
 		}
 	}
@@ -42,7 +42,7 @@ func markMemberUnknown(s *redfish.System) {
 
 // CanDisrupt reports whether the VM is a member whose etcd may be working.
 func CanDisrupt(m *model.Machine) bool {
-	down := []memberreport.Phase{memberreport.Pending, memberreport.Stopping, memberreport.Leaving}
+	down := []record.MemberPhase{record.MemberPending, record.MemberStopping, record.MemberLeaving}
 	return m.ControlPlane() != "" && m.IsActive() && !m.IsPaused() && !slices.Contains(down, m.MemberPhase())
 }
 
@@ -74,7 +74,7 @@ func DisruptionWarning(m *model.Machine, q model.Quorum) string {
 
 // mayBeInstalled includes a stalled member, which may be a working one that has no guest agent.
 func mayBeInstalled(m *model.Machine) bool {
-	return m.VM.Protection != model.ProtectionOff || m.MemberPhase() == memberreport.Stalled
+	return m.VM.Protection != model.ProtectionOff || m.MemberPhase() == record.MemberStalled
 }
 
 func countOthers(n uint8) string {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memberreport"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -39,7 +39,7 @@ var memberChanges = map[string]func(m *model.Machine){
 	"agentless":  func(m *model.Machine) { m.VM.HealthyVMI, m.VMI.Conditions = m.VMI.UID, nil },
 	"new":        func(m *model.Machine) { m.VM.Optional.Member.Established = false },
 	"blank": func(m *model.Machine) {
-		m.VM.Optional.Member.Unused = &memberreport.Unused{Claims: map[string]string{"root": "a"}}
+		m.VM.Optional.Member.Unused = &record.UnusedDisks{Claims: map[string]string{"root": "a"}}
 	},
 	"first":     func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon.Add(time.Second) },
 	"late":      func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon },
@@ -52,7 +52,7 @@ var memberChanges = map[string]func(m *model.Machine){
 func newMember(changes string, members ...string) *model.Machine {
 	m := modeltest.Machine(model.Always, "running",
 		withConditions(model.Condition{Kind: "Ready", Status: "True"}, model.Condition{Kind: "AgentConnected", Status: "True"}))
-	report := &memberreport.Report{VM: m.VM.UID, ControlPlane: "prod", Members: members, Established: true, VMI: m.VMI.UID, Phase: memberreport.Healthy}
+	report := &record.MemberReport{VM: m.VM.UID, ControlPlane: "prod", Members: members, Established: true, VMI: m.VMI.UID, Phase: record.MemberHealthy}
 	m.VM.Labels = map[string]string{markers.Cluster: "prod"}
 	m.VM.Optional = &model.OptionalFields{Member: report}
 	m.VM.Template.Disks = []model.Disk{{Name: "root", PVC: "root"}, {Name: "cd", PVC: "iso", CDROM: true}}
@@ -60,7 +60,7 @@ func newMember(changes string, members ...string) *model.Machine {
 		if change := memberChanges[name]; change != nil {
 			change(m)
 		} else {
-			report.Phase = memberreport.Phase(name)
+			report.Phase = record.MemberPhase(name)
 		}
 	}
 	m.TrackHistory()

@@ -23,28 +23,28 @@ func httpBootMachine(state model.MediaState, vmi *model.VMI) *model.Machine {
 	return m.WithMedium(redfish.MediaCd, cd)
 }
 
-func TestBootImageIsEjectedUnlessAGuestMayUseIt(t *testing.T) {
+func TestHTTPBootImageIsEjectedUnlessAGuestMayUseIt(t *testing.T) {
 	running := modeltest.VMI(model.PhaseRunning)
 	disk := redfish.Change{Target: new(redfish.BootHdd)}
 	tests := map[string]struct {
 		state  model.MediaState
 		vmi    *model.VMI
 		change redfish.Change
-		want   BootImageStep
+		want   HTTPBootStep
 	}{
-		"other target while off":       {model.MediaReady, nil, disk, BootImageStep{Eject: true}},
-		"disabled while off":           {model.MediaReady, nil, redfish.Change{Enabled: new(redfish.BootDisabled)}, BootImageStep{Eject: true}},
-		"other target while running":   {model.MediaReady, running, disk, BootImageStep{}},
-		"other target while importing": {model.MediaImporting, running, disk, BootImageStep{Eject: true}},
-		"other target after a failure": {model.MediaFailed, running, disk, BootImageStep{Eject: true}},
-		"target Cd":                    {model.MediaReady, nil, redfish.Change{Target: new(redfish.BootCd)}, BootImageStep{}},
-		"URI cleared while running":    {model.MediaReady, running, redfish.Change{HTTPBootURI: new("")}, BootImageStep{Eject: true}},
-		"URI replaced":                 {model.MediaReady, nil, redfish.Change{HTTPBootURI: new(bootURI + "?2")}, BootImageStep{Insert: bootURI + "?2", SetsURI: true}},
-		"unrelated change":             {model.MediaFailed, nil, redfish.Change{AssetTag: new("a")}, BootImageStep{}},
+		"other target while off":       {model.MediaReady, nil, disk, HTTPBootStep{Eject: true}},
+		"disabled while off":           {model.MediaReady, nil, redfish.Change{Enabled: new(redfish.BootDisabled)}, HTTPBootStep{Eject: true}},
+		"other target while running":   {model.MediaReady, running, disk, HTTPBootStep{}},
+		"other target while importing": {model.MediaImporting, running, disk, HTTPBootStep{Eject: true}},
+		"other target after a failure": {model.MediaFailed, running, disk, HTTPBootStep{Eject: true}},
+		"target Cd":                    {model.MediaReady, nil, redfish.Change{Target: new(redfish.BootCd)}, HTTPBootStep{}},
+		"URI cleared while running":    {model.MediaReady, running, redfish.Change{HTTPBootURI: new("")}, HTTPBootStep{Eject: true}},
+		"URI replaced":                 {model.MediaReady, nil, redfish.Change{HTTPBootURI: new(bootURI + "?2")}, HTTPBootStep{Insert: bootURI + "?2", SetsURI: true}},
+		"unrelated change":             {model.MediaFailed, nil, redfish.Change{AssetTag: new("a")}, HTTPBootStep{}},
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
-			step, err := NextBootImageStep(httpBootMachine(tc.state, tc.vmi), tc.change)
+			step, err := NextHTTPBootStep(httpBootMachine(tc.state, tc.vmi), tc.change)
 			require.NoError(t, err)
 			require.Equal(t, tc.want, step)
 		})
@@ -53,18 +53,18 @@ func TestBootImageIsEjectedUnlessAGuestMayUseIt(t *testing.T) {
 
 func TestBIOSIsRejectedWhileHTTPBootIsArmed(t *testing.T) {
 	m := httpBootMachine(model.MediaReady, nil)
-	_, err := NextBootImageStep(m, redfish.Change{UEFI: new(false)})
+	_, err := NextHTTPBootStep(m, redfish.Change{UEFI: new(false)})
 	require.ErrorIs(t, err, redfish.ErrBootMode)
-	_, err = NextBootImageStep(m, redfish.Change{UEFI: new(false), Target: new(redfish.BootCd)})
+	_, err = NextHTTPBootStep(m, redfish.Change{UEFI: new(false), Target: new(redfish.BootCd)})
 	require.NoError(t, err)
 }
 
 // An ejection of an importing image and a request that relies on that image change different annotations.
-func TestOverrideAndBootImageCannotChangeConcurrently(t *testing.T) {
+func TestOverrideAndHTTPBootImageCannotChangeConcurrently(t *testing.T) {
 	m := httpBootMachine(model.MediaImporting, nil)
 	rearm, err := ConfigureWithCD(m, redfish.Change{Enabled: new(redfish.BootOnce)}, m.Medium(redfish.MediaCd), model.Capabilities{})
 	require.NoError(t, err)
-	for _, patch := range []Patch{rearm, EjectBootImage(m, model.Capabilities{}, modeltest.Noon)} {
+	for _, patch := range []Patch{rearm, EjectHTTPBootImage(m, model.Capabilities{}, modeltest.Noon)} {
 		require.Contains(t, patch.Operations(m), testAnnotation(markers.Boot, m.VM.Annotations.Boot))
 		require.Contains(t, patch.Operations(m), testAnnotation(markers.MediaCd, m.VM.Annotations.MediaCd))
 	}

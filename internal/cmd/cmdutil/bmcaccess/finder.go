@@ -10,8 +10,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeconfig"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/portforward"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/portforward"
 )
 
 // Options holds what the user has given. Everything else is found.

@@ -1,4 +1,5 @@
-package connection
+// Package loginproof remembers the credential that a client connection has proved. It imports only the standard library.
+package loginproof
 
 import (
 	"context"

@@ -8,8 +8,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// BootImageStep is what a change of the boot settings means for the virtual CD. The zero value leaves it alone.
-type BootImageStep struct {
+// HTTPBootStep is what a change of the boot settings means for the virtual CD. The zero value leaves it alone.
+type HTTPBootStep struct {
 	// Insert is the URI whose image the CD must hold.
 	Insert string
 	// Rearmed is true if the override was not armed for UefiHttp before, so the URI may have new content.
@@ -19,34 +19,34 @@ type BootImageStep struct {
 	Eject   bool
 }
 
-// NextBootImageStep returns the step for a change, or why UefiHttp is not possible.
-func NextBootImageStep(m *model.Machine, change redfish.Change) (BootImageStep, error) {
+// NextHTTPBootStep returns the step for a change, or why UefiHttp is not possible.
+func NextHTTPBootStep(m *model.Machine, change redfish.Change) (HTTPBootStep, error) {
 	old, cd := m.Override(), m.Medium(redfish.MediaCd)
 	next := requestedOverride(old, change)
 	setsOverride := change.Enabled != nil || change.Target != nil || change.HTTPBootURI != nil
 	efi, _ := requestedFirmware(m.FirmwareSource(), nil, change)
 	switch {
 	case next.BootsHTTP() && !efi && (setsOverride || change.UEFI != nil):
-		return BootImageStep{}, &redfish.Refusal{Kind: redfish.ErrBootMode, Reason: "The target UefiHttp requires the boot mode UEFI. Use the target Cd with BIOS."}
+		return HTTPBootStep{}, &redfish.Refusal{Kind: redfish.ErrBootMode, Reason: "The target UefiHttp requires the boot mode UEFI. Use the target Cd with BIOS."}
 	case !setsOverride:
-		return BootImageStep{}, nil
+		return HTTPBootStep{}, nil
 	case !next.BootsHTTP(), next.HTTPURI == "" && old.BootsHTTP():
 		cleared := next.HTTPURI == "" && old.HTTPURI != ""
-		return BootImageStep{Eject: cleared && cd.IsBootImage() || m.IsBootImageUnused(next)}, nil
+		return HTTPBootStep{Eject: cleared && cd.IsHTTPBootImage() || m.IsHTTPBootImageUnused(next)}, nil
 	default:
-		return httpBootStep(cd, old, change)
+		return armedHTTPBootStep(cd, old, change)
 	}
 }
 
-// httpBootStep returns the step for an override that is armed for UefiHttp.
-func httpBootStep(cd *model.Medium, old *model.BootState, change redfish.Change) (BootImageStep, error) {
+// armedHTTPBootStep returns the step for an override that is armed for UefiHttp.
+func armedHTTPBootStep(cd *model.Medium, old *model.BootState, change redfish.Change) (HTTPBootStep, error) {
 	switch next := requestedOverride(old, change); {
-	case !cd.IsInserted(), cd.IsBootImage():
-		return BootImageStep{Insert: next.HTTPURI, Rearmed: !old.BootsHTTP(), SetsURI: change.HTTPBootURI != nil, Eject: next.HTTPURI == "" && cd.IsBootImage()}, nil
+	case !cd.IsInserted(), cd.IsHTTPBootImage():
+		return HTTPBootStep{Insert: next.HTTPURI, Rearmed: !old.BootsHTTP(), SetsURI: change.HTTPBootURI != nil, Eject: next.HTTPURI == "" && cd.IsHTTPBootImage()}, nil
 	case cd.Image != next.HTTPURI:
-		return BootImageStep{}, Conflict("The target UefiHttp uses the virtual CD, which holds another image; eject it first.")
+		return HTTPBootStep{}, Conflict("The target UefiHttp uses the virtual CD, which holds another image; eject it first.")
 	default:
-		return BootImageStep{}, nil // the client has inserted the image itself, and will eject it
+		return HTTPBootStep{}, nil // the client has inserted the image itself, and will eject it
 	}
 }
 
@@ -55,7 +55,7 @@ func httpBootStep(cd *model.Medium, old *model.BootState, change redfish.Change)
 func ConfigureWithCD(m *model.Machine, change redfish.Change, cd *model.Medium, caps model.Capabilities) (Patch, error) {
 	if cd == m.Medium(redfish.MediaCd) {
 		patch, err := Configure(m, change, caps)
-		if !patch.IsEmpty() && m.VM.HasAnnotations && (cd.IsBootImage() || requestedOverride(m.Override(), change).BootsHTTP()) {
+		if !patch.IsEmpty() && m.VM.HasAnnotations && (cd.IsHTTPBootImage() || requestedOverride(m.Override(), change).BootsHTTP()) {
 			patch.Spec = append(patch.Spec, testAnnotation(markers.MediaCd, m.VM.Annotations.MediaCd))
 		}
 		return patch, err
@@ -70,8 +70,8 @@ func ConfigureWithCD(m *model.Machine, change redfish.Change, cd *model.Medium, 
 	return patch.withCD(m, cd), nil
 }
 
-// EjectBootImage returns the patch that ejects the image of HttpBootUri and brings the template up to date.
-func EjectBootImage(m *model.Machine, caps model.Capabilities, now time.Time) Patch {
+// EjectHTTPBootImage returns the patch that ejects the image of HttpBootUri and brings the template up to date.
+func EjectHTTPBootImage(m *model.Machine, caps model.Capabilities, now time.Time) Patch {
 	cd := m.Medium(redfish.MediaCd).AsEjected(now)
 	return Template(m, nil, m.WithMedium(redfish.MediaCd, cd).DesiredDrives(caps), caps).withCD(m, cd)
 }

@@ -18,7 +18,7 @@ import (
 // one, possibly nil, unless the change concerns the target UefiHttp. It may probe the image, but writes nothing.
 func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change redfish.Change) (*model.Medium, error) {
 	current := m.Medium(redfish.MediaCd)
-	step, err := plan.NextBootImageStep(m, change)
+	step, err := plan.NextHTTPBootStep(m, change)
 	if uri := change.HTTPBootURI; err == nil && uri != nil && *uri != "" && *uri != m.Override().HTTPURI {
 		err = r.settingsFor(m).checkBootURI(*uri)
 	}
@@ -31,13 +31,13 @@ func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change red
 		return current, nil
 	}
 	in := &insertion{r: r, m: m, device: redfish.MediaCd, Medium: redfish.Medium{Image: step.Insert}, settings: r.settingsFor(m)}
-	return in.planBootImage(ctx, step)
+	return in.planHTTPBootImage(ctx, step)
 }
 
-// planBootImage returns a new medium for the image, or the current one if it has the image. An unusable URI that an
+// planHTTPBootImage returns a new medium for the image, or the current one if it has the image. An unusable URI that an
 // earlier request has set is no error, since the next request may replace it. Its failed medium blocks a start instead.
-func (in *insertion) planBootImage(ctx context.Context, step plan.BootImageStep) (*model.Medium, error) {
-	found, err := in.checkBootImage(ctx)
+func (in *insertion) planHTTPBootImage(ctx context.Context, step plan.HTTPBootStep) (*model.Medium, error) {
+	found, err := in.checkHTTPBootImage(ctx)
 	var failure string
 	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok && !step.SetsURI && errors.Is(err, redfish.ErrBootURI) {
 		failure = refusal.Reason
@@ -52,16 +52,16 @@ func (in *insertion) planBootImage(ctx context.Context, step plan.BootImageStep)
 		return in.m.Medium(in.device), nil
 	case failure != "":
 		in.describe(imagesource.Found{})
-		return in.bootImage().AsFailed(failure, in.r.Now()), nil
+		return in.httpBootImage().AsFailed(failure, in.r.Now()), nil
 	}
 	if err := in.prepare(ctx, found); err != nil {
 		return nil, err
 	}
-	return in.bootImage(), nil
+	return in.httpBootImage(), nil
 }
 
-// checkBootImage returns an error unless the image is an ISO that can be imported into the CD.
-func (in *insertion) checkBootImage(ctx context.Context) (imagesource.Found, error) {
+// checkHTTPBootImage returns an error unless the image is an ISO that can be imported into the CD.
+func (in *insertion) checkHTTPBootImage(ctx context.Context) (imagesource.Found, error) {
 	if err := in.settings.checkBootURI(in.Image); err != nil { // it may come from the annotation
 		return imagesource.Found{}, err
 	}
@@ -83,7 +83,7 @@ func hasImage(v *model.Volume, found imagesource.Found, rearmed bool) bool {
 	return v != nil && !imageChanged(v, found.Fingerprint())
 }
 
-func (in *insertion) bootImage() *model.Medium {
+func (in *insertion) httpBootImage() *model.Medium {
 	next := in.numbered(in.m)
 	next.HTTPBoot = true
 	return &next

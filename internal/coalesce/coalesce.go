@@ -1,4 +1,5 @@
-package connection
+// Package coalesce sends an HTTP/1 response in one system call. It imports only the standard library.
+package coalesce
 
 import (
 	"bytes"
@@ -44,12 +45,12 @@ var buffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
 type connKey struct{}
 
-// Context is an http.Server's ConnContext. It serves [LoginOf] and [WriteBody].
+// Context returns the context of a new connection, which [WriteBody] needs.
 func Context(ctx context.Context, conn net.Conn) context.Context {
 	if encrypted, ok := conn.(*tls.Conn); ok {
 		conn = encrypted.NetConn()
 	}
-	return context.WithValue(WithLogin(ctx), connKey{}, conn)
+	return context.WithValue(ctx, connKey{}, conn)
 }
 
 // WriteBody writes the whole body of a response whose Content-Length is set. It uses one system call if it can.

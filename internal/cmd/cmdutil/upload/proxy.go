@@ -16,7 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/portforward"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/portforward"
 )
 
 const (

@@ -1,0 +1,49 @@
+package record
+
+import (
+	"encoding/json"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// InstallationAnnotation holds an [Installation] for as long as its VMI is active.
+const InstallationAnnotation = markers.Prefix + "installer-boot"
+
+// InstallationVersion is the format that this code writes.
+const InstallationVersion = 1
+
+// Installation describes one VMI.
+type Installation struct {
+	// Version is the format version. A value with a newer one is never modified.
+	Version int    `json:"v"`
+	VMI     string `json:"vmi"` // UID
+	// Disk is true if the serial console log shows that the guest now runs from a disk.
+	Disk bool `json:"disk,omitempty"`
+	// Repeated is when the firmware last started the CD or the network again, on the node's clock. The replica that
+	// writes it decides about the restart, so that no two do.
+	Repeated time.Time `json:"repeated,omitzero"`
+}
+
+// ParseInstallation returns the zero value if the annotation is absent or invalid. Of a newer format it returns only the version.
+func ParseInstallation(text string) Installation {
+	if text == "" {
+		return Installation{}
+	}
+	var r Installation
+	err := json.Unmarshal([]byte(text), &r)
+	if err == nil {
+		_, err = r.Repeated.MarshalJSON() // Go reads the zone +24:00, but cannot write it back
+	}
+	switch {
+	case r.Version > InstallationVersion:
+		return Installation{Version: r.Version}
+	case err != nil, r.Version < 1:
+		return Installation{}
+	default:
+		return r
+	}
+}
+
+// Describes reports whether the record is about the VMI with that UID.
+func (r Installation) Describes(uid string) bool { return r.VMI != "" && r.VMI == uid }

@@ -1,0 +1,107 @@
+package record
+
+import (
+	"encoding/json"
+	"slices"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// MemberAnnotation holds a [MemberReport]. It is not on the VM's template, so it restarts nothing.
+const MemberAnnotation = markers.Prefix + "member-status"
+
+const (
+	memberReportVersion = 1
+	// maxReportBytes limits what a VM's owner can make the server cache.
+	maxReportBytes = 16 << 10
+	// maxSentenceBytes leaves room for the names of a node and a HostMaintenance.
+	maxSentenceBytes = 600
+)
+
+// MemberReport is how the controller tells the server about a member. The server may not read
+// VirtualizedControlPlanes, so the report is an annotation of the member's VM.
+//
+// Annotations outlive a stopped controller, and clones and restores copy them. Every statement in a report therefore
+// names the objects that it is about, and the server checks those. A report has no timestamp and nothing about the other
+// members' health, so it is rewritten only when its content changes.
+type MemberReport struct {
+	Version int `json:"v"`
+	// VM is the UID of the VM that the whole report is about, and ControlPlane the value of its label.
+	VM           string `json:"vm"`
+	ControlPlane string `json:"controlPlane"`
+	// Members names all that count towards quorum, including those without a VM.
+	Members []string `json:"members"`
+	// Established is true if a quorum of them has been installed.
+	Established bool `json:"established,omitempty"`
+	// VMI is the UID of the active VMI that Phase and Maintenance are about, or "" if there is none.
+	VMI   string      `json:"vmi,omitempty"`
+	Phase MemberPhase `json:"phase"`
+	// Maintenance is a sentence, or "". It names no other VM.
+	Maintenance string `json:"maintenance,omitempty"`
+	// Unused is nil if the member's disks may hold data.
+	Unused *UnusedDisks `json:"unused,omitempty"`
+}
+
+// UnusedDisks holds the conditions under which a member's disks hold no data.
+type UnusedDisks struct {
+	// Claims maps the name of each disk's claim to its UID, or to "" if the claim has yet to be created.
+	Claims map[string]string `json:"claims"`
+	// Until is the deadline of the first installation. If it is zero, the VM must never have started.
+	Until time.Time `json:"until,omitzero"`
+}
+
+// MemberPhase repeats v1alpha1.MemberPhase, which the server must not import.
+type MemberPhase string
+
+// The phases of a member.
+const (
+	MemberMissing    MemberPhase = "Missing"
+	MemberOff        MemberPhase = "Off"
+	MemberPending    MemberPhase = "Pending"
+	MemberInstalling MemberPhase = "Installing"
+	MemberStalled    MemberPhase = "Stalled"
+	MemberStarting   MemberPhase = "Starting"
+	MemberHealthy    MemberPhase = "Healthy"
+	MemberUnhealthy  MemberPhase = "Unhealthy"
+	MemberUnknown    MemberPhase = "Unknown"
+	MemberMigrating  MemberPhase = "Migrating"
+	MemberStopping   MemberPhase = "Stopping"
+	MemberLost       MemberPhase = "Lost"
+	MemberLeaving    MemberPhase = "Leaving"
+)
+
+var memberPhases = []MemberPhase{
+	MemberMissing, MemberOff, MemberPending, MemberInstalling, MemberStalled, MemberStarting, MemberHealthy,
+	MemberUnhealthy, MemberUnknown, MemberMigrating, MemberStopping, MemberLost, MemberLeaving,
+}
+
+// String returns the value of the annotation.
+func (r MemberReport) String() string {
+	r.Version = memberReportVersion
+	value, _ := json.Marshal(r) // fails only for a year beyond 9999
+	return string(value)
+}
+
+// ParseMemberReport returns nil for an empty value. One that is malformed or of another version yields a report
+// about no VM.
+func ParseMemberReport(value string) *MemberReport {
+	if value == "" {
+		return nil
+	}
+	var r MemberReport
+	if len(value) > maxReportBytes || json.Unmarshal([]byte(value), &r) != nil || r.Version != memberReportVersion {
+		return &MemberReport{}
+	}
+	if !slices.Contains(memberPhases, r.Phase) {
+		r.Phase = MemberUnknown
+	}
+	r.Maintenance = text.Printable(text.Truncate(r.Maintenance, maxSentenceBytes))
+	return &r
+}
+
+// Describes reports whether r, which may be nil, is about this VM as a member of this control plane.
+func (r *MemberReport) Describes(vm, controlPlane string) bool {
+	return r != nil && r.VM != "" && r.VM == vm && r.ControlPlane == controlPlane
+}
