@@ -104,6 +104,7 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		"bootaction":  {"model", "kubeapi", "plan", "apply", "media"},
 		"modeltest":   {"model"},
 		"apitest":     {},
+		"checker":     {},
 	}
 	names := backendNames(slices.Collect(maps.Keys(packages(t))))
 	require.ElementsMatch(t, slices.Collect(maps.Keys(allowed)), names, "every package needs a rule")

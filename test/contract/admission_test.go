@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/powercontract"
 )
 
 // admissionRow is a VM with its expected rejection, which is empty if the VM is admitted.
@@ -182,7 +184,7 @@ func TestAdmissionOfHotplug(t *testing.T) {
 	}{
 		"a cdrom by addvolume":             {"addvolume", object{"name": "new", "disk": object{"name": "new", "cdrom": object{"bus": "sata"}}, "volumeSource": object{"dataVolume": object{"name": "iso"}}}, "202"},
 		"a disk by addvolume":              {"addvolume", object{"name": "new", "disk": object{"name": "new", "disk": object{"bus": "scsi"}}, "volumeSource": object{"dataVolume": object{"name": "iso"}}}, "202"},
-		"removevolume of a missing volume": {"removevolume", object{"name": "new"}, vmConflict + "Unable to remove volume [new] because it does not exist"},
+		"removevolume of a missing volume": {"removevolume", object{"name": "new"}, powercontract.VMConflict + "Unable to remove volume [new] because it does not exist"},
 	} {
 		s.row(name, func(s *testNS) {
 			vm := rowName(name)

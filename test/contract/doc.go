@@ -7,5 +7,5 @@
 //
 // The package may import kubevirt/sim, kubevirt/guest and client-go, but not the product.
 //
-// Read first: backend, testNS, powerRows.
+// Read first: backend, testNS, powercontract.Rows.
 package contract

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/powercontract"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
@@ -82,7 +83,7 @@ func TestExpandSpec(t *testing.T) {
 	})
 	s.row("missing VM", func(s *testNS) {
 		resp := s.request(http.MethodGet, s.subresourcePath(vms, "none", "expand-spec"), nil)
-		require.Equal(s, vmNotFound, s.normalize(resp, "none"))
+		require.Equal(s, powercontract.VMNotFound, s.normalize(resp, "none"))
 	})
 }
 

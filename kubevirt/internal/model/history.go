@@ -55,16 +55,33 @@ func (m *Machine) VMLagsVMI() bool {
 }
 
 // SetVM replaces the VM and parses its annotations.
-func (m *Machine) SetVM(vm *VM) {
+func (m *Machine) SetVM(vm *VM) { m.SetParsedVM(vm, ParseRecords(vm)) }
+
+// Records holds the parsed annotations of a VM, each nil if absent.
+type Records struct {
+	PendingStart *PendingStart
+	Boot         *BootState
+	Media        *MediaSet
+}
+
+// ParseRecords parses the annotations of a VM, which may be nil.
+func ParseRecords(vm *VM) Records {
+	if vm == nil {
+		return Records{}
+	}
+	return Records{PendingStart: vm.pendingStart(), Boot: vm.bootState(), Media: ParseMedia(vm)}
+}
+
+// SetParsedVM is SetVM for a caller that has the result of [ParseRecords].
+func (m *Machine) SetParsedVM(vm *VM, records Records) {
 	same := vm != nil && m.IsVM(vm.UID)
 	starting := same && m.VMI == nil && m.WillStart()
 	m.bootObserved = m.bootObserved && same && m.VM.Annotations.Boot == vm.Annotations.Boot
-	m.VM, m.PendingStart, m.Boot, m.Media = vm, nil, nil, nil
+	m.VM = vm
+	m.PendingStart = records.PendingStart
+	m.Boot = records.Boot
+	m.Media = records.Media
 	m.vmiExpected = starting && vm.HasVMI && vm.RunStrategy != Halted
-	if vm != nil {
-		m.PendingStart, m.Boot = vm.pendingStart(), vm.bootState()
-		m.Media = ParseMedia(vm)
-	}
 }
 
 func (m *Machine) SetVMI(vmi *VMI) {

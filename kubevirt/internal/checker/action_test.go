@@ -1,0 +1,127 @@
+package checker
+
+import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// action is something that a client, an administrator or the guest does. It has either plan or change.
+type action struct {
+	name string
+	// plan is a Redfish request.
+	plan planner
+	// change reports whether it was possible.
+	change func(*world) bool
+	// power is what the action asks for.
+	power wish
+	// setsBoot is true for a change of the boot settings.
+	setsBoot bool
+}
+
+func (a *action) String() string { return a.name }
+
+// wish is a request about power.
+type wish uint8
+
+const (
+	noWish wish = iota
+	wishOff
+	wishOn
+	wishRestart
+)
+
+func reset(resetType redfish.ResetType, power wish) *action {
+	return &action{name: string(resetType), plan: planReset(resetType), power: power}
+}
+
+func override(enabled redfish.BootOverrideEnabled, target redfish.BootSource) *action {
+	return &action{name: "boot " + string(enabled) + " " + string(target), plan: planConfigure(modeltest.BootOverride(enabled, target)), setsBoot: true}
+}
+
+func bootImage(resetType redfish.ResetType, power wish) *action {
+	return &action{name: "BootImage with " + string(resetType), plan: planBootImage(resetType), power: power}
+}
+
+func setStrategy(to model.RunStrategy, power wish) *action {
+	return &action{name: "an administrator sets " + string(to), power: power, change: func(w *world) bool {
+		return w.setStrategy(to) == nil
+	}}
+}
+
+// guest returns an action of a guest that has been running for a while.
+func guest(name string, change func(*world)) *action {
+	return &action{name: name, change: func(w *world) bool {
+		// KubeVirt has races of its own: RerunOnFailure replaces a VMI that fails between a stop request and its deletion.
+		isKubeVirtIdle := w.isStatusCurrent() && !w.mustDeleteVMI()
+		if !w.vmi.isRunning() || w.vmi.deleted || w.vmi.killed || !isKubeVirtIdle {
+			return false
+		}
+		change(w)
+		return true
+	}}
+}
+
+var (
+	forceOff     = reset(redfish.ResetForceOff, wishOff)
+	forceRestart = reset(redfish.ResetForceRestart, wishRestart)
+	insert       = &action{name: "InsertMedia", plan: planInsert}
+	oncePxe      = override(redfish.BootOnce, redfish.BootPxe)
+)
+
+var allActions = []*action{
+	reset(redfish.ResetOn, wishOn),
+	forceOff,
+	reset(redfish.ResetGracefulShutdown, wishOff),
+	forceRestart,
+	reset(redfish.ResetGracefulRestart, wishRestart),
+	override(redfish.BootOnce, redfish.BootCd),
+	override(redfish.BootContinuous, redfish.BootHdd),
+	insert,
+	{name: "EjectMedia", plan: planEject},
+	bootImage(redfish.ResetOn, wishOn),
+	bootImage(redfish.ResetForceRestart, wishRestart),
+	{name: "DELETE the task of BootImage", plan: planCancel},
+
+	{name: "virtctl start", power: wishOn, change: func(w *world) bool { return w.start() == nil }},
+	{name: "virtctl stop", power: wishOff, change: func(w *world) bool { return w.stop(false) == nil }},
+	{name: "virtctl stop --force", power: wishOff, change: func(w *world) bool { return w.stop(true) == nil }},
+	setStrategy(model.Halted, wishOff),
+	setStrategy(model.Always, wishOn),
+	setStrategy(model.Manual, noWish),
+
+	guest("the guest powers off", func(w *world) { w.endGuest(model.PhaseSucceeded) }),
+	guest("the guest crashes", func(w *world) { w.endGuest(model.PhaseFailed) }),
+	guest("the guest reboots", (*world).rebootGuest),
+	guest("the VMI migrates", func(w *world) {
+		w.vmi.log = nil // the new pod's log is empty
+	}),
+}
+
+func (w *world) rebootGuest() {
+	if w.vmi.template.hardware.RebootPolicy == model.RebootPolicyTerminate {
+		w.endGuest(model.PhaseSucceeded)
+		return
+	}
+	w.bootGuest()
+	w.observeReboot()
+}
+
+// act returns the state after an action, or nil if it is not possible. A request goes to the replica with that index.
+func (w *world) act(a *action, replica int, f fault) *world {
+	next := *w
+	next.acted = 31*w.acted + hash(a.name)
+	if a.plan != nil {
+		if w.request != nil {
+			return nil
+		}
+		return next.beginJob(requestSlot, job{name: a.name, action: a, planner: a.plan, replica: replica}, f)
+	}
+	if !a.change(&next) {
+		return nil
+	}
+	next.tell("%s", a.name)
+	next.observeAction(a, &w.cluster)
+	next.afterChange(w)
+	return &next
+}
