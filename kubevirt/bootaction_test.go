@@ -248,7 +248,7 @@ func TestUploadIsSharedOnlyByItsIDAndDeletedIfAbandoned(t *testing.T) {
 }
 
 func TestBootImageRepeatsAForcedStopThatFailed(t *testing.T) {
-	tier.Full(t, "waits for plan.ForceTimeout")
+	tier.Full(t, "waits for plan.StopTimeout")
 	t.Parallel()
 	f := startBootFixture(t, sim.Options{})
 	f.powerOn(t)

@@ -105,9 +105,10 @@ func TestBootImageIsCancelledByAStopThatTheReplicaDidNotSee(t *testing.T) {
 		m, vm, vmi := *starting, *starting.VM, *starting.VMI
 		vm.RunStrategy, vmi.Phase, vmi.Deleted = tc.strategy, model.PhaseFailed, tc.deleted
 		m.VM, m.VMI = &vm, &vmi
-		step := plan.NextBootActionStep(&m, plan.MediaInput{Now: f.Now(), Timeout: time.Hour})
-		require.Equal(t, tc.want, step.Outcome, name)
-		require.Equal(t, tc.want == model.ActionCancelled, step.StayOff, name)
+		calls := f.nextStep(t, plan.BootActionRule, &m).Calls
+		require.Len(t, calls, 1, name)
+		require.Contains(t, modeltest.ToJSON(t, calls[0].Operations(&m)), `\"state\":\"`+string(tc.want), name)
+		require.Equal(t, tc.want == model.ActionFailed, calls[0].PendingStart.IsWaiting(), "%s: the previous guest is started again", name)
 	}
 }
 

@@ -91,7 +91,11 @@ func TestExpectedPowerOffAfterOnceStaysOff(t *testing.T) {
 		"virtctl stop": func(t *testing.T, b *Backend) {
 			require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachines("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
 		},
-		"ejected": func(t *testing.T, b *Backend) { b.eject(t, "node-0"); b.triggerGuestAction(t, "shutdown") },
+		"boot target changed after an eject": func(t *testing.T, b *Backend) {
+			b.eject(t, "node-0")
+			b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
+			b.triggerGuestAction(t, "shutdown")
+		},
 		"boot target changed": func(t *testing.T, b *Backend) {
 			b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
 			b.triggerGuestAction(t, "shutdown")

@@ -56,8 +56,9 @@ func TestPowerOffClearsAConsumedOverride(t *testing.T) {
 	b, _ := startCluster(t).startReplica(t)
 	b.waitForCapabilities(t)
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootPxe))
+	restore := plan.Step{Rule: plan.OverrideRule, Calls: []plan.Call{{Verb: plan.PatchTemplate}}, Log: plan.Log{Message: "boot override has ended"}}
 	for range 10 { // makes the reconciler back off for minutes
-		b.client.Backoff.Record(restoreWrite(b.store.Get(modeltest.Node0)))
+		b.client.Backoff.Record(writeOf(b.store.Get(modeltest.Node0), restore))
 	}
 	b.reset(t, redfish.ResetForceRestart)
 	b.waitForNode0(t, (*model.Machine).IsOverrideConsumed)
@@ -160,12 +161,12 @@ func TestStartAndTemplateUpdateAreOnePatch(t *testing.T) {
 		strategy model.RunStrategy
 		start    func(*Backend, *model.Machine) error
 	}{
-		"pending": {model.Always, func(b *Backend, m *model.Machine) error { return b.reconcilePendingStart(t.Context(), m) }},
-		"pending, strategy needs a start request": {model.Manual, func(b *Backend, m *model.Machine) error { return b.reconcilePendingStart(t.Context(), m) }},
+		"pending": {model.Always, func(b *Backend, m *model.Machine) error { return b.applyRule(t, plan.PendingStartRule, m) }},
+		"pending, strategy needs a start request": {model.Manual, func(b *Backend, m *model.Machine) error { return b.applyRule(t, plan.PendingStartRule, m) }},
 		"immediate": {model.Always, func(b *Backend, m *model.Machine) error {
 			m.VM.Annotations.PowerOn, m.PendingStart = "", nil
 			p := plan.Reset(m, redfish.ResetOn, plan.ResetInput{Allowed: allPermissions, Now: modeltest.Noon, TemplatePatch: b.templatePatch(t.Context(), m)})
-			_, err := b.client.ExecuteCalls(t.Context(), m, p.Calls)
+			_, err := b.client.Execute(t.Context(), m, p.Calls)
 			return err
 		}},
 	} {
@@ -176,7 +177,7 @@ func TestStartAndTemplateUpdateAreOnePatch(t *testing.T) {
 			m.VM.HasAnnotations, m.VM.Annotations.PowerOn = true, modeltest.PendingStart("old").String()
 			armed := model.BootState{Version: 1, Enabled: redfish.BootOnce, Target: redfish.BootPxe, Since: 1}
 			m.VM.Annotations.Boot = armed.String()
-			m.PendingStart, m.Boot = model.ParsePendingStart(m.VM.Annotations.PowerOn), model.ParseBootState(m.VM.Annotations.Boot)
+			m.PendingStart, m.Boot = modeltest.PendingStart("old"), model.ParseBootState(m.VM.Annotations.Boot)
 			b, patches := newRecordingBackend(t, m)
 			require.NoError(t, tc.start(b, m))
 			require.Len(t, *patches, 1)

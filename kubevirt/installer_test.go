@@ -200,8 +200,11 @@ func TestHoldLastsUntilAnImportHasFinished(t *testing.T) {
 	b.insert(t, "node-0", images.URL+"/slow.iso")
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
 
-	patch, _ := plan.NextHoldStep(b.store.Get(modeltest.Node0), time.Now().Add(time.Hour))
-	require.True(t, patch.IsEmpty())
+	m := b.waitForNode0(t, func(m *model.Machine) bool { return !m.IsInstallerBootOver() })
+	in, err := b.lifeCycleInput(t.Context(), m)
+	require.NoError(t, err)
+	in.Now = in.Now.Add(time.Hour)
+	require.Empty(t, plan.Again(plan.InstallerEndRule, m, in).Calls)
 }
 
 func TestHeldVMBootsTheNextImage(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -39,7 +40,7 @@ func taskGauges(t *testing.T, b *Backend) map[string]float64 {
 	return samples
 }
 
-func (b *Backend) cacheVM(namespace, name string, medium *model.Medium, start *model.PendingStart) {
+func (b *Backend) cacheVM(namespace, name string, medium *model.Medium, start *record.PendingStart) {
 	vm := modeltest.VM(namespace, name, 1)
 	if medium != nil {
 		vm.Annotations.MediaCd = medium.String()
@@ -62,7 +63,7 @@ func TestGaugesCountImportsAndPendingStarts(t *testing.T) {
 	old.Since = modeltest.Noon.Add(-9 * time.Minute)
 	b.cacheVM("cp1", "old", old, start)
 	b.cacheVM("cp1", "new", modeltest.Medium("importing"), nil)
-	b.cacheVM("cp1", "failed", modeltest.Medium("failed"), start.WithOutcome(model.StartFailed, "", modeltest.Noon))
+	b.cacheVM("cp1", "failed", modeltest.Medium("failed"), start.WithOutcome(record.StartFailed, "", modeltest.Noon))
 	b.cacheVM("cp1", "ejected", modeltest.Medium("failed").AsEjected(modeltest.Noon), nil)
 	b.cacheVM("cp1", "cancelled", modeltest.Medium("importing").AsEjected(modeltest.Noon), nil)
 	b.cacheVM("cp1", "ready", modeltest.Medium("importing").AsAttached(false, modeltest.Noon), nil)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -36,7 +37,7 @@ func TestTwoReplicasPerformAPendingStartOnce(t *testing.T) {
 	require.NotEmpty(t, task, "the start is pending while the guest shuts down")
 	require.Equal(t, redfish.PowerOn, one.node0(t).Describe().Power)
 	finishShutdown()
-	two.waitForNode0(t, func(m *model.Machine) bool { return m.PendingStart != nil && m.PendingStart.State == model.StartDone })
+	two.waitForNode0(t, func(m *model.Machine) bool { return m.PendingStart != nil && m.PendingStart.State == record.StartDone })
 	restarted := two.waitForNextGuest(t, first)
 	require.Equal(t, model.Always, restarted.VM.RunStrategy)
 	require.Equal(t, restarted.VMI.UID, one.waitForNextGuest(t, first).VMI.UID)
@@ -86,16 +87,16 @@ func TestRejectedPendingStartFails(t *testing.T) {
 			return http.StatusUnprocessableEntity, apitest.StatusJSON(422, metav1.StatusReasonInvalid, "admission webhook denied the request: exceeded quota")
 		}
 		require.Contains(t, body, `\"state\":\"failed\"`)
-		return http.StatusOK, patched(modeltest.PendingStart("old").WithOutcome(model.StartFailed, "exceeded quota", modeltest.Noon).String())
+		return http.StatusOK, patched(modeltest.PendingStart("old").WithOutcome(record.StartFailed, "exceeded quota", modeltest.Noon).String())
 	})
 	b := newUnstartedBackend(t, server.URL, m)
-	require.NoError(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.NoError(t, b.applyRule(t, plan.PendingStartRule, b.store.Get(m.Key)))
 	require.Len(t, server.Requests(), 2)
 	description := b.node0(t).Describe()
 	require.Equal(t, redfish.PowerOff, description.Power)
 	require.Equal(t, redfish.HealthWarning, description.Status.Health)
 	require.Contains(t, description.Status.Conditions[0].Message, "exceeded quota")
-	require.NoError(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.NoError(t, b.applyRule(t, plan.PendingStartRule, b.store.Get(m.Key)))
 	require.Len(t, server.Requests(), 2, "a failed start is not retried")
 }
 
@@ -109,24 +110,24 @@ func TestPendingStartIsRetriedAfterAnOutage(t *testing.T) {
 		return http.StatusOK, `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"12"},"spec":{"runStrategy":"Always"}}`
 	})
 	b := newUnstartedBackend(t, server.URL, m)
-	require.Error(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.Error(t, b.applyRule(t, plan.PendingStartRule, b.store.Get(m.Key)))
 	require.True(t, b.store.Get(m.Key).PendingStart.IsWaiting())
 	down = false
-	require.NoError(t, b.reconcilePendingStart(t.Context(), b.store.Get(m.Key)))
+	require.NoError(t, b.applyRule(t, plan.PendingStartRule, b.store.Get(m.Key)))
 	require.Equal(t, model.Always, b.store.Get(m.Key).VM.RunStrategy)
 }
 
 func TestPendingStartPatchesHaveAPrecondition(t *testing.T) {
 	pending := modeltest.PendingStart("old")
-	test := `{"op":"test","path":"/metadata/annotations/kubevirt-redfish.io~1power-on","value":` + apitest.QuoteJSON(pending.String()) + `}`
 	version := `{"op":"test","path":"/metadata/resourceVersion","value":"10"}`
+	in := plan.Input{MediaInput: plan.MediaInput{Now: modeltest.Noon}, TemplatePatch: func() plan.Patch { return plan.Patch{} }}
 	for _, run := range modeltest.RunStrategies {
 		for state := range modeltest.States {
 			for _, to := range []model.RunStrategy{model.Always, model.RerunOnFailure, model.Manual, model.Once} {
 				m := modeltest.Machine(run, state, func(m *model.Machine) {
 					m.PendingStart, m.VM.HasAnnotations, m.VM.Annotations.PowerOn, m.VM.Annotations.RunStrategy = pending, true, pending.String(), to
 				})
-				if _, ok := plan.NextStartCall(m, modeltest.Noon); !ok || !m.VM.Deleted.IsZero() {
+				if plan.Again(plan.PendingStartRule, m, in).IsEmpty() {
 					continue
 				}
 				var sent string
@@ -135,11 +136,8 @@ func TestPendingStartPatchesHaveAPrecondition(t *testing.T) {
 					return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, "no")
 				})
 				b := newUnstartedBackend(t, server.URL, m)
-				require.True(t, kubeapi.IsConflict(b.reconcilePendingStart(t.Context(), m)), "a conflict is returned for a retry")
-				require.True(t, strings.Contains(sent, test) || strings.Contains(sent, version), "%s %s to %s: %s", run, state, to, sent)
-				if strings.Contains(sent, "done") && !strings.Contains(sent, "runStrategy") {
-					require.Contains(t, sent, version, "%s %s to %s: completion depends on unchanged state change requests", run, state, to)
-				}
+				require.True(t, kubeapi.IsConflict(b.applyRule(t, plan.PendingStartRule, m)), "a conflict is returned for a retry")
+				require.Contains(t, sent, version, "%s %s to %s", run, state, to)
 				server.Close()
 			}
 		}
@@ -148,10 +146,10 @@ func TestPendingStartPatchesHaveAPrecondition(t *testing.T) {
 
 func TestPendingStartInANewerFormatIsNotModified(t *testing.T) {
 	m := modeltest.Machine(model.Halted, "pending")
-	m.PendingStart.Version = model.PendingStartVersion + 1
+	m.PendingStart.Version = record.PendingStartVersion + 1
 	b := newUnstartedBackend(t, "http://localhost:1", nil)
-	require.NoError(t, b.reconcilePendingStart(t.Context(), m))
-	require.Equal(t, plan.Plan{Pending: true},
+	require.NoError(t, b.applyRule(t, plan.PendingStartRule, m))
+	require.Equal(t, plan.Plan{Task: "old"},
 		plan.Reset(m, redfish.ResetOn, plan.ResetInput{Allowed: allPermissions, Now: modeltest.Noon}),
 		"the start still counts as pending")
 }
@@ -191,7 +189,7 @@ func TestStartIsPendingDuringAnImport(t *testing.T) {
 		b.waitFor(t, "node-1", hasVolume)
 		clock.expireTimeouts(b)
 		m := b.waitFor(t, "node-1", func(m *model.Machine) bool { return m.PendingStart != nil && !m.PendingStart.IsWaiting() })
-		require.Equal(t, model.StartFailed, m.PendingStart.State)
+		require.Equal(t, record.StartFailed, m.PendingStart.State)
 		require.True(t, m.Medium(redfish.MediaCd).Is(model.MediaFailed), "one patch fails both")
 		require.Equal(t, redfish.TaskException, b.taskState(t, task))
 		description := b.systemNamed(t, "node-1").Describe()
@@ -265,9 +263,9 @@ func TestPendingStartPatchTestsTheMedium(t *testing.T) {
 	m := modeltest.WithCD(modeltest.MediaMachine("off"), modeltest.Medium("importing"))
 	b, patches := newRecordingBackend(t, m)
 	p := plan.Reset(m, redfish.ResetOn, plan.ResetInput{Allowed: allPermissions, Now: modeltest.Noon, TaskID: "new"})
-	require.True(t, p.Pending)
+	require.Equal(t, "new", p.Task)
 	require.Len(t, p.Calls, 1)
-	require.NoError(t, b.client.Do(t.Context(), m, p.Calls[0]))
-	require.Contains(t, (*patches)[0],
-		`{"op":"test","path":"/metadata/annotations/kubevirt-redfish.io~1media-cd","value":`+apitest.QuoteJSON(m.VM.Annotations.MediaCd)+`}`)
+	_, err := b.client.Execute(t.Context(), m, p.Calls)
+	require.NoError(t, err)
+	require.Contains(t, (*patches)[0], `{"op":"test","path":"/metadata/resourceVersion"`)
 }

@@ -11,14 +11,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// reconciler does the background work for VMs: imports, pending starts, restoring templates and migrating legacy
-// state. Its own state is stored on the objects, so any replica can continue after a crash.
+// reconciler queues the background work for VMs, which lifecycle.go does. The state of that work is stored on the
+// objects, so any replica can continue after a crash.
 type reconciler struct {
 	backend *Backend
 	queue   workqueue.TypedRateLimitingInterface[model.Key]
@@ -28,16 +27,11 @@ type reconciler struct {
 	logQueue workqueue.TypedRateLimitingInterface[model.Key]
 }
 
-const (
-	minRetryDelay = 200 * time.Millisecond
-	maxRetryDelay = 30 * time.Second
-)
-
 const reconcileTimeout = 30 * time.Second
 
 func newReconciler(b *Backend) *reconciler {
 	queue := func() workqueue.TypedRateLimitingInterface[model.Key] {
-		return workqueue.NewTypedRateLimitingQueue(workqueue.NewTypedItemExponentialFailureRateLimiter[model.Key](minRetryDelay, maxRetryDelay))
+		return workqueue.NewTypedRateLimitingQueue(workqueue.NewTypedItemExponentialFailureRateLimiter[model.Key](apply.MinRetryDelay, apply.MaxRetryDelay))
 	}
 	return &reconciler{backend: b, queue: queue(), probeQueue: queue(), logQueue: queue()}
 }
@@ -49,14 +43,9 @@ var clusterKey = model.Key{}
 var pruneKey = model.Key{Name: "prune"}
 
 func (r *reconciler) onMachineChange(k model.Key, m *model.Machine) {
-	if m.HasVM() && needsReconcile(m) {
+	if m.HasVM() && (plan.HasWork(m) || m.NeedsExpansion()) {
 		r.queue.Add(k)
 	}
-}
-
-func needsReconcile(m *model.Machine) bool {
-	return m.PendingStart.IsWaiting() || m.HasBootOrMedia() || m.NeedsExpansion() || m.HasStaleStrategy() ||
-		!m.LegacySince.IsZero() || m.StatePVC != nil || m.VM.Annotations.InstallerBoot != "" || m.VM.Annotations.Hold != "" || m.IsInstallerVMI()
 }
 
 // enqueueNamespace queues the VMs of a namespace that has synced.
@@ -143,25 +132,7 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 	if m.ShouldFollowLog() {
 		r.logQueue.Add(k)
 	}
-	b := r.backend
-	var err error
-	if m.LegacySince.IsZero() {
-		err = errors.Join(
-			r.reconcileMedia(ctx, m),
-			b.bootActions.Reconcile(ctx, m),
-			b.media.CheckAttachedVolumes(ctx, m),
-			b.abortStuckStart(ctx, m),
-			b.reconcilePendingStart(ctx, m),
-			b.dropStaleStrategy(ctx, m),
-			b.reconcileOverride(ctx, m),
-			b.reconcileInstallerEnd(ctx, m),
-			b.recordEFIStore(ctx, m),
-			b.expandSpec(ctx, m),
-		)
-	} else {
-		err = errors.Join(r.migrateLegacyWhenIdle(ctx, m), b.expandSpec(ctx, m))
-	}
-	if err != nil {
+	if err := errors.Join(r.backend.advance(ctx, m), r.backend.expandSpec(ctx, m)); err != nil {
 		r.requeue(r.queue, k, err)
 		return
 	}
@@ -214,25 +185,7 @@ func (r *reconciler) reviewLogAccess(ctx context.Context, k model.Key) {
 	}
 }
 
-// reconcileMedia takes one step. The resulting change queues the VM again.
-func (r *reconciler) reconcileMedia(ctx context.Context, m *model.Machine) error {
-	step, err := r.backend.media.NextStep(ctx, m)
-	if err != nil {
-		return err
-	}
-	if !step.RequeueAt.IsZero() {
-		r.queue.AddAfter(m.Key, step.RequeueAt.Sub(r.backend.Now()))
-	}
-	switch {
-	case step.Verb != plan.MediaWait && r.isBackingOff(media.WriteOf(step, m)):
-		return nil
-	case step.Verb == plan.MediaProbe:
-		r.probeQueue.Add(m.Key)
-	}
-	return r.backend.media.Execute(ctx, m, step)
-}
-
-// isBackingOff reports whether a reverted write must wait, and if so queues the VM for later.
+// isBackingOff reports whether a write must wait, and if so queues the VM for later.
 func (r *reconciler) isBackingOff(write apply.Write) bool {
 	delay := r.backend.client.Backoff.Delay(write)
 	if delay > 0 {
@@ -246,12 +199,13 @@ func (r *reconciler) probeImage(ctx context.Context, k model.Key) {
 	if !m.HasVM() {
 		return
 	}
-	step, err := r.backend.media.NextStep(ctx, m)
-	if err != nil || step.Verb != plan.MediaProbe {
+	in, _ := r.backend.lifeCycleInput(ctx, m) // a probe needs no capabilities
+	step := plan.Again(plan.MediaRule, m, in).Media
+	if step == nil || step.Verb != plan.MediaProbe {
 		r.queue.Add(k)
 		return
 	}
-	if err := r.backend.media.ProbeAndImport(ctx, m, step); err != nil {
+	if err := r.backend.media.ProbeAndImport(ctx, m, *step); err != nil {
 		r.requeue(r.probeQueue, k, err)
 		return
 	}

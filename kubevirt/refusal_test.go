@@ -192,7 +192,7 @@ func TestOnlyForceOffGoesAroundABackup(t *testing.T) {
 	require.ErrorIs(t, err, redfish.ErrUnavailable)
 	require.ErrorContains(t, err, "at the moment: admission webhook")
 	b.reset(t, redfish.ResetForceOff)
-	require.Equal(t, model.RerunOnFailure, b.waitForNode0(t, isStopped).StartStrategy())
+	require.Equal(t, model.RerunOnFailure, b.waitForNode0(t, isStopped).UserStrategy())
 }
 
 func TestPermanentRefusalIsQuotedAndKeepsAPendingRestart(t *testing.T) {

@@ -140,7 +140,9 @@ func TestPendingStartIsNotEndedByAGuestThatOnlyTheCacheHas(t *testing.T) {
 	current.waitForNode0(t, isOff)
 	stop()
 
-	s.annotateVM(t, "node-0", markers.PowerOn, model.NewPendingStart(installer, "a1", redfish.ResetOn, time.Now()).String())
+	start := modeltest.PendingStart("a1")
+	start.Since = time.Now()
+	s.annotateVM(t, "node-0", markers.PowerOn, start.String())
 	lagging.waitForNode0(t, func(m *model.Machine) bool {
 		return !m.IsActive() || m.PendingStart != nil && !m.PendingStart.IsWaiting()
 	})

@@ -131,13 +131,10 @@ func (b *Backend) awaitPlan(ctx context.Context, m *model.Machine, p plan.Plan) 
 		b.awaitEffect(ctx, m, func(m *model.Machine) bool { return !m.HasVM() || p.IsVisible(m) })
 		b.metrics.watchLag.Observe(b.Now().Sub(started).Seconds())
 	}
-	if !p.Pending {
+	if p.Task == "" {
 		return ""
 	}
-	if current := b.store.Get(m.Key); current != nil && current.PendingStart != nil {
-		return current.TaskID(current.PendingStart.ID)
-	}
-	return ""
+	return m.TaskID(p.Task)
 }
 
 // awaitEffect waits until the machine meets the condition. If the watches are slow, it reads the VM live.

@@ -85,7 +85,7 @@ func TestLastConflictIsReturnedOnlyForAnUnchangedVM(t *testing.T) {
 					var b *Backend
 					server := apitest.NewInMemoryServer(func(*http.Request, string) (int, any) {
 						writer.write(b, b.store.Get(modeltest.Node0))
-						return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, "injected conflict")
+						return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, `virtualmachine.kubevirt.io "node-0": injected conflict`)
 					})
 					b = newInMemoryBackend(t, server, modeltest.Machine(model.Always, "running"))
 
@@ -99,6 +99,22 @@ func TestLastConflictIsReturnedOnlyForAnUnchangedVM(t *testing.T) {
 			})
 		}
 	}
+}
+
+// The request is not at fault, and a client that retries may succeed.
+func TestForceOffIsUnavailableWhileEveryWriteConflicts(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		server := apitest.NewInMemoryServer(func(*http.Request, string) (int, any) {
+			return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict,
+				`Operation cannot be fulfilled on virtualmachines.kubevirt.io "node-0": the object has been modified`)
+		})
+		b := newInMemoryBackend(t, server, modeltest.Machine(model.Always, "running"))
+
+		_, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff)
+
+		require.ErrorIs(t, err, redfish.ErrUnavailable)
+		require.NotErrorIs(t, err, redfish.ErrConflict)
+	})
 }
 
 func atVersion(vm *model.VM, version uint64) *model.VM {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -173,5 +174,5 @@ func TestStartThatBeginsToWaitDuringTheProbeFailsWithIt(t *testing.T) {
 	close(waiting)
 
 	m := b.waitFor(t, "node-1", hasCDState(model.MediaFailed))
-	require.Equal(t, model.StartFailed, m.PendingStart.State)
+	require.Equal(t, record.StartFailed, m.PendingStart.State)
 }

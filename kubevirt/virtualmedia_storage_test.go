@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -37,9 +38,7 @@ func TestEjectedVolumeStaysWhileTheVMIUsesIt(t *testing.T) {
 		m := b.systemNamed(t, "node-1").Machine
 		require.Len(t, m.MediaVolumes(), 1)
 		require.Zero(t, m.MediaVolumes()[0].Deleted)
-		step, err := b.media.NextStep(t.Context(), m)
-		require.NoError(t, err)
-		require.Equal(t, plan.MediaWait, step.Verb)
+		require.Nil(t, b.nextStep(t, plan.MediaRule, m).Media)
 		require.Zero(t, b.store.RunningImports("cp1"))
 		require.Equal(t, redfish.HealthWarning, b.virtualMedia(t, "node-1", redfish.MediaCd).Status.Health, "the guest still has the disc")
 		b.resetVM(t, "node-1", redfish.ResetForceOff)
@@ -197,7 +196,7 @@ func TestRunningVMIIsNotAbortedFromAStaleCache(t *testing.T) {
 	stale := *b.store.Get(modeltest.Node0) // as on a replica that has not handled the eject
 	stale.VMI, stale.Media = starting, stale.Media.WithVolumes(nil)
 	require.True(t, stale.IsStuckOnVolume())
-	require.NoError(t, b.abortStuckStart(t.Context(), &stale))
+	require.NoError(t, b.applyRule(t, plan.StuckStartRule, &stale))
 	require.Equal(t, model.Always, b.store.Get(modeltest.Node0).VM.RunStrategy)
 }
 
@@ -216,7 +215,7 @@ func TestRestartTimesOutWithAHotpluggedImport(t *testing.T) {
 	require.NotEmpty(t, b.reset(t, redfish.ResetForceRestart))
 	b.waitForNode0(t, func(m *model.Machine) bool { return m.VMI == nil })
 	clock.expireTimeouts(b)
-	require.Equal(t, model.StartFailed, b.waitForNode0(t, isStopped).PendingStart.State)
+	require.Equal(t, record.StartFailed, b.waitForNode0(t, isStopped).PendingStart.State)
 }
 
 func TestDiskIsStillBlankAfterAnAbortedStart(t *testing.T) {

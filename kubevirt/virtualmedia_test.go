@@ -138,9 +138,7 @@ func TestRapidEjectAndInsertLeavesOneVolume(t *testing.T) {
 func (b *Backend) requireImportQueued(t *testing.T, name string) {
 	t.Helper()
 	m := b.waitFor(t, name, hasCDState(model.MediaImporting))
-	step, err := b.media.NextStep(t.Context(), m)
-	require.NoError(t, err)
-	require.Equal(t, plan.MediaWait, step.Verb)
+	require.Nil(t, b.nextStep(t, plan.MediaRule, m).Media)
 	_, reserved := b.store.ReserveImport("cp1", 1)
 	require.False(t, reserved)
 }
@@ -274,9 +272,7 @@ func TestMediumInANewerFormatIsNotModified(t *testing.T) {
 	m := modeltest.WithCD(modeltest.MediaMachine("off"), modeltest.Medium("newer"))
 	b, patches := newRecordingBackend(t, m)
 	require.ErrorIs(t, b.node0(t).EjectMedia(t.Context(), redfish.MediaCd), redfish.ErrConflict)
-	step, err := b.media.NextStep(t.Context(), b.store.Get(m.Key))
-	require.NoError(t, err)
-	require.Equal(t, plan.MediaWait, step.Verb)
+	require.Nil(t, b.nextStep(t, plan.MediaRule, b.store.Get(m.Key)).Media)
 	require.Empty(t, *patches)
 }
 
@@ -310,7 +306,7 @@ func TestEmptyDriveIsRemovedWithItsAnnotation(t *testing.T) {
 	m = b.waitForNode0(t, func(m *model.Machine) bool {
 		return m.VM.ResourceVersion > m.VMI.ResourceVersion && m.Drive(redfish.MediaCd) != nil
 	})
-	require.NoError(t, b.reconciler.reconcileMedia(t.Context(), m))
+	require.NoError(t, b.applyRule(t, plan.MediaRule, m))
 	require.NotNil(t, b.store.Get(modeltest.Node0).Drive(redfish.MediaCd))
 	s.patchExternally(t, "VM", `[{"op":"remove","path":"/metadata/annotations/kubevirt-redfish.io~1media-cd"}]`)
 	m = b.waitForNode0(t, func(m *model.Machine) bool { return m.Drive(redfish.MediaCd) == nil })

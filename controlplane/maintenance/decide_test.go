@@ -141,6 +141,14 @@ func TestUnrestartableMemberBlocksDrain(t *testing.T) {
 	}
 }
 
+// Manual only stands in for Always, which the server gives back.
+func TestHeldMemberDoesNotCountAsUnrestartable(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	*o.Machines[0].Spec.RunStrategy = "Manual"
+	o.Machines[0].Annotations["kubevirt-redfish.io/hold-off"] = `{"v":1,"vmi":"installer"}`
+	require.Empty(t, quorum.Observe(o, fixture.Started.Add(time.Hour)).Members[0].Hindrance)
+}
+
 func TestTenantsCannotStallMaintenance(t *testing.T) {
 	s := stateAt(v1alpha1.HostReturning)
 	s.Hosts["host-0"], s.Groups[0].Members[0].Phase = fixture.Host(0), v1alpha1.MemberOff

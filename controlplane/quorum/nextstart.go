@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -37,8 +38,8 @@ func (o *Objects) hindrance(g *Group, m *Member) string {
 	if m.Started.IsZero() || m.Installer {
 		return ""
 	}
-	switch strategy, _ := m.VM.RunStrategy(); {
-	case strategy != kubevirtv1.RunStrategyAlways:
+	switch strategy := intentOf(m.VM, true).Strategy; {
+	case strategy != record.Always:
 		return "with runStrategy " + string(strategy) + " it would stay off"
 	case bootsInstaller(nextSpec(m)):
 		return "its next start would boot from CD or network"

@@ -60,6 +60,9 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 			o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyManual)
 			o.Machines[0].Annotations["kubevirt-redfish.io/hold-off"] = `{"v":1,"vmi":"installer"}`
 		}}},
+		"waiting to start": {"pending", []edit{ended, halted, func(o *quorum.Objects) {
+			o.Machines[0].Annotations[markers.PowerOn] = `{"v":1,"id":"a","state":"waiting"}`
+		}}},
 		"all checks pass": {"healthy (for 4m0s)", nil},
 		"empty status":    {"healthy (for 4m0s)", []edit{fresh}},
 		"no agent yet":    {"starting (for 5m0s): guest agent not connected", []edit{noAgent}},

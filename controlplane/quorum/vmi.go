@@ -41,8 +41,8 @@ func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 		return v1alpha1.MemberMissing, ""
 	}
 	strategy, _ := vm.RunStrategy()
-	held := strategy == kubevirtv1.RunStrategyManual && vm.Annotations[record.HoldAnnotation] != ""
-	if strategy != kubevirtv1.RunStrategyAlways && !held && len(vm.Status.StateChangeRequests) == 0 {
+	kubeVirtStarts := strategy == kubevirtv1.RunStrategyAlways || len(vm.Status.StateChangeRequests) > 0
+	if intentOf(vm, kubeVirtStarts).Power == record.Off {
 		return v1alpha1.MemberOff, ""
 	}
 	for _, c := range vm.Status.Conditions {
@@ -54,6 +54,14 @@ func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 		problem = "the VM fails to start"
 	}
 	return v1alpha1.MemberPending, problem
+}
+
+// intentOf returns what the VM is meant to do, by the server's rule.
+func intentOf(vm *kubevirtv1.VirtualMachine, kubeVirtRuns bool) record.Intent {
+	strategy, _ := vm.RunStrategy()
+	facts := record.ReadPowerFacts(string(vm.UID), record.RunStrategy(strategy), vm.Annotations)
+	facts.KubeVirtRuns = kubeVirtRuns
+	return facts.Intent()
 }
 
 // findLaunchers sets m.Pod and returns the number of unfinished pods of the VMI that have a node. A migration

@@ -1,12 +1,14 @@
 // Package record defines what the server, the controller and the commands store on a VM for one another.
 //
-// It does no I/O, and imports only kubevirt/markers and internal/text. Read first: [Installation], [MemberReport].
+// It does no I/O, and imports only kubevirt/markers and internal/text. Read first: [Intent], [PendingStart],
+// [Installation].
 package record
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+import (
+	"encoding/json"
 
-// HoldAnnotation is set while the run strategy Manual stands in for Always, which the server will restore.
-const HoldAnnotation = markers.Prefix + "hold-off"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
 
 // BootRecordAnnotation, on a VM's template, holds what undoes the server's changes of the boot settings. It belongs to
 // the server alone.
@@ -15,3 +17,23 @@ const BootRecordAnnotation = markers.Prefix + "boot-record"
 // PersistentStateLabel is KubeVirt's label on the PVC with a VM's EFI variables and TPM state. Its value is the VM's
 // name. It is also the prefix of the PVC's name.
 const PersistentStateLabel = "persistent-state-for"
+
+// Decode decodes a record that has times, and rejects one that Encode could not encode again: Go reads
+// the zone +24:00, but does not write it.
+func Decode(text string, into any) error {
+	if err := json.Unmarshal([]byte(text), into); err != nil {
+		return err
+	}
+	_, err := json.Marshal(into)
+	return err
+}
+
+// Encode encodes a struct of strings, numbers and times. That cannot fail if the times come from the clock or
+// from Decode.
+func Encode(v any) string {
+	text, err := json.Marshal(v)
+	if err != nil {
+		panic(err)
+	}
+	return string(text)
+}

@@ -32,18 +32,23 @@ type Client struct {
 
 // SendPatch sends a JSON patch for the VM and caches the response, so that reads show it at once.
 func (c *Client) SendPatch(ctx context.Context, m *model.Machine, subresource string, ops []plan.Operation) error {
+	_, err := c.sendPatch(ctx, m, subresource, ops)
+	return err
+}
+
+func (c *Client) sendPatch(ctx context.Context, m *model.Machine, subresource string, ops []plan.Operation) (*model.VM, error) {
 	ctx, cancel := kubeapi.WithOptionalTimeout(ctx, c.UpdateTimeout)
 	defer cancel()
 	request := c.Raw.Patch(types.JSONPatchType).AbsPath(kubeapi.VMPath(m.Namespace) + "/" + m.Name + subresource)
 	var patched model.WireVM
 	if err := kubeapi.Send(ctx, request, append([]plan.Operation{plan.TestUID(m.VM.UID)}, ops...), &patched); err != nil {
-		return err
+		return nil, err
 	}
 	vm, err := patched.Convert()
 	if err == nil {
 		c.Store.SetVMFromResponse(vm)
 	}
-	return err
+	return vm, err
 }
 
 // PatchVM applies a patch. An empty patch makes no request.

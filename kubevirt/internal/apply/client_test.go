@@ -29,7 +29,10 @@ import (
 
 func TestFailedCallsAreClassified(t *testing.T) {
 	vms := schema.GroupResource{Group: "kubevirt.io", Resource: "virtualmachines"}
-	conflict := func(text string) error { return apierrors.NewConflict(vms, "node-0", errors.New(text)) }
+	conflict := func(text string) error { // as virt-api words it
+		return apierrors.NewConflict(schema.GroupResource{Group: "kubevirt.io", Resource: "virtualmachine"}, "node-0", errors.New(text))
+	}
+	modified := apierrors.NewConflict(vms, "node-0", errors.New("the object has been modified"))
 	rbac := apierrors.NewForbidden(vms, "node-0",
 		errors.New(`User "system:serviceaccount:a:b" cannot update resource "virtualmachines/stop" in API group "subresources.kubevirt.io" in the namespace "cp1"`))
 	testFailed := apierrors.NewGenericServerResponse(http.StatusUnprocessableEntity, "", schema.GroupResource{}, "",
@@ -76,12 +79,15 @@ func TestFailedCallsAreClassified(t *testing.T) {
 		"patch test failed":             {verb: plan.SetStrategy, err: testFailed, want: redfish.ErrUnavailable, retry: true},
 		"patch test failed in virt-api": {verb: plan.Stop, err: apierrors.NewInternalError(testFailed), want: redfish.ErrUnavailable, retry: true},
 		"pod recreated": {
-			verb: plan.DeleteLauncher, err: conflict("the UID in the precondition does not match"), want: redfish.ErrConflict, retry: true,
+			verb: plan.DeleteLauncher, want: redfish.ErrUnavailable, retry: true,
+			err: apierrors.NewConflict(schema.GroupResource{Resource: "pods"}, "launcher", errors.New("the UID in the precondition does not match")),
 		},
-		"a webhook denies":  {verb: plan.SetStrategy, err: rejected, want: redfish.ErrConflict},
-		"bad request":       {verb: plan.Restart, err: apierrors.NewBadRequest("no"), want: redfish.ErrConflict},
-		"VM deleted":        {verb: plan.Start, err: apierrors.NewNotFound(vms, "node-0"), want: redfish.ErrNotFound},
-		"too many requests": {verb: plan.Start, err: apierrors.NewTooManyRequests("slow down", 1), want: redfish.ErrUnavailable},
+		"another writer":             {verb: plan.Stop, err: modified, want: redfish.ErrUnavailable, retry: true},
+		"another writer in virt-api": {verb: plan.Stop, err: apierrors.NewInternalError(modified), want: redfish.ErrUnavailable, retry: true},
+		"a webhook denies":           {verb: plan.SetStrategy, err: rejected, want: redfish.ErrConflict},
+		"bad request":                {verb: plan.Restart, err: apierrors.NewBadRequest("no"), want: redfish.ErrConflict},
+		"VM deleted":                 {verb: plan.Start, err: apierrors.NewNotFound(vms, "node-0"), want: redfish.ErrNotFound},
+		"too many requests":          {verb: plan.Start, err: apierrors.NewTooManyRequests("slow down", 1), want: redfish.ErrUnavailable},
 		"internal error": {
 			verb: plan.Start, err: apierrors.NewInternalError(errors.New("x509: certificate signed by unknown authority")),
 			want: redfish.ErrUnavailable,
@@ -99,7 +105,8 @@ func TestFailedCallsAreClassified(t *testing.T) {
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
 			c := newTestClient(t, "http://localhost", nil)
-			retry, err := c.ClassifyError(modeltest.Machine(cmp.Or(tc.run, model.Always), "running"), plan.Call{Verb: tc.verb}, tc.err)
+			m, call := modeltest.Machine(cmp.Or(tc.run, model.Always), "running"), plan.Call{Verb: tc.verb}
+			retry, err := c.ClassifyError(m, call, c.observeResult(m, call, tc.err))
 			require.Equal(t, tc.retry, retry)
 			for _, r := range []kubeapi.Permission{kubeapi.StartVMs, kubeapi.StopVMs, kubeapi.RestartVMs, kubeapi.DeletePods} {
 				require.Equal(t, r != tc.denied, c.Permissions.ShouldTry(r, "cp1"), string(r))
@@ -126,10 +133,11 @@ func TestStopByPodDeletionFailsWithoutAPod(t *testing.T) {
 	})
 	m := modeltest.Machine(model.Once, "running")
 	c := newTestClient(t, server.URL, m)
-	retry, err := c.ExecuteCalls(t.Context(), m, []plan.Call{{Verb: plan.DeleteLauncher}})
+	failed, err := c.Execute(t.Context(), m, []plan.Call{{Verb: plan.DeleteLauncher}})
+	retry, _ := c.ClassifyError(m, failed, err)
 	require.ErrorContains(t, err, "the VMI has no pod")
 	require.True(t, retry)
-	_, err = c.ExecuteCalls(t.Context(), m, []plan.Call{{Verb: plan.DeleteLauncher, Optional: true}})
+	_, err = c.Execute(t.Context(), m, []plan.Call{{Verb: plan.DeleteLauncher, Optional: true}})
 	require.NoError(t, err)
 }
 
@@ -178,13 +186,6 @@ func TestCallsSendTheExpectedPatch(t *testing.T) {
 			{"op":"test","path":"/metadata/annotations/kubevirt-redfish.io~1stopped-run-strategy","value":"Once"},
 			{"op":"remove","path":"/metadata/annotations/kubevirt-redfish.io~1stopped-run-strategy"}`,
 		},
-		"stale saved strategy": {
-			modeltest.Machine(model.Always, "running", func(m *model.Machine) { m.VM.HasAnnotations, m.VM.Annotations.StoppedRunStrategy = true, model.Once }),
-			plan.Call{Verb: plan.DropSavedStrategy},
-			`{"op":"test","path":"/spec/runStrategy","value":"Always"},
-			{"op":"test","path":"/metadata/annotations/kubevirt-redfish.io~1stopped-run-strategy","value":"Once"},
-			{"op":"remove","path":"/metadata/annotations/kubevirt-redfish.io~1stopped-run-strategy"}`,
-		},
 		"pending start, no annotations": {
 			modeltest.Machine(model.Halted, "ended"), plan.Call{Verb: plan.Annotate, PendingStart: pending},
 			`{"op":"test","path":"/metadata/annotations","value":null},
@@ -230,7 +231,8 @@ func TestCallsSendTheExpectedPatch(t *testing.T) {
 				return http.StatusOK, `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"11"},"spec":{"runStrategy":"Manual"}}`
 			})
 			c := newTestClient(t, server.URL, tc.m)
-			require.NoError(t, c.Do(t.Context(), tc.m, tc.call))
+			_, err := c.Execute(t.Context(), tc.m, []plan.Call{tc.call})
+			require.NoError(t, err)
 			require.JSONEq(t, `[{"op":"test","path":"/metadata/uid","value":"vm-1"},`+tc.want+`]`, sent)
 			require.EqualValues(t, 11, c.Store.Get(tc.m.Key).VM.ResourceVersion, "the response is cached")
 		})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -22,14 +23,41 @@ func (c *Client) PowerPermissions(namespace string) plan.PowerPermissions {
 	return plan.PowerPermissions{Start: try(kubeapi.StartVMs), Stop: try(kubeapi.StopVMs), Restart: try(kubeapi.RestartVMs), DeletePods: try(kubeapi.DeletePods)}
 }
 
-// LogStartFailure logs that an accepted power-on will not happen.
-func (c *Client) LogStartFailure(m *model.Machine, reason string) {
-	c.Logger.Warn("pending start failed", "system", m.EnhancedID(), "namespace", m.Namespace, "reset", m.PendingStart.Reset, "reason", reason)
+// Log writes a step's log record, if it has one.
+func (c *Client) Log(ctx context.Context, m *model.Machine, record plan.Log) {
+	if record.Message == "" {
+		return
+	}
+	level := slog.LevelInfo
+	if record.IsWarning {
+		level = slog.LevelWarn
+	}
+	attrs := []any{"system", m.EnhancedID(), "namespace", m.Namespace}
+	if record.Reason != "" {
+		attrs = append(attrs, "reason", record.Reason)
+	}
+	c.Logger.Log(ctx, level, record.Message, attrs...)
 }
 
-// Do executes a call that was planned for m. Patches test the state that they were planned for, so a concurrent change
-// causes a conflict.
-func (c *Client) Do(ctx context.Context, m *model.Machine, call plan.Call) error {
+// send makes one call, and returns the machine that the next call of the plan is for. That has the response to a patch,
+// and never the cached VM, which may have changes that the plan has not read.
+func (c *Client) send(ctx context.Context, m *model.Machine, call plan.Call) (*model.Machine, error) {
+	ops := call.Operations(m)
+	if ops == nil {
+		return m, c.callSubresource(ctx, m, call)
+	}
+	var subresource string
+	if call.PatchesStatus() {
+		subresource = "/status"
+	}
+	vm, err := c.sendPatch(ctx, m, subresource, ops)
+	if err != nil {
+		return m, err
+	}
+	return m.WithVM(vm), nil
+}
+
+func (c *Client) callSubresource(ctx context.Context, m *model.Machine, call plan.Call) error {
 	vms := c.Virt.KubevirtV1().VirtualMachines(m.Namespace)
 	vmis := c.Virt.KubevirtV1().VirtualMachineInstances(m.Namespace)
 	switch call.Verb {
@@ -43,14 +71,8 @@ func (c *Client) Do(ctx context.Context, m *model.Machine, call plan.Call) error
 		return vmis.Pause(ctx, m.Name, &virtv1.PauseOptions{})
 	case plan.Unpause:
 		return vmis.Unpause(ctx, m.Name, &virtv1.UnpauseOptions{})
-	case plan.SetStrategy, plan.Annotate, plan.DropSavedStrategy:
-		return c.SendPatch(ctx, m, "", call.Operations(m))
-	case plan.PatchTemplate:
-		return c.PatchVM(ctx, m, call.Patch)
-	case plan.ClearRequests, plan.RequestStart, plan.RequestStop:
-		return c.SendPatch(ctx, m, "/status", call.Operations(m))
 	case plan.DeleteLauncher:
-		return c.deleteLauncher(ctx, m, call.Optional)
+		return c.killGuest(ctx, m, call)
 	default:
 		return fmt.Errorf("unknown verb %q", call.Verb)
 	}
@@ -84,27 +106,22 @@ func (c *Client) deleteLauncher(ctx context.Context, m *model.Machine, optional 
 	return nil
 }
 
-// ClassifyError converts the error of a call to one for the client, or to nil if the VM is already in the target state.
+// ClassifyError converts the error of a call to one for the client. retry says whether to plan again.
 func (c *Client) ClassifyError(m *model.Machine, call plan.Call, err error) (retry bool, rejection error) {
 	switch {
 	case err == nil:
 		return false, nil
 	case kubeapi.IsRBACDenied(err):
-		permission, fallback := optionalPermissions[call.Verb]
-		if fallback {
-			c.Permissions.RecordDenied(permission, m.Namespace)
-		}
-		return fallback, kubeapi.Denied(err)
-	case isAlreadyDone(call, err.Error()):
-		return false, nil
+		_, hasFallback := optionalPermissions[call.Verb]
+		return hasFallback, kubeapi.Denied(err)
 	case kubeapi.IsTemporary(err):
 		return false, kubeapi.Temporary(err)
 	case kubeapi.IsPermanent(err):
 		return c.CorrectCapabilities(err), kubeapi.Rejected("KubeVirt rejected the request", err)
-	case kubeapi.IsFailedPrecondition(err):
-		return true, Contended(err)
-	case kubeapi.IsConflict(err):
+	case kubeapi.IsStateConflict(err):
 		return true, kubeapi.Rejected("KubeVirt rejected the request in the VM's current state", err)
+	case kubeapi.IsConflict(err):
+		return true, Contended(err)
 	case apierrors.IsNotFound(err) && (call.Verb == plan.Pause || call.Verb == plan.Unpause):
 		return true, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "The VM is not running.", Err: err}
 	case apierrors.IsNotFound(err):

@@ -56,7 +56,7 @@ func allowsFallback(resetType redfish.ResetType, failed plan.Call, err error) bo
 	return plan.IsForced(resetType) && (kubeapi.IsTemporary(err) || failed.Verb == plan.Stop && apierrors.IsServiceUnavailable(err))
 }
 
-// executePlan is ExecuteCalls for a whole plan. It does not prepare a stop that a dry run shows to be refused.
+// executePlan makes the calls of a reset. It does not prepare a stop that a dry run shows to be refused.
 func (c *Client) executePlan(ctx context.Context, m *model.Machine, p plan.Plan) (failed plan.Call, retry bool, err error) {
 	i := slices.IndexFunc(p.Calls, func(call plan.Call) bool { return call.NewStrategy(m) == model.Halted })
 	if i > 0 {
@@ -66,59 +66,21 @@ func (c *Client) executePlan(ctx context.Context, m *model.Machine, p plan.Plan)
 		retry, err = c.ClassifyError(m, plan.Call{Verb: plan.SetStrategy}, err)
 		return p.Calls[i], retry, err
 	}
-	return c.executeCalls(ctx, m, p.Calls)
-}
-
-// ExecuteCalls makes the calls in order. After a failure, retry says whether to plan again.
-func (c *Client) ExecuteCalls(ctx context.Context, m *model.Machine, calls []plan.Call) (retry bool, err error) {
-	_, retry, err = c.executeCalls(ctx, m, calls)
-	return retry, err
-}
-
-func (c *Client) executeCalls(ctx context.Context, planned *model.Machine, calls []plan.Call) (failed plan.Call, retry bool, err error) {
-	m := planned
-	for i, call := range calls {
-		if i > 0 && calls[i-1].Verb != plan.Unpause { // unpause leaves the VM as it was read
-			m = c.Store.Get(m.Key) // with the changes of the previous calls
-			if !m.HasVM() {
-				return call, false, redfish.ErrNotFound
-			}
-		}
-		if call.Verb == plan.DeleteLauncher {
-			retry, err = c.killGuest(ctx, planned, call)
-		} else {
-			retry, err = c.executeCall(ctx, m, call)
-		}
-		if err != nil {
-			return call, retry, err
-		}
-	}
-	return plan.Call{}, false, nil
-}
-
-func (c *Client) executeCall(ctx context.Context, m *model.Machine, call plan.Call) (retry bool, err error) {
-	err = c.Do(ctx, m, call)
-	if permission, ok := optionalPermissions[call.Verb]; ok && err == nil {
-		c.Permissions.RecordAllowed(permission, m.Namespace)
-	}
-	return c.ClassifyError(m, call, err)
+	failed, err = c.Execute(ctx, m, p.Calls)
+	retry, err = c.ClassifyError(m, failed, err)
+	return failed, retry, err
 }
 
 // killGuest deletes the pod of the VMI that the call was planned for, never that of its successor.
-func (c *Client) killGuest(ctx context.Context, planned *model.Machine, call plan.Call) (retry bool, err error) {
+func (c *Client) killGuest(ctx context.Context, planned *model.Machine, call plan.Call) error {
 	if planned.VMI == nil {
-		return false, nil
+		return nil
 	}
 	if !c.awaitSafeKill(ctx, planned) {
 		c.Store.SetForceRefused(planned)
-		return false, nil
+		return nil
 	}
-	retry, err = c.executeCall(ctx, planned, call)
-	if call.Optional && (kubeapi.IsPermanent(err) || kubeapi.IsTemporary(err)) {
-		c.Store.SetForceRefused(planned)
-		return false, nil
-	}
-	return retry, err
+	return c.deleteLauncher(ctx, planned, call.Optional)
 }
 
 // deletionWait is how long virt-controller is given to act on a stop request.

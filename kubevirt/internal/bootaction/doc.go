@@ -1,5 +1,5 @@
-// Package bootaction runs the action KubeVirt.BootImage. A request stores a [model.BootAction] on the VM, package media
-// imports its image, and [Runner.Reconcile] then applies it, and undoes it if no guest boots the image.
+// Package bootaction checks and stores requests for the action KubeVirt.BootImage. Package media then imports the image,
+// and the rule [plan.BootActionRule] applies the [model.BootAction], and undoes it if no guest boots the image.
 //
-// It may import model, plan, kubeapi, apply and media. Read first: [Runner.Begin], [plan.NextBootActionStep].
+// It may import model, plan, kubeapi, apply and media. Read first: [Runner.Begin].
 package bootaction

@@ -4,12 +4,23 @@ import (
 	"context"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
+
+// Runner begins and cancels actions. All its fields are required.
+type Runner struct {
+	*apply.Client
+	Media *media.Reconciler
+	// NewID returns the random part of a task ID.
+	NewID func() string
+	// MayHoldData reports whether a live machine is a control-plane member whose disks may hold data.
+	MayHoldData func(context.Context, *model.Machine) (bool, error)
+}
 
 // Request is one request of KubeVirt.BootImage.
 type Request struct {
@@ -18,7 +29,7 @@ type Request struct {
 	Reset  redfish.ResetType
 }
 
-// Begin checks a request against the live machine and stores it on the VM, from where Reconcile continues. It returns
+// Begin checks a request against the live machine and stores it on the VM, from where the reconciler continues. It returns
 // the task, or "" for a dry run.
 func (r *Runner) Begin(ctx context.Context, m *model.Machine, request *Request) (task redfish.TaskID, err error) {
 	err = r.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
@@ -61,7 +72,8 @@ func (r *Runner) store(ctx context.Context, m *model.Machine, request *Request) 
 	if retry, err := image.StoreCredentials(ctx, m, action.Medium); err != nil {
 		return nil, retry, err
 	}
-	retry, err = r.ClassifyError(m, plan.Call{}, r.PatchVM(ctx, m, plan.StoreBootAction(m, action)))
+	failed, err := r.Execute(ctx, m, []plan.Call{plan.BeginBootAction(m, action)})
+	retry, err = r.ClassifyError(m, failed, err)
 	return action, retry, err
 }
 
@@ -76,14 +88,14 @@ func (r *Runner) check(ctx context.Context, m *model.Machine, request *Request) 
 	if reason := plan.BootActionPostponement(m); reason != "" {
 		return media.StagedImage{}, kubeapi.Postponed(reason, nil)
 	}
-	if err := r.checkData(ctx, m, request.OverwriteData); err != nil {
+	if err := r.CheckData(ctx, m, request.OverwriteData); err != nil {
 		return media.StagedImage{}, err
 	}
 	return r.Media.CheckStaged(ctx, m, request.Medium, request.Options)
 }
 
-// checkData refuses to boot a member that may hold data without the client's consent.
-func (r *Runner) checkData(ctx context.Context, m *model.Machine, consent bool) error {
+// CheckData refuses to boot a member that may hold data without the client's consent.
+func (r *Runner) CheckData(ctx context.Context, m *model.Machine, consent bool) error {
 	if consent {
 		return nil
 	}
@@ -100,12 +112,11 @@ func (r *Runner) dryRunApply(ctx context.Context, m *model.Machine, action *mode
 	if err != nil {
 		return err
 	}
-	patch := plan.ApplyBootAction(m, *action, *action.Medium.AsAttached(false, r.Now()), r.actionInput(caps))
-	_, err = r.DryRun(ctx, m, patch.Operations(m))
+	_, err = r.DryRun(ctx, m, plan.PreviewBootAction(m, action, caps, r.Now()))
 	return err
 }
 
-// Cancel ends the live machine's action or, if that has been applied, has Reconcile undo it.
+// Cancel ends the live machine's action or, if that has been applied, has the reconciler undo it.
 func (r *Runner) Cancel(ctx context.Context, m *model.Machine, id redfish.TaskID) error {
 	return r.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
 		action := m.BootAction()

@@ -11,6 +11,7 @@
 //	server_test.go    how they call the planners
 //	kubevirt_test.go  the API server, virt-api, virt-controller and the node; contract_test.go checks them
 //	observer_test.go  the invariants
+//	mutation_test.go  deliberate faults that the search must find
 //	key_test.go       when two states count as the same
 //
 // It leaves out what other tests cover: concurrent Redfish requests (test/history), hotplugging, local volumes,

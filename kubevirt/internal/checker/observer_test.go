@@ -371,7 +371,7 @@ func (w *world) hasUsersStrategy(m *model.Machine) bool {
 		return true
 	}
 	if current == model.Halted {
-		current = m.StartStrategy()
+		current = m.UserStrategy()
 	}
 	return current == w.observer.strategy
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -17,40 +16,34 @@ func patchPlan(patch plan.Patch) plan.Plan {
 	if patch.IsEmpty() {
 		return plan.Plan{}
 	}
-	return callPlan(plan.Call{Verb: plan.PatchTemplate, Patch: patch})
+	return plan.Plan{Calls: []plan.Call{{Verb: plan.PatchTemplate, Patch: patch}}}
 }
 
-func callPlan(calls ...plan.Call) plan.Plan { return plan.Plan{Calls: calls} }
-
-// operations returns the JSON patch of a job's next call, or nil.
-func operations(w *world, j *job, call plan.Call) []plan.Operation {
+// operations returns the JSON patch of a job's next call, or nil. Like apply.Client.Execute, it uses the response to the
+// job's previous patch.
+func operations(_ *world, j *job, call plan.Call) []plan.Operation {
 	m := j.planned.Machine
-	if j.sent > 0 {
-		m = w.replicas[j.replica].Machine
-	}
-	if call.Verb == plan.PatchTemplate {
-		return call.Patch.Operations(m)
+	if j.written.version != j.planned.vm.version {
+		m = new(*m)
+		m.SetParsedVM(j.written.object(), j.written.records)
 	}
 	return call.Operations(m)
 }
 
 // isAccepted reports whether a request succeeds although its next write has failed.
-func isAccepted(*job) bool { return false }
+func isAccepted(j *job) bool {
+	calls := j.plan.Calls
+	return j.sent > 0 && calls[0].PendingStart.IsWaiting() && calls[j.sent].Optional
+}
+
+// isSkippable reports whether a job goes on after the cluster has rejected its next call.
+func isSkippable(j *job) bool { return j.plan.Calls[j.sent].Optional }
 
 // isSkippable reports whether a job goes on after the cluster has rejected its next call.
 func isSkippable(j *job) bool { return j.plan.Calls[j.sent].Optional }
 
 // taskOf returns the task in the response to a request.
-func taskOf(j *job, m *model.Machine) string {
-	switch {
-	case j.plan.Pending:
-		return m.PendingStart.ID
-	case j.action.name == "BootImage with On", j.action.name == "BootImage with ForceRestart":
-		return m.BootAction().ID
-	default:
-		return ""
-	}
-}
+func taskOf(j *job, _ *model.Machine) string { return j.plan.Task }
 
 func (w *world) resetInput(m *model.Machine) plan.ResetInput {
 	return plan.ResetInput{Allowed: w.setup.allowed, Now: w.now, TaskID: w.newTaskID(), TemplatePatch: w.templatePatch(m)}
@@ -63,15 +56,11 @@ func (w *world) templatePatch(m *model.Machine) plan.Patch {
 	return plan.TemplateForBoot(m, nil, w.setup.caps)
 }
 
-func (w *world) restoreTemplate(m *model.Machine) plan.Patch {
-	return plan.Template(m, nil, m.DesiredDrives(w.setup.caps), w.setup.caps)
-}
-
 func planReset(resetType redfish.ResetType) planner {
 	return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
 		if m.IsOverrideConsumed() { // stored first, and then the reset is planned
 			before := *w
-			if w.patch(w.restoreTemplate(m).Operations(m)) == nil {
+			if w.patch(plan.Again(plan.OverrideRule, m, w.input(m)).Calls[0].Operations(m)) == nil {
 				w.afterChange(&before)
 				return w.planAgain(j)
 			}
@@ -106,23 +95,11 @@ func (w *world) newMedium(m *model.Machine) *model.Medium {
 	}
 }
 
-func (w *world) mediumPatch(m *model.Machine, next *model.Medium) (patch plan.Patch) {
-	if m.Medium(redfish.MediaCd).Is(model.MediaReady) || next.Is(model.MediaReady) {
-		boot := m.Override()
-		if next.Is(model.MediaEmpty) {
-			boot = boot.WithoutRestart()
-		}
-		patch = plan.Template(m, boot, m.WithMedium(redfish.MediaCd, next).DesiredDrives(w.setup.caps), w.setup.caps)
-	}
-	patch.SetAnnotation(m, markers.MediaCd, next.String())
-	return patch
-}
-
 func planInsert(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
 	if m.Medium(redfish.MediaCd).IsInserted() {
 		return plan.Plan{}, false
 	}
-	return patchPlan(w.mediumPatch(m, w.newMedium(m))), true
+	return patchPlan(plan.SetMedium(m, redfish.MediaCd, w.newMedium(m), w.setup.caps)), true
 }
 
 func planEject(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
@@ -130,7 +107,7 @@ func planEject(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
 	if cd.Is(model.MediaEmpty) {
 		return plan.Plan{}, true
 	}
-	return patchPlan(w.mediumPatch(m, cd.AsEjected(w.now))), true
+	return patchPlan(plan.SetMedium(m, redfish.MediaCd, cd.AsEjected(w.now), w.setup.caps)), true
 }
 
 func planBootImage(resetType redfish.ResetType) planner {
@@ -140,7 +117,7 @@ func planBootImage(resetType redfish.ResetType) planner {
 		}
 		action := model.NewBootAction(m, w.newTaskID(), w.newMedium(m))
 		action.Reset = resetType
-		return patchPlan(plan.StoreBootAction(m, action)), true
+		return plan.Plan{Calls: []plan.Call{plan.BeginBootAction(m, action)}, Task: action.ID}, true
 	}
 }
 
@@ -153,51 +130,63 @@ func planCancel(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
 
 const importTimeout = 1000 * time.Hour
 
-func (w *world) mediaInput() plan.MediaInput {
-	return plan.MediaInput{
-		Now: w.now, Timeout: importTimeout, Caps: w.setup.caps,
-		CheckURL: func(string) string { return "" }, NodeOf: func(string) string { return "" },
+func (w *world) input(m *model.Machine) plan.Input {
+	return plan.Input{
+		MediaInput: plan.MediaInput{
+			Now: w.now, Timeout: importTimeout, Caps: w.setup.caps,
+			CheckURL: func(string) string { return "" }, NodeOf: func(string) string { return "" },
+		},
+		VolumesSynced: true, IsBound: func(string) bool { return true }, Allowed: w.setup.allowed, TaskID: w.newTaskID(),
+		TemplatePatch: func() plan.Patch { return w.templatePatch(m) },
 	}
 }
 
-type worker struct {
-	name      string
-	usesCache func(*model.Machine) bool
-	plan      func(*world, *model.Machine) (plan.Plan, time.Time)
-}
-
-func always(*model.Machine) bool { return true }
-func never(*model.Machine) bool  { return false }
-
-var workers = []worker{
-	{"media", always, mediaWorker},
-	{"boot action", never, bootActionWorker},
-	{"stuck start", never, stuckStartWorker},
-	{"pending start", func(m *model.Machine) bool { return !m.IsActive() }, pendingStartWorker},
-	{"stale strategy", always, staleStrategyWorker},
-	{"override", always, overrideWorker},
-	{"installer's end", never, installerEndWorker},
-}
-
+// planBackgroundWork offers every step, not only the first, because any rule may be backing off.
 func (w *world) planBackgroundWork(i int) (work backgroundWork) {
-	r := &w.replicas[i]
-	scratch := *w
-	for _, worker := range workers {
-		p, due := worker.plan(&scratch, r.Machine)
-		if !due.IsZero() && (work.wait == 0 || due.Sub(w.now) < work.wait) {
-			work.wait = due.Sub(w.now)
+	m, scratch := w.replicas[i].Machine, *w
+	if !plan.HasWork(m) {
+		return work
+	}
+	for step := range plan.Next(m, scratch.input(m)) {
+		if wait := step.Due.Sub(w.now); wait > 0 && (work.wait == 0 || wait < work.wait) {
+			work.wait = wait
 		}
-		if len(p.Calls) > 0 {
-			work.jobs = append(work.jobs, job{name: worker.name, replica: i, usesCache: worker.usesCache(r.Machine), planner: func(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
-				p, _ := worker.plan(w, m)
-				return p, true
-			}})
+		if len(step.Calls) > 0 || step.Media != nil {
+			work.jobs = append(work.jobs, job{name: string(step.Rule), replica: i, usesCache: !step.ReadsLive, planner: planRule(step.Rule)})
 		}
 	}
-	if p, _ := planLoggedBoot(&scratch, &job{replica: i}, r.Machine); len(p.Calls) > 0 {
+	if p, _ := planLoggedBoot(&scratch, &job{replica: i}, m); len(p.Calls) > 0 {
 		work.jobs = append(work.jobs, job{name: "log follower", replica: i, planner: planLoggedBoot})
 	}
 	return work
+}
+
+func planRule(rule plan.Rule) planner {
+	return func(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
+		step := plan.Again(rule, m, w.input(m))
+		if step.Media != nil {
+			return w.planMediaStep(m, step.Media), true
+		}
+		return plan.Plan{Calls: step.Calls}, true
+	}
+}
+
+// planMediaStep returns the patch that package media sends.
+func (w *world) planMediaStep(m *model.Machine, step *plan.MediaStep) plan.Plan {
+	caps := w.setup.caps
+	switch {
+	case step.Verb == plan.MediaAttach:
+		return patchPlan(plan.SetMedium(m, step.Device, plan.AttachedMedium(m, step.Device, step.Hotpluggable, w.now), caps))
+	case step.Verb == plan.MediaSyncDrives:
+		return patchPlan(plan.Template(m, nil, m.DesiredDrives(caps), caps))
+	case step.Verb == plan.MediaFail && step.Staged:
+		return plan.Plan{Calls: plan.EndBootAction(m, model.ActionFailed, "failed", w.now).Calls}
+	case step.Verb == plan.MediaFail:
+		patch := plan.SetMedium(m, step.Device, m.Medium(step.Device).AsFailed("failed", w.now), caps)
+		return patchPlan(plan.FailStart(m, patch, "failed", w.now))
+	default:
+		panic("the model has no media step " + step.Verb)
+	}
 }
 
 func initialHistory(*model.Machine) bootlog.History { return bootlog.History{} }
@@ -220,103 +209,4 @@ func planLoggedBoot(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
 		p.Calls = append(p.Calls, plan.Reset(m, redfish.ResetForceRestart, w.resetInput(m)).Calls...)
 	}
 	return p, true
-}
-
-func mediaWorker(w *world, m *model.Machine) (plan.Plan, time.Time) {
-	step := plan.NextMediaStep(m, w.mediaInput())
-	switch {
-	case step.Verb == plan.MediaAttach:
-		return patchPlan(w.mediumPatch(m, plan.AttachedMedium(m, step.Device, step.Hotpluggable, w.now))), time.Time{}
-	case step.Verb == plan.MediaSyncDrives:
-		return patchPlan(w.restoreTemplate(m)), time.Time{}
-	case step.Verb == plan.MediaFail && step.Staged:
-		return patchPlan(plan.StoreBootAction(m, m.BootAction().WithOutcome(model.ActionFailed, "failed", w.now))), time.Time{}
-	case step.Verb == plan.MediaFail:
-		patch := w.mediumPatch(m, m.Medium(step.Device).AsFailed("failed", w.now))
-		if m.PendingStart.IsWaiting() {
-			patch.SetAnnotation(m, markers.PowerOn, m.PendingStart.WithOutcome(model.StartFailed, "failed", w.now).String())
-		} else {
-			patch.Spec = append(patch.Spec, plan.TestPendingStart(m))
-		}
-		return patchPlan(patch), time.Time{}
-	case step.Verb != plan.MediaWait:
-		panic("unexpected media step " + step.Verb)
-	}
-	return plan.Plan{}, time.Time{}
-}
-
-func bootActionWorker(w *world, m *model.Machine) (plan.Plan, time.Time) {
-	step := plan.NextBootActionStep(m, w.mediaInput())
-	if step.Verb == plan.ActionWait {
-		return plan.Plan{}, step.RequeueAt
-	}
-	in := plan.ActionInput{Caps: w.setup.caps, Now: w.now, StartID: w.newTaskID()}
-	unchanged := func(patch plan.Patch) plan.Plan {
-		patch.Spec = append(plan.TestResourceVersion(m), patch.Spec...)
-		return patchPlan(patch)
-	}
-	switch {
-	case step.Verb == plan.ActionApply:
-		return unchanged(plan.ApplyBootAction(m, *m.BootAction(), *step.Medium, in)), time.Time{}
-	case step.Verb == plan.ActionForce:
-		p := callPlan(plan.ForceCalls(m, w.setup.allowed)...)
-		p.Calls = append(p.Calls, patchPlan(plan.StartBootAction(m, in)).Calls...)
-		return p, time.Time{}
-	case step.Verb == plan.ActionUndo && m.HasRequest(model.ActionStart):
-		return callPlan(plan.Call{Verb: plan.ClearRequests}), time.Time{}
-	case step.Verb == plan.ActionUndo:
-		return unchanged(plan.UndoBootAction(m, step, in)), time.Time{}
-	default:
-		return patchPlan(plan.StoreBootAction(m, m.BootAction().WithOutcome(step.Outcome, step.Reason, w.now))), time.Time{}
-	}
-}
-
-func stuckStartWorker(w *world, m *model.Machine) (plan.Plan, time.Time) {
-	settled := len(m.VM.Requests) == 0 && m.VM.RunStrategy != model.Halted && !m.PendingStart.IsWaiting()
-	if !settled || !m.IsStuckOnVolume() {
-		return plan.Plan{}, time.Time{}
-	}
-	return callPlan(plan.AbortStart(m, w.newTaskID(), w.now)), time.Time{}
-}
-
-func pendingStartWorker(w *world, m *model.Machine) (plan.Plan, time.Time) {
-	if !m.PendingStart.IsWaiting() {
-		return plan.Plan{}, time.Time{}
-	}
-	call, ok := plan.NextStartCall(m, w.now)
-	if !ok {
-		return plan.Plan{}, time.Time{}
-	}
-	if call.StartsVMI() && m.HasBootOrMedia() {
-		call = call.WithTemplatePatch(m, w.templatePatch(m))
-	}
-	return callPlan(call), time.Time{}
-}
-
-func staleStrategyWorker(_ *world, m *model.Machine) (plan.Plan, time.Time) {
-	if !m.HasStaleStrategy() {
-		return plan.Plan{}, time.Time{}
-	}
-	return callPlan(plan.Call{Verb: plan.DropSavedStrategy}), time.Time{}
-}
-
-func overrideWorker(w *world, m *model.Machine) (plan.Plan, time.Time) {
-	if m.IsOverrideConsumed() || m.IsBootRecordOutdated() || m.MustRemoveTerminate(w.setup.caps) {
-		return patchPlan(w.restoreTemplate(m)), time.Time{}
-	}
-	return plan.Plan{}, time.Time{}
-}
-
-func installerEndWorker(w *world, m *model.Machine) (plan.Plan, time.Time) {
-	patch, due := plan.NextHoldStep(m, w.now)
-	if m.IsRestartDecided() {
-		patch = plan.RemoveRestart(m)
-		if m.IsRestartDue() {
-			patch.SetAnnotation(m, markers.PowerOn, model.NewPendingStart(m, w.newTaskID(), redfish.ResetOn, w.now).String())
-		}
-	}
-	if m.IsInstallerBootOver() {
-		patch.SetAnnotation(m, record.InstallationAnnotation, "")
-	}
-	return patchPlan(patch), due
 }

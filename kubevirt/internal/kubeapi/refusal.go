@@ -42,7 +42,9 @@ var (
 	wrappedRejection = regexp.MustCompile(`^` + wrapperPrefix + `\S+ "[^"]*" is (forbidden|invalid): `)
 	// wrappedConflict matches a 409 that virt-api has received, or a 404 for a VMI that it had just read.
 	wrappedConflict = regexp.MustCompile(`^` + wrapperPrefix + `(Operation cannot be fulfilled on |virtualmachineinstances\S* "[^"]*" not found)`)
-	webhookName     = regexp.MustCompile(webhookFailure + ` "[^"]*"`)
+	// stateConflict matches virt-api's own refusals. They name the kind, and the API server's name the resource.
+	stateConflict = regexp.MustCompile(`virtualmachine(instance)?\.kubevirt\.io "|already underway`)
+	webhookName   = regexp.MustCompile(webhookFailure + ` "[^"]*"`)
 )
 
 // IsTemporary reports whether the cluster has refused a write for a reason that will pass. Nothing was written.
@@ -69,6 +71,13 @@ func IsConflict(err error) bool {
 		return false
 	}
 	return apierrors.IsConflict(err) || wrappedConflict.MatchString(message) || strings.Contains(err.Error(), "already underway") || IsFailedPrecondition(err)
+}
+
+// IsStateConflict reports whether virt-api has rejected a call that does not fit the state of the VM. Any other conflict
+// comes from another writer.
+func IsStateConflict(err error) bool {
+	_, message := statusOf(err)
+	return IsConflict(err) && stateConflict.MatchString(message)
 }
 
 // IsFailedPrecondition reports whether a test of a JSON patch failed.

@@ -18,9 +18,6 @@ const lostVolumeReason = "The image's volume no longer exists or belongs to anot
 // CheckAttachedVolumes handles the volumes that came with a copied or restored spec. The VM becomes an owner of those that this
 // service created. Those that would keep it from starting are taken out of their drives.
 func (r *Reconciler) CheckAttachedVolumes(ctx context.Context, m *model.Machine) error {
-	if !m.HasMedia() || !r.Store.VolumesSynced(m.Namespace) {
-		return nil
-	}
 	isBound := func(pvc string) bool { return r.Store.IsPVCBound(m.Sibling(pvc)) }
 	var errs []error
 	for _, device := range model.MediaDevices {

@@ -241,24 +241,16 @@ func (r *Reconciler) SetMedium(ctx context.Context, m *model.Machine, device red
 	return r.PatchVM(ctx, m, patch)
 }
 
-// mediumPatch changes the template only to attach or detach a volume. Detaching works even if KubeVirt's capabilities
-// are unknown.
+// mediumPatch detects KubeVirt's capabilities only if the patch depends on them. Detaching works even if they are unknown.
 func (r *Reconciler) mediumPatch(ctx context.Context, m *model.Machine, device redfish.MediaID, next *model.Medium) (plan.Patch, error) {
-	var patch plan.Patch
-	if old := m.Medium(device); old.Is(model.MediaReady) || next.Is(model.MediaReady) {
-		caps, err := r.Capabilities(ctx, m)
-		if err != nil && next.Is(model.MediaReady) {
+	caps := m.CapabilitiesInUse()
+	if plan.ChangesDrive(m, device, next) {
+		detected, err := r.Capabilities(ctx, m)
+		if err == nil {
+			caps = detected
+		} else if next.Is(model.MediaReady) {
 			return plan.Patch{}, err
 		}
-		if err != nil {
-			caps = m.CapabilitiesInUse()
-		}
-		boot := m.Override()
-		if device == redfish.MediaCd && next.Is(model.MediaEmpty) {
-			boot = boot.WithoutRestart() // the client has taken over, and the guest may power itself off
-		}
-		patch = plan.Template(m, boot, m.WithMedium(device, next).DesiredDrives(caps), caps)
 	}
-	patch.SetAnnotation(m, model.MediaAnnotations[device], next.String())
-	return patch, nil
+	return plan.SetMedium(m, device, next, caps), nil
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -35,29 +34,8 @@ type Reconciler struct {
 // backgroundProbeTimeout limits the probe of an image server that did not respond during the request.
 const backgroundProbeTimeout = 30 * time.Second
 
-// NextStep returns the next step for the VM's virtual media. Changes of the template wait until KubeVirt's capabilities
-// are known. Everything waits during a restore, which replaces the template and its volumes.
-func (r *Reconciler) NextStep(ctx context.Context, m *model.Machine) (plan.MediaStep, error) {
-	if !m.HasMedia() || !m.LegacySince.IsZero() || m.HasVM() && m.IsRestoring() {
-		return plan.MediaStep{Verb: plan.MediaWait}, nil
-	}
-	if !r.Store.VolumesSynced(m.Namespace) {
-		return plan.UnreadableStep(m, r.Now(), r.Settings().Timeout), nil
-	}
-	in, err := r.Input(ctx, m)
-	step := plan.NextMediaStep(m, in)
-	if err != nil && (step.Verb == plan.MediaAttach || step.Verb == plan.MediaSyncDrives) {
-		return plan.MediaStep{Verb: plan.MediaWait}, r.recordResult(m, err)
-	}
-	return step, nil
-}
-
-// Input returns what the VM's steps depend on. With an error, it has capabilities that leave the template unchanged.
-func (r *Reconciler) Input(ctx context.Context, m *model.Machine) (plan.MediaInput, error) {
-	caps, err := r.Capabilities(ctx, m)
-	if err != nil {
-		caps = m.CapabilitiesInUse()
-	}
+// Input returns what the VM's steps depend on.
+func (r *Reconciler) Input(m *model.Machine, caps model.Capabilities) plan.MediaInput {
 	s := r.settingsFor(m)
 	if action := m.BootAction(); action.IsRunning() && action.Medium.IsUpload() {
 		s.Share = true // only the VMs of one client share an upload, so that needs no consent in the configuration
@@ -65,7 +43,7 @@ func (r *Reconciler) Input(ctx context.Context, m *model.Machine) (plan.MediaInp
 	return plan.MediaInput{
 		Now: r.Now(), Timeout: s.Timeout, AtImportLimit: r.atImportLimit(m.Namespace, s), CheckURL: s.checkURL, Caps: caps, ShareState: r.shareStates(m.Namespace, s),
 		NodeOf: func(pvc string) string { return r.Store.NodeOf(m.Sibling(pvc)) },
-	}, err
+	}
 }
 
 // recordResult stores a step's failure for clients to see, or clears it, and returns err. A conflict is not a failure.
@@ -93,6 +71,11 @@ func (r *Reconciler) atImportLimit(namespace string, s *Settings) bool {
 // Execute runs a step. It takes effect once even if several replicas run it: a volume's name is unique to an insertion,
 // a deletion names the UID, and a patch has preconditions.
 func (r *Reconciler) Execute(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
+	if step.Verb == plan.MediaAttach || step.Verb == plan.MediaSyncDrives {
+		if _, err := r.Capabilities(ctx, m); err != nil { // the step may have been planned for the wrong ones
+			return r.recordResult(m, err)
+		}
+	}
 	return r.recordResult(m, r.executeStep(ctx, machineFor(m, step), step))
 }
 
@@ -223,25 +206,24 @@ func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device re
 	now := r.Now()
 	reason = imagesource.Scrub(reason)
 	if m.IsStaged() {
-		return r.EndBootAction(ctx, m, model.ActionFailed, model.ImportFailedPrefix+reason)
+		step := plan.EndBootAction(m, model.ActionFailed, model.ImportFailedPrefix+reason, now)
+		_, err := r.Client.Execute(ctx, m, step.Calls)
+		if err == nil {
+			r.Log(ctx, m, step.Log)
+		}
+		return err
 	}
 	patch, err := r.mediumPatch(ctx, m, device, m.Medium(device).AsFailed(reason, now))
 	if err != nil {
 		return err
 	}
-	waiting := m.PendingStart.IsWaiting() && m.PendingStart.Version <= model.PendingStartVersion
-	if waiting {
-		patch.SetAnnotation(m, markers.PowerOn, m.PendingStart.WithOutcome(model.StartFailed, model.ImportFailedPrefix+reason, now).String())
-	} else {
-		patch.Spec = append(patch.Spec, plan.TestPendingStart(m))
-	}
-	err = r.PatchVM(ctx, m, patch)
+	err = r.PatchVM(ctx, m, plan.FailStart(m, patch, reason, now))
 	switch {
 	case err == nil:
 		r.Backoff.Record(WriteOf(plan.MediaStep{Verb: plan.MediaFail, Device: device}, m))
 		r.Logger.Warn("failed to import virtual media image", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(device), "reason", reason)
-		if waiting {
-			r.LogStartFailure(m, "the import of the image failed")
+		if m.PendingStart.IsWaiting() {
+			r.Log(ctx, m, plan.Log{Message: plan.StartFailedMessage, Reason: "the import of the image failed", IsWarning: true})
 		}
 		return nil
 	case apierrors.IsNotFound(err):

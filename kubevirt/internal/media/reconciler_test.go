@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -38,9 +39,8 @@ func TestRejectedDataVolumeFailsTheImport(t *testing.T) {
 			m := modeltest.WithCD(modeltest.MediaMachine("off"), modeltest.Medium("importing"))
 			url, patches := apitest.StartPatchRecorder(t, func() (int, any) { return tc.code, tc.response })
 			r := newTestReconciler(t, url, m)
-			step, err := r.NextStep(t.Context(), r.Store.Get(m.Key))
-			require.NoError(t, err)
-			err = r.Execute(t.Context(), r.Store.Get(m.Key), step)
+			step := nextStep(r, r.Store.Get(m.Key))
+			err := r.Execute(t.Context(), r.Store.Get(m.Key), step)
 			require.Equal(t, tc.reason == "", err != nil)
 			require.Equal(t, tc.denied, !r.Permissions.ShouldTry(kubeapi.CreateDataVolumes, "cp1"))
 			if tc.reason == "" || tc.reason == "-" {
@@ -63,8 +63,7 @@ func TestStepFailureIsReportedUntilTheStepSucceeds(t *testing.T) {
 	r := newTestReconciler(t, url, m)
 	step := func() {
 		m := r.Store.Get(m.Key)
-		step, err := r.NextStep(t.Context(), m)
-		require.NoError(t, err)
+		step := nextStep(r, m)
 		_ = r.Execute(t.Context(), m, step)
 	}
 	step()
@@ -89,8 +88,7 @@ func TestImportAndPendingStartFailInOnePatch(t *testing.T) {
 	r := newTestReconciler(t, url, m)
 	r.Store.SetVolume(m.Media.Volumes[0].Key, m.Media.Volumes[0])
 	m = r.Store.Get(m.Key)
-	step, err := r.NextStep(t.Context(), m)
-	require.NoError(t, err)
+	step := nextStep(r, m)
 	require.NoError(t, r.Execute(t.Context(), m, step))
 	require.Len(t, *patches, 1)
 	var ops []struct {
@@ -107,4 +105,8 @@ func TestImportAndPendingStartFailInOnePatch(t *testing.T) {
 	require.Contains(t, next[pendingStart], `"state":"failed"`)
 	require.Contains(t, next[pendingStart], "404")
 	require.Contains(t, next[cd], `"state":"failed"`)
+}
+
+func nextStep(r *Reconciler, m *model.Machine) plan.MediaStep {
+	return plan.NextMediaStep(m, r.Input(m, model.Capabilities{}))
 }

@@ -37,24 +37,3 @@ func TestBootAnnotationIsValidated(t *testing.T) {
 	}
 	require.Empty(t, noOverride.String(), "a machine without an override carries no annotation")
 }
-
-func TestPendingStartAnnotationIsValidated(t *testing.T) {
-	pending := PendingStart{Version: 1, ID: "c0ffee", Reset: "On", State: StartWaiting, Since: noon}
-	tests := map[string]struct {
-		text string
-		want *PendingStart
-	}{
-		"none":         {"", nil},
-		"not JSON":     {"waiting", nil},
-		"without id":   {`{"v":1,"state":"waiting"}`, nil},
-		"no version":   {`{"id":"c0ffee","state":"waiting"}`, nil},
-		"waiting":      {pending.String(), &pending},
-		"invalid id":   {`{"v":1,"id":"../../Systems/x\r\n","state":"waiting"}`, nil},
-		"newer format": {`{"v":9,"id":"c0ffee","state":"waiting","why":{"media":["cd"]}}`, &PendingStart{Version: 9, ID: "c0ffee", State: StartWaiting}},
-	}
-	for name, tc := range tests {
-		t.Run(name, func(t *testing.T) {
-			require.Equal(t, tc.want, ParsePendingStart(tc.text))
-		})
-	}
-}

@@ -64,7 +64,7 @@ func (m *Machine) InstallerBoot() record.Installation {
 }
 
 // InstallerBootValue returns the value of [record.InstallationAnnotation].
-func InstallerBootValue(r record.Installation) string { return annotationValue(r) }
+func InstallerBootValue(r record.Installation) string { return record.Encode(r) }
 
 // IsInstallerVMI reports whether the active VMI has consumed a one-time boot from a CD or the network.
 func (m *Machine) IsInstallerVMI() bool {

@@ -49,7 +49,10 @@ func (m *Machine) consumedOverride() *BootState {
 func (m *Machine) isRestartObsolete(uid string) bool {
 	superseded := m.VMI != nil && m.VMI.UID != uid || !m.IsActive() && m.WillStart()
 	copied := m.VMI == nil && !m.VM.HasVMI && m.VM.ObservedGeneration == 0 // the VMI belonged to the original
-	return superseded || copied || m.Stopped || m.VM.RunStrategy == Halted || !m.isRestartable()
+	// Manual keeps a VMI that has ended by itself, so this tells even a replica that did not see the stop.
+	removed := m.VM.RunStrategy == Manual && (m.VMI == nil || !m.VMI.Deleted.IsZero())
+	stopped := m.Stopped || removed || m.VM.RunStrategy == Halted
+	return superseded || copied || stopped || !m.isRestartable()
 }
 
 // IsRestartDue reports whether the VMI that carried a one-time override has ended without a stop request.
@@ -87,6 +90,4 @@ const (
 )
 
 // RunsAlways reports whether the run strategy is Always, or will be after a start.
-func (m *Machine) RunsAlways() bool {
-	return m.OwnStrategy() == Always || m.VM.RunStrategy == Halted && m.StartStrategy() == Always
-}
+func (m *Machine) RunsAlways() bool { return m.UserStrategy() == Always }

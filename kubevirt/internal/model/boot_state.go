@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -116,13 +117,13 @@ func (b *BootState) IsNewerFormat() bool { return b != nil && b.Version > BootSt
 
 // String returns the annotation's value, or "" if there is nothing to store.
 func (b *BootState) String() string {
-	if text := annotationValue(b); text != noOverrideValue {
+	if text := record.Encode(b); text != noOverrideValue {
 		return text
 	}
 	return ""
 }
 
-var noOverrideValue = annotationValue(&noOverride)
+var noOverrideValue = record.Encode(&noOverride)
 
 // WithoutOverride returns a copy with the override disabled.
 func (b *BootState) WithoutOverride() *BootState {

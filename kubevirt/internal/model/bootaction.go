@@ -34,9 +34,12 @@ type BootAction struct {
 	Message string `json:"message,omitempty"`
 }
 
-// PreviousSettings describes a VM before a [BootAction]. On is set by the request, and the rest when it is applied.
+// PreviousSettings describes a VM before a [BootAction]. The request sets On and Strategy, and the rest is
+// set when the action is applied.
 type PreviousSettings struct {
 	On bool `json:"on,omitempty"`
+	// Strategy is the run strategy of a VM that was off. Earlier releases neither write nor read it.
+	Strategy RunStrategy `json:"strategy,omitempty"`
 	// CD is the value of [markers.MediaCd], and Override that of [markers.Boot].
 	CD       string `json:"cd,omitempty"`
 	Override string `json:"override,omitempty"`
@@ -50,7 +53,8 @@ type ActionState string
 const (
 	// ActionImporting has not changed the VM.
 	ActionImporting ActionState = "importing"
-	// ActionStopping has been applied, and cuts the power of the previous guest.
+	// ActionStopping has been applied by an earlier release, which cuts the power of the previous guest before it stores
+	// the pending start.
 	ActionStopping ActionState = "stopping"
 	// ActionStarting has been applied, and waits for a guest that consumes the override.
 	ActionStarting ActionState = "starting"
@@ -63,10 +67,15 @@ const (
 
 // NewBootAction returns an action that is about to import the medium.
 func NewBootAction(m *Machine, id string, medium *Medium) *BootAction {
-	return &BootAction{
-		Version: bootActionVersion, VM: m.VM.UID, ID: id, State: ActionImporting, Medium: medium, Since: medium.Since,
-		Previous: PreviousSettings{On: m.IsOnOrStarting()},
+	action := &BootAction{Version: bootActionVersion, VM: m.VM.UID, ID: id, State: ActionImporting, Medium: medium, Since: medium.Since}
+	switch m.Intent().Power {
+	case record.On, record.Later:
+		action.Previous.On = true
+	case record.Off:
+		action.Previous.Strategy = m.VM.RunStrategy
+	case record.Held: // the request halts the VM
 	}
+	return action
 }
 
 // ParseBootAction returns nil if the annotation is absent, invalid, or copied from a VM with another UID.
@@ -75,13 +84,13 @@ func ParseBootAction(text, vmUID string) *BootAction {
 		return nil
 	}
 	var a BootAction
-	err := parseAnnotation(text, &a)
+	err := record.Decode(text, &a)
 	switch {
 	case a.VM != vmUID:
 		return nil
 	case a.IsNewerFormat():
 		return &BootAction{Version: a.Version, Medium: &Medium{}}
-	case err != nil, a.Version < 1, !validTaskID.MatchString(a.ID), a.Medium == nil:
+	case err != nil, a.Version < 1, !record.ValidTaskID.MatchString(a.ID), a.Medium == nil:
 		return nil
 	}
 	a.Medium = ParseMedium(a.Medium.String()) // the same checks as for any medium
@@ -92,7 +101,7 @@ func ParseBootAction(text, vmUID string) *BootAction {
 }
 
 // String returns the annotation's value.
-func (a *BootAction) String() string { return annotationValue(a) }
+func (a *BootAction) String() string { return record.Encode(a) }
 
 // IsNewerFormat reports whether a newer version of the service has written the annotation. a may be nil.
 func (a *BootAction) IsNewerFormat() bool { return a != nil && a.Version > bootActionVersion }

@@ -22,7 +22,7 @@ type EFIStore struct {
 const EFIStoreVersion = 1
 
 // String returns the annotation's value.
-func (s EFIStore) String() string { return annotationValue(&s) }
+func (s EFIStore) String() string { return record.Encode(&s) }
 
 // isUnboundRequest reports whether the request to disable Secure Boot applies to whichever store the VM has.
 func (s EFIStore) isUnboundRequest() bool { return s.DisableRequested && s.PVC == "" }

@@ -25,9 +25,9 @@ func FuzzAnnotationsCanBeWrittenBack(f *testing.F) {
 	f.Add(`{"v":1,"enabled":"Once","target":"Cd","disks":{"a":{"was":1,"is":2}},"pvc":"p","secureBoot":true}`)
 	f.Fuzz(func(t *testing.T, text string) {
 		requireStable(t, text, model.ParseMedium)
-		requireStable(t, text, model.ParsePendingStart)
+		requireStable(t, text, func(s string) *record.PendingStart { return record.ParsePendingStart(s, "vm-1") })
 		requireStable(t, text, model.ParseBootState)
-		requireStable(t, text, func(s string) *model.Hold { return annotatedWith(s).Hold() })
+		requireStable(t, text, record.ParseHold)
 		requireStable(t, text, func(s string) *model.EFIStore { return new(annotatedWith(s).RecordedEFIStore()) })
 		requireStable(t, text, func(s string) *model.Sharing { return sharingIn(t, s) })
 		requireStable(t, text, func(s string) *model.BootAction {

@@ -1,6 +1,10 @@
 package model
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+)
 
 // watchOrder orders a machine's sources. The VM watch, the VMI watch and responses to requests can each be ahead.
 type watchOrder struct {
@@ -37,6 +41,8 @@ type history struct {
 	Quorum Quorum
 	// PoweredOffUID is the last VMI for which a stop was requested, unless a start was requested too or since.
 	PoweredOffUID string
+	// cutOffUID is the last VMI that had no grace period, as after a forced stop.
+	cutOffUID string
 	// UnreadableLog is the VMI whose serial console log this replica has last failed to read.
 	UnreadableLog string
 }
@@ -59,7 +65,7 @@ func (m *Machine) SetVM(vm *VM) { m.SetParsedVM(vm, ParseRecords(vm)) }
 
 // Records holds the parsed annotations of a VM, each nil if absent.
 type Records struct {
-	PendingStart *PendingStart
+	PendingStart *record.PendingStart
 	Boot         *BootState
 	Media        *MediaSet
 }
@@ -69,7 +75,7 @@ func ParseRecords(vm *VM) Records {
 	if vm == nil {
 		return Records{}
 	}
-	return Records{PendingStart: vm.pendingStart(), Boot: vm.bootState(), Media: ParseMedia(vm)}
+	return Records{PendingStart: record.ParsePendingStart(vm.Annotations.PowerOn, vm.UID), Boot: vm.bootState(), Media: ParseMedia(vm)}
 }
 
 // SetParsedVM is SetVM for a caller that has the result of [ParseRecords].
@@ -109,7 +115,9 @@ func (m *Machine) TrackHistory() {
 		m.StoppingUID, m.ReadyUID, m.origin = "", "", vmiOrigin{}
 		return
 	}
-	m.vmiExpected, m.bootObserved = false, m.VM != nil && m.LegacySince.IsZero() && m.IsOverrideConsumed()
+	m.vmiExpected = false
+	// Only this VMI proves the boot, and it may be deleted before the server has stored that.
+	m.bootObserved = m.VM != nil && m.LegacySince.IsZero() && m.IsOverrideConsumed()
 	m.Stopped = m.Stopped && (m.VMI.UID == m.origin.uid || m.VMI.ResourceVersion <= m.LatestVMIVersion) // until there is a newer VMI
 	m.LatestVMIVersion = max(m.LatestVMIVersion, m.VMI.ResourceVersion)
 	if m.VMI.UID != m.origin.uid {
@@ -133,7 +141,11 @@ func (m *Machine) trackStop() {
 	case m.VMI.Deleted.IsZero() && m.VMI.ResourceVersion > m.VM.ResourceVersion:
 		m.StoppingUID = "" // the request was withdrawn, or this newer VMI would be terminating
 	}
-	m.Stopped = m.Stopped || m.StoppingUID == m.VMI.UID || m.IsActive() && !m.VMI.Deleted.IsZero()
+	isBeingDeleted := m.IsActive() && !m.VMI.Deleted.IsZero()
+	m.Stopped = m.Stopped || m.StoppingUID == m.VMI.UID || isBeingDeleted
+	if m.VMI.Hardware.GracePeriod == 0 {
+		m.cutOffUID = m.VMI.UID
+	}
 }
 
 // TrackRequests remembers the state change requests of a version of the VM. It ignores the VMI, which may be gone by

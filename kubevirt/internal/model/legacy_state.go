@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -17,7 +18,7 @@ import (
 type LegacyState struct {
 	Boot         *BootState
 	CD           *Medium
-	PendingStart *PendingStart
+	PendingStart *record.PendingStart
 	// Dropped names the markers that are invalid or superseded. This service's annotations are newer, because it adopts
 	// a VM before any other change.
 	Dropped []string
@@ -27,7 +28,7 @@ type LegacyState struct {
 func (l *LegacyState) FailImport(reason string, now time.Time) {
 	l.CD = l.CD.AsFailed(reason, now)
 	if l.PendingStart != nil {
-		l.PendingStart = l.PendingStart.WithOutcome(StartFailed, "The import of the image failed: "+reason, now)
+		l.PendingStart = l.PendingStart.WithOutcome(record.StartFailed, "The import of the image failed: "+reason, now)
 	}
 }
 
@@ -72,8 +73,8 @@ func (m *Machine) LegacyState() LegacyState {
 }
 
 // nativeState parses this service's own annotations.
-func (m *Machine) nativeState() (*PendingStart, *BootState, *MediaSet) {
-	return m.VM.pendingStart(), m.VM.bootState(), ParseMedia(m.VM).WithVolumes(m.MediaVolumes())
+func (m *Machine) nativeState() (*record.PendingStart, *BootState, *MediaSet) {
+	return record.ParsePendingStart(m.VM.Annotations.PowerOn, m.VM.UID), m.VM.bootState(), ParseMedia(m.VM).WithVolumes(m.MediaVolumes())
 }
 
 // maxLegacyURLLength limits an annotation that anyone who can edit the VM can write.
@@ -222,9 +223,9 @@ func (l *LegacyState) convertPendingStart(m *Machine) {
 	case m.PendingStart.IsWaiting(), m.IsActive() && !m.IsStopping(), importing && l.CD == nil, !slices.Contains(powerOnResets, redfish.ResetType(resetType)):
 		l.Dropped = append(l.Dropped, markers.LegacyPower)
 	default:
-		l.PendingStart = &PendingStart{
-			Version: PendingStartVersion, VM: m.VM.UID, ID: m.legacyTaskID(markers.LegacyPower),
-			Reset: resetType, State: StartWaiting, Since: m.LegacySince.UTC().Truncate(time.Second),
+		l.PendingStart = &record.PendingStart{
+			Version: record.PendingStartVersion, VM: m.VM.UID, ID: m.legacyTaskID(markers.LegacyPower),
+			Reset: resetType, State: record.StartWaiting, Since: m.LegacySince.UTC().Truncate(time.Second),
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // Machine is a VM with its VMI and the state derived from them. It is immutable: the store replaces it on every change.
@@ -17,7 +18,7 @@ type Machine struct {
 	Chassis []int
 
 	// The parsed annotations, each nil if absent. While the VM has legacy markers, they reflect those.
-	PendingStart *PendingStart
+	PendingStart *record.PendingStart
 	Boot         *BootState
 	Media        *MediaSet
 	// LegacySince is when the current legacy markers were first seen, or zero if there are none.
@@ -49,6 +50,13 @@ func (m *Machine) WithVMVersion(resourceVersion uint64) *Machine {
 	vm, next := *m.VM, *m
 	vm.ResourceVersion = resourceVersion
 	next.VM = &vm
+	return &next
+}
+
+// WithVM returns a copy with a later version of the VM.
+func (m *Machine) WithVM(vm *VM) *Machine {
+	next := *m
+	next.SetVM(vm)
 	return &next
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -94,7 +95,7 @@ func ParseMedium(text string) *Medium {
 		return nil
 	}
 	var medium Medium
-	if parseAnnotation(text, &medium) != nil || medium.Version < 1 || !validTaskID.MatchString(medium.ID) ||
+	if record.Decode(text, &medium) != nil || medium.Version < 1 || !record.ValidTaskID.MatchString(medium.ID) ||
 		medium.Insertion < 0 || medium.Insertion > maxInsertion || medium.Size < 0 {
 		return nil
 	}
@@ -112,9 +113,9 @@ func (m *Medium) String() string {
 	if m.IsCopied() {
 		stored := *m
 		stored.VM = copiedID // the volume's name cannot be derived from this VM's UID
-		return annotationValue(&stored)
+		return record.Encode(&stored)
 	}
-	return annotationValue(m)
+	return record.Encode(m)
 }
 
 // Is reports whether the medium is in the state. A nil medium is empty.

@@ -60,7 +60,7 @@ func (m *Machine) phaseWithoutVMI() record.MemberPhase {
 	switch {
 	case !m.VM.Deleted.IsZero():
 		return record.MemberMissing
-	case m.WillStart(), m.PendingStart.IsWaiting():
+	case m.Intent().Power != record.Off:
 		return record.MemberPending
 	default:
 		return record.MemberOff

@@ -154,16 +154,16 @@ func (r *VM) DeepCopyObject() runtime.Object  { return r }
 func (r *VMI) DeepCopyObject() runtime.Object { return r }
 func (r *PVC) DeepCopyObject() runtime.Object { return r }
 
-// RunStrategy is a VM's run strategy.
-type RunStrategy string
+// RunStrategy is a VM's run strategy. The records that the controller reads have one too.
+type RunStrategy = record.RunStrategy
 
 const (
-	Always         RunStrategy = "Always"
-	RerunOnFailure RunStrategy = "RerunOnFailure"
-	Manual         RunStrategy = "Manual"
-	Once           RunStrategy = "Once"
-	Halted         RunStrategy = "Halted"
-	WaitAsReceiver RunStrategy = "WaitAsReceiver"
+	Always         = record.Always
+	RerunOnFailure = record.RerunOnFailure
+	Manual         = record.Manual
+	Once           = record.Once
+	Halted         = record.Halted
+	WaitAsReceiver = record.WaitAsReceiver
 )
 
 // Phases of a VirtualMachineInstance.

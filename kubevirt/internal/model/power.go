@@ -76,9 +76,12 @@ func (m *Machine) WillBeOff() bool {
 	return !m.WillStart()
 }
 
-// IsOnOrStarting reports whether the VM runs or will run without further requests.
-func (m *Machine) IsOnOrStarting() bool {
-	return !m.WillBeOff() || m.PendingStart.IsWaiting() || m.IsRestartDue()
+// HasStartBegun reports whether a VMI is starting or running, or KubeVirt is about to create one.
+func (m *Machine) HasStartBegun() bool {
+	if m.IsActive() {
+		return !m.IsStopping()
+	}
+	return m.WillStart()
 }
 
 // HasRunningGuest reports whether a guest runs and has not been asked to stop.
@@ -106,17 +109,6 @@ func (m *Machine) WithoutRequests() *Machine {
 	return &next
 }
 
-// StartStrategy returns the run strategy with which a Halted VM is started.
-func (m *Machine) StartStrategy() RunStrategy {
-	for _, to := range []RunStrategy{m.VM.Annotations.StoppedRunStrategy, m.VM.Annotations.RunStrategy} {
-		switch to {
-		case Always, RerunOnFailure, Manual, Once:
-			return to
-		}
-	}
-	return Always
-}
-
 // HasStaleStrategy reports whether a run strategy is saved for the next start although another client has since started
 // the VM or changed its run strategy.
 func (m *Machine) HasStaleStrategy() bool {
@@ -130,7 +122,7 @@ func (m *Machine) IsStartBlocked() bool {
 		return false
 	}
 	if m.VM.RunStrategy == Halted {
-		to := m.StartStrategy()
+		to := m.UserStrategy()
 		return to == Once || to == RerunOnFailure
 	}
 	return m.VM.RunStrategy == RerunOnFailure && m.VMI.Phase == PhaseFailed

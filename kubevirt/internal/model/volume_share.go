@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -39,7 +40,7 @@ type VolumeUser struct {
 }
 
 // String returns the annotation's value.
-func (s Sharing) String() string { return annotationValue(s) }
+func (s Sharing) String() string { return record.Encode(s) }
 
 // Share holds the users and owners of a shared volume. It is immutable.
 type Share struct {
@@ -61,7 +62,7 @@ func (w *wireVolumeMeta) share(namespace string) *Share {
 		return nil
 	}
 	s := &Share{Annotation: w.VolumeAnnotations.Shared}
-	if parseAnnotation(s.Annotation, &s.Sharing) != nil {
+	if record.Decode(s.Annotation, &s.Sharing) != nil {
 		s.Sharing = Sharing{}
 	}
 	for _, o := range w.Owners {

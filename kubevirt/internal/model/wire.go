@@ -1,7 +1,6 @@
 package model
 
 import (
-	"encoding/json"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -343,7 +342,7 @@ func (a *Annotations) Value(name string) string {
 		return a.EFIStore
 	case record.InstallationAnnotation:
 		return a.InstallerBoot
-	case HoldAnnotation:
+	case record.HoldAnnotation:
 		return a.Hold
 	case BootActionAnnotation:
 		return a.BootAction
@@ -358,24 +357,4 @@ func (a *Annotations) Value(name string) string {
 	default:
 		panic("unknown annotation " + name) // a programming error
 	}
-}
-
-// parseAnnotation decodes a record that has times, and rejects one that annotationValue could not encode again: Go reads
-// the zone +24:00, but does not write it.
-func parseAnnotation(text string, record any) error {
-	if err := json.Unmarshal([]byte(text), record); err != nil {
-		return err
-	}
-	_, err := json.Marshal(record)
-	return err
-}
-
-// annotationValue encodes a struct of strings, numbers and times. That cannot fail if the times come from the clock or
-// from parseAnnotation.
-func annotationValue(v any) string {
-	text, err := json.Marshal(v)
-	if err != nil {
-		panic(err)
-	}
-	return string(text)
 }

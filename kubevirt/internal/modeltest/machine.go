@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -65,8 +66,8 @@ func beginShutdown(m *model.Machine) {
 }
 
 // PendingStart returns a start that has been waiting since [Noon].
-func PendingStart(id string) *model.PendingStart {
-	return &model.PendingStart{Version: model.PendingStartVersion, ID: id, Reset: "On", State: model.StartWaiting, Since: Noon}
+func PendingStart(id string) *record.PendingStart {
+	return &record.PendingStart{Version: record.PendingStartVersion, ID: id, Reset: "On", State: record.StartWaiting, Since: Noon}
 }
 
 // VMI returns the VMI of node-0 in a phase.

@@ -3,42 +3,10 @@ package plan
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
-
-// ActionVerb is the kind of an [ActionStep].
-type ActionVerb string
-
-const (
-	ActionWait ActionVerb = "wait"
-	// ActionApply sends [ApplyBootAction].
-	ActionApply ActionVerb = "apply"
-	// ActionForce cuts the power of the previous guest, and then sends [StartBootAction].
-	ActionForce ActionVerb = "force"
-	// ActionUndo sends [UndoBootAction].
-	ActionUndo ActionVerb = "undo"
-	// ActionEnd stores the outcome and changes nothing else.
-	ActionEnd ActionVerb = "end"
-)
-
-// ActionStep is one step of a [model.BootAction]. The steps of its import are [MediaStep]s.
-type ActionStep struct {
-	Verb ActionVerb
-	// Medium is the attached form of the action's medium, for ActionApply.
-	Medium *model.Medium
-	// Outcome and Reason are for ActionUndo and ActionEnd.
-	Outcome model.ActionState
-	Reason  string
-	// StayOff is true for an ActionUndo after someone has stopped the VM.
-	StayOff bool
-	// RequeueAt, unless zero, is when to ask again even without a change.
-	RequeueAt time.Time
-}
-
-// ForceTimeout is how long the forced stop is left to the replica that has applied the action. KubeVirt's stop does not
-// name a VMI, so nobody may start the VM while that call can be in flight.
-const ForceTimeout = 5 * time.Second
 
 // BootActionRejection returns why the VM cannot be booted from an image with this reset type, or "".
 func BootActionRejection(m *model.Machine, resetType redfish.ResetType) string {
@@ -53,13 +21,19 @@ func BootActionRejection(m *model.Machine, resetType redfish.ResetType) string {
 		return model.ManualRecoveryReason
 	case m.VM.OptionalFields().BootsKernel:
 		return "The VM has firmware.kernelBoot, so it would not boot from its CD."
-	case resetType == redfish.ResetOn && m.IsOnOrStarting():
+	case resetType == redfish.ResetOn && isOnOrStarting(m):
 		return "The system is not off. To restart it, set ResetType to GracefulRestart or ForceRestart."
 	case resetType == redfish.ResetGracefulRestart && m.IsPaused():
 		return "A paused guest cannot shut down. Resume it, or set ResetType to ForceRestart."
 	default:
 		return ""
 	}
+}
+
+// isOnOrStarting reports whether a client sees the system as on. A held one is off.
+func isOnOrStarting(m *model.Machine) bool {
+	power := m.Intent().Power
+	return power == record.On || power == record.Later
 }
 
 // BootActionPostponement returns why the VM's medium and run strategy cannot change at the moment, or "".
@@ -70,59 +44,79 @@ func BootActionPostponement(m *model.Machine) string {
 	return m.StorageOperation()
 }
 
-// NextBootActionStep returns the next step of the VM's action. An action that succeeds is ended by [Template], in the
-// patch that records that its override is consumed.
-func NextBootActionStep(m *model.Machine, in MediaInput) ActionStep {
+// bootActionStep takes a KubeVirt.BootImage a step further. An action that succeeds is ended by [Template], in the patch
+// that records that its override is consumed. The steps of its import are [MediaStep]s.
+func bootActionStep(m *model.Machine, in Input) Step {
+	step := nextActionStep(m, in)
+	step.ReadsLive = true // each step stops or starts a guest, or depends on one
+	return step
+}
+
+func nextActionStep(m *model.Machine, in Input) Step {
 	a := m.BootAction()
 	switch {
 	case !a.IsRunning(), !m.VM.Deleted.IsZero():
-		return ActionStep{Verb: ActionWait}
+		return Step{}
 	case a.Is(model.ActionImporting):
 		return importingStep(m, in)
 	case m.IsOverrideConsumed(), m.StorageOperation() != "":
-		return ActionStep{Verb: ActionWait}
+		return Step{}
 	case hasBootedImage(m):
-		return ActionStep{Verb: ActionEnd, Outcome: model.ActionDone}
+		return EndBootAction(m, model.ActionDone, "", in.Now)
 	case a.Is(model.ActionStopping):
-		return stepAt(a.Applied.Add(ForceTimeout), in.Now, ActionStep{Verb: ActionForce})
+		return stepAt(a.Applied.Add(StopTimeout), in.Now, takeOverStop(m, in))
 	case a.Is(model.ActionCancelling):
-		return ActionStep{Verb: ActionUndo, Outcome: model.ActionCancelled, Reason: a.Message}
+		return undoBootAction(m, undo{outcome: model.ActionCancelled, reason: a.Message}, in)
 	default:
 		return startingStep(m, in)
 	}
 }
 
 // stepAt waits until the step is due.
-func stepAt(due, now time.Time, step ActionStep) ActionStep {
+func stepAt(due, now time.Time, step Step) Step {
 	if now.Before(due) {
-		return ActionStep{Verb: ActionWait, RequeueAt: due}
+		return Step{Due: due}
 	}
 	return step
 }
 
 // importingStep applies the action once its volume can be attached, unless the request no longer fits the VM.
-func importingStep(m *model.Machine, in MediaInput) ActionStep {
+func importingStep(m *model.Machine, in Input) Step {
 	a, cd := m.BootAction(), m.Medium(redfish.MediaCd)
 	rejection := BootActionRejection(m, a.Reset)
 	// An import can wait for its turn for one timeout, and run for another. Nobody expects a restart after that.
 	deadline := a.Since.Add(2 * in.Timeout)
 	switch {
 	case cd != nil && cd.Insertion >= a.Medium.Insertion:
-		return ActionStep{Verb: ActionEnd, Outcome: model.ActionCancelled, Reason: "Another image was inserted during the import."}
-	case m.IsOnOrStarting() != a.Previous.On:
-		return ActionStep{Verb: ActionEnd, Outcome: model.ActionCancelled, Reason: "The VM was started or stopped during the import."}
+		return EndBootAction(m, model.ActionCancelled, "Another image was inserted during the import.", in.Now)
+	case hasPowerChanged(m, a.Previous):
+		return EndBootAction(m, model.ActionCancelled, "The VM was started or stopped during the import.", in.Now)
 	case rejection != "":
-		return ActionStep{Verb: ActionEnd, Outcome: model.ActionFailed, Reason: rejection}
+		return EndBootAction(m, model.ActionFailed, rejection, in.Now)
 	case !in.Now.Before(deadline):
-		return ActionStep{Verb: ActionEnd, Outcome: model.ActionFailed, Reason: "The image was not attached within " + deadline.Sub(a.Since).String() + "."}
+		return EndBootAction(m, model.ActionFailed, "The image was not attached within "+deadline.Sub(a.Since).String()+".", in.Now)
 	}
 	staged := m.Staged()
-	attach := deviceStep(staged, redfish.MediaCd, in)
-	restarting := a.Previous.On && m.HasRequest(model.ActionStart) // virt-controller would turn Halted into Always
-	if attach.Verb != MediaAttach || restarting || BootActionPostponement(m) != "" || m.IsImportingInto(redfish.MediaUSB) {
-		return ActionStep{Verb: ActionWait, RequeueAt: deadline}
+	attach := deviceStep(staged, redfish.MediaCd, in.MediaInput)
+	isImported := attach.Verb == MediaAttach && !m.IsImportingInto(redfish.MediaUSB)
+	isRestarting := a.Previous.On && m.HasRequest(model.ActionStart) // virt-controller would turn Halted into Always
+	if !isImported || isRestarting || in.CapsUnknown || BootActionPostponement(m) != "" {
+		return Step{Due: deadline}
 	}
-	return ActionStep{Verb: ActionApply, Medium: AttachedMedium(staged, redfish.MediaCd, attach.Hotpluggable, in.Now)}
+	medium := AttachedMedium(staged, redfish.MediaCd, attach.Hotpluggable, in.Now)
+	return Step{
+		Calls: applyBootAction(m, *a, *medium, in), BootsImage: true, Log: Log{Message: "booting an image"},
+		OnRefusal: func(reason string) Step { return EndBootAction(m, model.ActionFailed, reason, in.Now) },
+	}
+}
+
+// hasPowerChanged reports whether someone has started or stopped the VM since the request. The end of an installer under
+// a hold is neither.
+func hasPowerChanged(m *model.Machine, before model.PreviousSettings) bool {
+	if m.Intent().Power == record.Held {
+		return false
+	}
+	return isOnOrStarting(m) != before.On || m.WasHaltedSince(before.Strategy)
 }
 
 // hasBootedImage reports whether a guest has started with the image although the override is gone. A client may have
@@ -154,31 +148,37 @@ func hasFailedByItself(m *model.Machine) bool {
 }
 
 // startingStep undoes an applied action once no guest is going to boot its image.
-func startingStep(m *model.Machine, in MediaInput) ActionStep {
+func startingStep(m *model.Machine, in Input) Step {
 	cd, start := m.Medium(redfish.MediaCd), m.PendingStart
-	failure := func(reason string) ActionStep {
-		return ActionStep{Verb: ActionUndo, Outcome: model.ActionFailed, Reason: reason}
+	cancel := func(reason string) Step {
+		return undoBootAction(m, undo{outcome: model.ActionCancelled, reason: reason}, in)
+	}
+	fail := func(reason string) Step {
+		return undoBootAction(m, undo{outcome: model.ActionFailed, reason: reason}, in)
 	}
 	switch {
 	case !hasActionsCD(m):
-		return ActionStep{Verb: ActionUndo, Outcome: model.ActionCancelled, Reason: "Another client has ejected or replaced the image."}
+		return cancel("Another client has ejected or replaced the image.")
 	case !hasActionsOverride(m):
-		return ActionStep{Verb: ActionUndo, Outcome: model.ActionCancelled, Reason: "Another client has changed the boot override."}
+		return cancel("Another client has changed the boot override.")
 	case cd.Is(model.MediaFailed):
-		return failure(model.ImportFailedPrefix + cd.Message)
+		return fail(model.ImportFailedPrefix + cd.Message)
 	case start == nil:
-		return failure("The pending start was removed from the VM.")
+		return fail("The pending start was removed from the VM.")
 	case start.IsWaiting(): // it has a timeout of its own
-		return ActionStep{Verb: ActionWait}
-	case start.State == model.StartFailed:
-		return failure("The VM did not start: " + start.Message)
+		return Step{}
+	case start.State == record.StartFailed:
+		return fail("The VM did not start: " + start.Message)
 	case m.HasRunningGuest():
-		return failure("The VM runs without the image. Another tool may have reverted its spec.")
+		return fail("The VM runs without the image. Another tool may have reverted its spec.")
 	case m.WillBeOff() && hasFailedByItself(m):
-		return failure("The VMI failed before its guest ran.")
+		return fail("The VMI failed before its guest ran.")
 	case m.WillBeOff():
-		return ActionStep{Verb: ActionUndo, Outcome: model.ActionCancelled, Reason: "The VM was stopped before its guest ran.", StayOff: true}
+		return undoBootAction(m, undo{outcome: model.ActionCancelled, reason: "The VM was stopped before its guest ran.", staysOff: true}, in)
 	}
 	limit := in.Timeout + model.CriticalAfter // the import may have waited for this start
-	return stepAt(start.Ended.Add(limit), in.Now, failure("The VM did not start within "+limit.String()+"."))
+	if deadline := start.Ended.Add(limit); in.Now.Before(deadline) {
+		return Step{Due: deadline}
+	}
+	return fail("The VM did not start within " + limit.String() + ".")
 }

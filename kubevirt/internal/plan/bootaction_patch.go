@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -17,33 +18,78 @@ func StoreBootAction(m *model.Machine, a *model.BootAction) Patch {
 	return patch
 }
 
-// ActionInput is what the patches of a [model.BootAction] depend on besides the machine.
-type ActionInput struct {
-	Caps    model.Capabilities
-	Now     time.Time
-	StartID string // for the task of a pending start
+// BeginBootAction returns the one call that stores a new action. Like any request about power, it ends a hold.
+func BeginBootAction(m *model.Machine, a *model.BootAction) Call {
+	call := Call{Verb: PatchTemplate, Patch: StoreBootAction(m, a)}
+	switch {
+	case !m.IsHeld():
+		return call
+	case m.WillBeOff() && !a.Previous.On:
+		return call.merge(endHold(model.Halted)[0])
+	case m.WillBeOff(): // a start is pending, which Always would not wait for
+		return call
+	default:
+		return call.merge(giveAlwaysBack(m))
+	}
 }
 
-// ApplyBootAction returns the one patch that attaches the medium, arms the override, halts the VM and stores its start.
+// PreviewBootAction returns the JSON patch that would apply the action now, for a dry run.
+func PreviewBootAction(m *model.Machine, a *model.BootAction, caps model.Capabilities, now time.Time) []Operation {
+	in := Input{MediaInput: MediaInput{Caps: caps, Now: now}, TaskID: a.ID}
+	call := applyBootAction(m, *a, *a.Medium.AsAttached(false, now), in)[0]
+	call.TestsVersion = false
+	return call.Operations(m)
+}
+
+// EndBootAction stores the outcome of an action that has nothing to undo.
+func EndBootAction(m *model.Machine, outcome model.ActionState, reason string, now time.Time) Step {
+	step := Step{Calls: patchCalls(StoreBootAction(m, m.BootAction().WithOutcome(outcome, reason, now)))}
+	if outcome != model.ActionDone {
+		step.Log = unbootedImage(reason)
+	}
+	return step
+}
+
+func unbootedImage(reason string) Log {
+	return Log{Message: "the image was not booted", Reason: reason, IsWarning: true}
+}
+
+// applyBootAction attaches the medium, arms the override, halts the VM and stores its start, all in the first call.
 // There is thus no moment at which a guest that is meant to keep running would boot the image after a crash.
-func ApplyBootAction(m *model.Machine, action model.BootAction, medium model.Medium, in ActionInput) Patch {
+func applyBootAction(m *model.Machine, action model.BootAction, medium model.Medium, in Input) []Call {
 	old := m.Medium(redfish.MediaCd)
 	medium.Verify = old.VerifySetting()
 	medium.LegacyPVC = old.LegacyPVCName()
 	patch := setCDAndOverride(m, &medium, &model.BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}, in.Caps)
-	patch.halt(m)
 
+	action.State = model.ActionStarting
 	action.Applied = in.Now.UTC()
 	action.Previous.Override = m.Override().String()
 	action.Previous.CD = restorableCD(old, in.Now)
-	if IsForced(action.Reset) && m.IsActive() {
-		action.State = model.ActionStopping
-	} else {
-		action.State = model.ActionStarting
-		patch.startLater(m, in)
-	}
 	patch.SetAnnotation(m, model.BootActionAnnotation, action.String())
-	return patch
+
+	r := in.planner(m)
+	return r.startLater(append(patchCalls(patch), r.haltIfNeeded(IsForced(action.Reset))...)...)
+}
+
+// haltIfNeeded stops the VMI or prevents its creation.
+func (r resetPlanner) haltIfNeeded(force bool) []Call {
+	if m := r.m; !m.IsActive() && !m.WillStart() && !m.IsHeld() {
+		return nil
+	}
+	return r.haltCalls(force)
+}
+
+// takeOverStop continues from [model.ActionStopping] as if this release had applied the action.
+func takeOverStop(m *model.Machine, in Input) Step {
+	action := *m.BootAction()
+	action.State = model.ActionStarting
+	calls := patchCalls(StoreBootAction(m, &action))
+	r := in.planner(m)
+	if m.IsStopping() {
+		calls = append(calls, r.forceCalls()...)
+	}
+	return Step{Calls: r.startLater(calls...)}
 }
 
 // restorableCD returns the annotation that puts the medium back. The service may attach only volumes that it has created,
@@ -59,26 +105,20 @@ func restorableCD(medium *model.Medium, now time.Time) string {
 	}
 }
 
-// ForceCalls returns the calls that cut the power of a VMI that is shutting down.
-func ForceCalls(m *model.Machine, allowed PowerPermissions) []Call {
-	if !m.IsStopping() {
-		return nil
+// undo says how an applied action ends that will not boot its image.
+type undo struct {
+	outcome model.ActionState
+	reason  string
+	// staysOff is true after someone has stopped the VM.
+	staysOff bool
+}
+
+// undoBootAction restores the medium, the override and the power state, and ends the action, in one patch. It keeps
+// what another client has set since, and never stops a running guest.
+func undoBootAction(m *model.Machine, u undo, in Input) Step {
+	if m.HasRequest(model.ActionStart) { // virt-controller would turn Halted into Always
+		return Step{Calls: []Call{{Verb: ClearRequests}}}
 	}
-	return resetPlanner{m: m, ResetInput: ResetInput{Allowed: allowed}}.forceCalls()
-}
-
-// StartBootAction returns the patch that follows the forced stop.
-func StartBootAction(m *model.Machine, in ActionInput) Patch {
-	action := *m.BootAction()
-	action.State = model.ActionStarting
-	patch := StoreBootAction(m, &action)
-	patch.startLater(m, in)
-	return patch
-}
-
-// UndoBootAction returns the one patch that restores the medium, the override and the power state, and ends the action.
-// It keeps what another client has set since, and never stops a running guest. The VM must have no start request.
-func UndoBootAction(m *model.Machine, step ActionStep, in ActionInput) Patch {
 	action := m.BootAction()
 	cd := m.Medium(redfish.MediaCd)
 	if hasActionsCD(m) {
@@ -89,17 +129,22 @@ func UndoBootAction(m *model.Machine, step ActionStep, in ActionInput) Patch {
 		override = cmp.Or(model.ParseBootState(action.Previous.Override), override.WithoutOverride())
 	}
 	patch := setCDAndOverride(m, cd, override, in.Caps)
-	patch.SetAnnotation(m, model.BootActionAnnotation, action.WithOutcome(step.Outcome, step.Reason, in.Now).String())
-	if m.HasRunningGuest() {
-		return patch
+	patch.SetAnnotation(m, model.BootActionAnnotation, action.WithOutcome(u.outcome, u.reason, in.Now).String())
+	calls := []Call{{Verb: PatchTemplate, Patch: patch, TestsVersion: true}}
+
+	r := in.planner(m)
+	halt := r.haltIfNeeded(false) // a VMI that exists already would still boot the image
+	switch {
+	case m.HasRunningGuest():
+	case action.Previous.On && !u.staysOff:
+		calls = r.startLater(append(calls, halt...)...)
+	case m.PendingStart.IsWaiting():
+		calls[0].PendingStart = m.PendingStart.WithOutcome(record.StartCancelled, u.reason, in.Now)
+		fallthrough
+	default:
+		calls = append(calls, halt...)
 	}
-	patch.halt(m) // a VMI that exists already would still boot the image
-	if action.Previous.On && !step.StayOff {
-		patch.startLater(m, in)
-	} else if m.PendingStart.IsWaiting() {
-		patch.SetAnnotation(m, markers.PowerOn, m.PendingStart.WithOutcome(model.StartCancelled, step.Reason, in.Now).String())
-	}
-	return patch
+	return Step{Calls: sequence(calls), Log: unbootedImage(u.reason)}
 }
 
 // setCDAndOverride puts the medium, which may be nil, into the CD and sets the override for the next VMI.
@@ -116,24 +161,6 @@ func setCDAndOverride(m *model.Machine, cd *model.Medium, override *model.BootSt
 	}
 	patch.SetAnnotation(m, markers.MediaCd, value)
 	return patch
-}
-
-// halt stops the VMI or prevents its creation, and saves the user's run strategy for the next start.
-func (p *Patch) halt(m *model.Machine) {
-	if !m.IsActive() && !m.WillStart() {
-		return
-	}
-	for _, call := range (resetPlanner{m: m}).haltCalls(false) {
-		p.Spec = append(p.Spec, StrategyOps(m, call.RunStrategy)...)
-		p.SetAnnotation(m, markers.StoppedRunStrategy, string(call.SavedStrategy))
-	}
-}
-
-// startLater stores a pending start, unless one is waiting.
-func (p *Patch) startLater(m *model.Machine, in ActionInput) {
-	if !m.PendingStart.IsWaiting() {
-		p.SetAnnotation(m, markers.PowerOn, model.NewPendingStart(m, in.StartID, redfish.ResetOn, in.Now).String())
-	}
 }
 
 // completeBootAction ends an applied action whose override the machine has consumed.
@@ -161,7 +188,6 @@ func (r resetPlanner) cancellingBootAction(p Plan) Plan {
 	if patch.IsEmpty() {
 		return p
 	}
-	// The patch is sent for the machine that it was planned for, because it comes first.
 	p.Calls = slices.Insert(p.Calls, 0, Call{Verb: PatchTemplate, Patch: patch})
 	isOff := p.IsVisible
 	p.IsVisible = func(m *model.Machine) bool { return !m.BootAction().IsRunning() && (isOff == nil || isOff(m)) }

@@ -1,8 +1,10 @@
 package plan
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -12,33 +14,38 @@ type Call struct {
 	Verb Verb
 	// Force skips the grace period.
 	Force bool
-	// Optional is true for a DeleteLauncher that only shortens a shutdown. The reset succeeds even if it is refused.
+	// Optional is true for a call that only speeds up what earlier calls have set in motion. The change succeeds even if
+	// it fails.
 	Optional bool
-	// RunStrategy is the new value for SetStrategy.
-	RunStrategy model.RunStrategy
-	// PendingStart is written by SetStrategy and Annotate.
-	PendingStart *model.PendingStart
-	// Patch is applied by PatchTemplate, and by a SetStrategy that starts the VM. Such a start adds no annotation to a
-	// VM without any, so the two never both create the annotations map.
-	Patch Patch
-	// SavedStrategy is stored for the next start by SetStrategy and Annotate.
-	SavedStrategy model.RunStrategy
+
+	// The other fields are for the three verbs that patch the VM.
+
+	// RunStrategy is the new value for SetStrategy, and SavedStrategy the one that it stores for the next start.
+	RunStrategy, SavedStrategy model.RunStrategy
+	// PendingStart is written unless it is nil.
+	PendingStart *record.PendingStart
+	Patch        Patch
+	// TestsVersion makes the patch fail if the VM has changed in any way. A start or stop request changes only the
+	// status, so no other test notices it.
+	TestsVersion bool
 }
 
 // Verb is the kind of a [Call].
 type Verb string
 
 const (
-	Start       Verb = "start"
-	Stop        Verb = "stop"
-	Restart     Verb = "restart"
-	Pause       Verb = "pause"
-	Unpause     Verb = "unpause"
+	Start   Verb = "start"
+	Stop    Verb = "stop"
+	Restart Verb = "restart"
+	Pause   Verb = "pause"
+	Unpause Verb = "unpause"
+	// SetStrategy, PatchTemplate and Annotate patch the VM. Each may also do what the following ones do. A cluster can
+	// refuse one and accept the next.
 	SetStrategy Verb = "set run strategy"
-	Annotate    Verb = "annotate"
-	// PatchTemplate prepares the template for the next start.
-	PatchTemplate     Verb = "patch template"
-	DropSavedStrategy Verb = "drop saved run strategy"
+	// PatchTemplate sends a [Patch].
+	PatchTemplate Verb = "patch template"
+	// Annotate writes the pending start.
+	Annotate Verb = "annotate"
 	// ClearRequests removes the state change requests from the VM's status.
 	ClearRequests Verb = "withdraw requests"
 	// RequestStart adds a start request to the status. It is the fallback for the start and restart subresources.
@@ -49,12 +56,62 @@ const (
 	DeleteLauncher Verb = "delete launcher pod"
 )
 
-// canCarryPatch reports whether the call can update the template atomically with the start.
-func (c Call) canCarryPatch() bool { return c.Verb == SetStrategy }
+// patchVerbs is in descending order of what the verbs can do.
+var patchVerbs = []Verb{SetStrategy, PatchTemplate, Annotate}
+
+func (c Call) patchesVM() bool { return slices.Contains(patchVerbs, c.Verb) }
+
+// PatchesStatus reports whether the call writes the VM's state change requests.
+func (c Call) PatchesStatus() bool {
+	return c.Verb == ClearRequests || c.Verb == RequestStart || c.Verb == RequestStop
+}
+
+// patchCalls returns the call for a patch, or none for an empty one.
+func patchCalls(patch Patch) []Call {
+	if patch.IsEmpty() {
+		return nil
+	}
+	return []Call{{Verb: PatchTemplate, Patch: patch}}
+}
+
+// sequence prepares calls that were planned for one machine to be sent in order. Consecutive patches become one. If a
+// patch is followed by one that tests the resourceVersion, it tests that too: the later patch is sent for the response
+// to the earlier one, and must not take another writer's change for what the plan has read.
+func sequence(calls []Call) []Call {
+	var merged []Call
+	for _, call := range calls {
+		if last := len(merged) - 1; last >= 0 && merged[last].patchesVM() && call.patchesVM() {
+			merged[last] = merged[last].merge(call)
+		} else {
+			merged = append(merged, call)
+		}
+	}
+	var isFollowed bool
+	for i, call := range slices.Backward(merged) {
+		merged[i].TestsVersion = call.TestsVersion || isFollowed && call.patchesVM()
+		isFollowed = isFollowed || call.PatchesStatus() || call.TestsVersion
+	}
+	return merged
+}
+
+// merge returns the one patch that has the effect of two.
+func (c Call) merge(next Call) Call {
+	return Call{
+		Verb:          patchVerbs[min(slices.Index(patchVerbs, c.Verb), slices.Index(patchVerbs, next.Verb))],
+		RunStrategy:   cmp.Or(next.RunStrategy, c.RunStrategy),
+		SavedStrategy: cmp.Or(next.SavedStrategy, c.SavedStrategy),
+		PendingStart:  cmp.Or(next.PendingStart, c.PendingStart),
+		Patch:         c.Patch.with(next.Patch),
+		TestsVersion:  c.TestsVersion || next.TestsVersion,
+	}
+}
 
 // StartsVMI reports whether the call leads to a new VMI.
 func (c Call) StartsVMI() bool {
-	return c.Verb == Start || c.Verb == Restart || c.Verb == RequestStart || c.Verb == SetStrategy && c.RunStrategy != model.Halted
+	if c.Verb == SetStrategy {
+		return c.RunStrategy != model.Halted
+	}
+	return c.Verb == Start || c.Verb == Restart || c.Verb == RequestStart
 }
 
 // NewStrategy returns the run strategy that the call gives to m, directly or through virt-api, or "" if it changes none.
@@ -80,24 +137,29 @@ func (c Call) mustWait(m *model.Machine) bool {
 	return c.NewStrategy(m) != "" || c.Verb == Unpause || c.StartsVMI() && m.IsRestoring()
 }
 
-// Operations returns the JSON patch of a call that updates the VM or its status, or nil for other calls.
+// Operations returns the JSON patch of a call that updates the VM or its status, or nil for other calls. m is the
+// machine that the call was planned for, with the response to the plan's previous patch if there was one.
 func (c Call) Operations(m *model.Machine) []Operation {
-	switch c.Verb {
-	case SetStrategy:
-		return slices.Concat(StrategyOps(m, c.RunStrategy), powerAnnotationOps(m, c), c.Patch.Operations(m))
-	case Annotate:
-		if c.PendingStart != nil && !c.PendingStart.IsWaiting() {
-			// A concurrent start request does not change the annotation, and would survive its cancellation.
-			return append(TestResourceVersion(m), powerAnnotationOps(m, c)...)
-		}
-		return powerAnnotationOps(m, c)
-	case DropSavedStrategy:
-		return append([]Operation{testRunStrategy(m)}, powerAnnotationOps(m, c)...)
-	case ClearRequests, RequestStart, RequestStop:
+	if c.PatchesStatus() {
 		return append(TestResourceVersion(m), requestsOp(m, c))
-	default:
+	}
+	if !c.patchesVM() {
 		return nil
 	}
+	var ops []Operation
+	var records Patch
+	if c.TestsVersion {
+		ops = TestResourceVersion(m)
+	}
+	if c.PendingStart != nil {
+		records.SetAnnotation(m, markers.PowerOn, c.PendingStart.String())
+	}
+	if c.Verb == SetStrategy {
+		ops = append(ops, StrategyOps(m, c.RunStrategy)...)
+		records = records.with(removeHold(m, c.RunStrategy))
+		records.SetAnnotation(m, markers.StoppedRunStrategy, string(c.SavedStrategy))
+	}
+	return append(ops, c.Patch.with(records).Operations(m)...)
 }
 
 // StrategyOps changes the run strategy if it is unchanged. A VM keeps spec.running as long as that can express it.
@@ -120,46 +182,6 @@ func testRunStrategy(m *model.Machine) Operation {
 		return Operation{Op: "test", Path: "/spec/running", Value: m.VM.RunStrategy == model.Always}
 	}
 	return Operation{Op: "test", Path: "/spec/runStrategy", Value: m.VM.RunStrategy}
-}
-
-// powerAnnotationOps writes the pending start and the saved run strategy if they are unchanged.
-func powerAnnotationOps(m *model.Machine, call Call) []Operation {
-	var ops []Operation
-	if call.PendingStart.IsWaiting() && m.IsImporting() {
-		ops = append(ops, testMedia(m)...)
-	}
-	if call.PendingStart != nil {
-		ops = append(ops, annotationOps(markers.PowerOn, m.VM.Annotations.PowerOn, call.PendingStart.String())...)
-	}
-	old := m.VM.Annotations.StoppedRunStrategy
-	switch {
-	case call.SavedStrategy != "":
-		ops = append(ops, annotationOps(markers.StoppedRunStrategy, string(old), string(call.SavedStrategy))...)
-	case old != "" && (call.Verb == SetStrategy || call.Verb == DropSavedStrategy):
-		ops = append(ops, annotationOps(markers.StoppedRunStrategy, string(old), "")...)
-	}
-	if len(ops) > 0 && !m.VM.HasAnnotations {
-		create := Operation{Op: "add", Path: "/metadata/annotations", Value: map[string]string{}}
-		ops = append([]Operation{testAbsent("/metadata/annotations"), create}, ops...)
-	}
-	return ops
-}
-
-// testMedia tests that running imports are unchanged. The patch that fails an import also fails the pending start, so a
-// start must not begin to wait after that patch.
-func testMedia(m *model.Machine) []Operation {
-	var ops []Operation
-	for _, device := range model.MediaDevices {
-		if name := model.MediaAnnotations[device]; m.Medium(device).Is(model.MediaImporting) {
-			ops = append(ops, Operation{Op: "test", Path: annotationPath(name), Value: m.VM.Annotations.Value(name)})
-		}
-	}
-	return ops
-}
-
-// TestPendingStart is the counterpart of testMedia, for the patch that fails an import.
-func TestPendingStart(m *model.Machine) Operation {
-	return testAnnotation(markers.PowerOn, m.VM.Annotations.PowerOn)
 }
 
 // requestsOp removes the state change requests or replaces them with a start or a stop.

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
@@ -45,6 +46,19 @@ var allPermissions = PowerPermissions{Start: true, Stop: true, Restart: true, De
 
 var defaultResetInput = ResetInput{Allowed: allPermissions, Now: modeltest.Noon, TaskID: "new"}
 
+// inputAt returns the input of the rules some time after noon.
+func inputAt(d time.Duration) Input {
+	in := Input{
+		MediaInput: defaultMediaInput, VolumesSynced: true, Allowed: allPermissions, TaskID: "new",
+		IsBound: func(string) bool { return true }, TemplatePatch: func() Patch { return Patch{} },
+	}
+	in.Now = in.Now.Add(d)
+	return in
+}
+
+// formatCalls returns a step's calls in the notation of testdata/reset.txt.
+func formatCalls(step Step) string { return formatPlan(Plan{Calls: step.Calls}) }
+
 func stoppedWithCD(medium *model.Medium, volumes ...*model.Volume) *model.Machine {
 	return modeltest.WithCD(modeltest.MediaMachine("off"), medium, volumes...)
 }
@@ -63,7 +77,7 @@ func formatPlan(p Plan) string {
 	}
 	text := strings.Join(calls, "+")
 	switch {
-	case p.Pending:
+	case p.Task != "":
 		return "~" + text
 	case text == "":
 		return "-"
@@ -78,10 +92,12 @@ func formatCall(c Call) string {
 	case text != "":
 	case c.Verb == SetStrategy:
 		text = string(c.RunStrategy)
+	case c.Verb == Annotate && c.Optional:
+		return "release"
 	case c.Verb == Annotate && c.PendingStart.IsWaiting():
 		return "pending"
 	case c.Verb == Annotate && c.PendingStart != nil:
-		return map[model.StartState]string{model.StartCancelled: "cancel", model.StartDone: "done", model.StartFailed: "fail"}[c.PendingStart.State]
+		return map[record.StartState]string{record.StartCancelled: "cancel", record.StartDone: "done", record.StartFailed: "fail"}[c.PendingStart.State]
 	case c.Verb == ClearRequests:
 		text = "withdraw"
 	default:
@@ -93,8 +109,13 @@ func formatCall(c Call) string {
 	if c.SavedStrategy != "" {
 		text += "(" + string(c.SavedStrategy) + ")"
 	}
-	if c.PendingStart != nil {
+	switch {
+	case c.PendingStart.IsWaiting():
 		text += "!"
+	case c.PendingStart != nil && c.PendingStart.State == record.StartCancelled:
+		text += "x"
+	case c.PendingStart != nil:
+		text += "."
 	}
 	return text
 }

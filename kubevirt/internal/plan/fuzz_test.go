@@ -55,8 +55,10 @@ func FuzzDecode(f *testing.F) {
 			Reset(m, resetType, ResetInput{Now: modeltest.Noon})
 			Reset(m, resetType, ResetInput{Now: modeltest.Noon, Allowed: allPermissions})
 		}
-		if m.PendingStart.IsWaiting() {
-			NextStartCall(m, modeltest.Noon)
+		for step := range Next(m, inputAt(0)) {
+			for _, call := range step.Calls {
+				call.Operations(m)
+			}
 		}
 	})
 }

@@ -110,7 +110,7 @@ func NextMediaStep(m *model.Machine, in MediaInput) MediaStep {
 	return next
 }
 
-// importSteps returns the step of each device, and that of a staged medium until [NextBootActionStep] takes over.
+// importSteps returns the step of each device, and that of a staged medium until [bootActionStep] takes over.
 func importSteps(m *model.Machine, in MediaInput) []MediaStep {
 	var steps []MediaStep
 	for _, device := range model.MediaDevices {

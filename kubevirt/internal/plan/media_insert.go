@@ -3,7 +3,9 @@ package plan
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -47,6 +49,31 @@ func CheckMutable(m *model.Machine, device redfish.MediaID) error {
 	default:
 		return nil
 	}
+}
+
+// SetMedium returns the patch that writes a device's medium. It changes the template only to attach or detach a volume.
+func SetMedium(m *model.Machine, device redfish.MediaID, next *model.Medium, caps model.Capabilities) (patch Patch) {
+	if ChangesDrive(m, device, next) {
+		patch = Template(m, nil, m.WithMedium(device, next).DesiredDrives(caps), caps)
+	}
+	patch.SetAnnotation(m, model.MediaAnnotations[device], next.String())
+	return patch
+}
+
+// ChangesDrive reports whether [SetMedium] depends on KubeVirt's capabilities.
+func ChangesDrive(m *model.Machine, device redfish.MediaID, next *model.Medium) bool {
+	return m.Medium(device).Is(model.MediaReady) || next.Is(model.MediaReady)
+}
+
+// FailStart adds to the patch that fails an import the failure of the start that waits for it, so that the VM does not
+// start without its medium. If none waits, the patch tests that none has begun to.
+func FailStart(m *model.Machine, patch Patch, reason string, now time.Time) Patch {
+	if start := m.PendingStart; start.IsWaiting() && !start.IsNewerFormat() {
+		patch.SetAnnotation(m, markers.PowerOn, start.WithOutcome(record.StartFailed, model.ImportFailedPrefix+reason, now).String())
+	} else {
+		patch.Spec = append(patch.Spec, testAnnotation(markers.PowerOn, m.VM.Annotations.PowerOn))
+	}
+	return patch
 }
 
 // AttachedMedium returns the device's medium as it is once its volume is in the template.

@@ -12,7 +12,7 @@ func StartsVM(m *model.Machine, resetType redfish.ResetType, allowed PowerPermis
 	return resetPlanner{m: m, resetType: resetType, ResetInput: ResetInput{Allowed: allowed}}.plan().startsVM()
 }
 
-func (p Plan) startsVM() bool { return p.Pending || slices.ContainsFunc(p.Calls, Call.StartsVMI) }
+func (p Plan) startsVM() bool { return p.Task != "" || slices.ContainsFunc(p.Calls, Call.StartsVMI) }
 
 // ImportRetry is a medium whose image is to be imported again before a start.
 type ImportRetry struct {

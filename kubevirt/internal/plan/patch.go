@@ -32,6 +32,14 @@ func (p *Patch) SetAnnotation(m *model.Machine, name, value string) {
 	p.annotations[name] = value
 }
 
+// with returns a patch that makes both changes, which must have been planned for the same machine.
+func (p Patch) with(other Patch) Patch {
+	both := Patch{Spec: slices.Concat(p.Spec, other.Spec), annotations: map[string]string{}}
+	maps.Copy(both.annotations, p.annotations)
+	maps.Copy(both.annotations, other.annotations)
+	return both
+}
+
 // Operations returns the JSON patch with its preconditions.
 func (p Patch) Operations(m *model.Machine) []Operation {
 	var ops []Operation

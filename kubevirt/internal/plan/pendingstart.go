@@ -1,65 +1,127 @@
 package plan
 
 import (
+	"math"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// WithTemplatePatch returns the next call for a pending start whose template needs the patch.
-func (c Call) WithTemplatePatch(m *model.Machine, patch Patch) Call {
+// shutdownTimeout is how long a pending start waits beyond the grace period of the previous VMI.
+const shutdownTimeout = 30 * time.Minute
+
+// pendingStartStep starts the VM once nothing is in the way. Every write tests the resourceVersion, so a concurrent
+// request wins and only one replica succeeds.
+func pendingStartStep(m *model.Machine, in Input) Step {
+	start := m.PendingStart
 	switch {
-	case c.canCarryPatch() && patch.IsEmpty():
-		c.Patch.Spec = []Operation{TestGeneration(m)} // the cached template is up to date
-	case c.canCarryPatch():
-		c.Patch = patch
-	case !patch.IsEmpty():
-		return Call{Verb: PatchTemplate, Patch: patch} // the start follows in the next step
+	case !start.IsWaiting(), start.IsNewerFormat(), !m.VM.Deleted.IsZero():
+		return Step{}
+	case !m.IsStartPending():
+		return endStart(m, record.StartCancelled, "Cancelled, because the VM was stopped through Kubernetes.", in.Now)
+	case start.IsStopInFlight(in.Now):
+		return Step{Due: start.NotBefore}
+	case m.BootAction().Is(model.ActionCancelling): // the template still boots the image
+		return waitToStart(m, in.Now)
+	case m.NeedsManualRecovery() && !m.IsActive():
+		return endStart(m, record.StartFailed, model.ManualRecoveryReason, in.Now)
+	case hasStarted(m):
+		step := endStart(m, record.StartDone, "", in.Now)
+		step.ReadsLive = !m.HasRequest(model.ActionStart) // the VMI watch may be behind
+		return step
+	case mustForceAgain(m, in):
+		r := in.planner(m)
+		return Step{Calls: r.startLater(r.forceCalls()...), ReadsLive: true, Log: Log{Message: "repeated the forced stop of the previous guest"}}
 	}
-	return c
+	call, ok := startCall(m, in.Now)
+	if !ok || call.mustWait(m) {
+		return waitToStart(m, in.Now)
+	}
+	call.TestsVersion = true
+	calls := []Call{call}
+	if call.StartsVMI() {
+		calls = withTemplatePatch(m, calls, in.TemplatePatch())
+	}
+	return Step{
+		Calls: calls, Log: Log{Message: "reconciled pending start"},
+		OnRefusal: func(reason string) Step { return endStart(m, record.StartFailed, reason, in.Now) },
+	}
 }
 
-// NextStartCall returns the next call for a pending start, or false while it must wait. A call that includes the
-// annotation also tests it.
-func NextStartCall(m *model.Machine, now time.Time) (Call, bool) {
-	if m.BootAction().Is(model.ActionCancelling) { // the template still boots the image
-		return Call{}, false
+func endStart(m *model.Machine, outcome record.StartState, reason string, now time.Time) Step {
+	step := Step{
+		Calls: []Call{{Verb: Annotate, PendingStart: m.PendingStart.WithOutcome(outcome, reason, now), TestsVersion: true}},
+		Log:   Log{Message: "reconciled pending start", Reason: reason},
 	}
-	if m.NeedsManualRecovery() && !m.IsActive() {
-		return Call{Verb: Annotate, PendingStart: m.PendingStart.WithOutcome(model.StartFailed, model.ManualRecoveryReason, now)}, true
+	if outcome == record.StartFailed {
+		step.Log = Log{Message: StartFailedMessage, Reason: reason, IsWarning: true}
 	}
-	call, ok := nextStartCall(m, now)
-	return call, ok && !call.mustWait(m)
+	return step
 }
 
-func nextStartCall(m *model.Machine, now time.Time) (Call, bool) {
-	done := m.PendingStart.WithOutcome(model.StartDone, "", now)
-	switch to := m.StartStrategy(); {
-	case m.IsActive() && !m.IsStopping(), !m.IsActive() && m.WillStart(): // started, or about to
-		return Call{Verb: Annotate, PendingStart: done}, true
-	case m.IsActive(), m.IsStartBlocked(), m.IsImporting(), m.VM.RunStrategy == model.WaitAsReceiver:
+// StartFailedMessage is logged when an accepted power-on will not happen.
+const StartFailedMessage = "pending start failed"
+
+// hasStarted reports whether a guest has started since the pending start was stored, or is about to.
+func hasStarted(m *model.Machine) bool {
+	before, now := m.PendingStart.LastRun, m.LastRun()
+	hasRun := before != "" && now != "" && now != before && m.VM.RunStrategy != model.Halted
+	return m.HasStartBegun() || hasRun
+}
+
+// mustForceAgain reports whether the writer of a forced restart has died, or could not tell whether its stop arrived.
+// After some attempts the guest gets its grace period.
+func mustForceAgain(m *model.Machine, in Input) bool {
+	start := m.PendingStart
+	wasInterrupted := start.Force && !start.NotBefore.IsZero()
+	return wasInterrupted && m.IsStopping() && in.planner(m).canForce() && !model.IsStalled(start.Since, in.Now)
+}
+
+// startCall returns the next call towards the start, or false while it must wait.
+func startCall(m *model.Machine, now time.Time) (call Call, ok bool) {
+	start, strategy := *m.PendingStart, m.VM.RunStrategy
+	start.NotBefore = time.Time{}
+	// Manual and Once keep a finished VMI. Any other is on its way out, or has yet to reach the cache.
+	keepsVMI := m.VMI != nil && m.VMI.Deleted.IsZero() && (strategy == model.Once || m.IsStartIgnored())
+	awaitsVMI := (m.VMI != nil || m.VM.HasVMI) && !keepsVMI
+	switch {
+	case m.IsActive(), awaitsVMI, m.IsImporting(), strategy == model.WaitAsReceiver:
 		return Call{}, false
-	case m.IsMediumWithheld():
-		return removeFinishedVMI(m)
-	case m.VM.RunStrategy == model.Once: // restored by another writer while the finished VMI existed
-		return Call{Verb: SetStrategy, RunStrategy: model.Halted, SavedStrategy: model.Once, PendingStart: m.PendingStart}, true
-	case m.VM.RunStrategy == model.Halted && m.NeedsStartRequest(to): // RequestStart follows
-		return Call{Verb: SetStrategy, RunStrategy: to, PendingStart: m.PendingStart}, true
-	case m.VM.RunStrategy == model.Halted:
-		return Call{Verb: SetStrategy, RunStrategy: to, PendingStart: done}, true
+	case keepsVMI && (strategy == model.Once || m.IsMediumWithheld()): // only Halted removes it
+		start.Strategy = model.Halted
+		start.LastRun = ""
+		return Call{Verb: SetStrategy, RunStrategy: model.Halted, SavedStrategy: savedStrategy(m), PendingStart: &start}, true
+	case strategy == model.Halted && !m.NeedsStartRequest(m.UserStrategy()):
+		return Call{Verb: SetStrategy, RunStrategy: m.UserStrategy(), PendingStart: start.WithOutcome(record.StartDone, "", now)}, true
+	case strategy == model.Halted:
+		start.Strategy = m.UserStrategy()
+		start.LastRun = m.LastRun()
+		return Call{Verb: SetStrategy, RunStrategy: start.Strategy, PendingStart: &start}, true
+	case start.LastRun == "" && m.LastRun() != "":
+		start.LastRun = m.LastRun()
+		return Call{Verb: Annotate, PendingStart: &start}, true
 	default:
 		return Call{Verb: RequestStart}, true
 	}
 }
 
-// removeFinishedVMI halts a VM whose finished VMI would otherwise remain. It returns false if the VMI is on its way out.
-func removeFinishedVMI(m *model.Machine) (Call, bool) {
-	if m.VM.RunStrategy == model.Halted || m.VMI == nil || !m.VMI.Deleted.IsZero() {
-		return Call{}, false
+// waitToStart fails a pending start whose previous VMI does not go away. Imports and snapshots have timeouts of their
+// own.
+func waitToStart(m *model.Machine, now time.Time) Step {
+	if m.IsImporting() || m.StorageOperation() != "" {
+		return Step{}
 	}
-	return Call{Verb: SetStrategy, RunStrategy: model.Halted, SavedStrategy: m.OwnStrategy(), PendingStart: m.PendingStart}, true
+	timeout := shutdownTimeout
+	if m.VMI != nil {
+		timeout += time.Duration(min(max(m.VMI.Hardware.GracePeriod, 0), math.MaxInt32)) * time.Second
+	}
+	if deadline := m.PendingStart.Since.Add(timeout); now.Before(deadline) {
+		return Step{Due: deadline}
+	}
+	return endStart(m, record.StartFailed, "The previous VMI did not end within "+timeout.String()+". Check its node, then power on again.", now)
 }
 
 // bootMediumFailed reports whether the override targets the virtual CD and its import has failed.
@@ -67,26 +129,32 @@ func bootMediumFailed(m *model.Machine) bool {
 	return m.Medium(redfish.MediaCd).Is(model.MediaFailed) && m.Override().BootsVirtualCD()
 }
 
-// AbortStart halts a VM that is stuck on a volume and turns its start into a pending start. That fails at once if the
-// VM was to boot from the medium. The call tests the resourceVersion, so a concurrent reset or insertion wins.
-func AbortStart(m *model.Machine, id string, now time.Time) Call {
-	c := Call{Verb: SetStrategy, RunStrategy: model.Halted, PendingStart: model.NewPendingStart(m, id, redfish.ResetOn, now), Patch: Patch{Spec: TestResourceVersion(m)}}
-	if m.OwnStrategy() != model.Always {
-		c.SavedStrategy = m.VM.RunStrategy
+// stuckStartStep halts a VM that is stuck on a volume and turns its start into a pending start. That fails at once if
+// the VM was to boot from the medium.
+func stuckStartStep(m *model.Machine, in Input) Step {
+	// A VM that has requests or still reads as Halted does not reflect its start yet.
+	isSettled := len(m.VM.Requests) == 0 && m.VM.RunStrategy != model.Halted && !m.PendingStart.IsWaiting()
+	canHalt := m.VM.Deleted.IsZero() && m.StorageOperation() == ""
+	if !isSettled || !canHalt || !in.VolumesSynced || !m.IsStuckOnVolume() {
+		return Step{}
 	}
+	r := in.planner(m)
+	calls := r.startLater(r.haltCalls(false)...)
+	var reason string
 	if bootMediumFailed(m) {
-		c.PendingStart = c.PendingStart.WithOutcome(model.StartFailed, model.ImportFailedPrefix+m.Medium(redfish.MediaCd).Message, now)
+		reason = model.ImportFailedPrefix + m.Medium(redfish.MediaCd).Message
+		calls[0].PendingStart = calls[0].PendingStart.WithOutcome(record.StartFailed, reason, in.Now)
 	}
-	return c
+	// An eject must never stop a running guest, hence the live read.
+	return Step{Calls: calls, ReadsLive: true, Log: Log{Message: "aborted a start that waited for a missing medium", Reason: reason, IsWarning: true}}
 }
 
-// RemoveRestart returns the patch that removes the pending restart.
-func RemoveRestart(m *model.Machine) Patch {
-	next := m.Override().WithoutRestart()
-	if caps := m.CapabilitiesInUse(); m.IsOverrideConsumed() {
-		return Template(m, next, m.DesiredDrives(caps), caps)
+// staleStrategyStep removes a saved run strategy that would be wrong after the next stop.
+func staleStrategyStep(m *model.Machine, _ Input) Step {
+	if !m.HasStaleStrategy() || !m.VM.Deleted.IsZero() {
+		return Step{}
 	}
-	var patch Patch
-	patch.SetAnnotation(m, markers.Boot, next.String())
-	return patch
+	patch := Patch{Spec: []Operation{testRunStrategy(m)}}
+	patch.SetAnnotation(m, markers.StoppedRunStrategy, "")
+	return Step{Calls: patchCalls(patch)}
 }

@@ -11,8 +11,8 @@ import (
 // Plan lists the API calls for a reset. It has none if the VM is in the requested state or on its way there.
 type Plan struct {
 	Calls []Call
-	// Pending is true if the reconciler starts the VM later. The annotation holds the task's ID.
-	Pending bool
+	// Task is the ID of the pending start if the reconciler starts the VM later, and otherwise "".
+	Task string
 	// IsVisible reports whether a machine reflects the calls. The response waits for that.
 	IsVisible func(*model.Machine) bool
 	// Rejection says why the VM's state does not allow the reset, or is empty.
@@ -66,7 +66,8 @@ func Reset(m *model.Machine, resetType redfish.ResetType, in ResetInput) Plan {
 	if m.NeedsManualRecovery() && p.startsVM() {
 		return Plan{Rejection: model.ManualRecoveryReason}
 	}
-	p = r.withTemplatePatch(r.withUnpause(p))
+	p = r.withUnpause(p)
+	p.Calls = withTemplatePatch(m, p.Calls, r.TemplatePatch)
 	if reason := r.postponement(p); reason != "" {
 		return Plan{Postponement: reason}
 	}
@@ -143,71 +144,59 @@ type resetPlanner struct {
 	ResetInput
 }
 
-// withTemplatePatch applies the template patch before or together with a start.
-func (r resetPlanner) withTemplatePatch(p Plan) Plan {
-	i := slices.IndexFunc(p.Calls, Call.StartsVMI)
-	if i < 0 || r.TemplatePatch.IsEmpty() {
-		return p
+// withTemplatePatch applies the template patch before or together with a start, and returns the calls in [sequence].
+func withTemplatePatch(m *model.Machine, calls []Call, patch Patch) []Call {
+	i := slices.IndexFunc(calls, Call.StartsVMI)
+	if i < 0 || patch.IsEmpty() {
+		return sequence(calls)
 	}
-	if p.Calls[i].Verb == Start && r.m.VM.RunStrategy == model.Halted {
-		p.Calls[i] = Call{Verb: SetStrategy, RunStrategy: model.Always} // equivalent to the start subresource
+	if calls[i].Verb == Start && m.VM.RunStrategy == model.Halted {
+		calls[i] = Call{Verb: SetStrategy, RunStrategy: model.Always} // equivalent to the start subresource
 	}
-	if p.Calls[i].canCarryPatch() {
-		p.Calls[i].Patch = r.TemplatePatch
-	} else {
-		p.Calls = append([]Call{{Verb: PatchTemplate, Patch: r.TemplatePatch}}, p.Calls...)
-	}
-	return p
+	return sequence(append(patchCalls(patch), calls...))
 }
 
 // powerOn starts the VM now, or once the previous VMI is gone and imports have finished.
 func (r resetPlanner) powerOn() Plan {
 	m := r.m
+	mustWait := m.IsActive() || m.IsStartBlocked() || m.IsImporting() || m.IsMediumWithheld() || m.PendingStart.IsStopInFlight(r.Now)
+	endsHold := m.IsHeld() && r.canHalt()
 	switch {
-	case m.PendingStart.IsWaiting():
-		return Plan{Pending: true}
+	case m.IsStartPending():
+		return Plan{Task: m.PendingStart.ID}
 	case m.IsPaused() && !m.IsStopping():
 		return Plan{Calls: []Call{{Verb: Unpause}}, IsVisible: func(m *model.Machine) bool { return !m.IsPaused() }}
-	case m.IsActive() && !m.IsStopping(), m.WillRestart(), !m.IsActive() && m.WillStart():
+	case !m.WillBeOff() && endsHold:
+		return Plan{Calls: []Call{giveAlwaysBack(m)}}
+	case !m.WillBeOff(): // it runs, or KubeVirt will start it
 		return Plan{}
-	case m.VM.RunStrategy == model.Once:
-		// The finished VMI remains until the VM is Halted.
-		return r.deferStart(Call{Verb: SetStrategy, RunStrategy: model.Halted, SavedStrategy: model.Once})
-	case m.IsActive(), m.IsStartBlocked(), m.IsImporting(), m.IsMediumWithheld():
-		return r.deferStart(Call{Verb: Annotate})
-	default:
-		return Plan{Calls: r.startCalls(), IsVisible: func(m *model.Machine) bool {
-			return m.IsActive() && !m.IsStopping() || !m.IsActive() && m.WillStart()
-		}}
+	case m.VM.RunStrategy == model.Once: // the finished VMI remains until the VM is Halted
+		return r.deferStart(r.haltCalls(false)...)
+	case mustWait && endsHold: // the hold must not start the VM if this start fails
+		return r.deferStart(r.haltCalls(false)...)
+	case mustWait:
+		return r.deferStart()
 	}
+	calls := r.startCalls()
+	if endsHold {
+		calls = endHold(model.Always)
+	}
+	return Plan{Calls: calls, IsVisible: (*model.Machine).HasStartBegun}
 }
 
-// deferStart returns a plan whose last call stores a pending start, unless one exists. No call may follow that one: a
-// late stop could hit the VMI that the reconciler has started.
+// deferStart returns a plan that makes the calls and leaves the start to the reconciler.
 func (r resetPlanner) deferStart(calls ...Call) Plan {
-	if len(calls) == 0 || calls[len(calls)-1].Verb != SetStrategy && calls[len(calls)-1].Verb != Annotate {
-		calls = append(calls, Call{Verb: Annotate})
+	if len(calls) == 0 && r.m.IsStartPending() {
+		return Plan{Task: r.m.PendingStart.ID}
 	}
-	last, id := &calls[len(calls)-1], r.TaskID
-	if r.m.PendingStart.IsWaiting() {
-		id = r.m.PendingStart.ID
-	}
-	switch {
-	case !r.m.PendingStart.IsWaiting():
-		last.PendingStart = model.NewPendingStart(r.m, id, r.resetType, r.Now)
-	case len(calls) == 1 && last.Verb == Annotate:
-		calls = nil
-	default:
-		last.PendingStart = r.m.PendingStart // tests that it is still waiting
-	}
-	return Plan{Pending: true, Calls: calls, IsVisible: func(m *model.Machine) bool {
-		return m.PendingStart.IsWaiting() || m.PendingStart != nil && m.PendingStart.ID == id
-	}}
+	calls = r.startLater(calls...)
+	id := calls[0].PendingStart.ID
+	return Plan{Task: id, Calls: calls, IsVisible: func(m *model.Machine) bool { return m.PendingStart != nil && m.PendingStart.ID == id }}
 }
 
 // startCalls starts a VM that has no active VMI and no start request.
 func (r resetPlanner) startCalls() []Call {
-	m, to := r.m, r.m.StartStrategy()
+	m, to := r.m, r.m.UserStrategy()
 	byRequest := Call{Verb: Start}
 	if !r.Allowed.Start || len(m.VM.Requests) > 0 { // the subresource fails while a stop request remains
 		byRequest.Verb = RequestStart

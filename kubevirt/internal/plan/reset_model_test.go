@@ -256,13 +256,15 @@ func (c *clusterModel) stepReconciler(t *testing.T) bool {
 	if m == nil || !m.PendingStart.IsWaiting() {
 		return false
 	}
-	step, ok := NextStartCall(m, modeltest.Noon)
-	if !ok {
+	calls := pendingStartStep(m, inputAt(0)).Calls
+	if len(calls) == 0 {
 		return false
 	}
 	oldVMIRuns := c.hasActiveVMI() && c.vmi.Deleted.IsZero()
-	require.NoError(t, c.handleCall(step), formatCall(step))
-	require.False(t, oldVMIRuns && m.VM.RunStrategy == model.Halted && step.Verb == SetStrategy, "the VM left Halted before its old VMI was deleted")
+	for _, call := range calls {
+		require.NoError(t, c.handleCall(call), formatCall(call))
+		require.False(t, oldVMIRuns && m.VM.RunStrategy == model.Halted && call.Verb == SetStrategy, "the VM left Halted before its old VMI was deleted")
+	}
 	return true
 }
 

@@ -68,8 +68,8 @@ func TestForcedResetTriesEveryWay(t *testing.T) {
 		"stop Manual":    {model.Manual, redfish.ResetForceOff, []string{"stop0", "Halted(Manual)+kill", "requeststop+kill", "kill"}},
 		"stop Rerun":     {model.RerunOnFailure, redfish.ResetForceOff, []string{"stop0", "Halted(RerunOnFailure)+kill", "requeststop+kill"}},
 		"stop Once":      {model.Once, redfish.ResetForceOff, []string{"Halted(Once)+stop0", "stop0", "kill"}},
-		"restart Always": {model.Always, redfish.ResetForceRestart, []string{"restart0", "~Halted+stop0+pending", "request+kill", "kill"}},
-		"restart Manual": {model.Manual, redfish.ResetForceRestart, []string{"restart0", "~Halted(Manual)+stop0+pending", "request+kill"}},
+		"restart Always": {model.Always, redfish.ResetForceRestart, []string{"restart0", "~Halted!+stop0+release", "request+kill", "kill"}},
+		"restart Manual": {model.Manual, redfish.ResetForceRestart, []string{"restart0", "~Halted(Manual)!+stop0+release", "request+kill"}},
 	} {
 		m, in := modeltest.Machine(tc.run, "running"), defaultResetInput
 		var got []string
@@ -110,30 +110,25 @@ func TestStopDuringASnapshotIsPostponedOrFinal(t *testing.T) {
 
 func TestBackgroundStepsWaitForSnapshotsAndRestores(t *testing.T) {
 	for _, operation := range []func(*model.Machine){duringSnapshot, duringRestore} {
-		_, ok := NextStartCall(modeltest.Machine(model.Halted, "pending", operation), modeltest.Noon)
-		require.False(t, ok)
+		require.Empty(t, pendingStartStep(modeltest.Machine(model.Halted, "pending", operation), inputAt(0)).Calls)
 
 		held := modeltest.Machine(model.RerunOnFailure, "running")
-		held.VM.Annotations.Hold = model.NewHold(held, modeltest.Noon).String()
-		patch, _ := NextHoldStep(held, modeltest.Noon.Add(time.Hour))
-		require.False(t, patch.IsEmpty())
+		held.VM.Annotations.Hold = newHold(held, modeltest.Noon).String()
+		require.NotEmpty(t, installerEndStep(held, inputAt(time.Hour)).Calls)
 		operation(held)
-		patch, _ = NextHoldStep(held, modeltest.Noon.Add(time.Hour))
-		require.True(t, patch.IsEmpty())
+		require.Empty(t, installerEndStep(held, inputAt(time.Hour)).Calls)
 	}
 }
 
 func TestPendingStartWaitsUntilAWithheldMediumFits(t *testing.T) {
 	waiting := func(m *model.Machine) { m.PendingStart = modeltest.PendingStart("x") }
-	call, ok := NextStartCall(modeltest.Machine(model.Manual, "succeeded", obstacles["withheld"], waiting), modeltest.Noon)
-	require.True(t, ok)
-	require.Equal(t, "Halted(Manual)!", formatCall(call))
-	_, ok = NextStartCall(modeltest.Machine(model.Halted, "succeeded", obstacles["withheld"], waiting), modeltest.Noon)
-	require.False(t, ok)
+	next := func(strategy model.RunStrategy) string {
+		return formatCalls(pendingStartStep(modeltest.Machine(strategy, "succeeded", obstacles["withheld"], waiting), inputAt(0)))
+	}
+	require.Equal(t, "Halted(Manual)!", next(model.Manual))
+	require.Equal(t, "-", next(model.Halted))
 }
 
 func TestPendingStartFailsIfTheVMNeedsRecovery(t *testing.T) {
-	call, ok := NextStartCall(modeltest.Machine(model.Halted, "pending", obstacles["recovery"]), modeltest.Noon)
-	require.True(t, ok)
-	require.Equal(t, "fail", formatCall(call))
+	require.Equal(t, "fail", formatCalls(pendingStartStep(modeltest.Machine(model.Halted, "pending", obstacles["recovery"]), inputAt(0))))
 }

@@ -9,15 +9,21 @@ import (
 // restart replaces the VMI, so that template changes apply. It starts a stopped VM, and does nothing between two VMIs.
 func (r resetPlanner) restart(force bool) Plan {
 	m := r.m
+	lacksMedium := m.IsImporting() || m.IsMediumWithheld()
+	shortensShutdown := force && m.IsStopping() && m.HasGracePeriod()
 	switch {
-	case (m.IsImporting() || m.IsMediumWithheld()) && !m.WillBeOff(): // includes a VM that is about to start without the medium
+	case lacksMedium && !m.WillBeOff(): // includes a VM that is about to start without the medium
 		return r.deferStart(r.stopCallsBeforeStart(force)...)
-	case !m.IsActive(), m.IsStopping() && !(force && m.HasGracePeriod()):
+	case !m.IsActive(), m.IsStopping() && !shortensShutdown:
 		return r.powerOn()
 	case m.VM.RunStrategy == model.Once:
 		return r.deferStart(r.haltCalls(force)...)
 	case m.IsStopping() && m.VM.RunStrategy == model.Always:
-		return Plan{Calls: r.forceRestartCalls(), Pending: m.PendingStart.IsWaiting(), IsVisible: r.restartVisible()}
+		p := Plan{Calls: r.forceRestartCalls(), IsVisible: r.restartVisible()}
+		if m.IsStartPending() {
+			p.Task = m.PendingStart.ID
+		}
+		return p
 	case m.IsStopping():
 		return r.deferStart(r.forceCalls()...)
 	default:
@@ -40,12 +46,23 @@ func (r resetPlanner) restartRunning(force bool) Plan {
 	}
 }
 
-// stopCallsBeforeStart is powerOff without cancelling the pending start.
+// stopCallsBeforeStart is powerOff without cancelling the pending start. It sets Halted itself where the stop subresource
+// would, because that can then be one write with the pending start.
 func (r resetPlanner) stopCallsBeforeStart(force bool) []Call {
 	without := *r.m
 	without.PendingStart = nil
 	r.m = &without
+	if r.m.VM.RunStrategy == model.Always && r.canHalt() {
+		return append(r.withdrawCalls(), r.haltCalls(force)...)
+	}
 	return r.powerOff(force).Calls
+}
+
+func (r resetPlanner) withdrawCalls() []Call {
+	if !r.m.HasRequest(model.ActionStart) {
+		return nil
+	}
+	return []Call{{Verb: ClearRequests}}
 }
 
 // restartVisible waits for the start request or the new VMI. A stopping VMI is not enough: a power-off that follows

@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
@@ -11,10 +12,11 @@ func (r resetPlanner) powerOff(force bool) Plan {
 	m, mayStart := r.m, false
 	var calls []Call
 	if m.Override().Restart != "" {
-		calls = append(calls, Call{Verb: PatchTemplate, Patch: RemoveRestart(m)})
+		calls = append(calls, Call{Verb: PatchTemplate, Patch: removeRestart(m)})
 	}
 	if m.PendingStart.IsWaiting() {
-		calls = append(calls, Call{Verb: Annotate, PendingStart: m.PendingStart.WithOutcome(model.StartCancelled, "Cancelled by "+string(r.resetType)+".", r.Now)})
+		cancelled := m.PendingStart.WithOutcome(record.StartCancelled, "Cancelled by "+string(r.resetType)+".", r.Now)
+		calls = append(calls, Call{Verb: Annotate, PendingStart: cancelled, TestsVersion: true})
 	}
 	if m.HasRequest(model.ActionStart) && !r.stopReplacesRequests(force) {
 		// virt-controller would change a Halted VM with a start request to Always.
@@ -23,7 +25,9 @@ func (r resetPlanner) powerOff(force bool) Plan {
 		mayStart = r.needsHalt()
 		m = m.WithoutRequests()
 	}
-	if mayStart || m.IsHeld() || !m.WillBeOff() || m.VMI.HasLiveLauncher() || force && r.canForce() {
+	wouldRun := mayStart || m.IsHeld() || !m.WillBeOff()
+	shortensShutdown := force && r.canForce()
+	if wouldRun || shortensShutdown || m.VMI.HasLiveLauncher() {
 		calls = append(calls, r.stopCalls(force)...)
 	}
 	if calls == nil {
@@ -79,7 +83,7 @@ func (r resetPlanner) stopCalls(force bool) []Call {
 	case m.VM.RunStrategy == model.Always && m.HasStaleStrategy():
 		return r.haltCalls(force) // the subresource would leave the stale saved run strategy
 	case len(m.AwaitedDrives()) > 0 && m.VM.RunStrategy != model.Halted:
-		return r.haltCalls(force) // unlike the subresource, this conflicts with a concurrent AbortStart
+		return r.haltCalls(force) // unlike the subresource, this conflicts with a concurrent stuckStartStep
 	case r.needsHalt():
 		return r.haltCalls(force)
 	default:
@@ -108,7 +112,7 @@ func (r resetPlanner) stopCallsWithoutHalt(force bool) []Call {
 // killAloneCalls deletes the pod of a VMI that then fails and is not replaced. It returns nil for any other VMI.
 func (r resetPlanner) killAloneCalls(force bool) []Call {
 	m := r.m
-	staysOff := m.OwnStrategy() == model.Manual || m.VM.RunStrategy == model.Once && m.VMI != nil && m.VMI.Deleted.IsZero()
+	staysOff := m.VM.RunStrategy == model.Manual && !m.IsHeld() || m.VM.RunStrategy == model.Once && m.VMI != nil && m.VMI.Deleted.IsZero()
 	if !staysOff || !r.canKill(force) {
 		return nil
 	}
@@ -124,17 +128,21 @@ func (r resetPlanner) canKill(force bool) bool {
 // haltCalls sets the run strategy to Halted and saves the user's.
 func (r resetPlanner) haltCalls(force bool) []Call {
 	var calls []Call
-	switch r.m.OwnStrategy() {
-	case model.Halted:
-	case model.Always:
-		calls = append(calls, Call{Verb: SetStrategy, RunStrategy: model.Halted})
-	default:
-		calls = append(calls, Call{Verb: SetStrategy, RunStrategy: model.Halted, SavedStrategy: r.m.VM.RunStrategy})
+	if r.m.VM.RunStrategy != model.Halted {
+		calls = append(calls, Call{Verb: SetStrategy, RunStrategy: model.Halted, SavedStrategy: savedStrategy(r.m)})
 	}
 	if force {
 		calls = append(calls, r.forceCalls()...)
 	}
 	return calls
+}
+
+// savedStrategy returns what to save when the VM is halted. Always needs no saving, since a start gives it by default.
+func savedStrategy(m *model.Machine) model.RunStrategy {
+	if m.RunsAlways() {
+		return ""
+	}
+	return m.UserStrategy()
 }
 
 // canForce reports whether the VMI's shutdown can be shortened.

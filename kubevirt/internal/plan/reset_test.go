@@ -2,7 +2,9 @@ package plan
 
 import (
 	_ "embed"
+	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -168,16 +170,23 @@ func TestStopDropsAStaleSavedStrategy(t *testing.T) {
 	require.Equal(t, model.Always, c.machine().VM.RunStrategy)
 }
 
-// The reconciler may act as soon as a pending start is written, so a later call would race with it.
-func TestPendingStartIsTheLastCall(t *testing.T) {
+// A failure after the first call must not lose the start, and the reconciler must not act before the last one.
+func TestPendingStartIsStoredFirstAndLockedUntilTheLastCall(t *testing.T) {
 	for _, run := range modeltest.RunStrategies {
 		for state := range modeltest.States {
 			for _, resetType := range model.ResetTypes {
 				for _, allowed := range []PowerPermissions{allPermissions, {DeletePods: true}, {}} {
-					calls := Reset(modeltest.Machine(run, state), resetType, ResetInput{Allowed: allowed, Now: modeltest.Noon, TaskID: "new"}).Calls
-					for i, c := range calls {
-						require.False(t, c.PendingStart.IsWaiting() && i < len(calls)-1, "%s %s %s %+v", run, state, resetType, allowed)
+					m := modeltest.WithCD(modeltest.Machine(run, state), modeltest.Medium("importing"))
+					p := Reset(m, resetType, ResetInput{Allowed: allowed, Now: modeltest.Noon, TaskID: "new"})
+					calls := slices.DeleteFunc(p.Calls, func(c Call) bool { return c.Verb == Unpause })
+					if p.Task == "" || len(calls) == 0 {
+						continue
 					}
+					first, last := calls[0].PendingStart, calls[len(calls)-1].PendingStart
+					name := fmt.Sprint(run, state, resetType, allowed)
+					require.True(t, first.IsWaiting(), name)
+					require.Equal(t, len(calls) > 1, first.IsStopInFlight(modeltest.Noon), name)
+					require.True(t, last.IsWaiting() && !last.IsStopInFlight(modeltest.Noon), name)
 				}
 			}
 		}
@@ -212,17 +221,17 @@ func TestRestartDuringAnImportDelaysTheNextVMI(t *testing.T) {
 		resetType redfish.ResetType
 		want      string
 	}{
-		"between VMIs":           {model.Always, "ended", redfish.ResetForceRestart, "~stop+pending"},
-		"between VMIs, graceful": {model.Always, "succeeded", redfish.ResetGracefulRestart, "~stop+pending"},
-		"restarting":             {model.Always, "stopping", redfish.ResetForceRestart, "~stop0+pending"},
-		"restarting, graceful":   {model.Always, "stopping", redfish.ResetGracefulRestart, "~stop+pending"},
+		"between VMIs":           {model.Always, "ended", redfish.ResetForceRestart, "~Halted!"},
+		"between VMIs, graceful": {model.Always, "succeeded", redfish.ResetGracefulRestart, "~Halted!"},
+		"restarting":             {model.Always, "stopping", redfish.ResetForceRestart, "~Halted!+stop0+release"},
+		"restarting, graceful":   {model.Always, "stopping", redfish.ResetGracefulRestart, "~Halted!"},
 		"once":                   {model.Once, "never", redfish.ResetForceRestart, "~Halted(Once)!"},
-		"start requested":        {model.Manual, "request", redfish.ResetForceRestart, "~withdraw+Halted(Manual)!"},
-		"stopping":               {model.Halted, "stopping", redfish.ResetForceRestart, "~stop0+pending"},
+		"start requested":        {model.Manual, "request", redfish.ResetForceRestart, "~pending+withdraw+Halted(Manual)!"},
+		"stopping":               {model.Halted, "stopping", redfish.ResetForceRestart, "~pending+stop0+release"},
 		"off":                    {model.Halted, "ended", redfish.ResetForceRestart, "~pending"},
 		"start pending":          {model.Halted, "pending", redfish.ResetForceRestart, "~"},
 		"On is not a restart":    {model.Always, "ended", redfish.ResetOn, "-"},
-		"running":                {model.Always, "running", redfish.ResetForceRestart, "~stop0+pending"},
+		"running":                {model.Always, "running", redfish.ResetForceRestart, "~Halted!+stop0+release"},
 	} {
 		m := modeltest.WithCD(modeltest.Machine(tc.run, tc.state), modeltest.Medium("importing"))
 		require.Equal(t, tc.want, formatPlan(Reset(m, tc.resetType, defaultResetInput)), name)
@@ -320,7 +329,7 @@ func TestOnlyStartsPatchTheTemplate(t *testing.T) {
 				starts := strings.Contains(formatPlan(bare), "start") || strings.Contains(formatPlan(bare), "request") && !strings.Contains(formatPlan(bare), "withdraw")
 				if starts {
 					require.True(t, p.Calls[0].Verb == PatchTemplate || p.Calls[0].Verb == SetStrategy, "%s %s %s: %s", run, state, resetType, formatPlan(bare))
-					require.Equal(t, templatePatch, p.Calls[0].Patch)
+					require.Equal(t, templatePatch.Spec, p.Calls[0].Patch.Spec)
 				}
 				if starts && p.Calls[0].Verb == PatchTemplate {
 					require.NotEqual(t, model.Halted, run, "a start by run strategy must carry the patch: %s %s", state, resetType)

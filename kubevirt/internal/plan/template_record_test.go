@@ -158,7 +158,7 @@ func TestVMIFromARestoredSpecIsAnInstaller(t *testing.T) {
 
 // The VMI of the restart belonged to the original.
 func TestCopyOfAnInstallingVMStaysOff(t *testing.T) {
-	d := newFakeVM(t, []string{"root=disk:1", "net=nic", "Manual"})
+	d := newFakeVM(t, []string{"root=disk:1", "net=nic", "RerunOnFailure"})
 	d.runStep([]string{"Once", "Pxe"})
 	d.runStep([]string{"booted"})
 	d.vmi = nil

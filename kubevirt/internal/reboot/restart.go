@@ -2,7 +2,6 @@ package reboot
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -96,16 +95,15 @@ func (f *follower) hasJustStarted(ctx context.Context, m *model.Machine, boot bo
 
 // restart tries until the boot is too old or ctx ends, because no other replica will.
 func (f *follower) restart(ctx context.Context, boot bootlog.Boot) error {
-	r := restarter{follower: f}
-	err := r.attempt(ctx)
+	err := f.forceRestart(ctx)
 	for err != nil {
 		select {
 		case <-ctx.Done():
 			return err
 		case <-time.After(restartRetryDelay):
 		}
-		if r.begun || f.mayStillRestart(ctx, boot) {
-			err = r.attempt(ctx)
+		if f.mayStillRestart(ctx, boot) {
+			err = f.forceRestart(ctx)
 		}
 	}
 	return nil
@@ -120,39 +118,20 @@ func (f *follower) mayStillRestart(ctx context.Context, boot bootlog.Boot) bool 
 	return err == nil && recent
 }
 
-// restarter is a ForceRestart of one VMI. Unlike a client's, it never starts a VM that somebody has stopped.
-type restarter struct {
-	*follower
-	// begun is true after the first call. The VM may then be halted, so the rest must follow.
-	begun bool
-}
-
-func (r *restarter) attempt(ctx context.Context) error {
-	m := r.Store.Get(r.key)
+// forceRestart is a ForceRestart of the follower's VMI. Unlike a client's, it never starts a VM that somebody has stopped.
+func (f *follower) forceRestart(ctx context.Context) error {
+	m := f.Store.Get(f.key)
 	if !m.HasVM() {
 		return nil
 	}
-	return r.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
-		if !r.begun && !r.isWanted(m) {
+	return f.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+		if !f.isWanted(m) {
 			return false, nil
 		}
-		p := plan.Reset(m, redfish.ResetForceRestart, r.ResetInput(ctx, m))
-		if reason := p.Rejection + p.Postponement; reason != "" {
-			return false, errors.New(reason)
+		if _, retry, err = f.ExecuteReset(ctx, m, redfish.ResetForceRestart, f.ResetInput(ctx, m)); err == nil {
+			f.reportRestart(m)
 		}
-		first := min(len(p.Calls), 1)
-		if retry, err := r.ExecuteCalls(ctx, m, p.Calls[:first]); err != nil {
-			return retry, err
-		}
-		r.begun = true
-		if m = r.Store.Get(r.key); !m.HasVM() {
-			return false, nil
-		}
-		if retry, err := r.ExecuteCalls(ctx, m, p.Calls[first:]); err != nil {
-			return retry, err
-		}
-		r.reportRestart(m)
-		return false, nil
+		return retry, err
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -61,6 +62,7 @@ func graceReason(m *model.Machine, in Input) string {
 // PowerState returns the power state and status of a machine. The first case that applies decides. It never returns
 // PoweringOff, which Ironic takes for Off. While a guest runs it never returns PoweringOn, which MAAS takes for Off.
 func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.Status) {
+	power := m.Intent().Power
 	switch lost := m.NodeLostSince(now); {
 	case !lost.IsZero():
 		return redfish.PowerOn, lostNodeStatus(m, lost)
@@ -70,7 +72,7 @@ func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.St
 		return redfish.PowerOn, shutdownStatus(redfish.StateDisabled)
 	case !m.VM.Deleted.IsZero():
 		return redfish.PowerOff, redfish.Status{State: redfish.StateDisabled, Health: redfish.HealthOK}
-	case m.PendingStart.IsWaiting() && !isRunning(m):
+	case m.IsStartPending() && !isRunning(m):
 		return redfish.PowerPoweringOn, pendingStartStatus(m, now)
 	case m.IsStopping():
 		return redfish.PowerOn, stoppingStatus(m, now)
@@ -78,7 +80,7 @@ func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.St
 		return runningState(m)
 	case m.IsActive():
 		return redfish.PowerPoweringOn, startingStatus(m, now)
-	case m.WillStart(), m.IsRestartDue():
+	case power == record.On, power == record.Later:
 		return redfish.PowerPoweringOn, retryingStatus(m, now)
 	default:
 		return redfish.PowerOff, stoppedStatus(m)
@@ -99,7 +101,7 @@ func Unconfirmed(s *redfish.System) {
 // stoppingStatus includes the start that waits for the shutdown.
 func stoppingStatus(m *model.Machine, now time.Time) redfish.Status {
 	status := shutdownStatus(redfish.StateEnabled)
-	if m.PendingStart.IsWaiting() {
+	if m.IsStartPending() {
 		reason, _ := waitReason(m, now)
 		status.Conditions = append(status.Conditions, newCondition(redfish.HealthOK, reason, m.PendingStart.Since))
 	}
@@ -110,11 +112,11 @@ func stoppedStatus(m *model.Machine) redfish.Status {
 	switch failed := failedMedium(m); {
 	case m.NeedsManualRecovery():
 		return degradedStatus(redfish.HealthCritical, model.ManualRecoveryReason, time.Time{})
-	case m.VMI == nil && m.PendingStart != nil && m.PendingStart.State == model.StartFailed:
+	case m.VMI == nil && m.PendingStart != nil && m.PendingStart.State == record.StartFailed:
 		return degradedStatus(redfish.HealthWarning, "The pending start failed: "+m.PendingStart.Message, m.PendingStart.Ended)
 	case m.VMI == nil && failed != nil:
 		return degradedStatus(redfish.HealthWarning, "The last import of an image failed: "+failed.Message, failed.Ended)
-	case m.IsHeld():
+	case m.Intent().Power == record.Held:
 		status := healthy
 		message := "The installer has ended. The VM starts from its disk within " + model.MaxHoldOff.String() + ", unless it is powered on or off before."
 		status.Conditions = []redfish.Condition{newCondition(redfish.HealthOK, message, time.Time{})}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
@@ -26,7 +27,7 @@ func markOnceReady(m *model.Machine) { m.ReadyUID = m.VMI.UID }
 
 func markDeleted(m *model.Machine) { m.VM.Deleted = modeltest.Noon }
 
-func withStartOutcome(state model.StartState, message string) func(m *model.Machine) {
+func withStartOutcome(state record.StartState, message string) func(m *model.Machine) {
 	return func(m *model.Machine) {
 		m.PendingStart = modeltest.PendingStart("old").WithOutcome(state, message, modeltest.Noon)
 	}
@@ -143,7 +144,7 @@ func TestPowerStateAndHealth(t *testing.T) {
 		"will start: a volume is missing": {
 			machine(model.Always, "ended", withPrintableStatus("ErrorPvcNotFound")), poweringOn, starting, warning, "PersistentVolumeClaim",
 		},
-		"will start: pending start failed":     {machine(model.Always, "ended", withStartOutcome(model.StartFailed, "no")), poweringOn, starting, ok, ""},
+		"will start: pending start failed":     {machine(model.Always, "ended", withStartOutcome(record.StartFailed, "no")), poweringOn, starting, ok, ""},
 		"finished: Manual, succeeded":          {machine(model.Manual, "succeeded"), off, enabled, ok, ""},
 		"finished: Manual, failed":             {machine(model.Manual, "failed"), off, enabled, ok, ""},
 		"finished: stuck start request":        {machine(model.Manual, "succeeded", withRequests(start)), off, enabled, ok, ""},
@@ -157,14 +158,14 @@ func TestPowerStateAndHealth(t *testing.T) {
 		"off: waits for a migration":           {machine(model.WaitAsReceiver, "never"), off, enabled, ok, ""},
 		"off: printable status ignored":        {machine(model.Halted, "ended", withPrintableStatus("DataVolumeError")), off, enabled, ok, ""},
 		"off: leftover stop request":           {machine(model.Manual, "ended", withRequests(stop)), off, enabled, ok, ""},
-		"off: pending start done":              {machine(model.Halted, "ended", withStartOutcome(model.StartDone, "")), off, enabled, ok, ""},
+		"off: pending start done":              {machine(model.Halted, "ended", withStartOutcome(record.StartDone, "")), off, enabled, ok, ""},
 		"off: pending start cancelled": {
-			machine(model.Halted, "ended", withStartOutcome(model.StartCancelled, "by ForceOff")), off, enabled, ok, "",
+			machine(model.Halted, "ended", withStartOutcome(record.StartCancelled, "by ForceOff")), off, enabled, ok, "",
 		},
 		"off: pending start failed": {
-			machine(model.Halted, "ended", withStartOutcome(model.StartFailed, "exceeded quota")), off, enabled, warning, "exceeded quota",
+			machine(model.Halted, "ended", withStartOutcome(record.StartFailed, "exceeded quota")), off, enabled, warning, "exceeded quota",
 		},
-		"finished: pending start failed": {machine(model.Halted, "succeeded", withStartOutcome(model.StartFailed, "no")), off, enabled, ok, ""},
+		"finished: pending start failed": {machine(model.Halted, "succeeded", withStartOutcome(record.StartFailed, "no")), off, enabled, ok, ""},
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -187,7 +188,7 @@ func TestPowerStateAndHealth(t *testing.T) {
 func TestRunningGuestIsOnOrPaused(t *testing.T) {
 	waiting := func(m *model.Machine) { m.PendingStart = modeltest.PendingStart("x") }
 	start := withRequests(model.ChangeRequest{Action: model.ActionStart})
-	changes := []func(*model.Machine){waiting, start, markDeleted, withStartOutcome(model.StartFailed, "no")}
+	changes := []func(*model.Machine){waiting, start, markDeleted, withStartOutcome(record.StartFailed, "no")}
 	for _, strategy := range modeltest.RunStrategies {
 		for state := range modeltest.States {
 			for subset := range 1 << len(changes) {

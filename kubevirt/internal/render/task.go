@@ -3,6 +3,7 @@ package render
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -46,12 +47,12 @@ func startTask(m *model.Machine, now time.Time) *redfish.Task {
 	}
 	t := &redfish.Task{ID: m.TaskID(m.PendingStart.ID), Name: "Reset " + p.Reset, Started: p.Since, Ended: p.Ended, Message: p.Message}
 	switch p.State {
-	case model.StartWaiting:
+	case record.StartWaiting:
 		t.State = redfish.TaskRunning
 		t.Message, t.Hindered = waitReason(m, now)
-	case model.StartDone:
+	case record.StartDone:
 		t.State = redfish.TaskCompleted
-	case model.StartCancelled:
+	case record.StartCancelled:
 		t.State = redfish.TaskCancelled
 	default:
 		t.State, t.Failed = redfish.TaskException, true

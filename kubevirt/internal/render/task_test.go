@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -15,14 +16,14 @@ func TestTaskFollowsTheAnnotation(t *testing.T) {
 	require.Equal(t, &redfish.Task{
 		ID: "cp1.node-0.old", Name: "Reset On", State: redfish.TaskRunning, Started: modeltest.Noon, Message: "The power-on waits until the VM has shut down.",
 	}, startTask(m, modeltest.Noon.Add(24*taskRetention)), "a waiting task never expires")
-	tests := map[model.StartState]struct {
+	tests := map[record.StartState]struct {
 		state  redfish.TaskState
 		failed bool
 	}{
-		model.StartDone:      {redfish.TaskCompleted, false},
-		model.StartCancelled: {redfish.TaskCancelled, false},
-		model.StartFailed:    {redfish.TaskException, true},
-		"exploded":           {redfish.TaskException, true},
+		record.StartDone:      {redfish.TaskCompleted, false},
+		record.StartCancelled: {redfish.TaskCancelled, false},
+		record.StartFailed:    {redfish.TaskException, true},
+		"exploded":            {redfish.TaskException, true},
 	}
 	for state, tc := range tests {
 		m.PendingStart = modeltest.PendingStart("old").WithOutcome(state, "reason", modeltest.Noon)

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -302,7 +303,7 @@ func FuzzLegacyMarkers(f *testing.F) {
 			require.NotNil(t, model.ParseMedium(legacy.CD.String()))
 		}
 		if legacy.PendingStart != nil {
-			require.NotNil(t, model.ParsePendingStart(legacy.PendingStart.String()))
+			require.NotNil(t, record.ParsePendingStart(legacy.PendingStart.String(), m.VM.UID))
 		}
 		plan.Template(m, nil, m.DesiredDrives(model.Capabilities{RebootPolicy: true, EmptyTray: true}), model.Capabilities{RebootPolicy: true, EmptyTray: true})
 	})

@@ -13,18 +13,17 @@ import (
 // A live read can show the next VMI before the watch has delivered the request that started it.
 func TestStopOfTheInstallerDoesNotHaltALaterVMI(t *testing.T) {
 	m := modeltest.Machine(model.Manual, "running")
-	m.VM.Annotations.Hold = model.NewHold(m, modeltest.Noon).String()
+	m.VM.Annotations.Hold = newHold(m, modeltest.Noon).String()
 	m.PoweredOffUID = m.VMI.UID
 	m.VMI.UID = "later"
 
-	patch, _ := NextHoldStep(m, modeltest.Noon)
-	require.Equal(t, endHold(m, model.Always), patch)
+	require.Equal(t, "Always", formatCalls(installerEndStep(m, inputAt(0))))
 }
 
 // After the deletion of the pod alone, the end of the hold would start the VM.
 func TestForceOffOfAHeldVMWaitsForASnapshot(t *testing.T) {
 	m := modeltest.Machine(model.Manual, "running", duringSnapshot)
-	m.VM.Annotations.Hold = model.NewHold(m, modeltest.Noon).String()
+	m.VM.Annotations.Hold = newHold(m, modeltest.Noon).String()
 
 	p := Reset(m, redfish.ResetForceOff, ResetInput{Allowed: allPermissions, Now: modeltest.Noon})
 	require.Empty(t, p.Calls)

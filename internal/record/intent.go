@@ -1,0 +1,120 @@
+package record
+
+import "github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+
+// RunStrategy is a VM's run strategy.
+type RunStrategy string
+
+// The run strategies of KubeVirt.
+const (
+	Always         RunStrategy = "Always"
+	RerunOnFailure RunStrategy = "RerunOnFailure"
+	Manual         RunStrategy = "Manual"
+	Once           RunStrategy = "Once"
+	Halted         RunStrategy = "Halted"
+	WaitAsReceiver RunStrategy = "WaitAsReceiver"
+)
+
+// Intent is what a VM is meant to do.
+type Intent struct {
+	Power Power
+	// Strategy is the user's run strategy, which the VM has whenever the server has not halted or held it.
+	Strategy RunStrategy
+}
+
+// Power says whether a VM is meant to run.
+type Power uint8
+
+const (
+	// Off means that the VM is off or shutting down, and stays off until someone asks for a start.
+	Off Power = iota
+	// On means that a guest runs, or that KubeVirt will start one.
+	On
+	// Later means that the server will start the VM, once the previous VMI has ended and any import has finished.
+	Later
+	// Held means that an installer has ended under a [Hold]. The VM is off until a client asks for something, or until
+	// the hold expires and gives Always back.
+	Held
+)
+
+// PowerFacts are what an [Intent] follows from.
+type PowerFacts struct {
+	// RunStrategy is that of the spec. Saved is [markers.StoppedRunStrategy], and Preferred is [markers.RunStrategy].
+	RunStrategy, Saved, Preferred RunStrategy
+	PendingStart                  *PendingStart
+	Hold                          *Hold
+	// KubeVirtRuns is true if a guest runs and is not being stopped, or if KubeVirt will start one by itself.
+	KubeVirtRuns bool
+
+	// Only the server knows the rest, from its watches.
+
+	// IsRestartDue is true if an installer has rebooted, and the pending start for that has yet to be stored.
+	IsRestartDue bool
+	// StoppedVMI is the UID of the last VMI if it was asked to stop, and CutOffVMI if it was left no grace period.
+	StoppedVMI, CutOffVMI string
+}
+
+// ReadPowerFacts returns the facts that a VM's UID, run strategy and annotations give.
+func ReadPowerFacts(uid string, strategy RunStrategy, annotations map[string]string) PowerFacts {
+	return PowerFacts{
+		RunStrategy:  strategy,
+		Saved:        RunStrategy(annotations[markers.StoppedRunStrategy]),
+		Preferred:    RunStrategy(annotations[markers.RunStrategy]),
+		PendingStart: ParsePendingStart(annotations[markers.PowerOn], uid),
+		Hold:         ParseHold(annotations[HoldAnnotation]),
+	}
+}
+
+// Intent derives what the VM is meant to do. The planners, the System's state and the controller all ask it.
+func (f *PowerFacts) Intent() Intent {
+	return Intent{Power: f.power(), Strategy: f.userStrategy()}
+}
+
+func (f *PowerFacts) power() Power {
+	switch {
+	case f.KubeVirtRuns:
+		return On
+	case f.IsStartWanted(), f.IsRestartDue:
+		return Later
+	case f.isHeld() && f.StoppedVMI != f.Hold.VMI:
+		return Held
+	default:
+		return Off
+	}
+}
+
+func (f *PowerFacts) userStrategy() RunStrategy {
+	if f.isHeld() {
+		return Always
+	}
+	if f.RunStrategy != Halted {
+		return f.RunStrategy
+	}
+	for _, to := range []RunStrategy{f.Saved, f.Preferred} {
+		switch to {
+		case Always, RerunOnFailure, Manual, Once:
+			return to
+		}
+	}
+	return Always
+}
+
+// isHeld reports whether Manual stands in for Always. Any change of the run strategy ends that.
+func (f *PowerFacts) isHeld() bool { return f.RunStrategy == Manual && f.Hold != nil }
+
+// IsStartWanted reports whether a start is pending, and no later stop through Kubernetes has overruled it.
+func (f *PowerFacts) IsStartWanted() bool {
+	start := f.PendingStart
+	if !start.IsWaiting() {
+		return false
+	}
+	wasCutOff := start.Graceful != "" && start.Graceful == f.CutOffVMI
+	return !wasCutOff && !f.WasHaltedSince(start.Strategy)
+}
+
+// WasHaltedSince reports whether someone other than the server has halted a VM that had the run strategy, which may be
+// unknown. The server saves a run strategy that it replaces.
+func (f *PowerFacts) WasHaltedSince(before RunStrategy) bool {
+	wasHaltable := before != "" && before != Halted
+	return wasHaltable && f.RunStrategy == Halted && f.Saved != before
+}

@@ -1,0 +1,94 @@
+package checker
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+)
+
+// inPendingStarts returns a mutation of every pending start that a plan writes.
+func inPendingStarts(change func(*record.PendingStart)) func([]plan.Call) []plan.Call {
+	return func(calls []plan.Call) []plan.Call {
+		for i, call := range calls {
+			if call.PendingStart != nil {
+				calls[i].PendingStart = new(*call.PendingStart)
+				change(calls[i].PendingStart)
+			}
+		}
+		return calls
+	}
+}
+
+// A search that finds nothing proves little, unless it finds each safeguard missing.
+func TestSearchFindsDeliberateFaults(t *testing.T) {
+	for name, tc := range map[string]struct {
+		mutate func([]plan.Call) []plan.Call
+		setups string
+		bound  bound
+		want   string
+	}{
+		"a pending start forgets the run strategy": {
+			inPendingStarts(func(start *record.PendingStart) { start.Strategy = "" }),
+			"Manual VM: off, importing; with reb", bound{calm: 2}, stopHolds,
+		},
+		"a pending start forgets the grace period": {
+			inPendingStarts(func(start *record.PendingStart) { start.Graceful = "" }),
+			"Always VM: running; with reb", bound{calm: 3}, stopHolds,
+		},
+		"a pending start is not locked": {
+			inPendingStarts(func(start *record.PendingStart) { start.NotBefore = time.Time{} }),
+			"Once VM: running; with reb", bound{racing: 1}, startEndsOn,
+		},
+		"a restart stores its start last": {
+			func(calls []plan.Call) []plan.Call {
+				if len(calls) > 1 && calls[0].Verb == plan.SetStrategy {
+					calls[0].PendingStart = nil
+				}
+				return calls
+			},
+			"Once VM: running; with reb", bound{racing: 1, faults: 1}, interruptedEndsOn,
+		},
+		"a start is requested without its last run": {
+			func(calls []plan.Call) []plan.Call {
+				storesOnlyLastRun := len(calls) == 1 && calls[0].Verb == plan.Annotate && strings.HasPrefix(calls[0].PendingStart.LastRun, vmiPrefix)
+				if storesOnlyLastRun {
+					return []plan.Call{{Verb: plan.RequestStart}}
+				}
+				return calls
+			},
+			"Manual VM: running an installer; with reb", bound{racing: 2}, oneGuestPerStart,
+		},
+		"a stop does not save the run strategy": {
+			func(calls []plan.Call) []plan.Call {
+				for i := range calls {
+					calls[i].SavedStrategy = ""
+				}
+				return calls
+			},
+			"Once VM: running; with reb", bound{calm: 1}, strategyReturns,
+		},
+		"a hold never ends": {
+			func(calls []plan.Call) []plan.Call {
+				return slices.DeleteFunc(calls, func(c plan.Call) bool { return c.RunStrategy == model.Always && c.PendingStart == nil })
+			},
+			"Always VM: running an installer; with reb", bound{calm: 1}, recordsEnd,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSearch(matchingSetups(t, tc.setups), tc.bound)
+			for i := range s.initial {
+				s.initial[i].mutate = tc.mutate
+			}
+			s.until = tc.want
+			s.run()
+			require.Contains(t, s.traces, tc.want, s.report())
+		})
+	}
+}

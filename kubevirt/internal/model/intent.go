@@ -1,0 +1,62 @@
+package model
+
+import (
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+)
+
+// matchesUID reports whether an annotation that names uid belongs to this VM. Annotations are copied when a VM is
+// cloned or recreated. Older annotations name no UID.
+func (r *VM) matchesUID(uid string) bool { return uid == "" || uid == r.UID }
+
+// powerFacts leaves out what takes longer to work out.
+func (m *Machine) powerFacts() record.PowerFacts {
+	return record.PowerFacts{
+		RunStrategy: m.VM.RunStrategy, Saved: m.VM.Annotations.StoppedRunStrategy, Preferred: m.VM.Annotations.RunStrategy,
+		PendingStart: m.PendingStart, Hold: m.Hold(), StoppedVMI: m.PoweredOffUID, CutOffVMI: m.cutOffUID,
+	}
+}
+
+// Intent returns what the VM is meant to do.
+func (m *Machine) Intent() record.Intent {
+	facts := m.powerFacts()
+	facts.KubeVirtRuns = !m.WillBeOff()
+	facts.IsRestartDue = m.IsRestartDue()
+	return facts.Intent()
+}
+
+// UserStrategy is the Strategy of [Machine.Intent], for the rules that the Power depends on.
+func (m *Machine) UserStrategy() RunStrategy {
+	facts := m.powerFacts()
+	return facts.Intent().Strategy
+}
+
+// IsStartPending reports whether the VM has a waiting start that nobody has overruled.
+func (m *Machine) IsStartPending() bool {
+	if !m.PendingStart.IsWaiting() {
+		return false
+	}
+	facts := m.powerFacts()
+	return facts.IsStartWanted()
+}
+
+// WasHaltedSince reports whether someone other than the server has halted a VM that had the run strategy.
+func (m *Machine) WasHaltedSince(before RunStrategy) bool {
+	facts := m.powerFacts()
+	return facts.WasHaltedSince(before)
+}
+
+// LastRun returns a value that the next VMI changes for good, or "" if there is none at the moment. A finished VMI that
+// remains has its UID. After any other, KubeVirt sets the VM's Ready condition anew (pkg/virt-controller/watch/vm:
+// syncReadyConditionFromVMI).
+func (m *Machine) LastRun() string {
+	if m.VMI != nil {
+		return m.VMI.UID
+	}
+	ready := m.VM.Conditions.Find("Ready")
+	if ready == nil || ready.Reason != "VMINotExists" {
+		return ""
+	}
+	return ready.Since.Format(time.RFC3339)
+}

@@ -1,0 +1,72 @@
+package plan
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+)
+
+// The cells are in the notation of testdata/reset.txt. The suffix . marks the pending start as done.
+func TestPendingStartTakesItsNextStep(t *testing.T) {
+	gone := modeltest.Noon.Add(-time.Hour)
+	lastRun := gone.Format(time.RFC3339)
+	locked := modeltest.Noon.Add(time.Second)
+	expired := modeltest.Noon.Add(-time.Second)
+	for name, tc := range map[string]struct {
+		strategy, saved model.RunStrategy
+		state           string
+		start           record.PendingStart
+		want            string
+	}{
+		"Halted":                         {strategy: model.Halted, state: "ended", want: "Always."},
+		"Halted, from Once":              {strategy: model.Halted, saved: model.Once, state: "ended", want: "Once."},
+		"Halted, from Manual":            {strategy: model.Halted, saved: model.Manual, state: "ended", want: "Manual!"},
+		"the guest shuts down":           {strategy: model.Halted, state: "stopping", want: "-"},
+		"the VMI is not gone":            {strategy: model.Halted, state: "killed", want: "-"},
+		"Once keeps its VMI":             {strategy: model.Once, state: "succeeded", want: "Halted(Once)!"},
+		"the last run is stored first":   {strategy: model.Manual, state: "ended", want: "pending"},
+		"also that of a finished VMI":    {strategy: model.Manual, state: "succeeded", want: "pending"},
+		"the last run is stored":         {strategy: model.Manual, state: "ended", start: record.PendingStart{LastRun: lastRun}, want: "request"},
+		"the finished VMI is stored":     {strategy: model.Manual, state: "succeeded", start: record.PendingStart{LastRun: "vmi-1"}, want: "request"},
+		"the request is queued":          {strategy: model.Manual, state: "request", want: "done"},
+		"the guest runs":                 {strategy: model.Manual, state: "running", want: "done"},
+		"a guest has come and gone":      {strategy: model.Manual, state: "ended", start: record.PendingStart{LastRun: "vmi-0"}, want: "done"},
+		"a guest has come and finished":  {strategy: model.Manual, state: "succeeded", start: record.PendingStart{LastRun: lastRun}, want: "done"},
+		"halted by someone else":         {strategy: model.Halted, state: "ended", start: record.PendingStart{Strategy: model.Manual}, want: "cancel"},
+		"halted by an earlier release":   {strategy: model.Halted, saved: model.Manual, state: "ended", start: record.PendingStart{Strategy: model.Manual}, want: "Manual!"},
+		"cut off by someone else":        {strategy: model.Halted, state: "stopping0", start: record.PendingStart{Graceful: "vmi-1"}, want: "cancel"},
+		"locked":                         {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: locked}, want: "-"},
+		"the lock has expired":           {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: expired}, want: "Always."},
+		"the writer died before a stop":  {strategy: model.Halted, state: "stopping", start: record.PendingStart{NotBefore: expired, Force: true}, want: "pending+stop0+release"},
+		"the forced stop has been tried": {strategy: model.Halted, state: "stopping", start: record.PendingStart{Force: true}, want: "-"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			start := tc.start
+			start.ID, start.State, start.Since = "a", record.StartWaiting, modeltest.Noon
+			m := modeltest.Machine(tc.strategy, tc.state, func(m *model.Machine) {
+				m.PendingStart = &start
+				m.VM.Annotations.StoppedRunStrategy = tc.saved
+				m.VM.Conditions = model.PackConditions(model.Condition{Kind: "Ready", Status: "False", Reason: "VMINotExists", Since: gone})
+			})
+			require.Equal(t, tc.want, formatCalls(Again(PendingStartRule, m, inputAt(0))))
+		})
+	}
+}
+
+// The late stop of the restart that was cancelled would hit the new guest.
+func TestPowerOnWaitsForTheLockOfACancelledStart(t *testing.T) {
+	m := modeltest.Machine(model.Halted, "ended")
+	m.PendingStart = modeltest.PendingStart("old")
+	m.PendingStart.NotBefore = modeltest.Noon.Add(time.Second)
+	m.PendingStart = m.PendingStart.WithOutcome(record.StartCancelled, "", modeltest.Noon)
+
+	p := Reset(m, "On", defaultResetInput)
+
+	require.Equal(t, "~pending", formatPlan(p))
+	require.True(t, p.Calls[0].PendingStart.IsStopInFlight(modeltest.Noon))
+}

@@ -1,0 +1,270 @@
+package kubevirt
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+)
+
+// These tests take traces of kubevirt/internal/checker through the real request handlers and the reconciler.
+
+// interceptWrites passes the body of each write to intercept, which may block. If that returns true, the write fails.
+func interceptWrites(intercept func(body string) (fail bool)) func(*Options) {
+	return func(o *Options) {
+		o.Config.Wrap(func(next http.RoundTripper) http.RoundTripper {
+			return apitest.RoundTripperFunc(func(r *http.Request) (*http.Response, error) {
+				isWrite := r.Method == http.MethodPatch || r.Method == http.MethodPut
+				if isWrite && r.URL.Query().Get("dryRun") == "" && intercept(r.URL.Path+" "+bodyOf(r)) {
+					return nil, http.ErrHandlerTimeout
+				}
+				return next.RoundTrip(r)
+			})
+		})
+	}
+}
+
+// insertSlowImage returns a function that lets the import finish.
+func (f *bootFixture) insertSlowImage(t *testing.T) (finish func()) {
+	t.Helper()
+	finish = f.images.blockDownload("/slow.iso")
+	f.eject(t, "node-0")
+	f.insert(t, "node-0", f.images.URL+"/slow.iso")
+	return finish
+}
+
+func (f *bootFixture) setStrategy(t *testing.T, strategy model.RunStrategy) {
+	t.Helper()
+	f.patchVM(t, `{"spec":{"runStrategy":"`+string(strategy)+`"}}`)
+	f.waitForNode0(t, func(m *model.Machine) bool { return m.VM.StatusStrategy == strategy })
+}
+
+// requireOffForGood waits until no record is open, and requires that nothing is going to start the VM then.
+func (b *Backend) requireOffForGood(t *testing.T) *model.Machine {
+	t.Helper()
+	m := b.waitForNode0(t, func(m *model.Machine) bool {
+		return !m.PendingStart.IsWaiting() && !m.BootAction().IsRunning() && !m.IsImporting()
+	})
+	m, err := b.client.ReadLive(t.Context(), m)
+	require.NoError(t, err)
+	require.True(t, m.WillBeOff(), "the VM runs under %s", m.VM.RunStrategy)
+	require.False(t, m.IsHeld(), "the hold is going to start the VM")
+	return m
+}
+
+func TestForceOffWinsOverAStartBetweenItsReadAndItsWrite(t *testing.T) {
+	t.Parallel()
+	var beforeCancel atomic.Pointer[func()]
+	f := startBootFixture(t, sim.Options{}, interceptWrites(func(body string) bool {
+		if strings.Contains(body, "Cancelled by ForceOff") {
+			if wait := beforeCancel.Swap(nil); wait != nil {
+				(*wait)()
+			}
+		}
+		return false
+	}))
+	finishImport := f.insertSlowImage(t)
+	f.reset(t, redfish.ResetOn)
+	f.images.blockDownload("/next.iso")
+	f.boot(t, "/next.iso", redfish.ResetForceRestart)
+	beforeCancel.Store(new(func() {
+		finishImport()
+		f.store.Await(t.Context(), modeltest.Node0, isSettledOn)
+	}))
+
+	f.reset(t, redfish.ResetForceOff)
+
+	require.Nil(t, beforeCancel.Load())
+	f.requireOffForGood(t)
+}
+
+func TestRestartEndsOnWhicheverWriteFails(t *testing.T) {
+	t.Parallel()
+	for _, strategy := range []model.RunStrategy{model.Always, model.Manual, model.Once} {
+		for failing := range int64(3) {
+			t.Run(fmt.Sprintf("%s, write %d", strategy, failing+1), func(t *testing.T) {
+				t.Parallel()
+				var untilFailure atomic.Int64
+				untilFailure.Store(1 << 30)
+				f := startBootFixture(t, sim.Options{}, interceptWrites(func(string) bool { return untilFailure.Add(-1) == -1 }))
+				f.powerOn(t)
+				f.setStrategy(t, strategy)
+				finishImport := f.insertSlowImage(t)
+				untilFailure.Store(failing)
+
+				_, _ = f.node0(t).Reset(t.Context(), redfish.ResetForceRestart) // the client does not try again
+
+				finishImport()
+				f.clock.offset.Store(int64(10 * time.Second)) // ends the lock of the pending start
+				f.waitForNode0(t, hasCDState(model.MediaReady))
+				f.reconciler.enqueueAll()
+				require.Equal(t, strategy, f.waitForNode0(t, isSettledOn).VM.RunStrategy)
+			})
+		}
+	}
+}
+
+func TestHaltedCancelsAStartThatWaitsForAnImport(t *testing.T) {
+	t.Parallel()
+	for name, powerOn := range map[string]func(*testing.T, *bootFixture) (redfish.TaskID, func()){
+		"On": func(t *testing.T, f *bootFixture) (redfish.TaskID, func()) {
+			finish := f.insertSlowImage(t)
+			return f.reset(t, redfish.ResetOn), finish
+		},
+		"BootImage": func(t *testing.T, f *bootFixture) (redfish.TaskID, func()) {
+			finish := f.images.blockDownload("/slow.iso")
+			return f.boot(t, "/slow.iso", redfish.ResetOn), finish
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := startBootFixture(t, sim.Options{})
+			f.setStrategy(t, model.Manual)
+			task, finishImport := powerOn(t, f)
+
+			f.setStrategy(t, model.Halted)
+			finishImport()
+
+			f.requireOutcome(t, task, redfish.TaskCancelled, "stopped")
+			require.Equal(t, model.Halted, f.requireOffForGood(t).VM.RunStrategy)
+		})
+	}
+}
+
+func TestForcedStopCancelsAStartThatWaitsForAShutdown(t *testing.T) {
+	t.Parallel()
+	for _, strategy := range []model.RunStrategy{model.Always, model.Manual} {
+		t.Run(string(strategy), func(t *testing.T) {
+			t.Parallel()
+			f := startBootFixture(t, sim.Options{})
+			f.powerOn(t)
+			f.setStrategy(t, strategy)
+			f.cluster.blockShutdown(t)
+			f.reset(t, redfish.ResetGracefulShutdown)
+			task := f.reset(t, redfish.ResetOn)
+
+			require.NoError(t, f.cluster.vmClient("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{GracePeriod: new(int64)}))
+
+			f.requireOutcome(t, task, redfish.TaskCancelled, "stopped through Kubernetes")
+			f.requireOffForGood(t)
+		})
+	}
+}
+
+func TestStartIsNotRepeatedIfItsOutcomeIsStoredLate(t *testing.T) {
+	t.Parallel()
+	for _, strategy := range []model.RunStrategy{model.Manual, model.RerunOnFailure} {
+		for name, endGuest := range map[string]func(*testing.T, *bootFixture){
+			"power-off": func(t *testing.T, f *bootFixture) { f.triggerGuestAction(t, "shutdown") },
+			"virtctl stop": func(t *testing.T, f *bootFixture) {
+				require.NoError(t, f.cluster.vmClient("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
+			},
+		} {
+			t.Run(string(strategy)+", "+name, func(t *testing.T) {
+				t.Parallel()
+				var outage atomic.Bool
+				var requests atomic.Int64
+				f := startBootFixture(t, sim.Options{}, interceptWrites(func(body string) bool {
+					if strings.Contains(body, "/status ") {
+						requests.Add(1)
+					}
+					return outage.Load() && strings.Contains(body, `\"state\":\"done\"`)
+				}))
+				f.powerOn(t)
+				f.setStrategy(t, strategy)
+				f.reset(t, redfish.ResetForceOff)
+				stopped := f.waitForNode0(t, func(m *model.Machine) bool { return isStopped(m) && !m.VM.HasVMI && len(m.VM.Requests) == 0 })
+				// No real guest starts and ends within the second in which the previous VMI went away.
+				gone := stopped.VM.Conditions.Find("Ready").Since
+				poll.Until(t, func() bool { return metav1.Now().Unix() > gone.Unix() }, testwait.Timeout, 10*time.Millisecond)
+				finishImport := f.insertSlowImage(t)
+				task := f.reset(t, redfish.ResetOn)
+				outage.Store(true)
+				finishImport()
+				f.waitForNode0(t, func(m *model.Machine) bool { return m.HasRunningGuest() && len(m.VM.Requests) == 0 })
+				sent := requests.Load()
+
+				endGuest(t, f)
+				poll.Until(t, func() bool { return !f.store.Get(modeltest.Node0).IsActive() || requests.Load() > sent }, testwait.Timeout, time.Millisecond)
+				outage.Store(false)
+
+				f.requireOutcome(t, task, redfish.TaskCompleted, "")
+				require.Equal(t, sent, requests.Load(), "start requests")
+				f.requireOffForGood(t)
+			})
+		}
+	}
+}
+
+// startHeldFixture returns a VM whose installer has powered off under a hold.
+func startHeldFixture(t *testing.T) *bootFixture {
+	t.Helper()
+	f := &bootFixture{images: startImageServer(t), cluster: startCluster(t)}
+	f.Backend, _ = f.cluster.startReplicaWith(t, loopbackMedia, f.clock.install)
+	f.deploy(t)
+	f.powerOffFromInside(t)
+	return f
+}
+
+func TestBootImageEndsAHold(t *testing.T) {
+	t.Parallel()
+	f := startHeldFixture(t)
+	finishImport := f.images.blockDownload("/slow.iso")
+	task := f.boot(t, "/slow.iso", redfish.ResetOn)
+
+	f.clock.offset.Store(int64(2 * model.MaxHoldOff))
+	f.reconciler.enqueueAll()
+	m := f.waitForNode0(t, func(m *model.Machine) bool { return m.VM.Annotations.Hold == "" })
+	require.True(t, m.WillBeOff(), "the VM must not start from its disk")
+	finishImport()
+
+	f.requireOutcome(t, task, redfish.TaskCompleted, "")
+	require.Equal(t, model.Always, f.waitForNode0(t, isSettledOn).VM.RunStrategy)
+}
+
+func TestHoldDoesNotStartAVMWhoseStartHasFailed(t *testing.T) {
+	t.Parallel()
+	f := startHeldFixture(t)
+	f.insertSlowImage(t)
+	f.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
+	task := f.reset(t, redfish.ResetOn)
+	f.waitForNode0(t, hasVolume)
+
+	f.clock.expireTimeouts(f.Backend)
+
+	f.requireOutcome(t, task, redfish.TaskException, model.ImportFailedPrefix)
+	require.Equal(t, redfish.BootOnce, f.requireOffForGood(t).Override().Enabled)
+}
+
+// Ubuntu's installer asks for the medium to be removed before it reboots, and Tinkerbell ends with an eject.
+func TestRebootAfterAnEjectEndsOnDisk(t *testing.T) {
+	t.Parallel()
+	for _, strategy := range []model.RunStrategy{model.Manual, model.RerunOnFailure} {
+		t.Run(string(strategy), func(t *testing.T) {
+			t.Parallel()
+			b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+			b.patchVM(t, `{"spec":{"runStrategy":"`+string(strategy)+`"}}`)
+			installer := b.bootFromCD(t, redfish.BootOnce)
+			b.eject(t, "node-0")
+			require.NotEmpty(t, b.store.Get(modeltest.Node0).Override().Restart)
+
+			b.triggerGuestAction(t, "reboot")
+
+			b.requireBootFromDiskAfter(t, installer)
+		})
+	}
+}
