@@ -85,7 +85,7 @@ func TestRebootEndsOnDiskWithoutRebootPolicy(t *testing.T) {
 			b.patchVM(t, patch)
 			firmware := b.liveVM(t).Spec.Template.Spec.Domain.Firmware
 			installer := b.bootFromCD(t, redfish.BootOnce)
-			require.NotContains(t, b.conditions(t), "again")
+			b.waitForFirstBoot(t)
 			require.Equal(t, firmware, b.liveVM(t).Spec.Template.Spec.Domain.Firmware)
 
 			s.takeWrites()
@@ -194,6 +194,7 @@ func TestContinuousOverrideIsNotEndedByTheLog(t *testing.T) {
 	t.Parallel()
 	b, _ := startOldCluster(t).startReplicaWith(t, loopbackMedia)
 	installer := b.bootFromCD(t, redfish.BootOnce)
+	b.waitForFirstBoot(t)
 	b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootCd))
 	for _, want := range []string{"cd cd", "cd cd cd"} {
 		before := b.store.Get(modeltest.Node0).InstallerBoot()
@@ -246,8 +247,7 @@ func TestSystemWarnsWhileTheLogIsUnreadable(t *testing.T) {
 	installer := b.bootFromCD(t, redfish.BootOnce)
 	b.waitForCondition(t, "boots from Cd again")
 	repair()
-	b.waitForNode0(t, func(m *model.Machine) bool { return m.UnreadableLog == "" })
-	require.NotContains(t, b.conditions(t), "again")
+	b.waitForFirstBoot(t)
 	b.triggerGuestAction(t, "reboot")
 	b.requireBootFromDiskAfter(t, installer)
 }

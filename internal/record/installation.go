@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"encoding/json"
 	"time"
 
@@ -20,6 +21,9 @@ type Installation struct {
 	VMI     string `json:"vmi"` // UID
 	// Disk is true if the serial console log shows that the guest now runs from a disk.
 	Disk bool `json:"disk,omitempty"`
+	// Booted is when the log first showed that the firmware had started the CD or the network, on the node's clock. It is
+	// kept only for a VMI that tries those before its disk.
+	Booted time.Time `json:"booted,omitzero"`
 	// Repeated is when the firmware last started the CD or the network again, on the node's clock. The replica that
 	// writes it decides about the restart, so that no two do.
 	Repeated time.Time `json:"repeated,omitzero"`
@@ -33,7 +37,7 @@ func ParseInstallation(text string) Installation {
 	var r Installation
 	err := json.Unmarshal([]byte(text), &r)
 	if err == nil {
-		_, err = r.Repeated.MarshalJSON() // Go reads the zone +24:00, but cannot write it back
+		_, err = json.Marshal(r) // Go reads the zone +24:00, but cannot write it back
 	}
 	switch {
 	case r.Version > InstallationVersion:
@@ -44,6 +48,12 @@ func ParseInstallation(text string) Installation {
 		return r
 	}
 }
+
+// LastBoot returns the latest stored boot from the CD or the network, or the zero time.
+func (r Installation) LastBoot() time.Time { return cmp.Or(r.Repeated, r.Booted) }
+
+// HasShownBoot reports whether the serial console log has shown any boot. Some firmware announces none.
+func (r Installation) HasShownBoot() bool { return r.Disk || !r.LastBoot().IsZero() }
 
 // Describes reports whether the record is about the VMI with that UID.
 func (r Installation) Describes(uid string) bool { return r.VMI != "" && r.VMI == uid }

@@ -90,7 +90,7 @@ func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 func TestBackendPackagesImportInOneDirection(t *testing.T) {
 	allowed := map[string][]string{
 		"model":       {},
-		"plan":        {"model"},
+		"plan":        {"model", "bootlog"},
 		"render":      {"model"},
 		"store":       {"model"},
 		"kubeapi":     {},

@@ -21,9 +21,9 @@ type Boot struct {
 	Kernel bool
 	// AfterAttempt is true if an earlier boot was from a CD or the network.
 	AfterAttempt bool
-	// AfterInstaller is true if such a boot also ran an operating system, and nobody has chosen this boot in the
-	// firmware's menu.
-	AfterInstaller bool
+	// AfterInstaller is true if such a boot also ran an operating system, and AfterRepeat if there were several such
+	// boots. Both are false if somebody has chosen this boot in the firmware's menu.
+	AfterInstaller, AfterRepeat bool
 }
 
 // IsInstaller reports whether the boot is from a CD or the network.
@@ -34,8 +34,18 @@ type History struct {
 	current Boot
 	// runningSince is when the current boot started or, if later, when shim last had control.
 	runningSince time.Time
-	// attempted and installed describe the finished boots from a CD or the network.
-	attempted, installed bool
+	// attempted, repeated and installed describe the finished boots from a CD or the network.
+	attempted, repeated, installed bool
+	// resumed is the time up to which the lines are accounted for.
+	resumed time.Time
+}
+
+// Resume returns the history of a VMI that started a CD or the network at that time, and had done so before if repeated
+// is true. The log that follows may or may not reach back to that boot.
+func Resume(at time.Time, repeated bool) History {
+	h := History{attempted: repeated, resumed: at}
+	h.start(redfish.BootCd, at) // the network counts the same
+	return h
 }
 
 // Current returns the boot in progress.
@@ -58,8 +68,14 @@ func (h *History) Add(line Line) {
 	has := func(messages []string) bool {
 		return slices.ContainsFunc(messages, func(message string) bool { return strings.Contains(line.Text, message) })
 	}
+	if line.At.Before(h.resumed) {
+		return
+	}
 	if has(kernelMessages) {
 		h.current.Kernel = true
+	}
+	if line.At.Equal(h.resumed) { // lines that are logged together share a timestamp, and these led to the resumed boot
+		return
 	}
 	if has(shimMessages) {
 		h.runningSince = line.At
@@ -77,6 +93,7 @@ func (h *History) Add(line Line) {
 
 func (h *History) finish(at time.Time) {
 	if h.current.IsInstaller() {
+		h.repeated = h.attempted
 		h.attempted = true
 		h.installed = h.installed || h.current.Kernel || at.Sub(h.runningSince) >= MinSilentRun
 	}
@@ -84,9 +101,10 @@ func (h *History) finish(at time.Time) {
 }
 
 func (h *History) start(source redfish.BootSource, at time.Time) {
-	if source == "" {
-		h.installed = false // somebody is at the firmware's menu, and may choose the CD on purpose
+	if source == "" { // somebody is at the firmware's menu, and may choose the CD on purpose
+		h.installed = false
+		h.repeated = false
 	}
-	h.current = Boot{Source: source, At: at, AfterAttempt: h.attempted, AfterInstaller: h.installed}
+	h.current = Boot{Source: source, At: at, AfterAttempt: h.attempted, AfterInstaller: h.installed, AfterRepeat: h.repeated}
 	h.runningSince = at
 }

@@ -58,6 +58,10 @@ func TestRebootOfAnInstallerIsToldFromOtherBoots(t *testing.T) {
 	after := func(source redfish.BootSource) Boot {
 		return Boot{Source: source, AfterAttempt: true, AfterInstaller: true}
 	}
+	third := func(boot Boot) Boot {
+		boot.AfterRepeat = true
+		return boot
+	}
 	for name, tc := range map[string]struct {
 		lines []string
 		want  Boot
@@ -73,10 +77,12 @@ func TestRebootOfAnInstallerIsToldFromOtherBoots(t *testing.T) {
 		"BIOS boot loader resets":     {[]string{seaBIOS, biosCD, "Welcome to GRUB!", seaBIOS, biosCD}, unsure},
 		"UEFI boot loader resets":     {[]string{ovmf(dvd), ovmf(dvd)}, unsure},
 		"shim restores an entry":      {[]string{ovmf(dvd), pause, fallback, ovmf(restored)}, unsure},
-		"reboot after shim's reset":   {[]string{ovmf(dvd), fallback, ovmf(restored), reboot, ovmf(restored)}, after(redfish.BootCd)},
+		"reboot after shim's reset":   {[]string{ovmf(dvd), fallback, ovmf(restored), reboot, ovmf(restored)}, third(after(redfish.BootCd))},
+		"fast, silent installer":      {[]string{ovmf(dvd), ovmf(dvd), ovmf(dvd)}, third(unsure)},
+		"third boot from the menu":    {[]string{ovmf(dvd), ovmf(dvd), ovmf(setup), ovmf(dvd)}, unsure},
 		"shim does not reset":         {[]string{ovmf(dvd), reboot, ovmf(restored)}, after(redfish.BootCd)},
 		"entry of an earlier VMI":     {[]string{ovmf(restored)}, first},
-		"disk after shim's reset":     {[]string{ovmf(dvd), fallback, ovmf(restored), reboot, ovmf(disk)}, after(redfish.BootHdd)},
+		"disk after shim's reset":     {[]string{ovmf(dvd), fallback, ovmf(restored), reboot, ovmf(disk)}, third(after(redfish.BootHdd))},
 		"key is enrolled slowly":      {[]string{ovmf(dvd), pause, "Perform MOK management Reboot" + ovmf(dvd)}, unsure},
 		"key management is skipped":   {[]string{ovmf(dvd), "Shim UEFI key management", pause, ovmf(dvd)}, after(redfish.BootCd)},
 		"CD is chosen in the menu":    {[]string{ovmf(dvd), pause, ovmf(setup), ovmf(dvd)}, unsure},

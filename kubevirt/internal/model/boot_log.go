@@ -90,15 +90,16 @@ func (m *Machine) hasBootLog() bool {
 	if h.RebootPolicy == RebootPolicyTerminate || h.consoleLog == consoleLogOff || !h.AnnouncesBoots() {
 		return false
 	}
-	return h.bootsInstallerFirst() || m.isMember() && !m.InstallerBoot().Disk
+	return h.BootsInstallerFirst() || m.isMember() && !m.InstallerBoot().Disk
 }
 
-// IsLogFollowed reports whether the service will notice the guest's reboot.
+// IsLogFollowed reports whether the service reads the log of the installer's VMI.
 func (m *Machine) IsLogFollowed(caps Capabilities) bool {
 	return m.hasBootLog() && m.VMI.Hardware.isConsoleReadable(caps) && m.UnreadableLog != m.VMI.UID
 }
 
-func (h *Hardware) bootsInstallerFirst() bool {
+// BootsInstallerFirst reports whether the firmware tries a CD or the network before any disk.
+func (h *Hardware) BootsInstallerFirst() bool {
 	order := h.BootSequence()
 	return len(order) > 0 && order[0].Source != redfish.BootHdd
 }
@@ -106,7 +107,7 @@ func (h *Hardware) bootsInstallerFirst() bool {
 // MustRestartAtReboot reports whether the active VMI would boot its installer again although a physical server would
 // not. A new one-time override needs a new VMI too, since only that consumes it.
 func (m *Machine) MustRestartAtReboot() bool {
-	if !m.VMI.Hardware.bootsInstallerFirst() {
+	if !m.VMI.Hardware.BootsInstallerFirst() {
 		return false
 	}
 	next := m.BootDevices().sequence(m.Override())

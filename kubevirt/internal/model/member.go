@@ -71,7 +71,7 @@ func (m *Machine) phaseWithoutVMI() record.MemberPhase {
 func (m *Machine) unreportedPhase() record.MemberPhase {
 	boot := m.InstallerBoot()
 	switch {
-	case boot.Describes(m.VMI.UID) && !boot.Disk && m.VMI.Hardware.bootsInstallerFirst():
+	case boot.Describes(m.VMI.UID) && !boot.Disk && m.VMI.Hardware.BootsInstallerFirst():
 		return record.MemberInstalling
 	case m.IsReady() && m.VM.OptionalFields().Member != nil: // where there is a controller, readiness alone is not health
 		return record.MemberUnknown

@@ -99,6 +99,9 @@ func (f *follower) follow(ctx context.Context) error {
 		return err
 	}
 	f.Store.SetUnreadableLog(f.key, "")
+	if f.lastLine.IsZero() { // another replica may have recorded a boot while this one could not read the log
+		f.history = plan.BootHistory(m)
+	}
 	boots, current := make(chan bootlog.Boot), f.history.Current()
 	var readErr error
 	go func() {

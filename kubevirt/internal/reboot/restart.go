@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -25,14 +24,14 @@ const restartRetryDelay = 500 * time.Millisecond
 
 // handleBoot records a boot on the VM, and restarts the VM if the boot repeats a finished installer.
 func (f *follower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
-	if boot.Source == "" {
-		return nil
-	}
 	// The restart ends the following, and may take further calls.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), maxRestartDelay)
 	defer cancel()
 	m := f.Store.Get(f.key)
-	if !f.isWanted(m) || recordOf(m, boot) == m.InstallerBoot() {
+	if !f.isWanted(m) {
+		return nil
+	}
+	if patch, _ := plan.RecordBoot(m, boot); patch.IsEmpty() {
 		return nil
 	}
 	return f.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
@@ -44,28 +43,14 @@ func (f *follower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
 	})
 }
 
-// recordOf returns the record of the VMI after a boot.
-func recordOf(m *model.Machine, boot bootlog.Boot) record.Installation {
-	installation := m.InstallerBoot()
-	installation.Disk = boot.Source == redfish.BootHdd
-	if boot.IsInstaller() && boot.AfterAttempt && boot.At.After(installation.Repeated) {
-		installation.Repeated = boot.At
-	}
-	return installation
-}
-
 // recordAndRestart restarts only after it has written the record. The patch tests the old record, so one replica wins.
 func (f *follower) recordAndRestart(ctx context.Context, m *model.Machine, boot bootlog.Boot) (err error) {
-	installation := recordOf(m, boot)
-	isNew := !installation.Repeated.Equal(m.InstallerBoot().Repeated)
-	restart := isNew && boot.AfterInstaller && m.MustRestartAtReboot()
+	patch, restart := plan.RecordBoot(m, boot)
 	if restart {
 		if restart, err = f.hasJustStarted(ctx, m, boot); err != nil {
 			return err
 		}
 	}
-	var patch plan.Patch
-	patch.SetAnnotation(m, record.InstallationAnnotation, model.InstallerBootValue(installation))
 	if err := f.PatchVM(ctx, m, patch); err != nil {
 		return fmt.Errorf("failed to record a boot: %w", err)
 	}

@@ -1,0 +1,47 @@
+package plan
+
+import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// BootHistory returns the history with which a replica starts to read the log of the installer's VMI. After a live
+// migration or a log rotation, only the record has the earlier boots.
+func BootHistory(m *model.Machine) bootlog.History {
+	installation := m.InstallerBoot()
+	if installation.LastBoot().IsZero() {
+		return bootlog.History{}
+	}
+	return bootlog.Resume(installation.LastBoot(), !installation.Repeated.IsZero())
+}
+
+// RecordBoot returns the patch that stores what a boot in the log of the installer's VMI shows. It is empty if that is
+// nothing new.
+//
+// restart is true if the boot repeats an installer that must run only once. The caller restarts the VM only if its patch
+// has succeeded, so that one replica does, and only if the boot has just begun.
+func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool) {
+	known := m.InstallerBoot()
+	if !m.ShouldFollowLog() || boot.Source == "" || !boot.At.After(known.LastBoot()) {
+		return Patch{}, false
+	}
+	next := known
+	next.Disk = boot.Source == redfish.BootHdd
+	repeats := boot.IsInstaller() && boot.AfterAttempt
+	hasTriedInstaller := boot.IsInstaller() || boot.AfterAttempt
+	switch {
+	case repeats:
+		next.Repeated = boot.At
+	case hasTriedInstaller && known.LastBoot().IsZero() && m.VMI.Hardware.BootsInstallerFirst():
+		next.Booted = boot.At // with the disk first, no reboot is ever judged by it
+	}
+	if next == known {
+		return Patch{}, false
+	}
+	patch.SetAnnotation(m, record.InstallationAnnotation, model.InstallerBootValue(next))
+	// A second boot may follow a boot loader's reset. A third is a loop, however short the others were.
+	hasRunInstaller := boot.AfterInstaller || boot.AfterRepeat
+	return patch, repeats && hasRunInstaller && m.MustRestartAtReboot()
+}
