@@ -19,6 +19,8 @@ type Installation struct {
 	// Version is the format version. A value with a newer one is never modified.
 	Version int    `json:"v"`
 	VMI     string `json:"vmi"` // UID
+	// Since is when the VMI began to run. Earlier releases leave it out.
+	Since time.Time `json:"since,omitzero"`
 	// Disk is true if the serial console log shows that the guest now runs from a disk.
 	Disk bool `json:"disk,omitempty"`
 	// Booted is when the log first showed that the firmware had started the CD or the network, on the node's clock. It is
@@ -54,6 +56,17 @@ func (r Installation) LastBoot() time.Time { return cmp.Or(r.Repeated, r.Booted)
 
 // HasShownBoot reports whether the serial console log has shown any boot. Some firmware announces none.
 func (r Installation) HasShownBoot() bool { return r.Disk || !r.LastBoot().IsZero() }
+
+// maxInstallerRun ends the doubt about a guest whose boot from disk nobody has seen. It is long because an agent can
+// wait for weeks between an inspection and a deployment, and taking it for an installed system does the greater harm.
+const maxInstallerRun = 30 * 24 * time.Hour
+
+// MayRunInstaller reports whether the active VMI with that UID may still be running its installer. False does not prove
+// that anything was installed.
+func (r Installation) MayRunInstaller(uid string, now time.Time) bool {
+	expired := !r.Since.IsZero() && now.Sub(r.Since) >= maxInstallerRun
+	return r.Describes(uid) && !r.Disk && !expired
+}
 
 // Describes reports whether the record is about the VMI with that UID.
 func (r Installation) Describes(uid string) bool { return r.VMI != "" && r.VMI == uid }

@@ -72,9 +72,9 @@ func newCluster(t *testing.T, disabled gates) *cluster {
 }
 
 // newClusterWithoutProduct removes manifests/base until the test ends, so that the test can install the product itself.
-func newClusterWithoutProduct(t *testing.T) *cluster {
+func newClusterWithoutProduct(t *testing.T, disabled gates) *cluster {
 	t.Helper()
-	c := prepareCluster(t, gatesOn)
+	c := prepareCluster(t, disabled)
 	await(t, "the deletion of earlier tests' control planes", func() string { return kubectl(t, "get", "vcp", "-A", "-o", "name") }, func(names string) bool { return names == "" })
 	t.Cleanup(func() { run(t, deployScript, "../lab/real/config.yaml") })
 	kubectl(t, "delete", "-k", "../../manifests/base", "--timeout", timeout.String())
@@ -98,9 +98,15 @@ func prepareCluster(t *testing.T, disabled gates) *cluster {
 		virt: kubevirtclient.NewForConfigOrDie(config), namespace: newNamespace(t), quotaNamespace: newNamespace(t), caNamespace: newNamespace(t),
 	}
 	kubectl(t, "-n", c.caNamespace, "create", "configmap", "ca", "--from-literal", "ca.crt="+c.serveISOs(t))
+	setGates(t, disabled)
+	return c
+}
+
+// setGates changes KubeVirt's configuration. A server that is already running takes minutes to notice.
+func setGates(t *testing.T, disabled gates) {
+	t.Helper()
 	kubectl(t, "-n", "kubevirt", "patch", "kubevirt/kubevirt", "--type=merge", "-p",
 		fmt.Sprintf("spec: {configuration: {developerConfiguration: {disabledFeatureGates: %s}}}", disabled))
-	return c
 }
 
 func newNamespace(t *testing.T) string {

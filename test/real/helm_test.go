@@ -33,7 +33,7 @@ spec:
 )
 
 func TestGuestKeepsRunningThroughHelmUpgradeAndUninstall(t *testing.T) {
-	c := newClusterWithoutProduct(t)
+	c := newClusterWithoutProduct(t, gatesOn)
 	t.Cleanup(func() {
 		runHelm(t, "uninstall", "bmc", "--ignore-not-found")
 		kubectl(t, "delete", "namespace", releaseNamespace, "--ignore-not-found")

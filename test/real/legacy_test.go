@@ -10,7 +10,7 @@ import (
 
 func TestLegacyInstallationNeedsOnlyTheImage(t *testing.T) {
 	const name, vmNamespace = "kubevirt-redfish", "openshift-install"
-	c := newClusterWithoutProduct(t)
+	c := newClusterWithoutProduct(t, gatesOn)
 	role, err := os.ReadFile("../e2e/testdata/documented-clusterrole.yaml")
 	require.NoError(t, err)
 	manifests := tempFile(t, strings.Replace(string(role), "name: documented", "name: kubevirt-redfish-role", 1)) + ",../e2e/testdata/documented-installation.yaml"

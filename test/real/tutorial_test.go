@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
@@ -27,16 +28,17 @@ const (
 var oneInstallation = []string{"boot installer bios", "installed", "boot system bios"}
 
 // Neither the server nor CDI has an external address, so the commands have nothing but the kubeconfig.
+// The tutorial runs with the feature gates off, as OpenShift Virtualization and Harvester ship.
 func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
-	c := newClusterWithoutProduct(t)
+	c := newClusterWithoutProduct(t, gatesOff)
 	helmPath, err := helm.Path()
 	require.NoError(t, err)
 	t.Cleanup(func() {
 		run(t, helmPath, "uninstall", tutorialRelease, "-n", tutorialRelease, "--ignore-not-found", "--wait")
 		kubectl(t, "delete", "namespace", tutorialNamespace, tutorialRelease, "--ignore-not-found", "--timeout", timeout.String())
 	})
-	runTutorial(t, helmPath)
 	installed := &vm{t, c, tutorialNamespace, "node-1"}
+	runTutorial(t, helmPath, installed)
 	installed.awaitAgent("system")
 	require.Equal(t, oneInstallation, installed.bootLog())
 	require.Regexp(t, `(?m)^node-1 +On `, run(t, "kubevirt-redfish", "list", "-n", tutorialNamespace))
@@ -48,6 +50,7 @@ func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
 	kubectl(t, "-n", tutorialNamespace, "delete", "vm", installed.name, "--cascade=foreground", "--timeout", timeout.String())
 
 	t.Run("WaitForFirstConsumer", func(t *testing.T) {
+		setGates(t, gatesOn)
 		old := strings.Fields(kubectl(t, "-n", tutorialRelease, "get", "pods", "-l", "app.kubernetes.io/component=server", "-o", "name"))
 		run(t, helmPath, "upgrade", tutorialRelease, chartDir, "-n", tutorialRelease, "--reuse-values", "--wait", "--set", "config.datavolume.storage_class=lab-local")
 		kubectl(t, "-n", tutorialRelease, "rollout", "restart", "deployment/kubevirt-redfish") // the lab does not refresh mounted Secrets
@@ -57,7 +60,7 @@ func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
 	})
 }
 
-func runTutorial(t *testing.T, helmPath string) {
+func runTutorial(t *testing.T, helmPath string, v *vm) {
 	dir := t.TempDir()
 	manifests, err := filepath.Abs("../../manifests")
 	require.NoError(t, err)
@@ -72,6 +75,9 @@ func runTutorial(t *testing.T, helmPath string) {
 	}
 	shell := tutorial.Shell{Dir: dir, Env: append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"))}
 	for _, step := range tutorial.Read(t, "../../docs/tutorials/install-a-vm.md") {
+		if strings.HasPrefix(step.Script, "kubevirt-redfish eject") { // the page tells the reader to wait
+			await(t, "a boot from the disk", v.installerBoot, func(r record.Installation) bool { return r.Disk })
+		}
 		if strings.HasPrefix(step.Script, "kubevirt-redfish console") {
 			shell.Watch(t, step)
 		} else {

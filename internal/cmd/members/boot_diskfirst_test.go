@@ -15,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -53,6 +54,30 @@ func TestDiskFirstAppliesToOneBoot(t *testing.T) {
 	vm, vmi := s.firstMember(t)
 	require.NotContains(t, vm.Annotations, markers.BootDiskFirst)
 	require.Equal(t, new(uint(1)), vmi.Spec.Domain.Devices.Disks[0].BootOrder)
+}
+
+func TestEjectDoesNotWaitForEver(t *testing.T) {
+	system := resource{PowerState: redfish.PowerOn}
+	system.Boot.BootSourceOverrideEnabled = "Disabled"
+	system.Oem.KubeVirt.InstanceUID = "a"
+	since := func(d time.Duration) string {
+		return fmt.Sprintf(`,"since":%q`, time.Now().Add(-d).Format(time.RFC3339))
+	}
+	for name, c := range map[string]struct {
+		fields        string
+		managed, want bool
+	}{
+		"started an hour ago":          {since(time.Hour), false, true},
+		"started 90 days ago":          {since(90 * 24 * time.Hour), false, false},
+		"member that is not installed": {since(90 * 24 * time.Hour), true, true},
+		"record of an earlier release": {"", false, true},
+		"the disk has booted":          {since(time.Hour) + `,"disk":true`, false, false},
+	} {
+		vm := new(kubevirtv1.VirtualMachine)
+		vm.Annotations = map[string]string{record.InstallationAnnotation: `{"v":1,"vmi":"a"` + c.fields + `}`}
+		e := ejectOperation{tracker: &tracker{targetBMC: targetBMC{target: &target{Member: &Member{vm: vm}, managed: c.managed}}}}
+		require.Equal(t, c.want, e.mayNeedImage(system), name)
+	}
 }
 
 func TestEjectWaitsOnlyUntilTheFirmwareHasBootedTheDisk(t *testing.T) {

@@ -3,6 +3,7 @@ package members
 import (
 	"context"
 	"io"
+	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -32,14 +33,16 @@ func (e *ejectOperation) check(ctx context.Context) error {
 
 func (e *ejectOperation) mayNeedImage(system resource) bool {
 	installation := record.ParseInstallation(e.vm.Annotations[record.InstallationAnnotation])
-	bootedImage := installation.Describes(system.Oem.KubeVirt.InstanceUID)
+	vmi := system.Oem.KubeVirt.InstanceUID
+	bootedDisk := installation.Describes(vmi) && installation.Disk
+	willBootImage := system.Boot.BootSourceOverrideEnabled != "Disabled" && system.Boot.BootSourceOverrideTarget == "Cd"
 	switch {
-	case e.Installed, bootedImage && installation.Disk, system.PowerState == redfish.PowerOff:
+	case e.Installed, bootedDisk, system.PowerState == redfish.PowerOff:
 		return false
-	case e.managed:
+	case e.managed: // no timeout, because the controller takes a guest without the image for the installed system
 		return true
 	default: // nobody reports it as installed, so go by what this guest has booted or is about to
-		return bootedImage || system.Boot.BootSourceOverrideEnabled != "Disabled" && system.Boot.BootSourceOverrideTarget == "Cd"
+		return installation.MayRunInstaller(vmi, time.Now()) || willBootImage
 	}
 }
 

@@ -1,13 +1,11 @@
 package model
 
 import (
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // Without rebootPolicy, a VMI keeps its boot order across the guest's reboots. The service then follows the log of the
-// serial console, and replaces the VMI when the firmware starts the installer again.
+// serial console. It records when the disk boots, and replaces the VMI when the firmware starts the installer again.
 
 // consoleLog is what a spec says about the log of its serial console.
 type consoleLog uint8
@@ -42,39 +40,8 @@ func (m *Machine) CanLogBoots(caps Capabilities) bool {
 }
 
 // NeedsBootLog reports whether the service would follow the log of a VMI without rebootPolicy Terminate that consumes
-// the override. With the disk first, only the controller of a control plane needs to know about the reboot.
-func (m *Machine) NeedsBootLog(b *BootState) bool {
-	return b.IsArmed() && b.BootsInstallerOnce() && (!b.AfterDisk || m.isMember())
-}
-
-func (m *Machine) isMember() bool { return m.VM.Labels[markers.Cluster] != "" }
-
-// InstallerBoot returns the record of the last VMI that has consumed a one-time boot from a CD or the network, whether
-// or not it is stored yet.
-func (m *Machine) InstallerBoot() record.Installation {
-	stored := record.ParseInstallation(m.VM.Annotations.InstallerBoot)
-	if stored.Version > record.InstallationVersion || !m.IsActive() || stored.Describes(m.VMI.UID) {
-		return stored
-	}
-	// A VMI that was created from a restored spec has the override, although the VM's annotation does not.
-	if m.IsOverrideConsumed() && m.Boot.BootsInstallerOnce() || m.VMI.Hardware.installerOnce && m.VMI.HasRun() {
-		return record.Installation{Version: record.InstallationVersion, VMI: m.VMI.UID}
-	}
-	return stored
-}
-
-// InstallerBootValue returns the value of [record.InstallationAnnotation].
-func InstallerBootValue(r record.Installation) string { return record.Encode(r) }
-
-// IsInstallerVMI reports whether the active VMI has consumed a one-time boot from a CD or the network.
-func (m *Machine) IsInstallerVMI() bool {
-	return m.HasVM() && m.IsActive() && m.InstallerBoot().Describes(m.VMI.UID)
-}
-
-// IsInstallerBootOver reports whether the stored record is about a VMI that has ended.
-func (m *Machine) IsInstallerBootOver() bool {
-	return m.InstallerBoot().VMI != "" && !m.IsInstallerVMI()
-}
+// the override.
+func (b *BootState) NeedsBootLog() bool { return b.IsArmed() && b.BootsInstallerOnce() }
 
 // ShouldFollowLog reports whether the active VMI has a log that can still tell anything of use. Another replica's record
 // can arrive before the watch shows that the VMI runs.
@@ -90,7 +57,8 @@ func (m *Machine) hasBootLog() bool {
 	if h.RebootPolicy == RebootPolicyTerminate || h.consoleLog == consoleLogOff || !h.AnnouncesBoots() {
 		return false
 	}
-	return h.BootsInstallerFirst() || m.isMember() && !m.InstallerBoot().Disk
+	// Once a disk that comes first has booted, every reboot does the same.
+	return h.BootsInstallerFirst() || !m.InstallerBoot().Disk
 }
 
 // IsLogFollowed reports whether the service reads the log of the installer's VMI.

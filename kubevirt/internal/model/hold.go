@@ -24,7 +24,7 @@ func (m *Machine) Hold() *record.Hold { return record.ParseHold(m.VM.Annotations
 func (m *Machine) IsHeld() bool { return m.VM.RunStrategy == Manual && m.Hold() != nil }
 
 // ShouldHold reports whether a client that sets the override b announces the end of the running installer.
-func (m *Machine) ShouldHold(b *BootState) bool {
+func (m *Machine) ShouldHold(b *BootState, now time.Time) bool {
 	return m.VM.RunStrategy == Always && m.VM.Annotations.Hold == "" && b.IsArmed() && b.TargetsDisk() &&
-		m.IsInstallerVMI() && !m.IsStopping() && !m.InstallerBoot().Disk
+		m.MayRunInstaller(now) && !m.IsStopping()
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -56,8 +55,8 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 	p.planRecord()
 	patch := Patch{Spec: slices.Concat(p.set, p.removed, p.added)}
 	patch.SetAnnotation(m, markers.Boot, p.boot.String())
-	if m.IsOverrideConsumed() && m.IsInstallerVMI() { // the boot annotation no longer shows that
-		patch.SetAnnotation(m, record.InstallationAnnotation, model.InstallerBootValue(m.InstallerBoot()))
+	if m.IsOverrideConsumed() { // the boot annotation no longer shows that
+		patch.storeInstallation(m)
 	}
 	patch.completeBootAction(m)
 	return patch

@@ -35,7 +35,7 @@ func (p *templatePlanner) planSerialOutput() {
 	}
 	usersTerminate := p.h.RebootPolicy == model.RebootPolicyTerminate && !p.m.OwnsTerminate()
 	terminates := usersTerminate || p.m.WantsTerminate(&p.boot, p.caps)
-	needed := !terminates && p.m.NeedsBootLog(&p.boot) && p.m.CanLogBoots(p.caps)
+	needed := !terminates && p.boot.NeedsBootLog() && p.m.CanLogBoots(p.caps)
 	// An expansion may stem from a VMI that had useSerial, so only the template tells whether the next one gets it.
 	silent := !p.m.FirmwareSource().EFI && !p.h.BIOSSerial
 	switch {

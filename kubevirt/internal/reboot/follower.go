@@ -60,11 +60,28 @@ func (w *Watcher) Follow(ctx context.Context, k model.Key) {
 		w.Store.Await(ctx, k, func(m *model.Machine) bool { return !f.isWanted(m) })
 	})
 	for followCtx.Err() == nil {
-		err := f.follow(followCtx)
+		f.connect(followCtx)
 		select {
 		case <-followCtx.Done():
-		case <-time.After(f.reportFailure(followCtx, err)):
+		case <-time.After(logRetryDelay):
 		}
+	}
+}
+
+// connect follows the log until the connection ends, and returns when another attempt can succeed.
+func (f *follower) connect(ctx context.Context) {
+	m := f.Store.Get(f.key)
+	if !f.isWanted(m) || !f.Permissions.ShouldTry(kubeapi.ReadConsoleLogs, f.key.Namespace) {
+		return
+	}
+	err := f.follow(ctx, m)
+	if err == nil || ctx.Err() != nil {
+		return
+	}
+	f.reportFailure(err)
+	if strings.Contains(err.Error(), "is not valid for pod") { // the cluster logs no consoles, and a pod gains no container
+		node := m.VMI.Node
+		f.Store.Await(ctx, f.key, func(m *model.Machine) bool { return !f.isWanted(m) || m.VMI.Node != node })
 	}
 }
 
@@ -72,28 +89,17 @@ func (f *follower) isWanted(m *model.Machine) bool {
 	return m.ShouldFollowLog() && m.VMI.UID == f.uid
 }
 
-// reportFailure makes the System warn, and returns how long to wait before the next connection.
-func (f *follower) reportFailure(ctx context.Context, err error) (delay time.Duration) {
-	if err == nil || ctx.Err() != nil {
-		return logRetryDelay
-	}
+// reportFailure makes the System warn.
+func (f *follower) reportFailure(err error) {
 	if m := f.Store.Get(f.key); m != nil && m.UnreadableLog != f.uid {
 		f.Logger.Warn("failed to follow the serial console log; a reboot may start the installer again",
 			"system", f.key.EnhancedID(), "namespace", f.key.Namespace, "err", err)
 		f.Store.SetUnreadableLog(f.key, f.uid)
 	}
-	if kubeapi.IsRBACDenied(err) || strings.Contains(err.Error(), "is not valid for pod") {
-		return kubeapi.DenialRetry
-	}
-	return logRetryDelay
 }
 
 // follow reads the log until the connection ends.
-func (f *follower) follow(ctx context.Context) error {
-	m := f.Store.Get(f.key)
-	if !f.isWanted(m) {
-		return nil
-	}
+func (f *follower) follow(ctx context.Context, m *model.Machine) error {
 	log, err := f.OpenConsoleLog(ctx, m, corev1.PodLogOptions{Follow: true})
 	if err != nil {
 		return err
