@@ -108,22 +108,29 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 // mayRunDisc reports whether a live ISO with a guest agent may be posing as the installed system. An installer's reboot
 // rules that out, but a restart after the timeout does not: that may be the eviction of a stalled member.
 func (m *Member) mayRunDisc(t Timing) bool {
-	since := cmp.Or(m.InstallingSince, m.Started)
+	since := m.installerStart()
 	rebooted := m.Started.After(since) && m.Started.Before(since.Add(t.Install))
 	startedForInstaller := m.installerBoot().VMI != "" // as for a second attempt, which is no reboot either
 	return m.Disc && !m.Installed && (!rebooted || startedForInstaller)
 }
 
+// installerStart returns when the installation began. If the controller has seen no VMI before this one, the server's
+// record may tell of an installer that has finished.
+func (m *Member) installerStart() time.Time {
+	since := cmp.Or(m.InstallingSince, m.Started)
+	installation := member.InstallationOf(m.VM)
+	if since.Before(m.Started) || !installation.HasFinished() || !installation.BelongsTo(string(m.VM.UID)) {
+		return since
+	}
+	return cmp.Or(installation.Since, m.VM.CreationTimestamp.Time) // if in doubt, the earliest time
+}
+
 // installerBoot returns what the server has recorded about the active VMI, or the zero value.
 func (m *Member) installerBoot() record.Installation {
-	if m.VM == nil {
-		return record.Installation{}
+	if installation := member.InstallationOf(m.VM); installation.Describes(string(m.Instance)) {
+		return installation
 	}
-	installation := record.ParseInstallation(m.VM.Annotations[record.InstallationAnnotation])
-	if !installation.Describes(string(m.Instance)) {
-		return record.Installation{}
-	}
-	return installation
+	return record.Installation{}
 }
 
 // checkDisks keeps a member that runs without its data from counting towards quorum. Its guest agent cannot tell.

@@ -40,6 +40,19 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 			o.Machines[0].Annotations[record.InstallationAnnotation] = fmt.Sprintf(`{"v":1,"vmi":%q,"disk":%t}`, vmiUID, disk)
 		}
 	}
+	// unwatched is the record of an installer that the controller has not seen.
+	unwatched := func(before time.Duration, fields string) edit {
+		return func(o *quorum.Objects) {
+			fresh(o)
+			disc(o)
+			o.Machines[0].Annotations[record.InstallationAnnotation] = fmt.Sprintf(`{"v":1,"vm":%q,"vmi":"earlier","since":%q,%s}`,
+				o.Machines[0].UID, fixture.Started.Add(-before).Format(time.RFC3339), fields)
+		}
+	}
+	const restarted, mayRunISO = `"end":"Restarted"`, "may be running from the inserted ISO; " + afterInstallation
+	seenFirst := func(o *quorum.Objects) {
+		o.Plane.Status.Members = []v1alpha1.MemberStatus{{Name: "prod-0", InstallingSince: &metav1.Time{Time: fixture.Started}}}
+	}
 	startedBefore := func(o *quorum.Objects) {
 		o.Plane.Status.Members[0] = v1alpha1.MemberStatus{Name: "prod-0", InstallingSince: &metav1.Time{Time: fixture.Started.Add(-time.Minute)}}
 	}
@@ -91,8 +104,15 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		"ISO of a stalled member that was restarted": {"installing (for 2h5m0s): may be running from the inserted ISO; " + afterInstallation, []edit{disc, func(o *quorum.Objects) {
 			o.Plane.Status.Members[0] = v1alpha1.MemberStatus{Name: "prod-0", InstallingSince: &metav1.Time{Time: fixture.Started.Add(-2 * time.Hour)}}
 		}}},
-		"the network first": {"installing (for 5m0s): booted from CD or network", []edit{cdFirst, func(o *quorum.Objects) { o.Instances[0].Spec.Domain.Devices.Interfaces[0].BootOrder = new(uint(1)) }}},
-		"two pods":          {"migrating", []edit{func(o *quorum.Objects) { o.Launchers = append(o.Launchers, o.Launchers[0]) }}},
+		"unwatched installer has rebooted":      {"healthy (for 4m0s)", []edit{unwatched(time.Minute, restarted)}},
+		"the record arrives after the next VMI": {"healthy (for 4m0s)", []edit{unwatched(time.Minute, restarted), seenFirst}},
+		"unwatched installer, and no agent yet": {"installing (for 5m0s): guest agent not connected", []edit{unwatched(time.Minute, restarted), noAgent}},
+		"unwatched installer was stopped":       {"installing (for 5m0s): " + mayRunISO, []edit{unwatched(time.Minute, `"end":"Stopped"`)}},
+		"stopped after the disk had booted":     {"healthy (for 4m0s)", []edit{unwatched(time.Minute, `"end":"Stopped","disk":true`)}},
+		"unwatched installer had timed out":     {"installing (for 5m0s): " + mayRunISO, []edit{unwatched(2*time.Hour, restarted)}},
+		"record of the original of a copy":      {"installing (for 5m0s): " + mayRunISO, []edit{unwatched(time.Minute, restarted), func(o *quorum.Objects) { o.Machines[0].UID = "copy" }}},
+		"the network first":                     {"installing (for 5m0s): booted from CD or network", []edit{cdFirst, func(o *quorum.Objects) { o.Instances[0].Spec.Domain.Devices.Interfaces[0].BootOrder = new(uint(1)) }}},
+		"two pods":                              {"migrating", []edit{func(o *quorum.Objects) { o.Launchers = append(o.Launchers, o.Launchers[0]) }}},
 		"finished migration source pod": {"healthy (for 4m0s)", []edit{func(o *quorum.Objects) {
 			o.Launchers = append(o.Launchers, o.Launchers[0])
 			o.Launchers[0].Status.Phase = corev1.PodSucceeded

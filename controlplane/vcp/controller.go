@@ -218,7 +218,7 @@ func (s *scope) applyChanges(ctx context.Context, next *step) error {
 	}
 	return errors.Join(err, s.applyStep(ctx, next), s.reclaimHeldVMs(ctx), s.reconcileVMs(ctx), s.reconcileVolumes(ctx),
 		s.bindServer(ctx, s.Namespace), // before the credentials, at which the server starts to watch the namespace
-		s.reconcileCredentials(ctx), s.reconcileOwners(ctx), s.reportMembers(ctx), s.recordUsedMembers(ctx))
+		s.reconcileCredentials(ctx), s.reconcileOwners(ctx), s.endInstallations(ctx), s.reportMembers(ctx), s.recordUsedMembers(ctx))
 }
 
 // reportFailures updates the status, which shows only the first failure that is not a conflict, so that its message

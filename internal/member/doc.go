@@ -7,7 +7,9 @@
 //   - The member's status, which remembers its claims after they have been deleted.
 //   - The annotation [UsedAnnotation] on the control plane, which survives a backup, unlike the status.
 //
-// The package does no I/O and reads no clock. It may import API types, vmpolicy and kubevirt/markers.
+// The server's record of a one-time boot tells of guests that ran while the controller was down.
+//
+// The package does no I/O and reads no clock. It may import API types, vmpolicy, internal/record and kubevirt/markers.
 //
 // Read first: [Assess], [Evidence], [Record].
 package member

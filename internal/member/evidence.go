@@ -10,6 +10,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -111,8 +112,8 @@ func (a *assessment) currentRecord(d *Disk) Record {
 		r.For = a.VM.UID
 	}
 	if r.State == Blank && a.hasRun() {
-		if a.VMI == nil {
-			return Record{State: Used} // nobody saw when that guest ran, or what it did
+		if !a.runsFirstGuest() {
+			return Record{State: Used} // nobody saw when the first one ran, or what it did
 		}
 		r.State, r.Since = Installing, a.VMI.CreationTimestamp.UTC()
 	}
@@ -132,6 +133,26 @@ func (a *assessment) installDeadline(r Record) time.Time {
 // hasRun reports whether the VM was ever started. KubeVirt sets observedGeneration from the first VMI and keeps it.
 func (a *assessment) hasRun() bool {
 	return a.VMI != nil || a.VM != nil && (a.VM.Status.Created || a.VM.Status.ObservedGeneration > 0)
+}
+
+// runsFirstGuest reports whether there is a VMI, and the server has recorded nothing that ran before its present guest.
+func (a *assessment) runsFirstGuest() bool {
+	if a.VMI == nil {
+		return false
+	}
+	installation := InstallationOf(a.VM)
+	if a.VM == nil || !installation.BelongsTo(string(a.VM.UID)) {
+		return true
+	}
+	return installation.Describes(string(a.VMI.UID)) && !installation.Again && !installation.Disk
+}
+
+// InstallationOf returns the server's record on the VM, which may have been copied from another. vm may be nil.
+func InstallationOf(vm *kubevirtv1.VirtualMachine) record.Installation {
+	if vm == nil {
+		return record.Installation{}
+	}
+	return record.ParseInstallation(vm.Annotations[record.InstallationAnnotation])
 }
 
 // setData takes the state of the most used disk.

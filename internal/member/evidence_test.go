@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -48,6 +49,12 @@ func runs(o *member.Objects)     { o.VMI = &fixture.ControlPlane("cp1").Instance
 func noVM(o *member.Objects)     { o.VM = nil }
 func timedOut(o *member.Objects) { o.Plane.Spec.Health.InstallTimeout = "30m" }
 
+func recorded(fields string) edit {
+	return func(o *member.Objects) {
+		o.VM.Annotations[record.InstallationAnnotation] = `{"v":1,"vm":"cp1-prod-0",` + fields + `}`
+	}
+}
+
 func restored(o *member.Objects) {
 	o.Plane.UID, o.VM.UID, o.Claims[root].UID = "a", "b", "c"
 }
@@ -78,6 +85,12 @@ func TestOnlyEvidenceMakesADiskBlank(t *testing.T) {
 		"stopped during the installation":     {installing, []edit{hasRun}, v1alpha1.DataFirstInstallation, ""},
 		"installation timed out":              {installing, []edit{runs, timedOut}, v1alpha1.DataUsed, used},
 		"ran while the controller was down":   {blank, []edit{hasRun}, v1alpha1.DataUsed, used},
+		"first installer":                     {blank, []edit{runs, recorded(`"vmi":"cp1-prod-0-instance"`)}, v1alpha1.DataFirstInstallation, installing},
+		"guest after an unwatched installer":  {blank, []edit{runs, recorded(`"vmi":"earlier"`)}, v1alpha1.DataUsed, used},
+		"unwatched boot from the disk":        {blank, []edit{runs, recorded(`"vmi":"cp1-prod-0-instance","disk":true`)}, v1alpha1.DataUsed, used},
+		"unwatched second attempt":            {blank, []edit{runs, recorded(`"vmi":"cp1-prod-0-instance","again":true`)}, v1alpha1.DataUsed, used},
+		"guest after a watched installer":     {installing, []edit{runs, recorded(`"vmi":"earlier"`)}, v1alpha1.DataFirstInstallation, ""},
+		"installer of another VM":             {blank, []edit{runs, recorded(`"vmi":"earlier","vm":"original"`)}, v1alpha1.DataFirstInstallation, installing},
 		"VM deleted without a witness":        {blank, []edit{noVM}, v1alpha1.DataUsed, used},
 		"VM deleted before it ever ran":       {released, []edit{noVM}, v1alpha1.DataBlank, ""},
 		"new VM on a released disk":           {released, nil, v1alpha1.DataBlank, blank},

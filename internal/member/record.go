@@ -2,6 +2,7 @@ package member
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -79,6 +80,11 @@ func (r Record) String() string {
 
 // isUsed reports whether the record proves that the disk, or the one that it was copied from, has held data.
 func (r Record) isUsed() bool { return r.State == Used || r.State == Installed }
+
+// HasBlankRecord reports whether a claim still says that no guest has run on it.
+func (e *Evidence) HasBlankRecord() bool {
+	return slices.ContainsFunc(e.Disks, func(d Disk) bool { return d.record.State == Blank })
+}
 
 // NextRecord returns the record that the controller should write to the disk's claim, or "" if there is nothing to
 // write. leaving is true if the VM is about to be deleted.

@@ -8,19 +8,25 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// InstallationAnnotation holds an [Installation] for as long as its VMI is active.
+// InstallationAnnotation holds an [Installation]. The server writes it, and removes it when its VMI has ended. On a VM
+// with a [MemberReport] it sets End instead, and the controller removes the record when it has no more use for it.
 const InstallationAnnotation = markers.Prefix + "installer-boot"
 
 // InstallationVersion is the format that this code writes.
 const InstallationVersion = 1
 
-// Installation describes one VMI.
+// Installation says how far the VMI has come that has consumed a one-time boot from a CD or the network. Earlier releases
+// write only VMI, Disk and Repeated, and drop the other fields.
 type Installation struct {
 	// Version is the format version. A value with a newer one is never modified.
-	Version int    `json:"v"`
-	VMI     string `json:"vmi"` // UID
-	// Since is when the VMI began to run. Earlier releases leave it out.
+	Version int `json:"v"`
+	// VM is a UID, because clones and restores copy annotations.
+	VM  string `json:"vm,omitempty"`
+	VMI string `json:"vmi"` // UID
+	// Since is when the VMI began to run. It is zero if the VMI was gone before it was recorded.
 	Since time.Time `json:"since,omitzero"`
+	// Again is true if this record has replaced that of an earlier installer of the VM.
+	Again bool `json:"again,omitempty"`
 	// Disk is true if the serial console log shows that the guest now runs from a disk.
 	Disk bool `json:"disk,omitempty"`
 	// Booted is when the log first showed that the firmware had started the CD or the network, on the node's clock. It is
@@ -29,7 +35,19 @@ type Installation struct {
 	// Repeated is when the firmware last started the CD or the network again, on the node's clock. The replica that
 	// writes it decides about the restart, so that no two do.
 	Repeated time.Time `json:"repeated,omitzero"`
+	// End is empty while the VMI is active, and until it is known whether another follows.
+	End InstallerEnd `json:"end,omitempty"`
 }
+
+// InstallerEnd is what has followed an installer's VMI.
+type InstallerEnd string
+
+const (
+	// InstallerRestarted means that the next VMI ran without the VM having been off, as after the installer's reboot.
+	InstallerRestarted InstallerEnd = "Restarted"
+	// InstallerStopped means that the VM was off afterwards, or that the VMI was seen to crash.
+	InstallerStopped InstallerEnd = "Stopped"
+)
 
 // ParseInstallation returns the zero value if the annotation is absent or invalid. Of a newer format it returns only the version.
 func ParseInstallation(text string) Installation {
@@ -67,6 +85,12 @@ func (r Installation) MayRunInstaller(uid string, now time.Time) bool {
 	expired := !r.Since.IsZero() && now.Sub(r.Since) >= maxInstallerRun
 	return r.Describes(uid) && !r.Disk && !expired
 }
+
+// HasFinished reports whether the VM has gone on from the installer to its disk.
+func (r Installation) HasFinished() bool { return r.Disk || r.End == InstallerRestarted }
+
+// BelongsTo reports whether the record is known to be about the VM with that UID.
+func (r Installation) BelongsTo(uid string) bool { return r.VM != "" && r.VM == uid }
 
 // Describes reports whether the record is about the VMI with that UID.
 func (r Installation) Describes(uid string) bool { return r.VMI != "" && r.VMI == uid }

@@ -1,13 +1,16 @@
 package controlplane
 
 import (
+	"io"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
@@ -66,4 +69,70 @@ func TestSnippetsProtectAMemberThatRanWithoutBeingReportedAsInstalled(t *testing
 	e.eventually("the VMI is gone", func() bool { return !e.vm("cp-0").Status.Created })
 	require.Contains(t, e.run(0, snippet...), "externallyProvisioned: true")
 	require.NotContains(t, e.run(0, append(snippet, "--reinstall")...), "externallyProvisioned")
+}
+
+// LAB_GATES decides whether the installer's reboot replaces the VMI, or only shows in its log.
+func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
+	e := newEnv(t)
+	b := e.startBMC()
+	p := e.createPlane("cp", "{cpu: 2, memory: 4Gi, terminationGracePeriodSeconds: 1, health: {stabilization: 2s}, bmc: {url: '"+b.URL+"'}}",
+		guestSpec(guest.KeyAgent, "always"))
+	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+	for i := range 3 {
+		m := p.waitPhase(i, v1alpha1.MemberOff)
+		b.waitStatus(b.login(m.BMCSecretName), m.Name, http.StatusOK)
+		b.waitSystem(m.Name, `"MayHoldData":false`)
+	}
+	live := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "GUEST-CONTENT live\n") }))
+	t.Cleanup(live.Close)
+	boot := func(status int, member, iso string, flags ...string) string {
+		return e.run(status, append([]string{"boot", "cp", "-n", e.namespace, "--insecure", "--member", member, "--iso", iso}, flags...)...)
+	}
+	waitBoot := func(member, device string) {
+		e.eventually(member+" has booted "+device, func() bool {
+			vmi := e.vmi(member)
+			return vmi.Annotations[guest.KeyBootedFrom] == device && !upSince(vmi).IsZero()
+		})
+	}
+
+	// The controller sees the installer of cp-1 start, and nothing else.
+	boot(0, "cp-1", live.URL+"/live.iso")
+	p.waitPhase(1, v1alpha1.MemberInstalling)
+	b.waitSystem("cp-1", `"MayHoldData":false`)
+	e.controller.Kill()
+	e.patch(e.vmi("cp-1"), "metadata: {annotations: {%sroot: os, %s: reboot}}", guest.KeyContentOf, guest.KeyDo)
+	boot(0, "cp-0", e.iso())
+
+	// The installer of cp-2 is stopped, so its next guest falls through the blank disk to the ISO.
+	boot(0, "cp-2", live.URL+"/live.iso")
+	waitBoot("cp-2", markers.CdDisk)
+	b.reset("cp-2", "ForceOff")
+	e.eventually("the server has seen cp-2 off", func() bool {
+		installation := record.ParseInstallation(e.vm("cp-2").Annotations[record.InstallationAnnotation])
+		return installation.VMI == "" || installation.End != ""
+	})
+	b.reset("cp-2", "On")
+	waitBoot("cp-2", markers.CdDisk)
+
+	for _, member := range []string{"cp-0", "cp-1"} {
+		waitBoot(member, "root")
+		b.waitSystem(member, `"MayHoldData":true`)
+		require.Contains(t, boot(1, member, e.iso(), "--restart"), "use --reinstall")
+	}
+
+	e.startController()
+	for i := range 2 {
+		m := p.waitPhase(i, v1alpha1.MemberHealthy)
+		require.Equal(t, v1alpha1.DataUsed, m.Data)
+		require.Contains(t, boot(1, m.Name, e.iso(), "--restart"), "already installed")
+	}
+	stopped := p.waitPhase(2, v1alpha1.MemberInstalling)
+	require.Contains(t, stopped.Message, "may be running from the inserted ISO")
+	require.Equal(t, v1alpha1.DataUsed, stopped.Data)
+	for _, member := range []string{"cp-0", "cp-1", "cp-2"} {
+		e.eventually("no record outlives the installer of "+member, func() bool {
+			installation := record.ParseInstallation(e.vm(member).Annotations[record.InstallationAnnotation])
+			return installation.VMI == "" || installation.Describes(string(e.vmi(member).UID))
+		})
+	}
 }

@@ -32,6 +32,7 @@ type resource struct {
 			InstanceUID            string
 			RebootRepeatsInstaller bool
 			LosesBootEntries       bool
+			Member                 struct{ MayHoldData bool }
 			// UploadVolume is set on a task that waits for a file.
 			UploadVolume string
 		}

@@ -78,7 +78,9 @@ func (b *bootOperation) check(ctx context.Context) error {
 // checkConsent names all missing flags at once.
 func (b *bootOperation) checkConsent(system resource) error {
 	var reasons, flags []string
-	if b.Data == v1alpha1.DataUsed && !b.reinstall {
+	// While the controller is down, only the server knows that a first installation has finished.
+	finished := b.Data == v1alpha1.DataFirstInstallation && system.Oem.KubeVirt.Member.MayHoldData
+	if (b.Data == v1alpha1.DataUsed || finished) && !b.reinstall {
 		reasons = append(reasons, b.describeData())
 		flags = append(flags, "--reinstall")
 	}

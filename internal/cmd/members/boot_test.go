@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -218,4 +219,13 @@ func TestNotImplementedEndsTheWait(t *testing.T) {
 		return 0
 	})
 	require.Contains(t, s.boot(t, "vm/prod-0"), "failed: BMC returned 501")
+}
+
+func TestFirstInstallationNeedsReinstallOnceTheServerHasSeenItFinish(t *testing.T) {
+	vm := &Member{MemberStatus: v1alpha1.MemberStatus{Data: v1alpha1.DataFirstInstallation}}
+	b := bootOperation{tracker: &tracker{targetBMC: targetBMC{target: &target{Member: vm}}}, bootOptions: bootOptions{restart: true}}
+	var system resource
+	require.NoError(t, b.checkConsent(system))
+	system.Oem.KubeVirt.Member.MayHoldData = true
+	require.ErrorContains(t, b.checkConsent(system), "use --reinstall")
 }

@@ -5,7 +5,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -32,7 +32,7 @@ func (e *ejectOperation) check(ctx context.Context) error {
 }
 
 func (e *ejectOperation) mayNeedImage(system resource) bool {
-	installation := record.ParseInstallation(e.vm.Annotations[record.InstallationAnnotation])
+	installation := member.InstallationOf(e.vm)
 	vmi := system.Oem.KubeVirt.InstanceUID
 	bootedDisk := installation.Describes(vmi) && installation.Disk
 	willBootImage := system.Boot.BootSourceOverrideEnabled != "Disabled" && system.Boot.BootSourceOverrideTarget == "Cd"

@@ -11,24 +11,58 @@ import (
 // or not it is stored yet.
 func (m *Machine) InstallerBoot() record.Installation {
 	installation := record.ParseInstallation(m.VM.Annotations.InstallerBoot)
-	if installation.Version > record.InstallationVersion || !m.IsActive() {
+	if installation.Version > record.InstallationVersion || !m.IsActive() && m.memberReport() == nil {
 		return installation
 	}
-	if !installation.Describes(m.VMI.UID) && m.hasConsumedInstallerBoot() {
-		installation = record.Installation{Version: record.InstallationVersion, VMI: m.VMI.UID}
+	if uid := m.unrecordedInstaller(installation); uid != "" {
+		installation = record.Installation{Version: record.InstallationVersion, VM: m.VM.UID, VMI: uid, Again: installation.BelongsTo(m.VM.UID)}
 	}
-	if installation.Describes(m.VMI.UID) && installation.Since.IsZero() { // it is new, or from an earlier release
+	if m.VMI != nil && installation.Describes(m.VMI.UID) && installation.Since.IsZero() { // it is new, or from an earlier release
+		installation.VM = m.VM.UID
 		installation.Since = cmp.Or(m.VMI.RunningSince, m.VMI.Created).UTC()
+	}
+	if installation.BelongsTo(m.VM.UID) && installation.End == "" {
+		installation.End = m.installerEnd(installation.VMI)
 	}
 	return installation
 }
 
-func (m *Machine) hasConsumedInstallerBoot() bool {
-	if m.IsOverrideConsumed() && m.Boot.BootsInstallerOnce() {
-		return true
+// unrecordedInstaller returns the UID of a VMI that has consumed a one-time boot and is not the stored one, or "".
+func (m *Machine) unrecordedInstaller(stored record.Installation) string {
+	consumed := m.IsOverrideConsumed() && m.Boot.BootsInstallerOnce()
+	if m.VMI == nil {
+		isStored := stored.BelongsTo(m.VM.UID) && stored.End == "" // a follower of the log was quicker
+		if consumed && !isStored {
+			return deletedVMI
+		}
+		return ""
 	}
 	// A VMI that was created from a restored spec has the override, although the VM's annotation does not.
-	return m.IsActive() && m.VMI.Hardware.installerOnce && m.VMI.HasRun()
+	restored := m.IsActive() && m.VMI.Hardware.installerOnce && m.VMI.HasRun()
+	if (consumed || restored) && !stored.Describes(m.VMI.UID) {
+		return m.VMI.UID
+	}
+	return ""
+}
+
+// installerEnd returns what has followed the VMI with that UID, or "" if that is still open.
+func (m *Machine) installerEnd(uid string) record.InstallerEnd {
+	if m.VMI != nil && m.VMI.UID != uid && m.VMI.HasRun() {
+		return record.InstallerRestarted
+	}
+	if m.VMI != nil && m.VMI.UID == uid && m.hasCrashed() {
+		return record.InstallerStopped
+	}
+	startsLater := m.PendingStart.IsWaiting() || m.IsHeld() || m.IsRestartDue()
+	if m.IsActive() || m.WillStart() || startsLater {
+		return ""
+	}
+	return record.InstallerStopped
+}
+
+// hasCrashed is false for a VMI that has failed because it was stopped by force.
+func (m *Machine) hasCrashed() bool {
+	return m.VMI.Phase == PhaseFailed && m.VMI.Deleted.IsZero() && !m.Stopped
 }
 
 // InstallerBootValue returns the value of [record.InstallationAnnotation].
@@ -44,7 +78,10 @@ func (m *Machine) MayRunInstaller(now time.Time) bool {
 	return m.IsActive() && m.InstallerBoot().MayRunInstaller(m.VMI.UID, now)
 }
 
-// IsInstallerBootOver reports whether the stored record is about a VMI that has ended.
+// IsInstallerBootOver reports whether the service should remove the stored record now. That of a member outlives its VMI,
+// because the controller may have missed the VMI.
 func (m *Machine) IsInstallerBootOver() bool {
-	return m.InstallerBoot().VMI != "" && !m.IsInstallerVMI()
+	installation := m.InstallerBoot()
+	isForController := m.memberReport() != nil && installation.BelongsTo(m.VM.UID)
+	return installation.VMI != "" && !m.IsInstallerVMI() && !isForController
 }

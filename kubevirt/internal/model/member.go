@@ -105,7 +105,7 @@ func (m *Machine) Maintenance() string {
 // still have the UIDs in the result, which are not cached.
 func (m *Machine) UnusedDisks(now time.Time) *record.UnusedDisks {
 	r := m.memberReport()
-	if r == nil || r.Unused == nil || m.IsRestoring() {
+	if r == nil || r.Unused == nil || m.IsRestoring() || m.mayBeInstalledUnreported() {
 		return nil
 	}
 	expired := !now.Before(r.Unused.Until)
@@ -116,6 +116,15 @@ func (m *Machine) UnusedDisks(now time.Time) *record.UnusedDisks {
 		return nil
 	}
 	return r.Unused
+}
+
+// mayBeInstalledUnreported reports whether a running controller might have ended the member's first installation by now.
+func (m *Machine) mayBeInstalledUnreported() bool {
+	installation := m.InstallerBoot()
+	if !installation.BelongsTo(m.VM.UID) || !installation.HasFinished() {
+		return false
+	}
+	return m.IsReady() || m.currentReport() == nil
 }
 
 // hasOtherDisk reports whether an installer could write to a claim that is not among these.

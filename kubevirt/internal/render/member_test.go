@@ -19,6 +19,10 @@ func withConditions(conditions ...model.Condition) func(*model.Machine) {
 	return func(m *model.Machine) { m.VMI.Conditions = model.PackConditions(conditions...) }
 }
 
+func withInstallation(fields string) func(*model.Machine) {
+	return func(m *model.Machine) { m.VM.Annotations.InstallerBoot = `{"v":1,"vm":"vm-1",` + fields + `}` }
+}
+
 // memberChanges turn a healthy member into another.
 var memberChanges = map[string]func(m *model.Machine){
 	"healthy":    func(*model.Machine) {},
@@ -41,11 +45,15 @@ var memberChanges = map[string]func(m *model.Machine){
 	"blank": func(m *model.Machine) {
 		m.VM.Optional.Member.Unused = &record.UnusedDisks{Claims: map[string]string{"root": "a"}}
 	},
-	"first":     func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon.Add(time.Second) },
-	"late":      func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon },
-	"swapped":   func(m *model.Machine) { m.VM.Template.Disks[0].PVC = "restored" },
-	"plugged":   func(m *model.Machine) { m.VMI.Hardware.Disks = []model.Disk{{Name: "data", PVC: "data"}} },
-	"restoring": func(m *model.Machine) { m.VM.Optional.Restore = "restore" },
+	"first":      func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon.Add(time.Second) },
+	"late":       func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon },
+	"swapped":    func(m *model.Machine) { m.VM.Template.Disks[0].PVC = "restored" },
+	"plugged":    func(m *model.Machine) { m.VMI.Hardware.Disks = []model.Disk{{Name: "data", PVC: "data"}} },
+	"installer":  withInstallation(`"vmi":"vmi-1"`),
+	"diskbooted": withInstallation(`"vmi":"vmi-1","disk":true`),
+	"rebooted":   withInstallation(`"vmi":"vmi-0","end":"Restarted"`),
+	"aborted":    withInstallation(`"vmi":"vmi-0","end":"Stopped"`),
+	"restoring":  func(m *model.Machine) { m.VM.Optional.Restore = "restore" },
 }
 
 // newMember applies changes that are joined by "+". One that is not in memberChanges is the reported phase.
@@ -86,6 +94,8 @@ func TestMemberMayHoldDataUnlessTheReportStillApplies(t *testing.T) {
 		"blank+off": false, "blank+first": false, "blank+first+restarted": false,
 		"off": true, "unmanaged+off": true, "blank": true, "blank+off+used": true, "blank+off+copied": true, "blank+off+swapped": true,
 		"blank+off+restoring": true, "blank+late": true, "blank+first+copied": true, "blank+first+plugged": true,
+		"blank+first+installer": false, "blank+first+aborted+restarted": false, "blank+first+diskbooted+unready": false, "blank+first+rebooted+unready": false,
+		"blank+first+diskbooted": true, "blank+first+rebooted": true, "blank+first+diskbooted+off": true, "blank+first+rebooted+restarted+unready": true,
 	} {
 		require.Equal(t, want, Member(newMember(changes), modeltest.Noon).MayHoldData, changes)
 	}
