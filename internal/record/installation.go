@@ -2,7 +2,6 @@ package record
 
 import (
 	"cmp"
-	"encoding/json"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -55,10 +54,7 @@ func ParseInstallation(text string) Installation {
 		return Installation{}
 	}
 	var r Installation
-	err := json.Unmarshal([]byte(text), &r)
-	if err == nil {
-		_, err = json.Marshal(r) // Go reads the zone +24:00, but cannot write it back
-	}
+	err := Decode(text, &r)
 	switch {
 	case r.Version > InstallationVersion:
 		return Installation{Version: r.Version}

@@ -136,7 +136,7 @@ func (w *world) followLog(r *replica) {
 		return
 	}
 	if r.follower.vmi != r.VMI.UID {
-		r.follower = follower{vmi: r.VMI.UID, history: initialHistory(r.Machine)}
+		r.follower = follower{vmi: r.VMI.UID, history: plan.BootHistory(r.Machine)}
 	}
 	for _, at := range w.vmi.log {
 		if !at.After(r.follower.lastLine) {
@@ -194,6 +194,8 @@ type planner func(w *world, j *job, m *model.Machine) (p plan.Plan, ok bool)
 type job struct {
 	name    string
 	planner planner
+	// then, unless nil, plans what follows the success of the calls.
+	then    planner
 	replica int
 	// action is nil for background work.
 	action *action
@@ -318,6 +320,8 @@ func (w *world) runJob(s slot, j *job, f fault) {
 		j.sent++
 	}
 	switch {
+	case err == nil && j.sent == len(j.plan.Calls) && j.then != nil:
+		*j = job{name: j.name + "'s restart", planner: j.then, replica: j.replica, usesCache: true, firstVMI: j.firstVMI}
 	case err == nil && j.sent == len(j.plan.Calls):
 		w.endJob(s, true)
 	case err == nil:
@@ -353,7 +357,7 @@ func (w *world) endJob(s slot, succeeded bool) {
 	}
 	task := ""
 	if succeeded {
-		task = taskOf(j, w.replicas[j.replica].Machine)
+		task = j.plan.Task
 	}
 	w.tell("%s is answered: success %t, task %q", j.name, succeeded, task)
 	w.observeResponse(j, succeeded, task)
@@ -366,7 +370,7 @@ var errFault = errors.New("500")
 func (w *world) write(j *job, f fault) (err error) {
 	before := *w
 	call := j.plan.Calls[j.sent]
-	ops := operations(w, j, call)
+	ops := operations(j, call)
 	if f != failedWrite {
 		err = w.send(j, call, ops)
 	}
@@ -448,7 +452,7 @@ func (k *keyWriter) job(j *job) {
 	}
 	k.text(j.name)
 	k.name(j.firstVMI)
-	k.flags(j.replica == 0, j.attempts == 0, j.wasRunning, j.isOverlapped, j.planned == nil)
+	k.flags(j.then == nil, j.replica == 0, j.attempts == 0, j.wasRunning, j.isOverlapped, j.planned == nil)
 	if j.planned != nil {
 		k.cache(j.planned)
 		k.time(j.plannedAt)

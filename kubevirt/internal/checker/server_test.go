@@ -3,8 +3,6 @@ package checker
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -21,7 +19,7 @@ func patchPlan(patch plan.Patch) plan.Plan {
 
 // operations returns the JSON patch of a job's next call, or nil. Like apply.Client.Execute, it uses the response to the
 // job's previous patch.
-func operations(_ *world, j *job, call plan.Call) []plan.Operation {
+func operations(j *job, call plan.Call) []plan.Operation {
 	m := j.planned.Machine
 	if j.written.version != j.planned.vm.version {
 		m = new(*m)
@@ -38,12 +36,6 @@ func isAccepted(j *job) bool {
 
 // isSkippable reports whether a job goes on after the cluster has rejected its next call.
 func isSkippable(j *job) bool { return j.plan.Calls[j.sent].Optional }
-
-// isSkippable reports whether a job goes on after the cluster has rejected its next call.
-func isSkippable(j *job) bool { return j.plan.Calls[j.sent].Optional }
-
-// taskOf returns the task in the response to a request.
-func taskOf(j *job, _ *model.Machine) string { return j.plan.Task }
 
 func (w *world) resetInput(m *model.Machine) plan.ResetInput {
 	return plan.ResetInput{Allowed: w.setup.allowed, Now: w.now, TaskID: w.newTaskID(), TemplatePatch: w.templatePatch(m)}
@@ -189,24 +181,24 @@ func (w *world) planMediaStep(m *model.Machine, step *plan.MediaStep) plan.Plan 
 	}
 }
 
-func initialHistory(*model.Machine) bootlog.History { return bootlog.History{} }
-
+// planLoggedBoot is the follower of the serial console log.
 func planLoggedBoot(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
 	f := &w.replicas[j.replica].follower
-	boot := f.history.Current()
-	if boot.Source == "" || !m.ShouldFollowLog() || m.VMI.UID != f.vmi {
+	if !m.IsActive() || m.VMI.UID != f.vmi {
 		return plan.Plan{}, true
 	}
-	installation := m.InstallerBoot()
-	if !boot.AfterAttempt || !boot.At.After(installation.Repeated) {
-		return plan.Plan{}, true
-	}
-	installation.Repeated = boot.At
-	var patch plan.Patch
-	patch.SetAnnotation(m, record.InstallationAnnotation, model.InstallerBootValue(installation))
+	patch, restart := plan.RecordBoot(m, f.history.Current())
 	p := patchPlan(patch)
-	if boot.AfterInstaller && m.MustRestartAtReboot() && w.isInstallerNew {
-		p.Calls = append(p.Calls, plan.Reset(m, redfish.ResetForceRestart, w.resetInput(m)).Calls...)
+	if restart && w.isInstallerNew {
+		j.then = planInstallerRestart
 	}
 	return p, true
+}
+
+// planInstallerRestart restarts the VMI whose log has shown a reboot, unless somebody has stopped it.
+func planInstallerRestart(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
+	if !m.ShouldFollowLog() || m.VMI.UID != j.firstVMI {
+		return plan.Plan{}, true
+	}
+	return plan.Reset(m, redfish.ResetForceRestart, w.resetInput(m)), true
 }

@@ -53,8 +53,7 @@ func (m *Machine) installerEnd(uid string) record.InstallerEnd {
 	if m.VMI != nil && m.VMI.UID == uid && m.hasCrashed() {
 		return record.InstallerStopped
 	}
-	startsLater := m.PendingStart.IsWaiting() || m.IsHeld() || m.IsRestartDue()
-	if m.IsActive() || m.WillStart() || startsLater {
+	if m.IsActive() || m.Intent().Power != record.Off {
 		return ""
 	}
 	return record.InstallerStopped
@@ -66,7 +65,7 @@ func (m *Machine) hasCrashed() bool {
 }
 
 // InstallerBootValue returns the value of [record.InstallationAnnotation].
-func InstallerBootValue(r record.Installation) string { return annotationValue(r) }
+func InstallerBootValue(r record.Installation) string { return record.Encode(r) }
 
 // IsInstallerVMI reports whether the active VMI has consumed a one-time boot from a CD or the network.
 func (m *Machine) IsInstallerVMI() bool {

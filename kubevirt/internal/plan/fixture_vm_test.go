@@ -259,7 +259,7 @@ func (d *fakeVM) boot() {
 	d.vmi = &model.VMI{Meta: model.Meta{UID: "vmi-" + strconv.Itoa(d.version), ResourceVersion: uint64(d.version)}, Phase: model.PhaseRunning, Hardware: h}
 	var vm map[string]any
 	require.NoError(d.t, json.Unmarshal(d.doc, &vm))
-	vm["status"] = map[string]any{"created": true, "observedGeneration": 1}
+	vm["status"] = map[string]any{"created": true, "observedGeneration": 1, "runStrategy": d.machine().VM.RunStrategy}
 	d.write([]byte(modeltest.ToJSON(d.t, vm)))
 }
 

@@ -58,11 +58,11 @@ func TestRecordOutlivesTheInstallerOnlyOnAMember(t *testing.T) {
 	} {
 		m := modeltest.Machine(c.strategy, c.state, c.changes...)
 		m.VM.Annotations.InstallerBoot = c.stored
-		if value, changed := WithInstallation(m, Patch{}).annotations[record.InstallationAnnotation]; changed {
+		if value, changed := installationPatch(m).annotations[record.InstallationAnnotation]; changed {
 			m.VM.Annotations.InstallerBoot = value
 		}
 		require.Equal(t, c.want, m.VM.Annotations.InstallerBoot, name)
-		require.True(t, WithInstallation(m, Patch{}).IsEmpty(), name)
+		require.True(t, installationPatch(m).IsEmpty(), name)
 	}
 }
 

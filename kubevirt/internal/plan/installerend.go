@@ -9,18 +9,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// installerEndStep ends the records about the VMI that has consumed a one-time boot, in one patch. The VMI watch may not
+// installerEndStep advances the records about the VMI that has consumed a one-time boot, in one patch. The VMI watch may not
 // yet have delivered the VMI that another replica has named in them, hence the live read.
 func installerEndStep(m *model.Machine, in Input) Step {
 	calls, due := holdCalls(m, in.Now)
 	if m.IsRestartDecided() {
 		calls = append(calls, patchCalls(removeRestart(m))...)
 	}
-	if m.IsInstallerBootOver() {
-		var patch Patch
-		patch.SetAnnotation(m, record.InstallationAnnotation, "")
-		calls = append(calls, patchCalls(patch)...)
-	}
+	calls = append(calls, patchCalls(installationPatch(m))...)
 	if m.IsRestartDecided() && m.IsRestartDue() {
 		calls = in.planner(m).startLater(calls...)
 	}
@@ -40,7 +36,8 @@ func removeRestart(m *model.Machine) Patch {
 
 // WithHold adds a [record.Hold] to the patch for a change that selects the disk while an installer runs.
 func WithHold(m *model.Machine, change redfish.Change, patch Patch, now time.Time) Patch {
-	if change.Target == nil && change.Enabled == nil || !m.ShouldHold(requestedOverride(m.Override(), change)) {
+	setsOverride := change.Target != nil || change.Enabled != nil
+	if !setsOverride || !m.ShouldHold(requestedOverride(m.Override(), change), now) {
 		return patch
 	}
 	patch.Spec = append(patch.Spec, StrategyOps(m, model.Manual)...)
