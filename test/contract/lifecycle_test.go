@@ -20,6 +20,7 @@ func TestLifecycle(t *testing.T) {
 		"VM printable statuses":                             printableStatuses,
 		"conditions of a running VM":                        conditionsRunning,
 		"conditions of a stopped VM":                        conditionsOff,
+		"each VMI renews the time of the Ready condition":   readyRenewed,
 		"conditions of a paused VM":                         conditionsPaused,
 		"a VM is annotated with observed API versions":      apiVersions,
 		"a new VM gets a firmware UUID":                     firmwareUUID,
@@ -114,6 +115,31 @@ func conditionsOff(s *testNS, name string) {
 	})
 	require.Empty(s, s.vm(name).text("status", "created"))
 	require.Empty(s, s.vm(name).text("status", "ready"))
+}
+
+// The server tells by that time that a start request has led to a guest, even one that has gone again.
+func readyRenewed(s *testNS, name string) {
+	since := func() string {
+		ready := s.get(vms, name).find("type", "Ready", "status", "conditions")
+		if ready.text("reason") != "VMINotExists" {
+			return ""
+		}
+		return ready.text("lastTransitionTime")
+	}
+	s.createVM(name, vmSpec{strategy: "Halted"})
+	s.waitStopped(name)
+	s.eventually("the condition", "true", func() string { return fmt.Sprint(since() != "") })
+	before := since()
+	s.eventually("a later second", "true", func() string { return fmt.Sprint(time.Now().UTC().Format(time.RFC3339) > before) })
+
+	require.Equal(s, "200", s.normalize(s.mergePatch(vms, name, object{"spec": object{"runStrategy": "Manual"}}), name))
+	s.consistently("without a VMI", before, since)
+	require.Equal(s, "202", s.callVerb(name, "start"))
+	s.waitRunning(name)
+	s.waitNoStateChanges(name)
+	require.Equal(s, "202", s.callVerb(name, "stop grace 0"))
+	s.waitNoVMI(name)
+	s.eventually("after a VMI", "true", func() string { return fmt.Sprint(since() > before) })
 }
 
 func conditionsPaused(s *testNS, name string) {

@@ -12,9 +12,11 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	virtv1 "kubevirt.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
@@ -257,8 +259,9 @@ func TestNothingAcceptedIsLostWhenTheProcessIsKilled(t *testing.T) {
 	status, text := e.get(t, e.URL+"/redfish/v1/Systems/cp2.stubborn", "operator1", "password-A")
 	require.Equal(t, http.StatusOK, status)
 	require.Contains(t, text, "The power-on waits")
-	grace := int64(0)
-	require.NoError(t, client.KubevirtV1().VirtualMachines("cp2").Stop(t.Context(), "stubborn", &virtv1.StopOptions{GracePeriod: &grace}))
+	shutDown := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"shutdown"}}}`, guest.KeyDo)
+	_, err := client.KubevirtV1().VirtualMachineInstances("cp2").Patch(t.Context(), "stubborn", types.MergePatchType, shutDown, metav1.PatchOptions{})
+	require.NoError(t, err)
 	poll.Until(t, func() bool {
 		_, text := e.get(t, e.URL+"/redfish/v1/Systems/cp2.stubborn", "operator1", "password-A")
 		return strings.Contains(text, `"PowerState":"On"`) && !strings.Contains(text, "The power-on waits") // the old guest is On too

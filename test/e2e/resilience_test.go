@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
@@ -159,18 +158,20 @@ func TestPowerOffWinsARaceWithAPendingStart(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	client := virtClient(t, cluster).KubevirtV1()
-	vms, grace := client.VirtualMachines("cp1"), int64(0)
+	vms := client.VirtualMachines("cp1")
 	_, err := vms.Patch(t.Context(), "node-0", types.MergePatchType, []byte(`{"spec":{"runStrategy":"Manual"}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
-	ignoreACPI := []byte(`{"metadata":{"annotations":{"` + guest.KeyIgnoreACPI + `":"true"}}}`) // the shutdown then lasts until the forced stop
+	ignoreACPI := []byte(`{"metadata":{"annotations":{"` + guest.KeyIgnoreACPI + `":"true"}}}`) // the shutdown then lasts until the guest ends it
 	_, err = client.VirtualMachineInstances("cp1").Patch(t.Context(), "node-0", types.MergePatchType, ignoreACPI, metav1.PatchOptions{})
 	require.NoError(t, err)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-0", "GracefulShutdown").Status)
 	require.Equal(t, http.StatusAccepted, p.Reset(t, Admin, "cp1.node-0", "On").Status)
 	// While the second shutdown request is delayed, the guest stops and the pending start fires.
 	cluster.Faults().Add(sim.Rule{Verb: "patch", Resource: "virtualmachines", Latency: 1500 * time.Millisecond})
-	require.NoError(t, vms.Stop(t.Context(), "node-0", &virtv1.StopOptions{GracePeriod: &grace}))
+	shutDown := []byte(`{"metadata":{"annotations":{"` + guest.KeyDo + `":"shutdown"}}}`)
+	_, err = client.VirtualMachineInstances("cp1").Patch(t.Context(), "node-0", types.MergePatchType, shutDown, metav1.PatchOptions{})
+	require.NoError(t, err)
 	off := p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/cp1.node-0/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "GracefulShutdown"})
 	require.Equal(t, http.StatusNoContent, off.Status, off.Text)
 	require.Contains(t, []string{ShuttingDown, "Off"}, p.Power(t, Admin, "cp1.node-0"))

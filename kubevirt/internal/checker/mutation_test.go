@@ -30,21 +30,20 @@ func inPendingStarts(change func(*record.PendingStart)) func([]plan.Call) []plan
 func TestSearchFindsDeliberateFaults(t *testing.T) {
 	for name, tc := range map[string]struct {
 		mutate func([]plan.Call) []plan.Call
-		setups string
-		bound  bound
+		scope  scope
 		want   string
 	}{
 		"a pending start forgets the run strategy": {
 			inPendingStarts(func(start *record.PendingStart) { start.Strategy = "" }),
-			"Manual VM: off, importing; with reb", bound{calm: 2}, stopHolds,
+			scope{bound{calm: 2}, "Manual VM: off, importing; with reb", "^On|Halted"}, stopHolds,
 		},
 		"a pending start forgets the grace period": {
 			inPendingStarts(func(start *record.PendingStart) { start.Graceful = "" }),
-			"Always VM: running; with reb", bound{calm: 3}, stopHolds,
+			scope{bound{calm: 3}, "Always VM: running; with reb", "^On|stop"}, stopHolds,
 		},
 		"a pending start is not locked": {
 			inPendingStarts(func(start *record.PendingStart) { start.NotBefore = time.Time{} }),
-			"Once VM: running; with reb", bound{racing: 1}, startEndsOn,
+			scope{bound{racing: 1}, "Once VM: running; with reb", ""}, startEndsOn,
 		},
 		"a restart stores its start last": {
 			func(calls []plan.Call) []plan.Call {
@@ -53,7 +52,7 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 				}
 				return calls
 			},
-			"Once VM: running; with reb", bound{racing: 1, faults: 1}, interruptedEndsOn,
+			scope{bound{racing: 1, faults: 1}, "Once VM: running; with reb", ""}, interruptedEndsOn,
 		},
 		"a start is requested without its last run": {
 			func(calls []plan.Call) []plan.Call {
@@ -63,7 +62,7 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 				}
 				return calls
 			},
-			"Manual VM: running an installer; with reb", bound{racing: 2}, oneGuestPerStart,
+			scope{bound{racing: 2}, "Manual VM: running an installer; with reb", "powers off"}, oneGuestPerStart,
 		},
 		"a stop does not save the run strategy": {
 			func(calls []plan.Call) []plan.Call {
@@ -72,17 +71,17 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 				}
 				return calls
 			},
-			"Once VM: running; with reb", bound{calm: 1}, strategyReturns,
+			scope{bound{calm: 1}, "Once VM: running; with reb", ""}, strategyReturns,
 		},
 		"a hold never ends": {
 			func(calls []plan.Call) []plan.Call {
 				return slices.DeleteFunc(calls, func(c plan.Call) bool { return c.RunStrategy == model.Always && c.PendingStart == nil })
 			},
-			"Always VM: running an installer; with reb", bound{calm: 1}, recordsEnd,
+			scope{bound{calm: 1}, "Always VM: running an installer; with reb", ""}, recordsEnd,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSearch(matchingSetups(t, tc.setups), tc.bound)
+			s := newSearch(t, tc.scope)
 			for i := range s.initial {
 				s.initial[i].mutate = tc.mutate
 			}

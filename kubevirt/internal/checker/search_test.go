@@ -183,41 +183,38 @@ func (s *search) report() string {
 // scope is one search.
 type scope struct {
 	bound bound
-	// setups is a regular expression for their descriptions.
-	setups string
+	// setups and actions are regular expressions for their descriptions. The empty one selects all.
+	setups, actions string
 }
+
+// powerRequests selects the resets and BootImage.
+const powerRequests = "^(On|Force|Graceful|BootImage)"
 
 // docs/testing.md has the numbers of states.
 var (
 	fastScopes = []scope{
-		{bound{calm: 2}, "."},
-		{bound{racing: 1}, "."},
-		{bound{racing: 1, faults: 1}, "Manual VM: (off, importing|running an installer); with reb|Always VM: running; with reb"},
+		{bound: bound{calm: 2}, setups: "(Always|Manual).*with reb"},
+		{bound: bound{racing: 1}},
+		{bound: bound{racing: 1, faults: 1}, setups: "Always VM: running; with reb|Manual VM: (off, importing|running an installer); with reb"},
 	}
 	soakScopes = []scope{
-		{bound{calm: 4}, "installer; with reb"},
-		{bound{calm: 3}, "."},
-		{bound{racing: 2}, "."},
-		{bound{racing: 1, faults: 1}, "."},
-		{bound{calm: 1, racing: 1, faults: 1}, "(Always|Manual).*with reb"},
+		{bound: bound{calm: 2}},
+		{bound: bound{calm: 4}, setups: "(Always|Manual) VM: running an installer; with(out)? reb"},
+		{bound: bound{racing: 2}},
+		{bound: bound{racing: 1, faults: 1}},
+		{bound: bound{calm: 1, racing: 1, faults: 1}, setups: "(Always|Manual) VM: running an installer; with reb"},
+		{bound: bound{calm: 2, racing: 1, faults: 1}, setups: "Always VM: off, importing; with reb", actions: powerRequests},
+		{bound: bound{racing: 3}, setups: "Manual VM: running; with reb", actions: powerRequests + "|virtctl stop"},
 	}
 )
 
 var (
-	soakFlag   = flag.Bool("soak", false, "search the larger bounds")
-	boundFlag  = flag.String("bound", "", "search only this bound: calm actions, racing actions and faults, as in 1,2,0")
-	setupsFlag = flag.String("setups", ".", "a regular expression for the setups to search with -bound")
-	everyFlag  = flag.Bool("every", false, "print a trace for every sequence of actions that breaks an invariant")
+	soakFlag    = flag.Bool("soak", false, "search the larger bounds")
+	boundFlag   = flag.String("bound", "", "search only this bound: calm actions, racing actions and faults, as in 1,2,0")
+	setupsFlag  = flag.String("setups", "", "a regular expression for the setups to search with -bound")
+	actionsFlag = flag.String("actions", "", "a regular expression for the actions to try with -bound")
+	everyFlag   = flag.Bool("every", false, "print a trace for every sequence of actions that breaks an invariant")
 )
-
-func matchingSetups(t *testing.T, pattern string) []setup {
-	t.Helper()
-	matcher, err := regexp.Compile(pattern)
-	require.NoError(t, err)
-	setups := slices.DeleteFunc(allSetups(), func(s setup) bool { return !matcher.MatchString(s.String()) })
-	require.NotEmpty(t, setups, "no setup matches %q", pattern)
-	return setups
-}
 
 func TestLifeCycleKeepsItsInvariants(t *testing.T) {
 	scopes := fastScopes
@@ -228,11 +225,11 @@ func TestLifeCycleKeepsItsInvariants(t *testing.T) {
 		var b bound
 		_, err := fmt.Sscanf(*boundFlag, "%d,%d,%d", &b.calm, &b.racing, &b.faults)
 		require.NoError(t, err, "-bound")
-		scopes = []scope{{b, *setupsFlag}}
+		scopes = []scope{{b, *setupsFlag, *actionsFlag}}
 	}
 	for _, scope := range scopes {
 		t.Run(scope.bound.String(), func(t *testing.T) {
-			s := newSearch(matchingSetups(t, scope.setups), scope.bound)
+			s := newSearch(t, scope)
 			s.run()
 			t.Logf("%d states from %d setups", len(s.byKey), len(s.initial))
 			if len(s.traces) > 0 {
