@@ -28,7 +28,7 @@ FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|controlpla
 E2E_BINARY ?= $(CURDIR)/bin/kubevirt-redfish
 PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./internal/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
 # The production packages that start no goroutines. The race detector sees their code in the tests of its callers.
-SEQUENTIAL = /(adopt|bootlog|cmd|config|connect|hosting|kubeconfig|lint|maintain|member|model|plan|quorum|render|replace|text|v1alpha1)$$
+SEQUENTIAL = /(adopt|bootlog|checker|cmd|config|connect|hosting|kubeconfig|lint|maintain|member|model|plan|quorum|record|render|replace|text|v1alpha1)$$
 # These are too slow under the race detector for CI, which runs the controllers under it on the lab. `make race` has them.
 SLOW_RACE  = /(doctor|members|preflight|target|vcp)$$
 CONCURRENT = $$($(GO) list $(PRODUCT) | grep -vE -e '$(SEQUENTIAL)' -e '$(SLOW_RACE)')
@@ -124,7 +124,11 @@ test-distro: ## install Debian on a real guest with debian-installer (needs root
 	LAB_REAL=1 LAB_DISTRO=1 $(TEST) -v -run ^TestDebian ./test/real
 
 .PHONY: soak
-soak: soak-service soak-rollout soak-random soak-administrator fuzz ## run all soak targets, and fuzz
+soak: soak-lifecycle soak-service soak-rollout soak-random soak-administrator fuzz ## run all soak targets, and fuzz
+
+.PHONY: soak-lifecycle
+soak-lifecycle: ## search the life cycle of a VM for broken invariants, with larger bounds than make test
+	$(TEST) -v ./kubevirt/internal/checker -run ^TestLifeCycle -soak
 
 .PHONY: soak-service
 soak-service: ## run two replicas through outages and kills: 15 minutes, 5,000 VMs, 50 clients, with SEED
@@ -153,9 +157,10 @@ lab: ## start a lab for manual use and print its KUBECONFIG
 lab-stop: ## stop that lab
 	$(LAB) down --state $(LAB_DIR)
 
+# The life cycle checker has one goroutine.
 .PHONY: race
 race: ## run the fast tests under the race detector
-	$(TEST) $(RACE) -short -parallel 4 $(FAST)
+	$(TEST) $(RACE) -short -parallel 4 -skip '^Test(LifeCycleKeeps|SearchFinds)' $(FAST)
 
 .PHONY: race-product
 race-product: ## like race, but only the main concurrent production packages, without exhaustive tables and schema validation

@@ -132,7 +132,7 @@ func readyRenewed(s *testNS, name string) {
 	before := since()
 	s.eventually("a later second", "true", func() string { return fmt.Sprint(time.Now().UTC().Format(time.RFC3339) > before) })
 
-	require.Equal(s, "200", s.normalize(s.mergePatch(vms, name, object{"spec": object{"runStrategy": "Manual"}}), name))
+	s.merge(vms, name, object{"spec": object{"runStrategy": "Manual"}})
 	s.consistently("without a VMI", before, since)
 	require.Equal(s, "202", s.callVerb(name, "start"))
 	s.waitRunning(name)
