@@ -84,10 +84,10 @@ func writeOf(m *model.Machine, step plan.Step) apply.Write {
 // attemptStep takes a step that was planned on the cache, and delays its repetition.
 func (b *Backend) attemptStep(ctx context.Context, m *model.Machine, step plan.Step, in plan.Input) (err error) {
 	switch {
-	case step.Media != nil && step.Media.Verb == plan.MediaProbe:
-		b.reconciler.probeQueue.Add(m.Key)
-		return nil
 	case step.Media != nil:
+		if step.Media.Verb == plan.MediaProbe {
+			b.reconciler.probeQueue.Add(m.Key)
+		}
 		return b.media.Execute(ctx, m, *step.Media)
 	case step.CheckVolumes:
 		return b.media.CheckAttachedVolumes(ctx, m)

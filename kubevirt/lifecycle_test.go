@@ -268,3 +268,13 @@ func TestRebootAfterAnEjectEndsOnDisk(t *testing.T) {
 		})
 	}
 }
+
+// Another replica may have taken the step that has failed on this one.
+func TestMediaFailureIsClearedOnceNothingIsLeftToDo(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{})
+
+	f.store.SetMediaFailure(modeltest.Node0, model.StepFailure{Reason: "webhook unavailable", Since: f.Now()})
+
+	f.waitForNode0(t, func(m *model.Machine) bool { return m.MediaFailure.Reason == "" })
+}

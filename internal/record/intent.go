@@ -50,8 +50,10 @@ type PowerFacts struct {
 
 	// IsRestartDue is true if an installer has rebooted, and the pending start for that has yet to be stored.
 	IsRestartDue bool
-	// StoppedVMI is the UID of the last VMI if it was asked to stop, and CutOffVMI if it was left no grace period.
-	StoppedVMI, CutOffVMI string
+	// IsStoppedDuringHold is true if someone has asked KubeVirt to stop the held VM.
+	IsStoppedDuringHold bool
+	// CutOffVMI is the UID of the last VMI that was left no grace period.
+	CutOffVMI string
 }
 
 // ReadPowerFacts returns the facts that a VM's UID, run strategy and annotations give.
@@ -76,7 +78,7 @@ func (f *PowerFacts) power() Power {
 		return On
 	case f.IsStartWanted(), f.IsRestartDue:
 		return Later
-	case f.isHeld() && f.StoppedVMI != f.Hold.VMI:
+	case f.isHeld() && !f.IsStoppedDuringHold:
 		return Held
 	default:
 		return Off

@@ -30,7 +30,7 @@ func TestIntentFollowsFromTheRecords(t *testing.T) {
 		"installer's reboot":       {PowerFacts{RunStrategy: Manual, IsRestartDue: true}, Intent{Later, Manual}},
 		"held, installer runs":     {PowerFacts{RunStrategy: Manual, Hold: hold, KubeVirtRuns: true}, Intent{On, Always}},
 		"held, installer ended":    {PowerFacts{RunStrategy: Manual, Hold: hold}, Intent{Held, Always}},
-		"held, installer stopped":  {PowerFacts{RunStrategy: Manual, Hold: hold, StoppedVMI: "installer"}, Intent{Off, Always}},
+		"held, installer stopped":  {PowerFacts{RunStrategy: Manual, Hold: hold, IsStoppedDuringHold: true}, Intent{Off, Always}},
 		"hold after another value": {PowerFacts{RunStrategy: RerunOnFailure, Hold: hold}, Intent{Off, RerunOnFailure}},
 	} {
 		t.Run(name, func(t *testing.T) { require.Equal(t, tc.want, tc.facts.Intent()) })

@@ -76,7 +76,12 @@ func (p *PendingStart) IsWaiting() bool { return p != nil && p.State == StartWai
 func (p *PendingStart) IsNewerFormat() bool { return p != nil && p.Version > PendingStartVersion }
 
 // IsStopInFlight reports whether the writer's stop may yet reach the cluster. p may be nil.
-func (p *PendingStart) IsStopInFlight(now time.Time) bool { return p != nil && now.Before(p.NotBefore) }
+func (p *PendingStart) IsStopInFlight(now time.Time) bool {
+	return p != nil && now.Before(p.NotBefore) && p.NotBefore.Sub(now) <= maxLock
+}
+
+// maxLock keeps a writer with a wrong clock from blocking every start.
+const maxLock = time.Minute
 
 // WithOutcome returns a finished copy of p. It keeps NotBefore, which holds for the next start too.
 func (p *PendingStart) WithOutcome(state StartState, message string, now time.Time) *PendingStart {

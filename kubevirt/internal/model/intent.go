@@ -12,10 +12,15 @@ func (r *VM) matchesUID(uid string) bool { return uid == "" || uid == r.UID }
 
 // powerFacts leaves out what takes longer to work out.
 func (m *Machine) powerFacts() record.PowerFacts {
-	return record.PowerFacts{
+	facts := record.PowerFacts{
 		RunStrategy: m.VM.RunStrategy, Saved: m.VM.Annotations.StoppedRunStrategy, Preferred: m.VM.Annotations.RunStrategy,
-		PendingStart: m.PendingStart, Hold: m.Hold(), StoppedVMI: m.PoweredOffUID, CutOffVMI: m.cutOffUID,
+		PendingStart: m.PendingStart, Hold: m.Hold(), CutOffVMI: m.cutOffUID,
 	}
+	if facts.Hold != nil { // a stop of an earlier VMI is remembered too
+		isCurrentVMI := m.VMI != nil && m.PoweredOffUID == m.VMI.UID
+		facts.IsStoppedDuringHold = m.PoweredOffUID == facts.Hold.VMI || isCurrentVMI
+	}
+	return facts
 }
 
 // Intent returns what the VM is meant to do.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -28,4 +29,12 @@ func TestForceOffOfAHeldVMWaitsForASnapshot(t *testing.T) {
 	p := Reset(m, redfish.ResetForceOff, ResetInput{Allowed: allPermissions, Now: modeltest.Noon})
 	require.Empty(t, p.Calls)
 	require.NotEmpty(t, p.Postponement)
+}
+
+// Someone has started the held VM and stopped it again, before any replica has ended the hold.
+func TestStopOfALaterVMIEndsTheHoldHalted(t *testing.T) {
+	m := modeltest.Machine(model.Manual, "stopping")
+	m.VM.Annotations.Hold = (&record.Hold{Version: record.HoldVersion, VMI: "installer"}).String()
+
+	require.Equal(t, "Halted", formatCalls(installerEndStep(m, inputAt(0))))
 }

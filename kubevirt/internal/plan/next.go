@@ -137,14 +137,15 @@ func (r rule) plan(m *model.Machine, in Input) Step {
 
 // mediaStep waits during a restore, which replaces the template and its volumes.
 func mediaStep(m *model.Machine, in Input) Step {
-	if !m.HasMedia() || m.IsRestoring() {
-		return Step{}
-	}
-	next := UnreadableStep(m, in.Now, in.Timeout)
-	if in.VolumesSynced {
+	next := MediaStep{Verb: MediaWait}
+	switch {
+	case !m.HasMedia(), m.IsRestoring():
+	case in.VolumesSynced:
 		next = NextMediaStep(m, in.MediaInput)
+	default:
+		next = UnreadableStep(m, in.Now, in.Timeout)
 	}
-	if next.Verb == MediaWait {
+	if next.Verb == MediaWait && m.MediaFailure.Reason == "" { // otherwise waiting is a step that clears the failure
 		return Step{Due: next.RequeueAt}
 	}
 	return Step{Media: &next, Due: next.RequeueAt}

@@ -41,6 +41,7 @@ func TestPendingStartTakesItsNextStep(t *testing.T) {
 		"halted by an earlier release":   {strategy: model.Halted, saved: model.Manual, state: "ended", start: record.PendingStart{Strategy: model.Manual}, want: "Manual!"},
 		"cut off by someone else":        {strategy: model.Halted, state: "stopping0", start: record.PendingStart{Graceful: "vmi-1"}, want: "cancel"},
 		"locked":                         {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: locked}, want: "-"},
+		"locked by a wrong clock":        {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: locked.Add(time.Hour)}, want: "Always."},
 		"the lock has expired":           {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: expired}, want: "Always."},
 		"the writer died before a stop":  {strategy: model.Halted, state: "stopping", start: record.PendingStart{NotBefore: expired, Force: true}, want: "pending+stop0+release"},
 		"the forced stop has been tried": {strategy: model.Halted, state: "stopping", start: record.PendingStart{Force: true}, want: "-"},

@@ -59,6 +59,7 @@ func (r resetPlanner) pendingStart(calls []Call) record.PendingStart {
 		Since: r.Now.UTC().Truncate(time.Second), NotBefore: r.earlierLock(), Strategy: m.VM.RunStrategy, Force: Plan{Calls: calls}.Forces(),
 	}
 	if m.IsStartPending() {
+		start.Version = m.PendingStart.Version
 		start.ID = m.PendingStart.ID
 		start.Reset = m.PendingStart.Reset
 		start.Since = m.PendingStart.Since
