@@ -1,9 +1,7 @@
 package controlplane
 
 import (
-	"io"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -83,8 +81,6 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 		b.waitStatus(b.login(m.BMCSecretName), m.Name, http.StatusOK)
 		b.waitSystem(m.Name, `"MayHoldData":false`)
 	}
-	live := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "GUEST-CONTENT live\n") }))
-	t.Cleanup(live.Close)
 	boot := func(status int, member, iso string, flags ...string) string {
 		return e.run(status, append([]string{"boot", "cp", "-n", e.namespace, "--insecure", "--member", member, "--iso", iso}, flags...)...)
 	}
@@ -96,15 +92,16 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	}
 
 	// The controller sees the installer of cp-1 start, and nothing else.
-	boot(0, "cp-1", live.URL+"/live.iso")
+	boot(0, "cp-1", e.isoWith("installer after=0s then=stay"))
 	p.waitPhase(1, v1alpha1.MemberInstalling)
 	b.waitSystem("cp-1", `"MayHoldData":false`)
 	e.controller.Kill()
-	e.patch(e.vmi("cp-1"), "metadata: {annotations: {%sroot: os, %s: reboot}}", guest.KeyContentOf, guest.KeyDo)
+	e.eventually("cp-1 has written its disk", func() bool { return e.vmi("cp-1").Annotations[guest.KeyInstalled] != "" })
+	e.annotateGuest("cp-1", guest.KeyDo, "reboot")
 	boot(0, "cp-0", e.iso())
 
 	// The installer of cp-2 is stopped, so its next guest falls through the blank disk to the ISO.
-	boot(0, "cp-2", live.URL+"/live.iso")
+	boot(0, "cp-2", e.isoWith("live"))
 	waitBoot("cp-2", markers.CdDisk)
 	b.reset("cp-2", "ForceOff")
 	e.eventually("the server has seen cp-2 off", func() bool {

@@ -235,9 +235,12 @@ func (b bmc) reset(member, resetType string) {
 }
 
 // iso returns the URL of an installer that writes the disk and reboots.
-func (e *env) iso() string {
+func (e *env) iso() string { return e.isoWith("installer after=8s then=reboot") }
+
+// isoWith returns the URL of an image with that simulated content.
+func (e *env) isoWith(content string) string {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		_, _ = io.WriteString(w, "GUEST-CONTENT installer after=8s then=reboot\n")
+		_, _ = io.WriteString(w, "GUEST-CONTENT "+content+"\n")
 	}))
 	e.Cleanup(server.Close)
 	return server.URL + "/agent.iso"
