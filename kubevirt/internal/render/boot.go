@@ -74,13 +74,11 @@ func runningRebootWarning(m *model.Machine, caps model.Capabilities) string {
 		return ""
 	}
 	stale := rebootsFromStaleDevice(m) || m.IsOverrideConsumed() && m.Boot.IsAppliedTo(&m.VMI.Hardware) && outlastsReboot(m, m.Boot)
-	// A log that has shown no boot of this VMI may not show the next one either.
-	noticesReboot := m.IsLogFollowed(caps) && m.InstallerBoot().HasShownBoot()
 	switch {
 	case stale && hasRepeatedInstaller(m):
 		return "The guest has booted from " + string(m.VMI.Hardware.BootSequence()[0].Source) + " again, and was left running because an installer may be at work. " +
 			"If the installation had finished before, reset the system through Redfish."
-	case stale && !noticesReboot:
+	case stale && !noticesReboot(m, caps):
 		return "The guest was started with a one-time boot override. A reboot from inside the guest boots from " +
 			string(m.VMI.Hardware.BootSequence()[0].Source) + " again. To end the override, reset the system through Redfish, or power it off and on."
 	case !m.IsStopping() && m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate && !m.RunsAlways() && m.Override().Restart == "":
@@ -88,6 +86,11 @@ func runningRebootWarning(m *model.Machine, caps model.Capabilities) string {
 	default:
 		return ""
 	}
+}
+
+// noticesReboot is false while the log has shown no boot of this VMI, because it may not show the next one either.
+func noticesReboot(m *model.Machine, caps model.Capabilities) bool {
+	return m.IsLogFollowed(caps) && m.InstallerBoot().HasShownBoot()
 }
 
 // hasRepeatedInstaller reports whether the log has shown a second boot from the CD or the network, which still runs.
