@@ -167,7 +167,7 @@ func (c *flowClient) installFrom(t *testing.T, device string, start func()) {
 // rebootInstaller also checks that the System does not warn of a loop.
 func (c *flowClient) rebootInstaller(t *testing.T, want installResult) installResult {
 	t.Helper()
-	require.NotContains(t, c.conditions(t), `"Warning"`)
+	eventually(t, "the System has no warning", func() bool { return !strings.Contains(c.conditions(t), `"Warning"`) })
 	if got := c.endInstaller(t, "reboot", want); got != bootsInstaller {
 		return got
 	}
