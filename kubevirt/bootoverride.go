@@ -81,8 +81,8 @@ func (b *Backend) templatePatch(ctx context.Context, m *model.Machine) plan.Patc
 func (b *Backend) consumeOverride(ctx context.Context, m *model.Machine) *model.Machine {
 	ctx, cancel := context.WithTimeout(ctx, b.ShowTimeout)
 	defer cancel()
-	in, _ := b.lifeCycleInput(ctx, m) // this step works without the capabilities
-	if err := b.takeStep(ctx, m, plan.Again(plan.OverrideRule, m, in)); err != nil && kubeapi.IsConflict(err) {
+	in := b.lifeCycleInput(ctx, m)
+	if err := b.attemptStep(ctx, m, plan.Again(plan.OverrideRule, m, in), in); err != nil && kubeapi.IsConflict(err) {
 		return b.client.AwaitChange(ctx, m)
 	}
 	return b.store.Get(m.Key)

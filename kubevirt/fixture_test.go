@@ -447,14 +447,14 @@ func hasRun(m *model.Machine) bool { return m.IsActive() && m.VMI.HasRun() }
 // nextStep returns what a rule of the life cycle would do for m.
 func (b *Backend) nextStep(t *testing.T, rule plan.Rule, m *model.Machine) plan.Step {
 	t.Helper()
-	in, _ := b.lifeCycleInput(t.Context(), m)
+	in := b.lifeCycleInput(t.Context(), m)
 	return plan.Again(rule, m, in)
 }
 
 // applyRule takes that step, if there is one.
 func (b *Backend) applyRule(t *testing.T, rule plan.Rule, m *model.Machine) error {
 	t.Helper()
-	in, _ := b.lifeCycleInput(t.Context(), m)
+	in := b.lifeCycleInput(t.Context(), m)
 	step := plan.Again(rule, m, in)
 	if step.IsEmpty() {
 		return nil

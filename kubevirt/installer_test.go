@@ -201,8 +201,7 @@ func TestHoldLastsUntilAnImportHasFinished(t *testing.T) {
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
 
 	m := b.waitForNode0(t, func(m *model.Machine) bool { return !m.IsInstallerBootOver() })
-	in, err := b.lifeCycleInput(t.Context(), m)
-	require.NoError(t, err)
+	in := b.lifeCycleInput(t.Context(), m)
 	in.Now = in.Now.Add(time.Hour)
 	require.Empty(t, plan.Again(plan.InstallerEndRule, m, in).Calls)
 }

@@ -25,7 +25,7 @@ func (b *Backend) migrateLegacyNow(ctx context.Context, m *model.Machine, reset 
 		if reset {
 			legacy.PendingStart = nil
 		}
-		in, _ := b.lifeCycleInput(ctx, m) // this step works without the capabilities
+		in := b.lifeCycleInput(ctx, m)
 		err := b.takeStep(ctx, m, plan.AdoptLegacy(m, legacy, in))
 		if err == nil {
 			m = b.store.Get(m.Key)

@@ -18,7 +18,7 @@ import (
 // advance takes the steps of [plan.Next] until one has changed the VM, which queues it again. A step that fails or is
 // backing off starves no other.
 func (b *Backend) advance(ctx context.Context, m *model.Machine) error {
-	in, capsErr := b.lifeCycleInput(ctx, m)
+	in := b.lifeCycleInput(ctx, m)
 	var errs []error
 	for step := range plan.Next(m, in) {
 		b.requeueAt(m, step)
@@ -32,15 +32,15 @@ func (b *Backend) advance(ctx context.Context, m *model.Machine) error {
 			break
 		}
 	}
-	if capsErr != nil && m.BootAction().IsRunning() { // it waits for them
-		errs = append(errs, capsErr)
+	if in.CapsErr != nil && m.BootAction().IsRunning() { // it waits for them
+		errs = append(errs, in.CapsErr)
 	}
 	return errors.Join(errs...)
 }
 
-// lifeCycleInput detects KubeVirt's capabilities only for a VM whose template may change. With an error, the input has
-// capabilities that leave it unchanged.
-func (b *Backend) lifeCycleInput(ctx context.Context, m *model.Machine) (in plan.Input, err error) {
+// lifeCycleInput detects KubeVirt's capabilities only for a VM whose template may change.
+func (b *Backend) lifeCycleInput(ctx context.Context, m *model.Machine) plan.Input {
+	var err error
 	caps := m.CapabilitiesInUse()
 	if m.HasBootOrMedia() {
 		var detected model.Capabilities
@@ -48,8 +48,8 @@ func (b *Backend) lifeCycleInput(ctx context.Context, m *model.Machine) (in plan
 			caps = detected
 		}
 	}
-	in = plan.Input{
-		MediaInput: b.media.Input(m, caps), CapsUnknown: err != nil, VolumesSynced: b.store.VolumesSynced(m.Namespace),
+	in := plan.Input{
+		MediaInput: b.media.Input(m, caps), CapsErr: err, VolumesSynced: b.store.VolumesSynced(m.Namespace),
 		IsBound:       func(pvc string) bool { return b.store.IsPVCBound(m.Sibling(pvc)) },
 		Allowed:       b.client.PowerPermissions(m.Namespace),
 		TaskID:        b.NewID(),
@@ -59,7 +59,7 @@ func (b *Backend) lifeCycleInput(ctx context.Context, m *model.Machine) (in plan
 	if blocker := b.media.CheckCanImport(m.Namespace); blocker != nil {
 		in.Legacy.ImportBlocker = blocker.Error()
 	}
-	return in, err
+	return in
 }
 
 func (b *Backend) requeueAt(m *model.Machine, step plan.Step) {
@@ -81,17 +81,23 @@ func writeOf(m *model.Machine, step plan.Step) apply.Write {
 	return apply.Write{Key: m.Key, Kind: string(step.Rule), Input: input}
 }
 
-// attemptStep takes a step that was planned on the cache, and delays its repetition.
-func (b *Backend) attemptStep(ctx context.Context, m *model.Machine, step plan.Step, in plan.Input) (err error) {
+// attemptStep takes a step that was planned on the cache.
+func (b *Backend) attemptStep(ctx context.Context, m *model.Machine, step plan.Step, in plan.Input) error {
 	switch {
-	case step.Media != nil:
-		if step.Media.Verb == plan.MediaProbe {
-			b.reconciler.probeQueue.Add(m.Key)
-		}
-		return b.media.Execute(ctx, m, *step.Media)
 	case step.CheckVolumes:
 		return b.media.CheckAttachedVolumes(ctx, m)
+	case step.Media == nil:
+		return b.attemptWrite(ctx, m, step, in)
+	case step.Media.NeedsCapabilities() && in.CapsErr != nil:
+		return b.media.RecordResult(m, in.CapsErr)
+	case step.Media.Verb == plan.MediaProbe:
+		b.reconciler.probeQueue.Add(m.Key)
 	}
+	return b.media.Execute(ctx, m, *step.Media)
+}
+
+// attemptWrite makes the calls of a step, and delays their repetition.
+func (b *Backend) attemptWrite(ctx context.Context, m *model.Machine, step plan.Step, in plan.Input) (err error) {
 	write := writeOf(m, step)
 	if step.ReadsLive {
 		var isCurrent bool
@@ -145,7 +151,7 @@ func (b *Backend) takeStep(ctx context.Context, m *model.Machine, step plan.Step
 	if _, err := b.client.Execute(ctx, m, step.Calls); err != nil {
 		return err
 	}
-	b.client.Log(ctx, m, step.Log)
+	b.client.Log(ctx, m, step)
 	return nil
 }
 

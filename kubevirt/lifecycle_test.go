@@ -3,9 +3,11 @@ package kubevirt
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -16,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -116,6 +119,54 @@ func TestRestartEndsOnWhicheverWriteFails(t *testing.T) {
 			})
 		}
 	}
+}
+
+// The pending start is unlocked after five seconds, so a later stop would hit the next guest.
+func TestSlowStopIsGivenUpBeforeItsLockEnds(t *testing.T) {
+	for _, state := range []string{"running", "paused"} {
+		synctest.Test(t, func(t *testing.T) {
+			begun := time.Now()
+			var givenUp time.Duration
+			api := apitest.RoundTripperFunc(func(r *http.Request) (*http.Response, error) {
+				if strings.HasSuffix(r.URL.Path, "/stop") {
+					<-r.Context().Done()
+					givenUp = time.Since(begun)
+					return nil, r.Context().Err()
+				}
+				time.Sleep(time.Second)
+				return apitest.NewInMemoryServer(func(*http.Request, string) (int, any) {
+					return http.StatusOK, `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"11"}}`
+				}).RoundTrip(r)
+			})
+			m := modeltest.Machine(model.Once, state)
+			b := newInMemoryBackend(t, api, m)
+			in := plan.ResetInput{Allowed: plan.PowerPermissions{Stop: true}, Now: begun, TaskID: "a"}
+			calls := plan.Reset(m, redfish.ResetForceRestart, in).Calls
+			if state == "paused" {
+				calls = slices.Insert(calls, 0, plan.Call{Verb: plan.Unpause})
+			}
+
+			_, err := b.client.Execute(t.Context(), m, calls)
+
+			require.NoError(t, err, "the restart is stored")
+			require.Equal(t, plan.StopTimeout-time.Second, givenUp)
+		})
+	}
+}
+
+func TestRemovingThePendingStartCancelsBootImageAndKeepsTheVMOff(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{})
+	f.powerOn(t)
+	finishShutdown := f.cluster.blockShutdown(t)
+	task := f.boot(t, "/b.iso", redfish.ResetGracefulRestart)
+	f.waitForNode0(t, func(m *model.Machine) bool { return m.PendingStart.IsWaiting() })
+
+	f.patchVM(t, `{"metadata":{"annotations":{"kubevirt-redfish.io/power-on":null}}}`)
+
+	f.requireOutcome(t, task, redfish.TaskCancelled, "pending start was removed")
+	finishShutdown()
+	f.requireOffForGood(t)
 }
 
 func TestHaltedCancelsAStartThatWaitsForAnImport(t *testing.T) {

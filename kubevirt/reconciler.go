@@ -199,7 +199,7 @@ func (r *reconciler) probeImage(ctx context.Context, k model.Key) {
 	if !m.HasVM() {
 		return
 	}
-	in, _ := r.backend.lifeCycleInput(ctx, m) // a probe needs no capabilities
+	in := r.backend.lifeCycleInput(ctx, m)
 	step := plan.Again(plan.MediaRule, m, in).Media
 	if step == nil || step.Verb != plan.MediaProbe {
 		r.queue.Add(k)

@@ -24,8 +24,8 @@ type PendingStart struct {
 	Strategy RunStrategy `json:"strategy,omitempty"`
 	// Graceful is the UID of the VMI that was shutting down with a grace period, if the server leaves it that period.
 	Graceful string `json:"graceful,omitempty"`
-	// Force is true if the server cuts the power of the previous guest.
-	Force bool `json:"force,omitempty"`
+	// Forced is when the server was asked to cut the power of the previous guest, or zero.
+	Forced time.Time `json:"forced,omitzero"`
 	// NotBefore is set while the writer makes further calls, and expires if it dies. KubeVirt's stop names no VMI, so
 	// nobody may start the next one while that call can be in flight.
 	NotBefore time.Time `json:"notBefore,omitzero"`

@@ -24,19 +24,25 @@ func (c *Client) PowerPermissions(namespace string) plan.PowerPermissions {
 }
 
 // Log writes a step's log record, if it has one.
-func (c *Client) Log(ctx context.Context, m *model.Machine, record plan.Log) {
-	if record.Message == "" {
+func (c *Client) Log(ctx context.Context, m *model.Machine, step plan.Step) {
+	if step.Log.Message == "" {
 		return
 	}
 	level := slog.LevelInfo
-	if record.IsWarning {
+	if step.Log.IsWarning {
 		level = slog.LevelWarn
 	}
 	attrs := []any{"system", m.EnhancedID(), "namespace", m.Namespace}
-	if record.Reason != "" {
-		attrs = append(attrs, "reason", record.Reason)
+	if step.Log.Reason != "" {
+		attrs = append(attrs, "reason", step.Log.Reason)
 	}
-	c.Logger.Log(ctx, level, record.Message, attrs...)
+	if m.PendingStart.IsWaiting() {
+		attrs = append(attrs, "reset", m.PendingStart.Reset)
+	}
+	if len(step.Calls) > 0 {
+		attrs = append(attrs, "step", string(step.Calls[0].Verb), "strategy", string(step.Calls[0].RunStrategy))
+	}
+	c.Logger.Log(ctx, level, step.Log.Message, attrs...)
 }
 
 // send makes one call, and returns the machine that the next call of the plan is for. That has the response to a patch,
@@ -72,7 +78,7 @@ func (c *Client) callSubresource(ctx context.Context, m *model.Machine, call pla
 	case plan.Unpause:
 		return vmis.Unpause(ctx, m.Name, &virtv1.UnpauseOptions{})
 	case plan.DeleteLauncher:
-		return c.killGuest(ctx, m, call)
+		return c.deleteLauncher(ctx, m, call.Optional)
 	default:
 		return fmt.Errorf("unknown verb %q", call.Verb)
 	}

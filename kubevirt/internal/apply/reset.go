@@ -40,6 +40,7 @@ func (c *Client) ExecuteReset(ctx context.Context, m *model.Machine, resetType r
 			refusal = err
 		}
 		in.Refused = append(in.Refused, failed.Verb)
+		in.Now = c.Now()
 		if m, err = c.ReadLive(ctx, m); err != nil { // a refused subresource call can have changed the VMI
 			return p, false, err
 		}
@@ -69,18 +70,6 @@ func (c *Client) executePlan(ctx context.Context, m *model.Machine, p plan.Plan)
 	failed, err = c.Execute(ctx, m, p.Calls)
 	retry, err = c.ClassifyError(m, failed, err)
 	return failed, retry, err
-}
-
-// killGuest deletes the pod of the VMI that the call was planned for, never that of its successor.
-func (c *Client) killGuest(ctx context.Context, planned *model.Machine, call plan.Call) error {
-	if planned.VMI == nil {
-		return nil
-	}
-	if !c.awaitSafeKill(ctx, planned) {
-		c.Store.SetForceRefused(planned)
-		return nil
-	}
-	return c.deleteLauncher(ctx, planned, call.Optional)
 }
 
 // deletionWait is how long virt-controller is given to act on a stop request.

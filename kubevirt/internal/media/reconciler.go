@@ -46,8 +46,8 @@ func (r *Reconciler) Input(m *model.Machine, caps model.Capabilities) plan.Media
 	}
 }
 
-// recordResult stores a step's failure for clients to see, or clears it, and returns err. A conflict is not a failure.
-func (r *Reconciler) recordResult(m *model.Machine, err error) error {
+// RecordResult stores a step's failure for clients to see, or clears it, and returns err. A conflict is not a failure.
+func (r *Reconciler) RecordResult(m *model.Machine, err error) error {
 	var failure model.StepFailure
 	if err != nil && !kubeapi.IsConflict(err) {
 		failure = model.StepFailure{Reason: "the request to the Kubernetes API server failed", Since: r.Now()}
@@ -71,12 +71,7 @@ func (r *Reconciler) atImportLimit(namespace string, s *Settings) bool {
 // Execute runs a step. It takes effect once even if several replicas run it: a volume's name is unique to an insertion,
 // a deletion names the UID, and a patch has preconditions.
 func (r *Reconciler) Execute(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
-	if step.Verb == plan.MediaAttach || step.Verb == plan.MediaSyncDrives {
-		if _, err := r.Capabilities(ctx, m); err != nil { // the step may have been planned for the wrong ones
-			return r.recordResult(m, err)
-		}
-	}
-	return r.recordResult(m, r.executeStep(ctx, machineFor(m, step), step))
+	return r.RecordResult(m, r.executeStep(ctx, machineFor(m, step), step))
 }
 
 func (r *Reconciler) executeStep(ctx context.Context, m *model.Machine, step plan.MediaStep) error {
@@ -175,7 +170,7 @@ func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, step 
 	}
 	probed := *medium.AsExclusive()
 	probed.Fingerprint = cmp.Or(found.Fingerprint(), medium.Fingerprint) // stored on the volume to detect a changed image
-	return r.recordResult(m, r.startImport(ctx, m.WithMedium(device, &probed), device, found.Size))
+	return r.RecordResult(m, r.startImport(ctx, m.WithMedium(device, &probed), device, found.Size))
 }
 
 func (r *Reconciler) startImport(ctx context.Context, m *model.Machine, device redfish.MediaID, size int64) error {
@@ -209,7 +204,7 @@ func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device re
 		step := plan.EndBootAction(m, model.ActionFailed, model.ImportFailedPrefix+reason, now)
 		_, err := r.Client.Execute(ctx, m, step.Calls)
 		if err == nil {
-			r.Log(ctx, m, step.Log)
+			r.Log(ctx, m, step)
 		}
 		return err
 	}
@@ -223,7 +218,7 @@ func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device re
 		r.Backoff.Record(WriteOf(plan.MediaStep{Verb: plan.MediaFail, Device: device}, m))
 		r.Logger.Warn("failed to import virtual media image", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(device), "reason", reason)
 		if m.PendingStart.IsWaiting() {
-			r.Log(ctx, m, plan.Log{Message: plan.StartFailedMessage, Reason: "the import of the image failed", IsWarning: true})
+			r.Log(ctx, m, plan.Step{Log: plan.Log{Message: plan.StartFailedMessage, Reason: "the import of the image failed", IsWarning: true}})
 		}
 		return nil
 	case apierrors.IsNotFound(err):

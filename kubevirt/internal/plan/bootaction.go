@@ -10,10 +10,11 @@ import (
 
 // BootActionRejection returns why the VM cannot be booted from an image with this reset type, or "".
 func BootActionRejection(m *model.Machine, resetType redfish.ResetType) string {
+	hasNewerStart := m.PendingStart.IsWaiting() && m.PendingStart.IsNewerFormat()
 	switch {
 	case !m.VM.Deleted.IsZero():
 		return "The VM is being deleted."
-	case m.BootAction().IsNewerFormat(), m.Medium(redfish.MediaCd).IsNewerFormat(), m.Boot.IsNewerFormat():
+	case m.BootAction().IsNewerFormat(), m.Medium(redfish.MediaCd).IsNewerFormat(), m.Boot.IsNewerFormat(), hasNewerStart:
 		return model.NewerFormatReason
 	case m.VM.RunStrategy == model.WaitAsReceiver:
 		return "The VM is waiting to receive a migration."
@@ -100,7 +101,7 @@ func importingStep(m *model.Machine, in Input) Step {
 	attach := deviceStep(staged, redfish.MediaCd, in.MediaInput)
 	isImported := attach.Verb == MediaAttach && !m.IsImportingInto(redfish.MediaUSB)
 	isRestarting := a.Previous.On && m.HasRequest(model.ActionStart) // virt-controller would turn Halted into Always
-	if !isImported || isRestarting || in.CapsUnknown || BootActionPostponement(m) != "" {
+	if !isImported || isRestarting || in.CapsErr != nil || BootActionPostponement(m) != "" {
 		return Step{Due: deadline}
 	}
 	medium := AttachedMedium(staged, redfish.MediaCd, attach.Hotpluggable, in.Now)
@@ -164,7 +165,7 @@ func startingStep(m *model.Machine, in Input) Step {
 	case cd.Is(model.MediaFailed):
 		return fail(model.ImportFailedPrefix + cd.Message)
 	case start == nil:
-		return fail("The pending start was removed from the VM.")
+		return undoBootAction(m, undo{outcome: model.ActionCancelled, reason: "The pending start was removed from the VM.", staysOff: true}, in)
 	case start.IsWaiting(): // it has a timeout of its own
 		return Step{}
 	case start.State == record.StartFailed:

@@ -34,7 +34,7 @@ func AdoptLegacy(m *model.Machine, legacy model.LegacyState, in Input) Step {
 	if legacy.Boot != nil {
 		// A legacy override always puts the CD first, which would boot the installer twice without rebootPolicy.
 		efi, _ := m.Firmware()
-		legacy.Boot.AfterDisk = !in.CapsUnknown && m.ShouldBootAfterDisk(legacy.Boot, in.Caps, efi)
+		legacy.Boot.AfterDisk = in.CapsErr == nil && m.ShouldBootAfterDisk(legacy.Boot, in.Caps, efi)
 		patch.SetAnnotation(m, markers.Boot, legacy.Boot.String())
 	}
 	if legacy.CD != nil {

@@ -53,6 +53,11 @@ type MediaStep struct {
 	RequeueAt time.Time
 }
 
+// NeedsCapabilities reports whether the step is right only for KubeVirt's true capabilities.
+func (s MediaStep) NeedsCapabilities() bool {
+	return s.Verb == MediaAttach || s.Verb == MediaSyncDrives
+}
+
 // MediaInput is what a step depends on besides the machine.
 type MediaInput struct {
 	Now time.Time

@@ -57,8 +57,8 @@ func HasWork(m *model.Machine) bool {
 // Input is what the rules depend on besides the machine.
 type Input struct {
 	MediaInput
-	// CapsUnknown is true if Caps only leaves the template unchanged, because the detection has failed.
-	CapsUnknown bool
+	// CapsErr is why the detection of KubeVirt's capabilities has failed, or nil. Caps then leaves the template unchanged.
+	CapsErr error
 	// VolumesSynced is false while the namespace's DataVolumes cannot be read.
 	VolumesSynced bool
 	// IsBound looks up a PVC of the VM's namespace in the cache.
@@ -87,8 +87,8 @@ type Step struct {
 	Media        *MediaStep
 	CheckVolumes bool
 
-	// ReadsLive is true for a step that relies on the VMI, which no patch can test. It is taken only if the rule still
-	// asks for it after a live read.
+	// ReadsLive is true for a step that relies on the VMI, which no patch can test. It is taken only if a live read
+	// finds the VM and the VMI unchanged.
 	ReadsLive bool
 	// BootsImage is true for the step that applies a [model.BootAction]. Its consent and reset protection are checked
 	// again first.

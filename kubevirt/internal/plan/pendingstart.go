@@ -34,6 +34,7 @@ func pendingStartStep(m *model.Machine, in Input) Step {
 		return step
 	case mustForceAgain(m, in):
 		r := in.planner(m)
+		r.repeatsStop = true
 		return Step{Calls: r.startLater(r.forceCalls()...), ReadsLive: true, Log: Log{Message: "repeated the forced stop of the previous guest"}}
 	}
 	call, ok := startCall(m, in.Now)
@@ -73,11 +74,11 @@ func hasStarted(m *model.Machine) bool {
 }
 
 // mustForceAgain reports whether the writer of a forced restart has died, or could not tell whether its stop arrived.
-// After some attempts the guest gets its grace period.
+// After a minute the guest gets its grace period.
 func mustForceAgain(m *model.Machine, in Input) bool {
 	start := m.PendingStart
-	wasInterrupted := start.Force && !start.NotBefore.IsZero()
-	return wasInterrupted && m.IsStopping() && in.planner(m).canForce() && !model.IsStalled(start.Since, in.Now)
+	wasInterrupted := !start.Forced.IsZero() && !start.NotBefore.IsZero()
+	return wasInterrupted && m.IsStopping() && in.planner(m).canForce() && !model.IsStalled(start.Forced, in.Now)
 }
 
 // startCall returns the next call towards the start, or false while it must wait.
@@ -156,5 +157,6 @@ func staleStrategyStep(m *model.Machine, _ Input) Step {
 	}
 	patch := Patch{Spec: []Operation{testRunStrategy(m)}}
 	patch.SetAnnotation(m, markers.StoppedRunStrategy, "")
-	return Step{Calls: patchCalls(patch)}
+	// A refusal is not worth repeating before the VM changes.
+	return Step{Calls: patchCalls(patch), OnRefusal: func(string) Step { return Step{} }}
 }

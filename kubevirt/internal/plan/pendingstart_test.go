@@ -23,28 +23,29 @@ func TestPendingStartTakesItsNextStep(t *testing.T) {
 		start           record.PendingStart
 		want            string
 	}{
-		"Halted":                         {strategy: model.Halted, state: "ended", want: "Always."},
-		"Halted, from Once":              {strategy: model.Halted, saved: model.Once, state: "ended", want: "Once."},
-		"Halted, from Manual":            {strategy: model.Halted, saved: model.Manual, state: "ended", want: "Manual!"},
-		"the guest shuts down":           {strategy: model.Halted, state: "stopping", want: "-"},
-		"the VMI is not gone":            {strategy: model.Halted, state: "killed", want: "-"},
-		"Once keeps its VMI":             {strategy: model.Once, state: "succeeded", want: "Halted(Once)!"},
-		"the last run is stored first":   {strategy: model.Manual, state: "ended", want: "pending"},
-		"also that of a finished VMI":    {strategy: model.Manual, state: "succeeded", want: "pending"},
-		"the last run is stored":         {strategy: model.Manual, state: "ended", start: record.PendingStart{LastRun: lastRun}, want: "request"},
-		"the finished VMI is stored":     {strategy: model.Manual, state: "succeeded", start: record.PendingStart{LastRun: "vmi-1"}, want: "request"},
-		"the request is queued":          {strategy: model.Manual, state: "request", want: "done"},
-		"the guest runs":                 {strategy: model.Manual, state: "running", want: "done"},
-		"a guest has come and gone":      {strategy: model.Manual, state: "ended", start: record.PendingStart{LastRun: "vmi-0"}, want: "done"},
-		"a guest has come and finished":  {strategy: model.Manual, state: "succeeded", start: record.PendingStart{LastRun: lastRun}, want: "done"},
-		"halted by someone else":         {strategy: model.Halted, state: "ended", start: record.PendingStart{Strategy: model.Manual}, want: "cancel"},
-		"halted by an earlier release":   {strategy: model.Halted, saved: model.Manual, state: "ended", start: record.PendingStart{Strategy: model.Manual}, want: "Manual!"},
-		"cut off by someone else":        {strategy: model.Halted, state: "stopping0", start: record.PendingStart{Graceful: "vmi-1"}, want: "cancel"},
-		"locked":                         {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: locked}, want: "-"},
-		"locked by a wrong clock":        {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: locked.Add(time.Hour)}, want: "Always."},
-		"the lock has expired":           {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: expired}, want: "Always."},
-		"the writer died before a stop":  {strategy: model.Halted, state: "stopping", start: record.PendingStart{NotBefore: expired, Force: true}, want: "pending+stop0+release"},
-		"the forced stop has been tried": {strategy: model.Halted, state: "stopping", start: record.PendingStart{Force: true}, want: "-"},
+		"Halted":                           {strategy: model.Halted, state: "ended", want: "Always."},
+		"Halted, from Once":                {strategy: model.Halted, saved: model.Once, state: "ended", want: "Once."},
+		"Halted, from Manual":              {strategy: model.Halted, saved: model.Manual, state: "ended", want: "Manual!"},
+		"the guest shuts down":             {strategy: model.Halted, state: "stopping", want: "-"},
+		"the VMI is not gone":              {strategy: model.Halted, state: "killed", want: "-"},
+		"Once keeps its VMI":               {strategy: model.Once, state: "succeeded", want: "Halted(Once)!"},
+		"the last run is stored first":     {strategy: model.Manual, state: "ended", want: "pending"},
+		"also that of a finished VMI":      {strategy: model.Manual, state: "succeeded", want: "pending"},
+		"the last run is stored":           {strategy: model.Manual, state: "ended", start: record.PendingStart{LastRun: lastRun}, want: "request"},
+		"the finished VMI is stored":       {strategy: model.Manual, state: "succeeded", start: record.PendingStart{LastRun: "vmi-1"}, want: "request"},
+		"the request is queued":            {strategy: model.Manual, state: "request", want: "done"},
+		"the guest runs":                   {strategy: model.Manual, state: "running", want: "done"},
+		"a guest has come and gone":        {strategy: model.Manual, state: "ended", start: record.PendingStart{LastRun: "vmi-0"}, want: "done"},
+		"a guest has come and finished":    {strategy: model.Manual, state: "succeeded", start: record.PendingStart{LastRun: lastRun}, want: "done"},
+		"halted by someone else":           {strategy: model.Halted, state: "ended", start: record.PendingStart{Strategy: model.Manual}, want: "cancel"},
+		"halted by an earlier release":     {strategy: model.Halted, saved: model.Manual, state: "ended", start: record.PendingStart{Strategy: model.Manual}, want: "Manual!"},
+		"cut off by someone else":          {strategy: model.Halted, state: "stopping0", start: record.PendingStart{Graceful: "vmi-1"}, want: "cancel"},
+		"locked":                           {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: locked}, want: "-"},
+		"locked by a wrong clock":          {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: locked.Add(time.Hour)}, want: "Always."},
+		"the lock has expired":             {strategy: model.Halted, state: "ended", start: record.PendingStart{NotBefore: expired}, want: "Always."},
+		"the writer died before a stop":    {strategy: model.Halted, state: "stopping", start: record.PendingStart{NotBefore: expired, Forced: expired}, want: "pending+stop0+release"},
+		"the stop has failed for a minute": {strategy: model.Halted, state: "stopping", start: record.PendingStart{NotBefore: expired, Forced: gone}, want: "-"},
+		"the forced stop has been tried":   {strategy: model.Halted, state: "stopping", start: record.PendingStart{Forced: expired}, want: "-"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			start := tc.start
@@ -70,4 +71,22 @@ func TestPowerOnWaitsForTheLockOfACancelledStart(t *testing.T) {
 
 	require.Equal(t, "~pending", formatPlan(p))
 	require.True(t, p.Calls[0].PendingStart.IsStopInFlight(modeltest.Noon))
+}
+
+// ForceRestart is the usual answer to a shutdown that hangs.
+func TestForcedStopIsRepeatedHoweverLongTheStartHasWaited(t *testing.T) {
+	m := modeltest.Machine(model.Halted, "pending+vmi")
+	in := defaultResetInput
+	in.Now = in.Now.Add(10 * time.Minute)
+	m.PendingStart = Reset(m, "ForceRestart", in).Calls[0].PendingStart
+
+	require.Equal(t, "pending+stop0+release", formatCalls(Again(PendingStartRule, m, inputAt(10*time.Minute+StopTimeout))))
+}
+
+// A released replica ignores the lock. It would take a guest that is not stopping yet for the one that the start is for.
+func TestRestartDuringAnImportHaltsInItsFirstWrite(t *testing.T) {
+	for _, strategy := range []model.RunStrategy{model.Always, model.Manual, model.RerunOnFailure, model.Once} {
+		m := modeltest.WithCD(modeltest.Machine(strategy, "running"), modeltest.Medium("importing"))
+		require.Equal(t, model.Halted, Reset(m, "GracefulRestart", defaultResetInput).Calls[0].RunStrategy, strategy)
+	}
 }

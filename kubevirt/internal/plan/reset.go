@@ -141,6 +141,8 @@ type ResetInput struct {
 type resetPlanner struct {
 	m         *model.Machine
 	resetType redfish.ResetType
+	// repeatsStop is true if the forced stop is that of an earlier request.
+	repeatsStop bool
 	ResetInput
 }
 

@@ -46,13 +46,13 @@ func (r resetPlanner) restartRunning(force bool) Plan {
 	}
 }
 
-// stopCallsBeforeStart is powerOff without cancelling the pending start. It sets Halted itself where the stop subresource
-// would, because that can then be one write with the pending start.
+// stopCallsBeforeStart is powerOff without cancelling the pending start. It sets Halted if it can, because the stop and the
+// pending start are then one write.
 func (r resetPlanner) stopCallsBeforeStart(force bool) []Call {
 	without := *r.m
 	without.PendingStart = nil
 	r.m = &without
-	if r.m.VM.RunStrategy == model.Always && r.canHalt() {
+	if r.canHalt() {
 		return append(r.withdrawCalls(), r.haltCalls(force)...)
 	}
 	return r.powerOff(force).Calls

@@ -8,10 +8,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
-// StopTimeout limits the calls that follow the first write of a pending start. Nobody starts the VM meanwhile.
+// StopTimeout is how long a pending start is locked for the calls that follow its first write.
 const StopTimeout = 5 * time.Second
 
-// startLater adds a pending start to calls that stop the VM or prepare its start. It is the only place that stores one.
+// startLater adds a pending start to calls that stop the VM or prepare its start. Every request and rule that starts a VM
+// later goes through it.
 //
 // The first write stores it, so that no failure can turn a restart into a power-off. If further calls follow, the start
 // is locked until a last patch releases it. The lock expires if the writer dies.
@@ -56,19 +57,22 @@ func (r resetPlanner) pendingStart(calls []Call) record.PendingStart {
 	m := r.m
 	start := record.PendingStart{
 		Version: record.PendingStartVersion, VM: m.VM.UID, ID: r.TaskID, Reset: string(r.resetType), State: record.StartWaiting,
-		Since: r.Now.UTC().Truncate(time.Second), NotBefore: r.earlierLock(), Strategy: m.VM.RunStrategy, Force: Plan{Calls: calls}.Forces(),
+		Since: r.Now.UTC().Truncate(time.Second), NotBefore: r.earlierLock(), Strategy: m.VM.RunStrategy,
 	}
 	if m.IsStartPending() {
 		start.Version = m.PendingStart.Version
 		start.ID = m.PendingStart.ID
 		start.Reset = m.PendingStart.Reset
 		start.Since = m.PendingStart.Since
-		start.Force = start.Force || m.PendingStart.Force
+		start.Forced = m.PendingStart.Forced
+	}
+	if (Plan{Calls: calls}).Forces() && !r.repeatsStop {
+		start.Forced = r.Now.UTC().Truncate(time.Second)
 	}
 	if haltsVM(m, calls) {
 		start.Strategy = model.Halted
 	}
-	if m.IsActive() && m.VMI.Hardware.GracePeriod != 0 && !start.Force {
+	if m.IsActive() && m.VMI.Hardware.GracePeriod != 0 && start.Forced.IsZero() {
 		start.Graceful = m.VMI.UID
 	}
 	if m.VMI == nil && start.Strategy != model.Halted { // it saves the reconciler a write
