@@ -216,6 +216,23 @@ func TestForcedStopCancelsAStartThatWaitsForAShutdown(t *testing.T) {
 	}
 }
 
+func TestForcedStopCancelsBootImageThatWasSentDuringAShutdown(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{})
+	f.powerOn(t)
+	f.cluster.blockShutdown(t)
+	f.reset(t, redfish.ResetGracefulShutdown)
+	release := f.images.blockDownload("/slow.iso")
+	task := f.boot(t, "/slow.iso", redfish.ResetOn)
+
+	require.NoError(t, f.cluster.vmClient("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{GracePeriod: new(int64)}))
+	f.waitForNode0(t, func(m *model.Machine) bool { return m.VMI == nil })
+	release()
+
+	f.requireOutcome(t, task, redfish.TaskCancelled, "stopped during the import")
+	f.requireOffForGood(t)
+}
+
 func TestStartIsNotRepeatedIfItsOutcomeIsStoredLate(t *testing.T) {
 	t.Parallel()
 	for _, strategy := range []model.RunStrategy{model.Manual, model.RerunOnFailure} {

@@ -110,13 +110,22 @@ func (f *PowerFacts) IsStartWanted() bool {
 	if !start.IsWaiting() {
 		return false
 	}
-	wasCutOff := start.Graceful != "" && start.Graceful == f.CutOffVMI
-	return !wasCutOff && !f.WasHaltedSince(start.Strategy)
+	return !f.WasStoppedSince(start.Baseline)
 }
 
-// WasHaltedSince reports whether someone other than the server has halted a VM that had the run strategy, which may be
-// unknown. The server saves a run strategy that it replaces.
-func (f *PowerFacts) WasHaltedSince(before RunStrategy) bool {
-	wasHaltable := before != "" && before != Halted
-	return wasHaltable && f.RunStrategy == Halted && f.Saved != before
+// Baseline is how the server has left a VM that it is going to start. A later stop through Kubernetes shows as a change.
+// Earlier releases neither write nor read it.
+type Baseline struct {
+	// Strategy is the VM's run strategy, or "" if that is unknown.
+	Strategy RunStrategy `json:"strategy,omitempty"`
+	// Graceful is the UID of the VMI that was shutting down with a grace period, if the server leaves it that period.
+	Graceful string `json:"graceful,omitempty"`
+}
+
+// WasStoppedSince reports whether someone other than the server has halted the VM, or cut off its guest.
+func (f *PowerFacts) WasStoppedSince(before Baseline) bool {
+	wasHaltable := before.Strategy != "" && before.Strategy != Halted
+	wasHalted := wasHaltable && f.RunStrategy == Halted && f.Saved != before.Strategy // the server saves what it replaces
+	wasCutOff := before.Graceful != "" && before.Graceful == f.CutOffVMI
+	return wasHalted || wasCutOff
 }

@@ -20,10 +20,8 @@ type PendingStart struct {
 
 	// Earlier releases neither write nor read the other fields.
 
-	// Strategy is the run strategy that the server's last write has left the VM with.
-	Strategy RunStrategy `json:"strategy,omitempty"`
-	// Graceful is the UID of the VMI that was shutting down with a grace period, if the server leaves it that period.
-	Graceful string `json:"graceful,omitempty"`
+	// Baseline is that of the server's last write.
+	Baseline
 	// Forced is when the server was asked to cut the power of the previous guest, or zero.
 	Forced time.Time `json:"forced,omitzero"`
 	// NotBefore is set while the writer makes further calls, and expires if it dies. KubeVirt's stop names no VMI, so

@@ -40,6 +40,8 @@ type observer struct {
 	starts int
 	// strategy is the user's run strategy.
 	strategy model.RunStrategy
+	// hasNewStrategy is true once an administrator has changed it. What follows an installer is then up to them.
+	hasNewStrategy bool
 
 	// task is the ID of the last power request's task, until it ends.
 	task string
@@ -155,6 +157,7 @@ func (w *world) observeAction(a *action, before *cluster) {
 	changesStrategy := w.cluster.strategy() != before.strategy()
 	if changesStrategy {
 		w.observer.strategy = w.cluster.strategy()
+		w.hasNewStrategy = true
 	}
 	// virt-controller starts even a Halted VM for a start request.
 	isRestarting := slices.Contains(w.vm.requests, startRequest)
@@ -192,8 +195,9 @@ func (w *world) observeGuestEnd(before *cluster) {
 	}
 	// A client says by new boot settings that its installer is going to power off.
 	hasNewSettings := w.replicas[1].Override().IsArmed()
-	isUndisturbed := w.request == nil && w.task == "" && len(w.vm.requests) == 0 && w.cluster.strategy() == w.setup.strategy
-	if isInstallerEnd && !hasNewSettings && isUndisturbed && !w.isInstallerNew {
+	isUndisturbed := w.request == nil && w.task == "" && len(w.vm.requests) == 0
+	keepsStrategy := !w.hasNewStrategy && w.cluster.strategy() == w.observer.strategy && w.observer.strategy != model.Halted
+	if isInstallerEnd && !hasNewSettings && isUndisturbed && keepsStrategy && !w.isInstallerNew {
 		w.mustRun = installerEndsOn
 	}
 }
@@ -248,6 +252,8 @@ func (w *world) observeReboot() {
 	w.observeBoot()
 	if w.isInstallerNew && !w.mustBeOff {
 		w.allowAnotherStart()
+		w.mayFail = true
+		w.restoresGuest = false // that start has a task of its own, which an import can fail
 	}
 }
 

@@ -34,12 +34,12 @@ type BootAction struct {
 	Message string `json:"message,omitempty"`
 }
 
-// PreviousSettings describes a VM before a [BootAction]. The request sets On and Strategy, and the rest is
+// PreviousSettings describes a VM before a [BootAction]. The request sets On and Baseline, and the rest is
 // set when the action is applied.
 type PreviousSettings struct {
 	On bool `json:"on,omitempty"`
-	// Strategy is the run strategy of a VM that was off. Earlier releases neither write nor read it.
-	Strategy RunStrategy `json:"strategy,omitempty"`
+	// Baseline is set for a VM that was off or shutting down.
+	record.Baseline
 	// CD is the value of [markers.MediaCd], and Override that of [markers.Boot].
 	CD       string `json:"cd,omitempty"`
 	Override string `json:"override,omitempty"`
@@ -72,7 +72,7 @@ func NewBootAction(m *Machine, id string, medium *Medium) *BootAction {
 	case record.On, record.Later:
 		action.Previous.On = true
 	case record.Off:
-		action.Previous.Strategy = m.VM.RunStrategy
+		action.Previous.Baseline = m.Baseline()
 	case record.Held: // the request halts the VM
 	}
 	return action

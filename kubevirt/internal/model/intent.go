@@ -46,10 +46,19 @@ func (m *Machine) IsStartPending() bool {
 	return facts.IsStartWanted()
 }
 
-// WasHaltedSince reports whether someone other than the server has halted a VM that had the run strategy.
-func (m *Machine) WasHaltedSince(before RunStrategy) bool {
+// Baseline returns what a later stop through Kubernetes would change about a VM that is off or shutting down.
+func (m *Machine) Baseline() record.Baseline {
+	baseline := record.Baseline{Strategy: m.VM.RunStrategy}
+	if m.IsActive() && m.VMI.Hardware.GracePeriod != 0 {
+		baseline.Graceful = m.VMI.UID
+	}
+	return baseline
+}
+
+// WasStoppedSince reports whether someone other than the server has halted the VM, or cut off its guest.
+func (m *Machine) WasStoppedSince(before record.Baseline) bool {
 	facts := m.powerFacts()
-	return facts.WasHaltedSince(before)
+	return facts.WasStoppedSince(before)
 }
 
 // LastRun returns a value that the next VMI changes for good, or "" if there is none at the moment. A finished VMI that

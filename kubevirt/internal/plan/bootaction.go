@@ -117,7 +117,7 @@ func hasPowerChanged(m *model.Machine, before model.PreviousSettings) bool {
 	if m.Intent().Power == record.Held {
 		return false
 	}
-	return isOnOrStarting(m) != before.On || m.WasHaltedSince(before.Strategy)
+	return isOnOrStarting(m) != before.On || m.WasStoppedSince(before.Baseline)
 }
 
 // hasBootedImage reports whether a guest has started with the image although the override is gone. A client may have

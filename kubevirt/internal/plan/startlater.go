@@ -57,7 +57,7 @@ func (r resetPlanner) pendingStart(calls []Call) record.PendingStart {
 	m := r.m
 	start := record.PendingStart{
 		Version: record.PendingStartVersion, VM: m.VM.UID, ID: r.TaskID, Reset: string(r.resetType), State: record.StartWaiting,
-		Since: r.Now.UTC().Truncate(time.Second), NotBefore: r.earlierLock(), Strategy: m.VM.RunStrategy,
+		Since: r.Now.UTC().Truncate(time.Second), NotBefore: r.earlierLock(), Baseline: m.Baseline(),
 	}
 	if m.IsStartPending() {
 		start.Version = m.PendingStart.Version
@@ -72,8 +72,8 @@ func (r resetPlanner) pendingStart(calls []Call) record.PendingStart {
 	if haltsVM(m, calls) {
 		start.Strategy = model.Halted
 	}
-	if m.IsActive() && m.VMI.Hardware.GracePeriod != 0 && start.Forced.IsZero() {
-		start.Graceful = m.VMI.UID
+	if !start.Forced.IsZero() {
+		start.Graceful = ""
 	}
 	if m.VMI == nil && start.Strategy != model.Halted { // it saves the reconciler a write
 		start.LastRun = m.LastRun()
