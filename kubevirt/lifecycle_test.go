@@ -181,18 +181,24 @@ func TestHaltedCancelsAStartThatWaitsForAnImport(t *testing.T) {
 			return f.boot(t, "/slow.iso", redfish.ResetOn), finish
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			f := startBootFixture(t, sim.Options{})
-			f.setStrategy(t, model.Manual)
-			task, finishImport := powerOn(t, f)
+		for _, first := range []model.RunStrategy{model.Manual, model.Halted} {
+			t.Run(name+" from "+string(first), func(t *testing.T) {
+				t.Parallel()
+				f := startBootFixture(t, sim.Options{})
+				f.setStrategy(t, first)
+				task, finishImport := powerOn(t, f)
+				f.setStrategy(t, model.Manual)
+				f.waitForNode0(t, func(m *model.Machine) bool {
+					return strings.Contains(m.VM.Annotations.PowerOn+m.VM.Annotations.BootAction, `"strategy":"Manual"`)
+				})
 
-			f.setStrategy(t, model.Halted)
-			finishImport()
+				f.setStrategy(t, model.Halted)
+				finishImport()
 
-			f.requireOutcome(t, task, redfish.TaskCancelled, "stopped")
-			require.Equal(t, model.Halted, f.requireOffForGood(t).VM.RunStrategy)
-		})
+				f.requireOutcome(t, task, redfish.TaskCancelled, "stopped")
+				require.Equal(t, model.Halted, f.requireOffForGood(t).VM.RunStrategy)
+			})
+		}
 	}
 }
 

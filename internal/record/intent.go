@@ -122,6 +122,12 @@ type Baseline struct {
 	Graceful string `json:"graceful,omitempty"`
 }
 
+// HidesStop reports whether someone has given a halted VM the run strategy, so that halting it again would not show. The
+// baseline must then be stored again.
+func (b Baseline) HidesStop(current RunStrategy) bool {
+	return b.Strategy == Halted && current != Halted
+}
+
 // WasStoppedSince reports whether someone other than the server has halted the VM, or cut off its guest.
 func (f *PowerFacts) WasStoppedSince(before Baseline) bool {
 	wasHaltable := before.Strategy != "" && before.Strategy != Halted

@@ -146,7 +146,7 @@ func (k *keyWriter) fields(v reflect.Value) {
 			k.time(*(*time.Time)(v.Addr().UnsafePointer()))
 			return
 		}
-		for i := range v.NumField() {
+		for i := range v.NumField() { //nolint:modernize // Value.Fields allocates for each field
 			k.fields(v.Field(i))
 		}
 	case reflect.String:

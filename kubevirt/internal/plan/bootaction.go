@@ -96,6 +96,10 @@ func importingStep(m *model.Machine, in Input) Step {
 		return EndBootAction(m, model.ActionFailed, rejection, in.Now)
 	case !in.Now.Before(deadline):
 		return EndBootAction(m, model.ActionFailed, "The image was not attached within "+deadline.Sub(a.Since).String()+".", in.Now)
+	case a.Previous.HidesStop(m.VM.RunStrategy):
+		next := *a
+		next.Previous.Strategy = m.VM.RunStrategy
+		return Step{Calls: patchCalls(StoreBootAction(m, &next))}
 	}
 	staged := m.Staged()
 	attach := deviceStep(staged, redfish.MediaCd, in.MediaInput)

@@ -32,6 +32,10 @@ func pendingStartStep(m *model.Machine, in Input) Step {
 		step := endStart(m, record.StartDone, "", in.Now)
 		step.ReadsLive = !m.HasRequest(model.ActionStart) // the VMI watch may be behind
 		return step
+	case start.HidesStop(m.VM.RunStrategy):
+		next := *start
+		next.Strategy = m.VM.RunStrategy
+		return Step{Calls: []Call{{Verb: Annotate, PendingStart: &next, TestsVersion: true}}}
 	case mustForceAgain(m, in):
 		r := in.planner(m)
 		r.repeatsStop = true
@@ -85,8 +89,7 @@ func mustForceAgain(m *model.Machine, in Input) bool {
 func startCall(m *model.Machine, now time.Time) (call Call, ok bool) {
 	start, strategy := *m.PendingStart, m.VM.RunStrategy
 	start.NotBefore = time.Time{}
-	// Manual and Once keep a finished VMI. Any other is on its way out, or has yet to reach the cache.
-	keepsVMI := m.VMI != nil && m.VMI.Deleted.IsZero() && (strategy == model.Once || m.IsStartIgnored())
+	keepsVMI := keepsFinishedVMI(m)
 	awaitsVMI := (m.VMI != nil || m.VM.HasVMI) && !keepsVMI
 	switch {
 	case m.IsActive(), awaitsVMI, m.IsImporting(), strategy == model.WaitAsReceiver:
@@ -107,6 +110,11 @@ func startCall(m *model.Machine, now time.Time) (call Call, ok bool) {
 	default:
 		return Call{Verb: RequestStart}, true
 	}
+}
+
+// keepsFinishedVMI is true under Manual and Once. Any other finished VMI is on its way out.
+func keepsFinishedVMI(m *model.Machine) bool {
+	return m.VMI != nil && m.VMI.Deleted.IsZero() && (m.VM.RunStrategy == model.Once || m.IsStartIgnored())
 }
 
 // waitToStart fails a pending start whose previous VMI does not go away. Imports and snapshots have timeouts of their

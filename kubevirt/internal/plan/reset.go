@@ -161,7 +161,7 @@ func withTemplatePatch(m *model.Machine, calls []Call, patch Patch) []Call {
 // powerOn starts the VM now, or once the previous VMI is gone and imports have finished.
 func (r resetPlanner) powerOn() Plan {
 	m := r.m
-	mustWait := m.IsActive() || m.IsStartBlocked() || m.IsImporting() || m.IsMediumWithheld() || m.PendingStart.IsStopInFlight(r.Now)
+	mustWait := r.mustWaitToStart()
 	endsHold := m.IsHeld() && r.canHalt()
 	switch {
 	case m.IsStartPending():
@@ -184,6 +184,12 @@ func (r resetPlanner) powerOn() Plan {
 		calls = endHold(model.Always)
 	}
 	return Plan{Calls: calls, IsVisible: (*model.Machine).HasStartBegun}
+}
+
+func (r resetPlanner) mustWaitToStart() bool {
+	m := r.m
+	waitsForVMI := m.IsActive() || m.IsStartBlocked() || m.PendingStart.IsStopInFlight(r.Now)
+	return waitsForVMI || m.IsImporting() || m.IsMediumWithheld()
 }
 
 // deferStart returns a plan that makes the calls and leaves the start to the reconciler.
