@@ -54,6 +54,8 @@ type PowerFacts struct {
 	IsStoppedDuringHold bool
 	// CutOffVMI is the UID of the last VMI that was left no grace period.
 	CutOffVMI string
+	// HasStopRequest is true while KubeVirt has a request to stop the VM, and none to start it again.
+	HasStopRequest bool
 }
 
 // ReadPowerFacts returns the facts that a VM's UID, run strategy and annotations give.
@@ -120,6 +122,8 @@ type Baseline struct {
 	Strategy RunStrategy `json:"strategy,omitempty"`
 	// Graceful is the UID of the VMI that was shutting down with a grace period, if the server leaves it that period.
 	Graceful string `json:"graceful,omitempty"`
+	// NoStopRequest is true if a VMI was shutting down without a stop request, and the server makes none.
+	NoStopRequest bool `json:"noStopRequest,omitempty"`
 }
 
 // HidesStop reports whether someone has given a halted VM the run strategy, so that halting it again would not show. The
@@ -128,10 +132,11 @@ func (b Baseline) HidesStop(current RunStrategy) bool {
 	return b.Strategy == Halted && current != Halted
 }
 
-// WasStoppedSince reports whether someone other than the server has halted the VM, or cut off its guest.
+// WasStoppedSince reports whether someone other than the server has halted the VM, asked for a stop or cut off the guest.
 func (f *PowerFacts) WasStoppedSince(before Baseline) bool {
 	wasHaltable := before.Strategy != "" && before.Strategy != Halted
 	wasHalted := wasHaltable && f.RunStrategy == Halted && f.Saved != before.Strategy // the server saves what it replaces
 	wasCutOff := before.Graceful != "" && before.Graceful == f.CutOffVMI
-	return wasHalted || wasCutOff
+	wasAsked := before.NoStopRequest && f.HasStopRequest
+	return wasHalted || wasAsked || wasCutOff
 }

@@ -26,6 +26,8 @@ func TestIntentFollowsFromTheRecords(t *testing.T) {
 		"halted since":             {PowerFacts{RunStrategy: Halted, PendingStart: waiting(PendingStart{Baseline: Baseline{Strategy: Manual}})}, Intent{Off, Always}},
 		"halted by the server":     {PowerFacts{RunStrategy: Halted, Saved: Manual, PendingStart: waiting(PendingStart{Baseline: Baseline{Strategy: Manual}})}, Intent{Later, Manual}},
 		"cut off since":            {PowerFacts{RunStrategy: Manual, PendingStart: waiting(PendingStart{Baseline: Baseline{Graceful: "a"}}), CutOffVMI: "a"}, Intent{Off, Manual}},
+		"asked to stop since":      {PowerFacts{RunStrategy: Manual, PendingStart: waiting(PendingStart{Baseline: Baseline{NoStopRequest: true}}), HasStopRequest: true}, Intent{Off, Manual}},
+		"asked to stop before":     {PowerFacts{RunStrategy: Manual, PendingStart: waiting(PendingStart{}), HasStopRequest: true}, Intent{Later, Manual}},
 		"another VMI was cut off":  {PowerFacts{RunStrategy: Manual, PendingStart: waiting(PendingStart{Baseline: Baseline{Graceful: "b"}}), CutOffVMI: "a"}, Intent{Later, Manual}},
 		"installer's reboot":       {PowerFacts{RunStrategy: Manual, IsRestartDue: true}, Intent{Later, Manual}},
 		"held, installer runs":     {PowerFacts{RunStrategy: Manual, Hold: hold, KubeVirtRuns: true}, Intent{On, Always}},

@@ -15,6 +15,7 @@ func (m *Machine) powerFacts() record.PowerFacts {
 	facts := record.PowerFacts{
 		RunStrategy: m.VM.RunStrategy, Saved: m.VM.Annotations.StoppedRunStrategy, Preferred: m.VM.Annotations.RunStrategy,
 		PendingStart: m.PendingStart, Hold: m.Hold(), CutOffVMI: m.cutOffUID,
+		HasStopRequest: m.HasRequest(ActionStop) && !m.HasRequest(ActionStart),
 	}
 	if facts.Hold != nil { // a stop of an earlier VMI is remembered too
 		isCurrentVMI := m.VMI != nil && m.PoweredOffUID == m.VMI.UID
@@ -48,14 +49,14 @@ func (m *Machine) IsStartPending() bool {
 
 // Baseline returns what a later stop through Kubernetes would change about a VM that is off or shutting down.
 func (m *Machine) Baseline() record.Baseline {
-	baseline := record.Baseline{Strategy: m.VM.RunStrategy}
+	baseline := record.Baseline{Strategy: m.VM.RunStrategy, NoStopRequest: m.IsActive() && !m.HasRequest(ActionStop)}
 	if m.IsActive() && m.VMI.Hardware.GracePeriod != 0 {
 		baseline.Graceful = m.VMI.UID
 	}
 	return baseline
 }
 
-// WasStoppedSince reports whether someone other than the server has halted the VM, or cut off its guest.
+// WasStoppedSince reports whether someone other than the server has stopped the VM.
 func (m *Machine) WasStoppedSince(before record.Baseline) bool {
 	facts := m.powerFacts()
 	return facts.WasStoppedSince(before)

@@ -75,6 +75,9 @@ func (r resetPlanner) pendingStart(calls []Call) record.PendingStart {
 	if !start.Forced.IsZero() {
 		start.Graceful = ""
 	}
+	if sendsStop := len(calls) > 1 || !start.NotBefore.IsZero(); sendsStop { // this writer or an earlier one
+		start.NoStopRequest = false
+	}
 	if m.VMI == nil && start.Strategy != model.Halted { // it saves the reconciler a write
 		start.LastRun = m.LastRun()
 	}
