@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -112,6 +113,8 @@ func (w *world) observeResponse(j *job, succeeded bool, task string) {
 		w.expectOff()
 	case power == wishRestart && !succeeded && j.wasRunning && !w.hasFailedImport():
 		w.mustRun = interruptedEndsOn
+	case power == wishRestart && task == "" && w.hasFailedInFirstAttempt(j):
+		w.expectNothing()
 	case power != wishOff && succeeded:
 		w.mustBeOff = false
 		w.mustRun = startEndsOn
@@ -125,6 +128,12 @@ func (w *world) observeResponse(j *job, succeeded bool, task string) {
 			w.replaced = j.firstVMI
 		}
 	}
+}
+
+// hasFailedInFirstAttempt reports whether a request that was planned again leaves a task that has failed.
+func (w *world) hasFailedInFirstAttempt(j *job) bool {
+	start := w.vm.records.PendingStart
+	return j.attempts > 0 && start != nil && start.State == record.StartFailed
 }
 
 func (w *world) hasFailedImport() bool {
@@ -159,10 +168,15 @@ func (w *world) observeAction(a *action, before *cluster) {
 		w.observer.strategy = w.cluster.strategy()
 		w.hasNewStrategy = true
 	}
+	start := w.vm.records.PendingStart
+	if changesStrategy && start.IsStopInFlight(w.now) { // that stop cannot have a precondition, and may halt the VM again
+		w.observer.strategy = model.Halted
+	}
+	looksLikeOwnStop := start.IsWaiting() && !start.Forced.IsZero() && !changesStrategy
 	// virt-controller starts even a Halted VM for a start request.
 	isRestarting := slices.Contains(w.vm.requests, startRequest)
 	switch {
-	case a.power == wishOff && !isRestarting && w.request == nil:
+	case a.power == wishOff && !isRestarting && !looksLikeOwnStop && w.request == nil:
 		w.expectOff()
 		w.isStopTraceless = !changesStrategy
 		if w.replicas[0].stalled != noWatch {
@@ -190,7 +204,10 @@ func (w *world) observeGuestEnd(before *cluster) {
 		return
 	}
 	w.expectNothing()
-	if runsAlways || retries || isInstallerEnd {
+	// If the guest has come and gone before any replica acted, its end passes for that of the installer before it.
+	restart := w.replicas[1].Override().Restart
+	passesForInstaller := restart != "" && restart != before.vmi.uid()
+	if runsAlways || retries || isInstallerEnd || passesForInstaller {
 		w.allowAnotherStart()
 	}
 	// A client says by new boot settings that its installer is going to power off.
@@ -222,6 +239,9 @@ func (w *world) observeChange(before *cluster) {
 	}
 	if w.vmi.isRunning() && !before.vmi.isRunning() {
 		w.observeBoot()
+		if isDoomed := w.cluster.strategy() == model.Halted; isDoomed && !w.mustBeOff { // it was halted before it ran
+			w.allowAnotherStart()
+		}
 	}
 	if w.vm.vm.Annotations.Boot != before.vm.vm.Annotations.Boot {
 		old, boot := before.vm.records.Boot, w.vm.records.Boot
@@ -309,7 +329,8 @@ func (w *world) observeTaskEnd() {
 
 // forgetFailedStart withdraws the start of a task that has failed, unless something else is under way.
 func (w *world) forgetFailedStart(m *model.Machine) {
-	isAskedFor := w.request != nil || m.PendingStart.IsWaiting() || m.BootAction().IsRunning() || slices.Contains(w.vm.requests, startRequest)
+	hasRecord := m.PendingStart.IsWaiting() || m.BootAction().IsRunning() || m.Override().Restart != ""
+	isAskedFor := w.request != nil || hasRecord || slices.Contains(w.vm.requests, startRequest)
 	staysOff := w.cluster.strategy() == model.Halted || w.cluster.strategy() == model.Manual
 	if !isAskedFor && staysOff && !w.vmi.isActive() {
 		w.starts = 0

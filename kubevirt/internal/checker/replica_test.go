@@ -49,7 +49,7 @@ func (old *cache) updated(c *cluster, receives watch) *cache {
 // live returns the cache after a live read.
 func (old *cache) live(c *cluster) *cache {
 	next := old.updated(c, vmWatch|vmiWatch)
-	if next != old || old.VMLagsVMI() {
+	if next != old || old.VMLagsVMI() || old.VMI == nil && old.WillStart() { // as in store.SetLive
 		next = new(*next)
 		next.Machine = new(*next.Machine)
 		next.VMIVersion = c.version
@@ -158,6 +158,7 @@ func (w *world) crash(replicas ...int) *world {
 		if j := next.request; j != nil && j.replica == i {
 			next.request = nil
 			next.observeResponse(j, false, "")
+			next.observeTask()
 		}
 	}
 	next.observeBlindness()

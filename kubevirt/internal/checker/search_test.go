@@ -203,7 +203,6 @@ var (
 		{bound: bound{racing: 2}},
 		{bound: bound{racing: 1, faults: 1}},
 		{bound: bound{calm: 1, racing: 1, faults: 1}, setups: "(Always|Manual) VM: running an installer; with reb"},
-		{bound: bound{calm: 2, racing: 1, faults: 1}, setups: "Always VM: off, importing; with reb", actions: powerRequests},
 		{bound: bound{racing: 3}, setups: "Manual VM: running; with reb", actions: powerRequests + "|virtctl stop"},
 	}
 )

@@ -168,6 +168,10 @@ func (w *world) afterChange(before *world) {
 // promptSteps returns the steps that take a moment. If there are none, KubeVirt and the server are idle.
 func (w *world) promptSteps(background [2]backgroundWork) []*world {
 	steps := []*world{w.continueJob(requestSlot, noFault), w.change((*cluster).reconcile), w.change((*cluster).advanceVMI)}
+	// The first step is the one that follows if nobody acts. A request that backs off must not starve KubeVirt.
+	if w.request != nil && w.request.attempts > 0 {
+		steps = append(steps[1:], steps[0])
+	}
 	for i := range w.replicas {
 		steps = append(steps, w.continueJob(slot(i), noFault))
 		for _, j := range background[i].jobs {

@@ -83,6 +83,16 @@ func TestForcedStopIsRepeatedHoweverLongTheStartHasWaited(t *testing.T) {
 	require.Equal(t, "pending+stop0+release", formatCalls(Again(PendingStartRule, m, inputAt(10*time.Minute+StopTimeout))))
 }
 
+// virt-controller would change Halted to Always for the request that has started the VMI.
+func TestRestartByHaltingWithdrawsAStartRequest(t *testing.T) {
+	m := modeltest.Machine(model.Manual, "running")
+	m.VM.Requests = modeltest.Machine(model.Manual, "request").VM.Requests
+	in := defaultResetInput
+	in.Allowed.Restart = false
+
+	require.True(t, Reset(m, "GracefulRestart", in).Uses(ClearRequests))
+}
+
 // A released replica ignores the lock. It would take a guest that is not stopping yet for the one that the start is for.
 func TestRestartDuringAnImportHaltsInItsFirstWrite(t *testing.T) {
 	for _, strategy := range []model.RunStrategy{model.Always, model.Manual, model.RerunOnFailure, model.Once} {

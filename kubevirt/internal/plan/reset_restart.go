@@ -36,7 +36,7 @@ func (r resetPlanner) restartRunning(force bool) Plan {
 	m := r.m
 	switch {
 	case r.canHalt() && (!r.Allowed.Restart || m.MayIgnoreRequests()):
-		return r.deferStart(r.haltCalls(force)...)
+		return r.deferStart(r.stopCallsBeforeStart(force)...)
 	case r.Allowed.Restart:
 		return Plan{Calls: []Call{{Verb: Restart, Force: force}}, IsVisible: r.restartVisible()}
 	case slices.Contains(r.Refused, RequestStart) && m.VM.RunStrategy == model.Always && r.canKill(force):
@@ -58,6 +58,7 @@ func (r resetPlanner) stopCallsBeforeStart(force bool) []Call {
 	return r.powerOff(force).Calls
 }
 
+// withdrawCalls removes a start request, for which virt-controller would change Halted to Always.
 func (r resetPlanner) withdrawCalls() []Call {
 	if !r.m.HasRequest(model.ActionStart) {
 		return nil
