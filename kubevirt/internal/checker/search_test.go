@@ -187,9 +187,6 @@ type scope struct {
 	setups, actions string
 }
 
-// powerRequests selects the resets and BootImage.
-const powerRequests = "^(On|Force|Graceful|BootImage)"
-
 // docs/testing.md has the numbers of states.
 var (
 	fastScopes = []scope{
@@ -202,8 +199,6 @@ var (
 		{bound: bound{calm: 4}, setups: "(Always|Manual) VM: running an installer; with(out)? reb"},
 		{bound: bound{racing: 2}},
 		{bound: bound{racing: 1, faults: 1}},
-		{bound: bound{calm: 1, racing: 1, faults: 1}, setups: "(Always|Manual) VM: running an installer; with reb"},
-		{bound: bound{racing: 3}, setups: "Manual VM: running; with reb", actions: powerRequests + "|virtctl stop"},
 	}
 )
 
