@@ -100,3 +100,10 @@ func TestRestartDuringAnImportHaltsInItsFirstWrite(t *testing.T) {
 		require.Equal(t, model.Halted, Reset(m, "GracefulRestart", defaultResetInput).Calls[0].RunStrategy, strategy)
 	}
 }
+
+func TestForceRestartWithdrawsAStopRequestOfAnEarlierRunStrategy(t *testing.T) {
+	m := modeltest.Machine(model.Always, "stopping")
+	m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStop, UID: m.VMI.UID}}
+
+	require.True(t, Reset(m, "ForceRestart", defaultResetInput).Uses(ClearRequests))
+}

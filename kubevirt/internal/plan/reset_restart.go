@@ -82,7 +82,7 @@ func (r resetPlanner) forceRestartCalls() []Call {
 		return []Call{{Verb: DeleteLauncher, Optional: true}}
 	case !r.Allowed.Restart:
 		return nil
-	case r.m.HasRequest(model.ActionStart): // KubeVirt accepts one restart at a time
+	case len(r.m.VM.Requests) > 0: // KubeVirt refuses a restart while it has any request
 		return []Call{{Verb: ClearRequests}, {Verb: Restart, Force: true}}
 	default:
 		return []Call{{Verb: Restart, Force: true}}
