@@ -130,7 +130,8 @@ func readyRenewed(s *testNS, name string) {
 	s.waitStopped(name)
 	s.eventually("the condition", "true", func() string { return fmt.Sprint(since() != "") })
 	before := since()
-	s.eventually("a later second", "true", func() string { return fmt.Sprint(time.Now().UTC().Format(time.RFC3339) > before) })
+	isLaterSecond := func() bool { return time.Now().UTC().Format(time.RFC3339) > before }
+	require.Eventually(s, isLaterSecond, s.timeout, 50*time.Millisecond) // no event announces it
 
 	s.merge(vms, name, object{"spec": object{"runStrategy": "Manual"}})
 	s.consistently("without a VMI", before, since)
