@@ -352,3 +352,33 @@ func TestMediaFailureIsClearedOnceNothingIsLeftToDo(t *testing.T) {
 
 	f.waitForNode0(t, func(m *model.Machine) bool { return m.MediaFailure.Reason == "" })
 }
+
+// Under RerunOnFailure, neither VMI remains.
+func TestGuestAfterTheInstallerStaysOffAlthoughNoReplicaSawIt(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t)
+	b, stop := c.startReplicaWith(t, loopbackMedia)
+	b.patchVM(t, `{"spec":{"runStrategy":"RerunOnFailure"}}`)
+	b.bootFromCD(t, redfish.BootOnce)
+	stop()
+	waitLive := func(condition func(*virtv1.VirtualMachine) bool) {
+		poll.Until(t, func() bool {
+			vm, err := c.vmClient("cp1").Get(t.Context(), "node-0", metav1.GetOptions{})
+			require.NoError(t, err)
+			return len(vm.Status.StateChangeRequests) == 0 && condition(vm)
+		}, testwait.Timeout, 10*time.Millisecond)
+	}
+	hasNoVMI := func(vm *virtv1.VirtualMachine) bool { return !vm.Status.Created }
+
+	b.triggerGuestAction(t, "reboot")
+	waitLive(hasNoVMI)
+	require.NoError(t, c.vmClient("cp1").Start(t.Context(), "node-0", &virtv1.StartOptions{}))
+	waitLive(func(vm *virtv1.VirtualMachine) bool { return vm.Status.Ready })
+	b.triggerGuestAction(t, "shutdown")
+	waitLive(hasNoVMI)
+	before := b.store.Get(modeltest.Node0)
+
+	b, _ = c.startReplicaWith(t, loopbackMedia)
+
+	b.requireStaysOff(t, before)
+}

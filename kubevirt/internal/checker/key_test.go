@@ -40,7 +40,7 @@ type fragment struct {
 var (
 	seed = maphash.MakeSeed()
 	// variable matches a resourceVersion, a generation, a VMI, a task or a time, also in a nested record.
-	variable = regexp.MustCompile(`"since\\*":(\d+)|"generation\\*":(\d+)|` + vmiPrefix + `(\d+)|"` + taskPrefix + `(\d+)|(\d{4}-\d\d-\d\dT[\d:.]+Z)`)
+	variable = regexp.MustCompile(`"since\\*":(\d+)|[gG]eneration\\*":(\d+)|` + vmiPrefix + `(\d+)|"` + taskPrefix + `(\d+)|(\d{4}-\d\d-\d\dT[\d:.]+Z)`)
 	// finished matches a record of a task that has ended, and outcomeDetail the parts of it that no rule reads.
 	finished      = regexp.MustCompile(`"state":"(done|cancelled|failed|empty)"`)
 	outcomeDetail = regexp.MustCompile(`,"(message|reset|since|ended|applied|ejected)":"[^"]*"`)

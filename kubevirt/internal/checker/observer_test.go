@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -113,8 +112,6 @@ func (w *world) observeResponse(j *job, succeeded bool, task string) {
 		w.expectOff()
 	case power == wishRestart && !succeeded && j.wasRunning && !w.hasFailedImport():
 		w.mustRun = interruptedEndsOn
-	case power == wishRestart && task == "" && w.hasFailedInFirstAttempt(j):
-		w.expectNothing()
 	case power != wishOff && succeeded:
 		w.mustBeOff = false
 		w.mustRun = startEndsOn
@@ -128,12 +125,6 @@ func (w *world) observeResponse(j *job, succeeded bool, task string) {
 			w.replaced = j.firstVMI
 		}
 	}
-}
-
-// hasFailedInFirstAttempt reports whether a request that was planned again leaves a task that has failed.
-func (w *world) hasFailedInFirstAttempt(j *job) bool {
-	start := w.vm.records.PendingStart
-	return j.attempts > 0 && start != nil && start.State == record.StartFailed
 }
 
 func (w *world) hasFailedImport() bool {
@@ -204,10 +195,7 @@ func (w *world) observeGuestEnd(before *cluster) {
 		return
 	}
 	w.expectNothing()
-	// If the guest has come and gone before any replica acted, its end passes for that of the installer before it.
-	restart := w.replicas[1].Override().Restart
-	passesForInstaller := restart != "" && restart != before.vmi.uid()
-	if runsAlways || retries || isInstallerEnd || passesForInstaller {
+	if runsAlways || retries || isInstallerEnd {
 		w.allowAnotherStart()
 	}
 	// A client says by new boot settings that its installer is going to power off.

@@ -210,6 +210,8 @@ type job struct {
 	sent     int
 	written  vmState
 	attempts int
+	// taskID is that of a reset, which keeps it when it is planned again.
+	taskID string
 
 	// For the observer: the VMI at the start of the request, whether its guest was to keep running, and whether
 	// somebody else has acted since.
@@ -453,6 +455,7 @@ func (k *keyWriter) job(j *job) {
 	}
 	k.text(j.name)
 	k.name(j.firstVMI)
+	k.name(j.taskID)
 	k.flags(j.then == nil, j.replica == 0, j.attempts == 0, j.wasRunning, j.isOverlapped, j.planned == nil)
 	if j.planned != nil {
 		k.cache(j.planned)

@@ -37,8 +37,11 @@ func isAccepted(j *job) bool {
 // isSkippable reports whether a job goes on after the cluster has rejected its next call.
 func isSkippable(j *job) bool { return j.plan.Calls[j.sent].Optional }
 
-func (w *world) resetInput(m *model.Machine) plan.ResetInput {
-	return plan.ResetInput{Allowed: w.setup.allowed, Now: w.now, TaskID: w.newTaskID(), TemplatePatch: w.templatePatch(m)}
+func (w *world) resetInput(j *job, m *model.Machine) plan.ResetInput {
+	if j.taskID == "" {
+		j.taskID = w.newTaskID()
+	}
+	return plan.ResetInput{Allowed: w.setup.allowed, Now: w.now, TaskID: j.taskID, TemplatePatch: w.templatePatch(m)}
 }
 
 func (w *world) templatePatch(m *model.Machine) plan.Patch {
@@ -61,7 +64,7 @@ func planReset(resetType redfish.ResetType) planner {
 		if j.action.power == wishRestart && hasRestarted {
 			return plan.Plan{}, true
 		}
-		p := plan.Reset(m, resetType, w.resetInput(m))
+		p := plan.Reset(m, resetType, w.resetInput(j, m))
 		return p, p.Rejection == "" && p.Postponement == ""
 	}
 }
@@ -200,5 +203,5 @@ func planInstallerRestart(w *world, j *job, m *model.Machine) (plan.Plan, bool) 
 	if !m.ShouldFollowLog() || m.VMI.UID != j.firstVMI {
 		return plan.Plan{}, true
 	}
-	return plan.Reset(m, redfish.ResetForceRestart, w.resetInput(m)), true
+	return plan.Reset(m, redfish.ResetForceRestart, w.resetInput(j, m)), true
 }

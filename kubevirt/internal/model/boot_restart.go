@@ -41,18 +41,28 @@ func (m *Machine) consumedOverride() *BootState {
 	}
 	if m.Boot.BootsInstallerOnce() && booted.RebootPolicy == RebootPolicyTerminate && !m.isRestartObsolete(uid) {
 		next.Restart = uid
+		next.RestartGeneration = m.VM.Generation
 	}
 	return next
 }
 
 // isRestartObsolete reports whether the end of the VMI with that UID must not be followed by a start.
 func (m *Machine) isRestartObsolete(uid string) bool {
-	superseded := m.VMI != nil && m.VMI.UID != uid || !m.IsActive() && m.WillStart()
+	superseded := m.hasHadLaterVMI(uid) || !m.IsActive() && m.WillStart()
 	copied := m.VMI == nil && !m.VM.HasVMI && m.VM.ObservedGeneration == 0 // the VMI belonged to the original
 	// Manual keeps a VMI that has ended by itself, so this tells even a replica that did not see the stop.
 	removed := m.VM.RunStrategy == Manual && (m.VMI == nil || !m.VMI.Deleted.IsZero())
 	stopped := m.Stopped || removed || m.VM.RunStrategy == Halted
 	return superseded || copied || stopped || !m.isRestartable()
+}
+
+// hasHadLaterVMI reports whether another VMI has followed the installer's, even one that no replica has seen.
+func (m *Machine) hasHadLaterVMI(installer string) bool {
+	if m.VMI != nil {
+		return m.VMI.UID != installer
+	}
+	generation := m.Boot.RestartGeneration
+	return generation > 0 && m.VM.ObservedGeneration > generation
 }
 
 // IsRestartDue reports whether the VMI that carried a one-time override has ended without a stop request.
@@ -69,9 +79,11 @@ func (m *Machine) IsRestartDecided() bool {
 	return !m.IsActive() || m.isRestartObsolete(m.Boot.Restart)
 }
 
+// WithoutRestart returns a copy after which the end of the installer's VMI starts no other.
 func (b *BootState) WithoutRestart() *BootState {
 	next := *b
 	next.Restart = ""
+	next.RestartGeneration = 0
 	return &next
 }
 

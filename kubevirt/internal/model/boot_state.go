@@ -35,6 +35,9 @@ type BootState struct {
 	// Restart is the UID of the VMI that consumed a one-time override, if the service starts the VM again when that VMI
 	// ends without a stop request.
 	Restart string `json:"restart,omitempty"`
+	// RestartGeneration is the VM's last generation with that override, or 0 if unknown. A VMI of a later generation is
+	// not the installer's. Earlier releases drop it.
+	RestartGeneration int64 `json:"restartGeneration,omitempty"`
 	// CDPosition is the index of the virtual CD in the persistent boot order. nil means last.
 	CDPosition *int `json:"rank,omitempty"`
 	// CDOrder, only in a [BootRecordAnnotation] with CDPosition, is the bootOrder that the virtual CD got.
@@ -127,11 +130,11 @@ var noOverrideValue = record.Encode(&noOverride)
 
 // WithoutOverride returns a copy with the override disabled.
 func (b *BootState) WithoutOverride() *BootState {
-	next := *b
+	next := b.WithoutRestart()
 	next.Enabled, next.Target, next.VMI, next.AfterDisk = redfish.BootDisabled, redfish.BootNone, "", false
 	next.HTTP = false
-	next.Next, next.Since, next.Generation, next.Restart, next.DiskFirst = BootDeviceRef{}, 0, 0, "", false
-	return &next
+	next.Next, next.Since, next.Generation, next.DiskFirst = BootDeviceRef{}, 0, 0, false
+	return next
 }
 
 // IsArmed reports whether the override is enabled and has a target.

@@ -61,7 +61,7 @@ func withFirmware(m *model.Machine, old *model.BootState, firmware firmwarePlan,
 		return firmware.after, &boot
 	}
 	boot.Persistent = before.EFI && before.Present.Persistent
-	boot.Restart = ""
+	boot = *boot.WithoutRestart()
 	if m.VMI == nil && boot.IsArmed() { // an existing VMI may already use the override
 		boot.AfterDisk = firmware.after.ShouldBootAfterDisk(&boot, caps, efi)
 	}
@@ -128,7 +128,8 @@ func requestedOverride(old *model.BootState, change redfish.Change) *model.BootS
 		next.Next = model.BootDeviceRef(*change.Next)
 	}
 	if change.HTTPBootURI != nil && *change.HTTPBootURI != old.HTTPURI {
-		next.HTTPURI, next.Restart = *change.HTTPBootURI, ""
+		next = *next.WithoutRestart()
+		next.HTTPURI = *change.HTTPBootURI
 	}
 	return &next
 }

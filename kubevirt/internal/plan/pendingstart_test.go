@@ -9,6 +9,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // The cells are in the notation of testdata/reset.txt. The suffix . marks the pending start as done.
@@ -106,4 +107,16 @@ func TestForceRestartWithdrawsAStopRequestOfAnEarlierRunStrategy(t *testing.T) {
 	m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStop, UID: m.VMI.UID}}
 
 	require.True(t, Reset(m, "ForceRestart", defaultResetInput).Uses(ClearRequests))
+}
+
+// A restart is planned again after a conflict, by when its pending start can have ended.
+func TestResetThatIsPlannedAgainReportsItsEndedStart(t *testing.T) {
+	for _, outcome := range []record.StartState{record.StartFailed, record.StartCancelled} {
+		m := modeltest.Machine(model.Halted, "ended")
+		m.PendingStart = &record.PendingStart{Version: record.PendingStartVersion, ID: defaultResetInput.TaskID, State: outcome}
+
+		p := Reset(m, redfish.ResetForceRestart, defaultResetInput)
+		require.Empty(t, p.Calls, outcome)
+		require.Equal(t, m.PendingStart.ID, p.Task, outcome)
+	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -57,6 +58,8 @@ func Reset(m *model.Machine, resetType redfish.ResetType, in ResetInput) Plan {
 		return Plan{Rejection: "The VM is being deleted."}
 	case m.VM.RunStrategy == model.WaitAsReceiver:
 		return Plan{Rejection: "The VM is waiting to receive a migration."}
+	case r.isOwnStartAborted():
+		return Plan{Task: r.TaskID}
 	}
 	p := r.plan()
 	if bootMediumFailed(m) && p.startsVM() {
@@ -72,6 +75,16 @@ func Reset(m *model.Machine, resetType redfish.ResetType, in ResetInput) Plan {
 		return Plan{Postponement: reason}
 	}
 	return p
+}
+
+// isOwnStartAborted reports whether an earlier attempt of this request has stored a pending start that has since failed or
+// been cancelled. That is then the outcome of the request.
+func (r resetPlanner) isOwnStartAborted() bool {
+	start := r.m.PendingStart
+	if start == nil || start.ID != r.TaskID {
+		return false
+	}
+	return start.State == record.StartFailed || start.State == record.StartCancelled
 }
 
 // postponement returns why none of the plan's calls may be made yet, or "".
@@ -133,7 +146,7 @@ type ResetInput struct {
 	// Refused lists the kinds of calls that the cluster has refused for this reset. The plan avoids them if it can.
 	Refused []Verb
 	Now     time.Time
-	TaskID  string // used if the start must wait
+	TaskID  string // used if the start must wait; the same in every attempt of a request
 	// TemplatePatch must be applied before a start.
 	TemplatePatch Patch
 }
