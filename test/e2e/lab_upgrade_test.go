@@ -15,18 +15,7 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 	yieldShippedRole(t)
 	source, program := BuildRelease(t, "380585e")
 	r, other := newRelease(t), newEmptySpace(t)
-	values := r.upgradeValues()
-
-	t.Log("install the release")
-	runHelm(t, releaseNamespace, append([]string{"install", releaseName, filepath.Join(source, "manifests/chart"), "--create-namespace"}, values...)...)
-	r.vm = r.machines.createTestVM(t, "master-0", enabledVM())
-	r.runPodsOf(t, program)
-	first := r.credentials(t)
-	r.login(t, first)
-	r.createPlaneAsNamespaceAdmin(t)
-	r.vm.reset(t, "On")
-	r.vm.waitRunning(t)
-	r.requirePlaneManaged(t, "2s")
+	first := r.installRelease(t, source, program)
 	running, session := r.runningVMIs(t), logIn(t, r.vm.Product, Admin, first.password)
 	c := newConfinement(t, releaseNamespace, r.machines, other)
 	require.Subset(t, c.admitted(t), []string{"a VM elsewhere", "a token Secret", "deleting a foreign PVC", "deleting a foreign pod", "another image", "a token for the guest"})
@@ -60,18 +49,7 @@ func TestLabUpgradeFromAConfinedReleaseKeepsItsClients(t *testing.T) {
 	yieldShippedRole(t)
 	source, program := BuildRelease(t, "52769e8")
 	r := newRelease(t)
-	values := r.upgradeValues()
-
-	t.Log("install the release")
-	runHelm(t, releaseNamespace, append([]string{"install", releaseName, filepath.Join(source, "manifests/chart"), "--create-namespace"}, values...)...)
-	r.vm = r.machines.createTestVM(t, "master-0", enabledVM())
-	r.runPodsOf(t, program)
-	first := r.credentials(t)
-	r.login(t, first)
-	r.createPlaneAsNamespaceAdmin(t)
-	r.vm.reset(t, "On")
-	r.vm.waitRunning(t)
-	r.requirePlaneManaged(t, "2s")
+	first := r.installRelease(t, source, program)
 	running := r.runningVMIs(t)
 	session := logIn(t, r.vm.Product, Admin, first.password)
 
@@ -84,6 +62,21 @@ func TestLabUpgradeFromAConfinedReleaseKeepsItsClients(t *testing.T) {
 	require.Equal(t, http.StatusOK, session.status(t, r.vm.Product, "/redfish/v1/Systems/"+r.vm.id()))
 	r.requirePlaneManaged(t, "3s")
 	require.Equal(t, running, r.runningVMIs(t))
+}
+
+// installRelease installs a release with a running VM and a control plane, and returns the generated login.
+func (r *release) installRelease(t *testing.T, source, program string) credentials {
+	t.Helper()
+	runHelm(t, releaseNamespace, append([]string{"install", releaseName, filepath.Join(source, "manifests/chart"), "--create-namespace"}, r.upgradeValues()...)...)
+	r.vm = r.machines.createTestVM(t, "master-0", enabledVM())
+	r.runPodsOf(t, program)
+	first := r.credentials(t)
+	r.login(t, first)
+	r.createPlaneAsNamespaceAdmin(t)
+	r.vm.reset(t, "On")
+	r.vm.waitRunning(t)
+	r.requirePlaneManaged(t, "2s")
+	return first
 }
 
 // upgradeValues are the arguments for Helm that every release with a chart accepts.
