@@ -40,5 +40,8 @@ func ParseHold(text string) *Hold {
 	return &h
 }
 
+// IsInForce reports whether Manual stands in for Always. Any change of the run strategy ends that. h may be nil.
+func (h *Hold) IsInForce(current RunStrategy) bool { return h != nil && current == Manual }
+
 // String returns the annotation's value.
 func (h *Hold) String() string { return Encode(h) }

@@ -65,6 +65,9 @@ func ParseInstallation(text string) Installation {
 	}
 }
 
+// String returns the annotation's value.
+func (r Installation) String() string { return Encode(r) }
+
 // LastBoot returns the latest stored boot from the CD or the network, or the zero time.
 func (r Installation) LastBoot() time.Time { return cmp.Or(r.Repeated, r.Booted) }
 

@@ -80,7 +80,7 @@ func (f *PowerFacts) power() Power {
 		return On
 	case f.IsStartWanted(), f.IsRestartDue:
 		return Later
-	case f.isHeld() && !f.IsStoppedDuringHold:
+	case f.Hold.IsInForce(f.RunStrategy) && !f.IsStoppedDuringHold:
 		return Held
 	default:
 		return Off
@@ -88,7 +88,7 @@ func (f *PowerFacts) power() Power {
 }
 
 func (f *PowerFacts) userStrategy() RunStrategy {
-	if f.isHeld() {
+	if f.Hold.IsInForce(f.RunStrategy) {
 		return Always
 	}
 	if f.RunStrategy != Halted {
@@ -102,9 +102,6 @@ func (f *PowerFacts) userStrategy() RunStrategy {
 	}
 	return Always
 }
-
-// isHeld reports whether Manual stands in for Always. Any change of the run strategy ends that.
-func (f *PowerFacts) isHeld() bool { return f.RunStrategy == Manual && f.Hold != nil }
 
 // IsStartWanted reports whether a start is pending, and no later stop through Kubernetes has overruled it.
 func (f *PowerFacts) IsStartWanted() bool {

@@ -36,8 +36,8 @@ func FuzzAnnotationsCanBeWrittenBack(f *testing.F) {
 			}
 			return nil
 		})
-		written := model.InstallerBootValue(record.ParseInstallation(text))
-		require.Equal(t, written, model.InstallerBootValue(record.ParseInstallation(written)))
+		written := record.ParseInstallation(text).String()
+		require.Equal(t, written, record.ParseInstallation(written).String())
 	})
 }
 

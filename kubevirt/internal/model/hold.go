@@ -20,8 +20,8 @@ const (
 // Hold returns nil if the annotation is absent, invalid or of another format.
 func (m *Machine) Hold() *record.Hold { return record.ParseHold(m.VM.Annotations.Hold) }
 
-// IsHeld reports whether Manual stands in for Always. Any change of the run strategy ends that.
-func (m *Machine) IsHeld() bool { return m.VM.RunStrategy == Manual && m.Hold() != nil }
+// IsHeld reports whether the VM has a hold that is in force.
+func (m *Machine) IsHeld() bool { return m.Hold().IsInForce(m.VM.RunStrategy) }
 
 // ShouldHold reports whether a client that sets the override b announces the end of the running installer.
 func (m *Machine) ShouldHold(b *BootState, now time.Time) bool {

@@ -50,7 +50,7 @@ func (m *Machine) installerEnd(uid string) record.InstallerEnd {
 	if m.VMI != nil && m.VMI.UID != uid && m.VMI.HasRun() {
 		return record.InstallerRestarted
 	}
-	if m.VMI != nil && m.VMI.UID == uid && m.hasCrashed() {
+	if m.HasCrashed() && m.VMI.UID == uid {
 		return record.InstallerStopped
 	}
 	if m.IsActive() || m.Intent().Power != record.Off {
@@ -58,14 +58,6 @@ func (m *Machine) installerEnd(uid string) record.InstallerEnd {
 	}
 	return record.InstallerStopped
 }
-
-// hasCrashed is false for a VMI that has failed because it was stopped by force.
-func (m *Machine) hasCrashed() bool {
-	return m.VMI.Phase == PhaseFailed && m.VMI.Deleted.IsZero() && !m.Stopped
-}
-
-// InstallerBootValue returns the value of [record.InstallationAnnotation].
-func InstallerBootValue(r record.Installation) string { return record.Encode(r) }
 
 // IsInstallerVMI reports whether the active VMI has consumed a one-time boot from a CD or the network.
 func (m *Machine) IsInstallerVMI() bool {

@@ -87,6 +87,15 @@ func (m *Machine) HasStartBegun() bool {
 // HasRunningGuest reports whether a guest runs and has not been asked to stop.
 func (m *Machine) HasRunningGuest() bool { return m.IsActive() && m.VMI.HasRun() && !m.IsStopping() }
 
+// HasCrashed reports whether the VMI has failed by itself. A stop also leaves it Failed, if it is forced or the guest has
+// not run.
+func (m *Machine) HasCrashed() bool {
+	if m.VMI == nil || m.VMI.Phase != PhaseFailed {
+		return false
+	}
+	return m.VMI.Deleted.IsZero() && !m.Stopped
+}
+
 // HasGracePeriod reports whether the VMI's grace period is longer than the one second of a forced restart.
 func (m *Machine) HasGracePeriod() bool {
 	grace := m.VMI.Hardware.GracePeriod

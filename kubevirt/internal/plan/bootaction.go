@@ -143,15 +143,6 @@ func hasActionsCD(m *model.Machine) bool {
 	return cd != nil && cd.Image == m.BootAction().Medium.Image // an image that moves to another node gets a new ID
 }
 
-// hasFailedByItself tells a failure from a stop, which also leaves a VMI Failed if its guest has not run. The objects
-// must show the difference, because this replica may not have seen the stop.
-func hasFailedByItself(m *model.Machine) bool {
-	if m.VMI == nil || m.VMI.Phase != model.PhaseFailed {
-		return false
-	}
-	return !m.Stopped && m.VMI.Deleted.IsZero() && m.VM.RunStrategy != model.Halted
-}
-
 // startingStep undoes an applied action once no guest is going to boot its image.
 func startingStep(m *model.Machine, in Input) Step {
 	cd, start := m.Medium(redfish.MediaCd), m.PendingStart
@@ -176,7 +167,7 @@ func startingStep(m *model.Machine, in Input) Step {
 		return fail("The VM did not start: " + start.Message)
 	case m.HasRunningGuest():
 		return fail("The VM runs without the image. Another tool may have reverted its spec.")
-	case m.WillBeOff() && hasFailedByItself(m):
+	case m.WillBeOff() && m.HasCrashed() && m.VM.RunStrategy != model.Halted: // this replica may not have seen the stop
 		return fail("The VMI failed before its guest ran.")
 	case m.WillBeOff():
 		return undoBootAction(m, undo{outcome: model.ActionCancelled, reason: "The VM was stopped before its guest ran.", staysOff: true}, in)

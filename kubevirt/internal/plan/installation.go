@@ -16,12 +16,12 @@ func installationPatch(m *model.Machine) (patch Patch) {
 // storeInstallation brings the stored [record.Installation] up to date, or removes it. It leaves an equal record as it
 // is, including any fields that only a later release knows.
 func (p *Patch) storeInstallation(m *model.Machine) {
-	value := model.InstallerBootValue(m.InstallerBoot())
+	value := m.InstallerBoot().String()
 	stored := record.ParseInstallation(m.VM.Annotations.InstallerBoot)
 	switch {
 	case m.IsInstallerBootOver():
 		p.SetAnnotation(m, record.InstallationAnnotation, "")
-	case value != model.InstallerBootValue(stored):
+	case value != stored.String():
 		p.SetAnnotation(m, record.InstallationAnnotation, value)
 	}
 }

@@ -40,7 +40,7 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 	if next == known {
 		return Patch{}, false
 	}
-	patch.SetAnnotation(m, record.InstallationAnnotation, model.InstallerBootValue(next))
+	patch.SetAnnotation(m, record.InstallationAnnotation, next.String())
 	// A second boot may follow a boot loader's reset. A third is a loop, however short the others were.
 	hasRunInstaller := boot.AfterInstaller || boot.AfterRepeat
 	return patch, repeats && hasRunInstaller && m.MustRestartAtReboot()
