@@ -35,18 +35,25 @@ func (a *api) serveFaults(w http.ResponseWriter, r *http.Request, user string) e
 	return nil
 }
 
+// injectFaults activates all faults, or none if one is invalid.
 func (a *api) injectFaults(body io.Reader) error {
 	b, err := io.ReadAll(http.MaxBytesReader(nil, io.NopCloser(body), maxBody))
 	if err != nil {
 		return apierrors.NewRequestEntityTooLargeError(err.Error())
 	}
+	var faults []func()
 	for line := range strings.Lines(string(b)) {
 		if line = strings.TrimSpace(line); line == "" {
 			continue
 		}
-		if err := a.faults.Inject(line); err != nil {
+		activate, err := a.faults.parse(line)
+		if err != nil {
 			return apierrors.NewBadRequest(err.Error())
 		}
+		faults = append(faults, activate)
+	}
+	for _, activate := range faults {
+		activate()
 	}
 	return nil
 }

@@ -151,25 +151,33 @@ func (r Rule) String() string {
 
 // Inject parses and activates a fault. See FaultHelp for the syntax.
 func (f *Faults) Inject(text string) error {
+	activate, err := f.parse(text)
+	if err != nil {
+		return err
+	}
+	activate()
+	return nil
+}
+
+// parse returns the function that activates a fault.
+func (f *Faults) parse(text string) (activate func(), err error) {
 	oneShot := map[string]func(string){"drop-watches": f.DropWatches, "expire": f.Expire}
 	words := strings.Fields(text)
 	if len(words) > 0 && oneShot[words[0]] != nil {
 		plural, ok := strings.CutPrefix(strings.Join(words[1:], " "), "resource=")
 		if !ok || plural == "" {
-			return fmt.Errorf("fault: %s takes exactly one option, resource=PLURAL", words[0])
+			return nil, fmt.Errorf("fault: %s takes exactly one option, resource=PLURAL", words[0])
 		}
 		if err := checkResource(plural); err != nil {
-			return err
+			return nil, err
 		}
-		oneShot[words[0]](plural)
-		return nil
+		return func() { oneShot[words[0]](plural) }, nil
 	}
 	r, err := ParseRule(text)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	f.Add(r)
-	return nil
+	return func() { f.Add(r) }, nil
 }
 
 // Rules returns the active rules.

@@ -124,3 +124,12 @@ func TestRemovingRuleReleasesDelayedRequests(t *testing.T) {
 		})
 	}
 }
+
+func TestRejectedListOfFaultsAddsNone(t *testing.T) {
+	c := startCluster(t, sim.Options{})
+	code, _ := requestFaults(t, c, sim.DefaultUser, http.MethodPost, "verb=patch status=409\nnonsense=1\n")
+	require.Equal(t, http.StatusBadRequest, code)
+
+	_, active := requestFaults(t, c, sim.DefaultUser, http.MethodGet, "")
+	require.Empty(t, active)
+}
