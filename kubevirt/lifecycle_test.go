@@ -239,49 +239,99 @@ func TestForcedStopCancelsBootImageThatWasSentDuringAShutdown(t *testing.T) {
 	f.requireOffForGood(t)
 }
 
+// lateOutcomeFixture has a guest that runs while its pending start still waits, because the outcome cannot be stored.
+type lateOutcomeFixture struct {
+	*bootFixture
+	task          redfish.TaskID
+	outage        atomic.Bool
+	startRequests atomic.Int64
+}
+
+func startLateOutcomeFixture(t *testing.T, strategy model.RunStrategy) *lateOutcomeFixture {
+	t.Helper()
+	f := &lateOutcomeFixture{}
+	f.bootFixture = startBootFixture(t, sim.Options{}, interceptWrites(func(body string) bool {
+		if strings.Contains(body, "/status ") {
+			f.startRequests.Add(1)
+		}
+		return f.outage.Load() && strings.Contains(body, `\"state\":\"done\"`)
+	}))
+	f.powerOn(t)
+	f.setStrategy(t, strategy)
+	f.reset(t, redfish.ResetForceOff)
+	stopped := f.waitForNode0(t, hasNoTraceOfAVMI)
+	// No real guest starts and ends within the second in which the previous VMI went away.
+	gone := stopped.VM.Conditions.Find("Ready").Since
+	poll.Until(t, func() bool { return metav1.Now().Unix() > gone.Unix() }, testwait.Timeout, 10*time.Millisecond)
+	finishImport := f.insertSlowImage(t)
+	f.task = f.reset(t, redfish.ResetOn)
+	f.outage.Store(true)
+	finishImport()
+	f.waitForNode0(t, func(m *model.Machine) bool { return m.HasRunningGuest() && len(m.VM.Requests) == 0 })
+	return f
+}
+
+func hasNoTraceOfAVMI(m *model.Machine) bool {
+	return m.VMI == nil && !m.VM.HasVMI && len(m.VM.Requests) == 0
+}
+
+func (f *bootFixture) virtctlStop(t *testing.T) {
+	t.Helper()
+	require.NoError(t, f.cluster.vmClient("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
+}
+
 func TestStartIsNotRepeatedIfItsOutcomeIsStoredLate(t *testing.T) {
 	t.Parallel()
 	for _, strategy := range []model.RunStrategy{model.Manual, model.RerunOnFailure} {
-		for name, endGuest := range map[string]func(*testing.T, *bootFixture){
-			"power-off": func(t *testing.T, f *bootFixture) { f.triggerGuestAction(t, "shutdown") },
-			"virtctl stop": func(t *testing.T, f *bootFixture) {
-				require.NoError(t, f.cluster.vmClient("cp1").Stop(t.Context(), "node-0", &virtv1.StopOptions{}))
-			},
+		for name, endGuest := range map[string]func(*bootFixture, *testing.T){
+			"power-off":    func(f *bootFixture, t *testing.T) { f.triggerGuestAction(t, "shutdown") },
+			"virtctl stop": (*bootFixture).virtctlStop,
 		} {
 			t.Run(string(strategy)+", "+name, func(t *testing.T) {
 				t.Parallel()
-				var outage atomic.Bool
-				var requests atomic.Int64
-				f := startBootFixture(t, sim.Options{}, interceptWrites(func(body string) bool {
-					if strings.Contains(body, "/status ") {
-						requests.Add(1)
-					}
-					return outage.Load() && strings.Contains(body, `\"state\":\"done\"`)
-				}))
-				f.powerOn(t)
-				f.setStrategy(t, strategy)
-				f.reset(t, redfish.ResetForceOff)
-				stopped := f.waitForNode0(t, func(m *model.Machine) bool { return isStopped(m) && !m.VM.HasVMI && len(m.VM.Requests) == 0 })
-				// No real guest starts and ends within the second in which the previous VMI went away.
-				gone := stopped.VM.Conditions.Find("Ready").Since
-				poll.Until(t, func() bool { return metav1.Now().Unix() > gone.Unix() }, testwait.Timeout, 10*time.Millisecond)
-				finishImport := f.insertSlowImage(t)
-				task := f.reset(t, redfish.ResetOn)
-				outage.Store(true)
-				finishImport()
-				f.waitForNode0(t, func(m *model.Machine) bool { return m.HasRunningGuest() && len(m.VM.Requests) == 0 })
-				sent := requests.Load()
+				f := startLateOutcomeFixture(t, strategy)
+				sent := f.startRequests.Load()
 
-				endGuest(t, f)
-				poll.Until(t, func() bool { return !f.store.Get(modeltest.Node0).IsActive() || requests.Load() > sent }, testwait.Timeout, time.Millisecond)
-				outage.Store(false)
+				endGuest(f.bootFixture, t)
+				poll.Until(t, func() bool { return !f.store.Get(modeltest.Node0).IsActive() || f.startRequests.Load() > sent }, testwait.Timeout, time.Millisecond)
+				f.outage.Store(false)
 
-				f.requireOutcome(t, task, redfish.TaskCompleted, "")
-				require.Equal(t, sent, requests.Load(), "start requests")
+				f.requireOutcome(t, f.task, redfish.TaskCompleted, "")
+				require.Equal(t, sent, f.startRequests.Load(), "start requests")
 				f.requireOffForGood(t)
 			})
 		}
 	}
+}
+
+func TestOnDoesNotJoinAPendingStartWhoseGuestHasEnded(t *testing.T) {
+	t.Parallel()
+	f := startLateOutcomeFixture(t, model.Manual)
+	f.virtctlStop(t)
+	f.waitForNode0(t, hasNoTraceOfAVMI)
+
+	task := f.reset(t, redfish.ResetOn)
+
+	require.NotEqual(t, f.task, task)
+	f.outage.Store(false)
+	f.waitForNode0(t, isSettledOn)
+}
+
+// After the start, nothing else shows that the VM was stopped.
+func TestOnCancelsBootImageAlthoughTheReconcilerHasMissedTheStop(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{}, interceptWrites(func(body string) bool { return strings.Contains(body, "started or stopped") }))
+	f.powerOn(t)
+	f.setStrategy(t, model.Manual)
+	f.images.blockDownload("/slow.iso")
+	task := f.boot(t, "/slow.iso", redfish.ResetForceRestart)
+	f.virtctlStop(t)
+	f.waitForNode0(t, hasNoTraceOfAVMI)
+
+	f.reset(t, redfish.ResetOn)
+
+	require.False(t, f.waitForNode0(t, isSettledOn).BootAction().IsRunning())
+	f.requireOutcome(t, task, redfish.TaskCancelled, "Cancelled by On")
 }
 
 // startHeldFixture returns a VM whose installer has powered off under a hold.

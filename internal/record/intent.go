@@ -56,6 +56,8 @@ type PowerFacts struct {
 	CutOffVMI string
 	// HasStopRequest is true while KubeVirt has a request to stop the VM, and none to start it again.
 	HasStopRequest bool
+	// HasStartRun is true if the pending start has led to a VMI, although its outcome has yet to be stored.
+	HasStartRun bool
 }
 
 // ReadPowerFacts returns the facts that a VM's UID, run strategy and annotations give.
@@ -103,10 +105,10 @@ func (f *PowerFacts) userStrategy() RunStrategy {
 	return Always
 }
 
-// IsStartWanted reports whether a start is pending, and no later stop through Kubernetes has overruled it.
+// IsStartWanted reports whether a start has yet to happen, and no later stop through Kubernetes has overruled it.
 func (f *PowerFacts) IsStartWanted() bool {
 	start := f.PendingStart
-	if !start.IsWaiting() {
+	if !start.IsWaiting() || f.HasStartRun {
 		return false
 	}
 	return !f.WasStoppedSince(start.Baseline)

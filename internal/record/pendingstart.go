@@ -81,10 +81,10 @@ func (p *PendingStart) IsStopInFlight(now time.Time) bool {
 // maxLock keeps a writer with a wrong clock from blocking every start.
 const maxLock = time.Minute
 
-// WithOutcome returns a finished copy of p. It keeps NotBefore, which holds for the next start too.
+// WithOutcome returns a finished copy of p. It keeps Forced and NotBefore, since a stop in flight concerns the next start too.
 func (p *PendingStart) WithOutcome(state StartState, message string, now time.Time) *PendingStart {
 	return &PendingStart{
-		Version: p.Version, VM: p.VM, ID: p.ID, Reset: p.Reset, Since: p.Since, NotBefore: p.NotBefore,
+		Version: p.Version, VM: p.VM, ID: p.ID, Reset: p.Reset, Since: p.Since, Forced: p.Forced, NotBefore: p.NotBefore,
 		State: state, Message: message, Ended: now.UTC().Truncate(time.Second),
 	}
 }

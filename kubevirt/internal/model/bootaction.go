@@ -72,7 +72,7 @@ func NewBootAction(m *Machine, id string, medium *Medium) *BootAction {
 	case record.On, record.Later:
 		action.Previous.On = true
 	case record.Off:
-		action.Previous.Baseline = m.Baseline()
+		action.Previous.Baseline = m.Baseline(medium.Since)
 	case record.Held: // the request halts the VM
 	}
 	return action

@@ -15,7 +15,7 @@ func (m *Machine) powerFacts() record.PowerFacts {
 	facts := record.PowerFacts{
 		RunStrategy: m.VM.RunStrategy, Saved: m.VM.Annotations.StoppedRunStrategy, Preferred: m.VM.Annotations.RunStrategy,
 		PendingStart: m.PendingStart, Hold: m.Hold(), CutOffVMI: m.cutOffUID,
-		HasStopRequest: m.HasRequest(ActionStop) && !m.HasRequest(ActionStart),
+		HasStopRequest: m.HasRequest(ActionStop) && !m.HasRequest(ActionStart), HasStartRun: m.HasStartRun(),
 	}
 	if facts.Hold != nil { // a stop of an earlier VMI is remembered too
 		isCurrentVMI := m.VMI != nil && m.PoweredOffUID == m.VMI.UID
@@ -38,7 +38,7 @@ func (m *Machine) UserStrategy() RunStrategy {
 	return facts.Intent().Strategy
 }
 
-// IsStartPending reports whether the VM has a waiting start that nobody has overruled.
+// IsStartPending reports whether the VM has a start that has yet to happen, and that nobody has overruled.
 func (m *Machine) IsStartPending() bool {
 	if !m.PendingStart.IsWaiting() {
 		return false
@@ -47,10 +47,20 @@ func (m *Machine) IsStartPending() bool {
 	return facts.IsStartWanted()
 }
 
-// Baseline returns what a later stop through Kubernetes would change about a VM that is off or shutting down.
-func (m *Machine) Baseline() record.Baseline {
-	baseline := record.Baseline{Strategy: m.VM.RunStrategy, NoStopRequest: m.IsActive() && !m.HasRequest(ActionStop)}
-	if m.IsActive() && m.VMI.Hardware.GracePeriod != 0 {
+// HasStartRun reports whether the waiting start has led to a VMI, which may have ended since.
+func (m *Machine) HasStartRun() bool {
+	start := m.PendingStart
+	mayBeRequested := start.IsWaiting() && start.LastRun != "" && m.VM.RunStrategy != Halted
+	return mayBeRequested && m.LastRun() != start.LastRun
+}
+
+// Baseline returns what a later stop through Kubernetes would change about a VM that is off or shutting down. It leaves
+// out what the server's own stop may yet change.
+func (m *Machine) Baseline(now time.Time) record.Baseline {
+	isStopInFlight := m.PendingStart.IsStopInFlight(now)
+	isForceInFlight := isStopInFlight && !m.PendingStart.Forced.IsZero()
+	baseline := record.Baseline{Strategy: m.VM.RunStrategy, NoStopRequest: m.IsActive() && !m.HasRequest(ActionStop) && !isStopInFlight}
+	if m.IsActive() && m.VMI.Hardware.GracePeriod != 0 && !isForceInFlight {
 		baseline.Graceful = m.VMI.UID
 	}
 	return baseline

@@ -176,7 +176,13 @@ func (p *Patch) completeBootAction(m *model.Machine) {
 	p.SetAnnotation(m, model.BootActionAnnotation, action.WithOutcome(model.ActionDone, "", ended).String())
 }
 
-// cancellingBootAction puts the cancellation of a running action before a power-off, so that a fenced VM stays off.
+// overtakesBootAction reports whether the plan starts a stopped VM while an action imports. [hasPowerChanged] would miss
+// that if the VM was on when the action began, or is off again when the reconciler looks.
+func (r resetPlanner) overtakesBootAction(p Plan) bool {
+	return r.m.BootAction().Is(model.ActionImporting) && r.m.Intent().Power == record.Off && p.startsVM()
+}
+
+// cancellingBootAction puts the cancellation of a running action before a change of power, so that a fenced VM stays off.
 func (r resetPlanner) cancellingBootAction(p Plan) Plan {
 	action := r.m.BootAction()
 	if !action.IsRunning() || slices.Contains(r.Refused, PatchTemplate) { // the action then notices the stop itself
@@ -189,7 +195,7 @@ func (r resetPlanner) cancellingBootAction(p Plan) Plan {
 		return p
 	}
 	p.Calls = slices.Insert(p.Calls, 0, Call{Verb: PatchTemplate, Patch: patch})
-	isOff := p.IsVisible
-	p.IsVisible = func(m *model.Machine) bool { return !m.BootAction().IsRunning() && (isOff == nil || isOff(m)) }
+	isVisible := p.IsVisible
+	p.IsVisible = func(m *model.Machine) bool { return !m.BootAction().IsRunning() && (isVisible == nil || isVisible(m)) }
 	return p
 }

@@ -74,6 +74,14 @@ func patchCalls(patch Patch) []Call {
 	return []Call{{Verb: PatchTemplate, Patch: patch}}
 }
 
+// optional marks the calls as Optional.
+func optional(calls []Call) []Call {
+	for i := range calls {
+		calls[i].Optional = true
+	}
+	return calls
+}
+
 // sequence prepares calls that were planned for one machine to be sent in order. Consecutive patches become one. If a
 // patch is followed by one that tests the resourceVersion, it tests that too: the later patch is sent for the response
 // to the earlier one, and must not take another writer's change for what the plan has read.

@@ -20,7 +20,7 @@ func pendingStartStep(m *model.Machine, in Input) Step {
 	switch {
 	case !start.IsWaiting(), start.IsNewerFormat(), !m.VM.Deleted.IsZero():
 		return Step{}
-	case !m.IsStartPending():
+	case m.WasStoppedSince(start.Baseline):
 		return endStart(m, record.StartCancelled, "Cancelled, because the VM was stopped through Kubernetes.", in.Now)
 	case start.IsStopInFlight(in.Now):
 		return Step{Due: start.NotBefore}
@@ -28,7 +28,7 @@ func pendingStartStep(m *model.Machine, in Input) Step {
 		return waitToStart(m, in.Now)
 	case m.NeedsManualRecovery() && !m.IsActive():
 		return endStart(m, record.StartFailed, model.ManualRecoveryReason, in.Now)
-	case hasStarted(m):
+	case m.HasStartBegun(), m.HasStartRun():
 		step := endStart(m, record.StartDone, "", in.Now)
 		step.ReadsLive = !m.HasRequest(model.ActionStart) // the VMI watch may be behind
 		return step
@@ -69,13 +69,6 @@ func endStart(m *model.Machine, outcome record.StartState, reason string, now ti
 
 // StartFailedMessage is logged when an accepted power-on will not happen.
 const StartFailedMessage = "pending start failed"
-
-// hasStarted reports whether a guest has started since the pending start was stored, or is about to.
-func hasStarted(m *model.Machine) bool {
-	before, now := m.PendingStart.LastRun, m.LastRun()
-	hasRun := before != "" && now != "" && now != before && m.VM.RunStrategy != model.Halted
-	return m.HasStartBegun() || hasRun
-}
 
 // mustForceAgain reports whether the writer of a forced restart has died, or could not tell whether its stop arrived.
 // After a minute the guest gets its grace period.

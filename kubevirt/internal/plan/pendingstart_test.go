@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"strconv"
 	"testing"
 	"time"
 
@@ -119,4 +120,52 @@ func TestResetThatIsPlannedAgainReportsItsEndedStart(t *testing.T) {
 		require.Empty(t, p.Calls, outcome)
 		require.Equal(t, m.PendingStart.ID, p.Task, outcome)
 	}
+}
+
+func TestForcedStopInFlightIsNotTakenForAnAdministratorsStop(t *testing.T) {
+	// The first writer has stored its restart, and its stop has yet to arrive.
+	store := func(m *model.Machine, resetTypes ...redfish.ResetType) {
+		for i, resetType := range resetTypes {
+			in := ResetInput{Allowed: PowerPermissions{Stop: true}, Now: modeltest.Noon, TaskID: strconv.Itoa(i)}
+			m.PendingStart = Reset(m, resetType, in).Calls[0].PendingStart
+		}
+	}
+	arrive := func(m *model.Machine) {
+		m.VMI.Hardware.GracePeriod = 0
+		m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStop, UID: m.VMI.UID}}
+		m.TrackHistory()
+	}
+	for name, resetTypes := range map[string][]redfish.ResetType{
+		"On":       {redfish.ResetForceRestart, redfish.ResetGracefulShutdown, redfish.ResetOn},
+		"On twice": {redfish.ResetForceRestart, redfish.ResetGracefulShutdown, redfish.ResetOn, redfish.ResetGracefulShutdown, redfish.ResetOn},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := modeltest.Machine(model.Halted, "stopping")
+			store(m, resetTypes...)
+			arrive(m)
+			require.True(t, m.IsStartPending())
+		})
+	}
+	t.Run("BootImage", func(t *testing.T) {
+		m := modeltest.Machine(model.Halted, "stopping")
+		store(m, redfish.ResetForceRestart, redfish.ResetGracefulShutdown)
+		action := model.NewBootAction(m, "b", &model.Medium{Since: modeltest.Noon})
+		arrive(m)
+		require.False(t, hasPowerChanged(m, action.Previous))
+	})
+}
+
+// KubeVirt removes the VMI before it updates the VM's status.
+func TestStartIsNotPendingBetweenTheEndOfItsGuestAndTheNextStatus(t *testing.T) {
+	m := modeltest.Machine(model.Manual, "pending", func(m *model.Machine) {
+		m.PendingStart.LastRun = modeltest.Noon.Format(time.RFC3339)
+		m.VM.Conditions = model.PackConditions(model.Condition{Kind: "Ready", Status: "False", Reason: "PodTerminating", Since: modeltest.Noon})
+	})
+	require.Equal(t, record.Off, m.Intent().Power)
+}
+
+func TestForceRestartDuringARestartIsNotPlannedAgainIfItsStopFails(t *testing.T) {
+	in := ResetInput{Allowed: PowerPermissions{Stop: true}, Now: modeltest.Noon, TaskID: "a"}
+	p := Reset(modeltest.Machine(model.Manual, "restarting"), redfish.ResetForceRestart, in)
+	require.Contains(t, p.Calls, Call{Verb: Stop, Force: true, Optional: true})
 }

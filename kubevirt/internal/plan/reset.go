@@ -69,6 +69,9 @@ func Reset(m *model.Machine, resetType redfish.ResetType, in ResetInput) Plan {
 	if m.NeedsManualRecovery() && p.startsVM() {
 		return Plan{Rejection: model.ManualRecoveryReason}
 	}
+	if r.overtakesBootAction(p) {
+		p = r.cancellingBootAction(p)
+	}
 	p = r.withUnpause(p)
 	p.Calls = withTemplatePatch(m, p.Calls, r.TemplatePatch)
 	if reason := r.postponement(p); reason != "" {

@@ -25,7 +25,7 @@ func (r resetPlanner) restart(force bool) Plan {
 		}
 		return p
 	case m.IsStopping():
-		return r.deferStart(r.forceCalls()...)
+		return r.deferStart(optional(r.forceCalls())...) // planned again, the restart could hit the next guest
 	default:
 		return r.restartRunning(force)
 	}

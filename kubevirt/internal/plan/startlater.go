@@ -52,18 +52,20 @@ func (r resetPlanner) earlierLock() time.Time {
 	return time.Time{}
 }
 
-// pendingStart returns the record for the state that the calls leave the VM in. A start that is pending keeps its task.
+// pendingStart returns the record for the state that the calls leave the VM in. A task that runs is kept.
 func (r resetPlanner) pendingStart(calls []Call) record.PendingStart {
 	m := r.m
 	start := record.PendingStart{
 		Version: record.PendingStartVersion, VM: m.VM.UID, ID: r.TaskID, Reset: string(r.resetType), State: record.StartWaiting,
-		Since: r.Now.UTC().Truncate(time.Second), NotBefore: r.earlierLock(), Baseline: m.Baseline(),
+		Since: r.Now.UTC().Truncate(time.Second), NotBefore: r.earlierLock(), Baseline: m.Baseline(r.Now),
 	}
-	if m.IsStartPending() {
+	if m.IsStartPending() || m.HasStartRun() {
 		start.Version = m.PendingStart.Version
 		start.ID = m.PendingStart.ID
 		start.Reset = m.PendingStart.Reset
 		start.Since = m.PendingStart.Since
+	}
+	if m.IsStartPending() || m.PendingStart.IsStopInFlight(r.Now) {
 		start.Forced = m.PendingStart.Forced
 	}
 	if (Plan{Calls: calls}).Forces() && !r.repeatsStop {
@@ -75,7 +77,7 @@ func (r resetPlanner) pendingStart(calls []Call) record.PendingStart {
 	if !start.Forced.IsZero() {
 		start.Graceful = ""
 	}
-	if sendsStop := len(calls) > 1 || !start.NotBefore.IsZero(); sendsStop { // this writer or an earlier one
+	if sendsStop := len(calls) > 1; sendsStop {
 		start.NoStopRequest = false
 	}
 	if m.VMI == nil && start.Strategy != model.Halted { // it saves the reconciler a write
