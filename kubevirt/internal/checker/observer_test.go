@@ -60,8 +60,12 @@ type observer struct {
 	isStopTraceless bool
 }
 
-// maxStarts keeps the number of states down. A restart can follow a start whose VMI is yet to come.
-const maxStarts = 2
+// maxStarts keeps the number of states down. It is the most racing actions of any bound, since each may be a restart
+// whose VMI is yet to come.
+const maxStarts = 3
+
+// maxInstalls does the same for one-time boots.
+const maxInstalls = 2
 
 func (o *observer) allowStart() {
 	o.mustBeOff = false
@@ -167,7 +171,11 @@ func (w *world) observeAction(a *action, before *cluster) {
 	// virt-controller starts even a Halted VM for a start request.
 	isRestarting := slices.Contains(w.vm.requests, startRequest)
 	switch {
-	case a.power == wishOff && !isRestarting && !looksLikeOwnStop && w.request == nil:
+	case a.power == wishOff && isRestarting:
+		w.expectNothing()
+		w.allowAnotherStart()
+		w.task = ""
+	case a.power == wishOff && !looksLikeOwnStop && w.request == nil:
 		w.expectOff()
 		w.isStopTraceless = !changesStrategy
 		if w.replicas[0].stalled != noWatch {
@@ -234,7 +242,7 @@ func (w *world) observeChange(before *cluster) {
 	if w.vm.vm.Annotations.Boot != before.vm.vm.Annotations.Boot {
 		old, boot := before.vm.records.Boot, w.vm.records.Boot
 		if isOnce(boot) && (!isOnce(old) || old.Since != boot.Since) {
-			w.installs = min(w.installs+1, maxStarts)
+			w.installs = min(w.installs+1, maxInstalls)
 		}
 	}
 	if w.vm.document != before.vm.document {

@@ -187,6 +187,8 @@ type scope struct {
 	setups, actions string
 }
 
+const powerActions = "^(On|Force|Graceful|BootImage|virtctl stop)"
+
 // docs/testing.md has the numbers of states.
 var (
 	fastScopes = []scope{
@@ -199,6 +201,8 @@ var (
 		{bound: bound{calm: 4}, setups: "(Always|Manual) VM: running an installer; with(out)? reb"},
 		{bound: bound{racing: 2}},
 		{bound: bound{racing: 1, faults: 1}},
+		{bound: bound{racing: 3}, setups: "VM: running; with reb", actions: powerActions},
+		{bound: bound{calm: 1, racing: 1, faults: 1}, setups: "Always VM: running; with reb", actions: powerActions},
 	}
 )
 
