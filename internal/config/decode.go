@@ -172,8 +172,9 @@ func setScalar(v reflect.Value, text string) error {
 		}
 		v.SetBool(value)
 	case reflect.Int:
-		value, err := strconv.Atoi(strings.TrimSpace(text))
-		if err != nil {
+		whole, fraction, _ := strings.Cut(strings.TrimSpace(text), ".") // templates write 3.0 for 3
+		value, err := strconv.Atoi(whole)
+		if err != nil || strings.Trim(fraction, "0") != "" {
 			return fmt.Errorf("must be a whole number, not %q", text)
 		}
 		v.SetInt(int64(value))

@@ -151,6 +151,12 @@ func TestOmittedKeysHaveDefaults(t *testing.T) {
 	require.Equal(t, ":8443", c.Server.Listen())
 }
 
+func TestWholeNumberMayHaveAZeroFraction(t *testing.T) {
+	c, _, err := Load(Source{Path: writeConfig(t, minimal+"server: {port: 8444.0}\n")})
+	require.NoError(t, err)
+	require.Equal(t, 8444, c.Server.Port)
+}
+
 func TestProblemsNameKeyAndLine(t *testing.T) {
 	user := func(fields string) string {
 		return "chassis: [{name: lab, namespace: vms}]\nauthentication:\n  users:\n  - {" + fields + "}\n"
@@ -163,17 +169,21 @@ func TestProblemsNameKeyAndLine(t *testing.T) {
 		content string
 		want    []string
 	}{
-		"empty":                  {"", []string{"the file is empty"}},
-		"comments only":          {"# nothing\n", []string{"the file is empty"}},
-		"null":                   {"---\nnull\n", []string{"the file is empty"}},
-		"no mapping":             {"- a\n", []string{"line 1: must be a mapping"}},
-		"syntax":                 {"a: [\n", []string{"line 1: did not find expected node content"}},
-		"two documents":          {minimal + "---\n" + minimal, []string{"the file must be one YAML document"}},
-		"nothing configured":     {"server: {}\n", []string{"authentication.users: at least one is required"}},
-		"key twice":              {minimal + "metrics: {}\nmetrics: {}\n", []string{"metrics (line 11): duplicate key"}},
-		"not a number":           {minimal + "server:\n  port: https\n", []string{`server.port (line 11): must be a whole number, not "https"`}},
-		"port out of range":      {minimal + "server:\n  port: 65536\n", []string{"server.port (line 11): must be from 1 to 65535, not 65536"}},
-		"not a boolean":          {minimal + "server: {tls: {enabled: maybe}}\n", []string{`server.tls.enabled (line 10): must be true or false, not "maybe"`}},
+		"empty":              {"", []string{"the file is empty"}},
+		"comments only":      {"# nothing\n", []string{"the file is empty"}},
+		"null":               {"---\nnull\n", []string{"the file is empty"}},
+		"no mapping":         {"- a\n", []string{"line 1: must be a mapping"}},
+		"syntax":             {"a: [\n", []string{"line 1: did not find expected node content"}},
+		"two documents":      {minimal + "---\n" + minimal, []string{"the file must be one YAML document"}},
+		"nothing configured": {"server: {}\n", []string{"authentication.users: at least one is required"}},
+		"key twice":          {minimal + "metrics: {}\nmetrics: {}\n", []string{"metrics (line 11): duplicate key"}},
+		"not a number":       {minimal + "server:\n  port: https\n", []string{`server.port (line 11): must be a whole number, not "https"`}},
+		"port out of range":  {minimal + "server:\n  port: 65536\n", []string{"server.port (line 11): must be from 1 to 65535, not 65536"}},
+		"not a boolean":      {minimal + "server: {tls: {enabled: maybe}}\n", []string{`server.tls.enabled (line 10): must be true or false, not "maybe"`}},
+		"a fraction":         {minimal + "server:\n  port: 3.5\n", []string{`server.port (line 11): must be a whole number, not "3.5"`}},
+		"a comment in JSON": {"{\n  // the port: see https://example.test\n  \"server\": {\"port\": 1}\n}", []string{
+			"line 2: did not find expected ',' or '}' (line 2 has a comment with slashes, which neither JSON nor YAML allows; use # or remove it)",
+		}},
 		"list for a scalar":      {minimal + "server: {port: [1]}\n", []string{"server.port (line 10): must be a whole number"}},
 		"mapping for a list":     {"chassis: {}\n" + minimal[strings.Index(minimal, "auth"):], []string{"chassis (line 1): must be a list", `authentication.users[0].chassis[0] (line 6): unknown chassis "lab"`}},
 		"scalar for section":     {minimal + "server: on\n", []string{"server (line 10): must be a mapping"}},

@@ -78,6 +78,9 @@ func countIndicators(text []byte) (count int) {
 
 var unknownAnchor = regexp.MustCompile(`^unknown anchor '(.*)' referenced$`)
 
+// slashComment matches the start of a comment as in JavaScript, but not the slashes of a URL.
+var slashComment = regexp.MustCompile(`(^|[\s,{\[])/[/*]`)
+
 // syntaxError adds the likely cause to a parser error.
 func syntaxError(err error, text []byte) error {
 	message := strings.TrimPrefix(err.Error(), "yaml: ")
@@ -87,6 +90,9 @@ func syntaxError(err error, text []byte) error {
 	// Both come from copying a web page or a chat.
 	if bytes.HasPrefix(bytes.TrimSpace(text), []byte("```")) {
 		return errors.New("the file starts with a Markdown code fence; remove the ``` lines")
+	}
+	if at := slashComment.FindIndex(text); at != nil {
+		message += fmt.Sprintf(" (line %d has a comment with slashes, which neither JSON nor YAML allows; use # or remove it)", lineAt(text, at[1]))
 	}
 	if line := lineOf(text, "\u00a0"); line > 0 {
 		message += fmt.Sprintf(" (line %d has a no-break space, which YAML does not count as a space)", line)
@@ -104,9 +110,10 @@ func syntaxError(err error, text []byte) error {
 
 // lineOf returns the number of the first line that contains part, or 0.
 func lineOf(text []byte, part string) int {
-	before, _, found := bytes.Cut(text, []byte(part))
-	if !found {
-		return 0
+	if i := bytes.Index(text, []byte(part)); i >= 0 {
+		return lineAt(text, i)
 	}
-	return bytes.Count(before, []byte("\n")) + 1
+	return 0
 }
+
+func lineAt(text []byte, offset int) int { return bytes.Count(text[:offset], []byte("\n")) + 1 }
