@@ -73,7 +73,7 @@ proxy:
   httpProxy: ""
   # URL of the proxy for https.
   httpsProxy: ""
-  # Hosts, domains and CIDRs to reach directly, besides the API server and Services.
+  # Hosts, domains and CIDRs to reach directly, besides the API server and Services: a list, or one string with commas.
   noProxy: []
   # Let the controller use the proxy too, for its health checks of target clusters.
   controller: false

@@ -119,6 +119,9 @@ expose: {host: bmc.example.com}`, map[string]string{
 		"Secret/kubevirt-redfish-proxy .data": `{"HTTPS_PROXY":"aHR0cDovL3U6cEBwcm94eQ==","HTTP_PROXY":""}`,
 		env(server, "NO_PROXY"):               "$(KUBERNETES_SERVICE_HOST),.svc,.cluster.local,*.example.com", env(controller, "NO_PROXY"): "",
 	}},
+	"proxy exceptions as in a cluster's NO_PROXY": {"proxy: {httpsProxy: 'http://proxy', noProxy: '.example.com, 10.0.0.0/8,'}", map[string]string{
+		env(server, "NO_PROXY"): "$(KUBERNETES_SERVICE_HOST),.svc,.cluster.local,.example.com,10.0.0.0/8",
+	}},
 	"proxy for the controller": {"proxy: {httpsProxy: 'http://proxy', controller: true}", map[string]string{
 		controller + " " + container + ".env[*].valueFrom.secretKeyRef.key": "HTTP_PROXY HTTPS_PROXY",
 	}},

@@ -83,7 +83,7 @@ tolerations: {{ toJson . }}
   valueFrom: {secretKeyRef: {name: kubevirt-redfish-proxy, key: {{ . }}}}
 {{ end -}}
 - name: NO_PROXY
-  value: {{ concat (list "$(KUBERNETES_SERVICE_HOST)" ".svc" ".cluster.local") (.Values.proxy.noProxy | default list) | join "," | toJson }}
+  value: {{ concat (list "$(KUBERNETES_SERVICE_HOST)" ".svc" ".cluster.local") (.Values.proxy.noProxy | join "," | replace " " "," | splitList "," | compact) | join "," | toJson }}
 {{- end }}
 
 {{- define "kubevirt-redfish.trustedCAVolume" -}}
