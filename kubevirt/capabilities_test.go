@@ -3,15 +3,19 @@ package kubevirt
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // Capabilities are detected before the first request, by dry runs only.
@@ -45,6 +49,23 @@ func TestCapabilitiesByReleaseAndFeatureGate(t *testing.T) {
 const disableRebootPolicy = `{"spec":{"configuration":{"developerConfiguration":{"disabledFeatureGates":["RebootPolicy"]}}}}`
 
 // The first rejected patch corrects the capabilities. The client sees no error.
+// The risks of a new installation's first boot depend on them.
+func TestCapabilitiesAreDetectedWhenTheFirstVMAppears(t *testing.T) {
+	t.Parallel()
+	s := startCluster(t)
+	for _, name := range []string{"node-0", "node-1", "node-2"} {
+		require.NoError(t, s.vmClient("cp1").Delete(t.Context(), name, metav1.DeleteOptions{}))
+	}
+	poll.Until(t, func() bool {
+		vms, err := s.vmClient("cp1").List(t.Context(), metav1.ListOptions{})
+		return err == nil && len(vms.Items) == 0
+	}, testwait.Timeout, 5*time.Millisecond)
+	b, _ := s.startReplica(t)
+	poll.Until(t, b.reconciler.awaitsFirstVM.Load, testwait.Timeout, 5*time.Millisecond)
+	s.createMember(t, newControlPlane("cp1"), 0)
+	poll.Until(t, func() bool { return b.client.KnownCapabilities("cp1") != nil }, testwait.Timeout, 5*time.Millisecond)
+}
+
 func TestFeatureGateDisabledAfterDetection(t *testing.T) {
 	t.Parallel()
 	s := startCluster(t)

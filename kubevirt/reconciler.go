@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"k8s.io/client-go/util/workqueue"
@@ -25,6 +26,8 @@ type reconciler struct {
 	probeQueue workqueue.TypedRateLimitingInterface[model.Key]
 	// logQueue holds VMs whose serial console log must be followed, for as long as it is.
 	logQueue workqueue.TypedRateLimitingInterface[model.Key]
+	// awaitsFirstVM is true while KubeVirt's capabilities are unknown for want of a VM to detect them on.
+	awaitsFirstVM atomic.Bool
 }
 
 const reconcileTimeout = 30 * time.Second
@@ -45,6 +48,9 @@ var pruneKey = model.Key{Name: "prune"}
 func (r *reconciler) onMachineChange(k model.Key, m *model.Machine) {
 	if m.HasVM() && (plan.HasWork(m) || m.NeedsExpansion()) {
 		r.queue.Add(k)
+	}
+	if m.HasVM() && r.awaitsFirstVM.CompareAndSwap(true, false) {
+		r.queue.Add(model.Key{Namespace: k.Namespace})
 	}
 }
 
@@ -150,11 +156,13 @@ func (r *reconciler) requeue(queue workqueue.TypedRateLimitingInterface[model.Ke
 // prefetchCapabilities runs the detection before a request needs it, because the warnings about reboots depend on it.
 // If it fails, that request reports the error.
 func (r *reconciler) prefetchCapabilities(ctx context.Context, k model.Key) {
+	r.awaitsFirstVM.Store(r.backend.client.KnownCapabilities(k.Namespace) == nil) // before the list, so that no VM is missed
 	for _, vmKey := range r.backend.store.Keys(k.Namespace, func(m *model.Machine) bool { return m.VM != nil && m.VM.Deleted.IsZero() }) {
 		m := r.backend.store.Get(vmKey)
 		if !m.HasVM() {
 			continue
 		}
+		r.awaitsFirstVM.Store(false)
 		_, err := r.backend.client.Capabilities(ctx, m)
 		if err == nil {
 			break
