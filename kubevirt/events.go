@@ -111,8 +111,8 @@ func (b *Backend) diffEvents(t store.Transition, then, now time.Time) []redfish.
 	for _, task := range changedTasks(t, now) {
 		add(redfish.VMEvent{Task: &task})
 	}
-	oldPower, oldStatus := render.PowerState(t.Before, then)
-	power, status := render.PowerState(t.After, now)
+	oldPower, oldStatus := render.Health(t.Before, then)
+	power, status := render.Health(t.After, now)
 	if power != oldPower {
 		add(redfish.VMEvent{Power: power})
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -27,11 +28,19 @@ func (b *Backend) disruptionWarning(ctx context.Context, m *model.Machine, reset
 	return render.DisruptionWarning(m, quorum)
 }
 
-// mayHoldData reports whether the live machine m is a member whose disks may hold data. They do unless the controller
-// has found them unused and their claims, which it reads live, are still the same.
+// claims returns nil if the service may not read the namespace's PVCs.
+func (b *Backend) claims(namespace string) model.Claims {
+	if b.permissions.IsDenied(kubeapi.WatchPVCs, namespace) {
+		return nil
+	}
+	return b.store.Claim
+}
+
+// mayHoldData is [model.Machine.MayHoldData] for a live machine. Where that relies on the controller, it also reads the
+// claims live, which must still be the same.
 func (b *Backend) mayHoldData(ctx context.Context, m *model.Machine) (bool, error) {
-	if m.ControlPlane() == "" {
-		return false, nil
+	if !m.IsManagedMember() {
+		return m.MayHoldData(b.claims(m.Namespace), b.Now()), nil
 	}
 	unused := m.UnusedDisks(b.Now())
 	if unused == nil {

@@ -56,7 +56,7 @@ func TestMemberIsBlankOnlyOnTheReportedClaims(t *testing.T) {
 		require.NoError(t, err)
 		return may
 	}
-	require.False(t, mayHoldData(b.node0(t).Machine), "it is no member")
+	require.NoError(t, b.bootActions.CheckData(t.Context(), b.node0(t).Machine, false), "it is no member")
 	require.True(t, mayHoldData(b.systemNamed(t, "prod-0").Machine), "there is no report")
 
 	report := b.reportOf(t, "prod-0")

@@ -73,16 +73,13 @@ func (s *system) Version() redfish.Version {
 // Describe implements [redfish.Machine].
 func (s *system) Describe() *redfish.System {
 	b := s.backend
-	described := render.System(s.Machine, render.Input{
-		ID: s.SystemID, Now: s.now, UnreachableSince: s.StaleSince, Unverified: b.media.Settings().Unverified,
+	return render.System(s.Machine, render.Input{
+		ID: s.SystemID, Now: s.now, UnreachableSince: s.StaleSince, Unconfirmed: s.unconfirmed, Unverified: b.media.Settings().Unverified,
 		ForceDenied:  b.permissions.IsDenied(kubeapi.StopVMs, s.Namespace) && b.permissions.IsDenied(kubeapi.DeletePods, s.Namespace),
 		PVCSize:      b.store.PVCSize,
+		Claims:       b.claims(s.Namespace),
 		Capabilities: b.client.KnownCapabilities(s.Namespace),
 	})
-	if s.unconfirmed {
-		render.Unconfirmed(described)
-	}
-	return described
 }
 
 // ConfirmPower implements [redfish.PowerConfirmer].

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"encoding/json"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 // System describes a VM as its guest sees it. Unknown values are zero, and are rendered as null or omitted.
@@ -245,6 +247,8 @@ type KubeVirt struct {
 	LosesBootEntries bool
 	// Member is nil unless the VM is in a control plane.
 	Member *Member
+	// Report is for the project's own clients, which have cautious defaults for a backend that leaves it zero.
+	Report risk.Report
 }
 
 // PlatformCondition is a VM or VMI condition.

@@ -115,14 +115,14 @@ type errorBody struct {
 }
 
 type errorDetail struct {
-	Code    string    `json:"code"`
-	Message string    `json:"message"`
-	Info    []Message `json:"@Message.ExtendedInfo"`
+	Code    string         `json:"code"`
+	Message string         `json:"message"`
+	Info    []errorMessage `json:"@Message.ExtendedInfo"`
 }
 
 func (e *Error) body() errorBody {
 	m := e.message()
-	return errorBody{Error: errorDetail{Code: m.MessageID, Message: m.Message, Info: []Message{m}}}
+	return errorBody{Error: errorDetail{Code: m.MessageID, Message: m.Message, Info: []errorMessage{{m, e.refusalOem()}}}}
 }
 
 func (e *Error) message() Message {

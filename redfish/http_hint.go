@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -60,6 +61,9 @@ func valueHint(name, value string) string {
 	}
 	if name == "Image" && len(value) > maxImageURL {
 		return fmt.Sprintf("The URL is too long: %d bytes, and the limit is %d.", len(value), maxImageURL)
+	}
+	if name == "Image" && bootimage.LacksBrackets(value) {
+		return bootimage.BracketsHint
 	}
 	return valueHints[name]
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -89,4 +90,9 @@ func TestLimitErrorsNameTheLimit(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { test.run(t, options(newBackend())) })
 	}
+}
+
+func TestImageURLWithABareIPv6AddressIsToldAboutBrackets(t *testing.T) {
+	request := post("admin", emptyCD+insertMedia, `{"Image":"http://::1:8080/a.iso"}`)
+	messageCase{request, 400, "ActionParameterValueFormatError", bootimage.BracketsHint}.run(t, options(newBackend()))
 }

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"net/http"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -217,6 +218,7 @@ type kubeVirtBody struct {
 	Member          *memberBody             `json:"Member,omitempty"`
 	ConsoleURI      string                  `json:"GraphicalConsoleURI,omitempty"`
 	ScreenshotURI   string                  `json:"ScreenshotURI,omitempty"`
+	risk.Report
 }
 
 type platformConditionBody struct {
@@ -238,7 +240,7 @@ func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
 		Phase: optional(k.Phase), GuestAgent: k.GuestAgent, GuestOS: optional(k.GuestOS), RestartRequired: k.RestartRequired,
 		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions, RebootRepeats: k.RebootRepeatsInstaller,
 		ControlPlane: optional(k.ControlPlane), ConsoleURI: s.consoleURI(m.ID, GraphicalConsole), ScreenshotURI: s.consoleURI(m.ID, ScreenshotConsole),
-		Member: newMemberBody(k.Member), LosesEntries: k.LosesBootEntries,
+		Member: newMemberBody(k.Member), LosesEntries: k.LosesBootEntries, Report: k.Report,
 	}
 }
 

@@ -61,7 +61,7 @@ func (req *request) sendActionResult(task TaskID, warning string) error {
 		return nil
 	}
 	success := newMessage(msgSuccess, nil)
-	body, err := json.Marshal(errorBody{errorDetail{Code: success.MessageID, Message: success.Message, Info: warnings}})
+	body, err := json.Marshal(errorBody{errorDetail{Code: success.MessageID, Message: success.Message, Info: []errorMessage{{Message: warnings[0]}}}})
 	if err != nil {
 		return fmt.Errorf("failed to render warning: %w", err)
 	}

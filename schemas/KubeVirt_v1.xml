@@ -42,6 +42,10 @@
         <Property Name="Preference" Type="Edm.String"/>
         <Property Name="ControlPlane" Type="Edm.String"/>
         <Property Name="Member" Type="KubeVirt.v1_0_0.Member" Nullable="false"/>
+        <Property Name="Risks" Type="Collection(KubeVirt.v1_0_0.Risk)" Nullable="false"/>
+        <Property Name="NextFirmware" Type="Edm.String" Nullable="false"/>
+        <Property Name="BootsAfterImage" Type="Edm.String" Nullable="false"/>
+        <Property Name="ImageBoot" Type="KubeVirt.v1_0_0.ImageBoot" Nullable="false"/>
         <Property Name="GraphicalConsoleURI" Type="Edm.String" Nullable="false"/>
         <Property Name="ScreenshotURI" Type="Edm.String" Nullable="false"/>
         <Property Name="Conditions" Type="Collection(KubeVirt.v1_0_0.Condition)" Nullable="false"/>
@@ -55,6 +59,23 @@
         <Property Name="Maintenance" Type="Edm.String"/>
         <Property Name="MayHoldData" Type="Edm.Boolean" Nullable="false"/>
         <Property Name="DisruptionWarning" Type="Edm.String"/>
+      </ComplexType>
+      <ComplexType Name="Risk">
+        <Property Name="Id" Type="Edm.String" Nullable="false"/>
+        <Property Name="Actions" Type="Collection(Edm.String)" Nullable="false"/>
+        <Property Name="Message" Type="Edm.String" Nullable="false"/>
+        <Property Name="Resolution" Type="Edm.String" Nullable="false"/>
+        <Property Name="Consent" Type="Edm.String" Nullable="false"/>
+        <Property Name="MinSystems" Type="Edm.Int64" Nullable="false"/>
+      </ComplexType>
+      <ComplexType Name="ImageBoot">
+        <Property Name="State" Type="Edm.String" Nullable="false"/>
+        <Property Name="Message" Type="Edm.String" Nullable="false"/>
+      </ComplexType>
+      <ComplexType Name="Refusal" BaseType="Resource.OemObject">
+        <Property Name="Detail" Type="Edm.String" Nullable="false"/>
+        <Property Name="RemedyId" Type="Edm.String" Nullable="false"/>
+        <Property Name="Remedy" Type="Edm.String" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="Condition">
         <Property Name="Type" Type="Edm.String" Nullable="false"/>

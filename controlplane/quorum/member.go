@@ -148,7 +148,11 @@ func (m *Member) checkDisks() {
 
 // explainDisks shows a problem that does not change the phase, unless the member has another.
 func (m *Member) explainDisks() {
-	switch d := m.Evidence.Faulty(); {
+	d := m.Evidence.Faulty()
+	if m.Unschedulable && d != nil && d.Fault != member.Replaced { // KubeVirt reports a missing claim as a lack of nodes
+		m.Unschedulable, m.Problem = false, "its "+d.String()
+	}
+	switch {
 	case m.Problem != "", m.Evidence.Replacing:
 	case m.Evidence.Token != "":
 		m.Problem = "it waits for its VM or disks, or for a confirmation; see the Progressing condition"

@@ -48,6 +48,14 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 		VMI: string(m.Instance), Phase: record.MemberPhase(m.Phase), Maintenance: s.describeMaintenance(m),
 		Unused: unusedDisks(m.Evidence),
 	}
+	for i := range m.Evidence.Disks {
+		switch d := &m.Evidence.Disks[i]; d.Fault {
+		case member.Terminating:
+			report.DeletedClaim = d.ClaimName
+		case member.Missing, member.Replaced:
+			report.LostDisk = d.String()
+		}
+	}
 	for _, other := range s.group.Members {
 		if other.Phase != v1alpha1.MemberLeaving {
 			report.Members = append(report.Members, other.Name)

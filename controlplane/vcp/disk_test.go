@@ -17,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -81,6 +82,26 @@ func TestTerminatingClaimDegradesTheControlPlaneAndStopsARollout(t *testing.T) {
 	require.Contains(t, s.requireCondition(v1alpha1.Degraded, "True", "DiskLost"), "prod-0: PersistentVolumeClaim prod-0-root is being deleted")
 	s.requireCondition(v1alpha1.Provisioned, "False", "AwaitingDisks")
 	require.False(t, exists[cdiv1.DataVolume](s, "prod-0-root"))
+	require.Equal(t, "prod-0-root", s.reportOf("prod-0").DeletedClaim)
+}
+
+func (s *testEnv) reportOf(name string) *record.MemberReport {
+	s.Helper()
+	return record.ParseMemberReport(fetch[kubevirtv1.VirtualMachine](s, name).Annotations[record.MemberAnnotation])
+}
+
+// KubeVirt calls a VMI without its claim unschedulable.
+func TestMissingClaimIsReportedAndNotBlamedOnTheNodes(t *testing.T) {
+	s := newTestEnv(t, func(o *quorum.Objects) {
+		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
+			Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable"}},
+		}
+	})
+	require.Contains(t, s.plane().Status.Members[0].Message, "no node is available")
+	s.deleteDisk("prod-0-root")
+	s.settle()
+	require.Equal(t, "its PersistentVolumeClaim prod-0-root does not exist", s.plane().Status.Members[0].Message)
+	require.Equal(t, "PersistentVolumeClaim prod-0-root does not exist", s.reportOf("prod-0").LostDisk)
 }
 
 func TestUsedMemberGetsABlankDiskOnlyAfterAConfirmationThatIsThenSpent(t *testing.T) {

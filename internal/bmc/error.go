@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -19,26 +20,52 @@ type StatusError struct {
 	// MessageKey is the last part of the Redfish MessageId, such as ResourceInUse. Message is safe for a terminal. Both
 	// are empty if the body was no Redfish error, as from a proxy.
 	MessageKey, Message string
+	// Remedy follows Message if the server has identified one. A caller may replace it with the same in its own terms.
+	RemedyID remedy.ID
+	Remedy   string
+	// isRefusal is true if Message says all about a request that is invalid or comes at the wrong time.
+	isRefusal bool
 }
 
 func (e *StatusError) Error() string {
 	status := fmt.Sprintf("BMC returned %d %s", e.Status, http.StatusText(e.Status))
-	if e.Message == "" {
+	message := strings.TrimSpace(e.Message + " " + e.Remedy)
+	switch {
+	case message == "":
 		return status
+	case e.isRefusal:
+		return message
+	default:
+		return status + ": " + message
 	}
-	return status + ": " + e.Message
+}
+
+// errorBody is a Redfish error. Oem is absent from those of earlier releases, and if there is only the registry's sentence.
+type errorBody struct {
+	Code, Message string
+	Info          []struct {
+		Oem struct {
+			KubeVirt struct {
+				Detail, Remedy string
+				RemedyID       remedy.ID `json:"RemedyId"`
+			}
+		}
+	} `json:"@Message.ExtendedInfo"`
 }
 
 func (c *Client) statusError(response *http.Response) error {
-	var body struct {
-		Error struct{ Code, Message string }
-	}
+	var body struct{ Error errorBody }
 	_ = json.NewDecoder(io.LimitReader(response.Body, MaxResponseBytes)).Decode(&body) // a proxy may respond with HTML
 	code := body.Error.Code
 	err := &StatusError{
 		Status:     response.StatusCode,
 		MessageKey: code[strings.LastIndexByte(code, '.')+1:],
 		Message:    text.Printable(body.Error.Message),
+	}
+	if info := body.Error.Info; len(info) > 0 && info[0].Oem.KubeVirt.Detail != "" {
+		own := info[0].Oem.KubeVirt
+		err.Message, err.Remedy, err.RemedyID = text.Printable(own.Detail), text.Printable(own.Remedy), own.RemedyID
+		err.isRefusal = err.Status == http.StatusBadRequest || err.Status == http.StatusConflict
 	}
 	if err.Status == http.StatusBadRequest && code == "" && !c.service.UsesTLS() {
 		return fmt.Errorf("%w (if the server uses TLS, the address needs https)", err)

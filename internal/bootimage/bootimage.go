@@ -40,5 +40,23 @@ func UploadedName(image string) string {
 	return name
 }
 
+// Readable returns the image as a person would write it: the name of an upload is not percent-encoded.
+func Readable(image string) string {
+	if name := UploadedName(image); name != "" {
+		return uploadScheme + name
+	}
+	return image
+}
+
 // IsUpload reports whether the image stands for an uploaded file.
 func IsUpload(image string) bool { return UploadedName(image) != "" }
+
+// BracketsHint is the remedy for [LacksBrackets].
+const BracketsHint = "An IPv6 address in a URL needs brackets, as in http://[2001:db8::1]:8080/image.iso."
+
+// LacksBrackets reports whether the host of an image's URL looks like an IPv6 address without brackets.
+func LacksBrackets(image string) bool {
+	_, rest, _ := strings.Cut(image, "://")
+	authority, _, _ := strings.Cut(rest, "/")
+	return strings.Count(authority, ":") > 1 && !strings.ContainsAny(authority, "[@")
+}

@@ -7,26 +7,20 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
-	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // ClaimKeys lists the annotations and labels of a claim that [Assess] reads.
-var ClaimKeys = append([]string{RecordAnnotation, veleroLabel}, restoreAnnotations...)
+var ClaimKeys = append([]string{RecordAnnotation, record.VeleroRestoreLabel}, record.RestoreAnnotations...)
 
-const veleroLabel = "velero.io/restore-name"
-
-// restoreAnnotations are set by KubeVirt's restore controller, and by backup tools to tell CDI that a claim has its data.
-var restoreAnnotations = []string{"restore.kubevirt.io/name", "cdi.kubevirt.io/storage.populatedFor", cdiv1.AnnPrePopulated}
-
-// isRestored reports whether something has filled the claim with existing data.
 func isRestored(claim *corev1.PersistentVolumeClaim) bool {
-	source := claim.Spec.DataSource
-	if source != nil && slices.Contains([]string{"VolumeSnapshot", "PersistentVolumeClaim", "VolumeCloneSource"}, source.Kind) {
-		return true
+	var sourceKind string
+	if source := claim.Spec.DataSource; source != nil {
+		sourceKind = source.Kind
 	}
-	return claim.Labels[veleroLabel] != "" || slices.ContainsFunc(restoreAnnotations, func(key string) bool { return claim.Annotations[key] != "" })
+	return record.IsRestoredClaim(sourceKind, claim.Labels, claim.Annotations)
 }
 
 // hadContent reports whether the VM was created around the claim, or has had an image imported into it.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -36,7 +37,26 @@ type Installation struct {
 	Repeated time.Time `json:"repeated,omitzero"`
 	// End is empty while the VMI is active, and until it is known whether another follows.
 	End InstallerEnd `json:"end,omitempty"`
+	// Image is what the log shows of the image in the virtual CD, if anything. Reason is the firmware's for passing it over.
+	Image  ImageBoot `json:"image,omitempty"`
+	Reason string    `json:"reason,omitempty"`
+	// BlankAt is set if the disks were blank, and the firmware has booted nothing. It is the VM's observed generation, and the
+	// record is kept for as long as that stays the same.
+	BlankAt int64 `json:"blankAt,omitempty"`
 }
+
+// ImageBoot is what the firmware has done with an image.
+type ImageBoot string
+
+const (
+	// ImageStarted is final.
+	ImageStarted ImageBoot = "Started"
+	// ImagePassedOver lasts until the firmware starts the image after all.
+	ImagePassedOver ImageBoot = "PassedOver"
+)
+
+// maxReasonBytes limits what a VM's owner can make the server show.
+const maxReasonBytes = 100
 
 // InstallerEnd is what has followed an installer's VMI.
 type InstallerEnd string
@@ -49,18 +69,19 @@ const (
 )
 
 // ParseInstallation returns the zero value if the annotation is absent or invalid. Of a newer format it returns only the version.
-func ParseInstallation(text string) Installation {
-	if text == "" {
+func ParseInstallation(value string) Installation {
+	if value == "" {
 		return Installation{}
 	}
 	var r Installation
-	err := Decode(text, &r)
+	err := Decode(value, &r)
 	switch {
 	case r.Version > InstallationVersion:
 		return Installation{Version: r.Version}
 	case err != nil, r.Version < 1:
 		return Installation{}
 	default:
+		r.Reason = text.Printable(text.Truncate(r.Reason, maxReasonBytes))
 		return r
 	}
 }
@@ -74,14 +95,14 @@ func (r Installation) LastBoot() time.Time { return cmp.Or(r.Repeated, r.Booted)
 // HasShownBoot reports whether the serial console log has shown any boot. Some firmware announces none.
 func (r Installation) HasShownBoot() bool { return r.Disk || !r.LastBoot().IsZero() }
 
-// maxInstallerRun ends the doubt about a guest whose boot from disk nobody has seen. It is long because an agent can
+// MaxInstallerRun ends the doubt about a guest whose boot from disk nobody has seen. It is long because an agent can
 // wait for weeks between an inspection and a deployment, and taking it for an installed system does the greater harm.
-const maxInstallerRun = 30 * 24 * time.Hour
+const MaxInstallerRun = 30 * 24 * time.Hour
 
 // MayRunInstaller reports whether the active VMI with that UID may still be running its installer. False does not prove
 // that anything was installed.
 func (r Installation) MayRunInstaller(uid string, now time.Time) bool {
-	expired := !r.Since.IsZero() && now.Sub(r.Since) >= maxInstallerRun
+	expired := !r.Since.IsZero() && now.Sub(r.Since) >= MaxInstallerRun
 	return r.Describes(uid) && !r.Disk && !expired
 }
 

@@ -42,6 +42,10 @@ type MemberReport struct {
 	Maintenance string `json:"maintenance,omitempty"`
 	// Unused is nil if the member's disks may hold data.
 	Unused *UnusedDisks `json:"unused,omitempty"`
+	// DeletedClaim names a claim of the member's disks that is being deleted. LostDisk describes one that is missing or has
+	// been replaced. Both are about VMI.
+	DeletedClaim string `json:"deletedClaim,omitempty"`
+	LostDisk     string `json:"lostDisk,omitempty"`
 }
 
 // UnusedDisks holds the conditions under which a member's disks hold no data.
@@ -97,7 +101,9 @@ func ParseMemberReport(value string) *MemberReport {
 	if !slices.Contains(memberPhases, r.Phase) {
 		r.Phase = MemberUnknown
 	}
-	r.Maintenance = text.Printable(text.Truncate(r.Maintenance, maxSentenceBytes))
+	for _, shown := range []*string{&r.Maintenance, &r.DeletedClaim, &r.LostDisk} {
+		*shown = text.Printable(text.Truncate(*shown, maxSentenceBytes))
+	}
 	return &r
 }
 

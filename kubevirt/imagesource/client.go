@@ -35,10 +35,10 @@ func (p *Prober) newClient(s Source) (client *http.Client, closeIdle func()) {
 			if len(via) >= maxRedirects {
 				return unusable("The source redirects too often.")
 			}
-			if _, err := p.Policy.parse(r.URL.String()); err != nil {
-				return err
+			if !mayGetLogin(via[0].URL, r.URL) { // net/http would send it to other ports and to subdomains
+				r.Header.Del("Authorization")
 			}
-			return p.checkResolved(r.Context(), r.URL.Hostname())
+			return p.checkSource(r.Context(), Source{URL: r.URL.String()})
 		},
 	}
 	return client, func() { direct.CloseIdleConnections(); proxied.CloseIdleConnections() }

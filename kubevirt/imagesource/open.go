@@ -23,11 +23,7 @@ type Image struct {
 // Open starts a download that lasts until ctx ends. The caller closes the image. Permanent failures, such as an image
 // that needs unpacking or conversion, are an [Unusable].
 func (p *Prober) Open(ctx context.Context, s Source) (*Image, error) {
-	u, err := p.Policy.parse(s.URL)
-	if err != nil {
-		return nil, err
-	}
-	if err := p.checkResolved(ctx, u.Hostname()); err != nil {
+	if err := p.checkSource(ctx, s); err != nil {
 		return nil, err
 	}
 	client, closeIdle := p.newClient(s)

@@ -16,6 +16,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 )
 
 // Options configures a [Prober].
@@ -83,17 +85,13 @@ const maxRedirects = 10
 // from this process. It is a [crypto/tls.CertificateVerificationError] if the source was reached without a proxy and its
 // certificate failed verification.
 func (p *Prober) Probe(ctx context.Context, s Source) (Found, error) {
-	u, err := p.Policy.parse(s.URL)
-	if err != nil {
-		return Found{}, err
-	}
-	if err := p.checkResolved(ctx, u.Hostname()); err != nil {
+	if err := p.checkSource(ctx, s); err != nil {
 		return Found{}, err
 	}
 	client, closeIdle := p.newClient(s)
 	defer closeIdle()
 	found, err := probe(ctx, client, s)
-	if isCompressed(u.Path) {
+	if isCompressed(s.URL) {
 		found = found.packed()
 	}
 	if isWithoutTLS(err) {
@@ -116,8 +114,13 @@ func isWithoutTLS(err error) bool {
 	return isFirstRecord || errors.Is(err, http.ErrSchemeMismatch)
 }
 
-// checkResolved applies the policy to the addresses of host.
-func (p *Prober) checkResolved(ctx context.Context, host string) error {
+// checkSource applies the policy to the source's URL, and to the addresses of its host.
+func (p *Prober) checkSource(ctx context.Context, s Source) error {
+	u, err := p.Policy.parse(s.URL)
+	if err != nil {
+		return err
+	}
+	host := u.Hostname()
 	if _, err := netip.ParseAddr(host); err == nil {
 		return nil // checked with the URL
 	}
@@ -190,6 +193,7 @@ type probeResponse struct {
 	prefix []byte // of the body
 	// sentAuth is whether the final request had credentials. A redirect to another host drops them.
 	sentAuth bool
+	host     string // of the final request
 }
 
 // checkAuth returns an error if the credentials are certainly missing or wrong.
@@ -198,9 +202,11 @@ func (r probeResponse) checkAuth(s Source) error {
 	case r.status != http.StatusUnauthorized:
 		return nil
 	case s.UserName == "":
-		return unusable("The source requires authentication. Set UserName and Password.")
-	case r.sentAuth && s.Password != "": // a client that writes back a resource it read has no password
-		return unusable("The source rejected UserName and Password.")
+		return unusable("The source requires authentication. %s", remedy.SetImageLogin.Text())
+	case !r.sentAuth:
+		return unusable("The source redirects to %s, which requires authentication, and a login is never passed to another host. Use the URL on that host.", r.host)
+	case s.Password != "": // a client that writes back a resource it read has no password
+		return unusable("The source rejected the login. %s", remedy.CorrectImageLogin.Text())
 	default:
 		return nil
 	}
@@ -247,7 +253,7 @@ func fetch(ctx context.Context, client *http.Client, method string, s Source) (p
 		return probeResponse{}, err
 	}
 	if method == http.MethodGet {
-		request.Header.Set("Range", "bytes=0-"+strconv.Itoa(sniffLength-1))
+		setRange(request, 0, sniffLength)
 	}
 	response, err := client.Do(request)
 	if err != nil {
@@ -256,7 +262,7 @@ func fetch(ctx context.Context, client *http.Client, method string, s Source) (p
 	defer func() { _ = response.Body.Close() }()
 	prefix, err := io.ReadAll(io.LimitReader(response.Body, sniffLength))
 	_, _, sentAuth := response.Request.BasicAuth()
-	return probeResponse{response.StatusCode, response.Header, response.ContentLength, prefix, sentAuth}, err
+	return probeResponse{response.StatusCode, response.Header, response.ContentLength, prefix, sentAuth, response.Request.URL.Host}, err
 }
 
 // parseTotalSize returns the size in a Content-Range such as "bytes 0-511/4096", or 0.
@@ -275,8 +281,12 @@ func isHTML(prefix []byte) bool {
 }
 
 // isCompressed reports whether the importer will unpack the image, so that its final size is unknown.
-func isCompressed(urlPath string) bool {
-	switch strings.ToLower(path.Ext(urlPath)) {
+func isCompressed(imageURL string) bool {
+	u, err := url.Parse(imageURL)
+	if err != nil {
+		return false
+	}
+	switch strings.ToLower(path.Ext(u.Path)) {
 	case ".gz", ".xz", ".zst":
 		return true
 	default:

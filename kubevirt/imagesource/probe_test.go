@@ -193,7 +193,6 @@ func TestCertificateErrorIsTypedOnlyWithoutAProxy(t *testing.T) {
 	require.NotErrorAs(t, err, new(*tls.CertificateVerificationError))
 }
 
-// A 401 is permanent only if that server received the credentials.
 func TestRejectedCredentialsArePermanent(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/elsewhere" {
@@ -204,10 +203,10 @@ func TestRejectedCredentialsArePermanent(t *testing.T) {
 		w.WriteHeader(http.StatusUnauthorized)
 	}))
 	defer server.Close()
-	for path, want := range map[string]bool{"/a.iso": true, "/elsewhere": false} {
+	for path, want := range map[string]string{"/a.iso": "rejected the login", "/elsewhere": "redirects to localhost"} {
 		_, err := probeWithTimeout(t, NewProber(Options{Policy: Policy{Loopback: true}}), Source{URL: server.URL + path, UserName: "me", Password: "guess"})
-		var permanent *Unusable
-		require.Equal(t, want, errors.As(err, &permanent), "%s: %v", path, err)
+		require.ErrorAs(t, err, new(*Unusable))
+		require.ErrorContains(t, err, want)
 	}
 }
 

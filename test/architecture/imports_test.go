@@ -28,7 +28,7 @@ var (
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
-		"internal/member", "internal/record",
+		"internal/member", "internal/record", "internal/risk", "internal/remedy",
 		"internal/network", "internal/nodedrain", "internal/quantity", "internal/text", cmdutil + "/vmsize",
 	}
 )
@@ -75,9 +75,9 @@ func TestForbiddenDependencies(t *testing.T) {
 
 func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 	for path, allowed := range map[string][]string{
-		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {"internal/text"}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
-		"kubevirt/importer": {"kubevirt/imagesource", "internal/text"}, "internal/audit": {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/text"}, "internal/text": {},
-		"internal/network": {"controlplane/v1alpha1"},
+		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {"internal/text", "internal/remedy"}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
+		"kubevirt/importer": {"kubevirt/imagesource", "internal/text", "internal/remedy"}, "internal/audit": {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/text"}, "internal/text": {},
+		"internal/network": {"controlplane/v1alpha1"}, "internal/remedy": {}, "internal/iso": {"internal/remedy"}, "internal/risk": {"internal/iso", "internal/remedy"},
 	} {
 		for _, dep := range lookUp(t, path).Deps {
 			if _, inProject := packages(t)[dep]; inProject {

@@ -36,15 +36,21 @@ func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 			require.Contains(t, snippet, want)
 		}
 	}
-	require.Contains(t, e.run(1, append(boot, "--insecure", "--restart")...), "cp-0: failed: already installed")
+	require.Contains(t, e.run(1, append(boot, "--insecure", "--restart")...), "cp-0: failed: The disks may hold data")
 
 	flags := []string{"cp", "-n", e.namespace, "--insecure"}
 	require.Equal(t, 3, strings.Count(e.run(0, append([]string{"eject"}, flags...)...), ": ejected"))
 	before := e.vmi("cp-1").UID
 	e.run(0, append([]string{"power", "restart", "--member", "cp-1"}, flags...)...)
 	require.NotEqual(t, before, e.vmi("cp-1").UID)
+	b.waitSystem("cp-2", `"HealthyMembers":3`)
 	e.run(0, append([]string{"power", "off", "--member", "cp-2"}, flags...)...)
 	require.Regexp(t, `cp-0 +On +-\ncp-1 +On +-\ncp-2 +Off +-\n`, e.run(0, append([]string{"power", "status"}, flags...)...))
+
+	e.kubectl("delete", "datavolume", "cp-0-root", "--wait=false").succeeds()
+	b.waitSystem("cp-0", `"Health":"Critical"`)
+	refusal := e.run(1, append([]string{"power", "restart", "--member", "cp-0"}, flags...)...)
+	require.Contains(t, refusal, "use --accept-risk DiskDeleted --accept-risk QuorumLoss")
 }
 
 func TestSnippetsProtectAMemberThatRanWithoutBeingReportedAsInstalled(t *testing.T) {
@@ -121,7 +127,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	for i := range 2 {
 		m := p.waitPhase(i, v1alpha1.MemberHealthy)
 		require.Equal(t, v1alpha1.DataUsed, m.Data)
-		require.Contains(t, boot(1, m.Name, e.iso(), "--restart"), "already installed")
+		require.Contains(t, boot(1, m.Name, e.iso(), "--restart"), "use --reinstall")
 	}
 	stopped := p.waitPhase(2, v1alpha1.MemberInstalling)
 	require.Contains(t, stopped.Message, "may be running from the inserted ISO")

@@ -36,10 +36,10 @@ func TestCommandReferenceIsCurrent(t *testing.T) {
 	requireGenerated(t, "docs/commands.md", index.String()+"\n## Cluster flags\n"+renderFlags(clusterFlags())+sections.String()+"\n")
 }
 
-// newCommandTree has only a password in its environment, which stands in for the reader's answer to a prompt.
+// newCommandTree has only passwords in its environment, which stand in for the reader's answers to prompts.
 func newCommandTree() *cobra.Command {
 	env := func(name string) (string, bool) {
-		if name == "KUBEVIRT_REDFISH_PASSWORD" {
+		if name == "KUBEVIRT_REDFISH_PASSWORD" || name == "KUBEVIRT_REDFISH_ISO_PASSWORD" {
 			return "example", true
 		}
 		return "", false

@@ -195,7 +195,7 @@ func (c *flowClient) mediaPVCs(t *testing.T) []types.UID {
 	return uids
 }
 
-// isoServer serves one replaceable image. It can block GET while still serving HEAD.
+// isoServer serves one replaceable image. It can block downloads while still serving probes.
 type isoServer struct {
 	*httptest.Server
 
@@ -251,7 +251,7 @@ func (s *isoServer) waitReleased(r *http.Request) {
 }
 
 func (s *isoServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if r.Method == http.MethodGet {
+	if r.Method == http.MethodGet && r.Header.Get("Range") == "" {
 		s.waitReleased(r)
 	}
 	s.mu.Lock()

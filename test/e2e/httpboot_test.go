@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"bytes"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
 
 const httpBootID = "cp1.node-1"
@@ -199,7 +201,8 @@ func TestImpossibleHTTPBootChangesNothing(t *testing.T) {
 	for want, boot := range map[string]bootSettings{
 		"no such image":               httpBoot("Once", b.images.URL+"/missing.iso"),
 		"names an EFI program":        {"HttpBootUri": b.images.URL + "/bootx64.EFI"},
-		"signature of ISO 9660":       httpBoot("Once", b.images.URL+"/disk.img"),
+		"not an ISO image":            httpBoot("Once", serveBytes(t, make([]byte, 1<<20))),
+		"boots only with BIOS":        httpBoot("Once", serveBytes(t, iso.Disc(iso.BIOS))),
 		"without credentials":         httpBoot("Once", strings.Replace(b.images.URL, "//", "//me:s3cret@", 1)+"/a.iso"),
 		"requires the boot mode UEFI": withBIOS,
 	} {
@@ -212,14 +215,20 @@ func TestImpossibleHTTPBootChangesNothing(t *testing.T) {
 	require.NotContains(t, b.Log.String(), "s3cret")
 }
 
+// serveBytes returns the URL of an image whose name says nothing about it.
+func serveBytes(t *testing.T, image []byte) string {
+	t.Helper()
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		http.ServeContent(w, r, "a.iso", time.Time{}, bytes.NewReader(image))
+	}))
+	t.Cleanup(s.Close)
+	return s.URL + "/images/42"
+}
+
 func TestHTTPBootRecognizesAnISOByItsContent(t *testing.T) {
 	t.Parallel()
 	b := startHTTPBootVM(t, nil)
-	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.ServeContent(w, r, "a.iso", time.Time{}, strings.NewReader(liveImage[:16*2048]+"\x01CD001"+liveImage[16*2048:]))
-	}))
-	t.Cleanup(s.Close)
-	b.setBoot(t, httpBoot("Once", s.URL+"/images/42"))
+	b.setBoot(t, httpBoot("Once", serveBytes(t, iso.Disc(iso.UEFI))))
 	b.startFrom(t, markers.CdDisk)
 }
 

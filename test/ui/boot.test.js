@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { eventually, openPage, startServer, virtualMachine } from './harness.js';
 import { serveImages } from './images.js';
-import { alert, button, card, confirm, focused, link, power, powerActions } from './page.js';
+import { alert, button, card, confirm, consent, focused, link, power, powerActions } from './page.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -19,7 +19,8 @@ const uri = (id) => `/redfish/v1/Systems/${id}`;
 /** @param {Page} page @param {string} url */
 async function bootFrom(page, url) {
   await page.getByLabel('Image URL').fill(url);
-  await confirm(page, 'Boot from ISO', 'Boot');
+  await button(page, 'Boot from ISO').click();
+  await consent(page, 'Boot');
 }
 
 /** Waits until the guest reports that it has booted from the virtual CD. @param {string} name */
@@ -75,14 +76,14 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await power(page, 'On').waitFor();
     await page.getByLabel('Image URL').fill(`${images.url}/new.iso`);
     await button(page, 'Boot from ISO').click();
-    await page.getByRole('dialog').getByText('the disks may be overwritten').waitFor();
+    await page.getByRole('dialog').getByText('The disks may hold data').waitFor();
     await page.getByLabel('Do not wait for the guest').check();
     const reset = page.waitForRequest(/BootImage$/);
-    await button(page, 'Boot').click();
+    await consent(page, 'Boot');
     assert.deepEqual((await reset).postDataJSON(), {
       Image: `${images.url}/new.iso`,
       ResetType: 'ForceRestart',
-      OverwriteData: false,
+      OverwriteData: true,
     });
     await bootedFromCd('running');
     assert.equal((await server.redfish('GET', cd)).ImageName, 'new.iso');
@@ -103,7 +104,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await page.getByLabel('Image URL').fill(`${images.url.replace('//', '//reader:secret@')}/missing.iso`);
     await button(page, 'Boot from ISO').click();
     assert.doesNotMatch(await page.getByRole('dialog').innerText(), /secret/);
-    await button(page, 'Boot').click();
+    await consent(page, 'Boot');
     await alert(page, /Boot from ISO failed.*404/).waitFor();
     assert.equal((await server.redfish('GET', `${uri('cp1.hung')}/VirtualMedia/Cd`)).ImageName, 'slow.iso');
     assert.equal(await instance(), before);
@@ -170,19 +171,22 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await page.getByText('Set firmware to UEFI').waitFor();
   });
 
-  test('the dialog warns before an installation whose EFI boot entry would be lost', async (t) => {
+  test('a refusal has the remedy in the terms of the page, and the firmware is heard', async (t) => {
+    const images = await serveImages(t);
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.entries/boot' });
-    const dialogText = async () => {
-      await page.getByLabel('Image URL').fill('https://images.example.com/debian.iso');
-      await button(page, 'Boot from ISO').click();
-      const text = await page.getByRole('dialog').innerText();
-      await button(page, 'Cancel').click();
-      return text;
-    };
-    assert.doesNotMatch(await dialogText(), /boot entries/);
+    await bootFrom(page, `${images.url}/private.iso`);
+    await alert(
+      page,
+      /failed\. The source requires authentication\. Put the login into the image URL, .*PATH\.$/,
+    ).waitFor();
+
     await confirm(page, 'Switch to UEFI');
     await button(page, 'Switch to BIOS').waitFor();
-    assert.match(await dialogText(), /EFI boot entries are not kept on cp1\.entries\./);
+    await bootFrom(page, `${images.url}/data.iso`);
+    await page.getByText('The firmware did not boot the image, and reported "Not Found".').waitFor();
+    await button(page, 'Boot from ISO').click();
+    await page.getByRole('dialog').getByText('After this one boot, the VM boots from disk root.').waitFor();
+    assert.equal(await page.getByLabel('Restart the guest').count(), 0);
   });
 
   test('both devices take an image without a restart, and the overview has the addresses', async (t) => {

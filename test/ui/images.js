@@ -9,6 +9,7 @@ const image = Buffer.from('GUEST-CONTENT live\n'.padEnd(size));
 /**
  * Serves the image at every path but /missing.iso. /gone.iso passes only the probes.
  * /slow.iso stops halfway until `release` is called. /reset.iso resets the connection, as a wrong port does.
+ * /private.iso wants a login, and no firmware boots /data.iso.
  * @param {import('node:test').TestContext} t
  */
 export async function serveImages(t) {
@@ -16,6 +17,10 @@ export async function serveImages(t) {
   const server = createServer(async (request, response) => {
     if (request.url === '/reset.iso') {
       request.socket.resetAndDestroy();
+      return;
+    }
+    if (request.url === '/private.iso' || request.url === '/data.iso') {
+      response.writeHead(request.url === '/data.iso' ? 200 : 401).end('GUEST-CONTENT data\n');
       return;
     }
     const isProbe = request.method === 'HEAD' || request.headers.range !== undefined;

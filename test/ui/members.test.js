@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { eventually, openPage, startServer, virtualMachine } from './harness.js';
 import { serveImages } from './images.js';
-import { alert, button, confirm, heading, link, power, row, unavailable } from './page.js';
+import { alert, button, confirm, consent, heading, link, power, row, unavailable } from './page.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -18,7 +18,7 @@ function controlPlane(name, protection = 'Warn') {
 const fleet = [
   ...controlPlane('refuse', 'Refuse'),
   ...['warn', 'late', 'sum', 'data', 'drain'].flatMap((name) => controlPlane(name)),
-  virtualMachine('cp1.armed', { controlPlane: 'armed' }),
+  virtualMachine('cp1.armed', { controlPlane: 'armed', running: true }),
   ...['a', 'b', 'c'].map((name) => virtualMachine(`cp1.batch-${name}`)),
 ];
 const server = await startServer({ fleet });
@@ -49,8 +49,7 @@ describe('control planes', { concurrency: 2 }, () => {
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.refuse-0/boot' });
     await page.getByLabel('Image URL').fill(`${images.url}/agent.iso`);
     await button(page, 'Boot from ISO').click();
-    await page.getByRole('dialog').getByRole('checkbox').first().check();
-    await button(page, 'Boot').click();
+    await consent(page, 'Boot');
     await alert(page, /Boot from ISO failed.*Reset protection/).waitFor();
     assert.equal((await read('refuse-0')).Boot.BootSourceOverrideEnabled, 'Disabled');
     assert.equal((await read('refuse-0', '/VirtualMedia/Cd')).Inserted, false);
@@ -67,15 +66,14 @@ describe('control planes', { concurrency: 2 }, () => {
     await page.getByLabel('Image URL').fill(Image);
     await confirm(page, 'Boot from ISO', 'Boot');
     assert.ok(await page.getByRole('dialog').isVisible());
-    await page.getByLabel('Overwrite any control-plane data on cp1.data-0').check();
-    await button(page, 'Boot').click();
+    await consent(page, 'Boot');
     await alert(page, 'Boot from ISO: accepted').waitFor();
     assert.deepEqual(writes, [{ Image, ResetType: 'GracefulRestart', OverwriteData: true }]);
 
     await page.goto(`${server.url}/ui/#/systems/cp1.data-1/boot`);
     await heading(page, 'cp1.data-1').waitFor();
     await button(page, 'Restart').click();
-    assert.match(await page.getByRole('dialog').innerText(), /cp1.data-0 is about to restart.*breaks the quorum/s);
+    assert.match(await page.getByRole('dialog').innerText(), /no quorum without this member.*1 about to restart/);
   });
 
   test('arming an installer by hand needs the same tick', async (t) => {
@@ -95,7 +93,7 @@ describe('control planes', { concurrency: 2 }, () => {
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.warn-0' });
     await button(page, 'Force off').click();
     assert.match(await page.getByRole('dialog').innerText(), /no quorum without this member/);
-    await button(page.getByRole('dialog'), 'Force off').click();
+    await consent(page, 'Force off');
     await alert(page, /accepted.*quorum/).waitFor();
     await page
       .getByRole('status', { name: 'Control plane' })
@@ -117,7 +115,7 @@ describe('control planes', { concurrency: 2 }, () => {
     await dialog.getByText(/no quorum/).waitFor();
 
     await page.route('**/Systems/cp1.late-0', (route) => unavailable(route));
-    await button(dialog, 'Pause').click();
+    await consent(page, 'Pause');
     await alert(page, 'Pause was not sent').waitFor();
     assert.equal((await read('late-0')).PowerState, 'On');
   });
@@ -126,11 +124,13 @@ describe('control planes', { concurrency: 2 }, () => {
     await healthy('sum', 3);
     const page = await openPage(t, server, { user: 'operator', route: '#/?q=sum' });
     await page.getByText('Quorum held, 3 of 3 healthy').waitFor();
+    const refused = await server.command(['power', 'off', 'vm/sum-0', 'vm/sum-1']);
+    assert.match(refused.output, /no quorum without these members.*--accept-risk QuorumLoss/);
     await box(page, 'cp1/sum').check();
     await box(page, 'cp1.sum-2').uncheck();
     await button(page, 'Force off').click();
-    assert.match(await page.getByRole('dialog').innerText(), /breaks the quorum of cp1\/sum: 1 of 3/);
-    await button(page.getByRole('dialog'), 'Force off').click();
+    assert.match(await page.getByRole('dialog').innerText(), /no quorum without these members: it needs 2 of its 3/);
+    await consent(page, 'Force off');
     await alert(page, /accepted for 2 of 2 systems.*cp1.sum-1: .*quorum/).waitFor();
     await page.getByText('Quorum lost, 1 of 3 healthy').waitFor();
 
@@ -167,13 +167,15 @@ describe('control planes', { concurrency: 2 }, () => {
     await page.route(/batch-a.*BootImage$/, (route) => unavailable(route));
     await button(page, 'Boot from ISO').click();
     await page.keyboard.type(`${images.url}/slow.iso\n`);
-    await button(page.getByRole('dialog', { name: 'Boot 3 systems from this ISO?' }), 'Boot').click();
+    await page.getByRole('dialog', { name: 'Boot 3 systems from this ISO?' }).waitFor();
+    await consent(page, 'Boot');
     await alert(page, /accepted for 2 of 3 systems.*failed for cp1.batch-a/).waitFor();
     await row(page, 'cp1.batch-c').getByText('Boot from ISO').waitFor();
     images.release();
     for (const id of ['cp1.batch-b', 'cp1.batch-c'])
       await row(page, id).getByRole('cell', { name: 'slow.iso', exact: true }).waitFor();
-    await confirm(page, 'Eject CD', 'Eject');
+    await button(page, 'Eject CD').click();
+    await consent(page, 'Eject');
     await alert(page, 'Eject: accepted for 3 of 3').waitFor();
     assert.equal((await read('batch-c', '/VirtualMedia/Cd')).Inserted, false);
   });

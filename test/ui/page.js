@@ -32,6 +32,14 @@ export async function confirm(page, name, confirmation = name) {
   await button(page.getByRole('dialog'), confirmation).click();
 }
 
+/** Ticks every box of consent in the dialog, and confirms. @param {Page} page @param {string} confirmation */
+export async function consent(page, confirmation) {
+  const dialog = page.getByRole('dialog');
+  await dialog.waitFor();
+  for (const box of await dialog.locator('input[required]').all()) await box.check();
+  await button(dialog, confirmation).click();
+}
+
 /** The name of the focused element. @param {Page} page */
 export function focused(page) {
   return page.evaluate(() => {

@@ -99,6 +99,18 @@ export async function runServer({ binary = process.env.KUBEVIRT_REDFISH, fleet, 
     redfish: (method, path, body) => call(method, url + path, `Basic ${btoa(`admin:${password}`)}`, body),
     /** Calls the simulated Kubernetes API; PATCH is a merge patch. @param {string} method @param {string} path @param {unknown} [body] */
     kubernetes: (method, path, body) => call(method, cluster + path, `Bearer ${token}`, body),
+    /** Runs a command in namespace cp1, as admin. @param {string[]} args */
+    async command(args) {
+      const env = { HOME: dir, KUBECONFIG: join(dir, 'kubeconfig'), KUBEVIRT_REDFISH_PASSWORD: password };
+      const access = ['--namespace=cp1', '--timeout=2m', `--bmc-url=${url}`, '--insecure', '--username=admin'];
+      const command = spawn(binary, [...args, ...access], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+      const [out, errors, [status]] = await Promise.all([
+        text(command.stdout),
+        text(command.stderr),
+        once(command, 'close'),
+      ]);
+      return { status, output: out + errors };
+    },
     async stop() {
       child.kill('SIGKILL');
       await exited;

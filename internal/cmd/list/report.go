@@ -8,6 +8,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
@@ -110,7 +111,7 @@ func (r row) power() string {
 func (r row) images() string {
 	images := make([]string, len(r.Media))
 	for i, m := range r.Media {
-		images[i], _, _ = strings.Cut(m.Image, "?")
+		images[i], _, _ = strings.Cut(bootimage.Readable(m.Image), "?")
 	}
 	return strings.Join(images, ",")
 }

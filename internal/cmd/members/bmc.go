@@ -6,10 +6,11 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"strings"
+	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -23,12 +24,13 @@ func (t *target) connect() targetBMC { return targetBMC{target: t, client: t.acc
 
 // resource holds the fields read from a system, CD drive, task or response.
 type resource struct {
-	PowerState    redfish.PowerState
-	LastResetTime string
-	Boot          struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
-	Status        struct{ Conditions messages }
-	Oem           struct {
+	PowerState redfish.PowerState
+	Boot       struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
+	Status     struct{ Conditions messages }
+	Oem        struct {
 		KubeVirt struct {
+			risk.Report
+			ControlPlane           string
 			InstanceUID            string
 			RebootRepeatsInstaller bool
 			LosesBootEntries       bool
@@ -54,21 +56,30 @@ type resource struct {
 	}
 }
 
-type messages []struct{ Message, MessageSeverity string }
+// message is that of a response or a task, which has MessageSeverity, or a condition, which has Severity.
+type message struct{ Message, MessageSeverity, Severity string }
+
+type messages []message
 
 func (m messages) appendTo(text string) string {
-	parts := []string{text}
+	separator := ": "
 	for _, entry := range m {
-		parts = append(parts, entry.Message)
+		text += separator + entry.Message
+		separator = " "
 	}
-	return strings.Join(parts, ": ")
+	return text
+}
+
+// since returns those that are not among the earlier ones.
+func (m messages) since(earlier messages) messages {
+	return slices.DeleteFunc(slices.Clone(m), func(entry message) bool { return slices.Contains(earlier, entry) })
 }
 
 type object map[string]any
 
 func (b targetBMC) get(ctx context.Context, path string) (res resource, err error) {
 	err = b.client.Get(ctx, path, &res)
-	return res, err
+	return res, withFlags(err)
 }
 
 // readSystem names the flags that can fix a failure to connect.

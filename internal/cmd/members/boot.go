@@ -2,21 +2,23 @@ package members
 
 import (
 	"context"
+	"errors"
 	"io"
-	"strings"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // bootOptions configures [targets.boot].
 type bootOptions struct {
-	image *image
-	// restart allows VMs that are not off, and reinstall those whose disks may hold data.
-	restart, reinstall bool
+	image    *image
+	accepted consent
+	dryRun   bool
 	// diskFirst puts the disk before the image for this boot. It annotates the VMs through cluster.
 	diskFirst bool
 	cluster   client.Writer
@@ -25,22 +27,24 @@ type bootOptions struct {
 // cleanupTimeout limits each request that goes on after an interruption.
 const cleanupTimeout = 30 * time.Second
 
-// bootEntryWarning is no refusal, because live images and many distributions need no boot entry.
-const bootEntryWarning = "warning: the VM does not keep EFI boot entries, so a system that installs no fallback loader in EFI/BOOT, such as Debian, " +
-	"will not boot, and the image may run again; before you install one, set spec.template.spec.domain.firmware.bootloader.efi.persistent to true"
+// firmwareTimeout limits the wait for the firmware's word on the image, which some never give. Tests change it.
+var firmwareTimeout = 45 * time.Second
 
 // boot boots the VMs from the image once and prints progress until they run. It changes nothing unless all pass their
 // checks; after that, one failure does not stop the others.
 func (vms targets) boot(ctx context.Context, out io.Writer, o bootOptions) error {
 	var sending *uploads
-	if o.image.file != nil {
+	if o.image.file != nil && !o.dryRun {
 		sending = newUploads(o.image, len(vms), out)
 		defer sending.close()
 		out = sending.bar
 	}
 	ctx, stopUploads := context.WithCancel(ctx)
 	defer stopUploads()
-	return vms.apply(ctx, out, "boot", func(t *tracker) operation { return &bootOperation{tracker: t, bootOptions: o, uploads: sending} })
+	return vms.apply(ctx, out, change{
+		verb: "boot", action: risk.BootImage, accepted: o.accepted, dryRun: o.dryRun,
+		create: func(t *tracker) operation { return &bootOperation{tracker: t, bootOptions: o, uploads: sending} },
+	})
 }
 
 type bootOperation struct {
@@ -49,49 +53,34 @@ type bootOperation struct {
 	// uploads is nil for a URL.
 	uploads *uploads
 	request bootRequest
-	// loops is true if the installer's reboot will start the image again.
-	loops bool
 	// mayContinue is true if the command has left a task behind, or cannot tell.
 	mayContinue bool
 }
 
-func (b *bootOperation) check(ctx context.Context) error {
-	system, err := b.readSystem(ctx)
-	if err != nil {
-		return err
+// check judges the image before the consent, so that nobody adds a flag only to learn that the image cannot boot.
+func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.Risk, err error) {
+	if b.request, err = newBootRequest(b.before, b.image, b.mayOverwrite()); err != nil {
+		return nil, err
 	}
-	if err := b.checkConsent(system); err != nil {
-		return err
+	preview := b.request
+	preview.OverwriteData = preview.OverwriteData || b.before.hasRisk(risk.DataOverwritten)
+	if err := b.dryRunBoot(ctx, preview); err != nil {
+		return nil, err
 	}
-	if b.request, err = newBootRequest(system, b.image); err != nil {
-		return err
+	if b.mustAnnotate() {
+		if err := b.annotateDiskFirst(ctx, `"true"`, client.DryRunAll); err != nil {
+			return nil, err
+		}
 	}
-	if err := b.dryRunBoot(ctx, b.request); err != nil {
-		return err
+	if next := b.before.Oem.KubeVirt.BootsAfterImage; next != "" {
+		b.report("after this one boot, the VM boots from " + text.Printable(next))
 	}
-	if system.Oem.KubeVirt.LosesBootEntries {
-		b.report(bootEntryWarning)
-	}
-	return b.checkReboot(ctx, system)
+	return slices.DeleteFunc(slices.Clone(risks), func(r risk.Risk) bool { return b.diskFirst && r.ID == risk.InstallerRepeats }), nil
 }
 
-// checkConsent names all missing flags at once.
-func (b *bootOperation) checkConsent(system resource) error {
-	var reasons, flags []string
-	// While the controller is down, only the server knows that a first installation has finished.
-	finished := b.Data == v1alpha1.DataFirstInstallation && system.Oem.KubeVirt.Member.MayHoldData
-	if (b.Data == v1alpha1.DataUsed || finished) && !b.reinstall {
-		reasons = append(reasons, b.describeData())
-		flags = append(flags, "--reinstall")
-	}
-	if system.PowerState != redfish.PowerOff && !b.restart {
-		reasons = append(reasons, "power state is "+system.power())
-		flags = append(flags, "--restart")
-	}
-	if len(flags) == 0 {
-		return nil
-	}
-	return b.refuse(strings.Join(reasons, "; "), "use "+strings.Join(flags, " "))
+// mayOverwrite overrules a server of an earlier release, which knows of blank disks only while the controller runs.
+func (b *bootOperation) mayOverwrite() bool {
+	return b.accepted.covers(risk.DataOverwritten) || b.hasReleasedServer
 }
 
 func (b *bootOperation) run(ctx context.Context) error {
@@ -113,13 +102,42 @@ func (b *bootOperation) bootImage(ctx context.Context) error {
 	if b.uploads != nil {
 		b.uploads.finish(b.Name)
 	}
+	if err := b.awaitFirmware(ctx); err != nil {
+		return err
+	}
 	switch {
-	case b.loops:
+	case b.before.hasRisk(risk.InstallerRepeats) && !b.diskFirst:
 		b.report("started with the image; when the installer has finished, restart it with `kubevirt-redfish power restart --force`")
 	case b.diskFirst:
 		b.report("started; without rebootPolicy the disk comes first, and the image runs only if the disk does not boot")
 	default:
 		b.report("started with the image")
+	}
+	return nil
+}
+
+// awaitFirmware returns an error only if the firmware has passed over the image. The boot has succeeded if it says nothing.
+func (b *bootOperation) awaitFirmware(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, firmwareTimeout)
+	defer cancel()
+	var boot risk.ImageBoot
+	_ = cmdutil.Wait{Interval: pollInterval, Report: b.report}.Until(ctx, func(ctx context.Context) (bool, error) {
+		system, err := b.get(ctx, b.systemPath())
+		if err != nil {
+			return false, err
+		}
+		current := system.Oem.KubeVirt
+		isAboutLastAttempt := current.ImageBoot.State != "" && current.InstanceUID == b.before.Oem.KubeVirt.InstanceUID
+		if isAboutLastAttempt { // this replica is behind
+			return false, nil
+		}
+		if boot = current.ImageBoot; boot.State == risk.ImagePending {
+			b.report("waiting for the firmware")
+		}
+		return boot.State != risk.ImagePending, nil
+	})
+	if boot.State == risk.ImagePassedOver {
+		return errors.New(text.Printable(boot.Message))
 	}
 	return nil
 }

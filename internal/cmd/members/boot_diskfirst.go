@@ -11,21 +11,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-const loopWarning = "warning: the installer's reboot will start the image again, because the server can use neither rebootPolicy " +
-	"nor the serial console log (see `kubevirt-redfish doctor`); if nothing on the disk boots, use --disk-first"
-
-// checkReboot warns if the installer would run again, or else checks that the caller may prevent that.
-func (b *bootOperation) checkReboot(ctx context.Context, system resource) error {
-	if b.mustAnnotate() {
-		return b.annotateDiskFirst(ctx, `"true"`, client.DryRunAll)
-	}
-	b.loops = system.Oem.KubeVirt.RebootRepeatsInstaller
-	if b.loops {
-		b.report(loopWarning)
-	}
-	return nil
-}
-
 // mustAnnotate leaves an annotation of the user's alone.
 func (b *bootOperation) mustAnnotate() bool {
 	return b.diskFirst && b.vm.Annotations[markers.BootDiskFirst] != "true"

@@ -19,8 +19,10 @@ import (
 
 // image is the value of --iso.
 type image struct {
-	// uri is the parameter Image. The other fields are set for a local file.
-	uri      string
+	// uri is the parameter Image.
+	uri string
+	// access is for a URL, and the other fields are for a local file.
+	access   sourceAccess
 	file     *upload.File
 	client   *upload.Client
 	uploadID string
@@ -32,30 +34,37 @@ func (i *image) close() {
 	}
 }
 
-// imageFlags names an image, and the way to upload it.
+// imageFlags names an image, and the way to download or upload it.
 type imageFlags struct {
 	iso, proxyURL, proxyCAFile string
+	source                     sourceFlags
 }
 
 func (f *imageFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringVar(&f.iso, "iso", "", "`URL|FILE` of the image: the hosting cluster downloads a URL, and a local file is uploaded through CDI")
+	f.source.addTo(cmd)
 	flags.StringVar(&f.proxyURL, "uploadproxy-url", "", "`URL` of CDI's upload proxy (default: from CDIConfig, or else a forwarded port)")
 	flags.StringVar(&f.proxyCAFile, "uploadproxy-ca-file", "", "PEM `FILE` of further CAs for the upload proxy's certificate")
 }
 
 func (f *imageFlags) isURL() bool { return strings.Contains(f.iso, "://") }
 
-func (f *imageFlags) validate() error {
+// validate also reads the password.
+func (f *imageFlags) validate(factory cmdutil.Factory, cmd *cobra.Command) error {
 	switch {
 	case f.iso == "":
 		return errors.New("--iso is required")
+	case f.isURL() && bootimage.LacksBrackets(f.iso):
+		return fmt.Errorf("--iso: %s", bootimage.BracketsHint)
 	case f.isURL() && !isHTTPURL(f.iso):
-		return errors.New("--iso must be the path of a file, or an http or https URL without credentials")
+		return errors.New("--iso must be the path of a file, or an http or https URL without credentials; for a login, use --iso-username")
+	case !f.isURL() && f.source != sourceFlags{}:
+		return errors.New("--iso-username, --iso-password-file and --iso-insecure apply only if --iso is a URL")
 	case f.isURL() && f.proxyURL+f.proxyCAFile != "":
 		return errors.New("--uploadproxy-url and --uploadproxy-ca-file apply only if --iso is a file")
 	}
-	return nil
+	return f.source.load(factory, cmd)
 }
 
 // isHTTPURL rejects a URL with credentials.
@@ -64,10 +73,13 @@ func isHTTPURL(text string) bool {
 	return err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != "" && u.User == nil
 }
 
-// open checks that a file is an image and that the user can upload it. It changes nothing.
-func (f *imageFlags) open(ctx context.Context, c *cmdutil.Connection) (*image, error) {
+// open checks that a file is an image and that the user can upload it. It changes nothing, but may ask for a password.
+func (f *imageFlags) open(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (*image, error) {
 	if f.isURL() {
-		return &image{uri: f.iso}, nil
+		if err := f.source.complete(ctx, cmd); err != nil {
+			return nil, err
+		}
+		return &image{uri: f.iso, access: f.source.sourceAccess}, nil
 	}
 	file, err := upload.Open(f.iso)
 	if err != nil {

@@ -14,7 +14,8 @@ import (
 
 // bootRequest holds the parameters of the action.
 type bootRequest struct {
-	Image           string
+	Image string
+	sourceAccess
 	ResetType       redfish.ResetType
 	OverwriteData   bool
 	UploadSizeBytes int64  `json:",omitempty"`
@@ -22,27 +23,28 @@ type bootRequest struct {
 	DryRun          bool   `json:",omitempty"`
 }
 
-// newBootRequest requires the user's consent, or evidence that nothing can be lost. That overrules the server, which
-// knows of blank disks only while the controller runs. A stopped VM gets On, which is refused if it has started since.
-func newBootRequest(system resource, i *image) (bootRequest, error) {
+// newBootRequest checks a local file against the VM's firmware. A stopped VM gets On, which is refused if it has started
+// since.
+func newBootRequest(system resource, i *image, overwrite bool) (bootRequest, error) {
 	if _, offered := system.Actions.Oem["#"+bootimage.Action]; !offered {
 		return bootRequest{}, errors.New("the server lacks the action " + bootimage.Action + "; upgrade it to the version of this command")
 	}
-	r := bootRequest{Image: i.uri, ResetType: redfish.ResetForceRestart, OverwriteData: true}
+	r := bootRequest{Image: i.uri, sourceAccess: i.access, ResetType: redfish.ResetForceRestart, OverwriteData: overwrite}
 	if system.PowerState == redfish.PowerOff {
 		r.ResetType = redfish.ResetOn
 	}
-	if i.file != nil {
-		r.UploadSizeBytes = i.file.Size()
-		r.UploadID = i.uploadID
+	if i.file == nil {
+		return r, nil
 	}
-	return r, nil
+	r.UploadSizeBytes = i.file.Size()
+	r.UploadID = i.uploadID
+	return r, localRefusal(i.file.Check(system.Oem.KubeVirt.NextFirmware))
 }
 
 // postBoot does not use the advertised target, whose ID may be a bare name.
 func (b targetBMC) postBoot(ctx context.Context, r bootRequest) (task resource, err error) {
 	err = b.client.Send(ctx, http.MethodPost, b.systemPath()+"/Actions/Oem/"+bootimage.Action, r, &task)
-	return task, err
+	return task, withFlags(err)
 }
 
 func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) error {

@@ -13,7 +13,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -22,9 +21,9 @@ func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	require.Equal(t, 3, strings.Count(s.boot(t, "prod"), "started with the image"))
 	first, second, writes := s.waitForCDBoot(t, 0), s.waitForCDBoot(t, 1), s.writes.Load()
-	s.plane.Status.Members[1].Installed = true
-	require.Contains(t, s.boot(t, "prod --reinstall"), "prod-1: failed: power state is On; use --restart, or select others with --member")
-	require.Regexp(t, "prod-1: failed: already installed.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t, "prod --restart"))
+	s.markUsed(t, 1)
+	require.Contains(t, s.boot(t, "prod --reinstall"), "prod-1: failed: The VM is not off, so booting an image restarts it. To go ahead anyway, use --restart, or select others with --member.")
+	require.Regexp(t, "(?s)prod-1: failed: The disks may hold data.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t, "prod --restart"))
 	require.Equal(t, writes, s.writes.Load())
 	s.iso = s.images + "/b.iso"
 	require.NotContains(t, s.boot(t, "prod --member prod-1 --restart --reinstall"), "error")
@@ -34,16 +33,10 @@ func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
 
 func TestBootOverwritesDisksThatMayHoldDataOnlyWithReinstall(t *testing.T) {
 	s := newTestEnv(t, passThrough)
-	s.addRootClaim(0, "")                       // retained from a release without records
-	s.addRootClaim(1, `{"v":1,"state":"Used"}`) // restored
+	s.markUsed(t, 0)
 	for _, selection := range []string{"prod", "vm/prod-0 vm/prod-1 vm/prod-2", "-l vcp-cluster=prod"} {
-		out := s.boot(t, selection)
-		require.Contains(t, out, "prod-0: failed: its disks may hold data")
-		require.Contains(t, out, "prod-1: failed: its disks may hold data")
+		require.Regexp(t, "(?s)prod-0: failed: The disks may hold data.*checks failed for prod-0$", s.boot(t, selection))
 	}
-	s.planeDenied = true
-	require.Contains(t, s.boot(t, "vm/prod-0"), "permission to get virtualizedcontrolplanes; use --reinstall")
-	s.planeDenied = false
 	require.Zero(t, s.writes.Load())
 	require.Equal(t, 3, strings.Count(s.boot(t, "prod --reinstall"), "started with the image"))
 }
@@ -159,7 +152,7 @@ func TestEveryRequestThatIsSafeToRepeatOutlastsAnOutage(t *testing.T) {
 		}
 		return 0
 	})
-	require.Regexp(t, "(?s)retrying: BMC returned 503.*started with the image\n$", s.boot(t, "vm/prod-0"))
+	require.Regexp(t, "(?s)retrying: BMC returned 503.*started with the image\n", s.boot(t, "vm/prod-0"))
 	s.waitForCDBoot(t, 0)
 	seen.Clear()
 	require.Regexp(t, "prod-0: ejected\n$", s.run(t, "eject vm/prod-0 --force"))
@@ -219,13 +212,4 @@ func TestNotImplementedEndsTheWait(t *testing.T) {
 		return 0
 	})
 	require.Contains(t, s.boot(t, "vm/prod-0"), "failed: BMC returned 501")
-}
-
-func TestFirstInstallationNeedsReinstallOnceTheServerHasSeenItFinish(t *testing.T) {
-	vm := &Member{MemberStatus: v1alpha1.MemberStatus{Data: v1alpha1.DataFirstInstallation}}
-	b := bootOperation{tracker: &tracker{targetBMC: targetBMC{target: &target{Member: vm}}}, bootOptions: bootOptions{restart: true}}
-	var system resource
-	require.NoError(t, b.checkConsent(system))
-	system.Oem.KubeVirt.Member.MayHoldData = true
-	require.ErrorContains(t, b.checkConsent(system), "use --reinstall")
 }

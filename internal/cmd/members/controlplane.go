@@ -50,8 +50,6 @@ type Member struct {
 	vm      *kubevirtv1.VirtualMachine
 	// claims holds those of the VM's disks that could be read, by name.
 	claims map[string]*corev1.PersistentVolumeClaim
-	// denied names a resource if Data is Used only because the caller may not get that.
-	denied string
 	// doomed is a disk that only the running guest keeps from being deleted, or nil.
 	doomed *member.Disk
 }

@@ -22,7 +22,7 @@ func (m *Member) readDisks(ctx context.Context, c client.Reader, plane *v1alpha1
 		var claim corev1.PersistentVolumeClaim
 		err := c.Get(ctx, client.ObjectKey{Namespace: m.vm.Namespace, Name: name}, &claim)
 		if apierrors.IsForbidden(err) {
-			o.Claims, m.denied = nil, "persistentvolumeclaims"
+			o.Claims = nil
 			break
 		}
 		if client.IgnoreNotFound(err) != nil {
@@ -39,16 +39,4 @@ func (m *Member) readDisks(ctx context.Context, c client.Reader, plane *v1alpha1
 		m.doomed = &evidence.Disks[i]
 	}
 	return nil
-}
-
-// describeData says why an image might overwrite something.
-func (m *Member) describeData() string {
-	switch {
-	case m.Installed:
-		return "already installed, and the image may overwrite its disk"
-	case m.denied != "":
-		return "the image may overwrite its disks, which cannot be checked without the permission to get " + m.denied
-	default:
-		return "its disks may hold data, which the image may overwrite"
-	}
 }

@@ -3,47 +3,29 @@ package members
 import (
 	"context"
 	"io"
-	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
-// eject ejects the VMs' images. Without force it changes nothing if a VM may still be installing from its image.
-func (vms targets) eject(ctx context.Context, out io.Writer, force bool) error {
-	return vms.apply(ctx, out, "eject the image of", func(t *tracker) operation { return &ejectOperation{tracker: t, force: force} })
+// eject ejects the VMs' images.
+func (vms targets) eject(ctx context.Context, out io.Writer, accepted consent) error {
+	return vms.apply(ctx, out, change{
+		verb: "eject the image of", action: risk.Eject, accepted: accepted,
+		create: func(t *tracker) operation { return &ejectOperation{tracker: t} },
+	})
 }
 
 type ejectOperation struct {
 	*tracker
-	force, inserted bool
+	inserted bool
 }
 
-func (e *ejectOperation) check(ctx context.Context) error {
-	system, image, err := e.readSystemAndImage(ctx)
-	e.inserted = image != ""
-	if !e.inserted || e.force || !e.mayNeedImage(system) {
-		return err
+func (e *ejectOperation) check(ctx context.Context, risks []risk.Risk) ([]risk.Risk, error) {
+	drive, err := e.get(ctx, e.drivePath())
+	if e.inserted = drive.Inserted; !e.inserted {
+		return nil, err
 	}
-	if e.managed {
-		return e.refuse("not installed yet, so the guest may still need the image", "if the installation has ended, run `kubevirt-redfish connect` or use --force")
-	}
-	return e.refuse("the guest was started from the image and may still need it", "if the installation has ended, use --force")
-}
-
-func (e *ejectOperation) mayNeedImage(system resource) bool {
-	installation := member.InstallationOf(e.vm)
-	vmi := system.Oem.KubeVirt.InstanceUID
-	bootedDisk := installation.Describes(vmi) && installation.Disk
-	willBootImage := system.Boot.BootSourceOverrideEnabled != "Disabled" && system.Boot.BootSourceOverrideTarget == "Cd"
-	switch {
-	case e.Installed, bootedDisk, system.PowerState == redfish.PowerOff:
-		return false
-	case e.managed: // no timeout, because the controller takes a guest without the image for the installed system
-		return true
-	default: // nobody reports it as installed, so go by what this guest has booted or is about to
-		return installation.MayRunInstaller(vmi, time.Now()) || willBootImage
-	}
+	return risks, nil
 }
 
 // run also ejects from an empty drive, which clears a failed import.

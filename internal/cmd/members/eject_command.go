@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 // NewEjectCommand returns the command eject.
@@ -23,6 +24,6 @@ func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
 	f.addTo(cmd, 10*time.Minute)
 	cmd.Flags().BoolVar(&force, "force", false, "also eject from running VMs that are not installed yet")
 	return f.withTargets(cmd, cmdutil.Always, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
-		return vms.eject(ctx, cmd.OutOrStdout(), force)
+		return vms.eject(ctx, cmd.OutOrStdout(), f.accepted.with(risk.InstallerNeedsImage, force))
 	})
 }

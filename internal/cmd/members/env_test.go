@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"encoding/pem"
 	"errors"
+	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
@@ -24,6 +25,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -37,6 +39,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/list"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
@@ -51,6 +55,7 @@ import (
 
 func init() {
 	imageProbeTimeout = testwait.Timeout // a busy machine must not turn a 404 into "unknown"
+	firmwareTimeout = 0                  // most tests need not wait for the log
 	pollInterval = 10 * time.Millisecond
 }
 
@@ -69,6 +74,9 @@ type testEnv struct {
 	// slow is closed to let imports of /slow.iso proceed.
 	slow        chan struct{}
 	planeDenied bool
+	isReleased  atomic.Bool
+	// environment holds the commands' variables.
+	environment map[string]string
 }
 
 // newTestEnv passes each request to intercept first. A nonzero status becomes the response.
@@ -91,6 +99,9 @@ func newTestEnvOn(t *testing.T, release string, intercept func(*http.Request) in
 	s.cluster, err = client.New(config, client.Options{Scheme: hosting.Scheme()})
 	require.NoError(t, err)
 	s.provision(t)
+	for i := range s.vms {
+		s.report(t, i, func(*record.MemberReport) {})
+	}
 	s.service = startService(t, simulator)
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if isWrite(r) {
@@ -98,6 +109,10 @@ func newTestEnvOn(t *testing.T, release string, intercept func(*http.Request) in
 		}
 		if status := intercept(r); status != 0 {
 			w.WriteHeader(status)
+			return
+		}
+		if s.isReleased.Load() {
+			s.serveAsReleased(w, r)
 			return
 		}
 		s.service.ServeHTTP(w, r)
@@ -161,6 +176,53 @@ func (s *testEnv) provision(t *testing.T) {
 		require.NoError(t, err)
 	}
 	require.NoError(t, s.cluster.Create(t.Context(), hashes))
+}
+
+// report does what the controller would for a member. By default the member is in its first installation.
+func (s *testEnv) report(t *testing.T, index int, change func(*record.MemberReport)) {
+	t.Helper()
+	vm := s.vms[index].DeepCopy()
+	var claim corev1.PersistentVolumeClaim
+	poll.Until(t, func() bool {
+		return s.cluster.Get(t.Context(), client.ObjectKey{Namespace: vm.Namespace, Name: vmpolicy.RootClaim(vm)}, &claim) == nil
+	}, testwait.Timeout, pollInterval)
+	var vmi kubevirtv1.VirtualMachineInstance
+	require.NoError(t, client.IgnoreNotFound(s.cluster.Get(t.Context(), client.ObjectKeyFromObject(vm), &vmi)))
+	report := record.MemberReport{
+		VM: string(vm.UID), VMI: string(vmi.UID), ControlPlane: "prod", Members: []string{"prod-0", "prod-1", "prod-2"}, Phase: record.MemberInstalling,
+		Unused: &record.UnusedDisks{Claims: map[string]string{claim.Name: string(claim.UID)}, Until: time.Now().Add(time.Hour)},
+	}
+	change(&report)
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, record.MemberAnnotation, report)
+	require.NoError(t, s.cluster.Patch(t.Context(), vm, client.RawPatch(types.MergePatchType, patch)))
+}
+
+// awaitSystem waits until the service's cache has caught up.
+func (s *testEnv) awaitSystem(t *testing.T, name string, condition func(resource) bool) {
+	t.Helper()
+	poll.Until(t, func() bool {
+		request, response := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/redfish/v1/Systems/default."+name, nil), httptest.NewRecorder()
+		request.SetBasicAuth("admin", chart.AdminPassword)
+		s.service.ServeHTTP(response, request)
+		var system resource
+		return json.Unmarshal(response.Body.Bytes(), &system) == nil && response.Code == http.StatusOK && condition(system)
+	}, testwait.Timeout, pollInterval)
+}
+
+// markUsed reports that a member's disks may hold data.
+func (s *testEnv) markUsed(t *testing.T, index int) {
+	t.Helper()
+	s.report(t, index, func(r *record.MemberReport) { r.Unused = nil })
+	s.awaitSystem(t, s.vms[index].Name, func(r resource) bool { return r.hasRisk(risk.DataOverwritten) })
+}
+
+// serveAsReleased leaves out what the service has learned since the last release.
+func (s *testEnv) serveAsReleased(w http.ResponseWriter, r *http.Request) {
+	response := httptest.NewRecorder()
+	s.service.ServeHTTP(response, r)
+	w.WriteHeader(response.Code)
+	_, _ = strings.NewReplacer(`"Risks"`, `"A"`, `"ImageBoot"`, `"B"`, `"BootsAfterImage"`, `"C"`, `"NextFirmware"`, `"D"`, `"Detail"`, `"E"`).
+		WriteString(w, response.Body.String())
 }
 
 func startService(t *testing.T, simulator *sim.Server) http.Handler {
@@ -235,12 +297,13 @@ func (s *testEnv) runUntil(ctx context.Context, t *testing.T, line, text string)
 	t.Helper()
 	ctx, cancel := context.WithTimeout(ctx, testwait.Timeout)
 	defer cancel()
-	f := cmdutil.Factory{Connect: s.connect, Env: func(string) (string, bool) { return "", false }}
+	f := cmdutil.Factory{Connect: s.connect, Env: func(name string) (string, bool) { return s.environment[name], s.environment[name] != "" }}
 	root := &cobra.Command{SilenceErrors: true, SilenceUsage: true}
 	root.AddCommand(NewBootCommand(f), NewPowerCommand(f), NewEjectCommand(f), list.NewCommand(f), newCheckCommand(f))
 	var out strings.Builder
 	root.SetOut(cancelOn{text, &out, cancel})
 	root.SetErr(t.Output())
+	root.SetIn(strings.NewReader(""))
 	root.SetArgs(strings.Fields(line))
 	if err := root.ExecuteContext(ctx); err != nil {
 		out.WriteString("error: " + err.Error())

@@ -9,9 +9,11 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/utils/ptr"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
@@ -22,7 +24,7 @@ type Installer struct{ flags bootFlags }
 func NewInstaller(factory cmdutil.Factory, cmd *cobra.Command) *Installer {
 	i := &Installer{}
 	i.flags.factory = factory
-	i.flags.options.reinstall = true
+	i.flags.reinstall = true
 	i.flags.image.addTo(cmd)
 	i.flags.bmc.AddTo(cmd)
 	return i
@@ -34,7 +36,7 @@ func (i *Installer) Validate(cmd *cobra.Command) error {
 	if !cmd.Flags().Changed("iso") && f.image == (imageFlags{}) && !f.bmc.IsSet() {
 		return nil
 	}
-	return cmp.Or(f.bmc.Validate(f.factory, cmd), f.image.validate())
+	return cmp.Or(f.bmc.Validate(f.factory, cmd), f.image.validate(f.factory, cmd))
 }
 
 // HasImage reports whether --iso is set. Without it there is nothing to boot.
@@ -46,48 +48,56 @@ func (i *Installer) Check(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 	if err != nil {
 		return err
 	}
-	iso, err := i.flags.image.open(ctx, c)
+	image, err := i.flags.image.open(ctx, cmd, c)
 	if err != nil {
 		return err
 	}
-	defer iso.close()
-	return vms[0].checkSuccessor(ctx, iso)
+	defer image.close()
+	return vms[0].checkSuccessor(ctx, image)
 }
 
 // checkSuccessor fails if a new VM in the place of this one could not boot the image.
-func (t *target) checkSuccessor(ctx context.Context, iso *image) error {
+func (t *target) checkSuccessor(ctx context.Context, i *image) error {
 	b := t.connect()
 	defer b.client.CloseIdleConnections()
 	system, err := b.readSystem(ctx)
 	if err != nil {
 		return fmt.Errorf("member %s: %w", t.Name, err)
 	}
-	request, err := newBootRequest(system, iso)
+	request, err := newBootRequest(system, i, true)
 	if err != nil {
 		return err
 	}
-	// A conflict is about the state of the old VM, which may well be broken.
-	if err := b.dryRunBoot(ctx, request); err != nil && !bmc.HasStatus(err, http.StatusConflict) {
+	err = b.dryRunBoot(ctx, request)
+	// A conflict is about the state of the old VM, which may well be broken. The server has then not looked at the image.
+	if bmc.HasStatus(err, http.StatusConflict) {
+		err = checkURL(ctx, i, system.Oem.KubeVirt.NextFirmware)
+	}
+	if err != nil {
 		return fmt.Errorf("--iso: %w", err)
 	}
-	if iso.file != nil {
-		return nil
-	}
-	return checkURL(ctx, iso.uri)
+	return nil
 }
 
 // imageProbeTimeout is short because only the hosting cluster has to reach the image. Tests raise it.
 var imageProbeTimeout = 5 * time.Second
 
-// checkURL fails only if the image is certainly unusable. The server does not look at it after a conflict.
-func checkURL(ctx context.Context, uri string) error {
+// checkURL fails only if the image is a URL that is certain not to boot.
+func checkURL(ctx context.Context, i *image, firmware iso.Firmware) error {
+	if i.file != nil {
+		return nil
+	}
 	ctx, cancel := context.WithTimeout(ctx, imageProbeTimeout)
 	defer cancel()
-	_, err := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}}).Probe(ctx, imagesource.Source{URL: uri})
-	if errors.As(err, new(*imagesource.Unusable)) {
-		return fmt.Errorf("--iso: %w", err)
+	source := imagesource.Source{
+		URL: i.uri, UserName: i.access.UserName, Password: i.access.Password, Unverified: !ptr.Deref(i.access.VerifyCertificate, true),
 	}
-	return nil
+	prober := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}})
+	found, err := prober.Probe(ctx, source)
+	if errors.As(err, new(*imagesource.Unusable)) {
+		return localRefusal(err)
+	}
+	return localRefusal(iso.Check(prober.Reader(ctx, source), found.Size, firmware))
 }
 
 // Boot boots the member from the image once, and prints its progress. The caller must have the user's consent to
@@ -97,7 +107,7 @@ func (i *Installer) Boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Con
 	if err != nil {
 		return err
 	}
-	return i.flags.boot(ctx, cmd.OutOrStdout(), c, vms)
+	return i.flags.boot(ctx, cmd, c, vms)
 }
 
 // MemberKey names a member in the connection's namespace.

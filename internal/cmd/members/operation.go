@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -21,44 +22,72 @@ var pollInterval = time.Second
 // ErrChecksFailed is returned before the first change to a VM.
 var ErrChecksFailed = errors.New("nothing was changed; checks failed")
 
-// operation changes one VM through Redfish. check changes nothing.
+// operation changes one VM through Redfish.
 type operation interface {
-	check(context.Context) error
+	// check changes nothing. It gets the risks of the action, and returns those that remain in the way that it is sent.
+	check(context.Context, []risk.Risk) ([]risk.Risk, error)
 	run(context.Context) error
 }
 
+// change is what a command does to its VMs.
+type change struct {
+	// verb completes "failed to".
+	verb string
+	// action is empty if it has no risks.
+	action   risk.Action
+	accepted consent
+	// dryRun ends the change after its checks.
+	dryRun bool
+	create func(*tracker) operation
+}
+
 // apply runs an operation on all VMs in parallel. It changes nothing unless all pass their checks; after that, one
-// failure does not stop the others. verb completes "failed to".
-func (vms targets) apply(ctx context.Context, out io.Writer, verb string, create func(*tracker) operation) error {
+// failure does not stop the others.
+func (vms targets) apply(ctx context.Context, out io.Writer, c change) error {
 	lines := log.New(out, "", 0) // it serializes the VMs' writes
 	trackers := make([]*tracker, len(vms))
-	operations := make([]operation, len(vms))
 	for i, t := range vms {
 		trackers[i] = &tracker{targetBMC: t.connect(), report: cmdutil.Progress(func(line string) { lines.Printf("%s: %s", t.Name, line) })}
 		defer trackers[i].client.CloseIdleConnections()
-		operations[i] = create(trackers[i])
+		trackers[i].operation = c.create(trackers[i])
 	}
+	if err := checkAll(ctx, trackers, c); err != nil {
+		return err
+	}
+	if c.dryRun {
+		lines.Print("no check has failed; nothing was changed (dry run)")
+		return nil
+	}
+	if failed := runAll(trackers, func(t *tracker) error { return t.perform(ctx) }); failed != "" {
+		return fmt.Errorf("failed to %s %s", c.verb, failed)
+	}
+	return nil
+}
+
+// checkAll reads all systems before it judges any, because some risks come only from acting on several.
+func checkAll(ctx context.Context, trackers []*tracker, c change) error {
 	if len(trackers) > 1 { // a wrong password, sent for every VM, would lock the account
-		if _, err := trackers[0].readSystem(ctx); vms[0].access.Login.IsSharedAndRejected(err) {
+		if _, err := trackers[0].readSystem(ctx); trackers[0].access.Login.IsSharedAndRejected(err) {
 			return fmt.Errorf("%w: %w", ErrChecksFailed, err)
 		}
 	}
-	if failed := runAll(trackers, func(i int) error { return trackers[i].runCheck(ctx, operations[i]) }); failed != "" {
-		return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
+	failed := runAll(trackers, func(t *tracker) error { return t.tryBriefly(ctx, t.readBefore) })
+	if failed == "" {
+		failed = runAll(trackers, func(t *tracker) error { return t.checkChange(ctx, c, t.risksOf(c.action, trackers)) })
 	}
-	if failed := runAll(trackers, func(i int) error { return operations[i].run(ctx) }); failed != "" {
-		return fmt.Errorf("failed to %s %s", verb, failed)
+	if failed != "" {
+		return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
 	}
 	return nil
 }
 
 // runAll runs step concurrently and returns the failed VMs in the format of --member.
-func runAll(trackers []*tracker, step func(index int) error) string {
+func runAll(trackers []*tracker, step func(*tracker) error) string {
 	var running sync.WaitGroup
 	failed := make([]string, len(trackers))
 	for i, t := range trackers {
 		running.Go(func() {
-			if err := step(i); err != nil {
+			if err := step(t); err != nil {
 				failed[i] = t.Name
 				t.report("failed: " + err.Error())
 			}
@@ -71,12 +100,53 @@ func runAll(trackers []*tracker, step func(index int) error) string {
 // tracker repeats one VM's requests during an outage, which the BMC's state outlasts, and prints its progress.
 type tracker struct {
 	targetBMC
-	report func(line string)
+	operation operation
+	report    func(line string)
+	// before is the system as the checks have seen it, with its risks.
+	before resource
+	// hasReleasedServer is true if the risks are the command's own.
+	hasReleasedServer bool
+	// warnings have been printed.
+	warnings []string
 }
 
-// runCheck is the first contact with the BMC.
-func (t *tracker) runCheck(ctx context.Context, o operation) error {
-	return cmdutil.Wait{Interval: pollInterval, FailFast: true, Report: t.report}.Retry(ctx, o.check)
+// tryBriefly is for the checks, which are the first contact with the BMC.
+func (t *tracker) tryBriefly(ctx context.Context, check func(context.Context) error) error {
+	return cmdutil.Wait{Interval: pollInterval, FailFast: true, Report: t.report}.Retry(ctx, check)
+}
+
+func (t *tracker) readBefore(ctx context.Context) (err error) {
+	if t.before, err = t.readSystem(ctx); err != nil || t.before.Oem.KubeVirt.Risks != nil {
+		return err
+	}
+	t.hasReleasedServer = true
+	t.before.Oem.KubeVirt.Risks, err = t.assessRisks(ctx, t.before)
+	return err
+}
+
+func (t *tracker) checkChange(ctx context.Context, c change, risks []risk.Risk) error {
+	return t.tryBriefly(ctx, func(ctx context.Context) error {
+		remaining, err := t.operation.check(ctx, risks)
+		if err != nil {
+			return err
+		}
+		t.showRisks(remaining, c)
+		return t.checkConsent(remaining, c.accepted)
+	})
+}
+
+// perform runs the operation, and then prints the warnings that the system has gained.
+func (t *tracker) perform(ctx context.Context) error {
+	if err := t.operation.run(ctx); err != nil {
+		return err
+	}
+	after, _ := t.get(ctx, t.systemPath()) // the change has succeeded in any case
+	for _, c := range after.Status.Conditions.since(t.before.Status.Conditions) {
+		if c.Severity != string(redfish.HealthOK) {
+			t.warn(c.Message, "")
+		}
+	}
+	return nil
 }
 
 // retry is for a request that is safe to repeat.
@@ -106,7 +176,7 @@ func (t *tracker) sendReset(ctx context.Context, resetType redfish.ResetType) er
 func (t *tracker) reportWarnings(response resource) {
 	for _, m := range slices.Concat(response.Messages, response.Error.Messages) {
 		if m.MessageSeverity == "Warning" {
-			t.report("warning: " + m.Message)
+			t.warn(m.Message, "")
 		}
 	}
 }

@@ -10,29 +10,34 @@ import (
 	"text/tabwriter"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // power sends the VMs a reset and prints progress until they are on or off. It changes nothing unless all their BMCs
 // answer.
-func (vms targets) power(ctx context.Context, out io.Writer, resetType redfish.ResetType) error {
-	return vms.apply(ctx, out, "change the power state of", func(t *tracker) operation { return &resetOperation{tracker: t, resetType: resetType} })
+func (vms targets) power(ctx context.Context, out io.Writer, resetType redfish.ResetType, accepted consent) error {
+	return vms.apply(ctx, out, change{
+		verb: "change the power state of", action: resetActions[resetType], accepted: accepted,
+		create: func(t *tracker) operation { return &resetOperation{tracker: t, resetType: resetType} },
+	})
+}
+
+var resetActions = map[redfish.ResetType]risk.Action{
+	redfish.ResetGracefulShutdown: risk.Stop, redfish.ResetForceOff: risk.Stop,
+	redfish.ResetGracefulRestart: risk.Restart, redfish.ResetForceRestart: risk.Restart,
 }
 
 type resetOperation struct {
 	*tracker
 	resetType redfish.ResetType
-	before    resource
 }
 
-func (r *resetOperation) check(ctx context.Context) (err error) {
-	if r.doomed != nil && r.resetType != redfish.ResetOn {
-		return errors.New("its " + r.doomed.String() + "; see docs/protection.md for how to keep the data, and then use virtctl stop")
-	}
-	r.before, err = r.readSystem(ctx)
-	return err
+func (*resetOperation) check(_ context.Context, risks []risk.Risk) ([]risk.Risk, error) {
+	return risks, nil
 }
 
 func (r *resetOperation) run(ctx context.Context) error {
@@ -55,7 +60,7 @@ func (r *resetOperation) wait(ctx context.Context) error {
 	return r.poll(ctx, r.systemPath(), func(system resource) (bool, error) {
 		on := system.PowerState == redfish.PowerOn
 		off := system.PowerState == redfish.PowerOff
-		oldGuest = oldGuest && on && system.LastResetTime == r.before.LastResetTime
+		oldGuest = oldGuest && on && system.Oem.KubeVirt.InstanceUID == r.before.Oem.KubeVirt.InstanceUID
 		if stopping && off || !stopping && on && !oldGuest {
 			r.report(string(system.PowerState))
 			return true, nil
@@ -115,7 +120,7 @@ func (r PowerReport) writeText(w io.Writer, format cmdutil.Format, title string)
 	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
 	header := MemberPower{Name: title, PowerState: "POWER", Image: "IMAGE", BMCAddress: "BMC ADDRESS"}
 	for _, m := range append([]MemberPower{header}, r.Members...) {
-		cells := []string{m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(m.Image), "-")}
+		cells := []string{m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(bootimage.Readable(m.Image)), "-")}
 		if format == cmdutil.Wide {
 			cells = append(cells, text.Printable(m.BMCAddress))
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -38,7 +39,7 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "power status|on|off|restart NAME|vm/NAME...",
 		Short: "Show or change the power state of VMs or a control plane",
 		Long: "Uses Redfish to power the VMs, all at once, and waits for the result.\n" +
-			"It prints the server's warnings but does not protect quorum. To restart members one at a time, use " + cmdutil.Program + " restart.\n\n" + selectionHelp,
+			"It changes nothing if that would break quorum or lose a disk (see --accept-risk). To restart members one at a time, use " + cmdutil.Program + " restart.\n\n" + selectionHelp,
 		Example: cmdutil.Example("power on vm/node-0 -n cp1", "power restart -l role=worker -n cp1 --all",
 			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
 		SuggestFor: []string{"start", "stop", "on", "off", "reboot", "reset"},
@@ -63,10 +64,11 @@ func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) err
 	if f.stops() && f.vms.Labels != nil && len(vms) > 1 && !f.all {
 		return fmt.Errorf("%d VMs match %s; use --all to take them all down", len(vms), f.vms.Labels)
 	}
+	accepted := f.accepted.with(risk.QuorumLoss, f.all)
 	if f.force {
-		return vms.power(ctx, out, resetTypes[f.action].forced)
+		return vms.power(ctx, out, resetTypes[f.action].forced, accepted)
 	}
-	return vms.power(ctx, out, resetTypes[f.action].graceful)
+	return vms.power(ctx, out, resetTypes[f.action].graceful, accepted)
 }
 
 func (f *powerFlags) writeStatus(ctx context.Context, out io.Writer, vms targets) error {

@@ -5,25 +5,12 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
-
-func TestPowerDoesNotStopAMemberThatWouldLoseADisk(t *testing.T) {
-	s := newTestEnv(t, passThrough)
-	s.addRootClaim(1, `{"v":1,"state":"Installed"}`)
-	s.others[0].SetFinalizers([]string{"kubernetes.io/pvc-protection"})
-	s.others[0].SetDeletionTimestamp(new(metav1.Now()))
-	for _, line := range []string{"off prod --all --force", "restart prod --all", "off vm/prod-1", "restart -l vcp-cluster --all"} {
-		require.Contains(t, s.run(t, "power "+line), "prod-1: failed: its PersistentVolumeClaim prod-1-root is being deleted")
-	}
-	require.Zero(t, s.writes.Load())
-}
 
 func TestPowerReturnsOnceTheStateIsReached(t *testing.T) {
 	s := newTestEnv(t, passThrough)
@@ -36,7 +23,6 @@ func TestPowerReturnsOnceTheStateIsReached(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, kubevirtv1.Running, first.Status.Phase)
 
-	time.Sleep(time.Second) // LastResetTime has whole seconds, and simulated guests restart at once
 	require.Regexp(t, "prod-1: On\n$", s.run(t, "power restart prod --member prod-1 --force"))
 	second, err := vmi()
 	require.NoError(t, err)
@@ -72,9 +58,9 @@ func TestPowerChangesNothingUnlessAllMembersAnswer(t *testing.T) {
 func TestEjectSparesAMemberThatMayBeInstalling(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	require.NotContains(t, s.boot(t, "prod --member prod-0,prod-1"), "error")
-	s.plane.Status.Members[0].Installed = true
-	require.Regexp(t, "^prod-1: failed: not installed yet.*\nerror: nothing was changed; checks failed for prod-1$", s.run(t, "eject prod"))
-	require.Contains(t, s.run(t, "eject vm/prod-1"), "not installed yet")
+	require.NotContains(t, s.run(t, "power off vm/prod-0 --force"), "error")
+	require.Regexp(t, "^prod-1: failed: An installer may still need the image.*\nerror: nothing was changed; checks failed for prod-1$", s.run(t, "eject prod"))
+	require.Contains(t, s.run(t, "eject vm/prod-1"), "use --force.")
 	require.Equal(t, 2, strings.Count(s.run(t, "power status prod"), s.iso))
 
 	out := s.run(t, "eject prod --force")

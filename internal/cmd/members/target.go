@@ -2,12 +2,10 @@ package members
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 )
@@ -16,8 +14,9 @@ import (
 type target struct {
 	*Member
 	access *bmcaccess.Access
-	// managed is true if a control plane says, or may say, when the VM is installed.
-	managed bool
+	// selected and cluster are for a server that publishes no risks.
+	selected bmcaccess.Target
+	cluster  client.Reader
 	// byPlane is true if it was selected through its control plane, so that --member applies.
 	byPlane bool
 }
@@ -49,26 +48,11 @@ func selectMembers(ctx context.Context, c client.Reader, s Selection) (selected 
 // readTargets treats a member the same however it was selected.
 func readTargets(ctx context.Context, c client.Reader, finder *bmcaccess.Finder, selected []bmcaccess.Target) (all targets, err error) {
 	for _, s := range selected {
-		t := &target{Member: &Member{MemberStatus: s.Status(), vm: s.VM}, managed: s.Plane != nil || s.PlaneDenied}
-		if err := t.readDisks(ctx, c, s.Plane); err != nil {
-			return nil, fmt.Errorf("VM %s: %w", t.Name, err)
-		}
-		if s.PlaneDenied {
-			t.Data = v1alpha1.DataUsed
-			t.denied = "virtualizedcontrolplanes"
-		}
+		t := &target{Member: &Member{MemberStatus: s.Status(), vm: s.VM}, selected: s, cluster: c}
 		if t.access, err = finder.Find(ctx, s); err != nil {
 			return nil, fmt.Errorf("VM %s: %w", t.Name, cmdutil.ExplainTLSError(err))
 		}
 		all = append(all, t)
 	}
 	return all, nil
-}
-
-// refuse returns the error of a safeguard.
-func (t *target) refuse(reason, remedy string) error {
-	if t.byPlane {
-		remedy += ", or select others with --member"
-	}
-	return errors.New(reason + "; " + remedy)
 }

@@ -24,9 +24,10 @@ const selectionHelp = "NAME stands for the members of a VirtualizedControlPlane;
 
 // targetFlags holds the flags of the commands that send Redfish requests to VMs.
 type targetFlags struct {
-	factory cmdutil.Factory
-	bmc     cmdutil.BMCFlags
-	timeout time.Duration
+	factory  cmdutil.Factory
+	bmc      cmdutil.BMCFlags
+	timeout  time.Duration
+	accepted consent
 	// Either plane is set, perhaps with members, or vms is.
 	plane   string
 	members []string
@@ -38,6 +39,7 @@ func (f *targetFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
 	addMemberFlag(cmd, &f.members)
 	cmdutil.AddSelectorFlag(cmd)
 	f.bmc.AddTo(cmd)
+	f.accepted.addTo(cmd)
 	cmd.Flags().DurationVar(&f.timeout, "timeout", timeout, "`TIME` to wait for all VMs")
 	cmd.ValidArgsFunction = f.factory.Complete(cmdutil.ControlPlanes, cmdutil.VMs.WithPrefix("vm/"))
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -52,21 +53,21 @@ var exposed = map[string]string{"redfish-enabled": "true"}
 func TestAPlainVMIsInstalledFromAFileWithoutFlags(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	s.addPlainVM(t, "plain", exposed)
-	s.iso = liveFile(t)
+	s.iso = iso.File(t, "agent(1).iso", "GUEST-CONTENT live")
 	require.Contains(t, s.boot(t, "plain"), "not a control plane; write vm/plain")
 	require.Contains(t, s.boot(t, "default.plain"), "not a control plane; write vm/plain -n default")
-	require.Regexp(t, "(?s)uploading agent.iso: 100%.*plain: started with the image\n$", s.boot(t, "vm/plain"))
-	require.Regexp(t, `^NAME +POWER +MEDIA +BMC ADDRESS\nplain +On +upload:agent.iso +redfish-virtualmedia\+https://127.0.0.1:\d+/redfish/v1/Systems/default.plain\n$`,
+	require.Regexp(t, "(?s)uploading agent.1..iso: 100%.*plain: started with the image\n", s.boot(t, "vm/plain"))
+	require.Regexp(t, `^NAME +POWER +MEDIA +BMC ADDRESS\nplain +On +upload:agent\(1\).iso +redfish-virtualmedia\+https://127.0.0.1:\d+/redfish/v1/Systems/default.plain\n$`,
 		s.run(t, "list -n default -l redfish-enabled"))
-	require.Contains(t, s.run(t, "eject vm/plain"), "may still need it")
-	require.Contains(t, s.boot(t, "vm/plain"), "; use --reinstall --restart\n")
+	require.Contains(t, s.run(t, "eject vm/plain"), "may still need the image")
+	require.Contains(t, s.boot(t, "vm/plain"), "use --reinstall --restart.\n")
 
 	vmi := &kubevirtv1.VirtualMachineInstance{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "plain"}}
 	reboot := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"reboot"}}}`, guest.KeyDo)
 	require.NoError(t, s.cluster.Patch(t.Context(), vmi, client.RawPatch(types.MergePatchType, reboot)))
 	require.Equal(t, "plain: ejected\n", s.runUntilSuccess(t, "eject vm/plain"))
 	require.Regexp(t, "plain: Off\n$", s.run(t, "power off -l redfish-enabled --force"))
-	require.Contains(t, s.boot(t, "vm/plain"), "; use --reinstall\n")
+	require.Contains(t, s.boot(t, "vm/plain"), "use --reinstall.\n")
 }
 
 func TestAVMThatIsNotExposedGetsTheCommandThatExposesIt(t *testing.T) {

@@ -15,9 +15,9 @@ import (
 )
 
 type replaceFlags struct {
-	installer            *members.Installer
-	timeout              time.Duration
-	leftEtcd, again, yes bool
+	installer                    *members.Installer
+	timeout                      time.Duration
+	leftEtcd, again, yes, dryRun bool
 }
 
 // NewCommand returns the command replace.
@@ -38,9 +38,10 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.BoolVar(&f.yes, "yes", false, "delete the disks without asking")
 	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "confirm that you have removed the member from etcd")
 	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before")
+	cmdutil.AddDryRunFlag(cmd, &f.dryRun, "only run the checks, and print what would be deleted")
 	f.installer = members.NewInstaller(factory, cmd)
 	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "`TIME` to wait for the new member to be healthy")
-	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: cmdutil.Always, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
+	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: func() bool { return !f.dryRun }, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		return f.run(ctx, cmd, c, args[0])
 	}})
 	return cmdutil.VMType.Accept(cmd)
@@ -61,10 +62,10 @@ func (f *replaceFlags) validate(cmd *cobra.Command, args []string) error {
 func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, member string) error {
 	o := Options{
 		Member:   client.ObjectKey{Namespace: c.Namespace, Name: member},
-		LeftEtcd: f.leftEtcd, Again: f.again, Timeout: f.timeout, Out: cmd.OutOrStdout(), Now: time.Now,
+		LeftEtcd: f.leftEtcd, Again: f.again, DryRun: f.dryRun, Timeout: f.timeout, Out: cmd.OutOrStdout(), Now: time.Now,
 		Confirm: func(ctx context.Context, warning string) error {
 			cmd.PrintErrln(warning)
-			if f.yes {
+			if f.yes || f.dryRun {
 				return nil
 			}
 			return askForName(ctx, cmd, member)

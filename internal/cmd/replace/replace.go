@@ -21,6 +21,8 @@ type Options struct {
 	LeftEtcd bool
 	// Again allows replacing a VM that is itself a replacement.
 	Again bool
+	// DryRun ends the run after the checks and Confirm.
+	DryRun bool
 	// Confirm shows what will be deleted, and returns an error unless the user agrees.
 	Confirm func(ctx context.Context, warning string) error
 	// Boot starts the member of that control plane from an image. Nil leaves the installation to someone else.
@@ -58,6 +60,10 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 	r.report = cmdutil.Progress(func(line string) { _, _ = fmt.Fprintf(o.Out, "%s: %s\n", o.Member.Name, line) })
 	if err := r.plan(ctx); err != nil {
 		return fmt.Errorf("cannot replace %s: %w", o.Member.Name, err)
+	}
+	if o.DryRun {
+		r.report("no check has failed; nothing was changed (dry run)")
+		return nil
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, o.Timeout, errors.New("--timeout exceeded"))
 	defer cancel()

@@ -67,6 +67,20 @@ func TestResumesAfterEveryWriteAndNeverWipesTheNewDisks(t *testing.T) {
 	}
 }
 
+func TestDryRunNamesWhatWouldBeDeletedAndWritesNothing(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.DryRun = true
+		o.Confirm = func(_ context.Context, warning string) error {
+			c.out.WriteString(warning)
+			return nil
+		}
+		require.NoError(t, c.run(o))
+		require.Regexp(t, "(?s)prod-0-root.*nothing was changed", c.out.String())
+		require.Empty(t, c.writes)
+	})
+}
+
 func TestRetriesAWriteWhoseResponseWasLost(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		c.afterWrite = func() error {

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
@@ -18,7 +19,7 @@ type Runner struct {
 	Media *media.Reconciler
 	// NewID returns the random part of a task ID.
 	NewID func() string
-	// MayHoldData reports whether a live machine is a control-plane member whose disks may hold data.
+	// MayHoldData reports whether the disks of a live machine may hold data.
 	MayHoldData func(context.Context, *model.Machine) (bool, error)
 }
 
@@ -65,6 +66,7 @@ func (r *Runner) store(ctx context.Context, m *model.Machine, request *Request) 
 	action = model.NewBootAction(m, r.NewID(), image.Medium(m))
 	action.Reset = request.Reset
 	action.OverwriteData = request.OverwriteData
+	action.Blank = r.isBlank(ctx, m)
 	if err := r.dryRunApply(ctx, m, action); err != nil || request.DryRun {
 		retry, err = r.ClassifyError(m, plan.Call{}, err)
 		return action, retry, err
@@ -96,14 +98,23 @@ func (r *Runner) check(ctx context.Context, m *model.Machine, request *Request) 
 
 // CheckData refuses to boot a member that may hold data without the client's consent.
 func (r *Runner) CheckData(ctx context.Context, m *model.Machine, consent bool) error {
-	if consent {
+	if consent || m.ControlPlane() == "" {
 		return nil
 	}
 	used, err := r.MayHoldData(ctx, m)
 	if err != nil || !used {
 		return err
 	}
-	return plan.Conflict("The VM is a control-plane member whose disks may hold data, which the image may overwrite. To boot it anyway, set OverwriteData.")
+	return plan.Conflict("The VM is a control-plane member whose disks may hold data, which the image may overwrite. " + remedy.OverwriteData.Text())
+}
+
+// isBlank is false for a member that the controller manages, which keeps its own record.
+func (r *Runner) isBlank(ctx context.Context, m *model.Machine) bool {
+	if m.IsManagedMember() {
+		return false
+	}
+	used, err := r.MayHoldData(ctx, m)
+	return err == nil && !used
 }
 
 // dryRunApply asks the cluster whether it would admit the change that follows the import.

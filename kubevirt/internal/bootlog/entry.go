@@ -39,10 +39,16 @@ func startedEntry(line string) (redfish.BootSource, bool) {
 	if _, announced, ok := strings.Cut(line, "BdsDxe: starting "); ok {
 		known, line = ovmfEntries, announced
 	}
+	found := find(known, line)
+	return found.source, found.text != ""
+}
+
+// find returns the zero value if no entry matches.
+func find(known []entry, line string) entry {
 	for _, e := range known {
 		if strings.Contains(line, e.text) {
-			return e.source, true
+			return e
 		}
 	}
-	return "", false
+	return entry{}
 }

@@ -1,8 +1,6 @@
 package bootlog
 
 import (
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -38,6 +36,7 @@ type History struct {
 	attempted, repeated, installed bool
 	// resumed is the time up to which the lines are accounted for.
 	resumed time.Time
+	image   Image
 }
 
 // Resume returns the history of a VMI that started a CD or the network at that time, and had done so before if repeated
@@ -51,9 +50,17 @@ func Resume(at time.Time, repeated bool) History {
 // Current returns the boot in progress.
 func (h *History) Current() Boot { return h.current }
 
+// Image returns what has become of the first CD that the firmware has tried.
+func (h *History) Image() Image { return h.image }
+
+const (
+	seaBIOSBanner   = "SeaBIOS (version"
+	ovmfLoadFailure = "BdsDxe: failed to load"
+)
+
 var (
 	// The firmware has control again.
-	resetMessages = []string{"SeaBIOS (version", "BdsDxe: loading", "BdsDxe: failed to load", "BdsDxe: No bootable"}
+	resetMessages = []string{seaBIOSBanner, "BdsDxe: loading", ovmfLoadFailure, "BdsDxe: No bootable"}
 	// The entry that the firmware has announced last does not boot.
 	failureMessages = []string{"Boot failed", "No more network devices", "No bootable device", "BdsDxe: failed to start"}
 	// Linux prints the last of these even with the parameter "quiet".
@@ -65,25 +72,23 @@ var (
 // Add reads the next line. Screens without line breaks share a line with the message that follows them, so a line can
 // match several cases.
 func (h *History) Add(line Line) {
-	has := func(messages []string) bool {
-		return slices.ContainsFunc(messages, func(message string) bool { return strings.Contains(line.Text, message) })
-	}
+	h.image.add(line)
 	if line.At.Before(h.resumed) {
 		return
 	}
-	if has(kernelMessages) {
+	if line.has(kernelMessages) {
 		h.current.Kernel = true
 	}
 	if line.At.Equal(h.resumed) { // lines that are logged together share a timestamp, and these led to the resumed boot
 		return
 	}
-	if has(shimMessages) {
+	if line.has(shimMessages) {
 		h.runningSince = line.At
 	}
-	if has(failureMessages) && !h.current.Kernel {
+	if line.has(failureMessages) && !h.current.Kernel {
 		h.current = Boot{}
 	}
-	if has(resetMessages) {
+	if line.has(resetMessages) {
 		h.finish(line.At)
 	}
 	if source, ok := startedEntry(line.Text); ok {

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 	"time"
 )
@@ -12,6 +13,10 @@ import (
 type Line struct {
 	At   time.Time
 	Text string
+}
+
+func (l Line) has(messages []string) bool {
+	return slices.ContainsFunc(messages, func(message string) bool { return strings.Contains(l.Text, message) })
 }
 
 // maxLine bounds the memory for a guest that prints no line breaks.

@@ -3,11 +3,10 @@ package media
 import (
 	"context"
 	"errors"
-	"io"
 	"net/url"
-	"regexp"
 	"strings"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -60,7 +59,7 @@ func (in *insertion) planHTTPBootImage(ctx context.Context, step plan.HTTPBootSt
 	return in.httpBootImage(), nil
 }
 
-// checkHTTPBootImage returns an error unless the image is an ISO that can be imported into the CD.
+// checkHTTPBootImage returns an error unless the image can be imported into the CD, and may boot with UEFI.
 func (in *insertion) checkHTTPBootImage(ctx context.Context) (imagesource.Found, error) {
 	if err := in.settings.checkBootURI(in.Image); err != nil { // it may come from the annotation
 		return imagesource.Found{}, err
@@ -71,7 +70,16 @@ func (in *insertion) checkHTTPBootImage(ctx context.Context) (imagesource.Found,
 	if reason := in.m.AttachBlocker(); reason != "" {
 		return imagesource.Found{}, plan.Conflict(reason)
 	}
-	return in.probeISO(ctx)
+	found, err := in.probe(ctx)
+	if err == nil {
+		ctx, cancel := context.WithDeadline(ctx, in.probeDeadline) // clients expect a prompt response to a PATCH
+		defer cancel()
+		err = in.checkBootable(ctx, found, iso.UEFI)
+	}
+	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok {
+		return found, invalidBootURI(refusal.Reason)
+	}
+	return found, err
 }
 
 // hasImage reports whether the volume, which may be nil, has the image that was found. A new override needs proof of
@@ -89,8 +97,6 @@ func (in *insertion) httpBootImage() *model.Medium {
 	return &next
 }
 
-const notISOReason = "UefiHttp boots only ISO images."
-
 func invalidBootURI(reason string) error {
 	return &redfish.Refusal{Kind: redfish.ErrBootURI, Reason: reason}
 }
@@ -101,13 +107,10 @@ func (s *Settings) checkBootURI(uri string) error {
 		return invalidBootURI(reason)
 	}
 	if strings.HasSuffix(lowerPath(uri), ".efi") {
-		return invalidBootURI("The URI names an EFI program. " + notISOReason)
+		return invalidBootURI("The URI names an EFI program. UefiHttp boots only ISO images.")
 	}
 	return nil
 }
-
-// isoNames matches the paths that firmware takes for ISO images, also if the importer has to unpack them.
-var isoNames = regexp.MustCompile(`\.iso(\.gz|\.xz|\.zst)?$`)
 
 func lowerPath(uri string) string {
 	u, err := url.Parse(uri)
@@ -115,37 +118,4 @@ func lowerPath(uri string) string {
 		return ""
 	}
 	return strings.ToLower(u.Path)
-}
-
-// probeISO is probe for an image that must be an ISO by its name or its content.
-func (in *insertion) probeISO(ctx context.Context) (imagesource.Found, error) {
-	ctx, cancel := context.WithTimeout(ctx, in.r.ProbeTimeout)
-	defer cancel()
-	found, err := in.probe(ctx)
-	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok {
-		return found, invalidBootURI(refusal.Reason)
-	}
-	if err == nil && !isoNames.MatchString(lowerPath(in.Image)) && in.lacksISOSignature(ctx) {
-		return found, invalidBootURI("The image has neither a name that ends in .iso nor the signature of ISO 9660. " + notISOReason)
-	}
-	return found, err
-}
-
-// The first volume descriptor is in sector 16, and has the signature after its type (ECMA-119).
-const (
-	isoSignature    = "CD001"
-	isoSignatureEnd = 16*2048 + 1 + len(isoSignature)
-)
-
-// lacksISOSignature returns false if the image cannot be read in time, since the importer may still reach it.
-func (in *insertion) lacksISOSignature(ctx context.Context) bool {
-	source := in.source()
-	source.Roots, _ = in.r.trustedRoots(ctx, in.m.Namespace, in.settings) // without them, the image cannot be read
-	image, err := in.settings.prober.Open(ctx, source)
-	if err != nil {
-		return errors.As(err, new(*imagesource.Unusable))
-	}
-	defer func() { _ = image.Close() }()
-	start, err := io.ReadAll(io.LimitReader(image, int64(isoSignatureEnd)))
-	return err == nil && (len(start) < isoSignatureEnd || !strings.HasSuffix(string(start), isoSignature))
 }

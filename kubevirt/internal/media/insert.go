@@ -131,6 +131,17 @@ func (in *insertion) source() imagesource.Source {
 	return imagesource.Source{URL: in.Image, UserName: in.UserName, Password: in.Password, Unverified: in.skipsVerification()}
 }
 
+// trustingSource is source with the configured CAs. If those cannot be read, neither can a source that needs them.
+func (in *insertion) trustingSource(ctx context.Context) imagesource.Source {
+	source := in.source()
+	source.Roots, _ = in.r.trustedRoots(ctx, in.m.Namespace, in.settings)
+	return source
+}
+
+// readTimeout limits a check that matters more than a prompt response. A mirror on the Internet needs that long for a few
+// requests.
+const readTimeout = 4 * time.Second
+
 // skipsVerification applies the request, the device's setting and the configuration, in that order.
 func (in *insertion) skipsVerification() bool {
 	if in.Verify != nil {
@@ -213,7 +224,11 @@ func (in *insertion) createVolumeEarly(ctx context.Context, m *model.Machine, ne
 		return false, nil
 	}
 	*next = *next.AsExclusive() // the shared volume may exist already
-	created, err := in.r.createVolume(ctx, m, in.device, next, next.Size)
+	imported, err := in.forCDI(ctx, next)
+	if err != nil {
+		return false, err
+	}
+	created, err := in.r.createVolume(ctx, m, in.device, imported, next.Size)
 	if err == nil {
 		if err = in.r.createSecret(ctx, created, in.UserName, in.Password); err != nil {
 			_ = in.r.releaseVolume(ctx, m, created) // it would count against the import limit until it is collected

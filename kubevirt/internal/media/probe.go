@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 )
@@ -48,9 +49,6 @@ func (p sourceProbe) run(ctx context.Context) (found imagesource.Found, reason s
 	return found, ""
 }
 
-const skipVerificationRemedy = "To import without verification, set datavolume.allow_insecure_tls in the service's configuration, " +
-	"or VerifyCertificate to false, which takes precedence."
-
 // certificateReason returns why the importer will reject the certificate too, or "" if it may not. The importer is also
 // written in Go, so it applies the same rules. No CA makes up for a wrong name or an expiry.
 func certificateReason(rejected *tls.CertificateVerificationError, importerHasSameCAs func() bool) string {
@@ -58,14 +56,13 @@ func certificateReason(rejected *tls.CertificateVerificationError, importerHasSa
 	name, misnamed := errors.AsType[x509.HostnameError](rejected.Err)
 	switch {
 	case misnamed:
-		return "The source's certificate is not valid for " + name.Host + ". Use a name that it has, or replace it. " + skipVerificationRemedy
+		return "The source's certificate is not valid for " + name.Host + ". " + remedy.RenewCertificate.Text()
 	case now.After(leaf.NotAfter):
-		return "The source's certificate expired at " + leaf.NotAfter.UTC().Format(time.RFC3339) + ". Renew it. " + skipVerificationRemedy
+		return "The source's certificate expired at " + leaf.NotAfter.UTC().Format(time.RFC3339) + ". " + remedy.RenewCertificate.Text()
 	case now.Before(leaf.NotBefore): // it may be valid by the time of the import
 		return ""
 	case importerHasSameCAs():
-		return "The source's certificate is not signed by a trusted CA. " +
-			"To trust its CA, put that into a ConfigMap in the VM's namespace and name it in datavolume.cert_config_map. " + skipVerificationRemedy
+		return "The source's certificate is not signed by a trusted CA. " + remedy.TrustImageCA.Text()
 	default:
 		return ""
 	}

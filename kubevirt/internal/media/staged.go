@@ -20,8 +20,8 @@ import (
 // StagedImage is an image for a [model.BootAction] that has passed the checks of an insertion.
 type StagedImage struct{ in *insertion }
 
-// CheckStaged applies the checks of Insert to an image that stays out of the CD until it has been imported or uploaded.
-// It changes nothing.
+// CheckStaged applies the checks of Insert to an image that stays out of the CD until it has been imported or uploaded,
+// and checks that the VM can boot it. It changes nothing.
 func (r *Reconciler) CheckStaged(ctx context.Context, m *model.Machine, request redfish.Medium, options bootimage.Options) (StagedImage, error) {
 	// The dry run must know that the import is staged. The current medium still supplies the device's settings.
 	staged := m.WithStaged(m.Medium(redfish.MediaCd))
@@ -36,6 +36,10 @@ func (r *Reconciler) CheckStaged(ctx context.Context, m *model.Machine, request 
 	if err != nil {
 		return StagedImage{}, err
 	}
+	if err := in.checkBootable(ctx, found, m.NextFirmware()); err != nil {
+		return StagedImage{}, err
+	}
+	in.probeDeadline = time.Now().Add(r.ProbeTimeout) // the dry run gets its time, however long that has taken
 	return StagedImage{in}, in.prepare(ctx, found)
 }
 

@@ -1,11 +1,13 @@
 package model
 
 import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // Without rebootPolicy, a VMI keeps its boot order across the guest's reboots. The service then follows the log of the
 // serial console. It records when the disk boots, and replaces the VMI when the firmware starts the installer again.
+// With or without rebootPolicy, it follows the log until that shows that the image in the virtual CD has started.
 
 // consoleLog is what a spec says about the log of its serial console.
 type consoleLog uint8
@@ -53,17 +55,29 @@ func (m *Machine) hasBootLog() bool {
 	if !m.IsInstallerVMI() || !m.LegacySince.IsZero() { // the legacy implementation may still manage the VM
 		return false
 	}
-	h := &m.VMI.Hardware
-	if h.RebootPolicy == RebootPolicyTerminate || h.consoleLog == consoleLogOff || !h.AnnouncesBoots() {
+	if h := &m.VMI.Hardware; h.consoleLog == consoleLogOff || !h.AnnouncesBoots() {
 		return false
 	}
-	// Once a disk that comes first has booted, every reboot does the same.
-	return h.BootsInstallerFirst() || !m.InstallerBoot().Disk
+	installation := m.InstallerBoot()
+	awaitsImage := m.TriesImage() && installation.Image != record.ImageStarted && !installation.Disk
+	return awaitsImage || installation.BlankAt > 0 || m.WatchesReboots()
 }
 
-// IsLogFollowed reports whether the service reads the log of the installer's VMI.
-func (m *Machine) IsLogFollowed(caps Capabilities) bool {
+// WatchesReboots reports whether only the log can tell of the installer's reboot.
+func (m *Machine) WatchesReboots() bool {
+	h := &m.VMI.Hardware
+	// Once a disk that comes first has booted, every reboot does the same.
+	return h.RebootPolicy != RebootPolicyTerminate && (h.BootsInstallerFirst() || !m.InstallerBoot().Disk)
+}
+
+// CanReadLog reports whether the service reads the log of the installer's VMI.
+func (m *Machine) CanReadLog(caps Capabilities) bool {
 	return m.hasBootLog() && m.VMI.Hardware.isConsoleReadable(caps) && m.UnreadableLog != m.VMI.UID
+}
+
+// IsLogFollowed reports whether the service reads that log for the installer's reboot.
+func (m *Machine) IsLogFollowed(caps Capabilities) bool {
+	return m.CanReadLog(caps) && m.WatchesReboots()
 }
 
 // BootsInstallerFirst reports whether the firmware tries a CD or the network before any disk.
@@ -84,9 +98,14 @@ func (m *Machine) MustRestartAtReboot() bool {
 
 // RebootRepeatsInstaller reports whether a one-time boot from the CD, if set now, would outlast the guest's reboot.
 func (m *Machine) RebootRepeatsInstaller(caps Capabilities) bool {
-	once := &BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}
 	efi, _ := m.Firmware()
-	return !m.WantsTerminate(once, caps) && !m.CanLogBoots(caps) && !m.ShouldBootAfterDisk(once, caps, efi)
+	return !m.WantsTerminate(OnceFromCD, caps) && !m.CanLogBoots(caps) && !m.ShouldBootAfterDisk(OnceFromCD, caps, efi)
+}
+
+// RebootReplacesInstaller reports whether the guest's reboot would replace the VMI of such a boot.
+func (m *Machine) RebootReplacesInstaller(caps Capabilities) bool {
+	efi, _ := m.Firmware()
+	return !m.RebootRepeatsInstaller(caps) && !m.ShouldBootAfterDisk(OnceFromCD, caps, efi)
 }
 
 // HasBootloader reports whether the spec selects BIOS or UEFI itself.

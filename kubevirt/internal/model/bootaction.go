@@ -24,6 +24,8 @@ type BootAction struct {
 	Medium        *Medium           `json:"medium"`
 	Reset         redfish.ResetType `json:"reset"`
 	OverwriteData bool              `json:"overwriteData,omitempty"`
+	// Blank is true if the disks were known to hold no data at the time of the request.
+	Blank bool `json:"blank,omitempty"`
 	// Previous is what undoing the action restores.
 	Previous PreviousSettings `json:"previous,omitzero"`
 	Since    time.Time        `json:"since"`

@@ -66,7 +66,7 @@ func (w *WireVM) Convert() (*VM, error) {
 // isRestored reports whether KubeVirt or Velero has restored or cloned the VM. It then lacks the status of the original.
 func (w *WireVM) isRestored() bool {
 	annotations := w.Metadata.Annotations
-	return annotations != nil && annotations.LastRestore != "" || w.Metadata.Labels["velero.io/restore-name"] != ""
+	return annotations != nil && annotations.LastRestore != "" || w.Metadata.Labels[record.VeleroRestoreLabel] != ""
 }
 
 func (w *WireVM) templateMetadata() TemplateMetadata {
@@ -151,7 +151,8 @@ func (w *WirePVC) Convert() (*PVC, error) {
 	r := &PVC{Meta: id, Bytes: size, Bound: w.Status.Capacity.Storage > 0, ReadWriteMany: slices.Contains(w.Spec.AccessModes, "ReadWriteMany")}
 	r.StateOf = w.Metadata.Labels[record.PersistentStateLabel]
 	r.Class = intern(w.Spec.Class)
-	r.Node = intern(w.Metadata.VolumeAnnotations.Node)
+	r.Node = intern(w.Metadata.VolumeAnnotations["volume.kubernetes.io/selected-node"])
+	r.Restored = record.IsRestoredClaim(w.Spec.DataSource.Kind, w.Metadata.Labels, w.Metadata.VolumeAnnotations)
 	if volume := w.Metadata.volume(id); volume.OwnerUID != "" { // a DataVolume's PVC is not owned by the VM
 		volume.BuiltIn, volume.Bytes, volume.Block = true, size, w.Spec.VolumeMode == "Block"
 		r.MediaVolume = volume

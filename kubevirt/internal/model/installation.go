@@ -70,9 +70,9 @@ func (m *Machine) MayRunInstaller(now time.Time) bool {
 }
 
 // IsInstallerBootOver reports whether the service should remove the stored record now. That of a member outlives its VMI,
-// because the controller may have missed the VMI.
+// because the controller may have missed the VMI. So does the evidence that the disks are still blank.
 func (m *Machine) IsInstallerBootOver() bool {
 	installation := m.InstallerBoot()
 	isForController := m.memberReport() != nil && installation.BelongsTo(m.VM.UID)
-	return installation.VMI != "" && !m.IsInstallerVMI() && !isForController
+	return installation.VMI != "" && !m.IsInstallerVMI() && !isForController && !m.HasBootedNothing()
 }

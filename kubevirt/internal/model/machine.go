@@ -26,6 +26,8 @@ type Machine struct {
 	MediaFailure StepFailure
 	// StatePVC holds the VM's persistent EFI variables and TPM state; nil if there is none.
 	StatePVC *Meta
+	// TerminatingClaim names a cached PVC of the guest's disks that is being deleted, or is nil. See [Machine.DeletedClaim].
+	TerminatingClaim *string
 	// Expanded is the template with instance type and preference applied; nil if unknown or not needed.
 	Expanded    *Hardware
 	ExpandedFor ExpansionKey

@@ -123,6 +123,7 @@ type PVC struct {
 	Bytes         int64
 	Bound         bool
 	ReadWriteMany bool
+	Restored      bool // see [Claim]
 	// StateOf names the VM whose persistent EFI variables and TPM state it holds, if any.
 	StateOf string
 	// Class is its storage class, and Node the node for which it was provisioned, if any.

@@ -11,6 +11,8 @@ type Quorum struct {
 	State QuorumState
 	// Members includes those whose VM is missing. Voting is Healthy plus those that keep working during a live migration.
 	Members, Healthy, Voting uint8
+	// Restarting counts the voting members that restart as soon as an image has been imported.
+	Restarting uint8
 }
 
 // QuorumState says whether enough members work.
@@ -32,6 +34,9 @@ func (m *Machine) IsVoting() bool {
 	return phase == record.MemberHealthy || phase == record.MemberMigrating && m.IsReady() && m.memberReport().Established
 }
 
+// IsAboutToRestart reports whether the member votes only until KubeVirt.BootImage has imported its image.
+func (m *Machine) IsAboutToRestart() bool { return m.BootAction().Is(ActionImporting) && m.IsVoting() }
+
 // CountQuorum summarizes the VMs that have the label of one control plane.
 func CountQuorum(machines []*Machine) Quorum {
 	members := membersByName(machines)
@@ -42,6 +47,9 @@ func CountQuorum(machines []*Machine) Quorum {
 	var unknown uint8
 	for _, m := range members {
 		q.Members++
+		if m != nil && m.IsAboutToRestart() {
+			q.Restarting++
+		}
 		switch {
 		case m == nil:
 		case m.MemberPhase() == record.MemberHealthy:

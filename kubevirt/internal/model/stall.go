@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -34,6 +35,10 @@ func (m *Machine) DeadlinesPassed(now time.Time) (n uint64) {
 		count(StallAfter, m.VMI.Created)
 	}
 	count(0, m.terminationDeadline(), m.installDeadline())
+	if m.VMI != nil && m.VM != nil && m.VM.Annotations.InstallerBoot != "" {
+		count(retryWindow, m.VMI.RunningSince)
+		count(record.MaxInstallerRun, m.VMI.RunningSince)
+	}
 	if m.Media == nil {
 		return n
 	}

@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -82,7 +83,7 @@ func (v *Volume) ImportError() (reason string, since time.Time) {
 	case v.Phase == VolumeFailed && v.Running != nil && v.Running.Message != "":
 		return "The import has failed: " + v.Running.Message, v.Running.Since
 	case v.failsWith(certificateErrors):
-		return "The source's certificate is not trusted (set datavolume.cert_config_map or allow_insecure_tls): " + v.Running.Message, v.Running.Since
+		return "The source's certificate is not trusted (" + v.Running.Message + "). " + remedy.TrustImageCA.Text(), v.Running.Since
 	case v.Running != nil && v.Running.Reason == "Error":
 		return "The import is not progressing: " + v.Running.Message, v.Running.Since
 	case v.Phase == VolumeFailed:
@@ -121,9 +122,11 @@ func (v *Volume) quotaError() *Condition {
 // MaxImporterRestarts is the number of restarts after which a permanent error fails the import.
 const MaxImporterRestarts = 2
 
-// permanentErrors matches importer errors that a retry does not fix: a missing image, wrong credentials, or no space.
+// permanentErrors matches importer errors that a retry does not fix: a missing image, wrong credentials, a request that
+// the source refuses, a loop of redirects, or no space.
 // "answers" is the wording of importer pods that the first release started.
-var permanentErrors = regexp.MustCompile(`(got|answers) (401|403|404|410)|401 Unauthorized|403 Forbidden|404 Not Found|410 Gone|too small to contain|no space left|no such host`)
+var permanentErrors = regexp.MustCompile(`(got|answers) (40[0-7]|41\d|431|451)\b|400 Bad Request|401 Unauthorized|403 Forbidden|404 Not Found|410 Gone|` +
+	`stopped after \d+ redirects|too small to contain|no space left|no such host`)
 
 // certificateErrors match the errors of Go and of curl for a certificate that fails verification.
 var certificateErrors = regexp.MustCompile(`x509: |SSL certificate problem`)
@@ -139,14 +142,8 @@ func (v *Volume) HasFailedPermanently() bool {
 // wireVolumeMeta is the metadata of a DataVolume or PVC.
 type wireVolumeMeta struct {
 	wireMeta
-	VolumeAnnotations struct {
-		Medium  string `json:"kubevirt-redfish.io/medium"`
-		Source  string `json:"kubevirt-redfish.io/source"`
-		Node    string `json:"volume.kubernetes.io/selected-node"`
-		Shared  string `json:"kubevirt-redfish.io/shared"`
-		Restore string `json:"restore.kubevirt.io/name"`
-	} `json:"annotations"`
-	Owners []struct {
+	VolumeAnnotations map[string]string `json:"annotations"`
+	Owners            []struct {
 		Kind string `json:"kind"`
 		Name string `json:"name"`
 		UID  string `json:"uid"`
@@ -156,12 +153,12 @@ type wireVolumeMeta struct {
 // isOurs reports whether this service created the volume. Restores and migrations copy labels, annotations and owners to
 // their own volumes, so the proof is the name. KubeVirt's restore can reuse even that, but it marks its PVCs.
 func (w *wireVolumeMeta) isOurs() bool {
-	return VolumeNames.MatchString(w.Name) && w.Labels[markers.ManagedBy] == markers.Product && w.VolumeAnnotations.Restore == ""
+	return VolumeNames.MatchString(w.Name) && w.Labels[markers.ManagedBy] == markers.Product && w.VolumeAnnotations["restore.kubevirt.io/name"] == ""
 }
 
 // volume converts the metadata. OwnerUID is empty unless this service created the volume.
 func (w *wireVolumeMeta) volume(id Meta) *Volume {
-	v := &Volume{Meta: id, Fingerprint: w.VolumeAnnotations.Source}
+	v := &Volume{Meta: id, Fingerprint: w.VolumeAnnotations[markers.Source]}
 	if !w.isOurs() {
 		return v
 	}
@@ -171,7 +168,7 @@ func (w *wireVolumeMeta) volume(id Meta) *Volume {
 			v.Owner, v.OwnerUID = Key{id.Namespace, o.Name}, o.UID
 		}
 	}
-	device, n, _ := strings.Cut(w.VolumeAnnotations.Medium, "/")
+	device, n, _ := strings.Cut(w.VolumeAnnotations[markers.Medium], "/")
 	v.Device = redfish.MediaID(intern(device))
 	var err error
 	if v.Insertion, err = strconv.ParseInt(n, 10, 64); err != nil || v.Insertion < 0 || v.Insertion > maxInsertion {

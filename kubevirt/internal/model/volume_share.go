@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -58,10 +59,10 @@ type VolumeOwner struct {
 
 // share returns nil for an exclusive volume.
 func (w *wireVolumeMeta) share(namespace string) *Share {
-	if w.VolumeAnnotations.Shared == "" || !w.isOurs() {
+	if w.VolumeAnnotations[markers.Shared] == "" || !w.isOurs() {
 		return nil
 	}
-	s := &Share{Annotation: w.VolumeAnnotations.Shared}
+	s := &Share{Annotation: w.VolumeAnnotations[markers.Shared]}
 	if record.Decode(s.Annotation, &s.Sharing) != nil {
 		s.Sharing = Sharing{}
 	}

@@ -325,6 +325,9 @@ type WirePVC struct {
 		Class       string   `json:"storageClassName"`
 		VolumeMode  string   `json:"volumeMode"`
 		AccessModes []string `json:"accessModes"`
+		DataSource  struct {
+			Kind string `json:"kind"`
+		} `json:"dataSource"`
 	} `json:"spec"`
 	Status struct {
 		Capacity wireStorage `json:"capacity"`

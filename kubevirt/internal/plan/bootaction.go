@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -23,9 +24,9 @@ func BootActionRejection(m *model.Machine, resetType redfish.ResetType) string {
 	case m.VM.OptionalFields().BootsKernel:
 		return "The VM has firmware.kernelBoot, so it would not boot from its CD."
 	case resetType == redfish.ResetOn && isOnOrStarting(m):
-		return "The system is not off. To restart it, set ResetType to GracefulRestart or ForceRestart."
+		return "The system is not off. " + remedy.Restart.Text()
 	case resetType == redfish.ResetGracefulRestart && m.IsPaused():
-		return "A paused guest cannot shut down. Resume it, or set ResetType to ForceRestart."
+		return "A paused guest cannot shut down. " + remedy.ForceRestart.Text()
 	default:
 		return ""
 	}

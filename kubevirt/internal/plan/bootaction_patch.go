@@ -60,7 +60,7 @@ func applyBootAction(m *model.Machine, action model.BootAction, medium model.Med
 	old := m.Medium(redfish.MediaCd)
 	medium.Verify = old.VerifySetting()
 	medium.LegacyPVC = old.LegacyPVCName()
-	patch := setCDAndOverride(m, &medium, &model.BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}, in.Caps)
+	patch := setCDAndOverride(m, &medium, model.OnceFromCD, in.Caps)
 
 	action.State = model.ActionStarting
 	action.Applied = in.Now.UTC()

@@ -24,7 +24,7 @@ func BootHistory(m *model.Machine) bootlog.History {
 // has succeeded, so that one replica does, and only if the boot has just begun.
 func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool) {
 	known := m.InstallerBoot()
-	if !m.ShouldFollowLog() || boot.Source == "" || !boot.At.After(known.LastBoot()) {
+	if !m.ShouldFollowLog() || !m.WatchesReboots() || boot.Source == "" || !boot.At.After(known.LastBoot()) {
 		return Patch{}, false
 	}
 	next := known
@@ -44,4 +44,31 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 	// A second boot may follow a boot loader's reset. A third is a loop, however short the others were.
 	hasRunInstaller := boot.AfterInstaller || boot.AfterRepeat
 	return patch, repeats && hasRunInstaller && m.MustRestartAtReboot()
+}
+
+// RecordImage returns the patch that stores what the firmware has done with the image in the virtual CD. It is empty if that
+// is nothing new.
+func RecordImage(m *model.Machine, image bootlog.Image) (patch Patch) {
+	if !m.ShouldFollowLog() {
+		return Patch{}
+	}
+	known := m.InstallerBoot()
+	next := known
+	switch {
+	case !m.TriesImage(), known.Image == record.ImageStarted:
+	case image.IsStarted():
+		next.Image, next.Reason = record.ImageStarted, ""
+	case image.Failure != "":
+		next.Image, next.Reason = record.ImagePassedOver, image.Failure
+		if m.BootedBlankDisks() {
+			next.BlankAt = m.VM.ObservedGeneration
+		}
+	}
+	if image.IsStarted() || image.HasBootedOther() {
+		next.BlankAt = 0
+	}
+	if next != known {
+		patch.SetAnnotation(m, record.InstallationAnnotation, next.String())
+	}
+	return patch
 }

@@ -92,7 +92,7 @@ func (f *follower) isWanted(m *model.Machine) bool {
 // reportFailure makes the System warn.
 func (f *follower) reportFailure(err error) {
 	if m := f.Store.Get(f.key); m != nil && m.UnreadableLog != f.uid {
-		f.Logger.Warn("failed to follow the serial console log; a reboot may start the installer again",
+		f.Logger.Warn("failed to follow the serial console log",
 			"system", f.key.EnhancedID(), "namespace", f.key.Namespace, "err", err)
 		f.Store.SetUnreadableLog(f.key, f.uid)
 	}
@@ -108,7 +108,7 @@ func (f *follower) follow(ctx context.Context, m *model.Machine) error {
 	if f.lastLine.IsZero() { // another replica may have recorded a boot while this one could not read the log
 		f.history = plan.BootHistory(m)
 	}
-	boots, current := make(chan bootlog.Boot), f.history.Current()
+	boots, current := make(chan progress), f.progress()
 	var readErr error
 	go func() {
 		defer close(boots)
@@ -125,38 +125,57 @@ func (f *follower) follow(ctx context.Context, m *model.Machine) error {
 	return readErr
 }
 
-// readBoots sends each change of the current boot. It skips the lines that an earlier connection has delivered.
-func (f *follower) readBoots(log io.Reader, boots chan<- bootlog.Boot) error {
+// progress is what the log has shown so far.
+type progress struct {
+	boot  bootlog.Boot
+	image bootlog.Image
+}
+
+func (f *follower) progress() progress { return progress{f.history.Current(), f.history.Image()} }
+
+// readBoots sends each change of the progress. It skips the lines that an earlier connection has delivered.
+func (f *follower) readBoots(log io.Reader, boots chan<- progress) error {
 	delivered := f.lastLine
 	return bootlog.Scan(log, func(line bootlog.Line) {
 		if !line.At.After(delivered) {
 			return
 		}
-		before := f.history.Current()
+		before := f.progress()
 		f.history.Add(line)
 		f.lastLine = line.At
-		if after := f.history.Current(); after != before {
+		if after := f.progress(); after != before {
 			boots <- after
 		}
 	})
 }
 
-// handleBoots acts on each boot that lasts, until the channel is closed.
-func (f *follower) handleBoots(ctx context.Context, current bootlog.Boot, boots <-chan bootlog.Boot) error {
-	settled := time.NewTimer(settleTime(current))
-	defer settled.Stop()
+// handleBoots acts on each boot and each state of the image that lasts, until the channel is closed.
+func (f *follower) handleBoots(ctx context.Context, current progress, boots <-chan progress) error {
+	bootSettled := time.NewTimer(settleTime(current.boot))
+	defer bootSettled.Stop()
+	imageSettled := time.NewTimer(settleTimeOf(current.image))
+	defer imageSettled.Stop()
 	for {
+		var err error
 		select {
 		case next, open := <-boots:
 			if !open {
 				return nil
 			}
-			current = next
-			settled.Reset(settleTime(current))
-		case <-settled.C:
-			if err := f.handleBoot(ctx, current); err != nil && !errors.Is(err, redfish.ErrNotFound) {
-				return err
+			if next.boot != current.boot {
+				bootSettled.Reset(settleTime(next.boot))
 			}
+			if next.image != current.image {
+				imageSettled.Reset(settleTimeOf(next.image))
+			}
+			current = next
+		case <-bootSettled.C:
+			err = f.handleBoot(ctx, current.boot)
+		case <-imageSettled.C:
+			err = f.handleImage(ctx, current.image)
+		}
+		if err != nil && !errors.Is(err, redfish.ErrNotFound) {
+			return err
 		}
 	}
 }

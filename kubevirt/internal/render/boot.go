@@ -4,19 +4,19 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // bootConditions warn where a guest's reboot differs from that of a physical server. They do not affect Health.
-func bootConditions(m *model.Machine, known *model.Capabilities) []redfish.Condition {
+func bootConditions(m *model.Machine, known *model.Capabilities, now time.Time) []redfish.Condition {
 	caps := m.CapabilitiesInUse()
 	if known != nil {
 		caps = *known
 	}
 	var list []redfish.Condition
-	for _, message := range append([]string{httpBootWarning(m), targetWarning(m), rebootWarning(m, caps)}, lossWarnings(m, caps)...) {
+	for _, message := range append([]string{httpBootWarning(m), targetWarning(m), rebootWarning(m, caps)}, installationWarnings(m, caps, now)...) {
 		if message != "" {
 			list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
 		}
@@ -63,8 +63,7 @@ func rebootWarning(m *model.Machine, caps model.Capabilities) string {
 		return warning
 	}
 	if outlastsReboot(m, m.Override()) && !m.CanLogBoots(caps) {
-		return "The boot override holds for the next start, including all reboots from inside the guest, because neither rebootPolicy nor the serial console log can be used. " +
-			"If the disk is not bootable, annotate the VM with " + markers.BootDiskFirst + "=true."
+		return installerRepeats.String()
 	}
 	return ""
 }
@@ -123,25 +122,22 @@ func outlastsReboot(m *model.Machine, b *model.BootState) bool {
 	return b.BootsInstallerOnce() && !b.AfterDisk && m.VM.Template.RebootPolicy != model.RebootPolicyTerminate && len(m.BootDevices().SelectedBy(b)) > 0
 }
 
-// lossWarnings name what an installer loses when its reboot replaces the VMI.
-func lossWarnings(m *model.Machine, caps model.Capabilities) []string {
-	h := replacedAtReboot(m, caps)
-	if h == nil {
-		return nil
+// installationWarnings say why an installation that runs or is due would not end as planned.
+func installationWarnings(m *model.Machine, caps model.Capabilities, now time.Time) (warnings []string) {
+	var risks []risk.Risk
+	if h := replacedAtReboot(m, caps); h != nil {
+		risks = slices.Concat(discardedInstallation(m), changingMACAddresses(h))
 	}
-	var list []string
-	disks := m.BootDevices().ForTarget(redfish.BootHdd)
-	for _, d := range h.Disks {
-		if len(disks) > 0 && d.Name == disks[0].Name && slices.Contains([]string{"emptyDisk", "containerDisk", "ephemeral"}, d.VolumeKind) {
-			list = append(list, "The guest's reboot replaces the VMI, which discards an installation on disk "+d.Name+" ("+d.VolumeKind+"). Use a PVC.")
-		}
+	switch b := m.Override(); {
+	case b.IsArmed() && b.BootsInstallerOnce():
+		risks = append(risks, otherBootDevice(m, b.WithoutOverride())...)
+	case !b.IsArmed() && m.MayRunInstaller(now):
+		risks = append(risks, otherBootDevice(m, b)...)
 	}
-	for _, n := range h.NICs {
-		if n.MAC == "" {
-			list = append(list, "The guest's reboot replaces the VMI, which may change the MAC address of interface "+n.Name+". Set its macAddress.")
-		}
+	for _, r := range risks {
+		warnings = append(warnings, r.String())
 	}
-	return list
+	return warnings
 }
 
 // rebootsFromStaleDevice reports whether a guest reboot uses another device than a new VMI would. Booting a disk

@@ -33,8 +33,7 @@ func bootEntryConditions(m *model.Machine) []redfish.Condition {
 	if !next && !current {
 		return nil
 	}
-	return []redfish.Condition{newCondition(redfish.HealthWarning, "The EFI boot entries that an installer creates are lost with the VMI, "+
-		"so the disk boots only if it has the fallback loader in EFI/BOOT. Set efi.persistent in the VirtualMachine.", time.Time{})}
+	return []redfish.Condition{newCondition(redfish.HealthWarning, bootEntriesLost.String(), time.Time{})}
 }
 
 func losesBootEntries(h *model.Hardware) bool { return h.EFI && !h.Present.Persistent }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -46,38 +47,68 @@ func CanDisrupt(m *model.Machine) bool {
 	return m.ControlPlane() != "" && m.IsActive() && !m.IsPaused() && !slices.Contains(down, m.MemberPhase())
 }
 
-// DisruptionWarning says why the control plane cannot spare the member now, or returns "". All callers share the text,
-// so it names no VM.
+// DisruptionWarning says why the control plane cannot spare the member now, or returns "".
 func DisruptionWarning(m *model.Machine, q model.Quorum) string {
+	if risks := quorumRisks(m, q); len(risks) > 0 && risks[0].MinSystems == 0 {
+		return risks[0].Message
+	}
+	return ""
+}
+
+// quorumRisks returns the risk of disrupting only this member, if any, and then that of disrupting several.
+func quorumRisks(m *model.Machine, q model.Quorum) (list []risk.Risk) {
 	if !CanDisrupt(m) || q.State == model.QuorumNotEstablished && !mayBeInstalled(m) {
-		return ""
+		return nil
 	}
 	if q.Members == 0 {
-		return unknownQuorumWarning
+		return []risk.Risk{quorumLoss(unknownQuorumWarning)}
 	}
-	others := q.Voting
-	if m.IsVoting() {
-		others--
-	}
-	count := fmt.Sprintf("it needs %d of its %d members, and %s known to be healthy.", q.Needed(), q.Members, countOthers(others))
+	others, count := countOthers(m, q)
 	switch {
 	case q.Members == 1:
-		return "This is the only member of its control plane, so the cluster is down without it."
+		return []risk.Risk{risk.New(risk.QuorumLoss, "This is the only member of its control plane, so the cluster is down without it.", "")}
 	case others < q.Needed():
-		return "The control plane has no quorum without this member: " + count
+		return []risk.Risk{quorumLoss("The control plane has no quorum without this member: " + count)}
 	case others < q.Members-1:
-		return "Another member is down, but the control plane keeps quorum without this one: " + count
-	default:
-		return ""
+		list = append(list, risk.New(risk.QuorumReduced, "Another member is down, but the control plane keeps quorum without this one: "+count, ""))
 	}
+	if keepsVoting(m) {
+		spare := int(others + 1 - q.Needed())
+		message := fmt.Sprintf("The control plane has no quorum without these members: it needs %d of its %d, and can spare %d now.", q.Needed(), q.Members, spare)
+		together := risk.New(risk.QuorumLoss, message, "Take them down one at a time.")
+		together.MinSystems = spare + 1
+		list = append(list, together)
+	}
+	return list
 }
+
+func quorumLoss(message string) risk.Risk {
+	return risk.New(risk.QuorumLoss, message, "Wait until the other members are healthy.")
+}
+
+func keepsVoting(m *model.Machine) bool { return m.IsVoting() && !m.IsAboutToRestart() }
 
 // mayBeInstalled includes a stalled member, which may be a working one that has no guest agent.
 func mayBeInstalled(m *model.Machine) bool {
 	return m.VM.Protection != model.ProtectionOff || m.MemberPhase() == record.MemberStalled
 }
 
-func countOthers(n uint8) string {
+// countOthers returns how many other members will go on voting, and a sentence's end that compares them with the quorum.
+func countOthers(m *model.Machine, q model.Quorum) (others uint8, count string) {
+	others, restarting := q.Voting-q.Restarting, q.Restarting
+	if keepsVoting(m) {
+		others--
+	} else if m.IsAboutToRestart() {
+		restarting--
+	}
+	count = fmt.Sprintf("it needs %d of its %d members, and %s known to be healthy", q.Needed(), q.Members, describeOthers(others))
+	if restarting > 0 {
+		return others, fmt.Sprintf("%s, apart from %d about to restart from an image.", count, restarting)
+	}
+	return others, count + "."
+}
+
+func describeOthers(n uint8) string {
 	switch n {
 	case 0:
 		return "no other is"

@@ -12,53 +12,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// statusOf adds conditions about the service and the boot settings to [PowerState].
-func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
-	power, status := PowerState(m, in.Now)
-	add := func(c ...redfish.Condition) { status.Conditions = append(status.Conditions, c...) }
-	if !in.UnreachableSince.IsZero() {
-		message := "The Kubernetes API server is unreachable; this is the last known state."
-		if power == redfish.PowerOff { // a fence agent would trust it
-			power, message = redfish.PowerUnknown, "The Kubernetes API server is unreachable; the VM was off, but may have started since."
-		}
-		status.Health = status.Health.Worst(redfish.HealthWarning)
-		add(newCondition(redfish.HealthWarning, message, in.UnreachableSince))
-	}
-	if reason := graceReason(m, in); reason != "" {
-		add(newCondition(redfish.HealthOK, "The guest gets its full grace period: "+reason, time.Time{}))
-	}
-	if operation := m.StorageOperation(); operation != "" {
-		add(newCondition(redfish.HealthOK, operation+" Changes of power and virtual media may have to wait until it has ended.", time.Time{}))
-	}
-	if c := m.StartError; c != nil && !m.IsActive() && !m.Stopped {
-		add(newCondition(redfish.HealthWarning, startErrorMessage(c), c.Since))
-	}
-	if failed := failedMedium(m); failed != nil && m.IsActive() {
-		add(newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
-	}
-	if action := m.BootAction(); action.Is(model.ActionImporting) {
-		add(newCondition(redfish.HealthOK, bmc.BootPending, action.Since))
-	}
-	add(bootConditions(m, in.Capabilities)...)
-	add(secureBootConditions(m)...)
-	add(bootEntryConditions(m)...)
-	return power, status
-}
-
-// graceReason returns why a forced reset does not shorten the guest's shutdown, or "".
-func graceReason(m *model.Machine, in Input) string {
-	switch {
-	case !m.IsStopping():
-		return ""
-	case in.ForceDenied:
-		return "the service has no RBAC permission to force a stop."
-	case m.ForceRefused && m.HasGracePeriod():
-		return "the cluster has refused to shorten it."
-	default:
-		return ""
-	}
-}
-
 // PowerState returns the power state and status of a machine. The first case that applies decides. It never returns
 // PoweringOff, which Ironic takes for Off. While a guest runs it never returns PoweringOn, which MAAS takes for Off.
 func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.Status) {
@@ -88,15 +41,6 @@ func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.St
 }
 
 func isRunning(m *model.Machine) bool { return m.VMI != nil && m.VMI.Phase == model.PhaseRunning }
-
-// Unconfirmed replaces the power state Off of a system that could not be read from the API server.
-func Unconfirmed(s *redfish.System) {
-	const message = "The Kubernetes API server did not confirm that the VM is off; it may have started since."
-	s.Power = redfish.PowerUnknown
-	markMemberUnknown(s)
-	s.Status.Health = s.Status.Health.Worst(redfish.HealthWarning)
-	s.Status.Conditions = append(s.Status.Conditions, newCondition(redfish.HealthWarning, message, time.Time{}))
-}
 
 // stoppingStatus includes the start that waits for the shutdown.
 func stoppingStatus(m *model.Machine, now time.Time) redfish.Status {

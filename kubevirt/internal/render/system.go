@@ -19,14 +19,20 @@ type Input struct {
 	Now time.Time
 	// UnreachableSince is the start of the current API server outage, or zero.
 	UnreachableSince time.Time
+	// Unconfirmed is true if the cache shows the VM as off, and a read of the API server has failed to confirm that.
+	Unconfirmed bool
 	// ForceDenied is true if RBAC denies both ways to skip the grace period.
 	ForceDenied bool
 	// Unverified is the configured default for TLS verification of image servers.
 	Unverified bool
 	PVCSize    func(model.Key) int64
+	Claims     model.Claims
 	// Capabilities is nil until they have been detected.
 	Capabilities *model.Capabilities
 }
+
+// isOutOfDate reports whether the cache may be.
+func (in *Input) isOutOfDate() bool { return in.Unconfirmed || !in.UnreachableSince.IsZero() }
 
 // System describes a machine as a Redfish system.
 func System(m *model.Machine, in Input) *redfish.System {
@@ -48,7 +54,8 @@ func System(m *model.Machine, in Input) *redfish.System {
 	s.KubeVirt.RebootRepeatsInstaller = in.Capabilities != nil && m.RebootRepeatsInstaller(*in.Capabilities)
 	s.KubeVirt.LosesBootEntries = losesBootEntries(m.FirmwareSource())
 	s.KubeVirt.Member = Member(m, in.Now)
-	if !in.UnreachableSince.IsZero() {
+	s.KubeVirt.Report = riskReport(m, power, in)
+	if in.isOutOfDate() {
 		markMemberUnknown(s)
 	}
 	if s.SerialNumber == "" {

@@ -2,6 +2,7 @@ package store
 
 import (
 	"slices"
+	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
@@ -21,11 +22,12 @@ func (s *Store) IsPVCBound(k model.Key) bool {
 
 // PVCState is what is cached of every PVC.
 type PVCState struct {
-	Bytes                int64
-	bound                bool
-	ReadWriteMany        bool
-	created              uint32 // in seconds since 1970, which fits beside the flags
-	stateOf, class, node string
+	Bytes                 int64
+	bound                 bool
+	ReadWriteMany         bool
+	restored, terminating bool
+	created               uint32 // in seconds since 1970, which fits beside the flags
+	stateOf, class, node  string
 }
 
 // SetPVC stores a PVC, or deletes it for nil.
@@ -36,7 +38,11 @@ func (s *Store) SetPVC(k model.Key, pvc *model.PVC) {
 	var volume *model.Volume
 	if pvc != nil {
 		created := uint32(max(pvc.Created.Unix(), 0)) //nolint:gosec // fits until 2106
-		state, volume = PVCState{pvc.Bytes, pvc.Bound, pvc.ReadWriteMany, created, pvc.StateOf, pvc.Class, pvc.Node}, pvc.MediaVolume
+		state = PVCState{
+			Bytes: pvc.Bytes, bound: pvc.Bound, ReadWriteMany: pvc.ReadWriteMany, restored: pvc.Restored, terminating: !pvc.Deleted.IsZero(),
+			created: created, stateOf: pvc.StateOf, class: pvc.Class, node: pvc.Node,
+		}
+		volume = pvc.MediaVolume
 	}
 	s.trackStatePVC(k, pvc)
 	s.updateBuiltIn(k, func(o *model.BuiltInImport) {
@@ -44,15 +50,45 @@ func (s *Store) SetPVC(k model.Key, pvc *model.PVC) {
 			o.PVC = volume // otherwise a write's response arrived before the watch
 		}
 	})
-	if s.pvcs[k] == state {
+	old := s.pvcs[k]
+	if old == state {
 		return
 	}
-	if state.Bytes != s.pvcs[k].Bytes {
+	if state.Bytes != old.Bytes || state.claim() != old.claim() {
 		s.epoch++
 	}
 	if s.pvcs[k] = state; state == (PVCState{}) {
 		delete(s.pvcs, k)
 	}
+	if state.terminating != old.terminating && !model.VolumeNames.MatchString(k.Name) {
+		s.updateGuestsOf(k)
+	}
+}
+
+// updateGuestsOf refreshes the machines whose VMI has the PVC as a disk. Deletions are too rare for an index. The caller
+// holds the lock.
+func (s *Store) updateGuestsOf(pvc model.Key) {
+	isPVC := func(k model.Key) bool { return k == pvc }
+	for _, k := range keysIn(s.machines, pvc.Namespace, func(m *model.Machine) bool { return m.FindGuestClaim(isPVC) != nil }) {
+		s.update(k, func(*model.Machine) {})
+	}
+}
+
+// isTerminating needs the lock.
+func (s *Store) isTerminating(pvc model.Key) bool { return s.pvcs[pvc].terminating }
+
+// Claim implements [model.Claims].
+func (s *Store) Claim(k model.Key) model.Claim {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.pvcs[k].claim()
+}
+
+func (p PVCState) claim() model.Claim {
+	if p.created == 0 {
+		return model.Claim{}
+	}
+	return model.Claim{Created: time.Unix(int64(p.created), 0), Restored: p.restored}
 }
 
 func (s *Store) PVCKeys(namespace string) []model.Key {
@@ -100,7 +136,7 @@ func (s *Store) NodeOf(k model.Key) string {
 // the VM. The VM was then recreated around that disk, and its template no longer says what the disk holds.
 func (s *Store) WithDiskHistory(m *model.Machine) *model.Machine {
 	for _, name := range m.BlankTemplatePVCs() {
-		if _, pvc := s.Volume(m.Sibling(name)); pvc.created != 0 && int64(pvc.created) < m.VM.Created.Unix() {
+		if s.Claim(m.Sibling(name)).Precedes(m.VM) {
 			return m.AsStarted()
 		}
 	}

@@ -22,7 +22,7 @@ type Store struct {
 	revision  uint64
 	// controlPlanes holds the names of the VMs that have each control plane's label, whether exposed or not.
 	controlPlanes map[model.Key]map[string]struct{}
-	// epoch counts changes that affect many machines: of the exposure, PVC sizes and stale namespaces.
+	// epoch counts changes that affect many machines: of the exposure, PVCs and stale namespaces.
 	epoch uint64
 	// unannounced counts the changes of visibility or health that no transition reports. It is part of each listing's
 	// version.
@@ -63,6 +63,7 @@ func (s *Store) update(k model.Key, change func(*model.Machine)) {
 	}
 	change(&next)
 	next.Media, next.StatePVC = next.Media.WithVolumes(s.volumes.byOwner[k]), s.statePVCs[k]
+	next.TerminatingClaim = next.FindGuestClaim(s.isTerminating)
 	s.revision++
 	next.Revision = s.revision
 	next.TrackHistory()

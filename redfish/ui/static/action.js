@@ -2,16 +2,17 @@
 import { request } from './api.js';
 import { confirm } from './dialog.js';
 import { el } from './dom.js';
-import { quorumWarnings } from './quorum.js';
 import { stableId, systemUri } from './redfish.js';
-import { notice, systemCount } from './widgets.js';
+import { consentBoxes, hasNewRisk, riskNotices, risksOf } from './risk.js';
+import { systemCount } from './widgets.js';
 
 /** @typedef {import('./redfish.js').System} System */
 /** @typedef {{uri: string, body: object}} Post */
+/** @typedef {Post & {system: System}} Confirmed */
 /**
  * @typedef {object} Action
  * @property {string} name Names it in reports.
- * @property {boolean} disrupts Whether it takes a running guest down.
+ * @property {string} [kind] Its name among the Actions of a risk. Without one it has no risks.
  * @property {(systems: System[], subject: string) => Proposal} propose
  */
 /**
@@ -22,28 +23,29 @@ import { notice, systemCount } from './widgets.js';
  */
 
 /**
- * Resolves to a request for each ID, or to none if the user declines. A dialog can stay open for long, so it asks again
- * if a new danger to quorum has come up meanwhile. Rejects if a system cannot be read.
+ * Resolves to a request for each ID, with the system as it is then, or to none if the user declines. A dialog can stay
+ * open for long, so it asks again if a new risk has come up meanwhile. Rejects if a system cannot be read.
  * @param {Action} action @param {string[]} ids @param {AbortSignal} signal
- * @returns {Promise<Post[]>}
+ * @returns {Promise<Confirmed[]>}
  */
 export async function confirmAction(action, ids, signal) {
   let systems = await readSystems(ids);
   for (let isRepeat = false; ; isRepeat = true) {
-    const warnings = action.disrupts ? await quorumWarnings(systems) : [];
+    const risks = risksOf(action.kind ?? '', systems);
     const { question, content, post } = action.propose(systems, ids.length === 1 ? ids[0] : systemCount(ids.length));
     const confirmed = await confirm(
-      { ...question, danger: question.danger || warnings.length > 0, signal },
-      isRepeat && el('p', {}, 'Nothing was sent yet, because the control plane has changed since you were asked.'),
+      { ...question, danger: question.danger || risks.some((risk) => risk.Consent), signal },
+      isRepeat && el('p', {}, 'Nothing was sent yet, because there is a new risk since you were asked.'),
       ids.length > 1 && el('p', { class: 'muted' }, systems.map(stableId).join(', ')),
-      warnings.map((text) => notice('Critical', text)),
+      riskNotices(risks, ids.length > 1),
       content,
+      consentBoxes(risks),
     );
     if (!confirmed) return [];
-    const posts = systems.map(post);
-    if (!action.disrupts || !systems.some((system) => system.Oem.KubeVirt.Member)) return posts;
-    systems = await readSystems(ids);
-    if ((await quorumWarnings(systems)).every((text) => warnings.includes(text))) return posts;
+    if (action.kind) systems = await readSystems(ids);
+    if (!hasNewRisk(risksOf(action.kind ?? '', systems), risks)) {
+      return systems.map((system) => ({ ...post(system), system }));
+    }
   }
 }
 

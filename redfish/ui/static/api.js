@@ -1,4 +1,5 @@
 // Redfish requests, and the session that authenticates them.
+import { remedies } from './remedy.js';
 
 /** @typedef {{token: string, uri: string, user: string}} Session */
 
@@ -90,7 +91,13 @@ function noResponse() {
 async function readError(response) {
   const error = (await response.json().catch(() => null))?.error; // a proxy's error page is not JSON
   const code = typeof error?.code === 'string' ? error.code : ''; // a proxy's code may be a number
-  return new ApiError(response.status, error?.message ?? `The server responded with ${response.status}.`, code);
+  return new ApiError(response.status, refusalOf(error) ?? `The server responded with ${response.status}.`, code);
+}
+
+/** Leaves out the registry's sentence if the server has a better one. @param {any} error @returns {string | undefined} */
+function refusalOf(error) {
+  const { Detail, RemedyId, Remedy = '' } = error?.['@Message.ExtendedInfo']?.[0]?.Oem?.KubeVirt ?? {};
+  return Detail ? `${Detail} ${remedies[RemedyId] ?? Remedy}`.trim() : error?.message;
 }
 
 /** @param {ApiError} error */

@@ -4,7 +4,7 @@ import { el, render } from './dom.js';
 import { firmwareSetting } from './firmware.js';
 import { isoForm } from './iso.js';
 import { mediaDevice } from './media.js';
-import { mayHoldData, overwriteConsent } from './member.js';
+import { consentBoxes, overwriteRisks } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
@@ -48,17 +48,18 @@ export function bootTab(panel, machine, signal) {
 }
 
 /**
- * Asks before an override that could run an installer on a member with data.
+ * Asks before an override that could run an installer on disks with data.
  * @param {Record<string, string>} boot @param {Machine} machine @param {AbortSignal} signal
  */
 async function confirmOverride(boot, { snapshot }, signal) {
   const text = overrideText(boot);
   if (!snapshot) return false;
-  if (!text || boot.BootSourceOverrideTarget === 'Hdd' || !mayHoldData(snapshot.system)) return true;
+  const risks = overwriteRisks(snapshot.system);
+  if (!text || boot.BootSourceOverrideTarget === 'Hdd' || risks.length === 0) return true;
   return confirm(
     { title: `Set the boot override to ${text}?`, action: 'Save', danger: true, signal },
     ui.notice('Warning', 'The next start uses it, even one after a crash. An installer may then overwrite the disks.'),
-    overwriteConsent([snapshot.system]),
+    consentBoxes(risks),
   );
 }
 

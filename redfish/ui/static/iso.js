@@ -1,8 +1,8 @@
 // "Boot from ISO". The server's BootImage action does all of it, and undoes it after a failure.
 import { el } from './dom.js';
 import { imageFields } from './image.js';
-import { mayHoldData, overwriteConsent } from './member.js';
 import { hasGuest, stableId, systemUri } from './redfish.js';
+import { hasRisk } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./redfish.js').System} System */
@@ -23,7 +23,7 @@ export function isoForm(machine, signal) {
 
 /** @param {import('./image.js').Image} image @returns {import('./action.js').Action} */
 export function bootAction(image) {
-  return { name: 'Boot from ISO', disrupts: true, propose: (systems, subject) => propose(image, systems, subject) };
+  return { name: 'Boot from ISO', kind: 'BootImage', propose: (systems, subject) => propose(image, systems, subject) };
 }
 
 /**
@@ -35,47 +35,33 @@ function propose(image, systems, subject) {
   const types = systems.map((system) => resetType(system, false));
   const restarts = types.some((type) => type !== 'On');
   const start = `${systems.length > 1 ? 'each' : 'the'} VM ${restarts ? 'restarts' : 'starts'}`;
+  const afterwards = systems.length === 1 && systems[0].Oem.KubeVirt.BootsAfterImage;
   const content = [
     el('code', {}, image.Image),
     el('p', {}, `The image is imported first. Only then does it go into the virtual CD, and ${start} from it once.`),
-    types.includes('ForceRestart') && el('p', {}, 'A VM that is paused or still starting is restarted by force.'),
-    ui.notice('Warning', 'If the image is an installer, the disks may be overwritten.'),
-    bootEntryWarning(systems),
-    overwriteConsent(systems),
+    types.includes('ForceRestart') && el('p', {}, 'A VM without a guest that can shut down is restarted by force.'),
+    afterwards && el('p', {}, `After this one boot, the VM boots from ${afterwards}.`),
     types.includes('GracefulRestart') && ui.checkField('Do not wait for the guest to shut down', force),
   ];
   return {
-    question: {
-      title: `Boot ${subject} from this ISO?`,
-      action: 'Boot',
-      danger: restarts || systems.some(mayHoldData),
-    },
+    question: { title: `Boot ${subject} from this ISO?`, action: 'Boot' },
     content,
     post: (system) => ({
       uri: `${systemUri(stableId(system))}/Actions/Oem/KubeVirt.BootImage`,
       body: {
         ...image,
         ResetType: resetType(system, force.checked),
-        OverwriteData: mayHoldData(system), // the user has ticked the box that names it
+        OverwriteData: hasRisk(system, 'DataOverwritten'), // the user has ticked the box that names it
       },
     }),
   };
 }
 
-/** @param {System[]} systems @returns {HTMLElement | false} */
-function bootEntryWarning(systems) {
-  const ids = systems.filter((system) => system.Oem.KubeVirt.LosesBootEntries).map(stableId);
-  if (ids.length === 0) return false;
-  return ui.notice(
-    'Warning',
-    `EFI boot entries are not kept on ${ids.join(', ')}. A system that installs no fallback loader, such as Debian, ` +
-      'will not boot. Before you install one, set efi.persistent in the VM.',
-  );
-}
-
 /** "On" is refused if the VM has started since the user was asked. @param {System} system @param {boolean} force */
 function resetType(system, force) {
   if (system.PowerState === 'Off') return 'On';
-  const canShutDown = system.PowerState === null || (hasGuest(system) && system.PowerState !== 'Paused');
+  const isInFirmware = system.Oem.KubeVirt.ImageBoot?.State === 'PassedOver' && !hasRisk(system, 'DataOverwritten');
+  const runsGuest = hasGuest(system) && system.PowerState !== 'Paused' && !isInFirmware;
+  const canShutDown = system.PowerState === null || runsGuest;
   return canShutDown && !force ? 'GracefulRestart' : 'ForceRestart';
 }

@@ -69,7 +69,7 @@ export class Machine {
     try {
       this.snapshot = await this.#read();
       this.error = null;
-      this.#follow(this.snapshot.tasks);
+      await this.#follow(this.snapshot.tasks);
     } catch (error) {
       this.error = error;
       if (hasStatus(error, 404)) this.snapshot = null;
@@ -92,11 +92,11 @@ export class Machine {
   }
 
   /** @param {Task[]} tasks */
-  #follow(tasks) {
+  async #follow(tasks) {
     for (const task of tasks) {
       if (isRunning(task)) this.#followed.add(task.Id);
       else if (this.#followed.delete(task.Id) && task.TaskState === 'Exception') {
-        this.reports.push({ severity: 'Critical', text: `${taskName(task)} failed. ${task.Messages[0]?.Message}` });
+        this.reports.push({ severity: 'Critical', text: `${taskName(task)} failed. ${await readFailure(task)}` });
       }
     }
   }
@@ -139,4 +139,10 @@ export class Machine {
     this.reports = [];
     this.#onUpdate();
   }
+}
+
+/** The monitor of a failed task responds like a refused request, and so identifies the remedy. @param {Task} task */
+async function readFailure(task) {
+  const refusal = await request('GET', task.TaskMonitor).catch((error) => error);
+  return hasStatus(refusal, 409) ? errorText(refusal) : task.Messages[0]?.Message;
 }

@@ -2,8 +2,8 @@
 import { confirm } from './dialog.js';
 import { el } from './dom.js';
 import { imageFields } from './image.js';
-import { overwriteConsent } from './member.js';
 import { stableId, systemUri } from './redfish.js';
+import { consentBoxes, overwriteRisks } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
@@ -50,7 +50,7 @@ async function insert(device, machine, signal) {
         'The boot override is set, so the next start boots this image. An installer may then overwrite the disks.',
       ),
     ...image.fields,
-    isArmed && overwriteConsent([machine.snapshot.system]),
+    ...(isArmed ? consentBoxes(overwriteRisks(machine.snapshot.system)) : []),
   ];
   if (!(await confirm({ title: `Insert into the ${medium.Name}`, action: 'Insert', signal }, content))) return;
   const body = { ...image.read(), Oem: { KubeVirt: { Replace: medium.Inserted } } }; // only what the dialog has announced
@@ -68,7 +68,7 @@ export function ejectAction(device, name) {
     'The guest loses the image, and a running import is cancelled. A waiting power-on goes ahead without it.';
   return {
     name: 'Eject',
-    disrupts: false,
+    kind: device === 'Cd' ? 'Eject' : undefined,
     propose: (_, subject) => ({
       question: { title: `Eject the ${name} of ${subject}?`, action: 'Eject' },
       content: [el('p', {}, effect)],

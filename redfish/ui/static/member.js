@@ -1,6 +1,6 @@
 // Shows the state of a control plane and of its members.
 import { el } from './dom.js';
-import { groupOf, stableId } from './redfish.js';
+import { groupOf } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./redfish.js').Member} Member */
@@ -48,19 +48,4 @@ export function memberLine(system) {
     el('span', {}, el('span', { class: 'muted' }, 'Phase '), phaseState(Member)),
     quorumState(Member),
   );
-}
-
-/** @param {import('./redfish.js').System} system */
-export function mayHoldData(system) {
-  return Boolean(system.Oem.KubeVirt.Member?.MayHoldData);
-}
-
-/**
- * Returns a box without whose tick a dialog cannot be confirmed, or false if no member may hold data.
- * @param {import('./redfish.js').System[]} systems
- */
-export function overwriteConsent(systems) {
-  const ids = systems.filter(mayHoldData).map(stableId);
-  const box = el('input', { type: 'checkbox', required: true });
-  return ids.length > 0 && ui.checkField(`Overwrite any control-plane data on ${ids.join(', ')}`, box);
 }

@@ -6,38 +6,42 @@ import { stableId, systemUri } from './redfish.js';
 export const resets = [
   { type: 'On', label: 'Power on', states: ['Off', null], effect: 'The VM starts with its current boot settings.' },
   { type: 'Resume', label: 'Resume', states: ['Paused'], effect: 'The guest continues where it was paused.' },
-  { type: 'Pause', label: 'Pause', states: ['On'], effect: 'The guest is frozen until you resume it.' },
+  { type: 'Pause', label: 'Pause', kind: 'Pause', states: ['On'], effect: 'The guest is frozen until you resume it.' },
   {
     type: 'GracefulRestart',
     label: 'Restart',
+    kind: 'Restart',
     states: ['On', 'Paused'],
     effect: 'The guest is asked to shut down, and the VM then starts again.',
   },
   {
     type: 'GracefulShutdown',
     label: 'Shut down',
+    kind: 'Stop',
     states: ['On', 'Paused'],
     effect: 'The guest is asked to shut down. If it does not, the VM is stopped after its grace period.',
   },
   {
     type: 'ForceRestart',
     label: 'Force restart',
+    kind: 'Restart',
     states: ['On', 'Paused', 'PoweringOn'],
     effect: 'The VM stops at once and starts again. Data that the guest has not saved is lost.',
   },
   {
     type: 'ForceOff',
     label: 'Force off',
+    kind: 'Stop',
     states: ['On', 'Paused', 'PoweringOn', 'PoweringOff', null],
     effect: 'The VM stops at once, and a pending start is cancelled. Data that the guest has not saved is lost.',
   },
 ];
 
 /** @param {(typeof resets)[number]} reset @returns {import('./action.js').Action} */
-export function resetAction({ type, label, effect }) {
+export function resetAction({ type, label, kind, effect }) {
   return {
     name: label,
-    disrupts: type !== 'On' && type !== 'Resume',
+    kind,
     propose: (_, subject) => ({
       question: { title: `${label} ${subject}?`, action: label, danger: type.startsWith('Force') },
       content: [el('p', {}, effect)],

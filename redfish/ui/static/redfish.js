@@ -10,8 +10,11 @@ import { currentSession, hasStatus, request } from './api.js';
 /** @typedef {{Id: string, PowerState: PowerState | null, Status: Status, Oem: {KubeVirt: Placement}}} Summary */
 /**
  * @typedef {{Phase: string, Healthy: boolean, Members: number, HealthyMembers: number,
- *   Quorum: 'Held' | 'Lost' | 'NotEstablished' | 'Unknown', Maintenance: string | null, MayHoldData: boolean,
- *   DisruptionWarning: string | null}} Member
+ *   Quorum: 'Held' | 'Lost' | 'NotEstablished' | 'Unknown', Maintenance: string | null}} Member
+ */
+/**
+ * @typedef {{Id: string, Actions: string[], Message: string, Resolution?: string, Consent?: string,
+ *   MinSystems?: number}} Risk
  */
 /**
  * @typedef {Summary & {
@@ -23,7 +26,7 @@ import { currentSession, hasStatus, request } from './api.js';
  *   Actions: {'#ComputerSystem.Reset': {'ResetType@Redfish.AllowableValues': string[]}},
  *   Oem: {KubeVirt: {RunStrategy: string | null, PrintableStatus: string | null, GuestOS: string | null,
  *     Instancetype: string | null, Phase: string | null, Conditions: Condition[], Member?: Member,
- *     LosesBootEntries?: boolean}}
+ *     Risks?: Risk[], BootsAfterImage?: string, ImageBoot?: {State: string}}}
  * }} System
  */
 /**
@@ -111,6 +114,16 @@ export function warningsOf(body) {
     .concat(body?.Messages ?? [])
     .filter((message) => message.MessageSeverity !== 'OK')
     .map((message) => ({ severity: message.MessageSeverity, text: message.Message }));
+}
+
+/** Resolves to the warnings that a system has gained, or to none if it cannot be read. @param {System} before */
+export async function readNewWarnings(before) {
+  /** @type {System | null} */
+  const after = await request('GET', systemUri(stableId(before))).catch(() => null);
+  const known = (before.Status.Conditions ?? []).map(({ Message }) => Message);
+  return (after?.Status.Conditions ?? [])
+    .filter(({ Severity, Message }) => Severity !== 'OK' && !known.includes(Message))
+    .map(({ Severity, Message }) => ({ severity: Severity, text: Message }));
 }
 
 /** Reports whether the user's role allows actions. @returns {Promise<boolean>} */

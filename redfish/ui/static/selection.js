@@ -7,7 +7,7 @@ import { imageFields } from './image.js';
 import { bootAction } from './iso.js';
 import { ejectAction } from './media.js';
 import { resetAction, resets } from './power.js';
-import { readCanOperate, stableId, warningsOf } from './redfish.js';
+import { readCanOperate, readNewWarnings, stableId, warningsOf } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./redfish.js').Summary} Summary */
@@ -107,7 +107,7 @@ export class Selection {
 
   /**
    * Sends one request after the other, so that the server judges each member with the previous ones already down.
-   * @param {string} name @param {string[]} ids @param {import('./action.js').Post[]} posts
+   * @param {string} name @param {string[]} ids @param {import('./action.js').Confirmed[]} posts
    */
   async #send(name, ids, posts) {
     /** @type {import('./machine.js').Report[]} */
@@ -118,7 +118,8 @@ export class Selection {
       this.#report([{ severity: 'OK', text: `${name}: sending to ${id}…` }, ...details]);
       try {
         const response = await request('POST', posts[index].uri, posts[index].body);
-        details.push(...warningsOf(response).map(({ severity, text }) => ({ severity, text: `${id}: ${text}` })));
+        const warnings = [...warningsOf(response), ...(await readNewWarnings(posts[index].system))];
+        details.push(...warnings.map(({ severity, text }) => ({ severity, text: `${id}: ${text}` })));
         accepted++;
       } catch (error) {
         details.push({ severity: 'Critical', text: `${name} failed for ${id}. ${ui.errorText(error)}` });

@@ -6,17 +6,20 @@ import (
 	"io"
 	"io/fs"
 	"os"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 )
 
 var errChanged = errors.New("the file has changed since the command started; try again when nothing writes to it")
 
 // File is an open ISO image. Several uploads can read it at once.
 type File struct {
+	iso.Image
 	file   *os.File
 	opened fs.FileInfo
 }
 
-// Open opens a regular file and checks that it is a complete ISO image. Its errors name the path.
+// Open opens a regular file and checks that it is a complete, bootable ISO image. Its errors name the path.
 func Open(path string) (*File, error) {
 	f, err := open(path)
 	if pathError, ok := errors.AsType[*fs.PathError](err); ok {
@@ -44,11 +47,15 @@ func open(path string) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := checkISO(file, info.Size()); err != nil {
+	image, err := iso.Inspect(file, info.Size())
+	if image.Compression != "" { // CDI could unpack it, but the volume is sized for the file as it is
+		err = iso.Defect("The image is compressed with " + image.Compression + ". Unpack the ISO image first.")
+	}
+	if err != nil {
 		_ = file.Close()
 		return nil, err
 	}
-	return &File{file: file, opened: info}, nil
+	return &File{Image: image, file: file, opened: info}, nil
 }
 
 // Name returns the file's name without its directory.

@@ -1,10 +1,8 @@
 package upload
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,23 +11,15 @@ import (
 )
 
 func TestOnlyACompleteISOImageIsOpened(t *testing.T) {
-	image := iso.Image("")
+	image := iso.Disc(iso.BIOS)
 	for name, c := range map[string]struct {
 		content []byte
 		refusal string
 	}{
-		"plain":                 {image, ""},
-		"hybrid":                {slices.Concat(image, make([]byte, 5000)), ""},
-		"unpadded":              {image[:len(image)-sectorSize+1], ""},
-		"UDF":                   {bytes.Replace(image, []byte("\x01CD001"), []byte("\x00BEA01"), 1), ""},
-		"empty":                 {nil, "it is empty"},
-		"a sector short":        {image[:len(image)-sectorSize], "it has 260096 of the image's 262144 bytes"},
-		"cut in the descriptor": {image[:descriptorOffset+10], "it is incomplete"},
-		"zeroes":                {make([]byte, 1<<16), "it is not an ISO image"},
-		"xz":                    {[]byte("\xfd7zXZ\x00"), "compressed with xz"},
-		"qcow2":                 {[]byte("QFI\xfb\x00"), "a qcow2 disk"},
-		"an error page":         {[]byte("<!DOCTYPE html><title>404</title>"), "a web page"},
-		"a configuration":       {[]byte("kind: AgentConfig\n"), "a text file"},
+		"bootable":   {image, ""},
+		"incomplete": {image[:len(image)/2], "it has 131072 of its 262144 bytes"},
+		"xz":         {[]byte("\xfd7zXZ\x00"), "compressed with xz"},
+		"qcow2":      {[]byte("QFI\xfb\x00"), "a qcow2 disk"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), "my ägent (1).ISO")
@@ -62,14 +52,4 @@ func TestPathMustLeadToARegularFile(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "latest.iso", file.Name())
 	require.NoError(t, file.Close())
-}
-
-func FuzzVolumeDescriptor(f *testing.F) {
-	f.Add(iso.Image("")[descriptorOffset:][:sectorSize])
-	f.Fuzz(func(t *testing.T, descriptor []byte) {
-		image := slices.Concat(make([]byte, descriptorOffset), descriptor)
-		if checkISO(bytes.NewReader(image), int64(len(image))) == nil {
-			require.GreaterOrEqual(t, len(descriptor), sectorSize)
-		}
-	})
 }

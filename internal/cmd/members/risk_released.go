@@ -1,0 +1,50 @@
+package members
+
+import (
+	"context"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// assessRisks stands in for a server of an earlier release, which publishes no risks. It reads the VM's claims.
+func (t *target) assessRisks(ctx context.Context, system resource) (risks []risk.Risk, err error) {
+	if err := t.readDisks(ctx, t.cluster, t.selected.Plane); err != nil {
+		return nil, err
+	}
+	oem := system.Oem.KubeVirt
+	add := func(applies bool, id risk.ID, message, resolution string) {
+		if applies {
+			risks = append(risks, risk.New(id, message, resolution))
+		}
+	}
+	if t.doomed != nil {
+		add(true, risk.DiskDeleted, t.doomed.String()+".", "")
+	}
+	// While the controller is down, only the server knows that a first installation has finished.
+	hasFinished := t.Data == v1alpha1.DataFirstInstallation && oem.Member.MayHoldData
+	add(t.Data == v1alpha1.DataUsed || hasFinished || t.selected.PlaneDenied, risk.DataOverwritten, "The disks may hold data.", "")
+	add(system.PowerState != redfish.PowerOff, risk.GuestRunning, "The VM is not off.", "")
+	add(t.mayNeedImage(system), risk.InstallerNeedsImage, "An installer may still need the image.", "")
+	add(oem.LosesBootEntries, risk.BootEntriesLost, "The VM does not keep EFI boot entries.", "Set efi.persistent in the VirtualMachine.")
+	add(oem.RebootRepeatsInstaller, risk.InstallerRepeats, "The installer's reboot will start the image again.", "")
+	return risks, nil
+}
+
+func (t *target) mayNeedImage(system resource) bool {
+	installation := member.InstallationOf(t.vm)
+	vmi := system.Oem.KubeVirt.InstanceUID
+	bootedDisk := installation.Describes(vmi) && installation.Disk
+	willBootImage := system.Boot.BootSourceOverrideEnabled != "Disabled" && system.Boot.BootSourceOverrideTarget == "Cd"
+	switch {
+	case t.Installed, bootedDisk, system.PowerState == redfish.PowerOff:
+		return false
+	case t.selected.Plane != nil, t.selected.PlaneDenied: // the controller takes a guest without the image for the installed system
+		return true
+	default:
+		return installation.MayRunInstaller(vmi, time.Now()) || willBootImage
+	}
+}

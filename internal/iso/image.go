@@ -1,0 +1,119 @@
+package iso
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+)
+
+// Firmware is what a VM starts with. The zero value is unknown.
+type Firmware string
+
+// The firmware of amd64.
+const (
+	BIOS Firmware = "BIOS"
+	UEFI Firmware = "UEFI"
+)
+
+// Defect says why an image cannot boot, and what to do about it.
+type Defect string
+
+func (d Defect) Error() string { return string(d) }
+
+// Image is the result of an inspection. The zero value may boot with any firmware.
+type Image struct {
+	// Compression names a format that CDI unpacks, or is "". Nothing is known about what it holds.
+	Compression string
+
+	lacksBIOS, lacksUEFI bool
+}
+
+// The layout of ISO 9660 (ECMA-119), which a bootable CD has even if its files are in UDF.
+const (
+	sectorSize       = 2048
+	firstDescriptor  = 16
+	blockCountOffset = 80
+	blockSizeOffset  = 128
+	// headSize covers the volume descriptors of any image that a common tool writes.
+	headSize = 32 * sectorSize
+)
+
+// Inspect returns a [Defect] if no firmware can boot the image, and any other error if its start cannot be read. size is
+// in bytes, or 0 if unknown.
+func Inspect(r io.ReaderAt, size int64) (Image, error) {
+	head := make([]byte, headSize)
+	n, err := r.ReadAt(head, 0)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return Image{}, err
+	}
+	head = head[:n]
+	if isSimulated(head) {
+		return Image{}, nil
+	}
+	if !hasVolumeDescriptor(head) {
+		return inspectOtherFormat(head)
+	}
+	if err := checkComplete(head, size); err != nil {
+		return Image{}, err
+	}
+	image := inspectBootEntries(r, readDescriptors(head))
+	if image.lacksBIOS && image.lacksUEFI {
+		return Image{}, Defect("The image is a data disc without a boot entry. Use a bootable ISO image.")
+	}
+	return image, nil
+}
+
+// Check is [Inspect] and [Image.Check] for an image that may be out of reach. It returns only a [Defect].
+func Check(r io.ReaderAt, size int64, f Firmware) error {
+	image, err := Inspect(r, size)
+	if errors.As(err, new(Defect)) {
+		return err
+	}
+	return image.Check(f)
+}
+
+// Check returns a [Defect] if the image is certain not to boot with the firmware.
+func (i Image) Check(f Firmware) error {
+	switch {
+	case f == UEFI && i.lacksUEFI:
+		return Defect("The image boots only with BIOS, but the VM has UEFI. " + remedy.UseBIOS.Text())
+	case f == BIOS && i.lacksBIOS:
+		return Defect("The image boots only with UEFI, but the VM has BIOS. " + remedy.UseUEFI.Text())
+	default:
+		return nil
+	}
+}
+
+// isSimulated reports whether the image has the line from which a guest of the simulator learns what it boots.
+func isSimulated(head []byte) bool {
+	const searched = 1024
+	return bytes.Contains(head[:min(len(head), searched)], []byte("GUEST-CONTENT "))
+}
+
+func hasVolumeDescriptor(head []byte) bool {
+	id := identifierOf(head[min(len(head), firstDescriptor*sectorSize):])
+	return id == isoIdentifier || id == udfBeginning
+}
+
+// checkComplete finds a download that was interrupted.
+func checkComplete(head []byte, size int64) error {
+	const again = "Download or create it again."
+	primary := head[firstDescriptor*sectorSize:]
+	if len(primary) < sectorSize {
+		return Defect(fmt.Sprintf("The image is incomplete: it has only %d bytes. %s", len(head), again))
+	}
+	if size <= 0 || primary[0] != primaryDescriptor {
+		return nil
+	}
+	blocks := binary.LittleEndian.Uint32(primary[blockCountOffset:])
+	blockSize := binary.LittleEndian.Uint16(primary[blockSizeOffset:])
+	// A hybrid image is longer than it declares, and the last sector need not be padded.
+	if declared := int64(blocks) * int64(blockSize); declared-size >= sectorSize {
+		return Defect(fmt.Sprintf("The image is incomplete: it has %d of its %d bytes. %s", size, declared, again))
+	}
+	return nil
+}

@@ -1,0 +1,60 @@
+// Package remedy lists the remedies that name a parameter or property of the Redfish API.
+//
+// The server ends a refusal with such a sentence, and sends its identifier along. A command or the web UI then names its
+// own flag or control instead. A refusal stays one string up to the response, because a task stores it on the VM.
+//
+// The package imports no other part of the project.
+package remedy
+
+import (
+	"maps"
+	"slices"
+	"strings"
+)
+
+// ID identifies a remedy. The values are part of the API and must not change.
+type ID string
+
+// The remedies.
+const (
+	SetImageLogin     ID = "SetImageLogin"
+	CorrectImageLogin ID = "CorrectImageLogin"
+	TrustImageCA      ID = "TrustImageCA"
+	RenewCertificate  ID = "RenewCertificate"
+	OverwriteData     ID = "OverwriteData"
+	Restart           ID = "Restart"
+	ForceRestart      ID = "ForceRestart"
+	UseBIOS           ID = "UseBIOS"
+	UseUEFI           ID = "UseUEFI"
+)
+
+const skipVerification = " To import without verification, set datavolume.allow_insecure_tls in the service's configuration, " +
+	"or VerifyCertificate to false, which takes precedence."
+
+var texts = map[ID]string{
+	SetImageLogin:     "Set UserName and Password.",
+	CorrectImageLogin: "Correct UserName and Password.",
+	TrustImageCA:      "To trust its CA, put that into a ConfigMap in the VM's namespace and name it in datavolume.cert_config_map." + skipVerification,
+	RenewCertificate:  "Give the source a valid certificate." + skipVerification,
+	OverwriteData:     "To boot it anyway, set OverwriteData.",
+	Restart:           "To restart it, set ResetType to GracefulRestart or ForceRestart.",
+	ForceRestart:      "Resume it, or set ResetType to ForceRestart.",
+	UseBIOS:           "Use an image for UEFI, or set BootSourceOverrideMode to Legacy.",
+	UseUEFI:           "Use an image for BIOS, or set BootSourceOverrideMode to UEFI.",
+}
+
+// All returns every remedy, sorted.
+func All() []ID { return slices.Sorted(maps.Keys(texts)) }
+
+// Text returns the remedy in the terms of the API.
+func (id ID) Text() string { return texts[id] }
+
+// Split separates a refusal from the remedy that ends it. If none does, it returns the refusal and "".
+func Split(refusal string) (cause string, id ID) {
+	for id, text := range texts {
+		if cause, found := strings.CutSuffix(refusal, " "+text); found {
+			return cause, id
+		}
+	}
+	return refusal, ""
+}

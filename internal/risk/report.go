@@ -1,0 +1,32 @@
+package risk
+
+import "github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
+
+// Report holds the properties of Oem.KubeVirt that a client reads before and after an action.
+type Report struct {
+	// Risks is nil only if the server does not assess risks.
+	Risks []Risk `json:",omitzero"`
+	// NextFirmware is what an image must be bootable with. It is empty if that is unknown.
+	NextFirmware iso.Firmware `json:",omitempty"`
+	// BootsAfterImage names the device that the VM boots once a one-time boot of an image is over, such as "disk root".
+	BootsAfterImage string `json:",omitempty"`
+	// ImageBoot is zero unless the VM runs with a one-time boot of the virtual CD, and its serial console log can be read.
+	ImageBoot ImageBoot `json:",omitzero"`
+}
+
+// ImageBoot is what the firmware has done with the image in the virtual CD.
+type ImageBoot struct {
+	State ImageBootState
+	// Message has the firmware's reason and a remedy if the state is PassedOver.
+	Message string `json:",omitempty"`
+}
+
+// ImageBootState is the state of an [ImageBoot].
+type ImageBootState string
+
+// The states of an [ImageBoot].
+const (
+	ImagePending    ImageBootState = "Pending"
+	ImageStarted    ImageBootState = "Started"
+	ImagePassedOver ImageBootState = "PassedOver"
+)

@@ -1,0 +1,53 @@
+package imagesource
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+	"strings"
+)
+
+// mayGetLogin reports whether the login for the source may go along with a redirect. It stays with the host and port that
+// the user has named, except for an upgrade from HTTP to HTTPS on their default ports.
+func mayGetLogin(source, target *url.URL) bool {
+	if !strings.EqualFold(source.Hostname(), target.Hostname()) {
+		return false
+	}
+	if source.Scheme == target.Scheme {
+		return portOf(source) == portOf(target)
+	}
+	return target.Scheme == "https" && portOf(source) == "80" && portOf(target) == "443"
+}
+
+func portOf(u *url.URL) string {
+	if u.Scheme == "https" {
+		return cmp.Or(u.Port(), "443")
+	}
+	return cmp.Or(u.Port(), "80")
+}
+
+// ForeignRedirect returns the first URL to which the source redirects a download and that must not get its login, or ""
+// if there is none. It does not contact that URL. Errors are those of [Prober.Probe].
+func (p *Prober) ForeignRedirect(ctx context.Context, s Source) (foreign string, err error) {
+	if err := p.checkSource(ctx, s); err != nil {
+		return "", err
+	}
+	client, closeIdle := p.newClient(s)
+	defer closeIdle()
+	checkPolicy := client.CheckRedirect
+	client.CheckRedirect = func(r *http.Request, via []*http.Request) error {
+		if err := checkPolicy(r, via); err != nil || mayGetLogin(via[0].URL, r.URL) {
+			return err
+		}
+		foreign = r.URL.String()
+		return errForeignRedirect
+	}
+	if _, err := fetch(ctx, client, http.MethodGet, s); err != nil && !errors.Is(err, errForeignRedirect) {
+		return "", scrubError(err)
+	}
+	return foreign, nil
+}
+
+var errForeignRedirect = errors.New("redirect to another host")

@@ -1,0 +1,130 @@
+package model
+
+import (
+	"slices"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// OnceFromCD is the override with which the service boots an image.
+var OnceFromCD = &BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}
+
+// NextFirmware returns what an image must be bootable with. That is unknown until a preference has been applied, and on
+// architectures whose default differs from that of amd64.
+func (m *Machine) NextFirmware() iso.Firmware {
+	template := &m.VM.Template
+	awaitsPreference := m.VM.Preference != "" && !template.HasBootloader() && m.FirmwareSource() == template
+	switch {
+	case awaitsPreference, !template.IsAMD64():
+		return ""
+	case m.FirmwareSource().EFI:
+		return iso.UEFI
+	default:
+		return iso.BIOS
+	}
+}
+
+// TriesImage reports whether the active VMI has a one-time boot in which the virtual CD has an image, and is the first CD
+// that the firmware tries. The log does not say which drive is which.
+func (m *Machine) TriesImage() bool {
+	if !m.IsInstallerVMI() || m.VMI.Hardware.Drive(redfish.MediaCd).volume() == "" {
+		return false
+	}
+	order := m.VMI.Hardware.BootSequence()
+	first := slices.IndexFunc(order, func(d redfish.BootDevice) bool { return d.Source != redfish.BootHdd })
+	return first >= 0 && order[first].ID == DiskNames[redfish.MediaCd]
+}
+
+// HasPassedOverImage reports whether the firmware of the active VMI has failed to boot the image, which may have been
+// ejected since.
+func (m *Machine) HasPassedOverImage() bool {
+	return m.IsInstallerVMI() && m.InstallerBoot().Image == record.ImagePassedOver
+}
+
+// retryWindow is how long a guest that the firmware has booted instead of an image counts as part of that attempt.
+const retryWindow = time.Hour
+
+// RunsOnlyFailedAttempt reports whether the VMI is what is left of a boot of an image that has just failed, so that
+// another attempt interrupts nothing.
+func (m *Machine) RunsOnlyFailedAttempt(now time.Time) bool {
+	return m.HasPassedOverImage() && (m.HasBootedNothing() || now.Sub(m.VMI.RunningSince) < retryWindow)
+}
+
+// BootedBlankDisks reports whether KubeVirt.BootImage has started the active VMI, and the disks were blank until then.
+func (m *Machine) BootedBlankDisks() bool {
+	a := m.BootAction()
+	return a.Is(ActionDone) && a.Blank && !m.VMI.RunningSince.After(a.Ended)
+}
+
+// NextBootDevice returns the first device that can boot under the override. It counts on an image in the virtual CD, so
+// there always is one.
+func (m *Machine) NextBootDevice(b *BootState) *BootDevice {
+	template := &m.VM.Template
+	for _, d := range ListBootDevices(template, m.Override(), true).sequence(b) {
+		if template.canBoot(d) {
+			return d
+		}
+	}
+	return nil
+}
+
+func (h *Hardware) canBoot(d *BootDevice) bool {
+	switch {
+	case d.Kind == redfish.BootPxe:
+		return !h.NICs[d.Index].Unbootable
+	case d.Kind == redfish.BootCd && !d.VirtualCD:
+		return h.Disk(d.Name).VolumeKind != ""
+	default:
+		return d.VirtualCD || d.bootable
+	}
+}
+
+// InstallationDisk returns the disk that an installer is expected to write to, or nil: the first persistent one in the
+// boot order or else in the spec, and failing that the first of any kind.
+func (m *Machine) InstallationDisk() *Disk {
+	template, devices := &m.VM.Template, m.BootDevices()
+	var first *Disk
+	for _, device := range slices.Concat(devices.UserSequence(), devices) {
+		if !device.bootable {
+			continue
+		}
+		d := template.Disk(device.Name)
+		if template.IsPersistentDisk(d) {
+			return d
+		}
+		if first == nil {
+			first = d
+		}
+	}
+	return first
+}
+
+// Disk returns the named disk, or nil.
+func (h *Hardware) Disk(name string) *Disk {
+	if i := slices.IndexFunc(h.Disks, func(d Disk) bool { return d.Name == name }); i >= 0 {
+		return &h.Disks[i]
+	}
+	return nil
+}
+
+// MayNeedImage reports whether the guest may be running, or is about to run, an installer from the virtual CD.
+func (m *Machine) MayNeedImage(now time.Time) bool {
+	isOn := m.IsActive() || m.Intent().Power != record.Off
+	if !isOn || !m.Medium(redfish.MediaCd).IsInserted() || m.HasPassedOverImage() {
+		return false
+	}
+	if m.IsInstallerVMI() && m.InstallerBoot().Disk {
+		return false
+	}
+	switch phase := m.MemberPhase(); {
+	case m.currentReport() == nil:
+	case phase == record.MemberHealthy:
+		return false
+	case phase == record.MemberInstalling, phase == record.MemberStalled:
+		return true // for as long as that lasts, because the controller takes a guest without the image for the installed system
+	}
+	return m.MayRunInstaller(now) || m.Override().IsArmed() && m.Override().Target == redfish.BootCd
+}

@@ -1,0 +1,112 @@
+package render
+
+import (
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// What can keep an installation from ending on its disk. Each is a risk before the boot of an image, and a condition with
+// the same text from then on.
+
+var (
+	bootEntriesLost = risk.New(risk.BootEntriesLost,
+		"The EFI boot entries that an installer creates are lost with the VMI, so the disk boots only if it has the fallback loader in EFI/BOOT.",
+		"Set efi.persistent in the VirtualMachine.")
+	installerRepeats = risk.New(risk.InstallerRepeats,
+		"The boot override holds for the next start, including all reboots from inside the guest, because neither rebootPolicy nor the serial console log can be used.",
+		"If the disk is not bootable, annotate the VM with "+markers.BootDiskFirst+"=true.")
+)
+
+func discardedInstallation(m *model.Machine) []risk.Risk {
+	if d := m.InstallationDisk(); d != nil && d.IsEphemeral() {
+		return []risk.Risk{risk.New(risk.InstallationDiscarded, "The next VMI discards an installation on "+describeDisk(d)+".", "Use a PVC.")}
+	}
+	return nil
+}
+
+func changingMACAddresses(h *model.Hardware) (list []risk.Risk) {
+	for _, n := range h.NICs {
+		if n.MAC == "" {
+			message := "The guest's reboot replaces the VMI, which may change the MAC address of interface " + n.Name + "."
+			list = append(list, risk.New(risk.MACAddressChanges, message, "Set its macAddress."))
+		}
+	}
+	return list
+}
+
+// otherBootDevice warns unless the VM boots the disk of the installation under the boot state that follows the installer.
+func otherBootDevice(m *model.Machine, after *model.BootState) []risk.Risk {
+	next, disk := m.NextBootDevice(after), m.InstallationDisk()
+	message := "After the installer, the VM boots from " + describeDevice(next)
+	var resolution string
+	switch {
+	case disk == nil:
+		message += ", because it has no disk."
+		resolution = "To install a system, add a disk to the VirtualMachine."
+	case next.Name == disk.Name && next.Kind == redfish.BootHdd:
+		return nil
+	case next.VirtualCD && after.CDPosition != nil:
+		message += " and not from disk " + disk.Name + "."
+		resolution = "Put that disk first in Boot.BootOrder, or eject the image when the installer has finished."
+	default:
+		message += " and not from disk " + disk.Name + "."
+		resolution = "Give that disk the lowest bootOrder in the VirtualMachine."
+	}
+	return []risk.Risk{risk.New(risk.BootsOtherDevice, message, resolution)}
+}
+
+func describeDevice(d *model.BootDevice) string {
+	switch {
+	case d.VirtualCD:
+		return "the virtual CD"
+	case d.Kind == redfish.BootCd:
+		return "CD-ROM " + d.Name
+	case d.Kind == redfish.BootPxe:
+		return "interface " + d.Name + " (PXE)"
+	default:
+		return "disk " + d.Name
+	}
+}
+
+// imageBoot is zero where nothing will tell what the firmware does.
+func imageBoot(m *model.Machine, caps *model.Capabilities) risk.ImageBoot {
+	if !m.TriesImage() {
+		return risk.ImageBoot{}
+	}
+	switch installation := m.InstallerBoot(); {
+	case installation.Image == record.ImagePassedOver:
+		return risk.ImageBoot{State: risk.ImagePassedOver, Message: passedOverMessage(m)}
+	case installation.Image == record.ImageStarted:
+		return risk.ImageBoot{State: risk.ImageStarted}
+	case caps != nil && m.CanReadLog(*caps):
+		return risk.ImageBoot{State: risk.ImagePending}
+	default:
+		return risk.ImageBoot{}
+	}
+}
+
+func passedOverMessage(m *model.Machine) string {
+	reason := m.InstallerBoot().Reason
+	return `The firmware did not boot the image, and reported "` + reason + `". ` + passedOverRemedy(m, reason)
+}
+
+func passedOverRemedy(m *model.Machine, reason string) string {
+	isUnsigned := strings.Contains(reason, "Access Denied") || strings.Contains(reason, "Security Violation")
+	switch {
+	case isUnsigned && m.FixedSecureBoot() != nil:
+		return "Use an image that is signed for Secure Boot. " + m.SecureBootRemedy()
+	case isUnsigned:
+		return "Use an image that is signed for Secure Boot, or set efi.secureBoot to false in the VirtualMachine."
+	case strings.Contains(reason, "Time out"):
+		return "If the image waits for a key, as Windows does, open the screen before you boot it again, and press one."
+	case m.VMI.Hardware.EFI:
+		return "Use an image that boots with UEFI on the VM's architecture."
+	default:
+		return "Use an image that boots with BIOS."
+	}
+}

@@ -1,0 +1,90 @@
+package render
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// riskReport is the one home of the rules by which the commands and the web UI warn and ask for consent.
+func riskReport(m *model.Machine, power redfish.PowerState, in Input) risk.Report {
+	return risk.Report{
+		Risks:        append([]risk.Risk{}, slices.Concat(dataRisks(m, in), memberRisks(m, in), guestRisks(m, power, in), imageRisks(m, in))...),
+		NextFirmware: m.NextFirmware(), BootsAfterImage: describeDevice(m.NextBootDevice(m.Override().WithoutOverride())),
+		ImageBoot: imageBoot(m, in.Capabilities),
+	}
+}
+
+func dataRisks(m *model.Machine, in Input) (list []risk.Risk) {
+	if claim := m.DeletedClaim(); claim != "" {
+		list = append(list, diskDeleted(claim))
+	}
+	if in.isOutOfDate() || m.MayHoldData(in.Claims, in.Now) {
+		list = append(list, risk.New(risk.DataOverwritten, "The disks may hold data, which the image may overwrite.", ""))
+	}
+	if disks := ephemeralGuestDisks(m); disks != "" {
+		list = append(list, risk.New(risk.WritesDiscarded, "What the guest has written to "+disks+" is lost when the VM stops or restarts.", ""))
+	}
+	return list
+}
+
+func diskDeleted(claim string) risk.Risk {
+	return risk.New(risk.DiskDeleted, "PersistentVolumeClaim "+claim+" is being deleted, so its data is lost when the VM stops or restarts.",
+		"To keep the data, first set the reclaim policy of its PersistentVolume to Retain.")
+}
+
+// ephemeralGuestDisks names the disks of the running guest that a new VMI does not keep, or returns "".
+func ephemeralGuestDisks(m *model.Machine) string {
+	if !m.HasRunningGuest() {
+		return ""
+	}
+	var names []string
+	for i := range m.VMI.Hardware.Disks {
+		if d := &m.VMI.Hardware.Disks[i]; d.IsEphemeral() {
+			names = append(names, describeDisk(d))
+		}
+	}
+	return strings.Join(names, " and ")
+}
+
+func describeDisk(d *model.Disk) string { return "disk " + d.Name + " (" + d.VolumeKind + ")" }
+
+func memberRisks(m *model.Machine, in Input) []risk.Risk {
+	if m.ControlPlane() != "" && in.isOutOfDate() {
+		return []risk.Risk{quorumLoss(unknownQuorumWarning)}
+	}
+	return quorumRisks(m, m.Quorum)
+}
+
+// guestRisks are about what runs now.
+func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []risk.Risk) {
+	if power != redfish.PowerOff && !m.RunsOnlyFailedAttempt(in.Now) {
+		list = append(list, risk.New(risk.GuestRunning, "The VM is not off, so booting an image restarts it.", ""))
+	}
+	if m.MayNeedImage(in.Now) {
+		list = append(list, risk.New(risk.InstallerNeedsImage, "An installer may still need the image.", "Wait until the VM has booted from its disk."))
+	}
+	if m.MayRunInstaller(in.Now) && !m.IsStopping() && !m.HasPassedOverImage() {
+		list = append(list, risk.New(risk.InstallerInterrupted, "The guest may be running an installer, which this interrupts.", ""))
+	}
+	return list
+}
+
+// imageRisks are about an installation that would begin now.
+func imageRisks(m *model.Machine, in Input) []risk.Risk {
+	list := slices.Concat(discardedInstallation(m), otherBootDevice(m, m.Override().WithoutOverride()))
+	if losesBootEntries(m.FirmwareSource()) {
+		list = append(list, bootEntriesLost)
+	}
+	switch caps := in.Capabilities; {
+	case caps == nil:
+	case m.RebootRepeatsInstaller(*caps):
+		list = append(list, installerRepeats)
+	case m.RebootReplacesInstaller(*caps):
+		list = append(list, changingMACAddresses(&m.VM.Template)...)
+	}
+	return list
+}

@@ -1,0 +1,173 @@
+package render
+
+import (
+	"encoding/json"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/schemas"
+)
+
+// riskOf returns the zero value if the system does not have the risk.
+func riskOf(s *redfish.System, id risk.ID) risk.Risk {
+	risks := s.KubeVirt.Report.Risks
+	if i := slices.IndexFunc(risks, func(r risk.Risk) bool { return r.ID == id }); i >= 0 {
+		return risks[i]
+	}
+	return risk.Risk{}
+}
+
+// The tests of the web UI take their lists from the schema.
+func TestSchemaListsEveryRiskAndRemedy(t *testing.T) {
+	var schema struct {
+		Definitions struct {
+			Risk struct {
+				Properties struct{ ID struct{ Enum []risk.ID } }
+			}
+			Refusal struct {
+				Properties struct{ RemedyID struct{ Enum []remedy.ID } }
+			}
+		}
+	}
+	require.NoError(t, json.Unmarshal(schemas.Oem, &schema))
+	require.Equal(t, risk.All(), schema.Definitions.Risk.Properties.ID.Enum)
+	require.Equal(t, remedy.All(), schema.Definitions.Refusal.Properties.RemedyID.Enum)
+}
+
+func TestEveryBootOrderSaysWhatFollowsTheImage(t *testing.T) {
+	disks := map[string]model.Disk{
+		"root": {VolumeKind: "dataVolume", PVC: "root"}, "data": {VolumeKind: "dataVolume", PVC: "data"},
+		"old": {CDROM: true, VolumeKind: "dataVolume", PVC: "old"}, "tray": {CDROM: true},
+		"live": {VolumeKind: "containerDisk"}, "seed": {VolumeKind: "cloudInit"},
+	}
+	// Each device is followed by its bootOrder, if it has one.
+	for devices, want := range map[string]struct{ boots, warning string }{
+		"root":                {"disk root", ""},
+		"old root":            {"disk root", ""},
+		"root:1 old:2":        {"disk root", ""},
+		"root data:1":         {"disk data", ""},
+		"tray:1 root:2":       {"disk root", ""},
+		"seed:1 root:2":       {"disk root", ""},
+		"down:1 root:2":       {"disk root", ""},
+		"live":                {"disk live", ""},
+		"old:1 root:2":        {"CD-ROM old", "and not from disk root. Give that disk the lowest bootOrder"},
+		"old:1 root":          {"CD-ROM old", "and not from disk root."},
+		"nic:1 root:2":        {"interface nic (PXE)", "and not from disk root."},
+		"live root":           {"disk live", "and not from disk root."},
+		"tray:1 root":         {"the virtual CD", "and not from disk root. Give that disk the lowest bootOrder"},
+		"root:1 virtualfirst": {"the virtual CD", "Put that disk first in Boot.BootOrder"},
+		"nic":                 {"the virtual CD", "because it has no disk."},
+	} {
+		t.Run(devices, func(t *testing.T) {
+			m := modeltest.Machine(model.Halted, "never")
+			m.Boot = &model.BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}
+			template := &m.VM.Template
+			for device := range strings.FieldsSeq(devices) {
+				name, number, _ := strings.Cut(device, ":")
+				order, _ := strconv.ParseInt(number, 10, 64)
+				if disk, isDisk := disks[name]; isDisk {
+					disk.Name, disk.BootOrder = name, order
+					template.Disks = append(template.Disks, disk)
+				} else if name == "virtualfirst" {
+					m.Boot.CDPosition = new(0)
+				} else {
+					template.NICs = append(template.NICs, model.NIC{Name: name, BootOrder: order, Unbootable: name == "down"})
+				}
+			}
+			s := renderSystem(m, nil)
+			require.Equal(t, want.boots, s.KubeVirt.Report.BootsAfterImage)
+			warning := riskOf(s, risk.BootsOtherDevice).String()
+			require.Contains(t, warning, want.warning)
+			require.Equal(t, want.warning == "", warning == "", warning)
+			isCondition := slices.ContainsFunc(s.Status.Conditions, func(c redfish.Condition) bool { return c.Message == warning })
+			require.Equal(t, warning != "", isCondition, "the override is armed")
+		})
+	}
+}
+
+func TestDisksAreBlankOnlyWithEvidence(t *testing.T) {
+	claim := func(age time.Duration, restored bool) func(*Input) {
+		return func(in *Input) {
+			in.Claims = func(model.Key) model.Claim { return model.Claim{Created: modeltest.Noon.Add(-age), Restored: restored} }
+		}
+	}
+	fresh := claim(time.Minute, false)
+	started := func(m *model.Machine) { *m = *m.AsStarted(); m.VM.ObservedGeneration = 3 }
+	passedOver := withInstallation(`"vmi":"vmi-0","image":"PassedOver","blankAt":3`)
+	for name, tc := range map[string]struct {
+		input   func(*Input)
+		changes []func(*model.Machine)
+		isBlank bool
+	}{
+		"new":                          {fresh, nil, true},
+		"claim older than the VM":      {claim(2*time.Hour, false), nil, false},
+		"restored claim":               {claim(time.Minute, true), nil, false},
+		"missing claim":                {func(in *Input) { in.Claims = func(model.Key) model.Claim { return model.Claim{} } }, nil, false},
+		"no permission to read claims": {func(*Input) {}, nil, false},
+		"outage":                       {func(in *Input) { fresh(in); in.UnreachableSince = modeltest.Noon }, nil, false},
+		"started":                      {fresh, []func(*model.Machine){started}, false},
+		"nothing has booted":           {fresh, []func(*model.Machine){started, passedOver}, true},
+		"a VMI has followed unseen":    {fresh, []func(*model.Machine){started, passedOver, func(m *model.Machine) { m.VM.ObservedGeneration++ }}, false},
+		"another VMI runs":             {fresh, []func(*model.Machine){started, passedOver, modeltest.States["running"]}, false},
+		"copy of such a VM":            {fresh, []func(*model.Machine){started, passedOver, memberChanges["copied"]}, false},
+	} {
+		m := modeltest.Machine(model.Halted, "never", tc.changes...)
+		m.VM.Template.Disks = []model.Disk{{Name: "root", VolumeKind: "dataVolume", PVC: "root"}}
+		require.Equal(t, tc.isBlank, riskOf(renderSystem(m, nil, tc.input), risk.DataOverwritten).ID == "", name)
+	}
+}
+
+func TestMembersDiskFaultsAreCriticalWhileItsVMILasts(t *testing.T) {
+	for want, change := range map[string]func(*record.MemberReport){
+		"PersistentVolumeClaim root is being deleted":            func(r *record.MemberReport) { r.DeletedClaim = "root" },
+		"lost a disk: PersistentVolumeClaim root does not exist": func(r *record.MemberReport) { r.LostDisk = "PersistentVolumeClaim root does not exist" },
+	} {
+		m := newMember("healthy", "node-0")
+		change(m.VM.Optional.Member)
+		s := renderSystem(m, nil)
+		require.Equal(t, redfish.HealthCritical, s.Status.Health)
+		require.Contains(t, s.Status.Conditions[0].Message, want)
+		require.Equal(t, m.VM.Optional.Member.DeletedClaim != "", riskOf(s, risk.DiskDeleted).ID != "")
+		memberChanges["restarted"](m)
+		require.Equal(t, redfish.HealthOK, renderSystem(m, nil).Status.Health)
+	}
+}
+
+func TestQuorumRiskCountsMembersThatGoDownTogether(t *testing.T) {
+	for want, q := range map[string]model.Quorum{
+		"QuorumLoss/2":                 {Members: 3, Voting: 3},
+		"QuorumLoss/0":                 {Members: 3, Voting: 3, Restarting: 1},
+		"QuorumLoss/3":                 {Members: 5, Voting: 5},
+		"QuorumReduced/0 QuorumLoss/2": {Members: 5, Voting: 4},
+	} {
+		var got []string
+		q.State = model.QuorumHeld
+		for _, r := range quorumRisks(newMember("healthy"), q) {
+			got = append(got, string(r.ID)+"/"+strconv.Itoa(r.MinSystems))
+		}
+		require.Equal(t, want, strings.Join(got, " "))
+	}
+}
+
+func TestImageIsNeededOnlyWhileAnInstallerMayRun(t *testing.T) {
+	for changes, want := range map[string]bool{
+		"healthy": false, "healthy+installer": false, "Installing": true, "Stalled": true, "Installing+diskbooted": false, "Installing+off": false,
+		"Unhealthy": false, "Unhealthy+installer": true, "unmanaged": false, "unmanaged+installer": true, "unmanaged+diskbooted": false,
+	} {
+		m := newMember(changes, "node-0")
+		require.Empty(t, riskOf(renderSystem(m, nil), risk.InstallerNeedsImage).ID, "the drive is empty")
+		m = m.WithMedium(redfish.MediaCd, &model.Medium{State: model.MediaReady, Image: "http://images.example.test/a.iso"})
+		require.Equal(t, want, riskOf(renderSystem(m, nil), risk.InstallerNeedsImage).ID != "", changes)
+	}
+}
