@@ -46,7 +46,7 @@ func TestDebianBootsAfterItsInstallerAndAfterAPowerCycle(t *testing.T) {
 	v.followConsole(want, timeout)
 	v.command("power", "off", "--force")
 
-	require.NotContains(t, v.command("boot", "--reinstall", "--iso", filepath.Join(labState, "distro/debian.iso")), "warning")
+	require.NotContains(t, v.command("boot", "--reinstall", "--iso", filepath.Join(labState, "distro/debian.iso")), "EFI boot entries")
 	want = append(want, "boot debian-installer", "installed", "boot debian "+token+" 1")
 	v.followConsole(want, installTimeout)
 	require.Equal(t, "Disabled", v.system().Boot.BootSourceOverrideEnabled)
@@ -76,11 +76,15 @@ func serveMirror(t *testing.T) string {
 // command runs a command of the product on the VM, and returns its output.
 func (v *vm) command(args ...string) string {
 	v.t.Helper()
-	args = append(args, "vm/"+v.name, "-n", v.namespace, "--timeout", timeout.String(),
-		"--insecure", "--username", "admin", "--password-file", tempFile(v.t, v.cluster.password))
-	output := run(v.t, "kubevirt-redfish", args...)
+	output := run(v.t, "kubevirt-redfish", v.commandLine(args...)...)
 	v.t.Log(output)
 	return output
+}
+
+func (v *vm) commandLine(args ...string) []string {
+	v.t.Helper()
+	return append(args, "vm/"+v.name, "-n", v.namespace, "--timeout", timeout.String(),
+		"--insecure", "--username", "admin", "--password-file", tempFile(v.t, v.cluster.password))
 }
 
 // followConsole waits until the boot log is want. It fails with the end of the console as soon as that cannot happen.

@@ -19,17 +19,20 @@ make_isos() {
   unshare --mount --net sh -c 'mount --bind "$1" "$2/mnt" && chroot "$2" bash /mnt/iso.sh' - "$1" "$debian"
 }
 debian=$cache/debian-$(digest debian.sh)
-signed=$cache/signed-$(digest debian.sh signed.sh)
-isos=$cache/isos-$(digest debian.sh signed.sh guest/*)
+signed=$cache/signed-$(digest debian.sh download.sh signed.sh)
+isos=$cache/isos-$(digest debian.sh download.sh signed.sh guest/*)
+debian_isos=$cache/debian-isos-$(digest debian.sh download.sh debian-isos.sh)
 cached "$debian" ./debian.sh
 cached "$signed" ./signed.sh "$debian"
 cached "$isos" make_isos
+cached "$debian_isos" ./debian-isos.sh "$debian"
 ./compile.sh "$cache/programs"
 
 rm -rf "$image"
 mkdir -p "$image"
 ln -s "$debian" "$image/debian"
 ln -s "$isos" "$image/isos"
+ln -s "$debian_isos" "$image/debian-isos"
 ln -s "$cache/programs" "$image/programs"
 
 # The top layer: the lab's own programs, and what KubeVirt expects of its image but Debian lacks.
