@@ -56,7 +56,9 @@ func (m *Machine) RunsOnlyFailedAttempt(now time.Time) bool {
 // BootedBlankDisks reports whether KubeVirt.BootImage has started the active VMI, and the disks were blank until then.
 func (m *Machine) BootedBlankDisks() bool {
 	a := m.BootAction()
-	return a.Is(ActionDone) && a.Blank && !m.VMI.RunningSince.After(a.Ended)
+	isAboutToEnd := a.Is(ActionStarting) && m.IsOverrideConsumed() // the log can be quicker than the reconciler
+	hasEndedWithVMI := a.Is(ActionDone) && !m.VMI.RunningSince.After(a.Ended)
+	return (isAboutToEnd || hasEndedWithVMI) && a.Blank
 }
 
 // NextBootDevice returns the first device that can boot under the override. It counts on an image in the virtual CD, so
