@@ -65,7 +65,7 @@ func TestAPlainVMIsInstalledFromAFileWithoutFlags(t *testing.T) {
 	vmi := &kubevirtv1.VirtualMachineInstance{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "plain"}}
 	reboot := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"reboot"}}}`, guest.KeyDo)
 	require.NoError(t, s.cluster.Patch(t.Context(), vmi, client.RawPatch(types.MergePatchType, reboot)))
-	require.Equal(t, "plain: ejected\n", s.runUntilSuccess(t, "eject vm/plain"))
+	require.Contains(t, s.runUntilSuccess(t, "eject vm/plain"), "plain: ejected\n") // the next VMI may bring a warning
 	require.Regexp(t, "plain: Off\n$", s.run(t, "power off -l redfish-enabled --force"))
 	require.Contains(t, s.boot(t, "vm/plain"), "use --reinstall.\n")
 }
