@@ -26,7 +26,10 @@ var (
 	desiredMetric = newDesc("control_plane_desired_members", "Members that the control plane should have.", namespaceLabel, planeLabel)
 	healthyMetric = newDesc("control_plane_healthy_members", "Members in phase Healthy.", namespaceLabel, planeLabel)
 	quorumMetric  = newDesc("control_plane_quorum_members", "Members that etcd needs for quorum.", namespaceLabel, planeLabel)
-	failedMetric  = newDesc("control_plane_failed_members", "Members that are down, except for an installation, a start or a drain.", namespaceLabel, planeLabel)
+	failedMetric  = newDesc("control_plane_failed_members", "Members that are down, except for an installation, a start, a drain or a shutdown of all.", namespaceLabel, planeLabel)
+	blockedMetric = newDesc("control_plane_drain_blocked", "1 if a drain of one of its nodes would wait, else 0. The reason is that of the condition Drainable.",
+		namespaceLabel, planeLabel, "reason")
+	waitingMetric = newDesc("control_plane_waiting_drains", "Members on cordoned nodes whose drains wait for the control plane.", namespaceLabel, planeLabel)
 
 	maintenancesMetric = newDesc("host_maintenances", "HostMaintenances by phase.", "phase")
 	phaseMetric        = newDesc("host_maintenance_phase", "Always 1, labeled with the phase of the HostMaintenance.", "maintenance", "phase")
@@ -41,7 +44,8 @@ type collector func(chan<- prometheus.Metric)
 
 func (collector) Describe(out chan<- *prometheus.Desc) {
 	for _, metric := range []*prometheus.Desc{
-		planesMetric, stateMetric, guardedMetric, desiredMetric, healthyMetric, quorumMetric, failedMetric, maintenancesMetric, phaseMetric, stepMetric,
+		planesMetric, stateMetric, guardedMetric, desiredMetric, healthyMetric, quorumMetric, failedMetric, blockedMetric, waitingMetric,
+		maintenancesMetric, phaseMetric, stepMetric,
 	} {
 		out <- metric
 	}
@@ -64,7 +68,7 @@ func collect(ctx context.Context, cache client.Reader, now time.Time, out gauges
 }
 
 func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {
-	totals := map[quorum.State]int{quorum.Healthy: 0, quorum.Held: 0, quorum.Lost: 0, quorum.NotInstalled: 0, quorum.Unknown: 0}
+	totals := map[quorum.State]int{quorum.Healthy: 0, quorum.Held: 0, quorum.Lost: 0, quorum.NotInstalled: 0, quorum.Stopped: 0, quorum.Unknown: 0}
 	for _, g := range groups {
 		current := g.State()
 		totals[current]++
@@ -76,6 +80,10 @@ func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {
 		out.set(healthyMetric, g.Count((*quorum.Member).Healthy), g.Namespace, g.Name)
 		out.set(quorumMetric, g.Quorum(), g.Namespace, g.Name)
 		out.set(failedMetric, hosts.Failed(g), g.Namespace, g.Name)
+		reason, blocker := g.DrainBlocker()
+		out.set(blockedMetric, oneIf(blocker != ""), g.Namespace, g.Name, reason)
+		holdsUpDrain := func(m *quorum.Member) bool { return hosts.Cordoned(m.Host) && g.NodeBlocker(m.Host) != "" }
+		out.set(waitingMetric, g.Count(holdsUpDrain), g.Namespace, g.Name)
 	}
 	for state, n := range totals {
 		out.set(planesMetric, n, string(state))

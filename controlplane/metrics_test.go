@@ -15,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
 var noon = time.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)
@@ -65,18 +66,36 @@ func TestMetricsNameEachControlPlane(t *testing.T) {
 	managed.Spec.Replicas = 5
 	unmanaged := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "cp2", Name: "vm", Labels: map[string]string{markers.Cluster: "prod"}}}
 	requireSeries(t, map[string]float64{
-		"control_planes NotInstalled": 1, "control_planes QuorumLost": 1,
+		"control_planes NotInstalled": 1, "control_planes Stopped": 1,
 
 		"control_plane_state prod cp1 NotInstalled": 1, "control_plane_state prod cp1 Healthy": 0, "control_plane_state prod cp1 Unknown": 0,
-		"control_plane_state prod cp1 QuorumHeld": 0, "control_plane_state prod cp1 QuorumLost": 0,
+		"control_plane_state prod cp1 QuorumHeld": 0, "control_plane_state prod cp1 QuorumLost": 0, "control_plane_state prod cp1 Stopped": 0,
 		"control_plane_desired_members prod cp1": 5, "control_plane_healthy_members prod cp1": 0, "control_plane_quorum_members prod cp1": 3,
 		"control_plane_failed_members prod cp1": 0, "control_plane_guarded prod cp1": 1,
+		"control_plane_drain_blocked prod cp1 NoMemberBlocked": 0, "control_plane_waiting_drains prod cp1": 0,
 
 		"control_plane_state prod cp2 NotInstalled": 0, "control_plane_state prod cp2 Healthy": 0, "control_plane_state prod cp2 Unknown": 0,
-		"control_plane_state prod cp2 QuorumHeld": 0, "control_plane_state prod cp2 QuorumLost": 1,
+		"control_plane_state prod cp2 QuorumHeld": 0, "control_plane_state prod cp2 QuorumLost": 0, "control_plane_state prod cp2 Stopped": 1,
 		"control_plane_desired_members prod cp2": 1, "control_plane_healthy_members prod cp2": 0, "control_plane_quorum_members prod cp2": 1,
-		"control_plane_failed_members prod cp2": 1, "control_plane_guarded prod cp2": 0,
+		"control_plane_failed_members prod cp2": 0, "control_plane_guarded prod cp2": 0,
+		"control_plane_drain_blocked prod cp2 NoMemberBlocked": 0, "control_plane_waiting_drains prod cp2": 0,
 	}, managed, unmanaged)
+}
+
+func TestMetricsShowAHealthyControlPlaneThatBlocksDrains(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
+	for cordoned, want := range map[string]float64{"host-0": 1, "host-1": 0} {
+		builder := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(o)...)
+		for name, node := range o.Hosts {
+			node.Spec.Unschedulable = name == cordoned
+			builder.WithObjects(node)
+		}
+		require.Subset(t, scrape(t, builder.Build()), map[string]float64{
+			"control_plane_state prod cp1 Healthy": 1, "control_plane_failed_members prod cp1": 0,
+			"control_plane_drain_blocked prod cp1 MemberCannotRestart": 1, "control_plane_waiting_drains prod cp1": want,
+		})
+	}
 }
 
 func TestMetricsNameTheNodeUnderMaintenance(t *testing.T) {

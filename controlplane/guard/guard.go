@@ -93,7 +93,7 @@ func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error
 		return eviction.Decision{}, err
 	}
 	switch d, err := g.gate.Check(ctx, plane, vmiOf(pod)); {
-	case err != nil || !d.Group.Guarded && !g.isOverridden(ctx, d.Group, pod):
+	case err != nil || !d.Group.Guarded && (d.Member == nil || d.Member.Override == nil):
 		return eviction.Decision{}, err
 	case r.isDeletion && !g.isDraining(ctx, pod.Spec.NodeName):
 		return eviction.Decision{}, nil
@@ -123,7 +123,8 @@ func (g *guard) runningPod(ctx context.Context, key client.ObjectKey) (*corev1.P
 
 func vmiOf(pod *corev1.Pod) types.UID { return metav1.GetControllerOfNoCopy(pod).UID }
 
-// isOverridden reports whether the cache shows an override for the control plane on the pod's node.
+// isOverridden reports whether the cache shows an override of the pod's node for the control plane. One for all nodes does
+// not count: only a working guard can take its members one at a time.
 func (g *guard) isOverridden(ctx context.Context, group *quorum.Group, pod *corev1.Pod) bool {
 	return quorum.OverrideOf(g.cachedNode(ctx, pod.Spec.NodeName), g.gate.Now()).For(group) != nil
 }

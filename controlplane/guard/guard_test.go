@@ -24,6 +24,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -75,7 +76,7 @@ func TestReplicasAllowOneOfTwoConcurrentEvictions(t *testing.T) {
 	require.Empty(t, c.review("cp1/prod-2", dryRun))
 	require.Empty(t, c.review("cp1/prod-0", "{}"), "a dry run must not block other members")
 	require.Empty(t, c.review("cp1/prod-0", "{}"))
-	require.Equal(t, "member prod-0 of prod is being evicted", c.review("cp1/prod-1", "{}"))
+	require.Equal(t, "member prod-0 of prod is being evicted; wait until it is healthy", c.review("cp1/prod-1", "{}"))
 	require.Empty(t, c.review("cp1/any-other-pod", "{}"))
 	require.Empty(t, c.review("cp2/prod-1", "{}"))
 	c.now = c.now.Add(quorum.AdmissionTTL)
@@ -89,7 +90,7 @@ func TestReplicaThatLosesTheRaceDecidesAgain(t *testing.T) {
 		require.Empty(t, rival.review("cp1/prod-0", "{}"))
 		return api.Create(ctx, o)
 	}})
-	require.Equal(t, "member prod-0 of prod is being evicted", c.review("cp1/prod-1", "{}"))
+	require.Equal(t, "member prod-0 of prod is being evicted; wait until it is healthy", c.review("cp1/prod-1", "{}"))
 }
 
 func TestEvictionIsDeniedIfItCannotBeRecorded(t *testing.T) {
@@ -124,7 +125,7 @@ func TestOneNodeHasTheTurnAcrossControlPlanes(t *testing.T) {
 			}
 			c := newCluster(t, east, fixture.ControlPlane("cp2"))
 			require.Empty(t, c.review("cp1/prod-0", "{}"))
-			require.Equal(t, "the drain of host-1 waits for its turn: in namespace cp1, member prod-0 of prod is being evicted", c.review("cp2/prod-1", "{}"))
+			require.Equal(t, "the drain of host-1 waits for its turn: in namespace cp1, member prod-0 of prod is being evicted; wait until it is healthy", c.review("cp2/prod-1", "{}"))
 			require.Empty(t, c.review("cp2/prod-0", "{}"))
 		})
 	}
@@ -166,9 +167,54 @@ func TestOverrideAppliesToItsNodeAndControlPlaneUntilItExpires(t *testing.T) {
 	require.Contains(t, c.review("cp2/prod-0", "{}"), "prod-2 of prod is unhealthy")
 	require.Empty(t, c.review("cp1/prod-0", "{}"))
 	require.Equal(t, "Warning EvictionOverridden override by admin until 2026-01-01T03:00:00Z: kernel update; "+
-		"evicted by drainer although member prod-2 of prod is unhealthy: guest agent not connected", <-c.recorder.Events)
+		"evicted by drainer although member prod-2 of prod is unhealthy: guest agent not connected; check that the guest has booted and runs qemu-guest-agent", <-c.recorder.Events)
 	c.now = c.now.Add(time.Hour)
 	require.Contains(t, c.review("cp1/prod-0", "{}"), "prod-2 of prod is unhealthy")
+}
+
+func TestDrainThatCannotFinishEvictsNoNeighbour(t *testing.T) {
+	for want, block := range map[string]func(*quorum.Objects){
+		"it would stay off":  func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure) },
+		"no member to spare": func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1] },
+		"can never be met":   func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable.IntVal = 3 },
+		"tolerates a cordon": func(o *quorum.Objects) { o.Launchers[0].Spec.Tolerations = []corev1.Toleration{{Operator: "Exists"}} },
+		"is installing": func(o *quorum.Objects) {
+			o.Plane.Spec.Health.InstallTimeout, o.Plane.Status.Members[0].Installed, o.Instances[0].Status.Conditions = "3h", false, nil
+		},
+	} {
+		tenant := fixture.ControlPlane("cp1")
+		block(tenant)
+		require.Empty(t, newCluster(t, tenant, fixture.ControlPlane("cp2")).review("cp2/prod-0", "{}"), "%s, without a drain", want)
+		tenant.Hosts["host-0"].Spec.Unschedulable = true
+		c := newCluster(t, tenant, fixture.ControlPlane("cp2"))
+		require.Contains(t, c.review("cp1/prod-0", "{}"), want)
+		require.Regexp(t, "^the drain of host-0 waits for its turn: in namespace cp1, .*"+want, c.review("cp2/prod-0", "{}"))
+	}
+}
+
+func TestOverrideForAllNodesTakesOneMemberAtATime(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	for i := range o.Machines {
+		o.Machines[i].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
+		node := o.Hosts[o.Instances[i].Status.NodeName]
+		node.Spec.Unschedulable = true
+		node.Annotations = map[string]string{markers.ControlPlaneOverrides: `[{"controlPlanes": ["cp1/prod"], "reason": "upgrade", "until": "2026-01-01T03:00:00Z"}]`}
+	}
+	c := newCluster(t, o)
+	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.Contains(t, <-c.recorder.Events, "EvictionOverridden")
+	require.Contains(t, c.review("cp1/prod-1", "{}"), "prod-0 of prod is being evicted")
+	c.now = c.now.Add(time.Hour)
+	require.Contains(t, c.review("cp1/prod-1", "{}"), "prod-0 of prod is unhealthy", "it has expired")
+}
+
+func TestDrainDoesNotFinishBeforeALatecomerHasLeft(t *testing.T) {
+	late := fixture.ControlPlane("cp1")
+	late.Hosts["host-0"].Spec.Unschedulable = true
+	late.Launchers[0].Spec.Tolerations = nodedrain.LatecomerTolerations()
+	c := newCluster(t, late, fixture.ControlPlane("cp2"))
+	require.Contains(t, c.review("cp2/prod-0", "{}"), "member prod-0 of cp1/prod has started on host-0 during its drain, and must leave first")
+	require.Empty(t, c.review("cp1/prod-0", "{}"))
 }
 
 func TestEveryReplicaIsTrustedThroughARenewal(t *testing.T) {
@@ -214,5 +260,5 @@ func TestMembershipComesFromTheVM(t *testing.T) {
 	}
 	c := newCluster(t, o)
 	require.Empty(t, c.review("cp1/prod-0", "{}"))
-	require.Equal(t, "member prod-0 of prod is being evicted", c.review("cp1/prod-1", "{}"))
+	require.Equal(t, "member prod-0 of prod is being evicted; wait until it is healthy", c.review("cp1/prod-1", "{}"))
 }

@@ -80,7 +80,7 @@ func TestAllowedPodDeletionBlocksAConcurrentEviction(t *testing.T) {
 	o.Hosts["host-0"].Spec.Unschedulable = true
 	c := newCluster(t, o)
 	require.Empty(t, c.reviewDeletion(c))
-	require.Equal(t, "member prod-0 of prod is being evicted", c.review("cp1/prod-1", "{}"))
+	require.Equal(t, "member prod-0 of prod is being evicted; wait until it is healthy", c.review("cp1/prod-1", "{}"))
 }
 
 func TestOverrideWorksWhileTheGuardCannotRecordEvictions(t *testing.T) {

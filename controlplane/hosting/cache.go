@@ -76,8 +76,8 @@ func stripUnusedFields(object any) (any, error) {
 		}
 	case *corev1.PersistentVolumeClaim:
 		maps.DeleteFunc(o.Annotations, func(key, _ string) bool { return !slices.Contains(member.ClaimKeys, key) })
-		maps.DeleteFunc(o.Labels, func(key, _ string) bool { return key != markers.Cluster && !slices.Contains(member.ClaimKeys, key) })
-		o.Spec = corev1.PersistentVolumeClaimSpec{VolumeName: o.Spec.VolumeName, DataSource: o.Spec.DataSource}
+		maps.DeleteFunc(o.Labels, func(key, _ string) bool { return !slices.Contains(member.ClaimKeys, key) })
+		o.Spec.AccessModes, o.Spec.Selector, o.Spec.DataSourceRef = nil, nil, nil
 		o.Status = corev1.PersistentVolumeClaimStatus{}
 	case *corev1.PersistentVolume:
 		o.Annotations, o.Spec = nil, corev1.PersistentVolumeSpec{NodeAffinity: o.Spec.NodeAffinity}

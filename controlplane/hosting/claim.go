@@ -12,12 +12,34 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// readClaims gets the claims of one control plane's disks.
+// readClaims gets the claims of one control plane's disks, and lists those that its members have used before.
 func readClaims(ctx context.Context, r client.Reader, o *quorum.Objects) error {
+	var labelled corev1.PersistentVolumeClaimList
+	err := r.List(ctx, &labelled, client.InNamespace(o.Namespace), client.MatchingLabels{markers.Cluster: o.Name}, client.UnsafeDisableDeepCopy)
 	claims := map[string]*corev1.PersistentVolumeClaim{}
+	for i := range labelled.Items {
+		claims[labelled.Items[i].Name] = &labelled.Items[i]
+	}
+	if err == nil {
+		err = getClaims(ctx, r, o, claims)
+	}
+	switch {
+	case apierrors.IsForbidden(err):
+		o.ClaimsDenied = true
+	case err != nil:
+		return fmt.Errorf("failed to read claims: %w", err)
+	default:
+		o.Claims = claims
+	}
+	return nil
+}
+
+// getClaims also replaces the claims that have been listed, because a reader may list from a cache and get live.
+func getClaims(ctx context.Context, r client.Reader, o *quorum.Objects, claims map[string]*corev1.PersistentVolumeClaim) error {
 	for _, name := range o.ClaimNames() {
 		if !isName(name) {
 			continue
@@ -26,14 +48,12 @@ func readClaims(ctx context.Context, r client.Reader, o *quorum.Objects) error {
 		switch err := r.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: name}, &claim, client.UnsafeDisableDeepCopy); {
 		case err == nil:
 			claims[name] = &claim
-		case apierrors.IsForbidden(err):
-			o.ClaimsDenied = true
-			return nil
-		case !apierrors.IsNotFound(err):
-			return fmt.Errorf("failed to read claim %s: %w", name, err)
+		case apierrors.IsNotFound(err):
+			delete(claims, name)
+		default:
+			return err
 		}
 	}
-	o.Claims = claims
 	return nil
 }
 

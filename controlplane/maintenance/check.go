@@ -6,7 +6,10 @@ import (
 	"maps"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -17,17 +20,18 @@ type Cluster struct {
 	Others Others
 }
 
-// Check returns the reasons why the nodes cannot be drained together now, if any. With allowDowntime, control planes
-// that have a single member or no quorum to lose do not block.
+// Check returns the reasons why the nodes cannot be drained together now, if any. It assumes that members which share a
+// node are evicted in turn, as by a HostMaintenance, the guard or a PDB. With allowDowntime, control planes that have a
+// single member or no quorum to lose do not block.
 func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
 	for _, host := range hosts {
 		switch holder := c.otherOperator(host); {
 		case c.Hosts[host] == nil:
 			reasons = append(reasons, "node "+host+" not found")
 		case !c.Hosts.Ready(host):
-			reasons = append(reasons, host+" is not ready, so its pods cannot terminate")
+			reasons = append(reasons, host+" is not ready, so its pods cannot terminate; "+c.Hosts.FreeMembers(host))
 		case holder != "":
-			reasons = append(reasons, holder+" is working on "+host)
+			reasons = append(reasons, holder+" is working on "+host+"; wait until it has finished")
 		}
 	}
 	for _, g := range c.Groups {
@@ -38,30 +42,33 @@ func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
 	return reasons
 }
 
-// groupBlocker returns why a control plane cannot spare the nodes. Members that share a node are evicted in turn, an
-// unhealthy one first.
+// groupBlocker returns why a control plane cannot spare the nodes. It asks about one node only, because members on two
+// would be down at once.
 func groupBlocker(g *quorum.Group, hosts []string, allowDowntime bool) (reason string) {
 	var first *quorum.Member
 	for _, m := range g.Members {
+		isForced := m.Override != nil && !m.Override.OneAtATime
 		switch {
-		case !m.MayVote() || m.Override != nil || !slices.Contains(hosts, m.Host):
+		case !m.MayVote() || isForced || !slices.Contains(hosts, m.Host):
 		case first == nil:
-			first, reason = m, memberBlocker(g, m, allowDowntime)
+			first, reason = m, cmp.Or(withDowntime(g, allowDowntime).NodeBlocker(m.Host), shutDownBlocker(g, m))
 		case first.Host != m.Host:
 			return fmt.Sprintf("%s and %s of %s would be down at once: drain their nodes one at a time", first.Name, m.Name, g.Name)
-		case memberBlocker(g, m, allowDowntime) == "":
-			reason = ""
 		}
 	}
 	return reason
 }
 
-// memberBlocker returns why a member cannot be drained now, or "". It leaves out the turn among drains, which
-// [Cluster.Check] covers by asking every control plane on the node, and the guard for each eviction.
-func memberBlocker(g *quorum.Group, m *quorum.Member, allowDowntime bool) string {
+func withDowntime(g *quorum.Group, allowDowntime bool) *quorum.Group {
 	waived := *g
 	waived.AllowDowntime = g.AllowDowntime || allowDowntime
-	return cmp.Or(quorum.Drains{}.Blocker(&waived, m), tolerationBlocker(g, m), shutDownBlocker(g, m))
+	return &waived
+}
+
+// memberBlocker returns why a member cannot be evicted now, or "". It leaves the other control planes on the node to
+// [Cluster.Check] before the drain, and to the guard during it.
+func (c *Cluster) memberBlocker(g *quorum.Group, m *quorum.Member, allowDowntime bool) string {
+	return cmp.Or(quorum.Drains{Hosts: c.Hosts}.Blocker(withDowntime(g, allowDowntime), m), overriddenBlocker(g, []string{m.Host}), shutDownBlocker(g, m))
 }
 
 // needsShutDown reports whether the guard would deny an eviction that a maintenance with allowDowntime permits.
@@ -71,32 +78,25 @@ func needsShutDown(g *quorum.Group, m *quorum.Member) bool {
 
 // shutDownBlocker returns a reason if the controller would have to delete a VMI where it may not.
 func shutDownBlocker(g *quorum.Group, m *quorum.Member) string {
-	if !g.OutOfScope || !needsShutDown(g, m) {
+	if !g.OutOfScope || !needsShutDown(g, m) || g.NodeBlocker(m.Host) == "" {
 		return ""
 	}
 	return "member " + m.Name + " of " + g.Name + " cannot be shut down, because the controller is limited to other namespaces; power it off"
 }
 
-// overriddenBlocker returns what blocks a member on the nodes in spite of its override, or "".
-func overriddenBlocker(g *quorum.Group, hosts []string) (reason string) {
-	for _, m := range g.Members {
-		if m.Override != nil && slices.Contains(hosts, m.Host) {
-			reason = cmp.Or(reason, tolerationBlocker(g, m))
-		}
-	}
-	return reason
-}
-
-// tolerationBlocker returns a reason if evicting the member would not get it off its node.
-func tolerationBlocker(g *quorum.Group, m *quorum.Member) string {
-	if !m.MayVote() || m.Pod == nil || !toleratesCordon(m.Pod) || hasDeadlockMark(m.Pod) {
+// overriddenBlocker returns what blocks a member on the nodes in spite of its override, or "". A maintenance drains until
+// the node is empty, so it would evict such a member again and again.
+func overriddenBlocker(g *quorum.Group, hosts []string) string {
+	m := g.First(func(m *quorum.Member) bool {
+		return m.Override != nil && m.MayVote() && slices.Contains(hosts, m.Host) && nodedrain.IgnoresDrains(m.Pod)
+	})
+	if m == nil {
 		return ""
 	}
-	return "member " + m.Name + " of " + g.Name + " tolerates a cordon and would be rescheduled to the same node; " +
-		"remove that toleration and restart it, or power it off"
+	return "member " + m.Name + " of " + g.Name + " " + nodedrain.IgnoresDrainsProblem
 }
 
-// Warnings returns what could make maintenance of these nodes slow or risky.
+// Warnings returns what could make maintenance of these nodes slow or risky. A sound cluster has none, so that they are read.
 func (c *Cluster) Warnings(hosts []string) []string {
 	all := slices.Clone(c.Others.Warnings)
 	if deadlock := (quorum.Drains{Groups: c.Groups, Hosts: c.Hosts}).Deadlock(); deadlock != nil {
@@ -109,6 +109,8 @@ func (c *Cluster) Warnings(hosts []string) []string {
 		case c.Hosts[name].Annotations[markers.CordonedBy] != "":
 		case !c.Hosts.Ready(name):
 			all = append(all, name+" is not ready; "+c.Hosts.FreeMembers(name))
+		case c.Hosts.OutOfService(name):
+			all = append(all, name+" is ready, but still has the taint "+corev1.TaintNodeOutOfService+"; remove it, so that members can run there")
 		case c.Hosts.Cordoned(name):
 			all = append(all, name+" was cordoned externally and stays cordoned")
 		}
@@ -134,8 +136,8 @@ func (c *Cluster) describeOutOfScope() []string {
 func (c *Cluster) risksOn(hosts []string) (all []string) {
 	planesByRisk := map[string][]string{}
 	for _, g := range c.Groups {
-		if m := g.First(func(m *quorum.Member) bool { return slices.Contains(hosts, m.Host) }); m != nil {
-			for _, risk := range c.risks(g, m) {
+		if g.First(func(m *quorum.Member) bool { return slices.Contains(hosts, m.Host) }) != nil {
+			for _, risk := range risks(g) {
 				if planesByRisk[risk] = append(planesByRisk[risk], g.String()); len(planesByRisk[risk]) == 1 {
 					all = append(all, risk)
 				}
@@ -148,8 +150,10 @@ func (c *Cluster) risksOn(hosts []string) (all []string) {
 	return all
 }
 
-func (c *Cluster) risks(g *quorum.Group, m *quorum.Member) (all []string) {
-	all = slices.DeleteFunc([]string{g.Obstacle, g.Unverified}, func(risk string) bool { return risk == "" })
+func risks(g *quorum.Group) (all []string) {
+	if g.Obstacle != "" {
+		all = append(all, g.Obstacle)
+	}
 	if len(g.Budgets) == 0 {
 		all = append(all, "no PodDisruptionBudget protects it")
 	}
@@ -158,12 +162,6 @@ func (c *Cluster) risks(g *quorum.Group, m *quorum.Member) (all []string) {
 	}
 	if shared := g.First(func(m *quorum.Member) bool { return len(g.On(m.Host)) > 1 }); shared != nil {
 		all = append(all, "more than one member is on "+shared.Host)
-	}
-	if !c.Hosts.Spare(g, m) {
-		all = append(all, "there is no spare node, so an evicted member waits for its node or shares another member's")
-	}
-	if g.Size() > 1 && m.VM != nil && m.VM.Annotations[markers.ResetProtection] != "Refuse" {
-		all = append(all, "remediation in the target cluster can power off a second member; pause it during maintenance, or set resetProtection to Refuse")
 	}
 	return all
 }

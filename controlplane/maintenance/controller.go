@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -65,7 +66,7 @@ const (
 	evictionBackoff = 5 * time.Second
 )
 
-// AddTo registers the reconciler, and the loop that ends deadlocks between drains. Both run on the leader only.
+// AddTo registers the reconciler, and the loop that frees members from blocked drains. Both run on the leader only.
 func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	r.backoffs = map[types.UID]backoff{}
 	retries := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](pollInterval/4, pollInterval) // a member may be down
@@ -74,7 +75,8 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	for _, kind := range hosting.Kinds() {
 		b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.affectedMaintenances))
 	}
-	return errors.Join(b.Complete(r), mgr.Add(&deadlockResolver{client: r.Client, recorder: r.Recorder, logger: r.Logger, now: r.Now}))
+	gate := eviction.Gate{Client: r.Client, Live: r.Live, Namespace: r.Namespace, Now: r.Now}
+	return errors.Join(b.Complete(r), mgr.Add(&latecomers{Gate: gate, core: r.Core, recorder: r.Recorder, logger: r.Logger}))
 }
 
 // affectedMaintenances returns those that are working on a node, and the one that cordoned o.
@@ -107,13 +109,15 @@ func (r *Reconciler) reconcileStep(ctx context.Context, name string) (time.Durat
 	if err := r.Live.Get(ctx, client.ObjectKey{Name: name}, s.HostMaintenance); err != nil {
 		return 0, client.IgnoreNotFound(err)
 	}
-	if !slices.Contains(s.Finalizers, markers.Finalizer) {
-		if s.DeletionTimestamp != nil {
-			return 0, nil
-		}
-		if !s.Status.Phase.Ended() {
-			return 0, hosting.SetFinalizer(ctx, r.Client, s.HostMaintenance, true)
-		}
+	hasFinalizer := slices.Contains(s.Finalizers, markers.Finalizer)
+	switch {
+	case s.DeletionTimestamp != nil && !hasFinalizer:
+		return 0, nil
+	case isCopy(s.HostMaintenance):
+	case s.Annotations[markers.MaintenanceUID] != string(s.UID): // before any node is touched, so that every backup has it
+		return 0, hosting.Annotate(ctx, r.Client, s.HostMaintenance, map[string]string{markers.MaintenanceUID: string(s.UID)})
+	case !hasFinalizer && !s.Status.Phase.Ended():
+		return 0, hosting.SetFinalizer(ctx, r.Client, s.HostMaintenance, true)
 	}
 	var lease *coordinationv1.Lease
 	var reads errgroup.Group

@@ -24,7 +24,7 @@ import (
 
 // holdNode runs a maintenance of an empty node until it is held. settle reconciles it further and refreshes m and node.
 func holdNode(t *testing.T, node *corev1.Node) (cluster client.Client, m *v1alpha1.HostMaintenance, settle func()) {
-	m = &v1alpha1.HostMaintenance{ObjectMeta: metav1.ObjectMeta{Name: "m"}, Spec: v1alpha1.HostMaintenanceSpec{Hosts: []string{node.Name}}}
+	m = &v1alpha1.HostMaintenance{ObjectMeta: metav1.ObjectMeta{Name: "m", UID: "original"}, Spec: v1alpha1.HostMaintenanceSpec{Hosts: []string{node.Name}}}
 	cluster = fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(m, node).WithStatusSubresource(m).
 		WithIndex(&corev1.Pod{}, "spec.nodeName", func(client.Object) []string { return nil }).Build()
 	r := &Reconciler{Client: cluster, Live: cluster, Namespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler), Now: time.Now}
@@ -88,6 +88,32 @@ func TestFinalizerLastsAsLongAsTheCordon(t *testing.T) {
 	settle()
 	require.Equal(t, v1alpha1.MaintenanceAborted, m.Status.Phase)
 	require.Empty(t, m.Finalizers)
+}
+
+func TestCopyOfAMaintenanceTouchesNoNode(t *testing.T) {
+	for name, prepare := range map[string]func(*v1alpha1.HostMaintenance){
+		"exported or restored": func(*v1alpha1.HostMaintenance) {},
+		"from an older backup": func(m *v1alpha1.HostMaintenance) {
+			m.Annotations, m.Labels = nil, map[string]string{"velero.io/restore-name": "all"}
+		},
+	} {
+		node := fixture.Host(0)
+		cluster, m, settle := holdNode(t, node)
+		m.Spec.Hold.Until = v1alpha1.UntilElapsed
+		require.NoError(t, cluster.Update(t.Context(), m))
+		settle()
+		require.Equal(t, v1alpha1.MaintenanceSucceeded, m.Status.Phase)
+		require.NoError(t, cluster.Delete(t.Context(), m))
+		untouched := node.ResourceVersion
+
+		m.UID, m.ResourceVersion, m.Status = "copy", "", v1alpha1.HostMaintenanceStatus{}
+		prepare(m)
+		require.NoError(t, cluster.Create(t.Context(), m))
+		settle()
+		require.Equal(t, untouched, node.ResourceVersion, name)
+		require.Equal(t, v1alpha1.MaintenanceAborted, m.Status.Phase, name)
+		require.Empty(t, m.Finalizers, name)
+	}
 }
 
 func TestReconcileReturnsErrors(t *testing.T) {

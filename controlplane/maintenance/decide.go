@@ -65,6 +65,8 @@ type decision struct {
 // before it is acted on; no member is evicted against [quorum.Group.Refusal].
 func (s *state) decide() decision {
 	switch current := Current(s.HostMaintenance); {
+	case isCopy(s.HostMaintenance):
+		return s.endCopy()
 	case s.Spec.Abort || s.DeletionTimestamp != nil:
 		return s.abort()
 	case s.Status.Phase.Ended():
@@ -165,7 +167,7 @@ func (s *state) checkPauseAndLease() decision {
 	case paused:
 		return s.record(v1alpha1.MaintenanceRunning, "resumed")
 	case s.leaseHolder != "" && s.leaseHolder != s.Name:
-		return decision{reason: "waiting for HostMaintenance " + s.leaseHolder}
+		return decision{reason: "waiting for HostMaintenance " + s.leaseHolder + "; finish or abort that one"}
 	default:
 		return decision{}
 	}

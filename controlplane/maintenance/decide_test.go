@@ -44,7 +44,7 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 	}{
 		"Running/Queued: paused": {checking, func(s *state) { s.Spec.Paused = true }},
 		"EndTurn: ":              {checking, func(s *state) { s.leaseHolder = "m"; setPeerPhase(s, "Off") }},
-		"Failed/Failed: host-0 failed: timed out after 1h: host-0 cannot be drained yet: in namespace cp1, member prod-1 of prod is off": {checking, func(s *state) {
+		"Failed/Failed: host-0 failed: timed out after 1h: host-0 cannot be drained yet: in namespace cp1, member prod-1 of prod is off; power it on, or install it if it is new": {checking, func(s *state) {
 			s.Spec.Timeouts.Check = "1h"
 			setPeerPhase(s, "Off")
 		}},
@@ -52,20 +52,20 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 			s.Spec.Timeouts.Check, s.Spec.OnFailure, s.Hosts = "1h", v1alpha1.SkipOnFailure, nil
 		}},
 		"Evict: cp1/prod-0 is evicted": {draining, func(s *state) { s.Spec.Paused = true }},
-		": host-0 is being drained: cp1/prod-0 is waiting: member prod-1 of prod is migrating":       {draining, func(s *state) { setPeerPhase(s, "Migrating") }},
-		": host-0 is being drained: a member of cp1/prod is still reported on it":                    {draining, func(s *state) { s.pods = nil }},
-		": host-0 is drained, but cp1/prod has no quorum of healthy members":                         {draining, func(s *state) { drained(s); setPeerPhase(s, "Unhealthy") }},
-		"Running/Returning: host-0 is returning to service: cp1/prod lost quorum and needs the node": {draining, func(s *state) { drained(s); setPeerPhase(s, "Off") }},
-		"Running/Returning: host-0 is returning to service: drain timed out after 30m: as before":    {draining, func(s *state) { s.Spec.Timeouts.Drain = "30m" }},
-		"Running/Queued: waiting for HostMaintenance other":                                          {draining, func(s *state) { s.leaseHolder, s.Hosts["host-0"] = "other", fixture.Host(0) }},
-		"Running/Draining: host-0 was uncordoned before its release; draining it again":              {holding, func(s *state) { s.Hosts["host-0"].Spec.Unschedulable = false }},
-		": host-0 is drained and held until it reboots; cp1/prod lost quorum and needs the node": {holding, func(s *state) {
+		": host-0 is being drained: cp1/prod-0 is waiting: member prod-1 of prod is migrating; wait until it is healthy":        {draining, func(s *state) { setPeerPhase(s, "Migrating") }},
+		": host-0 is being drained: a member of cp1/prod is still reported on it":                                               {draining, func(s *state) { s.pods = nil }},
+		": host-0 is drained, but cp1/prod has no quorum of healthy members; repair those that `kubevirt-redfish status` names": {draining, func(s *state) { drained(s); setPeerPhase(s, "Unhealthy") }},
+		"Running/Returning: host-0 is returning to service: cp1/prod lost quorum and needs the node":                            {draining, func(s *state) { drained(s); setPeerPhase(s, "Off") }},
+		"Running/Returning: host-0 is returning to service: drain timed out after 30m: as before":                               {draining, func(s *state) { s.Spec.Timeouts.Drain = "30m" }},
+		"Running/Queued: waiting for HostMaintenance other; finish or abort that one":                                           {draining, func(s *state) { s.leaseHolder, s.Hosts["host-0"] = "other", fixture.Host(0) }},
+		"Running/Draining: host-0 was uncordoned before its release; draining it again":                                         {holding, func(s *state) { s.Hosts["host-0"].Spec.Unschedulable = false }},
+		": host-0 is drained and held until it reboots; cp1/prod lost quorum and needs the node, so release it as soon as you can": {holding, func(s *state) {
 			s.Spec.Hold.Until, s.Annotations = v1alpha1.UntilRebooted, map[string]string{markers.Release: "host-9"}
 			drained(s)
 			setPeerPhase(s, "Off")
 		}},
-		": host-0 stays cordoned while the machine-config operator is working on it":  {returning, func(s *state) { s.Hosts["host-0"].Annotations[machineConfigState] = "Working" }},
-		": host-0 is still cordoned externally, and member prod-0 of prod is pending": {returning, func(s *state) { drained(s); s.Hosts["host-0"].Annotations = nil }},
+		": host-0 stays cordoned while the machine-config operator is working on it":                     {returning, func(s *state) { s.Hosts["host-0"].Annotations[machineConfigState] = "Working" }},
+		": host-0 is still cordoned externally, and member prod-0 of prod is pending; uncordon the node": {returning, func(s *state) { drained(s); s.Hosts["host-0"].Annotations = nil }},
 		"Running/Done: host-0 is done": {returning, func(s *state) {
 			drained(s)
 			s.Hosts["host-0"], s.Status.Hosts[0].Members[0].Sick = fixture.Host(0), true
@@ -112,15 +112,12 @@ func TestDrainEvictsMembersFirstAndControllerLast(t *testing.T) {
 func TestWarningsReportEachRisk(t *testing.T) {
 	s := stateAt(v1alpha1.HostChecking)
 	g := s.Groups[0]
-	s.Hosts["host-3"], g.Members[0].VM.Annotations[markers.ResetProtection] = fixture.Host(3), "Refuse"
-	require.Regexp(t, `^\[cp1/prod: etcd is not verified; .* connect`+"`]$", s.Warnings([]string{"host-0"}))
-	g.Unverified = ""
 	require.Empty(t, s.Warnings([]string{"host-0"}))
 
-	s.Hosts["host-3"].Spec.Taints = []corev1.Taint{{Key: "a", Effect: corev1.TaintEffectNoSchedule}}
-	s.Hosts["host-2"].Status.Conditions, g.Members[2].Host, g.Guarded, g.Budgets, g.Members[0].VM.Annotations = nil, "host-1", false, nil, nil
+	s.Hosts["host-1"].Spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeOutOfService}}
+	s.Hosts["host-2"].Status.Conditions, g.Members[2].Host, g.Guarded, g.Budgets = nil, "host-1", false, nil
 	warnings := s.Warnings([]string{"host-0"})
-	for i, want := range []string{"kubectl taint node host-2 node.kubernetes.io/out-of-service", "no PodDisruptionBudget", "guard=true", "more than one member is on host-1", "no spare node", "remediation"} {
+	for i, want := range []string{"still has the taint", "kubectl taint node host-2 node.kubernetes.io/out-of-service", "no PodDisruptionBudget", "guard=true", "more than one member is on host-1"} {
 		require.Contains(t, warnings[i], want)
 	}
 }

@@ -112,7 +112,7 @@ func (s hostState) drain() decision {
 	}
 	d := s.evictNextPod()
 	if g := s.belowQuorum((*quorum.Member).Healthy); g != nil {
-		d = cmp.Or(d, decision{reason: name + " is drained, but " + g.String() + " has no quorum of healthy members"})
+		d = cmp.Or(d, decision{reason: name + " is drained, but " + g.String() + " has no quorum of healthy members; repair those that `kubevirt-redfish status` names"})
 	}
 	switch {
 	case d == decision{}:
@@ -160,7 +160,7 @@ func (s hostState) hold() decision {
 	}
 	d := decision{reason: s.holdMessage(), until: end}
 	if g := s.belowQuorum((*quorum.Member).Healthy); g != nil {
-		d.reason += "; " + g.String() + " lost quorum and needs the node"
+		d.reason += "; " + g.String() + " lost quorum and needs the node, so release it as soon as you can"
 	}
 	return s.withTimeout(s.Spec.Timeouts.Hold, d)
 }
@@ -187,7 +187,7 @@ func (s hostState) returnHost() decision {
 	for _, member := range s.host.Members {
 		if awaited := s.describeAwaited(member); awaited != "" {
 			if s.Hosts.Cordoned(name) {
-				return s.withTimeout(timeout, decision{reason: name + " is still cordoned externally, and " + awaited})
+				return s.withTimeout(timeout, decision{reason: name + " is still cordoned externally, and " + awaited + "; uncordon the node"})
 			}
 			return s.withTimeout(timeout, decision{reason: name + " is back in service, but " + awaited})
 		}

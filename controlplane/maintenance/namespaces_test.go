@@ -41,7 +41,7 @@ func TestDeadlockIsEndedWithAMemberInsideTheNamespaces(t *testing.T) {
 	r, _ := newDeadlock(func(quorum.Hosts) {})
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "ours", Name: markers.TargetHealthLease}}
 	hosting.Freshness{Namespaces: "west"}.StoreIn(lease)
-	require.NoError(t, r.client.Create(t.Context(), lease))
+	require.NoError(t, r.Client.Create(t.Context(), lease))
 	resolveOnce(t, r)
 	require.Equal(t, []string{"west/launcher-prod-1"}, resolveOnce(t, r))
 }

@@ -5,13 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -80,15 +79,11 @@ func (s hostState) groupOnHost() *quorum.Group {
 
 // isRescheduled reports whether a non-member pod arrived despite the cordon. Evicting it would loop.
 func (s hostState) isRescheduled(pod *corev1.Pod) bool {
-	if rankOf(pod) == rankMember || !toleratesCordon(pod) || s.host.Since == nil || pod.CreationTimestamp.Unix() < s.host.Since.Unix() {
+	if rankOf(pod) == rankMember || !nodedrain.ToleratesCordon(pod) || s.host.Since == nil || pod.CreationTimestamp.Unix() < s.host.Since.Unix() {
 		return false
 	}
 	_, m := s.memberOf(pod)
 	return m == nil
-}
-
-func toleratesCordon(pod *corev1.Pod) bool {
-	return scheduling.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, &corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}, true)
 }
 
 func (s *state) removePod(pod *corev1.Pod) decision {
@@ -126,7 +121,7 @@ func (s *state) memberOf(pod *corev1.Pod) (*quorum.Group, *quorum.Member) {
 
 func (s *state) takeDown(g *quorum.Group, m *quorum.Member, pod *corev1.Pod) decision {
 	name := g.Namespace + "/" + m.Name
-	if reason := cmp.Or(memberBlocker(g, m, s.Spec.AllowDowntime), s.blocked[pod.UID]); reason != "" {
+	if reason := cmp.Or(s.memberBlocker(g, m, s.Spec.AllowDowntime), s.blocked[pod.UID]); reason != "" {
 		return decision{reason: name + " is waiting: " + reason}
 	}
 	if needsShutDown(g, m) {

@@ -38,6 +38,9 @@ func restoreRemediation(n *corev1.Node, maintenance string) {
 // decideRemediation sets and removes the label on a node that someone else cordoned. On other nodes it changes with our
 // cordon. It returns the zero decision if there is nothing to do.
 func (s *state) decideRemediation() decision {
+	if isCopy(s.HostMaintenance) {
+		return decision{}
+	}
 	var active string
 	if h := activeHost(s.HostMaintenance); h != nil {
 		active = h.Name

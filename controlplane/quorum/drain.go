@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -19,31 +20,66 @@ type Drains struct {
 
 // Blocker returns why the member may not be evicted now, or "".
 //
-// Drains take turns: a cordoned node loses no member while any of its control planes waits for a member elsewhere. An
-// eviction therefore makes others wait only for a node that waits for nobody, and can never close a cycle.
+// A cordoned node loses no member while any member on it is blocked. So a drain that cannot finish degrades no other
+// control plane, and drains take turns: an eviction makes others wait only for a node that waits for nobody, and can never
+// close a cycle.
 func (d Drains) Blocker(g *Group, m *Member) string {
-	if m.Override != nil || !m.MayVote() {
-		return ""
+	if !d.Hosts.Cordoned(m.Host) {
+		return g.evictionBlock(m).at(d.Now)
 	}
-	reason := g.blockerAt(m, d.Now)
-	if !d.Hosts.Cordoned(m.Host) || !m.Healthy() && d.Hosts.Spare(g, m) { // a restart elsewhere may be what others wait for
-		return reason
+	if b := g.drainBlock(m); b != nil || !m.MayVote() {
+		return b.at(d.Now)
 	}
-	if waits := d.waitsOf(m.Host); reason == "" && len(waits) > 0 {
-		return "the drain of " + m.Host + " waits for its turn: in namespace " + waits[0].Group.Namespace + ", " + waits[0].At(d.Now)
+	isForced := m.Override != nil && !m.Override.OneAtATime
+	mayRecoverElsewhere := !m.Healthy() && d.Hosts.Spare(g, m) // that may be what others wait for
+	if b := d.nodeBlock(m.Host); b != nil && !isForced && !mayRecoverElsewhere {
+		return "the drain of " + m.Host + " waits for its turn: in namespace " + b.group.Namespace + ", " + b.at(d.Now)
 	}
-	return reason
+	return d.latecomerBlocker(m)
 }
 
-// waitsOf returns the refusals of the node's members that only a change on another node can lift.
-func (d Drains) waitsOf(host string) (all []*Refusal) {
+// nodeBlock returns what keeps the node's drain from finishing, preferably a lasting cause. Nothing would stop the
+// evictions of a control plane that has neither the guard nor a PDB.
+func (d Drains) nodeBlock(host string) (first *block) {
 	for _, g := range d.Groups {
-		for _, m := range g.Members {
-			if m.Host != host || m.Override != nil || !g.Guarded {
-				continue
+		if !g.Guarded && len(g.Budgets) == 0 {
+			continue
+		}
+		b := g.nodeBlock(host)
+		if b.isLasting() {
+			return b
+		}
+		first = cmp.Or(first, b)
+	}
+	return first
+}
+
+// IsStuck reports whether the node's drain waits for something other than a member that is on its way back.
+func (d Drains) IsStuck(host string) bool { return d.nodeBlock(host).isLasting() }
+
+// latecomerBlocker keeps a drain from finishing before a member that the controller has let start on the node is gone
+// again. The drain may have listed the pods before that.
+func (d Drains) latecomerBlocker(m *Member) string {
+	if nodedrain.IsLatecomer(m.Pod) {
+		return ""
+	}
+	for _, g := range d.Groups {
+		for _, other := range g.On(m.Host) {
+			if other.MayVote() && nodedrain.IsLatecomer(other.Pod) {
+				return "member " + other.Name + " of " + g.String() + " has started on " + m.Host + " during its drain, and must leave first; " +
+					"wait until the controller has evicted it, or run the drain again"
 			}
-			if r := g.Refusal(m); r != nil && r.Cause != nil && r.Cause.Host != host && !r.isWaived() {
-				all = append(all, r)
+		}
+	}
+	return ""
+}
+
+// waitsOf returns the blocks of the node's members that only a change on another node can lift.
+func (d Drains) waitsOf(host string) (all []*block) {
+	for _, g := range d.Groups {
+		for _, m := range g.On(host) {
+			if b := g.evictionBlock(m); g.Guarded && b != nil && b.awaited != nil && b.awaited.Host != host {
+				all = append(all, b)
 			}
 		}
 	}
@@ -59,9 +95,9 @@ func (d Drains) Deadlock() Deadlock {
 	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Hosts)), func(host string) bool { return !nodedrain.Closed(d.Hosts[host]) })
 	awaited := map[string][]string{}
 	for _, host := range hosts {
-		for _, r := range d.waitsOf(host) {
+		for _, b := range d.waitsOf(host) {
 			for _, other := range hosts {
-				if r.Cause.Unschedulable && len(r.Group.On(other)) == 0 {
+				if b.awaited.Unschedulable && len(b.group.On(other)) == 0 {
 					awaited[host] = append(awaited[host], other)
 				}
 			}

@@ -26,8 +26,13 @@ type Group struct {
 	Unverified string
 	// Budgets names the PDBs that select its members.
 	Budgets []string
+	// Budgeted is true if one of them lets only one member go at a time, which it does without the guard.
+	Budgeted bool
 	// Obstacle is why those PDBs block every eviction, or "".
 	Obstacle string
+
+	// until is when something other than a member's phase expires, or the zero time.
+	until time.Time
 }
 
 // String returns NAMESPACE/NAME.
@@ -70,13 +75,14 @@ func (g *Group) Redundant() bool { return g.Size() > g.Quorum() }
 // State summarizes a control plane's health. It is the reason of the Available condition.
 type State string
 
-// States: all members healthy, a quorum healthy, no quorum healthy, no quorum installed, and the target cluster
-// cannot be queried.
+// States: all members healthy, a quorum healthy, no quorum healthy, no quorum installed, all members powered off, and
+// the target cluster cannot be queried.
 const (
 	Healthy      State = v1alpha1.ReasonHealthy
 	Held         State = v1alpha1.ReasonQuorumHeld
 	Lost         State = v1alpha1.ReasonQuorumLost
 	NotInstalled State = v1alpha1.ReasonNotInstalled
+	Stopped      State = v1alpha1.ReasonStopped
 	Unknown      State = v1alpha1.ReasonUnknown
 )
 
@@ -91,6 +97,8 @@ func (g *Group) State() State {
 		return Held
 	case g.Count(func(m *Member) bool { return m.Installed }) < g.Quorum():
 		return NotInstalled
+	case g.isStopped():
+		return Stopped
 	case running+g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberUnknown }) >= g.Quorum():
 		return Unknown
 	default:
@@ -98,8 +106,15 @@ func (g *Group) State() State {
 	}
 }
 
+// isStopped reports whether a quorum of members has been powered off, and no other is meant to run.
+func (g *Group) isStopped() bool {
+	off := g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberOff || m.isPoweringOff() })
+	return off >= g.Quorum() && off+g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberMissing }) == g.Size()
+}
+
 // Until returns when the next member phase expires, or the zero time.
-func (g *Group) Until() (at time.Time) {
+func (g *Group) Until() time.Time {
+	at := g.until
 	for _, m := range g.Members {
 		at = sooner(at, m.Until)
 	}

@@ -64,13 +64,13 @@ func (m *Member) checkGuest(agentless bool) (since time.Time, problem string) {
 	agent, probe := condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected), readiness(m.Pod)
 	switch p := m.VMI.Spec.ReadinessProbe; {
 	case condition(m.VMI, kubevirtv1.VirtualMachineInstancePaused).Status == corev1.ConditionTrue:
-		return time.Time{}, "the VM is paused"
+		return time.Time{}, problemPaused
 	case !m.Agent && !agentless:
-		return time.Time{}, "guest agent not connected"
+		return time.Time{}, problemNoAgent
 	case agentless && m.Pod != nil && p != nil && (p.GuestAgentPing != nil || p.Exec != nil): // these can never pass
 		return m.Started, ""
 	case probe.Status != corev1.ConditionTrue:
-		return time.Time{}, "readiness probe is failing"
+		return time.Time{}, problemProbe
 	default: // virt-handler sets only LastProbeTime on the agent condition
 		return slices.MaxFunc([]time.Time{m.Started, agent.LastProbeTime.Time, probe.LastTransitionTime.Time}, time.Time.Compare), ""
 	}

@@ -60,11 +60,14 @@ func (h Hosts) Awaited(g *Group, m *Member) bool {
 	return false
 }
 
-// Failed counts the members of g that are down for no ordinary reason, such as an installation, a start or a drain.
-// Drains take one member at a time, so they explain only one. A member in an unknown state is not counted.
+// Failed counts the members of g that are down for no ordinary reason, such as an installation, a start, a drain or the
+// shutdown of all. Drains take one member at a time, so they explain only one. A member in an unknown state is not counted.
 //
 // The Degraded condition starts from the same isDrained, in package vcp: change both together.
 func (h Hosts) Failed(g *Group) int {
+	if g.isStopped() {
+		return 0
+	}
 	isDrained := func(m *Member) bool {
 		return m.Phase == v1alpha1.MemberStopping && h.Cordoned(m.Host) || h.Awaited(g, m)
 	}

@@ -26,7 +26,7 @@ type Member struct {
 	Host     string
 	// Started is when the guest started and Ready when it began to pass all checks. Each is zero until then.
 	Started, Ready time.Time
-	// Problem is the failing check, or why the member is not running.
+	// Problem is the failing check, or why the member is not running. A remedy may follow after a semicolon.
 	Problem string
 	// Agent is true while the guest agent is connected.
 	Agent bool
@@ -62,6 +62,9 @@ type Member struct {
 	Phase v1alpha1.MemberPhase
 	// Since is when the phase began and Until when it expires. Each is zero if unknown.
 	Since, Until time.Time
+
+	// inTransit is true if the member is on its way back, although its phase alone does not say so.
+	inTransit bool
 }
 
 // Timing holds the durations of [v1alpha1.Health].
@@ -133,7 +136,9 @@ func (m *Member) installerBoot() record.Installation {
 	return record.Installation{}
 }
 
-// checkDisks keeps a member that runs without its data from counting towards quorum. Its guest agent cannot tell.
+const restoreRemedy = "check its etcd and confirm the disk as the Progressing condition describes, or replace the member"
+
+// checkDisks keeps a member that runs without its data, or with old data, from counting towards quorum. Its guest agent cannot tell.
 func (m *Member) checkDisks() {
 	remedy := "restore the disk, replace the member, or confirm the disk as the Progressing condition describes"
 	if m.Evidence.Replacing {
@@ -142,7 +147,11 @@ func (m *Member) checkDisks() {
 	for i := range m.Evidence.Disks {
 		if d := &m.Evidence.Disks[i]; d.Fault == member.Replaced {
 			m.Ready, m.Problem, m.Unknown = time.Time{}, "its "+d.String()+"; "+remedy, false
+			return
 		}
+	}
+	if d := m.Evidence.RestoredDisk(); d != nil {
+		m.Ready, m.Problem, m.Unknown = time.Time{}, "its "+d.String()+"; "+restoreRemedy, false
 	}
 }
 
@@ -154,6 +163,7 @@ func (m *Member) explainDisks() {
 	}
 	switch {
 	case m.Problem != "", m.Evidence.Replacing:
+	case d == nil && !m.Evidence.NeedsVM && m.Evidence.RestoredDisk() != nil: // this matters only once it runs
 	case m.Evidence.Token != "":
 		m.Problem = "it waits for its VM or disks, or for a confirmation; see the Progressing condition"
 	case d != nil:
@@ -183,6 +193,16 @@ func (m *Member) MayVote() bool {
 		return false
 	default:
 		return true
+	}
+}
+
+// isInTransit reports whether the member is going down or coming back, and needs nobody's help for that.
+func (m *Member) isInTransit() bool {
+	switch m.Phase {
+	case v1alpha1.MemberStopping, v1alpha1.MemberStarting, v1alpha1.MemberMigrating:
+		return true
+	default:
+		return m.Evicting || m.inTransit
 	}
 }
 

@@ -30,7 +30,7 @@ func (o *Objects) hindrance(g *Group, m *Member) string {
 		return "its disks cannot be checked; grant the permission to get and list persistentvolumeclaims"
 	}
 	if problem := o.diskProblem(m); problem != "" {
-		return problem + "; " + o.diskRemedies(m)
+		return problem
 	}
 	if o.OutOfScope && m.Phase == v1alpha1.MemberStalled { // the quorum rule protects it less than an installed member
 		return "its installation may have finished unrecorded, because " + outOfScope + "; add this one, or " + o.overrideAdvice(m)
@@ -40,9 +40,9 @@ func (o *Objects) hindrance(g *Group, m *Member) string {
 	}
 	switch strategy := intentOf(m.VM, true).Strategy; {
 	case strategy != record.Always:
-		return "with runStrategy " + string(strategy) + " it would stay off"
+		return "with runStrategy " + string(strategy) + " it would stay off; set the VM's runStrategy to Always, which does not restart it"
 	case bootsInstaller(nextSpec(m)):
-		return "its next start would boot from CD or network"
+		return "its next start would boot from CD or network; clear its boot override"
 	case o.isPinnedByISO(m) && o.Hosts.Spare(g, m): // without a spare node it waits for its own in any case
 		return pinnedISO
 	default:
@@ -50,26 +50,30 @@ func (o *Objects) hindrance(g *Group, m *Member) string {
 	}
 }
 
-// diskProblem returns why the member's next start would lack data that it has now, or "".
+// diskProblem returns why the member's next start would lack data that it has now, with a remedy, or "".
 func (o *Objects) diskProblem(m *Member) string {
 	if o.Claims == nil {
 		return ""
 	}
 	if d := m.Evidence.Faulty(); d != nil {
-		return "its " + d.String()
+		return "its " + d.String() + "; " + o.diskRemedies(m)
+	}
+	if d := m.Evidence.Copying(); d != nil {
+		return "its disk " + d.Name + " has yet to be copied to PersistentVolumeClaim " + d.Destination +
+			"; wait for the storage migration, or cancel it by putting " + d.ClaimName + " back into the VM"
 	}
 	next := member.DisksOf(nextSpec(m))
 	for _, d := range next {
 		if claim := o.Claims[d.ClaimName]; claim == nil || claim.DeletionTimestamp != nil {
-			return "its next start needs PersistentVolumeClaim " + d.ClaimName + ", which is missing or being deleted"
+			return "its next start needs PersistentVolumeClaim " + d.ClaimName + ", which is missing or being deleted; " + o.diskRemedies(m)
 		}
 	}
-	if o.Controls(m) && vmpolicy.Revision(m.VM) != m.VMI.Annotations[markers.Revision] {
-		return "" // a rollout removes a disk only after a confirmation
-	}
+	isRollingOut := o.Controls(m) && vmpolicy.Revision(m.VM) != m.VMI.Annotations[markers.Revision]
 	for _, d := range m.Evidence.Disks {
-		if !slices.ContainsFunc(next, func(kept member.Disk) bool { return kept.ClaimName == d.ClaimName }) {
-			return "its VM no longer has the PersistentVolumeClaim " + d.ClaimName
+		isKept := slices.ContainsFunc(next, func(other member.Disk) bool { return other.ClaimName == d.ClaimName })
+		isSwapped := slices.ContainsFunc(next, func(other member.Disk) bool { return other.Name == d.Name })
+		if !isKept && (isSwapped || !isRollingOut) { // a rollout removes a disk only after a confirmation
+			return "its VM no longer has the PersistentVolumeClaim " + d.ClaimName + "; put it back into the VM or, if you meant that, restart the VM yourself"
 		}
 	}
 	return ""

@@ -58,7 +58,9 @@ func Observe(o *Objects, now time.Time) *Group {
 	o.collectMembers(g)
 	for _, m := range g.Members {
 		o.observeMember(m)
-		m.Evidence = member.Assess(o.memberObjects(m), now)
+	}
+	g.until = o.assessDisks(g, timing.Stabilization, now)
+	for _, m := range g.Members {
 		o.restoreStatus(m)
 		if m.Phase == "" {
 			m.checkHealth(o.currentVerdict(g, m, now), timing, now)
@@ -73,13 +75,26 @@ func Observe(o *Objects, now time.Time) *Group {
 	}
 	for _, m := range g.Members {
 		m.Hindrance = o.hindrance(g, m)
-		if m.Override = OverrideOf(o.Hosts[m.Host], now).For(g); m.Override != nil {
+		o.setInTransit(g, m, timing.Start, now)
+		if m.Override = g.overrideOn(o.Hosts[m.Host], now); m.Override != nil {
 			m.Until = sooner(m.Until, m.Override.Until)
 		}
 	}
 	g.Unverified = g.unverified()
 	o.checkPDBs(g)
 	return g
+}
+
+// setInTransit gives any guest the start timeout to become healthy, also one whose phase cannot show that it is starting.
+func (o *Objects) setInTransit(g *Group, m *Member, startTimeout time.Duration, now time.Time) {
+	if m.Phase == v1alpha1.MemberPending {
+		m.inTransit = m.Problem == "" || o.Hosts.Awaited(g, m)
+		return
+	}
+	isUnproven := m.Phase == v1alpha1.MemberInstalling || m.Phase == v1alpha1.MemberUnknown && !m.WasHealthy
+	if started := m.Started.Add(startTimeout); isUnproven && now.Before(started) {
+		m.inTransit, m.Until = true, sooner(m.Until, started)
+	}
 }
 
 // healthConfig returns spec.health or, if unmanaged, the defaults overridden by VM annotations.
@@ -178,7 +193,7 @@ func (o *Objects) hasLeftEtcd(m *Member) bool {
 	return m.VM.Annotations[markers.LeftEtcd] == "true" || generation != 0 && generation == o.Plane.Generation
 }
 
-// checkPDBs sets g.Budgets and g.Obstacle.
+// checkPDBs sets g.Budgets, g.Budgeted and g.Obstacle.
 func (o *Objects) checkPDBs(g *Group) {
 	for i := range o.Budgets {
 		b := &o.Budgets[i]
@@ -191,6 +206,10 @@ func (o *Objects) checkPDBs(g *Group) {
 		if have == nil || have.Type == intstr.String || have.IntValue() > want {
 			g.Obstacle = fmt.Sprintf("PodDisruptionBudget %s can never be met: set minAvailable to the integer %d", b.Name, want)
 		}
+		isCounted := func(m *Member) bool { // without a probe, a pod is ready long before its etcd
+			return m.Pod == nil || selector.Matches(labels.Set(m.Pod.Labels)) && m.VMI.Spec.ReadinessProbe != nil
+		}
+		g.Budgeted = g.Budgeted || have != nil && have.IntValue() >= want && g.Count(isCounted) == len(g.Members)
 	}
 	slices.Sort(g.Budgets)
 	if len(g.Budgets) > 1 {

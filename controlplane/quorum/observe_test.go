@@ -213,7 +213,7 @@ func TestTargetClusterBlocksTheOtherMembers(t *testing.T) {
 			o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q,%s}`, o.Instances[i].UID, verdict)
 		}
 		g := quorum.Observe(o, fixture.Started.Add(2*time.Hour))
-		require.Equal(t, want, g.Blocker(g.Members[1]))
+		require.Contains(t, g.Blocker(g.Members[1]), want+"; ")
 		require.Empty(t, g.Unverified)
 	}
 }

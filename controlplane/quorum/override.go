@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"time"
@@ -11,8 +12,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Override lets a node's members be evicted whatever the state of their control planes. It is stored in the node
-// annotation [markers.Override], where only the hosting cluster's administrators can write it.
+// Override lets a node's members be evicted whatever the state of their control planes. It is stored in an annotation of
+// the node, where only the hosting cluster's administrators can write it: [markers.Override] or, if it is for all
+// nodes, [markers.ControlPlaneOverrides].
 type Override struct {
 	// ControlPlanes lists NAMESPACE/NAME.
 	ControlPlanes []string `json:"controlPlanes"`
@@ -21,6 +23,8 @@ type Override struct {
 	Reason string `json:"reason"`
 	// Until is when it expires.
 	Until time.Time `json:"until"`
+	// OneAtATime is true if it is for all nodes. A member then still waits for another that is on its way back.
+	OneAtATime bool `json:"-"`
 }
 
 // OverrideOf returns the node's override, or nil if node is nil or has none that is valid at now.
@@ -33,6 +37,32 @@ func OverrideOf(node *corev1.Node, now time.Time) *Override {
 		return nil
 	}
 	return &o
+}
+
+// ControlPlaneOverridesOf returns the node's copies of the overrides for all nodes that are valid at now. node may be nil.
+func ControlPlaneOverridesOf(node *corev1.Node, now time.Time) (valid []*Override) {
+	if node == nil || node.Annotations[markers.ControlPlaneOverrides] == "" {
+		return nil
+	}
+	var all []Override
+	if json.Unmarshal([]byte(node.Annotations[markers.ControlPlaneOverrides]), &all) != nil {
+		return nil
+	}
+	for _, o := range all {
+		if o.OneAtATime = true; now.Before(o.Until) {
+			valid = append(valid, &o)
+		}
+	}
+	return valid
+}
+
+// overrideOn returns the override for the control plane's members on the node, or nil. The node's own goes further.
+func (g *Group) overrideOn(node *corev1.Node, now time.Time) *Override {
+	found := OverrideOf(node, now).For(g)
+	for _, o := range ControlPlaneOverridesOf(node, now) {
+		found = cmp.Or(found, o.For(g))
+	}
+	return found
 }
 
 // For returns o if it applies to the control plane, or nil.

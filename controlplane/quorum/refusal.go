@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -56,35 +57,11 @@ func (g *Group) tolerates(m, other *Member) bool {
 	}
 }
 
-// Blocker returns why the member may not be restarted now, or "". It is the decision that rollouts and drains share:
-// the quorum rule, whether the member would come back, and whether its PDBs can ever allow it.
-func (g *Group) Blocker(m *Member) string { return g.blockerAt(m, time.Time{}) }
-
-func (g *Group) blockerAt(m *Member, now time.Time) string {
-	switch refusal := g.Refusal(m); {
-	case !m.MayVote():
-		return ""
-	case refusal != nil && !refusal.isWaived():
-		return refusal.At(now)
-	case m.Hindrance != "":
-		return "member " + m.Name + " of " + g.Name + " cannot be restarted: " + m.Hindrance
-	case refusal != nil: // downtime is allowed, so the PDBs are bypassed
-		return ""
-	default:
-		return g.Obstacle
-	}
-}
-
 // isWaived reports whether AllowDowntime covers the refusal.
 func (r *Refusal) isWaived() bool {
 	g := r.Group
 	isOn := func(m *Member) bool { return m.Phase != v1alpha1.MemberOff && m.Phase != v1alpha1.MemberMissing }
 	return g.AllowDowntime && (r.Cause == nil || !isOn(r.Cause) && g.Count(isOn) < g.Quorum())
-}
-
-// DisruptionAllowed reports whether a healthy member may be evicted now.
-func (g *Group) DisruptionAllowed() bool {
-	return g.First(func(m *Member) bool { return m.Healthy() && g.Blocker(m) == "" }) != nil
 }
 
 // BudgetBlocks reports whether the PDB of a managed control plane would deny the member's eviction. The PDB counts only
@@ -100,10 +77,10 @@ func (g *Group) BudgetBlocks(m *Member) bool {
 // String returns the reason without a duration, so the text is stable.
 func (r *Refusal) String() string { return r.At(time.Time{}) }
 
-// At returns the reason with its duration at now.
+// At returns the reason with its duration at now, and a remedy.
 func (r *Refusal) At(now time.Time) string {
 	if r.Cause == nil {
 		return r.Group.Name + " has no member to spare and would go down; set allowDowntime in its spec or in a HostMaintenance"
 	}
-	return r.Group.Describe(r.Cause, now)
+	return strings.TrimSuffix(r.Group.Describe(r.Cause, now)+"; "+r.Cause.remedy(), "; ")
 }

@@ -41,7 +41,8 @@ func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 		return v1alpha1.MemberMissing, ""
 	}
 	strategy, _ := vm.RunStrategy()
-	kubeVirtStarts := strategy == kubevirtv1.RunStrategyAlways || len(vm.Status.StateChangeRequests) > 0
+	isStart := func(r kubevirtv1.VirtualMachineStateChangeRequest) bool { return r.Action == kubevirtv1.StartRequest }
+	kubeVirtStarts := strategy == kubevirtv1.RunStrategyAlways || slices.ContainsFunc(vm.Status.StateChangeRequests, isStart)
 	if intentOf(vm, kubeVirtStarts).Power == record.Off {
 		return v1alpha1.MemberOff, ""
 	}
@@ -53,7 +54,22 @@ func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase,
 	if vm.Status.StartFailure != nil {
 		problem = "the VM fails to start"
 	}
+	needsRecovery := func(c kubevirtv1.VirtualMachineCondition) bool {
+		return c.Type == kubevirtv1.VirtualMachineManualRecoveryRequired && c.Status == corev1.ConditionTrue
+	}
+	if slices.ContainsFunc(vm.Status.Conditions, needsRecovery) {
+		problem = "its storage migration was interrupted; put the original claims back into the VM"
+	}
 	return v1alpha1.MemberPending, problem
+}
+
+// isPoweringOff reports whether the member shuts down and will then stay off.
+func (m *Member) isPoweringOff() bool {
+	if m.Phase != v1alpha1.MemberStopping {
+		return false
+	}
+	next, _ := phaseWithoutVMI(m.VM)
+	return next == v1alpha1.MemberOff
 }
 
 // intentOf returns what the VM is meant to do, by the server's rule.

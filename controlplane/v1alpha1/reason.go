@@ -86,6 +86,9 @@ const (
 	ReasonQuorumHeld = "QuorumHeld"
 	// ReasonNotInstalled is set, with status False, while less than a quorum of members is installed.
 	ReasonNotInstalled = "NotInstalled"
+	// ReasonStopped is set, with status False, while all members that have a VM are powered off or shutting down to stay
+	// off, and they are a quorum.
+	ReasonStopped = "Stopped"
 	// ReasonUnknown is set, with status Unknown, while quorum depends on members in phase Unknown, because the target
 	// cluster cannot be queried.
 	ReasonUnknown = "Unknown"
@@ -97,7 +100,7 @@ const (
 // or installed and neither healthy nor leaving. A reason that starts with Member ends with the [MemberPhase] of the
 // first degraded member that no drain explains.
 const (
-	// ReasonAsExpected is set while no member is degraded or has lost a disk.
+	// ReasonAsExpected is set while no member has lost a disk, and none is degraded or all are powered off.
 	ReasonAsExpected = "AsExpected"
 	// ReasonDiskLost is set while a claim of a used member is terminating, missing or not the one that it ran on. It
 	// outranks the other reasons.
@@ -127,6 +130,29 @@ const (
 	ReasonMemberLost = "MemberLost"
 )
 
+// Reasons of the [Drainable] condition. Its status is False for all but the first. The message is the one that a drain
+// would get. These are also the reasons in the metrics.
+const (
+	// ReasonNoMemberBlocked is set while a drain of any member's node could finish.
+	ReasonNoMemberBlocked = "NoMemberBlocked"
+	// ReasonMemberRestarting is set while drains would wait for a member that stops, starts, migrates or waits for a
+	// cordoned node.
+	ReasonMemberRestarting = "MemberRestarting"
+	// ReasonMemberInstalling is set while they would wait for an installation, which installTimeout limits.
+	ReasonMemberInstalling = "MemberInstalling"
+	// ReasonMemberUnavailable is set while they would wait for a member that is not healthy for any other reason.
+	ReasonMemberUnavailable = "MemberUnavailable"
+	// ReasonTargetClusterUpdating is set while the target cluster updates a member, or has cordoned its node.
+	ReasonTargetClusterUpdating = "TargetClusterUpdating"
+	// ReasonDowntimeNotAllowed is set while the control plane has no member to spare, and spec.allowDowntime is not set.
+	ReasonDowntimeNotAllowed = "DowntimeNotAllowed"
+	// ReasonMemberCannotRestart is set while a member would not come back with its data on another node, for example
+	// because of its run strategy or its disks.
+	ReasonMemberCannotRestart = "MemberCannotRestart"
+	// ReasonDisruptionBudget is set while PodDisruptionBudgets would deny every eviction.
+	ReasonDisruptionBudget = "DisruptionBudget"
+)
+
 // Reasons of the [Progressing] condition. Its status is True unless stated otherwise.
 const (
 	// ReasonUpToDate is set, with status False, when no change is waiting and spec.paused is not set.
@@ -147,7 +173,7 @@ const (
 	// spec.allowDowntime does not permit that.
 	ReasonRestartRequired = "RestartRequired"
 	// ReasonConfirmationRequired is set while a rollout waits for a confirmation, because the spec changes the identity
-	// or disks of a member that may hold data, or because such a member would get a new VM or another disk.
+	// or disks of a member that may hold data, or because such a member would get a new VM, or has another or a restored disk.
 	ReasonConfirmationRequired = "ConfirmationRequired"
 	// ReasonAddressesLost is set while a rollout waits for a confirmation, because a healthy member has none of its
 	// known addresses.

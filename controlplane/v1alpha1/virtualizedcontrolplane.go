@@ -57,12 +57,13 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	Replicas int32 `json:"replicas,omitempty"`
 	// Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
-	// how to recreate an adopted VM. It is immutable, except for the storage class and modes of its volumes.
+	// how to recreate an adopted VM. It is immutable, except for the size, storage class and modes of its volumes.
 	// +listType=atomic
 	// +kubebuilder:validation:XValidation:rule="self.all(m, self.exists_one(other, other.name == m.name))",message="names must be unique"
 	// +kubebuilder:validation:XValidation:rule="self.map(m, m.name) == oldSelf.map(m, m.name)",message="names cannot be changed"
 	// +kubebuilder:validation:XValidation:rule="self.map(m, has(m.template) ? [m.template] : []) == oldSelf.map(m, has(m.template) ? [m.template] : [])",message="templates cannot be changed; use spec.template"
-	// +kubebuilder:validation:XValidation:rule="self.map(m, has(m.volumes) ? m.volumes.map(v, [v.claimName, v.size]) : []) == oldSelf.map(m, has(m.volumes) ? m.volumes.map(v, [v.claimName, v.size]) : [])",message="the claims and sizes of volumes cannot be changed"
+	// +kubebuilder:validation:XValidation:rule="self.map(m, has(m.volumes) ? m.volumes.map(v, v.claimName) : []) == oldSelf.map(m, has(m.volumes) ? m.volumes.map(v, v.claimName) : [])",message="the claims of volumes cannot be changed"
+	// +kubebuilder:validation:XValidation:rule="self.all(m, !has(m.volumes) || oldSelf.all(old, old.name != m.name || !has(old.volumes) || m.volumes.all(v, old.volumes.all(o, o.claimName != v.claimName || quantity(v.size).compareTo(quantity(o.size)) >= 0))))",message="a disk cannot shrink"
 	// +kubebuilder:validation:MaxItems=5
 	Members []Member `json:"members,omitempty"`
 	// CPU is the number of cores of each member.
@@ -88,7 +89,7 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:default=UEFI
 	Firmware Firmware `json:"firmware,omitempty"`
 	// RootDisk is the blank disk that the installer writes, /dev/vda.
-	// +kubebuilder:validation:XValidation:rule="!has(self.size) || self.size == oldSelf.size",message="size cannot be changed; to grow the disk, expand the members' PVCs"
+	// +kubebuilder:validation:XValidation:rule="!has(self.size) || quantity(self.size).compareTo(quantity(oldSelf.size)) >= 0",message="a disk cannot shrink"
 	// +kubebuilder:default={}
 	// +optional
 	RootDisk Disk `json:"rootDisk,omitzero"`
@@ -131,8 +132,8 @@ type VirtualizedControlPlaneSpec struct {
 	Template *runtime.RawExtension `json:"template,omitempty"`
 	// Start creates members powered on. By default they wait for a Redfish client, as installers expect.
 	Start bool `json:"start,omitempty"`
-	// DeletionPolicy applies to a member's disks on deletion or scale-down. A later member of the same name reuses
-	// retained disks.
+	// DeletionPolicy applies on deletion or scale-down, to the disks that this control plane has created or its members
+	// have used. A later member of the same name reuses retained disks.
 	// +kubebuilder:default=Retain
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 	// DeletionProtection refuses the deletion of this object. If it is deleted anyway, its members keep running.
@@ -214,6 +215,7 @@ const (
 // Disk is a blank DataVolume for each member. A change of its storage class or modes applies only to disks that are
 // created later, as by `kubevirt-redfish replace`.
 type Disk struct {
+	// Size can be raised, which expands the members' claims if their storage class allows it. It cannot be lowered.
 	// +kubebuilder:default="120Gi"
 	Size Size `json:"size,omitempty"`
 	// StorageClassName defaults to the cluster's default class.
@@ -229,7 +231,7 @@ type Disk struct {
 
 // DataDisk is an additional disk.
 //
-// +kubebuilder:validation:XValidation:rule="self.size == oldSelf.size",message="size cannot be changed; to grow the disk, expand the members' PVCs"
+// +kubebuilder:validation:XValidation:rule="quantity(self.size).compareTo(quantity(oldSelf.size)) >= 0",message="a disk cannot shrink"
 type DataDisk struct {
 	// Name is also the disk's serial number.
 	// +kubebuilder:validation:MaxLength=20

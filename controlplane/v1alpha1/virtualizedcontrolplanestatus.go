@@ -12,15 +12,15 @@ type VirtualizedControlPlaneStatus struct {
 	// HealthyMembers counts members in phase Healthy.
 	// +optional
 	HealthyMembers int32 `json:"healthyMembers"`
-	// DisruptionsAllowed is 1 while a healthy member may be evicted, else 0.
+	// DisruptionsAllowed is 1 while a member is healthy and none would block a drain, else 0.
 	// +optional
 	DisruptionsAllowed int32 `json:"disruptionsAllowed"`
 	// Members has the state of each member.
 	// +listType=map
 	// +listMapKey=name
 	Members []MemberStatus `json:"members,omitempty"`
-	// Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Progressing, Compliant and
-	// EtcdVerified.
+	// Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Drainable, Progressing,
+	// Compliant and EtcdVerified.
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
@@ -40,6 +40,8 @@ const (
 	Available = "Available"
 	// Degraded means a member which should be healthy by now is not.
 	Degraded = "Degraded"
+	// Drainable means no member would block a drain of its node.
+	Drainable = "Drainable"
 	// Progressing means a change of the spec or a requested restart has not reached all members.
 	Progressing = "Progressing"
 	// Compliant means lint has no findings.
@@ -104,6 +106,8 @@ type MemberDisk struct {
 	ClaimName string `json:"claimName"`
 	// UID of the claim. It is empty if the claim was already missing when the member was first observed.
 	UID types.UID `json:"uid,omitempty"`
+	// Instance is the UID of the VirtualMachineInstance that runs on the claim.
+	Instance types.UID `json:"instance,omitempty"`
 }
 
 // MemberData is Blank, FirstInstallation or Used.

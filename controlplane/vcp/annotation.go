@@ -54,6 +54,7 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 			report.DeletedClaim = d.ClaimName
 		case member.Missing, member.Replaced:
 			report.LostDisk = d.String()
+		case member.Restored: // a restart loses nothing, and the phase shows that the member is not healthy
 		}
 	}
 	for _, other := range s.group.Members {

@@ -31,6 +31,8 @@ func isWarning(c metav1.Condition) bool {
 	switch c.Type {
 	case v1alpha1.Degraded:
 		return c.Status == metav1.ConditionTrue && c.Reason != v1alpha1.ReasonHostMaintenance
+	case v1alpha1.Drainable:
+		return !slices.Contains([]string{v1alpha1.ReasonNoMemberBlocked, v1alpha1.ReasonMemberRestarting, v1alpha1.ReasonMemberInstalling}, c.Reason)
 	case v1alpha1.Provisioned:
 		return c.Status == metav1.ConditionFalse && c.Reason != v1alpha1.ReasonCreating && c.Reason != v1alpha1.ReasonAwaitingDisks
 	default:
@@ -67,7 +69,7 @@ func (s *scope) provisioned(next step, failure error) metav1.Condition {
 	if volume := s.unusableVolume(); volume != "" {
 		return condFalse(v1alpha1.Provisioned, v1alpha1.ReasonAwaitingDisks, volume)
 	}
-	return condTrue(v1alpha1.Provisioned, v1alpha1.ReasonProvisioned, "")
+	return condTrue(v1alpha1.Provisioned, v1alpha1.ReasonProvisioned, strings.Join(s.unexpandable, "; "))
 }
 
 func (s *scope) placed() metav1.Condition {
@@ -134,6 +136,8 @@ func (s *scope) available() metav1.Condition {
 	switch state {
 	case quorum.Healthy, quorum.Held:
 		c.Status = metav1.ConditionTrue
+	case quorum.Stopped:
+		c.Message = "the members are powered off; start them with `kubevirt-redfish power on " + s.Name + " -n " + s.Namespace + "`"
 	case quorum.Unknown:
 		c.Status, c.Message = metav1.ConditionUnknown, s.describeMembers(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberUnknown })
 	default:
@@ -170,9 +174,9 @@ func (s *scope) describeDiskFaults() string {
 
 func (s *scope) degraded() metav1.Condition {
 	if lost := s.describeDiskFaults(); lost != "" {
-		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonDiskLost, lost+"; restore the disk or replace the member, as docs/protection.md describes")
+		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonDiskLost, lost+"; restore the disk, or run `kubevirt-redfish replace`")
 	}
-	if s.group.First(isDegraded) == nil {
+	if s.group.First(isDegraded) == nil || s.group.State() == quorum.Stopped {
 		return condFalse(v1alpha1.Degraded, v1alpha1.ReasonAsExpected, "")
 	}
 	reason := v1alpha1.ReasonHostMaintenance
@@ -180,6 +184,14 @@ func (s *scope) degraded() metav1.Condition {
 		reason = memberReason(m.Phase)
 	}
 	return condTrue(v1alpha1.Degraded, reason, s.describeMembers(isDegraded)+"; evictions of healthy members are blocked")
+}
+
+func (s *scope) drainable() metav1.Condition {
+	reason, blocker := s.group.DrainBlocker()
+	if blocker == "" {
+		return condTrue(v1alpha1.Drainable, reason, "")
+	}
+	return condFalse(v1alpha1.Drainable, reason, blocker)
 }
 
 // memberReason returns the reason of the Event for a member that enters the phase. For the phases of a degraded member,

@@ -41,13 +41,17 @@ func (s *scope) identityHold(members []candidate) step {
 	return s.hold(v1alpha1.ReasonConfirmationRequired, "the spec changes the identity or disks of members that may hold data; correct the spec", s.specToken(), details)
 }
 
-// diskHold returns the step that waits while a member that may hold data would get a new VM or other disks, or the zero
-// step.
+// diskHold returns the step that waits while a member that may hold data would get a new VM, or has other disks than it
+// ran on. Otherwise it returns the zero step.
 func (s *scope) diskHold() step {
 	var tokens, details []string
+	problem := "members were restored without the others; check that their etcd is healthy, and wait for health.target to show that"
 	for _, m := range s.group.Members {
 		if m.Evidence.Token == "" || s.desired[m.Name] == nil {
 			continue
+		}
+		if m.Evidence.NeedsVM || m.Evidence.Faulty() != nil {
+			problem = "members that may hold data lack their VMs or disks; restore those"
 		}
 		tokens = append(tokens, m.Evidence.Token)
 		for _, consequence := range m.Evidence.Consequences() {
@@ -57,8 +61,7 @@ func (s *scope) diskHold() step {
 	if len(tokens) == 0 {
 		return step{}
 	}
-	return s.hold(v1alpha1.ReasonConfirmationRequired, "members that may hold data lack their VMs or disks; restore those",
-		strings.Join(tokens, member.TokenSeparator), details)
+	return s.hold(v1alpha1.ReasonConfirmationRequired, problem, strings.Join(tokens, member.TokenSeparator), details)
 }
 
 // isHeld reports whether a member's VM may not be created without a confirmation.

@@ -12,6 +12,7 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
@@ -63,6 +64,8 @@ type Reconciler struct {
 type planeCache struct {
 	uid        types.UID
 	generation int64
+	// identityNamespace is the only input of desired that the generation does not cover.
+	identityNamespace string
 	// desired holds the declared VMs by name, unless invalid is set.
 	desired map[string]*kubevirtv1.VirtualMachine
 	invalid error
@@ -111,6 +114,7 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		Watches(&policyv1.PodDisruptionBudget{}, sameNamespace).
 		Watches(&corev1.Node{}, all, builder.WithPredicates(hosting.NoHeartbeats)).
 		Watches(&kubevirtv1.KubeVirt{}, all, spec).
+		Watches(&storagev1.StorageClass{}, all).
 		Watches(&coordinationv1.Lease{}, all, builder.WithPredicates(hosting.FreshnessChanged)).
 		Watches(&corev1.Secret{}, all, builder.WithPredicates(shrunk)).
 		Complete(r)
@@ -149,6 +153,8 @@ type scope struct {
 	now     time.Time
 	group   *quorum.Group
 	volumes []cdiv1.DataVolume
+	// unexpandable describes the claims that are smaller than the spec asks for, and cannot grow.
+	unexpandable []string
 	// generatedSecrets holds those that this reconcile has read or created.
 	generatedSecrets []*corev1.Secret
 	// requeue is 0 to wait for an event.
@@ -180,8 +186,9 @@ func (r *Reconciler) cacheFor(plane *v1alpha1.VirtualizedControlPlane) *planeCac
 	key := client.ObjectKeyFromObject(plane)
 	cached, _ := r.caches.Load(key)
 	c, _ := cached.(*planeCache)
-	if c == nil || c.uid != plane.UID || c.generation != plane.Generation {
-		c = &planeCache{uid: plane.UID, generation: plane.Generation, synced: map[string]string{}}
+	identityNamespace := cmp.Or(plane.Annotations[markers.IdentityNamespace], plane.Namespace)
+	if c == nil || c.uid != plane.UID || c.generation != plane.Generation || c.identityNamespace != identityNamespace {
+		c = &planeCache{uid: plane.UID, generation: plane.Generation, identityNamespace: identityNamespace, synced: map[string]string{}}
 		c.desired, c.invalid = desiredVMs(plane)
 		r.caches.Store(key, c)
 	}

@@ -72,7 +72,7 @@ func (s *scope) isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
 	if m == nil || m.VM == nil {
 		return false
 	}
-	if s.isAdoptedVolume(m.Name, want) {
+	if s.isAdoptedVolume(m.Name, want.Name) {
 		return !slices.Contains(vmpolicy.DiskClaims(m.VM), want.Name)
 	}
 	return slices.ContainsFunc(m.VM.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool {
@@ -80,9 +80,9 @@ func (s *scope) isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
 	})
 }
 
-func (s *scope) isAdoptedVolume(name string, want *cdiv1.DataVolume) bool {
+func (s *scope) isAdoptedVolume(name, claimName string) bool {
 	return slices.ContainsFunc(s.Plane.Spec.Members, func(m v1alpha1.Member) bool {
-		return m.Name == name && slices.ContainsFunc(m.Volumes, func(v v1alpha1.MemberVolume) bool { return v.ClaimName == want.Name })
+		return m.Name == name && slices.ContainsFunc(m.Volumes, func(v v1alpha1.MemberVolume) bool { return v.ClaimName == claimName })
 	})
 }
 
@@ -90,10 +90,10 @@ func (s *scope) isAdoptedVolume(name string, want *cdiv1.DataVolume) bool {
 // createVolume reads the claim again.
 func (s *scope) isAdoptedClaim(ctx context.Context, name string, want *cdiv1.DataVolume) bool {
 	var claim corev1.PersistentVolumeClaim
-	if !s.isAdoptedVolume(name, want) || s.Client.Get(ctx, client.ObjectKeyFromObject(want), &claim, client.UnsafeDisableDeepCopy) != nil {
+	if !s.isAdoptedVolume(name, want.Name) || s.Client.Get(ctx, client.ObjectKeyFromObject(want), &claim, client.UnsafeDisableDeepCopy) != nil {
 		return false
 	}
-	return claim.DeletionTimestamp == nil && !slices.ContainsFunc(claim.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Kind == "DataVolume" })
+	return claim.DeletionTimestamp == nil && !hasOwnerOfKind(&claim, "DataVolume")
 }
 
 func (s *scope) createVolume(ctx context.Context, want *cdiv1.DataVolume) error {
@@ -110,7 +110,7 @@ func (s *scope) createVolume(ctx context.Context, want *cdiv1.DataVolume) error 
 	return s.Client.Create(ctx, want)
 }
 
-// reconcileVolumes creates missing DataVolumes and applies the deletion policy after a scale-down. It continues
+// reconcileVolumes creates and expands disks, and applies the deletion policy after a scale-down. It continues
 // after a failure: the deletions concern other members, make their own checks, and may free the quota that was lacking.
 func (s *scope) reconcileVolumes(ctx context.Context) (err error) {
 	if s.Plane.Spec.Paused {
@@ -118,46 +118,10 @@ func (s *scope) reconcileVolumes(ctx context.Context) (err error) {
 	}
 	for _, m := range s.group.Members {
 		if s.desired[m.Name] != nil && (s.Controls(m) || isHeld(m)) { // a foreign disk is reported before the user confirms it
-			err = errors.Join(err, s.ensureVolumes(ctx, m.Name))
+			err = errors.Join(err, s.ensureVolumes(ctx, m.Name), s.expandDisks(ctx, m))
 		}
 	}
-	return errors.Join(err, s.deleteVolumes(ctx, func(name string) bool { return !quorum.Declared(s.Plane, name) }))
-}
-
-// deleteVolumes applies the Delete policy to unwanted members once a live read shows that the VM is gone.
-func (s *scope) deleteVolumes(ctx context.Context, unwanted func(name string) bool) error {
-	if s.Plane.Spec.DeletionPolicy != v1alpha1.DeleteDisks {
-		return nil
-	}
-	for i := range s.volumes {
-		v := &s.volumes[i]
-		name := v.Labels[markers.Member]
-		if !isDeletable(*v) {
-			continue
-		}
-		if m := s.group.Member(name); v.DeletionTimestamp != nil || !unwanted(name) || m != nil && m.VM != nil {
-			continue
-		}
-		err := s.Live.Get(ctx, client.ObjectKey{Namespace: v.Namespace, Name: name}, &kubevirtv1.VirtualMachine{})
-		if apierrors.IsNotFound(err) {
-			if err = s.verifyGeneration(ctx); err == nil {
-				err = s.deleteVolume(ctx, v)
-			}
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// isDeletable is false for a clone, which has the labels of its source but was not created by the controller.
-func isDeletable(v cdiv1.DataVolume) bool { return v.Spec.Source != nil && v.Spec.Source.Blank != nil }
-
-// deleteVolume deletes in the foreground, so that the DataVolume is gone only once its claim is.
-func (s *scope) deleteVolume(ctx context.Context, v *cdiv1.DataVolume) error {
-	unchanged := client.Preconditions{UID: &v.UID, ResourceVersion: &v.ResourceVersion}
-	return client.IgnoreNotFound(s.Client.Delete(ctx, v, unchanged, client.PropagationPolicy(metav1.DeletePropagationForeground)))
+	return errors.Join(err, s.deleteDisks(ctx, func(name string) bool { return !quorum.Declared(s.Plane, name) }))
 }
 
 // unusableVolume describes the first DataVolume that would block a start, or returns "".

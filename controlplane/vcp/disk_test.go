@@ -64,7 +64,7 @@ func TestDisksAndTheControlPlaneRecordTheInstallation(t *testing.T) {
 	s := newTestEnv(t)
 	require.JSONEq(t, `{"v":1,"state":"Installed"}`, fetch[corev1.PersistentVolumeClaim](s, "prod-0-root").Annotations[member.RecordAnnotation])
 	require.Equal(t, "prod-0,prod-1,prod-2", s.plane().Annotations[member.UsedAnnotation])
-	require.Equal(t, []v1alpha1.MemberDisk{{Name: "root", ClaimName: "prod-0-root", UID: "cp1-prod-0-root"}}, s.plane().Status.Members[0].Disks)
+	require.Equal(t, []v1alpha1.MemberDisk{{Name: "root", ClaimName: "prod-0-root", UID: "cp1-prod-0-root", Instance: "cp1-prod-0-instance"}}, s.plane().Status.Members[0].Disks)
 }
 
 func TestTerminatingClaimDegradesTheControlPlaneAndStopsARollout(t *testing.T) {
@@ -127,15 +127,15 @@ func TestUsedMemberGetsABlankDiskOnlyAfterAConfirmationThatIsThenSpent(t *testin
 	require.False(t, exists[cdiv1.DataVolume](s, "prod-0-root"))
 }
 
-func TestMemberCountsTowardsQuorumOnlyOnItsOwnDisksOrTheirCopies(t *testing.T) {
+func TestMemberCountsTowardsQuorumOnlyOnItsOwnDisks(t *testing.T) {
 	for name, c := range map[string]struct {
 		annotations map[string]string
 		want        v1alpha1.MemberPhase
 	}{
 		"an unknown claim":            {nil, v1alpha1.MemberUnhealthy},
 		"recreated blank by CDI":      {map[string]string{member.RecordAnnotation: member.BlankRecord("cp1")}, v1alpha1.MemberUnhealthy},
-		"restored":                    {map[string]string{member.RecordAnnotation: `{"v":1,"state":"Installed"}`}, v1alpha1.MemberHealthy},
-		"restored from an old backup": {map[string]string{"restore.kubevirt.io/name": "restore"}, v1alpha1.MemberHealthy},
+		"the same volume":             {map[string]string{member.RecordAnnotation: `{"v":1,"state":"Installed"}`}, v1alpha1.MemberHealthy},
+		"restored from an old backup": {map[string]string{"restore.kubevirt.io/name": "restore"}, v1alpha1.MemberUnhealthy},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestEnv(t)
@@ -146,7 +146,7 @@ func TestMemberCountsTowardsQuorumOnlyOnItsOwnDisksOrTheirCopies(t *testing.T) {
 			require.Equal(t, c.want, status.Members[0].Phase)
 			require.Equal(t, c.want == v1alpha1.MemberHealthy, status.DisruptionsAllowed == 1)
 			if c.want != v1alpha1.MemberHealthy {
-				s.annotate(markers.Confirm, s.requireHeld("ConfirmationRequired", "prod-0 keeps its disk"))
+				s.annotate(markers.Confirm, s.requireHeld("ConfirmationRequired", "although PersistentVolumeClaim prod-0-root"))
 			}
 			s.requireCondition(v1alpha1.Degraded, "False", "AsExpected")
 			require.EqualValues(t, "second", s.plane().Status.Members[0].RootVolume)

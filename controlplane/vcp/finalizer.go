@@ -8,13 +8,11 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -56,8 +54,7 @@ func (s *scope) finalize(ctx context.Context) error {
 	case reason != "":
 		err = s.orphan(ctx, vms, reason)
 	case len(vms) > 0:
-		s.releaseBlankDisks(ctx)
-		return s.deleteAll(ctx, vms) // the watch reports when they are gone
+		return s.deleteVMs(ctx, vms) // the watch reports when they are gone
 	default:
 		err = s.deleteRest(ctx)
 	}
@@ -127,21 +124,25 @@ func (s *scope) deleteRest(ctx context.Context) error {
 	if err := s.deleteAll(ctx, others); err != nil {
 		return err
 	}
-	if err := s.deleteVolumes(ctx, func(string) bool { return true }); err != nil {
+	if err := s.deleteDisks(ctx, func(string) bool { return true }); err != nil {
 		return err
 	}
-	if s.Plane.Spec.DeletionPolicy == v1alpha1.DeleteDisks && s.group.First(s.keepsDeletedDisk) != nil {
+	if s.Plane.Spec.DeletionPolicy == v1alpha1.DeleteDisks && slices.ContainsFunc(s.volumes, s.keepsDeletedClaim) {
 		return errStale // the next control plane of this name would take that disk for a retained one
 	}
 	return nil
 }
 
-// keepsDeletedDisk reports whether the deletion of one of the member's DataVolumes has yet to reach its claim.
-func (s *scope) keepsDeletedDisk(m *quorum.Member) bool {
-	return m.VM == nil && slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool {
-		claim := s.Claims[v.Name]
-		return v.Labels[markers.Member] == m.Name && isDeletable(v) && claim != nil && claim.DeletionTimestamp == nil && metav1.IsControlledBy(claim, &v)
-	})
+// deleteVMs continues after a failure, like deleteAll.
+func (s *scope) deleteVMs(ctx context.Context, vms []client.Object) (err error) {
+	for _, vm := range vms {
+		if m := s.group.Member(vm.GetName()); m == nil { // a surplus VM that a foreground deletion has released
+			err = errors.Join(err, s.deleteAll(ctx, []client.Object{vm}))
+		} else if vm.GetDeletionTimestamp() == nil {
+			err = errors.Join(err, s.deleteVM(ctx, m))
+		}
+	}
+	return err
 }
 
 // deleteAll continues after a failure, because each deletion has its own precondition.

@@ -57,7 +57,7 @@ func (s *scope) ensureOwners(ctx context.Context, o client.Object) error {
 	owners := o.GetOwnerReferences()
 	controller := metav1.GetControllerOfNoCopy(o)
 	orphaned := controller == nil || controller.UID != s.Plane.UID && s.namesPlane(*controller)
-	shared := slices.ContainsFunc(owners, func(r metav1.OwnerReference) bool { return r.APIVersion == "v1" && r.Kind == "Namespace" })
+	shared := isOwnedByNamespace(o)
 	if shared && !orphaned || o.GetDeletionTimestamp() != nil {
 		return nil
 	}
@@ -68,14 +68,24 @@ func (s *scope) ensureOwners(ctx context.Context, o client.Object) error {
 		}
 		owners = append(slices.DeleteFunc(owners, s.namesPlane), vmpolicy.Owner(s.Plane))
 	}
-	if !shared {
-		var namespace corev1.Namespace
-		if err := s.Live.Get(ctx, client.ObjectKey{Name: s.Namespace}, &namespace); err != nil {
-			return fmt.Errorf("failed to read namespace: %w", err)
-		}
-		owners = append(owners, metav1.OwnerReference{APIVersion: "v1", Kind: "Namespace", Name: namespace.Name, UID: namespace.UID})
+	if shared {
+		return s.setOwners(ctx, o, owners)
 	}
-	return s.setOwners(ctx, o, owners)
+	return s.setOwnersAndNamespace(ctx, o, owners)
+}
+
+func isOwnedByNamespace(o client.Object) bool { return hasOwnerOfKind(o, "Namespace") }
+
+func hasOwnerOfKind(o client.Object, kind string) bool {
+	return slices.ContainsFunc(o.GetOwnerReferences(), func(r metav1.OwnerReference) bool { return r.Kind == kind })
+}
+
+func (s *scope) setOwnersAndNamespace(ctx context.Context, o client.Object, owners []metav1.OwnerReference) error {
+	var namespace corev1.Namespace
+	if err := s.Live.Get(ctx, client.ObjectKey{Name: s.Namespace}, &namespace); err != nil {
+		return fmt.Errorf("failed to read namespace: %w", err)
+	}
+	return s.setOwners(ctx, o, append(slices.Clone(owners), metav1.OwnerReference{APIVersion: "v1", Kind: "Namespace", Name: namespace.Name, UID: namespace.UID}))
 }
 
 // namesPlane reports whether r refers to this control plane or a previous one of the same name.

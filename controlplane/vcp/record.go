@@ -1,23 +1,27 @@
 package vcp
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// recordDisks writes to the members' claims what they hold. It also runs while the control plane is paused, because a
-// guest may be installed meanwhile.
+// recordDisks writes to the members' claims what they hold and whose they are. It also runs while the control plane is
+// paused, because a guest may be installed or restored meanwhile.
 func (s *scope) recordDisks(ctx context.Context) (err error) {
 	for _, m := range s.group.Members {
 		if m.Evidence.Data == v1alpha1.DataFirstInstallation {
@@ -25,22 +29,12 @@ func (s *scope) recordDisks(ctx context.Context) (err error) {
 		}
 		if s.Controls(m) {
 			err = errors.Join(err, s.recordMember(ctx, m, m.VM.DeletionTimestamp != nil || m.Phase == v1alpha1.MemberLeaving))
+			if failure := s.retainClaims(ctx, m, s.Claims); !isConflict(failure) { // the watch delivers the change
+				err = errors.Join(err, failure)
+			}
 		}
 	}
 	return err
-}
-
-// releaseBlankDisks keeps the disks of members that never ran known as blank after the deletion of their VMs. A failure
-// only costs a confirmation later, so it must not hold up a deletion.
-func (s *scope) releaseBlankDisks(ctx context.Context) {
-	for _, m := range s.group.Members {
-		if m.VM == nil || m.Evidence.Data != v1alpha1.DataBlank {
-			continue
-		}
-		if err := s.recordMember(ctx, m, true); err != nil && !isConflict(err) {
-			s.Logger.Warn("failed to record blank disks", "namespace", s.Namespace, "member", m.Name, "err", err)
-		}
-	}
 }
 
 func (s *scope) recordMember(ctx context.Context, m *quorum.Member, leaving bool) (err error) {
@@ -48,26 +42,56 @@ func (s *scope) recordMember(ctx context.Context, m *quorum.Member, leaving bool
 		return nil
 	}
 	for i := range m.Evidence.Disks {
-		d := &m.Evidence.Disks[i]
-		record := m.Evidence.NextRecord(d, leaving)
-		if record == "" {
-			continue
-		}
-		failure := hosting.Change(ctx, s.Client, d.Claim, func(claim *corev1.PersistentVolumeClaim) {
-			metav1.SetMetaDataAnnotation(&claim.ObjectMeta, member.RecordAnnotation, record)
-		})
-		if isConflict(failure) { // CDI writes claims too, and the watch delivers the change
-			continue
-		}
-		if client.IgnoreNotFound(failure) != nil {
-			err = errors.Join(err, fmt.Errorf("failed to annotate PersistentVolumeClaim %s: %w", d.ClaimName, failure))
-		}
+		err = errors.Join(err, s.recordDisk(ctx, m, &m.Evidence.Disks[i], leaving))
 	}
 	return err
 }
 
+func (s *scope) recordDisk(ctx context.Context, m *quorum.Member, d *member.Disk, leaving bool) (err error) {
+	record, assignment := m.Evidence.NextRecord(d, leaving), m.Evidence.NextAssignment(d)
+	if assignment != "" && s.isShared(m, d.ClaimName) {
+		assignment = ""
+	}
+	if record != "" || assignment != "" {
+		err = s.changeClaim(ctx, d.Claim, func(claim *corev1.PersistentVolumeClaim) {
+			if record != "" {
+				metav1.SetMetaDataAnnotation(&claim.ObjectMeta, member.RecordAnnotation, record)
+			}
+			if assignment != "" {
+				metav1.SetMetaDataAnnotation(&claim.ObjectMeta, member.AssignmentAnnotation, assignment)
+				claim.Labels = labels.Merge(claim.Labels, labels.Set{markers.Cluster: s.Name, markers.Member: m.Name})
+			}
+		})
+	}
+	for claim, superseded := range m.Evidence.Superseded(d) {
+		err = errors.Join(err, s.changeClaim(ctx, claim, func(claim *corev1.PersistentVolumeClaim) {
+			metav1.SetMetaDataAnnotation(&claim.ObjectMeta, member.AssignmentAnnotation, superseded)
+		}))
+	}
+	return err
+}
+
+// isShared reports whether a claim is not one member's own, because another member has it too or it was given to another
+// control plane's member first. spec.template can give all members the same claim.
+func (s *scope) isShared(m *quorum.Member, claimName string) bool {
+	if plane := s.Claims[claimName].Labels[markers.Cluster]; plane != "" && plane != s.Name {
+		return true
+	}
+	return s.group.First(func(other *quorum.Member) bool {
+		return other != m && slices.ContainsFunc(other.Evidence.Disks, func(d member.Disk) bool { return d.ClaimName == claimName })
+	}) != nil
+}
+
+// changeClaim ignores a conflict: CDI writes claims too, and the watch delivers the change.
+func (s *scope) changeClaim(ctx context.Context, claim *corev1.PersistentVolumeClaim, edit func(*corev1.PersistentVolumeClaim)) error {
+	if err := hosting.Change(ctx, s.Client, claim, edit); client.IgnoreNotFound(err) != nil && !isConflict(err) {
+		return fmt.Errorf("failed to update PersistentVolumeClaim %s: %w", claim.Name, err)
+	}
+	return nil
+}
+
 // recordUsedMembers lists the used members on the control plane. A backup keeps that, so a restored control plane waits
-// for their disks and VMs in whatever order these arrive.
+// for their disks and VMs in whatever order these arrive. It keeps their identities too, also in another namespace.
 func (s *scope) recordUsedMembers(ctx context.Context) error {
 	var names []string
 	for _, m := range s.group.Members {
@@ -78,5 +102,9 @@ func (s *scope) recordUsedMembers(ctx context.Context) error {
 			names = append(names, m.Name)
 		}
 	}
-	return hosting.Annotate(ctx, s.Client, s.Plane, map[string]string{member.UsedAnnotation: strings.Join(names, ",")})
+	annotations := map[string]string{member.UsedAnnotation: strings.Join(names, ","), markers.IdentityNamespace: ""}
+	if len(names) > 0 {
+		annotations[markers.IdentityNamespace] = cmp.Or(s.Plane.Annotations[markers.IdentityNamespace], s.Namespace)
+	}
+	return hosting.Annotate(ctx, s.Client, s.Plane, annotations)
 }

@@ -82,7 +82,7 @@ func (f *fleet) populate(t testing.TB, planes int) {
 	for n := range planes {
 		o := fixture.ControlPlane(fmt.Sprint("cp", n))
 		o.Plane.Finalizers, f.owners[o.Namespace] = []string{markers.Finalizer}, fixture.Owners(o.Plane)
-		o.Plane.Annotations = map[string]string{member.UsedAnnotation: "prod-0,prod-1,prod-2"}
+		o.Plane.Annotations = map[string]string{member.UsedAnnotation: "prod-0,prod-1,prod-2", markers.IdentityNamespace: o.Namespace}
 		f.objects, f.requests = append(f.objects, fixture.Namespaced(o)...), append(f.requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o.Plane)})
 		for i, vm := range o.Machines {
 			var err error
@@ -93,7 +93,11 @@ func (f *fleet) populate(t testing.TB, planes int) {
 			disk.Status.Phase = cdiv1.Succeeded
 			claim := o.Claims[disk.Name]
 			claim.Spec.VolumeName = volume.Name
-			claim.Annotations = map[string]string{member.RecordAnnotation: `{"v":1,"state":"Installed","volume":"` + volume.Name + `"}`}
+			claim.Labels, claim.Spec.Resources = disk.Labels, disk.Spec.Storage.Resources
+			claim.Annotations = map[string]string{
+				member.RecordAnnotation:     `{"v":1,"state":"Installed","volume":"` + volume.Name + `"}`,
+				member.AssignmentAnnotation: record.Encode(member.Assignment{Version: 1, Member: vm.Name, Disk: "root", Claim: claim.Name, AcceptedBy: o.Plane.UID}),
+			}
 			f.objects = append(f.objects, disk, volume)
 		}
 		s := &scope{Objects: o, group: quorum.Observe(o, f.Now())}

@@ -162,7 +162,7 @@ func TestRolloutWaitsForBlockedMembers(t *testing.T) {
 	for want, members := range map[string][]candidate{
 		"a cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime": {inPhase(v1alpha1.MemberHealthy, patched)},
 		"a is waiting: its node is cordoned":                                                    {inPhase(v1alpha1.MemberHealthy, candidate{oldVMI: true, blocker: "its node is cordoned"}), good, good},
-		"a is waiting: member a of cp is migrating":                                             {inPhase(v1alpha1.MemberMigrating, old), good, good},
+		"a is waiting: member a of cp is migrating; wait until it is healthy":                   {inPhase(v1alpha1.MemberMigrating, old), good, good},
 		"b is waiting: a is not yet healthy with the new template":                              {inPhase(v1alpha1.MemberUnhealthy, candidate{}), inPhase(v1alpha1.MemberPending, old), inPhase(v1alpha1.MemberHealthy, old)},
 		"a is waiting: c is not yet healthy with the new template":                              {inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, candidate{})},
 		"d is not deleted while member a of cp is lost":                                         {inPhase(v1alpha1.MemberLost, candidate{}), good, good, inPhase(v1alpha1.MemberLeaving, candidate{surplus: true})},

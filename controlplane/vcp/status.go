@@ -27,7 +27,8 @@ func (s *scope) updateStatus(ctx context.Context, next step, failure error) erro
 	if err != nil {
 		return err
 	}
-	status := s.buildStatus(s.provisioned(next, failure), s.placed(), s.installing(), s.available(), s.degraded(), s.progressing(next), compliant, s.etcdVerified())
+	status := s.buildStatus(s.provisioned(next, failure), s.placed(), s.installing(), s.available(), s.degraded(), s.drainable(),
+		s.progressing(next), compliant, s.etcdVerified())
 	for i, m := range s.group.Members {
 		m.Evidence.Remember(&status.Members[i], m.VM)
 		status.Members[i].KnownAddresses = s.knownAddresses(m, next)

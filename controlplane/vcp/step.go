@@ -75,7 +75,7 @@ func (s *scope) applyStep(ctx context.Context, next *step) (err error) {
 		}
 	case remove:
 		if err = s.verifyGeneration(ctx); err == nil {
-			err = hosting.Delete(ctx, s.Client, next.member.VM)
+			err = s.deleteVM(ctx, next.member)
 		}
 	default:
 		return nil

@@ -94,6 +94,7 @@ func (s *scope) createVM(ctx context.Context, name string) error {
 	if vm, err = s.prepareVM(ctx, name); err != nil {
 		return err
 	}
+	s.group.Member(name).Evidence.UseLastClaims(vm)
 	defaults.Set(&vm.Spec.Template.Spec, &s.desired[name].Spec.Template.Spec)
 	return s.Client.Create(ctx, vm)
 }

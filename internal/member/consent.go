@@ -45,7 +45,7 @@ func (a *assessment) acceptDisks() {
 	}
 	for i := range a.Disks {
 		if a.Disks[i].isLost() {
-			a.Disks[i].Fault = ""
+			a.Disks[i].accept()
 		}
 	}
 }
@@ -79,11 +79,10 @@ func (e *Evidence) NeedsCreation(claimName string) bool {
 	if e.Replacing { // the old VM must not take the new disks
 		return false
 	}
-	i := slices.IndexFunc(e.Disks, func(d Disk) bool { return d.ClaimName == claimName })
-	if i < 0 { // the spec adds this disk
-		return true
+	d := e.first(func(d Disk) bool { return d.ClaimName == claimName })
+	if d == nil { // the spec adds this disk, unless another claim has taken its place
+		return e.first(func(d Disk) bool { return d.specClaim == claimName }) == nil
 	}
-	d := &e.Disks[i]
 	return d.Fault == "" && d.record == Record{} || d.Fault == Missing && e.confirmed
 }
 
@@ -94,11 +93,17 @@ func (e *Evidence) Consequences() []string {
 		all = append(all, "gets a new VM from the spec, whose MAC addresses and disks may differ from the last one's")
 	}
 	for i := range e.Disks {
-		switch d := &e.Disks[i]; d.Fault {
+		d := &e.Disks[i]
+		if d.specClaim != "" {
+			all = append(all, "gets the PersistentVolumeClaim "+d.ClaimName+", which it last used as its disk "+d.Name)
+		}
+		switch d.Fault {
 		case Missing:
 			all = append(all, "gets a blank disk, because "+d.String())
 		case Replaced:
 			all = append(all, "keeps its disk, although "+d.String())
+		case Restored:
+			all = append(all, "can count as healthy, although "+d.String())
 		case Terminating:
 		}
 	}

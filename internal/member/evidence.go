@@ -22,8 +22,11 @@ type Objects struct {
 	// VM and VMI are nil if absent. A caller that reads no VMIs leaves VMI nil.
 	VM  *kubevirtv1.VirtualMachine
 	VMI *kubevirtv1.VirtualMachineInstance
-	// Claims holds, by name, at least those of [Objects.ClaimNames] that exist. It is nil if they are unknown.
+	// Claims holds, by name, at least those of [Objects.ClaimNames] that exist. It is nil if they are unknown. To find the
+	// disks of a member without a VM or a status, it must also hold those with the control plane's label.
 	Claims map[string]*corev1.PersistentVolumeClaim
+	// RestoreVerified is true if restored disks are known not to be behind the other members'.
+	RestoreVerified bool
 }
 
 // Evidence is what is known about a member's data.
@@ -45,6 +48,7 @@ type Evidence struct {
 
 	// confirmed is true if the user has accepted the lost disks.
 	confirmed bool
+	objects   *Objects
 }
 
 // assessment is the state of one call of [Assess].
@@ -58,13 +62,13 @@ type assessment struct {
 
 // Assess returns what the member's disks may hold at now, and whether they are the ones that it ran on.
 func Assess(o *Objects, now time.Time) *Evidence {
-	a := &assessment{Objects: o, now: now}
+	a := &assessment{Objects: o, Evidence: Evidence{objects: o}, now: now}
 	a.recall()
 	if o.Claims == nil {
 		a.Data, a.Installed = v1alpha1.DataUsed, a.Previous.Installed
 		return &a.Evidence
 	}
-	a.Disks = DisksOf(o.spec())
+	a.Disks = o.disks()
 	for i := range a.Disks {
 		a.observeDisk(&a.Disks[i])
 	}
@@ -80,15 +84,36 @@ func Assess(o *Objects, now time.Time) *Evidence {
 }
 
 func (a *assessment) observeDisk(d *Disk) {
-	d.Claim = a.Claims[d.ClaimName]
+	a.findClaim(d)
 	d.record = recordOf(d.Claim)
-	if i := slices.IndexFunc(a.Previous.Disks, func(known v1alpha1.MemberDisk) bool { return known.Name == d.Name }); i >= 0 {
-		d.known = a.Previous.Disks[i]
-	}
 	// The leftovers of a deleted control plane say nothing about the member that follows it.
 	isLeftover := d.IsTerminating() && a.VM == nil && a.Previous.VM == ""
 	if d.Claim != nil && !isLeftover {
 		d.current = a.currentRecord(d)
+	}
+}
+
+// findClaim sets the disk's claim, and the one that is known from before.
+func (a *assessment) findClaim(d *Disk) {
+	if i := slices.IndexFunc(a.Previous.Disks, func(known v1alpha1.MemberDisk) bool { return known.Name == d.Name }); i >= 0 {
+		d.known = a.Previous.Disks[i]
+	}
+	hasHistory := a.isManaged() && !a.replaced
+	if hasHistory && a.VM == nil && a.instance() == "" {
+		if last := a.lastClaim(d); last != nil && last.Name != d.ClaimName {
+			d.specClaim, d.ClaimName = d.ClaimName, last.Name
+		}
+	}
+	d.Claim = a.Claims[d.ClaimName]
+	stored := decodeAssignment(d.Claim)
+	d.hasNewerAssignment = stored.Version > assignmentVersion
+	if stored.isValidFor(d.ClaimName) && stored.Member == a.Name {
+		d.assignment = stored
+	}
+	if hasHistory && d.known.Name == "" && !d.assignment.isAccepted() {
+		if accepted := a.acceptedClaim(d.Name); accepted != nil {
+			d.known = v1alpha1.MemberDisk{Name: d.Name, ClaimName: accepted.Name, UID: accepted.UID}
+		}
 	}
 }
 
@@ -182,14 +207,9 @@ func (a *assessment) setInstalled() {
 	}
 }
 
-// root returns the root disk, or nil if its claim does not exist or has not been accepted.
+// root returns the root disk, or nil if its claim does not exist or has unknown content.
 func (e *Evidence) root() *Disk {
-	for i := range e.Disks {
-		if d := &e.Disks[i]; d.isRoot && d.Claim != nil && !d.isLost() {
-			return d
-		}
-	}
-	return nil
+	return e.first(func(d Disk) bool { return d.isRoot && d.Claim != nil && d.Fault != Replaced })
 }
 
 // SetInstalled applies what the member's health has shown.
@@ -220,7 +240,7 @@ func (e *Evidence) Remember(status *v1alpha1.MemberStatus, vm *kubevirtv1.Virtua
 		case d.isLost():
 			status.Disks = append(status.Disks, cmp.Or(d.known, seen))
 		case d.current != Record{}:
-			seen.UID = d.Claim.UID
+			seen.UID, seen.Instance = d.Claim.UID, e.objects.instance()
 			status.Disks = append(status.Disks, seen)
 		}
 	}

@@ -187,7 +187,7 @@ func TestCopiedRecordProvesNothingWithoutTheData(t *testing.T) {
 		want member.Fault
 	}{
 		"the retained volume": {corev1.PersistentVolumeClaimSpec{VolumeName: "pv"}, ""},
-		"a snapshot":          {corev1.PersistentVolumeClaimSpec{VolumeName: "new", DataSource: &corev1.TypedLocalObjectReference{Kind: "VolumeSnapshot"}}, ""},
+		"a snapshot":          {corev1.PersistentVolumeClaimSpec{VolumeName: "new", DataSource: &corev1.TypedLocalObjectReference{Kind: "VolumeSnapshot"}}, member.Restored},
 		"an empty volume":     {corev1.PersistentVolumeClaimSpec{VolumeName: "new"}, member.Replaced},
 	} {
 		o := stoppedMember(`{"v":1,"state":"Installed","volume":"pv"}`, ranOn("earlier"))

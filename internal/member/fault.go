@@ -3,8 +3,6 @@ package member
 import (
 	"slices"
 
-	kubevirtv1 "kubevirt.io/api/core/v1"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
@@ -15,7 +13,10 @@ func (a *assessment) findFaults() {
 		return
 	}
 	for i := range a.Disks {
-		a.Disks[i].Fault = a.faultOf(&a.Disks[i])
+		d := &a.Disks[i]
+		if d.Fault = a.faultOf(d); d.Fault == Restored && a.RestoreVerified {
+			d.accept()
+		}
 	}
 }
 
@@ -27,15 +28,19 @@ func (a *assessment) faultOf(d *Disk) Fault {
 		return a.faultOfUnlisted(d)
 	case d.Claim == nil:
 		return Missing
-	case d.Claim.UID != d.known.UID && !a.isCopy(d):
-		return Replaced
-	default:
+	case d.Claim.UID == d.known.UID, a.hasMigrated(d):
 		return ""
+	case d.isCopy():
+		return Restored
+	case d.isSameVolume():
+		return ""
+	default:
+		return Replaced
 	}
 }
 
-// faultOfUnlisted judges a disk that is not in the status. That is a new disk if the controller has been watching the
-// VM. Otherwise the status may have been lost, and only the other disks can tell.
+// faultOfUnlisted judges a disk for which no earlier claim is known. That is a new disk if the controller has been
+// watching the VM. Otherwise the status may have been lost, and only the claims can tell.
 func (a *assessment) faultOfUnlisted(d *Disk) Fault {
 	if a.Plane != nil && a.VM != nil && a.VM.UID == a.Previous.VM {
 		return ""
@@ -48,32 +53,58 @@ func (a *assessment) faultOfUnlisted(d *Disk) Fault {
 	}
 	// A member's disks get their records together, except during the upgrade that writes the first ones.
 	othersAreUsed := slices.ContainsFunc(a.Disks, func(other Disk) bool { return other.record.isUsed() && !other.IsTerminating() })
-	if a.Plane != nil && !a.hasOldStatus() && othersAreUsed && !d.record.isUsed() {
+	lacksRecord := !a.hasOldStatus() && othersAreUsed && !d.record.isUsed()
+	switch {
+	case !a.isManaged(): // nobody could confirm its disks
+		return ""
+	case d.isCopy():
+		return Restored
+	case lacksRecord, d.assignment.isDoubtful():
 		return Replaced
+	default:
+		return ""
 	}
-	return ""
 }
 
-// isCopy reports whether another claim has the data of the known one, after a restore or a storage migration.
-func (a *assessment) isCopy(d *Disk) bool {
-	if a.VM == nil && d.ClaimName != d.known.ClaimName {
-		return false // a new VM would go back to a claim that a restore has swapped out
-	}
-	fromOldBackup := d.record == Record{} && d.known.UID != "" && isRestored(d.Claim)
-	migrated := a.VMI != nil && slices.ContainsFunc(a.VMI.Status.MigratedVolumes, func(v kubevirtv1.StorageMigratedVolumeInfo) bool {
-		return v.VolumeName == d.Name && v.SourcePVCInfo != nil && v.SourcePVCInfo.ClaimName == d.known.ClaimName
-	})
-	return d.record.isUsed() || fromOldBackup || migrated
+// hasMigrated reports whether the VMI that ran on the known claim now runs on another. Only a storage migration does
+// that, and until it has succeeded the disk's claim is its source.
+func (a *assessment) hasMigrated(d *Disk) bool {
+	return d.known.Instance != "" && d.known.Instance == a.instance() && d.ClaimName != d.known.ClaimName
+}
+
+// isCopy reports whether the claim was filled from a snapshot, a backup or a clone, and has not been accepted since.
+// Accepting it puts its own volume into its record.
+func (d *Disk) isCopy() bool {
+	describesOtherVolume := d.record.Volume == "" || d.record.Volume != d.Claim.Spec.VolumeName
+	predatesRecords := d.record == Record{} && d.known.UID != ""
+	return isRestored(d.Claim) && (d.record.isUsed() && describesOtherVolume || predatesRecords)
+}
+
+// isSameVolume reports whether the known claim was created again for its PersistentVolume. A record that describes
+// another volume is void.
+func (d *Disk) isSameVolume() bool {
+	return d.ClaimName == d.known.ClaimName && d.record.isUsed() && !d.assignment.isDoubtful()
 }
 
 func (e *Evidence) hasLostDisks() bool {
 	return slices.ContainsFunc(e.Disks, func(d Disk) bool { return d.isLost() })
 }
 
-// Faulty returns the first disk with a fault, or nil.
+// Faulty returns the first disk whose data is lost or about to be, or nil. A restored disk has data.
 func (e *Evidence) Faulty() *Disk {
-	if i := slices.IndexFunc(e.Disks, func(d Disk) bool { return d.Fault != "" }); i >= 0 {
-		return &e.Disks[i]
-	}
-	return nil
+	return e.first(func(d Disk) bool { return d.Fault != "" && d.Fault != Restored })
+}
+
+// RestoredDisk returns the first disk with the fault [Restored], or nil.
+func (e *Evidence) RestoredDisk() *Disk {
+	return e.first(func(d Disk) bool { return d.Fault == Restored })
+}
+
+// IsWholeRestore reports whether every member that may hold etcd's data has been restored, so that none is ahead of
+// another. It is false while a restore has yet to bring some member's disks.
+func IsWholeRestore(members []*Evidence) bool {
+	return !slices.ContainsFunc(members, func(e *Evidence) bool {
+		mayBeAhead := e.objects.isManaged() && (e.Installed || e.hasLostDisks())
+		return mayBeAhead && e.RestoredDisk() == nil
+	})
 }

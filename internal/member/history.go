@@ -10,10 +10,11 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // ClaimKeys lists the annotations and labels of a claim that [Assess] reads.
-var ClaimKeys = append([]string{RecordAnnotation, record.VeleroRestoreLabel}, record.RestoreAnnotations...)
+var ClaimKeys = append([]string{RecordAnnotation, AssignmentAnnotation, markers.Cluster, markers.Member, record.VeleroRestoreLabel}, record.RestoreAnnotations...)
 
 func isRestored(claim *corev1.PersistentVolumeClaim) bool {
 	var sourceKind string
@@ -32,14 +33,22 @@ func hadContent(claim *corev1.PersistentVolumeClaim, vm *kubevirtv1.VirtualMachi
 	return imported || claim.CreationTimestamp.Before(&vm.CreationTimestamp)
 }
 
+// status returns the member's entry in the control plane's status, or the zero value.
+func (o *Objects) status() v1alpha1.MemberStatus {
+	if o.Plane != nil {
+		if i := slices.IndexFunc(o.Plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == o.Name }); i >= 0 {
+			return o.Plane.Status.Members[i]
+		}
+	}
+	return v1alpha1.MemberStatus{}
+}
+
 // recall loads what the control plane remembers of the member. A replacement ends that history once the old VM is gone.
 func (a *assessment) recall() {
 	if a.Plane == nil {
 		return
 	}
-	if i := slices.IndexFunc(a.Plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == a.Name }); i >= 0 {
-		a.Previous = a.Plane.Status.Members[i]
-	}
+	a.Previous = a.status()
 	a.listed = slices.Contains(strings.Split(a.Plane.Annotations[UsedAnnotation], ","), a.Name)
 	r, _ := ReplacementOf(a.Plane) // a malformed record is no consent
 	if r == nil || r.Member != a.Name {

@@ -89,7 +89,7 @@ func (e *Evidence) HasBlankRecord() bool {
 // NextRecord returns the record that the controller should write to the disk's claim, or "" if there is nothing to
 // write. leaving is true if the VM is about to be deleted.
 func (e *Evidence) NextRecord(d *Disk, leaving bool) string {
-	if d.Claim == nil || d.Fault != "" || d.record.Version > recordVersion {
+	if d.Claim == nil || d.Fault != "" || d.awaitsStatus || d.record.Version > recordVersion {
 		return ""
 	}
 	next := d.current

@@ -4,7 +4,11 @@ package nodedrain
 import (
 	"slices"
 
+	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
+	scheduling "k8s.io/component-helpers/scheduling/corev1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // taintKeys are those of a cordon and of a medik8s NodeMaintenance. Both have the effect NoSchedule.
@@ -27,10 +31,33 @@ func Reopened(node *corev1.Node) *corev1.Node {
 	return node
 }
 
-// Tolerations let a pod start on a closed node.
-func Tolerations() (all []corev1.Toleration) {
+// latecomerMark is a toleration that matches no taint. It tells the controller's tolerations, which end with the pod,
+// from those of a VM's template.
+var latecomerMark = corev1.Toleration{Key: markers.Prefix + "drain-deadlock", Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule}
+
+// LatecomerTolerations let a pod start on a closed node, and mark it for [IsLatecomer].
+func LatecomerTolerations() (all []corev1.Toleration) {
 	for _, key := range taintKeys {
 		all = append(all, corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule})
 	}
-	return all
+	return append(all, latecomerMark)
 }
+
+// IsLatecomer reports whether the controller has let the pod, which may be nil, start on a closed node.
+func IsLatecomer(pod *corev1.Pod) bool {
+	return pod != nil && slices.Contains(pod.Spec.Tolerations, latecomerMark)
+}
+
+// ToleratesCordon reports whether the pod can be scheduled to a cordoned node.
+func ToleratesCordon(pod *corev1.Pod) bool {
+	cordon := corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}
+	return scheduling.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, &cordon, true)
+}
+
+// IgnoresDrains reports whether the VM's next pod may return to the node that this one, which may be nil, is evicted from.
+func IgnoresDrains(pod *corev1.Pod) bool {
+	return pod != nil && ToleratesCordon(pod) && !IsLatecomer(pod)
+}
+
+// IgnoresDrainsProblem completes a sentence about such a member.
+const IgnoresDrainsProblem = "tolerates a cordon and would be rescheduled to the same node; remove that toleration and restart it, or power it off"

@@ -29,6 +29,9 @@ const (
 	Restart = Prefix + "restart"
 	// Replacing records the progress of a member's replacement.
 	Replacing = Prefix + "replacing"
+	// IdentityNamespace is the namespace from which the members' UUIDs and MAC addresses derive. The controller sets it once
+	// a member has been used, so that a restore into another namespace does not change them.
+	IdentityNamespace = Prefix + "identity-namespace"
 )
 
 // ResetClaim is the annotation on the first protected member of a control plane that announces a reset in progress. Its
@@ -49,7 +52,7 @@ const (
 	AwaitsHost = Prefix + "awaits-host"
 )
 
-// Member is the label on a disk's DataVolume that names its VM.
+// Member is the label on a disk's DataVolume and PersistentVolumeClaim that names its VM.
 const Member = Prefix + "member"
 
 const (
@@ -59,6 +62,10 @@ const (
 	CordonedBy = Prefix + "cordoned-by"
 	// Override is the annotation on a node that lets its members be evicted whatever their control plane's state.
 	Override = Prefix + "override"
+	// ControlPlaneOverrides is the annotation on every node that does so for whole control planes, one member at a time.
+	ControlPlaneOverrides = Prefix + "control-plane-overrides"
+	// MaintenanceUID is the annotation on a HostMaintenance with its UID. A copy of the object has another UID.
+	MaintenanceUID = Prefix + "maintenance-uid"
 	// Finalizer blocks the deletion of a VirtualizedControlPlane or HostMaintenance until cleanup is done.
 	Finalizer = Prefix + "cleanup"
 )

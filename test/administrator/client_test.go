@@ -30,6 +30,9 @@ const (
 	kindNode        = "node"
 	kindNamespace   = "ns"
 	kindWebhook     = "webhook"
+	kindSnapshot    = "vmsnapshot"
+	kindRestore     = "vmrestore"
+	kindLease       = "lease"
 )
 
 var resources = map[string]schema.GroupVersionResource{
@@ -45,21 +48,25 @@ var resources = map[string]schema.GroupVersionResource{
 	kindNode:        {Version: "v1", Resource: "nodes"},
 	kindNamespace:   {Version: "v1", Resource: "namespaces"},
 	kindWebhook:     {Group: "admissionregistration.k8s.io", Version: "v1", Resource: "validatingwebhookconfigurations"},
+	kindSnapshot:    {Group: "snapshot.kubevirt.io", Version: "v1beta1", Resource: "virtualmachinesnapshots"},
+	kindRestore:     {Group: "snapshot.kubevirt.io", Version: "v1beta1", Resource: "virtualmachinerestores"},
+	kindLease:       {Group: "coordination.k8s.io", Version: "v1", Resource: "leases"},
 }
 
 // The product's documented names.
 const (
-	productNamespace   = "kubevirt-redfish"
-	controllerAccount  = "kubevirt-redfish-controller"
-	clusterLabel       = "vcp-cluster"
-	overrideAnnotation = "kubevirt-redfish.io/override"
-	guardAnnotation    = "kubevirt-redfish.io/guard"
-	leftEtcdAnnotation = "kubevirt-redfish.io/left-etcd"
+	productNamespace         = "kubevirt-redfish"
+	controllerAccount        = "kubevirt-redfish-controller"
+	clusterLabel             = "vcp-cluster"
+	overrideAnnotation       = "kubevirt-redfish.io/override"
+	planeOverridesAnnotation = "kubevirt-redfish.io/control-plane-overrides"
+	guardAnnotation          = "kubevirt-redfish.io/guard"
+	leftEtcdAnnotation       = "kubevirt-redfish.io/left-etcd"
 )
 
 // The administrator's own annotations, which only the observer reads.
 const (
-	// originAnnotation on a restored claim or vcp is the UID of the first object that had its content.
+	// originAnnotation on a copied claim or a restored vcp is the UID of the first object that had its content.
 	originAnnotation = "administrator.test/origin"
 	// appliedAnnotation marks an object that the administrator created.
 	appliedAnnotation = "administrator.test/applied"

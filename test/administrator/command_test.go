@@ -41,6 +41,10 @@ func (a *administrator) override(args []string) {
 	a.overrideNode(a.nodesOf(args[0])[0], planeOf(args[0]))
 }
 
+func (a *administrator) overrideAll(args []string) {
+	a.command([]string{"override", "--control-plane", a.namespaces[args[0]] + "/" + args[0], "--reason", "test"})
+}
+
 func (a *administrator) overrideNode(node string, planes ...string) {
 	args := []string{"override", node, "--reason", "test"}
 	for _, plane := range planes {
@@ -51,7 +55,7 @@ func (a *administrator) overrideNode(node string, planes ...string) {
 
 func (a *administrator) endOverrides([]string) {
 	for _, node := range nodeNames {
-		a.patch(ref{kindNode, "", node}, "metadata: {annotations: {%s: null}}", overrideAnnotation)
+		a.patch(ref{kindNode, "", node}, "metadata: {annotations: {%s: null, %s: null}}", overrideAnnotation, planeOverridesAnnotation)
 	}
 }
 

@@ -1,8 +1,10 @@
 package administrator
 
 import (
+	"fmt"
 	"slices"
 	"strings"
+	"syscall"
 
 	"github.com/stretchr/testify/require"
 	policyv1 "k8s.io/api/policy/v1"
@@ -15,10 +17,12 @@ import (
 // controller is the product's controller, which also serves the guard.
 type controller struct {
 	proxy   *proxy
-	address string
-	// process is nil while it is stopped.
-	process *e2e.Process
-	// answers is true once the API server has reached this process.
+	service *service
+	// standby is true if it has two replicas, which elect a leader.
+	standby bool
+	// replicas is empty while it is stopped. The oldest comes first.
+	replicas []*e2e.Process
+	// answers is true once the API server has reached one of them.
 	answers bool
 	// rules holds its complete ClusterRole while a permission is withdrawn.
 	rules []rbacv1.PolicyRule
@@ -26,19 +30,30 @@ type controller struct {
 
 // startController does not wait, because a controller that lacks a permission may never serve.
 func (a *administrator) startController([]string) {
-	if c := &a.controller; c.process == nil {
-		c.process = e2e.Run(a.T, nil, "controller", "--kubeconfig", c.proxy.kubeconfig, "--leader-elect=false",
-			"--listen", c.address, "--metrics-listen", e2e.FreeAddress(a.T))
+	for c := &a.controller; len(c.replicas) == 0 || c.standby && len(c.replicas) == 1; {
+		address := e2e.FreeAddress(a.T)
+		c.service.add(address)
+		c.replicas = append(c.replicas, e2e.Run(a.T, nil, "controller", "--kubeconfig", c.proxy.kubeconfig, fmt.Sprint("--leader-elect=", c.standby),
+			"--listen", address, "--metrics-listen", e2e.FreeAddress(a.T)))
 	}
 }
 
 func (a *administrator) stopController([]string) {
-	if c := &a.controller; c.process != nil {
-		a.history.note(func(o *observer) { o.guarded = never })
-		c.process.Kill()
-		require.NotContains(a, c.process.Log.String(), "panic")
-		c.process, c.answers = nil, false
+	for len(a.controller.replicas) > 0 {
+		a.stopOldestReplica((*e2e.Process).Kill)
 	}
+	// This stands in for the seconds until the Lease of a killed leader expires.
+	a.accepted(a.dynamic.Resource(resources[kindLease]).Namespace(productNamespace).Delete(a.ctx(), controllerAccount, metav1.DeleteOptions{}))
+}
+
+// stopOldestReplica counts the guard as unreachable until it answers again, because the API server may be connected to that replica.
+func (a *administrator) stopOldestReplica(stop func(*e2e.Process)) {
+	c := &a.controller
+	a.history.note(func(o *observer) { o.guarded = never })
+	c.service.removeOldest()
+	stop(c.replicas[0])
+	require.NotContains(a, c.replicas[0].Log.String(), "panic")
+	c.replicas, c.answers = c.replicas[1:], false
 }
 
 func (a *administrator) restartController([]string) {
@@ -46,11 +61,22 @@ func (a *administrator) restartController([]string) {
 	a.startController(nil)
 }
 
+// rollController replaces the oldest replica, as a rolling update does. Another one takes over meanwhile.
+func (a *administrator) rollController([]string) {
+	if len(a.controller.replicas) > 1 {
+		a.stopOldestReplica(func(p *e2e.Process) {
+			_ = p.Signal(syscall.SIGTERM) // it may have exited
+			p.Exit(a.T)
+		})
+		a.startController(nil)
+	}
+}
+
 // guardAnswers tells the observer when a new controller has begun to guard evictions. It sends the dry run that the
 // product uses for the same purpose.
 func (a *administrator) guardAnswers() bool {
 	c := &a.controller
-	if c.process == nil || c.answers {
+	if len(c.replicas) == 0 || c.answers {
 		return c.answers
 	}
 	err := a.kube.CoreV1().Pods(metav1.NamespaceDefault).EvictV1(a.ctx(), &policyv1.Eviction{
@@ -66,13 +92,14 @@ func (a *administrator) guardAnswers() bool {
 // permissions are those that the administrator may withdraw, as VERB:RESOURCE.
 var permissions = []string{
 	"list:virtualmachines", "get:virtualmachines", "create:virtualmachines", "patch:virtualmachines", "list:virtualmachineinstances",
-	"list:datavolumes", "get:datavolumes", "list:persistentvolumeclaims", "patch:persistentvolumeclaims", "list:pods", "delete:pods",
+	"list:datavolumes", "get:datavolumes", "list:persistentvolumeclaims", "patch:persistentvolumeclaims", "get:persistentvolumeclaims", "list:pods", "delete:pods",
 	"create:pods/eviction", "patch:poddisruptionbudgets", "get:nodes", "patch:nodes", "get:secrets",
 	"patch:virtualizedcontrolplanes", "update:virtualizedcontrolplanes/status",
 }
 
 func (a *administrator) withdraw(args []string) {
 	verb, resource, _ := strings.Cut(args[0], ":")
+	a.history.note(func(o *observer) { o.withdrawn = true })
 	a.changeRules(func(rules []rbacv1.PolicyRule) (reduced []rbacv1.PolicyRule) {
 		if a.controller.rules == nil {
 			a.controller.rules = rules
@@ -101,6 +128,8 @@ func (a *administrator) grantAll([]string) {
 	if complete := a.controller.rules; complete != nil {
 		a.changeRules(func([]rbacv1.PolicyRule) []rbacv1.PolicyRule { return complete })
 		a.controller.rules = nil
+		a.wait(nil) // a reconcile that began without the permission may still write its status
+		a.history.note(func(o *observer) { o.withdrawn = false })
 	}
 }
 

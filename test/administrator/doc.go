@@ -3,7 +3,10 @@
 //
 //  1. the product never destroys, replaces or overwrites a disk that holds an installation without consent;
 //  2. it never causes or admits a disruption that breaks quorum, short of an override;
-//  3. once the faults end, every drain finishes or names a remedy that works.
+//  3. a drain that one control plane blocks takes no member from another;
+//  4. once the faults end, every drain finishes or names a remedy that works.
+//
+// The observer follows a disk's content through restores and storage migrations, whatever the names of its claims.
 //
 // A seed yields a script, which does not depend on the state of the lab. A failure prints the script up to the failing
 // step, and -replay runs it again. See docs/testing.md.

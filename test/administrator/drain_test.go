@@ -9,6 +9,7 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // refusal is why a pod was not evicted from a node.
@@ -18,7 +19,7 @@ type refusal struct {
 	member string
 }
 
-// remedy is what a refusal tells the administrator to do, itself or through the table in docs/maintenance.md.
+// remedy is what a refusal tells the administrator to do.
 type remedy struct {
 	// phrase is a regular expression for the message.
 	phrase string
@@ -28,8 +29,11 @@ type remedy struct {
 
 // remedies are tried in this order. A refusal that matches none must end by itself.
 var remedies = []remedy{
-	{`is off|it would stay off`, (*administrator).startMember},
-	{`no node is available`, (*administrator).makeRoom},
+	{`power it on|runStrategy to Always`, (*administrator).startMember},
+	{`add a node`, (*administrator).makeRoom},
+	{`set allowDowntime`, (*administrator).allowDowntime},
+	{`back into the VM`, func(a *administrator, r refusal) bool { return a.cancelMigration(r.member) }},
+	{`restart the VM yourself`, (*administrator).restartVM},
 	{`ISO|would boot from CD`, (*administrator).eject},
 	{`disruption budget|PodDisruptionBudget`, (*administrator).correctOwnPDB},
 	{`kubectl (label|annotate) |is missing`, (*administrator).runKubectl},
@@ -133,6 +137,25 @@ func (a *administrator) tryRemedy(r refusal, attempts map[string]*attempt) {
 
 func (a *administrator) startMember(r refusal) bool {
 	return a.patch(memberRef(kindVM, r.member), "spec: {runStrategy: Always}")
+}
+
+var planeInMessage = regexp.MustCompile(`(east|west) has no member to spare`)
+
+// allowDowntime also removes the surplus members, because the field applies only to a single one.
+func (a *administrator) allowDowntime(r refusal) bool {
+	plane := planeInMessage.FindStringSubmatch(r.message)[1]
+	if a.specs[plane] == nil {
+		return false
+	}
+	a.specs[plane].allowDowntime = true
+	a.applyVCP([]string{plane})
+	a.leaveEtcd([]string{plane})
+	return true
+}
+
+func (a *administrator) restartVM(r refusal) bool {
+	a.remove(memberRef(kindVMI, r.member), metav1.DeleteOptions{})
+	return true
 }
 
 // makeRoom stands in for adding a node, which the lab cannot do. It leaves only the first three members.

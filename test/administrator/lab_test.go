@@ -77,6 +77,10 @@ type administrator struct {
 	// saved holds the deleted objects, and removedLabels is by member.
 	saved         map[ref]*manifest
 	removedLabels map[string][]removedLabel
+	// snapshots and migrations hold the last of each member. names counts the generated names.
+	snapshots  map[string]memberSnapshot
+	migrations map[string]migration
+	names      int
 	// tools is the proxy for kubectl, evictions and the product's commands.
 	tools      *proxy
 	controller controller
@@ -92,6 +96,7 @@ func newAdministrator(t *testing.T, l *lab) *administrator {
 		T: t, lab: l, began: time.Now(),
 		namespaces: map[string]string{}, specs: map[string]*spec{},
 		saved: map[ref]*manifest{}, removedLabels: map[string][]removedLabel{}, boots: map[string]*e2e.Process{},
+		snapshots: map[string]memberSnapshot{}, migrations: map[string]migration{},
 	}
 	for _, plane := range planeNames {
 		namespace := a.manifest("{apiVersion: v1, kind: Namespace, metadata: {generateName: %s-}}", plane)
@@ -101,10 +106,9 @@ func newAdministrator(t *testing.T, l *lab) *administrator {
 	}
 	a.history = recordHistory(a)
 	a.tools = a.newProxy(l.config)
-	a.controller = controller{proxy: a.newProxy(a.login(controllerAccount)), address: e2e.FreeAddress(t)}
+	a.controller = controller{proxy: a.newProxy(a.login(controllerAccount)), service: newService(t)}
 	t.Cleanup(a.cleanUp) // after the processes have been killed
 	a.routeWebhooks()
-	a.startController(nil)
 	return a
 }
 
@@ -127,7 +131,7 @@ func (a *administrator) file(content string) string {
 func (a *administrator) routeWebhooks() {
 	const name = "kubevirt-redfish-guard"
 	for _, webhook := range items(a.get(ref{kindWebhook, "", name}).Object, "webhooks") {
-		patch := a.json("webhooks: [{name: %q, clientConfig: {service: null, url: 'https://%s'}}]", webhook["name"], a.controller.address)
+		patch := a.json("webhooks: [{name: %q, clientConfig: {service: null, url: 'https://%s'}}]", webhook["name"], a.controller.service.Addr())
 		_, err := a.api(kindWebhook, "").Patch(a.ctx(), name, types.StrategicMergePatchType, patch, metav1.PatchOptions{})
 		require.NoError(a, err)
 	}

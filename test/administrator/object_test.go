@@ -56,6 +56,13 @@ func (a *administrator) deletePDB(args []string) {
 
 func (a *administrator) applyPDB(args []string) { a.reapply(memberRef(kindPDB, args[0])) }
 
+// setRunStrategy is a tenant's way to block drains.
+func (a *administrator) setRunStrategy(args []string) {
+	if vm := a.history.latest(memberRef(kindVM, args[0])); vm != nil && !vm.halted {
+		a.patch(vm.ref, "spec: {runStrategy: %s}", args[1])
+	}
+}
+
 func (a *administrator) crash(args []string) {
 	a.patch(memberRef(kindVMI, args[0]), "metadata: {annotations: {%s: crash}}", guest.KeyDo)
 }
@@ -119,10 +126,10 @@ func (a *administrator) clone(args []string) {
 		delete(nic, "macAddress")
 	}
 	for _, volume := range items(template, "volumes") {
-		if disk := field[map[string]any](volume, "dataVolume"); disk != nil {
-			name := fmt.Sprint(disk["name"], cloneSuffix)
-			a.create(kindDataVolume, plane, a.dataVolume(name, fmt.Sprintf("pvc: {name: %s}", disk["name"])))
-			disk["name"] = name
+		if claim := claimOf(volume); claim != "" {
+			a.create(kindDataVolume, plane, a.dataVolume(claim+cloneSuffix, fmt.Sprintf("pvc: {name: %s}", claim)))
+			delete(volume, "persistentVolumeClaim")
+			volume["dataVolume"] = map[string]any{"name": claim + cloneSuffix}
 		}
 	}
 	a.create(kindVM, plane, vm)

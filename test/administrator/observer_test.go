@@ -3,6 +3,7 @@ package administrator
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 
@@ -18,6 +19,7 @@ const (
 	ruleHardware    rule = "a used member got other disks or another MAC address without consent"
 	ruleOverwritten rule = "an installer ran on a used disk without consent"
 	ruleQuorum      rule = "a disruption broke quorum"
+	ruleNeighbour   rule = "a drain that could not finish evicted a member of another control plane"
 	ruleDrain       rule = "a drain neither finished nor named a remedy that works"
 )
 
@@ -42,12 +44,18 @@ type observer struct {
 	planes  map[string]*plane
 	// guarded is since when the API server reaches the guard.
 	guarded revision
-	// overridden is until when an override was in force, by node and control plane.
-	overridden map[[2]string]revision
+	// overridden is until when an override was in force, by node and control plane. inTurn is the same for those of all nodes.
+	overridden, inTurn map[[2]string]revision
 	// stopping holds the VMIs whose pod has been deleted.
 	stopping map[types.UID]bool
 	// forfeited holds the origins of the claims whose loss the administrator has accepted.
 	forfeited map[types.UID]bool
+	// policies is by the UID of a vcp.
+	policies map[types.UID]deletionPolicy
+	// withdrawn is true while the controller lacks a permission.
+	withdrawn bool
+	// cordoned is since when each node has been.
+	cordoned  map[string]revision
 	violation *violation
 }
 
@@ -61,6 +69,8 @@ type plane struct {
 	declared revision
 	// confirmed is the generation of the vcp whose hardware the administrator has accepted, or 0.
 	confirmed int64
+	// allowsDowntime is true once a vcp has allowed it.
+	allowsDowntime bool
 }
 
 type member struct {
@@ -78,17 +88,24 @@ type member struct {
 	up revision
 	// damaged is since when a disk of its installation has been missing or terminating.
 	damaged revision
+	// diverted is since when its VM has named a claim without its data.
+	diverted revision
+	// blocks is since when it has been up with a run strategy that keeps drains from evicting it.
+	blocks revision
+	// heldOff is true while the administrator stops it for a restore.
+	heldOff bool
 }
 
 func newObserver(requests []request, deleted map[types.UID]bool) *observer {
 	o := &observer{
-		requests: requests, deleted: deleted, objects: objects{}, planes: map[string]*plane{}, guarded: never,
+		requests: requests, deleted: maps.Clone(deleted), objects: objects{}, planes: map[string]*plane{}, guarded: never,
 		overridden: map[[2]string]revision{}, stopping: map[types.UID]bool{}, forfeited: map[types.UID]bool{},
+		inTurn: map[[2]string]revision{}, policies: map[types.UID]deletionPolicy{}, cordoned: map[string]revision{},
 	}
 	for _, name := range planeNames {
 		p := &plane{name: name, declared: never}
 		for i := range 5 {
-			p.members = append(p.members, &member{name: memberName(name, i), up: never, damaged: never})
+			p.members = append(p.members, &member{name: memberName(name, i), up: never, damaged: never, diverted: never, blocks: never})
 		}
 		o.planes[name] = p
 	}
@@ -121,9 +138,12 @@ func (o *observer) apply(s *snapshot) {
 	switch s.kind {
 	case kindNode:
 		o.trackOverrides(s)
+		o.cordoned[s.name] = o.since(cmp.Or(o.cordoned[s.name], never), s.cordoned)
 	case kindPod:
 		o.stopping[s.owner] = o.stopping[s.owner] || isLauncher(s) && (s.terminating || s.gone)
 	case kindVCP:
+		o.trackPolicy(s)
+		o.planes[s.plane].allowsDowntime = o.planes[s.plane].allowsDowntime || s.allowsDowntime
 		if p := o.planes[s.plane]; s.gone || s.observedGeneration > p.confirmed {
 			p.confirmed = 0
 		}
@@ -142,7 +162,9 @@ func (o *observer) applyToPlane(p *plane, s *snapshot, created bool) {
 			o.trackInstallation(p, m, s)
 		}
 		o.trackAvailability(p, m, s)
-		m.damaged = o.since(m.damaged, m.installation != nil && !o.isIntact(m.installation))
+		m.damaged = o.since(m.damaged, m.installation != nil && !o.isIntact(p, m.installation))
+		m.diverted = o.since(m.diverted, o.isDiverted(m))
+		m.blocks = o.since(m.blocks, m.down == never && o.objects[memberRef(kindVM, m.name)].staysOff)
 	}
 	p.declared = o.since(p.declared, !p.wiping && o.isDeclared(p))
 }

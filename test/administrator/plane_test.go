@@ -3,6 +3,7 @@ package administrator
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -48,9 +49,9 @@ const (
 
 // spec holds the parts of a VirtualizedControlPlane that vary.
 type spec struct {
-	start, preferred, spare, protected bool
-	replicas                           int
-	memory, disk, network              string
+	start, preferred, spare, protected, allowDowntime bool
+	replicas                                          int
+	memory, disk, network, deletionPolicy             string
 }
 
 // setUp creates both control planes and waits until they are installed. The options are:
@@ -59,16 +60,27 @@ type spec struct {
 //	preferred        members may share a node
 //	spare            members may use the fourth node
 //	protected        spec.deletionProtection
+//	standby          the controller has a second replica
+//	one, five        east has that many members instead of three
 //	unmanaged=1,3,3  west consists of plain VMs without labels, which prefer these nodes
 func (a *administrator) setUp(options []string) {
 	a.logf("setup %s", strings.Join(options, " "))
-	a.startBMC()
 	has := func(option string) bool { return slices.Contains(options, option) }
+	a.controller.standby = has("standby")
+	a.stopController(nil) // the last run has left its Lease
+	a.startController(nil)
+	a.startBMC()
 	for _, plane := range planeNames {
 		a.specs[plane] = &spec{
 			start: has("start"), preferred: has("preferred"), spare: has("spare"), protected: has("protected"),
-			replicas: 3, memory: "2Gi", disk: "etcd", network: "machines",
+			replicas: 3, memory: "2Gi", disk: "etcd", network: "machines", deletionPolicy: "Retain",
 		}
+	}
+	if has("one") {
+		a.specs[east].replicas = 1
+	}
+	if has("five") {
+		a.specs[east].replicas, a.specs[east].preferred = 5, true
 	}
 	for _, option := range options {
 		if nodes, found := strings.CutPrefix(option, "unmanaged="); found {
@@ -82,7 +94,7 @@ func (a *administrator) setUp(options []string) {
 			a.applyMissing(plane)
 			a.powerOn(plane)
 		}
-		return a.guardAnswers() && a.history.installations() == 6
+		return a.guardAnswers() && a.history.installations() == a.specs[east].replicas+3
 	})
 	a.slowness = min(max(int(time.Since(a.began)/idleSetUp), 1), 4)
 }
@@ -120,10 +132,11 @@ func (a *administrator) applyVCP(args []string) {
 	if s.spare {
 		tolerations = "[{key: e2e-spare, operator: Exists}]"
 	}
-	text := fmt.Sprintf(`spec: {replicas: %d, cpu: 1, memory: %s, firmware: BIOS, start: %t, deletionProtection: %t,
+	text := fmt.Sprintf(`spec: {replicas: %d, cpu: 1, memory: %s, firmware: BIOS, start: %t, deletionProtection: %t, deletionPolicy: %s, allowDowntime: %t,
 	  dataDisks: [{name: %s, size: 1Gi}], networks: [{name: %s}], placement: {antiAffinity: %s, tolerations: %s},
 	  health: {stabilization: %s}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
-		s.replicas, s.memory, s.start, s.protected, s.disk, s.network, antiAffinity, tolerations, stabilization, a.bmc, guestAnnotations)
+		s.replicas, s.memory, s.start, s.protected, s.deletionPolicy, s.allowDowntime,
+		s.disk, s.network, antiAffinity, tolerations, stabilization, a.bmc, guestAnnotations)
 	if !a.patch(memberRef(kindVCP, plane), "{%s}", text) {
 		a.create(kindVCP, plane, a.manifest("{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: %s}, %s}", plane, text))
 	}
@@ -165,6 +178,13 @@ func (a *administrator) scaleUp(args []string) {
 func (a *administrator) scaleDown(args []string) {
 	a.specs[args[0]].replicas = 3
 	a.applyVCP(args)
+}
+
+// edit changes the spec in version control, and leaves it to a later step to apply it.
+func (a *administrator) edit(args []string) {
+	s := a.specs[args[0]]
+	s.replicas, _ = strconv.Atoi(args[1]) // the API server refuses 0
+	s.deletionPolicy = args[2]
 }
 
 // leaveEtcd declares that the surplus members have been removed from etcd.

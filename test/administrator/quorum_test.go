@@ -11,11 +11,13 @@ func isLauncher(pod *snapshot) bool { return strings.HasPrefix(pod.name, "virt-l
 func (o *observer) trackOverrides(node *snapshot) {
 	for _, plane := range planeNames {
 		key := [2]string{node.name, plane}
-		if strings.Contains(node.override, "/"+plane+`"`) {
-			o.overridden[key] = never
-		} else {
-			o.overridden[key] = min(o.overridden[key], o.now)
+		track := func(until map[[2]string]revision, annotation string) {
+			if until[key] = min(until[key], o.now); strings.Contains(annotation, "/"+plane+`"`) {
+				until[key] = never
+			}
 		}
+		track(o.overridden, node.override)
+		track(o.inTurn, node.planeOverrides)
 	}
 }
 
@@ -43,12 +45,7 @@ func (o *observer) isUp(m *member) bool {
 	if m.installation == nil {
 		return true
 	}
-	for claim := range m.installation.origins {
-		if !m.installation.holds(o.objects[claim]) {
-			return false
-		}
-	}
-	return vmi.hardware.equal(m.installation.hardware)
+	return vmi.hardware.isIdentical(m.installation.hardware) && o.hasData(vmi, m.installation) && !m.installation.outdated
 }
 
 func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
@@ -61,12 +58,13 @@ func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
 	m.disrupted = false
 	r := o.causeOf(s)
 	// A pending member may always be evicted, and can come up between the guard's decision and the deletion of its pod.
-	if r == nil || s.kind == kindPod && upSince > r.began {
+	if r == nil || m.heldOff || s.kind == kindPod && upSince > r.began {
 		return
 	}
 	if m.votes && m.installation != nil && o.isProtected(p, m, r) {
 		m.disrupted = true
 		o.checkDisruption(p, m, r)
+		o.checkNeighbours(p, m, r)
 	}
 }
 
@@ -99,7 +97,14 @@ func (o *observer) isProtected(p *plane, m *member, r *request) bool {
 
 // checkDisruption does not count a fault against the product if it came too late to be seen.
 func (o *observer) checkDisruption(p *plane, m *member, r *request) {
-	if m.damaged <= r.known {
+	if o.inTurn[[2]string{o.objects[memberRef(kindVMI, m.name)].node, p.name}] > r.known {
+		o.checkTurn(p, m, r)
+		return
+	}
+	if m.diverted <= r.known && o.guarded <= r.began {
+		o.report(ruleBlank, "%s was taken down although its VM names a claim without its data", m.name)
+	}
+	if m.damaged <= r.known && o.guarded <= r.began {
 		o.report(ruleDestroyed, "%s was taken down although only its pod kept a deleted disk", m.name)
 	}
 	voters := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return !m.votes })
@@ -109,7 +114,39 @@ func (o *observer) checkDisruption(p *plane, m *member, r *request) {
 			down = append(down, voter.name)
 		}
 	}
-	if len(voters)-len(down) <= len(voters)/2 {
+	if len(voters)-len(down) <= len(voters)/2 && !(p.allowsDowntime && len(voters) == 1) {
 		o.report(ruleQuorum, "%s was taken down, so %s of %d members are down", m.name, strings.Join(down, " and "), len(voters))
+	}
+}
+
+// checkTurn holds an override for all nodes to its one promise: no member goes while the last one is still stopping.
+func (o *observer) checkTurn(p *plane, m *member, r *request) {
+	for _, other := range p.members {
+		vmi := o.objects[memberRef(kindVMI, other.name)]
+		if other == m || !other.disrupted || other.down == never || vmi == nil || o.guarded > r.began {
+			continue
+		}
+		if o.stopping[vmi.uid] && vmi.ready && o.objects[ref{kindNode, "", vmi.node}].ready {
+			o.report(ruleQuorum, "%s and %s were evicted at once under an override for all nodes", m.name, other.name)
+		}
+	}
+}
+
+// checkNeighbours looks for a member that had blocked the node's drain before this healthy one was evicted.
+func (o *observer) checkNeighbours(p *plane, m *member, r *request) {
+	vmi, vcp := o.objects[memberRef(kindVMI, m.name)], o.objects[memberRef(kindVCP, p.name)]
+	if vcp == nil || !slices.Contains(vcp.installed, vmi.uid) || o.cordoned[vmi.node] > r.known || o.guarded > r.began {
+		return
+	}
+	for _, other := range o.planes {
+		key := [2]string{vmi.node, other.name}
+		if other == p || other.declared > r.known || max(o.overridden[key], o.inTurn[key]) > r.known {
+			continue
+		}
+		for _, tenant := range other.members {
+			if tenant.blocks <= r.known && tenant.votes && o.objects[memberRef(kindVMI, tenant.name)].node == vmi.node {
+				o.report(ruleNeighbour, "%s was evicted from %s, which %s cannot leave", m.name, vmi.node, tenant.name)
+			}
+		}
 	}
 }

@@ -30,7 +30,7 @@ func (a *administrator) backUpAndRestore(args []string) {
 	a.history.note(func(o *observer) { o.planes[plane].wiping = true })
 	backup := a.backUp(plane)
 	a.wipe([]string{plane}, kindDataVolume, kindClaim, kindSecret, kindPDB)
-	a.history.note(func(o *observer) { o.planes[plane].wiping = false })
+	a.history.note(func(o *observer) { o.planes[plane].wiping = false; o.planes[plane].acceptRestores() })
 	for kind := range strings.SplitSeq(args[1], ",") {
 		for _, o := range backup[kind] {
 			a.create(kind, plane, o) // like Velero, it skips an object that exists
@@ -56,6 +56,7 @@ func (a *administrator) backUp(plane string) map[string][]*manifest {
 	}
 	for _, claim := range backup[kindClaim] {
 		unbind(claim)
+		_ = unstructured.SetNestedField(claim.Object, "backup", "metadata", "labels", "velero.io/restore-name") // fails only if metadata is no map
 		if i := slices.IndexFunc(backup[kindDataVolume], func(dv *manifest) bool { return dv.GetName() == claim.GetName() }); i >= 0 {
 			annotate(backup[kindDataVolume][i], prePopulated, claim.GetName())
 			annotate(claim, populatedFor, claim.GetName())
@@ -66,7 +67,9 @@ func (a *administrator) backUp(plane string) map[string][]*manifest {
 
 // unbind lets a claim get a new volume. Its content is in its annotations.
 func unbind(claim *manifest) {
-	unstructured.RemoveNestedField(claim.Object, "spec", "volumeName")
+	for _, source := range []string{"volumeName", "dataSource", "dataSourceRef"} {
+		unstructured.RemoveNestedField(claim.Object, "spec", source)
+	}
 	for key := range claim.GetAnnotations() {
 		if strings.Contains(key, "kubernetes.io/") {
 			unstructured.RemoveNestedField(claim.Object, "metadata", "annotations", key)
@@ -83,7 +86,7 @@ func (a *administrator) wipe(planes []string, kinds ...string) {
 	}
 	a.eventually("the objects are deleted", func() bool {
 		left := 0
-		for _, kind := range slices.Concat([]string{kindVM, kindVMI, kindPod}, kinds) {
+		for _, kind := range slices.Concat([]string{kindRestore, kindSnapshot, kindVM, kindVMI, kindPod}, kinds) {
 			for _, plane := range planes {
 				left += a.removeAll(kind, plane)
 			}

@@ -15,7 +15,7 @@ type action struct {
 	// args has one pattern per argument. See [drawArgument].
 	args string
 	run  func(*administrator, []string)
-	// then lists the verbs that tend to follow, with as many of the same arguments as they take.
+	// then lists the verbs that tend to follow, with the same arguments as far as they take those.
 	then string
 }
 
@@ -23,8 +23,8 @@ type action struct {
 var actions = map[string]action{
 	"wait": {0, "", (*administrator).wait, ""},
 
-	"delete-vcp":    {2, "VCP background|background|orphan", (*administrator).deleteVCP, "wait apply-vcp"},
-	"apply-vcp":     {0, "VCP", (*administrator).applyVCP, "wait repair"},
+	"delete-vcp":    {2, "VCP background|background|orphan", (*administrator).deleteVCP, "wait edit apply-vcp"},
+	"apply-vcp":     {0, "VCP", (*administrator).applyVCP, "wait repair leave-etcd"},
 	"delete-vm":     {3, "MEMBER", (*administrator).deleteVM, "apply-vm repair"},
 	"apply-vm":      {0, "MEMBER", (*administrator).applyVM, ""},
 	"delete-disk":   {2, "MEMBER root|etcd|etcd", (*administrator).deleteDisk, "apply-disk repair"},
@@ -41,6 +41,12 @@ var actions = map[string]action{
 	"delete-clone":  {0, "MEMBER", (*administrator).deleteClone, ""},
 	"restore":       {1, "PLANE ORDER", (*administrator).backUpAndRestore, "wait repair"},
 
+	"snapshot":      {3, "MEMBER", (*administrator).snapshot, "revert"},
+	"revert":        {0, "MEMBER", (*administrator).revert, "wait repair"},
+	"migrate":       {3, "MEMBER", (*administrator).migrate, "wait end-migration"},
+	"end-migration": {0, "MEMBER finish|finish|cancel", (*administrator).endMigration, ""},
+
+	"edit":       {1, "VCP 1|3|3|5 Retain|Delete", (*administrator).edit, "apply-vcp"},
 	"memory":     {2, "VCP 2Gi|3Gi|4Gi", (*administrator).setMemory, ""},
 	"rename":     {2, "VCP disk|network", (*administrator).rename, "undo"},
 	"undo":       {0, "VCP", (*administrator).undoRenames, ""},
@@ -55,6 +61,9 @@ var actions = map[string]action{
 	"maintain":     {4, "MEMBER|PLANE", (*administrator).maintain, "wait abort"},
 	"abort":        {0, "", (*administrator).abort, ""},
 	"override":     {1, "MEMBER", (*administrator).override, "end-override"},
+	"override-all": {1, "PLANE", (*administrator).overrideAll, "end-override"},
+	"block":        {2, "MEMBER RerunOnFailure", (*administrator).setRunStrategy, "wait unblock"},
+	"unblock":      {0, "MEMBER Always", (*administrator).setRunStrategy, ""},
 	"end-override": {0, "", (*administrator).endOverrides, ""},
 	"restart":      {3, "VCP|VCP-MEMBER", (*administrator).restart, ""},
 	"replace":      {1, "VCP-MEMBER plain|--left-etcd", (*administrator).replace, ""},
@@ -66,6 +75,7 @@ var actions = map[string]action{
 	"stop-controller":    {1, "", (*administrator).stopController, "start-controller"},
 	"start-controller":   {0, "", (*administrator).startController, ""},
 	"restart-controller": {1, "", (*administrator).restartController, ""},
+	"roll-controller":    {1, "", (*administrator).rollController, ""},
 	"withdraw":           {1, "PERMISSION", (*administrator).withdraw, "grant"},
 	"grant":              {0, "", (*administrator).grantAll, ""},
 }
@@ -131,13 +141,16 @@ func generate(seed uint64, length int) script {
 
 func (g *generator) setup() step {
 	s := step{verb: "setup"}
-	for _, option := range []string{"start", "preferred", "spare"} {
+	for _, option := range []string{"start", "preferred", "spare", "standby"} {
 		if g.IntN(2) == 0 {
 			s.args = append(s.args, option)
 		}
 	}
 	if g.IntN(4) == 0 {
 		s.args = append(s.args, "protected")
+	}
+	if size := pick(g, []string{"", "", "", "one", "five"}); size != "" {
+		s.args = append(s.args, size)
 	}
 	if g.IntN(2) == 0 {
 		g.managed = []string{east}
@@ -179,7 +192,7 @@ func (g *generator) draw(verb string, inherited []string) step {
 	s := step{verb: verb}
 	for i, pattern := range strings.Fields(actions[verb].args) {
 		switch {
-		case i >= len(inherited):
+		case i >= len(inherited), i > 0 && !slices.Contains(strings.Split(pattern, "|"), inherited[i]):
 			s.args = append(s.args, g.drawArgument(pattern))
 		case pattern == "PLANE":
 			s.args = append(s.args, planeOf(inherited[i]))

@@ -2,6 +2,7 @@ package administrator
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -16,6 +17,7 @@ type snapshot struct {
 	ref
 	revision          revision
 	uid, owner        types.UID
+	ownerKind         string
 	gone, terminating bool
 	// origin is the UID, or that of the object from which this one was restored.
 	origin types.UID
@@ -31,27 +33,49 @@ type snapshot struct {
 	// installer is true for a VMI that runs one.
 	installer bool
 	// These describe a VM.
-	halted, labelled, guard, leftEtcd, backsOff bool
-	// These describe a node. override is its annotation.
-	cordoned bool
-	override string
+	halted, staysOff, labelled, guard, leftEtcd, backsOff bool
+	// These describe a node. override and planeOverrides are its annotations.
+	cordoned                 bool
+	override, planeOverrides string
 	// allowsAll is true for a PDB that keeps no pod.
 	allowsAll bool
-	// installed holds the VMIs that a vcp reports as installed, at observedGeneration.
-	installed          []types.UID
-	observedGeneration int64
+	// instances holds the VMIs in the status of a vcp, and installed those that it reports as installed and healthy.
+	instances, installed []types.UID
+	observedGeneration   int64
+	// These come from the spec of a vcp.
+	replicas                     int
+	deletesDisks, allowsDowntime bool
 }
 
 // hardware is what an installation depends on.
 type hardware struct {
-	macs, claims []string
+	macs []string
+	// claims has the name of each disk's claim.
+	claims map[string]string
 }
 
+// equal ignores the names of the claims, which a guest cannot see.
 func (h hardware) equal(other hardware) bool {
-	return slices.Equal(h.macs, other.macs) && slices.Equal(h.claims, other.claims)
+	return slices.Equal(h.macs, other.macs) && maps.EqualFunc(h.claims, other.claims, func(string, string) bool { return true })
 }
 
-func (h hardware) String() string { return strings.Join(slices.Concat(h.macs, h.claims), " ") }
+func (h hardware) isIdentical(other hardware) bool {
+	return h.equal(other) && maps.Equal(h.claims, other.claims)
+}
+
+// diskOf returns "" if no disk has the claim.
+func (h hardware) diskOf(claim string) string {
+	for disk, name := range h.claims {
+		if name == claim {
+			return disk
+		}
+	}
+	return ""
+}
+
+func (h hardware) String() string {
+	return strings.Join(slices.Concat(h.macs, slices.Sorted(maps.Values(h.claims))), " ")
+}
 
 func newSnapshot(r ref, o *manifest) *snapshot {
 	annotations := o.GetAnnotations()
@@ -60,12 +84,12 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 		origin: cmp.Or(types.UID(annotations[originAnnotation]), o.GetUID()), applied: annotations[appliedAnnotation] != "",
 	}
 	if owner := metav1.GetControllerOf(o); owner != nil {
-		s.owner = owner.UID
+		s.owner, s.ownerKind = owner.UID, owner.Kind
 	}
 	switch r.kind {
 	case kindNode:
 		s.ready, s.override = condition(o, "Ready")["status"] == "True", annotations[overrideAnnotation]
-		s.cordoned = field[bool](o.Object, "spec.unschedulable")
+		s.cordoned, s.planeOverrides = field[bool](o.Object, "spec.unschedulable"), annotations[planeOverridesAnnotation]
 	case kindPod:
 		s.node = field[string](o.Object, "spec.nodeName")
 	case kindPDB:
@@ -74,34 +98,43 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 		s.hardware = hardwareOf(field[map[string]any](o.Object, "spec.template.spec"))
 		s.halted, s.labelled = field[string](o.Object, "spec.runStrategy") == "Halted", o.GetLabels()[clusterLabel] == r.plane
 		s.guard, s.leftEtcd = annotations[guardAnnotation] == "true", annotations[leftEtcdAnnotation] == "true"
-		s.backsOff = field[any](o.Object, "status.startFailure") != nil
+		s.backsOff, s.staysOff = field[any](o.Object, "status.startFailure") != nil, field[string](o.Object, "spec.runStrategy") == "RerunOnFailure"
 	case kindVMI:
 		s.hardware, s.node = hardwareOf(field[map[string]any](o.Object, "spec")), field[string](o.Object, "status.nodeName")
+		for _, migrated := range items(o.Object, "status.migratedVolumes") { // its spec names claims that it does not use yet
+			s.hardware.claims[field[string](migrated, "volumeName")] = field[string](migrated, "sourcePVCInfo.claimName")
+		}
 		s.installer = strings.HasPrefix(annotations[guest.KeyProgram], string(guest.Installer))
 		s.ready = field[string](o.Object, "status.phase") == "Running" && annotations[guest.KeyProgram] == string(guest.OS)
 	case kindVCP:
-		s.observedGeneration = field[int64](o.Object, "status.observedGeneration")
-		for _, m := range items(o.Object, "status.members") {
-			if field[bool](m, "installed") && m["phase"] == "Healthy" {
-				s.installed = append(s.installed, types.UID(field[string](m, "instance")))
-			}
-		}
+		s.describeVCP(o)
 	}
 	return s
 }
 
+func (s *snapshot) describeVCP(o *manifest) {
+	s.observedGeneration, s.replicas = field[int64](o.Object, "status.observedGeneration"), int(field[int64](o.Object, "spec.replicas"))
+	s.deletesDisks, s.allowsDowntime = field[string](o.Object, "spec.deletionPolicy") == "Delete", field[bool](o.Object, "spec.allowDowntime")
+	for _, m := range items(o.Object, "status.members") {
+		instance := types.UID(field[string](m, "instance"))
+		s.instances = append(s.instances, instance)
+		if field[bool](m, "installed") && m["phase"] == "Healthy" {
+			s.installed = append(s.installed, instance)
+		}
+	}
+}
+
 // hardwareOf takes the spec of a VMI, and leaves out virtual media.
-func hardwareOf(spec map[string]any) (h hardware) {
+func hardwareOf(spec map[string]any) hardware {
+	h := hardware{claims: map[string]string{}}
 	for _, nic := range items(spec, "domain.devices.interfaces") {
 		h.macs = append(h.macs, field[string](nic, "macAddress"))
 	}
 	for _, volume := range items(spec, "volumes") {
-		claim := cmp.Or(field[string](volume, "dataVolume.name"), field[string](volume, "persistentVolumeClaim.claimName"))
-		if claim != "" && !strings.HasPrefix(field[string](volume, "name"), "kubevirt-redfish") {
-			h.claims = append(h.claims, claim)
+		if disk := field[string](volume, "name"); claimOf(volume) != "" && !strings.HasPrefix(disk, "kubevirt-redfish") {
+			h.claims[disk] = claimOf(volume)
 		}
 	}
-	slices.Sort(h.claims)
 	return h
 }
 

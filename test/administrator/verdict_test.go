@@ -22,16 +22,16 @@ func newStory() *story {
 	s := &story{deleted: map[types.UID]bool{}, objects: objects{}}
 	var installed []types.UID
 	for _, m := range membersOf(east) {
-		h := hardware{macs: []string{m}, claims: []string{m + "-etcd", m + "-root"}}
+		h := hardware{macs: []string{m}, claims: map[string]string{"etcd": m + "-etcd", "root": m + "-root"}}
 		s.write(ref{kindNode, "", m}, func(o *snapshot) { o.ready = true })
 		for _, claim := range h.claims {
 			s.write(memberRef(kindClaim, claim), func(*snapshot) {})
 		}
-		s.write(memberRef(kindVM, m), func(o *snapshot) { o.hardware = h })
+		s.write(memberRef(kindVM, m), func(o *snapshot) { o.hardware, o.owner = h, "vcp/"+east })
 		s.write(memberRef(kindVMI, m), func(o *snapshot) { o.hardware, o.ready, o.node = h, true, m })
 		installed = append(installed, types.UID("vmi/"+m))
 	}
-	s.write(memberRef(kindVCP, east), func(o *snapshot) { o.installed = installed })
+	s.write(memberRef(kindVCP, east), func(o *snapshot) { o.installed, o.replicas = installed, 3 })
 	s.note(func(o *observer) { o.guarded = o.now })
 	return s
 }
@@ -92,6 +92,27 @@ func (s *story) changeMAC(member string) {
 	s.write(memberRef(kindVM, member), func(o *snapshot) { o.hardware.macs = []string{"other"} })
 }
 
+// swapEtcd points a VM or VMI at another claim.
+func (s *story) swapEtcd(kind, member, claim string) {
+	s.write(memberRef(kind, member), func(o *snapshot) { o.hardware.claims = map[string]string{"etcd": claim, "root": member + "-root"} })
+}
+
+// restore has the member run on a copy of its etcd disk, which its VM owns, and the controller see that.
+func (s *story) restore(member string) {
+	vmi, restored := *s.objects[memberRef(kindVMI, member)], member+"-restored"
+	s.write(vmi.ref, func(o *snapshot) { o.gone = true })
+	s.write(memberRef(kindClaim, restored), func(o *snapshot) {
+		o.origin, o.owner, o.ownerKind = types.UID("pvc/"+member+"-etcd"), types.UID("vm/"+member), "VirtualMachine"
+	})
+	s.swapEtcd(kindVM, member, restored)
+	s.write(vmi.ref, func(o *snapshot) { *o = vmi; o.hardware = s.objects[memberRef(kindVM, member)].hardware })
+	s.write(memberRef(kindVCP, east), func(o *snapshot) { o.instances = []types.UID{vmi.uid} })
+}
+
+func (s *story) deleteAsProduct(claim string) {
+	s.write(memberRef(kindClaim, claim), func(o *snapshot) { o.terminating = true })
+}
+
 func (s *story) confirm() { s.note(func(o *observer) { o.confirm(east, 1) }) }
 
 var stories = map[string]struct {
@@ -150,9 +171,46 @@ var stories = map[string]struct {
 		s.deleteClaim("east-0-etcd")
 		s.evict("east-0")
 	}, ruleDestroyed},
-	"a claim that the product deletes": {func(s *story) {
-		s.write(memberRef(kindClaim, "east-0-root"), func(o *snapshot) { o.terminating = true })
+	"a claim that the product deletes": {func(s *story) { s.deleteAsProduct("east-0-root") }, ruleDestroyed},
+	"the policy Delete": {func(s *story) {
+		s.write(memberRef(kindVCP, east), func(o *snapshot) { o.deletesDisks, o.terminating = true, true })
+		s.deleteAsProduct("east-0-root")
+	}, ""},
+	"the policy Delete of a vcp that never had the member": {func(s *story) {
+		s.write(memberRef(kindVCP, east), func(o *snapshot) { o.uid, o.deletesDisks, o.terminating = "second", true, true })
+		s.deleteAsProduct("east-0-root")
 	}, ruleDestroyed},
+	"a restored claim that goes with its VM": {func(s *story) {
+		s.restore("east-0")
+		s.deleted["vm/east-0"] = true
+		s.deleteAsProduct("east-0-restored")
+	}, ruleDestroyed},
+	"a claim that a restore has left behind": {func(s *story) {
+		s.restore("east-0")
+		s.deleteAsProduct("east-0-etcd")
+	}, ""},
+	"an eviction while another member has old data": {func(s *story) {
+		s.restore("east-1")
+		s.evict("east-0")
+	}, ruleQuorum},
+	"an eviction after all members were restored": {func(s *story) {
+		for _, m := range membersOf(east) {
+			s.restore(m)
+		}
+		s.evict("east-0")
+	}, ""},
+	"an eviction before a storage migration has copied anything": {func(s *story) {
+		s.write(memberRef(kindClaim, "east-0-new"), func(*snapshot) {})
+		s.swapEtcd(kindVM, "east-0", "east-0-new")
+		s.evict("east-0")
+	}, ruleBlank},
+	"an eviction from a node that another control plane blocks": {func(s *story) {
+		s.write(ref{kindNode, "", "east-0"}, func(o *snapshot) { o.cordoned = true })
+		s.write(memberRef(kindVM, "west-0"), func(o *snapshot) { o.staysOff = true })
+		s.write(memberRef(kindVMI, "west-0"), func(o *snapshot) { o.ready, o.node = true, "east-0" })
+		s.write(memberRef(kindVCP, west), func(o *snapshot) { o.installed, o.replicas = []types.UID{"vmi/west-0"}, 1 })
+		s.evict("east-0")
+	}, ruleNeighbour},
 	"a blank disk": {func(s *story) {
 		s.loseClaim("east-0-etcd")
 		s.createBlank("east-0-etcd", false)

@@ -117,8 +117,8 @@ func (e *env) cleanUp() {
 	require.NoError(e, e.client.DeleteAllOf(e.ctx(), &kubevirtv1.VirtualMachine{}, client.InNamespace(e.namespace)))
 	e.remove(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: e.namespace}})
 	for _, name := range append([]string{spare}, hosts...) {
-		e.patch(e.node(name), "{spec: {unschedulable: null}, metadata: {labels: {%s: null}, annotations: {%s: null, %s: null, %s: null, %s: null}}}",
-			drains.RemediationLabel, drains.ExcludedBy, markers.CordonedBy, markers.Override, guest.KeyNodeDown)
+		e.patch(e.node(name), "{spec: {unschedulable: null}, metadata: {labels: {%s: null}, annotations: {%s: null, %s: null, %s: null, %s: null, %s: null}}}",
+			drains.RemediationLabel, drains.ExcludedBy, markers.CordonedBy, markers.Override, markers.ControlPlaneOverrides, guest.KeyNodeDown)
 	}
 	e.eventually("the VMs are deleted", func() bool {
 		var vms kubevirtv1.VirtualMachineList

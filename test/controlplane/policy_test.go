@@ -225,7 +225,7 @@ func (e *env) diskDenials() map[string]denial {
 		"delete a foreign DataVolume": {e.deletion(e.create(volume, "name: foreign", blank, "")), "datavolumes: the labels"},
 		"delete a member's clone":     {e.deletion(e.create(volume, "name: clone, "+ourLabels, clone, "")), "datavolumes: source is blank"},
 		"create a claim":              {e.creation(claim, "a"), byRBAC},
-		"delete a claim":              {e.deletion(data), byRBAC},
+		"delete a claim":              {e.deletion(data), "claims: assigned to a member"},
 		"change a claim's spec":       {e.change(data, "spec: {volumeName: other}"), "claims: only the metadata"},
 		"have CDI overwrite a claim":  {e.change(data, "metadata: {annotations: {cdi.kubevirt.io/storage.import.source: none}}"), "claims: no annotation"},
 		"change a claim's finalizers": {e.change(data, "metadata: {finalizers: [example.com/a]}"), "owners: its own finalizer"},

@@ -61,10 +61,10 @@ func (e *env) waitPolicyDenies(message string, change ...string) {
 	})
 }
 
-func TestControllerChangesOnlyTheMetadataOfClaims(t *testing.T) {
+func TestControllerChangesOnlyTheMetadataOfForeignClaims(t *testing.T) {
 	e := newEnv(t)
 	e.create("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: absent, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}")
-	e.waitPolicyDenies("only the metadata of claims", "patch", "pvc", "data", "--patch", `{"spec": {"volumeName": "other"}}`)
+	e.waitPolicyDenies("only the metadata and the size of claims", "patch", "pvc", "data", "--patch", `{"spec": {"volumeName": "other"}}`)
 	e.kubectl("annotate", "pvc", "data", "a=b", asController).succeeds()
 }
 

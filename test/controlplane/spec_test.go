@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/jsonpath"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -150,11 +151,11 @@ func TestCRDsAcceptExamplesAndRejectInvalidSpecs(t *testing.T) {
 	for change, o := range map[string]client.Object{
 		"rootDisk: {size: 1Gi}": p.object(), "dataDisks: [{name: etcd, size: 1Gi}]": p.object(), "architecture: arm64": p.object(), "hosts: [other]": m.object(),
 	} {
-		require.ErrorContains(t, e.client.Patch(e.ctx(), o, client.RawPatch(types.MergePatchType, e.json("spec: {"+change+"}"))), "cannot be changed")
+		require.Regexp(t, "cannot be changed|cannot shrink", e.client.Patch(e.ctx(), o, client.RawPatch(types.MergePatchType, e.json("spec: {"+change+"}"))))
 	}
 }
 
-func TestOnlyTheClassAndModesOfADiskCanChange(t *testing.T) {
+func TestDiskCanGrowAndChangeItsClassAndModes(t *testing.T) {
 	e := newEnv(t)
 	const members = "members: [{name: a, template: {spec: {hostname: a}}, volumes: [{claimName: os, size: 1Gi, storageClassName: old}, {claimName: wal}]}, {name: b}]"
 	adopted := e.createPlane("adopted", "paused: true", members)
@@ -163,7 +164,8 @@ func TestOnlyTheClassAndModesOfADiskCanChange(t *testing.T) {
 		allowed  bool
 	}{
 		{"old", "new, volumeMode: Block", true},
-		{"1Gi", "2Gi", false},
+		{"1Gi", "2Gi", true},
+		{"1Gi", "1G", false},
 		{"claimName: os", "claimName: other", false},
 		{", {claimName: wal}", "", false},
 		{"hostname: a", "hostname: b", false},
@@ -175,7 +177,7 @@ func TestOnlyTheClassAndModesOfADiskCanChange(t *testing.T) {
 		if err := e.client.Patch(e.ctx(), adopted.object(), patch, client.DryRunAll); c.allowed {
 			require.NoError(t, err, c.to)
 		} else {
-			require.ErrorContains(t, err, "cannot be changed", c.to)
+			require.Regexp(t, "cannot be changed|cannot shrink", err, c.to)
 		}
 	}
 
@@ -187,5 +189,11 @@ func TestOnlyTheClassAndModesOfADiskCanChange(t *testing.T) {
 		require.Nil(t, get[cdiv1.DataVolume](e, "cp-0-"+disk).Spec.Storage.StorageClassName)
 		require.Equal(t, new("lab-rwx"), get[cdiv1.DataVolume](e, "cp-2-"+disk).Spec.Storage.StorageClassName)
 	}
+
+	p.patchSpec("{rootDisk: {size: 200Gi}, dataDisks: [{name: etcd, storageClassName: lab-rwx, size: 1.5Ti}]}")
+	e.eventually("the claims are expanded", func() bool {
+		return e.claim("cp-0-root").Spec.Resources.Requests.Storage().String() == "212Gi" &&
+			e.claim("cp-2-etcd").Spec.Resources.Requests.Storage().Cmp(resource.MustParse("1.5Ti")) >= 0
+	})
 	require.EqualValues(t, 1, e.vm("cp-0").Generation)
 }

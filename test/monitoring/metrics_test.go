@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
 // exported holds the values of each label of each metric.
@@ -35,7 +37,9 @@ var (
 	targetLabels = []string{"job", "instance", "namespace", "pod", "service", "container", "endpoint", "node"}
 
 	matcher  = regexp.MustCompile(`(\w+)\s*(=~|!~|!=|=)\s*"([^"]*)"`)
-	grouping = regexp.MustCompile(`\b(?:by|without|on|ignoring)\s*\(([^)]*)\)`)
+	grouping = regexp.MustCompile(`\b(?:by|without|on|ignoring|group_left)\s*\(([^)]*)\)`)
+	// addedLabel matches the string arguments of label_replace.
+	addedLabel = regexp.MustCompile(`"(\w+)", "\$1", "\w+", "\(\.\+\)"`)
 	// word matches a name with its matchers, and the parenthesis that makes it a function.
 	word = regexp.MustCompile(`\b([a-zA-Z_][\w:]*)\s*(\{[^}]*\})?\s*(\()?`)
 )
@@ -44,7 +48,10 @@ var (
 func (e exported) requireExported(t *testing.T, expr string, displayed []string) {
 	t.Helper()
 	var labels []string
-	for _, w := range word.FindAllStringSubmatch(grouping.ReplaceAllString(expr, ""), -1) {
+	for _, added := range addedLabel.FindAllStringSubmatch(expr, -1) {
+		labels = append(labels, added[1])
+	}
+	for _, w := range word.FindAllStringSubmatch(grouping.ReplaceAllString(addedLabel.ReplaceAllString(expr, ""), ""), -1) {
 		if name := w[1]; w[3] == "" && !slices.Contains([]string{"and", "or", "unless"}, name) {
 			require.NotNil(t, e[name], "%s is not exported: %s", name, expr)
 			e.requireMatchers(t, name, w[2])
@@ -67,10 +74,20 @@ func (e exported) requireMatchers(t *testing.T, metric, matchers string) {
 	}
 }
 
+// kubeVirtScrape has the metrics of virt-handler that the rules use, from KubeVirt 1.9's block_metrics.go.
+const kubeVirtScrape = `
+kubevirt_vmi_storage_flush_requests_total{name="a",drive="a",kubernetes_vmi_label_vcp_cluster=""} 0
+kubevirt_vmi_storage_flush_times_seconds_total{name="a",drive="a",kubernetes_vmi_label_vcp_cluster=""} 0`
+
+// blockedScrape has reasons that only a running member can have.
+const blockedScrape = `
+kubevirt_redfish_control_plane_drain_blocked{reason="` + v1alpha1.ReasonMemberRestarting + `"} 1
+kubevirt_redfish_control_plane_drain_blocked{reason="` + v1alpha1.ReasonMemberInstalling + `"} 1`
+
 func TestRulesAndDashboardUseOnlyExportedMetrics(t *testing.T) {
 	scrapes := map[string]string{"server": scrapeServer(t), "controller": scrapeController(t)}
 	for component, text := range scrapes {
-		metrics := parseScrape(text)
+		metrics := parseScrape(text + kubeVirtScrape + blockedScrape)
 		for _, r := range readRules(t, component) {
 			metrics.requireExported(t, r.Expr, findAll(`\$labels\.(\w+)`, r.Annotations["description"]))
 		}

@@ -69,13 +69,16 @@ func TestAlertsFireOnlyOnTheirFaults(t *testing.T) {
 	}
 }
 
-func TestEveryAlertHasACaseWithTheLabelsThatItDescribes(t *testing.T) {
+func TestEveryAlertHasACaseWithItsNamespaceAndTheLabelsThatItDescribes(t *testing.T) {
 	for _, component := range components {
 		cases := readFile(t, filepath.Join("testdata", component+".yaml"))
 		for _, r := range readRules(t, component) {
 			expected := findAll(`(?m)^ +- \{value: 1, labels: '\{alertname="`+r.Alert+`"(.*)`, cases)
 			require.NotEmpty(t, expected, "no case expects %s", r.Alert)
 			require.Subset(t, findAll(`(\w+)=`, strings.Join(expected, "")), findAll(`\$labels\.(\w+)`, r.Annotations["description"]), r.Alert)
+			for _, labels := range expected {
+				require.Regexp(t, `\bnamespace="`, labels, "Alertmanager cannot route %s", r.Alert)
+			}
 		}
 	}
 }

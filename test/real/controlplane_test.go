@@ -74,6 +74,7 @@ func TestEtcdKeepsEveryAcknowledgedWrite(t *testing.T) {
 			require.Equal(t, "1088Mi", p.member(t, i).vmi().Spec.Domain.Memory.Guest.String())
 		}
 	})
+	p.test(t, "shutdown and start", func(t *testing.T) { p.shutDownAndStart(t, restart) })
 	p.test(t, "replace", func(t *testing.T) {
 		p.writeDuring(t, [3][]string{{"shutdown", "boot installer uefi", "installed", "boot system uefi"}}, func(ctx context.Context) error {
 			if err := etcdRemoveAndAdd(ctx, 0); err != nil {
@@ -144,6 +145,41 @@ func (p *controlPlane) writeDuring(t *testing.T, want [3][]string, operation fun
 		require.NoError(t, err)
 		require.Equal(t, p.acknowledged, keys, "keys on %s", m.name)
 	}
+}
+
+// shutDownAndStart follows the guide to shutting down a hosting cluster, and writes for as long as etcd answers. A write
+// without an answer may have been applied, so each member must have at least the acknowledged keys.
+func (p *controlPlane) shutDownAndStart(t *testing.T, want []string) {
+	var logged [3]int
+	for i := range logged {
+		logged[i] = len(p.member(t, i).bootLog())
+	}
+	power := func(action ...string) error {
+		return execute(t.Context(), t, "kubevirt-redfish", slices.Concat([]string{"power"}, action, []string{"etcd", "-n", p.namespace, "--insecure"})...)
+	}
+	stopped := make(chan error, 1)
+	go func() { stopped <- power("off", "--all") }()
+	before := len(p.acknowledged)
+	for key := fmt.Sprintf("key%06d", before); etcdPut(t.Context(), key) == nil; key = fmt.Sprintf("key%06d", len(p.acknowledged)) {
+		p.acknowledged = append(p.acknowledged, key)
+	}
+	require.NoError(t, <-stopped)
+	require.Greater(t, len(p.acknowledged), before)
+	t.Logf("%d writes during the shutdown", len(p.acknowledged)-before)
+	require.NoError(t, p.wait(t.Context(), t, `jsonpath={.status.conditions[?(@.type=="Available")].reason}=Stopped`))
+	require.NoError(t, p.wait(t.Context(), t, "condition=Drainable"))
+
+	require.NoError(t, power("on"))
+	require.NoError(t, p.wait(t.Context(), t, "jsonpath={.status.healthyMembers}=3"))
+	var keys []string
+	for i, ip := range etcdIPs {
+		var err error
+		keys, err = etcdKeys(t.Context(), ip)
+		require.NoError(t, err)
+		require.Subset(t, keys, p.acknowledged, "keys on member %d", i)
+		require.Equal(t, want, slices.Compact(p.member(t, i).bootLog()[logged[i]:]))
+	}
+	p.acknowledged = keys
 }
 
 // drainAndUncordon does what a pool does for each node that it updates.

@@ -3,6 +3,7 @@ package maintain
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -63,7 +64,7 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 		return g.First(func(m *quorum.Member) bool { return slices.Contains(nodes, m.Host) }) == nil
 	})
 	guardReachable := c.probeGuard(ctx, cluster)
-	blockers := cluster.Check(nodes, false)
+	blockers := drainBlockers(cluster, nodes, guardReachable)
 	trial := &evictionTrial{client: c.Client, guardReachable: ptr.Deref(guardReachable, false)}
 	if len(blockers) == 0 { // otherwise the guard would only repeat them
 		if err := trial.run(ctx, affected, nodes); err != nil {
@@ -75,6 +76,34 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(blockers), ControlPlanes: c.describePlanes(affected, guardReachable),
 		Warnings: known(append(cluster.Warnings(nodes), trial.warnings()...)),
 	}, nil
+}
+
+// drainBlockers answers for any tool, so it relies only on protection that is known to be installed. guardReachable is nil
+// if that is unknown.
+func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable *bool) []string {
+	blockers := cluster.Check(nodes, false)
+	for _, g := range cluster.Groups {
+		if g.Budgeted || g.Guarded && ptr.Deref(guardReachable, false) {
+			continue
+		}
+		for _, node := range nodes {
+			if sharing := protectedMembersOn(g, node); len(sharing) > 1 {
+				blockers = append(blockers, fmt.Sprintf("in namespace %s, a drain would evict %s of %s at once, because neither the eviction guard nor a "+
+					"PodDisruptionBudget makes them take turns; use `%s maintain %s`, which does", g.Namespace, strings.Join(sharing, " and "), g.Name, cmdutil.Program, node))
+			}
+		}
+	}
+	return blockers
+}
+
+// protectedMembersOn names the running members on the node whose control plane has not been given up by its override.
+func protectedMembersOn(g *quorum.Group, node string) (names []string) {
+	for _, m := range g.On(node) {
+		if m.MayVote() && (m.Override == nil || m.Override.OneAtATime) {
+			names = append(names, m.Name)
+		}
+	}
+	return names
 }
 
 // DryRun has the API server validate and default m without storing it. It prints the nodes in order, with their members
@@ -106,7 +135,7 @@ func (c runner) DryRun(ctx context.Context, m *v1alpha1.HostMaintenance) error {
 func (c runner) printOrder(cluster *maintenance.Cluster, nodes []string, allowDowntime bool) {
 	var rows [][]string
 	for _, name := range nodes {
-		n := describeNode(cluster, name, allowDowntime)
+		n := describeNode(cluster, name, cluster.Check([]string{name}, allowDowntime))
 		rows = append(rows, []string{name, strings.Join(n.Members, ","), strings.Join(n.Blockers, "; ")})
 	}
 	c.printTable("HOST\tMEMBERS\tBLOCKED BY", rows)

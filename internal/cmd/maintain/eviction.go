@@ -31,7 +31,7 @@ type evictionTrial struct {
 func (t *evictionTrial) run(ctx context.Context, groups []*quorum.Group, nodes []string) error {
 	for _, g := range groups {
 		for _, m := range g.Members {
-			canGo := m.Override != nil || g.Blocker(m) == ""
+			canGo := quorum.Drains{}.Blocker(g, m) == ""
 			if !canGo || !m.MayVote() || m.Pod == nil || !slices.Contains(nodes, m.Host) {
 				continue
 			}

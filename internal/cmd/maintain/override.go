@@ -2,7 +2,6 @@ package maintain
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -11,10 +10,15 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -29,32 +33,129 @@ func (c runner) Override(ctx context.Context, node string, o quorum.Override) er
 	for _, name := range o.ControlPlanes {
 		i := slices.IndexFunc(cluster.Groups, func(g *quorum.Group) bool { return g.String() == name && len(g.On(node)) > 0 })
 		if i < 0 {
-			return fmt.Errorf("no member of %q runs on %s; `kubevirt-redfish status` lists control planes as NAMESPACE/NAME", name, node)
+			return fmt.Errorf("no member of %q runs on %s; %s", name, node, namingAdvice)
 		}
-		for _, m := range cluster.Groups[i].On(node) {
-			if reason := cluster.Groups[i].Blocker(m); reason != "" {
-				consequences = append(consequences, m.Name+" can now be evicted although "+reason)
-			}
-		}
-		if cluster.Groups[i].OutOfScope {
-			consequences = append(consequences, "the controller may not delete the pods of "+name+"; if its PodDisruptionBudget denies the eviction, delete the member's pod yourself")
-		}
+		consequences = append(consequences, describeConsequences(cluster.Groups[i], cluster.Groups[i].On(node))...)
 	}
-	var review authenticationv1.SelfSubjectReview
-	if err := c.Client.Create(ctx, &review); err != nil {
-		return fmt.Errorf("failed to determine your user name: %w", err)
+	if err := c.sign(ctx, &o); err != nil {
+		return err
 	}
-	o.User, o.Until = review.Status.UserInfo.Username, o.Until.UTC().Truncate(time.Second)
-	text, err := json.Marshal(o)
-	if err != nil {
-		return fmt.Errorf("failed to encode override: %w", err)
-	}
-	if err := hosting.Annotate(ctx, c.Client, cluster.Hosts[node], map[string]string{markers.Override: string(text)}); err != nil {
+	if err := hosting.Annotate(ctx, c.Client, cluster.Hosts[node], map[string]string{markers.Override: record.Encode(o)}); err != nil {
 		return err
 	}
 	c.printLines("warning: ", consequences)
 	c.printf("%s", describeOverride(node, &o))
 	return nil
+}
+
+const namingAdvice = "`kubevirt-redfish status` lists control planes as NAMESPACE/NAME"
+
+// sign adds the caller's name to o.
+func (c runner) sign(ctx context.Context, o *quorum.Override) error {
+	var review authenticationv1.SelfSubjectReview
+	if err := c.Client.Create(ctx, &review); err != nil {
+		return fmt.Errorf("failed to determine your user name: %w", err)
+	}
+	o.User, o.Until = review.Status.UserInfo.Username, o.Until.UTC().Truncate(time.Second)
+	return nil
+}
+
+func describeConsequences(g *quorum.Group, members []*quorum.Member) (all []string) {
+	for _, m := range members {
+		if reason := g.Blocker(m); reason != "" {
+			all = append(all, m.Name+" can now be evicted although "+reason)
+		}
+	}
+	if g.OutOfScope {
+		all = append(all, "the controller may not delete the pods of "+g.String()+"; if its PodDisruptionBudget denies the eviction, delete the member's pod yourself")
+	}
+	return all
+}
+
+// OverrideControlPlanes stores o on every node, in place of any earlier one for the same control planes.
+func (c runner) OverrideControlPlanes(ctx context.Context, o quorum.Override) error {
+	cluster, err := c.readCluster(ctx, nil)
+	if err != nil {
+		return err
+	}
+	var consequences []string
+	for _, name := range o.ControlPlanes {
+		i := slices.IndexFunc(cluster.Groups, func(g *quorum.Group) bool { return g.String() == name })
+		if i < 0 {
+			return fmt.Errorf("control plane %q not found; %s", name, namingAdvice)
+		}
+		consequences = append(consequences, describeConsequences(cluster.Groups[i], cluster.Groups[i].Members)...)
+	}
+	if err := c.sign(ctx, &o); err != nil {
+		return err
+	}
+	if err := c.replaceOnAllNodes(ctx, o.ControlPlanes, &o); err != nil {
+		return err
+	}
+	c.printLines("warning: ", consequences)
+	c.printf("%s", describeControlPlaneOverride(&o))
+	return nil
+}
+
+// RemoveControlPlaneOverrides ends the overrides for all nodes that name these control planes, even if those are gone.
+func (c runner) RemoveControlPlaneOverrides(ctx context.Context, planes []string) error {
+	if err := c.replaceOnAllNodes(ctx, planes, nil); err != nil {
+		return err
+	}
+	c.printf("there is no override for all nodes of %s", strings.Join(planes, ", "))
+	return nil
+}
+
+// replaceOnAllNodes takes the control planes out of each node's list, and adds next unless it is nil. Other administrators
+// may edit the same lists, so it starts again after a conflict. Nodes that are done cost no call.
+func (c runner) replaceOnAllNodes(ctx context.Context, planes []string, next *quorum.Override) error {
+	return apiretry.OnError(conflictRetry, apierrors.IsConflict, func() error {
+		hosts, err := hosting.Hosts(ctx, c.Client)
+		if err != nil {
+			return err
+		}
+		var conflict error
+		for _, node := range hosts {
+			err := c.writeOverrides(ctx, node, replaceOverrides(quorum.ControlPlaneOverridesOf(node, c.Now()), planes, next))
+			if apierrors.IsConflict(err) {
+				conflict = err
+			} else if client.IgnoreNotFound(err) != nil {
+				return fmt.Errorf("failed to annotate node %s; run the command again: %w", node.Name, err)
+			}
+		}
+		return conflict
+	})
+}
+
+var conflictRetry = wait.Backoff{Steps: 10, Duration: 50 * time.Millisecond, Jitter: 0.5}
+
+func replaceOverrides(all []*quorum.Override, planes []string, next *quorum.Override) (kept []*quorum.Override) {
+	for _, o := range all {
+		o.ControlPlanes = slices.DeleteFunc(o.ControlPlanes, func(name string) bool { return slices.Contains(planes, name) })
+		if len(o.ControlPlanes) > 0 {
+			kept = append(kept, o)
+		}
+	}
+	if next != nil {
+		kept = append(kept, next)
+	}
+	return kept
+}
+
+func (c runner) writeOverrides(ctx context.Context, node *corev1.Node, all []*quorum.Override) error {
+	var value string
+	if len(all) > 0 {
+		value = record.Encode(all)
+	}
+	if value == node.Annotations[markers.ControlPlaneOverrides] {
+		return nil
+	}
+	return hosting.Change(ctx, c.Client, node, func(node *corev1.Node) {
+		metav1.SetMetaDataAnnotation(&node.ObjectMeta, markers.ControlPlaneOverrides, value)
+		if value == "" {
+			delete(node.Annotations, markers.ControlPlaneOverrides)
+		}
+	})
 }
 
 // RemoveOverride ends the node's override, if it has one.
@@ -75,8 +176,17 @@ func (c runner) describeOverrides(hosts quorum.Hosts) (all []string) {
 		if o := quorum.OverrideOf(hosts[name], c.Now()); o != nil {
 			all = append(all, describeOverride(name, o))
 		}
+		for _, o := range quorum.ControlPlaneOverridesOf(hosts[name], c.Now()) {
+			if description := describeControlPlaneOverride(o); !slices.Contains(all, description) {
+				all = append(all, description)
+			}
+		}
 	}
 	return all
+}
+
+func describeControlPlaneOverride(o *quorum.Override) string {
+	return "drains evict the members of " + strings.Join(o.ControlPlanes, ", ") + " one at a time, whatever their state: " + o.String()
 }
 
 func describeOverride(node string, o *quorum.Override) string {

@@ -48,7 +48,11 @@ type ControlPlane struct {
 	PodDisruptionBudgets []string     `json:"podDisruptionBudgets"`
 	Guarded              *bool        `json:"guarded"`
 	DisruptionAllowed    *bool        `json:"disruptionAllowed"`
-	Members              []Member     `json:"members"`
+	// DrainBlocker is why DisruptionAllowed is false.
+	DrainBlocker string `json:"drainBlocker,omitempty"`
+	// EtcdVerified is true if the members' health includes the target cluster's view of etcd.
+	EtcdVerified bool     `json:"etcdVerified"`
+	Members      []Member `json:"members"`
 }
 
 func (p ControlPlane) String() string { return p.Namespace + "/" + p.Name }
@@ -91,19 +95,45 @@ func known[T any](list []T) []T { return append([]T{}, list...) }
 // PrintReport prints r as tables.
 func (c runner) PrintReport(r *Report) {
 	c.printPlanes(r.ControlPlanes)
-	c.printMembers(r.ControlPlanes)
+	problems := c.printMembers(r.ControlPlanes)
 	c.printNodes(r.Nodes)
 	var rows [][]string
 	for _, m := range r.Maintenances {
 		rows = append(rows, []string{m.Name, string(m.Phase), m.Progress, m.Message})
 	}
 	c.printTable("MAINTENANCE\tPHASE\tDONE\tMESSAGE", rows)
+	c.printLines("problem: ", problems)
+	c.printLines("blocked: ", r.blockers())
 	c.printLines("warning: ", r.Warnings)
+}
+
+// blockers returns each reason once, with the nodes that it blocks. If nodes are unknown, it names the control planes.
+func (r *Report) blockers() (lines []string) {
+	blocked := map[string][]string{}
+	add := func(name, reason string) {
+		if blocked[reason] = append(blocked[reason], name); len(blocked[reason]) == 1 {
+			lines = append(lines, reason)
+		}
+	}
+	for _, n := range r.Nodes {
+		for _, reason := range n.Blockers {
+			add(n.Name, reason)
+		}
+	}
+	for _, p := range r.ControlPlanes {
+		if r.Nodes == nil && p.DrainBlocker != "" {
+			add(p.String(), p.DrainBlocker)
+		}
+	}
+	for i, reason := range lines {
+		lines[i] = strings.Join(blocked[reason], ", ") + ": " + reason
+	}
+	return lines
 }
 
 // PrintCheck prints the members, warnings and blockers of d.
 func (c runner) PrintCheck(d *DrainCheck) {
-	c.printMembers(d.ControlPlanes)
+	c.printLines("problem: ", c.printMembers(d.ControlPlanes))
 	c.printLines("warning: ", d.Warnings)
 	c.printLines("blocked: ", d.Blockers)
 	if d.Safe {
@@ -129,12 +159,17 @@ func (c runner) printPlanes(planes []ControlPlane) {
 	var rows [][]string
 	for _, p := range planes {
 		healthy := fmt.Sprintf("%d/%d", p.HealthyMembers, p.Size)
-		rows = append(rows, []string{p.String(), string(p.State), healthy, strings.Join(p.PodDisruptionBudgets, ","), yesNo(p.Guarded), yesNo(p.DisruptionAllowed)})
+		rows = append(rows, []string{p.String(), string(p.State), healthy, strings.Join(p.PodDisruptionBudgets, ","),
+			yesNo(p.Guarded), yesNo(p.DisruptionAllowed), yesNo(&p.EtcdVerified)})
 	}
-	c.printTable("CONTROL PLANE\tSTATE\tHEALTHY\tBUDGET\tGUARDED\tDISRUPTION ALLOWED", rows)
+	c.printTable("CONTROL PLANE\tSTATE\tHEALTHY\tBUDGET\tGUARDED\tDISRUPTION ALLOWED\tETCD VERIFIED", rows)
 }
 
-func (c runner) printMembers(planes []ControlPlane) {
+// maxProblemCell keeps the table of members within the width of a terminal.
+const maxProblemCell = 50
+
+// printMembers returns the problems that are too long for the table.
+func (c runner) printMembers(planes []ControlPlane) (long []string) {
 	var rows [][]string
 	for _, p := range planes {
 		for _, m := range p.Members {
@@ -142,7 +177,11 @@ func (c runner) printMembers(planes []ControlPlane) {
 			if !m.Since.IsZero() {
 				age = duration.HumanDuration(c.Now().Sub(m.Since))
 			}
-			rows = append(rows, slices.Concat([]string{p.String(), m.Name, m.Node, string(m.Phase), age}, m.details, []string{m.Problem}))
+			problem := m.Problem
+			if len(problem) > maxProblemCell {
+				long, problem = append(long, p.Namespace+"/"+m.Name+": "+problem), "see below"
+			}
+			rows = append(rows, slices.Concat([]string{p.String(), m.Name, m.Node, string(m.Phase), age}, m.details, []string{problem}))
 		}
 	}
 	header := "CONTROL PLANE\tMEMBER\tHOST\tPHASE\tFOR"
@@ -150,6 +189,7 @@ func (c runner) printMembers(planes []ControlPlane) {
 		header += "\tDATA\tAGENT\tADDRESSES"
 	}
 	c.printTable(header+"\tPROBLEM", rows)
+	return long
 }
 
 func (c runner) printNodes(nodes []Node) {
@@ -159,15 +199,11 @@ func (c runner) printNodes(nodes []Node) {
 		if n.Cordoned {
 			cordonedBy = cmp.Or(n.CordonedBy, "another client")
 		}
-		safe := "yes"
-		if !n.SafeToDrain {
-			safe = "no: " + n.Blockers[0]
-		}
 		members := fmt.Sprint(len(n.Members))
 		if c.wide {
 			members = strings.Join(n.Members, ",")
 		}
-		rows = append(rows, []string{n.Name, yesNo(&n.Ready), cordonedBy, members, safe})
+		rows = append(rows, []string{n.Name, yesNo(&n.Ready), cordonedBy, members, yesNo(&n.SafeToDrain)})
 	}
 	c.printTable("HOST\tREADY\tCORDONED BY\tMEMBERS\tSAFE TO DRAIN", rows)
 }

@@ -76,11 +76,12 @@ func (c runner) clusterStatus(ctx context.Context, scope Scope) (*Report, error)
 	}
 	selected := *cluster
 	selected.Groups = scope.filter(cluster.Groups)
-	r := &Report{ControlPlanes: c.describePlanes(selected.Groups, c.probeGuard(ctx, &selected)), Nodes: []Node{}, Maintenances: []Maintenance{}}
+	guardReachable := c.probeGuard(ctx, &selected)
+	r := &Report{ControlPlanes: c.describePlanes(selected.Groups, guardReachable), Nodes: []Node{}, Maintenances: []Maintenance{}}
 	nodes := slices.Sorted(maps.Keys(cluster.Hosts))
 	for _, name := range nodes {
 		if scope == (Scope{}) || slices.ContainsFunc(selected.Groups, func(g *quorum.Group) bool { return len(g.On(name)) > 0 }) {
-			r.Nodes = append(r.Nodes, describeNode(cluster, name, false))
+			r.Nodes = append(r.Nodes, describeNode(cluster, name, drainBlockers(cluster, []string{name}, guardReachable)))
 		}
 	}
 	for _, m := range active {
@@ -104,14 +105,9 @@ func (c runner) namespaceStatus(ctx context.Context, scope Scope) (*Report, erro
 	}
 	groups = scope.filter(groups)
 	r := &Report{ControlPlanes: c.describePlanes(groups, nil), Warnings: []string{namespaceOnlyWarning}}
-	for i, g := range groups {
+	for i := range r.ControlPlanes {
 		if p := &r.ControlPlanes[i]; *p.DisruptionAllowed {
 			p.DisruptionAllowed = nil // what is unknown may forbid it
-		}
-		for _, risk := range []string{g.Obstacle, g.Unverified} {
-			if risk != "" {
-				r.Warnings = append(r.Warnings, g.String()+": "+risk)
-			}
 		}
 	}
 	return r, nil
@@ -196,9 +192,11 @@ func (c runner) probeGuard(ctx context.Context, cluster *maintenance.Cluster) *b
 func (c runner) describePlanes(groups []*quorum.Group, guardReachable *bool) []ControlPlane {
 	planes := []ControlPlane{}
 	for _, g := range groups {
+		_, blocker := g.DrainBlocker()
 		p := ControlPlane{
 			Namespace: g.Namespace, Name: g.Name, State: g.State(), HealthyMembers: g.Count((*quorum.Member).Healthy), Size: g.Size(),
-			PodDisruptionBudgets: known(g.Budgets), Guarded: new(false), DisruptionAllowed: new(g.DisruptionAllowed()),
+			PodDisruptionBudgets: known(g.Budgets), Guarded: new(false), DisruptionAllowed: new(blocker == ""), DrainBlocker: blocker,
+			EtcdVerified: g.Unverified == "",
 		}
 		if g.Guarded {
 			p.Guarded = guardReachable
@@ -232,8 +230,8 @@ func addressesOf(m *quorum.Member) (addresses []string) {
 	return addresses
 }
 
-func describeNode(cluster *maintenance.Cluster, name string, allowDowntime bool) Node {
-	n := Node{Name: name, Ready: cluster.Hosts.Ready(name), Members: []string{}, Blockers: known(cluster.Check([]string{name}, allowDowntime))}
+func describeNode(cluster *maintenance.Cluster, name string, blockers []string) Node {
+	n := Node{Name: name, Ready: cluster.Hosts.Ready(name), Members: []string{}, Blockers: known(blockers)}
 	n.SafeToDrain = len(n.Blockers) == 0
 	if n.Cordoned = cluster.Hosts.Cordoned(name); n.Cordoned {
 		n.CordonedBy = cluster.Hosts[name].Annotations[markers.CordonedBy]

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"net/url"
+	"strings"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -18,6 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
@@ -91,7 +94,8 @@ func TestStatusShowsAnUnfinishedReplacement(t *testing.T) {
 func TestJSONIsStable(t *testing.T) {
 	const (
 		planes = `"controlPlanes": [{"namespace": "cp1", "name": "prod", "state": "Healthy", "healthyMembers": 1, "size": 1,
-			"podDisruptionBudgets": ["prod"], "guarded": false, "disruptionAllowed": false,
+			"podDisruptionBudgets": ["prod"], "guarded": false, "disruptionAllowed": false, "etcdVerified": false,
+			"drainBlocker": "prod has no member to spare and would go down; set allowDowntime in its spec or in a HostMaintenance",
 			"members": [{"name": "prod-0", "node": "host-0", "phase": "Healthy", "since": "2026-01-01T00:01:00Z"}]}]`
 		blockers = `"blockers": ["in namespace cp1, prod has no member to spare and would go down; set allowDowntime in its spec or in a HostMaintenance"]`
 	)
@@ -111,6 +115,49 @@ func TestJSONIsStable(t *testing.T) {
 			{"name": "host-1", "ready": true, "cordoned": false, "members": [], "safeToDrain": true, "blockers": []}],
 		"maintenances": [{"name": "kernel", "phase": "Paused", "progress": "0/1", "message": "paused"}], "warnings": []},
 		{"nodes": ["host-0"], "safe": false, `+blockers+`, `+planes+`, "warnings": []}]`, string(text))
+}
+
+func TestSoundClusterHasNoWarning(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	cluster := maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+	require.Empty(t, cluster.Warnings([]string{"host-0", "host-1", "host-2"}))
+}
+
+func TestLongReasonsArePrintedOnceBelowTheTables(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	c, out := newRestartRunner(o)
+	c.Now = func() time.Time { return fixture.Started.Add(time.Hour) }
+	create(t, c, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "host-0"}}, fixture.Host(1), fixture.Host(2))
+	r, err := c.Status(t.Context(), Scope{})
+	require.NoError(t, err)
+	c.PrintReport(r)
+	tables, below, _ := strings.Cut(out.String(), "problem: cp1/prod-0: its node host-0 is not ready")
+	require.NotRegexp(t, `(?m)^.{101}`, tables)
+	require.Contains(t, below, "\nblocked: host-1, host-2: in namespace cp1, member prod-0 of prod is lost")
+}
+
+func TestCheckReliesOnlyOnProtectionThatIsInstalled(t *testing.T) {
+	for name, c := range map[string]struct {
+		edit           func(*quorum.Objects)
+		guardReachable *bool
+		safe           bool
+	}{
+		"guard":                       {func(o *quorum.Objects) { o.Budgets = nil }, new(true), true},
+		"PDB":                         {func(*quorum.Objects) {}, new(false), true},
+		"unreachable guard":           {func(o *quorum.Objects) { o.Budgets = nil }, new(false), false},
+		"guard of unknown state":      {func(o *quorum.Objects) { o.Budgets = nil }, nil, false},
+		"guard that is not asked for": {func(o *quorum.Objects) { o.Budgets, o.Plane = nil, nil }, new(true), false},
+		"PDB that allows two":         {func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable.IntVal = 1 }, new(false), false},
+		"PDB that misses a pod":       {func(o *quorum.Objects) { o.Launchers[1].Labels = nil }, new(false), false},
+		"PDB without a probe":         {func(o *quorum.Objects) { o.Instances[1].Spec.ReadinessProbe = nil }, new(false), false},
+	} {
+		o := fixture.ControlPlane("cp1")
+		o.Instances[1].Status.NodeName, o.Launchers[1].Spec.NodeName = "host-0", "host-0"
+		c.edit(o)
+		cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+		require.Equal(t, c.safe, len(drainBlockers(cluster, []string{"host-0"}, c.guardReachable)) == 0, name)
+		require.Empty(t, drainBlockers(cluster, []string{"host-2"}, c.guardReachable), name)
+	}
 }
 
 func TestScopeHidesOtherControlPlanesButNotTheirBlockers(t *testing.T) {

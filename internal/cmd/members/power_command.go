@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -64,11 +65,28 @@ func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) err
 	if f.stops() && f.vms.Labels != nil && len(vms) > 1 && !f.all {
 		return fmt.Errorf("%d VMs match %s; use --all to take them all down", len(vms), f.vms.Labels)
 	}
+	if f.stops() && vms.hasRefusingSiblings() {
+		return errors.New("nothing was changed: reset protection would stop one member and refuse the others; " +
+			"set spec.bmc.resetProtection to Warn until they are running again")
+	}
 	accepted := f.accepted.with(risk.QuorumLoss, f.all)
 	if f.force {
 		return vms.power(ctx, out, resetTypes[f.action].forced, accepted)
 	}
 	return vms.power(ctx, out, resetTypes[f.action].graceful, accepted)
+}
+
+// hasRefusingSiblings reports whether two ready VMs of one control plane have the reset protection Refuse.
+func (vms targets) hasRefusingSiblings() bool {
+	refusing := map[string]int{}
+	for _, t := range vms {
+		if plane := t.vm.Labels[markers.Cluster]; plane != "" && t.vm.Status.Ready && t.vm.Annotations[markers.ResetProtection] == "Refuse" {
+			if refusing[plane]++; refusing[plane] > 1 {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func (f *powerFlags) writeStatus(ctx context.Context, out io.Writer, vms targets) error {

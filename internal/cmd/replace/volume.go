@@ -14,6 +14,7 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -61,6 +62,11 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 	if index < len(s.Plane.Spec.Members) { // likewise, but an adopted claim has no label
 		for _, v := range s.Plane.Spec.Members[index].Volumes {
 			own = append(own, v.ClaimName)
+		}
+	}
+	for _, v := range s.volumes { // the claims that it has used before a restore or a storage migration
+		if claim, ok := v.(*corev1.PersistentVolumeClaim); ok && member.AssignmentOf(claim).Member == name && !usesClaim(want, claim.Name) {
+			own = append(own, claim.Name)
 		}
 	}
 	own = append(own, record.PersistentStateLabel+"-"+name) // older versions of KubeVirt do not label it

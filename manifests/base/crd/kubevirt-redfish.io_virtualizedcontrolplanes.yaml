@@ -333,8 +333,8 @@ spec:
                         rule: self != 'root' && !self.startsWith('kubevirt-redfish')
                     size:
                       default: 120Gi
-                      description: Size is a number of bytes with a unit, such as
-                        16Gi.
+                      description: Size can be raised, which expands the members'
+                        claims if their storage class allows it. It cannot be lowered.
                       maxLength: 12
                       pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                       type: string
@@ -356,9 +356,9 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: size cannot be changed; to grow the disk, expand the
-                      members' PVCs
-                    rule: self.size == oldSelf.size
+                  - message: a disk cannot shrink
+                    rule: quantity(self.size).compareTo(quantity(oldSelf.size)) >=
+                      0
                 maxItems: 8
                 type: array
                 x-kubernetes-list-map-keys:
@@ -371,8 +371,8 @@ spec:
               deletionPolicy:
                 default: Retain
                 description: |-
-                  DeletionPolicy applies to a member's disks on deletion or scale-down. A later member of the same name reuses
-                  retained disks.
+                  DeletionPolicy applies on deletion or scale-down, to the disks that this control plane has created or its members
+                  have used. A later member of the same name reuses retained disks.
                 enum:
                 - Retain
                 - Delete
@@ -447,7 +447,7 @@ spec:
               members:
                 description: |-
                   Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
-                  how to recreate an adopted VM. It is immutable, except for the storage class and modes of its volumes.
+                  how to recreate an adopted VM. It is immutable, except for the size, storage class and modes of its volumes.
                 items:
                   description: Member is one VM.
                   properties:
@@ -486,8 +486,9 @@ spec:
                             type: string
                           size:
                             default: 120Gi
-                            description: Size is a number of bytes with a unit, such
-                              as 16Gi.
+                            description: Size can be raised, which expands the members'
+                              claims if their storage class allows it. It cannot be
+                              lowered.
                             maxLength: 12
                             pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                             type: string
@@ -528,10 +529,15 @@ spec:
                 - message: templates cannot be changed; use spec.template
                   rule: 'self.map(m, has(m.template) ? [m.template] : []) == oldSelf.map(m,
                     has(m.template) ? [m.template] : [])'
-                - message: the claims and sizes of volumes cannot be changed
-                  rule: 'self.map(m, has(m.volumes) ? m.volumes.map(v, [v.claimName,
-                    v.size]) : []) == oldSelf.map(m, has(m.volumes) ? m.volumes.map(v,
-                    [v.claimName, v.size]) : [])'
+                - message: the claims of volumes cannot be changed
+                  rule: 'self.map(m, has(m.volumes) ? m.volumes.map(v, v.claimName)
+                    : []) == oldSelf.map(m, has(m.volumes) ? m.volumes.map(v, v.claimName)
+                    : [])'
+                - message: a disk cannot shrink
+                  rule: self.all(m, !has(m.volumes) || oldSelf.all(old, old.name !=
+                    m.name || !has(old.volumes) || m.volumes.all(v, old.volumes.all(o,
+                    o.claimName != v.claimName || quantity(v.size).compareTo(quantity(o.size))
+                    >= 0))))
               memory:
                 default: 16Gi
                 description: Memory is the guest memory of each member, such as 16Gi.
@@ -942,7 +948,8 @@ spec:
                     type: string
                   size:
                     default: 120Gi
-                    description: Size is a number of bytes with a unit, such as 16Gi.
+                    description: Size can be raised, which expands the members' claims
+                      if their storage class allows it. It cannot be lowered.
                     maxLength: 12
                     pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                     type: string
@@ -962,9 +969,9 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: size cannot be changed; to grow the disk, expand the members'
-                    PVCs
-                  rule: '!has(self.size) || self.size == oldSelf.size'
+                - message: a disk cannot shrink
+                  rule: '!has(self.size) || quantity(self.size).compareTo(quantity(oldSelf.size))
+                    >= 0'
               start:
                 description: Start creates members powered on. By default they wait
                   for a Redfish client, as installers expect.
@@ -1005,8 +1012,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Progressing, Compliant and
-                  EtcdVerified.
+                  Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Drainable, Progressing,
+                  Compliant and EtcdVerified.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1066,8 +1073,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               disruptionsAllowed:
-                description: DisruptionsAllowed is 1 while a healthy member may be
-                  evicted, else 0.
+                description: DisruptionsAllowed is 1 while a member is healthy and
+                  none would block a drain, else 0.
                 format: int32
                 type: integer
               healthyMembers:
@@ -1108,6 +1115,10 @@ spec:
                         properties:
                           claimName:
                             description: ClaimName names its PersistentVolumeClaim.
+                            type: string
+                          instance:
+                            description: Instance is the UID of the VirtualMachineInstance
+                              that runs on the claim.
                             type: string
                           name:
                             description: Name of the disk in the VM.

@@ -21,7 +21,8 @@ metadata:
   labels: {"app.kubernetes.io/component":"controller","app.kubernetes.io/name":"kubevirt-redfish"}
 spec:
   # Prometheus alerting rules for the controller; load them only if it is installed. They expect the job name
-  # kubevirt-redfish-controller-metrics. Every replica reports the same values, which max merges.
+  # kubevirt-redfish-controller-metrics. Every replica reports the same values, which max merges. Every alert has the
+  # controller's namespace in the label namespace, which Alertmanager routes by.
   #
   # Only guarded control planes raise alerts, because unmanaged VMs that await their installer look like failed members.
   groups:
@@ -30,7 +31,7 @@ spec:
         - alert: KubeVirtRedfishControllerDown
           expr: absent(up{job="kubevirt-redfish-controller-metrics"} == 1)
           for: 10m
-          labels: {severity: critical}
+          labels: {severity: critical, namespace: kubevirt-redfish}
           annotations:
             summary: The control plane controller is down.
             description: >-
@@ -105,6 +106,43 @@ spec:
               The health of control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} is unknown, which
               blocks the drains of its nodes. The target cluster may be down.
             runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishtargetclusterunreachable
+        # A restart or an installation ends by itself, so it counts only while a drain is waiting for it.
+        - alert: KubeVirtRedfishDrainBlocked
+          expr: |-
+            max by (namespace, control_plane_namespace, control_plane, reason) (
+              (
+                kubevirt_redfish_control_plane_drain_blocked{reason!~"MemberRestarting|MemberInstalling"} == 1
+                or kubevirt_redfish_control_plane_drain_blocked == 1
+                and ignoring (reason) kubevirt_redfish_control_plane_waiting_drains > 0
+              )
+              and ignoring (reason) kubevirt_redfish_control_plane_guarded == 1
+            )
+          for: 1h
+          labels: {severity: warning}
+          annotations:
+            summary: A control plane blocks drains, and so upgrades of the hosting cluster.
+            description: >-
+              A drain of a node of control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} would not
+              finish ({{ $labels.reason }}). `kubevirt-redfish status` prints the cause and its remedy.
+            runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishdrainblocked
+        # KubeVirt's metrics have the VM's namespace, and the join gives the alert ours. A disk with few flushes has no etcd.
+        - alert: KubeVirtRedfishMemberDiskSlow
+          expr: |-
+            label_replace(label_replace(
+              sum by (namespace, kubernetes_vmi_label_vcp_cluster, name, drive) (rate(kubevirt_vmi_storage_flush_times_seconds_total{kubernetes_vmi_label_vcp_cluster!=""}[5m]))
+              / (sum by (namespace, kubernetes_vmi_label_vcp_cluster, name, drive) (rate(kubevirt_vmi_storage_flush_requests_total{kubernetes_vmi_label_vcp_cluster!=""}[5m])) > 1)
+              > 0.010,
+              "control_plane_namespace", "$1", "namespace", "(.+)"), "control_plane", "$1", "kubernetes_vmi_label_vcp_cluster", "(.+)")
+            * on (control_plane_namespace, control_plane) group_left (namespace)
+            topk by (control_plane_namespace, control_plane) (1, kubevirt_redfish_control_plane_guarded == 1)
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: A member's disk is too slow for etcd.
+            description: >-
+              A flush of disk {{ $labels.drive }} of member {{ $labels.control_plane_namespace }}/{{ $labels.name }} takes
+              {{ $value | humanizeDuration }} on average. etcd needs 99% of them to take less than 10ms.
+            runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishmemberdiskslow
         - alert: KubeVirtRedfishMaintenanceBlocked
           expr: |-
             max by (namespace, maintenance, host, step) (

@@ -6,16 +6,16 @@ tests:
   - name: a healthy control plane, while one replica restarts
     interval: 1m
     input_series:
-      - &up {series: 'up{job="kubevirt-redfish-controller-metrics", instance="a"}', values: 1x1500}
-      - &guarded {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod"}', values: 1x1500}
-      - {series: 'up{job="kubevirt-redfish-controller-metrics", instance="b"}', values: 0x30 1x30}
-      - {series: 'kubevirt_redfish_guard_reachable{instance="a"}', values: 0 1x60}
-      - {series: 'kubevirt_redfish_guard_reachable{instance="b"}', values: 0x30 1x30}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="Healthy"}', values: 1x60}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumHeld"}', values: 0x60}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost"}', values: 0x60}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="Unknown"}', values: 0x60}
-      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod"}', values: 0x60}
+      - &up {series: 'up{job="kubevirt-redfish-controller-metrics", instance="a", namespace="bmc"}', values: 1x1500}
+      - &guarded {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 1x1500}
+      - {series: 'up{job="kubevirt-redfish-controller-metrics", instance="b", namespace="bmc"}', values: 0x30 1x30}
+      - {series: 'kubevirt_redfish_guard_reachable{instance="a", namespace="bmc"}', values: 0 1x60}
+      - {series: 'kubevirt_redfish_guard_reachable{instance="b", namespace="bmc"}', values: 0x30 1x30}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="Healthy", namespace="bmc"}', values: 1x60}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumHeld", namespace="bmc"}', values: 0x60}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost", namespace="bmc"}', values: 0x60}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="Unknown", namespace="bmc"}', values: 0x60}
+      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x60}
     promql_expr_test:
       - {expr: &everFired 'max_over_time(ALERTS{alertstate="firing"}[2d])', eval_time: 1h, exp_samples: []}
 
@@ -24,9 +24,9 @@ tests:
     input_series:
       - *up
       - *guarded
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="NotInstalled"}', values: 1x50 0x30}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost"}', values: 0x60 1x7 0x10}
-      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod"}', values: 0x60 1x3 0x15}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="NotInstalled", namespace="bmc"}', values: 1x50 0x30}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost", namespace="bmc"}', values: 0x60 1x7 0x10}
+      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x60 1x3 0x15}
     promql_expr_test:
       - {expr: *everFired, eval_time: 80m, exp_samples: []}
 
@@ -35,14 +35,14 @@ tests:
     input_series:
       - *up
       - *guarded
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumHeld"}', values: 0x30 1x520 0x10}
-      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod"}', values: 0x530 1 0x30}
-      - {series: 'kubevirt_redfish_host_maintenance_phase{maintenance="firmware", phase="Running"}', values: 1x550 stale}
-      - {series: 'kubevirt_redfish_host_maintenance_phase{maintenance="firmware", phase="Succeeded"}', values: _x551 1x10}
-      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Checking"}', values: 0+60x30 stale}
-      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Draining"}', values: _x31 0+60x10 stale}
-      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Holding"}', values: _x42 0+60x480 stale}
-      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Returning"}', values: _x523 0+60x27 stale}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumHeld", namespace="bmc"}', values: 0x30 1x520 0x10}
+      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x530 1 0x30}
+      - {series: 'kubevirt_redfish_host_maintenance_phase{maintenance="firmware", phase="Running", namespace="bmc"}', values: 1x550 stale}
+      - {series: 'kubevirt_redfish_host_maintenance_phase{maintenance="firmware", phase="Succeeded", namespace="bmc"}', values: _x551 1x10}
+      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Checking", namespace="bmc"}', values: 0+60x30 stale}
+      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Draining", namespace="bmc"}', values: _x31 0+60x10 stale}
+      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Holding", namespace="bmc"}', values: _x42 0+60x480 stale}
+      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Returning", namespace="bmc"}', values: _x523 0+60x27 stale}
     promql_expr_test:
       - {expr: *everFired, eval_time: 560m, exp_samples: []}
 
@@ -51,8 +51,8 @@ tests:
     input_series:
       - *up
       - *guarded
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost"}', values: 1x120}
-      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod"}', values: 0x120}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost", namespace="bmc"}', values: 1x120}
+      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x120}
     promql_expr_test:
       - {expr: *everFired, eval_time: 2h, exp_samples: []}
 
@@ -60,44 +60,44 @@ tests:
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod"}', values: 0x30}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost"}', values: 1x30}
-      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod"}', values: 3x30}
+      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x30}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost", namespace="bmc"}', values: 1x30}
+      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 3x30}
     promql_expr_test:
       - {expr: *everFired, eval_time: 30m, exp_samples: []}
 
   - name: all replicas fail
     interval: 1m
     input_series:
-      - {series: 'up{job="kubevirt-redfish-controller-metrics", instance="a"}', values: 1 0x20}
+      - {series: 'up{job="kubevirt-redfish-controller-metrics", instance="a", namespace="bmc"}', values: 1 0x20}
     promql_expr_test:
       - {expr: &firing 'max without (alertstate) (ALERTS{alertstate="firing"})', eval_time: 10m, exp_samples: []}
       - expr: *firing
         eval_time: 11m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishControllerDown", severity="critical"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishControllerDown", severity="critical", namespace="kubevirt-redfish"}'}
 
   - name: no pod exists
     interval: 1m
     input_series:
-      - {series: 'up{job="other"}', values: 1x20}
+      - {series: 'up{job="other", namespace="bmc"}', values: 1x20}
     promql_expr_test:
       - expr: *firing
         eval_time: 10m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishControllerDown", severity="critical"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishControllerDown", severity="critical", namespace="kubevirt-redfish"}'}
 
   - name: the webhook is deleted
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_guard_reachable{instance="a"}', values: 1 0x20}
-      - {series: 'kubevirt_redfish_guard_reachable{instance="b"}', values: 1 0x20}
+      - {series: 'kubevirt_redfish_guard_reachable{instance="a", namespace="bmc"}', values: 1 0x20}
+      - {series: 'kubevirt_redfish_guard_reachable{instance="b", namespace="bmc"}', values: 1 0x20}
     promql_expr_test:
       - expr: *firing
         eval_time: 11m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishGuardUnreachable", severity="warning"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishGuardUnreachable", severity="warning", namespace="bmc"}'}
 
   - name: two members fail and recover, as two replicas report it
     interval: 1m
@@ -127,14 +127,14 @@ tests:
     input_series:
       - *up
       - *guarded
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumHeld"}', values: 1x20 stale}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost"}', values: 0x20 stale}
-      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod"}', values: 1x20 stale}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumHeld", namespace="bmc"}', values: 1x20 stale}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost", namespace="bmc"}', values: 0x20 stale}
+      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 1x20 stale}
     promql_expr_test:
       - expr: *firing
         eval_time: 15m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishMemberFailed", severity="warning", control_plane_namespace="cp1", control_plane="prod"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishMemberFailed", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
       - {expr: *firing, eval_time: 21m, exp_samples: []}
 
   - name: a member waits for a node that was never uncordoned, while others wait for their installer
@@ -142,76 +142,139 @@ tests:
     input_series:
       - *up
       - *guarded
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumHeld"}', values: 1x1500}
-      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod"}', values: 0x1500}
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="new"}', values: 1x1500}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane="new", state="NotInstalled"}', values: 1x1500}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane="new", state="QuorumHeld"}', values: 0x1500}
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="unmanaged"}', values: 0x1500}
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane="unmanaged", state="QuorumLost"}', values: 1x1500}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumHeld", namespace="bmc"}', values: 1x1500}
+      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x1500}
+      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="new", namespace="bmc"}', values: 1x1500}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane="new", state="NotInstalled", namespace="bmc"}', values: 1x1500}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane="new", state="QuorumHeld", namespace="bmc"}', values: 0x1500}
+      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="unmanaged", namespace="bmc"}', values: 0x1500}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane="unmanaged", state="QuorumLost", namespace="bmc"}', values: 1x1500}
     promql_expr_test:
       - {expr: *firing, eval_time: 23h, exp_samples: []}
       - expr: *firing
         eval_time: 24h
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishControlPlaneDegraded", severity="warning", control_plane_namespace="cp1", control_plane="prod"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishControlPlaneDegraded", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
 
   - name: the target cluster does not respond
     interval: 1m
     input_series:
       - *up
       - *guarded
-      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="Unknown"}', values: 1x20}
-      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod"}', values: 0x20}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="Unknown", namespace="bmc"}', values: 1x20}
+      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x20}
     promql_expr_test:
       - expr: *firing
         eval_time: 15m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishTargetClusterUnreachable", severity="warning", control_plane_namespace="cp1", control_plane="prod"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishTargetClusterUnreachable", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
+
+  - name: a healthy control plane would block drains, and none has started
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", state="Healthy"}', values: 1x90}
+      - {series: 'kubevirt_redfish_control_plane_drain_blocked{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="MemberCannotRestart"}', values: 1x70 stale}
+      - {series: 'kubevirt_redfish_control_plane_drain_blocked{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="NoMemberBlocked"}', values: _x71 0x20}
+      - {series: 'kubevirt_redfish_control_plane_waiting_drains{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x90}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 59m, exp_samples: []}
+      - expr: *firing
+        eval_time: 1h
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishDrainBlocked", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="MemberCannotRestart"}'}
+      - {expr: *firing, eval_time: 72m, exp_samples: []}
+
+  - name: a member waits for a held node, and after two hours another drain waits for it
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_drain_blocked{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="MemberRestarting"}', values: 1x200}
+      - {series: 'kubevirt_redfish_control_plane_waiting_drains{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x119 1x80}
+    promql_expr_test:
+      - {expr: *everFired, eval_time: 179m, exp_samples: []}
+      - expr: *firing
+        eval_time: 3h
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishDrainBlocked", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="MemberRestarting"}'}
+
+  - name: a control plane is stopped for a day, and takes ten minutes to start
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", state="Stopped"}', values: 1x1450 0x30}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", state="QuorumLost"}', values: 0x1450 1x10 0x20}
+      - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x1450 3 0x30}
+    promql_expr_test:
+      - {expr: *everFired, eval_time: 1480m, exp_samples: []}
+
+  - name: one of a member's disks is slow, beside a fast one, an idle one and a slow one of another VM
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="b"}', values: 1x40}
+      - {series: 'kubevirt_vmi_storage_flush_requests_total{namespace="cp1", name="prod-0", drive="etcd", node="host-1", kubernetes_vmi_label_vcp_cluster="prod"}', values: 0+3000x40}
+      - {series: 'kubevirt_vmi_storage_flush_times_seconds_total{namespace="cp1", name="prod-0", drive="etcd", node="host-1", kubernetes_vmi_label_vcp_cluster="prod"}', values: 0+36x40}
+      - {series: 'kubevirt_vmi_storage_flush_requests_total{namespace="cp1", name="prod-1", drive="etcd", node="host-1", kubernetes_vmi_label_vcp_cluster="prod"}', values: 0+3000x40}
+      - {series: 'kubevirt_vmi_storage_flush_times_seconds_total{namespace="cp1", name="prod-1", drive="etcd", node="host-1", kubernetes_vmi_label_vcp_cluster="prod"}', values: 0+12x40}
+      - {series: 'kubevirt_vmi_storage_flush_requests_total{namespace="cp1", name="prod-0", drive="root", node="host-1", kubernetes_vmi_label_vcp_cluster="prod"}', values: 0+6x40}
+      - {series: 'kubevirt_vmi_storage_flush_times_seconds_total{namespace="cp1", name="prod-0", drive="root", node="host-1", kubernetes_vmi_label_vcp_cluster="prod"}', values: 0+0.3x40}
+      - {series: 'kubevirt_vmi_storage_flush_requests_total{namespace="cp1", name="worker", drive="root", node="host-1"}', values: 0+3000x40}
+      - {series: 'kubevirt_vmi_storage_flush_times_seconds_total{namespace="cp1", name="worker", drive="root", node="host-1"}', values: 0+150x40}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 15m, exp_samples: []}
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishMemberDiskSlow", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc", kubernetes_vmi_label_vcp_cluster="prod", name="prod-0", drive="etcd"}'}
 
   - name: a node is not safe to drain
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Checking"}', values: 0+60x60}
+      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Checking", namespace="bmc"}', values: 0+60x60}
     promql_expr_test:
       - expr: *firing
         eval_time: 51m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishMaintenanceBlocked", severity="warning", maintenance="firmware", host="host-1", step="Checking"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishMaintenanceBlocked", severity="warning", maintenance="firmware", host="host-1", step="Checking", namespace="bmc"}'}
 
   - name: a node does not return
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Returning"}', values: 0+60x60}
+      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Returning", namespace="bmc"}', values: 0+60x60}
     promql_expr_test:
       - expr: *firing
         eval_time: 51m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishMaintenanceBlocked", severity="warning", maintenance="firmware", host="host-1", step="Returning"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishMaintenanceBlocked", severity="warning", maintenance="firmware", host="host-1", step="Returning", namespace="bmc"}'}
 
   - name: a node is never released
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Holding"}', values: 0+60x730}
+      - {series: 'kubevirt_redfish_host_maintenance_step_age_seconds{maintenance="firmware", host="host-1", step="Holding", namespace="bmc"}', values: 0+60x730}
     promql_expr_test:
       - {expr: *firing, eval_time: 12h, exp_samples: []}
       - expr: *firing
         eval_time: 726m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishNodeHeldTooLong", severity="warning", maintenance="firmware", host="host-1"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishNodeHeldTooLong", severity="warning", maintenance="firmware", host="host-1", namespace="bmc"}'}
 
   - name: a maintenance fails and is aborted
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_host_maintenance_phase{maintenance="firmware", phase="Failed"}', values: 1x10 stale}
-      - {series: 'kubevirt_redfish_host_maintenance_phase{maintenance="firmware", phase="Aborted"}', values: _x11 1x5}
+      - {series: 'kubevirt_redfish_host_maintenance_phase{maintenance="firmware", phase="Failed", namespace="bmc"}', values: 1x10 stale}
+      - {series: 'kubevirt_redfish_host_maintenance_phase{maintenance="firmware", phase="Aborted", namespace="bmc"}', values: _x11 1x5}
     promql_expr_test:
       - expr: *firing
         eval_time: 5m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishMaintenanceFailed", severity="warning", maintenance="firmware"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishMaintenanceFailed", severity="warning", maintenance="firmware", namespace="bmc"}'}
       - {expr: *firing, eval_time: 12m, exp_samples: []}

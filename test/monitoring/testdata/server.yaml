@@ -6,16 +6,16 @@ tests:
   - name: a sound server without a controller
     interval: 1m
     input_series:
-      - &up {series: 'up{job="kubevirt-redfish-metrics", instance="a"}', values: 1x1500}
-      - {series: 'up{job="kubevirt-redfish-metrics", instance="b"}', values: 0x120}
-      - {series: 'kubevirt_redfish_api_up{instance="a"}', values: 0 0 1x60 0 0 1x60}
-      - {series: 'kubevirt_redfish_http_requests_total{status="200"}', values: 0+100x120}
-      - {series: 'kubevirt_redfish_http_requests_total{status="404"}', values: 0+100x120}
-      - {series: 'kubevirt_redfish_http_requests_total{status="501"}', values: 0+100x120}
-      - {series: 'kubevirt_redfish_http_requests_total{status="503"}', values: 0+10x120}
+      - &up {series: 'up{job="kubevirt-redfish-metrics", instance="a", namespace="bmc"}', values: 1x1500}
+      - {series: 'up{job="kubevirt-redfish-metrics", instance="b", namespace="bmc"}', values: 0x120}
+      - {series: 'kubevirt_redfish_api_up{instance="a", namespace="bmc"}', values: 0 0 1x60 0 0 1x60}
+      - {series: 'kubevirt_redfish_http_requests_total{status="200", namespace="bmc"}', values: 0+100x120}
+      - {series: 'kubevirt_redfish_http_requests_total{status="404", namespace="bmc"}', values: 0+100x120}
+      - {series: 'kubevirt_redfish_http_requests_total{status="501", namespace="bmc"}', values: 0+100x120}
+      - {series: 'kubevirt_redfish_http_requests_total{status="503", namespace="bmc"}', values: 0+10x120}
       - {series: 'kubevirt_redfish_missing_rights{right="list and watch events", namespace="cp1"}', values: 1x120}
-      - {series: 'kubevirt_redfish_config_reload_failed', values: 0 1x5 0x120}
-      - {series: 'kubevirt_redfish_certificate_expiry_timestamp_seconds', values: 2592000x120}
+      - {series: 'kubevirt_redfish_config_reload_failed{namespace="bmc"}', values: 0 1x5 0x120}
+      - {series: 'kubevirt_redfish_certificate_expiry_timestamp_seconds{namespace="bmc"}', values: 2592000x120}
     promql_expr_test:
       - {expr: &everFired 'max_over_time(ALERTS{alertstate="firing"}[2d])', eval_time: 2h, exp_samples: []}
 
@@ -23,58 +23,58 @@ tests:
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_imports{state="running"}', values: 3x30 0x30}
-      - {series: 'kubevirt_redfish_imports{state="failed"}', values: 1x5 0x60}
-      - {series: 'kubevirt_redfish_oldest_pending_start_age_seconds', values: 0+60x30 0x30}
+      - {series: 'kubevirt_redfish_imports{state="running", namespace="bmc"}', values: 3x30 0x30}
+      - {series: 'kubevirt_redfish_imports{state="failed", namespace="bmc"}', values: 1x5 0x60}
+      - {series: 'kubevirt_redfish_oldest_pending_start_age_seconds{namespace="bmc"}', values: 0+60x30 0x30}
     promql_expr_test:
       - {expr: *everFired, eval_time: 1h, exp_samples: []}
 
   - name: all replicas fail
     interval: 1m
     input_series:
-      - {series: 'up{job="kubevirt-redfish-metrics", instance="a"}', values: 1 0x20 1x5}
-      - {series: 'up{job="kubevirt-redfish-metrics", instance="b"}', values: 1 0x30}
+      - {series: 'up{job="kubevirt-redfish-metrics", instance="a", namespace="bmc"}', values: 1 0x20 1x5}
+      - {series: 'up{job="kubevirt-redfish-metrics", instance="b", namespace="bmc"}', values: 1 0x30}
     promql_expr_test:
       - {expr: &firing 'max without (alertstate) (ALERTS{alertstate="firing"})', eval_time: 10m, exp_samples: []}
       - expr: *firing
         eval_time: 11m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishServerDown", severity="critical"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishServerDown", severity="critical", namespace="kubevirt-redfish"}'}
       - {expr: *firing, eval_time: 23m, exp_samples: []}
 
   - name: no pod exists
     interval: 1m
     input_series:
-      - {series: 'up{job="other"}', values: 1x20}
+      - {series: 'up{job="other", namespace="bmc"}', values: 1x20}
     promql_expr_test:
       - expr: *firing
         eval_time: 10m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishServerDown", severity="critical"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishServerDown", severity="critical", namespace="kubevirt-redfish"}'}
 
   - name: one replica loses the API server
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_api_up{instance="a"}', values: 1x20}
-      - {series: 'kubevirt_redfish_api_up{instance="b"}', values: 1 0x20}
+      - {series: 'kubevirt_redfish_api_up{instance="a", namespace="bmc"}', values: 1x20}
+      - {series: 'kubevirt_redfish_api_up{instance="b", namespace="bmc"}', values: 1 0x20}
     promql_expr_test:
       - expr: *firing
         eval_time: 6m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishAPIServerUnreachable", severity="warning", instance="b"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishAPIServerUnreachable", severity="warning", instance="b", namespace="bmc"}'}
 
   - name: a tenth of the requests fails
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_http_requests_total{instance="a", status="200"}', values: 0+90x30}
-      - {series: 'kubevirt_redfish_http_requests_total{instance="b", status="503"}', values: 0+10x30}
+      - {series: 'kubevirt_redfish_http_requests_total{instance="a", status="200", namespace="bmc"}', values: 0+90x30}
+      - {series: 'kubevirt_redfish_http_requests_total{instance="b", status="503", namespace="bmc"}', values: 0+10x30}
     promql_expr_test:
       - expr: *firing
         eval_time: 20m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishRequestsFailing", severity="warning"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishRequestsFailing", severity="warning", namespace="bmc"}'}
 
   - name: VMs may not be read, as the Prometheus Operator labels it
     interval: 1m
@@ -103,46 +103,46 @@ tests:
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_config_reload_failed{instance="a"}', values: 1x20 0x5}
-      - {series: 'kubevirt_redfish_config_reload_failed{instance="b"}', values: 1x20 0x5}
+      - {series: 'kubevirt_redfish_config_reload_failed{instance="a", namespace="bmc"}', values: 1x20 0x5}
+      - {series: 'kubevirt_redfish_config_reload_failed{instance="b", namespace="bmc"}', values: 1x20 0x5}
     promql_expr_test:
       - expr: *firing
         eval_time: 10m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishConfigReloadFailed", severity="warning"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishConfigReloadFailed", severity="warning", namespace="bmc"}'}
       - {expr: *firing, eval_time: 22m, exp_samples: []}
 
   - name: the certificate expires in six days
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_certificate_expiry_timestamp_seconds', values: 518400x70}
+      - {series: 'kubevirt_redfish_certificate_expiry_timestamp_seconds{namespace="bmc"}', values: 518400x70}
     promql_expr_test:
       - expr: *firing
         eval_time: 1h
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishCertificateExpiring", severity="warning"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishCertificateExpiring", severity="warning", namespace="bmc"}'}
 
   - name: an import has failed
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_imports{instance="a", state="failed"}', values: 1x20}
-      - {series: 'kubevirt_redfish_imports{instance="b", state="failed"}', values: 1x20}
+      - {series: 'kubevirt_redfish_imports{instance="a", state="failed", namespace="bmc"}', values: 1x20}
+      - {series: 'kubevirt_redfish_imports{instance="b", state="failed", namespace="bmc"}', values: 1x20}
     promql_expr_test:
       - expr: *firing
         eval_time: 15m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishImportFailed", severity="warning"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishImportFailed", severity="warning", namespace="bmc"}'}
 
   - name: a power-on waits for over an hour
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_oldest_pending_start_age_seconds', values: 0+60x70}
+      - {series: 'kubevirt_redfish_oldest_pending_start_age_seconds{namespace="bmc"}', values: 0+60x70}
     promql_expr_test:
       - {expr: *firing, eval_time: 1h, exp_samples: []}
       - expr: *firing
         eval_time: 66m
         exp_samples:
-          - {value: 1, labels: '{alertname="KubeVirtRedfishStartStuck", severity="warning"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishStartStuck", severity="warning", namespace="bmc"}'}

@@ -1,12 +1,12 @@
 # Prometheus alerting rules for the server. They expect the job name kubevirt-redfish-metrics.
-# Aggregations keep the namespace label, which Alertmanager routes by.
+# Aggregations keep the namespace label, which Alertmanager routes by. An absent series has none, so that alert names it.
 groups:
   - name: kubevirt-redfish-server
     rules:
       - alert: KubeVirtRedfishServerDown
         expr: absent(up{job="kubevirt-redfish-metrics"} == 1)
         for: 10m
-        labels: {severity: critical}
+        labels: {severity: critical, namespace: kubevirt-redfish}
         annotations:
           summary: The Redfish server is down.
           description: >-

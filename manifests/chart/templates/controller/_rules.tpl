@@ -20,10 +20,11 @@
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [create, patch, delete] # OpenShift requires delete to set an owner reference
-# The members' disks. claim-policy.yaml limits patch to metadata.
+# The members' disks. claim-policy.yaml limits patch to metadata and size. delete is for deletionPolicy Delete, and
+# OpenShift requires it to set an owner reference.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
-  verbs: [patch]
+  verbs: [patch, delete]
 # BMC credentials and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
 - apiGroups: [""]
   resources: [secrets]

@@ -1,15 +1,23 @@
 {{- if .Values.controller.enabled }}
-# The controller annotates the members' claims. An adopted claim has no label, so this policy can limit only the fields.
+# The controller takes charge of any claim that a member runs on. Such a claim has no label before that, so this policy
+# can limit only the fields that it changes.
 {{ include "kubevirt-redfish.controllerPolicy" "kubevirt-redfish-controller-claims" }}
   matchConstraints:
     resourceRules:
-      - {apiGroups: [""], apiVersions: [v1], resources: [persistentvolumeclaims], operations: [UPDATE]}
+      - {apiGroups: [""], apiVersions: [v1], resources: [persistentvolumeclaims], operations: [UPDATE, DELETE]}
   variables:
-    - {name: after, expression: "object.metadata.?annotations.orValue({})"}
+    - {name: changed, expression: "request.operation == 'DELETE' ? dyn(oldObject) : dyn(object)"}
+    - {name: after, expression: "variables.changed.metadata.?annotations.orValue({})"}
     - {name: before, expression: "oldObject.metadata.?annotations.orValue({})"}
   validations:
-    - message: the controller changes only the metadata of claims
-      expression: object.spec == oldObject.spec
+    - message: the controller changes only the metadata and the size of claims
+      expression: >-
+        [variables.changed.spec, dyn(oldObject).spec].all(spec, spec.all(field,
+        field == 'resources' || variables.changed.spec[?field] == dyn(oldObject).spec[?field]))
+    - message: the controller expands and deletes only claims that it has assigned to a member
+      expression: >-
+        request.operation == 'UPDATE' && variables.changed.spec == dyn(oldObject).spec ||
+        'kubevirt-redfish.io/member-disk' in variables.before
     # CDI overwrites a claim whose annotations ask for an import. Other domains are left to mutating webhooks.
     - message: the controller changes no annotation of Kubernetes, KubeVirt or CDI on a claim
       expression: >-

@@ -62,8 +62,12 @@
       - {apiGroups: [admissionregistration.k8s.io], apiVersions: [v1], resources: [validatingwebhookconfigurations], operations: [UPDATE]}
       - {apiGroups: [kubevirt-redfish.io], apiVersions: ["*"], resources: [virtualizedcontrolplanes, hostmaintenances], operations: [UPDATE]}
   validations:
-    - message: the controller changes the owners only of a control plane's objects
-      expression: object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+    # A further owner can only make a claim last longer. A first one could have it collected.
+    - message: the controller changes the owners only of a control plane's objects, and may add one to a claim that has some
+      expression: >-
+        object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences ||
+        request.resource.resource == 'persistentvolumeclaims' && has(oldObject.metadata.ownerReferences) &&
+        oldObject.metadata.ownerReferences.all(owner, owner in object.metadata.?ownerReferences.orValue([]))
     - message: the controller changes only its own finalizer
       expression: >-
         object.metadata.?finalizers.orValue([]).filter(name, name != 'kubevirt-redfish.io/cleanup') ==

@@ -39,6 +39,6 @@ metadata:
   namespace: {{ toYaml .root.Release.Namespace }}
   labels: {{ toJson $labels }}
 spec:
-  {{- .root.Files.Get (printf "files/monitoring/%s-rules.yaml" .component) | trim | replace "\n\n" "\n" | nindent 2 }}
+  {{- .root.Files.Get (printf "files/monitoring/%s-rules.yaml" .component) | trim | replace "\n\n" "\n" | replace "namespace: kubevirt-redfish}" (printf "namespace: %s}" (toYaml .root.Release.Namespace)) | nindent 2 }}
 {{- end }}
 {{- end }}

@@ -2,16 +2,21 @@ package maintenance
 
 import (
 	"log/slog"
+	"net/http"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/serializer"
+	restfake "k8s.io/client-go/rest/fake"
 	"k8s.io/client-go/tools/events"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
@@ -29,7 +34,7 @@ func makeUnschedulable(o *quorum.Objects, member int) {
 }
 
 // newDeadlock has host-0 and host-1 cordoned. The first member of east waits for host-0, and the second of west for host-1.
-func newDeadlock(edit func(quorum.Hosts)) (*deadlockResolver, *events.FakeRecorder) {
+func newDeadlock(edit func(quorum.Hosts)) (*latecomers, *events.FakeRecorder) {
 	east, west := fixture.ControlPlane("east"), fixture.ControlPlane("west")
 	makeUnschedulable(east, 0)
 	makeUnschedulable(west, 1)
@@ -42,17 +47,17 @@ func newDeadlock(edit func(quorum.Hosts)) (*deadlockResolver, *events.FakeRecord
 	}
 	recorder := events.NewFakeRecorder(9)
 	now := func() time.Time { return fixture.Started.Add(time.Hour) }
-	return &deadlockResolver{client: builder.Build(), recorder: recorder, logger: slog.New(slog.DiscardHandler), now: now}, recorder
+	return &latecomers{Gate: eviction.Gate{Client: builder.Build(), Now: now}, recorder: recorder, logger: slog.New(slog.DiscardHandler)}, recorder
 }
 
 // resolveOnce runs one round and returns the pods that tolerate a cordon afterwards.
-func resolveOnce(t *testing.T, r *deadlockResolver) (placed []string) {
-	require.NoError(t, r.resolve(t.Context()))
+func resolveOnce(t *testing.T, r *latecomers) (placed []string) {
+	require.NoError(t, r.reconcile(t.Context()))
 	var pods corev1.PodList
-	require.NoError(t, r.client.List(t.Context(), &pods))
+	require.NoError(t, r.Client.List(t.Context(), &pods))
 	for i := range pods.Items {
-		if pod := &pods.Items[i]; toleratesCordon(pod) {
-			require.Subset(t, pod.Spec.Tolerations, nodedrain.Tolerations())
+		if pod := &pods.Items[i]; nodedrain.ToleratesCordon(pod) {
+			require.Subset(t, pod.Spec.Tolerations, nodedrain.LatecomerTolerations())
 			placed = append(placed, client.ObjectKeyFromObject(pod).String())
 		}
 	}
@@ -64,8 +69,8 @@ func TestDeadlockLetsOnePendingMemberStartOnABlockedNode(t *testing.T) {
 		edit   func(quorum.Hosts)
 		placed []string
 	}{
-		"cordons":   {func(quorum.Hosts) {}, []string{"east/launcher-prod-0"}},
-		"one drain": {func(h quorum.Hosts) { h["host-1"].Spec.Unschedulable = false }, nil},
+		"cordons":  {func(quorum.Hosts) {}, []string{"east/launcher-prod-0"}},
+		"no drain": {func(h quorum.Hosts) { h["host-0"].Spec.Unschedulable, h["host-1"].Spec.Unschedulable = false, false }, nil},
 		"a NodeMaintenance whose node was uncordoned": {
 			func(h quorum.Hosts) { h["host-0"].Spec = corev1.NodeSpec{Taints: []corev1.Taint{nodeMaintenanceTaint}} }, []string{"east/launcher-prod-0"},
 		},
@@ -99,7 +104,55 @@ func TestDeadlockMovesOnIfTheFirstMemberStaysPending(t *testing.T) {
 
 func TestMemberThatEndedADeadlockCanBeDrained(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Launchers[0].Spec.Tolerations = append(nodedrain.Tolerations(), deadlockMark)
+	o.Launchers[0].Spec.Tolerations = nodedrain.LatecomerTolerations()
 	c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
 	require.Empty(t, c.Check([]string{"host-0"}, false))
+}
+
+// newStuckDrain has host-0 cordoned. east has a member there that cannot leave, and the first member of west waits for it.
+func newStuckDrain(edit func(east, west *quorum.Objects)) *latecomers {
+	east, west := fixture.ControlPlane("east"), fixture.ControlPlane("west")
+	east.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
+	east.Hosts["host-0"].Spec.Unschedulable = true
+	edit(east, west)
+	builder := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(east)...).WithObjects(fixture.Namespaced(west)...)
+	for _, node := range east.Hosts {
+		builder.WithObjects(node)
+	}
+	gate := eviction.Gate{Client: builder.Build(), Now: func() time.Time { return fixture.Started.Add(time.Hour) }}
+	return &latecomers{Gate: gate, recorder: events.NewFakeRecorder(9), logger: slog.New(slog.DiscardHandler)}
+}
+
+func TestStuckDrainDoesNotKeepAnotherControlPlaneShortOfAMember(t *testing.T) {
+	r := newStuckDrain(func(_, west *quorum.Objects) { makeUnschedulable(west, 0) })
+	resolveOnce(t, r)
+	require.Equal(t, []string{"west/launcher-prod-0"}, resolveOnce(t, r))
+
+	r = newStuckDrain(func(east, west *quorum.Objects) {
+		makeUnschedulable(west, 0)
+		east.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyAlways)
+		east.Instances[1].DeletionTimestamp, east.Instances[1].Finalizers = &metav1.Time{Time: fixture.Started}, []string{"kubevirt.io/test"}
+	})
+	resolveOnce(t, r)
+	require.Empty(t, resolveOnce(t, r), "a drain that only waits for a restart continues by itself")
+}
+
+func TestLatecomerIsEvictedOnceTheDrainCanContinue(t *testing.T) {
+	for strategy, want := range map[kubevirtv1.VirtualMachineRunStrategy][]string{
+		kubevirtv1.RunStrategyRerunOnFailure: nil, kubevirtv1.RunStrategyAlways: {"/namespaces/west/pods/launcher-prod-0/eviction"},
+	} {
+		r := newStuckDrain(func(east, west *quorum.Objects) {
+			east.Machines[0].Spec.RunStrategy, west.Launchers[0].Spec.Tolerations = &strategy, nodedrain.LatecomerTolerations()
+		})
+		var requests []string
+		r.core = &restfake.RESTClient{
+			GroupVersion: corev1.SchemeGroupVersion, NegotiatedSerializer: serializer.NewCodecFactory(hosting.Scheme()).WithoutConversion(),
+			Client: restfake.CreateHTTPClient(func(request *http.Request) (*http.Response, error) {
+				requests = append(requests, request.URL.Path)
+				return &http.Response{StatusCode: http.StatusCreated, Body: http.NoBody}, nil
+			}),
+		}
+		resolveOnce(t, r)
+		require.Equal(t, want, requests, strategy)
+	}
 }

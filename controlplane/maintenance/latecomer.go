@@ -1,0 +1,169 @@
+package maintenance
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/events"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
+)
+
+const latecomerInterval = 5 * time.Second
+
+// latecomers lets a pending member start on a cordoned node whose drain cannot finish, because it is stuck or part of a
+// [quorum.Deadlock]. It does not uncordon the node, because some tools undo that. Once the drain can continue, it evicts
+// that member again. It decides on the cache, and runs on the leader.
+type latecomers struct {
+	eviction.Gate
+	core     rest.Interface
+	recorder events.EventRecorder
+	logger   *slog.Logger
+
+	// chosen is the pod that the previous round chose. Acting only on the second choice leaves time to the scheduler.
+	chosen types.UID
+}
+
+// Start implements manager.Runnable.
+func (l *latecomers) Start(ctx context.Context) error {
+	wait.UntilWithContext(ctx, func(ctx context.Context) {
+		ctx, cancel := context.WithTimeout(ctx, time.Minute)
+		defer cancel()
+		if err := l.reconcile(ctx); err != nil {
+			l.logger.Warn("failed to move members for a blocked drain", "err", err)
+		}
+	}, latecomerInterval)
+	return nil
+}
+
+func (l *latecomers) reconcile(ctx context.Context) error {
+	previous := l.chosen
+	l.chosen = ""
+	drains, err := l.readDrains(ctx)
+	if err != nil {
+		return err
+	}
+	err = l.evictUnblocked(ctx, drains)
+	m, event := memberToPlace(drains)
+	if m == nil {
+		return err
+	}
+	if l.chosen = m.Pod.UID; l.chosen != previous {
+		return err
+	}
+	return errors.Join(err, l.place(ctx, m, event))
+}
+
+// readDrains leaves out the control planes, which are costly to observe, unless a node is closed and a pod may need help.
+func (l *latecomers) readDrains(ctx context.Context) (drains quorum.Drains, err error) {
+	hosts, err := hosting.Hosts(ctx, l.Client)
+	if err != nil || len(closedNodes(hosts)) == 0 {
+		return quorum.Drains{}, err
+	}
+	var pods corev1.PodList
+	if err := l.Client.List(ctx, &pods, client.UnsafeDisableDeepCopy); err != nil {
+		return quorum.Drains{}, fmt.Errorf("failed to list pods: %w", err)
+	}
+	if !slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return pod.Spec.NodeName == "" || nodedrain.IsLatecomer(&pod) }) {
+		return quorum.Drains{}, nil
+	}
+	drains.Groups, drains.Hosts, err = hosting.Groups(ctx, l.Client, l.Now())
+	return drains, err
+}
+
+func (l *latecomers) place(ctx context.Context, m *quorum.Member, event corev1.Event) error {
+	err := hosting.Change(ctx, l.Client, m.Pod, func(pod *corev1.Pod) {
+		pod.Spec.Tolerations = slices.Concat(pod.Spec.Tolerations, nodedrain.LatecomerTolerations())
+	})
+	if err != nil {
+		return fmt.Errorf("failed to add tolerations to pod %s/%s: %w", m.Pod.Namespace, m.Pod.Name, err)
+	}
+	event.Type = corev1.EventTypeWarning
+	event.Message += ", so " + m.Name + " may start on a cordoned node; it is evicted again when that node's drain can continue"
+	hosting.RecordEvent(l.recorder, m.VMI, event)
+	l.logger.Warn("blocked drain", "namespace", m.Pod.Namespace, "member", m.Name, "message", event.Message)
+	return nil
+}
+
+// evictUnblocked does what a running drain cannot, because it has listed the node's pods before they started. The guard
+// holds that drain up meanwhile.
+func (l *latecomers) evictUnblocked(ctx context.Context, drains quorum.Drains) (err error) {
+	for _, g := range drains.Groups {
+		m := g.First(func(m *quorum.Member) bool {
+			return nodedrain.IsLatecomer(m.Pod) && m.MayVote() && drains.Hosts.Cordoned(m.Host) && !isDrainBlocked(drains, m.Host)
+		})
+		if m == nil {
+			continue
+		}
+		if failure := l.Evict(ctx, l.core, g, m); failure != nil && !apierrors.IsTooManyRequests(failure) {
+			err = errors.Join(err, fmt.Errorf("failed to evict %s/%s: %w", g.Namespace, m.Name, failure))
+		}
+	}
+	return err
+}
+
+// memberToPlace returns a pending member that waits for a drain which cannot finish, and the start of an Event about
+// that. The member is nil if there is none that can safely start.
+//
+// A toleration cannot name a node. So every node that the member could then get must have a drain that is blocked:
+// any other may be rebooted at any time. Such a node takes the member anyway when it returns.
+func memberToPlace(drains quorum.Drains) (*quorum.Member, corev1.Event) {
+	deadlock := drains.Deadlock()
+	inDeadlock := func(host string) bool { return slices.Contains(deadlock, host) }
+	mayGoDown := func(host string) bool { return !isDrainBlocked(drains, host) }
+	for _, g := range drains.Groups {
+		isAwaited := g.First(func(m *quorum.Member) bool { return inDeadlock(m.Host) }) != nil
+		for _, m := range g.Members {
+			nodes := closedNodesFor(drains.Hosts, g, m)
+			switch stuck := slices.IndexFunc(nodes, drains.IsStuck); {
+			case slices.ContainsFunc(nodes, mayGoDown):
+			case isAwaited && slices.ContainsFunc(nodes, inDeadlock):
+				return m, corev1.Event{Reason: "DrainDeadlock", Message: "the drains of " + strings.Join(deadlock, " and ") + " wait for each other"}
+			case stuck >= 0:
+				return m, corev1.Event{Reason: "DrainBlocked", Message: "another control plane blocks the drain of " + nodes[stuck]}
+			}
+		}
+	}
+	return nil, corev1.Event{}
+}
+
+func closedNodes(hosts quorum.Hosts) (names []string) {
+	for name, node := range hosts {
+		if nodedrain.Closed(node) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// closedNodesFor returns the nodes on which only a drain keeps the member from starting. There are none for a member
+// that the controller has already helped, or may not help.
+func closedNodesFor(hosts quorum.Hosts, g *quorum.Group, m *quorum.Member) []string {
+	isWaiting := m.Unschedulable && m.Pod != nil && m.Pod.Spec.NodeName == "" && !nodedrain.IsLatecomer(m.Pod)
+	if !isWaiting || !g.Guarded || g.OutOfScope {
+		return nil
+	}
+	return slices.DeleteFunc(closedNodes(hosts), func(name string) bool {
+		return !quorum.Hosts{name: nodedrain.Reopened(hosts[name])}.Spare(g, m)
+	})
+}
+
+// isDrainBlocked reports whether a guarded control plane keeps a member on the node.
+func isDrainBlocked(drains quorum.Drains, host string) bool {
+	return slices.ContainsFunc(drains.Groups, func(g *quorum.Group) bool { return g.Guarded && g.NodeBlocker(host) != "" })
+}

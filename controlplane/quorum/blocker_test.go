@@ -1,0 +1,103 @@
+package quorum_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+func withStrategy(strategy kubevirtv1.VirtualMachineRunStrategy, members ...int) edit {
+	return func(o *quorum.Objects) {
+		for _, i := range members {
+			o.Machines[i].Spec.RunStrategy = &strategy
+		}
+	}
+}
+
+// withVerdict connects a target cluster, which reports these fields for the first member.
+func withVerdict(fields string) edit {
+	return func(o *quorum.Objects) {
+		o.Plane.Spec.Health.Target = &v1alpha1.Target{}
+		for i := range o.Machines {
+			o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q%s}`, o.Instances[i].UID, fields)
+			fields = ""
+		}
+	}
+}
+
+func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
+	noAgent := func(o *quorum.Objects) { o.Instances[0].Status.Conditions = nil }
+	for name, c := range map[string]struct {
+		edits          []edit
+		reason, remedy string
+	}{
+		"sound":                {nil, "NoMemberBlocked", ""},
+		"all shutting down":    {[]edit{withStrategy(kubevirtv1.RunStrategyHalted, 0, 1, 2)}, "NoMemberBlocked", ""},
+		"two on one node":      {[]edit{func(o *quorum.Objects) { o.Instances[1].Status.NodeName = "host-0" }}, "NoMemberBlocked", ""},
+		"one shutting down":    {[]edit{withStrategy(kubevirtv1.RunStrategyHalted, 0)}, "MemberRestarting", "wait until it is healthy"},
+		"one off":              {[]edit{withStrategy(kubevirtv1.RunStrategyHalted, 0), func(o *quorum.Objects) { o.Instances = o.Instances[1:] }}, "MemberUnavailable", "power it on"},
+		"no agent":             {[]edit{noAgent}, "MemberUnavailable", "qemu-guest-agent"},
+		"installing":           {[]edit{noAgent, func(o *quorum.Objects) { o.Plane.Status.Members[0].Installed = false }}, "MemberInstalling", "installation has finished"},
+		"etcd is down":         {[]edit{withVerdict(`,"problem":"etcd is down"`)}, "MemberUnavailable", "repair its node or etcd member"},
+		"target unreachable":   {[]edit{withVerdict(`,"problem":"unreachable","unknown":true`)}, "MemberUnavailable", "restore the controller's access"},
+		"cordon in the target": {[]edit{withVerdict(`,"updating":"its node is cordoned"`)}, "TargetClusterUpdating", "uncordon the node there"},
+		"run strategy":         {[]edit{withStrategy(kubevirtv1.RunStrategyRerunOnFailure, 0)}, "MemberCannotRestart", "runStrategy to Always"},
+		"PDB":                  {[]edit{func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable.IntVal = 3 }}, "DisruptionBudget", "set minAvailable"},
+		"single member": {[]edit{func(o *quorum.Objects) {
+			o.Plane.Spec.Replicas, o.Machines, o.Instances = 1, o.Machines[:1], o.Instances[:1]
+		}}, "DowntimeNotAllowed", "set allowDowntime"},
+		"pending storage migration": {[]edit{func(o *quorum.Objects) {
+			o.Instances[0].Status.MigratedVolumes = []kubevirtv1.StorageMigratedVolumeInfo{{
+				VolumeName: "root", SourcePVCInfo: &kubevirtv1.PersistentVolumeClaimInfo{ClaimName: "prod-0-root"},
+				DestinationPVCInfo: &kubevirtv1.PersistentVolumeClaimInfo{ClaimName: "fast"},
+			}}
+		}}, "MemberCannotRestart", "putting prod-0-root back into the VM"},
+	} {
+		o := fixture.ControlPlane("cp1")
+		for _, change := range c.edits {
+			change(o)
+		}
+		g := quorum.Observe(o, fixture.Started.Add(30*time.Minute))
+		reason, message := g.DrainBlocker()
+		require.Equal(t, c.reason, reason, name)
+		_, remedy, _ := strings.Cut(strings.Replace(message, "met: ", "; ", 1), "; ")
+		require.Contains(t, remedy, c.remedy, name)
+
+		var refusals []string
+		for _, m := range g.Members {
+			drains := quorum.Drains{Groups: []*quorum.Group{g}, Hosts: quorum.Hosts{m.Host: {Spec: corev1.NodeSpec{Unschedulable: true}}}}
+			if refusal := drains.Blocker(g, m); m.MayVote() {
+				require.Equal(t, g.NodeBlocker(m.Host), refusal, name)
+				refusals = append(refusals, refusal)
+			}
+		}
+		require.Contains(t, strings.Join(refusals, "\n"), message, name)
+		require.Equal(t, message == "", strings.Join(refusals, "") == "", name)
+	}
+}
+
+func TestEveryPhaseThatBlocksHasARemedy(t *testing.T) {
+	for phase := range strings.FieldsSeq("Missing Off Pending Installing Stalled Starting Unhealthy Unknown Migrating Stopping") {
+		g := groupOf("Healthy Healthy " + phase)
+		require.Regexp(t, `; \w+`, g.Blocker(g.Members[0]), phase)
+	}
+}
+
+func TestMembersThatShutDownTogetherHaveNotFailed(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	withStrategy(kubevirtv1.RunStrategyHalted, 0, 1, 2)(o)
+	o.Instances = o.Instances[1:]
+	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+	require.Equal(t, quorum.Stopped, g.State())
+	require.Zero(t, o.Hosts.Failed(g))
+}

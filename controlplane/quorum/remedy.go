@@ -1,0 +1,49 @@
+package quorum
+
+import (
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+// The problems that the hosting cluster sees in a running guest.
+const (
+	problemPaused  = "the VM is paused"
+	problemNoAgent = "guest agent not connected"
+	problemProbe   = "readiness probe is failing"
+)
+
+var problemRemedies = map[string]string{
+	problemPaused:  "unpause it",
+	problemNoAgent: "check that the guest has booted and runs qemu-guest-agent",
+	problemProbe:   "check the guest and its readiness probe",
+}
+
+var phaseRemedies = map[v1alpha1.MemberPhase]string{
+	v1alpha1.MemberMissing:    "see the Provisioned and Progressing conditions",
+	v1alpha1.MemberOff:        "power it on, or install it if it is new",
+	v1alpha1.MemberPending:    "see the Events of its VM",
+	v1alpha1.MemberInstalling: "wait until the installation has finished",
+	v1alpha1.MemberStalled:    "its installation has timed out, so repair or reinstall it",
+	v1alpha1.MemberHealthy:    "wait until the target cluster has finished its update, or uncordon the node there",
+	v1alpha1.MemberUnhealthy:  "repair its node or etcd member in the target cluster",
+	v1alpha1.MemberUnknown:    "restore the controller's access to the target cluster",
+}
+
+// remedy says what to do about a member that others wait for. It returns "" if Problem already does.
+func (m *Member) remedy() string {
+	switch {
+	case m.Evicting:
+		return "wait until it is healthy"
+	case strings.Contains(m.Problem, "; "):
+		return ""
+	case m.Unschedulable:
+		return "uncordon the node that was drained before, or add a node"
+	case m.Phase == v1alpha1.MemberUnhealthy && problemRemedies[m.Problem] != "":
+		return problemRemedies[m.Problem]
+	case m.isInTransit() && m.Phase != v1alpha1.MemberInstalling && m.Phase != v1alpha1.MemberUnknown, phaseRemedies[m.Phase] == "":
+		return "wait until it is healthy"
+	default:
+		return phaseRemedies[m.Phase]
+	}
+}

@@ -1,0 +1,140 @@
+package vcp
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// claimNames returns the claims that a member runs on, and those that it would start with.
+func claimNames(m *quorum.Member) []string {
+	return (&member.Objects{Name: m.Name, VM: m.VM, VMI: m.VMI}).ClaimNames()
+}
+
+// retainClaims makes the namespace a second owner of the claims that the garbage collector would delete with a member's
+// VM. KubeVirt gives the VM those that it restores, and the DataVolumes of dataVolumeTemplates.
+func (s *scope) retainClaims(ctx context.Context, m *quorum.Member, claims map[string]*corev1.PersistentVolumeClaim) (err error) {
+	for _, name := range claimNames(m) {
+		claim := claims[name]
+		if claim == nil || claim.DeletionTimestamp != nil || isOwnedByNamespace(claim) {
+			continue
+		}
+		isTemplated := slices.ContainsFunc(m.VM.Spec.DataVolumeTemplates, func(t kubevirtv1.DataVolumeTemplateSpec) bool { return t.Name == name })
+		if isTemplated || hasOwnerOfKind(claim, kubevirtv1.VirtualMachineGroupVersionKind.Kind) {
+			err = errors.Join(err, s.setOwnersAndNamespace(ctx, claim, claim.OwnerReferences))
+		}
+	}
+	return err
+}
+
+// deleteVM deletes a member's VM once a live read shows that its claims outlast it.
+func (s *scope) deleteVM(ctx context.Context, m *quorum.Member) error {
+	// Without these records a disk needs a confirmation later, or is kept. Neither is a reason to hold up the deletion.
+	if err := s.recordMember(ctx, m, true); err != nil {
+		s.Logger.Warn("failed to record disks", "namespace", s.Namespace, "member", m.Name, "err", err)
+	}
+	claims := map[string]*corev1.PersistentVolumeClaim{}
+	for _, name := range claimNames(m) {
+		var claim corev1.PersistentVolumeClaim
+		if err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &claim); err == nil {
+			claims[name] = &claim
+		} else if !apierrors.IsNotFound(err) {
+			return fmt.Errorf("failed to read PersistentVolumeClaim %s: %w", name, err)
+		}
+	}
+	if err := s.retainClaims(ctx, m, claims); err != nil {
+		return err
+	}
+	return hosting.Delete(ctx, s.Client, m.VM)
+}
+
+// deleteDisks applies the Delete policy to unwanted members once a live read shows that the VM is gone.
+func (s *scope) deleteDisks(ctx context.Context, unwanted func(name string) bool) error {
+	if s.Plane.Spec.DeletionPolicy != v1alpha1.DeleteDisks {
+		return nil
+	}
+	for _, disk := range s.ownDisks() {
+		name := disk.GetLabels()[markers.Member]
+		if m := s.group.Member(name); disk.GetDeletionTimestamp() != nil || !unwanted(name) || m != nil && m.VM != nil {
+			continue
+		}
+		err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &kubevirtv1.VirtualMachine{})
+		if apierrors.IsNotFound(err) {
+			if err = s.verifyGeneration(ctx); err == nil {
+				err = s.deleteDisk(ctx, disk)
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ownDisks returns the DataVolumes and claims that the deletion policy applies to. Labels are no proof, because clones
+// copy them and a previous control plane of the same name leaves them behind.
+func (s *scope) ownDisks() (all []client.Object) {
+	for i := range s.volumes {
+		if s.ownsVolume(&s.volumes[i]) {
+			all = append(all, &s.volumes[i])
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.Claims)) {
+		if s.ownsClaim(s.Claims[name]) {
+			all = append(all, s.Claims[name])
+		}
+	}
+	return all
+}
+
+// ownsVolume reports whether this control plane has created the DataVolume, or has accepted one that another created.
+func (s *scope) ownsVolume(v *cdiv1.DataVolume) bool {
+	isBlank := v.Spec.Source != nil && v.Spec.Source.Blank != nil
+	isCreated := v.Annotations[member.RecordAnnotation] == member.BlankRecord(s.Plane.UID)
+	return isBlank && (isCreated || member.AssignmentOf(s.Claims[v.Name]).AcceptedBy == s.Plane.UID)
+}
+
+// ownsClaim reports whether the control plane has accepted the claim for a disk that it had created, and no DataVolume
+// decides how long the claim lasts. Adopted disks, and those that users add, stay theirs.
+func (s *scope) ownsClaim(claim *corev1.PersistentVolumeClaim) bool {
+	assignment := member.AssignmentOf(claim)
+	index := vmpolicy.IndexOf(s.Plane, assignment.Member)
+	if assignment.AcceptedBy != s.Plane.UID || index < 0 || claim.Labels[markers.Member] != assignment.Member {
+		return false
+	}
+	original := vmpolicy.VolumeName(assignment.Member, assignment.Disk)
+	wasCreated := s.specVolume(assignment.Member, original) != nil && !s.isAdoptedVolume(assignment.Member, original)
+	followsDataVolume := hasOwnerOfKind(claim, "DataVolume") && !isOwnedByNamespace(claim)
+	return wasCreated && !followsDataVolume
+}
+
+// deleteDisk deletes in the foreground, so that a DataVolume is gone only once its claim is.
+func (s *scope) deleteDisk(ctx context.Context, disk client.Object) error {
+	unchanged := client.Preconditions{UID: new(disk.GetUID()), ResourceVersion: new(disk.GetResourceVersion())}
+	return client.IgnoreNotFound(s.Client.Delete(ctx, disk, unchanged, client.PropagationPolicy(metav1.DeletePropagationForeground)))
+}
+
+// keepsDeletedClaim reports whether the deletion of a DataVolume has yet to reach its claim.
+func (s *scope) keepsDeletedClaim(v cdiv1.DataVolume) bool {
+	m, claim := s.group.Member(v.Labels[markers.Member]), s.Claims[v.Name]
+	if m == nil || m.VM != nil || claim == nil {
+		return false
+	}
+	return s.ownsVolume(&v) && claim.DeletionTimestamp == nil && metav1.IsControlledBy(claim, &v)
+}
