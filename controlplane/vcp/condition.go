@@ -269,8 +269,10 @@ func (s *scope) inventory(ctx context.Context) (*vmpolicy.Inventory, error) {
 	}
 	in := &vmpolicy.Inventory{Machines: s.Machines, Instances: s.Instances, Budgets: s.Budgets, KubeVirts: kubeVirts.Items, Nodes: nodes.Items}
 	var claims []string
-	for i := range s.volumes {
-		claims = append(claims, s.volumes[i].Name)
+	for _, m := range s.group.Members {
+		for _, d := range m.Evidence.Disks {
+			claims = append(claims, d.ClaimName)
+		}
 	}
 	for i := range s.Instances {
 		if name := vmpolicy.StateClaim(&s.Instances[i]); name != "" {

@@ -139,10 +139,12 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 	require.Equal(t, vm.Spec, e.vm("cp-0").Spec)
 	require.Equal(t, vm.Labels, e.vm("cp-0").Labels)
 	e.eventually("the disks are recorded", func() bool {
-		return strings.Contains(e.claim("cp-2-root").Annotations[markers.Prefix+"disk"], "Installed")
+		annotations := e.claim("cp-2-root").Annotations
+		return strings.Contains(annotations[markers.Prefix+"disk"], "Installed") && strings.Contains(annotations[markers.Prefix+"member-disk"], string(p.object().UID))
 	})
 	e.eventually("the guard allows a drain", func() bool { return e.evict("cp-0", metav1.DryRunAll) == nil })
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
+	p.waitCondition(v1alpha1.Drainable, "True", "NoMemberBlocked")
 	require.Contains(t, e.kubectl("get", planeCRD, "-o", "jsonpath={.metadata.annotations}").succeeds(), `"helm.sh/resource-policy":"keep"`)
 
 	t.Log("uninstall: the webhook keeps the CRD")
