@@ -13,7 +13,7 @@ import (
 func (p plane) snapshotAndRestore(index int) string {
 	p.Helper()
 	member := vmpolicy.MemberName(p.name, index)
-	const operation = "{apiVersion: snapshot.kubevirt.io/v1beta1, kind: VirtualMachine%s, metadata: {name: %s}, spec: {%s: {apiGroup: kubevirt.io, kind: VirtualMachine, name: %[2]s}, %s}}"
+	const operation = "{apiVersion: snapshot.kubevirt.io/v1beta1, kind: VirtualMachine%s, metadata: {name: %s}, spec: {%s: {apiGroup: kubevirt.io, kind: VirtualMachine, name: %[2]s}, %[4]s}}"
 	p.patch(p.vm(member), "spec: {runStrategy: Halted}")
 	p.waitPhase(index, v1alpha1.MemberOff)
 	p.create(operation, "Snapshot", member, "source", "")
