@@ -53,6 +53,11 @@ func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
 		"cordon in the target": {[]edit{withVerdict(`,"updating":"its node is cordoned"`)}, "TargetClusterUpdating", "uncordon the node there"},
 		"run strategy":         {[]edit{withStrategy(kubevirtv1.RunStrategyRerunOnFailure, 0)}, "MemberCannotRestart", "runStrategy to Always"},
 		"PDB":                  {[]edit{func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable.IntVal = 3 }}, "DisruptionBudget", "set minAvailable"},
+		"clone": {[]edit{noAgent, func(o *quorum.Objects) {
+			clone := o.Instances[0].DeepCopy()
+			clone.Name, clone.Status.NodeName = "copy", "host-1"
+			o.Instances = append(o.Instances, *clone)
+		}}, "MemberInstalling", "remove the label vcp-cluster"},
 		"single member": {[]edit{func(o *quorum.Objects) {
 			o.Plane.Spec.Replicas, o.Machines, o.Instances = 1, o.Machines[:1], o.Instances[:1]
 		}}, "DowntimeNotAllowed", "set allowDowntime"},

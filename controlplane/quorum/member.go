@@ -65,6 +65,8 @@ type Member struct {
 
 	// inTransit is true if the member is on its way back, although its phase alone does not say so.
 	inTransit bool
+	// isStranger is true for a VM that has the label of a managed control plane, but not the name of one of its members.
+	isStranger bool
 }
 
 // Timing holds the durations of [v1alpha1.Health].

@@ -57,6 +57,7 @@ func Observe(o *Objects, now time.Time) *Group {
 	timing := Timing{health.Stabilization.Value(), health.StartTimeout.Value(), health.InstallTimeout.Value()}
 	o.collectMembers(g)
 	for _, m := range g.Members {
+		m.isStranger = o.Plane != nil && vmpolicy.IndexOf(o.Plane, m.Name) < 0
 		o.observeMember(m)
 	}
 	g.until = o.assessDisks(g, timing.Stabilization, now)

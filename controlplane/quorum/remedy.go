@@ -1,9 +1,11 @@
 package quorum
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // The problems that the hosting cluster sees in a running guest.
@@ -12,6 +14,8 @@ const (
 	problemNoAgent = "guest agent not connected"
 	problemProbe   = "readiness probe is failing"
 )
+
+const justWait = "wait until it is healthy"
 
 var problemRemedies = map[string]string{
 	problemPaused:  "unpause it",
@@ -34,16 +38,18 @@ var phaseRemedies = map[v1alpha1.MemberPhase]string{
 func (m *Member) remedy() string {
 	switch {
 	case m.Evicting:
-		return "wait until it is healthy"
+		return justWait
+	case m.isStranger:
+		return "it only has the control plane's label, as a clone does, so stop it or remove the label " + markers.Cluster + " from its VM and VMI"
 	case strings.Contains(m.Problem, "; "):
 		return ""
 	case m.Unschedulable:
 		return "uncordon the node that was drained before, or add a node"
 	case m.Phase == v1alpha1.MemberUnhealthy && problemRemedies[m.Problem] != "":
 		return problemRemedies[m.Problem]
-	case m.isInTransit() && m.Phase != v1alpha1.MemberInstalling && m.Phase != v1alpha1.MemberUnknown, phaseRemedies[m.Phase] == "":
-		return "wait until it is healthy"
+	case m.Phase == v1alpha1.MemberPending && m.inTransit:
+		return justWait
 	default:
-		return phaseRemedies[m.Phase]
+		return cmp.Or(phaseRemedies[m.Phase], justWait)
 	}
 }

@@ -30,6 +30,7 @@ type remedy struct {
 // remedies are tried in this order. A refusal that matches none must end by itself.
 var remedies = []remedy{
 	{`power it on|runStrategy to Always`, (*administrator).startMember},
+	{`as a clone does`, (*administrator).removeClone},
 	{`add a node`, (*administrator).makeRoom},
 	{`set allowDowntime`, (*administrator).allowDowntime},
 	{`back into the VM`, func(a *administrator, r refusal) bool { return a.cancelMigration(r.member) }},
@@ -150,6 +151,11 @@ func (a *administrator) allowDowntime(r refusal) bool {
 	a.specs[plane].allowDowntime = true
 	a.applyVCP([]string{plane})
 	a.leaveEtcd([]string{plane})
+	return true
+}
+
+func (a *administrator) removeClone(r refusal) bool {
+	a.deleteVM([]string{r.member})
 	return true
 }
 

@@ -34,6 +34,8 @@ type lab struct {
 	config               *rest.Config
 	dynamic              dynamic.Interface
 	kube                 kubernetes.Interface
+	// asKubeVirt may change the status of a VMI.
+	asKubeVirt dynamic.Interface
 }
 
 func installProduct(t *testing.T) *lab {
@@ -45,6 +47,9 @@ func installProduct(t *testing.T) *lab {
 	require.NoError(t, err)
 	l.config.QPS, l.config.WarningHandler = -1, rest.NoWarnings{}
 	l.dynamic, l.kube = dynamic.NewForConfigOrDie(l.config), kubernetes.NewForConfigOrDie(l.config)
+	kubeVirt := rest.CopyConfig(l.config)
+	kubeVirt.Impersonate.UserName = "system:serviceaccount:kubevirt:kubevirt-controller"
+	l.asKubeVirt = dynamic.NewForConfigOrDie(kubeVirt)
 	for _, args := range [][]string{
 		{"delete", "-f", filepath.Join(*manifests, "controller/webhook.yaml"), "--ignore-not-found"}, // an earlier run has rerouted it
 		{"apply", "-k", *manifests},

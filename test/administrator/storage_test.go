@@ -8,6 +8,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/retry"
 )
@@ -193,8 +194,13 @@ func (a *administrator) endMigration(args []string) {
 	}
 	status := field[map[string]any](vmi.Object, "status")
 	delete(status, "migratedVolumes")
+	for _, volume := range items(status, "volumeStatus") {
+		if claim := m.destinations[field[string](volume, "name")]; claim != "" {
+			_ = unstructured.SetNestedField(volume, claim, "persistentVolumeClaimInfo", "claimName") // fails only if that is no map
+		}
+	}
 	status["conditions"] = slices.DeleteFunc(field[[]any](status, "conditions"), func(c any) bool { return c.(map[string]any)["type"] == "VolumesChange" })
-	if _, err := a.api(kindVMI, planeOf(member)).Update(a.ctx(), vmi, metav1.UpdateOptions{}); a.accepted(err) {
+	if _, err := a.asKubeVirt.Resource(resources[kindVMI]).Namespace(vmi.GetNamespace()).Update(a.ctx(), vmi, metav1.UpdateOptions{}); a.accepted(err) {
 		delete(a.migrations, member)
 		return
 	}

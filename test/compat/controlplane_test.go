@@ -179,10 +179,17 @@ func (c *cluster) snapshot(t *testing.T, objects []*unstructured.Unstructured) m
 		live := decode[unstructured.Unstructured](t, send(t, http.MethodGet, c.url+objectPath(stored), nil, nil).body)
 		annotations := map[string]string{}
 		maps.Copy(annotations, live.GetAnnotations())
-		delete(annotations, "kubevirt-redfish.io/disk") // an upgrade adds these records
-		delete(annotations, "kubevirt-redfish.io/used-members")
-		delete(annotations, "kubevirt-redfish.io/member-status")
-		state[objectPath(stored)] = []any{live.GetUID(), live.GetLabels(), annotations, live.Object["spec"], live.Object["data"]}
+		for _, added := range []string{"disk", "member-disk", "used-members", "identity-namespace", "member-status", "maintenance-uid"} { // by an upgrade
+			delete(annotations, "kubevirt-redfish.io/"+added)
+		}
+		labels := live.GetLabels()
+		if live.GetKind() == "PersistentVolumeClaim" { // an adopted member's claims get these with member-disk
+			labels = map[string]string{}
+			maps.Copy(labels, live.GetLabels())
+			delete(labels, "vcp-cluster")
+			delete(labels, "kubevirt-redfish.io/member")
+		}
+		state[objectPath(stored)] = []any{live.GetUID(), labels, annotations, live.Object["spec"], live.Object["data"]}
 	}
 	return state
 }
