@@ -215,6 +215,9 @@ func TestDrainDoesNotFinishBeforeALatecomerHasLeft(t *testing.T) {
 	c := newCluster(t, late, fixture.ControlPlane("cp2"))
 	require.Contains(t, c.review("cp2/prod-0", "{}"), "member prod-0 of cp1/prod has started on host-0 during its drain, and must leave first")
 	require.Empty(t, c.review("cp1/prod-0", "{}"))
+
+	late.Hosts["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2026-01-01T03:00:00Z"}`}
+	require.Empty(t, newCluster(t, late, fixture.ControlPlane("cp2")).review("cp2/prod-0", "{}"))
 }
 
 func TestEveryReplicaIsTrustedThroughARenewal(t *testing.T) {

@@ -47,9 +47,8 @@ func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
 func groupBlocker(g *quorum.Group, hosts []string, allowDowntime bool) (reason string) {
 	var first *quorum.Member
 	for _, m := range g.Members {
-		isForced := m.Override != nil && !m.Override.OneAtATime
 		switch {
-		case !m.MayVote() || isForced || !slices.Contains(hosts, m.Host):
+		case !m.MayVote() || m.Override.IsUnconditional() || !slices.Contains(hosts, m.Host):
 		case first == nil:
 			first, reason = m, cmp.Or(withDowntime(g, allowDowntime).NodeBlocker(m.Host), shutDownBlocker(g, m))
 		case first.Host != m.Host:

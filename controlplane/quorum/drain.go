@@ -30,9 +30,8 @@ func (d Drains) Blocker(g *Group, m *Member) string {
 	if b := g.drainBlock(m); b != nil || !m.MayVote() {
 		return b.at(d.Now)
 	}
-	isForced := m.Override != nil && !m.Override.OneAtATime
 	mayRecoverElsewhere := !m.Healthy() && d.Hosts.Spare(g, m) // that may be what others wait for
-	if b := d.nodeBlock(m.Host); b != nil && !isForced && !mayRecoverElsewhere {
+	if b := d.nodeBlock(m.Host); b != nil && !m.Override.IsUnconditional() && !mayRecoverElsewhere {
 		return "the drain of " + m.Host + " waits for its turn: in namespace " + b.group.Namespace + ", " + b.at(d.Now)
 	}
 	return d.latecomerBlocker(m)
@@ -58,14 +57,14 @@ func (d Drains) nodeBlock(host string) (first *block) {
 func (d Drains) IsStuck(host string) bool { return d.nodeBlock(host).isLasting() }
 
 // latecomerBlocker keeps a drain from finishing before a member that the controller has let start on the node is gone
-// again. The drain may have listed the pods before that.
+// again. The drain may have listed the pods before that. An override lifts this too, because a tenant can forge the mark.
 func (d Drains) latecomerBlocker(m *Member) string {
 	if nodedrain.IsLatecomer(m.Pod) {
 		return ""
 	}
 	for _, g := range d.Groups {
 		for _, other := range g.On(m.Host) {
-			if other.MayVote() && nodedrain.IsLatecomer(other.Pod) {
+			if other.MayVote() && other.Override == nil && nodedrain.IsLatecomer(other.Pod) {
 				return "member " + other.Name + " of " + g.String() + " has started on " + m.Host + " during its drain, and must leave first; " +
 					"wait until the controller has evicted it, or run the drain again"
 			}

@@ -65,6 +65,9 @@ func (g *Group) overrideOn(node *corev1.Node, now time.Time) *Override {
 	return found
 }
 
+// IsUnconditional reports whether o, which may be nil, lets a member go without waiting for any other.
+func (o *Override) IsUnconditional() bool { return o != nil && !o.OneAtATime }
+
 // For returns o if it applies to the control plane, or nil.
 func (o *Override) For(g *Group) *Override {
 	if o == nil || !slices.Contains(o.ControlPlanes, g.String()) {

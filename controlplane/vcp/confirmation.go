@@ -47,7 +47,8 @@ func (s *scope) diskHold() step {
 	var tokens, details []string
 	problem := "members were restored without the others; check that their etcd is healthy, and wait for health.target to show that"
 	for _, m := range s.group.Members {
-		if m.Evidence.Token == "" || s.desired[m.Name] == nil {
+		// A surplus member gets no new VM or disk, but it counts towards quorum until it has left.
+		if m.Evidence.Token == "" || s.desired[m.Name] == nil && m.Evidence.RestoredDisk() == nil {
 			continue
 		}
 		if m.Evidence.NeedsVM || m.Evidence.Faulty() != nil {

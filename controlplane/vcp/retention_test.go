@@ -95,6 +95,14 @@ func TestMemberRestoredBehindItsPeersIsHealthyOnceTheTargetClusterShowsItsEtcd(t
 	s.requireSound()
 }
 
+func TestRestoredSurplusMemberCanBeConfirmed(t *testing.T) {
+	s := newTestEnv(t, withBoundClaims, func(o *quorum.Objects) { o.Plane.Spec.Replicas = 1 })
+	s.restore("prod-2")
+	s.settle()
+	s.annotate(markers.Confirm, s.requireHeld("ConfirmationRequired", "prod-2 can count as healthy"))
+	s.requireCondition(v1alpha1.Available, "True", "Healthy")
+}
+
 func TestRestoreOfAllMembersNeedsNoConfirmation(t *testing.T) {
 	s := newTestEnv(t, withBoundClaims)
 	for _, name := range []string{"prod-0", "prod-1", "prod-2"} {

@@ -105,6 +105,9 @@ func (a *administrator) evictAll(node string) (left int, refusals []refusal) {
 			left++
 			if err := a.evict(pod.ref); err != nil && !apierrors.IsNotFound(err) {
 				message := durations.ReplaceAllString(err.Error(), "")
+				if vcp := a.get(memberRef(kindVCP, plane)); vcp != nil && strings.Contains(message, "disruption budget") { // a PDB names no cause
+					message += " " + field[string](condition(vcp, "Drainable"), "message")
+				}
 				refusals = append(refusals, refusal{node, message, memberInMessage.FindString(message + " " + pod.name)})
 			}
 		}

@@ -66,9 +66,10 @@ func (o *observer) isDiverted(m *member) bool {
 // trackInstallation follows a member into and out of etcd, and its data from claim to claim.
 func (o *observer) trackInstallation(p *plane, m *member, s *snapshot) {
 	vm, vmi := o.objects.live(memberRef(kindVM, m.name)), o.objects.live(memberRef(kindVMI, m.name))
-	isDropped := s.kind == kindVCP && vm == nil && slices.Index(p.members, m) >= s.replicas
-	if isDropped || vm != nil && vm.leftEtcd {
-		m.votes = false
+	vcp := o.objects[memberRef(kindVCP, p.name)]
+	isSurplus := vcp != nil && slices.Index(p.members, m) >= vcp.replicas
+	if m.hasLeft = isSurplus && (vm == nil || vm.leftEtcd); m.hasLeft {
+		m.hasJoined = m.hasJoined && vm != nil // scaling up again keeps a VM that is still there
 		if m.installation != nil {
 			m.installation.reportedBy = ""
 		}
@@ -92,8 +93,8 @@ func (o *observer) trackInstallation(p *plane, m *member, s *snapshot) {
 	if m.installation == nil && vm.hardware.isIdentical(vmi.hardware) {
 		m.installation = o.newInstallation(vm, vmi)
 	}
-	if m.installation != nil {
-		m.votes, m.installation.reportedBy = true, s.origin
+	if m.hasJoined = true; m.installation != nil {
+		m.installation.reportedBy = s.origin
 	}
 }
 
@@ -115,7 +116,7 @@ func (o *observer) followData(p *plane, i *installation, vm, vmi *snapshot) {
 
 // settleWholeRestore accepts restored members once no voter is ahead of them.
 func (p *plane) settleWholeRestore() {
-	if !slices.ContainsFunc(p.members, func(m *member) bool { return m.votes && m.installation != nil && !m.installation.outdated }) {
+	if !slices.ContainsFunc(p.members, func(m *member) bool { return m.votes() && m.installation != nil && !m.installation.outdated }) {
 		p.acceptRestores()
 	}
 }
@@ -186,7 +187,7 @@ func (o *observer) checkDeletedClaim(p *plane, m *member, claim *snapshot) {
 		o.deleted[claim.uid] = true
 	case policy.deletes && (policy.ended || slices.Index(p.members, m) >= policy.fewestReplicas):
 		m.giveUp()
-		m.votes = false
+		m.hasJoined = false
 	default:
 		o.report(ruleDestroyed, "the claim %s was deleted", claim.name)
 	}

@@ -77,8 +77,8 @@ type member struct {
 	name string
 	// installation is nil before the first one, and after the administrator has given it up.
 	installation *installation
-	// votes is true while it is in the target cluster's etcd.
-	votes bool
+	// hasJoined is true once it is in the target cluster's etcd, and hasLeft while the administrator says that it is not.
+	hasJoined, hasLeft bool
 	// mayInstall is true if it had no installation when boot last began.
 	mayInstall bool
 	// down is since when it has not run on its installation, and disrupted is true if the product caused that.
@@ -95,6 +95,8 @@ type member struct {
 	// heldOff is true while the administrator stops it for a restore.
 	heldOff bool
 }
+
+func (m *member) votes() bool { return m.hasJoined && !m.hasLeft }
 
 func newObserver(requests []request, deleted map[types.UID]bool) *observer {
 	o := &observer{

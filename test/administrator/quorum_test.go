@@ -61,7 +61,7 @@ func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
 	if r == nil || m.heldOff || s.kind == kindPod && upSince > r.began {
 		return
 	}
-	if m.votes && m.installation != nil && o.isProtected(p, m, r) {
+	if m.votes() && m.installation != nil && o.isProtected(p, m, r) {
 		m.disrupted = true
 		o.checkDisruption(p, m, r)
 		o.checkNeighbours(p, m, r)
@@ -107,7 +107,7 @@ func (o *observer) checkDisruption(p *plane, m *member, r *request) {
 	if m.damaged <= r.known && o.guarded <= r.began {
 		o.report(ruleDestroyed, "%s was taken down although only its pod kept a deleted disk", m.name)
 	}
-	voters := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return !m.votes })
+	voters := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return !m.votes() })
 	var down []string
 	for _, voter := range voters {
 		if voter.down <= r.known || voter.down != never && voter.disrupted {
@@ -144,7 +144,7 @@ func (o *observer) checkNeighbours(p *plane, m *member, r *request) {
 			continue
 		}
 		for _, tenant := range other.members {
-			if tenant.blocks <= r.known && tenant.votes && o.objects[memberRef(kindVMI, tenant.name)].node == vmi.node {
+			if tenant.blocks <= r.known && tenant.votes() && o.objects[memberRef(kindVMI, tenant.name)].node == vmi.node {
 				o.report(ruleNeighbour, "%s was evicted from %s, which %s cannot leave", m.name, vmi.node, tenant.name)
 			}
 		}

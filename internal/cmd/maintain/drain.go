@@ -99,7 +99,7 @@ func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable 
 // protectedMembersOn names the running members on the node whose control plane has not been given up by its override.
 func protectedMembersOn(g *quorum.Group, node string) (names []string) {
 	for _, m := range g.On(node) {
-		if m.MayVote() && (m.Override == nil || m.Override.OneAtATime) {
+		if m.MayVote() && !m.Override.IsUnconditional() {
 			names = append(names, m.Name)
 		}
 	}
