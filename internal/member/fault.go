@@ -51,19 +51,23 @@ func (a *assessment) faultOfUnlisted(d *Disk) Fault {
 		}
 		return ""
 	}
-	// A member's disks get their records together, except during the upgrade that writes the first ones.
-	othersAreUsed := slices.ContainsFunc(a.Disks, func(other Disk) bool { return other.record.isUsed() && !other.IsTerminating() })
-	lacksRecord := !a.hasOldStatus() && othersAreUsed && !d.record.isUsed()
 	switch {
 	case !a.isManaged(): // nobody could confirm its disks
 		return ""
 	case d.isCopy():
 		return Restored
-	case lacksRecord, d.assignment.isDoubtful():
+	case a.lacksRecord(d), d.assignment.isDoubtful():
 		return Replaced
 	default:
 		return ""
 	}
+}
+
+// lacksRecord reports whether only the member's other disks are recorded as used. They all get their records together,
+// except during the upgrade that writes the first ones.
+func (a *assessment) lacksRecord(d *Disk) bool {
+	othersAreUsed := slices.ContainsFunc(a.Disks, func(other Disk) bool { return other.record.isUsed() && !other.IsTerminating() })
+	return !a.hasOldStatus() && othersAreUsed && !d.record.isUsed()
 }
 
 // hasMigrated reports whether the VMI that ran on the known claim now runs on another. Only a storage migration does
