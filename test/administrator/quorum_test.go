@@ -107,7 +107,9 @@ func (o *observer) checkDisruption(p *plane, m *member, r *request) {
 	if m.damaged <= r.known && o.guarded <= r.began {
 		o.report(ruleDestroyed, "%s was taken down although only its pod kept a deleted disk", m.name)
 	}
-	voters := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return !m.votes() })
+	// The guard finds a new member healthy by itself, possibly before the controller has reported that.
+	isJoining := func(m *member) bool { return m.down == never && !m.hasLeft }
+	voters := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return !m.votes() && !isJoining(m) })
 	var down []string
 	for _, voter := range voters {
 		if voter.down <= r.known || voter.down != never && voter.disrupted {
