@@ -97,7 +97,7 @@ func TestThreeHostsAreMaintainedWithNeverLessThanTwoMembers(t *testing.T) {
 		maintainer.run(0, "release", host)
 	}
 	require.Zero(t, following.Exit(t))
-	require.Contains(t, following.Out.String(), "there is no spare node")
+	require.NotContains(t, following.Out.String(), "warning", "a sound cluster has none")
 	require.Contains(t, following.Out.String(), "3/3 all nodes are done")
 	require.Len(t, strings.Fields(disruptions.String()+otherDisruptions.String()), 6)
 	require.Empty(t, e.cordoned())
