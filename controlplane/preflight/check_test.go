@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -282,6 +283,21 @@ func TestChangesToInstalledMembersAreNamed(t *testing.T) {
 	used := map[string]string{member.RecordAnnotation: `{"v":1,"state":"Used"}`}
 	retained = []client.Object{&corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: vm.Namespace, Name: "master-root", Annotations: used}}}
 	require.Len(t, check(rename, "false").With(Failed), 1, "its disk was retained")
+}
+
+func TestManifestKeepsTheIdentityOfAControlPlaneRestoredFromAnotherNamespace(t *testing.T) {
+	c := clusterWith(t, objects{planeKey: "metadata: {annotations: {" + markers.IdentityNamespace + ": original}}"})
+	manifest := planeOf(t, c)
+	vm, err := vmpolicy.Machine(manifest, 0, vmpolicy.Capabilities{})
+	require.NoError(t, err)
+	vm.Status.ObservedGeneration = 1 // it has run
+	require.NoError(t, c.Create(t.Context(), vm))
+
+	manifest.Annotations = nil
+	facts, err := Read(t.Context(), c, resolve, manifest)
+	require.NoError(t, err)
+	require.Len(t, resultsOf(facts.Check(), "identity").With(Passed), 1)
+	require.Nil(t, manifest.Annotations)
 }
 
 func TestMetalLBMayBeAbsentOrBroken(t *testing.T) {

@@ -2,9 +2,12 @@ package preflight
 
 import (
 	"context"
+	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -46,6 +49,9 @@ func Read(ctx context.Context, reader client.Reader, resolve Resolver, plane *v1
 	if err != nil {
 		return nil, err
 	}
+	if plane, err = withStoredAnnotations(ctx, reader, plane); err != nil {
+		return nil, err
+	}
 	f := newFacts(c, plane)
 	l := &lister{reader: reader, unread: f.unread}
 	forEach(ctx, l, listOf(kindPlanes, &v1alpha1.VirtualizedControlPlaneList{}), f.addOtherPlane)
@@ -53,6 +59,22 @@ func Read(ctx context.Context, reader client.Reader, resolve Resolver, plane *v1
 		return nil, l.err
 	}
 	return f, f.readNamespace(ctx, reader, resolve)
+}
+
+// withStoredAnnotations returns plane as it would be once applied. A manifest lacks the annotations in which the
+// controller records the members' identities and which of them are used.
+func withStoredAnnotations(ctx context.Context, reader client.Reader, plane *v1alpha1.VirtualizedControlPlane) (*v1alpha1.VirtualizedControlPlane, error) {
+	stored := &v1alpha1.VirtualizedControlPlane{}
+	err := reader.Get(ctx, client.ObjectKeyFromObject(plane), stored)
+	if isAbsent(err) || apierrors.IsForbidden(err) {
+		return plane, nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("failed to get VirtualizedControlPlane %s: %w", plane.Name, err)
+	}
+	applied := plane.DeepCopy()
+	applied.Annotations = labels.Merge(stored.Annotations, plane.Annotations)
+	return applied, nil
 }
 
 func newFacts(c *cluster, plane *v1alpha1.VirtualizedControlPlane) *Facts {
