@@ -156,6 +156,9 @@ func TestLosingOneSourceHidesNoFault(t *testing.T) {
 		"restored":          {restoreAs("restored")},
 		"restored in place": {restoreAs(root)},
 		"restarted on the destination of a migration": {startMigration, reconcile, restart},
+		"restarted on the destination, and the source deleted": {startMigration, reconcile, restart, reconcile, func(o *member.Objects) {
+			delete(o.Claims, root)
+		}},
 		"back on a claim that a restore swapped out": {restoreAs("restored"), confirm, reconcile, func(o *member.Objects) {
 			o.VM.Spec.Template.Spec.Volumes[0].DataVolume.Name, o.VMI.Spec.Volumes[0].DataVolume.Name, o.VMI.UID = root, root, "third"
 		}},

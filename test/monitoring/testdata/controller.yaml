@@ -200,6 +200,16 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="KubeVirtRedfishDrainBlocked", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="MemberRestarting"}'}
 
+  - name: an installation takes three hours, and no drain waits for it
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_drain_blocked{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="MemberInstalling"}', values: 1x180}
+      - {series: 'kubevirt_redfish_control_plane_waiting_drains{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x180}
+    promql_expr_test:
+      - {expr: *everFired, eval_time: 3h, exp_samples: []}
+
   - name: a control plane is stopped for a day, and takes ten minutes to start
     interval: 1m
     input_series:
