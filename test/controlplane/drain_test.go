@@ -134,6 +134,7 @@ func TestOverrideLetsADrainPassGuardAndPDB(t *testing.T) {
 		e.list(&events, client.MatchingFields{"reason": "EvictionOverridden"})
 		return len(events.Items) > 0 && strings.Contains(events.Items[0].Message, "kernel update; evicted by ")
 	})
+	require.Equal(t, 1, strings.Count(e.controller.Log.String(), `"outcome":"overridden"`), "the guard's own deletion is no second eviction")
 	e.run(0, "override", host, "--remove")
 	require.NotContains(t, e.run(0, "status"), "override")
 

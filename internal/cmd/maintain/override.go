@@ -99,11 +99,27 @@ func (c runner) OverrideControlPlanes(ctx context.Context, o quorum.Override) er
 
 // RemoveControlPlaneOverrides ends the overrides for all nodes that name these control planes, even if those are gone.
 func (c runner) RemoveControlPlaneOverrides(ctx context.Context, planes []string) error {
+	hosts, err := hosting.Hosts(ctx, c.Client)
+	if err != nil {
+		return err
+	}
+	var overridden []string
+	for _, node := range hosts {
+		for _, o := range quorum.ControlPlaneOverridesOf(node, c.Now()) {
+			overridden = append(overridden, o.ControlPlanes...)
+		}
+	}
 	if err := c.replaceOnAllNodes(ctx, planes, nil); err != nil {
 		return err
 	}
-	c.printf("there is no override for all nodes of %s", strings.Join(planes, ", "))
-	return nil
+	for _, name := range planes {
+		if slices.Contains(overridden, name) {
+			c.printf("removed the override of %s for all nodes", name)
+		} else {
+			c.printf("%s has no override for all nodes", name)
+		}
+	}
+	return c.warnOfOverrides(ctx)
 }
 
 // replaceOnAllNodes takes the control planes out of each node's list, and adds next unless it is nil. Other administrators
@@ -167,7 +183,21 @@ func (c runner) RemoveOverride(ctx context.Context, name string) error {
 	if err := hosting.Annotate(ctx, c.Client, &node, map[string]string{markers.Override: ""}); err != nil {
 		return err
 	}
-	c.printf("%s has no override", name)
+	if quorum.OverrideOf(&node, c.Now()) != nil {
+		c.printf("removed the override of %s", name)
+	} else {
+		c.printf("%s has no override of its own", name)
+	}
+	return c.warnOfOverrides(ctx)
+}
+
+// warnOfOverrides lists those that remain after a removal, which may not have restored the protection that the user expects.
+func (c runner) warnOfOverrides(ctx context.Context) error {
+	hosts, err := hosting.Hosts(ctx, c.Client)
+	if err != nil {
+		return err
+	}
+	c.printLines("warning: ", c.describeOverrides(hosts))
 	return nil
 }
 
