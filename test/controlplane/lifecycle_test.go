@@ -129,7 +129,7 @@ func TestAChangeIsRolledOutOneMemberAtATimeWhileHealthy(t *testing.T) {
 	p.patchSpec("cpu: 3")
 	cores := func(name string) uint32 { return e.vm(name).Spec.Template.Spec.Domain.CPU.Cores }
 	e.eventually("the rollout waits", func() bool {
-		return p.waitCondition(v1alpha1.Progressing, "True", "RollingOut") == "cp-0 is waiting: member cp-2 of cp is off"
+		return p.waitCondition(v1alpha1.Progressing, "True", "RollingOut") == "cp-0 is waiting: member cp-2 of cp is off; power it on, or install it if it is new"
 	})
 	require.Equal(t, []uint32{2, 2, 3}, []uint32{cores("cp-0"), cores("cp-1"), cores("cp-2")})
 
