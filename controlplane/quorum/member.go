@@ -67,6 +67,8 @@ type Member struct {
 	inTransit bool
 	// isStranger is true for a VM that has the label of a managed control plane, but not the name of one of its members.
 	isStranger bool
+	// lacksDisk is true if it is down and cannot come back with its data.
+	lacksDisk bool
 }
 
 // Timing holds the durations of [v1alpha1.Health].
@@ -160,6 +162,7 @@ func (m *Member) checkDisks() {
 // explainDisks shows a problem that does not change the phase, unless the member has another.
 func (m *Member) explainDisks() {
 	d := m.Evidence.Faulty()
+	m.lacksDisk = d != nil && !m.MayVote() && !m.Evidence.Replacing
 	if m.Unschedulable && d != nil && d.Fault != member.Replaced { // KubeVirt reports a missing claim as a lack of nodes
 		m.Unschedulable, m.Problem = false, "its "+d.String()
 	}

@@ -82,9 +82,13 @@ func (o *Objects) diskProblem(m *Member) string {
 func (o *Objects) diskRemedies(m *Member) string {
 	remedies := "restore the disk, "
 	if o.Controls(m) {
-		remedies += "give it up with `kubevirt-redfish replace -n " + o.Namespace + " " + m.Name + "`, "
+		remedies += replaceAdvice(o.Namespace, m) + ", "
 	}
 	return remedies + "or " + o.overrideAdvice(m)
+}
+
+func replaceAdvice(namespace string, m *Member) string {
+	return "give it up with `kubevirt-redfish replace -n " + namespace + " " + m.Name + "`"
 }
 
 func (o *Objects) overrideAdvice(m *Member) string {

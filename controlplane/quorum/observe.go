@@ -183,8 +183,10 @@ func Declared(plane *v1alpha1.VirtualizedControlPlane, name string) bool {
 	return index >= 0 && index < int(plane.Spec.Replicas)
 }
 
+// hasLeftEtcd also applies to a VM that Plane does not own, because counting it as a voter would let a real one go.
 func (o *Objects) hasLeftEtcd(m *Member) bool {
-	if !o.Surplus(m) {
+	isBeyondReplicas := o.Plane != nil && vmpolicy.IndexOf(o.Plane, m.Name) >= int(o.Plane.Spec.Replicas)
+	if !isBeyondReplicas || m.VM == nil {
 		return false
 	}
 	if m.Evidence.Data == v1alpha1.DataBlank && m.Phase == v1alpha1.MemberOff { // it has never been an etcd member

@@ -162,6 +162,33 @@ func TestLeftEtcdVerdictAppliesToOneGeneration(t *testing.T) {
 	require.Equal(t, 3, quorum.Observe(o, fixture.Started).Size())
 }
 
+// A control plane that is deleted with --cascade=orphan and applied again adopts only the members in its spec.
+func TestOrphanedSurplusMemberThatHasLeftEtcdDoesNotVote(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Spec.Replicas = 1
+	for i := 1; i < 3; i++ {
+		o.Machines[i].OwnerReferences, o.Machines[i].Annotations[markers.LeftEtcd] = nil, "true"
+	}
+	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+	require.Contains(t, g.Blocker(g.Members[0]), "prod has no member to spare")
+}
+
+func TestRefusalNamesTheRemedyForAMemberThatCannotStartWithoutItsDisk(t *testing.T) {
+	for want, managed := range map[string]bool{
+		"restore the disk, or give it up with `kubevirt-redfish replace -n cp1 prod-0`": true,
+		"restore the disk": false,
+	} {
+		o := fixture.ControlPlane("cp1")
+		o.Instances[0].Status, o.Launchers = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Pending}, o.Launchers[1:]
+		o.Machines[0].Spec.Template.Spec.Volumes[0].DataVolume.Name, o.Instances[0].Spec.Volumes = "restored", o.Machines[0].Spec.Template.Spec.Volumes
+		if !managed {
+			o.Plane = nil
+		}
+		g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+		require.Equal(t, "member prod-0 of prod is pending: its PersistentVolumeClaim restored does not exist; "+want, g.Blocker(g.Members[1]))
+	}
+}
+
 func TestUnsatisfiablePDBIsDetected(t *testing.T) {
 	for _, minAvailable := range []*intstr.IntOrString{nil, new(intstr.FromString("60%")), new(intstr.FromInt(3))} {
 		o := fixture.ControlPlane("cp1")

@@ -82,5 +82,5 @@ func (r *Refusal) At(now time.Time) string {
 	if r.Cause == nil {
 		return r.Group.Name + " has no member to spare and would go down; set allowDowntime in its spec or in a HostMaintenance"
 	}
-	return strings.TrimSuffix(r.Group.Describe(r.Cause, now)+"; "+r.Cause.remedy(), "; ")
+	return strings.TrimSuffix(r.Group.Describe(r.Cause, now)+"; "+r.Group.remedy(r.Cause), "; ")
 }

@@ -35,7 +35,7 @@ var phaseRemedies = map[v1alpha1.MemberPhase]string{
 }
 
 // remedy says what to do about a member that others wait for. It returns "" if Problem already does.
-func (m *Member) remedy() string {
+func (g *Group) remedy(m *Member) string {
 	switch {
 	case m.Evicting:
 		return justWait
@@ -43,6 +43,10 @@ func (m *Member) remedy() string {
 		return "it only has the control plane's label, as a clone does, so stop it or remove the label " + markers.Cluster + " from its VM and VMI"
 	case strings.Contains(m.Problem, "; "):
 		return ""
+	case m.lacksDisk && g.Managed:
+		return "restore the disk, or " + replaceAdvice(g.Namespace, m)
+	case m.lacksDisk:
+		return "restore the disk"
 	case m.Unschedulable:
 		return "uncordon the node that was drained before, or add a node"
 	case m.Phase == v1alpha1.MemberUnhealthy && problemRemedies[m.Problem] != "":
