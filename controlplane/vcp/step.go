@@ -19,7 +19,7 @@ func (s *scope) newRollout() *rollout {
 	for _, m := range s.group.Members {
 		c := candidate{Member: m, surplus: s.Surplus(m), deleting: m.VM != nil && m.VM.DeletionTimestamp != nil}
 		switch want := s.desired[m.Name]; {
-		case want == nil && !c.surplus:
+		case want == nil && !c.surplus && !s.isOrphan(m.VM): // an orphan is reclaimed, or no scale-down would remove it
 			continue
 		case c.surplus, c.deleting:
 		case !s.Controls(m):

@@ -87,6 +87,9 @@ func (s *scope) createVM(ctx context.Context, name string) error {
 	if !apierrors.IsNotFound(err) {
 		return err
 	}
+	if s.desired[name] == nil { // an orphan beyond spec.replicas that has been deleted since
+		return errStale
+	}
 	defaults, err := s.readDefaults(ctx)
 	if err != nil {
 		return err
@@ -101,16 +104,23 @@ func (s *scope) createVM(ctx context.Context, name string) error {
 
 // reclaimVM takes back a member that lost its label or its owner, as in a restore or a reinstallation.
 func (s *scope) reclaimVM(ctx context.Context, vm *kubevirtv1.VirtualMachine) error {
-	owner, current := vmpolicy.Owner(s.Plane), metav1.GetControllerOf(vm)
-	orphaned := current == nil || current.APIVersion == owner.APIVersion && current.Kind == owner.Kind && current.Name == owner.Name
 	switch controlled := metav1.IsControlledBy(vm, s.Plane); {
 	case controlled && s.isManaged(vm):
 		return errStale
-	case controlled, orphaned && s.isManaged(vm):
+	case controlled, s.isOrphan(vm):
 		return hosting.Change(ctx, s.Client, vm, s.takeControl)
 	default:
 		return nameTaken("VirtualMachine", vm.Name)
 	}
+}
+
+// isOrphan reports whether vm, which may be nil, was a member of an earlier control plane with the same name.
+func (s *scope) isOrphan(vm *kubevirtv1.VirtualMachine) bool {
+	if vm == nil || !s.isManaged(vm) || vmpolicy.IndexOf(s.Plane, vm.Name) < 0 || metav1.IsControlledBy(vm, s.Plane) {
+		return false
+	}
+	owner, current := vmpolicy.Owner(s.Plane), metav1.GetControllerOf(vm)
+	return current == nil || current.APIVersion == owner.APIVersion && current.Kind == owner.Kind && current.Name == owner.Name
 }
 
 // takeControl labels a VM and replaces its controller reference. Other owners stay.
