@@ -31,6 +31,7 @@ func TestEjectWaitsUntilAMemberRunsFromItsDiskWithGatesOff(t *testing.T) {
 
 	installation := await(t, "a boot from the disk", v.installerBoot, func(r record.Installation) bool { return r.Disk })
 	require.EqualValues(t, v.vmi().UID, installation.VMI)
+	require.False(t, v.system().Status.Conditions.mention("not reachable"), "a failing probe is no lost node")
 	require.Contains(t, run(t, "kubevirt-redfish", eject...), "ejected")
 	v.requireNewSystem("boot installer uefi", "installed", "boot system uefi")
 	require.Len(t, v.serialLogs(), 1, "a blank disk comes first, so the reboot needs no new VMI")

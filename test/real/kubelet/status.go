@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"reflect"
@@ -18,7 +19,7 @@ func (p *pod) reportStatus(ctx context.Context) error {
 	if reflect.DeepEqual(status, p.reported) {
 		return nil
 	}
-	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"uid": p.UID}, "status": status})
+	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"uid": p.UID}, "status": withExplicitReasons(status)})
 	if err != nil {
 		return err
 	}
@@ -29,18 +30,39 @@ func (p *pod) reportStatus(ctx context.Context) error {
 	return nil
 }
 
+// withExplicitReasons also encodes empty reasons, because a patch that omits one keeps the old reason.
+func withExplicitReasons(status corev1.PodStatus) any {
+	type condition struct {
+		corev1.PodCondition
+		Reason string `json:"reason"`
+	}
+	encoded := struct {
+		corev1.PodStatus
+		Conditions []condition `json:"conditions"`
+	}{PodStatus: status}
+	for _, c := range status.Conditions {
+		encoded.Conditions = append(encoded.Conditions, condition{c, c.Reason})
+	}
+	return encoded
+}
+
 func (p *pod) status() corev1.PodStatus {
 	s := corev1.PodStatus{Phase: p.phase(), PodIP: p.ip, PodIPs: []corev1.PodIP{{IP: p.ip}}, HostIP: p.node.ip(), StartTime: &p.started}
-	ready := true
+	var unready string // the reason
 	for _, c := range p.containers {
 		s.ContainerStatuses = append(s.ContainerStatuses, c.status)
-		ready = ready && c.status.Ready
+		if !c.status.Ready {
+			unready = "ContainersNotReady"
+		}
 	}
 	for _, spec := range p.Spec.InitContainers {
 		s.InitContainerStatuses = append(s.InitContainerStatuses, p.initStatus(spec))
 	}
-	gated := slices.ContainsFunc(p.Spec.ReadinessGates, func(g corev1.PodReadinessGate) bool { return !hasCondition(p.Pod, g.ConditionType) })
-	s.Conditions = []corev1.PodCondition{p.condition(corev1.ContainersReady, ready), p.condition(corev1.PodReady, ready && !gated)}
+	var gated string
+	if slices.ContainsFunc(p.Spec.ReadinessGates, func(g corev1.PodReadinessGate) bool { return !hasCondition(p.Pod, g.ConditionType) }) {
+		gated = "ReadinessGatesNotReady"
+	}
+	s.Conditions = []corev1.PodCondition{p.condition(corev1.ContainersReady, unready), p.condition(corev1.PodReady, cmp.Or(unready, gated))}
 	return s
 }
 
@@ -69,18 +91,20 @@ func (p *pod) phase() corev1.PodPhase {
 	return corev1.PodRunning
 }
 
-// condition keeps the transition time of a condition that has not changed.
-func (p *pod) condition(kind corev1.PodConditionType, holds bool) corev1.PodCondition {
+// condition is False if there is a reason: without one, a False Ready condition means that the node is lost. It keeps
+// the transition time of a status that has not changed.
+func (p *pod) condition(kind corev1.PodConditionType, reason string) corev1.PodCondition {
 	status := corev1.ConditionFalse
-	if holds {
+	if reason == "" {
 		status = corev1.ConditionTrue
 	}
 	for _, c := range p.reported.Conditions {
 		if c.Type == kind && c.Status == status {
+			c.Reason = reason
 			return c
 		}
 	}
-	return corev1.PodCondition{Type: kind, Status: status, LastTransitionTime: metav1.Now()}
+	return corev1.PodCondition{Type: kind, Status: status, Reason: reason, LastTransitionTime: metav1.Now()}
 }
 
 func hasCondition(p *corev1.Pod, kind corev1.PodConditionType) bool {
