@@ -108,7 +108,7 @@ func (f *Fleet) setRunning(vmi *v1.VirtualMachineInstance) {
 	for i, n := range vmi.Spec.Domain.Devices.Interfaces {
 		mac := n.MacAddress
 		if mac == "" {
-			mac = fmt.Sprintf("02:00:00:%02x:%02x:%02x", vmi.UID[0], vmi.UID[1], i)
+			mac = fmt.Sprintf("02:%s:%s:%s:%s:%02x", vmi.UID[0:2], vmi.UID[2:4], vmi.UID[4:6], vmi.UID[6:8], i) // a UID begins with eight hex digits
 		}
 		vmi.Status.Interfaces = append(vmi.Status.Interfaces, v1.VirtualMachineInstanceNetworkInterface{
 			Name: n.Name, IP: ip, IPs: []string{ip}, MAC: mac, InfoSource: "domain", QueueCount: 1, PodInterfaceName: "eth0",
