@@ -82,8 +82,11 @@ func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {
 		out.set(failedMetric, hosts.Failed(g), g.Namespace, g.Name)
 		reason, blocker := g.DrainBlocker()
 		out.set(blockedMetric, oneIf(blocker != ""), g.Namespace, g.Name, reason)
-		holdsUpDrain := func(m *quorum.Member) bool { return hosts.Cordoned(m.Host) && g.NodeBlocker(m.Host) != "" }
-		out.set(waitingMetric, g.Count(holdsUpDrain), g.Namespace, g.Name)
+		waiting := 0
+		for _, m := range g.Members {
+			waiting += oneIf(hosts.Cordoned(m.Host) && g.NodeBlocker(m.Host) != "")
+		}
+		out.set(waitingMetric, waiting, g.Namespace, g.Name)
 	}
 	for state, n := range totals {
 		out.set(planesMetric, n, string(state))

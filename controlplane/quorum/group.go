@@ -51,8 +51,14 @@ func (g *Group) First(match func(*Member) bool) *Member {
 	return nil
 }
 
-// Count returns the number of matching members.
-func (g *Group) Count(match func(*Member) bool) (n int) {
+// Count returns the number of matching members. It leaves out VMs that only have the label of a managed control plane,
+// such as clones: they are not known to be etcd members, so they must not make up a quorum.
+func (g *Group) Count(match func(*Member) bool) int {
+	return g.countLabeled(func(m *Member) bool { return !m.isStranger && match(m) })
+}
+
+// countLabeled is like Count, but includes every VM with the label, as a PDB does.
+func (g *Group) countLabeled(match func(*Member) bool) (n int) {
 	for _, m := range g.Members {
 		if match(m) {
 			n++

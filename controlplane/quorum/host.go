@@ -72,7 +72,7 @@ func (h Hosts) Failed(g *Group) int {
 		return m.Phase == v1alpha1.MemberStopping && h.Cordoned(m.Host) || h.Awaited(g, m)
 	}
 	failed := g.Count((*Member).isDown)
-	if g.First(func(m *Member) bool { return m.isDown() && isDrained(m) }) != nil {
+	if g.Count(func(m *Member) bool { return m.isDown() && isDrained(m) }) > 0 {
 		failed--
 	}
 	return failed

@@ -212,7 +212,7 @@ func (o *Objects) checkPDBs(g *Group) {
 		isCounted := func(m *Member) bool { // without a probe, a pod is ready long before its etcd
 			return m.Pod == nil || selector.Matches(labels.Set(m.Pod.Labels)) && m.VMI.Spec.ReadinessProbe != nil
 		}
-		g.Budgeted = g.Budgeted || have != nil && have.IntValue() >= want && g.Count(isCounted) == len(g.Members)
+		g.Budgeted = g.Budgeted || have != nil && have.IntValue() >= want && g.countLabeled(isCounted) == len(g.Members)
 	}
 	slices.Sort(g.Budgets)
 	if len(g.Budgets) > 1 {

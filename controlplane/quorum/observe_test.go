@@ -205,6 +205,22 @@ func TestStoppedCloneIsNotAMember(t *testing.T) {
 	require.Len(t, quorum.Observe(o, fixture.Started).Members, 3)
 }
 
+func TestRunningClonesDoNotMakeAQuorum(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Spec.Replicas = 1 // the other two become its clones
+	for i := 1; i < 3; i++ {
+		name := fmt.Sprint("copy-", i)
+		o.Machines[i].Name, o.Instances[i].Name, o.Plane.Status.Members[i].Name = name, name, name
+		o.Launchers[i].OwnerReferences[0].Name = name
+	}
+	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+	require.True(t, g.Member("copy-1").Healthy())
+	require.Contains(t, g.Blocker(g.Member("prod-0")), "no member to spare")
+
+	o.Instances = o.Instances[1:]
+	require.Equal(t, quorum.Lost, quorum.Observe(o, fixture.Started.Add(time.Hour)).State())
+}
+
 func TestISOOnLocalStorageIsNamedAsTheObstacle(t *testing.T) {
 	o, now := fixture.ControlPlane("cp1"), fixture.Started.Add(time.Hour)
 	next := &o.Machines[0].Spec.Template.Spec

@@ -68,7 +68,7 @@ func (r *Refusal) isWaived() bool {
 // ready pods, so it never lets guests without an agent go. It is not relaxed for them, because it must hold while the
 // controller is down. Instead the pod is deleted when [Group.Blocker] allows it.
 func (g *Group) BudgetBlocks(m *Member) bool {
-	ready := g.Count(func(other *Member) bool { // the PDB does not see a pod that has lost its label
+	ready := g.countLabeled(func(other *Member) bool { // the PDB does not see a pod that has lost its label
 		return other != m && readiness(other.Pod).Status == corev1.ConditionTrue && other.Pod.Labels[markers.Cluster] == g.Name
 	})
 	return g.Managed && ready < vmpolicy.MinAvailable(len(g.Members))

@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // bmcAnnotations returns the annotations of a member's VM that the BMC server reads. An empty value removes one.
@@ -58,7 +59,7 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 		}
 	}
 	for _, other := range s.group.Members {
-		if other.Phase != v1alpha1.MemberLeaving {
+		if other.Phase != v1alpha1.MemberLeaving && vmpolicy.IndexOf(s.Plane, other.Name) >= 0 {
 			report.Members = append(report.Members, other.Name)
 		}
 	}

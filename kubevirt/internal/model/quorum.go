@@ -74,8 +74,8 @@ func CountQuorum(machines []*Machine) Quorum {
 	return q
 }
 
-// membersByName has nil for a member whose VM is missing. Like the controller, it counts another VM with the label of a
-// managed control plane, such as a clone, only while that runs.
+// membersByName has nil for a member whose VM is missing. Like the controller, it leaves out a VM that only has the label
+// of a managed control plane, such as a clone.
 func membersByName(machines []*Machine) map[string]*Machine {
 	members := map[string]*Machine{}
 	for _, m := range machines {
@@ -87,7 +87,7 @@ func membersByName(machines []*Machine) map[string]*Machine {
 	}
 	managed := len(members) > 0
 	for _, m := range machines {
-		if _, listed := members[m.Name]; listed || !managed || m.IsActive() && m.MemberPhase() != record.MemberLeaving {
+		if _, listed := members[m.Name]; listed || !managed {
 			members[m.Name] = m
 		}
 	}

@@ -121,6 +121,7 @@ func TestQuorumAndWarningOfTheFirstMember(t *testing.T) {
 		"healthy restarted off":               {3, 1, "Unknown", breaks},
 		"copied copied copied":                {3, 0, "Unknown", breaks},
 		"healthy healthy healthy copied+off":  {3, 3, "Held", none},
+		"healthy healthy off copied copied":   {3, 2, "Held", breaks},
 		"healthy healthy healthy Leaving":     {3, 3, "Held", none},
 		"healthy healthy healthy healthy off": {5, 4, "Held", "Another member is down"},
 		"healthy":                             {1, 1, "Held", "the only member"},
