@@ -101,6 +101,21 @@ func TestResetWarningRestsOnLiveReads(t *testing.T) {
 	require.Contains(t, reset(redfish.ResetForceOff), "no quorum without this member")
 }
 
+func TestVMThatOnlyHasTheLabelCountsForItselfButNotForTheMembers(t *testing.T) {
+	t.Parallel()
+	s, b := startProtectedMembers(t, "Off")
+	report := b.reportOf(t, "prod-2")
+	report.Members, report.Established = []string{"prod-2", "prod-3", "prod-4"}, true
+	s.setReport(t, b, "prod-2", report) // none of these members runs, but prod-0 and prod-1 do
+	member := b.waitFor(t, "prod-2", func(m *model.Machine) bool { return m.VM.OptionalFields().Member != nil })
+	require.Equal(t, model.Quorum{State: model.QuorumLost, Members: 3}, member.Quorum)
+
+	const want = "it needs 3 of its 4 members, and no other is known to be healthy"
+	other := b.systemNamed(t, "prod-0")
+	require.Contains(t, other.Describe().KubeVirt.Member.DisruptionWarning, want)
+	require.Contains(t, b.disruptionWarning(t.Context(), other.Machine, redfish.ResetForceOff), want)
+}
+
 func TestQuorumFollowsVMsThatJoinAndLeave(t *testing.T) {
 	b := newOfflineBackend()
 	set := func(i int, plane string) *model.VM {

@@ -22,7 +22,7 @@ func (c *Client) ReadQuorum(ctx context.Context, m *model.Machine) (model.Quorum
 			machines = append(machines, other.Machine)
 		}
 	}
-	return model.CountQuorum(machines), nil
+	return model.CountQuorum(machines).For(m, machines), nil
 }
 
 // ReadClaimUID returns the UID of a PVC, or "" if there is none. The permission to read PVCs is optional, so its denial

@@ -1,6 +1,10 @@
 package model
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+import (
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+)
 
 // MaxMembers is far above the size of any etcd cluster. A larger group is not counted, because each change of a member
 // costs work for all of them.
@@ -46,18 +50,8 @@ func CountQuorum(machines []*Machine) Quorum {
 	var q Quorum
 	var unknown uint8
 	for _, m := range members {
-		q.Members++
-		if m != nil && m.IsAboutToRestart() {
-			q.Restarting++
-		}
-		switch {
-		case m == nil:
-		case m.MemberPhase() == record.MemberHealthy:
-			q.Healthy++
-			q.Voting++
-		case m.IsVoting():
-			q.Voting++
-		case m.MemberPhase() == record.MemberUnknown:
+		q = q.with(m)
+		if m != nil && m.MemberPhase() == record.MemberUnknown {
 			unknown++
 		}
 	}
@@ -74,8 +68,49 @@ func CountQuorum(machines []*Machine) Quorum {
 	return q
 }
 
-// membersByName has nil for a member whose VM is missing. Like the controller, it leaves out a VM that only has the label
-// of a managed control plane, such as a clone.
+// For returns the summary by which a disruption of m, one of machines, is judged. A running VM that is not known to be a
+// member makes up no quorum for the others. It may be in etcd all the same, so its own summary counts it.
+func (q Quorum) For(m *Machine, machines []*Machine) Quorum {
+	mayVote := m.IsActive() && m.MemberPhase() != record.MemberLeaving
+	if q.Members == 0 || !mayVote || isMember(m, machines) {
+		return q
+	}
+	return q.with(m)
+}
+
+// with counts one more member, which is nil if its VM is missing. It leaves State as it is.
+func (q Quorum) with(m *Machine) Quorum {
+	q.Members++
+	if m == nil || !m.IsVoting() {
+		return q
+	}
+	q.Voting++
+	if m.MemberPhase() == record.MemberHealthy {
+		q.Healthy++
+	}
+	if m.IsAboutToRestart() {
+		q.Restarting++
+	}
+	return q
+}
+
+// isMember is false for a VM that only has the label of a managed control plane, such as a clone.
+func isMember(m *Machine, machines []*Machine) bool {
+	managed := false
+	for _, other := range machines {
+		report := other.memberReport()
+		if report == nil || len(report.Members) == 0 {
+			continue
+		}
+		if slices.Contains(report.Members, m.Name) {
+			return true
+		}
+		managed = true
+	}
+	return !managed
+}
+
+// membersByName has nil for a member whose VM is missing.
 func membersByName(machines []*Machine) map[string]*Machine {
 	members := map[string]*Machine{}
 	for _, m := range machines {
@@ -85,9 +120,8 @@ func membersByName(machines []*Machine) map[string]*Machine {
 			}
 		}
 	}
-	managed := len(members) > 0
 	for _, m := range machines {
-		if _, listed := members[m.Name]; listed || !managed {
+		if isMember(m, machines) {
 			members[m.Name] = m
 		}
 	}

@@ -36,8 +36,9 @@ func (s *Store) recount(plane model.Key, changed *model.Machine) {
 	for name := range names {
 		machines = append(machines, s.machines[plane.Sibling(name)])
 	}
-	quorum := model.CountQuorum(machines)
+	counted := model.CountQuorum(machines)
 	for _, m := range machines {
+		quorum := counted.For(m, machines)
 		if m == changed {
 			m.Quorum = quorum
 		} else if m.Quorum != quorum {
