@@ -15,6 +15,7 @@ const (
 // one that the controller met first.
 const (
 	// ReasonProvisioned is set when every member has its VM, no DataVolume blocks a start, and no request failed.
+	// It has a message only if claims are smaller than the spec and cannot be expanded.
 	ReasonProvisioned = "Provisioned"
 	// ReasonCreating is set while a member of the spec has no VM that the control plane owns, or that VM is being deleted.
 	ReasonCreating = "Creating"

@@ -113,14 +113,15 @@ func (c runner) namespaceStatus(ctx context.Context, scope Scope) (*Report, erro
 	return r, nil
 }
 
-// describeUnfinishedChanges names the rollouts that wait for their owner, and the replacements in progress.
+// describeUnfinishedChanges names the rollouts that wait for their owner, the disks that cannot grow, and the
+// replacements in progress.
 func (c runner) describeUnfinishedChanges(ctx context.Context, scope Scope) (warnings []string, err error) {
 	var planes v1alpha1.VirtualizedControlPlaneList
 	if err := c.Client.List(ctx, &planes, client.InNamespace(scope.Namespace)); err != nil && !meta.IsNoMatchError(err) {
 		return nil, err
 	}
 	for _, p := range planes.Items {
-		for _, warning := range []string{describeHold(&p), describeReplacement(&p)} {
+		for _, warning := range []string{describeHold(&p), describeUnexpandedDisks(&p), describeReplacement(&p)} {
 			if warning != "" && scope.matches(p.Namespace, p.Name) {
 				warnings = append(warnings, p.Namespace+"/"+p.Name+": "+warning)
 			}
@@ -140,6 +141,16 @@ func describeHold(p *v1alpha1.VirtualizedControlPlane) string {
 		return ""
 	}
 	return fmt.Sprintf("changes are on hold (%s); see `kubectl describe vcp -n %s %s`", progressing.Reason, p.Namespace, p.Name)
+}
+
+// describeUnexpandedDisks returns "" unless the Provisioned condition names claims that cannot be expanded.
+func describeUnexpandedDisks(p *v1alpha1.VirtualizedControlPlane) string {
+	provisioned := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Provisioned)
+	if provisioned == nil || provisioned.Reason != v1alpha1.ReasonProvisioned || provisioned.Message == "" {
+		return ""
+	}
+	return fmt.Sprintf("disks are smaller than the spec, and their storage class does not allow expansion; see `kubectl describe vcp -n %s %s`",
+		p.Namespace, p.Name)
 }
 
 // describeReplacement returns "" unless a replacement is in progress. It shortens the record's texts, which a tenant wrote.

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"net/url"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -74,6 +75,23 @@ func TestStatusNamesHeldChangesAndGivesNoStaleAdvice(t *testing.T) {
 	require.Contains(t, out.String(), "warning: cp1/prod: changes are on hold (ConfirmationRequired); see `kubectl describe vcp -n cp1 prod`")
 	require.Contains(t, out.String(), "host-0 is not ready; it is marked out of service")
 	require.NotContains(t, out.String(), "kubectl taint")
+}
+
+func TestStatusNamesAControlPlaneWhoseDisksCannotGrow(t *testing.T) {
+	const warning = "cp1/prod: disks are smaller than the spec, and their storage class does not allow expansion; see `kubectl describe vcp -n cp1 prod`"
+	for provisioned, want := range map[metav1.Condition]bool{
+		{Reason: v1alpha1.ReasonProvisioned, Message: "PersistentVolumeClaim prod-0-root is smaller than 200Gi"}: true,
+		{Reason: v1alpha1.ReasonProvisioned}:                          false,
+		{Reason: v1alpha1.ReasonCreating, Message: "creating prod-0"}: false,
+	} {
+		o := fixture.ControlPlane("cp1")
+		provisioned.Type = v1alpha1.Provisioned
+		o.Plane.Status.Conditions = []metav1.Condition{provisioned}
+		c, _ := newRestartRunner(o)
+		r, err := c.Status(t.Context(), Scope{})
+		require.NoError(t, err)
+		require.Equal(t, want, slices.Contains(r.Warnings, warning), provisioned)
+	}
 }
 
 func TestStatusShowsAnUnfinishedReplacement(t *testing.T) {
