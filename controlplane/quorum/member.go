@@ -67,6 +67,8 @@ type Member struct {
 	inTransit bool
 	// isStranger is true for a VM that has the label of a managed control plane, but not the name of one of its members.
 	isStranger bool
+	// isPinned is true if the member is unschedulable, and its volumes rule out some nodes.
+	isPinned bool
 	// lacksDisk is true if it is down and cannot come back with its data.
 	lacksDisk bool
 }

@@ -189,6 +189,26 @@ func TestRefusalNamesTheRemedyForAMemberThatCannotStartWithoutItsDisk(t *testing
 	}
 }
 
+func TestRefusalDoesNotAskForANodeThatLocalDisksCouldNotUse(t *testing.T) {
+	for scheduler, want := range map[string]string{
+		"3 node(s) didn't match PersistentVolume's node affinity": "its disks tie it to a node that cannot take it",
+		"3 node(s) had volume node affinity conflict":             "its disks tie it to a node that cannot take it",
+		"3 Insufficient memory":                                   "add a node",
+	} {
+		o, now := fixture.ControlPlane("cp1"), fixture.Started.Add(time.Hour)
+		o.Launchers = o.Launchers[1:]
+		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
+			Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable", Message: scheduler}},
+		}
+		g := quorum.Observe(o, now)
+		require.Contains(t, g.Blocker(g.Members[1]), want)
+
+		o.Hosts["host-0"].Spec.Unschedulable = true
+		g = quorum.Observe(o, now)
+		require.Contains(t, g.Blocker(g.Members[1]), "uncordon the node")
+	}
+}
+
 func TestUnsatisfiablePDBIsDetected(t *testing.T) {
 	for _, minAvailable := range []*intstr.IntOrString{nil, new(intstr.FromString("60%")), new(intstr.FromInt(3))} {
 		o := fixture.ControlPlane("cp1")

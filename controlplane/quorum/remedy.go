@@ -47,6 +47,8 @@ func (g *Group) remedy(m *Member) string {
 		return "restore the disk, or " + replaceAdvice(g.Namespace, m)
 	case m.lacksDisk:
 		return "restore the disk"
+	case m.isPinned && !m.inTransit:
+		return "its disks tie it to a node that cannot take it, so repair that node or make room there, or replace the member"
 	case m.Unschedulable:
 		return "uncordon the node that was drained before, or add a node"
 	case m.Phase == v1alpha1.MemberUnhealthy && problemRemedies[m.Problem] != "":

@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"regexp"
 	"slices"
 	"time"
 
@@ -115,6 +116,9 @@ func isStopping(m *Member) bool {
 		})
 }
 
+// volumeAffinityConflict matches the scheduler's present and former words for nodes that cannot reach a pod's volumes.
+var volumeAffinityConflict = regexp.MustCompile(`PersistentVolume's node affinity|volume node affinity conflict`)
+
 func (o *Objects) setPending(m *Member) {
 	m.Phase, m.Since = v1alpha1.MemberPending, m.VMI.CreationTimestamp.Time
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceSynchronized); c.Status == corev1.ConditionFalse {
@@ -122,6 +126,7 @@ func (o *Objects) setPending(m *Member) {
 	}
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)); c.Reason == corev1.PodReasonUnschedulable {
 		m.Unschedulable, m.Problem = true, "no node is available"
+		m.isPinned = volumeAffinityConflict.MatchString(c.Message)
 		if o.isPinnedByISO(m) {
 			m.Problem += "; " + pinnedISO
 		}
