@@ -191,8 +191,8 @@ func TestRefusalNamesTheRemedyForAMemberThatCannotStartWithoutItsDisk(t *testing
 
 func TestRefusalDoesNotAskForANodeThatLocalDisksCouldNotUse(t *testing.T) {
 	for scheduler, want := range map[string]string{
-		"3 node(s) didn't match PersistentVolume's node affinity": "its disks tie it to a node that cannot take it",
-		"3 node(s) had volume node affinity conflict":             "its disks tie it to a node that cannot take it",
+		"3 node(s) didn't match PersistentVolume's node affinity": "its volumes' node affinity",
+		"3 node(s) had volume node affinity conflict":             "its volumes' node affinity",
 		"3 Insufficient memory":                                   "add a node",
 	} {
 		o, now := fixture.ControlPlane("cp1"), fixture.Started.Add(time.Hour)

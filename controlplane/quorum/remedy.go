@@ -48,7 +48,7 @@ func (g *Group) remedy(m *Member) string {
 	case m.lacksDisk:
 		return "restore the disk"
 	case m.isPinned && !m.inTransit:
-		return "its disks tie it to a node that cannot take it, so repair that node or make room there, or replace the member"
+		return "it cannot be scheduled where its volumes' node affinity requires, so repair that node, free resources on it, or replace the member"
 	case m.Unschedulable:
 		return "uncordon the node that was drained before, or add a node"
 	case m.Phase == v1alpha1.MemberUnhealthy && problemRemedies[m.Problem] != "":
