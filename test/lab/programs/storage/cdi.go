@@ -39,13 +39,14 @@ const (
 //   - source.http is downloaded, from loopback addresses only. certConfigMap, secretRef (basic auth), extraHeaders,
 //     secretExtraHeaders, insecureSkipVerify and checksum are supported. PVC annotations record the result.
 //   - source.blank succeeds immediately, and source.pvc copies the guest annotations.
+//   - source.upload is UploadReady until a test's upload proxy has annotated the PVC with the image's size.
 //   - Other sources stay in ImportScheduled.
 //   - A restored DataVolume waits for its restored PVC, adopts it and imports nothing.
 //
 // The phases are WaitForFirstConsumer (if applicable), ImportScheduled, ImportInProgress and Succeeded. A failed
 // download increments status.restartCount, sets Running=False with reason Error, and is retried forever. Only a
-// checksum mismatch leads to Failed. There are no importer pods, scratch space, populators, format conversion, webhooks
-// or uploads.
+// checksum mismatch leads to Failed. There are no importer pods, scratch space, populators, format conversion or
+// webhooks.
 type CDI struct {
 	kube        kubernetes.Interface
 	dyn         dynamic.Interface
@@ -164,6 +165,13 @@ func (c *CDI) populate(ctx context.Context, dv *unstructured.Unstructured, pvc *
 		return c.completeImport(ctx, dv, pvc, map[string]string{guest.KeyContent: string(guest.Blank)})
 	case kind == "pvc":
 		return c.clone(ctx, dv, pvc, src)
+	case kind == "upload" && pvc.Annotations[guest.KeyContentSize] != "":
+		return c.completeImport(ctx, dv, pvc, map[string]string{})
+	case kind == "upload":
+		return c.updateStatus(ctx, dv, func(s status) {
+			s["phase"], s["claimName"] = "UploadReady", pvc.Name
+			s.setCondition("Bound", "True", "Bound", fmt.Sprintf("PVC %s Bound", pvc.Name))
+		})
 	}
 	return c.updateStatus(ctx, dv, func(s status) { s["phase"] = "ImportScheduled" })
 }
