@@ -33,7 +33,7 @@ func (s *scope) readVolumes(ctx context.Context) error {
 func (s *scope) ensureVolumes(ctx context.Context, name string) error {
 	m := s.group.Member(name)
 	if m.VM == nil {
-		if err := s.awaitDeletedVolumes(m); err != nil {
+		if err := cmp.Or(s.awaitDeletedVolumes(m), s.awaitReplacedClaims(ctx, name)); err != nil {
 			return err
 		}
 	}
@@ -76,7 +76,7 @@ func (s *scope) isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
 		return !slices.Contains(vmpolicy.DiskClaims(m.VM), want.Name)
 	}
 	return slices.ContainsFunc(m.VM.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool {
-		return vmpolicy.VolumeName(m.Name, v.Name) == want.Name && (v.DataVolume == nil || v.DataVolume.Name != want.Name)
+		return vmpolicy.VolumeName(m.Name, v.Name) == want.Name && vmpolicy.ClaimName(v) != want.Name
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 )
@@ -22,12 +23,34 @@ func (s *scope) finishReplacement(ctx context.Context) error {
 	if m == nil || !s.Controls(m) || m.VM.UID == record.VM || !m.Healthy() {
 		return nil
 	}
-	var claims corev1.PersistentVolumeClaimList
-	if err := s.Client.List(ctx, &claims, client.InNamespace(s.Plane.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+	if old, err := s.findOldClaim(ctx, record); old != "" || err != nil {
 		return err
 	}
-	if slices.ContainsFunc(claims.Items, func(c corev1.PersistentVolumeClaim) bool { return slices.Contains(record.Volumes, c.UID) }) {
+	return replacement.Finish(ctx, s.Client, s.Plane, m.VM)
+}
+
+// awaitReplacedClaims keeps a new VM from using a claim that `replace` has yet to delete. Harvester lets it delete some
+// only after the old VM.
+func (s *scope) awaitReplacedClaims(ctx context.Context, name string) error {
+	record, _ := member.ReplacementOf(s.Plane)
+	if record == nil || record.Member != name {
 		return nil
 	}
-	return replacement.Finish(ctx, s.Client, s.Plane, m.VM)
+	old, err := s.findOldClaim(ctx, record)
+	if old == "" {
+		return err
+	}
+	return provisionError{v1alpha1.ReasonAwaitingDisks, "`kubevirt-redfish replace` has yet to delete PersistentVolumeClaim " + old + "; run it again if it has ended"}
+}
+
+// findOldClaim returns the name of a claim that the replacement deletes, or "" if all are gone.
+func (s *scope) findOldClaim(ctx context.Context, record *member.Replacement) (string, error) {
+	var claims corev1.PersistentVolumeClaimList
+	err := s.Client.List(ctx, &claims, client.InNamespace(s.Plane.Namespace), client.UnsafeDisableDeepCopy)
+	for _, uid := range record.Volumes {
+		if i := slices.IndexFunc(claims.Items, func(c corev1.PersistentVolumeClaim) bool { return c.UID == uid }); i >= 0 {
+			return claims.Items[i].Name, nil
+		}
+	}
+	return "", err
 }

@@ -234,6 +234,9 @@ func (c *cluster) run(o Options) error {
 			return c.wrote("patch "+o.GetName(), api.Patch(ctx, o, patch, options...))
 		},
 		Delete: func(ctx context.Context, api client.WithWatch, o client.Object, options ...client.DeleteOption) error {
+			if slices.Contains(options, client.DeleteOption(client.DryRunAll)) {
+				return api.Delete(ctx, o, options...)
+			}
 			return c.wrote(fmt.Sprintf("delete %T %s", o, o.GetName()), api.Delete(ctx, o, options...))
 		},
 	}), o)

@@ -53,6 +53,9 @@ func (r *replacement) checkAndConfirm(ctx context.Context, s *state, want *kubev
 	if err := checkUnshared(ctx, r.client, r.Member, s.oldVolumes(r.record)); err != nil {
 		return err
 	}
+	if err := r.checkDeletions(ctx, s); err != nil {
+		return err
+	}
 	if risk := s.risk(r.LeftEtcd); risk != "" {
 		return errors.New(risk)
 	}
@@ -85,8 +88,8 @@ func (r *replacement) warning(s *state, want *kubevirtv1.VirtualMachine) string 
 	for _, v := range s.oldVolumes(r.record) {
 		lines = append(lines, "  "+describe(v))
 	}
-	if vm := s.member.VM; vm != nil && vm.UID == r.record.VM {
-		lines = append(lines, "  VirtualMachine "+vm.Name+", with the objects that it owns")
+	if vm := s.oldVM(r.record); vm != nil {
+		lines = append(lines, "  "+describe(vm)+", with the objects that it owns")
 		if before, after := identity(vm), identity(want); before != after {
 			lines = append(lines, fmt.Sprintf("The new VM follows the spec, so its identity changes from %q to %q.", before, after))
 		}

@@ -93,8 +93,16 @@ func (s *state) oldVolumes(r member.Replacement) []client.Object {
 	return slices.DeleteFunc(slices.Clone(s.volumes), func(v client.Object) bool { return !slices.Contains(r.Volumes, v.GetUID()) })
 }
 
+// oldVM returns the recorded VM, or nil if it is gone.
+func (s *state) oldVM(r member.Replacement) *kubevirtv1.VirtualMachine {
+	if s.member.VM == nil || s.member.VM.UID != r.VM {
+		return nil
+	}
+	return s.member.VM
+}
+
 func (s *state) hasOldObjects(r member.Replacement) bool {
-	return s.member.VM != nil && s.member.VM.UID == r.VM || len(s.oldVolumes(r)) > 0
+	return s.oldVM(r) != nil || len(s.oldVolumes(r)) > 0
 }
 
 // isRecreated reports whether the new VM exists and the status no longer describes the old disk.

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -50,39 +49,21 @@ func (r *replacement) step(ctx context.Context) error {
 	}
 }
 
-// deleteOld keeps the stopped VM until its disks are gone, because the controller recreates a missing VM at once.
+// deleteOld checks before each step that the member's data is not needed.
 func (r *replacement) deleteOld(ctx context.Context, s *state) error {
 	if err := s.checkPossible(); err != nil {
 		return err
 	}
-	switch risk, volumes := s.risk(r.LeftEtcd), s.oldVolumes(r.record); {
+	switch risk := s.risk(r.LeftEtcd); {
 	case risk != "":
 		r.report("waiting: " + risk)
 		return nil
 	case !isStopped(s.member):
 		r.report("stopping the VM")
 		return r.halt(ctx, s.member.VM)
-	case len(volumes) > 0:
-		r.report("deleting the disks")
-		return r.delete(ctx, volumes...)
 	default:
-		r.report("deleting the VM")
-		return r.delete(ctx, s.member.VM)
+		return r.deleteNext(ctx, s)
 	}
-}
-
-// delete uses foreground deletion, so that an object is not recreated while its dependents remain.
-func (r *replacement) delete(ctx context.Context, objects ...client.Object) error {
-	for _, o := range objects {
-		if o.GetDeletionTimestamp() != nil {
-			continue
-		}
-		err := r.client.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())}, client.PropagationPolicy(metav1.DeletePropagationForeground))
-		if client.IgnoreNotFound(err) != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 func isHalted(vm *kubevirtv1.VirtualMachine) bool {

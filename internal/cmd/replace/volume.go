@@ -38,11 +38,15 @@ func listVolumes(ctx context.Context, c client.Reader, namespace string) (all []
 	return all, nil
 }
 
-func describe(volume client.Object) string {
-	if _, ok := volume.(*cdiv1.DataVolume); ok {
-		return "DataVolume " + volume.GetName()
+func describe(o client.Object) string {
+	switch o.(type) {
+	case *kubevirtv1.VirtualMachine:
+		return "VirtualMachine " + o.GetName()
+	case *cdiv1.DataVolume:
+		return "DataVolume " + o.GetName()
+	default:
+		return "PersistentVolumeClaim " + o.GetName()
 	}
-	return "PersistentVolumeClaim " + volume.GetName()
 }
 
 // memberVolumes returns the volumes that hold the member's data. want is the VM that the controller will create.

@@ -1,0 +1,63 @@
+package replace
+
+import (
+	"context"
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
+)
+
+// checkDeletions tries each deletion in a dry run, so that a refusal cannot leave the member with half of its disks.
+func (r *replacement) checkDeletions(ctx context.Context, s *state) error {
+	objects := s.oldVolumes(r.record)
+	if vm := s.oldVM(r.record); vm != nil {
+		objects = append(objects, vm)
+	}
+	for _, o := range objects {
+		if err := r.delete(ctx, o, client.DryRunAll); err != nil && !r.awaitsOldVM(s, err) {
+			return fmt.Errorf("the cluster would not delete %s: %w", describe(o), err)
+		}
+	}
+	return nil
+}
+
+// awaitsOldVM reports whether a deletion was refused only until the old VM has been deleted.
+func (r *replacement) awaitsOldVM(s *state, err error) bool {
+	hasNewVM := s.member.VM != nil && s.oldVM(r.record) == nil
+	return !hasNewVM && harvester.IsProtectedFor(err, r.Member)
+}
+
+// deleteNext deletes the VM once no volume is left that can be deleted before it, because the controller of an earlier
+// release recreates a missing VM at once.
+func (r *replacement) deleteNext(ctx context.Context, s *state) error {
+	isDeletingDisks := false
+	for _, volume := range s.oldVolumes(r.record) {
+		err := r.delete(ctx, volume)
+		if r.awaitsOldVM(s, err) {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		isDeletingDisks = true
+		r.report("deleting the disks")
+	}
+	vm := s.oldVM(r.record)
+	if isDeletingDisks || vm == nil {
+		return nil
+	}
+	r.report("deleting the VM")
+	return r.delete(ctx, vm)
+}
+
+// delete uses foreground deletion, so that an object is not recreated while its dependents remain.
+func (r *replacement) delete(ctx context.Context, o client.Object, options ...client.DeleteOption) error {
+	if o.GetDeletionTimestamp() != nil {
+		return nil
+	}
+	options = append(options, client.Preconditions{UID: new(o.GetUID())}, client.PropagationPolicy(metav1.DeletePropagationForeground))
+	return client.IgnoreNotFound(r.client.Delete(ctx, o, options...))
+}

@@ -1,0 +1,32 @@
+// Package harvester recognizes Harvester and what its webhooks do. It does no I/O.
+package harvester
+
+import (
+	"slices"
+	"strings"
+
+	storagev1 "k8s.io/api/storage/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// RunStrategyAnnotation holds the run strategy that Harvester gives a VM when it leaves Halted, whichever was requested.
+// Without it, that is RerunOnFailure.
+const RunStrategyAnnotation = "harvesterhci.io/vmRunStrategy"
+
+// IsInstalled looks for the storage class that Harvester creates and does not let anyone delete.
+func IsInstalled(classes []storagev1.StorageClass) bool {
+	return slices.ContainsFunc(classes, func(c storagev1.StorageClass) bool { return c.Name == "harvester-longhorn" })
+}
+
+// IsProtectedFor reports whether err, which may be nil, is Harvester's refusal to delete a claim or a DataVolume before
+// the VM that uses or owns it. Only the message tells that from other refusals.
+func IsProtectedFor(err error, vm types.NamespacedName) bool {
+	endings := []string{"attached to VM: " + vm.String(), "attached to VM " + vm.String(), "owned by these VMs: " + vm.Name}
+	return err != nil && slices.ContainsFunc(endings, func(ending string) bool { return strings.HasSuffix(err.Error(), ending) })
+}
+
+// AddsNodeRequirement reports whether Harvester adds a requirement on this label to each term of a VM's node affinity, as
+// it does for VM networks and dedicated CPUs.
+func AddsNodeRequirement(label string) bool {
+	return strings.HasPrefix(label, "network.harvesterhci.io/") || label == "cpumanager"
+}
