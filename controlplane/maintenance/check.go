@@ -110,6 +110,8 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, name+" is not ready; "+c.Hosts.FreeMembers(name))
 		case c.Hosts.OutOfService(name):
 			all = append(all, name+" is ready, but still has the taint "+corev1.TaintNodeOutOfService+"; remove it, so that members can run there")
+		case nodedrain.IsEvacuating(c.Hosts[name]):
+			all = append(all, name+" has the taint "+nodedrain.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
 		case c.Hosts.Cordoned(name):
 			all = append(all, name+" was cordoned externally and stays cordoned")
 		}

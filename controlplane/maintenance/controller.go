@@ -66,7 +66,7 @@ const (
 	evictionBackoff = 5 * time.Second
 )
 
-// AddTo registers the reconciler, and the loop that frees members from blocked drains. Both run on the leader only.
+// AddTo registers the reconciler, and the loop that moves members for other drains. Both run on the leader only.
 func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	r.backoffs = map[types.UID]backoff{}
 	retries := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](pollInterval/4, pollInterval) // a member may be down
@@ -76,7 +76,7 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.affectedMaintenances))
 	}
 	gate := eviction.Gate{Client: r.Client, Live: r.Live, Namespace: r.Namespace, Now: r.Now}
-	return errors.Join(b.Complete(r), mgr.Add(&latecomers{Gate: gate, core: r.Core, recorder: r.Recorder, logger: r.Logger}))
+	return errors.Join(b.Complete(r), mgr.Add(&memberMover{Gate: gate, core: r.Core, recorder: r.Recorder, logger: r.Logger}))
 }
 
 // affectedMaintenances returns those that are working on a node, and the one that cordoned o.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -78,7 +79,7 @@ func (s hostState) check() decision {
 	if s.leaseHolder != s.Name {
 		return decision{verb: acquireLease}
 	}
-	s.host.WasCordoned, s.host.Members = s.Hosts.Cordoned(s.host.Name), s.displacedMembers()
+	s.host.WasCordoned, s.host.Members = nodedrain.IsUnschedulable(s.Hosts[s.host.Name]), s.displacedMembers()
 	return s.enterStep(v1alpha1.HostDraining, s.host.Name+" is safe to drain")
 }
 
@@ -100,7 +101,7 @@ func (s hostState) drain() decision {
 	if s.Hosts[name] == nil {
 		return s.fail("the node was deleted")
 	}
-	if !s.Hosts.Cordoned(name) {
+	if !nodedrain.IsUnschedulable(s.Hosts[name]) {
 		return decision{verb: cordon, host: name, reason: name + " is cordoned"}
 	}
 	if all := s.displacedMembers(); len(all) > len(s.host.Members) {

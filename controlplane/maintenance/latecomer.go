@@ -10,7 +10,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
@@ -23,12 +22,12 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
-const latecomerInterval = 5 * time.Second
+const moveInterval = 5 * time.Second
 
-// latecomers lets a pending member start on a cordoned node whose drain cannot finish, because it is stuck or part of a
+// memberMover lets a pending member start on a cordoned node whose drain cannot finish, because it is stuck or part of a
 // [quorum.Deadlock]. It does not uncordon the node, because some tools undo that. Once the drain can continue, it evicts
-// that member again. It decides on the cache, and runs on the leader.
-type latecomers struct {
+// that member again. It also evicts members from a node with KubeVirt's drain taint. It decides on the cache, and runs on the leader.
+type memberMover struct {
 	eviction.Gate
 	core     rest.Interface
 	recorder events.EventRecorder
@@ -39,54 +38,57 @@ type latecomers struct {
 }
 
 // Start implements manager.Runnable.
-func (l *latecomers) Start(ctx context.Context) error {
+func (r *memberMover) Start(ctx context.Context) error {
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, time.Minute)
 		defer cancel()
-		if err := l.reconcile(ctx); err != nil {
-			l.logger.Warn("failed to move members for a blocked drain", "err", err)
+		if err := r.reconcile(ctx); err != nil {
+			r.logger.Warn("failed to move members for a drain", "err", err)
 		}
-	}, latecomerInterval)
+	}, moveInterval)
 	return nil
 }
 
-func (l *latecomers) reconcile(ctx context.Context) error {
-	previous := l.chosen
-	l.chosen = ""
-	drains, err := l.readDrains(ctx)
+func (r *memberMover) reconcile(ctx context.Context) error {
+	previous := r.chosen
+	r.chosen = ""
+	drains, err := r.readDrains(ctx)
 	if err != nil {
 		return err
 	}
-	err = l.evictUnblocked(ctx, drains)
+	err = r.evictLeaving(ctx, drains)
 	m, event := memberToPlace(drains)
 	if m == nil {
 		return err
 	}
-	if l.chosen = m.Pod.UID; l.chosen != previous {
+	if r.chosen = m.Pod.UID; r.chosen != previous {
 		return err
 	}
-	return errors.Join(err, l.place(ctx, m, event))
+	return errors.Join(err, r.place(ctx, m, event))
 }
 
 // readDrains leaves out the control planes, which are costly to observe, unless a node is closed and a pod may need help.
-func (l *latecomers) readDrains(ctx context.Context) (drains quorum.Drains, err error) {
-	hosts, err := hosting.Hosts(ctx, l.Client)
+func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err error) {
+	hosts, err := hosting.Hosts(ctx, r.Client)
 	if err != nil || len(closedNodes(hosts)) == 0 {
 		return quorum.Drains{}, err
 	}
 	var pods corev1.PodList
-	if err := l.Client.List(ctx, &pods, client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.Client.List(ctx, &pods, client.UnsafeDisableDeepCopy); err != nil {
 		return quorum.Drains{}, fmt.Errorf("failed to list pods: %w", err)
 	}
-	if !slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return pod.Spec.NodeName == "" || nodedrain.IsLatecomer(&pod) }) {
+	mayNeedHelp := func(pod corev1.Pod) bool {
+		return pod.Spec.NodeName == "" || nodedrain.IsLatecomer(&pod) || nodedrain.MustEvacuate(hosts[pod.Spec.NodeName], &pod)
+	}
+	if !slices.ContainsFunc(pods.Items, mayNeedHelp) {
 		return quorum.Drains{}, nil
 	}
-	drains.Groups, drains.Hosts, err = hosting.Groups(ctx, l.Client, l.Now())
+	drains.Groups, drains.Hosts, err = hosting.Groups(ctx, r.Client, r.Now())
 	return drains, err
 }
 
-func (l *latecomers) place(ctx context.Context, m *quorum.Member, event corev1.Event) error {
-	err := hosting.Change(ctx, l.Client, m.Pod, func(pod *corev1.Pod) {
+func (r *memberMover) place(ctx context.Context, m *quorum.Member, event corev1.Event) error {
+	err := hosting.Change(ctx, r.Client, m.Pod, func(pod *corev1.Pod) {
 		pod.Spec.Tolerations = slices.Concat(pod.Spec.Tolerations, nodedrain.LatecomerTolerations())
 	})
 	if err != nil {
@@ -94,26 +96,9 @@ func (l *latecomers) place(ctx context.Context, m *quorum.Member, event corev1.E
 	}
 	event.Type = corev1.EventTypeWarning
 	event.Message += ", so " + m.Name + " may start on a cordoned node; it is evicted again when that node's drain can continue"
-	hosting.RecordEvent(l.recorder, m.VMI, event)
-	l.logger.Warn("blocked drain", "namespace", m.Pod.Namespace, "member", m.Name, "message", event.Message)
+	hosting.RecordEvent(r.recorder, m.VMI, event)
+	r.logger.Warn("blocked drain", "namespace", m.Pod.Namespace, "member", m.Name, "message", event.Message)
 	return nil
-}
-
-// evictUnblocked does what a running drain cannot, because it has listed the node's pods before they started. The guard
-// holds that drain up meanwhile.
-func (l *latecomers) evictUnblocked(ctx context.Context, drains quorum.Drains) (err error) {
-	for _, g := range drains.Groups {
-		m := g.First(func(m *quorum.Member) bool {
-			return nodedrain.IsLatecomer(m.Pod) && m.MayVote() && drains.Hosts.Cordoned(m.Host) && !isDrainBlocked(drains, m.Host)
-		})
-		if m == nil {
-			continue
-		}
-		if failure := l.Evict(ctx, l.core, g, m); failure != nil && !apierrors.IsTooManyRequests(failure) {
-			err = errors.Join(err, fmt.Errorf("failed to evict %s/%s: %w", g.Namespace, m.Name, failure))
-		}
-	}
-	return err
 }
 
 // memberToPlace returns a pending member that waits for a drain which cannot finish, and the start of an Event about

@@ -34,7 +34,7 @@ func makeUnschedulable(o *quorum.Objects, member int) {
 }
 
 // newDeadlock has host-0 and host-1 cordoned. The first member of east waits for host-0, and the second of west for host-1.
-func newDeadlock(edit func(quorum.Hosts)) (*latecomers, *events.FakeRecorder) {
+func newDeadlock(edit func(quorum.Hosts)) (*memberMover, *events.FakeRecorder) {
 	east, west := fixture.ControlPlane("east"), fixture.ControlPlane("west")
 	makeUnschedulable(east, 0)
 	makeUnschedulable(west, 1)
@@ -47,11 +47,11 @@ func newDeadlock(edit func(quorum.Hosts)) (*latecomers, *events.FakeRecorder) {
 	}
 	recorder := events.NewFakeRecorder(9)
 	now := func() time.Time { return fixture.Started.Add(time.Hour) }
-	return &latecomers{Gate: eviction.Gate{Client: builder.Build(), Now: now}, recorder: recorder, logger: slog.New(slog.DiscardHandler)}, recorder
+	return &memberMover{Gate: eviction.Gate{Client: builder.Build(), Now: now}, recorder: recorder, logger: slog.New(slog.DiscardHandler)}, recorder
 }
 
 // resolveOnce runs one round and returns the pods that tolerate a cordon afterwards.
-func resolveOnce(t *testing.T, r *latecomers) (placed []string) {
+func resolveOnce(t *testing.T, r *memberMover) (placed []string) {
 	require.NoError(t, r.reconcile(t.Context()))
 	var pods corev1.PodList
 	require.NoError(t, r.Client.List(t.Context(), &pods))
@@ -110,7 +110,7 @@ func TestMemberThatEndedADeadlockCanBeDrained(t *testing.T) {
 }
 
 // newStuckDrain has host-0 cordoned. east has a member there that cannot leave, and the first member of west waits for it.
-func newStuckDrain(edit func(east, west *quorum.Objects)) *latecomers {
+func newStuckDrain(edit func(east, west *quorum.Objects)) *memberMover {
 	east, west := fixture.ControlPlane("east"), fixture.ControlPlane("west")
 	east.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
 	east.Hosts["host-0"].Spec.Unschedulable = true
@@ -120,7 +120,7 @@ func newStuckDrain(edit func(east, west *quorum.Objects)) *latecomers {
 		builder.WithObjects(node)
 	}
 	gate := eviction.Gate{Client: builder.Build(), Now: func() time.Time { return fixture.Started.Add(time.Hour) }}
-	return &latecomers{Gate: gate, recorder: events.NewFakeRecorder(9), logger: slog.New(slog.DiscardHandler)}
+	return &memberMover{Gate: gate, recorder: events.NewFakeRecorder(9), logger: slog.New(slog.DiscardHandler)}
 }
 
 func TestStuckDrainDoesNotKeepAnotherControlPlaneShortOfAMember(t *testing.T) {
@@ -144,15 +144,19 @@ func TestLatecomerIsEvictedOnceTheDrainCanContinue(t *testing.T) {
 		r := newStuckDrain(func(east, west *quorum.Objects) {
 			east.Machines[0].Spec.RunStrategy, west.Launchers[0].Spec.Tolerations = &strategy, nodedrain.LatecomerTolerations()
 		})
-		var requests []string
-		r.core = &restfake.RESTClient{
-			GroupVersion: corev1.SchemeGroupVersion, NegotiatedSerializer: serializer.NewCodecFactory(hosting.Scheme()).WithoutConversion(),
-			Client: restfake.CreateHTTPClient(func(request *http.Request) (*http.Response, error) {
-				requests = append(requests, request.URL.Path)
-				return &http.Response{StatusCode: http.StatusCreated, Body: http.NoBody}, nil
-			}),
-		}
-		resolveOnce(t, r)
-		require.Equal(t, want, requests, strategy)
+		require.Equal(t, want, evictionsOf(t, r), strategy)
 	}
+}
+
+// evictionsOf runs one round and returns its requests.
+func evictionsOf(t *testing.T, r *memberMover) (requests []string) {
+	r.core = &restfake.RESTClient{
+		GroupVersion: corev1.SchemeGroupVersion, NegotiatedSerializer: serializer.NewCodecFactory(hosting.Scheme()).WithoutConversion(),
+		Client: restfake.CreateHTTPClient(func(request *http.Request) (*http.Response, error) {
+			requests = append(requests, request.URL.Path)
+			return &http.Response{StatusCode: http.StatusCreated, Body: http.NoBody}, nil
+		}),
+	}
+	resolveOnce(t, r)
+	return requests
 }

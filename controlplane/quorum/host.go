@@ -9,6 +9,7 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // Hosts holds the hosting cluster's nodes by name. They are read-only.
@@ -34,8 +35,10 @@ func (h Hosts) FreeMembers(host string) string {
 	return "if it does not recover, power it off and then run `kubectl taint node " + host + " " + corev1.TaintNodeOutOfService + "=nodeshutdown:NoExecute`"
 }
 
-// Cordoned reports whether the node exists and is unschedulable.
-func (h Hosts) Cordoned(name string) bool { return h[name] != nil && h[name].Spec.Unschedulable }
+// Cordoned reports whether the node exists and is unschedulable. KubeVirt's drain taint counts as a cordon.
+func (h Hosts) Cordoned(name string) bool {
+	return nodedrain.IsUnschedulable(h[name]) || nodedrain.IsEvacuating(h[name])
+}
 
 // Spare reports whether labels and taints let m run on a node that has no member of g.
 func (h Hosts) Spare(g *Group, m *Member) bool {

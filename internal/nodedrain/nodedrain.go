@@ -11,16 +11,36 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// taintKeys are those of a cordon and of a medik8s NodeMaintenance. Both have the effect NoSchedule.
-var taintKeys = []string{corev1.TaintNodeUnschedulable, "medik8s.io/drain"}
+// EvacuationTaint is the default key of KubeVirt's drain taint, which asks a node's VMIs to leave. Harvester's upgrade sets it.
+const EvacuationTaint = "kubevirt.io/drain"
+
+// taintKeys are those of a cordon, of a medik8s NodeMaintenance and of an evacuation. All have the effect NoSchedule.
+var taintKeys = []string{corev1.TaintNodeUnschedulable, "medik8s.io/drain", EvacuationTaint}
 
 func isDrainTaint(t corev1.Taint) bool {
 	return t.Effect == corev1.TaintEffectNoSchedule && slices.Contains(taintKeys, t.Key)
 }
 
-// Closed reports whether a cordon or a NodeMaintenance keeps pods off the node, which may be nil.
+// Closed reports whether a cordon, a NodeMaintenance or an evacuation keeps pods off the node, which may be nil.
 func Closed(node *corev1.Node) bool {
 	return node != nil && (node.Spec.Unschedulable || slices.ContainsFunc(node.Spec.Taints, isDrainTaint))
+}
+
+// IsUnschedulable reports whether the node, which may be nil, has the mark that `kubectl cordon` sets.
+func IsUnschedulable(node *corev1.Node) bool { return node != nil && node.Spec.Unschedulable }
+
+func isEvacuationTaint(t corev1.Taint) bool { return isDrainTaint(t) && t.Key == EvacuationTaint }
+
+// IsEvacuating reports whether the node, which may be nil, has KubeVirt's drain taint.
+func IsEvacuating(node *corev1.Node) bool {
+	return node != nil && slices.ContainsFunc(node.Spec.Taints, isEvacuationTaint)
+}
+
+// MustEvacuate reports whether that taint asks the pod to leave. A pod that tolerates it would come back after each eviction.
+func MustEvacuate(node *corev1.Node, pod *corev1.Pod) bool {
+	return node != nil && slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool {
+		return isEvacuationTaint(t) && !scheduling.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, &t, true)
+	})
 }
 
 // Reopened returns a copy of the node as it will be after its drain.
