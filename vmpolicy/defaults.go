@@ -21,6 +21,8 @@ const preferNoEviction = "descheduler.alpha.kubernetes.io/prefer-no-eviction"
 type Defaults struct {
 	// PriorityClass is true if [markers.MemberPriorityClass] exists. Pods that name a missing class are rejected.
 	PriorityClass bool
+	// ClaimVolumes refers to each disk by its claim instead of its DataVolume. Harvester's backups skip any other volume.
+	ClaimVolumes bool
 }
 
 // Set writes the defaults to spec. want is the member's spec from [Machine], which sets the descheduler opt-out itself.
@@ -33,6 +35,20 @@ func (d Defaults) Set(spec, want *kubevirtv1.VirtualMachineInstanceSpec) {
 	}
 	for _, key := range []string{corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable} {
 		spec.Tolerations = tolerateForever(spec.Tolerations, want.Tolerations, key)
+	}
+	if d.ClaimVolumes {
+		referToClaims(spec)
+	}
+}
+
+// referToClaims leaves media and hotplugged volumes to their owners. KubeVirt still waits for a claim's DataVolume.
+func referToClaims(spec *kubevirtv1.VirtualMachineInstanceSpec) {
+	for i, v := range spec.Volumes {
+		if v.DataVolume != nil && !isRemovable(spec, v.Name) {
+			claim := &kubevirtv1.PersistentVolumeClaimVolumeSource{}
+			claim.ClaimName = v.DataVolume.Name
+			spec.Volumes[i].VolumeSource = kubevirtv1.VolumeSource{PersistentVolumeClaim: claim}
+		}
 	}
 }
 
@@ -47,6 +63,9 @@ func (d Defaults) Patch(want, have *kubevirtv1.VirtualMachine) []Operation {
 	}
 	if !reflect.DeepEqual(after.Tolerations, before.Tolerations) {
 		p.add("/spec/template/spec/tolerations", after.Tolerations)
+	}
+	if !reflect.DeepEqual(after.Volumes, before.Volumes) {
+		p.add("/spec/template/spec/volumes", after.Volumes)
 	}
 	if template := have.Spec.Template.ObjectMeta.DeepCopy(); !optsOutOfDescheduler(template) {
 		metav1.SetMetaDataAnnotation(template, preferNoEviction, "true")

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -142,6 +143,7 @@ func (p *patch) mergeObject(path string, last, want, have object) {
 // unions lists mutually exclusive fields.
 var unions = [][]string{
 	{"guestAgentPing", "exec", "httpGet", "tcpSocket"}, {"bridge", "masquerade", "sriov", "binding", "passtBinding"}, {"pod", "multus"}, {"disk", "lun", "cdrom"},
+	{"dataVolume", "persistentVolumeClaim"},
 }
 
 // excludes reports whether o sets a field of key's union.
@@ -207,7 +209,21 @@ func findItem(list []object, item object) object {
 			return other
 		}
 	}
+	for _, other := range list {
+		if own := ownRequirements(item); len(own) > 0 && reflect.DeepEqual(own, ownRequirements(other)) {
+			return other
+		}
+	}
 	return nil
+}
+
+// ownRequirements identifies a node selector term that Harvester may have added to. Otherwise each merge would append
+// that term again. It returns nothing for any other item.
+func ownRequirements(term object) []object {
+	return slices.DeleteFunc(slices.Concat(objectsOf(term["matchExpressions"]), objectsOf(term["matchFields"])), func(requirement object) bool {
+		label, _ := requirement["key"].(string)
+		return harvester.AddsNodeRequirement(label)
+	})
 }
 
 func objectOf(value any) object {

@@ -1,11 +1,11 @@
 package vmpolicy
 
 import (
-	"cmp"
 	"fmt"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -17,12 +17,17 @@ func (m *member) checkRunStrategy() []problem {
 	if err != nil {
 		return []problem{{RuleRunStrategy, "It sets both spec.running and spec.runStrategy.", "remove spec.running"}}
 	}
-	source, fix := "The run strategy", fmt.Sprintf("set spec.runStrategy to %s", kubevirtv1.RunStrategyAlways)
-	if strategy == kubevirtv1.RunStrategyHalted {
-		source, fix = "The annotation "+markers.RunStrategy, "remove the annotation "+markers.RunStrategy
-		strategy = kubevirtv1.VirtualMachineRunStrategy(cmp.Or(m.vm.Annotations[markers.RunStrategy], string(kubevirtv1.RunStrategyAlways)))
+	if strategy != kubevirtv1.RunStrategyHalted {
+		return requireAlways("The run strategy", string(strategy), "set spec.runStrategy to Always")
 	}
-	if strategy == kubevirtv1.RunStrategyAlways {
+	const ours, harvesters = markers.RunStrategy, harvester.RunStrategyAnnotation
+	return append(
+		requireAlways("The annotation "+ours, m.vm.Annotations[ours], "remove the annotation "+ours),
+		requireAlways("The annotation "+harvesters, m.vm.Annotations[harvesters], "set the annotation "+harvesters+" to Always")...)
+}
+
+func requireAlways(source, strategy, fix string) []problem {
+	if strategy == "" || strategy == string(kubevirtv1.RunStrategyAlways) {
 		return nil
 	}
 	return []problem{{RuleRunStrategy, fmt.Sprintf("%s is %s: the member stays off after a drain.", source, strategy), fix}}

@@ -24,6 +24,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -68,7 +69,15 @@ func (s *scope) prepareVM(ctx context.Context, name string) (*kubevirtv1.Virtual
 	if len(kubeVirts.Items) > 0 {
 		capabilities = vmpolicy.CapabilitiesOf(&kubeVirts.Items[0], classes.Items)
 	}
-	return vmpolicy.Machine(s.Plane, vmpolicy.IndexOf(s.Plane, name), capabilities)
+	if harvester.IsInstalled(classes.Items) && s.Plane.Spec.Architecture != "amd64" {
+		capabilities.EmptyTray = false // Harvester admits an empty drive only on SATA, which other architectures lack
+	}
+	vm, err := vmpolicy.Machine(s.Plane, vmpolicy.IndexOf(s.Plane, name), capabilities)
+	if err != nil {
+		return nil, err
+	}
+	s.spreadDisks(vm, classes.Items)
+	return vm, nil
 }
 
 // createVM creates a VM, or reclaims an existing one.
@@ -171,13 +180,25 @@ func (s *scope) patchWithDefaults(ctx context.Context, vm *kubevirtv1.VirtualMac
 	return err == nil && patched.ResourceVersion != vm.ResourceVersion, err
 }
 
+// cachedDefaults assumes that the PriorityClass exists, and so makes no API call.
+func (s *scope) cachedDefaults(ctx context.Context) (vmpolicy.Defaults, error) {
+	var classes storagev1.StorageClassList
+	err := s.Client.List(ctx, &classes, client.UnsafeDisableDeepCopy)
+	return vmpolicy.Defaults{PriorityClass: true, ClaimVolumes: harvester.IsInstalled(classes.Items)}, err
+}
+
 // readDefaults makes one API call. The permission for it is missing if only the image was upgraded.
 func (s *scope) readDefaults(ctx context.Context) (vmpolicy.Defaults, error) {
-	err := s.Live.Get(ctx, client.ObjectKey{Name: markers.MemberPriorityClass}, &schedulingv1.PriorityClass{})
-	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || meta.IsNoMatchError(err) {
-		return vmpolicy.Defaults{}, nil
+	defaults, err := s.cachedDefaults(ctx)
+	if err != nil {
+		return defaults, err
 	}
-	return vmpolicy.Defaults{PriorityClass: true}, err
+	err = s.Live.Get(ctx, client.ObjectKey{Name: markers.MemberPriorityClass}, &schedulingv1.PriorityClass{})
+	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || meta.IsNoMatchError(err) {
+		defaults.PriorityClass = false
+		return defaults, nil
+	}
+	return defaults, err
 }
 
 // patchVM returns the patched VM. It makes no call for an empty patch.
@@ -245,8 +266,8 @@ func (s *scope) revertDrift(ctx context.Context, vm *kubevirtv1.VirtualMachine) 
 // writeMissingDefaults returns the patched VM. It makes no call if the VM has all defaults.
 func (s *scope) writeMissingDefaults(ctx context.Context, vm *kubevirtv1.VirtualMachine) (*kubevirtv1.VirtualMachine, error) {
 	want := s.desired[vm.Name]
-	if all := (vmpolicy.Defaults{PriorityClass: true}); len(all.Patch(want, vm)) == 0 {
-		return vm, nil
+	if all, err := s.cachedDefaults(ctx); err != nil || len(all.Patch(want, vm)) == 0 {
+		return vm, err
 	}
 	defaults, err := s.readDefaults(ctx)
 	if err != nil {

@@ -328,4 +328,8 @@ func TestWarnsOfAMemberThatWouldStayOffAfterADrain(t *testing.T) {
 	s.manifest(t)
 	require.Regexp(t, "prod-2 .*RerunOnFailure.*set spec.runStrategy to Always", warnings)
 	require.NotRegexp(t, "prod-[13] .*strategy", warnings)
+
+	metav1.SetMetaDataAnnotation(&s.vms[2].ObjectMeta, "harvesterhci.io/vmRunStrategy", "RerunOnFailure")
+	s.manifest(t)
+	require.Regexp(t, "prod-3 .*set the annotation harvesterhci.io/vmRunStrategy to Always", warnings)
 }
