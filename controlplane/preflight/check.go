@@ -20,6 +20,7 @@ var checks = []struct {
 	{"identity", (*Facts).checkIdentity, []kind{kindVMs}},
 	{"kubevirt", (*Facts).checkKubeVirt, []kind{kindKubeVirts}},
 	{"cdi", (*Facts).checkCDI, []kind{kindCDIs, kindCDIConfigs}},
+	{"harvester", (*Facts).checkHarvester, []kind{kindClasses, kindVMs}},
 	{checkHosts, (*Facts).checkNodes, []kind{kindNodes, kindAllPods, kindKubeVirts, kindClasses}},
 	{"storage", (*Facts).checkStorage, []kind{kindClasses, kindProfiles, kindPVCs}},
 	{"storage-topology", (*Facts).checkTopology, []kind{kindClasses, kindProfiles, kindPVCs, kindPVs, kindNodes, kindKubeVirts}},

@@ -29,8 +29,10 @@ func staticWith(old, replacement string) objects {
 	return objects{planeKey: strings.Replace(static("192.0.2.22", "")[planeKey], old, replacement, 1)}
 }
 
+var onHarvester = objects{"StorageClass /harvester-longhorn": "{}"}
+
 func TestValidClusterPassesEveryCheck(t *testing.T) {
-	report := reportOf(t, clusterWith(t, static("192.0.2.22", "")))
+	report := reportOf(t, clusterWith(t, static("192.0.2.22", "").and(onHarvester)))
 	require.Equal(t, "Passed", report.Verdict(), report)
 	require.Len(t, slices.CompactFunc(report, func(a, b Result) bool { return a.Check == b.Check }), len(checks))
 }
@@ -66,6 +68,11 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 		wantReason string
 	}{
 		"template": {"invalid": {spec("template: {spec: {domain: 1}}"), Failed, "spec.template"}},
+		"harvester": {
+			"node selector": {onHarvester.and(spec("placement: {nodeSelector: {zone: one}}")), Failed, "node selector"},
+			"member of an earlier release": {onHarvester.and(objects{"VirtualMachine site/prod-0": "{metadata: {labels: {" + member + `}},
+  spec: {template: {spec: {domain: {devices: {disks: [{name: root}]}}, volumes: [{name: root, dataVolume: {name: prod-0-root}}]}}}}`}), Warning, "backups skip"},
+		},
 		"kubevirt": {
 			"absent": {objects{kubeVirtKey: gone}, Failed, "not deployed"},
 			"old":    {objects{kubeVirtKey: "status: {observedKubeVirtVersion: v1.7.0}"}, Warning, "CD-ROM"},
@@ -100,7 +107,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 		},
 		"storage": {
 			"no class":     {spec("dataDisks: [{name: etcd, storageClassName: nvme}]"), Failed, "nvme"},
-			"no profile":   {objects{"StorageProfile /fast": gone}, Warning, "does not list"},
+			"no profile":   {objects{"StorageProfile /fast": gone}, Passed, "ReadWriteOnce, Filesystem"},
 			"default mode": {nil, Passed, "ReadWriteOnce"},
 			"adopted disk": {spec("members: [{name: master, volumes: [{claimName: os, size: 9Gi}, {claimName: logs, size: 1Gi, storageClassName: nvme}], template: {spec: {domain: {devices: {disks: [{name: os}, {name: logs}]}}, volumes: [{name: os, dataVolume: {name: os}}, {name: logs, dataVolume: {name: logs}}]}}}]"), Failed, "Disk logs"},
 			"wrong unit":   {spec("rootDisk: {size: 120Mi}"), Warning, "120Mi is too small"},

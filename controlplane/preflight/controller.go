@@ -166,7 +166,7 @@ func (r Report) condition(generation int64) metav1.Condition {
 	var lines []string
 	for _, result := range r.With(Failed, Warning, NotChecked, Passed) {
 		if result.Status != Passed {
-			lines = append(lines, fmt.Sprintf("%s (%s): %s Fix: %s.", result.Check, result.Status, result.Reason, result.Fix))
+			lines = append(lines, fmt.Sprintf("%s (%s): %s Fix: %s.", result.Check, result.Status, result.Reason, result.fixForTenants()))
 		} else if result.Check == checkHosts {
 			lines = append(lines, result.Reason)
 		}

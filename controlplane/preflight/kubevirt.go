@@ -20,11 +20,11 @@ func (f *Facts) checkKubeVirt() (r Report) {
 	options := k.Spec.Configuration.VirtualMachineOptions
 	if !capabilities.RebootPolicy && options != nil && options.DisableSerialConsoleLog != nil {
 		r = append(r, Warning.Because("%s lacks RebootPolicy and logs no serial consoles, so an installer on a used disk runs again at its reboot.", name).
-			WithFix("remove disableSerialConsoleLog, set logSerialConsole in the members' template, or use KubeVirt 1.8 or later with the feature gate RebootPolicy"))
+			WithFix("set devices.logSerialConsole in each VM or, if no console shows secrets, turn the log on for all").withCommand(serialLogCommand(k)))
 	}
 	if !capabilities.EmptyTray {
 		r = append(r, Warning.Because("%s cannot hotplug CD-ROM media, so a running VM sees new media only after a restart.", name).
-			WithFix("use KubeVirt 1.6 or later with the feature gate DeclarativeHotplugVolumes, and without HotplugVolumes"))
+			WithFix("with KubeVirt 1.7 or later, turn on the feature gate DeclarativeHotplugVolumes").withCommand(hotplugCommand(k)))
 	}
 	if d := k.Spec.Configuration.DeveloperConfiguration; d != nil && d.UseEmulation {
 		r = append(r, Warning.Because("%s emulates CPUs on nodes without KVM, which is too slow for etcd.", name).WithFix("turn useEmulation off"))

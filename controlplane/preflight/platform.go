@@ -62,7 +62,7 @@ func (p *Platform) CheckMediaStorage(class string, access corev1.PersistentVolum
 		return Failed.Because("There is no default storage class for virtual media.").WithFix("set datavolume.storage_class to one of: " + p.classNames())
 	case d.class == nil:
 		return Failed.Because("Storage class %q does not exist.", class).WithFix("set datavolume.storage_class, or the chassis' override, to one of: " + p.classNames())
-	case d.offered || access != "" && !listsModes:
+	case d.offered || !listsModes: // without a list, the server takes the modes of the VM's disks
 		return Passed.Because("Virtual media can use storage class %s.", d.class.Name)
 	case access == "":
 		return Failed.Because("CDI finds no access mode for virtual media in StorageProfile %s.", d.class.Name).

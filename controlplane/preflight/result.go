@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
@@ -33,6 +34,8 @@ type Result struct {
 	Fix    string `json:"fix,omitempty"`
 	// Detail is only for the user whose credentials read the cluster.
 	Detail string `json:"detail,omitempty"`
+	// command ends Fix. Tenants do not see it, because it may show the cluster's configuration.
+	command string
 }
 
 // Because returns a result with this status and a formatted reason.
@@ -44,6 +47,20 @@ func (s Status) Because(format string, args ...any) Result {
 func (r Result) WithFix(fix string) Result {
 	r.Fix = fix
 	return r
+}
+
+// withCommand adds a shell command that applies the fix.
+func (r Result) withCommand(command string) Result {
+	r.command = command
+	r.Fix += ": " + command
+	return r
+}
+
+func (r Result) fixForTenants() string {
+	if r.command == "" {
+		return r.Fix
+	}
+	return strings.TrimSuffix(r.Fix, ": "+r.command) + "; `kubevirt-redfish preflight` prints the command"
 }
 
 func (r Result) withDetail(detail string) Result {

@@ -100,6 +100,10 @@ func (f *Facts) resolveDisk(spec v1alpha1.DataDisk) disk {
 			return d
 		}
 	}
+	// CDI lists no modes for a provisioner that it does not know, such as that of k3s. Nearly all storage has these.
+	if len(f.cluster.profiles[d.StorageClassName]) == 0 && d.AccessMode == corev1.ReadWriteOnce && d.VolumeMode != corev1.PersistentVolumeBlock {
+		d.VolumeMode, d.offered = corev1.PersistentVolumeFilesystem, true
+	}
 	return d
 }
 

@@ -85,6 +85,7 @@ func TestSoundInstallationsPass(t *testing.T) {
 		"another Service's Route":   {"Route ~/other": "spec: {host: other.example.com, to: {name: other}}"},
 		"only control planes":       {configKey: configWith("chassis: null")},
 		"CA bundle":                 withCA.and(objects{"ConfigMap site/ca": fmt.Sprintf("data: {ca.crt: %q}", ca)}),
+		"empty profile":             {"StorageProfile /fast": "status: null"},
 		"own modes without profile": {"StorageProfile /fast": gone, configKey: configWith("datavolume: {access_mode: ReadWriteOnce}")},
 		"importer off":              noImporter.and(objects{configKey: configWith("datavolume: {builtin_importer: false}")}),
 		"another importer tag":      oldCDI.and(objects{configKey: configWith("datavolume: {importer_image: 'kubevirt-redfish:v2'}")}),
@@ -214,7 +215,7 @@ var faults = map[preflight.Check]map[string]fault{
 	"kubevirt": {
 		"absent": {objects{kubeVirtKey: gone}, failed, "not deployed"},
 		"gate and log off": {objects{kubeVirtKey: `spec: {configuration: {virtualMachineOptions: {disableSerialConsoleLog: {}},
-  developerConfiguration: {disabledFeatureGates: [RebootPolicy]}}}`}, warning, "gate RebootPolicy"},
+  developerConfiguration: {disabledFeatureGates: [RebootPolicy]}}}`}, warning, "kubectl patch kubevirt .*disableSerialConsoleLog"},
 		"unsupported": {objects{kubeVirtKey: `{status: {observedKubeVirtVersion: v1.6.2},
   spec: {configuration: {developerConfiguration: {featureGates: [RebootPolicy, DeclarativeHotplugVolumes]}}}}`}, warning, "1.7 or later"},
 	},
@@ -226,8 +227,10 @@ var faults = map[preflight.Check]map[string]fault{
 		"no default":      {objects{"StorageClass /fast": "metadata: {annotations: null}"}, failed, "no default.*one of: fast"},
 		"chassis's class": {objects{configKey: configWith("chassis: [{name: site, namespace: site, datavolume: {storage_class: slow}}]")}, failed, `"slow" does not exist`},
 		"override":        {objects{"ConfigMap ~/kubevirt-redfish-proxy": "data: {KUBEVIRT_REDFISH_DATAVOLUME_STORAGE_CLASS: slow}"}, failed, `"slow" does not exist`},
-		"empty profile":   {objects{"StorageProfile /fast": "status: null"}, failed, "datavolume.access_mode"},
-		"other modes":     {objects{configKey: configWith("datavolume: {access_mode: ReadWriteMany}")}, warning, "may never bind"},
+		"shared Longhorn": {objects{
+			"StorageClass /fast": "{provisioner: driver.longhorn.io, parameters: {migratable: 'true'}}", configKey: configWith("datavolume: {share_imports: true}"),
+		}, warning, "share_imports"},
+		"other modes": {objects{configKey: configWith("datavolume: {access_mode: ReadWriteMany}")}, warning, "may never bind"},
 	},
 	"exposure": {
 		"no Service":         {objects{serviceKey: gone}, failed, "No Service"},

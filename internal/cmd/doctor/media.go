@@ -12,14 +12,16 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-func (in *installation) checkStorage(context.Context) report {
+func (in *installation) checkStorage(ctx context.Context) report {
 	scopes, r := in.scopes()
 	settings := &in.config.DataVolume
 	if len(scopes) == 0 {
@@ -27,8 +29,30 @@ func (in *installation) checkStorage(context.Context) report {
 	}
 	for _, class := range distinct(scopes, func(s scope) string { return s.storageClass }) {
 		r = append(r, in.platform.CheckMediaStorage(class, corev1.PersistentVolumeAccessMode(settings.AccessMode), corev1.PersistentVolumeMode(settings.VolumeMode)))
+		r = append(r, in.checkSharedImports(ctx, class)...)
 	}
 	return distinct(r, func(r result) result { return r })
+}
+
+// checkSharedImports knows the storage on which ReadWriteMany means two nodes during a migration.
+func (in *installation) checkSharedImports(ctx context.Context, className string) report {
+	if !in.config.DataVolume.ShareImports {
+		return nil
+	}
+	var classes storagev1.StorageClassList
+	if err := in.client.List(ctx, &classes); err != nil {
+		return in.notChecked(err)
+	}
+	class := vmpolicy.StorageClass(classes.Items, className)
+	if class == nil {
+		return nil
+	}
+	isMigratableLonghorn := class.Provisioner == "driver.longhorn.io" && class.Parameters["migratable"] == "true"
+	if !isMigratableLonghorn && class.Provisioner != "linstor.csi.linbit.com" {
+		return nil
+	}
+	return report{warning.Because("Storage class %s attaches a Block volume to at most two nodes, so a third VM cannot start with a shared image.", class.Name).
+		WithFix("set datavolume.share_imports to false")}
 }
 
 func (in *installation) checkCABundles(ctx context.Context) report {
