@@ -77,7 +77,7 @@ test-long: ## run all tests that need no lab, at full size
 	$(TEST) $(ALL)
 
 .PHONY: test-lab
-test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-guides test-lab-controllers ## run all tests on the lab, a real Kubernetes and KubeVirt control plane
+test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-guides test-lab-controllers test-lab-platforms ## run all tests on the lab, a real Kubernetes and KubeVirt control plane
 
 .PHONY: test-lab-self
 test-lab-self: ## test the lab itself
@@ -104,7 +104,11 @@ test-lab-guides: ## run the commands of the installer guides and the control pla
 
 .PHONY: test-lab-controllers
 test-lab-controllers: ## test the controllers on the lab, under the race detector
-	LAB=1 $(TEST) $(RACE) ./test/controlplane
+	LAB=1 $(TEST) $(RACE) -skip ^TestPlatforms ./test/controlplane
+
+.PHONY: test-lab-platforms
+test-lab-platforms: ## run the same flows on the lab with the rules of upstream, OpenShift Virtualization, Harvester and k3s
+	LAB=1 $(TEST) -run ^TestPlatforms ./test/controlplane
 
 .PHONY: test-clients
 test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool and bmclib (downloads them; needs Debian 12)

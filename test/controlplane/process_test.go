@@ -186,7 +186,7 @@ type bmc struct {
 func (e *env) startBMC() bmc {
 	e.Helper()
 	config := e.file(`{system_id_convention: enhanced, chassis: [{name: site, namespace: ` + e.namespace + `, service_account: default}],
-  datavolume: {sources: {networks: [127.0.0.0/8]}},
+  datavolume: {importer_image: kubevirt-redfish, sources: {networks: [127.0.0.0/8]}},
   authentication: {users: [{username: admin, password: "correct horse", chassis: ["*"]}]}}`)
 	_, endpoint := e2e.Serving(e.TB, nil, "--config", config, "--namespace", markers.Product, "--kubeconfig", e.newProxy(markers.Product, markers.Product).kubeconfig)
 	return bmc{e, endpoint}

@@ -23,7 +23,7 @@ const (
 	bootsDisk      installResult = "disk"
 	bootsInstaller installResult = "**installer**"
 	// bootsDiskAfterRestart is a reboot into the installer, which the server ends.
-	bootsDiskAfterRestart installResult = "disk ¹"
+	bootsDiskAfterRestart installResult = "disk after a restart"
 	staysOff              installResult = "off"
 )
 
@@ -52,7 +52,7 @@ func wantAfterReboot(pc platformCase) installResult {
 }
 
 // play creates the VM and installs it. Whatever the result, a power cycle must lead to the disk.
-func (pc platformCase) play(t *testing.T, b *testVM) installResult {
+func (pc platformCase) play(t *testing.T, b *testVM) {
 	vms := b.virt.KubevirtV1().VirtualMachines(b.namespace)
 	_, err := vms.Create(t.Context(), vmSpec{strategy: pc.strategy.spec, mutate: pc.customize}.build(b.name), metav1.CreateOptions{})
 	require.NoError(t, err)
@@ -68,7 +68,6 @@ func (pc platformCase) play(t *testing.T, b *testVM) installResult {
 	c.forceOff(t)
 	require.Equal(t, "root", c.nextBoot(t, func() { c.reset(t, "On") }))
 	require.NoError(t, vms.Delete(t.Context(), b.name, metav1.DeleteOptions{}))
-	return got
 }
 
 func (pc platformCase) customize(vm *virtv1.VirtualMachine) {

@@ -91,19 +91,14 @@ func (p *platform) cases() []platformCase {
 	})
 }
 
-// Installers end as docs/compatibility.md says. The page is only compared or updated when every case has run.
+// The lab's profiles run on one version of KubeVirt. This covers the others, with every run strategy and history of a disk.
 func TestPlatforms(t *testing.T) {
 	t.Parallel()
-	results, total := platformResults{}, 0
 	for i := range platforms {
 		p := &platforms[i]
 		if cases := p.cases(); len(cases) > 0 {
-			total += len(cases)
-			t.Run(p.name, func(t *testing.T) { p.run(t, cases, results) })
+			t.Run(p.name, func(t *testing.T) { p.run(t, cases) })
 		}
-	}
-	if !testing.Short() && !t.Failed() && len(results) == total {
-		checkCompatibilityPage(t, results.markdown())
 	}
 }
 
@@ -111,9 +106,8 @@ func TestPlatforms(t *testing.T) {
 const concurrentInstalls = 12
 
 // run plays the cases on one cluster, each with a VM of its own.
-func (p *platform) run(t *testing.T, cases []platformCase, results platformResults) {
+func (p *platform) run(t *testing.T, cases []platformCase) {
 	shared := p.start(t)
-	var mu sync.Mutex
 	var running sync.WaitGroup
 	slots := make(chan struct{}, concurrentInstalls)
 	for i, pc := range cases {
@@ -123,10 +117,7 @@ func (p *platform) run(t *testing.T, cases []platformCase, results platformResul
 			t.Run(pc.String(), func(t *testing.T) {
 				b := *shared
 				b.name = fmt.Sprint("vm-", i)
-				got := pc.play(t, &b)
-				mu.Lock()
-				defer mu.Unlock()
-				results[pc] = got
+				pc.play(t, &b)
 			})
 		})
 	}

@@ -1,0 +1,86 @@
+package platform
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	registrationv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// The paths in this file are those of Harvester v1.8.2.
+
+const (
+	runStrategyAnnotation = "harvesterhci.io/vmRunStrategy"
+	garbageCollector      = "system:serviceaccount:kube-system:generic-garbage-collector"
+)
+
+func isHalted(vm *kubevirtv1.VirtualMachine) bool {
+	strategy, _ := vm.RunStrategy()
+	return strategy == kubevirtv1.RunStrategyHalted
+}
+
+// restoreRunStrategy follows pkg/webhook/resources/virtualmachine/mutator.go.
+var restoreRunStrategy = newRule("virtualmachines", func(_ context.Context, _ *cluster, r *review[kubevirtv1.VirtualMachine]) error {
+	if vm := &r.object; isHalted(&r.old) && !isHalted(vm) && vm.Spec.RunStrategy != nil {
+		stored := kubevirtv1.VirtualMachineRunStrategy(vm.Annotations[runStrategyAnnotation])
+		vm.Spec.RunStrategy = new(cmp.Or(stored, kubevirtv1.RunStrategyRerunOnFailure))
+	}
+	return nil
+}, registrationv1.Update)
+
+// storeRunStrategies follows pkg/controller/master/virtualmachine/vm_controller.go.
+func storeRunStrategies(ctx context.Context, c *cluster) error {
+	var vms kubevirtv1.VirtualMachineList
+	err := c.List(ctx, &vms, client.InNamespace(c.namespace))
+	for i := range vms.Items {
+		vm := &vms.Items[i]
+		if strategy, _ := vm.RunStrategy(); !isHalted(vm) && vm.Annotations[runStrategyAnnotation] != string(strategy) {
+			metav1.SetMetaDataAnnotation(&vm.ObjectMeta, runStrategyAnnotation, string(strategy))
+			err = errors.Join(err, c.Update(ctx, vm))
+		}
+	}
+	return err
+}
+
+// requireSATAForEmptyDrives follows SupportInsertCdRomVolume in pkg/util/virtualmachine/virtualmachine.go.
+var requireSATAForEmptyDrives = newRule("virtualmachines", func(_ context.Context, _ *cluster, r *review[kubevirtv1.VirtualMachine]) error {
+	spec := &r.object.Spec.Template.Spec
+	for _, d := range spec.Domain.Devices.Disks {
+		isEmpty := !slices.ContainsFunc(spec.Volumes, func(v kubevirtv1.Volume) bool { return v.Name == d.Name })
+		if d.CDRom != nil && isEmpty && d.CDRom.Bus != kubevirtv1.DiskBusSATA {
+			return errors.New("an empty CD-ROM drive needs the SATA bus")
+		}
+	}
+	return nil
+}, registrationv1.Create)
+
+// protectClaimsOfVMs follows pkg/webhook/resources/persistentvolumeclaim/validator.go. The messages end as Harvester's do,
+// because the product recognizes them.
+var protectClaimsOfVMs = newRule("persistentvolumeclaims", func(ctx context.Context, c *cluster, r *review[corev1.PersistentVolumeClaim]) error {
+	if r.UserInfo.Username == garbageCollector {
+		return nil
+	}
+	var vms kubevirtv1.VirtualMachineList
+	err := c.List(ctx, &vms, client.InNamespace(c.namespace))
+	for _, vm := range vms.Items {
+		usesClaim := func(v kubevirtv1.Volume) bool {
+			return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == r.old.Name
+		}
+		namesVM := func(o metav1.OwnerReference) bool { return o.Kind == "VirtualMachine" && o.Name == vm.Name }
+		switch {
+		case vm.DeletionTimestamp != nil:
+		case slices.ContainsFunc(vm.Spec.Template.Spec.Volumes, usesClaim):
+			return conflictError{fmt.Errorf("%s is attached to VM: %s/%s", r.old.Name, vm.Namespace, vm.Name)}
+		case slices.ContainsFunc(r.old.OwnerReferences, namesVM):
+			return fmt.Errorf("%s is owned by these VMs: %s", r.old.Name, vm.Name)
+		}
+	}
+	return err
+}, registrationv1.Delete)
