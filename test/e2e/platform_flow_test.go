@@ -21,7 +21,7 @@ type installResult string
 
 const (
 	bootsDisk      installResult = "disk"
-	bootsInstaller installResult = "**installer**"
+	bootsInstaller installResult = "installer"
 	// bootsDiskAfterRestart is a reboot into the installer, which the server ends.
 	bootsDiskAfterRestart installResult = "disk after a restart"
 	staysOff              installResult = "off"

@@ -329,6 +329,9 @@ func TestWarnsOfAMemberThatWouldStayOffAfterADrain(t *testing.T) {
 	require.Regexp(t, "prod-2 .*RerunOnFailure.*set spec.runStrategy to Always", warnings)
 	require.NotRegexp(t, "prod-[13] .*strategy", warnings)
 
+	s = newTestEnv(t, custom)
+	s.Warn = func(text string) { warnings += text + "\n" }
+	s.vms[2].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
 	metav1.SetMetaDataAnnotation(&s.vms[2].ObjectMeta, "harvesterhci.io/vmRunStrategy", "RerunOnFailure")
 	s.manifest(t)
 	require.Regexp(t, "prod-3 .*set the annotation harvesterhci.io/vmRunStrategy to Always", warnings)
