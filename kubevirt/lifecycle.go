@@ -84,6 +84,9 @@ func writeOf(m *model.Machine, step plan.Step) apply.Write {
 // attemptStep takes a step that was planned on the cache.
 func (b *Backend) attemptStep(ctx context.Context, m *model.Machine, step plan.Step, in plan.Input) error {
 	switch {
+	case step.Cleanup:
+		b.reconciler.cleanupQueue.Add(m.Key)
+		return nil
 	case step.CheckVolumes:
 		return b.media.CheckAttachedVolumes(ctx, m)
 	case step.Media == nil:

@@ -24,6 +24,8 @@ type reconciler struct {
 	queue   workqueue.TypedRateLimitingInterface[model.Key]
 	// probeQueue holds VMs whose image URL must be probed, which can be slow.
 	probeQueue workqueue.TypedRateLimitingInterface[model.Key]
+	// cleanupQueue holds VMs with unused volumes, so that a deletion that hangs delays no other work.
+	cleanupQueue workqueue.TypedRateLimitingInterface[model.Key]
 	// logQueue holds VMs whose serial console log must be followed, for as long as it is.
 	logQueue workqueue.TypedRateLimitingInterface[model.Key]
 	// awaitsFirstVM is true while KubeVirt's capabilities are unknown for want of a VM to detect them on.
@@ -36,7 +38,7 @@ func newReconciler(b *Backend) *reconciler {
 	queue := func() workqueue.TypedRateLimitingInterface[model.Key] {
 		return workqueue.NewTypedRateLimitingQueue(workqueue.NewTypedItemExponentialFailureRateLimiter[model.Key](apply.MinRetryDelay, apply.MaxRetryDelay))
 	}
-	return &reconciler{backend: b, queue: queue(), probeQueue: queue(), logQueue: queue()}
+	return &reconciler{backend: b, queue: queue(), probeQueue: queue(), cleanupQueue: queue(), logQueue: queue()}
 }
 
 // clusterKey queues periodic cluster-wide work. A key without a name queues work for a namespace.
@@ -80,6 +82,7 @@ func (r *reconciler) run(ctx context.Context) {
 	stop := context.AfterFunc(ctx, func() {
 		r.queue.ShutDown()
 		r.probeQueue.ShutDown()
+		r.cleanupQueue.ShutDown()
 		r.logQueue.ShutDown()
 	})
 	defer stop()
@@ -88,6 +91,7 @@ func (r *reconciler) run(ctx context.Context) {
 	var wg sync.WaitGroup
 	for range reconcileWorkers {
 		wg.Go(func() { processQueue(ctx, r.queue, r.reconcile) })
+		wg.Go(func() { processQueue(ctx, r.cleanupQueue, r.cleanUp) })
 	}
 	for range probeWorkers {
 		wg.Go(func() { processQueue(ctx, r.probeQueue, r.probeImage) })
@@ -219,6 +223,18 @@ func (r *reconciler) probeImage(ctx context.Context, k model.Key) {
 	}
 	r.probeQueue.Forget(k)
 	r.queue.Add(k) // the other device may have work too
+}
+
+func (r *reconciler) cleanUp(ctx context.Context, k model.Key) {
+	b := r.backend
+	m := b.store.Get(k)
+	if !m.HasVM() || !b.store.IsSynced(k.Namespace) {
+		return
+	}
+	in := plan.Input{MediaInput: plan.MediaInput{Now: b.Now()}, VolumesSynced: b.store.VolumesSynced(k.Namespace)}
+	if plan.Again(plan.CleanupRule, m, in).Cleanup {
+		b.media.CleanUp(ctx, m)
+	}
 }
 
 var _ redfish.Backend = (*Backend)(nil)

@@ -38,7 +38,7 @@ func TestEjectedVolumeStaysWhileTheVMIUsesIt(t *testing.T) {
 		m := b.systemNamed(t, "node-1").Machine
 		require.Len(t, m.MediaVolumes(), 1)
 		require.Zero(t, m.MediaVolumes()[0].Deleted)
-		require.Nil(t, b.nextStep(t, plan.MediaRule, m).Media)
+		require.False(t, b.nextStep(t, plan.CleanupRule, m).Cleanup)
 		require.Zero(t, b.store.RunningImports("cp1"))
 		require.Equal(t, redfish.HealthWarning, b.virtualMedia(t, "node-1", redfish.MediaCd).Status.Health, "the guest still has the disc")
 		b.resetVM(t, "node-1", redfish.ResetForceOff)

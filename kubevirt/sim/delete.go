@@ -7,13 +7,14 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
 func (a *api) delete(w http.ResponseWriter, q *request) error {
 	opts, err := parseDeleteOptions(q)
 	if err != nil {
+		return err
+	}
+	if err := a.virt.AdmitDelete(q.typ, q.key()); err != nil {
 		return err
 	}
 	o, gone, err := a.store.Delete(q.typ, q.key(), opts)
@@ -45,7 +46,10 @@ func (a *api) deleteCollection(w http.ResponseWriter, q *request) error {
 		return err
 	}
 	for _, o := range p.objects {
-		if _, _, err := a.store.Delete(q.typ, store.Key{Namespace: o.Meta.Namespace, Name: o.Meta.Name}, opts); err != nil && !apierrors.IsNotFound(err) {
+		if err := a.virt.AdmitDelete(q.typ, o.Key()); err != nil {
+			return err
+		}
+		if _, _, err := a.store.Delete(q.typ, o.Key(), opts); err != nil && !apierrors.IsNotFound(err) {
 			return err
 		}
 	}

@@ -58,8 +58,8 @@ type Options struct {
 	CDI string
 	// Gates overrides the release's default feature gates. Edit the KubeVirt object to change them at runtime.
 	Gates map[string]bool
-	// Harvester enables Harvester's mutating webhook. A VM that leaves Halted gets its previous run strategy from the
-	// annotation harvesterhci.io/vmRunStrategy, or RerunOnFailure if that is missing.
+	// Harvester enables Harvester's webhooks. A VM that leaves Halted gets its previous run strategy from the
+	// annotation harvesterhci.io/vmRunStrategy, or RerunOnFailure if that is missing. Clients cannot delete a PVC that a VM owns.
 	Harvester bool
 	// Program runs in-process as the first container of every user-created pod, whatever its image. If nil, such pods
 	// stay Pending.

@@ -120,6 +120,7 @@ var deniedServerRequests = map[string]struct {
 	"deleting a foreign PVC":       {deleteRequest(tenantClaim), "only the volumes of its media"},
 	"deleting a VM's DataVolume":   {deleteRequest(tenantDisk), "only the volumes of its media"},
 	"orphaning a VM's DataVolume":  {addRequest(tenantDisk, "/metadata/ownerReferences", "[]"), "only the volumes of its media"},
+	"orphaning a foreign PVC":      {addRequest(tenantClaim, "/metadata/ownerReferences", "[]"), "only the volumes of its media"},
 	"a PVC of any name":            {createRequest(mediumClaim, mediumName, "x"), "only the volumes of its media"},
 	"a PVC that is a clone":        {createRequest(mediumClaim, "spec: {", "spec: {dataSource: {kind: PersistentVolumeClaim, name: database}, "), "no data source"},
 	"a PVC of an existing volume":  {createRequest(mediumClaim, "spec: {", "spec: {volumeName: released, "), "no data source"},

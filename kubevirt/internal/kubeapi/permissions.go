@@ -45,6 +45,7 @@ const (
 	WatchPVCs  Permission = "list and watch persistentvolumeclaims"
 	CreatePVCs Permission = "create persistentvolumeclaims"
 	DeletePVCs Permission = "delete persistentvolumeclaims, with their pods"
+	PatchPVCs  Permission = "patch persistentvolumeclaims"
 	WatchPods  Permission = "list and watch pods"
 	CreatePods Permission = "create pods"
 )
@@ -128,13 +129,17 @@ func (p *Permissions) RecordDenied(permission Permission, namespace string) {
 // deniedRequest extracts the verb and the resource from an RBAC error.
 var deniedRequest = regexp.MustCompile(`cannot ([a-z]+) resource "([a-z0-9./-]+)"`)
 
-// Denied converts an RBAC error to one for the client, which names the permission but not the service account.
+// Denied converts an RBAC error to one for the client.
 func Denied(err error) error {
-	reason := "The service is missing an RBAC permission."
+	return &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: DeniedReason(err), Err: err}
+}
+
+// DeniedReason names the permission of an RBAC error, but not the service account.
+func DeniedReason(err error) string {
 	if match := deniedRequest.FindStringSubmatch(err.Error()); match != nil {
-		reason = "The service has no RBAC permission to " + match[1] + " " + match[2] + " in the VM's namespace."
+		return "The service has no RBAC permission to " + match[1] + " " + match[2] + " in the VM's namespace."
 	}
-	return &redfish.Refusal{Kind: redfish.ErrForbidden, Reason: reason, Err: err}
+	return "The service is missing an RBAC permission."
 }
 
 // IsRBACDenied distinguishes an RBAC denial from other 403 responses, such as those of KubeVirt or a quota.

@@ -24,6 +24,7 @@ var temporaryCauses = []string{
 	"VM snapshot is in progress", // KubeVirt: unpause
 	"migration is in progress",   // KubeVirt: any update of a VM that has volume requests
 	"backup in progress",         // Harvester: a stop or a restart
+	"currently attached to VM",   // Harvester: the deletion of a PVC, until it has seen the eject
 	webhookFailure,
 	"status unknown for quota",         // a new ResourceQuota
 	"error looking up service account", // a pod in a new namespace
@@ -83,6 +84,18 @@ func IsStateConflict(err error) bool {
 // IsFailedPrecondition reports whether a test of a JSON patch failed.
 func IsFailedPrecondition(err error) bool {
 	return strings.Contains(err.Error(), "the server rejected our request due to an error in our request")
+}
+
+// IsQuotaExceeded reports whether a ResourceQuota has refused an object. err may be nil.
+func IsQuotaExceeded(err error) bool {
+	return err != nil && strings.Contains(err.Error(), "exceeded quota")
+}
+
+// IsLeftToGarbageCollector reports whether Harvester has refused to delete a PVC because a VM owns it. That is its last
+// check, so it has no other objection (pkg/webhook/resources/persistentvolumeclaim/validator.go, 1.6 to 1.9).
+func IsLeftToGarbageCollector(err error) bool {
+	_, message := statusOf(err)
+	return strings.Contains(message, "owned by these VMs")
 }
 
 // statusOf returns 0 and "" unless err is a response of the API server.

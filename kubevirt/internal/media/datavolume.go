@@ -5,11 +5,8 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"strconv"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -17,7 +14,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -159,37 +155,4 @@ func (r *Reconciler) createSecret(ctx context.Context, v *model.Volume, user, pa
 		StringData: map[string]string{"accessKeyId": user, "secretKey": password},
 	}, metav1.CreateOptions{})
 	return err
-}
-
-// releaseVolume deletes a volume and what it owns. If other VMs share the volume, it only removes this VM as a user.
-func (r *Reconciler) releaseVolume(ctx context.Context, m *model.Machine, v *model.Volume) error {
-	remove := r.deleteDataVolume
-	switch {
-	case v.BuiltIn:
-		remove = r.deletePVC
-	case v.Share != nil && v.Share.HasOtherOwners(m.VM.UID):
-		return r.patchDataVolume(ctx, v, plan.LeaveOps(v, m.VM.UID))
-	}
-	err := remove(ctx, v)
-	switch {
-	case err == nil:
-		r.Store.MarkVolumeDeleted(v, r.Now())
-	case apierrors.IsNotFound(err):
-		r.Store.MarkVolumeDeleted(v, time.Time{})
-	case v.BuiltIn && r.Settings().Importer.Disabled && (kubeapi.IsRBACDenied(err) || kubeapi.IsPermanent(err)):
-		// The permission went with the importer. The leftover must not hold up the VM's next import.
-		r.Logger.Warn("the built-in importer is turned off; delete its unused PVC by hand", "namespace", v.Namespace, "pvc", v.Name, "err", err)
-		r.Store.MarkVolumeDeleted(v, r.Now())
-		return nil
-	}
-	return err
-}
-
-func (r *Reconciler) deleteDataVolume(ctx context.Context, v *model.Volume) error {
-	preconditions := metav1.NewUIDPreconditions(v.UID)
-	if v.Share != nil { // fail if another VM has joined
-		preconditions.ResourceVersion = new(strconv.FormatUint(v.ResourceVersion, 10))
-	}
-	request := r.Raw.Delete().AbsPath(kubeapi.DataVolumePath(v.Namespace), v.Name).SetHeader("Content-Type", "application/json")
-	return kubeapi.Send(ctx, request, metav1.DeleteOptions{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "DeleteOptions"}, Preconditions: preconditions}, nil)
 }

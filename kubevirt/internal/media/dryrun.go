@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,7 +30,7 @@ func (in *insertion) checkCluster(ctx context.Context, found imagesource.Found) 
 	ctx, cancel := context.WithDeadline(ctx, in.probeDeadline.Add(in.r.ProbeTimeout/dryRunReserveDivisor))
 	defer cancel()
 	err := in.dryRun(ctx, &medium, found)
-	if err != nil && strings.Contains(err.Error(), "exceeded quota") && len(in.m.MediaVolumes()) > 0 && !in.m.IsStaged() {
+	if kubeapi.IsQuotaExceeded(err) && len(in.m.MediaVolumes()) > 0 && !in.m.IsStaged() {
 		return nil // the previous medium's volume may be about to make room
 	}
 	return refusalOf(err)

@@ -181,14 +181,3 @@ func (r *Reconciler) DeleteOrphanedImporters(ctx context.Context) {
 		}
 	}
 }
-
-// deletePVC deletes the importer pod first, since that would block the deletion.
-func (r *Reconciler) deletePVC(ctx context.Context, v *model.Volume) error {
-	if v.Pod != nil && v.Pod.Deleted.IsZero() {
-		if err := r.deleteImporter(ctx, v.Pod); err != nil && !apierrors.IsNotFound(err) {
-			return err
-		}
-	}
-	uid := types.UID(v.UID)
-	return r.Kube.CoreV1().PersistentVolumeClaims(v.Namespace).Delete(ctx, v.Name, metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &uid}})
-}

@@ -20,7 +20,7 @@ func (r *Reconciler) cleanUpLegacyMedium(ctx context.Context, m *model.Machine, 
 	next := *m.Medium(device)
 	err := r.deleteLegacyPVC(ctx, m, next.LegacyPVC)
 	switch {
-	case err == nil, apierrors.IsNotFound(err), apierrors.IsConflict(err): // a conflict means that the name was reused
+	case err == nil, apierrors.IsNotFound(err), kubeapi.IsConflict(err): // a conflict means that the name was reused
 	case kubeapi.IsPermanent(err):
 		if kubeapi.IsRBACDenied(err) {
 			r.Permissions.RecordDenied(kubeapi.DeleteLegacyMedia, m.Namespace)

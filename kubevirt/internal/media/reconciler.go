@@ -50,18 +50,24 @@ func (r *Reconciler) Input(m *model.Machine, caps model.Capabilities) plan.Media
 func (r *Reconciler) RecordResult(m *model.Machine, err error) error {
 	var failure model.StepFailure
 	if err != nil && !kubeapi.IsConflict(err) {
-		failure = model.StepFailure{Reason: "the request to the Kubernetes API server failed", Since: r.Now()}
-		switch status := apierrors.APIStatus(nil); {
-		case errors.As(err, &status):
-			failure.Reason = model.TruncateMessage(imagesource.Scrub(kubeapi.StatusMessage(err)))
-		case errors.Is(err, errImportLimit):
-			failure.Reason = errImportLimit.Error()
-		case errors.Is(err, errPodsNotSynced):
-			failure.Reason = errPodsNotSynced.Error()
-		}
+		failure = model.StepFailure{Reason: failureReason(err), Since: r.Now()}
 	}
 	r.Store.SetMediaFailure(m.Key, failure)
 	return err
+}
+
+// failureReason returns what clients may read of a step's error.
+func failureReason(err error) string {
+	switch {
+	case errors.As(err, new(apierrors.APIStatus)):
+		return model.TruncateMessage(imagesource.Scrub(kubeapi.StatusMessage(err)))
+	case errors.Is(err, errImportLimit):
+		return errImportLimit.Error()
+	case errors.Is(err, errPodsNotSynced):
+		return errPodsNotSynced.Error()
+	default:
+		return "the request to the Kubernetes API server failed"
+	}
 }
 
 func (r *Reconciler) atImportLimit(namespace string, s *Settings) bool {
@@ -88,8 +94,6 @@ func (r *Reconciler) executeStep(ctx context.Context, m *model.Machine, step pla
 		err = r.joinShare(ctx, m, step.Device)
 	case plan.MediaStartImporter:
 		err = r.startImporter(ctx, m, step.Device)
-	case plan.MediaStopImporter:
-		err = r.deleteImporter(ctx, step.Volume.Pod)
 	case plan.MediaAttach:
 		err = r.SetMedium(ctx, m, step.Device, plan.AttachedMedium(m, step.Device, step.Hotpluggable, r.Now()))
 	case plan.MediaMove:
@@ -98,26 +102,8 @@ func (r *Reconciler) executeStep(ctx context.Context, m *model.Machine, step pla
 		err = r.syncDrives(ctx, m)
 	case plan.MediaFail:
 		return r.failImport(ctx, m, step.Device, step.Reason)
-	case plan.MediaRelease:
-		err = r.releaseVolume(ctx, m, step.Volume)
-	case plan.MediaDeleteLegacy:
-		err = r.cleanUpLegacyMedium(ctx, m, step.Device)
 	}
 	return r.handleResult(ctx, m, step, err)
-}
-
-// requiredPermission returns the permission of a step that is postponed when it is denied, or "".
-func requiredPermission(step plan.MediaStep) kubeapi.Permission {
-	switch step.Verb {
-	case plan.MediaRelease:
-		return releasePermission(step.Volume)
-	case plan.MediaJoin:
-		return kubeapi.PatchDataVolumes // meanwhile the VM gets an exclusive volume
-	case plan.MediaStopImporter:
-		return kubeapi.DeletePods
-	default:
-		return ""
-	}
 }
 
 func (r *Reconciler) syncDrives(ctx context.Context, m *model.Machine) error {
@@ -130,13 +116,12 @@ func (r *Reconciler) syncDrives(ctx context.Context, m *model.Machine) error {
 
 // handleResult returns an error only if the step should be retried.
 func (r *Reconciler) handleResult(ctx context.Context, m *model.Machine, step plan.MediaStep, err error) error {
-	switch permission := requiredPermission(step); {
-	case permission != "" && r.Permissions.Observe(permission, m.Namespace, err):
-		r.RequeueAfter(m.Key, kubeapi.DenialRetry)
+	switch {
+	case step.Verb == plan.MediaJoin && r.Permissions.Observe(kubeapi.PatchDataVolumes, m.Namespace, err):
+		r.RequeueAfter(m.Key, kubeapi.DenialRetry) // meanwhile the VM gets an exclusive volume
 		return nil
 	case err == nil:
-		r.Backoff.Record(WriteOf(step, m))
-		r.Logger.Info("reconciled virtual media", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(step.Device), "step", string(step.Verb))
+		r.recordStep(m, step)
 		return nil
 	case apierrors.IsNotFound(err):
 		return nil
@@ -149,6 +134,12 @@ func (r *Reconciler) handleResult(ctx context.Context, m *model.Machine, step pl
 	default:
 		return fmt.Errorf("failed to reconcile virtual media (%s): %w", step.Verb, err)
 	}
+}
+
+// recordStep logs a step that has succeeded, and delays its repetition.
+func (r *Reconciler) recordStep(m *model.Machine, step plan.MediaStep) {
+	r.Backoff.Record(WriteOf(step, m))
+	r.Logger.Info("reconciled virtual media", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(step.Device), "step", string(step.Verb))
 }
 
 // ProbeAndImport asks the image server for the size, which may be slow, and starts the import.
@@ -180,8 +171,7 @@ func (r *Reconciler) startImport(ctx context.Context, m *model.Machine, device r
 	_, err := r.createVolume(ctx, m, device, m.Medium(device), size)
 	switch {
 	case err == nil:
-		r.Backoff.Record(WriteOf(plan.MediaStep{Verb: plan.MediaCreate, Device: device, Staged: m.IsStaged()}, m))
-		r.Logger.Info("reconciled virtual media", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(device), "step", string(plan.MediaCreate))
+		r.recordStep(m, plan.MediaStep{Verb: plan.MediaCreate, Device: device, Staged: m.IsStaged()})
 		return nil
 	case apierrors.IsAlreadyExists(err):
 		return nil // created by another replica, or still terminating
@@ -189,6 +179,8 @@ func (r *Reconciler) startImport(ctx context.Context, m *model.Machine, device r
 		return r.failImport(ctx, m, device, "The service has no RBAC permission to create DataVolumes.")
 	case errors.As(err, new(setupError)):
 		return r.failImport(ctx, m, device, err.Error())
+	case kubeapi.IsQuotaExceeded(err) && plan.IsMakingRoom(m, r.Now()):
+		return fmt.Errorf("the previous image's volume has not been deleted yet: %w", err)
 	case kubeapi.IsPermanent(err):
 		return r.failImport(ctx, m, device, "The cluster rejected the volume for the image: "+kubeapi.StatusMessage(err))
 	default:
@@ -226,17 +218,6 @@ func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device re
 	default:
 		return fmt.Errorf("failed to mark the import as failed: %w", err)
 	}
-}
-
-// releasePermission returns the permission needed to delete or leave the volume.
-func releasePermission(r *model.Volume) kubeapi.Permission {
-	switch {
-	case r.BuiltIn:
-		return kubeapi.DeletePVCs
-	case r.Share != nil && len(r.Share.Owners) > 1:
-		return kubeapi.PatchDataVolumes
-	}
-	return kubeapi.DeleteDataVolumes
 }
 
 // movedMedium returns a new insertion of the device's image that avoids the node of its volume.

@@ -161,6 +161,9 @@ func (c *shareModel) reconcile(v *replicaCache, n int) plan.MediaVerb {
 		CheckURL: func(string) string { return "" }, NodeOf: func(string) string { return "" },
 	}
 	step := plan.NextMediaStep(m, in)
+	if cleanups, _ := plan.CleanupSteps(m, in.Now); len(cleanups) > 0 && (step.Verb == plan.MediaWait || c.random.IntN(2) == 0) {
+		step = cleanups[c.random.IntN(len(cleanups))]
+	}
 	medium := m.Medium(redfish.MediaCd)
 	switch step.Verb {
 	case plan.MediaWait:

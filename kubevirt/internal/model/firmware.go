@@ -93,7 +93,7 @@ func (m *Machine) StaysSecure() bool {
 
 func (m *Machine) SecureBootRemedy() string {
 	return "The VM's persistent EFI variables keep the Secure Boot state of their first start. To change it, power off and delete the PVC labelled " +
-		record.PersistentStateLabel + "=" + m.Name + "; this also deletes the boot entries and the TPM state."
+		record.PersistentStateLabel + "=" + m.Name + " (on Harvester, remove its ownerReferences first); this also deletes the boot entries and the TPM state."
 }
 
 // Firmware returns the firmware settings for the next start.

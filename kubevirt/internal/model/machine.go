@@ -24,6 +24,8 @@ type Machine struct {
 	// LegacySince is when the current legacy markers were first seen, or zero if there are none.
 	LegacySince  time.Time
 	MediaFailure StepFailure
+	// CleanupFailures is keyed by the name of the volume.
+	CleanupFailures map[string]CleanupFailure
 	// StatePVC holds the VM's persistent EFI variables and TPM state; nil if there is none.
 	StatePVC *Meta
 	// TerminatingClaim names a cached PVC of the guest's disks that is being deleted, or is nil. See [Machine.DeletedClaim].

@@ -139,6 +139,18 @@ type StepFailure struct {
 // message describes the failure to clients.
 func (s StepFailure) message() string { return "The import is not progressing: " + s.Reason }
 
+// CleanupFailure says why an unused volume or its importer pod has not been deleted.
+type CleanupFailure struct {
+	Device redfish.MediaID
+	Reason string
+	Since  time.Time
+}
+
+// HasFailedCleanup reports whether the volume has a [CleanupFailure]. m may be nil.
+func (m *Machine) HasFailedCleanup(v *Volume) bool {
+	return m != nil && m.CleanupFailures[v.Name].Reason != ""
+}
+
 // IsImporting reports whether a start must wait for an import. That includes a hotpluggable volume that is attached but
 // incomplete, because KubeVirt waits only a few minutes for it.
 func (m *Machine) IsImporting() bool { return slices.ContainsFunc(MediaDevices, m.IsImportingInto) }

@@ -50,7 +50,7 @@ func FuzzDecode(f *testing.F) {
 		m.SetVM(r)
 		m.TrackHistory()
 		renderSystem(m, nil)
-		NextMediaStep(m, MediaInput{Now: modeltest.Noon, CheckURL: func(string) string { return "" }})
+		firstMediaStep(m, MediaInput{Now: modeltest.Noon, CheckURL: func(string) string { return "" }})
 		for _, resetType := range model.ResetTypes {
 			Reset(m, resetType, ResetInput{Now: modeltest.Noon})
 			Reset(m, resetType, ResetInput{Now: modeltest.Noon, Allowed: allPermissions})

@@ -80,10 +80,10 @@ const (
 	limitPollInterval = time.Second
 )
 
-// NextMediaStep returns the next step for a VM's virtual media. The table testdata/media.txt specifies it.
+// NextMediaStep returns the next step for a VM's virtual media, apart from [CleanupSteps]. The table testdata/media.txt
+// specifies both.
 //
-// Invalid drives come first, then unused volumes, then each device. After a failure, invalid drives come last so that
-// they do not block the rest.
+// Invalid drives come first, then each device. After a failure, invalid drives come last so that they do not block the rest.
 func NextMediaStep(m *model.Machine, in MediaInput) MediaStep {
 	next := MediaStep{Verb: MediaWait}
 	if m.VM == nil || !m.VM.Deleted.IsZero() || !m.HasMedia() {
@@ -92,16 +92,6 @@ func NextMediaStep(m *model.Machine, in MediaInput) MediaStep {
 	invalidDrive := HasInvalidDrive(m, in.Caps)
 	if invalidDrive && m.MediaFailure.Reason == "" {
 		return MediaStep{Verb: MediaSyncDrives}
-	}
-	for _, v := range m.MediaVolumes() {
-		orphan, requeueAt := isOrphaned(m, v, in.Now)
-		switch {
-		case orphan:
-			return MediaStep{Verb: MediaRelease, Device: v.Device, Volume: v}
-		case hasObsoletePod(m, v):
-			return MediaStep{Verb: MediaStopImporter, Device: v.Device, Volume: v}
-		}
-		next.RequeueAt = earliest(next.RequeueAt, requeueAt)
 	}
 	for _, step := range importSteps(m, in) {
 		if step.Verb != MediaWait {
@@ -148,8 +138,6 @@ func deviceStep(m *model.Machine, device redfish.MediaID, in MediaInput) MediaSt
 	switch {
 	case medium.IsNewerFormat():
 		return MediaStep{Verb: MediaWait}
-	case isLegacyPVCUnused(m, medium):
-		return MediaStep{Verb: MediaDeleteLegacy}
 	case medium.Is(model.MediaReady):
 		return readyStep(m, device, in)
 	case !medium.Is(model.MediaImporting):

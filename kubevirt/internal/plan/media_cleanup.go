@@ -8,6 +8,59 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
+// CleanupSteps returns the deletions of all that the VM's media no longer need, and when to ask again. They depend
+// neither on each other nor on [NextMediaStep], because the cluster may refuse any of them for good.
+func CleanupSteps(m *model.Machine, now time.Time) (steps []MediaStep, due time.Time) {
+	if m.VM == nil || !m.VM.Deleted.IsZero() {
+		return nil, time.Time{}
+	}
+	for _, v := range m.MediaVolumes() {
+		orphan, requeueAt := isOrphaned(m, v, now)
+		if orphan {
+			steps = append(steps, MediaStep{Verb: MediaRelease, Device: deviceOf(m, v), Volume: v})
+			continue
+		}
+		if hasObsoletePod(m, v) {
+			steps = append(steps, MediaStep{Verb: MediaStopImporter, Device: v.Device, Volume: v})
+		}
+		due = earliest(due, requeueAt)
+	}
+	for _, device := range model.MediaDevices {
+		if medium := m.Medium(device); !medium.IsNewerFormat() && isLegacyPVCUnused(m, medium) {
+			steps = append(steps, MediaStep{Verb: MediaDeleteLegacy, Device: device})
+		}
+	}
+	return steps, due
+}
+
+// deviceOf returns the device that had the volume. A clone owns a shared volume without a record of that.
+func deviceOf(m *model.Machine, v *model.Volume) redfish.MediaID {
+	if v.Share == nil {
+		return v.Device
+	}
+	for _, u := range v.Share.Users {
+		if u.VM == m.VM.UID {
+			return u.Device
+		}
+	}
+	return redfish.MediaCd
+}
+
+// IsMakingRoom reports whether a volume of the VM is about to give back its part of the namespace's quota.
+func IsMakingRoom(m *model.Machine, now time.Time) bool {
+	return slices.ContainsFunc(m.MediaVolumes(), func(v *model.Volume) bool {
+		orphan, _ := isOrphaned(m, v, now)
+		return orphan && !m.HasFailedCleanup(v) || !v.Deleted.IsZero()
+	})
+}
+
+// GarbageCollectOps has the garbage collector delete a volume, by giving its owner a UID that no VM has. Removing the owner
+// before a deletion would take two writes, and a crash between them would leave the volume behind for good.
+func GarbageCollectOps(v *model.Volume) []Operation {
+	const owner = OwnersPath + "/0/uid"
+	return []Operation{TestUID(v.UID), {Op: "test", Path: owner, Value: v.OwnerUID}, {Op: "replace", Path: owner, Value: "ejected-" + v.UID}}
+}
+
 // HasInvalidDrive reports whether the template's virtual media drives must be corrected in the background. A drive that
 // another writer has removed is added again only before a start, to avoid fighting that writer.
 func HasInvalidDrive(m *model.Machine, caps model.Capabilities) bool {

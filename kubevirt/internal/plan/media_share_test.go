@@ -20,7 +20,7 @@ func TestSharedVolumeAgeCountsFromTheJoin(t *testing.T) {
 	m = modeltest.WithCD(m, medium, v)
 	require.Equal(t, medium.Since, m.Volume(redfish.MediaCd).Created)
 	v.Phase, v.Created = "ImportInProgress", modeltest.Noon.Add(-24*time.Hour)
-	require.Equal(t, "wait", formatStep(NextMediaStep(modeltest.WithCD(m, medium, v), defaultMediaInput)), "each VM has its own timeout")
+	require.Equal(t, "wait", formatStep(firstMediaStep(modeltest.WithCD(m, medium, v), defaultMediaInput)), "each VM has its own timeout")
 }
 
 func TestSharedVolumeIsReleasedWhenUnused(t *testing.T) {
@@ -53,14 +53,14 @@ func TestSharedVolumeIsReleasedWhenUnused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			v := modeltest.SharedVolume(modeltest.SharedMedium(model.MediaReady), tc.users...)
 			m := stoppedWithCD(tc.medium, v)
-			require.Equal(t, tc.want, formatStep(NextMediaStep(m, inputWithShareState(ShareOpen))))
+			require.Equal(t, tc.want, formatStep(firstMediaStep(m, inputWithShareState(ShareOpen))))
 			v.Share.Version++
-			require.NotEqual(t, "release", formatStep(NextMediaStep(stoppedWithCD(tc.medium, v), inputWithShareState(ShareClosed))), "a newer format")
+			require.NotEqual(t, "release", formatStep(firstMediaStep(stoppedWithCD(tc.medium, v), inputWithShareState(ShareClosed))), "a newer format")
 		})
 	}
 	late := defaultMediaInput
 	late.Now = modeltest.Noon.Add(model.OrphanAge)
-	require.Equal(t, "release", formatStep(NextMediaStep(stoppedWithCD(nil, modeltest.SharedVolume(modeltest.SharedMedium(model.MediaReady), current...)), late)))
+	require.Equal(t, "release", formatStep(firstMediaStep(stoppedWithCD(nil, modeltest.SharedVolume(modeltest.SharedMedium(model.MediaReady), current...)), late)))
 }
 
 func inputWithShareState(state ShareState) MediaInput {
@@ -77,11 +77,11 @@ func TestFirstStepFollowsTheShareState(t *testing.T) {
 		ShareAbsent: {"create", true}, SharePending: {"wait", false}, ShareOpen: {"join", false}, ShareClosed: {"create", false}, ShareUnsupported: {"create", false},
 	} {
 		in := inputWithShareState(state)
-		step := NextMediaStep(stoppedWithCD(modeltest.SharedMedium(model.MediaImporting)), in)
+		step := firstMediaStep(stoppedWithCD(modeltest.SharedMedium(model.MediaImporting)), in)
 		require.Equal(t, want.step, formatStep(step), state)
 		require.Equal(t, want.shared, step.Shared, state)
 		in.AtImportLimit = true
-		step = NextMediaStep(stoppedWithCD(modeltest.SharedMedium(model.MediaImporting)), in)
+		step = firstMediaStep(stoppedWithCD(modeltest.SharedMedium(model.MediaImporting)), in)
 		require.Equal(t, state == ShareOpen, step.Verb == MediaJoin, "only a join is exempt from the import limit")
 		require.False(t, step.RequeueAt.IsZero() && step.Verb != MediaCreate, "a volume that the VM does not own triggers no reconcile")
 	}

@@ -48,7 +48,7 @@ func TestStalledImportIsReportedWithItsCause(t *testing.T) {
 			require.NotEqual(t, snapshot.VersionAt(modeltest.Noon), snapshot.VersionAt(modeltest.Noon.Add(90*time.Second)), "cached responses expire")
 			in := defaultMediaInput
 			in.Now = modeltest.Noon.Add(in.Timeout)
-			require.Contains(t, NextMediaStep(m, in).Reason, tc.cause)
+			require.Contains(t, firstMediaStep(m, in).Reason, tc.cause)
 		})
 	}
 }
@@ -62,7 +62,7 @@ func TestPermanentImporterErrorsEndTheImport(t *testing.T) {
 	} {
 		v := modeltest.Volume("404")
 		v.Running.Message = message
-		step := NextMediaStep(stoppedWithCD(modeltest.Medium("importing"), v), defaultMediaInput)
+		step := firstMediaStep(stoppedWithCD(modeltest.Medium("importing"), v), defaultMediaInput)
 		require.Equal(t, MediaFail, step.Verb, message)
 		require.Contains(t, step.Reason, hint)
 	}
@@ -76,9 +76,9 @@ func TestImportThatAVMIWaitsForTimesOut(t *testing.T) {
 	require.Contains(t, fmt.Sprint(renderSystemAfter(m, 90*time.Second).Status), "not enough free storage")
 	in := defaultMediaInput
 	in.Now = modeltest.Noon.Add(in.Timeout)
-	require.Contains(t, NextMediaStep(m, in).Reason, "not enough free storage")
+	require.Contains(t, firstMediaStep(m, in).Reason, "not enough free storage")
 	m.VMI = nil
-	require.Equal(t, MediaWait, NextMediaStep(m, in).Verb, "without a consumer there is nothing to wait for")
+	require.Equal(t, MediaWait, firstMediaStep(m, in).Verb, "without a consumer there is nothing to wait for")
 }
 
 func TestDiscThatTheGuestKeepsIsReported(t *testing.T) {
@@ -99,7 +99,7 @@ func TestDiscThatTheGuestKeepsIsReported(t *testing.T) {
 		require.NotContains(t, early.Conditions[0].Message, "next start")
 		require.Equal(t, redfish.HealthWarning, late.Health)
 		require.Contains(t, late.Conditions[0].Message, "ejected medium")
-		require.Equal(t, MediaWait, NextMediaStep(m, defaultMediaInput).Verb, "its volume is in use")
+		require.Equal(t, MediaWait, firstMediaStep(m, defaultMediaInput).Verb, "its volume is in use")
 	}
 }
 
@@ -142,7 +142,7 @@ func TestNodeLocalVolumeDoesNotBlockAStart(t *testing.T) {
 			for _, change := range tc.changes {
 				change(m)
 			}
-			step := NextMediaStep(m, in)
+			step := firstMediaStep(m, in)
 			require.Equal(t, tc.want, step.Verb)
 			require.False(t, m.IsStuckOnVolume())
 			if step.Verb == MediaAttach {

@@ -19,6 +19,26 @@ import (
 //go:embed testdata/media.txt
 var mediaTable string
 
+// firstMediaStep returns a clean-up if there is one, and else the other step.
+func firstMediaStep(m *model.Machine, in MediaInput) MediaStep {
+	next := NextMediaStep(m, in)
+	cleanups, due := CleanupSteps(m, in.Now)
+	if len(cleanups) > 0 {
+		return cleanups[0]
+	}
+	next.RequeueAt = earliest(next.RequeueAt, due)
+	return next
+}
+
+func TestOnlyAVolumeThatCanBeDeletedMakesRoom(t *testing.T) {
+	for volume, want := range map[string]bool{"old": true, "deleted": true, "running": false} {
+		require.Equal(t, want, IsMakingRoom(stoppedWithCD(modeltest.Medium("importing"), modeltest.Volume(volume)), modeltest.Noon), volume)
+	}
+	m := stoppedWithCD(modeltest.Medium("importing"), modeltest.Volume("old"))
+	m.CleanupFailures = map[string]model.CleanupFailure{modeltest.Volume("old").Name: {Reason: "denied"}}
+	require.False(t, IsMakingRoom(m, modeltest.Noon))
+}
+
 func TestMediaStepsMatchTheTable(t *testing.T) {
 	columns := []string{"off", "on", "on+tray", "off-nogate", "on-nogate"}
 	rows := 0
@@ -38,7 +58,10 @@ func TestMediaStepsMatchTheTable(t *testing.T) {
 				if v := modeltest.Volume(fields[1]); v != nil {
 					m = modeltest.WithCD(m, modeltest.Medium(fields[0]), v)
 				}
-				got[n] = formatStep(NextMediaStep(m, in))
+				got[n] = formatStep(firstMediaStep(m, in))
+				if other := formatStep(NextMediaStep(m, in)); other != got[n] && other != "wait" {
+					got[n] += "+" + other
+				}
 			}
 			require.Equal(t, fields[2:], got)
 		})
@@ -106,7 +129,7 @@ func TestMediaStepsDependOnTimeAndOptions(t *testing.T) {
 			if tc.volume != nil {
 				volumes = append(volumes, tc.volume)
 			}
-			step := NextMediaStep(stoppedWithCD(modeltest.Medium(tc.medium), volumes...), tc.input)
+			step := firstMediaStep(stoppedWithCD(modeltest.Medium(tc.medium), volumes...), tc.input)
 			require.Equal(t, tc.want, formatStep(step))
 			require.Contains(t, step.Reason, tc.wantReason)
 			if tc.wantRequeue != 0 {
@@ -145,7 +168,7 @@ func TestInvalidDrivesAreRemoved(t *testing.T) {
 		want   string
 	}{
 		"current medium":                 {"ready-hot", model.Drive{Device: redfish.MediaCd, PVC: cd, Hotpluggable: true}, emptyTrayCaps, "wait"},
-		"empty drive":                    {"empty", model.Drive{Device: redfish.MediaCd}, emptyTrayCaps, "release"},
+		"empty drive":                    {"empty", model.Drive{Device: redfish.MediaCd}, emptyTrayCaps, "wait"},
 		"empty drive without annotation": {"none", model.Drive{Device: redfish.MediaCd}, emptyTrayCaps, "sync-drives"},
 		"empty drive unsupported":        {"empty", model.Drive{Device: redfish.MediaCd}, model.Capabilities{}, "sync-drives"},
 		"hotplug unsupported":            {"ready-hot", model.Drive{Device: redfish.MediaCd, PVC: cd, Hotpluggable: true}, model.Capabilities{}, "sync-drives"},
@@ -210,7 +233,7 @@ func TestRepeatedStepFailuresEndTheImport(t *testing.T) {
 			if tc.newerFormat {
 				m.Boot = model.ParseBootState(`{"v":2}`)
 			}
-			step := NextMediaStep(m, defaultMediaInput)
+			step := firstMediaStep(m, defaultMediaInput)
 			require.Equal(t, tc.want, formatStep(step))
 			if tc.want == "fail" && tc.volume != "404" && tc.volume != "deleted" && !tc.newerFormat {
 				require.Contains(t, step.Reason, "denied by webhook")
@@ -242,7 +265,7 @@ func TestTemplateOfANewerVersionIsNotModified(t *testing.T) {
 				m = modeltest.WithCD(m, modeltest.Medium(tc.medium), v)
 			}
 			m.VM.Template.Drives, m.Boot = tc.drives, model.ParseBootState(`{"v":2}`)
-			require.Equal(t, tc.want, formatStep(NextMediaStep(m, defaultMediaInput)))
+			require.Equal(t, tc.want, formatStep(firstMediaStep(m, defaultMediaInput)))
 			require.ErrorIs(t, CheckMutable(m, redfish.MediaCd), redfish.ErrConflict)
 		})
 	}
@@ -257,12 +280,12 @@ func TestForeignVolumesAreNotReleased(t *testing.T) {
 			v := modeltest.Volume("done")
 			v.Created = modeltest.Noon.Add(-time.Hour)
 			change(v)
-			require.Equal(t, "wait", formatStep(NextMediaStep(stoppedWithCD(modeltest.Medium("empty"), v), defaultMediaInput)))
+			require.Equal(t, "wait", formatStep(firstMediaStep(stoppedWithCD(modeltest.Medium("empty"), v), defaultMediaInput)))
 		})
 	}
 	gone := stoppedWithCD(modeltest.Medium("importing"))
 	gone.VM.Deleted = modeltest.Noon
-	require.Equal(t, "wait", formatStep(NextMediaStep(gone, defaultMediaInput)), "the garbage collector deletes the volumes")
+	require.Equal(t, "wait", formatStep(firstMediaStep(gone, defaultMediaInput)), "the garbage collector deletes the volumes")
 }
 
 // A clone or a recreated VM carries the original's annotations. Its pending start and import are ignored, but it keeps
@@ -282,7 +305,7 @@ func TestClonedVMInheritsNoPendingWork(t *testing.T) {
 		vm.Template.Drives = []model.Drive{{Device: redfish.MediaCd, PVC: "kubevirt-redfish-aaaaaaaaaaaaaaaaaaaaaaaa"}}
 		m.SetVM(&vm)
 		require.Equal(t, uid == "vm-2", m.Medium(redfish.MediaCd).IsCopied(), uid)
-		require.Equal(t, uid != "vm-2", NextMediaStep(m, defaultMediaInput).Verb == MediaSyncDrives, uid)
+		require.Equal(t, uid != "vm-2", firstMediaStep(m, defaultMediaInput).Verb == MediaSyncDrives, uid)
 	}
 }
 
@@ -353,7 +376,7 @@ func TestRandomMediaStepsLeakNoVolumes(t *testing.T) {
 				}
 				d.setMedium(medium)
 			default:
-				d.execute(t, NextMediaStep(d.m, defaultMediaInput))
+				d.execute(t, firstMediaStep(d.m, defaultMediaInput))
 			}
 		}
 		for range 20 {
@@ -364,7 +387,7 @@ func TestRandomMediaStepsLeakNoVolumes(t *testing.T) {
 				}
 			}
 			d.setMedium(d.m.Medium(redfish.MediaCd))
-			d.execute(t, NextMediaStep(d.m, defaultMediaInput))
+			d.execute(t, firstMediaStep(d.m, defaultMediaInput))
 		}
 		medium := d.m.Medium(redfish.MediaCd)
 		want := 0

@@ -16,6 +16,7 @@ type Rule string
 const (
 	AdoptLegacyRule   Rule = "adopt legacy state"
 	BootActionRule    Rule = "boot an image"
+	CleanupRule       Rule = "media clean-up"
 	MediaRule         Rule = "virtual media"
 	LostVolumeRule    Rule = "lost volume"
 	StuckStartRule    Rule = "stuck start"
@@ -36,6 +37,7 @@ type rule struct {
 var rules = []rule{
 	{AdoptLegacyRule, adoptLegacyStep},
 	{BootActionRule, bootActionStep},
+	{CleanupRule, cleanupStep},
 	{MediaRule, mediaStep},
 	{LostVolumeRule, lostVolumeStep},
 	{StuckStartRule, stuckStartStep},
@@ -82,9 +84,10 @@ type Step struct {
 	// Due, unless zero, is when to ask again even without a change.
 	Due time.Time
 
-	// Calls write to the VM. Media and CheckVolumes stand for work on other objects too, which package media does.
+	// Calls write to the VM. Media, Cleanup and CheckVolumes stand for work on other objects too, which package media does.
 	Calls        []Call
 	Media        *MediaStep
+	Cleanup      bool
 	CheckVolumes bool
 
 	// ReadsLive is true for a step that relies on the VMI, which no patch can test. It is taken only if a live read
@@ -106,7 +109,10 @@ type Log struct {
 }
 
 // IsEmpty reports whether there is nothing to do now.
-func (s Step) IsEmpty() bool { return len(s.Calls) == 0 && s.Media == nil && !s.CheckVolumes }
+func (s Step) IsEmpty() bool {
+	isMediaWork := s.Media != nil || s.Cleanup || s.CheckVolumes
+	return len(s.Calls) == 0 && !isMediaWork
+}
 
 // Next returns the step of each rule that has one, or a time to ask again, in order of priority. All are planned for m,
 // so once one has changed the VM, the rest are void.
@@ -149,6 +155,15 @@ func mediaStep(m *model.Machine, in Input) Step {
 		return Step{Due: next.RequeueAt}
 	}
 	return Step{Media: &next, Due: next.RequeueAt}
+}
+
+// cleanupStep has the [CleanupSteps] taken, or the failures cleared of those that are no longer needed.
+func cleanupStep(m *model.Machine, in Input) Step {
+	if !m.HasMedia() || m.IsRestoring() || !in.VolumesSynced {
+		return Step{}
+	}
+	steps, due := CleanupSteps(m, in.Now)
+	return Step{Cleanup: len(steps) > 0 || len(m.CleanupFailures) > 0, Due: due}
 }
 
 // lostVolumeStep has the volumes checked that came with a copied or restored spec.

@@ -2,6 +2,8 @@ package render
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,6 +15,10 @@ import (
 func VirtualMedia(m *model.Machine, device redfish.MediaID, unverified bool, now time.Time) redfish.VirtualMedia {
 	medium := m.Medium(device)
 	d := redfish.VirtualMedia{ID: device, Verify: medium.ShouldVerify(!unverified), Status: mediaStatus(m, device, now)}
+	if c := cleanupCondition(m, device); c.Message != "" {
+		d.Status.Health = d.Status.Health.Worst(c.Severity)
+		d.Status.Conditions = append(d.Status.Conditions, c)
+	}
 	if medium.Is(model.MediaEmpty) {
 		return d
 	}
@@ -61,6 +67,25 @@ func mediaStatus(m *model.Machine, device redfish.MediaID, now time.Time) redfis
 	}
 	add(guestCondition(m, device, now))
 	return s
+}
+
+// cleanupCondition names one volume that could not be cleaned up, since every eject may add another with the same cause.
+func cleanupCondition(m *model.Machine, device redfish.MediaID) redfish.Condition {
+	var volumes []string
+	for name, failure := range m.CleanupFailures {
+		if failure.Device == device {
+			volumes = append(volumes, name)
+		}
+	}
+	if len(volumes) == 0 || !m.HasMedia() { // without media, no rule clears the failures
+		return redfish.Condition{}
+	}
+	subject := slices.Min(volumes)
+	failure := m.CleanupFailures[subject]
+	if len(volumes) > 1 {
+		subject += fmt.Sprintf(" and %d more", len(volumes)-1)
+	}
+	return newCondition(redfish.HealthWarning, "The clean-up of volume "+subject+" has failed and is being retried: "+failure.Reason, failure.Since)
 }
 
 // failedMedium returns a medium whose import has failed, or nil.

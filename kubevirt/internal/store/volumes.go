@@ -1,6 +1,7 @@
 package store
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -130,12 +131,29 @@ func (s *Store) ReserveImport(namespace string, limit int) (release func(), ok b
 func (s *Store) countImports(namespace string) int {
 	n := s.volumes.reserved[namespace]
 	for k, v := range s.volumes.all {
-		if k.Namespace == namespace && v.Deleted.IsZero() && !v.WaitsForConsumer() && v.Phase != model.VolumeSucceeded &&
-			v.Phase != model.VolumeFailed && !s.machines[v.Owner].IsImported(v) {
+		if k.Namespace == namespace && s.isImporting(v) {
 			n++
 		}
 	}
 	return n
+}
+
+// isImporting requires the lock. A volume that cannot be deleted would otherwise count for ever.
+func (s *Store) isImporting(v *model.Volume) bool {
+	hasEnded := v.Phase == model.VolumeSucceeded || v.Phase == model.VolumeFailed || s.machines[v.Owner].IsImported(v)
+	if hasEnded || !v.Deleted.IsZero() || v.WaitsForConsumer() {
+		return false
+	}
+	return !slices.ContainsFunc(v.OwnerVMs(), func(k model.Key) bool { return s.machines[k].HasFailedCleanup(v) })
+}
+
+// SetCleanupFailures replaces a VM's failures. The caller must not modify them afterwards.
+func (s *Store) SetCleanupFailures(k model.Key, failures map[string]model.CleanupFailure) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if m := s.machines[k]; m != nil && !maps.Equal(m.CleanupFailures, failures) {
+		s.update(k, func(m *model.Machine) { m.CleanupFailures = failures })
+	}
 }
 
 // SetMediaFailure records or clears a failure. It keeps the first reason: clients see it, and each change would queue

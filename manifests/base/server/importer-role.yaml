@@ -8,9 +8,10 @@ metadata:
   annotations: # the parameter of the policy kubevirt-redfish-importer-image
     kubevirt-redfish.io/importer-image: kubevirt-redfish:latest
 rules:
+  # Harvester leaves the PVCs of a VM to the garbage collector, which takes a patch of their owner.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [create, delete]
+    verbs: [create, patch, delete]
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, watch, create, delete]

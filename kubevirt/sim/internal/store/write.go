@@ -78,9 +78,17 @@ func (s *Store) create(t *resource.Type, d *Draft, opts Options) (*Object, error
 func (s *Store) Update(base *Object, d *Draft, opts Options) (*Object, error) {
 	s.mu.Lock()
 	o, err := s.update(base, d, opts)
+	if err != nil || opts.DryRun {
+		s.mu.Unlock()
+		return o, err
+	}
+	last := o
+	if !isGone(o) && s.hasOnlyMissingOwners(o) && !s.hasOnlyMissingOwners(base) {
+		last, err = s.delete(o.Type, o.Key(), metav1.DeleteOptions{})
+	}
 	s.mu.Unlock()
-	if err == nil && !opts.DryRun && isGone(o) {
-		err = s.collectGarbage(o)
+	if err == nil && isGone(last) {
+		err = s.collectGarbage(last)
 	}
 	return o, err
 }

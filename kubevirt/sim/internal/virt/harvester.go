@@ -4,11 +4,14 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/resource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 )
 
@@ -52,4 +55,31 @@ func (v *Virt) admitHarvester(d *store.Draft, old *store.Object) error {
 	fields["runStrategy"], strategyErr = json.Marshal(vm.Spec.RunStrategy)
 	d.Fields["spec"], specErr = json.Marshal(fields)
 	return errors.Join(strategyErr, specErr)
+}
+
+// AdmitDelete validates a client's deletion. Harvester lets only the garbage collector delete a PVC that a VM owns, and
+// finds that VM by its name (pkg/webhook/resources/persistentvolumeclaim/validator.go in 1.8).
+func (v *Virt) AdmitDelete(t *resource.Type, key store.Key) error {
+	if !v.Harvester || t != resource.PersistentVolumeClaims {
+		return nil
+	}
+	pvc, _, err := load[metav1.PartialObjectMetadata](v.Store, t, key)
+	if pvc == nil {
+		return err
+	}
+	var owners []string
+	for _, owner := range pvc.OwnerReferences {
+		vm, _, err := load[vmObject](v.Store, resource.VirtualMachines, store.Key{Namespace: key.Namespace, Name: owner.Name})
+		if err != nil {
+			return err
+		}
+		if owner.Kind == "VirtualMachine" && vm != nil && vm.DeletionTimestamp == nil {
+			owners = append(owners, owner.Name)
+		}
+	}
+	if len(owners) == 0 {
+		return nil
+	}
+	message := fmt.Sprintf("can not delete the volume %s which is currently owned by these VMs: %s", key.Name, strings.Join(owners, ","))
+	return deny("validator.harvesterhci.io", cause{metav1.CauseTypeFieldValueInvalid, "", message})
 }

@@ -42,7 +42,7 @@ type Options struct {
 	// Release selects the simulated versions. Gates are written to the KubeVirt object.
 	Release Release
 	Gates   map[string]bool
-	// Harvester adds Harvester's run strategy webhook.
+	// Harvester adds Harvester's webhooks for run strategies and PVCs.
 	Harvester bool
 	// Program runs in user-created pods. If nil, they stay Pending.
 	Program Program

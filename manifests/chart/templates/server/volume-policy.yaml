@@ -3,7 +3,7 @@
   matchConstraints:
     resourceRules:
       - {apiGroups: [cdi.kubevirt.io], apiVersions: ["*"], resources: [datavolumes], operations: [CREATE, UPDATE, DELETE]}
-      - {apiGroups: [""], apiVersions: [v1], resources: [persistentvolumeclaims], operations: [CREATE, DELETE]}
+      - {apiGroups: [""], apiVersions: [v1], resources: [persistentvolumeclaims], operations: [CREATE, UPDATE, DELETE]}
   variables:
     - {name: volume, expression: "request.operation == 'DELETE' ? dyn(oldObject) : dyn(object)"}
     - {name: annotations, expression: "variables.volume.metadata.?annotations.orValue({})"}
@@ -28,7 +28,7 @@
       expression: |-
         variables.created == '' || variables.annotations.all(key, key.startsWith('kubevirt-redfish.io/') ||
           key in ['cdi.kubevirt.io/storage.deleteAfterCompletion', 'k8s.v1.cni.cncf.io/networks', 'volume.kubernetes.io/selected-node'])
-    - message: the server changes only the owners and users of a DataVolume
+    - message: the server changes only the owners and users of a volume
       expression: |-
         request.operation != 'UPDATE' || dyn(object).spec == dyn(oldObject).spec &&
         variables.annotations.all(key, key == 'kubevirt-redfish.io/shared' || dyn(oldObject).metadata.?annotations[?key] == variables.annotations[?key])
