@@ -232,7 +232,7 @@ func TestBootImageWorksWithALoginAndTheBuiltInImporter(t *testing.T) {
 func TestUploadIsSharedOnlyByItsIDAndDeletedIfAbandoned(t *testing.T) {
 	t.Parallel()
 	var clock offsetClock
-	b, _ := startCluster(t).startReplicaWith(t, MediaOptions{AccessMode: "ReadWriteMany"}, clock.install)
+	b, _ := startCluster(t).startReplicaWith(t, MediaOptions{AccessMode: "ReadWriteMany", Share: true}, clock.install)
 	volumeFor := func(name, id string) string {
 		options := bootimage.Options{UploadSize: 4096, UploadID: id}
 		task, _, err := b.systemNamed(t, name).BootImage(t.Context(), redfish.Medium{Image: "upload:a.iso"}, redfish.ResetForceRestart, options)

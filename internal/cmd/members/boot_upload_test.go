@@ -32,15 +32,14 @@ import (
 
 func liveFile(t *testing.T) string { return iso.File(t, "agent.iso", "GUEST-CONTENT live") }
 
-// storageKinds change the default storage class, and give the number of uploads for three VMs.
+// storageKinds change the default storage class.
 var storageKinds = map[string]struct {
 	access  corev1.PersistentVolumeAccessMode
 	binding storagev1.VolumeBindingMode
-	uploads int64
 }{
-	"ReadWriteMany":        {corev1.ReadWriteMany, storagev1.VolumeBindingImmediate, 1},
-	"ReadWriteOnce":        {corev1.ReadWriteOnce, storagev1.VolumeBindingImmediate, 3},
-	"WaitForFirstConsumer": {corev1.ReadWriteOnce, storagev1.VolumeBindingWaitForFirstConsumer, 3},
+	"ReadWriteMany":        {corev1.ReadWriteMany, storagev1.VolumeBindingImmediate},
+	"ReadWriteOnce":        {corev1.ReadWriteOnce, storagev1.VolumeBindingImmediate},
+	"WaitForFirstConsumer": {corev1.ReadWriteOnce, storagev1.VolumeBindingWaitForFirstConsumer},
 }
 
 func newStorageEnv(t *testing.T, kind string) *testEnv {
@@ -93,23 +92,44 @@ func (s *testEnv) requireUntouched(t *testing.T) {
 	}
 }
 
-func TestAFileIsUploadedOncePerVolume(t *testing.T) {
-	for kind, want := range storageKinds {
+// ReadWriteMany does not prove that three nodes can attach one volume.
+func TestAFileIsUploadedToEachVMSideBySide(t *testing.T) {
+	for kind := range storageKinds {
 		t.Run(kind, func(t *testing.T) {
 			s := newStorageEnv(t, kind)
 			var count atomic.Int64
+			allBegun, release := context.WithTimeout(t.Context(), testwait.Timeout)
+			defer release()
 			out := s.run(t, s.bootThroughProxy(t, func(*http.Request) int {
-				count.Add(1)
+				if count.Add(1) == 3 {
+					release()
+				}
+				<-allBegun.Done()
 				return 0
 			}))
 			require.Equal(t, 3, strings.Count(out, "started with the image"))
 			require.Equal(t, 1, strings.Count(out, "uploading agent.iso: 100%"))
-			require.Equal(t, want.uploads, count.Load())
+			require.EqualValues(t, 3, count.Load())
+			require.ErrorIs(t, allBegun.Err(), context.Canceled, "an upload has waited for another")
 			for i := range s.vms {
 				s.waitForCDBoot(t, i)
 			}
 		})
 	}
+}
+
+func TestAFileIsUploadedOnceWithSharedImports(t *testing.T) {
+	s := newStorageEnv(t, "ReadWriteMany")
+	options := loopbackMedia
+	options.Share = true
+	s.backend.SetMedia(options)
+	var count atomic.Int64
+	out := s.run(t, s.bootThroughProxy(t, func(*http.Request) int {
+		count.Add(1)
+		return 0
+	}))
+	require.Equal(t, 3, strings.Count(out, "started with the image"))
+	require.EqualValues(t, 1, count.Load())
 }
 
 func TestAnUnfinishedUploadLeavesNothing(t *testing.T) {

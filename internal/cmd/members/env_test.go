@@ -59,12 +59,15 @@ func init() {
 	pollInterval = 10 * time.Millisecond
 }
 
+var loopbackMedia = kubevirt.MediaOptions{Sources: imagesource.Options{Policy: imagesource.Policy{Loopback: true}}}
+
 // testEnv is a simulated control plane behind a real service. Commands see the fixture's view of the members, and the
 // simulator's of all other VMs.
 type testEnv struct {
 	*fixture
 	installation *chart.Installation
 	simulator    *sim.Server
+	backend      *kubevirt.Backend
 	service      http.Handler
 	cluster      client.Client
 	// images is the URL of a web server, and iso the value of --iso.
@@ -102,7 +105,7 @@ func newTestEnvOn(t *testing.T, release string, intercept func(*http.Request) in
 	for i := range s.vms {
 		s.report(t, i, func(*record.MemberReport) {})
 	}
-	s.service = startService(t, simulator)
+	s.service, s.backend = startService(t, simulator)
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if isWrite(r) {
 			s.writes.Add(1)
@@ -225,7 +228,7 @@ func (s *testEnv) serveAsReleased(w http.ResponseWriter, r *http.Request) {
 		WriteString(w, response.Body.String())
 }
 
-func startService(t *testing.T, simulator *sim.Server) http.Handler {
+func startService(t *testing.T, simulator *sim.Server) (http.Handler, *kubevirt.Backend) {
 	t.Helper()
 	logger, metrics, ready, sessions := slog.New(slog.DiscardHandler), prometheus.NewRegistry(), make(chan struct{}), auth.NewSessions(auth.SessionOptions{Store: &auth.MemorySessions{}})
 	credentials := kubevirt.NewCredentials(kubernetes.NewForConfigOrDie(simulator.RESTConfig()), "kubevirt", logger, nil)
@@ -240,7 +243,7 @@ func startService(t *testing.T, simulator *sim.Server) http.Handler {
 	authenticator.SetDirectory(directory)
 	backend, err := kubevirt.New(kubevirt.Options{
 		Config: simulator.RESTConfig(), Exposure: auth.NewExposure([]auth.Chassis{{Name: "default", Namespace: "default", Labels: map[string]string{"redfish-enabled": "true"}}}), Credentials: credentials, Logger: logger, Metrics: metrics, OnReady: func() { close(ready) },
-		Media: kubevirt.MediaOptions{Sources: imagesource.Options{Policy: imagesource.Policy{Loopback: true}}}, LookTimeout: testwait.Timeout, ShowTimeout: testwait.Timeout,
+		Media: loopbackMedia, LookTimeout: testwait.Timeout, ShowTimeout: testwait.Timeout,
 	})
 	require.NoError(t, err)
 	var running sync.WaitGroup
@@ -248,7 +251,7 @@ func startService(t *testing.T, simulator *sim.Server) http.Handler {
 	running.Go(func() { credentials.Run(t.Context()) })
 	t.Cleanup(running.Wait)
 	<-ready
-	return redfish.New(redfish.Options{Backend: backend, Authenticator: authenticator, Sessions: sessions, Logger: logger, Metrics: metrics})
+	return redfish.New(redfish.Options{Backend: backend, Authenticator: authenticator, Sessions: sessions, Logger: logger, Metrics: metrics}), backend
 }
 
 func (s *testEnv) connect(context.Context, kubeconfig.Flags) (*cmdutil.Connection, error) {

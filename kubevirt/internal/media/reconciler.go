@@ -37,9 +37,6 @@ const backgroundProbeTimeout = 30 * time.Second
 // Input returns what the VM's steps depend on.
 func (r *Reconciler) Input(m *model.Machine, caps model.Capabilities) plan.MediaInput {
 	s := r.settingsFor(m)
-	if action := m.BootAction(); action.IsRunning() && action.Medium.IsUpload() {
-		s.Share = true // only the VMs of one client share an upload, so that needs no consent in the configuration
-	}
 	return plan.MediaInput{
 		Now: r.Now(), Timeout: s.Timeout, AtImportLimit: r.atImportLimit(m.Namespace, s), CheckURL: s.checkURL, Caps: caps, ShareState: r.shareStates(m.Namespace, s),
 		NodeOf: func(pvc string) string { return r.Store.NodeOf(m.Sibling(pvc)) },

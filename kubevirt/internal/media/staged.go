@@ -51,7 +51,6 @@ func (in *insertion) prepareUpload(ctx context.Context, options bootimage.Option
 	found := imagesource.Found{Size: options.UploadSize}
 	in.describe(found)
 	in.next.Fingerprint = options.UploadID
-	in.settings.Share = true // see Reconciler.Input
 	in.chooseSharedName()
 	in.probeDeadline = time.Now().Add(in.r.ProbeTimeout)
 	return in.checkCluster(ctx, found)
