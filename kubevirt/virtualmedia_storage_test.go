@@ -1,6 +1,7 @@
 package kubevirt
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -46,25 +47,51 @@ func TestEjectedVolumeStaysWhileTheVMIUsesIt(t *testing.T) {
 	}
 }
 
-func TestMediumOfAMigratableVMIsReadWriteMany(t *testing.T) {
-	t.Parallel()
-	options := importerMedia()
-	options.Unverified = true
-	for _, images := range []*imageServer{startImageServer(t), startTLSImageServer(t)} {
-		b, _ := startClusterWith(t, oldCDIOptions()).startReplicaWith(t, options)
-		b.createObject(t, "/apis/storage.k8s.io/v1/storageclasses",
-			`{"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"ceph"},"provisioner":"rbd"}`)
-		const profiles = "/apis/cdi.kubevirt.io/v1beta1/storageprofiles"
-		b.createObject(t, profiles, `{"apiVersion":"cdi.kubevirt.io/v1beta1","kind":"StorageProfile","metadata":{"name":"ceph"}}`)
-		status := `{"status":{"claimPropertySets":[{"accessModes":["ReadWriteMany"],"volumeMode":"Block"}]}}`
-		require.NoError(t, b.client.Raw.Patch(types.MergePatchType).AbsPath(profiles+"/ceph/status").Body([]byte(status)).Do(t.Context()).Error())
-		b.createObject(t, kubeapi.VMPath("cp1"), strings.Replace(blankVM, `"storage":{`, `"storage":{"storageClassName":"ceph",`, 1))
-		poll.Until(t, func() bool { return b.store.IsPVCBound(model.Key{Namespace: "cp1", Name: "new-root"}) }, testwait.Timeout, time.Millisecond)
-		b.waitFor(t, "new", isStopped)
-		b.insert(t, "new", images.URL+"/a.iso")
-		pvc := b.cdPVC(t, b.waitFor(t, "new", hasCDState(model.MediaReady)))
-		require.Equal(t, []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}, pvc.Spec.AccessModes)
-		require.Equal(t, corev1.PersistentVolumeBlock, *pvc.Spec.VolumeMode)
+// createClass creates the StorageClass "other" and its StorageProfile. The arguments are the contents of JSON values.
+func (b *Backend) createClass(t *testing.T, annotations, parameters, propertySets string) {
+	t.Helper()
+	b.createObject(t, "/apis/storage.k8s.io/v1/storageclasses", `{"apiVersion":"storage.k8s.io/v1","kind":"StorageClass",
+"metadata":{"name":"other","annotations":{`+annotations+`}},"provisioner":"example.com/other","parameters":{`+parameters+`}}`)
+	const profiles = "/apis/cdi.kubevirt.io/v1beta1/storageprofiles"
+	b.createObject(t, profiles, `{"apiVersion":"cdi.kubevirt.io/v1beta1","kind":"StorageProfile","metadata":{"name":"other"}}`)
+	status := `{"status":{"claimPropertySets":[` + propertySets + `]}}`
+	require.NoError(t, b.client.Raw.Patch(types.MergePatchType).AbsPath(profiles+"/other/status").Body([]byte(status)).Do(t.Context()).Error())
+}
+
+func TestMediumFollowsTheStorageProfileAndTheDisks(t *testing.T) {
+	const (
+		isDefault   = `"storageclass.kubevirt.io/is-default-virt-class":"true"`
+		sharedBlock = `{"accessModes":["ReadWriteMany"],"volumeMode":"Block"}`
+		onOther     = `"storageClassName":"other",`
+		once, many  = `"accessModes":["ReadWriteOnce"],`, `"accessModes":["ReadWriteMany"],`
+	)
+	for name, tc := range map[string]struct{ annotations, parameters, profile, disk, want string }{
+		"migratable disk":                {profile: sharedBlock, disk: onOther, want: "other [ReadWriteMany] Block"},
+		"class of a Harvester image":     {parameters: `"backingImage":"os"`, profile: sharedBlock, disk: onOther, want: "standard [ReadWriteOnce] Filesystem"},
+		"the profile comes first":        {annotations: isDefault, profile: sharedBlock, disk: once, want: "other [ReadWriteMany] Block"},
+		"empty profile":                  {annotations: isDefault, disk: once, want: "other [ReadWriteOnce] Filesystem"},
+		"empty profile, Block disk":      {annotations: isDefault, disk: once + `"volumeMode":"Block",`, want: "other [ReadWriteOnce] Block"},
+		"empty profile, disk elsewhere":  {annotations: isDefault, disk: once + `"volumeMode":"Block","storageClassName":"standard",`, want: "other [ReadWriteOnce] Filesystem"},
+		"empty profile, migratable disk": {disk: onOther + many, want: "other [ReadWriteMany] Filesystem"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			options := importerMedia()
+			options.Unverified = true
+			b, _ := startClusterWith(t, oldCDIOptions()).startReplicaWith(t, options)
+			b.createClass(t, tc.annotations, tc.parameters, tc.profile)
+			b.createObject(t, kubeapi.VMPath("cp1"), strings.Replace(blankVM, `"storage":{`, `"storage":{`+tc.disk, 1))
+			poll.Until(t, func() bool { return b.store.IsPVCBound(model.Key{Namespace: "cp1", Name: "new-root"}) }, testwait.Timeout, time.Millisecond)
+			b.waitFor(t, "new", isStopped)
+			for importer, images := range map[string]*imageServer{"CDI": startImageServer(t), "built-in": startTLSImageServer(t)} {
+				b.insert(t, "new", images.URL+"/a.iso")
+				m := b.waitFor(t, "new", func(m *model.Machine) bool { return !m.IsImporting() })
+				require.Empty(t, m.Medium(redfish.MediaCd).Message, importer)
+				spec := b.cdPVC(t, m).Spec
+				require.Equal(t, tc.want, fmt.Sprintf("%s %s %s", *spec.StorageClassName, spec.AccessModes, *spec.VolumeMode), importer)
+				b.eject(t, "new")
+			}
+		})
 	}
 }
 

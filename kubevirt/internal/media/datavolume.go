@@ -71,7 +71,7 @@ func (r *Reconciler) desiredVolume(ctx context.Context, m *model.Machine, device
 	} else if err := r.checkCABundle(ctx, m.Namespace, desired.Spec.Source.HTTP); err != nil {
 		return nil, err
 	}
-	if err := r.keepMigratable(ctx, m, desired.Spec.Storage); err != nil {
+	if err := r.chooseModes(ctx, m, desired.Spec.Storage); err != nil {
 		return nil, err
 	}
 	return desired, r.bindBesideGuest(ctx, m, desired)

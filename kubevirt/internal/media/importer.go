@@ -45,7 +45,7 @@ func (r *Reconciler) postPVC(ctx context.Context, dv *cdiv1beta1.DataVolume, dry
 	case !r.Store.PodsSynced(dv.Namespace):
 		return nil, errPodsNotSynced
 	}
-	if _, err := r.applyProfile(ctx, dv.Spec.Storage); err != nil {
+	if err := r.applyProfile(ctx, dv.Spec.Storage); err != nil {
 		return nil, err
 	}
 	var created model.WirePVC

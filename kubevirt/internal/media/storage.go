@@ -1,11 +1,13 @@
 package media
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
+	"k8s.io/utils/ptr"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
@@ -24,62 +26,136 @@ func (s *Settings) volumeSize(size int64) int64 {
 	}
 }
 
-// keepMigratable makes the volume ReadWriteMany if all the VM's disks are and the configuration leaves the choice. If the
-// default storage class has no such volumes, it takes the class of the VM's disks.
-func (r *Reconciler) keepMigratable(ctx context.Context, m *model.Machine, storage *cdiv1beta1.StorageSpec) error {
-	diskClass := r.Store.SharedDiskClass(m)
-	if diskClass == "" || storage.AccessModes != nil {
+// chooseModes sets the modes that the configuration leaves open, where CDI would choose badly or not at all.
+func (r *Reconciler) chooseModes(ctx context.Context, m *model.Machine, storage *cdiv1beta1.StorageSpec) error {
+	if storage.AccessModes != nil {
 		return nil
 	}
-	classes := []*string{storage.StorageClassName}
-	if storage.StorageClassName == nil {
-		classes = append(classes, &diskClass)
+	var classes storagev1.StorageClassList
+	if err := r.GetOptional(ctx, storageClassesPath, &classes); err != nil {
+		return err
 	}
-	for _, class := range classes {
-		shared := *storage
-		shared.StorageClassName, shared.AccessModes = class, []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}
-		if offered, err := r.applyProfile(ctx, &shared); err != nil || offered {
-			*storage = shared
+	if err := r.keepMigratable(ctx, m, storage, classes.Items); err != nil || storage.AccessModes != nil {
+		return err
+	}
+	class := cmp.Or(storage.StorageClassName, defaultClassOf(classes.Items))
+	profile, err := r.storageProfile(ctx, class)
+	if err != nil || profile.Name == "" {
+		return err
+	}
+	if byCDI := *storage; applyModes(&byCDI, profile.Status.ClaimPropertySets) {
+		return nil
+	}
+	// CDI has no modes for provisioners that it does not know, such as the one of k3s and kind.
+	storage.StorageClassName = class
+	if !applyModes(storage, r.diskModes(m, *class)) {
+		storage.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
+	}
+	return nil
+}
+
+// keepMigratable makes the volume ReadWriteMany if all the VM's disks are. If no class is configured and the default one
+// has no such volumes, it takes the class of the VM's disks.
+func (r *Reconciler) keepMigratable(ctx context.Context, m *model.Machine, storage *cdiv1beta1.StorageSpec, classes []storagev1.StorageClass) error {
+	diskClass := r.Store.SharedDiskClass(m)
+	if diskClass == "" {
+		return nil
+	}
+	candidates := []*string{cmp.Or(storage.StorageClassName, defaultClassOf(classes))}
+	if storage.StorageClassName == nil && !hasBackingImage(classes, diskClass) {
+		candidates = append(candidates, &diskClass)
+	}
+	for _, class := range candidates {
+		if class == nil {
+			continue
+		}
+		profile, err := r.storageProfile(ctx, class)
+		if err != nil {
 			return err
+		}
+		shared := *storage
+		shared.StorageClassName = class
+		shared.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}
+		if applyModes(&shared, slices.Concat(profile.Status.ClaimPropertySets, r.diskModes(m, *class))) {
+			*storage = shared
+			return nil
 		}
 	}
 	return nil
 }
 
-// applyProfile fills in the unset class and modes from the StorageProfile, as CDI does for a DataVolume. It reports
-// whether the profile offers the modes that are set.
-func (r *Reconciler) applyProfile(ctx context.Context, storage *cdiv1beta1.StorageSpec) (offered bool, err error) {
+// hasBackingImage reports whether the class's volumes start as copies of a Longhorn image. Harvester makes such a class for
+// each of its images, and admits its PVCs only from users who may read that image.
+func hasBackingImage(classes []storagev1.StorageClass, name string) bool {
+	return slices.ContainsFunc(classes, func(c storagev1.StorageClass) bool { return c.Name == name && c.Parameters["backingImage"] != "" })
+}
+
+// diskModes returns the modes of the VM's disks on a class.
+func (r *Reconciler) diskModes(m *model.Machine, class string) (sets []cdiv1beta1.ClaimPropertySet) {
+	for _, name := range m.VM.Template.UserPVCs() {
+		_, pvc := r.Store.Volume(m.Sibling(name))
+		if pvc.Class != class {
+			continue
+		}
+		access, volume := corev1.ReadWriteOnce, corev1.PersistentVolumeFilesystem
+		if pvc.ReadWriteMany {
+			access = corev1.ReadWriteMany
+		}
+		if pvc.Block {
+			volume = corev1.PersistentVolumeBlock
+		}
+		sets = append(sets, cdiv1beta1.ClaimPropertySet{AccessModes: []corev1.PersistentVolumeAccessMode{access}, VolumeMode: &volume})
+	}
+	return sets
+}
+
+// applyProfile fills in the unset class and modes from the StorageProfile, as CDI does for a DataVolume.
+func (r *Reconciler) applyProfile(ctx context.Context, storage *cdiv1beta1.StorageSpec) error {
 	if storage.StorageClassName == nil {
-		if storage.StorageClassName, err = r.defaultStorageClass(ctx); storage.StorageClassName == nil {
-			return false, err
+		var classes storagev1.StorageClassList
+		if err := r.GetOptional(ctx, storageClassesPath, &classes); err != nil {
+			return err
 		}
+		storage.StorageClassName = defaultClassOf(classes.Items)
 	}
-	var profile cdiv1beta1.StorageProfile
-	if err := r.GetOptional(ctx, "/apis/cdi.kubevirt.io/v1beta1/storageprofiles/"+*storage.StorageClassName, &profile); err != nil {
-		return false, err
-	}
-	for _, set := range profile.Status.ClaimPropertySets {
-		sameMode := storage.VolumeMode == nil || set.VolumeMode != nil && *set.VolumeMode == *storage.VolumeMode
-		if sameMode && (storage.AccessModes == nil || slices.Contains(set.AccessModes, storage.AccessModes[0])) {
-			if storage.VolumeMode = set.VolumeMode; storage.AccessModes == nil {
-				storage.AccessModes = set.AccessModes
-			}
-			return true, nil
+	profile, err := r.storageProfile(ctx, storage.StorageClassName)
+	applyModes(storage, profile.Status.ClaimPropertySets)
+	return err
+}
+
+// applyModes fills in the unset modes from the first set that has the others, and reports whether there is one.
+func applyModes(storage *cdiv1beta1.StorageSpec, sets []cdiv1beta1.ClaimPropertySet) bool {
+	for _, set := range sets {
+		hasVolumeMode := storage.VolumeMode == nil || ptr.Equal(set.VolumeMode, storage.VolumeMode)
+		hasAccessMode := storage.AccessModes == nil || slices.Contains(set.AccessModes, storage.AccessModes[0])
+		if !hasVolumeMode || !hasAccessMode {
+			continue
 		}
+		storage.VolumeMode = set.VolumeMode
+		if storage.AccessModes == nil {
+			storage.AccessModes = set.AccessModes
+		}
+		return true
 	}
-	return false, nil
+	return false
+}
+
+// storageProfile returns the zero value if the class is nil, or its profile is absent or may not be read.
+func (r *Reconciler) storageProfile(ctx context.Context, class *string) (profile cdiv1beta1.StorageProfile, err error) {
+	if class != nil {
+		err = r.GetOptional(ctx, "/apis/cdi.kubevirt.io/v1beta1/storageprofiles/"+*class, &profile)
+	}
+	return profile, err
 }
 
 const storageClassesPath = "/apis/storage.k8s.io/v1/storageclasses"
 
-// defaultStorageClass returns the class that CDI chooses, or nil if that is unknown.
-func (r *Reconciler) defaultStorageClass(ctx context.Context) (*string, error) {
-	var classes storagev1.StorageClassList
-	err := r.GetOptional(ctx, storageClassesPath, &classes)
-	return defaultClassOf(classes.Items), err
-}
-
+// defaultClassOf returns the class that CDI chooses, or nil. Of several defaults, as on k3s with a second provisioner,
+// that is the newest.
 func defaultClassOf(classes []storagev1.StorageClass) *string {
+	classes = slices.SortedFunc(slices.Values(classes), func(a, b storagev1.StorageClass) int {
+		return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
+	})
 	for _, annotation := range []string{"storageclass.kubevirt.io/is-default-virt-class", "storageclass.kubernetes.io/is-default-class"} {
 		if i := slices.IndexFunc(classes, func(c storagev1.StorageClass) bool { return c.Annotations[annotation] == "true" }); i >= 0 {
 			return &classes[i].Name

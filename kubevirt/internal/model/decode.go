@@ -150,11 +150,12 @@ func (w *WirePVC) Convert() (*PVC, error) {
 	}
 	r := &PVC{Meta: id, Bytes: size, Bound: w.Status.Capacity.Storage > 0, ReadWriteMany: slices.Contains(w.Spec.AccessModes, "ReadWriteMany")}
 	r.StateOf = w.Metadata.Labels[record.PersistentStateLabel]
+	r.Block = w.Spec.VolumeMode == "Block"
 	r.Class = intern(w.Spec.Class)
 	r.Node = intern(w.Metadata.VolumeAnnotations["volume.kubernetes.io/selected-node"])
 	r.Restored = record.IsRestoredClaim(w.Spec.DataSource.Kind, w.Metadata.Labels, w.Metadata.VolumeAnnotations)
 	if volume := w.Metadata.volume(id); volume.OwnerUID != "" { // a DataVolume's PVC is not owned by the VM
-		volume.BuiltIn, volume.Bytes, volume.Block = true, size, w.Spec.VolumeMode == "Block"
+		volume.BuiltIn, volume.Bytes, volume.Block = true, size, r.Block
 		r.MediaVolume = volume
 	}
 	return r, nil

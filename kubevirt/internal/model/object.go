@@ -123,6 +123,7 @@ type PVC struct {
 	Bytes         int64
 	Bound         bool
 	ReadWriteMany bool
+	Block         bool
 	Restored      bool // see [Claim]
 	// StateOf names the VM whose persistent EFI variables and TPM state it holds, if any.
 	StateOf string

@@ -79,7 +79,7 @@ func (v *Volume) ImportError() (reason string, since time.Time) {
 	case v.WaitsForConsumer():
 		return "", time.Time{}
 	case v.HasNoStorageClass():
-		return "No storage class can provide a volume for the image (check datavolume.storage_class and the cluster's default): " + v.Bound.Message, v.Bound.Since
+		return "No storage class can provide a volume for the image (check datavolume.storage_class, datavolume.access_mode and the cluster's default class): " + v.Bound.Message, v.Bound.Since
 	case v.Phase == VolumeFailed && v.Running != nil && v.Running.Message != "":
 		return "The import has failed: " + v.Running.Message, v.Running.Since
 	case v.failsWith(certificateErrors):

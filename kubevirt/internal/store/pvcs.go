@@ -24,10 +24,10 @@ func (s *Store) IsPVCBound(k model.Key) bool {
 type PVCState struct {
 	Bytes                 int64
 	bound                 bool
-	ReadWriteMany         bool
+	ReadWriteMany, Block  bool
 	restored, terminating bool
 	created               uint32 // in seconds since 1970, which fits beside the flags
-	stateOf, class, node  string
+	stateOf, Class, node  string
 }
 
 // SetPVC stores a PVC, or deletes it for nil.
@@ -40,7 +40,7 @@ func (s *Store) SetPVC(k model.Key, pvc *model.PVC) {
 		created := uint32(max(pvc.Created.Unix(), 0)) //nolint:gosec // fits until 2106
 		state = PVCState{
 			Bytes: pvc.Bytes, bound: pvc.Bound, ReadWriteMany: pvc.ReadWriteMany, restored: pvc.Restored, terminating: !pvc.Deleted.IsZero(),
-			created: created, stateOf: pvc.StateOf, class: pvc.Class, node: pvc.Node,
+			created: created, stateOf: pvc.StateOf, Block: pvc.Block, Class: pvc.Class, node: pvc.Node,
 		}
 		volume = pvc.MediaVolume
 	}
@@ -119,7 +119,7 @@ func (s *Store) SharedDiskClass(m *model.Machine) (class string) {
 		if !pvc.ReadWriteMany {
 			return ""
 		}
-		class = pvc.class
+		class = pvc.Class
 	}
 	return class
 }

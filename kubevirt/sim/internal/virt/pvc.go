@@ -1,6 +1,7 @@
 package virt
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -24,6 +25,8 @@ const (
 	// selectedNodeAnnotation is set on a PVC when its first consumer is scheduled.
 	selectedNodeAnnotation = "volume.kubernetes.io/selected-node"
 	defaultClassAnnotation = "storageclass.kubernetes.io/is-default-class"
+	// defaultVirtClassAnnotation takes precedence for DataVolumes.
+	defaultVirtClassAnnotation = "storageclass.kubevirt.io/is-default-virt-class"
 	// filesystemOverhead is the fraction of a PVC that CDI reserves for the file system.
 	filesystemOverhead = 0.06
 )
@@ -101,13 +104,21 @@ func (v *Virt) storageClass(name *string) *storagev1.StorageClass {
 		}
 		return class
 	}
+	return v.newestClassWith(defaultClassAnnotation)
+}
+
+// newestClassWith returns the class that wins among those with a default annotation, or nil.
+func (v *Virt) newestClassWith(annotation string) (newest *storagev1.StorageClass) {
 	for _, o := range v.Store.List(resource.StorageClasses).Objects {
 		class := &storagev1.StorageClass{}
-		if o.Meta.Annotations[defaultClassAnnotation] == "true" && o.Into(class) == nil {
-			return class
+		if o.Meta.Annotations[annotation] != "true" || o.Into(class) != nil {
+			continue
+		}
+		if newest == nil || cmp.Or(newest.CreationTimestamp.Compare(class.CreationTimestamp.Time), cmp.Compare(class.Name, newest.Name)) < 0 {
+			newest = class
 		}
 	}
-	return nil
+	return newest
 }
 
 func waitsForConsumer(class *storagev1.StorageClass) bool {
@@ -165,34 +176,46 @@ func (v *Virt) reportUnbound(dv *cdiv1beta1.DataVolume, s corev1.ConditionStatus
 
 // applyStorageProfile fills in defaults from the class's StorageProfile and adds the file system overhead.
 func (v *Virt) applyStorageProfile(requested *cdiv1beta1.StorageSpec, spec *corev1.PersistentVolumeClaimSpec) error {
+	class := v.storageClass(requested.StorageClassName)
+	if requested.StorageClassName == nil {
+		class = cmp.Or(v.newestClassWith(defaultVirtClassAnnotation), class)
+	}
 	name := ""
-	if class := v.storageClass(requested.StorageClassName); class != nil {
+	if class != nil {
 		name, spec.StorageClassName = class.Name, &class.Name
 	}
 	profile, _, err := load[cdiv1beta1.StorageProfile](v.Store, resource.StorageProfiles, store.Key{Name: name})
 	if err != nil {
 		return err
 	}
-	if profile != nil {
-		for _, set := range profile.Status.ClaimPropertySets {
-			if requested.VolumeMode != nil && set.VolumeMode != nil && *requested.VolumeMode != *set.VolumeMode {
-				continue
-			}
-			if len(requested.AccessModes) == 0 && len(set.AccessModes) > 0 {
-				spec.AccessModes = set.AccessModes[:1]
-			}
-			if requested.VolumeMode == nil && set.VolumeMode != nil {
-				spec.VolumeMode = set.VolumeMode
-			}
-			break
+	if set := matchingModes(profile, requested); set != nil {
+		if len(requested.AccessModes) == 0 {
+			spec.AccessModes = set.AccessModes[:1]
 		}
-	}
-	if profile == nil && len(requested.AccessModes) == 0 {
+		spec.VolumeMode = cmp.Or(set.VolumeMode, spec.VolumeMode)
+	} else if len(requested.AccessModes) == 0 {
 		return fmt.Errorf("%w %s", errNoAccessMode, name)
 	}
 	if *spec.VolumeMode == corev1.PersistentVolumeFilesystem {
 		size := math.Ceil(float64(requested.Resources.Requests.Storage().Value()) / (1 - filesystemOverhead))
 		spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: *apiresource.NewQuantity(int64(size), apiresource.BinarySI)}
+	}
+	return nil
+}
+
+// matchingModes returns the profile's first set that has the requested modes, or nil. profile may be nil.
+func matchingModes(profile *cdiv1beta1.StorageProfile, requested *cdiv1beta1.StorageSpec) *cdiv1beta1.ClaimPropertySet {
+	if profile == nil {
+		return nil
+	}
+	isRequested := func(mode corev1.PersistentVolumeAccessMode) bool {
+		return len(requested.AccessModes) == 0 || slices.Contains(requested.AccessModes, mode)
+	}
+	for _, set := range profile.Status.ClaimPropertySets {
+		hasVolumeMode := requested.VolumeMode == nil || set.VolumeMode != nil && *requested.VolumeMode == *set.VolumeMode
+		if hasVolumeMode && slices.ContainsFunc(set.AccessModes, isRequested) {
+			return &set
+		}
 	}
 	return nil
 }

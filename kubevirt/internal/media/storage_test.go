@@ -1,0 +1,18 @@
+package media
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	storagev1 "k8s.io/api/storage/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+func TestTheNewestDefaultClassWins(t *testing.T) {
+	class := func(name string, created int64) storagev1.StorageClass {
+		return storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{
+			Name: name, CreationTimestamp: metav1.Unix(created, 0), Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"},
+		}}
+	}
+	require.Equal(t, "longhorn", *defaultClassOf([]storagev1.StorageClass{class("local-path", 1), class("nfs", 2), class("longhorn", 2)}))
+}
