@@ -212,14 +212,14 @@ func TestSystemWarnsWhereTheLogCannotBeUsed(t *testing.T) {
 		defer stop()
 		b.patchVM(t, `{"spec":{"template":{"spec":{"domain":`+domain+`}}}}`)
 	}
-	for name, prepare := range map[string]func(*testing.T, *testCluster){
-		"no permission":  func(_ *testing.T, s *testCluster) { s.Faults().Add(sim.Rule{Resource: "pods/log", Deny: true}) },
-		"log is off":     func(t *testing.T, s *testCluster) { patchDomain(t, s, `{"devices":{"logSerialConsole":false}}`) },
-		"no serial port": func(t *testing.T, s *testCluster) { patchDomain(t, s, `{"devices":{"autoattachSerialConsole":false}}`) },
-		"silent BIOS": func(t *testing.T, s *testCluster) {
+	for setting, prepare := range map[string]func(*testing.T, *testCluster){
+		"pods/log":                func(_ *testing.T, s *testCluster) { s.Faults().Add(sim.Rule{Resource: "pods/log", Deny: true}) },
+		"logSerialConsole":        func(t *testing.T, s *testCluster) { patchDomain(t, s, `{"devices":{"logSerialConsole":false}}`) },
+		"autoattachSerialConsole": func(t *testing.T, s *testCluster) { patchDomain(t, s, `{"devices":{"autoattachSerialConsole":false}}`) },
+		"bios.useSerial": func(t *testing.T, s *testCluster) {
 			patchDomain(t, s, `{"firmware":{"bootloader":{"efi":null,"bios":{"useSerial":false}}}}`)
 		},
-		"cluster logs no consoles": func(t *testing.T, s *testCluster) {
+		"disableSerialConsoleLog": func(t *testing.T, s *testCluster) {
 			b, stop := s.startReplica(t)
 			defer stop()
 			patch := []byte(`{"spec":{"configuration":{"virtualMachineOptions":{"disableSerialConsoleLog":{}}}}}`)
@@ -227,14 +227,21 @@ func TestSystemWarnsWhereTheLogCannotBeUsed(t *testing.T) {
 			require.NoError(t, err)
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
+		t.Run(setting, func(t *testing.T) {
 			t.Parallel()
 			s := startOldCluster(t)
 			prepare(t, s)
 			b, _ := s.startReplicaWith(t, loopbackMedia)
 			poll.Until(t, func() bool { return b.node0(t).Describe().KubeVirt.RebootRepeatsInstaller }, testwait.Timeout, time.Millisecond)
+			require.Contains(t, fmt.Sprint(b.node0(t).Describe().KubeVirt.Report.Risks), setting)
 			b.bootFromCD(t, redfish.BootOnce)
-			require.Contains(t, b.conditions(t), "boots from Cd again")
+			warnings := b.conditions(t)
+			require.Contains(t, warnings, "boots from Cd again")
+			require.Contains(t, warnings, setting)
+			for _, cause := range []string{"pods/log", "bios.useSerial", "disableSerialConsoleLog"} {
+				require.Equal(t, cause == setting, strings.Contains(warnings, cause), cause)
+			}
+			require.NotContains(t, s.patchBodies(), "/logSerialConsole", "the log may hold secrets")
 		})
 	}
 }

@@ -39,7 +39,7 @@ var noLogs = sim.Rule{Resource: "pods/log", Deny: true}
 func TestBootWarnsFirstIfTheInstallerWouldLoop(t *testing.T) {
 	require.NotContains(t, secondAttempt(t).boot(t, "vm/prod-0 --restart"), loopWarning)
 	out := secondAttempt(t, noLogs).boot(t, "vm/prod-0 --restart")
-	require.Regexp(t, "(?s)prod-0: warning: [^\n]*--disk-first.*prod-0: inserting", out)
+	require.Regexp(t, "(?s)prod-0: warning: [^\n]*pods/log[^\n]*--disk-first.*prod-0: inserting", out)
 	require.Contains(t, out, "when the installer has finished, restart it")
 }
 

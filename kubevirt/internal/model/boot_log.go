@@ -23,6 +23,28 @@ func (h *Hardware) isConsoleReadable(caps Capabilities) bool {
 	return caps.ReadLogs && (h.consoleLog == consoleLogOn || h.consoleLog == consoleLogDefault && caps.ConsoleLog)
 }
 
+// LogObstacles returns a sentence for each setting that keeps the service from reading the boots of a guest with this
+// spec. The service changes none of them, because the log may hold secrets.
+func (h *Hardware) LogObstacles(caps Capabilities) (sentences []string) {
+	if h.Architecture == architectureS390X { // no setting would help
+		return nil
+	}
+	if h.consoleLog == consoleLogOff {
+		sentences = append(sentences, "The VM turns the serial console log off with logSerialConsole or autoattachSerialConsole.")
+	}
+	if h.consoleLog == consoleLogDefault && !caps.ConsoleLog {
+		sentences = append(sentences, "The cluster turns the serial console log off with disableSerialConsoleLog (in the KubeVirt object, or HyperConverged on OpenShift); "+
+			"to turn it on for this VM, set spec.template.spec.domain.devices.logSerialConsole to true.")
+	}
+	if !h.AnnouncesBoots() && h.Present.UseSerial {
+		sentences = append(sentences, "The VM sets bios.useSerial to false.")
+	}
+	if !caps.ReadLogs {
+		sentences = append(sentences, "The service has no RBAC permission to list pods and get pods/log.")
+	}
+	return sentences
+}
+
 // AnnouncesBoots reports whether the firmware writes to the serial console.
 func (h *Hardware) AnnouncesBoots() bool { return h.EFI || h.BIOSSerial }
 

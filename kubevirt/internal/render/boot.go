@@ -11,17 +11,21 @@ import (
 
 // bootConditions warn where a guest's reboot differs from that of a physical server. They do not affect Health.
 func bootConditions(m *model.Machine, known *model.Capabilities, now time.Time) []redfish.Condition {
-	caps := m.CapabilitiesInUse()
-	if known != nil {
-		caps = *known
-	}
+	caps := assumedCapabilities(m, known)
 	var list []redfish.Condition
-	for _, message := range append([]string{httpBootWarning(m), targetWarning(m), rebootWarning(m, caps)}, installationWarnings(m, caps, now)...) {
+	for _, message := range append([]string{httpBootWarning(m), targetWarning(m), rebootWarning(m, known)}, installationWarnings(m, caps, now)...) {
 		if message != "" {
 			list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
 		}
 	}
 	return list
+}
+
+func assumedCapabilities(m *model.Machine, known *model.Capabilities) model.Capabilities {
+	if known == nil {
+		return m.CapabilitiesInUse()
+	}
+	return *known
 }
 
 // httpBootWarning says why UefiHttp will not boot the image of HttpBootUri. A failed import has its own condition.
@@ -58,17 +62,17 @@ func targetWarning(m *model.Machine) string {
 }
 
 // rebootWarning says what a guest's reboot does differently. A warning about the running VMI comes first.
-func rebootWarning(m *model.Machine, caps model.Capabilities) string {
-	if warning := runningRebootWarning(m, caps); warning != "" {
+func rebootWarning(m *model.Machine, known *model.Capabilities) string {
+	if warning := runningRebootWarning(m, known); warning != "" {
 		return warning
 	}
-	if outlastsReboot(m, m.Override()) && !m.CanLogBoots(caps) {
-		return installerRepeats.String()
+	if outlastsReboot(m, m.Override()) && !m.CanLogBoots(assumedCapabilities(m, known)) {
+		return installerRepeats(m, known).String()
 	}
 	return ""
 }
 
-func runningRebootWarning(m *model.Machine, caps model.Capabilities) string {
+func runningRebootWarning(m *model.Machine, known *model.Capabilities) string {
 	if !m.IsActive() || !m.VMI.HasRun() {
 		return ""
 	}
@@ -77,9 +81,10 @@ func runningRebootWarning(m *model.Machine, caps model.Capabilities) string {
 	case stale && hasRepeatedInstaller(m):
 		return "The guest has booted from " + string(m.VMI.Hardware.BootSequence()[0].Source) + " again, and was left running because an installer may be at work. " +
 			"If the installation had finished before, reset the system through Redfish."
-	case stale && !noticesReboot(m, caps):
-		return "The guest was started with a one-time boot override. A reboot from inside the guest boots from " +
+	case stale && !noticesReboot(m, assumedCapabilities(m, known)):
+		warning := "The guest was started with a one-time boot override. A reboot from inside the guest boots from " +
 			string(m.VMI.Hardware.BootSequence()[0].Source) + " again. To end the override, reset the system through Redfish, or power it off and on."
+		return withLogObstacles(warning, &m.VMI.Hardware, known)
 	case !m.IsStopping() && m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate && !m.RunsAlways() && m.Override().Restart == "":
 		return "A reboot from inside the guest will leave the VM off: the VMI has rebootPolicy Terminate and the run strategy is " + string(m.VM.RunStrategy) + "."
 	default:

@@ -13,14 +13,24 @@ import (
 // What can keep an installation from ending on its disk. Each is a risk before the boot of an image, and a condition with
 // the same text from then on.
 
-var (
-	bootEntriesLost = risk.New(risk.BootEntriesLost,
-		"The EFI boot entries that an installer creates are lost with the VMI, so the disk boots only if it has the fallback loader in EFI/BOOT.",
-		"Set efi.persistent in the VirtualMachine.")
-	installerRepeats = risk.New(risk.InstallerRepeats,
-		"The boot override holds for the next start, including all reboots from inside the guest, because neither rebootPolicy nor the serial console log can be used.",
+var bootEntriesLost = risk.New(risk.BootEntriesLost,
+	"The EFI boot entries that an installer creates are lost with the VMI, so the disk boots only if it has the fallback loader in EFI/BOOT.",
+	"Set efi.persistent in the VirtualMachine.")
+
+// installerRepeats has the causes in its message, because clients replace the resolution with their own.
+func installerRepeats(m *model.Machine, known *model.Capabilities) risk.Risk {
+	const message = "The boot override holds for the next start, including all reboots from inside the guest, because neither rebootPolicy nor the serial console log can be used."
+	return risk.New(risk.InstallerRepeats, withLogObstacles(message, &m.VM.Template, known),
 		"If the disk is not bootable, annotate the VM with "+markers.BootDiskFirst+"=true.")
-)
+}
+
+// withLogObstacles blames no setting before the capabilities have been detected.
+func withLogObstacles(message string, h *model.Hardware, known *model.Capabilities) string {
+	if known == nil {
+		return message
+	}
+	return strings.Join(append([]string{message}, h.LogObstacles(*known)...), " ")
+}
 
 func discardedInstallation(m *model.Machine) []risk.Risk {
 	if d := m.InstallationDisk(); d != nil && d.IsEphemeral() {

@@ -82,7 +82,7 @@ func imageRisks(m *model.Machine, in Input) []risk.Risk {
 	switch caps := in.Capabilities; {
 	case caps == nil:
 	case m.RebootRepeatsInstaller(*caps):
-		list = append(list, installerRepeats)
+		list = append(list, installerRepeats(m, caps))
 	case m.RebootReplacesInstaller(*caps):
 		list = append(list, changingMACAddresses(&m.VM.Template)...)
 	}
