@@ -7,8 +7,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
@@ -161,18 +159,14 @@ func (c *Change) resolveIndicator(m *System) error {
 	return nil
 }
 
-// maxAssetTag is in characters. It is the limit of a string in SMBIOS 2.6, which many inventory tools still assume.
-const maxAssetTag = 64
-
 // resolveAssetTag accepts the current tag as it is, since the VM's owner may have set any.
 func (c *Change) resolveAssetTag(m *System) error {
-	isUnprintable := func(r rune) bool { return !unicode.IsGraphic(r) || r == utf8.RuneError }
 	switch tag := c.AssetTag; {
 	case tag == nil:
 	case *tag == m.AssetTag:
 		c.AssetTag = nil
-	case utf8.RuneCountInString(*tag) > maxAssetTag, strings.ContainsFunc(*tag, isUnprintable):
-		return invalidValue(MsgPropertyValueFormat, "AssetTag", *tag, fmt.Sprintf("Use at most %d printable characters.", maxAssetTag))
+	case !text.IsInventoryString(*tag):
+		return invalidValue(MsgPropertyValueFormat, "AssetTag", *tag, text.InventoryStringHint)
 	}
 	return nil
 }

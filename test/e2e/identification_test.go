@@ -1,11 +1,15 @@
 package e2e
 
 import (
+	"encoding/json"
+	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -56,6 +60,40 @@ func TestAssetTagReadsBackAtOnceAndReachesTheNextGuest(t *testing.T) {
 		require.Nil(t, b.patchSystem(t, map[string]any{"AssetTag": ""})["AssetTag"])
 	}
 	require.Equal(t, "again", b.patchSystem(t, map[string]any{"AssetTag": "again"})["AssetTag"])
+}
+
+func TestVMReportsItsOwnManufacturerAndModel(t *testing.T) {
+	t.Parallel()
+	b, _ := serveTestVM(t, sim.Options{}, vmSpec{})
+	const markup = `<b>"Müller" & 株式会社</b> %s \n`
+	longest := strings.Repeat("é", 64)
+	for _, tc := range []struct {
+		manufacturer, model         any
+		wantManufacturer, wantModel string
+		ignored                     string
+	}{
+		{markup, "007", markup, "007", ""},
+		{" ", "null\n", "KubeVirt", "null", ""},
+		{longest, longest + "é", longest, "None", "model"},
+		{"a\x1b[2J\nb", "1e3", "KubeVirt", "1e3", "manufacturer"},
+		{nil, nil, "KubeVirt", "None", ""},
+	} {
+		annotations, err := json.Marshal(map[string]any{markers.Prefix + "manufacturer": tc.manufacturer, markers.Prefix + "model": tc.model})
+		require.NoError(t, err)
+		patch := fmt.Appendf(nil, `{"metadata":{"annotations":%s}}`, annotations)
+		_, err = b.virt.KubevirtV1().VirtualMachines(b.namespace).Patch(t.Context(), b.name, types.MergePatchType, patch, metav1.PatchOptions{})
+		require.NoError(t, err)
+		for _, collection := range []string{"Systems", "Chassis"} {
+			eventually(t, collection+" follow "+string(annotations), func() bool {
+				body := b.Get(t, Admin, "/redfish/v1/"+collection+"/"+b.id())
+				return body["Manufacturer"] == tc.wantManufacturer && body["Model"] == tc.wantModel
+			})
+		}
+		status := fmt.Sprint(b.system(t)["Status"])
+		require.Contains(t, status, "Health:OK")
+		require.Equal(t, tc.ignored != "", strings.Contains(status, tc.ignored+" is ignored. Use at most 64"), status)
+		require.Equal(t, "KubeVirt", b.Get(t, Admin, "/redfish/v1/Managers/"+b.id())["Manufacturer"])
+	}
 }
 
 func TestRejectedPatchChangesNothing(t *testing.T) {

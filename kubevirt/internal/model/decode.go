@@ -100,6 +100,8 @@ func (w *WireVM) optionalFields() *OptionalFields {
 	}
 	if annotations := w.Metadata.Annotations; annotations != nil {
 		fields.Member = record.ParseMemberReport(annotations.Member)
+		fields.Manufacturer = parseProductName(annotations.Manufacturer)
+		fields.Model = parseProductName(annotations.Model)
 	}
 	if fields == (OptionalFields{}) {
 		return nil

@@ -91,6 +91,8 @@ type OptionalFields struct {
 	BootsKernel     bool   // firmware.kernelBoot names a kernel
 	TracksBlocks    bool   // changed block tracking is on
 	BootRecord      string // the template's [BootRecordAnnotation]
+	// Manufacturer and Model replace the defaults that the system reports.
+	Manufacturer, Model ProductName
 	// Member may be out of date, or about another VM. Read it with [Machine.memberReport].
 	Member *record.MemberReport
 }

@@ -31,6 +31,8 @@ type wireAnnotations struct {
 	DiskFirst       string `json:"kubevirt-redfish.io/boot-disk-first"`
 	Harvester       string `json:"harvesterhci.io/vmRunStrategy"`
 	HealthyVMI      string `json:"kubevirt-redfish.io/healthy-vmi"`
+	Manufacturer    string `json:"kubevirt-redfish.io/manufacturer"`
+	Model           string `json:"kubevirt-redfish.io/model"`
 	Member          string `json:"kubevirt-redfish.io/member-status"`
 	ResetProtection string `json:"kubevirt-redfish.io/reset-protection"`
 }

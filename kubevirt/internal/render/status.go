@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -57,12 +58,21 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	add(bootConditions(m, in.Capabilities, in.Now)...)
 	add(secureBootConditions(m)...)
 	add(bootEntryConditions(m)...)
+	add(invalidNameCondition(model.ManufacturerAnnotation, m.VM.OptionalFields().Manufacturer)...)
+	add(invalidNameCondition(model.ModelAnnotation, m.VM.OptionalFields().Model)...)
 	if in.Unconfirmed {
 		power = redfish.PowerUnknown
 		status.Health = status.Health.Worst(redfish.HealthWarning)
 		add(newCondition(redfish.HealthWarning, "The Kubernetes API server did not confirm that the VM is off; it may have started since.", time.Time{}))
 	}
 	return power, status
+}
+
+func invalidNameCondition(annotation string, name model.ProductName) []redfish.Condition {
+	if !name.IsInvalid {
+		return nil
+	}
+	return []redfish.Condition{newCondition(redfish.HealthWarning, "The VM's annotation "+annotation+" is ignored. "+text.InventoryStringHint, time.Time{})}
 }
 
 // graceReason returns why a forced reset does not shorten the guest's shutdown, or "".

@@ -44,7 +44,8 @@ func System(m *model.Machine, in Input) *redfish.System {
 	}
 	s := &redfish.System{
 		ID: in.ID, UUID: firmwareUUID(m, hw), SerialNumber: hw.Serial, AssetTag: m.VM.Template.Asset, Indicator: indicatorOf(m), SKU: hw.SKU,
-		Manufacturer: "KubeVirt", Model: "None", Power: power, Status: status, Resets: model.ResetTypes,
+		Manufacturer: cmp.Or(m.VM.OptionalFields().Manufacturer.Text, "KubeVirt"), Model: cmp.Or(m.VM.OptionalFields().Model.Text, "None"),
+		Power: power, Status: status, Resets: model.ResetTypes,
 		HostName:   cmp.Or(m.VM.OptionalFields().Hostname, m.Name),
 		Firmware:   firmwareOf(m, hw),
 		Boot:       Boot(m),

@@ -27,6 +27,8 @@ export const inventoryTab = loadedTab('the inventory', async (id, system) => {
     Type: system.Boot.BootSourceOverrideMode === 'Legacy' ? 'BIOS' : system.Boot.BootSourceOverrideMode,
     Version: system.BiosVersion,
     'Secure Boot': secureBoot && (secureBoot.SecureBootEnable ? 'Enabled' : 'Disabled'),
+    Manufacturer: system.Manufacturer,
+    Model: system.Model,
     'Serial number': system.SerialNumber,
     UUID: system.UUID,
     'BMC version': manager.FirmwareVersion,

@@ -18,6 +18,7 @@ import { currentSession, hasStatus, request } from './api.js';
  */
 /**
  * @typedef {Summary & {
+ *   Manufacturer: string | null, Model: string | null,
  *   UUID: string | null, SerialNumber: string | null, AssetTag: string | null, HostName: string | null,
  *   BiosVersion: string | null, LastResetTime?: string, SecureBoot?: object,
  *   ProcessorSummary: {Count: number | null, CoreCount: number | null, LogicalProcessorCount: number | null, Model: string | null},
