@@ -18,6 +18,7 @@ func TestOwnership(t *testing.T) {
 		"orphaned dependents remain":                orphans,
 		"an orphaned VMI keeps running":             orphanedVMI,
 		"missing owner":                             absentOwner,
+		"an owner whose UID is replaced":            replacedOwnerUID,
 		"a second owner prevents collection":        secondOwner,
 		"a finalizer blocks VM deletion":            finalizerBlocksVM,
 		"a finalizer blocks Secret deletion":        finalizerBlocksSecret,
@@ -92,6 +93,18 @@ func absentOwner(s *testNS, name string) {
 		object{"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachine", "name": "none", "uid": "11111111-2222-3333-4444-555555555555"},
 	}}})
 	s.waitDeleted(name, secrets)
+}
+
+func replacedOwnerUID(s *testNS, name string) {
+	vm := s.createVM(name, vmSpec{strategy: "Halted"})
+	for _, secret := range []string{name, name + "-kept"} {
+		s.create(s.path(secrets, ""), object{"metadata": object{"name": secret, "ownerReferences": ownerRefs(vm, "VirtualMachine")}})
+	}
+	replace := []any{object{"op": "replace", "path": "/metadata/ownerReferences/0/uid", "value": "ejected-" + vm.uid()}}
+	require.Equal(s, 200, s.patch(jsonPatch, s.path(secrets, name), replace).code)
+	s.waitDeleted(name, secrets)
+	require.NotNil(s, s.get(secrets, name+"-kept"))
+	require.Equal(s, vm.uid(), s.vm(name).uid())
 }
 
 func secondOwner(s *testNS, name string) {

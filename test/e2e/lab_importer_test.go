@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
@@ -82,6 +83,49 @@ func (l *importerLab) finishImport(t *testing.T, name string) *corev1.Pod {
 	require.NoError(t, err)
 	eventually(t, "the medium is attached", func() bool { return strings.Contains(l.vm(name).Annotations[markers.MediaCd], `"ready"`) })
 	return pod
+}
+
+// ownedClaimPolicy is Harvester's rule for PVCs, limited to one namespace.
+const ownedClaimPolicy = `
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: NAMESPACE}
+spec:
+  matchConstraints:
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: NAMESPACE}}
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], resources: [persistentvolumeclaims], operations: [DELETE]}]
+  validations:
+    - message: "the volume is owned by these VMs: a"
+      expression: |-
+        request.userInfo.username.endsWith(':generic-garbage-collector') ||
+        !oldObject.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'VirtualMachine')
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: NAMESPACE}
+spec: {policyName: NAMESPACE, validationActions: [Deny]}
+`
+
+func TestLabGarbageCollectorDeletesAProtectedMedium(t *testing.T) {
+	t.Parallel()
+	l := newImporterLab(t)
+	require.NoError(t, l.apply(t.Context(), strings.ReplaceAll(ownedClaimPolicy, "NAMESPACE", l.Name)))
+	defer func() {
+		admission := l.kube.AdmissionregistrationV1()
+		require.NoError(t, admission.ValidatingAdmissionPolicyBindings().Delete(t.Context(), l.Name, metav1.DeleteOptions{}))
+		require.NoError(t, admission.ValidatingAdmissionPolicies().Delete(t.Context(), l.Name, metav1.DeleteOptions{}))
+	}()
+	id := l.createWithImage(t, "a", vmSpec{})
+	claims, name := l.kube.CoreV1().PersistentVolumeClaims(l.Name), l.finishImport(t, "a").Name
+	eventually(t, "the PVC is protected", func() bool {
+		return apierrors.IsInvalid(claims.Delete(t.Context(), name, metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}}))
+	})
+	ejected := l.product.Do(t, Admin, http.MethodPost, cdURI(id)+"/Actions/VirtualMedia.EjectMedia", map[string]any{})
+	require.Equal(t, http.StatusNoContent, ejected.Status, ejected.Text)
+	eventually(t, "the PVC is gone", func() bool {
+		_, err := claims.Get(t.Context(), name, metav1.GetOptions{})
+		return apierrors.IsNotFound(err)
+	})
 }
 
 func TestLabImportersSpreadLikeTheirVMs(t *testing.T) {
