@@ -21,7 +21,7 @@ func (f *Facts) checkHarvester() (r Report) {
 	}
 	if len(f.member().NodeSelector) > 0 {
 		r = append(r, Failed.Because("Members have a node selector, so Harvester refuses to upgrade, or stops them regardless of quorum.").
-			WithFix("use node affinity instead").withCommand(f.nodeAffinityCommand()))
+			WithFix("use node affinity instead, in the manifest and in an existing control plane").withCommand(f.nodeAffinityCommand()))
 	}
 	var skipped []string
 	for i := range f.vms {

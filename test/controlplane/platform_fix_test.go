@@ -20,9 +20,10 @@ func TestPreflightsCommandsFixWhatItReports(t *testing.T) {
 	s.kubectl("patch", "kubevirt", "kubevirt", "-n", "kubevirt", "--type", "merge", "-p", string(s.json(`spec: {configuration: {
 	  virtualMachineOptions: {disableSerialConsoleLog: {}},
 	  developerConfiguration: {featureGates: [HotplugVolumes, Sidecar], disabledFeatureGates: [RebootPolicy, DeclarativeHotplugVolumes]}}}`))).succeeds()
-	s.createPlane("cp", "{cpu: 2, memory: 4Gi, placement: {nodeSelector: {kubevirt.io/schedulable: 'true'}}}")
+	s.createPlane("cp", "{cpu: 2, memory: 4Gi, bmc: {url: '"+s.URL+"'}, placement: {nodeSelector: {kubevirt.io/schedulable: 'true'}}}")
 	preflight := func() string {
-		p := e2e.Run(t, []string{"KUBECONFIG=" + s.kubeconfig}, "preflight", "cp", "-n", s.namespace)
+		manifest := s.file(s.manifest("cp", s.kubectl("get", "vcp", "cp", "-o", "jsonpath={.spec}").succeeds()))
+		p := e2e.Run(t, []string{"KUBECONFIG=" + s.kubeconfig}, "preflight", "-f", manifest, "-n", s.namespace)
 		p.Exit(t)
 		return p.Out.String()
 	}
