@@ -3,12 +3,15 @@ package controlplane
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/platform"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
@@ -54,6 +57,9 @@ func (s site) operateControlPlane(t *testing.T) {
 		s.waitSystem(p.waitPhase(i, v1alpha1.MemberOff).Name, `"MayHoldData":false`)
 	}
 	s.run(0, "boot", "cp", "-n", s.namespace, "--insecure", "--iso", iso.File(t, "agent.iso", "GUEST-CONTENT installer after=8s then=reboot"))
+	for i := range 3 {
+		s.endHiddenInstallation(p, i)
+	}
 	p.waitHealthy()
 	for _, step := range []struct {
 		name string
@@ -64,6 +70,18 @@ func (s site) operateControlPlane(t *testing.T) {
 			step.run(sub, plane{sub.env, p.name})
 		})
 	}
+}
+
+// endHiddenInstallation does what the member's status asks for where nothing shows that the installer has rebooted.
+func (s site) endHiddenInstallation(p plane, index int) {
+	if !s.profile.HidesReboots {
+		return
+	}
+	name := p.waitPhase(index, v1alpha1.MemberInstalling).Name
+	s.eventually(name+" has booted its disk, and asks for an eject", func() bool {
+		return s.vmi(name).Annotations[guest.KeyBootedFrom] == "root" && strings.Contains(p.object().Status.Members[index].Message, "eject the ISO")
+	})
+	s.run(0, "eject", p.name, "-n", s.namespace, "--member", name, "--insecure", "--force")
 }
 
 func (s site) checkBackedUpDisks(p plane) {
@@ -133,7 +151,9 @@ func (s site) replaceMember(p plane) {
 	require.Len(s, old, 3, "root, etcd and EFI state")
 	// A claim from a platform's own restore has no DataVolume whose deletion would take it along.
 	s.kubectl("delete", "datavolume", "cp-0-etcd", "--cascade=orphan").succeeds()
-	s.run(0, "replace", "cp-0", "-n", s.namespace, "--left-etcd", "--yes", "--insecure", "--iso", s.iso())
+	replace := e2e.Run(s.TB, []string{"KUBECONFIG=" + s.kubeconfig}, "replace", "cp-0", "-n", s.namespace, "--left-etcd", "--yes", "--insecure", "--iso", s.iso())
+	s.endHiddenInstallation(p, 0)
+	require.Zero(s, replace.Exit(s.TB), replace.Out.String())
 	p.waitHealthy()
 	require.Len(s, s.claimsOf("cp-0"), 3)
 	for _, uid := range s.claimsOf("cp-0") {
