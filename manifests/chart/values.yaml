@@ -30,6 +30,9 @@ console:
   # Let Operators and Administrators open the screen and serial console of their VMs. Sets console.enabled in the
   # configuration, and binds the role kubevirt-redfish-console wherever the server may manage VMs.
   enabled: false
+  # KubeVirt's namespace, which kubectl get kubevirts -A shows. The server may then list the pods there, so that serial
+  # consoles resume after a restart of KubeVirt. Not needed if the server is bound in all namespaces.
+  kubevirtNamespace: ""
 
 importer:
   # Let the server run importer pods, for HTTPS without verification before CDI 1.66. If false, it cannot create or
@@ -44,7 +47,7 @@ expose:
   # The DNS name or IP address that clients use. It goes into the certificate and the controller's BMC URL.
   # Required for Route and Ingress.
   host: ""
-  # Annotations of the Route, the Ingress, or else the Service.
+  # Annotations of the Route, or else of the Service. An Ingress gets them too.
   annotations: {}
   # For Ingress. If empty, the cluster's default class.
   ingressClassName: ""
@@ -87,7 +90,7 @@ trustedCA:
 
 rbac:
   # Where the server may manage VMs. true: in all namespaces. false: in those that these values name. auto: also in
-  # those of control planes, or in all if the chart cannot know which are served. Helm's notes say what it chose.
+  # those of control planes, or in all with existingConfigSecret. Helm's notes say what it chose.
   clusterWide: auto
   # Let the roles view, edit and admin read or manage VirtualizedControlPlanes.
   aggregate: true

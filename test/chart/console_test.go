@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,12 +34,13 @@ func TestConsolesAreAllowedOnlyWhereTheyAreTurnedOn(t *testing.T) {
 		"":                         nil,
 		"console: null":            nil, // as after helm upgrade --reuse-values from a chart without the value
 		"{" + perNamespace + "}":   nil,
-		"console: {enabled: true}": {"ClusterRoleBinding/" + consoleRole},
-		"{console: {enabled: true}, " + perNamespace + "}": {"RoleBinding/" + consoleRole + "@a", "RoleBinding/" + consoleRole + "@b"},
+		"console: {enabled: true}": nil,
+		"{console: {enabled: true}, rbac: {clusterWide: true}}": {"ClusterRoleBinding/" + consoleRole},
+		"{console: {enabled: true}, " + perNamespace + "}":      {"RoleBinding/" + consoleRole + "@a", "RoleBinding/" + consoleRole + "@b"},
 	} {
 		all := render(t, values)
 		require.ElementsMatch(t, want, all.consoleBindings(t), values)
-		require.Equal(t, want != nil, all.get(t, configFile+" .console.enabled") == "true", values)
+		require.Equal(t, strings.Contains(values, "enabled: true"), all.get(t, configFile+" .console.enabled") == "true", values)
 		require.Equal(t, `["get"]`, all.get(t, "ClusterRole/"+consoleRole+" .rules[*].verbs"))
 	}
 	require.Empty(t, kustomize(t, manifestsDir+"/base").consoleBindings(t))

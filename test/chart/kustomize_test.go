@@ -46,8 +46,8 @@ func requireChartAgrees(t *testing.T, overlay objects, values string) {
 }
 
 func TestChartAgreesWithThePerNamespaceManifests(t *testing.T) {
-	chart := render(t, "{namespaces: [a], console: {enabled: true}, rbac: {clusterWide: false, vmCredentialNamespaces: [a]}}", "--namespace=kubevirt-redfish")
-	for _, name := range []string{"bind-namespace", "importer", "console", "bmc-credentials"} {
+	chart := render(t, "{namespaces: [a], console: {enabled: true, kubevirtNamespace: a}, rbac: {clusterWide: false, vmCredentialNamespaces: [a]}}", "--namespace=kubevirt-redfish")
+	for _, name := range []string{"bind-namespace", "importer", "console", "console-restarts", "bmc-credentials"} {
 		manifest, err := os.ReadFile(manifestsDir + "/rbac/" + name + ".yaml")
 		require.NoError(t, err)
 		for key, o := range collect(t, manifest) {

@@ -26,7 +26,6 @@ func boundIn(namespaces ...string) (keys []string) {
 
 const membersRole = "ClusterRole/kubevirt-redfish-members"
 
-// The lab tests the cases in which the chart asks the cluster.
 func TestTheServerIsBoundWhereItServes(t *testing.T) {
 	everywhere := []string{"ClusterRoleBinding/kubevirt-redfish-binding", "ClusterRoleBinding/kubevirt-redfish-importer"}
 	for values, want := range map[string]struct {
@@ -34,7 +33,8 @@ func TestTheServerIsBoundWhereItServes(t *testing.T) {
 		byController bool
 		notes        string
 	}{
-		"": {everywhere, false, "ALL namespaces, because the values name no namespace"},
+		"": {nil, true, "namespaces: none. The controller adds"},
+		"{namespaces: [], controller: {enabled: false}}":                            {nil, false, "namespaces: none."},
 		"{namespaces: [a], existingConfigSecret: mine}":                             {everywhere, false, "ALL namespaces, because the chart cannot read the chassis"},
 		"{namespaces: [a], rbac: {clusterWide: true}}":                              {everywhere, false, "ALL namespaces, because rbac.clusterWide is true"},
 		"{namespaces: [a], config: {chassis: [{name: x, namespace: b}]}}":           {boundIn("a", "b"), true, "namespaces: a, b. The controller adds"},
@@ -43,7 +43,7 @@ func TestTheServerIsBoundWhereItServes(t *testing.T) {
 		"{namespaces: [a], rbac: {clusterWide: false}}":                             {boundIn("a"), false, "namespaces: a."},
 		"{namespaces: [a], rbac: {clusterWide: false}, existingConfigSecret: mine}": {boundIn("a"), false, "namespaces: a."},
 		"{namespaces: [a], importer: {enabled: false}}":                             {boundIn("a")[:1], true, "namespaces: a."},
-		"importer: {enabled: false}":                                                {everywhere[:1], false, "ALL namespaces"},
+		"{importer: {enabled: false}, rbac: {clusterWide: true}}":                   {everywhere[:1], false, "ALL namespaces"},
 		"{importer: null, rbac: {clusterWide: true, auditOnlyPolicies: null}}":      {everywhere, false, "ALL namespaces"}, // as with --reuse-values
 	} {
 		t.Run(values, func(t *testing.T) {

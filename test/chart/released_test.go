@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -14,6 +15,13 @@ import (
 type releasedValues struct {
 	Values json.RawMessage
 	Want   map[string]string
+}
+
+// corrected has the results that replace unsafe ones of the releases, by case and query.
+var corrected = map[string]map[string]string{
+	// Values that named no namespace bound the server in all of them, so removing the last one widened an installation.
+	// Such values expose only the members of control planes, for which the controller binds the server.
+	"defaults": {"ClusterRoleBinding/kubevirt-redfish-binding .kind": "absent"},
 }
 
 // The fixtures are beside the other ones of each release; see test/compat. The test is here because it needs Helm.
@@ -32,7 +40,7 @@ func TestReleasedValuesKeepTheirEffect(t *testing.T) {
 				t.Parallel()
 				all := render(t, string(tc.Values))
 				for query, want := range tc.Want {
-					require.Equal(t, want, all.get(t, query), query)
+					require.Equal(t, cmp.Or(corrected[name][query], want), all.get(t, query), query)
 				}
 			})
 		}

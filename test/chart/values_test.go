@@ -14,8 +14,9 @@ import (
 )
 
 const (
-	bmcURL = controller + " " + container + ".args[1:]"
-	hosts  = configFile + " .server.tls.hosts[*]"
+	// firstFlag precedes --server-role, which the controller has by default.
+	firstFlag = controller + " " + container + ".args[1]"
+	hosts     = configFile + " .server.tls.hosts[*]"
 	// adminRule selects the server's permissions on the Secret that the chart renders for the admin.
 	adminRule = `Role/kubevirt-redfish-own .rules[?(@.resourceNames[0]=="kubevirt-redfish-admin")].verbs`
 	pem       = `"-----BEGIN CERTIFICATE-----\n{{ x }}: #\n"`
@@ -36,7 +37,7 @@ var renderings = map[string]struct {
 }{
 	"defaults": {"", map[string]string{
 		server + " " + container + ".image":                     "registry.example.com/bmc:dev",
-		controller + " " + container + ".args":                  `["controller"]`,
+		controller + " " + container + ".args":                  `["controller","--server-role=kubevirt-redfish-members"]`,
 		configFile + " .system_id_convention":                   "enhanced",
 		configFile + " .authentication.users":                   `[{"chassis":["*"],"password":{"file":"/app/admin/password"},"username":"admin"}]`,
 		volume(server, "admin", "secret.secretName"):            "kubevirt-redfish-admin",
@@ -80,28 +81,29 @@ expose: {host: bmc.example.com}`, map[string]string{
 	}},
 	"Route": {"expose: {type: Route, host: bmc.example.com, annotations: {a: 'yes'}}", map[string]string{
 		"Route/kubevirt-redfish .spec['host', 'tls']": `bmc.example.com {"termination":"passthrough"}`, "Route/kubevirt-redfish .metadata.annotations": `{"a":"yes"}`,
-		bmcURL: "--bmc-url=https://bmc.example.com", hosts: "bmc.example.com", service + " .spec.type": "", service + " .metadata.annotations": "",
+		firstFlag: "--bmc-url=https://bmc.example.com", hosts: "bmc.example.com", service + " .spec.type": "", service + " .metadata.annotations": "",
 	}},
 	"edge Route": {"{expose: {type: Route, host: bmc.example.com}, config: {server: {tls: {enabled: false}}}}", map[string]string{
-		"Route/kubevirt-redfish .spec.tls.termination": "edge", bmcURL: "--bmc-url=https://bmc.example.com",
+		"Route/kubevirt-redfish .spec.tls.termination": "edge", firstFlag: "--bmc-url=https://bmc.example.com",
 	}},
-	"Ingress": {"expose: {type: Ingress, host: bmc.example.com, ingressClassName: nginx}", map[string]string{
+	"Ingress": {"expose: {type: Ingress, host: bmc.example.com, ingressClassName: nginx, annotations: {a: b}}", map[string]string{
+		"Ingress/kubevirt-redfish .metadata.annotations.a": "b", service + " .metadata.annotations.a": "b",
 		`Ingress/kubevirt-redfish .metadata.annotations.nginx\.ingress\.kubernetes\.io/backend-protocol`: "HTTPS",
 		"Ingress/kubevirt-redfish .spec.tls":    `[{"hosts":["bmc.example.com"],"secretName":"kubevirt-redfish-tls"}]`,
-		service + " .spec.ports[0].appProtocol": "https", bmcURL: "--bmc-url=https://bmc.example.com",
+		service + " .spec.ports[0].appProtocol": "https", firstFlag: "--bmc-url=https://bmc.example.com",
 	}},
 	"Ingress with a plain backend": {"{expose: {type: Ingress, host: bmc.example.com}, tls: {existingSecret: pair}, config: {server: {tls: {enabled: 'off'}}}}", map[string]string{
 		"Ingress/kubevirt-redfish .metadata.annotations": "{}", "Ingress/kubevirt-redfish .spec.tls[0].secretName": "pair", volume(server, "tls", "name"): "",
 	}},
 	"LoadBalancer": {"expose: {type: LoadBalancer, host: '2001:db8::1', annotations: {a: b}, loadBalancerSourceRanges: [192.0.2.0/24]}", map[string]string{
 		service + " .spec['type', 'loadBalancerSourceRanges']": `LoadBalancer ["192.0.2.0/24"]`, service + " .metadata.annotations.a": "b",
-		bmcURL: "--bmc-url=https://[2001:db8::1]:8443", hosts: "2001:db8::1",
+		firstFlag: "--bmc-url=https://[2001:db8::1]:8443", hosts: "2001:db8::1",
 	}},
 	"NodePort": {"expose: {type: NodePort, host: 192.0.2.1, nodePort: 31000}", map[string]string{
-		service + " .spec.ports[0].nodePort": "31000", bmcURL: "--bmc-url=https://192.0.2.1:31000",
+		service + " .spec.ports[0].nodePort": "31000", firstFlag: "--bmc-url=https://192.0.2.1:31000",
 	}},
-	"plain HTTP in the cluster": {"config: {server: {tls: {enabled: false}}}", map[string]string{bmcURL: "--bmc-url=http://kubevirt-redfish.bmc.svc:8443"}},
-	"BMC URL":                   {"{expose: {type: NodePort, host: a.example.com}, controller: {bmcURL: 'https://b.example.com'}}", map[string]string{bmcURL: "--bmc-url=https://b.example.com"}},
+	"plain HTTP in the cluster": {"config: {server: {tls: {enabled: false}}}", map[string]string{firstFlag: "--bmc-url=http://kubevirt-redfish.bmc.svc:8443"}},
+	"BMC URL":                   {"{expose: {type: NodePort, host: a.example.com}, controller: {bmcURL: 'https://b.example.com'}}", map[string]string{firstFlag: "--bmc-url=https://b.example.com"}},
 	"cert-manager": {"{tls: {certManager: {issuerRef: {name: ca}}}, expose: {type: Route, host: bmc.example.com}, config: {server: {tls: {hosts: [192.0.2.1]}}}}", map[string]string{
 		"Certificate/kubevirt-redfish .spec['dnsNames', 'ipAddresses', 'secretName']": `["bmc.example.com"] ["192.0.2.1"] kubevirt-redfish-certificate`,
 		volume(server, "tls", "secret.secretName"):                                    "kubevirt-redfish-certificate", env(server, "KUBEVIRT_REDFISH_SERVER_TLS_CERT_FILE"): "/app/tls/tls.crt",
@@ -187,22 +189,22 @@ controller:
 	"importer image": {"importer: {image: 'mirror.example.com/bmc:1'}", map[string]string{
 		env(server, "KUBEVIRT_REDFISH_DATAVOLUME_IMPORTER_IMAGE"): "mirror.example.com/bmc:1", env(server, "KUBEVIRT_REDFISH_DATAVOLUME_BUILTIN_IMPORTER"): "",
 	}},
-	"the controller binds the server": {"namespaces: [a]", map[string]string{bmcURL: "--server-role=kubevirt-redfish-members"}},
-	"limited controller":              {"{namespaces: [a], controller: {namespaces: [b, c]}}", map[string]string{bmcURL: "--namespaces=b,c"}},
-	"TLS version":                     {"config: {server: {tls: {min_version: 1.3}}}", map[string]string{bmcURL: "--tls-min-version=1.3"}},
+	"the controller binds the server": {"namespaces: [a]", map[string]string{firstFlag: "--server-role=kubevirt-redfish-members"}},
+	"limited controller":              {"{namespaces: [a], controller: {namespaces: [b, c]}}", map[string]string{controller + " " + container + ".args[1:]": "--namespaces=b,c"}},
+	"TLS version":                     {"config: {server: {tls: {min_version: 1.3}}}", map[string]string{firstFlag: "--tls-min-version=1.3"}},
 	"cipher suites": {"config: {server: {tls: {cipher_suites: [TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]}}}", map[string]string{
-		bmcURL: "--tls-cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+		firstFlag: "--tls-cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
 	}},
 	"Service port": {"expose: {port: 443}", map[string]string{
-		service + " .spec.ports[0]['port', 'targetPort']": "443 redfish", bmcURL: "--bmc-url=https://kubevirt-redfish.bmc.svc:443",
+		service + " .spec.ports[0]['port', 'targetPort']": "443 redfish", firstFlag: "--bmc-url=https://kubevirt-redfish.bmc.svc:443",
 		"NetworkPolicy/kubevirt-redfish .spec.ingress[0].ports[0].port": "8443", // the pod's
 	}},
-	"LoadBalancer port": {"expose: {type: LoadBalancer, host: bmc.example.com, port: 443}", map[string]string{bmcURL: "--bmc-url=https://bmc.example.com:443"}},
+	"LoadBalancer port": {"expose: {type: LoadBalancer, host: bmc.example.com, port: 443}", map[string]string{firstFlag: "--bmc-url=https://bmc.example.com:443"}},
 	"values that --reuse-values leaves unset": {`
 {networkPolicy: null, importer: null, expose: {port: null},
  server: {podLabels: null, affinity: null, priorityClassName: null, extraEnv: null, serviceAccountAnnotations: null},
  controller: {podLabels: null, affinity: null, priorityClassName: null, extraEnv: null, serviceAccountAnnotations: null, namespaces: null}}`, map[string]string{
-		service + " .spec.ports[0].port": "8443", bmcURL: "", "NetworkPolicy/kubevirt-redfish .kind": "NetworkPolicy",
+		service + " .spec.ports[0].port": "8443", firstFlag: "--server-role=kubevirt-redfish-members", "NetworkPolicy/kubevirt-redfish .kind": "NetworkPolicy",
 		server + " " + pod + ".priorityClassName": "kubevirt-redfish", controller + " " + pod + ".priorityClassName": "kubevirt-redfish-controller",
 	}},
 	"names that look like numbers or booleans": {`

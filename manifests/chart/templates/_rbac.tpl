@@ -1,3 +1,5 @@
+{{/* Permissions follow from the values alone. Argo CD and helm template have neither lookup nor .Release.IsUpgrade. */}}
+
 {{/* A JSON list of the namespaces that the values name as served. */}}
 {{- define "kubevirt-redfish.namedNamespaces" -}}
 {{- $names := .Values.namespaces | default list }}
@@ -6,7 +8,10 @@
 {{- uniq $names | toJson }}
 {{- end }}
 
-{{/* A JSON list of the named namespaces that cannot take a RoleBinding. It is empty if Helm has no cluster to ask. */}}
+{{/*
+A JSON list of the named namespaces that cannot take a RoleBinding. No tool can grant anything there, so skipping them
+only keeps Helm from failing halfway. It is empty if Helm has no cluster to ask.
+*/}}
 {{- define "kubevirt-redfish.missingNamespaces" -}}
 {{- $missing := list }}
 {{- if and (eq (toString .Values.rbac.clusterWide) "auto") (lookup "v1" "Namespace" "" "kube-system") }}
@@ -20,20 +25,10 @@
 {{/* Why the server is bound in all namespaces, or nothing if it is not. */}}
 {{- define "kubevirt-redfish.clusterWideReason" -}}
 {{- $mode := toString .Values.rbac.clusterWide }}
-{{- $missing := include "kubevirt-redfish.missingNamespaces" . | fromJsonArray }}
 {{- if eq $mode "true" -}}
 rbac.clusterWide is true
-{{- else if eq $mode "false" }}
-{{- else if .Values.existingConfigSecret -}}
+{{- else if and (eq $mode "auto") .Values.existingConfigSecret -}}
 the chart cannot read the chassis in existingConfigSecret
-{{- else if and .Release.IsUpgrade (not (lookup "rbac.authorization.k8s.io/v1" "ClusterRoleBinding" "" "kubevirt-redfish-binding")) }}
-  {{- /* Deleting a namespace, or the last entry of a list, must not widen an installation. */}}
-{{- else if and (not .Values.controller.enabled) (lookup "v1" "Secret" .Release.Namespace "kubevirt-redfish-bmc-credentials").data -}}
-the Secret kubevirt-redfish-bmc-credentials exposes VMs, and no controller binds the server for them
-{{- else if $missing -}}
-these namespaces do not exist yet: {{ join ", " $missing }}
-{{- else if not (include "kubevirt-redfish.namedNamespaces" . | fromJsonArray) -}}
-the values name no namespace
 {{- end }}
 {{- end }}
 
@@ -41,17 +36,7 @@ the values name no namespace
 {{- define "kubevirt-redfish.boundNamespaces" -}}
 {{- $names := include "kubevirt-redfish.namedNamespaces" . | fromJsonArray }}
 {{- range include "kubevirt-redfish.missingNamespaces" . | fromJsonArray }}{{ $names = without $names . }}{{ end }}
-{{- /* Helm removes a cluster-wide binding before the new controller runs. Members must stay served meanwhile. */}}
-{{- if and (include "kubevirt-redfish.controllerBindsServer" .) (.Capabilities.APIVersions.Has "kubevirt-redfish.io/v1alpha1/VirtualizedControlPlane") }}
-  {{- range (lookup "kubevirt-redfish.io/v1alpha1" "VirtualizedControlPlane" "" "").items }}
-    {{- $namespace := .metadata.namespace }}
-    {{- $bound := lookup "rbac.authorization.k8s.io/v1" "RoleBinding" $namespace "kubevirt-redfish-members" }}
-    {{- if and (not $bound) (lookup "v1" "Namespace" "" $namespace | dig "status" "phase" "" | eq "Active") }}
-      {{- $names = append $names $namespace }}
-    {{- end }}
-  {{- end }}
-{{- end }}
-{{- include "kubevirt-redfish.clusterWideReason" . | empty | ternary (uniq $names) list | toJson }}
+{{- include "kubevirt-redfish.clusterWideReason" . | empty | ternary $names list | toJson }}
 {{- end }}
 
 {{/* Whether the controller binds the server in the namespace of each control plane. The chart cannot know those. */}}

@@ -1,14 +1,11 @@
-{{- /* Without a cluster to ask, Helm cannot find KubeVirt's namespace. rbac/console-restarts.yaml has the same objects. */}}
-{{- $perNamespace := not (include "kubevirt-redfish.clusterWideReason" .) }}
-{{- if and (.Values.console).enabled $perNamespace (.Capabilities.APIVersions.Has "kubevirt.io/v1/KubeVirt") }}
-{{- range (lookup "kubevirt.io/v1" "KubeVirt" "" "").items }}
----
+{{- /* rbac/console-restarts.yaml has the same objects. */}}
+{{- if and (.Values.console).enabled .Values.console.kubevirtNamespace }}
 # KubeVirt's pods tell a restart of virt-api or virt-handler from another client that took the serial console.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: kubevirt-redfish-console-restarts
-  namespace: {{ toYaml .metadata.namespace }}
+  namespace: {{ toYaml .Values.console.kubevirtNamespace }}
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 rules:
   - apiGroups: [""]
@@ -19,10 +16,9 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: kubevirt-redfish-console-restarts
-  namespace: {{ toYaml .metadata.namespace }}
+  namespace: {{ toYaml .Values.console.kubevirtNamespace }}
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: kubevirt-redfish-console-restarts}
 subjects:
-  - {kind: ServiceAccount, name: kubevirt-redfish, namespace: {{ toYaml $.Release.Namespace }}}
-{{- end }}
+  - {kind: ServiceAccount, name: kubevirt-redfish, namespace: {{ toYaml .Release.Namespace }}}
 {{- end }}

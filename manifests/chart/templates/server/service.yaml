@@ -6,7 +6,8 @@ metadata:
   name: kubevirt-redfish
   namespace: {{ toYaml .Release.Namespace }}
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
-  {{- if and $expose.annotations (not (has $expose.type (list "Route" "Ingress"))) }}
+  {{- /* Traefik reads the settings for an Ingress's backend from the Service. */}}
+  {{- if and $expose.annotations (ne $expose.type "Route") }}
   annotations: {{ toJson $expose.annotations }}
   {{- end }}
 spec:
