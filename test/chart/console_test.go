@@ -46,6 +46,12 @@ func TestConsolesAreAllowedOnlyWhereTheyAreTurnedOn(t *testing.T) {
 	require.Empty(t, kustomize(t, manifestsDir+"/base").consoleBindings(t))
 }
 
+func TestKubeVirtsPodsAreListedOnlyForConsoles(t *testing.T) {
+	const binding = "RoleBinding/kubevirt-redfish-console-restarts@virt"
+	require.Contains(t, render(t, "console: {enabled: true, kubevirtNamespace: virt}"), binding)
+	require.NotContains(t, render(t, "console: {kubevirtNamespace: virt}"), binding)
+}
+
 func TestChartAgreesWithTheConsoleComponent(t *testing.T) {
 	overlay := kustomizeOverlay(t, "{resources: [manifests/base], components: [manifests/components/console]}")
 	require.Equal(t, "true", overlay.get(t, env(server, "KUBEVIRT_REDFISH_CONSOLE_ENABLED")))

@@ -1,0 +1,130 @@
+package neighbours
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/util/jsonpath"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+)
+
+const (
+	waitTimeout  = 3 * time.Minute
+	pollInterval = 250 * time.Millisecond
+)
+
+func TestMain(m *testing.M) { os.Exit(e2e.RunWithLab(m)) }
+
+// cluster is one test's access to the lab, as its administrator.
+type cluster struct {
+	*testing.T
+	api *kubernetes.Clientset
+	// dir is the home and the working directory of every program.
+	dir string
+}
+
+func newCluster(t *testing.T) *cluster {
+	t.Helper()
+	neighbours := os.Getenv("NEIGHBOURS")
+	if neighbours == "" || os.Getenv("LAB_ISOLATED") == "" {
+		t.Skip("needs the programs and its own network namespace: make test-neighbours")
+	}
+	config, err := clientcmd.BuildConfigFromFlags("", e2e.LabKubeconfig(t))
+	require.NoError(t, err)
+	config.QPS = -1
+	c := &cluster{T: t, api: kubernetes.NewForConfigOrDie(config), dir: t.TempDir()}
+
+	programs, err := e2e.LabPrograms()
+	require.NoError(t, err)
+	kubectl := c.write("bin/kubectl", fmt.Sprintf("#!/bin/sh\nexec %q kubectl \"$@\"\n", filepath.Join(programs, "controlplane")))
+	require.NoError(t, os.Chmod(kubectl, 0o700))
+	t.Setenv("PATH", filepath.Dir(kubectl)+":"+neighbours+":"+os.Getenv("PATH"))
+
+	// The lab's tests share a role that has the name of the chart's.
+	c.kubectl("delete", "clusterrole", string(e2e.ShippedRole), "--ignore-not-found")
+	return c
+}
+
+func (c *cluster) kubectl(args ...string) string {
+	c.Helper()
+	return c.run("kubectl", args...)
+}
+
+func (c *cluster) apply(namespace, manifest string) {
+	c.Helper()
+	c.kubectl("apply", "--server-side", "-n", namespace, "-f", c.write("manifest.yaml", manifest))
+}
+
+func (c *cluster) applyCRDs(paths ...string) {
+	c.Helper()
+	files := strings.Join(paths, ",")
+	c.kubectl("apply", "--server-side", "-f", files)
+	c.kubectl("wait", "--for=condition=Established", "-f", files)
+}
+
+// createNamespace creates one that is deleted when the test ends.
+func (c *cluster) createNamespace(name string) {
+	c.Helper()
+	c.waitFor(namespaceObject(name), "{.kind}", absent) // an earlier test may have used the name
+	c.kubectl("create", "namespace", name)
+	c.Cleanup(func() { c.kubectl("delete", "namespace", name, "--wait=false", "--ignore-not-found") })
+}
+
+// object is the path of an object or a list in the Kubernetes API.
+type object string
+
+// absent is every field of an object that does not exist.
+const absent = "absent"
+
+func namespaceObject(name string) object { return object("/api/v1/namespaces/" + name) }
+
+func namespaced(groupVersion, resource, namespace, name string) object {
+	return object(path.Join("/apis", groupVersion, "namespaces", namespace, resource, name))
+}
+
+// field evaluates a JSONPath template, as kubectl does.
+func (c *cluster) field(o object, template string) string {
+	c.Helper()
+	data, err := c.api.RESTClient().Get().AbsPath(string(o)).DoRaw(c.Context())
+	if apierrors.IsNotFound(err) {
+		return absent
+	}
+	require.NoError(c, err)
+	return c.evaluate(data, template)
+}
+
+func (c *cluster) evaluate(data []byte, template string) string {
+	c.Helper()
+	var value any
+	require.NoError(c, json.Unmarshal(data, &value), "%s", data)
+	query := jsonpath.New(template).AllowMissingKeys(true)
+	require.NoError(c, query.Parse(template))
+	var out strings.Builder
+	require.NoError(c, query.Execute(&out, value))
+	return out.String()
+}
+
+func (c *cluster) waitFor(o object, template, want string) {
+	c.Helper()
+	state := lazy(func() string {
+		return fmt.Sprintf("%q, with the status %s", c.field(o, template), c.field(o, "{.status}"))
+	})
+	poll.Until(c, func() bool { return c.field(o, template) == want }, waitTimeout, pollInterval, "%s %s: want %q, have %s", o, template, want, state)
+}
+
+// lazy is a part of a failure message that is computed only if it is printed.
+type lazy func() string
+
+func (l lazy) String() string { return l() }

@@ -1,0 +1,136 @@
+package neighbours
+
+import (
+	"bufio"
+	"crypto/tls"
+	"crypto/x509"
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gorilla/websocket"
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	// ingressHost is the manual's. isolate.sh resolves it to loopback.
+	ingressHost = "redfish.example.com"
+	ingressURL  = "https://" + ingressHost
+)
+
+func TestTraefikServesTheIngressWithTheManualsRecipe(t *testing.T) {
+	c := newCluster(t)
+	recipe := c.between(c.read("docs/installation.md"), "\n### Traefik\n", "\n## ")
+	c.startTraefik()
+	b := c.install("ingress", c.between(recipe, "```yaml\n", "```")+"console: {enabled: true}")
+	c.run("bash", "-euo", "pipefail", "-c", c.between(recipe, "```sh\n", "```"))
+	c.apply("ingress", c.tutorialVM("node-1"))
+
+	const system = "ingress.node-1"
+	b.endpoint.URL = ingressURL
+	b.waitFor(system, "{.PowerState}", "On")
+
+	// Clients that have pinned the server's certificate must get it from Traefik too.
+	pinned := &tls.Config{RootCAs: x509.NewCertPool()}
+	require.True(t, pinned.RootCAs.AppendCertsFromPEM(c.secret(product, product+"-tls")["tls.crt"]))
+	b.requireConsole(system, pinned)
+
+	events := b.streamEvents(pinned)
+	b.send(http.MethodPost, system+reset, `{"ResetType": "ForceOff"}`)
+	for !strings.Contains(events.Text(), system) {
+		require.True(t, events.Scan(), "the stream ended without an event: %v", events.Err())
+	}
+	b.waitFor(system, "{.PowerState}", "Off")
+}
+
+func TestTraefikServesTheIngressWithAPlainBackend(t *testing.T) {
+	c := newCluster(t)
+	c.startTraefik()
+	b := c.install("plain", "{expose: {type: Ingress, host: "+ingressHost+", ingressClassName: traefik}, config: {server: {tls: {enabled: false}}}}")
+	c.apply("plain", c.tutorialVM("node-1"))
+	b.endpoint.URL = ingressURL
+	b.waitFor("plain.node-1", "{.PowerState}", "On")
+}
+
+// traefikKinds must all exist before Traefik reads any. Its package has no CRDs, so these have no schema.
+var traefikKinds = []string{
+	"IngressRoute", "IngressRouteTCP", "IngressRouteUDP", "Middleware", "MiddlewareTCP",
+	"ServersTransport", "ServersTransportTCP", "TLSOption", "TLSStore", "TraefikService",
+}
+
+const traefikCRD = `---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: %[2]ss.traefik.io}
+spec:
+  group: traefik.io
+  scope: Namespaced
+  names: {kind: %[1]s, plural: %[2]ss}
+  versions:
+    - {name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+`
+
+func (c *cluster) startTraefik() {
+	c.Helper()
+	var crds strings.Builder
+	for _, kind := range traefikKinds {
+		fmt.Fprintf(&crds, traefikCRD, kind, strings.ToLower(kind))
+	}
+	c.applyCRDs(c.write("crds.yaml", crds.String()))
+	c.apply("default", `
+apiVersion: networking.k8s.io/v1
+kind: IngressClass
+metadata: {name: traefik}
+spec: {controller: traefik.io/ingress-controller}`)
+	// Traefik dials the addresses of the lab's pods. This makes them local to the tests' network namespace.
+	c.run("ip", "route", "replace", "local", "10.244.0.0/16", "dev", "lo")
+	c.start(nil, "traefik", "--providers.kubernetesingress", "--providers.kubernetescrd", "--global.checknewversion=false",
+		"--entrypoints.websecure.address=127.0.0.1:443", "--entrypoints.websecure.http.tls")
+}
+
+// browserRequest returns a GET with a login and an Origin, which the server compares with the Host that it receives.
+func (b *bmc) browserRequest(uri string) *http.Request {
+	b.c.Helper()
+	request, err := http.NewRequestWithContext(b.c.Context(), http.MethodGet, ingressURL+uri, nil)
+	require.NoError(b.c, err)
+	password, _ := b.login.Password()
+	request.SetBasicAuth(b.login.Username(), password)
+	request.Header.Set("Origin", ingressURL)
+	return request
+}
+
+// link returns a URI from the resource at path, which is relative to the Redfish root.
+func (b *bmc) link(path, template string) string {
+	b.c.Helper()
+	status, text := b.endpoint.Do(b.c, b.login, "GET "+path, "")
+	require.Equal(b.c, http.StatusOK, status, text)
+	return b.c.evaluate([]byte(text), template)
+}
+
+func (b *bmc) requireConsole(system string, config *tls.Config) {
+	b.c.Helper()
+	uri := b.link("/Systems/"+system, "{.Oem.KubeVirt.GraphicalConsoleURI}")
+	dialer := websocket.Dialer{TLSClientConfig: config, HandshakeTimeout: waitTimeout}
+	console, response, err := dialer.DialContext(b.c.Context(), "wss://"+ingressHost+uri, b.browserRequest(uri).Header)
+	require.NoError(b.c, err)
+	defer func() { _ = console.Close() }()
+	require.NoError(b.c, response.Body.Close())
+	require.NoError(b.c, console.SetReadDeadline(time.Now().Add(waitTimeout)))
+	_, greeting, err := console.ReadMessage()
+	require.NoError(b.c, err)
+	require.Contains(b.c, string(greeting), "RFB ")
+}
+
+func (b *bmc) streamEvents(config *tls.Config) *bufio.Scanner {
+	b.c.Helper()
+	client := http.Client{Transport: &http.Transport{TLSClientConfig: config}, Timeout: waitTimeout}
+	request := b.browserRequest(b.link("/EventService", "{.ServerSentEventUri}"))
+	request.Header.Set("Accept", "text/event-stream")
+	response, err := client.Do(request)
+	require.NoError(b.c, err)
+	b.c.Cleanup(func() { _ = response.Body.Close() })
+	require.Equal(b.c, http.StatusOK, response.StatusCode)
+	return bufio.NewScanner(response.Body)
+}
