@@ -63,16 +63,22 @@ type cluster struct {
 	httpISO, httpsISO                      string
 }
 
-func newCluster(t *testing.T, disabled gates) *cluster {
+func newCluster(t testing.TB, disabled gates) *cluster {
+	t.Helper()
+	return newClusterWithConfig(t, disabled, "")
+}
+
+// newClusterWithConfig adds top-level keys to the product's configuration.
+func newClusterWithConfig(t testing.TB, disabled gates, more string) *cluster {
 	t.Helper()
 	c := prepareCluster(t, disabled)
-	run(t, deployScript, tempFile(t, fmt.Sprintf(productConfig, c.namespace, c.quotaNamespace, c.caNamespace, password)))
+	run(t, deployScript, tempFile(t, fmt.Sprintf(productConfig, c.namespace, c.quotaNamespace, c.caNamespace, password)+more))
 	c.bmc, c.password = serviceURL(t, "https", "kubevirt-redfish"), password
 	return c
 }
 
 // newClusterWithoutProduct removes manifests/base until the test ends, so that the test can install the product itself.
-func newClusterWithoutProduct(t *testing.T, disabled gates) *cluster {
+func newClusterWithoutProduct(t testing.TB, disabled gates) *cluster {
 	t.Helper()
 	c := prepareCluster(t, disabled)
 	await(t, "the deletion of earlier tests' control planes", func() string { return kubectl(t, "get", "vcp", "-A", "-o", "name") }, func(names string) bool { return names == "" })
@@ -81,19 +87,20 @@ func newClusterWithoutProduct(t *testing.T, disabled gates) *cluster {
 	return c
 }
 
-func serviceURL(t *testing.T, scheme, namespace string) string {
+func serviceURL(t testing.TB, scheme, namespace string) string {
 	t.Helper()
 	return kubectl(t, "-n", namespace, "get", "service/kubevirt-redfish", "-o", "jsonpath="+scheme+"://{.spec.clusterIP}:8443")
 }
 
 // prepareCluster sets up everything but the product.
-func prepareCluster(t *testing.T, disabled gates) *cluster {
+func prepareCluster(t testing.TB, disabled gates) *cluster {
 	t.Helper()
 	if labState == "" {
 		t.Skip("needs the real lab: make test-real")
 	}
 	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
 	require.NoError(t, err)
+	config.QPS = -1 // a rate limit would slow the baselines of the benchmarks
 	c := &cluster{
 		virt: kubevirtclient.NewForConfigOrDie(config), namespace: newNamespace(t), quotaNamespace: newNamespace(t), caNamespace: newNamespace(t),
 	}
@@ -103,13 +110,13 @@ func prepareCluster(t *testing.T, disabled gates) *cluster {
 }
 
 // setGates changes KubeVirt's configuration. A server that is already running takes minutes to notice.
-func setGates(t *testing.T, disabled gates) {
+func setGates(t testing.TB, disabled gates) {
 	t.Helper()
 	kubectl(t, "-n", "kubevirt", "patch", "kubevirt/kubevirt", "--type=merge", "-p",
 		fmt.Sprintf("spec: {configuration: {developerConfiguration: {disabledFeatureGates: %s}}}", disabled))
 }
 
-func newNamespace(t *testing.T) string {
+func newNamespace(t testing.TB) string {
 	t.Helper()
 	name := "test-" + rand.String(5)
 	kubectl(t, "create", "namespace", name)
@@ -118,7 +125,7 @@ func newNamespace(t *testing.T) string {
 }
 
 // serveISOs starts the image servers and returns the self-signed certificate of the HTTPS one.
-func (c *cluster) serveISOs(t *testing.T) string {
+func (c *cluster) serveISOs(t testing.TB) string {
 	t.Helper()
 	certificate, key := pki.SelfSigned(t, &x509.Certificate{
 		Subject: pkix.Name{CommonName: "images"}, IPAddresses: []net.IP{net.ParseIP(bridgeIP)}, IsCA: true, BasicConstraintsValid: true,
@@ -144,7 +151,7 @@ func (c *cluster) serveISOs(t *testing.T) string {
 func (c *cluster) iso(name string) string { return strings.Replace(c.httpISO, "installer", name, 1) }
 
 // run returns the standard output of a program that has to succeed.
-func run(t *testing.T, program string, args ...string) string {
+func run(t testing.TB, program string, args ...string) string {
 	t.Helper()
 	var stderr strings.Builder
 	cmd := exec.Command(program, args...)
@@ -154,17 +161,17 @@ func run(t *testing.T, program string, args ...string) string {
 	return string(out)
 }
 
-func kubectl(t *testing.T, args ...string) string {
+func kubectl(t testing.TB, args ...string) string {
 	t.Helper()
 	return run(t, "kubectl", args...)
 }
 
-func create(t *testing.T, namespace, manifest string) {
+func create(t testing.TB, namespace, manifest string) {
 	t.Helper()
 	kubectl(t, "-n", namespace, "create", "-f", tempFile(t, manifest))
 }
 
-func tempFile(t *testing.T, text string) string {
+func tempFile(t testing.TB, text string) string {
 	t.Helper()
 	name := filepath.Join(t.TempDir(), "file.yaml")
 	require.NoError(t, os.WriteFile(name, []byte(text), 0o600))
@@ -172,7 +179,7 @@ func tempFile(t *testing.T, text string) string {
 }
 
 // await polls read until done accepts its result, and returns that.
-func await[T any](t *testing.T, what string, read func() T, done func(T) bool) T {
+func await[T any](t testing.TB, what string, read func() T, done func(T) bool) T {
 	t.Helper()
 	for deadline := time.Now().Add(timeout); ; time.Sleep(time.Second) {
 		value := read()
@@ -181,4 +188,10 @@ func await[T any](t *testing.T, what string, read func() T, done func(T) bool) T
 		}
 		require.True(t, time.Now().Before(deadline), "timed out waiting for %s; last seen: %+v", what, value)
 	}
+}
+
+// loginFlags log a command in as admin.
+func (c *cluster) loginFlags(t testing.TB) []string {
+	t.Helper()
+	return []string{"--insecure", "--username", "admin", "--password-file", tempFile(t, c.password)}
 }

@@ -65,7 +65,7 @@ func (c consoles) testMissingRole(t *testing.T) {
 	kubectl(t, "-n", c.namespace, "delete", "rolebinding", "vnc-only")
 }
 
-func awaitLines(t *testing.T, read func() image.Image, lines ...string) {
+func awaitLines(t testing.TB, read func() image.Image, lines ...string) {
 	t.Helper()
 	await(t, fmt.Sprintf("%q on the screen", lines), func() bool { return showsLines(read(), lines...) }, func(shown bool) bool { return shown })
 }

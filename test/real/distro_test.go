@@ -83,8 +83,7 @@ func (v *vm) command(args ...string) string {
 
 func (v *vm) commandLine(args ...string) []string {
 	v.t.Helper()
-	return append(args, "vm/"+v.name, "-n", v.namespace, "--timeout", timeout.String(),
-		"--insecure", "--username", "admin", "--password-file", tempFile(v.t, v.cluster.password))
+	return slices.Concat(args, []string{"vm/" + v.name, "-n", v.namespace, "--timeout", timeout.String()}, v.cluster.loginFlags(v.t))
 }
 
 // followConsole waits until the boot log is want. It fails with the end of the console as soon as that cannot happen.

@@ -67,7 +67,7 @@ func testInstallations(t *testing.T, disabled gates, cases map[string]installati
 			require.Equal(t, "On", system.PowerState)
 			require.Equal(t, "Disabled", system.Boot.BootSourceOverrideEnabled)
 			if tc.runStrategy != "" {
-				require.EqualValues(t, tc.runStrategy, kubectl(t, "-n", v.namespace, "get", "vm", v.name, "-o", "jsonpath={.spec.runStrategy}"))
+				require.EqualValues(t, tc.runStrategy, v.runStrategy())
 			}
 		})
 	}

@@ -74,7 +74,7 @@ func serveAt(t *testing.T, address string, handler http.Handler) {
 }
 
 // ironicRequest returns the status and the body of the response.
-func ironicRequest(t *testing.T, method, path string, body any) (int, string, error) {
+func ironicRequest(t testing.TB, method, path string, body any) (int, string, error) {
 	t.Helper()
 	var payload bytes.Buffer
 	if body != nil {
@@ -94,7 +94,7 @@ func ironicRequest(t *testing.T, method, path string, body any) (int, string, er
 }
 
 // ironicCall returns the body of a request that has to succeed. It repeats the request while the node is locked.
-func ironicCall(t *testing.T, method, path string, body any) []byte {
+func ironicCall(t testing.TB, method, path string, body any) []byte {
 	t.Helper()
 	var text string
 	status := await(t, "the node's lock", func() (status int) {

@@ -19,7 +19,9 @@ type object = map[string]any
 type resource struct {
 	Path                  string `json:"@odata.id"`
 	PowerState            string
-	Boot                  struct{ BootSourceOverrideEnabled string }
+	Boot                  struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
+	Image                 string
+	Inserted              bool
 	SecureBootEnable      bool
 	TaskState, TaskStatus string
 	Messages              messages
@@ -101,14 +103,24 @@ func (v *vm) eject() {
 	v.call(http.MethodPost, "VirtualMedia/Cd/Actions/VirtualMedia.EjectMedia", object{})
 }
 
+func (v *vm) override(enabled, target string) {
+	v.t.Helper()
+	v.call(http.MethodPatch, "", object{"Boot": object{"BootSourceOverrideTarget": target, "BootSourceOverrideEnabled": enabled}})
+}
+
 func taskEnded(task resource) bool { return task.TaskState != "Running" && task.TaskState != "Pending" }
 
 // bootOnce sends InsertMedia, Once Cd and On without a pause, as installers do, and then waits for the import.
 func (v *vm) bootOnce(media object) {
 	v.t.Helper()
 	task := v.insert(media)
-	v.call(http.MethodPatch, "", object{"Boot": object{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
+	v.override("Once", "Cd")
 	v.reset("On")
+	v.awaitImport(task)
+}
+
+func (v *vm) awaitImport(task func() resource) {
+	v.t.Helper()
 	ended := await(v.t, "the import", task, taskEnded)
 	require.Equal(v.t, "Completed", ended.TaskState, "%+v", ended.Messages)
 }

@@ -96,7 +96,7 @@ func bootMarker(firmware string) string {
 }
 
 // restartServer replaces all pods of the product at once, so that none can pass on what it knows.
-func restartServer(t *testing.T) {
+func restartServer(t testing.TB) {
 	t.Helper()
 	kubectl(t, "-n", "kubevirt-redfish", "delete", "pods", "--all", "--timeout", timeout.String())
 	kubectl(t, "-n", "kubevirt-redfish", "wait", "pods", "--all", "--for=condition=Ready", "--timeout", timeout.String())

@@ -17,14 +17,14 @@ import (
 
 // socket is the client's end of a console. It reads in the background, so that it answers pings.
 type socket struct {
-	t        *testing.T
+	t        testing.TB
 	conn     *websocket.Conn
 	messages chan []byte
 	err      error // why messages was closed
 	unread   bytes.Buffer
 }
 
-func newSocket(t *testing.T, conn *websocket.Conn) *socket {
+func newSocket(t testing.TB, conn *websocket.Conn) *socket {
 	s := &socket{t: t, conn: conn, messages: make(chan []byte, 1<<16)}
 	t.Cleanup(func() { _ = conn.Close() })
 	go func() {
@@ -41,7 +41,7 @@ func newSocket(t *testing.T, conn *websocket.Conn) *socket {
 }
 
 // dialBMC opens a WebSocket of the product, with BMC credentials alone.
-func (c *cluster) dialBMC(t *testing.T, url string) *socket {
+func (c *cluster) dialBMC(t testing.TB, url string) *socket {
 	t.Helper()
 	login := http.Request{Header: http.Header{}}
 	login.SetBasicAuth("admin", c.password)
@@ -53,7 +53,7 @@ func (c *cluster) dialBMC(t *testing.T, url string) *socket {
 }
 
 // dialKubeVirt opens a subresource of the VMI as virtctl does.
-func (v *vm) dialKubeVirt(t *testing.T, subresource string) *socket {
+func (v *vm) dialKubeVirt(t testing.TB, subresource string) *socket {
 	t.Helper()
 	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
 	require.NoError(t, err)

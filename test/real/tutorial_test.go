@@ -90,7 +90,7 @@ func runTutorial(t *testing.T, helmPath string, v *vm) {
 // on the same node.
 func (c *cluster) newLocalVM(t *testing.T, name string) *vm {
 	t.Helper()
-	create(t, tutorialNamespace, strings.Replace(vmOptions{}.manifest(name), "storage: {", "storage: {storageClassName: lab-local, ", 1))
+	create(t, tutorialNamespace, vmOptions{diskClass: "lab-local"}.manifest(name))
 	t.Cleanup(func() {
 		kubectl(t, "-n", tutorialNamespace, "delete", "vm", name, "--cascade=foreground", "--timeout", timeout.String())
 	})

@@ -25,7 +25,7 @@ spec:
   runStrategy: %[2]s
   dataVolumeTemplates:
     - metadata: {name: %[1]s}
-      spec: {source: {%[4]s}, storage: {resources: {requests: {storage: %[6]s}}}}
+      spec: {source: {%[4]s}, storage: {storageClassName: %[8]s, resources: {requests: {storage: %[6]s}}}}
   template:
     spec:
       terminationGracePeriodSeconds: 120
@@ -33,8 +33,9 @@ spec:
         memory: {guest: %[7]s}
         devices:
           disks: [{name: root, disk: {bus: virtio}}]
-          interfaces: [{name: pod, masquerade: {}}]
+          interfaces: [{name: pod, masquerade: {}, dhcpOptions: {bootFileName: %[9]q}}]
           tpm: %[5]s
+          rng: %[10]s
         %[3]s
       networks: [{name: pod, pod: {}}]
       volumes: [{name: root, dataVolume: {name: %[1]s}}]
@@ -48,6 +49,8 @@ type vmOptions struct {
 	diskImage   string                               // URL; default: a blank disk
 	diskSize    string                               // default: 256Mi
 	memory      string                               // default: 512Mi
+	diskClass   string                               // default: lab-rwo
+	bootFile    string                               // what DHCP offers for a network boot
 	tpm         bool
 }
 
@@ -59,8 +62,12 @@ func (o vmOptions) manifest(name string) string {
 	if o.tpm {
 		tpm = "{}"
 	}
+	rng := "null"
+	if o.bootFile != "" { // OVMF's network stack needs random numbers
+		rng = "{}"
+	}
 	return fmt.Sprintf(vmManifest, name, cmp.Or(o.runStrategy, kubevirtv1.RunStrategyHalted), o.domain, source, tpm,
-		cmp.Or(o.diskSize, "256Mi"), cmp.Or(o.memory, "512Mi"))
+		cmp.Or(o.diskSize, "256Mi"), cmp.Or(o.memory, "512Mi"), cmp.Or(o.diskClass, "lab-rwo"), o.bootFile, rng)
 }
 
 // firmwareYAML is a value for vmOptions.domain. The words are options of the guest: see test/lab/real/guest.
@@ -75,12 +82,12 @@ func firmwareYAML(firmware, words string) string {
 }
 
 type vm struct {
-	t               *testing.T
+	t               testing.TB
 	cluster         *cluster
 	namespace, name string
 }
 
-func (c *cluster) newVM(t *testing.T, o vmOptions) *vm {
+func (c *cluster) newVM(t testing.TB, o vmOptions) *vm {
 	t.Helper()
 	v := &vm{t, c, cmp.Or(o.namespace, c.namespace), "vm-" + rand.String(5)}
 	create(t, v.namespace, o.manifest(v.name))
@@ -90,9 +97,14 @@ func (c *cluster) newVM(t *testing.T, o vmOptions) *vm {
 		}
 		v.reset("ForceOff")
 	})
-	kubectl(t, "-n", v.namespace, "wait", "dv/"+v.name, "--for=create", "--timeout", timeout.String())
-	kubectl(t, "-n", v.namespace, "wait", "dv/"+v.name, "--for=condition=Ready", "--timeout", timeout.String())
+	v.awaitDisk()
 	return v
+}
+
+func (v *vm) awaitDisk() {
+	v.t.Helper()
+	kubectl(v.t, "-n", v.namespace, "wait", "dv/"+v.name, "--for=create", "--timeout", timeout.String())
+	kubectl(v.t, "-n", v.namespace, "wait", "dv/"+v.name, "--for=condition=Ready", "--timeout", timeout.String())
 }
 
 // vmi is empty while there is none.

@@ -11,7 +11,11 @@ kubectl create --validate=false -f "$(dirname "$0")/storage.yaml"
 kubectl wait --timeout 10m --for condition=Available cdi/cdi
 
 # CDI leaves the profiles of a provisioner that it does not know empty.
-for class in lab-rwo:ReadWriteOnce lab-rwx:ReadWriteMany lab-local:ReadWriteOnce; do
-  kubectl wait --timeout 5m --for create "storageprofile/${class%:*}"
-  kubectl patch "storageprofile/${class%:*}" --type merge -p "spec: {claimPropertySets: [{accessModes: [${class#*:}], volumeMode: Filesystem}]}"
-done
+set_profile() {
+  kubectl wait --timeout 5m --for create "storageprofile/$1"
+  kubectl patch "storageprofile/$1" --type merge -p "spec: {claimPropertySets: [{accessModes: [$2], volumeMode: $3}]}"
+}
+set_profile lab-rwo ReadWriteOnce Filesystem
+set_profile lab-rwx ReadWriteMany Filesystem
+set_profile lab-block ReadWriteMany Block
+set_profile lab-local ReadWriteOnce Filesystem

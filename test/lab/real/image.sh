@@ -46,3 +46,6 @@ for names in CODE:CODE_4M VARS:VARS_4M CODE.secboot:CODE_4M.secboot VARS.secboot
 done
 chmod -R a+rX "$top" "$cache/programs"
 install -d -m 777 "$top/etc/libvirt/hooks"
+# virt-handler reaches a pod's sockets through /proc/PID/root/var/run. Debian's absolute link would lead back to the node.
+install -d -m 755 "$top/var"
+ln -s ../run "$top/var/run"

@@ -37,6 +37,7 @@ for device in null:1:3 zero:1:5 full:1:7 random:1:8 urandom:1:9 net/tun:10:200; 
   IFS=: read -r name major minor <<< "$device"
   mknod -m 666 "dev/$name" c "$major" "$minor"
 done
+mknod -m 600 dev/loop-control c 10 237
 ln -s pts/ptmx /proc/self/fd dev
 ln -s fd/0 dev/stdin
 ln -s fd/1 dev/stdout
@@ -48,5 +49,7 @@ pivot_root . old
 cd /
 export PATH=/usr/sbin:/usr/bin
 umount --lazy /old
+# Block volumes end with the kubelet of node 1. After its restart, their numbers may belong to someone else's loop devices.
+[ "$2" != 1 ] || find /volumes -maxdepth 1 -type b -delete
 env -i "PATH=$PATH" kubeletapi -address "127.0.1.$2:10250" &
 env -i "PATH=$PATH" kubelet -node "$2" -handler-port "$3" # no exec: this shell reaps orphans

@@ -21,6 +21,11 @@ provisioner: csi.lab.invalid
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
+metadata: {name: lab-block}
+provisioner: csi.lab.invalid
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
 metadata: {name: lab-local}
 provisioner: csi.lab.invalid
 volumeBindingMode: WaitForFirstConsumer

@@ -46,12 +46,15 @@ func (c *container) command(ctx context.Context) *exec.Cmd {
 	return cmd
 }
 
-// mounts lists source, target and mode of each volume mount, parents first.
+// mounts lists source, target and mode of each volume mount and device, parents first.
 func (c *container) mounts() []string {
 	var mounts [][]string
 	for _, m := range c.spec.VolumeMounts {
-		target := strings.Replace(path.Join("/", m.MountPath), "/var/run", "/run", 1) // an absolute link, which would lead out of the container
+		target := strings.Replace(path.Join("/", m.MountPath), "/var/run", "/run", 1) // one name for both, so that they sort together
 		mounts = append(mounts, []string{path.Join(c.pod.volumes[m.Name], m.SubPath), target, mountMode(m.ReadOnly)})
+	}
+	for _, d := range c.spec.VolumeDevices {
+		mounts = append(mounts, []string{c.pod.volumes[d.Name], d.DevicePath, "device"})
 	}
 	slices.SortFunc(mounts, func(a, b []string) int { return cmp.Compare(a[1], b[1]) })
 	return slices.Concat(mounts...)

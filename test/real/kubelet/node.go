@@ -42,7 +42,11 @@ func (n *node) heartbeat(ctx context.Context) error {
 		return err
 	}
 	labels := map[string]string{
-		corev1.LabelHostname: n.name(), corev1.LabelOSStable: "linux", corev1.LabelArchStable: "amd64", "machine-type.node.kubevirt.io/q35": "true",
+		corev1.LabelHostname: n.name(), corev1.LabelOSStable: "linux", corev1.LabelArchStable: "amd64",
+		// KubeVirt's node labeller is off. A migration's target must have the VM's CPU model, and the version that q35 stood for.
+		"cpu-model.node.kubevirt.io/qemu64":         "true",
+		"machine-type.node.kubevirt.io/q35":         "true",
+		"machine-type.node.kubevirt.io/pc-q35-10.0": "true",
 	}
 	if _, err := n.api.Nodes().Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: n.name(), Labels: labels}}, metav1.CreateOptions{}); err != nil {
 		return err

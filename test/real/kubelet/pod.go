@@ -16,13 +16,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/podspec"
 )
 
+// unmountTime is left to virt-handler to unmount the hotplugged volumes of a pod that has ended.
+const unmountTime = 5 * time.Second
+
 // pod is owned by the goroutine that calls run.
 type pod struct {
 	*corev1.Pod // the latest version; read-only
 	node        *node
 	ip          string
 	started     metav1.Time
-	volumes     map[string]string // directories by volume name; nil until all are ready
+	volumes     map[string]string // directories and devices by volume name; nil until all are ready
 	containers  []*container
 	sidecars    []*container // the restartable init containers
 	reported    corev1.PodStatus
@@ -70,14 +73,28 @@ func (p *pod) run(ctx context.Context) {
 		p.logError(run(ctx, "create-pod-network", string(p.UID), p.ip))
 		defer func() { p.logError(run(ctx, "ip", "netns", "delete", string(p.UID))) }()
 	}
-	for ; !p.removed || !p.finished(); time.Sleep(syncPeriod) {
+	p.syncUntil(ctx, p.finished)
+	// The source pod of a migration stays in the API. Its socket would keep the VM from returning to this node.
+	removeLater(ctx, p.dir()+"/volumes")
+	p.syncUntil(ctx, func() bool { return p.removed })
+	removeLater(ctx, p.dir())
+}
+
+func (p *pod) syncUntil(ctx context.Context, done func() bool) {
+	for ; !done(); time.Sleep(syncPeriod) {
 		if err := p.sync(ctx); err != nil {
 			p.logError(err)
 			time.Sleep(time.Second)
 		}
 	}
-	time.Sleep(5 * time.Second) // for virt-handler to unmount hotplugged volumes
-	p.logError(run(ctx, "rm", "-rf", "--one-file-system", p.dir()))
+}
+
+func removeLater(ctx context.Context, dir string) {
+	time.AfterFunc(unmountTime, func() {
+		if err := run(ctx, "rm", "-rf", "--one-file-system", dir); err != nil {
+			slog.Error("pod cleanup failed", "err", err)
+		}
+	})
 }
 
 func (p *pod) logError(err error) {

@@ -3,6 +3,7 @@
 #   system.iso     a hybrid disk image
 #   installer.iso  copies system.iso to the first disk
 #   fallback.iso   the same installer behind shim's fallback, which adds a boot entry and then resets a VM that has a TPM
+# The installer also boots from the network: netboot/installer.ipxe is for BIOS, and netboot/installer.efi for UEFI.
 set -eu
 cd /mnt
 packages=/opt/guest
@@ -56,4 +57,13 @@ printf 'shimx64.efi,Lab installer,,\n' | iconv -t UCS-2LE > boot.csv
 make_esp fallback EFI/BOOT/fbx64.efi=signed/fbx64.efi.signed EFI/debian/BOOTX64.CSV=boot.csv \
   EFI/debian/shimx64.efi=signed/shimx64.efi.signed EFI/debian/grubx64.efi=signed/grubx64.efi.signed
 make_iso fallback installer system.iso
-rm -r initrd initrd.img signed grubenv boot.csv
+
+mkdir netboot
+cp $packages/boot/vmlinuz-* netboot/vmlinuz
+mv initrd.img netboot
+arguments=$(sed -n 's/^linux .*$console \(.*\)$role/console=ttyS0 \1installer/p' grub.cfg)
+printf '#!ipxe\nkernel vmlinuz %s\ninitrd initrd.img\nboot\n' "$arguments" > netboot/installer.ipxe
+printf 'linux /vmlinuz %s\ninitrd /initrd.img\nboot\n' "$arguments" > netboot.cfg
+grub-mkstandalone -O x86_64-efi --fonts= --themes= --locales= --install-modules='normal linux' -o netboot/installer.efi \
+  boot/grub/grub.cfg=netboot.cfg vmlinuz=netboot/vmlinuz initrd.img=netboot/initrd.img
+rm -r initrd signed grubenv boot.csv netboot.cfg
