@@ -24,21 +24,41 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
+// filesystemDiscs is for the gates on, because the lab's nodes cannot hotplug a Block volume.
+const filesystemDiscs = "datavolume: {storage_class: lab-rwx}"
+
 func TestMigrationKeepsPowerDiscOverrideAndConsolesWithGatesOff(t *testing.T) {
 	testMigrations(t, newCluster(t, gatesOff))
 }
 
-// The disc is hotplugged here, which the lab's nodes can do only with a Filesystem volume.
 func TestMigrationKeepsPowerDiscOverrideAndConsolesWithGatesOn(t *testing.T) {
-	testMigrations(t, newClusterWithConfig(t, gatesOn, "datavolume: {storage_class: lab-rwx}"))
+	testMigrations(t, newClusterWithConfig(t, gatesOn, filesystemDiscs))
+}
+
+// The disc of testMigrations is never hotplugged, because it is inserted into a running VM without a drive.
+func TestMigrationKeepsAHotpluggedDisc(t *testing.T) {
+	c := newClusterWithConfig(t, gatesOn, filesystemDiscs)
+	v := c.newMigratableVM(t)
+	v.bootOnce(object{"Image": c.httpISO})
+	v.awaitAgent("installer")
+	require.True(t, slices.ContainsFunc(v.vmi().Status.VolumeStatus, func(s kubevirtv1.VolumeStatus) bool { return s.HotplugVolume != nil }))
+	requireInstallerDisc(v.migrate(bmcState{power: "On", override: "Disabled None", image: c.httpISO, inserted: true}))
+	v.eject()
+	v.awaitGuest("disc none")
+}
+
+// newMigratableVM has a bootable disk, and consoles that the server may open.
+func (c *cluster) newMigratableVM(t *testing.T) *vm {
+	t.Helper()
+	kubectl(t, "-n", c.namespace, "apply", "-f", "../../manifests/rbac/console.yaml")
+	// The default CPU model migrates only with KubeVirt's node labeller.
+	domain := firmwareYAML(bios, "stay-shell") + "\n        cpu: {model: qemu64}"
+	return c.newVM(t, vmOptions{diskImage: c.iso("system"), diskClass: blockClass, domain: domain})
 }
 
 // The steps share one VM and run in order, because emulated boots are slow.
 func testMigrations(t *testing.T, c *cluster) {
-	kubectl(t, "-n", c.namespace, "apply", "-f", "../../manifests/rbac/console.yaml")
-	// The default CPU model migrates only with KubeVirt's node labeller.
-	domain := firmwareYAML(bios, "stay-shell") + "\n        cpu: {model: qemu64}"
-	v := c.newVM(t, vmOptions{diskImage: c.iso("system"), diskClass: blockClass, domain: domain})
+	v := c.newMigratableVM(t)
 	v.reset("On")
 	v.awaitAgent("system")
 
