@@ -23,7 +23,7 @@ RACE     = -race -gcflags=golang.org/x/crypto/blowfish=-race=false
 SLOWEST  = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat
 ALL      = $(SLOWEST) ./...
 # The packages left out have no test that runs with -short and without a lab, and each takes seconds to link.
-FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|controlplane|real|soak)$$')
+FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|controlplane|neighbours|real|soak)$$')
 # The program that the tests start. Without it, each package builds its own.
 E2E_BINARY ?= $(CURDIR)/bin/kubevirt-redfish
 PRODUCT  = ./kubevirt ./kubevirt/internal/... ./redfish ./auth/... ./internal/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
@@ -70,7 +70,7 @@ test: build ## run the fast tests: unit, simulator, conformance, compatibility (
 	E2E_BINARY='$(E2E_BINARY)' $(TEST) -short -p 4 $(FAST)
 
 .PHONY: test-full
-test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak, test-real and test-distro; do this before a release
+test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak, test-neighbours, test-real and test-distro; do this before a release
 
 .PHONY: test-long
 test-long: ## run all tests that need no lab, at full size
@@ -118,6 +118,14 @@ test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool and bmcli
 .PHONY: test-alerts
 test-alerts: ## test the alerting rules and the dashboard's queries with promtool (downloads it on Debian 12)
 	promtool=$$(test/monitoring/promtool.sh) && PROMTOOL=$$promtool $(TEST) test/monitoring/rules_test.go test/monitoring/dashboard_test.go
+
+.PHONY: test-neighbours
+test-neighbours: build ## test beside real Argo CD, Velero, Traefik and Helm 3, on the lab (builds or downloads them; needs micromamba)
+	$(LAB) build
+	$(GO) list -deps -test ./test/neighbours >/dev/null # downloads the modules while there is a network
+	bin=$$(test/neighbours/install.sh) && export NEIGHBOURS="$$bin" HELM="$$bin/helm" E2E_BINARY='$(E2E_BINARY)' LAB=1 && \
+		test/e2e/isolate.sh env $(TEST) ./test/neighbours && \
+		$(TEST) ./test/chart && $(TEST) -run ^TestLabHelm ./test/e2e
 
 .PHONY: test-real
 test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
@@ -238,6 +246,10 @@ bench-eviction: ## measure eviction decisions with 1,000 control planes on 30 no
 	state=$$(mktemp -d) && trap '$(LAB) down --state $$state --clean' EXIT && \
 		kubeconfig=$$($(LAB) up --state $$state --nodes 31 --heartbeat 1m --node-grace 5m) && \
 		LAB_KUBECONFIG=$$kubeconfig $(GO) test -vet=off -run '^$$' -bench Eviction -benchtime 1x -v ./test/controlplane
+
+.PHONY: bench-real
+bench-real: ## measure uploads and ForceOff against curl and KubeVirt, on the real lab (needs root)
+	LAB_REAL=1 $(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -timeout 60m -v ./test/real
 
 .PHONY: image
 image: ## build the container image (needs a container engine)

@@ -6,10 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -85,45 +83,6 @@ func TestRetainedDisksAreNotOverwritten(t *testing.T) {
 	require.Contains(t, e.run(0, "snippets", "baremetalhost", "cp", "-n", e.namespace), "externallyProvisioned: true")
 	e.run(0, "power", "on", "cp", "-n", e.namespace, "--insecure")
 	p.waitHealthy()
-}
-
-// Velero restores claims and Secrets first and then the other kinds by name, without UIDs, owners and status.
-func TestRestoreInVelerosOrderNeedsNoConfirmation(t *testing.T) {
-	e := newEnv(t)
-	p := e.createHealthyPlane("cp", withEtcdDisk)
-	e.eventually("the disks have their records", func() bool {
-		return strings.Contains(e.claim("cp-2-root").Annotations[markers.Prefix+"disk"], "Installed")
-	})
-	var disks, vms []client.Object
-	for _, name := range []string{"cp-0", "cp-1", "cp-2"} {
-		vms = append(vms, e.vm(name))
-		for _, disk := range []string{name + "-root", name + "-etcd"} {
-			claim, volume := e.claim(disk), get[cdiv1.DataVolume](e, disk)
-			claim.Spec.VolumeName = ""
-			delete(claim.Annotations, "pv.kubernetes.io/bind-completed")
-			metav1.SetMetaDataAnnotation(&claim.ObjectMeta, "cdi.kubevirt.io/storage.populatedFor", disk)
-			metav1.SetMetaDataAnnotation(&volume.ObjectMeta, cdiv1.AnnPrePopulated, disk)
-			disks = append(disks, claim, volume)
-		}
-	}
-	saved := p.object()
-	e.kubectl("delete", "vcp", "cp").succeeds()
-	e.kubectl("delete", "datavolumes,persistentvolumeclaims", "--all").succeeds()
-
-	restore := func(objects ...client.Object) {
-		for _, o := range objects {
-			o.SetUID("")
-			o.SetResourceVersion("")
-			o.SetOwnerReferences(nil)
-			require.NoError(t, e.client.Create(e.ctx(), o))
-		}
-	}
-	restore(append(disks, saved)...)
-	p.waitCondition(v1alpha1.Progressing, "True", "ConfirmationRequired")
-	restore(vms...)
-	p.waitHealthy()
-	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
-	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
 }
 
 func TestRunningVMsAreGuardedAsSoonAsTheyHaveTheLabel(t *testing.T) {

@@ -20,9 +20,9 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 	c := newConfinement(t, releaseNamespace, r.machines, other)
 	require.Subset(t, c.admitted(t), []string{"a VM elsewhere", "a token Secret", "deleting a foreign PVC", "deleting a foreign pod", "another image", "a token for the guest"})
 
-	t.Log("upgrade")
+	t.Log("upgrade, with the control plane's namespace listed as the manual says")
 	r.stopPods(t)
-	r.upgradeToThisChart(t, "--set", "image.tag=next")
+	r.upgradeToThisChart(t, "--set", "image.tag=next,namespaces={"+r.machines.Name+","+r.site.Name+"}")
 	eventually(t, "the server is confined", func() bool { return len(c.admitted(t)) == 0 })
 	const server = "system:serviceaccount:" + releaseNamespace + ":kubevirt-redfish"
 	require.True(t, allowed(t, server, watchVMsAccess(r.site.Name)), "members stay served until the new controller runs")
