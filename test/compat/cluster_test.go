@@ -168,6 +168,10 @@ func (c *cluster) startProxy(t *testing.T, simulator *sim.Server) {
 		assigned := fmt.Sprintf(":%q", live.GetUID())
 		toSimulator = append(toSimulator, captured, assigned)
 		toCaptured = append(toCaptured, assigned, captured)
+		if strings.Contains(path, "/persistentvolumeclaims/") { // the precondition of its deletion is sent as protobuf
+			const uidField = "\x0a\x24"
+			toSimulator = append(toSimulator, uidField+uid, uidField+string(live.GetUID()))
+		}
 		// The selector by which the server finds the pod with a VMI's serial console log.
 		const createdBy = "created-by%3D"
 		toSimulator = append(toSimulator, createdBy+uid, createdBy+string(live.GetUID()))
