@@ -139,9 +139,30 @@ func TestRequestsMigrateLegacyStateImmediately(t *testing.T) {
 // ejectLegacyPVC marks a legacy image as ejected and waits until the reconciler has handled its PVC.
 func (f *legacyFixture) ejectLegacyPVC(t *testing.T, pvc string) {
 	t.Helper()
+	f.markEjected(t, pvc)
+	f.b.waitFor(t, "node-1", hasNoLegacyPVC)
+}
+
+func hasNoLegacyPVC(m *model.Machine) bool { return m.Medium(redfish.MediaCd).LegacyPVCName() == "" }
+
+func (f *legacyFixture) markEjected(t *testing.T, pvc string) {
+	t.Helper()
 	ejected := fmt.Sprintf("%q", `{"v":1,"id":"a","insert":1,"state":"empty","since":"2026-01-01T00:00:00Z","earlier":"`+pvc+`"}`)
 	f.patchAndReconcile(t, `{"metadata":{"annotations":{"`+markers.MediaCd+`":`+ejected+`}}}`)
-	f.b.waitFor(t, "node-1", func(m *model.Machine) bool { return m.Medium(redfish.MediaCd).LegacyPVCName() == "" })
+}
+
+func TestImageIsAttachedWhileTheDeletionOfALegacyPVCFails(t *testing.T) {
+	t.Parallel()
+	f := newLegacyFixture(t)
+	removeFault := f.Faults().Add(sim.Rule{Resource: "persistentvolumeclaims", Verb: "get", Status: http.StatusInternalServerError})
+	f.markEjected(t, "old")
+	f.b.insert(t, "node-1", startImageServer(t).URL+"/a.iso")
+	m := f.b.waitFor(t, "node-1", hasCDState(model.MediaReady))
+	volume := m.Volume(redfish.MediaCd).Name
+	require.True(t, m.VM.Template.UsesVolume(volume))
+
+	removeFault()
+	require.True(t, f.b.waitFor(t, "node-1", hasNoLegacyPVC).VM.Template.UsesVolume(volume))
 }
 
 // Of the pods that mount the PVC, only those that the legacy implementation created for this VM are deleted.

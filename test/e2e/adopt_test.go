@@ -153,9 +153,11 @@ func (c *flowClient) requireState(t *testing.T, boot string, inserted bool) {
 
 // adoptionFlows are begun by the legacy implementation and finished by this server.
 var adoptionFlows = map[string]func(t *testing.T, c *flowClient){
-	"imported image with a one-time override":     adoptOverride,
-	"running import with a pending start":         adoptRunningImport,
-	"eject and replace the image of a running VM": ejectLegacyMedia,
+	"imported image with a one-time override":        adoptOverride,
+	"running import with a pending start":            adoptRunningImport,
+	"eject and replace the image of a running VM":    ejectLegacyMedia,
+	"insert while the guest still has the old image": insertBesideLegacyMedia,
+	"boot another image":                             bootImageOverLegacyMedia,
 }
 
 func TestLegacyStateIsAdopted(t *testing.T) {
@@ -244,6 +246,40 @@ func ejectLegacyMedia(t *testing.T, c *flowClient) {
 	c.reset(t, "ForceRestart")
 	eventually(t, "the new one is booted", func() bool { return c.vmiAnnotation(t, guest.KeyProgram) == string(guest.Live) })
 	c.cleanUp(t)
+}
+
+// startWithLegacyMedia leaves a guest that keeps the legacy PVC from being deleted, and publishes another image.
+func (c *flowClient) startWithLegacyMedia(t *testing.T) {
+	t.Helper()
+	c.applyLegacyState(t, legacyState{content: "data", power: "On"})
+	c.waitAdopted(t)
+	c.waitRunning(t)
+	c.publish("live")
+}
+
+func (c *flowClient) requireLegacyMediaReplaced(t *testing.T) {
+	t.Helper()
+	eventually(t, "the new image is booted", func() bool { return c.vmiAnnotation(t, guest.KeyProgram) == string(guest.Live) })
+	eventually(t, "the legacy PVC is deleted", func() bool { return len(c.mediaPVCs(t)) == 1 })
+	c.cleanUp(t)
+}
+
+func insertBesideLegacyMedia(t *testing.T, c *flowClient) {
+	c.startWithLegacyMedia(t)
+	c.eject(t, c.id())
+	require.Equal(t, http.StatusAccepted, c.insert(t, c.id(), c.image()).Status)
+	eventually(t, "the image is imported", func() bool { return strings.Contains(c.vm(t).Annotations[markers.MediaCd], `"ready"`) })
+	c.setOverride(t, "Once", "Cd")
+	c.reset(t, "ForceRestart")
+	c.requireLegacyMediaReplaced(t)
+}
+
+func bootImageOverLegacyMedia(t *testing.T, c *flowClient) {
+	c.startWithLegacyMedia(t)
+	body := map[string]any{"Image": c.image(), "ResetType": "ForceRestart", "OverwriteData": true}
+	response := c.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/"+c.id()+"/Actions/Oem/KubeVirt.BootImage", body)
+	require.Equal(t, http.StatusAccepted, response.Status, response.Text)
+	c.requireLegacyMediaReplaced(t)
 }
 
 // relabelingTransport turns each removal of a legacy label into a new value, as if the legacy implementation were still

@@ -83,9 +83,10 @@ func (m *Medium) LegacyPVCName() string {
 	return m.LegacyPVC
 }
 
-// IsAdopted reports whether the image is in the legacy implementation's drive.
+// IsAdopted reports whether the image is in the legacy implementation's drive. An image that this service has
+// attached has Ended, and names a legacy PVC only until that is deleted.
 func (m *Medium) IsAdopted() bool {
-	return m.LegacyPVCName() != "" && m.State == MediaReady
+	return m.LegacyPVCName() != "" && m.State == MediaReady && m.Ended.IsZero()
 }
 
 // legacyPVCSuffix follows the VM's name in a legacy PVC's name: the Unix time and six digits.

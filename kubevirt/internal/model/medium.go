@@ -58,7 +58,7 @@ type Medium struct {
 	Ejected   time.Time `json:"ejected,omitzero"`
 	// Message says why an import failed.
 	Message string `json:"message,omitempty"`
-	// LegacyPVC is a PVC of the legacy implementation. It holds the image in state ready, and is deleted otherwise.
+	// LegacyPVC is a PVC of the legacy implementation. It holds the image if [Medium.IsAdopted], and is deleted otherwise.
 	LegacyPVC string `json:"earlier,omitempty"`
 	// Cancelled is true if the medium was ejected during its import.
 	Cancelled bool `json:"cancelled,omitempty"`
