@@ -45,37 +45,55 @@ spec: {pvcName: manual}
 `
 )
 
-// BenchmarkUpload compares the transfer with curl's, and the whole command with the same steps in kubectl and curl.
+// BenchmarkUpload compares the transfer with curl's, and the time until the image starts with the same steps in kubectl and curl.
 func BenchmarkUpload(b *testing.B) {
 	u := newUploadBench(b)
-	var transfers, commands timings
-	vms := 0
-	measure := func(boot func(*vm), transfers, commands *[]float64) {
-		vms++
-		v := &vm{b, u.cluster, u.namespace, fmt.Sprint("vm-", vms)}
-		create(b, v.namespace, vmOptions{diskClass: blockClass, domain: "firmware: {bootloader: {bios: {useSerial: true}}}"}.manifest(v.name))
-		v.awaitDisk()
-		start := time.Now()
-		boot(v)
-		*commands = append(*commands, time.Since(start).Seconds())
-		sent := u.takeTransfers(1)[0]
-		*transfers = append(*transfers, sent.end.Sub(sent.start).Seconds())
-		v.resetUntil("ForceOff", "Off")
-		kubectl(b, "-n", v.namespace, "delete", "vm,dv", "--all", "--cascade=foreground", "--timeout", timeout.String())
+	var transfers, starts timings
+	var commands []float64
+	product := func(v *vm, begin time.Time) {
+		var started time.Time
+		u.boot("vm/"+v.name, func() {
+			if started.IsZero() && v.hasStartedImage() {
+				started = time.Now()
+			}
+		})
+		require.NotZero(b, started)
+		commands = append(commands, time.Since(begin).Seconds())
+		starts.product = append(starts.product, started.Sub(begin).Seconds())
+		transfers.product = append(transfers.product, u.takeTransfers(1)[0].seconds())
 	}
-	alternate(5,
-		func() { measure(func(v *vm) { u.boot("vm/" + v.name) }, &transfers.product, &commands.product) },
-		func() { measure(u.bootManually, &transfers.baseline, &commands.baseline) })
-	// The command has no limit: it goes on for up to 10 s, to see whether the image returns to the firmware.
-	commands.report(b, "command")
-	require.LessOrEqual(b, transfers.report(b, "transfer"), maxRatio)
+	baseline := func(v *vm, begin time.Time) {
+		u.startManually(v)
+		pollUntil(b, "the firmware", v.hasStartedImage)
+		starts.baseline = append(starts.baseline, time.Since(begin).Seconds())
+		transfers.baseline = append(transfers.baseline, u.takeTransfers(1)[0].seconds())
+	}
+	alternate(5, func() { u.withNewVM(product) }, func() { u.withNewVM(baseline) })
+
+	// The exit has no limit: while the guest runs, the command waits to see whether the image returns to the firmware.
+	timings{commands, starts.baseline}.report(b, "exit")
+	require.LessOrEqual(b, max(transfers.report(b, "transfer"), starts.report(b, "start")), maxRatio)
+}
+
+func (u *uploadBench) withNewVM(measure func(v *vm, begin time.Time)) {
+	u.vms++
+	v := &vm{u.b, u.cluster, u.namespace, fmt.Sprint("vm-", u.vms)}
+	create(u.b, v.namespace, vmOptions{diskClass: blockClass, domain: "firmware: {bootloader: {bios: {useSerial: true}}}"}.manifest(v.name))
+	v.awaitDisk()
+	measure(v, time.Now())
+	v.resetUntil("ForceOff", "Off")
+	kubectl(u.b, "-n", v.namespace, "delete", "vm,dv", "--all", "--cascade=foreground", "--timeout", timeout.String())
+}
+
+func (v *vm) hasStartedImage() bool {
+	return strings.Contains(strings.Join(v.serialLogs(), ""), "Booting from DVD/CD")
 }
 
 func BenchmarkThreeUploads(b *testing.B) {
 	u := newUploadBench(b)
 	create(b, u.namespace, fmt.Sprintf(controlPlaneManifest, u.bmc))
 	kubectl(b, "-n", u.namespace, "wait", "vcp/etcd", "--for=condition=Provisioned", "--timeout", timeout.String())
-	peak := u.boot("etcd")
+	peak := u.boot("etcd", func() {})
 	run(b, "kubevirt-redfish", "power", "off", "etcd", "-n", u.namespace, "--all", "--force", "--insecure")
 
 	sent := u.takeTransfers(3)
@@ -90,6 +108,8 @@ func BenchmarkThreeUploads(b *testing.B) {
 // transfer spans a connection that has carried the file.
 type transfer struct{ start, end time.Time }
 
+func (t transfer) seconds() float64 { return t.end.Sub(t.start).Seconds() }
+
 // uploadBench leads every client to CDI's upload proxy through one HTTP tunnel. That times them alike, and resolves the name in CDI's certificate.
 type uploadBench struct {
 	*cluster
@@ -97,6 +117,7 @@ type uploadBench struct {
 	file, caFile      string
 	tunnelURL, target string
 	transfers         chan transfer
+	vms               int
 }
 
 func newUploadBench(b *testing.B) *uploadBench {
@@ -155,8 +176,9 @@ func (u *uploadBench) takeTransfers(n int) (transfers []transfer) {
 	return transfers
 }
 
-// boot returns the command's peak resident memory in MiB. It reads that from /proc, since a child's rusage starts at its parent's peak.
-func (u *uploadBench) boot(target string) float64 {
+// boot keeps calling observe while the command runs, and returns its peak resident memory in MiB.
+// It reads that from /proc, since a child's rusage starts at its parent's peak.
+func (u *uploadBench) boot(target string, observe func()) float64 {
 	u.b.Helper()
 	args := []string{"boot", target, "-n", u.namespace, "--bmc-url", u.bmc, "--iso", u.file, "--uploadproxy-url", uploadProxyURL, "--uploadproxy-ca-file", u.caFile}
 	cmd := exec.CommandContext(u.b.Context(), "kubevirt-redfish", append(args, u.loginFlags(u.b)...)...)
@@ -166,6 +188,7 @@ func (u *uploadBench) boot(target string) float64 {
 	require.NoError(u.b, cmd.Start())
 	var peakKiB float64
 	pollUntil(u.b, "the command's exit", func() bool {
+		observe()
 		status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", cmd.Process.Pid))
 		require.NoError(u.b, err)
 		_, peak, running := strings.Cut(string(status), "VmHWM:")
@@ -177,8 +200,7 @@ func (u *uploadBench) boot(target string) float64 {
 	return peakKiB / 1024
 }
 
-// bootManually ends when the firmware has started the image.
-func (u *uploadBench) bootManually(v *vm) {
+func (u *uploadBench) startManually(v *vm) {
 	b := u.b
 	create(b, v.namespace, manualVolume)
 	kubectl(b, "-n", v.namespace, "wait", "dv/manual", "--for=jsonpath={.status.phase}=UploadReady", "--timeout", timeout.String())
@@ -186,6 +208,4 @@ func (u *uploadBench) bootManually(v *vm) {
 	run(b, "curl", "--silent", "--show-error", "--fail", "--retry", "5", "--http1.1", "--proxy", u.tunnelURL, "--noproxy", "", "--cacert", u.caFile,
 		"--header", "Authorization: Bearer "+token, "--header", "Expect:", "--request", "POST", "--upload-file", u.file, uploadProxyURL+"/v1beta1/upload")
 	kubectl(b, "-n", v.namespace, "patch", "vm", v.name, "--type=json", "-p", manualStart)
-	kubectl(b, "-n", v.namespace, "wait", "vm/"+v.name, "--for=jsonpath={.status.printableStatus}=Running", "--timeout", timeout.String())
-	pollUntil(b, "the firmware", func() bool { return strings.Contains(strings.Join(v.serialLogs(), ""), "Booting from DVD/CD") })
 }
