@@ -25,7 +25,7 @@ var (
 	everything  = may("*", "*", "*")
 	getSecrets  = may("get", "", "secrets")
 	patchVMs    = may("patch", kubevirtv1.GroupVersion.Group, "virtualmachines")
-	runImporter = may("create delete", "", "pods persistentvolumeclaims")
+	runImporter = slices.Concat(may("create delete", "", "pods persistentvolumeclaims"), may("patch", "", "persistentvolumeclaims"))
 	openConsole = may("get", kubevirtv1.SubresourceGroupName, "virtualmachineinstances/console virtualmachineinstances/vnc")
 	reviewUsers = slices.Concat(may("create", "authentication.k8s.io", "tokenreviews"), may("create", "authorization.k8s.io", "subjectaccessreviews"))
 

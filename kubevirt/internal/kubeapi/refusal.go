@@ -91,13 +91,6 @@ func IsQuotaExceeded(err error) bool {
 	return err != nil && strings.Contains(err.Error(), "exceeded quota")
 }
 
-// IsLeftToGarbageCollector reports whether Harvester has refused to delete a PVC because a VM owns it. That is its last
-// check, so it has no other objection (pkg/webhook/resources/persistentvolumeclaim/validator.go, 1.6 to 1.9).
-func IsLeftToGarbageCollector(err error) bool {
-	_, message := statusOf(err)
-	return strings.Contains(message, "owned by these VMs")
-}
-
 // statusOf returns 0 and "" unless err is a response of the API server.
 func statusOf(err error) (code int, message string) {
 	var status apierrors.APIStatus

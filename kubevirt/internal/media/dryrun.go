@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -105,7 +106,7 @@ func (in *insertion) checkStorageClass(ctx context.Context, name string) error {
 		return err // without the permission, nothing is known
 	}
 	switch {
-	case name == "" && defaultClassOf(classes.Items) == nil:
+	case name == "" && storageclass.Default(classes.Items) == nil:
 		return setupError("The cluster has no default StorageClass for the image's volume. Set datavolume.storage_class.")
 	case name != "" && !slices.ContainsFunc(classes.Items, func(c storagev1.StorageClass) bool { return c.Name == name }):
 		return setupError("StorageClass " + name + " for the image's volume does not exist. Check datavolume.storage_class.")

@@ -11,6 +11,7 @@ import (
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -81,7 +82,7 @@ func (r *Reconciler) bindBesideGuest(ctx context.Context, m *model.Machine, desi
 	if err := r.GetOptional(ctx, storageClassesPath, &classes); err != nil {
 		return err
 	}
-	name := ptr.Deref(cmp.Or(desired.Spec.Storage.StorageClassName, defaultClassOf(classes.Items)), "")
+	name := ptr.Deref(cmp.Or(desired.Spec.Storage.StorageClassName, storageclass.Default(classes.Items)), "")
 	i := slices.IndexFunc(classes.Items, func(c storagev1.StorageClass) bool { return c.Name == name })
 	switch {
 	case i < 0: // the annotation does no harm to a class that binds at once

@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
@@ -38,7 +39,7 @@ func (r *Reconciler) chooseModes(ctx context.Context, m *model.Machine, storage 
 	if err := r.keepMigratable(ctx, m, storage, classes.Items); err != nil || storage.AccessModes != nil {
 		return err
 	}
-	class := cmp.Or(storage.StorageClassName, defaultClassOf(classes.Items))
+	class := cmp.Or(storage.StorageClassName, storageclass.Default(classes.Items))
 	profile, err := r.storageProfile(ctx, class)
 	if err != nil || profile.Name == "" {
 		return err
@@ -61,7 +62,7 @@ func (r *Reconciler) keepMigratable(ctx context.Context, m *model.Machine, stora
 	if diskClass == "" {
 		return nil
 	}
-	candidates := []*string{cmp.Or(storage.StorageClassName, defaultClassOf(classes))}
+	candidates := []*string{cmp.Or(storage.StorageClassName, storageclass.Default(classes))}
 	if storage.StorageClassName == nil && !hasBackingImage(classes, diskClass) {
 		candidates = append(candidates, &diskClass)
 	}
@@ -116,7 +117,7 @@ func (r *Reconciler) applyProfile(ctx context.Context, storage *cdiv1beta1.Stora
 		if err := r.GetOptional(ctx, storageClassesPath, &classes); err != nil {
 			return err
 		}
-		storage.StorageClassName = defaultClassOf(classes.Items)
+		storage.StorageClassName = storageclass.Default(classes.Items)
 	}
 	profile, err := r.storageProfile(ctx, storage.StorageClassName)
 	applyModes(storage, profile.Status.ClaimPropertySets)
@@ -149,17 +150,3 @@ func (r *Reconciler) storageProfile(ctx context.Context, class *string) (profile
 }
 
 const storageClassesPath = "/apis/storage.k8s.io/v1/storageclasses"
-
-// defaultClassOf returns the class that CDI chooses, or nil. Of several defaults, as on k3s with a second provisioner,
-// that is the newest.
-func defaultClassOf(classes []storagev1.StorageClass) *string {
-	classes = slices.SortedFunc(slices.Values(classes), func(a, b storagev1.StorageClass) int {
-		return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
-	})
-	for _, annotation := range []string{"storageclass.kubevirt.io/is-default-virt-class", "storageclass.kubernetes.io/is-default-class"} {
-		if i := slices.IndexFunc(classes, func(c storagev1.StorageClass) bool { return c.Annotations[annotation] == "true" }); i >= 0 {
-			return &classes[i].Name
-		}
-	}
-	return nil
-}

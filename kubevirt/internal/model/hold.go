@@ -6,10 +6,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
-// HarvesterStrategyAnnotation is where Harvester keeps the last run strategy other than Halted. It gives that to the VM
-// at the next start.
-const HarvesterStrategyAnnotation = "harvesterhci.io/vmRunStrategy"
-
 const (
 	// MaxHoldRunning ends the hold for a client that selects the disk long before its installer ends.
 	MaxHoldRunning = 10 * time.Minute

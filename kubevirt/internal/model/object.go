@@ -59,7 +59,7 @@ type VM struct {
 	everStarted     bool
 	AwaitsNode      bool // a node that it could run on is under maintenance
 	DiskFirst       bool // see markers.BootDiskFirst
-	HarvesterManual bool // [HarvesterStrategyAnnotation] is Manual
+	HarvesterManual bool // harvester.RunStrategyAnnotation is Manual
 	Protection      Protection
 	HealthyVMI      string // see markers.HealthyVMI
 	LegacyMarkers   LegacyMarkers
