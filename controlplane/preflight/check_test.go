@@ -70,6 +70,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 		"template": {"invalid": {spec("template: {spec: {domain: 1}}"), Failed, "spec.template"}},
 		"harvester": {
 			"node selector": {onHarvester.and(spec("placement: {nodeSelector: {zone: one}}")), Failed, "node selector"},
+			"host device":   {onHarvester.and(spec("template: {spec: {domain: {devices: {hostDevices: [{name: nic, deviceName: example.com/nic}]}}}}")), Failed, "host devices"},
 			"member of an earlier release": {onHarvester.and(objects{"VirtualMachine site/prod-0": "{metadata: {labels: {" + member + `}},
   spec: {template: {spec: {domain: {devices: {disks: [{name: root}]}}, volumes: [{name: root, dataVolume: {name: prod-0-root}}]}}}}`}), Warning, "backups skip"},
 		},

@@ -19,8 +19,12 @@ func (f *Facts) checkHarvester() (r Report) {
 	if !harvester.IsInstalled(f.cluster.classes) {
 		return nil
 	}
+	const pinned = "Members have %s, so Harvester refuses to upgrade, or stops them regardless of quorum."
+	if len(f.member().Domain.Devices.HostDevices) > 0 {
+		r = append(r, Failed.Because(pinned, "host devices").WithFix("remove hostDevices from spec.template"))
+	}
 	if len(f.member().NodeSelector) > 0 {
-		r = append(r, Failed.Because("Members have a node selector, so Harvester refuses to upgrade, or stops them regardless of quorum.").
+		r = append(r, Failed.Because(pinned, "a node selector").
 			WithFix("use node affinity instead, in the manifest and in an existing control plane").withCommand(f.nodeAffinityCommand()))
 	}
 	var skipped []string
