@@ -78,7 +78,7 @@ func (b *Backend) membershipEvents(t store.Transition, now time.Time) []redfish.
 	if t.Before.HasVM() && len(t.Before.Chassis) > 0 {
 		list = append(list, redfish.VMEvent{At: now, Removed: true, Seen: func(principal auth.Principal) (redfish.SystemID, bool) {
 			before, after := t.Visibility(principal)
-			return b.formerID(principal, t.Before.Key), before && (!after || !t.IsSameVM())
+			return b.store.FormerID(principal, t.Before.Key, b.Convention), before && (!after || !t.IsSameVM())
 		}})
 	}
 	if t.After.HasVM() && len(t.After.Chassis) > 0 {
@@ -91,14 +91,6 @@ func (b *Backend) membershipEvents(t store.Transition, now time.Time) []redfish.
 		}})
 	}
 	return list
-}
-
-// formerID returns the ID of a removed VM. It is never a bare name that now means another VM.
-func (b *Backend) formerID(principal auth.Principal, k model.Key) redfish.SystemID {
-	if f := b.store.Find(principal, k.Name, b.Convention); b.Convention == Legacy && (f.Machine == nil || f.Key == k) {
-		return redfish.SystemID(k.Name)
-	}
-	return redfish.SystemID(k.EnhancedID())
 }
 
 // diffEvents compares what a client would read before and after a transition.

@@ -18,7 +18,7 @@ const (
 	// Enhanced IDs are "<namespace>.<name>".
 	Enhanced Convention = "enhanced"
 	// Legacy IDs are the VM's name. A VM keeps its enhanced ID if an earlier chassis of the client has a VM of that
-	// name, or if the name is another VM's enhanced ID.
+	// name, or if the name could be another VM's enhanced ID.
 	Legacy Convention = "legacy"
 )
 
@@ -44,18 +44,39 @@ func (s Snapshot) VersionAt(now time.Time) redfish.Version {
 func (s *Store) Find(principal auth.Principal, id string, convention Convention) Snapshot {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	f := Snapshot{Epoch: s.epoch, SystemID: redfish.SystemID(id)}
-	if f.Machine = s.byEnhancedID(principal, id); f.Machine != nil && convention == Enhanced {
-		f.Synced, f.StaleSince = s.synced[f.Namespace], s.staleSince(f.Namespace)
+	f := Snapshot{Machine: s.byID(principal, id, convention), Epoch: s.epoch, SystemID: redfish.SystemID(id)}
+	if f.Machine == nil {
 		return f
 	}
-	if f.Machine == nil {
-		f.Machine = s.byName(principal, id)
-	}
-	if f.Machine != nil {
-		f.SystemID, f.Synced, f.StaleSince = s.canonicalID(principal, f.Key, convention), s.synced[f.Namespace], s.staleSince(f.Namespace)
+	f.Synced, f.StaleSince = s.synced[f.Namespace], s.staleSince(f.Namespace)
+	if isCanonical := convention == Enhanced && id != f.Name; !isCanonical { // saves most requests an allocation
+		f.SystemID = s.canonicalID(principal, f.Key, convention)
 	}
 	return f
+}
+
+func (s *Store) byID(principal auth.Principal, id string, convention Convention) *model.Machine {
+	if m := s.byEnhancedID(principal, id); m != nil || !s.isBareName(principal, id, convention) {
+		return m
+	}
+	return s.byName(principal, id)
+}
+
+// isBareName reports whether the ID is a VM's name without its namespace. That must not depend on which VMs or control
+// planes exist, or a tenant's VM named "red.db" would answer for the VM db of the namespace red while that is absent.
+func (s *Store) isBareName(principal auth.Principal, id string, convention Convention) bool {
+	namespace, name, hasDot := strings.Cut(id, ".")
+	if !hasDot {
+		return true
+	}
+	if convention != Legacy {
+		return false
+	}
+	hasChassis := slices.ContainsFunc(s.exposure.Chassis(), func(c auth.Chassis) bool { return c.Namespace == namespace && !c.Declared() })
+	// Members of control planes need no chassis, so they can appear in any namespace. Their names have no dots.
+	limitedToChassis := !principal.Grants.All() && len(principal.Grants.Names()) > 0
+	mayBeMember := !limitedToChassis && !strings.Contains(name, ".")
+	return !hasChassis && !mayBeMember
 }
 
 func (s *Store) byEnhancedID(principal auth.Principal, id string) *model.Machine {
@@ -111,11 +132,21 @@ func isVisibleIn(exposure *auth.Exposure, principal auth.Principal, m *model.Mac
 // canonicalID requires the lock.
 func (s *Store) canonicalID(principal auth.Principal, k model.Key, convention Convention) redfish.SystemID {
 	if convention == Legacy {
-		if first := s.byName(principal, k.Name); first != nil && first.Key == k && s.byEnhancedID(principal, k.Name) == nil {
+		if m := s.byID(principal, k.Name, convention); m != nil && m.Key == k {
 			return redfish.SystemID(k.Name)
 		}
 	}
 	return redfish.SystemID(k.EnhancedID())
+}
+
+// FormerID returns the ID of a removed VM. It is never one that now means another VM.
+func (s *Store) FormerID(principal auth.Principal, k model.Key, convention Convention) redfish.SystemID {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	if convention == Legacy && s.isBareName(principal, k.Name, convention) && s.byID(principal, k.Name, convention) == nil {
+		return redfish.SystemID(k.Name)
+	}
+	return s.canonicalID(principal, k, convention)
 }
 
 // Resolve returns the canonical ID of the named VM in a chassis, or "" if it is absent or hidden.

@@ -29,7 +29,6 @@ func TestIDsResolveInBothConventions(t *testing.T) {
 		"enhanced":                               {query{Enhanced, all, "cp1.a"}, "cp1", "a", "cp1.a"},
 		"enhanced, dots in the name":             {query{Enhanced, all, "cp1.with.dots"}, "cp1", "with.dots", "cp1.with.dots"},
 		"enhanced, bare name is an alias":        {query{Enhanced, all, "b"}, "cp2", "b", "cp2.b"},
-		"enhanced, bare name with dots":          {query{Enhanced, all, "with.dots"}, "cp1", "with.dots", "cp1.with.dots"},
 		"enhanced, ambiguous bare name":          {query{Enhanced, all, "a"}, "cp1", "a", "cp1.a"},
 		"enhanced, bare name, first is hidden":   {query{Enhanced, []auth.ChassisName{"two"}, "a"}, "cp2", "a", "cp2.a"},
 		"enhanced, ID wins over a dotted name":   {query{Enhanced, all, "cp2.b"}, "cp2", "b", "cp2.b"},
@@ -42,7 +41,7 @@ func TestIDsResolveInBothConventions(t *testing.T) {
 		"legacy, the only one for this caller":   {query{Legacy, []auth.ChassisName{"two"}, "a"}, "cp2", "a", "a"},
 		"legacy, dots in the name":               {query{Legacy, all, "with.dots"}, "cp1", "with.dots", "with.dots"},
 		"legacy, name looks like an ID":          {query{Legacy, all, "cp1.cp2.b"}, "cp1", "cp2.b", "cp1.cp2.b"},
-		"legacy, name looks like a hidden ID":    {query{Legacy, []auth.ChassisName{"one"}, "cp2.b"}, "cp1", "cp2.b", "cp2.b"},
+		"legacy, name looks like a hidden ID":    {query{Legacy, []auth.ChassisName{"one"}, "cp1.cp2.b"}, "cp1", "cp2.b", "cp1.cp2.b"},
 		"legacy, a later chassis of the same VM": {query{Legacy, []auth.ChassisName{"again"}, "a"}, "cp1", "a", "a"},
 	}
 	for name, tc := range tests {
