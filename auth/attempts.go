@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/golang-lru/v2/simplelru"
 )
 
-// These limits bound the memory of an attemptTable to about 10 MB.
+// These limits bound the memory of an attemptTable to about 25 MB.
 const (
 	maxAttempts  = 32768
 	maxAddresses = 4096
@@ -28,7 +28,7 @@ type attemptKey struct {
 
 // attempt counts the guesses of one address at one attemptKey.
 type attempt struct {
-	failures int
+	failures []digest  // the different wrong credentials, up to LockoutThreshold
 	last     time.Time // of the failures, which expire together
 	open     []openGuess
 }
@@ -42,16 +42,37 @@ type openGuess struct {
 // expire drops what no longer counts.
 func (a *attempt) expire(now time.Time) {
 	if now.Sub(a.last) >= LockoutDuration {
-		a.failures = 0
+		a.failures = nil
 	}
 	a.open = slices.DeleteFunc(a.open, func(g openGuess) bool { return now.Sub(g.at) >= LockoutDuration })
+}
+
+// begin opens a guess, unless the credential already counts as a failure.
+func (a *attempt) begin(credential digest, now time.Time) {
+	a.close(credential)
+	if !slices.Contains(a.failures, credential) {
+		a.open = append(a.open, openGuess{credential, now})
+	}
+}
+
+// fail turns a guess into a failure. A repeated one tells the client nothing new, so it neither counts nor delays the
+// expiry of the others.
+func (a *attempt) fail(credential digest, now time.Time) {
+	a.close(credential)
+	if slices.Contains(a.failures, credential) {
+		return
+	}
+	a.last = now
+	if len(a.failures) < LockoutThreshold {
+		a.failures = append(a.failures, credential)
+	}
 }
 
 func (a *attempt) close(credential digest) {
 	a.open = slices.DeleteFunc(a.open, func(g openGuess) bool { return g.credential == credential })
 }
 
-func (a *attempt) isEmpty() bool { return a.failures == 0 && len(a.open) == 0 }
+func (a *attempt) isEmpty() bool { return len(a.failures) == 0 && len(a.open) == 0 }
 
 // addressRecord holds the attempts of one client address.
 type addressRecord struct {

@@ -9,7 +9,8 @@ import (
 	"time"
 )
 
-// Lockout policy, as AccountService reports it. It allows 600 guesses an hour per user name and client address.
+// Lockout policy, as AccountService reports it. It allows 600 different guesses an hour per user name and client
+// address.
 const (
 	LockoutThreshold = 10
 	LockoutDuration  = time.Minute
@@ -48,7 +49,7 @@ func (c *credentials) attemptKeys(s scope) []attemptKey {
 		return keys
 	}
 	keys = append(keys, c.attemptKey(c.machine))
-	if _, name, isID := strings.Cut(c.machine, "."); isID {
+	if _, name, isID := strings.Cut(c.machine, "."); isID && isBareName(name) {
 		keys = append(keys, c.attemptKey(anyNamespace+name))
 	}
 	return keys
@@ -58,8 +59,8 @@ func (c *credentials) attemptKeys(s scope) []attemptKey {
 // add up, whether or not the VM exists.
 func (c *credentials) allowedBy(count func(machine string) int) scope {
 	others := count(anyNamespace + c.machine)
-	if _, name, isID := strings.Cut(c.machine, "."); isID {
-		others = max(others, count(name))
+	if _, name, isID := strings.Cut(c.machine, "."); isID && isBareName(name) {
+		others = count(name)
 	}
 	return scope{
 		all:    c.wanted.all && count("") < LockoutThreshold,
@@ -82,13 +83,13 @@ func (r *addressRecord) allowed(c *credentials, now time.Time) (current, atBest 
 	}
 	current = c.allowedBy(func(machine string) int {
 		a := find(machine)
-		count := a.failures + len(a.open)
+		count := len(a.failures) + len(a.open)
 		if slices.ContainsFunc(a.open, func(g openGuess) bool { return g.credential == c.key }) {
 			count-- // repeating an open guess is not a new one
 		}
 		return count
 	})
-	return current, c.allowedBy(func(machine string) int { return find(machine).failures })
+	return current, c.allowedBy(func(machine string) int { return len(find(machine).failures) })
 }
 
 // admission is the lockout's decision on one request.
@@ -129,9 +130,7 @@ func (l *lockout) admit(ctx context.Context, c *credentials, now func() time.Tim
 
 func (l *lockout) open(r *addressRecord, c *credentials, s scope, now time.Time) {
 	for _, key := range c.attemptKeys(s) {
-		a := l.table.attempt(r, key, now)
-		a.close(c.key)
-		a.open = append(a.open, openGuess{c.key, now})
+		l.table.attempt(r, key, now).begin(c.key, now)
 	}
 }
 
@@ -184,10 +183,7 @@ func (l *lockout) recordFailure(c *credentials, s scope, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, key := range c.attemptKeys(s) {
-		a := l.table.attempt(l.table.record(c.from), key, now)
-		a.close(c.key)
-		a.failures++
-		a.last = now
+		l.table.attempt(l.table.record(c.from), key, now).fail(c.key, now)
 	}
 }
 

@@ -52,8 +52,8 @@ func TestLockoutCanEndEarly(t *testing.T) {
 	for name, end := range tests {
 		t.Run(name, func(t *testing.T) {
 			a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-			for range LockoutThreshold {
-				require.Error(t, loginFrom(t, a, attacker, "operator1", "pw-C"))
+			for i := range LockoutThreshold {
+				require.Error(t, loginFrom(t, a, attacker, "operator1", fmt.Sprint("wrong", i)))
 			}
 			require.True(t, isLocked(a))
 			end(a)
@@ -124,5 +124,32 @@ func TestAttemptsAreBoundedInMemory(t *testing.T) {
 	require.Zero(t, l.table.size)
 	for i := range l.table.buckets {
 		require.Zero(t, l.table.buckets[i].Load(), "every address is back on the path without the mutex")
+	}
+}
+
+func TestRepeatedWrongPasswordIsOneGuess(t *testing.T) {
+	for kind, target := range guessTargets {
+		t.Run(kind, func(t *testing.T) {
+			a := newGuessEnv(t)
+			for i := range 5 * LockoutThreshold {
+				old := fmt.Sprint("old", i%(LockoutThreshold-1))
+				require.Equal(t, &LoginError{User: UserName(target.user)}, target.try(t.Context(), t, a, attacker, old))
+			}
+			require.NoError(t, target.try(t.Context(), t, a, attacker, "pw-A"))
+			require.Error(t, target.try(t.Context(), t, a, attacker, "the tenth guess"))
+			require.Equal(t, &LoginError{User: UserName(target.user), Locked: true}, target.try(t.Context(), t, a, attacker, "pw-A"))
+		})
+	}
+}
+
+func TestRepeatedWrongPasswordDoesNotKeepOtherFailuresFromExpiring(t *testing.T) {
+	now := time.Unix(1_700_000_000, 0)
+	a, _, _ := newCountingAuth(t, Options{Now: func() time.Time { return now }}, directory(t, operator(plain(t, "pw-A"))))
+	for i := range 2 * LockoutThreshold {
+		require.Error(t, loginFrom(t, a, attacker, "operator1", fmt.Sprint("typo", i)))
+		for range 4 {
+			require.Equal(t, &LoginError{User: "operator1"}, loginFrom(t, a, attacker, "operator1", "old"))
+			now = now.Add(LockoutDuration / 2)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"golang.org/x/crypto/bcrypt"
 )
@@ -60,11 +61,13 @@ type machineUser struct {
 	byName     map[string][]Password // by bare name; capped at two, which is already ambiguous
 }
 
-// passwordsFor looks a VM up by ID first, because another tenant could use that ID as a name. A name shared by VMs with
-// different passwords matches nothing.
+// isBareName is false for a name with a dot, because that could be the ID of another tenant's VM.
+func isBareName(machine string) bool { return !strings.Contains(machine, ".") }
+
+// passwordsFor looks a VM up by ID or bare name. A name shared by VMs with different passwords matches nothing.
 func (u *machineUser) passwordsFor(machine string) []Password {
-	if passwords := u.byID[machine]; passwords != nil {
-		return passwords
+	if !isBareName(machine) {
+		return u.byID[machine]
 	}
 	if passwords := u.byName[machine]; len(passwords) == 1 {
 		return passwords

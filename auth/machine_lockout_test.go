@@ -51,7 +51,6 @@ func TestGuessesByIDAndNameAddUp(t *testing.T) {
 		"missing VM":        {"cp1.nothing", "nothing"},
 		"alternating":       {"cp1.m1", "m1", "cp1.m1", "m1"},
 		"across namespaces": {"cp2.m1", "cp3.m1", "m1"},
-		"a name with dots":  {"cp1.m.1", "m.1"},
 	}
 	for name, names := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -89,4 +88,16 @@ func TestVMNameCannotShadowAnotherVMsID(t *testing.T) {
 	}
 	_, err := a.Authenticate(vmRequest(t, "admin", "one more", "cp1.m1"))
 	require.Equal(t, &LoginError{User: "admin", Locked: true}, err)
+}
+
+func TestVMNamedLikeAnIDSharesNothingWithIt(t *testing.T) {
+	lookalike := MachineCredential{Machine: MachineRef{Namespace: "other", Name: "cp1.absent", UID: "x"}, User: "admin", Password: plain(t, "theirs")}
+	a := newMachineEnv(t, Options{}, &Directory{}, vmCredential("m1", "admin", plain(t, "pw-1")), lookalike)
+	guessTarget{user: "admin", machine: "other.cp1.m1"}.lock(t, a)
+	t.Run("lockout", func(t *testing.T) {
+		require.NoError(t, guessTarget{user: "admin", machine: "cp1.m1"}.try(t.Context(), t, a, attacker, "pw-1"))
+	})
+	t.Run("password", func(t *testing.T) {
+		require.Error(t, guessTarget{user: "admin", machine: "cp1.absent"}.try(t.Context(), t, a, attacker, "theirs"))
+	})
 }

@@ -2,6 +2,7 @@ package redfish_test
 
 import (
 	"bytes"
+	"crypto/rand"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -21,7 +22,7 @@ func TestRefusedLoginsCannotFillTheLog(t *testing.T) {
 	s := redfish.New(opts)
 	count := func(text string) int { return strings.Count(log.String(), text) }
 	guess := func(user string) {
-		require.Equal(t, http.StatusUnauthorized, serve(s, basicRequest(user, "wrong", http.MethodGet, node0, "")).Code)
+		require.Equal(t, http.StatusUnauthorized, serve(s, basicRequest(user, rand.Text(), http.MethodGet, node0, "")).Code)
 	}
 	for range 300 {
 		guess("nobody1")

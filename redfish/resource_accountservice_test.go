@@ -199,8 +199,8 @@ func TestAccountChassisGrants(t *testing.T) {
 
 func TestLockedAccountIsReportedAndUnlocked(t *testing.T) {
 	s, _ := withAccount(t)
-	for range auth.LockoutThreshold {
-		require.Equal(t, http.StatusUnauthorized, serve(s, basicRequest("rfpv1", "wrong", http.MethodGet, createdAccount, "")).Code)
+	for i := range auth.LockoutThreshold {
+		require.Equal(t, http.StatusUnauthorized, serve(s, basicRequest("rfpv1", strings.Repeat("wrong", i+1), http.MethodGet, createdAccount, "")).Code)
 	}
 	require.Equal(t, http.StatusUnauthorized, serve(s, basicRequest("rfpv1", "Aa1-longer.enough", http.MethodGet, createdAccount, "")).Code)
 	require.Equal(t, true, decodeBody(t, serve(s, get("admin", createdAccount)))["Locked"])

@@ -35,7 +35,7 @@ test('each reason for a failed login has its message', async (t) => {
   await logIn(page, 'tenant');
   await alert(page, 'temporarily unavailable').waitFor();
 
-  for (let attempt = 1; attempt <= 10; attempt++) {
+  for (const attempt of [1, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]) {
     await logIn(page, 'tenant', `wrong ${attempt}`);
     await alert(page, attempt < 10 ? 'The user name or password is wrong' : 'locked for a minute').waitFor();
   }

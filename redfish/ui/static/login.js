@@ -6,7 +6,7 @@ import { errorText, field, form, muted, notice } from './widgets.js';
 
 /** @typedef {import('./api.js').Session} Session */
 
-/** The server answers a lockout like a wrong password, so the page counts for itself. */
+/** The server answers a lockout like a wrong password, so the page counts the different ones for itself. */
 const lockoutThreshold = 10;
 
 /** @param {HTMLElement} main @param {string} message Why the user is here, or "". @param {() => void} onLogin */
@@ -14,19 +14,20 @@ export function showLogin(main, message, onLogin) {
   const user = el('input', { required: true, autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false' });
   const password = passwordInput('current-password');
   const alert = el('div', { role: 'alert' }, message && notice('Warning', message));
-  /** @type {Map<string, number>} */
+  /** @type {Map<string, Set<string>>} */
   const failures = new Map();
   async function submit() {
     const name = user.value;
+    const guess = password.value;
     render(alert);
     try {
-      const { session, accountToChange } = await createSession(name, password.value);
+      const { session, accountToChange } = await createSession(name, guess);
       if (accountToChange) return showRequiredChange(main, session, accountToChange, onLogin);
       storeSession(session);
       onLogin();
     } catch (error) {
-      if (hasStatus(error, 401)) failures.set(name, (failures.get(name) ?? 0) + 1);
-      render(alert, notice('Critical', loginErrorText(error, failures.get(name) ?? 0)));
+      if (hasStatus(error, 401)) failures.set(name, new Set(failures.get(name)).add(guess));
+      render(alert, notice('Critical', loginErrorText(error, failures.get(name)?.size ?? 0)));
       password.focus();
       password.select();
     }
