@@ -236,6 +236,10 @@ fuzz: ## run each fuzz target for FUZZTIME
 bench: ## measure CPU, memory and API requests against their limits
 	$(GO) test -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp
 
+.PHONY: bench-fence
+bench-fence: ## measure fence_redfish during a flood of wrong logins (downloads it; needs Debian 12)
+	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root $(GO) test -vet=off -run '^$$' -bench . -benchtime 1x ./test/clients
+
 .PHONY: bench-lab
 bench-lab: ## measure the time that the controller adds to a maintenance, on the lab
 	LAB=1 $(GO) test -run '^$$' -bench TimeAdded -benchtime 1x ./test/controlplane

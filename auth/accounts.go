@@ -225,7 +225,9 @@ func (a *Accounts) NewPassword(r *http.Request, text string, previous Password) 
 	if err != nil {
 		return Password{}, err
 	}
-	return HashedPassword(hash)
+	// A generated password has a bcrypt hash too, for replicas of 52769e8 and earlier.
+	password, err := HashedPassword(hash)
+	return password.WithGeneratedDigest(digestPassword([]byte(text)).GeneratedDigest()), err
 }
 
 // checkDiffers returns ErrSamePassword if text logs in to the account that has the password previous.
@@ -250,7 +252,7 @@ func (a *Accounts) checkDiffers(r *http.Request, text string, previous Password)
 
 // Locked reports whether any client address is locked out of the account.
 func (a *Accounts) Locked(account *Account) bool {
-	return a.authenticator.lockout.hasLocked(account.Name, a.authenticator.now())
+	return !account.Password.generated && a.authenticator.lockout.hasLocked(account.Name, a.authenticator.now())
 }
 
 // Unlock clears the account's lockouts.

@@ -183,8 +183,8 @@ func (a *Authenticator) SetDirectory(d *Directory) {
 }
 
 // Authenticate returns the request's principal. It fails with [ErrUnauthenticated], [ErrBusy] or the error of the
-// request's context. An uncached password blocks for a queued bcrypt verification. A session token takes precedence
-// over Basic credentials (DSP0266, section "Authentication").
+// request's context. An uncached password blocks for a queued bcrypt verification, unless it is a generated one. A
+// session token takes precedence over Basic credentials (DSP0266, section "Authentication").
 func (a *Authenticator) Authenticate(r *http.Request) (Principal, error) {
 	for i := range a.schemes {
 		if credential, ok := a.schemes[i].extract(r.Header); ok {

@@ -126,6 +126,9 @@ func (a *Authenticator) verifyCached(ctx context.Context, c *credentials) (login
 	if parsed.name, parsed.password, ok = parseBasic(c.header); !ok {
 		return loginResult{}, ErrUnauthenticated
 	}
+	if v, ok := a.verifyGenerated(&parsed); ok {
+		return v, nil
+	}
 	parsed.wanted = scope{target: c.machine != "" && len(a.machines.Load().users) > 0, all: true}
 	return a.verifyLimited(ctx, &parsed)
 }

@@ -3,6 +3,7 @@ package auth
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"maps"
 	"slices"
 	"strings"
@@ -48,7 +49,7 @@ type machineDirectory struct {
 	users map[UserName]*machineUser
 	// cost is the highest bcrypt cost. Every comparison pays it.
 	cost int
-	// hashed means that some password is a hash.
+	// hashed means that some password needs bcrypt.
 	hashed bool
 }
 
@@ -56,7 +57,8 @@ type machineDirectory struct {
 type machineUser struct {
 	name       UserName
 	byPassword map[Password][]MachineCredential // sorted by VM
-	hashed     []Password
+	hashed     []Password                       // those that need bcrypt
+	generated  map[[sha256.Size]byte][]Password
 	byID       map[string][]Password
 	byName     map[string][]Password // by bare name; capped at two, which is already ambiguous
 }
@@ -102,24 +104,52 @@ func newMachineDirectory(credentials []MachineCredential, old *machineDirectory)
 func (d *machineDirectory) add(c *MachineCredential) {
 	user := d.users[c.User]
 	if user == nil {
-		user = &machineUser{name: c.User, byPassword: map[Password][]MachineCredential{}, byID: map[string][]Password{}, byName: map[string][]Password{}}
+		user = &machineUser{
+			name: c.User, byPassword: map[Password][]MachineCredential{}, generated: map[[sha256.Size]byte][]Password{},
+			byID: map[string][]Password{}, byName: map[string][]Password{},
+		}
 		d.users[c.User] = user
 	}
+	user.add(c)
 	d.cost = max(d.cost, c.Password.effectiveCost())
-	if c.Password.hash != "" {
-		d.hashed = true
-		if user.byPassword[c.Password] == nil {
-			user.hashed = append(user.hashed, c.Password)
-		}
+	d.hashed = d.hashed || len(user.hashed) > 0
+}
+
+func (u *machineUser) add(c *MachineCredential) {
+	password := c.Password
+	if password.hash != "" {
+		// Sessions must outlast an upgrade, in which the controller adds a digest to the hash.
+		password = Password{hash: password.hash, cost: password.cost}
 	}
-	user.byPassword[c.Password] = append(user.byPassword[c.Password], *c)
+	isNew := u.byPassword[password] == nil
+	if isNew && c.Password.generated {
+		u.generated[c.Password.digest] = append(u.generated[c.Password.digest], password)
+	} else if isNew && password.hash != "" {
+		u.hashed = append(u.hashed, password)
+	}
+	u.byPassword[password] = append(u.byPassword[password], *c)
 	id, name := c.Machine.ID(), c.Machine.Name
-	if passwords := user.byID[id]; !slices.Contains(passwords, c.Password) {
-		user.byID[id] = append(passwords, c.Password)
+	if passwords := u.byID[id]; !slices.Contains(passwords, password) {
+		u.byID[id] = append(passwords, password)
 	}
-	if passwords := user.byName[name]; len(passwords) < 2 && !slices.Contains(passwords, c.Password) {
-		user.byName[name] = append(passwords, c.Password)
+	if passwords := u.byName[name]; len(passwords) < 2 && !slices.Contains(passwords, password) {
+		u.byName[name] = append(passwords, password)
 	}
+}
+
+func (u *machineUser) needsBcrypt(p Password) bool { return slices.Contains(u.hashed, p) }
+
+// byDigest returns the plaintext and generated passwords that the text matches. u may be nil.
+func (u *machineUser) byDigest(text []byte) []Password {
+	plain := digestPassword(text)
+	if u == nil {
+		return nil
+	}
+	matched := slices.Clone(u.generated[plain.digest])
+	if !plain.generated && u.byPassword[plain] != nil {
+		matched = append(matched, plain)
+	}
+	return matched
 }
 
 // scope selects the passwords to compare: the target VM's, or all with the user name.
@@ -138,14 +168,13 @@ func (u *machineUser) candidates(machine string, s scope) []Password {
 		list = append(list, u.hashed...)
 	}
 	if s.target {
-		passwords := slices.DeleteFunc(slices.Clone(u.passwordsFor(machine)), func(p Password) bool { return p.hash == "" || slices.Contains(list, p) })
+		passwords := slices.DeleteFunc(slices.Clone(u.passwordsFor(machine)), func(p Password) bool { return !u.needsBcrypt(p) || slices.Contains(list, p) })
 		list = append(list, passwords[:min(len(passwords), 1)]...) // a VM has one hash
 	}
 	return list
 }
 
 // match returns the passwords in scope that c matches. It does the same work whether or not the user and VM exist.
-// Plaintext passwords are looked up by digest.
 func (d *machineDirectory) match(c *credentials, s scope, compare compareFunc) []Password {
 	var matched []Password
 	user := d.users[c.name]
@@ -158,9 +187,10 @@ func (d *machineDirectory) match(c *credentials, s scope, compare compareFunc) [
 	for range d.comparisons(s) - len(candidates) {
 		_ = compare(dummyHash(d.cost), c.password)
 	}
-	plain := digestPassword(c.password)
-	if user != nil && (s.all && user.byPassword[plain] != nil || s.target && slices.Contains(user.passwordsFor(c.machine), plain)) {
-		matched = append(matched, plain)
+	for _, password := range user.byDigest(c.password) {
+		if s.all || s.target && slices.Contains(user.passwordsFor(c.machine), password) {
+			matched = append(matched, password)
+		}
 	}
 	return matched
 }

@@ -91,11 +91,7 @@ func (p *machineProof) rebase(user *machineUser, password []byte) *machineProof 
 	if user == nil {
 		return nil
 	}
-	matched := p.matched
-	if plain := digestPassword(password); !slices.Contains(matched, plain) {
-		matched = append(slices.Clone(matched), plain)
-	}
-	next := newMachineProof(user, matched)
+	next := newMachineProof(user, slices.Concat(p.matched, user.byDigest(password)))
 	if next == nil {
 		return nil
 	}

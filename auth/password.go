@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/crypto/bcrypt"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	usertext "github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -30,6 +31,8 @@ type Password struct {
 	digest [sha256.Size]byte
 	hash   string
 	cost   int
+	// generated means that nobody can guess the password. It then has a digest, even beside a hash.
+	generated bool
 	// epoch is set only by [Account.sessionPassword].
 	epoch uint32
 }
@@ -45,15 +48,21 @@ func PlainPassword(text string) (Password, error) {
 	return digestPassword([]byte(text)), nil
 }
 
-func digestPassword(text []byte) Password { return Password{digest: sha256.Sum256(text)} }
+func digestPassword(text []byte) Password {
+	return Password{digest: sha256.Sum256(text), generated: randompassword.IsGenerated(string(text))}
+}
 
 // saltAndSum is how a hash ends: 22 characters of salt and 31 of the sum, in bcrypt's base64.
 var saltAndSum = regexp.MustCompile(`\$[./A-Za-z0-9]{53}$`)
 
-// HashedPassword wraps a bcrypt hash ($2a$, $2b$ or $2y$).
+// HashedPassword wraps a bcrypt hash ($2a$, $2b$ or $2y$), or the hash that the command hash-password prints for a
+// generated password.
 func HashedPassword(hash string) (Password, error) {
+	if sum := randompassword.ParseHash(hash); sum != nil {
+		return Password{}.WithGeneratedDigest(sum), nil
+	}
 	if !IsHash(hash) {
-		return Password{}, errors.New("not a bcrypt hash ($2a$, $2b$ or $2y$ and 60 characters)")
+		return Password{}, errors.New("not a bcrypt hash ($2a$, $2b$ or $2y$ and 60 characters) or a generated password's hash ($generated$ and 64 hex digits)")
 	}
 	cost, err := bcrypt.Cost([]byte(hash))
 	if err != nil || !saltAndSum.MatchString(hash) {
@@ -95,14 +104,17 @@ func PasswordWarning(text string) string {
 	return ""
 }
 
-// IsHash reports whether the text has the form of a bcrypt hash.
+// IsHash reports whether the text has the form of a hash for [HashedPassword].
 func IsHash(text string) bool {
+	if randompassword.ParseHash(text) != nil {
+		return true
+	}
 	const length = 60
 	return len(text) == length &&
 		(strings.HasPrefix(text, "$2a$") || strings.HasPrefix(text, "$2b$") || strings.HasPrefix(text, "$2y$"))
 }
 
-// Hash returns the bcrypt hash, or "" for a plaintext password.
+// Hash returns the bcrypt hash, or "" if there is none.
 func (p Password) Hash() string { return p.hash }
 
 // String hides the password from every %s and %v.

@@ -149,7 +149,8 @@ func (c *Credentials) setGenerated(data map[string][]byte) {
 			generated[k] = map[string]auth.MachineCredential{}
 		}
 		generated[k][uid] = auth.MachineCredential{
-			Machine: auth.MachineRef{Namespace: r.Namespace, Name: r.Name, UID: uid}, User: auth.UserName(r.Username), Password: password,
+			Machine: auth.MachineRef{Namespace: r.Namespace, Name: r.Name, UID: uid}, User: auth.UserName(r.Username),
+			Password: password.WithGeneratedDigest(r.SHA256),
 		}
 		declared[generated[k][uid].Machine] = true
 	}

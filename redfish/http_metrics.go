@@ -9,11 +9,12 @@ import (
 )
 
 type metrics struct {
-	requests *prometheus.CounterVec
-	latency  *prometheus.HistogramVec
-	running  prometheus.Gauge
-	panics   prometheus.Counter
-	dropped  prometheus.Counter // events
+	requests  *prometheus.CounterVec
+	latency   *prometheus.HistogramVec
+	running   prometheus.Gauge
+	panics    prometheus.Counter
+	dropped   prometheus.Counter // events
+	lockedOut prometheus.Counter
 
 	mu     sync.RWMutex
 	series map[seriesKey]series // avoids hashing labels on every request
@@ -48,8 +49,11 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		dropped: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "kubevirt_redfish_events_dropped_total", Help: "Events dropped because a subscriber was too slow.",
 		}),
+		lockedOut: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "kubevirt_redfish_logins_locked_out_total", Help: "Logins refused because of a lockout.",
+		}),
 	}
-	registry.MustRegister(m.requests, m.latency, m.running, m.panics, m.dropped)
+	registry.MustRegister(m.requests, m.latency, m.running, m.panics, m.dropped, m.lockedOut)
 	return m
 }
 

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -39,4 +40,15 @@ func TestRefusedLoginsCannotFillTheLog(t *testing.T) {
 	now = now.Add(time.Minute)
 	require.Equal(t, http.StatusUnauthorized, serve(s, get("", node0)).Code)
 	require.Equal(t, 2, count(`"msg":"request"`))
+}
+
+func TestLockedOutLoginsAreCounted(t *testing.T) {
+	opts, registry := options(newBackend()), prometheus.NewPedanticRegistry()
+	opts.Metrics = registry
+	s := redfish.New(opts)
+	for range auth.LockoutThreshold + 2 {
+		serve(s, basicRequest("guesser", rand.Text(), http.MethodGet, node0, ""))
+	}
+	serve(s, request(http.MethodPost, "/redfish/v1/SessionService/Sessions", "", `{"UserName": "guesser", "Password": "wrong"}`))
+	require.InDelta(t, 3, gatherValues(t, registry)["kubevirt_redfish_logins_locked_out_total"], 0)
 }

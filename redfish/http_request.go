@@ -120,6 +120,9 @@ func (req *request) sendError(err error) {
 	apiErr := asError(req.displayPath(), err)
 	if loginErr := (*auth.LoginError)(nil); errors.As(err, &loginErr) {
 		req.auditAttrs = append(req.auditAttrs, slog.String("login", text.Truncate(string(loginErr.User), maxShownValue)))
+		if loginErr.Locked {
+			req.service.metrics.lockedOut.Inc()
+		}
 	}
 	// Disconnects, login floods and features that this deployment lacks are not server errors.
 	expected := errors.Is(err, context.Canceled) || errors.Is(err, auth.ErrBusy) || apiErr.Status == http.StatusNotImplemented

@@ -222,6 +222,7 @@ func TestRequestMetrics(t *testing.T) {
 		"kubevirt_redfish_http_requests_total POST /redfish/v1/Systems/{SystemId}/Actions/ComputerSystem.Reset 204": 1,
 		"kubevirt_redfish_http_requests_total POST /redfish/v1/Systems/{SystemId}/Actions/ComputerSystem.Reset 500": 1,
 		"kubevirt_redfish_http_requests_total other /redfish 501":                                                   2,
+		"kubevirt_redfish_logins_locked_out_total":                                                                  0,
 		"kubevirt_redfish_panics_total":                                                                             1,
 		"kubevirt_redfish_http_requests_running":                                                                    0,
 		"kubevirt_redfish_console_connections GraphicalConsole":                                                     0,

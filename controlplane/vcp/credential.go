@@ -17,12 +17,14 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -170,7 +172,18 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 		}
 		current.Hash = string(hash)
 	}
+	if hasGeneratedPassword(secret) {
+		sum := sha256.Sum256(password)
+		current.SHA256 = sum[:]
+	}
 	return json.Marshal(current)
+}
+
+// hasGeneratedPassword also recognizes the Secrets that 52769e8 and earlier releases generated.
+func hasGeneratedPassword(secret *corev1.Secret) bool {
+	password := string(secret.Data[corev1.BasicAuthPasswordKey])
+	isFromController := secret.Labels[markers.ManagedBy] == markers.Product && ptr.Deref(secret.Immutable, false)
+	return randompassword.IsGenerated(password) || isFromController && randompassword.IsUnmarked(password)
 }
 
 func unusableSecret(secret, reason string) error {
@@ -229,7 +242,7 @@ func (s *scope) readGeneratedSecrets(ctx context.Context) (all []client.Object, 
 	return all, nil
 }
 
-// generateSecret picks a unique username, so that the BMC server compares only one hash per login.
+// generateSecret picks a unique username, so that a BMC server that uses bcrypt compares only one hash per login.
 func (s *scope) generateSecret(member, name string) *corev1.Secret {
 	labels := vmpolicy.Labels(s.Plane.Name)
 	labels[markers.Credentials] = "true"
@@ -238,7 +251,7 @@ func (s *scope) generateSecret(member, name string) *corev1.Secret {
 		ObjectMeta: metav1.ObjectMeta{Namespace: s.Plane.Namespace, Name: name, Labels: labels, OwnerReferences: []metav1.OwnerReference{vmpolicy.Owner(s.Plane)}},
 		Type:       corev1.SecretTypeBasicAuth, Immutable: new(true),
 		Data: map[string][]byte{
-			corev1.BasicAuthUsernameKey: []byte(user), corev1.BasicAuthPasswordKey: []byte(rand.Text()),
+			corev1.BasicAuthUsernameKey: []byte(user), corev1.BasicAuthPasswordKey: []byte(randompassword.Generate()),
 		},
 	}
 }

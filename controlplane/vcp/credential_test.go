@@ -1,6 +1,7 @@
 package vcp
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"log/slog"
 	"testing"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -40,4 +42,43 @@ func TestPasswordWithALineBreakWorksAndGetsOneEvent(t *testing.T) {
 	require.Equal(t, bcrypt.DefaultCost, cost)
 	require.Len(t, recorder.Events, 1)
 	require.Contains(t, <-recorder.Events, "Warning SuspiciousPassword The password in Secret own contains a line break")
+}
+
+func TestOnlyGeneratedPasswordsAreStoredWithADigest(t *testing.T) {
+	const unmarked = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+	tests := map[string]struct {
+		password           string
+		provided, isDigest bool
+	}{
+		"new member":                       {isDigest: true},
+		"member of 52769e8":                {password: unmarked, isDigest: true},
+		"recreated with a chosen password": {password: "walnut-42"},
+		"provided and generated":           {password: randompassword.Generate(), provided: true, isDigest: true},
+		"provided and only looks random":   {password: unmarked, provided: true},
+	}
+	for name, tc := range tests {
+		t.Run(name, func(t *testing.T) {
+			s := &scope{Reconciler: &Reconciler{}, Objects: &quorum.Objects{Plane: &v1alpha1.VirtualizedControlPlane{}}}
+			s.hashCost = bcrypt.MinCost
+			secret := s.generateSecret("cp-0", "cp-0-bmc")
+			if tc.password != "" {
+				secret.Data["password"] = []byte(tc.password)
+			}
+			if tc.provided {
+				delete(secret.Labels, markers.ManagedBy)
+				s.Plane.Spec.BMC.SecretNames = []string{secret.Name}
+			}
+			s.Live = fake.NewClientBuilder().WithObjects(secret).Build()
+			entry, err := s.hashEntry(t.Context(), "cp-0", nil)
+			require.NoError(t, err)
+			var stored markers.BMCCredentials
+			require.NoError(t, json.Unmarshal(entry, &stored))
+			require.NoError(t, bcrypt.CompareHashAndPassword([]byte(stored.Hash), secret.Data["password"]), "released servers need the hash")
+			if sum := sha256.Sum256(secret.Data["password"]); tc.isDigest {
+				require.Equal(t, sum[:], stored.SHA256)
+			} else {
+				require.Nil(t, stored.SHA256)
+			}
+		})
+	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/console"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/controller"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/doctor"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/generatepassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/hashpassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/lint"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/list"
@@ -85,7 +86,7 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 	root.SetErr(s.Err)
 	addGroup(root, "Run", serve.NewCommand(f), controller.NewCommand(f), serve.NewSimulateCommand(f))
 	addGroup(root, "Set up and check",
-		configcheck.NewCommand(), hashpassword.NewCommand(), doctor.NewCommand(f),
+		configcheck.NewCommand(), generatepassword.NewCommand(), hashpassword.NewCommand(), doctor.NewCommand(f),
 		preflight.NewCommand(f), lint.NewCommand(f), preflight.NewFsyncProbeCommand())
 	addGroup(root, "Install a cluster",
 		members.NewSnippetsCommand(f), members.NewBootCommand(f), members.NewPowerCommand(f), members.NewEjectCommand(f),

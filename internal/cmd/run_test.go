@@ -204,6 +204,16 @@ func TestYAMLErrorSuggestsQuotes(t *testing.T) {
 	require.Regexp(t, `line 2: .*quote values that start with \*`, run(t, "", nil, "config", "check", path).err)
 }
 
+func TestGeneratedPasswordIsStillRecognizedAfterHashPassword(t *testing.T) {
+	generated := run(t, "", nil, "generate-password").out
+	password, err := auth.HashedPassword(strings.TrimSpace(run(t, generated, nil, "hash-password").out))
+	require.NoError(t, err)
+	require.NotNil(t, password.GeneratedDigest())
+	directory, err := auth.NewDirectory(auth.Account{Name: "admin", Password: password, Role: auth.Operator})
+	require.NoError(t, err)
+	requireLogin(t, directory, strings.TrimSpace(generated))
+}
+
 func TestHashPassword(t *testing.T) {
 	for name, stdin := range map[string]string{
 		"line": "pw-A\n", "no line end": "pw-A", "Windows line end": "pw-A\r\n", "more lines": "pw-A\nignored\n",

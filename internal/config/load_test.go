@@ -250,7 +250,7 @@ func TestProblemsNameKeyAndLine(t *testing.T) {
 		},
 		"bad hash": {
 			user("username: a, password: {hash: secret}, chassis: [lab]"),
-			[]string{"authentication.users[0].password (line 4): not a bcrypt hash ($2a$, $2b$ or $2y$ and 60 characters)"},
+			[]string{"authentication.users[0].password (line 4): not a bcrypt hash ($2a$, $2b$ or $2y$ and 60 characters) or a generated password's hash ($generated$ and 64 hex digits)"},
 		},
 		"hash as the password": {
 			user("username: a, password: '" + hash + "', chassis: [lab]"),

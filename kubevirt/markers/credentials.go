@@ -14,6 +14,8 @@ type BMCCredentials struct {
 	Username  string `json:"username"`
 	// Hash is the bcrypt hash of the password, with a cost of at most 12.
 	Hash string `json:"hash"`
+	// SHA256 is set only for a generated password. The server then uses it instead of Hash, and applies no lockout.
+	SHA256 []byte `json:"sha256,omitempty"`
 	// Source identifies the version of the Secret that was hashed. Only the controller reads it.
 	Source []byte `json:"source,omitempty"`
 }

@@ -23,7 +23,7 @@ const (
 )
 
 // clientsRoot returns the directory that install.sh has filled. Only `make test-clients` names it.
-func clientsRoot(t *testing.T) string {
+func clientsRoot(t testing.TB) string {
 	t.Helper()
 	root, ok := os.LookupEnv("CLIENTS_ROOT")
 	if !ok {
@@ -34,7 +34,7 @@ func clientsRoot(t *testing.T) string {
 }
 
 // installed returns the path of a file of the unpacked packages.
-func installed(t *testing.T, path string) string {
+func installed(t testing.TB, path string) string {
 	t.Helper()
 	path = filepath.Join(clientsRoot(t), path)
 	require.FileExists(t, path)
@@ -42,7 +42,7 @@ func installed(t *testing.T, path string) string {
 }
 
 // python returns a command for the unpacked interpreter. It inherits no proxy or other setting from the user.
-func python(t *testing.T, args ...string) *exec.Cmd {
+func python(t testing.TB, args ...string) *exec.Cmd {
 	t.Helper()
 	root := clientsRoot(t)
 	libraries, err := filepath.Glob(root + "/usr/lib/*-linux-gnu*")
@@ -73,7 +73,7 @@ func (r result) String() string {
 }
 
 // run waits for a command, and fails the test if it hangs.
-func run(t *testing.T, command *exec.Cmd) result {
+func run(t testing.TB, command *exec.Cmd) result {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
 	command.Stdout, command.Stderr, command.WaitDelay = &stdout, &stderr, time.Second
@@ -90,7 +90,7 @@ func run(t *testing.T, command *exec.Cmd) result {
 }
 
 // succeed requires exit status 0 and returns the standard output.
-func (r result) succeed(t *testing.T) string {
+func (r result) succeed(t testing.TB) string {
 	t.Helper()
 	require.Zero(t, r.code, r.String())
 	return r.stdout
@@ -125,14 +125,14 @@ func (d document) at(path ...any) any {
 	return value
 }
 
-func toJSON(t *testing.T, value any) string {
+func toJSON(t testing.TB, value any) string {
 	t.Helper()
 	text, err := json.Marshal(value)
 	require.NoError(t, err)
 	return string(text)
 }
 
-func readFile(t *testing.T, path string) string {
+func readFile(t testing.TB, path string) string {
 	t.Helper()
 	text, err := os.ReadFile(path)
 	require.NoError(t, err)
@@ -140,7 +140,7 @@ func readFile(t *testing.T, path string) string {
 }
 
 // writeFile writes a temporary file and returns its path.
-func writeFile(t *testing.T, name, text string) string {
+func writeFile(t testing.TB, name, text string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), name)
 	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))

@@ -17,7 +17,7 @@ import (
 const shortPowerTimeout = "power_timeout=5"
 
 // fence runs fence_redfish as Pacemaker does, with its options on standard input.
-func (r replica) fence(t *testing.T, action string, options ...string) result {
+func (r replica) fence(t testing.TB, action string, options ...string) result {
 	t.Helper()
 	host, port, err := net.SplitHostPort(r.address())
 	require.NoError(t, err)

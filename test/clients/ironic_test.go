@@ -31,6 +31,7 @@ func TestIronic(t *testing.T) {
 	t.Run("BIOS registry", i.testBIOSRegistry)
 	t.Run("guest ignores ACPI", i.testIgnoredACPI)
 	t.Run("lost node", i.testLostNode)
+	t.Run("flood of wrong logins", i.testFlood)
 	for _, strategy := range []virtv1.VirtualMachineRunStrategy{virtv1.RunStrategyAlways, virtv1.RunStrategyManual, virtv1.RunStrategyRerunOnFailure} {
 		t.Run("agent deployment under "+string(strategy), func(t *testing.T) { i.testAgentDeployment(t, strategy) })
 	}

@@ -89,6 +89,11 @@ type node struct {
 // enroll creates a node and makes it manageable.
 func (i *ironic) enroll(t *testing.T, m *machine) *node {
 	t.Helper()
+	return i.enrollAs(t, m, username, password)
+}
+
+func (i *ironic) enrollAs(t *testing.T, m *machine, username, password string) *node {
+	t.Helper()
 	created := i.call(t, "POST /nodes", object{"driver": "redfish", "deploy_interface": "ramdisk", "driver_info": object{
 		"redfish_address": m.URL, "redfish_system_id": systemURI, "redfish_username": username, "redfish_password": password, "redfish_verify_ca": false,
 		"deploy_iso": serveISO(t, "installer after=0s then=stay"),

@@ -69,6 +69,11 @@ func newMachine(t *testing.T, options ...vmOption) *machine {
 	t.Helper()
 	clientsRoot(t)
 	t.Parallel()
+	return startMachine(t, options...)
+}
+
+func startMachine(t testing.TB, options ...vmOption) *machine {
+	t.Helper()
 	vm := &virtv1.VirtualMachine{}
 	require.NoError(t, yaml.UnmarshalStrict([]byte(readFile(t, "testdata/vm.yaml")), vm))
 	for _, apply := range options {
@@ -99,7 +104,7 @@ func newMachine(t *testing.T, options ...vmOption) *machine {
 }
 
 // serve starts a replica that reaches the cluster at apiURL.
-func (m *machine) serve(t *testing.T, apiURL string, env ...string) replica {
+func (m *machine) serve(t testing.TB, apiURL string, env ...string) replica {
 	t.Helper()
 	kubeconfig, err := m.cluster.Kubeconfig()
 	require.NoError(t, err)
@@ -145,7 +150,7 @@ func (m *machine) vm(t *testing.T) *virtv1.VirtualMachine {
 }
 
 // vmi returns nil if there is no VMI or it has ended.
-func (m *machine) vmi(t *testing.T) *virtv1.VirtualMachineInstance {
+func (m *machine) vmi(t testing.TB) *virtv1.VirtualMachineInstance {
 	t.Helper()
 	vmi, err := m.virt.KubevirtV1().VirtualMachineInstances(namespace).Get(t.Context(), m.name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) || err == nil && vmi.IsFinal() {
@@ -175,7 +180,7 @@ func (m *machine) requireRunning(t *testing.T) {
 	require.NotContains(t, m.guestLog(t), " end=")
 }
 
-func (m *machine) guestLog(t *testing.T) string {
+func (m *machine) guestLog(t testing.TB) string {
 	t.Helper()
 	log, err := m.kube.CoreV1().ConfigMaps(namespace).Get(t.Context(), guest.Log(m.name), metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
@@ -188,7 +193,7 @@ func (m *machine) guestLog(t *testing.T) string {
 var bootEntry = regexp.MustCompile(`boot=\d+ from=(\S+)`)
 
 // boots returns the device of each boot so far: "root", "nic" or "cd".
-func (m *machine) boots(t *testing.T) (devices []string) {
+func (m *machine) boots(t testing.TB) (devices []string) {
 	t.Helper()
 	for _, entry := range bootEntry.FindAllStringSubmatch(m.guestLog(t), -1) {
 		devices = append(devices, strings.Replace(entry[1], markers.CdDisk, "cd", 1))
@@ -197,7 +202,7 @@ func (m *machine) boots(t *testing.T) (devices []string) {
 }
 
 // waitBoots requires the whole boot history, and waits until the VMI of the last boot is Running.
-func (m *machine) waitBoots(t *testing.T, devices ...string) {
+func (m *machine) waitBoots(t testing.TB, devices ...string) {
 	t.Helper()
 	poll.Until(t, func() bool { return len(m.boots(t)) >= len(devices) }, waitTimeout, pollInterval, "the guest does not boot %v", devices)
 	require.Equal(t, devices, m.boots(t), m.guestLog(t))

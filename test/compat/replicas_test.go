@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/kubernetes"
 	virtv1 "kubevirt.io/api/core/v1"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
@@ -50,6 +51,7 @@ type rollingUpdate struct {
 	*testing.T
 	replicas [2]e2e.Endpoint
 	turn     int
+	kube     kubernetes.Interface
 	virt     kubevirtclient.Interface
 	original *virtv1.VirtualMachineInstanceTemplateSpec
 }
@@ -60,13 +62,13 @@ chassis: [{name: cp1, namespace: cp1}]
 authentication: {users: [{username: admin, password: admin-password, chassis: ["*"]}]}
 datavolume: {sources: {networks: [127.0.0.1/32]}}`
 
-func startRollingUpdate(t *testing.T, released string) *rollingUpdate {
+func startRollingUpdate(t *testing.T, released string, flags ...string) *rollingUpdate {
 	t.Helper()
 	// Without empty trays, an eject restores the whole template.
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet(), Delays: &sim.Delays{}, Gates: map[string]bool{"DeclarativeHotplugVolumes": false}})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
-	u := &rollingUpdate{T: t}
+	u := &rollingUpdate{T: t, kube: kubernetes.NewForConfigOrDie(cluster.RESTConfig())}
 	u.virt, err = kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	u.original = u.vm().Spec.Template
@@ -75,7 +77,7 @@ func startRollingUpdate(t *testing.T, released string) *rollingUpdate {
 	access, err := cluster.Kubeconfig()
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(kubeconfig, access, 0o600))
-	args := []string{"--config", config, "--kubeconfig", kubeconfig}
+	args := append([]string{"--config", config, "--kubeconfig", kubeconfig}, flags...)
 	_, u.replicas[0] = e2e.ServingProgram(t, released, nil, args...)
 	_, u.replicas[1] = e2e.Serving(t, nil, args...)
 	return u

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
@@ -17,8 +18,9 @@ func NewCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "hash-password",
 		Short: "Hash a password for the configuration file",
-		Long: "Reads a password from the first line of standard input, or prompts on a terminal, and prints its bcrypt hash " +
-			"for password: {hash: ...}. It takes no argument, because other users could see it.",
+		Long: "Reads a password from the first line of standard input, or prompts on a terminal, and prints its hash " +
+			"for password: {hash: ...}. That is a bcrypt hash, unless the password is from generate-password. " +
+			"It takes no argument, because other users could see it.",
 		Example: cmdutil.Example("hash-password", "hash-password < password.txt"),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
@@ -34,7 +36,7 @@ func NewCommand() *cobra.Command {
 			if warning := auth.PasswordWarning(password); warning != "" {
 				cmdutil.Warn(cmd, "the password "+warning)
 			}
-			hash, err := auth.HashPassword(password)
+			hash, err := hashOf(password)
 			if err != nil {
 				return err
 			}
@@ -42,6 +44,14 @@ func NewCommand() *cobra.Command {
 			return err
 		},
 	}
+}
+
+// hashOf avoids bcrypt for a generated password, because the server could not recognize it.
+func hashOf(password string) (string, error) {
+	if randompassword.IsGenerated(password) {
+		return randompassword.Hash(password), nil
+	}
+	return auth.HashPassword(password)
 }
 
 // readPassword prompts twice without echo on a terminal, and otherwise reads the first line.

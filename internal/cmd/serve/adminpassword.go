@@ -3,7 +3,6 @@ package serve
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -17,6 +16,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	clientcache "k8s.io/client-go/tools/cache"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
@@ -113,7 +113,7 @@ func (p *adminPassword) ensure(ctx context.Context, secret *corev1.Secret) error
 		p.stored.Store(secret)
 		return nil
 	}
-	password, message := []byte(rand.Text()), "generated the admin password"
+	password, message := []byte(randompassword.Generate()), "generated the admin password"
 	if p.wasRemovedFrom(secret) {
 		password, message = p.current(), "restored the admin password, which was removed from its Secret"
 	}

@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
@@ -90,7 +91,7 @@ func TestReplicasAgreeOnOneGeneratedPasswordAndDoNotLogIt(t *testing.T) {
 
 	stored := f.read(t).Data
 	require.Equal(t, "admin", string(stored["username"]))
-	require.GreaterOrEqual(t, len(stored["password"]), 26)
+	require.True(t, randompassword.IsGenerated(string(stored["password"])))
 	var log string
 	for i, replica := range replicas {
 		require.Equal(t, stored["password"], replica.current())

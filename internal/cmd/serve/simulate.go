@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/rand"
 	"crypto/tls"
 	"errors"
 	"fmt"
@@ -20,6 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/logging"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
@@ -173,7 +173,7 @@ func (s *server) configureSimulation(ctx context.Context, h *hostingCluster, sou
 
 func (s *server) adminPassword() (secretFile, error) {
 	if s.options.AdminPasswordFile == "" {
-		return secretFile{text: rand.Text()}, nil
+		return secretFile{text: randompassword.Generate()}, nil
 	}
 	return readSecretFile("--admin-password-file", s.options.AdminPasswordFile, s.logger)
 }

@@ -62,6 +62,8 @@ type storedAccount struct {
 	Disabled           bool               `json:"disabled,omitempty"`
 	MustChangePassword bool               `json:"mustChangePassword,omitempty"`
 	SessionEpoch       uint32             `json:"sessionEpoch,omitempty"`
+	// SHA256 is set only for a generated password.
+	SHA256 []byte `json:"sha256,omitempty"`
 }
 
 func decodeAccount(name auth.UserName, value []byte) (auth.Account, bool) {
@@ -71,14 +73,14 @@ func decodeAccount(name auth.UserName, value []byte) (auth.Account, bool) {
 	}
 	password, err := auth.HashedPassword(r.Hash)
 	return auth.Account{
-		Name: name, Password: password, Role: r.Role, Grants: auth.NewGrants(r.Chassis...),
+		Name: name, Password: password.WithGeneratedDigest(r.SHA256), Role: r.Role, Grants: auth.NewGrants(r.Chassis...),
 		Disabled: r.Disabled, MustChangePassword: r.MustChangePassword, SessionEpoch: r.SessionEpoch,
 	}, err == nil
 }
 
 func toStoredAccount(a auth.Account) any {
 	return storedAccount{
-		Version: formatVersion, Hash: a.Password.Hash(), Role: a.Role, Chassis: a.Grants.Names(),
+		Version: formatVersion, Hash: a.Password.Hash(), SHA256: a.Password.GeneratedDigest(), Role: a.Role, Chassis: a.Grants.Names(),
 		Disabled: a.Disabled, MustChangePassword: a.MustChangePassword, SessionEpoch: a.SessionEpoch,
 	}
 }

@@ -135,6 +135,19 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="KubeVirtRedfishImportFailed", severity="warning", namespace="bmc"}'}
 
+  - name: one lockout, and later one after another
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'kubevirt_redfish_logins_locked_out_total{namespace="bmc"}', values: 0 5 9x20 10+1x20}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 5m, exp_samples: []}
+      - {expr: *firing, eval_time: 12m, exp_samples: []}
+      - expr: *firing
+        eval_time: 35m
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishLoginsLockedOut", severity="warning", namespace="bmc"}'}
+
   - name: a power-on waits for over an hour
     interval: 1m
     input_series:

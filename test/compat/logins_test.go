@@ -1,0 +1,113 @@
+package compat
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/json"
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
+)
+
+const (
+	loginSystem = "/redfish/v1/Systems/cp1.node-0"
+	accountsURI = "/redfish/v1/AccountService/Accounts"
+)
+
+func TestReleasedAndNewReplicasShareLogins(t *testing.T) {
+	tier.Full(t, "builds each release from the Git history")
+	forEachRelease(t, func(t *testing.T, r release) {
+		_, program := e2e.BuildRelease(t, string(r))
+		u := startRollingUpdate(t, program, "--namespace", "cp1")
+		u.logInEverywhere("admin", "admin-password")
+		u.checkCreatedAccounts()
+		u.checkMember()
+	})
+}
+
+func (u *rollingUpdate) checkCreatedAccounts() {
+	create := func(replica e2e.Endpoint, user, password string) {
+		created := send(u.T, http.MethodPost, replica.URL+accountsURI, admin, map[string]string{"UserName": user, "Password": password, "RoleId": "Operator"})
+		require.Equal(u.T, http.StatusCreated, created.status, created.body)
+	}
+	released, current, generated := u.replicas[0], u.replicas[1], randompassword.Generate()
+	create(current, "fence", generated)
+	sessions := u.logInEverywhere("fence", generated)
+
+	create(released, "old", "chosen-password") // rewrites all accounts, without their digests
+	u.logInEverywhere("old", "chosen-password")
+	u.requireStatus(http.StatusOK, append(sessions, basicAuth("fence:"+generated))...)
+
+	create(current, "rotated", generated)
+	sessions = u.logInEverywhere("rotated", generated)
+	u.requireNoLockout("rotated", generated)
+	changed := send(u.T, http.MethodPatch, released.URL+accountsURI+"/rotated", admin, map[string]string{"Password": "another-password"})
+	require.Equal(u.T, http.StatusOK, changed.status, changed.body)
+	u.requireStatus(http.StatusUnauthorized, append(sessions, basicAuth("rotated:"+generated))...)
+}
+
+// checkMember writes a member's entry as a released controller does, and then as the new one does.
+func (u *rollingUpdate) checkMember() {
+	password := rand.Text()
+	hash, err := auth.HashPassword(password)
+	require.NoError(u.T, err)
+	secretWith := func(sum []byte) *corev1.Secret {
+		entry, err := json.Marshal(markers.BMCCredentials{Version: 1, Namespace: "cp1", Name: "node-0", Username: "member", Hash: hash, SHA256: sum})
+		require.NoError(u.T, err)
+		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: markers.CredentialsSecret}, Data: map[string][]byte{string(u.vm().UID): entry}}
+	}
+	_, err = u.kube.CoreV1().Secrets("cp1").Create(u.Context(), secretWith(nil), metav1.CreateOptions{})
+	require.NoError(u.T, err)
+	sessions := u.logInEverywhere("member", password)
+
+	sum := sha256.Sum256([]byte(password))
+	_, err = u.kube.CoreV1().Secrets("cp1").Update(u.Context(), secretWith(sum[:]), metav1.UpdateOptions{})
+	require.NoError(u.T, err)
+	u.requireNoLockout("member", password)
+	u.requireStatus(http.StatusOK, sessions...)
+	u.logInEverywhere("member", password)
+}
+
+// logInEverywhere opens a session on each replica, and requires that both accept it and the password.
+func (u *rollingUpdate) logInEverywhere(user, password string) (sessions []http.Header) {
+	u.Helper()
+	u.requireStatus(http.StatusOK, basicAuth(user+":"+password))
+	for _, replica := range u.replicas {
+		opened := send(u.T, http.MethodPost, replica.URL+"/redfish/v1/SessionService/Sessions", nil, map[string]string{"UserName": user, "Password": password})
+		require.Equal(u.T, http.StatusCreated, opened.status, opened.body)
+		sessions = append(sessions, http.Header{"X-Auth-Token": opened.header["X-Auth-Token"]})
+	}
+	u.requireStatus(http.StatusOK, sessions...)
+	return sessions
+}
+
+// requireStatus waits until both replicas answer each login with the status.
+func (u *rollingUpdate) requireStatus(status int, logins ...http.Header) {
+	u.Helper()
+	for _, replica := range u.replicas {
+		for _, login := range logins {
+			requireEventually(u.T, status, func() any { return send(u.T, http.MethodGet, replica.URL+loginSystem, login, nil).status }, replica.URL)
+		}
+	}
+}
+
+// requireNoLockout waits until the new replica accepts the password right after enough guesses for a lockout.
+func (u *rollingUpdate) requireNoLockout(user, password string) {
+	u.Helper()
+	uri := u.replicas[1].URL + loginSystem
+	requireEventually(u.T, http.StatusOK, func() any {
+		for range auth.LockoutThreshold {
+			send(u.T, http.MethodGet, uri, basicAuth(user+":"+rand.Text()), nil)
+		}
+		return send(u.T, http.MethodGet, uri, basicAuth(user+":"+password), nil).status
+	}, "the generated password is locked out")
+}
