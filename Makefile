@@ -194,6 +194,14 @@ fmt: ## format all code
 tidy: ## tidy go.mod and go.sum; use this instead of go mod tidy
 	tools/tidy.sh .
 
+# Patch releases keep Kubernetes' libraries at a minor version that KubeVirt's work with. golang.org/x has none.
+GET = $$($(GO) list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}} {{.Indirect}}{{end}}{{end}}' ./cmd/kubevirt-redfish | sort -u | \
+	awk '/^golang.org\/x\// {print $$1 "@upgrade"; next} $$2 == "false" {print $$1 "@patch"}')
+
+.PHONY: update
+update: ## update the program's dependencies, or only GET=MODULE@VERSION; use this instead of go get
+	tools/tidy.sh . $(GET)
+
 .PHONY: generate
 generate: ## regenerate CRDs, manifests, deep copy functions, golden responses and the manual's references
 	$(GENERATE) output:crd:dir=manifests/base/crd
@@ -288,12 +296,19 @@ bench-ui: $(UI_TOOLS) build ## measure the web UI's size, and its list of 10,000
 MODULES  += tools/dist
 PLATFORMS = linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 dist-tool = "$$($(GO) tool -C tools/dist -n $(1))"
+# The default needs only the Go module proxy, as the rest of a build does.
+VULNDB   ?= golang.org/x/vulndb@latest
+DIST      = $(call dist-tool,github.com/kubevirt-redfish/kubevirt-redfish/tools/dist) \
+	-go $(GO) -govulncheck "$$($(GO) tool -C tools/vuln -n govulncheck)" -vulndb '$(VULNDB)'
 $(if $(filter push,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: make push IMAGE=registry.example.com/kubevirt-redfish)))
 
 .PHONY: dist
-dist: console-libraries ## write archives, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS and IMAGE (needs npm)
-	$(call dist-tool,github.com/kubevirt-redfish/kubevirt-redfish/tools/dist) \
-		-version '$(VERSION)' -platforms '$(PLATFORMS)' -image '$(IMAGE)' -ldflags '$(LDFLAGS)' -go $(GO) -helm $(HELM)
+dist: console-libraries ## write archives, SBOMs, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS, IMAGE and VULNDB (needs npm)
+	$(DIST) -version '$(VERSION)' -platforms '$(PLATFORMS)' -image '$(IMAGE)' -ldflags '$(LDFLAGS)' -helm $(HELM)
+
+.PHONY: vuln
+vuln: ## fail if the program can call a function with a known vulnerability, according to VULNDB
+	$(DIST) -vuln
 
 .PHONY: push
 push: PLATFORMS = linux/amd64 linux/arm64
@@ -302,6 +317,6 @@ push: dist ## run dist for Linux and push the image as IMAGE:VERSION (needs no c
 		$(call dist-tool,crane) push "$$tmp" '$(IMAGE):$(VERSION)'
 
 .PHONY: test-dist
-test-dist: ## test make dist, make push, go install and imports from another module
+test-dist: ## test make dist, make push, the vulnerability scan, go install and imports from another module
 	$(GO) test -C tools/dist $(TESTFLAGS) .
 	$(TEST) ./test/dist -dist

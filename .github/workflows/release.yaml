@@ -27,6 +27,7 @@ jobs:
       packages: write # to push to GitHub's own registry without a secret
     env:
       IMAGE: ${{ vars.IMAGE }}
+      VULNDB: https://vuln.go.dev
     steps:
       - name: Require the repository variable IMAGE
         run: test -n "$IMAGE"
@@ -38,6 +39,7 @@ jobs:
           go-version: "1.26"
           check-latest: true
           cache: false # a release uses nothing that another run wrote
+      - run: make vuln
       - name: Log in to the registry
         env:
           REGISTRY_USER: ${{ vars.REGISTRY_USER || github.actor }}

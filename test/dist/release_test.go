@@ -29,19 +29,27 @@ func TestRelease(t *testing.T) {
 	repository := "127.0.0.1:" + port + "/team/kubevirt-redfish"
 
 	checkout := clone(t, url)
-	checkout.run(t, "make", "dist", "PLATFORMS=linux/amd64 linux/arm64", "IMAGE="+repository)
+	report := checkout.run(t, "make", "dist", "PLATFORMS=linux/amd64 linux/arm64", "IMAGE="+repository)
 	dist := filepath.Join(checkout.dir, "dist")
 	image := imageLayout(extract(t, filepath.Join(dist, prefix+"oci.tar")))
 
 	t.Run("checksums cover every file", func(t *testing.T) {
-		requireChecksums(t, dist, chartFile, prefix+"linux_amd64.tar.gz", prefix+"linux_arm64.tar.gz", prefix+"oci.tar")
+		requireChecksums(t, dist, chartFile, prefix+"linux_amd64.cdx.json", prefix+"linux_amd64.tar.gz",
+			prefix+"linux_arm64.cdx.json", prefix+"linux_arm64.tar.gz", prefix+"oci.tar")
+	})
+	t.Run("the toolchain's vulnerabilities are reported", func(t *testing.T) {
+		for _, text := range []string{"GO-2000-0001", "linux/amd64: WARNING", "linux/arm64: WARNING", "database: 2026-03-01"} {
+			require.Contains(t, report, text)
+		}
 	})
 	t.Run("the build leaves the checkout clean", func(t *testing.T) {
 		require.Empty(t, checkout.run(t, "git", "status", "--porcelain"))
 	})
 	for arch := range machines {
 		t.Run("archive for "+arch, func(t *testing.T) {
-			requireLinuxProgram(t, filepath.Join(extract(t, filepath.Join(dist, prefix+"linux_"+arch+".tar.gz")), "kubevirt-redfish"), arch)
+			program := filepath.Join(extract(t, filepath.Join(dist, prefix+"linux_"+arch+".tar.gz")), "kubevirt-redfish")
+			requireLinuxProgram(t, program, arch)
+			requireSBOM(t, filepath.Join(dist, prefix+"linux_"+arch+".cdx.json"), program, checkout.dir)
 		})
 		t.Run("image for "+arch, func(t *testing.T) {
 			config, rootDir := image.unpack(t, arch)
@@ -62,8 +70,15 @@ func TestRelease(t *testing.T) {
 		other.run(t, crane, "validate", "--remote", repository+":"+version)
 	})
 	t.Run("a failed build keeps the previous files", func(t *testing.T) {
-		require.Error(t, checkout.command(t, "make", "dist", "PLATFORMS=linux/none").Run())
+		require.Error(t, checkout.command(t, "make", "dist", "PLATFORMS=linux/none", "VULNDB=off").Run())
 		require.FileExists(t, filepath.Join(dist, chartFile))
+	})
+	t.Run("a failed scan fails make", func(t *testing.T) {
+		for _, target := range []string{"dist", "vuln"} {
+			out, err := checkout.command(t, "make", target, "VULNDB=file://"+t.TempDir()).CombinedOutput()
+			require.Error(t, err)
+			require.Contains(t, string(out), "open VULNDB")
+		}
 	})
 	t.Run("a build without npm fails and says why", func(t *testing.T) {
 		out, err := checkout.command(t, "make", "dist", "NPM=absent-npm").CombinedOutput()
@@ -73,7 +88,8 @@ func TestRelease(t *testing.T) {
 	t.Run("a version that is not a tag replaces them", func(t *testing.T) {
 		const chart = "kubevirt-redfish-0.0.0-dev-1234e56.tgz" // YAML would read this commit hash as a number
 		checkout.run(t, "make", "dist", "PLATFORMS=linux/amd64", "VERSION=1234e56", "IMAGE="+repository)
-		requireChecksums(t, dist, chart, "kubevirt-redfish_1234e56_linux_amd64.tar.gz", "kubevirt-redfish_1234e56_oci.tar")
+		requireChecksums(t, dist, chart, "kubevirt-redfish_1234e56_linux_amd64.cdx.json",
+			"kubevirt-redfish_1234e56_linux_amd64.tar.gz", "kubevirt-redfish_1234e56_oci.tar")
 		require.Equal(t, []string{repository + ":1234e56"}, chartImages(t, filepath.Join(dist, chart)))
 	})
 }
@@ -83,6 +99,7 @@ func clone(t *testing.T, url string) shell {
 	t.Helper()
 	// Stamping a build from Git would record the made-up version in the user's module cache.
 	s := shell{t.TempDir(), []string{"MAKEFLAGS=", "GOFLAGS=-buildvcs=false", "VERSION=" + version, "DOCKER_CONFIG=" + t.TempDir()}}
+	s.env = append(s.env, "VULNDB=file://"+filepath.Join(s.dir, "test/dist/testdata/vulndb"))
 	s.run(t, "git", "clone", url, ".")
 	return s
 }

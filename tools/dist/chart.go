@@ -36,7 +36,7 @@ func (r release) packageChart(ctx context.Context) ([]byte, error) {
 		}
 	}
 	env := []string{fmt.Sprint("SOURCE_DATE_EPOCH=", r.time.Unix())}
-	if err := execute(ctx, env, r.helmCommand, "package", dir,
+	if _, err := output(ctx, env, r.helmCommand, "package", dir,
 		"--version", chartVersion(r.version), "--app-version", r.version, "--destination", r.tempDir); err != nil {
 		return nil, err
 	}

@@ -1,5 +1,6 @@
-// Command dist builds the files of a release: archives, an OCI image, the Helm chart and their checksums.
+// Command dist builds the files of a release: archives, SBOMs, an OCI image, the Helm chart and their checksums.
 // `make dist` runs it in the repository's root. The same commit, Go version and flags give the same bytes.
+// It also prints the known vulnerabilities. They change with the database, so they are not among the files.
 package main
 
 import (
@@ -14,11 +15,15 @@ import (
 	"path/filepath"
 	"slices"
 	"syscall"
+	"time"
 )
 
 const (
-	product   = "kubevirt-redfish"
-	outputDir = "dist"
+	product       = "kubevirt-redfish"
+	outputDir     = "dist"
+	mainPackage   = "./cmd/" + product
+	buildTags     = "consolelibs"
+	librariesLock = "tools/ui/package-lock.json"
 	// `make console-libraries` writes licensesSource. Archives and images have it beside the program, as licensesName.
 	licensesSource = "redfish/ui/lib/LICENSES.txt"
 	licensesName   = "console-licenses.txt"
@@ -33,20 +38,44 @@ func main() {
 	flag.StringVar(&r.ldflags, "ldflags", "", "flags for the Go linker")
 	flag.StringVar(&r.goCommand, "go", "go", "the go command")
 	flag.StringVar(&r.helmCommand, "helm", "helm", "the helm command")
+	flag.StringVar(&r.vulnCommand, "govulncheck", "govulncheck", "the govulncheck command")
+	flag.StringVar(&r.vulnDB, "vulndb", "", "the vulnerability database: a URL, "+databaseModule+"@VERSION or off")
+	scanOnly := flag.Bool("vuln", false, "build nothing, and fail if the program can call a vulnerable function")
 	flag.Parse()
-	if err := run(r); err != nil {
+	run := writeRelease
+	if *scanOnly {
+		run = checkVulnerabilities
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	err := run(ctx, r)
+	stop()
+	if err != nil {
 		log.Fatal("dist: ", err)
 	}
 }
 
-func run(r release) (err error) {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
+func checkVulnerabilities(ctx context.Context, r release) error {
+	report, scanErr := r.scanCalls(ctx, time.Now())
+	if _, err := os.Stdout.WriteString(report); err != nil {
+		return err
+	}
+	return scanErr
+}
+
+func writeRelease(ctx context.Context, r release) (err error) {
 	if err := r.validate(); err != nil {
 		return err
 	}
 	if r.licenses, err = os.ReadFile(licensesSource); err != nil {
 		return fmt.Errorf("the console libraries are missing, run `make console-libraries`: %w", err)
+	}
+	if r.libraries, err = readConsoleLibraries(librariesLock); err != nil {
+		return err
+	}
+	// The scan comes first to fail early, and its report last to be seen.
+	report, err := r.scanPackages(ctx, time.Now())
+	if err != nil {
+		return fmt.Errorf("scan for vulnerabilities (VULNDB=off skips this): %w", err)
 	}
 	r.revision, r.time = headCommit(ctx)
 	if r.tempDir, err = os.MkdirTemp("", product+"-dist"); err != nil {
@@ -58,7 +87,11 @@ func run(r release) (err error) {
 		return err
 	}
 	files["SHA256SUMS"] = checksums(files)
-	return replaceOutput(files)
+	if err := replaceOutput(files); err != nil {
+		return err
+	}
+	_, err = os.Stdout.WriteString(report)
+	return err
 }
 
 // checksums returns the input of `sha256sum --check`.

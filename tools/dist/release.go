@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	cdx "github.com/CycloneDX/cyclonedx-go"
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
@@ -20,11 +21,13 @@ import (
 type release struct {
 	version, platforms, repository  string
 	ldflags, goCommand, helmCommand string
+	vulnCommand, vulnDB             string
 
-	revision string    // empty outside a Git repository
-	time     time.Time // of every file in an archive
-	licenses []byte    // of the console libraries
-	tempDir  string
+	revision  string    // empty outside a Git repository
+	time      time.Time // of every file in an archive
+	licenses  []byte    // of the console libraries
+	libraries []cdx.Component
+	tempDir   string
 }
 
 // binary is the program for one platform.
@@ -53,6 +56,10 @@ func (r release) validate() error {
 	return nil
 }
 
+func (r release) platformList() []string {
+	return slices.Compact(slices.Sorted(strings.FieldsSeq(r.platforms)))
+}
+
 // headCommit returns the hash and time of HEAD. Outside a Git repository it returns no hash and the Unix epoch.
 func headCommit(ctx context.Context) (hash string, committed time.Time) {
 	var seconds int64
@@ -70,12 +77,16 @@ func (r release) build(ctx context.Context) (map[string][]byte, error) {
 	}
 	files := map[string][]byte{r.chartFile(): chart}
 	var linux []binary
-	for _, platform := range slices.Compact(slices.Sorted(strings.FieldsSeq(r.platforms))) {
+	for _, platform := range r.platformList() {
 		b, err := r.compile(ctx, platform)
 		if err != nil {
 			return nil, fmt.Errorf("compile for %s: %w", platform, err)
 		}
-		archive := fmt.Sprintf("%s_%s_%s_%s.tar.gz", product, r.version, b.platform.OS, b.platform.Architecture)
+		base := fmt.Sprintf("%s_%s_%s_%s", product, r.version, b.platform.OS, b.platform.Architecture)
+		if files[base+".cdx.json"], err = r.sbom(b.content); err != nil {
+			return nil, fmt.Errorf("create the SBOM for %s: %w", platform, err)
+		}
+		archive := base + ".tar.gz"
 		if files[archive], err = tarGzip(r.time, file{product, 0o755, b.content}, file{licensesName, 0o644, r.licenses}); err != nil {
 			return nil, fmt.Errorf("create %s: %w", archive, err)
 		}
@@ -95,17 +106,22 @@ func (r release) compile(ctx context.Context, platform string) (b binary, err er
 	log.Print("compiling for ", platform)
 	b.platform.OS, b.platform.Architecture, _ = strings.Cut(platform, "/")
 	path := filepath.Join(r.tempDir, product)
-	env := []string{"CGO_ENABLED=0", "GOOS=" + b.platform.OS, "GOARCH=" + b.platform.Architecture, "GOAMD64=v1", "GOARM64=v8.0"}
-	if err := execute(ctx, env, r.goCommand, "build", "-trimpath", "-tags", "consolelibs", "-ldflags", r.ldflags, "-o", path, "./cmd/"+product); err != nil {
+	if _, err := output(ctx, buildEnv(platform), r.goCommand, "build", "-trimpath", "-tags", buildTags, "-ldflags", r.ldflags, "-o", path, mainPackage); err != nil {
 		return b, err
 	}
 	b.content, err = os.ReadFile(path) //nolint:gosec // in our temporary directory
 	return b, err
 }
 
-// execute runs a command with additional environment variables, and shows only its standard error.
-func execute(ctx context.Context, env []string, program string, args ...string) error {
+func buildEnv(platform string) []string {
+	goos, goarch, _ := strings.Cut(platform, "/")
+	return []string{"CGO_ENABLED=0", "GOOS=" + goos, "GOARCH=" + goarch, "GOAMD64=v1", "GOARM64=v8.0"}
+}
+
+// output runs a command with additional environment variables, shows its standard error and returns its standard output.
+func output(ctx context.Context, env []string, program string, args ...string) (string, error) {
 	command := exec.CommandContext(ctx, program, args...) //nolint:gosec // the Makefile names the program
 	command.Env, command.Stderr = append(command.Environ(), env...), os.Stderr
-	return command.Run()
+	out, err := command.Output()
+	return string(out), err
 }
