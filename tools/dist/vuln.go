@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -25,6 +26,7 @@ var (
 	errVulnerable = errors.New("the program has known vulnerabilities")
 	// Matches the release in a version such as go1.26.8-X:boringcrypto.
 	goReleasePattern = regexp.MustCompile(`^go\d+\.\d+(\.|rc)\d+`)
+	findingIDPattern = regexp.MustCompile(`GO-\d+-\d+\n`)
 )
 
 // database is a Go vulnerability database.
@@ -75,7 +77,9 @@ func (r release) scanPackages(ctx context.Context, now time.Time) (string, error
 			return "", err
 		}
 		fmt.Fprintf(&verdicts, "%s: WARNING: %v, listed above.\n", platform, err)
-		if !strings.Contains(details.String(), report) { // platforms rarely differ
+		// Platforms rarely differ in their findings, but the text of the same findings can vary.
+		unlisted := func(id string) bool { return !strings.Contains(details.String(), id) }
+		if details.Len() == 0 || slices.ContainsFunc(findingIDPattern.FindAllString(report, -1), unlisted) {
 			details.WriteString(report + "\n")
 		}
 	}
