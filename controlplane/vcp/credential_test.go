@@ -60,6 +60,7 @@ func TestOnlyGeneratedPasswordsAreStoredWithADigest(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := &scope{Reconciler: &Reconciler{}, Objects: &quorum.Objects{Plane: &v1alpha1.VirtualizedControlPlane{}}}
 			s.hashCost = bcrypt.MinCost
+			s.Plane.Name = "cp"
 			secret := s.generateSecret("cp-0", "cp-0-bmc")
 			if tc.password != "" {
 				secret.Data["password"] = []byte(tc.password)
