@@ -32,7 +32,7 @@ func runningMachine(namespace, name string) *fakeMachine {
 		LastReset:  testTime.Add(time.Hour),
 		Media:      emptyMedia(),
 		KubeVirt: redfish.KubeVirt{
-			Namespace: namespace, Name: name, RunStrategy: "Always", PrintableStatus: "Running", Node: "host-1", InstanceUID: "i-1",
+			Namespace: namespace, Name: name, UID: "vm-1", RunStrategy: "Always", PrintableStatus: "Running", Node: "host-1", InstanceUID: "i-1",
 			Phase: "Running", GuestAgent: true, GuestOS: "Fedora", Instancetype: "u1.large", Preference: "fedora",
 			Conditions: []redfish.PlatformCondition{{Type: "Ready", Status: "True"}, {Type: "LiveMigratable", Status: "False", Reason: "HostModel", Message: "not possible"}},
 		},

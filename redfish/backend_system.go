@@ -229,6 +229,7 @@ const (
 type KubeVirt struct {
 	Namespace       string
 	Name            string
+	UID             string // of the VM
 	RunStrategy     string
 	PrintableStatus string
 	Node            string // where the VMI runs

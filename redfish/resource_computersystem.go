@@ -201,6 +201,7 @@ type kubeVirtBody struct {
 	ODataType       string                  `json:"@odata.type"`
 	Namespace       string                  `json:"Namespace"`
 	Name            string                  `json:"Name"`
+	UID             *string                 `json:"UID"`
 	RunStrategy     *string                 `json:"RunStrategy"`
 	PrintableStatus *string                 `json:"PrintableStatus"`
 	Node            *string                 `json:"Node"`
@@ -235,7 +236,7 @@ func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
 		conditions[i] = platformConditionBody{Type: c.Type, Status: c.Status, Reason: optional(c.Reason), Message: optional(c.Message)}
 	}
 	return kubeVirtBody{
-		ODataType: oemType("ComputerSystem"), Namespace: k.Namespace, Name: k.Name, RunStrategy: optional(k.RunStrategy),
+		ODataType: oemType("ComputerSystem"), Namespace: k.Namespace, Name: k.Name, UID: optional(k.UID), RunStrategy: optional(k.RunStrategy),
 		PrintableStatus: optional(k.PrintableStatus), Node: optional(k.Node), InstanceUID: optional(k.InstanceUID),
 		Phase: optional(k.Phase), GuestAgent: k.GuestAgent, GuestOS: optional(k.GuestOS), RestartRequired: k.RestartRequired,
 		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions, RebootRepeats: k.RebootRepeatsInstaller,

@@ -28,6 +28,7 @@
       <ComplexType Name="ComputerSystem" BaseType="Resource.OemObject">
         <Property Name="Namespace" Type="Edm.String" Nullable="false"/>
         <Property Name="Name" Type="Edm.String" Nullable="false"/>
+        <Property Name="UID" Type="Edm.String"/>
         <Property Name="RunStrategy" Type="Edm.String"/>
         <Property Name="PrintableStatus" Type="Edm.String"/>
         <Property Name="Node" Type="Edm.String"/>

@@ -203,7 +203,7 @@ func diskSize(m *model.Machine, d *model.Disk, in Input) int64 {
 
 func platformOf(m *model.Machine) redfish.KubeVirt {
 	p := redfish.KubeVirt{
-		Namespace: m.Namespace, Name: m.Name, RunStrategy: string(m.VM.RunStrategy), PrintableStatus: m.VM.PrintableStatus,
+		Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, RunStrategy: string(m.VM.RunStrategy), PrintableStatus: m.VM.PrintableStatus,
 		RestartRequired: m.VM.Conditions.IsTrue("RestartRequired"), Instancetype: m.VM.Instancetype, Preference: m.VM.Preference,
 		ControlPlane: m.VM.Labels[markers.Cluster],
 	}

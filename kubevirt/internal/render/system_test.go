@@ -41,7 +41,7 @@ func TestStoppedVMIsRenderedFromItsTemplate(t *testing.T) {
 			{ID: "init", Bus: "virtio", Source: "cloudInit"},
 		},
 		Media:    []redfish.VirtualMedia{emptyDevice(redfish.MediaCd), emptyDevice(redfish.MediaUSB)},
-		KubeVirt: redfish.KubeVirt{Namespace: "cp1", Name: "node-0", RunStrategy: "Halted", PrintableStatus: "Stopped", LosesBootEntries: true},
+		KubeVirt: redfish.KubeVirt{Namespace: "cp1", Name: "node-0", UID: "vm-1", RunStrategy: "Halted", PrintableStatus: "Stopped", LosesBootEntries: true},
 	}
 	want.KubeVirt.Report = s.KubeVirt.Report // see risk_test.go
 	require.Equal(t, want, s)
@@ -80,7 +80,7 @@ func TestRunningVMIsRenderedFromItsVMI(t *testing.T) {
 	require.Equal(t, []int64{12 * modeltest.GiB, modeltest.GiB, modeltest.MiB},
 		[]int64{s.Disks[0].CapacityBytes, s.Disks[1].CapacityBytes, s.Disks[2].CapacityBytes})
 	require.Equal(t, redfish.KubeVirt{
-		Namespace: "cp1", Name: "node-0", RunStrategy: "Always", RestartRequired: true, Node: "host-1", InstanceUID: "vmi-1", Phase: "Running",
+		Namespace: "cp1", Name: "node-0", UID: "vm-1", RunStrategy: "Always", RestartRequired: true, Node: "host-1", InstanceUID: "vmi-1", Phase: "Running",
 		LosesBootEntries: true, Report: s.KubeVirt.Report,
 		GuestAgent: true, GuestOS: "Fedora Linux 44", Conditions: []redfish.PlatformCondition{{Type: "RestartRequired", Status: "True"}},
 	}, s.KubeVirt)
