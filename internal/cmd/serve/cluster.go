@@ -9,12 +9,12 @@ import (
 	"os"
 	"time"
 
-	"github.com/google/uuid"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
@@ -121,5 +121,5 @@ func serviceUUID(ctx context.Context, config *rest.Config) string {
 			name = string(ns.UID)
 		}
 	}
-	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("kubevirt-redfish/"+name)).String()
+	return bmc.ServiceUUID(name)
 }
