@@ -37,6 +37,9 @@ type Transport struct {
 //
 // Its errors are a [*StatusError] if the server refused, and a [*url.Error] if there was no valid response.
 type Client struct {
+	// BeforeChange, if set, runs before a WebSocket and before each request other than GET. Its error prevents them.
+	BeforeChange func(context.Context, *Client) error
+
 	service       Service
 	authorization string
 	transport     *http.Transport
@@ -65,7 +68,19 @@ func (c *Client) GetExpanded(ctx context.Context, path string, into any) error {
 
 // Send sends one request with body as JSON, and decodes a response that has a body. Both body and into may be nil.
 func (c *Client) Send(ctx context.Context, method, path string, body, into any) error {
+	if method != http.MethodGet {
+		if err := c.checkChange(ctx); err != nil {
+			return err
+		}
+	}
 	return c.send(ctx, method, c.service.URL(path), body, into)
+}
+
+func (c *Client) checkChange(ctx context.Context) error {
+	if c.BeforeChange == nil {
+		return nil
+	}
+	return c.BeforeChange(ctx, c)
 }
 
 func (c *Client) send(ctx context.Context, method string, target *url.URL, body, into any) error {
@@ -125,6 +140,9 @@ func (c *Client) DialWebSocket(ctx context.Context, path, uri string) (*websocke
 		return nil, fmt.Errorf("refusing the BMC's ConsoleURI %q, which is not on %s", uri, base.Host)
 	}
 	target.Scheme = strings.Replace(base.Scheme, "http", "ws", 1)
+	if err := c.checkChange(ctx); err != nil {
+		return nil, err
+	}
 
 	stop := func() bool { return false }
 	defer func() { stop() }()

@@ -41,7 +41,7 @@ var bmcCommands = map[string]string{
 
 // mockBMC reports a system that is off, and has no OEM action.
 func mockBMC(w http.ResponseWriter, _ *http.Request) {
-	_, _ = io.WriteString(w, `{"PowerState": "Off"}`)
+	_, _ = io.WriteString(w, `{"PowerState": "Off", "Oem": {"KubeVirt": {"UID": "cp1-prod-0"}}}`)
 }
 
 // runOnMember runs a command on a control plane with one member whose BMC is at service. It returns all output.
@@ -131,7 +131,7 @@ func TestNoBMCCommandPrintsTheServersTerminalEscapes(t *testing.T) {
 			http.Error(w, `{"error": {"message": "marker\u001b[2J"}}`, http.StatusForbidden)
 		},
 		"state": func(w http.ResponseWriter, _ *http.Request) {
-			_, _ = io.WriteString(w, `{"PowerState": "marker\u001b[2J", "Inserted": true, "Image": "marker\u001b[2J"}`)
+			_, _ = io.WriteString(w, `{"PowerState": "marker\u001b[2J", "Inserted": true, "Oem": {"KubeVirt": {"UID": "cp1-prod-0"}}, "Image": "marker\u001b[2J"}`)
 		},
 	} {
 		server := httptest.NewTLSServer(handler)
@@ -149,7 +149,7 @@ func TestNoBMCCommandPrintsTheServersTerminalEscapes(t *testing.T) {
 func TestWarningsOfAcceptedActionsArePrinted(t *testing.T) {
 	const messages = `[{"Message": "Started.", "MessageSeverity": "OK"}, {"Message": "Quorum is lost.", "MessageSeverity": "Warning"}]`
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		body := `{"PowerState": "Off", "Actions": {"Oem": {"#KubeVirt.BootImage": {}}}}`
+		body := `{"PowerState": "Off", "Oem": {"KubeVirt": {"UID": "cp1-prod-0"}}, "Actions": {"Oem": {"#KubeVirt.BootImage": {}}}}`
 		switch path.Ext(r.URL.Path) {
 		case ".Reset":
 			body = `{"error": {"@Message.ExtendedInfo": ` + messages + `}}`

@@ -18,13 +18,16 @@ const root = "../.."
 
 // withoutSubprocess has the files that could start a subprocess, each with a check that it starts none in make check.
 var withoutSubprocess = map[string]func(t *testing.T, source string){
-	"internal/cmd/console_test.go": func(t *testing.T, source string) {
-		inProcess := []string{"e2e.Admin", "e2e.Config", "e2e.Odd", "e2e.Password", "e2e.Product", "e2e.User"}
-		require.Subset(t, inProcess, regexp.MustCompile(`e2e\.\w+`).FindAllString(source, -1))
-	},
+	"internal/cmd/console_test.go":  requireServerInProcess,
+	"internal/cmd/identity_test.go": requireServerInProcess,
 	"kubevirt/sim/kubectl_test.go": func(t *testing.T, source string) {
 		require.Equal(t, strings.Count(source, "\nfunc Test"), strings.Count(source, "tier.Full("), "-short must skip each test")
 	},
+}
+
+func requireServerInProcess(t *testing.T, source string) {
+	inProcess := []string{"e2e.Admin", "e2e.Chassis", "e2e.Client", "e2e.Config", "e2e.Odd", "e2e.Password", "e2e.Product", "e2e.Start", "e2e.User"}
+	require.Subset(t, inProcess, regexp.MustCompile(`e2e\.\w+`).FindAllString(source, -1))
 }
 
 // make check uses Go's test cache, which does not see what a subprocess reads. A test that starts one could pass there

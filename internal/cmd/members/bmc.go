@@ -77,15 +77,19 @@ func (m messages) since(earlier messages) messages {
 
 type object map[string]any
 
+// get never takes the state of a recreated VM for that of the selected one.
 func (b targetBMC) get(ctx context.Context, path string) (res resource, err error) {
+	if path == b.systemPath() {
+		err = b.access.ReadSystem(ctx, b.client, &res)
+		return res, err
+	}
 	err = b.client.Get(ctx, path, &res)
 	return res, withFlags(err)
 }
 
 // readSystem names the flags that can fix a failure to connect.
 func (b targetBMC) readSystem(ctx context.Context) (resource, error) {
-	var system resource
-	err := b.access.ReadSystem(ctx, b.client, &system)
+	system, err := b.get(ctx, b.systemPath())
 	if errors.As(err, new(*net.OpError)) && !bmc.IsHandshakeRefused(err) {
 		return system, fmt.Errorf("%w (see --bmc-url)", err)
 	}

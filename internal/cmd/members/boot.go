@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
@@ -116,12 +117,13 @@ func (b *bootOperation) bootImage(ctx context.Context) error {
 	return nil
 }
 
-// awaitFirmware returns an error only if the firmware has passed over the image. The boot has succeeded if it says nothing.
+// awaitFirmware returns an error only if the firmware has passed over the image, or the VM has been recreated. The boot
+// has succeeded if the firmware says nothing.
 func (b *bootOperation) awaitFirmware(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, firmwareTimeout)
 	defer cancel()
 	var boot risk.ImageBoot
-	_ = cmdutil.Wait{Interval: pollInterval, Report: b.report}.Until(ctx, func(ctx context.Context) (bool, error) {
+	err := cmdutil.Wait{Interval: pollInterval, Report: b.report}.Until(ctx, func(ctx context.Context) (bool, error) {
 		system, err := b.get(ctx, b.systemPath())
 		if err != nil {
 			return false, err
@@ -136,6 +138,9 @@ func (b *bootOperation) awaitFirmware(ctx context.Context) error {
 		}
 		return boot.State != risk.ImagePending, nil
 	})
+	if errors.Is(err, bmcaccess.ErrOtherVM) {
+		return err
+	}
 	if boot.State == risk.ImagePassedOver {
 		return errors.New(text.Printable(boot.Message))
 	}

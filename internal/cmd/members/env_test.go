@@ -59,6 +59,8 @@ func init() {
 	pollInterval = 10 * time.Millisecond
 }
 
+const clusterUID = "cluster"
+
 var loopbackMedia = kubevirt.MediaOptions{Sources: imagesource.Options{Policy: imagesource.Policy{Loopback: true}}}
 
 // testEnv is a simulated control plane behind a real service. Commands see the fixture's view of the members, and the
@@ -224,7 +226,7 @@ func (s *testEnv) serveAsReleased(w http.ResponseWriter, r *http.Request) {
 	response := httptest.NewRecorder()
 	s.service.ServeHTTP(response, r)
 	w.WriteHeader(response.Code)
-	_, _ = strings.NewReplacer(`"Risks"`, `"A"`, `"ImageBoot"`, `"B"`, `"BootsAfterImage"`, `"C"`, `"NextFirmware"`, `"D"`, `"Detail"`, `"E"`).
+	_, _ = strings.NewReplacer(`"Risks"`, `"A"`, `"ImageBoot"`, `"B"`, `"BootsAfterImage"`, `"C"`, `"NextFirmware"`, `"D"`, `"Detail"`, `"E"`, `"UID"`, `"F"`).
 		WriteString(w, response.Body.String())
 }
 
@@ -251,11 +253,12 @@ func startService(t *testing.T, simulator *sim.Server) (http.Handler, *kubevirt.
 	running.Go(func() { credentials.Run(t.Context()) })
 	t.Cleanup(running.Wait)
 	<-ready
-	return redfish.New(redfish.Options{Backend: backend, Authenticator: authenticator, Sessions: sessions, Logger: logger, Metrics: metrics}), backend
+	return redfish.New(redfish.Options{UUID: bmc.ServiceUUID(clusterUID), Backend: backend, Authenticator: authenticator, Sessions: sessions, Logger: logger, Metrics: metrics}), backend
 }
 
 func (s *testEnv) connect(context.Context, kubeconfig.Flags) (*cmdutil.Connection, error) {
-	c := s.installation.AddTo(s.builder()).WithInterceptorFuncs(interceptor.Funcs{
+	kubeSystem := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: clusterUID}}
+	c := s.installation.AddTo(s.builder()).WithObjects(kubeSystem).WithInterceptorFuncs(interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 			switch {
 			case strings.HasPrefix(key.Name, "plain") && !isPlane(o):

@@ -120,6 +120,9 @@ func (t *tracker) readBefore(ctx context.Context) (err error) {
 		return err
 	}
 	t.hasReleasedServer = true
+	if err := t.access.Verify(ctx, t.client); err != nil { // a refusal must come before any other VM is changed
+		return err
+	}
 	t.before.Oem.KubeVirt.Risks, err = t.assessRisks(ctx, t.before)
 	return err
 }

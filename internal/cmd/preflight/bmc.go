@@ -10,11 +10,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -36,20 +38,20 @@ func (p *Prober) checkBMC(ctx context.Context, plane *v1alpha1.VirtualizedContro
 		return preflight.NotChecked.Because("No member has a BMC address and credentials yet.").WithFix("run it again when the control plane is provisioned")
 	}
 	for _, m := range members {
-		if r := p.checkLogin(ctx, plane.Namespace, m); r.Status != preflight.Passed {
+		if r := p.checkLogin(ctx, plane, m); r.Status != preflight.Passed {
 			return r
 		}
 	}
 	return preflight.Passed.Because("Each member's BMC has a trusted certificate and accepts its credentials.")
 }
 
-func (p *Prober) checkLogin(ctx context.Context, namespace string, m v1alpha1.MemberStatus) preflight.Result {
+func (p *Prober) checkLogin(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane, m v1alpha1.MemberStatus) preflight.Result {
 	address, err := bmc.ParseAddress(m.BMCAddress)
 	if err != nil {
 		return preflight.Failed.Because("Member %s: %v.", m.Name, err).WithFix(fixBMCURL)
 	}
 	var secret corev1.Secret
-	err = p.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: m.BMCSecretName}, &secret)
+	err = p.Client.Get(ctx, client.ObjectKey{Namespace: plane.Namespace, Name: m.BMCSecretName}, &secret)
 	if apierrors.IsNotFound(err) {
 		return preflight.Failed.Because("There is no Secret %s.", m.BMCSecretName).WithFix("create it with the label " + markers.Credentials + "=true")
 	}
@@ -60,7 +62,30 @@ func (p *Prober) checkLogin(ctx context.Context, namespace string, m v1alpha1.Me
 	if err != nil {
 		return preflight.Failed.Because("The Secret %s %v.", m.BMCSecretName, err).WithFix("correct that Secret")
 	}
-	return p.checkPath(ctx, address.Service, address.Path(), login.Authorization())
+	if r := p.checkPath(ctx, address.Service, address.Path(), login.Authorization()); r.Status != preflight.Passed {
+		return r
+	}
+	var vm kubevirtv1.VirtualMachine
+	if err := p.Client.Get(ctx, client.ObjectKey{Namespace: plane.Namespace, Name: m.Name}, &vm); err != nil {
+		return preflight.NotChecked.Because("Failed to read the VM %s: %v.", m.Name, err).WithFix("run it again when you can get that VM")
+	}
+	return p.checkIdentity(ctx, bmcaccess.Target{VM: &vm, Plane: plane}, address, login)
+}
+
+// checkIdentity finds a copied control plane whose installer would overwrite the original.
+func (p *Prober) checkIdentity(ctx context.Context, t bmcaccess.Target, address bmc.Address, login bmc.Login) preflight.Result {
+	c := bmc.NewClient(address.Service, login.Authorization(), p.BMC)
+	defer c.CloseIdleConnections()
+	err := bmcaccess.VerifyAddress(ctx, p.Client, t, address, c)
+	switch {
+	case err == nil:
+		return preflight.Result{Status: preflight.Passed}
+	case errors.Is(err, bmcaccess.ErrNoUID):
+		return preflight.Warning.Because("%s does not give the VM's UID, and may serve another cluster.", address.Service).
+			WithFix("check spec.bmc.url, and upgrade the server")
+	default:
+		return preflight.Failed.Because("Member %s: %v.", t.VM.Name, err).WithFix("set spec.bmc.url to this cluster's BMC server")
+	}
 }
 
 // checkPath sends one GET, and only over verified TLS.

@@ -16,10 +16,12 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
@@ -33,6 +35,7 @@ func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
 		} else if password != "right one" && r.URL.Path != "/redfish/v1/" {
 			w.WriteHeader(http.StatusUnauthorized)
 		}
+		_, _ = w.Write([]byte(`{"Oem": {"KubeVirt": {"UID": "a"}}}`))
 	}))
 	defer server.Close()
 	roots := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
@@ -53,11 +56,12 @@ func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
 		"unreachable":    {"https://127.0.0.1:1" + systems + "a", "right one", "true", roots, "Failed .*unreachable"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := Prober{Options: Options{BMC: bmc.Transport{TLS: bmcTLSConfig(c.roots, nil)}}, Client: fake.NewFakeClient(&corev1.Secret{
+			vm := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Name: "a", UID: "a"}}
+			p := Prober{Options: Options{BMC: bmc.Transport{TLS: bmcTLSConfig(c.roots, nil)}}, Client: fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(vm, &corev1.Secret{
 				ObjectMeta: metav1.ObjectMeta{Name: "bmc", Labels: map[string]string{markers.Credentials: c.label}}, Data: map[string][]byte{"username": []byte("admin"), "password": []byte(c.password)},
-			})}
+			}).Build()}
 			var plane v1alpha1.VirtualizedControlPlane
-			plane.Spec.BMC.URL, plane.Status.Members = server.URL, []v1alpha1.MemberStatus{{BMCAddress: c.address, BMCSecretName: "bmc"}}
+			plane.Spec.BMC.URL, plane.Status.Members = server.URL, []v1alpha1.MemberStatus{{Name: "a", BMCAddress: c.address, BMCSecretName: "bmc"}}
 			require.Regexp(t, c.want, p.checkBMC(t.Context(), &plane))
 		})
 	}

@@ -27,34 +27,35 @@ type Access struct {
 	Published string
 	Login     Login
 
-	transport bmc.Transport
-	target    Target
+	route route
+	// isNamedByUser is true if the address is that of --bmc-url.
+	isNamedByUser bool
+	cluster       client.Reader
+	target        Target
 	// server is nil if the installation is unknown.
 	server *server
 }
 
-// NewClient returns a client with connections of its own.
+// NewClient returns a client with connections of its own. It sends a change only after [Access.Verify], each time,
+// because a VM can be recreated while a command waits or retries.
 func (a *Access) NewClient() *bmc.Client {
-	return bmc.NewClient(a.Address.Service, a.Login.Authorization, a.transport)
+	c := bmc.NewClient(a.Address.Service, a.Login.Authorization, a.route.transport)
+	c.BeforeChange = a.Verify
+	return c
 }
 
-// ReadSystem decodes the VM's ComputerSystem. If the VM is not exposed, the error says how to change that.
+// ReadSystem decodes the VM's ComputerSystem, or returns [ErrOtherVM]. If the VM is not exposed, the error says how to
+// change that.
 func (a *Access) ReadSystem(ctx context.Context, c *bmc.Client, into any) error {
 	var body json.RawMessage
 	if err := c.Get(ctx, a.Address.Path(), &body); err != nil {
 		return a.explain(err)
 	}
-	var system struct {
-		Oem struct{ KubeVirt client.ObjectKey }
-	}
+	var system identity
 	if err := cmp.Or(json.Unmarshal(body, &system), json.Unmarshal(body, into)); err != nil {
 		return fmt.Errorf("invalid Redfish response: %w", err)
 	}
-	// The server also takes a bare name for an ID, and another VM may have the name NAMESPACE.NAME.
-	if vm := system.Oem.KubeVirt; vm.Name != "" && vm != client.ObjectKeyFromObject(a.target.VM) {
-		return a.notExposed()
-	}
-	return nil
+	return a.compare(system)
 }
 
 func (a *Access) explain(err error) error {

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
@@ -102,6 +103,16 @@ func newWorld(t *testing.T, changes []func(*world)) *world {
 // readSystem returns what the finder has reported.
 func (w *world) readSystem(t *testing.T) (reported string, err error) {
 	t.Helper()
+	w.Report = func(line string) { reported += line + "\n" }
+	access, err := w.find(t)
+	if err != nil {
+		return reported, err
+	}
+	return reported, access.ReadSystem(t.Context(), access.NewClient(), &struct{}{})
+}
+
+func (w *world) find(t *testing.T) (*Access, error) {
+	t.Helper()
 	lookAlike := fixture.NewInstallation(markers.Product, w.tenant.certificate)
 	lookAlike.Expose(w.tenant.Listener.Addr().String())
 	secret := &corev1.Secret{
@@ -114,8 +125,7 @@ func (w *world) readSystem(t *testing.T) (reported string, err error) {
 		}
 		return c.Get(ctx, key, o)
 	}
-	objects := w.installation.AddTo(fake.NewClientBuilder()).WithObjects(secret).WithObjects(lookAlike.Namespaced()...)
-	w.Report = func(line string) { reported += line + "\n" }
+	objects := w.installation.AddTo(fake.NewClientBuilder().WithScheme(hosting.Scheme())).WithObjects(secret, w.VM).WithObjects(lookAlike.Namespaced()...)
 	f := NewFinder(objects.WithInterceptorFuncs(interceptor.Funcs{Get: get}).Build(), w.cluster, w.Options)
 	f.forward = func(_ *rest.Config, namespace, _ string, _ int32) dialFunc {
 		pod := map[string]*recorder{"bmc": w.genuine, markers.Product: w.tenant}[namespace]
@@ -123,11 +133,7 @@ func (w *world) readSystem(t *testing.T) (reported string, err error) {
 			return net.Dial("tcp", pod.Listener.Addr().String())
 		}
 	}
-	access, err := f.Find(t.Context(), w.Target)
-	if err != nil {
-		return reported, err
-	}
-	return reported, access.ReadSystem(t.Context(), access.NewClient(), &struct{}{})
+	return f.Find(t.Context(), w.Target)
 }
 
 type changes = []func(*world)
@@ -177,6 +183,7 @@ func TestCredentialsReachOnlyTheInstallation(t *testing.T) {
 		"all given":             {changes{noBinding, genuineURL, insecure, givenLogin}, "Bearer given", external},
 
 		"member":                            {changes{member}, ownHeader, forwarded},
+		"member with another address":       {changes{redirectedMember, insecure}, ownHeader, forwarded},
 		"member with narrow permissions":    {changes{member, noBinding, insecure}, ownHeader, "svc:8443 with"},
 		"tenant's address and admin":        {changes{redirectedMember, insecure, deny("a-bmc")}, adminHeader, forwarded},
 		"tenant's address and given login":  {changes{redirectedMember, insecure, givenLogin}, "Bearer given", forwarded},
@@ -220,6 +227,19 @@ func TestNoCredentialsAreSentInDoubt(t *testing.T) {
 			require.Nil(t, w.genuine.got.Load())
 		})
 	}
+}
+
+func TestOnlyAForwardedPortShowsThatAServerWithoutUIDsIsThisClusters(t *testing.T) {
+	w := newWorld(t, changes{deny(metav1.NamespaceSystem)})
+	w.Report = func(string) {}
+	change := func() error {
+		access, err := w.find(t)
+		require.NoError(t, err)
+		return access.NewClient().Send(t.Context(), http.MethodPatch, access.Address.Path(), nil, nil)
+	}
+	require.NoError(t, change())
+	w.installation.Expose(w.genuine.Listener.Addr().String())
+	require.ErrorIs(t, change(), ErrNoUID)
 }
 
 func TestAnotherVMWithTheIDAsItsNameIsNotTheTarget(t *testing.T) {

@@ -64,7 +64,7 @@ func (f *Finder) chooseRoute(ctx context.Context, key routeKey) (route, error) {
 	case f.Service != "":
 		return f.direct(f.Service), nil
 	case key.member != "":
-		return f.memberRoute(ctx, key.member), nil
+		return f.memberRoute(ctx, key.member)
 	case err != nil:
 		return route{}, fmt.Errorf("found no server: %w; or give its URL with --bmc-url", err)
 	}
@@ -90,25 +90,26 @@ func (f *Finder) provenRoute(ctx context.Context) (route, error) {
 	return route{}, fmt.Errorf("%s does not have the certificate of the server in namespace %s, so it needs --username or --token-file", f.Service, f.server.Namespace)
 }
 
-// memberRoute falls back on the control plane's address, which needs no permission outside the member's namespace.
-func (f *Finder) memberRoute(ctx context.Context, service bmc.Service) route {
+// memberRoute prefers the installation, because a copied control plane still has the address of the original's server.
+// It falls back on that address, which needs no permission outside the member's namespace.
+func (f *Finder) memberRoute(ctx context.Context, service bmc.Service) (route, error) {
+	failure := f.serverErr
+	if f.server != nil {
+		r, err := firstToAnswer(ctx, f.serverRoutes())
+		if err == nil {
+			return r, nil
+		}
+		failure = err
+	}
+	if !service.UsesTLS() {
+		return route{}, fmt.Errorf("the member's BMC address does not use TLS; to send its password anyway, use --bmc-url %s (cannot use the installation: %w)", service, failure)
+	}
 	named := f.direct(service)
 	unlikely := bmc.IsInCluster(service.Hostname()) && !f.cluster.InPod
-	if f.server == nil {
-		if unlikely {
-			f.report("cannot forward a port: " + f.serverErr.Error())
-		}
-		return named
+	if unlikely || f.server != nil && named.probe(ctx) != nil { // the command is about to fail
+		f.report("cannot use the installation: " + failure.Error())
 	}
-	if !unlikely && named.probe(ctx) == nil {
-		return named
-	}
-	r, err := firstToAnswer(ctx, f.serverRoutes())
-	if err != nil {
-		f.report("cannot use " + err.Error())
-		return named
-	}
-	return r
+	return named, nil
 }
 
 // serverRoutes returns the installation's, best first. Only the forward, which the API server encrypts, may lack TLS.
