@@ -55,6 +55,16 @@ spec:
             description: >-
               {{ $value | humanizePercentage }} of the requests fail.
             runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishrequestsfailing
+        # One lockout lasts a minute, so it does not outlast the delay.
+        - alert: KubeVirtRedfishLoginsLockedOut
+          expr: sum by (namespace) (increase(kubevirt_redfish_logins_locked_out_total[5m])) > 0
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: Wrong passwords keep locking out Redfish logins.
+            description: >-
+              Clients with the same user name and address cannot log in, unless they have a generated password.
+            runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishloginslockedout
         # Other permissions are optional. Unless the scrape honors labels, the metric's namespace becomes exported_namespace.
         - alert: KubeVirtRedfishPermissionMissing
           expr: |-
