@@ -42,6 +42,9 @@ func otherNames() (string, string)  { return rand.Text(), "password" }
 
 // flood sends wrong logins from the clients' address, each on a new connection, until stop is called. It returns once
 // enough have failed for a lockout.
+//
+// Run one flood at a time. On a loaded host, their handshakes starve the simulator in this process, and a server that
+// has lost its watches does not report Off.
 func (r replica) flood(t testing.TB, next wrongLogin) (stop func()) {
 	t.Helper()
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
@@ -87,7 +90,7 @@ func TestFenceWorksDuringAFloodOfWrongLogins(t *testing.T) {
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
-			m := newMachine(t, running)
+			m := startMachine(t, running)
 			login := m.createFenceUser(t, tc.password)
 			m.flood(t, tc.flood)
 			m.fence(t, "off", login...).succeed(t)
@@ -97,7 +100,7 @@ func TestFenceWorksDuringAFloodOfWrongLogins(t *testing.T) {
 }
 
 func TestGuessesLockOutAFenceAgentWithAChosenPassword(t *testing.T) {
-	m := newMachine(t, running)
+	m := startMachine(t, running)
 	login := m.createFenceUser(t, "chosen-password")
 	m.flood(t, guesses)
 	m.fence(t, "off", login...).requireFailure(t, "Unable to get PowerState")
@@ -106,7 +109,7 @@ func TestGuessesLockOutAFenceAgentWithAChosenPassword(t *testing.T) {
 
 // Ironic has no session yet, as after its restart.
 func (i *ironic) testFlood(t *testing.T) {
-	m, generated := newMachine(t, running), randompassword.Generate()
+	m, generated := startMachine(t, running), randompassword.Generate()
 	m.createFenceUser(t, generated)
 	m.flood(t, guesses)
 	n := i.enrollAs(t, m, fenceUser, generated)
@@ -120,7 +123,6 @@ func BenchmarkFenceDuringAFlood(b *testing.B) {
 	// Other names are never locked out, so they keep bcrypt's queue full.
 	for name, next := range map[string]wrongLogin{"guesses": guesses, "old password": oldPassword, "other names": otherNames} {
 		b.Run(name, func(b *testing.B) {
-			clientsRoot(b)
 			m := startMachine(b, running)
 			login := m.createFenceUser(b, randompassword.Generate())
 			var usual, flooded []float64

@@ -67,13 +67,14 @@ func ignoringACPI(vm *virtv1.VirtualMachine) {
 // newMachine starts a cluster with testdata/vm.yaml, and a server. It makes the test parallel.
 func newMachine(t *testing.T, options ...vmOption) *machine {
 	t.Helper()
-	clientsRoot(t)
 	t.Parallel()
 	return startMachine(t, options...)
 }
 
+// startMachine is newMachine for a test that must not be parallel.
 func startMachine(t testing.TB, options ...vmOption) *machine {
 	t.Helper()
+	clientsRoot(t)
 	vm := &virtv1.VirtualMachine{}
 	require.NoError(t, yaml.UnmarshalStrict([]byte(readFile(t, "testdata/vm.yaml")), vm))
 	for _, apply := range options {
