@@ -93,6 +93,7 @@ func New(opts Options) (*Backend, error) {
 	}
 	config.DisableCompression = true // costs more CPU than it saves inside a cluster
 	b.disconnect = kubeapi.ManageConnections(config)
+	config.Wrap(kubeapi.NoteWrites)
 	config.Wrap(b.metrics.countRequests)
 	config.Wrap(kubeapi.LimitRequests(opts.RequestTimeout))
 	clients, err := kubeapi.NewClients(config)

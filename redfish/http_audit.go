@@ -23,9 +23,12 @@ type acceptedChange struct {
 	text   string // completes a sentence that begins with the user
 }
 
-// auditChange notes that the backend has accepted a change. Only a request's first change counts.
+// auditChange notes that the backend has accepted a change, unless it is known to have written nothing. Only a request's
+// first change counts.
 func (req *request) auditChange(reason ChangeReason, text string) {
-	if req.change == nil {
+	_, notesWrites := req.target.(changeLog)
+	wroteNothing := notesWrites && req.writes.None()
+	if req.change == nil && !wroteNothing {
 		req.change = &acceptedChange{reason, text}
 	}
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 )
 
-// changeLog is an optional interface of a [Machine] that shares its accepted changes among replicas.
+// changeLog is an optional interface of a [Machine] that shares its accepted changes among replicas. Such a Machine
+// also calls [audit.NoteWrite] for each write. With any other, every accepted request counts as a change.
 type changeLog interface {
 	// LogChange takes the place of [ChangeRecorder].RecordChange. It must not block.
 	LogChange(record ChangeRecord, entry audit.Entry)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/coalesce"
 )
 
@@ -90,6 +91,7 @@ func (rt *route) serveWrite(req *request, rule accessRule, handle handler) error
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(req.r.Context()), writeTimeout)
 	defer cancel()
+	ctx, req.writes = audit.TrackWrites(ctx)
 	req.r = req.r.WithContext(ctx)
 	if err := rt.refreshStore(req); err != nil {
 		return err

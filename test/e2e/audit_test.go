@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,6 +13,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
@@ -52,8 +54,8 @@ func TestEveryReplicaShowsTheSameAcceptedChanges(t *testing.T) {
 	t.Parallel()
 	a, cluster, config := startAuditedReplica(t)
 	b := Start(t, config)
-	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "ForceOff").Status)
-	b.eject(t, "cp1.node-1")
+	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
+	b.setAssetTag(t, Admin, "cp1.node-1", "a")
 	sendDeniedResets(t, a)
 	sendDeniedResets(t, b)
 
@@ -62,7 +64,7 @@ func TestEveryReplicaShowsTheSameAcceptedChanges(t *testing.T) {
 	for _, user := range []auth.UserName{Admin, Operator, readOnlyUser} {
 		want[user] = acceptedEntries(t, a, user)
 	}
-	require.Regexp(t, `EjectMedia returned 204.*Username:admin.*reset="ForceOff" returned 204.*OriginAddress:https://127.0.0.1 .*Username:operator1`, fmt.Sprint(want[Admin]))
+	require.Regexp(t, `assetTag="a".* returned 200.*Username:admin.*reset="On" returned 204.*OriginAddress:https://127.0.0.1 .*Username:operator1`, fmt.Sprint(want[Admin]))
 	require.NotContains(t, fmt.Sprint(want[Operator]), "Username:admin")
 	require.Contains(t, fmt.Sprint(want[Operator]), "Username:operator1")
 	require.NotRegexp(t, "Username|OriginAddress", fmt.Sprint(want[readOnlyUser]))
@@ -94,9 +96,61 @@ func TestAcceptedChangesAreKeptInMemoryWithoutEvents(t *testing.T) {
 			first.Stop()
 			require.NoError(t, cluster.Faults().Inject(fault))
 			p := Start(t, config)
-			require.Equal(t, http.StatusNoContent, p.Reset(t, Operator, "cp1.node-1", "ForceOff").Status)
+			require.Equal(t, http.StatusNoContent, p.Reset(t, Operator, "cp1.node-1", "On").Status)
 			sendDeniedResets(t, p)
-			require.Regexp(t, `reset="ForceOff" returned 204.*Username:operator1`, fmt.Sprint(acceptedEntries(t, p, Admin)))
+			require.Regexp(t, `reset="On" returned 204.*Username:operator1`, fmt.Sprint(acceptedEntries(t, p, Admin)))
 		})
 	}
+}
+
+func TestRequestsThatChangeNothingDisplaceNoChange(t *testing.T) {
+	t.Parallel()
+	type body = map[string]any
+	const (
+		id    = "cp1.node-1"
+		reset = "/Actions/ComputerSystem.Reset"
+		cd    = "/VirtualMedia/Cd"
+	)
+	image := serveImages(t).URL + "/a.iso"
+	upload := body{"Image": "upload:a.iso", "UploadSizeBytes": 2048, "UploadId": strings.Repeat("A", 26), "OverwriteData": true}
+	for name, c := range map[string]struct {
+		method, path string
+		body         body
+		// changes is 1 if the first of the equal requests changes the VM.
+		changes int
+	}{
+		"On":                      {http.MethodPost, reset, body{"ResetType": "On"}, 1},
+		"ForceOff":                {http.MethodPost, reset, body{"ResetType": "ForceOff"}, 0},
+		"GracefulShutdown":        {http.MethodPost, reset, body{"ResetType": "GracefulShutdown"}, 0},
+		"InsertMedia":             {http.MethodPost, cd + "/Actions/VirtualMedia.InsertMedia", body{"Image": image}, 1},
+		"EjectMedia":              {http.MethodPost, cd + "/Actions/VirtualMedia.EjectMedia", body{}, 0},
+		"BootImage":               {http.MethodPost, "/Actions/Oem/KubeVirt.BootImage", upload, 1},
+		"Image":                   {http.MethodPatch, cd, body{"Image": image}, 1},
+		"Inserted":                {http.MethodPatch, cd, body{"Inserted": false}, 0},
+		"VerifyCertificate":       {http.MethodPatch, cd, body{"Image": nil, "VerifyCertificate": false}, 1},
+		"AssetTag":                {http.MethodPatch, "", body{"AssetTag": "first"}, 0},
+		"IndicatorLED":            {http.MethodPatch, "", body{"IndicatorLED": "Lit"}, 1},
+		"SecureBootEnable":        {http.MethodPatch, "/SecureBoot", body{"SecureBootEnable": false}, 1},
+		"an override":             {http.MethodPatch, "", body{"Boot": body{"BootSourceOverrideEnabled": "Once", "BootSourceOverrideTarget": "Pxe"}}, 1},
+		"an override that is off": {http.MethodPatch, "", body{"Boot": body{"BootSourceOverrideEnabled": "Disabled"}}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, cluster, _ := startAuditedReplica(t)
+			p.setAssetTag(t, Admin, id, "first")
+			for range audit.MaxEntries + 1 {
+				answer := p.Do(t, Operator, c.method, "/redfish/v1/Systems/"+id+c.path, c.body)
+				require.Less(t, answer.Status, http.StatusMultipleChoices, answer.Text)
+			}
+			entries := auditEntries(t, p, Admin)
+			require.Equal(t, string(Admin), entries[len(entries)-1].(map[string]any)["Username"], "the oldest entry")
+			require.Len(t, entries, 1+c.changes+audit.MaxEntries)
+			p.Stop()
+			require.Len(t, redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), virtClient(t, cluster), "cp1", "node-1"), 1+c.changes)
+		})
+	}
+}
+
+func (p *Product) setAssetTag(t *testing.T, user auth.UserName, id, tag string) {
+	t.Helper()
+	require.Equal(t, http.StatusOK, p.Do(t, user, http.MethodPatch, "/redfish/v1/Systems/"+id, map[string]any{"AssetTag": tag}).Status)
 }

@@ -14,8 +14,9 @@ func TestLabShippedRoleCreatesEvents(t *testing.T) {
 	p := s.Serve(t)
 	id := s.createVM(t, "node-0", vmSpec{})
 	s.waitStatus(t, p, id, "Off Enabled OK")
-	want := []string{`RedfishReset: User "admin" requested reset ForceOff`, `RedfishReset: User "admin" requested reset On`}
-	s.mustReset(t, p, id, "ForceOff")
+	want := []string{`RedfishSettingsChanged: User "admin" set assetTag="a"`, `RedfishReset: User "admin" requested reset On`}
+	s.mustReset(t, p, id, "ForceOff") // changes nothing
+	p.setAssetTag(t, Admin, id, "a")
 	eventually(t, "the first Event exists", func() bool { return slices.Equal(want[:1], redfishEvents(t, s.kube, s.virt, s.Name, "node-0")) })
 	s.mustReset(t, p, id, "On")
 	requireLogNamesNoUser(t, p, id)

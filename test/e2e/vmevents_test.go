@@ -48,7 +48,7 @@ func TestEachChangeCreatesAnEventWithItsUser(t *testing.T) {
 	var want []string
 	for i := range 30 {
 		user := []auth.UserName{Admin, Operator}[i%2]
-		require.Equal(t, http.StatusOK, p.Do(t, user, http.MethodPatch, "/redfish/v1/Systems/"+id, map[string]any{"AssetTag": fmt.Sprint(i)}).Status)
+		p.setAssetTag(t, user, id, fmt.Sprint(i))
 		want = append(want, fmt.Sprintf(`RedfishSettingsChanged: User %q set assetTag="%d"`, user, i))
 	}
 	require.Equal(t, http.StatusBadRequest, p.Reset(t, Operator, id, "Off").Status)
@@ -73,8 +73,8 @@ func TestSlowEventsDelayNoRequestAndAreFlushedAtShutdown(t *testing.T) {
 	p, cluster := startFastCluster(t, sim.Options{})
 	release := cluster.Faults().Add(sim.Rule{Verb: "create", Resource: "events", Latency: time.Hour})
 	const changes = 20
-	for range changes {
-		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "ForceOff").Status)
+	for i := range changes {
+		p.setAssetTag(t, Admin, "cp1.node-1", fmt.Sprint(i))
 	}
 	time.AfterFunc(100*time.Millisecond, release)
 	p.Stop()
