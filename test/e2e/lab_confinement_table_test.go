@@ -23,21 +23,6 @@ const (
 	mediumVolume = "{apiVersion: cdi.kubevirt.io/v1beta1, kind: DataVolume, metadata: {name: " + mediumName + "}, " +
 		"spec: {source: {http: {url: 'http://127.0.0.1:1/a.iso', secretRef: " + mediumName + "}}, storage: " + claimSpec + "}}"
 	eventsLease = "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: kubevirt-redfish-events}}"
-	importerPod = `
-apiVersion: v1
-kind: Pod
-metadata: {name: ` + mediumName + `, labels: {kubevirt-redfish.io/claim: uid}}
-spec:
-  automountServiceAccountToken: false
-  securityContext: {runAsNonRoot: true}
-  volumes: [{name: image, persistentVolumeClaim: {claimName: ` + mediumName + `}}, {name: near, persistentVolumeClaim: {claimName: database}}]
-  containers:
-    - name: importer
-      image: ` + imageRepository + `:older
-      args: [import]
-      env: [{name: A, valueFrom: {secretKeyRef: {key: a, name: ` + mediumName + `}}}]
-      securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-      volumeMounts: [{name: image, mountPath: /disk}]`
 )
 
 // createRequest creates the object after replacing the first occurrence of each old text with the new one that follows it.
@@ -89,6 +74,19 @@ var allowedServerRequests = map[string]apiRequest{
 	"Harvester's saved run strategy":   addRequest(tenantVM, "/metadata/annotations/harvesterhci.io~1vmRunStrategy", "Always"),
 	"a boot order among many disks":    addRequest(largeVM, "~/domain/devices/disks/200/bootOrder", "2"),
 	"a resize policy by default":       createRequest(importerPod, "args:", "resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}]\n      args:"),
+
+	"an importer for a Block volume": createRequest(importerPod, "volumeMounts", "volumeDevices", "mountPath: /disk", "devicePath: /dev/import"),
+	"an importer of release 380585e": createRequest(importerPod, `, sidecar.istio.io/inject: "false"`, "", "annotations:", "#"),
+	"a quota's gate and a deadline":  importerWithSpec("schedulingGates: [{name: quota}]", "activeDeadlineSeconds: 3600"),
+	"a webhook that hardens pods": importerWith(inContainerContext,
+		"privileged: false, procMount: Default, seccompProfile: {type: RuntimeDefault}, appArmorProfile: {type: RuntimeDefault}"),
+	"OpenShift's changes": importerWith(
+		inLabels, "multiarch.openshift.io/scheduling-gate: gated",
+		inAnnotations, "openshift.io/scc: restricted-v2, security.openshift.io/validated-scc-subject-type: user",
+		inAnnotations, "seccomp.security.alpha.kubernetes.io/pod: runtime/default",
+		inPodContext, "seLinuxOptions: {level: 's0:c26,c5'}, supplementalGroups: [1000660000]",
+		inPodContext, "fsGroupChangePolicy: OnRootMismatch, seLinuxChangePolicy: Recursive",
+		inContainerContext, "runAsUser: 1000660000, runAsNonRoot: true, seLinuxOptions: {level: 's0:c26,c5'}"),
 }
 
 const byRBAC = `is forbidden: User "`
@@ -142,11 +140,30 @@ var deniedServerRequests = map[string]struct {
 	"importing to a foreign PVC":  {createRequest(importerPod, "claimName: "+mediumName, "claimName: database"), "only its own PVC"},
 	"a pod with a token":          {createRequest(importerPod, "Token: false", "Token: true"), "only its own PVC"},
 	"a pod with a foreign Secret": {createRequest(importerPod, "key: a, name: "+mediumName, "key: a, name: database"), "only its own Secret"},
-	"a pod of another account":    {createRequest(importerPod, "spec:", "spec:\n  serviceAccountName: operator"), "the default service account"},
-	"a pod that preempts":         {createRequest(importerPod, "spec:", "spec:\n  priorityClassName: system-node-critical"), "no priority class"},
-	"a pod on the host network":   {createRequest(importerPod, "spec:", "spec:\n  hostNetwork: true"), "no privileges"},
+	"a pod of another account":    {importerWithSpec("serviceAccountName: operator"), "the default service account"},
+	"a pod that preempts":         {importerWithSpec("priorityClassName: system-node-critical"), "no priority class"},
+	"a pod on the host network":   {importerWithSpec("hostNetwork: true"), "field hostNetwork"},
 	"a pod that can escalate":     {createRequest(importerPod, "Escalation: false", "Escalation: true"), "no privileges"},
-	"an init container":           {createRequest(importerPod, "spec:", "spec:\n  initContainers: [{name: x, image: x}]"), "one container"},
+	"an init container":           {importerWithSpec("initContainers: [{name: x, image: x}]"), "field initContainers"},
+	"a pod that names its node":   {importerWithSpec("nodeName: node-1"), "field nodeName"},
+	"a pod with host aliases":     {importerWithSpec("hostAliases: [{ip: 127.0.0.1, hostnames: [a]}]"), "field hostAliases"},
+	"a pod with a device claim":   {importerWithSpec("resourceClaims: [{name: a, resourceClaimName: a}]"), "field resourceClaims"},
+	"a pod with a device":         {importerWith(inLimits, "devices.kubevirt.io/kvm: 1"), "only CPU, memory"},
+	"a pod with huge pages":       {importerWith(inLimits, "hugepages-2Mi: 2Mi"), "only CPU, memory"},
+	"a pod with a foreign label":  {importerWith(inLabels, "app: database"), "label app"},
+	"a pod of another component":  {createRequest(importerPod, "component: importer", "component: server"), "label app.kubernetes.io/component"},
+	"a device by annotation":      {importerWith(inAnnotations, "io.kubernetes.cri-o.Devices: /dev/fuse"), "annotation io.kubernetes"},
+	"a pod that picks its SCC":    {importerWith(inAnnotations, "openshift.io/required-scc: privileged"), "annotation openshift.io/"},
+	"a pod's SELinux type":        {importerWith(inPodContext, "seLinuxOptions: {type: spc_t}"), "no privileges"},
+	"a container's SELinux type":  {importerWith(inContainerContext, "seLinuxOptions: {type: spc_t}"), "no privileges"},
+	"a pod without seccomp":       {createRequest(importerPod, ", seccompProfile: {type: RuntimeDefault}", ""), "no privileges"},
+	"a pod that is unconfined":    {createRequest(importerPod, "RuntimeDefault", "Unconfined"), "no privileges"},
+	"an unconfined container":     {importerWith(inContainerContext, "seccompProfile: {type: Unconfined}"), "no privileges"},
+	"a pod without AppArmor":      {importerWith(inPodContext, "appArmorProfile: {type: Unconfined}"), "an importer pod"}, // the rule depends on the version
+	"a pod with sysctls":          {importerWith(inPodContext, "sysctls: [{name: net.ipv4.ip_forward, value: '1'}]"), "no privileges"},
+	"a container as root":         {importerWith(inContainerContext, "runAsNonRoot: false"), "no privileges"},
+	"default capabilities":        {createRequest(importerPod, "[ALL]", "[KILL]"), "no privileges"},
+	"an added capability":         {createRequest(importerPod, "[ALL]", "[ALL], add: [NET_RAW]"), "no privileges"},
 
 	"a token for the guest":      {attachRequest("token", "serviceAccount: {serviceAccountName: operator}"), "attaches only"},
 	"a Secret as a medium":       {attachRequest("kubevirt-redfish-cd", "secret: {secretName: database}"), "attaches only"},

@@ -37,6 +37,7 @@ func TestLabHelmConfinesTheServer(t *testing.T) {
 	for name, r := range allowedServerRequests {
 		require.NoError(t, c.send(t, c.server, r), name)
 	}
+	c.requireImporterAdmittedWithDefaults(t, served)
 }
 
 // withGPUAndManyDisks comes close to KubeVirt's limit of 256 disks, since a policy has a limit on its cost.

@@ -1,6 +1,9 @@
 # Generated from manifests/chart by make generate.
 # Permission to create any pod would give the server every Secret, service account and node. This limits it to unprivileged
 # importer pods that reach only their own PVC and Secret.
+#
+# The policy sees a pod after defaulting and mutating admission, so its lists also have what Kubernetes and OpenShift add.
+# They must admit the previous release's pods, whose servers still run during an upgrade.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -16,13 +19,45 @@ spec:
       - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE]}
   variables:
     - {name: c, expression: "object.spec.containers[0]"}
+    # imagePullSecrets come from the service account, which a policy cannot read. Only the kubelet sees their contents.
+    - name: unknownFields
+      expression: |-
+        dyn(object.spec).filter(field, !(field in [
+          'containers', 'volumes', 'securityContext', 'restartPolicy', 'terminationGracePeriodSeconds', 'activeDeadlineSeconds',
+          'serviceAccount', 'serviceAccountName', 'automountServiceAccountToken', 'imagePullSecrets', 'hostUsers',
+          'enableServiceLinks', 'dnsPolicy', 'dnsConfig', 'priority', 'priorityClassName', 'preemptionPolicy',
+          'nodeSelector', 'affinity', 'tolerations', 'topologySpreadConstraints', 'schedulerName', 'schedulingGates']))
+    # Services and NetworkPolicies select by label, so those that other workloads use have fixed values.
+    - name: unknownLabels
+      expression: |-
+        object.metadata.?labels.orValue({}).filter(key, !(
+          key in ['kubevirt-redfish.io/claim', 'kubevirt-redfish.io/import-for'] || key.startsWith('multiarch.openshift.io/') ||
+          key + '=' + object.metadata.labels[key] in [
+            'app.kubernetes.io/managed-by=kubevirt-redfish', 'app.kubernetes.io/component=importer', 'sidecar.istio.io/inject=false']))
+    # The network can be in any namespace, as datavolume.importer_network can.
+    - name: unknownAnnotations
+      expression: |-
+        object.metadata.?annotations.orValue({}).filter(key, !(key in [
+          'k8s.v1.cni.cncf.io/networks', 'sidecar.istio.io/inject', 'linkerd.io/inject', 'kubernetes.io/limit-ranger',
+          'openshift.io/scc', 'security.openshift.io/validated-scc-subject-type'] ||
+          object.metadata.annotations[key] == 'runtime/default' && key in ['seccomp.security.alpha.kubernetes.io/pod',
+            'container.seccomp.security.alpha.kubernetes.io/importer', 'container.apparmor.security.beta.kubernetes.io/importer']))
   validations:
     # The label subjects the pod to the next policy.
     - message: an importer pod has the name of its PVC, the importer's label and one container
       expression: |-
         object.metadata.name.matches('^kubevirt-redfish-[a-z2-7]{24}$') &&
         'kubevirt-redfish.io/claim' in object.metadata.?labels.orValue({}) &&
-        size(object.spec.containers) == 1 && !has(object.spec.initContainers)
+        size(object.spec.containers) == 1
+    - message: an importer pod has only known fields
+      messageExpression: "'an importer pod may not have the field ' + string(variables.unknownFields[0])"
+      expression: size(variables.unknownFields) == 0
+    - message: an importer pod has only known labels
+      messageExpression: "'an importer pod may not have the label ' + string(variables.unknownLabels[0])"
+      expression: size(variables.unknownLabels) == 0
+    - message: an importer pod has only known annotations
+      messageExpression: "'an importer pod may not have the annotation ' + string(variables.unknownAnnotations[0])"
+      expression: size(variables.unknownAnnotations) == 0
     - message: an importer pod runs only the import command
       expression: |-
         variables.c.args[0] == 'import' && dyn(variables.c).all(field, field in ['name', 'image', 'imagePullPolicy', 'args', 'env',
@@ -30,9 +65,22 @@ spec:
           'volumeDevices'])
     - message: an importer pod has no privileges on its node
       expression: |-
-        !object.spec.?hostNetwork.orValue(false) && !object.spec.?hostPID.orValue(false) && !object.spec.?hostIPC.orValue(false) &&
-        object.spec.securityContext.runAsNonRoot && variables.c.securityContext.?runAsNonRoot.orValue(true) &&
-        !variables.c.securityContext.allowPrivilegeEscalation && !has(variables.c.securityContext.capabilities.add)
+        object.spec.securityContext.runAsNonRoot && has(object.spec.securityContext.seccompProfile) &&
+        !variables.c.securityContext.allowPrivilegeEscalation && 'ALL' in variables.c.securityContext.capabilities.drop &&
+        [dyn(object.spec.securityContext), dyn(variables.c.securityContext)].all(context, context.all(field,
+          field in ['runAsUser', 'runAsGroup', 'fsGroup', 'supplementalGroups', 'fsGroupChangePolicy', 'seLinuxChangePolicy',
+            'readOnlyRootFilesystem'] ||
+          field in ['allowPrivilegeEscalation', 'privileged'] && !context[field] ||
+          field in ['seccompProfile', 'appArmorProfile'] && context[field].type == 'RuntimeDefault' ||
+          field == 'runAsNonRoot' && context[field] ||
+          field == 'procMount' && context[field] == 'Default' ||
+          field == 'capabilities' && context[field].all(part, part == 'drop') ||
+          field == 'seLinuxOptions' && context[field].all(part, part == 'level')))
+    # A LimitRange that forbids a device adds it with the amount 0.
+    - message: an importer pod uses only CPU, memory and ephemeral storage
+      expression: |-
+        dyn(variables.c.resources).all(field, field in ['requests', 'limits'] && dyn(variables.c.resources)[field].all(name,
+          name in ['cpu', 'memory', 'ephemeral-storage'] || dyn(variables.c.resources)[field][name] == '0'))
     - message: an importer pod has the default service account, and no priority class of Kubernetes, KubeVirt or a control plane
       expression: |-
         object.spec.?serviceAccountName.orValue('default') == 'default' &&
