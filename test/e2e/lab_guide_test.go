@@ -32,13 +32,7 @@ var guideMembers = []string{"prod-0", "prod-1", "prod-2"}
 // Each guide starts from a cluster without the product. Our commands run in a shell as they are printed, except for
 // the source of images, and the test stands in for the other programs.
 func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
-	if os.Getenv(isolatedVariable) == "" {
-		t.Skip("needs its own network namespace: make test-lab-guides")
-	}
-	yieldShippedRole(t)
-	kubectl(t, "apply", "-f", "testdata/guide-crds.yaml")
-	kubectl(t, "wait", "--for=condition=Established", "--timeout", waitTimeout.String(), "-f", "testdata/guide-crds.yaml")
-
+	prepareForGuides(t)
 	for page, further := range map[string][]string{"agent.md": nil, "ipi.md": {"openshift.md"}, "ztp.md": {"hosted.md", "metal3.md"}} {
 		t.Run(page, func(t *testing.T) {
 			r := newReader(t)
@@ -57,6 +51,16 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 			}
 		})
 	}
+}
+
+func prepareForGuides(t *testing.T) {
+	t.Helper()
+	if os.Getenv(isolatedVariable) == "" {
+		t.Skip("needs its own network namespace: make test-lab-guides")
+	}
+	yieldShippedRole(t)
+	kubectl(t, "apply", "-f", "testdata/guide-crds.yaml")
+	kubectl(t, "wait", "--for=condition=Established", "--timeout", waitTimeout.String(), "-f", "testdata/guide-crds.yaml")
 }
 
 func readGuide(t *testing.T, page string) string {
@@ -110,12 +114,15 @@ func newReader(t *testing.T) *reader {
 // removeInstallation runs after the server and the controller have stopped.
 func removeInstallation(t *testing.T) {
 	t.Helper()
-	if t.Failed() {
+	hasPlanes := kubectl(t, "get", "crd/virtualizedcontrolplanes.kubevirt-redfish.io", "--ignore-not-found") != ""
+	if t.Failed() && hasPlanes {
 		t.Log(kubectl(t, "get", "vcp,vm", "-A", "-o", `jsonpath={range .items[*]}{.metadata.name} {.metadata.annotations} {.status}{"\n"}{end}`))
 	}
 	runHelm(t, markers.Product, "uninstall", markers.Product, "--ignore-not-found")
-	for name := range strings.FieldsSeq(kubectl(t, "get", "vcp", "-n", guideNamespace, "-o", "name")) {
-		kubectl(t, "patch", name, "-n", guideNamespace, "--type=merge", "-p", "metadata: {finalizers: null}")
+	if hasPlanes {
+		for name := range strings.FieldsSeq(kubectl(t, "get", "vcp", "-n", guideNamespace, "-o", "name")) {
+			kubectl(t, "patch", name, "-n", guideNamespace, "--type=merge", "-p", "metadata: {finalizers: null}")
+		}
 	}
 	kubectl(t, "delete", "namespace", guideNamespace, markers.Product, "--ignore-not-found")
 	kubectl(t, "delete", "-f", chartDir+"/files/crd", "-f", "../../manifests/examples/target-reader.yaml", "--ignore-not-found")
@@ -158,14 +165,22 @@ func (r *reader) run(t *testing.T, line string) string {
 	return stderr.String()
 }
 
+// startPods runs the server and, if it is installed, the controller.
+func startPods(t *testing.T) (server *localPod) {
+	t.Helper()
+	server = newLocalPod(t, markers.Product, "kubevirt-redfish").run(t)
+	if kubectl(t, "get", "deployment/kubevirt-redfish-controller", "-n", markers.Product, "--ignore-not-found") != "" {
+		controller := newLocalPod(t, markers.Product, "kubevirt-redfish-controller")
+		routeGuard(t, `{"service": null, "url": "https://`+controller.behind(t, guardName)+`"}`)
+		controller.run(t)
+	}
+	return server
+}
+
 // startInstallation does the work of the kubelet and of OpenShift's router.
 func startInstallation(t *testing.T) {
 	t.Helper()
-	server := newLocalPod(t, markers.Product, "kubevirt-redfish").run(t)
-	controller := newLocalPod(t, markers.Product, "kubevirt-redfish-controller")
-	routeGuard(t, `{"service": null, "url": "https://`+controller.behind(t, guardName)+`"}`)
-	controller.run(t)
-
+	server := startPods(t)
 	route := kubectl(t, "get", "routes", "-n", markers.Product, "-o", "jsonpath={.items[0].spec['host', 'tls.termination', 'to.name']}")
 	require.Equal(t, guideHost+" passthrough kubevirt-redfish", route)
 	backend := server.behind(t, "kubevirt-redfish")

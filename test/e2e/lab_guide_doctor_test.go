@@ -1,0 +1,50 @@
+package e2e
+
+import (
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+)
+
+// installCommand matches the helm install of a page, with its continuation lines.
+var installCommand = regexp.MustCompile(`(?m)^ *helm install (.*\\\n)*.*`)
+
+var flagsForLabCDI = regexp.MustCompile("With CDI 1.66 or later, add `(.*?)`")
+
+func TestLabGuidesInstallWithoutAWarningFromDoctor(t *testing.T) {
+	prepareForGuides(t)
+	for _, page := range []string{"../../README.md", "../installation.md", "../tutorials/install-a-vm.md", "agent.md", "ipi.md", "ztp.md"} {
+		t.Run(strings.TrimLeft(page, "./"), func(t *testing.T) {
+			r := newReader(t)
+			kubectl(t, "create", "namespace", guideNamespace)
+			text := readGuide(t, page)
+			install := strings.ReplaceAll(installCommand.FindString(text), "{demo}", "{"+guideNamespace+"}")
+			if flags := flagsForLabCDI.FindStringSubmatch(text); flags != nil {
+				install += " " + flags[1]
+			}
+			r.run(t, install)
+			startPods(t)
+			r.run(t, "kubectl apply -f - <<'END'\n"+codeBlocks(readGuide(t, "metal3.md"), "yaml")[0]+"END")
+			require.Empty(t, installationProblems(t))
+		})
+	}
+}
+
+// installationProblems returns what doctor reports, except for the lab's KubeVirt, whose feature gates are off.
+func installationProblems(t *testing.T) preflight.Report {
+	t.Helper()
+	var output struct{ Results preflight.Report }
+	doctor := Run(t, nil, "doctor", "--kubeconfig", lab.kubeconfig, "-o", "json")
+	require.Zero(t, doctor.Exit(t), doctor.Out.String())
+	require.NoError(t, json.Unmarshal([]byte(doctor.Out.String()), &output))
+	require.NotEmpty(t, output.Results)
+	return slices.DeleteFunc(output.Results, func(result preflight.Result) bool {
+		return result.Status == preflight.Passed || result.Check == "kubevirt"
+	})
+}
