@@ -49,7 +49,7 @@ var (
 	readFromBMC = []string{"list", "preflight"}
 	// These select and change objects through one API server.
 	changeThroughKubeconfig = []string{"abort", "adopt", "connect", "maintain", "override", "release", "restart", "controller", "serve"}
-	changeNoVM              = []string{"config", "doctor", "drain", "fsync-probe", "hash-password", "import", "lint", "simulate", "snippets", "status", "version"}
+	changeNoVM              = []string{"config", "doctor", "drain", "fsync-probe", "generate-password", "hash-password", "import", "lint", "simulate", "snippets", "status", "version"}
 )
 
 func TestEveryCommandIsClassifiedByHowItChangesVMs(t *testing.T) {
