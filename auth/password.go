@@ -98,6 +98,8 @@ func PasswordWarning(text string) string {
 		return "contains a control or invisible character, which clients must send too"
 	case strings.TrimSpace(text) != text:
 		return "starts or ends with white space, which clients must send too"
+	case randompassword.IsDamaged(text):
+		return "begins like a generated one but fails its checksum, so it can be locked out"
 	case usertext.IsPlaceholder(text):
 		return "looks like a placeholder or an unexpanded variable, and that text logs in"
 	}

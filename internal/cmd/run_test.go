@@ -214,6 +214,14 @@ func TestGeneratedPasswordIsStillRecognizedAfterHashPassword(t *testing.T) {
 	requireLogin(t, directory, strings.TrimSpace(generated))
 }
 
+func TestHashPasswordNoticesMistakesWithAGeneratedPassword(t *testing.T) {
+	generated := strings.TrimSpace(run(t, "", nil, "generate-password").out)
+	hashed := run(t, generated, nil, "hash-password")
+	require.Empty(t, hashed.err)
+	require.Contains(t, run(t, generated[:len(generated)-1], nil, "hash-password").err, "fails its checksum")
+	require.Contains(t, run(t, hashed.out, nil, "hash-password").err, "already a hash")
+}
+
 func TestHashPassword(t *testing.T) {
 	for name, stdin := range map[string]string{
 		"line": "pw-A\n", "no line end": "pw-A", "Windows line end": "pw-A\r\n", "more lines": "pw-A\nignored\n",

@@ -32,6 +32,11 @@ func IsGenerated(password string) bool {
 	return IsUnmarked(random) && password == format(random)
 }
 
+// IsDamaged reports whether the password begins like a generated one but is none, as after an incomplete copy.
+func IsDamaged(password string) bool {
+	return strings.HasPrefix(password, prefix) && !IsGenerated(password)
+}
+
 // IsUnmarked reports whether the password looks like the random part alone, which is what 52769e8 and earlier releases
 // generated. Somebody could choose such a password, so the caller needs other evidence of its origin.
 func IsUnmarked(password string) bool {

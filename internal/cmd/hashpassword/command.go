@@ -51,6 +51,9 @@ func hashOf(password string) (string, error) {
 	if randompassword.IsGenerated(password) {
 		return randompassword.Hash(password), nil
 	}
+	if randompassword.ParseHash(password) != nil {
+		return "", errors.New("the input is already a hash")
+	}
 	return auth.HashPassword(password)
 }
 
