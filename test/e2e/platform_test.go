@@ -93,7 +93,11 @@ func (p *platform) cases() []platformCase {
 
 // The lab's profiles run on one version of KubeVirt. This covers the others, with every run strategy and history of a disk.
 func TestPlatforms(t *testing.T) {
-	t.Parallel()
+	// All cases of a platform share one simulator. Beside the crash tests' many, a full run would get so little CPU
+	// that requests reach their deadline.
+	if testing.Short() {
+		t.Parallel()
+	}
 	for i := range platforms {
 		p := &platforms[i]
 		if cases := p.cases(); len(cases) > 0 {
