@@ -158,6 +158,8 @@ func (o *observer) checkDisks(p *plane, m *member, s *snapshot, created bool) {
 			o.report(ruleHardware, "%s last ran with %s, and its VM has %s", m.name, i.hardware, s.hardware)
 		}
 		m.giveUp()
+	case s.kind == kindVMI && created && p.unmanaged && !o.hasData(s, i): // the product keeps no record of such a VM's disks
+		m.giveUp()
 	case s.kind == kindVMI && s.installer:
 		isOwn := func(name string) bool { return i.holds(o.objects[ref{kindClaim, p.name, name}]) }
 		if !m.mayInstall && slices.ContainsFunc(slices.Collect(maps.Values(s.hardware.claims)), isOwn) {

@@ -97,6 +97,17 @@ func (s *story) swapEtcd(kind, member, claim string) {
 	s.write(memberRef(kind, member), func(o *snapshot) { o.hardware.claims = map[string]string{"etcd": claim, "root": member + "-root"} })
 }
 
+// applyWithBlankEtcd recreates a VM from a manifest that is out of date, and has it run.
+func (s *story) applyWithBlankEtcd(member string) {
+	s.createBlank(member+"-old", true)
+	for _, kind := range []string{kindVM, kindVMI} {
+		again := *s.objects[memberRef(kind, member)]
+		again.applied, again.hardware.claims = true, map[string]string{"etcd": member + "-old", "root": member + "-root"}
+		s.write(again.ref, func(o *snapshot) { o.gone = true })
+		s.write(again.ref, func(o *snapshot) { *o = again })
+	}
+}
+
 // restore has the member run on a copy of its etcd disk, which its VM owns, and the controller see that.
 func (s *story) restore(member string) {
 	vmi, restored := *s.objects[memberRef(kindVMI, member)], member+"-restored"
@@ -167,6 +178,18 @@ var stories = map[string]struct {
 		s.createBlank("east-1-etcd", true)
 		s.evict("east-0")
 	}, ruleQuorum},
+	"an eviction after a VM was applied again with another disk": {func(s *story) {
+		s.applyWithBlankEtcd("east-1")
+		s.evict("east-0")
+	}, ruleQuorum},
+	"an eviction after an unmanaged VM was applied again with another disk": {func(s *story) {
+		s.note(func(o *observer) { o.planes[east].unmanaged = true })
+		for _, m := range membersOf(east) {
+			s.write(memberRef(kindVM, m), func(o *snapshot) { o.labelled, o.guard = true, true })
+		}
+		s.applyWithBlankEtcd("east-1")
+		s.evict("east-0")
+	}, ""},
 	"an eviction that frees a deleted claim": {func(s *story) {
 		s.deleteClaim("east-0-etcd")
 		s.evict("east-0")
