@@ -25,6 +25,7 @@ import (
 type hostingCluster struct {
 	config    *rest.Config
 	simulator *sim.Server // nil for a real cluster
+	sampleISO string      // its URL, with the simulator
 	// namespace stores the server's state. It may be empty outside a cluster.
 	namespace string
 	// pod is the server's pod; zero outside a cluster.
@@ -78,6 +79,10 @@ func (s *server) newSimulatedCluster(ctx context.Context) (*hostingCluster, erro
 	if err != nil {
 		return nil, err
 	}
+	iso, err := serveSampleISO(ctx)
+	if err != nil {
+		return nil, err
+	}
 	cluster, err := startCluster(ctx, sim.Options{Fleet: fleet, Logger: s.logger}, s.options.simulatorOptions)
 	if err != nil {
 		return nil, err
@@ -87,13 +92,13 @@ func (s *server) newSimulatedCluster(ctx context.Context) (*hostingCluster, erro
 		cluster.Close()
 		return nil, err
 	}
-	return &hostingCluster{config: config, simulator: cluster, namespace: simulatedNamespace, uuid: serviceUUID(ctx, config), close: cluster.Close}, nil
+	return &hostingCluster{config: config, simulator: cluster, sampleISO: iso, namespace: simulatedNamespace, uuid: serviceUUID(ctx, config), close: cluster.Close}, nil
 }
 
 // readFleet returns the sample fleet if path is empty.
 func readFleet(path string) (sim.Fleet, error) {
 	if path == "" {
-		return sim.DefaultFleet(), nil
+		return newSampleFleet()
 	}
 	file, err := os.Open(path) //nolint:gosec // the path comes from a flag
 	if err != nil {
