@@ -17,6 +17,7 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/portforward"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
 )
 
 const (
@@ -151,7 +152,7 @@ func (p *proxy) probe(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	response, err := p.transport.RoundTrip(request)
+	response, err := trace.Transport(p.transport).RoundTrip(request)
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	uploadv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/upload/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
 )
 
 const (
@@ -129,7 +130,7 @@ func (c *Client) post(ctx context.Context, volume string, body *reader) error {
 	request.ContentLength = body.file.Size()
 	request.Header.Set("Authorization", "Bearer "+token)
 	request.Header.Set("Content-Type", "application/octet-stream")
-	response, err := c.proxy.transport.RoundTrip(request)
+	response, err := trace.Transport(c.proxy.transport).RoundTrip(request)
 	if err != nil {
 		return err
 	}
