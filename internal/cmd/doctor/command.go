@@ -3,6 +3,8 @@ package doctor
 import (
 	"context"
 	"errors"
+	"fmt"
+	"os"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -11,31 +13,74 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
+type doctorFlags struct {
+	version    string
+	namespace  *string
+	output     cmdutil.Format
+	strict     bool
+	reportFile string
+}
+
 // NewCommand returns the command doctor.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
+	f := doctorFlags{version: factory.Version}
 	cmd := &cobra.Command{
 		Use:   "doctor",
 		Short: "Check an installation and print a fix for each problem",
 		Long: "Checks the workloads, configuration, RBAC, KubeVirt, CDI, storage, certificate, eviction guard and HTTPS imports of an\n" +
 			"installation. Read-only; needs the RBAC permissions in manifests/rbac/doctor.yaml.\n\n" +
 			"Exit codes: 0 no check failed, 1 error, 2 usage error, 3 findings.",
-		Example: cmdutil.Example("doctor", "doctor -n redfish --strict -o json"),
+		Example: cmdutil.Example("doctor", "doctor -n redfish --strict -o json", "doctor --report report.yaml"),
 		Args:    cmdutil.NoArguments,
 	}
-	var output cmdutil.Format
-	cmdutil.AddOutputFlag(cmd, &output)
-	namespace := cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the installation (default: that of Deployment "+cmdutil.Program+", else "+cmdutil.Program+")")
-	strict := cmd.Flags().Bool("strict", false, "also exit with 3 for warnings and skipped checks")
-	named := func(*cmdutil.Connection) string { return *namespace }
-	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: named, Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
-		report, err := Run(ctx, connection.Client, *namespace, time.Now())
-		if err != nil {
-			return err
-		}
-		err = output.WriteReport(cmd.OutOrStdout(), report, *strict)
-		if err == nil && report[0].Status == preflight.NotChecked { // most checks depend on the first, of the server's Deployment
-			return errors.New("no permission to read the installation")
-		}
-		return err
+	cmdutil.AddOutputFlag(cmd, &f.output)
+	f.namespace = cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the installation (default: that of Deployment "+cmdutil.Program+", else "+cmdutil.Program+")")
+	cmd.Flags().BoolVar(&f.strict, "strict", false, "also exit with 3 for warnings and skipped checks")
+	cmd.Flags().StringVar(&f.reportFile, "report", "", "also write versions, checks, logs and objects to this new `FILE`, without secrets")
+	named := func(*cmdutil.Connection) string { return *f.namespace }
+	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: named, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+		return f.run(ctx, cmd, c)
 	}})
+}
+
+func (f *doctorFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
+	in, err := readInstallation(ctx, c.Client, *f.namespace, time.Now())
+	if err != nil {
+		return err
+	}
+	checks, checkErr := in.runChecks(ctx)
+	if cmd.Flags().Changed("report") {
+		b := newBugReport(f.version, checks)
+		b.note("checks", checkErr)
+		b.collect(ctx, in, c.Config)
+		if err := b.write(f.reportFile); err != nil {
+			return fmt.Errorf("--report: %w", err)
+		}
+		cmd.PrintErrf("%s: wrote %s; it has names and addresses, so read it before you share it\n", cmdutil.Program, f.reportFile)
+		if len(b.Missing) > 0 {
+			cmdutil.Warn(cmd, "the report is incomplete; see its key missing")
+		}
+	}
+	if checkErr != nil {
+		return checkErr
+	}
+	err = f.output.WriteReport(cmd.OutOrStdout(), checks, f.strict)
+	if err == nil && checks[0].Status == preflight.NotChecked { // most checks depend on the first, of the server's Deployment
+		return errors.New("no permission to read the installation")
+	}
+	return err
+}
+
+// write replaces no file.
+func (b *bugReport) write(path string) error {
+	content, err := redact(b)
+	if err != nil {
+		return err
+	}
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // the path comes from a flag
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(content)
+	return errors.Join(err, file.Close())
 }

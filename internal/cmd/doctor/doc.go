@@ -3,5 +3,5 @@
 // It contacts only the API server and changes nothing: it reads objects, and creates SubjectAccessReviews and one
 // dry-run eviction. What an installation needs comes from the embedded manifests.
 //
-// Read first: [Run], installation.
+// Read first: [NewCommand], installation.
 package doctor

@@ -5,11 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
@@ -26,13 +24,8 @@ const (
 	failed  = preflight.Failed
 )
 
-// Run checks the installation in namespace, or finds it if namespace is empty. A denied request makes its check
-// [preflight.NotChecked]. Any other failed request is an error.
-func Run(ctx context.Context, c client.Client, namespace string, now time.Time) (preflight.Report, error) {
-	in, err := readInstallation(ctx, c, namespace, now)
-	if err != nil {
-		return nil, err
-	}
+// runChecks makes a check [preflight.NotChecked] if its request is denied. Any other failed request is an error.
+func (in *installation) runChecks(ctx context.Context) (report, error) {
 	var all report
 	for _, check := range in.checks() {
 		if check.missingInput != nil {
@@ -61,6 +54,11 @@ type check struct {
 }
 
 func (in *installation) checks() []check {
+	kubeVirt := check{"kubevirt", func(context.Context) report { return in.platform.CheckKubeVirt() }, nil}
+	cdi := check{"cdi", func(context.Context) report { return in.platform.CheckCDI() }, nil}
+	if in.isSimulated {
+		return []check{{"simulator", checkSimulator, nil}, kubeVirt, cdi}
+	}
 	return []check{
 		{"server", in.checkServer, nil},
 		{"controller", in.checkController, in.controllerErr},
@@ -72,8 +70,8 @@ func (in *installation) checks() []check {
 		{"server-scope", in.checkServerScope, cmp.Or(in.configErr, in.controllerErr, in.planesErr, in.bindingsErr)},
 		{"controller-scope", in.checkControllerScope, cmp.Or(in.controllerErr, in.planesErr, in.bindingsErr)},
 		{"policies", in.checkPolicies, cmp.Or(in.serverErr, in.controllerErr)},
-		{"kubevirt", func(context.Context) report { return in.platform.CheckKubeVirt() }, nil},
-		{"cdi", func(context.Context) report { return in.platform.CheckCDI() }, nil},
+		kubeVirt,
+		cdi,
 		{"storage", in.checkStorage, in.configErr},
 		{"exposure", in.checkExposure, cmp.Or(in.configErr, in.exposureErr)},
 		{"bmc-url", in.checkBMCURL, cmp.Or(in.configErr, in.exposureErr, in.controllerErr)},
@@ -109,3 +107,7 @@ func orPassed(r report, format string, args ...any) report {
 }
 
 func isAbsent(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }
+
+func checkSimulator(context.Context) report {
+	return report{passed.Because("This is the simulator. It runs no installation, so only its KubeVirt and CDI are checked.")}
+}

@@ -367,7 +367,7 @@ func TestDeniedRequestIsNotCheckedAndOtherFailuresAreErrors(t *testing.T) {
 			require.Equal(t, checks, checksOf(r.With(preflight.NotChecked)))
 
 			c.fail[kind] = apierrors.NewServiceUnavailable("outage")
-			_, err := Run(t.Context(), c.client(t), defaultNamespace, now)
+			_, err := runChecks(t.Context(), c.client(t), defaultNamespace)
 			require.ErrorContains(t, err, "outage")
 		})
 	}
@@ -378,10 +378,10 @@ func TestInstallationIsFoundUnlessThereAreSeveral(t *testing.T) {
 	require.Contains(t, newCluster(other, objects{serverKey: gone}).run(t)[0].Reason, "Deployment other/kubevirt-redfish has")
 
 	unbound := objects{"ClusterRoleBinding /kubevirt-redfish-identity": gone, vmBindingKey: gone}
-	_, err := Run(t.Context(), newCluster(other, unbound).client(t), "", now)
+	_, err := runChecks(t.Context(), newCluster(other, unbound).client(t), "")
 	require.ErrorContains(t, err, "choose one with --namespace")
 	for _, namespace := range []string{defaultNamespace, ""} { // the binding tells them apart
-		r, err := Run(t.Context(), newCluster(narrow(), other).client(t), namespace, now)
+		r, err := runChecks(t.Context(), newCluster(narrow(), other).client(t), namespace)
 		require.NoError(t, err)
 		require.Empty(t, problems(r))
 	}

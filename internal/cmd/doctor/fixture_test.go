@@ -306,11 +306,19 @@ func (c *cluster) run(t *testing.T) report {
 // runAll requires what holds for every report: each problem has a fix, and nothing secret or unprintable is shown.
 func (c *cluster) runAll(t *testing.T) report {
 	t.Helper()
-	r, err := Run(t.Context(), c.client(t), "", now)
+	r, err := runChecks(t.Context(), c.client(t), "")
 	require.NoError(t, err)
 	for _, result := range r {
 		require.Equal(t, result.Status != passed, result.Fix != "", result)
 		require.NotRegexp(t, "hunter|PRIVATE KEY|[[:cntrl:]]", fmt.Sprint(result))
 	}
 	return r
+}
+
+func runChecks(ctx context.Context, c client.Client, namespace string) (report, error) {
+	in, err := readInstallation(ctx, c, namespace, now)
+	if err != nil {
+		return nil, err
+	}
+	return in.runChecks(ctx)
 }

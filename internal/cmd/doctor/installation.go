@@ -36,6 +36,8 @@ type installation struct {
 	now       time.Time
 	manifests shipped
 	platform  *preflight.Platform
+	// isSimulated is true if there is only the platform.
+	isSimulated bool
 
 	server    *install.Workload
 	serverErr error
@@ -60,7 +62,12 @@ type installation struct {
 	err error
 }
 
+// readInstallation finds the namespace if that is empty.
 func readInstallation(ctx context.Context, c client.Client, namespace string, now time.Time) (_ *installation, err error) {
+	if install.IsSimulator(ctx, c) {
+		platform, err := preflight.ReadPlatform(ctx, c)
+		return &installation{client: c, platform: platform, isSimulated: true}, err
+	}
 	if namespace == "" {
 		location, err := install.Locate(ctx, c)
 		if errors.As(err, new(install.AmbiguousError)) {
